@@ -221,15 +221,15 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 	if zxid != 0 {
 		clients = append(clients, s.byZxid[zxid]...)
 	}
-	replied := isSent(e, trace.Reply)
-	if replied { // the watch events may precede the reply
+	revealsWrite := isSent(e, trace.Reply) || isSent(e, trace.Notice)
+	if revealsWrite { // a real server's reply and watch events come in any order
 		clients = append(clients, s.notified[e.Cause]...)
 	}
 	// A server has yet to fire its watches if e is its last event so far, or if it has not applied the transaction. One
-	// that is down or partitioned may never apply it.
+	// that is down or partitioned may never apply it. Real servers can fire them after an inferred expiry.
 	pending := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(server trace.Node) bool {
 		lags := zxid != 0 && s.servers.Zxid(server) < zxid
-		mayFire := lags || replied || e.N+1 >= s.cursor.N()
+		mayFire := lags || revealsWrite || e.Inferred || e.N+1 >= s.cursor.N()
 		if !mayFire {
 			return true
 		}

@@ -143,8 +143,14 @@ func (s *scanner) inferFromReply(e *trace.Event) bool {
 // inferFromNotice reports a deletion based on a watch event that precedes the reply, and reports whether it did so.
 func (s *scanner) inferFromNotice(e *trace.Event) bool {
 	request := s.cause(e)
-	if !isReceived(request, trace.Request) || request.Msg.Op != trace.Delete || ChangesData(request) || s.replied[request.N] {
+	if !isReceived(request, trace.Request) || request.Msg.Op != trace.Delete || ChangesData(request) {
 		return false
+	}
+	if slices.Contains(DeletedZnodes(s.cursor, e), request.Msg.Path) {
+		return s.treeChanges(e, request)
+	}
+	if s.replied[request.N] || lastDeletion(s.cursor, request.Msg.Path, e.N) > request.N {
+		return false // the event that records the deletion reports it
 	}
 	if told := s.latest(request.Peer, DeletesZnode, DeletesOwnClaim, DeletesToGiveUp, ReleasesZnode); told == nil || told.Cause != request.N {
 		f := Fact{Cause: request.N, Path: request.Msg.Path, Then: notifies(s.notified[request.N])}

@@ -52,6 +52,7 @@ type znode struct {
 	pzxid             int64
 	deleteZxid        int64 // zxid of its last deletion, or 0
 	deleteZxidUnknown bool  // the znode was deleted in a transaction whose zxid is unknown
+	isRecreated       bool  // an earlier znode had the same path
 	version           int32
 	size              int32
 	children          map[string]bool
@@ -112,6 +113,7 @@ func (t *Tree) create(path string, mode zk.Mode, size int, client Client, zxid i
 	}
 	created := znode{exists: true, mode: zktrace.Mode(mode), creator: client.Node, czxid: zxid, mzxid: zxid, pzxid: zxid, size: int32(size),
 		children: map[string]bool{}, deleteZxid: z.deleteZxid, createEvent: cause, setEvent: -1, deleteEvent: z.deleteEvent, childEvent: -1}
+	created.isRecreated = z.czxid != 0
 	if z.mzxid > zxid { // a later setData was observed first
 		created.mzxid, created.version, created.size, created.setEvent = z.mzxid, z.version, z.size, z.setEvent
 	}

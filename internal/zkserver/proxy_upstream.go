@@ -105,6 +105,9 @@ func (u *upstreamConn) handleServerChunk(chunk []byte) {
 		if e, err := wire.DecodeEvent(frame); err == nil {
 			p.setCause(u.watchCause(e))
 			send(func() trace.Msg { return zktrace.Notice(e) })
+			if e.Type == zk.EventDeleted {
+				p.tree.ApplyDeleted(e.Path, u.watches.ZxidFor(e), p.pendingRequests)
+			}
 			_, restoring := u.pendingSetWatches()
 			u.watches.HandleEvent(e, restoring)
 			return

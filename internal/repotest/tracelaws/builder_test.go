@@ -105,7 +105,13 @@ func (b *builder) setWatch(client trace.Node, path string, kind trace.WatchKind,
 	b.SetWatch(trace.WatchKey{Server: zk1, Session: sessionOf(client), Path: path, Kind: kind}, armed)
 }
 
+// notifyOfDeletion deletes znode on zk1, and notifies the client.
 func (b *builder) notifyOfDeletion(client trace.Node) {
+	b.sendNodeDeleted(client)
+	b.deleteZnode(zk1)
+}
+
+func (b *builder) sendNodeDeleted(client trace.Node) {
 	b.send(zk1, client, trace.Msg{Class: trace.Notice, Op: trace.Delete, Path: znode})
 }
 

@@ -33,6 +33,14 @@ func TestPartitionedServersCauseNoFalseExpiry(t *testing.T) {
 	t.Run("cut-off leader", func(t *testing.T) { runWitnessed(t, e, "testdata/real/cut-off-leader.yaml") })
 }
 
+// On three servers, the notification of a release often overtakes the reply to its request.
+func TestRealQueueObeysLaws(t *testing.T) {
+	e := ensembletest.Start(t, ensemble.Config{Servers: 3})
+	for range 20 {
+		t.Run("queue", func(t *testing.T) { runWitnessed(t, e, "queue") })
+	}
+}
+
 // runWitnessed runs a scenario, and checks its trace against the laws. As soon as the trace shows an expiry, it also checks
 // that the leader no longer has the session.
 func runWitnessed(t *testing.T, e *ensemble.Ensemble, file string) *trace.Trace {

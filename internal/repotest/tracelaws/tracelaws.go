@@ -18,6 +18,7 @@ const (
 	DeletionIsFinal     Law = "a deleted znode is not listed or deleted again"
 	EphemeralHasOwner   Law = "an ephemeral znode has a live owner"
 	NoticeMatchesWatch  Law = "a notification matches a watch"
+	NotifiedZnodeIsGone Law = "a znode is gone once its deletion is notified"
 	ReleaseMatchesGrant Law = "a release names what was acquired"
 )
 
@@ -49,6 +50,7 @@ func Check(t *trace.Trace) (violations []Violation) {
 		{DeletionIsFinal, newDeletionRule()},
 		{EphemeralHasOwner, newOwnerRule()},
 		{NoticeMatchesWatch, newNoticeRule()},
+		{NotifiedZnodeIsGone, newNotifiedRule()},
 		{ReleaseMatchesGrant, newReleaseRule()},
 	}
 	broken := map[Law]bool{}

@@ -107,6 +107,19 @@ var contradictions = map[tracelaws.Law][]story{
 		}},
 		{"no subscription", 1, func(b *builder) { b.send(zk1, c2, trace.Msg{Class: trace.Notice, Path: "channel"}) }},
 	},
+	tracelaws.NotifiedZnodeIsGone: {
+		{"the notification overtakes the reply", 2, func(b *builder) {
+			b.setWatch(c2, znode, trace.PersistentWatch, true)
+			b.request(c1, zk2, trace.Delete, znode)
+			b.sendNodeDeleted(c2)
+		}},
+		{"the second znode with a path", 1, func(b *builder) {
+			b.setWatch(c2, znode, trace.PersistentWatch, true)
+			b.notifyOfDeletion(c2)
+			b.setZnode(c1, zk1)
+			b.sendNodeDeleted(c2)
+		}},
+	},
 	tracelaws.ReleaseMatchesGrant: {
 		{"another share", 1, func(b *builder) {
 			b.acquire(shared, "")
@@ -176,6 +189,12 @@ var exemptions = []story{
 		b.setWatch(c2, znode, trace.DataWatch, false)
 		b.deliver(c2, zk1, trace.Msg{Class: trace.Upkeep, Op: trace.SetWatches})
 		b.notifyOfDeletion(c2)
+	}},
+	{"a znode is created again before a late notification", 2, func(b *builder) {
+		b.setWatch(c2, znode, trace.PersistentWatch, true)
+		b.deleteZnode(zk1, zk2)
+		b.setZnode(c1, zk1, zk2)
+		b.sendNodeDeleted(c2)
 	}},
 	{"a recursive watch fires twice", 1, func(b *builder) {
 		b.setWatch(c2, "/", trace.RecursiveWatch, true)

@@ -1,0 +1,94 @@
+package realzk
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/zk"
+	"lockstep/zk/wire"
+)
+
+// connectWatcher returns a connection of c2, which watches ownedZnode and the children of its parent.
+func (f *tapFixture) connectWatcher() *tapFixture {
+	w := connectTap(f.t, f.w, f.w.members[1])
+	w.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 3000}))
+	w.receive()
+	w.send(wire.AppendConnectReply(nil, &zk.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
+	w.read()
+	w.request(&zk.ExistsRequest{Path: "/top" + ownedZnode, Watch: true})
+	w.reply(5, zk.OK, &zk.StatReply{})
+	w.read()
+	w.request(&zk.GetChildrenRequest{Path: "/top/lock", Watch: true})
+	w.reply(5, zk.OK, &zk.ChildrenReply{Children: []string{"a"}})
+	w.read()
+	return w
+}
+
+func TestNotificationOvertakesReply(t *testing.T) {
+	const path = "/top" + ownedZnode
+	remove := &zk.DeleteRequest{Path: path, Version: zk.AnyVersion}
+	deleted := eventFrame(zk.EventDeleted, path)
+	childrenChanged := eventFrame(zk.EventChildrenChanged, "/top/lock")
+	create := func(watcher *tapFixture) { watcher.request(zk.NewCreate(path, nil, zk.Ephemeral, nil, 0)) }
+	recreate := func(watcher *tapFixture) {
+		create(watcher)
+		watcher.reply(7, zk.OK, &zk.CreateReply{Path: path})
+		watcher.read()
+	}
+	for _, c := range []struct {
+		name      string
+		request   zk.Request
+		meanwhile func(watcher *tapFixture)
+		event     []byte
+		remains   bool
+	}{
+		{name: "delete", request: remove, event: deleted},
+		{name: "close", request: &zk.CloseRequest{}, event: deleted},
+		{name: "multi", request: &zk.MultiRequest{Ops: []zk.Request{remove}}, event: deleted},
+		{name: "children", request: remove, event: childrenChanged},
+		{name: "delete that may fail", request: &zk.DeleteRequest{Path: path, Version: 3}, event: childrenChanged, remains: true},
+		{name: "two possible causes", request: remove, meanwhile: create, event: childrenChanged, remains: true},
+		{name: "created again", request: remove, meanwhile: recreate, event: deleted, remains: true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := newTap(t)
+			f.createZnode()
+			watcher := f.connectWatcher()
+			f.request(c.request)
+			if c.meanwhile != nil {
+				c.meanwhile(watcher)
+			}
+			watcher.send(c.event)
+			watcher.read()
+			f.wantState(trace.SessionOpen, c.remains)
+		})
+	}
+}
+
+func TestOvertakenDeletionIsNarratedOnce(t *testing.T) {
+	f := newTap(t)
+	f.createZnode()
+	watcher := f.connectWatcher()
+	f.w.rt.Flush()
+	from := f.w.Trace().Len()
+	check := func() {
+		t.Helper()
+		f.wantState(trace.SessionOpen, false)
+		c := f.w.Trace().Cursor()
+		c.Seek(f.w.Trace().Len())
+		if text := story.Of(f.w.Trace()).Step(c, from, from, nil).String(); strings.Count(text, "c1 deletes") != 1 {
+			t.Errorf("got %q, want one mention of the deletion", text)
+		}
+	}
+	f.request(&zk.DeleteRequest{Path: "/top" + ownedZnode, Version: zk.AnyVersion})
+	for _, event := range [][]byte{eventFrame(zk.EventDeleted, "/top"+ownedZnode), eventFrame(zk.EventChildrenChanged, "/top/lock")} {
+		watcher.send(event)
+		watcher.read()
+		check()
+	}
+	f.reply(6, zk.OK, nil)
+	f.read()
+	check()
+}
