@@ -35,7 +35,7 @@ func (t *Target) Confirm(ctx context.Context, rec *scenarios.Recording) (*scenar
 		sweep = startSweeper(t.addrs, cfg.Znode, t.Dialer.Security())
 	} else {
 		if _, err := ensemble.Find(); err != nil {
-			return nil, UnavailableError{err}
+			return nil, UnavailableError{suggestExisting(err)}
 		}
 		e, err := t.startEnsemble(ctx, t.orderedShape())
 		if err != nil {

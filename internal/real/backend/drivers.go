@@ -61,6 +61,9 @@ func (t *Target) openReal(ctx context.Context, p *scenarios.Plan, s scenarios.Se
 	d := drivers[s.On]
 	if !t.Existing() {
 		if err := d.checkInstalled(); err != nil {
+			if d.sharesEnsemble && !p.BreaksServers() { // an existing ensemble refuses server faults
+				err = suggestExisting(err)
+			}
 			return nil, UnavailableError{err}
 		}
 	}

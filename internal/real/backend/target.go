@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,7 +71,7 @@ func Parse(on string) (*Target, error) {
 		return &Target{}, nil
 	case on == "real":
 		return &Target{auto: true}, nil
-	case strings.HasPrefix(on, "zk://"):
+	case strings.HasPrefix(on, "zk://"), !temporary && isAddress(on):
 		conn, err := connstr.Parse(on)
 		if err != nil {
 			return nil, fmt.Errorf("--on %s: %w", connstr.Redact(on), err)
@@ -79,6 +81,20 @@ func Parse(on string) (*Target, error) {
 		return &Target{size: n}, nil
 	}
 	return nil, fmt.Errorf("--on %s: expected %s", connstr.Redact(on), Usage)
+}
+
+// explicitPort matches a server's port. A single digit is more likely a number of servers, as in "real:3".
+var explicitPort = regexp.MustCompile(`:\d\d`)
+
+// isAddress reports whether a value without a scheme is clearly a connection string. A host name alone is not, because it may
+// be a misspelled keyword.
+func isAddress(on string) bool {
+	conn, err := connstr.Parse(on)
+	if err != nil {
+		return false
+	}
+	host, _, _ := net.SplitHostPort(conn.Servers[0]) // Parse has validated it
+	return explicitPort.MatchString(on) || host == "localhost" || net.ParseIP(host) != nil
 }
 
 // Real reports whether the target uses real servers.
