@@ -138,7 +138,9 @@ func (w *World) createTree(sess *zkclient.Session) error {
 	w.rt.Mu.Lock()
 	defer w.rt.Mu.Unlock()
 	w.rt.Epoch = time.Now()
-	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.SetUp}})
+	// The mark tells views that the state of the servers is inferred throughout; see traits.BoundsDeadlines.
+	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Inferred: true,
+		Work: trace.WorkInfo{What: trace.SetUp}})
 	for i, z := range znodes {
 		w.tree.AddExisting(z.Path, &stats[i], trace.NoNode)
 	}

@@ -3,6 +3,7 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
@@ -153,6 +154,9 @@ func (s *scanner) remainingZnodes(n trace.Node) []Fact {
 func (s *scanner) deadlineKind(n trace.Node) *Kind {
 	if s.servers.Replicated() {
 		return QuorumDeadline
+	}
+	if traits.BoundsDeadlines(s.trace) {
+		return UnknownDeadline
 	}
 	inTransit := slices.ContainsFunc(s.inFlight(), func(e trace.Event) bool {
 		return e.Node == n && s.isServer(e.Peer) && e.Msg.Class != trace.Hangup

@@ -116,6 +116,8 @@ func (s *Scene) describeEntry(i int) (lines []string) {
 	}
 	switch {
 	case e.Timer == nil:
+	case e.Timer.Left > 0 && e.Timer.isUpperBound:
+		lines = append(lines, msg.T("text.timer.within", "time", e.Timer.Label))
 	case e.Timer.Left > 0:
 		lines = append(lines, msg.T("text.timer", "time", e.Timer.Label))
 	case e.partial:

@@ -40,3 +40,13 @@ func Of(t *trace.Trace) *Traits {
 	}
 	return ZooKeeper
 }
+
+// BoundsDeadlines reports whether the session deadlines in t are only upper bounds, because they depend on the clocks of real
+// ZooKeeper servers. The trace of such a run begins with an inferred set-up.
+func BoundsDeadlines(t *trace.Trace) bool {
+	if !t.Kept() || t.Len() == 0 {
+		return false
+	}
+	first := t.Cursor().At(0)
+	return first.Inferred && first.Work.What == trace.SetUp
+}
