@@ -52,6 +52,10 @@ type forecast struct {
 // narrate adds the text of a "say", "conclude" or "predict" step to the trace, and withdraws it if its premise does not
 // hold. It also records the question of a "predict" step, and answers the open questions after a "conclude" step.
 func (r *runner) narrate(s *Step) {
+	if r.observer != nil {
+		r.observer.beginNarration()
+		defer func() { r.observer.endNarration(r.questionsSoFar()) }()
+	}
 	t, text := r.backend.Trace(), s.narration()
 	before := t.Len()
 	r.do(s, func() error { r.backend.Say(text); return nil })

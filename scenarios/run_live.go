@@ -2,7 +2,10 @@ package scenarios
 
 import (
 	"context"
+	"slices"
 	"sync"
+
+	"lockstep/trace"
 )
 
 // Live is a run on a [LiveBackend] that proceeds in the background and can be observed while it runs.
@@ -18,6 +21,11 @@ type Live struct {
 	parts  []Part     // as of the start of the latest one
 	final  *Recording // the complete run; valid once done is closed
 	err    error      // why the run did not complete; valid once done is closed
+
+	// narrating guards questions. The script holds it while it narrates, so that no snapshot has the text of a question
+	// without its choices. It is separate from mu, so that the script does not wait for a recording to be built.
+	narrating sync.Mutex
+	questions []AskedQuestion
 }
 
 // Follow starts running a plan in the background. The caller must not use the backend until the run is over, and
@@ -36,7 +44,7 @@ func Follow(ctx context.Context, p *Plan, b LiveBackend, seed uint64) *Live {
 	go func() {
 		defer close(l.done)
 		defer l.cancel()
-		result, err := runReportingParts(ctx, p, b, seed, l.setParts)
+		result, err := runObserved(ctx, p, b, seed, l)
 		switch {
 		case err != nil && ctx.Err() != nil:
 			l.err = &interruptedError{err}
@@ -53,6 +61,44 @@ func (l *Live) setParts(parts []Part) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.parts, l.latest = parts, nil
+}
+
+func (l *Live) beginNarration() { l.narrating.Lock() }
+
+func (l *Live) endNarration(questions []AskedQuestion) {
+	l.questions = questions
+	l.narrating.Unlock()
+}
+
+// snapshot returns the events so far, and the questions that they ask.
+func (l *Live) snapshot() (*trace.Trace, []AskedQuestion) {
+	l.narrating.Lock()
+	defer l.narrating.Unlock()
+	return l.backend.Snapshot(), l.questions
+}
+
+// questionsSoFar returns the questions of a run in progress. Only those that a "conclude" step has followed have an answer.
+func (r *runner) questionsSoFar() []AskedQuestion {
+	all := r.questions(&Result{})
+	for i, q := range r.questionStates {
+		if q.revealedAt > 0 {
+			all[i].Answer = q.answer.Answer
+			all[i].Withdrawn = all[i].Withdrawn || !q.question.offers(q.answer.Answer)
+		}
+	}
+	return all
+}
+
+// withdrawUnanswered returns a copy of the questions of a run that has stopped early, and so answers no more of them.
+func withdrawUnanswered(t *trace.Trace, questions []AskedQuestion) []AskedQuestion {
+	questions = slices.Clone(questions)
+	for i, q := range questions {
+		if q.Told == 0 || q.Withdrawn {
+			questions[i].Withdrawn = true
+			t.Withdraw(q.Event)
+		}
+	}
+	return questions
 }
 
 // An interruptedError reports that a run was stopped or its context was canceled.
@@ -72,7 +118,7 @@ func (l *Live) Stop() {
 
 // Look returns the run so far and reports whether it is over. If no event has occurred since the previous call, it
 // returns the same recording. If the run failed or was interrupted, it returns the partial recording along with the
-// error.
+// error. A question whose answer is not known yet has a nil Answer, and no step answers it.
 func (l *Live) Look() (rec *Recording, over bool, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -84,17 +130,18 @@ func (l *Live) Look() (rec *Recording, over bool, err error) {
 		over, err = true, l.err
 	default:
 	}
-	t := l.backend.Snapshot()
-	if l.latest == nil || l.latest.Trace.Len() < t.Len() {
-		l.latest = NewRecording(l.plan, computeResult(l.plan, staticSource{l.backend.Name(), l.backend.Timing(), t}, l.seed), t)
-		l.latest.Result.Parts = l.parts
-		l.latest.Result.isLive = true
+	t, questions := l.snapshot()
+	if l.latest != nil && l.latest.Trace.Len() == t.Len() && over == (l.latest.Stopped != nil) {
+		return l.latest, over, err
 	}
-	if err != nil && l.latest.Stopped == nil {
-		stopped := *l.latest
-		stopped.Stopped = err
-		stopped.judged = judgment{}
-		l.latest = &stopped
+	if over {
+		questions = withdrawUnanswered(t, questions)
 	}
+	result := computeResult(l.plan, staticSource{l.backend.Name(), l.backend.Timing(), t}, l.seed)
+	result.Parts = l.parts
+	result.isLive = true
+	l.latest = NewRecording(l.plan, result, t)
+	l.latest.Questions = questions
+	l.latest.Stopped = err
 	return l.latest, over, err
 }

@@ -3,11 +3,15 @@ package scenarios_test
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"lockstep/internal/real/backend"
 	"lockstep/internal/repotest/tracelaws"
+	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/scene"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
@@ -99,6 +103,57 @@ func TestLiveStop(t *testing.T) {
 	}
 	if again, _, _ := live.Look(); again != rec {
 		t.Error("got a new snapshot although no event occurred")
+	}
+}
+
+// A snapshot has the questions so far, and only the answers that the run has revealed.
+func TestLiveQuestions(t *testing.T) {
+	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	s, err := scenarios.Parse("ask.yaml", []byte(`
+title: T
+lock: queue
+processes: 2
+script:
+  - predict: {ask: "Who is first?", choices: [c1, c2], answer: = next_holder}
+  - start: c1
+  - until: c1 holds
+  - conclude: c1 is first.
+  - crash: c1
+  - predict: {ask: "Who is next?", choices: [c1, c2], answer: = next_holder}
+  - wait: 1h
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	live := scenarios.Follow(t.Context(), p, newRealBackend(t, p, e), 1)
+	defer live.Stop()
+	var rec *scenarios.Recording
+	waittest.Eventually(t, "both questions", func() bool {
+		rec, _, _ = live.Look()
+		return len(rec.Questions) == 2
+	})
+	var answered []int
+	for _, stop := range rec.Stops() {
+		answered = append(answered, stop.Answers...)
+	}
+	if rec.Questions[0].Answer != "c1" || rec.Questions[1].Withdrawn || !slices.Equal(answered, []int{0}) {
+		t.Errorf("the questions are %+v, and the steps answer %v", rec.Questions, answered)
+	}
+
+	c := rec.Trace.Cursor()
+	c.Seek(rec.Questions[1].Event)
+	if headline := scene.NewLayout(rec.Trace).At(c, 0).Headline; !strings.Contains(headline, "expires within") {
+		t.Errorf("the headline %q does not give the real deadline as an upper bound", headline)
+	}
+
+	live.Stop()
+	rec, _, _ = live.Look()
+	if rec.Questions[0].Withdrawn || !rec.Questions[1].Withdrawn {
+		t.Errorf("after an interruption, the questions are %+v, want only the open one withdrawn", rec.Questions)
 	}
 }
 

@@ -94,8 +94,8 @@ func (r *runner) beginPart(s *Step) {
 		r.narrate(s)
 	}
 	r.parts = partsState{begun: append(slices.Clip(r.parts.begun), part), start: start, skipped: len(r.skipped)}
-	if r.partHook != nil {
-		r.partHook(r.allParts())
+	if r.observer != nil {
+		r.observer.setParts(r.allParts())
 	}
 }
 
