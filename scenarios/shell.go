@@ -161,10 +161,10 @@ func (s *Shell) Trace() *trace.Trace { return s.run.backend.Trace() }
 
 func init() { shellui.Clock = func(shell any) trace.Time { return shell.(*Shell).now() } }
 
-// now returns the time of the session, which passes even without events.
+// now returns the simulated time or, on real servers, the time of the last event.
 func (s *Shell) now() trace.Time {
 	if s.Real() {
-		return s.run.clock.read(time.Now(), s.Trace().End())
+		return s.Trace().End()
 	}
 	return s.run.play.world.world.Now()
 }

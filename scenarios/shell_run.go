@@ -36,8 +36,7 @@ func (r *Recording) IsShell() bool { return r.Plan.Scenario.isShell }
 type shellRun struct {
 	plan    *Plan
 	backend Backend
-	play    *Play     // nil on real servers
-	clock   realClock // only on real servers
+	play    *Play // nil on real servers
 	clients map[string]*shellClient
 	entries []ShellEntry // one for each command so far
 	cursor  *trace.Cursor
