@@ -32,6 +32,7 @@ func open(t *testing.T, left, right *scenarios.Recording, opts Options) *driver 
 	t.Helper()
 	d := &driver{t: t, Model: New(left, right, opts)}
 	d.topologyVisible = false // topology_test.go covers the other view
+	d.askUnlessTelling()      // as when a comparison opens on its sequence diagrams
 	d.SetSize(120, 40)
 	d.run(d.Init())
 	return d

@@ -105,7 +105,7 @@ func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “8”. After c1's delete, every")
 	}
 	d := open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{})
-	d.press("right").wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText("step 2/") // these are asked at the first step
+	d.wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText("step 2/") // these are asked at the first step
 }
 
 // A skipped question can be answered until the run reveals the answer.
