@@ -15,7 +15,7 @@ import (
 // Minimum and maximum height of an explanation box, including its frame.
 const minExplanationHeight, maxExplanationHeight = 4, 7
 
-// drawExplanation renders the area below the runs in place of a chart, in at most h lines. At the last step it shows
+// drawExplanation renders the area below the sequence diagrams in place of a chart, in at most h lines. At the last step it shows
 // the results table, if that fits. Otherwise it explains each run's current step. It returns nil if there is no room or
 // nothing to show.
 func (m *Model) drawExplanation(h int) []string {
@@ -24,57 +24,11 @@ func (m *Model) drawExplanation(h int) []string {
 			return lines
 		}
 	}
-	if isThreeWay(m.sides) {
-		return m.drawNarration(h)
-	}
 	if h < minExplanationHeight || m.w < sideBySideWidth {
 		return nil
 	}
 	h = min(h, maxExplanationHeight)
 	return m.columns(func(s *side, w int) []string { return m.drawRunExplanation(s, w, h) })
-}
-
-// drawNarration explains the runs in one box of at most h lines. Runs that did not advance in this step are left out.
-func (m *Model) drawNarration(h int) []string {
-	var moved []*side
-	for i, s := range m.sides {
-		if m.hasAdvanced(i) {
-			moved = append(moved, s)
-		}
-	}
-	nameWidth := m.nameWidth()
-	h = min(h, max(maxExplanationHeight+1, m.h/4))
-	w, perRun := m.w-4-nameWidth, (h-2)/len(moved)
-	var lines []string
-	for _, s := range moved {
-		var text []string
-		if isThreeWay(m.sides) {
-			if text = m.verdicts(s, w); len(text) > perRun {
-				text = s.quiz.Results(m.look, w)
-			}
-		}
-		if m.topologyVisible && perRun > len(text) { // a sequence diagram would already show the narration
-			text = append(pane.NewWhy().View(m.moment(s), w, perRun-len(text)), text...)
-		}
-		name := s.paramValue()
-		for _, line := range text {
-			if strings.TrimSpace(line) != "" {
-				lines, name = append(lines, " "+m.look.Fit(m.look.Paint(look.Title, name), nameWidth)+line), ""
-			}
-		}
-	}
-	if !m.topologyVisible && len(lines) == 0 {
-		return nil
-	}
-	return m.look.Box(m.explanationTitle(), lines, m.w, h, false)
-}
-
-// nameWidth returns the width of the column that names the runs in their narration, including the gap after it.
-func (m *Model) nameWidth() (w int) {
-	for _, s := range m.sides {
-		w = max(w, look.Width(s.paramValue())+2)
-	}
-	return min(w, m.w/3)
 }
 
 func (m *Model) drawRunExplanation(s *side, w, h int) []string {
@@ -88,11 +42,8 @@ func (m *Model) drawResults(h int) []string {
 	rows := [][]string{{""}}
 	var results []*scenarios.Result
 	for _, s := range m.sides {
-		name := s.shortLabel()
-		if isThreeWay(m.sides) {
-			name = s.paramValue()
-		}
-		rows[0], results = append(rows[0], name), append(results, s.rec.Result)
+		rows[0] = append(rows[0], s.shortLabel())
+		results = append(results, s.rec.Result)
 	}
 	for _, f := range scenarios.Figures(results...) {
 		rows = append(rows, append([]string{f.Label}, f.Values...))
@@ -121,7 +72,7 @@ func (m *Model) drawResults(h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if isThreeWay(m.sides) || m.narrates() { // otherwise the status lines have the scores
+	if m.narrates() { // otherwise the status lines have the scores
 		for i, s := range m.sides {
 			name := " " + rows[0][1+i] + ": "
 			if scores := s.quiz.Results(m.look, m.w-3-look.Width(name)); len(scores) == 1 && len(lines)+3 <= h {

@@ -19,7 +19,7 @@ const (
 // narrates reports whether the area beneath the runs shows the pages of the step.
 func (m *Model) narrates() bool {
 	prefersChart := m.swapped && m.chartTakesTurns() && !m.atLastStep()
-	return m.topologyVisible && !m.chartHidden && !prefersChart && !isThreeWay(m.sides)
+	return m.topologyVisible && !m.chartHidden && !prefersChart
 }
 
 // chartTakesTurns reports whether there is a chart, and the window is too short to show it with the explanation.

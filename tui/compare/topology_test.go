@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 
@@ -16,6 +15,7 @@ func TestHerdAndQueueOpenOnTopology(t *testing.T) {
 	d.press("T").wantText("4 notifications")
 }
 
+// A third run gets a column like the others.
 func TestCompareThreeRuns(t *testing.T) {
 	sample.SkipIfShort(t)
 	redis, zookeeper := uitest.Record(t, "failover"), uitest.Record(t, "failover", "service", "zookeeper")
@@ -27,7 +27,7 @@ func TestCompareThreeRuns(t *testing.T) {
 			d.SetSize(size[0], size[1])
 			d.press(keys...)
 			asked := 0
-			for !d.atLastStep() {
+			for !d.atLastPage() {
 				if d.prompt != nil {
 					asked++
 					d.press("1", "enter")
@@ -40,9 +40,6 @@ func TestCompareThreeRuns(t *testing.T) {
 				}
 			}
 			d.wantText("max concurrent holders       2       1          1")
-			if d.topologyVisible && regexp.MustCompile("no (keys|znodes|rows or locks)").MatchString(d.View()) {
-				t.Errorf("the results stand under an empty picture:\n%s", d.View())
-			}
 			if asked != 3 || !d.AtEnd() {
 				t.Errorf("%v %v: %d questions, AtEnd = %v", size, keys, asked, d.AtEnd())
 			}
