@@ -3,6 +3,7 @@ package page_test
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -135,4 +136,18 @@ func TestCommandConfirmsBranch(t *testing.T) {
 	expect(b, countExpr(".confirm :is(code, button)"), 0)
 	visit("lesson=watchdog,move=81+do+release+c2", summary)
 	expect(b, visibleOffers+".length", 0) // it uses Redis
+}
+
+func TestRunWithoutServerHasNoOffer(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.navigate(serveSite(t, nil) + "challenge-no-lock.html")
+	b.awaitGame()
+	for moves := 1; !run(b, chromedp.Evaluate[bool](`document.body.matches(".won")`)); moves++ {
+		b.click("#hint", "")
+		b.click("#hint", "")
+		b.click("#choices .best", "")
+		b.awaitText("#score", "moves: "+strconv.Itoa(moves)+" ")
+	}
+	expect(b, countExpr(".confirm"), 0)
 }

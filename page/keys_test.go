@@ -91,3 +91,27 @@ func TestTwelveKeysOutsideLessons(t *testing.T) {
 	b.hit("s")
 	expect(b, `document.activeElement.id`, "lines")
 }
+
+func TestLessonTellsBeforeItAsks(t *testing.T) {
+	b := startBrowser(t)
+	rec := uitest.Record(t, "crash-ephemeral")
+	b.open(rec)
+	for range 2 {
+		b.awaitText("#why", rec.Plan.Scenario.Goal)
+		b.awaitText("#why", rec.Plan.Card.Means)
+		expect(b, countExpr("#why .choices"), 0)
+		b.hit(kb.ArrowRight)
+		b.awaitText("#why", rec.Questions[0].Ask)
+		b.hit(kb.ArrowLeft)
+	}
+	b.press(kb.ArrowRight+"1"+kb.Enter, 1)
+	expect(b, `$("recipe").textContent`, "Code")
+}
+
+func TestRightArrowStaysOnSummary(t *testing.T) {
+	b := startBrowser(t)
+	b.navigate(serveSite(t, nil) + "queue.html")
+	b.await(`navigation.onnavigate = e => { window.leaves ||= !e.destination.sameDocument; }, true`)
+	b.hit(strings.Repeat(kb.ArrowRight, 20))
+	expect(b, `place === card && run.lesson === "queue" && !window.leaves`, true)
+}

@@ -92,3 +92,19 @@ func TestOutputLeavesTheIntroductionOfATaskInView(t *testing.T) {
 	b.awaitText("#output", "but /app/host does")
 	b.await(uncovered(`document.querySelector("#output p")`) + " && " + uncovered(`document.querySelector("#output > :last-child > :last-child")`))
 }
+
+func TestQuestionLeavesNextInViewOnPhone(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startPhone(t)
+	for _, lesson := range []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "redis-failover"} {
+		for _, query := range []string{"", "?course"} {
+			b.navigate(site + lesson + ".html" + query)
+			b.await(`document.querySelector("#why div.choices") || (next(), false)`)
+			if hidden := run(b, chromedp.Evaluate[float64](`$("next").getBoundingClientRect().bottom + scrollY - innerHeight`)); hidden > 0 {
+				t.Errorf("%s%s: Next ends %.0f px below the screen", lesson, query, hidden)
+			}
+			b.await(inViewExpr("#why .choices > :last-child"))
+		}
+	}
+}

@@ -35,6 +35,9 @@ func For(rec *scenarios.Recording) *Offer {
 	if !service.Of(rec.Plan.Recipe.On).Tree || !ordered.Needed(rec.Plan, rec.Moves) {
 		return nil
 	}
+	if rec.Result.Requests["total"] == 0 { // a server would have no part in the run
+		return nil
+	}
 	if refusal, isRefused := errors.AsType[*ordered.Refusal](ordered.Check(rec)); isRefused {
 		return &Offer{Title: msg.T("title"), Text: msg.T("refused", "why", refusal.Text())}
 	}
