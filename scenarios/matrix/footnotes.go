@@ -3,8 +3,8 @@ package matrix
 import (
 	"slices"
 
-	"lockstep/internal/service/traits"
-	"lockstep/trace"
+	"lockstep/internal/service"
+	"lockstep/scenarios"
 )
 
 // A footnote marks a cell whose run lacks a part of its fault, so that the lock gets no credit for surviving that part.
@@ -19,24 +19,15 @@ var (
 )
 
 // footnoteFor returns the footnote for a run under a fault, or the zero footnote if the whole fault applies.
-func footnoteFor(fault string, t *trace.Trace) footnote {
+func footnoteFor(fault string, p *scenarios.Plan) footnote {
+	settings := service.Of(p.Recipe.On).Settings
 	switch {
-	case fault == "restart-blank" && traits.Of(t) != traits.Redis:
+	case fault == "restart-blank" && !slices.Contains(settings, "disk"):
 		return keptDisks
-	case fault == "leader-crash-unheard" && !hasReplica(t):
+	case fault == "leader-crash-unheard" && !slices.Contains(settings, "lag"):
 		return hadNoLag
 	}
 	return footnote{}
-}
-
-// hasReplica reports whether a run has Redis replicas, which the sentinels may have promoted by its end.
-func hasReplica(t *trace.Trace) bool {
-	for _, duty := range t.Head().Duties {
-		if duty.Kind == trace.Replica || duty.Kind == trace.Sentinel {
-			return true
-		}
-	}
-	return false
 }
 
 func (c *Cell) footnoteSuffix() string {

@@ -138,7 +138,7 @@ func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, see
 		Refused: r.Writes.Refused, Lost: countLost(w.Trace()),
 		UnheldMS: w.Trace().Summary().Unheld.Milliseconds(), Waiting: r.Waiting, Acquired: len(r.Acquired),
 		Requests: r.Requests["total"], failedAcquires: w.Trace().Summary().FailedAcquires,
-		footnote: footnoteFor(fault, w.Trace())}, nil
+		footnote: footnoteFor(fault, p)}, nil
 }
 
 // countLost returns the number of holders that had already lost the lock when they released it.
