@@ -36,6 +36,9 @@ var flightStyle string
 //go:embed page.css
 var pageStyle string
 
+//go:embed overview.css
+var overviewStyle string
+
 //go:embed board.css
 var boardStyle string
 
@@ -106,6 +109,8 @@ func pageData(ctx context.Context, rec *scenarios.Recording) (*facts.Run, error)
 		}
 		c := *comparison
 		c.Current = i
+		c.Overview = nil // the script takes this and the messages from the first run
+		other.Say = nil
 		other.Comparison = &c
 		run.Others = append(run.Others, other)
 	}
@@ -174,6 +179,9 @@ func writePage(ctx context.Context, w io.Writer, r *facts.Run, simulator, script
 		return fmt.Errorf("the page would be %d MB, but the limit is %d MB; use smaller parameter values", len(data)>>20, maxDataBytes>>20)
 	}
 	translation, extraPolicy, style, starter := "null", "", pageStyle, "null"
+	if r.Comparison != nil || simulator != noSimulator { // a playground can open any scenario
+		style += overviewStyle
+	}
 	screens := []*keys.Screen{keys.PagePlayer}
 	if simulator != noSimulator {
 		screens = append(screens, keys.PageMoves, keys.PageBoard, keys.PageEditor)

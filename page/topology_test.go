@@ -76,6 +76,7 @@ func TestSummaryShowsItsStep(t *testing.T) {
 // checkFailoverComparison steps through the failover lesson for every service, on a page that has no simulator.
 func (b *browser) checkFailoverComparison() {
 	b.open(uitest.Record(b, "failover"))
+	b.do(chromedp.KeyEvent("1")) // leave the overview for its first run
 	var results []*scenarios.Result
 	for _, service := range []string{"redis", "zookeeper", "database"} {
 		rec := uitest.Record(b, "failover", "service", service)

@@ -28,7 +28,7 @@ type readmePicture struct {
 
 var readmePictures = []readmePicture{
 	{"terminal", "lockstep play queue", 6, "lock-4", openLessonApp("queue")},
-	{"herd-vs-queue", "lockstep compare herd queue --tui", 7, "◆ c5", openHerdAndQueue},
+	{"herd-vs-queue", "lockstep compare herd queue --tui", 6, "◆ c5", openHerdAndQueue},
 	{"failover", "lockstep play failover", 6, "! c2", openLessonApp("failover")},
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/scene/overview"
 	"lockstep/scenarios"
 )
 
@@ -16,6 +17,32 @@ type Comparison struct {
 	Links   []string   `json:"links"`   // link to the run for each value
 	Current int        `json:"current"` // index of this run in Values and Links
 	Rows    [][]string `json:"rows"`    // each row is a label followed by one result for each of Values
+
+	Overview *overviewData `json:"overview,omitempty"` // nil if there are too few runs
+}
+
+// overviewData is the part of a comparison that js/overview.js shows.
+type overviewData struct {
+	*overview.Overview
+	Opens  bool              `json:"opens,omitempty"` // the page starts with the overview
+	Labels map[string]string `json:"labels"`
+}
+
+var overviewText = i18n.Area("overview")
+
+func newOverviewData(rec *scenarios.Recording, runs []*scenarios.Recording) *overviewData {
+	if len(runs) < overview.MinRuns {
+		return nil
+	}
+	return &overviewData{
+		Overview: overview.New(runs),
+		Opens:    !overview.SelectsOneRun(rec.Plan),
+		Labels: map[string]string{
+			"all":        overviewText.T("all"),
+			"legend":     overviewText.T("legend.servers") + " ★ " + overviewText.T("legend.writes"),
+			"prediction": overviewText.T("outcome.prediction"),
+		},
+	}
 }
 
 // Compare reruns the scenario of rec with the alternative values of its compared parameter. It returns the results and
@@ -49,7 +76,7 @@ func Compare(ctx context.Context, rec *scenarios.Recording, progress func(events
 	slices.SortStableFunc(runs, func(a, b *scenarios.Recording) int {
 		return slices.Index(order, value(a)) - slices.Index(order, value(b))
 	})
-	c := &Comparison{Param: s.Beside, Current: slices.Index(runs, rec)}
+	c := &Comparison{Param: s.Beside, Current: slices.Index(runs, rec), Overview: newOverviewData(rec, runs)}
 	var results []*scenarios.Result
 	for _, r := range runs {
 		link, err := r.Link(0)

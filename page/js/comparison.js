@@ -4,8 +4,15 @@ import { html } from "./dom.js";
 
 /**
  * facts.Comparison in Go.
- * @typedef {{param: string, values: string[], links: string[], current: number, rows: string[][]}} Comparison
+ * @typedef {{param: string, values: string[], links: string[], current: number, rows: string[][],
+ *   overview?: import("./overview-view.js").Overview}} Comparison
  */
+
+/** @param {number} screen of the overview, counting from 1 */
+export const overviewStep = screen => `all-${screen}`;
+
+/** @type {(comparison: Comparison | undefined, step: string | number) => boolean} */
+export const isOverviewStep = (comparison, step) => Boolean(comparison?.overview) && /^all-\d+$/.test(String(step));
 
 /**
  * Returns the link of the run that follows the current one, if there is one.
@@ -16,8 +23,9 @@ export const nextRun = comparison => comparison?.links[comparison.current + 1];
 /** @param {Comparison | undefined} comparison */
 export function comparisonTabs(comparison) {
   if (!comparison) return [];
-  const { values, links, current } = comparison;
-  return values.map((value, i) => html("a", { href: `#${links[i]}`, "aria-current": String(i === current) }, value));
+  const { values, links, current, overview } = comparison;
+  const tabs = values.map((value, i) => html("a", { href: `#${links[i]}`, "aria-current": String(i === current) }, value));
+  return overview ? [html("a", { href: `#${links[current]},step=${overviewStep(1)}` }, overview.labels.all), ...tabs] : tabs;
 }
 
 /**

@@ -52,7 +52,7 @@ func (m *Model) heading(run int, row overview.Row, details string) string {
 	case row.Alarm:
 		status = " " + chrome.Fill(m.look, look.Bad, " "+row.Status+" ")
 	case row.Status != "":
-		status = " " + m.look.Paint(look.Waiter, row.Status)
+		status = " " + m.look.Paint(look.Bad, row.Status)
 	}
 	rule := strings.Repeat(m.look.Signs.Horizontal, max(0, m.w-1-look.Width(left+status)))
 	return left + m.look.Paint(look.Faint, rule) + status

@@ -1,0 +1,62 @@
+package page_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/internal/scene/overview"
+	"lockstep/page/facts"
+	"lockstep/tui/uitest"
+)
+
+func TestFailoverOpensOnItsOverview(t *testing.T) {
+	t.Parallel()
+	rec := uitest.Record(t, "failover")
+	_, runs, err := facts.Compare(t.Context(), rec, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := startBrowser(t)
+	b.do(chromedp.EmulateViewport(390, 844))
+	b.open(rec)
+	for i, screen := range overview.New(runs).Screens {
+		b.awaitText("#all output", fmt.Sprintf("%d / 9 · %s s", i+1, screen.At))
+		for _, note := range screen.Notes {
+			b.awaitText(".remarks", note.Text)
+		}
+		expect(b, `document.documentElement.scrollHeight <= innerHeight && document.documentElement.scrollWidth <= innerWidth`, true)
+		if screen.Asks {
+			expect(b, countExpr(".has-lock"), 5)
+			b.hit("213")
+		} else {
+			b.hit(kb.ArrowRight)
+		}
+	}
+	b.awaitText("#all output", "9 / 9")
+	for _, row := range []string{"the lock survived NO yes yes", "your prediction ✓ 2 ✓ 1 ✗ 3 (was 1)"} {
+		if table := b.text("#all table"); !strings.Contains(table, row) {
+			t.Errorf("the table lacks %q: %s", row, table)
+		}
+	}
+
+	// A released link names a step of the Redis run.
+	expect(b, `clearTimeout(resting), location.hash = "lesson=failover,step=9", true`, true)
+	b.awaitStep(8)
+	expect(b, countExpr("#all"), 0)
+	expect(b, `clearTimeout(resting), document.querySelector("#variants a").click(), true`, true)
+	b.awaitText("#all output", "1 / 9")
+}
+
+func TestComparisonHeaderFitsAPhone(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.do(chromedp.EmulateViewport(390, 844))
+	b.navigate(serveSite(t, nil) + "index.html#compare")
+	b.await(`document.querySelector("#compare.open")`)
+	const gap = `document.querySelector("#languages").getBoundingClientRect().left - document.querySelector(".home").getBoundingClientRect().right`
+	expect(b, gap+" >= 8", true)
+}
