@@ -65,6 +65,7 @@ type Server struct {
 	Name    string `json:"name"`
 	Role    string `json:"role,omitempty"`
 	Copy    string `json:"copy"` // says whose lock it stores, if any
+	Brief   string `json:"-"`    // a shorter form of Copy
 	HasLock bool   `json:"hasLock,omitempty"`
 	Writes  bool   `json:"writes,omitempty"` // it accepts writes
 	Down    bool   `json:"down,omitempty"`

@@ -50,10 +50,13 @@ func (r *run) server(s scene.Server) Server {
 	switch len(clients) {
 	case 0:
 		server.Copy = msg.T("copy.none")
+		server.Brief = "-"
 	case 1:
 		server.Copy = msg.T("copy.one", "who", r.list(clients))
+		server.Brief = r.list(clients)
 	default:
 		server.Copy = msg.T("copy.shared", "n", len(clients))
+		server.Brief = r.list(clients[:1]) + "+"
 	}
 	return server
 }

@@ -100,6 +100,9 @@ func (m *Model) serverName(s overview.Server) string {
 
 // contents draws a line of w cells inside a server. The server is filled if it has the lock.
 func (m *Model) contents(s overview.Server, text string, w int) string {
+	if look.Width(text) > w {
+		text = s.Brief
+	}
 	if text != "" && look.Width(text)+4 <= w {
 		text = " " + text + " "
 	}

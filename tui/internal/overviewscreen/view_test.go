@@ -60,6 +60,29 @@ func TestNothingIsCut(t *testing.T) {
 	}
 }
 
+func TestFiveServersFit(t *testing.T) {
+	s, err := scenarios.Parse("five.yaml", []byte(`
+params: {kind: {default: herd, oneof: [herd, queue, redlock]}}
+beside: kind
+processes: 2
+world: {servers: 5}
+lock: = kind
+job: {hold: 1s}
+script: [{start: all}, {until: ended}]
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var runs []*scenarios.Recording
+	for _, kind := range []string{"herd", "queue", "redlock"} {
+		runs = append(runs, uitest.RecordScenario(t, s, "kind", kind))
+	}
+	screens := strings.Join(open(runs, look.Unicode, 80, 24).allScreens(), "\n")
+	if strings.Contains(screens, "…") || !strings.Contains(screens, "zk5[█ c1 ██]") {
+		t.Errorf("the servers do not fit:\n%s", screens)
+	}
+}
+
 func TestASCII(t *testing.T) {
 	for _, screen := range open(failoverRuns(t), look.ASCII, 80, 24).allScreens() {
 		if strings.ContainsFunc(screen, func(r rune) bool { return r > unicode.MaxASCII }) {
