@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -163,7 +164,7 @@ func (r *run) describeSurvivors() string {
 
 // isPromotion reports whether the sentinels have replaced the master.
 func (m moment) isPromotion() bool {
-	return m.kind == resumed && view.HaveKeys(m.run.trace) && m.run.outage.successor != m.run.outage.server
+	return m.kind == resumed && !traits.Of(m.run.trace).Tree && m.run.outage.successor != m.run.outage.server
 }
 
 func (m moment) describeSuccessor() string {
@@ -185,7 +186,7 @@ func (r *run) outageLength() time.Duration {
 func (r *run) describeFate() string {
 	who := r.trace.Name(r.outage.holder)
 	holder := r.cursor.State().Procs[r.outage.holder]
-	mustReconnect := !view.HaveKeys(r.trace) && holder.IsHolder() && isOffline(holder)
+	mustReconnect := traits.Of(r.trace).Sessions && holder.IsHolder() && isOffline(holder)
 	switch {
 	case r.outage.fate == unknown:
 		return ""

@@ -189,7 +189,7 @@ func owners(c *trace.Cursor, server trace.Node) (clients []trace.Node) {
 	v := view.At(c)
 	v.Servers().Shown = server
 	for _, claim := range v.Claims() {
-		if claim.First && !view.HaveKeys(c.Trace()) {
+		if claim.First && traits.Of(c.Trace()).Tree {
 			clients = append(clients, claim.Owner)
 		}
 	}
