@@ -68,7 +68,7 @@ func (seats *seating) graph(s *scene.Scene, row rect) *graph {
 		channel: rect{row.x, below, row.w, seats.clients[0].y - below},
 	}
 	g.border = g.channel.h - 2
-	private := seats.privateSpots(s)
+	private := seats.privateSpots(s, row.h < boxHeight)
 	spots := append(seats.sharedSpots(s, len(private) > 0), private...)
 	if most := (row.w + 1) / (minEntryWidth + 1); len(spots) > most {
 		row.w -= look.Width(hiddenLabel(len(spots)))
@@ -118,7 +118,7 @@ func (seats *seating) sharedSpots(s *scene.Scene, hasQueue bool) (spots []spot) 
 
 // privateSpots returns the spots of the private entries, from left to right. They are above the owners, but the znodes of a
 // queue exchange their spots to be in order.
-func (seats *seating) privateSpots(s *scene.Scene) []spot {
+func (seats *seating) privateSpots(s *scene.Scene, areBars bool) []spot {
 	columnOf := func(entry int) int { return min(s.Entries[entry].Slot, len(seats.columns)-1) }
 	places := privatePlaces(s)
 	inColumn := make([]int, len(seats.columns))
@@ -130,6 +130,10 @@ func (seats *seating) privateSpots(s *scene.Scene) []spot {
 	for at, entry := range s.InQueueOrder(places) {
 		column := columnOf(places[at])
 		spots[at] = spot{entry, seats.columns[column].center(), widthIn(room/inColumn[column], s.Entries[entry])}
+		// A bar can drop its brackets. Widening it would push it away from its owner, and tangle the wires.
+		if own := room/inColumn[column] - 1; areBars && look.Width(s.Entries[entry].Name) <= own {
+			spots[at].width = min(spots[at].width, own)
+		}
 	}
 	return spots
 }
