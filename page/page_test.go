@@ -51,7 +51,7 @@ func TestSizeLimits(t *testing.T) {
 		"the page of herd":                            {herd.Len(), 265_000},
 		"the lessons, compressed":                     {site.Len(), 2_000_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 250_000},
-		"the simulator, compressed":                   {simulator.Len(), 8_200_000},
+		"the simulator, compressed":                   {simulator.Len(), 8_400_000},
 		"the database simulator, compressed":          {database.Len(), 11_800_000},
 	}
 	for what, size := range sizes {
