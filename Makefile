@@ -138,7 +138,7 @@ golden:
 
 # screens regenerates the screen captures in docs/screens.md, and the READMEs' pictures.
 screens:
-	go test ./tui -run '^Test(ScreensDoc|ReadmeScreen)IsUpToDate$$' -count=1 -update
+	go test ./tui -run '^Test(ScreensDocIsUpToDate|ReadmeScreenIsUpToDate|Storyboards)$$' -count=1 -update
 
 # comparison regenerates docs/comparison.md by running every lock against every fault.
 comparison:

@@ -192,8 +192,8 @@ func (s site) writeVariants(ctx context.Context, suffix string) error {
 	return nil
 }
 
-// definingSteps returns the step that defines each of a lesson's terms, counting from 1. As in the terminal, the lesson's
-// own term is left to the summary.
+// definingSteps returns the step that defines each of a lesson's terms, counting from 1. The lesson's own term is left to
+// its opening and its summary.
 func definingSteps(rec *scenarios.Recording) map[string]int {
 	steps := map[string]int{}
 	if rec == nil {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/scene"
 	"lockstep/tui/uitest"
 )
 
@@ -114,4 +115,18 @@ func TestRightArrowStaysOnSummary(t *testing.T) {
 	b.await(`navigation.onnavigate = e => { window.leaves ||= !e.destination.sameDocument; }, true`)
 	b.hit(strings.Repeat(kb.ArrowRight, 20))
 	expect(b, `place === card && run.lesson === "queue" && !window.leaves`, true)
+}
+
+// The evidence of multi-lock is gone by the end of the step that concludes it.
+func TestSummaryShowsMomentOfConclusion(t *testing.T) {
+	b := startBrowser(t)
+	rec := uitest.Record(t, "multi-lock")
+	event, _ := rec.Conclusion()
+	c := rec.Trace.Cursor()
+	c.Seek(event + 1)
+	headline := scene.NewLayout(rec.Trace).At(c, event).Headline
+	showsHeadline := `document.querySelector("svg.scene").ariaLabel.includes(` + strconv.Quote(headline) + `)`
+	b.open(rec)
+	expect(b, `go(run.topology.key.step), `+showsHeadline, false)
+	expect(b, `go(card), `+showsHeadline, true)
 }

@@ -83,6 +83,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 	switch action.Key {
 	case "say", "conclude":
 		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.Key == "conclude"
+		b.concludes = b.concludes || s.Concludes
 		s.premise = b.premise(blocks)
 		s.report = b.reportMark(blocks[reportKey])
 	case "part":

@@ -8,7 +8,6 @@ import (
 
 	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
-	"lockstep/internal/cmdline"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/terminal"
 )
@@ -39,8 +38,7 @@ func (a *App) commandThatOpens(link string) string {
 	case isActive[*shellScreen](a):
 		subcommand = "shell"
 	}
-	shell := cmdline.Current()
-	return shell.Runnable("lockstep " + shell.Join(subcommand, link))
+	return lockstepCommand(subcommand, link)
 }
 
 // printCopied prints the latest copied text, in case the terminal did not set the clipboard.

@@ -79,7 +79,10 @@ func TestEscapeAsksNothingOnTheLastScreen(t *testing.T) {
 		d.expectText("esc to lesson")
 		d.press("esc", "You are back where you left this run.")
 		d.press("esc", "There is no screen to go back to.")
-		d.press("q", "You have unsaved branches.")
+		d.press("q")
+		if len(d.leftBranches) != 1 {
+			t.Errorf("after %s, the branches to reopen are %v", keys, d.leftBranches)
+		}
 	}
 
 	d := &driver{t, newApp(t.Context(), Options{}), false}

@@ -20,7 +20,7 @@ func TestFirstLaunchDefinesTerms(t *testing.T) {
 	d.press("right", "step 2/", "znode: A node")
 	d = startBrowser(t, opts)
 	d.press("enter", "step 1/")
-	d.press("right", "new: znode")
+	d.press("right", "i explains “znode”")
 	if strings.Contains(d.text(), "znode: A node") {
 		t.Error("the second launch repeats the definitions")
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"text/template"
 
+	"github.com/aymanbagabas/go-udiff"
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/keys"
@@ -19,7 +20,7 @@ import (
 	"lockstep/tui/uitest"
 )
 
-var update = flag.Bool("update", false, "regenerate docs/screens.md and the screens of the READMEs")
+var update = flag.Bool("update", false, "regenerate docs/screens.md, the storyboards and the screens of the READMEs")
 
 // A capture describes a screen that docs/screens.md may show: the keys that lead to it and the text that it must contain.
 type capture struct {
@@ -44,35 +45,6 @@ var captures = []capture{
 		80, 24, launchHerd, append(rightKeys(6), "8", "enter", "T"), []string{"sequence diagram", "◁┄"},
 	},
 	{
-		"step",
-		80, 24, launchHerd, rightKeys(4), []string{"c2 watches lock-node"},
-	},
-	{
-		"repeated-steps",
-		80, 24, launchHerd, rightKeys(5), []string{"c3, c4 and c5 get NodeExists"},
-	},
-	{
-		"question",
-		80, 24, launchHerd, rightKeys(6), []string{"what do you think?", "How many requests will this one release"},
-	},
-	{
-		"answer",
-		80, 24, launchHerd, append(rightKeys(6), "8", "enter", "right", "right"), []string{"notifications were unnecessary", "✓ Correct: “8”."},
-	},
-	{
-		"summary",
-		80, 24, launchHerd, []string{"right", "right", "end"}, []string{"HERD EFFECT", "enter continue the course"},
-	},
-	{
-		"your-turn",
-		80, 24, launchPlay("crash-persistent"), []string{"3", "enter"}, []string{"Your turn: press f, then c"},
-	},
-	{
-		"ephemeral",
-		80, 24, launchPlay("crash-ephemeral"), []string{"2", "enter", "T", "f", "c", "right", "right", "right", "right", "right"},
-		[]string{"With an ephemeral znode"},
-	},
-	{
 		"paths",
 		80, 24, firstLaunch, []string{"l", "m"}, []string{"Waiting for a lock", "One hour, if you are new to distributed locks"},
 	},
@@ -93,16 +65,8 @@ var captures = []capture{
 		80, 24, launchPlay("sorted-by-name"), []string{"V"}, []string{"holding the lock: ", "←/→ move"},
 	},
 	{
-		"compare-quiz",
-		80, 24, launchPlay("failover"), append(rightKeys(2), "2"), []string{"Redis       1  [2]  3", "▸ ZooKeeper"},
-	},
-	{
 		"compare",
 		120, 40, launchCompare("herd", "queue"), []string{"n", "n", "8", "enter", "2", "enter", "n", "n", "left"}, []string{"4 notifications, 1 wins, 3 lose", "c2 gets the lock", "queue is cheaper from here on"},
-	},
-	{
-		"stale-holder",
-		100, 30, launchPlay("session-expiry"), []string{"v", "esc", "v"}, []string{"c1 and c2 now think"},
 	},
 	{
 		"redis-failover",
@@ -221,6 +185,6 @@ func checkGolden(t *testing.T, file string, want []byte) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Errorf("%s is out of date; run make screens", file)
+		t.Errorf("%s is out of date; run make screens:\n%s", file, udiff.Unified(file, "now", string(got), string(want)))
 	}
 }

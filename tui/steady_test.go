@@ -112,7 +112,6 @@ func TestCourseShowsOnlyWhatItHasIntroduced(t *testing.T) {
 		{"watch.crash-ephemeral", []string{"▇", "╭ sequence diagram", "✗ c1"}, []string{"Your turn", "f what if", "╭ queue", "╭ znodes", "╭ sessions"}},
 		{"watch.queue", []string{"╭ queue", "s code"}, []string{"f what if"}},
 		{"watch.session-expiry", []string{"f what if", "╭ sequence diagram"}, nil},
-		{"watch.redis-failover", []string{"Your turn"}, nil},
 	} {
 		seen := open(c.id).finish()
 		for _, text := range slices.Concat(c.shown, c.hidden) {

@@ -98,7 +98,7 @@ func challengeText(t *testing.T, name string) []string {
 
 func TestTermsAreIntroducedOnceBeforeUse(t *testing.T) {
 	for key := range i18n.Area("glossary").All() {
-		if !strings.HasSuffix(key, ".means") && termPatterns[key] == "" {
+		if !strings.Contains(key, ".") && termPatterns[key] == "" {
 			t.Errorf("the glossary term %s has no pattern", key)
 		}
 	}
@@ -129,25 +129,6 @@ func TestTermsAreIntroducedOnceBeforeUse(t *testing.T) {
 			checkText(it.ID(), texts...)
 		}
 		checkText(c.Name, c.Learned()...)
-	}
-}
-
-// A lesson shows a definition only at a step that uses the term, so it cannot introduce any other.
-func TestLessonsDefineTheirTerms(t *testing.T) {
-	for _, it := range course.Items() {
-		if it.Kind != course.Watch {
-			continue
-		}
-		var values []string
-		for name, value := range it.Set {
-			values = append(values, name, value)
-		}
-		terms := told.Terms(uitest.Record(t, it.Name, values...))
-		for _, d := range it.Definitions() {
-			if !slices.ContainsFunc(terms, func(term told.Term) bool { return strings.EqualFold(term.Name, d.Name) && term.First != told.Never }) {
-				t.Errorf("no step of %s defines %s", it.ID(), d.Name)
-			}
-		}
 	}
 }
 

@@ -19,7 +19,6 @@ import (
 	"lockstep/internal/limits"
 	"lockstep/internal/parts"
 	"lockstep/internal/scene"
-	"lockstep/internal/scene/keystep"
 	"lockstep/internal/scene/svg"
 	"lockstep/internal/steptime"
 	"lockstep/page/internal/confirm"
@@ -86,21 +85,6 @@ type topology struct {
 	Narrow *svg.Film `json:"narrow"`
 	Lines  *[]Line   `json:"lines"` // the distinct lines of the panes of all moments
 	Key    *keyStep  `json:"key,omitempty"`
-}
-
-// A keyStep is the frame that the page shows with the summary.
-type keyStep struct {
-	Step    int    `json:"step"` // counting from 0
-	Caption string `json:"caption"`
-}
-
-// keyStepOf returns the step that the summary is about. A confirmed run has none, because its summary is the verdict on its end.
-func keyStepOf(rec *scenarios.Recording) *keyStep {
-	if rec.Result.Verdict != nil {
-		return nil
-	}
-	key := keystep.Of(rec)
-	return &keyStep{key.Index, key.Caption()}
 }
 
 type column struct {
@@ -257,7 +241,9 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	moving := picture.New(rec.Trace, svg.Wide)
 	within := newMomentEncoder(rec)
 	r.Lesson = plan.Scenario.Lesson()
-	r.Topology = &topology{moving.Wide, moving.Narrow, &within.lines, keyStepOf(rec)}
+	r.Topology = &topology{Wide: moving.Wide, Narrow: moving.Narrow, Lines: &within.lines}
+	key := keyStepOf(rec)
+	r.Topology.Key = key
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
 	for i, at := range t.Steps() {
@@ -267,6 +253,9 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Steps = append(r.Steps, enc.encodeStep(at))
 		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
+		if key != nil && key.Step == i && key.events.N < at.N {
+			key.Moment = new(within.encodeEvents(at, key.events.N)[key.events.N])
+		}
 		shown = at.N
 		if i == len(steps)-1 {
 			for _, p := range at.Panes {
@@ -274,6 +263,9 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			}
 			r.markKeyEvents(at.Moment, steps)
 		}
+	}
+	if key != nil && key.Moment != nil {
+		key.addFrame(moving, layout, rec.Trace)
 	}
 	for i, q := range rec.Questions {
 		if q.Withdrawn {

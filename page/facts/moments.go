@@ -66,6 +66,11 @@ func (enc *momentEncoder) encode(s told.Step, frame *svg.Frame) map[int]moment {
 	if events == nil {
 		return nil
 	}
+	return enc.encodeEvents(s, events...)
+}
+
+// encodeEvents returns the moment before each of the given events of a step.
+func (enc *momentEncoder) encodeEvents(s told.Step, events ...int) map[int]moment {
 	slices.Sort(events)
 	finalPanes, finalCode := paneLines(s.Panes, s.Moment), positionsAt(s.Moment)
 	moments := map[int]moment{}

@@ -61,7 +61,7 @@ expect:
 card:
   term: Child watch
   means: A watch that fires when a child of a znode is created or deleted. If every waiter sets one, each arrival and each release wakes them all.
-  result: It took {{watch_events}} wakeups to pass the lock along {{n}} clients.
+  result: It took {{watch_events}} notifications to pass the lock along {{n}} clients.
   saw: "{{watch_events}} notifications, {{in_vain}} unnecessary, {{requests.total}} requests"
   when: n > 1
   next: crash-persistent

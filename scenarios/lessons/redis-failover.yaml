@@ -35,7 +35,7 @@ world:
   down_after: = down_after
 lock: "= wait ? 'redis-wait' : 'redis'"
 script:
-  - say: Here r2 lags by {{lag}}. If r1 crashes, the sentinels will make r2 the master.
+  - say: The lock is a key on the master, r1. Its replica, r2, lags by {{lag}}, and takes over if r1 crashes.
   - wait: 100ms
   - start: A
   - until: A holds
@@ -63,5 +63,5 @@ expect:
 card:
   term: Asynchronous replication
   means: The master acknowledges a write before its replicas receive it. If the master crashes in between, an acknowledged write can be lost.
-  saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
+  saw: "{{overlap_ms > 0 ? 'two clients thought they held the lock, for ' + string(overlap_ms * duration('1ms')) : 'the lock never had more than one holder'}}"
   next: {wait: true}

@@ -11,8 +11,8 @@ import (
 	"lockstep/tui/told"
 )
 
-// openAbout shows the lesson's text and sources for users who are new to ZooKeeper or Redis. The terms introduced in
-// the current step come first, and the glossary of the whole run comes last.
+// openAbout shows the lesson's text and sources for users who are new to ZooKeeper or Redis. The term introduced in
+// the current step comes first, and the glossary of the whole run comes last.
 func openAbout(m *Model) tea.Cmd {
 	m.pause()
 	lesson, terms := prose.New(m.look), prose.New(m.look)
@@ -28,8 +28,8 @@ func openAbout(m *Model) tea.Cmd {
 			}
 		}
 		b := m.currentBranch()
-		addGlossary("about.new", m.newTerms())
-		if len(lines) > 0 {
+		if term, ok := m.newTerm(); ok {
+			addGlossary("about.new", []told.Term{term})
 			lines = append(lines, "")
 		}
 		if m.Recording().Result.Verdict.EndsAtDifference() {

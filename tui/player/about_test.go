@@ -15,13 +15,6 @@ func TestAboutShowsTextAndGlossary(t *testing.T) {
 	openLesson(t, "redis-lock", Options{NoQuiz: true}).press("i", "G").expect("Lease: ", "time to live (TTL): ").expectAbsent("znode:", "sentinel:")
 }
 
-// The explanation names the terms that a step introduces, and the key that explains them.
-func TestNewTermsHint(t *testing.T) {
-	d := openLesson(t, "herd", Options{NoQuiz: true})
-	d.stepUntil("watch, session (i explains)")
-	d.expect("○ waits for c1").press("right").expectAbsent("watch, session (i explains)")
-}
-
 func TestLessonTermComesFirst(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		b := openLesson(t, lesson, Options{NoQuiz: true}).m.currentBranch()

@@ -20,7 +20,7 @@ func TestLostUpdateIsVisible(t *testing.T) {
 			t.Errorf("the explanation omits the lost update:\n%s", d.screen())
 		}
 		d.press("end").expect("╭ FENCING", "✗ balance 150, should be 170",
-			"without fencing: rejected writes 0, balance 150, amount lost 20", "   with fencing: rejected writes 1, balance 120, amount lost  0",
+			"Without fencing: rejected writes 0, balance 150, amount lost 20", "   With fencing: rejected writes 1, balance 120, amount lost  0",
 			"enter run again with fenced=true").expectAbsent(" e run with")
 		d.press("e").press("enter")
 		if len(d.sent) != 1 {

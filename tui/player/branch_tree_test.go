@@ -176,18 +176,6 @@ func TestLinkRestoresBranch(t *testing.T) {
 	}
 }
 
-func TestQuitConfirmsUnsavedBranches(t *testing.T) {
-	d := atFirstHolder(t).crashHolder()
-	d.press("q").expect("You have unsaved branches.").press("n").expectAbsent("╭ confirm")
-	if len(d.sent) != 0 {
-		t.Fatal("n quit the player")
-	}
-	d.press("q", "y")
-	if len(d.sent) != 1 {
-		t.Error("y did not quit the player")
-	}
-}
-
 func TestCanceledJobAddsNoBranch(t *testing.T) {
 	d := atFirstHolder(t)
 	cmd := d.m.enterBranch(scenarios.Move{At: d.m.currentBranch().eventCount(), Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}})

@@ -12,5 +12,6 @@ func TestGrantedTimeoutIsExplained(t *testing.T) {
 	if !strings.Contains(flatten(d.screen()), want) {
 		t.Errorf("the first screen lacks %q:\n%s", want, d.screen())
 	}
-	d.expect("3  more than the timeout") // the notice covers no choice
+	d.press("right").m.Notify(want)
+	d.expect("3  never") // the notice covers no choice
 }

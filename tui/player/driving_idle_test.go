@@ -75,3 +75,13 @@ func TestIdleRunAnnouncesExactlyTheFailoversThatFollow(t *testing.T) {
 		})
 	}
 }
+
+func TestRightArrowReachesTheFailover(t *testing.T) {
+	d := afterRedisFaults(t, "crash r1")
+	d.expectSentences("a failover is due", "Press → to see it.").expectAbsent("idle")
+	d.press("right", "right").expectSentences("r2 is promoted to master.")
+	d.stepToEnd().press("right", "right").expect("The run is idle here.")
+	if moves := moveNames(d.m.Recording()); len(moves) != 3 {
+		t.Errorf("moves = %q, want only one after the crash", moves)
+	}
+}

@@ -64,6 +64,6 @@ func (e *editor) leave(m *Model) tea.Cmd {
 	if !e.isModified() {
 		return e.close(m)
 	}
-	m.overlay = &confirmDialog{m.phrase("lock.discard"), e.close, e}
+	m.overlay = &confirmDialog{text: m.phrase("lock.discard"), onConfirm: e.close, previous: e}
 	return nil
 }

@@ -28,7 +28,7 @@ type playbackTick struct{ id int }
 // four words per second at normal speed.
 func (m *Model) stepDuration() time.Duration {
 	const wordsPerSecond = 4
-	text := m.explanation.Text(m.moment()) + " " + strings.Join(m.userPrompts(m.w), " ")
+	text := strings.Join(m.stepText(m.w), " ")
 	return speeds[m.speed].step * time.Duration(wordsPerSecond+i18n.WordCount(text)) / wordsPerSecond
 }
 

@@ -13,7 +13,7 @@ import (
 func TestCorrectPrediction(t *testing.T) {
 	d := openLesson(t, "queue", Options{}, "n", "3")
 	d.press("n", "n").expect("what do you think?", "Suppose that the last client is the fastest. When c1 releases the lock,", "which client gets it", "1  any of them", "2  c2")
-	d.press("2", "enter").expectAbsent("what do you think?").expect("c1 releases", "You answered “c2”.")
+	d.press("2", "enter").expectAbsent("what do you think?").expect("c1 releases").expectAbsent("You answered")
 	d.press("right").expect("c2 has the lowest sequence number, 1. c2 now holds the", "✓ Correct: “c2”.", "Only the client that watches c1's znode is notified", "quiz 1 of 1")
 	d.press("right").expectAbsent("You answered")
 	d.press("end").expect("Correct predictions: 1 of 1.")
@@ -94,8 +94,8 @@ func TestStepAfterQuestionShowsEvent(t *testing.T) {
 
 // Injecting the scripted fault continues the same run, and any other fault creates a branch.
 func TestInjectScriptedFault(t *testing.T) {
-	d := openLesson(t, "crash-persistent", Options{})
-	d.expect("what do you think?").press("3", "enter").expect("Your turn: press f, then c, to inject “crash c1”.")
+	d := openLesson(t, "crash-persistent", Options{NoQuiz: true})
+	d.expect("Your turn: press f, then c, to inject “crash c1”.")
 	d.press("f").expect("▸ c crash c1").press("c").expect("c1 crashes").expectAbsent("Your turn")
 	if len(d.m.branches) != 1 {
 		t.Errorf("there are %d branches", len(d.m.branches))

@@ -54,12 +54,19 @@ type confirmDialog struct {
 	text      phrase
 	onConfirm func(m *Model) tea.Cmd
 	previous  overlay // overlay to restore if the user declines, or nil
+
+	isAboutLeaving bool // Enter and q, which have asked to leave, also confirm
 }
 
 func (*confirmDialog) screen() *keys.Screen { return keys.YesOrNo }
 
 func (d *confirmDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	switch keys.YesOrNo.ActionOf(k.String()) {
+	action := keys.YesOrNo.ActionOf(k.String())
+	repeatsRequest := action == keys.Leave || k.Type == tea.KeyEnter
+	if d.isAboutLeaving && repeatsRequest {
+		action = keys.Yes
+	}
+	switch action {
 	case keys.Yes:
 		m.closeOverlay()
 		return d.onConfirm(m)

@@ -14,7 +14,7 @@ func TestInitialPanes(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {100, 30}, {160, 50}} {
 		d := openLesson(t, "queue", Options{})
 		d.m.SetSize(size[0], size[1])
-		d.expect("╭ sequence diagram ─", "╭ queue ─", "╭ why ─").expectAbsent("╭ znodes", "╭ sessions", "╭ counts", "╭ code")
+		d.expect("╭ sequence diagram ─", "╭ queue ─", "╭ why ").expectAbsent("╭ znodes", "╭ sessions", "╭ counts", "╭ code")
 	}
 }
 

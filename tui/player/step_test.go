@@ -20,9 +20,9 @@ func TestStepKeys(t *testing.T) {
 	d.press("left", "left").expect("step 1/", "This is the first step.")
 	d.press("right").expectAbsent("This is the first step.")
 	d.press("end").expect("PREDECESSOR WATCH", "end of run")
-	d.press("right")
+	d.press("enter")
 	if len(d.sent) != 1 {
-		t.Errorf("→ at the end sends %v, want the next lesson", d.sent)
+		t.Errorf("Enter at the end sends %v, want the next lesson", d.sent)
 	}
 	d.press("g").expect("step 1/").press("G").expect("end of run").press("home").expect("step 1/")
 }

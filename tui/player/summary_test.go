@@ -38,15 +38,6 @@ func TestSummaryKeys(t *testing.T) {
 	}
 }
 
-// Continuing from the summary asks before discarding unsaved branches, as quitting does.
-func TestSummaryConfirmsUnsavedBranches(t *testing.T) {
-	d := atFirstHolder(t).crashHolder().press("end")
-	d.press("enter").expect("You have unsaved branches").press("n").press("end", "enter", "y")
-	if len(d.sent) != 1 {
-		t.Errorf("sent %v, want one message", d.sent)
-	}
-}
-
 // A user's scenario also has a summary, which need not offer a next run.
 func TestSummaryOfUserScenario(t *testing.T) {
 	const file = `title: T

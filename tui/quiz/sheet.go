@@ -4,7 +4,6 @@ package quiz
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -96,17 +95,6 @@ func (s *Sheet) ChangesBetween(from, to int) bool {
 	return false
 }
 
-// Prediction returns a message that quotes the user's answer to the last open question that the user has answered, or
-// "" if there is none. A question is open if it is asked within the first n events and they do not reveal its answer.
-func (s *Sheet) Prediction(l *look.Look, n int) string {
-	for i := len(s.Questions) - 1; i >= 0; i-- {
-		if given := s.Replies[i].Given; given != "" && s.Questions[i].Event < n && n < s.revealAt[i] {
-			return Format(l, "said", "given", i18n.Choice(s.Questions[i].Ask, given))
-		}
-	}
-	return ""
-}
-
 // Verdicts renders the correct answers that the run reveals after exactly n events, each with the user's answer, if
 // any, and an explanation. A question that the user has jumped past is shown before its answer.
 func (s *Sheet) Verdicts(l *look.Look, n, w int) []string {
@@ -135,18 +123,8 @@ func (s *Sheet) Results(l *look.Look, w int) []string {
 }
 
 func (s *Sheet) verdict(l *look.Look, i int, reason string, w int) []string {
-	q, given := s.Questions[i], s.Replies[i].Given
-	role, sign, key := look.Faint, "?", "unanswered"
-	switch {
-	case given == "":
-	case q.IsCorrect(given):
-		role, sign, key = look.Holder, l.Signs.Mend, "right"
-	default:
-		role, sign, key = look.Bad, l.Signs.Fault, "wrong"
-	}
-	result := told.Format(l, key, "answer", i18n.Choice(q.Ask, q.AnswerText()), "given", i18n.Choice(q.Ask, given))
-	text := sign + " " + i18n.JoinSentences(result, i18n.Text(reason))
-	return l.Wrap(role, strings.TrimSpace(text), w)
+	feedback := told.Feedback(l, s.Questions[i], s.Replies[i].Given, reason)
+	return l.Wrap(feedback.Role, feedback.Text, w)
 }
 
 // Score returns the number of correct answers and the total number of answers. It counts only questions whose answers

@@ -7,7 +7,6 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/fault"
 )
 
 // A Term is a glossary term that a run uses, with its definition.
@@ -18,7 +17,7 @@ type Term struct {
 
 var glossaryText = i18n.Area("glossary")
 
-// A glossaryEntry is a term of the glossary. Its name and definition are in glossaryText.
+// A glossaryEntry is a term of the glossary. Its name, its definition and its forms are in glossaryText.
 type glossaryEntry struct {
 	key string
 	// matches reports whether event e is an instance of the term. prev is the preceding event.
@@ -30,16 +29,16 @@ var glossary = []glossaryEntry{
 	{"holds", matchChange((*trace.ProcChange).Acquires)},
 	{"znode", matchCreate(func(*trace.Msg) bool { return true })},
 	{"sequential", matchCreate(func(m *trace.Msg) bool { return m.Append })},
-	{"ephemeral", createsEphemeral},
+	{"ephemeral", matchCreate(func(m *trace.Msg) bool { return m.Mode == trace.EphemeralZnode })},
 	{"persistent", matchCreate(func(m *trace.Msg) bool { return m.Mode == trace.PersistentZnode })},
 	{"container", matchCreate(func(m *trace.Msg) bool { return m.Mode == trace.ContainerZnode })},
 	{"ttl", matchCreate(func(m *trace.Msg) bool { return m.Mode == trace.TTLZnode })},
 	{"watch", matchSend(func(m *trace.Msg) bool { return m.Watch })},
-	{"session", matchChange(func(c *trace.SessionChange) bool { return c.New.State == trace.SessionOpen })},
+	{"session", opensSession},
 	{"herd", func(e, prev *trace.Event) bool {
 		return isNotification(e) && isNotification(prev) && e.Cause == prev.Cause && e.Peer != prev.Peer
 	}},
-	{"heartbeat", threatensSession},
+	{"heartbeat", opensSession},
 	{"disconnected", matchChange(func(c *trace.ProcChange) bool { return c.New.View == trace.Disconnected })},
 	{"expiry", func(e, _ *trace.Event) bool { return e.Kind == trace.Expired && e.Key == "" }},
 	{"tick", matchChange(func(c *trace.SessionChange) bool { return c.New.State == trace.SessionTimeout })},
@@ -60,28 +59,7 @@ var glossary = []glossaryEntry{
 	{"fencing", matchSend((*trace.Msg).HasToken)},
 }
 
-// deferredTerms lists the terms that occur early in a run but should not be introduced at their first use. Each maps to
-// a matcher for the events that may introduce it instead.
-var deferredTerms = map[string]func(e, prev *trace.Event) bool{
-	"holds":   func(_, _ *trace.Event) bool { return false },
-	"session": needsSession,
-	"tick":    threatensSession,
-	"token":   matchAim(trace.Free, trace.FreeAndPublish),
-}
-
-// needsSession reports whether an event cannot be explained without sessions.
-func needsSession(e, prev *trace.Event) bool {
-	return createsEphemeral(e, prev) || threatensSession(e, prev)
-}
-
-var createsEphemeral = matchCreate(func(m *trace.Msg) bool { return m.Mode == trace.EphemeralZnode })
-
-func threatensSession(e, _ *trace.Event) bool {
-	return e.Kind == trace.Expired || e.Kind == trace.Fault && (e.Fault.OnMachine() || e.Fault == fault.Cut)
-}
-
-// maxNewTerms limits how many terms one step may introduce.
-const maxNewTerms = 2
+var opensSession = matchChange(func(c *trace.SessionChange) bool { return c.New.State == trace.SessionOpen })
 
 // matchChange returns a matcher for events that make a change of type C satisfying pred.
 func matchChange[C trace.Change](pred func(C) bool) func(e, _ *trace.Event) bool {
@@ -111,44 +89,42 @@ func matchAim(wanted ...trace.Aim) func(e, _ *trace.Event) bool {
 func isNotification(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg.Class == trace.Notice }
 
 // Terms returns the terms that a run uses: the lesson's own term, if any, followed by those of the glossary. A step
-// introduces at most two terms. Any further term is postponed to a later step that uses it, if there is one.
+// introduces at most one term, and only if its text uses the term and leaves room for the definition.
 func Terms(rec *scenarios.Recording) []Term {
-	summary := &rec.Plan.Card
-	var terms []Term
-	introduced := map[int]int{} // the number of new terms, by step
-	if summary.Term != "" {
-		first := eventsUntil(rec.Trace, func(e *trace.Event) bool {
-			return e.Kind == trace.Say && strings.Contains(strings.ToLower(e.Text), strings.ToLower(summary.Term))
-		})
-		if first != Never {
-			first--
-			introduced[rec.StopOf(first)]++
-		}
-		terms = append(terms, Term{i18n.Text(summary.Term), i18n.Text(summary.Means), first})
+	var all []*candidate
+	card := &rec.Plan.Card
+	if card.Term != "" {
+		name := i18n.Text(card.Term)
+		all = append(all, &candidate{Term{name, i18n.Text(card.Means), Never}, []string{name}, ownTerm})
 	}
-	used, candidates := termUses(rec.Trace)
-	for i, entry := range glossary {
-		term := Term{glossaryText.T(entry.key), glossaryText.T(entry.key + ".means"), Never}
-		if !used[i] || strings.EqualFold(glossaryText.English().T(entry.key), summary.Term) {
+	for _, key := range usedTerms(rec) {
+		if isNamed(key, card.Term) {
 			continue
 		}
-		for _, event := range candidates[i] {
-			if event < rec.Stops()[0].From { // before the first step, so the term is assumed to be known
-				term.First = event
-				break
-			}
-			if step := rec.StopOf(event); introduced[step] < maxNewTerms {
-				term.First = event
-				introduced[step]++
-				break
-			}
-		}
-		terms = append(terms, term)
+		term := Term{glossaryText.T(key), glossaryText.T(key + ".means"), Never}
+		all = append(all, &candidate{term, formsOf(key), rankOf(key, rec.Plan.Scenario)})
 	}
-	if readsCzxid(rec.Plan) {
-		terms = append(terms, Term{glossaryText.T("czxid"), glossaryText.T("czxid.means"), Never})
+	introduce(all, textBoxes(rec))
+	var terms []Term
+	for _, c := range all {
+		terms = append(terms, c.Term)
 	}
 	return terms
+}
+
+// isNamed reports whether an English phrase is the name of a glossary term, or its plural. An abbreviation in parentheses is
+// not part of the name.
+func isNamed(key, phrase string) bool {
+	name, _, _ := strings.Cut(glossaryText.English().T(key), " (")
+	return strings.EqualFold(phrase, name) || strings.EqualFold(phrase, name+"s")
+}
+
+// formsOf returns the words by which a text in the display language uses a glossary term.
+func formsOf(key string) []string {
+	if !glossaryText.Has(key + ".forms") {
+		return nil
+	}
+	return strings.Split(glossaryText.T(key+".forms"), ", ")
 }
 
 // readsCzxid reports whether the lock reads a czxid. No event shows this, because every stat includes one.
@@ -156,24 +132,24 @@ func readsCzxid(plan *scenarios.Plan) bool {
 	return plan.Recipe != nil && plan.Recipe.Mentions(".czxid")
 }
 
-// termUses returns two slices that are indexed like glossary. The first reports whether the trace uses each term, and
-// the second lists the numbers of the events that could introduce it. At most MaxScannedEvents events are examined.
-func termUses(t *trace.Trace) (used []bool, candidates [][]int) {
-	used, candidates = make([]bool, len(glossary)), make([][]int, len(glossary))
-	c, prev := t.Cursor(), trace.Event{}
-	for n := range min(t.Len(), MaxScannedEvents) {
+// usedTerms returns the keys of the glossary terms that apply to a run. At most MaxScannedEvents events are examined.
+func usedTerms(rec *scenarios.Recording) (keys []string) {
+	used := make([]bool, len(glossary))
+	c, prev := rec.Trace.Cursor(), trace.Event{}
+	for n := range min(rec.Trace.Len(), MaxScannedEvents) {
 		e := c.At(n)
 		for i, entry := range glossary {
-			matched := entry.matches(&e, &prev)
-			used[i] = used[i] || matched
-			if introduces := deferredTerms[entry.key]; introduces != nil {
-				matched = introduces(&e, &prev)
-			}
-			if matched {
-				candidates[i] = append(candidates[i], n)
-			}
+			used[i] = used[i] || entry.matches(&e, &prev)
 		}
 		prev = e
 	}
-	return used, candidates
+	for i, entry := range glossary {
+		if used[i] {
+			keys = append(keys, entry.key)
+		}
+	}
+	if readsCzxid(rec.Plan) {
+		keys = append(keys, "czxid")
+	}
+	return keys
 }

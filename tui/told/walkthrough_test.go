@@ -47,18 +47,32 @@ func TestTermsAreIntroducedGradually(t *testing.T) {
 	for _, rec := range runs {
 		run := told.NewWalkthrough(rec, nil)
 		for i, step := range run.Steps() {
-			if len(step.Words) > 2 {
+			if len(step.Words) > 1 {
 				t.Errorf("%s step %d introduces %d terms", rec.Plan.Scenario.Name(), i+1, len(step.Words))
 			}
 		}
 		for _, w := range run.Words {
-			used[w.Name] = true
+			used[bareName(w.Name)] = true
 		}
 	}
 	glossary := i18n.Area("glossary").All()
 	for key, text := range glossary {
-		if term, ok := strings.CutSuffix(key, ".means"); ok && (!used[glossary[term]] || len(strings.Fields(text)) > 45) {
+		if term, ok := strings.CutSuffix(key, ".means"); ok && (!used[bareName(glossary[term])] || len(strings.Fields(text)) > 45) {
 			t.Errorf("no lesson uses %q, or its definition is too long", term)
+		}
+	}
+}
+
+// bareName returns the form that a glossary term shares with a lesson's own term, which replaces it.
+func bareName(term string) string {
+	name, _, _ := strings.Cut(term, " (")
+	return strings.ToLower(name)
+}
+
+func TestRedisLessonsDefineNoZooKeeperTerm(t *testing.T) {
+	for _, term := range told.Terms(uitest.Record(t, "redis-failover")) {
+		if strings.Contains(term.Means, "session") {
+			t.Errorf("the glossary has %q", term.Name)
 		}
 	}
 }

@@ -35,11 +35,9 @@ func TestEnglishHasOneLabelForEachThing(t *testing.T) {
 	}
 	// Placeholders are not displayed, and these bugs have standard names.
 	exempt := regexp.MustCompile(`(?i)\{[^}]*\}|(lost|missed|miss the|spurious) wakeup`)
-	// These messages still have an old label.
-	known := map[string]bool{"page.txt: recipe": true}
 	forEachEnglishMessage(t, func(name, english string) {
 		isSearchText := strings.HasPrefix(name, "synonyms.txt") || strings.HasSuffix(name, ".when")
-		if isSearchText || known[name] {
+		if isSearchText {
 			return
 		}
 		for want, old := range oldLabels {

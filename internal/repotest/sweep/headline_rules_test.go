@@ -59,12 +59,12 @@ var headlineRules = []rule{
 	{waiting, "outlook.watching", func(c claim) bool {
 		return c.each("who", func(name string) bool { return c.waits(name) && isDisplayedAs(c.procs[name].WaitOn, c.arg("entry")) })
 	}},
-	{failing, "headline.orphan headline.orphan.outage headline.expiring headline.lingering", is("who", (*fold).crashed)},
-	{holding, "headline.orphan headline.orphan.outage headline.expiring headline.lingering", ownsEntry("who")},
+	{failing, "headline.orphan headline.orphan.outage headline.expiring headline.expiring.within headline.lingering", is("who", (*fold).crashed)},
+	{holding, "headline.orphan headline.orphan.outage headline.expiring headline.expiring.within headline.lingering", ownsEntry("who")},
 	{timing, "headline.orphan", func(c claim) bool {
 		return c.m.has(c.node("who"), func(e entry) bool { return e.isCalled(c.arg("entry")) && e.expires == trace.Forever })
 	}},
-	{timing, "headline.expiring", expiresIn("time")},
+	{timing, "headline.expiring headline.expiring.within", expiresIn("time")},
 	{holding, "headline.aborted", isAt("who", hasOpenRow)},
 	{holding, "headline.freed", func(c claim) bool {
 		return slices.ContainsFunc(c.m.keysOf(c.node("who"), c.m.isServer), func(k trace.Key) bool { return k.Kind == trace.HeldLock })

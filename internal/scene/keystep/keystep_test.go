@@ -28,7 +28,7 @@ func record(t *testing.T, lesson string, values map[string]string) *scenarios.Re
 }
 
 func sceneOf(rec *scenarios.Recording, key Step) *scene.Scene {
-	step, cursor := rec.Stops()[key.Index], rec.Trace.Cursor()
+	step, cursor := key.Events, rec.Trace.Cursor()
 	cursor.Seek(step.N)
 	return scene.NewLayout(rec.Trace).At(cursor, step.From)
 }
@@ -43,10 +43,13 @@ func TestStepShowsTheResult(t *testing.T) {
 		{"herd", map[string]string{"n": "100"}, "99 clients are notified", "No client holds the lock."},
 		{"herd", map[string]string{"n": "1"}, "the lock is held", "c1 holds the lock."},
 		{"queue", nil, "1 client is notified", "c2's lock-1 is first in line"},
-		{"crash-ephemeral", nil, "a fault", "c1 has crashed. lock-node expires in"},
+		{"crash-ephemeral", nil, "the result", "c2 holds the lock."},
+		{"leader-failover", nil, "the result", "c2 holds the lock."},
+		{"redis-delete", nil, "the result", "2 HOLDERS"},
 		{"session-expiry", nil, "too many holders", "2 HOLDERS: c1 and c2"},
 		{"gc-pause", nil, "money is lost", "c1 wrongly thinks"},
-		{"gc-pause", map[string]string{"fenced": "true"}, "a write is rejected", "c1 wrongly thinks"},
+		{"gc-pause", map[string]string{"fenced": "true"}, "a token is rejected", "c1 wrongly thinks"},
+		{"controller-epoch", nil, "a token is rejected", ""},
 		{"two-locks", nil, "the end of the run", "DEADLOCK"},
 		{"failover", map[string]string{"service": "database"}, "a fault", "c1"},
 		{"read-write", nil, "2 clients share the lock", "ann and ben hold the lock."},
@@ -66,7 +69,7 @@ func TestStepShowsTheTerm(t *testing.T) {
 		"redis-read-write": "step 8: 1 client waits",
 		"semaphore":        "step 1: 2 clients share the lock",
 		"given-up":         "step 3:",
-		"multi-lock":       "step 1: 1 client waits",
+		"multi-lock":       "step 5: the result",
 		"redisson-twice":   "step 2: a nested acquire",
 		"write":            "step 3: a server is behind",
 	} {

@@ -1,0 +1,38 @@
+package facts
+
+import (
+	"lockstep/internal/scene"
+	"lockstep/internal/scene/keystep"
+	"lockstep/page/internal/picture"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+// A keyStep is the moment that the page shows with the summary.
+type keyStep struct {
+	Step    int    `json:"step"` // counting from 0
+	Caption string `json:"caption"`
+
+	// If the moment is before the end of its step, it has its own frame, which follows those of the steps.
+	Frame  int     `json:"frame,omitempty"`
+	Moment *moment `json:"moment,omitempty"`
+
+	events scenarios.Stop
+}
+
+// keyStepOf returns the step that the summary is about. A confirmed run has none, because its summary is the verdict on its end.
+func keyStepOf(rec *scenarios.Recording) *keyStep {
+	if rec.Result.Verdict != nil {
+		return nil
+	}
+	key := keystep.Of(rec)
+	return &keyStep{Step: key.Index, Caption: key.Caption(), events: key.Events}
+}
+
+// addFrame draws the moment as the last frame of a picture.
+func (k *keyStep) addFrame(p *picture.Picture, layout *scene.Layout, t *trace.Trace) {
+	c := t.Cursor()
+	c.Seek(k.events.N)
+	k.Frame = len(p.Wide.Frames)
+	p.Add(layout.At(c, k.events.From), k.events.From, k.events.N, trace.NoNode)
+}

@@ -1,0 +1,46 @@
+package player
+
+import (
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/tui/told"
+)
+
+// maxCommandLink limits a link that is printed in a command. Some terminals cut a line of input at 4,096 bytes.
+const maxCommandLink = 4000
+
+// leave sends msg to the app, which then closes the player. It first asks if that would lose a branch that no command can
+// reopen. In the course, a branch is only an experiment, so it does not ask.
+func (m *Model) leave(msg tea.Msg) tea.Cmd {
+	m.pause()
+	leave := func(*Model) tea.Cmd { return func() tea.Msg { return msg } }
+	wouldBeLost := func(b *branch) bool { return !b.saved && b.commandLink() == "" }
+	if m.opts.Item == nil && slices.ContainsFunc(m.branches[1:], wouldBeLost) {
+		m.overlay = &confirmDialog{text: m.phrase("sure.quit"), onConfirm: leave, previous: m.overlay, isAboutLeaving: true}
+		return nil
+	}
+	return leave(m)
+}
+
+// UnsavedBranches yields the name and the link of each branch that the user has not saved, if a command can reopen it.
+func (m *Model) UnsavedBranches(yield func(name, link string) bool) {
+	for i, b := range m.branches {
+		if i == 0 || b.saved {
+			continue
+		}
+		if link := b.commandLink(); link != "" && !yield(m.branchName(i), link) {
+			return
+		}
+	}
+}
+
+// commandLink returns the argument with which the play command opens b at its current step, or "" if there is none.
+func (b *branch) commandLink() string {
+	link, err := b.rec.Link(b.stepIndex() + 1)
+	if err != nil || len(link) > maxCommandLink {
+		return ""
+	}
+	return told.Address("", b.rec, link)
+}

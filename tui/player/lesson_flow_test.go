@@ -1,0 +1,91 @@
+package player
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/tui/uitest"
+)
+
+func TestLessonTellsBeforeItAsks(t *testing.T) {
+	const goal, question = "See how a lock becomes available", "what do you think?"
+	for _, key := range []string{"right", "enter", " ", "n"} {
+		d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{})
+		d.expect(goal, "Ephemeral znode: A znode").expectAbsent(question, "Your turn", "Next to wake")
+		d.press(key).expect("step 1/", question)
+		d.press("left").expect(goal).expectAbsent("first step")
+		d.press("right", "enter").expect("step 2/").expectAbsent("You answered")
+	}
+}
+
+// The definition of a deadlock would answer the question.
+func TestOpeningDefinesOnlyWhatTheQuestionUses(t *testing.T) {
+	openAsNewUser(t, uitest.Record(t, "crash-persistent"), Options{}).expect("persistent znode (P): A").expectAbsent("Deadlock:")
+}
+
+func TestDefinitionUsesOnlySpareRoom(t *testing.T) {
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{}).press("right", "enter", "right")
+	d.expect("session expiry: The server")
+	d.m.SetSize(60, 24)
+	d.expectWhole(d.textsOfStep()...)
+	d.expect("i explains “session expiry”").expectAbsent("session expiry:")
+}
+
+func TestTitleNamesAtMostOneTerm(t *testing.T) {
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{})
+	d.m.definesTerms = false
+	d.expect("╭ why ─").press("right", "enter").expect("╭ why  i explains “heartbeat” ─")
+	d.press("i").expect("New in this step", "heartbeat: A small")
+}
+
+func TestEnterGoesFromConclusionToSummary(t *testing.T) {
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true})
+	for range 5 {
+		d.expectAbsent("enter summary").press("enter")
+	}
+	d.expect("there is no deadlock", "enter summary").press("right").expect("step 7/8")
+	d.press("left", "enter").expect("summary, showing step 6/8", "c2 holds the lock")
+	if !d.m.AtEnd() {
+		t.Error("the lesson does not count as finished")
+	}
+
+	d = openAsNewUser(t, uitest.Record(t, "session-expiry"), Options{NoQuiz: true}) // it has more to say
+	d.m.GoToStep(7)
+	d.expect("Session expiry frees the lock").press("enter").expect("step 8/12")
+}
+
+func TestOnlyEnterLeavesSummary(t *testing.T) {
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{}).press("end", "right", "right")
+	d.expect("EPHEMERAL ZNODE", "Press Enter to continue")
+	if len(d.sent) != 0 {
+		t.Errorf("→ sent %v", d.sent)
+	}
+}
+
+func TestSummaryStatesResultAsSentence(t *testing.T) {
+	for lesson, want := range map[string]string{
+		"crash-ephemeral": "│ The lock became available 6.978 s after c1 crashed.",
+		"multi-lock":      "│ c3 waited",
+	} {
+		openAsNewUser(t, uitest.Record(t, lesson), Options{}).press("end").expect(want)
+	}
+}
+
+func TestCodeGetsFullWidth(t *testing.T) {
+	for _, c := range []struct {
+		w, h       int
+		hasPicture bool
+	}{{80, 24, false}, {100, 30, false}, {120, 40, true}} {
+		d := openAsNewUser(t, uitest.Record(t, "queue"), Options{})
+		d.m.SetSize(c.w, c.h)
+		d.press("right", "right", "right", "s").expect("def acquire(my):", "wait(departure)", "c2 watches its predecessor")
+		rects := d.m.layout()
+		if code := rects[len(rects)-1]; code.pane != sourcePane || code.w != c.w {
+			t.Errorf("the code does not span the screen:\n%s", d.screen())
+		}
+		if got := strings.Contains(d.screen(), "HOLDER"); got != c.hasPicture {
+			t.Errorf("the picture is shown: %v, want %v:\n%s", got, c.hasPicture, d.screen())
+		}
+		d.press("s").expect("HOLDER").expectAbsent("def acquire")
+	}
+}

@@ -1,0 +1,135 @@
+package player
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
+	"lockstep/scenarios"
+	"lockstep/trace/story"
+	"lockstep/tui/told"
+	"lockstep/tui/uitest"
+)
+
+// openAsNewUser opens a run with its picture in a terminal of 80×24 cells.
+func openAsNewUser(t *testing.T, rec *scenarios.Recording, opts Options) *driver {
+	d := &driver{t: t, m: New(rec, opts)}
+	d.m.Introduce()
+	d.m.SetSize(80, 24)
+	return d
+}
+
+// unwrap removes what wrapping a text in a box adds to it.
+var unwrap = strings.NewReplacer("│", "", " ", "", "\u00a0", "", "\n", "").Replace
+
+// expectWhole checks that the screen has all of each text, however it is wrapped.
+func (d *driver) expectWhole(texts ...string) {
+	d.t.Helper()
+	screen := d.screen()
+	for _, text := range texts {
+		if !strings.Contains(unwrap(screen), unwrap(text)) {
+			d.t.Errorf("the screen cuts %q:\n%s", text, screen)
+		}
+	}
+}
+
+// readLesson steps to the summary, giving the answer that has the longest feedback, and checks that no text is cut. It returns
+// the unwrapped screens.
+func (d *driver) readLesson() (seen string) {
+	b := d.m.currentBranch()
+	answers := longestAnswers(b)
+	for {
+		seen += unwrap(d.screen())
+		switch o := d.m.overlay.(type) {
+		case *summary:
+			if b.rec.Result.Parts != nil { // the summary starts with a table of any length, so it scrolls
+				d.press(slices.Repeat([]string{"down"}, d.m.h)...)
+			}
+			for _, p := range d.m.report().Summary(true) {
+				d.expectWhole(p.Text)
+			}
+			d.expectWhole(d.m.score())
+			return seen
+		case *quizDialog:
+			q := b.rec.Questions[o.index]
+			d.expectWhole(i18n.Text(q.Ask))
+			for _, choice := range q.Choices {
+				d.expectWhole(i18n.Choice(q.Ask, choice))
+			}
+			d.run(o.answer(d.m, answers.Replies[o.index].Given))
+		default:
+			d.expectWhole(d.textsOfStep()...)
+			d.press("right")
+		}
+	}
+}
+
+// textsOfStep returns the narration, the feedback and the invitation of the current step.
+func (d *driver) textsOfStep() []string {
+	b := d.m.currentBranch()
+	if opening := d.m.opening(); opening != "" {
+		return []string{opening}
+	}
+	texts := []string{b.step.Explain(story.Of(b.rec.Trace), b.cursor), uitest.Text(d.m.invitation(d.m.w))}
+	for _, i := range b.step.Answers {
+		q := b.rec.Questions[i]
+		texts = append(texts, told.Feedback(d.m.look, q, b.quiz.Replies[i].Given, q.Because).Text)
+	}
+	return texts
+}
+
+func inEachLanguage(t *testing.T, name string, test func(*testing.T)) {
+	for _, language := range i18n.Languages() {
+		t.Run(name+"/"+language, func(t *testing.T) {
+			defer i18n.Use(language)()
+			test(t)
+		})
+	}
+}
+
+// The test also covers the variant of a lesson to which its summary leads.
+func TestNoLessonCutsItsText(t *testing.T) {
+	sample.SkipIfShort(t)
+	for _, lesson := range scenarios.Names() {
+		runs := []*scenarios.Recording{uitest.Record(t, lesson)}
+		if next := runs[0].Plan.Card.Next; next != nil && next.Lesson == "" {
+			runs = append(runs, uitest.Record(t, lesson, asPairs(next.Values)...))
+		}
+		inEachLanguage(t, lesson, func(t *testing.T) {
+			for _, rec := range runs {
+				openAsNewUser(t, rec, Options{}).readLesson()
+			}
+		})
+	}
+}
+
+func TestCourseLessonsShowTheirTextAndTerms(t *testing.T) {
+	for _, it := range course.Items() {
+		if it.Kind != course.Watch {
+			continue
+		}
+		rec := uitest.Record(t, it.Name, asPairs(it.Set)...)
+		ownTerm := slices.IndexFunc(it.Definitions(), func(d course.Definition) bool { return strings.EqualFold(d.Name, rec.Plan.Card.Term) })
+		inEachLanguage(t, it.ID(), func(t *testing.T) {
+			seen := openAsNewUser(t, rec, Options{Item: it}).readLesson()
+			for i, d := range it.Definitions() {
+				if i == ownTerm {
+					d.Means = i18n.Text(rec.Plan.Card.Means)
+				}
+				if !strings.Contains(seen, unwrap(d.Means)) {
+					t.Errorf("no screen defines %q", d.Name)
+				}
+			}
+		})
+	}
+}
+
+func asPairs(values map[string]string) (pairs []string) {
+	for name, value := range values {
+		pairs = append(pairs, name, value)
+	}
+	return pairs
+}

@@ -1,0 +1,72 @@
+package tui
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/tui/compare"
+	"lockstep/tui/uitest"
+)
+
+var mainLessons = []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "redis-failover", "failover"}
+
+// A storyboard has every screen of a main lesson at 80×24, as a new user sees it. Its diff shows what a change to a general
+// rule does to the lesson, so read it after running this test with -update.
+func TestStoryboards(t *testing.T) {
+	for _, lesson := range mainLessons {
+		t.Run(lesson, func(t *testing.T) {
+			checkStoryboard(playAsNewUser(t, lesson), lesson, "lockstep play "+lesson)
+		})
+	}
+	t.Run("herd-vs-queue", func(t *testing.T) {
+		herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
+		entrants := []compare.Entrant{
+			compare.Simulated("herd", herd.Scenario, nil, 1),
+			compare.Simulated("queue", queue.Scenario, nil, 1),
+		}
+		d := startSmall(t, Compare(t.Context(), herd, queue, entrants, nil, freshHome(t)))
+		checkStoryboard(d, "herd-vs-queue", "lockstep compare herd queue --tui")
+	})
+}
+
+func playAsNewUser(t *testing.T, lesson string) *driver {
+	return startSmall(t, Play(t.Context(), lessonPlan(t, lesson), lesson, freshHome(t)))
+}
+
+// startSmall starts an app in a terminal of 80×24 cells.
+func startSmall(t *testing.T, a *App) *driver {
+	d := &driver{T: t, App: a}
+	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	d.runCmd(d.Init())
+	return d
+}
+
+func checkStoryboard(d *driver, name, command string) {
+	file := filepath.Join("testdata", "storyboards", name+".txt")
+	checkGolden(d.T, file, []byte("$ "+command+"\n"+d.storyboard()))
+}
+
+// storyboard steps to the end of a lesson, submitting the first choice of each question, and returns all screens.
+func (d *driver) storyboard() string {
+	const maxScreens = 30
+	var all strings.Builder
+	for n := 1; n <= maxScreens; n++ {
+		screen := uitest.Plain(d.View())
+		fmt.Fprintf(&all, "\n=== screen %d\n%s\n", n, screen)
+		header, _, _ := strings.Cut(screen, "\n")
+		switch keyBar := screen[strings.LastIndex(screen, "\n"):]; {
+		case strings.Contains(header, "summary"), strings.Contains(keyBar, "enter close"):
+			return all.String()
+		case strings.Contains(keyBar, "enter submit"):
+			d.press("enter")
+		default:
+			d.press("right")
+		}
+	}
+	d.Fatalf("the lesson has not ended after %d screens:\n%s", maxScreens, uitest.Plain(d.View()))
+	return ""
+}

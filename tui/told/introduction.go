@@ -1,0 +1,135 @@
+package told
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace/story"
+	"lockstep/tui/look"
+)
+
+// The inside of the text box in a terminal of 80×24 cells. Terms are assigned to steps for this size, so that every window and
+// the browser define a term at the same step.
+const boxWidth, boxHeight = 76, 7
+
+// maxIntroducingSteps limits the steps that are narrated to find their terms. It covers every built-in lesson.
+const maxIntroducingSteps = 100
+
+// A rank says how much a term matters to a lesson.
+type rank int
+
+const (
+	ownTerm    rank = iota // the term of the lesson's card
+	courseTerm             // the course relies on this lesson to define it
+	taggedTerm             // one of the lesson's tags
+	otherTerm
+)
+
+func rankOf(key string, s *scenarios.Scenario) rank {
+	lists := func(it *course.Item) bool {
+		return it.Kind == course.Watch && it.Name == s.Lesson() && slices.Contains(it.Terms, key)
+	}
+	switch {
+	case slices.ContainsFunc(course.Items(), lists):
+		return courseTerm
+	case slices.ContainsFunc(s.Tags, func(tag string) bool { return isNamed(key, tag) }):
+		return taggedTerm
+	}
+	return otherTerm
+}
+
+// A candidate is a term that a step may introduce.
+type candidate struct {
+	Term
+	forms []string // the words by which a text uses it
+	rank  rank
+}
+
+// A textBox is the text of one step, and the room that it leaves.
+type textBox struct {
+	event int // the step's last
+	text  string
+	spare int // lines for a definition
+}
+
+// introduce sets First of each candidate that finds room. The terms that matter most choose first.
+func introduce(all []*candidate, boxes []textBox) {
+	for _, r := range []rank{ownTerm, courseTerm, taggedTerm, otherTerm} {
+		for _, c := range all {
+			if c.rank == r {
+				c.takeBox(boxes)
+			}
+		}
+	}
+}
+
+// takeBox assigns c to the first box that uses it, if that has room. Only a term that the course relies on waits for a later
+// use, because a late definition distracts from its step.
+func (c *candidate) takeBox(boxes []textBox) {
+	if c.rank == ownTerm { // later steps show it before they name it, and the summary defines it
+		boxes = boxes[:min(1, len(boxes))]
+	}
+	for i := range boxes {
+		box := &boxes[i]
+		if !slices.ContainsFunc(c.forms, box.uses) {
+			continue
+		}
+		if height(i18n.WithLabel(c.Name, c.Means)) <= box.spare {
+			c.First = box.event
+			box.spare = 0
+			return
+		}
+		if c.rank != courseTerm {
+			return
+		}
+	}
+}
+
+// uses reports whether a word of the text starts with form: "watches" uses "watch", but "release" does not use "lease".
+func (b *textBox) uses(form string) bool {
+	pieces := strings.Split(" "+strings.ToLower(b.text), strings.ToLower(form))
+	endsWord := func(before string) bool { return strings.TrimRight(before, "abcdefghijklmnopqrstuvwxyz") == before }
+	return slices.ContainsFunc(pieces[:len(pieces)-1], endsWord)
+}
+
+// textBoxes returns the boxes of the steps that can introduce a term. A step that repeats earlier ones has nothing new, and a
+// question takes the place of its step's box.
+func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
+	cursor, teller := rec.Trace.Cursor(), story.Of(rec.Trace)
+	for i, step := range rec.Stops() {
+		if i == maxIntroducingSteps || step.N > MaxScannedEvents {
+			break
+		}
+		box := textBox{event: step.N - 1}
+		switch q, asks := questionAt(rec, i); {
+		case asks && i == 0: // the opening prepares for the question, so it defines a term of that too
+			box.text = i18n.JoinSentences(Opening(rec), i18n.Text(q.Ask))
+			box.spare = boxHeight - height(Opening(rec))
+		case !asks && step.Alike == nil:
+			cursor.Seek(step.N)
+			box.text = step.Explain(teller, cursor)
+			box.spare = boxHeight - height(box.text) - feedbackHeight(rec, step)
+		}
+		boxes = append(boxes, box)
+	}
+	return boxes
+}
+
+// feedbackHeight returns the most lines that the answers of a step can take.
+func feedbackHeight(rec *scenarios.Recording, step scenarios.Stop) (sum int) {
+	plain := &look.Look{Signs: look.Unicode}
+	for _, i := range step.Answers {
+		q := rec.Questions[i]
+		most := height(Feedback(plain, q, "", q.Because).Text)
+		for _, choice := range q.Choices {
+			most = max(most, height(Feedback(plain, q, choice, q.Because).Text))
+		}
+		sum += most
+	}
+	return sum
+}
+
+func height(text string) int { return len(look.Wrap(text, boxWidth)) }
