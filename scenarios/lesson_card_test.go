@@ -50,7 +50,7 @@ func TestCardTextAndErrors(t *testing.T) {
 	for saw, want := range map[string]string{
 		"  saw: '{{request.total}}'": "did you mean requests?",
 		"  saw: '{{n'":               `unclosed "{{"`,
-		"  see: x":                   `unknown key "see"; expected term, means, result, saw, outcome, next, compare, try or when`,
+		"  see: x":                   `unknown key "see"; expected term, means, result, saw, outcome, next, compare, try, when or show`,
 		"  next: '{{max_holders}}'":  "max_holders",
 		"  next: {m: 4}":             `unknown parameter "m"; expected fixed or n`,
 		"  next: {n: many}":          `"many"; expected an integer`,

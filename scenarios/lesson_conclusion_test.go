@@ -8,7 +8,7 @@ import (
 func TestCardShowsConclusion(t *testing.T) {
 	for _, c := range []struct{ step, show, wantError string }{
 		{"conclude: Done.", "conclusion", ""},
-		{"{if: false, then: [conclude: Done.]}", "conclusion", ""},
+		{"{if: false, do: [conclude: Done.]}", "conclusion", ""},
 		{"conclude: Done.", "6", `"conclusion"`},
 		{"conclude: Done.", "conclude", `"conclusion"`},
 		{"say: Done.", "conclusion", `no "conclude" step`},

@@ -101,7 +101,7 @@ func TestPlayerExplainsAFailedPart(t *testing.T) {
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.press("right")
 	d.press("esc") // the summary of an edited lock opens its check
-	for _, want := range []string{"A waiter gives up: not tested", "The account rejected the", "a client has failed", "↓"} {
+	for _, want := range []string{"A waiter gives up: not tested", "The account rejected the", "a token is rejected", "↓"} {
 		d.expectText(want)
 	}
 	top := d.screen()

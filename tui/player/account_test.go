@@ -33,7 +33,7 @@ func TestLostUpdateIsVisible(t *testing.T) {
 		d = openRecording(t, rec, Options{NoQuiz: true})
 		d.m.SetSize(80, 24)
 		d.stepUntil("c1  rejected: old token").expect("  balance 120 ", "c2  read 100, wrote 120").expectAbsent("✗ balance", "is lost")
-		d.press("end").expect("   with fencing: rejected writes 1, balance 120, amount lost  0", "e run with fenced=false")
+		d.press("end").expect("   With fencing: rejected writes 1, balance 120, amount lost  0", "e run with fenced=false")
 	}
 }
 

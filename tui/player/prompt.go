@@ -62,7 +62,7 @@ func (*confirmDialog) screen() *keys.Screen { return keys.YesOrNo }
 
 func (d *confirmDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	action := keys.YesOrNo.ActionOf(k.String())
-	repeatsRequest := action == keys.Leave || k.Type == tea.KeyEnter
+	repeatsRequest := action == keys.Leave || keys.Summary.ActionOf(k.String()) == keys.Proceed
 	if d.isAboutLeaving && repeatsRequest {
 		action = keys.Yes
 	}
