@@ -187,7 +187,7 @@ func TestComparisonNarratesAndConcludes(t *testing.T) {
 	for _, name := range []string{"herd", "queue"} {
 		b.awaitText("#conclusion", uitest.Record(t, name).Plan.Card.Means)
 	}
-	b.awaitText("#conclusion", "5 clients: 10 wakeups, 6 unnecessary, 30 requests")
+	b.awaitText("#conclusion", "5 clients: 10 notifications, 6 unnecessary, 30 requests")
 	b.hit(kb.ArrowLeft)
 	b.awaitText("#herd .narration", "c1")
 	expect(b, countExpr("#conclusion p"), 0)
