@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockstep/internal/board"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -239,7 +239,7 @@ func namePattern(znode string) string {
 
 // The built-in locks with a known weakness cover every service and kind of fault, also those of random runs.
 func TestBoardsOfSurveyedLocks(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range []string{"queue", "go-zookeeper", "redis-naive", "redis-wait", "redlock-unchecked", "table", "table-lease", "table-connection"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -79,7 +79,7 @@ var (
 
 // Correct recipes must pass within the same bounds in which faulty ones fail.
 func TestBuiltInRecipeVerdicts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, test := range []struct {
 		lock    string
 		clients int
@@ -337,7 +337,7 @@ func TestFencingPreventsLostUpdates(t *testing.T) {
 
 // A scenario's invariants are checked in every state, with or without the reductions.
 func TestScenarioInvariants(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, test := range []struct {
 		lock    string
 		clients int
@@ -423,7 +423,7 @@ func TestRequestLimit(t *testing.T) {
 
 // Disabling a state-space reduction must not change the verdict.
 func TestReductionsPreserveVerdicts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	unreduced := map[string]Options{"late": {Late: true}, "apart": {Apart: true}, "zxids": {Zxids: true}}
 	for _, name := range []string{"persistent", "herd", "children", "queue", "queue-unchecked", "queue-marked", "queue-reclaimed", "fenced",
 		"go-zookeeper", "article", "readwrite-any", "semaphore"} {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -59,7 +59,7 @@ var commentPattern = regexp.MustCompile(`(?m) *# .*$`)
 // TestEnginesAgreeOnGeneratedRecipes checks generated recipes with each engine alone. The search must never pass a recipe in which a random
 // run finds a violation, and a restyling must never change the search's verdict.
 func TestEnginesAgreeOnGeneratedRecipes(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	bases := slices.Concat(lock.Recipes(), redisBases(t), databaseBases(t), zooKeeperBases(t))
 	d := &differentialTest{t: t, seen: map[string]bool{}, verdicts: map[Status]int{}, services: map[lock.Service]int{}, styles: map[string]int{}}
 	for seed := *firstSeed; len(d.seen) < *recipeCount; seed++ {

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -111,7 +111,7 @@ func (d deepCheck) run(t *testing.T, answer *scenarios.Plan) *Finding {
 // TestExerciseMutants compares the grade of each mutant of the course's solutions with the deep checks that the solution
 // itself passes.
 func TestExerciseMutants(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var mu sync.Mutex
 	counts := map[string]int{}
 	t.Run("exercise", func(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -29,7 +29,7 @@ func restartAnswer(t *testing.T, name string) string {
 }
 
 func TestRestartGetsANote(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, test := range []struct {
 		lesson, answer string

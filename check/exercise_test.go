@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -43,7 +43,7 @@ func gradeAnswer(t testing.TB, lesson, code string) *Outcome {
 }
 
 func TestExercisesFailUntilFixed(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	exercises := 0
 	for _, name := range scenarios.Names() {
 		p := lessonPlan(t, name)
@@ -102,7 +102,7 @@ var stageComment = regexp.MustCompile(`(?m)^# Stage: (\d+)$`)
 // counterexample; see checkAnswerBoard. "# Stage: N" gives the stage that must fail. For "# Depends on the parent", see
 // checkParentNote, and for "# On an ensemble", checkEnsembleNote.
 func TestAnswers(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	files, err := filepath.Glob("testdata/exercises/*")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no answers found; %v", err)

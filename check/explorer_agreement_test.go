@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -40,9 +41,9 @@ const (
 )
 
 // TestExplorerAgreesWithSearch compares the search with the unreduced explorer, for two clients and at most one fault.
-// "make explorer" tries every lock under every fault.
+// "make long SUITE=explorer" tries every lock under every fault.
 func TestExplorerAgreesWithSearch(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	all := explorerTrials(t)
 	tried := 0
 	locks := map[string]bool{}

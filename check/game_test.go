@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/board"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -173,7 +173,7 @@ func TestOnlyALineThatRanIsAtFault(t *testing.T) {
 
 // TestPositionsArePlayable visits every position of every challenge.
 func TestPositionsArePlayable(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		numbers, goal := map[string]int{}, NoViolation
@@ -247,7 +247,7 @@ func allPositions(g *Game) [][]move {
 // Released links were played on the built-in locks, so a challenge's shorter code must offer the same moves, with the
 // same events and wins, in every position.
 func TestShortCodePlaysLikeTheReleasedLock(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	describe := func(g *Game, path []move) string {
 		w, p := g.stateAfter(path), new(Position)
 		if err := g.simulate(p, path); err != nil {

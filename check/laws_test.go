@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 )
 
@@ -23,9 +24,9 @@ type lawTrial struct {
 }
 
 // TestHarmlessFeaturesChangeNoVerdict checks each case of the corpus as it is, and with features that real locks have.
-// The verdict must always be the stated one. "make laws" tries every combination.
+// The verdict must always be the stated one. "make long SUITE=laws" tries every combination.
 func TestHarmlessFeaturesChangeNoVerdict(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var all []lawTrial
 	for _, c := range readCorpus(t) {
 		all = append(all, lawTrials(t, c)...)

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // Three holds of 5 s each must fit into the TTL of a queue, unless the waiters renew it.
@@ -82,7 +82,7 @@ background(renew)`
 
 // With two permits, four clients need only two consecutive holds of 5 s.
 func TestOverlappingHoldsCountOnce(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const semaphore = `service = "redis"
 places = 2
 def share(my):
@@ -142,7 +142,7 @@ def release(my):
 }
 
 func TestSleepInTransaction(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const recipe = `service = "database"
 table = "locks (name TEXT PRIMARY KEY, owner TEXT, ends TIMESTAMPTZ)"
 def acquire(my):

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 )
 
@@ -20,7 +20,7 @@ const survivorsFile = "testdata/surviving-mutants.txt"
 // TestMutants checks that the checker rejects every mutant of every correct built-in lock, except for the harmless ones
 // in survivorsFile. It also checks the board of each counterexample against its trace.
 func TestMutants(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	listed := readSurvivors(t)
 	for _, r := range correctRecipes(t) {
 		name, text := strings.TrimSuffix(r.Name, ".star"), r.Inlined()

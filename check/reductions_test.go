@@ -9,7 +9,7 @@ import (
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/scenarios"
@@ -406,7 +406,7 @@ func TestSampledOrdersCoverEveryPair(t *testing.T) {
 
 // The first renewals are in time, but the pause between them eventually exceeds the lease.
 func TestGrowingDelayWithALeaseNeverPasses(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	p := mustPlan(t, redisRecipe(`def renew():
     delay = 1000
     while True:

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -52,7 +52,7 @@ def release(my):
 
 // The search must reach these verdicts without random runs. Each recipe hides its state or timing in a different place.
 func TestSearchWithoutRandomRuns(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const poll = "while not take(my):\n    pause(100)\n"
 	for name, c := range map[string]struct {
 		recipe   string

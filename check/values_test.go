@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/aside"
 	"lockstep/internal/board"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -16,7 +16,7 @@ import (
 // On a seeded sample of the mutants of the built-in locks, a replay with values must have the same events as the run
 // without them. The flag -check.mutants=1 tries all.
 func TestMutantsReplayWithValues(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const stride = 10 // this test is cheaper than TestMutants, so it adds to that sample
 	replayed := 0
 	for _, r := range correctRecipes(t) {

@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/serverversion"
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 // postgres is a server that the test has started. It listens only on a Unix socket in its directory.
@@ -42,7 +42,7 @@ func startPostgres(t *testing.T) *postgres {
 	t.Helper()
 	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin")
 	if len(found) == 0 {
-		realtest.Need(t, "a real PostgreSQL", errors.New("there is none in /usr/lib/postgresql"))
+		tier.Need(t, "a real PostgreSQL", errors.New("there is none in /usr/lib/postgresql"))
 	}
 	dir, err := os.MkdirTemp("", "postgres") // t.TempDir is not accessible to another user
 	if err != nil {

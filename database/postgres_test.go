@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"lockstep/database"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 )
 
@@ -138,7 +138,7 @@ func (p *comparison) run(client, statement string) {
 }
 
 func TestEngineMatchesPostgres(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	server := startPostgres(t)
 	t.Run("scripted", func(t *testing.T) { testScripts(t, server) })

@@ -24,7 +24,7 @@
 //
 // Each client resumes a Starlark interpreter on its own stack, and a thousand such stacks do not fit in the L2 cache.
 // The path of a request therefore reuses its requests and replies, and records a message's contents and source line
-// only when they are needed. "make speed" measures that path.
+// only when they are needed. "make long SUITE=speed" measures that path.
 //
 // # Adding a built-in
 //

@@ -8,14 +8,14 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 // TestAccessibility runs the default rules of axe-core on each kind of page, in both color schemes.
 func TestAccessibility(t *testing.T) {
 	t.Parallel()
 	axe, err := os.ReadFile("node_modules/axe-core/axe.min.js")
-	realtest.Need(t, "axe-core", err)
+	tier.Need(t, "axe-core", err)
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	audit := func(name string) {

@@ -40,13 +40,13 @@ for (const [name, globalName] of Object.entries(entries)) {
     target: "es2022",
     metafile: true,
     write: false,
-    banner: { js: `// Code generated from page/${source} by "make bundle". DO NOT EDIT.` },
+    banner: { js: `// Code generated from page/${source} by "make generate". DO NOT EDIT.` },
   });
   const code = outputFiles[0].text + licences(Object.keys(metafile.inputs));
   if (!process.argv.includes("--check")) {
     writeFileSync(target, code);
   } else if (readFileSync(target, "utf8") !== code) {
-    console.error(`page/${target} is out of date; run make bundle`);
+    console.error(`page/${target} is out of date; run make generate`);
     process.exitCode = 1;
   }
 }

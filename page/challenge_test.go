@@ -8,9 +8,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene/svg"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 )
 
 // awaitGame waits until a challenge takes input.
@@ -22,7 +22,7 @@ func (b *browser) awaitGame() {
 // TestChallengePages reaches a dead end, undoes it, wins by hints in the other language, and replays the win.
 func TestChallengePages(t *testing.T) {
 	if !page.HasSimulator() {
-		realtest.Need(t, "A challenge page", page.ErrNoSimulator)
+		tier.Need(t, "A challenge page", page.ErrNoSimulator)
 	}
 	site := writeSiteFiles(t, `^(simulator|challenge|challenge-persistent|challenge-queue-unseen|challenge-go-zookeeper)\.|^(index\.html|lesson\.js|playground\.zh\.html)`)
 	t.Parallel() // not earlier, because writing the site changes the process's language

@@ -21,7 +21,7 @@ import (
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 // This file starts Chromium, and passes it from one test to the next.
@@ -65,7 +65,7 @@ func lightestBrowser() string {
 func launchChromium(t testing.TB, program string, extra ...chromedp.ExecAllocatorOption) chromium {
 	t.Helper()
 	path, err := exec.LookPath(program)
-	realtest.Need(t, "Chromium", err)
+	tier.Need(t, "Chromium", err)
 	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], extra)
 	options = append(options,
 		chromedp.ExecPath(path),

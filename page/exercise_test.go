@@ -10,15 +10,15 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/tui/uitest"
 )
 
 func TestHelpInExercise(t *testing.T) {
 	t.Parallel()
 	if !page.HasSimulator() {
-		realtest.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
+		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
 	}
 	b := startBrowser(t)
 	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), true) })
@@ -74,7 +74,7 @@ func TestHelpInExercise(t *testing.T) {
 func TestOwnLockStages(t *testing.T) {
 	t.Parallel()
 	if !page.HasSimulator() {
-		realtest.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
+		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
 	}
 	b, rec := startBrowser(t), uitest.Record(t, "own-lock")
 	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, true) })

@@ -17,8 +17,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/trace"
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
@@ -266,7 +266,7 @@ func TestKeysDoNotWaitForMessages(t *testing.T) {
 
 func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	if !page.HasSimulator() {
-		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+		tier.Need(t, "A shell page", page.ErrNoSimulator)
 	}
 	site := writeSiteFiles(t, `^(simulator|shell|challenge|challenge-persistent)\.(js|html)$`)
 	t.Parallel() // not earlier, because writing the site changes the process's language

@@ -9,14 +9,14 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 )
 
 func TestLanguageSwitch(t *testing.T) {
 	if !page.HasSimulator() {
-		realtest.Need(t, "A playground", page.ErrNoSimulator)
+		tier.Need(t, "A playground", page.ErrNoSimulator)
 	}
 	site := writeSiteFiles(t, `^(lesson|simulator|crash-persistent)\.`)
 	t.Parallel() // not earlier, because writing the site changes the process's language

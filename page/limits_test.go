@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -20,7 +20,7 @@ func TestLessonShowsLimits(t *testing.T) {
 
 func TestTaskPageHasLimits(t *testing.T) {
 	if !page.HasSimulator() {
-		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+		tier.Need(t, "A shell page", page.ErrNoSimulator)
 	}
 	for name, want := range map[string]bool{"lock": true, "tree": false} {
 		task, err := scenarios.FindTask(t.Context(), name)

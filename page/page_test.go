@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -16,7 +16,7 @@ import (
 
 // TestSizeLimits enforces size limits on a lesson page, all lessons, the activities and the simulators.
 func TestSizeLimits(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var herd, site, activities, simulator, database bytes.Buffer
 	if err := page.Write(context.Background(), &herd, uitest.Record(t, "herd"), false); err != nil {
 		t.Fatal(err)

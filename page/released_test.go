@@ -131,7 +131,7 @@ func TestReleasedBrowserStorageWithSteps(t *testing.T) {
 }
 
 // Release 18805453 wrote this profile in Firefox, from disk, where the pages share the storage of storage.html. The keys
-// are the same in every browser. "make platforms" opens the profile in Firefox.
+// are the same in every browser. "make long SUITE=platforms" opens the profile in Firefox.
 func TestReleasedStorageFromDisk(t *testing.T) {
 	t.Parallel()
 	if needSite(t)["storage.html"] == nil {

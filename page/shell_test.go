@@ -13,8 +13,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 	"lockstep/scenarios"
 )
 
@@ -55,7 +55,7 @@ func (b *browser) paste(text string) {
 // standalone page.
 func TestShellPages(t *testing.T) {
 	if !page.HasSimulator() {
-		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+		tier.Need(t, "A shell page", page.ErrNoSimulator)
 	}
 	site := writeSiteFiles(t, `^(simulator|shell|task-watch|task-queue)\.|^index\.html`)
 	if _, err := os.Stat(filepath.Join(site, "task-queue.html")); err != nil {

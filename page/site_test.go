@@ -15,9 +15,8 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 )
 
 const siteRoot = "/teaching/locks/"
@@ -48,9 +47,9 @@ var siteFiles = sync.OnceValues(func() (map[string]func() (string, error), error
 // needSite returns siteFiles. It skips or fails the test if the simulator has not been built.
 func needSite(t testing.TB) map[string]func() (string, error) {
 	t.Helper()
-	sample.SkipIfShort(t) // the site records every lesson
+	tier.Slow(t) // the site records every lesson
 	if !page.HasSimulator() {
-		realtest.Need(t, "The course", page.ErrNoSimulator)
+		tier.Need(t, "The course", page.ErrNoSimulator)
 	}
 	files, err := siteFiles()
 	if err != nil {

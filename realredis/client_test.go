@@ -9,13 +9,13 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis/redistest"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realredis"
 	"lockstep/redis"
 )
 
 func TestSubscribeReportsErrorReply(t *testing.T) {
-	server := redistest.Start(t, "user default on nopass ~* resetchannels +@all")
+	server := testserver.Redis(t, "user default on nopass ~* resetchannels +@all")
 	c := realredis.New(server.Addr, realredis.Options{})
 	defer c.Close()
 	sub, err := c.Subscribe("released")
@@ -40,7 +40,7 @@ func mustDo(t *testing.T, c *realredis.Client, command ...string) redis.Reply {
 }
 
 func TestLateReplyIsDiscarded(t *testing.T) {
-	addr := redistest.Start(t).Addr
+	addr := testserver.Redis(t).Addr
 	c := connect(t, addr, 200*time.Millisecond)
 	if _, err := c.Do("BLPOP", "list", "0"); !errors.Is(err, redis.ErrTimeout) {
 		t.Fatalf("BLPOP failed with %v, want a timeout", err)
@@ -56,7 +56,7 @@ func TestLateReplyIsDiscarded(t *testing.T) {
 }
 
 func TestSubscriptionSurvivesCancelAndDisconnect(t *testing.T) {
-	c := connect(t, redistest.Start(t).Addr, time.Minute)
+	c := connect(t, testserver.Redis(t).Addr, time.Minute)
 	source, err := c.Subscribe("released")
 	if err != nil {
 		t.Fatal(err)
@@ -96,14 +96,14 @@ func TestSubscriptionSurvivesCancelAndDisconnect(t *testing.T) {
 
 func TestUnixSocket(t *testing.T) {
 	socket := filepath.Join(t.TempDir(), "s")
-	redistest.Start(t, "unixsocket "+socket)
+	testserver.Redis(t, "unixsocket "+socket)
 	if reply := mustDo(t, connect(t, socket, time.Minute), "PING"); reply.Text != "PONG" {
 		t.Errorf("PING returned %v", reply)
 	}
 }
 
 func TestReplyKinds(t *testing.T) {
-	c := connect(t, redistest.Start(t).Addr, time.Minute)
+	c := connect(t, testserver.Redis(t).Addr, time.Minute)
 	status := func(text string) redis.Reply { return redis.Reply{Kind: redis.Status, Text: text} }
 	array := func(items ...redis.Reply) redis.Reply { return redis.Reply{Kind: redis.Array, Items: items} }
 	var null redis.Reply

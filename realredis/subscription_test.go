@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis/redistest"
+	"lockstep/internal/repotest/tier/testserver"
 )
 
 // subscribe subscribes to the channel "ch" with a client that has no time limits.
@@ -40,7 +40,7 @@ func expectMessage(t *testing.T, s *Subscription, want string) {
 
 // A waiter tries the lock after Next fails. The release may then come before it calls Next again.
 func TestMessageAfterDisconnectIsKept(t *testing.T) {
-	c, s := subscribe(t, redistest.Start(t).Addr)
+	c, s := subscribe(t, testserver.Redis(t).Addr)
 	publish(t, c, "first")
 	expectMessage(t, s, "first")
 	if _, err := c.Do("CLIENT", "KILL", "TYPE", "pubsub"); err != nil {
@@ -58,7 +58,7 @@ func TestNothingIsDeliveredAfterClose(t *testing.T) {
 		"subscription": func(_ *Client, s *Subscription) { s.Close() },
 		"client":       func(c *Client, _ *Subscription) { c.Close() },
 	} {
-		c, s := subscribe(t, redistest.Start(t).Addr)
+		c, s := subscribe(t, testserver.Redis(t).Addr)
 		publish(t, c, "buffered")
 		for !s.conn.Pending() {
 			time.Sleep(time.Millisecond)

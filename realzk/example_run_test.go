@@ -10,7 +10,8 @@ import (
 	"lockstep/realzk/ensemble/ensembletest"
 )
 
-// The example is only compiled, because it needs ZooKeeper. This test runs its function.
+// The example is only compiled, because it needs ZooKeeper. This test runs its function. It is the one test of the quick
+// tier that starts servers.
 func TestServersPlayTheExample(t *testing.T) {
 	t.Parallel()
 	servers := ensembletest.Start(t, ensemble.Config{Servers: 3})

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/trace"
 )
 
@@ -18,7 +18,7 @@ import (
 // ZooKeeper's default.
 func TestServersReportStats(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{TickTime: tick})
+	e := testserver.ZooKeeper(t, ensemble.Config{TickTime: tick})
 	for _, allowed := range []string{"*", "srvr"} {
 		t.Run(allowed, func(t *testing.T) {
 			restartWithWhitelist(t, e, allowed)

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/lock"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/trace"
 )
 
@@ -28,7 +28,7 @@ func TestMain(m *testing.M) {
 // TestRealStandaloneServer runs the tests that need only one server. They mostly wait for timeouts, so they run in parallel, except for
 // those that check for leaks, count requests or kill the server.
 func TestRealStandaloneServer(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{TickTime: tick})
+	e := testserver.ZooKeeper(t, ensemble.Config{TickTime: tick})
 	addrs := e.Addrs()
 	t.Run("close releases resources", func(t *testing.T) { testCloseReleasesResources(t, addrs) })
 	t.Run("interrupted", func(t *testing.T) { testContextCanceled(t, addrs) })

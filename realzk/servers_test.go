@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -16,7 +16,7 @@ import (
 // faults.
 func TestServersUnderFaults(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: tick})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: tick})
 	for _, test := range []struct {
 		name string
 		run  func(t *testing.T, e *ensemble.Ensemble)

@@ -11,10 +11,11 @@ import (
 	"time"
 
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -252,11 +253,9 @@ func testTimingDetection(t testing.TB, addrs []string) {
 }
 
 func TestEnsembleWatchesAndFailover(t *testing.T) {
-	if testing.Short() {
-		t.Skip("three servers take a while to start")
-	}
+	tier.Slow(t)
 	t.Parallel()
-	addrs := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: tick}).Addrs()
+	addrs := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: tick}).Addrs()
 	retryIfStalled(t, addrs, testWatchesAndFailover)
 	retryIfStalled(t, addrs, testExpiryProbe)
 }

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace/story"
 )
 
 // Narration does not depend on a client's name, even if the name is a word used in messages, commands or server
 // traffic.
 func TestNarrationIgnoresClientNames(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	words := []string{"cause", "forward", "is", "lock", "master", "reply", "vote", "zxid"} // sorted, because some locks order clients by name
 	for _, lesson := range lessonOrder {
 		plain := make([]string, len(words))

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios/internal/expression"
 )
 
 // A lesson's expectations hold across the allowed values of each parameter.
 func TestLessonsPassWithAllowedValues(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range Names() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

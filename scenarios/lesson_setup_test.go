@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 )
@@ -16,7 +16,7 @@ import (
 var setupLessons = []string{"queue", "herd", "children", "crash-persistent", "crash-ephemeral", "session-expiry"}
 
 func TestLessonsHoldInEverySetup(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range setupLessons {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
@@ -48,7 +49,7 @@ func TestLessonsAreValid(t *testing.T) {
 // A lesson that can run on real servers must have the same outcome regardless of message delays. Its script must
 // therefore wait until the clients are in the state that the next step assumes.
 func TestLessonsTolerateJitter(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const seeds = 200
 	for _, name := range Names() {
 		p := recordLesson(t, name, nil).Plan

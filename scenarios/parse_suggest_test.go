@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios/internal/guess"
 )
 
@@ -72,7 +72,7 @@ func TestEveryGuessGetsAValidSuggestion(t *testing.T) {
 
 // A guess may come without a value, or with one of any form.
 func TestGuessesTakeAnyValue(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	guess.Each(func(at guess.Place, word string, _ guess.Hint) {
 		if at >= guess.Lock { // not a key
 			return

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected errors and golden transcripts, and add a missing sample trace")
@@ -58,7 +58,7 @@ func TestErrorFields(t *testing.T) {
 // TestInvalidRecipes compares the errors for invalid recipes with golden files. Some of the errors occur only at run
 // time.
 func TestInvalidRecipes(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	files, err := filepath.Glob("testdata/recipes/*.star")
 	if err != nil || len(files) < 30 {
 		t.Fatalf("found %d files, %v", len(files), err)

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -17,7 +17,7 @@ import (
 
 // The scaffold for each lesson and lock runs unmodified and produces the same events as the original.
 func TestScaffoldMatchesOriginal(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	chdirWithFiles(t, nil)
 	for _, name := range append(append(Names(), lock.Names()...), "") {
 		script, scenario, err := Scaffold(name, "mine.star")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 )
 
@@ -35,7 +35,7 @@ func uncommented(text string) (versions []string) {
 }
 
 func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	dir := t.TempDir()
 	run := func(base, recipe, scenario string) {
 		if err := os.WriteFile(filepath.Join(dir, "mine.star"), []byte(recipe), 0o644); err != nil {

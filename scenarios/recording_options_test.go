@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
@@ -144,7 +144,7 @@ func TestServerStatus(t *testing.T) {
 
 // No description of an option has an unfilled placeholder, in any lesson.
 func TestOptionsHaveNoPlaceholders(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range Names() {
 		r := recordLesson(t, name, nil)
 		for _, stop := range r.Stops() {

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -36,7 +36,7 @@ expect: ['acquired == ["c1", "c3"]']
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	w := newRealBackend(t, p, e)
 	if result, err := scenarios.Run(t.Context(), p, w, 1); err != nil || !result.OK() {
 		t.Errorf("got %+v and the error %v", result, err)
@@ -68,7 +68,7 @@ expect: ['acquired == ["c1", "c3"]']
 
 // A run on real servers survives a round trip through a trace file.
 func TestSavedRealRun(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	for lesson, values := range map[string]map[string]string{
 		"queue": {"n": "5"}, "crash-ephemeral": {"timeout": "2s", "tick": "500ms"}, "session-expiry": {"timeout": "2s", "tick": "500ms"},
 	} {

@@ -11,7 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -238,7 +238,7 @@ func TestBranchPreservesEarlierEvents(t *testing.T) {
 
 // Any branch can be saved as a scenario that reproduces it.
 func TestSaveAnyBranch(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	plans := lessonPlans(t)
 	s, err := Parse("odd.yaml", []byte(awkwardScenario))
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/tracefile"
@@ -106,7 +106,7 @@ func checkSameState(t fataler, got, want *Recording, n int) {
 
 // Any branch survives a round trip through a trace file.
 func TestOpenAnyBranch(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	plans := lessonPlans(t)
 	s, err := Parse("odd.yaml", []byte(awkwardScenario))
 	if err != nil {

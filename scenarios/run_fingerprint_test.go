@@ -6,14 +6,14 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/sim"
 )
 
 // Worlds with equal fingerprints behave identically. The test takes two steps in both orders; if the fingerprints then
 // match, they must keep matching as both worlds advance.
 func TestEqualFingerprintsStayEqual(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	same := 0
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // planWithCustomJob returns a plan and a setup in which client c3 calls job before its normal program.
@@ -33,7 +33,7 @@ func planWithCustomJob(t *testing.T, keep bool, job func(Process)) (*Plan, Setup
 
 // A client in an infinite loop stops the run with an error that names it.
 func TestInfiniteLoopStopsRun(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		job func(Process)
 	}{
@@ -75,7 +75,7 @@ func TestInfiniteLoopStopsRun(t *testing.T) {
 
 // Loops that get slower as they run must be stopped long before the limit on calls, whether or not events are kept.
 func TestRunawayRecipes(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, c := range []struct{ service, servers, body, want string }{
 		{"zookeeper", "1", `"a" * 1000000; exists("a")`, "steps without returning"},
 		{"zookeeper", "1", `create("a", EPHEMERAL_SEQUENTIAL); children(); pause(100)`, "keeps creating znodes"},

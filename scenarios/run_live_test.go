@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"lockstep/internal/real/backend"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/internal/scene"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -24,7 +24,7 @@ const liveTimeout = 2 * time.Minute
 
 // A run on real servers can be observed while it runs. Each snapshot is a prefix of the complete run.
 func TestLiveSnapshotsArePrefixes(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	p := bindLesson(t, "queue", map[string]string{"n": "5"})
 	w := newRealBackend(t, p, e)
 	live := scenarios.Follow(t.Context(), p, w, 1)
@@ -71,7 +71,7 @@ func TestLiveSnapshotsArePrefixes(t *testing.T) {
 
 // An interrupted run keeps its events so far and reports the interruption.
 func TestLiveStop(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	// The long wait ensures that the run cannot end before it is stopped.
 	const src = "title: T\nchapter: C\ngoal: G\nlock: queue\nprocesses: 1\nscript: [start: c1, until: c1 holds, wait: 1h]\n"
 	s, err := scenarios.Parse("wait.yaml", []byte(src))
@@ -108,7 +108,7 @@ func TestLiveStop(t *testing.T) {
 
 // A snapshot has the questions so far, and only the answers that the run has revealed.
 func TestLiveQuestions(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	s, err := scenarios.Parse("ask.yaml", []byte(`
 title: T
 lock: queue
@@ -189,7 +189,7 @@ func newRealBackend(t *testing.T, p *scenarios.Plan, e *ensemble.Ensemble) *real
 
 // The servers' status reports appear in the trace without counting as lock traffic.
 func TestServerReportsInTrace(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	p := bindLesson(t, "queue", map[string]string{"n": "2"})
 	w := newRealBackend(t, p, e)
 	result, err := scenarios.Run(t.Context(), p, w, 1)

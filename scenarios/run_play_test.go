@@ -11,7 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -67,7 +67,7 @@ const allSteps = -1
 
 // Stepping through a Play produces the same run as Run.
 func TestPlayMatchesRun(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			play := startPlay(t, plan)
@@ -87,7 +87,7 @@ func TestPlayMatchesRun(t *testing.T) {
 
 // A run can be cloned at any step, and changes to one copy do not affect the others.
 func TestCloneAtAnyStep(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	// The checks are repeated for every variant of every lesson, so a few suffice. Use -rapid.checks for more.
 	if checks := flag.Lookup("rapid.checks"); checks.Value.String() == checks.DefValue {
 		checks.Value.Set("15")
@@ -171,7 +171,7 @@ func TestCloseLeaksNoGoroutines(t *testing.T) {
 
 // A cursor reaches the same state at each event, regardless of the direction from which it arrives.
 func TestSeekToAnyEvent(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			play := startPlay(t, plan)

@@ -74,10 +74,10 @@ func TestGoldenTranscripts(t *testing.T) {
 			}
 			want, err := os.ReadFile(file)
 			if err != nil {
-				t.Fatalf("%v; run make golden", err)
+				t.Fatalf("%v; run make generate", err)
 			}
 			if got := b.String(); got != string(want) {
-				t.Errorf("the transcript differs from %s (run make golden if that is intended) in line %s", file, firstDifference(got, string(want)))
+				t.Errorf("the transcript differs from %s (run make generate if that is intended) in line %s", file, firstDifference(got, string(want)))
 			}
 		})
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -268,7 +268,7 @@ func FuzzParseTask(f *testing.F) {
 
 // At each point of a task's solution, any command that undoes a step must say why.
 func TestLostStepHasAReason(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range scenarios.TaskNames() {
 		s := newTaskShell(t, name)
 		paths := map[string]bool{}

@@ -14,7 +14,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/board"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/topology"
@@ -324,7 +324,7 @@ func (g *gameWatcher) checkWin() {
 // In every position, the picture is under the header, each client's line is visible, no line of code wraps, every move is
 // readable, and the menu stays in its place. The picture's own test checks that the clients do too.
 func TestChallengesAreWhole(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, window := range [][2]int{{80, 24}, {120, 36}} {
 		watchGames(t, Options{}, window[0], window[1], func(g *gameWatcher) {
 			g.playToWin()
@@ -334,7 +334,7 @@ func TestChallengesAreWhole(t *testing.T) {
 }
 
 func TestChallengesInTheSmallestWindow(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	watchGames(t, Options{ASCII: true}, 60, 18, func(g *gameWatcher) {
 		g.playToWin()
 		g.playAtRandom()
@@ -343,7 +343,7 @@ func TestChallengesInTheSmallestWindow(t *testing.T) {
 
 // The panes change their arrangement between these windows.
 func TestChallengesInOtherWindows(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	defer i18n.Use("en")()
 	for _, window := range [][2]int{{60, 24}, {80, 20}, {80, 40}, {100, 30}, {120, 18}, {120, 24}, {200, 50}} {
 		for _, name := range []string{"queue-unchecked", "orphan"} {

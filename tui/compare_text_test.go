@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/compare"
@@ -23,7 +23,7 @@ func TestMainComparisonsCutNoText(t *testing.T) {
 }
 
 func TestNoComparisonCutsText(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		checkComparisonText(t, lesson)
 	}

@@ -15,7 +15,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/mirror/verdict"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -159,7 +159,7 @@ func (d *driver) state() string {
 }
 
 func TestConfirmFromEveryScreen(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, o := range origins {
 		t.Run(o.name, func(t *testing.T) {
 			d := o.open(t)

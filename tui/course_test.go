@@ -14,7 +14,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/player"
 	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
@@ -181,7 +181,7 @@ func TestStoredPositionWinsOverMovedItems(t *testing.T) {
 // Each item is introduced and defines its terms, and Enter leads from each to the next. The exercises, which are slow to
 // grade, are skipped here.
 func TestCourseIntroducesItemsAndTerms(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	d := startCourse(t, Options{NoQuiz: true})
 	for _, chapter := range course.Chapters() {
 		if chapter.Number == 1 {
@@ -252,7 +252,7 @@ func TestCourseUsesReleasedProgress(t *testing.T) {
 }
 
 func TestFormerGraduatePlaysOnlyNewItems(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const released = "../internal/repotest/compat/testdata/6f4357a9/"
 	former, err := os.ReadFile(released + "course-items.txt")
 	stored, err2 := os.ReadFile(released + "terminal/finished.json")
@@ -408,7 +408,7 @@ func TestOpenChapter(t *testing.T) {
 }
 
 func TestCoursePagesAreWhole(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, language := range i18n.Languages() {
 		for _, window := range [][2]int{{60, 18}, {80, 24}, {100, 30}, {120, 36}, {200, 60}} {
 			t.Run(fmt.Sprint(language, window), func(t *testing.T) {
@@ -466,7 +466,7 @@ func TestEnterLeadsThroughExercise(t *testing.T) {
 
 // A stricter grader takes no finished item back, but shows why the stored answer fails.
 func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	opts := freshHome(t)
 	item := course.Find("fix.given-up")
 	startAt(t, opts, item.ID()).finish()

@@ -9,7 +9,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/keytest"
 	"lockstep/tui/uitest"
 )
@@ -25,7 +25,7 @@ func (d *driver) hurry(names ...string) {
 
 // The code has a line of every length up to the window's width. Undo must pass them all to put the cursor back.
 func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	d := openItem(t, "write.own-lock")
 	for _, unit := range []string{"x", "锁"} {
 		for w := 60; w <= 200; w++ {
@@ -46,7 +46,7 @@ func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
 }
 
 func TestEveryExerciseOpensAtEveryWidth(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, language := range i18n.Languages() {
 		defer i18n.Use(language)()
 		for _, it := range course.Items() {

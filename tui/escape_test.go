@@ -3,7 +3,7 @@ package tui
 import (
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 func (d *driver) escapeRepeatedly() {
@@ -16,7 +16,7 @@ func (d *driver) escapeRepeatedly() {
 }
 
 func TestEscapeNeverQuitsTheCourse(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	onEveryScreen(t, (*driver).escapeRepeatedly)
 }
 

@@ -6,13 +6,13 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/uitest"
 )
 
 // Outside playback, no timers keep running: the commands that a key starts always terminate.
 func TestNoTimersWhenIdle(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	d := startBrowser(t, Options{NoQuiz: true})
 	press := func(key, want string) {
 		t.Helper()

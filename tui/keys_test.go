@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
 	"lockstep/tui/uitest"
@@ -76,7 +76,7 @@ func onEveryScreen(t *testing.T, check func(*driver)) {
 }
 
 func TestHelpOnEveryScreen(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	onEveryScreen(t, func(d *driver) {
 		d.press("f1", "╭ help")
 		d.press("end", "Also while you type", "f2      switch the language")
@@ -91,7 +91,7 @@ func TestHelpOnEveryScreen(t *testing.T) {
 
 // After F2, a screen is as if the program had started in that language, except that it names the way back.
 func TestLanguageOnEveryScreen(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, c := range screensByKeys {
 		t.Run(c.name, func(t *testing.T) {
 			open := func(language string) *driver {
@@ -125,7 +125,7 @@ func TestAccidentalLanguageSwitchNamesTheWayBack(t *testing.T) {
 }
 
 func TestEveryScreenNamesAKeyToLeave(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	onEveryScreen(t, func(d *driver) {
 		for _, window := range []tea.WindowSizeMsg{size(80, 24), size(60, 18), size(59, 24), size(30, 5)} {
 			if d.send(window); !leaveKey.MatchString(d.lastLine()) {
@@ -195,7 +195,7 @@ func TestHintKey(t *testing.T) {
 
 // Each field takes each key at each position of a few short texts.
 func TestEveryKeyInEveryLineField(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, c := range []struct{ item, keys string }{
 		{"type.tree", ""}, {"watch.herd", "/"}, {"watch.herd", "q l /"}, {"watch.herd", "q l e"}, {"watch.herd", "q l o"},
 	} {

@@ -12,7 +12,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/player"
 	"lockstep/tui/uitest"
@@ -66,7 +66,7 @@ func checkScreen(t *testing.T, screen string) {
 }
 
 func TestEveryStepInChinese(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	defer i18n.Use("zh")()
 	for _, name := range scenarios.Names() {
 		t.Run(name, func(t *testing.T) {
@@ -95,7 +95,7 @@ func TestEveryStepInChinese(t *testing.T) {
 }
 
 func TestLessonListInChinese(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	defer i18n.Use("en")()
 	d := startBrowser(t, Options{})
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})

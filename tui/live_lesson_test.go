@@ -9,9 +9,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/real/backend"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -55,7 +55,7 @@ func (w pacedWorld) RunFor(context.Context, time.Duration) error {
 
 // recordSnapshots runs pacedLesson on a real server. It returns a snapshot from each "wait" step, and the complete run.
 func recordSnapshots(t *testing.T) (snapshots []*scenarios.Recording) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 2 * time.Second})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 2 * time.Second})
 	s, err := scenarios.Parse("paced.yaml", []byte(pacedLesson))
 	if err != nil {
 		t.Fatal(err)

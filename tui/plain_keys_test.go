@@ -18,7 +18,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // A plain key is Esc, Tab, Enter, an arrow or a printable key. Editors and multiplexers take the others, so this file checks
@@ -131,7 +131,7 @@ var needsNoDetour = regexp.MustCompile(strings.Join([]string{
 }, "|"))
 
 func TestDetoursLeadToTheSameScreen(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range slices.Sorted(maps.Keys(detours)) {
 		t.Run(name, func(t *testing.T) {
 			c := detours[name]
@@ -245,7 +245,7 @@ func comparedIn(node ast.Node) (names []string) {
 
 // Where "?" is text, Esc first closes the field or opens the editor's menu.
 func TestHelpAndLanguageWithPlainKeys(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	onEveryScreen(t, func(d *driver) {
 		ways := []string{"?", "esc ?", "esc ?"} // a dialog may cover the editor
 		switch d.top().(type) {

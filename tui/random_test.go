@@ -25,7 +25,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
 	"lockstep/internal/keys/keytext"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keytest"
@@ -45,7 +45,7 @@ const sessionLength = 100
 
 // TestRandomInput drives the whole app from every item of the course, in every language. A seed determines all inputs.
 func TestRandomInput(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	starts := []string{"home", "library", "comparison"}
 	for _, it := range course.Items() {
 		starts = append(starts, it.ID())

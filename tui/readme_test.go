@@ -42,7 +42,7 @@ func openHerdAndQueue(t *testing.T, opts Options) *App {
 	return Compare(t.Context(), herd, queue, entrants, nil, opts)
 }
 
-// Each README shows its pictures in its own language. make screens regenerates them.
+// Each README shows its pictures in its own language. make generate rewrites them.
 func TestReadmeScreenIsUpToDate(t *testing.T) {
 	const w, h = 88, 26
 	for language, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {

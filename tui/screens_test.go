@@ -137,7 +137,7 @@ func (c *capture) screen(t *testing.T) string {
 	return screen
 }
 
-// TestScreensDocIsUpToDate checks every capture, and that docs/screens.md matches its template. make screens regenerates it.
+// TestScreensDocIsUpToDate checks every capture, and that docs/screens.md matches its template. make generate rewrites it.
 func TestScreensDocIsUpToDate(t *testing.T) {
 	screens := map[string]string{}
 	for _, c := range captures {
@@ -185,6 +185,6 @@ func checkGolden(t *testing.T, file string, want []byte) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Errorf("%s is out of date; run make screens:\n%s", file, udiff.Unified(file, "now", string(got), string(want)))
+		t.Errorf("%s is out of date; run make generate:\n%s", file, udiff.Unified(file, "now", string(got), string(want)))
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -52,7 +52,7 @@ func picturePlaces(screen string) map[string]string {
 
 // The test answers each question with its first choice and then with its last, so that it sees both kinds of verdict.
 func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, it := range course.Items() {
 		if it.Kind != course.Watch && it.Kind != course.Compare {
 			continue
@@ -130,7 +130,7 @@ func TestCourseShowsOnlyWhatItHasIntroduced(t *testing.T) {
 }
 
 func TestComparisonNeverFavorsTheHerd(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	requests := regexp.MustCompile(`requests (\d+) |(\d+) requests?\b`)
 	for _, view := range []string{"", "T"} {
 		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 45}} {

@@ -11,7 +11,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/player"
@@ -71,7 +71,7 @@ func (b beginner) finish() {
 }
 
 func TestCourseNeedsOnlyTheTwelveKeys(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	d := startCourse(t, freshHome(t))
 	b := beginner{d}
 	for _, it := range course.Items() {
@@ -97,7 +97,7 @@ func TestCourseNeedsOnlyTheTwelveKeys(t *testing.T) {
 var barEntry = regexp.MustCompile(`[^ ]+( [^ ]+)*`)
 
 func TestKeyBarsAreShort(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	onEveryScreen(t, func(d *driver) {
 		d.send(size(200, 50))
 		for range 2 { // the other language adds the way back
@@ -129,7 +129,7 @@ func TestPlayersKeyBar(t *testing.T) {
 }
 
 func TestHelpStartsWithTheTwelveKeys(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	want := []string{"Twelve keys", "← →", "↑ ↓", "enter", "esc", "1-9", "f", "s", "h", "?", "q"}
 	onEveryScreen(t, func(d *driver) {
 		d.press("f1")

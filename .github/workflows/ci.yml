@@ -25,7 +25,7 @@ jobs:
         include:
           - {release: bookworm, command: .ci/run}
           - {release: trixie, command: .ci/run}
-          - {release: trixie, command: make platforms}
+          - {release: trixie, command: make long SUITE=platforms}
     # The tests use Debian's servers, clients and Chromium. They need an init process to reap the servers that they kill.
     container:
       image: buildpack-deps:${{ matrix.release }}
@@ -43,7 +43,7 @@ jobs:
       - run: ${{ matrix.command }}
       # .ci/run tries a sample of the longest loops, and has installed what they need.
       - if: github.event_name == 'schedule' && matrix.command == '.ci/run'
-        run: make exhaustive
+        run: make long SUITE=exhaustive
         env:
           LOCKSTEP_REAL: require
 

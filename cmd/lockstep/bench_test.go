@@ -14,8 +14,8 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 // BenchmarkBeside runs the same workloads against "lockstep serve" and a real ZooKeeper server. Only the ratios between
@@ -97,7 +97,7 @@ func startServe(b testing.TB) (addr string, pid int) {
 }
 
 func startReal(b testing.TB) (addr string, pid int) {
-	e := ensembletest.Start(b, ensemble.Config{})
+	e := testserver.ZooKeeper(b, ensemble.Config{})
 	return e.Addrs()[0], e.Status(b.Context())[0].PID
 }
 

@@ -16,7 +16,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/cause"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -68,7 +68,7 @@ var kindOfSample = map[string]cause.Kind{
 }
 
 func TestCausesOfSamples(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	table, err := os.ReadFile(filepath.Join(causesDir, "EXPECTED.tsv"))
 	if err != nil {
 		t.Fatal(err)
@@ -162,7 +162,7 @@ func (c *fixCase) judge(t *testing.T, recipe string) (found *cause.Report, passe
 
 // TestFixes gives a lock one bug, requires its cause and line, and requires that the lock passes with the advised fix.
 func TestFixes(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	locks, cases := readFixCases(t)
 	for _, c := range cases {
 		t.Run(string(c.Kind)+"/"+c.Lock, func(t *testing.T) {

@@ -9,12 +9,12 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // TestCheckCorpusVerdicts runs every row of the tables in check/testdata: arguments, acceptable verdicts and a reason.
 func TestCheckCorpusVerdicts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	tables, _ := filepath.Glob("../../check/testdata/*/EXPECTED.tsv")
 	rows := 0
 	for _, table := range tables {

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/internal/zkclient"
 	"lockstep/scenarios"
@@ -40,7 +40,7 @@ func recordedClients(path string) int {
 }
 
 func TestRecordingSurvivesSIGKILL(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	served, proxied := filepath.Join(t.TempDir(), "s.trace"), filepath.Join(t.TempDir(), "p.trace")
 	server, addr := startProgram(t, "serve", "--listen", "127.0.0.1:0", "--save", served)

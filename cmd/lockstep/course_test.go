@@ -10,14 +10,14 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
 
 // A new user finishes every item of the course in a terminal, and restarts the program after each chapter.
 func TestWholeCourse(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	home := []string{"XDG_CONFIG_HOME=" + t.TempDir(), "HOME=" + t.TempDir(), "EDITOR=", "VISUAL="}
 	done := 0

@@ -14,20 +14,20 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/ensemble/remote"
 )
 
 // TestEnsembleScripts runs the scripts in testdata/ensemble. Those in the "real" subdirectory start real servers.
 func TestEnsembleScripts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, dir := range []string{"testdata/ensemble/wrong", "testdata/ensemble/real"} {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			if filepath.Base(dir) == "real" {
-				ensembletest.Require(t)
+				testserver.NeedZooKeeper(t)
 			}
 			testscript.Run(t, testscript.Params{
 				Dir: dir,

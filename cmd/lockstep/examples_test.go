@@ -14,10 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/fakeredis/redistest"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/page"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 var (
@@ -36,7 +35,7 @@ var (
 // those in testdata/examples. Each must succeed, unless its comment gives another exit status. The commands that
 // whyNotRun excludes are only parsed.
 func TestManualExamples(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	pages, _ := filepath.Glob("../../docs/*.md")
 	top, _ := filepath.Glob("../../*.md")
@@ -200,7 +199,7 @@ func (e example) whyNotRun() string {
 	case name == "play", e.has("tui"):
 		return "needs a terminal"
 	case name == "verify" && e.cmd.Flags().NArg() == 0:
-		return "takes minutes; make agreement runs it"
+		return "takes minutes; make long SUITE=agreement runs it"
 	}
 	return ""
 }
@@ -212,8 +211,8 @@ func (e example) isCostly() bool {
 
 func (e example) run(t *testing.T, dir string) {
 	if e.target() != "sim" {
-		ensembletest.Require(t)
-		redistest.Require(t)
+		testserver.NeedZooKeeper(t)
+		testserver.NeedRedis(t)
 	}
 	want := 0
 	if status := exampleStatus.FindStringSubmatch(e.line); status != nil {

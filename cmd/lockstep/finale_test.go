@@ -11,7 +11,7 @@ import (
 
 	"lockstep/internal/parts"
 	"lockstep/internal/real/backend"
-	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/scenarios"
 )
 
@@ -46,7 +46,7 @@ func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 }
 
 func TestFinaleAgreesOnRealServers(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	const answers, others = "../../check/testdata/exercises/harden.", "../../internal/parts/testdata/"
 	for file, fourth := range map[string]string{
@@ -67,7 +67,7 @@ func TestFinaleAgreesOnRealServers(t *testing.T) {
 
 // Each line appears while the run goes on: the test interrupts a second run, which has printed only its start.
 func TestFinaleOnOneServer(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "run", "finale", "--on", "ensemble:1")
@@ -83,7 +83,7 @@ func TestFinaleOnOneServer(t *testing.T) {
 }
 
 func TestInterruptedFinaleLeavesNoServer(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	for what, seen := range map[string]string{"while the servers start": "starting", "while it runs": "HOLDER"} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()
@@ -112,7 +112,7 @@ func TestInterruptedFinaleLeavesNoServer(t *testing.T) {
 
 // The run that follows a real one is real too.
 func TestNextRunKeepsItsServers(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "play", "herd", "--no-quiz", "--on", "ensemble:1")
@@ -126,7 +126,7 @@ func TestNextRunKeepsItsServers(t *testing.T) {
 }
 
 func TestVerifyOfAWrongLock(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "wrong.yaml")
 	const scenario = "title: T\nchapter: C\ngoal: G\nprocesses: 1\nlock: queue\nscript: [start: c1, until: c1 holds]\nexpect: [max_holders == 2]\n"

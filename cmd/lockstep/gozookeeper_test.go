@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 var fullSuite = flag.Bool("gozookeeper", false, "run go-zookeeper's own tests, and not only a few")
 
 // TestServePassesGoZookeeperTests runs go-zookeeper's unmodified integration tests against lockstep serve.
 func TestServePassesGoZookeeperTests(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	dir, err := filepath.Abs("testdata/gozookeeper")
 	if err != nil {
 		t.Fatal(err)

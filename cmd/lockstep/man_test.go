@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 // The generator of the man pages is a test, so that it adds nothing to the program. "make dist" sets these flags.
@@ -44,7 +44,7 @@ func TestManPages(t *testing.T) {
 func TestManPagesRender(t *testing.T) {
 	t.Parallel()
 	_, err := exec.LookPath("groff")
-	realtest.Need(t, "groff", err)
+	tier.Need(t, "groff", err)
 	special := &cobra.Command{Use: "special", Short: "Markup", Long: ".TH `a` \\n 'b'\n'c' ^~ \"d\" …\n\n  .e --f"}
 	for _, cmd := range append(manCommands(), special) {
 		var warnings strings.Builder

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 func TestNewPrintsTaskAndCommandOfEveryExercise(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	unspaced := func(text string) string { return strings.Join(strings.Fields(text), "") } // the task is wrapped
 	for _, name := range exerciseNames() {

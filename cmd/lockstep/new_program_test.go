@@ -15,8 +15,7 @@ import (
 	"testing"
 
 	"lockstep/cmd/lockstep/internal/program"
-	"lockstep/internal/repotest/sample"
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 // A project is a directory in which a user has run "lockstep new --for", and then the printed command's build steps.
@@ -48,7 +47,7 @@ func withDebianPlugins(t *testing.T, pom string) string {
 		return pom
 	}
 	_, err = os.Stat("/usr/share/maven-repo/org/apache/maven/plugins/maven-dependency-plugin/3.8.1")
-	realtest.Need(t, "the Maven of Debian 12 or 13", err)
+	tier.Need(t, "the Maven of Debian 12 or 13", err)
 	return strings.Replace(pom, "</project>", pinnedDependencyPlugin+"</project>", 1)
 }
 
@@ -58,12 +57,12 @@ func newProject(t *testing.T, name, flags string) *project {
 	source := filepath.Join("testdata", "projects", name)
 	switch {
 	case strings.Contains(flags, "python"):
-		realtest.Need(t, "kazoo", exec.Command("/usr/bin/python3", "-c", "import kazoo").Run())
+		tier.Need(t, "kazoo", exec.Command("/usr/bin/python3", "-c", "import kazoo").Run())
 	case strings.Contains(flags, "java"):
-		realtest.Need(t, "a JDK and the ZooKeeper client", exec.Command("sh", "-c", "command -v javac && ls /usr/share/java/zookeeper.jar").Run())
+		tier.Need(t, "a JDK and the ZooKeeper client", exec.Command("sh", "-c", "command -v javac && ls /usr/share/java/zookeeper.jar").Run())
 	}
 	if pom, err := os.ReadFile(filepath.Join(source, "pom.xml")); err == nil {
-		realtest.Need(t, "Maven and its plugins", exec.Command("sh", "-c", "command -v mvn && ls /usr/share/maven-repo/org/apache/maven/plugins/maven-dependency-plugin").Run())
+		tier.Need(t, "Maven and its plugins", exec.Command("sh", "-c", "command -v mvn && ls /usr/share/maven-repo/org/apache/maven/plugins/maven-dependency-plugin").Run())
 		p.write("pom.xml", withDebianPlugins(t, string(pom)))
 		p.write("settings.xml", fmt.Sprintf(mavenSettings, p.dir))
 		p.write(".mvn/maven.config", "--settings=settings.xml\n--offline\n-Daether.offline.protocols=file\n")
@@ -127,7 +126,7 @@ func (p *project) run(status int, command string) string {
 
 // TestSourceLocations requires every line that a lock marks with "@", allows those marked with "?", and allows no other.
 func TestSourceLocations(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	kinds := map[string][]string{"stuck": {"blocked", "thread"}, "error": {"error", "cause"}, "exit": {"exit"}}
 	for _, c := range []struct{ name, language, endings, schedule string }{
@@ -193,7 +192,7 @@ func TestMavenWithPlainClient(t *testing.T) {
 }
 
 func TestBlankLocks(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, language := range program.Languages {
 		t.Run(language, func(t *testing.T) {

@@ -9,9 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 )
 
 func TestSiteWithoutSimulator(t *testing.T) {
@@ -36,9 +35,9 @@ func TestSiteWithoutSimulator(t *testing.T) {
 }
 
 func TestPageSelectsShell(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	if !page.HasSimulator() {
-		realtest.Need(t, "A shell page", page.ErrNoSimulator)
+		tier.Need(t, "A shell page", page.ErrNoSimulator)
 	}
 	file := filepath.Join(t.TempDir(), "page.html")
 	for args, want := range map[string]string{

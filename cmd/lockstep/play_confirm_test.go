@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/internal/repotest/tier/testserver"
 )
 
 var challengeWinArgs = []string{"challenge", "persistent", "c1.request", "c1.crash", "c2.request", "c2.request"}
@@ -27,7 +27,7 @@ func serverDirs(t *testing.T, tmp string) (names []string) {
 }
 
 func TestConfirmKeyReusesAndStopsOneServer(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	tmp := t.TempDir()
 	term := startTerminal(t, []string{"TMPDIR=" + tmp}, challengeWinArgs...)
 	var servers [][]string
@@ -52,7 +52,7 @@ func TestConfirmKeyReusesAndStopsOneServer(t *testing.T) {
 }
 
 func TestInterruptStopsTheServerOfTheConfirmKey(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	tmp := t.TempDir()
 	term := startTerminal(t, []string{"TMPDIR=" + tmp}, challengeWinArgs...)
 	term.wait("real ZooKeeper")

@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 // The first client connects to the first server, which is a follower here.
 func TestRealLeaderExpiresSession(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: time.Second})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: time.Second})
 	leader, err := e.Leader(waittest.Context(t))
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +31,7 @@ func TestRealLeaderExpiresSession(t *testing.T) {
 }
 
 func TestRealFailoverNamesNewLeader(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	out, _ := newWorkDir(t).run(t, 0, "run leader-failover --set n=2 --on real")
 	crashed := regexp.MustCompile(`✗ crash (zk\d)`).FindStringSubmatch(out)

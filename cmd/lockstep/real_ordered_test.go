@@ -18,8 +18,8 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/export"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
 
@@ -116,9 +116,9 @@ func startRelay(t *testing.T, server string, edit func([]byte) []byte) string {
 
 // Ordered runs on an existing server, which each of them leaves as it found it.
 func TestOrderedRuns(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1})
 	d, server := newWorkDir(t), e.Addrs()[0]
 	c := connectEnsemble(t, e)
 	defer c.Close()
@@ -299,7 +299,7 @@ func TestTraceOfAnotherRunIsNotRepeated(t *testing.T) {
 
 // Temporary servers start and stop with an ordered run. TestManualExamples runs the commands of the README.
 func TestOrderedRunOnTemporaryServers(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	d := newWorkDir(t)
 	for on, starting := range map[string]string{"real": "starting 1 ZooKeeper server", "ensemble:3": "starting 3 ZooKeeper servers"} {

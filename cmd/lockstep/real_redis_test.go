@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/fakeredis/redistest"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 )
 
@@ -27,7 +27,7 @@ func processesIn(dir string) []string {
 }
 
 func TestRedisCleanupOnSignal(t *testing.T) {
-	redistest.Require(t)
+	testserver.NeedRedis(t)
 	t.Parallel()
 	for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGKILL} {
 		// The first process is the guard. Two servers and three sentinels follow.

@@ -8,8 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/fakeredis/redistest"
-	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/internal/repotest/tier/testserver"
 )
 
 // privateTempDir returns a new directory and the environment that makes the program use it for temporary files.
@@ -40,7 +39,7 @@ func checkNoProcess(t *testing.T, substr string) {
 
 // The servers start and stop with the run, and the counts match those of the simulator.
 func TestRunOnEnsemble(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "run", "queue", "--set", "n=20", "--on", "ensemble:3", "--quiet")
@@ -54,7 +53,7 @@ func TestRunOnEnsemble(t *testing.T) {
 
 // Ctrl-C ends a run at any stage and stops its servers.
 func TestInterruptOnEnsemble(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	for what, seen := range map[string]string{"while the servers start": "starting 3", "while it runs": "ready after"} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()
@@ -71,7 +70,7 @@ func TestInterruptOnEnsemble(t *testing.T) {
 
 // The player shows a run on real servers live, and can step back through it afterwards.
 func TestWatchOnEnsemble(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "play", "session-expiry", "--set", "timeout=2s", "--set", "tick=500ms", "--on", "ensemble:1")
@@ -89,7 +88,7 @@ func TestWatchOnEnsemble(t *testing.T) {
 
 // Pressing r in the browser plays a lesson on three real servers, which stop when the program exits.
 func TestRealServersFromBrowser(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env)
@@ -112,8 +111,8 @@ func TestRealServersFromBrowser(t *testing.T) {
 
 // The verify command compares simulated and real runs, and reports lessons without a real backend as skipped.
 func TestVerifyCommand(t *testing.T) {
-	redistest.Require(t)
-	ensembletest.Require(t)
+	testserver.NeedRedis(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "verify", "queue", "table", "redisson-twice", "leader-failover")

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
 
 // A live run on real servers can be saved, and then replayed without the servers.
 func TestSaveLiveRun(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	path := filepath.Join(t.TempDir(), "real.trace")
 	term := startTerminal(t, nil, "play", "queue", "--set", "n=2", "--no-quiz", "--on", "zk://"+e.Addrs()[0], "--save", path)
 	term.wait("PREDECESSOR WATCH")

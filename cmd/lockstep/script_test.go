@@ -8,8 +8,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws/realruns"
-	"lockstep/realzk/realtest"
 )
 
 func TestMain(m *testing.M) {
@@ -30,7 +30,7 @@ func (m englishLocale) Run() int {
 // TestScripts runs the command-line scripts in testdata/script, each of which covers one topic.
 func TestScripts(t *testing.T) {
 	scripts, _ := filepath.Glob("testdata/script/*.txtar")
-	if testing.Short() {
+	if tier.IsQuick(t) {
 		scripts = []string{"testdata/script/errors.txtar", "testdata/script/first.txtar", "testdata/script/run.txtar"}
 	}
 	testscript.Run(t, testscript.Params{
@@ -46,7 +46,7 @@ func TestServePassesKazooTests(t *testing.T) {
 	if tryImport(python) != nil {
 		python = "/usr/bin/python3" // Debian's Python, in case another is first on the PATH
 	}
-	realtest.Need(t, "kazoo with its tests", tryImport(python))
+	tier.Need(t, "kazoo with its tests", tryImport(python))
 	suite, err := filepath.Abs("testdata/kazoosuite.py")
 	if err != nil {
 		t.Fatal(err)

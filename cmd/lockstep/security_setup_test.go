@@ -22,9 +22,9 @@ import (
 	"time"
 
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/zkclient"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 )
 
@@ -130,7 +130,7 @@ func reservePort(t *testing.T) int {
 
 // startSecuredServer starts a standalone server and returns its address. In the settings, %d stands for a free port.
 func startSecuredServer(t *testing.T, d *zkclient.Dialer, settings string) string {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	install := must(ensemble.Find())
 	// Debian installs all of Netty with ZooKeeper, but the manifest omits these jars, which TLS needs.
 	for _, jar := range []string{"netty-codec.jar", "netty-resolver.jar", "netty-transport-native-unix-common.jar"} {

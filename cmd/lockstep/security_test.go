@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/internal/zkclient"
 	"lockstep/zk"
@@ -282,7 +282,7 @@ func TestDigestRequired(t *testing.T) {
 }
 
 func TestInvalidSecurityFlags(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	c := newCredentials(t)
 	addr := fmt.Sprint("127.0.0.1:", reservePort(t))

@@ -15,10 +15,10 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/cmd/lockstep/internal/costs"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 // connectionLimit admits the default sizes of compare up to 10, and one run of 10 clients but not two.
@@ -34,7 +34,7 @@ func startLimitedServer(t *testing.T) *ensemble.Ensemble {
 // startServerWith starts a server whose zoo.cfg ends with the given lines.
 func startServerWith(t *testing.T, settings string) *ensemble.Ensemble {
 	t.Helper()
-	e := ensembletest.Start(t, ensemble.Config{})
+	e := testserver.ZooKeeper(t, ensemble.Config{})
 	config := filepath.Join(e.Dir(), "server1", "zoo.cfg")
 	text, err := os.ReadFile(config)
 	if err == nil { // the last value of a key takes precedence
@@ -95,7 +95,7 @@ func writeOrderedScenario(t *testing.T, name string, clients int) string {
 
 // The subtests share the server's connections, so they run one at a time.
 func TestServerLimits(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	e := startLimitedServer(t)
 	addr := e.Addrs()[0]

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/internal/repotest/tier/testserver"
 )
 
 // timingScenario waits for no expiry, and has its own name for the tick.
@@ -27,7 +27,7 @@ script:
 `
 
 func TestTextNamesTimingOfExistingServer(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	for name, c := range map[string]struct{ settings, timeout, tick, notice string }{
 		"tick reported":  {"tickTime=1500\nminSessionTimeout=20000\n", "20s", "1.5s", "The servers' tickTime is 1.5s instead of 2s."},
@@ -54,7 +54,7 @@ func TestTextNamesTimingOfExistingServer(t *testing.T) {
 }
 
 func TestRunThatWouldWaitForHours(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	on := " --on zk://" + startServerWith(t, "tickTime=3600000\n4lw.commands.whitelist=srvr\n").Addrs()[0]
 	const timeout, tick = "session timeout of 2h instead of 6s", "tickTime is 1h instead of 2s"

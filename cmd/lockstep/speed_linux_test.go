@@ -23,7 +23,7 @@ var (
 	candidate = flag.String("candidate", "lockstep", "the executable that a benchmark measures")
 )
 
-// BenchmarkHerd alternates between two builds, and reports the median ratio of their CPU times. See make speed.
+// BenchmarkHerd alternates between two builds, and reports the median ratio of their CPU times. See make long SUITE=speed.
 func BenchmarkHerd(b *testing.B) {
 	if *baseline == "" {
 		b.Skip("needs -baseline")

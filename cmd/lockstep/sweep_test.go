@@ -11,9 +11,9 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/ensemble/remote"
 	"lockstep/scenarios"
 )
@@ -21,10 +21,10 @@ import (
 // A run on external servers removes its znodes, even if it is killed. If it cannot clean up because the quorum is lost,
 // it reports this and retries once the quorum is restored. Its znodes are under the connection string's chroot.
 func TestCleanupOnExternalServers(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	const chroot = "/apps"
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
 	c := connectEnsemble(t, e)
 	if _, err := c.Create(chroot, nil, 0, zk.WorldACL(zk.PermAll)); err != nil {
 		t.Fatal(err)

@@ -12,14 +12,14 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/untranslated"
 	"lockstep/scenarios"
 )
 
 // TestInvalidFilesAreExplainedInChinese runs each scenario and recipe in the repository's testdata that has an error or a warning.
 func TestInvalidFilesAreExplainedInChinese(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	invalid := 0
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
@@ -64,7 +64,7 @@ func isInvalidTestFile(path string) bool {
 
 // TestInvalidCommandsAreExplainedInChinese repeats each command of the scripts that is expected to print an error.
 func TestInvalidCommandsAreExplainedInChinese(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	paths, _ := filepath.Glob("testdata/script/*.txtar")
 	dir := t.TempDir()
 	for _, path := range paths {

@@ -6,12 +6,12 @@ import (
 	"runtime/debug"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // With the ballast, 20 MB of garbage triggers at most one collection, whether the live heap is small or large.
 func TestBallastReducesCollections(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	// Restore the runtime's defaults. The settings of .ci/run would make collections rare even without the ballast.
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))

@@ -13,7 +13,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // A builtinFamily is the built-ins that some files of package lock define, and the means to call them.
@@ -167,7 +167,7 @@ func (f builtinFamily) check(t *testing.T, s signature) (exists bool) {
 }
 
 func TestTextThroughEveryBuiltin(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	called := map[signature]bool{}
 	for _, family := range builtinFamilies {
 		for _, s := range signaturesIn(t, family.files) {
@@ -182,7 +182,7 @@ func TestTextThroughEveryBuiltin(t *testing.T) {
 }
 
 func TestTextThroughEveryStarlarkFunction(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range slices.Sorted(maps.Keys(starlark.Universe)) {
 		if _, isFunction := starlark.Universe[name].(starlark.Callable); isFunction {
 			t.Run(name, func(t *testing.T) {

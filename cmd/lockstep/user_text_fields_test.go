@@ -17,7 +17,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/uitest"
@@ -119,7 +119,7 @@ var variedLessons = []string{"crash-ephemeral", "gc-pause", "leader-failover", "
 
 // The parsers reject control characters. This test goes past them, to show that the output does not depend on that.
 func TestTextInEveryFieldOfATrace(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	p := &poisoner{hostile, map[string]bool{}}
 	printing, err := recordFile(t, writeTemp(t, "mine.star", failingRecipe("text")))
 	if err != nil {
@@ -148,7 +148,7 @@ func TestTextInEveryFieldOfATrace(t *testing.T) {
 
 // Like the previous test, this one goes past the parser.
 func TestTextInEveryFieldOfAPlan(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	p := &poisoner{hostile, map[string]bool{}}
 	printing, err := recordFile(t, writeTemp(t, "mine.star", failingRecipe("text")))
 	if err != nil {
@@ -210,7 +210,7 @@ func eachPoisoned(t *testing.T, document any, seen map[string]bool, visit func(p
 }
 
 func TestTextInEveryKeyOfAScenarioFile(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	seen := map[string]bool{}
 	for _, lesson := range scenarios.Names() {
 		source, err := os.ReadFile("../../scenarios/lessons/" + lesson + ".yaml")
@@ -243,7 +243,7 @@ func traceFile(firstLine, header string, events []byte) string {
 }
 
 func TestTextInEveryStringOfATraceFile(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var saved strings.Builder
 	if err := uitest.Record(t, "crash-ephemeral").SaveTrace(&saved); err != nil {
 		t.Fatal(err)

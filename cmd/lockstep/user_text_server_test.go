@@ -10,12 +10,12 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/zktest"
 )
 
 func TestTextFromAServer(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	server := zktest.Start(t)
 	conn, _, err := gozk.Connect([]string{server.Addr()}, 40*time.Second, gozk.WithLogger(log.New(io.Discard, "", 0)))
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 
 	"lockstep/internal/cells/reflow"
 	"lockstep/internal/cells/termtext"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui"
@@ -223,7 +223,7 @@ def release(my):
 }
 
 func TestRecipeTextIsShownByEveryCommand(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	file := writeTemp(t, "mine.star", failingRecipe(hostile))
 	rec, err := recordFile(t, file)
 	if err != nil {
@@ -340,7 +340,7 @@ func TestRecipeTextIsNoClickTarget(t *testing.T) {
 }
 
 func TestArgumentsAndShellInputAreShown(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, c := range []struct {
 		input string
 		args  []string

@@ -14,7 +14,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/internal/repotest/tier/testserver"
 )
 
 // A printGroup is a list of cases that run in order, in one directory with the files of testdata/width.
@@ -146,7 +146,7 @@ var ensembleCases = []printCase{
 }
 
 func requireEnsemble(t *testing.T) string {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	return ""
 }
 

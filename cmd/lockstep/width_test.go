@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // terminalWidths starts with the widest, whose output shows which commands the others must keep whole.
@@ -25,7 +25,7 @@ var terminalWidths = []int{120, 80, 60}
 
 // TestOutputFitsTheTerminal runs every command that prints on a pseudo-terminal of each width, in each language.
 func TestOutputFitsTheTerminal(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, group := range printGroups() {
 		for _, language := range i18n.Languages() {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/fakeredis/redistest"
 	"lockstep/internal/real/serverversion"
 	"lockstep/internal/rediscmd"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/redis"
 )
 
@@ -16,7 +16,7 @@ import (
 // startRedis starts a real server of a known version, and returns its address and whether it is Redis 8.
 func startRedis(t *testing.T, options ...string) (addr string, isRedis8 bool) {
 	t.Helper()
-	addr = redistest.Start(t, options...).Addr
+	addr = testserver.Redis(t, options...).Addr
 	return addr, serverversion.Redis(t, addr) == serverversion.Redis8
 }
 

@@ -13,9 +13,10 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/zkversion"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 var (
@@ -23,7 +24,7 @@ var (
 	shrinkTime = flag.Duration("conformance.shrinktime", 2*time.Minute, "how long to look for a shorter sequence")
 )
 
-// Defaults for an ordinary test run. "make conformance" overrides them.
+// Defaults for an ordinary test run. "make long SUITE=conformance" overrides them.
 const (
 	defaultSequences = "50"
 	defaultSeed      = "1"
@@ -31,9 +32,7 @@ const (
 
 // TestConformance runs random steps on a real server and on the fake, and compares the responses.
 func TestConformance(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes half a minute")
-	}
+	tier.Slow(t)
 	l := newLauncher(t, fastJVMOptions)
 	seed := setFlags(t)
 	steps := stepGenerator(l.version)
@@ -44,7 +43,7 @@ func TestConformance(t *testing.T) {
 		if failedRun != nil {
 			t.Logf("The servers disagree after a part of these steps:\n%s", l.minimize(failedRun))
 			replaySeed := seed + sequences*(sequences-1)/2 // rapid advances its seed by the iteration number each time
-			t.Logf("To see it again: make conformance SEED=%d SEQUENCES=1 OPERATIONS=%d", replaySeed, *operations)
+			t.Logf("To see it again: make long SUITE=conformance SEED=%d SEQUENCES=1 OPERATIONS=%d", replaySeed, *operations)
 		}
 		if !t.Failed() {
 			t.Logf("ZooKeeper %s, seed %d: %d sequences of %d steps, %d requests, and no difference",
@@ -164,7 +163,7 @@ const fastJVMOptions = "-Dzookeeper.forceSync=no -Dznode.container.checkInterval
 
 func newLauncher(t *testing.T, javaOptions string) *launcher {
 	t.Helper()
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Setenv("JAVA_TOOL_OPTIONS", os.Getenv("JAVA_TOOL_OPTIONS")+" "+javaOptions)
 	l := &launcher{t: t}
 	t.Cleanup(l.stop)

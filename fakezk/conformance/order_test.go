@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/zk"
 )
 
@@ -25,9 +26,7 @@ func formatLastSteps(run *retryingRun) string {
 
 // Both servers list children in the same order while a znode grows to hundreds of children and shrinks again.
 func TestOrderOfChildren(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs a real server and takes several seconds")
-	}
+	tier.Slow(t)
 	l := newLauncher(t, fastJVMOptions)
 	run := l.startRun()
 	defer run.Close()
@@ -60,9 +59,7 @@ func TestOrderOfChildren(t *testing.T) {
 
 // Both servers list ephemeral znodes in getEphemerals, and delete them on close or expiry, in the same order.
 func TestOrderOfEphemerals(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs a real server and takes several seconds")
-	}
+	tier.Slow(t)
 	l := newLauncher(t, fastJVMOptions)
 	run := l.startRun()
 	defer run.Close()

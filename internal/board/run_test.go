@@ -48,7 +48,7 @@ func TestPagesHighlightAlike(t *testing.T) {
 		t.Fatal(err)
 	}
 	if want := "/" + tokenPattern.String() + "/g"; !strings.Contains(string(script), want) {
-		t.Errorf("set recipeTokens in page/js/syntax.js to %s, and run make bundle", want)
+		t.Errorf("set recipeTokens in page/js/syntax.js to %s, and run make generate", want)
 	}
 }
 

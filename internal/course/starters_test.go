@@ -9,7 +9,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -133,7 +133,7 @@ func (e courseExercise) requireGrade(t *testing.T, what, code string, want check
 }
 
 func TestEachExerciseNeedsItsOwnFix(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	all := courseExercises(t)
 	for i, e := range all {
 		t.Run(e.name, func(t *testing.T) {

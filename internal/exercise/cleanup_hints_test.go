@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
 func TestHintsFollowTheLostReply(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for answer, want := range map[string]string{
 		"harden.wrong-release-head":           "`release` gets no reply",
 		"own-lock.wrong-give-up-deletes-last": "`give_up` gets no reply",

@@ -9,7 +9,7 @@ import (
 	"lockstep/internal/findings"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
@@ -78,7 +78,7 @@ func (p *stuckProbe) findStuck() (clients []string) {
 }
 
 func TestNothingWakesStuckClients(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	kinds := []fault.Kind{fault.Crash, fault.Expire, fault.Cut, fault.Pause, fault.Close, fault.DropReply, fault.Disconnect}
 	claims, turn := 0, 0
 	for _, name := range scenarios.Names() {

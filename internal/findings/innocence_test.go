@@ -11,7 +11,7 @@ import (
 	"lockstep/internal/findings"
 	"lockstep/internal/limits"
 	"lockstep/internal/repotest/randomrun"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 )
 
@@ -104,7 +104,7 @@ func (tr trial) job(rng *rand.Rand, pause func() string) string {
 }
 
 func TestCorrectLocksAreNotAccused(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const runs = 1000
 	trials := provedTrials()
 	seen := map[findings.Status]int{}

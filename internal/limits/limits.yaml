@@ -1,4 +1,4 @@
-# What the runs show about each lock that Lockstep presents as working. "make limits" compares this file with the runs,
+# What the runs show about each lock that Lockstep presents as working. "make long SUITE=limits" compares this file with the runs,
 # and prints the cases of a lock that differs. limits.go defines the keys, cluster_test.go the cases named slow, and
 # parent_test.go those named replaced-parent and reused-name.
 - name: persistent

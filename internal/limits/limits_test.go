@@ -13,7 +13,7 @@ import (
 	"lockstep/internal/fact"
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -217,7 +217,7 @@ func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 }
 
 func TestDeclaredLimits(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, l := range presentedLocks(t) {
 		if !*checkAll && !slices.Contains(quickLocks, l.name) {
 			continue
@@ -251,7 +251,7 @@ func TestEveryPresentedLockIsDeclared(t *testing.T) {
 	for _, l := range presentedLocks(t) {
 		names = append(names, l.name)
 		if d := OfRecipe(l.recipe); d == nil {
-			t.Errorf("limits.yaml lacks %s; run make limits", l.name)
+			t.Errorf("limits.yaml lacks %s; run make long SUITE=limits", l.name)
 		} else if d.Writes != issuesTokens(l.recipe) {
 			t.Errorf("%s: writes is %v, but it must say whether the lock issues tokens", l.name, d.Writes)
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -182,7 +182,7 @@ func fails(change trace.Change) bool {
 }
 
 func TestEveryTickHasEvidence(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	ticks := 0
 	for _, file := range append(glob(t, answers+"harden.*.star", 30), glob(t, "testdata/*.star", 15)...) {
 		rec := playFinale(t, file)

@@ -10,7 +10,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/parts/judge"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -123,7 +123,7 @@ func bind(t *testing.T, text string) *scenarios.Plan {
 }
 
 func TestFinaleSaysWhatHappened(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const early = "The lock failed before this fault struck. "
 	for _, test := range []struct {
 		file, outcomes string

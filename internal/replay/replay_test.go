@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -99,7 +99,7 @@ var unexplained = map[string]string{
 }
 
 func TestRightAnswers(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range scenarios.Names() {
 		p := bindLesson(t, name)
 		if p.Mend.Solution == nil {

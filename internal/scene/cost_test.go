@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -34,7 +34,7 @@ func TestReleaseCost(t *testing.T) {
 
 // Once the lock has changed hands, the figure stays as it is until the next release, whatever else is sent.
 func TestReleaseCostEndsWithHandover(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	laterRequests := 0
 	for _, lesson := range scenarios.Names() {
 		var settled *scene.Scene

@@ -11,8 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/tracefile"
@@ -132,7 +132,7 @@ func TestProxyUnreachableServers(t *testing.T) {
 
 // Through the proxy, a real server's session can be expired, and clients survive a server restart.
 func TestProxyWithRealServer(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{TickTime: 500 * time.Millisecond})
 	s := NewProxy(ProxyConfig{Servers: e.Addrs(), Timing: zk.Timing{Tick: 500 * time.Millisecond}}, func(text string) { t.Log("proxy:", text) })
 	defer s.Close()
 	s.Record(testLimits, "ready")

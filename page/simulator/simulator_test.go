@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -45,7 +45,7 @@ func send(t *testing.T, s *Simulator, req Request) (a response) {
 
 // Each option at a step links to a run that opens no earlier than that step.
 func TestOptionsLinkToRuns(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var s Simulator
 	const link, step = "lesson=queue,set=n=3", 4
 	all := send(t, &s, Request{Ask: "ideas", Link: link, Step: step})
@@ -101,7 +101,7 @@ func TestSetKeepsEditAndDropsMoves(t *testing.T) {
 
 // The recipe of every lesson can be edited.
 func TestEveryRecipeIsEditable(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		var s Simulator
 		link := "lesson=" + lesson

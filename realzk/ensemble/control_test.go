@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 )
 
@@ -58,7 +58,7 @@ func states(t *testing.T, e *ensemble.Ensemble) string {
 
 func TestStandaloneLifecycle(t *testing.T) {
 	var progress []string
-	e := ensembletest.Start(t, ensemble.Config{Progress: func(ready, total int) {
+	e := testserver.ZooKeeper(t, ensemble.Config{Progress: func(ready, total int) {
 		progress = append(progress, fmt.Sprint(ready, "/", total))
 	}})
 	if got := strings.Join(progress, " "); got != "0/1 1/1" {
@@ -126,7 +126,7 @@ func TestStandaloneLifecycle(t *testing.T) {
 
 func TestLeaderFailover(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
 	first := leaderOf(t, e)
 	must(t, e.Kill(first))
 	second := leaderOf(t, e)

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 	"lockstep/zk/fourletter"
 	"lockstep/zk/wire"
@@ -90,7 +90,7 @@ func (c *conn) call(req zk.Request) zk.Reply {
 }
 
 func TestStartStandalone(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{})
+	e := testserver.ZooKeeper(t, ensemble.Config{})
 	if n := len(e.Addrs()); n != 1 {
 		t.Fatalf("%d addresses, want 1", n)
 	}
@@ -109,7 +109,7 @@ func TestStartStandalone(t *testing.T) {
 
 func TestStartQuorum(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
 	roles := map[string]int{}
 	for _, addr := range e.Addrs() {
 		answer, err := fourletter.Query(t.Context(), addr, "srvr")
@@ -155,14 +155,14 @@ func checkStop(t *testing.T, e *ensemble.Ensemble) {
 
 func TestStopKeepsConfiguredDir(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a folder")
-	e := ensembletest.Start(t, ensemble.Config{Dir: dir})
+	e := testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 	c := dial(t, e.Addrs()[0])
 	c.call(zk.NewCreate("/kept", []byte("hello"), zk.Persistent, nil, 0))
 	if err := e.Stop(); err != nil {
 		t.Fatal(err)
 	}
 
-	e = ensembletest.Start(t, ensemble.Config{Dir: dir})
+	e = testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 	c = dial(t, e.Addrs()[0])
 	if got := c.call(&zk.GetDataRequest{Path: "/kept"}).(*zk.DataReply); string(got.Data) != "hello" {
 		t.Errorf("after a restart the data is %q, want %q", got.Data, "hello")
@@ -171,7 +171,7 @@ func TestStopKeepsConfiguredDir(t *testing.T) {
 
 // TMPDIR may be a relative path.
 func TestRelativeTempDir(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	t.Chdir(t.TempDir())
 	t.Setenv("TMPDIR", "tmp")
 	if err := os.Mkdir("tmp", 0o700); err != nil {
@@ -191,7 +191,7 @@ func TestRelativeTempDir(t *testing.T) {
 // Two ensembles in one directory would corrupt each other's data.
 func TestStartRejectsDirInUse(t *testing.T) {
 	dir := t.TempDir()
-	e := ensembletest.Start(t, ensemble.Config{Dir: dir})
+	e := testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 	if second, err := ensemble.Start(t.Context(), ensemble.Config{Dir: dir}); err == nil {
 		second.Stop()
 		t.Error("a second ensemble started in the same directory")
@@ -202,11 +202,11 @@ func TestStartRejectsDirInUse(t *testing.T) {
 	if err := e.Stop(); err != nil {
 		t.Fatal(err)
 	}
-	ensembletest.Start(t, ensemble.Config{Dir: dir})
+	testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 }
 
 func TestFailedStartReportsLogAndCleansUp(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	temp := t.TempDir()
 	t.Setenv("TMPDIR", temp)
 	ctx, cancel := context.WithCancelCause(t.Context())
@@ -239,7 +239,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestCleanupAfterParentKilled(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	child := exec.Command(os.Args[0])
 	child.Env = append(os.Environ(), childEnvVar+"=1")
 	child.Stderr = os.Stderr

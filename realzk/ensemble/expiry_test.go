@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -28,7 +28,7 @@ var (
 //	go test ./realzk/ensemble -run '^TestSessionExpiryTiming$' -v -count 12
 func TestSessionExpiryTiming(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: *expiryTick})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: *expiryTick})
 	leader, err := e.Leader(waittest.Context(t))
 	if err != nil {
 		t.Fatal(err)

@@ -3,8 +3,8 @@ package ensemble_test
 import (
 	"testing"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 // Java refuses to start if any of these options is combined with the servers' default flags.
@@ -16,7 +16,7 @@ func TestStartWithUsersJavaOptions(t *testing.T) {
 	} {
 		t.Run(variable, func(t *testing.T) {
 			t.Setenv(variable, options)
-			e := ensembletest.Start(t, ensemble.Config{})
+			e := testserver.ZooKeeper(t, ensemble.Config{})
 			if err := e.AwaitReady(t.Context()); err != nil {
 				t.Error(err)
 			}

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 )
 
@@ -21,7 +21,7 @@ func setIsolated(t *testing.T, e *ensemble.Ensemble, i int, cut bool) {
 
 func TestPartition(t *testing.T) {
 	t.Parallel()
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
 	serves := func(i int) bool { return e.Status(t.Context())[i].Mode != "" }
 	old := leaderOf(t, e)
 

@@ -12,8 +12,9 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/stuck"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -55,7 +56,7 @@ var mixes = map[string]mix{
 // without four-letter commands, with what the clients' own calls have returned.
 func TestGroundTruth(t *testing.T) {
 	requireLibraries(t)
-	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	sessions, blind := startLibraries(t, addr), noCommandsProxy(t, addr)
 	var wg sync.WaitGroup // trials mostly sleep between scans, so t.Parallel would be too restrictive
 	for name, chosen := range chooseTrials(t) {
@@ -87,7 +88,7 @@ func TestGroundTruth(t *testing.T) {
 // of the mixes and of their seeds.
 func chooseTrials(t *testing.T) map[string][]int {
 	names, all := slices.Sorted(maps.Keys(mixes)), sample.Range(0, *seeds-1)
-	if testing.Short() {
+	if tier.IsQuick(t) {
 		names, all = sample.Of(t, 6, names, "mixes"), sample.Of(t, 1, all, "seeds")
 	}
 	trials := map[string][]int{}

@@ -17,7 +17,7 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 const sessionsPerLibrary = 5
@@ -44,8 +44,8 @@ func startLibraries(t *testing.T, addr string) map[string][]librarySession {
 func requireLibraries(t *testing.T) {
 	_, jarErr := os.Stat("/usr/share/java/curator-recipes.jar")
 	_, javacErr := exec.LookPath("javac")
-	realtest.Need(t, "Curator and a JDK", cmp.Or(jarErr, javacErr))
-	realtest.Need(t, "kazoo", exec.Command("/usr/bin/python3", "-c", "import kazoo").Run())
+	tier.Need(t, "Curator and a JDK", cmp.Or(jarErr, javacErr))
+	tier.Need(t, "kazoo", exec.Command("/usr/bin/python3", "-c", "import kazoo").Run())
 }
 
 // startDriver runs a program that opens sessions and prints their IDs. It then reads lines of the form

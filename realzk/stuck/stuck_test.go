@@ -15,10 +15,10 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/zkserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/stuck"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -407,7 +407,7 @@ func TestInspectLockStates(t *testing.T) { testLockStates(t, startServer(t)) }
 
 // A real server must produce the same reports as the simulated one.
 func TestInspectLockStatesOnRealServer(t *testing.T) {
-	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	testLockStates(t, addr)
 	testSelfWaitHeadlines(t, addr)
 }

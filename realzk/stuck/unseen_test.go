@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/realzk/stuck"
 	"lockstep/zk"
 )
 
 func TestDeadHolderWithOneServerDown(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3})
 	addrs := e.Addrs()
 	leader, err := e.Leader(t.Context())
 	if err != nil {

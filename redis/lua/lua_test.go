@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/redis"
 	"lockstep/redis/lua"
 )
@@ -43,7 +43,7 @@ var unboundedScripts = []string{
 
 // Each unbounded script is stopped after allocating a bounded amount of memory, with an error that names the limit.
 func TestRunStopsUnboundedScripts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, text := range unboundedScripts {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
@@ -90,7 +90,7 @@ func TestReadFindsTitleAndCommands(t *testing.T) {
 
 // A script of any length and depth is either parsed in bounded memory or rejected.
 func TestReadIsBounded(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, piece := range []string{"(", "{", "x=1 ", "a.", "return function() ", "if x then ", "not ", "x,", "f{", "1 .. ", "-", "[[", "do end ", "a{} ", "--\n", "'\\\n", "x=", "a:b()"} {
 		for _, before := range []string{"", "return ", "x = "} {
 			var start, end runtime.MemStats

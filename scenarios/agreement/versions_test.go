@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 // requireKnownZooKeeper asks a temporary server for the installed version, because a comparison starts its own servers.
 func requireKnownZooKeeper(t *testing.T) {
 	t.Helper()
-	server := ensembletest.Start(t, ensemble.Config{})
+	server := testserver.ZooKeeper(t, ensemble.Config{})
 	serverversion.ZooKeeper(t, server.Addrs()[0])
 	if err := server.Stop(); err != nil {
 		t.Fatal(err)

@@ -36,8 +36,8 @@
 //
 // # Longer runs
 //
-// "make test" runs a sample. "make histories" runs more on three real servers, and this command does so in the
+// "make test" runs a sample. "make long SUITE=histories" runs more on three real servers, and this command does so in the
 // simulator:
 //
-//	go test ./scenarios/history -skip TestRealEnsembleHistories -history.times 12
+//	LOCKSTEP_TIER=full go test ./scenarios/history -skip TestRealEnsembleHistories -history.times 12
 package history

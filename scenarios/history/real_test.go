@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -40,7 +40,7 @@ const (
 // TestRealEnsembleHistories runs random schedules on a real ensemble. No safe recipe may cause a violation, and without fencing, pauses
 // must lose an increment.
 func TestRealEnsembleHistories(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: realServers, TickTime: realTick})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: realServers, TickTime: realTick})
 	r := realRun{T: t, ensemble: e, dir: cmp.Or(*saveDir, t.TempDir())}
 	seed := *firstSeed
 	if seed == 0 {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -174,7 +174,7 @@ var safeRecipes = []string{"herd", "children", "queue"}
 
 // If no fault can make a holder stale, holders never overlap and no increment is lost, even without fencing.
 func TestHarmlessFaults(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, recipe := range append(safeRecipes, "persistent") {
 		tally := runConfig{recipe: recipe, mix: Harmless}.simulateMany(t, 200)
 		if tally.Overlaps+tally.StaleLosses > 0 {
@@ -185,7 +185,7 @@ func TestHarmlessFaults(t *testing.T) {
 
 // Under all faults, the locks are safe and a fenced register rejects the stale holders.
 func TestAllFaultsWithFencing(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, recipe := range safeRecipes {
 		tally := runConfig{recipe: recipe, fencing: Fenced, mix: AllFaults}.simulateMany(t, 400)
 		if tally.StaleLosses > 0 {
@@ -200,7 +200,7 @@ func TestAllFaultsWithFencing(t *testing.T) {
 // The locks are equally safe on three and five servers with repeated leader failures, because acknowledged writes are
 // never lost.
 func TestSimulatedEnsembleHistories(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, servers := range []int{3, 5} {
 		for _, recipe := range safeRecipes {
 			cfg := runConfig{recipe: recipe, fencing: Fenced, mix: AllFaults, servers: servers}
@@ -213,7 +213,7 @@ func TestSimulatedEnsembleHistories(t *testing.T) {
 
 // Without fencing, the locks are still safe under all faults, but stale holders lose increments.
 func TestAllFaultsWithoutFencing(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, recipe := range safeRecipes {
 		if tally := (runConfig{recipe: recipe, mix: AllFaults}).simulateMany(t, 200); tally.StaleLosses == 0 {
 			t.Errorf("%s: no increment was lost, so the check may be ineffective\n%v", recipe, tally)
@@ -223,7 +223,7 @@ func TestAllFaultsWithoutFencing(t *testing.T) {
 
 // Long pauses of the holder lose increments unless both reads and writes are fenced.
 func TestGCPausesNeedFencing(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	lost := func(f Fencing) int {
 		return runConfig{recipe: "queue", fencing: f, mix: GCPauses}.simulateMany(t, 200).StaleLosses
 	}

@@ -19,7 +19,7 @@
 //  4. The preview reports general effects, such as an expiry. Add a fact for any other to addEvent in
 //     scenarios/internal/preview/preview.go, and word it in scenarios/internal/preview/text.go.
 //  5. Extend the checker, as described below, if it should try the fault.
-//  6. Run the tests of internal/repotest/faultmatrix, which inject every fault on every backend, and "make sweep moves".
+//  6. Run the tests of internal/repotest/faultmatrix, which inject every fault on every backend, and "make long SUITE='sweep moves'".
 //
 // # Checking a new fault
 //
@@ -31,7 +31,7 @@
 //  2. Inject it in injectScheduled (check/random_faults.go). In check/monitor.go, inject records what it excuses.
 //  3. For the exhaustive search, make the fault a case of a kind in the Budget. Enable its move in faultMoves and apply it
 //     in applyFault (check/fault_moves.go). Replay that move in simulateFault (check/replay_moves.go), because a
-//     counterexample counts only if the simulator reproduces it. Run "make differential explorer".
+//     counterexample counts only if the simulator reproduces it. Run "make long SUITE='differential explorer'".
 //  4. To show that an answer to an exercise survives the fault, add a script to scriptName in internal/replay/scripts.go,
 //     and a case to explainer in internal/replay/claims.go.
 //  5. To try it on programs, declare an action in cmd/lockstep/internal/program/schedule.go. There, faultActions maps a

@@ -13,7 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/search"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
@@ -417,7 +417,7 @@ func TestMouseInput(t *testing.T) {
 
 // The view keeps its exact size for any sequence of keys.
 func TestViewKeepsSize(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	dir := t.TempDir()
 	long := filepath.Join(dir, "long.yaml")
 	params := "params:\n"

@@ -7,12 +7,13 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/uitest"
 )
 
 // No text is truncated in the browser or its dialogs. Each entry is tried at 80×24, the smallest size and one more.
 func TestNoTruncation(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	sizes := [][2]int{{60, 18}, {80, 24}, {60, 40}, {160, 50}}
 	for _, size := range sizes {
 		d := &driver{t, newBrowser(t, Options{Look: uitest.TruncationLook()}, size[0], size[1]), nil}

@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -266,7 +266,7 @@ func (discard) Write(p []byte) (int, error) { return len(p), nil }
 
 // The view fills the window exactly, for any size and any sequence of keys.
 func TestViewFillsWindow(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	defer i18n.Use("en")() // in the help, L switches the language
 	recs := []*scenarios.Recording{uitest.Record(t, "herd"), uitest.Record(t, "queue"), uitest.Record(t, "children", "n", "40"),
 		uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "session-expiry"), uitest.Record(t, "predecessor-died")}

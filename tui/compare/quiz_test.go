@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/quiz"
 	"lockstep/tui/uitest"
@@ -140,7 +140,7 @@ func TestNoQuizSuppressesQuestions(t *testing.T) {
 
 // With either alignment, stepping back through questions and answers shows the same screens as stepping forward.
 func TestStepBackThroughQuestions(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, answer := range []string{"1", "esc"} {
 		for _, keys := range [][]string{nil, {"="}} {
 			d := openFailover(t, Options{})
@@ -166,7 +166,7 @@ func TestStepBackThroughQuestions(t *testing.T) {
 
 // With either alignment, every lesson's question is asked and its answer is scored.
 func TestEveryQuestionIsAsked(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range scenarios.Names() {
 		for _, keys := range [][]string{nil, {"="}} {
 			d := open(t, uitest.Record(t, name), uitest.Record(t, "queue", "n", "3"), Options{Names: [2]string{name, "other"}})

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/uitest"
 )
 
@@ -17,7 +17,7 @@ func TestHerdAndQueueOpenOnTopology(t *testing.T) {
 
 // A third run gets a column like the others.
 func TestCompareThreeRuns(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	redis, zookeeper := uitest.Record(t, "failover"), uitest.Record(t, "failover", "service", "zookeeper")
 	opts := Options{Look: uitest.TruncationLook(), Names: [2]string{"redis", "zookeeper"},
 		Third: uitest.Record(t, "failover", "service", "database"), ThirdName: "database"}

@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
 
 // No text is truncated when two runs are compared.
 func TestViewIsNotTruncated(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	names := scenarios.Names()
 	recs := make([]*scenarios.Recording, len(names))
 	for i, name := range names {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -101,7 +101,7 @@ func firstMoment(t *testing.T, r *scenarios.Recording, cond func(m *pane.Moment)
 // The symbol ● marks only a valid holder that knows it holds the lock. A client that is first in line but not yet
 // notified is shown as waiting, and a stale holder is flagged. The diagram and the queue must agree.
 func TestHolderSymbolIsConsistent(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	m := uitest.At(uitest.Record(t, "queue"), 18)
 	checkContains(t, pane.NewQueue(), m, 28, 6, "○ c2  lock-1  first, waking")
 	checkContains(t, pane.NewLanes(), m, 46, 6, "○c2")
@@ -135,7 +135,7 @@ func TestSessionOpenHasRow(t *testing.T) {
 
 // A znode name is never wrapped at its hyphen.
 func TestExplanationDoesNotSplitZnodeNames(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	forEachBeat(t, func(lesson string, beat int, m *pane.Moment) {
 		unwrapped := strings.Fields(uitest.Text(pane.NewWhy().View(m, 2000, 20)))
 		for w := 24; w < 60; w++ {
@@ -211,7 +211,7 @@ func TestQueueAgreesWithZnodes(t *testing.T) {
 
 // Timestamps never decrease from row to row. Messages in flight have none.
 func TestTimestampsAreMonotonic(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	stamp := regexp.MustCompile(`(\d+\.\d{3})$`)
 	forEachBeat(t, func(lesson string, beat int, m *pane.Moment) {
 		last := ""

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"
@@ -51,7 +52,7 @@ func checkNotTruncated(t *testing.T, p pane.Pane, m *pane.Moment, run string, w,
 // Side panes are at least 26 cells wide. At that width and above, no text is truncated and no row is dropped without a
 // summary.
 func TestPanesAreNotTruncated(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	forEachRun(t, func(run string, r *scenarios.Recording, branch bool) {
 		panes := []pane.Pane{pane.NewQueue(), pane.NewZnodes(), pane.NewSessions(), pane.NewCounts(), pane.NewServers(), pane.NewAccount()}
 		if r.Plan.Keyed() {
@@ -77,7 +78,7 @@ func TestPanesAreNotTruncated(t *testing.T) {
 // The sequence diagram is at least 30 cells wide. The test renders each whole run at every narrow width. Because the
 // overflow lane depends on the moment, it also renders every beat at two of the narrowest widths.
 func TestSequenceDiagramIsNotTruncated(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const fullHeight = 3000
 	lanes := pane.NewLanes()
 	forEachRun(t, func(run string, r *scenarios.Recording, branch bool) {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/scenarios/matrix"
 	"lockstep/tui/pane"
@@ -45,10 +45,10 @@ func TestExplanationTranscripts(t *testing.T) {
 			}
 			want, err := os.ReadFile(file)
 			if err != nil {
-				t.Fatalf("%v; run make golden", err)
+				t.Fatalf("%v; run make generate", err)
 			}
 			if !bytes.Equal(got.Bytes(), want) {
-				t.Errorf("differs from %s (run make golden if that is intended):\n%s", file, got.String())
+				t.Errorf("differs from %s (run make generate if that is intended):\n%s", file, got.String())
 			}
 		})
 	}
@@ -56,7 +56,7 @@ func TestExplanationTranscripts(t *testing.T) {
 
 // When stepping by single events, every step has an explanation with no unfilled placeholders.
 func TestEveryEventHasExplanation(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		r := uitest.Record(t, lesson)
 		m := uitest.At(r, 0)
@@ -157,7 +157,7 @@ func TestExplanationTruncatesAtSentence(t *testing.T) {
 
 // After any fault injected halfway through a run, every event has an explanation and every pane still renders.
 func TestPanesAfterEveryFault(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range []string{"queue", "herd", "crash-persistent", "redis-lock"} {
 		r := uitest.Record(t, lesson)
 		options, err := r.OptionsAt(context.Background(), r.Trace.Len()/2)

@@ -11,7 +11,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/exercise"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/mistake"
 	"lockstep/tui/uitest"
 )
@@ -27,7 +27,7 @@ func readAnswer(t *testing.T, name string) (lesson, code string) {
 }
 
 func TestFirstScreenRevealsTheSlip(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	rows := 0
 	for row := range strings.Lines(readFile(t, "testdata/answers/expected.tsv")) {
 		if strings.HasPrefix(row, "#") {
@@ -61,7 +61,7 @@ func TestFirstScreenRevealsTheSlip(t *testing.T) {
 
 // The answers are model-written, and their faulty lines and causing moves are model-labelled.
 func TestFirstBoardShowsTheLineAndTheMove(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const knownMiss = "orphan--else-return-none.star" // a note of three rows leaves none for its second create
 	for _, row := range strings.Split(strings.TrimSpace(readFile(t, "testdata/boards/expected.tsv")), "\n")[1:] {
 		fields := strings.Split(row, "\t")
@@ -103,7 +103,7 @@ var adviceInWords = map[string][]string{
 
 // An answer has only one slip, so a learner who follows "change the line to" to the letter must then pass.
 func TestFollowingTheAdviceSolvesTheExercise(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	files, err := os.ReadDir("testdata/answers")
 	if err != nil {
 		t.Fatal(err)

@@ -4,15 +4,14 @@ import (
 	"runtime"
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
 
 // BenchmarkKeys measures Update and View in a run of a thousand clients and millions of events.
 func BenchmarkKeys(b *testing.B) {
-	if testing.Short() {
-		b.Skip("records millions of events")
-	}
+	tier.Slow(b)
 	rec := uitest.Record(b, "herd", "n", "1000")
 	var memory runtime.MemStats
 	runtime.GC()
@@ -41,9 +40,7 @@ func BenchmarkKeys(b *testing.B) {
 
 // BenchmarkRedisPolling is like BenchmarkKeys, for a thousand clients that poll one Redis key.
 func BenchmarkRedisPolling(b *testing.B) {
-	if testing.Short() {
-		b.Skip("records millions of events")
-	}
+	tier.Slow(b)
 	s, err := scenarios.Parse("crowd.yaml", []byte("title: A crowd\nchapter: Mine\ngoal: All want one key.\n"+
 		"processes: 1000\nlock: redis\nscript:\n  - start: all\n"))
 	if err != nil {

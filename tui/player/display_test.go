@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/look"
@@ -73,7 +73,7 @@ func TestFilterStopsAtLastMatch(t *testing.T) {
 
 // At the minimum size, every explanation can be read in full, either in its box or with w.
 func TestExplanationIsReadableAtMinimumSize(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		d := openLesson(t, lesson, Options{NoQuiz: true})
 		d.m.SetSize(60, 18)

@@ -10,7 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/uitest"
@@ -43,7 +43,7 @@ func (d *driver) expectMoves(want ...string) *driver {
 }
 
 func TestEnterAloneReachesTheSummary(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			d := openPicture(t, lesson, 2).press("f", "w").expect("New branch: wait ")

@@ -10,7 +10,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/textedit"
 )
 
@@ -20,7 +20,7 @@ func (d *driver) editorText() string { return d.m.overlay.(*editor).area.String(
 func words(text string) string { return regexp.MustCompile(`[^\pL\pN]`).ReplaceAllString(text, "") }
 
 func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	lastEntry := regexp.MustCompile("give_up\\(my\\)`? Define|for the other functions")
 	for _, a := range exercisetest.Answers(t) {
 		if !a.Correct {

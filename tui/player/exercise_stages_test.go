@@ -13,7 +13,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/uitest"
 )
@@ -135,7 +135,7 @@ func storedAnswer(t *testing.T, name string) string {
 }
 
 func TestPassOfHardenStatesItsLimits(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	d, _ := openEditable(t, "harden")
 	d.m.SetSize(80, 24)
 	d.run(d.m.openExercise())

@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/uitest"
 )
 
@@ -78,7 +78,7 @@ func TestBoardShowsTheStarter(t *testing.T) {
 
 // A pass of last-check shows the write that the token stopped. If the token has a note, it offers the note's run instead.
 func TestPassShowsTheRejectedWrite(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	answers, _ := filepath.Glob("../../check/testdata/exercises/last-check.right-*")
 	if len(answers) == 0 {
 		t.Fatal("no answers found")

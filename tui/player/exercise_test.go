@@ -11,7 +11,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/exercise"
 	"lockstep/internal/repotest/exercisetest"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/uitest"
@@ -43,7 +43,7 @@ func (d *driver) expectResult(want exercise.Result) *driver {
 }
 
 func TestEveryExerciseCanBeSolved(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var d *driver
 	for _, a := range exercisetest.Answers(t) {
 		if !a.Correct { // the solution follows in the same session

@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -11,7 +11,7 @@ import (
 
 // The explanation box keeps its height from step to step, so the panes do not move.
 func TestExplanationHeightIsStable(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, size := range [][2]int{{60, 24}, {80, 24}, {100, 30}, {160, 50}} {

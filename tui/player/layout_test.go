@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -14,7 +14,7 @@ import (
 // If an explanation mentions the subject of a pane, that pane is open, even on a small screen. Any time that it
 // mentions is also visible.
 func TestMentionedPanesAreVisible(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	subjects := map[string]*regexp.Regexp{ // keyed by pane title
 		"znodes":   regexp.MustCompile(`(?i)\bznodes?\b|\bwatch(es)?\b|\block-(\S*\d|node)|/lock\b`),
 		"sessions": regexp.MustCompile(`(?i)\bsessions?\b`),

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -19,7 +19,7 @@ func tabColumns(p *picker) map[string]int {
 }
 
 func TestTabsKeepTheirPlaces(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	const moves = 4
 	for i, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/internal/topology"
@@ -95,7 +95,7 @@ func (w *pictureWatch) play(keys ...string) *pictureWatch {
 
 // The test presses → at each question, so that it also sees the question above a notice.
 func TestPictureIsSteadyInEveryLesson(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, language := range i18n.Languages() {
@@ -118,7 +118,7 @@ func TestPictureIsSteadyInEveryLesson(t *testing.T) {
 }
 
 func TestPictureIsSteadyInDrivenRuns(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	moves := []string{"f 2 c", "f w", "f 1 x", "f w", "f w", "f w", "f w", "f s c", "f w", "f home right down down esc", "f y", "esc"}
 	for _, lesson := range []string{"queue", "herd", "gc-pause", "leader-failover", "read-write", "redis-lock", "redlock", "table"} {
 		rec := uitest.Record(t, lesson)
@@ -166,7 +166,7 @@ func TestPanesOpenBeneathThePicture(t *testing.T) {
 }
 
 func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, window := range [][2]int{{60, 18}, {80, 24}, {120, 36}, {200, 50}} {
 		for _, key := range []string{"i", "w", "t", "/", "m", "f", "G"} {
 			w := watchPicture(t, uitest.Record(t, "queue"), window, Options{NoQuiz: true})
@@ -209,7 +209,7 @@ func TestMoveFromSummaryAppliesToTheStepShown(t *testing.T) {
 }
 
 func TestEveryLessonNamesTheStepAboveItsSummary(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		d := openSmall(t, lesson)
 		d.press("G")

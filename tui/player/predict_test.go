@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -73,7 +73,7 @@ func TestNumbersAsChoices(t *testing.T) {
 
 // The step after a question shows an event, rather than only the passage of time.
 func TestStepAfterQuestionShowsEvent(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		d := openLesson(t, lesson, Options{})
 		for !d.m.currentBranch().atEnd() {

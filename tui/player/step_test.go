@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/uitest"
@@ -78,7 +79,7 @@ func TestSeekKeyEvent(t *testing.T) {
 
 // A step looks the same whether it is reached with →, n or N, and n and N stop only at key events.
 func TestStepRenderingIgnoresNavigationPath(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		d := openRecording(t, rec, Options{NoQuiz: true})
@@ -189,7 +190,7 @@ func TestPlayback(t *testing.T) {
 }
 
 func TestSteppingIsReversible(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, size := range sample.FirstAnd(t, 1, [][2]int{{80, 24}, {100, 30}, {160, 50}}, lesson) {
@@ -238,7 +239,7 @@ func TestViewFillsWindow(t *testing.T) {
 
 // Every stop of the > key changes the sequence diagram or the explanation.
 func TestStepByEventAlwaysChangesView(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		d := openLesson(t, lesson, Options{NoQuiz: true})
 		last := ""

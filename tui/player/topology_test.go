@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
@@ -37,7 +37,7 @@ func showsAbbreviated(picture, name string) bool {
 }
 
 func TestTopologyShowsEverythingAt80x24(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			d := openSmall(t, lesson)

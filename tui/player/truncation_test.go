@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/uitest"
@@ -23,7 +24,7 @@ func checkNotTruncated(t *testing.T, where string, lines ...string) {
 
 // No text is truncated at any step of any lesson. The panes have their own tests, which cover more sizes.
 func TestNoTruncation(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		others := [][2]int{{60, 40}, {70, 24}, {100, 30}, {160, 50}, {240, 70}}
@@ -49,7 +50,7 @@ func describePosition(d *driver, lesson string) string {
 // No text is truncated in the header, the key bar, notices or overlays at any width. Dialogs that do not depend on the
 // lesson are checked with only one lesson.
 func TestNoTruncationAtAnyWidth(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Chdir(t.TempDir()) // W writes files
 	check := func(d *driver, what string, widest int) {
 		var others [][2]int

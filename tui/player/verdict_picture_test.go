@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/uitest"
 )
@@ -34,7 +34,7 @@ func TestBoardHasASteadyPicture(t *testing.T) {
 }
 
 func TestPictureIsSteadyThroughAllReplays(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for item, clients := range map[string][]string{
 		"write.own-lock": {"c1", "c2", "c3"},
 		"write.harden":   {"c1", "c2", "c3"}, // only some of its replays have an account

@@ -7,7 +7,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // tick fires the timer of the replay.
@@ -50,7 +50,7 @@ func TestPassPlaysTheLessonWithTheAnswer(t *testing.T) {
 }
 
 func TestPassPlaysEachStageThatHasAFault(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	d := passExercise(t, "write.own-lock")
 	d.expect("fault 1 of 3. A crash").finishReplay().tick().expect("fault 2 of 3. A timeout")
 	d.press("tab").expect("fault 3 of 3. A lost reply", "recognizes lock-c1#1-0").press("tab").expect("fault 1 of 3")

@@ -11,7 +11,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -168,7 +168,7 @@ func TestBeginnersMistakes(t *testing.T) {
 }
 
 func TestBoardFitsEveryScreen(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	padding := strings.Repeat("        at = at  # "+strings.Repeat("a long comment ", 9)+"\n", 30)
 	code := strings.Replace(unsortedQueue, "        if at == 0", padding+"        if at == 0", 1)
 	code = strings.Replace(code, "= children()", `= by_number(children(), "lock-")`, 1)

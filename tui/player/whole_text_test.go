@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/told"
@@ -92,7 +92,7 @@ func inEachLanguage(t *testing.T, name string, test func(*testing.T)) {
 
 // The test also covers the variant of a lesson to which its summary leads.
 func TestNoLessonCutsItsText(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		runs := []*scenarios.Recording{uitest.Record(t, lesson)}
 		if next := runs[0].Plan.Card.Next; next != nil && next.Lesson == "" {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )
@@ -17,7 +17,7 @@ import (
 // A real server answers with MarshallingError if and only if the request fails to decode here, or is an operation list
 // that it can decode but not execute.
 func TestServerRejectsMalformedRequests(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{})
+	e := testserver.ZooKeeper(t, ensemble.Config{})
 	version := serverversion.ZooKeeper(t, e.Addrs()[0])
 	for _, c := range rawRequests {
 		if strings.HasPrefix(c.name, "sasl") {
@@ -76,7 +76,7 @@ func isUnknown(r zk.Request) bool {
 // In a multi, a createContainer is answered with its Stat. So is a create2 in ZooKeeper 3.9, whereas 3.8.0 answers it
 // like a create.
 func TestServerAnswersCreatesInMulti(t *testing.T) {
-	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	wantFirst := zk.OpCreate
 	if serverversion.ZooKeeper(t, addr).MultiKeepsCreateOpcode() {
 		wantFirst = zk.OpCreate2

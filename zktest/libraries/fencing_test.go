@@ -12,9 +12,9 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
-	"lockstep/realzk/realtest"
 	"lockstep/zk"
 )
 
@@ -25,7 +25,7 @@ const serverOptions = "-Dznode.container.checkIntervalMs=100 -Dzookeeper.preAllo
 // the libraries.
 func TestFencingToken(t *testing.T) {
 	t.Setenv("JAVA_TOOL_OPTIONS", os.Getenv("JAVA_TOOL_OPTIONS")+" "+serverOptions)
-	server := ensembletest.Start(t, ensemble.Config{
+	server := testserver.ZooKeeper(t, ensemble.Config{
 		TickTime:     100 * time.Millisecond,
 		TimeoutRange: zk.TimeoutRange{Max: longTimeout},
 	})
@@ -63,7 +63,7 @@ func TestFencingToken(t *testing.T) {
 }
 
 func TestFencingTokenSurvivesFailover(t *testing.T) {
-	servers := ensembletest.Start(t, ensemble.Config{Servers: 3, TimeoutRange: zk.TimeoutRange{Max: longTimeout}})
+	servers := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TimeoutRange: zk.TimeoutRange{Max: longTimeout}})
 	l := newRealLock(t, servers, startKazooTokens(t))
 	account := resource{t: t, kind: "czxid"}
 	late := l.holdOnce()
@@ -96,9 +96,9 @@ func saveManualCode(t *testing.T, language, name string) string {
 
 func startCuratorTokens(t *testing.T) *driver {
 	_, err := os.Stat(jarDir + "curator-recipes.jar")
-	realtest.Need(t, "Curator", err)
+	tier.Need(t, "Curator", err)
 	_, err = exec.LookPath("javac")
-	realtest.Need(t, "a JDK", err)
+	tier.Need(t, "a JDK", err)
 	source := saveManualCode(t, "java", "FencedMutex.java")
 	classes := filepath.Dir(source)
 	compile := exec.Command("javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-proc:none", "-cp", classpath(),
@@ -110,7 +110,7 @@ func startCuratorTokens(t *testing.T) *driver {
 }
 
 func startKazooTokens(t *testing.T) *driver {
-	realtest.Need(t, "kazoo", exec.Command(python, "-c", "import kazoo").Run())
+	tier.Need(t, "kazoo", exec.Command(python, "-c", "import kazoo").Run())
 	return startDriver(t, []string{python, "testdata/kazootokens.py", saveManualCode(t, "python", "fencing.py")})
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace/fault"
 )
 
@@ -98,7 +98,7 @@ func checkGolden(t *testing.T, file, want string) {
 		for same < min(len(got), len(want)) && got[same] == want[same] {
 			same++
 		}
-		t.Errorf("%s:%d is out of date; run make libraries. The new text continues:\n%.500s",
+		t.Errorf("%s:%d is out of date; run make generate. The new text continues:\n%.500s",
 			file, 1+strings.Count(want[:same], "\n"), want[1+strings.LastIndex(want[:same], "\n"):])
 	}
 }
@@ -114,11 +114,11 @@ func withTraces(section, previous string) string {
 	return section
 }
 
-// require calls [realtest.Need] for the library.
+// require calls [tier.Need] for the library.
 func (l library) require(t *testing.T) {
 	t.Helper()
 	if l.checkInstalled != nil {
-		realtest.Need(t, l.name, l.checkInstalled())
+		tier.Need(t, l.name, l.checkInstalled())
 	}
 }
 

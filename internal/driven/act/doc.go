@@ -11,7 +11,7 @@
 //  4. If the move needs a client that the scenario lacks, add that client in scenarios/plan_acts.go.
 //  5. Offer the move in scenarios/internal/choices/acts.go: in Next for the first tab, and in ActsOf for a client's tab. The
 //     terminal and the pages both build their menus from these, and preview a move by running it.
-//  6. Add its key to the table of moves in tui/testdata/screens.tmpl, and run "make screens".
-//  7. Add the keyword to TestParseErrors, and run "make moves", which makes the offered moves and checks their links, saved
+//  6. Add its key to the table of moves in tui/testdata/screens.tmpl, and run "make generate".
+//  7. Add the keyword to TestParseErrors, and run "make long SUITE=moves", which makes the offered moves and checks their links, saved
 //     scenarios and trace files.
 package act

@@ -8,7 +8,7 @@ import (
 	"lockstep/internal/i18n/helptext"
 )
 
-// addHelp adds the help of the commands. It reads a file that make commands generates, because the commands themselves
+// addHelp adds the help of the commands. It reads a file that make generate writes, because the commands themselves
 // cannot be imported.
 func (c corpus) addHelp(_, help string) error {
 	const file = "lessons/help.txt"

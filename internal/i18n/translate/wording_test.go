@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // forEachChineseText calls visit with every Chinese translation, except those that list what users might type.
@@ -47,7 +47,7 @@ func TestChineseAvoidsLiteralTranslations(t *testing.T) {
 
 // The term table rejects only the names that it lists. These terms must have no other name at all.
 func TestChineseHasOneNameForTickAndTraceFile(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for name, term := range map[string]*regexp.Regexp{
 		"tick": regexp.MustCompile(`\bticks?\b`),
 		"轨迹文件": regexp.MustCompile(`(^|[^.])\btrace files?\b`), // ".trace file" names the extension

@@ -14,11 +14,11 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/ordered"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zkchroot"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -26,7 +26,7 @@ import (
 
 // TestRealServer shares one server among the tests of the package.
 func TestRealServer(t *testing.T) {
-	s := server(ensembletest.Start(t, ensemble.Config{Servers: 1}).Addrs()[0])
+	s := server(testserver.ZooKeeper(t, ensemble.Config{Servers: 1}).Addrs()[0])
 	t.Run("Lessons", s.testLessons)
 	t.Run("Operations", s.testOperations)
 	t.Run("RealValues", s.testRealValues)

@@ -5,15 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/zk"
 )
 
 // Several sessions watch one path in these runs, which the request checkWatches of ZooKeeper 3.8 cannot tell apart.
 func TestWatchesAreComparedBySession(t *testing.T) {
-	s := server(ensembletest.Start(t, ensemble.Config{Servers: 1}).Addrs()[0])
+	s := server(testserver.ZooKeeper(t, ensemble.Config{Servers: 1}).Addrs()[0])
 	source, err := os.ReadFile("testdata/paused-waiter.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -13,8 +13,8 @@ import (
 
 	"lockstep/internal/real/rediscluster"
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/realzk/realtest"
 	"lockstep/redis"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -38,7 +38,7 @@ func loadPlan(t *testing.T, name string, params map[string]string) *scenarios.Pl
 
 func openWorld(t *testing.T, s scenarios.Setup) *world {
 	t.Helper()
-	realtest.Need(t, "a real Redis", rediscluster.CheckInstalled())
+	tier.Need(t, "a real Redis", rediscluster.CheckInstalled())
 	b, err := New(t.Context(), s)
 	must(t, err)
 	t.Cleanup(func() {

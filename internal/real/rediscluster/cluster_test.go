@@ -12,8 +12,8 @@ import (
 
 	"lockstep/internal/real/resp"
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realredis"
-	"lockstep/realzk/realtest"
 )
 
 func must(t *testing.T, err error) {
@@ -25,7 +25,7 @@ func must(t *testing.T, err error) {
 
 func newCluster(t *testing.T, cfg Config) *Cluster {
 	t.Parallel()
-	realtest.Need(t, "a real Redis", CheckInstalled())
+	tier.Need(t, "a real Redis", CheckInstalled())
 	c, err := New(cfg)
 	must(t, err)
 	t.Cleanup(func() {

@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/tier"
 	"lockstep/page"
-	"lockstep/realzk/realtest"
 )
 
 // ownLine distinguishes the learner's lock from the one with which harden starts by itself.
@@ -25,7 +25,7 @@ const ownLine = "# written in this test"
 // writeSite exports the site, and returns its directory. The name needs escaping in a URL, as many users' names do.
 func writeSite(t *testing.T) string {
 	if !page.HasSimulator() {
-		realtest.Need(t, "The course", page.ErrNoSimulator)
+		tier.Need(t, "The course", page.ErrNoSimulator)
 	}
 	dir := filepath.Join(t.TempDir(), "my 课程")
 	if err := os.Mkdir(dir, 0o777); err != nil {

@@ -1,3 +1,3 @@
 // Package browsers plays the course in Firefox and WebKit, over HTTP and from disk. Its tests have the build tag
-// "platforms", and "make platforms" runs them. The tests of package page use Chromium.
+// "platforms", and "make long SUITE=platforms" runs them. The tests of package page use Chromium.
 package browsers

@@ -12,15 +12,15 @@ import (
 	"testing"
 
 	"lockstep/internal/real/supervise"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/waittest"
-	"lockstep/realzk/realtest"
 )
 
-// need returns the path of a program that "make platforms" installs.
+// need returns the path of a program that "make long SUITE=platforms" installs.
 func need(t *testing.T, program string) string {
 	t.Helper()
 	path, err := exec.LookPath(program)
-	realtest.Need(t, program, err)
+	tier.Need(t, program, err)
 	return path
 }
 

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/waittest"
-	"lockstep/realzk/realtest"
 )
 
 // webDriver sends commands over HTTP. Its value is the URL of the session.
@@ -23,7 +23,7 @@ func startWebKit(t *testing.T) *browser {
 	driver, xvfb, port := need(t, "WebKitWebDriver"), need(t, "xvfb-run"), freePort(t)
 	found, _ := filepath.Glob("/usr/lib/*/webkit2gtk-*/MiniBrowser")
 	if len(found) == 0 {
-		realtest.Need(t, "MiniBrowser", fmt.Errorf("it is not in /usr/lib"))
+		tier.Need(t, "MiniBrowser", fmt.Errorf("it is not in /usr/lib"))
 	}
 	env := []string{"WEBKIT_DISABLE_COMPOSITING_MODE=1", "NO_AT_BRIDGE=1"} // there is no GPU and no desktop
 	start(t, t.TempDir(), env, xvfb, "--auto-servernum", "--server-args=-screen 0 1400x1000x24", driver, "--port="+port)

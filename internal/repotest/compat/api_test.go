@@ -22,7 +22,7 @@ import (
 	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 const module = "lockstep"
@@ -34,7 +34,7 @@ var rewordedConstant = regexp.MustCompile(`value changed from "[^"]* .* to "`)
 var listedName = regexp.MustCompile(`(?m)^[^#\n].*\n?`)
 
 func TestReleasedAPI(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	all := must(packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedFiles | packages.NeedTypes, Dir: "../../.."}, "./..."))(t)
 	if packages.PrintErrors(all) > 0 {
 		t.Fatal("the module does not compile")

@@ -10,14 +10,14 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
 // The directory "answers" of a release holds the starter and the solution of each exercise, as LESSON.starter.star and
 // LESSON.solution.star. Learners and teachers keep such files, so they keep their grades when the lesson gets new ones.
 func TestReleasedGrades(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	list := func(dir string) []string {
 		saveNewAnswers(t, dir)

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -91,7 +91,7 @@ func TestUserFilesWithSQLite(t *testing.T) {
 
 // A trace of the first release can be branched, and keeps its SQL dialect in every form in which it can be passed on.
 func TestLegacyTracesKeepSQLDialect(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for dir, count := range map[fs.FS]int{os.DirFS("testdata/branchable"): 3, openArchive(t, "users-4b9bc64"): len(loadUserResults(t, "4b9bc64"))} {
 		forEachTrace(t, dir, count, func(t *testing.T, name string, r *scenarios.Recording) {
 			checkSameBehavior := func(form string, got *scenarios.Recording) {

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 const program = "lockstep/cmd/lockstep"
@@ -25,7 +25,7 @@ func (s system) environment() []string {
 }
 
 func TestTypeChecks(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, s := range systems {
 		for _, err := range typeErrors(t, s, nil) {
 			t.Errorf("%s: %v", s.os, err)

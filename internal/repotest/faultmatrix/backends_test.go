@@ -12,13 +12,12 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
-	"lockstep/fakeredis/redistest"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/real/backend"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zkserver"
 	"lockstep/lock"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -46,9 +45,9 @@ var backends = []struct {
 	{"simulated database", anyClient, anyNode &^ fault.Links, scenario("sim", "lock: table")},
 	{
 		"real ensemble", anyClient&^fault.Reset | fault.Sessions, anyNode &^ fault.Clocks,
-		scenario("real", "lock: queue\nworld: {servers: 3, timeout: 40s}", ensembletest.Require),
+		scenario("real", "lock: queue\nworld: {servers: 3, timeout: 40s}", testserver.NeedZooKeeper),
 	},
-	{"real Redis", anyClient, anyNode &^ fault.Clocks, scenario("real", redis, redistest.Require)},
+	{"real Redis", anyClient, anyNode &^ fault.Clocks, scenario("real", redis, testserver.NeedRedis)},
 	{"serve", fault.Links | fault.Connections | fault.ExpireSession, fault.Kill | fault.Boot, server(false)},
 	{"record", fault.Links | fault.Connections | fault.ExpireSession, 0, server(true)},
 }

@@ -68,7 +68,7 @@ func caseNamed(t *testing.T, plan *scenarios.Plan, name string) check.Case {
 }
 
 // TestCorrectLocksAreNotBlamed requires that an expiry or an operator's deletion gives a correct lock no cause, other than a
-// missing fencing token. "make causes" tries every lock.
+// missing fencing token. "make long SUITE=causes" tries every lock.
 func TestCorrectLocksAreNotBlamed(t *testing.T) {
 	all := correctLocks(t)
 	if len(all) < 100 {

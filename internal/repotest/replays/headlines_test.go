@@ -15,6 +15,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/findings"
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -59,7 +60,7 @@ func counterexampleGroups() []group {
 
 // TestHeadlines saves each counterexample, and checks that "lockstep run" and the player show what the checker has found.
 func TestHeadlines(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	binary := filepath.Join(t.TempDir(), "lockstep")
 	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/cmd/lockstep").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -14,8 +14,8 @@ import (
 	"lockstep/internal/ordered"
 	"lockstep/internal/real/backend"
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
 
@@ -94,7 +94,7 @@ func TestReplays(t *testing.T) {
 					t.Parallel()
 					t.Cleanup(func() {
 						if t.Failed() {
-							t.Logf("to repeat: make replays GROUP=%s CASE=%s", g.name, c.name)
+							t.Logf("to repeat: make long SUITE=replays GROUP=%s CASE=%s", g.name, c.name)
 						}
 					})
 					counts.add(replay(t, target, c.subject(t, g.name)))
@@ -110,7 +110,7 @@ func TestReplays(t *testing.T) {
 
 // realTarget returns a target whose runs share one temporary server.
 func realTarget(t testing.TB) *backend.Target {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	target, err := backend.Parse("real")
 	if err != nil {
 		t.Fatal(err)

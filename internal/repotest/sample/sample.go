@@ -55,11 +55,3 @@ func Range(first, last int) []int {
 	}
 	return numbers
 }
-
-// SkipIfShort leaves a test out of make test-short. It is for a test that takes more than about a second of CPU time.
-func SkipIfShort(t testing.TB) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("this test is slow, so only make test runs it")
-	}
-}

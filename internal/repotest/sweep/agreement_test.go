@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 )
@@ -47,7 +47,7 @@ var headlineMeanings = map[string]string{
 // TestViewsAgree compares what the picture, the queue pane, the fault menu and the headline say about each client at
 // every step that follows a fault.
 func TestViewsAgree(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	seen := map[string]bool{}
 	for _, test := range []struct {
 		lesson string

@@ -3,12 +3,12 @@ package sweep
 import (
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // These runs have the sentences of a result that few others have.
 func TestPrintedResultsAreTrue(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range []string{"election", "redlock-slow", "controller-epoch", "foreign-child", "finale", "testdata/cases/impatient.yaml"} {
 		t.Run(lesson, func(t *testing.T) {
 			rec := recordLesson(t, lesson)

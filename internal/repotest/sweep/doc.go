@@ -15,7 +15,7 @@
 // rule must read each of its placeholders. When you reword a message, check that its rule still covers all that it
 // says.
 //
-// If "make sweep" reports that a fact never occurred, add a scenario to testdata/scenarios, unless the fact needs a
+// If "make long SUITE=sweep" reports that a fact never occurred, add a scenario to testdata/scenarios, unless the fact needs a
 // real server, a recorded client or an old trace.
 //
 // # Review

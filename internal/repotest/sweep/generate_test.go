@@ -33,7 +33,7 @@ func generatedExperiment(seed uint64) experiment {
 
 // describeGenerated says how to reproduce a generated experiment.
 func describeGenerated(x experiment) string {
-	return fmt.Sprintf("make sweep LESSONS=generated GENERATED=1 FIRST=%s, which runs:\n%s", x.value, x.source)
+	return fmt.Sprintf("make long SUITE=sweep LESSONS=generated GENERATED=1 FIRST=%s, which runs:\n%s", x.value, x.source)
 }
 
 func recordGenerated(t *testing.T, x experiment) *scenarios.Recording {

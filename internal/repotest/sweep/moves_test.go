@@ -15,6 +15,7 @@ import (
 	"lockstep/internal/driven"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -35,7 +36,7 @@ type moveReport struct {
 
 // TestMoves drives every lesson. Each run must continue its parent, become idle, and survive being saved; see [drivenRun.check].
 func TestMoves(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
 	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
 	for i, lesson := range scenarios.Names() {

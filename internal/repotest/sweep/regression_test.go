@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace/fault"
 )
 
@@ -44,7 +44,7 @@ func checkStatements(t *testing.T, cases []statementCase) {
 
 // Each experiment once displayed a statement that its events did not support.
 func TestMisleadingStatements(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	checkStatements(t, []statementCase{
 		{"expiry after an election", "minority", 4, "pause c2", "The election at 13.405 s started c2's 6 s timeout over", "last heard"},
 		{"retry without an expiry", "missed-unlock", 4, "jump clock c2 by 10s", "c2 retries and sets the key", "lease runs out"},

@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"lockstep/internal/fact"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/tui/pane"
 )
 
 // The audit accepts a true display, and rejects it after any one statement has been made false.
 func TestAuditRejectsFalseStatements(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	base := recordLesson(t, "queue")
 	faults := faultsAt(t, base, 4)
 	x := faults[slices.IndexFunc(faults, func(x experiment) bool { return x.fault.Text == "crash c1" })]

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/randomrun"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -60,7 +60,7 @@ func swapsOf(t *testing.T, base *scenarios.Plan) map[string]*scenarios.Plan {
 
 // TestSweepSwappedLocks plays each lesson with other correct locks, as a learner does by editing the lock.
 func TestSweepSwappedLocks(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for i, lesson := range scenarios.Names() {
 		base := recordLesson(t, lesson)
 		plans := swapsOf(t, base.Plan)

@@ -13,7 +13,7 @@ import (
 
 	"lockstep/internal/fact"
 	"lockstep/internal/repotest/randomrun"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -71,7 +71,7 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 
 // TestSweep checks the display of experiments on every lesson against their raw events.
 func TestSweep(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	r := &report{checked: map[kind]int{}, facts: map[*fact.Kind]int{}, findings: map[string][]string{}}
 	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
 	for _, lesson := range scenarios.Names() {

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"lockstep/internal/real/backend"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -20,7 +20,7 @@ import (
 // A partition of the servers closes the connections of silent sessions without ending them. Some sessions may really expire,
 // because a leader without a quorum can propose that, so the servers are the witnesses.
 func TestPartitionedServersCauseNoFalseExpiry(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3})
 	t.Run("no quorum", func(t *testing.T) {
 		tr := runWitnessed(t, e, "testdata/real/false-expiry.yaml")
 		c := tr.Cursor()
@@ -35,7 +35,7 @@ func TestPartitionedServersCauseNoFalseExpiry(t *testing.T) {
 
 // On three servers, the notification of a release often overtakes the reply to its request.
 func TestRealQueueObeysLaws(t *testing.T) {
-	e := ensembletest.Start(t, ensemble.Config{Servers: 3})
+	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3})
 	for range 20 {
 		t.Run("queue", func(t *testing.T) { runWitnessed(t, e, "queue") })
 	}

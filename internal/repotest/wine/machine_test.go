@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 )
 
 // oldestWine is the first major version that is known to run Go programs. Wine 8 lacks a library that they load.
@@ -27,7 +27,7 @@ type machine struct {
 }
 
 func newMachine(t *testing.T) *machine {
-	realtest.Need(t, fmt.Sprint("Wine ", oldestWine, " or later"), checkWine())
+	tier.Need(t, fmt.Sprint("Wine ", oldestWine, " or later"), checkWine())
 	prefix := t.TempDir()
 	m := &machine{
 		prefix:   prefix,

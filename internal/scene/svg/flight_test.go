@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -33,7 +33,7 @@ func checkTags(t *testing.T, s *scene.Scene, hops []scene.Hop, name Labeler) {
 }
 
 func TestLabelsCoverNothing(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, run := range append(scenarios.Names(), "herd n 12", "queue n 7") {
 		t.Run(run, func(t *testing.T) {
 			args := strings.Fields(run)

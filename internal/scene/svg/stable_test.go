@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -26,7 +26,7 @@ func checkStill(t *testing.T, before, after *layout) {
 
 // Each game is played many times: by its hints, and with each move at a fixed position in the menu.
 func TestChallengesStandStill(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, name := range scenarios.ChallengeNames() {
 		t.Run(name, func(t *testing.T) {
 			c, err := scenarios.FindChallenge(name)
@@ -118,7 +118,7 @@ func TestTimedClassHidesTimers(t *testing.T) {
 
 // A page also draws the moments between two steps.
 func TestEveryEventStandsStill(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			rec := uitest.Record(t, lesson)

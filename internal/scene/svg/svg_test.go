@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -27,7 +27,7 @@ func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) 
 }
 
 func TestEveryStepLayout(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	runs := append(scenarios.Names(), "herd n 1", "herd n 7", "queue n 7", "queue n 30", "herd n 100", "queue n 100")
 	for _, run := range runs {
 		t.Run(run, func(t *testing.T) {

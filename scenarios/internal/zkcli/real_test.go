@@ -9,16 +9,16 @@ import (
 
 	"lockstep/internal/real/backend"
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zkversion"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 )
 
 func TestOnExistingEnsemble(t *testing.T) {
-	addrs := ensembletest.Start(t, ensemble.Config{}).Addrs()
+	addrs := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()
 	version := serverversion.ZooKeeper(t, addrs[0])
 	// Target.Open is not used, because it would run this test binary again as its cleanup process.
 	shell, err := scenarios.NewRealShell(t.Context(), func(ctx context.Context, _ *scenarios.Plan, s scenarios.Setup) (scenarios.Backend, error) {

@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/zkversion"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/scenarios"
 	"lockstep/zktest"
 )
@@ -151,7 +151,7 @@ func runZkCli(t *testing.T, addr string, commands []string) transcript {
 // The shell follows zkCli 3.8 and ZooKeeper 3.8.0, so it is compared with them directly. With ZooKeeper 3.9, the
 // comparison has two steps, of which the first changes only the server's version, and the second only the client's.
 func TestAgreesWithRealZkCli(t *testing.T) {
-	addr := ensembletest.Start(t, ensemble.Config{}).Addrs()[0]
+	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	version := serverversion.ZooKeeper(t, addr)
 	commands := []string{firstCommand}
 	for seed := range uint64(*sequences) {

@@ -12,7 +12,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/internal/topology"
@@ -80,7 +80,7 @@ func clientColumns(m *Model, p *topology.Picture, size topology.Size) map[string
 
 // Whoever moves first, and whatever fault strikes, the clients keep their columns, and no label touches another.
 func TestClientsKeepTheirColumns(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	type window struct {
 		w    int
 		size topology.Size

@@ -11,7 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"
 	"lockstep/tui/look"
@@ -53,7 +53,7 @@ func playUngraded(t *testing.T, lock Lock) *Model {
 func text(m *Model) string { return strings.Join(strings.Fields(m.View()), " ") }
 
 func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	answers, _ := filepath.Glob("../../../check/testdata/exercises/harden.*.star")
 	if len(answers) < 30 {
 		t.Fatalf("only %d answers", len(answers))

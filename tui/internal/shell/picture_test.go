@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/uitest"
 )
 
 func TestPictureIsSteadyInEveryTask(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	clients := map[string]string{"ephemeral": "c1", "watch": "c1 c2", "version": "c1 c2", "lock": "c1 c2", "herd": "c1 c2 c3 c4",
 		"queue-recheck": "c1 c2 c3", "fencing": "c1 c2"}
 	defer i18n.Use(i18n.Language())()

@@ -10,7 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/keytest"
 	"lockstep/tui/uitest"
@@ -140,7 +140,7 @@ func checkArea(t *testing.T, a *Area, w, h int) {
 
 // Down passes every line, however nearly it fills its rows.
 func TestEveryWidthAndLineLength(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, unit := range []string{"x", "锁", "ab ", " ", "x锁"} {
 		for w := 6; w <= 30; w++ {
 			for n := range 2 * w {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -54,7 +54,7 @@ func randomScene(random *rand.Rand) *scene.Scene {
 }
 
 func TestRandomScenesFit(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	routed := 0
 	for range 2000 {

@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/canvas"
@@ -69,7 +69,7 @@ func touchingLabels(p *Picture) (faults []string) {
 var paneSizes = [][2]int{{60, 9}, {60, 13}, {80, 8}, {80, 12}, {120, 8}, {120, 13}, {40, 11}, {40, 13}, {26, 14}}
 
 func TestEveryStepFits(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, language := range []string{"en", "zh"} {
 		for _, lesson := range scenarios.Names() {
 			t.Run(language+"/"+lesson, func(t *testing.T) {
@@ -102,7 +102,7 @@ func checkSteadyClients(t *testing.T, run []*scene.Scene, w, h int) {
 }
 
 func TestEveryStepHasItsWires(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			for _, s := range scenes(t, lesson) {
@@ -162,7 +162,7 @@ func checkWires(t *testing.T, s *scene.Scene, w int) bool {
 }
 
 func TestDrawFitsAnySize(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	crowd, servers := scenes(t, "herd", "n", "40")[5], scenes(t, "redis-failover")[7]
 	names := scenes(t, "queue")[4]
 	names.Clients[0].Name, names.Entries[0].Name, names.Servers[0].Name = "客户端", strings.Repeat("锁", 40), "zookeeper-0.example.org:2181"

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // TestAdaptersReportCauses runs the programs in testdata/causes, whose open fails with the error that its address names.
 func TestAdaptersReportCauses(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, c := range []struct {
 		language, file string

@@ -9,14 +9,14 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
 // TestTasksChangeNoVerdict adds each background task to locks with a timeout. With -all, the search must find each bug by
 // itself. Otherwise, the test replays each lock's schedule beside one task.
 func TestTasksChangeNoVerdict(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	const (
 		bothQueue   = "1o,2o,1a,2a,1s,1s,2s,2s,1s,2s"
@@ -73,7 +73,7 @@ func TestTasksChangeNoVerdict(t *testing.T) {
 }
 
 func TestFaultHitsTask(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "timed", "Timed", "jumpy_watchdog")
 	if *all {

@@ -11,15 +11,15 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 )
 
 // BenchmarkSchedulesPerCrashTrial alternates between one crash trial on a real ZooKeeper and the default check of the
 // example lock in Java. The check's time includes starting the JVM; the trial's excludes starting the server.
 func BenchmarkSchedulesPerCrashTrial(b *testing.B) {
 	command, _ := build(b, "java", false)
-	server := ensembletest.Start(b, ensemble.Config{}).Addrs()[0]
+	server := testserver.ZooKeeper(b, ensemble.Config{}).Addrs()[0]
 	var trials, checks time.Duration
 	schedules := 0
 	for b.Loop() {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"lockstep/check"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 // caseOptions returns the options that run a fresh copy of a program in testdata/cases.
@@ -28,7 +28,7 @@ func caseOptions(t *testing.T, name string, args ...string) Options {
 // TestSubtleCases checks the programs in testdata/cases, which once had a wrong verdict or explanation. Without -all, it
 // checks only those whose bugs the Go variants lack.
 func TestSubtleCases(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	ciRuns := map[string]int{"optimist-once": 12, "resumes-leading": 24} // to reach the fault that shows the bug
 	for _, c := range []struct {
@@ -112,7 +112,7 @@ func manualElection(t *testing.T, language string) []string {
 }
 
 func TestElectionsOfTheManual(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, language := range []string{"java", "python"} {
 		t.Run(language, func(t *testing.T) {

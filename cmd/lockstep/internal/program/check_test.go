@@ -16,8 +16,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/repotest/sample"
-	"lockstep/realzk/realtest"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -73,18 +72,18 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 		command = []string{filepath.Join(dir, "lock")}
 		compile = []string{"go", "build", "-o", command[0]}
 	case "python":
-		realtest.Need(t, "kazoo", exec.Command(python(), "-c", "import kazoo").Run())
+		tier.Need(t, "kazoo", exec.Command(python(), "-c", "import kazoo").Run())
 		return []string{python()}, dir
 	case "java":
 		classes := dir + ":" + javaLibraries()
 		for _, name := range []string{"curator-client", "curator-framework", "curator-recipes", "guava"} {
 			jar := "/usr/share/java/" + name + ".jar"
 			_, err := os.Stat(jar)
-			realtest.Need(t, "Curator", err)
+			tier.Need(t, "Curator", err)
 			classes += ":" + jar
 		}
 		_, err := exec.LookPath("javac")
-		realtest.Need(t, "a JDK", err)
+		tier.Need(t, "a JDK", err)
 		command = []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classes}
 		compile = []string{"javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-cp", classes, "-d", dir}
 	}
@@ -198,7 +197,7 @@ var variants = []struct {
 }
 
 func TestVariants(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, language := range Languages {
 		t.Run(language, func(t *testing.T) {
@@ -237,7 +236,7 @@ func TestVariants(t *testing.T) {
 }
 
 func TestScaffoldsAreCorrect(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, language := range Languages {
 		if !*all && language != "go" {
@@ -257,7 +256,7 @@ func TestScaffoldsAreCorrect(t *testing.T) {
 }
 
 func TestOptions(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	lock := command[0]
@@ -362,7 +361,7 @@ func TestOptions(t *testing.T) {
 
 // TestListen is not parallel, because another test could take the port between two checks.
 func TestListen(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	command, _ := build(t, "go", true)
 	lock := command[0]
 	l, err := net.Listen("tcp", "127.0.0.1:0")

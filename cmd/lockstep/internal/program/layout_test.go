@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
@@ -55,7 +55,7 @@ func TestLayoutOmitsZnodesOfTasks(t *testing.T) {
 }
 
 func TestSingleUseLayoutOmitsRareTask(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "rare-task")
 	o.Schedule, o.Runs = mustParse(t, "1o,1a"), 1

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
@@ -55,7 +55,7 @@ func TestReleasedAdapters(t *testing.T) {
 
 // 2f46741b printed these schedules for the locks in testdata/go.
 func TestReleasedSchedules(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := buildFiles(t, "go", releasedScaffold(t, "2f46741b", "go"), true)
 	for _, c := range []struct {
@@ -105,7 +105,7 @@ func TestReleasedSchedulesWithLocations(t *testing.T) {
 
 // 704ea940 added the letters N, H and X. Its adapter also answers the call "holds", which H needs.
 func TestReleasedSchedulesWithHolds(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := buildFiles(t, "go", releasedScaffold(t, "704ea940", "go"), true)
 	for _, c := range []struct {
@@ -135,7 +135,7 @@ func TestReleasedSchedulesWithHolds(t *testing.T) {
 
 // 18805453 added the letter B, and printed these schedules. It wrote the adapters of 704ea940.
 func TestReleasedSchedulesWithBursts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := buildFiles(t, "go", releasedScaffold(t, "704ea940", "go"), true)
 	for _, c := range []struct {

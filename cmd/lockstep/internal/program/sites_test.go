@@ -9,12 +9,12 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
 func TestSitesAreCovered(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	queueSites := []string{"create #1 of acquire", "getChildren #1 of acquire", "exists #1 of acquire", "delete #1 of release",
@@ -72,7 +72,7 @@ func TestSitesAreCovered(t *testing.T) {
 }
 
 func TestBurstsUseUpRetries(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	for _, c := range []struct {
@@ -106,7 +106,7 @@ func TestBurstsUseUpRetries(t *testing.T) {
 
 func TestWrappersOfCurator(t *testing.T) {
 	if !*all {
-		t.Skip("run make programs; TestBurstsUseUpRetries has the same wrappers in Go")
+		t.Skip("run make long SUITE=programs; TestBurstsUseUpRetries has the same wrappers in Go")
 	}
 	t.Parallel()
 	command, _ := build(t, "java", true)

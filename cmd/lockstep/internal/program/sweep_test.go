@@ -102,7 +102,7 @@ func readSurvivors(t *testing.T) map[string]string {
 // TestNoFalseAlarms runs the default check of library locks and the examples, once for each of -seeds.
 func TestNoFalseAlarms(t *testing.T) {
 	if *seeds == 0 {
-		t.Skip("run make false-alarms")
+		t.Skip("run make long SUITE=false-alarms")
 	}
 	java, _ := build(t, "java", true)
 	javaExample, _ := build(t, "java", false)

@@ -13,7 +13,7 @@ import (
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 )
 
 func symptomsOf(out *Outcome) (all []judge.Symptom) {
@@ -24,7 +24,7 @@ func symptomsOf(out *Outcome) (all []judge.Symptom) {
 }
 
 func TestVerdicts(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	quick := func(variant string) Options {

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
@@ -126,7 +126,7 @@ exit status 2`, "\n") {
 
 // A program that announces "where" but does not answer it is asked only once, and one that does not is never asked.
 func TestWhereIsOptional(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := buildFiles(t, "go", releasedScaffold(t, "2f46741b", "go"), true)
 	for announcement, want := range map[string]int{"": 0, "@lockstep where": 1} {

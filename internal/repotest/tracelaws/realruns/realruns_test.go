@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"lockstep/internal/real/backend"
-	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
 func TestViolationReplacesExitStatus(t *testing.T) {
-	ensembletest.Require(t)
+	testserver.NeedZooKeeper(t)
 	plan := bind(t, "queue")
 	target := newTarget(t)
 	for _, c := range []struct {

@@ -22,7 +22,7 @@
 //  6. Add a lock with the bug to ../testdata/go, and a row for it to TestVerdicts.
 //  7. State the rule under "Verdicts" in docs/programs.md.
 //
-// Run the quick tests while you work, and "make programs false-alarms" at the end:
+// Run the quick tests while you work, and "make long SUITE='programs false-alarms'" at the end:
 //
 //	go test ./cmd/lockstep/internal/program/... -run 'Rules|Judge|Titles'
 package judge

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
 
@@ -496,7 +496,7 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 }
 
 func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
-	sample.SkipIfShort(t)
+	tier.Slow(t)
 	var all []*Record
 	for _, rule := range rules {
 		all = append(all, parse(t, rule.script))

@@ -1,0 +1,54 @@
+// Package tier decides which tests run.
+//
+// "go test ./..." runs the quick tier, which needs only Go. With LOCKSTEP_TIER=full, which the Makefile sets, it runs every
+// test. So does -run, for the tests that it names. In either tier, -short leaves out the slow tests.
+package tier
+
+import (
+	"flag"
+	"os"
+	"strings"
+	"testing"
+
+	"lockstep/realzk/realtest"
+)
+
+// Slow leaves a test out of the quick tier. It is for a test that takes more than about a second of CPU time.
+func Slow(t testing.TB) {
+	t.Helper()
+	if IsQuick(t) {
+		skip(t, "is slow")
+	}
+}
+
+// IsQuick reports whether a test should leave out its slow cases.
+func IsQuick(t testing.TB) bool {
+	t.Helper()
+	return !isFull(t) || testing.Short()
+}
+
+// Need leaves a test that needs more than Go out of the quick tier. In the full tier, a non-nil err means that the dependency is
+// missing; see [realtest.Need].
+func Need(t testing.TB, dependency string, err error) {
+	t.Helper()
+	if !isFull(t) {
+		skip(t, "needs "+dependency)
+	}
+	realtest.Need(t, dependency, err)
+}
+
+func isFull(t testing.TB) bool {
+	t.Helper()
+	setting := os.Getenv("LOCKSTEP_TIER")
+	if setting != "" && setting != "quick" && setting != "full" {
+		t.Fatalf(`LOCKSTEP_TIER is %q, want "quick" or "full"`, setting)
+	}
+	_, isBenchmark := t.(*testing.B) // it runs only if -bench names it
+	return setting == "full" || isBenchmark || flag.Lookup("test.run").Value.String() != ""
+}
+
+func skip(t testing.TB, reason string) {
+	t.Helper()
+	test, _, _ := strings.Cut(t.Name(), "/")
+	t.Skipf("this test %s; run it with make test, or with go test -run '^%s$'", reason, test)
+}
