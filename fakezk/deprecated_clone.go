@@ -13,6 +13,7 @@ func (c *client) Clone() sim.Library {
 	d := *c
 	d.sent = slices.Clone(c.sent)
 	d.queued = slices.Clone(c.queued)
+	d.inDoubt = slices.Clone(c.inDoubt)
 	d.auth = slices.Clip(c.auth)
 	d.dataWatches, d.existWatches, d.childWatches = c.dataWatches.clone(), c.existWatches.clone(), c.childWatches.clone()
 	d.persistentWatches = slices.Clone(c.persistentWatches)

@@ -34,7 +34,11 @@ func (c *client) Fingerprint(h *sim.Hash) {
 	h.Bool(c.reconnected)
 	h.Time(c.lastRecv)
 	h.Int(c.lastZxid)
-	for _, calls := range [][]call{c.sent, c.queued} {
+	pending := [][]call{c.sent, c.queued}
+	if c.survivesExpiry() {
+		pending = append(pending, c.inDoubt)
+	}
+	for _, calls := range pending {
 		h.Uint(uint64(len(calls)))
 		for _, q := range calls {
 			h.Int(int64(q.task))

@@ -265,7 +265,7 @@ func (c *ProcChange) encode(e *encoder) {
 
 func (e *encoder) proc(p *Proc) {
 	e.byte(byte(p.Phase))
-	e.byte(byte(p.View)<<4 | byte(p.Life)<<1 | b2i(p.Waiting))
+	e.byte(byte(p.View)<<4 | b2i(p.Reopening)<<3 | byte(p.Life)<<1 | b2i(p.Waiting))
 	e.string(p.WaitOn)
 	e.session(p.Session)
 	e.int(int64(p.Since))
@@ -278,7 +278,8 @@ func (e *encoder) proc(p *Proc) {
 func (d *decoder) proc() Proc {
 	p := Proc{Phase: ProcPhase(d.byte())}
 	bits := d.byte()
-	p.View, p.Life, p.Waiting = View(bits>>4), Life(bits>>1&7), bits&1 == 1
+	p.View, p.Life, p.Waiting = View(bits>>4), Life(bits>>1&3), bits&1 == 1
+	p.Reopening = bits>>3&1 == 1
 	p.WaitOn = d.string()
 	p.Session = d.session()
 	p.Since = Time(d.int())

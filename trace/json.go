@@ -149,7 +149,10 @@ func jsonProc(p Proc) any {
 		Session string `json:"session"`
 		Part    string `json:"part,omitempty"`
 		Holds   string `json:"holds,omitempty"`
-	}{p.Phase.String(), p.View.String(), p.Life.String(), p.Waiting, p.WaitOn, SessionID(p.Session), p.Part.String(), string(p.Holds)}
+
+		Reopening bool `json:"reopening,omitempty"`
+	}{p.Phase.String(), p.View.String(), p.Life.String(), p.Waiting, p.WaitOn, SessionID(p.Session), p.Part.String(), string(p.Holds),
+		p.Reopening}
 }
 
 func (c *SpotChange) json(t *Trace) any {

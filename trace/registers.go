@@ -61,6 +61,10 @@ type Proc struct {
 	View    View
 	Life    Life
 	Waiting bool
+	// Reopening is set while View is SessionExpired, if the client library is opening a new session. The process's code
+	// carries on meanwhile, and Session is still the expired one.
+	Reopening bool
+
 	WaitOn  string // the awaited znode, channel, database lock or ListWait result, or ""
 	Session int64
 	Since   Time // when the current phase began
@@ -77,9 +81,11 @@ type Spot struct {
 }
 
 // IsHolder reports whether the process believes that it holds a lock: acquire has returned, and the process has not
-// started to release, crashed, or learned that its session has expired or closed.
+// started to release, crashed, or been interrupted by the end of its session. A library that opens a new session does not
+// interrupt a holder.
 func (p Proc) IsHolder() bool {
-	return p.Holds != "" && p.Life != Crashed && p.View != SessionExpired && p.View != SessionClosed
+	stoppedByExpiry := p.View == SessionExpired && !p.Reopening
+	return p.Holds != "" && p.Life != Crashed && !stoppedByExpiry && p.View != SessionClosed
 }
 
 // WantsLock reports whether the process is acquiring a lock and is neither paused nor crashed.
@@ -94,7 +100,7 @@ func (p Proc) CanWait() bool { return p.Phase == Acquiring || p.Phase == Running
 
 // SeeksServer reports whether the process is trying to connect to a server and is neither paused nor crashed.
 func (p Proc) SeeksServer() bool {
-	return p.Life == Alive && (p.View == Connecting || p.View == Disconnected)
+	return p.Life == Alive && (p.View == Connecting || p.View == Disconnected || p.Reopening)
 }
 
 // ZnodeKey identifies a znode in one server's tree.

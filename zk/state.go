@@ -8,7 +8,7 @@ const (
 	StateDisconnected State = 0
 	StateConnected    State = 3
 	StateAuthFailed   State = 4
-	StateExpired      State = -112 // final: the server has expired the session
+	StateExpired      State = -112 // the server has expired the session; final unless the client opens a new one
 	StateClosed       State = 7    // final: the client has closed the session
 )
 
@@ -24,7 +24,7 @@ type StateWatcher interface {
 	Client
 	// AwaitSession blocks until the client has connected for the first time.
 	AwaitSession()
-	// Reconnected reports whether the session has ever been resumed on a new connection.
+	// Reconnected reports whether the client has ever connected again, to resume its session or to replace it.
 	Reconnected() bool
 	// WatchState returns a source that fires when the client next enters one of the states, and stays fired.
 	// With includeCurrent, it fires at once if the client is already in one of them.

@@ -385,7 +385,13 @@ func (d *decoder) change() {
 func (d *decoder) procChange() {
 	n := d.node("process")
 	p := trace.Proc{Phase: trace.ProcPhase(d.enum(d.names.phase)), View: trace.View(d.enum(d.names.view)),
-		Life: trace.Life(d.enum(d.names.life)), Waiting: d.bool("waiting"), WaitOn: d.text(), Session: d.session(), Since: d.relativeTime()}
+		Life: trace.Life(d.enum(d.names.life))}
+	flags := d.uintBelow(procFlagsLimit, "waiting")
+	p.Waiting = flags&procWaiting != 0
+	p.Reopening = flags&procReopening != 0
+	p.WaitOn = d.text()
+	p.Session = d.session()
+	p.Since = d.relativeTime()
 	switch {
 	case d.version > 2:
 		p.Part, p.Holds = trace.Hold{Lock: d.text(), Share: d.int32("share")}, trace.Holds(d.text())

@@ -183,7 +183,7 @@ func (e *encoder) change(c trace.Change) {
 		e.uint(uint64(p.Phase))
 		e.uint(uint64(p.View))
 		e.uint(uint64(p.Life))
-		e.bool(p.Waiting)
+		e.uint(procFlags(p))
 		e.text(p.WaitOn)
 		e.session(p.Session)
 		e.relativeTime(p.Since)
@@ -269,4 +269,14 @@ func (e *encoder) change(c trace.Change) {
 	default:
 		e.fail("unsupported change %T", c)
 	}
+}
+
+func procFlags(p *trace.Proc) (flags uint64) {
+	if p.Waiting {
+		flags |= procWaiting
+	}
+	if p.Reopening {
+		flags |= procReopening
+	}
+	return flags
 }

@@ -53,7 +53,7 @@ const (
 // offsets from the time of the event. An optional node is stored as its index plus 1, or 0 for none.
 const (
 	// procRegister holds the state of a process. The key is the node. The value is the phase, session view, life,
-	// waiting flag, awaited path, session, start time of the phase, latest lock and share, and the list of holds.
+	// flags, awaited path, session, start time of the phase, latest lock and share, and the list of holds.
 	procRegister = 1 + iota
 
 	// znodeRegister holds a znode. The key is the server and path. The value is the mode and, if the znode exists, its
@@ -87,4 +87,11 @@ const (
 
 	// positionRegister holds a process's position in its recipe. The key is the node. The value is the file and line.
 	positionRegister
+)
+
+// The flags of a process. A reader that predates a flag rejects a file in which it is set.
+const (
+	procWaiting = 1 << iota
+	procReopening
+	procFlagsLimit
 )
