@@ -29,7 +29,7 @@ func (b *binder) showsConclusion(n *yamltree.Node) bool {
 // user has changed has no conclusion.
 func (r *Recording) Conclusion() (event int, isLastText bool) {
 	texts := conclusions(r.Plan.Script)
-	if len(texts) == 0 || len(r.Moves) > 0 {
+	if len(texts) == 0 || len(r.Moves) > 0 || r.Trace.Len() == 0 { // a live run starts without events
 		return -1, false
 	}
 	isLastText = true

@@ -60,7 +60,7 @@ func TestEditLock(t *testing.T) {
 	if c := d.m.currentBranch().rec.Trace.Cursor(); !strings.Contains(d.screen(), "8.001") || c.At(d.m.currentBranch().eventCount()-1).At.String() != "8.001" {
 		t.Errorf("the player is not at the first difference:\n%s", d.screen())
 	}
-	d.press("enter").expect("╭ why", "c1 and c3 now think they hold the lock").expectAbsent("╭ your lock")
+	d.press("enter").expect("╭ why").expectAbsent("╭ your lock").expectWhole("c1 and c3 now think they hold the lock")
 	d.m.SetSize(160, 50)
 	d.press("d").expect("queue with your changes", `+             return "it was told"`)
 	d.press("b").expect("main", "╰─ queue.star changed  from 8.001 s").press("up", "enter").expect("Switched to branch “main”.").expectAbsent("! also holds the lock!")

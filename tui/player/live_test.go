@@ -3,6 +3,10 @@ package player
 import (
 	"fmt"
 	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/tui/uitest"
 )
 
 // SeekLatest moves to the end even if the run finished before the first refresh.
@@ -12,4 +16,19 @@ func TestSeekLatest(t *testing.T) {
 	stops := d.m.currentBranch().rec.Stops()
 	d.m.SeekLatest()
 	d.expect(fmt.Sprintf("step %d/%d", len(stops), len(stops))).press("right").expect("end of run")
+}
+
+func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {
+	for _, lesson := range []string{"queue", "crash-ephemeral", "session-expiry", "redis-failover"} {
+		whole := uitest.Record(t, lesson)
+		noEvents := trace.New(true)
+		for _, node := range whole.Trace.Nodes {
+			noEvents.AddNode(node.Name, node.Role)
+		}
+		empty := scenarios.NewRecording(whole.Plan, whole.Result, noEvents)
+		d := openAsNewUser(t, empty, Options{})
+		d.run(d.m.Grow(empty, true))
+		d.expectWhole(whole.Plan.Scenario.Goal)
+		d.press("right", "enter", "s", "w").expect("step 1/")
+	}
 }

@@ -75,7 +75,7 @@ func TestStepTellsWhatExplainsIt(t *testing.T) {
 	checkStatements(t, []statementCase{
 		{"partition heals in time", "session-expiry", 3, "heal c1", "c1 reconnects, and its session has not expired", "c1's session expires (timeout"},
 		{"every loser is named", "herd", 0, "n=5", "c3, c4 and c5 get NodeExists, because c1", "c5 gets NodeExists, because c1"},
-		{"restart is told once", "redis-failover", 0, "wait=false", "r1 restarts. A's key is lost, because", "so it restarts"},
+		{"restart is told once", "redis-failover", 0, "wait=false", "r1 restarts. r1 no longer has A's key", "so it restarts"},
 	})
 }
 
