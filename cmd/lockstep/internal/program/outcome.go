@@ -89,12 +89,43 @@ func (out *Outcome) Status() check.Status {
 // Verdict returns the verdict and its reason.
 func (out *Outcome) Verdict() string {
 	summary := i18n.JoinClauses(append(out.caveats(), msg.N("summary", out.clean))...)
+	if suspected := out.suspected(); suspected != nil {
+		summary = afterSuspicion(suspected, summary)
+	}
 	if n := len(out.Findings); n > 1 {
 		summary = msg.T("summary.findings", "violation", out.Finding.Property(), "n", n)
 	} else if n == 1 {
 		summary = out.Finding.Property()
 	}
 	return checkText.T("verdict", "status", out.Status().Label(), "summary", summary)
+}
+
+// unrepeated returns the properties that a schedule has violated, although no replay has.
+func (out *Outcome) unrepeated() []judge.Property {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(out.rejected)), func(p judge.Property) bool {
+		confirmed := slices.ContainsFunc(out.Findings, func(f *Finding) bool { return f.violation.Property == p })
+		lateExit := p == judge.NoExit && out.allowedExit != nil // of an expired client from an earlier schedule
+		return confirmed || lateExit
+	})
+}
+
+// suspected returns the properties whose violations did not recur, or whose inquiries were interrupted.
+func (out *Outcome) suspected() (all []judge.Property) {
+	all = append(all, out.unrepeated()...)
+	for _, v := range out.unconfirmed {
+		all = append(all, v.Property)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// afterSuspicion puts unconfirmed violations before the result of the other schedules, which would otherwise reassure.
+func afterSuspicion(suspected []judge.Property, result string) string {
+	var violations []string
+	for _, p := range suspected {
+		violations = append(violations, describeProperty(p))
+	}
+	return msg.T("summary.suspected", "violations", i18n.List(violations), "result", result)
 }
 
 // caveats returns the reasons why a search without findings says much less than usual.
@@ -267,12 +298,8 @@ func (out *Outcome) doubts() (all []string) {
 	for _, v := range out.unconfirmed {
 		all = append(all, msg.T("note.unconfirmed", "violation", i18n.Text(englishTitle(v))))
 	}
-	for _, p := range slices.Sorted(maps.Keys(out.rejected)) {
-		confirmed := slices.ContainsFunc(out.Findings, func(f *Finding) bool { return f.violation.Property == p })
-		lateExit := p == judge.NoExit && out.allowedExit != nil // of an expired client from an earlier schedule
-		if !confirmed && !lateExit {
-			all = append(all, msg.T("note.rejected", "violation", describeProperty(p), "schedule", out.rejected[p].String()))
-		}
+	for _, p := range out.unrepeated() {
+		all = append(all, msg.T("note.rejected", "violation", describeProperty(p), "schedule", out.rejected[p].String()))
 	}
 	if out.raced && out.Finding == nil {
 		all = append(all, msg.T("note.race"))

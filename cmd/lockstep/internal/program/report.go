@@ -89,6 +89,9 @@ func (out *Outcome) Cases() (all []Case) {
 		default:
 			row.Clean = true
 			row.Summary = msg.N("case.clean", t.clean)
+			if slices.ContainsFunc(out.unrepeated(), func(p judge.Property) bool { return out.rejected[p].mainFault() == c.action }) {
+				row.Summary = msg.T("case.suspected")
+			}
 			if c.action == burst && len(out.coverage.outlasted) > 0 { // it is still clean, because a lock may retry forever
 				row.Summary = msg.T("case.outlasted", "result", row.Summary)
 			}

@@ -185,7 +185,8 @@ func (r *run) stopWaiting(c *client) {
 
 // reacting reports whether a client is likely to send a request or an answer soon.
 func (r *run) reacting(c *client) bool {
-	mayOpenSession := c.Busy() && c.Expired && !c.connected()
+	usesLock := c.Busy() || c.In(trace.Holding) // a holder's release can do harm only once it has its new session
+	mayOpenSession := usesLock && c.Expired && !c.connected()
 	idleAfterFault := c.Excused && !c.Active() && !c.Crashed
 	holdsAfterFault := c.Excused && c.In(trace.Holding)
 	switch {
