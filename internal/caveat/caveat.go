@@ -21,10 +21,8 @@ var messages = i18n.Area("caveat")
 // OfRecording returns the caveats of [Of], and those that only the run's events show.
 func OfRecording(rec *scenarios.Recording) []string {
 	all := append(realTimeout(rec), Of(rec.Plan, rec.Result)...)
-	if text := describeLostClose(rec); text != "" {
-		all = append(all, text)
-	}
-	return all
+	all = append(all, describeLostClose(rec), describeQueuedRequest(rec))
+	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 
 // Notice returns the warnings of a run's plan and its caveats as one text, for a front end that has no standard error.
