@@ -82,7 +82,7 @@ func TestFencingTokenSurvivesFailover(t *testing.T) {
 // saveManualCode writes the manual's only code block in the given language to a temporary file, and returns its path.
 func saveManualCode(t *testing.T, language, name string) string {
 	t.Helper()
-	parts := strings.Split(fencingSection(t), "```"+language+"\n")
+	parts := strings.Split(editedSection(t, fencingTitle), "```"+language+"\n")
 	if len(parts) != 2 {
 		t.Fatalf("the section has %d blocks of %s, want 1", len(parts)-1, language)
 	}

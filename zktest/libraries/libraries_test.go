@@ -57,7 +57,7 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 			})
 		}
 	})
-	page += strings.Join(rows, "") + legend + fencingSection(t)
+	page += strings.Join(rows, "") + legend + editedSection(t, "After a session expires") + editedSection(t, fencingTitle)
 	for _, l := range libraries {
 		page += "\n## " + l.name + "\n\n" + l.advice + "\n"
 	}
@@ -65,10 +65,12 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 	checkGolden(t, resultsFile, resultsPreface+strings.Join(sections, ""))
 }
 
-// fencingSection returns the manual's section on fencing tokens. Unlike the rest of the page, it is edited in place.
-func fencingSection(t *testing.T) string {
+const fencingTitle = "Get a fencing token"
+
+// editedSection returns a section of the manual that, unlike the rest of its page, is edited in place.
+func editedSection(t *testing.T, title string) string {
 	t.Helper()
-	const heading = "\n## Get a fencing token\n"
+	heading := "\n## " + title + "\n"
 	_, after, found := strings.Cut(readFile(t, summaryFile), heading)
 	if !found {
 		t.Fatalf("%s lacks the heading %q", summaryFile, heading)

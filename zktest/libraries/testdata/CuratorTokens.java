@@ -10,6 +10,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.CreateMode;
 
 /**
  * Runs the manual's FencedMutex for TestFencingToken. Each line of input has a client's name, a command, and the server's
@@ -22,6 +23,9 @@ class CuratorTokens extends FencedMutex {
     final ExecutorService thread = Executors.newSingleThreadExecutor();
     final CuratorFramework connection;
     final String path;
+
+    /** The znode of a lock that all clients create under one name, or null. */
+    String singleZnode;
 
     CuratorTokens(CuratorFramework connection, String path) {
         super(connection, path);
@@ -64,12 +68,15 @@ class CuratorTokens extends FencedMutex {
             case "read-lock" -> new InterProcessReadWriteLock(connection, path).readLock().acquire();
             case "lease" -> new InterProcessSemaphoreV2(connection, path, 2).acquire();
             case "unlock" -> release();
+            case "single-lock" -> singleZnode = connection.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL)
+                .forPath(path + "/lock-node");
+            case "single-unlock" -> connection.delete().forPath(singleZnode);
             case "close" -> connection.close();
             case "token" -> {
                 return token();
             }
             case "znode" -> {
-                return getLockPath();
+                return singleZnode != null ? singleZnode : getLockPath();
             }
             case "session" -> {
                 var zk = connection.getZookeeperClient().getZooKeeper();
