@@ -1,10 +1,14 @@
 package scenarios
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/internal/fact/recount"
 )
 
 // forNewSessionPlans runs a subtest for each scenario in testdata/new-session.
@@ -50,5 +54,65 @@ func TestNewSessionNeedsZooKeeper(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got error %v, want %s", lock, err, want)
 		}
+	}
+}
+
+func TestNewSessionSurvivesSharing(t *testing.T) {
+	forNewSessionPlans(t, func(t *testing.T, p *Plan) {
+		must := func(err error) {
+			t.Helper()
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		rec := mustRecord(t, p)
+		var file, scenario bytes.Buffer
+		must(rec.SaveTrace(&file))
+		opened, err := OpenTrace(&file)
+		must(err)
+		link, err := rec.Link(0)
+		must(err)
+		linked, _, err := OpenLink(t.Context(), link, nil)
+		must(err)
+		must(rec.Save(&scenario))
+		saved := mustRecord(t, mustBind(t, mustParse(t, scenario.String()), nil))
+
+		for name, got := range map[string]*Recording{"trace": opened, "link": linked, "scenario": saved} {
+			if !got.Plan.World.NewSession {
+				t.Errorf("the %s has lost the option", name)
+			}
+			if !slices.Equal(got.Trace.Summary().Landmarks, rec.Trace.Summary().Landmarks) {
+				t.Errorf("the %s gives another run", name)
+			}
+		}
+		if !slices.Equal(eventLines(t, opened.Trace), eventLines(t, rec.Trace)) {
+			t.Error("the trace file has other events")
+		}
+	})
+}
+
+func TestNewSessionSurvivesCloning(t *testing.T) {
+	forNewSessionPlans(t, func(t *testing.T, p *Plan) {
+		whole := startPlay(t, p)
+		steps := takeSteps(t, whole, allSteps)
+		play := startPlay(t, p)
+		for step := range steps {
+			clone := play.Clone()
+			takeSteps(t, clone, allSteps)
+			if !slices.Equal(clone.world.Trace().Summary().Landmarks, whole.world.Trace().Summary().Landmarks) {
+				t.Errorf("a clone at step %d gives another run", step)
+			}
+			clone.Close()
+			takeSteps(t, play, 1)
+		}
+	})
+}
+
+func TestSummaryTellsLateRelease(t *testing.T) {
+	got := recount.Of(recordLesson(t, "after-expiry", nil).Trace).String()
+	const want = "still thought it held it. At 10.008 s, c1 continued in a new session. At 10.009 s, c1 deleted c2's znode lock-node. " +
+		"At 10.012 s, c3 acquired the lock before c2 had released it."
+	if !strings.Contains(got, want) {
+		t.Errorf("got %q, want it to contain %q", got, want)
 	}
 }

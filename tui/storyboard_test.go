@@ -22,6 +22,12 @@ func TestStoryboards(t *testing.T) {
 			checkStoryboard(playAsNewUser(t, lesson), lesson, "lockstep play "+lesson)
 		})
 	}
+	t.Run("after-expiry", func(t *testing.T) {
+		d := playAsNewUser(t, "after-expiry")
+		checkStoryboard(d, "after-expiry", "lockstep play after-expiry")
+		d.press("enter")
+		checkStoryboard(d, "after-expiry-fixed", "lockstep play after-expiry # after Enter on its summary")
+	})
 	t.Run("herd-vs-queue", func(t *testing.T) {
 		herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
 		entrants := []compare.Entrant{

@@ -200,6 +200,7 @@ func (s *scanner) violations() {
 				s.add(&e, UnawareOfNoClaim, n, Fact{})
 			case s.keys != nil:
 				s.add(&e, UnawareOfLoss, n, Fact{})
+			case then.State().Procs[n].Reopening: // its library knows of the expiry
 			case then.State().Sessions[then.State().Procs[n].Session].State == trace.SessionTimeout:
 				s.add(&e, UnawareOfExpiry, n, Fact{})
 			}

@@ -17,6 +17,8 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 	switch p.New.View {
 	case trace.Connected:
 		switch reply := s.cause(e); {
+		case p.Old.Reopening:
+			s.add(e, OpensNewSession, p.Node, Fact{})
 		case p.Old.View == trace.Connecting || p.Old.Session != p.New.Session:
 			s.add(e, OpensSession, p.Node, timeout)
 		case s.sentWithoutQuorum(reply):
@@ -41,7 +43,42 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 		}
 	case trace.SessionExpired:
 		s.add(e, s.expiredReplyKind(e, p), p.Node, Fact{Peer: s.cause(e).Peer})
+		if p.New.Reopening {
+			s.carriesOn(e, p)
+		}
 	}
+}
+
+// carriesOn reports what an expiry means for the code of a client whose library opens a new session.
+func (s *scanner) carriesOn(e *trace.Event, p *trace.ProcChange) {
+	if p.New.IsHolder() && s.state.Procs[p.Node].IsHolder() {
+		s.add(e, HoldsAfterExpiry, p.Node, Fact{})
+	}
+	if p.Old.Waits() && view.IsZnode(p.Old.WaitOn) {
+		s.add(e, WakesOnExpiry, p.Node, Fact{})
+	}
+}
+
+// HasOutlivedSession reports whether a client's running process has carried on after an expiry before the cursor.
+func HasOutlivedSession(c *trace.Cursor, client trace.Node) bool {
+	if c.Trace().Summary().Proc(client).ToldExpired < 0 { // the usual case, which needs no search
+		return false
+	}
+	for _, l := range slices.Backward(landmarksIn(c.Trace(), 0, c.N())) {
+		switch {
+		case l.Node != client:
+		case l.Mark == trace.CrashMark:
+			return false
+		case l.Mark == trace.LostMark:
+			return StartsReopening(c.At(l.Event))
+		}
+	}
+	return false
+}
+
+// StartsReopening reports whether a client learns of an expiry in e, and its library starts to open a new session.
+func StartsReopening(e trace.Event) bool {
+	return hasChange(&e, func(p *trace.ProcChange) bool { return p.New.Reopening && !p.Old.Reopening })
 }
 
 // sentWithoutQuorum reports whether a reply came from a server that could not reach a quorum when it sent it.
@@ -83,6 +120,8 @@ func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
 		return LearnsOfClosing
 	case persistentClaim(then, p.Node) != nil:
 		return LearnsButKeepsZnode
+	case p.New.Reopening: // only its library learns of it, which knows nothing of the lock
+		return LearnedOfExpiry
 	case then.ClaimOf(p.Node) != nil && p.Old.Phase != trace.Acquiring: // a znode of its previous session
 		return LearnedOfExpiry
 	case hadLock && len(DeletedZnodes(s.cursor, &expiry)) > 0: // a lock that is kept in a znode's data outlives the session

@@ -22,7 +22,8 @@
 //
 // Each finding has a [Status]. It is a [Violation] only if the trace shows that the lock is to blame. It is [Excused] if
 // the trace shows something that no lock can prevent, such as the expiry of a holder's session, and [Undecided] if the
-// run ends too early or did not keep its events.
+// run ends too early or did not keep its events. An expiry does not excuse what a client does in a new session
+// (new_session.go).
 //
 // # Adding a rule
 //

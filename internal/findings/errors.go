@@ -66,7 +66,7 @@ func (j *judge) excuseError(e history.JobError) Excuse {
 	switch {
 	case e.During == trace.Acquiring && j.timedOut(j.attemptEndingAt(e.Client, e.Event)):
 		return Timeout
-	case mustAcquire && excuse == Fault:
+	case mustAcquire && excuse == Fault, j.lostToLateDelete(e):
 		return ""
 	}
 	return excuse

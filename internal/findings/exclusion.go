@@ -112,7 +112,7 @@ func (j *judge) lossOf(holder trace.Node, event int) Excuse {
 	switch {
 	case a == nil:
 		return ""
-	case j.history().HasExpired(a, event):
+	case j.lostToExpiry(a, event):
 		return Expiry
 	case j.lostToOperator(a, event):
 		return Deletion

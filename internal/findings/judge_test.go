@@ -70,6 +70,7 @@ def turn(my):
 const (
 	queueUp      = "start: c1, until: settled, start: c2, until: settled"
 	queueUpThree = queueUp + ", start: c3, until: settled"
+	newSession   = "world: {new_session: true}\n"
 	queueCode    = "def acquire(my):\n    join(my)\n    turn(my)\n"
 	resources    = "places = 9\nmodes = ['left', 'right', 'left+right', 'a+b']\ndef share(my):\n    return my.mode.split('+')\ndef acquire(my):\n    join(my)\n"
 )
@@ -91,6 +92,18 @@ var ruleTests = []struct {
 	{"an overlap that begins during an excused one", mine("def acquire(my):\n    join(my)\n    if my.name != 'c3':\n        turn(my)") +
 		"processes: 3\nscript: [" + queueUp + ", cut: c1, until: c2 holds, start: c3, until: c3 holds, stop: End.]",
 		[]string{"violation exclusion c1 c2 c3", "excused exclusion c1 c2 (expiry)"}, ""},
+	{"a holder carries on in a new session", newSession + "lock: queue\nprocesses: 2\nscript: [" + queueUp + ", expire: c1, wait: 5s]",
+		[]string{"excused exclusion c1 c2 (expiry)"}, ""},
+	{"a holder reenters in a new session", newSession + "lock: reentrant\nprocesses: {c1: [acquire, hold: 4s, acquire, hold], c2: }\nscript: [" +
+		queueUp + ", expire: c1, wait: 5s]", []string{"excused exclusion c1 c2 (expiry)"}, ""},
+	{"a waiter enters between its sessions", newSession + mine("def acquire(my):\n    join(my)\n    for name in ahead(my):\n        wait(watch(name))") +
+		"processes: 2\nscript: [" + queueUp + ", expire: c2, wait: 5s]", []string{"violation exclusion c1 c2"}, ""},
+	{"a waiter enters in a new session", newSession + mine("def acquire(my):\n    join(my)\n    for name in ahead(my):\n        wait(watch(name))\n    sync()") +
+		"processes: 2\nscript: [" + queueUp + ", expire: c2, wait: 5s]", []string{"violation exclusion c1 c2"}, ""},
+	{"a late release admits a third client", newSession + "lock: herd\nprocesses: 3\nscript: [" + queueUp +
+		", expire: c1, wait: 5s, release: c1, until: settled, start: c3]", []string{"violation exclusion c2 c3", "excused exclusion c1 c2 (expiry)"}, ""},
+	{"a late release makes the holder fail", newSession + "lock: herd\nprocesses: 2\nscript: [" + queueUp +
+		", expire: c1, wait: 5s, release: c1, until: settled, release: c2]", []string{"violation error c2", "excused exclusion c1 c2 (expiry)"}, ""},
 	{"an operator deletes the holder's znode", "lock: queue\nprocesses: {c1: , c2: , admin: [delete: /lock/lock-0000000000]}\nscript: [" +
 		queueUp + ", start: admin, until: c2 holds]", []string{"excused exclusion c1 c2 (deletion)"}, ""},
 	{"a rival deletes the holder's znode", mine("def acquire(my):\n    join(my)\n    for name in ahead(my):\n        delete(name)") +

@@ -61,6 +61,8 @@ type Client struct {
 	IsGivingUp  bool // it is still inside acquire, but only to delete its znode
 	HasWakeup   bool // a notification is in flight that will reach it while it waits or is inside acquire
 
+	InNewSession bool // it is connected in a session that its library opened after an expiry
+
 	Granted   bool       // nothing blocks its main claim; see [view.View.HasLock]
 	OldMaster trace.Node // a running master that the sentinels no longer name and that has its key, or NoNode
 }
@@ -141,6 +143,7 @@ type moment struct {
 func (m moment) refine(c *Client, n trace.Node) {
 	p := m.state.Procs[n]
 	c.Granted = m.view.HasLock(n)
+	c.InNewSession = p.View == trace.Connected && fact.HasOutlivedSession(m.cursor, n)
 	if c.Condition == Healthy {
 		c.Condition = m.condition(n)
 	}

@@ -3,6 +3,7 @@ package agreement_test
 import (
 	"flag"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -97,6 +98,28 @@ func TestMessageCountsMatchRealServers(t *testing.T) {
 	plans := []*scenarios.Plan{bindLesson(t, "predecessor-died", map[string]string{"fixed": "true"}), bindLesson(t, "children", map[string]string{"n": "20"})}
 	for _, n := range []string{"2", "10", "50"} {
 		plans = append(plans, bindLesson(t, "herd", map[string]string{"n": n}), bindLesson(t, "queue", map[string]string{"n": n}))
+	}
+	checkAllAgree(t, "ensemble:1", plans)
+}
+
+func TestNewSessionsMatchRealServers(t *testing.T) {
+	requireKnownZooKeeper(t)
+	t.Parallel()
+	files, err := filepath.Glob("../testdata/new-session/*.yaml")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("found %d scenarios: %v", len(files), err)
+	}
+	plans := []*scenarios.Plan{bindLesson(t, "after-expiry", nil), bindLesson(t, "after-expiry", map[string]string{"fixed": "true"})}
+	for _, file := range files {
+		s, err := scenarios.Find(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p, err := s.Bind(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		plans = append(plans, p)
 	}
 	checkAllAgree(t, "ensemble:1", plans)
 }

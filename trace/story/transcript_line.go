@@ -472,6 +472,9 @@ func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		if change.Old.Session != 0 && change.Old.Session == change.New.Session {
 			key = "told.reconnected"
 		}
+		if change.Old.Reopening {
+			key = "told.new_session"
+		}
 	case trace.Disconnected:
 		l.Sort = Bad
 		if ClosedByClient(c, e) && c.State().Sessions[change.New.Session].State == trace.SessionOpen {
@@ -482,7 +485,9 @@ func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 	case trace.SessionExpired:
 		l.Sort = Bad
-		if change.Old.IsHolder() {
+		if change.New.IsHolder() {
+			key += ".holds"
+		} else if change.Old.IsHolder() {
 			key += ".held"
 		}
 	case trace.SessionClosed:

@@ -233,8 +233,8 @@ func (m *Moment) drawQueue(rows []contender, visible []int, w int) []string {
 // session, in display order. It also returns the names of the clients that have finished.
 func (m *Moment) contenders() (rows []contender, done []string) {
 	v := m.View()
-	order := map[*view.Claim]int{}
 	claims := v.Claims()
+	order := map[*view.Claim]int{nil: len(claims)} // a client that has lost its claim comes last
 	for i := range claims {
 		c := &claims[i]
 		order[c] = i
@@ -260,10 +260,7 @@ func (m *Moment) contenders() (rows []contender, done []string) {
 		}
 	}
 	slices.SortStableFunc(rows, func(a, b contender) int {
-		if a.rank == b.rank && a.claim != nil && b.claim != nil {
-			return cmp.Compare(order[a.claim], order[b.claim])
-		}
-		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.node, b.node))
+		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(order[a.claim], order[b.claim]), cmp.Compare(a.node, b.node))
 	})
 	return rows, done
 }

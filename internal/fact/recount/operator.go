@@ -8,7 +8,7 @@ import (
 	"lockstep/trace/story"
 )
 
-// maxDeletions is the largest number of an operator's deletions that a summary tells.
+// maxDeletions is the largest number of deletions of one kind that a summary tells.
 const maxDeletions = 3
 
 // operatorDeletions returns a sentence for each znode of a lock that an operator has deleted. Such a deletion is no fault, but
@@ -18,12 +18,22 @@ func (r Run) operatorDeletions() (sentences []string) {
 	if !traits.Of(t).Tree || !slices.ContainsFunc(t.Head().Procs, isOperator) {
 		return nil
 	}
-	requested := map[trace.Node]string{} // the path of each operator's unanswered delete request
+	byOperator := func(_ *trace.Cursor, n trace.Node) bool { return isOperator(t.Head().Procs[n]) }
+	for _, d := range r.deletionsBy(byOperator) {
+		sentences = append(sentences, d.sentence)
+	}
+	return sentences
+}
+
+// deletionsBy returns the deletions of other clients' lock znodes by the clients that match.
+func (r Run) deletionsBy(matches func(*trace.Cursor, trace.Node) bool) (found []incident) {
+	t := r.cursor.Trace()
+	requested := map[trace.Node]string{} // the path of each such client's unanswered delete request
 	deleted := map[string]*deletion{}    // by path, while such a request is unanswered
-	for c := t.Cursor(); c.N() < t.Len() && len(sentences) < maxDeletions; {
+	for c := t.Cursor(); c.N() < t.Len() && len(found) < maxDeletions; {
 		e, _ := c.Next()
 		noteDeletions(e, deleted)
-		if !e.Kind.HasMsg() || e.Msg.Op != trace.Delete || !isOperator(t.Head().Procs[e.Node]) {
+		if !e.Kind.HasMsg() || e.Msg.Op != trace.Delete || !matches(c, e.Node) {
 			continue
 		}
 		switch path := requested[e.Node]; {
@@ -32,12 +42,13 @@ func (r Run) operatorDeletions() (sentences []string) {
 			deleted[e.Msg.Path] = nil
 		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply:
 			if d := deleted[path]; d != nil && e.Msg.Err == "" && d.owner != trace.NoNode && d.owner != e.Node {
-				sentences = append(sentences, text.T("past.deleted", "at", d.at, "who", t.Name(e.Node), "owner", t.Name(d.owner), "znode", story.ShortName(path)))
+				sentence := text.T("past.deleted", "at", d.at, "who", t.Name(e.Node), "owner", t.Name(d.owner), "znode", story.ShortName(path))
+				found = append(found, incident{d.at, sentence})
 			}
 			delete(requested, e.Node)
 		}
 	}
-	return sentences
+	return found
 }
 
 // isOperator reports whether a client has run a job, but has never requested a lock.

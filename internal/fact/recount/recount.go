@@ -38,11 +38,21 @@ func Of(t *trace.Trace) Run {
 func (r Run) String() string { return i18n.JoinSentences(r.Sentences()...) }
 
 // Sentences lists the faults and an operator's deletions, then the first violation, rejected access and failure and the last
-// lost update. It continues with the waits that a fault or a bug caused, and ends with the stale holders.
+// lost update, with what clients did in new sessions.
+// It continues with the waits that a fault or a bug caused, and ends with the stale holders.
 func (r Run) Sentences() []string {
 	sentences := append([]string{r.faults()}, r.operatorDeletions()...)
 	told := map[*fact.Kind]bool{}
+	incidents := r.afterExpiries()
+	tellIncidents := func(until trace.Time) {
+		for len(incidents) > 0 && incidents[0].at <= until {
+			sentences = append(sentences, incidents[0].sentence)
+			incidents = incidents[1:]
+			told[fact.Violation] = false // the next one may have another cause than the expiry
+		}
+	}
 	for i, f := range r.facts {
+		tellIncidents(f.At)
 		kind := f.Kind.General()
 		sameKind := func(later fact.Fact) bool { return later.Kind.General() == kind }
 		// A later write can restore an overwritten deposit.
@@ -52,6 +62,7 @@ func (r Run) Sentences() []string {
 			sentences = append(sentences, r.sentence(i))
 		}
 	}
+	tellIncidents(trace.Forever)
 	sentences = append(sentences, r.waits()...)
 	sentences = append(sentences, r.staleHolders())
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })

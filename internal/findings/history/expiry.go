@@ -20,6 +20,12 @@ type Expiry struct {
 	inferred bool
 }
 
+// A Reopening is the event in which a client learns of its expiry, and starts to open a new session.
+type Reopening struct {
+	Event  int
+	Client trace.Node
+}
+
 func (r *Run) addExpiry(e *trace.Event, client trace.Node, session int64) {
 	x := Expiry{Event: e.N, Client: client, at: e.At, session: session, inferred: e.Inferred}
 	if client != trace.NoNode {

@@ -24,6 +24,7 @@ type Run struct {
 	Faults       []trace.Event
 	LostMessages []trace.Event // of the lock's own traffic
 	Expiries     []Expiry
+	Reopenings   []Reopening
 	Deletions    []Deletion
 
 	cursor         *trace.Cursor
@@ -99,6 +100,9 @@ func (r *Run) readChanges(e *trace.Event) {
 				r.addExpiry(e, c.New.Client, c.ID)
 			}
 		case *trace.ProcChange:
+			if c.New.Reopening && !c.Old.Reopening {
+				r.Reopenings = append(r.Reopenings, Reopening{Event: e.N, Client: c.Node})
+			}
 			if c.New.Phase == trace.Failed && c.Old.Phase != trace.Failed {
 				r.JobErrors = append(r.JobErrors, JobError{Event: e.N, Client: c.Node, During: c.Old.Phase, Text: e.Text})
 			}

@@ -24,6 +24,14 @@ func Scenario(seed uint64, locks []*lock.Recipe) string {
 	return g.scenario()
 }
 
+// NewSessionScenario is like [Scenario], for a ZooKeeper lock whose clients continue in a new session. It has more faults,
+// and many of them are expiries.
+func NewSessionScenario(seed uint64) string {
+	g := &generator{rng: rand.New(rand.NewPCG(seed, 1)), newSession: true}
+	g.recipe = Pick(g.rng, slices.DeleteFunc(Locks(), func(r *lock.Recipe) bool { return r.On != lock.ZooKeeper }))
+	return g.scenario()
+}
+
 // A generator writes a random scenario as a user would: a timeline of starts, releases, faults and recoveries.
 type generator struct {
 	rng     *rand.Rand
@@ -32,6 +40,8 @@ type generator struct {
 	servers []string
 	clients []string
 	ordered []string // the clients whose hold ends with a release step
+
+	newSession bool
 }
 
 func (g *generator) line(format string, args ...any) { fmt.Fprintf(&g.text, format+"\n", args...) }
@@ -70,6 +80,9 @@ func (g *generator) world() {
 	}
 	if g.oneIn(4) {
 		settings = append(settings, g.oneOf("latency: 10ms", "latency: 5ms, jitter: 5ms"))
+	}
+	if g.newSession {
+		settings = append(settings, "new_session: true")
 	}
 	g.line("world: {%s}", strings.Join(settings, ", "))
 	g.servers = scenarios.ServerNames(g.recipe.On, scenarios.World{Servers: count})
@@ -141,7 +154,11 @@ func (g *generator) script() {
 	g.line("script:\n  - start: %s\n  - until: settled", g.clients[0])
 	started := g.clients[:1]
 	var impaired, recoveries []string // recoveries[i] undoes the fault of impaired[i], or is "" if the fault stays
-	for faults := g.rng.IntN(4); ; {
+	faults := g.rng.IntN(4)
+	if g.newSession {
+		faults++
+	}
+	for {
 		switch i := g.rng.IntN(len(recoveries) + 2); {
 		case i < len(recoveries) && recoveries[i] != "":
 			g.line("  - %s", recoveries[i])
@@ -201,6 +218,9 @@ func (g *generator) fault(started, impaired []string) (target, recovery string, 
 
 // faultKind returns a fault that the service supports. Those that can be undone are three times as likely.
 func (g *generator) faultKind() fault.Kind {
+	if g.newSession && g.oneIn(2) {
+		return fault.Expire
+	}
 	var kinds []fault.Kind
 	for _, k := range fault.Kinds() {
 		switch {

@@ -35,6 +35,9 @@ var sessionRules = factRules{
 	fact.LearnsBeforeCommit:  {does(learnsOfExpiry), was(inSession(trace.SessionOpen)), heardFromPeer(trace.Opened)},
 
 	fact.OpensSession:        {occurs(trace.SessionUpdate), isNow(sees(trace.Connected)), func(c *evidence) bool { return timeoutOf(c.at.session(c.who)) == c.Timeout }},
+	fact.OpensNewSession:     {does(replacesSession)},
+	fact.HoldsAfterExpiry:    {does(learnsOfExpiry), was(moment.believes), stays(moment.believes)},
+	fact.WakesOnExpiry:       {does(learnsOfExpiry), waitedForWatch},
 	fact.Reconnects:          {does(reconnects), keepsSession},
 	fact.ReconnectsNoQuorum:  {does(reconnects), heardFromPeer(trace.Opened), func(c *evidence) bool { return !isMajority(len(c.at.reach(c.Peer)), len(c.servers())) }},
 	fact.ConnectionTimesOut:  {does(disconnects), heardNothing},
@@ -165,6 +168,11 @@ func namesDeletedZnodes(c *evidence) bool {
 	return len(deleted) > 0 && len(deleted) == len(c.Paths) && every(deleted, func(z *znodeLife) bool {
 		return z.Maker == c.who && z.Mode == trace.EphemeralZnode && slices.Contains(c.Paths, z.path)
 	})
+}
+
+func waitedForWatch(c *evidence) bool {
+	p := c.before.proc(c.who)
+	return p.Waiting && p.WaitOn != ""
 }
 
 // keepsSession checks that the session was still open when the server accepted the reconnection.

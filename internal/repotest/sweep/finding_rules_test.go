@@ -38,6 +38,10 @@ var findingRules = []rule{
 		}
 		return c.each("client", did(c.incidents, fails)) && c.m.first(0, never, givesIt) != nil
 	}},
+	{failing, "runtime-error", func(c claim) bool {
+		last := c.m.last(0, len(c.m.events), func(e *trace.Event) bool { return e.Kind == trace.Phase })
+		return last != nil && strings.Contains(last.Text, c.arg("error"))
+	}},
 	{waiting, "progress", func(c claim) bool {
 		if strings.HasPrefix(c.previous.key, "progress.deadlock") { // it has named the others
 			return c.each("clients", c.wants)

@@ -26,6 +26,7 @@ const (
 	fails
 	disconnects
 	reconnects
+	replacesSession
 	learnsOfExpiry
 	losesSession
 	losesLease // on the server in incident.what
@@ -236,7 +237,11 @@ func (f *fold) applyProc(c *trace.ProcChange) {
 	if c.New.Phase == trace.Failed && len(c.New.Holds) < len(c.Old.Holds) {
 		f.note(c.Node, stepsBack, "")
 	}
-	if v, ok := viewVerbs[c.New.View]; ok && c.New.View != c.Old.View && c.Old.View != trace.Connecting {
+	if c.Old.View == trace.SessionExpired && c.New.View == trace.Connected && c.New.Session != c.Old.Session {
+		f.note(c.Node, replacesSession, "")
+	}
+	hadNoSession := c.Old.View == trace.Connecting || c.Old.Reopening
+	if v, ok := viewVerbs[c.New.View]; ok && c.New.View != c.Old.View && !hadNoSession {
 		f.note(c.Node, v, "")
 	}
 	if len(c.New.Holds) > len(c.Old.Holds) {
@@ -277,7 +282,7 @@ func (f *fold) clients(match func(name string) bool) []string {
 // believes reports whether a client thinks that it holds a lock.
 func (f *fold) believes(client string) bool {
 	p := f.procs[client]
-	return p.Holds != "" && !f.crashed(client) && p.View != trace.SessionExpired && p.View != trace.SessionClosed
+	return p.Holds != "" && !f.crashed(client) && !stoppedWithSession(p)
 }
 
 func (f *fold) crashed(node string) bool { return f.procs[node].Life == trace.Crashed }

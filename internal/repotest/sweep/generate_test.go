@@ -22,6 +22,7 @@ func sweepGenerated(t *testing.T, r *report) {
 			t.Parallel()
 			for i := shard; i < *numGenerated; i += shards {
 				r.audit(t, generatedExperiment(*seed+uint64(i)))
+				r.audit(t, newSessionExperiment(*seed+uint64(i)))
 			}
 		})
 	}
@@ -29,6 +30,12 @@ func sweepGenerated(t *testing.T, r *report) {
 
 func generatedExperiment(seed uint64) experiment {
 	return experiment{lesson: "generated", param: "seed", value: fmt.Sprint(seed), source: randomrun.Scenario(seed, randomrun.Locks())}
+}
+
+func newSessionExperiment(seed uint64) experiment {
+	x := generatedExperiment(seed)
+	x.source = randomrun.NewSessionScenario(seed)
+	return x
 }
 
 // describeGenerated says how to reproduce a generated experiment.

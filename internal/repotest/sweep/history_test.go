@@ -289,7 +289,7 @@ func (m moment) copyOf(server trace.Node, path string) trace.Znode {
 // believes reports whether a client thinks that it holds a lock.
 func (m moment) believes(client trace.Node) bool {
 	p := m.proc(client)
-	return p.Holds != "" && p.Life != trace.Crashed && p.View != trace.SessionExpired && p.View != trace.SessionClosed
+	return p.Holds != "" && p.Life != trace.Crashed && !stoppedWithSession(p)
 }
 
 // findZnodes returns the committed znodes that match.
@@ -381,3 +381,11 @@ func (m moment) hasQuorum() bool {
 func isMajority(count, total int) bool { return 2*count > total }
 
 func parentOf(path string) string { return path[:max(1, strings.LastIndex(path, "/"))] }
+
+// stoppedWithSession reports whether a client knows that its session has ended, and opens no other.
+func stoppedWithSession(p trace.Proc) bool {
+	if p.View == trace.SessionExpired {
+		return !p.Reopening
+	}
+	return p.View == trace.SessionClosed
+}

@@ -69,6 +69,7 @@ var summaryRules = slices.Concat(waitRules, []rule{
 		c.args = map[string]string{"faults": list}
 		return c.includes("faults", faultLists) && len(faultLists.parse(list))+more == len(about(c.incidents, suffers, ""))
 	}},
+	{failing, "past.new_session", happenedAt("who", "at", replacesSession)},
 	{deleting, "past.deleted", func(c claim) bool {
 		isDeleted := did(about(c.at("at"), losesZnode, c.arg("znode")), losesZnode)(c.arg("owner"))
 		return isDeleted && slices.ContainsFunc(c.m.requests[c.node("who")], func(x *exchange) bool {

@@ -92,7 +92,8 @@ func TestSweep(t *testing.T) {
 // lack. The full sweep also injects faults into them, except for those in testdata/cases.
 func sweepFiles(t *testing.T, r *report) {
 	files, _ := filepath.Glob("testdata/*/*.yaml")
-	for _, file := range files {
+	newSession, _ := filepath.Glob("../../../scenarios/testdata/new-session/*.yaml")
+	for _, file := range append(files, newSession...) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			r.auditUnchanged(t, experiment{lesson: file})

@@ -124,3 +124,9 @@ func (b *builder) acquire(hold trace.Hold, resources string) {
 	b.enter(trace.Acquiring, hold, resources)
 	b.enter(trace.Holding, hold, "")
 }
+
+// setView records what c1 knows about its first session.
+func (b *builder) setView(view trace.View, reopening bool) {
+	b.add(trace.Event{Kind: trace.SessionUpdate, Node: c1, Peer: zk1})
+	b.SetProc(c1, trace.Proc{View: view, Reopening: reopening, Session: sessionOf(c1)})
+}

@@ -12,14 +12,15 @@ import (
 type Law string
 
 const (
-	TimeNeverDecreases  Law = "time never decreases"
-	MessageArrivesOnce  Law = "a message arrives at most once, after it was sent"
-	SessionEndIsFinal   Law = "an ended session neither resumes nor writes"
-	DeletionIsFinal     Law = "a deleted znode is not listed or deleted again"
-	EphemeralHasOwner   Law = "an ephemeral znode has a live owner"
-	NoticeMatchesWatch  Law = "a notification matches a watch"
-	NotifiedZnodeIsGone Law = "a znode is gone once its deletion is notified"
-	ReleaseMatchesGrant Law = "a release names what was acquired"
+	TimeNeverDecreases    Law = "time never decreases"
+	MessageArrivesOnce    Law = "a message arrives at most once, after it was sent"
+	SessionEndIsFinal     Law = "an ended session neither resumes nor writes"
+	ExpiryNeedsNewSession Law = "a client that knows of its expiry continues only in a new session"
+	DeletionIsFinal       Law = "a deleted znode is not listed or deleted again"
+	EphemeralHasOwner     Law = "an ephemeral znode has a live owner"
+	NoticeMatchesWatch    Law = "a notification matches a watch"
+	NotifiedZnodeIsGone   Law = "a znode is gone once its deletion is notified"
+	ReleaseMatchesGrant   Law = "a release names what was acquired"
 )
 
 // A Violation is an event that breaks a law.
@@ -47,6 +48,7 @@ func Check(t *trace.Trace) (violations []Violation) {
 		{TimeNeverDecreases, &timeRule{}},
 		{MessageArrivesOnce, &deliveryRule{inFlight: map[int]message{}}},
 		{SessionEndIsFinal, newSessionRule()},
+		{ExpiryNeedsNewSession, reopeningRule{}},
 		{DeletionIsFinal, newDeletionRule()},
 		{EphemeralHasOwner, newOwnerRule()},
 		{NoticeMatchesWatch, newNoticeRule()},

@@ -55,6 +55,21 @@ var contradictions = map[tracelaws.Law][]story{
 			b.setSession(c1, trace.SessionOpen)
 		}},
 	},
+	tracelaws.ExpiryNeedsNewSession: {
+		{"no expiry", 1, func(b *builder) { b.setView(trace.Connected, true) }},
+		{"same session", 1, func(b *builder) {
+			b.setView(trace.SessionExpired, true)
+			b.setView(trace.Connected, false)
+		}},
+		{"request between the sessions", 1, func(b *builder) {
+			b.setView(trace.SessionExpired, true)
+			b.send(c1, zk1, trace.Msg{Class: trace.Request, Op: trace.Delete, Path: znode})
+		}},
+		{"attempt to resume", 1, func(b *builder) {
+			b.setView(trace.SessionExpired, true)
+			b.send(c1, zk1, trace.Msg{Class: trace.Open})
+		}},
+	},
 	tracelaws.DeletionIsFinal: {
 		{"listed", 1, func(b *builder) {
 			b.expire(zk1)

@@ -10,6 +10,7 @@ script:
   - expire: c1
   - wait: 5s
   - release: c1
+  - until: settled
   - release: c2
 expect:
   - violations == 1
