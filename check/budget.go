@@ -88,6 +88,9 @@ func (o *Options) faultBudget() (all [numAllFaults]int) {
 }
 
 func (o *Options) validate(p *scenarios.Plan) error {
+	if p.World.NewSession && !serviceOf(p).Sessions {
+		return errors.New(msg.T("error.fault", "flag", "new-session", "lock", p.Recipe.Name, "service", p.Recipe.On))
+	}
 	for f, n := range o.faultBudget() {
 		if n > 0 && !Fault(f).appliesTo(p) {
 			return errors.New(msg.T("error.fault", "flag", Fault(f), "lock", p.Recipe.Name, "service", p.Recipe.On))

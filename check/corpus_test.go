@@ -100,6 +100,9 @@ func commandLine(clients int, b Budget, w Workload) string {
 	if w.Timeout > 0 {
 		line += fmt.Sprintf(" --give-up %v", w.Timeout)
 	}
+	if w.NewSession {
+		line += " --new-session"
+	}
 	return line
 }
 

@@ -28,7 +28,7 @@ func checkEnsembleNote(t *testing.T, out *Outcome, code string) {
 		t.Fatalf("got the notes %q, want %q", out.Notes, note)
 	}
 	f := out.ensembleFailures[0]
-	if out.excusedBlock == nil && out.Noted() != f {
+	if out.newSessionFailure == nil && out.excusedBlock == nil && out.Noted() != f {
 		t.Error("the grade shows the run of another note")
 	}
 	accountRejects := strings.Contains(f.Board().Headline, "rejects")

@@ -2,6 +2,7 @@ package check
 
 import (
 	"context"
+	"slices"
 
 	"lockstep/scenarios"
 )
@@ -18,25 +19,33 @@ func (out *Outcome) tryRestart(ctx context.Context, p *scenarios.Plan, o Options
 	if !needsRestartSearch(p) {
 		return nil, nil
 	}
-	o.Budget = Budget{Restart: 1}
 	o.MostStates = min(o.MostStates, restartStates)
+	f, err := findFailureAfter(ctx, Restart, p, 2, o)
+	if f == nil {
+		return nil, err
+	}
+	out.restartFailure = f
+	return []string{restartNote(f)}, nil
+}
+
+// findFailureAfter searches the runs in which each client holds the lock once, with one fault of the given kind. It returns
+// nil unless it finds a failing run that has the fault.
+func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clients int, o Options) (*Finding, error) {
+	o.Budget = Budget{}
+	o.Budget[fault] = 1
 	o.Runs = -1
 	o.findRescue = false
 	o.skipVariants = true
 	acquire, release := firstRound(p)
 	job := []scenarios.Task{acquire, {Does: "hold"}, release}
-	plan := unscripted(p, job, job)
+	plan := unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...)
 	plan.Mend.Breaks = nil
 	plan.Mend.Again = 0
 	trial, err := runTrial(ctx, scenarios.Trial{Property: scenarios.Exclusion, Plan: plan}, o)
-	if err != nil {
+	if err != nil || !trial.hasMistake() || trial.Mistake.suffered.Budget[fault] == 0 {
 		return nil, err
 	}
-	if !trial.hasMistake() || trial.Mistake.suffered.Budget[Restart] == 0 {
-		return nil, nil
-	}
-	out.restartFailure = trial.Mistake
-	return []string{restartNote(trial.Mistake)}, nil
+	return trial.Mistake, nil
 }
 
 // restartNote claims two holders only if the run has them. The search stops at its first failure, which may be another.

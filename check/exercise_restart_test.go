@@ -38,7 +38,7 @@ func TestRestartGetsANote(t *testing.T) {
 	}{
 		{"harden", "name-as-mark", []string{"restart.holders", "parent.token"}, 2},
 		{"own-lock", "name-as-mark", []string{"restart.holders"}, 2},
-		{"harden", "name-in-data", []string{"restart.lock"}, 0},
+		{"harden", "name-in-data", []string{"restart.lock", "new-session.lock"}, 0},
 	} {
 		t.Run(test.lesson+"."+test.answer, func(t *testing.T) {
 			out := gradeAnswer(t, test.lesson, restartAnswer(t, test.answer))

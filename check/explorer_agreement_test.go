@@ -27,6 +27,8 @@ type explorerTrial struct {
 	lock   string
 	text   string
 	budget Budget
+
+	newSession bool
 }
 
 // An explorerResult summarizes a trial for the log.
@@ -67,7 +69,7 @@ func explorerTrials(t *testing.T) (all []explorerTrial) {
 	t.Helper()
 	for _, c := range readCorpus(t) {
 		if c.Break != "" {
-			all = append(all, explorerTrial{"laws/" + c.lock + "/" + c.Break, c.text, c.budget})
+			all = append(all, explorerTrial{"laws/" + c.lock + "/" + c.Break, c.text, c.budget, false})
 		}
 	}
 	for _, r := range lock.Recipes() {
@@ -91,13 +93,19 @@ func underEveryFault(t *testing.T, name, text string) (trials []explorerTrial) {
 	for _, b := range explorerBudgets {
 		o := &Options{Budget: b}
 		if o.validate(p) == nil && unsearchableReason(p, o) == "" {
-			trials = append(trials, explorerTrial{name, text, b})
+			trials = append(trials, explorerTrial{name, text, b, false})
+			if b == oneExpiry && serviceOf(p).Sessions {
+				trials = append(trials, explorerTrial{name, text, b, true})
+			}
 		}
 	}
 	return trials
 }
 
 func (trial *explorerTrial) name() string {
+	if trial.newSession {
+		return trial.lock + "/new-session"
+	}
 	if f := slices.Index(trial.budget[:], 1); f >= 0 {
 		return trial.lock + "/" + Fault(f).String()
 	}
@@ -105,8 +113,8 @@ func (trial *explorerTrial) name() string {
 }
 
 func (trial *explorerTrial) compare(t *testing.T) explorerResult {
-	p := mustPlan(t, trial.text, explorerClients)
-	oneRound := Workload{Rounds: 1}
+	p := Workload{NewSession: trial.newSession}.Apply(mustPlan(t, trial.text, explorerClients))
+	oneRound := Workload{Rounds: 1, NewSession: trial.newSession}
 	out := mustCheck(t, p, oneRound, Options{Budget: trial.budget, Runs: -1, MostStates: searchStates, skipVariants: true})
 	if !canBeContradicted(out) {
 		return notCompared

@@ -23,8 +23,11 @@ func checkParentNote(t *testing.T, out *Outcome, code string) {
 		}
 		return
 	}
-	f := out.Noted()
-	if f == nil || out.Notes[0] != gradeText.T("note.parent.token") {
+	f, notes := out.Noted(), out.Notes
+	if out.newSessionFailure != nil { // its note comes first
+		f, notes = out.replacedParent, notes[1:]
+	}
+	if f == nil || notes[0] != gradeText.T("note.parent.token") {
 		t.Fatalf("got the notes %q, want the note on the token, with a run", out.Notes)
 	}
 	checkBoard(t, f)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -103,6 +104,7 @@ type fixCase struct {
 	Flags, Line string
 	Exercise    string
 	Job, World  string
+	Verdict     check.Status
 }
 
 func readFixCases(t *testing.T) (locks map[string]string, cases []fixCase) {
@@ -157,7 +159,7 @@ func (c *fixCase) judge(t *testing.T, recipe string) (found *cause.Report, passe
 		file = write("mine.yaml", scenario)
 	}
 	report := checkJSON[check.Report](t, append([]string{file, "--runs", "5"}, strings.Fields(c.Flags)...)...)
-	return report.Cause, report.Verdict == string(check.Pass)
+	return report.Cause, report.Verdict == string(cmp.Or(c.Verdict, check.Pass))
 }
 
 // TestFixes gives a lock one bug, requires its cause and line, and requires that the lock passes with the advised fix.

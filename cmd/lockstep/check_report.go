@@ -32,6 +32,9 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	w, f, text := cmd.OutOrStdout(), out.Found(), c.format == "text"
 	if text {
 		c.printVerdict(w, out)
+		if out.Budget[check.Expiry] > 0 {
+			c.offerNewSession(w, cmd, out.Plan)
+		}
 	} else if err := printJSON(w, check.NewReport(out, c.retries)); err != nil {
 		return err
 	}
@@ -207,7 +210,7 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 			continue
 		}
 		load = check.Workload{Rounds: cmp.Or(load.Rounds, c.workload.Rounds), Timeout: cmp.Or(load.Timeout, c.workload.Timeout),
-			Hold: cmp.Or(load.Hold, c.workload.Hold), Writes: load.Writes || c.workload.Writes}
+			Hold: cmp.Or(load.Hold, c.workload.Hold), Writes: load.Writes || c.workload.Writes, NewSession: c.workload.NewSession}
 		out, err := c.check(ctx, p, load, sc.Options(c.options))
 		if err != nil {
 			return err
@@ -232,6 +235,7 @@ func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name stri
 		fmt.Fprintln(w)
 	}
 	printDetails(w, check.SurveyDetails(p, outcomes))
+	c.offerNewSession(w, cmd, p)
 	if commands != nil {
 		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
 	}
@@ -263,16 +267,17 @@ func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
 	printHanging(w, cells.Pad(name, 17)+paintStatus(status, cells.Pad(status.Label(), 15)), 32, note)
 }
 
-// sharedFlags returns the flags of this invocation that are needed to reproduce a row of the --all-faults table. Each
-// is quoted for a shell and followed by a space.
-func sharedFlags(cmd *cobra.Command) (flags string) {
+// sharedFlags returns the flags of this invocation that are needed to reproduce one of its checks, except the omitted ones.
+// Each is quoted for a shell and followed by a space.
+func sharedFlags(cmd *cobra.Command, omitted ...string) (flags string) {
+	omitted = append(omitted, "all-faults", "format", "strict", "time")
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		values := []string{f.Value.String()}
 		if list, ok := f.Value.(pflag.SliceValue); ok {
 			values = list.GetSlice()
 		}
 		for _, v := range values {
-			if !slices.Contains([]string{"all-faults", "format", "strict", "time"}, f.Name) {
+			if !slices.Contains(omitted, f.Name) {
 				flags += shellQuote("--"+f.Name+"="+v) + " "
 			}
 		}

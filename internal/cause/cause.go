@@ -37,6 +37,7 @@ const (
 	IgnoredLoss     Kind = "ignored-loss"
 	AssumedCreate   Kind = "assumed-create"
 	ExpiredWaiter   Kind = "expired-waiter"
+	ExpiredPart     Kind = "expired-part"
 	TimeoutAsTurn   Kind = "timeout-as-turn"
 	LoopEnded       Kind = "loop-ended"
 	NoRecheck       Kind = "no-recheck"
@@ -83,6 +84,7 @@ const (
 	DeletesInGiveUp  Kind = "deletes-in-give-up"
 	DeletesInRelease Kind = "deletes-in-release"
 	RepeatedDelete   Kind = "repeated-delete"
+	LateDelete       Kind = "late-delete"
 )
 
 // A client leaves its znode behind.
@@ -112,12 +114,13 @@ const (
 
 // A client fails because of a reply that it does not expect.
 const (
-	NoParent      Kind = "no-parent"
-	NoDirectory   Kind = "no-directory"
-	DeletedParent Kind = "deleted-parent"
-	Vanished      Kind = "vanished"
-	UnhandledLoss Kind = "unhandled-loss"
-	UnknownName   Kind = "unknown-name"
+	NoParent        Kind = "no-parent"
+	NoDirectory     Kind = "no-directory"
+	DeletedParent   Kind = "deleted-parent"
+	Vanished        Kind = "vanished"
+	UnhandledLoss   Kind = "unhandled-loss"
+	UnhandledExpiry Kind = "unhandled-expiry"
+	UnknownName     Kind = "unknown-name"
 )
 
 // A lock is unfair, or wakes its waiters unnecessarily.
@@ -137,7 +140,8 @@ var lessons = map[Kind]string{
 	FormerSession:   "former-session",
 	IgnoredLoss:     "all-standby",
 	AssumedCreate:   "orphan",
-	ExpiredWaiter:   "session-expiry",
+	ExpiredWaiter:   "after-expiry",
+	ExpiredPart:     "after-expiry",
 	TimeoutAsTurn:   "given-up",
 	LoopEnded:       "",
 	NoRecheck:       "predecessor-died",
@@ -178,6 +182,7 @@ var lessons = map[Kind]string{
 	DeletesInGiveUp:  "",
 	DeletesInRelease: "",
 	RepeatedDelete:   "",
+	LateDelete:       "after-expiry",
 
 	Persistent:         "crash-persistent",
 	Orphan:             "orphan",
@@ -198,12 +203,13 @@ var lessons = map[Kind]string{
 	SharedToken:   "gc-pause",
 	FallingToken:  "gc-pause",
 
-	NoParent:      "",
-	NoDirectory:   "",
-	DeletedParent: "",
-	Vanished:      "gone-before-watch",
-	UnhandledLoss: "",
-	UnknownName:   "orphan",
+	NoParent:        "",
+	NoDirectory:     "",
+	DeletedParent:   "",
+	Vanished:        "gone-before-watch",
+	UnhandledLoss:   "",
+	UnhandledExpiry: "after-expiry",
+	UnknownName:     "orphan",
 
 	NoQueue:     "queue",
 	JumpedQueue: "queue",

@@ -17,13 +17,17 @@ type Deletion struct {
 	Call   Call
 	Line   int
 
-	FollowsLoss bool // the same call has sent this request before, and has had no reply
+	FollowsLoss   bool // the same call has sent this request before, and has had no reply
+	FollowsExpiry bool // the client had a znode of this name in a session that has expired
 }
 
 // OfDeletion explains why a client has deleted another's znode.
 func OfDeletion(d Deletion) Cause {
 	kind := map[Call]Kind{InAcquire: DeletesInAcquire, InGiveUp: DeletesInGiveUp, InRelease: DeletesInRelease}[d.Call]
-	if d.FollowsLoss {
+	switch {
+	case d.FollowsExpiry:
+		kind = LateDelete
+	case d.FollowsLoss:
 		kind = RepeatedDelete
 	}
 	return Cause{Kind: kind, Client: d.Client, Line: d.Line}.about(d.Znode)

@@ -24,6 +24,16 @@ func OfUnorderedEntry(a Acquire) Cause {
 	return firstKnown(a.fromStaleState, a.withoutRequest, a.afterBlindWrite, a.withoutRivalCheck)
 }
 
+// OfPartialExpiry explains the entry of a client that needs several znodes, and has lost one of them with its session. A rival
+// must have taken that place, and the client must not have queued for it again.
+func OfPartialExpiry(a Acquire, lost Znode) Cause {
+	replaces := func(z Znode) bool { return z.Path == lost.Path || z.sharesQueue(lost) }
+	if len(a.Own) == 0 || slices.ContainsFunc(a.Own, replaces) || !slices.ContainsFunc(a.Rivals, replaces) {
+		return Cause{}
+	}
+	return a.blame(ExpiredPart, a.Own[0].Line).about(lost).with(a.Own[0])
+}
+
 // firstKnown returns the cause from the first rule that matches. A rule that does not match returns the zero Cause.
 func firstKnown(rules ...func() Cause) Cause {
 	for _, rule := range rules {
@@ -103,11 +113,13 @@ func (a *Acquire) afterUnansweredRequest() Cause {
 	return a.blame(IgnoredLoss, cmp.Or(last.Then.Test(), last.Line)).at(last)
 }
 
+// afterExpiry detects a client that has not noticed the loss of its znode. It blames the last chance to do so.
 func (a *Acquire) afterExpiry() Cause {
 	if !a.Expired || len(a.Own) > 0 {
 		return Cause{}
 	}
-	return a.blame(ExpiredWaiter, 0)
+	last, _ := a.last(func(Step) bool { return true })
+	return a.blame(ExpiredWaiter, cmp.Or(last.Then.Test(), last.Line))
 }
 
 func (a *Acquire) withoutQueueing() Cause { return OfQueueing(*a) }

@@ -55,3 +55,8 @@ func (f *Failure) afterMissing(last Step, c Cause) Cause {
 	}
 	return c
 }
+
+// OfExpiredZnode explains why a client has a runtime error or waits forever at a line, after it has lost z with its session.
+func OfExpiredZnode(z Znode, line int) Cause {
+	return Cause{Kind: UnhandledExpiry, Client: z.Creator, Znode: z.Path, Line: line}
+}

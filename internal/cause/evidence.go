@@ -138,7 +138,7 @@ type Acquire struct {
 
 	IsShared bool // several clients may hold the lock at once, so the prefixes of its znodes may be modes
 	HasHeld  bool // the client has acquired and released the lock before, and needed a request for that
-	Expired  bool // its session has expired during the call; only a program can go on after that
+	Expired  bool // its session has expired during the call, and it has continued
 
 	HadTime bool // it has had time to act on its last step; a recipe needs none
 }

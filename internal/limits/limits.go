@@ -22,18 +22,19 @@ var msg = i18n.Area("limits")
 type outcome string
 
 const (
-	twoHolders outcome = "two-holders"
-	lostUpdate outcome = "lost-update"
-	fencedOut  outcome = "fenced-out" // the protected resource rejects the current holder's token
-	stuck      outcome = "stuck"
-	overtaken  outcome = "overtaken"
-	failed     outcome = "error"
-	proved     outcome = "proved"  // the exhaustive search found no violation
-	sampled    outcome = "sampled" // random runs found no violation
+	secondHolder outcome = "second-holder" // unlike the overlap of a stale holder, the lock could have prevented it
+	twoHolders   outcome = "two-holders"
+	lostUpdate   outcome = "lost-update"
+	fencedOut    outcome = "fenced-out" // the protected resource rejects the current holder's token
+	stuck        outcome = "stuck"
+	overtaken    outcome = "overtaken"
+	failed       outcome = "error"
+	proved       outcome = "proved"  // the exhaustive search found no violation
+	sampled      outcome = "sampled" // random runs found no violation
 )
 
 // outcomes lists the outcomes, worst first.
-var outcomes = []outcome{twoHolders, lostUpdate, fencedOut, stuck, overtaken, failed, proved, sampled}
+var outcomes = []outcome{secondHolder, twoHolders, lostUpdate, fencedOut, stuck, overtaken, failed, proved, sampled}
 
 // A Lock holds the test results of one lock.
 type Lock struct {

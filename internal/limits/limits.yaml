@@ -5,18 +5,19 @@
   cases:
     two-holders: [delete]
     stuck: [crash, lost-request, lost-reply, lost-connection, expiry, restart, slow-connection, slow-pause, slow-server-crash, slow-partition]
-    proved: [no-faults, timeout, second-round]
+    proved: [no-faults, new-session, timeout, second-round]
     sampled: [slow]
 - name: herd
   tasks: [lock, herd]
   cases:
+    second-holder: [new-session]
     two-holders: [expiry, delete, slow-pause, slow-partition]
     stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, restart, timeout, second-round]
     sampled: [slow]
 - name: children
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
     sampled: [slow]
@@ -24,18 +25,18 @@
   tasks: [queue, queue-recheck]
   lessons: [election]
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
     sampled: [slow]
 - name: queue-marked
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: queue-syncing
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
     sampled: [slow]
@@ -43,26 +44,27 @@
   tasks: [fencing]
   writes: true
   cases:
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, new-session, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
 - name: reentrant
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: readwrite
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
     sampled: [slow]
 - name: semaphore
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, crash-per-permit, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: multi
   cases:
+    second-holder: [new-session]
     two-holders: [expiry, delete, slow-pause, slow-partition]
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
@@ -138,22 +140,23 @@
   writes: true
   cases:
     stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
-    proved: [no-faults, crash, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
+    proved: [no-faults, crash, expiry, new-session, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-pause]
 - name: go-zookeeper-fixed
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: herd-short
   cases:
+    second-holder: [new-session]
     two-holders: [expiry, delete, slow-pause, slow-partition]
     stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, restart, timeout, second-round]
     sampled: [slow]
 - name: queue-short
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-request, lost-reply, lost-connection, timeout, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, restart, second-round]
     sampled: [slow]
@@ -163,7 +166,7 @@
     lost-update: [replaced-parent-expiry, reused-name]
     fenced-out: [replaced-parent]
     stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
-    error: [delete]
+    error: [new-session, delete]
     proved: [no-faults, crash, expiry, restart, second-round]
     sampled: [slow, slow-pause]
 - name: queue-short-czxid
@@ -171,12 +174,12 @@
   cases:
     lost-update: [reused-name]
     stuck: [lost-request, lost-reply, lost-connection, partition, timeout, slow-connection, slow-server-crash, slow-partition]
-    error: [delete]
+    error: [new-session, delete]
     proved: [no-faults, crash, expiry, restart, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-pause]
 - name: queue-short-leaving
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, restart, timeout, second-round]
     sampled: [slow]
@@ -184,17 +187,17 @@
   cases:
     two-holders: [expiry, slow-pause, slow-partition]
     stuck: [timeout]
-    error: [delete]
+    error: [new-session, delete]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: queue-complete
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: queue-fair
   cases:
-    two-holders: [expiry, delete, slow-pause, slow-partition]
+    two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
     stuck: [lost-request, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-reply, restart, timeout, second-round]
     sampled: [slow]
@@ -203,20 +206,21 @@
   cases:
     lost-update: [replaced-parent-expiry]
     fenced-out: [replaced-parent]
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, new-session, restart, delete, timeout, second-round]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
 - name: queue-hardened-czxid
   writes: true
   cases:
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, new-session, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]
 - name: standby-owner
   cases:
+    second-holder: [new-session]
     two-holders: [expiry, delete, slow-pause, slow-partition]
     proved: [no-faults, crash, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
     sampled: [slow, slow-connection, slow-server-crash]
 - name: controller-owner
   writes: true
   cases:
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
+    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, new-session, restart, delete, timeout, second-round, replaced-parent, replaced-parent-expiry]
     sampled: [slow, slow-connection, slow-pause, slow-server-crash, slow-partition]

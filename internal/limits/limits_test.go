@@ -14,6 +14,7 @@ import (
 	"lockstep/internal/fact/recount"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -183,6 +184,9 @@ func (l presented) survey(t *testing.T, observed results) {
 			t.Fatal(err)
 		}
 		observed.add(outcomeOf(t, c.Name, out), c.Name)
+		if c.Name == check.Expiry.String() && service.Of(l.recipe.On).Sessions {
+			observed.add(newSessionOutcome(t, p, c), "new-session")
+		}
 		if c.Name == check.Crash.String() && check.ContendingClients(p) > 2 { // a semaphore can hide one leaked permit
 			var o check.Options
 			o.Budget[check.Crash] = p.Recipe.Places
@@ -192,6 +196,23 @@ func (l presented) survey(t *testing.T, observed results) {
 			observed.add(outcomeOf(t, c.Name, out), "crash-per-permit")
 		}
 	}
+}
+
+// newSessionOutcome repeats a case with --new-session.
+func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) outcome {
+	c.Workload.NewSession = true
+	sizes, err := check.PlansBySize(p, c.Workload, 0, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := check.Run(t.Context(), sizes, c.Options(check.Options{MostBytes: 1000 << 20}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out.Mistake != nil && out.Mistake.What == check.TooManyHolders {
+		return secondHolder
+	}
+	return outcomeOf(t, "new-session", out)
 }
 
 func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {

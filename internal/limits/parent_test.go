@@ -47,36 +47,37 @@ func (l presented) replaceParent(t *testing.T, observed results) {
 	}
 }
 
-// reusedNameScript pauses c1 before it has the reply to its create. Its operands are the number of events until then, and
-// the path of c1's znode.
+// reusedNameScript pauses c1 before it has the reply to its create. Its operand is the number of events until then.
 const reusedNameScript = `processes:
   c1: [acquire, read, hold, write, release]
   c2: [acquire, read, hold, write, release]
-  operator: [delete: %[2]s, replace: /lock]
+  operator: [replace: /lock]
 script:
   - start: c1
-  - until: event %[1]d
+  - until: event %d
   - pause: c1
   - wait: 100ms
+  - expire: c1
   - start: operator
   - until: operator done
   - start: c2
   - until: c2 holds
   - resume: c1
-  - wait: 500ms
+  - wait: 5s
   - release: c2
   - release: c1
   - wait: 1s
 `
 
-// reuseName lets c2 get the sequence number of c1's deleted znode, if the lock is a ZooKeeper queue that issues tokens.
+// reuseName lets c2 get the sequence number of c1's expired znode, if the lock is a ZooKeeper queue that issues tokens.
+// A search would stop earlier, at the runtime error of a short lock that lists an empty queue.
 // One run proves nothing about a lock that survives it, so only a lost update is recorded.
 func (l presented) reuseName(t *testing.T, observed results) {
 	if !service.Of(l.recipe.On).Tree || !issuesTokens(l.recipe) {
 		return
 	}
 	run := func(script string) *scenarios.Recording {
-		source := fmt.Sprintf("title: T\nchapter: C\ngoal: G\nlock: %s.star\nworld: {tree: %s}\n%s", l.name, l.treeYAML(), script)
+		source := fmt.Sprintf("title: T\nchapter: C\ngoal: G\nlock: %s.star\nworld: {new_session: true, tree: %s}\n%s", l.name, l.treeYAML(), script)
 		rec, err := record(t, source, 1)
 		if err != nil {
 			t.Fatalf("%v\n%s", err, source)
@@ -87,7 +88,7 @@ func (l presented) reuseName(t *testing.T, observed results) {
 	if znode == "" {
 		return
 	}
-	result := run(fmt.Sprintf(reusedNameScript, events, znode)).Result
+	result := run(fmt.Sprintf(reusedNameScript, events)).Result
 	if !slices.Contains(result.Acquired, "c2") {
 		t.Fatal("reused-name: the script stopped before c2 acquired the lock")
 	}

@@ -54,6 +54,7 @@ func (c zkClient) WatchState(includeCurrent bool, states ...zk.State) zk.Source 
 // setView changes the connection state and fires the state watches that match it.
 func (p *process) setView(view trace.View) {
 	p.proc.View = view
+	p.proc.Reopening = view == trace.SessionExpired && p.renews
 	p.reconnected = p.Visible.Reconnection && view == trace.Connected
 	for _, w := range p.stateWatches {
 		if slices.Contains(w.states, zkClient{process: p}.State()) {

@@ -19,6 +19,9 @@ func (r *run) explainBlock(client trace.Node) cause.Cause {
 	if found := cmp.Or(r.explainTheft(waiters, event), r.explainLeftover(waiters, event)); found.IsKnown() {
 		return found
 	}
+	if found := r.explainWaitAfterExpiry(waiters, event); found.IsKnown() {
+		return found
+	}
 	var all []cause.Acquire
 	for _, c := range waiters {
 		if !r.isExcused(c, event) && !r.hasStolenZnode(c, event) {

@@ -95,6 +95,7 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 		IsShared: r.Trace.Places[r.StateAfter(c.start).Procs[c.client].Part.Lock] > 1,
 		Own:      r.describeAll(r.claimsOf(c.client), event),
 		Rivals:   r.describeAll(rivals, event),
+		Expired:  len(r.expiredClaims(c, event)) > 0,
 	}
 	if !slices.ContainsFunc(a.Steps, cause.IsRequest) { // whatever it has asked for is all that it knows
 		a.Steps = c.stepsAt(event)

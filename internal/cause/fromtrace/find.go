@@ -4,7 +4,7 @@
 // The failure chooses the duties to examine: a leftover znode cannot explain two holders, and a wrong entry cannot explain
 // a deadlock. Among the breaches that fit, the first one counts. A client is not blamed for entering, waiting or failing
 // after its session has expired or an operator has deleted its znode, because no lock survives that. It is still blamed for
-// a znode that it leaves behind, because every lock can avoid that.
+// a znode that it leaves behind, because every lock can avoid that, and for what it does in a new session.
 package fromtrace
 
 import (
@@ -47,7 +47,9 @@ func Find(t *trace.Trace, asides []aside.Aside, f Failure) cause.Cause {
 		return cmp.Or(r.explainOverlap(f.From), r.explainToken(f))
 	case findings.Progress, findings.LockedOut:
 		return r.explainBlock(client)
-	case findings.Error, findings.RuntimeError:
+	case findings.RuntimeError:
+		return cmp.Or(r.explainHaltAfterExpiry(), r.explainError(client, f.From))
+	case findings.Error:
 		return r.explainError(client, f.From)
 	case findings.Leak:
 		return r.explainLeak(client)

@@ -54,7 +54,12 @@ func (r *run) explainTheft(victims []*call, event int) cause.Cause {
 	}
 	z := slices.MinFunc(stolen, func(a, b *znode) int { return a.deleted - b.deleted })
 	request := z.deletion
-	if thief := r.acquireOf(z.deleter, request.start); thief == nil || r.isExcused(thief, z.deleted) {
+	thief := r.acquireOf(z.deleter, request.start)
+	if thief == nil {
+		return cause.Cause{}
+	}
+	expired := r.expiredClaims(thief, request.start)
+	if len(expired) == 0 && r.isExcused(thief, z.deleted) {
 		return cause.Cause{} // it had lost its own znode, and another client had reused the name
 	}
 	followsLoss := slices.ContainsFunc(request.call.steps, func(s *step) bool {
@@ -66,11 +71,12 @@ func (r *run) explainTheft(victims []*call, event int) cause.Cause {
 		line = request.OuterLine
 	}
 	return cause.OfDeletion(cause.Deletion{
-		Client:      r.name(z.deleter),
-		Znode:       r.describe(z, z.deleted),
-		Call:        request.call.Call,
-		Line:        line,
-		FollowsLoss: followsLoss,
+		Client:        r.name(z.deleter),
+		Znode:         r.describe(z, z.deleted),
+		Call:          request.call.Call,
+		Line:          line,
+		FollowsLoss:   followsLoss,
+		FollowsExpiry: slices.ContainsFunc(expired, func(own *znode) bool { return own.path == z.path }),
 	})
 }
 
@@ -96,6 +102,9 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 	entryOf := func(c *call) cause.Acquire {
 		rivals := only(clients, func(n trace.Node) bool { return n != c.client })
 		return r.entryOf(c, r.claimsOf(rivals...))
+	}
+	if found := r.explainPartialExpiry(holders, clients, event); found.IsKnown() {
+		return found
 	}
 	if len(r.claims) > 0 {
 		var suspects []*call
@@ -139,6 +148,10 @@ func (r *run) lastInQueue(holders []*call) *call {
 // of the client's own znode for a token.
 func (r *run) entryOf(c *call, rivals []*znode) cause.Acquire {
 	a := r.acquireAt(c, c.end, rivals)
+	if a.Expired && len(a.Own) == 0 { // a session can expire during any request, so each one matters
+		a.Steps = only(c.stepsAt(c.end), func(s cause.Step) bool { return !cause.IsRequest(s) || s.Outcome != cause.Pending })
+		return a
+	}
 	namesRival := func(s cause.Step) bool { return s.Creator != a.Client && r.isClaimed(s.Path) }
 	decides := func(s cause.Step) bool {
 		switch {

@@ -114,6 +114,7 @@ func (r *reader) readRequest(e *trace.Event) {
 	if s == nil {
 		return
 	}
+	r.restoreLine(s)
 	c.sent = append(c.sent, s)
 	if s.Watch {
 		c.notice = trace.Msg{}
@@ -163,8 +164,15 @@ func (c *client) endWait(event int) {
 
 func (r *reader) readProcess(event int, change *trace.ProcChange) {
 	c := &r.clients[change.Node]
+	session := change.New.Session
+	if change.New.Reopening {
+		session = 0 // the client knows of the expiry, which therefore excuses nothing from now on
+		if !change.Old.Reopening {
+			r.renewals = append(r.renewals, renewal{change.Node, event})
+		}
+	}
 	if c.call != nil && change.New.Life != trace.Crashed {
-		c.call.session = change.New.Session
+		c.call.session = session
 	}
 	if change.New.View != trace.Connected && change.Old.View == trace.Connected {
 		c.abandonRequests(event)
@@ -182,9 +190,9 @@ func (r *reader) readProcess(event int, change *trace.ProcChange) {
 	switch {
 	case hasCrashed:
 	case change.New.Phase == trace.Acquiring:
-		r.begin(change.Node, cause.InAcquire, event, change.New.Session)
+		r.begin(change.Node, cause.InAcquire, event, session)
 	case change.New.Phase == trace.Releasing:
-		r.begin(change.Node, cause.InRelease, event, change.New.Session)
+		r.begin(change.Node, cause.InRelease, event, session)
 	}
 }
 

@@ -14,10 +14,11 @@ import (
 // A run holds the calls and znodes of a trace. Moments are event numbers.
 type run struct {
 	*history.Run
-	calls  []*call  // in the order in which they started
-	znodes []*znode // in the order of their creation
-	claims []*znode // see findClaims
-	last   int      // the last event
+	calls    []*call  // in the order in which they started
+	znodes   []*znode // in the order of their creation
+	claims   []*znode // see findClaims
+	renewals []renewal
+	last     int // the last event
 }
 
 // never is the moment of something that has not happened. It comes after every event.
@@ -28,7 +29,7 @@ type call struct {
 	cause.Call
 	client     trace.Node
 	start, end int
-	session    int64 // the client's at the end, or at the end of the run
+	session    int64 // the client's at the end, or at the end of the run; 0 between two sessions
 	acquired   bool  // it is an acquire that has succeeded
 
 	opening cause.Code // before its first step

@@ -8,6 +8,7 @@
 #   flags   of the check; exercise names an exercise that grades the lock instead
 #   line    a part of the line that the check must name, if any
 #   job     the job of a scenario, if the case needs one; world is its world
+#   verdict of the lock without the bug, if no lock can pass the check
 
 locks:
   queue: |
@@ -88,6 +89,22 @@ locks:
 
     def give_up(my):
         release(my)
+
+  multi: |
+    load("multi.star", "share", "release", "give_up", "wait_for_turn")
+
+    places = 1000
+    modes = ["left", "left+right"]
+
+    def acquire(my):
+        session = session_id()
+        my.znodes = []
+        for name in share(my):
+            place = create(name + "/lock-", EPHEMERAL_SEQUENTIAL, parents = True)
+            my.znodes.append(name + "/" + place)
+            wait_for_turn(name, place)
+        if session != session_id():
+            fail("its session expired")
 
   nested: |
     def acquire(my):
@@ -532,3 +549,28 @@ cases:
     edits: [wait(ahead), "wait(ahead, timeout = 500)"]
     exercise: own-lock
     line: wait(ahead
+  - kind: late-delete
+    lock: single
+    both: ['delete("owner")', stop()]
+    edits: [stop(), 'delete("owner")']
+    flags: --new-session
+    verdict: needs fencing
+    line: delete("owner")
+  - kind: expired-waiter
+    lock: marked
+    edits: [queue.index(my.node), "len([n for n in queue if n[-10:] < my.node[-10:]])"]
+    flags: --new-session
+    verdict: needs fencing
+    line: if at == 0
+  - kind: unhandled-expiry
+    lock: queue
+    both: [queue.index(my.node), 'queue.index(my.node) if my.node in queue else fail("gone")']
+    edits: [' if my.node in queue else fail("gone")', ""]
+    flags: --new-session --writes
+    line: queue.index(my.node)
+  - kind: expired-part
+    lock: multi
+    edits: ["session != session_id()", "not session"]
+    flags: --new-session --clients 2
+    verdict: needs fencing
+    line: place = create(
