@@ -28,7 +28,7 @@ func Scenario(seed uint64, locks []*lock.Recipe) string {
 // and many of them are expiries.
 func NewSessionScenario(seed uint64) string {
 	g := &generator{rng: rand.New(rand.NewPCG(seed, 1)), newSession: true}
-	g.recipe = Pick(g.rng, slices.DeleteFunc(Locks(), func(r *lock.Recipe) bool { return r.On != lock.ZooKeeper }))
+	g.recipe = Pick(g.rng, slices.DeleteFunc(Locks(), func(r *lock.Recipe) bool { return !service.Of(r.On).Sessions }))
 	return g.scenario()
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -21,7 +22,16 @@ func ownText(rec *scenarios.Recording) []string {
 	}
 	total, passed := len(r.Expectations), countPassed(r)
 	lines = append(lines, msg.T("end.some.w", "n", passed, "of", total, "failed", total-passed))
-	return append(lines, card.Observations(r)...)
+	for _, text := range card.Observations(r) {
+		// The player shows an observation as a sentence, which keeps the case of a name at its start.
+		lines = append(lines, text, text+".", capitalized(text), capitalized(text)+".")
+	}
+	return lines
+}
+
+func capitalized(text string) string {
+	_, size := utf8.DecodeRuneInString(text)
+	return strings.ToUpper(text[:size]) + text[size:]
 }
 
 func countPassed(r *scenarios.Result) int {
