@@ -25,7 +25,7 @@ func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {
 		for _, node := range whole.Trace.Nodes {
 			noEvents.AddNode(node.Name, node.Role)
 		}
-		empty := scenarios.NewRecording(whole.Plan, whole.Result, noEvents)
+		empty := scenarios.NewRecording(whole.Plan, &scenarios.Result{}, noEvents)
 		d := openAsNewUser(t, empty, Options{})
 		d.run(d.m.Grow(empty, true))
 		d.expectWhole(whole.Plan.Scenario.Goal)
