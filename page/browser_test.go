@@ -104,6 +104,14 @@ func (b *browser) press(key string, step int) {
 	b.awaitStep(step)
 }
 
+// passOpening goes on from a lesson's opening text, if it has one, to the question of step 1.
+func (b *browser) passOpening() {
+	b.Helper()
+	if run(b, chromedp.Evaluate[bool](`showsOpening()`)) {
+		b.hit(kb.ArrowRight)
+	}
+}
+
 // awaitStep waits until the page shows the given step, counted from 0.
 func (b *browser) awaitStep(step int) {
 	b.Helper()
@@ -162,6 +170,7 @@ func TestLessonPageInBrowser(t *testing.T) {
 			if question != "" {
 				b.press(c.key+kb.Enter, step) // answer the question
 			} else if step > 0 {
+				b.passOpening()
 				b.press(kb.ArrowRight, step)
 			}
 			question = b.compare(m)

@@ -193,6 +193,7 @@ func (b *browser) finish(item *course.Item) {
 	b.Helper()
 	switch item.Kind {
 	case course.Watch:
+		b.passOpening()
 		b.hit(strings.Repeat(kb.ArrowRight, run(b, chromedp.Evaluate[int](`card - place`))))
 	case course.Compare:
 		b.hit(kb.ArrowRight + kb.ArrowRight)

@@ -167,6 +167,7 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 			shown := 0
 			for step, stop := range rec.Stops() {
 				if step > 0 {
+					b.passOpening()
 					b.press(kb.ArrowRight, step)
 				}
 				beats := b.beats()

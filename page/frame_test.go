@@ -119,7 +119,9 @@ func TestLessonIsFinishedOnlyOnceSeen(t *testing.T) {
 
 	// The steps of two visits add up, and the second begins where the first ended.
 	step := run(b, chromedp.Evaluate[int](`Math.ceil(card / 2) + 1`))
-	b.hit(kb.Home + strings.Repeat(kb.ArrowRight, step))
+	b.hit(kb.Home)
+	b.passOpening()
+	b.hit(strings.Repeat(kb.ArrowRight, step))
 	b.navigate(site)
 	b.follow("#start", "Continue")
 	b.awaitItem(lesson)

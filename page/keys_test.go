@@ -124,9 +124,9 @@ func TestSummaryShowsMomentOfConclusion(t *testing.T) {
 	event, _ := rec.Conclusion()
 	c := rec.Trace.Cursor()
 	c.Seek(event + 1)
-	headline := scene.NewLayout(rec.Trace).At(c, event).Headline
-	showsHeadline := `document.querySelector("svg.scene").ariaLabel.includes(` + strconv.Quote(headline) + `)`
+	picture := scene.NewLayout(rec.Trace).WithCost().At(c, event).Text()
+	showsPicture := `document.querySelector("svg.scene").ariaLabel === ` + strconv.Quote(picture)
 	b.open(rec)
-	expect(b, `go(run.topology.key.step), `+showsHeadline, false)
-	expect(b, `go(card), `+showsHeadline, true)
+	expect(b, `go(run.topology.key.step), `+showsPicture, false)
+	expect(b, `go(card), `+showsPicture, true)
 }

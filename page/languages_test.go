@@ -23,6 +23,7 @@ func TestLanguageSwitch(t *testing.T) {
 	b := startBrowser(t)
 	b.navigate("file://" + filepath.Join(site, "crash-persistent.html"))
 	b.await(`document.querySelector("#why p")`)
+	b.passOpening()
 	b.press(kb.ArrowRight, 1)
 	// Follow the link with navigate, which waits for the new page.
 	b.navigate(run(b, chromedp.Evaluate[string](`(a => (a.dispatchEvent(new Event("pointerdown")), a.href))(document.querySelector("[hreflang=zh]"))`)))

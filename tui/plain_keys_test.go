@@ -83,7 +83,7 @@ func TestMenuLosesNoWork(t *testing.T) {
 // A detour is a way around a special key. After the keys in before, both lead to the same screen.
 type detour struct{ item, before, special, plain string }
 
-const openLessonWithExercise = "q l / crash-persistent enter enter esc"
+const openLessonWithExercise = "q l / crash-persistent enter enter"
 
 // detours has an entry for each binding that lists no plain key beside its special key, by screen and action.
 var detours = map[string]detour{
@@ -93,8 +93,8 @@ var detours = map[string]detour{
 	"library page-down":    {"watch.herd", "q l G k", "pgdown", "j"},
 	"library page-up":      {"watch.herd", "q l g j", "pgup", "k"},
 	"library text-up":      {"watch.herd", "q l J", "ctrl+u", "K"},
-	"player page-up":       {"watch.herd", "s down", "pgup", "up"},
-	"player page-down":     {"watch.herd", "s", "pgdown", strings.Repeat("down ", 10)},
+	"player page-up":       {"watch.herd", "T s down", "pgup", strings.Repeat("up ", 10)},
+	"player page-down":     {"watch.herd", "T s", "pgdown", strings.Repeat("down ", 10)},
 	"player previous-pane": {"watch.herd", "tab", "shift+tab", "esc"},
 	"pager page-up":        {"watch.herd", "i down", "pgup", "up"},
 	"list first":           {"watch.herd", "right f c b", "home", "up"},

@@ -116,9 +116,10 @@ func TestNextRunKeepsItsServers(t *testing.T) {
 	t.Parallel()
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "play", "herd", "--no-quiz", "--on", "ensemble:1")
-	term.wait("side by side (simulated)")
+	term.wait("step 1/")
+	term.waitAtEnd("side by side (simulated)")
 	term.press("\r")
-	term.wait("PREDECESSOR WATCH")
+	term.waitAtEnd("PREDECESSOR WATCH")
 	term.wait("side by side (simulated)") // only the summary of a real run says so
 	term.press("\x03")
 	term.waitExit()

@@ -75,9 +75,8 @@ func TestWatchOnEnsemble(t *testing.T) {
 	dir, env := privateTempDir(t)
 	term := startTerminal(t, env, "play", "session-expiry", "--set", "timeout=2s", "--set", "tick=500ms", "--on", "ensemble:1")
 	term.wait("real server")
-	term.press("\x1b[C") // the next step has not happened yet
-	term.wait("The run is still in progress")
-	term.wait("SESSION EXPIRY")
+	term.wait("c1 keeps the lock only while")
+	term.waitAtEnd("SESSION EXPIRY")
 	term.press("g")
 	term.wait("c1 keeps the lock only while")
 	term.press("q")
@@ -98,7 +97,7 @@ func TestRealServersFromBrowser(t *testing.T) {
 	term.press("r")
 	term.wait("of 3 servers ready")
 	term.wait("real server")
-	term.wait("HERD EFFECT") // the lesson's summary
+	term.waitAtEnd("HERD EFFECT") // the lesson's summary
 	term.press("q")
 	term.wait("filter")
 	term.press("q")

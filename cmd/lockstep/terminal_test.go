@@ -16,6 +16,8 @@ import (
 	"testing"
 
 	"github.com/creack/pty"
+
+	"lockstep/internal/repotest/waittest"
 )
 
 // A terminal runs the program in a pseudo-terminal and collects its output.
@@ -280,4 +282,19 @@ func checkExitStatus(t *testing.T, cmd *exec.Cmd, want int) {
 	if status := cmd.ProcessState.ExitCode(); status != want {
 		t.Errorf("%v: exit status %d, want %d", cmd.Args, status, want)
 	}
+}
+
+// waitAtEnd is like wait, but keeps jumping to the end of a live run, which would otherwise wait for its reader.
+func (t *terminal) waitAtEnd(want string) {
+	t.Helper()
+	waittest.Eventually(t.T, want, func() bool {
+		t.mu.Lock()
+		isOver := t.closed || strings.Contains(t.written.String()[t.offset:], want)
+		t.mu.Unlock()
+		if !isOver {
+			t.press("G")
+		}
+		return isOver
+	})
+	t.wait(want)
 }
