@@ -284,7 +284,8 @@ func checkExitStatus(t *testing.T, cmd *exec.Cmd, want int) {
 	}
 }
 
-// waitAtEnd is like wait, but keeps jumping to the end of a live run, which would otherwise wait for its reader.
+// waitAtEnd is like wait, but keeps jumping to the end of a live run, which would otherwise wait for its reader. A question
+// would stop it, so the program needs --no-quiz.
 func (t *terminal) waitAtEnd(want string) {
 	t.Helper()
 	waittest.Eventually(t.T, want, func() bool {
