@@ -253,8 +253,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Steps = append(r.Steps, enc.encodeStep(at))
 		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
-		if key != nil && key.Step == i && key.events.N < at.N {
-			key.Moment = new(within.encodeEvents(at, key.events.N)[key.events.N])
+		if key != nil && key.Step == i && key.to < at.N {
+			key.Moment = new(within.encodeEvents(at, key.to)[key.to])
 		}
 		shown = at.N
 		if i == len(steps)-1 {

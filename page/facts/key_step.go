@@ -17,7 +17,7 @@ type keyStep struct {
 	Frame  int     `json:"frame,omitempty"`
 	Moment *moment `json:"moment,omitempty"`
 
-	events scenarios.Stop
+	from, to int // the range of its events
 }
 
 // keyStepOf returns the step that the summary is about. A confirmed run has none, because its summary is the verdict on its end.
@@ -26,13 +26,13 @@ func keyStepOf(rec *scenarios.Recording) *keyStep {
 		return nil
 	}
 	key := keystep.Of(rec)
-	return &keyStep{Step: key.Index, Caption: key.Caption(), events: key.Events}
+	return &keyStep{Step: key.Index, Caption: key.Caption(), from: key.Events.From, to: key.Events.N}
 }
 
 // addFrame draws the moment as the last frame of a picture.
 func (k *keyStep) addFrame(p *picture.Picture, layout *scene.Layout, t *trace.Trace) {
 	c := t.Cursor()
-	c.Seek(k.events.N)
+	c.Seek(k.to)
 	k.Frame = len(p.Wide.Frames)
-	p.Add(layout.At(c, k.events.From), k.events.From, k.events.N, trace.NoNode)
+	p.Add(layout.At(c, k.from), k.from, k.to, trace.NoNode)
 }
