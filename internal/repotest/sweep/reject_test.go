@@ -112,7 +112,7 @@ func TestAuditRejectsFormerSentences(t *testing.T) {
 		{"released lock is lost", "two-locks", addRow("alice", "knows it has lost the lock", says("alice releases")), "queue queue.lost (who holds)"},
 		{"lock that was never held is stale", "check-then-create", addRow("c2", "stale holder", says("2 HOLDERS")), "queue queue.believes (who holds)"},
 		{"lock that was never held is lost", "check-then-create",
-			addToSummary("At the end, c2 still thought it held a lock that it had lost."), "summary past.stale (who holds)"},
+			addToSummary("At the end, c2 still wrongly thought it held a lock."), "summary past.stale (who holds)"},
 		{"owner is blamed for an outage", "server-paused",
 			func(d *display) { d.blocker = "c2 waits for lock-node, which c1 left behind." }, "blocker because.left (why a client waits)"},
 		{"owner is blamed for an outage in the summary", "server-paused",
