@@ -64,6 +64,10 @@ script:
       - until: c1 waits
       - conclude: c1's late release was harmless, because nobody reused its znode's name. A new session does not bring the lock back, so c1 recovers by joining the queue again.
         when: holders == ['c2'] and c3.waits and c1.waits and c1.told_expired_ms >= 0
+      - repeat: 3
+        do:
+          - release: holder
+          - until: settled
     else:
       - until: c3 holds
       - until: settled
@@ -71,14 +75,14 @@ script:
         when: c2.holds and c3.holds and c2.expired_ms < 0 and c1.told_expired_ms >= 0
 expect:
   - "violations == (fixed ? 1 : 2)"
-  - "acquired == (fixed ? ['c1', 'c2'] : ['c1', 'c2', 'c3'])"
-  - "len(waiting) == (fixed ? 2 : 0)"
+  - "acquired == (fixed ? ['c1', 'c2', 'c3', 'c1'] : ['c1', 'c2', 'c3'])"
+  - waiting == []
   - session.expired == 1
 card:
   term: Late release
   means: A release that arrives after an expiry, in the client's new session. Make it harmless by giving each znode its own name. To recover, stop work and acquire the lock again.
   saw: "{{violations > 1 ? 'the late release let c3 acquire the lock while c2 still held it' : 'the late release deleted nothing, and c1 joined the queue again'}}"
-  when: "c1.told_expired_ms >= 0 and violations == (fixed ? 1 : 2) and len(acquired) == (fixed ? 2 : 3)"
+  when: "c1.told_expired_ms >= 0 and violations == (fixed ? 1 : 2) and len(acquired) == (fixed ? 4 : 3)"
   result: "{{violations > 1 ? 'The expiry let c2 in, which no lock can prevent. The late release let c3 in, which is a bug.' : 'The expiry caused that overlap. The late release did no harm.'}}"
   show: conclusion
   next: {fixed: true}
