@@ -22,7 +22,7 @@ func TestErrorOfUnansweredCall(t *testing.T) {
 		{"never sent", false, zk.StateClosed, zk.ErrSessionClosing},
 		{"session expired", true, zk.StateExpired, zk.ErrSessionExpired},
 	} {
-		c := &client{state: test.state}
+		c := &client{world: &World{}, state: test.state}
 		k := newCall(zk.OpCreate, "/lock")
 		k.sent = test.sent
 		if got := c.callError(k, gozk.ErrConnectionClosed); got != test.want {

@@ -59,7 +59,7 @@ func TestAnswerDoesNotHideLessons(t *testing.T) {
 		"my predecessor node does not exist, do I have the lock": "predecessor-died",
 		"NoNodeException when I watch my predecessor":            "predecessor-died",
 		"前驱节点不存在":                                                "predecessor-died",
-		"NoNode when I release after my session expired":         "session-expiry",
+		"NoNode when I release after my session expired":         "after-expiry",
 		"NoAuth in my leader election":                           "election",
 		"Insufficient permission : /lock":                        "",
 	} {

@@ -14,6 +14,14 @@ func TestPassOfHardenStatesItsLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, v := judge(t, new(Simulator), "lesson=harden", string(answer))
+	if v.Result != exercise.Passed || len(v.Notes) != 2 || !strings.Contains(v.Notes[0], "new session") || v.Board == nil {
+		t.Errorf("got %s with the notes %q, want a pass and the note on a new session with its run", v.Result, v.Notes)
+	}
+
+	noticesLostZnode := strings.NewReplacer(
+		"queue.index(my.place)", `queue.index(my.place) if my.place in queue else fail("gone")`,
+		"exists(my.place).czxid", `(exists(my.place) or fail("gone")).czxid`)
+	_, v = judge(t, new(Simulator), "lesson=harden", noticesLostZnode.Replace(string(answer)))
 	if v.Result != exercise.Passed || !strings.Contains(v.Cause, "used one server") {
 		t.Errorf("got %s, %q; want a pass that says that the search used one server", v.Result, v.Cause)
 	}
