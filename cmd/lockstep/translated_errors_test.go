@@ -113,7 +113,10 @@ func invalidCommands(script string) string {
 func explainInChinese(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv("LC_ALL", "zh_CN.UTF-8")                                // for a lockstep that the command starts
 	ts.Exec("lockstep", append([]string{"--lang", "zh"}, args...)...) // the script itself checks the exit status
-	if english := untranslated.Find(ts.ReadFile("stderr"), strings.Join(args, " ")); len(english) > 0 {
+
+	// An error may repeat the command line, or suggest comparing its operands.
+	commands := strings.Join(args, " ") + "\ncompare " + strings.Join(args[1:], " ")
+	if english := untranslated.Find(ts.ReadFile("stderr"), commands); len(english) > 0 {
 		ts.Fatalf("%q is English", english)
 	}
 }
