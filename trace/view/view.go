@@ -219,7 +219,10 @@ func (v *View) Stale(n trace.Node) bool {
 	}
 	for h := range p.Holds.All() {
 		granted := slices.ContainsFunc(v.Claims(), func(c Claim) bool { return c.Owner == n && c.First && !c.Former && v.isFor(&c, h.Lock) })
-		if !granted && !v.keepsStateInData(h.Lock) {
+		if granted {
+			continue
+		}
+		if !v.keepsStateInData(h.Lock) || v.expiredOutOfQueue(p, h.Lock) {
 			return true
 		}
 	}

@@ -86,6 +86,21 @@ func (v *View) keepsStateInData(lock string) bool {
 	return false
 }
 
+// expiredOutOfQueue reports whether a client's session has expired, and the latest change to the children of its lock is a
+// deletion. Such a lock has an empty queue, even if it keeps shared data, such as the name of a leader, beside it.
+func (v *View) expiredOutOfQueue(p *trace.Proc, lock string) bool {
+	parent := v.znode(lock)
+	if v.state.Sessions[p.Session].State != trace.SessionTimeout || parent.Pzxid <= parent.Czxid {
+		return false
+	}
+	for at, z := range v.state.Znodes {
+		if trace.Parent(at.Path) == lock && z.Czxid == parent.Pzxid {
+			return false
+		}
+	}
+	return true
+}
+
 // lockOfZnode returns the lock that a leaf znode belongs to, or "" if there is none. For a client recorded from a real
 // application, only single-znode locks and queue entries count, because the application may store other data next to
 // its locks.

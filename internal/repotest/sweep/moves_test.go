@@ -63,6 +63,7 @@ func TestMovesThatFailed(t *testing.T) {
 	for _, link := range []string{
 		"lesson=former-session,move=72+do+delete+%2Flock%2Flock-c1-0000000000",
 		"lesson=leader-failover,move=404+do+delete+%2Flock%2Flock-0000000000",
+		"lesson=election,move=105+do+crash+c2,move=141+do+wait+2s,move=146+do+release+c3",
 		"lesson=minority,move=134+do+give+up+c2",
 		"lesson=redlock,move=6+do+pause+r1",
 		"lesson=redlock-slow,move=6+do+pause+r3",
