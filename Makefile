@@ -19,7 +19,7 @@ install: simulator ## Install lockstep, with the browser playground, in GOBIN
 	go install $(if $(COMMIT),-ldflags='-X main.packageVersion=$(VERSION)') ./cmd/lockstep
 	@echo "installed $$(go list -f '{{.Target}}' ./cmd/lockstep)"
 
-PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock postgresql chromium
+PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock python3-objgraph postgresql chromium
 PACKAGES += maven libmaven-compiler-plugin-java libmaven-resources-plugin-java libmaven-dependency-plugin-java junit5
 PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 PACKAGES += chromium-headless-shell groff-base man-db zip
