@@ -39,7 +39,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: "{{fixed ? 'In this lock, each znode has its own name. c1 is about to lose its session, but its code will keep running.' : 'Every holder of this lock uses the same znode name. c1 is about to lose its session, but its code will keep running.'}}"
+  - say: "{{fixed ? 'In this lock, each znode has its own name. c1 is about to lose the lock, but its code will keep running.' : 'Every holder of this lock uses the same znode name. c1 is about to lose the lock, but its code will keep running.'}}"
     when: holders == ['c1'] and c2.waits
     finally: c1.expired_ms >= 0
   - cut: c1
