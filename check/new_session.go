@@ -12,6 +12,7 @@ import (
 func (pc *propertyChecker) noteNewSession(i int) {
 	c := &pc.history[i]
 	c.staleHold = len(pc.holds[i]) > 0
+	pc.faultAffectsAll = pc.faultAffectsAll || c.staleHold // no lock can keep a stale holder from disturbing its successor
 	c.sessionExpired = false
 	c.lostRecords = ""
 }
