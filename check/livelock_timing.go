@@ -12,7 +12,12 @@ import (
 // each sleeper a clock, as on a fast network:
 //
 //   - A long sleep of a client's main task ends exactly when its time is up, unless something else wakes the task first.
-//   - Time passes only while no such sleeper is waiting for a message, unless it keeps repeating its requests.
+//   - Time passes only while no client's main task is waiting for a message, unless it keeps repeating its requests.
+//
+// The second rule assumes that a series of requests that does not repeat is over within longSleep. It loses no livelock of
+// such a network. Consider a stretch of that length in which no long sleep ends. The graph is finite, so the run either comes
+// to a state without messages, or goes around a cycle. Messages are fast, so each client that waits for one on that cycle also
+// moves on it. In both cases, the run has reached a state in which the rule lets all of that time pass.
 //
 // All other timers still fire in any order, so a background task hides no livelock. It is enough to let time pass in
 // multiples of the greatest common divisor of the sleeps, because simultaneous moves occur in any order.
@@ -37,7 +42,7 @@ type sleepView struct {
 	timers   [MaxClients]int   // result of longSleepOf
 	lengths  [MaxClients]int32 // length of that sleep in units of longSleep, or 0
 	active   uint16            // bit set of the clients whose main task has a message in flight
-	spinning uint16            // bit set of the active clients that repeat their requests until another client moves
+	spinning uint16            // bit set of the clients that can repeat their requests while time passes; see spins and markRestless
 }
 
 func (w *world) sleepView() (v sleepView) {
@@ -144,7 +149,52 @@ func (s *searcher) newTimedCycles(states []uint32) *timedCycles {
 		}
 		t.add(start)
 	}
+	if t.sleepers != 0 {
+		s.markRestless(t, states)
+	}
 	return t
+}
+
+// markRestless marks the clients other than sleepers as spinning wherever they exchange messages on a cycle that ends no long
+// sleep. The cycle may need several clients, such as two that keep waking each other. In an exercise, it marks them everywhere.
+func (s *searcher) markRestless(t *timedCycles, states []uint32) {
+	if isExercise(s.plan) {
+		for _, state := range states {
+			t.views[state].spinning |= ^t.sleepers
+		}
+		return
+	}
+	successors := make([][]uint32, len(states)) // as indexes into states
+	for k, state := range states {
+		for _, a := range t.untimed.arcs[state] {
+			if !t.views[state].endsSleep(a.move) {
+				to, _ := slices.BinarySearch(states, a.to)
+				successors[k] = append(successors[k], uint32(to))
+			}
+		}
+	}
+	for members := range s.components(len(states), func(k uint32) []uint32 { return successors[k] }) {
+		var part []uint32
+		for _, k := range slices.Sorted(slices.Values(members)) {
+			part = append(part, states[k])
+		}
+		restless := t.messagingClients(part) &^ t.sleepers
+		for _, state := range part {
+			t.views[state].spinning |= restless
+		}
+	}
+}
+
+// messagingClients returns the bit set of the clients whose messages lead from one of the sorted states to another.
+func (t *timedCycles) messagingClients(states []uint32) (clients uint16) {
+	for _, state := range states {
+		for _, a := range t.untimed.arcs[state] {
+			if _, inside := slices.BinarySearch(states, a.to); inside && a.hasClient() && !a.isTimer() {
+				clients |= 1 << a.client
+			}
+		}
+	}
+	return clients
 }
 
 // spins reports whether the requests of client i lead from a state back to it, while its main task never sleeps.
@@ -212,11 +262,11 @@ func (t *timedCycles) expandNext() {
 	t.arcs = append(t.arcs, arcs)
 }
 
-// passTime returns the state at the next moment at which a sleep can end. It returns false if a sleeper must move first,
+// passTime returns the state at the next moment at which a sleep can end. It returns false if a client must move first,
 // or if no clock is running.
 func (t *timedCycles) passTime(s timedState) (timedState, bool) {
 	view := t.views[s.state]
-	if view.active&^view.spinning&t.sleepers != 0 {
+	if view.active&^view.spinning != 0 {
 		return s, false
 	}
 	var running []int32
