@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"lockstep/scenarios"
-	"lockstep/trace"
 	"lockstep/trace/fault"
 )
 
@@ -19,7 +18,7 @@ import (
 // if that release follows a contested takeover from a crashed holder.
 func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	if !p.Mend.HasProperties() {
-		f, err := scriptFailure(ctx, p)
+		f, err := scriptFailure(ctx, p, unavoidableIn(ctx, p))
 		out.setScriptFailure(f, p, scriptedRun)
 		return err
 	}
@@ -28,10 +27,10 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	}
 	acquire, release := firstRound(p)
 	timed := unscripted(p, []scenarios.Task{acquire, release}, latecomerJob(p))
-	f, err := scriptFailure(ctx, timed)
+	f, err := scriptFailure(ctx, timed, pardonNothing)
 	if err == nil && f == nil && slices.ContainsFunc(p.Trials(), allowsCrash) {
 		timed = contestedTakeover(p)
-		f, err = scriptFailure(ctx, timed)
+		f, err = scriptFailure(ctx, timed, pardonNothing)
 		if f != nil && f.What == Stuck {
 			return nil // the run may have ended before a long lease did, and the trials have covered recovery
 		}
@@ -72,37 +71,6 @@ func contestedTakeover(p *scenarios.Plan) *scenarios.Plan {
 		{Kind: scenarios.Start, Targets: []string{latecomer}},
 	}
 	return p
-}
-
-// scriptFailure runs p until every client has finished or is stuck. It returns the failure, or nil if there is none.
-func scriptFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
-	run, err := scenarios.Record(ctx, p, 0, []scenarios.Move{{Complete: true}}, nil)
-	if err != nil {
-		return nil, err
-	}
-	f := &Finding{Run: run, steps: len(p.Script)}
-	r := run.Result
-	failed := slices.IndexFunc(run.Trace.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed })
-	fencingHeld := r.Writes.Accepted != 0 && r.Account.Lost == 0 // fencing makes an overlap harmless
-	switch {
-	case run.Stopped != nil:
-		f.What = RuntimeError
-	case len(r.Violations) > 0 && !fencingHeld:
-		f.What = TooManyHolders
-	case len(r.Waiting) > 0:
-		f.What = Stuck
-		f.client = r.Waiting[0]
-		f.function = "acquire"
-		f.symptom = leftWaiting
-	case failed >= 0:
-		f.What = UnexpectedError
-		f.client = run.Trace.Name(trace.Node(failed))
-	case r.AcquireError != "":
-		f.What = UnexpectedError
-	default:
-		return nil, nil
-	}
-	return f, nil
 }
 
 // setScriptFailure records f, the result of scriptFailure for p, as a violation of the given property.
