@@ -32,6 +32,37 @@ func (s *searcher) examineEndlessWait(state int, w *world, enabled []move) {
 	if s.lockOuts.solutions.from(w, maxLoneSteps) != undecided || s.isOutOfTime(state) {
 		return
 	}
+	s.replayLoneWait(state, w)
+}
+
+// examineLongWaits looks at the lone waiters again once a growing value has stopped the search. examineEndlessWait misses
+// those that count their tries, because no timer shows that they will give up.
+func (s *searcher) examineLongWaits() {
+	if !s.result.unbounded || s.options.ignoreStuck || isExercise(s.plan) {
+		return
+	}
+	w := s.newWorld()
+	for state := 0; state < s.graph.size && s.lockOuts.endlessWaits < maxEndlessWaits && !s.done(); state++ {
+		s.graph.load(state, w)
+		if w.hasLoneWaiter(s.enabledMoves(w, nil)) && s.keepsTrying(w) && !s.isOutOfTime(state) {
+			s.replayLoneWait(state, w)
+		}
+	}
+}
+
+// keepsTrying reports whether the lone waiter in w makes many moves without acquiring the lock, and no fault explains that. A
+// broken connection explains an error that follows soon, but not the failure of every later try.
+func (s *searcher) keepsTrying(w *world) bool {
+	i := w.busyClient()
+	if w.faultAffectsAll || w.history[i].lostLock() {
+		return false
+	}
+	run := s.acquireAlone(w, i)
+	return len(run.state.clients[i].Holds) == 0 && len(run.path) > maxRecordValues
+}
+
+// replayLoneWait reports a lock-out if the lone waiter in w gives up in the simulator.
+func (s *searcher) replayLoneWait(state int, w *world) {
 	s.lockOuts.endlessWaits++
 	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: lockedOut}, path: s.graph.path(state)}
 	if f := s.reproduce(&c, s.options); f != nil && f.symptom != cannotFinish {

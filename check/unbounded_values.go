@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/check/internal/store"
+	"lockstep/zk"
 )
 
 // Reduction: early stops.
@@ -30,33 +31,44 @@ var digitsPattern = regexp.MustCompile(`[0-9]+`)
 
 // findGrowingValue looks for a variable or record that keeps taking new values. It samples three states, the first of
 // which has index firstState, and counts the distinct values on the path to each. If a count exceeds its limit, it
-// returns the corresponding name and true. Otherwise it returns the variable or record with the highest count, or ""
+// returns that value and true. Otherwise it returns the variable or record with the highest count, or the zero value
 // if all of their counts are small.
-func (s *searcher) findGrowingValue(firstState int) (name string, unbounded bool) {
+func (s *searcher) findGrowingValue(firstState int) (growing trackedValue, unbounded bool) {
 	maxCount := minNotableValues + totalAcquires(s.plan)
 	for _, state := range []int{max(firstState, 0), (firstState + s.graph.size) / 2, s.graph.size - 1} {
 		values := s.valuesOnPath(state)
 		for _, v := range slices.SortedFunc(maps.Keys(values), func(a, b trackedValue) int { return strings.Compare(a.name, b.name) }) {
 			if n := len(values[v]); n > v.limit+totalAcquires(s.plan) {
-				return v.name, true
+				return v, true
 			} else if n > maxCount && v.limit <= maxVariableValues { // prefer a variable or record to the whole server state
-				name = v.name
+				growing = v
 				maxCount = n
 			}
 		}
 	}
-	return name, false
+	return growing, false
 }
 
 type trackedValue struct {
-	name  string
-	limit int
+	name       string
+	limit      int
+	isSequence bool // the value is the number of a sequential znode, and name is its path
+}
+
+// advice says how to keep the value from growing. unbounded means that it has stopped the search.
+func (v trackedValue) advice(unbounded bool) string {
+	switch {
+	case v.isSequence: // the server chooses the number, so a recipe cannot cap it
+		return msg.T("limit.sequence", "name", v.name)
+	case unbounded:
+		return msg.T("limit.unbounded", "value", v.name)
+	}
+	return msg.T("limit.growing", "value", v.name)
 }
 
 func (s *searcher) valuesOnPath(state int) map[trackedValue]map[string]bool {
 	values := map[trackedValue]map[string]bool{}
-	add := func(name string, limit int, value string) {
-		t := trackedValue{name, limit}
+	add := func(t trackedValue, value string) {
 		if values[t] == nil {
 			values[t] = map[string]bool{}
 		}
@@ -76,15 +88,21 @@ func (s *searcher) valuesOnPath(state int) map[trackedValue]map[string]bool {
 				if v.At.Line > 0 {
 					v.Name += " (" + position(s.recipe, v.At) + ")"
 				}
-				add(v.Name, maxVariableValues, v.Value)
+				add(trackedValue{name: v.Name, limit: maxVariableValues}, v.Value)
 			}
 		}
 		if !seen[w.server] {
 			seen[w.server] = true
-			add(msg.T("value.server"), 2*maxVariableValues, w.server.Key)
+			add(trackedValue{name: msg.T("value.server"), limit: 2 * maxVariableValues}, w.server.Key)
 			for _, r := range w.server.Records {
-				name := messagesFor(s.plan).T("value.record", "name", digitsPattern.ReplaceAllString(r.Subject, "N"))
-				add(name, maxRecordValues, r.Name+r.Value)
+				subject := digitsPattern.ReplaceAllString(r.Subject, "N")
+				record := trackedValue{name: messagesFor(s.plan).T("value.record", "name", subject), limit: maxRecordValues}
+				if serviceOf(s.plan).Tree && isSequential(r.Name) {
+					number := zk.SequenceNumber(r.Name)
+					add(trackedValue{name: subject, limit: maxRecordValues, isSequence: true}, number)
+					r.Name = strings.TrimSuffix(r.Name, number)
+				}
+				add(record, r.Name+r.Value)
 			}
 		}
 	}
