@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 
+	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -52,8 +53,8 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 				started[e.Node] = true
 			}
 			failedAtOnce := before == trace.Acquiring && phase == trace.Failed && !waited
-			contended := !faults && t.Summary().MaxHolders > 0 && len(started) > 1
-			if failedAtOnce && contended && p.Recipe.FailsWith(e.Text) {
+			contended := !faults && len(started) > 1
+			if failedAtOnce && contended && isRefusal(p.Recipe, t, e.Text) {
 				return msg.T("hint.try-lock")
 			}
 		case !serviceOf(p).Tree || e.Kind != trace.Recv || m.Class != trace.Reply:
@@ -67,4 +68,13 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 		}
 	}
 	return ""
+}
+
+// isRefusal reports whether the error of an acquire is the recipe's way to say that another client has the lock.
+func isRefusal(r *lock.Recipe, t *trace.Trace, message string) bool {
+	wasHeld := t.Summary().MaxHolders > 0
+	if lock.ReturnedFalse(message) { // a counterexample can end before the rival's acquire returns
+		return wasHeld || slices.ContainsFunc(t.Head().Procs, func(p trace.Proc) bool { return p.WantsLock() })
+	}
+	return wasHeld && r.FailsWith(message) // without a holder, "fail" may be an assertion
 }
