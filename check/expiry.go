@@ -7,7 +7,8 @@ import "lockstep/scenarios"
 // a crash, so an expiry explains only the errors of its own client. There are two exceptions:
 //
 //   - The lock has leases. An expiry then also stands for a stall, after which the client's requests still succeed.
-//   - A holder continues in a new session, and so can disturb its successor; see noteNewSession.
+//   - A client other than a waiter continues in a new session. No lock can keep a stale holder from disturbing its successor. A
+//     late release is a bug, but the successor's error would end the search before it shows two valid holders.
 
 // isExpiryLocal reports whether a check has expiries, and each explains only the errors of its own client.
 func isExpiryLocal(p *scenarios.Plan, o *Options) bool {

@@ -45,3 +45,10 @@ def release(my):
 		}
 	}
 }
+
+func TestErrorAfterALateReleaseDoesNotHideTwoHolders(t *testing.T) {
+	out := mustCheck(t, builtInPlan(t, "herd", 3), Workload{NewSession: true}, Options{Budget: oneExpiry})
+	if out.Mistake == nil || out.Mistake.What != TooManyHolders {
+		t.Errorf("got %s\nwant two holders", out.Verdict(out.Plan))
+	}
+}

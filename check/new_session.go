@@ -12,7 +12,8 @@ import (
 func (pc *propertyChecker) noteNewSession(i int) {
 	c := &pc.history[i]
 	c.staleHold = len(pc.holds[i]) > 0
-	pc.faultAffectsAll = pc.faultAffectsAll || c.staleHold // no lock can keep a stale holder from disturbing its successor
+	isWaiter := c.acquiring && !c.staleHold
+	pc.faultAffectsAll = pc.faultAffectsAll || !isWaiter // see expiry.go
 	c.sessionExpired = false
 	c.lostRecords = ""
 }
