@@ -58,6 +58,11 @@ func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*
 	if out.Mistake == nil {
 		return runProbes(ctx, out, sizes, o)
 	}
+	return preferFaultless(ctx, out, sizes, o)
+}
+
+// preferFaultless returns a counterexample without faults if a small search finds one, and otherwise out.
+func preferFaultless(ctx context.Context, out *Outcome, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
 	if o.Budget != (Budget{}) {
 		const maxStates = 50_000 // the verdict is known, so limit the search for a simpler counterexample
 		o.Budget = Budget{}

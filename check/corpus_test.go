@@ -24,6 +24,7 @@ type corpusCase struct {
 	Fault   string `yaml:"fault"`
 	Clients int    `yaml:"clients"`
 	Unlucky bool   `yaml:"unlucky"`
+	Uses    bool   `yaml:"uses"`
 	Want    Status `yaml:"want"`
 
 	lock   string

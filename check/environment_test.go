@@ -46,10 +46,10 @@ func TestVariantsAreSavedAndReported(t *testing.T) {
 		}
 		checkSavedCounterexample(t, out.Mistake)
 	}
-	for name, want := range map[string]string{"order-filtered": "only in pairs", "stop": "does not come back"} {
+	for name, want := range map[string]string{"order-filtered": "a second round (2 clients, no faults)", "stop": "does not come back"} {
 		report := NewReport(checkText(t, environmentRecipe(t, name), Workload{}, Options{Runs: -1}), 0)
-		if got := strings.Join(report.Assumptions, "\n"); !strings.Contains(got, want) {
-			t.Errorf("%s: the assumptions lack %q:\n%s", name, want, got)
+		if got := strings.Join(append(report.AlsoTried, report.Assumptions...), "\n"); !strings.Contains(got, want) {
+			t.Errorf("%s: the report lacks %q:\n%s", name, want, got)
 		}
 	}
 }

@@ -74,6 +74,9 @@ func withFeatures(c corpusCase, service lock.Service, features []feature) (lawTr
 // runs, and random runs must not overrule a right pass.
 func (trial *lawTrial) check(t *testing.T) Status {
 	o := Options{Budget: trial.budget, Runs: -1, MostStates: lawStates}
+	if trial.Uses {
+		o.Open = allOpen
+	}
 	if trial.Want == Pass {
 		o.Runs = lawRuns
 	}

@@ -27,13 +27,17 @@ func Plan(p *scenarios.Plan, retries int) (*scenarios.Plan, error) {
 	case len(p.Processes) > MaxClients:
 		return nil, errors.New(msg.T("error.clients", "n", len(p.Processes), "max", MaxClients))
 	}
+	return withRetries(p, retries), nil
+}
+
+func withRetries(p *scenarios.Plan, retries int) *scenarios.Plan {
 	return mapJobs(p, func(original []scenarios.Task) []scenarios.Task {
 		job := original
 		for range retries {
 			job = []scenarios.Task{{Does: "try", Do: original, Else: job}}
 		}
 		return job
-	}), nil
+	})
 }
 
 // Reduction: bounded workloads.
@@ -42,8 +46,8 @@ func Plan(p *scenarios.Plan, retries int) (*scenarios.Plan, error) {
 // initial state, and a late arrival is a delayed first request. A client that never arrives is covered only by a
 // smaller plan or by a crash.
 //
-// Weakens: a PASS holds only within the bounds that the verdict prints. A second round and later sequence numbers are
-// tried separately, with few clients and no faults; see variants.go.
+// Weakens: a PASS holds only within the bounds that the verdict prints. Other uses of the lock, such as a second round,
+// are tried separately, with bounds of their own; see uses.go.
 //
 // Tests: TestSmallerPlansAreChecked, TestVariantsAreSavedAndReported.
 

@@ -9,10 +9,11 @@ import (
 // The search has no clock and explores only the plans that it is given. A probe is a small additional run that answers
 // a question that the search cannot. Verdicts depend on the probes, and this file lists all of them.
 //
-// Before the search, one client runs alone (modes.go):
+// Before the search, one client runs alone (modes.go, nesting.go):
 //
 //	checkDefaultMode        Does the recipe work without a mode?
 //	supportsDowngrade       Should the clients also try a downgrade?
+//	readerModes             Which holders must not write to the account?
 //
 // During the search, a soloRun continues from one state with real durations:
 //
@@ -43,13 +44,11 @@ import (
 // probes lists, in order, the probes that follow a search that found no bug. Each returns an outcome only if it finds
 // a bug.
 var probes = []func(*prober, context.Context) (*Outcome, error){
-	(*prober).release,       // Does a release free the lock sooner than a crash? (release.go)
-	(*prober).untriedModes,  // Is there a mode, or an order of modes, that no clients use? (modes.go, workload.go)
-	(*prober).randomRuns,    // Does the simulator agree with the search? (random.go)
-	(*prober).slowHandover,  // Does a waiter get a released lock promptly? (tolerance.go)
-	(*prober).secondRound,   // Can a client acquire the lock again? (variants.go)
-	(*prober).laterSequence, // Does the lock work when sequence numbers gain a digit? (variants.go)
-	(*prober).sharing,       // Can two readers hold the lock together? (sharing.go)
+	(*prober).release,      // Does a release free the lock sooner than a crash? (release.go)
+	(*prober).untriedModes, // Is there a mode, or an order of modes, that no clients use? (modes.go, workload.go)
+	(*prober).randomRuns,   // Does the simulator agree with the search? (random.go)
+	(*prober).slowHandover, // Does a waiter get a released lock promptly? (tolerance.go)
+	(*prober).tryUses,      // Does the lock survive the other ways to use it? (uses.go)
 }
 
 // prober holds the arguments of [Run] and the outcome of its search, to which the probes add their observations.
@@ -78,8 +77,17 @@ func (pr *prober) mayVaryPlans() bool {
 	return !pr.options.skipVariants && !pr.out.Plan.Mend.HasProperties()
 }
 
-// wantsVariants is like mayVaryPlans, but gives precedence to a finding for the requested bounds.
-func (pr *prober) wantsVariants() bool { return pr.mayVaryPlans() && pr.out.Fencing == nil }
+// contendedPlans returns the smallest plans whose clients can exhaust the lock, or else the largest, and how many clients
+// that takes.
+func (pr *prober) contendedPlans() (mixes []*scenarios.Plan, clients int) {
+	clients = max(2, ContendingClients(pr.out.Plan))
+	for _, mixes = range pr.sizes {
+		if len(mixes[0].Processes) >= clients {
+			break
+		}
+	}
+	return mixes, clients
+}
 
 func (pr *prober) release(ctx context.Context) (*Outcome, error) {
 	if !pr.mayVaryPlans() || !pr.out.mayHaveLeases() {
@@ -96,6 +104,7 @@ func (pr *prober) release(ctx context.Context) (*Outcome, error) {
 func (pr *prober) untriedModes(context.Context) (*Outcome, error) {
 	pr.out.noteUntriedModes(pr.largestPlans())
 	pr.out.noteUntriedOrders(pr.largestPlans())
+	pr.out.noteIdleReaders(pr.largestPlans())
 	return nil, nil
 }
 
@@ -107,17 +116,9 @@ func (pr *prober) randomRuns(ctx context.Context) (*Outcome, error) {
 }
 
 func (pr *prober) slowHandover(ctx context.Context) (*Outcome, error) {
-	mixes, clients := pr.variantPlans()
-	if pr.wantsVariants() && pr.out.mayHaveLeases() && len(mixes[0].Processes) >= clients {
+	mixes, clients := pr.contendedPlans()
+	if pr.mayVaryPlans() && pr.out.mayHaveLeases() && len(mixes[0].Processes) >= clients {
 		pr.out.measureHandover(ctx, mixes[0], clients)
 	}
 	return nil, nil
-}
-
-func (pr *prober) secondRound(ctx context.Context) (*Outcome, error) {
-	return pr.checkVariant(ctx, withSecondRound, &pr.out.triedReturn)
-}
-
-func (pr *prober) laterSequence(ctx context.Context) (*Outcome, error) {
-	return pr.checkVariant(ctx, withLaterSequence, &pr.out.triedSequence)
 }

@@ -27,6 +27,10 @@ type Report struct {
 	Unfired     []string `json:"faults_never_fired,omitempty"` // requested faults that were never injected
 	Unreached   []int    `json:"lines_not_reached,omitempty"`  // lines of the recipe that never ran
 
+	Use               string   `json:"use,omitempty"`                 // the additional check that found the violation, such as "two-waiters"
+	AlsoTried         []string `json:"also_tried,omitempty"`          // the additional checks that found none, with their bounds
+	WorkloadsNotTried []string `json:"workloads_not_tried,omitempty"` // flags that would add timeouts or writes
+
 	Cause *cause.Report `json:"cause,omitempty"` // the mistake that the counterexample shows, if that is known
 }
 
@@ -40,7 +44,7 @@ func NewReport(r *Outcome, retries int) Report {
 		Verdict:     string(r.Status()),
 		States:      r.States,
 		Depth:       r.Depth,
-		Rounds:      rounds(r.Plan),
+		Rounds:      r.rounds(),
 		Complete:    r.Complete,
 		Runs:        r.Runs,
 		Reasons:     r.reasons(),
@@ -49,6 +53,10 @@ func NewReport(r *Outcome, retries int) Report {
 		NotTried:    flagNames(r.untriedFaults(), ""),
 		Unfired:     flagNames(r.Unfired, ""),
 		Unreached:   r.Unreached,
+
+		Use:               r.failedUse,
+		AlsoTried:         r.triedUses(),
+		WorkloadsNotTried: r.untriedWorkloads(""),
 	}
 	for f, n := range r.faultBudget() {
 		if f < int(NumFaults) || n > 0 {

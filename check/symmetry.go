@@ -19,8 +19,9 @@ import (
 //   - the recipe mentions unique, whose results contain the name, unless it runs on ZooKeeper and only tests them for
 //     equality (see [lock.Unobserved]);
 //   - the recipe can read a session ID, because those are ordered (applyInput then puts each ID in its client's state);
+//   - only one of them is among the clients that must share the lock;
 //   - the scenario has invariants, which name clients; or
-//   - [Options.Apart] is set, as it is for a game and for a goal that names the clients that must share the lock.
+//   - [Options.Apart] is set, as it is for a game.
 //
 // The conditions on the recipe come from its source, so they apply even if no run reaches the code that meets them; see
 // [lock.Recipe.Mentions].
@@ -59,8 +60,8 @@ func observesClientName(r *lock.Recipe) bool {
 	return r.Mentions("unique") && !r.Unobserved().Tokens
 }
 
-func haveSameJob(p *scenarios.Plan, i, k int) bool {
-	return reflect.DeepEqual(p.Job(p.Processes[i]), p.Job(p.Processes[k]))
+func haveSameRole(p *scenarios.Plan, g *goal, i, k int) bool {
+	return g.mustShare(i) == g.mustShare(k) && reflect.DeepEqual(p.Job(p.Processes[i]), p.Job(p.Processes[k]))
 }
 
 // hasTwin reports whether clients i and k are twins. Clients that newModel did not find interchangeable have separate

@@ -15,10 +15,14 @@ func (c *checkCommand) opensNewSessions(p *scenarios.Plan) bool {
 	return c.workload.NewSession || p.World.NewSession
 }
 
+func (c *checkCommand) canOfferNewSession(p *scenarios.Plan) bool {
+	return service.Of(p.Recipe.On).Sessions && !c.opensNewSessions(p)
+}
+
 // offerNewSession follows a verdict that has tried an expiry. If the clients were ZooKeeper's and stopped there, it gives the
 // command that lets them continue.
 func (c *checkCommand) offerNewSession(w io.Writer, cmd *cobra.Command, p *scenarios.Plan) {
-	if !service.Of(p.Recipe.On).Sessions || c.opensNewSessions(p) {
+	if !c.canOfferNewSession(p) {
 		return
 	}
 	flags := sharedFlags(cmd, "new-session", "save", "force", "tui")

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"io"
 	"slices"
@@ -24,7 +23,10 @@ import (
 
 var checkText = i18n.Area("check")
 
-const verdictWidth = 80
+const (
+	verdictWidth = 80
+	detailIndent = 15
+)
 
 // report prints the verdict of a check. If there is a counterexample, it prints, saves or opens it, as the flags
 // specify.
@@ -32,16 +34,11 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	w, f, text := cmd.OutOrStdout(), out.Found(), c.format == "text"
 	if text {
 		c.printVerdict(w, out)
-		if out.Budget[check.Expiry] > 0 {
-			c.offerNewSession(w, cmd, out.Plan)
-		}
+		c.printSequel(w, cmd, out)
 	} else if err := printJSON(w, check.NewReport(out, c.retries)); err != nil {
 		return err
 	}
 	if f == nil {
-		if text && out.Unshared != nil {
-			printSteps(w, checkText.T("warning.run"), out.Unshared)
-		}
 		return nil
 	}
 	if text && !c.tui {
@@ -55,6 +52,25 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 		return nil
 	}
 	return tui.ShowCheck(cmd.Context(), f.Run, "", out, c.screen.options(cmd)).Run()
+}
+
+// printSequel follows a verdict with the run of its warning, and with the commands that check more.
+func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.Outcome) {
+	hasOffer := out.Budget[check.Expiry] > 0 && c.canOfferNewSession(out.Plan)
+	if hasOffer {
+		c.offerNewSession(w, cmd, out.Plan)
+	}
+	hasRun := out.Found() == nil && out.Warned() != nil
+	if hasRun {
+		printSteps(w, checkText.T("warning.run"), out.Warned())
+	}
+	if out.Status() != check.Pass {
+		return
+	}
+	if hasOffer || hasRun {
+		fmt.Fprintln(w)
+	}
+	c.offerAllFaults(w, cmd)
 }
 
 // showCounterexample saves or opens the run of a grade, if it has one, as the flags specify.
@@ -140,7 +156,7 @@ func printHeadline(w io.Writer, status check.Status, text string) {
 
 func printDetails(w io.Writer, details []check.Detail) {
 	for _, d := range details {
-		printHanging(w, strings.TrimSpace(i18n.WithLabel(d.Label, "")), 15, d.Lines...)
+		printHanging(w, strings.TrimSpace(i18n.WithLabel(d.Label, "")), detailIndent, d.Lines...)
 	}
 }
 
@@ -154,18 +170,22 @@ func printSteps(w io.Writer, heading string, f *check.Finding) {
 
 func printCounterexample(w io.Writer, f *check.Finding) {
 	printSteps(w, checkText.T("counterexample"), f)
-	printParagraph := func(text string) {
-		if text != "" {
-			fmt.Fprintf(w, "\n%s\n", text)
-		}
+	if f.Diagnosis() != nil || f.Explanation() != "" {
+		fmt.Fprintln(w)
+		printCause(w, f)
 	}
+}
+
+// printCause prints the diagnosis of a counterexample or, if it has none, how it ends.
+func printCause(w io.Writer, f *check.Finding) {
 	diagnosis := f.Diagnosis()
 	if diagnosis == nil {
-		printParagraph(f.Explanation())
+		fmt.Fprintln(w, cmp.Or(f.Explanation(), f.String()))
 		return
 	}
-	printParagraph(diagnosis.Remarks)
-	fmt.Fprintln(w)
+	if diagnosis.Remarks != "" {
+		fmt.Fprintf(w, "%s\n\n", diagnosis.Remarks)
+	}
 	printDiagnosis(w, diagnosis)
 }
 
@@ -183,88 +203,6 @@ func printDiagnosis(w io.Writer, d *cause.Diagnosis) {
 			printHanging(w, label, indent, termtext.EscapeLine(row.Text))
 		}
 	}
-}
-
-// surveyRow is one row of the --all-faults table, as encoded in JSON.
-type surveyRow struct {
-	Case    string `json:"case"`
-	Command string `json:"command,omitempty"` // command line that opens the counterexample, if any
-	Writes  bool   `json:"writes,omitempty"`  // the holders read and update the account
-	check.Report
-}
-
-// survey implements --all-faults, which checks each kind of fault in turn. In text format, it prints each row of the
-// table as soon as that check has finished.
-func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name string, p *scenarios.Plan) error {
-	w := cmd.OutOrStdout()
-	if c.format == "json" {
-		w = io.Discard
-	}
-	var outcomes []*check.Outcome
-	var rows []surveyRow
-	var commands []string
-	var addedWrites []string // the cases that write to the account although neither the flags nor the scenario ask for it
-	for _, sc := range check.Survey(p) {
-		load := sc.Workload
-		if exceeds(load, c.workload) {
-			continue
-		}
-		load = check.Workload{Rounds: cmp.Or(load.Rounds, c.workload.Rounds), Timeout: cmp.Or(load.Timeout, c.workload.Timeout),
-			Hold: cmp.Or(load.Hold, c.workload.Hold), Writes: load.Writes || c.workload.Writes, NewSession: c.workload.NewSession}
-		out, err := c.check(ctx, p, load, sc.Options(c.options))
-		if err != nil {
-			return err
-		}
-		row := surveyRow{Case: sc.Name, Writes: out.Plan.UsesAccount(), Report: check.NewReport(out, c.retries)}
-		if sc.Workload.Writes && !c.workload.Writes && !p.UsesAccount() {
-			addedWrites = append(addedWrites, sc.Name)
-		}
-		if out.Found() != nil {
-			row.Command = fmt.Sprintf("%s check %s %s%s --tui", invocation(), shellQuote(name), sharedFlags(cmd), sc.Flags)
-			commands = append(commands, "  "+row.Command)
-		}
-		if len(rows) == 0 {
-			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), 17), checkText.T("survey.verdict"))
-		}
-		printSurveyRow(w, sc.Name, out)
-		outcomes, rows = append(outcomes, out), append(rows, row)
-	}
-	fmt.Fprintln(w)
-	if addedWrites != nil {
-		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.List(addedWrites)))
-		fmt.Fprintln(w)
-	}
-	printDetails(w, check.SurveyDetails(p, outcomes))
-	c.offerNewSession(w, cmd, p)
-	if commands != nil {
-		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
-	}
-	if c.format == "json" {
-		if err := printJSON(cmd.OutOrStdout(), map[string]any{"lock": p.Lock, "verdict": check.WorstStatus(outcomes), "cases": rows}); err != nil {
-			return err
-		}
-	}
-	return c.exitStatus(outcomes...)
-}
-
-// exceeds reports whether a workload goes beyond one of the nonzero bounds.
-func exceeds(w, bounds check.Workload) bool {
-	moreRounds := bounds.Rounds > 0 && w.Rounds > bounds.Rounds
-	longerHold := bounds.Hold > 0 && w.Hold > bounds.Hold
-	longerWait := bounds.Timeout > 0 && w.Timeout > bounds.Timeout
-	return moreRounds || longerHold || longerWait
-}
-
-func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
-	status, note := out.Status(), out.Summary()
-	switch {
-	case len(out.Unfired) > 0:
-		note = checkText.T("survey.never-fired")
-	case status == check.Pass:
-		fmt.Fprintf(w, "%s%s\n", cells.Pad(name, 17), paintStatus(status, status.Label()))
-		return
-	}
-	printHanging(w, cells.Pad(name, 17)+paintStatus(status, cells.Pad(status.Label(), 15)), 32, note)
 }
 
 // sharedFlags returns the flags of this invocation that are needed to reproduce one of its checks, except the omitted ones.

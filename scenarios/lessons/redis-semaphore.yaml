@@ -11,8 +11,8 @@ text: |
   numbered ticket in a **sorted set**, and the two lowest tickets hold the permits.
 
   The service occasionally reports a third connection, although no client has crashed and no message
-  has been lost. Find the cause and fix the lock. To keep the code short, it does not reclaim the
-  permits of crashed clients.
+  has been lost. Find the cause and fix the lock. To keep the code short, neither it nor the solution
+  reclaims the permits of crashed clients, so two crashes block both forever.
 params:
   fixed: {default: false, about: run the solution}
 processes: [A, B, C]

@@ -5,6 +5,7 @@
 #   fault          the flag of one fault, if any
 #   clients        the number of clients, if not 2
 #   unlucky        the break is a livelock that needs an unlucky schedule, so a time limit may make it pass
+#   uses           the check also tries the uses that fit the lock; a break shows only there
 #   want           the verdict
 #
 # The features in features_test.go rely on these conventions:
@@ -133,7 +134,14 @@ children:
     want: breaks
 
 semaphore:
-  - {clients: 3, want: holds}
+  - {clients: 3, uses: true, want: holds}
+  - break: persistent znode
+    replace: 'EPHEMERAL_'
+    with: 'PERSISTENT_'
+    fault: crash
+    clients: 3
+    uses: true
+    want: breaks
   - break: empty release
     replace: 'delete(my.place)    # return the permit'
     with: 'pass'
@@ -155,7 +163,12 @@ semaphore:
     want: breaks
 
 readwrite:
-  - {fault: crash, want: holds}
+  - {fault: crash, uses: true, want: holds}
+  - break: remembers its first mode
+    replace: 'my.place = create(my.mode + "-"'
+    with: 'my.first = my.first or my.mode; my.place = create(my.first + "-"'
+    uses: true
+    want: breaks
   - {fault: expiry, want: needs fencing}
   - break: readers never leave
     replace: 'delete(my.place)    # leave the queue'

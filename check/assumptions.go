@@ -1,0 +1,93 @@
+package check
+
+import (
+	"lockstep/check/internal/store"
+	"lockstep/lock"
+)
+
+// assumptions lists what the verdict relies on, besides its bounds.
+func (out *Outcome) assumptions() []string {
+	p, b := out.Plan, out.Budget
+	var all []string
+	if !out.randomOnly {
+		all = append(all, messagesFor(p).T("assume.server"))
+	}
+	all = append(all, out.holdAssumptions()...)
+	if serviceOf(p).Sessions && b[LostRequest]+b[LostReply]+b[LostConnection] > 0 {
+		all = append(all, msg.T("assume.session"))
+	}
+	all = append(all, out.expiryAssumptions()...)
+	if usesWallClock(p) && out.faults[clockJump] == 0 {
+		all = append(all, msg.T("assume.clocks"))
+	}
+	if out.sawTimeout {
+		all = append(all, msg.T("assume.timeout"))
+	}
+	all = append(all, out.environmentAssumptions()...)
+	if out.ignoredDelays {
+		all = append(all, msg.T("assume.any-delay"))
+	}
+	if len(p.Processes) == 1 && out.Mistake == nil {
+		all = append(all, msg.T("assume.alone"))
+	}
+	if p.Recipe.Dialect() == lock.SQLite {
+		return append(all, msg.T("assume.sqlite"))
+	}
+	for _, key := range serviceOf(p).Assumptions {
+		all = append(all, msg.T(key))
+	}
+	return all
+}
+
+// holdAssumptions describes how long the clients hold the lock.
+func (out *Outcome) holdAssumptions() []string {
+	p := out.Plan
+	timing := withinLease
+	if f := out.Found(); f != nil {
+		timing = f.timing
+	}
+	hold, lease := holdTime(p), p.World.Redis.Lease
+	key := "assume.hold"
+	usesLeases := serviceOf(p).Leases && out.mayHaveLeases()
+	dependsOnHold := out.holdLimited && out.Mistake == nil // a run with a longer hold might have changed the verdict
+	switch {
+	case timing == relaxedLease:
+		hold, lease = longLease/2, longLease
+	case !usesLeases && !dependsOnHold:
+		return []string{msg.T("assume.any-hold")}
+	case !usesLeases:
+		key = "assume.hold-only"
+	case hold < lease && timing == withinLease && out.Budget[Expiry] == 0:
+		key = "assume.lease"
+	}
+	all := []string{msg.T(key, "hold", hold, "lease", lease)}
+	for i, d := range holdTimes(p) {
+		if d > 0 && d < holdTime(p) {
+			all = append(all, msg.T("assume.shorter-hold", "who", p.Processes[i], "hold", d))
+		}
+	}
+	return all
+}
+
+// environmentAssumptions describes the ways in which the check's environment is still more forgiving than a real one.
+func (out *Outcome) environmentAssumptions() (all []string) {
+	add := func(applies bool, text string) {
+		if applies && out.Mistake == nil {
+			all = append(all, text)
+		}
+	}
+	p := out.Plan
+	add(!out.trialOf(secondRoundUse).isComplete && rounds(p) == 1, envMsg.T("assume.no-return"))
+	add(!out.trialOf(laterSequenceUse).isComplete && usesSequenceNumbers(p), envMsg.T("assume.sequence"))
+	add(out.sampledOrders, envMsg.T("assume.child-order", "n", store.MaxPermuted))
+	add(out.randomOnly && observesChildOrder(p), envMsg.T("assume.hash-order"))
+	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
+	add(out.Budget[Deletion] > 0, envMsg.T("assume.deletion"))
+	add(out.isAlwaysShared() && !out.trialOf(keptPermitsUse).isComplete, envMsg.T("assume.permits"))
+	add(out.idleReaders, envMsg.T("assume.readers"))
+	add(out.sawFaultError, envMsg.T("assume.fault-errors"))
+	add(out.missingZnodes != nil, out.missingZnodes.assumption(p.Recipe))
+	add(out.outOfTries != nil, out.outOfTriesAssumption(p.Recipe))
+	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
+	return append(all, out.useFindings(assumes)...)
+}

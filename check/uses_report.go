@@ -1,0 +1,61 @@
+package check
+
+import (
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+)
+
+// Warned returns the run that shows the first warning of the verdict, or nil if no warning has a run.
+func (r *Result) Warned() *Finding {
+	for _, t := range r.trials {
+		if t.finding != nil && t.severity == warns {
+			return t.finding
+		}
+	}
+	return nil
+}
+
+// warnings describes the behavior that is probably a bug, but does not fail the check.
+func (out *Outcome) warnings() []string {
+	return append(out.useFindings(warns), out.tolerance.warnings()...)
+}
+
+// useFindings describes the findings of the given severity.
+func (out *Outcome) useFindings(s severity) (all []string) {
+	for _, t := range out.trials {
+		if t.finding == nil || t.severity != s {
+			continue
+		}
+		key := "found." + t.name
+		if t.finding.What == NeedsFencing {
+			key = "found.overlap"
+		}
+		all = append(all, envMsg.T(key, "use", useName(t.name), "bounds", t.bounds(out.Plan), "who", t.finding.client,
+			"violation", t.finding, "crashes", t.faults[Crash]))
+	}
+	return all
+}
+
+// triedUses describes each use in which nothing was found, with its bounds.
+func (out *Outcome) triedUses() (all []string) {
+	for _, t := range out.trials {
+		key := "tried.complete"
+		if !t.isComplete {
+			key = "tried.incomplete"
+		}
+		if t.finding == nil {
+			all = append(all, envMsg.T(key, "use", useName(t.name), "bounds", t.bounds(out.Plan)))
+		}
+	}
+	return all
+}
+
+func useName(name string) string { return envMsg.T("use."+name, "n", laterSequence) }
+
+func (t *useTrial) bounds(p *scenarios.Plan) string {
+	faults := msg.T("bounds.no-faults")
+	if counts := faultCounts(p, t.faults[:]); counts != nil {
+		faults = i18n.List(counts)
+	}
+	return i18n.JoinClauses(msg.N("bounds.clients", t.clients), faults)
+}

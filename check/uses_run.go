@@ -1,0 +1,186 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"lockstep/scenarios"
+)
+
+const (
+	allUsesStates = 60_000 // budget that the uses of one check share
+	oneUseStates  = 20_000 // most that one use may take of it
+
+	basicUseRuns    = 10 // number of random runs after the search of a basic use
+	fallbackUseRuns = 50 // and after that of any other, if it is inconclusive
+)
+
+// A useTrial is the result of a use that has not failed the check.
+type useTrial struct {
+	name       string
+	clients    int
+	faults     Budget
+	isComplete bool     // the search was conclusive
+	finding    *Finding // a violation, or nil
+	severity   severity // of the finding
+}
+
+// coverage records what a check has tried besides the plans that it was given.
+type coverage struct {
+	trials       []useTrial
+	failedUse    string   // name of the use in which the counterexample was found, or ""
+	useRounds    int      // see use.rounds
+	untriedModes []string // see noteUntriedModes
+	idleReaders  bool     // writers use the account, but readers do not
+}
+
+// tryUses checks each use that fits the lock, until one fails.
+func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
+	s := newSubject(ctx, pr)
+	statesLeft := allUsesStates
+	for _, u := range uses {
+		if !pr.allows(u) || !u.when(s) {
+			continue
+		}
+		plans := slices.DeleteFunc(u.plans(s), pr.hasTooManyClients)
+		if len(plans) == 0 {
+			continue
+		}
+		o := s.optionsFor(u, min(oneUseStates, statesLeft/2)) // half is left for the uses that follow
+		found, isComplete, err := u.check(ctx, plans, o)
+		if err != nil {
+			return nil, err
+		}
+		statesLeft -= found.States
+		trial := useTrial{name: u.name, clients: len(found.Plan.Processes), faults: found.Budget, isComplete: isComplete}
+		trial.finding, trial.severity = pr.judge(u, found)
+		if trial.finding != nil && trial.severity == fails {
+			found.failedUse = u.name
+			found.useRounds = u.rounds
+			return found, nil
+		}
+		pr.out.addTrial(trial, found)
+	}
+	return nil, nil
+}
+
+// allows reports whether the state of the check permits a use, whatever the kind of lock.
+func (pr *prober) allows(u use) bool {
+	switch {
+	case pr.out.Plan.Mend.HasProperties():
+		return false // an exercise specifies its own trials
+	case u.faults == withoutFaults && pr.options.skipVariants:
+		return false
+	}
+	return pr.out.Holds() || u.isBasic
+}
+
+func (pr *prober) hasTooManyClients(p *scenarios.Plan) bool {
+	if pr.options.Open.Clients {
+		return len(p.Processes) > MaxClients
+	}
+	return len(p.Processes) > len(pr.largestPlans()[0].Processes)
+}
+
+func (s *subject) optionsFor(u use, states int) Options {
+	o := new(Case).Options(s.options)
+	switch u.faults {
+	case faultsOfCheck:
+		o.Budget = s.options.Budget
+	case crashPerPermit:
+		o.Budget = Budget{Crash: s.capacity()}
+	}
+	o.ignoreDelays = s.out.ignoredDelays
+	o.Requests = 0 // the limit applies to the clients of the main search
+	o.MostStates = max(1, min(cmp.Or(o.MostStates, states), states))
+	if u.keepers != nil {
+		o.goal = goal{together: 1<<u.keepers(s) - 1}
+	}
+	return o
+}
+
+// check runs both engines on the plans of a use, and reports whether the search was conclusive.
+func (u *use) check(ctx context.Context, plans []*scenarios.Plan, o Options) (out *Outcome, isComplete bool, err error) {
+	sizes := [][]*scenarios.Plan{plans}
+	out, err = searchSizes(ctx, sizes, o)
+	if err != nil {
+		return nil, false, err
+	}
+	if out.Mistake != nil {
+		out, err = preferFaultless(ctx, out, sizes, o)
+		return out, false, err
+	}
+	isComplete = out.Holds() // crossCheck also doubts a use that does not exhaust the permits
+	runs := fallbackUseRuns
+	if u.isBasic {
+		runs = basicUseRuns
+	} else if isComplete || u.keepers != nil {
+		return out, isComplete, nil
+	}
+	o.Runs = min(cmp.Or(o.Runs, runs), runs)
+	return out, isComplete, out.crossCheck(ctx, plans, &o)
+}
+
+// judge returns what the check of a use adds to the main search, or nil, and how that affects the verdict.
+func (pr *prober) judge(u use, found *Outcome) (*Finding, severity) {
+	f := found.Mistake
+	atMostWarns := u.severity
+	if atMostWarns == fails {
+		atMostWarns = warns
+	}
+	switch {
+	case u.keepers != nil:
+		return unsharedFinding(f), u.severity
+	case f == nil && pr.out.Fencing == nil:
+		return found.Fencing, atMostWarns
+	case found.Budget[Crash] > pr.options.Budget[Crash] && !pr.options.Open.Crashes:
+		return f, atMostWarns // it needs more faults than the caller allows
+	}
+	return f, u.severity
+}
+
+// unsharedFinding returns f if its client waits for a holder with which it could share the lock, and otherwise nil.
+func unsharedFinding(f *Finding) *Finding {
+	if f == nil {
+		return nil
+	}
+	f.noteUnshared()
+	if f.symptom != unshared && f.symptom != unsharedLivelock {
+		return nil
+	}
+	return f
+}
+
+func (out *Outcome) addTrial(t useTrial, found *Outcome) {
+	out.trials = append(out.trials, t)
+	if t.name == sharingUse {
+		out.Unshared = t.finding
+	}
+	if found.Complete {
+		out.Unreached = intersect(out.Unreached, found.Unreached)
+	}
+}
+
+// trialOf returns the trial of a use, or the zero value if the use was not tried.
+func (c *coverage) trialOf(name string) useTrial {
+	for _, t := range c.trials {
+		if t.name == name {
+			return t
+		}
+	}
+	return useTrial{}
+}
+
+// addTrials adds the trials of another case of a survey. It keeps one trial of each use, and prefers one with a finding.
+func (c *coverage) addTrials(others []useTrial) {
+	c.trials = slices.Clone(c.trials)
+	for _, other := range others {
+		i := slices.IndexFunc(c.trials, func(t useTrial) bool { return t.name == other.name })
+		if i < 0 {
+			c.trials = append(c.trials, other)
+		} else if c.trials[i].finding == nil && other.finding != nil {
+			c.trials[i] = other
+		}
+	}
+}
