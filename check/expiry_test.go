@@ -16,6 +16,9 @@ func TestExpiryDoesNotExcuseErrorsOfOtherClients(t *testing.T) {
 				t.Fatalf("%s, %+v: %s", engine, w, r.Verdict(p))
 			}
 			checkSavedCounterexample(t, r.Mistake)
+			if report := r.Mistake.Run.Findings(); len(report.Violations()) == 0 {
+				t.Errorf("%s, %+v: the run has no violation: %+v", engine, w, report.Findings)
+			}
 		}
 		if e := explore(t, p, oneExpiry, 4000); e.bug == nil || e.bug.kind != UnexpectedError {
 			t.Errorf("%+v: after %d states, the explorer has found %v, want an error", w, e.states, e.bug)

@@ -73,6 +73,7 @@ func (p *Plan) runToJudge(t *trace.Trace, ending findings.Ending) findings.Run {
 	run.FIFO = run.FIFO || p.Recipe.InOrder
 	run.Cleanup = p.hasParts()
 	run.ReadsClock = readsClock(p.Recipe)
+	run.UsesTTL = p.Recipe.Mentions("ttl", "**")
 	_, run.HasBackgroundTasks = p.Recipe.Uses("background")
 	for _, name := range p.Processes {
 		if isOperatorJob(p.Job(name)) {

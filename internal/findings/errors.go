@@ -121,10 +121,37 @@ func (j *judge) hasSpun(a *lockznode.Attempt) bool {
 
 // disturbance returns something before an event that can explain an error of a client, or "".
 func (j *judge) disturbance(client trace.Node, event int) Excuse {
+	other := j.otherDisturbance(client, event)
+	explains := func(x history.Expiry) bool {
+		if x.Event > event || x.IsOfCrashed {
+			return false
+		}
+		return other != "" || j.expiryAffects(x.Client, client, event)
+	}
+	if slices.ContainsFunc(j.history().Expiries, explains) {
+		return Expiry
+	}
+	return other
+}
+
+// expiryAffects reports whether the expiry of one client can explain an error of a client at an event. To the others, the
+// expiry of a session looks like a crash, unless the lock has leases, or a client other than a waiter has opened a new one.
+func (j *judge) expiryAffects(expired, client trace.Node, event int) bool {
+	hasLeases := j.UsesTTL || j.ReadsClock || !traits.Of(j.Trace).Tree
+	if expired == client || expired == trace.NoNode || hasLeases {
+		return true
+	}
+	return slices.ContainsFunc(j.history().Reopenings, func(r history.Reopening) bool {
+		p := j.history().StateAfter(r.Event).Procs[r.Client]
+		isWaiter := p.WantsLock() && !p.IsHolder()
+		return r.Event <= event && !isWaiter
+	})
+}
+
+// otherDisturbance is like disturbance, but disregards the run's expiries.
+func (j *judge) otherDisturbance(client trace.Node, event int) Excuse {
 	h := j.history()
 	switch {
-	case slices.ContainsFunc(h.Expiries, func(x history.Expiry) bool { return x.Event <= event && !x.IsOfCrashed }):
-		return Expiry
 	case slices.ContainsFunc(h.Deletions, func(d history.Deletion) bool { return d.Event <= event && j.isByOperator(d) }):
 		return Deletion
 	case slices.Contains(j.Operators, j.Trace.Name(client)): // it runs none of the lock's code
@@ -148,6 +175,8 @@ func (j *judge) affects(e *trace.Event, client trace.Node) bool {
 		return false
 	case fault.DropRequest, fault.DropReply, fault.Disconnect:
 		return e.Node == client
+	case fault.Expire:
+		return j.expiryAffects(e.Node, client, e.N)
 	}
 	return true
 }

@@ -62,6 +62,8 @@ type Run struct {
 	Operators []string
 	// ReadsClock is set if the recipe may keep a lease as a timestamp.
 	ReadsClock bool
+	// UsesTTL is set if the recipe may create a TTL znode.
+	UsesTTL bool
 	// HasBackgroundTasks is set if the recipe starts any. Only a trace that keeps its events shows their errors.
 	HasBackgroundTasks bool
 	// From is the first event to judge. Earlier ones count only as evidence.
