@@ -69,10 +69,12 @@ func (l *Lock) recordReturn(function string, err error) {
 	}
 	a := aside.Aside{Kind: aside.Return, Function: function}
 	if failure, ok := errors.AsType[operationError](err); ok {
+		a.Halts = asUnsupported(err) != nil
 		if failure.error != ErrGaveUp {
 			a.Text = failure.Error()
 		}
 	} else if err != nil {
+		a.Halts = true
 		a.Text = err.Error()
 		if located, ok := errors.AsType[*mistake.Error](l.recipe.haltReason(err)); ok {
 			a.Text = located.Message()

@@ -3,6 +3,7 @@ package board
 import (
 	"slices"
 
+	"lockstep/internal/aside"
 	"lockstep/internal/brief"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -52,8 +53,8 @@ func (l *logger) sayRequest(key string, client, server trace.Node, m *trace.Msg,
 }
 
 // sayError returns a sentence about the error with which a client's function fails, or with which the client stops.
-func (l *logger) sayError(key string, n trace.Node, function, err string) sentence {
-	s := l.say(key, n, "function", function, "error", brief.Error(err)).about(function, err)
+func (l *logger) sayError(key string, n trace.Node, end aside.Aside) sentence {
+	s := l.say(key, n, "function", end.Function, "error", brief.Returned(end)).about(end.Function, end.Text)
 	s.reportsError = true
 	return s
 }

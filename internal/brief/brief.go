@@ -4,6 +4,7 @@ package brief
 import (
 	"strings"
 
+	"lockstep/internal/aside"
 	"lockstep/internal/i18n"
 	"lockstep/trace/story"
 )
@@ -37,7 +38,20 @@ func FirstLine(text string) string {
 	return line
 }
 
-// Error returns an English error message in the display language, short and without a final period.
-func Error(english string) string {
-	return strings.TrimRight(Text(i18n.Reason(english)), ".。")
+// Error returns the reason for a failure in the display language, short and without a final period; see [i18n.Reason].
+func Error(english string) string { return clause(i18n.Reason(english)) }
+
+// Diagnostic is like [Error] for a text that no user has written, such as a recipe's runtime error.
+func Diagnostic(english string) string { return clause(i18n.Diagnostic(english)) }
+
+// Returned returns the error with which a recipe's function has ended, in the form of [Error].
+func Returned(a aside.Aside) string {
+	if a.Halts {
+		return Diagnostic(a.Text)
+	}
+	return Error(a.Text)
+}
+
+func clause(text string) string {
+	return strings.TrimRight(Text(text), ".。")
 }

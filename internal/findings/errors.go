@@ -52,6 +52,7 @@ func (j *judge) withRuntimeError(jobErrors []Finding) []Finding {
 	}
 	f := j.violation(RuntimeError, j.last)
 	f.Text = j.RecipeError
+	f.Halts = true
 	if n := len(jobErrors); n > 0 && jobErrors[n-1].Event == j.last {
 		f.Clients = jobErrors[n-1].Clients
 		f.During = jobErrors[n-1].During
@@ -197,6 +198,7 @@ func (j *judge) backgroundError() []Finding {
 		}
 		f := j.violation(Error, event, client)
 		f.Text = a.Text
+		f.Halts = a.Text == j.RecipeError
 		f.InBackground = true
 		return []Finding{f}
 	}

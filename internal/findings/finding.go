@@ -77,6 +77,7 @@ type Finding struct {
 	// InBackground is set for the error of a background task, and for a leak of a lock that releases in the background.
 	InBackground bool `json:"in_background,omitempty"`
 
+	Halts    bool            `json:"-"` // Text is the runtime error that stopped the run
 	During   trace.ProcPhase `json:"-"` // the phase that an error ended
 	Obstacle status.Obstacle `json:"-"`
 }

@@ -26,9 +26,6 @@ var positionPrefix = regexp.MustCompile(`^((?:[^":]|:[^" ])+?)(:\d+:\d+: )`)
 // ErrorText returns the text of an error in the display language; see [Diagnostic].
 func ErrorText(err error) string { return Diagnostic(err.Error()) }
 
-// Reason translates the stored reason why a job failed or gave up. That is a recipe's own text, or an error.
-func Reason(english string) string { return Diagnostic(Text(english)) }
-
 // Observed formats what a failed expectation got. That is the value of an expression, which is kept, or the text of an error.
 func Observed(got any) string {
 	text := fmt.Sprint(got)

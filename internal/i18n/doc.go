@@ -64,7 +64,7 @@
 //   - To display a message, call msg.T at display time, and never in a package-level variable.
 //   - To store a message in an event or result, call msg.English().T, and list its key in stored_text.go.
 //   - Write an error in English in the Go source, as a whole clause, and quote the user's text in it. To display it,
-//     call [ErrorText]. To display the stored reason of a failure, call [Reason].
+//     call [ErrorText]. To display the stored reason of a failure, call [Reason], and list a new one in reason.go.
 //   - To join sentences or list items, call [JoinSentences], [JoinClauses] or [JoinItems].
 //   - To estimate reading time, call [WordCount].
 //   - To pad or wrap text, use package internal/cells.

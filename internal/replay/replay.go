@@ -91,5 +91,5 @@ func describeFailure(err error) string {
 	if inRecipe, ok := errors.AsType[*mistake.Error](err); ok {
 		err = inRecipe // without the client and the time, which differ between runs
 	}
-	return messages.T("failure", "error", brief.Error(exercise.ErrorMessage(err)))
+	return messages.T("failure", "error", brief.Diagnostic(exercise.ErrorMessage(err)))
 }

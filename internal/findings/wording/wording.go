@@ -24,8 +24,15 @@ func Sentence(t *trace.Trace, f findings.Finding) string {
 		others = f.Clients[1:]
 	}
 	return messages.T(string(f.Kind)+variant(f), "client", f.Client(), "clients", i18n.List(f.Clients), "others", i18n.List(others),
-		"resource", f.Resource, "path", f.Path, "text", f.Text, "error", i18n.Reason(f.Text),
+		"resource", f.Resource, "path", f.Path, "text", f.Text, "error", errorText(f),
 		"operation", story.Operation(f.Text), "amount", f.Amount, "token", story.Token(f.Token), "other_token", story.Token(f.OtherToken))
+}
+
+func errorText(f findings.Finding) string {
+	if f.Halts {
+		return i18n.Diagnostic(f.Text)
+	}
+	return i18n.Reason(f.Text)
 }
 
 func variant(f findings.Finding) string {

@@ -94,7 +94,7 @@ func failures(report *findings.Report) (all []Outcome) {
 		}
 		i := slices.IndexFunc(all, func(o Outcome) bool { return o.Text == f.Text })
 		if i < 0 {
-			all = append(all, Outcome{Kind: Failed, Clients: slices.Clone(f.Clients), Text: f.Text})
+			all = append(all, Outcome{Kind: Failed, Clients: slices.Clone(f.Clients), Text: f.Text, Halts: f.Halts})
 		} else if !slices.Contains(all[i].Clients, f.Client()) {
 			all[i].Clients = append(all[i].Clients, f.Client())
 		}

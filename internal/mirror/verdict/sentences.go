@@ -114,7 +114,7 @@ func (o *Outcome) clause() string {
 	case o.Kind == Leftover:
 		return messages.T("outcome.leftover", "client", clients, "path", o.Text)
 	case o.Kind == Failed:
-		return messages.T("outcome.failed", "clients", clients, "reason", i18n.Reason(o.Text))
+		return messages.T("outcome.failed", "clients", clients, "reason", o.errorText())
 	case o.Kind == Waiting:
 		return messages.N("outcome.waiting", n, "clients", clients)
 	case o.Kind == Lockless:
@@ -189,4 +189,11 @@ func (d *Difference) sentence(server string) string {
 		return messages.T("difference.sweep", args...)
 	}
 	return messages.T("difference.state", args...)
+}
+
+func (o Outcome) errorText() string {
+	if o.Halts {
+		return i18n.Diagnostic(o.Text)
+	}
+	return i18n.Reason(o.Text)
 }

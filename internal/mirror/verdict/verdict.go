@@ -66,6 +66,8 @@ type Outcome struct {
 	Clients []string    `json:"clients,omitempty"`
 	Text    string      `json:"text,omitempty"`
 
+	// Halts is set if the Text of a Failed outcome is the runtime error that stopped the run.
+	Halts bool `json:"halts,omitempty"`
 	// Watches holds the server's state for each client of a Stuck outcome.
 	Watches []Watch `json:"watches,omitempty"`
 	// Idle lists the clients of a Stuck outcome's run that have not started, or that await an order of the script.
