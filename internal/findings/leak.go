@@ -37,6 +37,21 @@ func (j *judge) leak() []Finding {
 	return []Finding{f}
 }
 
+// UnpromisedLeak finds a znode that outlives its owner's release in a run that does not promise [Promises.Cleanup]. Such a
+// run can go well only because each job closes its session. The finding is not part of a [Report], and so decides no grade.
+func UnpromisedLeak(t *trace.Trace, hasBackgroundTasks bool) (Finding, bool) {
+	mayDeleteLater := hasBackgroundTasks && t.Head().Counts.Failed[trace.Delete] == 0
+	if !t.Kept() || mayDeleteLater {
+		return Finding{}, false
+	}
+	r := releases{history.Read(t)}
+	a, z := r.leftZnode(0)
+	if z == nil || r.releasesInBackground() || r.leavesHarmlessZnodes() || r.hasFailedRelease(a) {
+		return Finding{}, false
+	}
+	return Finding{Kind: Leak, Status: Violation, Event: a.ReleaseEnd, Clients: []string{t.Name(a.Client)}, Path: z.Path}, true
+}
+
 // releases answers questions about what the releases of a run did to their znodes.
 type releases struct{ *history.Run }
 
@@ -63,6 +78,21 @@ func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool
 	return slices.ContainsFunc(r.Acquisitions, func(a *lockznode.Attempt) bool {
 		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
 	})
+}
+
+// leavesHarmlessZnodes reports whether any released znode has been passed. The last holder of such a lock leaves a znode too,
+// but no client comes after it to show that it is harmless.
+func (r releases) leavesHarmlessZnodes() bool {
+	return slices.ContainsFunc(r.Attempts, func(a *lockznode.Attempt) bool {
+		isPassed := func(z *lockznode.Znode) bool { return r.isPassed(a, z) }
+		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isPassed)
+	})
+}
+
+// hasFailedRelease reports whether a release ended with a crash or an error, instead of returning.
+func (r releases) hasFailedRelease(a *lockznode.Attempt) bool {
+	end := r.Event(a.ReleaseEnd)
+	return end.Kind != trace.Phase || end.Text != ""
 }
 
 // isMarkedAsFree reports whether a release left its znode on purpose, and wrote data instead. A lock that usually deletes its znode
