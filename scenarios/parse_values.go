@@ -49,6 +49,7 @@ func (b *binder) formula(p exprSource, in expression.Scope) (*expression.Formula
 	case exprErr == nil:
 		if !b.inUntakenBranch && b.plan != nil {
 			b.plan.formulas = append(b.plan.formulas, placedFormula{f, p.node.Pos})
+			b.checkComparedNames(p, f)
 		}
 		return f, true
 	case exprErr == expression.ErrMissing:

@@ -109,3 +109,36 @@ func TestWarningsForChangedValues(t *testing.T) {
 		}
 	}
 }
+
+func TestWarningsForUnknownNames(t *testing.T) {
+	for line, want := range map[string]string{
+		`always: [c2.phase != "holds"]`:                  `1:22: warning: no phase is called "holds" (did you mean "holding"?)`,
+		`always: ['all([c1, c2], .phase != "waiting")']`: `no phase is called "waiting"; expected "not started", `,
+		`always: ['c1.phase not in ["done", "Failed"]']`: `(did you mean "failed"?)`,
+		`always: ['"held" in [c1.phase, c2.phase]']`:     `no phase is called "held"`,
+		`expect: [c1.view != "expird"]`:                  `no session state is called "expird" (did you mean "expired"?)`,
+		`expect: ['not ("C1" in holders)']`:              `no client is called "C1" (did you mean "c1"?)`,
+		`expect: ['acquired != ["c2", "c3"]']`:           `no client is called "c3"; expected "c1" or "c2"`,
+		`expect: ['acquired[0] != "a"']`:                 `no client is called "a"`,
+		`expect: ['last(acquired[1:]) != "a"']`:          `no client is called "a"`,
+		`expect: ['none(waiting, # == "a")']`:            `no client is called "a"`,
+
+		`expect: ['c1.phase in ["running", "not started"]']`: "",
+		`expect: ['c1.phase startsWith "hold"']`:             "",
+		`expect: ['"c2" in holders']`:                        "",
+		`expect: ['"c1!" in map(holders, # + "!")']`:         "",
+		`expect: ['any(["a"], # == "a")']`:                   "",
+	} {
+		p := mustBind(t, mustParse(t, line+"\nlock: queue\nprocesses: 2\nscript: [start: all]\n"), nil)
+		if got := p.Warnings(); (len(got) == 0) != (want == "") || !strings.Contains(fmt.Sprint(got), want) {
+			t.Errorf("%s: got %v, want %q", line, got, want)
+		}
+	}
+}
+
+func TestNoWarningForClientThatParameterAdds(t *testing.T) {
+	const source = "params: {n: 2}\nlock: queue\nprocesses: = n\nscript: [start: all]\nexpect: ['\"c3\" not in holders']\n"
+	if got := mustBind(t, mustParse(t, source), nil).Warnings(); len(got) > 0 {
+		t.Error(got)
+	}
+}
