@@ -34,7 +34,7 @@ func (a arguments) rest() starlark.Tuple { return a.positional[min(a.numFixed, l
 func (b *builtin) bind(args starlark.Tuple, kwargs []starlark.Tuple) (a arguments, err error) {
 	a = arguments{args, &b.positionalBinding}
 	if len(args) > a.numFixed && b.variadic < 0 && !b.forwardsArgs {
-		return a, b.usageError("too many arguments in call to " + b.name)
+		return a, b.extraArgument(args[a.numFixed])
 	}
 	used := max(b.minArgs, min(len(args), a.numFixed))
 	if len(kwargs) > 0 {

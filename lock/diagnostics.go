@@ -142,6 +142,9 @@ var interpreterHints = []interpreterRule{
 	{regexp.MustCompile(`^int: invalid literal with base 10: \S*\D\d{10}$`), "starlark.digits"},
 	{regexp.MustCompile(` does not associate with `), "starlark.chain"},
 	{regexp.MustCompile(`^got (string|NoneType) in sequence assignment`), "starlark.unpack"},
+	{regexp.MustCompile(`^invalid operation: mode [|+&] mode$`), sequentialHint},
+	{regexp.MustCompile(`\b(got|of type|operand|operation:?) function\b|\bfunction value is not iterable$`), "starlark.uncalled"},
+	{regexp.MustCompile(`^invalid operation: .* function$|\bfunction .*not implemented$`), "starlark.uncalled"},
 }
 
 // interpreterRewordings pairs patterns of the interpreter's messages that would mislead with the keys of replacements.
@@ -168,13 +171,29 @@ func withOperands(err error, x, y starlark.Value) error {
 	return diagnosticf("%s; %s", interpreterDiagnostic(err.Error()).found, operands)
 }
 
+// barePhrase matches the interpreter's errors that repeat several words of the recipe's own text without quotes. Such words
+// would be taken for a part of the error, and translated. The second group is that text.
+var barePhrase = regexp.MustCompile(`^(int: invalid literal with base \d+: |invalid float literal: )(.* .*)()$`)
+
+// bareKeyword is like barePhrase for a field of a format string.
+var bareKeyword = regexp.MustCompile(`^(format: keyword )(.* .*)( not found)$`)
+
+func quoteOwnText(text string) string {
+	for _, pattern := range []*regexp.Regexp{barePhrase, bareKeyword} {
+		if parts := pattern.FindStringSubmatch(text); parts != nil {
+			return parts[1] + quote(parts[2]) + parts[3]
+		}
+	}
+	return text
+}
+
 // interpreterDiagnostic converts an interpreter message into a diagnostic, with advice if there is any.
 func interpreterDiagnostic(text string) *diagnostic {
 	if strings.HasPrefix(text, "Starlark computation cancelled") {
 		return errStepLimit
 	}
 	if operation, ok := strings.CutPrefix(text, "unknown binary op: "); ok {
-		return diagnosticf("invalid operation: %s", operation)
+		text = fmt.Sprintf("invalid operation: %s", operation)
 	}
 	if local := earlyLocal.FindStringSubmatch(text); local != nil && isPredeclaredName(local[1]) {
 		return diagnosticf("%s; %s", text, messages.English().T("starlark.hidden", "name", local[1]))
@@ -189,5 +208,5 @@ func interpreterDiagnostic(text string) *diagnostic {
 			return diagnosticf("%s; %s", text, hintFor(h.key))
 		}
 	}
-	return diagnosticf("%s", text)
+	return diagnosticf("%s", quoteOwnText(text))
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -78,6 +79,18 @@ func TestCatchNamedErrors(t *testing.T) {
 	for _, code := range []string{`attempt(children, "x")`, `catch("NotEmpty", children, "x")`, `catch("NoNode", fail, "NoNode")`} {
 		if got := evaluate(t, "zookeeper", code); got != "NoNode" {
 			t.Errorf("%s: got %s, want acquire to fail", code, got)
+		}
+	}
+}
+
+func TestErrorsKeepOwnTextInTranslation(t *testing.T) {
+	defer i18n.Use("zh")()
+	const own = "bad state; expected 1, got 2"
+	for _, code := range []string{`int("%s")`, `float("%s")`, `"{%s}".format(a = 1)`, `wait("%s, and then a long tail")`} {
+		recipe := "def acquire(my):\n    " + fmt.Sprintf(code, own) + "\ndef release(my):\n    pass"
+		message, _, _ := strings.Cut(runRecipe(t, recipe, "start: c1, wait: 1s"), "\n")
+		if got := i18n.Diagnostic(message); !strings.Contains(got, own) {
+			t.Errorf("%s: got %s", code, got)
 		}
 	}
 }

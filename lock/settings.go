@@ -70,6 +70,9 @@ func (m *module) configure(r *Recipe) error {
 	}
 	m.checkModes(r)
 	isLock := m.globals["acquire"] != nil || m.globals["release"] != nil || len(r.RunnableFuncs()) == 0
+	if isLock {
+		r.warnings = append(r.warnings, m.misspellingWarnings()...)
+	}
 	for _, p := range entryPoints {
 		if m.globals[p.name] == nil && p.required && isLock {
 			return errorList(m.missingEntryPoint(r, p.name))

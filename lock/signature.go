@@ -38,7 +38,7 @@ type builtinDef struct {
 }
 
 func (b *builtin) String() string        { return b.name }
-func (*builtin) Type() string            { return "word" }
+func (*builtin) Type() string            { return "function" }
 func (*builtin) Freeze()                 {}
 func (*builtin) Truth() starlark.Bool    { return true }
 func (b *builtin) Hash() (uint32, error) { return starlark.String(b.name).Hash() }
@@ -211,6 +211,15 @@ func (b *builtin) unexpectedKeyword(name string) *diagnostic {
 	return b.usageError(found)
 }
 
+// extraArgument returns the diagnostic for a positional argument after the last parameter. v is nil if it is unknown.
+func (b *builtin) extraArgument(v starlark.Value) *diagnostic {
+	found := "too many arguments in call to " + b.name
+	if hint := hintFor(b.hintPrefix + b.name + ".watch"); hint != "" && v == starlark.True { // as in Java's exists(path, true)
+		return diagnosticf("%s; %s", found, hint)
+	}
+	return b.usageError(found)
+}
+
 // checkArgument returns an error if v is not valid for parameter i. A nil v means that the argument was omitted.
 func (b *builtin) checkArgument(i int, v starlark.Value) error {
 	p := &b.params[i]
@@ -247,6 +256,12 @@ func (b *builtin) argumentHint(p *param, v starlark.Value) string {
 	if p.name == "function" {
 		return hintFor("argument.called")
 	}
+	if p.name == "source" && isNumber(v) {
+		return messages.English().T("argument.timeout", "value", describeValue(v))
+	}
+	if hint := hintFor("argument." + p.name + "." + v.Type()); hint != "" {
+		return hint
+	}
 	if b.hintPrefix == "" {
 		return ""
 	}
@@ -260,13 +275,20 @@ func describeValue(v starlark.Value) string {
 		return "the function " + v.Name()
 	case statValue:
 		return "a stat"
-	case starlark.String, starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode, lostReply:
-		if text := []rune(v.String()); len(text) > 40 {
-			return string(text[:40]) + "…"
-		}
-		return v.String()
+	case starlark.String: // the closing quote stays, because only a whole quotation is safe from translation
+		return starlark.String(shortenValue(string(v))).String()
+	case starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode, lostReply:
+		return shortenValue(v.String())
 	}
 	return "a " + v.Type()
+}
+
+func shortenValue(text string) string {
+	const maxLength = 40
+	if characters := []rune(text); len(characters) > maxLength {
+		return string(characters[:maxLength]) + "…"
+	}
+	return text
 }
 
 // checkCall statically checks a call of the built-in, including the values of its constant arguments, and passes each
@@ -296,7 +318,7 @@ func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, 
 			report(syntax.Start(a), f)
 			return
 		case p < 0:
-			report(syntax.Start(a), b.usageError("too many arguments in call to "+b.name))
+			report(syntax.Start(a), b.extraArgument(m.constantValue(v)))
 			return
 		}
 		given[b.params[p].name] = v

@@ -65,6 +65,12 @@ func nearestMode(name string) string {
 	return ""
 }
 
+// sequentialHint is the key of the advice for code that treats "sequential" as a flag.
+const sequentialHint = "zookeeper.argument.create.sequential"
+
+// sequentialFlag matches the names of that flag in the ZooKeeper paper and in the C and Go clients.
+var sequentialFlag = regexp.MustCompile(`^(ZOO_|Flag)?(SEQ|SEQUEN[A-Z]+|Sequence|[Ss]equential)$`)
+
 // undefinedName returns the diagnostic for an undefined name. The diagnostic gives advice if there is any, or suggests
 // a similar name from the given list.
 func (m *module) undefinedName(name string, at syntax.Position, names []string) *diagnostic {
@@ -95,6 +101,9 @@ func (m *module) undefinedName(name string, at syntax.Position, names []string) 
 	d.suggestion = m.listedName(mistake.Nearest(name, names))
 	if d.suggestion == "" && m.service == ZooKeeper {
 		d.suggestion = nearestMode(name)
+	}
+	if d.suggestion == "" && m.service == ZooKeeper && sequentialFlag.MatchString(name) {
+		return diagnosticf("undefined: %s; %s", name, hintFor(sequentialHint))
 	}
 	isWeakSuggestion := d.suggestion == "" || len(name) <= 2 || predeclared[m.service].Has(d.suggestion)
 	if hint := m.receiverHint(name); hint != "" && isWeakSuggestion {

@@ -13,7 +13,10 @@ import (
 // zkCliOptions matches the options with which zkCli's create command selects a mode, at the start of a text.
 var zkCliOptions = regexp.MustCompile(`^(-[es]{1,2}( +|$))+`)
 
-// optionWarnings warns about a call such as create("-e", "lock"), which follows the syntax of the shell.
+// quotedFlags matches a text that consists of the flags of create, such as "EPHEMERAL|SEQUENTIAL".
+var quotedFlags = regexp.MustCompile(`(?i)^((ephemeral|persistent|sequential|sequence)[-_|+, ]*)+$`)
+
+// optionWarnings warns about a call that gives its mode as text, such as create("-e", "lock") in the syntax of the shell.
 func (m *module) optionWarnings(call *syntax.CallExpr) []*mistake.Error {
 	args := m.argumentsOf(call, "create")
 	if m.service != ZooKeeper || args == nil {
@@ -21,6 +24,9 @@ func (m *module) optionWarnings(call *syntax.CallExpr) []*mistake.Error {
 	}
 	first, _ := m.constantValue(args["name"]).(starlark.String)
 	second, _ := m.constantValue(args["mode"]).(starlark.String)
+	if quotedFlags.MatchString(string(second)) && args["ephemeral"] == nil && args["sequence"] == nil {
+		return []*mistake.Error{m.warningAt(syntax.Start(args["mode"]), "warning.quoted-flags")}
+	}
 	for _, text := range []string{string(first), string(second)} {
 		options := strings.TrimSpace(zkCliOptions.FindString(text))
 		if options == "" {

@@ -16,6 +16,8 @@ var expressionRules = []rule{
 	newRule("not", `!\s*()[\w(]`, rewriteNot),
 	newRule("increment", `^([\w.]+)\s*(\+\+|--);?$`, func(m match) bool { return m.replaceAll(m.group(1).text + " " + m.group(2).text[:1] + "= 1") }),
 	newRule("constant", `\b(null|nil|true|false)\b`, library(rewriteConstant)),
+	newRule("flags", `\[`+flagPair+`\]`, joinFlags),
+	newRule("flags", flagPair, joinFlags),
 	newRule("mode", `\b(\w+)(?:\.\w+)*\.((?:PERSISTENT|EPHEMERAL)(?:_SEQUENTIAL)?|CONTAINER)\b`, library(removeModePrefix)),
 	newRule("power", `\*\*=?`, rewritePower),
 	newRule("generator", `\bfor\b`, rewriteGenerator),
@@ -103,7 +105,8 @@ func inPlace(function string) func(match) bool {
 	return func(m match) bool {
 		args, end, ok := m.arguments()
 		list := m.group(1).text
-		return ok && list != "my" && end == len(m.text) &&
+		isFunction := list == "children" && !m.file.defines(list) // the call is missing, which its own error says
+		return ok && list != "my" && !isFunction && end == len(m.text) &&
 			m.replace(m.groups[2], end, list+" = "+function+"("+strings.Join(append([]string{list}, args.items()...), ", ")+")")
 	}
 }

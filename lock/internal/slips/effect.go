@@ -68,10 +68,14 @@ func (c *checker) dataOperands(n syntax.Node) []syntax.Expr {
 	switch n := n.(type) {
 	case *syntax.ForStmt:
 		return []syntax.Expr{n.X}
+	case *syntax.ForClause:
+		return []syntax.Expr{n.X}
 	case *syntax.IndexExpr:
 		return []syntax.Expr{n.X}
+	case *syntax.SliceExpr:
+		return []syntax.Expr{n.X}
 	case *syntax.BinaryExpr:
-		if slices.Contains([]syntax.Token{syntax.PLUS, syntax.PERCENT, syntax.IN, syntax.NOT_IN}, n.Op) {
+		if slices.Contains([]syntax.Token{syntax.PLUS, syntax.MINUS, syntax.PERCENT, syntax.IN, syntax.NOT_IN}, n.Op) {
 			return []syntax.Expr{n.X, n.Y}
 		}
 	case *syntax.CallExpr:
