@@ -9,7 +9,8 @@ import (
 // These runs have the sentences of a result that few others have.
 func TestPrintedResultsAreTrue(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range []string{"election", "redlock-slow", "controller-epoch", "foreign-child", "finale", "testdata/cases/impatient.yaml"} {
+	for _, lesson := range []string{"election", "redlock-slow", "controller-epoch", "foreign-child", "finale", "testdata/cases/impatient.yaml",
+		"testdata/scenarios/empty-release.yaml"} {
 		t.Run(lesson, func(t *testing.T) {
 			rec := recordLesson(t, lesson)
 			d := show(rec, "")

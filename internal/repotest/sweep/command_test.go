@@ -102,7 +102,7 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
 	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
-		msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r)}
+		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r)}
 	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}

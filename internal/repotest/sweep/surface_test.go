@@ -107,7 +107,8 @@ var sweptMessages = map[string]string{"branch": "*", "scene": "*", "situation": 
 var exemptions = []struct{ reason, keys string }{
 	{"It quotes the scenario or its expectations, and must equal a line of ownText.",
 		`summary/end.definition summary/end.hint summary/end.other summary/end.some.w summary/end.stopped
-		run/question run/passed run/failed run/next.* run/compare run/source run/unchecked run/unmet run/stopped run/survived`},
+		run/question run/passed run/failed run/next.* run/compare run/source run/unchecked run/unmet run/stopped run/survived
+		run/leak.check`},
 	{"It fills a placeholder, which the rule of the enclosing message checks.",
 		`branch/when.* branch/lock branch/clients branch/request* scene/clients scene/name.* situation/lock* summary/past.clients`},
 	{"It names a shape of the picture. checkPicture checks the shapes, and TestViewsAgree the labels of the clients.",
