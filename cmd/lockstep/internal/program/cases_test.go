@@ -95,6 +95,24 @@ func TestSubtleCases(t *testing.T) {
 	}
 }
 
+func TestBlockedCallbackHasNoLesson(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	o := caseOptions(t, "callback-election")
+	o.Budget = new(check.Budget)
+	o.Runs = 4
+	o.Patience = 3 * time.Second
+	out := mustCheck(t, o)
+	if out.Finding == nil {
+		t.Fatalf("got %s, want a failure", out.Verdict())
+	}
+	for _, f := range out.Findings {
+		if f.Example() != "" || f.Chapter() != 0 || !strings.Contains(fmt.Sprint(f.Explanation()), "no callback blocks") {
+			t.Errorf("got %q with the example %q and chapter %d", f.Explanation(), f.Example(), f.Chapter())
+		}
+	}
+}
+
 // manualElection builds the election that the manual shows for a language, and returns its command.
 func manualElection(t *testing.T, language string) []string {
 	manual, err := os.ReadFile("../../../../docs/programs.md")

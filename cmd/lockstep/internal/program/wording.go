@@ -53,7 +53,8 @@ func explainReason(r judge.Reason) string {
 		"time", r.Time.Truncate(time.Second))
 }
 
-// topics gives the lesson and the chapter that teach each symptom with a known cause.
+// topics gives the lesson and the chapter that teach each symptom with a known cause. A lost wakeup has none,
+// because its cause lies in the program's threads, which the course does not cover.
 var topics = map[judge.Symptom]struct{ lesson, chapter string }{
 	judge.Misordered:    {"sorted-by-name", "queue"},
 	judge.NoRecheck:     {"predecessor-died", "races"},
@@ -65,7 +66,6 @@ var topics = map[judge.Symptom]struct{ lesson, chapter string }{
 	judge.SelfWait:      {"", "queue"},
 	judge.Persistent:    {"crash-persistent", "crash"},
 	judge.MissedWatch:   {"gone-before-watch", "races"},
-	judge.LostWakeup:    {"queue", "races"},
 }
 
 var triggerTable = []struct {
