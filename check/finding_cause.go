@@ -28,7 +28,12 @@ func (f *Finding) diagnose(c cause.Cause) *cause.Diagnosis {
 	if !c.IsKnown() {
 		return nil
 	}
-	return &cause.Diagnosis{Cause: c, Source: quote(f.Run.Plan.Recipe, c.Line), Remarks: f.remarks()}
+	return &cause.Diagnosis{
+		Cause:   c,
+		Naming:  fromtrace.NamingOf(f.Run.Trace, c),
+		Source:  quote(f.Run.Plan.Recipe, c.Line),
+		Remarks: f.remarks(),
+	}
 }
 
 // quote returns a line of a recipe's main file, or the zero value for the line 0.
@@ -79,11 +84,13 @@ func (f *Finding) failureKind() (findings.Kind, bool) {
 	return kind, ok
 }
 
-// hasWrongSettings reports whether the holders may exceed the permits only because the recipe declares half of a semaphore.
-// Its code is then not at fault.
+// hasWrongSettings reports whether the holders may exceed the permits only because the recipe declares half of a semaphore,
+// or has modes but no permits for them to share. Its code may then be right.
 func (f *Finding) hasWrongSettings() bool {
 	r := f.Run.Plan.Recipe
-	return f.What == TooManyHolders && r.Places > 1 != r.Defines("share")
+	hasPermits := r.Places > 1
+	lacksPermits := !hasPermits && len(r.Modes()) > 0
+	return f.What == TooManyHolders && (hasPermits != r.Defines("share") || lacksPermits)
 }
 
 // isAboutFencing reports whether the recipe, or the solution of its exercise, stores a fencing token.

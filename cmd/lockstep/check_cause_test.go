@@ -2,9 +2,7 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -13,12 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/goccy/go-yaml"
-
 	"lockstep/check"
 	"lockstep/internal/cause"
 	"lockstep/internal/repotest/tier"
-	"lockstep/scenarios"
 )
 
 const causesDir = "testdata/causes"
@@ -66,6 +61,12 @@ var kindOfSample = map[string]cause.Kind{
 	"steals.star":               cause.DeletesInAcquire,
 	"held-flag.star":            cause.StaleState,
 	"timeout-leaves-znode.star": cause.NoCleanup,
+
+	"missed-event-then-timeout.star": cause.LateChildWatch,
+	"fix-retry-after.star":           cause.RepeatedDelete,
+	"sem-no-recheck.star":            cause.NoRecheck,
+	"sem-persistent-queue.star":      cause.Persistent,
+	"sem-stale-slot.star":            cause.StaleState,
 }
 
 func TestCausesOfSamples(t *testing.T) {
@@ -96,107 +97,6 @@ func TestCausesOfSamples(t *testing.T) {
 	}
 }
 
-// A fixCase is an entry of FIXES.yaml.
-type fixCase struct {
-	Kind        cause.Kind
-	Lock        string
-	Edits, Both []string
-	Flags, Line string
-	Exercise    string
-	Job, World  string
-	Verdict     check.Status
-}
-
-func readFixCases(t *testing.T) (locks map[string]string, cases []fixCase) {
-	file, err := os.Open(filepath.Join(causesDir, "FIXES.yaml"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer file.Close()
-	var all struct {
-		Locks map[string]string
-		Cases []fixCase
-	}
-	if err := yaml.NewDecoder(file, yaml.Strict()).Decode(&all); err != nil {
-		t.Fatal(err)
-	}
-	return all.Locks, all.Cases
-}
-
-func applyEdits(t *testing.T, text string, edits []string) string {
-	t.Helper()
-	for pair := range slices.Chunk(edits, 2) {
-		if n := strings.Count(text, pair[0]); n != 1 {
-			t.Fatalf("%q occurs %d times in\n%s", pair[0], n, text)
-		}
-		text = strings.Replace(text, pair[0], pair[1], 1)
-	}
-	return text
-}
-
-// judge checks a lock as the case specifies. It returns the cause, and whether the lock has no bug.
-func (c *fixCase) judge(t *testing.T, recipe string) (found *cause.Report, passes bool) {
-	t.Helper()
-	dir := t.TempDir()
-	write := func(name, text string) string {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		return filepath.Join(dir, name)
-	}
-	file := write("mine.star", recipe)
-	if c.Exercise != "" {
-		grade := checkJSON[struct{ Answers []grade }](t, "--exercise", c.Exercise, file).Answers[0]
-		return grade.Cause, grade.Grade == "right"
-	}
-	if c.Job != "" || c.World != "" {
-		scenario := "title: T\nprocesses: 2\nlock: mine.star\nscript: [start: all]\n"
-		for _, entry := range [][2]string{{"job", c.Job}, {"world", c.World}} {
-			if entry[1] != "" {
-				scenario += fmt.Sprintf("%s: %s\n", entry[0], entry[1])
-			}
-		}
-		file = write("mine.yaml", scenario)
-	}
-	report := checkJSON[check.Report](t, append([]string{file, "--runs", "5"}, strings.Fields(c.Flags)...)...)
-	return report.Cause, report.Verdict == string(cmp.Or(c.Verdict, check.Pass))
-}
-
-// TestFixes gives a lock one bug, requires its cause and line, and requires that the lock passes with the advised fix.
-func TestFixes(t *testing.T) {
-	tier.Slow(t)
-	locks, cases := readFixCases(t)
-	for _, c := range cases {
-		t.Run(string(c.Kind)+"/"+c.Lock, func(t *testing.T) {
-			t.Parallel()
-			fixed := applyEdits(t, locks[c.Lock], c.Both)
-			broken := applyEdits(t, fixed, c.Edits)
-			if got, _ := c.judge(t, broken); got == nil || got.Kind != c.Kind || !strings.Contains(got.Code, c.Line) {
-				t.Errorf("got %+v, want %s at %q for\n%s", got, c.Kind, c.Line, broken)
-			}
-			if got, passes := c.judge(t, fixed); !passes || got != nil {
-				t.Errorf("with the fix, the lock does not pass, and has the cause %+v", got)
-			}
-		})
-	}
-}
-
-func TestEveryFixAndLessonIsTested(t *testing.T) {
-	_, cases := readFixCases(t)
-	for _, kind := range cause.Kinds() {
-		hasCase := slices.ContainsFunc(cases, func(c fixCase) bool { return c.Kind == kind })
-		if kind.EnglishFix() != "" && !hasCase {
-			t.Errorf("FIXES.yaml has no case for the fix of %s", kind)
-		}
-		if (cause.Cause{Kind: kind}).English() == "" {
-			t.Errorf("%s has no message", kind)
-		}
-		if lesson := kind.Lesson(); lesson != "" && !slices.Contains(scenarios.Names(), lesson) {
-			t.Errorf("%s names the unknown lesson %s", kind, lesson)
-		}
-	}
-}
-
 func TestReportEndsWithTheCause(t *testing.T) {
 	got := string(runCheck(t, filepath.Join(causesDir, "timeout-leaves-znode.star")))
 	want := `its acquire times out.
@@ -204,8 +104,7 @@ func TestReportEndsWithTheCause(t *testing.T) {
 Cause:  c2 gave up and left _c_c2#1-lock-1 behind. Its session is still open, so
         the znode blocks the other clients.
         timeout-leaves-znode.star:11    fail("timeout")
-Fix:    Define give_up(my), and delete the znode there. It runs whenever acquire
-        fails.
+Fix:    Delete the znode in give_up(my), which runs whenever acquire fails.
 Lesson: ` + invocation() + ` play given-up
 `
 	if !strings.Contains(got, want) {
@@ -237,10 +136,27 @@ func TestSymptomsWithoutACause(t *testing.T) {
 		"redis-naive",
 		cases + "livelock-wait-timeout.star --clients 2", // the cycle ends just after a client has created its znode
 		cases + "every-waiter-fails.star",                // a waiter reads its own znode, but does not wait for it
+
+		causesDir + "/swept-container.star --rounds 2",        // the name of the parent is right
+		causesDir + "/version-read-late.star",                 // it already passes a version
+		causesDir + "/rw-no-share.star",                       // only its settings are missing
+		causesDir + "/rw-one-prefix.star",                     // the reader is right to pass what looks like another reader
+		causesDir + "/rw-mode-switch.yaml",                    // likewise
+		causesDir + "/downgrade-declared.yaml",                // it is right to delete the znode for writing
+		causesDir + "/upgrade.yaml",                           // a count of holds would admit a writer among readers
+		causesDir + "/sem-counter.star --clients 3 --crash 0", // it is right to delete its guard
 	} {
 		report := checkJSON[check.Report](t, strings.Fields(args)...)
 		if report.Found == "" || report.Cause != nil {
 			t.Errorf("%s: found %q with the cause %+v, want a symptom alone", args, report.Found, report.Cause)
 		}
+	}
+}
+
+// The senior client repeats its create in each lap and ignores NodeExists, but waits only for the other client.
+func TestRepeatedCreateIsNoWait(t *testing.T) {
+	report := checkJSON[check.Report](t, filepath.Join(causesDir, "senior-waits-untimed.star"), "--clients", "2")
+	if report.Cause != nil {
+		t.Errorf("got the cause %+v, want none", report.Cause)
 	}
 }

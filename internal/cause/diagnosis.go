@@ -10,6 +10,7 @@ import (
 // A Diagnosis is a cause with its faulty line, as a report shows it.
 type Diagnosis struct {
 	Cause
+	Naming  Naming // of the znode that the cause concerns
 	Source  Source
 	Remarks string // what a report must still say of the symptom, such as an error; in the display language
 }
@@ -37,12 +38,14 @@ func (d *Diagnosis) Citation() string {
 	return messages.T("line.quoted", "file", d.Source.File, "line", d.Source.Line, "code", brief.Text(d.Source.Code))
 }
 
+func (d *Diagnosis) fix() string { return d.Kind.fix(messages.All(), d.Naming) }
+
 // Advice returns the fix and the name of the lesson in the display language, or "".
 func (d *Diagnosis) Advice() string {
 	if lesson := d.Kind.Lesson(); lesson != "" {
-		return i18n.JoinSentences(d.Kind.Fix(), messages.T("lesson", "name", lesson))
+		return i18n.JoinSentences(d.fix(), messages.T("lesson", "name", lesson))
 	}
-	return d.Kind.Fix()
+	return d.fix()
 }
 
 // A Row is a part of a report, in the display language.
@@ -58,7 +61,7 @@ func (d *Diagnosis) Rows(program string) []Row {
 	if d.Source.Line != 0 {
 		rows = append(rows, Row{Text: d.Source.Quote(), IsVerbatim: true})
 	}
-	if fix := d.Kind.Fix(); fix != "" {
+	if fix := d.fix(); fix != "" {
 		rows = append(rows, Row{Label: messages.T("label.fix"), Text: fix})
 	}
 	if lesson := d.Kind.Lesson(); lesson != "" {
@@ -81,7 +84,7 @@ type Report struct {
 func (d *Diagnosis) Report() *Report {
 	r := d.ReportWithoutFix()
 	if r != nil {
-		r.Fix = d.Kind.EnglishFix()
+		r.Fix = d.Kind.EnglishFix(d.Naming)
 		r.Lesson = d.Kind.Lesson()
 	}
 	return r

@@ -23,6 +23,7 @@
 //  1. Add its [Kind], and its lesson if one teaches it.
 //  2. Return it from the function of its duty.
 //  3. Word cause.KIND and fix.KIND in the message area "cause". The cause must not give the fix away, because an exercise
-//     shows only the cause.
-//  4. Add a case to cmd/lockstep/testdata/causes/FIXES.yaml. The tests require one for each kind that has a fix.
+//     shows only the cause. If the fix is safe only for a unique name, also word fix.KIND.shared; see [Naming].
+//  4. Add a match and a near miss to the tests of this package.
+//  5. Add a case with a queue and one with a shared znode to cmd/lockstep/testdata/causes/FIXES.yaml.
 package cause

@@ -305,10 +305,11 @@ func (a *Acquire) withoutRivalCheck() Cause {
 	return a.blame(NoListing, a.Own[0].Line).about(a.Rivals[0]).with(a.Own[0])
 }
 
-// afterBlindWrite detects a client that has read a znode and then set it, although a rival had set it in between.
+// afterBlindWrite detects a client that has read a znode and then set it without a version, although a rival had set it
+// in between.
 func (a *Acquire) afterBlindWrite() Cause {
 	write, i := a.last(IsRequest)
-	if write.Op != trace.Set || write.Outcome != Succeeded || write.Overwrote == "" {
+	if write.Op != trace.Set || write.Outcome != Succeeded || write.Versioned || write.Overwrote == "" {
 		return Cause{}
 	}
 	if _, read := lastStep(a.Steps[:i], func(s Step) bool { return isRead(s) && s.Path == write.Path }); read < 0 {

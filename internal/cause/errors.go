@@ -45,7 +45,7 @@ func (f *Failure) afterMissing(last Step, c Cause) Cause {
 		c.Kind = DeletedParent
 		c.Znode = trace.Parent(last.Path + "0") // the name of a sequential znode may be only its number
 		c.Other = last.ParentDeleter
-	case isCreate(last) && trace.Parent(last.Path+"0") != f.Root:
+	case isCreate(last) && !last.ParentExisted && trace.Parent(last.Path+"0") != f.Root:
 		c.Kind = NoParent
 		c.Znode = trace.Parent(last.Path + "0")
 	case last.Op == trace.GetChildren && !last.Existed:

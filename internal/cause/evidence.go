@@ -19,6 +19,7 @@ type Step struct {
 	Path       string
 	Watch      bool
 	Sequential bool // it creates a sequential znode
+	Versioned  bool // it succeeds only if the znode has a given version
 
 	Error string // of a request that the server has refused
 
@@ -28,6 +29,7 @@ type Step struct {
 	Children []string // the paths in the reply to a listing, in its order; nil if they are unknown
 
 	Overwrote     string // for a set, the client that had set the znode since this one last read it, or ""
+	ParentExisted bool   // for a create, the parent had been deleted, by a client or by the server
 	ParentDeleter string // for a create, the client that had deleted the parent, or ""
 	Created       string // for a create, the path of the new znode, even if the reply was lost
 

@@ -210,7 +210,10 @@ func (a *Acquire) usesStaleListing() Cause {
 // keepsRejoining detects a client that moves to the back of the queue although it has not run out of time.
 func (a *Acquire) keepsRejoining() Cause {
 	deletion, i := a.last(func(s Step) bool { return IsDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
-	_, created := a.last(func(s Step) bool { return s.Sequential })
+	place := Znode{Path: deletion.Path}
+	_, created := a.last(func(s Step) bool {
+		return s.Sequential && place.IsSequential() && trace.Parent(s.Path+"0") == trace.Parent(place.Path)
+	})
 	if i < 0 || created < i || slices.ContainsFunc(a.Steps, func(s Step) bool { return s.Outcome == TimedOut }) {
 		return Cause{}
 	}

@@ -25,16 +25,3 @@ func (c Cause) format(catalog i18n.Messages, value string) string {
 	return catalog.T(key, "who", c.Client, "other", c.Other, "znode", brief.Name(c.Znode), "path", brief.Text(c.Znode), "own", brief.Name(c.Own),
 		"operation", story.Operation(c.Operation), "value", value, "token", story.Token(c.Token), "other_token", story.Token(c.OtherToken))
 }
-
-// Fix says in the display language how to correct the mistake. It returns "" if no test has confirmed any advice.
-func (k Kind) Fix() string { return k.fix(messages.All()) }
-
-// EnglishFix is like [Kind.Fix] for JSON.
-func (k Kind) EnglishFix() string { return k.fix(messages.English()) }
-
-func (k Kind) fix(catalog i18n.Messages) string {
-	if key := "fix." + string(k); catalog.Has(key) {
-		return catalog.T(key)
-	}
-	return ""
-}

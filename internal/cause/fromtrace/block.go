@@ -49,11 +49,23 @@ func (r *run) isConclusive(c cause.Cause, a cause.Acquire, event int) bool {
 	case cause.MissedTurn, cause.WatchesParent: // while another client holds the lock, that may be the reason
 		return !slices.ContainsFunc(r.StateAfter(event).Holders(), func(n trace.Node) bool { return r.name(n) != c.Client })
 	case cause.WaitsForItself: // a client may also just have created its znode, or be checking that it still exists
-		return slices.ContainsFunc(a.LastRound(), func(s cause.Step) bool {
-			return s.Path == c.Znode && (s.Watch || s.Outcome == cause.Taken)
-		})
+		return isStoppedBy(a, c.Znode)
+	case cause.NotReentrant: // a count of holds would let a reader become a writer while others read
+		return !r.changesMode(r.acquireOf(r.node(c.Client), event), event)
 	}
 	return true
+}
+
+// isStoppedBy reports whether a client watches a znode, or has asked for nothing else since it first failed to create it.
+func isStoppedBy(a cause.Acquire, path string) bool {
+	if slices.ContainsFunc(a.LastRound(), func(s cause.Step) bool { return s.Path == path && s.Watch }) {
+		return true
+	}
+	refusal := slices.IndexFunc(a.Steps, func(s cause.Step) bool {
+		return s.Path == path && s.Outcome == cause.Taken && s.Creator == a.Client
+	})
+	goesOn := func(s cause.Step) bool { return cause.IsRequest(s) && (s.Path != path || cause.IsDelete(s)) }
+	return refusal >= 0 && !slices.ContainsFunc(a.Steps[refusal:], goesOn)
 }
 
 // waitersAt returns the acquires that are in progress at an event, starting with that of the given client.
@@ -85,9 +97,14 @@ func (r *run) explainLeftover(waiters []*call, event int) cause.Cause {
 		if !ok {
 			continue
 		}
-		blocks := func(c *call) bool { return r.blocks(z, r.waiterAt(c, event)) }
+		found := cause.OfLeftover(leftover)
+		isForgotten := found.Kind.IsOrphan() || found.Kind == cause.SecondZnode
+		blocks := func(c *call) bool {
+			isOwnPlace := z.request.call == c && !isForgotten // it is left over only because this wait has failed
+			return !isOwnPlace && r.blocks(z, r.waiterAt(c, event))
+		}
 		if slices.ContainsFunc(waiters, blocks) {
-			return cause.OfLeftover(leftover)
+			return found
 		}
 	}
 	return cause.Cause{}

@@ -92,7 +92,7 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 		Client:   r.name(c.client),
 		Start:    c.opening,
 		Steps:    only(c.stepsAt(event), r.concernsLock),
-		IsShared: r.Trace.Places[r.StateAfter(c.start).Procs[c.client].Part.Lock] > 1,
+		IsShared: r.Trace.Places[r.shareOf(c).Lock] > 1,
 		Own:      r.describeAll(r.claimsOf(c.client), event),
 		Rivals:   r.describeAll(rivals, event),
 		Expired:  len(r.expiredClaims(c, event)) > 0,

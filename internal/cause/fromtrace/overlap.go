@@ -97,6 +97,9 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 		if r.hasStolenZnode(c, event) {
 			return cause.Cause{} // explainTheft has excused the thief
 		}
+		if r.changesMode(c, event) {
+			return cause.Cause{}
+		}
 		clients = append(clients, c.client)
 	}
 	entryOf := func(c *call) cause.Acquire {
@@ -106,16 +109,14 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 	if found := r.explainPartialExpiry(holders, clients, event); found.IsKnown() {
 		return found
 	}
-	if len(r.claims) > 0 {
-		var suspects []*call
-		for _, c := range holders {
-			if a := entryOf(c); a.IsOutOfTurn() {
-				suspects = append(suspects, c)
-			}
+	suspects := only(holders, func(c *call) bool { return r.isOutOfTurn(c, entryOf(c), event) })
+	if len(r.claims) > 0 && len(suspects) > 0 {
+		culprit := r.lastInQueue(suspects)
+		found := cause.OfEntry(entryOf(culprit))
+		if r.isMisledByName(found, culprit) {
+			return cause.Cause{}
 		}
-		if len(suspects) > 0 {
-			return cause.OfEntry(entryOf(r.lastInQueue(suspects)))
-		}
+		return found
 	}
 	for _, c := range holders {
 		if found := cmp.Or(r.explainAbandonment(c, event), cause.OfUnorderedEntry(entryOf(c))); found.IsKnown() {

@@ -114,6 +114,7 @@ func (r *reader) readRequest(e *trace.Event) {
 	if s == nil {
 		return
 	}
+	_, s.Versioned = e.Msg.Version()
 	r.restoreLine(s)
 	c.sent = append(c.sent, s)
 	if s.Watch {

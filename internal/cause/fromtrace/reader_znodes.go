@@ -63,6 +63,7 @@ func (r *reader) describeTarget(s *step) {
 		return
 	}
 	if parent := r.znodeAt(trace.Parent(s.Path+"0"), s.end); parent != nil && parent.deleted <= s.end {
+		s.ParentExisted = true
 		s.ParentDeleter = r.name(parent.deleter)
 	}
 	z := r.targetOf(s)

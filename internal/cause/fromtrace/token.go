@@ -56,7 +56,13 @@ func (r *run) compareTokens(earlier, later history.Access) cause.Cause {
 	if r.drewTokenAfterDeletion(earlier) || r.drewTokenAfterDeletion(later) {
 		return cause.Cause{}
 	}
-	return cause.OfToken(r.tokenOf(earlier), r.tokenOf(later))
+	found := cause.OfToken(r.tokenOf(earlier), r.tokenOf(later))
+	first, second := r.acquireOf(earlier.Client, earlier.Event), r.acquireOf(later.Client, later.Event)
+	isAboutOrder := found.Kind == cause.SharedToken || found.Kind == cause.FallingToken
+	if isAboutOrder && first != nil && second != nil && r.mayHoldTogether(first, second) {
+		return cause.Cause{} // clients that share the lock may enter in any order
+	}
+	return found
 }
 
 // drewTokenAfterDeletion reports whether a client has asked a shared znode for its token when an operator had already deleted

@@ -1,5 +1,7 @@
 # Each case gives a lock one bug. The lock without that bug is what the fix of the kind advises, and it must pass the same
-# check. The locks are model-written, and the causes model-labelled.
+# check. It must also not have two holders in a case of --all-faults in which the lock with the bug has none.
+# Each fix needs a case with a queue and one with a shared znode, or a reason under "one_shape".
+# The locks are model-written, and the causes model-labelled.
 #
 #   kind    the cause that the check must name
 #   lock    one of the locks below
@@ -7,6 +9,7 @@
 #   both    like edits, but for the lock with and without the bug
 #   flags   of the check; exercise names an exercise that grades the lock instead
 #   line    a part of the line that the check must name, if any
+#   fix     a part of the fix that the check must print, if the kind has several
 #   job     the job of a scenario, if the case needs one; world is its world
 #   verdict of the lock without the bug, if no lock can pass the check
 
@@ -72,6 +75,7 @@ locks:
 
   owner: |
     def is_mine():
+        retry(sync)
         stat = retry(exists, "owner")
         return stat != None and stat.ephemeralOwner == session_id()
 
@@ -120,6 +124,30 @@ locks:
     def release(my):
         delete("queue/" + my.node)
 
+  recycled: |
+    def acquire(my):
+        my.node = create("queue/lock-", EPHEMERAL_SEQUENTIAL, parents = CONTAINER)
+        while True:
+            queue = by_number(children("queue"), "lock-")
+            at = queue.index(my.node)
+            if at == 0:
+                return
+            ahead = watch("queue/" + queue[at - 1])
+            if ahead:
+                wait(ahead)
+
+    def is_mine(name):
+        retry(sync)
+        stat = retry(exists, "queue/" + name)
+        return stat != None and stat.ephemeralOwner == session_id()
+
+    def release(my):
+        while is_mine(my.node):
+            attempt(delete, "queue/" + my.node)
+
+    def give_up(my):
+        stop()
+
   children: |
     def acquire(my):
         my.node = create("lock-", EPHEMERAL_SEQUENTIAL)
@@ -144,6 +172,44 @@ locks:
         my.holds -= 1
         if my.holds == 0:
             leave(my)
+
+  counted-single: |
+    load("herd.star", enter = "acquire", leave = "release")
+
+    def acquire(my):
+        if not my.holds:
+            enter(my)
+        my.holds = (my.holds or 0) + 1
+
+    def release(my):
+        my.holds -= 1
+        if my.holds == 0:
+            leave(my)
+
+  nested-single: |
+    def acquire(my):
+        while not create("jobs/owner", EPHEMERAL, parents = True):
+            for name in children("jobs"):
+                taken = watch("jobs/" + name)
+                if taken:
+                    wait(taken)
+
+    def release(my):
+        delete("jobs/owner")
+
+  fenced-single: |
+    def acquire(my):
+        while True:
+            create("owner", EPHEMERAL)
+            found = watch("owner")
+            if found and found.stat.ephemeralOwner == session_id():
+                my.fence = found.stat.czxid
+                return
+            if found:
+                wait(found)
+
+    def release(my):
+        delete("owner")
 
   version: |
     def acquire(my):
@@ -181,13 +247,55 @@ locks:
     def release(my):
         delete("owner")
 
+one_shape:
+  - shape: queue
+    reason: The rule compares sequence numbers.
+    kinds: [no-recheck, early-listing, wrong-directory, sorted-by-name, wrong-sort-key, unsorted, overlooked, wrong-test,
+      waits-for-successor, missed-turn, late-child-watch, second-znode]
+  - shape: queue
+    reason: The rule needs a sequential znode, or a request to create one.
+    kinds: [stale-name, assumed-create, mistaken-owner, jumped-queue, rejoined]
+  - shape: queue
+    reason: The rule needs two holders whose znodes have different names.
+    kinds: [no-listing]
+  - shape: shared
+    reason: The rule needs the reply NodeExists, which a sequential create does not get.
+    kinds: [ignored-refusal, check-then-create, no-queue]
+  - shape: shared
+    reason: The rule needs a znode without a sequence number.
+    kinds: [own-as-rival]
+  - shape: shared
+    reason: The rule is for a lock that keeps its holder in the data of one znode.
+    kinds: [check-then-set]
+  - shape: shared
+    reason: The rule needs a waiter that has created no znode, and so is in no queue.
+    kinds: [no-second-create]
+  - shape: shared
+    reason: In a queue, this mistake follows a listing, and is reported as assumed-create, mistaken-owner or wrong-test.
+    kinds: [misread-owner]
+  - shape: queue
+    reason: Only the grader of an exercise finds this cause, and a grade omits the fix.
+    kinds: [shared-watch, polls]
+
 cases:
   - kind: no-request
     lock: single
     edits: ['while not create("owner", EPHEMERAL):', 'while my.busy:']
     line: while my.busy
+  - kind: no-request
+    lock: queue
+    edits:
+      - "def acquire(my):\n"
+      - "def acquire(my):\n    if not my.busy:\n        return\n"
+      - "delete(my.node)    # leave"
+      - "give_up(my)"
+    line: my.busy
   - kind: stale-state
     lock: counted
+    edits: ["    my.holds -= 1\n    if my.holds == 0:\n        leave(my)", "    leave(my)"]
+    line: if not my.holds
+  - kind: stale-state
+    lock: counted-single
     edits: ["    my.holds -= 1\n    if my.holds == 0:\n        leave(my)", "    leave(my)"]
     line: if not my.holds
   - kind: stale-name
@@ -199,11 +307,26 @@ cases:
     edits: [unique(), my.name, my.node = None, my.node = find(my.mark)]
     flags: --restart 1
     line: my.node = find
+    fix: such as unique()
+  - kind: former-session
+    lock: owner
+    edits: ["or is_mine():", 'or retry(get, "owner") == my.name:']
+    both: ["EPHEMERAL)", "EPHEMERAL, value = my.name)"]
+    flags: --restart 1
+    fix: as yours only if
+    line: == my.name
   - kind: ignored-loss
     lock: owner
     edits: ['attempt(create, "owner", EPHEMERAL) or is_mine()', 'attempt(create, "owner", EPHEMERAL) != None']
     flags: --lost-request 1
     line: attempt(create
+  - kind: ignored-loss
+    lock: marked
+    edits:
+      - "ahead = retry(watch, queue[at - 1])\n"
+      - "ahead = attempt(watch, queue[at - 1])\n        if ahead == LOST:\n            return\n"
+    flags: --lost-request 1
+    line: ahead == LOST
   - kind: assumed-create
     lock: marked
     edits: [while not my.node, if not my.node]
@@ -213,6 +336,10 @@ cases:
     lock: queue
     edits: [wait(ahead), "if not wait(ahead, timeout = 2000):\n                return"]
     line: wait(ahead
+  - kind: timeout-as-turn
+    lock: single
+    edits: ["wait(taken)", "if not wait(taken, timeout = 2000):\n                return"]
+    line: wait(taken
   - kind: loop-ended
     lock: polling
     edits: ["    fail(\"timeout\")\n", ""]
@@ -249,6 +376,10 @@ cases:
     lock: queue
     edits: [wait(ahead), return]
     line: if ahead
+  - kind: no-wait
+    lock: single
+    edits: ["wait(taken)", "return"]
+    line: if taken
   - kind: ignored-refusal
     lock: polling
     edits: ["if create(\"owner\", EPHEMERAL):", "create(\"owner\", EPHEMERAL)\n        if True:"]
@@ -275,15 +406,29 @@ cases:
     lock: queue
     edits: ["            return\n", "            delete(my.node)\n            return\n"]
     line: delete(my.node)
+  - kind: deleted-own
+    lock: single
+    edits: ["\ndef release", "    delete(\"owner\")\n\ndef release"]
+    line: delete("owner")
   - kind: early-release
     lock: counted
     edits: [if my.holds == 0, if my.holds == 1]
+    job: "[acquire, acquire, release, hold: 1s, release]"
+    line: leave(my)
+  - kind: early-release
+    lock: counted-single
+    edits: ["if my.holds == 0", "if my.holds == 1"]
     job: "[acquire, acquire, release, hold: 1s, release]"
     line: leave(my)
   - kind: no-znode
     lock: polling
     edits: ["if create(\"owner\", EPHEMERAL):", "if (my.name == \"c1\" and create(\"owner\", EPHEMERAL)) or not exists(\"owner\"):"]
     line: not exists
+  - kind: no-znode
+    lock: queue
+    edits: ["def acquire(my):\n", "def acquire(my):\n    if my.name == \"c1\" and not children():\n        return\n"]
+    both: ["delete(my.node)    # leave", "give_up(my)"]
+    line: not children()
   - kind: no-listing
     lock: children
     edits: [while True, while False]
@@ -333,17 +478,34 @@ cases:
     lock: single
     edits: [if taken, if True]
     line: wait(taken)
+  - kind: waits-for-deleted
+    lock: queue
+    edits: ["if ahead", "if True"]
+    line: wait(ahead)
   - kind: wrong-path
     lock: nested
     edits: ['watch("queue/" + ', watch(, if ahead, if True]
     line: ahead = watch
+  - kind: wrong-path
+    lock: nested-single
+    edits: ['watch("jobs/" + ', "watch(", "if taken", "if True"]
+    line: taken = watch
   - kind: waits-for-itself
     lock: queue
     edits: ["queue[at - 1]", "queue[at]"]
     line: watch(queue[at])
+  - kind: waits-for-itself
+    lock: single
+    edits: ["\ndef release", "    wait(watch(\"owner\"))\n\ndef release"]
+    line: wait(watch(
   - kind: not-reentrant
     lock: counted
     edits: [if not my.holds, if True]
+    job: "[acquire, acquire, release, release]"
+    line: enter(my)
+  - kind: not-reentrant
+    lock: counted-single
+    edits: ["if not my.holds", "if True"]
     job: "[acquire, acquire, release, release]"
     line: enter(my)
   - kind: waits-for-successor
@@ -358,6 +520,11 @@ cases:
     lock: queue
     edits: ["watch(queue[at - 1])", watch(my.lock)]
     line: watch(my.lock)
+  - kind: watches-parent
+    lock: single
+    edits: ["names, taken = watch_children()", "names, taken = children(), watch(my.lock)"]
+    both: ['taken = watch("owner")', "names, taken = watch_children()", "if taken", "if names"]
+    line: watch(my.lock)
   - kind: late-child-watch
     lock: children
     edits: ["names, changed = watch_children()", names = children(), wait(changed), "wait(watch_children()[1])"]
@@ -366,33 +533,74 @@ cases:
     lock: queue
     edits: ["    while True:\n        queue = sorted(children(), key = lambda name: name[-10:])\n", "    queue = sorted(children(), key = lambda name: name[-10:])\n    while True:\n"]
     line: queue = sorted
+  - kind: stale-listing
+    lock: single
+    edits: ["            names = children()\n", ""]
+    both:
+      - "        taken = watch(\"owner\")\n        if taken:\n            wait(taken)\n"
+      - "        names = children()\n        while names:\n            taken = watch(names[0])\n            if taken:\n                wait(taken)\n            names = children()\n"
+    line: names = children()
   - kind: foreign-child
     lock: marked
     edits: ['by_number(retry(children), "lock-")', "sorted(retry(children), key = lambda name: name[-10:])"]
     world: '{tree: {/lock/.about: note}}'
     line: queue = sorted
+  - kind: foreign-child
+    lock: single
+    edits: ['[n for n in children() if n.startswith("owner")]', "sorted(children())"]
+    both:
+      - "        taken = watch(\"owner\")\n"
+      - "        names = [n for n in children() if n.startswith(\"owner\")]\n        taken = names and watch(names[0])\n"
+    world: "{tree: {/lock/.about: note}}"
+    line: children()
   - kind: lock-order
     lock: two
     edits: [in sorted(, in list(]
     flags: --clients 2
     line: create(name
+  - kind: lock-order
+    lock: multi
+    edits: ["sorted(share(my))", "share(my)"]
+    both: ['["left", "left+right"]', '["right+left", "left+right"]', "in share(my)", "in sorted(share(my))"]
+    flags: --clients 2
+    line: place = create(
 
   - kind: deletes-in-acquire
     lock: single
     edits: [wait(taken), "wait(taken, timeout = 2000) or delete(\"owner\")"]
+    line: or delete
+  - kind: deletes-in-acquire
+    lock: queue
+    edits: ["wait(ahead)", "wait(ahead, timeout = 2000) or delete(queue[at - 1])"]
     line: or delete
   - kind: deletes-in-give-up
     lock: owner
     edits: ["give_up(my):\n    release(my)", "give_up(my):\n    delete(\"owner\")"]
     flags: --give-up 2s
     line: delete("owner")
+    fix: ephemeralOwner
+  - kind: deletes-in-give-up
+    lock: queue
+    edits: ["if my.node:\n        delete(my.node)", "for name in children():\n        delete(name)"]
+    flags: --give-up 2s
+    fix: only if this client has created it
+    line: delete(name)
   - kind: deletes-in-release
     lock: children
     edits: [delete(my.node), "for name in children():\n        delete(name)"]
     line: delete(name)
+  - kind: deletes-in-release
+    lock: single
+    edits: ['delete("owner")', "delete(\"owner\")\n    delete(\"owner\")"]
+    line: delete("owner")
   - kind: repeated-delete
     lock: owner
     edits: ["while is_mine():    # a lost delete may have been executed\n        attempt(", retry(, "give_up(my):\n    release(my)", "give_up(my):\n    pass"]
+    flags: --lost-reply 1
+    line: retry(delete
+  - kind: repeated-delete
+    lock: recycled
+    edits: ["while is_mine(my.node):\n        attempt(", "retry("]
     flags: --lost-reply 1
     line: retry(delete
 
@@ -400,17 +608,34 @@ cases:
     lock: single
     edits: [EPHEMERAL, PERSISTENT]
     line: PERSISTENT
+  - kind: persistent
+    lock: queue
+    edits: ["EPHEMERAL", "PERSISTENT"]
+    line: PERSISTENT
+  - kind: persistent
+    lock: single
+    edits: ["EPHEMERAL):", 'PERSISTENT, value = my.name) and get("owner") != my.name:']
+    line: PERSISTENT
   - kind: orphan
     lock: marked
     edits: [" or find(my.mark)", ""]
     flags: --lost-reply 1
     line: attempt(create
+    fix: call sync() and look for that mark
   - kind: orphan    # the line is that of the call, and not that of a helper for retries
     lock: marked
     edits: ["attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)", "again(create, my.mark, EPHEMERAL_SEQUENTIAL)"]
     both: ["def find(mark):", "def again(request, *arguments):\n    return retry(request, *arguments)\n\ndef find(mark):"]
     flags: --lost-reply 1
     line: again(create
+    fix: call sync() and look for that mark
+  - kind: orphan
+    lock: owner
+    edits: ['attempt(create, "owner", EPHEMERAL) or is_mine()', 'create("owner", EPHEMERAL)']
+    both: ["\ndef give_up(my):\n    release(my)\n", ""]
+    flags: --lost-reply 1
+    fix: ephemeralOwner
+    line: create("owner"
   - kind: own-as-rival
     lock: owner
     edits: [" or is_mine():\n            return", ":\n            return"]
@@ -421,6 +646,13 @@ cases:
     edits: [name.startswith(mark), name == mark]
     flags: --lost-reply 1
     line: name == mark
+    fix: exactly the mark
+  - kind: unrecognized-orphan
+    lock: owner
+    edits: ["or is_mine():", 'or retry(get, "owner") == my.name:']
+    flags: --lost-reply 1
+    fix: ephemeralOwner
+    line: == my.name
   - kind: second-znode
     lock: children
     edits: ["    my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n    while True:\n", "    while True:\n        my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n"]
@@ -430,13 +662,35 @@ cases:
     edits: ["surely(delete, my.node)", "attempt(delete, my.node)"]
     flags: --lost-request 1
     line: attempt(delete
+    fix: Repeat each request
+  - kind: lost-cleanup
+    lock: recycled
+    edits: ["while is_mine(my.node):\n        attempt(", "attempt("]
+    flags: --lost-request 1
+    fix: ephemeralOwner
+    line: attempt(delete
+  - kind: lost-cleanup
+    lock: owner
+    edits: ["while is_mine():    # a lost delete may have been executed\n        attempt(delete, \"owner\")", 'delete("owner")']
+    both: ["\ndef give_up(my):\n    release(my)\n", ""]
+    flags: --lost-request 1
+    fix: ephemeralOwner
+    line: delete("owner")
   - kind: wrong-delete
     lock: nested
     edits: ['delete("queue/" + ', delete(]
     line: delete(my.node)
+  - kind: wrong-delete
+    lock: nested-single
+    edits: ['delete("jobs/owner")', 'delete("owner")']
+    line: delete("owner")
   - kind: refused-delete
     lock: queue
     edits: ["delete(my.node)    # leave", 'catch("BadVersion", delete, my.node, version = 1)']
+    line: catch(
+  - kind: refused-delete
+    lock: single
+    edits: ['delete("owner")', 'catch("BadVersion", delete, "owner", version = 1)']
     line: catch(
   - kind: late-create
     lock: single
@@ -446,20 +700,47 @@ cases:
       - "    my.held = True\n    background(guard, my)\n\ndef guard(my):\n    wait(watch(\"owner\"))\n    if my.held:\n        create(\"owner\", EPHEMERAL)\n\ndef release(my):\n    my.held = False\n"
     flags: --clients 2 --crash 0
     line: create("owner"
+  - kind: late-create
+    lock: children
+    edits: ["    my.held = False\n    delete(my.node)", "    delete(my.node)\n    my.held = False"]
+    both:
+      - "            return\n"
+      - "            my.held = True\n            background(guard, my)\n            return\n"
+      - "def release(my):\n"
+      - "def guard(my):\n    wait(watch(my.node))\n    if my.held:\n        create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n\ndef release(my):\n    my.held = False\n"
+    flags: --clients 2 --crash 0
+    line: create("lock-"
   - kind: not-released
     lock: queue
     edits: ["delete(my.node)    # leave", my.node = None]
+    line: def release
+  - kind: not-released
+    lock: single
+    edits: ['delete("owner")', "pass"]
     line: def release
   - kind: no-cleanup
     lock: queue
     edits: ["\ndef give_up(my):\n    if my.node:\n        delete(my.node)\n", ""]
     flags: --give-up 2s
     line: wait(ahead)
+    fix: Delete the znode in give_up
+  - kind: no-cleanup
+    lock: owner
+    edits: ["\ndef give_up(my):\n    release(my)\n", ""]
+    both: ["            return\n", "            my.fence = exists(\"owner\").czxid\n            return\n"]
+    flags: --lost-request 1
+    fix: only if it is yours
+    line: my.fence =
 
   - kind: no-token
     lock: queue
     edits: ["            my.fence = exists(my.node).czxid\n", ""]
     both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: return
+  - kind: no-token
+    lock: fenced-single
+    edits: ["            my.fence = found.stat.czxid\n", ""]
     flags: --expiry 1 --writes --clients 2
     line: return
   - kind: invalid-token
@@ -468,10 +749,20 @@ cases:
     both: ["int(my.node[-10:])", exists(my.node).czxid]
     flags: --expiry 1 --writes --clients 2
     line: my.fence =
+  - kind: invalid-token
+    lock: fenced-single
+    edits: ["found.stat.czxid", "my.name"]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
   - kind: negative-token
     lock: queue
     edits: [exists(my.node).czxid, "-1"]
     both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
+  - kind: negative-token
+    lock: fenced-single
+    edits: ["found.stat.czxid", "-1"]
     flags: --expiry 1 --writes --clients 2
     line: my.fence =
   - kind: shared-token
@@ -480,10 +771,20 @@ cases:
     both: ["int(my.node[-10:])", exists(my.node).czxid]
     flags: --expiry 1 --writes --clients 2
     line: my.fence =
+  - kind: shared-token
+    lock: fenced-single
+    edits: ["found.stat.czxid", "found.stat.version"]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
   - kind: falling-token
     lock: queue
     edits: [exists(my.node).czxid, "100 - int(my.node[-10:])"]
     both: ["int(my.node[-10:])", exists(my.node).czxid]
+    flags: --expiry 1 --writes --clients 2
+    line: my.fence =
+  - kind: falling-token
+    lock: fenced-single
+    edits: ["found.stat.czxid", "1000 - found.stat.czxid % 1000"]
     flags: --expiry 1 --writes --clients 2
     line: my.fence =
 
@@ -491,31 +792,64 @@ cases:
     lock: nested
     edits: [", parents = True", ""]
     line: my.node = create
+  - kind: no-parent
+    lock: nested-single
+    edits: [", parents = True", ""]
+    line: create(
   - kind: no-directory
     lock: nested
     edits: ['children("queue")', 'children("/queue")']
     line: children("/queue")
+  - kind: no-directory
+    lock: nested-single
+    edits: ['children("jobs")', 'children("/jobs")']
+    line: children("/jobs")
   - kind: deleted-parent
     lock: nested
-    edits: [", parents = True", "", "def acquire(my):\n", "def acquire(my):\n    ensure_path(\"queue\")\n"]
-    both: ['delete("queue/" + my.node)', "delete(\"queue/\" + my.node)\n    catch(\"NotEmpty\", delete, \"queue\")"]
+    edits: ['delete("queue/" + my.node)', "delete(\"queue/\" + my.node)\n    catch(\"NotEmpty\", delete, \"queue\")"]
+    both: [", parents = True", "", "def acquire(my):\n", "def acquire(my):\n    ensure_path(\"queue\")\n"]
     flags: --clients 2
     line: my.node = create
+  - kind: deleted-parent
+    lock: nested-single
+    edits: ['delete("jobs/owner")', "delete(\"jobs/owner\")\n    catch(\"NotEmpty\", delete, \"jobs\")"]
+    both: [", parents = True", "", "def acquire(my):\n", "def acquire(my):\n    ensure_path(\"jobs\")\n"]
+    flags: --clients 2
+    line: create(
   - kind: vanished
     lock: queue
     edits: [if ahead, if ahead.stat.version == 0]
     line: ahead = watch
+  - kind: vanished
+    lock: single
+    edits: ["if taken", "if taken.stat.version == 0"]
+    line: taken = watch
   - kind: unhandled-loss
     lock: marked
     edits: ["by_number(retry(children)", "by_number(attempt(children)"]
     flags: --lost-reply 1
     line: attempt(children)
+  - kind: unhandled-loss
+    lock: owner
+    edits: ["retry(exists", "attempt(exists"]
+    flags: --lost-reply 1
+    line: attempt(exists
   - kind: unknown-name
     lock: marked
     edits: ["    found = find(my.mark)\n    if found:\n        surely(delete, found)", "    surely(delete, my.node)"]
     both: ["attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)", "create(my.mark, EPHEMERAL_SEQUENTIAL)"]
     flags: --lost-reply 1
     line: surely(delete, my.node)
+    fix: unique mark
+  - kind: unknown-name
+    lock: owner
+    edits: ["give_up(my):\n    release(my)", "give_up(my):\n    if not my.is_waiting:\n        delete(my.node)"]
+    both:
+      - "if attempt(create, \"owner\", EPHEMERAL) or is_mine():\n            return\n"
+      - "my.node = create(\"owner\", EPHEMERAL)\n        if my.node:\n            return\n        my.is_waiting = True\n"
+    flags: --lost-reply 1
+    fix: only if it is yours
+    line: delete(my.node)
 
   - kind: no-queue
     lock: children
@@ -556,21 +890,65 @@ cases:
     flags: --new-session
     verdict: needs fencing
     line: delete("owner")
+  - kind: late-delete
+    lock: recycled
+    edits: [' + unique() + "-"', ""]
+    both:
+      - '"queue/lock-"'
+      - '"queue/lock-" + unique() + "-"'
+      - "def acquire(my):\n"
+      - "def acquire(my):\n    session = session_id()\n"
+      - "        at = "
+      - "        if session != session_id():\n            fail(\"its session expired\")\n        at = "
+      - "while is_mine(my.node):\n        attempt(delete, "
+      - delete(
+    flags: --new-session
+    verdict: needs fencing
+    line: delete("queue/"
   - kind: expired-waiter
     lock: marked
     edits: [queue.index(my.node), "len([n for n in queue if n[-10:] < my.node[-10:]])"]
     flags: --new-session
     verdict: needs fencing
     line: if at == 0
+  - kind: expired-waiter
+    lock: single
+    edits: ["\ndef release", "    pause(100)\n    sync()\n\ndef release"]
+    both: ['delete("owner")', "stop()"]
+    flags: --new-session
+    verdict: needs fencing
+    line: sync()
   - kind: unhandled-expiry
     lock: queue
     both: [queue.index(my.node), 'queue.index(my.node) if my.node in queue else fail("gone")']
     edits: [' if my.node in queue else fail("gone")', ""]
     flags: --new-session --writes
     line: queue.index(my.node)
+  - kind: unhandled-expiry
+    lock: single
+    edits: ['(exists("owner") or fail("gone"))', 'exists("owner")']
+    both:
+      - 'delete("owner")'
+      - "stop()"
+      - "\ndef release"
+      - "    if (exists(\"owner\") or fail(\"gone\")).ephemeralOwner != session_id():\n        fail(\"gone\")\n\ndef release"
+    flags: --new-session
+    verdict: needs fencing
+    line: exists("owner")
   - kind: expired-part
     lock: multi
     edits: ["session != session_id()", "not session"]
     flags: --new-session --clients 2
     verdict: needs fencing
     line: place = create(
+  - kind: expired-part
+    lock: multi
+    edits: ["session != session_id()", "not session"]
+    both:
+      - '"share", "release", "give_up", "wait_for_turn")'
+      - "\"share\")\n\ndef release(my):\n    stop()\n\ndef give_up(my):\n    stop()"
+      - "        place = create(name + \"/lock-\", EPHEMERAL_SEQUENTIAL, parents = True)\n        my.znodes.append(name + \"/\" + place)\n        wait_for_turn(name, place)\n"
+      - "        while not create(name, EPHEMERAL):\n            taken = watch(name)\n            if taken:\n                wait(taken)\n"
+    flags: --new-session --clients 2
+    verdict: needs fencing
+    line: create(name
