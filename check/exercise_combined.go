@@ -194,7 +194,11 @@ func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix)
 
 func searchPairOnce(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
 	acquire, release := firstRound(p)
-	use := Workload{Writes: hasTrial(p, scenarios.Fencing)}.applyToTasks([]scenarios.Task{{Does: "hold"}, release})
+	use := []scenarios.Task{{Does: "hold"}}
+	if hasTrial(p, scenarios.Fencing) {
+		use = updateDuring(use[0])
+	}
+	use = append(use, release)
 	stay := scenarios.Task{Does: "wait"} // so that closing the session cannot clean up after the recipe
 	patient := slices.Concat([]scenarios.Task{acquire}, use, []scenarios.Task{stay})
 	first := patient

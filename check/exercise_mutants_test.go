@@ -99,7 +99,10 @@ func (d deepCheck) run(t *testing.T, answer *scenarios.Plan) *Finding {
 		impatient.For = time.Second
 		job[0] = scenarios.Task{Does: "try", Do: []scenarios.Task{impatient}, Else: []scenarios.Task{acquire}}
 	}
-	p = mapJobs(withNestedNames(p, slices.Repeat([][]scenarios.Task{job}, d.clients)...), w.applyToTasks)
+	p = mapJobs(withNestedNames(p, slices.Repeat([][]scenarios.Task{job}, d.clients)...), w.applyTimes)
+	if w.Writes {
+		p = withWrites(p)
+	}
 	p = withIdleEnd(Workload{Rounds: d.rounds}.Apply(p))
 	out, err := findViolation(t.Context(), [][]*scenarios.Plan{{p}}, Options{Budget: d.faults.Budget, MostStates: deepStates, Runs: 20})
 	if err != nil {
