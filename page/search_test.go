@@ -9,7 +9,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"lockstep/internal/search"
 	"lockstep/scenarios"
 )
 
@@ -29,7 +28,7 @@ func (b *browser) checkSearchRanking() {
 	var want []string
 	for _, query := range queries {
 		names := []string{query}
-		for _, r := range search.Catalog().Search(query) {
+		for _, r := range scenarios.Catalog().Search(query) {
 			names = append(names, r.Name)
 		}
 		want = append(want, strings.Join(names, " "))

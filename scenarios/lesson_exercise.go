@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/faultmix"
 	"lockstep/internal/service"
 	"lockstep/lock"
 	"lockstep/mistake"
@@ -34,7 +33,7 @@ type Exercise struct {
 
 	// Combined makes the grader also try the faults of the properties together, and a long queue. It is nil unless the
 	// exercise asks for that.
-	Combined *faultmix.Rules
+	Combined *FaultMix
 
 	trials  []trialSpec // see Plan.Trials
 	starter string      // see Plan.Starter; may be ""
@@ -183,7 +182,7 @@ func (b *binder) exerciseFault(n *yamltree.Node, name string) (fault.Kind, bool)
 }
 
 // combined parses the value of the key "combined": a boolean, or a mapping of exceptions.
-func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
+func (b *binder) combined(n *yamltree.Node, ex *Exercise) *FaultMix {
 	keys := []string{"also", "except", "apart", "lenient", "election"}
 	forms := "true, false, or a mapping such as {also: [drop reply]}, with the keys " + strings.Join(keys, ", ")
 	if b.rejectList(n, forms) {
@@ -193,7 +192,7 @@ func (b *binder) combined(n *yamltree.Node, ex *Exercise) *faultmix.Rules {
 		b.report(n, n.String(), forms)
 		return nil
 	}
-	rules := &faultmix.Rules{}
+	rules := &FaultMix{}
 	if n.Kind == yamltree.Mapping {
 		fields, _ := b.fields(n, "exceptions", keys)
 		rules.Also = b.faultList(fields["also"])

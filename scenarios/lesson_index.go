@@ -24,7 +24,7 @@ type Match struct {
 // takes the last word to be possibly incomplete.
 func Search(query string) []Match {
 	var matches []Match
-	for _, r := range catalog().Search(query) {
+	for _, r := range Catalog().Search(query) {
 		if r.Kind == search.Lesson {
 			matches = append(matches, Match{Lesson: r.Name, Question: r.Question})
 		}
@@ -34,7 +34,7 @@ func Search(query string) []Match {
 
 // SearchIndex returns the data behind [Search] as JSON. It begins with the lessons in the order of [Names]. It is intended
 // for Lockstep's own website, and its format may change.
-func SearchIndex() ([]byte, error) { return json.Marshal(catalog()) }
+func SearchIndex() ([]byte, error) { return json.Marshal(Catalog()) }
 
 // The weights of the parts of a lesson in a search.
 const (
@@ -56,10 +56,8 @@ var (
 	catalogIndex *search.Index
 )
 
-func init() { search.Catalog = catalog }
-
-// catalog returns the index of all lessons, activities, claims, glossary terms and answers, which it builds on first use.
-func catalog() *search.Index {
+// Catalog returns the index of all lessons, activities, claims, glossary terms and answers, which it builds on first use.
+func Catalog() *search.Index {
 	catalogOnce.Do(func() {
 		documents, err := searchDocuments()
 		if err != nil {

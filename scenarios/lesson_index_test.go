@@ -41,7 +41,7 @@ func TestSearchGivesAnswerOrNothing(t *testing.T) {
 			continue
 		}
 		var names []string
-		for _, r := range catalog().Search(query) {
+		for _, r := range Catalog().Search(query) {
 			names = append(names, r.Name)
 		}
 		const maxResults = 5
@@ -67,7 +67,7 @@ func TestAnswerDoesNotHideLessons(t *testing.T) {
 		for _, m := range Search(query) {
 			lessons = append(lessons, m.Lesson)
 		}
-		if first := catalog().Search(query)[0]; first.Kind != search.Answer {
+		if first := Catalog().Search(query)[0]; first.Kind != search.Answer {
 			t.Errorf("%s: the first result is %s, not an answer", query, first.Name)
 		}
 		if found := slices.Contains(lessons, want); !found && (want != "" || lessons != nil) {
@@ -78,8 +78,8 @@ func TestAnswerDoesNotHideLessons(t *testing.T) {
 
 // A phrase of only ignored words would answer every query.
 func TestAnswersMatchOnlyTheirPhrases(t *testing.T) {
-	for i, e := range catalog().Entries {
-		for n, phrase := range catalog().Documents[i] {
+	for i, e := range Catalog().Entries {
+		for n, phrase := range Catalog().Documents[i] {
 			if e.Kind == search.Answer && len(phrase.Terms) == 0 {
 				t.Errorf("phrase %d of %s has no terms", n+1, e.Name)
 			}
@@ -147,12 +147,12 @@ func TestSearchFindsEveryKind(t *testing.T) {
 		"how many servers do I need": {Kind: search.Lesson, Name: "minority"},
 		"what is a zxid?":            {Kind: search.Term, Name: "zxid"},
 	} {
-		if got := catalog().Search(query); len(got) == 0 || got[0].Entry != want {
+		if got := Catalog().Search(query); len(got) == 0 || got[0].Entry != want {
 			t.Errorf("%s: got %v, want first %v", query, got, want)
 		}
 	}
-	for _, e := range catalog().Entries {
-		if title, _ := e.Describe(); title != "" && !slices.ContainsFunc(catalog().Search(title), func(r search.Result) bool { return r.Entry == e }) {
+	for _, e := range Catalog().Entries {
+		if title, _ := e.Describe(); title != "" && !slices.ContainsFunc(Catalog().Search(title), func(r search.Result) bool { return r.Entry == e }) {
 			t.Errorf("%q does not find %v", title, e)
 		}
 	}

@@ -182,7 +182,7 @@ func (s *Scenario) trialValues() []trialValue {
 	var list []trialValue
 	for _, p := range s.Params {
 		add := func(value any, which string) {
-			if value != nil && value != p.Default && p.accepts(value) {
+			if value != nil && value != p.Default && p.Accepts(value) {
 				list = append(list, trialValue{p.Name, value, "the file must be valid for " + which})
 			}
 		}

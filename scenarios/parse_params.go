@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/paramvalue"
 	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
@@ -104,7 +103,7 @@ func (b *binder) declareParam(p *Param, n *yamltree.Node) {
 		p.About = b.line(about)
 	}
 	p.Min, p.Max = b.paramBound(p, "min", fields["min"]), b.paramBound(p, "max", fields["max"])
-	if p.Min != nil && p.Max != nil && paramvalue.Less(p.Max, p.Min) {
+	if p.Min != nil && p.Max != nil && isLessValue(p.Max, p.Min) {
 		b.report(fields["max"], fmt.Sprintf("max (%s) is less than min (%s)", expression.Format(p.Max), expression.Format(p.Min)), "")
 		return
 	}
@@ -115,7 +114,7 @@ func (b *binder) declareParam(p *Param, n *yamltree.Node) {
 			}
 		}
 	}
-	if !p.accepts(p.Default) {
+	if !p.Accepts(p.Default) {
 		b.report(fields["default"], "invalid default "+expression.Format(p.Default), p.Allowed())
 	}
 }
@@ -223,7 +222,7 @@ func (b *binder) assignParams(values map[string]string) {
 			continue
 		}
 		v, err := p.Type.parse(text)
-		if err != nil || !p.accepts(v) {
+		if err != nil || !p.Accepts(v) {
 			e := &Error{File: b.File, Param: p.Name, Found: "invalid value " + quote(text), Expected: p.Allowed()}
 			if _, err := literal.Duration(text); p.Type == Duration && errors.Is(err, literal.ErrNoUnit) {
 				e.Found, e.Expected = err.Error(), ""

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/paramvalue"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -140,8 +139,8 @@ func (p Param) allowed(language string) string {
 	return desc
 }
 
-// accepts reports whether v, which must have the parameter's type, satisfies its constraints.
-func (p Param) accepts(v any) bool { return paramvalue.Allowed(v, p.Min, p.Max, p.OneOf) }
+// Accepts reports whether v, which must have the parameter's type, satisfies its constraints.
+func (p Param) Accepts(v any) bool { return isAllowedValue(v, p.Min, p.Max, p.OneOf) }
 
 // WithExpectation returns a copy of the scenario whose only final expectation is the expression cond, and whose card
 // shows the given observation. The observation is text with {{expressions}}, which can use the same names as cond.

@@ -10,7 +10,6 @@ import (
 
 	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
-	"lockstep/internal/shellui"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
 )
@@ -159,10 +158,8 @@ func (s *Shell) Real() bool { return s.run.play == nil }
 // Trace returns the events so far. Its nodes include the clients that have not been opened. Undo and reset replace it.
 func (s *Shell) Trace() *trace.Trace { return s.run.backend.Trace() }
 
-func init() { shellui.Clock = func(shell any) trace.Time { return shell.(*Shell).now() } }
-
-// now returns the simulated time or, on real servers, the time of the last event.
-func (s *Shell) now() trace.Time {
+// Now returns the simulated time or, on real servers, the time of the last event.
+func (s *Shell) Now() trace.Time {
 	if s.Real() {
 		return s.Trace().End()
 	}

@@ -3,8 +3,6 @@ package trace
 import (
 	"slices"
 	"strings"
-
-	"lockstep/internal/resourcelist"
 )
 
 // A hold on a multi-lock covers named resources, and only one process at a time may hold each. The events that request
@@ -77,7 +75,7 @@ func contests(procs []Proc, candidates []Node) (all []contest) {
 			if !p.Holds.Contains(lock) { // procs is restricted to another lock
 				continue
 			}
-			for _, name := range resourcelist.Split(list) {
+			for _, name := range splitResources(list) {
 				if other, isHeld := holderOf[resource{lock, name}]; isHeld && other != n {
 					all = append(all, contest{name, []Node{other, n}})
 				}

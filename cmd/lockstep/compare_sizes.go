@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/paramvalue"
 	"lockstep/scenarios"
 )
 
@@ -46,7 +45,7 @@ func adaptSizes(sizes []int, params []scenarios.Param) (adapted []int) {
 		}
 	}
 	candidates = slices.DeleteFunc(ascending(candidates), func(n int) bool {
-		return slices.ContainsFunc(params, func(p scenarios.Param) bool { return !paramvalue.Allowed(n, p.Min, p.Max, p.OneOf) })
+		return slices.ContainsFunc(params, func(p scenarios.Param) bool { return !p.Accepts(n) })
 	})
 	if len(candidates) == 0 {
 		return nil

@@ -153,7 +153,7 @@ func printMatches(ctx context.Context, w, stderr io.Writer, query string) error 
 	if err != nil {
 		return err
 	}
-	results := search.Catalog().Search(query)
+	results := scenarios.Catalog().Search(query)
 	if len(results) == 0 {
 		if err := printChapters(stderr); err != nil {
 			return err

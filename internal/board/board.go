@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/accountview"
 	"lockstep/internal/i18n"
+	"lockstep/lock/resource"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -37,7 +37,7 @@ func describeState(p *scenarios.Plan, t *trace.Trace) string {
 		parts = append(parts, describeZnodes(t))
 	}
 	if p.UsesAccount() {
-		account := accountview.At(t, t.Len())
+		account := resource.AccountAt(t, t.Len())
 		parts = append(parts, messages.T("account", "balance", account.Holds))
 	}
 	return strings.Join(parts, "   ")

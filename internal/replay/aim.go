@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/faultkind"
 	"lockstep/internal/lockznode"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -64,7 +63,7 @@ func recordAimed(ctx context.Context, p *scenarios.Plan) (*run, error) {
 // needsAim reports whether a step drops a message without saying which. Even "create" does not, as a lock may send several.
 func needsAim(s scenarios.Step) bool {
 	isOpen := s.Fault.Operation == "" || s.Fault.Operation == trace.Create.String()
-	return s.Kind == scenarios.Inject && faultkind.IsDrop(s.Fault.Kind) && isOpen
+	return s.Kind == scenarios.Inject && s.Fault.Kind.IsDrop() && isOpen
 }
 
 // findTarget returns the request that a drop is about. The drop is an event of another run, which equals r until then.

@@ -6,9 +6,6 @@ import (
 	"lockstep/internal/i18n"
 )
 
-// Catalog returns the index of everything that a learner can search for. Package scenarios sets it.
-var Catalog func() *Index
-
 // A Kind is a kind of document. Results are grouped in the order of the kinds.
 type Kind int
 

@@ -4,7 +4,7 @@ import { actionOf } from "./keys.js";
 
 const maxHistory = 500;
 
-/** The prompts of zkCli and of Lockstep; shellui.promptPattern in Go. */
+/** The prompts of zkCli and of Lockstep; promptPattern in tui/internal/shell. */
 const promptPattern = /^\s*(\[zk:.*?\([A-Z_]+\)\s*\d*\]|\[zk\w*:[^\]]*\]|(c\d+)?>)\s*/;
 
 /**

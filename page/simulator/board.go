@@ -42,7 +42,7 @@ type verdictResponse struct {
 // which then has no link.
 func (s *Simulator) checkScript(ctx context.Context, r *run, script string) (any, error) {
 	if script == "" {
-		return r.check(ctx)
+		return r.check(ctx, s.StagesPassed)
 	}
 	plan, err := r.planWith(script)
 	if err != nil {
@@ -52,12 +52,12 @@ func (s *Simulator) checkScript(ctx context.Context, r *run, script string) (any
 	if err != nil {
 		return nil, err
 	}
-	return (&run{Recording: rec}).check(ctx)
+	return (&run{Recording: rec}).check(ctx, s.StagesPassed)
 }
 
 // check model-checks the run's lock.
-func (r *run) check(ctx context.Context) (resp verdictResponse, err error) {
-	var limits check.Options
+func (r *run) check(ctx context.Context, stagesPassed func(int)) (resp verdictResponse, err error) {
+	limits := check.Options{StagesPassed: stagesPassed}
 	if r.Plan.Mend.Ask == "" { // a grade has its own limits
 		limits.MostStates = maxStates
 	}

@@ -20,6 +20,8 @@ import (
 
 // A Simulator records runs on request and caches the most recent ones. The zero value is ready to use.
 type Simulator struct {
+	StagesPassed func(stages int) // see [check.Options]; may be nil
+
 	runs     []*run
 	shell    *scenarios.Shell // the session of a shell page, or nil
 	progress func(events int)

@@ -10,7 +10,6 @@ import (
 	"syscall/js"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/stagewatch"
 	"lockstep/page/simulator"
 )
 
@@ -31,10 +30,9 @@ func main() {
 	}
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(memoryLimit)
-	ctx := stagewatch.With(context.Background(), func(stages int) { js.Global().Call("postMessage", stages) })
-	var s simulator.Simulator
+	s := simulator.Simulator{StagesPassed: func(stages int) { js.Global().Call("postMessage", stages) }}
 	js.Global().Set("answer", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return string(s.Handle(ctx, []byte(args[0].String())))
+		return string(s.Handle(context.Background(), []byte(args[0].String())))
 	}))
 	js.Global().Call("ready")
 	select {}

@@ -182,6 +182,9 @@ func (k Kind) ClientOnly() bool { return k.Needs(Connections | Sessions) }
 // Timed reports whether the fault takes a duration.
 func (k Kind) Timed() bool { return k.Needs(SetLatency | ShiftClock) }
 
+// IsDrop reports whether the fault loses a client's next request, or the reply to it.
+func (k Kind) IsDrop() bool { return k == DropRequest || k == DropReply }
+
 // IsRecovery reports whether the fault undoes another fault.
 func (k Kind) IsRecovery() bool {
 	return slices.ContainsFunc(table[:], func(s Spec) bool { return s.Undo != nil && *s.Undo == k })

@@ -14,7 +14,6 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/search"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
 	"lockstep/tui/loading"
@@ -207,7 +206,7 @@ func TestFilterRanksLikeSearch(t *testing.T) {
 	d := newDriver(t, 160, 60)
 	d.press("/")
 	d.press(query, "▸ · Ephemeral znodes", "Questions that this lesson answers", "Why is my ephemeral node still there?")
-	matches := search.Catalog().Search(query)
+	matches := scenarios.Catalog().Search(query)
 	if len(d.visible) != len(matches) {
 		t.Fatalf("the list has %d entries, want %v", len(d.visible), matches)
 	}

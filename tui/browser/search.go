@@ -13,7 +13,7 @@ var noteHeadings = map[search.Kind]string{search.Term: "list.glossary", search.A
 
 // showMatches lists the results of a search, and then the user's files that contain all words of the query.
 func (m *Model) showMatches(query string) {
-	for _, r := range search.Catalog().Search(query) {
+	for _, r := range scenarios.Catalog().Search(query) {
 		if heading, ok := noteHeadings[r.Kind]; ok {
 			title, text := r.Describe()
 			about := &scenarios.Scenario{Title: title, Goal: title}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"lockstep/internal/fact"
-	"lockstep/internal/faultkind"
 	"lockstep/internal/service/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -103,7 +102,7 @@ func (m *Moment) topicsInRange(from, to int) (found topics) {
 
 func (m *Moment) eventTopics(e *trace.Event) topics {
 	switch {
-	case e.Kind == trace.Fault && (e.Fault == fault.Delay || faultkind.IsDrop(e.Fault)):
+	case e.Kind == trace.Fault && (e.Fault == fault.Delay || e.Fault.IsDrop()):
 		return serversTopic
 	case e.Kind == trace.Fault, e.Kind == trace.Expired:
 		return dataTopic | lifetimeTopic | serversTopic

@@ -12,7 +12,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/paramvalue"
 	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -88,7 +87,7 @@ func (m *Model) changeableParams() []scenarios.Param {
 // fits reports whether a parameter accepts the preset's value. A scenario may give the preset's name to one of another type.
 func (p preset) fits(param scenarios.Param) bool {
 	isSameType := reflect.TypeOf(p.value) == reflect.TypeOf(param.Default)
-	return isSameType && paramvalue.Allowed(p.value, param.Min, param.Max, param.OneOf)
+	return isSameType && param.Accepts(p.value)
 }
 
 // describe returns the name of a preset in the menu, and its value as for --set.

@@ -5,7 +5,6 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/scene"
-	"lockstep/internal/shellui"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
@@ -50,7 +49,7 @@ func ShellScene(s *scenarios.Shell) *scene.Scene {
 	if entries := s.Entries(); len(entries) > 0 {
 		from = entries[len(entries)-1].From
 	}
-	picture, holders := scene.Latest(s.Trace(), from, shellui.Clock(s)), s.Holders()
+	picture, holders := scene.Latest(s.Trace(), from, s.Now()), s.Holders()
 	for i, c := range picture.Clients {
 		if h, ok := holders[c.Name]; ok && !h.Unaware {
 			picture.Clients[i].MarkHolder(h.Stale, h.Token)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"lockstep/internal/driven/act"
-	"lockstep/internal/faultkind"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -44,7 +43,7 @@ func PendingDrops(t *trace.Trace) (sentences []string) {
 		e, _ := c.Next()
 		d := drop{e.Fault, e.Node}
 		switch {
-		case e.Kind == trace.Fault && faultkind.IsDrop(d.kind) && !slices.Contains(pending, d):
+		case e.Kind == trace.Fault && d.kind.IsDrop() && !slices.Contains(pending, d):
 			pending = append(pending, d)
 		case e.Kind == trace.Lost:
 			pending = slices.DeleteFunc(pending, func(d drop) bool { return d.matches(e) })

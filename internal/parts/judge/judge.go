@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/faultkind"
 	"lockstep/internal/findings"
 	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
@@ -110,7 +109,7 @@ func (p *part) firstFaultEvent() int {
 	var events []int
 	for _, f := range p.intent.Faults {
 		e := p.injection(f)
-		if e != nil && faultkind.IsDrop(f.Kind) {
+		if e != nil && f.Kind.IsDrop() {
 			e = p.loss(e)
 		}
 		if e != nil {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"lockstep/internal/fact"
-	"lockstep/internal/faultkind"
 	"lockstep/internal/findings"
 	"lockstep/internal/findings/history"
 	"lockstep/internal/lockznode"
@@ -74,7 +73,7 @@ func (p *part) missedTimeout() (Reason, bool) {
 func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 	var lost *trace.Event
 	injected := p.injection(f)
-	if injected != nil && faultkind.IsDrop(f.Kind) {
+	if injected != nil && f.Kind.IsDrop() {
 		lost = p.loss(injected)
 	}
 	switch {
@@ -85,7 +84,7 @@ func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 		return Reason{Kind: OtherReplyLost, Event: lost.N, Client: p.Trace.Name(lost.Node), Detail: request}, true
 	case injected == nil:
 		return Reason{Kind: NoFault, Detail: f.String()}, true
-	case faultkind.IsDrop(f.Kind) && lost == nil:
+	case f.Kind.IsDrop() && lost == nil:
 		return Reason{Kind: NoMessageLost, Client: p.Trace.Name(injected.Node)}, true
 	}
 	return Reason{}, false

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/token"
 	"go/types"
+	"path"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
@@ -54,6 +55,12 @@ func definition(obj types.Object) *types.TypeName {
 		}
 	}
 	return nil
+}
+
+// formerNames maps a type to the internal name under which a released signature mentions it. Users cannot write that
+// name, so a move does not affect them, but apidiff compares it.
+var formerNames = map[string]string{
+	"scenarios.FaultMix": "internal/faultmix.Rules",
 }
 
 // A copier copies the declarations of one module. Types from other modules are shared with the original.
@@ -159,6 +166,9 @@ func (c *copier) named(t *types.Named) types.Type {
 	}
 	if released := c.released[name]; released != nil {
 		name = released
+	} else if former, ok := formerNames[strings.TrimPrefix(t.String(), c.module+"/")]; ok {
+		dir, typeName, _ := strings.Cut(former, ".")
+		name = types.NewTypeName(token.NoPos, types.NewPackage(c.module+"/"+dir, path.Base(dir)), typeName, nil)
 	}
 	named := types.NewNamed(types.NewTypeName(token.NoPos, c.pkg(name.Pkg()), name.Name(), nil), nil, nil)
 	c.copies[t] = named

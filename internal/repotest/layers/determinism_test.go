@@ -17,7 +17,7 @@ const (
 
 // allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
 const allowedModulePackages = `database mistake redis scenarios trace zk internal/aside internal/board internal/brief internal/cause internal/fact
-	internal/findings internal/i18n internal/mirror internal/rediscmd internal/stagewatch internal/status internal/textfile
+	internal/findings internal/i18n internal/mirror internal/rediscmd internal/status internal/textfile
 	internal/timerlabel internal/zkversion`
 
 // allowedImports lists the packages from outside this module whose names may all be used.

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/keys"
-	"lockstep/internal/shellui"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
@@ -123,7 +122,7 @@ func (m *Model) run(line string) tea.Cmd {
 // paste submits each complete line of the text, and leaves the rest in the prompt.
 func (m *Model) paste(text string) tea.Cmd {
 	var cmds []tea.Cmd
-	lines := shellui.PastedLines(text)
+	lines := pastedLines(text)
 	for i, line := range lines {
 		m.input.Key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line), Paste: true})
 		if i < len(lines)-1 {

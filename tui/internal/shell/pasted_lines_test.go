@@ -1,4 +1,4 @@
-package shellui
+package shell
 
 import (
 	"strings"
@@ -13,7 +13,7 @@ func TestPastedLines(t *testing.T) {
 		"[zk: [::1]:2181(CONNECTED) 0] get /a\ndelete /a\ncZxid = 0x2": "get /a||",
 		"c1> ls /\n[zookeeper]\n":                                      "ls /||",
 	} {
-		if got := strings.Join(PastedLines(text), "|"); got != want {
+		if got := strings.Join(pastedLines(text), "|"); got != want {
 			t.Errorf("PastedLines(%q) = %q, want %q", text, got, want)
 		}
 	}

@@ -1,16 +1,17 @@
-// Package resourcelist encodes the resources of a multi-lock in the text of an event that requests or releases them.
-// Trace files store them nowhere else.
-package resourcelist
+package trace
 
 import (
 	"strconv"
 	"strings"
 )
 
+// This file encodes the resources of a multi-lock in the text of an event that requests or releases them.
+// Trace files store them nowhere else.
+
 const separator = ", "
 
-// Join returns the text for a list of names, such as "left, right". It quotes a name that would be ambiguous.
-func Join(names []string) string {
+// JoinResources returns the text for a list of names, such as "left, right". It quotes a name that would be ambiguous.
+func JoinResources(names []string) string {
 	items := make([]string, len(names))
 	for i, name := range names {
 		items[i] = name
@@ -21,8 +22,8 @@ func Join(names []string) string {
 	return strings.Join(items, separator)
 }
 
-// Split is the inverse of [Join]. It accepts any text.
-func Split(text string) (names []string) {
+// splitResources is the inverse of [JoinResources]. It accepts any text.
+func splitResources(text string) (names []string) {
 	for text != "" {
 		var name string
 		name, text = cutName(text)

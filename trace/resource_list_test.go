@@ -1,4 +1,4 @@
-package resourcelist
+package trace
 
 import (
 	"slices"
@@ -6,7 +6,7 @@ import (
 )
 
 func TestPlainNamesKeepTheReleasedText(t *testing.T) {
-	if got, want := Join([]string{"left", "right fork"}), "left, right fork"; got != want {
+	if got, want := JoinResources([]string{"left", "right fork"}), "left, right fork"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -16,9 +16,9 @@ func FuzzSplit(f *testing.F) {
 	f.Add("a, b", "")
 	f.Add(`"quoted"`, "'c'\n")
 	f.Fuzz(func(t *testing.T, first, second string) {
-		Split(first) // any text is valid
+		splitResources(first) // any text is valid
 		names := []string{first, second}
-		if got := Split(Join(names)); !slices.Equal(got, names) {
+		if got := splitResources(JoinResources(names)); !slices.Equal(got, names) {
 			t.Errorf("%q became %q", names, got)
 		}
 	})

@@ -1,5 +1,4 @@
-// Package shellui holds what Lockstep's interactive shells share.
-package shellui
+package shell
 
 import (
 	"regexp"
@@ -13,9 +12,9 @@ var promptPattern = regexp.MustCompile(`^\s*(\[zk:.*?\([A-Z_]+\)\s*\d*\]|\[zk\w*
 
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
-// PastedLines splits pasted text into lines, of which the last is unfinished and may be empty. If any line has a prompt,
+// pastedLines splits pasted text into lines, of which the last is unfinished and may be empty. If any line has a prompt,
 // the text is a transcript: the prompts are removed, and the other lines, which are output, become empty.
-func PastedLines(text string) []string {
+func pastedLines(text string) []string {
 	lines := strings.Split(lineEnds.Replace(text), "\n")
 	if !slices.ContainsFunc(lines, promptPattern.MatchString) {
 		return lines

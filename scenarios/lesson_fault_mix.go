@@ -1,11 +1,12 @@
-// Package faultmix describes how the grader combines the faults of an exercise, after an answer has passed each property.
-package faultmix
+package scenarios
 
 import "lockstep/trace/fault"
 
-// Rules lists an exercise's exceptions. Without any, one run may have a timeout, if a property has one, and one of each
+// This file describes how the grader combines the faults of an exercise, after an answer has passed each property.
+
+// FaultMix lists an exercise's exceptions. Without any, one run may have a timeout, if a property has one, and one of each
 // fault that a property has.
-type Rules struct {
+type FaultMix struct {
 	Also   []fault.Kind // further faults, which no property has
 	Except []fault.Kind // faults that are left out, although a property has them
 	Apart  []fault.Kind // faults of which a run has at most one
