@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/real/connstr"
 	"lockstep/internal/zkchroot"
 	"lockstep/internal/zkclient"
 	"lockstep/trace"
@@ -44,7 +43,7 @@ func (e *UnusableError) Unwrap() []error {
 }
 
 // WithPort adds the default client port to an address that has no port.
-func WithPort(addr string) string { return connstr.WithPort(addr) }
+func WithPort(addr string) string { return zkclient.WithPort(addr) }
 
 // internalSessionTimeout is the timeout requested for sessions that do not belong to a client process.
 const internalSessionTimeout = 10 * time.Second

@@ -16,7 +16,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/cellcount"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/uitest"
@@ -156,7 +156,7 @@ func (g *gameWatcher) findMenu() [2]int {
 	title := regexp.MustCompile(`[╭├─+|-] (` + text.T("choices") + `|` + text.T("onward") + `) `)
 	for y, line := range g.lines() {
 		if at := title.FindStringIndex(line); at != nil {
-			return [2]int{y, cellcount.Width(line[:at[0]])}
+			return [2]int{y, teatest.Width(line[:at[0]])}
 		}
 	}
 	g.fail("there is no menu")

@@ -20,7 +20,7 @@ import (
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/tui/internal/confirm"
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/player"
 	"lockstep/tui/progress"
@@ -336,7 +336,7 @@ func TestRepeatedKeysOpenAndCloseOneConfirmation(t *testing.T) {
 func TestCheckFinishesBelowAConfirmation(t *testing.T) {
 	d := startShow(t, uitest.Record(t, "sorted-by-name"))
 	d.opts.Confirmer = agreeing()
-	_, pendingCheck := d.Update(keytest.Named("V"))
+	_, pendingCheck := d.Update(teatest.Key("V"))
 	d.press("Z", "gave the same")
 	d.runCmd(pendingCheck)
 	d.expectText("gave the same")

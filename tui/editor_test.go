@@ -10,7 +10,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/uitest"
 )
 
@@ -18,7 +18,7 @@ import (
 func (d *driver) hurry(names ...string) {
 	d.Helper()
 	for _, name := range names {
-		d.Update(keytest.Named(name))
+		d.Update(teatest.Key(name))
 	}
 	uitest.CheckSize(d, d.View(), d.w, d.h)
 }
@@ -35,7 +35,7 @@ func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
 			for n := 0; n <= w; n++ {
 				code.WriteString(strings.Repeat(unit, n) + "\n")
 			}
-			d.Update(keytest.Paste(code.String() + "# last"))
+			d.Update(teatest.Paste(code.String() + "# last"))
 			d.hurry("x", "ctrl+z", "!")
 			if !strings.Contains(d.screen(), "# last!") {
 				t.Fatalf("at %d columns, undo loses the cursor:\n%s", w, d.screen())
@@ -71,14 +71,14 @@ func TestTypingSurvivesAKill(t *testing.T) {
 		}
 		opts := freshHome(t)
 		d := startAt(t, opts, it.ID())
-		d.send(keytest.Paste("# before the first save\n"))
+		d.send(teatest.Paste("# before the first save\n"))
 
 		d = startAt(t, opts, it.ID())
 		d.expectAfter("Restored your unsaved changes")
 		d.expectAfter("# before the first save", "ctrl+z")
 		d.press("(", "# before the first save(")
 		d.expectAfter("", "enter", "(", "ctrl+s", "e") // a syntax error, which needs no grading
-		d.send(keytest.Paste("# after it\n"))
+		d.send(teatest.Paste("# after it\n"))
 
 		d = startAt(t, opts, it.ID())
 		d.expectAfter("# after it")
@@ -99,7 +99,7 @@ func TestNothingIsDiscardedWithoutAQuestion(t *testing.T) {
 	for key, name := range map[string]string{"ctrl+d": "Ctrl-D", "ctrl+c": "Ctrl-C", "esc": "Esc"} {
 		for _, w := range []int{80, 59} {
 			d := openItem(t, "type.tree")
-			d.send(keytest.Paste("create /mine\n"))
+			d.send(teatest.Paste("create /mine\n"))
 			d.send(size(w, 24))
 			d.press(key, "Press "+name+" again")
 			if d.press(key); isActive[*shellScreen](d.App) {
@@ -165,9 +165,9 @@ func TestCourseWorksWithoutStorage(t *testing.T) {
 			}
 		}
 		open("write.own-lock")
-		d.send(keytest.Paste("# mine\n"))
+		d.send(teatest.Paste("# mine\n"))
 		d.expectAfter("A crash would lose your changes", "left")
-		d.send(keytest.Paste(lessonPlan(t, "own-lock").Mend.Solution.Inlined()))
+		d.send(teatest.Paste(lessonPlan(t, "own-lock").Mend.Solution.Inlined()))
 		d.press("ctrl+s", "Cannot save your code", "✓", course.ContinueLabel())
 		if d.press("enter"); !d.course.Finished(course.Find("write.own-lock")) {
 			t.Errorf("the exercise is not finished:\n%s", d.screen())

@@ -10,7 +10,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/uitest"
 )
 
@@ -167,8 +167,8 @@ func TestEscapeDoesNothingAtHome(t *testing.T) {
 func TestRepeatedKeyClosesOneScreen(t *testing.T) {
 	for _, key := range []string{"esc", "q"} {
 		d := openItem(t, "watch.herd")
-		_, first := d.Update(keytest.Named(key))
-		_, second := d.Update(keytest.Named(key))
+		_, first := d.Update(teatest.Key(key))
+		_, second := d.Update(teatest.Key(key))
 		d.runCmd(first)
 		d.runCmd(second)
 		if d.quit || !isActive[*coursemap.Model](d.App) {
@@ -205,11 +205,11 @@ func TestEveryKeyInEveryLineField(t *testing.T) {
 			for left := range len([]rune(text)) + 1 {
 				for _, key := range strings.Fields("alt+d alt+delete alt+backspace alt+left alt+right ctrl+w ctrl+k ctrl+t delete") {
 					d.expectAfter("", "end", "ctrl+u")
-					d.send(keytest.Paste(text))
+					d.send(teatest.Paste(text))
 					for range left {
-						d.send(keytest.Named("left"))
+						d.send(teatest.Key("left"))
 					}
-					d.send(keytest.Named(key))
+					d.send(teatest.Key(key))
 					uitest.CheckSize(t, d.View(), 80, 24)
 				}
 			}

@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/keys"
 	"lockstep/internal/scene/overview"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/keyname"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/overviewscreen"
 	"lockstep/tui/loading"
 	"lockstep/tui/quiz"
@@ -45,7 +45,7 @@ func (a *App) openFromOverview(request overviewscreen.Open) tea.Cmd {
 	if request.Action == keys.None {
 		return cmd
 	}
-	key, _ := keyname.Parse(keys.Player.Key(request.Action))
+	key, _ := click.ParseKey(keys.Player.Key(request.Action))
 	return tea.Batch(cmd, p.Update(key))
 }
 

@@ -183,7 +183,7 @@ var keyName = regexp.MustCompile(`^(enter|esc|tab|up|down|left|right|Key(Enter|E
 
 // mayNameKeys matches the files and keys that do not bind an action.
 var mayNameKeys = regexp.MustCompile(strings.Join([]string{
-	`^internal/(terminal|keyname|keytest|textedit)/`, // these convert keys, or edit text
+	`^internal/(terminal/|click/keyname|teatest/keys|textedit/)`, // these convert keys, or edit text
 	` KeyCtrl[CZ]$`,                        // the terminal's interrupt and suspension
 	`^(app|keys).go Key(F2|Esc|Enter)$`,    // the app only observes them
 	`^player/editor_(actions|history).go `, // the keys that follow a hurried Esc, and those that type

@@ -9,8 +9,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keytest"
 	"lockstep/tui/internal/shell"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/player"
 )
 
@@ -73,7 +73,7 @@ func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
 func presses(names ...string) (all []tea.Msg) {
 	for _, name := range names {
-		all = append(all, keytest.Named(name))
+		all = append(all, teatest.Key(name))
 	}
 	return all
 }
@@ -107,7 +107,7 @@ func (s *session) nextInputs() []tea.Msg {
 	oneOf := func(names []string) func() []tea.Msg { return func() []tea.Msg { return presses(pick(r, names...)) } }
 	resize := one(func() tea.Msg { return randomSize(r) })
 	actions := []action{
-		{25, one(func() tea.Msg { return pick(r, keytest.All()...) })},
+		{25, one(func() tea.Msg { return pick(r, teatest.AllKeys()...) })},
 		{8, s.randomClicks},
 		{4, one(s.randomPaste)},
 		{3, resize},
@@ -127,7 +127,7 @@ func (s *session) nextInputs() []tea.Msg {
 	case isActive[*shellScreen](s.app):
 		actions = append(actions,
 			action{20, func() []tea.Msg {
-				return append(presses("ctrl+u"), keytest.Paste(pick(r, shellLines...)), keytest.Named("enter"))
+				return append(presses("ctrl+u"), teatest.Paste(pick(r, shellLines...)), teatest.Key("enter"))
 			}},
 			action{20, s.randomEdit},
 			action{4, func() []tea.Msg { return presses("ctrl+u", "tab", pick(r, menuKeys...)) }},
@@ -139,7 +139,7 @@ func (s *session) nextInputs() []tea.Msg {
 			action{3, func() []tea.Msg { return presses("esc", "esc", "y") }},
 			action{5, func() []tea.Msg { return presses("esc", pick(r, menuKeys...)) }},
 			action{3, func() []tea.Msg { return append([]tea.Msg{smallSize(r)}, presses(pick(r, commandKeys...), "y")...) }},
-			action{3, one(func() tea.Msg { return keytest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
+			action{3, one(func() tea.Msg { return teatest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
 	default:
 		actions = append(actions, action{50, oneOf(usefulKeys)})
 		if isActive[*player.Model](s.app) {
@@ -185,7 +185,7 @@ func (s *session) randomPaste() tea.Msg {
 	if r.IntN(4) == 0 {
 		text += strings.Repeat(pick(r, "x", "锁", "ab ", " "), r.IntN(90))
 	}
-	return keytest.Paste(text)
+	return teatest.Paste(text)
 }
 
 func (s *session) randomClicks() []tea.Msg {
@@ -208,14 +208,14 @@ func (s *session) solution() []tea.Msg {
 	switch top := s.app.top().(type) {
 	case *shellScreen:
 		if task := top.Task(); task != nil {
-			return append(presses("ctrl+e", "ctrl+u"), keytest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
+			return append(presses("ctrl+e", "ctrl+u"), teatest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
 		}
 	case *challengeScreen:
 		return slices.Concat(presses("r"), slices.Repeat(presses("h", "h", "enter"), top.Position.Par), presses("Z")[:s.random.IntN(2)])
 	case *player.Model:
 		if solution := top.Recording().Plan.Mend.Solution; s.isEditing() && solution != nil { // the old code becomes a string
-			return []tea.Msg{keytest.Named("ctrl+home"), keytest.Paste(solution.Inlined() + "\nr'''"),
-				keytest.Named("ctrl+end"), keytest.Paste("\n'''"), keytest.Named("ctrl+s")}
+			return []tea.Msg{teatest.Key("ctrl+home"), teatest.Paste(solution.Inlined() + "\nr'''"),
+				teatest.Key("ctrl+end"), teatest.Paste("\n'''"), teatest.Key("ctrl+s")}
 		}
 	}
 	return slices.Repeat(presses("enter"), 8)

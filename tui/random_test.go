@@ -26,9 +26,7 @@ import (
 	"lockstep/internal/keys"
 	"lockstep/internal/keys/keytext"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/internal/cellcount"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/internal/keytest"
 	"lockstep/tui/internal/teatest"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -307,10 +305,10 @@ func (s *session) checkFrame(view string) {
 		s.fail("%d lines in a window of %d", len(lines), s.app.h)
 	}
 	for i, line := range lines {
-		if w := cellcount.Width(line); w != s.app.w {
+		if w := teatest.Width(line); w != s.app.w {
 			s.fail("line %d takes %d cells in a window of %d: %+q", i+1, w, s.app.w, line)
 		}
-		if strings.ContainsFunc(cellcount.WithoutStyles(line), unicode.IsControl) {
+		if strings.ContainsFunc(teatest.WithoutStyles(line), unicode.IsControl) {
 			s.fail("line %d has a control character: %+q", i+1, line)
 		}
 	}
@@ -400,7 +398,7 @@ func (s *session) finishedItems() (ids []string) {
 	return ids
 }
 
-func (s *session) press(name string) { s.play(input{msg: keytest.Named(name)}) }
+func (s *session) press(name string) { s.play(input{msg: teatest.Key(name)}) }
 
 func (s *session) showsHelp() bool {
 	return strings.Contains(s.frame, " "+messages.T("help.title")+" ") && isHelpBar(s.keyBar())

@@ -12,7 +12,7 @@ import (
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/internal/i18n"
 	"lockstep/internal/real/backend"
-	"lockstep/internal/real/connstr"
+	"lockstep/internal/zkclient"
 	"lockstep/mistake"
 	"lockstep/realzk/ensemble/remote"
 	"lockstep/trace/fault"
@@ -69,7 +69,7 @@ In an ensemble, SERVER is "leader", "follower" or a name such as zk1.
 			if server == "" {
 				return controlEnsemble(cmd, name, remote.Request{Do: remote.Break, Fault: line})
 			}
-			target, err := connstr.Parse(server)
+			target, err := zkclient.ParseTarget(server)
 			if err != nil {
 				return fmt.Errorf("ctl: %w", err)
 			}

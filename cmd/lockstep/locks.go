@@ -12,7 +12,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/internal/cells/reflow"
-	"lockstep/internal/real/connstr"
+	"lockstep/internal/zkclient"
 	"lockstep/realzk/stuck"
 	"lockstep/zk"
 )
@@ -47,7 +47,7 @@ and 3 if no server is usable or the credentials do not allow reading PATH.`,
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			target, err := connstr.Parse(args[0])
+			target, err := zkclient.ParseTarget(args[0])
 			if err != nil {
 				return fmt.Errorf("locks: %w", err)
 			}

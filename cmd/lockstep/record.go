@@ -8,7 +8,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/connstr"
+	"lockstep/internal/zkclient"
 	"lockstep/realzk"
 )
 
@@ -48,12 +48,12 @@ own sessions, so clients must send theirs.`,
 			}
 			if before != 1 {
 				return fmt.Errorf("%s: expected a connection string, optionally followed by -- and a command, as in record zk1:2181,zk2:2181 -- pytest",
-					strings.TrimSpace("record "+connstr.Redact(strings.Join(args, " "))))
+					strings.TrimSpace("record "+zkclient.Redact(strings.Join(args, " "))))
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			target, err := connstr.Parse(args[0])
+			target, err := zkclient.ParseTarget(args[0])
 			if err != nil {
 				return fmt.Errorf("record: %w", err)
 			}

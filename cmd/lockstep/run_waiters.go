@@ -1,8 +1,8 @@
 package main
 
 import (
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/findings"
-	"lockstep/internal/findings/wording"
 	"lockstep/internal/i18n"
 	"lockstep/internal/status"
 	"lockstep/scenarios"
@@ -11,10 +11,10 @@ import (
 // waitLine states a finding about clients that still wait when a run ends.
 func waitLine(rec *scenarios.Recording, f findings.Finding) string {
 	isSuspect := f.Status == findings.Violation || f.Obstacle.Cause.IsUnusual()
-	if !wording.IsDeadlock(f) && !hasLesson(rec.Plan, rec.Result) { // the explanation describes what blocks the waiter
+	if !recount.IsDeadlock(f) && !hasLesson(rec.Plan, rec.Result) { // the explanation describes what blocks the waiter
 		f.Obstacle = status.Obstacle{}
 	}
-	line := wording.Sentence(rec.Trace, f)
+	line := recount.Finding(rec.Trace, f)
 	if isSuspect {
 		return newPainter().bad(line)
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"lockstep/internal/brief"
+	"lockstep/internal/findings/history"
 	"lockstep/internal/i18n"
-	"lockstep/internal/lostclose"
 	"lockstep/internal/service"
 	"lockstep/internal/textfile"
 	"lockstep/scenarios"
@@ -41,7 +41,7 @@ func describeLostClose(rec *scenarios.Recording) string {
 	if rec.Real() || !hasSessions(rec.Plan) {
 		return ""
 	}
-	point := lostclose.Find(rec.Trace, rec.Trace.Len())
+	point := history.FindLostClose(rec.Trace, rec.Trace.Len())
 	if point == nil {
 		return ""
 	}

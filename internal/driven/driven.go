@@ -1,5 +1,4 @@
-// Package driven holds what the terminal and the pages share about runs that the user drives. It is intended for Lockstep's own
-// use.
+// Package driven holds what the terminal and the pages share to step through a run and to drive it.
 package driven
 
 import (

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/findings"
-	"lockstep/internal/findings/wording"
 	"lockstep/scenarios"
 )
 
@@ -212,7 +212,7 @@ func TestRules(t *testing.T) {
 				t.Fatal(rec.Stopped)
 			}
 			if len(report.Findings) > 0 {
-				if got := wording.Sentence(rec.Trace, report.Findings[0]); !strings.Contains(got, test.sentence) {
+				if got := recount.Finding(rec.Trace, report.Findings[0]); !strings.Contains(got, test.sentence) {
 					t.Errorf("got %q, want it to contain %q", got, test.sentence)
 				}
 			}

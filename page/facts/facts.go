@@ -20,7 +20,6 @@ import (
 	"lockstep/internal/parts"
 	"lockstep/internal/scene"
 	"lockstep/internal/scene/svg"
-	"lockstep/internal/steptime"
 	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
@@ -331,7 +330,7 @@ type stepEncoder struct {
 
 // encodeStep converts s, omitting the parts that are unchanged from the previous step.
 func (enc *stepEncoder) encodeStep(s told.Step) step {
-	out := step{At: steptime.Format(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
+	out := step{At: driven.StepTime(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
 	for i, lines := range paneLines(s.Panes, s.Moment) {
 		if name := s.Panes[i].Name(); !reflect.DeepEqual(lines, enc.panes[name]) {
 			enc.panes[name], out.Panes[name] = lines, lines

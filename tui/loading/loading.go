@@ -15,7 +15,6 @@ import (
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/help"
-	"lockstep/tui/internal/waitscreen"
 	"lockstep/tui/look"
 )
 
@@ -104,5 +103,5 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = w, h }
 
 // View renders the progress screen.
 func (m *Model) View() string {
-	return waitscreen.View(m.look, &m.help, keys.Waiting, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h)
+	return help.WaitScreen(m.look, &m.help, keys.Waiting, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h)
 }

@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 )
 
 // Every key returns at every position of a few short texts, and undo reverses what it has done.
@@ -16,7 +16,7 @@ func TestEveryKeyAtEveryPosition(t *testing.T) {
 		"alt+esc alt+s alt+r alt+U alt+Y alt+R alt+S alt+L alt+?")
 	send := func(d *driver, name string, times int) {
 		for range times {
-			d.m.Update(keytest.Named(name))
+			d.m.Update(teatest.Key(name))
 		}
 	}
 	for _, text := range []string{"", " ", "a", " a b ", "\n \n", "锁\ne\u0301"} {
@@ -25,9 +25,9 @@ func TestEveryKeyAtEveryPosition(t *testing.T) {
 		for d.editorText() != "" {
 			send(d, "ctrl+u", 1)
 		}
-		d.m.Update(keytest.Paste(text))
+		d.m.Update(teatest.Paste(text))
 		d.m.View()
-		for _, key := range slices.DeleteFunc(slices.Clone(keytest.All()), func(k tea.KeyMsg) bool { return slices.Contains(commands, k.String()) }) {
+		for _, key := range slices.DeleteFunc(slices.Clone(teatest.AllKeys()), func(k tea.KeyMsg) bool { return slices.Contains(commands, k.String()) }) {
 			for position := range len([]rune(text)) + 1 {
 				send(d, "ctrl+home", 1)
 				send(d, "right", position)

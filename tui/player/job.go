@@ -10,7 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/keys"
-	"lockstep/tui/internal/scrollbox"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )
 
@@ -127,5 +127,5 @@ func (j *job) view(m *Model, w, h int) []string {
 	if n := j.events.Load(); n > 0 {
 		text = m.format("job.events", "events", strconv.FormatInt(n, 10))
 	}
-	return scrollbox.Frame(m.look, j.name, look.Wrap(text, max(1, min(60, w-4))), w, h)
+	return chrome.Frame(m.look, j.name, look.Wrap(text, max(1, min(60, w-4))), w, h)
 }

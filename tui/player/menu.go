@@ -7,7 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/keys"
-	"lockstep/tui/internal/scrollbox"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
 )
@@ -109,7 +109,7 @@ func (mn *menu) view(m *Model, w, h int) []string {
 	}
 	lines = lines[:min(len(lines), room)]
 	lines[0] = m.look.Fit(lines[0], width)
-	return scrollbox.Frame(m.look, mn.title+list.RangeLabel(m.look, from, to, len(rows)), slices.Concat(intro, lines, below), w, h)
+	return chrome.Frame(m.look, mn.title+list.RangeLabel(m.look, from, to, len(rows)), slices.Concat(intro, lines, below), w, h)
 }
 
 // itemMargin is the width of the selection marker and shortcut key before an item.

@@ -6,7 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/keys"
-	"lockstep/tui/internal/scrollbox"
+	"lockstep/tui/internal/chrome"
 )
 
 // pager is an overlay that shows scrollable text.
@@ -17,7 +17,7 @@ type pager struct {
 	maxWidth int
 	closeKey string  // a key that opens the pager, and so also closes it; may be ""
 	previous overlay // overlay to restore on closing, or nil
-	box      scrollbox.Box
+	box      chrome.ScrollBox
 }
 
 func (*pager) screen() *keys.Screen { return keys.Pager }

@@ -4,7 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/keys"
-	"lockstep/tui/internal/scrollbox"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 )
@@ -46,7 +46,7 @@ func (p *prompt) view(m *Model, w, h int) []string {
 	if p.errorText != "" {
 		lines = append(lines, m.look.Wrap(look.Bad, m.look.Signs.Fault+" "+p.errorText, inner)...)
 	}
-	return scrollbox.Frame(m.look, p.title(), lines, w, h)
+	return chrome.Frame(m.look, p.title(), lines, w, h)
 }
 
 // confirmDialog is an overlay that asks a yes-or-no question, usually before an irreversible action.
@@ -77,5 +77,5 @@ func (d *confirmDialog) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 }
 
 func (d *confirmDialog) view(m *Model, w, h int) []string {
-	return scrollbox.Frame(m.look, m.format("title.sure"), look.Wrap(d.text(), max(1, min(w-4, 60))), w, h)
+	return chrome.Frame(m.look, m.format("title.sure"), look.Wrap(d.text(), max(1, min(w-4, 60))), w, h)
 }

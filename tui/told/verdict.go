@@ -7,8 +7,8 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/exercise"
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/findings"
-	"lockstep/internal/findings/wording"
 	"lockstep/internal/i18n"
 	"lockstep/internal/status"
 	"lockstep/scenarios"
@@ -68,10 +68,10 @@ func (e *End) outcome() (text string, failed bool) {
 // violationSentence describes a finding. Except for a deadlock, it omits what blocks a waiter, because the summary of the
 // run that follows explains that.
 func (e *End) violationSentence(f findings.Finding) string {
-	if !wording.IsDeadlock(f) {
+	if !recount.IsDeadlock(f) {
 		f.Obstacle = status.Obstacle{}
 	}
-	return wording.Sentence(e.Trace, f)
+	return recount.Finding(e.Trace, f)
 }
 
 // overlapSentence says that the lock had too many holders, or returns "" if it had not.
@@ -80,7 +80,7 @@ func (e *End) overlapSentence() string {
 	case !overlaps:
 		return ""
 	case f.Resource != "":
-		return wording.Sentence(e.Trace, f)
+		return recount.Finding(e.Trace, f)
 	}
 	return e.format("outcome.broken", "n", strconv.Itoa(e.largestOverlap()))
 }

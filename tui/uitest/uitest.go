@@ -11,8 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/scenarios"
-	"lockstep/tui/internal/cellcount"
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 )
 
 // Record runs a lesson and returns the recording. The params alternate between parameter names and values.
@@ -67,11 +66,11 @@ func CheckSize(t interface {
 		t.Fatalf("%d lines, want %d:\n%s", len(lines), h, screen)
 	}
 	for i, l := range lines {
-		if got := cellcount.Width(l); got != w {
+		if got := teatest.Width(l); got != w {
 			t.Fatalf("line %d is %d cells wide, want %d: %q", i, got, w, l)
 		}
 	}
 }
 
 // Key returns the message for the key with the given Bubble Tea name. Any other string is treated as typed text.
-func Key(name string) tea.KeyMsg { return keytest.Named(name) }
+func Key(name string) tea.KeyMsg { return teatest.Key(name) }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/cells/holdback"
 	"lockstep/internal/cells/termtext"
 )
 
@@ -43,7 +42,7 @@ func Columns(w io.Writer) int {
 // A Writer wraps lines to the width of a terminal. It holds back the start of a line until the line ends or
 // Flush is called. It is safe for concurrent use.
 type Writer struct {
-	*holdback.Writer
+	*termtext.Holdback
 	to       io.Writer
 	columns  func() int
 	verbatim atomic.Bool
@@ -52,7 +51,7 @@ type Writer struct {
 // NewWriter returns a Writer for a terminal that columns measures. If that returns 0, lines stay whole.
 func NewWriter(to io.Writer, columns func() int) *Writer {
 	w := &Writer{to: to, columns: columns}
-	w.Writer = holdback.NewWriter(w.completeLen, w.emit)
+	w.Holdback = termtext.NewHoldback(w.completeLen, w.emit)
 	return w
 }
 

@@ -5,8 +5,6 @@ import (
 	"os"
 	"strings"
 	"unicode/utf8"
-
-	"lockstep/internal/cells/holdback"
 )
 
 // Stdout and Stderr are the exits of printed output. They escape even if the output is a pipe or a file, which may end
@@ -25,11 +23,11 @@ func Frame(view string) string {
 // A Writer escapes text as [Escape] does, and unseals Lockstep's own sequences. A buffered caller may split a character or
 // a sealed sequence between two writes, so it holds back the start of either until the rest arrives or Flush is called. It is
 // safe for concurrent use.
-type Writer struct{ *holdback.Writer }
+type Writer struct{ *Holdback }
 
 // NewWriter returns a Writer that writes to w.
 func NewWriter(w io.Writer) *Writer {
-	return &Writer{holdback.NewWriter(completeLen, func(text string) error {
+	return &Writer{NewHoldback(completeLen, func(text string) error {
 		_, err := io.WriteString(w, unseal(Escape(text)))
 		return err
 	})}

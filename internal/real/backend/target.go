@@ -14,7 +14,6 @@ import (
 	"sync"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/connstr"
 	"lockstep/internal/real/supervise"
 	"lockstep/internal/zkclient"
 	"lockstep/realzk/ensemble"
@@ -72,15 +71,15 @@ func Parse(on string) (*Target, error) {
 	case on == "real":
 		return &Target{auto: true}, nil
 	case strings.HasPrefix(on, "zk://"), !temporary && isAddress(on):
-		conn, err := connstr.Parse(on)
+		conn, err := zkclient.ParseTarget(on)
 		if err != nil {
-			return nil, fmt.Errorf("--on %s: %w", connstr.Redact(on), err)
+			return nil, fmt.Errorf("--on %s: %w", zkclient.Redact(on), err)
 		}
 		return &Target{addrs: conn.Servers, chroot: conn.Resolve("/")}, nil
 	case temporary && err == nil && slices.Contains(EnsembleSizes, n):
 		return &Target{size: n}, nil
 	}
-	return nil, fmt.Errorf("--on %s: expected %s", connstr.Redact(on), Usage)
+	return nil, fmt.Errorf("--on %s: expected %s", zkclient.Redact(on), Usage)
 }
 
 // explicitPort matches a server's port. A single digit is more likely a number of servers, as in "real:3".
@@ -89,7 +88,7 @@ var explicitPort = regexp.MustCompile(`:\d\d`)
 // isAddress reports whether a value without a scheme is clearly a connection string. A host name alone is not, because it may
 // be a misspelled keyword.
 func isAddress(on string) bool {
-	conn, err := connstr.Parse(on)
+	conn, err := zkclient.ParseTarget(on)
 	if err != nil {
 		return false
 	}

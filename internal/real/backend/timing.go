@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/connstr"
+	"lockstep/internal/zkclient"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -36,7 +36,7 @@ func (t *Target) reportedTick(ctx context.Context) time.Duration {
 	ticks := make(chan time.Duration, len(t.addrs))
 	for _, addr := range t.addrs {
 		go func() {
-			answer, _ := t.Dialer.Query(ctx, connstr.WithPort(addr), "conf")
+			answer, _ := t.Dialer.Query(ctx, zkclient.WithPort(addr), "conf")
 			ticks <- parseTick(answer)
 		}()
 	}

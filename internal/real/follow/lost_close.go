@@ -1,7 +1,7 @@
 package follow
 
 import (
-	"lockstep/internal/lostclose"
+	"lockstep/internal/findings/history"
 	"lockstep/internal/mirror/verdict"
 	"lockstep/trace"
 )
@@ -9,7 +9,7 @@ import (
 // findLostClose returns the first lost close among a number of events as a difference, or nil. The client library stays simulated,
 // so a verdict must not vouch for what follows.
 func findLostClose(t *trace.Trace, events int) *verdict.Difference {
-	point := lostclose.Find(t, events)
+	point := history.FindLostClose(t, events)
 	if point == nil {
 		return nil
 	}

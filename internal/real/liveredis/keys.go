@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis"
-	"lockstep/internal/real/resp"
+	"lockstep/internal/real/redisconn"
 	"lockstep/redis"
 	"lockstep/trace"
 )
@@ -81,7 +81,7 @@ func (s *server) readAllKeys(cause int) error {
 	if err != nil {
 		return err
 	}
-	present := resp.Strings(names)
+	present := redisconn.Strings(names)
 	// A master may expire a key just after a restart or a promotion, before the subscription to its keyspace
 	// notifications exists. Infer such expiries from the keys that are missing.
 	emptied := cause == s.LastFault && s.world.setup.Redis.Disk == fakeredis.Never
@@ -112,7 +112,7 @@ func (s *server) readKeys(names []string, cause int) error {
 		}
 		var k trace.Key
 		if kind := element(reply, 0); kind != "none" {
-			contents := resp.Strings(reply.Items[1])
+			contents := redisconn.Strings(reply.Items[1])
 			if kind == "zset" {
 				slices.Reverse(contents) // ZADD takes each score before its member
 			}

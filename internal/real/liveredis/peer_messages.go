@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/rediscluster"
-	"lockstep/internal/real/resp"
+	"lockstep/internal/real/redisconn"
 	"lockstep/redis"
 	"lockstep/trace"
 )
@@ -44,7 +44,7 @@ func (c *peerConn) describe(from *peerEnd, f frame) *trace.Msg {
 func describeStream(master *server, f frame) *trace.Msg {
 	var writes []string
 	for _, value := range f.values {
-		args := resp.Strings(value)
+		args := redisconn.Strings(value)
 		switch name := strings.ToUpper(field(args, 0)); name {
 		case "", "PING", "SELECT", "MULTI", "EXEC":
 		case "REPLCONF":
@@ -67,7 +67,7 @@ func describeStream(master *server, f frame) *trace.Msg {
 // describeCommand returns the trace message for a command that a sentinel sends to a server or to another sentinel. It
 // returns nil unless the command is part of a failover.
 func (c *peerConn) describeCommand(command redis.Reply) (m *trace.Msg) {
-	to, args := c.callee.server, resp.Strings(command)
+	to, args := c.callee.server, redisconn.Strings(command)
 	switch name := field(args, 0); {
 	case name == "SLAVEOF" || name == "REPLICAOF":
 		if m = peerMsg(trace.Follow, to.world.nodeAt(field(args, 2))); m.About == trace.NoNode {

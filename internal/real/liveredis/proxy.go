@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/rediscluster"
-	"lockstep/internal/real/resp"
+	"lockstep/internal/real/redisconn"
 	"lockstep/redis"
 	"lockstep/trace"
 )
@@ -100,7 +100,7 @@ func (c *peerConn) relay(w *world, from, to *peerEnd) {
 // the network because they are most of the traffic, and on a busy machine they would delay the recorded messages.
 func (c *peerConn) enqueue(from, to *peerEnd, f frame) bool {
 	if from == &c.caller && c.caller.server == c.callee.server && len(f.values) > 0 {
-		c.identify(resp.Strings(f.values[0]))
+		c.identify(redisconn.Strings(f.values[0]))
 	}
 	s := from.server
 	pkt := packet{deliver: func(int) { to.write(f) }}
@@ -179,11 +179,11 @@ func (r *frameReader) next() (f frame, err error) {
 		return f, err
 	case r.expectSnapshot:
 		r.expectSnapshot, f.snapshot = false, true
-		f.raw, err = resp.ReadSnapshot(r.Reader)
+		f.raw, err = redisconn.ReadSnapshot(r.Reader)
 		return f, err
 	}
 	for {
-		value, raw, err := resp.Read(r.Reader)
+		value, raw, err := redisconn.Read(r.Reader)
 		f.raw, f.values = append(f.raw, raw...), append(f.values, value)
 		r.expectSnapshot = value.Kind == redis.Status && strings.HasPrefix(value.Text, "FULLRESYNC")
 		if err != nil || !strings.EqualFold(element(f.values[0], 0), "MULTI") || strings.EqualFold(element(value, 0), "EXEC") {

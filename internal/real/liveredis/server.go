@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/real/live"
-	"lockstep/internal/real/resp"
+	"lockstep/internal/real/redisconn"
 	"lockstep/redis"
 	"lockstep/trace"
 )
@@ -161,7 +161,7 @@ func (s *server) setRole(kind trace.DutyKind, master trace.Node) {
 }
 
 // element returns element i of an array as text, or "" if there is none.
-func element(array redis.Reply, i int) string { return field(resp.Strings(array), i) }
+func element(array redis.Reply, i int) string { return field(redisconn.Strings(array), i) }
 
 func field(fields []string, i int) string {
 	if i < len(fields) {

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/resp"
+	"lockstep/internal/real/redisconn"
 	"lockstep/internal/real/supervise"
 	"lockstep/internal/repotest/tier"
 	"lockstep/realredis"
@@ -53,7 +53,7 @@ func TestFailover(t *testing.T) {
 	must(t, c.await(ctx, 1, func(replica query) bool { return replica("SET", "k", "v").Text == "OK" }))
 	reply, err := connect(t, c.Addr(1)).Do("KEYS", "*")
 	must(t, err)
-	if keys := resp.Strings(reply); !slices.Equal(keys, []string{"k"}) {
+	if keys := redisconn.Strings(reply); !slices.Equal(keys, []string{"k"}) {
 		t.Errorf("the new master has keys %q", keys)
 	}
 }
@@ -75,7 +75,7 @@ func TestSentinelPollsEverySecond(t *testing.T) {
 	must(t, c.Restart(t.Context(), 1))
 	reply, err := connect(t, c.Addr(1)).Do("SENTINEL", "DEBUG")
 	must(t, err)
-	if settings := resp.Strings(reply); !strings.Contains(strings.Join(settings, " ")+" ", "INFO-PERIOD 1000 ") {
+	if settings := redisconn.Strings(reply); !strings.Contains(strings.Join(settings, " ")+" ", "INFO-PERIOD 1000 ") {
 		t.Errorf("the sentinel has the settings %q", settings)
 	}
 }

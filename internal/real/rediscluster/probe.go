@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"lockstep/internal/real/redisconn"
-	"lockstep/internal/real/resp"
 	"lockstep/internal/real/supervise"
 	"lockstep/redis"
 )
@@ -65,7 +64,7 @@ func (c *Cluster) isReplicating(master query) bool {
 func (c *Cluster) isMonitoring(sentinel query) bool {
 	count := func(kind, field, want string) (n int) {
 		for _, node := range sentinel("SENTINEL", kind, MasterName).Items {
-			for pair := range slices.Chunk(resp.Strings(node), 2) {
+			for pair := range slices.Chunk(redisconn.Strings(node), 2) {
 				if slices.Equal(pair, []string{field, want}) {
 					n++
 				}

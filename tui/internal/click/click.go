@@ -11,7 +11,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/cells/termtext"
-	"lockstep/tui/internal/keyname"
 	"lockstep/tui/look"
 )
 
@@ -22,7 +21,7 @@ type Hit struct {
 	X     int // cells from the start of the text
 }
 
-// Key marks text so that a click on it presses the key with the given name; see [keyname.Parse].
+// Key marks text so that a click on it presses the key with the given name; see [ParseKey].
 func Key(l *look.Look, name, text string) string { return mark(l, name, text) }
 
 // Item marks text so that a click on it sends a [Hit]. The name of the list must be a word.
@@ -91,7 +90,7 @@ func (targets Targets) Translate(msg tea.Msg) tea.Msg {
 		if t.y != mouse.Y || mouse.X < t.from || mouse.X >= t.to {
 			continue
 		}
-		if key, ok := keyname.Parse(t.name); ok {
+		if key, ok := ParseKey(t.name); ok {
 			return key
 		}
 		list, number, _ := strings.Cut(t.name, "#")

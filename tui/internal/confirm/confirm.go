@@ -14,9 +14,9 @@ import (
 	"lockstep/internal/ordered"
 	"lockstep/internal/scene"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
-	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
 )
 
@@ -52,7 +52,7 @@ type Model struct {
 	simulated *scenarios.Recording
 	look      *look.Look
 	help      help.Sheet
-	box       scrollbox.Box
+	box       chrome.ScrollBox
 	w, h      int
 
 	status    atomic.Value // the latest progress message of the servers, a string

@@ -13,7 +13,6 @@ import (
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
 )
 
@@ -22,7 +21,7 @@ var messages = i18n.Area("tui")
 // A Sheet is the help of one screen. The zero value is closed.
 type Sheet struct {
 	isOpen bool
-	box    scrollbox.Box
+	box    chrome.ScrollBox
 }
 
 // Open opens the sheet at its top.

@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/keys/keytext"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/internal/scrollbox"
 	"lockstep/tui/look"
 )
 
@@ -128,5 +127,5 @@ func (m *Menu) Over(l *look.Look, lines []string, w int, actions Actions) []stri
 		}
 		rows[i] = click.Key(l, screen.Menu.Key(a.Action), row)
 	}
-	return chrome.CoverMiddle(l, lines, scrollbox.Frame(l, messages.T("menu.title"), rows, w, len(lines)), w)
+	return chrome.CoverMiddle(l, lines, chrome.Frame(l, messages.T("menu.title"), rows, w, len(lines)), w)
 }

@@ -65,7 +65,7 @@ type Model struct {
 	help    help.Sheet
 	menu    help.Menu
 
-	isLastScreen bool // see [lastscreen.Notice]
+	isLastScreen bool // see [lastscreen.LastScreen]
 	leaving      bool // the user has been asked whether to leave, and the same key again closes the screen
 
 	output     []paragraph
@@ -181,7 +181,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	switch msg := msg.(type) {
-	case lastscreen.Notice:
+	case lastscreen.LastScreen:
 		m.isLastScreen = true
 	case tea.KeyMsg:
 		return m.handleKey(msg)

@@ -1,4 +1,4 @@
-// Package teatest helps tests to run Bubble Tea commands.
+// Package teatest helps tests to run Bubble Tea commands, press keys and measure screens.
 package teatest
 
 import (

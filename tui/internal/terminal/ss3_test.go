@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 )
 
 // decodeKeys returns the names of the keys that result from some keys, which arrive at the given interval.
@@ -17,7 +17,7 @@ func decodeKeys(interval time.Duration, names ...string) string {
 	now := time.Unix(0, 0)
 	for _, name := range names {
 		now = now.Add(interval)
-		for _, msg := range d.decode(keytest.Named(name), now) {
+		for _, msg := range d.decode(teatest.Key(name), now) {
 			decoded = append(decoded, msg.(tea.KeyMsg).String())
 		}
 	}

@@ -20,7 +20,7 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
 
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/userio"
 )
 
@@ -262,9 +262,9 @@ func (s *slow) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 func TestLateModelMissesNoKey(t *testing.T) {
 	model := &slow{proceed: make(chan struct{})}
 	w := &watchdog{model: model}
-	_, awaitFrame := w.Update(keytest.Named("s"))
-	w.Update(keytest.Named("a"))
-	w.Update(keytest.Named("ctrl+c"))
+	_, awaitFrame := w.Update(teatest.Key("s"))
+	w.Update(teatest.Key("a"))
+	w.Update(teatest.Key("ctrl+c"))
 	close(model.proceed)
 	for w.isLate {
 		_, awaitFrame = w.Update(firstMessage(awaitFrame))
@@ -301,8 +301,8 @@ func TestChangesAreDrawnImmediately(t *testing.T) {
 		want string
 	}{
 		{tea.WindowSizeMsg{}, line(1, "ready") + line(2, "tea.WindowSizeMsg")},
-		{keytest.Named("x"), line(2, "tea.KeyMsg")},
-		{keytest.Named("x"), ""},
+		{teatest.Key("x"), line(2, "tea.KeyMsg")},
+		{teatest.Key("x"), ""},
 		{tea.ResumeMsg{}, line(1, "ready") + line(2, "tea.ResumeMsg")},
 	} {
 		out.text.Reset()

@@ -11,8 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/internal/cellcount"
-	"lockstep/tui/internal/keytest"
+	"lockstep/tui/internal/teatest"
 	"lockstep/tui/uitest"
 )
 
@@ -61,7 +60,7 @@ func TestAreaKeys(t *testing.T) {
 	} {
 		a := newArea(c.text)
 		for name := range strings.FieldsSeq(c.keys) {
-			a.Key(keytest.Named(name))
+			a.Key(teatest.Key(name))
 		}
 		if got := a.marked(); got != c.want {
 			t.Errorf("%q after %s = %q, want %q", c.text, c.keys, got, c.want)
@@ -72,8 +71,8 @@ func TestAreaKeys(t *testing.T) {
 func TestPaste(t *testing.T) {
 	const pasted = "\ufeffif x:\r\n\ty\r\x1b\x00z\n"
 	a, line := newArea("|"), NewLine("", 100)
-	a.Key(keytest.Paste(pasted))
-	line.Key(keytest.Paste(pasted))
+	a.Key(teatest.Paste(pasted))
+	line.Key(teatest.Paste(pasted))
 	if want := "if x:\n    y\nz\n|"; a.marked() != want {
 		t.Errorf("the area has %q, want %q", a.marked(), want)
 	}
@@ -85,7 +84,7 @@ func TestPaste(t *testing.T) {
 func TestUnmarkedPasteWithCRLF(t *testing.T) {
 	a := newArea("    if x:|")
 	a.Key(tea.KeyMsg{Type: tea.KeyEnter, Paste: true})
-	a.Key(keytest.Named("ctrl+j"))
+	a.Key(teatest.Key("ctrl+j"))
 	if want := "    if x:\n|"; a.marked() != want {
 		t.Errorf("got %q, want %q", a.marked(), want)
 	}
@@ -93,11 +92,11 @@ func TestUnmarkedPasteWithCRLF(t *testing.T) {
 
 func TestLimits(t *testing.T) {
 	a := newArea("a|")
-	if err := a.Key(keytest.Paste(strings.Repeat("x", MaxSize))); !errors.Is(err, ErrTooLarge) || a.String() != "a" {
+	if err := a.Key(teatest.Paste(strings.Repeat("x", MaxSize))); !errors.Is(err, ErrTooLarge) || a.String() != "a" {
 		t.Errorf("a paste that is too large gives %v and %d bytes", err, len(a.String()))
 	}
 	line := NewLine("锁", 3)
-	if line.Key(keytest.Paste("abc")); line.String() != "锁ab" {
+	if line.Key(teatest.Paste("abc")); line.String() != "锁ab" {
 		t.Errorf("a line of 3 runes has %q", line.String())
 	}
 }
@@ -132,7 +131,7 @@ func checkArea(t *testing.T, a *Area, w, h int) {
 		t.Fatalf("%q in %d×%d has the rows %q", a.marked(), w, h, view)
 	}
 	for _, row := range view {
-		if cellcount.Width(row) > w {
+		if teatest.Width(row) > w {
 			t.Fatalf("%q in %d×%d has the row %q", a.marked(), w, h, row)
 		}
 	}
@@ -147,7 +146,7 @@ func TestEveryWidthAndLineLength(t *testing.T) {
 				a := newArea("|" + strings.Repeat(unit, n) + "\nend")
 				for range len(a.text) {
 					checkArea(t, a, w, 3)
-					if a.Key(keytest.Named("down")); a.Cursor().Line == 2 {
+					if a.Key(teatest.Key("down")); a.Cursor().Line == 2 {
 						break
 					}
 				}
@@ -171,10 +170,10 @@ func FuzzKeys(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string, presses []byte) {
 		a, line := &Area{}, NewLine("", 50)
-		a.Key(keytest.Paste(text))
-		line.Key(keytest.Paste(text))
+		a.Key(teatest.Paste(text))
+		line.Key(teatest.Paste(text))
 		for _, i := range presses {
-			key := keytest.Named(keys[int(i)%len(keys)])
+			key := teatest.Key(keys[int(i)%len(keys)])
 			a.Key(key)
 			line.Key(key)
 			if !utf8.ValidString(a.text[:a.cursor]) || !utf8.ValidString(line.text[:line.cursor]) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"lockstep/internal/fact"
+	"lockstep/internal/fact/recount"
 	"lockstep/internal/findings"
-	"lockstep/internal/findings/wording"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -37,7 +37,7 @@ func outcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
 	report := (&scenarios.Recording{Plan: p, Result: r, Trace: t}).Findings()
 	for _, f := range report.Violations() {
 		if o.other.count == 0 && !slices.Contains(countedKinds, f.Kind) {
-			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, wording.Sentence(t, f)}
+			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, recount.Finding(t, f)}
 		}
 	}
 	e := ending{trace: t, outlooks: map[trace.Node]findings.Outlook{}}

@@ -1,20 +1,17 @@
-// Package waitscreen draws the screen that is shown while the user waits for a run to start.
-package waitscreen
+package help
 
 import (
 	"strings"
 
-	"lockstep/internal/i18n"
 	"lockstep/internal/keys"
-	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )
 
-var messages = i18n.Area("tui")
+// This file draws the screen that is shown while the user waits for a run to start.
 
-// View renders a title, a status and the key that cancels.
-func View(l *look.Look, sheet *help.Sheet, screen *keys.Screen, title, status string, w, h int) string {
+// WaitScreen renders a title, a status and the key that cancels.
+func WaitScreen(l *look.Look, sheet *Sheet, screen *keys.Screen, title, status string, w, h int) string {
 	lines := make([]string, h)
 	if h > 0 {
 		lines[0] = " " + l.Paint(look.Title, title)

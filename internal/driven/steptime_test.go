@@ -1,4 +1,4 @@
-package steptime
+package driven
 
 import (
 	"testing"
@@ -42,7 +42,7 @@ script: [{start: c1}, {wait: 9s}, {cut: c1}, {start: c2}, {wait: 6s}]
 		{cut + 1, cut + 1, "9.000"},
 		{cut, last, "9.000–" + c.At(last-1).At.String()},
 	} {
-		if got := Format(c, test.from, test.end); got != test.want {
+		if got := StepTime(c, test.from, test.end); got != test.want {
 			t.Errorf("Format(%d, %d) = %q, want %q", test.from, test.end, got, test.want)
 		}
 	}

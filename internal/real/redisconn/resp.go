@@ -1,5 +1,4 @@
-// Package resp reads version 2 of the Redis serialization protocol. It is intended for Lockstep's own use.
-package resp
+package redisconn
 
 import (
 	"bufio"
@@ -11,6 +10,8 @@ import (
 
 	"lockstep/redis"
 )
+
+// This file reads version 2 of the Redis serialization protocol.
 
 const maxDepth = 1000
 

@@ -1,5 +1,4 @@
-// Package keyname converts the name of a key, as a screen shows it, to the message for a press of that key.
-package keyname
+package click
 
 import (
 	"strings"
@@ -7,16 +6,18 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
+// This file converts the name of a key, as a screen shows it, to the message for a press of that key.
+
 var named = map[string]tea.KeyType{
 	"→": tea.KeyRight, "->": tea.KeyRight, "←": tea.KeyLeft, "<-": tea.KeyLeft,
 	"↑": tea.KeyUp, "up": tea.KeyUp, "↓": tea.KeyDown, "down": tea.KeyDown, "pgup": tea.KeyPgUp, "pgdn": tea.KeyPgDown,
 	"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "f1": tea.KeyF1, "f2": tea.KeyF2,
 }
 
-// Parse returns the key with a name such as "q", "→", "space", "ctrl+s" or "alt+z", and reports whether there is one.
-func Parse(name string) (tea.KeyMsg, bool) {
+// ParseKey returns the key with a name such as "q", "→", "space", "ctrl+s" or "alt+z", and reports whether there is one.
+func ParseKey(name string) (tea.KeyMsg, bool) {
 	if plain, hasAlt := strings.CutPrefix(name, "alt+"); hasAlt {
-		key, ok := Parse(plain)
+		key, ok := ParseKey(plain)
 		key.Alt = ok
 		return key, ok
 	}

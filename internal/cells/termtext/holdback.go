@@ -1,10 +1,11 @@
-// Package holdback buffers a stream of text for a filter that needs whole units, such as lines or characters.
-package holdback
+package termtext
 
 import "sync"
 
-// A Writer passes text on up to its last complete unit, and holds back the rest. It is safe for concurrent use.
-type Writer struct {
+// This file buffers a stream of text for a filter that needs whole units, such as lines or characters.
+
+// A Holdback passes text on up to its last complete unit, and holds back the rest. It is safe for concurrent use.
+type Holdback struct {
 	completeLen func(text string) int
 	emit        func(text string) error
 
@@ -12,13 +13,13 @@ type Writer struct {
 	pending string // the start of a unit
 }
 
-// NewWriter returns a Writer that passes non-empty text to emit. completeLen returns the length of a text without the
+// NewHoldback returns a Holdback that passes non-empty text to emit. completeLen returns the length of a text without the
 // incomplete unit at its end. Neither function is called concurrently.
-func NewWriter(completeLen func(text string) int, emit func(text string) error) *Writer {
-	return &Writer{completeLen: completeLen, emit: emit}
+func NewHoldback(completeLen func(text string) int, emit func(text string) error) *Holdback {
+	return &Holdback{completeLen: completeLen, emit: emit}
 }
 
-func (w *Writer) Write(p []byte) (int, error) {
+func (w *Holdback) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.pending += string(p)
@@ -29,14 +30,14 @@ func (w *Writer) Write(p []byte) (int, error) {
 }
 
 // Flush passes on the incomplete unit, if there is one.
-func (w *Writer) Flush() error {
+func (w *Holdback) Flush() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.release(len(w.pending))
 }
 
 // release emits the first n pending bytes.
-func (w *Writer) release(n int) error {
+func (w *Holdback) release(n int) error {
 	if n == 0 {
 		return nil
 	}

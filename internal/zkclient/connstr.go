@@ -1,5 +1,4 @@
-// Package connstr parses ZooKeeper connection strings. It is intended for Lockstep's own use.
-package connstr
+package zkclient
 
 import (
 	"errors"
@@ -14,15 +13,17 @@ import (
 	"lockstep/zk"
 )
 
+// This file parses ZooKeeper connection strings.
+
 // Target is a parsed connection string.
 type Target struct {
 	Servers []string // distinct host:port addresses; at least one
 	Chroot  string   // "" if there is none
 }
 
-// Parse parses a connection string of the form "[zk://]host[:port][,host[:port]...][/chroot]". The default port is
+// ParseTarget parses a connection string of the form "[zk://]host[:port][,host[:port]...][/chroot]". The default port is
 // 2181. Spaces around servers, empty entries and a trailing slash are ignored.
-func Parse(s string) (Target, error) {
+func ParseTarget(s string) (Target, error) {
 	t, err := parse(s)
 	if err != nil && Redact(s) != s { // err may quote a password
 		err = errors.New("a connection string cannot contain credentials; use --auth-file or LOCKSTEP_ZK_AUTH")

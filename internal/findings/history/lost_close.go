@@ -1,9 +1,4 @@
-// Package lostclose finds where a run depends on the one known fault of the simulated ZooKeeper client library. It is intended for
-// Lockstep's own use.
-//
-// If the connection breaks before the reply to a close, that library reconnects, where real libraries stop. Released links replay
-// with that behavior, so it cannot change. Instead, a simulated run gets a note, and a real server's verdict stops there.
-package lostclose
+package history
 
 import (
 	"slices"
@@ -11,16 +6,21 @@ import (
 	"lockstep/trace"
 )
 
-// A Point is the event at which a lost close affects the lock.
-type Point struct {
+// This file finds where a run depends on the one known fault of the simulated ZooKeeper client library.
+//
+// If the connection breaks before the reply to a close, that library reconnects, where real libraries stop. Released links replay
+// with that behavior, so it cannot change. Instead, a simulated run gets a note, and a real server's verdict stops there.
+
+// A LostClose is the event at which a lost close affects the lock.
+type LostClose struct {
 	Event  int
 	At     trace.Time
 	Client string
 }
 
-// Find returns the first point among a number of events at which a client that has sent a close still thinks that it holds the
+// FindLostClose returns the first point among a number of events at which a client that has sent a close still thinks that it holds the
 // lock, or resumes a session that has znodes. It returns nil if there is none, or if the trace does not keep its events.
-func Find(t *trace.Trace, events int) *Point {
+func FindLostClose(t *trace.Trace, events int) *LostClose {
 	if !t.Kept() || !hasDisconnection(t) { // most runs need not be read
 		return nil
 	}
@@ -41,7 +41,7 @@ func Find(t *trace.Trace, events int) *Point {
 		keepsBelief := p.View == trace.Disconnected && p.IsHolder()
 		keepsZnodes := p.View == trace.Connected && ownsZnode(c.State(), p.Session)
 		if keepsBelief || keepsZnodes {
-			return &Point{e.N, e.At, t.Name(e.Node)}
+			return &LostClose{e.N, e.At, t.Name(e.Node)}
 		}
 	}
 	return nil

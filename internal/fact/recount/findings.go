@@ -1,10 +1,8 @@
-// Package wording states the findings of a run in the display language.
-package wording
+package recount
 
 import (
 	"slices"
 
-	"lockstep/internal/fact/recount"
 	"lockstep/internal/findings"
 	"lockstep/internal/i18n"
 	"lockstep/internal/status"
@@ -12,10 +10,12 @@ import (
 	"lockstep/trace/story"
 )
 
+// This file states the findings of a run in the display language.
+
 var messages = i18n.Area("findings")
 
-// Sentence states a finding about the run in t.
-func Sentence(t *trace.Trace, f findings.Finding) string {
+// Finding states a finding about the run in t.
+func Finding(t *trace.Trace, f findings.Finding) string {
 	if f.Kind == findings.Progress {
 		return waits(t, f)
 	}
@@ -66,7 +66,7 @@ func waits(t *trace.Trace, f findings.Finding) string {
 	case f.During == trace.Idle:
 		head = messages.T("progress.start", "client", f.Client())
 	default:
-		obstacle = recount.Obstacle(t, client, f.Obstacle)
+		obstacle = Obstacle(t, client, f.Obstacle)
 	}
 	var waiters []trace.Node
 	for i, p := range t.Head().Procs {

@@ -1,5 +1,4 @@
-// Package steplog lists the events of a step literally, without selecting among them.
-package steplog
+package driven
 
 import (
 	"iter"
@@ -9,8 +8,10 @@ import (
 	"lockstep/trace/story"
 )
 
-// Lines returns the teller's transcript of the events [from, to), one line each.
-func Lines(teller story.Teller, t *trace.Trace, from, to int) iter.Seq[string] {
+// This file lists the events of a step literally, without selecting among them.
+
+// StepLog returns the teller's transcript of the events [from, to), one line each.
+func StepLog(teller story.Teller, t *trace.Trace, from, to int) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		c := t.Cursor()
 		for c.Seek(from); c.N() < min(to, t.Len()); {

@@ -1,5 +1,4 @@
-// Package keytest makes the messages of key presses for tests.
-package keytest
+package teatest
 
 import (
 	"sync"
@@ -7,8 +6,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// All returns each key that Bubble Tea names, each printable ASCII character and a few others, with and without Alt.
-var All = sync.OnceValue(func() (all []tea.KeyMsg) {
+// This file makes the messages of key presses for tests.
+
+// AllKeys returns each key that Bubble Tea names, each printable ASCII character and a few others, with and without Alt.
+var AllKeys = sync.OnceValue(func() (all []tea.KeyMsg) {
 	const lowestType, highestType = -200, 127
 	for _, alt := range []bool{false, true} {
 		all = append(all, tea.KeyMsg{Type: tea.KeySpace, Runes: []rune{' '}, Alt: alt})
@@ -30,14 +31,14 @@ var All = sync.OnceValue(func() (all []tea.KeyMsg) {
 
 var byName = sync.OnceValue(func() map[string]tea.KeyMsg {
 	keys := map[string]tea.KeyMsg{}
-	for _, key := range All() {
+	for _, key := range AllKeys() {
 		keys[key.String()] = key
 	}
 	return keys
 })
 
-// Named returns the key with the given Bubble Tea name. Any other string is treated as typed text.
-func Named(name string) tea.KeyMsg {
+// Key returns the key with the given Bubble Tea name. Any other string is treated as typed text.
+func Key(name string) tea.KeyMsg {
 	if key, ok := byName()[name]; ok {
 		return key
 	}

@@ -1,11 +1,12 @@
-// Package steptime formats the time of a step for all front ends.
-package steptime
+package driven
 
 import "lockstep/trace"
 
-// Format returns the time, in seconds, of the step that consists of the events [from, end). If the step spans time, the
+// This file formats the time of a step for all front ends.
+
+// StepTime returns the time, in seconds, of the step that consists of the events [from, end). If the step spans time, the
 // result is a range such as "9.006–15.707", because one time would suggest that all its events happened then.
-func Format(c *trace.Cursor, from, end int) string {
+func StepTime(c *trace.Cursor, from, end int) string {
 	if end == 0 {
 		return trace.Time(0).String()
 	}

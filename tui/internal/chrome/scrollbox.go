@@ -1,5 +1,4 @@
-// Package scrollbox draws the boxes of dialogs, and scrolls a text that is too long for one.
-package scrollbox
+package chrome
 
 import (
 	"slices"
@@ -8,6 +7,8 @@ import (
 	"lockstep/tui/list"
 	"lockstep/tui/look"
 )
+
+// This file draws the boxes of dialogs, and scrolls a text that is too long for one.
 
 // Frame draws a titled box around lines. The box is just large enough for them, but at most w by h cells.
 func Frame(l *look.Look, title string, lines []string, w, h int) []string {
@@ -22,11 +23,11 @@ func Frame(l *look.Look, title string, lines []string, w, h int) []string {
 	return l.Box(title, look.Indent(lines), need, min(h, len(lines)+2), true)
 }
 
-// A Box is the position in a scrolling text.
-type Box struct{ top, maxTop int }
+// A ScrollBox is the position in a scrolling text.
+type ScrollBox struct{ top, maxTop int }
 
 // Scroll handles a key, and reports whether it is one that scrolls.
-func (b *Box) Scroll(key string) bool {
+func (b *ScrollBox) Scroll(key string) bool {
 	const page = 10
 	switch keys.Pager.ActionOf(key) {
 	case keys.Down:
@@ -49,7 +50,7 @@ func (b *Box) Scroll(key string) bool {
 }
 
 // View frames the visible lines in at most w by h cells. The title says which they are.
-func (b *Box) View(l *look.Look, title string, lines []string, w, h int) []string {
+func (b *ScrollBox) View(l *look.Look, title string, lines []string, w, h int) []string {
 	rows := max(1, h-2)
 	b.maxTop = max(0, len(lines)-rows)
 	b.top = min(b.top, b.maxTop)

@@ -1,6 +1,4 @@
-// Package cellcount measures screens in tests. It shares no code with package cells or the ansi library, with which the
-// screens measure themselves, so that a mistake there cannot hide itself.
-package cellcount
+package teatest
 
 import (
 	"regexp"
@@ -8,6 +6,9 @@ import (
 
 	"github.com/rivo/uniseg"
 )
+
+// This file measures screens in tests. It shares no code with package cells or the ansi library, with which the
+// screens measure themselves, so that a mistake there cannot hide itself.
 
 var style = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 

@@ -1,4 +1,4 @@
-package connstr
+package zkclient
 
 import (
 	"strings"
@@ -18,7 +18,7 @@ var validInputs = map[string]string{
 
 func TestParse(t *testing.T) {
 	for in, want := range validInputs {
-		if got, err := Parse(in); err != nil || strings.Join(got.Servers, ",")+got.Resolve("/") != want {
+		if got, err := ParseTarget(in); err != nil || strings.Join(got.Servers, ",")+got.Resolve("/") != want {
 			t.Errorf("Parse(%q) = %v, %v, want %s", in, got, err, want)
 		}
 	}
@@ -28,7 +28,7 @@ func TestParse(t *testing.T) {
 		"a//": "invalid chroot", "a/x/../y": "invalid chroot", "a:1/x,b:2/x": "last server", "http://a": "scheme",
 		"zk://u:pw@a:1": "cannot contain credentials", "u:p/w@a": "cannot contain credentials",
 	} {
-		if _, err := Parse(in); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := ParseTarget(in); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("Parse(%q): error %v, want %q", in, err, want)
 		}
 	}
@@ -39,7 +39,7 @@ func FuzzParse(f *testing.F) {
 		f.Add(in)
 	}
 	f.Fuzz(func(t *testing.T, in string) {
-		if got, err := Parse(in); err == nil && (len(got.Servers) == 0 || !zk.ValidPath(got.Resolve("/x"))) {
+		if got, err := ParseTarget(in); err == nil && (len(got.Servers) == 0 || !zk.ValidPath(got.Resolve("/x"))) {
 			t.Errorf("Parse(%q) = %v", in, got)
 		}
 	})
