@@ -58,7 +58,7 @@ compat: ## Run only the tests that guard what has been released
 
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests.
-RACE = ./internal/real/liveredis ./internal/zkserver ./zktest ./realzk ./realzk/stuck ./realzk/ensemble/remote ./tui/userio
+RACE = ./internal/backend/liveredis ./internal/realio/zkserver ./zktest ./realzk ./realzk/stuck ./realzk/ensemble/remote ./tui/userio
 # Compiling takes longer than these tests, so inlining is off. SQLite is left out, because none of them runs SQL.
 RACEFLAGS = -race -tags nosqlite -gcflags='all=-l -dwarf=false'
 race: ## Test the concurrent packages with the race detector

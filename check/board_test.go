@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/check/internal/store"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace/story"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

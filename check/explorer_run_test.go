@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockstep/check/internal/store"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/fact/recount"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/recount"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"

@@ -3,11 +3,11 @@ package check
 import (
 	"strings"
 
-	"lockstep/internal/aside"
-	"lockstep/internal/board"
-	"lockstep/internal/cause"
-	"lockstep/internal/cause/fromtrace"
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/cause/fromtrace"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/annotation/aside"
+	"lockstep/internal/course/board"
 	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/trace/story"

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"

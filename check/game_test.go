@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

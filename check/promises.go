@@ -3,12 +3,12 @@ package check
 import (
 	"slices"
 
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
-// A counterexample is judged again when it runs, by package internal/findings, which sees only its scenario and its trace.
+// A counterexample is judged again when it runs, by package internal/analysis/findings, which sees only its scenario and its trace.
 // This file writes the rules of the check into that scenario.
 
 // promisesOf returns the rules under which f was found.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/check/internal/client"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"

@@ -1,6 +1,6 @@
 package check
 
-import "lockstep/internal/cause"
+import "lockstep/internal/analysis/cause"
 
 // Report is the machine-readable outcome of a check.
 type Report struct {

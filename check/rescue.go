@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

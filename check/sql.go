@@ -5,7 +5,7 @@ import (
 
 	"lockstep/check/internal/client"
 	"lockstep/check/internal/store"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"

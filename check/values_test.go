@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/aside"
-	"lockstep/internal/board"
+	"lockstep/internal/annotation/aside"
+	"lockstep/internal/course/board"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/database"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/lock/simenv"
 	"lockstep/sim"
 	"lockstep/trace"

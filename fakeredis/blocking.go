@@ -2,7 +2,7 @@ package fakeredis
 
 import (
 	"lockstep/fakeredis/rdcore"
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/sim"
 	"lockstep/trace"
 )

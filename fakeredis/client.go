@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/lock/simenv"
 	"lockstep/redis"
 	"lockstep/sim"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 	"lockstep/redis/lua"
 	"lockstep/trace"

@@ -1,7 +1,7 @@
 package fakeredis
 
 import (
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/sim"
 	"lockstep/trace"
 )

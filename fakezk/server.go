@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/mirror"
+	"lockstep/internal/protocol/mirror"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"

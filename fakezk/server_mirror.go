@@ -2,7 +2,7 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/mirror"
+	"lockstep/internal/protocol/mirror"
 	"lockstep/zk"
 )
 

@@ -1,7 +1,7 @@
 package fakezk
 
 import (
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/sim"
 	"lockstep/zk"
 )

@@ -10,7 +10,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/database"
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 	"lockstep/zk"
 )
 

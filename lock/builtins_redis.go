@@ -6,8 +6,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/aside"
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/annotation/aside"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 )
 

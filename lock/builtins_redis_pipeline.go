@@ -5,7 +5,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 )
 

@@ -12,7 +12,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/database"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 	"lockstep/redis/lua"
 )

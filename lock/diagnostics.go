@@ -12,7 +12,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/lock/internal/python"
 	"lockstep/mistake"
 	"lockstep/redis/lua"

@@ -44,5 +44,5 @@
 //   - Without an entry in the function builtin of lock/internal/instrument/contents_calls.go, the model checker assumes
 //     that the built-in observes every value, so it may visit more states.
 //   - Without its result in lock/internal/slips/kinds.go, no note marks a comparison of that result that cannot vary.
-//   - Without an entry in internal/exercise/reference.go, the editor's help omits it.
+//   - Without an entry in internal/course/exercise/reference.go, the editor's help omits it.
 package lock

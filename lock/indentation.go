@@ -5,7 +5,7 @@ import (
 
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 )
 
 // Line is one line of a recipe's listing.

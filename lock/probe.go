@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 
 	"lockstep/database"
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 	"lockstep/trace"
 )
 

@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 	"lockstep/lock/internal/observe"
 )
 

@@ -7,12 +7,12 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 	"lockstep/lock/internal/observe"
 )
 
 // This file records how a recipe reaches its decisions: which lines test, sort and store. Its requests do not show that,
-// and package internal/cause needs it to name a faulty line.
+// and package internal/analysis/cause needs it to name a faulty line.
 
 func testOf(line *observe.Line) aside.Test {
 	switch {

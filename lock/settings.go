@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/database"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 )
 

@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/lock/internal/python"
 	"lockstep/mistake"
 )

@@ -7,7 +7,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 	"lockstep/redis"
 	"lockstep/zk"
 )

@@ -11,7 +11,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/page/simulator"
 	"lockstep/scenarios"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/tui/uitest"
 )
 

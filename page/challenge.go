@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/page/simulator"
 	"lockstep/scenarios"
 	"lockstep/tui/told"

@@ -8,8 +8,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene/svg"
 	"lockstep/page"
 )
 

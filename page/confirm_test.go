@@ -9,7 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"lockstep/internal/ordered"
+	"lockstep/internal/backend/ordered"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

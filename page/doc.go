@@ -4,7 +4,7 @@
 //
 // # Data and pictures
 //
-// Package page/facts converts a run to JSON, which this package embeds in the page. Package internal/scene/svg lays out
+// Package page/facts converts a run to JSON, which this package embeds in the page. Package internal/presentation/scene/svg lays out
 // the topology view in Go, and the modules in page/js only display and animate its shapes. style.go defines the kinds
 // of window for which the style sheets have layouts. keys.go embeds the table of keys, which js/keys.js reads.
 //
@@ -20,5 +20,5 @@
 //
 // Go renders the course from course.html, and scripts add only the stored progress. They reach the storage through
 // js/local.js, because from disk it may be that of a shared frame. js/versions.js keeps tabs from overwriting each
-// other's work. js/search.js repeats the scoring of package internal/search.
+// other's work. js/search.js repeats the scoring of package internal/i18n/search.
 package page

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 )
 
 // keyTable is the part of the table of keys that a page needs, in the display language. The script js/keys.js reads it.

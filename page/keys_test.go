@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/tui/uitest"
 )
 

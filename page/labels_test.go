@@ -8,8 +8,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/internal/repotest/sample"
-	"lockstep/internal/scene/svg"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
-	"lockstep/internal/mdtext"
+	"lockstep/internal/text/mdtext"
 )
 
 // markdownElements converts Markdown into the tree from which a page builds DOM elements: strings, and lists that start

@@ -8,7 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene/overview"
 	"lockstep/page/facts"
 	"lockstep/tui/uitest"
 )

@@ -16,8 +16,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
 	"lockstep/internal/service"
+	"lockstep/internal/text/keys"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
 )

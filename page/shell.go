@@ -8,10 +8,10 @@ import (
 	"html"
 	"io"
 
+	"lockstep/internal/course/limits"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
-	"lockstep/internal/limits"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 	"lockstep/page/simulator"
 	"lockstep/scenarios"
 )

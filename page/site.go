@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/told"
 )

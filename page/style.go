@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/presentation/scene/svg"
 )
 
 // The style sheets name the kinds of window in the syntax of custom media queries, which browsers do not support yet.

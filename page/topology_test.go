@@ -12,7 +12,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )

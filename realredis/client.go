@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/real/redisconn"
+	"lockstep/internal/realio/redisconn"
 	"lockstep/redis"
 )
 

@@ -5,7 +5,7 @@ import (
 	"net"
 	"sync/atomic"
 
-	"lockstep/internal/real/redisconn"
+	"lockstep/internal/realio/redisconn"
 	"lockstep/redis"
 )
 

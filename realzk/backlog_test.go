@@ -12,7 +12,7 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 	"lockstep/zk/wire"

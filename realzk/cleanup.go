@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"time"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 )
 

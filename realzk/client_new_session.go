@@ -1,7 +1,7 @@
 package realzk
 
 import (
-	"lockstep/internal/real/live"
+	"lockstep/internal/realio/live"
 	"lockstep/zk"
 )
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/real/netfault"
-	"lockstep/internal/zkinfer"
+	"lockstep/internal/realio/netfault"
+	"lockstep/internal/realio/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 	"lockstep/zk/fourletter"
 )

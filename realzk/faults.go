@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"lockstep/internal/real/live"
+	"lockstep/internal/realio/live"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

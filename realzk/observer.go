@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/real/netfault"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/netfault"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
 )

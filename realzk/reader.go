@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 )
 

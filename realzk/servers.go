@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"lockstep/internal/real/live"
+	"lockstep/internal/realio/live"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/zkchroot"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/protocol/zkchroot"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
 )

@@ -3,7 +3,7 @@ package realzk
 import (
 	"slices"
 
-	"lockstep/internal/real/live"
+	"lockstep/internal/realio/live"
 	"lockstep/zk"
 )
 

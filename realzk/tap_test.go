@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/live"
-	"lockstep/internal/real/netfault"
+	"lockstep/internal/realio/live"
+	"lockstep/internal/realio/netfault"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/internal/repotest/waittest"
-	"lockstep/internal/zkclient"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

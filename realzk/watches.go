@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/zkinfer"
+	"lockstep/internal/realio/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
 )

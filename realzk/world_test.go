@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/waittest"

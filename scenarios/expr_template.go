@@ -5,7 +5,7 @@ import (
 	"iter"
 	"strings"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )

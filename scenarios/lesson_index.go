@@ -11,7 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/search"
+	"lockstep/internal/i18n/search"
 )
 
 // A Match is a lesson that [Search] has found.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/search"
+	"lockstep/internal/i18n/search"
 )
 
 func bestMatch(query string) Match {

@@ -16,7 +16,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace/fault"

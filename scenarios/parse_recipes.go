@@ -14,9 +14,9 @@ import (
 	"strings"
 	"sync"
 
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/service"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/termtext"
+	"lockstep/internal/text/textfile"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/driven/act"
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/annotation/act"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/lock"
 )
 

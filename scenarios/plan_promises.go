@@ -7,7 +7,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/zk"
 )

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"testing"
 
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 )
 
 // The lock service can be identified from the trace alone, which is all that a view has.

@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/fault"

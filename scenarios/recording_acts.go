@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/scenarios/internal/choices"
 )
 

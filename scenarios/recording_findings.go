@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/aside"
-	"lockstep/internal/findings"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/internal/mirror/verdict"
+	"lockstep/internal/analysis/verdict"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -14,7 +14,7 @@ import (
 // realBackendName is the backend name of a run on real ZooKeeper servers.
 const realBackendName = "zk"
 
-// A follower makes a real ZooKeeper answer the requests of a simulation. Package internal/real/follow implements it.
+// A follower makes a real ZooKeeper answer the requests of a simulation. Package internal/backend/follow implements it.
 type follower interface {
 	// Attach is called before the first step.
 	Attach(*sim.World)

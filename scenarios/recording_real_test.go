@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"

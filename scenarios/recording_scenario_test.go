@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/trace"
 )
 

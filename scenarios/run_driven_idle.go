@@ -1,7 +1,7 @@
 package scenarios
 
 import (
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/driven/idle"
+	"lockstep/internal/analysis/idle"
 	"lockstep/trace"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/driven/act"
-	"lockstep/internal/fact/recount"
+	"lockstep/internal/analysis/recount"
+	"lockstep/internal/annotation/act"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/repotest/waittest"
-	"lockstep/internal/scene"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"

@@ -11,7 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/fakezk"
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/sim"

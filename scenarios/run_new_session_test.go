@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/fact/recount"
+	"lockstep/internal/analysis/recount"
 )
 
 // forNewSessionPlans runs a subtest for each scenario in testdata/new-session.

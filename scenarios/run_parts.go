@@ -3,8 +3,8 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/findings"
-	"lockstep/internal/parts/judge"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/partjudge"
 	"lockstep/trace/view"
 )
 
@@ -14,14 +14,14 @@ type Part struct {
 	// Outcome is "survived" or "write rejected" if the lock held, and "deposit lost", "two holders", "client failed" or
 	// "blocked" if it did not. It is "not tested" if the part's fault did not occur as intended, "unfinished" if the
 	// script could not go on for another reason, and "skipped", "running" or "not reached" if the part has no result.
-	Outcome string       `json:"outcome"`
-	Why     string       `json:"why,omitempty"`     // Reason in English, unless the lock held
-	Reason  judge.Reason `json:"reason,omitzero"`   // the evidence for Outcome
-	Balance int64        `json:"balance,omitempty"` // of the account at the end of the part, or 0
-	Event   int          `json:"event"`             // the length of the trace when the part began
+	Outcome string           `json:"outcome"`
+	Why     string           `json:"why,omitempty"`     // Reason in English, unless the lock held
+	Reason  partjudge.Reason `json:"reason,omitzero"`   // the evidence for Outcome
+	Balance int64            `json:"balance,omitempty"` // of the account at the end of the part, or 0
+	Event   int              `json:"event"`             // the length of the trace when the part began
 }
 
-func (p *Part) setOutcome(outcome judge.Outcome, reason judge.Reason) {
+func (p *Part) setOutcome(outcome partjudge.Outcome, reason partjudge.Reason) {
 	p.Outcome = string(outcome)
 	p.Reason = reason
 	if !outcome.Holds() {
@@ -33,7 +33,7 @@ func (p *Part) setOutcome(outcome judge.Outcome, reason judge.Reason) {
 func withReasons(parts []Part) []Part {
 	for i, p := range parts {
 		if p.Reason.Kind == "" {
-			parts[i].Reason = judge.ReleasedReason(p.Why)
+			parts[i].Reason = partjudge.ReleasedReason(p.Why)
 		}
 	}
 	return parts
@@ -42,9 +42,9 @@ func withReasons(parts []Part) []Part {
 // partsState holds the parts that have begun. Only the last can be running, and the other fields are about that one.
 type partsState struct {
 	begun   []Part
-	start   int         // the index of its first instruction
-	skipped int         // the number of steps that the run had skipped before it
-	stop    *judge.Stop // the step that failed, or nil
+	start   int             // the index of its first instruction
+	skipped int             // the number of steps that the run had skipped before it
+	stop    *partjudge.Stop // the step that failed, or nil
 	aim     aimedDrop
 }
 
@@ -67,16 +67,16 @@ func partEnd(code []instruction, start int) int {
 }
 
 // whySkipped returns the reason why a backend cannot play the instructions of a part, or "" if it can.
-func whySkipped(b Backend, part []instruction) judge.Kind {
+func whySkipped(b Backend, part []instruction) partjudge.Kind {
 	for _, in := range part {
 		if in.step == nil || in.step.Kind != Inject || in.step.Fault.Node != TheLeader {
 			continue
 		}
 		if checkSupported(b, in.step) != nil {
-			return judge.ExistingServers
+			return partjudge.ExistingServers
 		}
 		if countServers(b.Trace()) == 1 {
-			return judge.SingleServer
+			return partjudge.SingleServer
 		}
 	}
 	return ""
@@ -86,9 +86,9 @@ func whySkipped(b Backend, part []instruction) judge.Kind {
 func (r *runner) beginPart(s *Step) {
 	r.endPart()
 	start, end := r.pc, partEnd(r.code, r.pc)
-	part := Part{Title: s.Text, Outcome: string(judge.Running), Event: r.backend.Trace().Len()}
+	part := Part{Title: s.Text, Outcome: string(partjudge.Running), Event: r.backend.Trace().Len()}
 	if why := whySkipped(r.backend, r.code[start:end]); why != "" {
-		part.setOutcome(judge.Skipped, judge.Reason{Kind: why})
+		part.setOutcome(partjudge.Skipped, partjudge.Reason{Kind: why})
 		r.pc = end - 1
 	} else {
 		r.narrate(s)
@@ -102,7 +102,7 @@ func (r *runner) beginPart(s *Step) {
 // endPart judges the running part, if there is one. It is a failed expectation if the lock failed or the script stopped.
 func (r *runner) endPart() {
 	last := len(r.parts.begun) - 1
-	if last < 0 || judge.Outcome(r.parts.begun[last].Outcome) != judge.Running {
+	if last < 0 || partjudge.Outcome(r.parts.begun[last].Outcome) != partjudge.Running {
 		return
 	}
 	r.cancelAim()
@@ -112,17 +112,17 @@ func (r *runner) endPart() {
 	isCutShort := slices.ContainsFunc(code, func(in instruction) bool { return in.step != nil && in.step.Kind == Finish })
 	run := r.plan.runToJudge(t, findings.Ending{IsFinal: r.ended && !isCutShort})
 	run.From = part.Event
-	outcome, reason := judge.Judge(run, r.plan.intentOf(code), r.partStop())
+	outcome, reason := partjudge.Judge(run, r.plan.intentOf(code), r.partStop())
 	part.setOutcome(outcome, reason)
 	if a := view.AccountAt(t, t.Len()); a != nil {
 		part.Balance = a.Holds
 	}
 	line := code[0].step.Pos.Line
 	switch failure, failed := reason.Failure(); {
-	case outcome != judge.NotTested:
-		r.expectations = append(r.expectations, ExpectationResult{judge.ExpectationPrefix + part.Title, outcome.Holds(), part.Outcome, line})
+	case outcome != partjudge.NotTested:
+		r.expectations = append(r.expectations, ExpectationResult{partjudge.ExpectationPrefix + part.Title, outcome.Holds(), part.Outcome, line})
 	case failed:
-		r.expectations = append(r.expectations, ExpectationResult{judge.EarlyExpectationPrefix + part.Title, false, string(failure), line})
+		r.expectations = append(r.expectations, ExpectationResult{partjudge.EarlyExpectationPrefix + part.Title, false, string(failure), line})
 	}
 }
 
@@ -132,9 +132,9 @@ func (r *runner) partCode() []instruction {
 }
 
 // partStop returns the first step of the running part that failed or was skipped, or nil.
-func (r *runner) partStop() *judge.Stop {
+func (r *runner) partStop() *partjudge.Stop {
 	if skipped := r.skipped[r.parts.skipped:]; len(skipped) > 0 {
-		return &judge.Stop{Step: skipped[0].Text}
+		return &partjudge.Stop{Step: skipped[0].Text}
 	}
 	return r.parts.stop
 }
@@ -149,7 +149,7 @@ func (p *Plan) withUnreachedParts(begun []Part) (all []Part) {
 		case len(all) < len(begun):
 			all = append(all, begun[len(all)])
 		default:
-			all = append(all, Part{Title: s.Text, Outcome: string(judge.NotReached)})
+			all = append(all, Part{Title: s.Text, Outcome: string(partjudge.NotReached)})
 		}
 	}
 	return all

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/lockznode"
+	"lockstep/internal/analysis/lockznode"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/parts/judge"
+	"lockstep/internal/analysis/partjudge"
 	"lockstep/trace/fault"
 )
 
@@ -12,9 +12,9 @@ import (
 // parts are held to the same evidence as the finale's.
 
 // intentOf returns what the instructions of a part mean to do to the lock.
-func (p *Plan) intentOf(code []instruction) judge.Intent {
+func (p *Plan) intentOf(code []instruction) partjudge.Intent {
 	var steps []*Step
-	var intent judge.Intent
+	var intent partjudge.Intent
 	for _, in := range code {
 		if in.step == nil {
 			continue

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/internal/timerlabel"
+	"lockstep/internal/annotation/timerlabel"
 	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"

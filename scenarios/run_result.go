@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/findings"
-	"lockstep/internal/mirror/verdict"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/verdict"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/view"

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
 )

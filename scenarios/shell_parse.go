@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"

@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/termtext"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"

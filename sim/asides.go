@@ -1,6 +1,6 @@
 package sim
 
-import "lockstep/internal/aside"
+import "lockstep/internal/annotation/aside"
 
 // maxNodesWithAsides excludes large runs, whose asides would take far more memory than their encoded events.
 const maxNodesWithAsides = 32

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 	"lockstep/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/aside"
+	"lockstep/internal/annotation/aside"
 )
 
 // groupSize is the number of events in an encoded group. A group is always decoded as a whole.

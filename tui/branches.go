@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"lockstep/internal/cmdline"
+	"lockstep/internal/text/cmdline"
 )
 
 // A leftBranch is an unsaved branch of a player that has closed.

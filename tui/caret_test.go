@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/cells"
+	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/terminal"
 )
 

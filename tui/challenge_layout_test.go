@@ -12,7 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"

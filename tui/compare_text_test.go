@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/compare"

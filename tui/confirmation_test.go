@@ -12,9 +12,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
+	"lockstep/internal/analysis/verdict"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/mirror/verdict"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/sim"

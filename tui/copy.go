@@ -6,8 +6,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/termtext"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/terminal"
 )

@@ -27,7 +27,7 @@
 //
 //   - terminal runs the app behind a watchdog, so that an interrupt ends it even if it hangs. It also keeps the cursor
 //     at the caret, for input methods.
-//   - keybar draws the last line, which always names a key that leaves. Package internal/keys defines the keys.
+//   - keybar draws the last line, which always names a key that leaves. Package internal/text/keys defines the keys.
 //   - help has the sheet that lists the keys, and the menu of actions on a screen where the user types.
 //   - chrome draws the header, the button and the band of a win, and bigtext draws large figures.
 //   - click finds the click targets that a screen has marked.

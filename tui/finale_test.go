@@ -88,7 +88,7 @@ func TestFinaleOffersTheBoardOfAWrongAnswer(t *testing.T) {
 func TestPlayerExplainsAFailedPart(t *testing.T) {
 	plan, err := bindLesson(course.Finale)
 	if err == nil {
-		plan, err = plan.WithLock("../internal/parts/testdata/bad-session.star")
+		plan, err = plan.WithLock("../internal/presentation/parts/testdata/bad-session.star")
 	}
 	if err != nil {
 		t.Fatal(err)

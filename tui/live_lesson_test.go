@@ -8,7 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"

@@ -10,7 +10,7 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )

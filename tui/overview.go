@@ -3,8 +3,8 @@ package tui
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene/overview"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/overviewscreen"

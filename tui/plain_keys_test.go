@@ -17,8 +17,8 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/keys"
 )
 
 // A plain key is Esc, Tab, Enter, an arrow or a printable key. Editors and multiplexers take the others, so this file checks

@@ -23,9 +23,9 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/teatest"
 	"lockstep/tui/look"

@@ -12,8 +12,8 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/progress"

@@ -10,8 +10,8 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/player"

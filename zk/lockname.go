@@ -1,6 +1,6 @@
 package zk
 
-import "lockstep/internal/lockname"
+import "lockstep/internal/protocol/lockname"
 
 // ClassifyLockName reports whether a znode's name follows a client library's convention for locks, and whether it denotes
 // a shared lock.

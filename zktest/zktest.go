@@ -20,8 +20,8 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/trace/fault"
 )
 

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/internal/repotest/tier"
 )
 

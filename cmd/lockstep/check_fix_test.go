@@ -13,7 +13,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/check"
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )

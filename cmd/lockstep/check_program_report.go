@@ -10,8 +10,8 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program"
-	"lockstep/internal/cells"
 	"lockstep/internal/course"
+	"lockstep/internal/text/cells"
 )
 
 // reportProgram prints the outcome of "check -- COMMAND".

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/cmd/lockstep/internal/program"
-	"lockstep/internal/cells"
+	"lockstep/internal/text/cells"
 	"lockstep/trace/story"
 )
 

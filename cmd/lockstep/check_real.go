@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"lockstep/internal/ordered"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
+	"lockstep/internal/backend/ordered"
 	"lockstep/scenarios"
 )
 

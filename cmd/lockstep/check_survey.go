@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/check"
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 )
 

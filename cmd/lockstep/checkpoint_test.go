@@ -9,9 +9,9 @@ import (
 	"syscall"
 	"testing"
 
+	"lockstep/internal/realio/zkclient"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/waittest"
-	"lockstep/internal/zkclient"
 	"lockstep/scenarios"
 	"lockstep/zk"
 )

@@ -3,7 +3,7 @@ package main
 import (
 	"os"
 
-	"lockstep/internal/cmdline"
+	"lockstep/internal/text/cmdline"
 )
 
 // invocation returns the command with which the user can run this program in the current directory.

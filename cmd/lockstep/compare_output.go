@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/costs"
-	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/reflow"
 	"lockstep/scenarios"
 )
 

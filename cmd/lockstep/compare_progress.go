@@ -8,8 +8,8 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/ordered"
+	"lockstep/internal/backend/ordered"
+	"lockstep/internal/text/reflow"
 	"lockstep/scenarios"
 )
 

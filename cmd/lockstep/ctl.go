@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
+	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/backend"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/mistake"
 	"lockstep/realzk/ensemble/remote"
 	"lockstep/trace/fault"

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/backend"
 	"lockstep/mistake"
 	"lockstep/realzk/ensemble/remote"
 )

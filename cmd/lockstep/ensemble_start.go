@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
 	"lockstep/realzk/ensemble/remote"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells/reflow"
+	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/text/reflow"
 	"lockstep/realzk/ensemble/remote"
 )
 

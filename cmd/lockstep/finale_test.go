@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/parts"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
+	"lockstep/internal/presentation/parts"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/scenarios"
 )
@@ -48,7 +48,7 @@ func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 func TestFinaleAgreesOnRealServers(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	const answers, others = "../../check/testdata/exercises/harden.", "../../internal/parts/testdata/"
+	const answers, others = "../../check/testdata/exercises/harden.", "../../internal/presentation/parts/testdata/"
 	for file, fourth := range map[string]string{
 		answers + "right-mark-in-data.star":            "write rejected",
 		answers + "right-counter-after-acquiring.star": "write rejected",

@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells/reflow"
+	"lockstep/cmd/lockstep/internal/locale"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/helptext"
-	"lockstep/internal/i18n/locale"
+	"lockstep/internal/text/reflow"
 )
 
 // addLanguageFlag registers the --lang flag for all commands, and makes it apply to their help.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"lockstep/internal/cells/reflow"
+	"lockstep/internal/text/reflow"
 	"lockstep/tui/look"
 	"lockstep/tui/prose"
 )

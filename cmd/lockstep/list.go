@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
-	"lockstep/internal/search"
+	"lockstep/internal/i18n/search"
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 )
 

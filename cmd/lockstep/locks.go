@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/text/reflow"
 	"lockstep/realzk/stuck"
 	"lockstep/zk"
 )

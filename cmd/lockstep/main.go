@@ -14,10 +14,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/termtext"
 	"lockstep/tui/userio"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/program"
 	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/scenarios"

@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/program"
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cmdline"
+	"lockstep/internal/text/reflow"
 	"lockstep/tui/userio"
 )
 

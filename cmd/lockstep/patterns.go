@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cmdline"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/cmdline"
+	"lockstep/internal/text/textfile"
 )
 
 // withGlobExpansion makes a command expand patterns such as *.star in its arguments, if the shell leaves that to the program.

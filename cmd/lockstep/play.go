@@ -13,8 +13,8 @@ import (
 
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/cmd/lockstep/internal/termprobe"
-	"lockstep/internal/real/backend"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/backend"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/scenarios"
 	"lockstep/tui"
 	"lockstep/tui/look"

@@ -5,8 +5,8 @@ import (
 	"context"
 	"sync"
 
-	"lockstep/internal/real/backend"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/backend"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/scenarios"
 )
 

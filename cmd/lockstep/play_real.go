@@ -5,7 +5,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/cmd/lockstep/internal/export"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
 	"lockstep/tui"
 )
 

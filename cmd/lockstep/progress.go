@@ -9,9 +9,9 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 )

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/ordered"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
+	"lockstep/internal/backend/ordered"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

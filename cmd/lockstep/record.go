@@ -8,7 +8,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/internal/i18n"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/realzk"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"lockstep/internal/caveat"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/scenarios"
 )
 

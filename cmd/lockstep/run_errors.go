@@ -3,10 +3,10 @@ package main
 import (
 	"slices"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
-	"lockstep/internal/status"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/fact/recount"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/recount"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"lockstep/check"
-	"lockstep/internal/cells/reflow"
 	"lockstep/internal/i18n"
-	"lockstep/internal/parts"
-	"lockstep/internal/parts/partsview"
+	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parts/partsview"
+	"lockstep/internal/text/reflow"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace/story"

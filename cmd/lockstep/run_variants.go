@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/costs"
+	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/backend"
 	"lockstep/scenarios"
 )
 

@@ -1,6 +1,6 @@
 package main
 
-import "lockstep/internal/mirror/verdict"
+import "lockstep/internal/analysis/verdict"
 
 // verdictLines returns the sentences of a verdict, with the first one in color.
 func verdictLines(v *verdict.Verdict) []string {

@@ -1,10 +1,10 @@
 package main
 
 import (
-	"lockstep/internal/fact/recount"
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
-	"lockstep/internal/status"
 	"lockstep/scenarios"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/real/backend"
-	"lockstep/internal/textfile"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/backend"
+	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/text/textfile"
 	"lockstep/tui/userio"
 )
 

@@ -21,9 +21,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/zkclient"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/linemode"
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 	"lockstep/tui"
 )

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
 )
 
 func newSweepCmd() *cobra.Command {

@@ -18,9 +18,9 @@ import (
 	"github.com/muesli/termenv"
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui"

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/backend"
+	"lockstep/internal/backend/verify"
 	"lockstep/internal/i18n"
-	"lockstep/internal/real/backend"
-	"lockstep/internal/real/verify"
 	"lockstep/scenarios"
 )
 

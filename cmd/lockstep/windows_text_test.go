@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/cells/termtext"
-	"lockstep/internal/cmdline"
+	"lockstep/internal/text/cmdline"
+	"lockstep/internal/text/termtext"
 )
 
 // runInEmptyDir runs a command in this process as if a shell had started it, in a directory with the given empty files.

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 )
 
 // zooKeeperFlag is the value of --zookeeper.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 	"lockstep/redis/lua"
 )

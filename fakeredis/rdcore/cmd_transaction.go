@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 )
 

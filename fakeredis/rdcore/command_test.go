@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis/rdcore"
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 	"lockstep/realredis"
 	"lockstep/redis"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/real/serverversion"
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/redis"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"lockstep/internal/real/rediscluster"
+	"lockstep/internal/realio/rediscluster"
 	"lockstep/realzk/realtest"
 )
 

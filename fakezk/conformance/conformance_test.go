@@ -12,10 +12,10 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/real/serverversion"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/zkversion"
 	"lockstep/realzk/ensemble"
 )
 

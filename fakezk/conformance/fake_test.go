@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/zk"
 	"lockstep/zk/fourletter"
 	"lockstep/zk/wire"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/fakezk/zkgen"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )

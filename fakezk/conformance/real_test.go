@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 	"lockstep/zk/wire"
 )

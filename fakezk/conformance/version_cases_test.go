@@ -3,7 +3,7 @@ package conformance
 import (
 	"slices"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 )
 

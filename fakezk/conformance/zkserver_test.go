@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/realio/zkserver"
 )
 
 // TestTCPServerMatchesRealServer compares package zkserver, over TCP and in real time, with the bare core. It needs no ZooKeeper

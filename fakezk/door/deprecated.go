@@ -5,7 +5,7 @@ package door
 
 import (
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkserver"
 )
 
 const (

@@ -3,7 +3,7 @@ package zkcore
 import (
 	"cmp"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/sim/slab"
 	"lockstep/zk"
 )

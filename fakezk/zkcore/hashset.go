@@ -7,7 +7,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 )
 
 // A nameSet is a set of strings with the iteration order of java.util.HashSet<String>. A real server lists children,

@@ -3,7 +3,7 @@ package zkcore
 import (
 	"iter"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 )
 
 // This file provides read-only views for administration. They do not extend a session's deadline or consume a zxid.

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 )
 

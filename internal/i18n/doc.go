@@ -16,7 +16,7 @@
 // for that service. They combine as key[one]@SERVICE. A placeholder is a lower-case name in braces;
 // any other brace is ordinary text.
 //
-// A message never spells the name of a key. It has a reference such as {key.player.edit}; see package internal/keys.
+// A message never spells the name of a key. It has a reference such as {key.player.edit}; see package internal/text/keys.
 //
 // A package declares its area once and formats messages at display time:
 //
@@ -40,23 +40,23 @@
 // This list gives what decides each text on the screen and, in parentheses, where its words are. To find any other
 // text, search messages/en for its words, and then the source for its key.
 //
-//   - A step's narration: internal/fact (narration.txt)
+//   - A step's narration: internal/analysis/fact (narration.txt)
 //   - The transcript, and the log under the key w: trace/story (story.txt)
 //   - A lesson's own sentences, questions and closing card: the lesson's script (scenarios/lessons)
-//   - The picture's headline and labels: internal/scene, from internal/status (scene.txt, stored.txt)
-//   - The picture's legend: internal/scene/svg, tui/internal/topology (svg.txt, topology.txt)
+//   - The picture's headline and labels: internal/presentation/scene, from internal/analysis/status (scene.txt, stored.txt)
+//   - The picture's legend: internal/presentation/scene/svg, tui/internal/topology (svg.txt, topology.txt)
 //   - Side panes, and the labels of messages: tui/pane (pane.txt)
 //   - A move's preview: scenarios/internal/preview (branch.txt)
-//   - A run's summary: internal/fact/recount, tui/told (summary.txt)
+//   - A run's summary: internal/analysis/recount, tui/told (summary.txt)
 //   - The result and counts that "lockstep run" prints: cmd/lockstep (run.txt)
-//   - The step shown above the summary: internal/scene/keystep (keystep.txt)
-//   - Why a timeout differs or a question is omitted: internal/caveat (caveat.txt)
-//   - The board's log: internal/board (board.txt)
+//   - The step shown above the summary: internal/presentation/keystep (keystep.txt)
+//   - Why a timeout differs or a question is omitted: internal/presentation/caveat (caveat.txt)
+//   - The board's log: internal/course/board (board.txt)
 //   - A check's verdict: check (check.txt)
-//   - The cause of a failure, and its fix: internal/cause (cause.txt)
+//   - The cause of a failure, and its fix: internal/analysis/cause (cause.txt)
 //   - A finding about a program: cmd/lockstep/internal/program (program.txt)
 //   - A task's steps, hints and advice: the task's file (scenarios/tasks)
-//   - The finale's table: internal/parts/judge (parts.txt)
+//   - The finale's table: internal/analysis/partjudge (parts.txt)
 //   - Introductions and definitions in the course: internal/course (course.txt, glossary.txt)
 //
 // # Writing translatable code
@@ -67,7 +67,7 @@
 //     call [ErrorText]. To display the stored reason of a failure, call [Reason], and list a new one in reason.go.
 //   - To join sentences or list items, call [JoinSentences], [JoinClauses] or [JoinItems].
 //   - To estimate reading time, call [WordCount].
-//   - To pad or wrap text, use package internal/cells.
+//   - To pad or wrap text, use package internal/text/cells.
 //
 // The display language is global to the process, so a test that calls [Use] must not be parallel.
 package i18n

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 )
 
 // files contains the directory "messages", which has a subdirectory for each language.

@@ -59,9 +59,9 @@ moves: ## a lesson, the runner or the grouping of steps
 	  -sweep.chains=$(CHAINS) -sweep.seed=$(FIRST)
 
 # limits runs every lock that is presented as working under every fault, and compares the results with
-# internal/limits/limits.yaml. make test checks a part.
+# internal/course/limits/limits.yaml. make test checks a part.
 limits: ## a lock, a lesson or the checker
-	go test ./internal/limits -run '^TestDeclaredLimits$$' -count=1 -v -timeout 2h -limits.all
+	go test ./internal/course/limits -run '^TestDeclaredLimits$$' -count=1 -v -timeout 2h -limits.all
 
 # speed compares the simulator's CPU time with that of the commit BASELINE, on Linux.
 BASELINE = 5b368fb
@@ -131,7 +131,7 @@ kazoo: ## the test server
 # crowd has 500 clients connect to lockstep serve VISITS times each.
 VISITS = 1000
 crowd: ## the test server
-	go test ./internal/zkserver -run '^TestManyConcurrentClients$$' -count=1 -timeout $(DURATION) -zkserver.crowd=500 -zkserver.visits=$(VISITS)
+	go test ./internal/realio/zkserver -run '^TestManyConcurrentClients$$' -count=1 -timeout $(DURATION) -zkserver.crowd=500 -zkserver.visits=$(VISITS)
 
 # gozookeeper runs go-zookeeper's test suite against lockstep serve. The test lists exclusions, with reasons.
 gozookeeper: ## the test server

@@ -5,7 +5,7 @@ import (
 
 	sqldb "lockstep/database"
 	"lockstep/fakedb"
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/trace"

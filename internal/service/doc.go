@@ -14,5 +14,5 @@
 //
 //   - the recipe built-ins in lock/builtins.go, because the simulated clients import package lock;
 //   - the models for the search in check/services.go, which are private to the checker;
-//   - the real servers in internal/real/backend, which the browser build must not include.
+//   - the real servers in internal/backend, which the browser build must not include.
 package service

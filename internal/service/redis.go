@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis"
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/trace"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/trace"

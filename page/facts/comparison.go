@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene/overview"
 	"lockstep/scenarios"
 )
 

@@ -11,15 +11,15 @@ import (
 	"reflect"
 	"strings"
 
-	"lockstep/internal/caveat"
+	"lockstep/internal/analysis/idle"
 	"lockstep/internal/course"
-	"lockstep/internal/driven"
-	"lockstep/internal/driven/idle"
+	"lockstep/internal/course/limits"
 	"lockstep/internal/i18n"
-	"lockstep/internal/limits"
-	"lockstep/internal/parts"
-	"lockstep/internal/scene"
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
@@ -206,7 +206,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	r.Confirm = confirm.For(rec)
 	for _, m := range rec.Moves {
 		if m.Drives || m.Act != "" {
-			r.Moves = append(r.Moves, driven.Name(m))
+			r.Moves = append(r.Moves, playback.Name(m))
 		}
 	}
 	if rec.Driven() && t.StopReason() == "" {
@@ -330,7 +330,7 @@ type stepEncoder struct {
 
 // encodeStep converts s, omitting the parts that are unchanged from the previous step.
 func (enc *stepEncoder) encodeStep(s told.Step) step {
-	out := step{At: driven.StepTime(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
+	out := step{At: playback.StepTime(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
 	for i, lines := range paneLines(s.Panes, s.Moment) {
 		if name := s.Panes[i].Name(); !reflect.DeepEqual(lines, enc.panes[name]) {
 			enc.panes[name], out.Panes[name] = lines, lines

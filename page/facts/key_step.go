@@ -1,8 +1,8 @@
 package facts
 
 import (
-	"lockstep/internal/scene"
-	"lockstep/internal/scene/keystep"
+	"lockstep/internal/presentation/keystep"
+	"lockstep/internal/presentation/scene"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/trace"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/pane"

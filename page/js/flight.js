@@ -1,4 +1,4 @@
-// Moves the messages that Go draws in internal/scene/svg/flight.go.
+// Moves the messages that Go draws in internal/presentation/scene/svg/flight.go.
 
 import { svg } from "./dom.js";
 

@@ -1,4 +1,4 @@
-// Draws the parts of an overview: three or more runs on one clock. The types are those of internal/scene/overview in Go.
+// Draws the parts of an overview: three or more runs on one clock. The types are those of internal/presentation/scene/overview in Go.
 
 import { html } from "./dom.js";
 

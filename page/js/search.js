@@ -1,4 +1,4 @@
-// The search. It mirrors package internal/search, which explains the method and builds the index.
+// The search. It mirrors package internal/i18n/search, which explains the method and builds the index.
 
 /**
  * search.Entry in Go. Only claims, glossary terms and answers have a title and a text.

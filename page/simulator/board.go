@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"lockstep/check"
-	"lockstep/internal/board"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/board"
+	"lockstep/internal/course/exercise"
+	"lockstep/internal/course/survival"
 	"lockstep/internal/i18n"
-	"lockstep/internal/replay"
-	"lockstep/internal/scene"
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/mistake"
 	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
@@ -101,7 +101,7 @@ func (r *run) replays(ctx context.Context, script string) (views []replayView, e
 		}
 	}
 	views = []replayView{}
-	all, failures := replay.Of(ctx, plan)
+	all, failures := survival.Of(ctx, plan)
 	for _, one := range all {
 		views = append(views, replayView{Stage: one.Stage, Sentence: one.Sentence, First: one.First,
 			Board: newBoardView(one.Board, nil, scene.NewLayout)})

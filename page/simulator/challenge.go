@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"lockstep/check"
-	"lockstep/internal/board"
-	"lockstep/internal/scene"
+	"lockstep/internal/course/board"
+	"lockstep/internal/presentation/scene"
 	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/exercise"
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/course/exercise"
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/tui/uitest"
 )
 

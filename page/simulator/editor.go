@@ -4,9 +4,9 @@ import (
 	"errors"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
+	"lockstep/internal/course/limits"
 	"lockstep/internal/i18n"
-	"lockstep/internal/limits"
 	"lockstep/page/facts"
 )
 

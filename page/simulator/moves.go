@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/driven"
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/text/keys"
 	"lockstep/page/facts"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -71,7 +71,7 @@ func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		move = driven.Fault(r.Recording, move.At, f)
+		move = playback.Fault(r.Recording, move.At, f)
 	}
 	outcome, err := r.Preview(ctx, move)
 	return map[string]string{"outcome": outcome}, err
@@ -101,7 +101,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 	}
 	if r.Driven() {
 		finish := option{Text: act.Messages.T("finish"), Description: act.Messages.T("about.finish"), Key: act.FinishKey}
-		all.Acts = slices.Insert(all.Acts, driven.FinishIndex(options.Acts), finish)
+		all.Acts = slices.Insert(all.Acts, playback.FinishIndex(options.Acts), finish)
 	}
 	picks := scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}
 	for _, group := range append(stoppedServersLast(options.Groups, r.Trace, c), picks) {
@@ -140,7 +140,7 @@ func (r *run) tabs(groups []optionGroup, keyOf map[string]string) (clients, serv
 func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) option {
 	if f := o.Move.Fault; f != nil {
 		return option{Text: o.Text, Description: scene.DescribeFault(*f), Key: f.Kind.Spec().Key, Repairs: f.Kind.IsRecovery(),
-			Link: linkTo(driven.Fault(r.Recording, o.Move.At, *f)), Fault: f.String()}
+			Link: linkTo(playback.Fault(r.Recording, o.Move.At, *f)), Fault: f.String()}
 	}
 	item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move), Fault: o.Move.Act}
 	if a, err := act.Parse(o.Move.Act); err == nil { // otherwise it changes the order of events

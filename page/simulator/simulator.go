@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
 	"lockstep/page/facts"

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 )
 
 // Ensemble is a running set of servers.

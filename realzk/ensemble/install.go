@@ -7,7 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"lockstep/internal/real/zkhome"
+	"lockstep/internal/realio/zkhome"
 )
 
 // Install describes an installation of Java and ZooKeeper.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/real/netfault"
+	"lockstep/internal/realio/netfault"
 	"lockstep/trace/fault"
 )
 

@@ -3,7 +3,7 @@ package ensemble
 import (
 	"fmt"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 )
 
 // ports holds the ports on which one server listens.

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/real/netfault"
+	"lockstep/internal/realio/netfault"
 )
 
 // A proxy is a SOCKS proxy for one server's connections to its peers, which allows those connections to be partitioned

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/netfault"
+	"lockstep/internal/realio/netfault"
 	"lockstep/internal/repotest/waittest"
 	"lockstep/trace/fault"
 )

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 	"lockstep/zk/fourletter"
 )
 

@@ -6,7 +6,7 @@ import (
 	"net"
 	"slices"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/zk"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/zk"
 )
 

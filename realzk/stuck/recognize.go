@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

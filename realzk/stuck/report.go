@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/realzk"
 	"lockstep/zk"
 )

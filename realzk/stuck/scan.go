@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/zk"
 )
 

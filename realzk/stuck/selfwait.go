@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 )
 
 // This file finds the sessions that seem to wait for their own znodes, as a client does that has retried a create after

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/zk"
 )
 

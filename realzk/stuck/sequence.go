@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/zk"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/realzk"
 	"lockstep/zk/fourletter"
 )

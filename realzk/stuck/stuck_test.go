@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/zkserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/stuck"

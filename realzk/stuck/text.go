@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/zk"

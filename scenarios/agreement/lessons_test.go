@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/backend"
-	"lockstep/internal/real/serverversion"
-	"lockstep/internal/real/verify"
+	"lockstep/internal/backend"
+	"lockstep/internal/backend/verify"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"lockstep/internal/cells/reflow"
+	"lockstep/internal/text/reflow"
 )
 
 // Fprint writes the report as a table. Each line has a pass or fail mark, the quantity, its simulated and real values,

@@ -3,7 +3,7 @@ package agreement_test
 import (
 	"testing"
 
-	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
 )

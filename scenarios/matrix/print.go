@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
+	"lockstep/internal/text/cells"
 	"lockstep/lock"
 )
 

@@ -13,8 +13,8 @@
 //     backend that declares it, and a way for the tests of the last step to observe it. The other backends reject the fault.
 //  2. Add its messages to display.txt, scene.txt and narration.txt in internal/i18n/messages/en, and translate them.
 //     Document the fault in docs/scenarios.md.
-//  3. Tell the judges what it means. In internal/findings/errors.go, affects assumes that a fault of one client can excuse
-//     the errors of all, unless it has a case for the fault. In internal/parts/judge/premise.go, missedFault assumes that
+//  3. Tell the judges what it means. In internal/analysis/findings/errors.go, affects assumes that a fault of one client can excuse
+//     the errors of all, unless it has a case for the fault. In internal/analysis/partjudge/premise.go, missedFault assumes that
 //     a fault has had its effect once it is injected, unless it is a drop.
 //  4. The preview reports general effects, such as an expiry. Add a fact for any other to addEvent in
 //     scenarios/internal/preview/preview.go, and word it in scenarios/internal/preview/text.go.
@@ -32,8 +32,8 @@
 //  3. For the exhaustive search, make the fault a case of a kind in the Budget. Enable its move in faultMoves and apply it
 //     in applyFault (check/fault_moves.go). Replay that move in simulateFault (check/replay_moves.go), because a
 //     counterexample counts only if the simulator reproduces it. Run "make long SUITE='differential explorer'".
-//  4. To show that an answer to an exercise survives the fault, add a script to scriptName in internal/replay/scripts.go,
-//     and a case to explainer in internal/replay/claims.go.
+//  4. To show that an answer to an exercise survives the fault, add a script to scriptName in internal/course/survival/scripts.go,
+//     and a case to explainer in internal/course/survival/claims.go.
 //  5. To try it on programs, declare an action in cmd/lockstep/internal/program/schedule.go. There, faultActions maps a
 //     kind in the Budget to it, and eventKinds gives the event that the judge of programs receives. Perform it in inject in
 //     cmd/lockstep/internal/program/run.go.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
 

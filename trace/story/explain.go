@@ -3,7 +3,7 @@ package story
 import (
 	"slices"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"sort"
 	"strings"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )

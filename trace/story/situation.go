@@ -1,8 +1,8 @@
 package story
 
 import (
+	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
-	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )

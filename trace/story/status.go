@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
-	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/view"

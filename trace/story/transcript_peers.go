@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"

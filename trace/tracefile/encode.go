@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 )
 

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
 

@@ -27,8 +27,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/lockname"
-	"lockstep/internal/lockznode"
+	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/search"
+	"lockstep/internal/i18n/search"
 	"lockstep/scenarios"
 	"lockstep/scenarios/claims"
 	"lockstep/tui/look"

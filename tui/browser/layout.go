@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"

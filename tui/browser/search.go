@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/search"
+	"lockstep/internal/i18n/search"
 	"lockstep/scenarios"
 )
 

@@ -1,7 +1,7 @@
 package compare
 
 import (
-	"lockstep/internal/driven"
+	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 )
 
@@ -23,7 +23,7 @@ func (m *Model) branchName(rec *scenarios.Recording) string {
 	}
 	switch move := rec.Moves[len(rec.Moves)-1]; {
 	case move.Pick == nil:
-		return driven.Name(move)
+		return playback.Name(move)
 	case move.Pick.From != "":
 		return m.format("branch.pick", "from", move.Pick.From, "to", move.Pick.Node)
 	default:

@@ -1,8 +1,8 @@
 package look
 
 import (
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/termtext"
 )
 
 // Input draws the part of a text field around its cursor, in at most w cells. The cursor is before rune number at. It

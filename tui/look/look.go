@@ -7,8 +7,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/termtext"
 )
 
 // A Role is the meaning of a piece of text. A [Look] maps each role to a style.

@@ -3,7 +3,7 @@ package look
 import (
 	"strings"
 
-	"lockstep/internal/cells"
+	"lockstep/internal/text/cells"
 )
 
 // Overlay returns a copy of lines, which are w cells wide, with box drawn over the centre.

@@ -7,7 +7,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 )
 
 // background identifies the color of the screen behind the text.

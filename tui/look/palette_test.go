@@ -12,7 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 )
 
 // palettes lists the 16 base colors of common terminals, and their default light and dark backgrounds.

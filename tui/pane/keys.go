@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"

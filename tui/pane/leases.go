@@ -3,7 +3,7 @@ package pane
 import (
 	"strconv"
 
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"

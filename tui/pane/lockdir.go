@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 )
 

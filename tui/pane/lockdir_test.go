@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkclient"
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/scenarios"
 	"lockstep/tui/pane"
 	"lockstep/tui/uitest"

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/status"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"

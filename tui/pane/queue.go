@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"

@@ -3,8 +3,8 @@ package pane
 import (
 	"slices"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/service/traits"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 )

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
-	"lockstep/internal/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"

@@ -1,7 +1,7 @@
 package pane
 
 import (
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/tui/look"
 )

@@ -1,7 +1,7 @@
 package pane
 
 import (
-	"lockstep/internal/cells"
+	"lockstep/internal/text/cells"
 	"lockstep/tui/look"
 )
 

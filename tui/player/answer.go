@@ -1,7 +1,7 @@
 package player
 
 import (
-	"lockstep/internal/cmdline"
+	"lockstep/internal/text/cmdline"
 	"lockstep/tui/internal/workfile"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/repotest/tier"
 	"lockstep/mistake"
 	"lockstep/tui/uitest"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 )
 
 func TestBoardNeedsNoLegend(t *testing.T) {

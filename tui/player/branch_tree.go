@@ -8,9 +8,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/driven"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/presentation/playback"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -99,7 +99,7 @@ func (m *Model) moveName(move scenarios.Move) string {
 	case move.Pick != nil:
 		return m.format("move.timer", "node", move.Pick.Node)
 	}
-	return driven.Name(move)
+	return playback.Name(move)
 }
 
 // changesLock reports whether branch i reruns its parent with edited lock code.

@@ -3,12 +3,12 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/backend/ordered"
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
-	"lockstep/internal/ordered"
-	"lockstep/internal/service/traits"
+	"lockstep/internal/course/exercise"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/protocol/traits"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/confirm"

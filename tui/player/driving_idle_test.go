@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/driven"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/playback"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
 )
@@ -36,7 +36,7 @@ func afterRedisFaults(t *testing.T, faults string) *driver {
 		}
 		f := fault.Fault{Kind: kind, Node: node}
 		rec := d.m.Recording()
-		d.run(d.m.enterBranch(driven.Fault(rec, rec.Trace.Len(), f)))
+		d.run(d.m.enterBranch(playback.Fault(rec, rec.Trace.Len(), f)))
 		d.stepToEnd()
 	}
 	return d
@@ -60,7 +60,7 @@ func TestIdleRunAnnouncesExactlyTheFailoversThatFollow(t *testing.T) {
 		t.Run(faults, func(t *testing.T) {
 			d := afterRedisFaults(t, faults)
 			isAhead := d.master() != want
-			move, isDue := driven.AwaitFailover(d.m.Recording())
+			move, isDue := playback.AwaitFailover(d.m.Recording())
 			if isDue != isAhead || strings.Contains(d.text(), "a failover is due") != isAhead {
 				t.Fatalf("due = %v, want %v:\n%s", isDue, isAhead, d.screen())
 			}

@@ -12,7 +12,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"

@@ -5,7 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/help"
 )
 

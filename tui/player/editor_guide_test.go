@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/repotest/exercisetest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/textedit"

@@ -3,7 +3,7 @@ package player
 import (
 	"strings"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
 	"lockstep/tui/internal/boardview"

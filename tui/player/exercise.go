@@ -6,11 +6,11 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
+	"lockstep/internal/course/limits"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/limits"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/keys"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 	"lockstep/tui/look"
 )

@@ -11,7 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/repotest/exercisetest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/textedit"

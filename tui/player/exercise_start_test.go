@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/uitest"
 )

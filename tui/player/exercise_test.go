@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/repotest/exercisetest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"

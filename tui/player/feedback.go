@@ -6,9 +6,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"

@@ -3,7 +3,7 @@ package player
 import (
 	"slices"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/look"
 )
 

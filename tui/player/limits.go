@@ -3,8 +3,8 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/limits"
+	"lockstep/internal/course/limits"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/look"
 )
 

@@ -3,7 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/look"
 )
 

@@ -1,10 +1,10 @@
 package player
 
 import (
-	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
-	"lockstep/internal/parts"
-	"lockstep/internal/parts/partsview"
+	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parts/partsview"
+	"lockstep/internal/text/cmdline"
 	"lockstep/tui/look"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/tui/look"

@@ -6,15 +6,15 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/board"
-	"lockstep/internal/replay"
+	"lockstep/internal/course/board"
+	"lockstep/internal/course/survival"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/look"
 )
 
 // replays holds the runs that show a right answer surviving its faults. They play by themselves until the user steps.
 type replays struct {
-	all     []replay.Replay // empty until they have been computed
+	all     []survival.Replay // empty until they have been computed
 	current int
 	board   *boardview.View
 
@@ -27,7 +27,7 @@ type replays struct {
 type replaysMsg struct {
 	screen   *verdictScreen
 	request  *replays
-	all      []replay.Replay
+	all      []survival.Replay
 	failures []string
 }
 
@@ -47,7 +47,7 @@ func (m *Model) requestReplays() tea.Cmd {
 	request, ctx, plan := &replays{}, m.opts.Context, m.currentBranch().verdict.plan()
 	s.replays = request
 	return func() tea.Msg {
-		all, failures := replay.Of(ctx, plan)
+		all, failures := survival.Of(ctx, plan)
 		return replaysMsg{s, request, all, failures}
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 )

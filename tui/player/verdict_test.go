@@ -9,7 +9,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/boardview"

@@ -11,8 +11,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
-	"lockstep/internal/textfile"
+	"lockstep/internal/course/exercise"
+	"lockstep/internal/text/textfile"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"

@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 )
 
 // Pressing V checks the lock in the background, and p opens the counterexample in the player.

@@ -14,7 +14,7 @@ import (
 	"github.com/rogpeppe/go-internal/lockedfile"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/tui/internal/tempfile"
 	"lockstep/tui/userio"
 )

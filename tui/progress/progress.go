@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cmdline"
 	"lockstep/tui/internal/tempfile"
 	"lockstep/tui/internal/workfile"
 )

@@ -11,9 +11,9 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
-	"lockstep/internal/mdtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/mdtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/tui/look"
 )
 

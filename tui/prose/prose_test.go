@@ -7,7 +7,7 @@ import (
 	xansi "github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"

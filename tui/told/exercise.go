@@ -3,9 +3,9 @@ package told
 import (
 	"strings"
 
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/linediff"

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"lockstep/check"
-	"lockstep/internal/board"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/board"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"

@@ -3,7 +3,7 @@ package told
 import (
 	"slices"
 
-	"lockstep/internal/service/traits"
+	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/pane"

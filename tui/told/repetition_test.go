@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/cells"
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"

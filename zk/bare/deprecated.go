@@ -7,7 +7,7 @@ import (
 	"context"
 	"net"
 
-	"lockstep/internal/zkclient"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 )
 

@@ -4,7 +4,7 @@
 package hearsay
 
 import (
-	"lockstep/internal/zkinfer"
+	"lockstep/internal/realio/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
 )

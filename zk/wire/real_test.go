@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/real/serverversion"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"

@@ -14,7 +14,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/trace/fault"
 )
 

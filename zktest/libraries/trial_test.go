@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/check/internal/store"
-	"lockstep/internal/rediscmd"
+	"lockstep/internal/protocol/rediscmd"
 )
 
 // blockedPop is a blocking pop that the server has executed but will reply to later.

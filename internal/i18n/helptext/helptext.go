@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/reflow"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/reflow"
 )
 
 // minTextWidth keeps a row readable in a terminal that has little room beside the first column.

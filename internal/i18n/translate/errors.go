@@ -15,9 +15,9 @@ import (
 // errorFiles assigns the source's directories to the files of a language folder. The first match counts, and a text that
 // occurs in several places goes to the first file. The browser loads only the first two.
 var errorFiles = []struct{ name, dirs string }{
-	{"errors/recipes.txt", "lock mistake database redis internal/textfile internal/rediscmd"},
-	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/driven internal/exercise internal/parts internal/replay"},
-	{"errors/servers.txt", "realzk realredis zk internal/real internal/zkclient internal/zkserver internal/zkchroot"},
+	{"errors/recipes.txt", "lock mistake database redis internal/text/textfile internal/protocol/rediscmd"},
+	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/presentation/playback internal/course/exercise internal/presentation/parts internal/course/survival"},
+	{"errors/servers.txt", "realzk realredis zk internal/realio internal/realio/zkclient internal/realio/zkserver internal/protocol/zkchroot"},
 	{"errors/commands.txt", "."},
 }
 
@@ -25,15 +25,15 @@ var errorFiles = []struct{ name, dirs string }{
 // declaration or statement, see [ignoreDirective].
 var untranslated = map[string]string{
 	"imitates the words of a server or of zkCli": `fakezk fakeredis fakedb scenarios/internal/zkcli redis/lua/run.go
-		redis/lua/library.go internal/zkserver/fourletter.go internal/real/liveredis/socket.go database/dialect.go`,
+		redis/lua/library.go internal/realio/zkserver/fourletter.go internal/backend/liveredis/socket.go database/dialect.go`,
 	"is used only by tests and maintainers": `internal/repotest internal/i18n/translate internal/i18n/parse.go
-		internal/i18n/format.go internal/keys zktest realzk/realtest realzk/ensemble/ensembletest tui/uitest
+		internal/i18n/format.go internal/text/keys zktest realzk/realtest realzk/ensemble/ensembletest tui/uitest
 		tui/internal/topology/picturetest page/internal`,
-	"writes or recognizes a format": `internal/scene/svg internal/real/rediscluster/config.go internal/real/liveredis/keys.go
+	"writes or recognizes a format": `internal/presentation/scene/svg internal/realio/rediscluster/config.go internal/backend/liveredis/keys.go
 		lock/internal/python trace/tracefile/v1.go trace/json_text.go trace/event.go trace/registers.go zk/mode.go zk/state.go
 		zk/wire/connect.go zk/wire/event.go zk/wire/multi.go zk/wire/reply.go zk/wire/request.go page/style.go
 		page/activity.go page/storage.go cmd/lockstep/internal/program/scaffold_java.go`,
-	"lists keywords or message keys":          `scenarios/internal/guess tui/pane internal/exercise/reference.go internal/parts/judge/outcome.go`,
+	"lists keywords or message keys":          `scenarios/internal/guess tui/pane internal/course/exercise/reference.go internal/analysis/partjudge/outcome.go`,
 	"writes a report that is only in English": `scenarios/agreement`,
 }
 

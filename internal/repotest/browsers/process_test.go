@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/waittest"
 )

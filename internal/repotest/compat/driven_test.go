@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/scenarios"
 )
 

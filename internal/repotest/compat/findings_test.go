@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/scenarios"
 )
 

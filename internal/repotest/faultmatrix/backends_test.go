@@ -13,10 +13,10 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/internal/zkserver"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"

@@ -16,9 +16,9 @@ const (
 )
 
 // allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
-const allowedModulePackages = `database mistake redis scenarios trace zk internal/aside internal/board internal/brief internal/cause internal/fact
-	internal/findings internal/i18n internal/mirror internal/rediscmd internal/status internal/textfile
-	internal/timerlabel internal/zkversion`
+const allowedModulePackages = `database mistake redis scenarios trace zk internal/annotation/aside internal/course/board internal/analysis/shorten internal/analysis/cause internal/analysis/fact
+	internal/analysis/findings internal/i18n internal/protocol/mirror internal/protocol/rediscmd internal/analysis/status internal/text/textfile
+	internal/annotation/timerlabel internal/protocol/zkversion`
 
 // allowedImports lists the packages from outside this module whose names may all be used.
 const allowedImports = `bytes cmp crypto/sha1 embed encoding/base64 encoding/binary errors fmt io/fs iter maps math
@@ -36,10 +36,10 @@ var allowedNames = map[string]string{
 
 // exemptions lists the further imports and names that single files may use.
 var exemptions = map[string]string{
-	"check/check.go":            "context.WithDeadline time.Until", // divides the caller's time limit
-	"lock/warnings_values.go":   "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
-	"fakezk/door/deprecated.go": "lockstep/internal/zkserver",      // keeps the released names of the network server
-	"fakezk/zkcore/index.go":    "maphash.MakeSeed",                // affects only the placement of entries in an index
+	"check/check.go":            "context.WithDeadline time.Until",   // divides the caller's time limit
+	"lock/warnings_values.go":   "sync.Mutex",                        // guards a set that no run reads, and that is listed in sorted order
+	"fakezk/door/deprecated.go": "lockstep/internal/realio/zkserver", // keeps the released names of the network server
+	"fakezk/zkcore/index.go":    "maphash.MakeSeed",                  // affects only the placement of entries in an index
 }
 
 func hasField(list, field string) bool { return slices.Contains(strings.Fields(list), field) }
@@ -106,7 +106,7 @@ func TestNondeterminismIsRejected(t *testing.T) {
 		{`import "math/rand"`, "imports math/rand"},
 		{`import "net"`, "imports net"},
 		{`import system "os"`, "imports os"},
-		{`import "lockstep/internal/real/live"`, "imports lockstep/internal/real/live"},
+		{`import "lockstep/internal/realio/live"`, "imports lockstep/internal/realio/live"},
 		{`func f() { go f() }`, "starts a goroutine"},
 	} {
 		want := []string{"must be deterministic, but " + c.want}

@@ -15,7 +15,7 @@ var rawOutput = regexp.MustCompile(`\bos\.Std(out|err)\b(\.Fd\b)?|\bfmt\.Print|\
 
 // mayWriteRaw lists the only files and packages that may bypass package termtext.
 var mayWriteRaw = strings.Join([]string{
-	"internal/cells/termtext",
+	"internal/text/termtext",
 	"tui/internal/terminal",                    // draws finished frames
 	"cmd/lockstep/console.go",                  // sets the console's mode
 	"cmd/lockstep/internal/termprobe",          // sends fixed queries

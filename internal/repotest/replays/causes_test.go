@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/internal/repotest/sample"
 	"lockstep/lock"
 	"lockstep/scenarios"

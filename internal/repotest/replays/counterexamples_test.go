@@ -47,7 +47,7 @@ func caseName(file string) string {
 
 // exerciseByDirectory gives the exercise of the answers whose paths do not name it.
 var exerciseByDirectory = map[string]string{
-	"internal/parts/testdata":                "harden", // the finale plays this exercise's answer
+	"internal/presentation/parts/testdata":   "harden", // the finale plays this exercise's answer
 	"cmd/lockstep/testdata/examples":         "sorted-by-name",
 	"cmd/lockstep/testdata/examples/answers": "sorted-by-name",
 }
@@ -64,7 +64,7 @@ func exerciseOf(file string) string {
 }
 
 // notWrong matches the answers for which other tests require another grade. They take the longest to grade.
-var notWrong = regexp.MustCompile(`\.(right-.*|inconclusive-.*|solution)\.star$|^internal/replay/`)
+var notWrong = regexp.MustCompile(`\.(right-.*|inconclusive-.*|solution)\.star$|^internal/course/survival/`)
 
 // A serviceFilter selects the locks of a group by their service.
 type serviceFilter func(lock.Service) bool

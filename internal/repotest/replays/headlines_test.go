@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"lockstep/check"
-	"lockstep/internal/mirror/verdict"
-	"lockstep/internal/ordered"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/backend"
+	"lockstep/internal/backend/ordered"
 	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/internal/repotest/tracelaws"

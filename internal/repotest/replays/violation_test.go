@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"lockstep/check"
+	"lockstep/internal/analysis/verdict"
 	"lockstep/internal/i18n"
-	"lockstep/internal/mirror/verdict"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

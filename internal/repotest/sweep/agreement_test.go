@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene"
 	"lockstep/scenarios"
 )
 

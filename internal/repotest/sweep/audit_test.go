@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

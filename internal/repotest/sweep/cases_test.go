@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace/story"
 	"lockstep/tui/pane"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/trace/story"
 )
 

@@ -19,7 +19,7 @@ import (
 
 	checker "lockstep/check"
 	"lockstep/internal/i18n"
-	"lockstep/internal/parts"
+	"lockstep/internal/presentation/parts"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

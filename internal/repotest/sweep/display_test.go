@@ -3,9 +3,9 @@ package sweep
 import (
 	"slices"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/fact/recount"
-	"lockstep/internal/scene"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/recount"
+	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"

@@ -3,7 +3,7 @@
 // # Rules
 //
 // Independent rules compare what Lockstep shows with the raw events of each run. The narration must give its facts in
-// order. It must include every essential fact (see package internal/fact), every reconnection and every BadVersion. The
+// order. It must include every essential fact (see package internal/analysis/fact), every reconnection and every BadVersion. The
 // summary that "lockstep run" prints is checked for every unchanged scenario, and for one in 32 of the other runs.
 //
 // The sweep fails on text that it does not recognize, and on a value in a message that no rule reads. A message without

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
 )
 

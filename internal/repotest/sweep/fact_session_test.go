@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

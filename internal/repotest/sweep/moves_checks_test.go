@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"slices"
 
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

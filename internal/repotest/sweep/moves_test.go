@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	checker "lockstep/check"
-	"lockstep/internal/driven"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
@@ -171,7 +171,7 @@ func chooseFirstEntries(t *testing.T, rec *scenarios.Recording) error {
 	const maxEntries = 100 // more than any lesson has holds
 	for range maxEntries {
 		options, err := rec.OptionsAt(t.Context(), rec.Stops()[len(rec.Stops())-1].N)
-		if err != nil || driven.FinishIndex(options.Acts) == 0 {
+		if err != nil || playback.FinishIndex(options.Acts) == 0 {
 			return err
 		}
 		if rec, err = rec.Branch(t.Context(), options.Acts[0].Move, nil); err != nil {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene"
 	"lockstep/tui/pane"
 )
 

@@ -118,7 +118,7 @@ var exemptions = []struct{ reason, keys string }{
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong
 		summary/unanswered summary/score summary/end.score run/quiz.* run/progress.* acts/idle.lease`},
 	{"It predicts what follows the run. Package tui/player tests it by letting the time pass.", `acts/idle.failover`},
-	{"It needs a promise, a faulty recipe or a run without events, which no experiment has. Package internal/findings tests it.",
+	{"It needs a promise, a faulty recipe or a run without events, which no experiment has. Package internal/analysis/findings tests it.",
 		`findings/sharing findings/locked-out* findings/wakeup findings/requests findings/herd findings/polling findings/invariant
 		findings/unrelated-znode findings/missing-znode findings/error.* findings/not-judged`},
 	{"Another feature shows it: the checker, an edit, a comparison, a recording of real clients, a full report or a warning.",

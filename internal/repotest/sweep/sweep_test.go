@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/internal/fact"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"

@@ -4,8 +4,8 @@ package confirm
 import (
 	"errors"
 
+	"lockstep/internal/backend/ordered"
 	"lockstep/internal/i18n"
-	"lockstep/internal/ordered"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 )

@@ -2,8 +2,8 @@
 package picture
 
 import (
-	"lockstep/internal/scene"
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/scene/svg"
 	"lockstep/trace"
 	"lockstep/tui/pane"
 )

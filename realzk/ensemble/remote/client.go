@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 )
 
 // List returns the names of the current user's ensembles, in sorted order. An ensemble is dead if its owning process

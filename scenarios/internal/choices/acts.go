@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/driven/act"
+	"lockstep/internal/annotation/act"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
-	"lockstep/internal/status"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/story"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )

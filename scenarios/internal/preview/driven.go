@@ -3,9 +3,9 @@ package preview
 import (
 	"slices"
 
-	"lockstep/internal/driven/idle"
-	"lockstep/internal/fact/recount"
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/idle"
+	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )

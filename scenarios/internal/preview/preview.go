@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/status"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"

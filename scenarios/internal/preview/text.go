@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/internal/fact/recount"
+	"lockstep/internal/analysis/recount"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"

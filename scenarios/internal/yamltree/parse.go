@@ -15,7 +15,7 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 	"lockstep/trace"
 )

@@ -12,7 +12,7 @@ import (
 	"unicode"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/zk"

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/real/serverversion"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/zkversion"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/zktest"

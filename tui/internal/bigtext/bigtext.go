@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/tui/look"
 )
 

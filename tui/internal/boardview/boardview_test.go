@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/tui/look"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/tui/look"
 )

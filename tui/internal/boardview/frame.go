@@ -3,9 +3,9 @@ package boardview
 import (
 	"strings"
 
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 )

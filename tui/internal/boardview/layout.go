@@ -3,7 +3,7 @@ package boardview
 import (
 	"slices"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"

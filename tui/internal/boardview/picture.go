@@ -1,8 +1,8 @@
 package boardview
 
 import (
-	"lockstep/internal/board"
-	"lockstep/internal/scene"
+	"lockstep/internal/course/board"
+	"lockstep/internal/presentation/scene"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/board"
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/course/board"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"

@@ -1,7 +1,7 @@
 package challenge
 
 import (
-	"lockstep/internal/board"
+	"lockstep/internal/course/board"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/look"
 )

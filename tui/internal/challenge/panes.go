@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )

@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/course"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/lock/resource"
 	"lockstep/trace"
 	"lockstep/trace/view"

@@ -3,7 +3,7 @@ package chrome
 import (
 	"slices"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/list"
 	"lockstep/tui/look"
 )

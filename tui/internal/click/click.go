@@ -10,7 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/tui/look"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/backend/ordered"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/ordered"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"

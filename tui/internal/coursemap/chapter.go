@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cmdline"
 	"lockstep/internal/course"
+	"lockstep/internal/text/cmdline"
 	"lockstep/tui/look"
 )
 

@@ -10,9 +10,9 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/charmbracelet/x/ansi"
 
-	"lockstep/internal/cmdline"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cmdline"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
 	"lockstep/tui/progress"

@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/topology"

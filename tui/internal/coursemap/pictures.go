@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 )
 

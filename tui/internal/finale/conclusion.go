@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/parts"
-	"lockstep/internal/parts/partsview"
+	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parts/partsview"
+	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"lockstep/check"
-	"lockstep/internal/brief"
+	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -75,7 +75,7 @@ func (m *Model) counterexample() *scenarios.Recording {
 func (g *grade) describe() (look.Role, string) {
 	title := course.FinaleExercise().Title()
 	unknown := func(why string) (look.Role, string) {
-		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", brief.FirstLine(why))
+		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", shorten.FirstLine(why))
 	}
 	switch {
 	case g == nil:

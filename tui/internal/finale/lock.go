@@ -3,9 +3,9 @@ package finale
 import (
 	"path/filepath"
 
-	"lockstep/internal/brief"
+	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/course"
-	"lockstep/internal/exercise"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"
@@ -71,7 +71,7 @@ func answerFile(files *workfile.Store, dir string) string {
 func (l Lock) String() string {
 	why := ""
 	if l.problem != nil {
-		why = brief.FirstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
+		why = shorten.FirstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
 	}
 	return messages.T(string(l.origin), "exercise", course.FinaleExercise().Title(), "why", why)
 }

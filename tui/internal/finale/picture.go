@@ -3,7 +3,7 @@ package finale
 import (
 	"strings"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/topology"

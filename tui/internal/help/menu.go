@@ -6,8 +6,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/look"
 )
 

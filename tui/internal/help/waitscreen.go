@@ -3,7 +3,7 @@ package help
 import (
 	"strings"
 
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )

@@ -3,8 +3,8 @@ package keybar
 import (
 	"strings"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"

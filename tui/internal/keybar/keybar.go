@@ -12,7 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )

@@ -7,8 +7,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene/overview"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/scene"
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/scene/overview"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene/overview"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 	"lockstep/tui/quiz"

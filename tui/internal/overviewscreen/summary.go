@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/scene/overview"
+	"lockstep/internal/presentation/scene/overview"
 	"lockstep/tui/look"
 )
 

@@ -3,8 +3,8 @@ package shell
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/keys"
-	"lockstep/internal/limits"
+	"lockstep/internal/course/limits"
+	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/help"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"

@@ -6,7 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/internal/keys"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"

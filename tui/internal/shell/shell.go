@@ -14,12 +14,12 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/appmsg"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
-	"lockstep/tui/internal/lastscreen"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/look"
 	"lockstep/tui/player"
@@ -65,7 +65,7 @@ type Model struct {
 	help    help.Sheet
 	menu    help.Menu
 
-	isLastScreen bool // see [lastscreen.LastScreen]
+	isLastScreen bool // see [appmsg.LastScreen]
 	leaving      bool // the user has been asked whether to leave, and the same key again closes the screen
 
 	output     []paragraph
@@ -181,7 +181,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	switch msg := msg.(type) {
-	case lastscreen.LastScreen:
+	case appmsg.LastScreen:
 		m.isLastScreen = true
 	case tea.KeyMsg:
 		return m.handleKey(msg)

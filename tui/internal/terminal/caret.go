@@ -10,8 +10,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/termtext"
 )
 
 // A Caret is the cell at which typed text appears. The terminal's cursor is kept there, because that is where an input

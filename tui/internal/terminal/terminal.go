@@ -15,7 +15,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 )
 
 // Copy is the message that asks for a text to be copied to the clipboard.

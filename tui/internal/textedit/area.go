@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 )
 
 // MaxSize limits the bytes in an [Area], so that an accidental paste cannot make every key slow. It is twice the size of

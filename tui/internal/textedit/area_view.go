@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/termtext"
 	"lockstep/mistake"
 )
 

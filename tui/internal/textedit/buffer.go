@@ -13,7 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/rivo/uniseg"
 
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 )
 
 // A buffer is a text and a cursor.

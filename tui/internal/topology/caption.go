@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
+	"lockstep/internal/text/cells"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
 )

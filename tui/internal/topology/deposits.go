@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/trace/view"
 	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/look"

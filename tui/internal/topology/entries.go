@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/tui/look"
 )
 

@@ -3,7 +3,7 @@ package topology
 import (
 	"slices"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/tui/look"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene"
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/tui/uitest"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 )
 
 // A graph has the entries in one row and the clients in another. The lines between the two rows, in which the wires run,

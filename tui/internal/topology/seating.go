@@ -1,7 +1,7 @@
 package topology
 
 import (
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/tui/look"
 )
 

@@ -13,8 +13,8 @@ import (
 	"unicode/utf8"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/scene"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/canvas"
 	"lockstep/tui/internal/topology/picturetest"

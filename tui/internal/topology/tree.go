@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"lockstep/internal/scene"
+	"lockstep/internal/presentation/scene"
 	"lockstep/tui/look"
 )
 

@@ -15,8 +15,8 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/cmdline"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cmdline"
 	"lockstep/tui/userio"
 )
 

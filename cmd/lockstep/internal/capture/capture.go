@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/scenarios"
 )
 

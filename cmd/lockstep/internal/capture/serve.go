@@ -10,10 +10,10 @@ import (
 
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/real/backend"
-	"lockstep/internal/real/supervise"
-	"lockstep/internal/zkserver"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/backend"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/realio/supervise"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/realzk"
 	"lockstep/zk"
 )

@@ -3,8 +3,8 @@ package costs
 import (
 	"strings"
 
-	"lockstep/internal/cells"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 )
 

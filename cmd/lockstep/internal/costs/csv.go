@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 )
 
 // WriteCSV writes a record for each run. The headings and values are the same in every language.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/fact"
-	"lockstep/internal/fact/recount"
-	"lockstep/internal/findings"
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/recount"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

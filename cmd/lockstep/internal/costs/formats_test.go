@@ -12,9 +12,9 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 )

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/termtext"
 )
 
 // The delimiters of a table's columns, which set their alignment.

@@ -4,9 +4,9 @@ import (
 	"io"
 	"slices"
 
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
-	"lockstep/internal/scene/svg"
+	"lockstep/internal/presentation/scene/svg"
+	"lockstep/internal/text/termtext"
 )
 
 // WriteSVG writes a slide. It shows the messages as curves, or as bars if each scenario ran once. If the costs cannot be

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/cells"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/cells"
+	"lockstep/internal/text/termtext"
 	"lockstep/trace/story"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/player"

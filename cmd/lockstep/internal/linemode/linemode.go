@@ -11,10 +11,10 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/driven"
 	"lockstep/internal/i18n"
-	"lockstep/internal/keys"
-	"lockstep/internal/keys/keytext"
+	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/playback"
+	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -174,7 +174,7 @@ func (s *stepper) printStep() {
 			text = i18n.JoinSentences(text, feedback(s.quiz.Questions[i], s.quiz.Replies[i].Given))
 		}
 	}
-	fmt.Fprintf(s.out, "%s (%v s)\n", text, driven.StepTime(s.cursor, step.From, step.N))
+	fmt.Fprintf(s.out, "%s (%v s)\n", text, playback.StepTime(s.cursor, step.From, step.N))
 	if s.Detail {
 		s.printMessages()
 	}
@@ -182,7 +182,7 @@ func (s *stepper) printStep() {
 
 // printMessages prints the transcript lines for the events of the current step.
 func (s *stepper) printMessages() {
-	for line := range driven.StepLog(s.narrator, s.rec.Trace, s.steps[s.current-1].From, s.cursor.N()) {
+	for line := range playback.StepLog(s.narrator, s.rec.Trace, s.steps[s.current-1].From, s.cursor.N()) {
 		fmt.Fprintln(s.out, " ", line)
 	}
 }

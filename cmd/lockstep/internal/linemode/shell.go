@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 	"lockstep/scenarios"
 	"lockstep/tui/userio"

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/textfile"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 )
 

@@ -23,8 +23,8 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/real/supervise"
-	"lockstep/internal/zkversion"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/realio/supervise"
 )
 
 // Options specifies a check.

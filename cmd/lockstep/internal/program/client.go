@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/zkserver"
+	"lockstep/internal/realio/zkserver"
 	"lockstep/trace"
 	"lockstep/zk"
 	"lockstep/zk/wire"

@@ -7,8 +7,8 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/cells/termtext"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

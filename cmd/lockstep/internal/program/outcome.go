@@ -8,7 +8,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/brief"
+	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/i18n"
 	"lockstep/trace/story"
 )
@@ -311,7 +311,7 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.Finding != nil {
 		if out.aborted != nil {
-			reason := brief.FirstLine(i18n.ErrorText(out.aborted))
+			reason := shorten.FirstLine(i18n.ErrorText(out.aborted))
 			all = append(all, msg.T("note.aborted", "reason", reason))
 		} else if out.interrupted {
 			all = append(all, msg.T("note.interrupted"))

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 )
 
 // A port accepts connections on a loopback address and passes them to its current handler.

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/real/supervise"
+	"lockstep/internal/realio/supervise"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cmdline"
+	"lockstep/internal/text/cmdline"
 	"lockstep/mistake"
 )
 

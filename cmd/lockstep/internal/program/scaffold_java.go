@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"lockstep/internal/cmdline"
-	"lockstep/internal/real/zkhome"
+	"lockstep/internal/realio/zkhome"
+	"lockstep/internal/text/cmdline"
 )
 
 // quickStart makes the JVM start sooner, by leaving out its optimizing compiler.

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"lockstep/internal/cmdline"
+	"lockstep/internal/text/cmdline"
 )
 
 // emptyPrograms creates empty executable files in a new directory, and returns the directory.

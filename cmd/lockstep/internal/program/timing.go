@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/cells/termtext"
+	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 )
 

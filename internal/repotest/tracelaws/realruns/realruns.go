@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"sync"
 
-	"lockstep/internal/cells/reflow"
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
 	"lockstep/internal/repotest/tracelaws"
+	"lockstep/internal/text/reflow"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

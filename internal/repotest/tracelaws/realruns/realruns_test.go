@@ -3,7 +3,7 @@ package realruns
 import (
 	"testing"
 
-	"lockstep/internal/real/backend"
+	"lockstep/internal/backend"
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/scenarios"
 	"lockstep/trace"

@@ -4,7 +4,7 @@
 // show together, and [Findings] keeps one violation for each cause. All three are pure functions: the package has no
 // clock, does no I/O and contains no wording.
 //
-// Package internal/cause names the mistake of a client, as it does for a recipe. This package supplies the evidence
+// Package internal/analysis/cause names the mistake of a client, as it does for a recipe. This package supplies the evidence
 // (evidence.go), and accepts the answer only where a client library or the pace of the run cannot have produced it.
 //
 // # Adding a rule

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 )
 
 // This file finds what is wrong with the way in which an acquire has succeeded.

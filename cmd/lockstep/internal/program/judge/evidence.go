@@ -3,7 +3,7 @@ package judge
 import (
 	"strconv"
 
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/lockname"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

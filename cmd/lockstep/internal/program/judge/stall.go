@@ -3,7 +3,7 @@ package judge
 import (
 	"slices"
 
-	"lockstep/internal/cause"
+	"lockstep/internal/analysis/cause"
 	"lockstep/trace"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/cause"
-	"lockstep/internal/lockname"
+	"lockstep/internal/analysis/cause"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

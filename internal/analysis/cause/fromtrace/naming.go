@@ -1,0 +1,54 @@
+package fromtrace
+
+import (
+	"lockstep/internal/analysis/cause"
+	"lockstep/trace"
+)
+
+// NamingOf returns the naming of the znode that a cause concerns.
+func NamingOf(t *trace.Trace, c cause.Cause) cause.Naming {
+	if c.Znode == "" {
+		return cause.UniqueName
+	}
+	r := read(t, nil)
+	if z := r.znodeAt(c.Znode, r.last); z != nil {
+		return r.namingOf(z)
+	}
+	for _, call := range r.calls { // a create that never arrived has left no znode
+		create := latest(call.steps, func(s *step) bool { return s.Op == trace.Create && s.Path == c.Znode })
+		if create != nil && !create.Sequential {
+			return sharedNaming(r.Event(create.start).Msg.Mode)
+		}
+	}
+	return cause.UniqueName
+}
+
+func (r *run) namingOf(z *znode) cause.Naming {
+	switch {
+	case z.isParent: // the cause concerns the queue in it
+		return cause.UniqueName
+	case !z.isSequential():
+		return sharedNaming(z.state.Mode)
+	case z.state.Mode == trace.EphemeralZnode && r.mayLoseParent(z):
+		return cause.RecycledName
+	}
+	return cause.UniqueName
+}
+
+func sharedNaming(mode trace.ZnodeMode) cause.Naming {
+	if mode == trace.EphemeralZnode {
+		return cause.SharedName
+	}
+	return cause.SharedPersistent
+}
+
+// mayLoseParent reports whether the parent of a znode may be deleted once it is empty. A lock that creates a parent may also
+// delete it, in code that a failing run does not reach.
+func (r *run) mayLoseParent(z *znode) bool {
+	parent := r.znodeAt(trace.Parent(z.path), z.created)
+	if parent == nil {
+		return false
+	}
+	isFromClient := r.acquireOf(parent.creator(), r.last) != nil
+	return isFromClient || parent.state.Mode == trace.ContainerZnode
+}

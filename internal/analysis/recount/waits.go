@@ -1,0 +1,188 @@
+package recount
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+const (
+	// minWait is the shortest period that a summary mentions. A shorter one is just the round trips of an acquire.
+	minWait = 100 * time.Millisecond
+	// minVacancy is the same for a wait while the lock is free. A shorter one is just the pause between two retries.
+	minVacancy = time.Second
+)
+
+// waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
+// It names the other clients that timed out, and says nothing about clients that merely took turns.
+func (r Run) waits() (sentences []string) {
+	waits := status.Waits(r.cursor.Trace())
+	blocked, _, reason := BlockedClient(r.cursor.Trace())
+	if waits == nil {
+		return []string{reason}
+	}
+	for _, w := range waits {
+		if i := slices.IndexFunc(w.Periods, isDeadlock); i >= 0 {
+			sentences = r.period(w, w.Periods[i])
+			break
+		}
+	}
+	slices.SortStableFunc(waits, func(a, b *status.Wait) int { return cmp.Compare(timeLost(b), timeLost(a)) })
+	unsuccessful := slices.IndexFunc(waits, func(w *status.Wait) bool {
+		isStuck := w.End == nil && w.Client == blocked
+		return isStuck || w.TimedOut
+	})
+	var told []*status.Wait
+	for i, w := range waits {
+		isWorst := i == 0 && timeLost(w) > 0
+		if !isWorst && i != unsuccessful {
+			continue
+		}
+		told = append(told, w)
+		sentences = append(sentences, r.outcome(w))
+		for _, p := range mainPeriods(w) {
+			isTold := func(s string) bool { return slices.Contains(sentences, s) }
+			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), isTold)...)
+		}
+	}
+	return append(sentences, r.timeouts(waits, told))
+}
+
+// EndsInProlongedWait reports whether a fault or a bug has prolonged a wait that is still open at the end of the run.
+func (r Run) EndsInProlongedWait() bool {
+	return slices.ContainsFunc(status.Waits(r.cursor.Trace()), func(w *status.Wait) bool { return w.End == nil && timeLost(w) > 0 })
+}
+
+// timeouts names every client that gave up a wait. It returns "" if the waits that have been told name them all.
+func (r Run) timeouts(all, told []*status.Wait) string {
+	clients := timedOut(all)
+	if slices.Equal(clients, timedOut(told)) {
+		return ""
+	}
+	return text.N("past.timeouts", len(clients), "who", r.names(clients))
+}
+
+// timedOut returns the clients that gave up one of the waits, in order.
+func timedOut(waits []*status.Wait) (clients []trace.Node) {
+	for _, w := range waits {
+		if w.TimedOut {
+			clients = append(clients, w.Client)
+		}
+	}
+	slices.Sort(clients)
+	return slices.Compact(clients)
+}
+
+// outcome returns the sentence that says how long a wait lasted and how it ended.
+func (r Run) outcome(w *status.Wait) string {
+	who := r.cursor.Trace().Name(w.Client)
+	length := story.Span(w.To.Sub(w.From))
+	return text.T("past.wait."+ending(w), "who", who, "time", length, "at", w.To, "lock", r.lockName(w.Lock))
+}
+
+func isDeadlock(p status.Period) bool { return p.Cause == status.Deadlocked && p.Length() >= minWait }
+
+// isAbnormal reports whether a fault or a bug caused a period of wait w.
+func isAbnormal(w *status.Wait, p status.Period) bool {
+	switch {
+	case p.Length() < minWait:
+		return false
+	case p.Hindrance != status.Unhindered:
+		return true
+	case p.Cause == status.Unknown:
+		return p.Vacant && p.Length() >= minVacancy
+	case p.Cause == status.Preceded: // a handover is ordinary, unless it never completes
+		return p.Claim.First && w.End == nil && p.To == w.To
+	}
+	return p.Cause != status.Held
+}
+
+// timeLost returns the total length of the abnormal periods of a wait.
+func timeLost(w *status.Wait) (total time.Duration) {
+	for _, p := range w.Periods {
+		if isAbnormal(w, p) {
+			total += p.Length()
+		}
+	}
+	return total
+}
+
+func ending(w *status.Wait) string {
+	switch {
+	case w.End == nil:
+		return "open"
+	case w.End.Acquires():
+		return "acquired"
+	case w.End.New.Life == trace.Crashed:
+		return "crashed"
+	case w.TimedOut:
+		return "timeout"
+	}
+	return "failed"
+}
+
+// mainPeriods returns the last period of a wait that needs telling, preceded by the longest of the others. An ordinary
+// period needs telling only if the client gave up in it.
+func mainPeriods(w *status.Wait) []status.Period {
+	periods := slices.DeleteFunc(slices.Clone(w.Periods), func(p status.Period) bool {
+		endsInTimeout := w.TimedOut && w.To.Sub(p.To) < minWait
+		explainsTimeout := endsInTimeout && p.Cause != status.Unknown && p.Length() >= minWait
+		return !isAbnormal(w, p) && !explainsTimeout
+	})
+	if len(periods) < 2 {
+		return periods
+	}
+	last := len(periods) - 1
+	longest := slices.MaxFunc(periods[:last], func(a, b status.Period) int { return cmp.Compare(a.Length(), b.Length()) })
+	return []status.Period{longest, periods[last]}
+}
+
+// cause returns the sentence that says why a client waited during a period.
+func (r Run) cause(w *status.Wait, p status.Period) string {
+	args := []any{"from", p.From, "to", p.To, "lock", r.lockName(w.Lock)}
+	who := r.cursor.Trace().Name(w.Client)
+	switch {
+	case p.Vacant:
+		return text.T("past.cause.vacant", append(args, "who", who)...)
+	case p.Hindrance != status.Unhindered:
+		return text.T("past.cause.owner."+p.Hindrance.String(), append(args, "who", who, "owner", r.names(p.Owners))...)
+	}
+	return r.obstacle(text, "past.cause.", w.Client, p.Obstacle, args...)
+}
+
+// period returns a sentence about a period of wait w, and one about the event at its end if the run shows one.
+func (r Run) period(w *status.Wait, p status.Period) []string {
+	t := r.cursor.Trace()
+	sentences := []string{r.cause(w, p)}
+	if p.Renewals > 1 && w.Culprit(p) != trace.NoNode {
+		sentences = append(sentences, text.T("past.renewed", "who", t.Name(w.Culprit(p)), "n", p.Renewals, "from", p.From, "to", p.To))
+	}
+	for _, l := range slices.Backward(t.Summary().Landmarks) {
+		isStalled := l.Node == w.Client && p.Cause == status.Stalled
+		involved := isStalled || slices.Contains(p.Owners, l.Node)
+		isNearEnd := p.From < l.At && l.At <= p.To && p.To.Sub(l.At) < minWait
+		if !isNearEnd {
+			continue
+		}
+		endsOutage := p.Cause == status.Unserved && t.Nodes[l.Node].Role == trace.Server
+		faultMatters := involved || endsOutage
+		e := r.cursor.At(l.Event)
+		who := t.Name(l.Node)
+		switch {
+		case l.Mark == trace.FaultMark && faultMatters:
+			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
+		case l.Mark == trace.ReleasedMark && involved:
+			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))
+		case p.Claim.Ends == trace.Forever: // no expiry removes it
+		case l.Mark == trace.ExpiryMark && involved && e.Key != "":
+			return append(sentences, text.T("past.end.lease", "at", l.At, "who", who))
+		case l.Mark == trace.ExpiryMark && involved:
+			return append(sentences, text.T("past.end.session", "at", l.At, "who", who))
+		}
+	}
+	return sentences
+}

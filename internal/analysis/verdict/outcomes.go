@@ -1,0 +1,171 @@
+package verdict
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/analysis/findings"
+	"lockstep/trace"
+)
+
+// maxFailures limits the outcomes of the kind [Failed].
+const maxFailures = 3
+
+// outcomeKinds gives the outcome that states a finding of each kind, if it is not about an error or a wait.
+var outcomeKinds = map[findings.Kind]OutcomeKind{
+	findings.LostUpdate:     LostUpdate,
+	findings.Exclusion:      Overlap,
+	findings.TokenOrder:     HolderRejected,
+	findings.Sharing:        Unshared,
+	findings.LockedOut:      LockedOut,
+	findings.Wakeup:         TimerWakeup,
+	findings.Requests:       TooManyRequests,
+	findings.Herd:           Herd,
+	findings.Polling:        Polling,
+	findings.FIFO:           Overtook,
+	findings.Invariant:      Invariant,
+	findings.UnrelatedZnode: UnrelatedZnode,
+	findings.MissingZnode:   MissingZnode,
+	findings.Leak:           Leftover,
+}
+
+// OutcomesOf returns what a real trace shows, given its judgment: the findings in their order, and without one that is worse
+// than an error also how the clients fared. The state at the end of the trace must have been confirmed on the server.
+func OutcomesOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []Outcome) {
+	hasFailures := false
+	for _, f := range report.Findings {
+		switch {
+		case isFailure(f) && !hasFailures:
+			all = append(all, failures(report)...)
+			hasFailures = true
+		case f.Kind == findings.Progress && report.IsIdle:
+			all = append(all, stuck(t, report))
+		case f.Kind == findings.Progress && f.Status == findings.Violation:
+			all = append(all, Outcome{Kind: Waiting, Clients: f.Clients})
+		case f.Kind == findings.Leak && f.Status == findings.Undecided: // the znode may yet be deleted
+		case outcomeKinds[f.Kind] != "" && !hasKind(all, outcomeKinds[f.Kind]):
+			all = append(all, outcomeOf(f))
+		}
+	}
+	if report.IsIdle && len(report.Waits) > 0 && !hasKind(all, Stuck) { // no client waits for a lock
+		all = append(all, stuck(t, report))
+	}
+	isGrave := func(o Outcome) bool { return o.Kind != Failed && o.Kind != Waiting }
+	switch {
+	case slices.ContainsFunc(all, isGrave):
+		return all
+	case !usesLock:
+		return append(all, Outcome{Kind: Lockless})
+	}
+	all = append(all, Outcome{Kind: Acquired, Clients: names(t, t.Summary().Acquired)})
+	all = append(all, stillWaiting(t, report)...)
+	if l := report.Leftover; l != nil {
+		all = append(all, Outcome{Kind: Leftover, Clients: []string{t.Name(l.Client)}, Text: l.Path})
+	}
+	return all
+}
+
+func hasKind(all []Outcome, kind OutcomeKind) bool {
+	return slices.ContainsFunc(all, func(o Outcome) bool { return o.Kind == kind })
+}
+
+func outcomeOf(f findings.Finding) Outcome {
+	o := Outcome{Kind: outcomeKinds[f.Kind], Clients: f.Clients, Text: cmp.Or(f.Path, f.Resource, f.Text)}
+	switch f.Kind {
+	case findings.LostUpdate, findings.Invariant:
+		o.Clients = nil
+	case findings.Requests:
+		o.Text = strconv.FormatInt(f.Amount, 10)
+	}
+	return o
+}
+
+func isFailure(f findings.Finding) bool {
+	return f.Kind == findings.Error || f.Kind == findings.RuntimeError
+}
+
+// failures returns the errors of a run, with one outcome for each text.
+func failures(report *findings.Report) (all []Outcome) {
+	for _, f := range report.Findings {
+		if !isFailure(f) {
+			continue
+		}
+		i := slices.IndexFunc(all, func(o Outcome) bool { return o.Text == f.Text })
+		if i < 0 {
+			all = append(all, Outcome{Kind: Failed, Clients: slices.Clone(f.Clients), Text: f.Text, Halts: f.Halts})
+		} else if !slices.Contains(all[i].Clients, f.Client()) {
+			all[i].Clients = append(all[i].Clients, f.Client())
+		}
+	}
+	return all[:min(len(all), maxFailures)]
+}
+
+// stillWaiting returns an outcome for the clients that may or may not get the lock later, or none if there are none.
+func stillWaiting(t *trace.Trace, report *findings.Report) []Outcome {
+	o := Outcome{Kind: Waiting}
+	for _, w := range report.Waits {
+		if w.Phase == trace.Acquiring && w.Outlook != findings.Endless {
+			o.Clients = append(o.Clients, t.Name(w.Client))
+		}
+	}
+	if o.Clients == nil {
+		return nil
+	}
+	return []Outcome{o}
+}
+
+// stuck returns the outcome for clients that nothing will wake, with their watches.
+func stuck(t *trace.Trace, report *findings.Report) Outcome {
+	o := Outcome{Kind: Stuck, Idle: names(t, report.Reserve)}
+	for _, w := range report.Waits {
+		o.Clients = append(o.Clients, t.Name(w.Client))
+		o.Watches = append(o.Watches, watchesOf(t, w.Client)...)
+	}
+	if o.waitsOnlyForItself() { // an idle client is not what it waits for
+		o.Idle = nil
+	}
+	return o
+}
+
+// waitsOnlyForItself reports whether the only client of a Stuck outcome watches nothing but znodes of its own.
+func (o *Outcome) waitsOnlyForItself() bool {
+	isOfAnother := func(w Watch) bool { return w.Owner != w.Client }
+	return len(o.Clients) == 1 && len(o.Watches) > 0 && !slices.ContainsFunc(o.Watches, isOfAnother)
+}
+
+// watchesOf describes the watches of a client's session. The result is not empty.
+func watchesOf(t *trace.Trace, client trace.Node) (all []Watch) {
+	state := t.Head()
+	keys := slices.SortedFunc(maps.Keys(state.Watches), func(a, b trace.WatchKey) int {
+		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind))
+	})
+	for _, key := range keys {
+		if key.Session != state.Procs[client].Session {
+			continue
+		}
+		watch := Watch{Client: t.Name(client), Kind: Persistent, Path: key.Path}
+		switch z, exists := state.Znodes[trace.ZnodeKey{Server: key.Server, Path: key.Path}]; {
+		case key.Kind == trace.ChildWatch:
+			watch.Kind = Children
+		case !exists && key.Path != "/":
+			watch.Kind = Missing
+		case z.Mode == trace.EphemeralZnode:
+			watch.Kind = Ephemeral
+			watch.Owner = t.Name(state.Client(z.Owner))
+		}
+		all = append(all, watch)
+	}
+	if len(all) == 0 {
+		return []Watch{{Client: t.Name(client), Kind: NoWatch}}
+	}
+	return all
+}
+
+func names(t *trace.Trace, nodes []trace.Node) (all []string) {
+	for _, n := range nodes {
+		all = append(all, t.Name(n))
+	}
+	return all
+}

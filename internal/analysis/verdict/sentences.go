@@ -1,0 +1,199 @@
+package verdict
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/text/termtext"
+	"lockstep/trace/story"
+)
+
+var messages = i18n.Area("verdict")
+
+// maxWatches limits the sentences about the server's state, so that a long queue does not bury the verdict.
+const maxWatches = 3
+
+// Sentences returns the verdict in the display language. The first sentence is the headline, the next ones give the difference
+// or the evidence, and the last ones say what Lockstep controlled.
+func (v *Verdict) Sentences() []string {
+	findings := v.agreement()
+	if !v.Agrees() {
+		findings = v.disagreement()
+	}
+	all := slices.Concat(findings, v.method())
+	for i := range all {
+		all[i] = termtext.Escape(all[i]) // paths and data come from the lock and the server
+	}
+	return all
+}
+
+func (v *Verdict) agreement() []string {
+	if len(v.Outcomes) == 0 { // only in a trace file that was edited
+		return nil
+	}
+	all := []string{messages.N("same", v.Replies, "server", v.Server, "outcome", v.Outcomes[0].clause())}
+	if v.Replies == 0 {
+		all[0] = messages.T("same.no-requests", "server", v.Server, "outcome", v.Outcomes[0].clause())
+	}
+	if v.SimulatedTimestamps { // it limits the headline
+		all = append(all, messages.T("timestamps"))
+	}
+	all = append(all, v.Outcomes[0].evidence()...)
+	for _, o := range v.Outcomes[1:] {
+		all = append(all, messages.T("also", "outcome", o.clause()))
+		all = append(all, o.evidence()...)
+	}
+	return all
+}
+
+func (v *Verdict) disagreement() []string {
+	all := []string{messages.N("differs", v.Replies, "server", v.Server), v.Difference.sentence(v.Server)}
+	for _, o := range v.Outcomes {
+		if o.isViolation() {
+			all = append(all, messages.T("before", "outcome", o.clause()))
+		}
+	}
+	return append(all, messages.T("stopped"))
+}
+
+func (v *Verdict) method() []string {
+	all := []string{messages.T("method")}
+	if v.Expiries > 0 {
+		all[0] = messages.N("method.expiries", v.Expiries)
+	}
+	if v.SimulatedAccount {
+		all = append(all, messages.T("method.account"))
+	}
+	if v.ReadsRoot {
+		all = append(all, messages.T("method.chroot"))
+	}
+	if v.SimulatedServers > 0 {
+		all = append(all, messages.T("method.ensemble", "servers", v.SimulatedServers))
+	}
+	if v.ServerFaults > 0 {
+		all = append(all, messages.T("method.server-faults"))
+	}
+	return all
+}
+
+func (o *Outcome) isViolation() bool {
+	return !slices.Contains([]OutcomeKind{Failed, Acquired, Waiting, Lockless, Leftover}, o.Kind)
+}
+
+// findingKeys gives the messages of the outcomes that have one form.
+var findingKeys = map[OutcomeKind]string{
+	HolderRejected:  "outcome.holder-rejected",
+	Unshared:        "outcome.unshared",
+	LockedOut:       "outcome.locked-out",
+	TimerWakeup:     "outcome.timer-wakeup",
+	TooManyRequests: "outcome.requests",
+	Herd:            "outcome.herd",
+	Polling:         "outcome.polling",
+	UnrelatedZnode:  "outcome.unrelated-znode",
+	MissingZnode:    "outcome.missing-znode",
+}
+
+func (o *Outcome) clause() string {
+	n, clients := len(o.Clients), i18n.List(o.Clients)
+	switch {
+	case o.Kind == Overlap && o.Text != "":
+		return messages.T("outcome.overlap.resource", "clients", clients, "resource", o.Text)
+	case o.Kind == Overlap && n == 2:
+		return messages.T("outcome.overlap.two", "clients", clients)
+	case o.Kind == Overlap:
+		return messages.T("outcome.overlap", "clients", clients)
+	case o.Kind == LostUpdate:
+		return messages.T("outcome.lost-update")
+	case o.Kind == Invariant:
+		return messages.T("outcome.invariant", "text", o.Text)
+	case o.Kind == Stuck:
+		return messages.N("outcome.stuck", n, "clients", clients)
+	case o.Kind == Overtook && n == 2:
+		return messages.T("outcome.overtook", "client", o.Clients[0], "other", o.Clients[1])
+	case o.Kind == Leftover:
+		return messages.T("outcome.leftover", "client", clients, "path", o.Text)
+	case o.Kind == Failed:
+		return messages.T("outcome.failed", "clients", clients, "reason", o.errorText())
+	case o.Kind == Waiting:
+		return messages.N("outcome.waiting", n, "clients", clients)
+	case o.Kind == Lockless:
+		return messages.T("outcome.lockless")
+	case o.Kind == Acquired && n == 0:
+		return messages.T("outcome.acquired.none")
+	case o.Kind == Acquired && n == 1:
+		return messages.T("outcome.acquired.only", "client", clients)
+	case o.Kind == Acquired:
+		return messages.T("outcome.acquired", "clients", clients)
+	case findingKeys[o.Kind] != "" && n > 0:
+		return messages.T(findingKeys[o.Kind], "client", o.Clients[0], "others", i18n.List(o.Clients[1:]), "text", o.Text,
+			"operation", story.Operation(o.Text))
+	}
+	return string(o.Kind) // from a later version of Lockstep
+}
+
+// evidence returns the sentences that show why nothing wakes the clients of a Stuck outcome.
+func (o *Outcome) evidence() (all []string) {
+	if o.Kind != Stuck {
+		return nil
+	}
+	for _, w := range o.Watches[:min(len(o.Watches), maxWatches)] {
+		all = append(all, w.sentence())
+	}
+	if omitted := len(o.Watches) - maxWatches; omitted > 0 {
+		all = append(all, messages.N("watch.more", omitted))
+	}
+	if o.waitsOnlyForItself() {
+		return append(all, messages.T("stuck.own", "client", o.Clients[0]))
+	}
+	if len(o.Idle) > 0 {
+		return append(all, messages.N("stuck.unless", len(o.Idle), "clients", i18n.List(o.Clients), "idle", i18n.List(o.Idle)))
+	}
+	return append(all, messages.T("stuck", "clients", i18n.List(o.Clients)))
+}
+
+func (w *Watch) sentence() string {
+	switch w.Kind {
+	case Missing:
+		return messages.T("watch.missing", "client", w.Client, "path", w.Path)
+	case Persistent:
+		return messages.T("watch.persistent", "client", w.Client, "path", w.Path)
+	case Ephemeral:
+		return messages.T("watch.ephemeral", "client", w.Client, "path", w.Path, "owner", w.Owner)
+	case Children:
+		return messages.T("watch.children", "client", w.Client, "path", w.Path)
+	}
+	return messages.T("watch.none", "client", w.Client)
+}
+
+func (d *Difference) sentence(server string) string {
+	none := messages.T("difference.none")
+	args := []any{"server", server, "client", d.Client, "subject", d.Subject,
+		"real", cmp.Or(d.Real, none), "simulated", cmp.Or(d.Simulated, none)}
+	switch d.Kind {
+	case Reply:
+		return messages.T("difference.reply", args...)
+	case WatchEvent:
+		return messages.T("difference.watch-event", args...)
+	case ChildOrder:
+		return messages.T("difference.child-order", args...)
+	case Chroot:
+		return messages.T("difference.chroot", args...)
+	case Behavior:
+		return messages.T("difference.course", args...)
+	case Lag:
+		return messages.T("difference.lag", args...)
+	case LostClose:
+		return messages.T("difference.lost-close", args...)
+	case Sweep:
+		return messages.T("difference.sweep", args...)
+	}
+	return messages.T("difference.state", args...)
+}
+
+func (o Outcome) errorText() string {
+	if o.Halts {
+		return i18n.Diagnostic(o.Text)
+	}
+	return i18n.Reason(o.Text)
+}

@@ -1,0 +1,125 @@
+// Package verdict describes what a real ZooKeeper did when it followed a simulated run. It is intended for Lockstep's own use.
+//
+// The types are stored in trace files and printed as JSON, so their keys and kinds must not change.
+package verdict
+
+// A Verdict is the result of following a simulated run on a real ZooKeeper. It describes only the real trace, which ends at the
+// first difference.
+type Verdict struct {
+	Server   string `json:"server"`          // such as "ZooKeeper 3.8.0"
+	Replies  int    `json:"replies"`         // to the lock's requests; all are the same as the simulator's
+	Events   int    `json:"watch_events"`    // likewise
+	Expiries int    `json:"forced_expiries"` // sessions that Lockstep ended
+	// ServerFaults counts the faults of a standalone server. Lockstep imitates them on the connections, and the real server keeps
+	// running.
+	ServerFaults int `json:"imitated_server_faults,omitempty"`
+	// SimulatedServers is the size of a simulated ensemble, or 0. One real server answers for all of its members.
+	SimulatedServers int `json:"simulated_servers,omitempty"`
+	// ReadsRoot is set if a client has read "/". In the run's chroot, that znode lacks the child "zookeeper", which is no difference.
+	ReadsRoot bool `json:"reads_root,omitempty"`
+	// SimulatedAccount is set if the clients have used the protected account, which is never real.
+	SimulatedAccount bool `json:"simulated_account,omitempty"`
+	// SimulatedTimestamps is set if the recipe may read a znode's ctime or mtime. It gets those of the simulated clock.
+	SimulatedTimestamps bool `json:"simulated_timestamps,omitempty"`
+
+	Outcomes   []Outcome   `json:"outcomes"`             // the most serious first; never empty
+	Difference *Difference `json:"difference,omitempty"` // nil if the runs agree
+}
+
+// Agrees reports whether the real run was the same as the simulated one.
+func (v *Verdict) Agrees() bool { return v.Difference == nil }
+
+// EndsAtDifference reports whether a real ZooKeeper followed a run only up to a difference. What the scenario says about the run then
+// has no evidence. v may be nil, for a run without a verdict.
+func (v *Verdict) EndsAtDifference() bool { return v != nil && !v.Agrees() }
+
+// An OutcomeKind names something that happened in the real run.
+type OutcomeKind string
+
+const (
+	Overlap    OutcomeKind = "overlap"     // Clients held the lock at once, which it does not permit, or held its resource Text
+	LostUpdate OutcomeKind = "lost_update" // the protected account lost a deposit
+	Invariant  OutcomeKind = "invariant"   // the scenario's invariant Text became false
+	Stuck      OutcomeKind = "stuck"       // Clients wait, and nothing that is under way can wake them; see Watches
+	Overtook   OutcomeKind = "overtook"    // the first of two Clients got the lock ahead of the second, in a run in which order matters
+	Leftover   OutcomeKind = "leftover"    // the znode Text remains, although its creator, the only one of Clients, no longer uses the lock
+	Failed     OutcomeKind = "failed"      // the jobs of Clients ended with the error Text
+	Acquired   OutcomeKind = "acquired"    // Clients, which may be none, acquired the lock in that order
+	Waiting    OutcomeKind = "waiting"     // Clients were still waiting, and may or may not get the lock later
+	Lockless   OutcomeKind = "lockless"    // the scenario uses no lock, and nothing else stands out
+
+	// Each of these states the finding of package internal/analysis/findings that has the same meaning.
+	HolderRejected  OutcomeKind = "holder_rejected"
+	Unshared        OutcomeKind = "unshared"
+	LockedOut       OutcomeKind = "locked_out"
+	TimerWakeup     OutcomeKind = "timer_wakeup"
+	TooManyRequests OutcomeKind = "too_many_requests" // Text is the limit
+	Herd            OutcomeKind = "herd"
+	Polling         OutcomeKind = "polling"         // Text is the operation
+	UnrelatedZnode  OutcomeKind = "unrelated_znode" // Text is the path
+	MissingZnode    OutcomeKind = "missing_znode"   // Text is the path
+)
+
+// An Outcome is something that happened in the real run.
+type Outcome struct {
+	Kind    OutcomeKind `json:"kind"`
+	Clients []string    `json:"clients,omitempty"`
+	Text    string      `json:"text,omitempty"`
+
+	// Halts is set if the Text of a Failed outcome is the runtime error that stopped the run.
+	Halts bool `json:"halts,omitempty"`
+	// Watches holds the server's state for each client of a Stuck outcome.
+	Watches []Watch `json:"watches,omitempty"`
+	// Idle lists the clients of a Stuck outcome's run that have not started, or that await an order of the script.
+	Idle []string `json:"idle,omitempty"`
+}
+
+// A WatchKind says what a waiting client watches.
+type WatchKind string
+
+const (
+	NoWatch    WatchKind = "none"
+	Missing    WatchKind = "missing"    // a znode that does not exist
+	Persistent WatchKind = "persistent" // a znode that no session owns
+	Ephemeral  WatchKind = "ephemeral"  // a znode of Owner, whose session is alive
+	Children   WatchKind = "children"   // the children of a znode
+)
+
+// A Watch is a watch that the real server holds for a client at the end of the run.
+type Watch struct {
+	Client string    `json:"client"`
+	Kind   WatchKind `json:"kind"`
+	Path   string    `json:"path,omitempty"`
+	Owner  string    `json:"owner,omitempty"`
+}
+
+// A DifferenceKind says where the real run and the simulated one part.
+type DifferenceKind string
+
+const (
+	Reply      DifferenceKind = "reply"       // to the request Subject of Client
+	WatchEvent DifferenceKind = "watch_event" // for Client; an empty side sent none
+	State      DifferenceKind = "state"       // of the znode or watch Subject, at the end of the run
+	// ChildOrder means that ZooKeeper listed the children of Subject in another order, and Client then acted differently.
+	ChildOrder DifferenceKind = "child_order"
+	// Chroot means that Client acted differently after it had read "/"; see [Verdict.ReadsRoot].
+	Chroot DifferenceKind = "chroot"
+	// Behavior means that Client acted differently, although its replies differed only in session IDs and zxids.
+	Behavior DifferenceKind = "course"
+	// Lag means that a simulated follower served Client before it had learned of a commit, which a real server cannot be made to do.
+	Lag DifferenceKind = "lag"
+	// LostClose means that the simulated library of Client carried on after its close got no reply, as no real one does.
+	LostClose DifferenceKind = "lost_close"
+	// Sweep means that ZooKeeper deleted the container or TTL znode Subject, by its own clock.
+	Sweep DifferenceKind = "sweep"
+)
+
+// A Difference is the first point at which the real run is not the simulated one.
+type Difference struct {
+	Kind      DifferenceKind `json:"kind"`
+	Event     int            `json:"event"` // number of events that are the same in both runs
+	Client    string         `json:"client,omitempty"`
+	Subject   string         `json:"subject,omitempty"`
+	Real      string         `json:"real,omitempty"`
+	Simulated string         `json:"simulated,omitempty"`
+}

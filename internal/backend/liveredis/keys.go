@@ -1,0 +1,134 @@
+package liveredis
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"lockstep/fakeredis"
+	"lockstep/internal/realio/redisconn"
+	"lockstep/redis"
+	"lockstep/trace"
+)
+
+// keyEventPrefix is the prefix of the channels on which Redis announces changed keys.
+const keyEventPrefix = "__keyevent@0__:"
+
+// key is the last observed state of a key. Its kind is NoKey after a deletion.
+type key struct {
+	trace.Key
+	writeEvent int  // number of the trace event that last changed the key
+	writeCount int  // number of keyspace notifications for the key, excluding expiries
+	expired    bool // the key's expiry has already been recorded in the trace
+}
+
+// ttl returns the value that PTTL would report for the key.
+func (k key) ttl(now trace.Time) int64 {
+	switch {
+	case k.Kind == trace.NoKey:
+		return int64(redis.NoKey)
+	case k.Expires == trace.Forever:
+		return int64(redis.NoExpiry)
+	}
+	return max(0, k.Expires.Sub(now).Milliseconds())
+}
+
+func (s *server) hasExpiringKey() bool {
+	for _, k := range s.keys {
+		if k.Kind != trace.NoKey && k.Expires != trace.Forever {
+			return s.Life == trace.Alive
+		}
+	}
+	return false
+}
+
+// handleKeyEvents records expiries, and rereads the keys named in all other notifications.
+func (s *server) handleKeyEvents(events []publication, cause int) error {
+	var written []string
+	for _, e := range events {
+		name, k := e.payload, s.keys[e.payload]
+		if e.channel == keyEventPrefix+"expired" {
+			s.expire(name, false)
+			continue
+		}
+		k.writeCount, k.expired = k.writeCount+1, false
+		s.keys[name], s.cause, written = k, cause, append(written, name)
+	}
+	return s.readKeys(written, cause)
+}
+
+func (s *server) expire(name string, inferred bool) {
+	k := s.keys[name]
+	e := trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: k.writeEvent, Inferred: inferred,
+		Work: trace.WorkInfo{What: trace.KeyExpires, Path: name}}
+	switch {
+	case k.expired:
+		return
+	case k.Kind == trace.NoKey: // the key expired before its value could be read
+		e.Cause = -1
+	case k.Owner != trace.NoNode:
+		e.Kind, e.Peer, e.Key, e.Work = trace.Expired, k.Owner, name, trace.WorkInfo{}
+	}
+	s.cause = s.world.rt.Add(e)
+	s.setKey(name, trace.Key{}, s.cause)
+	s.keys[name] = key{writeCount: k.writeCount, expired: true}
+}
+
+// readAllKeys rereads every key. It is needed after changes that send no notifications: a restart or a full
+// synchronization.
+func (s *server) readAllKeys(cause int) error {
+	names, err := s.admin.query("KEYS", "*")
+	if err != nil {
+		return err
+	}
+	present := redisconn.Strings(names)
+	// A master may expire a key just after a restart or a promotion, before the subscription to its keyspace
+	// notifications exists. Infer such expiries from the keys that are missing.
+	emptied := cause == s.LastFault && s.world.setup.Redis.Disk == fakeredis.Never
+	for _, name := range slices.Sorted(maps.Keys(s.keys)) {
+		if s.role.Kind == trace.Master && !emptied && s.keys[name].ttl(s.world.rt.Now()) == 0 && !slices.Contains(present, name) {
+			s.expire(name, true)
+		}
+	}
+	return s.readKeys(slices.AppendSeq(present, maps.Keys(s.keys)), cause)
+}
+
+// readKeyScript returns a key's type, its contents, and its expiry time in Unix milliseconds or -1 if it has none.
+const readKeyScript = `
+local key = KEYS[1]
+local kind, ttl, now = redis.call("type", key).ok, redis.call("pttl", key), redis.call("time")
+local read = ({string = {"mget", key}, hash = {"hgetall", key}, list = {"lrange", key, 0, -1},
+	set = {"smembers", key}, zset = {"zrange", key, 0, -1, "withscores"}})[kind]
+return {kind, read and redis.call(unpack(read)) or {}, ttl < 0 and -1 or now[1] * 1000 + now[2] / 1000 + ttl}`
+
+var createCommands = map[string]string{"string": "SET", "hash": "HSET", "list": "RPUSH", "set": "SADD", "zset": "ZADD"}
+
+func (s *server) readKeys(names []string, cause int) error {
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		reply, err := s.admin.query("EVAL", readKeyScript, "1", name)
+		if err != nil {
+			return err
+		}
+		var k trace.Key
+		if kind := element(reply, 0); kind != "none" {
+			contents := redisconn.Strings(reply.Items[1])
+			if kind == "zset" {
+				slices.Reverse(contents) // ZADD takes each score before its member
+			}
+			k = fakeredis.DescribeKey(s.world.Trace(), append([]string{createCommands[kind], name}, contents...)...)
+			if last := reply.Items[2].Int; last >= 0 { // the key exists until the end of that millisecond
+				k.Expires = trace.Time(time.UnixMilli(last + 1).Sub(s.world.rt.Epoch))
+			}
+		}
+		s.setKey(name, k, cause)
+	}
+	return nil
+}
+
+func (s *server) setKey(name string, k trace.Key, cause int) {
+	if old := s.keys[name]; old.Key != k {
+		s.keys[name] = key{Key: k, writeEvent: cause, writeCount: old.writeCount}
+		s.world.rt.Change(func(t *trace.Trace) { t.SetKey(s.ID, name, k) })
+	}
+}

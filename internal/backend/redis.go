@@ -1,0 +1,29 @@
+package backend
+
+import (
+	"context"
+
+	"lockstep/internal/backend/liveredis"
+	"lockstep/internal/realio/rediscluster"
+	"lockstep/scenarios"
+)
+
+var redisDriver = driver{
+	checkInstalled: rediscluster.CheckInstalled,
+	checkPlan:      liveredis.CheckPlan,
+	open:           (*Target).openRedis,
+}
+
+// openRedis starts a cluster that lasts for one run.
+func (t *Target) openRedis(ctx context.Context, _ *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
+	text := messages.N("starting.redis", s.Servers)
+	if s.Redis.Sentinels > 0 {
+		text = messages.T("starting.sentinels", "servers", s.Servers, "sentinels", s.Redis.Sentinels)
+	}
+	t.logf("%s", text)
+	b, err := liveredis.New(ctx, s)
+	if err != nil {
+		return nil, Unavailable(ctx, err)
+	}
+	return b, nil
+}

@@ -1,0 +1,42 @@
+package verify
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/backend"
+	"lockstep/internal/backend/ordered"
+	"lockstep/scenarios"
+	"lockstep/scenarios/agreement"
+)
+
+// compareOrdered makes the target follow an ordered run. Like comparePlan, it returns an error only if ctx has ended or
+// the servers are unavailable.
+func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios.Recording) (*Result, error) {
+	r := newResult(simulated.Plan)
+	followed, err := t.Confirm(ctx, simulated)
+	if errors.As(err, new(*ordered.Refusal)) {
+		r.Skipped = err.Error()
+		return r, nil
+	}
+	if err != nil {
+		return r.withError(ctx, err)
+	}
+	r.Verdict = followed.Result.Verdict
+	r.Agrees = r.Verdict.Agrees()
+	r.Versions = []string{r.Verdict.Server}
+	r.Report = &agreement.Report{Plan: simulated.Plan, Rows: []agreement.Row{}, Attempt: 1}
+	if !r.Agrees {
+		r.First = describe(r.Verdict.Difference)
+	}
+	return r, nil
+}
+
+// describe returns a difference in English, for the JSON key that runs on the real clock have too.
+func describe(d *verdict.Difference) string {
+	where := strings.TrimSpace(d.Client + " " + d.Subject)
+	return fmt.Sprintf("after %d events, %s (%s): simulated %q, real %q", d.Event, d.Kind, where, d.Simulated, d.Real)
+}

@@ -1,0 +1,31 @@
+package backend
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"lockstep/internal/realio/rediscluster"
+	"lockstep/scenarios"
+)
+
+// ServerVersions returns the distinct versions of the servers that have just run p, such as "ZooKeeper 3.8.0". It leaves
+// out a server that does not answer.
+func (t *Target) ServerVersions(ctx context.Context, p *scenarios.Plan) (versions []string) {
+	if !UsesEnsemble(p) {
+		return slices.DeleteFunc([]string{rediscluster.Version(ctx)}, func(v string) bool { return v == "" })
+	}
+	addrs := t.addrs
+	if t.ensemble != nil {
+		addrs = t.ensemble.Addrs()
+	}
+	for _, addr := range addrs {
+		ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
+		version := t.Dialer.ServerVersion(ctx, addr)
+		cancel()
+		if version != "" && !slices.Contains(versions, version) {
+			versions = append(versions, version)
+		}
+	}
+	return versions
+}

@@ -1,0 +1,126 @@
+// Package caveat says where a run differs from what its scenario and parameters ask for, or from what a real client would do,
+// although nothing has failed. Every front end shows these sentences with the run.
+package caveat
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/i18n"
+	"lockstep/internal/service"
+	"lockstep/internal/text/textfile"
+	"lockstep/scenarios"
+)
+
+var messages = i18n.Area("caveat")
+
+// OfRecording returns the caveats of [Of], and those that only the run's events show.
+func OfRecording(rec *scenarios.Recording) []string {
+	all := append(realTimeout(rec), Of(rec.Plan, rec.Result)...)
+	all = append(all, describeLostClose(rec), describeQueuedRequest(rec))
+	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
+}
+
+// Notice returns the warnings of a run's plan and its caveats as one text, for a front end that has no standard error.
+func Notice(rec *scenarios.Recording) string {
+	var all []string
+	for _, w := range rec.Plan.Warnings() {
+		text := shorten.FirstLine(w.Error())
+		all = append(all, messages.T("warning", "text", i18n.Diagnostic(text)))
+	}
+	return i18n.JoinSentences(append(all, OfRecording(rec)...)...)
+}
+
+// describeLostClose says where the simulated client library departs from real ones. It returns "" if it does not, and for a run on
+// real servers, which either uses a real library or has a verdict that says so.
+func describeLostClose(rec *scenarios.Recording) string {
+	if rec.Real() || !hasSessions(rec.Plan) {
+		return ""
+	}
+	point := history.FindLostClose(rec.Trace, rec.Trace.Len())
+	if point == nil {
+		return ""
+	}
+	return messages.T("lost-close", "client", point.Client, "time", point.At.String())
+}
+
+// hasSessions reports whether the plan runs a lock on a service that has sessions.
+func hasSessions(p *scenarios.Plan) bool { return p.Recipe != nil && service.Of(p.Recipe.On).Sessions }
+
+// Of returns the caveats about a run of p that its result shows, in the display language.
+func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
+	isReal := (&scenarios.Recording{Result: r}).Real() // such servers may have other limits than the plan's
+	if !isReal {
+		all = simulatedTimeout(p)
+	}
+	// A lesson omits questions on purpose, and so does a run that the user has changed.
+	if p.Scenario.Lesson() == "" && !r.Diverged() {
+		all = append(all, omittedQuestions(p, r)...)
+		for _, step := range r.EarlySteps() {
+			all = append(all, describeEarlyStep(p.Scenario, step))
+		}
+	}
+	return all
+}
+
+func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
+	action := step.Kind.String()
+	if step.Kind == scenarios.Inject {
+		action = step.Fault.Kind.String()
+	}
+	return messages.T("early", "action", action, "file", s.Location(), "line", step.Pos.Line, "client", step.Targets[0])
+}
+
+// FailedSuggestion says why a run that a summary suggests is not available.
+func FailedSuggestion(run *scenarios.RunRef, err error) string {
+	why := shorten.FirstLine(i18n.ErrorText(err))
+	return messages.T("suggestion", "what", cmp.Or(run.Lesson, strings.Join(run.Settings(), " ")), "why", why)
+}
+
+// omittedQuestions returns a sentence for each question that is not asked because no choice is its answer.
+func omittedQuestions(p *scenarios.Plan, r *scenarios.Result) (all []string) {
+	questions := questionsIn(p.Script)
+	for _, prediction := range r.Predictions {
+		i := slices.IndexFunc(questions, func(q *scenarios.Question) bool { return q.Ask == prediction.Ask })
+		if !prediction.Withdrawn || i < 0 {
+			continue
+		}
+		q := scenarios.AskedQuestion{Question: questions[i], Answer: prediction.Answer}
+		if len(q.Choices) == 0 || slices.ContainsFunc(q.Choices, q.IsCorrect) { // its premise has withdrawn it
+			continue
+		}
+		if text := describeOmission(p.Scenario, q); !slices.Contains(all, text) { // a script can repeat a question
+			all = append(all, text)
+		}
+	}
+	return all
+}
+
+func describeOmission(s *scenarios.Scenario, q scenarios.AskedQuestion) string {
+	var choices []string
+	for _, choice := range q.Choices {
+		choices = append(choices, strconv.Quote(choice))
+	}
+	text := messages.T("question", "file", s.Location(), "line", q.Pos.Line, "answer", strconv.Quote(q.AnswerText()),
+		"choices", i18n.JoinItems(choices...))
+	for _, char := range strings.Join(q.Choices, "") {
+		if l, ok := textfile.LookalikeOf(char); ok && l.ASCII == "," {
+			return i18n.JoinSentences(text, messages.T("question.comma", "comma", string(char)))
+		}
+	}
+	return text
+}
+
+func questionsIn(script []scenarios.Step) (all []*scenarios.Question) {
+	for _, step := range script {
+		if step.Predict != nil {
+			all = append(all, step.Predict)
+		}
+		all = append(all, questionsIn(step.Do)...)
+	}
+	return all
+}

@@ -1,0 +1,70 @@
+// Package playback holds what the terminal and the pages share to step through a run and to drive it.
+package playback
+
+import (
+	"slices"
+
+	"lockstep/fakeredis"
+	"lockstep/internal/analysis/idle"
+	"lockstep/internal/annotation/act"
+	"lockstep/scenarios"
+	"lockstep/trace/fault"
+	"lockstep/trace/story"
+)
+
+// Fault returns the move with which the user injects f after the first at events of rec. It ends the script, except in a shell
+// session, which has none.
+func Fault(rec *scenarios.Recording, at int, f fault.Fault) scenarios.Move {
+	if rec.IsShell() {
+		return scenarios.Move{At: at, Fault: &f, Lasting: true, Settles: true}
+	}
+	return scenarios.Move{At: at, Fault: &f, Drives: true}
+}
+
+// Name describes the fault or act of a move in the display language. It returns "" for any other move.
+func Name(m scenarios.Move) string {
+	if m.Fault != nil {
+		return story.FaultName(*m.Fault)
+	}
+	if a, err := act.Parse(m.Act); err == nil {
+		return a.Name()
+	}
+	return ""
+}
+
+// Arrivals returns the clients that the script still starts after the last move of a driven run, in that order.
+func Arrivals(rec *scenarios.Recording) (clients []string) {
+	move := rec.Moves[len(rec.Moves)-1]
+	a, _ := act.Parse(move.Act)
+	for c, n := rec.Trace.Cursor(), move.At; n < rec.Trace.Len(); n++ {
+		e := c.At(n)
+		if !idle.IsArrival(&e) {
+			continue
+		}
+		if name := rec.Trace.Name(e.Node); name != a.Client && slices.Contains(rec.Plan.Processes, name) {
+			clients = append(clients, name)
+		}
+	}
+	return clients
+}
+
+// FinishIndex returns the place of "finish" among the acts that can happen next. It comes last, unless no client can continue
+// its job. Choosing the first entry again and again therefore reaches the summary.
+func FinishIndex(acts []scenarios.Option) int {
+	if len(acts) == 0 {
+		return 0
+	}
+	if first, err := act.Parse(acts[0].Move.Act); err == nil && (first.Kind == act.Release || first.Kind == act.GoOn) {
+		return len(acts)
+	}
+	return 0
+}
+
+// AwaitFailover returns the move that lets enough time pass for a failover, and reports whether one is due at the end of rec.
+func AwaitFailover(rec *scenarios.Recording) (scenarios.Move, bool) {
+	if _, isDue := idle.DueFailover(rec.Trace); !isDue {
+		return scenarios.Move{}, false
+	}
+	wait := act.Act{Kind: act.Wait, For: min(rec.Plan.World.Redis.DownAfter+fakeredis.Failover, act.MaxWait)}
+	return scenarios.Move{At: rec.Trace.Len(), Act: wait.String(), Drives: true}, true
+}

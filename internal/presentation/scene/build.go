@@ -1,0 +1,187 @@
+package scene
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/trace/view"
+)
+
+// maxLookBackEvents limits the search for delivered notifications to this many events at the end of a step.
+const maxLookBackEvents = 2_000
+
+// builder computes one scene.
+type builder struct {
+	*Layout
+	*Scene
+	cursor    *trace.Cursor
+	state     *trace.State
+	now       trace.Time // the time from which timers count
+	view      *view.View
+	statuses  []status.Client   // indexed by node
+	obstacles []status.Obstacle // indexed by node
+	entries   map[string]int    // index in Entries, by path
+	inFlight  []trace.Event     // the Send events of the messages in flight, in order
+}
+
+// At returns the scene at c, which must be a cursor of the layout's trace. The current step starts at the event
+// numbered from.
+func (l *Layout) At(c *trace.Cursor, from int) *Scene { return l.build(c, from, c.State().At) }
+
+func (l *Layout) build(c *trace.Cursor, from int, now trace.Time) *Scene {
+	state := c.State()
+	b := &builder{
+		Layout:  l,
+		Scene:   &Scene{Requests: state.Counts.Total(), Notifications: state.Counts.Notices},
+		cursor:  c,
+		state:   state,
+		now:     now,
+		view:    view.At(c),
+		entries: map[string]int{},
+	}
+	if l.showsCost {
+		b.Release = ReleaseCost(c)
+	}
+	for _, n := range slices.Sorted(maps.Keys(state.InFlight)) {
+		b.inFlight = append(b.inFlight, c.At(n))
+	}
+	b.statuses = status.All(c, b.view)
+	b.obstacles = status.Obstacles(l.trace, b.view, b.statuses)
+	b.addClients()
+	b.addServers()
+	b.addAccount(from)
+	b.addLinks()
+	b.addConnections()
+	b.addEntries()
+	b.addCopies(from)
+	b.addWatches()
+	b.addMessages()
+	b.addLost(from)
+	b.addDelivered(from)
+	b.addSuspendedWatches()
+	b.addOutdated(from)
+	b.noteNewSessions()
+	b.markDeleted(from)
+	b.addValues()
+	b.addStoredOn()
+	slices.SortFunc(b.Edges, compareEdges)
+	b.Edges = slices.Compact(b.Edges)
+	b.Tree = l.isTree()
+	if b.Tree {
+		b.addTree(from)
+	} else {
+		l.place(b.Scene)
+	}
+	first := b.headline()
+	b.Headline = first.text
+	b.Alarm = first.alarm
+	b.Outlook = b.outlook(first)
+	b.nameService()
+	b.reduceToAccount()
+	b.Growing = l.growing
+	b.layout = l
+	b.from = from
+	return b.Scene
+}
+
+func (b *builder) hasReplica() bool {
+	for _, duty := range b.state.Duties {
+		if duty.Kind == trace.Replica {
+			return true
+		}
+	}
+	return false
+}
+
+// nameService sets [Scene.Service] and [Scene.Vacancy].
+func (b *builder) nameService() {
+	switch {
+	case b.service.Tree:
+		b.Service, b.Vacancy = "ZooKeeper", msg.T("vacancy.znodes")
+	case b.service.Rows:
+		b.Service, b.Vacancy = msg.T("service.database"), msg.T("vacancy.rows")
+	case b.hasReplica(): // which may still have a deleted key
+		b.Service, b.Vacancy = "Redis", msg.T("vacancy.keys.master")
+	default:
+		b.Service, b.Vacancy = "Redis", msg.T("vacancy.keys")
+	}
+	if len(b.Entries) == 0 {
+		b.Vacancy = cmp.Or(b.describeUndrawn(), b.Vacancy)
+	}
+}
+
+// compareEdges orders edges by every field, so that duplicates are adjacent and the order does not depend on a map.
+func compareEdges(x, y Edge) int {
+	return cmp.Or(
+		cmp.Compare(x.Entry, y.Entry),
+		cmp.Compare(x.Client, y.Client),
+		cmp.Compare(x.Kind, y.Kind),
+		cmp.Compare(x.Scope, y.Scope),
+	)
+}
+
+// End returns the scene at the end of the layout's trace. The current step starts at the event numbered from.
+func (l *Layout) End(from int) *Scene {
+	c := l.trace.Cursor()
+	c.Seek(l.trace.Len())
+	return l.At(c, from)
+}
+
+func newTimer(left, total time.Duration, draining bool) *Timer {
+	left = max(left, 0)
+	return &Timer{Left: left, Total: max(total, left, 1), Draining: draining, Label: story.Span(left)}
+}
+
+// addDelivered marks the clients that received a notification during the step, within its last maxLookBackEvents
+// events. If the step includes lock releases, only the notifications since the last release count.
+func (b *builder) addDelivered(from int) {
+	end := b.cursor.N()
+	from = max(from, end-maxLookBackEvents)
+	if release, ok := lastRelease(b.cursor, from); ok {
+		from = release
+	}
+	for n := from; n < end; n++ {
+		if e := b.cursor.At(n); e.Kind == trace.Recv && e.Msg.Class == trace.Notice {
+			b.notify(e.Node, &e.Msg)
+		}
+	}
+}
+
+// notify marks client n as notified, unless it is waiting again or has crashed. It also adds an edge from the entry
+// that the notification is about. In ZooKeeper, that entry is the watched znode. On a service with keys, it is the key
+// of the lock that the client has requested.
+//
+// There is no edge if the reported change has since been reversed. For example, a znode that was created after the
+// deletion of its namesake did not cause the notification.
+func (b *builder) notify(n trace.Node, notice *trace.Msg) {
+	column, ok := b.column[n]
+	if !ok {
+		return
+	}
+	kind := b.statuses[n].Kind
+	b.Clients[column].Notified = kind != status.Waiting && kind != status.Crashed
+	path, reversed := b.subjectOf(notice, n)
+	if path != "" && !reversed {
+		b.connect(Notifies, n, path)
+	}
+}
+
+// subjectOf returns the entry that a notification for client n is about, or "" if there is none. It also reports whether
+// the change has since been reversed.
+func (b *builder) subjectOf(notice *trace.Msg, n trace.Node) (path string, reversed bool) {
+	if b.hasKeys {
+		key := b.keyWantedBy(n)
+		byLock := func(c view.Claim, lock string) int { return cmp.Compare(c.Lock, lock) }
+		_, claimedAgain := slices.BinarySearchFunc(b.view.Claims(), key, byLock)
+		return key, claimedAgain
+	}
+	exists := b.znode(notice.Path).Mode != trace.NoZnode
+	createdAgain := notice.Op == trace.Delete && exists
+	deletedAgain := notice.Op == trace.Create && !exists
+	return notice.Path, createdAgain || deletedAgain
+}

@@ -1,0 +1,206 @@
+package scene_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/presentation/scene"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+	"lockstep/tui/uitest"
+)
+
+func stepScenes(rec *scenarios.Recording) (all []*scene.Scene) {
+	eachStep(rec, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { all = append(all, s) })
+	return all
+}
+
+func TestTextNamesWhatServersStore(t *testing.T) {
+	for _, c := range []struct {
+		lesson string
+		step   int
+		want   string
+	}{
+		{"table", 5, "database: no rows or locks."},
+		{"redis-semaphore", 5, "Redis: only the key lock:tickets."},
+		{"missed-change", 1, `setting: persistent, "slow"`},
+		{"missed-change", 4, `setting: persistent, "fast"`},
+		{"missed-change", 5, `setting: persistent, "faster"`},
+		{"election", 6, `elected: persistent, "c2"`},
+		{"redisson-twice", 2, "hold count 2"},
+		{"redisson-twice", 5, "hold count 1"},
+		{"write", 7, `zk2: follower, sent "old", now "new".`},
+		{"redis-semaphore", 7, "lock: no expiry, B#1=2."},
+		{"redis-semaphore", 9, "lock: no expiry, A#1=1 B#1=2 C#1=3."},
+		{"redlock-clock", 4, "lock: c2 on 3/5 masters. c2 has a claim on it."},
+		{"redlock-clock", 4, "lock: c1 on 2/5 masters. c1 has a claim on it."},
+		{"write", 2, `zk1: follower, setting = "old". zk2: follower, setting = "old". zk3: leader, setting = "old".`},
+		{"write", 3, `zk1: follower, "new", ack sent. zk2: follower, "old", behind. zk3: leader, "new", 1 ack.`},
+		{"write", 9, `zk1: follower, "new", ack sent. zk2: follower, "new", ack sent. zk3: leader, "new", 2 acks.`},
+	} {
+		if got := stepScenes(uitest.Record(t, c.lesson))[c.step-1].Text(); !strings.Contains(got, c.want) {
+			t.Errorf("%s, step %d: %q lacks %q", c.lesson, c.step, got, c.want)
+		}
+	}
+}
+
+func TestEntriesAgreeWithMasters(t *testing.T) {
+	for _, lesson := range scenarios.Names() {
+		eachStep(uitest.Record(t, lesson), func(stop scenarios.Stop, c *trace.Cursor, s *scene.Scene) {
+			masters := view.Masters(c.State())
+			for _, edge := range s.Edges {
+				if edge.Kind != scene.Owns || len(masters) == 0 {
+					continue
+				}
+				e, owner, copies := s.Entries[edge.Entry], s.Clients[edge.Client], 0
+				for _, master := range masters {
+					key := c.State().Keys[trace.KeyKey{Server: master, Name: e.Name}]
+					if slices.Contains(c.Trace().Owners(key), owner.Node) {
+						copies++
+					}
+					if members, _ := e.Contents(); key.Kind.HasMembers() && members != key.Text {
+						t.Errorf("%s, event %d: %s shows %q, want %q", lesson, stop.N, e.Name, members, key.Text)
+					}
+				}
+				want := fmt.Sprintf("%s on %d/%d masters", owner.Name, copies, len(masters))
+				if copies == 0 || len(masters) > 1 && e.Label != want {
+					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, stop.N, owner.Name, e.Name, e.Label, want)
+				}
+			}
+		})
+	}
+}
+
+// Notes take room from the znodes, so a lock on a healthy ensemble has none.
+func TestOnlyRunsAboutCopiesHaveNotes(t *testing.T) {
+	var got []string
+	for _, lesson := range scenarios.Names() {
+		rec := uitest.Record(t, lesson)
+		if !view.HaveKeys(rec.Trace) && scene.NewLayout(rec.Trace).End(0).Servers[0].Note != "" {
+			got = append(got, lesson)
+		}
+	}
+	if want := []string{"stale-read", "write"}; !slices.Equal(slices.Sorted(slices.Values(got)), want) {
+		t.Errorf("servers have notes in %v, want %v", got, want)
+	}
+	for _, s := range stepScenes(uitest.Record(t, "queue", "servers", "3")) {
+		if note := s.Servers[0].Note; note != "" {
+			t.Fatalf("a server of a healthy queue has the note %q", note)
+		}
+	}
+}
+
+func TestStaleCopyIsShown(t *testing.T) {
+	isStale := func(s *scene.Scene) bool {
+		return s.Servers[0].Note == "has lock-0" && s.Servers[2].Note == "no lock-0"
+	}
+	if !slices.ContainsFunc(stepScenes(uitest.Record(t, "stale-read")), isStale) {
+		t.Error("no step shows that only zk1 still has the deleted znode")
+	}
+}
+
+func TestSyncShowsTheStaleCopy(t *testing.T) {
+	isStale := func(s *scene.Scene) bool {
+		return s.Servers[0].Note == "has lock-0" && s.Servers[2].Note == "no lock-0"
+	}
+	if !slices.ContainsFunc(stepScenes(uitest.Record(t, "stale-read", "fixed", "true")), isStale) {
+		t.Error("no step shows that only zk1 still has the deleted znode")
+	}
+}
+
+func TestMoveKeepsWhatServersStore(t *testing.T) {
+	for lesson, first := range map[string]string{"write": `setting = "old"`, "stale-read": "has lock-0"} {
+		rec := uitest.Record(t, lesson)
+		layout := scene.NewLayout(rec.Trace)
+		for _, stop := range rec.Stops()[:3] {
+			for _, node := range []string{"c2", "zk1", "zk3"} {
+				move := scenarios.Move{At: stop.N, Fault: &fault.Fault{Kind: fault.Crash, Node: node}, Drives: true}
+				branch, err := rec.Branch(t.Context(), move, nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				next, c := layout.Next(branch.Trace), branch.Trace.Cursor()
+				for i, step := range branch.Stops() {
+					c.Seek(step.N)
+					s := next.At(c, step.From)
+					note := s.Servers[1].Note
+					losesZnode := lesson == "write" && len(s.Entries) == 0
+					if s.Tree || losesZnode || note == "" || i == 0 && note != first {
+						t.Fatalf("%s, %v, step %d: %s", lesson, move, i+1, s.Text())
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestVacancyNamesUndrawnZnodes(t *testing.T) {
+	if got := scene.NewLayout(uitest.Record(t, "multi-lock").Trace).End(0).Vacancy; got != "only the znodes left and right" {
+		t.Errorf("the frame says %q", got)
+	}
+}
+
+func TestOnlyDelayedFollowerIsBehind(t *testing.T) {
+	run := uitest.Record(t, "write").Trace
+	layout, c := scene.NewLayout(run), run.Cursor()
+	for _, ok := c.Next(); ok; _, ok = c.Next() {
+		servers := layout.At(c, c.N()).Servers
+		isBehind := func(i int) bool { return strings.Contains(servers[i].Note, "behind") }
+		if isProposed := strings.Contains(servers[2].Note, "proposing"); isBehind(0) || isProposed && !isBehind(1) {
+			t.Fatalf("after %d events, the servers are %+v", c.N(), servers)
+		}
+	}
+}
+
+// No client reads the first value here, so the trace has only its version.
+func TestCopiesInAnotherScenario(t *testing.T) {
+	source, err := scenarios.Read("mine.yaml", strings.NewReader(`
+title: Two writes
+chapter: Mine
+goal: Write twice.
+world: {servers: 5, tree: {/lock/mode: first}}
+lock: |
+  def twice(my):
+      set("mode", "second")
+      set("mode", "a value that is too long to show")
+processes: {w: [run: twice]}
+script:
+  - start: w
+  - until: w done
+  - wait: 1s
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := uitest.RecordScenario(t, source).Trace
+	values := []string{"version 0", `"second"`, `"a value that…`}
+	layout, c := scene.NewLayout(run), run.Cursor()
+	for _, ok := c.Next(); ok; _, ok = c.Next() {
+		for _, server := range layout.At(c, c.N()).Servers {
+			z, exists := c.State().Znodes[trace.ZnodeKey{Server: server.Node, Path: "/lock/mode"}]
+			if exists && server.Brief != values[z.Version] {
+				t.Fatalf("after %d events, %s shows %q, want %q", c.N(), server.Name, server.Brief, values[z.Version])
+			}
+		}
+	}
+	if got := layout.End(0).Text(); !strings.Contains(got, "4 acks") {
+		t.Errorf("the end is %q", got)
+	}
+}
+
+func TestWritePlaysStageByStage(t *testing.T) {
+	rec := uitest.Record(t, "write")
+	hops := stepHops(rec)[2]
+	stepScenes(rec)[2].MarkStages(hops)
+	var got []trace.Op
+	for _, wave := range scene.Waves(hops, trace.NoNode) {
+		got = append(got, wave[0].Msg.Op)
+	}
+	if want := []trace.Op{trace.Set, trace.Forward, trace.Propose, trace.Ack, trace.Commit, trace.Set}; !slices.Equal(got, want) {
+		t.Errorf("the write plays as %v, want %v", got, want)
+	}
+}

@@ -1,0 +1,156 @@
+package scene
+
+import (
+	"slices"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// A headline is the first sentence of a scene. It records the facts that the outlook must not repeat.
+type headline struct {
+	text     string
+	alarm    bool     // the sentence is a warning
+	obstacle bool     // it describes the obstacle
+	outlook  string   // the sentence that must follow it, if any
+	ring     []string // the clients that it names as waiting for each other
+}
+
+// headline describes the most serious problem or, if there is none, names the lock holders. It is empty if the run uses
+// no lock.
+func (b *builder) headline() headline {
+	if names := b.clientNames(func(c *Client) bool { return c.Conflict }); len(names) > 0 {
+		return headline{text: clientSentence("headline.conflict", names), alarm: true}
+	}
+	if names := b.clientNames(func(c *Client) bool { return c.State == Stale }); len(names) > 0 {
+		return headline{text: clientSentence("headline.stale", names), alarm: true}
+	}
+	if names := b.namesOf(func(c status.Client) bool { return c.Kind == status.Split }); len(names) > 0 {
+		oldMaster, newMaster := b.trace.Name(b.oldMaster()), b.trace.Name(view.Masters(b.state)[0])
+		return headline{text: clientSentence("headline.split", names, "server", oldMaster, "leader", newMaster), alarm: true}
+	}
+	for _, c := range b.view.Claims() {
+		e := b.Entries[b.entries[c.Name]]
+		if !c.First || !e.Grants {
+			continue
+		}
+		problem := b.claimProblem(c, e)
+		if problem.text == "" {
+			continue
+		}
+		if b.statuses[c.Owner].Kind == status.Crashed && b.hasBeliever() {
+			// Other clients hold a permit or another lock. The headline names them, and the crash follows.
+			return headline{text: b.holding().text, outlook: problem.text, alarm: problem.alarm}
+		}
+		return problem
+	}
+	return b.holding()
+}
+
+// hasBeliever reports whether any client thinks that it holds a lock, rightly or not.
+func (b *builder) hasBeliever() bool { return slices.ContainsFunc(b.statuses, status.Client.Believes) }
+
+// holding names the lock holders, or says why there are none.
+func (b *builder) holding() headline {
+	holders := b.clientNames(func(c *Client) bool { return c.State == Holding })
+	switch {
+	case len(holders) == 0 && !b.hasLock:
+		return headline{}
+	case len(holders) == 0:
+		if text := b.obstacle(); text != "" {
+			return headline{text: text, obstacle: true}
+		}
+		if text := b.missedWakeup(); text != "" {
+			return headline{text: text, alarm: true}
+		}
+		return headline{text: b.vacancy()}
+	case len(b.state.Holders()) == 0: // no client reports a hold, so only the order of the queue is known
+		return headline{text: clientSentence("headline.first", holders)}
+	case b.trace.Anonymous():
+		return headline{text: clientSentence("headline.unverified", holders)}
+	case !b.hasSeveralLocks():
+		return headline{text: clientSentence("headline.held", holders)}
+	}
+	if n := b.countLocks(b.state.Holders()[0]); len(holders) == 1 && n > 1 {
+		return headline{text: msg.T("headline.multiple", "who", holders[0], "n", n)}
+	}
+	return headline{text: clientSentence("headline.several", holders)}
+}
+
+// claimProblem describes why the owner of a granted claim, whose entry is e, cannot release it. The result is empty if
+// there is no such reason.
+func (b *builder) claimProblem(c view.Claim, e Entry) headline {
+	who := b.trace.Name(c.Owner)
+	owner := b.state.Procs[c.Owner]
+	outage := b.outage()
+
+	databaseCrashed := c.Open && b.countCrashedCopies(c) > 0 // the row is removed only when the database restarts
+	crashed := owner.Life == trace.Crashed
+	orphaned := crashed && !e.Tied // no session, connection or lease will end the claim
+	hasTimeLeft := e.Timer != nil && e.Timer.Left > 0
+	endsWithConnectionOrSession := c.Open || !c.Leased
+	leaseRanOut := b.hasKeys && e.Timer != nil && e.Timer.Left == 0 // but the server has not removed the key yet
+
+	switch {
+	case databaseCrashed:
+		return headline{text: msg.T(b.crashedDatabaseKey(c), "who", who)}
+	case orphaned && outage != "":
+		return headline{text: msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), alarm: true}
+	case orphaned:
+		return headline{text: msg.T("headline.orphan", "who", who, "entry", e.Name), alarm: true}
+	case crashed && hasTimeLeft && e.Timer.isUpperBound:
+		return headline{text: msg.T("headline.expiring.within", "who", who, "entry", e.Name, "time", e.Timer.Label)}
+	case crashed && hasTimeLeft:
+		return headline{text: msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label)}
+	case crashed && endsWithConnectionOrSession:
+		return headline{text: msg.T("headline.lingering", "who", who, "entry", b.claimName(c))}
+	case leaseRanOut && outage != "":
+		return headline{text: msg.T("headline.overdue", "who", who, "why", outage)}
+	case leaseRanOut && owner.IsHolder():
+		return headline{text: msg.T("headline.due", "who", who)}
+	case b.obstacles[c.Owner].Cause == status.Deadlocked:
+		return b.deadlock(b.obstacles[c.Owner].Owners)
+	}
+	return headline{}
+}
+
+// deadlock returns the headline for a ring of clients that wait for each other.
+func (b *builder) deadlock(ring []trace.Node) headline {
+	names := b.clientNames(func(c *Client) bool { return slices.Contains(ring, c.Node) })
+	if b.Tree {
+		// A watch does not prove that a client is blocked. One that watches its own queue may be a person at a prompt, or
+		// a program with several threads.
+		return headline{text: clientSentence("headline.cycle", names), alarm: len(names) > 1, ring: names}
+	}
+	return headline{text: clientSentence("headline.deadlock", names), alarm: true, ring: names}
+}
+
+// crashedDatabaseKey returns the key of the headline for a claim that ends with the database's crash. Only an uncommitted
+// row proves that there was a transaction, because an advisory lock needs none.
+func (b *builder) crashedDatabaseKey(c view.Claim) string {
+	database := view.Masters(b.state)[0]
+	if b.state.Keys[trace.KeyKey{Server: database, Name: c.Name}].Kind == trace.OpenRow {
+		return "headline.aborted"
+	}
+	return "headline.freed"
+}
+
+// countLocks returns the number of different locks that client n holds. Each part of a multi-lock counts as one.
+func (b *builder) countLocks(n trace.Node) int {
+	locks := map[string]bool{}
+	for _, c := range b.view.Claims() {
+		if c.Owner == n && c.First && b.state.Procs[n].Holds.Contains(b.trace.LockOf(c.Lock)) {
+			locks[c.Lock] = true
+		}
+	}
+	return len(locks)
+}
+
+// hasSeveralLocks reports whether the run has more than one lock. A multi-lock is declared as one, but has a queue for
+// each of its parts.
+func (b *builder) hasSeveralLocks() bool {
+	claims := b.view.Claims()
+	hasSeveralQueues := len(claims) > 0 && claims[0].Lock != claims[len(claims)-1].Lock // claims are sorted by lock
+	return len(b.trace.Places) > 1 || hasSeveralQueues
+}

@@ -1,0 +1,144 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/trace/view"
+)
+
+func (b *builder) addLinks() {
+	for key, link := range b.state.Links {
+		switch {
+		case link.Cut:
+			b.Links = append(b.Links, Link{key.A, key.B, true, msg.T("partitioned")})
+		case link.Delay > 0:
+			b.Links = append(b.Links, Link{key.A, key.B, false, msg.T("delayed", "time", story.Span(link.Delay.Sub(0)))})
+		}
+	}
+	slices.SortFunc(b.Links, func(x, y Link) int { return cmp.Or(cmp.Compare(x.A, y.A), cmp.Compare(x.B, y.B)) })
+}
+
+// addConnections adds a connection from each client to the servers that it uses, and from each master or leader to the
+// servers that replicate it.
+func (b *builder) addConnections() {
+	for _, n := range b.clients {
+		for _, server := range b.serversUsedBy(n) {
+			b.Connections = append(b.Connections, Connection{From: n, To: server, Broken: b.isConnectionDead(n, server)})
+		}
+	}
+	for _, n := range b.view.Servers().Nodes {
+		d := b.state.Duties[n]
+		replicates := d.Kind == trace.Replica || d.Kind == trace.Following
+		if replicates && d.Of != trace.NoNode {
+			bothRun := b.state.Procs[n].Life == trace.Alive && b.state.Procs[d.Of].Life == trace.Alive
+			broken := !bothRun || b.isCut(n, d.Of)
+			b.Connections = append(b.Connections, Connection{From: d.Of, To: n, Replicates: true, Broken: broken})
+		}
+	}
+}
+
+// isConnectionDead reports whether either end of a connection has crashed, or the client has lost the connection or its
+// session.
+func (b *builder) isConnectionDead(client, server trace.Node) bool {
+	p := b.state.Procs[client]
+	if p.Life == trace.Crashed || b.state.Procs[server].Life == trace.Crashed {
+		return true
+	}
+	condition := b.statuses[client].Condition
+	return condition == status.Disconnected || b.Clients[b.column[client]].Expired
+}
+
+// serversUsedBy returns the only server, all the independent masters, or else the server that client n last contacted.
+func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
+	if servers := b.view.Servers().Nodes; len(servers) == 1 {
+		return servers
+	}
+	if b.cursor.N() > maxLayoutEvents {
+		return nil // the layout records contacts only for the first maxLayoutEvents events
+	}
+	for _, c := range slices.Backward(b.contacts[n]) {
+		if c.event >= b.cursor.N() || b.state.Duties[c.server].Kind == trace.Sentinel {
+			continue
+		}
+		if masters := view.Masters(b.state); len(masters) > 1 {
+			return masters
+		}
+		return []trace.Node{c.server}
+	}
+	return nil
+}
+
+func (b *builder) isCut(x, y trace.Node) bool { return b.state.Links[trace.NewLinkKey(x, y)].Cut }
+
+// addMessages adds the messages in flight.
+func (b *builder) addMessages() {
+	for _, e := range b.inFlight {
+		m := Message{From: e.Node, To: e.Peer, Blocked: b.isCut(e.Node, e.Peer)}
+		switch e.Msg.Class {
+		case trace.Notice:
+			m.Label = msg.T("message.notification")
+			m.Notification = true
+			recipient := b.statuses[e.Peer]
+			canReceive := recipient.Condition == status.Healthy && recipient.Kind != status.Crashed
+			if canReceive && !m.Blocked { // it counts as notified before the message arrives
+				b.notify(e.Peer, &e.Msg)
+			}
+		case trace.Reply, trace.Accessed:
+			confirmsDeletion := e.Msg.Op == trace.Delete && e.Msg.Err == ""
+			networkIsHealthy := len(b.Links) == 0
+			m.Routine = confirmsDeletion && networkIsHealthy
+			m.Label = msg.T("message.reply")
+			if b.isOutdated(&e.Msg, b.cursor.N()) {
+				m.Label = msg.T("message.stale")
+			}
+		case trace.Request:
+			m.Label = story.Operation(e.Msg.Op.String())
+			if b.isOutdated(&e.Msg, b.cursor.N()) {
+				m.Label += " " + story.ShortName(e.Msg.Path)
+			}
+		case trace.Access:
+			m.Label = describeAccess(&e.Msg)
+		case trace.Peer:
+			m.Label = peerLabel(&e.Msg)
+			m.Stage = b.replication.isWriteStage(&e.Msg)
+		default:
+			continue
+		}
+		b.Messages = append(b.Messages, m)
+	}
+}
+
+// peerLabel returns the label of a message between servers.
+func peerLabel(m *trace.Msg) string {
+	if m.Op == trace.Vote {
+		return ElectionLabel()
+	}
+	if key, isStage := stageLabels[m.Op]; isStage {
+		return storedText.T(key)
+	}
+	return msg.T("message.peer")
+}
+
+var lostLabels = map[trace.Class]string{
+	trace.Request: "message.lost.request",
+	trace.Reply:   "message.lost.reply",
+	trace.Notice:  "message.lost.notification",
+}
+
+// addLost adds the lock's messages that were lost in the step, so that they are visible without animation. The step
+// starts at the event numbered from.
+func (b *builder) addLost(from int) {
+	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
+		if e := b.cursor.At(n); e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() {
+			b.Lost = append(b.Lost, Message{From: e.Peer, To: e.Node, Label: msg.T(lostLabels[e.Msg.Class])})
+		}
+	}
+	b.Lost = slices.Compact(b.Lost)
+}
+
+// ElectionLabel returns the label of the votes between servers.
+func ElectionLabel() string { return msg.T("message.election") }

@@ -1,0 +1,270 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// An appearance holds the state and the message key of the label with which a kind of client is drawn.
+type appearance struct {
+	state State
+	label string
+}
+
+var appearances = map[status.Kind]appearance{
+	status.Idle:        {Idle, ""},
+	status.Running:     {Active, "client.running"},
+	status.Acquiring:   {Active, "client.acquiring"},
+	status.Waiting:     {Waiting, "client.waiting"},
+	status.Waking:      {Waiting, "client.waking"},
+	status.Holding:     {Holding, "client.holding"},
+	status.Split:       {Holding, "client.split"},
+	status.Early:       {Stale, "client.early"},
+	status.Stale:       {Stale, "client.stale"},
+	status.Lost:        {Active, "client.lost"},
+	status.Sessionless: {Active, "client.sessionless"},
+	status.Releasing:   {Active, "client.releasing"},
+	status.First:       {Holding, "client.first"},
+	status.Queued:      {Active, "client.queued"},
+	status.Done:        {Completed, "client.done"},
+	status.Failed:      {Failed, "client.failed"},
+	status.Crashed:     {Crashed, "crashed"},
+}
+
+var conditionNotes = map[status.Condition]string{
+	status.Paused:       "paused",
+	status.Expired:      "expired",
+	status.CutOff:       "partitioned",
+	status.Disconnected: "disconnected",
+}
+
+func (b *builder) addClients() {
+	conflicting := b.trace.Conflicting(b.state.Procs)
+	b.Clients = make([]Client, len(b.clients))
+	for i, n := range b.clients {
+		p, s := b.state.Procs[n], b.statuses[n]
+		c := Client{
+			Node:     n,
+			Name:     b.trace.Name(n),
+			State:    appearances[s.Kind].state,
+			Label:    b.clientLabel(s),
+			Conflict: s.Believes() && slices.Contains(conflicting, n),
+			Paused:   s.Condition == status.Paused,
+			Expired:  b.state.Sessions[p.Session].State == trace.SessionTimeout,
+			CutOff:   b.view.Servers().CutOff(b.state, n),
+			Session:  b.sessionTimer(p.Session),
+		}
+		c.Brief = briefLabel(s, c.Label)
+		c.Server = b.ensembleServerOf(c)
+		if s.Condition != status.Healthy {
+			c.Note = msg.T(conditionNotes[s.Condition])
+		}
+		if s.Kind == status.Failed && slices.ContainsFunc(b.view.Claims(), b.isKeptAliveBy(n)) {
+			c.Lingers = true
+			c.Note = msg.T("client.session")
+		}
+		b.Clients[i] = c
+	}
+}
+
+// noteNewSessions marks the clients that continue in a new session, unless they have a more urgent note.
+func (b *builder) noteNewSessions() {
+	for i, c := range b.Clients {
+		if c.Note == "" && b.statuses[c.Node].InNewSession {
+			b.Clients[i].Note = msg.T("client.new_session")
+		}
+	}
+}
+
+// isKeptAliveBy returns a function that reports whether a claim is an ephemeral znode of a session that client n renews.
+func (b *builder) isKeptAliveBy(n trace.Node) func(view.Claim) bool {
+	p := b.state.Procs[n]
+	renews := b.statuses[n].Condition == status.Healthy && p.View == trace.Connected && b.state.Sessions[p.Session].State == trace.SessionOpen
+	return func(c view.Claim) bool {
+		return renews && c.Owner == n && !c.Former && b.znode(c.Name).Mode == trace.EphemeralZnode
+	}
+}
+
+func (b *builder) clientLabel(c status.Client) string {
+	switch {
+	case c.Kind == status.Idle:
+		return ""
+	case c.IsGivingUp:
+		return msg.T("client.giving_up")
+	case c.Kind == status.Holding && c.Blocked:
+		return msg.T("client.blocked")
+	case c.Kind == status.Split:
+		return msg.T("client.split", "server", b.trace.Name(c.OldMaster))
+	}
+	return msg.T(appearances[c.Kind].label)
+}
+
+// briefLabels holds the message keys of the labels that have a shorter form.
+var briefLabels = map[status.Kind]string{
+	status.Holding: "client.holding",
+	status.Split:   "client.holding",
+	status.Early:   "client.early.short",
+	status.Stale:   "client.stale.short",
+	status.Lost:    "client.lost.short",
+}
+
+func briefLabel(c status.Client, label string) string {
+	if key, ok := briefLabels[c.Kind]; ok {
+		return msg.T(key)
+	}
+	return label
+}
+
+// sessionTimer returns the time until a session expires. It returns nil unless the session is open, its deadline is
+// known and a server can expire it. It also returns nil once a fault has overridden the deadline.
+func (b *builder) sessionTimer(id int64) *Timer {
+	s := b.state.Sessions[id]
+	isOpen := s.State == trace.SessionOpen && s.Client != trace.NoNode
+	hasDeadline := s.Deadline > 0 && s.Deadline != trace.Forever
+	if !isOpen || !hasDeadline || !b.view.Servers().ExpiresSessions(b.state) {
+		return nil
+	}
+	if event, ok := b.forced[id]; ok && event < b.cursor.N() {
+		return nil
+	}
+	timer := newTimer(s.Deadline.Sub(b.now), time.Duration(s.Timeout)*time.Millisecond, b.isSilent(s.Client, id))
+	timer.isUpperBound = b.boundsDeadlines
+	return timer
+}
+
+// isSilent reports whether no heartbeat of client n will renew a session.
+func (b *builder) isSilent(n trace.Node, session int64) bool {
+	p := b.state.Procs[n]
+	renews := func(e trace.Event) bool {
+		return e.Node == n && e.Msg.Class == trace.Ping && !b.isCut(e.Node, e.Peer)
+	}
+	switch {
+	case p.Life == trace.Paused:
+		return !slices.ContainsFunc(b.inFlight, renews) // a heartbeat from before the pause will still move the deadline
+	case p.Life != trace.Alive:
+		return true
+	case p.Session != session: // it sends heartbeats only for its current session
+		return true
+	}
+	return p.View == trace.Disconnected || b.view.Servers().CutOff(b.state, n)
+}
+
+func (b *builder) addServers() {
+	for i, info := range b.trace.Nodes {
+		if info.Role == trace.Process {
+			continue
+		}
+		n := trace.Node(i)
+		s := Server{Node: n, Name: info.Name, Resource: info.Role == trace.Resource}
+		role := b.serverRole(n)
+		switch life := b.state.Procs[n].Life; {
+		case life == trace.Crashed:
+			s.Label = msg.T("crashed")
+			s.Down = true
+		case life == trace.Paused:
+			s.Label = msg.T("paused")
+			s.Down = true
+		case role == trace.Looking:
+			s.Label = b.describeVote(n)
+		case roleLabels[role] != "":
+			s.Label = msg.T(roleLabels[role])
+			s.Leader = role == trace.Leading || role == trace.Master
+		}
+		storesKeys := role == trace.Master || role == trace.Replica
+		if storesKeys && len(b.view.Servers().Nodes) > 1 { // the entries already show the keys of a single server
+			b.describeKeys(&s)
+		}
+		b.Servers = append(b.Servers, s)
+	}
+}
+
+var roleLabels = map[trace.DutyKind]string{
+	trace.Following: "role.follower",
+	trace.Leading:   "role.leader",
+	trace.Master:    "role.master",
+	trace.Replica:   "role.replica",
+	trace.Sentinel:  "role.sentinel",
+}
+
+// describeVote says for whom a server without a leader has voted, or only that it is looking for one.
+func (b *builder) describeVote(server trace.Node) string {
+	const window = 200 // a looking server repeats its vote, so the latest one is recent
+	label := msg.T("role.looking")
+	for n := max(0, b.cursor.N()-window); n < b.cursor.N(); n++ {
+		switch e := b.cursor.At(n); {
+		case e.Kind != trace.Send || e.Node != server || e.Msg.Class != trace.Peer:
+		case e.Msg.Op == trace.Vote:
+			label = msg.T("role.votes", "server", b.trace.Name(e.Msg.About))
+		default: // the vote belongs to an earlier election
+			label = msg.T("role.looking")
+		}
+	}
+	return label
+}
+
+// serverRole returns the role of server n. For a real server, it uses the latest status report.
+func (b *builder) serverRole(n trace.Node) trace.DutyKind {
+	switch b.state.Reports[n].Mode {
+	case trace.LeaderMode:
+		return trace.Leading
+	case trace.FollowerMode:
+		return trace.Following
+	}
+	return b.state.Duties[n].Kind
+}
+
+// describeKeys gives a server a note that lists the owners of its keys, or states that no key has an owner. The keys
+// of a crashed server are obsolete if none of them still counts as a claim, and lost if an owner still relies on one.
+func (b *builder) describeKeys(s *Server) {
+	server := s.Node
+	var owners []string
+	obsolete := b.state.Procs[server].Life == trace.Crashed
+	held := false
+	for at, key := range b.state.Keys {
+		if at.Server != server {
+			continue
+		}
+		for _, n := range b.trace.Owners(key) {
+			owners = append(owners, b.trace.Name(n))
+			held = held || b.state.Procs[n].IsHolder()
+			obsolete = obsolete && !b.hasClaim(n, at.Name)
+		}
+	}
+	if len(owners) == 0 {
+		s.Note = msg.T("server.empty")
+		s.Brief = s.Note
+		return
+	}
+	key := "server.key"
+	if obsolete && held {
+		key = "server.lost"
+	} else if obsolete {
+		key = "server.old"
+	}
+	slices.Sort(owners)
+	owners = slices.Compact(owners)
+	s.Note = msg.T(key, "who", i18n.List(owners))
+	s.Brief = msg.T(key + ".short")
+	if !obsolete {
+		s.Owners = strings.Join(owners, ",")
+	}
+}
+
+// ensembleServerOf returns the name of the server that a running client uses, if the run has a ZooKeeper ensemble. Otherwise
+// it returns "".
+func (b *builder) ensembleServerOf(c Client) string {
+	isEnsemble := !b.hasKeys && len(b.view.Servers().Nodes) > 1
+	if !isEnsemble || c.State == Crashed || c.State == Completed {
+		return ""
+	}
+	if used := b.serversUsedBy(c.Node); len(used) == 1 {
+		return b.trace.Name(used[0])
+	}
+	return ""
+}

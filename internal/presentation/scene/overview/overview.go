@@ -1,0 +1,162 @@
+// Package overview compares several simulated runs of one scenario on one clock. Each run is a row, which shows every
+// server's copy of the lock. The terminal and the browser both draw an [Overview].
+//
+// An overview stops only where a run reaches a moment that matters, and ends with a table of outcomes. If a server crash
+// interrupts the service in every run, as in the lesson "failover", it follows the first holder's lock through that crash.
+// Otherwise it stops at acquisitions, faults and expiries.
+//
+// The text is in the display language at the time of [New]. Its messages are in overview.txt.
+package overview
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/scene"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+var msg = i18n.Area("overview")
+
+// MinRuns is the number of runs from which a comparison is an overview. Two runs fit side by side in full detail.
+const MinRuns = 3
+
+// An Overview is a sequence of screens, followed by a summary.
+type Overview struct {
+	Runs     []*scenarios.Recording `json:"-"`     // in the order of the compared parameter's values
+	Names    []string               `json:"names"` // of each run
+	Screens  []Screen               `json:"screens"`
+	Question *Question              `json:"question,omitempty"`
+	Summary  Summary                `json:"summary"`
+}
+
+// A Screen shows every run at the same time.
+type Screen struct {
+	At         trace.Time `json:"at"`
+	Rows       []Row      `json:"rows"`
+	Lead       string     `json:"lead,omitempty"` // applies to every run
+	Notes      []Note     `json:"notes,omitempty"`
+	Definition string     `json:"definition,omitempty"` // of a term in Notes; may be left out for lack of room
+	Asks       bool       `json:"asks,omitempty"`       // Lead is the text of the question
+	Reveals    []int      `json:"reveals,omitempty"`    // the runs whose answers this screen shows
+}
+
+// A Note is narration about one run.
+type Note struct {
+	Run   int    `json:"run"`
+	Text  string `json:"text"`
+	Aside bool   `json:"aside,omitempty"` // it reports a change since the previous screen, which is not the reason for this one
+}
+
+// A Row is the state of one run.
+type Row struct {
+	Events  int      `json:"-"`    // the number of events that have happened
+	Step    int      `json:"step"` // the run's own step that includes the last of them, counting from 1
+	Servers []Server `json:"servers"`
+	Clients []Client `json:"clients"`
+	Status  string   `json:"status,omitempty"`
+	Alarm   bool     `json:"alarm,omitempty"` // Status is about safety, not availability
+}
+
+// A Server is a server that stores data, unlike a sentinel.
+type Server struct {
+	Name    string `json:"name"`
+	Role    string `json:"role,omitempty"`
+	Copy    string `json:"copy"` // says whose lock it stores, if any
+	Brief   string `json:"-"`    // a shorter form of Copy
+	HasLock bool   `json:"hasLock,omitempty"`
+	Writes  bool   `json:"writes,omitempty"` // it accepts writes
+	Down    bool   `json:"down,omitempty"`
+}
+
+// A Client is one client or, in a run with more than [MaxClients], a group.
+type Client struct {
+	Name  string      `json:"name"`
+	State scene.State `json:"state"`
+	Label string      `json:"label,omitempty"`
+	Alarm bool        `json:"alarm,omitempty"` // a stale holder, or one of too many
+}
+
+// New returns the overview of runs that differ in the parameter which their scenario compares.
+func New(recordings []*scenarios.Recording) *Overview {
+	o := &Overview{Runs: inParameterOrder(recordings)}
+	var runs []*run
+	for i, rec := range o.Runs {
+		runs = append(runs, newRun(i, rec))
+	}
+	o.Names = names(runs)
+	o.Question = sharedQuestion(o.Runs)
+	for _, r := range runs {
+		r.findMoments(isFailover(runs), o.Question != nil)
+	}
+	stops := mergeMoments(runs)
+	for i := range stops {
+		o.Screens = append(o.Screens, o.screen(runs, stops[i], stops[i+1:]))
+	}
+	o.Summary = summarize(runs)
+	return o
+}
+
+// SelectsOneRun reports whether the user has changed the parameter that the scenario compares, and so wants only that run.
+func SelectsOneRun(p *scenarios.Plan) bool {
+	return slices.ContainsFunc(p.Overrides(), func(setting string) bool { return strings.HasPrefix(setting, p.Scenario.Beside+"=") })
+}
+
+// screen advances the runs to a stop, and describes them.
+func (o *Overview) screen(runs []*run, current stop, later []stop) Screen {
+	s := Screen{At: current.time(later)}
+	for _, r := range runs {
+		r.advance(s.At, r.eventLimit(current, later))
+		s.Rows = append(s.Rows, r.row())
+	}
+	if current.kind() == asked {
+		s.ask(runs)
+		return s
+	}
+	s.narrate(runs, current)
+	for _, m := range current {
+		if o.Question != nil && m.kind == violated && m.run.hasAnswered() {
+			s.Reveals = append(s.Reveals, m.run.index)
+		}
+	}
+	return s
+}
+
+// isFailover reports whether a crash interrupts the service in every run, while a client holds the lock.
+func isFailover(runs []*run) bool {
+	return !slices.ContainsFunc(runs, func(r *run) bool { return r.outage == nil })
+}
+
+func comparedValue(rec *scenarios.Recording) string {
+	return rec.Plan.Values()[rec.Plan.Scenario.Beside]
+}
+
+func inParameterOrder(recordings []*scenarios.Recording) []*scenarios.Recording {
+	var order []string
+	scenario := recordings[0].Plan.Scenario
+	for _, p := range scenario.Params {
+		if p.Name == scenario.Beside {
+			order = p.Choices()
+		}
+	}
+	return slices.SortedStableFunc(slices.Values(recordings), func(a, b *scenarios.Recording) int {
+		return slices.Index(order, comparedValue(a)) - slices.Index(order, comparedValue(b))
+	})
+}
+
+// names names the runs after their services if those all differ, and otherwise after the compared parameter.
+func names(runs []*run) []string {
+	var services, settings []string
+	for _, r := range runs {
+		if name := r.text.T("service"); !slices.Contains(services, name) {
+			services = append(services, name)
+		}
+		settings = append(settings, r.rec.Plan.Scenario.Beside+"="+comparedValue(r.rec))
+	}
+	if len(services) == len(runs) {
+		return services
+	}
+	return settings
+}

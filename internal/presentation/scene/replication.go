@@ -1,0 +1,194 @@
+package scene
+
+import (
+	"slices"
+
+	"lockstep/internal/analysis/fact"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// A replication follows one znode across the servers of an ensemble, in a run that is about their copies of it.
+type replication struct {
+	path    string
+	hasData bool        // the run is about the znode's data, not about its existence
+	writes  []*proposal // the proposals to set the znode, in order
+}
+
+// A proposal is a write on its way through the ensemble. Events are given by their numbers.
+type proposal struct {
+	zxid     int64
+	leader   trace.Node
+	sent     int
+	acked    map[trace.Node]int // when each follower sends its acknowledgement
+	counted  []int              // when acknowledgements reach the leader
+	obsolete int                // when a later leader takes over, or maxLayoutEvents
+}
+
+// followCopies sets l.replication, if the run has an ensemble. It follows the same znode as previous, which may be nil. A znode
+// whose data is followed gets a position, although no client owns or watches it.
+func (l *Layout) followCopies(previous *Layout) {
+	servers := view.ServersAt(l.trace.Cursor()).Nodes
+	if l.hasKeys || len(servers) < 2 {
+		return
+	}
+	var path string
+	if previous != nil && previous.replication != nil {
+		path = previous.replication.path
+	} else {
+		path = l.findReplicated(servers)
+	}
+	if path == "" {
+		return
+	}
+	l.replication = l.follow(path)
+	if l.replication.hasData && !l.hasPosition(path) {
+		l.shared = append(l.shared, path)
+	}
+}
+
+// findReplicated returns the path of the znode whose copies a run is about, or "". That is the first znode that
+//
+//   - has data from the start or is set by a client, if no client requests a lock, or
+//   - is outdated on a server that a client asks for it, because a link to a newer copy is partitioned or delayed.
+//
+// Followers on a healthy network lag for a moment after every write, which would only distract from a lock.
+func (l *Layout) findReplicated(servers []trace.Node) string {
+	if !l.hasLock && len(l.values.paths) > 0 {
+		return l.values.paths[0]
+	}
+	c := l.trace.Cursor()
+	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
+		for _, path := range requestedZnodes(c.State(), e) {
+			if isOutdated(c.State(), e.Node, path, servers) {
+				return path
+			}
+		}
+	}
+	return ""
+}
+
+// requestedZnodes returns the path that a server reads in e. If e is a request to sync, which precedes a read that may never
+// be sent, it returns the paths of the znodes that the client has created on that server.
+func requestedZnodes(state *trace.State, e *trace.Event) (paths []string) {
+	isRead := e.Msg.Op == trace.Get || e.Msg.Op == trace.Exists
+	switch {
+	case e.Kind == trace.Send && e.Msg.Class == trace.Reply && isRead:
+		return []string{e.Msg.Path}
+	case e.Kind == trace.Recv && e.Msg.Class == trace.Request && e.Msg.Op == trace.Sync:
+		for at, z := range state.Znodes {
+			if at.Server == e.Node && z.Maker == e.Peer {
+				paths = append(paths, at.Path)
+			}
+		}
+		slices.Sort(paths)
+	}
+	return paths
+}
+
+// setsZnode reports whether a message between servers results from a request to set the znode that it names.
+func setsZnode(c *trace.Cursor, e *trace.Event) bool {
+	request := fact.Origin(c, *e).Msg
+	return request.Class == trace.Request && request.Op == trace.Set && request.Path == e.Msg.Path
+}
+
+// isOutdated reports whether a faulty link has kept a server's copy of a znode out of date.
+func isOutdated(state *trace.State, server trace.Node, path string, servers []trace.Node) bool {
+	copyOn := func(n trace.Node, path string) trace.Znode {
+		return state.Znodes[trace.ZnodeKey{Server: n, Path: path}]
+	}
+	// A creation or deletion is recorded in the parent.
+	lastChange := func(n trace.Node) int64 { return max(copyOn(n, path).Mzxid, copyOn(n, trace.Parent(path)).Pzxid) }
+	return slices.ContainsFunc(servers, func(other trace.Node) bool {
+		differs := copyOn(other, path).Mzxid != copyOn(server, path).Mzxid
+		return hasFaultyLink(state, server, other) && differs && lastChange(other) > lastChange(server)
+	})
+}
+
+func hasFaultyLink(state *trace.State, a, b trace.Node) bool {
+	link := state.Links[trace.NewLinkKey(a, b)]
+	return link.Cut || link.Delay > 0
+}
+
+// follow collects the progress of each write to the znode at path.
+func (l *Layout) follow(path string) *replication {
+	r := &replication{path: path, hasData: l.values.has(path)}
+	c := l.trace.Cursor()
+	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
+		if e.Msg.Class == trace.Peer {
+			r.notePeerMessage(c, e)
+		}
+	}
+	return r
+}
+
+func (r *replication) notePeerMessage(c *trace.Cursor, e *trace.Event) {
+	p, isSend := r.proposal(e.Msg.Zxid), e.Kind == trace.Send
+	switch op := e.Msg.Op; {
+	case op == trace.NewLeader && e.Msg.Zxid>>32 > r.lastEpoch():
+		for _, earlier := range r.writes {
+			earlier.obsolete = min(earlier.obsolete, e.N)
+		}
+	case op == trace.Propose && isSend && p == nil && e.Msg.Path == r.path && setsZnode(c, e):
+		r.writes = append(r.writes, &proposal{zxid: e.Msg.Zxid, leader: e.Node, sent: e.N, acked: map[trace.Node]int{}, obsolete: maxLayoutEvents})
+	case op != trace.Ack || p == nil:
+	case isSend:
+		p.acked[e.Node] = e.N
+	case e.Kind == trace.Recv:
+		p.counted = append(p.counted, e.N)
+	}
+}
+
+// lastEpoch returns the epoch of the latest write that is known, or 0.
+func (r *replication) lastEpoch() int64 {
+	if len(r.writes) == 0 {
+		return 0
+	}
+	return r.writes[len(r.writes)-1].zxid >> 32
+}
+
+// proposal returns the write with the given transaction ID, or nil.
+func (r *replication) proposal(zxid int64) *proposal {
+	if i := slices.IndexFunc(r.writes, func(p *proposal) bool { return p.zxid == zxid }); i >= 0 {
+		return r.writes[i]
+	}
+	return nil
+}
+
+// current returns the latest write that has been proposed within n events, or nil if there is none or its leader has been
+// replaced.
+func (r *replication) current(n int) *proposal {
+	for _, p := range slices.Backward(r.writes) {
+		if p.sent < n && n <= p.obsolete {
+			return p
+		}
+	}
+	return nil
+}
+
+// isWriteStage reports whether a message between servers is a stage of a write to the znode.
+func (r *replication) isWriteStage(m *trace.Msg) bool {
+	if r == nil || m.Class != trace.Peer || len(r.writes) == 0 {
+		return false
+	}
+	if m.Op == trace.Forward {
+		return m.Path == r.path
+	}
+	return stageLabels[m.Op] != "" && r.proposal(m.Zxid) != nil
+}
+
+// stageLabels holds the message keys of the stages of a write.
+var stageLabels = map[trace.Op]string{
+	trace.Forward: "message.forward",
+	trace.Propose: "message.proposal",
+	trace.Ack:     "message.ack",
+	trace.Commit:  "message.commit",
+}
+
+// MarkStages sets [Hop.Stage] for the messages between servers that carry a write which the run is about. They then play
+// one stage after another, like the traffic of a lock.
+func (s *Scene) MarkStages(hops []Hop) {
+	for i := range hops {
+		hops[i].Stage = s.layout.replication.isWriteStage(&hops[i].Msg)
+	}
+}

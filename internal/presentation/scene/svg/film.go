@@ -1,0 +1,168 @@
+package svg
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/presentation/scene"
+	"lockstep/trace"
+)
+
+const (
+	// maxSingleMessages is the number of messages in a step up to which a user steps through them one by one. In a longer
+	// step, alike messages move together.
+	maxSingleMessages = 150
+
+	// maxStillMessages is the number of messages in a step up to which each travels over a picture of its own moment.
+	maxStillMessages = 60
+
+	// maxStillClients bounds the time and space that a film spends on pictures from the middle of steps, each of which
+	// counts once for each client. Later messages travel over the picture of their step's end.
+	maxStillClients = 2000
+)
+
+// Film is a sequence of pictures for a web page. A shape that several frames share is stored once. The script that
+// displays a film is page/js/topology.js.
+type Film struct {
+	Width  int       `json:"width"`
+	Height int       `json:"height"` // height of the tallest frame
+	Shapes []Element `json:"shapes"`
+	Frames []Frame   `json:"frames"`
+
+	byKey        map[any][]int // indexes in Shapes, by data-key or, for a flight, data-hops
+	stillClients int
+}
+
+// Frame is the picture at the end of a step, and the messages that lead to it. Its numbers are indexes in Film.Shapes.
+type Frame struct {
+	Shapes []int   `json:"shapes"`
+	Text   string  `json:"text"`
+	Stills [][]int `json:"stills,omitempty"` // pictures from the middle of the step
+	Waves  []Beat  `json:"waves,omitempty"`  // plays the step
+	Each   []Beat  `json:"each,omitempty"`   // reaches every message; omitted if the waves do
+}
+
+// A Beat is some messages that travel together.
+type Beat struct {
+	Flights [1]int `json:"flights"`         // one shape carries them all; the list is part of the released format
+	Still   int    `json:"still"`           // the picture meanwhile, as an index in Frame.Stills, or -1 for that of the frame
+	Event   int    `json:"event,omitempty"` // the still shows the moment before this event
+}
+
+// NewFilm returns an empty film whose scenes are drawn at the given width.
+func NewFilm(width int) *Film { return &Film{Width: width, byKey: map[any][]int{}} }
+
+// Add draws a scene as the next frame.
+func (f *Film) Add(s *scene.Scene) {
+	p := Draw(s, f.Width)
+	f.Width = p.Width
+	f.Height = max(f.Height, p.Height)
+	f.Frames = append(f.Frames, Frame{Text: p.Text, Shapes: f.store(p.Shapes)})
+}
+
+// A Step is a scene with the messages that lead to it.
+type Step struct {
+	Scene *scene.Scene
+	Hops  []scene.Hop
+	Lead  trace.Node // the client that the narration follows, or trace.NoNode
+	Label Labeler
+}
+
+// AddStep adds a step to each film. It moves c, which must be a cursor of the step's trace.
+func AddStep(step Step, c *trace.Cursor, films ...*Film) {
+	step.Scene.MarkStages(step.Hops)
+	waves := scene.Waves(step.Hops, step.Lead)
+	each := everyMessage(step.Hops)
+	scenes := map[int]*scene.Scene{}
+	sceneBefore := func(event int) *scene.Scene {
+		if scenes[event] == nil {
+			scenes[event] = step.Scene.Before(c, event)
+		}
+		return scenes[event]
+	}
+	for _, f := range films {
+		f.Add(step.Scene)
+		shot := shooting{step: step, film: f, frame: &f.Frames[len(f.Frames)-1], sceneBefore: sceneBefore, stills: map[int]int{}}
+		shot.frame.Waves = shot.beats(waves, false)
+		if beats := shot.beats(each, true); !slices.Equal(beats, shot.frame.Waves) {
+			shot.frame.Each = beats
+		}
+	}
+}
+
+func everyMessage(hops []scene.Hop) []scene.Wave {
+	if len(hops) > maxSingleMessages {
+		return scene.Kinds(hops)
+	}
+	return slices.Collect(slices.Chunk(scene.Wave(hops), 1))
+}
+
+// A shooting draws the beats of one step for one film.
+type shooting struct {
+	step        Step
+	film        *Film
+	frame       *Frame
+	sceneBefore func(event int) *scene.Scene
+	stills      map[int]int // indexes in frame.Stills, by event
+}
+
+// beats draws each wave that the picture has room for. Background messages get a label only if labelsPeers is set,
+// or if they are an election.
+func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
+	event := 0
+	for _, wave := range waves {
+		event = max(event, wave[0].Moment()) // time never runs backwards
+		beat := Beat{Still: -1}
+		behind := s.step.Scene
+		if len(waves) <= maxStillMessages && s.drawStill(event) {
+			beat = Beat{Still: s.stills[event], Event: event}
+			behind = s.sceneBefore(event)
+		}
+		text := ""
+		if labelsPeers || !wave[0].IsBackground() {
+			text = waveLabel(wave, s.step.Label)
+		} else if slices.ContainsFunc(wave, func(h scene.Hop) bool { return h.Msg.Op == trace.Vote }) {
+			text = scene.ElectionLabel()
+		}
+		if shape, visible := flight(behind, s.step.Scene, float64(s.film.Width), wave, text); visible {
+			beat.Flights = [1]int(s.film.store([]Element{shape}))
+			beats = append(beats, beat)
+		}
+	}
+	return beats
+}
+
+// drawStill adds the picture before an event to s.stills, and reports whether the film had room for it.
+func (s *shooting) drawStill(event int) bool {
+	if _, drawn := s.stills[event]; !drawn && s.film.stillClients < maxStillClients {
+		s.film.stillClients += len(s.step.Scene.Clients)
+		s.stills[event] = s.frame.addStill(s.film.store(Draw(s.sceneBefore(event), s.film.Width).Shapes))
+	}
+	_, drawn := s.stills[event]
+	return drawn
+}
+
+// addStill returns the index of a picture in f.Stills, adding it if it is new.
+func (f *Frame) addStill(shapes []int) int {
+	if i := slices.IndexFunc(f.Stills, func(still []int) bool { return slices.Equal(still, shapes) }); i >= 0 {
+		return i
+	}
+	f.Stills = append(f.Stills, shapes)
+	return len(f.Stills) - 1
+}
+
+// store returns the indexes of shapes in f.Shapes, adding those that are new.
+func (f *Film) store(shapes []Element) []int {
+	indexes := []int{}
+	for _, shape := range shapes {
+		key := cmp.Or(shape.Attrs["data-key"], shape.Attrs["data-hops"])
+		i := slices.IndexFunc(f.byKey[key], func(known int) bool { return f.Shapes[known].equal(shape) })
+		if i < 0 {
+			i = len(f.byKey[key])
+			f.byKey[key] = append(f.byKey[key], len(f.Shapes))
+			f.Shapes = append(f.Shapes, shape)
+		}
+		indexes = append(indexes, f.byKey[key][i])
+	}
+	return indexes
+}

@@ -1,0 +1,193 @@
+package scene
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/protocol/lockname"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+// A Row is one line of the outline of a znode tree.
+type Row struct {
+	Entry        int      // index in Scene.Entries
+	Name         string   // the last element of the path
+	Depth        int      // 0 for the root
+	Parent       int      // index of the parent's row, or -1 for the root
+	Last         bool     // no later row has the same parent
+	Owner        string   // name of the client whose session owns the znode, or ""
+	Watchers     string   // describes the watches on the znode and the notifications about it
+	WatcherNames []string // the clients that Watchers describes
+}
+
+// addTree adds an entry for every znode, and notes the znodes that the step has changed. The step starts at the event
+// numbered from.
+func (b *builder) addTree(from int) {
+	shown := b.view.Servers().Shown
+	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
+		for _, change := range b.cursor.At(n).Changes {
+			if z, ok := change.(*trace.ZnodeChange); ok && z.Key.Server == shown {
+				e := b.editEntry(z.Key.Path)
+				e.changed = true
+				if e.Missing {
+					e.Label = msg.T("entry.deleted")
+				}
+			}
+		}
+	}
+	var paths []string
+	for at := range b.state.Znodes {
+		if at.Server == shown {
+			paths = append(paths, at.Path)
+		}
+	}
+	slices.Sort(paths)
+	for _, path := range paths {
+		b.entry(path)
+	}
+	b.addAncestors()
+}
+
+// editEntry returns the entry at path, creating it if necessary. The pointer is valid until another entry is added.
+func (b *builder) editEntry(path string) *Entry {
+	i := b.entry(path) // may reallocate b.Entries
+	return &b.Entries[i]
+}
+
+// addAncestors adds the missing ancestors of all entries. A proxy sees only the znodes that its clients use, so an
+// ancestor can exist although the trace says nothing about it. Such an entry has no label.
+func (b *builder) addAncestors() {
+	root := b.editEntry("/")
+	root.Missing, root.Label = false, ""
+	for _, e := range b.Entries {
+		for path := e.Path; path != "/"; {
+			path = trace.Parent(path)
+			if parent := b.editEntry(path); parent.Missing && !e.Missing {
+				parent.Missing, parent.Label = false, ""
+			}
+		}
+	}
+}
+
+// Outline returns at most limit rows of a scene that is a tree, with each parent above its children. If the tree is
+// larger, it prefers the znodes that have just changed, then those that are watched, then the ephemeral ones, and then
+// those near the root.
+func (s *Scene) Outline(limit int) []Row {
+	edges := s.edgesByEntry()
+	index := map[string]int{}
+	for i, e := range s.Entries {
+		index[e.Path] = i
+	}
+	paths := slices.SortedFunc(maps.Keys(index), lockname.ComparePaths)
+	ranks := make([]int, len(s.Entries))
+	for i, e := range s.Entries {
+		ranks[i] = outlineRank(e, edges[i])
+	}
+	preferred := slices.Clone(paths)
+	slices.SortStableFunc(preferred, func(a, b string) int { return cmp.Compare(ranks[index[a]], ranks[index[b]]) })
+	chosen := chooseWithAncestors(preferred, limit)
+
+	var rows []Row
+	rowOf := map[string]int{}
+	lastChild := map[int]int{} // by the row of the parent
+	for _, path := range paths {
+		if !chosen[path] {
+			continue
+		}
+		i := index[path]
+		row := Row{Entry: i, Name: path, Parent: -1, Last: true, Watchers: s.describeWatchers(edges[i])}
+		if path != "/" {
+			row.Parent = rowOf[trace.Parent(path)]
+			row.Name = trace.Base(path)
+			if s.ShortNames {
+				row.Name = trace.Base(story.ShortName(path))
+			}
+			row.Depth = rows[row.Parent].Depth + 1
+			if sibling, ok := lastChild[row.Parent]; ok {
+				rows[sibling].Last = false
+			}
+			lastChild[row.Parent] = len(rows)
+		}
+		if j := slices.IndexFunc(edges[i], func(e Edge) bool { return e.Kind == Owns }); j >= 0 {
+			row.Owner = s.Clients[edges[i][j].Client].Name
+		}
+		for _, e := range edges[i] {
+			if e.Kind != Owns {
+				row.WatcherNames = append(row.WatcherNames, s.Clients[e.Client].Name)
+			}
+		}
+		row.WatcherNames = slices.Compact(row.WatcherNames)
+		rowOf[path] = len(rows)
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// edgesByEntry returns the edges of each entry.
+func (s *Scene) edgesByEntry() [][]Edge {
+	edges := make([][]Edge, len(s.Entries))
+	for _, e := range s.Edges {
+		edges[e.Entry] = append(edges[e.Entry], e)
+	}
+	return edges
+}
+
+// outlineRank returns the priority of an entry in an outline. The lowest rank is shown first.
+func outlineRank(e Entry, edges []Edge) int {
+	switch {
+	case e.changed:
+		return 0
+	case slices.ContainsFunc(edges, func(e Edge) bool { return e.Kind != Owns }):
+		return 1
+	case len(edges) > 0:
+		return 2
+	}
+	return 3 + len(lineage(e.Path))
+}
+
+// lineage returns path and its ancestors, ending with the root.
+func lineage(path string) []string {
+	paths := []string{path}
+	for path != "/" {
+		path = trace.Parent(path)
+		paths = append(paths, path)
+	}
+	return paths
+}
+
+// chooseWithAncestors returns a set of at most limit paths. It takes each path in turn, if there is room for it and its
+// ancestors.
+func chooseWithAncestors(paths []string, limit int) map[string]bool {
+	chosen := map[string]bool{}
+	for _, path := range paths {
+		needed := slices.DeleteFunc(lineage(path), func(p string) bool { return chosen[p] })
+		if len(chosen)+len(needed) <= limit {
+			for _, p := range needed {
+				chosen[p] = true
+			}
+		}
+	}
+	return chosen
+}
+
+// describeWatchers names the clients at the ends of one entry's edges, except for its owner.
+func (s *Scene) describeWatchers(edges []Edge) string {
+	names := map[string][]string{}
+	for _, e := range edges {
+		key := string(e.Kind)
+		if e.Kind == Watches && e.Scope != "" {
+			key += "." + e.Scope
+		}
+		names[key] = append(names[key], s.Clients[e.Client].Name)
+	}
+	var clauses []string
+	for _, key := range []string{"notifies", "watches", "watches.children", "watches.subtree", "suspended"} {
+		if len(names[key]) > 0 {
+			clauses = append(clauses, clientSentence("tree."+key, names[key]))
+		}
+	}
+	return i18n.JoinClauses(clauses...)
+}

@@ -1,0 +1,191 @@
+package zkserver
+
+import (
+	"math"
+	"net"
+	"time"
+
+	"lockstep/fakezk/zkcore"
+	"lockstep/internal/protocol/zkversion"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/zk"
+)
+
+// A Manual is a recording in-memory server whose caller decides when each message is processed and delivered. It does
+// no I/O, and grants session timeouts so long that a session expires only on request. It is not safe for concurrent use.
+type Manual struct{ s *Server }
+
+// NewManual returns a server of the given version, whose trace begins with the given narration.
+func NewManual(version zkversion.Version, narration string) *Manual {
+	s := New(zkcore.Options{Version: version, TimeoutRange: zk.TimeoutRange{Min: time.Hour, Max: time.Hour}, Refuse: true}, func(string) {})
+	s.nextSweep = math.MaxInt64
+	s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, narration)
+	return &Manual{s}
+}
+
+// Close releases the server's resources.
+func (m *Manual) Close() { m.s.Close() }
+
+// Trace returns the trace that the server is writing.
+func (m *Manual) Trace() *trace.Trace { return m.s.recorder.trace }
+
+// AddClient adds a client to the trace. Unlike a client of an ordinary recording, it can have several sessions.
+func (m *Manual) AddClient() trace.Node { return m.s.recorder.addClient(0).node }
+
+// Record adds an event that has no peer and no cause to the trace.
+func (m *Manual) Record(e trace.Event) {
+	e.Peer, e.Cause, e.Text = trace.NoNode, -1, printable(e.Text)
+	m.s.recorder.add(e)
+}
+
+// SetPhase records that a client enters a phase of using a mutex. The lock's path is "" if it is unknown.
+func (m *Manual) SetPhase(client trace.Node, phase trace.ProcPhase, lock, reason string) {
+	t, hold := m.Trace(), trace.Hold{Lock: printable(lock)}
+	m.Record(trace.Event{Kind: trace.Phase, Node: client, Text: reason})
+	if lock != "" && t.Places[hold.Lock] == 0 {
+		m.s.recorder.addContender(client, hold, 1)
+	}
+	t.SetProc(client, t.Head().Procs[client].Enter(phase, hold, t.End()))
+}
+
+// Mkdir creates a persistent znode and any missing parents.
+func (m *Manual) Mkdir(path string) {
+	if path == "/" {
+		return
+	}
+	m.Mkdir(zk.Parent(path))
+	s := m.s
+	s.do(func() {
+		reply, _ := s.core.Connect(s.now(), &zk.ConnectRequest{})
+		s.core.Request(s.now(), reply.Session, 1, &zk.CreateRequest{Code: zk.OpCreate, Path: path, ACL: zk.OpenACL}, s)
+		s.core.End(s.now(), reply.Session, s)
+	})
+}
+
+// Inject applies [fault.Crash], [fault.Expire] or [fault.Disconnect] to a client. The sessions of a crashed client
+// expire at once.
+func (m *Manual) Inject(client trace.Node, kind fault.Kind) {
+	s, t := m.s, m.Trace()
+	crash := t.Len() // index of the event
+	if kind == fault.Crash {
+		m.Record(trace.Event{Kind: trace.Fault, Node: client, Fault: kind})
+		p := t.Head().Procs[client]
+		p.Life = trace.Crashed
+		t.SetProc(client, p)
+	}
+	s.do(func() {
+		for _, session := range s.core.Sessions() {
+			switch {
+			case t.Head().Client(session) != client:
+			case kind == fault.Crash:
+				s.recorder.cause, s.recorder.forcedExpiry = crash, true
+				s.core.End(s.now(), session, s)
+			default:
+				s.inject(kind, session, 0) // cannot fail, because the session is open
+			}
+		}
+	})
+}
+
+// Abandoned returns the sessions of a client that own ephemeral znodes but have no connection.
+func (m *Manual) Abandoned(client trace.Node) (sessions []int64) {
+	s := m.s
+	s.do(func() {
+		for _, id := range s.core.Sessions() {
+			connected := s.sessionConns[id] != nil && !s.sessionConns[id].closing
+			if m.Trace().Head().Client(id) == client && !connected && len(s.core.Ephemerals(id)) > 0 {
+				sessions = append(sessions, id)
+			}
+		}
+	})
+	return sessions
+}
+
+// Expire expires open sessions.
+func (m *Manual) Expire(sessions []int64) {
+	m.s.do(func() {
+		for _, id := range sessions {
+			m.s.inject(fault.Expire, id, 0) // cannot fail, because the session is open
+		}
+	})
+}
+
+// SkipSequence makes next the sequence number of the next child of a znode, if it exists and has not reached that number.
+func (m *Manual) SkipSequence(path string, next int32) {
+	m.s.do(func() {
+		for z := range m.s.core.Znodes() {
+			if created := (z.Stat.Cversion + z.Stat.NumChildren) / 2; z.Path == path && created < next {
+				m.s.core.SetNextSequence(path, next)
+			}
+		}
+	})
+}
+
+// A ManualConn is a connection to a [Manual] server.
+type ManualConn struct {
+	c      *conn
+	client *tracedClient
+	held   []heldMessage
+}
+
+// Connect adds a connection for a client. The caller reads, writes and closes nc.
+func (m *Manual) Connect(client trace.Node, nc net.Conn) *ManualConn {
+	mc := &ManualConn{client: m.s.recorder.byNode[client]}
+	mc.c = &conn{outbox: m.s.newOutbox(nc), manual: mc}
+	return mc
+}
+
+// Closed reports whether the server has ended the connection. Its last messages may still be held.
+func (mc *ManualConn) Closed() bool { return mc.c.closing }
+
+// Receive processes a frame from the client, or the end of the connection if frame is nil. drop is 0,
+// [fault.DropRequest] or [fault.DropReply].
+func (mc *ManualConn) Receive(frame []byte, drop fault.Kind) {
+	s := mc.c.server
+	s.do(func() {
+		if drop != 0 {
+			s.inject(drop, mc.c.session, 0) // a link fault cannot fail
+		}
+		s.recorder.bySession[0] = mc.client // a request for a new session has the ID 0
+		mc.c.readDone = frame == nil
+		mc.c.dispatch(frame)
+		delete(s.recorder.bySession, 0)
+	})
+}
+
+// ReceiveRepeat is like Receive for a request that the client sends regularly. Views of the trace fold such requests.
+func (mc *ManualConn) ReceiveRepeat(frame []byte) {
+	r := mc.c.server.recorder
+	r.marksRepeat = true
+	mc.Receive(frame, 0)
+	r.marksRepeat = false
+}
+
+// Held returns the number of undelivered messages of a class.
+func (mc *ManualConn) Held(class trace.Class) (n int) {
+	for _, m := range mc.held {
+		if m.arrival != nil && m.arrival.Msg.Class == class {
+			n++
+		}
+	}
+	return n
+}
+
+// Deliver records that the held messages arrive, and returns their bytes.
+func (mc *ManualConn) Deliver() []byte { return mc.take((*recorder).queueDelivery) }
+
+// Discard records that the held messages are lost.
+func (mc *ManualConn) Discard() { mc.take((*recorder).queueLoss) }
+
+func (mc *ManualConn) take(record func(*recorder, *trace.Event)) (data []byte) {
+	s := mc.c.server
+	s.do(func() {
+		for _, m := range mc.held {
+			record(s.recorder, m.arrival)
+			data = append(data, m.data...)
+		}
+		mc.held = nil
+	})
+	return data
+}

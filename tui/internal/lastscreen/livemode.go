@@ -1,4 +1,0 @@
-package lastscreen
-
-// ContinuesLive tells the player of a run on real servers that the next run will use them too.
-type ContinuesLive struct{}
