@@ -16,8 +16,8 @@ import (
 // occurs in several places goes to the first file. The browser loads only the first two.
 var errorFiles = []struct{ name, dirs string }{
 	{"errors/recipes.txt", "lock mistake database redis internal/text/textfile internal/protocol/rediscmd"},
-	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/presentation/playback internal/course/exercise internal/presentation/parts internal/course/survival"},
-	{"errors/servers.txt", "realzk realredis zk internal/realio internal/realio/zkclient internal/realio/zkserver internal/protocol/zkchroot"},
+	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/presentation/playback internal/annotation/act internal/analysis/idle internal/analysis/partjudge internal/course/exercise internal/presentation/parts internal/course/survival"},
+	{"errors/servers.txt", "realzk realredis zk internal/realio internal/backend internal/protocol/zkchroot"},
 	{"errors/commands.txt", "."},
 }
 
@@ -27,7 +27,7 @@ var untranslated = map[string]string{
 	"imitates the words of a server or of zkCli": `fakezk fakeredis fakedb scenarios/internal/zkcli redis/lua/run.go
 		redis/lua/library.go internal/realio/zkserver/fourletter.go internal/backend/liveredis/socket.go database/dialect.go`,
 	"is used only by tests and maintainers": `internal/repotest internal/i18n/translate internal/i18n/parse.go
-		internal/i18n/format.go internal/text/keys zktest realzk/realtest realzk/ensemble/ensembletest tui/uitest
+		internal/i18n/format.go internal/text/keys internal/presentation/keytext zktest realzk/realtest realzk/ensemble/ensembletest tui/uitest
 		tui/internal/topology/picturetest page/internal`,
 	"writes or recognizes a format": `internal/presentation/scene/svg internal/realio/rediscluster/config.go internal/backend/liveredis/keys.go
 		lock/internal/python trace/tracefile/v1.go trace/json_text.go trace/event.go trace/registers.go zk/mode.go zk/state.go

@@ -34,7 +34,7 @@ func TestTypeChecks(t *testing.T) {
 }
 
 func TestTypeCheckFindsUnportableCall(t *testing.T) {
-	file := filepath.Join(moduleDir(t), "internal", "cells", "unportable.go")
+	file := filepath.Join(moduleDir(t), "internal", "text", "cells", "unportable.go")
 	const code = "package cells\nimport \"syscall\"\nfunc stop() { syscall.Kill(0, 0) }\n"
 	errs := typeErrors(t, systems[0], map[string][]byte{file: []byte(code)})
 	if len(errs) != 1 || !strings.Contains(errs[0].Msg, "undefined: syscall.Kill") {

@@ -11,13 +11,13 @@ import (
 // The packages in deterministicPackages, except those in realTimePackages, must not read the wall clock, start
 // goroutines, do I/O or use global randomness. They may use only each other and what this file lists.
 const (
-	deterministicPackages = "lock sim check fakezk fakeredis fakedb internal/service"
+	deterministicPackages = "lock sim check fakezk fakeredis fakedb internal/service internal/protocol/traits"
 	realTimePackages      = "fakeredis/redistest"
 )
 
 // allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
 const allowedModulePackages = `database mistake redis scenarios trace zk internal/annotation/aside internal/course/board internal/analysis/shorten internal/analysis/cause internal/analysis/fact
-	internal/analysis/findings internal/i18n internal/protocol/mirror internal/protocol/rediscmd internal/analysis/status internal/text/textfile
+	internal/analysis/findings internal/analysis/recount internal/i18n internal/protocol/mirror internal/protocol/rediscmd internal/analysis/status internal/text/textfile
 	internal/annotation/timerlabel internal/protocol/zkversion`
 
 // allowedImports lists the packages from outside this module whose names may all be used.
@@ -106,7 +106,7 @@ func TestNondeterminismIsRejected(t *testing.T) {
 		{`import "math/rand"`, "imports math/rand"},
 		{`import "net"`, "imports net"},
 		{`import system "os"`, "imports os"},
-		{`import "lockstep/internal/realio/live"`, "imports lockstep/internal/realio/live"},
+		{`import "lockstep/internal/text/cmdline"`, "imports lockstep/internal/text/cmdline"},
 		{`func f() { go f() }`, "starts a goroutine"},
 	} {
 		want := []string{"must be deterministic, but " + c.want}
