@@ -15,7 +15,7 @@ func isExpiryLocal(p *scenarios.Plan, o *Options) bool {
 	if o.Budget[Expiry] == 0 || !serviceOf(p).Sessions || isExercise(p) {
 		return false
 	}
-	mayHaveLeases := p.Recipe.Mentions("ttl", "**", "wall_clock", ".ctime", ".mtime")
+	mayHaveLeases := p.Recipe.MayUseTTL() || p.Recipe.MayReadTimestamps()
 	return !mayHaveLeases
 }
 

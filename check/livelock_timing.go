@@ -112,7 +112,7 @@ func (s *searcher) findTimedCycle(states []uint32) (entry uint32, cycle []move) 
 	}
 	switch {
 	case cycle != nil, s.sideLimit != "":
-	case t.hasTicks && s.ignoresDelays(): // later pauses may have other lengths than the states show
+	case t.hasTicks && s.recipe.IgnoresDelays(): // later pauses may have other lengths than the states show
 		s.tooCoarse = true
 	case len(t.arcs) < len(t.states):
 		s.noteUnmodelled(msg.T("doubt.timed-cycles"))

@@ -10,6 +10,12 @@ import (
 	"lockstep/trace"
 )
 
+// MayUseTTL reports whether the recipe may create a TTL znode.
+func (r *Recipe) MayUseTTL() bool { return r.Mentions("ttl", "**") }
+
+// MayReadTimestamps reports whether the recipe may read the wall clock or the times of a znode.
+func (r *Recipe) MayReadTimestamps() bool { return r.Mentions("wall_clock", ".ctime", ".mtime") }
+
 // Mentions reports whether the recipe's source may use any of the given names. A name is an identifier such as
 // "unique", a binary operator, a field such as ".czxid", or "**" for keyword arguments that the source does not name.
 func (r *Recipe) Mentions(names ...string) bool {

@@ -29,7 +29,7 @@ func (r *Recipe) Instrumented(a Abstraction) (*Recipe, error) {
 	}
 	c.valueLog = nil // a search replaces counters and times with numbers that no run has
 	c.widenLoops = a.WidenLoops
-	c.ignoresDelays = a.IgnoreDelays && c.IgnoresDelays()
+	c.ignoresDelays = a.IgnoreDelays && c.analysis.Relevance.IgnoresDelays()
 	c.reached = make([]bool, len(c.analysis.Statements))
 	return c, nil
 }

@@ -33,7 +33,7 @@ func (r *Recipe) CutsSequence() bool { return r.analysis.CutsSequence }
 
 // IgnoresDelays reports whether the snapshots of an instrumented recipe omit a value that affects the length of a
 // pause; see [Abstraction].
-func (r *Recipe) IgnoresDelays() bool { return r.analysis.Relevance.IgnoresDelays() }
+func (r *Recipe) IgnoresDelays() bool { return r.ignoresDelays }
 
 var longDigits = regexp.MustCompile(`[0-9]{10,}`)
 

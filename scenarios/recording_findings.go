@@ -73,7 +73,7 @@ func (p *Plan) runToJudge(t *trace.Trace, ending findings.Ending) findings.Run {
 	run.FIFO = run.FIFO || p.Recipe.InOrder
 	run.Cleanup = p.hasParts()
 	run.ReadsClock = readsClock(p.Recipe)
-	run.UsesTTL = p.Recipe.Mentions("ttl", "**")
+	run.UsesTTL = p.Recipe.MayUseTTL()
 	_, run.HasBackgroundTasks = p.Recipe.Uses("background")
 	for _, name := range p.Processes {
 		if isOperatorJob(p.Job(name)) {
@@ -88,7 +88,7 @@ var serverClock = regexp.MustCompile(`(?i)\bnow\(\)|_timestamp\b|['"]time['"]`)
 
 func readsClock(r *lock.Recipe) bool {
 	asksServer := func(s lock.Source) bool { return serverClock.MatchString(s.Text) }
-	return r.Mentions("wall_clock", ".ctime", ".mtime") || slices.ContainsFunc(r.Sources, asksServer)
+	return r.MayReadTimestamps() || slices.ContainsFunc(r.Sources, asksServer)
 }
 
 // isOperatorJob reports whether a job deletes or replaces znodes, and runs none of the recipe's code.
