@@ -23,6 +23,7 @@ type corpusCase struct {
 	With    string `yaml:"with"`
 	Fault   string `yaml:"fault"`
 	Clients int    `yaml:"clients"`
+	Rounds  int    `yaml:"rounds"`
 	Unlucky bool   `yaml:"unlucky"`
 	Uses    bool   `yaml:"uses"`
 	Want    Status `yaml:"want"`

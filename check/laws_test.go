@@ -74,6 +74,7 @@ func withFeatures(c corpusCase, service lock.Service, features []feature) (lawTr
 // runs, and random runs must not overrule a right pass.
 func (trial *lawTrial) check(t *testing.T) Status {
 	o := Options{Budget: trial.budget, Runs: -1, MostStates: lawStates}
+	trial.workload.Rounds = trial.Rounds
 	if trial.Uses {
 		o.Open = allOpen
 	}

@@ -8,6 +8,7 @@ import (
 	"lockstep/scenarios"
 )
 
+// A use with faults is about as large as the main search, so both limits on states grow with that; see tryUses.
 const (
 	allUsesStates = 60_000 // budget that the uses of one check share
 	oneUseStates  = 20_000 // most that one use may take of it
@@ -38,7 +39,7 @@ type coverage struct {
 // tryUses checks each use that fits the lock, until one fails.
 func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 	s := newSubject(ctx, pr)
-	statesLeft := allUsesStates
+	statesLeft := allUsesStates + 2*pr.out.States
 	for _, u := range uses {
 		if !pr.allows(u) || !u.when(s) {
 			continue
@@ -47,7 +48,11 @@ func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 		if len(plans) == 0 {
 			continue
 		}
-		o := s.optionsFor(u, min(oneUseStates, statesLeft/2)) // half is left for the uses that follow
+		states := oneUseStates
+		if u.faults != withoutFaults {
+			states += pr.out.States
+		}
+		o := s.optionsFor(u, min(states, statesLeft/2)) // half is left for the uses that follow
 		found, isComplete, err := u.check(ctx, plans, o)
 		if err != nil {
 			return nil, err

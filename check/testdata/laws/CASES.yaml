@@ -4,6 +4,7 @@
 #   replace, with  the change; the text to replace must occur exactly once
 #   fault          the flag of one fault, if any
 #   clients        the number of clients, if not 2
+#   rounds         the number of rounds; without it, a small check adds a second
 #   unlucky        the break is a livelock that needs an unlucky schedule, so a time limit may make it pass
 #   uses           the check also tries the uses that fit the lock; a break shows only there
 #   want           the verdict
@@ -258,7 +259,12 @@ ttl:
   - break: never renews
     replace: 'background(renew, my, token)'
     with: 'pass'
+    rounds: 1
     want: needs fencing
+  - break: never renews, and deletes its successor's znode
+    replace: 'background(renew, my, token)'
+    with: 'pass'
+    want: breaks
   - break: renews forever
     replace: "my.token = None\n    delete(\"owner\")"
     with: 'pass'
