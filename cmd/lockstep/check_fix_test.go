@@ -262,7 +262,7 @@ func TestEveryFixIsTestedOnBothShapes(t *testing.T) {
 	for _, c := range file.Cases {
 		broken, _ := file.recipes(t, c)
 		tested[c.Kind] = append(tested[c.Kind], lockShape(broken))
-		if c.Fix == "" && c.Kind.EnglishFix(cause.SharedName) != c.Kind.EnglishFix(cause.UniqueName) {
+		if c.Fix == "" && c.Kind.EnglishFixFor(cause.SharedName) != c.Kind.EnglishFixFor(cause.UniqueName) {
 			t.Errorf("%s/%s does not say which of the kind's fixes it tests", c.Kind, c.Lock)
 		}
 	}

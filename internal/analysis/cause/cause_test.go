@@ -63,7 +63,7 @@ func TestFixDependsOnNaming(t *testing.T) {
 		if test.key != "" {
 			want = messages.English().T(test.key)
 		}
-		if got := test.kind.EnglishFix(test.naming); got != want {
+		if got := test.kind.EnglishFixFor(test.naming); got != want {
 			t.Errorf("%s with naming %d: got %q, want %q", test.kind, test.naming, got, want)
 		}
 	}

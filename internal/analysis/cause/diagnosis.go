@@ -84,7 +84,7 @@ type Report struct {
 func (d *Diagnosis) Report() *Report {
 	r := d.ReportWithoutFix()
 	if r != nil {
-		r.Fix = d.Kind.EnglishFix(d.Naming)
+		r.Fix = d.Kind.EnglishFixFor(d.Naming)
 		r.Lesson = d.Kind.Lesson()
 	}
 	return r

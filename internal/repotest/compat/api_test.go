@@ -74,7 +74,7 @@ func incompatibleChanges(released, current *apidiff.Module) (messages []string) 
 			messages = append(messages, change.Message)
 		}
 	}
-	return messages
+	return append(messages, internalChanges(released, current)...)
 }
 
 func TestReleasedAPIDetectsIncompatibleChanges(t *testing.T) {
