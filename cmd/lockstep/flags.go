@@ -63,10 +63,15 @@ func addFormatFlag(cmd *cobra.Command, format *string, formats ...string) {
 	})
 }
 
-// addOnFlag registers the --on flag, which selects the backend.
+// addOnFlag registers the --on flag, which selects the backend. A command that can use the simulator does so by default.
 func addOnFlag(cmd *cobra.Command, on *string, defaultValue string) {
-	cmd.Flags().StringVar(on, "on", defaultValue, "where to run: "+backend.Usage)
-	all := []string{"sim", "real", "ensemble:1", "ensemble:3", "ensemble:5", "zk://"}
+	usage := backend.RealUsage
+	all := []string{"real", "ensemble:1", "ensemble:3", "ensemble:5", "zk://"}
+	if defaultValue == "sim" {
+		usage = backend.Usage
+		all = slices.Insert(all, 0, "sim")
+	}
+	cmd.Flags().StringVar(on, "on", defaultValue, "where to run: "+usage)
 	cmd.RegisterFlagCompletionFunc("on", cobra.FixedCompletions(all, cobra.ShellCompDirectiveNoSpace))
 }
 

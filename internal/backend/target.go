@@ -24,7 +24,10 @@ import (
 var messages = i18n.Area("backend")
 
 // Usage describes the values that Parse accepts.
-const Usage = "sim (the simulator), real (temporary ZooKeeper or Redis servers, as the scenario needs), " +
+const Usage = "sim (the simulator), " + RealUsage
+
+// RealUsage is like [Usage], but describes only real servers.
+const RealUsage = "real (temporary ZooKeeper or Redis servers, as the scenario needs), " +
 	"ensemble:1, ensemble:3 or ensemble:5 (temporary ZooKeeper servers), or zk://host:port[,…][/chroot] (an existing ensemble)"
 
 // EnsembleSizes lists the supported numbers of ZooKeeper servers. They are odd, because an even number tolerates no
