@@ -6,6 +6,13 @@ type Source interface{ String() string }
 
 // A Watch is a request to be notified when a znode changes. Unless it is persistent (see [PersistentWatcher]), it fires
 // at most once: on the next change, or when the session ends. To follow later changes, set a new watch.
+//
+// To block until it fires, pass it to the Wait method of the client's [lockstep/lock.Env]:
+//
+//	_, exists, watch, err := client.ExistsW(path)
+//	if err == nil && exists {
+//		env.Wait(watch)
+//	}
 type Watch interface {
 	Source
 	// Event returns the event that fired the watch. It is valid once a wait has returned this watch.

@@ -1,0 +1,22 @@
+package realzk
+
+import (
+	"context"
+	"time"
+
+	"lockstep/trace"
+)
+
+// The embedded driver has these methods too. They are declared here because documentation omits the methods of an
+// unexported field from another package.
+
+// Start starts the program of the named client.
+func (w *World) Start(process string) error { return w.driver.Start(process) }
+
+// RunFor lets the clients run for a duration of real time.
+func (w *World) RunFor(ctx context.Context, duration time.Duration) error {
+	return w.driver.RunFor(ctx, duration)
+}
+
+// Trace returns the events that were recorded up to the driver's last call.
+func (w *World) Trace() *trace.Trace { return w.driver.Trace() }
