@@ -24,6 +24,7 @@ type Error struct {
 	Expected     string // description of the valid input, or ""
 	Suggestion   string // the likely intended spelling, or ""
 	Source       string // text of the source line that contains the error
+	NamesParam   bool   // Found names Param, so the position does not repeat it
 }
 
 // Message returns the text of the error without its position or source line.
@@ -45,7 +46,7 @@ func (e *Error) Error() string {
 	switch {
 	case e.Line > 0:
 		fmt.Fprintf(&b, "%s:%d:%d: ", e.File, e.Line, e.Column)
-	case e.Param == "", strings.HasSuffix(e.Found, "parameter "+e.Param): // do not name it twice
+	case e.Param == "", e.NamesParam:
 		fmt.Fprintf(&b, "%s: ", e.File)
 	default:
 		fmt.Fprintf(&b, "%s: parameter %s: ", e.File, e.Param)

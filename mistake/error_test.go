@@ -25,3 +25,16 @@ func TestExcerpt(t *testing.T) {
 		}
 	}
 }
+
+func TestPositionDoesNotDependOnWording(t *testing.T) {
+	for want, e := range map[string]Error{
+		"a.yaml: n is unknown":                           {Found: "n is unknown", NamesParam: true},
+		"a.yaml: parameter n: invalid value parameter n": {Found: "invalid value parameter n"},
+	} {
+		e.File = "a.yaml"
+		e.Param = "n"
+		if got := e.Error(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

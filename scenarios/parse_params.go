@@ -242,6 +242,8 @@ func (b *binder) assignParams(values map[string]string) {
 		e := &Error{File: b.File, Param: given, Found: "there is no parameter " + given, Expected: mistake.Either(names), Suggestion: mistake.Nearest(given, names)}
 		if len(names) == 0 {
 			e.Found, e.Expected = "this scenario has no parameters", ""
+		} else {
+			e.NamesParam = true
 		}
 		b.errs = append(b.errs, e)
 	}
