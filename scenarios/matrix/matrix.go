@@ -9,11 +9,11 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 //go:embed matrix.yaml
@@ -85,8 +85,8 @@ type Cell struct {
 	Acquired int      `json:"acquired"`
 	Requests int      `json:"requests"`
 
-	failedAcquires int // number of acquires that returned an error
-	footnote       footnote
+	hasFailedAcquire bool
+	footnote         footnote
 }
 
 // Safe reports whether mutual exclusion was preserved.
@@ -125,41 +125,33 @@ func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, see
 	if err != nil {
 		return Cell{}, err
 	}
-	w, err := scenarios.Simulate(p.Setup(seed, true), false)
+	run, err := scenarios.Record(ctx, p, seed, nil, nil)
 	if err != nil {
 		return Cell{}, err
 	}
-	defer w.Close()
-	r, err := scenarios.Run(ctx, p, w, seed)
-	if err != nil {
-		return Cell{}, err
+	if run.Stopped != nil {
+		return Cell{}, run.Stopped
 	}
-	return Cell{Lock: lock, Fault: fault, MaxHolders: r.MaxHolders, Violations: len(r.Violations), OverlapMS: r.OverlapMS, Late: r.Writes.Late,
-		Refused: r.Writes.Refused, Lost: countLost(w.Trace()),
-		UnheldMS: w.Trace().Summary().Unheld.Milliseconds(), Waiting: r.Waiting, Acquired: len(r.Acquired),
-		Requests: r.Requests["total"], failedAcquires: w.Trace().Summary().FailedAcquires,
-		footnote: footnoteFor(fault, p)}, nil
-}
-
-// countLost returns the number of holders that had already lost the lock when they released it.
-func countLost(t *trace.Trace) int {
-	n, c := 0, t.Cursor()
-	for _, l := range t.Summary().Landmarks {
-		c.Seek(l.Event)
-		if l.Mark == trace.ReleasedMark && hasLost(c, l.Node) {
-			n++
-		}
+	result, report := run.Result, run.Findings()
+	waiting := []string{} // not null in JSON
+	for _, n := range report.Acquiring() {
+		waiting = append(waiting, run.Trace.Name(n))
 	}
-	return n
-}
-
-// hasLost reports whether holder n has lost its lock. A trace keeps a crashed server's state until it restarts, but a
-// lock that depends on a connection is gone at the crash.
-func hasLost(c *trace.Cursor, n trace.Node) bool {
-	v := view.At(c)
-	crashed := func(server trace.Node) bool { return c.State().Procs[server].Life == trace.Crashed }
-	if claim := v.ClaimOf(n); claim != nil && claim.Open && slices.ContainsFunc(v.Servers().Nodes, crashed) {
-		return true
-	}
-	return v.Stale(n)
+	endsAcquire := func(f findings.Finding) bool { return f.During == trace.Acquiring }
+	return Cell{
+		Lock:             lock,
+		Fault:            fault,
+		MaxHolders:       result.MaxHolders,
+		Violations:       len(result.Violations),
+		OverlapMS:        result.OverlapMS,
+		Late:             result.Writes.Late,
+		Refused:          result.Writes.Refused,
+		Lost:             findings.LateReleases(run.Trace),
+		UnheldMS:         run.Trace.Summary().Unheld.Milliseconds(),
+		Waiting:          waiting,
+		Acquired:         len(result.Acquired),
+		Requests:         result.Requests["total"],
+		hasFailedAcquire: slices.ContainsFunc(report.All(findings.Error), endsAcquire),
+		footnote:         footnoteFor(fault, p),
+	}, nil
 }

@@ -53,29 +53,29 @@ sentinels, which start a failover after 1 s. Sentinel's default is 30 s.
 func TestKnownCells(t *testing.T) {
 	for _, c := range []struct{ lock, fault, want string }{
 		{"queue", "nothing", "4.3"}, // 5n - 2 requests for n = 3
-		{"persistent", "holder-crash", stuckLabel()},
-		{"queue", "holder-pause", overlapLabel()},
-		{"redis", "holder-pause", overlapLabel()},
-		{"redlock", "holder-pause", overlapLabel()},
-		{"fenced", "holder-pause", fencedLabel()},
-		{"redis-fenced", "holder-pause", fencedLabel()},
+		{"persistent", "holder-crash", stuck.label()},
+		{"queue", "holder-pause", overlap.label()},
+		{"redis", "holder-pause", overlap.label()},
+		{"redlock", "holder-pause", overlap.label()},
+		{"fenced", "holder-pause", fenced.label()},
+		{"redis-fenced", "holder-pause", fenced.label()},
 		{"queue", "leader-crash-unheard", "14 ms"},
-		{"redis", "leader-crash-unheard", overlapLabel()},
+		{"redis", "leader-crash-unheard", overlap.label()},
 		{"redis-wait", "leader-crash-unheard", "3.8 s"},
 		{"redlock", "leader-crash-unheard", "57 ms"},
 		{"queue", "clock-jump", "14 ms"},
-		{"redis", "clock-jump", overlapLabel()},
-		{"redis", "restart-blank", overlapLabel()},
-		{"redisson", "clock-jump", lostLabel()},
-		{"redis-fenced-atomic", "holder-pause", fencedLabel()},
-		{"redis-fenced-atomic", "leader-crash-unheard", overlapLabel()}, // the counter rolls back
-		{"redis-takeover-atomic", "leader-crash", failedLabel()},
-		{"redis-takeover-atomic", "restart", failedLabel()},
-		{"redis-takeover-atomic", "lost-reply", failedLabel()},
-		{"table-connection", "restart", lostLabel()}, // released while the database is down
+		{"redis", "clock-jump", overlap.label()},
+		{"redis", "restart-blank", overlap.label()},
+		{"redisson", "clock-jump", lost.label()},
+		{"redis-fenced-atomic", "holder-pause", fenced.label()},
+		{"redis-fenced-atomic", "leader-crash-unheard", overlap.label()}, // the counter rolls back
+		{"redis-takeover-atomic", "leader-crash", failed.label()},
+		{"redis-takeover-atomic", "restart", failed.label()},
+		{"redis-takeover-atomic", "lost-reply", failed.label()},
+		{"table-connection", "restart", lost.label()}, // released while the database is down
 		{"table-lease", "restart", "1.0 s"},
 		{"redisson", "lost-reply", "12 ms"},
-		{"queue", "lost-reply", stuckLabel()},
+		{"queue", "lost-reply", stuck.label()},
 		{"queue-marked", "lost-reply", "24 ms"},
 	} {
 		s, err := Scenario()

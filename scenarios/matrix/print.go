@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -13,31 +12,15 @@ import (
 	"lockstep/lock"
 )
 
-// These functions return the labels of cells in the display language.
-func overlapLabel() string { return i18n.Display.T("matrix.overlap") } // holders overlapped, and a late write was or could have been accepted
-func stuckLabel() string   { return i18n.Display.T("matrix.stuck") }   // a client waits for the lock forever
-func lostLabel() string    { return i18n.Display.T("matrix.lost") }    // a holder had already lost the lock when it released it
-func fencedLabel() string  { return i18n.Display.T("matrix.fenced") }  // holders overlapped, but the late writes were refused
-func failedLabel() string  { return i18n.Display.T("matrix.failed") }  // an acquire returned an error
-
 func (c *Cell) text() string {
-	switch {
-	case c.Fault == noFault && c.Acquired == 0:
-		return stuckLabel()
-	case c.Fault == noFault:
+	switch o := c.outcome(); o {
+	case baseline:
 		return fmt.Sprintf("%.1f", float64(c.Requests)/float64(c.Acquired))
-	case !c.Safe() && c.Refused > 0 && c.Late == 0:
-		return fencedLabel()
-	case !c.Safe():
-		return overlapLabel()
-	case len(c.Waiting) > 0:
-		return stuckLabel()
-	case c.Lost > 0:
-		return lostLabel()
-	case c.failedAcquires > 0:
-		return failedLabel()
+	case recovered:
+		return formatMS(c.UnheldMS)
+	default:
+		return o.label()
 	}
-	return formatMS(c.UnheldMS)
 }
 
 // formatMS formats a number of milliseconds, in seconds if it is at least 1000.
@@ -53,11 +36,11 @@ func (t *Table) legend() string {
 	items := []string{
 		msg.T("legend.requests"),
 		msg.T("legend.time"),
-		msg.T("legend.overlap", "label", overlapLabel()),
-		msg.T("legend.fenced", "label", fencedLabel()),
-		msg.T("legend.lost", "label", lostLabel()),
-		msg.T("legend.failed", "label", failedLabel()),
-		msg.T("legend.stuck", "label", stuckLabel()),
+		msg.T("legend.overlap", "label", overlap.label()),
+		msg.T("legend.fenced", "label", fenced.label()),
+		msg.T("legend.lost", "label", lost.label()),
+		msg.T("legend.failed", "label", failed.label()),
+		msg.T("legend.stuck", "label", stuck.label()),
 	}
 	return "- " + strings.Join(append(items, t.footnoteLegend()...), "\n- ")
 }
@@ -142,7 +125,7 @@ func (t *Table) markdownBlock(w io.Writer, from, to int) {
 		fmt.Fprintf(w, "| `%s` |", name)
 		for j := from; j < to; j++ {
 			text := t.Cells[i][j].text()
-			if slices.Contains([]string{overlapLabel(), stuckLabel(), lostLabel(), failedLabel()}, text) {
+			if t.Cells[i][j].outcome().isHarmful() {
 				text = "**" + text + "**"
 			}
 			fmt.Fprintf(w, " %s%s |", text, t.Cells[i][j].footnoteSuffix())
