@@ -1,9 +1,8 @@
 package survival
 
 import (
-	"slices"
-
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/shorten"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -31,14 +30,14 @@ func (c claim) sentence() string {
 
 // explain returns the claim that the run bears out about its fault, and reports whether there is one.
 func (r *run) explain() (claim, bool) {
-	isBlocked := len(r.Result.Waiting) > 0 && len(r.Trace.Head().Holders()) == 0
-	if isBlocked || r.Result.Account.Lost != 0 {
+	report := r.Findings()
+	if report.Has(findings.Progress) || report.Has(findings.LostUpdate) {
 		return claim{}, false
 	}
 	if c, ok := r.rejectedWrite(); ok { // two clients think that they hold the lock, which fencing allows
 		return c, true
 	}
-	if len(r.Result.Violations) > 0 {
+	if report.Has(findings.Exclusion) {
 		return r.acceptedWrites()
 	}
 	if explain := r.explainer(); explain != nil {
@@ -107,6 +106,5 @@ func (r *run) handover() (c claim, ok bool) {
 
 // noFailure is the claim for a run without a lock.
 func (r *run) noFailure() (claim, bool) {
-	hasFailed := func(p trace.Proc) bool { return p.Phase == trace.Failed }
-	return claim{key: "no-failure", event: r.Trace.Len()}, !slices.ContainsFunc(r.Trace.Head().Procs, hasFailed)
+	return claim{key: "no-failure", event: r.Trace.Len()}, !r.Findings().Has(findings.Error)
 }

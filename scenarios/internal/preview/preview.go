@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -146,13 +147,13 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 			s.addChange(e, change)
 		}
 	}
+	// Only the end is judged. A preview blames nobody, so it needs no promises.
+	s.Waiting = findings.Of(findings.Run{Trace: t, From: t.Len()}).Acquiring()
 	s.final = status.All(c, view.At(c))
 	for i, client := range s.final {
 		n, p := trace.Node(i), c.State().Procs[i]
 		switch {
-		case client.Kind == status.Crashed:
-		case client.Requests:
-			s.Waiting = append(s.Waiting, n)
+		case client.Kind == status.Crashed, slices.Contains(s.Waiting, n):
 		case p.Phase == trace.Releasing:
 			s.Releasing = append(s.Releasing, n)
 		case client.Blocked && p.WaitOn != "":
@@ -191,7 +192,7 @@ func (s *scan) addEvent(e *trace.Event, c *trace.Cursor) {
 		s.add(e, Fact{Kind: LaterFault, Node: e.Node, Fault: s.Trace.FaultOf(e)})
 	case fact.IsRejectedWrite(e):
 		s.add(e, Fact{Kind: WriteRejected, Node: e.Peer})
-	case fact.IsAcceptedWrite(e) && view.At(c).Stale(e.Peer):
+	case findings.IsLateWrite(c, e):
 		s.add(e, Fact{Kind: WritesLate, Node: e.Peer})
 	case e.Kind == trace.Wait:
 		s.addWatch(e, c)
