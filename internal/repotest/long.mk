@@ -63,7 +63,8 @@ moves: ## a lesson, the runner or the grouping of steps
 limits: ## a lock, a lesson or the checker
 	go test ./internal/course/limits -run '^TestDeclaredLimits$$' -count=1 -v -timeout 2h -limits.all
 
-# speed compares the simulator's CPU time with that of the commit BASELINE, on Linux.
+# speed compares the simulator's CPU time with that of the commit BASELINE, whose locks are compiled Go. For herd with 1,000
+# clients, the median ratio must be at most 1.4. It needs Linux and the Git history.
 BASELINE = 5b368fb
 speed: ## the path of a simulated request
 	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(BASELINE) | tar -x -C "$$dir" && \

@@ -5,12 +5,5 @@
 // The files in testdata were written by released builds. Add to them at a release; never regenerate them to make a test
 // pass.
 //
-// # Recording a release
-//
-// Give the release a directory in each baseline that CONTRIBUTING.md names, and list that in the tests. Copy into it
-// the adapters, task files, traces, saved scenarios, course items and progress that the release writes, except for files
-// that an earlier release has. Then run this command. It records the new names, links, answers and results, and never
-// drops a released name or changes a recorded result.
-//
-//	go test ./internal/repotest/compat ./cmd/lockstep -run Released -release
+// README.md lists the releases and their baselines, and says how to record a release.
 package compat
