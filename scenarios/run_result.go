@@ -290,11 +290,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 	}
 	if t != nil {
 		env["script_lines"] = p.Recipe.Lines()
-		holders := []string{}
-		for _, n := range t.Summary().Believers {
-			holders = append(holders, t.Name(n))
-		}
-		env["holders"] = holders
+		env["holders"] = t.Names(t.Summary().Believers)
 	}
 	for name := range p.Params { // a parameter shadows the result of the same name; see reservedResults
 		if !slices.Contains(worldResults, name) {

@@ -243,10 +243,7 @@ func (c *ReportChange) json(t *Trace) any {
 		if r.Mode == NoMode {
 			return nil
 		}
-		clients := []string{}
-		for _, n := range r.Connected() {
-			clients = append(clients, t.Name(n))
-		}
+		clients := t.Names(r.Connected())
 		return struct {
 			Mode     string   `json:"mode"`
 			Why      string   `json:"why,omitempty"`

@@ -124,6 +124,9 @@ var znodeModeNames = [...]string{"", "persistent", "ephemeral", "container", "tt
 
 func (m ZnodeMode) String() string { return znodeModeNames[m] }
 
+// CanBeSwept reports whether the server's periodic sweep may delete a znode of this mode, once it has no children.
+func (m ZnodeMode) CanBeSwept() bool { return m == ContainerZnode || m == TTLZnode }
+
 // Znode holds the metadata of a znode on one server.
 type Znode struct {
 	Mode     ZnodeMode

@@ -179,3 +179,14 @@ func (s *State) Client(session int64) Node {
 	}
 	return NoNode
 }
+
+// ZnodesOn returns a new map with the znodes of one server, by path.
+func (s *State) ZnodesOn(server Node) map[string]Znode {
+	znodes := map[string]Znode{}
+	for key, z := range s.Znodes {
+		if key.Server == server {
+			znodes[key.Path] = z
+		}
+	}
+	return znodes
+}

@@ -148,6 +148,15 @@ func (t *Trace) Name(n Node) string {
 	return t.Nodes[n].Name
 }
 
+// Names returns the name of each node. The result is never nil, so it is a list in JSON.
+func (t *Trace) Names(nodes []Node) []string {
+	names := make([]string, len(nodes))
+	for i, n := range nodes {
+		names[i] = t.Name(n)
+	}
+	return names
+}
+
 // Server returns the first server node, or NoNode if there is none.
 func (t *Trace) Server() Node {
 	return Node(slices.IndexFunc(t.Nodes, func(n NodeInfo) bool { return n.Role == Server }))

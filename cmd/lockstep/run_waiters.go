@@ -27,7 +27,7 @@ func queuedLines(rec *scenarios.Recording) []string {
 	if _, namesWaiters := rec.Findings().First(findings.Progress); namesWaiters || len(waiters) == 0 {
 		return nil
 	}
-	who, whom := i18n.List(namesOf(rec.Trace, waiters)), i18n.List(namesOf(rec.Trace, holders))
+	who, whom := i18n.List(rec.Trace.Names(waiters)), i18n.List(rec.Trace.Names(holders))
 	if !followedScript(rec) {
 		return []string{outcomeText.T("outcome.queued", "holders", whom, "who", who)}
 	}

@@ -93,7 +93,7 @@ var holderKeys = map[status.Kind]string{
 // holders names the clients that hold the lock or think they do. It includes the recorded clients that are first in the
 // queue, because recorded clients do not report when they acquire a lock.
 func (t Teller) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
-	if names := nodeNames(c, c.Trace().Conflicting(v.State().Procs)); len(names) > 1 {
+	if names := c.Trace().Names(c.Trace().Conflicting(v.State().Procs)); len(names) > 1 {
 		return []string{t.Catalogue.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
 	}
 	groups := map[string][]string{}

@@ -401,7 +401,7 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
 			l.Sort = Bad
 			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text), "count", fmt.Sprint(len(holders)),
-				"names", i18n.JoinItems(nodeNames(c, holders)...))
+				"names", i18n.JoinItems(c.Trace().Names(holders)...))
 		}
 	case trace.Releasing:
 		l.Text = t.Catalogue.Say("phase.releasing", "lock", t.lockName(c, e))
@@ -430,14 +430,6 @@ func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
 		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Reason(e.Text))
 	}
 	return e.Text != ""
-}
-
-func nodeNames(c *trace.Cursor, nodes []trace.Node) []string {
-	names := make([]string, len(nodes))
-	for i, n := range nodes {
-		names[i] = c.Trace().Name(n)
-	}
-	return names
 }
 
 // describeWait describes what process n waits for, such as the owner of the znode that it watches or the key that it

@@ -92,7 +92,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "once":
 		return ""
 	case "who":
-		return List(nodeNames(w.cursor, f.Who))
+		return List(w.cursor.Trace().Names(f.Who))
 	case "other", "owner", "leader", "master":
 		if f.Other == trace.NoNode {
 			return w.fragment("somebody", 0)
@@ -101,7 +101,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "peer", "server":
 		return w.cursor.Trace().Name(f.Peer)
 	case "names":
-		return List(nodeNames(w.cursor, f.Nodes))
+		return List(w.cursor.Trace().Names(f.Nodes))
 
 	case "path", "key":
 		return f.Path

@@ -61,13 +61,7 @@ func (j *judge) history() *history.Run {
 	return j.index
 }
 
-func (j *judge) names(nodes ...trace.Node) []string {
-	names := []string{}
-	for _, n := range nodes {
-		names = append(names, j.Trace.Name(n))
-	}
-	return names
-}
+func (j *judge) names(nodes ...trace.Node) []string { return j.Trace.Names(nodes) }
 
 func (j *judge) isClient(n trace.Node) bool {
 	return n != trace.NoNode && j.Trace.Nodes[n].Role == trace.Process

@@ -55,16 +55,9 @@ func (j *judge) missingZnode() []Finding {
 	return nil
 }
 
-// newestZnodes returns the znodes of the leader or the only server, by path.
+// newestZnodes returns the znodes of the most up-to-date running server, by path.
 func newestZnodes(c *trace.Cursor) map[string]trace.Znode {
-	server := view.ServersAt(c).Shown
-	znodes := map[string]trace.Znode{}
-	for key, z := range c.State().Znodes {
-		if key.Server == server {
-			znodes[key.Path] = z
-		}
-	}
-	return znodes
+	return c.State().ZnodesOn(view.ServersAt(c).Shown)
 }
 
 // A Leftover is a znode that remains at the end of a run, although the client that created it has finished with the lock.
@@ -103,10 +96,10 @@ func (j *judge) hasFinishedWithLock(end *trace.Cursor, n trace.Node) bool {
 // willBeRemoved reports whether the server will delete a znode by itself: in a sweep, or with a session that no client
 // keeps alive.
 func willBeRemoved(state *trace.State, z trace.Znode) bool {
-	switch z.Mode {
-	case trace.ContainerZnode, trace.TTLZnode:
+	switch {
+	case z.Mode.CanBeSwept():
 		return z.Children == 0
-	case trace.EphemeralZnode:
+	case z.Mode == trace.EphemeralZnode:
 		return !slices.ContainsFunc(state.Procs, func(p trace.Proc) bool { return p.Session == z.Owner && isConnected(p) })
 	}
 	return false

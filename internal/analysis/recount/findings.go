@@ -83,11 +83,7 @@ func waits(t *trace.Trace, f findings.Finding) string {
 }
 
 func list(t *trace.Trace, nodes []trace.Node) string {
-	var names []string
-	for _, n := range nodes {
-		names = append(names, t.Name(n))
-	}
-	return i18n.List(names)
+	return i18n.List(t.Names(nodes))
 }
 
 // IsDeadlock reports whether a finding is about several clients that wait for each other, rather than one that waits for

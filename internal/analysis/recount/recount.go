@@ -203,11 +203,7 @@ func (r Run) names(nodes []trace.Node) string {
 	if len(nodes) > maxNamed {
 		return text.T("past.clients", "n", len(nodes))
 	}
-	names := make([]string, len(nodes))
-	for i, n := range nodes {
-		names[i] = r.cursor.Trace().Name(n)
-	}
-	return i18n.List(names)
+	return i18n.List(r.cursor.Trace().Names(nodes))
 }
 
 // lockName returns a phrase for a lock, which includes its name if the run has several.

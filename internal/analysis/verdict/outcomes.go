@@ -59,7 +59,7 @@ func OutcomesOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []O
 	case !usesLock:
 		return append(all, Outcome{Kind: Lockless})
 	}
-	all = append(all, Outcome{Kind: Acquired, Clients: names(t, t.Summary().Acquired)})
+	all = append(all, Outcome{Kind: Acquired, Clients: t.Names(t.Summary().Acquired)})
 	all = append(all, stillWaiting(t, report)...)
 	if l := report.Leftover; l != nil {
 		all = append(all, Outcome{Kind: Leftover, Clients: []string{t.Name(l.Client)}, Text: l.Path})
@@ -118,7 +118,7 @@ func stillWaiting(t *trace.Trace, report *findings.Report) []Outcome {
 
 // stuck returns the outcome for clients that nothing will wake, with their watches.
 func stuck(t *trace.Trace, report *findings.Report) Outcome {
-	o := Outcome{Kind: Stuck, Idle: names(t, report.Reserve)}
+	o := Outcome{Kind: Stuck, Idle: t.Names(report.Reserve)}
 	for _, w := range report.Waits {
 		o.Clients = append(o.Clients, t.Name(w.Client))
 		o.Watches = append(o.Watches, watchesOf(t, w.Client)...)
@@ -159,13 +159,6 @@ func watchesOf(t *trace.Trace, client trace.Node) (all []Watch) {
 	}
 	if len(all) == 0 {
 		return []Watch{{Client: t.Name(client), Kind: NoWatch}}
-	}
-	return all
-}
-
-func names(t *trace.Trace, nodes []trace.Node) (all []string) {
-	for _, n := range nodes {
-		all = append(all, t.Name(n))
 	}
 	return all
 }

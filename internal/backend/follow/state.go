@@ -35,7 +35,7 @@ func (r *Run) compareState() {
 		}
 	}
 	if !r.isOver() {
-		r.compareTree(newestZnodes(r.world.Trace(), state))
+		r.compareTree(leaderZnodes(r.world.Trace(), state))
 	}
 }
 
@@ -106,20 +106,16 @@ func (r *Run) compareWatch(w watch, isExpected bool) {
 	}
 }
 
-// newestZnodes returns the znodes of the leader or the only server, by path, without the root.
-func newestZnodes(t *trace.Trace, state *trace.State) map[string]trace.Znode {
+// leaderZnodes returns the znodes of the leader or the only server, by path, without the root.
+func leaderZnodes(t *trace.Trace, state *trace.State) map[string]trace.Znode {
 	server := t.Server()
 	for n, duty := range state.Duties {
 		if duty.Kind == trace.Leading {
 			server = n
 		}
 	}
-	znodes := map[string]trace.Znode{}
-	for key, z := range state.Znodes {
-		if key.Server == server && key.Path != "/" {
-			znodes[key.Path] = z
-		}
-	}
+	znodes := state.ZnodesOn(server)
+	delete(znodes, "/")
 	return znodes
 }
 
@@ -161,9 +157,9 @@ func (r *Run) blameSweep() {
 	t := r.world.Trace()
 	c := t.Cursor()
 	c.Seek(r.boundary)
-	before, after := newestZnodes(t, c.State()), newestZnodes(t, t.Head())
+	before, after := leaderZnodes(t, c.State()), leaderZnodes(t, t.Head())
 	for _, path := range slices.Sorted(maps.Keys(before)) {
-		if _, isKept := after[path]; !isKept || !canBeSwept(before[path]) {
+		if _, isKept := after[path]; !isKept || !before[path].Mode.CanBeSwept() {
 			continue
 		}
 		if _, err := r.stat(path); errors.Is(err, zk.ErrNoNode) {
@@ -171,8 +167,4 @@ func (r *Run) blameSweep() {
 			return
 		}
 	}
-}
-
-func canBeSwept(z trace.Znode) bool {
-	return z.Mode == trace.ContainerZnode || z.Mode == trace.TTLZnode
 }

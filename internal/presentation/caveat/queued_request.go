@@ -1,8 +1,7 @@
 package caveat
 
 import (
-	"slices"
-
+	"lockstep/internal/analysis/history"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -13,8 +12,7 @@ import (
 func describeQueuedRequest(rec *scenarios.Recording) string {
 	t := rec.Trace
 	isLesson := rec.Plan.Scenario.Lesson() != "" && !rec.Result.Diverged()
-	disconnects := slices.ContainsFunc(t.Summary().Procs, func(p trace.ProcSummary) bool { return p.Disconnected >= 0 })
-	if isLesson || rec.Real() || !hasSessions(rec.Plan) || !t.Kept() || !disconnects {
+	if isLesson || rec.Real() || !hasSessions(rec.Plan) || !t.Kept() || !history.HasDisconnection(t) {
 		return ""
 	}
 	attempts := map[trace.Node]int{} // to reconnect, since the client's code last moved on

@@ -171,10 +171,7 @@ func (b *builder) describeMembers(e *Entry, key trace.Key) {
 	if !key.Kind.HasMembers() {
 		return
 	}
-	var owners []string
-	for _, n := range b.trace.Owners(key) {
-		owners = append(owners, b.trace.Name(n))
-	}
+	owners := b.trace.Names(b.trace.Owners(key))
 	e.members = firstWords(strings.Fields(key.Text))
 	e.memberOwners = firstWords(owners)
 }

@@ -207,9 +207,5 @@ func owners(c *trace.Cursor, server trace.Node) (clients []trace.Node) {
 
 // list joins the names of nodes.
 func (r *run) list(nodes []trace.Node) string {
-	var names []string
-	for _, n := range slices.Sorted(slices.Values(nodes)) {
-		names = append(names, r.trace.Name(n))
-	}
-	return i18n.List(names)
+	return i18n.List(r.trace.Names(slices.Sorted(slices.Values(nodes))))
 }
