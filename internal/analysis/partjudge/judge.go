@@ -33,7 +33,8 @@ func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
 	if !run.Trace.Kept() {
 		return NotTested, Reason{Kind: EventsDiscarded}
 	}
-	p := &part{Run: history.Read(run.Trace), report: findings.Of(run), intent: intent, from: run.From, stop: stop}
+	index := history.Read(run.Trace)
+	p := &part{Run: index, report: findings.OfIndexed(run, index), intent: intent, from: run.From, stop: stop}
 	if found := p.failures(); len(found) > 0 {
 		first := slices.MinFunc(found, func(a, b Reason) int { return a.Event - b.Event })
 		if faultEvent := p.firstFaultEvent(); faultEvent == never || first.Event < faultEvent {
