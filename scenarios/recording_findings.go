@@ -83,6 +83,12 @@ func (p *Plan) runToJudge(t *trace.Trace, ending findings.Ending) findings.Run {
 	return run
 }
 
+// NeedsEvents reports whether every run of the plan must keep its events to be judged in full.
+func (p *Plan) NeedsEvents() bool {
+	run := p.runToJudge(nil, findings.Ending{})
+	return run.AlwaysNeedsEvents()
+}
+
 // serverClock matches the SQL and Lua with which a recipe reads a server's clock.
 var serverClock = regexp.MustCompile(`(?i)\bnow\(\)|_timestamp\b|['"]time['"]`)
 

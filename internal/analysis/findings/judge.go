@@ -95,8 +95,11 @@ func (j *judge) notJudged() []Finding {
 
 // mayHideFindings reports whether the events of a run could add to the report that its summary gives.
 func (j *judge) mayHideFindings(r *Report) bool {
-	return len(r.Findings) > 0 || len(r.Waits) > 0 || j.hasRejection() || j.HasBackgroundTasks
+	return len(r.Findings) > 0 || len(r.Waits) > 0 || j.hasRejection() || j.AlwaysNeedsEvents()
 }
+
+// AlwaysNeedsEvents reports whether no summary can settle the judgment, however the run goes. It does not read the trace.
+func (r *Run) AlwaysNeedsEvents() bool { return r.needEvents() || r.HasBackgroundTasks }
 
 // withoutEchoes removes the findings that only repeat a more serious one.
 func withoutEchoes(all []Finding) []Finding {
