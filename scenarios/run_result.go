@@ -290,7 +290,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 	}
 	if t != nil {
 		env["script_lines"] = p.Recipe.Lines()
-		env["holders"] = t.Names(t.Summary().Believers)
+		env["holders"] = append([]string{}, t.Names(t.Summary().Believers)...)
 	}
 	for name := range p.Params { // a parameter shadows the result of the same name; see reservedResults
 		if !slices.Contains(worldResults, name) {

@@ -243,7 +243,7 @@ func (c *ReportChange) json(t *Trace) any {
 		if r.Mode == NoMode {
 			return nil
 		}
-		clients := t.Names(r.Connected())
+		clients := append([]string{}, t.Names(r.Connected())...)
 		return struct {
 			Mode     string   `json:"mode"`
 			Why      string   `json:"why,omitempty"`

@@ -148,11 +148,10 @@ func (t *Trace) Name(n Node) string {
 	return t.Nodes[n].Name
 }
 
-// Names returns the name of each node. The result is never nil, so it is a list in JSON.
-func (t *Trace) Names(nodes []Node) []string {
-	names := make([]string, len(nodes))
-	for i, n := range nodes {
-		names[i] = t.Name(n)
+// Names returns the name of each node, or nil if there are none.
+func (t *Trace) Names(nodes []Node) (names []string) {
+	for _, n := range nodes {
+		names = append(names, t.Name(n))
 	}
 	return names
 }

@@ -64,7 +64,10 @@ func (j *judge) history() *history.Run {
 	return j.index
 }
 
-func (j *judge) names(nodes ...trace.Node) []string { return j.Trace.Names(nodes) }
+// names never returns nil, so that the clients of a finding are always a list in JSON.
+func (j *judge) names(nodes ...trace.Node) []string {
+	return append([]string{}, j.Trace.Names(nodes)...)
+}
 
 func (j *judge) isClient(n trace.Node) bool {
 	return n != trace.NoNode && j.Trace.Nodes[n].Role == trace.Process
