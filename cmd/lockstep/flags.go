@@ -128,13 +128,13 @@ func (f *runFlags) paramValues(extra ...string) (map[string]string, error) {
 }
 
 // runPlan runs a plan on the backend that --on selects. The caller must close the backend.
-func (f *runFlags) runPlan(ctx context.Context, p *scenarios.Plan, keepEvents bool) (*scenarios.Result, scenarios.Backend, error) {
+func (f *runFlags) runPlan(ctx context.Context, p *scenarios.Plan, keepEvents bool, progress ...func(events int)) (*scenarios.Result, scenarios.Backend, error) {
 	b, err := f.target.Open(ctx, p, p.Setup(f.seed, keepEvents))
 	if err != nil {
 		return nil, nil, err
 	}
 	report, done := eventProgress()
-	result, err := scenarios.Run(ctx, p, b, f.seed, report)
+	result, err := scenarios.Run(ctx, p, b, f.seed, append(progress, report)...)
 	done()
 	if err != nil {
 		b.Close()
