@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course/exercise"
+	"lockstep/internal/repotest/exercisetest"
 )
 
 func TestPassOfHardenStatesItsLimits(t *testing.T) {
@@ -18,10 +19,7 @@ func TestPassOfHardenStatesItsLimits(t *testing.T) {
 		t.Errorf("got %s with the notes %q, want a pass and the note on a new session with its run", v.Result, v.Notes)
 	}
 
-	noticesLostZnode := strings.NewReplacer(
-		"queue.index(my.place)", `queue.index(my.place) if my.place in queue else fail("gone")`,
-		"exists(my.place).czxid", `(exists(my.place) or fail("gone")).czxid`)
-	_, v = judge(t, new(Simulator), "lesson=harden", noticesLostZnode.Replace(string(answer)))
+	_, v = judge(t, new(Simulator), "lesson=harden", exercisetest.NoticeLostZnode(string(answer)))
 	if v.Result != exercise.Passed || !strings.Contains(v.Cause, "used one server") {
 		t.Errorf("got %s, %q; want a pass that says that the search used one server", v.Result, v.Cause)
 	}

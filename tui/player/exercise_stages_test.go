@@ -141,9 +141,6 @@ func TestPassOfHardenStatesItsLimits(t *testing.T) {
 	d.run(d.m.openExercise())
 	d.answer(storedAnswer(t, "harden.right-czxid")).expectResult(exercise.Passed).expect("passes all 8 stages", "The search used one server")
 
-	noticesLostZnode := strings.NewReplacer( // otherwise the note on a new session comes first
-		"queue.index(my.place)", `queue.index(my.place) if my.place in queue else fail("gone")`,
-		"exists(my.place).czxid", `(exists(my.place) or fail("gone")).czxid`)
-	d.press("e").answer(noticesLostZnode.Replace(storedAnswer(t, "harden.right-find-without-sync"))).expectResult(exercise.Passed)
+	d.press("e").answer(exercisetest.NoticeLostZnode(storedAnswer(t, "harden.right-find-without-sync"))).expectResult(exercise.Passed)
 	d.expect("The search used one server", "Call sync()").press("b").expect("had not yet applied its write")
 }

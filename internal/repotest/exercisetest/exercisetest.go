@@ -45,3 +45,12 @@ func Answers(t testing.TB) []Answer {
 	}
 	return all
 }
+
+// NoticeLostZnode makes an answer to the exercise harden fail when its znode is gone. Its pass then has no note on a new
+// session, which would precede the other notes.
+func NoticeLostZnode(code string) string {
+	return strings.NewReplacer(
+		"queue.index(my.place)", `queue.index(my.place) if my.place in queue else fail("gone")`,
+		"exists(my.place).czxid", `(exists(my.place) or fail("gone")).czxid`,
+	).Replace(code)
+}
