@@ -10,9 +10,9 @@ import (
 // run only to judge or explain its result.
 const (
 	maxShortEvents = 100_000
-	// A client of a queue lock causes about 50 events, so a run with more clients is rarely short. This estimate affects
-	// only how often a run is simulated.
-	maxShortClients = maxShortEvents / 50
+	// A queue lock on one server approaches maxShortEvents with this many clients, so a larger run is rarely short. The
+	// estimate affects only how often a run is simulated.
+	maxShortClients = 1500
 )
 
 // A planRunner runs a plan; see [runFlags.runPlan].

@@ -11,20 +11,20 @@ import (
 
 func TestSimulationsForSummary(t *testing.T) {
 	for _, tt := range []struct {
-		name, lesson, clients string
-		want                  []bool // whether each simulation keeps its events
+		name, lesson, clients, servers string
+		want                           []bool // whether each simulation keeps its events
 	}{
-		{"a promise needs the events", "queue", "1000", []bool{true}},
-		{"nothing needs the events", "herd", "10", []bool{false}},
-		{"too many clients", "queue", "2001", []bool{false}},
-		{"longer than expected", "queue", "2000", []bool{true, false}},
+		{"a promise needs the events", "queue", "1000", "1", []bool{true}},
+		{"nothing needs the events", "herd", "10", "1", []bool{false}},
+		{"too many clients", "queue", "2000", "1", []bool{false}},
+		{"longer than expected", "queue", "1500", "3", []bool{true, false}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			lesson, err := scenarios.Lesson(tt.lesson)
 			if err != nil {
 				t.Fatal(err)
 			}
-			plan, err := lesson.Bind(map[string]string{"n": tt.clients})
+			plan, err := lesson.Bind(map[string]string{"n": tt.clients, "servers": tt.servers})
 			if err != nil {
 				t.Fatal(err)
 			}
