@@ -112,7 +112,7 @@ func (d deepCheck) run(t *testing.T, answer *scenarios.Plan) *Finding {
 }
 
 // TestExerciseMutants compares the grade of each mutant of the course's solutions with the deep checks that the solution
-// itself passes.
+// itself passes. Of the mutants that fail those checks, at most 2% may be graded right without a note on their bug.
 func TestExerciseMutants(t *testing.T) {
 	tier.Slow(t)
 	var mu sync.Mutex

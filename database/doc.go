@@ -8,4 +8,12 @@
 // Package database/internal/sqlplan splits a PostgreSQL statement into queries for SQLite and the locks that it needs.
 // The engine runs these in steps that can interleave. A statement outside this model (fallback.go) or in the SQLite
 // dialect (dialect.go) runs whole.
+//
+// A statement takes several steps if it:
+//
+//   - reads the table in a subquery before it writes;
+//   - draws a serial number, other than with SQLite's AUTOINCREMENT;
+//   - has a locking clause;
+//   - writes several rows; or
+//   - is a write of a recipe that uses NOWAIT, SKIP LOCKED, a try-lock or a timeout.
 package database

@@ -27,7 +27,8 @@ func (m *Member) dispatch(p sim.Place, op operation) {
 		}
 	case op.req.Op() != zk.OpCloseSession && op.conn < m.newestConn[op.session]:
 		// The session has moved, so the write must not take effect after the client's later requests. Like any other
-		// failed write, it takes a zxid. See SessionTrackerImpl.checkSession.
+		// failed write, it takes a zxid. See SessionTrackerImpl.checkSession. This rule follows ZooKeeper's source, and
+		// has not been compared with a real ensemble.
 		t := m.core.Prepare(now(p), op.session, nil, &zk.UnknownRequest{})
 		t.Err = zk.ErrSessionMoved
 		m.propose(t, op)

@@ -16,7 +16,7 @@ type Timing struct {
 //
 // A server checks for expired sessions once per tick, which adds up to a tick to the timeout. In an ensemble, the
 // leader does the checking and followers report activity twice per tick, which adds up to another half tick. See
-// docs/fidelity.md for measurements.
+// TestSessionExpiryTiming in realzk/ensemble, which checks the bounds on real servers.
 func (t Timing) LatestExpiry() time.Duration {
 	if t.Ensemble {
 		return t.Timeout + t.Tick + t.Tick/2

@@ -23,7 +23,7 @@ var (
 
 // TestSessionExpiryTiming checks that a session expires more than its timeout after the last packet that its server received, and no
 // later than zk.Timing predicts. The bound is later on a follower than on the leader or a standalone server. This
-// command produces the figures in docs/fidelity.md:
+// command prints the measurements:
 //
 //	go test ./realzk/ensemble -run '^TestSessionExpiryTiming$' -v -count 12
 func TestSessionExpiryTiming(t *testing.T) {

@@ -149,7 +149,8 @@ func (g *waitGraph) cycle(holder Entry, undetermined bool, usable func(wait) boo
 }
 
 // diagnoseCycle returns the problem if a holder is deadlocked. If it is in a cycle that may be harmless, diagnoseCycle
-// returns a note instead.
+// returns a note instead. Such a cycle has names that suggest only an election, or includes a semaphore with an unblocked
+// holder, an unknown role, a possible lock, an observer, a disconnected client or a znode outside the path.
 func (g *waitGraph) diagnoseCycle(holder Entry) (problem Problem, note string) {
 	// A harmless cycle must not hide a longer one that is a deadlock, so the strictest search comes first.
 	cycle := g.cycle(holder, false, func(w wait) bool { return w.purpose != lockname.Election && g.isEndless(w) })

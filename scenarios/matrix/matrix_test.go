@@ -37,6 +37,8 @@ func TestComparisonDocIsUpToDate(t *testing.T) {
 
 const preface = `# How each lock handles faults
 
+To compare locks, or step through one cell of the tables below:
+
     lockstep compare --matrix queue redis
     lockstep play matrix --set lock=redis --set fault=leader-crash-unheard
 

@@ -4,12 +4,11 @@ import "lockstep/trace/fault"
 
 const preface = `# Client libraries under faults
 
-In these runs, the locks of kazoo and Curator survive a lost connection; go-zookeeper's needs the application's help.
-` + "`make generate`" + ` builds the table by running the unmodified libraries against one [test server](testing.md).
+In the runs below, the locks of kazoo and Curator survive a lost connection; go-zookeeper's needs the application's help.
 
-In each run, c2 requests the lock while c1 holds it. One fault is injected, either at a specific request or while c2 is
-waiting. A client retries once after an error. Finally, each client acquires the lock again. The table counts runs by outcome.
-In the source, ` + "`zktest/libraries/testdata/results.md`" + ` lists every run and traces the failures.
+` + "`make generate`" + ` runs each library against the [test server](testing.md). In each run, c2 requests the lock while c1 holds
+it, and one fault is injected. A client retries once after an error, and finally acquires the lock again.
+The table counts runs by outcome, and ` + "`zktest/libraries/testdata/results.md`" + ` lists them.
 
 `
 
@@ -62,8 +61,8 @@ const (
 		"1. Wait until `conn.State()` is `zk.StateHasSession`. Until then, the session ID is 0.\n" +
 		"2. Read `conn.SessionID()`, and call `Lock`.\n" +
 		"3. Read the ID again. If it has changed, you may not hold the lock, so treat this as an error."
-	goReconnectAdvice = "These runs use the same lock, but the application checks the session ID and reconnects after each error, as recommended above."
-	kazooAdvice       = "`acquire` retries automatically and identifies its znode by a unique prefix. In these runs, the only failure occurs when the holder's session expires."
+	goReconnectAdvice = "These runs follow the advice above."
+	kazooAdvice       = "`acquire` retries automatically and identifies its znode by a unique prefix."
 	curatorAdvice     = "These runs use `InterProcessMutex` with up to ten retries. Like kazoo, Curator identifies its znode by a unique prefix."
 	twoHoldersText    = "now also holds the lock"
 	stuckText         = "waits forever"

@@ -75,7 +75,8 @@ var groups = []group{
 	{"generated", enoughFaults, 60, generatedCases},
 }
 
-// explained lists the differences that are no bug. docs/fidelity.md gives their causes.
+// explained lists the differences that are no bug. ZooKeeper does not define the order of children, so the
+// checker tries every order, and a counterexample may need one that the server does not give.
 var explained = []verdict.DifferenceKind{verdict.ChildOrder}
 
 // expectedRefusals lists the reasons for which a simulated ZooKeeper run may be refused.

@@ -9,6 +9,9 @@
 // The sweep fails on text that it does not recognize, and on a value in a message that no rule reads. A message without
 // a rule fails even if no run shows it, unless surface_test.go exempts it with a reason.
 //
+// It checks the facts behind the narration, but the wording of only a few phrases. In a lesson's own prose, it checks only
+// those phrases. It does not cover Redis or database locks that store no client's token.
+//
 // # Adding or changing a message
 //
 // A new kind of fact needs a rule. So does a new message in a headline, a preview, a summary or the queue pane, and its
