@@ -15,7 +15,7 @@ import (
 )
 
 // An operation is something that a task's step can match: a request that the server answered, a change that the server
-// made itself, the end of a session, or a fault. docs/shell.md describes the fields.
+// made itself, the end of a session, or a fault. docs/tasks.md describes the fields.
 type operation struct {
 	Op        string `expr:"op"`
 	Client    string `expr:"client"`

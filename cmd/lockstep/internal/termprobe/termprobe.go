@@ -1,4 +1,7 @@
 // Package termprobe finds out how the terminal displays text, as far as the terminal is willing to say.
+//
+// Bubble Tea asks for the background before Lockstep starts. A terminal that answers no query at all therefore delays every
+// command by five seconds, unless TERM names a multiplexer.
 package termprobe
 
 import (
