@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -252,7 +252,7 @@ func (f *Finding) ending() string {
 		reason := i18n.Reason(fmt.Sprint(f.failure.Err))
 		return msg.T("because.error", "at", at, "function", f.failure.Function, "who", f.client, "error", reason)
 	case f.symptom == fencedOut:
-		return recount.Of(f.Run.Trace).Last(fact.AccessRejected)
+		return recap.Of(f.Run.Trace).Last(fact.AccessRejected)
 	case f.What == UnexpectedError && f.failure.Err != nil && f.function == "": // outside the recipe, as during the hold
 		return msg.T("because.error.job", "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
 	case f.What == UnexpectedError && f.failure.Err != nil:
@@ -269,9 +269,9 @@ func (f *Finding) ending() string {
 		if d := f.deletion; d != (deletion{}) {
 			return messagesFor(f.Run.Plan).T("because.deleted", "time", d.at, "who", d.client, "name", d.name, "owner", d.owner)
 		}
-		return recount.Of(f.Run.Trace).Last(fact.Violation, fact.TooManyHolders)
+		return recap.Of(f.Run.Trace).Last(fact.Violation, fact.TooManyHolders)
 	case f.What == LostUpdate:
-		return recount.Of(f.Run.Trace).Last(fact.UpdateLost)
+		return recap.Of(f.Run.Trace).Last(fact.UpdateLost)
 	case f.What == TooManyRequests:
 		return msg.T("because.requests", "who", f.client)
 	case f.What == InvariantViolated:
@@ -288,7 +288,7 @@ func (f *Finding) ending() string {
 	case f.symptom == cannotFinish:
 		return msg.T("because.cannot-finish", "who", f.client, "function", f.function)
 	case f.What == Stuck:
-		return cmp.Or(recount.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
+		return cmp.Or(recap.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
 	}
 	return ""
 }

@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course/board"
 	"lockstep/lock"
 	"lockstep/trace"
@@ -48,7 +48,7 @@ func quote(r *lock.Recipe, number int) cause.Source {
 }
 
 // findCause returns the cause of the violation, given the asides of its run.
-func (f *Finding) findCause(asides []aside.Aside) cause.Cause {
+func (f *Finding) findCause(asides []recipelog.Aside) cause.Cause {
 	kind, hasCause := f.failureKind()
 	if !hasCause || f.hasWrongSettings() {
 		return cause.Cause{}

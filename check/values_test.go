@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course/board"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -54,7 +54,7 @@ func replaysWithValues(t *testing.T, name, text string) bool {
 	if event, differ := trace.Difference(rec.Trace, again.Trace); differ {
 		t.Errorf("%s: the replay differs at event %d", name, event)
 	}
-	if slices.ContainsFunc(rec.Trace.Asides, aside.Aside.IsValue) {
+	if slices.ContainsFunc(rec.Trace.Asides, recipelog.Aside.IsValue) {
 		t.Errorf("%s: the checker's own run has values", name)
 	}
 	if b := out.Mistake.Board(); b.Subject(b.Breaking) == nil {

@@ -8,17 +8,17 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/mistake"
 )
 
 // asideRecorder is an optional interface of an [Env]. AsideRecorder returns nil if the run keeps no asides.
 type asideRecorder interface {
-	AsideRecorder() func(aside.Aside)
+	AsideRecorder() func(recipelog.Aside)
 }
 
 // recordAt records an aside at the line that a thread is executing.
-func (l *Lock) recordAt(t *starlark.Thread, kind aside.Kind, d time.Duration) {
+func (l *Lock) recordAt(t *starlark.Thread, kind recipelog.Kind, d time.Duration) {
 	if l.record == nil {
 		return
 	}
@@ -27,17 +27,17 @@ func (l *Lock) recordAt(t *starlark.Thread, kind aside.Kind, d time.Duration) {
 	if isTask {
 		stack = append(starlark.CallStack{{Pos: origin}}, stack...)
 	}
-	a := aside.Aside{Kind: kind, Duration: d, InTask: isTask}
+	a := recipelog.Aside{Kind: kind, Duration: d, InTask: isTask}
 	if l.reporter != nil {
 		a.CallerLine = l.callerOfWrapper(t)
 	}
 	l.recordIn(stack, a)
 }
 
-func (l *Lock) recordIn(stack starlark.CallStack, a aside.Aside) { l.record(l.locate(stack, a)) }
+func (l *Lock) recordIn(stack starlark.CallStack, a recipelog.Aside) { l.record(l.locate(stack, a)) }
 
 // locate returns a with the lines of the main file that are on a call stack.
-func (l *Lock) locate(stack starlark.CallStack, a aside.Aside) aside.Aside {
+func (l *Lock) locate(stack starlark.CallStack, a recipelog.Aside) recipelog.Aside {
 	for _, frame := range stack {
 		if frame.Pos.Line > 0 && frame.Pos.Filename() == l.recipe.Sources[0].File {
 			a.Line = frame.Pos.Line
@@ -52,7 +52,7 @@ func (l *Lock) recordCall(name string, f starlark.Value) {
 	if l.record == nil {
 		return
 	}
-	l.recordIn(definitionOf(f), aside.Aside{Kind: aside.Call, Function: name, Text: l.vars.mode})
+	l.recordIn(definitionOf(f), recipelog.Aside{Kind: recipelog.Call, Function: name, Text: l.vars.mode})
 }
 
 func definitionOf(function starlark.Value) starlark.CallStack {
@@ -67,7 +67,7 @@ func (l *Lock) recordReturn(function string, err error) {
 	if l.record == nil {
 		return
 	}
-	a := aside.Aside{Kind: aside.Return, Function: function}
+	a := recipelog.Aside{Kind: recipelog.Return, Function: function}
 	if failure, ok := errors.AsType[operationError](err); ok {
 		a.Halts = asUnsupported(err) != nil
 		if failure.error != ErrGaveUp {

@@ -10,7 +10,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/database"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/zk"
 )
 
@@ -117,7 +117,7 @@ func (l *Lock) statementError(t *starlark.Thread, err error) error {
 		return operationError{ErrGaveUp}
 	}
 	if t == l.mainThread && database.TimedOut(err) {
-		l.noteTimePassed(aside.WaitTimeout)
+		l.noteTimePassed(recipelog.WaitTimeout)
 	}
 	isContention := err == database.ErrDuplicate || err == database.ErrLockNotAvailable
 	if names := errorNames(err); isContention && names != nil && !isCaught(t, err) {

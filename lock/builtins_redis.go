@@ -6,7 +6,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/protocol/rediscmd"
 	"lockstep/redis"
 )
@@ -40,7 +40,7 @@ func (s redisServer) submit(l *Lock, t *starlark.Thread, r redisRequest) (starla
 		return nil, err
 	}
 	if reply.Kind == redis.Nil && rediscmd.IsBlockingPop(r.args[0]) && t == l.mainThread {
-		l.noteTimePassed(aside.WaitTimeout)
+		l.noteTimePassed(recipelog.WaitTimeout)
 		if len(l.giveUp) > 0 { // a giveUp source may have fired during the pop
 			return l.wait(t, nil, starlark.MakeInt(0))
 		}

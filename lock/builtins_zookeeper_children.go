@@ -9,7 +9,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/zk"
 )
 
@@ -60,7 +60,7 @@ type childNames struct {
 func byNumber(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	names, err := sortBySequence(l, a)
 	if err == nil && l != nil && l.reporter != nil {
-		l.reporter.noteOrder(t, aside.SortedByKey, starlark.Elements(names))
+		l.reporter.noteOrder(t, recipelog.SortedByKey, starlark.Elements(names))
 	}
 	return names, err
 }

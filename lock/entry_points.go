@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/mistake"
 )
 
@@ -18,13 +18,13 @@ type entryPoint struct {
 }
 
 var entryPoints = func() (points []entryPoint) {
-	for _, name := range aside.EntryPoints {
+	for _, name := range recipelog.EntryPoints {
 		points = append(points, entryPoint{name: name, required: name == "acquire" || name == "release"})
 	}
 	return points
 }()
 
-func isEntryPoint(name string) bool { return slices.Contains(aside.EntryPoints, name) }
+func isEntryPoint(name string) bool { return slices.Contains(recipelog.EntryPoints, name) }
 
 // acceptsOneArgument reports whether a function can be called with one positional argument.
 func acceptsOneArgument(f *starlark.Function) bool {

@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 
 	"lockstep/database"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 )
 
@@ -27,12 +27,12 @@ type Probe interface {
 
 // timeProbe is an optional interface of a [Probe]. TimePassed is called with the argument of noteTimePassed.
 type timeProbe interface {
-	TimePassed(aside.Kind)
+	TimePassed(recipelog.Kind)
 }
 
 // noteTimePassed records that the running entry point, if any, has used some of its time. kind is PauseEnd, WaitTimeout
 // or DeadlinePassed. It is not called for a pause before the entry point's first request, which only delays its start.
-func (l *Lock) noteTimePassed(kind aside.Kind) {
+func (l *Lock) noteTimePassed(kind recipelog.Kind) {
 	if !l.inEntryPoint {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/lock/internal/observe"
 )
 
@@ -23,13 +23,13 @@ func (r *Recipe) WithValues() (*Recipe, error) {
 // a long loop costs no memory.
 type reporter struct {
 	lock    *Lock
-	record  func(aside.Aside)
-	pending []aside.Aside // in the order in which the lines last ran
-	fields  string        // the fields of "my" as they were last recorded
+	record  func(recipelog.Aside)
+	pending []recipelog.Aside // in the order in which the lines last ran
+	fields  string            // the fields of "my" as they were last recorded
 }
 
 // recordAfterValues records the pending values, and then a. A client records an aside whenever it blocks or returns.
-func (r *reporter) recordAfterValues(a aside.Aside) {
+func (r *reporter) recordAfterValues(a recipelog.Aside) {
 	for _, value := range r.pending {
 		r.record(value)
 	}
@@ -40,14 +40,14 @@ func (r *reporter) recordAfterValues(a aside.Aside) {
 	}
 	if text := strings.Join(fields, "\n"); text != r.fields {
 		r.fields = text
-		r.record(aside.Aside{Kind: aside.Fields, Text: text})
+		r.record(recipelog.Aside{Kind: recipelog.Fields, Text: text})
 	}
 	r.record(a)
 }
 
 // set replaces the pending value of a line. One with a remark stays, because a later round of a loop would hide it.
 func (r *reporter) set(line *observe.Line, value, remark string) {
-	next := aside.Aside{Kind: aside.Ran, Line: line.Number, Test: testOf(line), IsLoop: line.IsLoop, Text: value, Remark: remark}
+	next := recipelog.Aside{Kind: recipelog.Ran, Line: line.Number, Test: testOf(line), IsLoop: line.IsLoop, Text: value, Remark: remark}
 	if i := r.indexOf(next); i >= 0 && r.pending[i].Remark != "" {
 		next = r.pending[i]
 	}
@@ -55,15 +55,15 @@ func (r *reporter) set(line *observe.Line, value, remark string) {
 }
 
 // replace appends a to the pending asides, and removes an earlier one of the same kind and line.
-func (r *reporter) replace(a aside.Aside) {
+func (r *reporter) replace(a recipelog.Aside) {
 	if i := r.indexOf(a); i >= 0 {
 		r.pending = slices.Delete(r.pending, i, i+1)
 	}
 	r.pending = append(r.pending, a)
 }
 
-func (r *reporter) indexOf(a aside.Aside) int {
-	return slices.IndexFunc(r.pending, func(p aside.Aside) bool { return p.Kind == a.Kind && p.Line == a.Line })
+func (r *reporter) indexOf(a recipelog.Aside) int {
+	return slices.IndexFunc(r.pending, func(p recipelog.Aside) bool { return p.Kind == a.Kind && p.Line == a.Line })
 }
 
 // A shownOperand is an operand of a running line. Its text is taken at once, because the rest of the line may change it.

@@ -7,30 +7,30 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/lock/internal/observe"
 )
 
 // This file records how a recipe reaches its decisions: which lines test, sort and store. Its requests do not show that,
 // and package internal/analysis/cause needs it to name a faulty line.
 
-func testOf(line *observe.Line) aside.Test {
+func testOf(line *observe.Line) recipelog.Test {
 	switch {
 	case line.Ranks:
-		return aside.Ranking
+		return recipelog.Ranking
 	case line.Compares:
-		return aside.Comparison
+		return recipelog.Comparison
 	case line.Role == observe.Test:
-		return aside.Condition
+		return recipelog.Condition
 	}
-	return aside.NoTest
+	return recipelog.NoTest
 }
 
 // noteStored records the value that a line has given to a field of "my", if it sets one.
 func (r *reporter) noteStored(line *observe.Line, v starlark.Value) {
 	if line.Field != "" {
 		text, _ := starlark.AsString(v)
-		r.replace(aside.Aside{Kind: aside.Stored, Line: line.Number, Function: line.Field, Text: text, Remark: show(v)})
+		r.replace(recipelog.Aside{Kind: recipelog.Stored, Line: line.Number, Function: line.Field, Text: text, Remark: show(v)})
 	}
 }
 
@@ -42,9 +42,9 @@ func reportingOrder(b *starlark.Builtin) *starlark.Builtin {
 		if err != nil || l == nil || l.reporter == nil || len(args) != 1 || hasKeyword(kwargs, "reverse") {
 			return result, err
 		}
-		kind := aside.SortedByName
+		kind := recipelog.SortedByName
 		if hasKeyword(kwargs, "key") {
-			kind = aside.SortedByKey
+			kind = recipelog.SortedByKey
 		}
 		if b.Name() == "sorted" {
 			l.reporter.noteOrder(t, kind, result.(*starlark.List).Elements())
@@ -72,11 +72,11 @@ func startingWith(first starlark.Value, all starlark.Iterable) iter.Seq[starlark
 const maxOrderedNames = 64
 
 // noteOrder records the order of some names. An item may also be a pair of a key and a name.
-func (r *reporter) noteOrder(t *starlark.Thread, kind aside.Kind, items iter.Seq[starlark.Value]) {
+func (r *reporter) noteOrder(t *starlark.Thread, kind recipelog.Kind, items iter.Seq[starlark.Value]) {
 	var names []string
 	for item := range items {
 		if pair, ok := item.(starlark.Tuple); ok && len(pair) == 2 {
-			item, kind = pair[1], aside.SortedByKey
+			item, kind = pair[1], recipelog.SortedByKey
 		}
 		name, isString := starlark.AsString(item)
 		if !isString || len(names) == maxOrderedNames {
@@ -84,7 +84,7 @@ func (r *reporter) noteOrder(t *starlark.Thread, kind aside.Kind, items iter.Seq
 		}
 		names = append(names, name)
 	}
-	r.replace(r.lock.locate(t.CallStack(), aside.Aside{Kind: kind, Text: strings.Join(names, "\n")}))
+	r.replace(r.lock.locate(t.CallStack(), recipelog.Aside{Kind: kind, Text: strings.Join(names, "\n")}))
 }
 
 // callerOfWrapper returns the line of the main file that has passed a built-in to the running function, such as a helper

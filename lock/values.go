@@ -7,7 +7,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/redis"
 	"lockstep/zk"
 )
@@ -158,8 +158,8 @@ func (d *deadline) passed() bool {
 	l := d.lock
 	passed := l.env.Passed(d.since, d.duration)
 	if passed {
-		l.noteTimePassed(aside.DeadlinePassed)
-		l.recordAt(l.mainThread, aside.DeadlinePassed, d.duration)
+		l.noteTimePassed(recipelog.DeadlinePassed)
+		l.recordAt(l.mainThread, recipelog.DeadlinePassed, d.duration)
 	}
 	return passed
 }

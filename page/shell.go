@@ -8,7 +8,7 @@ import (
 	"html"
 	"io"
 
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/text/keys"
@@ -80,11 +80,11 @@ func shellPage(task *scenarios.ShellTask, link string) activityPage {
 
 // limitsHTML returns a closed section that says which faults break the lock that a task builds, or "".
 func limitsHTML(task *scenarios.ShellTask) string {
-	l := limits.OfTask(task)
+	l := locklimits.OfTask(task)
 	if l == nil {
 		return ""
 	}
-	section := `<details id="limits"><summary>` + html.EscapeString(limits.Title()) + "</summary>"
+	section := `<details id="limits"><summary>` + html.EscapeString(locklimits.Title()) + "</summary>"
 	for _, text := range l.Paragraphs() {
 		section += "<p>" + html.EscapeString(text) + "</p>"
 	}

@@ -16,7 +16,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/trace/fault"
@@ -346,7 +346,7 @@ func parseMove(text string) (Move, error) {
 	action, m.Settles = strings.CutPrefix(action, settleKeyword+" ")
 	action, m.Lasting = strings.CutPrefix(action, injectKeyword+" ")
 	m.Lasting = m.Lasting || m.Settles
-	if act.Is(action) {
+	if usermove.Is(action) {
 		return m, fmt.Errorf("the move %s is not a fault, so it needs the word \"do\", as in %s", quote(action), escape(formatMove(Move{At: at, Act: action})))
 	}
 	f, err := readMoveFault(action, []string{driveKeyword, injectKeyword, settleKeyword, "take"})
@@ -356,11 +356,11 @@ func parseMove(text string) (Move, error) {
 
 // parseDrivingMove parses the fault or act of a move with Drives set.
 func parseDrivingMove(at int, text string) (Move, error) {
-	if act.Is(text) {
-		_, err := act.Parse(text)
+	if usermove.Is(text) {
+		_, err := usermove.Parse(text)
 		return Move{At: at, Act: text, Drives: true}, err
 	}
-	f, err := readMoveFault(text, act.Keywords())
+	f, err := readMoveFault(text, usermove.Keywords())
 	return Move{At: at, Fault: &f, Drives: true}, err
 }
 

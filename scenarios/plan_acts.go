@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/protocol/rediscmd"
 	"lockstep/lock"
 )
@@ -23,15 +23,15 @@ func (p *Plan) withActs(moves []Move) *Plan {
 	extended.Jobs = maps.Clone(p.Jobs)
 	var added []string
 	for _, m := range moves {
-		switch a, err := act.Parse(m.Act); {
+		switch a, err := usermove.Parse(m.Act); {
 		case err != nil:
-		case a.Kind == act.GiveUp:
+		case a.Kind == usermove.GiveUp:
 			extended.givesUp = p.givesUp || p.canInterruptWaits()
-		case a.Kind == act.Delete && p.service().Tree:
+		case a.Kind == usermove.Delete && p.service().Tree:
 			name := p.operatorName(added)
 			added = append(added, name)
 			extended.Jobs[name] = []Task{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
-		case a.Kind == act.Start && a.Client == p.newClientName(added):
+		case a.Kind == usermove.Start && a.Client == p.newClientName(added):
 			added = append(added, a.Client)
 			model, _ := p.newClientModel()
 			if job := withoutInitialWaits(p.Job(model)); p.Jobs[model] != nil || len(job) < len(p.Job(model)) {

@@ -7,7 +7,7 @@ import (
 	"lockstep/scenarios/internal/yamltree"
 )
 
-// A move that no event shows, such as a wait, is reported by a line of narration; see act.Act.Report. A saved scenario has
+// A move that no event shows, such as a wait, is reported by a line of narration; see usermove.Act.Report. A saved scenario has
 // that line as a "say" step with "report: true". Unlike other narration, it does not open the run, so the events before it
 // keep their steps.
 

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/scenarios/internal/choices"
 )
 
@@ -65,6 +65,6 @@ func actOptions(at int, acts []choices.Act) (all []Option) {
 
 // subject returns the client that an act is about, or "".
 func (m Move) subject() string {
-	a, _ := act.Parse(m.Act)
+	a, _ := usermove.Parse(m.Act)
 	return a.Client
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/annotation/timerlabel"
 	"lockstep/lock"
 	"lockstep/mistake"
@@ -49,7 +49,7 @@ func (r *Recording) ending() findings.Ending {
 		ending.RecipeError = recipeError.Message()
 	}
 	for _, a := range r.Trace.Asides { // a trace file has none, and stores these errors in its ending
-		if a.Kind == aside.Return && a.Function == "background" && a.Text != "" {
+		if a.Kind == recipelog.Return && a.Function == "background" && a.Text != "" {
 			ending.TaskErrors = append(ending.TaskErrors, findings.TaskError{Event: a.Before - 1, Client: trace.Node(a.Node), Text: a.Text})
 		}
 	}

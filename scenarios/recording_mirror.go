@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -22,7 +22,7 @@ type follower interface {
 	Proceed() bool
 	// Conclude is called after the last step. It returns the real trace, and its verdict, which may leave the outcomes to the judge.
 	// Its argument is always nil, and remains because the signature of [Recording.Confirm] is released.
-	Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error)
+	Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error)
 }
 
 // Confirm repeats a simulated run with the replies of a real ZooKeeper, and returns the real run, whose result has a verdict. It
@@ -55,7 +55,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	}
 	confirmed.Result.Backend, confirmed.Result.Verdict = realBackendName, v
 	if v.Outcomes == nil {
-		v.Outcomes = verdict.OutcomesOf(t, confirmed.Findings(), r.Plan.UsesLock())
+		v.Outcomes = realverdict.OutcomesOf(t, confirmed.Findings(), r.Plan.UsesLock())
 	}
 	confirmed.Beats, confirmed.retries = steps.Beats(t, confirmed.drivingEvents()...)
 	return confirmed, err

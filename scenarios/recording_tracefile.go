@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/verdict"
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/text/termtext"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
@@ -38,28 +38,28 @@ func NewRecording(p *Plan, r *Result, t *trace.Trace) *Recording {
 
 // savedRun is the metadata of a trace file.
 type savedRun struct {
-	Scenario     savedSource        `json:"scenario,omitzero"` // absent for a capture of real clients
-	Title        string             `json:"title,omitempty"`   // of a capture, as is the goal
-	Goal         string             `json:"goal,omitempty"`
-	Params       map[string]string  `json:"params"`
-	Recipe       string             `json:"recipe,omitempty"`  // hash of the recipe files that are not embedded; see recipeDigest
-	Legacy       bool               `json:"legacy,omitempty"`  // whether the trace came from a file of version 1 or 2
-	Dialect      lock.Dialect       `json:"dialect,omitempty"` // SQL dialect for recipes that declare none
-	Shell        bool               `json:"shell,omitempty"`   // whether the run is a shell session, which has no scenario
-	Backend      string             `json:"backend"`
-	Seed         uint64             `json:"seed"`
-	Tick         string             `json:"tick"`
-	Timeout      string             `json:"timeout"`
-	Existing     *savedServers      `json:"existing,omitempty"` // present if Tick and Timeout are those of existing servers
-	Moves        []savedMove        `json:"moves,omitempty"`
-	Stopped      string             `json:"stopped,omitempty"`
-	Skipped      []savedSkippedStep `json:"left_out,omitempty"`
-	Questions    []savedQuestion    `json:"questions,omitempty"`
-	Withdrawn    []int              `json:"withdrawn,omitempty"` // narration that is not shown; see trace.Trace.Withdraw
-	Expectations []savedExpectation `json:"expectations,omitempty"`
-	Parts        []Part             `json:"parts,omitempty"`
-	Verdict      *verdict.Verdict   `json:"verdict,omitempty"`
-	Ending       *findings.Ending   `json:"ending,omitempty"` // absent in the files of earlier releases
+	Scenario     savedSource          `json:"scenario,omitzero"` // absent for a capture of real clients
+	Title        string               `json:"title,omitempty"`   // of a capture, as is the goal
+	Goal         string               `json:"goal,omitempty"`
+	Params       map[string]string    `json:"params"`
+	Recipe       string               `json:"recipe,omitempty"`  // hash of the recipe files that are not embedded; see recipeDigest
+	Legacy       bool                 `json:"legacy,omitempty"`  // whether the trace came from a file of version 1 or 2
+	Dialect      lock.Dialect         `json:"dialect,omitempty"` // SQL dialect for recipes that declare none
+	Shell        bool                 `json:"shell,omitempty"`   // whether the run is a shell session, which has no scenario
+	Backend      string               `json:"backend"`
+	Seed         uint64               `json:"seed"`
+	Tick         string               `json:"tick"`
+	Timeout      string               `json:"timeout"`
+	Existing     *savedServers        `json:"existing,omitempty"` // present if Tick and Timeout are those of existing servers
+	Moves        []savedMove          `json:"moves,omitempty"`
+	Stopped      string               `json:"stopped,omitempty"`
+	Skipped      []savedSkippedStep   `json:"left_out,omitempty"`
+	Questions    []savedQuestion      `json:"questions,omitempty"`
+	Withdrawn    []int                `json:"withdrawn,omitempty"` // narration that is not shown; see trace.Trace.Withdraw
+	Expectations []savedExpectation   `json:"expectations,omitempty"`
+	Parts        []Part               `json:"parts,omitempty"`
+	Verdict      *realverdict.Verdict `json:"verdict,omitempty"`
+	Ending       *findings.Ending     `json:"ending,omitempty"` // absent in the files of earlier releases
 }
 
 type savedServers struct {
@@ -368,7 +368,7 @@ func (m savedMove) toMove(t *trace.Trace) (Move, error) {
 	case m.Command != "":
 		return Move{At: m.At, Command: m.Command}, nil
 	case m.Act != "":
-		_, err := act.Parse(m.Act)
+		_, err := usermove.Parse(m.Act)
 		return Move{At: m.At, Act: m.Act, Drives: true}, err
 	case m.Take != nil && m.Fault == nil:
 		move.Pick = &Pick{currentName(t, m.Take.At), currentName(t, m.Take.From)}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/trace"
 )
 
@@ -74,7 +74,7 @@ func (r *runner) dropScript() {
 
 // performAct performs the part of an act that takes no time, and returns the steps for the rest.
 func (r *runner) performAct(text string) ([]Step, error) {
-	a, err := act.Parse(text)
+	a, err := usermove.Parse(text)
 	if err != nil {
 		return nil, err
 	}
@@ -84,13 +84,13 @@ func (r *runner) performAct(text string) ([]Step, error) {
 	report := Step{Kind: Say, Text: a.Report(), reportsAct: true}
 	events := r.backend.Trace().Len()
 	switch a.Kind {
-	case act.Wait:
+	case usermove.Wait:
 		return []Step{{Kind: Wait, For: a.For}, report}, nil
-	case act.Start:
+	case usermove.Start:
 		return nil, r.startClient(a.Client)
-	case act.Delete:
+	case usermove.Delete:
 		return nil, r.startClient(r.nextOperator())
-	case act.GiveUp:
+	case usermove.GiveUp:
 		err = r.giveUp(a.Client)
 	default:
 		err = r.order(a.Client)
@@ -102,31 +102,31 @@ func (r *runner) performAct(text string) ([]Step, error) {
 }
 
 // checkAct returns an error if an act is not possible now.
-func (r *runner) checkAct(a act.Act) error {
+func (r *runner) checkAct(a usermove.Act) error {
 	t := r.backend.Trace()
 	if n, exists := t.NodeNamed(a.Client); a.Client != "" && (!exists || t.Nodes[n].Role != trace.Process) {
 		return fmt.Errorf("unknown client %s", quote(a.Client))
 	}
 	switch a.Kind {
-	case act.Release, act.GoOn:
-		if a.Kind == act.Release && !r.proc(a.Client).IsHolder() {
+	case usermove.Release, usermove.GoOn:
+		if a.Kind == usermove.Release && !r.proc(a.Client).IsHolder() {
 			return fmt.Errorf("%s does not hold the lock", a.Client)
 		}
 		if !r.simulation.awaitsOrder(a.Client) {
 			return fmt.Errorf("%s is not ready to continue its job", a.Client)
 		}
-	case act.GiveUp:
+	case usermove.GiveUp:
 		if !r.simulation.canGiveUp(a.Client) {
 			return fmt.Errorf("%s is not in a wait for the lock that it can give up", a.Client)
 		}
-	case act.Start:
+	case usermove.Start:
 		if r.hasStarted(a.Client) {
 			return fmt.Errorf("%s has already started", a.Client)
 		}
 		if !slices.Contains(r.notStarted, a.Client) && a.Client != r.nextNewClient() {
 			return fmt.Errorf("unknown client %s", quote(a.Client))
 		}
-	case act.Delete:
+	case usermove.Delete:
 		if t.Kept() && !r.znodeExists(a.Znode) { // a run that keeps no events has no tree, and only replays accepted moves
 			return errors.New("there is no such znode")
 		}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/recount"
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/analysis/recap"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -134,7 +134,7 @@ func TestSummaryNamesOperatorsDeletion(t *testing.T) {
 	for _, servers := range []string{"1", "3"} {
 		r := recordLesson(t, "queue", map[string]string{"servers": servers})
 		r = driveFrom(t, r, eventAfter(t, r, trace.AcquiredMark), "wait 1s", "delete /lock/lock-0000000000")
-		if text := recount.Of(r.Trace).String(); !strings.Contains(text, "admin deleted c1's znode lock-0.") {
+		if text := recap.Of(r.Trace).String(); !strings.Contains(text, "admin deleted c1's znode lock-0.") {
 			t.Errorf("%s servers: got %q", servers, text)
 		}
 	}
@@ -235,7 +235,7 @@ func TestGivingUpIsOfferedOnlyIfPossible(t *testing.T) {
 	const script = "processes: 2\nscript:\n  - repeat: 2\n    do: [{start: next}, {until: settled}]\n"
 	for lock, want := range map[string]bool{"lock: queue\n": true, blockingPopLock: false} {
 		r := recordBody(t, lock+script)
-		givesUp := func(o Option) bool { a, _ := act.Parse(o.Move.Act); return a.Kind == act.GiveUp }
+		givesUp := func(o Option) bool { a, _ := usermove.Parse(o.Move.Act); return a.Kind == usermove.GiveUp }
 		if got := slices.ContainsFunc(mustOptions(t, r, restingAt(r)).Acts, givesUp); got != want || len(r.Result.Waiting) != 1 {
 			t.Errorf("offered: %v, with the waiters %v and\n%s", got, r.Result.Waiting, lock)
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -49,7 +49,7 @@ type Result struct {
 	// Saw is the observation that the lesson's card makes about this run.
 	Saw string `json:"saw,omitempty"`
 	// Verdict is set if a real ZooKeeper has followed a simulated run to give this result.
-	Verdict *verdict.Verdict `json:"verdict,omitempty"`
+	Verdict *realverdict.Verdict `json:"verdict,omitempty"`
 
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 )
 
@@ -215,7 +215,7 @@ func (p *Proc) connForRequest(id int64) *rpcConn {
 func (p *Proc) timeOutRequest(id int64) {
 	if c := p.connForRequest(id); c != nil {
 		if p.keepsAsides() {
-			p.recordAside(aside.Aside{Kind: aside.RequestTimeout})
+			p.recordAside(recipelog.Aside{Kind: recipelog.RequestTimeout})
 		}
 		conn := c.conn
 		p.failConn(c, id)

@@ -18,7 +18,7 @@
 // totals can discard its events.
 //
 // A recipe's timers, calls and errors are not events. A small simulated run records them as asides (package
-// internal/annotation/aside), which the board reads.
+// internal/annotation/recipelog), which the board reads.
 //
 // # Related packages
 //

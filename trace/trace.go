@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 )
 
 // groupSize is the number of events in an encoded group. A group is always decoded as a whole.
@@ -22,7 +22,7 @@ type Trace struct {
 	// SQLite is set if the trace was read from a file that predates the model of PostgreSQL, when all SQL ran on SQLite.
 	SQLite bool
 	// Asides holds what the recipes of a small simulated run did between the events. Trace files do not store it.
-	Asides []aside.Aside
+	Asides []recipelog.Aside
 
 	names              map[string]Node // copied on write once it is shared with a clone
 	namesShared        bool            // whether names is shared with a clone

@@ -12,7 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/check"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
@@ -29,7 +29,7 @@ import (
 
 // fakeServers stands in for a real ZooKeeper. It repeats a run in the simulator, and gives it a fixed verdict.
 type fakeServers struct {
-	verdict *verdict.Verdict
+	verdict *realverdict.Verdict
 	err     error
 	hold    func(ctx context.Context, report func(string)) // runs first; may be nil
 	asked   []*scenarios.Recording
@@ -37,14 +37,14 @@ type fakeServers struct {
 }
 
 func agreeing() *fakeServers {
-	return &fakeServers{verdict: &verdict.Verdict{Server: "ZooKeeper 3.0.0", Replies: 7, Expiries: 1,
-		Outcomes: []verdict.Outcome{{Kind: verdict.Overlap, Clients: []string{"c1", "c3"}}}}}
+	return &fakeServers{verdict: &realverdict.Verdict{Server: "ZooKeeper 3.0.0", Replies: 7, Expiries: 1,
+		Outcomes: []realverdict.Outcome{{Kind: realverdict.Overlap, Clients: []string{"c1", "c3"}}}}}
 }
 
 func differing() *fakeServers {
-	return &fakeServers{verdict: &verdict.Verdict{Server: "ZooKeeper 3.0.0", Replies: 2,
-		Outcomes:   []verdict.Outcome{{Kind: verdict.Acquired}},
-		Difference: &verdict.Difference{Kind: verdict.Reply, Event: 12, Client: "c2", Subject: "create /lock", Real: "NodeExists", Simulated: "OK"}}}
+	return &fakeServers{verdict: &realverdict.Verdict{Server: "ZooKeeper 3.0.0", Replies: 2,
+		Outcomes:   []realverdict.Outcome{{Kind: realverdict.Acquired}},
+		Difference: &realverdict.Difference{Kind: realverdict.Reply, Event: 12, Client: "c2", Subject: "create /lock", Real: "NodeExists", Simulated: "OK"}}}
 }
 
 func unavailable() *fakeServers {
@@ -69,7 +69,7 @@ func (f *fakeServers) Proceed() bool {
 	return f.verdict.Agrees() || f.world.Trace().Len() < f.verdict.Difference.Event
 }
 
-func (f *fakeServers) Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error) {
+func (f *fakeServers) Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error) {
 	return f.world.Trace(), f.verdict, nil
 }
 
@@ -215,9 +215,9 @@ func TestConfirmFromEveryScreen(t *testing.T) {
 
 func TestLongVerdictFitsSmallWindows(t *testing.T) {
 	stuck := agreeing()
-	stuck.verdict.Outcomes = []verdict.Outcome{{Kind: verdict.Stuck, Clients: []string{"c2", "c3"}, Watches: []verdict.Watch{
-		{Client: "c2", Kind: verdict.Persistent, Path: "/locks/account/lock-0000000000"},
-		{Client: "c3", Kind: verdict.Ephemeral, Path: "/locks/account/lock-0000000001", Owner: "c2"}}}}
+	stuck.verdict.Outcomes = []realverdict.Outcome{{Kind: realverdict.Stuck, Clients: []string{"c2", "c3"}, Watches: []realverdict.Watch{
+		{Client: "c2", Kind: realverdict.Persistent, Path: "/locks/account/lock-0000000000"},
+		{Client: "c3", Kind: realverdict.Ephemeral, Path: "/locks/account/lock-0000000001", Owner: "c2"}}}}
 	for _, language := range i18n.Languages() {
 		defer i18n.Use(language)()
 		for _, servers := range []*fakeServers{stuck, differing()} {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -24,7 +24,7 @@ func explanationLines(rec *scenarios.Recording, result []string) []string {
 	p, r, t := rec.Plan, rec.Result, rec.Trace
 	var lines []string
 	if t.Kept() && !hasLesson(p, r) {
-		lines = slices.Concat(recount.Of(t).Sentences(), successorLines(t))
+		lines = slices.Concat(recap.Of(t).Sentences(), successorLines(t))
 	} else {
 		lines = slices.Concat(crashLines(p, r), successorLines(t), rejectionLines(r))
 	}

@@ -1,9 +1,9 @@
 package main
 
-import "lockstep/internal/analysis/verdict"
+import "lockstep/internal/analysis/realverdict"
 
 // verdictLines returns the sentences of a verdict, with the first one in color.
-func verdictLines(v *verdict.Verdict) []string {
+func verdictLines(v *realverdict.Verdict) []string {
 	paintHeadline := newPainter().bad
 	if v.Agrees() {
 		paintHeadline = newPainter().good

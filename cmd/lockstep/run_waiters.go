@@ -2,7 +2,7 @@ package main
 
 import (
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -11,10 +11,10 @@ import (
 // waitLine states a finding about clients that still wait when a run ends.
 func waitLine(rec *scenarios.Recording, f findings.Finding) string {
 	isSuspect := f.Status == findings.Violation || f.Obstacle.Cause.IsUnusual()
-	if !recount.IsDeadlock(f) && !hasLesson(rec.Plan, rec.Result) { // the explanation describes what blocks the waiter
+	if !recap.IsDeadlock(f) && !hasLesson(rec.Plan, rec.Result) { // the explanation describes what blocks the waiter
 		f.Obstacle = status.Obstacle{}
 	}
-	line := recount.Finding(rec.Trace, f)
+	line := recap.Finding(rec.Trace, f)
 	if isSuspect {
 		return newPainter().bad(line)
 	}

@@ -47,7 +47,7 @@
 //   - The picture's legend: internal/presentation/scene/svg, tui/internal/topology (svg.txt, topology.txt)
 //   - Side panes, and the labels of messages: tui/pane (pane.txt)
 //   - A move's preview: scenarios/internal/preview (branch.txt)
-//   - A run's summary: internal/analysis/recount, tui/told (summary.txt)
+//   - A run's summary: internal/analysis/recap, tui/told (summary.txt)
 //   - The result and counts that "lockstep run" prints: cmd/lockstep (run.txt)
 //   - The step shown above the summary: internal/presentation/keystep (keystep.txt)
 //   - Why a timeout differs or a question is omitted: internal/presentation/caveat (caveat.txt)

@@ -59,9 +59,9 @@ moves: ## a lesson, the runner or the grouping of steps
 	  -sweep.chains=$(CHAINS) -sweep.seed=$(FIRST)
 
 # limits runs every lock that is presented as working under every fault, and compares the results with
-# internal/course/limits/limits.yaml. make test checks a part.
+# internal/course/locklimits/limits.yaml. make test checks a part.
 limits: ## a lock, a lesson or the checker
-	go test ./internal/course/limits -run '^TestDeclaredLimits$$' -count=1 -v -timeout 2h -limits.all
+	go test ./internal/course/locklimits -run '^TestDeclaredLimits$$' -count=1 -v -timeout 2h -limits.all
 
 # speed compares the simulator's CPU time with that of the commit BASELINE, whose locks are compiled Go. For herd with 1,000
 # clients, the median ratio must be at most 1.4. It needs Linux and the Git history.

@@ -13,7 +13,7 @@ import (
 
 	"lockstep/internal/analysis/idle"
 	"lockstep/internal/course"
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/parts"
@@ -199,8 +199,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if plan.Scenario.Lesson() == course.Finale {
 		r.Finale = &finale{Lesson: course.FinaleExercise().Name, Title: course.FinaleExercise().Title()}
 	}
-	if l := limits.OfRun(rec); l != nil {
-		r.Limits = append([]string{limits.Title()}, l.Paragraphs()...)
+	if l := locklimits.OfRun(rec); l != nil {
+		r.Limits = append([]string{locklimits.Title()}, l.Paragraphs()...)
 	}
 	r.Edited = rec.Edited()
 	r.Confirm = confirm.For(rec)

@@ -5,7 +5,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/page/facts"
 )
@@ -86,7 +86,7 @@ func (r *run) solution(code string) (any, error) {
 	}
 	legend, diff := summary.SolutionDiff(code)
 	resp := solutionResponse{Legend: legend, Diff: facts.Parts(diff)}
-	if l := limits.OfRecipe(r.Plan.Mend.Solution); l != nil {
+	if l := locklimits.OfRecipe(r.Plan.Mend.Solution); l != nil {
 		resp.Limits = l.Paragraphs()
 	}
 	return resp, nil

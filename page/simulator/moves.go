@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
@@ -66,7 +66,7 @@ func (r *run) eventsAt(step int) int {
 // preview describes the branch that starts with a move at the given step. The move is an act, or a fault in script syntax.
 func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
 	move := scenarios.Move{At: r.eventsAt(step), Act: text, Drives: true}
-	if !act.Is(text) {
+	if !usermove.Is(text) {
 		f, err := fault.Read(text)
 		if err != nil {
 			return nil, err
@@ -95,12 +95,12 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := optionsResponse{Params: r.params(), GeneralKeys: act.GeneralKeys()}
+	all := optionsResponse{Params: r.params(), GeneralKeys: usermove.GeneralKeys()}
 	for _, o := range options.Acts {
 		all.Acts = append(all.Acts, r.newOption(o, linkTo))
 	}
 	if r.Driven() {
-		finish := option{Text: act.Messages.T("finish"), Description: act.Messages.T("about.finish"), Key: act.FinishKey}
+		finish := option{Text: usermove.Messages.T("finish"), Description: usermove.Messages.T("about.finish"), Key: usermove.FinishKey}
 		all.Acts = slices.Insert(all.Acts, playback.FinishIndex(options.Acts), finish)
 	}
 	picks := scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}
@@ -143,7 +143,7 @@ func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) 
 			Link: linkTo(playback.Fault(r.Recording, o.Move.At, *f)), Fault: f.String()}
 	}
 	item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move), Fault: o.Move.Act}
-	if a, err := act.Parse(o.Move.Act); err == nil { // otherwise it changes the order of events
+	if a, err := usermove.Parse(o.Move.Act); err == nil { // otherwise it changes the order of events
 		item.Key = a.Kind.Key()
 	}
 	return item

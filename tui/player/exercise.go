@@ -7,7 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/keys"
 	"lockstep/internal/text/textfile"
@@ -187,7 +187,7 @@ func (m *Model) showSolution(code string) {
 				lines = append(lines, m.look.Paint(line.Role, row))
 			}
 		}
-		if l := limits.OfRecipe(m.Recording().Plan.Mend.Solution); l != nil {
+		if l := locklimits.OfRecipe(m.Recording().Plan.Mend.Solution); l != nil {
 			lines = slices.Concat(lines, []string{"", m.look.Paint(look.Title, m.format("title.limits.solution"))}, m.limitLines(l, w))
 		}
 		return lines

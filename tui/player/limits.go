@@ -3,24 +3,24 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/look"
 )
 
 // openLimits shows which faults break the run's lock.
 func openLimits(m *Model) tea.Cmd {
-	l := limits.OfRun(m.Recording())
+	l := locklimits.OfRun(m.Recording())
 	if l == nil {
 		m.notice = m.format("notice.limits.none")
 		return nil
 	}
 	m.pause()
-	m.overlay = &pager{title: limits.Title, maxWidth: 88, closeKey: keys.Player.Key(keys.Limits), text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
+	m.overlay = &pager{title: locklimits.Title, maxWidth: 88, closeKey: keys.Player.Key(keys.Limits), text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
 	return nil
 }
 
-func (m *Model) limitLines(l *limits.Lock, w int) (lines []string) {
+func (m *Model) limitLines(l *locklimits.Lock, w int) (lines []string) {
 	for i, text := range l.Paragraphs() {
 		if i > 0 {
 			lines = append(lines, "")

@@ -7,7 +7,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
@@ -68,10 +68,10 @@ func (e *End) outcome() (text string, failed bool) {
 // violationSentence describes a finding. Except for a deadlock, it omits what blocks a waiter, because the summary of the
 // run that follows explains that.
 func (e *End) violationSentence(f findings.Finding) string {
-	if !recount.IsDeadlock(f) {
+	if !recap.IsDeadlock(f) {
 		f.Obstacle = status.Obstacle{}
 	}
-	return recount.Finding(e.Trace, f)
+	return recap.Finding(e.Trace, f)
 }
 
 // overlapSentence says that the lock had too many holders, or returns "" if it had not.
@@ -80,7 +80,7 @@ func (e *End) overlapSentence() string {
 	case !overlaps:
 		return ""
 	case f.Resource != "":
-		return recount.Finding(e.Trace, f)
+		return recap.Finding(e.Trace, f)
 	}
 	return e.format("outcome.broken", "n", strconv.Itoa(e.largestOverlap()))
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -135,13 +135,13 @@ func (t *Tracker) Passed(since lock.Mark, d time.Duration) bool {
 }
 
 // TimePassed is called by the lock when the running entry point has used time.
-func (t *Tracker) TimePassed(kind aside.Kind) {
-	if kind == aside.PauseEnd {
+func (t *Tracker) TimePassed(kind recipelog.Kind) {
+	if kind == recipelog.PauseEnd {
 		t.Time = max(t.Time, Paused)
 	} else {
 		t.Time = ReachedTimeout
 	}
-	if e, ok := t.Process.(env); ok && kind == aside.WaitTimeout {
+	if e, ok := t.Process.(env); ok && kind == recipelog.WaitTimeout {
 		e.noticed = append(e.noticed, timerID{wait: e.current.pos})
 	}
 }

@@ -13,7 +13,7 @@
 // Violations, faults, acquisitions, releases and expiries are [Essential]: they may be told briefly, but are never
 // dropped. A fact that is kept keeps its cause, such as a timer or a retry.
 //
-// Package internal/analysis/recount summarizes a whole run. It mentions a wait only if a fault or a bug prolonged it, or if
+// Package internal/analysis/recap summarizes a whole run. It mentions a wait only if a fault or a bug prolonged it, or if
 // the client gave up.
 //
 // # Adding a sentence

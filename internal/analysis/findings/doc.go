@@ -28,5 +28,5 @@
 // # Adding a rule
 //
 // Add its [Kind], and its function to [Of]. Word it in the message area "findings", give it an outcome in package
-// internal/analysis/verdict, and list it in docs/scenarios.md. The tests require a scenario that leads with each kind.
+// internal/analysis/realverdict, and list it in docs/scenarios.md. The tests require a scenario that leads with each kind.
 package findings

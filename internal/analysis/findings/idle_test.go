@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/annotation/timerlabel"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/repotest/tier"
@@ -30,7 +30,7 @@ var errProbed = errors.New("the probe has no verdict")
 
 func (p *stuckProbe) Attach(w *sim.World) { p.world = w }
 
-func (p *stuckProbe) Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error) {
+func (p *stuckProbe) Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error) {
 	return nil, nil, errProbed
 }
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
@@ -19,7 +19,7 @@ import (
 type trial struct {
 	recipe *lock.Recipe
 	writes bool
-	name   string // of the case, as in internal/course/limits/limits.yaml
+	name   string // of the case, as in internal/course/locklimits/limits.yaml
 }
 
 // faultSteps gives the steps that inject the fault of each case into a client.
@@ -38,7 +38,7 @@ var faultSteps = map[string][]string{
 func provedTrials() (all []trial) {
 	for _, name := range lock.Names() {
 		recipe, _ := lock.Find(name)
-		results := limits.OfRecipe(recipe)
+		results := locklimits.OfRecipe(recipe)
 		if results == nil {
 			continue
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/scenarios"
 )
 
@@ -212,7 +212,7 @@ func TestRules(t *testing.T) {
 				t.Fatal(rec.Stopped)
 			}
 			if len(report.Findings) > 0 {
-				if got := recount.Finding(rec.Trace, report.Findings[0]); !strings.Contains(got, test.sentence) {
+				if got := recap.Finding(rec.Trace, report.Findings[0]); !strings.Contains(got, test.sentence) {
 					t.Errorf("got %q, want it to contain %q", got, test.sentence)
 				}
 			}

@@ -4,7 +4,7 @@ package idle
 import (
 	"slices"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -20,12 +20,12 @@ func Text(t *trace.Trace) string {
 	if slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool { return claim.Leased }) {
 		key = "idle.lease" // the run stops before that lease could expire
 	}
-	text := act.Messages.T(key)
+	text := usermove.Messages.T(key)
 	if loser := arrivalThatLostRace(t); loser != trace.NoNode {
-		text = act.Messages.T("new-client.lost-race", "who", t.Name(loser))
+		text = usermove.Messages.T("new-client.lost-race", "who", t.Name(loser))
 	}
 	if master, isDue := DueFailover(t); isDue {
-		text = act.Messages.T("idle.failover", "server", t.Name(master))
+		text = usermove.Messages.T("idle.failover", "server", t.Name(master))
 	}
 	return i18n.JoinSentences(append(PendingDrops(t), text)...)
 }
@@ -54,7 +54,7 @@ func PendingDrops(t *trace.Trace) (sentences []string) {
 		if d.kind == fault.DropRequest {
 			key = "idle.request"
 		}
-		sentences = append(sentences, act.Messages.T(key, "who", t.Name(d.client)))
+		sentences = append(sentences, usermove.Messages.T(key, "who", t.Name(d.client)))
 	}
 	return sentences
 }

@@ -4,7 +4,7 @@ package shorten
 import (
 	"strings"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/i18n"
 	"lockstep/trace/story"
 )
@@ -45,7 +45,7 @@ func Error(english string) string { return clause(i18n.Reason(english)) }
 func Diagnostic(english string) string { return clause(i18n.Diagnostic(english)) }
 
 // Returned returns the error with which a recipe's function has ended, in the form of [Error].
-func Returned(a aside.Aside) string {
+func Returned(a recipelog.Aside) string {
 	if a.Halts {
 		return Diagnostic(a.Text)
 	}

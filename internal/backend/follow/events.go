@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/trace"
 )
 
@@ -17,8 +17,8 @@ type eventComparer struct {
 	// A lock may build a name from a session ID or a zxid, so the runs can have different names for one znode.
 	realNames, simulatedNames map[string]string
 	// suspects holds the latest reply to each client that may differ from the simulated one, and so would explain a later difference.
-	suspects map[trace.Node]verdict.Difference
-	found    *verdict.Difference
+	suspects map[trace.Node]realverdict.Difference
+	found    *realverdict.Difference
 }
 
 // batchSize is the number of events that are compared at once. Reading the end of a trace costs as much for one event as for that many.
@@ -30,7 +30,7 @@ func newEventComparer(simulated *trace.Trace) *eventComparer {
 		cursor:         simulated.Cursor(),
 		realNames:      map[string]string{},
 		simulatedNames: map[string]string{},
-		suspects:       map[trace.Node]verdict.Difference{},
+		suspects:       map[trace.Node]realverdict.Difference{},
 	}
 }
 
@@ -43,7 +43,7 @@ func (c *eventComparer) matchesSoFar(mirrored *trace.Trace) bool {
 }
 
 // firstDifference returns the first difference among a number of events, or nil. If the run is complete, missing events count too.
-func (c *eventComparer) firstDifference(mirrored *trace.Trace, events int, isComplete bool) *verdict.Difference {
+func (c *eventComparer) firstDifference(mirrored *trace.Trace, events int, isComplete bool) *realverdict.Difference {
 	cursor := mirrored.Cursor()
 	for c.found == nil && c.compared < events {
 		real := new(cursor.At(c.compared))
@@ -78,9 +78,9 @@ func (c *eventComparer) match(simulated, real *trace.Event) bool {
 	}
 	switch {
 	case readsRoot(&real.Msg):
-		c.suspects[real.Node] = verdict.Difference{Kind: verdict.Chroot, Subject: real.Msg.Path}
+		c.suspects[real.Node] = realverdict.Difference{Kind: realverdict.Chroot, Subject: real.Msg.Path}
 	case simulated.Msg.Op == trace.GetChildren && isReordered(&simulated.Msg, &real.Msg):
-		c.suspects[real.Node] = verdict.Difference{Kind: verdict.ChildOrder, Subject: real.Msg.Path}
+		c.suspects[real.Node] = realverdict.Difference{Kind: realverdict.ChildOrder, Subject: real.Msg.Path}
 	}
 	return simulated.Msg.Op != trace.Create || c.matchName(simulated.Msg.Text, real.Msg.Text)
 }
@@ -143,7 +143,7 @@ func (c *eventComparer) recordDifference(simulated, real *trace.Event) {
 			client = e.Peer
 		}
 	}
-	c.found = &verdict.Difference{Kind: verdict.Behavior, Event: c.compared, Client: c.simulated.Name(client),
+	c.found = &realverdict.Difference{Kind: realverdict.Behavior, Event: c.compared, Client: c.simulated.Name(client),
 		Simulated: describeAction(simulated, client), Real: describeAction(real, client)}
 	if cause, isSuspect := c.suspects[client]; isSuspect {
 		c.found.Kind, c.found.Subject = cause.Kind, cause.Subject

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/scenarios"
 )
 
@@ -14,7 +14,7 @@ import (
 func (s server) testInnocentLocks(t *testing.T) {
 	for _, file := range []string{"testdata/fifo.yaml", "testdata/unwind.yaml"} {
 		confirmed := s.agree(t, lesson(t, file))
-		if first := confirmed.Result.Verdict.Outcomes[0]; first.Kind != verdict.Acquired || len(confirmed.Findings().Violations()) > 0 {
+		if first := confirmed.Result.Verdict.Outcomes[0]; first.Kind != realverdict.Acquired || len(confirmed.Findings().Violations()) > 0 {
 			t.Errorf("%s: %s", file, text(confirmed))
 		}
 	}
@@ -37,7 +37,7 @@ func counterexampleOf(t *testing.T, file string, budget check.Budget) *scenarios
 func (s server) testDeleteInFlight(t *testing.T) {
 	confirmed := s.agree(t, counterexampleOf(t, "testdata/delete-in-flight.star", check.Budget{check.Crash: 1}))
 	expectText(t, confirmed, "the account rejected the fencing token of the holder")
-	if hasOutcome(confirmed, verdict.Leftover) || confirmed.Findings().Leftover != nil {
+	if hasOutcome(confirmed, realverdict.Leftover) || confirmed.Findings().Leftover != nil {
 		t.Errorf("%s\n%+v", text(confirmed), confirmed.Findings().Leftover)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/i18n"
 	"lockstep/internal/protocol/zkchroot"
@@ -123,8 +123,8 @@ func expectText(t *testing.T, rec *scenarios.Recording, wanted ...string) {
 	}
 }
 
-func hasOutcome(rec *scenarios.Recording, kind verdict.OutcomeKind) bool {
-	return slices.ContainsFunc(rec.Result.Verdict.Outcomes, func(o verdict.Outcome) bool { return o.Kind == kind })
+func hasOutcome(rec *scenarios.Recording, kind realverdict.OutcomeKind) bool {
+	return slices.ContainsFunc(rec.Result.Verdict.Outcomes, func(o realverdict.Outcome) bool { return o.Kind == kind })
 }
 
 func record(t *testing.T, s *scenarios.Scenario, err error, moves ...scenarios.Move) *scenarios.Recording {
@@ -171,7 +171,7 @@ func (s server) testLessons(t *testing.T) {
 		confirmed := s.confirm(t, rec)
 		got, want := confirmed.Result, rec.Result
 		isSame := got.OK() && got.MaxHolders == want.MaxHolders && slices.Equal(got.Acquired, want.Acquired) && confirmed.Trace.Len() == rec.Trace.Len()
-		if !isSame || got.Verdict.Expiries != want.Session.Expired || hasOutcome(confirmed, verdict.Overlap) != (len(want.Violations) > 0) || hasOutcome(confirmed, verdict.Overtook) {
+		if !isSame || got.Verdict.Expiries != want.Session.Expired || hasOutcome(confirmed, realverdict.Overlap) != (len(want.Violations) > 0) || hasOutcome(confirmed, realverdict.Overtook) {
 			t.Errorf("%s: %s\n%+v", name, text(confirmed), got)
 		}
 	}
@@ -294,7 +294,7 @@ func (s server) testOutcomes(t *testing.T) {
 	const cutsIn = "processes: 3\nscript: [start: c1, until: c1 holds, start: c2, until: c2 waits, release: c1, wait: 50ms, start: c3, until: c3 holds, " +
 		"release: c3, until: c2 holds, wait: 1s, stop: End.]"
 	expectText(t, s.agree(t, simulate(t, "in_order = True\n"+fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)), "and c3 acquired the lock ahead of c2, which had asked first.")
-	if unfair := s.agree(t, simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)); hasOutcome(unfair, verdict.Overtook) || hasOutcome(unfair, verdict.Leftover) {
+	if unfair := s.agree(t, simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)); hasOutcome(unfair, realverdict.Overtook) || hasOutcome(unfair, realverdict.Leftover) {
 		t.Error(text(unfair))
 	}
 
@@ -304,7 +304,7 @@ func (s server) testOutcomes(t *testing.T) {
 	timeouts := simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), "processes: 3\njob: [acquire: {within: 1s}, hold, release]\n"+fmt.Sprintf(crashes, "2s"))
 	confirmed := s.agree(t, timeouts)
 	expectText(t, confirmed, "c2 and c3 failed (gave up waiting)")
-	if hasOutcome(confirmed, verdict.Leftover) { // its session is about to expire
+	if hasOutcome(confirmed, realverdict.Leftover) { // its session is about to expire
 		t.Error(text(confirmed))
 	}
 }
@@ -345,7 +345,7 @@ func (s server) testResources(t *testing.T) {
 		"acquire: a, acquire: b, release: a": true,
 	} {
 		rec := simulate(t, recipe, "processes: {c1: ["+first+", wait], c2: [acquire: b+d, wait]}\nscript: [start: c1, wait: 1s, start: c2, wait: 1s]")
-		if confirmed := s.agree(t, rec); hasOutcome(confirmed, verdict.Overlap) != overlaps {
+		if confirmed := s.agree(t, rec); hasOutcome(confirmed, realverdict.Overlap) != overlaps {
 			t.Errorf("after %s: %s", first, text(confirmed))
 		}
 	}
@@ -368,7 +368,7 @@ func (s server) testNotStuck(t *testing.T) {
 		"the server is down":        "processes: {c1: [acquire, acquire]}\nscript: [start: c1, until: c1 waits, until: settled, pause: zk, stop: End.]",
 	} {
 		t.Run(name, func(t *testing.T) {
-			if confirmed := s.agree(t, simulate(t, "queue", rest)); hasOutcome(confirmed, verdict.Stuck) || !hasOutcome(confirmed, verdict.Waiting) {
+			if confirmed := s.agree(t, simulate(t, "queue", rest)); hasOutcome(confirmed, realverdict.Stuck) || !hasOutcome(confirmed, realverdict.Waiting) {
 				t.Error(text(confirmed))
 			}
 		})
@@ -469,7 +469,7 @@ func (s server) testLostClose(t *testing.T) {
 func expectNoClaim(t *testing.T, rec *scenarios.Recording) {
 	t.Helper()
 	r := rec.Result
-	if r.OK() || r.Saw != "" || len(r.Expectations) > 0 || hasOutcome(rec, verdict.Stuck) || hasOutcome(rec, verdict.Overlap) != (len(r.Violations) > 0) {
+	if r.OK() || r.Saw != "" || len(r.Expectations) > 0 || hasOutcome(rec, realverdict.Stuck) || hasOutcome(rec, realverdict.Overlap) != (len(r.Violations) > 0) {
 		t.Errorf("%s\n%+v", text(rec), r)
 	}
 	c := rec.Trace.Cursor()

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 	"lockstep/zk/wire"
@@ -202,7 +202,7 @@ func (s server) testChangedState(t *testing.T) {
 			f.hdr.Err, f.body = zk.ErrNoNode, nil
 		}
 	})
-	if d := swept.confirm(t, rec).Result.Verdict.Difference; d == nil || d.Kind != verdict.Sweep || d.Subject != "/lock/box" {
+	if d := swept.confirm(t, rec).Result.Verdict.Difference; d == nil || d.Kind != realverdict.Sweep || d.Subject != "/lock/box" {
 		t.Errorf("a container that disappears gives %+v", d)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/protocol/mirror"
 	"lockstep/zk"
 )
@@ -80,7 +80,7 @@ func (r *Run) Reply(c mirror.Conn, hdr zk.Header, body zk.Reply) zk.Reply {
 	}
 	reply, wasExecuted := s.replies[hdr.Xid]
 	delete(s.replies, hdr.Xid)
-	d := verdict.Difference{Kind: verdict.Lag, Client: r.clientOf(c.Session)}
+	d := realverdict.Difference{Kind: realverdict.Lag, Client: r.clientOf(c.Session)}
 	if !wasExecuted { // a follower serves a session whose end the leader has committed
 		r.differ(d)
 		return body
@@ -90,7 +90,7 @@ func (r *Run) Reply(c mirror.Conn, hdr zk.Header, body zk.Reply) zk.Reply {
 	if comparison.differs {
 		mayBeStale := r.lags(s) && reply.isRead()
 		if !mayBeStale {
-			d.Kind, d.Subject = verdict.Reply, strings.TrimSpace(reply.op.String()+" "+reply.path)
+			d.Kind, d.Subject = realverdict.Reply, strings.TrimSpace(reply.op.String()+" "+reply.path)
 			d.Real, d.Simulated = comparison.real, comparison.simulated
 		}
 		r.differ(d)

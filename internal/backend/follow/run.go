@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/protocol/mirror"
 	"lockstep/internal/protocol/zkchroot"
@@ -73,7 +73,7 @@ type Run struct {
 	comparer *eventComparer
 	boundary int // number of events before the current step
 
-	difference *verdict.Difference
+	difference *realverdict.Difference
 	err        error
 }
 
@@ -168,7 +168,7 @@ func (r *Run) fail(err error) bool {
 }
 
 // differ ends the run before its current step, whose simulated effects did not take place on the real server.
-func (r *Run) differ(d verdict.Difference) {
+func (r *Run) differ(d realverdict.Difference) {
 	if !r.isOver() {
 		d.Event = r.boundary
 		r.difference = &d
@@ -176,7 +176,7 @@ func (r *Run) differ(d verdict.Difference) {
 }
 
 // Conclude returns the real trace and its verdict. See [scenarios.Recording.Confirm].
-func (r *Run) Conclude(map[string]int) (*trace.Trace, *verdict.Verdict, error) {
+func (r *Run) Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error) {
 	end := r.findEnd()
 	if err := cmp.Or(r.ctx.Err(), r.err); err != nil {
 		return nil, nil, err

@@ -7,7 +7,7 @@ import (
 	"math"
 	"sync"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/protocol/mirror"
 	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
@@ -132,7 +132,7 @@ func (r *Run) Expire(id, zxid int64) {
 	}
 }
 
-// The answers to a connect request, in a [verdict.Difference].
+// The answers to a connect request, in a [realverdict.Difference].
 const (
 	sessionResumed = "ok"
 	sessionExpired = "session expired"
@@ -154,9 +154,9 @@ func (r *Run) Connect(c mirror.Conn, applied func() int64) (realID int64) {
 	}
 	switch err := r.resume(s); {
 	case errors.Is(err, zkclient.ErrUnknownSession) && s.ended:
-		r.differ(verdict.Difference{Kind: verdict.Lag, Client: r.clientOf(c.Session)})
+		r.differ(realverdict.Difference{Kind: realverdict.Lag, Client: r.clientOf(c.Session)})
 	case errors.Is(err, zkclient.ErrUnknownSession):
-		r.differ(verdict.Difference{Kind: verdict.Reply, Client: r.clientOf(c.Session), Subject: "connect", Real: sessionExpired, Simulated: sessionResumed})
+		r.differ(realverdict.Difference{Kind: realverdict.Reply, Client: r.clientOf(c.Session), Subject: "connect", Real: sessionExpired, Simulated: sessionResumed})
 	default:
 		r.fail(err)
 	}
@@ -170,13 +170,13 @@ func (r *Run) Reject(id int64) {
 		return
 	}
 	if !s.ended { // the leader has decided on the expiry, but not yet committed it
-		r.differ(verdict.Difference{Kind: verdict.Lag, Client: r.clientOf(id)})
+		r.differ(realverdict.Difference{Kind: realverdict.Lag, Client: r.clientOf(id)})
 		return
 	}
 	switch err := r.resume(s); {
 	case err == nil:
 		s.ended = false
-		r.differ(verdict.Difference{Kind: verdict.Reply, Client: r.clientOf(id), Subject: "connect", Real: sessionResumed, Simulated: sessionExpired})
+		r.differ(realverdict.Difference{Kind: realverdict.Reply, Client: r.clientOf(id), Subject: "connect", Real: sessionResumed, Simulated: sessionExpired})
 	case !errors.Is(err, zkclient.ErrUnknownSession):
 		r.fail(err)
 	}
@@ -202,7 +202,7 @@ func (r *Run) Notify(c mirror.Conn, simulated zk.Event) {
 		r.awaitEvents(s)
 		e, arrived = s.events.pop()
 	}
-	d := verdict.Difference{Kind: verdict.WatchEvent, Client: r.clientOf(c.Session), Simulated: describeEvent(simulated.Type, simulated.Path)}
+	d := realverdict.Difference{Kind: realverdict.WatchEvent, Client: r.clientOf(c.Session), Simulated: describeEvent(simulated.Type, simulated.Path)}
 	if arrived {
 		d.Real = describeEvent(e.Type, r.root.Strip(e.Path))
 	}
@@ -226,7 +226,7 @@ func (r *Run) rejectExtraEvent(id int64) {
 		return
 	}
 	if e, arrived := s.events.pop(); arrived {
-		r.differ(verdict.Difference{Kind: verdict.WatchEvent, Client: r.clientOf(id), Real: describeEvent(e.Type, r.root.Strip(e.Path))})
+		r.differ(realverdict.Difference{Kind: realverdict.WatchEvent, Client: r.clientOf(id), Real: describeEvent(e.Type, r.root.Strip(e.Path))})
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -102,7 +102,7 @@ func (r *Run) compareWatch(w watch, isExpected bool) {
 	case code != zk.OK && code != zk.ErrNoWatcher:
 		r.fail(fmt.Errorf("checking the watch on %s: %w", w.path, code))
 	case (code == zk.OK) != isExpected:
-		r.differ(verdict.Difference{Kind: verdict.State, Subject: w.path, Real: describe(!isExpected), Simulated: describe(isExpected)})
+		r.differ(realverdict.Difference{Kind: realverdict.State, Subject: w.path, Real: describe(!isExpected), Simulated: describe(isExpected)})
 	}
 }
 
@@ -124,7 +124,7 @@ func (r *Run) compareTree(znodes map[string]trace.Znode) {
 	const format = "version=%d numChildren=%d ephemeralOwner=%#x"
 	for _, path := range slices.Sorted(maps.Keys(znodes)) {
 		z := znodes[path]
-		d := verdict.Difference{Kind: verdict.State, Subject: path, Simulated: fmt.Sprintf(format, z.Version, z.Children, r.realSession(z.Owner))}
+		d := realverdict.Difference{Kind: realverdict.State, Subject: path, Simulated: fmt.Sprintf(format, z.Version, z.Children, r.realSession(z.Owner))}
 		stat, err := r.stat(path)
 		switch {
 		case errors.Is(err, zk.ErrNoAuth): // since 3.8.4, a stat needs the permission to read
@@ -163,7 +163,7 @@ func (r *Run) blameSweep() {
 			continue
 		}
 		if _, err := r.stat(path); errors.Is(err, zk.ErrNoNode) {
-			r.difference = &verdict.Difference{Kind: verdict.Sweep, Event: r.boundary, Subject: path}
+			r.difference = &realverdict.Difference{Kind: realverdict.Sweep, Event: r.boundary, Subject: path}
 			return
 		}
 	}

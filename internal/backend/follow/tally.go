@@ -1,14 +1,14 @@
 package follow
 
 import (
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/ordered"
 	"lockstep/trace"
 )
 
 // tally returns a verdict with the counts of a real trace.
-func tally(t *trace.Trace) *verdict.Verdict {
-	v := &verdict.Verdict{}
+func tally(t *trace.Trace) *realverdict.Verdict {
+	v := &realverdict.Verdict{}
 	c := t.Cursor()
 	for n := range t.Len() {
 		switch e := c.At(n); {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
 	"lockstep/scenarios"
@@ -36,7 +36,7 @@ func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios
 }
 
 // describe returns a difference in English, for the JSON key that runs on the real clock have too.
-func describe(d *verdict.Difference) string {
+func describe(d *realverdict.Difference) string {
 	where := strings.TrimSpace(d.Client + " " + d.Subject)
 	return fmt.Sprintf("after %d events, %s (%s): simulated %q, real %q", d.Event, d.Kind, where, d.Simulated, d.Real)
 }

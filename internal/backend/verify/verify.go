@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
 	"lockstep/internal/realio/zkclient"
 	"lockstep/lock"
@@ -30,7 +30,7 @@ type Result struct {
 	// Versions lists the versions that the servers reported, such as "ZooKeeper 3.8.0".
 	Versions []string `json:"server_versions,omitempty"`
 	// Verdict is set for an ordered run that the servers followed. Its Report has no rows.
-	Verdict *verdict.Verdict `json:"verdict,omitempty"`
+	Verdict *realverdict.Verdict `json:"verdict,omitempty"`
 	*agreement.Report
 }
 

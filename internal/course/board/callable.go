@@ -3,7 +3,7 @@ package board
 import (
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/scenarios"
 )
 
@@ -34,7 +34,7 @@ func callableNames(file *syntax.File, p *scenarios.Plan) map[string]bool {
 			reachNamesIn(def)
 		}
 	}
-	for _, name := range aside.EntryPoints {
+	for _, name := range recipelog.EntryPoints {
 		reach(name)
 	}
 	for _, client := range p.Processes {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 )
 
@@ -89,23 +89,23 @@ func newHistory() *history {
 }
 
 // add takes note of an aside of the named client.
-func (h *history) add(who string, a *aside.Aside) {
+func (h *history) add(who string, a *recipelog.Aside) {
 	c := h.clients[who]
 	if c == nil {
 		c = &clientHistory{clientState: clientState{lines: map[int]lineValue{}}}
 		h.clients[who] = c
 	}
 	switch {
-	case a.Kind == aside.Ran:
+	case a.Kind == recipelog.Ran:
 		c.lastLine = int(a.Line)
 		h.ranLines[c.lastLine] = true
 		c.unplaced = append(c.unplaced, lineValue{Step: Step{who, c.lastLine, a.Text, a.Remark}, acquire: c.acquires})
-	case a.Kind == aside.Fields:
+	case a.Kind == recipelog.Fields:
 		c.setFields(a.Text)
-	case a.Kind == aside.Call && a.Function == "acquire":
+	case a.Kind == recipelog.Call && a.Function == "acquire":
 		c.acquires++
 		c.lastLine = 0
-	case a.Kind == aside.Return && a.Function == "acquire":
+	case a.Kind == recipelog.Return && a.Function == "acquire":
 		c.returned = acquireResult{c.lastLine, c.field("fence")}
 	default:
 		return

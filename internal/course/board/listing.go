@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -125,7 +125,7 @@ func (l *Line) judge(source lock.Line, t *trace.Trace, reveal bool) {
 	if !strings.HasPrefix(source.Comment, bugMark) {
 		return
 	}
-	l.AtFault = reveal && slices.ContainsFunc(t.Asides, func(a aside.Aside) bool {
+	l.AtFault = reveal && slices.ContainsFunc(t.Asides, func(a recipelog.Aside) bool {
 		ranLine := int(a.Line) == source.Number || int(a.OuterLine) == source.Number
 		return ranLine && t.Head().Procs[a.Node].Life != trace.Crashed
 	})
@@ -171,7 +171,7 @@ func pendingAccess(c *trace.Cursor, client trace.Node) trace.Op {
 func awaitsServer(c *trace.Cursor, client trace.Node) bool {
 	for _, a := range slices.Backward(c.Trace().Asides) {
 		if trace.Node(a.Node) == client && a.Before <= c.N() {
-			return a.Kind == aside.Request
+			return a.Kind == recipelog.Request
 		}
 	}
 	return false

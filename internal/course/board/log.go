@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -93,7 +93,7 @@ func newLogger(t *trace.Trace, namesTokens bool) *logger {
 }
 
 // read returns the entries for the trace's events and the given asides.
-func (l *logger) read(asides []aside.Aside) []Entry {
+func (l *logger) read(asides []recipelog.Aside) []Entry {
 	for ; ; l.next++ {
 		for ; len(asides) > 0 && asides[0].Before <= l.next; asides = asides[1:] {
 			l.addAside(&asides[0])
@@ -175,7 +175,7 @@ func (l *logger) effect(n trace.Node, line int, text ...sentence) {
 	l.last().sentences = append(l.last().sentences, text...)
 }
 
-func (l *logger) addAside(a *aside.Aside) {
+func (l *logger) addAside(a *recipelog.Aside) {
 	n, line := trace.Node(a.Node), int(a.Line)
 	c := &l.clients[n]
 	text := func(key string) sentence { return l.say(key, n, "time", seconds(a.Duration)) }
@@ -184,40 +184,40 @@ func (l *logger) addAside(a *aside.Aside) {
 		l.placeValues(n)
 	}
 	switch a.Kind {
-	case aside.Call:
+	case recipelog.Call:
 		l.addCall(n, a)
-	case aside.Return:
+	case recipelog.Return:
 		l.addReturn(n, a)
-	case aside.Request:
+	case recipelog.Request:
 		c.hasRequested = true
 		c.requestLine = line
-	case aside.Wait, aside.TimedWait, aside.Pause:
+	case recipelog.Wait, recipelog.TimedWait, recipelog.Pause:
 		c.waitLine = line
 		l.effect(n, line, text(asideKeys[a.Kind]))
-	case aside.PauseEnd:
+	case recipelog.PauseEnd:
 		l.timer(n, line, a.Duration, text(asideKeys[a.Kind]))
-	case aside.WaitTimeout:
+	case recipelog.WaitTimeout:
 		l.timer(n, line, a.Duration, text(asideKeys[a.Kind]))
 		l.markAffected(n)
-	case aside.AcquireTimeout:
+	case recipelog.AcquireTimeout:
 		c.hasFailed = true
 		l.values.noteFault(l.Trace().Name(n))
 		l.timer(n, line, a.Duration, text(asideKeys[a.Kind]))
 		l.markAffected(n)
 		l.last().milestone = true
-	case aside.DeadlinePassed:
+	case recipelog.DeadlinePassed:
 		l.effect(n, line, text(asideKeys[a.Kind]))
-	case aside.RequestTimeout:
+	case recipelog.RequestTimeout:
 		l.timer(n, c.requestLine, 0, text(asideKeys[a.Kind]))
 	}
 }
 
-var asideKeys = map[aside.Kind]string{aside.Wait: "waits", aside.TimedWait: "waits.timed", aside.Pause: "pauses",
-	aside.WaitTimeout: "timer.wait", aside.PauseEnd: "timer.pause", aside.AcquireTimeout: "timer.acquire",
-	aside.DeadlinePassed: "timer.deadline", aside.RequestTimeout: "timer.request"}
+var asideKeys = map[recipelog.Kind]string{recipelog.Wait: "waits", recipelog.TimedWait: "waits.timed", recipelog.Pause: "pauses",
+	recipelog.WaitTimeout: "timer.wait", recipelog.PauseEnd: "timer.pause", recipelog.AcquireTimeout: "timer.acquire",
+	recipelog.DeadlinePassed: "timer.deadline", recipelog.RequestTimeout: "timer.request"}
 
 // addCall reports the calls that the following moves do not imply.
-func (l *logger) addCall(n trace.Node, a *aside.Aside) {
+func (l *logger) addCall(n trace.Node, a *recipelog.Aside) {
 	c := &l.clients[n]
 	c.hasRequested = false
 	switch {
@@ -235,7 +235,7 @@ func (l *logger) addCall(n trace.Node, a *aside.Aside) {
 	c.hasAcquired = true
 }
 
-func (l *logger) addReturn(n trace.Node, a *aside.Aside) {
+func (l *logger) addReturn(n trace.Node, a *recipelog.Aside) {
 	c := &l.clients[n]
 	if a.Function != "background" {
 		c.requestLine = 0
@@ -248,7 +248,7 @@ func (l *logger) addReturn(n trace.Node, a *aside.Aside) {
 }
 
 // addError reports an error in an entry that cites its line.
-func (l *logger) addError(n trace.Node, a *aside.Aside) {
+func (l *logger) addError(n trace.Node, a *recipelog.Aside) {
 	text, line := l.sayError("fails", n, *a), int(a.Line)
 	if l.isInvolved(n) && cmp.Or(l.last().Line, line) == line {
 		l.effect(n, line, text)
@@ -333,7 +333,7 @@ func (l *logger) noteReply(client trace.Node, reply *trace.Msg) {
 // isOperator reports whether a client acts without running the recipe.
 func (l *logger) isOperator(client trace.Node) bool {
 	asides := l.Trace().Asides
-	return len(asides) > 0 && !slices.ContainsFunc(asides, func(a aside.Aside) bool { return trace.Node(a.Node) == client })
+	return len(asides) > 0 && !slices.ContainsFunc(asides, func(a recipelog.Aside) bool { return trace.Node(a.Node) == client })
 }
 
 // fullName returns the name of another znode that has the same short name as path, as when a lock builds the name lock-1
@@ -412,7 +412,7 @@ func (l *logger) addPhase(e *trace.Event) {
 	case phase == trace.Failed && c.hasFailed:
 		l.effect(n, 0, l.say("stops", n))
 	case phase == trace.Failed:
-		l.effect(n, 0, l.sayError("stops.error", n, aside.Aside{Text: e.Text}))
+		l.effect(n, 0, l.sayError("stops.error", n, recipelog.Aside{Text: e.Text}))
 	case phase == trace.Running:
 		l.effect(n, 0, l.say("call", n, "function", e.Text).about(e.Text))
 	case phase != trace.Acquiring && e.Text != "" && !c.hasFailed:

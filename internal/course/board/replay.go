@@ -3,7 +3,7 @@ package board
 import (
 	"context"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -11,7 +11,7 @@ import (
 // ReplayWithValues returns the asides of a recording, with the values of the recipe's lines between them. The values
 // come from a second run, so that the search never pays for them. If that run differs, the values would not describe
 // the recording, and it returns the recording's own asides and false.
-func ReplayWithValues(rec *scenarios.Recording) (asides []aside.Aside, ok bool) {
+func ReplayWithValues(rec *scenarios.Recording) (asides []recipelog.Aside, ok bool) {
 	own, plan := rec.Trace.Asides, *rec.Plan
 	if len(own) == 0 || len(plan.Recipe.Sources) == 0 {
 		return own, false
@@ -32,7 +32,7 @@ func ReplayWithValues(rec *scenarios.Recording) (asides []aside.Aside, ok bool) 
 
 // mergeValues inserts the values of a replay into the original asides. It keeps the originals, because the replay
 // reaches the limit on computation at another line of an infinite loop.
-func mergeValues(own, replayed []aside.Aside) (merged []aside.Aside, ok bool) {
+func mergeValues(own, replayed []recipelog.Aside) (merged []recipelog.Aside, ok bool) {
 	next := 0
 	for _, a := range replayed {
 		if a.IsValue() {

@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -24,8 +24,8 @@ type Run struct {
 	Opening   int    // index of the move on which the board opens
 	Suspect   string // the client whose code is most likely at fault, or ""
 	Trace     *trace.Trace
-	Asides    []aside.Aside    // those of the trace, with the values of the recipe's lines if they are known
-	Diagnosis *cause.Diagnosis // the mistake that Cause states, or nil; see [Run.Explain]
+	Asides    []recipelog.Aside // those of the trace, with the values of the recipe's lines if they are known
+	Diagnosis *cause.Diagnosis  // the mistake that Cause states, or nil; see [Run.Explain]
 
 	HeadlineIsError bool   // the headline quotes the error that ended a client or the run
 	ErrorAt         string // file and line of that error, unless they are unknown or the headline has them

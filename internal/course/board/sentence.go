@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -53,7 +53,7 @@ func (l *logger) sayRequest(key string, client, server trace.Node, m *trace.Msg,
 }
 
 // sayError returns a sentence about the error with which a client's function fails, or with which the client stops.
-func (l *logger) sayError(key string, n trace.Node, end aside.Aside) sentence {
+func (l *logger) sayError(key string, n trace.Node, end recipelog.Aside) sentence {
 	s := l.say(key, n, "function", end.Function, "error", shorten.Returned(end)).about(end.Function, end.Text)
 	s.reportsError = true
 	return s

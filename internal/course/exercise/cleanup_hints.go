@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/check"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -51,7 +51,7 @@ func functionOfLastLostReply(t *trace.Trace) (function string) {
 // lastCall returns the entry point that a client called last before an event, or "".
 func lastCall(t *trace.Trace, client trace.Node, event int) string {
 	for _, a := range slices.Backward(t.Asides) {
-		if a.Kind == aside.Call && trace.Node(a.Node) == client && a.Before <= event {
+		if a.Kind == recipelog.Call && trace.Node(a.Node) == client && a.Before <= event {
 			return a.Function
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
@@ -43,7 +43,7 @@ func PointToHelpers(err error, p *scenarios.Plan, saved func(lesson string) stri
 func findHelper(function, lesson string, saved func(lesson string) string) *course.Item {
 	exercises := slices.DeleteFunc(course.Items(), func(it *course.Item) bool { return !it.IsExercise() })
 	current := slices.IndexFunc(exercises, func(it *course.Item) bool { return it.Name == lesson })
-	if current < 0 || slices.Contains(aside.EntryPoints, function) {
+	if current < 0 || slices.Contains(recipelog.EntryPoints, function) {
 		return nil
 	}
 	for _, it := range slices.Backward(exercises[:current]) {

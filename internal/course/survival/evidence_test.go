@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -83,7 +83,7 @@ func readLedger(t *trace.Trace, own *regexp.Regexp) *ledger {
 		}
 	}
 	for _, a := range t.Asides {
-		if a.Kind == aside.AcquireTimeout {
+		if a.Kind == recipelog.AcquireTimeout {
 			l.entries = append(l.entries, entry{event: a.Before - 1, who: t.Name(trace.Node(a.Node)), what: "times out"})
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -98,7 +98,7 @@ func (r *run) findWriteRequest(start int, client trace.Node, path string) (trace
 
 // findTimeout returns the last event before a client's acquire first times out, and that client.
 func (r *run) findTimeout() (last trace.Event, client trace.Node, ok bool) {
-	i := slices.IndexFunc(r.Trace.Asides, func(a aside.Aside) bool { return a.Kind == aside.AcquireTimeout })
+	i := slices.IndexFunc(r.Trace.Asides, func(a recipelog.Aside) bool { return a.Kind == recipelog.AcquireTimeout })
 	if i < 0 {
 		return last, trace.NoNode, false
 	}
@@ -108,7 +108,7 @@ func (r *run) findTimeout() (last trace.Event, client trace.Node, ok bool) {
 // findOperatorWrite returns the first request with which a client that runs no recipe sets the data of a znode.
 func (r *run) findOperatorWrite() (trace.Event, bool) {
 	return r.find(0, isRequest, func(e *trace.Event) bool {
-		runsRecipe := func(a aside.Aside) bool { return trace.Node(a.Node) == e.Node }
+		runsRecipe := func(a recipelog.Aside) bool { return trace.Node(a.Node) == e.Node }
 		return e.Msg.Op == trace.Set && !slices.ContainsFunc(r.Trace.Asides, runsRecipe)
 	})
 }

@@ -16,7 +16,7 @@ import (
 // occurs in several places goes to the first file. The browser loads only the first two.
 var errorFiles = []struct{ name, dirs string }{
 	{"errors/recipes.txt", "lock mistake database redis internal/text/textfile internal/protocol/rediscmd"},
-	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/presentation/playback internal/annotation/act internal/analysis/idle internal/analysis/partjudge internal/course/exercise internal/presentation/parts internal/course/survival"},
+	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/presentation/playback internal/annotation/usermove internal/analysis/idle internal/analysis/partjudge internal/course/exercise internal/presentation/parts internal/course/survival"},
 	{"errors/servers.txt", "realzk realredis zk internal/realio internal/backend internal/protocol/zkchroot"},
 	{"errors/commands.txt", "."},
 }

@@ -6,7 +6,7 @@ import (
 
 	"lockstep/fakeredis"
 	"lockstep/internal/analysis/idle"
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/trace/story"
@@ -26,7 +26,7 @@ func Name(m scenarios.Move) string {
 	if m.Fault != nil {
 		return story.FaultName(*m.Fault)
 	}
-	if a, err := act.Parse(m.Act); err == nil {
+	if a, err := usermove.Parse(m.Act); err == nil {
 		return a.Name()
 	}
 	return ""
@@ -35,7 +35,7 @@ func Name(m scenarios.Move) string {
 // Arrivals returns the clients that the script still starts after the last move of a driven run, in that order.
 func Arrivals(rec *scenarios.Recording) (clients []string) {
 	move := rec.Moves[len(rec.Moves)-1]
-	a, _ := act.Parse(move.Act)
+	a, _ := usermove.Parse(move.Act)
 	for c, n := rec.Trace.Cursor(), move.At; n < rec.Trace.Len(); n++ {
 		e := c.At(n)
 		if !idle.IsArrival(&e) {
@@ -54,7 +54,7 @@ func FinishIndex(acts []scenarios.Option) int {
 	if len(acts) == 0 {
 		return 0
 	}
-	if first, err := act.Parse(acts[0].Move.Act); err == nil && (first.Kind == act.Release || first.Kind == act.GoOn) {
+	if first, err := usermove.Parse(acts[0].Move.Act); err == nil && (first.Kind == usermove.Release || first.Kind == usermove.GoOn) {
 		return len(acts)
 	}
 	return 0
@@ -65,6 +65,6 @@ func AwaitFailover(rec *scenarios.Recording) (scenarios.Move, bool) {
 	if _, isDue := idle.DueFailover(rec.Trace); !isDue {
 		return scenarios.Move{}, false
 	}
-	wait := act.Act{Kind: act.Wait, For: min(rec.Plan.World.Redis.DownAfter+fakeredis.Failover, act.MaxWait)}
+	wait := usermove.Act{Kind: usermove.Wait, For: min(rec.Plan.World.Redis.DownAfter+fakeredis.Failover, usermove.MaxWait)}
 	return scenarios.Move{At: rec.Trace.Len(), Act: wait.String(), Drives: true}, true
 }

@@ -60,22 +60,22 @@ func definition(obj types.Object) *types.TypeName {
 // formerNames maps a type to the internal name under which a released signature mentions it. Users cannot write that
 // name, so a move does not affect them, but apidiff compares it.
 var formerNames = map[string]string{
-	"internal/analysis/cause.Diagnosis":    "internal/cause.Diagnosis",
-	"internal/analysis/cause.Report":       "internal/cause.Report",
-	"internal/analysis/findings.Promises":  "internal/findings.Promises",
-	"internal/analysis/findings.Report":    "internal/findings.Report",
-	"internal/analysis/partjudge.Reason":   "internal/parts/judge.Reason",
-	"internal/analysis/verdict.Verdict":    "internal/mirror/verdict.Verdict",
-	"internal/annotation/aside.Aside":      "internal/aside.Aside",
-	"internal/course/board.Run":            "internal/board.Run",
-	"internal/course/exercise.Verdict":     "internal/exercise.Verdict",
-	"internal/presentation/parts.Table":    "internal/parts.Table",
-	"internal/presentation/scene.Scene":    "internal/scene.Scene",
-	"internal/presentation/scene/svg.Film": "internal/scene/svg.Film",
-	"internal/protocol/mirror.Server":      "internal/mirror.Server",
-	"internal/protocol/zkversion.Version":  "internal/zkversion.Version",
-	"internal/realio/zkclient.Dialer":      "internal/zkclient.Dialer",
-	"scenarios.FaultMix":                   "internal/faultmix.Rules",
+	"internal/analysis/cause.Diagnosis":     "internal/cause.Diagnosis",
+	"internal/analysis/cause.Report":        "internal/cause.Report",
+	"internal/analysis/findings.Promises":   "internal/findings.Promises",
+	"internal/analysis/findings.Report":     "internal/findings.Report",
+	"internal/analysis/partjudge.Reason":    "internal/parts/judge.Reason",
+	"internal/analysis/realverdict.Verdict": "internal/mirror/verdict.Verdict",
+	"internal/annotation/recipelog.Aside":   "internal/aside.Aside",
+	"internal/course/board.Run":             "internal/board.Run",
+	"internal/course/exercise.Verdict":      "internal/exercise.Verdict",
+	"internal/presentation/parts.Table":     "internal/parts.Table",
+	"internal/presentation/scene.Scene":     "internal/scene.Scene",
+	"internal/presentation/scene/svg.Film":  "internal/scene/svg.Film",
+	"internal/protocol/mirror.Server":       "internal/mirror.Server",
+	"internal/protocol/zkversion.Version":   "internal/zkversion.Version",
+	"internal/realio/zkclient.Dialer":       "internal/zkclient.Dialer",
+	"scenarios.FaultMix":                    "internal/faultmix.Rules",
 }
 
 // A copier copies the declarations of one module. Types from other modules are shared with the original.

@@ -152,7 +152,8 @@ func writeAPI(t *testing.T, m *apidiff.Module) {
 }
 
 // releasedPackage maps a package name to the name of the package that declared its JSON types in the release.
-var releasedPackage = map[string]string{"backend": "main", "costs": "main", "export": "main", "partjudge": "judge", "verify": "main"}
+var releasedPackage = map[string]string{"backend": "main", "costs": "main", "export": "main", "partjudge": "judge",
+	"realverdict": "verdict", "verify": "main"}
 
 // jsonKeys returns the keys in all json struct tags, as "package:key". It skips the page packages, whose
 // JSON is only read by scripts of the same build.

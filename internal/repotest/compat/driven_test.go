@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/scenarios"
 )
 
@@ -126,5 +126,5 @@ func kindOf(t *testing.T, m scenarios.Move) string {
 	if m.Fault != nil {
 		return fmt.Sprint("fault ", m.Fault.Kind)
 	}
-	return fmt.Sprint("act ", must(act.Parse(m.Act))(t).Kind)
+	return fmt.Sprint("act ", must(usermove.Parse(m.Act))(t).Kind)
 }

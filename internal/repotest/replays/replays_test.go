@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/check"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/repotest/sample"
@@ -77,7 +77,7 @@ var groups = []group{
 
 // explained lists the differences that are no bug. ZooKeeper does not define the order of children, so the
 // checker tries every order, and a counterexample may need one that the server does not give.
-var explained = []verdict.DifferenceKind{verdict.ChildOrder}
+var explained = []realverdict.DifferenceKind{realverdict.ChildOrder}
 
 // expectedRefusals lists the reasons for which a simulated ZooKeeper run may be refused.
 var expectedRefusals = []ordered.Reason{ordered.ServerFault, ordered.StaleRead, ordered.Sweep, ordered.LargeSequence}

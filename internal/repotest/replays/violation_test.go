@@ -5,38 +5,38 @@ import (
 	"testing"
 
 	"lockstep/check"
-	"lockstep/internal/analysis/verdict"
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
-func hasOutcome(v *verdict.Verdict, kinds ...verdict.OutcomeKind) bool {
-	return slices.ContainsFunc(v.Outcomes, func(o verdict.Outcome) bool { return slices.Contains(kinds, o.Kind) })
+func hasOutcome(v *realverdict.Verdict, kinds ...realverdict.OutcomeKind) bool {
+	return slices.ContainsFunc(v.Outcomes, func(o realverdict.Outcome) bool { return slices.Contains(kinds, o.Kind) })
 }
 
 // isNamedBy reports whether a verdict has an outcome that fits the checker's violation.
-func (s *subject) isNamedBy(v *verdict.Verdict) bool {
+func (s *subject) isNamedBy(v *realverdict.Verdict) bool {
 	switch s.violation {
 	case check.NoViolation:
 		return true
 	case check.TooManyHolders, check.NeedsFencing:
-		return hasOutcome(v, verdict.Overlap)
+		return hasOutcome(v, realverdict.Overlap)
 	case check.LostUpdate:
-		return hasOutcome(v, verdict.LostUpdate)
+		return hasOutcome(v, realverdict.LostUpdate)
 	case check.Overtaken:
-		return hasOutcome(v, verdict.Overtook)
+		return hasOutcome(v, realverdict.Overtook)
 	case check.InvariantViolated:
-		return hasOutcome(v, verdict.Invariant, verdict.UnrelatedZnode, verdict.MissingZnode)
+		return hasOutcome(v, realverdict.Invariant, realverdict.UnrelatedZnode, realverdict.MissingZnode)
 	case check.TooManyRequests:
-		return hasOutcome(v, verdict.TooManyRequests, verdict.Herd, verdict.Polling)
+		return hasOutcome(v, realverdict.TooManyRequests, realverdict.Herd, realverdict.Polling)
 	case check.UnexpectedError, check.RuntimeError:
-		return hasOutcome(v, verdict.Failed, verdict.HolderRejected)
+		return hasOutcome(v, realverdict.Failed, realverdict.HolderRejected)
 	case check.Stuck:
 		if s.endsInDeadlock() {
-			return hasOutcome(v, verdict.Stuck)
+			return hasOutcome(v, realverdict.Stuck)
 		}
-		return hasOutcome(v, verdict.Stuck, verdict.Waiting, verdict.Unshared, verdict.LockedOut, verdict.TimerWakeup)
+		return hasOutcome(v, realverdict.Stuck, realverdict.Waiting, realverdict.Unshared, realverdict.LockedOut, realverdict.TimerWakeup)
 	}
 	return false
 }
@@ -50,8 +50,8 @@ func (s *subject) endsInDeadlock() bool {
 }
 
 // checkStuck tests a verdict's claim that nothing will wake some clients, by continuing the simulated run.
-func checkStuck(t *testing.T, rec *scenarios.Recording, v *verdict.Verdict) {
-	i := slices.IndexFunc(v.Outcomes, func(o verdict.Outcome) bool { return o.Kind == verdict.Stuck })
+func checkStuck(t *testing.T, rec *scenarios.Recording, v *realverdict.Verdict) {
+	i := slices.IndexFunc(v.Outcomes, func(o realverdict.Outcome) bool { return o.Kind == realverdict.Stuck })
 	if i < 0 || v.Outcomes[i].Idle != nil || rec.Stopped != nil {
 		return
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -78,7 +78,7 @@ func show(rec *scenarios.Recording, preview string) *display {
 			d.steps = append(d.steps, shown)
 		}
 	}
-	d.blocker = recount.Blocker(rec.Trace)
+	d.blocker = recap.Blocker(rec.Trace)
 	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
 	d.term = end.Card().Term
 	for _, part := range end.Summary(true) {

@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"slices"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -225,7 +225,7 @@ func (r drivenRun) checkScenario() error {
 
 // checkOrders returns an error if the saved script releases a client after the move's own event.
 func (r drivenRun) checkOrders(script []scenarios.Step) error {
-	a, _ := act.Parse(r.move.Act)
+	a, _ := usermove.Parse(r.move.Act)
 	isAfterMove := false
 	for _, s := range script {
 		isAfterMove = isAfterMove || s.Kind == scenarios.Until && s.Until.Event > r.move.At+1

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/act"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -22,7 +22,7 @@ type Abilities struct {
 
 // An Act is a possible act with a sentence about it.
 type Act struct {
-	act.Act
+	usermove.Act
 	About string
 }
 
@@ -44,14 +44,14 @@ func (m *Moment) Next(can *Abilities) (acts []Act) {
 		}
 	}
 	if can.Arrival != "" {
-		about := act.Messages.T("about.start")
+		about := usermove.Messages.T("about.start")
 		if can.ArrivalModel != "" {
-			about = act.Messages.T("about.start.like", "who", can.ArrivalModel)
+			about = usermove.Messages.T("about.start.like", "who", can.ArrivalModel)
 		}
-		acts = append(acts, Act{act.Act{Kind: act.Start, Client: can.Arrival}, about})
+		acts = append(acts, Act{usermove.Act{Kind: usermove.Start, Client: can.Arrival}, about})
 	}
 	for _, operator := range can.Operators[:min(1, len(can.Operators))] {
-		acts = append(acts, Act{act.Act{Kind: act.Start, Client: operator}, act.Messages.T("about.start.operator")})
+		acts = append(acts, Act{usermove.Act{Kind: usermove.Start, Client: operator}, usermove.Messages.T("about.start.operator")})
 	}
 	for _, n := range slices.Concat(m.queue, order) {
 		if a, ok := m.giveUp(can, n); ok {
@@ -82,9 +82,9 @@ func (m *Moment) goOn(can *Abilities, n trace.Node) (Act, bool) {
 	case !can.GoesOn(client):
 		return Act{}, false
 	case m.proc(n).IsHolder() && can.Releases(client):
-		return Act{act.Act{Kind: act.Release, Client: client}, act.Messages.T("about.release")}, true
+		return Act{usermove.Act{Kind: usermove.Release, Client: client}, usermove.Messages.T("about.release")}, true
 	}
-	return Act{act.Act{Kind: act.GoOn, Client: client}, act.Messages.T("about.go-on")}, true
+	return Act{usermove.Act{Kind: usermove.GoOn, Client: client}, usermove.Messages.T("about.go-on")}, true
 }
 
 func (m *Moment) giveUp(can *Abilities, n trace.Node) (Act, bool) {
@@ -92,13 +92,13 @@ func (m *Moment) giveUp(can *Abilities, n trace.Node) (Act, bool) {
 	if !can.GivesUp(client) {
 		return Act{}, false
 	}
-	return Act{act.Act{Kind: act.GiveUp, Client: client}, act.Messages.T("about.give-up")}, true
+	return Act{usermove.Act{Kind: usermove.GiveUp, Client: client}, usermove.Messages.T("about.give-up")}, true
 }
 
 // wait lets a third of the timeout pass, which is one interval between heartbeats or renewals.
 func (m *Moment) wait() Act {
 	timing, _ := m.service.Timing(m.config)
-	d := min(timing.Timeout/3, act.MaxWait)
+	d := min(timing.Timeout/3, usermove.MaxWait)
 	unit := time.Millisecond
 	if d >= time.Second {
 		unit = 100 * time.Millisecond
@@ -107,7 +107,7 @@ func (m *Moment) wait() Act {
 	if m.service.Sessions {
 		about = "about.wait"
 	}
-	return Act{act.Act{Kind: act.Wait, For: max(unit, d.Truncate(unit))}, act.Messages.T(about)}
+	return Act{usermove.Act{Kind: usermove.Wait, For: max(unit, d.Truncate(unit))}, usermove.Messages.T(about)}
 }
 
 // deletions returns an act for the znode of each claim that matches. There are none while no server could commit a deletion.
@@ -117,7 +117,7 @@ func (m *Moment) deletions(match func(view.Claim) bool) (acts []Act) {
 	}
 	for _, c := range m.view.Claims() {
 		if match(c) && c.Owner != trace.NoNode {
-			acts = append(acts, Act{act.Act{Kind: act.Delete, Znode: c.Name}, act.Messages.T("about.delete", "who", m.name(c.Owner))})
+			acts = append(acts, Act{usermove.Act{Kind: usermove.Delete, Znode: c.Name}, usermove.Messages.T("about.delete", "who", m.name(c.Owner))})
 		}
 	}
 	return acts

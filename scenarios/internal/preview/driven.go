@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/idle"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -67,7 +67,7 @@ func (o *Outcome) idleText() []string {
 	add("idle.finished", o.Finished)
 	add("idle.running", o.Running)
 	if len(o.Waiting) > 0 {
-		sentences = append(sentences, recount.Blocker(o.Trace))
+		sentences = append(sentences, recap.Blocker(o.Trace))
 	}
 	return sentences
 }

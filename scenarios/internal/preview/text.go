@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -69,7 +69,7 @@ func (o *Outcome) ending() (sentences []string) {
 	}
 	add("end.waiting", o.Waiting)
 	if len(o.Waiting) > 0 {
-		sentences = append(sentences, recount.Blocker(o.Trace))
+		sentences = append(sentences, recap.Blocker(o.Trace))
 	}
 	add("end.releasing", o.Releasing)
 	if !o.UsesLock {

@@ -3,7 +3,7 @@ package shell
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/course/limits"
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/help"
 )
@@ -21,7 +21,7 @@ func (m *Model) actions() help.Actions {
 		{Action: keys.Hint, Run: m.hint, Hidden: m.task == nil},
 		{Action: keys.PageUp, Run: do(func() { m.scrollBy(m.pageHeight) })},
 		{Action: keys.PageDown, Run: do(func() { m.scrollBy(-m.pageHeight) })},
-		{Action: keys.Limits, Run: do(m.printLimits), Hidden: limits.OfTask(m.task) == nil},
+		{Action: keys.Limits, Run: do(m.printLimits), Hidden: locklimits.OfTask(m.task) == nil},
 		{Action: keys.Interrupt, Run: do(m.interrupt), Hidden: !m.running()},
 		help.LanguageAction(m.look),
 		m.help.Action(),

@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -37,7 +37,7 @@ func outcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
 	report := (&scenarios.Recording{Plan: p, Result: r, Trace: t}).Findings()
 	for _, f := range report.Violations() {
 		if o.other.count == 0 && !slices.Contains(countedKinds, f.Kind) {
-			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, recount.Finding(t, f)}
+			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, recap.Finding(t, f)}
 		}
 	}
 	e := ending{trace: t, outlooks: map[trace.Node]findings.Outlook{}}

@@ -12,7 +12,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
@@ -28,7 +28,7 @@ type Failure struct {
 // nil. Those of a recipe that reports its values allow the most causes.
 //
 // On services other than ZooKeeper, it finds only what is wrong with fencing tokens.
-func Find(t *trace.Trace, asides []aside.Aside, f Failure) cause.Cause {
+func Find(t *trace.Trace, asides []recipelog.Aside, f Failure) cause.Cause {
 	if !t.Kept() || t.Len() == 0 {
 		return cause.Cause{}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -31,7 +31,7 @@ type client struct {
 }
 
 // read returns the run of a trace. It needs no asides, but then has no lines and cannot tell give_up from acquire.
-func read(t *trace.Trace, asides []aside.Aside) *run {
+func read(t *trace.Trace, asides []recipelog.Aside) *run {
 	r := &reader{
 		run:       &run{Run: history.Read(t), last: t.Len() - 1},
 		clients:   make([]client, len(t.Nodes)),

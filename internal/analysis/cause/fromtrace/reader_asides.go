@@ -6,18 +6,18 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/annotation/aside"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 )
 
 // This file adds to the steps what only the asides show: lines, timers, errors, and the code between two steps.
 
-func (r *reader) readAside(a *aside.Aside) {
+func (r *reader) readAside(a *recipelog.Aside) {
 	n := trace.Node(a.Node)
 	c := &r.clients[n]
 	line, event := int(a.Line), a.Before-1
 	switch {
-	case a.Kind == aside.Request:
+	case a.Kind == recipelog.Request:
 		c.line = cmp.Or(int(a.CallerLine), line)
 		c.outerLine = int(a.OuterLine)
 		if !a.InTask {
@@ -26,9 +26,9 @@ func (r *reader) readAside(a *aside.Aside) {
 	case c.call == nil, a.InTask:
 	case a.IsValue():
 		c.readValue(a)
-	case a.Kind == aside.Call:
+	case a.Kind == recipelog.Call:
 		r.readCall(n, a)
-	case a.Kind == aside.Return && a.Function != "background":
+	case a.Kind == recipelog.Return && a.Function != "background":
 		c.endWait(event)
 		c.call.returnLine = c.call.code().Last
 		c.call.errorText = a.Text
@@ -36,24 +36,24 @@ func (r *reader) readAside(a *aside.Aside) {
 		if line == c.call.line { // acquire has returned False
 			c.call.errorLine = cmp.Or(c.call.returnLine, line)
 		}
-	case a.Kind == aside.DeadlinePassed:
+	case a.Kind == recipelog.DeadlinePassed:
 		c.call.code().Deadline = line
-	case a.Kind == aside.Wait, a.Kind == aside.TimedWait:
+	case a.Kind == recipelog.Wait, a.Kind == recipelog.TimedWait:
 		r.startWait(n, cause.Step{Action: cause.Wait, Line: line}, event)
-	case a.Kind == aside.Pause:
+	case a.Kind == recipelog.Pause:
 		r.startWait(n, cause.Step{Action: cause.Pause, Line: line}, event)
 	case c.wait == nil:
-	case a.Kind == aside.WaitTimeout, a.Kind == aside.PauseEnd:
+	case a.Kind == recipelog.WaitTimeout, a.Kind == recipelog.PauseEnd:
 		c.wait.Outcome = cause.TimedOut
 		c.wait.end = event
 		c.wait = nil
-	case a.Kind == aside.AcquireTimeout:
+	case a.Kind == recipelog.AcquireTimeout:
 		c.wait = nil // it never ends by itself
 	}
 }
 
 // readCall notes the start of an entry point. A give_up runs in the phase of its acquire, so it begins only here.
-func (r *reader) readCall(n trace.Node, a *aside.Aside) {
+func (r *reader) readCall(n trace.Node, a *recipelog.Aside) {
 	c := &r.clients[n]
 	switch a.Function {
 	case "give_up":
@@ -74,15 +74,15 @@ func (c *call) code() *cause.Code {
 	return &c.steps[len(c.steps)-1].Then
 }
 
-func (c *client) readValue(a *aside.Aside) {
+func (c *client) readValue(a *recipelog.Aside) {
 	code, line := c.call.code(), int(a.Line)
 	switch {
-	case a.Kind == aside.Ran:
+	case a.Kind == recipelog.Ran:
 		c.readLine(code, a)
-	case a.Kind == aside.Stored:
+	case a.Kind == recipelog.Stored:
 		code.Stored = append(code.Stored, cause.Stored{Line: line, Field: a.Function, Text: a.Text, Shown: a.Remark})
-	case a.Kind == aside.SortedByName, a.Kind == aside.SortedByKey:
-		order := cause.Order{Line: line, ByName: a.Kind == aside.SortedByName}
+	case a.Kind == recipelog.SortedByName, a.Kind == recipelog.SortedByKey:
+		order := cause.Order{Line: line, ByName: a.Kind == recipelog.SortedByName}
 		for name := range strings.Lines(a.Text) {
 			order.Names = append(order.Names, trace.Base(strings.TrimSuffix(name, "\n")))
 		}
@@ -92,21 +92,21 @@ func (c *client) readValue(a *aside.Aside) {
 
 // readLine notes a line that has run. A line that calls a helper, as in "if try_lock(my):", ends after the helper's
 // lines. The helper's own test says more about the decision, so it is kept.
-func (c *client) readLine(code *cause.Code, a *aside.Aside) {
+func (c *client) readLine(code *cause.Code, a *recipelog.Aside) {
 	line := int(a.Line)
 	code.Last = line
-	code.Ranks = code.Ranks || a.Test == aside.Ranking
+	code.Ranks = code.Ranks || a.Test == recipelog.Ranking
 	encloses := slices.Contains(c.unfinished, line)
 	if a.IsLoop && code.Loop == 0 && !encloses {
 		code.Loop = line
 	}
 	c.unfinished = slices.DeleteFunc(c.unfinished, func(n int) bool { return n == line })
 	switch {
-	case a.Test == aside.NoTest:
+	case a.Test == recipelog.NoTest:
 	case a.Text == "":
 		c.unfinished = append(c.unfinished, line)
 	case encloses && code.Test() != 0:
-	case a.Test == aside.Comparison, a.Test == aside.Ranking:
+	case a.Test == recipelog.Comparison, a.Test == recipelog.Ranking:
 		code.Comparison = line
 	default:
 		code.Condition = line

@@ -1,4 +1,4 @@
-// Package act defines the moves of a driven run that are not faults, such as a release or the arrival of a client. It is
+// Package usermove defines the moves of a driven run that are not faults, such as a release or the arrival of a client. It is
 // intended for Lockstep's own use.
 //
 // # Adding a move
@@ -14,4 +14,4 @@
 //  6. Add its key to the table of moves in tui/testdata/screens.tmpl, and run "make generate".
 //  7. Add the keyword to TestParseErrors, and run "make long SUITE=moves", which makes the offered moves and checks their links, saved
 //     scenarios and trace files.
-package act
+package usermove

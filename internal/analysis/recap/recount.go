@@ -1,6 +1,6 @@
-// Package recount words the key facts of a finished run in the past tense, for its summary and for the checker's
+// Package recap words the key facts of a finished run in the past tense, for its summary and for the checker's
 // feedback.
-package recount
+package recap
 
 import (
 	"slices"

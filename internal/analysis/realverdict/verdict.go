@@ -1,7 +1,7 @@
-// Package verdict describes what a real ZooKeeper did when it followed a simulated run. It is intended for Lockstep's own use.
+// Package realverdict describes what a real ZooKeeper did when it followed a simulated run. It is intended for Lockstep's own use.
 //
 // The types are stored in trace files and printed as JSON, so their keys and kinds must not change.
-package verdict
+package realverdict
 
 // A Verdict is the result of following a simulated run on a real ZooKeeper. It describes only the real trace, which ends at the
 // first difference.

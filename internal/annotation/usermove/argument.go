@@ -1,4 +1,4 @@
-package act
+package usermove
 
 import (
 	"fmt"

@@ -1,7 +1,7 @@
-// Package aside describes what a recipe does between the events of a trace: the calls that it makes, and the timers
+// Package recipelog describes what a recipe does between the events of a trace: the calls that it makes, and the timers
 // that wake it. Links count events and trace files store them, so these facts are kept beside the events, and are
 // neither saved nor compared.
-package aside
+package recipelog
 
 import "time"
 

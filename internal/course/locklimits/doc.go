@@ -1,4 +1,4 @@
-// Package limits says which faults break each lock that Lockstep presents as working. The declarations are in
+// Package locklimits says which faults break each lock that Lockstep presents as working. The declarations are in
 // limits.yaml, and this package's tests compare them with runs.
 //
 // # Cases
@@ -15,4 +15,4 @@
 //     seeded random runs, whose number and delays docs/checking.md gives.
 //
 // If two cases try the same kind of fault and only one finds a violation, the other is not listed.
-package limits
+package locklimits

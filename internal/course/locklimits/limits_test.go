@@ -1,4 +1,4 @@
-package limits
+package locklimits
 
 import (
 	"cmp"
@@ -11,7 +11,7 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/recount"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/service"
@@ -226,7 +226,7 @@ func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 		}
 		t.Logf("%s is inconclusive: %v", name, out.Doubts)
 		return sampled
-	case f.What == check.UnexpectedError && recount.Of(f.Run.Trace).Last(fact.AccessRejected) != "": // a read or a write
+	case f.What == check.UnexpectedError && recap.Of(f.Run.Trace).Last(fact.AccessRejected) != "": // a read or a write
 		return fencedOut
 	}
 	o, known := map[check.ViolationKind]outcome{check.TooManyHolders: twoHolders, check.NeedsFencing: twoHolders, check.LostUpdate: lostUpdate,

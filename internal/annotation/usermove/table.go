@@ -1,4 +1,4 @@
-package act
+package usermove
 
 // Kind is the type of an [Act].
 type Kind uint8
