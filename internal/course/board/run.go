@@ -165,9 +165,4 @@ func explainSetting(code string) string {
 }
 
 // Holders returns the clients that think they hold the lock after a move.
-func (r *Run) Holders(move int) (names []string) {
-	for _, n := range r.cursorAfter(move).State().Holders() {
-		names = append(names, r.Trace.Name(n))
-	}
-	return names
-}
+func (r *Run) Holders(move int) []string { return r.Trace.Names(r.cursorAfter(move).State().Holders()) }

@@ -164,11 +164,7 @@ func (o *Outcome) names(nodes []trace.Node) string {
 
 // list names all the nodes, in node order.
 func (o *Outcome) list(nodes []trace.Node) string {
-	var names []string
-	for _, n := range slices.Sorted(slices.Values(nodes)) {
-		names = append(names, o.Trace.Name(n))
-	}
-	return i18n.List(names)
+	return i18n.List(o.Trace.Names(slices.Sorted(slices.Values(nodes))))
 }
 
 // formatDelay describes the time since the fault, rounded to a millisecond below one second and to a tenth of a second
