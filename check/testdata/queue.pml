@@ -1,4 +1,4 @@
-/* The lock of lock/recipes/queue.star by hand: N clients, of which one may crash at any step. docs/performance.md compares it with
+/* The lock of lock/recipes/queue.star by hand: N clients, of which one may crash at any step. spin.sh compares it with
    "lockstep check queue". A request and its answer are one step, as there. */
 #ifndef N
 #define N 4
