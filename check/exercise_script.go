@@ -16,17 +16,16 @@ type pardon func(findings.Finding) bool
 func pardonNothing(findings.Finding) bool { return false }
 
 // unavoidableIn returns the pardon for an exercise's script, which accepts what also happens to the solution. If no solution
-// runs, it accepts the effects of a session's expiry, which a recipe cannot prevent.
+// runs, nothing shows that a finding is unavoidable.
 func unavoidableIn(ctx context.Context, p *scenarios.Plan) pardon {
-	followsExpiry := func(f findings.Finding) bool { return serviceOf(p).Sessions && f.Excuse == findings.Expiry }
 	if p.Mend.Solution == nil {
-		return followsExpiry
+		return pardonNothing
 	}
 	reference := *p
 	reference.Recipe = p.Mend.Solution
 	run, err := runToCompletion(ctx, &reference)
 	if err != nil {
-		return followsExpiry
+		return pardonNothing
 	}
 	return func(f findings.Finding) bool {
 		return slices.ContainsFunc(run.Findings().All(f.Kind), func(g findings.Finding) bool {

@@ -16,7 +16,7 @@ func TestScriptPardonsOnlyWhatIsUnavoidable(t *testing.T) {
 	}{
 		"the solution overlaps too": {"queue", pausesHolder, ", solution: queue", Pass},
 		"another lock":              {"herd", pausesHolder, ", solution: queue", Pass},
-		"no solution":               {"queue", pausesHolder, "", Pass},
+		"no solution":               {"queue", pausesHolder, "", Fail},
 		"the solution fails too":    {"queue", expiresWaiter, ", solution: queue", Pass},
 		"the solution renews":       {"redis", holdsLong, ", solution: redisson", Fail},
 		"a lease and no solution":   {"redis", holdsLong, "", Fail},
