@@ -329,7 +329,7 @@ func TestOptions(t *testing.T) {
 		o := options(lock, "late-wait")
 		o.Budget, o.Runs, o.Patience = new(check.Budget), 12, 2*time.Second
 		out := mustCheck(t, o)
-		expect(t, out, judge.Progress, "queue")
+		expect(t, out, judge.Progress, "")
 		if len(out.rejected) > 0 {
 			t.Errorf("%d violations did not recur", len(out.rejected))
 		}
@@ -344,7 +344,7 @@ func TestOptions(t *testing.T) {
 	})
 	for _, c := range []struct{ variant, schedule, lesson, cause string }{
 		{"single-spin", "1o,1a,1Rcreate", "lost-reply", "its own znode"},
-		{"ignores-event", "1o,2o,1a,1s,1s,2a,2s,2s,2s", "queue", "has sent no request since"},
+		{"ignores-event", "1o,2o,1a,1s,1s,2a,2s,2s,2s", "", "has sent no request since"},
 	} {
 		t.Run("stuck "+c.variant, func(t *testing.T) {
 			t.Parallel()
