@@ -101,7 +101,7 @@ func (cn *conn) awaitFrame() error {
 		if cn.member.Life != trace.Paused {
 			deadline := end.deadline
 			if !cn.established {
-				deadline = cn.connectDeadline
+				deadline = cn.connectDeadline()
 			}
 			arrived, due := cn.down.Ready(cn.link()), cn.down.Due(cn.link())
 			switch {
