@@ -2,7 +2,6 @@ package check
 
 import (
 	"errors"
-	"slices"
 	"time"
 
 	"lockstep/fakeredis"
@@ -77,7 +76,7 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 	hold := Workload{Hold: w.Hold} // applied before Mixes, which splits the time among the holds of a downgrade
 	w.Hold = 0
 	for n := 1; n <= len(p.Processes); n++ {
-		mixes := []*scenarios.Plan{hold.Apply(withFewerClients(p, n))}
+		mixes := []*scenarios.Plan{hold.Apply(p.LimitClients(n))}
 		if len(mixes[0].Processes) != n {
 			continue
 		}
@@ -93,16 +92,6 @@ func PlansBySize(p *scenarios.Plan, w Workload, retries int, mixed bool) (sizes 
 		sizes = append(sizes, mixes)
 	}
 	return sizes, nil
-}
-
-// withFewerClients is like p.LimitClients, which reads the recipe again. It keeps the recipe of p if the code is the same, so
-// that the caller gets the warnings that the runs of the smaller plan add to it.
-func withFewerClients(p *scenarios.Plan, n int) *scenarios.Plan {
-	smaller := *p.LimitClients(n)
-	if slices.Equal(smaller.Recipe.Sources, p.Recipe.Sources) {
-		smaller.Recipe = p.Recipe
-	}
-	return &smaller
 }
 
 // InOrder reports whether FIFO order is checked for p. That is the case if the recipe promises it and the plan has

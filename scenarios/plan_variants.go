@@ -122,8 +122,12 @@ func (p *Plan) LimitClients(limit int) *Plan {
 	if !p.Scenario.HasClientCount() || len(p.Processes) <= limit {
 		return p
 	}
-	if smaller, err := p.withValues(map[string]string{"n": expression.Format(limit)}); err == nil {
-		return smaller
+	smaller, err := p.withValues(map[string]string{"n": expression.Format(limit)})
+	if err != nil {
+		return p
 	}
-	return p
+	if smaller.Lock == p.Lock && slices.Equal(smaller.Recipe.Sources, p.Recipe.Sources) { // the lock may depend on n
+		smaller.Recipe = p.Recipe // runs add their warnings to the recipe, and the caller reads those of p
+	}
+	return smaller
 }

@@ -142,3 +142,17 @@ func TestNoWarningForClientThatParameterAdds(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// A run adds its warnings to the recipe, so a smaller plan must share it, unless the lock depends on the number of clients.
+func TestSmallerPlanSharesItsRecipe(t *testing.T) {
+	for text, want := range map[string]bool{
+		`"def acquire(my):\n  pass\ndef release(my):\n  pass\n"`: true,
+		`"= 'semaphore?places=' + string(n)"`:                    false,
+	} {
+		p := mustBind(t, mustParse(t, "params: {n: 3}\nprocesses: = n\nlock: "+text+"\nscript: [start: all]\n"), nil)
+		smaller := p.LimitClients(2)
+		if shares := smaller.Recipe == p.Recipe; shares != want || len(smaller.Processes) != 2 {
+			t.Errorf("%s: the plan for %v shares the recipe: %v, want %v", text, smaller.Processes, shares, want)
+		}
+	}
+}
