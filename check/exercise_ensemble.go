@@ -99,7 +99,7 @@ func findElectionFailure(ctx context.Context, p *scenarios.Plan) (*Finding, erro
 // before the run stopped.
 func runElections(ctx context.Context, p *scenarios.Plan, n int) (run *timedRun, crashes int, err error) {
 	acquire, release := firstRound(p)
-	job := []scenarios.Task{acquire, {Does: "read"}, {Does: "hold"}, {Does: "write"}, release}
+	job := slices.Concat([]scenarios.Task{acquire}, updateDuring(scenarios.Task{Does: "hold"}), []scenarios.Task{release})
 	s := schedule{seed: 1, clients: []clientSchedule{{hold: shortHold}, {start: 2 * shortHold, hold: shortHold}}}
 	crashTime := func(i int) time.Duration { return time.Duration(i+1) * electionInterval }
 	for i := range n {
