@@ -29,12 +29,13 @@ const (
 	stuck        outcome = "stuck"
 	overtaken    outcome = "overtaken"
 	failed       outcome = "error"
-	proved       outcome = "proved"  // the exhaustive search found no violation
-	sampled      outcome = "sampled" // random runs found no violation
+	unusedPermit outcome = "unused-permit" // no violation, but the check warns
+	proved       outcome = "proved"        // the exhaustive search found no violation
+	sampled      outcome = "sampled"       // random runs found no violation
 )
 
 // outcomes lists the outcomes, worst first.
-var outcomes = []outcome{secondHolder, twoHolders, lostUpdate, fencedOut, stuck, overtaken, failed, proved, sampled}
+var outcomes = []outcome{secondHolder, twoHolders, lostUpdate, fencedOut, stuck, overtaken, failed, unusedPermit, proved, sampled}
 
 // A Lock holds the test results of one lock.
 type Lock struct {

@@ -60,8 +60,9 @@
 - name: semaphore
   cases:
     two-holders: [expiry, new-session, delete, slow-pause, slow-partition]
-    proved: [no-faults, crash, crash-per-permit, lost-request, lost-reply, lost-connection, restart, timeout, second-round]
-    sampled: [slow, slow-connection, slow-server-crash]
+    unused-permit: [lost-reply, lost-connection]
+    proved: [no-faults, crash, crash-per-permit, lost-request, restart, timeout, second-round]
+    sampled: [slow, slow-server-crash]
 - name: multi
   cases:
     second-holder: [new-session]
@@ -105,8 +106,9 @@
   cases:
     stuck: [crash-per-permit, slow-server-crash]
     error: [takeover]
-    proved: [no-faults, crash, lost-request, lost-reply, lost-connection, expiry, restart, timeout, second-round]
-    sampled: [slow, slow-connection, slow-pause, slow-partition]
+    unused-permit: [crash, lost-request, lost-connection, restart]
+    proved: [no-faults, lost-reply, expiry, timeout, second-round]
+    sampled: [slow, slow-pause, slow-partition]
 - name: redis-takeover-atomic
   cases:
     two-holders: [expiry, takeover, clock-jump, slow-pause, slow-server-crash, slow-partition]

@@ -179,7 +179,8 @@ func (l presented) survey(t *testing.T, observed results) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out, err := check.Run(t.Context(), sizes, c.Options(check.Options{HoldChosen: c.Workload.Hold > 0, MostBytes: 1000 << 20}))
+		options := check.Options{HoldChosen: c.Workload.Hold > 0, MostBytes: 1000 << 20, Open: check.Open{Jobs: true, Clients: true}}
+		out, err := check.Run(t.Context(), sizes, c.Options(options))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -215,9 +216,17 @@ func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) outcome {
 	return outcomeOf(t, "new-session", out)
 }
 
+// warnsOfPermit reports whether a semaphore's verdict warns of a client that keeps waiting.
+func warnsOfPermit(out *check.Outcome) bool {
+	warned := out.Warned()
+	return warned != nil && warned.What == check.Stuck && check.ContendingClients(out.Plan) > 2
+}
+
 func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 	f := out.Found()
 	switch {
+	case f == nil && warnsOfPermit(out):
+		return unusedPermit
 	case f == nil && out.Holds():
 		return proved
 	case f == nil:
