@@ -236,6 +236,44 @@ locks:
         delete("left")
         delete("right")
 
+  slots: |
+    places = 2
+
+    def share(my):
+        return 1
+
+    def acquire(my):
+        while True:
+            taken, change = watch_children()
+            for slot in ["a", "b"]:
+                if slot not in taken and create(slot, EPHEMERAL):
+                    my.slot = slot
+                    return
+            wait(change)
+
+    def release(my):
+        delete(my.slot)
+  shares: |
+    places = 50
+    modes = ["R", "W"]
+
+    def share(my):
+        return 1 if my.mode == "R" else places
+
+    def acquire(my):
+        my.node = create(my.mode, EPHEMERAL_SEQUENTIAL)
+        while True:
+            names, change = watch_children()
+            taken = 0
+            for name in names:
+                if name[1:] < my.node[1:]:
+                    taken += 1 if name[0] == "R" else places
+            if taken + share(my) <= places:
+                return
+            wait(change)
+
+    def release(my):
+        delete(my.node)
   polling: |
     def acquire(my):
         for _ in range(3):
@@ -362,6 +400,11 @@ cases:
     edits: [wait(ahead), "wait(ahead)\n            return"]
     both: ["        at = ", "        print(sorted(queue))\n        at = ", unique(), '{"c1": "z", "c2": "y"}.get(my.name, "x")']
     line: wait(ahead)
+  - kind: wrong-test    # a free permit is not enough for a writer
+    lock: shares
+    edits: ["taken + share(my) <= places", "taken < places"]
+    line: taken < places
+    fix: enough permits for your own share
   - kind: change-as-turn
     lock: queue
     edits: [wait(ahead), "wait(ahead)\n            return"]
@@ -616,6 +659,11 @@ cases:
     lock: single
     edits: ["EPHEMERAL):", 'PERSISTENT, value = my.name) and get("owner") != my.name:']
     line: PERSISTENT
+  - kind: persistent    # the waiter only lists the slots, beside a znode that is meant to stay
+    lock: slots
+    both: ["    while True:", "    create('config', PERSISTENT)\n    while True:"]
+    edits: [EPHEMERAL, PERSISTENT]
+    line: create(slot
   - kind: orphan
     lock: marked
     edits: [" or find(my.mark)", ""]

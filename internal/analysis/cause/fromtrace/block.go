@@ -126,7 +126,15 @@ func (r *run) blocks(z *znode, a cause.Acquire) bool {
 	}
 	listing, _ := a.LastListing()
 	isAhead := func(own cause.Znode) bool { return own.Precedes(cause.Znode{Path: z.path}) && hasCreated(own, a) }
-	return listing.Lists(z.path) && z.isTransient() && !slices.ContainsFunc(a.Own, isAhead)
+	takesPlace := z.isTransient() || isLastStepOfEntry(z)
+	return listing.Lists(z.path) && takesPlace && !slices.ContainsFunc(a.Own, isAhead)
+}
+
+// isLastStepOfEntry reports whether a client got the lock by creating a znode, as with a slot of a semaphore. A persistent
+// znode that it created earlier may be meant to stay.
+func isLastStepOfEntry(z *znode) bool {
+	c := z.request.call
+	return c.acquired && c.steps[len(c.steps)-1] == z.request
 }
 
 // hasCreated reports whether an acquire has itself created one of its client's znodes.
