@@ -257,7 +257,7 @@ func (b *builtin) argumentHint(p *param, v starlark.Value) string {
 		return hintFor("argument.called")
 	}
 	if p.name == "source" && isNumber(v) {
-		return messages.English().T("argument.timeout", "value", describeValue(v))
+		return hintFor("argument.timeout")
 	}
 	if hint := hintFor("argument." + p.name + "." + v.Type()); hint != "" {
 		return hint
