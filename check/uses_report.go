@@ -1,6 +1,8 @@
 package check
 
 import (
+	"strconv"
+
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
@@ -48,6 +50,20 @@ func (out *Outcome) triedUses() (all []string) {
 		}
 	}
 	return all
+}
+
+// useLimits says how to continue the uses that ran out of states, if there are any.
+func (out *Outcome) useLimits() []string {
+	states := 0
+	for _, t := range out.trials {
+		if t.finding == nil {
+			states = max(states, t.advisedStates)
+		}
+	}
+	if states == 0 {
+		return nil
+	}
+	return []string{envMsg.T("tried.limit", "states", strconv.Itoa(states))}
 }
 
 func useName(name string) string { return envMsg.T("use."+name, "n", laterSequence) }

@@ -3,15 +3,17 @@ package check
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"lockstep/scenarios"
 )
 
-// A use with faults is about as large as the main search, so both limits on states grow with that; see tryUses.
+// Unless it is basic, a use is about as large as the main search, so both limits on states grow with that; see tryUses.
 const (
 	allUsesStates = 60_000 // budget that the uses of one check share
 	oneUseStates  = 20_000 // most that one use may take of it
+	advisedGrowth = 10     // factor by which the verdict suggests raising a limit that a use has reached
 
 	basicUseRuns    = 10 // number of random runs after the search of a basic use
 	fallbackUseRuns = 50 // and after that of any other, if it is inconclusive
@@ -25,6 +27,8 @@ type useTrial struct {
 	isComplete bool     // the search was conclusive
 	finding    *Finding // a violation, or nil
 	severity   severity // of the finding
+
+	advisedStates int // a value of [Options.MostStates] that lets the search go further, or 0 if that did not stop it
 }
 
 // coverage records what a check has tried besides the plans that it was given.
@@ -39,7 +43,8 @@ type coverage struct {
 // tryUses checks each use that fits the lock, until one fails.
 func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 	s := newSubject(ctx, pr)
-	statesLeft := allUsesStates + 2*pr.out.States
+	mainStates := pr.mainStates()
+	statesLeft := allUsesStates + 2*mainStates
 	for _, u := range uses {
 		if !pr.allows(u) || !u.when(s) {
 			continue
@@ -49,8 +54,8 @@ func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 			continue
 		}
 		states := oneUseStates
-		if u.faults != withoutFaults {
-			states += pr.out.States
+		if !u.isBasic {
+			states += mainStates
 		}
 		o := s.optionsFor(u, min(states, statesLeft/2)) // half is left for the uses that follow
 		found, isComplete, err := u.check(ctx, plans, o)
@@ -59,6 +64,9 @@ func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 		}
 		statesLeft -= found.States
 		trial := useTrial{name: u.name, clients: len(found.Plan.Processes), faults: found.Budget, isComplete: isComplete}
+		if !u.isBasic && found.States > o.MostStates {
+			trial.advisedStates = advisedGrowth * states
+		}
 		trial.finding, trial.severity = pr.judge(u, found)
 		if trial.finding != nil && trial.severity == fails {
 			found.failedUse = u.name
@@ -68,6 +76,12 @@ func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 		pr.out.addTrial(trial, found)
 	}
 	return nil, nil
+}
+
+// mainStates returns the size of the main search, or the caller's limit on it, which thus raises the budget of the uses.
+func (pr *prober) mainStates() int {
+	const largest = math.MaxInt / (2 * advisedGrowth) // its multiples must not overflow
+	return max(pr.out.States, min(pr.options.MostStates, largest))
 }
 
 // allows reports whether the state of the check permits a use, whatever the kind of lock.
@@ -162,9 +176,7 @@ func (out *Outcome) addTrial(t useTrial, found *Outcome) {
 	if t.name == sharingUse {
 		out.Unshared = t.finding
 	}
-	if found.Complete {
-		out.Unreached = intersect(out.Unreached, found.Unreached)
-	}
+	out.Unreached = intersect(out.Unreached, found.unreachedSoFar)
 }
 
 // trialOf returns the trial of a use, or the zero value if the use was not tried.

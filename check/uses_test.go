@@ -2,6 +2,8 @@ package check
 
 import (
 	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -73,7 +75,7 @@ func TestUsesOfLargeSemaphores(t *testing.T) {
 		recipe string
 		edits  []string
 		want   Status
-	}{{"sem-five-persistent", nil, Fail}, {"sem-no-recheck", five, Fail}, {"ok-sem-five", nil, Pass}} {
+	}{{"sem-five-persistent", nil, Fail}, {"sem-former-slot", nil, Fail}, {"sem-no-recheck", five, Fail}, {"ok-sem-five", nil, Pass}} {
 		out := checkUses(t, c.recipe, Workload{}, Options{Budget: oneCrash, Open: allOpen, Runs: crossCheckRuns}, c.edits...)
 		if out.Status() != c.want || out.warnings() != nil {
 			t.Errorf("%s: got %s %q, want %s", c.recipe, out.Verdict(out.Plan), out.warnings(), c.want)
@@ -81,6 +83,31 @@ func TestUsesOfLargeSemaphores(t *testing.T) {
 		if out.Mistake != nil {
 			checkSavedCounterexample(t, out.Mistake)
 		}
+	}
+}
+
+func TestAdvisedStatesCompleteTheUses(t *testing.T) {
+	tier.Slow(t)
+	correct := []string{"my.slot and exists(my.slot)", "False", "places = 4", "places = 3", `, "d"`, ""}
+	o := Options{Budget: oneCrash, Open: allOpen}
+	limited := checkUses(t, "sem-former-slot", Workload{}, o, correct...)
+	advice := regexp.MustCompile(`--states (\d+)`).FindStringSubmatch(fmt.Sprint(limited.Details(0, true)))
+	if advice == nil {
+		t.Fatalf("no advice follows %q", limited.triedUses())
+	}
+	if _, err := fmt.Sscan(advice[1], &o.MostStates); err != nil {
+		t.Fatal(err)
+	}
+	out := checkUses(t, "sem-former-slot", Workload{}, o, correct...)
+	if out.Status() != Pass || out.useLimits() != nil || !out.trialOf("two-waiters").isComplete {
+		t.Errorf("with %s: got %s after %q", advice[0], out.Verdict(out.Plan), out.triedUses())
+	}
+}
+
+func TestLinesThatAWarningRunsAreReached(t *testing.T) {
+	out := checkUses(t, "ok-idempotent", Workload{}, Options{Open: allOpen}, "    while not", "    if my.leader:\n        return\n    while not")
+	if out.Warned() == nil || len(out.Unreached) > 0 {
+		t.Errorf("got the warnings %q, and the unreached lines %v", out.warnings(), out.Unreached)
 	}
 }
 
@@ -110,7 +137,8 @@ func TestUsesThatOnlyWarn(t *testing.T) {
 func TestRecognizingOwnZnodeIsNotReentry(t *testing.T) {
 	for _, name := range []string{"ok-knows-own-znode", "ok-rw-finds-own-ticket"} {
 		out := checkUses(t, name, Workload{}, Options{Open: allOpen})
-		if out.Status() != Pass || out.warnings() != nil || !slices.Contains(out.assumptions(), envMsg.T("found.repeated-acquire")) {
+		isAssumed := strings.Contains(strings.Join(out.assumptions(), "\n"), "A holder does not acquire the lock again. In one run")
+		if out.Status() != Pass || out.warnings() != nil || !isAssumed {
 			t.Errorf("%s: got %s %q %q", name, out.Verdict(out.Plan), out.warnings(), out.assumptions())
 		}
 	}

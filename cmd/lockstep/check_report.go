@@ -63,6 +63,9 @@ func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.O
 	hasRun := out.Found() == nil && out.Warned() != nil
 	if hasRun {
 		printSteps(w, checkText.T("warning.run"), out.Warned())
+		if c.save.Path != "" {
+			fmt.Fprintf(w, "\n%s\n", checkText.T("warning.not-saved"))
+		}
 	}
 	if out.Status() != check.Pass {
 		return
