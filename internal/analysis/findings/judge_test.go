@@ -68,11 +68,12 @@ def turn(my):
 }
 
 const (
-	queueUp      = "start: c1, until: settled, start: c2, until: settled"
-	queueUpThree = queueUp + ", start: c3, until: settled"
-	newSession   = "world: {new_session: true}\n"
-	queueCode    = "def acquire(my):\n    join(my)\n    turn(my)\n"
-	resources    = "places = 9\nmodes = ['left', 'right', 'left+right', 'a+b']\ndef share(my):\n    return my.mode.split('+')\ndef acquire(my):\n    join(my)\n"
+	queueUp       = "start: c1, until: settled, start: c2, until: settled"
+	queueUpThree  = queueUp + ", start: c3, until: settled"
+	restartHolder = "start: c1, until: c1 holds, crash: c1, restart: c1"
+	newSession    = "world: {new_session: true}\n"
+	queueCode     = "def acquire(my):\n    join(my)\n    turn(my)\n"
+	resources     = "places = 9\nmodes = ['left', 'right', 'left+right', 'a+b']\ndef share(my):\n    return my.mode.split('+')\ndef acquire(my):\n    join(my)\n"
 )
 
 var ruleTests = []struct {
@@ -84,6 +85,19 @@ var ruleTests = []struct {
 	{"a waiter behind a holder", "lock: queue\nprocesses: 2\nscript: [" + queueUp + "]", nil, ""},
 	{"a stop during a handover", "lock: queue\nprocesses: 2\nscript: [" + queueUp + ", release: c1, stop: End.]",
 		[]string{"undecided progress c2"}, "c2 still waiting"},
+	{"a stop before a client takes over its former key", "lock: redis-takeover-atomic\nprocesses: 1\nscript: [" + restartHolder +
+		", wait: 100ms, stop: End.]", []string{"undecided progress c1"}, "c1 still waiting"},
+	{"a client takes over its former key", "lock: redis-takeover-atomic\nprocesses: 1\nscript: [" + restartHolder + ", until: c1 holds]", nil, ""},
+	{"a client polls for its former key without a clock", `lock: |
+  service = "redis"
+  def acquire(my):
+      while not setnx(my.lock, unique()):
+          get(my.lock)
+          pause(200)
+  def release(my):
+      delete(my.lock)
+` +
+		"processes: 1\nscript: [" + restartHolder + ", wait: 100ms, stop: End.]", []string{"violation progress c1"}, ""},
 
 	{"no exclusion", mine("def acquire(my):\n    join(my)") + "processes: 2\nscript: [" + queueUp + "]",
 		[]string{"violation exclusion c1 c2"}, "c1 and c2 thought they held"},

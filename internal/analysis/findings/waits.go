@@ -83,18 +83,27 @@ func (j *judge) examineWaits(r *Report) {
 	}
 	isOverdue := j.Progress && !j.hasFreeHolder()
 	for i, w := range r.Waits {
-		r.Waits[i].Outlook = j.outlook(w, r.IsIdle, isOverdue)
-		if r.Waits[i].Outlook == Queued && areDeadlocked(w.Obstacle.Owners, obstacles) {
-			r.Waits[i].Outlook = Endless
+		outlook := j.outlook(w, r.IsIdle, isOverdue)
+		isBehindDeadlock := outlook == Queued && j.areDeadlocked(v, obstacles, w.Obstacle.Owners...)
+		if isBehindDeadlock || j.areDeadlocked(v, obstacles, w.Client) {
+			outlook = Endless
 		}
+		r.Waits[i].Outlook = outlook
 	}
 	first, _ := status.MostBlocked(v, obstacles)
 	r.Findings = append(j.unshared(r.Waits), j.waitFindings(r.Waits, first)...)
 }
 
-// areDeadlocked reports whether none of some holders will ever release its lock.
-func areDeadlocked(holders []trace.Node, obstacles []status.Obstacle) bool {
-	return !slices.ContainsFunc(holders, func(n trace.Node) bool { return obstacles[n].Cause != status.Deadlocked })
+// areDeadlocked reports whether each of the clients is in a cycle of waits that cannot end. A client that polls and reads a
+// clock may yet break its cycle, by taking over a lease that is stored as a timestamp.
+func (j *judge) areDeadlocked(v *view.View, obstacles []status.Obstacle, clients ...trace.Node) bool {
+	mayBreakCycle := func(n trace.Node) bool { return j.ReadsClock && v.Wait(n).Way == view.Polls }
+	for _, n := range clients {
+		if o := obstacles[n]; o.Cause != status.Deadlocked || slices.ContainsFunc(o.Owners, mayBreakCycle) {
+			return false
+		}
+	}
+	return true
 }
 
 // isInCall reports whether a client is in a call of the recipe that should return. The trace records no waits inside release
@@ -137,8 +146,6 @@ func (j *judge) outlook(w Wait, isIdle, isOverdue bool) Outlook {
 	isOver := j.IsFinal && !isPaused
 	isImpaired := cause == status.Unserved || cause == status.Stalled
 	switch {
-	case cause == status.Deadlocked:
-		return Endless
 	case w.Phase == trace.Running: // a watch may be the client's whole job, as in a barrier
 		if (isOver || isIdle) && cause == status.MissingZnode && !j.hasClientInReserve() {
 			return Endless
