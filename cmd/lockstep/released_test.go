@@ -70,11 +70,11 @@ func TestReleasedCommands(t *testing.T) {
 // The keys of JSON output keep their path and type, and the commands keep their exit status.
 func TestReleasedJSON(t *testing.T) {
 	for name, lines := range map[string][]string{
-		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent", "run finale"},
+		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent", "run finale", "run after-expiry"},
 		"events": {"run session-expiry", "run gc-pause", "run leader-failover", "run redis-failover", "run redlock-clock",
-			"run watchdog", "run table", "run finale"},
+			"run watchdog", "run table", "run finale", "run after-expiry"},
 		"compare": {"compare herd queue --n 2,3", "compare --matrix queue"},
-		"check":   {"check queue --clients 2", "check crash-persistent --clients 2 --crash 1"},
+		"check":   {"check queue --clients 2", "check crash-persistent --clients 2 --crash 1", "check herd --new-session"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			format, current := "json", map[string]bool{}
