@@ -1,0 +1,138 @@
+// Package releasecost divides the requests of a run among its releases, so that a front end can draw one bar for each.
+// The bars of a herd form a triangle, and those of a queue a flat line.
+//
+// Call [Of] for each run, and draw its [Run.Columns] on the [Scale] of all runs. [Ratio] compares their totals.
+package releasecost
+
+import (
+	"context"
+
+	"lockstep/trace"
+)
+
+// minReleases is the number of bars that it takes to show a trend. The last release wakes no client.
+const minReleases = 3
+
+// A Cost counts the messages of a part of a run.
+type Cost struct {
+	Requests      int `json:"requests"`
+	Notifications int `json:"notifications"`
+}
+
+func (c Cost) minus(other Cost) Cost {
+	return Cost{c.Requests - other.Requests, c.Notifications - other.Notifications}
+}
+
+// A Bar counts everything that is sent from the start of one release until the next release or the end of the run. That
+// includes polls and the requests of newly arrived clients, so that the bars account for the total.
+type Bar struct {
+	Release int `json:"release"` // counting from 1
+	Event   int `json:"event"`   // the event that starts the release
+	Cost
+}
+
+// A Run holds the bars of one run. Join and Bars add up to Total.
+type Run struct {
+	Join  Cost  `json:"join"` // before the first release
+	Bars  []Bar `json:"bars"`
+	Total Cost  `json:"total"`
+
+	joinsFirst bool // Join is the cost of joining: the clients arrive before the first release, and then wait to be notified
+}
+
+// Releases returns the events at which the releases of a run start. It reads only the trace's summary.
+func Releases(t *trace.Trace) (events []int) {
+	for _, l := range t.Summary().Landmarks {
+		if l.Mark == trace.ReleasedMark {
+			events = append(events, l.Event)
+		}
+	}
+	return events
+}
+
+// HasTrend reports whether a run has enough bars to be worth drawing. It reads only the trace's summary.
+func HasTrend(t *trace.Trace) bool { return t.Kept() && len(Releases(t)) >= minReleases }
+
+// Of returns the bars of a trace, which must keep its events. It replays much of the trace, so an interactive caller should
+// run it in the background. It fails only if ctx is done.
+func Of(ctx context.Context, t *trace.Trace) (*Run, error) {
+	total := costAt(t.Head())
+	r := &Run{Join: total, Total: total}
+	releases := Releases(t)
+	if len(releases) == 0 {
+		return r, nil
+	}
+	c := t.Cursor()
+	c.Seek(releases[0])
+	r.Join = costAt(c.State())
+	r.joinsFirst = total.Notifications > 0 && haveAllJoined(c)
+	for i, start := range releases {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		end := t.Len()
+		if i+1 < len(releases) {
+			end = releases[i+1]
+		}
+		before := costAt(c.State())
+		c.Seek(end)
+		r.Bars = append(r.Bars, Bar{Release: i + 1, Event: start, Cost: costAt(c.State()).minus(before)})
+	}
+	return r, nil
+}
+
+func costAt(s *trace.State) Cost { return Cost{s.Counts.Total(), s.Counts.Notices} }
+
+// haveAllJoined reports whether every acquisition after the cursor is by a client that is already waiting for it.
+func haveAllJoined(c *trace.Cursor) bool {
+	served := map[trace.Node]bool{}
+	for _, l := range c.Trace().Summary().Landmarks {
+		if l.Mark != trace.AcquiredMark || l.Event < c.N() {
+			continue
+		}
+		if served[l.Node] || !c.State().Procs[l.Node].Waiting {
+			return false
+		}
+		served[l.Node] = true
+	}
+	return true
+}
+
+// TotalAfter returns the cost of joining and of the first n releases.
+func (r *Run) TotalAfter(n int) Cost {
+	total := r.Total
+	for _, b := range r.Bars[max(0, min(n, len(r.Bars))):] {
+		total = total.minus(b.Cost)
+	}
+	return total
+}
+
+// Columns returns at most limit bars. If there are more releases, each column is the tallest of several consecutive bars, so
+// that no peak is hidden.
+func (r *Run) Columns(limit int) []Bar {
+	n := max(0, min(limit, len(r.Bars)))
+	columns := make([]Bar, n)
+	for i := range columns {
+		columns[i] = Tallest(r.Bars[i*len(r.Bars)/n : (i+1)*len(r.Bars)/n])
+	}
+	return columns
+}
+
+// Tallest returns the first of the bars with the most requests, or the zero Bar if there are none.
+func Tallest(bars []Bar) (tallest Bar) {
+	for i, b := range bars {
+		if i == 0 || b.Requests > tallest.Requests {
+			tallest = b
+		}
+	}
+	return tallest
+}
+
+// Scale returns the requests of the tallest bar of the runs, and at least 1.
+func Scale(runs ...*Run) int {
+	top := 1
+	for _, r := range runs {
+		top = max(top, Tallest(r.Bars).Requests)
+	}
+	return top
+}

@@ -1,0 +1,82 @@
+package releasecost
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/i18n"
+	"lockstep/trace/story"
+)
+
+var msg = i18n.Area("releasecost")
+
+// Title returns the heading of the bars of the named run. The name may be empty.
+func Title(name string) string {
+	if name == "" {
+		return msg.T("title")
+	}
+	return msg.T("title.named", "name", name)
+}
+
+// ShortTitle is like [Title], for a narrow chart.
+func ShortTitle(name string) string { return msg.T("title.short", "name", name) }
+
+// ReleaseLabel names a release on the horizontal axis, as in "release 1".
+func ReleaseLabel(release int) string { return msg.T("release", "n", story.Thousands(release)) }
+
+// AxisLabel names a horizontal axis on which every bar has its number.
+func AxisLabel() string { return msg.T("axis") }
+
+// PendingLabel stands in for bars that are still being computed.
+func PendingLabel() string { return msg.T("pending") }
+
+// TotalLabel describes the requests up to the end of the first n releases, as in "498 in total" or "305 so far".
+func (r *Run) TotalLabel(n int) string {
+	key := "total"
+	if n < len(r.Bars) {
+		key = "total.partial"
+	}
+	return msg.T(key, "n", story.Thousands(r.TotalAfter(n).Requests))
+}
+
+// JoinLabel describes the part of the total that no bar shows, as in "299 to join".
+func (r *Run) JoinLabel() string {
+	key := "join.mixed"
+	if r.joinsFirst {
+		key = "join"
+	}
+	return msg.T(key, "n", story.Thousands(r.Join.Requests))
+}
+
+// Factor formats the ratio of two counts to one decimal place. It returns false if the ratio is undefined or rounds to 1.
+func Factor(more, fewer int) (string, bool) {
+	if fewer <= 0 {
+		return "", false
+	}
+	factor := strconv.FormatFloat(float64(more)/float64(fewer), 'f', 1, 64)
+	return factor, factor != "1.0"
+}
+
+// A Total is the cost of a whole run, with the run's name.
+type Total struct {
+	Name string
+	Cost
+}
+
+// Ratio compares the run that sends the most requests with the one that sends the fewest. It returns one sentence about
+// their requests, and one about their notifications. There must be at least two runs, and they must do the same work.
+func Ratio(totals ...Total) (requests, notifications string) {
+	totals = slices.Clone(totals)
+	slices.SortStableFunc(totals, func(a, b Total) int { return cmp.Compare(b.Requests, a.Requests) })
+	most, fewest := totals[0], totals[len(totals)-1]
+	switch factor, ok := Factor(most.Requests, fewest.Requests); {
+	case ok:
+		requests = msg.T("ratio", "name", most.Name, "factor", factor, "other", fewest.Name)
+	case most.Requests == fewest.Requests:
+		requests = msg.T("ratio.equal", "name", most.Name, "other", fewest.Name)
+	default:
+		requests = msg.N("ratio.difference", most.Requests-fewest.Requests, "name", most.Name, "other", fewest.Name)
+	}
+	return requests, msg.T("notifications", "n", story.Thousands(most.Notifications), "other", story.Thousands(fewest.Notifications))
+}

@@ -1,0 +1,123 @@
+// Package barview draws the bars of package releasecost in a terminal.
+package barview
+
+import (
+	"strconv"
+	"strings"
+
+	"lockstep/internal/presentation/releasecost"
+	"lockstep/trace/story"
+	"lockstep/tui/internal/bigtext"
+	"lockstep/tui/internal/canvas"
+	"lockstep/tui/look"
+)
+
+// MinWidth and MinHeight are the size of the smallest box in which a chart is legible.
+const MinWidth, MinHeight = 26, 7
+
+// A Chart shows the bars of one run, with its totals.
+type Chart struct {
+	Name   string           // may be empty
+	Run    *releasecost.Run // nil while it is being computed
+	Role   look.Role        // the color of the bars
+	Hidden int              // number of releases at the end that have not been played yet
+}
+
+// Box renders the chart in a titled frame of h lines of w cells. Charts of one height that list each other's runs in beside
+// have the same scale.
+func (c Chart) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {
+	lines := []string{" " + l.Paint(look.Faint, l.Transliterate(releasecost.PendingLabel()))}
+	if c.Run != nil {
+		lines = c.lines(l, w-2, h-2, beside)
+	}
+	const titleMargin = 4
+	title := releasecost.Title(c.Name)
+	if look.Width(title)+titleMargin > w && c.Name != "" {
+		title = releasecost.ShortTitle(c.Name)
+	}
+	return l.Box(title, lines, w, h, false)
+}
+
+func (c Chart) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string {
+	if w < MinWidth-2 || h < MinHeight-2 || len(c.Run.Bars) == 0 {
+		return look.Indent(totalsOf(c.Run, c.played()))
+	}
+	runs := append([]*releasecost.Run{c.Run}, beside...)
+	p := &plot{Chart: c, layout: newLayout(c.Run, runs, w, h), canvas: canvas.New(l, w, h)}
+	p.drawBars()
+	p.drawAxis()
+	p.drawTotals()
+	return bigtext.Solid(l, p.canvas.Lines())
+}
+
+func (c Chart) played() int { return len(c.Run.Bars) - c.Hidden }
+
+func totalsOf(r *releasecost.Run, played int) []string {
+	return []string{r.TotalLabel(played), r.JoinLabel()}
+}
+
+// A plot is a chart that is being drawn.
+type plot struct {
+	Chart
+	layout
+	canvas *canvas.Canvas
+}
+
+// The signs for a cell that is filled by 0 to 8 eighths.
+var (
+	blocks      = strings.Split(" ▁▂▃▄▅▆▇█", "")
+	asciiBlocks = strings.Split(" ___==###", "")
+)
+
+func (p *plot) drawBars() {
+	signs := blocks
+	if p.canvas.Look.Signs == look.ASCII {
+		signs = asciiBlocks
+	}
+	tallest := releasecost.Tallest(p.columns)
+	for i, b := range p.columns {
+		if b.Release > p.played() {
+			break
+		}
+		y := p.axis - 1
+		for rest := p.eighths(b); rest > 0; rest -= cellEighths {
+			for x := range p.barWidth() {
+				p.canvas.Text(p.x(i)+x, y, signs[min(rest, cellEighths)], p.Role)
+			}
+			y--
+		}
+		switch value := story.Thousands(b.Requests); {
+		case p.labelsEach:
+			p.centre(i, y, value, look.Normal)
+		case b == tallest:
+			p.canvas.Text(p.left-1-len(value), min(y+1, p.axis-1), value, look.Normal)
+		}
+	}
+}
+
+// centre draws a number in the middle of a column.
+func (p *plot) centre(column, y int, number string, role look.Role) {
+	p.canvas.Text(p.x(column)+(p.barWidth()-len(number))/2, y, number, role)
+}
+
+func (p *plot) drawAxis() {
+	if p.labelsEach {
+		p.canvas.Text(margin, p.axis, releasecost.AxisLabel(), look.Faint)
+		for i, b := range p.columns {
+			p.centre(i, p.axis, strconv.Itoa(b.Release), look.Faint)
+		}
+		return
+	}
+	after := p.canvas.Text(p.left, p.axis, releasecost.ReleaseLabel(1), look.Faint)
+	last := story.Thousands(len(p.Run.Bars))
+	end := p.x(len(p.columns)-1) + p.barWidth()
+	p.canvas.Text(max(after+1, end-len(last)), p.axis, last, look.Faint)
+}
+
+// drawTotals writes in the top right corner, which the layout keeps free.
+func (p *plot) drawTotals() {
+	roles := []look.Role{look.Title, look.Faint}
+	for y, text := range totalsOf(p.Run, p.played()) {
+		p.canvas.Text(p.right-look.Width(text), y, text, roles[y])
+	}
+}
