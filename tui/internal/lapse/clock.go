@@ -1,0 +1,88 @@
+// Package lapse plays a long step as a short time-lapse. The user's position moves at once, and only the picture catches up, so
+// a key always acts on the step that the text describes.
+//
+// A [Clock] says how far the time-lapse has come, and a [Span] finds that moment in a trace.
+package lapse
+
+import (
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/tui/internal/click"
+)
+
+const frameInterval = time.Second / 15
+
+// A Clock paces a time-lapse by the wall clock, so a slow machine drops frames. The zero value is stopped.
+type Clock struct {
+	run      *run // nil if the clock is stopped
+	progress float64
+}
+
+// A run is one use of a clock. Its address identifies its ticks, because those of an earlier run or of another screen may
+// still arrive.
+type run struct {
+	start    time.Time
+	duration time.Duration
+}
+
+type tick struct {
+	run      *run
+	progress float64
+}
+
+// Start starts a time-lapse that lasts for d. The clock stays stopped if d has no room for a second frame.
+func (c *Clock) Start(d time.Duration) tea.Cmd {
+	c.Stop()
+	if d <= frameInterval {
+		return nil
+	}
+	c.run = &run{start: time.Now(), duration: d}
+	return c.run.nextTick()
+}
+
+func (r *run) nextTick() tea.Cmd {
+	return tea.Tick(frameInterval, func(now time.Time) tea.Msg {
+		return tick{r, float64(now.Sub(r.start)) / float64(r.duration)}
+	})
+}
+
+// Stop ends the time-lapse, if there is one.
+func (c *Clock) Stop() { *c = Clock{} }
+
+// Running reports whether a time-lapse is in progress.
+func (c *Clock) Running() bool { return c.run != nil }
+
+// Progress returns the fraction of a running time-lapse that has passed, in the range [0, 1).
+func (c *Clock) Progress() float64 { return c.progress }
+
+// Update advances the clock on its tick, and stops it on a key or a click. The caller must still handle that input.
+func (c *Clock) Update(msg tea.Msg) tea.Cmd {
+	switch msg := msg.(type) {
+	case tea.KeyMsg, click.Hit:
+		c.Stop()
+	case tea.MouseMsg:
+		if msg.Action == tea.MouseActionPress {
+			c.Stop()
+		}
+	case tick:
+		return c.advance(msg)
+	}
+	return nil
+}
+
+func (c *Clock) advance(t tick) tea.Cmd {
+	if !c.Running() || t.run != c.run {
+		return nil
+	}
+	if t.progress >= 1 {
+		c.Stop()
+		return nil
+	}
+	c.progress = t.progress
+	return c.run.nextTick()
+}
+
+// TickAt returns the message that the clock sends once the given fraction has passed. With it, a test need not wait.
+func (c *Clock) TickAt(progress float64) tea.Msg { return tick{c.run, progress} }
