@@ -10,12 +10,13 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/fold"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 	"lockstep/tui/progress"
 )
 
-// MinWidth and MinHeight are the dimensions of the smallest supported window.
+// MinWidth and MinHeight are the dimensions of the smallest supported window. A much wider one may be lower.
 const (
 	MinWidth  = 60
 	MinHeight = 18
@@ -38,7 +39,7 @@ func (r rect) contains(x, y int) bool {
 // areas holds the position of each box. A hidden box has an empty rectangle.
 type areas struct{ list, text, params rect }
 
-func (m *Model) tooSmall() bool { return m.w < MinWidth || m.h < MinHeight }
+func (m *Model) tooSmall() bool { return !fold.Fits(m.w, m.h, MinWidth, MinHeight) }
 
 // areas lays out the boxes between the header and the notice or key bar.
 func (m *Model) areas() areas {
@@ -69,8 +70,8 @@ func (m *Model) View() string {
 
 func (m *Model) lines() []string {
 	if m.tooSmall() {
-		return keybar.TooSmall(m.look, messages.T("small", "least_w", strconv.Itoa(MinWidth), "least_h", strconv.Itoa(MinHeight),
-			"w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h)), m.w, m.h)
+		return keybar.Plain(m.look, messages.T("small", "least_w", strconv.Itoa(MinWidth), "least_h", strconv.Itoa(MinHeight),
+			"w", strconv.Itoa(m.w), "h", strconv.Itoa(m.h)), keybar.Exit(m.screen()), m.w, m.h)
 	}
 	a := m.areas()
 	var left, right []string

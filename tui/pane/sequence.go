@@ -35,7 +35,7 @@ func (l *Lanes) Help() string {
 		"folded", s.Folded, "changed", s.ToLeft, "holds", s.Holds, "first", s.Violation, "cut", partitionSign(s), "believes", holderSign(s))
 }
 
-// Key implements [Keyed]. It scrolls the diagram.
+// Key implements [Keyed]. It scrolls the diagram. It leaves a page key to the caller if there is nothing to scroll.
 func (l *Lanes) Key(m *Moment, key string) bool {
 	l.resetIfMoved(m)
 	page := max(1, l.pageHeight-1)
@@ -45,8 +45,14 @@ func (l *Lanes) Key(m *Moment, key string) bool {
 	case keys.Down:
 		l.offset--
 	case keys.PageUp:
+		if l.maxOffset == 0 {
+			return false
+		}
 		l.offset += page
 	case keys.PageDown:
+		if l.offset == 0 {
+			return false
+		}
 		l.offset -= page
 	default:
 		return false

@@ -82,7 +82,7 @@ func (m *Model) withRunOffer(box []string) []string {
 	if hint, ok := m.runOffer(); ok {
 		hints = append(hints, hint)
 	}
-	for len(hints) > 1 && look.Width(keybar.Join(m.look, hints...)) > m.w-corners {
+	for len(hints) > 1 && look.Width(keybar.Join(m.look, hints...)) > m.textWidth()-corners {
 		hints = hints[:len(hints)-1]
 	}
 	if hints == nil || m.overlay != nil {

@@ -62,14 +62,14 @@ func (m *Model) showsAnswer() bool {
 	return m.isCourseExercise() && !m.currentBranch().isCounterexample && m.overlay != nil
 }
 
-// answerView renders the saved answer in h lines.
-func (m *Model) answerView(h int) []string {
+// answerView renders the saved answer in h lines of w cells.
+func (m *Model) answerView(w, h int) []string {
 	code, _ := i18n.TranslateRecipe(m.savedCode())
 	var lines []string
 	for line := range strings.SplitSeq(code, "\n") {
 		lines = append(lines, m.look.Transliterate(mistake.Visible(line)))
 	}
-	return m.look.Box(m.format("title.answer"), m.inset(lines), m.w, h, false)
+	return m.look.Box(m.format("title.answer"), m.inset(lines), w, h, false)
 }
 
 // handleExerciseAction performs the actions that the task and the verdict share, and reports whether action is one of them.

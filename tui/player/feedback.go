@@ -79,7 +79,7 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	// An exercise hides its lesson, which most of the player's actions would uncover.
 	uncoversLesson := !slices.Contains([]keys.Action{keys.Leave, keys.Edit, keys.Verify}, action)
 	// A step would skip the explanation that the overlay covers.
-	onlyCloses := slices.Contains([]keys.Action{keys.Proceed, keys.Back, keys.Next, keys.Play}, action)
+	onlyCloses := slices.Contains([]keys.Action{keys.Proceed, keys.Back, keys.Next, keys.PageDown, keys.Play}, action)
 	switch {
 	case action == keys.Proceed && m.awaitsGrade():
 		return nil

@@ -27,11 +27,12 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 	if m.tooSmall() || msg.Action != tea.MouseActionPress && msg.Action != tea.MouseActionMotion {
 		return nil
 	}
-	if msg.Y == m.h-2 && msg.Button == tea.MouseButtonLeft { // a click or drag on the timeline
+	timelineStart := m.w - m.textWidth()
+	if msg.Y == m.h-2 && msg.X >= timelineStart && msg.Button == tea.MouseButtonLeft { // a click or drag on the timeline
 		m.notice = ""
 		m.pause()
 		b := m.currentBranch()
-		b.seekStep(b.steps.indexOf(m.timeline.At(m.moment(), m.w, msg.X) + 1))
+		b.seekStep(b.steps.indexOf(m.timeline.At(m.moment(), m.textWidth(), msg.X-timelineStart) + 1))
 		return nil
 	}
 	if msg.Action != tea.MouseActionPress {
@@ -91,7 +92,7 @@ func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cm
 // clickOverlay handles a click while an overlay is open.
 func (m *Model) clickOverlay(x, y int) tea.Cmd {
 	if p, ok := m.overlay.(*picker); ok && !m.tooSmall() {
-		if _, left, top := m.renderOverlay(); y >= top {
+		if _, left, top := m.renderOverlay(); x >= left && y >= top {
 			return p.clickAt(m, x-left, y-top)
 		}
 		if target := m.targetAt(x, y); target != nil {
@@ -99,7 +100,8 @@ func (m *Model) clickOverlay(x, y int) tea.Cmd {
 		}
 	}
 	if _, ok := m.overlay.(*summary); ok && !m.tooSmall() {
-		if target := m.targetAt(x, y); target != nil && y < m.figureBottom() {
+		isUncovered := m.isFolded() || y < m.figureBottom()
+		if target := m.targetAt(x, y); target != nil && isUncovered {
 			return m.pickMoveFromSummary(target)
 		}
 	}

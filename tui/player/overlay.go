@@ -33,6 +33,9 @@ type clickable interface {
 
 // renderOverlay renders the open overlay and returns the position of its top-left corner.
 func (m *Model) renderOverlay() (box []string, x, y int) {
+	if m.isFolded() {
+		return m.foldedOverlay()
+	}
 	bottom := m.h - 2 // leave the timeline and the key bar uncovered
 	if _, ok := m.overlay.(bottomOverlay); ok {
 		box = m.renderBottomOverlay()
@@ -77,9 +80,9 @@ func (m *Model) bottomOverlayHeight() int {
 	return len(m.renderBottomOverlay())
 }
 
-// fullWidthBox frames lines in a box that spans the screen.
+// fullWidthBox frames lines in a box that is as wide as the explanation.
 func (m *Model) fullWidthBox(title string, lines []string) []string {
-	return m.look.Box(title, m.inset(lines), m.w, len(lines)+2, true)
+	return m.look.Box(title, m.inset(lines), m.textWidth(), len(lines)+2, true)
 }
 
 // closeOverlay closes the overlay and returns the focus to the panes.

@@ -186,13 +186,13 @@ func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {
 
 func TestSummaryShowsTheStepThatItIsAbout(t *testing.T) {
 	d := openSmall(t, "session-expiry").press("G")
-	d.expect("summary, showing step 6/12", "above: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
-	d.press("w", "esc").expect("above: step 6")
+	d.expect("summary, showing step 6/12", "shown: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
+	d.press("w", "esc").expect("shown: step 6")
 	d.press("left").expect("step 12/12", "No client holds the lock.").expectAbsent("above:", "lock-1")
 	d.press("T", "G").expect("SESSION EXPIRY").expectAbsent("above:")
 
 	defer i18n.Use("zh")()
-	openSmall(t, "session-expiry").press("G").expect("上图：第 6 步，持有者过多")
+	openSmall(t, "session-expiry").press("G").expect("图示：第 6 步，持有者过多")
 }
 
 func TestLongSummaryScrollsBeneathThePicture(t *testing.T) {

@@ -17,7 +17,7 @@ func (m *Model) logBox(w, h int) (box, overflow []string) {
 func (m *Model) logPane(w, h int) (rows, overflow []string) {
 	status := m.status(w)
 	if len(status) > h {
-		status, overflow = nil, m.status(m.w)
+		status, overflow = nil, m.status(m.textWidth())
 	}
 	if status == nil && overflow == nil && len(m.Position.Moves) == 0 {
 		status = m.paragraph(look.Faint, screenText.T("rules"), w)

@@ -12,10 +12,15 @@ import (
 
 // gameView renders the picture and the panes beneath it in h lines.
 func (m *Model) gameView(lay layout, h int) []string {
-	if lay.arrangement == deposits {
+	switch {
+	case lay.arrangement == folded:
+		return m.foldedView(lay, h)
+	case lay.arrangement == deposits && m.isFolded():
+		return m.foldedDepositsView(lay, h)
+	case lay.arrangement == deposits:
 		return m.depositsView(lay, h)
 	}
-	picture := m.lockPicture(lay.size).Lines()
+	picture := m.lockPicture(m.w, lay.size).Lines()
 	if lay.arrangement == beside {
 		return append(picture, m.panesBeside(lay, h-len(picture))...)
 	}
@@ -33,7 +38,7 @@ func (m *Model) depositsView(lay layout, h int) []string {
 		top = overflow
 	}
 	h -= lay.menuHeight
-	above := m.look.FitAll(append(top, m.depositsPicture(max(0, h-len(top)))...), m.w, h)
+	above := m.look.FitAll(append(top, m.depositsPicture(m.w, max(0, h-len(top)))...), m.w, h)
 	return append(above, look.Beside(m.menuList(lay.menuWidth, lay.menuHeight), log)...)
 }
 
@@ -82,15 +87,15 @@ func (m *Model) panesStacked(lay layout, h int) []string {
 // framedCodeAndMenu renders the code in h lines, and the menu, whose frame closes that of the code.
 func (m *Model) framedCodeAndMenu(lay layout, h int) (code, menu []string) {
 	l := m.look
-	title, options := m.menuGrid(m.w - frame)
-	menu = l.Box(title, options, m.w, lay.menuHeight, true)
-	listing, rows := m.layOutCode(lay.narrowIndent, m.w-frame), h-1
+	title, options := m.menuGrid(lay.menuWidth - frame)
+	menu = l.Box(title, options, lay.menuWidth, lay.menuHeight, true)
+	listing, rows := m.layOutCode(lay.narrowIndent, lay.menuWidth-frame), h-1
 	if rows < 1 {
 		return nil, menu
 	}
 	menu[0] = withEnds(l, menu[0], l.Signs.FromLeft, l.Signs.FromRight)
 	divider := chrome.WithFooter(l, menu[:1], m.showAllHint(listing, rows))
-	return l.Box(messages.T("code"), listing.Excerpt(rows), m.w, rows+frame, false)[:h], append(divider, menu[1:]...)
+	return l.Box(messages.T("code"), listing.Excerpt(rows), lay.menuWidth, rows+frame, false)[:h], append(divider, menu[1:]...)
 }
 
 // unframedCodeAndMenu renders the code in at most h lines, and the menu beneath a rule.
@@ -114,24 +119,24 @@ func (m *Model) headline() []string {
 		return m.goal()
 	}
 	p := m.Position
-	if band := chrome.Band(m.look, p.Verdict[0], m.w); len(band) == 1 {
+	if band := chrome.Band(m.look, p.Verdict[0], m.textWidth()); len(band) == 1 {
 		return band
 	}
-	return chrome.Band(m.look, screenText.T("won.short", "n", len(p.Moves), "par", p.Par), m.w)
+	return chrome.Band(m.look, screenText.T("won.short", "n", len(p.Moves), "par", p.Par), m.textWidth())
 }
 
 func (m *Model) goal() []string { return m.sentences(look.Title, i18n.Text(m.Challenge.Goal)) }
 
 func (m *Model) explanation() []string { return m.sentences(look.Normal, m.Position.Board.Cause) }
 
-// sentences wraps a text to the window. If it needs two lines anyway, it starts the second with the last sentence.
+// sentences wraps a text to the window or its column. If it needs two lines anyway, it starts the second with the last sentence.
 func (m *Model) sentences(role look.Role, text string) []string {
-	lines, ends := m.paragraph(role, text, m.w), cells.SentenceEnds(text)
+	lines, ends := m.paragraph(role, text, m.textWidth()), cells.SentenceEnds(text)
 	if len(lines) != 2 || ends == nil {
 		return lines
 	}
 	last := ends[len(ends)-1]
-	split := append(m.paragraph(role, text[:last], m.w), m.paragraph(role, strings.TrimSpace(text[last:]), m.w)...)
+	split := append(m.paragraph(role, text[:last], m.textWidth()), m.paragraph(role, strings.TrimSpace(text[last:]), m.textWidth())...)
 	if len(split) == len(lines) {
 		return split
 	}

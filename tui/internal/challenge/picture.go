@@ -11,8 +11,8 @@ import (
 	"lockstep/tui/internal/topology"
 )
 
-// lockPicture renders the lock at the full width of the window.
-func (m *Model) lockPicture(size topology.Size) *topology.Picture {
+// lockPicture renders the lock in lines of w cells.
+func (m *Model) lockPicture(w int, size topology.Size) *topology.Picture {
 	s, cursor := m.scene()
 	picture := topology.Lock{Scene: s, Readout: m.damage()}
 	if m.hasAccount {
@@ -20,13 +20,13 @@ func (m *Model) lockPicture(size topology.Size) *topology.Picture {
 	} else if picture.Readout == nil {
 		picture.Readout = topology.Holders(len(cursor.State().Holders()))
 	}
-	return picture.Draw(m.look, m.w, size)
+	return picture.Draw(m.look, w, size)
 }
 
-// depositsPicture renders a game without a lock in h lines.
-func (m *Model) depositsPicture(h int) []string {
+// depositsPicture renders a game without a lock in h lines of w cells.
+func (m *Model) depositsPicture(w, h int) []string {
 	s, cursor := m.scene()
-	return topology.Deposits{Scene: s, Account: resource.AccountAt(cursor.Trace(), cursor.N()), Damage: m.damage()}.Draw(m.look, m.w, h)
+	return topology.Deposits{Scene: s, Account: resource.AccountAt(cursor.Trace(), cursor.N()), Damage: m.damage()}.Draw(m.look, w, h)
 }
 
 // scene describes the latest move or, after a win, the selected one. The cursor is at the end of that move.

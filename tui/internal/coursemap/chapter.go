@@ -24,6 +24,10 @@ const (
 // drawChapter draws the chapter's problem, its items, a picture and the selected item's text. The list stays in place
 // from item to item, unless a text needs the rows of the heading.
 func (s *sheet) drawChapter() {
+	if s.isFolded() {
+		s.drawFoldedChapter()
+		return
+	}
 	if s.width >= wideWidth {
 		s.drawWideChapter()
 		return
@@ -99,6 +103,7 @@ func (s *sheet) textBox(w, h int) []string {
 	if len(text) <= rows {
 		return s.box(s.item.Title(), text, w, h, false)
 	}
+	s.hidesText = s.scrolled != s.item
 	visible := text[:rows]
 	if s.scrolled == s.item {
 		visible = text[len(text)-rows:]

@@ -17,14 +17,8 @@ import (
 // frame, then the evidence that the lock held, and then text from the end.
 func (m *Model) conclusion(w, h int) []string {
 	origin := m.paragraph(look.Normal, m.lock.String(), w)
-	var meaning, problem []string
-	if m.simulated != nil {
-		meaning = slices.Concat(m.verdict(w), m.gradeLines(w), m.caveat(w))
-	}
-	if m.problem != nil {
-		problem = m.problemLines(w)
-	}
-	button := []string{" " + chrome.Button(m.look, messages.T("continue"), w-2)}
+	meaning, problem := m.meaning(w), m.problemLines(w)
+	button := []string{m.button(w)}
 	gap := []string{""}
 	table := m.framedTable(w, partsview.AllReasons)
 	for _, lines := range [][]string{
@@ -41,6 +35,16 @@ func (m *Model) conclusion(w, h int) []string {
 		lines = slices.Concat(m.unframedTable(w, partsview.ProblemReasons), meaning, problem)
 	}
 	return append(lines[:min(len(lines), h-1)], button...)
+}
+
+func (m *Model) button(w int) string { return " " + chrome.Button(m.look, messages.T("continue"), w-2) }
+
+// meaning says what the table shows, and what it cannot show.
+func (m *Model) meaning(w int) []string {
+	if m.simulated == nil {
+		return nil
+	}
+	return slices.Concat(m.verdict(w), m.gradeLines(w), m.caveat(w))
 }
 
 func (m *Model) framedTable(w int, detail partsview.Detail) []string {
@@ -99,6 +103,9 @@ func (m *Model) caveat(w int) []string {
 
 // problemLines says why a run is missing. If real servers did not start, the error says how to get them.
 func (m *Model) problemLines(w int) (lines []string) {
+	if m.problem == nil {
+		return nil
+	}
 	key := "problem.real"
 	if m.simulated == nil || m.simulated.Stopped != nil {
 		key = "problem.simulator"

@@ -50,6 +50,7 @@ type Model struct {
 	start  Starter
 	help   help.Sheet
 	w, h   int
+	scroll int // lines of the conclusion above those that a low window shows
 
 	stage     stage
 	simulated *scenarios.Recording
@@ -165,6 +166,10 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		return m.startServers()
 	case action == keys.Proceed && m.stage == ended, action == keys.Back, action == keys.Leave:
 		return func() tea.Msg { return Quit{} }
+	case action == keys.Up:
+		m.scroll = max(0, m.scroll-1)
+	case action == keys.Down && m.stage == ended:
+		m.scroll++
 	case action == keys.OpenBoard && m.offersBoard():
 		return func() tea.Msg { return m.grade.board }
 	case action == keys.Confirm && m.counterexample() != nil:

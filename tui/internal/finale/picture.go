@@ -29,13 +29,13 @@ func (m *Model) newForm() form {
 	return f
 }
 
-// picture renders the run on the screen in at most h lines, or returns nil if they are too few.
-func (m *Model) picture(h int) []string {
+// picture renders the run on the screen in at most h lines of w cells, or returns nil if they are too few.
+func (m *Model) picture(w, h int) []string {
 	if h < int(topology.Compact) {
 		return nil
 	}
 	lock := topology.Lock{Scene: m.scene(), Run: m.form.scenes}
-	return lock.Draw(m.look, m.w, topology.SizeFor(h)).Lines()
+	return lock.Draw(m.look, w, topology.SizeFor(h)).Lines()
 }
 
 // scene returns the moment on the screen. Until a real client runs, that is the moment before any run.

@@ -17,6 +17,12 @@ const (
 // Applies reports whether a window of w by h cells is folded.
 func Applies(w, h int) bool { return w >= MinWidth && h >= MinHeight && h < stackedHeight }
 
+// Fits reports whether a window of w by h cells holds a screen that needs the given size unless it is folded.
+func Fits(w, h, minWidth, minHeight int) bool {
+	hasSize := w >= minWidth && h >= minHeight
+	return hasSize || Applies(w, h)
+}
+
 // Left returns the width of the left column in a window of w cells.
 func Left(w int) int { return w / 2 }
 

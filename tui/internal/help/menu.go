@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/list"
 	"lockstep/tui/look"
 )
 
@@ -116,7 +117,7 @@ func (m *Menu) Over(l *look.Look, lines []string, w int, actions Actions) []stri
 		labelWidth = max(labelWidth, look.Width(labelOf(a))+2)
 		shortcutWidth = max(shortcutWidth, look.Width(shortcutOf(a)))
 	}
-	rows := make([]string, len(visible))
+	rows := make([][]string, len(visible))
 	for i, a := range visible {
 		key := l.Fit(screen.Menu.Key(a.Action), keyWidth)
 		label := l.Fit(labelOf(a), labelWidth)
@@ -125,7 +126,10 @@ func (m *Menu) Over(l *look.Look, lines []string, w int, actions Actions) []stri
 		if i == m.position(visible) {
 			row = l.Paint(look.Select, l.Signs.Point+" "+key+label+shortcut)
 		}
-		rows[i] = click.Key(l, screen.Menu.Key(a.Action), row)
+		rows[i] = []string{click.Key(l, screen.Menu.Key(a.Action), row)}
 	}
-	return chrome.CoverMiddle(l, lines, chrome.Frame(l, messages.T("menu.title"), rows, w, len(lines)), w)
+	const border = 2
+	from, to := list.VisibleRange(rows, m.position(visible), len(lines)-border)
+	title := messages.T("menu.title") + list.RangeLabel(l, from, to, len(rows))
+	return chrome.CoverMiddle(l, lines, chrome.Frame(l, title, slices.Concat(rows[from:to]...), w, len(lines)), w)
 }

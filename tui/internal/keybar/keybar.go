@@ -159,5 +159,14 @@ func Plain(l *look.Look, text string, hints []look.KeyHint, w, h int) []string {
 
 // TooSmall renders a screen that says which window it needs, and how to leave.
 func TooSmall(l *look.Look, text string, w, h int) []string {
-	return Plain(l, text, Hints(keys.Pager, keys.Back), w, h)
+	return Plain(l, text, Exit(keys.Pager), w, h)
+}
+
+// Exit returns the hint for the key that leaves a screen. That is Esc only if there is no other, because Esc does not close
+// the last screen.
+func Exit(screen *keys.Screen) []look.KeyHint {
+	if screen.Key(keys.Leave) == "" {
+		return Hints(keys.Pager, keys.Back)
+	}
+	return Hints(keys.Player, keys.Leave)
 }

@@ -25,14 +25,14 @@ func (m *Model) picture(h int) (lines []string) {
 		servers = max(servers, len(row.Servers))
 	}
 	rowHeight := (h - 1) / len(rows)
-	width := min((m.w-clientsWidth-4)/servers-1, maxServerWidth)
+	width := min((m.columnWidth()-clientsWidth-4)/servers-1, maxServerWidth)
 	height := serverHeight
 	if rowHeight > tallServerHeight+1 {
 		height = tallServerHeight
 	}
 	for i, row := range rows {
 		if rowHeight <= serverHeight || width < minServerWidth {
-			lines = append(lines, m.compactRow(i, row, (m.w-2)/servers-1)...)
+			lines = append(lines, m.compactRow(i, row, (m.columnWidth()-2)/servers-1)...)
 			continue
 		}
 		lines = append(lines, m.heading(i, row, ""))
@@ -54,7 +54,7 @@ func (m *Model) heading(run int, row overview.Row, details string) string {
 	case row.Status != "":
 		status = " " + m.look.Paint(look.Bad, row.Status)
 	}
-	rule := strings.Repeat(m.look.Signs.Horizontal, max(0, m.w-1-look.Width(left+status)))
+	rule := strings.Repeat(m.look.Signs.Horizontal, max(0, m.columnWidth()-1-look.Width(left+status)))
 	return left + m.look.Paint(look.Faint, rule) + status
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/scene/overview"
+	"lockstep/tui/internal/fold"
 	"lockstep/tui/look"
 )
 
@@ -14,6 +15,12 @@ func (m *Model) summary(h int) []string {
 	title := strings.ToUpper(s.Term)
 	table := append(m.table(), m.hang("", look.Faint, s.Footnote)...)
 	means, notes := m.hang("", look.Normal, s.Means), m.notes(s.Notes)
+	if m.isFolded() {
+		if len(table) > h { // only the box can scroll
+			table, notes = m.table(), append(notes, m.hang("", look.Faint, s.Footnote)...)
+		}
+		return fold.Join(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
+	}
 	needed := len(means) + len(notes) + frameHeight
 	if len(table)+needed > h {
 		return m.box(msg.T("results"), h, table, notes, m.hang("", look.Title, title), means)
@@ -55,8 +62,8 @@ func (m *Model) table() []string {
 		}
 	}
 	gaps := len(columns) - 1
-	widths, total := columnWidths(columns, m.w-4-minGap*gaps)
-	gap := min((m.w-4-total)/gaps, maxGap)
+	widths, total := columnWidths(columns, m.columnWidth()-4-minGap*gaps)
+	gap := min((m.columnWidth()-4-total)/gaps, maxGap)
 	var lines []string
 	for row := range columns[0] {
 		var cells [][]string
@@ -72,7 +79,7 @@ func (m *Model) table() []string {
 			lines = append(lines, strings.TrimRight(line, " "))
 		}
 		if row == 0 {
-			lines = append(lines, m.look.Paint(look.Faint, strings.Repeat(m.look.Signs.Horizontal, m.w-4)))
+			lines = append(lines, m.look.Paint(look.Faint, strings.Repeat(m.look.Signs.Horizontal, m.columnWidth()-4)))
 		}
 	}
 	return lines

@@ -68,11 +68,12 @@ type Model struct {
 	isLastScreen bool // see [appmsg.LastScreen]
 	leaving      bool // the user has been asked whether to leave, and the same key again closes the screen
 
-	output     []paragraph
-	pageHeight int // number of lines by which PgUp scrolls, so that none is skipped
-	scroll     int // number of output lines below the visible ones
-	introduced int // number of paragraphs of the introduction, with which the output starts
-	reveal     int // number of latest paragraphs whose start the next View scrolls to
+	output            []paragraph
+	pageHeight        int  // number of lines by which PgUp scrolls, so that none is skipped
+	scroll            int  // number of output lines below the visible ones
+	isIntroductionNew bool // no folded view has shown it yet
+	introduced        int  // number of paragraphs of the introduction, with which the output starts
+	reveal            int  // number of latest paragraphs whose start the next View scrolls to
 
 	instructions int // number of paragraphs of the task's text, with which the introduction starts
 	answerLength int // number of lines with which Lockstep has answered the last command, such as help

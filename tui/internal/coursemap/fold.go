@@ -1,0 +1,26 @@
+package coursemap
+
+import (
+	"lockstep/tui/internal/fold"
+	"lockstep/tui/look"
+)
+
+func (m *Model) isFolded() bool { return fold.Applies(m.w, m.h) }
+
+// drawFoldedHome draws the chapters at the left, and the pitch and the shortcuts at the right.
+func (s *sheet) drawFoldedHome() {
+	right := &sheet{Model: s.Model, width: fold.Right(s.width), height: s.height}
+	right.addPitch()
+	right.add(right.shortcutList(right.room())...)
+	left := s.chaptersBox(s.item, fold.Left(s.width), true)
+	h := min(s.height, max(len(left), len(right.lines)))
+	s.add(fold.Join(s.look, left, right.lines, s.width, h)...)
+}
+
+// drawFoldedChapter draws the chapter's problem and its items at the left, and the selected item's text at the right.
+func (s *sheet) drawFoldedChapter() {
+	left := &sheet{Model: s.Model, width: fold.Left(s.width), height: s.height}
+	left.add(look.Indent(left.markdown(s.item.Chapter.Problem(), left.width-2))...)
+	left.add(left.itemsBox(left.width, left.room())...)
+	s.add(fold.Join(s.look, left.lines, s.textBox(fold.Right(s.width), s.height), s.width, s.height)...)
+}
