@@ -44,6 +44,12 @@ func (b *builder) nextToWake(above headline) string {
 	case !b.hasOneHolder():
 		return ""
 	}
+	if text := b.wakeupByExpiry(); text != "" {
+		return text
+	}
+	if b.anotherWakesFirst() {
+		return ""
+	}
 	return clientSentence("outlook.next", next)
 }
 

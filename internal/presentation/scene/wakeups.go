@@ -1,0 +1,54 @@
+package scene
+
+import (
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+)
+
+var wakeupText = i18n.Area("wakeup")
+
+// wakeupByExpiry names the few clients that watch the first entry to expire. It returns "" if that entry is the holder's, or if no
+// watched entry is expiring. The sentence is conditional, because a silent client may still return.
+func (b *builder) wakeupByExpiry() string {
+	var first *Entry
+	watchers := map[*Entry][]string{}
+	for _, edge := range b.Edges {
+		e, c := &b.Entries[edge.Entry], &b.Clients[edge.Client]
+		expiresWithSession := e.Timer != nil && !e.key // the end of a lease notifies no client
+		if edge.Kind != Watches || !expiresWithSession || !b.canWake(c) {
+			continue
+		}
+		watchers[e] = append(watchers[e], c.Name)
+		if first == nil || b.deadlineOf(e) < b.deadlineOf(first) {
+			first = e
+		}
+	}
+	if first == nil || first.Grants || len(watchers[first]) > maxNamedClients {
+		return ""
+	}
+	return wakeupText.N("expiry", len(watchers[first]), "who", i18n.List(watchers[first]), "entry", first.Name)
+}
+
+func (b *builder) deadlineOf(e *Entry) trace.Time {
+	return b.state.Sessions[b.znode(e.Path).Owner].Deadline
+}
+
+// anotherWakesFirst reports whether the run's next notification for a waiter is not for one that a release would wake. The state
+// cannot show every such case: a waiter may be about to give up, for example. The search ends at the next fault, which the
+// picture must not anticipate.
+func (b *builder) anotherWakesFirst() bool {
+	end := min(b.cursor.N()+maxLookBackEvents, b.trace.Len())
+	for n := b.cursor.N(); n < end; n++ {
+		e := b.cursor.At(n)
+		if e.Kind == trace.Fault {
+			break
+		}
+		if e.Kind != trace.Send || e.Msg.Class != trace.Notice {
+			continue
+		}
+		if column, ok := b.column[e.Peer]; ok && b.canWake(&b.Clients[column]) {
+			return !b.Clients[column].Next
+		}
+	}
+	return false
+}
