@@ -33,8 +33,11 @@ func (m *Model) stepDuration() time.Duration {
 }
 
 func (m *Model) scheduleTick() tea.Cmd {
-	id := m.tickID
-	return tea.Tick(m.stepDuration(), func(time.Time) tea.Msg { return playbackTick{id} })
+	id, wait := m.tickID, m.stepDuration()
+	if m.inTimeLapse() { // the user watches first, and then reads
+		wait += m.timeLapseDuration()
+	}
+	return tea.Tick(wait, func(time.Time) tea.Msg { return playbackTick{id} })
 }
 
 // togglePlayback starts or pauses playback. At the end of the run, it restarts from the beginning.
@@ -65,7 +68,9 @@ func (m *Model) handleTick(t playbackTick) tea.Cmd {
 		m.pause()
 		return nil
 	}
+	from := m.currentBranch().eventCount()
 	cmd := nextStep(m)
+	cmd = tea.Batch(cmd, m.requestReleaseCosts(), m.startTimeLapse(from))
 	if !m.playing {
 		return cmd
 	}

@@ -1,0 +1,78 @@
+package lapse
+
+import (
+	"testing"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/trace"
+	"lockstep/tui/internal/click"
+	"lockstep/tui/uitest"
+)
+
+func TestClockStops(t *testing.T) {
+	for _, input := range []tea.Msg{uitest.Key("x"), click.Hit{}, tea.MouseMsg{Action: tea.MouseActionPress}} {
+		var c Clock
+		c.Start(time.Second)
+		c.Update(tea.MouseMsg{Action: tea.MouseActionMotion})
+		if c.Update(c.TickAt(0.5)) == nil || c.Progress() != 0.5 {
+			t.Fatalf("the clock did not advance: %+v", c)
+		}
+		pending := c.TickAt(0.6)
+		c.Update(input)
+		if c.Update(pending) != nil || c.Running() {
+			t.Errorf("the clock runs on after %T", input)
+		}
+		c.Start(time.Second)
+		if c.Update(pending) != nil || c.Progress() != 0 {
+			t.Error("a tick of the previous run moved the clock")
+		}
+	}
+}
+
+func TestTicksEnd(t *testing.T) {
+	var c Clock
+	cmd := c.Start(2 * frameInterval)
+	for frames := 0; cmd != nil; frames++ {
+		if frames == 2 { // a slow machine has fewer
+			t.Fatal("the clock has outlasted its duration")
+		}
+		cmd = c.Update(cmd())
+	}
+	if c.Running() {
+		t.Error("the clock is running without a tick")
+	}
+}
+
+func TestFrameHasExactlyTheEventsUpToItsTime(t *testing.T) {
+	tr := uitest.Record(t, "crash-ephemeral").Trace
+	span := Of(tr, 1, tr.Len())
+	previous := trace.Time(-1)
+	for i := range 100 {
+		c, _ := span.Seek(float64(i) / 100)
+		now := c.State().At
+		if now <= previous || c.At(c.N()-1).At > now || c.At(c.N()).At <= now {
+			t.Fatalf("frame %d is at %v with %d events, after one at %v", i, now, c.N(), previous)
+		}
+		previous = now
+	}
+}
+
+func TestEachReleaseHasItsNotificationsInFlight(t *testing.T) {
+	const clients = 5
+	tr := uitest.Record(t, "herd").Trace
+	span := Of(tr, 1, tr.Len())
+	for i := range clients {
+		c, _ := span.Seek((float64(i) + 0.5) / clients)
+		got := 0
+		for n := range c.State().InFlight {
+			if c.At(n).Msg.Class == trace.Notice {
+				got++
+			}
+		}
+		if want := clients - 1 - i; got != want {
+			t.Errorf("release %d has %d notifications in flight, want %d", i+1, got, want)
+		}
+	}
+}

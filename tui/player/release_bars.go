@@ -1,0 +1,88 @@
+package player
+
+import (
+	"context"
+	"slices"
+	"sort"
+	"sync/atomic"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/presentation/releasecost"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/tui/internal/barview"
+	"lockstep/tui/look"
+)
+
+// maxInlineBarEvents is the length of the longest run whose bars can be computed between a key and its screen.
+const maxInlineBarEvents = 100_000
+
+// releaseCosts holds the bars of a branch. Background work stores them itself, because its message would be lost if another
+// screen were in front.
+type releaseCosts struct {
+	requested bool
+	run       atomic.Pointer[releasecost.Run] // nil until computed
+}
+
+// releaseCostsReady only causes a redraw.
+type releaseCostsReady struct{}
+
+func (c *releaseCosts) compute(ctx context.Context, t *trace.Trace) {
+	if run, err := releasecost.Of(ctx, t); err == nil { // otherwise the program is exiting
+		c.run.Store(run)
+	}
+}
+
+// isAboutCost reports whether a run's result is its cost: a chosen number of clients take turns, and nothing goes wrong.
+func isAboutCost(rec *scenarios.Recording) bool {
+	isIncident := func(l trace.Landmark) bool {
+		return l.Mark == trace.FaultMark || l.Mark == trace.ExpiryMark || l.Mark == trace.ViolationMark
+	}
+	scales := rec.Plan.Scenario.HasClientCount() && releasecost.HasTrend(rec.Trace)
+	takesTurns := rec.Result.MaxHolders == 1 && len(rec.Result.Waiting) == 0
+	return scales && takesTurns && !slices.ContainsFunc(rec.Trace.Summary().Landmarks, isIncident)
+}
+
+// requestReleaseCosts computes the bars once the summary is open or playback is heading for it. For a long run, it returns the
+// command that does so.
+func (m *Model) requestReleaseCosts() tea.Cmd {
+	b, ctx := m.currentBranch(), m.opts.Context
+	areNeeded := m.playing || m.isSummaryOpen()
+	if !areNeeded || b.costs.requested || m.live || !isAboutCost(b.rec) {
+		return nil
+	}
+	b.costs.requested = true
+	t := b.rec.Trace
+	if t.Len() <= maxInlineBarEvents {
+		b.costs.compute(ctx, t)
+		return nil
+	}
+	return func() tea.Msg {
+		b.costs.compute(ctx, t)
+		return releaseCostsReady{}
+	}
+}
+
+// releaseBarsHeight returns the number of lines between the summary and the timeline.
+func (m *Model) releaseBarsHeight() int { return m.rowsBeneathPicture() - m.explanationHeight() }
+
+// showsReleaseBars reports whether the bars are beneath the summary. They replace only panes that the user has not asked for.
+func (m *Model) showsReleaseBars() bool {
+	if !m.currentBranch().costs.requested || !m.isSummaryOpen() || m.isConfirmed() {
+		return false
+	}
+	hasDefaultLayout := m.showsPicture() && !m.zoomed && !m.asksForPanes()
+	return hasDefaultLayout && m.releaseBarsHeight() >= barview.MinHeight
+}
+
+// releaseBars renders one bar for each release that has been played.
+func (m *Model) releaseBars() []string {
+	chart := barview.Chart{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
+	if chart.Run != nil && m.inTimeLapse() {
+		bars, now := chart.Run.Bars, m.shownMoment().N()
+		played := sort.Search(len(bars), func(i int) bool { return bars[i].Event >= now })
+		chart.Hidden = len(bars) - played
+	}
+	return chart.Box(m.look, m.w, m.releaseBarsHeight())
+}
