@@ -133,7 +133,7 @@ func (f *runFlags) runPlan(ctx context.Context, p *scenarios.Plan, keepEvents bo
 	if err != nil {
 		return nil, nil, err
 	}
-	report, done := eventProgress()
+	report, done := f.runProgress(p, b)
 	result, err := scenarios.Run(ctx, p, b, f.seed, append(progress, report)...)
 	done()
 	if err != nil {

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"sync"
 	"time"
 
 	"github.com/charmbracelet/x/term"
 
+	"lockstep/internal/presentation/largerun"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
@@ -18,7 +20,7 @@ import (
 
 // record runs a plan in the simulator and keeps all of its events.
 func record(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.Recording, error) {
-	report, done := eventProgress()
+	report, done := recordingProgress(plan, seed)
 	defer done()
 	return scenarios.Record(ctx, plan, seed, nil, report)
 }
@@ -27,6 +29,38 @@ func record(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.
 // second.
 func eventProgress() (report func(events int), done func()) {
 	return terminalProgress(time.Second, func(events int) string { return runText.T("progress.events", "events", story.Thousands(events)) })
+}
+
+// recordingProgress is like [eventProgress], for a run that keeps its events. It also warns once, even without a terminal, if the
+// run turns out to be large. Its arguments are those of [largerun.Warning].
+func recordingProgress(plan *scenarios.Plan, seed uint64) (report func(events int), done func()) {
+	show, erase := eventProgress()
+	warn := sync.OnceFunc(func() {
+		erase()
+		text, command := largerun.Warning(plan, seed)
+		fmt.Fprintln(reflow.Stderr, "lockstep:", text)
+		if command != "" {
+			fmt.Fprintln(termtext.Stderr, "  "+termtext.EscapeLine(command)) // not wrapped, so that it can be copied
+		}
+	})
+	report = func(events int) {
+		if events >= largerun.MinEvents {
+			warn()
+		}
+		show(events)
+	}
+	return report, erase
+}
+
+// runProgress reports the progress of a plan on a backend.
+func (f *runFlags) runProgress(p *scenarios.Plan, b scenarios.Backend) (report func(events int), done func()) {
+	switch {
+	case !b.Trace().Kept():
+		return eventProgress()
+	case f.target.Real(): // it keeps its events even with --quiet
+		return recordingProgress(nil, 0)
+	}
+	return recordingProgress(p, f.seed)
 }
 
 // terminalProgress shows a progress line on standard error, if that is a terminal, once an operation has taken longer

@@ -65,7 +65,7 @@ func openSavedRun(cmd *cobra.Command, name string, conflicting ...string) (rec *
 		return rec, 0, err
 	}
 	if scenarios.IsLink(name) {
-		report, done := eventProgress()
+		report, done := recordingProgress(nil, 0)
 		defer done()
 		return scenarios.OpenLink(cmd.Context(), name, report)
 	}

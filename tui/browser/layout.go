@@ -95,7 +95,13 @@ func (m *Model) lines() []string {
 }
 
 // noticeRows returns the lines of the notice. They get room of their own, because they could cover the selected entry.
-func (m *Model) noticeRows() []string { return keybar.NoticeRows(m.look, m.notice, m.w, m.h) }
+func (m *Model) noticeRows() []string {
+	rows := keybar.NoticeRows(m.look, m.notice, m.w, m.h)
+	if m.loading != nil {
+		rows = append(rows, m.loading.Warning(m.w)...)
+	}
+	return rows
+}
 
 // header renders the program's name and the number of finished lessons, counting only those of the selected learning
 // path, if any.

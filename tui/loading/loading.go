@@ -11,7 +11,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/largerun"
+	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/keys"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/internal/help"
@@ -98,10 +101,23 @@ func (m *Model) Line() string {
 	return msg.T("running", "events", story.Thousands(int(m.events.Load())))
 }
 
+// Warning returns lines of at most w cells that name a cheaper command, once the run has turned out to be large. The first is blank.
+func (m *Model) Warning(w int) []string {
+	if m.events.Load() < largerun.MinEvents {
+		return nil
+	}
+	text, command := largerun.Warning(m.plan, m.seed)
+	lines := append([]string{""}, look.Indent(m.look.Wrap(look.Voice, m.look.Transliterate(text), w-2))...)
+	if command == "" {
+		return lines
+	}
+	return append(lines, cmdline.Current().Wrap(" "+termtext.EscapeLine(command), w)...)
+}
+
 // SetSize sets the size of the screen.
 func (m *Model) SetSize(w, h int) { m.w, m.h = w, h }
 
 // View renders the progress screen.
 func (m *Model) View() string {
-	return help.WaitScreen(m.look, &m.help, keys.Waiting, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h)
+	return help.WaitScreen(m.look, &m.help, keys.Waiting, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h, m.Warning(m.w)...)
 }

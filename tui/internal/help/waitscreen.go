@@ -10,12 +10,13 @@ import (
 
 // This file draws the screen that is shown while the user waits for a run to start.
 
-// WaitScreen renders a title, a status and the key that cancels.
-func WaitScreen(l *look.Look, sheet *Sheet, screen *keys.Screen, title, status string, w, h int) string {
+// WaitScreen renders a title, a status and the key that cancels. The details are lines to show beneath the status.
+func WaitScreen(l *look.Look, sheet *Sheet, screen *keys.Screen, title, status string, w, h int, details ...string) string {
 	lines := make([]string, h)
 	if h > 0 {
 		lines[0] = " " + l.Paint(look.Title, title)
-		lines[h/2] = " " + status
+		body := append([]string{" " + status}, details...)
+		copy(lines[max(0, h-len(details))/2:], body)
 		lines[h-1] = keybar.Draw(l, w, keybar.Of(screen)...)
 	}
 	notes := func(w int) []string { return look.Wrap(messages.T("help.waiting"), w) }
