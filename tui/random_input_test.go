@@ -87,7 +87,8 @@ func randomSize(r *rand.Rand) tea.WindowSizeMsg {
 	case 0:
 		return smallSize(r)
 	case 1:
-		return pick(r, size(59, 24), size(60, 16), size(60, 18), size(200, 60), size(200, 18), size(60, 60))
+		return pick(r, size(59, 24), size(60, 16), size(60, 18), size(200, 60), size(200, 18), size(60, 60),
+			size(120, 12), size(120+r.IntN(81), 12+r.IntN(6)))
 	case 2:
 		return size(60+r.IntN(141), 18+r.IntN(43))
 	}

@@ -96,6 +96,7 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 		lines = append(lines, line+m.look.Paint(look.Holder, joinTags(terms, w-4-look.Width(line))))
 	}
 	lines = append(lines, "")
+	firstPath := len(lines)
 	for i, lp := range scenarios.Ways {
 		text := messages.T("map.way", "title", i18n.Text(lp.Title), "for", i18n.Text(lp.For), "seen", strconv.Itoa(m.countFinished(lp.Items())), "of", strconv.Itoa(len(lp.Items())))
 		lines = append(lines, m.pathRow(i+1, text))
@@ -103,6 +104,9 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 	lines = append(lines, m.pathRow(0, messages.T("map.all")))
 	if lp := m.LearningPath(); lp != nil && m.countFinished(lp.Items()) == len(lp.Items()) {
 		lines = append(lines, "", messages.T("map.done"))
+	}
+	if m.h < MinHeight { // the window has no room for the chapters
+		lines = lines[firstPath:]
 	}
 	return m.box(messages.T("map"), lines, w, h)
 }

@@ -190,8 +190,13 @@ func TestSequenceDiagramScrolling(t *testing.T) {
 	if !strings.Contains(first, "5 clients request the lock") {
 		t.Errorf("scrolling up does not reach the first row:\n%s", first)
 	}
-	if press(strings.Fields(strings.Repeat("pgdown ", 40))...) != newest {
-		t.Error("pgdown does not return to the newest row")
+	for pages := 0; press("pgdown") != newest; pages++ {
+		if pages == 40 {
+			t.Fatal("pgdown does not return to the newest row")
+		}
+	}
+	if l.Key(m, "pgdown") {
+		t.Error("pgdown is handled at the newest row, so it cannot step")
 	}
 	press("k", "k", "k")
 	back := uitest.At(rec, len(rec.Beats)-1)

@@ -15,9 +15,10 @@ func (m *Model) summary(h int) []string {
 	title := strings.ToUpper(s.Term)
 	table := append(m.table(), m.hang("", look.Faint, s.Footnote)...)
 	means, notes := m.hang("", look.Normal, s.Means), m.notes(s.Notes)
-	if m.isFolded() {
+	if m.isFolded() && len(m.table()) <= h {
 		if len(table) > h { // only the box can scroll
-			table, notes = m.table(), append(notes, m.hang("", look.Faint, s.Footnote)...)
+			table = m.table()
+			notes = append(notes, m.hang("", look.Faint, s.Footnote)...)
 		}
 		return fold.Join(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/fold"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
 )
@@ -46,10 +47,11 @@ func TestNothingIsCut(t *testing.T) {
 		runs := failoverRuns(t, params...)
 		for _, language := range []string{"en", "zh"} {
 			restore := i18n.Use(language)
-			for _, size := range [][2]int{{60, 18}, {60, 24}, {80, 24}, {120, 36}} {
+			for _, size := range [][2]int{{60, 18}, {60, 24}, {80, 24}, {120, 36}, {120, 12}, {180, 14}} {
 				for _, screen := range open(runs, look.Unicode, size[0], size[1]).allScreens() {
 					lines := strings.Split(screen, "\n")
-					scrollsAtFullSize := size[0] >= 80 && strings.Contains(lines[len(lines)-2], "↑/↓")
+					isFullSize := size[0] >= 80 && size[1] > fold.MinHeight
+					scrollsAtFullSize := isFullSize && strings.Contains(lines[len(lines)-2], "↑/↓")
 					if strings.Contains(screen, "…") || scrollsAtFullSize || len(lines) != size[1] || widest(lines) > size[0] {
 						t.Errorf("%v does not fit %v:\n%s", params, size, screen)
 					}
