@@ -75,3 +75,14 @@ func (b *binder) namesUnknownTick(src exprSource) bool {
 	existing := b.plan.existing
 	return existing != nil && !existing.isTickKnown && src.text == b.tickParameter
 }
+
+// Tick returns the tickTime of the run's ZooKeeper servers. It returns 0 for existing servers that have not stated theirs.
+func (r *Recording) Tick() time.Duration {
+	switch existing := r.Plan.existing; {
+	case existing == nil:
+		return r.Plan.World.Tick
+	case existing.isTickKnown:
+		return existing.tick
+	}
+	return 0
+}

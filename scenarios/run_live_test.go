@@ -146,8 +146,8 @@ script:
 
 	c := rec.Trace.Cursor()
 	c.Seek(rec.Questions[1].Event)
-	if headline := scene.NewLayout(rec.Trace).At(c, 0).Headline; !strings.Contains(headline, "expires within") {
-		t.Errorf("the headline %q does not give the real deadline as an upper bound", headline)
+	if headline := scene.NewLayout(rec.Trace).At(c, 0).Headline; !strings.Contains(headline, "Its session times out in") {
+		t.Errorf("the headline %q does not count down the timeout; the real server's tick is not known", headline)
 	}
 
 	live.Stop()

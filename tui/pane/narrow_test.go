@@ -60,12 +60,12 @@ func TestQueueShowsTimeUntilExpiry(t *testing.T) {
 		when   func(p trace.Proc, m *pane.Moment) bool
 		want   string
 	}{
-		{"crash-ephemeral", 28, isCrashed, "✗ c1  crashed, 6.97 s left"},
-		{"crash-ephemeral", 64, isCrashed, "✗ c1  lock-node  crashed, 6.97 s left; first in line until then"},
+		{"crash-ephemeral", 28, isCrashed, "✗ c1  crashed, 4.98 s left"},
+		{"crash-ephemeral", 64, isCrashed, "✗ c1  lock-node  crashed, 4.98 s left; first until it expires"},
 		{"crash-persistent", 28, isCrashed, "✗ c1  crashed; znode stays"},
 		{"crash-persistent", 64, isCrashed, "crashed; its znode remains forever"},
-		{"session-expiry", 28, isPartitioned, "● c1  isolated, 6.97 s left"},
-		{"session-expiry", 64, isPartitioned, "● c1  lock-0  isolated, 6.97 s left; holder"},
+		{"session-expiry", 28, isPartitioned, "● c1  isolated, 4.98 s left"},
+		{"session-expiry", 64, isPartitioned, "● c1  lock-0  isolated, 4.98 s left; holder"},
 	} {
 		m := firstMoment(t, uitest.Record(t, c.lesson), func(m *pane.Moment) bool { return c.when(m.State().Procs[nodeC1(m)], m) })
 		checkContains(t, pane.NewQueue(), m, c.w, 6, c.want)

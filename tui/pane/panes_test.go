@@ -214,7 +214,7 @@ func TestQueueShowsPreviousSession(t *testing.T) {
 	r := uitest.Record(t, "former-session", "fixed", "true")
 	m := firstBeat(t, r, func(m *pane.Moment) bool { return m.State().Procs[0].WaitOn == "/lock/lock-0000000001" })
 	got := uitest.Text(pane.NewQueue().View(m, 70, 4))
-	if want := `✗ c1  lock-0  previous session, 5.97 s left
+	if want := `✗ c1  lock-0  previous session, 3.98 s left
 ○ c2  lock-1  waits for c1's previous session
 ○ c1  lock-2  waits for c2
 `; got != want {

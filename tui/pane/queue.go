@@ -283,7 +283,8 @@ func (m *Moment) orphanRow(c *view.Claim) contender {
 	if c.First {
 		r.rank = rankGranted
 	}
-	r.status = parseForms(m.label("queue.ghost", "time", story.Span(max(0, c.Ends.Sub(m.Now())))))
+	session := m.State().Znodes[trace.ZnodeKey{Server: m.Server(), Path: c.Name}].Owner
+	r.status = parseForms(m.label("queue.ghost", "time", story.Span(m.sessionTimeLeft(session))))
 	return r
 }
 
@@ -428,7 +429,7 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 	if !known || session.State != trace.SessionOpen || !m.Servers().ExpiresSessions(m.State()) {
 		return parseForms(m.label("queue.state", "state", state, "what", brief))
 	}
-	left := session.Deadline.Sub(m.Now())
+	left := m.sessionTimeLeft(p.Session)
 	key = "queue.left"
 	if left <= 0 {
 		key = "queue.due"

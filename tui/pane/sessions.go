@@ -225,13 +225,13 @@ func (m *Moment) isAbandoned(r *sessionRow) bool {
 	return false
 }
 
-// sessionTimer returns the time left until the session expires. The timer is stopped while no server can expire
+// sessionTimer returns the countdown of a session. The timer is stopped while no server can expire
 // sessions.
 func (m *Moment) sessionTimer(r *sessionRow) timer {
 	if !m.Servers().ExpiresSessions(m.State()) {
 		return timer{text: parseForms(m.label("sessions.stands")), role: look.Faint}
 	}
-	left := r.session.Deadline.Sub(m.Now())
+	left := m.sessionTimeLeft(r.id)
 	if left <= 0 {
 		return timer{text: parseForms(m.label("sessions.due")), role: look.Bad}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/analysis/lifetime"
 	"lockstep/tui/look"
 )
 
@@ -37,4 +38,9 @@ func (m *Moment) drawTimer(t timer, w int) string {
 	filled := int(min(bar, (left*bar+total-1)/total))
 	return text + strings.Repeat(" ", gap) +
 		m.Look.Paint(role, strings.Repeat(m.Look.Signs.Bar, filled)) + m.Look.Paint(look.Faint, strings.Repeat(m.Look.Signs.Dotted, bar-filled))
+}
+
+// sessionTimeLeft returns what is left of an open session's timeout.
+func (m *Moment) sessionTimeLeft(session int64) time.Duration {
+	return lifetime.CountdownOf(m.Cursor, session, m.Now()).Left
 }

@@ -34,7 +34,7 @@ func TestHolderCrash(t *testing.T) {
 	d.press("f").selectMove("c crash c1").press(" ").expect("c1's session expires", "c2 acquires").press("enter").expect("New branch: crash c1.")
 
 	// The screen shows the session's remaining time.
-	d.expect("lock-0  crashed, 7.98 s left").press("right").expect("c1's session expires").press("left").expect("7.98 s left")
+	d.expect("lock-0  crashed, 5.99 s left").press("right").expect("c1's session expires").press("left").expect("5.99 s left")
 
 	expired, notified := false, false
 	for range 200 {

@@ -24,11 +24,11 @@ func TestOpeningDefinesOnlyWhatTheQuestionUses(t *testing.T) {
 }
 
 func TestDefinitionUsesOnlySpareRoom(t *testing.T) {
-	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{}).press("right", "enter", "right")
-	d.expect("session expiry: The server")
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{}).press("right", "enter")
+	d.expect("heartbeat: A small")
 	d.m.SetSize(60, 24)
 	d.expectWhole(d.textsOfStep()...)
-	d.expect("i explains “session expiry”").expectAbsent("session expiry:")
+	d.expect("i explains “heartbeat”").expectAbsent("heartbeat:")
 }
 
 func TestTitleNamesAtMostOneTerm(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/lifeline"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -14,6 +15,9 @@ import (
 // The inside of the text box in a terminal of 80×24 cells. Terms are assigned to steps for this size, so that every window and
 // the browser define a term at the same step.
 const boxWidth, boxHeight = 76, 7
+
+// stripHeight is the number of those lines that lifelines take.
+const stripHeight = 2
 
 // maxIntroducingSteps limits the steps that are narrated to find their terms. It covers every built-in lesson.
 const maxIntroducingSteps = 100
@@ -50,9 +54,10 @@ type candidate struct {
 
 // A textBox is the text of one step, and the room that it leaves.
 type textBox struct {
-	event int // the step's last
-	text  string
-	spare int // lines for a definition
+	event    int // the step's last
+	text     string
+	spare    int  // lines for a definition
+	hasStrip bool // the run has lifelines
 }
 
 // introduce sets First of each candidate that finds room. The terms that matter most choose first.
@@ -66,26 +71,43 @@ func introduce(all []*candidate, boxes []textBox) {
 	}
 }
 
-// takeBox assigns c to the first box that uses it, if that has room. Only a term that the course relies on waits for a later
-// use, because a late definition distracts from its step.
+// takeBox assigns c to the first of its possible boxes that has room. A term that the course relies on must also fit beside the
+// lifelines. The others remain one key away.
 func (c *candidate) takeBox(boxes []textBox) {
-	if c.rank == ownTerm { // later steps show it before they name it, and the summary defines it
-		boxes = boxes[:min(1, len(boxes))]
-	}
-	for i := range boxes {
-		box := &boxes[i]
-		if !slices.ContainsFunc(c.forms, box.uses) {
-			continue
+	need := height(i18n.WithLabel(c.Name, c.Means))
+	for _, box := range c.possibleBoxes(boxes) {
+		spare := box.spare
+		if box.hasStrip && c.rank == courseTerm {
+			spare -= stripHeight
 		}
-		if height(i18n.WithLabel(c.Name, c.Means)) <= box.spare {
+		if need <= spare {
 			c.First = box.event
 			box.spare = 0
 			return
 		}
+	}
+}
+
+// possibleBoxes returns the boxes that may define c, the best first. A late definition distracts from its step, so only a term that
+// the course relies on waits: for a later use, or else for the step after a use.
+func (c *candidate) possibleBoxes(boxes []textBox) []*textBox {
+	if c.rank == ownTerm { // later steps show it before they name it, and the summary defines it
+		boxes = boxes[:min(1, len(boxes))]
+	}
+	var using, following []*textBox
+	for i := range boxes {
+		if !slices.ContainsFunc(c.forms, boxes[i].uses) {
+			continue
+		}
+		using = append(using, &boxes[i])
 		if c.rank != courseTerm {
-			return
+			break
+		}
+		if i+1 < len(boxes) {
+			following = append(following, &boxes[i+1])
 		}
 	}
+	return append(using, following...)
 }
 
 // uses reports whether a word of the text starts with form: "watches" uses "watch", but "release" does not use "lease".
@@ -99,11 +121,12 @@ func (b *textBox) uses(form string) bool {
 // question takes the place of its step's box.
 func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 	cursor, teller := rec.Trace.Cursor(), story.Of(rec.Trace)
+	hasStrip := lifeline.Of(rec) != nil
 	for i, step := range rec.Stops() {
 		if i == maxIntroducingSteps || step.N > MaxScannedEvents {
 			break
 		}
-		box := textBox{event: step.N - 1}
+		box := textBox{event: step.N - 1, hasStrip: hasStrip}
 		switch q, asks := questionAt(rec, i); {
 		case asks && i == 0: // the opening prepares for the question, so it defines a term of that too
 			box.text = i18n.JoinSentences(Opening(rec), i18n.Text(q.Ask))

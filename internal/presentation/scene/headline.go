@@ -99,8 +99,8 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 		return headline{text: msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), alarm: true}
 	case orphaned:
 		return headline{text: msg.T("headline.orphan", "who", who, "entry", e.Name), alarm: true}
-	case crashed && hasTimeLeft && e.Timer.isUpperBound:
-		return headline{text: msg.T("headline.expiring.within", "who", who, "entry", e.Name, "time", e.Timer.Label)}
+	case crashed && e.Timer != nil && e.Timer.OfSession:
+		return headline{text: e.Timer.sessionSentence("headline.session", "who", who)}
 	case crashed && hasTimeLeft:
 		return headline{text: msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label)}
 	case crashed && endsWithConnectionOrSession:

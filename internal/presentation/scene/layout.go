@@ -43,8 +43,6 @@ type Layout struct {
 	contacts      map[trace.Node][]contact // the servers that each client turns to, in order
 	deleted       map[string]int           // the event at which each znode is first deleted
 	forced        map[int64]int            // the event at which a fault forces a session to expire, by session ID
-
-	boundsDeadlines bool // see [traits.BoundsDeadlines]
 }
 
 // A contact is the event at which a client starts to use a server.
@@ -102,8 +100,6 @@ func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 		contacts: map[trace.Node][]contact{},
 		deleted:  map[string]int{},
 		forced:   map[int64]int{},
-
-		boundsDeadlines: traits.BoundsDeadlines(t),
 	}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {

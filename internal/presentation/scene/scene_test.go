@@ -202,7 +202,7 @@ func TestTextAlternative(t *testing.T) {
 		"herd":             "c1 holds the lock. Next to wake: c2, c3, c4 and c5.",
 		"queue":            "lock-1: ephemeral. c2 owns it. c3 watches it.",
 		"crash-persistent": "only a client can delete",
-		"crash-ephemeral":  "expires in",
+		"crash-ephemeral":  "Its session times out in",
 		"session-expiry":   "2 HOLDERS: c1 and c2",
 		"redis-failover":   "r1: master, key: A. r2: replica, no key.",
 		"two-locks":        "DEADLOCK",

@@ -116,16 +116,27 @@ func (s *Scene) describeEntry(i int) (lines []string) {
 	}
 	switch {
 	case e.Timer == nil:
-	case e.Timer.Left > 0 && e.Timer.isUpperBound:
-		lines = append(lines, msg.T("text.timer.within", "time", e.Timer.Label))
+	case e.Timer.OfSession:
+		lines = append(lines, e.Timer.sessionSentence("text.session"))
 	case e.Timer.Left > 0:
 		lines = append(lines, msg.T("text.timer", "time", e.Timer.Label))
 	case e.partial:
 		lines = append(lines, msg.T("text.timer.partial"))
-	case !s.Tree: // a restarted ZooKeeper server renews every session
+	default:
 		lines = append(lines, msg.T("text.timer.overdue"))
 	}
 	return lines
+}
+
+// sessionSentence formats the message with the given key, or its variant for a timeout that has passed or may pass sooner.
+func (t *Timer) sessionSentence(key string, args ...any) string {
+	switch {
+	case t.Left == 0:
+		return msg.T(key+".due", args...)
+	case t.isUpperBound:
+		key += ".within"
+	}
+	return msg.T(key, append(args, "time", t.Label)...)
 }
 
 // edgeKey returns the key of the sentence about the clients that have an edge of the given kind to the entry.

@@ -42,6 +42,7 @@ func meaningOf(text string) string {
 var headlineMeanings = map[string]string{
 	"headline.held": "holding", "headline.split": "holding", "headline.stale": "mistaken", "headline.expiring": "crashed",
 	"headline.orphan": "crashed", "headline.lingering": "crashed", "outlook.notified": "waking",
+	"headline.session": "crashed", "headline.session.due": "crashed",
 }
 
 // TestViewsAgree compares what the picture, the queue pane, the fault menu and the headline say about each client at

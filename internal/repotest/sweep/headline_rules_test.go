@@ -59,12 +59,14 @@ var headlineRules = []rule{
 	{waiting, "outlook.watching", func(c claim) bool {
 		return c.each("who", func(name string) bool { return c.waits(name) && isDisplayedAs(c.procs[name].WaitOn, c.arg("entry")) })
 	}},
-	{failing, "headline.orphan headline.orphan.outage headline.expiring headline.expiring.within headline.lingering", is("who", (*fold).crashed)},
-	{holding, "headline.orphan headline.orphan.outage headline.expiring headline.expiring.within headline.lingering", ownsEntry("who")},
+	{failing, "headline.orphan headline.orphan.outage headline.expiring headline.lingering", is("who", (*fold).crashed)},
+	{holding, "headline.orphan headline.orphan.outage headline.expiring headline.lingering", ownsEntry("who")},
 	{timing, "headline.orphan", func(c claim) bool {
 		return c.m.has(c.node("who"), func(e entry) bool { return e.isCalled(c.arg("entry")) && e.expires == trace.Forever })
 	}},
-	{timing, "headline.expiring headline.expiring.within", expiresIn("time")},
+	{timing, "headline.expiring", expiresIn("time")},
+	{failing, "headline.session headline.session.within headline.session.due", is("who", (*fold).crashed)},
+	{timing, "headline.session headline.session.within headline.session.due", countsDownOwner},
 	{holding, "headline.aborted", isAt("who", hasOpenRow)},
 	{holding, "headline.freed", func(c claim) bool {
 		return slices.ContainsFunc(c.m.keysOf(c.node("who"), c.m.isServer), func(k trace.Key) bool { return k.Kind == trace.HeldLock })
@@ -142,15 +144,10 @@ func (f *fold) awaitsNotification(client string) bool {
 	return balance[isNotified] > balance[wakes]+balance[losesNotification]
 }
 
-// expiresIn returns a check that an argument is the time until the client's session or lease expires on the servers.
+// expiresIn returns a check that an argument is the time until the client's lease expires on the servers.
 func expiresIn(arg string) func(claim) bool {
 	return func(c claim) bool {
 		var deadlines []trace.Time
-		for _, s := range c.sessions {
-			if c.name(s.Client) == c.arg("who") && s.State == trace.SessionOpen {
-				deadlines = append(deadlines, s.Deadline)
-			}
-		}
 		for _, k := range c.keys {
 			if ownsKey(c.arg("who"), k) {
 				deadlines = append(deadlines, k.Expires)

@@ -15,7 +15,7 @@ func TestMisleadingCaptions(t *testing.T) {
 		{"orphan during an outage", "redis-expire", 6, "crash redis", "c1 has crashed, lock remains, and redis is unavailable", "only a client"},
 		{"deadline in the value", "redis-stale-lock", 3, "cut B", "only a client can delete lock", "and lock never expires"},
 		{"no subscription", "redisson-twice", 3, "crash redis", "c2 is waiting for it", "watches it"},
-		{"forced expiry", "second-try", 6, "expire c1", "c1 owns it. Requests", "expires in 6.79 s"},
+		{"forced expiry", "second-try", 6, "expire c1", "c1 owns it. Requests", "times out in"},
 		{"parent of a long queue", "semaphore", 0, "n=8", "c8 owns it. /lock: persistent", "more entr"},
 		{"released key on a crashed replica", "failover", 15, "crash r3", "r3: crashed, old key: c3", "key lost: c3"},
 		{"key on a crashed master", "redlock", 9, "crash r1", "That count includes a crashed master", "crashed masters"},

@@ -163,7 +163,7 @@ var queueStatusRules = []rule{
 	{blaming, "queue.pops queue.listens", func(c claim) bool { return c.m.proc(c.row.client).WaitOn != "" && len(c.znodes) == 0 }},
 	{failing, "queue.asks.connecting queue.comes", ofRow(sees(trace.Connecting))},
 	{holding, "queue.releases", func(c claim) bool { return c.m.proc(c.row.client).Phase == trace.Releasing && c.isHere(c.row.client) }},
-	{timing, "queue.ghost", someEntry(func(c claim, e entry) bool { return c.m.isFormer(c.row.client, e) && c.showsExpiry("time", e) })},
+	{timing, "queue.ghost", someEntry(func(c claim, e entry) bool { return c.m.isFormer(c.row.client, e) && c.showsCountdown(e.session) })},
 	{failing, `queue.crashed queue.crashed.stays queue.crashed.stays.first queue.crashed.stays.ever queue.crashed.leased
 		queue.crashed.leased.ever`, ofRow(moment.crashed)},
 	{failing, "queue.failed queue.failed.stays queue.failed.leased", ofRow(inPhase(trace.Failed))},
@@ -207,8 +207,7 @@ var (
 var queueCompoundRules = []rule{
 	{failing, "queue.state queue.left queue.due", func(c claim) bool { return c.includes("state", queueConditions) && c.includes("what", queueStatuses) }},
 	{timing, "queue.left queue.due", ofRow(inSession(trace.SessionOpen))},
-	{timing, "queue.left", func(c claim) bool { return c.lasts("time", c.m.session(c.row.client).Deadline.Sub(c.now)) }},
-	{timing, "queue.due", func(c claim) bool { return c.m.session(c.row.client).Deadline <= c.now }},
+	{timing, "queue.left queue.due", func(c claim) bool { return c.showsCountdown(c.m.proc(c.row.client).Session) }},
 }
 
 // queueNoteRules cover the lines above and below the rows.

@@ -52,23 +52,23 @@ func TestTaskGivesTheFullNameOfAZnodeInThePicture(t *testing.T) {
 	d.paste("c2: stat -w /queue/n-0\n").expect("but /queue/n-0000000000 does", "-shows what exists")
 }
 
-func TestTimerIsWithinTheStatedTime(t *testing.T) {
+func TestTimerStartsFromTheTimeout(t *testing.T) {
 	for _, fault := range []string{"crash", "pause", "cut"} {
 		d := open(t, "ephemeral").paste("create -e /worker\n" + fault + " c1\n").expect("expires after 6s to 8s")
 		timer := regexp.MustCompile(`▇ ([\d.]+) s`).FindStringSubmatch(uitest.Plain(d.View()))
 		if timer == nil {
 			t.Fatalf("%s: no timer:\n%s", fault, uitest.Plain(d.View()))
 		}
-		if seconds, err := strconv.ParseFloat(timer[1], 64); err != nil || seconds < 6 || seconds > 8 {
+		if seconds, err := strconv.ParseFloat(timer[1], 64); err != nil || seconds < 5.9 || seconds > 6 {
 			t.Errorf("%s: the timer shows %s s", fault, timer[1])
 		}
 	}
 }
 
 func TestTimerRunsDuringAnIdleSleep(t *testing.T) {
-	d := open(t, "ephemeral").paste("create -e /worker\ncrash c1\n").expect("7.99 s")
-	d.paste("sleep 7s\n").expect(" 99", " ms", "-7.99 s")
-	d.paste("undo\nsleep 2s\n").expect("5.99 s")
+	d := open(t, "ephemeral").paste("create -e /worker\ncrash c1\n").expect("5.99 s")
+	d.paste("sleep 7s\n").expect("next tick", "-5.99 s")
+	d.paste("undo\nsleep 2s\n").expect("3.99 s")
 }
 
 func TestSleepingAsLongAsTheHintSaysEndsTheSession(t *testing.T) {

@@ -114,7 +114,7 @@ func TestMistypedZnodeKeepsTheWiresStraight(t *testing.T) {
 func TestCrashedClientHasOneRunningCountdown(t *testing.T) {
 	for _, task := range []string{"", "ephemeral"} {
 		screen := uitest.Plain(open(t, task).paste("create -e /worker\ncrash c1\nsleep 2s\n").View())
-		if n := strings.Count(screen, "5.99 s"); n != 1 {
+		if n := strings.Count(screen, "3.99 s"); n != 1 {
 			t.Errorf("the countdown appears %d times:\n%s", n, screen)
 		}
 	}

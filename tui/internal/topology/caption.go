@@ -15,15 +15,21 @@ import (
 func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scene.Scene) *Picture {
 	p := newPicture(s, l, w, h, run...)
 	p.selected = selected
+	p.drawScene()
+	return p
+}
+
+func (p *Picture) drawScene() {
+	w, h := p.width, p.height
 	switch {
 	case w < minWidth || h == 0:
-		return p
-	case s.Tree:
+		return
+	case p.scene.Tree:
 		p.drawOutline()
-		return p
+		return
 	case h < int(Compact):
 		p.drawCaption(0, h)
-		return p
+		return
 	}
 	size := Compact
 	if h >= PaneHeight(w, Boxed) {
@@ -36,12 +42,43 @@ func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scen
 	}
 	top := int(size)
 	lines := p.captionHeight(h - top)
-	if lines == h-top && lines > 1 && p.fitsCaption(lines-1) {
-		lines-- // the footer has a better use for the last line
+	isCramped := h-top-lines < max(1, min(p.stripHeight, UsualStripHeight))
+	if isCramped && lines > 1 && p.fitsCaption(lines-1) {
+		lines-- // the footer or the lifelines have a better use for the last line
 	}
 	p.drawCaption(top, lines)
-	p.drawFooter(top+lines, p.legend(seats.isCrowd()), counts)
-	return p
+	p.drawBeneathCaption(top+lines, p.legend(seats.isCrowd()), counts)
+}
+
+// drawBeneathCaption divides the lines from y on between the footer and the lifelines. If the lifelines need them all, the traffic
+// moves beside the caption. A faulty link that does not fit there keeps a line of its own.
+func (p *Picture) drawBeneathCaption(y int, legend, counts []string) {
+	const maxFooterHeight = 2
+	room := p.height - y
+	strip := min(p.stripHeight, room, max(room-1, UsualStripHeight))
+	beside := p.firstFreeColumn(y-1) + footerSpacing
+	if strip == room && !p.namesLinksFrom(beside) {
+		strip--
+	}
+	if strip < minStripHeight {
+		p.drawFooter(y, room, legend, counts)
+		return
+	}
+	footer := min(room-strip, maxFooterHeight)
+	if footer == 0 {
+		p.drawTraffic(beside, y-1)
+	}
+	p.drawFooter(y, footer, legend, counts)
+	p.drawStrip(p.lifelines, y+footer, strip)
+}
+
+// firstFreeColumn returns the column after the last text on line y.
+func (p *Picture) firstFreeColumn(y int) int {
+	x := p.width
+	for x > 0 && !p.canvas.At(x-1, y).Used {
+		x--
+	}
+	return x
 }
 
 // PaneHeight returns the height at which [Draw] has room for a picture of the given size, its headline and one more line.
@@ -96,28 +133,30 @@ func (p *Picture) drawCaption(top, h int) {
 	}
 }
 
-// drawFooter draws the traffic on line y, and the legend on the next. With only one line, the traffic takes the place of
+// footerSpacing separates the parts of a line beneath the picture.
+const footerSpacing = 3
+
+// drawFooter draws the traffic on line y, and the legend on the next. If h is 1, the traffic takes the place of
 // the legend. The counts go at the right end of the last of those lines, if they fit.
-func (p *Picture) drawFooter(y int, legend, counts []string) {
-	const spacing = 3
-	if y >= p.height {
+func (p *Picture) drawFooter(y, h int, legend, counts []string) {
+	if h <= 0 {
 		return
 	}
 	p.endTarget()
-	end := p.drawTraffic(y)
-	if y+1 < p.height {
+	end := p.drawTraffic(1, y)
+	if h > 1 {
 		y, end = y+1, 0
 	}
 	if end == 0 {
 		room := p.width - 2
 		if len(counts) > 0 {
-			room -= look.Width(counts[0]) + spacing
+			room -= look.Width(counts[0]) + footerSpacing
 		}
 		text := cmp.Or(fit(room, legend...), fit(p.width-2, legend...))
 		p.text(1, y, text, look.Faint)
 		end = 1 + look.Width(text)
 	}
-	text := fit(p.width-1-end-spacing, counts...)
+	text := fit(p.width-1-end-footerSpacing, counts...)
 	p.text(p.width-1-look.Width(text), y, text, look.Faint)
 }
 

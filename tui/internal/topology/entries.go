@@ -37,8 +37,13 @@ func (p *Picture) noteTimer(i int, text string) {
 
 // showsTimerOf reports whether one of a client's entries has been drawn with the countdown of its session.
 func (p *Picture) showsTimerOf(client int) bool {
+	session := p.scene.Clients[client].Session
+	if session == nil || !session.Draining {
+		return false
+	}
 	return slices.ContainsFunc(p.scene.Edges, func(e scene.Edge) bool {
-		return e.Kind == scene.Owns && e.Client == client && slices.Contains(p.timedEntries, e.Entry)
+		isTimed := e.Kind == scene.Owns && e.Client == client && slices.Contains(p.timedEntries, e.Entry)
+		return isTimed && *p.scene.Entries[e.Entry].Timer == *session // and not that of a previous session
 	})
 }
 

@@ -190,7 +190,7 @@ func TestGridMarksNotifiedClients(t *testing.T) {
 func TestFailuresAreVisibleWithoutColour(t *testing.T) {
 	for lesson, want := range map[string][]string{
 		"crash-persistent": {"✗ c1", "persistent", "only a client can delete"},
-		"crash-ephemeral":  {"✗ c1", "ephemeral ▇", "expires in"},
+		"crash-ephemeral":  {"✗ c1", "ephemeral, session ▇", "times out in"},
 		"session-expiry":   {"2 HOLDERS", "! c1", "! c2", "STALE HOLDER", "session expired", "c1 ─╳─ zk"},
 		"redis-failover":   {"2 HOLDERS", "✗r1 crashed", "★r2 master", "key lost: A", "key: B"},
 	} {

@@ -8,29 +8,21 @@ import (
 	"lockstep/tui/look"
 )
 
-// drawTraffic draws the faulty links, the writes and the messages in flight on line y. It returns the column after them,
-// or 0 if there are none.
-func (p *Picture) drawTraffic(y int) (end int) {
-	const spacing = 3
-	s, x := p.scene, 1
+// drawTraffic draws the faulty links, the writes and the messages in flight from column x of line y. It returns the
+// column after them, or 0 if there are none.
+func (p *Picture) drawTraffic(x, y int) (end int) {
+	s := p.scene
 	add := func(text string, role look.Role) {
 		if text == "" {
 			return
 		}
 		p.text(x, y, text, role)
 		end = x + look.Width(text)
-		x = end + spacing
+		x = end + footerSpacing
 	}
 	if len(s.Links) > 0 {
-		var links routes
-		for _, l := range s.Links {
-			arrow := "───"
-			if l.Cut {
-				arrow = "─╳─"
-			}
-			links.add(s.Name(l.A), arrow, s.Name(l.B), l.Label)
-		}
-		text := fit(p.width-2, links.format(true), links.format(false), msg.N("links", len(s.Links)))
+		links := p.links()
+		text := fit(p.width-1-x, links.format(true), links.format(false), msg.N("links", len(s.Links)))
 		add(text, look.Bad)
 	}
 	if len(s.Writes) > 0 {
@@ -58,6 +50,23 @@ func (p *Picture) drawTraffic(y int) (end int) {
 			msg.T("flight", "messages", messages.format(false)), msg.N("flight.count", len(s.Messages))), look.Note)
 	}
 	return end
+}
+
+func (p *Picture) links() (links routes) {
+	for _, l := range p.scene.Links {
+		arrow := "───"
+		if l.Cut {
+			arrow = "─╳─"
+		}
+		links.add(p.scene.Name(l.A), arrow, p.scene.Name(l.B), l.Label)
+	}
+	return links
+}
+
+// namesLinksFrom reports whether the faulty links, if any, fit in a line from column x. Only a delay needs its label.
+func (p *Picture) namesLinksFrom(x int) bool {
+	hasDelay := slices.ContainsFunc(p.scene.Links, func(l scene.Link) bool { return !l.Cut })
+	return len(p.scene.Links) == 0 || x+look.Width(p.links().format(hasDelay)) < p.width
 }
 
 // mergeLabels returns one message for each sender and recipient, with the distinct labels of all that travel between them.

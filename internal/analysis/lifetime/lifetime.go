@@ -1,0 +1,137 @@
+// Package lifetime reads from a trace what kept each session and lease alive, and how it ended.
+//
+// A trace records only a session's deadline, which the server has rounded up to a tick. The moment from which the timeout runs
+// follows from the messages that the server received. Every countdown and lifeline takes it from here, so that they agree.
+package lifetime
+
+import (
+	"math"
+	"sort"
+	"time"
+
+	"lockstep/internal/analysis/pertrace"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+// MaxEvents limits the index to the start of a long run, so that no key has to wait for a pass over all of it.
+const MaxEvents = 100_000
+
+// Never is the number of an event that has not occurred.
+const Never = math.MaxInt
+
+// A Point is an event and its time.
+type Point struct {
+	Event int
+	At    trace.Time
+}
+
+func (p Point) event() int { return p.Event }
+
+// A Contact is a message of a session that a server has received, or a write that has set a lease.
+type Contact struct {
+	Point
+	IsKeepAlive bool // a heartbeat, or the renewal of a lease
+}
+
+// A Timer is one start of a timeout. The next start replaces it.
+type Timer struct {
+	Point
+	Length   time.Duration
+	Deadline trace.Time // when the server acts on it, which for a session is the tick after Due
+}
+
+// Due returns the time at which the timeout has passed.
+func (t Timer) Due() trace.Time { return min(t.At.Add(t.Length), t.Deadline) }
+
+// A Fault is a crash, pause or partition of a client, or its recovery from one.
+type Fault struct {
+	Point
+	Kind fault.Kind
+}
+
+// An Ending says how a session or lease has ended.
+type Ending uint8
+
+// The endings.
+const (
+	NotEnded Ending = iota
+	Closed          // a session was closed, or a key was deleted, replaced or made permanent
+	TimedOut
+	Forced // a fault expired the session without waiting for its timeout
+)
+
+// A Life is one session, or one client's lease on a key or row. Each list is in the order of the events.
+type Life struct {
+	Client  trace.Node // NoNode for a key that has no token
+	Session int64      // 0 for a lease
+	Key     string     // "" for a session
+
+	Contacts []Contact // the first one begins the life
+	Timers   []Timer   // not empty
+	Faults   []Fault
+
+	Ending Ending
+	End    Point
+	// IsEndInferred is set if the expiry was deduced from its effects, so that it happened at End.At or before.
+	IsEndInferred bool
+	ForcedBy      int // the fault that orders the expiry, or Never
+
+	Next *Life // the client's next session, or its next lease on the key
+}
+
+// Start returns the event that begins the life.
+func (l *Life) Start() Point { return l.Contacts[0].Point }
+
+// Timer returns the latest start of the timeout.
+func (l *Life) Timer() Timer { return l.Timers[len(l.Timers)-1] }
+
+// LastContact returns the latest contact.
+func (l *Life) LastContact() Contact { return l.Contacts[len(l.Contacts)-1] }
+
+// UpTo returns the life as the first n events show it. They must include its start.
+func (l *Life) UpTo(n int) Life {
+	past := *l
+	past.Contacts = upTo(l.Contacts, n)
+	past.Timers = upTo(l.Timers, n)
+	past.Faults = upTo(l.Faults, n)
+	if l.End.Event >= n {
+		past.Ending = NotEnded
+		past.End = Point{}
+		past.IsEndInferred = false
+	}
+	if l.ForcedBy >= n {
+		past.ForcedBy = Never
+	}
+	if l.Next != nil && l.Next.Start().Event >= n {
+		past.Next = nil
+	}
+	return past
+}
+
+func upTo[P interface{ event() int }](points []P, n int) []P {
+	return points[:sort.Search(len(points), func(i int) bool { return points[i].event() >= n })]
+}
+
+// An Index holds the lives in the first [MaxEvents] events of a trace. It is immutable.
+type Index struct {
+	// Lives is ordered by their starts. It omits keys that several servers store, because each copy has its own lease.
+	Lives []*Life
+	// FirstServerFault is the first fault of a server or between servers, or Never.
+	FirstServerFault int
+
+	events   int
+	sessions map[int64]*Life
+}
+
+var indexes pertrace.Cache[*Index]
+
+// Of returns the index of a trace, which must keep its events.
+func Of(t *trace.Trace) *Index {
+	events := min(t.Len(), MaxEvents)
+	return indexes.Update(t, func(x **Index) {
+		if *x == nil || (*x).events != events {
+			*x = read(t, events)
+		}
+	})
+}

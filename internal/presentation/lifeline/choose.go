@@ -1,0 +1,125 @@
+package lifeline
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/analysis/lifetime"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+)
+
+// A line is a life up to one moment.
+type line struct {
+	lifetime.Life
+	now         trace.Time
+	isSilent    bool // it is open, but its client does not keep it alive
+	isHolder    bool
+	isSuccessor bool // it follows a life that its client did not close
+}
+
+// linesAt returns the lives that have begun, except those that their clients have closed and replaced.
+func (r *Run) linesAt(c *trace.Cursor) (lines []line) {
+	state, servers := c.State(), view.ServersAt(c)
+	successors := map[*lifetime.Life]bool{}
+	for _, life := range r.index.Lives {
+		if life.Start().Event >= c.N() {
+			break
+		}
+		l := line{Life: life.UpTo(c.N()), now: state.At, isSuccessor: successors[life]}
+		if l.Ending == lifetime.Closed && l.Next != nil {
+			continue
+		}
+		successors[l.Next] = true
+		if l.Ending == lifetime.NotEnded && l.Client != trace.NoNode {
+			l.isSilent = l.hasLostClient(state, servers) || l.missesHeartbeats()
+			l.isHolder = state.Procs[l.Client].IsHolder()
+		}
+		lines = append(lines, l)
+	}
+	return lines
+}
+
+// hasLostClient reports whether the client cannot reach a server, or no longer uses this session or lease.
+func (l *line) hasLostClient(state *trace.State, servers *view.Servers) bool {
+	p := state.Procs[l.Client]
+	hasCrashed := slices.ContainsFunc(l.Faults, func(f lifetime.Fault) bool { return f.Kind == fault.Crash })
+	isDisconnected := l.isSession() && p.View == trace.Disconnected
+	return hasCrashed || l.Next != nil || p.Life != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)
+}
+
+// missesHeartbeats reports whether a session's heartbeat is overdue. Clients send one after a third of the timeout.
+func (l *line) missesHeartbeats() bool {
+	return l.isSession() && l.now.Sub(l.LastContact().At) > l.Timer().Length/2
+}
+
+func (l *line) isSession() bool { return l.Session != 0 }
+
+func (l *line) hasExpired() bool { return l.Ending == lifetime.TimedOut || l.Ending == lifetime.Forced }
+
+func (l *line) isHealthy() bool { return l.Ending == lifetime.NotEnded && !l.isSilent }
+
+// lastTrouble returns the latest event that has threatened or expired the life, or -1.
+func (l *line) lastTrouble() int {
+	latest := -1
+	if len(l.Faults) > 0 {
+		latest = l.Faults[len(l.Faults)-1].Event
+	}
+	switch {
+	case l.hasExpired():
+		return l.End.Event
+	case l.isSilent:
+		return max(latest, l.LastContact().Event)
+	}
+	return latest
+}
+
+// choose returns at most n lines, the most important first. Those in trouble come first, but one row goes to a healthy line, which
+// shows what they lack.
+func choose(lines []line, n int) []line {
+	slices.SortStableFunc(lines, func(a, b line) int {
+		return cmp.Or(
+			cmp.Compare(b.lastTrouble(), a.lastTrouble()),
+			trueFirst(a.isHealthy(), b.isHealthy()),
+			trueFirst(a.isSuccessor, b.isSuccessor),
+			trueFirst(a.isHolder, b.isHolder),
+		)
+	})
+	if healthy := slices.IndexFunc(lines, func(l line) bool { return l.isHealthy() }); n > 1 && healthy >= n {
+		lines[n-1] = lines[healthy]
+	}
+	return lines[:min(len(lines), n)]
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}
+
+func compareByClient(a, b line) int {
+	return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Start().Event, b.Start().Event))
+}
+
+// name returns the name of a line. It tells apart the lines of one client.
+func (r *Run) name(t *trace.Trace, l *line) string {
+	name := t.Name(l.Client)
+	switch {
+	case l.Client == trace.NoNode:
+		name = l.Key
+	case r.hasManyKeys:
+		name += " " + l.Key
+	}
+	switch {
+	case l.Next != nil:
+		return msg.T("name.old", "name", name)
+	case l.isSuccessor:
+		return msg.T("name.new", "name", name)
+	}
+	return name
+}

@@ -1,0 +1,149 @@
+package lifeline_test
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"testing"
+
+	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/repotest/randomrun"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/tui/uitest"
+)
+
+func TestStripsAgreeWithTheTrace(t *testing.T) {
+	expiries := 0
+	for _, lesson := range scenarios.Names() {
+		t.Run(lesson, func(t *testing.T) { expiries += checkRun(t, uitest.Record(t, lesson)) })
+	}
+	for seed := range uint64(100) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			expiries += checkRun(t, recordSource(t, randomrun.Scenario(seed, randomrun.Locks())))
+			expiries += checkRun(t, recordSource(t, randomrun.NewSessionScenario(seed)))
+		})
+	}
+	if expiries < 50 {
+		t.Errorf("only %d expiries were checked", expiries)
+	}
+}
+
+// A fact is an event that a mark may stand for.
+type fact struct {
+	kind   lifeline.MarkKind
+	client trace.Node
+	at     trace.Time
+}
+
+// checkRun checks the strip after each fault, expiry and change of phase. It returns the number of expiries that it has checked.
+func checkRun(t *testing.T, rec *scenarios.Recording) (expiries int) {
+	run := lifeline.Of(rec)
+	if run == nil {
+		return 0
+	}
+	facts := map[fact]bool{}
+	c := rec.Trace.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		noteFacts(rec.Trace, e, facts)
+		if e.Kind != trace.Fault && e.Kind != trace.Expired && e.Kind != trace.Phase {
+			continue
+		}
+		all := run.At(c, lifeline.Options{Rows: math.MaxInt})
+		if all.Note != "" {
+			break
+		}
+		checkMarks(t, c, all, facts)
+		checkHidesFuture(t, run.At(c, lifeline.Options{Rows: math.MaxInt, HideFuture: true}))
+		if e.Kind == trace.Expired {
+			checkExpiry(t, rec, e, run.At(c, lifeline.Options{Rows: lifeline.MaxRows}))
+			expiries++
+		}
+	}
+	return expiries
+}
+
+func noteFacts(t *trace.Trace, e *trace.Event, facts map[fact]bool) {
+	if e.Kind == trace.Recv && e.Msg.Class == trace.Ping {
+		facts[fact{lifeline.KeepAlive, e.Peer, e.At}] = true
+	}
+	expires := e.Kind == trace.Expired || e.Work.What == trace.KeyExpires
+	if expires {
+		facts[fact{lifeline.Expiry, e.Peer, e.At}] = true
+	}
+	for _, change := range e.Changes {
+		key, ok := change.(*trace.KeyChange)
+		if !ok {
+			continue
+		}
+		for _, owner := range append(t.Owners(key.Old), trace.NoNode) {
+			if expires {
+				facts[fact{lifeline.Expiry, owner, e.At}] = true
+			} else if key.New.Expires > key.Old.Expires {
+				facts[fact{lifeline.KeepAlive, owner, e.At}] = true
+			}
+		}
+	}
+}
+
+// checkMarks checks that the strip invents no heartbeat or expiry, and that the countdowns agree with its forecasts.
+func checkMarks(t *testing.T, c *trace.Cursor, s *lifeline.Strip, facts map[fact]bool) {
+	for _, row := range s.Rows {
+		for _, m := range row.Marks {
+			needsEvent := m.Kind == lifeline.KeepAlive || m.Kind == lifeline.Expiry
+			if needsEvent && !m.IsForecast && !facts[fact{m.Kind, row.Client, m.At}] {
+				t.Errorf("event %d: the trace lacks %s's %+v", c.N(), row.Name, m)
+			}
+			if m.Kind == lifeline.Timeout && m.IsForecast && !countsDownTo(c, row.Client, m.At) {
+				t.Errorf("event %d: no countdown of %s ends at %v", c.N(), row.Name, m.At)
+			}
+		}
+	}
+}
+
+func countsDownTo(c *trace.Cursor, client trace.Node, due trace.Time) bool {
+	now := c.State().At
+	for id, session := range c.State().Sessions {
+		if session.Client == client && now.Add(lifetime.CountdownOf(c, id, now).Left) == due && due <= session.Deadline {
+			return true
+		}
+	}
+	return false
+}
+
+func checkHidesFuture(t *testing.T, s *lifeline.Strip) {
+	for _, row := range s.Rows {
+		hasSpan := slices.ContainsFunc(row.Spans, func(p lifeline.Span) bool { return p.To > s.Now })
+		hasMark := slices.ContainsFunc(row.Marks, func(m lifeline.Mark) bool { return m.At > s.Now || m.IsForecast })
+		if hasSpan || hasMark {
+			t.Errorf("at %v, the row gives away the future: %+v", s.Now, row)
+		}
+	}
+}
+
+// checkExpiry checks that the strip shows an expiry as it happens. A session that times out must have been silent for its whole
+// timeout, and then have waited for no more than a tick.
+func checkExpiry(t *testing.T, rec *scenarios.Recording, e *trace.Event, s *lifeline.Strip) {
+	i := slices.IndexFunc(s.Rows, func(row lifeline.Row) bool {
+		return row.Client == e.Peer && slices.Contains(row.Marks, lifeline.Mark{Kind: lifeline.Expiry, At: e.At})
+	})
+	if i < 0 {
+		t.Errorf("the strip lacks the expiry in event %d: %q", e.N, describe(s))
+		return
+	}
+	row, world := s.Rows[i], rec.Plan.World
+	if e.Key != "" || row.Status == "expired by force" {
+		return
+	}
+	silence, tick := row.Spans[len(row.Spans)-2], row.Spans[len(row.Spans)-1]
+	if silence.To.Sub(silence.From) != world.TimeoutRange.Negotiate(world.Timeout, world.Tick) || tick.From != silence.To {
+		t.Errorf("event %d: the timeout is %+v", e.N, silence)
+	}
+	if tick.To.Sub(tick.From) > world.Tick || tick.To.Sub(0)%world.Tick != 0 {
+		t.Errorf("event %d: the wait for the tick is %+v", e.N, tick)
+	}
+	if lastHeard := rec.Trace.Cursor().At(e.Cause).At; world.Servers <= 1 && silence.From != lastHeard {
+		t.Errorf("event %d: the timeout starts at %v, but the server last heard at %v", e.N, silence.From, lastHeard)
+	}
+}

@@ -1,0 +1,158 @@
+package lifeline
+
+import (
+	"sort"
+	"time"
+
+	"lockstep/internal/analysis/lifetime"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/story"
+)
+
+var faultMarks = map[fault.Kind]MarkKind{
+	fault.Crash:  Crash,
+	fault.Pause:  Pause,
+	fault.Cut:    Partition,
+	fault.Resume: Recovery,
+	fault.Heal:   Recovery,
+}
+
+// row returns the whole row of a line, without its name.
+func (r *Run) row(l *line, hideFuture bool) Row {
+	row := Row{Client: l.Client, Status: l.status(), Alarm: l.isSilent || l.hasExpired()}
+	row.Spans = append([]Span{{Kind: Alive, From: l.Start().At, To: l.until()}}, l.survivedSilences()...)
+	row.addContacts(l, Contact)
+	row.addContacts(l, KeepAlive) // it matters more than a request at the same place
+	for _, f := range l.Faults {
+		row.Marks = append(row.Marks, Mark{Kind: faultMarks[f.Kind], At: f.At})
+	}
+	switch timer := l.Timer(); {
+	case l.Ending == lifetime.TimedOut:
+		row.addTimeout(l, l.expiredTimer())
+	case !l.runsDown():
+	case hideFuture:
+		row.Spans = append(row.Spans, Span{Kind: row.timeoutKind(), From: timer.At, To: l.now})
+	default:
+		row.addTimeout(l, timer)
+		if r.isExact {
+			row.Marks = append(row.Marks, Mark{Kind: Expiry, At: timer.Deadline, IsForecast: true})
+		}
+	}
+	if l.hasExpired() {
+		row.Marks = append(row.Marks, Mark{Kind: Expiry, At: l.until()})
+	}
+	return row
+}
+
+// until returns the time at which the line ends so far. An inferred expiry may have been noticed long after its deadline.
+func (l *line) until() trace.Time {
+	switch {
+	case l.Ending == lifetime.NotEnded:
+		return l.now
+	case l.Ending == lifetime.TimedOut && l.IsEndInferred && !l.isSession():
+		return min(l.End.At, l.Timer().Deadline)
+	}
+	return l.End.At
+}
+
+// runsDown reports whether the line will time out unless something changes. Nothing renews a lease by itself.
+func (l *line) runsDown() bool {
+	if l.Ending != lifetime.NotEnded || l.ForcedBy != lifetime.Never {
+		return false
+	}
+	return l.isSilent || !l.isSession()
+}
+
+// expiredTimer returns the timer that has expired the line, cut off at that moment. It need not be the latest: the trace of real
+// servers records a contact even if it comes too late.
+func (l *line) expiredTimer() lifetime.Timer {
+	expired := l.Timer()
+	for i := len(l.Timers) - 2; i >= 0 && expired.Due() > l.End.At; i-- {
+		if l.Timers[i].Due() <= l.Timers[i+1].At {
+			expired = l.Timers[i]
+		}
+	}
+	expired.Deadline = min(expired.Deadline, l.End.At)
+	return expired
+}
+
+// survivedSilences returns the gaps between two contacts in which a fault occurred.
+func (l *line) survivedSilences() (spans []Span) {
+	for _, f := range l.Faults {
+		next := sort.Search(len(l.Contacts), func(i int) bool { return l.Contacts[i].Event > f.Event })
+		if next == len(l.Contacts) {
+			break
+		}
+		from, to := l.Contacts[next-1].At, l.Contacts[next].At
+		isRepeat := len(spans) > 0 && spans[len(spans)-1].From == from
+		if f.Kind.IsRecovery() && !isRepeat {
+			length := story.Span(to.Sub(from))
+			spans = append(spans, Span{Silence, from, to, []string{msg.T("status.silent", "time", length), length}})
+		}
+	}
+	return spans
+}
+
+func (row *Row) addContacts(l *line, kind MarkKind) {
+	for _, c := range l.Contacts {
+		if c.IsKeepAlive == (kind == KeepAlive) {
+			row.Marks = append(row.Marks, Mark{Kind: kind, At: c.At})
+		}
+	}
+}
+
+func (row *Row) timeoutKind() SpanKind {
+	if row.Alarm {
+		return Silence
+	}
+	return Lease
+}
+
+// addTimeout adds a timeout and, for a session, the wait for the tick.
+func (row *Row) addTimeout(l *line, t lifetime.Timer) {
+	length := Length(t.Length)
+	if !l.isSession() {
+		row.Spans = append(row.Spans, Span{row.timeoutKind(), t.At, t.Deadline, []string{msg.T("span.lease", "time", length), length}})
+		return
+	}
+	row.Spans = append(row.Spans,
+		Span{Silence, t.At, t.Due(), []string{msg.T("span.timeout", "time", length), length}},
+		Span{Tick, t.Due(), t.Deadline, []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}},
+	)
+	row.Marks = append(row.Marks, Mark{Kind: Timeout, At: t.Due(), IsForecast: t.Due() > l.now})
+}
+
+// status describes the end of a line, or else its last contact.
+func (l *line) status() string {
+	end, last := instant(l.until()), l.LastContact()
+	elapsed := roundedUp(l.now.Sub(last.At))
+	switch {
+	case l.Ending == lifetime.Forced:
+		return msg.T("status.forced")
+	case l.Ending == lifetime.TimedOut && l.IsEndInferred:
+		return msg.T("status.expired.inferred", "time", end)
+	case l.Ending == lifetime.TimedOut:
+		return msg.T("status.expired", "time", end)
+	case l.Ending == lifetime.Closed && l.isSession():
+		return msg.T("status.closed", "time", end)
+	case l.Ending == lifetime.Closed:
+		return msg.T("status.removed", "time", end)
+	case l.isSession() && l.isSilent:
+		return msg.T("status.silent", "time", elapsed)
+	case l.isSession():
+		return msg.T("status.heard", "time", elapsed)
+	case last.IsKeepAlive:
+		return msg.T("status.renewed", "time", elapsed)
+	}
+	return msg.T("status.set", "time", elapsed)
+}
+
+// roundedUp formats the time since a contact. Countdowns round down, so the two add up to the timeout.
+func roundedUp(d time.Duration) string {
+	const precision = 10 * time.Millisecond
+	if d >= time.Second {
+		d = (d + precision - 1).Truncate(precision)
+	}
+	return story.Span(d)
+}

@@ -1,0 +1,170 @@
+package topology
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"lockstep/internal/presentation/lifeline"
+	"lockstep/trace"
+	"lockstep/tui/look"
+)
+
+// The sizes of the strip of lifelines.
+const (
+	minStripWidth  = 56
+	minStripHeight = 2 // a client in trouble and a healthy one, without the axis
+
+	// UsualStripHeight is the height of two lifelines and their axis.
+	UsualStripHeight = 3
+
+	maxNameWidth = 12
+	statusWidth  = 19
+)
+
+type stroke struct {
+	sign string
+	role look.Role
+}
+
+var spanStrokes = map[lifeline.SpanKind]stroke{
+	lifeline.Alive:   {"─", look.Faint},
+	lifeline.Silence: {"━", look.Bad},
+	lifeline.Lease:   {"─", look.Normal},
+	lifeline.Tick:    {"━", look.Waiter},
+}
+
+var markStrokes = map[lifeline.MarkKind]stroke{
+	lifeline.Contact:   {"•", look.Voice},
+	lifeline.KeepAlive: {"♥", look.Voice},
+	lifeline.Crash:     {"✗", look.Bad},
+	lifeline.Pause:     {"‖", look.Bad},
+	lifeline.Partition: {"╳", look.Bad},
+	lifeline.Recovery:  {"✓", look.Mend},
+	lifeline.Timeout:   {"┫", look.Bad},
+	lifeline.Expiry:    {"◷", look.Bad},
+}
+
+// A stripSource returns the strip of the picture's moment, with at most the given number of rows.
+type stripSource func(rows int) *lifeline.Strip
+
+// A stripPen draws one strip.
+type stripPen struct {
+	*Picture
+	strip       *lifeline.Strip
+	left, right int // the first and last column of the axis
+}
+
+// drawStrip draws the lifelines in h lines from line top. It omits the axis before it omits the second lifeline.
+func (p *Picture) drawStrip(source stripSource, top, h int) {
+	s := source(max(h-1, min(h, minStripHeight)))
+	p.endTarget()
+	if len(s.Rows) == 0 {
+		note := look.Wrap(s.Note, p.width-2)
+		for y, line := range note[:min(len(note), h)] {
+			p.text(1, top+y, line, look.Faint)
+		}
+		return
+	}
+	names, statuses := 0, statusWidth
+	for _, row := range s.Rows {
+		names = max(names, min(look.Width(row.Name), maxNameWidth))
+		statuses = max(statuses, look.Width(row.Status))
+	}
+	pen := stripPen{Picture: p, strip: s, left: 1 + names + 1, right: p.width - 1 - statuses - 2}
+	p.canvas.Strict = false // marks and labels lie over the lines
+	for y, row := range s.Rows {
+		p.text(1, top+y, abbreviate(row.Name, names), look.Normal)
+		pen.drawRow(row, top+y)
+	}
+	p.canvas.Strict = true
+	if len(s.Rows) < h {
+		pen.drawAxis(top + len(s.Rows))
+	}
+}
+
+func (p stripPen) column(t trace.Time) int {
+	return p.left + int(math.Round(p.strip.Position(t)*float64(p.right-p.left)))
+}
+
+func (p stripPen) drawRow(row lifeline.Row, y int) {
+	for _, span := range row.Spans {
+		from, to := p.column(span.From), p.column(span.To)
+		p.text(from, y, strings.Repeat("┄", to-from+1), look.Faint)
+		if span.From <= p.strip.Now {
+			passed, line := p.column(min(span.To, p.strip.Now)), spanStrokes[span.Kind]
+			p.text(from, y, strings.Repeat(line.sign, passed-from+1), line.role)
+		}
+	}
+	marked := p.drawMarks(row.Marks, y)
+	for _, span := range row.Spans {
+		p.drawLabel(span, marked, y)
+	}
+	role := look.Faint
+	if row.Alarm {
+		role = look.Bad
+	}
+	p.text(p.right+2, y, row.Status, role)
+}
+
+// drawMarks returns the columns that it has used. A fault moves aside rather than hide the contact that starts or ends its silence.
+func (p stripPen) drawMarks(marks []lifeline.Mark, y int) (used []int) {
+	for _, m := range marks {
+		x, mark := p.column(m.At), markStrokes[m.Kind]
+		isTaken := slices.Contains(used, x)
+		switch m.Kind {
+		case lifeline.Crash, lifeline.Pause, lifeline.Partition:
+			if isTaken {
+				x = min(x+1, p.right)
+			}
+		case lifeline.Recovery:
+			if isTaken {
+				x = max(x-1, p.left)
+			}
+		}
+		if m.IsForecast {
+			mark.role = look.Faint
+		}
+		p.text(x, y, mark.sign, mark.role)
+		if !slices.Contains(used, x) {
+			used = append(used, x)
+		}
+	}
+	return used
+}
+
+// drawLabel draws the label of a span in its widest stretch that has no mark.
+func (p stripPen) drawLabel(span lifeline.Span, marked []int, y int) {
+	var widest rect
+	start, end := p.column(span.From)+1, p.column(span.To)
+	for x := start; x <= end; x++ {
+		if x < end && !slices.Contains(marked, x) {
+			continue
+		}
+		if x-start >= widest.w {
+			widest = rect{start, y, x - start, 1}
+		}
+		start = x + 1
+	}
+	label := fit(widest.w, span.Labels...)
+	if label != "" && look.Width(label)+2 <= widest.w {
+		label = " " + label + " "
+	}
+	p.centered(widest, 0, label, spanStrokes[span.Kind].role)
+}
+
+// drawAxis draws the times, each starting at its column, and the legend.
+func (p stripPen) drawAxis(y int) {
+	const minDivisionWidth = 7
+	legend := join("  ", markStrokes[lifeline.KeepAlive].sign+" "+p.strip.Legend, p.strip.Tick)
+	legendStart := min(p.right+2, p.width-1-look.Width(legend))
+	p.text(legendStart, y, legend, look.Faint)
+	free := p.left
+	for _, d := range p.strip.Axis((p.right - p.left) / minDivisionWidth) {
+		x := p.column(d.At)
+		if end := x + look.Width(d.Label); x >= free && end < legendStart {
+			p.text(x, y, d.Label, look.Faint)
+			free = end + 1
+		}
+	}
+}
