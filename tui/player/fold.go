@@ -5,11 +5,12 @@ import (
 
 	"lockstep/tui/internal/fold"
 	"lockstep/tui/internal/keybar"
+	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 )
 
 // This file lays out a wide, low window. The left column has the header and the focused pane. The right one has the
-// explanation or a dialog, and the timeline.
+// explanation or a dialog, and the timeline. The lifelines go whole into one of them.
 
 func (m *Model) hasFoldedWindow() bool { return fold.Applies(m.w, m.windowHeight) }
 
@@ -54,6 +55,37 @@ func (m *Model) leftColumn() []string {
 	return append(header, m.drawPane(r)...)
 }
 
+// fillsLeftColumn reports whether the picture is boxed, and so leaves the lifelines to the right column.
+func (m *Model) fillsLeftColumn() bool {
+	r := m.foldedPane()
+	return r.h >= topology.PaneHeight(r.w, topology.Boxed)
+}
+
+func (m *Model) drawFoldedPicture(r rect) *topology.Picture {
+	if m.fillsLeftColumn() {
+		return m.topology.Draw(m.shownMoment(), r.w, r.h)
+	}
+	return m.topology.DrawWithStrip(m.shownMoment(), r.w, r.h)
+}
+
+// rightStripHeight returns the height of the lifelines at the top of the right column, if the text leaves them spare lines.
+func (m *Model) rightStripHeight(spare int) int {
+	const otherRows = 10 // the usual explanation, the timeline and the key bar
+	if !m.showsPicture() || !m.fillsLeftColumn() {
+		return 0
+	}
+	return m.topology.StripHeight(m.Recording(), min(spare, m.h-otherRows))
+}
+
+// rightStrip renders the lifelines in h lines, which may be 0.
+func (m *Model) rightStrip(h int) []string {
+	if h == 0 {
+		return nil
+	}
+	m.topology.Asking = m.awaitsPrediction()
+	return m.topology.Strip(m.shownMoment(), m.textWidth(), h)
+}
+
 func (m *Model) rightColumn() []string {
 	w, h := m.textWidth(), m.h-1
 	var lines []string
@@ -61,7 +93,8 @@ func (m *Model) rightColumn() []string {
 		lines = m.foldedExplanation()
 	} else {
 		box, x, y := m.foldedOverlay()
-		lines = look.OverlayAt(m.look.FitAll(nil, w, y+len(box)), box, x-fold.Seam(m.w), y, w)
+		strip := m.rightStrip(m.rightStripHeight(y))
+		lines = look.OverlayAt(m.look.FitAll(strip, w, y+len(box)), box, x-fold.Seam(m.w), y, w)
 	}
 	bottom := m.foldedNotice()
 	if bottom == nil && len(lines) < h && !m.hidesRun() {
@@ -75,22 +108,25 @@ func (m *Model) foldedNotice() []string {
 	return keybar.NoticeRows(m.look, m.notice, m.textWidth(), m.h)
 }
 
-// foldedExplanationHeight returns the height of the explanation, including its border.
+// foldedExplanationHeight returns the greatest height of the explanation, including its border.
 func (m *Model) foldedExplanationHeight() int {
 	const keyBar, timeline = 1, 1
 	return m.h - keyBar - max(timeline, len(m.foldedNotice()))
 }
 
 func (m *Model) foldedExplanation() []string {
-	return m.drawExplanation(m.textWidth(), m.foldedExplanationHeight())
+	w, h := m.textWidth(), m.foldedExplanationHeight()
+	strip := m.rightStrip(m.rightStripHeight(h - 2 - len(m.requiredText(w-4))))
+	return append(strip, m.drawExplanation(w, h-len(strip))...)
 }
 
 // foldedOverlay is like [Model.renderOverlay]. A dialog may take the whole right column, and never covers the picture.
 func (m *Model) foldedOverlay() (box []string, x, y int) {
 	w, h := m.textWidth(), m.h-1-len(m.foldedNotice())
 	box = m.overlay.view(m, w, h)
+	top := m.rightStripHeight(h - len(box))
 	if _, replacesExplanation := m.overlay.(bottomOverlay); !replacesExplanation {
-		x, y = look.Middle(box, w, h)
+		x, y = look.Middle(box, w, h-top)
 	}
-	return box, fold.Seam(m.w) + x, y
+	return box, fold.Seam(m.w) + x, top + y
 }

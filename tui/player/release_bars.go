@@ -72,7 +72,7 @@ func (m *Model) showsReleaseBars() bool {
 	if !m.currentBranch().costs.requested || !m.isSummaryOpen() || m.isConfirmed() {
 		return false
 	}
-	hasDefaultLayout := m.showsPicture() && !m.zoomed && !m.asksForPanes()
+	hasDefaultLayout := m.showsPicture() && !m.isFolded() && !m.zoomed && !m.asksForPanes()
 	return hasDefaultLayout && m.releaseBarsHeight() >= barview.MinHeight
 }
 
