@@ -138,3 +138,11 @@ func TestServerFaultEndsTheLifelines(t *testing.T) {
 		t.Errorf("the strip is %+v", strip)
 	}
 }
+
+func TestTimeoutStartsWhenTheLeaderHears(t *testing.T) {
+	rec := uitest.Record(t, "session-expiry", "servers", "3")
+	spans := lifeline.Of(rec).At(after(t, rec, trace.Expired), lifeline.Options{Rows: 2}).Rows[0].Spans
+	if len(spans) != 4 || spans[1].Labels[0] != "to the leader" || spans[1].To != spans[2].From {
+		t.Errorf("the spans are %+v", spans)
+	}
+}

@@ -116,6 +116,9 @@ func (row *Row) addTimeout(l *line, t lifetime.Timer) {
 		row.Spans = append(row.Spans, Span{row.timeoutKind(), t.At, t.Deadline, []string{msg.T("span.lease", "time", length), length}})
 		return
 	}
+	if heard := l.LastContact().At; heard < t.At { // by a follower, but only the leader runs the timeout
+		row.Spans = append(row.Spans, Span{Alive, heard, t.At, []string{msg.T("span.relay"), msg.T("span.relay.short")}})
+	}
 	row.Spans = append(row.Spans,
 		Span{Silence, t.At, t.Due(), []string{msg.T("span.timeout", "time", length), length}},
 		Span{Tick, t.Due(), t.Deadline, []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}},
