@@ -18,6 +18,9 @@ var znodeLabels = map[trace.ZnodeMode]string{
 	trace.TTLZnode:        "entry.ttl",
 }
 
+// IsZnode reports whether the entry is a znode, and not a key or a row.
+func (e *Entry) IsZnode() bool { return !e.key }
+
 // entry returns the index of the entry at path, and adds it if necessary.
 func (b *builder) entry(path string) int {
 	if i, ok := b.entries[path]; ok {
@@ -94,6 +97,9 @@ func (b *builder) addEntries() {
 		e.former = c.Former && !b.hasKeys
 		if c.Leased && e.Missing {
 			b.describeKey(e, c)
+		}
+		if b.grantsLock(c) && !e.Tied && b.state.Procs[c.Owner].Life == trace.Crashed {
+			e.Orphan = true
 		}
 	}
 	var others []string

@@ -20,7 +20,7 @@ func (p *Picture) drawEntry(i int, r rect) {
 	case 2:
 		details = entryDetails(e, r.w)
 		p.centered(r, 0, details, entryRole(e))
-		nameOnly := scene.Entry{Path: e.Path, Name: e.Name, Grants: e.Grants, Missing: e.Missing}
+		nameOnly := scene.Entry{Path: e.Path, Name: e.Name, Grants: e.Grants, Orphan: e.Orphan, Missing: e.Missing}
 		p.drawEntryBar(nameOnly, rect{r.x, r.y + 1, r.w, 1})
 	default:
 		details = p.drawEntryBox(e, r)
