@@ -20,8 +20,8 @@ func (t *Table) WriteCSV(w io.Writer) error {
 		}
 		for i, cost := range r.Costs {
 			run := []string{n, spreadsheetText(t.Scenarios[i])}
-			outcome := []string{strconv.Itoa(cost.Waiting), strconv.Itoa(cost.Outcome.unfinished()),
-				strconv.Itoa(cost.Outcome.Acquisitions), cost.Outcome.code()}
+			outcome := []string{strconv.Itoa(cost.Waiting), strconv.Itoa(cost.Outcome.Unfinished()),
+				strconv.Itoa(cost.Outcome.Acquisitions), cost.Outcome.Code()}
 			records = append(records, slices.Concat(run, cost.counts(), outcome))
 		}
 	}

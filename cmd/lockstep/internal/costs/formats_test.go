@@ -145,8 +145,8 @@ func TestEquallyFlawedRunsAreNotSaidToDiffer(t *testing.T) {
 
 func TestRanking(t *testing.T) {
 	for want, second := range map[string][]int{ // the first scenario always has 5
-		"a needs no more messages than b at any size shown.":                      {5, 6, 5},
-		"b needs no more messages than a at any size shown.":                      {5, 4, 4},
+		"a needs no more messages than b at any size compared.":                      {5, 6, 5},
+		"b needs no more messages than a at any size compared.":                      {5, 4, 4},
 		"With 3 or more clients, b needs fewer messages than a.":                  {6, 4, 4},
 		"With 10 or more clients, a needs fewer messages than b, but not with 3.": {4, 5, 6},
 		"With 10 clients, b needs as many messages as a.":                         {6, 4, 5},
@@ -169,7 +169,7 @@ func TestNamesStayTextInMarkdownAndSVG(t *testing.T) {
 		"# a", "a\n\n- b\r\x1b[31m\x00\xff\u202e", `a\`} {
 		shown := termtext.EscapeLine(name)
 		flawed := &Outcome{Waiting: 1}
-		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 5, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
+		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 6, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
 			page := written(t, func(w io.Writer) error { return markdown.Convert([]byte(written(t, table.WriteMarkdown)), w) })
 			if got := strings.Count(page, "<code>"+html.EscapeString(shown)+"</code>"); got != want {
 				t.Errorf("%q appears %d times, want %d:\n%s", name, got, want, page)

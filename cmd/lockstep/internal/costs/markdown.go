@@ -20,7 +20,7 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 	if r := t.incomparableRow(); r != nil {
 		fmt.Fprintf(&b, "%s\n\n", i18n.JoinSentences(r.headline(), msg.T("incomparable")))
 		for i, name := range t.Scenarios {
-			fmt.Fprintf(&b, "- %s\n", i18n.WithLabel(codeSpan(name), r.Costs[i].Outcome.describe()))
+			fmt.Fprintf(&b, "- %s\n", i18n.WithLabel(codeSpan(name), r.Costs[i].Outcome.Describe()))
 		}
 		b.WriteString("\n")
 	}
@@ -35,7 +35,7 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 		b.WriteString("|\n")
 	}
 	fmt.Fprintf(&b, "\n%s\n", t.totalNote())
-	for _, sentence := range append(t.conclusions(codeSpan, codeSpan), t.sharedOutcomeNote(), t.SkippedNote()) {
+	for _, sentence := range append(t.conclusions(codeSpan, codeSpan), t.exceptionsNote(), t.sharedOutcomeNote(), t.SkippedNote()) {
 		if sentence != "" {
 			fmt.Fprintf(&b, "\n%s\n", sentence)
 		}
@@ -49,7 +49,7 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 func (t *Table) costRows() [][]string {
 	headings := slices.Concat([]string{"n", msg.T("heading.scenario")}, countHeadings())
 	delimiters := []string{alignRight, alignLeft, alignRight, alignRight, alignRight}
-	showsOutcomes := t.incomparableRow() != nil
+	showsOutcomes := len(t.oddRows()) > 0
 	if showsOutcomes {
 		headings = append(headings, msg.T("heading.outcome"))
 		delimiters = append(delimiters, alignLeft)
@@ -59,7 +59,7 @@ func (t *Table) costRows() [][]string {
 		for i, cost := range r.Costs {
 			row := append([]string{strconv.Itoa(r.N), codeSpan(t.Scenarios[i])}, cost.counts()...)
 			if showsOutcomes {
-				row = append(row, cost.Outcome.describe())
+				row = append(row, cost.Outcome.Describe())
 			}
 			rows = append(rows, row)
 		}

@@ -24,10 +24,33 @@ func (c Cost) counts() []string {
 func (t *Table) sharedOutcomeNote() string {
 	r := t.Rows[len(t.Rows)-1]
 	outcome := r.Costs[0].Outcome
-	if t.incomparableRow() != nil || len(outcome.observations()) == 0 {
+	if t.incomparableRow() != nil || !r.isComparable() || !outcome.HasObservations() {
 		return ""
 	}
-	return i18n.JoinSentences(r.either(msg.T("alike"), msg.N("alike.size", r.N)), outcome.describe())
+	return i18n.JoinSentences(r.either(msg.T("alike"), msg.N("alike.size", r.N)), outcome.Describe())
+}
+
+// exceptionsNote names the sizes that the chart and the conclusions leave out. It is empty if there are none.
+func (t *Table) exceptionsNote() string {
+	if t.incomparableRow() != nil {
+		return ""
+	}
+	var sentences []string
+	for _, r := range t.oddRows() {
+		sentences = append(sentences, r.whyLeftOut())
+	}
+	return i18n.JoinSentences(sentences...)
+}
+
+func (r *Row) whyLeftOut() string {
+	if r.all(func(run, first Outcome) bool { return run.Acquisitions == first.Acquisitions }) {
+		return msg.T("left_out", "n", r.N)
+	}
+	var counts []string
+	for _, c := range r.Costs {
+		counts = append(counts, strconv.Itoa(c.Outcome.Acquisitions))
+	}
+	return msg.T("left_out.acquisitions", "n", r.N, "counts", i18n.List(counts))
 }
 
 // SkippedNote names the sizes that have no row. It is empty if there are none.

@@ -16,31 +16,32 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	for _, name := range t.Scenarios {
 		names = append(names, termtext.EscapeLine(name))
 	}
-	slide := svg.Slide{Subtitle: msg.T("counted"), Footnote: t.SkippedNote()}
+	slide := svg.Slide{Subtitle: msg.T("counted"), Footnote: i18n.JoinSentences(t.exceptionsNote(), t.SkippedNote())}
 	if r := t.incomparableRow(); r != nil {
 		slide.Title = t.withSubject(r.headline())
 		slide.Subtitle = msg.T("incomparable")
 		var findings []svg.Finding
 		for i, cost := range r.Costs {
 			o := cost.Outcome
-			findings = append(findings, svg.Finding{Name: names[i], Text: o.describe(), IsBad: o.IsFlawed(), IsGood: o.isCompleted()})
+			findings = append(findings, svg.Finding{Name: names[i], Text: o.Describe(), IsBad: o.IsFlawed(), IsGood: o.IsCompleted()})
 		}
 		return slide.WriteFindings(w, findings)
 	}
 
+	rows := comparableRows(t.Rows)
 	chart := svg.Chart{XTitle: msg.T("axis.clients"), YTitle: msg.T("axis.messages"), Names: names, Y: make([][]int, len(names))}
-	for _, r := range t.Rows {
+	for _, r := range rows {
 		chart.X = append(chart.X, r.N)
 		for i, cost := range r.Costs {
 			chart.Y[i] = append(chart.Y[i], cost.Messages)
 		}
 	}
 	switch {
-	case len(t.Rows) > 1:
+	case len(rows) > 1:
 		slide.Title = t.withSubject(msg.T("title.curve"))
 		return slide.WriteLines(w, chart)
 	case t.isSized():
-		slide.Title = t.withSubject(msg.N("title.size", t.Rows[0].N))
+		slide.Title = t.withSubject(msg.N("title.size", rows[0].N))
 	default:
 		slide.Title = t.withSubject(msg.T("title.once"))
 	}

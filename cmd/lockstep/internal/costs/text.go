@@ -53,6 +53,7 @@ func (t *Table) WriteText(w io.Writer, term Terminal) error {
 	add(t.totalNote())
 	winner := func(name string) string { return term.Paint(story.Hold, termtext.EscapeLine(name)) }
 	add(t.conclusions(winner, termtext.EscapeLine)...)
+	add(t.exceptionsNote())
 	add(t.sharedOutcomeNote())
 	add(t.SkippedNote())
 	_, err := io.WriteString(w, strings.Join(paragraphs, "\n"))
@@ -75,7 +76,7 @@ func (t *Table) outcomeLines(r *Row, term Terminal) (lines []string) {
 		outcome := r.Costs[i].Outcome
 		start += term.paintSign(outcome) + " "
 		indent := cells.Width(start)
-		for _, part := range cells.Wrap(outcome.describe(), max(1, term.Width-indent)) {
+		for _, part := range cells.Wrap(outcome.Describe(), max(1, term.Width-indent)) {
 			lines = append(lines, start+part)
 			start = strings.Repeat(" ", indent)
 		}
@@ -88,7 +89,7 @@ func (term Terminal) paintSign(o Outcome) string {
 	switch {
 	case o.IsFlawed():
 		return term.Paint(story.Bad, "✗")
-	case o.isCompleted():
+	case o.IsCompleted():
 		return term.Paint(story.Hold, "✓")
 	}
 	return "·"
@@ -130,6 +131,8 @@ func (t *Table) costLines(term Terminal) []string {
 			switch {
 			case !hasBars:
 				line += gap + term.paintSign(cost.Outcome)
+			case !r.isComparable():
+				line += gap + cells.Truncate(msg.T("left_out.mark"), max(1, barWidth), "…")
 			case barWidth > 0:
 				line += gap + term.Paint(barColors[i%len(barColors)], bar(float64(cost.Messages)/mostMessages, barWidth))
 			}
@@ -170,10 +173,10 @@ func (c costColumns) line(n, name string, counts []string) string {
 	return line
 }
 
-// mostMessages returns the largest number of messages in a run, and at least 1.
+// mostMessages returns the largest number of messages in a run that has a bar, and at least 1.
 func (t *Table) mostMessages() int {
 	most := 1
-	for _, r := range t.Rows {
+	for _, r := range comparableRows(t.Rows) {
 		for _, cost := range r.Costs {
 			most = max(most, cost.Messages)
 		}
