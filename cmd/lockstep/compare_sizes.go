@@ -21,7 +21,7 @@ func (c *comparer) defaultSizes() ([]int, error) {
 	var params []scenarios.Param
 	for _, s := range c.scenarios {
 		if s.HasClientCount() {
-			params = append(params, s.Params[slices.IndexFunc(s.Params, func(p scenarios.Param) bool { return p.Name == "n" })])
+			params = append(params, sizeParam(s))
 		}
 	}
 	sizes := tableSizes
@@ -51,10 +51,39 @@ func adaptSizes(sizes []int, params []scenarios.Param) (adapted []int) {
 		return nil
 	}
 	for _, size := range sizes {
-		distance := func(n int) int { return max(n-size, size-n) }
-		adapted = append(adapted, slices.MinFunc(candidates, func(a, b int) int { return distance(a) - distance(b) }))
+		adapted = append(adapted, nearest(candidates, size))
 	}
 	return ascending(adapted)
+}
+
+func nearest(sizes []int, target int) int {
+	distance := func(n int) int { return max(n-target, target-n) }
+	return slices.MinFunc(sizes, func(a, b int) int { return distance(a) - distance(b) })
+}
+
+// sizeParam returns the parameter n of a scenario, which must have one.
+func sizeParam(s *scenarios.Scenario) scenarios.Param {
+	return s.Params[slices.IndexFunc(s.Params, func(p scenarios.Param) bool { return p.Name == "n" })]
+}
+
+// maxPlayedSize limits the memory of the runs that --n opens. Unlike those in the chart, they keep their events.
+const maxPlayedSize = 1000
+
+// playedSize chooses the size at which to step through two scenarios: the one nearest to that for which the first was
+// written. It returns false if none of the sizes can be played.
+func playedSize(sizes []int, left, right *scenarios.Scenario) (int, bool) {
+	if !left.HasClientCount() || !right.HasClientCount() {
+		return 0, false
+	}
+	first, second := sizeParam(left), sizeParam(right)
+	playable := slices.DeleteFunc(slices.Clone(sizes), func(n int) bool {
+		return n > maxPlayedSize || !first.Accepts(n) || !second.Accepts(n)
+	})
+	if len(playable) == 0 {
+		return 0, false
+	}
+	usual, _ := first.Default.(int)
+	return nearest(playable, usual), true
 }
 
 // sizesInSet returns the numbers of clients in each --set n=…, which takes the same values as --n.

@@ -59,3 +59,14 @@ func TestCompareTUIWithoutChart(t *testing.T) {
 		}
 	}
 }
+
+func TestCompareTUIPlaysRequestedSize(t *testing.T) {
+	for _, flags := range []string{"--n 20", "--n 30,20", "--set n=20 --n 2,3"} {
+		term := startTerminal(t, nil, strings.Fields("compare herd queue --tui --no-quiz "+flags)...)
+		term.wait("herd vs. queue")
+		term.press("G")
+		term.wait("420 in total")
+		term.press("q")
+		term.expectExit(0)
+	}
+}

@@ -55,6 +55,9 @@ func (c *Chart) row(n int) *row {
 	return c.rows[i]
 }
 
+// Add requests a row for n clients, as if it had been passed to [New].
+func (c *Chart) Add(n int) { c.row(n).extra = false }
+
 // Set records the number of requests that the lock in the given column sends when there are n clients.
 func (c *Chart) Set(n, column, count int) { c.row(n).counts[column] = count }
 
@@ -129,7 +132,11 @@ func (c *Chart) crossovers() []crossover {
 }
 
 // barRole returns the color of a row's bar. Only a lock that is known to send fewer requests than all others is green.
+// One that is known to send more than another has the color of notifications.
 func (r *row) barRole(column int) look.Role {
+	if slices.ContainsFunc(r.counts, func(count int) bool { return 0 <= count && count < r.counts[column] }) {
+		return look.Note
+	}
 	for other, count := range r.counts {
 		isCostlier := count > r.counts[column] || count == Stuck
 		if other != column && !isCostlier {

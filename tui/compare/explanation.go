@@ -2,6 +2,7 @@ package compare
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -24,11 +25,11 @@ func (m *Model) drawExplanation(h int) []string {
 			return lines
 		}
 	}
-	if h < minExplanationHeight || m.w < sideBySideWidth {
+	if h < minExplanationHeight || m.textWidth() < sideBySideWidth {
 		return nil
 	}
 	h = min(h, maxExplanationHeight)
-	return m.columns(func(s *side, w int) []string { return m.drawRunExplanation(s, w, h) })
+	return m.columns(m.textWidth(), func(s *side, w int) []string { return m.drawRunExplanation(s, w, h) })
 }
 
 func (m *Model) drawRunExplanation(s *side, w, h int) []string {
@@ -45,7 +46,7 @@ func (m *Model) drawResults(h int) []string {
 		rows[0] = append(rows[0], s.shortLabel())
 		results = append(results, s.rec.Result)
 	}
-	for _, f := range scenarios.Figures(results...) {
+	for _, f := range m.figures(results) {
 		rows = append(rows, append([]string{f.Label}, f.Values...))
 	}
 	var widths [1 + len(position{})]int
@@ -54,7 +55,11 @@ func (m *Model) drawResults(h int) []string {
 			widths[i] = max(widths[i], look.Width(cell)+2)
 		}
 	}
-	if widths[0]+widths[1]+widths[2]+widths[3] > m.w-1 {
+	w, needed := m.textWidth(), widths[0]+widths[1]+widths[2]+widths[3]+1
+	if needed > w && m.chart == nil { // the results are the ending, so they may take both columns of a folded window
+		w = m.w
+	}
+	if needed > w {
 		return nil
 	}
 	var lines []string
@@ -75,19 +80,37 @@ func (m *Model) drawResults(h int) []string {
 	if m.narrates() { // otherwise the status lines have the scores
 		for i, s := range m.sides {
 			name := " " + rows[0][1+i] + ": "
-			if scores := s.quiz.Results(m.look, m.w-3-look.Width(name)); len(scores) == 1 && len(lines)+3 <= h {
+			if scores := s.quiz.Results(m.look, w-3-look.Width(name)); len(scores) == 1 && len(lines)+3 <= h {
 				lines = append(lines, name+scores[0])
 			}
 		}
 	}
 	title, card := m.format("outcome"), m.left.rec.Plan.Card
 	if card.Term != "" && m.left.rec.Plan.Scenario.Name() == m.right.rec.Plan.Scenario.Name() {
-		summary := look.Indent(look.Wrap(i18n.Text(card.Means), m.w-4))
+		summary := look.Indent(look.Wrap(i18n.Text(card.Means), w-4))
 		if len(summary)+len(lines)+2 <= h {
 			title, lines = strings.ToUpper(i18n.Text(card.Term)), append(summary, lines...)
 		}
 	}
-	return m.look.Box(title, lines, m.w, len(lines)+2, false)
+	return m.look.Box(title, lines, w, len(lines)+2, false)
+}
+
+// figures returns the rows of the results. They count notifications and messages between servers only if a run has some.
+func (m *Model) figures(results []*scenarios.Result) []scenarios.Figure {
+	notifications := scenarios.Figure{Label: m.format("notifications")}
+	for _, r := range results {
+		notifications.Values = append(notifications.Values, strconv.Itoa(r.WatchEvents))
+	}
+	figures := scenarios.Figures(results...)
+	last := len(figures) - 1
+	betweenServers := figures[last]
+	figures = figures[:last]
+	for _, f := range []scenarios.Figure{notifications, betweenServers} {
+		if slices.ContainsFunc(f.Values, func(v string) bool { return v != "0" }) {
+			figures = append(figures, f)
+		}
+	}
+	return figures
 }
 
 func (m *Model) explanationTitle() string { return m.withChartKey(m.format("why")) }

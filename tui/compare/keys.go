@@ -44,6 +44,10 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		return func() tea.Msg { return course.Continue{} }
 	case action == keys.Proceed && m.atLastPage(), action == keys.Leave, action == keys.Back:
 		return m.quit()
+	case action == keys.Play:
+		return m.play()
+	case action == keys.Repeat:
+		return m.repeat()
 	case action == keys.Choose:
 		return m.openRun(int(name[0] - '1'))
 	case m.opts.Open != nil && slices.Contains(singleRunActions, keys.Player.ActionOf(name)):
@@ -110,6 +114,11 @@ func (m *Model) statusBar() string {
 	if m.prompt == nil && m.opts.Item == nil && m.atLastPage() {
 		hints[0] = keybar.Labelled(screen, keys.Proceed, m.format("close")) // there is no next step
 	}
+	if n, ok := m.nextSize(); ok && m.comparesCosts() && m.showsSummary() {
+		difference := keybar.For(screen, keys.Difference)
+		hints = slices.DeleteFunc(hints, func(h look.KeyHint) bool { return h == difference })
+		hints = slices.Insert(hints, 1, keybar.Labelled(screen, keys.Repeat, m.plural("repeat", n)))
+	}
 	return keybar.Draw(m.look, m.w, hints...)
 }
 
@@ -117,6 +126,9 @@ func (m *Model) statusBar() string {
 func (m *Model) unavailableActions() (actions []keys.Action) {
 	if m.chart == nil {
 		actions = append(actions, keys.Scale, keys.Chart, keys.Explain)
+	}
+	if _, ok := m.nextSize(); !ok {
+		actions = append(actions, keys.Repeat)
 	}
 	if m.opts.Open == nil {
 		actions = append(actions, keys.Choose)
@@ -149,10 +161,10 @@ func (m *Model) toggleScale() {
 	}
 }
 
-// swapChart shows the chart in place of the explanation, or the reverse. The last step has a page for each.
+// swapChart shows the chart in place of the explanation, or the reverse. The last step may have a page for each.
 func (m *Model) swapChart() {
 	switch {
-	case !m.narrates() || !m.atLastStep():
+	case !m.narrates(), !m.atLastStep(), m.chartTakesTurns() && !m.summaryHasChart():
 		m.swapped = !m.swapped
 	case m.atLastPage():
 		m.page = 0
@@ -169,15 +181,15 @@ func (m *Model) quit() tea.Cmd {
 // handleMouse handles a mouse press. The wheel steps through the runs, or through the choices of a question. Clicking a
 // choice selects it, and clicking it again submits it.
 func (m *Model) handleMouse(msg tea.MouseMsg) {
-	bottomEnd := m.h - 1 - len(m.noticeRows())
+	left, top := m.textOrigin()
 	m.notice = ""
 	switch {
 	case msg.Button == tea.MouseButtonWheelDown && m.prompt != nil:
 		m.handlePromptKey(tea.KeyMsg{Type: tea.KeyDown})
 	case msg.Button == tea.MouseButtonWheelUp && m.prompt != nil:
 		m.handlePromptKey(tea.KeyMsg{Type: tea.KeyUp})
-	case msg.Button == tea.MouseButtonLeft && m.prompt != nil:
-		m.answer(m.prompt.Click(msg.Y - (bottomEnd - len(m.drawBottom(m.h-2)))))
+	case msg.Button == tea.MouseButtonLeft && m.prompt != nil && msg.X >= left:
+		m.answer(m.prompt.Click(msg.Y - top))
 	case msg.Button == tea.MouseButtonWheelDown:
 		m.step(1)
 	case msg.Button == tea.MouseButtonWheelUp:

@@ -126,3 +126,12 @@ func (m *Model) recordMeasurement(result measurementMsg) tea.Cmd {
 	m.chart.Set(result.clients, result.column, result.requests)
 	return m.measure()
 }
+
+// addChartRow has the chart measure n clients too.
+func (m *Model) addChartRow(n int) tea.Cmd {
+	m.chart.Add(n)
+	if m.progress != "" { // the running measurement starts the next one
+		return nil
+	}
+	return m.measure()
+}

@@ -18,7 +18,7 @@ const (
 
 // narrates reports whether the area beneath the runs shows the pages of the step.
 func (m *Model) narrates() bool {
-	prefersChart := m.swapped && m.chartTakesTurns() && !m.atLastStep()
+	prefersChart := m.swapped && m.chartTakesTurns()
 	return m.topologyVisible && !m.chartHidden && !prefersChart
 }
 
@@ -36,38 +36,42 @@ func (m *Model) lastPage() int {
 // atLastPage reports whether nothing follows the current screen.
 func (m *Model) atLastPage() bool { return m.atLastStep() && m.page >= m.lastPage() }
 
-// endsOnChart reports whether the screen is the last page, and that page is the chart.
-func (m *Model) endsOnChart() bool { return m.narrates() && m.chartTakesTurns() && m.atLastPage() }
+// minPageHeight leaves two lines for text.
+const minPageHeight = borderHeight + 2
+
+// pageRoom returns the number of lines that a page may take.
+func (m *Model) pageRoom() int {
+	return max(minPageHeight, m.textRoom(m.describedPictureHeight(m.runWidth())))
+}
 
 // pages renders the pages of the current step. There is at least one.
 func (m *Model) pages() [][]string {
-	const minRoom = borderHeight + 2
-	room := max(minRoom, m.h-2-m.describedPictureHeight(m.w/len(m.sides)))
+	room := m.pageRoom()
 	var chart []string
 	if m.chart != nil && !m.chartTakesTurns() {
-		chart = m.drawChartBox(max(minRoom, room-maxExplanationHeight))
+		chart = m.drawChartBox(max(minPageHeight, room-maxExplanationHeight))
 	}
-	pages := m.narrationPages(max(minRoom, room-len(chart)))
-	if m.atLastStep() {
-		pages = m.withOutcome(pages, room, len(chart))
-	}
+	pages := m.narrationPages(max(minPageHeight, room-len(chart)))
 	for i := range pages {
 		pages[i] = append(pages[i], chart...)
 	}
-	return pages
+	switch {
+	case !m.atLastStep():
+		return pages
+	case m.chart != nil:
+		return append(pages, m.drawSummary())
+	}
+	return m.withResults(pages, room)
 }
 
-// withOutcome ends the last step's pages with the chart or the results. A page has the given room, of which some lines are
-// taken. The results may also cover the pictures' captions.
-func (m *Model) withOutcome(pages [][]string, room, taken int) [][]string {
-	if m.chartTakesTurns() {
-		return append(pages, m.drawChartBox(room))
-	}
-	limit := m.h - 2 - titleHeight - int(m.pictureSize()) - taken
-	results, last := m.drawResults(room-taken), len(pages)-1
+// withResults ends the last step's pages with the results. A page has the given room, but the results may also cover the
+// pictures' captions.
+func (m *Model) withResults(pages [][]string, room int) [][]string {
+	limit := m.textRoom(titleHeight + int(m.pictureSize()))
+	results, last := m.drawResults(room), len(pages)-1
 	switch {
 	case results == nil, len(results) > limit:
-	case len(pages[last])+len(results) <= room-taken:
+	case len(pages[last])+len(results) <= room:
 		pages[last] = append(pages[last], results...)
 	default:
 		pages = append(pages, results)
@@ -87,7 +91,7 @@ func (m *Model) narrationPages(h int) [][]string {
 
 // boxes renders texts on pages of at most h lines. On a wide screen, each run has its own box if one page is then enough.
 func (m *Model) boxes(texts []text, h int) (pages [][]string) {
-	if m.w >= sideBySideWidth {
+	if m.textWidth() >= sideBySideWidth {
 		if page := m.boxPerRun(texts); len(page) <= h {
 			return [][]string{page}
 		}
@@ -99,7 +103,7 @@ func (m *Model) boxes(texts []text, h int) (pages [][]string) {
 			title += " " + m.format("place", "i", strconv.Itoa(i+1), "of", strconv.Itoa(len(contents)))
 		}
 		height := max(len(lines)+borderHeight, min(h, narrationHeight))
-		pages = append(pages, m.look.Box(m.withChartKey(title), look.Indent(lines), m.w, height, false))
+		pages = append(pages, m.look.Box(m.withChartKey(title), look.Indent(lines), m.textWidth(), height, false))
 	}
 	return pages
 }
@@ -109,11 +113,11 @@ func (m *Model) boxPerRun(texts []text) []string {
 	h, contents := maxExplanationHeight, map[*side][]string{}
 	for i, s := range m.sides {
 		for _, render := range texts {
-			contents[s] = append(contents[s], render(s, m.columnsWidth(i, i+1)-4)...)
+			contents[s] = append(contents[s], render(s, m.columnWidth(m.textWidth(), i)-4)...)
 		}
 		h = max(h, len(contents[s])+borderHeight)
 	}
-	return m.columns(func(s *side, w int) []string {
+	return m.columns(m.textWidth(), func(s *side, w int) []string {
 		return m.look.Box(m.explanationTitle(), look.Indent(contents[s]), w, h, false)
 	})
 }

@@ -31,7 +31,7 @@ func TestHintCoversNoChoice(t *testing.T) {
 	for _, size := range [][2]int{{60, 18}, {80, 24}, {120, 36}} {
 		d := openCrashes(t, size[0], size[1], Options{}).stepToQuestion()
 		for range d.sides {
-			question := uitest.Text(d.drawBottom(d.h - 2))
+			question := uitest.Text(d.drawBottom())
 			d.press("right").wantText("to submit your answer", question).press("enter")
 		}
 	}
@@ -76,5 +76,18 @@ func TestSharedSentencesAppearOnce(t *testing.T) {
 	d := openCrashes(t, 80, 24, Options{NoQuiz: true}).press("right")
 	if n := strings.Count(d.screen(), "c1 crashes"); n != 1 {
 		t.Errorf("the crash is told %d times:\n%s", n, d.screen())
+	}
+}
+
+func TestQuestionWithoutQuizGetsItsAnswer(t *testing.T) {
+	d := openCrashes(t, 80, 24, Options{NoQuiz: true})
+	var lines []string
+	for ; !d.atLastPage(); d.press("right") {
+		lines = append(lines, d.lines()...)
+	}
+	for _, s := range d.sides {
+		if reason := s.rec.Questions[0].Because; reason == "" || !strings.Contains(flatten(lines), reason) {
+			t.Errorf("%s: no screen has the answer %q", s.name, reason)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ func (m *Model) texts() []text {
 	if !m.hasNews() {
 		return []text{m.narrationWithQuestions}
 	}
-	return []text{m.opening, m.narration, m.feedback}
+	return []text{m.opening, m.narration, m.feedback, m.clockNote}
 }
 
 // hasNews reports whether the current step has more to tell than its questions.
@@ -70,7 +71,7 @@ func (m *Model) feedback(s *side, w int) []string {
 	if !m.hasAdvanced(slices.Index(m.sides, s)) {
 		return nil
 	}
-	return s.quiz.Verdicts(m.look, s.cursor.N(), w)
+	return cmp.Or(s.answers, s.quiz).Verdicts(m.look, s.cursor.N(), w)
 }
 
 // definition defines the term of a lesson that opens with a question, which may well use it.
@@ -122,7 +123,7 @@ type paragraph struct {
 // paragraphs renders texts for a box as wide as the screen. A paragraph that is the same in every run appears once. Between
 // those, each run's paragraphs stay together.
 func (m *Model) paragraphs(texts ...text) (paragraphs []paragraph) {
-	w := m.w - 4 - m.nameMargin()
+	w := m.textWidth() - 4 - m.nameMargin()
 	byRun := make([][]paragraph, len(m.sides))
 	for _, render := range texts {
 		first := render(m.left, w)
@@ -157,7 +158,7 @@ func (m *Model) nameMargin() (w int) {
 	for _, name := range append(m.shortLabels(), m.format("narration.each")) {
 		w = max(w, look.Width(name)+nameGap)
 	}
-	if w > m.w/4 {
+	if w > m.textWidth()/4 {
 		return nameGap
 	}
 	return w
@@ -167,7 +168,7 @@ func (m *Model) nameMargin() (w int) {
 func (m *Model) withName(name string, body []string) (lines []string) {
 	margin := m.nameMargin()
 	if look.Width(name)+nameGap > margin {
-		lines = m.look.Wrap(look.Title, name, m.w-4)
+		lines = m.look.Wrap(look.Title, name, m.textWidth()-4)
 		name = ""
 	}
 	for _, line := range body {

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/trace/story"
-	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/internal/canvas"
 	"lockstep/tui/look"
 )
@@ -47,7 +46,7 @@ func (c Chart) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string
 	p.drawBars()
 	p.drawAxis()
 	p.drawTotals()
-	return bigtext.Solid(l, p.canvas.Lines())
+	return p.canvas.Lines()
 }
 
 func (c Chart) played() int { return len(c.Run.Bars) - c.Hidden }

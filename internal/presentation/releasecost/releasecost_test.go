@@ -1,0 +1,149 @@
+package releasecost
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"testing"
+
+	"lockstep/internal/repotest/randomrun"
+	"lockstep/internal/repotest/tier"
+	"lockstep/lock"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/tui/uitest"
+)
+
+func barsOf(t *testing.T, rec *scenarios.Recording) *Run {
+	t.Helper()
+	r, err := Of(t.Context(), rec.Trace)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func recordSource(t *testing.T, source string) *scenarios.Recording {
+	t.Helper()
+	s, err := scenarios.Parse("test.yaml", []byte(source))
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := scenarios.Record(t.Context(), plan, 1, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rec
+}
+
+// countByEvent returns the cost before the first release and after each, without the trace's counts or landmarks.
+func countByEvent(t *trace.Trace) []Cost {
+	costs := []Cost{{}}
+	c := t.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		for _, change := range e.Changes {
+			if p, ok := change.(*trace.ProcChange); ok && p.Old.Phase != trace.Releasing && p.New.Phase == trace.Releasing {
+				costs = append(costs, Cost{})
+			}
+		}
+		switch last := &costs[len(costs)-1]; {
+		case e.Kind != trace.Send:
+		case e.Msg.Class == trace.Request:
+			last.Requests++
+		case e.Msg.Class == trace.Notice:
+			last.Notifications++
+		}
+	}
+	return costs
+}
+
+// The random scenarios have faults, and cover every bundled lock of each service, including the semaphores.
+func TestBarsAddUpToTotals(t *testing.T) {
+	seeds := 20
+	if tier.IsQuick(t) {
+		seeds = 2
+	}
+	bars := 0
+	for i, recipe := range randomrun.Locks() {
+		for seed := range seeds {
+			source := randomrun.Scenario(uint64(100*i+seed), []*lock.Recipe{recipe})
+			rec := recordSource(t, source)
+			r := barsOf(t, rec)
+			bars += len(r.Bars)
+			parts := []Cost{r.Join}
+			for _, b := range r.Bars {
+				parts = append(parts, b.Cost)
+			}
+			if want := countByEvent(rec.Trace); !slices.Equal(parts, want) {
+				t.Fatalf("got %v, want %v for\n%s", parts, want, source)
+			}
+			want := Cost{rec.Result.Requests["total"], rec.Result.WatchEvents}
+			if r.Total != want || r.TotalAfter(0) != r.Join {
+				t.Fatalf("%+v does not add up to %v for\n%s", r, want, source)
+			}
+		}
+	}
+	if runs := seeds * len(randomrun.Locks()); bars < runs {
+		t.Errorf("only %d bars in %d runs", bars, runs)
+	}
+}
+
+func TestHerdFallsAndQueueIsFlat(t *testing.T) {
+	const n = 20
+	herd, queue := barsOf(t, uitest.Record(t, "herd", "n", "20")), barsOf(t, uitest.Record(t, "queue", "n", "20"))
+	for i := range n - 1 {
+		waiters := n - 1 - i
+		if herd.Bars[i].Cost != (Cost{2 * waiters, waiters}) || queue.Bars[i].Cost != (Cost{2, 1}) {
+			t.Errorf("%d waiters: herd %v, queue %v", waiters, herd.Bars[i], queue.Bars[i])
+		}
+	}
+	if herd.JoinLabel() != "39 to join" || queue.JoinLabel() != "59 to join" {
+		t.Errorf("got %q and %q", herd.JoinLabel(), queue.JoinLabel())
+	}
+}
+
+func TestRejoiningIsNotCalledJoining(t *testing.T) {
+	rec := recordSource(t, "title: Rounds\nlock: queue\nprocesses: 3\njob: {rounds: 2, hold: 200ms}\nscript:\n  - start: all\n  - until: everybody done\n")
+	if got, want := barsOf(t, rec).JoinLabel(), "8 before release 1"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestColumnsHideNoPeak(t *testing.T) {
+	const releases = 23
+	for peak := range releases {
+		r := &Run{Bars: make([]Bar, releases)}
+		r.Bars[peak].Requests = 9
+		for limit := 1; limit <= releases+1; limit++ {
+			if columns := r.Columns(limit); len(columns) != min(limit, releases) || Tallest(columns).Requests != 9 {
+				t.Fatalf("peak %d in %d columns: %v", peak, limit, columns)
+			}
+		}
+	}
+}
+
+func TestRatio(t *testing.T) {
+	for want, requests := range map[string][2]int{
+		"a sends 20.3× as many requests as b.": {10100, 498},
+		"b sends 1.3× as many requests as a.":  {6, 8},
+		"a sends as many requests as b.":       {7, 7},
+		"b sends 1 more request than a.":       {100, 101},
+		"a sends 5 more requests than b.":      {5, 0},
+	} {
+		if got, _ := Ratio(Total{"a", Cost{Requests: requests[0]}}, Total{"b", Cost{Requests: requests[1]}}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestCancellation(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := Of(ctx, uitest.Record(t, "herd").Trace); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want %v", err, context.Canceled)
+	}
+}

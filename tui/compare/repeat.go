@@ -1,0 +1,131 @@
+package compare
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+)
+
+// repeatSizes lists the numbers of clients with which one key repeats a comparison, in turn.
+var repeatSizes = []int{5, 20, 100}
+
+// A repetition records the compared scenarios again in the background, with another number of clients.
+type repetition struct {
+	clients int
+	cancel  context.CancelFunc
+}
+
+// A repeatedMsg has the result of a repetition.
+type repeatedMsg struct {
+	of    *repetition
+	sides []*side
+	err   error
+}
+
+// clients returns the value of the parameter n, or 0 unless it is the number of clients of every run.
+func (m *Model) clients() int {
+	n, _ := m.left.rec.Plan.Params["n"].(int)
+	for _, s := range m.sides {
+		if !s.rec.Plan.Scenario.HasClientCount() || s.rec.Plan.Params["n"] != n {
+			return 0
+		}
+	}
+	return n
+}
+
+// canRepeat reports whether the run can be recorded with n clients. The user's moves refer to the events of one run.
+func (s *side) canRepeat(n int) bool {
+	scenario := s.rec.Plan.Scenario
+	accepts := func(p scenarios.Param) bool { return p.Name == "n" && p.Accepts(n) }
+	return len(s.rec.Moves) == 0 && scenario.HasClientCount() && slices.ContainsFunc(scenario.Params, accepts)
+}
+
+// nextSize returns the number of clients for the next repetition, or false if there can be none.
+func (m *Model) nextSize() (int, bool) {
+	current := m.clients()
+	if m.repetition != nil {
+		current = m.repetition.clients
+	}
+	sizes := slices.DeleteFunc(slices.Clone(repeatSizes), func(n int) bool {
+		return n == current || slices.ContainsFunc(m.sides, func(s *side) bool { return !s.canRepeat(n) })
+	})
+	if m.chart == nil || len(sizes) == 0 {
+		return 0, false
+	}
+	larger, _ := slices.BinarySearch(sizes, current)
+	return sizes[larger%len(sizes)], true
+}
+
+// repeat starts the next repetition, in place of any that is still running.
+func (m *Model) repeat() tea.Cmd {
+	n, ok := m.nextSize()
+	if !ok {
+		m.notice = m.format("repeat.none")
+		return nil
+	}
+	if m.repetition != nil {
+		m.repetition.cancel()
+	}
+	ctx, cancel := context.WithCancel(m.ctx)
+	r, originals := &repetition{n, cancel}, m.sides
+	m.repetition = r
+	return func() tea.Msg {
+		defer cancel()
+		var sides []*side
+		for _, original := range originals {
+			s, err := original.repeated(ctx, n)
+			if err != nil {
+				return repeatedMsg{of: r, err: err}
+			}
+			sides = append(sides, s)
+		}
+		return repeatedMsg{of: r, sides: sides}
+	}
+}
+
+// repeated simulates the run with n clients, and without its questions, which the user has had.
+func (s *side) repeated(ctx context.Context, n int) (*side, error) {
+	plan, err := s.rec.Plan.Resolve(&scenarios.RunRef{Values: map[string]string{"n": strconv.Itoa(n)}})
+	if err != nil {
+		return nil, err
+	}
+	rec, err := scenarios.Record(ctx, plan, s.rec.Seed, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	if rec.Stopped != nil {
+		return nil, rec.Stopped
+	}
+	for _, q := range rec.Questions {
+		rec.Trace.Withdraw(q.Event)
+	}
+	again := newSide(rec, s.name)
+	again.tally, err = tallyOf(ctx, rec)
+	return again, err
+}
+
+// showRepetition replaces the runs, and stays at the user's position.
+func (m *Model) showRepetition(result repeatedMsg) tea.Cmd {
+	m.repetition = nil
+	if result.err != nil {
+		m.notice = m.format("repeat.failed", "n", strconv.Itoa(result.of.clients), "why", i18n.ErrorText(result.err))
+		return nil
+	}
+	index, wasAtEnd := m.index, m.atLastPage()
+	for i, s := range result.sides {
+		s.seen = m.sides[i].seen // the user's progress in the course
+	}
+	m.clock.Stop()
+	m.prompt = nil
+	m.setSides(result.sides)
+	m.seek(index)
+	if wasAtEnd {
+		m.seekLastPage(len(m.positions) - 1)
+	}
+	return tea.Batch(m.addChartRow(result.of.clients), m.findDifference(m.ctx))
+}

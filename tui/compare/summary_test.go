@@ -1,0 +1,138 @@
+package compare
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
+)
+
+// openCharted compares two runs with a small chart. It leaves the background work to the caller.
+func openCharted(t *testing.T, w, h int, runs ...*scenarios.Recording) *driver {
+	opts := Options{NoQuiz: true, Sizes: []int{2, 4}}
+	for _, rec := range runs {
+		opts.Entrants = append(opts.Entrants, Simulated(rec.Plan.Scenario.Name(), rec.Plan.Scenario, nil, 1))
+	}
+	d := &driver{t: t, Model: New(runs[0], runs[1], opts)}
+	d.SetSize(w, h)
+	return d
+}
+
+func openCosts(t *testing.T, w, h int, n string) *driver {
+	return openCharted(t, w, h, uitest.Record(t, "herd", "n", n), uitest.Record(t, "queue", "n", n))
+}
+
+func (d *driver) finishWork() *driver {
+	d.run(d.Init())
+	return d
+}
+
+var summarySizes = [][2]int{{60, 18}, {80, 24}, {120, 12}, {180, 14}, {120, 30}, {160, 45}}
+
+func TestCostsEndOnBars(t *testing.T) {
+	d := openCosts(t, 80, 24, "20").finishWork()
+	for _, size := range summarySizes {
+		d.SetSize(size[0], size[1])
+		d.press("G").wantText("20 clients", "38", "█", "420 in total", "39 to join", "98 in total", "59 to join",
+			"herd sends 4.3× as many requests as queue.", "r try 100 clients").wantNoText("no znodes")
+	}
+}
+
+func TestSummaryExplainsClocksAndCountsNotifications(t *testing.T) {
+	const note = "A simulated server takes no time"
+	d := openCosts(t, 160, 45, "20").finishWork()
+	d.press("G").wantText(note, "notifications                190   19").wantNoText("between servers")
+	d.press("left").wantText(note)
+}
+
+func TestChartHasRowForPlayedSize(t *testing.T) {
+	openCosts(t, 80, 24, "20").finishWork().press("G").wantText("│     20  ▇", "▇ 420")
+}
+
+func TestTwoReleasesHaveNoBars(t *testing.T) {
+	openCosts(t, 80, 24, "2").finishWork().press("G").wantText("queue sends 1.3×", "r try 5 clients").wantNoText("per release")
+}
+
+func TestDeadlockEndsOnOutcomes(t *testing.T) {
+	const chart = "requests for n clients"
+	d := openCharted(t, 80, 24, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral")).finishWork()
+	for _, size := range summarySizes {
+		d.SetSize(size[0], size[1])
+		d.press("G").wantText("✗ 3 clients are stuck", "✓ The lock is acquired 4 times").wantNoText(chart, "as many requests")
+		d.press("w").wantText(chart)
+	}
+}
+
+func TestKeysWorkWhileBarsAreCounted(t *testing.T) {
+	d := openCosts(t, 80, 24, "5")
+	d.press("G").wantText("counting…").wantNoText("as many requests")
+	d.press("g").wantText("1/11").press("G").finishWork().wantText("30 in total", "1.3×")
+}
+
+func TestRepeatCyclesThroughSizes(t *testing.T) {
+	d := openCosts(t, 80, 24, "5").finishWork()
+	for !d.atLastPage() {
+		d.press("right")
+	}
+	d.press("r").wantText("420 in total", "▇ 420")
+	d.press("r").wantText("10,100 in total", "20.3×", "4,950 vs. 99", "r try 5 clients")
+	d.press("r").wantText("30 in total")
+	if !d.AtEnd() {
+		t.Error("repeating has undone the user's progress")
+	}
+}
+
+func TestLatestRepetitionWins(t *testing.T) {
+	d := openCosts(t, 80, 24, "2").finishWork().press("G")
+	first := d.repeat()()
+	second := d.repeat()
+	d.wantText("running 20 clients").run(second)
+	d.Update(first)
+	d.wantText("420 in total").wantNoText("running")
+}
+
+func TestRepeatRespectsScenario(t *testing.T) {
+	s, err := scenarios.Parse("few.yaml", []byte("title: Few\nparams:\n  n: {default: 3, max: 4}\nlock: queue\nprocesses: = n\n"+
+		"script:\n  - start: all\n  - until: everybody done\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := openCharted(t, 80, 24, uitest.Record(t, "herd", "n", "3"), uitest.RecordScenario(t, s)).finishWork()
+	d.press("G").wantNoText("r try").press("r").wantText("cannot be repeated")
+}
+
+func TestBarsGrowOnlyUnderSpace(t *testing.T) {
+	d := openCosts(t, 80, 24, "5").finishWork().press("G", "left")
+	if d.Update(uitest.Key("right")) != nil {
+		t.Error("an arrow key has started a timer")
+	}
+	atRest := d.screen()
+	d.press("left").Update(uitest.Key("space"))
+	d.wantText("9 so far").wantNoText("█", "as many requests")
+	d.Update(d.clock.TickAt(0.4))
+	d.wantText("23 so far", "█")
+	if d.Update(d.clock.TickAt(1)) != nil {
+		t.Error("the timer runs at rest")
+	}
+	d.wantText(atRest).Update(uitest.Key("space"))
+	d.wantText("so far").press("g").wantText("1/11")
+}
+
+func TestCountdownRunsUnderSpace(t *testing.T) {
+	d := openCrashes(t, 120, 30, Options{NoQuiz: true}).press("right", "right")
+	atRest := d.screen()
+	d.press("left").Update(uitest.Key("space"))
+	countdowns := map[string]bool{}
+	for _, progress := range []float64{0.1, 0.3, 0.5} {
+		d.Update(d.clock.TickAt(progress))
+		_, rest, _ := strings.Cut(d.screen(), "─ ephemeral ")
+		countdown, _, _ := strings.Cut(rest, "─")
+		countdowns[countdown] = true
+	}
+	if len(countdowns) != 3 {
+		t.Errorf("want three countdowns, got %v", countdowns)
+	}
+	d.Update(d.clock.TickAt(1))
+	d.wantText(atRest)
+}
