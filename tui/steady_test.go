@@ -152,19 +152,20 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 					t.Errorf("the queue has sent %d requests and the herd only %d:\n%s", counts[0], counts[1], uitest.Plain(d.View()))
 				}
 			}
-			latest, first := "This release", "First release"
+			latest := "This release"
 			if size.Width == 80 {
-				latest, first = "Release", "Release 1"
+				latest = "Release"
 			}
 			for _, want := range []string{latest + ": 4 notifications, 8 requests", latest + ": 1 notification, 2 requests"} {
 				if !strings.Contains(seen, want) {
 					t.Errorf("%v %s: no step shows %q", size, view, want)
 				}
 			}
+			ending := []string{"requests per release", "23 in total", "30 in total", "herd sends 1.3× as many requests as queue."}
 			if view == "T" {
-				first = "First release"
+				ending = []string{"First release:", "4 notifications, 8 requests", "1 notification, 2 requests"}
 			}
-			for _, want := range []string{first + ":", "4 notifications, 8 requests", "1 notification, 2 requests"} {
+			for _, want := range ending {
 				d.expectText(want)
 			}
 		}

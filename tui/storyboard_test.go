@@ -65,7 +65,7 @@ func (d *driver) storyboard() string {
 		fmt.Fprintf(&all, "\n=== screen %d\n%s\n", n, screen)
 		header, _, _ := strings.Cut(screen, "\n")
 		switch keyBar := screen[strings.LastIndex(screen, "\n"):]; {
-		case strings.Contains(header, "summary"):
+		case strings.Contains(header, "summary"), strings.Contains(keyBar, "enter close"):
 			return all.String()
 		case strings.Contains(keyBar, "enter submit"):
 			d.press("enter")

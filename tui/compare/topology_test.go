@@ -46,3 +46,11 @@ func TestCompareThreeRuns(t *testing.T) {
 		}
 	}
 }
+
+// The session expires in both runs, so only the kind of znode explains their outcomes.
+func TestEachRunHasItsLifelines(t *testing.T) {
+	d := openCrashes(t, 120, 30, Options{NoQuiz: true}).press("right", "right")
+	if n := strings.Count(d.screen(), "expired at 10 s"); n != 2 {
+		t.Errorf("%d lifelines show the expiry, want 2:\n%s", n, d.screen())
+	}
+}
