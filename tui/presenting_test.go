@@ -51,7 +51,7 @@ func TestSkippedQuestionGetsItsAnswer(t *testing.T) {
 	d.pressEach("right right right")
 	d.expectText("how many clients will think")
 	d.pressEach("right right")
-	d.expectText("The server can pass the lock to c2, but it cannot notify c1.")
+	d.expectText("The answer is “2”.")
 }
 
 func TestSidePanesListThreeEntries(t *testing.T) {

@@ -57,6 +57,10 @@ var captures = []capture{
 		80, 24, launchPlay("queue"), append(rightKeys(4), "f", "1", "down", "down", " "), []string{"After 8.0 s: c1's session expires"},
 	},
 	{
+		"lifelines",
+		80, 24, launchPlay("crash-ephemeral"), []string{"right", "right", "esc", "right", "right"}, []string{"♥ heartbeat", "expired at 10 s"},
+	},
+	{
 		"branch",
 		100, 30, launchPlay("queue"), append(rightKeys(4), "f", "c", "n", "n"), []string{"├ crash c1", "● c2"},
 	},

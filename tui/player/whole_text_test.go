@@ -40,7 +40,7 @@ func (d *driver) expectWhole(texts ...string) {
 // the unwrapped screens.
 func (d *driver) readLesson() (seen string) {
 	b := d.m.currentBranch()
-	answers := longestAnswers(b)
+	answers := d.m.longestAnswers(b)
 	for {
 		seen += unwrap(d.screen())
 		switch o := d.m.overlay.(type) {

@@ -1,0 +1,208 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/cells"
+	"lockstep/tui/internal/fold"
+	"lockstep/tui/look"
+)
+
+func openFolded(t *testing.T, id string) *driver {
+	d := openItem(t, id)
+	d.send(size(fold.MinWidth, fold.MinHeight))
+	return d
+}
+
+// inFoldedWindows runs a check at several sizes in both languages. It leaves the smallest window, in English.
+func (d *driver) inFoldedWindows(check func()) {
+	for range 2 {
+		d.press("f2")
+		for _, window := range [][2]int{{121, 17}, {180, 14}, {fold.MinWidth, fold.MinHeight}} {
+			d.send(size(window[0], window[1]))
+			check()
+		}
+	}
+}
+
+// expectFilledWindow checks that the screen has the size of the window, and is more than a request for a larger one.
+func (d *driver) expectFilledWindow() {
+	d.Helper()
+	screen := d.screen()
+	lines := strings.Split(screen, "\n")
+	if len(lines) != d.h || !strings.Contains(screen, "──") {
+		d.Fatalf("the screen does not use a window of %dx%d:\n%s", d.w, d.h, screen)
+	}
+	for y, line := range lines {
+		if look.Width(line) > d.w {
+			d.Fatalf("line %d is wider than %d cells:\n%s", y, d.w, screen)
+		}
+	}
+}
+
+// expectWholeColumns checks that nothing crosses the gutter, and that each column closes the boxes that it opens.
+func (d *driver) expectWholeColumns() {
+	d.Helper()
+	d.expectFilledWindow()
+	screen := d.screen()
+	var leftEdge, rightEdge string
+	for y, line := range strings.Split(screen, "\n")[:d.h-1] {
+		cell := func(x int) string { return cells.Truncate(cells.TruncateLeft(line, x), 1, "") }
+		if y > 0 && strings.TrimSpace(cell(fold.Left(d.w))) != "" {
+			d.Fatalf("line %d crosses the gutter:\n%s", y, screen)
+		}
+		leftEdge += cell(0)
+		rightEdge += cell(fold.Seam(d.w))
+	}
+	for _, edge := range []string{leftEdge, rightEdge} {
+		if strings.Count(edge, "╭") != strings.Count(edge, "╰") {
+			d.Fatalf("a box is cut:\n%s", screen)
+		}
+	}
+}
+
+// moves returns the keys of each move that finishes the open task or game.
+func (d *driver) moves() (moves [][]string) {
+	switch s := d.top().(type) {
+	case *shellScreen:
+		for _, line := range s.Task().Solution {
+			moves = append(moves, []string{line, "enter"})
+		}
+	case *challengeScreen:
+		for range s.Position.Par {
+			moves = append(moves, []string{"h", "h", "enter"}) // the second hint selects the move
+		}
+	}
+	return moves
+}
+
+func TestCourseInFoldedWindow(t *testing.T) {
+	tier.Slow(t)
+	for _, it := range course.Items() {
+		t.Run(it.ID(), func(t *testing.T) {
+			defer i18n.Use("en")()
+			d := openFolded(t, it.ID())
+			check := func() { d.inFoldedWindows(d.expectWholeColumns) }
+			check()
+			if it.IsExercise() {
+				d.press("ctrl+s") // the starting code fails
+				check()
+				d.pressEach("h T")
+				check()
+				return
+			}
+			for _, keys := range d.moves() {
+				d.expectAfter("", keys...)
+				check()
+			}
+			for steps := 0; !d.continues(); steps++ {
+				if steps == 200 {
+					t.Fatalf("Enter does not lead to the end:\n%s", d.screen())
+				}
+				d.press("enter")
+				check()
+				if strings.Contains(d.screen(), "w why") && !d.continues() {
+					t.Errorf("the narration is cut:\n%s", d.screen())
+				}
+			}
+			d.proceed()
+			d.inFoldedWindows(d.expectFilledWindow)
+		})
+	}
+}
+
+func TestEveryScreenInFoldedWindow(t *testing.T) {
+	tier.Slow(t)
+	onEveryScreen(t, func(d *driver) {
+		d.inFoldedWindows(d.expectFilledWindow)
+		d.press("f1", "╭ help")
+		d.inFoldedWindows(d.expectFilledWindow)
+	})
+}
+
+func TestLifelinesInFoldedWindow(t *testing.T) {
+	d := presentLesson(t, "crash-ephemeral", fold.MinWidth, fold.MinHeight)
+	d.pressEach("right right")
+	for _, w := range []int{fold.MinWidth, 180} {
+		for h := fold.MinHeight; fold.Applies(w, h); h++ {
+			d.send(size(w, h))
+			d.expectWholeColumns()
+			for _, row := range []string{"c1 •", "c2 •", "♥ heartbeat"} {
+				if strings.Count(d.screen(), row) != 1 {
+					t.Errorf("want %q once:\n%s", row, d.screen())
+				}
+			}
+		}
+	}
+}
+
+func TestFoldedLessonsDefineTheirTerms(t *testing.T) {
+	tier.Slow(t)
+	for _, it := range course.Items() {
+		if it.Kind != course.Watch {
+			continue
+		}
+		d := openFolded(t, it.ID())
+		var seen string
+		for steps := 0; steps < 200 && !d.continues(); steps++ {
+			seen += d.text()
+			d.press("enter")
+		}
+		for _, term := range it.Definitions() {
+			isSummaryTitle := strings.Contains(d.text(), strings.ToUpper(term.Name))
+			if !strings.Contains(seen, term.Name+":") && !isSummaryTitle {
+				t.Errorf("%s does not define %s", it.ID(), term.Name)
+			}
+		}
+	}
+}
+
+func TestFinaleInFoldedWindow(t *testing.T) {
+	defer i18n.Use("en")()
+	d := startFinale(t, "")
+	d.inFoldedWindows(d.expectFilledWindow)
+	d.expectText("The reply to create is lost")
+	d.press("enter", "✓ write rejected", "survived every fault", "only one moment", "Next steps")
+	d.expectAfter("No result from real servers", "down", "down")
+}
+
+func TestClicksInFoldedWindow(t *testing.T) {
+	d := openFolded(t, "watch.herd")
+	d.clickOn("→ next", "step 2/")
+	d.press("right")
+	d.clickOn("○ c2", "[c2]")
+	d.clickOn("● c1", "[c1]") // beside the menu
+	d.clickOn("zk  set-up", "[zk]")
+	d.press("esc")
+	_, steps := d.top().(stepper).Step()
+	d.clickOn("┤", fmt.Sprintf("%d/%d", steps, steps))
+	d.clickOn("├", "step 1/")
+
+	d = openFolded(t, "break.no-lock")
+	d.clickOn("c2: read the balance", "1. c2 reads")
+
+	d = openFolded(t, "fix.crash-persistent")
+	d.clickOn("def acquire", "ctrl+s save")
+	d.press("y", "ydef acquire")
+}
+
+func TestCaretInFoldedWindow(t *testing.T) {
+	for item, keys := range map[string]string{"fix.crash-persistent": "", "type.tree": "", "watch.herd": "/"} {
+		d := openFolded(t, item)
+		d.pressEach(keys + " xyz")
+		if !d.caretFollows("xyz") {
+			t.Errorf("the caret is at %v:\n%s", d.caret, d.screen())
+		}
+	}
+}
+
+func TestMenusAreCompleteInFoldedWindow(t *testing.T) {
+	d := openFolded(t, "fix.crash-persistent")
+	d.expectAfter("leave the editor", "esc", "up")
+	openFolded(t, "watch.herd").expectAfter("0  All lessons", "q", "l", "m")
+}
