@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/text/cells"
+	"lockstep/tui/compare"
 	"lockstep/tui/internal/fold"
 	"lockstep/tui/look"
 )
@@ -50,14 +51,20 @@ func (d *driver) expectWholeColumns() {
 	d.Helper()
 	d.expectFilledWindow()
 	screen := d.screen()
+	seam := fold.Seam(d.w)
+	if isActive[*compare.Model](d.App) { // its runs may take more than half of the width
+		top := strings.Split(screen, "\n")[1]
+		seam = look.Width(top[:max(0, strings.LastIndex(top, "╭"))])
+	}
 	var leftEdge, rightEdge string
 	for y, line := range strings.Split(screen, "\n")[:d.h-1] {
 		cell := func(x int) string { return cells.Truncate(cells.TruncateLeft(line, x), 1, "") }
-		if y > 0 && strings.TrimSpace(cell(fold.Left(d.w))) != "" {
+		hasGutter := y > 0 && seam >= fold.Seam(d.w) // the header spans the window, and the boxes of the bars touch
+		if hasGutter && strings.TrimSpace(cell(seam-1)) != "" {
 			d.Fatalf("line %d crosses the gutter:\n%s", y, screen)
 		}
 		leftEdge += cell(0)
-		rightEdge += cell(fold.Seam(d.w))
+		rightEdge += cell(seam)
 	}
 	for _, edge := range []string{leftEdge, rightEdge} {
 		if strings.Count(edge, "╭") != strings.Count(edge, "╰") {
