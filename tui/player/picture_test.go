@@ -43,7 +43,9 @@ func (w *pictureWatch) check() {
 	if faults := picturetest.Faults(lines); faults != nil {
 		w.t.Fatalf("%q in:\n%s", faults, w.screen())
 	}
-	w.compare("the area", fmt.Sprint(r.x, r.y, r.w, r.h))
+	strip := w.m.addedStripRows(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
+	w.compare("the area", fmt.Sprint(r.x, r.y, r.w, r.h-strip))
+	w.compare(fmt.Sprint("the strip after the moves ", w.m.Recording().Moves), fmt.Sprint(strip))
 	if w.m.topology.IsOutline(w.m.Recording()) {
 		return
 	}
