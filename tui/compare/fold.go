@@ -15,7 +15,7 @@ func (m *Model) bodyHeight() int { return m.h - 2 }
 
 // leftWidth returns the width of the left column. It may take more than half of the window, because it has two pictures.
 func (m *Model) leftWidth() int {
-	const minPictureWidth = 34 // a narrower one has no arrows for five clients
+	const minPictureWidth = 37 // a narrower one has no arrows for five clients
 	return max(fold.Left(m.w), 2*minPictureWidth)
 }
 

@@ -8,6 +8,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
 
@@ -40,7 +42,7 @@ func TestClickOnChoiceInRightColumn(t *testing.T) {
 	for _, c := range []struct {
 		x       int
 		answers bool
-	}{{10, false}, {70, true}} {
+	}{{10, false}, {90, true}} {
 		for range 2 {
 			d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonLeft, X: c.x, Y: y})
 		}
@@ -52,4 +54,25 @@ func TestClickOnChoiceInRightColumn(t *testing.T) {
 
 func TestPresentationRemoteSteps(t *testing.T) {
 	openCosts(t, 80, 24, "5").press("pgdown").wantText("2/11").press("pgup").wantText(" 1/11")
+}
+
+func TestLowWindowKeepsArrowsOfHerd(t *testing.T) {
+	d := openCosts(t, 120, 12, "5").press("n", "n")
+	if n := strings.Count(d.screen(), "▼"); n != 4+1 {
+		t.Errorf("%d arrows, want 4 for the herd and 1 for the queue:\n%s", n, d.screen())
+	}
+}
+
+func TestEveryLessonsTextFitsRightColumn(t *testing.T) {
+	tier.Slow(t)
+	for _, lesson := range scenarios.Names() {
+		rec := uitest.Record(t, lesson)
+		d := &driver{t: t, Model: New(rec, rec, Options{Names: [2]string{lesson, "other"}})}
+		d.SetSize(120, 12)
+		for ; !d.exited; d.press("enter") {
+			if len(d.drawBottom()) > d.bodyHeight() {
+				t.Errorf("the text is cut:\n%s", d.screen())
+			}
+		}
+	}
 }

@@ -76,7 +76,7 @@ func TestRepeatCyclesThroughSizes(t *testing.T) {
 		d.press("right")
 	}
 	d.press("r").wantText("420 in total", "▇ 420")
-	d.press("r").wantText("10,100 in total", "20.3×", "4,950 vs. 99", "r try 5 clients")
+	d.press("r").wantText("release 1 (99 waiting)", "10,100 in total", "20.3×", "4,950 vs. 99", "r try 5 clients")
 	d.press("r").wantText("30 in total")
 	if !d.AtEnd() {
 		t.Error("repeating has undone the user's progress")

@@ -28,6 +28,7 @@ func (c Cost) minus(other Cost) Cost {
 type Bar struct {
 	Release int `json:"release"` // counting from 1
 	Event   int `json:"event"`   // the event that starts the release
+	Waiters int `json:"waiters"` // the clients that are then trying to acquire a lock
 	Cost
 }
 
@@ -75,13 +76,23 @@ func Of(ctx context.Context, t *trace.Trace) (*Run, error) {
 			end = releases[i+1]
 		}
 		before := costAt(c.State())
+		waiters := countWaiters(c.State())
 		c.Seek(end)
-		r.Bars = append(r.Bars, Bar{Release: i + 1, Event: start, Cost: costAt(c.State()).minus(before)})
+		r.Bars = append(r.Bars, Bar{Release: i + 1, Event: start, Waiters: waiters, Cost: costAt(c.State()).minus(before)})
 	}
 	return r, nil
 }
 
 func costAt(s *trace.State) Cost { return Cost{s.Counts.Total(), s.Counts.Notices} }
+
+func countWaiters(s *trace.State) (n int) {
+	for i := range s.Procs {
+		if p := &s.Procs[i]; p.Phase == trace.Acquiring && p.Life != trace.Crashed {
+			n++
+		}
+	}
+	return n
+}
 
 // haveAllJoined reports whether every acquisition after the cursor is by a client that is already waiting for it.
 func haveAllJoined(c *trace.Cursor) bool {

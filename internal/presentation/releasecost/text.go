@@ -25,6 +25,11 @@ func ShortTitle(name string) string { return msg.T("title.short", "name", name) 
 // ReleaseLabel names a release on the horizontal axis, as in "release 1".
 func ReleaseLabel(release int) string { return msg.T("release", "n", story.Thousands(release)) }
 
+// WithWaiters adds the number of waiters to the label of a release. It explains why the bars of a herd fall.
+func (b Bar) WithWaiters(label string) string {
+	return msg.T("waiters", "release", label, "n", story.Thousands(b.Waiters))
+}
+
 // AxisLabel names a horizontal axis on which every bar has its number.
 func AxisLabel() string { return msg.T("axis") }
 

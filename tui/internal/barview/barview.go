@@ -107,10 +107,25 @@ func (p *plot) drawAxis() {
 		}
 		return
 	}
-	after := p.canvas.Text(p.left, p.axis, releasecost.ReleaseLabel(1), look.Faint)
-	last := story.Thousands(len(p.Run.Bars))
 	end := p.x(len(p.columns)-1) + p.barWidth()
-	p.canvas.Text(max(after+1, end-len(last)), p.axis, last, look.Faint)
+	first, last := p.axisEnds(end - p.left)
+	after := p.canvas.Text(p.left, p.axis, first, look.Faint)
+	p.canvas.Text(max(after+1, end-look.Width(last)), p.axis, last, look.Faint)
+}
+
+// axisEnds returns the labels of the first and the last release, with their waiters as far as w cells allow.
+func (p *plot) axisEnds(w int) (first, last string) {
+	const gap = 2
+	bars := p.Run.Bars
+	first, last = releasecost.ReleaseLabel(1), story.Thousands(len(bars))
+	longFirst, longLast := bars[0].WithWaiters(first), bars[len(bars)-1].WithWaiters(last)
+	switch {
+	case look.Width(longFirst+longLast)+gap <= w:
+		return longFirst, longLast
+	case look.Width(longFirst+last)+gap <= w:
+		return longFirst, last
+	}
+	return first, last
 }
 
 // drawTotals writes in the top right corner, which the layout keeps free.

@@ -145,8 +145,8 @@ func TestEquallyFlawedRunsAreNotSaidToDiffer(t *testing.T) {
 
 func TestRanking(t *testing.T) {
 	for want, second := range map[string][]int{ // the first scenario always has 5
-		"a needs no more messages than b at any size compared.":                      {5, 6, 5},
-		"b needs no more messages than a at any size compared.":                      {5, 4, 4},
+		"a needs no more messages than b at any size compared.":                   {5, 6, 5},
+		"b needs no more messages than a at any size compared.":                   {5, 4, 4},
 		"With 3 or more clients, b needs fewer messages than a.":                  {6, 4, 4},
 		"With 10 or more clients, a needs fewer messages than b, but not with 3.": {4, 5, 6},
 		"With 10 clients, b needs as many messages as a.":                         {6, 4, 5},
