@@ -196,7 +196,7 @@ func (b *browser) finish(item *course.Item) {
 		b.passOpening()
 		b.hit(strings.Repeat(kb.ArrowRight, run(b, chromedp.Evaluate[int](`card - place`))))
 	case course.Compare:
-		b.hit(kb.ArrowRight + kb.ArrowRight)
+		b.hit(kb.ArrowRight + kb.ArrowRight + kb.ArrowRight)
 	case course.Type:
 		task, err := scenarios.FindTask(b.ctx, item.Name)
 		if err != nil {

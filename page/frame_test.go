@@ -186,11 +186,12 @@ func TestComparisonNarratesAndConcludes(t *testing.T) {
 	b.click("#phases button", "Next holder")
 	expect(b, onwardExpr+`[0].textContent`, "Skip") // the release has not been seen
 	b.awaitText("#queue .narration", "c2")
+	b.hit(kb.ArrowRight)
 	for _, name := range []string{"herd", "queue"} {
 		b.awaitText("#conclusion", uitest.Record(t, name).Plan.Card.Means)
 	}
 	b.awaitText("#conclusion", "5 clients: 10 notifications, 6 unnecessary, 30 requests")
-	b.hit(kb.ArrowLeft)
+	b.hit(kb.ArrowLeft + kb.ArrowLeft)
 	b.awaitText("#herd .narration", "c1")
 	expect(b, countExpr("#conclusion p"), 0)
 	b.awaitText(courseBar+" .onward", "Continue")

@@ -18,10 +18,12 @@ func (b *browser) prefer(feature, value string) {
 	}
 }
 
-// expectCosts checks the figures under both pictures for a release among n clients.
-func (b *browser) expectCosts(n int) {
+// expectCosts checks the figures under both pictures for a release among n clients, as far as a phase has paid them.
+func (b *browser) expectCosts(n, phase int) {
 	b.Helper()
-	for lock, cost := range map[string][2]int{"#herd": {n - 1, 2*n - 2}, "#queue": {1, 2}} {
+	b.await(`!document.querySelector(".flight")`)
+	for lock, costs := range map[string][3][2]int{"#herd": {{0, 0}, {n - 1, 1}, {n - 1, 2*n - 2}}, "#queue": {{0, 0}, {1, 1}, {1, 2}}} {
+		cost := costs[phase]
 		want := fmt.Sprintf("Notifications %d Requests %d", cost[0], cost[1])
 		if got := b.pictureText(lock + " .bar"); got != want {
 			b.Errorf("%s shows %q, want %q", lock, got, want)
@@ -70,7 +72,7 @@ func TestIndexPlaysOneRelease(t *testing.T) {
 		b.do(chromedp.EmulateViewport(size[0], size[1]))
 		for phase := range 3 {
 			expect(b, fmt.Sprintf(`document.getElementById("phases").children[%d].click(), scrollTo(0, 0), true`, phase), true)
-			b.expectCosts(100)
+			b.expectCosts(100, phase)
 			if n := len(strings.Fields(b.text("body"))); n >= 300 {
 				t.Errorf("at %v, phase %d has %d words, want fewer than 300", size, phase, n)
 			}
@@ -92,10 +94,13 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "#compare")
+	b.click("#phases button", "Next holder")
 	const showcase = `JSON.parse(document.getElementById("showcase").textContent)`
 	for i, n := range run(b, chromedp.Evaluate[[]int](showcase+".sizes")) {
 		expect(b, fmt.Sprintf(`(slider => (slider.value = %d, slider.dispatchEvent(new Event("input"))))(document.getElementById("clients"))`, i), true)
-		b.expectCosts(n)
+		b.expectCosts(n, 2)
+		expect(b, countExpr("#herd .notifies:not(.legend)"), n-1)
+		expect(b, countExpr("#queue .notifies:not(.legend)"), 1)
 		expect(b, fmt.Sprintf(`(([herd, queue]) => herd.requests[%d] > queue.requests[%[1]d])(%s.locks)`, i, showcase), true)
 	}
 }

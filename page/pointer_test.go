@@ -136,6 +136,8 @@ func (v visit) finish() {
 		v.inspect("start")
 		v.tap("#phases :nth-child(2)")
 		v.tap("#phases :nth-child(3)")
+		v.tap("#phases :nth-child(4)")
+		v.inspect("total")
 	case course.Type:
 		v.typeSolution()
 	case course.Break:

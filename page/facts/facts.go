@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
 	"lockstep/internal/analysis/idle"
@@ -16,6 +17,7 @@ import (
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/parts"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
@@ -84,6 +86,7 @@ type topology struct {
 	Narrow *svg.Film `json:"narrow"`
 	Lines  *[]Line   `json:"lines"` // the distinct lines of the panes of all moments
 	Key    *keyStep  `json:"key,omitempty"`
+	Bars   *svg.Film `json:"bars,omitempty"` // the cost of each release, for the summary
 }
 
 type column struct {
@@ -238,9 +241,13 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Columns = append(r.Columns, column(c))
 	}
 	moving := picture.New(rec.Trace, svg.Wide)
+	moving.Lifelines.Run = lifeline.Of(rec)
 	within := newMomentEncoder(rec)
 	r.Lesson = plan.Scenario.Lesson()
 	r.Topology = &topology{Wide: moving.Wide, Narrow: moving.Narrow, Lines: &within.lines}
+	if r.Topology.Bars, err = releaseBars(ctx, rec); err != nil {
+		return nil, err
+	}
 	key := keyStepOf(rec)
 	r.Topology.Key = key
 	layout := scene.NewLayout(rec.Trace).WithCost()
@@ -250,6 +257,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			return nil, err
 		}
 		r.Steps = append(r.Steps, enc.encodeStep(at))
+		moving.Lifelines.MayBeAsking = asksFrom(rec, i)
 		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
 		if key != nil && key.Step == i && key.to < at.N {
@@ -280,6 +288,11 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		at.Asks = append(at.Asks, i)
 	}
 	return r, nil
+}
+
+// asksFrom reports whether a question is asked at the given step or later.
+func asksFrom(rec *scenarios.Recording, step int) bool {
+	return slices.ContainsFunc(rec.Questions, func(q scenarios.AskedQuestion) bool { return !q.Withdrawn && rec.StopOf(q.Event) >= step })
 }
 
 // nextRuns returns the URLs and titles of the runs to suggest after plan: the same lesson with other parameter values,

@@ -2,7 +2,7 @@
 
 import { chart } from "./chart.js";
 import { courseItem } from "./course.js";
-import { byId, formatter, html, reducedMotion } from "./dom.js";
+import { button, byId, formatter, html, reducedMotion } from "./dom.js";
 import { pressContinue } from "./enter.js";
 import { actionOf, leavePage, showKeyHelp } from "./keys.js";
 import { Playback } from "./playback.js";
@@ -16,16 +16,20 @@ import { Topology } from "./topology.js";
  * @type {{
  *   sizes: number[],
  *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[],
- *     narration: string[][], conclusions: (string | [text: string, role: string])[][]}[],
+ *     bars: import("./topology.js").Film[], narration: string[][], conclusions: (string | [text: string, role: string])[][]}[],
+ *   ratios: string[],
  *   say: Record<string, string>,
  * }}
  */
-const { sizes, locks, say: messages } = JSON.parse(byId("showcase").textContent ?? "");
+const { sizes, locks, ratios, say: messages } = JSON.parse(byId("showcase").textContent ?? "");
 
 const say = formatter(messages);
 
 /** The comparison starts with few enough clients to follow each of them. The front shows the largest size. */
 const initialClients = 5;
+
+/** The sizes that the last phase offers, because a few clients hardly show the difference. */
+const presetSizes = [initialClients, 20, 100];
 
 /** How long a phase rests after the messages of both locks have arrived. */
 const restMilliseconds = 1200;
@@ -34,7 +38,14 @@ const slider = /** @type {HTMLInputElement} */ (byId("clients"));
 const phaseButtons = [...byId("phases").children];
 const views = locks.map(() => new Topology());
 const narrations = locks.map(() => html("p", { class: "narration" }));
+const presets = presetSizes.map(n => button(say("index.size", { n }), () => {
+  slider.valueAsNumber = sizes.indexOf(n);
+  draw();
+}));
 let phase = 0;
+
+/** The phase that shows every release. Those before it follow the first release. */
+const totalPhase = phaseButtons.indexOf(byId("total"));
 
 /** Whether the front plays by itself. It stops doing so once the user has paused it. */
 let autoplay = !reducedMotion();
@@ -46,6 +57,9 @@ let inViewport = false;
 
 const isComparing = () => byId("compare").matches(".open");
 
+/** The front is only about one release. */
+const lastPhase = () => (isComparing() ? totalPhase : totalPhase - 1);
+
 /** @type {Set<number>} the phases that the user has seen in the comparison */
 const seen = new Set();
 
@@ -56,14 +70,18 @@ function draw() {
   slider.ariaValueNow = size; // the slider's own value is an index
   slider.ariaValueText = size;
   byId("subject").textContent = say("index.subject", { n: sizes[selected] });
-  views.forEach((view, i) => view.show(locks[i].films[selected], phase));
-  phaseButtons.forEach((button, i) => (button.ariaPressed = String(i === phase)));
+  const showsTotal = phase === totalPhase;
+  views.forEach((view, i) => (showsTotal ? view.show(locks[i].bars[selected], 0) : view.show(locks[i].films[selected], phase)));
+  byId("result").hidden = !showsTotal;
+  byId("ratio").textContent = showsTotal ? ratios[selected] : "";
+  presets.forEach((preset, i) => (preset.ariaPressed = String(presetSizes[i] === sizes[selected])));
+  phaseButtons.forEach((control, i) => (control.ariaPressed = String(i === phase)));
   byId("chart").replaceChildren(chart(sizes, locks, selected, say));
   narrations.forEach((narration, i) => {
     narration.ariaLive = playback.playing ? "off" : "polite";
-    narration.textContent = locks[i].narration[selected][phase];
+    narration.textContent = showsTotal ? "" : locks[i].narration[selected][phase];
   });
-  const concluded = phase === phaseButtons.length - 1 ? locks : [];
+  const concluded = showsTotal ? locks : [];
   byId("conclusion").replaceChildren(...concluded.map(({ title, conclusions }) =>
     html("div", {}, html("b", {}, title), ...conclusions[selected].map(part => html("p", {}, [part].flat()[0])))));
   if (!isComparing()) return;
@@ -75,7 +93,7 @@ function draw() {
 function showPhase(index) {
   playback.setPlaying(false);
   suspended = false;
-  phase = Math.max(0, Math.min(index, phaseButtons.length - 1));
+  phase = Math.max(0, Math.min(index, lastPhase()));
   draw();
 }
 
@@ -89,7 +107,7 @@ function followVisibility() {
 
 /** Starts from the first phase. A front that does not play shows the result instead. */
 function restart() {
-  showPhase(isComparing() || autoplay ? 0 : phaseButtons.length - 1);
+  showPhase(isComparing() || autoplay ? 0 : lastPhase());
   suspended = autoplay && !isComparing();
   followVisibility();
 }
@@ -142,8 +160,8 @@ function showProgress() {
 const playback = new Playback(byId("play"), say, {
   duration: () => Math.max(...views.map(view => view.duration)) + restMilliseconds, // one clock for both locks
   advance() {
-    if (playback.playing && phase === phaseButtons.length - 1) return false; // the result stays
-    phase = (phase + 1) % phaseButtons.length;
+    if (playback.playing && phase === lastPhase()) return false; // the result stays
+    phase = (phase + 1) % (lastPhase() + 1);
     draw();
     return true;
   },
@@ -160,7 +178,7 @@ new IntersectionObserver(entries => {
   followVisibility();
 }).observe(byId("comparison"));
 document.addEventListener("visibilitychange", followVisibility);
-phaseButtons.forEach((button, i) => button.addEventListener("click", () => showPhase(i)));
+phaseButtons.forEach((control, i) => control.addEventListener("click", () => showPhase(i)));
 addEventListener("keydown", ({ key, target, ctrlKey, altKey, metaKey }) => {
   if (ctrlKey || altKey || metaKey || target === slider || target === searchBox) return;
   const action = actionOf("page-home", key);
@@ -177,6 +195,7 @@ byId("figures").prepend(
     html("figure", { id: name }, html("figcaption", {}, html("a", { href: page }, title)), views[i].element, narrations[i]),
   ),
 );
+byId("presets").append(...presets);
 slider.max = String(sizes.length - 1);
 slider.ariaValueMin = String(sizes[0]);
 slider.ariaValueMax = String(sizes.at(-1));

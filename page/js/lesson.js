@@ -16,5 +16,6 @@ export { Simulator } from "./simulator.js";
 export { Stage } from "./stage.js";
 export { highlightRecipe } from "./syntax.js";
 export { Timeline } from "./timeline.js";
+export { stillView } from "./topology.js";
 export { VerdictBoard, verdictSign } from "./verdict.js";
 export { finaleGradeView, partsView } from "./parts.js";

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/trace"
@@ -11,11 +12,12 @@ import (
 func (s *Scene) ShowsHandover() bool { return s.Release != nil && len(s.Release.woken) > 0 && !s.Alarm }
 
 // ShowRelease reduces the scene to the effect of a release, for a comparison of locks. The clients that the release has
-// woken so far stay marked, even if they are waiting again. total is the whole cost of the release.
+// woken so far stay marked, even if they are waiting again. Handover becomes the cost so far, and Release the given
+// total.
 func (s *Scene) ShowRelease(total *Cost) {
 	var woken []int // columns
 	for i, c := range s.Clients {
-		if s.Release != nil && slices.Contains(s.Release.woken, c.Node) {
+		if s.Release != nil && s.Release.Woke(c.Node) {
 			woken = append(woken, i)
 			s.Clients[i].Notified = c.State != Holding
 		}
@@ -25,7 +27,7 @@ func (s *Scene) ShowRelease(total *Cost) {
 			s.Edges[i].Kind = Notifies
 		}
 	}
-	s.Handover = total
+	s.Handover = cmp.Or(s.Release, &Cost{})
 	s.Release = total
 	s.OnlyRelease = true
 	s.Outlook = ""
@@ -37,6 +39,9 @@ func (s *Scene) ShowRelease(total *Cost) {
 	waiters := s.clientNames(func(c *Client) bool { return c.State == Waiting })
 	s.Headline = msg.N("release.waiting", len(waiters))
 }
+
+// Woke reports whether the release has notified a waiter.
+func (c *Cost) Woke(n trace.Node) bool { return slices.Contains(c.woken, n) }
 
 // AllNotified returns the number of events after which the servers have sent every notification of the events [from, to).
 func AllNotified(t *trace.Trace, from, to int) int {

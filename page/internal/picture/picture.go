@@ -13,20 +13,23 @@ type Picture struct {
 	Wide   *svg.Film `json:"wide"`
 	Narrow *svg.Film `json:"narrow"`
 
+	// Lifelines applies to the frames that are added next.
+	Lifelines svg.Lifelines `json:"-"`
+
 	cursor *trace.Cursor
 	label  svg.Labeler
 }
 
 // New returns a picture of t without frames. Its wide layout has the given width.
 func New(t *trace.Trace, width int) *Picture {
-	return &Picture{svg.NewFilm(width), svg.NewFilm(svg.Narrow), t.Cursor(), pane.MessageLabeler(t)}
+	return &Picture{Wide: svg.NewFilm(width), Narrow: svg.NewFilm(svg.Narrow), cursor: t.Cursor(), label: pane.MessageLabeler(t)}
 }
 
 // Add adds a frame that plays the messages of the events [from, to), and ends with s. lead is the client that the
 // narration follows, or [trace.NoNode].
 func (p *Picture) Add(s *scene.Scene, from, to int, lead trace.Node) {
 	p.cursor.Seek(to)
-	step := svg.Step{Scene: s, Hops: scene.Hops(p.cursor, from), Lead: lead, Label: p.label}
+	step := svg.Step{Scene: s, Hops: scene.Hops(p.cursor, from), Lead: lead, Label: p.label, Lifelines: p.Lifelines}
 	svg.AddStep(step, p.cursor, p.Wide, p.Narrow)
 }
 

@@ -17,6 +17,8 @@
 //
 // In a tree, a line that would cross another is omitted. Each znode still names its owner and watchers.
 //
+// [Lifelines] adds the strip of package lifeline below a scene. [ReleaseBars] draws the chart of package releasecost.
+//
 // # Animation
 //
 // [scene.Waves] selects the messages of a step to play, and [AddStep] draws each wave over the picture of its own

@@ -40,8 +40,12 @@ type painter struct {
 }
 
 // Draw lays out a scene. The picture is wider than requested if the servers need more room.
-func Draw(s *scene.Scene, width int) Picture {
-	p := &painter{layout: newLayout(s, float64(width)), Scene: s}
+func Draw(s *scene.Scene, width int) Picture { return Lifelines{}.Draw(s, nil, width) }
+
+// Draw is like the function [Draw], and adds the strip at the cursor.
+func (l Lifelines) Draw(s *scene.Scene, c *trace.Cursor, width int) Picture {
+	strip := l.size(width)
+	p := &painter{layout: newLayout(s, float64(width), strip.height()), Scene: s}
 	p.drawCaption()
 	p.drawStore()
 	p.drawConnections()
@@ -59,15 +63,19 @@ func Draw(s *scene.Scene, width int) Picture {
 	p.drawQueueEnds()
 	p.drawClients()
 	p.drawServers()
+	text := s.Text()
+	if l.Run != nil {
+		text = i18n.JoinSentences(text, p.drawLifelines(l, strip, c))
+	}
 	p.drawFootnotes()
-	return Picture{round(p.width), round(p.bottom), s.Text(), p.shapes}
+	return Picture{round(p.width), round(p.bottom), text, p.shapes}
 }
 
 // add appends a shape and returns its attributes.
 func (p *painter) add(key, class string, children ...Element) attrs {
-	a := attrs{"data-key": key, "class": class}
-	p.shapes = append(p.shapes, Element{Tag: "g", Attrs: a, Children: children})
-	return a
+	shape := group(key, class, children...)
+	p.shapes = append(p.shapes, shape)
+	return shape.Attrs
 }
 
 func (p *painter) drawCaption() {
@@ -180,7 +188,29 @@ func (p *painter) drawEdges() {
 		class := classes(string(e.Kind), classIf(p.holds(e), "grants"), classIf(p.isAbandoned(e), "broken"),
 			classIf(p.isBackground(e), "quiet"), classIf(p.isDense(), "dense"))
 		p.add(fmt.Sprint(e.Kind, " ", client.Name, " ", entry.Path, e.Scope), class, parts...)
+		if p.Handover != nil && e.Kind == scene.Owns && entry.Grants && p.wasWokenToHold(e.Client) {
+			p.drawSpentNotification(client.Name, straight(points[0], points[1]))
+		}
 	}
+}
+
+// wasWokenToHold reports whether the release has woken a client that has no watch left to show its notification.
+func (p *painter) wasWokenToHold(client int) bool {
+	hasArrow := slices.ContainsFunc(p.Edges, func(e scene.Edge) bool { return e.Kind == scene.Notifies && e.Client == client })
+	return p.Handover.Woke(p.Clients[client].Node) && !hasArrow
+}
+
+// drawSpentNotification draws the notification of the new holder, beside the line from that client to its entry. It starts at
+// the server, because the entry that caused it is gone.
+func (p *painter) drawSpentNotification(client string, owns curve) {
+	const offset = 14
+	arrow := straight(p.store.border(owns.from), owns.from)
+	if !p.clientsAsDots {
+		storeBottom := p.store.y + p.store.h/2
+		start := owns.from.interpolate(owns.to, (owns.from.y-storeBottom)/(owns.from.y-owns.to.y))
+		arrow = straight(start.add(-offset, 0), owns.from.add(-offset, 0))
+	}
+	p.add("woke "+client, classes(string(scene.Notifies), classIf(p.isDense(), "dense")), p.arrow(arrow)...)
 }
 
 // timerBar returns the elements of a bar along the bottom of a box that shows the time left, if t is draining.

@@ -55,6 +55,15 @@ func (e Element) writeXML(b *strings.Builder) {
 
 func title(text string) Element { return Element{Tag: "title", Attrs: attrs{}, Text: text} }
 
+// group returns a shape; see [Picture.Shapes].
+func group(key, class string, children ...Element) Element {
+	return Element{Tag: "g", Attrs: attrs{"data-key": key, "class": class}, Children: children}
+}
+
+func pathElement(class string, subpaths ...string) Element {
+	return Element{Tag: "path", Attrs: attrs{"class": class, "d": strings.Join(subpaths, "")}}
+}
+
 // classes joins the non-empty names with single spaces.
 func classes(names ...string) string {
 	return strings.Join(strings.Fields(strings.Join(names, " ")), " ")

@@ -53,8 +53,16 @@ type Beat struct {
 func NewFilm(width int) *Film { return &Film{Width: width, byKey: map[any][]int{}} }
 
 // Add draws a scene as the next frame.
-func (f *Film) Add(s *scene.Scene) {
-	p := Draw(s, f.Width)
+func (f *Film) Add(s *scene.Scene) { f.addFrame(Draw(s, f.Width)) }
+
+// FilmOf returns a film whose only frame is p.
+func FilmOf(p Picture) *Film {
+	f := NewFilm(p.Width)
+	f.addFrame(p)
+	return f
+}
+
+func (f *Film) addFrame(p Picture) {
 	f.Width = p.Width
 	f.Height = max(f.Height, p.Height)
 	f.Frames = append(f.Frames, Frame{Text: p.Text, Shapes: f.store(p.Shapes)})
@@ -66,9 +74,11 @@ type Step struct {
 	Hops  []scene.Hop
 	Lead  trace.Node // the client that the narration follows, or trace.NoNode
 	Label Labeler
+
+	Lifelines Lifelines
 }
 
-// AddStep adds a step to each film. It moves c, which must be a cursor of the step's trace.
+// AddStep adds a step to each film. It moves c, which must be at the end of the step.
 func AddStep(step Step, c *trace.Cursor, films ...*Film) {
 	step.Scene.MarkStages(step.Hops)
 	waves := scene.Waves(step.Hops, step.Lead)
@@ -81,8 +91,10 @@ func AddStep(step Step, c *trace.Cursor, films ...*Film) {
 		return scenes[event]
 	}
 	for _, f := range films {
-		f.Add(step.Scene)
-		shot := shooting{step: step, film: f, frame: &f.Frames[len(f.Frames)-1], sceneBefore: sceneBefore, stills: map[int]int{}}
+		f.addFrame(step.Lifelines.Draw(step.Scene, c, f.Width))
+	}
+	for _, f := range films {
+		shot := shooting{step: step, cursor: c, film: f, frame: &f.Frames[len(f.Frames)-1], sceneBefore: sceneBefore, stills: map[int]int{}}
 		shot.frame.Waves = shot.beats(waves, false)
 		if beats := shot.beats(each, true); !slices.Equal(beats, shot.frame.Waves) {
 			shot.frame.Each = beats
@@ -100,6 +112,7 @@ func everyMessage(hops []scene.Hop) []scene.Wave {
 // A shooting draws the beats of one step for one film.
 type shooting struct {
 	step        Step
+	cursor      *trace.Cursor
 	film        *Film
 	frame       *Frame
 	sceneBefore func(event int) *scene.Scene
@@ -110,6 +123,7 @@ type shooting struct {
 // or if they are an election.
 func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 	event := 0
+	stripHeight := s.step.Lifelines.size(s.film.Width).height()
 	for _, wave := range waves {
 		event = max(event, wave[0].Moment()) // time never runs backwards
 		beat := Beat{Still: -1}
@@ -124,7 +138,7 @@ func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 		} else if slices.ContainsFunc(wave, func(h scene.Hop) bool { return h.Msg.Op == trace.Vote }) {
 			text = scene.ElectionLabel()
 		}
-		if shape, visible := flight(behind, s.step.Scene, float64(s.film.Width), wave, text); visible {
+		if shape, visible := flight(behind, s.step.Scene, float64(s.film.Width), stripHeight, wave, text); visible {
 			beat.Flights = [1]int(s.film.store([]Element{shape}))
 			beats = append(beats, beat)
 		}
@@ -136,7 +150,11 @@ func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 func (s *shooting) drawStill(event int) bool {
 	if _, drawn := s.stills[event]; !drawn && s.film.stillClients < maxStillClients {
 		s.film.stillClients += len(s.step.Scene.Clients)
-		s.stills[event] = s.frame.addStill(s.film.store(Draw(s.sceneBefore(event), s.film.Width).Shapes))
+		before := s.sceneBefore(event)
+		if s.step.Lifelines.Run != nil {
+			s.cursor.Seek(event)
+		}
+		s.stills[event] = s.frame.addStill(s.film.store(s.step.Lifelines.Draw(before, s.cursor, s.film.Width).Shapes))
 	}
 	_, drawn := s.stills[event]
 	return drawn

@@ -58,9 +58,9 @@ func commonName(wave scene.Wave, name Labeler) string {
 // flight returns the shape that carries a wave across the picture of s, and reports whether the picture shows the ends of
 // any of its messages. The shape has a way for each message, along which js/flight.js moves a dot, and a label that stands
 // still, unless text is empty. Its data-hops attribute lists the messages. after is the scene at the end of the step.
-func flight(s, after *scene.Scene, width float64, wave scene.Wave, text string) (Element, bool) {
-	l := newLayout(s, width)
-	views := []view{{s, l}, {after, newLayout(after, width)}}
+func flight(s, after *scene.Scene, width, stripHeight float64, wave scene.Wave, text string) (Element, bool) {
+	l := newLayout(s, width, stripHeight)
+	views := []view{{s, l}, {after, newLayout(after, width, stripHeight)}}
 	var ways []curve
 	var trails, marks []Element
 	var hops []string

@@ -18,10 +18,10 @@ import (
 func checkTags(t *testing.T, s *scene.Scene, hops []scene.Hop, name Labeler) {
 	t.Helper()
 	for _, width := range widths {
-		l := newLayout(s, float64(width))
+		l := newLayout(s, float64(width), 0)
 		boxes := slices.AppendSeq(slices.Collect(maps.Values(l.nodes)), maps.Values(l.entries))
 		for _, wave := range append(scene.Waves(hops, trace.NoNode), everyMessage(hops)...) {
-			shape, _ := flight(s, s, float64(width), wave, waveLabel(wave, name))
+			shape, _ := flight(s, s, float64(width), 0, wave, waveLabel(wave, name))
 			a := shape.Children[len(shape.Children)-2].Attrs
 			x, y, w, h := float64(a["x"].(int)), float64(a["y"].(int)), float64(a["width"].(int)), float64(a["height"].(int))
 			tag := box{point{x + w/2, y + h/2}, w - 2, h - 2} // without the rounding
@@ -56,7 +56,7 @@ func TestTreeGrowsAroundItsClients(t *testing.T) {
 		c.Seek(rec.Trace.Len())
 		s := scene.Latest(rec.Trace, 0, rec.Trace.End())
 		checkTags(t, s, scene.Hops(c, 0), pane.MessageLabeler(rec.Trace))
-		c1 := newLayout(s, Half).nodes[s.Clients[0].Node]
+		c1 := newLayout(s, Half, 0).nodes[s.Clients[0].Node]
 		if i == 0 {
 			first = c1
 		} else if c1 != first {
@@ -86,7 +86,7 @@ func TestDeadConnectionsAreRed(t *testing.T) {
 	dead := 0
 	for _, lesson := range scenarios.Names() {
 		for i, s := range scenes(t, lesson) {
-			if l := newLayout(s, Wide); l.clientsAsDots || s.Tree {
+			if l := newLayout(s, Wide, 0); l.clientsAsDots || s.Tree {
 				continue
 			}
 			for _, c := range s.Clients {

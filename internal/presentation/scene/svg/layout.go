@@ -38,13 +38,14 @@ const (
 )
 
 // layout maps a scene's slots to coordinates. From the top, a picture has a caption, the entries, the clients, a
-// cluster's servers, the protected resource and a legend. A standalone server is drawn around the entries. If the clients
+// cluster's servers, the protected resource, lifelines and a legend. A standalone server is drawn around the entries. If the clients
 // do not fit in a row, they form a ring around the entries. A tree has a layout of its own; see placeTree. Above a ring or
 // a tree, a cluster's servers are on top, because those pictures have no lines to them.
 type layout struct {
 	width         float64
 	bottom        float64 // lower edge of the content placed so far
 	lane          float64 // room between the clients and the rows above and below them
+	stripHeight   float64
 	clientsAsDots bool
 	store         box                // area that holds the entries; in a ring, only the shared ones
 	ring          box                // set only if the clients are dots
@@ -62,15 +63,17 @@ type layout struct {
 	crossing  int          // the number of edges that a tree omits because they would cross those
 }
 
-func newLayout(s *scene.Scene, width float64) *layout {
+// newLayout shortens the lanes, as far as it can, to make room for a strip of the given height.
+func newLayout(s *scene.Scene, width, stripHeight float64) *layout {
 	width = max(width, float64(clusterColumns(s.Servers)*minColumnWidth+2*margin))
 	l := &layout{
-		width:   width,
-		bottom:  captionHeight,
-		lane:    messageRoom,
-		nodes:   map[trace.Node]box{},
-		entries: map[int]box{},
-		host:    trace.NoNode,
+		width:       width,
+		stripHeight: stripHeight,
+		bottom:      captionHeight,
+		lane:        messageRoom,
+		nodes:       map[trace.Node]box{},
+		entries:     map[int]box{},
+		host:        trace.NoNode,
 	}
 	l.clientsAsDots = !s.Tree && l.columnWidth(len(s.Clients)) < minColumnWidth
 	servers := slices.DeleteFunc(slices.Clone(s.Servers), func(s scene.Server) bool { return s.Resource })
@@ -185,7 +188,7 @@ func (l *layout) placeRows(s *scene.Scene) {
 // spareLane returns the height of each lane if the lanes share what the other rows leave of the picture's height.
 func (l *layout) spareLane(s *scene.Scene) float64 {
 	const footnotes = 50
-	lane := max(aspect*l.width, minHeight) - l.bottom - clientHeight - footnotes
+	lane := max(aspect*l.width, minHeight) - l.bottom - clientHeight - l.stripHeight - footnotes
 	if len(s.Servers) > 1 { // a second lane leads to the cluster or the account
 		lane = (lane - accountHeight - arcHeight) / 2
 	}

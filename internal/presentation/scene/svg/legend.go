@@ -18,7 +18,7 @@ func (p *painter) footnote(key, class, text string) {
 func (p *painter) drawFootnotes() {
 	p.drawLegend()
 	if cost := p.Handover; cost != nil {
-		class := classes("bar", classIf(cost.Notifications > 1, "costly")) // only one client can take the lock
+		class := barClass(cost.Notifications)
 		p.drawBar("wakeups", class, cost.Notifications)
 		p.drawBar("requests", class, cost.Requests)
 	} else if p.Release != nil && p.Release.Requests > 0 {

@@ -71,7 +71,7 @@ func TestChallengesStandStill(t *testing.T) {
 
 func checkMove(t *testing.T, before, after *scene.Scene) {
 	for _, width := range widths {
-		old, l := newLayout(before, float64(width)), newLayout(after, float64(width))
+		old, l := newLayout(before, float64(width), 0), newLayout(after, float64(width), 0)
 		checkStill(t, old, l)
 		if a, b := Draw(before, width).Height, Draw(after, width).Height; a != b {
 			t.Errorf("at width %d, the height changes from %d to %d", width, a, b)
@@ -132,7 +132,7 @@ func TestEveryEventStandsStill(t *testing.T) {
 					c.Seek(n)
 					s := positions.At(c, stop.From)
 					for _, width := range widths {
-						checkStill(t, newLayout(first, float64(width)), newLayout(s, float64(width)))
+						checkStill(t, newLayout(first, float64(width), 0), newLayout(s, float64(width), 0))
 					}
 					if t.Failed() {
 						t.Fatalf("at event %d: %s", n, s.Text())
@@ -148,7 +148,7 @@ func TestServersLeaveRoomForMessages(t *testing.T) {
 		args := strings.Fields(run)
 		s := scenes(t, args[0], args[1:]...)[0]
 		for _, width := range widths {
-			l := newLayout(s, float64(width))
+			l := newLayout(s, float64(width), 0)
 			for _, server := range s.Servers {
 				for _, client := range s.Clients {
 					encircled := l.clientsAsDots && server.Node == l.host

@@ -34,9 +34,9 @@ func TestEveryStepLayout(t *testing.T) {
 			args := strings.Fields(run)
 			all := scenes(t, args[0], args[1:]...)
 			for _, width := range widths {
-				first := newLayout(all[0], float64(width))
+				first := newLayout(all[0], float64(width), 0)
 				for i, s := range all {
-					l, p := newLayout(s, float64(width)), Draw(s, width)
+					l, p := newLayout(s, float64(width), 0), Draw(s, width)
 					checkStill(t, first, l)
 					checkBoxes(t, s, l, p)
 					checkArrows(t, s, l, p)
@@ -171,7 +171,7 @@ func TestBlockedMessageStopsAtPartition(t *testing.T) {
 		client, server := s.Clients[0].Node, s.Servers[0].Node
 		s.Links = []scene.Link{{A: client, B: server, Cut: true}}
 		s.Messages = []scene.Message{{From: client, To: server, Blocked: true}, {From: server, To: client, Blocked: true, Notification: true}}
-		checkArrows(t, s, newLayout(s, Wide), Draw(s, Wide))
+		checkArrows(t, s, newLayout(s, Wide, 0), Draw(s, Wide))
 	}
 }
 
@@ -239,7 +239,7 @@ func TestTreeLayout(t *testing.T) {
 	c.Seek(rec.Trace.Len())
 	s := scene.NewLayout(rec.Trace).At(c, 0)
 	for _, width := range []int{Narrow, Wide} {
-		l := newLayout(s, float64(width))
+		l := newLayout(s, float64(width), 0)
 		checkBoxes(t, s, l, Draw(s, width))
 		for _, row := range l.rows[1:] {
 			if child, parent := l.entries[row.Entry], l.entries[l.rows[row.Parent].Entry]; child.y <= parent.y || child.w >= parent.w {
@@ -264,7 +264,7 @@ func TestTreeLinesDoNotCross(t *testing.T) {
 		for _, width := range []int{Narrow, Half, Wide} {
 			p := Draw(s, width)
 			checkLegend(t, p)
-			if got := newLayout(s, float64(width)).crossing; got != c.omitted {
+			if got := newLayout(s, float64(width), 0).crossing; got != c.omitted {
 				t.Errorf("%s: %d lines are omitted, want %d", c.commands, got, c.omitted)
 			}
 			all := segments(p)
