@@ -13,6 +13,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
@@ -21,25 +22,37 @@ import (
 // A readmePicture is a screen of the command that precedes it in the READMEs.
 type readmePicture struct {
 	name, command string
-	steps         int
+	keys          []string
 	want          string // on the screen, in any language
 	open          func(*testing.T, Options) *App
 }
 
 var readmePictures = []readmePicture{
-	{"terminal", "lockstep play queue", 6, "lock-4", openLessonApp("queue")},
-	{"herd-vs-queue", "lockstep compare herd queue --tui", 6, "◆ c5", openHerdAndQueue},
-	{"failover", "lockstep play failover", 6, "! c2", openLessonApp("failover")},
+	{"terminal", "lockstep play queue", rightKeys(6), "lock-4", openLessonApp("queue")},
+	{"herd-vs-queue", "lockstep compare herd queue --tui", rightKeys(6), "◆ c5", openHerdAndQueue(nil)},
+	{"releases", "lockstep compare herd queue --tui --set n=100", []string{"G"}, "20.3", openHerdAndQueue(map[string]string{"n": "100"})},
+	{"lifelines", "lockstep play crash-ephemeral", rightKeys(2), "♥", openLessonApp("crash-ephemeral")},
+	{"failover", "lockstep play failover", rightKeys(6), "! c2", openLessonApp("failover")},
 }
 
 func openLessonApp(lesson string) func(*testing.T, Options) *App {
 	return func(t *testing.T, opts Options) *App { return Play(t.Context(), lessonPlan(t, lesson), "", opts) }
 }
 
-func openHerdAndQueue(t *testing.T, opts Options) *App {
-	herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
-	entrants := []compare.Entrant{compare.Simulated("herd", herd.Scenario, nil, 1), compare.Simulated("queue", queue.Scenario, nil, 1)}
-	return Compare(t.Context(), herd, queue, entrants, nil, opts)
+func openHerdAndQueue(values map[string]string) func(*testing.T, Options) *App {
+	return func(t *testing.T, opts Options) *App {
+		var plans []*scenarios.Plan
+		var entrants []compare.Entrant
+		for _, lesson := range []string{"herd", "queue"} {
+			plan, err := lessonPlan(t, lesson).Scenario.Bind(values)
+			if err != nil {
+				t.Fatal(err)
+			}
+			plans = append(plans, plan)
+			entrants = append(entrants, compare.Simulated(lesson, plan.Scenario, values, 1))
+		}
+		return Compare(t.Context(), plans[0], plans[1], entrants, nil, opts)
+	}
 }
 
 // Each README shows its pictures in its own language. make generate rewrites them.
@@ -51,7 +64,7 @@ func TestReadmeScreenIsUpToDate(t *testing.T) {
 				defer i18n.Use(language)()
 				app := p.open(t, Options{Seed: 1, NoQuiz: true, Renderer: uitest.ColourRenderer(true)})
 				launch := func(_ *testing.T, d *driver) { d.App = app }
-				(&capture{title: p.name, w: w, h: h, start: launch, keys: rightKeys(p.steps), want: []string{p.want}}).screen(t)
+				(&capture{title: p.name, w: w, h: h, start: launch, keys: p.keys, want: []string{p.want}}).screen(t)
 				file := "docs/" + p.name + suffix + ".svg"
 				checkGolden(t, "../"+file, []byte(screenSVG(t, app.View(), w, h)))
 				checkFollowsCommand(t, "../README"+suffix+".md", file, p.command)
