@@ -168,7 +168,16 @@ func (r *runner) inject(s *Step) (bool, error) {
 	if s.Fault.Node == TheLeader {
 		r.lastLeader = f.Node
 	}
-	return true, r.do(&Step{Kind: Inject, Fault: f}, func() error { return r.backend.Inject(f) })
+	return true, r.do(&Step{Kind: Inject, Fault: f}, func() error { return r.applyFault(f) })
+}
+
+// applyFault injects a fault of the script or the user, whose target is a name.
+func (r *runner) applyFault(f fault.Fault) error {
+	if err := r.backend.Inject(f); err != nil {
+		return err
+	}
+	r.finishing.noteFault(f)
+	return nil
 }
 
 // resolveFault returns f with the selector [TheHolder] or [TheLeader] replaced by the name of a node.

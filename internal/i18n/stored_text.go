@@ -9,7 +9,7 @@ import (
 // storedMessages lists, by file, the key prefixes of messages that end up in traces, results or
 // exported values. They are formatted in English, and [Text] translates them later.
 var storedMessages = map[string][]string{
-	"acts.txt":    {"ordered.", "passed"},
+	"acts.txt":    {"finish.", "ordered.", "passed"},
 	"branch.txt":  {"cutoff", "scripted"},
 	"browser.txt": {"claims", "own"},
 	"check.txt":   {"run.", "violation."},

@@ -58,6 +58,11 @@ moves: ## a lesson, the runner or the grouping of steps
 	GOGC=400 go test ./internal/repotest/sweep -run '^TestMoves$$/^($(LESSONS))$$' -count=1 -v -timeout 2h -sweep.all \
 	  -sweep.chains=$(CHAINS) -sweep.seed=$(FIRST)
 
+# finish plays every lesson out after each fault of the menu, at two moments. Each run must end, and replay from its link and its
+# saved files. A blocked one must still be blocked ten simulated minutes later. make test checks one fault for each lesson.
+finish: ## the move finish, or the rules for its ending
+	GOGC=400 go test ./internal/repotest/sweep -run '^TestFinish$$/^($(LESSONS))$$' -count=1 -v -timeout 2h -sweep.all -sweep.endings
+
 # limits runs every lock that is presented as working under every fault, and compares the results with
 # internal/course/locklimits/limits.yaml. make test checks a part.
 limits: ## a lock, a lesson or the checker

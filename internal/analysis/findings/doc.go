@@ -25,6 +25,10 @@
 // run ends too early or did not keep its events. An expiry does not excuse what a client does in a new session
 // (new_session.go).
 //
+// # Endings
+//
+// A run that was played out also gets one answer, its [Finish] (finish.go, recovery.go).
+//
 // # Adding a rule
 //
 // Add its [Kind], and its function to [Of]. Word it in the message area "findings", give it an outcome in package

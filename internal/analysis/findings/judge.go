@@ -30,6 +30,7 @@ func OfIndexed(run Run, index *history.Run) *Report {
 	if j.Trace.Kept() && (len(report.Waits) > 0 || len(report.All(Error)) > 0) {
 		report.Leftover = j.leftover()
 	}
+	report.Finish = j.finish(report)
 	report.NeedsEvents = !j.Trace.Kept() && j.mayHideFindings(report)
 	return report
 }

@@ -36,8 +36,8 @@ func (c Cause) IsUnusual() bool { return c != Unknown && !c.isOrdinary() }
 // Outranks reports whether c is more unusual than other, and so explains a wait better. Neither may be [Unknown].
 func (c Cause) Outranks(other Cause) bool { return c < other }
 
-// isLeak reports whether the cause is a claim that its owner will not release.
-func (c Cause) isLeak() bool {
+// IsLeak reports whether the cause is a claim that its owner will not release.
+func (c Cause) IsLeak() bool {
 	return c == OwnClaim || c == CrashedOwner || c == FormerOwner || c == LeftBehind
 }
 
@@ -168,7 +168,7 @@ func (q *queues) obstacle(n trace.Node) Obstacle {
 	o := q.claimObstacle(n)
 	// A claim that nobody will release and that never expires still blocks the client when the servers return.
 	isPermanent := o.Claim.Ends == trace.Forever && !o.Claim.Open
-	outlastsOutage := c.Requests && o.Cause.isLeak() && isPermanent
+	outlastsOutage := c.Requests && o.Cause.IsLeak() && isPermanent
 	blockedByOthers := o.Cause != Unknown && o.Cause != OwnClaim
 	switch {
 	case state.Sessions[state.Procs[n].Session].State == trace.SessionTimeout: // it has lost its place, whether or not it knows

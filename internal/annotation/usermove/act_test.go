@@ -42,7 +42,7 @@ func TestNoFaultHasTheKeyOfAnAct(t *testing.T) {
 func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"":              "unknown move",
-		"relase c1":     "expected release, go on, start, give up, wait or delete",
+		"relase c1":     "expected release, go on, start, give up, wait, delete or finish",
 		"release":       "expected the name of one client",
 		"give up c1 c2": "expected the name of one client",
 		"wait":          "expected a duration from 1ms to 1h",

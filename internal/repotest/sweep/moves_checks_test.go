@@ -189,6 +189,8 @@ func (r drivenRun) compare(other *scenarios.Recording) error {
 		return fmt.Errorf("got the steps %v, want %v", other.Stops(), r.Stops())
 	case !reflect.DeepEqual(other.Moves, r.Moves):
 		return fmt.Errorf("got the moves %v, want %v", other.Moves, r.Moves)
+	case r.PlayedOut() && !reflect.DeepEqual(other.Findings().Finish, r.Findings().Finish):
+		return fmt.Errorf("got the ending %+v, want %+v", other.Findings().Finish, r.Findings().Finish)
 	}
 	return nil
 }
@@ -219,6 +221,8 @@ func (r drivenRun) checkScenario() error {
 		return fmt.Errorf("event %d of %d differs; the saved run has %d", at, r.Trace.Len(), saved.Trace.Len())
 	case !saved.Result.OK():
 		return fmt.Errorf("it fails its expectations: %v", saved.Result.Expectations)
+	case r.PlayedOut(): // which releases every holder
+		return nil
 	}
 	return r.checkOrders(plan.Script)
 }

@@ -1,0 +1,200 @@
+package scenarios_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/analysis/recap"
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
+
+func openWhatIf(t testing.TB, link string) *scenarios.Recording {
+	t.Helper()
+	rec, _, err := scenarios.OpenLink(t.Context(), link, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rec
+}
+
+func playOut(t testing.TB, rec *scenarios.Recording) *scenarios.Recording {
+	t.Helper()
+	finished, err := rec.Branch(t.Context(), rec.FinishMove(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return finished
+}
+
+func playOutSource(t *testing.T, source string) *scenarios.Recording {
+	t.Helper()
+	s, err := scenarios.Parse("test.yaml", []byte(source))
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := scenarios.Record(t.Context(), plan, 0, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return playOut(t, rec)
+}
+
+func endingOf(rec *scenarios.Recording) string { return recap.Finish(rec.Trace, rec.Findings().Finish) }
+
+func TestWhatIfsHaveTheirEndings(t *testing.T) {
+	table, err := os.ReadFile("testdata/what-ifs.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range strings.Split(strings.TrimSpace(string(table)), "\n")[1:] {
+		fields := strings.Split(line, "\t")
+		t.Run(fields[0], func(t *testing.T) {
+			rec := openWhatIf(t, fields[0])
+			if got := string(rec.Findings().Finish.Kind); !slices.Contains(strings.Split(fields[1], "|"), got) {
+				t.Errorf("the ending is %s, want %s (%s)", got, fields[1], fields[2])
+			}
+		})
+	}
+}
+
+// redisLock is a scenario whose holder crashes. Its verb stands for the options of SET.
+const redisLock = `
+processes: [api, cron]
+lock: |
+  service = "redis"
+  def acquire(my):
+      tries = 0
+      while not set(my.lock, %s):
+          pause(500)
+  def release(my):
+      delete(my.lock)
+script:
+  - start: api
+  - until: api holds
+  - start: cron
+  - crash: api
+`
+
+const forceAfterManyTries = `pause(500)
+          tries += 1
+          if tries == 200:
+              delete(my.lock)`
+
+func TestWordsOfEndings(t *testing.T) {
+	const crashedHolder = "processes: %d\nlock: %s\nscript: [start: all, until: settled, crash: c1]"
+	for name, test := range map[string]struct{ source, want string }{
+		"ephemeral": {fmt.Sprintf(crashedHolder, 3, "queue"),
+			"The lock recovered 8 s after c1 crashed, once its session had expired. c2 and c3 got it."},
+		"persistent": {fmt.Sprintf(crashedHolder, 2, "persistent"), "Blocked forever. The run ended with c2 still waiting. " +
+			"c2 waits for lock-node, which c1 left behind. It is persistent, so nothing deletes it."},
+		"no waiter": {fmt.Sprintf(crashedHolder, 1, "persistent"),
+			"No client is blocked, but none tested the lock afterwards. c1 left lock-node behind."},
+		"failed release": {"processes: 2\nlock: herd\nscript: [start: all, until: settled, drop request: c1]", "Blocked forever, unless c1 exits."},
+		"long lease":     {fmt.Sprintf(redisLock, "unique(), nx = True, px = 300000"), "The lock recovered 30"},
+		"lease of a day": {fmt.Sprintf(redisLock, "unique(), nx = True, px = 86400000"), "The ending is unknown"},
+		"taken by force": {strings.Replace(fmt.Sprintf(redisLock, "unique(), nx = True"), "pause(500)", forceAfterManyTries, 1),
+			"The lock recovered"},
+		"no lease": {fmt.Sprintf(redisLock, "unique(), nx = True"), "Blocked forever."},
+		"no token": {fmt.Sprintf(redisLock, `"1", nx = True`), "Blocked forever."},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if got := endingOf(playOutSource(t, test.source)); !strings.HasPrefix(got, test.want) {
+				t.Errorf("got  %q\nwant %q", got, test.want)
+			}
+		})
+	}
+}
+
+func TestEndingsSayWhatCausedThem(t *testing.T) {
+	for link, want := range map[string]string{
+		"lesson=sorted-by-name,move=39+do+close+c1": "The problem began before your move.",
+		"lesson=reentrant,move=40+do+pause+c2":      "Without your move, this run is blocked too. c2's acquire failed.",
+		"lesson=watchdog,move=61+do+crash+redis":    "Blocked until Lockstep restarted redis. c2 was waiting. c2 then got the lock. c1's release failed.",
+		"lesson=gc-pause,set=fenced=true":           "Fencing made that harmless",
+	} {
+		if got := endingOf(playOut(t, openWhatIf(t, link))); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", link, got, want)
+		}
+	}
+}
+
+func TestFinishEndsFaultsInOrder(t *testing.T) {
+	rec := playOutSource(t, `
+processes: 4
+lock: queue
+world: {servers: 3}
+script:
+  - start: all
+  - until: settled
+  - delay: {node: c4, by: 10ms}
+  - crash: zk1
+  - crash: c1
+  - cut: c2
+  - pause: c3
+`)
+	var got []string
+	for c, n := rec.Trace.Cursor(), rec.Moves[0].At; n < rec.Trace.Len(); n++ {
+		if e := c.At(n); e.Kind == trace.Fault {
+			got = append(got, rec.Trace.FaultOf(&e).String())
+		}
+	}
+	if want := []string{"resume c3", "heal c2", "restart zk1", "delay c4 by 0s"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestUnfinishedAndLocklessRunsHaveNoEnding(t *testing.T) {
+	for _, rec := range []*scenarios.Recording{
+		openWhatIf(t, "lesson=crash-ephemeral,move=152+do+pause+zk"),
+		openWhatIf(t, "lesson=crash-ephemeral,move=152+do+finish,move=160+do+pause+zk"),
+		playOut(t, openWhatIf(t, "lesson=barrier")),
+	} {
+		if f := rec.Findings().Finish; f != nil {
+			t.Errorf("the run with the moves %v has the ending %s", rec.Moves, f.Kind)
+		}
+	}
+}
+
+func TestFinishCanBeCancelled(t *testing.T) {
+	rec := openWhatIf(t, "lesson=herd,set=n=60,move=30+do+crash+c1")
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	_, err := rec.Branch(ctx, rec.FinishMove(), func(events int) {
+		if events > rec.Trace.Len() {
+			cancel()
+		}
+	})
+	if !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
+	}
+}
+
+// BenchmarkFinish reports the time to play a queue of 1,000 clients out after a crash, relative to recording the lesson.
+func BenchmarkFinish(b *testing.B) {
+	const lesson = "lesson=queue,set=n=1000"
+	firstHold := openWhatIf(b, lesson).Trace.Summary().Landmarks[0].Event + 1
+	crashed := openWhatIf(b, fmt.Sprintf("%s,move=%d+do+crash+c1", lesson, firstHold))
+	var recording, finishing time.Duration
+	for b.Loop() {
+		start := time.Now()
+		openWhatIf(b, lesson)
+		recording += time.Since(start)
+		start = time.Now()
+		if served := playOut(b, crashed).Findings().Finish.Served; len(served) != 999 {
+			b.Fatalf("%d clients were served", len(served))
+		}
+		finishing += time.Since(start)
+	}
+	b.ReportMetric(float64(finishing)/float64(recording), "x-lesson")
+}
