@@ -2,14 +2,12 @@ package player
 
 import (
 	"context"
-	"slices"
 	"sort"
 	"sync/atomic"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/internal/barview"
 	"lockstep/tui/look"
@@ -34,22 +32,12 @@ func (c *releaseCosts) compute(ctx context.Context, t *trace.Trace) {
 	}
 }
 
-// isAboutCost reports whether a run's result is its cost: a chosen number of clients take turns, and nothing goes wrong.
-func isAboutCost(rec *scenarios.Recording) bool {
-	isIncident := func(l trace.Landmark) bool {
-		return l.Mark == trace.FaultMark || l.Mark == trace.ExpiryMark || l.Mark == trace.ViolationMark
-	}
-	scales := rec.Plan.Scenario.HasClientCount() && releasecost.HasTrend(rec.Trace)
-	takesTurns := rec.Result.MaxHolders == 1 && len(rec.Result.Waiting) == 0
-	return scales && takesTurns && !slices.ContainsFunc(rec.Trace.Summary().Landmarks, isIncident)
-}
-
 // requestReleaseCosts computes the bars once the summary is open or playback is heading for it. For a long run, it returns the
 // command that does so.
 func (m *Model) requestReleaseCosts() tea.Cmd {
 	b, ctx := m.currentBranch(), m.opts.Context
 	areNeeded := m.playing || m.isSummaryOpen()
-	if !areNeeded || b.costs.requested || m.live || !isAboutCost(b.rec) {
+	if !areNeeded || b.costs.requested || m.live || !releasecost.Summarizes(b.rec) {
 		return nil
 	}
 	b.costs.requested = true
