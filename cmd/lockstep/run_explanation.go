@@ -23,9 +23,12 @@ func hasLesson(p *scenarios.Plan, r *scenarios.Result) bool {
 func explanationLines(rec *scenarios.Recording, result []string) []string {
 	p, r, t := rec.Plan, rec.Result, rec.Trace
 	var lines []string
-	if t.Kept() && !hasLesson(p, r) {
+	switch {
+	case finishOf(rec) != nil:
+		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(t))
+	case t.Kept() && !hasLesson(p, r):
 		lines = slices.Concat(recap.Of(t).Sentences(), successorLines(t))
-	} else {
+	default:
 		lines = slices.Concat(crashLines(p, r), successorLines(t), rejectionLines(r))
 	}
 	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts

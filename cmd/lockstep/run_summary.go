@@ -48,6 +48,7 @@ func (s *summary) print(ctx context.Context, rec *scenarios.Recording) {
 	s.indented(explanationLines(rec, result)...)
 	s.indented(slices.Concat(countLines(r), s.expectationLines(p, r), passedLines(s.unlisted(r)))...)
 	s.printExtras(ctx, rec)
+	s.paragraph(unfinishedLines(rec)...)
 	if !s.quiet && hasWorkingLock(r) {
 		s.printConclusion(ctx, p, r)
 	}

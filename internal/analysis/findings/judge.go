@@ -30,6 +30,8 @@ func OfIndexed(run Run, index *history.Run) *Report {
 	if j.Trace.Kept() && (len(report.Waits) > 0 || len(report.All(Error)) > 0) {
 		report.Leftover = j.leftover()
 	}
+	isOutsideTrace := func(s Stall) bool { return s.Event < 0 || s.Event > j.last } // as in a damaged file
+	report.Stalls = slices.DeleteFunc(slices.Clone(j.Stalls), isOutsideTrace)
 	report.Finish = j.finish(report)
 	report.NeedsEvents = !j.Trace.Kept() && j.mayHideFindings(report)
 	return report

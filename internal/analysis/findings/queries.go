@@ -14,3 +14,25 @@ func (r *Report) Acquiring() (clients []trace.Node) {
 	}
 	return clients
 }
+
+// BesideFinish returns the violations that the ending of the run, which must have one, does not cover.
+func (r *Report) BesideFinish() (others []Finding) {
+	for _, f := range r.Violations() {
+		if !r.Finish.covers(f) {
+			others = append(others, f)
+		}
+	}
+	return others
+}
+
+func (f *Finish) covers(finding Finding) bool {
+	switch finding.Kind {
+	case Exclusion, LostUpdate:
+		return f.Kind == Unsafe
+	case RuntimeError: // it is why the ending is unknown
+		return true
+	case Error:
+		return !finding.InBackground
+	}
+	return finding.Kind == f.Finding.Kind
+}

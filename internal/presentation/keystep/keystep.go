@@ -33,8 +33,12 @@ func (s Step) Labels() []string {
 
 func (s Step) what() string { return msg.N(s.reason, s.count) }
 
-// Of returns the moment that the lesson's author has chosen, or else the step that best shows the run's most serious result.
+// Of returns the moment that the run's ending is about or that the lesson's author has chosen, or else the step that best shows
+// the run's most serious result.
 func Of(rec *scenarios.Recording) Step {
+	if ending := rec.Findings().Finish; ending != nil {
+		return ofFinish(rec, ending)
+	}
 	if card := rec.Plan.Card; card.ShowsConclusion && card.Describes(rec.Result) {
 		if event, _ := rec.Conclusion(); event >= 0 { // the evidence may be gone by the end of its step
 			return Step{Index: rec.StopOf(event), Events: scenarios.Stop{From: event, N: event + 1}, reason: "conclusion"}
