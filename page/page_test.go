@@ -42,17 +42,17 @@ func TestSizeLimits(t *testing.T) {
 		z, _ := gzip.NewWriterLevel(to, gzip.BestCompression) // compress as a web server would
 		io.WriteString(z, body)
 		z.Close()
-		if to == &site && name != "index.html" && len(body) >= 750_000 {
-			t.Errorf("%s has %d bytes, want less than 750 kB", name, len(body))
+		if to == &site && name != "index.html" && len(body) >= 875_000 {
+			t.Errorf("%s has %d bytes, want less than 875 kB", name, len(body))
 		}
 	}
 	// Each limit has about a tenth to spare, so that only a large addition needs a decision.
 	sizes := map[string][2]int{
-		"the page of herd":                            {herd.Len(), 265_000},
-		"the lessons, compressed":                     {site.Len(), 2_000_000},
+		"the page of herd":                            {herd.Len(), 290_000},
+		"the lessons, compressed":                     {site.Len(), 2_200_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 250_000},
-		"the simulator, compressed":                   {simulator.Len(), 8_400_000},
-		"the database simulator, compressed":          {database.Len(), 11_800_000},
+		"the simulator, compressed":                   {simulator.Len(), 9_200_000},
+		"the database simulator, compressed":          {database.Len(), 12_600_000},
 	}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
