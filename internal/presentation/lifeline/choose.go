@@ -23,6 +23,7 @@ type line struct {
 func (r *Run) linesAt(c *trace.Cursor) (lines []line) {
 	state, servers := c.State(), view.ServersAt(c)
 	successors := map[*lifetime.Life]bool{}
+	lines = make([]line, 0, len(r.index.Lives))
 	for _, life := range r.index.Lives {
 		if life.Start().Event >= c.N() {
 			break

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -37,6 +39,10 @@ func (b *builder) deadlineOf(e *Entry) trace.Time {
 // cannot show every such case: a waiter may be about to give up, for example. The search ends at the next fault, which the
 // picture must not anticipate.
 func (b *builder) anotherWakesFirst() bool {
+	isOtherWaiter := func(c Client) bool { return c.State == Waiting && !c.Next }
+	if !slices.ContainsFunc(b.Clients, isOtherWaiter) {
+		return false
+	}
 	end := min(b.cursor.N()+maxLookBackEvents, b.trace.Len())
 	for n := b.cursor.N(); n < end; n++ {
 		e := b.cursor.At(n)
