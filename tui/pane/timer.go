@@ -42,5 +42,5 @@ func (m *Moment) drawTimer(t timer, w int) string {
 
 // sessionTimeLeft returns what is left of an open session's timeout.
 func (m *Moment) sessionTimeLeft(session int64) time.Duration {
-	return lifetime.CountdownOf(m.Cursor, session, m.Now()).Left
+	return lifetime.CountdownsAt(m.Cursor).Of(session, m.Now()).Left
 }

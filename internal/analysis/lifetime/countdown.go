@@ -14,27 +14,30 @@ type Countdown struct {
 	IsUpperBound bool
 }
 
-// CountdownOf returns the countdown of an open session at time now, which is that of the cursor or later.
-func CountdownOf(c *trace.Cursor, session int64, now trace.Time) Countdown {
-	s := c.State().Sessions[session]
+// Countdowns gives the countdowns at a cursor. It is valid until the cursor moves.
+type Countdowns struct {
+	cursor   *trace.Cursor
+	sessions map[int64]*Life // nil beyond the index
+}
+
+// CountdownsAt returns the countdowns at a cursor.
+func CountdownsAt(c *trace.Cursor) Countdowns {
+	if c.N() > MaxEvents {
+		return Countdowns{cursor: c}
+	}
+	return Countdowns{c, Of(c.Trace()).sessions}
+}
+
+// Of returns the countdown of an open session at time now, which is that of the cursor or later.
+func (c Countdowns) Of(session int64, now trace.Time) Countdown {
+	s := c.cursor.State().Sessions[session]
 	countdown := Countdown{Timeout: timeoutOf(s), IsUpperBound: true}
 	due := s.Deadline
-	if l, ok := SessionAt(c, session); ok {
-		due = l.Timer().Due()
+	if l := c.sessions[session]; l != nil && l.Start().Event < c.cursor.N() {
+		timers := upTo(l.Timers, c.cursor.N())
+		due = timers[len(timers)-1].Due()
 		countdown.IsUpperBound = false
 	}
 	countdown.Left = max(0, min(due.Sub(now), countdown.Timeout))
 	return countdown
-}
-
-// SessionAt returns the life of a session up to the cursor, and reports whether the index has it.
-func SessionAt(c *trace.Cursor, session int64) (Life, bool) {
-	if c.N() > MaxEvents {
-		return Life{}, false
-	}
-	l := Of(c.Trace()).sessions[session]
-	if l == nil || l.Start().Event >= c.N() {
-		return Life{}, false
-	}
-	return l.UpTo(c.N()), true
 }

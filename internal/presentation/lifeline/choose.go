@@ -20,15 +20,15 @@ type line struct {
 }
 
 // linesAt returns the lives that have begun, except those that their clients have closed and replaced.
-func (r *Run) linesAt(c *trace.Cursor) (lines []line) {
+func (r *Run) linesAt(c *trace.Cursor) (lines []*line) {
 	state, servers := c.State(), view.ServersAt(c)
 	successors := map[*lifetime.Life]bool{}
-	lines = make([]line, 0, len(r.index.Lives))
+	lines = make([]*line, 0, len(r.index.Lives))
 	for _, life := range r.index.Lives {
 		if life.Start().Event >= c.N() {
 			break
 		}
-		l := line{Life: life.UpTo(c.N()), now: state.At, isSuccessor: successors[life]}
+		l := &line{Life: life.UpTo(c.N()), now: state.At, isSuccessor: successors[life]}
 		if l.Ending == lifetime.Closed && l.Next != nil {
 			continue
 		}
@@ -78,8 +78,8 @@ func (l *line) lastTrouble() int {
 
 // choose returns at most n lines, the most important first. Those in trouble come first, but one row goes to a healthy line, which
 // shows what they lack.
-func choose(lines []line, n int) []line {
-	slices.SortStableFunc(lines, func(a, b line) int {
+func choose(lines []*line, n int) []*line {
+	slices.SortStableFunc(lines, func(a, b *line) int {
 		return cmp.Or(
 			cmp.Compare(b.lastTrouble(), a.lastTrouble()),
 			trueFirst(a.isHealthy(), b.isHealthy()),
@@ -87,7 +87,7 @@ func choose(lines []line, n int) []line {
 			trueFirst(a.isHolder, b.isHolder),
 		)
 	})
-	if healthy := slices.IndexFunc(lines, func(l line) bool { return l.isHealthy() }); n > 1 && healthy >= n {
+	if healthy := slices.IndexFunc(lines, (*line).isHealthy); n > 1 && healthy >= n {
 		lines[n-1] = lines[healthy]
 	}
 	return lines[:min(len(lines), n)]
@@ -103,7 +103,7 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-func compareByClient(a, b line) int {
+func compareByClient(a, b *line) int {
 	return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Start().Event, b.Start().Event))
 }
 

@@ -149,11 +149,11 @@ func (r *Run) At(c *trace.Cursor, o Options) *Strip {
 	if len(lines) == 0 {
 		return s
 	}
-	s.frame(&lines[0], r.tick, o.HideFuture)
+	s.frame(lines[0], r.tick, o.HideFuture)
 	slices.SortFunc(lines, compareByClient)
-	for i := range lines {
-		row := r.row(&lines[i], o.HideFuture)
-		row.Name = r.name(c.Trace(), &lines[i])
+	for _, l := range lines {
+		row := r.row(l, o.HideFuture)
+		row.Name = r.name(c.Trace(), l)
 		s.Rows = append(s.Rows, s.clip(row))
 	}
 	s.Legend = msg.T("legend.heartbeat")

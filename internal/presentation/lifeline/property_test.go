@@ -105,7 +105,7 @@ func checkMarks(t *testing.T, c *trace.Cursor, s *lifeline.Strip, facts map[fact
 func countsDownTo(c *trace.Cursor, client trace.Node, due trace.Time) bool {
 	now := c.State().At
 	for id, session := range c.State().Sessions {
-		if session.Client == client && now.Add(lifetime.CountdownOf(c, id, now).Left) == due && due <= session.Deadline {
+		if session.Client == client && now.Add(lifetime.CountdownsAt(c).Of(id, now).Left) == due && due <= session.Deadline {
 			return true
 		}
 	}

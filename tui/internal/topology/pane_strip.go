@@ -19,7 +19,7 @@ func (p *Pane) StripHeight(rec *scenarios.Recording, room int) int {
 // Strip draws only the lifelines, in h lines of w cells.
 func (p *Pane) Strip(m *pane.Moment, w, h int) []string {
 	picture := newPicture(nil, m.Look, w, h)
-	if rows := p.StripHeight(m.Rec, h); rows > 0 && w >= minStripWidth {
+	if rows := p.StripHeight(m.Rec, h); rows > 0 && w >= MinStripWidth {
 		picture.drawStrip(p.stripAt(m), 0, rows)
 	}
 	return picture.Lines()
@@ -31,7 +31,7 @@ func (p *Pane) DrawWithStrip(m *pane.Moment, w, h int) *Picture {
 	s := p.sceneAt(m)
 	picture := newPicture(s, m.Look, w, h, p.run...)
 	picture.selected = p.Selected
-	if w >= minStripWidth {
+	if w >= MinStripWidth {
 		picture.lifelines = p.stripAt(m)
 		picture.stripHeight = p.StripHeight(m.Rec, h)
 	}

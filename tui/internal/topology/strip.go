@@ -12,7 +12,9 @@ import (
 
 // The sizes of the strip of lifelines.
 const (
-	minStripWidth  = 56
+	// MinStripWidth is the width below which a picture has no lifelines.
+	MinStripWidth = 56
+
 	minStripHeight = 2 // a client in trouble and a healthy one, without the axis
 
 	// UsualStripHeight is the height of two lifelines and their axis.
