@@ -99,7 +99,8 @@ func TestWordsOfEndings(t *testing.T) {
 		"persistent": {fmt.Sprintf(crashedHolder, 2, "persistent"), "Blocked forever. The run ended with c2 still waiting. " +
 			"c2 waits for lock-node, which c1 left behind. It is persistent, so nothing deletes it."},
 		"no waiter": {fmt.Sprintf(crashedHolder, 1, "persistent"),
-			"No client is blocked, but none tested the lock afterwards. c1 left lock-node behind."},
+			"No client is blocked, but the next one might be. c1 left lock-node behind."},
+		"untested":       {fmt.Sprintf(crashedHolder, 1, "queue"), "No client is blocked, but none tested the lock afterwards."},
 		"failed release": {"processes: 2\nlock: herd\nscript: [start: all, until: settled, drop request: c1]", "Blocked forever, unless c1 exits."},
 		"long lease":     {fmt.Sprintf(redisLock, "unique(), nx = True, px = 300000"), "The lock recovered 30"},
 		"lease of a day": {fmt.Sprintf(redisLock, "unique(), nx = True, px = 86400000"), "The ending is unknown"},
