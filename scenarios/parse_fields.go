@@ -50,6 +50,7 @@ func (b *binder) reportUnknown(n *yamltree.Node, what, word string, candidates [
 func (b *binder) reportUnknownIn(at guess.Place, n *yamltree.Node, what, word string, candidates []string) {
 	b.reportUnknown(n, what, word, candidates)
 	b.suggest(meaningOf(at, word, candidates))
+	b.suggestExpression(n, func(result string) bool { return slices.Contains(candidates, result) })
 }
 
 // fields returns the known entries of a mapping by key, and records errors for unknown and missing keys. If n is not a

@@ -17,7 +17,7 @@ func TestErrorNamesEveryFormOfAValue(t *testing.T) {
 		start + "job: 3":                                       "a list of tasks, or a job (a mapping with the keys",
 		start + "job: [acquire: [read]]":                       "a lock or a mode, or a mapping such as",
 		start + "card: {term: a, means: b, next: [queue]}":     "a lesson's name, or a mapping of parameter values",
-		"script: [cut: [c1, zk]]":                              "one name, or a mapping such as {node: c1}",
+		"script: [cut: [c1, zk]]":                              `"{node: c1, from: zk}" for the link between the two, or "{node: [c1, zk]}"`,
 		"script: [predict: {ask: a, answer: = 1, choices: 3}]": "a list of choices, or a mapping from answers to labels",
 	} {
 		_, err := Parse("t.yaml", []byte("title: t\nchapter: c\ngoal: g\nlock: queue\nprocesses: 2\n"+text))

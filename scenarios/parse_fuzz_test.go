@@ -30,6 +30,10 @@ func FuzzParse(f *testing.F) {
 	addSeedFiles(f, "lessons/*.yaml")
 	addSeedFiles(f, "testdata/broken/*.yaml")
 	f.Add([]byte("%YAML 1.2\n---\n" + editedSample("[A, B]", "\n  A: &j {hold:\t1 s}\n  w-1: {<<: *j}") + "...\n"))
+	for entry := range beginnerMistakes {
+		f.Add([]byte(scenarioWithParams(entry)))
+	}
+	f.Add([]byte(scenarioWith("script: [start: all, delay: {node: [c1, c2], from: zk, by: 1s}, crash: [c2, zk]]")))
 	f.Fuzz(func(t *testing.T, src []byte) {
 		s, err := Parse("fuzz.yaml", src)
 		again, errAgain := Parse("fuzz.yaml", src)
@@ -114,6 +118,7 @@ func FuzzExpression(f *testing.F) {
 		"c1.acquired_ms - c2.crashed_ms < ms(t) / 2", `acquired[0] in ["c1", "c2"]`, "1 < n < 3", "t / 3 * n % 2",
 		`count(acquired, # startsWith "c")`, "-n ** 2.5 // x", "let a = n; a", "map(acquired, {# + #})", "#", "n..9",
 		"sum(map(acquired, len(#)))", "first(acquired)?.x", `duration("2s") > t`, "int(\"x\")", "acquired[1:2]",
+		"holders == [c1]", "all([c1, c2], # in acquired and #.holds)", "map([c1], [#, #]) != holders", "holders == 'c2'", "duration_ms < 1m30s",
 	} {
 		f.Add(text)
 	}
@@ -122,7 +127,7 @@ func FuzzExpression(f *testing.F) {
 	results := resultEnv(plan, sampleResult(plan), nil)
 	results["acquired"] = []string{"c1", "c2", "c1"}
 	f.Fuzz(func(t *testing.T, text string) {
-		formula, exprErr := expression.Compile(text, expression.Scope{Values: results, Fallback: values})
+		formula, exprErr := expression.Compile(text, expression.Scope{Values: results, Fallback: values, Clients: plan.Processes})
 		if exprErr != nil {
 			if exprErr.Found == "" || exprErr.Offset < 0 {
 				t.Fatalf("incomplete: %+v", exprErr)

@@ -45,6 +45,9 @@ func (b *binder) reportUnknownKey(at guess.Place, n *yamltree.Node, f yamltree.F
 		return ""
 	}
 	b.reportUnknown(&yamltree.Node{Pos: f.Pos}, what, f.Key, known)
+	if at == guess.Job && strings.EqualFold(f.Key, "timeout") && b.mayUseSetting(n, "timeout") {
+		b.errs[len(b.errs)-1].Found += `; the session timeout belongs in "world" and applies to every client, but a job can limit its wait for the lock`
+	}
 	usable := slices.DeleteFunc(slices.Clone(known), func(key string) bool {
 		hasNoEffect := at == guess.World && !b.mayUseSetting(n, key)
 		return n.Has(key) || hasNoEffect // "nodes" beside "processes" means servers
@@ -84,6 +87,9 @@ func (b *binder) faultMeant(kind fault.Kind, text string) string {
 	nodes := slices.Concat(b.plan.Processes, b.plan.Servers, []string{TheHolder, TheLeader})
 	if len(words) < 2 || !slices.Contains(nodes, words[0]) {
 		return ""
+	}
+	if slices.Contains(b.plan.Processes, words[0]) && slices.Contains(b.plan.Processes, words[1]) {
+		return "" // several targets, because there is no link between clients
 	}
 	unused := faultKeys(kind)[1:]
 	entries := []string{"node: " + words[0]}

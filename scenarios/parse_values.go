@@ -161,7 +161,7 @@ func (b *binder) intOr(alternatives string, n *yamltree.Node, lo, hi int, dst *i
 		ok = false
 	}
 	if !ok || i < lo || i > hi {
-		b.reportIfTaken(n, desc, expected)
+		b.reportInvalid(n, Int, desc, expected)
 		return
 	}
 	*dst = i
@@ -196,7 +196,7 @@ func (b *binder) checkDuration(n *yamltree.Node, v any, desc, expected string, l
 	d, ok := v.(time.Duration)
 	switch {
 	case !ok:
-		b.reportIfTaken(n, desc, expected)
+		b.reportInvalid(n, Duration, desc, expected)
 	case d < lo || d > expression.MaxDuration:
 		b.reportIfTaken(n, desc, fmt.Sprintf("a duration from %s to %s", expression.Format(lo), expression.Format(expression.MaxDuration)))
 	default:
@@ -241,6 +241,7 @@ func (b *binder) bool(n *yamltree.Node) (v, ok bool) {
 		return v, true
 	}
 	b.report(n, desc, expected)
+	b.suggestExpression(n, Bool.canParse)
 	return false, false
 }
 

@@ -13,16 +13,19 @@ import (
 	"lockstep/trace/fault"
 )
 
-// fault parses the target and arguments of a fault step.
-func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
-	f := fault.Fault{Kind: kind}
-	if b.rejectList(n, "one name, or a mapping such as {node: c1}") {
-		return f
+// faults parses a fault step, and returns one fault for each of its targets.
+func (b *binder) faults(kind fault.Kind, n *yamltree.Node) (all []fault.Fault) {
+	if kind.OnLink() && b.mayBeLink(n) {
+		//i18n:ignore YAML
+		link := "{node: " + n.Items[0].Text + ", from: " + n.Items[1].Text + "}"
+		b.report(n, fmt.Sprintf("this list is ambiguous; write %q for the link between the two, or %q for each of them",
+			link, "{node: "+flowText(n)+"}"), "")
+		return nil
 	}
 	if meant := b.faultMeant(kind, n.Text); meant != "" && !b.inUntakenBranch {
 		b.report(n, "a fault with more than a target needs a mapping", "")
 		b.suggest(meant)
-		return f
+		return nil
 	}
 	fields := map[string]*yamltree.Node{"node": n}
 	if n.Kind == yamltree.Mapping {
@@ -31,12 +34,7 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 	if kind.Timed() && fields["by"] == nil {
 		b.report(n, kind.String()+` requires the key "by"`, fmt.Sprintf("a mapping such as {node: %s, by: 50ms}", b.someClient()))
 	}
-	if node := fields["node"]; node != nil {
-		f.Node = b.faultTarget(kind, node)
-	}
-	if from := fields["from"]; from != nil {
-		f.Peer = b.peer(f, from)
-	}
+	f := fault.Fault{Kind: kind}
 	if operation := fields["operation"]; operation != nil {
 		f.Operation = b.operation(operation)
 	}
@@ -45,7 +43,23 @@ func (b *binder) fault(kind fault.Kind, n *yamltree.Node) fault.Fault {
 		minBy = -expression.MaxDuration
 	}
 	b.duration(fields["by"], minBy, &f.By)
-	return f
+	if fields["node"] == nil {
+		return nil
+	}
+	for _, target := range b.faultTargets(kind, fields["node"]) {
+		f.Node = target
+		if from := fields["from"]; from != nil {
+			f.Peer = b.peer(f, from)
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// mayBeLink reports whether a list can be read as the two ends of a link. There is no link between clients.
+func (b *binder) mayBeLink(n *yamltree.Node) bool {
+	isServer := func(item *yamltree.Node) bool { return slices.Contains(b.plan.Servers, item.Text) }
+	return len(n.Items) == 2 && slices.ContainsFunc(n.Items, isServer)
 }
 
 // faultKeys returns the keys of a fault's mapping.
@@ -76,20 +90,12 @@ func (b *binder) operation(n *yamltree.Node) string {
 	return word
 }
 
-// faultTarget parses the node that a fault applies to.
-func (b *binder) faultTarget(kind fault.Kind, n *yamltree.Node) string {
-	word, ok := b.word(n)
-	if !ok || word == TheHolder {
-		return word
-	}
-	what, selectors, nodes := "client or server", []string{TheHolder, TheLeader, AllServers}, slices.Concat(b.plan.Processes, b.plan.Servers)
+// faultTargets parses the nodes that a fault applies to.
+func (b *binder) faultTargets(kind fault.Kind, n *yamltree.Node) []string {
 	if kind.ClientOnly() {
-		what, selectors, nodes = "client", selectors[:1], b.plan.Processes
+		return b.targets(n, TheHolder)
 	}
-	if !slices.Contains(selectors, word) {
-		b.checkNodeName(n, what, word, selectors, nodes)
-	}
-	return word
+	return b.targetsAmong(n, "client or server", []string{TheHolder, TheLeader, AllServers}, slices.Concat(b.plan.Processes, b.plan.Servers))
 }
 
 // peer parses the other end of a faulty link. Every link has a server or the account at one end.

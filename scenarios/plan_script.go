@@ -63,8 +63,8 @@ func (b *binder) stepList(n *yamltree.Node) []Step {
 	return steps
 }
 
-// step parses one step. It returns no steps if the action is missing or malformed, and the steps of the selected branch
-// for an "if" step.
+// step parses one step. It returns no steps if the action is missing or malformed, one for each target of a fault,
+// and the steps of the selected branch for an "if" step.
 func (b *binder) step(n *yamltree.Node) []Step {
 	if n.Kind == yamltree.Scalar && n.Text == Finish.String() { // the only step that needs no value
 		return []Step{{Pos: Pos(n.Pos), Kind: Finish}}
@@ -122,7 +122,12 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		return b.ifStep(n, action, blocks)
 	default:
 		kind, _ := fault.Parse(action.Key)
-		s.Kind, s.Fault = Inject, b.fault(kind, value)
+		var steps []Step
+		for _, f := range b.faults(kind, value) {
+			steps = append(steps, Step{Pos: s.Pos, Kind: Inject, Fault: f})
+		}
+		b.suggestWaitingStep(action, firstError)
+		return steps
 	}
 	b.suggestWaitingStep(action, firstError)
 	return []Step{s}

@@ -47,6 +47,11 @@ func (b *binder) names(n *yamltree.Node) []string {
 
 // targets parses the clients that a step applies to: either their names or exactly one of the selectors.
 func (b *binder) targets(n *yamltree.Node, selectors ...string) []string {
+	return b.targetsAmong(n, "client", selectors, b.plan.Processes)
+}
+
+// targetsAmong is like [binder.targets] for any nodes, which error messages call what.
+func (b *binder) targetsAmong(n *yamltree.Node, what string, selectors, nodes []string) []string {
 	names := b.names(n)
 	for i, word := range names {
 		at := n
@@ -59,12 +64,12 @@ func (b *binder) targets(n *yamltree.Node, selectors ...string) []string {
 				b.report(at, quote(word)+" cannot be combined with other names", "")
 			}
 		case slices.Contains(names[:i], word):
-			b.reportIfTaken(at, "duplicate client "+quote(word), "")
+			b.reportIfTaken(at, fmt.Sprintf("duplicate %s %s", what, quote(word)), "")
 		case n.Kind == yamltree.Scalar && strings.Contains(word, ","):
 			b.report(at, "a list of clients needs brackets", "")
 			b.suggest("[" + word + "]")
 		default:
-			b.checkNodeName(at, "client", word, selectors, b.plan.Processes)
+			b.checkNodeName(at, what, word, selectors, nodes)
 		}
 	}
 	return names

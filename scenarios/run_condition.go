@@ -130,3 +130,40 @@ func inState(s State, p trace.Proc) bool {
 	}
 	return false
 }
+
+// whyUnmet explains a condition that was still false when the run ended.
+func (r *runner) whyUnmet(c Condition) string {
+	for _, client := range r.plan.Processes {
+		isAwaited := c.Who == client || c.Who == Everybody
+		mayHaveExpiredUnaware := c.Who == Somebody && c.State == Expired && r.proc(client).Phase != trace.NotStarted
+		if !isAwaited && !mayHaveExpiredUnaware {
+			continue
+		}
+		if obstacle := r.obstacle(client, c.State); obstacle != "" {
+			return fmt.Sprintf("the run ended first: %s", obstacle)
+		}
+	}
+	return "the run ended first"
+}
+
+// obstacle says what keeps a client from reaching a state, and what to write instead. It returns "" if it cannot tell.
+func (r *runner) obstacle(client string, s State) string {
+	p := r.proc(client)
+	switch {
+	case inState(s, p), s == Crashed:
+		return ""
+	case p.Life == trace.Crashed && s == Expired && r.plan.service().Sessions:
+		return fmt.Sprintf(`%s has crashed, so it never learns of an expiry; to wait until the server expires its session, write "until: ended"`, client)
+	case s == Expired && !r.plan.service().Sessions:
+		return `only ZooKeeper has sessions; to let a lease expire, use "wait" with a duration`
+	case p.Life == trace.Crashed:
+		return fmt.Sprintf(`%s has crashed; wait for another client, or add "restart: %s" before this step`, client, client)
+	case p.Life == trace.Paused:
+		return fmt.Sprintf(`%s is paused and notices nothing; let time pass with "wait", and add "resume: %s" before this step`, client, client)
+	case s == Expired && p.View == trace.Disconnected:
+		return fmt.Sprintf(`%s learns of an expiry only when it reconnects; let time pass with "wait", and end the fault before this step`, client)
+	case slices.Contains(r.notStarted, client):
+		return fmt.Sprintf(`%s has not started; add "start: %s" before this step`, client, client)
+	}
+	return ""
+}

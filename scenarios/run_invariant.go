@@ -50,7 +50,7 @@ func (b *binder) invariants(n *yamltree.Node) {
 		samples[name] = ProcNow{}
 	}
 	in := expression.Scope{Values: samples, Fallback: b.plan.Params, Missing: b.missing, Incomplete: b.clientsUnknown,
-		Results: resultNames, ResultHint: "a client's .phase, .view, .holds, .waits or .crashed"}
+		Clients: b.plan.Processes, Results: resultNames, ResultHint: "a client's .phase, .view, .holds, .waits or .crashed"}
 	for _, item := range b.list(n, "expressions that must always be true") {
 		e := b.expectation(item, in)
 		if e == nil {

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/repotest/randomrun"
@@ -131,7 +132,7 @@ func checkWithoutMoves(t *testing.T, base *scenarios.Recording, p *scenarios.Pla
 	}
 	isBlocked := slices.ContainsFunc(rec.Result.Parts, func(p scenarios.Part) bool { return p.Outcome == "blocked" })
 	for _, e := range rec.Result.Expectations {
-		if e.Got == "the run ended first" && len(rec.Moves) == 0 && !isBlocked {
+		if got, _ := e.Got.(string); strings.HasPrefix(got, "the run ended first") && len(rec.Moves) == 0 && !isBlocked {
 			t.Errorf("the script stopped at %q", e.Text)
 		}
 	}

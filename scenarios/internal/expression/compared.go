@@ -75,7 +75,7 @@ func subjectOf(operand ast.Node) string {
 	case *ast.ArrayNode:
 		return commonSubject(n.Nodes)
 	case *ast.BuiltinNode:
-		if slices.Contains([]string{"first", "last", "filter"}, n.Name) && len(n.Arguments) > 0 {
+		if selectsElements(n) {
 			return subjectOf(n.Arguments[0])
 		}
 	}

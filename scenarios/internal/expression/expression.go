@@ -98,6 +98,7 @@ func scaleDuration(d time.Duration, scale func(float64) float64) (any, error) {
 type Scope struct {
 	Values   map[string]any
 	Fallback map[string]any // consulted for names that are not in Values
+	Clients  []string       // the names in Values that stand for clients
 	// Results lists the names that become available when the run ends. If an expression uses one too early, the error
 	// includes ResultHint, which says what to use instead.
 	Results    []string
@@ -154,6 +155,14 @@ func Compile(text string, in Scope) (*Formula, *Error) {
 	case length > MaxLen:
 		return nil, &Error{0, fmt.Sprintf("expression is too long (%d characters; the limit is %d)", length, MaxLen), "", ""}
 	}
+	f, err := compile(text, in)
+	if err != nil && err != ErrMissing {
+		return nil, in.explain(text, err)
+	}
+	return f, err
+}
+
+func compile(text string, in Scope) (*Formula, *Error) {
 	config := conf.CreateNew()
 	for _, option := range customFunctions {
 		option(config)
@@ -173,6 +182,9 @@ func Compile(text string, in Scope) (*Formula, *Error) {
 		return nil, ErrMissing
 	case v.err != nil:
 		return nil, v.err
+	}
+	if err := in.nameComparedClients(&tree.Node); err != nil {
+		return nil, err
 	}
 	env := map[string]any{}
 	for _, name := range v.names {
@@ -272,6 +284,7 @@ func toExprError(err error) *Error {
 			f.Found = UnexpectedEnd
 		}
 	}
+	f.Found = withoutGoTypes(f.Found)
 	if strings.Contains(f.Found, "time.Duration") {
 		f.Found = strings.ReplaceAll(f.Found, "time.Duration", "duration")
 		f.Found += "; use ms(d) to convert a duration to milliseconds"

@@ -243,6 +243,9 @@ func (s *Source) invalidYAMLError() *mistake.Error {
 
 func (s *Source) syntaxError(err error) *mistake.Error {
 	if posErr, ok := errors.AsType[yaml.Error](err); ok && posErr.GetToken() != nil {
+		if e := s.bracesError(tokenPos(posErr.GetToken())); e != nil {
+			return e
+		}
 		if e := s.layoutError(posErr.GetToken().Position.Line); e != nil {
 			return e
 		}

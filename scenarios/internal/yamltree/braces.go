@@ -1,0 +1,34 @@
+package yamltree
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"lockstep/mistake"
+)
+
+// bracedValue matches an unquoted {{expression}} at the start of a value, and the character that follows it.
+var bracedValue = regexp.MustCompile(`(?:[:,-] |\[) *(\{\{([^{}]+)\}\}) *(.?)`)
+
+// bracesError explains a syntax error at a value that starts with "{{", which YAML reads as nested mappings. It returns nil
+// for any other error.
+func (s *Source) bracesError(at Pos) *mistake.Error {
+	if at.Line < 1 || at.Line > len(s.Lines) {
+		return nil
+	}
+	line := s.Lines[at.Line-1]
+	for _, m := range bracedValue.FindAllStringSubmatchIndex(line, -1) {
+		start := Pos{at.Line, 1 + utf8.RuneCountInString(line[:m[2]])}
+		if at.before(start) || at.Column > utf8.RuneCountInString(line[:m[3]]) {
+			continue
+		}
+		inside, next := strings.TrimSpace(line[m[4]:m[5]]), line[m[6]:m[7]]
+		if endsValue := strings.Contains(",]}#", next); !endsValue {
+			return s.ErrorAt(start, `text that starts with "{{" must be in quotes`, "")
+		}
+		return s.ErrorAt(start, fmt.Sprintf(`double braces work only in quoted text; to compute a value, write %q`, "= "+inside), "")
+	}
+	return nil
+}
