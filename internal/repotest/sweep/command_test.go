@@ -20,6 +20,7 @@ import (
 	checker "lockstep/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/serviceorder"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -102,7 +103,8 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
 	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
-		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r)}
+		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r),
+		serviceorder.Sentence(rec)}
 	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/serviceorder"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -16,7 +17,7 @@ import (
 func ownText(rec *scenarios.Recording) []string {
 	msg, card, r := i18n.Area("summary"), rec.Plan.Card, rec.Result
 	lines := []string{msg.T("end.definition", "text", card.Means), msg.T("end.hint", "text", card.Hint), card.Outcome(r),
-		msg.T("end.other")}
+		msg.T("end.other"), serviceorder.Sentence(rec)}
 	if rec.Stopped != nil {
 		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
 	}
