@@ -119,10 +119,11 @@ func TestWordsOfEndings(t *testing.T) {
 
 func TestEndingsSayWhatCausedThem(t *testing.T) {
 	for link, want := range map[string]string{
-		"lesson=sorted-by-name,move=39+do+close+c1": "The problem began before your move.",
-		"lesson=reentrant,move=40+do+pause+c2":      "Without your move, this run is blocked too. c2's acquire failed.",
-		"lesson=watchdog,move=61+do+crash+redis":    "Blocked until Lockstep restarted redis. c2 was waiting. c2 then got the lock. c1's release failed.",
-		"lesson=gc-pause,set=fenced=true":           "Fencing made that harmless",
+		"lesson=sorted-by-name,move=39+do+close+c1":                     "The problem began before your move.",
+		"lesson=reentrant,move=40+do+pause+c2":                          "Without your move, this run is blocked too. c2's acquire failed.",
+		"lesson=watchdog,move=61+do+crash+redis":                        "Blocked until Lockstep restarted redis. c2 was waiting. c2 then got the lock. c1's release failed.",
+		"lesson=redis-failover,move=24+do+crash+r2,move=25+do+crash+r1": "Blocked until Lockstep restarted r2.", // which takes over
+		"lesson=gc-pause,set=fenced=true":                               "Fencing made that harmless",
 	} {
 		if got := endingOf(playOut(t, openWhatIf(t, link))); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", link, got, want)
