@@ -29,7 +29,7 @@ func TestExternalEditor(t *testing.T) {
 	term := startEditor(t, `echo "given $1"; sed 's/^            wait(departure)$/&; return "woken"/' "$2" >"$2.new" && mv "$2.new" "$2"`)
 	term.wait("given --wait")
 	term.wait("queue.star changed")
-	term.wait("2 clients thought")
+	term.wait("thought they held")
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()

@@ -28,7 +28,7 @@ const (
 	drivenLink    = "lesson=queue,move=57+do+release+c1"
 	longLink      = "lesson=herd,set=n=60,move=57+inject+crash+c3" // thousands of requests
 	wonChallenge  = "https://example.org/challenge-persistent.html#c1.request,c1.crash,c2.request,c2.request"
-	bothHeld      = "gave the same 6 replies, and c1 and c3 both held the lock."
+	bothHeld      = "gave the same 6 replies, and c1 and c3 thought they held the lock at the same time."
 	simulatedText = "more clients hold the lock than it allows"
 )
 
@@ -227,7 +227,7 @@ func testOrderedDifference(t *testing.T, d workDir, server string) {
 		if !strings.Contains(out, "lock-7") && !strings.Contains(out, "lock-0000000007") {
 			t.Errorf("%s does not show the real reply:\n%s", line, out)
 		}
-		for _, claim := range []string{simulatedText, "both held", "never had too many holders", "expectations passed"} {
+		for _, claim := range []string{simulatedText, "thought they held", "never had too many holders", "expectations passed"} {
 			if strings.Contains(out, claim) {
 				t.Errorf("%s claims %q:\n%s", line, claim, out)
 			}

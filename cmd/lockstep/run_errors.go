@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -39,7 +40,7 @@ func errorLines(rec *scenarios.Recording) (lines []string) {
 		}
 	}
 	if len(unquoted) > 0 {
-		lines = append(lines, runText.T("errored", "clients", i18n.List(inNodeOrder(t, unquoted))))
+		lines = append(lines, runText.T("errored", "clients", i18n.List(recap.InNodeOrder(t, unquoted))))
 	}
 	return lines
 }

@@ -42,5 +42,5 @@ func unfinishedLines(rec *scenarios.Recording) []string {
 			return []string{runText.T("unfinished"), "  " + invocation() + " run " + shellQuote(link)}
 		}
 	}
-	return []string{runText.T("unfinished.player", "command", invocation()+" play")}
+	return []string{runText.T("unfinished.player", "program", invocation())}
 }

@@ -20,8 +20,8 @@ import (
 // script has no say: it was timed for the original lock, and may keep another one beyond its lease.
 func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	j := exercise.Verdict{Result: exercise.Inconclusive, Headline: gradeText.T("headline.inconclusive"), Stages: exercise.Stages(e.Plan, v)}
-	outcome, failed := e.outcome()
-	failed = failed && e.Edited() || e.Stopped != nil
+	outcome := e.outcome()
+	failed := outcome.IsFailure && e.Edited() || e.Stopped != nil
 	scriptDecides := !e.Plan.Mend.HasProperties()
 	switch {
 	case errors.Is(err, lock.ErrInvalidCode): // like a syntax error, even if only a fault leads to that line
@@ -36,7 +36,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	case err == nil && v.Holds() && failed && !scriptDecides && !e.hasInjectedFaults():
 		e.pass(&j, v)
 	case !e.hasInjectedFaults() && (failed && e.isExercise() && scriptDecides || e.Result.AcquireError != ""):
-		j.Result, j.Headline, j.Cause = exercise.Failed, e.format("verify.run"), outcome
+		j.Result, j.Headline, j.Cause = exercise.Failed, e.format("verify.run"), e.describe(outcome)
 		j.Board, j.Run = board.NewRun(e.Recording, e.Trace.Len(), e.Trace.Len()), e.Recording
 		j.Board.Headline, j.Board.Cause = j.Headline, j.Cause
 		return j

@@ -20,7 +20,7 @@ script: [{start: ann}, {until: ann holds}, {start: bob}, {wait: 1s}, {pause: ann
 		scenario string
 		want     []string
 	}{
-		"two holders": {overlap, []string{"2 clients thought they held the lock", "Faults: pause ann at 1.006 s and resume ann at 31.006 s.",
+		"two holders": {overlap, []string{"ann and bob thought they held the lock", "Faults: pause ann at 1.006 s and resume ann at 31.006 s.",
 			"At 8.003 s, bob acquired the lock while ann, whose session had expired at 8.000 s, still thought it held it."}},
 		"only a definition": {overlap + "card: {term: Lock, means: Clients take turns.}", []string{"Definition: Clients take turns.", "bob acquired the lock while ann"}},
 		"lost update": {`
@@ -68,7 +68,7 @@ job: {hold: 3s}
 script: [start: all, wait: 1s, crash: zk, wait: 20s, restart: zk, delay: {node: c2, by: 10ms}, until: ended]
 `, []string{"c2 waited while zk was unavailable. At 21.000 s, the run injected “restart zk”."}},
 		"never connected": {"lock: queue\nprocesses: 1\nscript: [delay: {node: c1, by: 5s}, start: c1, wait: 20s]",
-			[]string{"From 0.000 s to 20.000 s, c1 waited while disconnected."}},
+			[]string{"From 0.000 s to the end, c1 waited while disconnected."}},
 		"step back": {`
 lock: queue
 processes: 2
@@ -80,7 +80,7 @@ script: [{start: c1}, {until: c1 holds}, {start: c2}, {until: c2 waits}, {cut: c
 lock: herd
 processes: {c1: [acquire, hold: 60s, release], c2: [acquire, release]}
 script: [{start: c1}, {wait: 1s}, {start: c2}, {wait: 1s}, {crash: c1}, {pause: zk}, {wait: 20s}]
-`, []string{"From 2.000 s to 59.006 s, c2 waited while zk was unavailable."}},
+`, []string{"From 2.000 s to the end, c2 waited while zk was unavailable."}},
 		"timeout": {`
 lock: queue
 processes: {a: [acquire, {hold: 5s}, release], b: [{wait: 1s}, {acquire: {within: 2s}}, release]}

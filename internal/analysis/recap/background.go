@@ -40,7 +40,7 @@ func (r Run) longestDelay(stalls []findings.Stall) []string {
 			}
 		}
 	}
-	if wait == nil {
+	if longest.Length() < minVacancy {
 		return nil
 	}
 	return r.period(wait, longest)

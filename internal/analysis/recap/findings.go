@@ -23,8 +23,8 @@ func Finding(t *trace.Trace, f findings.Finding) string {
 	if len(f.Clients) > 0 {
 		others = f.Clients[1:]
 	}
-	return messages.T(string(f.Kind)+variant(f), "client", f.Client(), "clients", i18n.List(f.Clients), "others", i18n.List(others),
-		"resource", f.Resource, "path", f.Path, "text", f.Text, "error", errorText(f),
+	return messages.T(string(f.Kind)+variant(t, f), "client", f.Client(), "clients", i18n.List(f.Clients), "others", i18n.List(others),
+		"resource", f.Resource, "permits", permits(t), "path", f.Path, "text", f.Text, "error", errorText(f),
 		"operation", story.Operation(f.Text), "amount", f.Amount, "token", story.Token(f.Token), "other_token", story.Token(f.OtherToken))
 }
 
@@ -35,8 +35,10 @@ func errorText(f findings.Finding) string {
 	return i18n.Reason(f.Text)
 }
 
-func variant(f findings.Finding) string {
+func variant(t *trace.Trace, f findings.Finding) string {
 	switch {
+	case f.Kind == findings.Exclusion && 1 < permits(t) && permits(t) < len(f.Clients):
+		return ".permits"
 	case f.Resource != "":
 		return ".resource"
 	case f.Kind == findings.LockedOut && len(f.Clients) == 1:

@@ -52,11 +52,6 @@ func (r Run) waits() (sentences []string) {
 	return append(sentences, r.timeouts(waits, told))
 }
 
-// EndsInProlongedWait reports whether a fault or a bug has prolonged a wait that is still open at the end of the run.
-func (r Run) EndsInProlongedWait() bool {
-	return slices.ContainsFunc(status.Waits(r.cursor.Trace()), func(w *status.Wait) bool { return w.End == nil && timeLost(w) > 0 })
-}
-
 // timeouts names every client that gave up a wait. It returns "" if the waits that have been told name them all.
 func (r Run) timeouts(all, told []*status.Wait) string {
 	clients := timedOut(all)
@@ -80,6 +75,9 @@ func timedOut(waits []*status.Wait) (clients []trace.Node) {
 // outcome returns the sentence that says how long a wait lasted and how it ended.
 func (r Run) outcome(w *status.Wait) string {
 	who := r.cursor.Trace().Name(w.Client)
+	if w.End == nil { // its length depends on how long Lockstep let the run idle
+		return text.T("past.wait.open", "who", who, "at", w.From)
+	}
 	length := story.Span(w.To.Sub(w.From))
 	return text.T("past.wait."+ending(w), "who", who, "time", length, "at", w.To, "lock", r.lockName(w.Lock))
 }
@@ -113,8 +111,6 @@ func timeLost(w *status.Wait) (total time.Duration) {
 
 func ending(w *status.Wait) string {
 	switch {
-	case w.End == nil:
-		return "open"
 	case w.End.Acquires():
 		return "acquired"
 	case w.End.New.Life == trace.Crashed:
@@ -143,7 +139,11 @@ func mainPeriods(w *status.Wait) []status.Period {
 
 // cause returns the sentence that says why a client waited during a period.
 func (r Run) cause(w *status.Wait, p status.Period) string {
-	args := []any{"from", p.From, "to", p.To, "lock", r.lockName(w.Lock)}
+	end := text.T("past.until.time", "at", p.To)
+	if w.End == nil && p.To == w.To {
+		end = text.T("past.until.end")
+	}
+	args := []any{"from", p.From, "end", end, "lock", r.lockName(w.Lock)}
 	who := r.cursor.Trace().Name(w.Client)
 	switch {
 	case p.Vacant:

@@ -445,7 +445,7 @@ func (s server) testCounterexample(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, run := range []*scenarios.Recording{rec, opened} {
-		expectText(t, s.agree(t, run), "both held the lock")
+		expectText(t, s.agree(t, run), "thought they held the lock at the same time")
 	}
 }
 

@@ -147,7 +147,7 @@ card: {term: T, means: M, saw: Two clients held the lock.}`
 
 func (s server) testChangedFrames(t *testing.T) {
 	rec := simulate(t, "queue-unchecked", twoHolders)
-	expectText(t, s.proxy(t, func(*frame) {}).agree(t, rec), "ZooKeeper gave the same 8 replies, and c1 and c3 both held the lock.")
+	expectText(t, s.proxy(t, func(*frame) {}).agree(t, rec), "ZooKeeper gave the same 8 replies, and c1 and c3 thought they held the lock at the same time.")
 
 	isCreate := func(f *frame) bool { return f.answers(zk.OpCreate, "/lock-") }
 	isListing := func(f *frame) bool { return f.answers(zk.OpGetChildren, "/lock") }
@@ -178,7 +178,7 @@ func (s server) testChangedFrames(t *testing.T) {
 
 	// This difference follows the violation, which is therefore real.
 	confirmed := s.proxy(t, once((*frame).isEvent, func(f *frame) { f.copies = 2 })).confirm(t, rec)
-	expectText(t, confirmed, "did not confirm", "but none from the simulator", "Before that, c1 and c3 both held the lock.")
+	expectText(t, confirmed, "did not confirm", "but none from the simulator", "Before that, c1 and c3 thought they held the lock at the same time.")
 }
 
 // testChangedState checks that a deadlock needs the evidence of the server.

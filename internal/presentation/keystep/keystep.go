@@ -77,6 +77,7 @@ type moment struct {
 	sharers       int  // the most clients that hold one lock
 	namesTerm     bool // it is the last step whose text has the term that the summary defines
 	followsExpiry bool // a session or lease has expired by its end
+	precedesMove  bool // the user has injected a fault or acted since
 }
 
 // maxLeadingSteps limits the steps that are examined one by one. It covers every built-in lesson.
@@ -118,10 +119,13 @@ func candidates(rec *scenarios.Recording) (all []moment) {
 			sharers:       countSharers(rec.Trace, cursor.State()),
 			namesTerm:     i == termStep,
 			followsExpiry: firstExpiry >= 0 && summary.Landmarks[firstExpiry].Event < step.N,
+			precedesMove:  slices.ContainsFunc(rec.Moves, func(m scenarios.Move) bool { return isWhatIf(m) && step.N <= m.At }),
 		})
 	}
 	return all
 }
+
+func isWhatIf(m scenarios.Move) bool { return m.Drives || m.Act != "" }
 
 // countSharers returns the largest number of clients that hold the same lock.
 func countSharers(t *trace.Trace, state *trace.State) (most int) {

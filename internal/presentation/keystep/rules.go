@@ -58,9 +58,10 @@ func (m moment) finalWaiters() int {
 	return len(m.result.Waiting)
 }
 
-// problem returns 1 if the picture's headline reports one, such as a stale holder or a missed wakeup.
+// problem returns 1 if the picture's headline reports one, such as a stale holder or a missed wakeup. The summary of a what-if
+// does not mention one that ended with the user's move, or before it.
 func (m moment) problem() int {
-	if m.Alarm {
+	if m.Alarm && !m.precedesMove {
 		return 1
 	}
 	return 0

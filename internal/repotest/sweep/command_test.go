@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"log"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -114,6 +113,10 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	for _, e := range r.Expectations {
 		lines = append(lines, msg.T("failed", "expectation", e.Text, "value", e.Got)+fmt.Sprintf("  (%s:%d)", filepath.Base(p.Scenario.Location()), e.Line))
 	}
+	lines = append(lines, endingText(rec)...)
+	if linkTo, err := rec.LinkTo(); err == nil && rec.Driven() && !rec.PlayedOut() {
+		lines = append(lines, msg.T("unfinished"), "lockstep run '"+linkTo(rec.FinishMove())+"'", msg.T("unfinished.player", "program", "lockstep"))
+	}
 	if r.Diverged() {
 		return lines
 	}
@@ -180,11 +183,6 @@ var runRules = []rule{
 		isDone := func(name string) bool { return c.procs[name].Phase == trace.Done && !c.crashed(name) }
 		return c.number("done") == len(c.clients(isDone)) && c.counts("n", c.processes)
 	}},
-	{holding, "overlap.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
-	{counting, "overlap.permits", func(c claim) bool {
-		return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("permits"))
-	}},
-	{holding, "overlap.most", func(c claim) bool { return c.number("holders") == c.maxHolders }},
 	{holding, "overlap.open", func(c claim) bool { return len(c.conflicting()) > 0 }},
 	{counting, "overlap.time", func(c claim) bool {
 		_, edges := c.m.overlapTime()

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,7 +11,11 @@ import (
 
 // findingRules cover the sentences in which the summaries state what the judge has found.
 var findingRules = []rule{
-	{holding, "exclusion exclusion.resource", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
+	{counting, "exclusion.permits", func(c claim) bool {
+		return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("permits"))
+	}},
+	{holding, "exclusion.most", func(c claim) bool { return c.number("holders") == c.maxHolders }},
+	{holding, "exclusion exclusion.resource exclusion.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
 	{holding, "exclusion.resource", func(c claim) bool {
 		return c.each("clients", func(name string) bool { return c.hasRequested(name, c.arg("resource")) })
 	}},

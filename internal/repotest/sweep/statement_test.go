@@ -45,7 +45,7 @@ var (
 		"who": nodesPattern, "clients": nodesPattern, "holders": nodesPattern, "owner": nodesPattern, "server": nodesPattern,
 		"leader": namePattern, "before": namePattern, "op": namePattern,
 		"n": `\d+(?:,\d{3})*`, "znode": `[^,]+?`, "request": `[^,]+?`, "fault": `[^,]+?`, "lock": `[^,]+?`,
-		"at": timePattern, "from": timePattern, "to": timePattern,
+		"at": timePattern, "from": timePattern, "to": timePattern, "end": timePattern + ` s|the end`,
 		"error": `.+`, "warning": `.+`, // the rest of the line
 	}
 )

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/serviceorder"
 	"lockstep/scenarios"
@@ -21,6 +22,7 @@ func ownText(rec *scenarios.Recording) []string {
 	if rec.Stopped != nil {
 		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
 	}
+	lines = append(lines, endingText(rec)...)
 	total, passed := len(r.Expectations), countPassed(r)
 	lines = append(lines, msg.T("end.some.w", "n", passed, "of", total, "failed", total-passed))
 	for _, text := range card.Observations(r) {
@@ -28,6 +30,14 @@ func ownText(rec *scenarios.Recording) []string {
 		lines = append(lines, text, text+".", capitalized(text), capitalized(text)+".")
 	}
 	return lines
+}
+
+// endingText returns the ending of a run that was played out. TestFinish checks it.
+func endingText(rec *scenarios.Recording) []string {
+	if f := rec.Findings().Finish; f != nil {
+		return []string{recap.Finish(rec.Trace, f)}
+	}
+	return nil
 }
 
 func capitalized(text string) string {
@@ -41,23 +51,15 @@ func countPassed(r *scenarios.Result) int {
 
 // summaryRules cover the summary of a run. Their evidence is its end.
 var summaryRules = slices.Concat(waitRules, []rule{
-	{holding, "outcome.broken outcome.overlap", func(c claim) bool { return c.number("n") == c.maxHolders }},
-	{holding, "outcome.overlap", func(c claim) bool { return c.m.account().balance == c.m.account().due }},
+	{holding, "outcome.harmless", func(c claim) bool { return c.m.account().balance == c.m.account().due }},
 	{holding, "outcome.safe", func(c claim) bool { return c.maxHolders == 0 }},
 	{holding, "outcome.unused outcome.errors", func(c claim) bool { return len(acquisitions(c.incidents)) == 0 }},
 	{failing, "outcome.errors", func(c claim) bool {
 		return c.m.first(0, never, func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == c.arg("error") }) != nil
 	}},
 	{holding, "outcome.queued", is("holders", isGranted)},
-	{waiting, "outcome.holds outcome.overlap", func(c claim) bool { return len(c.clients(c.wants)) == 0 }},
+	{waiting, "outcome.holds outcome.harmless", func(c claim) bool { return len(c.clients(c.wants)) == 0 }},
 	{waiting, "outcome.waits outcome.queued", areAll("who", (*fold).wants)},
-	{timing, "end.idle", func(c claim) bool {
-		from, to := c.time("from").Milliseconds(), c.time("to").Milliseconds()
-		changesLockLater := func(i incident) bool {
-			return i.at.Milliseconds() > from && slices.Contains([]verb{acquires, losesSession, losesZnode}, i.verb)
-		}
-		return from < to && to == c.now.Milliseconds() && !slices.ContainsFunc(c.incidents, changesLockLater)
-	}},
 	{failing, "outcome.errored", is("who", hasFailed)},
 	{waiting, "outcome.jobs.done", isAt("who", inPhase(trace.Done))},
 	{waiting, "outcome.jobs.idle", isAt("who", inPhase(trace.Idle, trace.NotStarted))},

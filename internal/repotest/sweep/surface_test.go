@@ -28,7 +28,7 @@ var (
 	situations = newSurface("situation", " ", ruleBook{"situation": situationRules})
 	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, idleRules), "acts": pendingDropRules, "check": blockerRules})
 	blockers   = newSurface("blocker", " ", ruleBook{"check": blockerRules})
-	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules, "findings": findingRules})
+	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules, "check": blockerRules, "findings": findingRules})
 	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules, "findings": findingRules})
 	queueRows  = newSurface("queue", "", ruleBook{"pane": slices.Concat(queueStatusRules, queueCompoundRules)})
 	queueNotes = newSurface("queue", "", ruleBook{"pane": queueNoteRules})
@@ -108,9 +108,9 @@ var exemptions = []struct{ reason, keys string }{
 	{"It quotes the scenario or its expectations, and must equal a line of ownText.",
 		`summary/end.definition summary/end.hint summary/end.other summary/end.some.w summary/end.stopped
 		run/question run/passed run/failed run/next.* run/compare run/source run/unchecked run/unmet run/stopped run/survived
-		run/leak.check`},
+		run/leak.check run/unfinished*`},
 	{"It fills a placeholder, which the rule of the enclosing message checks.",
-		`branch/when.* branch/lock branch/clients branch/request* scene/clients scene/name.* situation/lock* summary/past.clients`},
+		`branch/when.* branch/lock branch/clients branch/request* scene/clients scene/name.* situation/lock* summary/past.clients summary/past.until.*`},
 	{"It names a shape of the picture. checkPicture checks the shapes, and TestViewsAgree the labels of the clients.",
 		`scene/client.* scene/role.* scene/server.* scene/entry.* scene/message.* scene/tree.* scene/text.* scene/account* scene/cost*
 		scene/crashed scene/paused scene/expired scene/partitioned* scene/disconnected* scene/token scene/delayed scene/timer.tick

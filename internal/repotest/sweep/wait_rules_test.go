@@ -47,7 +47,7 @@ var waitRules = []rule{
 	{waiting, "past.wait.crashed", endedWait(func(c claim, end int) bool { return c.m.after(end + 1).crashed(c.node("who")) })},
 	{waiting, "past.wait.open", func(c claim) bool {
 		return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
-			return w.to == never && c.lasts("time", c.now.Sub(c.m.events[w.from].At))
+			return w.to == never && c.arg("at") == c.m.events[w.from].At.String()
 		})
 	}},
 	{waiting, `past.cause.held past.cause.vacant past.cause.preceded past.cause.own past.cause.absent past.cause.unowned past.cause.crashed past.cause.former
@@ -131,7 +131,7 @@ func endsInTimeout(c claim) bool {
 		if w.to == never || c.m.events[w.to].Text != gaveUp {
 			return false
 		}
-		return c.m.events[w.from].At < c.time("to") && c.time("to") <= c.m.events[w.to].At
+		return c.m.events[w.from].At < c.periodEnd() && c.periodEnd() <= c.m.events[w.to].At
 	})
 }
 
@@ -226,12 +226,21 @@ func endedWait(match func(c claim, end int) bool) func(claim) bool {
 // throughout returns a check that another one holds during the whole period that a statement gives.
 func throughout(holds func(claim) bool) func(claim) bool {
 	return func(c claim) bool {
-		period := c.period(c.time("from").Add(time.Millisecond), c.time("to")) // both are rounded down
+		period := c.period(c.time("from").Add(time.Millisecond), c.periodEnd()) // both are rounded down
 		return len(period) > 0 && every(period, func(m moment) bool {
 			c.m = m
 			return holds(c)
 		})
 	}
+}
+
+// periodEnd returns the time in the argument "end", which may name the end of the run.
+func (c claim) periodEnd() trace.Time {
+	if c.arg("end") == "the end" {
+		return c.now
+	}
+	d, _ := parseDuration(c.arg("end"))
+	return trace.Time(d)
 }
 
 // period returns the states in which time passes between two times. Of those that differ only in
