@@ -55,6 +55,7 @@ func TestNeighbourIsComparedInTheSameSetup(t *testing.T) {
 		want      string
 	}{
 		{"queue", nil, "herd", ""},
+		{"herd", map[string]string{"jitter": "1ms"}, "queue", "jitter=1ms"},
 		{"queue", map[string]string{"n": "7", "servers": "3", "timeout": "30s"}, "herd", "n=7 timeout=30s servers=3"},
 		{"crash-ephemeral", map[string]string{"servers": "3", "tick": "1s"}, "crash-persistent", "servers=3"},
 	} {
