@@ -15,7 +15,7 @@ func TestErrorPositions(t *testing.T) {
 		"wide characters":    {"  - say: 锁 é {{x}}\n", "10:16: undefined: x"},
 		"literal block":      {"  - say: |\n      {{n}}\n\n      and {{x}}\n", "13:13: undefined: x"},
 		"folded block":       {"  - say: >\n      {{n}}\n      and {{x}}\n", "12:13: undefined: x"},
-		"braces first":       {"  - say: {{n}}\n", "10:11: invalid YAML: could not find flow map content"},
+		"braces first":       {"  - say: {{n}}\n", "10:10: double braces work only in quoted text"},
 		"plain lines":        {"  - say: one\n      {{x}} two\n", "11:9: undefined: x"},
 		"escaped":            {"  - wait: \"= \\x6e + x\"\n", "10:11: undefined: x"},
 		"split across lines": {"  - wait: = n +\n      x\n  - wait: = n + x\n", "10:11: undefined: x"},

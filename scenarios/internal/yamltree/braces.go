@@ -28,7 +28,7 @@ func (s *Source) bracesError(at Pos) *mistake.Error {
 		if endsValue := strings.Contains(",]}#", next); !endsValue {
 			return s.ErrorAt(start, `text that starts with "{{" must be in quotes`, "")
 		}
-		return s.ErrorAt(start, fmt.Sprintf(`double braces work only in quoted text; to compute a value, write %q`, "= "+inside), "")
+		return s.ErrorAt(start, fmt.Sprintf(`double braces work only in quoted text; add quotes, or write %q if the value is not text`, "= "+inside), "")
 	}
 	return nil
 }
