@@ -181,7 +181,7 @@ func (b *browser) checkEnterReachesSummary() {
 		b.hit(kb.Enter)
 		b.await(idle)
 	}
-	b.awaitMoves("crash c3", "c1 releases", "c2 releases", "c4 releases", "c5 releases")
+	b.awaitMoves("crash c3", "c1 releases", "c2 releases", "c4 releases", "c5 releases", "finish")
 	summary := strings.ToLower(b.awaitText("#why", "Summary"))
 	if strings.Contains(summary, "script") || strings.Contains(summary, "expect") {
 		b.Errorf("the summary speaks of the script: %s", summary)

@@ -212,7 +212,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			r.Moves = append(r.Moves, playback.Name(m))
 		}
 	}
-	if rec.Driven() && t.StopReason() == "" {
+	if playback.CanFinish(rec) && t.StopReason() == "" {
 		r.Rest = idle.Text(rec.Trace)
 	}
 	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), caveat.Notice(rec))

@@ -6,6 +6,7 @@ export { confirmView } from "./confirm.js";
 export { courseItem } from "./course.js";
 export { commitDraft, draftVersions, earlierAnswer, expectedDraft, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
 export { codePreview, guideView, solutionView, taskView } from "./exercise.js";
+export { playOut } from "./finish.js";
 export { actionOf, keyHelp, leavePage, legendOf } from "./keys.js";
 export { MoveMenu } from "./menu.js";
 export { OverviewPlayer } from "./overview.js";

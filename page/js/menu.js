@@ -11,7 +11,7 @@ import { MovePicker } from "./moves.js";
  * @typedef {object} Player
  * @property {(...content: Node[]) => void} dialog shows the page's dialog
  * @property {(target?: Target) => Promise<Options>} options lists the moves at the current step
- * @property {(link: string) => Promise<void> | void} open shows a run, or the summary if link is empty
+ * @property {(link: string) => Promise<void> | void} open shows a run, or finishes the current one if link is empty
  * @property {() => boolean} awaitsMove reports whether the run waits for the next move at the current step
  * @property {Actions["preview"]} preview
  * @property {Actions["setup"]} setup
@@ -70,7 +70,7 @@ export class MoveMenu {
 
   /**
    * Closes the menu and shows a run.
-   * @param {string} link empty for the summary of the current run
+   * @param {string} link empty to finish the current run
    */
   choose(link) {
     this.#dialog.close();
@@ -84,9 +84,12 @@ export class MoveMenu {
    */
   idleView(text) {
     const key = html("kbd", { "aria-hidden": "true" }, "Enter");
-    const opener = html("button", { class: "button primary", "aria-keyshortcuts": "Enter" }, this.#say("moves.choose"), " ", key);
+    const opener = html("button", { class: "button", "aria-keyshortcuts": "Enter" }, this.#say("moves.choose"), " ", key);
     opener.addEventListener("click", () => this.open());
-    return html("div", { id: "rest" }, html("p", { class: "note" }, text), opener);
+    const finishKey = html("kbd", { "aria-hidden": "true" }, "G");
+    const finish = html("button", { id: "finish", class: "button primary", "aria-keyshortcuts": "End" }, this.#say("finish.offer"), " ", finishKey);
+    finish.addEventListener("click", () => this.choose(""));
+    return html("div", { id: "rest" }, html("p", { class: "note" }, text), opener, finish);
   }
 
   /**
@@ -130,7 +133,8 @@ export class MoveMenu {
       this.#typedAhead.length = 0;
       this.#setTypedAhead(undefined);
     }
-    if (!isMenuKey) return false;
+    const offersCancel = this.#dialog.open && this.#dialog.querySelector("#finishing");
+    if (!isMenuKey || offersCancel) return false;
     if (this.#typedAhead) {
       if (!repeat) this.#typedAhead.push(key);
       return true;
@@ -151,7 +155,7 @@ export class MoveMenu {
   }
 
   /**
-   * Closes the menu after a click outside it. The picture is in view, so a click on it still chooses a node.
+   * Closes the menu after a click outside it. The picture and the controls are in view, so they still take the click.
    * @param {MouseEvent} event
    */
   #onClick({ target, clientX: x, clientY: y }) {
@@ -159,14 +163,15 @@ export class MoveMenu {
     const isInside = x >= left && x <= right && y >= top && y <= bottom;
     if (!this.#isOpen || target !== this.#dialog || isInside) return;
     this.#dialog.close();
-    document.elementFromPoint(x, y)?.closest("#topology *")?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+    document.elementFromPoint(x, y)?.closest("#topology *, #go button")?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
   }
 
-  /** Tells the style sheet where the picture is, so that the menu leaves it uncovered. */
+  /** Tells the style sheet where the picture and the controls are, so that the menu leaves them uncovered. */
   #place() {
     if (!this.#isOpen) return;
     const { top, bottom } = byId(document.body.matches(".sequence") ? "lanes" : "topology").getBoundingClientRect();
     this.#dialog.style.setProperty("--picture-top", `${top}px`);
     this.#dialog.style.setProperty("--picture-bottom", `${bottom}px`);
+    this.#dialog.style.setProperty("--controls-height", `${Math.max(0, innerHeight - byId("go").getBoundingClientRect().top)}px`);
   }
 }

@@ -33,7 +33,7 @@ import { actionOf, keysOf, legendOf } from "./keys.js";
 
 /**
  * @typedef {object} Actions
- * @property {(link: string) => void} choose opens the run of a move, or the summary if link is empty
+ * @property {(link: string) => void} choose opens the run of a move, or finishes the current run if link is empty
  * @property {(move: string) => Promise<string>} preview describes what follows a move
  * @property {(values: unknown[]) => HTMLElement} setup returns the form for the parameters
  */

@@ -43,7 +43,7 @@ type option struct {
 	Description string `json:"then"`
 	Key         string `json:"key,omitempty"`
 	Repairs     bool   `json:"mends,omitempty"`
-	Link        string `json:"link"`            // empty for the option that shows the summary
+	Link        string `json:"link"`            // empty for the option that finishes the run
 	Fault       string `json:"fault,omitempty"` // the text of a "preview" request for this fault or act
 }
 

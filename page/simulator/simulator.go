@@ -20,7 +20,8 @@ import (
 
 // A Simulator records runs on request and caches the most recent ones. The zero value is ready to use.
 type Simulator struct {
-	StagesPassed func(stages int) // see [check.Options]; may be nil
+	StagesPassed   func(stages int) // see [check.Options]; may be nil
+	FinishProgress func(events int) // receives the length of a run while it is played out; may be nil
 
 	runs     []*run
 	shell    *scenarios.Shell // the session of a shell page, or nil
@@ -47,7 +48,7 @@ const maxStates = 300_000
 
 // A Request is a request from a page. Ask names the operation, which determines the other fields that are used.
 type Request struct {
-	Ask    string            `json:"ask"` // "open", "ideas", "preview", "set", "editor", "solution", "lint", "lock", "check", "challenge" or "shell.…"
+	Ask    string            `json:"ask"` // "open", "ideas", "preview", "finish", "set", "editor", "solution", "lint", "lock", "check", "challenge" or "shell.…"
 	Link   string            `json:"link"`
 	Step   int               `json:"step"`
 	Values map[string]string `json:"values"`
@@ -101,6 +102,8 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 		return r.options(ctx, req.Step, req.Node)
 	case "preview":
 		return r.preview(ctx, req.Step, req.Text)
+	case "finish":
+		return s.finish(ctx, r)
 	case "editor":
 		return r.editor(req.Text), nil
 	case "solution":
@@ -116,7 +119,7 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 	case "replays":
 		return r.replays(ctx, req.Text)
 	}
-	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, set, editor, solution, lint, lock, check or replays", req.Ask)
+	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, finish, set, editor, solution, lint, lock, check or replays", req.Ask)
 }
 
 // loadRun returns the run for a link, from the cache if possible.

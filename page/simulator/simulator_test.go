@@ -129,7 +129,7 @@ func TestInvalidRequests(t *testing.T) {
 		{Request{Ask: "set", Link: "lesson=herd", Values: map[string]string{"n": "0"}}, "expected an integer from 1"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my):\n    while True:\n        pass\n\ndef release(my):\n    pass\n"}, "steps"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my:"}, "herd.star:1:12"},
-		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, set, editor, solution, lint, lock, check or replays"},
+		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, finish, set, editor, solution, lint, lock, check or replays"},
 		{Request{Ask: "solution", Link: "lesson=herd"}, "no exercise"},
 	} {
 		var s Simulator

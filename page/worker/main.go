@@ -30,7 +30,8 @@ func main() {
 	}
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(memoryLimit)
-	s := simulator.Simulator{StagesPassed: func(stages int) { js.Global().Call("postMessage", stages) }}
+	postProgress := func(n int) { js.Global().Call("postMessage", n) }
+	s := simulator.Simulator{StagesPassed: postProgress, FinishProgress: postProgress}
 	js.Global().Set("answer", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return string(s.Handle(context.Background(), []byte(args[0].String())))
 	}))

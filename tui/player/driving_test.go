@@ -50,7 +50,11 @@ func TestEnterAloneReachesTheSummary(t *testing.T) {
 			for _, ended := d.m.overlay.(*summary); !ended; _, ended = d.m.overlay.(*summary) {
 				d.press("enter")
 			}
-			for _, m := range d.m.Recording().Moves[1:] {
+			rec := d.m.Recording()
+			if !rec.PlayedOut() {
+				t.Fatalf("the moves %q do not play the run out", rec.Moves)
+			}
+			for _, m := range rec.Moves[1 : len(rec.Moves)-1] {
 				if !strings.HasPrefix(m.Act, "release ") && !strings.HasPrefix(m.Act, "go on ") {
 					t.Errorf("Enter chose %q", m)
 				}
@@ -70,7 +74,7 @@ func TestRightArrowWhenIdleMakesNoMove(t *testing.T) {
 	}
 	d.expectMoves("crash c3")
 	d.press("enter").expect("[next]", "▸ g c1 releases", "n c6 arrives", "v c2 gives up", "w wait 2 s", "z delete lock-0", "y finish")
-	d.press("left").expect("[set-up]").press("home", "y").expect("end of run", "The run ended with the lock still held")
+	d.press("left").expect("[set-up]").press("home", "y").expect("end of run", "The lock kept working. c2, c4 and c5 got it.")
 }
 
 func TestDrivenRunStepsBackAndForks(t *testing.T) {
