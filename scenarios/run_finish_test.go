@@ -100,6 +100,8 @@ func TestWordsOfEndings(t *testing.T) {
 			"c2 waits for lock-node, which c1 left behind. It is persistent, so nothing deletes it."},
 		"no waiter": {fmt.Sprintf(crashedHolder, 1, "persistent"),
 			"No client is blocked, but the next one might be. c1 left lock-node behind."},
+		"crashed waiter": {"processes: 3\nlock: queue\nscript: [start: all, until: settled, release: c1, crash: c2]",
+			"The lock recovered 8 s after c2 crashed"},
 		"untested":       {fmt.Sprintf(crashedHolder, 1, "queue"), "No client is blocked, but none tested the lock afterwards."},
 		"failed release": {"processes: 2\nlock: herd\nscript: [start: all, until: settled, drop request: c1]", "Blocked forever, unless c1 exits."},
 		"long lease":     {fmt.Sprintf(redisLock, "unique(), nx = True, px = 300000"), "The lock recovered 30"},
@@ -123,6 +125,7 @@ func TestEndingsSayWhatCausedThem(t *testing.T) {
 		"lesson=reentrant,move=40+do+pause+c2":                          "Without your move, this run is blocked too. c2's acquire failed.",
 		"lesson=watchdog,move=61+do+crash+redis":                        "Blocked until Lockstep restarted redis. c2 was waiting. c2 then got the lock. c1's release failed.",
 		"lesson=redis-failover,move=24+do+crash+r2,move=25+do+crash+r1": "Blocked until Lockstep restarted r2.", // which takes over
+		"lesson=two-locks,move=66+do+crash+c1":                          "after c1 crashed, once its session had expired",
 		"lesson=gc-pause,set=fenced=true":                               "Fencing made that harmless",
 	} {
 		if got := endingOf(playOut(t, openWhatIf(t, link))); !strings.Contains(got, want) {

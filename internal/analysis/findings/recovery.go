@@ -8,13 +8,11 @@ import (
 	"lockstep/trace/fault"
 )
 
-// A Vacancy is a time in which a client waited although no client held the lock, and after which it acquired the lock.
+// A Vacancy is a time in which a client waited although no running client held the lock, and after which it acquired the lock.
 type Vacancy struct {
 	Length time.Duration // 0 if there was none
-	// Crashed is the holder whose crash began it, or NoNode.
+	// Crashed is the client whose crash began it and whose expiry ended it, or NoNode.
 	Crashed trace.Node
-	// EndsWithExpiry is set if the session or lease of that holder expired in it.
-	EndsWithExpiry bool
 }
 
 // finishUnblocked ends a run in which no client was blocked.
@@ -51,19 +49,11 @@ func (j *judge) lastDisturbance() int {
 // followHolders reports whether an acquire or a release succeeds from an event on. It also returns the longest vacancy that ends after
 // the user's first move. Unlike [trace.Summary.Unheld], it omits one that includes a stall, whose length Lockstep has chosen.
 func (j *judge) followHolders(from int) (isTested bool, longest Vacancy) {
-	var (
-		holders int
-		freedAt trace.Time
-		freedBy int // the event
-		open    = Vacancy{Crashed: trace.NoNode}
-	)
-	longest = open
+	h := handovers{crashes: map[trace.Node]trace.Event{}}
 	c := j.Trace.Cursor()
 	for n := range j.Trace.Len() {
 		e := c.At(n)
-		if e.Kind == trace.Expired && e.Peer == open.Crashed {
-			open.EndsWithExpiry = true
-		}
+		h.noteCrashOrExpiry(&e)
 		for _, change := range e.Changes {
 			p, ok := change.(*trace.ProcChange)
 			if !ok {
@@ -72,44 +62,70 @@ func (j *judge) followHolders(from int) (isTested bool, longest Vacancy) {
 			if n >= from && completesCall(p) {
 				isTested = true
 			}
-			switch {
-			case p.Old.IsHolder() && !p.New.IsHolder():
-				holders--
-				freedAt, freedBy = e.At, n
-				open = Vacancy{Crashed: trace.NoNode}
-				if p.New.Life == trace.Crashed {
-					open.Crashed = p.Node
+			if n >= j.PlayOut.FirstMove && acquires(p) {
+				if v, start := h.vacancyBefore(&e, p.Old.Since); v.Length > longest.Length && !j.stallsBetween(start, n) {
+					longest = v
 				}
-			case !p.Old.IsHolder() && p.New.IsHolder():
-				ended := open.endedAt(e.At, freedAt, p.Old.Since)
-				counts := holders == 0 && n >= j.PlayOut.FirstMove && !j.stallsBetween(freedBy, n)
-				if counts && ended.Length > longest.Length {
-					longest = ended
-				}
-				holders++
 			}
+			h.noteChange(&e, p)
 		}
 	}
 	return isTested, longest
 }
 
-// endedAt completes a vacancy for a client that requested the lock at a given time. If that was long after the lock lost its holder,
-// the client's own wait is all that the run has measured.
-func (v Vacancy) endedAt(now, freed, requested trace.Time) Vacancy {
-	const arrivalTime = time.Second
-	if v.Crashed == trace.NoNode || requested.Sub(freed) > arrivalTime {
-		return Vacancy{Length: now.Sub(max(freed, requested)), Crashed: trace.NoNode}
-	}
-	v.Length = now.Sub(freed)
-	return v
+// handovers follows the events that can let a waiter have the lock.
+type handovers struct {
+	holders int
+	freed   trace.Event // the latest at which a client stopped being a holder
+	crashes map[trace.Node]trace.Event
+	expiry  *trace.Event // of a crashed client, unless there has been an acquire or a release since
 }
+
+func (h *handovers) noteCrashOrExpiry(e *trace.Event) {
+	switch _, hasCrashed := h.crashes[e.Peer]; {
+	case e.Kind == trace.Fault && e.Fault == fault.Crash:
+		h.crashes[e.Node] = *e
+	case e.Kind == trace.Fault && e.Fault == fault.Restart:
+		delete(h.crashes, e.Node)
+		h.expiry = nil
+	case e.Kind == trace.Expired && hasCrashed:
+		h.expiry = new(*e)
+	}
+}
+
+func (h *handovers) noteChange(e *trace.Event, p *trace.ProcChange) {
+	if p.Old.Holds != p.New.Holds {
+		h.expiry = nil
+	}
+	switch {
+	case p.Old.IsHolder() && !p.New.IsHolder():
+		h.holders--
+		h.freed = *e
+	case p.New.IsHolder() && !p.Old.IsHolder():
+		h.holders++
+	}
+}
+
+// vacancyBefore returns the vacancy that an acquisition ends, and the event at which it began. The client has waited since requested.
+func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time) (v Vacancy, start int) {
+	switch {
+	case h.expiry != nil && requested < h.expiry.At: // this also covers one of several locks or permits
+		crash := h.crashes[h.expiry.Peer]
+		return Vacancy{acquisition.At.Sub(crash.At), crash.Node}, crash.N
+	case h.holders == 0:
+		return Vacancy{acquisition.At.Sub(max(h.freed.At, requested)), trace.NoNode}, h.freed.N
+	}
+	return Vacancy{}, 0
+}
+
+func acquires(p *trace.ProcChange) bool { return len(p.New.Holds) > len(p.Old.Holds) }
 
 // completesCall reports whether an acquire or a release returns without an error.
 func completesCall(p *trace.ProcChange) bool {
 	if p.Old.Phase == trace.Releasing {
 		return slices.Contains([]trace.ProcPhase{trace.Idle, trace.Holding, trace.Done}, p.New.Phase) && p.Old.Life != trace.Crashed
 	}
-	return p.Old.Phase == trace.Acquiring && p.New.Phase == trace.Holding
+	return acquires(p)
 }
 
 func (j *judge) stallsBetween(from, to int) bool {

@@ -24,6 +24,17 @@ func DueFailover(t *trace.Trace) (master trace.Node, isDue bool) {
 	return master, slices.ContainsFunc(voters, canPromote)
 }
 
+// IsReplacingMaster reports whether a failover is due at the end of t, or has promoted a replica but not yet announced it.
+func IsReplacingMaster(t *trace.Trace) bool {
+	master, isDue := DueFailover(t)
+	state := t.Head()
+	isPromoted := func(n trace.Node) bool { return n != master && state.Procs[n].Life == trace.Alive }
+	if master == trace.NoNode || isDue {
+		return isDue
+	}
+	return slices.ContainsFunc(serversWithDuty(state, trace.Master), isPromoted)
+}
+
 // serversWithDuty returns the servers of a kind, in any order.
 func serversWithDuty(state *trace.State, kind trace.DutyKind) (servers []trace.Node) {
 	for n, duty := range state.Duties {
