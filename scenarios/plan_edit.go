@@ -56,6 +56,14 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 	if p.Mend.Blank && !recipe.IsLock() {
 		return nil, fmt.Errorf("%s:1:1: missing function acquire(my); a lock must define both acquire and release", name)
 	}
+	if p.Scenario.otherLock != "" {
+		s, err := p.Scenario.withOtherLock(name, recipes)
+		if err != nil {
+			return nil, err
+		}
+		s.editedLock = name
+		return s.Bind(p.Values())
+	}
 	text, err := p.sourceWithLock(name)
 	if err != nil {
 		return nil, err
@@ -175,6 +183,16 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 	if err := r.ensureReplayed(ctx, progress); err != nil {
 		return nil, 0, err
 	}
+	if p.OtherLock() != "" {
+		next, err := r.repeatWithOtherLock(ctx, p, progress)
+		if err != nil || next.Stopped != nil {
+			return next, 0, err
+		}
+		if at, differ := trace.Difference(r.Trace, next.Trace); differ {
+			return next, at, nil
+		}
+		return next, -1, nil
+	}
 	var applied []Move
 	for pending := r.Moves; ; {
 		// This run follows the script as written, only to find the first difference. It may fail after that.
@@ -200,36 +218,39 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 		if err != nil || next.Stopped != nil {
 			return next, 0, err
 		}
-		if next, err = next.applyMovesByTime(ctx, r, pending, progress); err != nil {
+		next, skipped, err := next.applyMovesByTime(ctx, r, pending, progress)
+		if err != nil {
 			return nil, 0, err
 		}
+		next.LeftOut = append(next.LeftOut, skipped...)
 		next.Parent = r
 		return next, at, nil
 	}
 }
 
 // applyMovesByTime applies moves from another run to r, and returns the resulting branch. Each move is applied at its
-// original time rather than at its original event number. Moves that are not possible are listed in the branch's
-// LeftOut field.
-func (r *Recording) applyMovesByTime(ctx context.Context, other *Recording, moves []Move, progress func(events int)) (*Recording, error) {
+// original time rather than at its original event number. It also returns the moves that were not possible.
+func (r *Recording) applyMovesByTime(ctx context.Context, other *Recording, moves []Move, progress func(events int)) (*Recording, []SkippedStep, error) {
 	var skipped []SkippedStep
 	for _, m := range moves {
 		if m.isEditMarker() { // narration is already off
 			continue
 		}
 		m.At = r.placeOf(m, other)
+		if r.Driven() { // Branch would drop an earlier move at the same event
+			m.At = max(m.At, r.Moves[len(r.Moves)-1].At+1)
+		}
 		next, err := r.Branch(ctx, m, progress)
 		switch {
 		case ctx.Err() != nil:
-			return nil, ctx.Err()
+			return nil, nil, ctx.Err()
 		case err != nil:
 			skipped = append(skipped, SkippedStep{m.At, m.String()})
 		default:
 			r = next
 		}
 	}
-	r.LeftOut = append(r.LeftOut, skipped...)
-	return r, nil
+	return r, skipped, nil
 }
 
 // placeOf returns the number of r's events that precede the time of a move from another run.

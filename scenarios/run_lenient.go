@@ -123,5 +123,8 @@ func (r *runner) skip(s *Step) {
 	case Take:
 		text = s.Pick.String()
 	}
+	if r.plan.OtherLock() != "" && !s.isFault() { // another lock is expected to take other turns
+		return
+	}
 	r.skipped = append(r.skipped, SkippedStep{r.backend.Trace().Len(), text})
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -33,6 +34,11 @@ type Scenario struct {
 	source   *yamltree.Source
 	sections map[string]*yamltree.Node
 	recipes  *recipeFiles
+
+	// These are set if the scenario runs with another lock, whose files are then in recipes. See plan_other_lock.go.
+	otherLock   string // the name of a built-in lock or a recipe file
+	otherRecipe *lock.Recipe
+	written     *Scenario // the scenario with its own lock
 }
 
 // Matches reports whether every word of the query occurs in the scenario's name, title, chapter, goal or tags, or in

@@ -81,7 +81,8 @@ Each page is written in every language; --lang chooses that of index.html.`,
 	f.StringArrayVar(&c.set, "set", nil, setUsage)
 	f.Uint64Var(&c.seed, "seed", 0, seedUsage)
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
-	markExclusive(cmd, "all", "set", "seed")
+	addLockFlag(cmd)
+	markExclusive(cmd, "all", "set", "seed", lockFlag)
 	return cmd
 }
 

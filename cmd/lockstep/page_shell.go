@@ -24,6 +24,8 @@ func shellPageFor(cmd *cobra.Command, names ...string) (write func(io.Writer) er
 	switch {
 	case cmd.Flags().Changed("set") || cmd.Flags().Changed("seed"):
 		return nil, errors.New("--set and --seed cannot be used with the shell or a task")
+	case hasOtherLock(cmd):
+		return nil, errors.New("--lock cannot be used with the shell or a task")
 	case !hasSimulator():
 		return nil, page.ErrNoSimulator
 	}
@@ -36,9 +38,9 @@ func (f *runFlags) pageFor(cmd *cobra.Command, args []string, playground bool) (
 	if args[0] == shellArg {
 		return shellPageFor(cmd, args[1:]...)
 	}
-	rec, err := f.loadRecording(cmd, args[0])
+	rec, err := f.openRun(cmd, args[0])
 	if err != nil {
-		if _, taskErr := scenarios.FindTask(cmd.Context(), args[0]); taskErr == nil {
+		if _, taskErr := scenarios.FindTask(cmd.Context(), args[0]); taskErr == nil && !hasOtherLock(cmd) {
 			return shellPageFor(cmd, args[0])
 		}
 		return nil, err

@@ -98,6 +98,7 @@ and opens with its verdict once it is complete.`,
   lockstep play herd --set n=10
   lockstep play my-scenario.yaml --no-quiz
   lockstep play my-lock.star
+  lockstep play crash-ephemeral --lock my-lock.star
   lockstep play redis-failover --on real --save real.trace
   lockstep play queue.trace
   lockstep play https://example.org/locks/queue.html#lesson=queue,step=4`,
@@ -122,6 +123,9 @@ and opens with its verdict once it is complete.`,
 			if target.Real() {
 				f.on, f.dialer = on, target.Dialer
 				return playReal(cmd, args[0], set, target, &f, save)
+			}
+			if hasOtherLock(cmd) {
+				return playOtherLock(cmd, args[0], set, &f)
 			}
 			if isSavedRun(args[0]) {
 				return playSaved(cmd, args[0], &f)
@@ -149,6 +153,7 @@ and opens with its verdict once it is complete.`,
 	cmd.Flags().StringVar(&save.Path, "save", "", "save the run to a .trace `file` (with --on)")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])
 	cmd.RegisterFlagCompletionFunc("set", completeParams)
+	addLockFlag(cmd)
 	addOnFlag(cmd, &on, "sim")
 	security.register(cmd)
 	return cmd
@@ -164,6 +169,18 @@ func playSaved(cmd *cobra.Command, name string, f *screenFlags) error {
 		return err
 	}
 	return tui.Show(cmd.Context(), rec, step, f.options(cmd)).Run()
+}
+
+// playOtherLock opens the player on a scenario or a saved run with the lock of --lock.
+func playOtherLock(cmd *cobra.Command, name string, set []string, f *screenFlags) error {
+	rec, err := (&runFlags{set: set, seed: f.seed}).openRun(cmd, name)
+	if err != nil {
+		return err
+	}
+	if err := requireTerminal(name + " --lock " + shellQuote(cmd.Flag(lockFlag).Value.String())); err != nil {
+		return err
+	}
+	return tui.Show(cmd.Context(), rec, 1, f.options(cmd)).Run()
 }
 
 // requireTerminal returns an error if the full-screen UI is unavailable. The error suggests "run --step" instead.

@@ -58,16 +58,19 @@ func flagForSetting(cmd *cobra.Command, args []string, name, value string) strin
 	if slices.Contains(clientCountNames, name) {
 		names = clientCountNames
 	}
-	value = shellQuote(cmp.Or(value, "VALUE"))
 	for _, name := range names {
 		if f := cmd.Flags().Lookup(name); f != nil && f.Value.Type() != "bool" {
-			return "--" + name + " " + value
+			return "--" + name + " " + shellQuote(cmp.Or(value, "VALUE"))
 		}
 	}
+	if cmd.Flags().Lookup("set") == nil {
+		return ""
+	}
 	for _, name := range names {
-		takesIt := func(scenario string) bool { return hasParameter(scenario, name) }
-		if cmd.Flags().Lookup("set") != nil && slices.ContainsFunc(args, takesIt) {
-			return "--set " + name + "=" + value
+		for _, arg := range args {
+			if s := scenarioNamed(arg); s != nil && hasParameter(s, name) {
+				return "--set " + name + "=" + acceptedValue(s, name, value)
+			}
 		}
 	}
 	return ""
@@ -85,9 +88,23 @@ func scenarioNamed(arg string) *scenarios.Scenario {
 	return s
 }
 
-func hasParameter(scenario, name string) bool {
-	s := scenarioNamed(scenario)
-	return s != nil && slices.ContainsFunc(s.Params, func(p scenarios.Param) bool { return p.Name == name })
+// acceptedValue returns value, quoted for a shell, if the scenario accepts it for a parameter. Otherwise it returns the first choice
+// that changes the run, or a placeholder.
+func acceptedValue(s *scenarios.Scenario, name, value string) string {
+	if _, err := s.Bind(map[string]string{name: value}); err == nil && value != "" {
+		return shellQuote(value)
+	}
+	for _, p := range s.Params {
+		other := slices.IndexFunc(p.OneOf, func(choice any) bool { return choice != p.Default })
+		if p.Name == name && value != "" && other >= 0 {
+			return shellQuote(p.Choices()[other])
+		}
+	}
+	return "VALUE"
+}
+
+func hasParameter(s *scenarios.Scenario, name string) bool {
+	return slices.ContainsFunc(s.Params, func(p scenarios.Param) bool { return p.Name == name })
 }
 
 // valueAfter returns the value that a command line gives a flag, or "".

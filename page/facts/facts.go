@@ -199,7 +199,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if rec.Result.Parts != nil {
 		r.Parts = parts.NewTable(parts.ColumnOf(rec)).Advise(plan, "lockstep")
 	}
-	if plan.Scenario.Lesson() == course.Finale {
+	if plan.Scenario.Lesson() == course.Finale && plan.OtherLock() == "" {
 		r.Finale = &finale{Lesson: course.FinaleExercise().Name, Title: course.FinaleExercise().Title()}
 	}
 	if l := locklimits.OfRun(rec); l != nil {

@@ -95,7 +95,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := optionsResponse{Params: r.params(), GeneralKeys: usermove.GeneralKeys()}
+	all := optionsResponse{Params: r.setupFields(), GeneralKeys: usermove.GeneralKeys()}
 	for _, o := range options.Acts {
 		all.Acts = append(all.Acts, r.newOption(o, linkTo))
 	}

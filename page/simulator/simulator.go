@@ -111,7 +111,7 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 	case "lint":
 		return r.lint(req.Text), nil
 	case "set":
-		return s.setParams(ctx, r, req.Values)
+		return s.changeSetup(ctx, r, req.Values)
 	case "lock":
 		return s.editLock(ctx, r, req.Text)
 	case "check":
@@ -155,7 +155,8 @@ func (r *run) open(ctx context.Context, progress func(events int)) (any, error) 
 	comparison, _, err := facts.Compare(ctx, r.Recording, progress)
 	data.SetComparison(comparison, err)
 	defaults, err := r.Plan.Scenario.Bind(nil)
-	if err != nil || r.Plan.Scenario.Lesson() == "" || defaults.Text != r.Plan.Text { // send the text unless the lesson's page already has it
+	isLesson := r.Plan.Scenario.Lesson() != "" && r.Plan.OtherLock() == ""
+	if err != nil || !isLesson || defaults.Text != r.Plan.Text { // send the text unless the lesson's page already has it
 		for paragraph := range strings.SplitSeq(scenarios.ExpandTitles(r.Plan.Text), "\n\n") {
 			data.Text = append(data.Text, []any{"p", paragraph})
 		}
@@ -171,18 +172,24 @@ type changeResponse struct {
 // setParams reruns the scenario with other parameter values. It keeps an edited recipe but drops the user's moves,
 // which refer to events of the old run.
 func (s *Simulator) setParams(ctx context.Context, r *run, values map[string]string) (any, error) {
-	plan, err := r.Origin().Plan.Scenario.Bind(values)
-	if err != nil {
-		return nil, firstError(err)
-	}
-	base, err := scenarios.Record(ctx, plan, r.Seed, nil, s.progress)
+	base, err := s.recordWith(ctx, r.Origin(), values)
 	if err != nil {
 		return nil, err
 	}
-	if plan, err = r.Plan.Scenario.Bind(values); err != nil {
+	plan, err := r.Plan.Scenario.Bind(values)
+	if err != nil {
 		return nil, firstError(err)
 	}
 	return s.applyRecipe(ctx, base, plan)
+}
+
+// recordWith records the scenario of rec with other parameter values.
+func (s *Simulator) recordWith(ctx context.Context, rec *scenarios.Recording, values map[string]string) (*scenarios.Recording, error) {
+	plan, err := rec.Plan.Scenario.Bind(values)
+	if err != nil {
+		return nil, firstError(err)
+	}
+	return scenarios.Record(ctx, plan, rec.Seed, nil, s.progress)
 }
 
 // scriptName returns the file name of the recipe in the editor.

@@ -148,7 +148,7 @@ func TestArmedDropSaysThatItWaits(t *testing.T) {
 }
 
 func TestSetUpTakesAnyValue(t *testing.T) {
-	d := atFullQueue(t).press("f", "end", "down", "down", "down", "down").expect("▸   n = …")
+	d := atFullQueue(t).press("f", "end", "down", "down", "down", "down", "down").expect("▸   n = …")
 	d.press("enter").expect("Enter an integer from 1 to").press("backspace", "x", "enter").expect("Cannot use this value")
 	d.press("backspace", "7", "enter").expect("n=7", "c7", "c1 holds the lock.")
 	d.press("f", "S").expect("n=7 servers=3").press("f", "S").expectAbsent("servers=")

@@ -38,10 +38,11 @@ const (
 	faultsColumn
 	networkColumn
 	setupColumn
+	lockColumn
 )
 
 var columnHeadings = [...]string{movesColumn: "column.moves", faultsColumn: "column.faults", networkColumn: "column.network",
-	setupColumn: "column.setup"}
+	setupColumn: "column.setup", lockColumn: "column.lock"}
 
 func (t *pickerTab) isNode() bool { return t.node != trace.NoNode }
 

@@ -32,6 +32,7 @@ var presets = []preset{
 	{"N", "n", 50, "setup.clients"},
 	{"T", "timeout", 2 * time.Second, "setup.timeout"},
 	{"U", "timeout", 30 * time.Second, "setup.timeout"},
+	{"J", "jitter", time.Millisecond, "setup.jitter"},
 }
 
 // setupEntries returns the entries that start the scenario again with another value of a parameter.
@@ -48,6 +49,9 @@ func (m *Model) setupEntries() (entries []pickerEntry) {
 		}
 	}
 	for _, p := range presets {
+		if requested, ok := p.value.(time.Duration); ok && p.param == "timeout" { // offer what the servers will grant
+			p.value = plan.World.TimeoutRange.Negotiate(requested, plan.World.Tick)
+		}
 		i := slices.IndexFunc(params, func(param scenarios.Param) bool { return param.Name == p.param })
 		isKeyTaken := slices.ContainsFunc(entries, func(e pickerEntry) bool { return e.key == p.key })
 		if i >= 0 && !isKeyTaken && p.fits(params[i]) {
@@ -66,7 +70,63 @@ func (m *Model) setupEntries() (entries []pickerEntry) {
 			}})
 		}
 	}
+	for i := range entries {
+		entries[i].column = setupColumn
+	}
+	return append(entries, m.lockEntries()...)
+}
+
+var otherLockText = i18n.Area("otherlock")
+
+// lockEntries returns the entries that repeat the run with another lock. The course has none, because one may be the answer to an
+// exercise.
+func (m *Model) lockEntries() (entries []pickerEntry) {
+	if m.opts.Item != nil || m.Recording().CheckEditable() != nil {
+		return nil
+	}
+	for _, recipe := range m.Recording().Plan.LockChoices() {
+		entries = append(entries, pickerEntry{
+			name:   recipe.Name,
+			column: lockColumn,
+			about:  otherLockText.T("entry.about", "title", i18n.Text(recipe.Title)),
+			choose: func(m *Model) tea.Cmd { return m.changeLock(recipe.Name) },
+		})
+	}
 	return entries
+}
+
+// changeLock repeats the run, including the user's moves, with a built-in lock.
+func (m *Model) changeLock(name string) tea.Cmd {
+	old := m.Recording()
+	return startMoveJob(m, "lock="+name, func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
+		return old.WithOtherLock(ctx, name, progress)
+	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {
+		if err != nil {
+			m.notice = otherLockText.T("failed", "why", i18n.ErrorText(err))
+			return nil
+		}
+		m.enterSetup(rec, "")
+		return nil
+	})
+}
+
+// enterSetup adds a run with another set-up as a branch, and shows it.
+func (m *Model) enterSetup(rec *scenarios.Recording, lockFile string) {
+	b := m.newBranch(rec, -1)
+	b.saved = true // it has no moves of its own to lose
+	b.lockFile = lockFile
+	b.seekStep(readyStep(rec))
+	m.current = len(m.branches)
+	m.branches = append(m.branches, b)
+	m.notice = m.openingNotice()
+}
+
+// setupChanges returns the settings in which a plan differs from its scenario's default run, such as "n=10".
+func setupChanges(p *scenarios.Plan) []string {
+	if name := p.OtherLock(); name != "" {
+		return append([]string{"lock=" + name}, p.Overrides()...)
+	}
+	return p.Overrides()
 }
 
 // changeableParams returns the parameters that the menu offers. The script of a counterexample fits only its own values. The
@@ -93,7 +153,7 @@ func (p preset) fits(param scenarios.Param) bool {
 // describe returns the name of a preset in the menu, and its value as for --set.
 func (p preset) describe() (name, value string) {
 	if d, ok := p.value.(time.Duration); ok {
-		return msg.T(p.name, "n", d.Seconds()), fault.Duration(d)
+		return msg.T(p.name, "n", d.Seconds(), "ms", d.Milliseconds()), fault.Duration(d)
 	}
 	n := p.value.(int)
 	return msg.T(p.name, "n", n), strconv.Itoa(n)
@@ -135,17 +195,19 @@ func (m *Model) changeSetup(param scenarios.Param, value string, fail func(m *Mo
 			fail(m, m.format("setup.failed", "why", i18n.ErrorText(err)))
 			return nil
 		}
-		b := m.newBranch(rec, -1)
-		b.saved, b.lockFile = true, old.lockFile // it has no moves to lose
-		b.seekStep(readyStep(rec))
-		m.branches, m.current = append(m.branches, b), len(m.branches)
-		m.notice = m.openingNotice()
+		m.enterSetup(rec, old.lockFile)
 		return nil
 	})
 }
 
-// changesSetup reports whether branch i starts the scenario again with other parameters.
-func (m *Model) changesSetup(i int) bool { return i > 0 && m.branches[i].parent < 0 }
+// changesSetup reports whether branch i starts the scenario again with other parameters or another lock.
+func (m *Model) changesSetup(i int) bool {
+	b := m.branches[i]
+	if m.changesLock(i) { // a link or --lock opens such a run as a branch of the scenario's own
+		return b.rec.Plan.OtherLock() != "" && !b.rec.Edited()
+	}
+	return i > 0 && b.parent < 0
+}
 
 // readyStep returns the index of the step before the script's first release or fault. In most lessons, the queue is complete
 // there.

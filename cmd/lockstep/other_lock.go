@@ -1,0 +1,49 @@
+package main
+
+import (
+	"github.com/spf13/cobra"
+
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+const lockFlag = "lock"
+
+// addLockFlag registers the --lock flag, which runs a scenario with another lock.
+func addLockFlag(cmd *cobra.Command) {
+	cmd.Flags().String(lockFlag, "", "run the scenario with another `lock`: a built-in one, or a .star file")
+	cmd.RegisterFlagCompletionFunc(lockFlag, cobra.FixedCompletions(lock.Names(), cobra.ShellCompDirectiveDefault))
+}
+
+func hasOtherLock(cmd *cobra.Command) bool { return cmd.Flags().Changed(lockFlag) }
+
+// openRun is like [runFlags.loadRecording], but repeats the run with the lock of --lock if that flag is set.
+func (f *runFlags) openRun(cmd *cobra.Command, name string) (*scenarios.Recording, error) {
+	rec, err := f.loadRecording(cmd, name)
+	if err != nil || !hasOtherLock(cmd) {
+		return rec, err
+	}
+	report, done := eventProgress()
+	rec, err = rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)
+	done()
+	if err != nil {
+		return nil, err
+	}
+	warnings.watch(rec.Plan)
+	return rec, nil
+}
+
+// runOtherLock prints a scenario or a saved run with the lock of --lock.
+func runOtherLock(cmd *cobra.Command, c *runFlags, output *runOutput, name string) error {
+	if err := output.validate(); err != nil {
+		return err
+	}
+	rec, err := c.openRun(cmd, name)
+	if err != nil {
+		return err
+	}
+	if c.target.Real() {
+		return runReal(cmd, c, output, realRun{plan: rec.Plan, seed: rec.Seed, ordered: rec})
+	}
+	return output.writeRecording(cmd, rec)
+}

@@ -1,0 +1,71 @@
+package caveat
+
+import (
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+var otherLockText = i18n.Area("otherlock")
+
+// describeOtherLock says that a run has another lock than its scenario, and which faults therefore differ.
+func describeOtherLock(rec *scenarios.Recording) []string {
+	name := rec.Plan.OtherLock()
+	if name == "" {
+		return nil
+	}
+	all := []string{otherLockText.T("notice", "lock", name)}
+	var skipped []string
+	for _, step := range rec.LeftOut {
+		if !slices.Contains(skipped, step.Text) {
+			skipped = append(skipped, step.Text)
+		}
+	}
+	if skipped != nil && rec.Stopped == nil { // an error has its own report
+		all = append(all, otherLockText.T("skipped", "what", i18n.JoinItems(skipped...)))
+	}
+	if rec.Parent != nil && rec.Parent.Plan != rec.Plan {
+		all = append(all, describeChangedRoles(rec.Parent.Trace, rec.Trace)...)
+	}
+	return all
+}
+
+// A faultTarget is a node at the moment of a fault.
+type faultTarget struct {
+	kind     fault.Kind
+	node     string
+	isHolder bool
+}
+
+// describeChangedRoles returns a sentence for each fault that hits a holder in only one of two runs.
+func describeChangedRoles(before, after *trace.Trace) (all []string) {
+	earlier := faultTargets(before)
+	for _, target := range faultTargets(after) {
+		i := slices.IndexFunc(earlier, func(t faultTarget) bool { return t.kind == target.kind && t.node == target.node })
+		if i < 0 {
+			continue
+		}
+		switch wasHolder := earlier[i].isHolder; {
+		case target.isHolder && !wasHolder:
+			all = append(all, otherLockText.T("role.holder", "fault", target.kind.String(), "client", target.node))
+		case !target.isHolder && wasHolder:
+			all = append(all, otherLockText.T("role.other", "fault", target.kind.String(), "client", target.node))
+		}
+		earlier = slices.Delete(earlier, i, i+1)
+	}
+	return slices.Compact(all)
+}
+
+func faultTargets(t *trace.Trace) (all []faultTarget) {
+	events, before := t.Cursor(), t.Cursor()
+	for e, ok := events.Next(); ok; e, ok = events.Next() {
+		if e.Kind == trace.Fault && e.Node != trace.NoNode && !e.Fault.IsRecovery() {
+			before.Seek(e.N)
+			all = append(all, faultTarget{e.Fault, t.Name(e.Node), before.State().Procs[e.Node].IsHolder()})
+		}
+	}
+	return all
+}
