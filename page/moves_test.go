@@ -137,7 +137,8 @@ func TestMovesByKeyboard(t *testing.T) {
 	b.await(`run.moves?.[0].startsWith("delete")`)
 	b.watch(b.pressRight, "c2", "c1")
 	b.hit("fy")
-	b.awaitText("#why", "2 clients")
+	b.awaitText("#why", "Unsafe.")
+	b.awaitText("#why", "at the same time")
 
 	// A majority of the servers crashes.
 	b.visitLink("lesson=queue,set=servers=3,step=5")
