@@ -50,14 +50,15 @@ func TestShowSavedRun(t *testing.T) {
 	d.press("c", "crash c2") // compare the branch with its parent
 }
 
-// A saved run from real servers can be played, and explains why it cannot be modified.
+// A saved run from real servers can be played, and explains why it cannot be modified. A what-if uses the simulator.
 func TestShowRealRunIsReadOnly(t *testing.T) {
 	run := uitest.Record(t, "queue")
 	run.Result.Backend = "zk"
 	d := startShow(t, roundTrip(t, run))
 	d.press("right")
-	for _, key := range []string{"f", "m", "E"} {
+	for _, key := range []string{"m", "E"} {
 		d.press(key, "a run on real")
 	}
 	d.press("right", "step")
+	d.press("f", "The same moment in the simulator.", "step 3/")
 }

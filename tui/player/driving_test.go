@@ -209,11 +209,3 @@ func TestDrivenRunIsSaved(t *testing.T) {
 	openRecording(t, reopened, Options{NoQuiz: true}).stepToEnd().press("enter", "enter").
 		expectMoves("start c6", "delete /lock/lock-0000000000", "give up c3", "release c1")
 }
-
-func TestRealRunOffersNoMoves(t *testing.T) {
-	rec := uitest.Record(t, "queue")
-	result := *rec.Result
-	result.Backend = "zk"
-	d := openRecording(t, scenarios.NewRecording(rec.Plan, &result, rec.Trace), Options{NoQuiz: true})
-	d.expectAbsent("what if").press("right", "f").expect("a run on real servers is read-only").expectAbsent("[next]", "set-up")
-}

@@ -37,7 +37,7 @@ func (c *releaseCosts) compute(ctx context.Context, t *trace.Trace) {
 func (m *Model) requestReleaseCosts() tea.Cmd {
 	b, ctx := m.currentBranch(), m.opts.Context
 	areNeeded := m.playing || m.isSummaryOpen()
-	if !areNeeded || b.costs.requested || m.live || !releasecost.Summarizes(b.rec) {
+	if !areNeeded || b.costs.requested || m.showsLiveRun() || !releasecost.Summarizes(b.rec) {
 		return nil
 	}
 	b.costs.requested = true

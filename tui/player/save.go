@@ -24,7 +24,7 @@ func promptSave(m *Model) tea.Cmd {
 	m.pause()
 	name := strings.TrimSuffix(filepath.Base(m.branches[0].rec.Plan.Scenario.File), ".yaml")
 	switch {
-	case m.live:
+	case m.showsLiveRun():
 		m.notice = m.format("notice.save.live")
 	case m.current == 0 && m.currentBranch().rec.CheckEditable() != nil:
 		m.promptFileName(name+"-"+m.currentBranch().rec.Result.Backend+".trace", nil)

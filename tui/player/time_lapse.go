@@ -24,7 +24,7 @@ type timeLapse struct {
 func (m *Model) startTimeLapse(from int) tea.Cmd {
 	b := m.currentBranch()
 	m.lapse = timeLapse{branch: b}
-	if m.live || m.tooSmall() || !m.showsPicture() {
+	if m.showsLiveRun() || m.tooSmall() || !m.showsPicture() {
 		return nil
 	}
 	m.lapse.span = lapse.Of(b.rec.Trace, from, b.eventCount())

@@ -1,0 +1,103 @@
+// Package counterpart finds the moment of a run on real servers in the simulator. Real sessions and leases cannot wait for the
+// user, so a what-if starts there instead.
+package counterpart
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// serversParam is the parameter with which a scenario lets the user choose the size of its ensemble.
+const serversParam = "servers"
+
+// Exists reports whether rec is a scenario's own run on real servers, which the simulator can perform too.
+func Exists(rec *scenarios.Recording) bool {
+	followsScript := !rec.Captured() && !rec.IsShell() && len(rec.Moves) == 0
+	return rec.Real() && followsScript && rec.Result.Verdict == nil
+}
+
+// Record simulates the scenario of a real run. Real servers are often three where the scenario has one, so it uses their number
+// if the scenario allows that.
+func Record(ctx context.Context, real *scenarios.Recording, progress func(events int)) (*scenarios.Recording, error) {
+	values := map[string]string{}
+	if n := Servers(real); n != len(real.Plan.Servers) && allowsEnsemble(real.Plan, n) {
+		values[serversParam] = strconv.Itoa(n)
+	}
+	plan, err := real.Plan.Resolve(&scenarios.RunRef{Values: values}) // this also drops the timing of an existing ensemble
+	if err != nil {
+		return nil, err
+	}
+	return scenarios.Record(ctx, plan, real.Seed, nil, progress)
+}
+
+func allowsEnsemble(p *scenarios.Plan, size int) bool {
+	return !p.Keyed() && slices.ContainsFunc(p.Scenario.Params, func(param scenarios.Param) bool {
+		_, isNumber := param.Default.(int)
+		return param.Name == serversParam && isNumber && param.Accepts(size)
+	})
+}
+
+// Servers returns the number of servers in a run.
+func Servers(rec *scenarios.Recording) int { return len(view.ServersAt(rec.Trace.Cursor()).Nodes) }
+
+// A Match is the simulated step that is closest to a moment of a real run.
+type Match struct {
+	Step int // counting from 0
+	// ClientsDiffer is set if a client is in another state there, for example because another waiter has won a race.
+	ClientsDiffer bool
+	// OtherLeader names the simulator's leader if the real servers have elected another one, and is otherwise "".
+	OtherLeader string
+}
+
+// Find returns the step of a simulated run that is closest to the moment after the given number of real events.
+func Find(simulated *scenarios.Recording, real *trace.Trace, events int) Match {
+	want, have := position{cursor: real.Cursor()}, position{cursor: simulated.Trace.Cursor()}
+	want.advance(events)
+	var match Match
+	var least []int64
+	for i, step := range simulated.Stops() {
+		have.advance(step.N)
+		if d := have.distance(&want); least == nil || slices.Compare(d, least) < 0 {
+			match.Step, least = i, d
+		}
+	}
+	have.cursor.Seek(simulated.Stops()[match.Step].N)
+	match.ClientsDiffer = !sameClients(want.cursor, have.cursor)
+	if elected := leader(want.cursor); elected != "" && elected != leader(have.cursor) {
+		match.OtherLeader = leader(have.cursor)
+	}
+	return match
+}
+
+// sameClients reports whether each client of a is in the same phase in b, and equally alive.
+func sameClients(a, b *trace.Cursor) bool {
+	for n, node := range a.Trace().Nodes {
+		if node.Role != trace.Process {
+			continue
+		}
+		other, exists := b.Trace().NodeNamed(node.Name)
+		if !exists {
+			return false
+		}
+		if p, q := a.State().Procs[n], b.State().Procs[other]; p.Phase != q.Phase || p.Life != q.Life {
+			return false
+		}
+	}
+	return true
+}
+
+// leader returns the name of a running server that leads, or "".
+func leader(c *trace.Cursor) string {
+	state := c.State()
+	for _, n := range view.ServersAt(c).Nodes {
+		if state.Duties[n].Kind == trace.Leading && state.Procs[n].Life == trace.Alive {
+			return c.Trace().Name(n)
+		}
+	}
+	return ""
+}

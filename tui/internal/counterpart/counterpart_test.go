@@ -1,0 +1,60 @@
+package counterpart
+
+import (
+	"testing"
+
+	"lockstep/trace"
+	"lockstep/tui/uitest"
+)
+
+func TestEveryStepFindsItself(t *testing.T) {
+	for _, lesson := range []string{"queue", "herd", "crash-ephemeral", "redis-failover"} {
+		rec := uitest.Record(t, lesson)
+		for i, step := range rec.Stops() {
+			if got := Find(rec, rec.Trace, step.N); got != (Match{Step: i}) {
+				t.Errorf("%s: step %d matches %+v", lesson, i, got)
+			}
+		}
+	}
+}
+
+// An ensemble has other event numbers and times than a single server, as real servers do.
+func TestKeyEventsMatchAcrossBackends(t *testing.T) {
+	single, ensemble := uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-ephemeral", "servers", "3")
+	first := func(run *trace.Trace, kind trace.Kind) int {
+		c := run.Cursor()
+		for e, ok := c.Next(); ok; e, ok = c.Next() {
+			if e.Kind == kind {
+				return e.N
+			}
+		}
+		t.Fatalf("no %v event", kind)
+		return 0
+	}
+	for _, kind := range []trace.Kind{trace.Fault, trace.Expired} {
+		step := ensemble.Stops()[ensemble.StopOf(first(ensemble.Trace, kind))]
+		want := single.StopOf(first(single.Trace, kind))
+		if got := Find(single, ensemble.Trace, step.N); got.Step != want || got.ClientsDiffer {
+			t.Errorf("%v: got %+v, want step %d", kind, got, want)
+		}
+	}
+}
+
+func TestOtherClientStatesAreReported(t *testing.T) {
+	crashed := uitest.Record(t, "crash-ephemeral").Trace
+	if !Find(uitest.Record(t, "queue"), crashed, crashed.Len()).ClientsDiffer {
+		t.Error("a run without a crash has the same moment as one with a crash")
+	}
+}
+
+func TestRecordUsesTheRealNumberOfServers(t *testing.T) {
+	real := uitest.Record(t, "queue", "n", "2", "servers", "3")
+	real.Plan = uitest.Record(t, "queue", "n", "2").Plan
+	got, err := Record(t.Context(), real, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if Servers(got) != 3 || got.Plan.Values()["n"] != "2" {
+		t.Errorf("the run has %d servers and the values %v", Servers(got), got.Plan.Values())
+	}
+}
