@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/live"
+	"lockstep/internal/realio/realfault"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -54,7 +55,7 @@ func (w *World) checkServerFault(f fault.Fault) error {
 	switch {
 	case w.cfg.Machines == nil:
 		return errExternalServers
-	case serverCapabilities.Supports(f.Kind):
+	case realfault.Server.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Clocks):
 		return errors.New("cannot change the clock of a real server; target a client instead")

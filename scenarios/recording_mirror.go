@@ -76,8 +76,8 @@ func (r *Recording) adoptResult(simulated *Recording, result *Result, runErr err
 	return runErr
 }
 
-// keepOnlyFacts completes a real run that ends at a difference. The script's text and expectations describe a run that did not
-// take place.
+// keepOnlyFacts completes a real run that has other events than the simulated one. The script's text and expectations describe
+// a run that did not take place.
 func (r *Recording) keepOnlyFacts(source traceSource) {
 	r.Result = computeResult(r.Plan, source, r.Seed)
 	r.Result.diverged, r.Result.premiseFailed = true, true

@@ -48,7 +48,7 @@ type Result struct {
 	AcquireError string `json:"acquire_error,omitempty"`
 	// Saw is the observation that the lesson's card makes about this run.
 	Saw string `json:"saw,omitempty"`
-	// Verdict is set if a real ZooKeeper has followed a simulated run to give this result.
+	// Verdict is set if real servers have repeated a simulated run to give this result.
 	Verdict *realverdict.Verdict `json:"verdict,omitempty"`
 
 	diverged       bool
@@ -172,7 +172,7 @@ func servedAfter(t *trace.Trace, crash trace.Landmark) int64 {
 
 // OK reports whether every expectation holds, and the verdict, if there is one, agrees with the simulator.
 func (r *Result) OK() bool {
-	if r.Verdict.EndsAtDifference() {
+	if r.Verdict != nil && !r.Verdict.Agrees() {
 		return false
 	}
 	return !slices.ContainsFunc(r.Expectations, func(e ExpectationResult) bool { return !e.OK })

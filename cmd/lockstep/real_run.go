@@ -9,6 +9,8 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/timed"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -17,8 +19,7 @@ import (
 type realRun struct {
 	plan *scenarios.Plan
 	seed uint64
-	// ordered is the simulated run whose order of events the servers must follow. If it is nil, the plan runs on the real
-	// clock.
+	// ordered is the simulated run that the servers must repeat. If it is nil, they run the plan's script.
 	ordered *scenarios.Recording
 	step    int // the step of ordered at which the player opens, or 0
 }
@@ -86,13 +87,38 @@ func checkRepeatable(rec *scenarios.Recording, name string) error {
 	return nil
 }
 
-// confirm makes the target's ZooKeeper follow the ordered run, and returns the real run with its verdict. It stops any
+// confirm repeats the ordered run on the target's servers, and returns the real run with its verdict. It stops any
 // temporary servers.
 func (r realRun) confirm(ctx context.Context, target *backend.Target) (*scenarios.Recording, error) {
 	defer target.Close()
-	rec, err := target.Confirm(ctx, r.ordered)
-	if errors.As(err, new(*ordered.Refusal)) {
-		err = fmt.Errorf("cannot run %s: %w", r.plan.Scenario.Name(), err)
+	notice, err := timed.Preview(ctx, r.ordered)
+	if err != nil {
+		return nil, r.explain(err)
 	}
-	return rec, err
+	if notice.Fault != "" && target.Log != nil {
+		target.Log(noticeText(notice))
+	}
+	rec, err := target.Confirm(ctx, r.ordered)
+	return rec, r.explain(err)
+}
+
+// explain adds the scenario's name to a refusal, and returns any other error unchanged.
+func (r realRun) explain(err error) error {
+	if errors.As(err, new(*ordered.Refusal)) {
+		return fmt.Errorf("cannot run %s: %w", r.plan.Scenario.Name(), err)
+	}
+	return err
+}
+
+// noticeText warns of a fault between messages, and offers the nearest settled step if there is one.
+func noticeText(n timed.Notice) string {
+	if n.Settled == nil {
+		return n.Warning()
+	}
+	link, err := n.Settled.Link(0)
+	if err != nil || len(link) > maxPrintedLink { // the player needs no link
+		return i18n.JoinSentences(n.Warning(), runText.T("settled.player", "step", n.Step, "program", invocation()))
+	}
+	command := invocation() + " run " + shellQuote(link) + " --on real"
+	return i18n.JoinSentences(n.Warning(), runText.T("settled", "step", n.Step)) + "\n  " + command
 }

@@ -2,13 +2,14 @@ package main
 
 import "lockstep/internal/analysis/realverdict"
 
-// verdictLines returns the sentences of a verdict, with the first one in color.
+// verdictLines returns the sentences of a verdict, with the first one in color unless it is only a warning.
 func verdictLines(v *realverdict.Verdict) []string {
-	paintHeadline := newPainter().bad
-	if v.Agrees() {
-		paintHeadline = newPainter().good
-	}
 	lines := v.Sentences()
-	lines[0] = paintHeadline(lines[0])
+	switch {
+	case v.Agrees():
+		lines[0] = newPainter().good(lines[0])
+	case !v.IsWarning():
+		lines[0] = newPainter().bad(lines[0])
+	}
 	return lines
 }

@@ -8,6 +8,7 @@ import (
 	"lockstep/fakeredis"
 	"lockstep/internal/i18n"
 	"lockstep/internal/realio/live"
+	"lockstep/internal/realio/realfault"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -19,17 +20,11 @@ func (w *world) Inject(f fault.Fault) error {
 	return w.Driver.Inject(f)
 }
 
-// The fault operations that this backend supports on clients and on servers.
-const (
-	clientCapabilities = fault.Machines | fault.Links | fault.Connections | fault.Clocks
-	serverCapabilities = fault.Machines | fault.Links
-)
-
 func (svc service) Check(f fault.Fault) error {
 	switch s := svc.rt.Server(f.Node); {
 	case s != nil && f.Kind.Needs(fault.Boot) && svc.setup.Redis.Disk == fakeredis.EverySecond && !svc.servers[s.Index].sentinel:
 		return errors.New(msg.English().T("page.cache"))
-	case s == nil && clientCapabilities.Supports(f.Kind), s != nil && serverCapabilities.Supports(f.Kind):
+	case s == nil && realfault.RedisClient.Supports(f.Kind), s != nil && realfault.Server.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Sessions):
 		return errors.New(msg.English().T("no.session"))

@@ -2,7 +2,6 @@ package verify
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -17,11 +16,11 @@ import (
 // the servers are unavailable.
 func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios.Recording) (*Result, error) {
 	r := newResult(simulated.Plan)
-	followed, err := t.Confirm(ctx, simulated)
-	if errors.As(err, new(*ordered.Refusal)) {
+	if err := ordered.Check(simulated); err != nil {
 		r.Skipped = err.Error()
 		return r, nil
 	}
+	followed, err := t.Confirm(ctx, simulated)
 	if err != nil {
 		return r.withError(ctx, err)
 	}

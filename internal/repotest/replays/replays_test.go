@@ -130,14 +130,14 @@ func replay(t *testing.T, target *backend.Target, s *subject) result {
 		t.Error("lockstep run would play the counterexample on the real clock")
 	}
 	tracelaws.Assert(t, s.run.Trace)
-	confirmed, err := target.Confirm(t.Context(), s.run)
-	if refusal, ok := errors.AsType[*ordered.Refusal](err); ok {
+	if refusal, ok := errors.AsType[*ordered.Refusal](ordered.Check(s.run)); ok {
 		if !slices.Contains(expectedRefusals, refusal.Reason) {
 			t.Errorf("refused for an unexpected reason: %v", refusal)
 		}
 		t.Logf("refused: %v", refusal)
 		return result{status: refused, cause: string(refusal.Reason)}
 	}
+	confirmed, err := target.Confirm(t.Context(), s.run)
 	if err != nil {
 		t.Errorf("%v\n%s", err, linkOf(s.run))
 		return result{status: differed, cause: "error"}

@@ -1,0 +1,176 @@
+package realverdict
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/i18n"
+)
+
+// Timed describes a run whose actions were repeated on the real clock, so that the servers chose the order of events.
+type Timed struct {
+	Simulated Standing `json:"simulated"`
+	Real      Standing `json:"real"`
+	// Differences lists the aspects in which they differ, apart from who won a race.
+	Differences []Aspect `json:"differences,omitempty"`
+	// OtherWinner is set if another client won a race for the lock, and took the simulated winner's place.
+	OtherWinner bool `json:"other_winner,omitempty"`
+	// BetweenMessages is the first fault that came while messages were in flight, or "".
+	BetweenMessages string `json:"between_messages,omitempty"`
+	// StoppedBefore is the action before which the runs had parted, or "". The standings are then those at that point.
+	StoppedBefore string `json:"stopped_before,omitempty"`
+	// DelayMS is the longest time by which an action was postponed until the servers had caught up.
+	DelayMS int64 `json:"delay_ms"`
+	// SkippedMS is the idle simulated time that was left out.
+	SkippedMS int64 `json:"skipped_ms"`
+}
+
+// A Standing holds what two runs on different clocks should have in common.
+type Standing struct {
+	Acquired   []string `json:"acquired"` // in order
+	MaxHolders int      `json:"max_holders"`
+	Holding    []string `json:"holding"`
+	Waiting    []string `json:"waiting"`
+	Failed     []string `json:"failed"`
+	Expired    []string `json:"expired"` // clients that lost a session or a lease
+	Lost       int64    `json:"lost"`    // from the protected account
+}
+
+// An Aspect is the JSON key of a field of [Standing].
+type Aspect string
+
+const (
+	Acquisitions Aspect = "acquired"
+	MostHolders  Aspect = "max_holders"
+	Holders      Aspect = "holding"
+	Waiters      Aspect = "waiting"
+	Failures     Aspect = "failed"
+	Expiries     Aspect = "expired"
+	LostAmount   Aspect = "lost"
+)
+
+// Aspects lists every aspect, in the order in which a verdict states them.
+var Aspects = []Aspect{Acquisitions, MostHolders, Holders, Waiters, Failures, Expiries, LostAmount}
+
+// Values returns the clients of an aspect, or its number.
+func (s *Standing) Values(a Aspect) []string {
+	switch a {
+	case Acquisitions:
+		return s.Acquired
+	case MostHolders:
+		return []string{strconv.Itoa(s.MaxHolders)}
+	case Holders:
+		return s.Holding
+	case Waiters:
+		return s.Waiting
+	case Failures:
+		return s.Failed
+	case Expiries:
+		return s.Expired
+	case LostAmount:
+		return []string{strconv.FormatInt(s.Lost, 10)}
+	}
+	return nil
+}
+
+// OfTimed returns the verdict on a timed run, without its outcomes.
+func OfTimed(server string, t *Timed) *Verdict {
+	v := &Verdict{Server: server, Timed: t}
+	if len(t.Differences) > 0 {
+		first := t.Differences[0]
+		v.Difference = &Difference{Kind: OtherOutcome, Subject: string(first),
+			Real: strings.Join(t.Real.Values(first), " "), Simulated: strings.Join(t.Simulated.Values(first), " ")}
+	}
+	return v
+}
+
+// IsTimed reports whether the run was repeated on the real clock. v may be nil.
+func (v *Verdict) IsTimed() bool { return v != nil && v.Timed != nil }
+
+// IsWarning reports whether the outcomes differ after a fault whose moment real servers cannot repeat. Such a difference says
+// nothing about the simulator. v may be nil.
+func (v *Verdict) IsWarning() bool {
+	return v.IsTimed() && !v.Agrees() && v.Timed.BetweenMessages != ""
+}
+
+func (v *Verdict) timedSentences() []string {
+	return slices.Concat(v.timedHeadline(), v.Timed.comparison(), v.timedMethod())
+}
+
+func (v *Verdict) timedHeadline() []string {
+	switch {
+	case v.IsWarning():
+		return []string{messages.T("timed.warning", "server", v.Server, "fault", v.Timed.BetweenMessages), messages.T("timed.warning.reason")}
+	case !v.Agrees():
+		return []string{messages.T("timed.differs", "server", v.Server)}
+	case len(v.Outcomes) > 0 && slices.Contains([]OutcomeKind{Overlap, LostUpdate}, v.Outcomes[0].Kind):
+		return []string{messages.T("timed.same.unsafe", "server", v.Server, "outcome", v.Outcomes[0].clause())}
+	}
+	return []string{messages.T("timed.same", "server", v.Server)}
+}
+
+// comparison states the differences, and then what the runs have in common.
+func (t *Timed) comparison() (all []string) {
+	if t.StoppedBefore != "" {
+		all = append(all, messages.T("timed.stopped", "move", t.StoppedBefore))
+	}
+	var common []string
+	for _, a := range Aspects {
+		label, real := messages.T("timed.aspect."+string(a)), t.Real.describe(a)
+		switch {
+		case slices.Contains(t.Differences, a):
+			all = append(all, messages.T("timed.difference", "aspect", label, "real", real, "simulated", t.Simulated.describe(a)))
+		case t.Real.isNotable(a):
+			common = append(common, messages.T("timed.common", "aspect", label, "real", real))
+		}
+	}
+	if common != nil {
+		all = append(all, i18n.JoinSentences(common...))
+	}
+	if t.OtherWinner {
+		all = append(all, messages.T("timed.race", "clients", t.Simulated.describe(Acquisitions)))
+	}
+	return all
+}
+
+// isNotable reports whether an aspect is worth stating even if both runs have it in common.
+func (s *Standing) isNotable(a Aspect) bool {
+	switch a {
+	case MostHolders:
+		return s.MaxHolders > 1
+	case LostAmount:
+		return s.Lost != 0
+	}
+	return true
+}
+
+// maxListed limits the clients in a sentence.
+const maxListed = 12
+
+func (s *Standing) describe(a Aspect) string {
+	values := s.Values(a)
+	if omitted := len(values) - maxListed; omitted > 0 {
+		values = append(slices.Clone(values[:maxListed]), messages.T("timed.more", "count", omitted))
+	}
+	return cmp.Or(i18n.List(values), messages.T("timed.none"))
+}
+
+// notableDelayMS is the shortest delay of an action that a verdict mentions.
+const notableDelayMS = 1000
+
+func (v *Verdict) timedMethod() []string {
+	all := []string{messages.T("timed.method")}
+	if ms := v.Timed.DelayMS; ms >= notableDelayMS {
+		all = append(all, messages.T("timed.method.delay", "seconds", fmt.Sprintf("%.1f", float64(ms)/1000)))
+	}
+	if seconds := v.Timed.SkippedMS / 1000; seconds > 0 {
+		all = append(all, messages.T("timed.method.skipped", "seconds", seconds))
+	}
+	if v.SimulatedAccount {
+		all = append(all, messages.T("timed.method.account"))
+	}
+	return all
+}

@@ -1,0 +1,51 @@
+package backend
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/timed"
+	"lockstep/scenarios"
+)
+
+// repeat performs the actions of a simulated run on the real clock, and returns the real run with its verdict.
+func (t *Target) repeat(ctx context.Context, rec *scenarios.Recording) (*scenarios.Recording, error) {
+	replay, err := timed.Prepare(ctx, rec)
+	if err != nil {
+		return nil, err
+	}
+	p := replay.Plan
+	if err := t.checkEnsemble(p); err != nil {
+		return nil, err
+	}
+	b, err := t.openReal(ctx, p, p.Setup(rec.Seed, true))
+	if err != nil {
+		return nil, cmp.Or(ctx.Err(), err)
+	}
+	defer func() {
+		if err := b.Close(); err != nil {
+			t.logf("%v", err)
+		}
+	}()
+	server := cmp.Or(strings.Join(t.ServerVersions(ctx, p), ", "), p.Recipe.On.String())
+	if !t.Existing() {
+		t.logf("%s", messages.T("repeating", "seconds", int(replay.Duration().Seconds())))
+	}
+	return replay.Run(ctx, b, server, t.Progress)
+}
+
+// checkEnsemble returns an [*ordered.Refusal] if the plan's faults name servers that the target does not have, or must not harm.
+func (t *Target) checkEnsemble(p *scenarios.Plan) error {
+	namesServers := p.BreaksServers() || targetsServerLink(p, p.Script)
+	switch {
+	case !UsesEnsemble(p), !namesServers:
+		return nil
+	case t.Existing():
+		return ordered.Refuse(ordered.ExistingEnsemble)
+	case t.shapeFor(p).servers != p.World.Servers:
+		return ordered.Refuse(ordered.EnsembleSize, "servers", p.World.Servers)
+	}
+	return nil
+}

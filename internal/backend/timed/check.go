@@ -1,0 +1,108 @@
+// Package timed repeats a simulated what-if on the real clock, and compares the outcomes. It takes over where one real ZooKeeper
+// cannot follow the simulator request by request: for Redis, and for faults in an ensemble. It drives any backend, and uses no
+// network itself. It is intended for Lockstep's own use.
+package timed
+
+import (
+	"errors"
+	"slices"
+
+	"lockstep/fakeredis"
+	"lockstep/internal/backend/ordered"
+	"lockstep/internal/i18n"
+	"lockstep/internal/realio/realfault"
+	"lockstep/lock"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+var messages = i18n.Area("verdict")
+
+// Applies reports whether real servers would repeat a run on the real clock, rather than request by request.
+func Applies(rec *scenarios.Recording) bool { return takesOver(rec, ordered.Check(rec)) }
+
+// takesOver reports whether the real clock removes the obstacle that [ordered.Check] has returned.
+func takesOver(rec *scenarios.Recording, obstacle error) bool {
+	refusal, isRefused := errors.AsType[*ordered.Refusal](obstacle)
+	if !isRefused || choosesOrder(rec) {
+		return false
+	}
+	switch refusal.Reason {
+	case ordered.ServerFault, ordered.StaleRead:
+		return true
+	case ordered.OtherService:
+		return usesRedis(rec.Plan)
+	}
+	return false
+}
+
+func usesRedis(p *scenarios.Plan) bool {
+	return p.Recipe.On == lock.Redis || p.Recipe.On == lock.RedisMasters
+}
+
+// choosesOrder reports whether events happen in another order than the clock gives them, as in a counterexample.
+func choosesOrder(rec *scenarios.Recording) bool {
+	picks := func(m scenarios.Move) bool { return m.Pick != nil && m.Pick.Node != scenarios.NextStep }
+	return slices.ContainsFunc(rec.Moves, picks) || slices.ContainsFunc(rec.Plan.Script, reorders)
+}
+
+func reorders(s scenarios.Step) bool {
+	switch s.Kind {
+	case scenarios.Take:
+		return s.Pick.Node != scenarios.NextStep
+	case scenarios.Fire, scenarios.Skip, scenarios.ExpireFormer, scenarios.OrderChildren:
+		return true
+	}
+	return slices.ContainsFunc(s.Do, reorders)
+}
+
+// Check returns an [*ordered.Refusal] if real servers can repeat a run neither request by request nor on the real clock.
+func Check(rec *scenarios.Recording) error {
+	switch err := ordered.Check(rec); {
+	case !takesOver(rec, err):
+		return err
+	case rec.Stopped != nil:
+		return ordered.Refuse(ordered.Incomplete)
+	case usesRedis(rec.Plan) && rec.Plan.World.Redis.Drift != 0:
+		return ordered.Refuse(ordered.UnsupportedFault, "fault", "drift")
+	}
+	c := rec.Trace.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		switch {
+		case e.Kind == trace.Work && e.Work.What == trace.ZnodeReaped:
+			return ordered.Refuse(ordered.Sweep, "path", e.Work.Path)
+		case e.Kind != trace.Fault:
+		case !isSupported(rec, e):
+			return ordered.Refuse(ordered.UnsupportedFault, "fault", rec.Trace.FaultOf(e).String())
+		case needsPowerFailure(rec, e):
+			return ordered.Refuse(ordered.PowerFailure, "fault", rec.Trace.FaultOf(e).String())
+		}
+	}
+	return nil
+}
+
+// isSupported reports whether the real backend can inject the fault of an event.
+func isSupported(rec *scenarios.Recording, e *trace.Event) bool {
+	isAccount := func(n trace.Node) bool {
+		return n != trace.NoNode && rec.Trace.Nodes[n].Role != trace.Server && rec.Trace.Nodes[n].Role != trace.Process
+	}
+	switch {
+	case isAccount(e.Node), isAccount(e.Peer):
+		return false
+	case ordered.IsServerFault(rec.Trace, e):
+		return realfault.Server.Supports(e.Fault)
+	case usesRedis(rec.Plan):
+		return realfault.RedisClient.Supports(e.Fault)
+	}
+	return realfault.ZooKeeperClient.Supports(e.Fault)
+}
+
+// needsPowerFailure reports whether a fault restarts a Redis server that would have lost its last second of writes.
+func needsPowerFailure(rec *scenarios.Recording, e *trace.Event) bool {
+	p := rec.Plan
+	if !usesRedis(p) || p.World.Redis.Disk != fakeredis.EverySecond || !e.Fault.Needs(fault.Boot) {
+		return false
+	}
+	return slices.Contains(p.Servers[:p.World.Servers], rec.Trace.Name(e.Node)) // the sentinels come last
+}

@@ -1,0 +1,176 @@
+package timed
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/timed/schedule"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+)
+
+const (
+	// precision is the shortest interval that an action on the real clock can be relied on to hit.
+	precision = 50 * time.Millisecond
+	// minIdleLimit is the idle time that is never shortened. It allows for an election after a silent leader.
+	minIdleLimit = 30 * time.Second
+	// maxDuration is the length of the longest replay that is started.
+	maxDuration = 10 * time.Minute
+)
+
+// A Replay is a simulated run, prepared for the real clock.
+type Replay struct {
+	// Plan is the plan for which to open the backend.
+	Plan *scenarios.Plan
+
+	simulated *scenarios.Recording
+	legs      []leg
+	skipped   time.Duration // idle time that the legs leave out
+	isRace    bool          // the lock is not FIFO, or the order in which its clients queue is left to chance
+}
+
+// A leg is an action with the part of the simulated run that leads to it from the previous action.
+type leg struct {
+	schedule.Action
+	busy time.Duration // until the last key event, connection or change of master
+	idle time.Duration // from then until the action
+
+	progress      progress
+	hasProgressed bool       // during this leg
+	hasConnected  bool       // a client has connected during this leg
+	hasNewMaster  bool       // a failover has completed during this leg
+	seeking       int        // clients that are trying to connect at its end
+	master        trace.Node // at its end
+	holdsMessages bool       // at its end
+
+	isBetweenMessages bool // the action came while messages were in flight
+}
+
+// Prepare returns the replay of a run to which the package [Applies]. It returns an [*ordered.Refusal] if there can be none.
+func Prepare(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
+	if err := Check(rec); err != nil {
+		return nil, err
+	}
+	r, err := newReplay(ctx, rec)
+	if err != nil {
+		return nil, err
+	}
+	if r, err = r.shortened(ctx); err != nil {
+		return nil, err
+	}
+	if d := r.Duration(); d > maxDuration {
+		return nil, ordered.Refuse(ordered.TooLong, "duration", fault.Duration(d.Round(time.Second)), "limit", fault.Duration(maxDuration))
+	}
+	return r, nil
+}
+
+func newReplay(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
+	actions, plan, err := rec.Schedule(ctx)
+	if err != nil {
+		return nil, err
+	}
+	isFIFO := plan.Recipe.InOrder || plan.Promises.FIFO
+	r := &Replay{Plan: plan, simulated: rec, isRace: !isFIFO}
+	c, previous := rec.Trace.Cursor(), leg{}
+	for _, a := range actions {
+		l := nextLeg(c, previous, a)
+		l.isBetweenMessages = isBetweenMessages(plan, c)
+		r.legs = append(r.legs, l)
+		previous = l
+	}
+	if haveAllEnded(rec.Trace, c.State()) {
+		r.legs[len(r.legs)-1].idle = 0
+	}
+	r.isRace = r.isRace || arriveTogether(rec.Trace)
+	return r, nil
+}
+
+// nextLeg advances the cursor from the previous action to a.
+func nextLeg(c *trace.Cursor, previous leg, a schedule.Action) leg {
+	t, l := c.Trace(), leg{Action: a}
+	changed, master := previous.At, masterOf(c.State())
+	for c.N() < a.Event {
+		e, _ := c.Next()
+		if e.Kind == trace.Recv && e.Msg.Class == trace.Opened && c.State().Procs[e.Node].Session != 0 {
+			l.hasConnected = true
+			changed = e.At
+		}
+		if current := masterOf(c.State()); current != master && master != trace.NoNode && !l.hasNewMaster {
+			l.hasNewMaster = true
+			changed = e.At
+		}
+	}
+	if landmarks := landmarksBefore(t, a.Event); len(landmarks) > 0 {
+		changed = max(changed, landmarks[len(landmarks)-1].At)
+	}
+	l.busy = changed.Sub(previous.At)
+	l.idle = a.At.Sub(changed)
+	l.progress = progressAt(t, c.State(), a.Event)
+	l.hasProgressed = previous.progress.isBehind(l.progress)
+	l.master = masterOf(c.State())
+	l.seeking = countSeeking(c.State())
+	l.holdsMessages = holdsMessages(c.State())
+	return l
+}
+
+// arriveTogether reports whether two clients ever ask for the lock before either has taken its place in the queue.
+func arriveTogether(t *trace.Trace) bool {
+	c, arriving := t.Cursor(), map[trace.Node]bool{}
+	for e, ok := c.Next(); ok && len(arriving) < 2; e, ok = c.Next() {
+		if e.Node == trace.NoNode {
+			continue
+		}
+		switch p := c.State().Procs[e.Node]; {
+		case p.Phase != trace.Acquiring, p.Waiting, p.Life == trace.Crashed:
+			delete(arriving, e.Node)
+		case e.Kind == trace.Phase:
+			arriving[e.Node] = true
+		}
+	}
+	return len(arriving) >= 2
+}
+
+// Duration returns how long the replay takes on servers that are as fast as the simulated ones.
+func (r *Replay) Duration() (total time.Duration) {
+	for _, l := range r.legs {
+		total += l.busy + l.idle
+	}
+	return total + lastLook
+}
+
+// quietPeriod returns the idle time within which the servers expire a session or a lease, or replace a master.
+func (r *Replay) quietPeriod() time.Duration {
+	w := r.Plan.World
+	if usesRedis(r.Plan) {
+		return max(w.Redis.Lease, w.Redis.DownAfter)
+	}
+	return w.TimeoutRange.Negotiate(w.Timeout, w.Tick) + w.Tick
+}
+
+// shortened returns the replay without its long idle times, such as the minutes for which a finish waits. A timer may be running
+// meanwhile, so it returns r itself unless the shorter replay has the same outcome in the simulator.
+func (r *Replay) shortened(ctx context.Context) (*Replay, error) {
+	short := *r
+	short.legs = slices.Clone(r.legs)
+	limit := max(minIdleLimit, r.quietPeriod()+lastLook)
+	for i, l := range r.legs {
+		short.legs[i].idle = min(l.idle, limit)
+		short.skipped += l.idle - short.legs[i].idle
+	}
+	if short.skipped == 0 {
+		return r, nil
+	}
+	simulation, err := scenarios.Simulate(r.Plan.Setup(r.simulated.Seed, true), false)
+	if err != nil {
+		return nil, err
+	}
+	defer simulation.Close()
+	rehearsal, err := short.Run(ctx, simulation, "", nil)
+	if isEquivalent := err == nil && rehearsal.Result.Verdict.Agrees(); isEquivalent {
+		return &short, nil
+	}
+	return r, ctx.Err()
+}
