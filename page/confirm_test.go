@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/timed"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -42,7 +43,7 @@ func (b *browser) copyCommand() *scenarios.Recording {
 		b.Fatalf("copied %q", command)
 	}
 	rec := b.openLink(match[1])
-	if err := ordered.Check(rec); err != nil || !ordered.Needed(rec.Plan, rec.Moves) {
+	if err := timed.Check(rec); err != nil || !ordered.Needed(rec.Plan, rec.Moves) {
 		b.Fatalf("the command does not confirm its run: %v", err)
 	}
 	return rec
@@ -131,11 +132,12 @@ func TestCommandConfirmsBranch(t *testing.T) {
 	b.expectSameRun(b.copyCommand(), `run.link`)
 
 	visit("lesson=queue,set=servers=3,move=200+do+crash+zk1", summary)
-	b.tapText(".confirm summary", offerTitle)
-	b.awaitText(".confirm p", "This run cannot be confirmed: ")
-	expect(b, countExpr(".confirm :is(code, button)"), 0)
+	b.expectSameRun(b.copyCommand(), `run.link`)
 	visit("lesson=watchdog,move=81+do+release+c2", summary)
-	expect(b, visibleOffers+".length", 0) // it uses Redis
+	b.tapText(".confirm summary", "Confirm on a real Redis")
+	b.awaitText(".confirm p", "With Lockstep and Redis installed")
+	visit("lesson=failover,set=service=database,move=0+do+wait+2s", summary)
+	expect(b, visibleOffers+".length", 0) // a database is only simulated
 }
 
 func TestRunWithoutServerHasNoOffer(t *testing.T) {

@@ -167,7 +167,7 @@ func TestConfirmFromEveryScreen(t *testing.T) {
 				t.Errorf("the key is not named:\n%s", d.screen())
 			}
 			d.press("f1")
-			for i := 0; !regexp.MustCompile(regexp.QuoteMeta(o.key) + `(, esc Z)?  +[a-z ]+ on a real ZooKeeper`).MatchString(d.screen()); i++ {
+			for i := 0; !regexp.MustCompile(regexp.QuoteMeta(o.key) + `(, esc Z)?  +[a-z ]+ on (a real ZooKeeper|real servers)`).MatchString(d.screen()); i++ {
 				if d.press("down"); i > 100 {
 					t.Fatalf("the help does not name the key:\n%s", d.screen())
 				}
@@ -274,11 +274,10 @@ func TestClickOnTheOffer(t *testing.T) {
 
 func TestRefusedRunStartsNoServer(t *testing.T) {
 	servers := agreeing()
-	d := startShow(t, uitest.Record(t, "redlock"))
+	d := startShow(t, uitest.Record(t, "failover", "service", "database"))
 	d.opts.Confirmer = servers
 	d.press("Z")
-	d.expectText("cannot follow this run: the lock uses")
-	d.expectText("only ZooKeeper can follow")
+	d.expectText("cannot repeat this run: the lock uses a database")
 	if d.press("esc", "step 1/"); servers.asked != nil {
 		t.Error("the servers were asked")
 	}

@@ -6,8 +6,6 @@ import (
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/presentation/keytext"
-	"lockstep/internal/protocol/traits"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
@@ -16,10 +14,10 @@ import (
 	"lockstep/tui/look"
 )
 
-// isConfirmed reports whether a real ZooKeeper has produced the current run by following a simulated one.
+// isConfirmed reports whether real servers have produced the current run by repeating a simulated one.
 func (m *Model) isConfirmed() bool { return m.Recording().Result.Verdict != nil }
 
-// confirmRun repeats the run on the screen on a real ZooKeeper. If the run is the result of that, it shows the verdict.
+// confirmRun repeats the run on the screen on real servers. If the run is the result of that, it shows the verdict.
 func confirmRun(m *Model) tea.Cmd {
 	m.pause()
 	switch rec := m.Recording(); {
@@ -36,7 +34,7 @@ func confirmRun(m *Model) tea.Cmd {
 	return nil
 }
 
-// confirmCounterexample repeats the run of the latest verdict on a real ZooKeeper.
+// confirmCounterexample repeats the run of the latest verdict on real servers.
 func (m *Model) confirmCounterexample() tea.Cmd {
 	if m.currentBranch().verdict != nil {
 		if run := m.judge().Run; run != nil {
@@ -47,9 +45,9 @@ func (m *Model) confirmCounterexample() tea.Cmd {
 	return nil
 }
 
-// invitesConfirmation reports whether to name the key beside a run, which may be nil. Only a tree of znodes can be confirmed.
-func (m *Model) invitesConfirmation(run *scenarios.Recording) bool {
-	return run != nil && !run.Real() && traits.Of(run.Trace).Tree && !m.opts.Item.Hides(course.Tools)
+// invitesConfirmation reports whether to name the key beside a run, which may be nil.
+func (m *Model) invitesConfirmation(offer *confirm.Offer, run *scenarios.Recording) bool {
+	return !m.opts.Item.Hides(course.Tools) && offer.Applies(run)
 }
 
 // runOffer returns the hint for confirming the current run, and reports whether to show it. A lesson's own run has none, because it
@@ -60,7 +58,7 @@ func (m *Model) runOffer() (hint look.KeyHint, ok bool) {
 		return keybar.Labelled(keys.Player, keys.Confirm, m.format("title.verdict")), true
 	}
 	isUsers := m.current > 0 || m.currentBranch().isCounterexample || ordered.Needed(rec.Plan, rec.Moves)
-	return keybar.Labelled(keys.Player, keys.Confirm, keytext.Label("confirm")), isUsers && m.invitesConfirmation(rec)
+	return keybar.Labelled(keys.Player, keys.Confirm, confirm.Label(rec)), isUsers && m.invitesConfirmation(&m.currentBranch().runOffer, rec)
 }
 
 // branchOffers returns the hints for listing and saving the user's branches, where a branch is idle or ends.
@@ -105,8 +103,9 @@ func (m *Model) counterexampleOffer() string {
 			run, hint.Key = o.guide.verdict.Run, keys.Editor.Key(keys.Confirm)
 		}
 	}
-	if !m.invitesConfirmation(run) {
+	if !m.invitesConfirmation(&m.currentBranch().counterexampleOffer, run) {
 		return ""
 	}
+	hint.Label = confirm.ShortLabel(run)
 	return "  " + keybar.Hint(m.look, hint) + " "
 }

@@ -1,12 +1,11 @@
-// Package confirm gives a page the command that confirms a run on a real ZooKeeper, which a browser cannot start.
+// Package confirm gives a page the command that confirms a run on real servers, which a browser cannot start.
 package confirm
 
 import (
-	"errors"
-
 	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/timed"
 	"lockstep/internal/i18n"
-	"lockstep/internal/service"
+	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 )
 
@@ -26,25 +25,27 @@ type Offer struct {
 	Selected string `json:"selected,omitempty"` // replaces Copied if the page may not use the clipboard
 }
 
-// For returns the offer for a run. It returns nil unless rec is a complete run of a ZooKeeper lock whose order of events
-// the simulator chose.
+// For returns the offer for a run. It returns nil unless rec is a complete run whose order of events the simulator chose,
+// and real servers can repeat it.
 func For(rec *scenarios.Recording) *Offer {
 	if rec == nil || rec.Real() || rec.Stopped != nil {
 		return nil
 	}
-	if !service.Of(rec.Plan.Recipe.On).Tree || !ordered.Needed(rec.Plan, rec.Moves) {
+	if !ordered.Needed(rec.Plan, rec.Moves) || timed.Check(rec) != nil {
 		return nil
 	}
 	if rec.Result.Requests["total"] == 0 { // a server would have no part in the run
 		return nil
 	}
-	if refusal, isRefused := errors.AsType[*ordered.Refusal](ordered.Check(rec)); isRefused {
-		return &Offer{Title: msg.T("title"), Text: msg.T("refused", "why", refusal.Text())}
+	service := playback.RealService(rec)
+	title, text := msg.T("title", "service", service), msg.T("text")
+	if timed.Applies(rec) {
+		text = msg.T("text.timed", "service", service)
 	}
 	link, err := rec.Link(0)
 	if err != nil || len(link) > maxLinkLength {
-		return &Offer{Title: msg.T("title"), Text: msg.T("too-long")}
+		return &Offer{Title: title, Text: msg.T("too-long")}
 	}
-	return &Offer{Title: msg.T("title"), Text: msg.T("text"),
+	return &Offer{Title: title, Text: text,
 		Link: link, Copy: msg.T("copy"), Copied: msg.T("copied"), Selected: msg.T("selected")}
 }

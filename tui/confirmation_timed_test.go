@@ -1,0 +1,64 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/backend/timed"
+	"lockstep/scenarios"
+)
+
+func openWhatIf(t *testing.T, link string) (*driver, *fakeServers) {
+	t.Helper()
+	rec, _, err := scenarios.OpenLink(t.Context(), link, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, servers := startShow(t, rec), agreeing()
+	d.opts.Confirmer = servers
+	return d, servers
+}
+
+func TestWhatIfIsOfferedForItsService(t *testing.T) {
+	for link, service := range map[string]string{
+		"lesson=queue,set=servers=3,move=254+do+crash+zk3": "ZooKeeper",
+		"lesson=queue,lock=herd":                           "ZooKeeper",
+		"lesson=redis-failover,move=24+do+crash+r1":        "Redis",
+	} {
+		d, servers := openWhatIf(t, link)
+		d.press("G", "Z run this on a real "+service)
+		finished := shownRun(d)
+		d.press("Z", "The same run on a real "+service, "verdict")
+		if !slices.Equal(servers.asked, []*scenarios.Recording{finished}) {
+			t.Errorf("%s: the servers were not asked for the run on the screen", link)
+		}
+	}
+}
+
+func TestImpossibleWhatIfIsNotOffered(t *testing.T) {
+	d, servers := openWhatIf(t, "lesson=failover,set=service=database,move=0+do+wait+2s")
+	if d.press("G"); strings.Contains(d.screen(), "Z run") {
+		t.Errorf("the key is offered:\n%s", d.screen())
+	}
+	if d.press("Z", "Real servers cannot repeat this run"); servers.asked != nil {
+		t.Error("the servers were asked")
+	}
+}
+
+func TestFaultBetweenMessagesOffersASettledStep(t *testing.T) {
+	d, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=278+do+crash+zk3")
+	run := shownRun(d)
+	d.press("Z", "between messages", "nearest settled step")
+	if d.press("esc", "simulated"); servers.asked != nil {
+		t.Fatal("the run started before the user chose")
+	}
+	d.expectAfter("The fault was moved", "Z", "enter")
+	if notice, err := timed.Preview(t.Context(), servers.asked[0]); err != nil || notice.Fault != "" {
+		t.Errorf("the moved fault is %q, with the error %v", notice.Fault, err)
+	}
+	d.expectAfter("verdict", "esc", "Z", "down", "enter")
+	if servers.asked[1] != run || strings.Contains(d.screen(), "was moved") {
+		t.Errorf("the run was not repeated as it is:\n%s", d.screen())
+	}
+}
