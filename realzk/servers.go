@@ -74,6 +74,7 @@ func (w *World) applyServerFault(i int, op fault.Capability, by time.Duration, p
 	case fault.Kill:
 		return machines.Kill(i)
 	case fault.Boot:
+		w.recordRestart(i)
 		return machines.Restart(w.rt.Ctx, i)
 	case fault.Suspend:
 		return machines.Pause(i)

@@ -425,12 +425,13 @@ func (c *ReportChange) encode(e *encoder) {
 		for _, n := range [...]int64{int64(r.Watches), int64(r.Sessions), int64(r.Owners), int64(r.At)} {
 			e.int(n)
 		}
+		e.string(r.Listing)
 	}
 }
 
 func (d *decoder) report() Report {
 	return Report{Mode: ServerMode(d.byte()), Why: d.string(), Clients: d.string(), Watches: int32(d.int()), Sessions: int32(d.int()),
-		Owners: int32(d.int()), At: Time(d.int())}
+		Owners: int32(d.int()), At: Time(d.int()), Listing: d.string()}
 }
 
 func b2i(b bool) byte {

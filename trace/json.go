@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 )
@@ -244,14 +245,19 @@ func (c *ReportChange) json(t *Trace) any {
 			return nil
 		}
 		clients := append([]string{}, t.Names(r.Connected())...)
+		var ephemerals []string
+		if owners := r.Ephemerals(); owners != nil {
+			ephemerals = append([]string{}, slices.Sorted(maps.Keys(owners))...)
+		}
 		return struct {
-			Mode     string   `json:"mode"`
-			Why      string   `json:"why,omitempty"`
-			Clients  []string `json:"clients"`
-			Watches  int32    `json:"watches"`
-			Sessions int32    `json:"sessions"`
-			Owners   int32    `json:"owners"`
-		}{r.Mode.String(), r.Why, clients, r.Watches, r.Sessions, r.Owners}
+			Mode       string   `json:"mode"`
+			Why        string   `json:"why,omitempty"`
+			Clients    []string `json:"clients"`
+			Watches    int32    `json:"watches"`
+			Sessions   int32    `json:"sessions"`
+			Owners     int32    `json:"owners"`
+			Ephemerals []string `json:"ephemerals,omitzero"`
+		}{r.Mode.String(), r.Why, clients, r.Watches, r.Sessions, r.Owners, ephemerals}
 	}
 	return jsonChange{Register: "report", Node: t.Name(c.Server), Old: convert(c.Old), New: convert(c.New)}
 }

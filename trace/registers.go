@@ -294,6 +294,7 @@ type Report struct {
 	Sessions int32 // number of the run's sessions that the server knows of
 	Owners   int32 // number of those sessions that own ephemeral znodes
 	At       Time
+	Listing  string // the ephemeral znodes in encoded form, or "" if the server did not list them; see Report.Ephemerals
 }
 
 // Connect records the processes that are connected to the server. Call it once per report.

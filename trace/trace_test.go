@@ -61,7 +61,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 			case 5:
 				t.SetKey(node("server"), path, rapid.SampledFrom([]Key{{}, {StringKey, "t", node("owner"), at}, {HashKey, "f=1", NoNode, Forever}}).Draw(r, "key"))
 			case 7:
-				t.SetReport(node("server"), rapid.SampledFrom([]Report{{}, {Mode: Refuses, Why: "not now", At: at}, {Mode: LeaderMode, Clients: "0", Watches: 1}}).Draw(r, "report"))
+				t.SetReport(node("server"), rapid.SampledFrom([]Report{{}, {Mode: Refuses, Why: "not now", At: at}, {Mode: LeaderMode, Clients: "0", Watches: 1, Listing: `{"/a":1}`}}).Draw(r, "report"))
 			case 6:
 				t.SetDuty(node("server"), rapid.SampledFrom([]Duty{{}, {Leading, NoNode}, {Replica, node("of")}}).Draw(r, "duty"))
 			}

@@ -367,18 +367,21 @@ func (d *decoder) change() {
 		if d.err == nil {
 			d.trace.SetDuty(server, role)
 		}
-	case reportRegister:
+	case reportRegister, listingRegister:
 		server := d.node("server")
 		r := trace.Report{Mode: trace.ServerMode(d.enum(d.names.serverMode))}
 		if r.Mode != trace.NoMode {
 			r = trace.Report{Mode: r.Mode, Why: d.text(), Clients: d.text(), Watches: d.int32("watches"), Sessions: d.int32("sessions"),
 				Owners: d.int32("owners"), At: d.relativeTime()}
+			if register == listingRegister {
+				r.Listing = d.text()
+			}
 		}
 		if d.err == nil {
 			d.trace.SetReport(server, r)
 		}
 	default:
-		d.fail(pos, fmt.Sprintf("unknown register type %d", register), fmt.Sprintf("a value from %d to %d", procRegister, positionRegister))
+		d.fail(pos, fmt.Sprintf("unknown register type %d", register), fmt.Sprintf("a value from %d to %d", procRegister, listingRegister))
 	}
 }
 

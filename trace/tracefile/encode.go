@@ -254,7 +254,11 @@ func (e *encoder) change(c trace.Change) {
 		e.optionalNode(c.New.Of)
 	case *trace.ReportChange:
 		r := &c.New
-		e.uint(reportRegister)
+		if r.Listing == "" {
+			e.uint(reportRegister)
+		} else {
+			e.uint(listingRegister)
+		}
 		e.node(c.Server)
 		e.uint(uint64(r.Mode))
 		if r.Mode == trace.NoMode {
@@ -266,6 +270,9 @@ func (e *encoder) change(c trace.Change) {
 		e.int(int64(r.Sessions))
 		e.int(int64(r.Owners))
 		e.relativeTime(r.At)
+		if r.Listing != "" {
+			e.text(r.Listing)
+		}
 	default:
 		e.fail("unsupported change %T", c)
 	}

@@ -87,6 +87,9 @@ const (
 
 	// positionRegister holds a process's position in its recipe. The key is the node. The value is the file and line.
 	positionRegister
+
+	// listingRegister is a reportRegister whose value ends with the server's ephemeral znodes.
+	listingRegister
 )
 
 // The flags of a process. A reader that predates a flag rejects a file in which it is set.

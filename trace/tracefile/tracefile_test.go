@@ -294,7 +294,7 @@ func TestReadInvalidFiles(t *testing.T) {
 		"large event":         {assembleFile(t, lines, []byte{0xff, 0xff, 0xff, 0xff, 0xff}), "event 0 (byte 0 of the events): event too large; expected at most 4194304"},
 		"kind out of range":   {assembleFile(t, lines, append([]byte{1, 99}, records[first:]...)), "event 0 (byte 1 of the events): event kind 99; expected less than 10"},
 		"unknown kind":        {assembleFile(t, strings.Replace(lines, `"work"`, `"vote"`, 1), records), `event 0 (byte 1 of the events): unknown event kind "vote"; expected one of: send, recv,`},
-		"unknown register":    {assembleFile(t, lines, append([]byte{5, 8, 0, 0, 0, 77}, records[first:]...)), "event 0 (byte 5 of the events): unknown register type 77; expected a value from 1 to 9"},
+		"unknown register":    {assembleFile(t, lines, append([]byte{5, 8, 0, 0, 0, 77}, records[first:]...)), "event 0 (byte 5 of the events): unknown register type 77; expected a value from 1 to 10"},
 		"unterminated header": {[]byte("lockstep trace 3\n" + header), "line 2: unexpected end of file; expected a JSON header"},
 	} {
 		_, _, err := Read(bytes.NewReader(c.file))

@@ -45,3 +45,27 @@ func TestLeaseRequiresMajority(t *testing.T) {
 	setKey(0, trace.NoNode, 5e9)
 	wantOwner(trace.NoNode, 0)
 }
+
+// A client can find the new master through the first sentinel that knows it.
+func TestGrantOvertakesSentinels(t *testing.T) {
+	const a, b, old, successor = 0, 1, 2, 3
+	s := &trace.State{
+		Procs: []trace.Proc{old: {Life: trace.Crashed}, successor: {}},
+		Duties: map[trace.Node]trace.Duty{
+			4: {Kind: trace.Sentinel, Of: successor},
+			5: {Kind: trace.Sentinel, Of: old},
+			6: {Kind: trace.Sentinel, Of: old},
+		},
+		Keys: map[trace.KeyKey]trace.Key{{Server: old, Name: "lock"}: {Owner: a, Expires: 20}},
+	}
+	for key, want := range map[trace.Key]trace.Node{
+		{Owner: a, Expires: 21}: old, // a copy
+		{Owner: b, Expires: 10}: old, // an outdated copy
+		{Owner: b, Expires: 30}: successor,
+	} {
+		s.Keys[trace.KeyKey{Server: successor, Name: "lock"}] = key
+		if got := view.Masters(s); len(got) != 1 || got[0] != want {
+			t.Errorf("with %+v on the successor, got the masters %v, want %v", key, got, want)
+		}
+	}
+}
