@@ -1,6 +1,9 @@
 package tui
 
 import (
+	"context"
+	"errors"
+
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/presentation/scene/overview"
@@ -13,7 +16,7 @@ import (
 )
 
 // overviewPlans returns the other plans of the overview that includes rec, or nil if there is none. A run on real servers has
-// none, because its trace lacks each server's copy of the lock.
+// none, because the others would be simulated; see [PlayOverview].
 func overviewPlans(rec *scenarios.Recording) []*scenarios.Plan {
 	const others = overview.MinRuns - 1 // a terminal has no room for more
 	plans, err := rec.Plan.Alternatives()
@@ -32,6 +35,30 @@ func (a *App) loadOverview(runs []*scenarios.Recording, plans []*scenarios.Plan,
 	a.onLoad = func(rec *scenarios.Recording) tea.Cmd { return a.loadOverview(append(runs, rec), plans[1:], onFailure) }
 	a.onLoadFailure = onFailure
 	return a.push(loading.New(a.ctx, plans[0], runs[0].Seed, a.look))
+}
+
+// An OverviewSource says whether one run of an overview is simulated, or how it starts on real servers.
+type OverviewSource = overviewscreen.Source
+
+// PlayOverview returns an app that records runs behind a progress screen, and then shows their overview.
+func PlayOverview(ctx context.Context, sources []OverviewSource, opts Options) *App {
+	a := newApp(ctx, opts)
+	recorder := overviewscreen.NewRecorder(a.ctx, sources, opts.Seed, a.look)
+	a.realRun.stop = recorder.Close
+	a.screens = []screen{recorder}
+	return a
+}
+
+// showRecorded replaces the progress screen of [PlayOverview] with the overview.
+func (a *App) showRecorded(done overviewscreen.Recorded) tea.Cmd {
+	switch {
+	case errors.Is(done.Err, context.Canceled):
+		return a.fail(a.ctx.Err()) // nil if the user canceled
+	case done.Err != nil:
+		return a.fail(done.Err)
+	}
+	a.screens = nil
+	return a.push(overviewscreen.New(done.Runs, overviewscreen.Options{Look: a.look, NoQuiz: a.opts.NoQuiz, Missing: done.Missing}))
 }
 
 // openFromOverview plays one run of the overview.

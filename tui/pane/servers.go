@@ -120,7 +120,7 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 		r.load = &serverLoad{report.Connected(), int(report.Watches)}
 	}
 	if load != nil {
-		if m.Servers().Replicated() {
+		if m.Servers().Replicated() && !m.Servers().Inferred() {
 			r.zxid = m.formatZxid(m.Servers().Zxid(n))
 		}
 		if len(m.State().Sessions) > 0 {

@@ -21,7 +21,7 @@ var messages = i18n.Area("caveat")
 // OfRecording returns the caveats of [Of], and those that only the run's events show.
 func OfRecording(rec *scenarios.Recording) []string {
 	all := slices.Concat(describeOtherLock(rec), realTimeout(rec), Of(rec.Plan, rec.Result))
-	all = append(all, describeLostClose(rec), describeQueuedRequest(rec))
+	all = append(all, describeLostClose(rec), describeQueuedRequest(rec), describeUnobservedDisks(rec))
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 

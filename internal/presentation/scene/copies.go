@@ -14,6 +14,7 @@ func (b *builder) addStoredOn() {
 	if len(servers.Nodes) < 2 {
 		return
 	}
+	b.Reported = servers.Inferred()
 	for _, n := range servers.Nodes {
 		if b.storesShownEntries(n) {
 			b.StoredOn = append(b.StoredOn, b.trace.Name(n))
@@ -26,7 +27,27 @@ func (b *builder) storesShownEntries(server trace.Node) bool {
 	if b.hasKeys {
 		return b.hasShownKeys(server)
 	}
+	if b.Reported {
+		return b.reportsShownZnodes(server)
+	}
 	return maps.Equal(b.versions(server), b.versions(b.view.Servers().Shown))
+}
+
+// reportsShownZnodes reports whether a real server has listed exactly the znodes of the scene. It can list only ephemeral ones.
+func (b *builder) reportsShownZnodes(server trace.Node) bool {
+	report := b.state.Reports[server]
+	listed := report.Ephemerals()
+	isUnlisted := func(e Entry) bool { return !e.Missing && listed[e.Path] == 0 }
+	if listed == nil || slices.ContainsFunc(b.Entries, isUnlisted) {
+		return false
+	}
+	shown := map[string]int64{}
+	for path, z := range b.state.ZnodesOn(b.view.Servers().Shown) {
+		if z.Mode == trace.EphemeralZnode {
+			shown[path] = z.Owner
+		}
+	}
+	return maps.Equal(listed, shown)
 }
 
 // versions returns the transaction that last modified each znode on a server, by path.

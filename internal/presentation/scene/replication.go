@@ -58,6 +58,9 @@ func (l *Layout) findReplicated(servers []trace.Node) string {
 		return l.values.paths[0]
 	}
 	c := l.trace.Cursor()
+	if view.ServersAt(c).Inferred() {
+		return "" // the trace does not show a real server's lag
+	}
 	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
 		for _, path := range requestedZnodes(c.State(), e) {
 			if isOutdated(c.State(), e.Node, path, servers) {

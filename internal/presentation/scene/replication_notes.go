@@ -19,6 +19,10 @@ func (b *builder) addCopies(from int) {
 		if s.Resource {
 			continue
 		}
+		if b.view.Servers().Inferred() {
+			s.Note, s.Brief = b.describeObservedCopy(s.Node, from)
+			continue
+		}
 		z := b.state.Znodes[trace.ZnodeKey{Server: s.Node, Path: r.path}]
 		s.Note, s.Brief = b.describeCopy(z)
 		s.Lags = r.hasData && z.Mzxid < b.znode(r.path).Mzxid
@@ -31,6 +35,15 @@ func (b *builder) addCopies(from int) {
 			s.Brief = storedText.T("copy.sent.short", "sent", sent, "value", s.Brief)
 		}
 	}
+}
+
+// describeObservedCopy is like describeCopy for a real server, whose copy is known only when it answers a read.
+func (b *builder) describeObservedCopy(server trace.Node, from int) (note, brief string) {
+	name := story.ShortName(b.replication.path)
+	if sent := shortenData(b.valueSent(server, from)); sent != "" {
+		return storedText.T("copy.observed", "sent", sent), sent
+	}
+	return storedText.T("copy.unknown", "entry", name), "?"
 }
 
 // valueSent returns the data in a server's latest reply to a read of the followed znode within the step, or "".

@@ -22,6 +22,9 @@ type Options struct {
 	Look      *look.Look
 	NoQuiz    bool
 	Continues bool // something follows the summary; see [Continue]
+
+	// Missing says why a run is simulated although its service has real servers, and how to install them.
+	Missing map[*scenarios.Recording]error
 }
 
 // Quit asks the app to close the screen.

@@ -46,7 +46,7 @@ func (m *Model) picture(h int) (lines []string) {
 
 // heading draws the rule above a run, with its key, its name, any details, and its status.
 func (m *Model) heading(run int, row overview.Row, details string) string {
-	left := " " + m.look.Paint(look.Key, strconv.Itoa(run+1)) + " " + m.look.Paint(look.Title, m.overview.Names[run]) + details + " "
+	left := " " + m.look.Paint(look.Key, strconv.Itoa(run+1)) + " " + m.look.Paint(look.Title, m.overview.Names[run]) + m.sourceOf(run) + details + " "
 	var status string
 	switch {
 	case row.Alarm:
@@ -56,6 +56,14 @@ func (m *Model) heading(run int, row overview.Row, details string) string {
 	}
 	rule := strings.Repeat(m.look.Signs.Horizontal, max(0, m.columnWidth()-1-look.Width(left+status)))
 	return left + m.look.Paint(look.Faint, rule) + status
+}
+
+// sourceOf labels a run as real or simulated, unless all are simulated.
+func (m *Model) sourceOf(run int) string {
+	if m.overview.Sources == nil {
+		return ""
+	}
+	return " " + msg.T("source", "source", m.overview.Sources[run])
 }
 
 func (m *Model) servers(row overview.Row, w, h int) []string {

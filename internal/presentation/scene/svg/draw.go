@@ -112,10 +112,14 @@ func (p *painter) drawStoreHeading() {
 	switch {
 	case p.clientsAsDots || p.HasOnlyAccount() || p.host != trace.NoNode:
 		return
+	case len(p.StoredOn) == 0 && p.Reported:
+		key = "stored.unknown"
 	case len(p.StoredOn) == 0:
 		key = "stored.spread"
 	case !slices.ContainsFunc(p.Entries, func(e scene.Entry) bool { return !e.Missing }):
 		key = "stored.none"
+	case p.Reported:
+		key = "stored.reported"
 	}
 	at := p.store.add(gap-p.store.w/2, p.headerHeight()/2-p.store.h/2)
 	heading := label{msg.T(key, "who", i18n.List(p.StoredOn)), "muted start halo", 12}
