@@ -62,3 +62,15 @@ func TestFaultBetweenMessagesOffersASettledStep(t *testing.T) {
 		t.Errorf("the run was not repeated as it is:\n%s", d.screen())
 	}
 }
+
+func TestRepeatedWhatIfEndsInItsVerdict(t *testing.T) {
+	d, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=254+do+crash+zk3")
+	steps := len(shownRun(d).Stops())
+	d.expectAfter("real servers", "Z", "enter")
+	for range steps {
+		if d.press("right"); strings.Contains(d.text(), "make a move") {
+			t.Fatalf("a real run offers a move:\n%s", d.screen())
+		}
+	}
+	d.expectSentences(servers.verdict.Sentences())
+}

@@ -91,11 +91,12 @@ func sameClients(a, b *trace.Cursor) bool {
 	return true
 }
 
-// leader returns the name of a running server that leads, or "".
+// leader returns the name of a running server that leads, or "". A real server gives its role only in its reports.
 func leader(c *trace.Cursor) string {
 	state := c.State()
 	for _, n := range view.ServersAt(c).Nodes {
-		if state.Duties[n].Kind == trace.Leading && state.Procs[n].Life == trace.Alive {
+		leads := state.Duties[n].Kind == trace.Leading || state.Reports[n].Mode == trace.LeaderMode
+		if leads && state.Procs[n].Life == trace.Alive {
 			return c.Trace().Name(n)
 		}
 	}

@@ -58,3 +58,19 @@ func TestRecordUsesTheRealNumberOfServers(t *testing.T) {
 		t.Errorf("the run has %d servers and the values %v", Servers(got), got.Plan.Values())
 	}
 }
+
+func TestOtherLeaderIsReported(t *testing.T) {
+	simulated := uitest.Record(t, "queue", "servers", "3")
+	for elected, want := range map[string]string{"zk2": "zk3", "zk3": ""} {
+		real := trace.New(true)
+		for _, node := range simulated.Trace.Nodes {
+			real.AddNode(node.Name, node.Role)
+		}
+		server, _ := real.NodeNamed(elected)
+		real.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
+		real.SetReport(server, trace.Report{Mode: trace.LeaderMode})
+		if got := Find(simulated, real, real.Len()).OtherLeader; got != want {
+			t.Errorf("with %s as the real leader, got %q, want %q", elected, got, want)
+		}
+	}
+}
