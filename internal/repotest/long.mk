@@ -108,6 +108,12 @@ replays: ## the simulated ZooKeeper, the checker or a verdict
 	GOGC=400 LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays \
 	  -run '^TestReplays$$/^($(GROUP))$$/^($(CASE))$$' -count=1 -v -timeout 2h
 
+# what-ifs repeats each what-if of internal/backend/timed/testdata twice on real ZooKeeper or Redis servers, on the real clock.
+# make test repeats one.
+#   make long SUITE=what-ifs CASE=quorum_loss
+what-ifs: ## a real-server backend or the timed replay
+	LOCKSTEP_REAL=require go test ./internal/backend/timed -run '^TestRealServers$$/^($(CASE))$$' -count=2 -v -timeout 1h -timed.all
+
 # headlines saves the counterexample of every faulty lock and wrong answer in the testdata, and checks that "lockstep run"
 # leads with the checker's violation. It lists the runs that lead with another finding. make test tries a sample.
 headlines: ## the checker, the judge of traces or the summary of run

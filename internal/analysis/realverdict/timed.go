@@ -1,7 +1,6 @@
 package realverdict
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,6 +19,8 @@ type Timed struct {
 	OtherWinner bool `json:"other_winner,omitempty"`
 	// BetweenMessages is the first fault that came while messages were in flight, or "".
 	BetweenMessages string `json:"between_messages,omitempty"`
+	// NearExpiry is set if an action, or the end of the run, came just before a lease expired.
+	NearExpiry bool `json:"near_expiry,omitempty"`
 	// StoppedBefore is the action before which the runs had parted, or "". The standings are then those at that point.
 	StoppedBefore string `json:"stopped_before,omitempty"`
 	// DelayMS is the longest time by which an action was postponed until the servers had caught up.
@@ -90,10 +91,13 @@ func OfTimed(server string, t *Timed) *Verdict {
 // IsTimed reports whether the run was repeated on the real clock. v may be nil.
 func (v *Verdict) IsTimed() bool { return v != nil && v.Timed != nil }
 
-// IsWarning reports whether the outcomes differ after a fault whose moment real servers cannot repeat. Such a difference says
+// IsWarning reports whether the outcomes differ after an action whose moment real servers cannot repeat. Such a difference says
 // nothing about the simulator. v may be nil.
 func (v *Verdict) IsWarning() bool {
-	return v.IsTimed() && !v.Agrees() && v.Timed.BetweenMessages != ""
+	if !v.IsTimed() || v.Agrees() {
+		return false
+	}
+	return v.Timed.BetweenMessages != "" || v.Timed.NearExpiry
 }
 
 func (v *Verdict) timedSentences() []string {
@@ -102,6 +106,8 @@ func (v *Verdict) timedSentences() []string {
 
 func (v *Verdict) timedHeadline() []string {
 	switch {
+	case v.IsWarning() && v.Timed.BetweenMessages == "":
+		return []string{messages.T("timed.warning.expiry", "server", v.Server), messages.T("timed.warning.reason")}
 	case v.IsWarning():
 		return []string{messages.T("timed.warning", "server", v.Server, "fault", v.Timed.BetweenMessages), messages.T("timed.warning.reason")}
 	case !v.Agrees():
@@ -155,7 +161,7 @@ func (s *Standing) describe(a Aspect) string {
 	if omitted := len(values) - maxListed; omitted > 0 {
 		values = append(slices.Clone(values[:maxListed]), messages.T("timed.more", "count", omitted))
 	}
-	return cmp.Or(i18n.List(values), messages.T("timed.none"))
+	return i18n.List(values)
 }
 
 // notableDelayMS is the shortest delay of an action that a verdict mentions.

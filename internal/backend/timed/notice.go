@@ -72,7 +72,7 @@ func affectsLock(state *trace.State, send *trace.Event) bool {
 	case m.Again, m.Class.Heartbeat():
 		return false
 	case m.Class.ManagesConnection():
-		return m.New
+		return m.New && m.Class == trace.Opened // a client that gets no session simply tries again
 	case m.Class == trace.Peer:
 		return replicates(state, send.Node) && replicates(state, send.Peer)
 	}
@@ -98,6 +98,19 @@ func isFast(p *scenarios.Plan, state *trace.State, send *trace.Event) bool {
 		}
 	}
 	return send.At.Add(transit).Sub(state.At) < precision
+}
+
+// expiryMargin allows for Redis, which looks for expired keys only ten times a second.
+const expiryMargin = 250 * time.Millisecond
+
+// isNearExpiry reports whether a lease ends so soon after a time that, on the real clock, it may end before it.
+func isNearExpiry(state *trace.State, now trace.Time) bool {
+	for at, key := range state.Keys {
+		if state.Procs[at.Server].Life == trace.Alive && now <= key.Expires && key.Expires < now.Add(expiryMargin) {
+			return true
+		}
+	}
+	return false
 }
 
 // maxCandidates limits the settled steps that are tried, because each takes a simulation for every move.

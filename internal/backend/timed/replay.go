@@ -44,9 +44,11 @@ type leg struct {
 	hasNewMaster  bool       // a failover has completed during this leg
 	seeking       int        // clients that are trying to connect at its end
 	master        trace.Node // at its end
+	haveAllEnded  bool       // at its end
 	holdsMessages bool       // at its end
 
 	isBetweenMessages bool // the action came while messages were in flight
+	isNearExpiry      bool // it came just before a lease ended
 }
 
 // Prepare returns the replay of a run to which the package [Applies]. It returns an [*ordered.Refusal] if there can be none.
@@ -81,11 +83,22 @@ func newReplay(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
 		r.legs = append(r.legs, l)
 		previous = l
 	}
-	if haveAllEnded(rec.Trace, c.State()) {
-		r.legs[len(r.legs)-1].idle = 0
-	}
+	r.trimEnd()
 	r.isRace = r.isRace || arriveTogether(rec.Trace)
 	return r, nil
+}
+
+// trimEnd shortens the idle times after the last client has ended, in which nothing can change the outcome.
+func (r *Replay) trimEnd() {
+	for i, l := range slices.Backward(r.legs) {
+		if !l.haveAllEnded {
+			return
+		}
+		r.legs[i].idle = min(l.idle, lastLook)
+		if l.hasProgressed {
+			return
+		}
+	}
 }
 
 // nextLeg advances the cursor from the previous action to a.
@@ -111,6 +124,8 @@ func nextLeg(c *trace.Cursor, previous leg, a schedule.Action) leg {
 	l.progress = progressAt(t, c.State(), a.Event)
 	l.hasProgressed = previous.progress.isBehind(l.progress)
 	l.master = masterOf(c.State())
+	l.isNearExpiry = isNearExpiry(c.State(), a.At)
+	l.haveAllEnded = haveAllEnded(t, c.State())
 	l.seeking = countSeeking(c.State())
 	l.holdsMessages = holdsMessages(c.State())
 	return l

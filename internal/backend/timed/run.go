@@ -61,24 +61,33 @@ func (r *Replay) Run(ctx context.Context, b scenarios.Backend, server string, re
 // what the simulator had done by then, and only afterwards for the idle time.
 func (r *runner) approach(ctx context.Context, l leg) error {
 	master := masterOf(r.backend.Trace().Head())
-	busy, err := r.await(ctx, l.busy+catchUpLimit, func() bool { return r.hasCaughtUp(l, master) })
+	least := l.busy
+	if followsEvent := l.hasProgressed && l.idle < precision; followsEvent {
+		least = 0 // the action comes at once, even if the event is early
+	}
+	if err := r.wait(ctx, least); err != nil {
+		return err
+	}
+	catchingUp, err := r.await(ctx, l.busy-least+catchUpLimit, func() bool { return r.hasCaughtUp(l, master) })
 	if err != nil {
 		return err
 	}
-	rest := l.idle
-	if followsEvent := l.hasProgressed && l.idle < precision; !followsEvent {
-		rest += max(0, l.busy-busy)
-	}
-	if rest > 0 {
-		if err := r.backend.RunFor(ctx, rest); err != nil {
-			return err
-		}
+	if err := r.wait(ctx, l.idle); err != nil {
+		return err
 	}
 	settling, err := r.settle(ctx, l)
 	if l.Kind != schedule.End {
-		r.delay = max(r.delay, max(0, busy-l.busy)+settling)
+		r.delay = max(r.delay, least+catchingUp+settling-l.busy)
 	}
 	return err
+}
+
+// wait lets the backend run for a duration. Nothing runs between two actions of the same instant.
+func (r *runner) wait(ctx context.Context, d time.Duration) error {
+	if d == 0 {
+		return ctx.Err()
+	}
+	return r.backend.RunFor(ctx, d)
 }
 
 // hasCaughtUp reports whether the backend has done what the simulator did in a leg. master is the backend's at the leg's start.
@@ -191,6 +200,7 @@ func (r *runner) verdict(server string, last leg) *realverdict.Verdict {
 	if i := r.firstImprecise(); i >= 0 && i < len(r.events) {
 		timed.BetweenMessages = r.legs[i].String()
 	}
+	timed.NearExpiry = slices.ContainsFunc(r.legs[:len(r.events)], func(l leg) bool { return l.isNearExpiry })
 	v := realverdict.OfTimed(server, timed)
 	v.SimulatedAccount = len(t.Summary().Entries) > 0
 	return v

@@ -30,6 +30,8 @@ type Action struct {
 }
 
 // String returns the action in the syntax of a move, such as "go on c1", or "" for the end.
+//
+//i18n:ignore the syntax of a move
 func (a Action) String() string {
 	switch a.Kind {
 	case Start:
