@@ -26,7 +26,11 @@ func TestExitPrintsCommandsThatReopenBranches(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if len(rec.Moves) != 1 || rec.Moves[0].Fault.Node != c[1] {
+			moves := 1
+			if c[1] == "c2" && strings.HasPrefix(exit, "end") { // that key plays the branch out
+				moves++
+			}
+			if len(rec.Moves) != moves || rec.Moves[0].Fault.Node != c[1] {
 				t.Errorf("%s has the moves %v, want a crash of %s", c[2], rec.Moves, c[1])
 			}
 		}

@@ -55,7 +55,7 @@ func TestEditLock(t *testing.T) {
 		d.press("down")
 	}
 	d.press("end", "enter").typeText("return \"it was told\"").expect(`             return "it was told"`)
-	d.press("ctrl+s").expectBoard().press("esc").expect("├ queue.star changed", "! also holds the lock!", "╭ your lock", "Your edit changes the run from this step on. 2 clients",
+	d.press("ctrl+s").expectBoard().press("esc").expect("├ queue.star changed", "! also holds the lock!", "╭ your lock", "Your edit changes the run from this step on. c1 and c3 thought they held",
 		"Your edit is saved in a copy.", "lockstep play "+filepath.Join(copies, "queue.star")[:20])
 	if c := d.m.currentBranch().rec.Trace.Cursor(); !strings.Contains(d.screen(), "8.001") || c.At(d.m.currentBranch().eventCount()-1).At.String() != "8.001" {
 		t.Errorf("the player is not at the first difference:\n%s", d.screen())

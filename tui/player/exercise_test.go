@@ -147,7 +147,7 @@ func TestFailingAcquireIsNotAFix(t *testing.T) {
 	} {
 		d, _ := openEditable(t, "crash-persistent")
 		d.submit("def acquire(my):\n    " + acquire + "\n\ndef release(my):\n    delete(\"lock-node\")\n")
-		d.expectResult(exercise.Failed).press("esc", "G").expect(want)
+		d.expectResult(exercise.Failed).press("esc", "G").expectWhole(want)
 		if d.m.Solved() {
 			t.Errorf("%s solved the exercise", acquire)
 		}
