@@ -5,7 +5,6 @@ import (
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/backend/timed"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 )
 
@@ -37,7 +36,7 @@ func For(rec *scenarios.Recording) *Offer {
 	if rec.Result.Requests["total"] == 0 { // a server would have no part in the run
 		return nil
 	}
-	service := playback.RealService(rec)
+	service := timed.Product(rec)
 	title, text := msg.T("title", "service", service), msg.T("text")
 	if timed.Applies(rec) {
 		text = msg.T("text.timed", "service", service)

@@ -2,7 +2,6 @@ package confirm
 
 import (
 	"lockstep/internal/backend/timed"
-	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 )
 
@@ -24,10 +23,10 @@ func (o *Offer) Applies(run *scenarios.Recording) bool {
 
 // Label returns the label of the key that confirms a run.
 func Label(run *scenarios.Recording) string {
-	return messages.T("offer", "service", playback.RealService(run))
+	return messages.T("offer", "service", timed.Product(run))
 }
 
 // ShortLabel is like [Label], for a key bar.
 func ShortLabel(run *scenarios.Recording) string {
-	return messages.T("offer.short", "service", playback.RealService(run))
+	return messages.T("offer.short", "service", timed.Product(run))
 }

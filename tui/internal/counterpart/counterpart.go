@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -36,7 +37,8 @@ func Record(ctx context.Context, real *scenarios.Recording, progress func(events
 }
 
 func allowsEnsemble(p *scenarios.Plan, size int) bool {
-	return !p.Keyed() && slices.ContainsFunc(p.Scenario.Params, func(param scenarios.Param) bool {
+	hasEnsemble := service.Of(p.Recipe.On).Topology == service.Quorum
+	return hasEnsemble && slices.ContainsFunc(p.Scenario.Params, func(param scenarios.Param) bool {
 		_, isNumber := param.Default.(int)
 		return param.Name == serversParam && isNumber && param.Accepts(size)
 	})
