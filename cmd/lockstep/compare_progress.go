@@ -8,7 +8,6 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/backend/ordered"
 	"lockstep/internal/text/reflow"
 	"lockstep/scenarios"
 )
@@ -16,8 +15,8 @@ import (
 // runPlan runs a plan without keeping its events, and reports progress during a long run. The caller must close the
 // backend.
 func (c *comparer) runPlan(p *scenarios.Plan) (*scenarios.Result, scenarios.Backend, error) {
-	if c.flags.target.Real() && ordered.Needed(p, nil) {
-		return nil, nil, fmt.Errorf("cannot compare %s on real servers, because its script chooses the order of events; use run or verify", p.Scenario.Name())
+	if err := c.checkClock(p); err != nil {
+		return nil, nil, err
 	}
 	backend, err := c.flags.target.Open(c.ctx, p, p.Setup(c.flags.seed, false))
 	if err != nil {

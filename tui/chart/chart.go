@@ -18,6 +18,7 @@ const (
 	Failed       = -2 // could not be measured
 	Stuck        = -3 // a client waits forever
 	Incomparable = -4 // the run does other work than those beside it
+	Refused      = -5 // the servers do not accept that many connections
 )
 
 // A row holds each lock's request count for one number of clients.
@@ -204,6 +205,8 @@ func (c *Chart) cell(l *look.Look, messages story.Catalogue, count int, fraction
 		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.Say("chart.failed")), w)
 	case Stuck:
 		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.Say("chart.stuck")), w)
+	case Refused:
+		return l.Cut(l.Paint(look.Faint, messages.Say("chart.refused")), w)
 	case Incomparable:
 		return l.Cut(l.Paint(look.Faint, messages.Say("chart.incomparable")), w)
 	}

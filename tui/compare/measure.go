@@ -27,6 +27,12 @@ var ErrStuck = errors.New("a client waits forever")
 // ErrIncomparable reports that a run does other work than those beside it, so that its request count would mislead.
 var ErrIncomparable = errors.New("the run does different work")
 
+// A RefusedError reports that real servers do not accept a connection for each client of a run.
+type RefusedError struct{ Err error }
+
+func (e RefusedError) Error() string { return e.Err.Error() }
+func (e RefusedError) Unwrap() error { return e.Err }
+
 // Simulated returns an Entrant that simulates scenario s, which must have a parameter named "n" for the number of
 // clients. The other parameters are taken from values. A run has no count if a client still waits at its end, or if it
 // has fewer acquisitions than clients.
@@ -120,6 +126,9 @@ func (m *Model) recordMeasurement(result measurementMsg) tea.Cmd {
 		result.requests = chart.Stuck
 	case errors.Is(result.err, ErrIncomparable):
 		result.requests = chart.Incomparable
+	case errors.As(result.err, new(RefusedError)):
+		result.requests = chart.Refused
+		m.refused = append(m.refused, result.clients)
 	case result.err != nil:
 		result.requests = chart.Failed
 	}

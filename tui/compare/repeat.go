@@ -2,6 +2,7 @@ package compare
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strconv"
 
@@ -45,15 +46,24 @@ func (s *side) canRepeat(n int) bool {
 	return len(s.rec.Moves) == 0 && scenario.HasClientCount() && slices.ContainsFunc(scenario.Params, accepts)
 }
 
+// canRepeat reports whether every run can be recorded with n clients, on the backend that it came from.
+func (m *Model) canRepeat(n int) bool {
+	if m.hasRealRun() && m.opts.RecordReal == nil {
+		return false
+	}
+	if len(m.refused) > 0 && n >= slices.Min(m.refused) {
+		return false
+	}
+	return !slices.ContainsFunc(m.sides, func(s *side) bool { return !s.canRepeat(n) })
+}
+
 // nextSize returns the number of clients for the next repetition, or false if there can be none.
 func (m *Model) nextSize() (int, bool) {
 	current := m.clients()
 	if m.repetition != nil {
 		current = m.repetition.clients
 	}
-	sizes := slices.DeleteFunc(slices.Clone(repeatSizes), func(n int) bool {
-		return n == current || slices.ContainsFunc(m.sides, func(s *side) bool { return !s.canRepeat(n) })
-	})
+	sizes := slices.DeleteFunc(slices.Clone(repeatSizes), func(n int) bool { return n == current || !m.canRepeat(n) })
 	if m.chart == nil || len(sizes) == 0 {
 		return 0, false
 	}
@@ -78,7 +88,7 @@ func (m *Model) repeat() tea.Cmd {
 		defer cancel()
 		var sides []*side
 		for _, original := range originals {
-			s, err := original.repeated(ctx, n)
+			s, err := m.repeated(ctx, original, n)
 			if err != nil {
 				return repeatedMsg{of: r, err: err}
 			}
@@ -88,13 +98,21 @@ func (m *Model) repeat() tea.Cmd {
 	}
 }
 
-// repeated simulates the run with n clients, and without its questions, which the user has had.
-func (s *side) repeated(ctx context.Context, n int) (*side, error) {
+// recordLike records a plan on the backend of an earlier run.
+func (m *Model) recordLike(ctx context.Context, earlier *scenarios.Recording, plan *scenarios.Plan) (*scenarios.Recording, error) {
+	if earlier.Real() {
+		return m.opts.RecordReal(ctx, plan)
+	}
+	return scenarios.Record(ctx, plan, earlier.Seed, nil, nil)
+}
+
+// repeated records a run with n clients, and without its questions, which the user has had.
+func (m *Model) repeated(ctx context.Context, s *side, n int) (*side, error) {
 	plan, err := s.rec.Plan.Resolve(&scenarios.RunRef{Values: map[string]string{"n": strconv.Itoa(n)}})
 	if err != nil {
 		return nil, err
 	}
-	rec, err := scenarios.Record(ctx, plan, s.rec.Seed, nil, nil)
+	rec, err := m.recordLike(ctx, s.rec, plan)
 	if err != nil {
 		return nil, err
 	}
@@ -112,6 +130,9 @@ func (s *side) repeated(ctx context.Context, n int) (*side, error) {
 // showRepetition replaces the runs, and stays at the user's position.
 func (m *Model) showRepetition(result repeatedMsg) tea.Cmd {
 	m.repetition = nil
+	if errors.As(result.err, new(RefusedError)) {
+		m.refused = append(m.refused, result.of.clients)
+	}
 	if result.err != nil {
 		m.notice = m.format("repeat.failed", "n", strconv.Itoa(result.of.clients), "why", i18n.ErrorText(result.err))
 		return nil

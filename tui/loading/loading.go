@@ -38,6 +38,8 @@ type Model struct {
 	events atomic.Int64
 	help   help.Sheet
 	w, h   int
+
+	realRun *realRun // nil for a simulated run
 }
 
 // New returns a model that records plan when Init is called.
@@ -60,7 +62,7 @@ func (m *Model) Init() tea.Cmd { return tea.Batch(m.record, m.scheduleTick()) }
 
 func (m *Model) record() tea.Msg {
 	defer m.cancel(nil)
-	rec, err := scenarios.Record(m.ctx, m.plan, m.seed, nil, func(events int) { m.events.Store(int64(events)) })
+	rec, err := m.run()
 	if errors.Is(err, context.Canceled) {
 		err = context.Cause(m.ctx)
 	}
@@ -68,6 +70,13 @@ func (m *Model) record() tea.Msg {
 		rec.Stops() // precompute the steps, which is slow for a long run
 	}
 	return Done{m, rec, err}
+}
+
+func (m *Model) run() (*scenarios.Recording, error) {
+	if m.realRun != nil {
+		return m.realRun.record(m.ctx, m.plan, m.realRun.report)
+	}
+	return scenarios.Record(m.ctx, m.plan, m.seed, nil, func(events int) { m.events.Store(int64(events)) })
 }
 
 // Cancel stops the recording. A [Done] message is still sent.
@@ -98,6 +107,9 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 
 // Line returns a one-line progress message.
 func (m *Model) Line() string {
+	if m.realRun != nil {
+		return m.realRun.line()
+	}
 	return msg.T("running", "events", story.Thousands(int(m.events.Load())))
 }
 

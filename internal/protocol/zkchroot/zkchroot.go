@@ -44,11 +44,19 @@ func (c Root) Strip(path string) string {
 	return path
 }
 
-// StripRequest removes the root from the paths of a decoded request.
-func (c Root) StripRequest(r zk.Request) {
+// StripField removes the root from a path in a decoded message, and returns the number of bytes removed.
+func (c Root) StripField(path *string) (removed int) {
+	before := len(*path)
+	*path = c.Strip(*path)
+	return before - len(*path)
+}
+
+// StripRequest removes the root from the paths of a decoded request, and returns the number of bytes removed.
+func (c Root) StripRequest(r zk.Request) (removed int) {
 	for _, p := range pathsOf(r) {
-		*p.path = c.Strip(*p.path)
+		removed += c.StripField(p.path)
 	}
+	return removed
 }
 
 // ResolveRequest adds the root to the paths of a request, and returns a function that restores them.
@@ -104,20 +112,21 @@ func pathsOf(r zk.Request) (fields []pathField) {
 	return fields
 }
 
-// StripReply removes the root from the paths of a decoded reply.
-func (c Root) StripReply(r zk.Reply) {
+// StripReply removes the root from the paths of a decoded reply, and returns the number of bytes removed.
+func (c Root) StripReply(r zk.Reply) (removed int) {
 	switch r := r.(type) {
 	case *zk.CreateReply:
-		r.Path = c.Strip(r.Path)
+		removed = c.StripField(&r.Path)
 	case *zk.SyncReply:
-		r.Path = c.Strip(r.Path)
+		removed = c.StripField(&r.Path)
 	case *zk.EphemeralsReply:
-		for i, path := range r.Paths {
-			r.Paths[i] = c.Strip(path)
+		for i := range r.Paths {
+			removed += c.StripField(&r.Paths[i])
 		}
 	case *zk.MultiReply:
 		for i := range r.Results {
-			c.StripReply(r.Results[i].Reply)
+			removed += c.StripReply(r.Results[i].Reply)
 		}
 	}
+	return removed
 }

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockstep/internal/text/termtext"
 )
@@ -13,6 +14,9 @@ import (
 // WriteCSV writes a record for each run. The headings and values are the same in every language.
 func (t *Table) WriteCSV(w io.Writer) error {
 	records := [][]string{{"n", "scenario", "requests", "watch_events", "messages", "waiting", "unfinished", "acquisitions", "outcome"}}
+	if t.isReal() { // last, so that the other columns have the same positions on every backend
+		records[0] = append(records[0], "bytes", "releases_ms", "matches_simulator", "servers")
+	}
 	for _, r := range t.Rows {
 		n := ""
 		if t.isSized() {
@@ -22,10 +26,25 @@ func (t *Table) WriteCSV(w io.Writer) error {
 			run := []string{n, spreadsheetText(t.Scenarios[i])}
 			outcome := []string{strconv.Itoa(cost.Waiting), strconv.Itoa(cost.Outcome.Unfinished()),
 				strconv.Itoa(cost.Outcome.Acquisitions), cost.Outcome.Code()}
-			records = append(records, slices.Concat(run, cost.counts(), outcome))
+			records = append(records, slices.Concat(run, cost.counts(), outcome, cost.realFields()))
 		}
 	}
 	return csv.NewWriter(w).WriteAll(records)
+}
+
+// realFields returns the fields that only a real run has. What was not measured is empty.
+func (c Cost) realFields() []string {
+	if c.Real == nil {
+		return nil
+	}
+	measured := func(value int64) string {
+		if value == 0 {
+			return ""
+		}
+		return strconv.FormatInt(value, 10)
+	}
+	servers := spreadsheetText(strings.Join(c.Real.Servers, ", "))
+	return []string{measured(int64(c.Real.Bytes)), measured(c.Real.ReleasesMS), strconv.FormatBool(c.matchesSimulator()), servers}
 }
 
 var (

@@ -35,7 +35,8 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 		b.WriteString("|\n")
 	}
 	fmt.Fprintf(&b, "\n%s\n", t.totalNote())
-	for _, sentence := range append(t.conclusions(codeSpan, codeSpan), t.exceptionsNote(), t.sharedOutcomeNote(), t.SkippedNote()) {
+	notes := slices.Concat([]string{t.bytesNote()}, t.agreementNotes(codeSpan), t.conclusions(codeSpan, codeSpan), t.timeNotes(codeSpan))
+	for _, sentence := range append(notes, t.exceptionsNote(), t.sharedOutcomeNote(), t.SkippedNote()) {
 		if sentence != "" {
 			fmt.Fprintf(&b, "\n%s\n", sentence)
 		}
@@ -47,8 +48,8 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 // costRows returns a Markdown table with a row for each run. If the costs cannot be compared, a row ends with its outcome,
 // so that the table does not mislead when it is copied alone.
 func (t *Table) costRows() [][]string {
-	headings := slices.Concat([]string{"n", msg.T("heading.scenario")}, countHeadings())
-	delimiters := []string{alignRight, alignLeft, alignRight, alignRight, alignRight}
+	headings := slices.Concat([]string{"n", msg.T("heading.scenario")}, t.countHeadings())
+	delimiters := append([]string{alignRight, alignLeft}, slices.Repeat([]string{alignRight}, len(t.countHeadings()))...)
 	showsOutcomes := len(t.oddRows()) > 0
 	if showsOutcomes {
 		headings = append(headings, msg.T("heading.outcome"))
@@ -57,7 +58,7 @@ func (t *Table) costRows() [][]string {
 	rows := [][]string{headings, delimiters}
 	for _, r := range t.Rows {
 		for i, cost := range r.Costs {
-			row := append([]string{strconv.Itoa(r.N), codeSpan(t.Scenarios[i])}, cost.counts()...)
+			row := append([]string{strconv.Itoa(r.N), codeSpan(t.Scenarios[i])}, t.counts(cost)...)
 			if showsOutcomes {
 				row = append(row, cost.Outcome.Describe())
 			}

@@ -9,9 +9,21 @@ import (
 
 var msg = i18n.Area("costs")
 
-// countHeadings returns the headings of [Cost.counts].
-func countHeadings() []string {
-	return []string{msg.T("heading.requests"), msg.T("heading.events"), msg.T("heading.messages")}
+// countHeadings returns the headings of [Table.counts].
+func (t *Table) countHeadings() []string {
+	headings := []string{msg.T("heading.requests"), msg.T("heading.events"), msg.T("heading.messages")}
+	if t.hasBytes() {
+		return append(headings, msg.T("heading.bytes"))
+	}
+	return headings
+}
+
+// counts returns the numbers that this table shows for a run.
+func (t *Table) counts(c Cost) []string {
+	if t.hasBytes() {
+		return append(c.counts(), strconv.Itoa(c.Real.Bytes))
+	}
+	return c.counts()
 }
 
 // counts returns the numbers that every table shows.

@@ -16,7 +16,8 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	for _, name := range t.Scenarios {
 		names = append(names, termtext.EscapeLine(name))
 	}
-	slide := svg.Slide{Subtitle: msg.T("counted"), Footnote: i18n.JoinSentences(t.exceptionsNote(), t.SkippedNote())}
+	footnote := i18n.JoinSentences(t.serversNote(termtext.EscapeLine), t.exceptionsNote(), t.SkippedNote())
+	slide := svg.Slide{Subtitle: msg.T("counted"), Footnote: footnote}
 	if r := t.incomparableRow(); r != nil {
 		slide.Title = t.withSubject(r.headline())
 		slide.Subtitle = msg.T("incomparable")

@@ -51,8 +51,11 @@ func (t *Table) WriteText(w io.Writer, term Terminal) error {
 		add(SideBySide(t.Scenarios, t.figures, term.Width)...)
 	}
 	add(t.totalNote())
+	add(t.bytesNote())
+	add(t.agreementNotes(termtext.EscapeLine)...)
 	winner := func(name string) string { return term.Paint(story.Hold, termtext.EscapeLine(name)) }
 	add(t.conclusions(winner, termtext.EscapeLine)...)
+	add(t.timeNotes(termtext.EscapeLine)...)
 	add(t.exceptionsNote())
 	add(t.sharedOutcomeNote())
 	add(t.SkippedNote())
@@ -104,7 +107,7 @@ func (t *Table) costLines(term Terminal) []string {
 		endWidth = minBarWidth
 	}
 	columns := t.costColumns()
-	room := term.Width - cells.Width(columns.line("", "", countHeadings())) - len(gap) // for the name and the end
+	room := term.Width - cells.Width(columns.line("", "", t.countHeadings())) - len(gap) // for the name and the end
 	heading := msg.T("heading.scenario")
 	columns.name = cells.Width(heading)
 	for _, name := range t.Scenarios {
@@ -115,7 +118,7 @@ func (t *Table) costLines(term Terminal) []string {
 	barWidth := min(maxBarWidth, room-columns.name)
 	mostMessages := float64(t.mostMessages())
 
-	lines := []string{term.Paint(story.Plain, columns.line("n", heading, countHeadings()))}
+	lines := []string{term.Paint(story.Plain, columns.line("n", heading, t.countHeadings()))}
 	for _, r := range t.Rows {
 		n := strconv.Itoa(r.N)
 		for i, cost := range r.Costs {
@@ -127,7 +130,7 @@ func (t *Table) costLines(term Terminal) []string {
 				}
 				name = ""
 			}
-			line := columns.line(n, name, cost.counts())
+			line := columns.line(n, name, t.counts(cost))
 			switch {
 			case !hasBars:
 				line += gap + term.paintSign(cost.Outcome)
@@ -151,13 +154,13 @@ type costColumns struct {
 
 // costColumns measures every column but that of the names, which gets the room that is left.
 func (t *Table) costColumns() (c costColumns) {
-	for _, heading := range countHeadings() {
+	for _, heading := range t.countHeadings() {
 		c.counts = append(c.counts, cells.Width(heading))
 	}
 	for _, r := range t.Rows {
 		c.n = max(c.n, len(strconv.Itoa(r.N)))
 		for _, cost := range r.Costs {
-			for i, count := range cost.counts() {
+			for i, count := range t.counts(cost) {
 				c.counts[i] = max(c.counts[i], len(count))
 			}
 		}

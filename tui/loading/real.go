@@ -1,0 +1,35 @@
+package loading
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+)
+
+// A RealRecorder runs a plan to its end on real servers. It passes their progress to report while they start, and then "".
+type RealRecorder func(ctx context.Context, p *scenarios.Plan, report func(string)) (*scenarios.Recording, error)
+
+// NewReal is like [New] for a run on real servers.
+func NewReal(ctx context.Context, plan *scenarios.Plan, record RealRecorder, l *look.Look) *Model {
+	m := New(ctx, plan, 0, l)
+	m.realRun = &realRun{record: record, start: time.Now()}
+	return m
+}
+
+type realRun struct {
+	record RealRecorder
+	start  time.Time
+	status atomic.Value // the latest report, a string
+}
+
+func (r *realRun) report(text string) { r.status.Store(text) }
+
+func (r *realRun) line() string {
+	status, _ := r.status.Load().(string)
+	return fmt.Sprintf("%s, %d s", cmp.Or(status, msg.T("running.real")), int(time.Since(r.start).Seconds()))
+}
