@@ -22,12 +22,13 @@ type revision struct {
 type values struct {
 	paths    []string            // the znodes that have data from the start, or that a client sets
 	data     map[revision]string // quoted
+	replaced map[revision]int64  // the transaction of the revision before
 	initial  map[string]int64    // the transaction that wrote the data that a znode has from the start, by path
 	counters map[string]bool     // the hashes whose only field has counted from 1 to 2, by name
 }
 
 func newValues() values {
-	return values{data: map[revision]string{}, initial: map[string]int64{}, counters: map[string]bool{}}
+	return values{data: map[revision]string{}, replaced: map[revision]int64{}, initial: map[string]int64{}, counters: map[string]bool{}}
 }
 
 // answersRead reports whether a server sends the data of a znode in e.
@@ -38,7 +39,7 @@ func answersRead(e *trace.Event) bool {
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
 	if m := &e.Msg; answersRead(e) && v.has(m.Path) {
-		v.data[revision{m.Path, c.State().Znodes[trace.ZnodeKey{Server: e.Node, Path: m.Path}].Mzxid}] = m.Text
+		v.data[v.revisionRead(c, e)] = m.Text
 	}
 	for _, change := range e.Changes {
 		switch change := change.(type) {
@@ -52,12 +53,26 @@ func (v *values) note(c *trace.Cursor, e *trace.Event) {
 	}
 }
 
+// revisionRead returns the revision that a reply carries. A real server can lag behind its inferred tree, which only the reply's
+// zxid shows.
+func (v *values) revisionRead(c *trace.Cursor, reply *trace.Event) revision {
+	m := &reply.Msg
+	r := revision{m.Path, c.State().Znodes[trace.ZnodeKey{Server: reply.Node, Path: m.Path}].Mzxid}
+	for m.Zxid > 0 && r.zxid > m.Zxid {
+		r.zxid = v.replaced[r]
+	}
+	return r
+}
+
 func (v *values) noteZnode(c *trace.Cursor, e *trace.Event, change *trace.ZnodeChange) {
 	path, z := change.Key.Path, change.New
 	switch {
 	case z.Version == 0 && isPreset(z):
 		v.initial[path] = z.Mzxid
 	case z.Version > change.Old.Version:
+		if change.Old.Mzxid < z.Mzxid {
+			v.replaced[revision{path, z.Mzxid}] = change.Old.Mzxid
+		}
 		// A server can also receive the write while it catches up, long after the request.
 		request := fact.Origin(c, *e).Msg
 		if _, known := v.data[revision{path, z.Mzxid}]; !known && request.Op == trace.Set && request.Path == path {
