@@ -185,7 +185,7 @@ func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) [
 				if mark := "  " + l.Signs.ToLeft; look.Width(line)+look.Width(mark) <= w {
 					line += l.Paint(look.Holder, mark)
 				}
-				below = append(below, l.Paint(look.Holder, l.Signs.ToLeft+" "+messages.Say("chart.turn.at", "n", strconv.Itoa(cross.clients), "name", cross.name)))
+				below = append(below, l.Paint(look.Holder, l.Signs.ToLeft+" "+l.Transliterate(messages.Say("chart.turn.at", "n", strconv.Itoa(cross.clients), "name", cross.name))))
 			}
 		}
 		lines = append(lines, l.Fit(line, w))

@@ -1,10 +1,14 @@
 package compare
 
 import (
+	"io"
 	"strings"
 	"testing"
 
+	"github.com/charmbracelet/lipgloss"
+
 	"lockstep/scenarios"
+	"lockstep/tui/look"
 	"lockstep/tui/uitest"
 )
 
@@ -135,4 +139,10 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 	}
 	d.Update(d.clock.TickAt(1))
 	d.wantText(atRest)
+}
+
+func TestCrossoverNoteInASCII(t *testing.T) {
+	d := openCosts(t, 80, 24, "5")
+	d.look = look.New(lipgloss.NewRenderer(io.Discard), true)
+	d.finishWork().press("G").wantText("n >= 4")
 }
