@@ -33,6 +33,7 @@ type Timed struct {
 type Standing struct {
 	Acquired   []string `json:"acquired"` // in order
 	MaxHolders int      `json:"max_holders"`
+	Violated   bool     `json:"violated"` // clients held the lock together who must not; a shared lock can have several holders without that
 	Holding    []string `json:"holding"`
 	Waiting    []string `json:"waiting"`
 	Failed     []string `json:"failed"`
@@ -46,6 +47,7 @@ type Aspect string
 const (
 	Acquisitions Aspect = "acquired"
 	MostHolders  Aspect = "max_holders"
+	Violation    Aspect = "violated"
 	Holders      Aspect = "holding"
 	Waiters      Aspect = "waiting"
 	Failures     Aspect = "failed"
@@ -54,15 +56,17 @@ const (
 )
 
 // Aspects lists every aspect, in the order in which a verdict states them.
-var Aspects = []Aspect{Acquisitions, MostHolders, Holders, Waiters, Failures, Expiries, LostAmount}
+var Aspects = []Aspect{Acquisitions, MostHolders, Violation, Holders, Waiters, Failures, Expiries, LostAmount}
 
-// Values returns the clients of an aspect, or its number.
+// Values returns the clients of an aspect, or its only value.
 func (s *Standing) Values(a Aspect) []string {
 	switch a {
 	case Acquisitions:
 		return s.Acquired
 	case MostHolders:
 		return []string{strconv.Itoa(s.MaxHolders)}
+	case Violation:
+		return []string{strconv.FormatBool(s.Violated)}
 	case Holders:
 		return s.Holding
 	case Waiters:
@@ -147,6 +151,8 @@ func (s *Standing) isNotable(a Aspect) bool {
 	switch a {
 	case MostHolders:
 		return s.MaxHolders > 1
+	case Violation:
+		return s.Violated
 	case LostAmount:
 		return s.Lost != 0
 	}
@@ -158,6 +164,9 @@ const maxListed = 12
 
 func (s *Standing) describe(a Aspect) string {
 	values := s.Values(a)
+	if a == Violation {
+		return messages.T("timed.violated." + values[0])
+	}
 	if omitted := len(values) - maxListed; omitted > 0 {
 		values = append(slices.Clone(values[:maxListed]), messages.T("timed.more", "count", omitted))
 	}

@@ -29,7 +29,7 @@ type Replay struct {
 	simulated *scenarios.Recording
 	legs      []leg
 	skipped   time.Duration // idle time that the legs leave out
-	isRace    bool          // the lock is not FIFO, or the order in which its clients queue is left to chance
+	isRace    bool          // the order of acquisitions is left to chance
 }
 
 // A leg is an action with the part of the simulated run that leads to it from the previous action.
@@ -74,8 +74,7 @@ func newReplay(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
 	if err != nil {
 		return nil, err
 	}
-	isFIFO := plan.Recipe.InOrder || plan.Promises.FIFO
-	r := &Replay{Plan: plan, simulated: rec, isRace: !isFIFO}
+	r := &Replay{Plan: plan, simulated: rec, isRace: isRace(plan, rec.Trace)}
 	c, previous := rec.Trace.Cursor(), leg{}
 	for _, a := range actions {
 		l := nextLeg(c, previous, a)
@@ -84,7 +83,6 @@ func newReplay(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
 		previous = l
 	}
 	r.trimEnd()
-	r.isRace = r.isRace || arriveTogether(rec.Trace)
 	return r, nil
 }
 
@@ -129,6 +127,14 @@ func nextLeg(c *trace.Cursor, previous leg, a schedule.Action) leg {
 	l.seeking = countSeeking(c.State())
 	l.holdsMessages = holdsMessages(c.State())
 	return l
+}
+
+// isRace reports whether the order of a run's acquisitions is left to chance. Even a FIFO lock leaves open the order of clients that
+// may enter together, such as readers.
+func isRace(p *scenarios.Plan, t *trace.Trace) bool {
+	isFIFO := p.Recipe.InOrder || p.Promises.FIFO
+	isShared := t.Summary().MaxHolders > 1 && len(t.Summary().Violations) == 0
+	return !isFIFO || isShared || len(p.Locks) > 1 || arriveTogether(t)
 }
 
 // arriveTogether reports whether two clients ever ask for the lock before either has taken its place in the queue.

@@ -56,6 +56,7 @@ func fullStandingAt(t *trace.Trace, events int) realverdict.Standing {
 	c.Seek(events)
 	s := standingAt(t, c.State(), events)
 	s.MaxHolders = min(most, t.Summary().MaxHolders) // the holders of different locks do not add up
+	s.Violated = slices.ContainsFunc(t.Summary().Violations, func(o trace.Overlap) bool { return o.Event < events })
 	if account := view.AccountAt(t, events); account != nil {
 		s.Lost = account.Lost()
 	}

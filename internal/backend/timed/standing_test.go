@@ -29,6 +29,7 @@ func TestCompare(t *testing.T) {
 		{"another client expires", true, func(s *standing) { s.Expired = names("d") }, []realverdict.Aspect{"expired"}},
 		{"failure", true, func(s *standing) { s.Failed = names("a") }, []realverdict.Aspect{"failed"}},
 		{"overlap", true, func(s *standing) { s.MaxHolders = 2 }, []realverdict.Aspect{"max_holders"}},
+		{"a writer beside a reader", true, func(s *standing) { s.Violated = true }, []realverdict.Aspect{"violated"}},
 		{"lost update", true, func(s *standing) { s.Lost = 10 }, []realverdict.Aspect{"lost"}},
 	} {
 		simulated := standing{Acquired: names("a b"), MaxHolders: 1, Holding: names("b"), Waiting: names("c d"), Expired: names("a")}
