@@ -126,11 +126,23 @@ func TestEndingsSayWhatCausedThem(t *testing.T) {
 		"lesson=watchdog,move=61+do+crash+redis":                        "Blocked until Lockstep restarted redis. c2 was waiting. c2 then got the lock. c1's release failed.",
 		"lesson=redis-failover,move=24+do+crash+r2,move=25+do+crash+r1": "Blocked until Lockstep restarted r2.", // which takes over
 		"lesson=two-locks,move=66+do+crash+c1":                          "after c1 crashed, once its session had expired",
+		"lesson=redlock-error,move=494+do+pause+c1":                     "The lock still worked after Lockstep resumed c1.",
+		"lesson=redlock-error,move=494+do+pause+r3":                     "The wait lasted another 8.4 s.",
+		"lesson=multi-lock,move=86+do+drop+request+c2":                  "c2 had left left/lock-0 behind.",
+		"lesson=redis-semaphore,move=9+do+cut+A":                        "A's acquire failed.",
 		"lesson=gc-pause,set=fenced=true":                               "Fencing made that harmless",
 	} {
 		if got := endingOf(playOut(t, openWhatIf(t, link))); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", link, got, want)
 		}
+	}
+}
+
+func TestSummaryDoesNotEndAPartitionEarly(t *testing.T) {
+	rec := playOut(t, openWhatIf(t, "lesson=redis-semaphore,move=9+do+cut+A"))
+	got := strings.Join(recap.Background(rec.Trace, rec.Findings()), " ")
+	if !strings.Contains(got, "heal A at 22.000 s") || strings.Contains(got, "to 6.000 s") {
+		t.Errorf("got %q", got)
 	}
 }
 

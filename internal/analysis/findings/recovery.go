@@ -4,29 +4,63 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/view"
 )
+
+// MinVacancy is the shortest wait for a free lock that is worth reporting. A shorter one is just the pause between two retries.
+const MinVacancy = time.Second
 
 // A Vacancy is a time in which a client waited although no running client held the lock, and after which it acquired the lock.
 type Vacancy struct {
 	Length time.Duration // 0 if there was none
 	// Crashed is the client whose crash began it and whose expiry ended it, or NoNode.
 	Crashed trace.Node
+
+	start, end int // events
 }
 
 // finishUnblocked ends a run in which no client was blocked.
 func (j *judge) finishUnblocked(f *Finish) {
 	disturbance := j.lastDisturbance()
-	isTested, vacancy := j.followHolders(disturbance)
+	isTested, vacancies := j.followHolders(disturbance)
 	f.Claim, f.Keeper = j.abandonedClaim()
 	if !isTested || f.Keeper != NoKeeper {
 		f.Kind = Unserved
 		return
 	}
 	f.Kind = Recovered
-	f.Vacancy = vacancy
 	f.Served = j.servedFrom(disturbance)
+	for _, v := range vacancies {
+		stall := j.lastStall(func(s Stall) bool { return v.start < s.Event && s.Event <= v.end })
+		switch {
+		case stall != nil: // Lockstep has chosen its length
+			f.Stall = stall
+		case v.Length > f.Vacancy.Length:
+			f.Vacancy = v
+		}
+	}
+}
+
+// finishStalled ends a run in which clients waited until Lockstep acted.
+func (j *judge) finishStalled(stall *Stall, f *Finish) {
+	f.Kind = BlockedUntil
+	f.Stall = stall
+	f.Served = j.servedFrom(stall.Event)
+	f.Claim, f.Keeper = j.abandonedClaim()
+
+	c := j.Trace.Cursor()
+	c.Seek(stall.Event)
+	v := view.At(c)
+	if _, o := status.MostBlocked(v, status.Obstacles(j.Trace, v, status.All(c, v))); o.Cause == status.LeftBehind {
+		f.StalledBy = o.Claim
+	}
+	isNextAcquisition := func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Event >= stall.Event }
+	if i := slices.IndexFunc(j.summary.Landmarks, isNextAcquisition); i >= 0 {
+		f.Lag = j.summary.Landmarks[i].At.Sub(c.State().At)
+	}
 }
 
 func endsFault(e trace.Event) bool {
@@ -46,9 +80,9 @@ func (j *judge) lastDisturbance() int {
 	return j.PlayOut.FirstMove
 }
 
-// followHolders reports whether an acquire or a release succeeds from an event on. It also returns the longest vacancy that ends after
-// the user's first move. Unlike [trace.Summary.Unheld], it omits one that includes a stall, whose length Lockstep has chosen.
-func (j *judge) followHolders(from int) (isTested bool, longest Vacancy) {
+// followHolders reports whether an acquire or a release succeeds from an event on. It also returns the vacancies that end after the
+// user's first move.
+func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
 	h := handovers{crashes: map[trace.Node]trace.Event{}}
 	c := j.Trace.Cursor()
 	for n := range j.Trace.Len() {
@@ -63,14 +97,14 @@ func (j *judge) followHolders(from int) (isTested bool, longest Vacancy) {
 				isTested = true
 			}
 			if n >= j.PlayOut.FirstMove && acquires(p) {
-				if v, start := h.vacancyBefore(&e, p.Old.Since); v.Length > longest.Length && !j.stallsBetween(start, n) {
-					longest = v
+				if v := h.vacancyBefore(&e, p.Old.Since); v.Length >= MinVacancy {
+					vacancies = append(vacancies, v)
 				}
 			}
 			h.noteChange(&e, p)
 		}
 	}
-	return isTested, longest
+	return isTested, vacancies
 }
 
 // handovers follows the events that can let a waiter have the lock.
@@ -106,16 +140,16 @@ func (h *handovers) noteChange(e *trace.Event, p *trace.ProcChange) {
 	}
 }
 
-// vacancyBefore returns the vacancy that an acquisition ends, and the event at which it began. The client has waited since requested.
-func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time) (v Vacancy, start int) {
+// vacancyBefore returns the vacancy that an acquisition ends. The client has waited since requested.
+func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time) Vacancy {
 	switch {
 	case h.expiry != nil && requested < h.expiry.At: // this also covers one of several locks or permits
 		crash := h.crashes[h.expiry.Peer]
-		return Vacancy{acquisition.At.Sub(crash.At), crash.Node}, crash.N
+		return Vacancy{acquisition.At.Sub(crash.At), crash.Node, crash.N, acquisition.N}
 	case h.holders == 0:
-		return Vacancy{acquisition.At.Sub(max(h.freed.At, requested)), trace.NoNode}, h.freed.N
+		return Vacancy{acquisition.At.Sub(max(h.freed.At, requested)), trace.NoNode, h.freed.N, acquisition.N}
 	}
-	return Vacancy{}, 0
+	return Vacancy{}
 }
 
 func acquires(p *trace.ProcChange) bool { return len(p.New.Holds) > len(p.Old.Holds) }
@@ -126,8 +160,4 @@ func completesCall(p *trace.ProcChange) bool {
 		return slices.Contains([]trace.ProcPhase{trace.Idle, trace.Holding, trace.Done}, p.New.Phase) && p.Old.Life != trace.Crashed
 	}
 	return acquires(p)
-}
-
-func (j *judge) stallsBetween(from, to int) bool {
-	return slices.ContainsFunc(j.Stalls, func(s Stall) bool { return from < s.Event && s.Event <= to })
 }

@@ -34,21 +34,30 @@ func (r Run) longestDelay(stalls []findings.Stall) []string {
 	var wait *status.Wait
 	var longest status.Period
 	for _, w := range status.Waits(r.cursor.Trace()) {
+		if w.End == nil {
+			continue
+		}
 		for _, p := range w.Periods {
-			if w.End != nil && isAbnormal(w, p) && p.Length() > longest.Length() && !r.includesStall(p, stalls) {
+			if isAbnormal(w, p) && p.Length() > longest.Length() && !r.lastsUntilStall(w, p, stalls) {
 				wait, longest = w, p
 			}
 		}
 	}
-	if longest.Length() < minVacancy {
+	if longest.Length() < findings.MinVacancy {
 		return nil
 	}
 	return r.period(wait, longest)
 }
 
-func (r Run) includesStall(p status.Period, stalls []findings.Stall) bool {
+// lastsUntilStall reports whether Lockstep may have ended the cause of a period. A client's own fault can outlast its period, when
+// another obstacle takes precedence.
+func (r Run) lastsUntilStall(w *status.Wait, p status.Period, stalls []findings.Stall) bool {
+	end := p.To
+	if p.Cause == status.Stalled {
+		end = w.To
+	}
 	return slices.ContainsFunc(stalls, func(s findings.Stall) bool {
 		at := r.cursor.At(s.Event).At
-		return p.From < at && at <= p.To
+		return p.From < at && at <= end
 	})
 }

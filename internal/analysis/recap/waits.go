@@ -5,17 +5,14 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/story"
 )
 
-const (
-	// minWait is the shortest period that a summary mentions. A shorter one is just the round trips of an acquire.
-	minWait = 100 * time.Millisecond
-	// minVacancy is the same for a wait while the lock is free. A shorter one is just the pause between two retries.
-	minVacancy = time.Second
-)
+// minWait is the shortest period that a summary mentions. A shorter one is just the round trips of an acquire.
+const minWait = 100 * time.Millisecond
 
 // waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
 // It names the other clients that timed out, and says nothing about clients that merely took turns.
@@ -92,7 +89,7 @@ func isAbnormal(w *status.Wait, p status.Period) bool {
 	case p.Hindrance != status.Unhindered:
 		return true
 	case p.Cause == status.Unknown:
-		return p.Vacant && p.Length() >= minVacancy
+		return p.Vacant && p.Length() >= findings.MinVacancy
 	case p.Cause == status.Preceded: // a handover is ordinary, unless it never completes
 		return p.Claim.First && w.End == nil && p.To == w.To
 	}
