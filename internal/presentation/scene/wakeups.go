@@ -3,11 +3,8 @@ package scene
 import (
 	"slices"
 
-	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
-
-var wakeupText = i18n.Area("wakeup")
 
 // wakeupByExpiry names the few clients that watch the first entry to expire. It returns "" if that entry is the holder's, or if no
 // watched entry is expiring. The sentence is conditional, because a silent client may still return.
@@ -17,7 +14,8 @@ func (b *builder) wakeupByExpiry() string {
 	for _, edge := range b.Edges {
 		e, c := &b.Entries[edge.Entry], &b.Clients[edge.Client]
 		expiresWithSession := e.Timer != nil && !e.key // the end of a lease notifies no client
-		if edge.Kind != Watches || !expiresWithSession || !b.canWake(c) {
+		waitsForEntry := edge.Kind == Watches && b.state.Procs[c.Node].WaitOn == e.Path // an earlier watch wakes no client
+		if !waitsForEntry || !expiresWithSession || !b.canWake(c) {
 			continue
 		}
 		watchers[e] = append(watchers[e], c.Name)
@@ -28,7 +26,7 @@ func (b *builder) wakeupByExpiry() string {
 	if first == nil || first.Grants || len(watchers[first]) > maxNamedClients {
 		return ""
 	}
-	return wakeupText.N("expiry", len(watchers[first]), "who", i18n.List(watchers[first]), "entry", first.Name)
+	return clientSentence("outlook.expiry", watchers[first], "entry", first.Name)
 }
 
 func (b *builder) deadlineOf(e *Entry) trace.Time {

@@ -33,8 +33,8 @@ func queueAfter(t *testing.T, f fault.Fault) (scenes []*scene.Scene) {
 func TestOutlookAfterClientFallsSilent(t *testing.T) {
 	for _, kind := range []fault.Kind{fault.Crash, fault.Pause, fault.Cut} {
 		for client, want := range map[string]string{
-			"c3": "c4 wakes if lock-2 expires.",
-			"c4": "c5 wakes if lock-3 expires.",
+			"c3": "c4 wakes if lock-2's session expires.",
+			"c4": "c5 wakes if lock-3's session expires.",
 			"c5": "Next to wake: c2.", // no client watches its znode
 		} {
 			f := fault.Fault{Kind: kind, Node: client}

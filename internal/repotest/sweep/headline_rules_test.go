@@ -91,6 +91,12 @@ var headlineRules = []rule{
 	}},
 	{waiting, "outlook.next", func(c claim) bool { return len(c.clients(c.believes)) <= 1 }},
 	{notifying, "outlook.notified", is("who", hasWakeup)},
+	{waiting, "outlook.expiry", func(c claim) bool {
+		return c.each("who", func(name string) bool {
+			path := c.procs[name].WaitOn
+			return c.waits(name) && isDisplayedAs(path, c.arg("entry")) && c.znodes[path].Owner != 0
+		})
+	}},
 }
 
 // outages parses the reason why the servers cannot grant a lock.
