@@ -16,6 +16,33 @@ func (r *Recipe) MayUseTTL() bool { return r.Mentions("ttl", "**") }
 // MayReadTimestamps reports whether the recipe may read the wall clock or the times of a znode.
 func (r *Recipe) MayReadTimestamps() bool { return r.Mentions("wall_clock", ".ctime", ".mtime") }
 
+// MayCountTries reports whether a loop of the recipe may count its rounds, and so act differently after many of them.
+func (r *Recipe) MayCountTries() bool {
+	found := r.Mentions("range")
+	r.walk(func(n syntax.Node) {
+		if loop, ok := n.(*syntax.WhileStmt); ok && slices.ContainsFunc(loop.Body, updatesCounter) {
+			found = true
+		}
+	})
+	return found
+}
+
+// updatesCounter reports whether a statement contains an assignment such as "n += 1" or "n = n + 1".
+func updatesCounter(s syntax.Stmt) bool {
+	switch s := s.(type) {
+	case *syntax.IfStmt:
+		return slices.ContainsFunc(slices.Concat(s.True, s.False), updatesCounter)
+	case *syntax.AssignStmt:
+		sum, isSum := s.RHS.(*syntax.BinaryExpr)
+		if s.Op != syntax.EQ || !isSum {
+			return s.Op != syntax.EQ
+		}
+		step, isLiteral := sum.Y.(*syntax.Literal)
+		return isLiteral && step.Token == syntax.INT
+	}
+	return false
+}
+
 // Mentions reports whether the recipe's source may use any of the given names. A name is an identifier such as
 // "unique", a binary operator, a field such as ".czxid", or "**" for keyword arguments that the source does not name.
 func (r *Recipe) Mentions(names ...string) bool {

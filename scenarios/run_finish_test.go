@@ -119,6 +119,50 @@ func TestWordsOfEndings(t *testing.T) {
 	}
 }
 
+func TestEndingsOfUsersLocks(t *testing.T) {
+	const scenario = "processes: [ann, bob, cy]\nscript: [start: ann, until: ann holds, start: all, wait: 1s, %s: ann, stop: true]\nlock: |%s"
+	const boundedTries = `
+  service = "redis"
+  def acquire(my):
+    for i in range(%d):
+      if setnx(my.lock, unique()): return
+      pause(1000)
+    return False
+  def release(my): delete(my.lock)`
+	for name, test := range map[string]struct{ fault, lock, want string }{
+		"every waiter gives up":    {"cut", fmt.Sprintf(boundedTries, 5), "No client is blocked, but none got the lock"},
+		"waiters give up too late": {"crash", fmt.Sprintf(boundedTries, 1000), "The ending is unknown"},
+		"lease as a timestamp": {"cut", `
+  service = "redis"
+  def acquire(my):
+    while not setnx(my.lock, wall_clock() + 30000):
+      v = get(my.lock)
+      if v and int(v) < wall_clock() and getset(my.lock, wall_clock() + 30000) == v: return
+      pause(1000)
+  def release(my): delete(my.lock)`, "Unsafe."},
+		"no release": {"crash", `
+  service = "database"
+  table = "locks (name TEXT PRIMARY KEY)"
+  def acquire(my):
+    sql("SET lock_timeout = '5s'")
+    sql("SELECT pg_advisory_lock(1)")
+  def release(my): pass`, "No client is blocked, but the next one might be. bob left"},
+		"missed wakeup": {"crash", `
+  service = "redis"
+  def acquire(my):
+    while not set(my.lock, unique(), nx = True, ex = 10): blpop(["q"], timeout = 100)
+  def release(my):
+    delete(my.lock)
+    rpush("q", "x")`, "The lock recovered after 99"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if got := endingOf(playOutSource(t, fmt.Sprintf(scenario, test.fault, test.lock))); !strings.HasPrefix(got, test.want) {
+				t.Errorf("got  %q\nwant %q", got, test.want)
+			}
+		})
+	}
+}
+
 func TestEndingsSayWhatCausedThem(t *testing.T) {
 	for link, want := range map[string]string{
 		"lesson=sorted-by-name,move=39+do+close+c1":                     "The problem began before your move.",

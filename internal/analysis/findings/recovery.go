@@ -27,12 +27,15 @@ func (j *judge) finishUnblocked(f *Finish) {
 	disturbance := j.lastDisturbance()
 	isTested, vacancies := j.followHolders(disturbance)
 	f.Claim, f.Keeper = j.abandonedClaim()
-	if !isTested || f.Keeper != NoKeeper {
+	served := j.servedFrom(disturbance)
+	failedToAcquire := func(e Finding) bool { return e.During == trace.Acquiring && e.Event >= disturbance }
+	onlyFailed := len(served) == 0 && slices.ContainsFunc(f.Errors, failedToAcquire)
+	if !isTested || onlyFailed || f.Keeper != NoKeeper {
 		f.Kind = Unserved
 		return
 	}
 	f.Kind = Recovered
-	f.Served = j.servedFrom(disturbance)
+	f.Served = served
 	for _, v := range vacancies {
 		stall := j.lastStall(func(s Stall) bool { return v.start < s.Event && s.Event <= v.end })
 		switch {
@@ -142,8 +145,9 @@ func (h *handovers) noteChange(e *trace.Event, p *trace.ProcChange) {
 
 // vacancyBefore returns the vacancy that an acquisition ends. The client has waited since requested.
 func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time) Vacancy {
+	const reactionTime = 5 * time.Second // after a longer time, the expiry does not explain the wait
 	switch {
-	case h.expiry != nil && requested < h.expiry.At: // this also covers one of several locks or permits
+	case h.expiry != nil && requested < h.expiry.At && acquisition.At.Sub(h.expiry.At) < reactionTime: // this also covers one of several locks or permits
 		crash := h.crashes[h.expiry.Peer]
 		return Vacancy{acquisition.At.Sub(crash.At), crash.Node, crash.N, acquisition.N}
 	case h.holders == 0:
