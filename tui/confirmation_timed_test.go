@@ -1,10 +1,12 @@
 package tui
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
 
+	"lockstep/internal/backend/ordered"
 	"lockstep/internal/backend/timed"
 	"lockstep/scenarios"
 )
@@ -73,4 +75,46 @@ func TestRepeatedWhatIfEndsInItsVerdict(t *testing.T) {
 		}
 	}
 	d.expectSentences(servers.verdict.Sentences())
+}
+
+// existingServers refuses a run as an existing ensemble does a server fault.
+type existingServers struct{ *fakeServers }
+
+func (existingServers) Check(context.Context, *scenarios.Recording) error {
+	return ordered.Refuse(ordered.ExistingEnsemble)
+}
+
+func TestWhatIfIsNotOfferedOnUnsuitableServers(t *testing.T) {
+	suitable, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=278+do+crash+zk3")
+	suitable.expectText("Z run")
+	d := &driver{T: t, App: Show(t.Context(), shownRun(suitable), 0, Options{Confirmer: existingServers{servers}})}
+	if d.send(size(80, 24)); strings.Contains(d.screen(), "Z run") {
+		t.Errorf("the key is offered:\n%s", d.screen())
+	}
+	if d.press("Z", "Real servers cannot repeat this run"); servers.asked != nil {
+		t.Error("the servers were asked")
+	}
+}
+
+func TestWhatIfInARepeatedRunOpensTheSimulatedOne(t *testing.T) {
+	d, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=278+do+crash+zk3")
+	d.expectAfter("step 3/", "Z", "enter", "enter", "right", "right") // with the fault moved
+	real := d.screen()
+	d.press("f", "the simulated run that the real servers repeated", " 3/")
+	if shownRun(d) != servers.asked[0] {
+		t.Error("another run has opened")
+	}
+	if d.pressEach("esc q"); d.screen() != real {
+		t.Errorf("got\n%s\nwant\n%s", d.screen(), real)
+	}
+}
+
+func TestSimulatedEnsembleIsNotCalledReal(t *testing.T) {
+	d, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=254+do+crash+c1")
+	servers.verdict.SimulatedServers = 3
+	d.pressEach("Z enter")
+	d.expectSentences([]string{"The roles and copies of the 3 servers are simulated"})
+	d.press("right", "1 real, 3 simulated")
+	d.send(size(120, 36))
+	d.expectText("real replies, simulated ensemble")
 }

@@ -1,9 +1,13 @@
 package tui
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
 )
 
 func (d *driver) escapeRepeatedly() {
@@ -66,6 +70,28 @@ func TestEscapeDoesNotCancelTheOnlyRun(t *testing.T) {
 	d.expectText("The queue lock")
 	if d.quit || !isPlayer(d.top()) {
 		t.Errorf("the run has not opened:\n%s", d.screen())
+	}
+}
+
+func TestEscapeCancelsTheWaitForRealServers(t *testing.T) {
+	plan, errStarted := lessonPlan(t, "queue"), errors.New("the run was not canceled")
+	record := func(ctx context.Context, _ *scenarios.Plan, _ func(string)) (*scenarios.Recording, error) {
+		return nil, cmp.Or(ctx.Err(), errStarted)
+	}
+	start := func(ctx context.Context) (*scenarios.Live, func(), error) {
+		return nil, nil, cmp.Or(ctx.Err(), errStarted)
+	}
+	for name, app := range map[string]*App{
+		"comparison": CompareReal(t.Context(), record, plan, plan, nil, nil, Options{}),
+		"overview":   PlayOverview(t.Context(), []OverviewSource{{Plan: plan, Start: start}}, Options{}),
+	} {
+		d := &driver{t, app, false}
+		d.send(size(80, 24))
+		d.press("esc")
+		d.runCmd(d.Init())
+		if !d.quit || app.Err() != nil {
+			t.Errorf("%s: quit = %t, with the error %v", name, d.quit, app.Err())
+		}
 	}
 }
 

@@ -22,6 +22,15 @@ type screenConfirmer struct {
 	warnings []string        // about an existing ensemble, such as znodes that could not be deleted
 }
 
+// Check returns an error if the servers of --on do not suit a run. It does not wait for a run in progress.
+func (c *screenConfirmer) Check(ctx context.Context, rec *scenarios.Recording) error {
+	target, err := backend.Parse(cmp.Or(c.on, "real"))
+	if err != nil {
+		return err
+	}
+	return target.CheckReplay(ctx, rec)
+}
+
 // Confirm returns the real run that follows rec. A temporary server starts with the first call, and runs until Close.
 func (c *screenConfirmer) Confirm(ctx context.Context, rec *scenarios.Recording, report func(string)) (*scenarios.Recording, error) {
 	c.mu.Lock()

@@ -36,6 +36,18 @@ func (t *Target) repeat(ctx context.Context, rec *scenarios.Recording) (*scenari
 	return replay.Run(ctx, b, server, t.Progress)
 }
 
+// CheckReplay returns an error if a run needs a timed replay on other servers than the target's. It contacts no server.
+func (t *Target) CheckReplay(ctx context.Context, rec *scenarios.Recording) error {
+	if t.auto || !timed.Applies(rec) {
+		return nil
+	}
+	_, p, err := rec.Schedule(ctx)
+	if err != nil {
+		return err
+	}
+	return cmp.Or(t.checkEnsemble(p), t.CheckPlan(p))
+}
+
 // checkEnsemble returns an [*ordered.Refusal] if the plan's faults name servers that the target does not have, or must not harm.
 func (t *Target) checkEnsemble(p *scenarios.Plan) error {
 	namesServers := p.BreaksServers() || targetsServerLink(p, p.Script)

@@ -21,6 +21,9 @@ func NewReal(ctx context.Context, plan *scenarios.Plan, record RealRecorder, l *
 	return m
 }
 
+// IsReal reports whether the run uses real servers.
+func (m *Model) IsReal() bool { return m.realRun != nil }
+
 type realRun struct {
 	record RealRecorder
 	start  time.Time

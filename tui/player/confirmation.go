@@ -47,7 +47,7 @@ func (m *Model) confirmCounterexample() tea.Cmd {
 
 // invitesConfirmation reports whether to name the key beside a run, which may be nil.
 func (m *Model) invitesConfirmation(offer *confirm.Offer, run *scenarios.Recording) bool {
-	return !m.opts.Item.Hides(course.Tools) && offer.Applies(run)
+	return !m.opts.Item.Hides(course.Tools) && offer.AppliesOn(m.opts.Context, m.servers, run)
 }
 
 // runOffer returns the hint for confirming the current run, and reports whether to show it. A lesson's own run has none, because it

@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/appmsg"
 	"lockstep/tui/internal/counterpart"
 	"lockstep/tui/internal/topology"
 )
@@ -44,6 +45,21 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 		m.branches = append(m.branches, b)
 		return enter(m, len(m.branches)-1)
 	})
+}
+
+// leaveForRepeated asks the app for the menu of moves in the simulated run that the real one repeats.
+func (m *Model) leaveForRepeated(clicked *topology.Target) tea.Cmd {
+	m.pause()
+	request := appmsg.WhatIf{Real: m.Recording(), Simulated: m.repeated, Events: m.currentBranch().eventCount(), Clicked: clicked}
+	return func() tea.Msg { return request }
+}
+
+// pickMoveInRepeated answers that request in a player of the simulated run.
+func (m *Model) pickMoveInRepeated(request appmsg.WhatIf) tea.Cmd {
+	match := counterpart.FindRepeated(request.Simulated, request.Real, request.Events)
+	m.GoToStep(match.Step + 1)
+	m.notice = m.look.Transliterate(counterpartText.T("repeated"))
+	return m.pickMove(sameTarget(request.Clicked, request.Real, request.Simulated))
 }
 
 // describeMatch says that the simulator has taken over, and how its moment differs from the real one.

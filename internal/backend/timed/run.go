@@ -27,6 +27,7 @@ const (
 type runner struct {
 	*Replay
 	backend scenarios.Backend
+	report  func(string) // may be nil
 
 	events  []int         // length of the backend's trace before each action so far
 	delay   time.Duration // the longest by which an action was late
@@ -34,13 +35,14 @@ type runner struct {
 }
 
 // Run performs the replay on a backend that was opened for its plan, and returns that run, whose result has a verdict. server names
-// the backend in the verdict. If report is not nil, it receives a line of progress before each action.
+// the backend in the verdict. If report is not nil, it receives a line of progress before each action, and during the wait
+// for the outcome.
 func (r *Replay) Run(ctx context.Context, b scenarios.Backend, server string, report func(string)) (*scenarios.Recording, error) {
-	run := &runner{Replay: r, backend: b, victims: renaming{}}
+	run := &runner{Replay: r, backend: b, report: report, victims: renaming{}}
 	var last leg
 	for i := range r.legs {
 		last = r.legs[i]
-		if report != nil {
+		if report != nil && last.Kind != schedule.End {
 			report(messages.T("timed.progress", "done", i, "total", len(r.legs)-1))
 		}
 		if err := run.approach(ctx, last); err != nil {
@@ -61,6 +63,7 @@ func (r *Replay) Run(ctx context.Context, b scenarios.Backend, server string, re
 // what the simulator had done by then, and only afterwards for the idle time.
 func (r *runner) approach(ctx context.Context, l leg) error {
 	master := masterOf(r.backend.Trace().Head())
+	r.reportWait(l, master)
 	least := l.busy
 	if followsEvent := l.hasProgressed && l.idle < precision; followsEvent {
 		least = 0 // the action comes at once, even if the event is early
@@ -68,10 +71,12 @@ func (r *runner) approach(ctx context.Context, l leg) error {
 	if err := r.wait(ctx, least); err != nil {
 		return err
 	}
+	r.reportWait(l, master)
 	catchingUp, err := r.await(ctx, l.busy-least+catchUpLimit, func() bool { return r.hasCaughtUp(l, master) })
 	if err != nil {
 		return err
 	}
+	r.reportWait(l, master)
 	if err := r.wait(ctx, l.idle); err != nil {
 		return err
 	}
@@ -80,6 +85,27 @@ func (r *runner) approach(ctx context.Context, l leg) error {
 		r.delay = max(r.delay, least+catchingUp+settling-l.busy)
 	}
 	return err
+}
+
+// reportWait says what the run waits for once all actions are done. master is the backend's at the leg's start.
+func (r *runner) reportWait(l leg, master trace.Node) {
+	if r.report == nil || l.Kind != schedule.End {
+		return
+	}
+	switch real := r.progress(); {
+	case r.hasCaughtUp(l, master):
+		r.report(messages.T("timed.wait.changes"))
+	case l.hasNewMaster && masterOf(r.backend.Trace().Head()) == master:
+		r.report(messages.T("timed.wait.failover"))
+	case real.expired < l.progress.expired:
+		r.report(messages.T("timed.wait.expiry"))
+	case real.acquisitions < l.progress.acquisitions:
+		r.report(messages.T("timed.wait.acquisition"))
+	case real.isBehind(l.progress):
+		r.report(messages.T("timed.wait.clients"))
+	default:
+		r.report(messages.T("timed.wait.connection"))
+	}
 }
 
 // wait lets the backend run for a duration. Nothing runs between two actions of the same instant.

@@ -255,3 +255,19 @@ func TestReplayEndsSoonAfterItsClients(t *testing.T) {
 		t.Errorf("the replay takes %v", d)
 	}
 }
+
+func TestProgressNamesWhatTheOutcomeAwaits(t *testing.T) {
+	for want, rec := range map[string]*scenarios.Recording{
+		"how the clients react": open(t, crashedLeader),
+		"to expire":             open(t, crashedLeader, "crash c1"),
+	} {
+		replay := must(timed.Prepare(t.Context(), rec))
+		simulation := must(scenarios.Simulate(replay.Plan.Setup(rec.Seed, true), false))
+		defer simulation.Close()
+		var lines []string
+		must(replay.Run(t.Context(), simulation, "", func(line string) { lines = append(lines, line) }))
+		if all := strings.Join(lines, "\n"); !strings.Contains(all, want) || !strings.Contains(lines[len(lines)-1], "waiting") {
+			t.Errorf("the progress does not end in a wait with %q:\n%s", want, all)
+		}
+	}
+}

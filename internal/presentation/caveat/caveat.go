@@ -32,6 +32,7 @@ func Notice(rec *scenarios.Recording) string {
 		text := shorten.FirstLine(w.Error())
 		all = append(all, messages.T("warning", "text", i18n.Diagnostic(text)))
 	}
+	all = append(all, SimulatedEnsemble(rec))
 	return i18n.JoinSentences(append(all, OfRecording(rec)...)...)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/analysis/partjudge"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -130,6 +131,9 @@ func RealHeading(n int) string { return messages.N("real", n) }
 func ColumnOf(rec *scenarios.Recording) Column {
 	if !rec.Real() {
 		return Column{Heading: SimulatorHeading(), Parts: rec.Result.Parts}
+	}
+	if caveat.HasSimulatedEnsemble(rec) {
+		return Column{Heading: RealHeading(1), Parts: rec.Result.Parts}
 	}
 	servers := 0
 	for _, n := range rec.Trace.Nodes {

@@ -58,7 +58,16 @@ type Match struct {
 
 // Find returns the step of a simulated run that is closest to the moment after the given number of real events.
 func Find(simulated *scenarios.Recording, real *trace.Trace, events int) Match {
-	want, have := position{cursor: real.Cursor()}, position{cursor: simulated.Trace.Cursor()}
+	return find(simulated, position{cursor: real.Cursor()}, events)
+}
+
+// FindRepeated is like [Find] for a real run that repeats the simulated one.
+func FindRepeated(simulated, real *scenarios.Recording, events int) Match {
+	return find(simulated, position{cursor: real.Trace.Cursor(), ignoresNarration: real.Result.Verdict.IsTimed()}, events)
+}
+
+func find(simulated *scenarios.Recording, want position, events int) Match {
+	have := position{cursor: simulated.Trace.Cursor(), ignoresNarration: want.ignoresNarration}
 	want.advance(events)
 	var match Match
 	var least []int64

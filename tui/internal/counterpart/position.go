@@ -9,6 +9,7 @@ type position struct {
 	faults, expiries, phases int64
 	narrations               int64
 	deliveries               int64 // of the lock's replies and notifications
+	ignoresNarration         bool  // a timed replay has none
 }
 
 // advance moves forward until n events have passed.
@@ -27,7 +28,9 @@ func (p *position) advance(n int) {
 		case trace.Phase:
 			p.phases++
 		case trace.Say:
-			p.narrations++
+			if !p.ignoresNarration {
+				p.narrations++
+			}
 		case trace.Recv:
 			if nodes[e.Node].Role == trace.Process && e.Msg.Class.IsLockTraffic() {
 				p.deliveries++

@@ -1,0 +1,19 @@
+package caveat
+
+import "lockstep/scenarios"
+
+// HasSimulatedEnsemble reports whether one real server has answered for the several servers that a run's pictures show.
+func HasSimulatedEnsemble(rec *scenarios.Recording) bool {
+	return rec.Result.Verdict != nil && rec.Result.Verdict.SimulatedServers > 0
+}
+
+// SimulatedEnsemble says that the servers in the pictures of such a run were not observed. It returns "" for any other run.
+func SimulatedEnsemble(rec *scenarios.Recording) string {
+	if !HasSimulatedEnsemble(rec) {
+		return ""
+	}
+	return messages.T("ensemble", "servers", rec.Result.Verdict.SimulatedServers)
+}
+
+// EnsembleLabel is the short form of [SimulatedEnsemble], for a run that has one.
+func EnsembleLabel() string { return messages.T("ensemble.label") }

@@ -1,0 +1,17 @@
+package appmsg
+
+import (
+	"lockstep/scenarios"
+	"lockstep/tui/internal/topology"
+)
+
+// Repeats tells the player of a run on real servers which simulated run they have repeated.
+type Repeats struct{ Simulated *scenarios.Recording }
+
+// WhatIf asks for the menu of moves in the simulated run that a real one repeats. The real run's player sends it, and the app
+// passes it to a new player of the simulated run.
+type WhatIf struct {
+	Real, Simulated *scenarios.Recording
+	Events          int              // the position in the real run
+	Clicked         *topology.Target // in the real run; may be nil
+}
