@@ -20,7 +20,7 @@ func (p *Plan) intentOf(code []instruction) partjudge.Intent {
 			continue
 		}
 		steps = append(steps, in.step)
-		if isHarmfulStep(in.step) {
+		if in.step.isFault() {
 			intent.Faults = append(intent.Faults, in.step.Fault)
 		}
 	}
@@ -29,8 +29,6 @@ func (p *Plan) intentOf(code []instruction) partjudge.Intent {
 	intent.Quitter, intent.Patience = p.quitter(steps)
 	return intent
 }
-
-func isHarmfulStep(s *Step) bool { return s.Kind == Inject && isHarmful(s.Fault) }
 
 // awaitsClient reports whether s waits for a named client to reach a state.
 func (p *Plan) awaitsClient(s *Step, state State) bool {
@@ -47,7 +45,7 @@ func (s *Step) orders(client string) bool {
 func (p *Plan) holderAtFault(steps []*Step) (holder string) {
 	for _, s := range steps {
 		switch {
-		case isHarmfulStep(s):
+		case s.isFault():
 			return holder
 		case p.awaitsClient(s, Holds) && p.holdsUntilOrdered(s.Until.Who):
 			holder = s.Until.Who

@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/presentation/largerun"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -23,7 +24,11 @@ func (f *runFlags) openRun(cmd *cobra.Command, name string) (*scenarios.Recordin
 	if err != nil || !hasOtherLock(cmd) {
 		return rec, err
 	}
-	report, done := eventProgress()
+	report, done := recordingProgress(nil, 0)
+	wasSimulated := !isSavedRun(name) || scenarios.IsLink(name)
+	if wasSimulated && rec.Trace.Len() >= largerun.MinEvents { // the user has been warned
+		report, done = eventProgress()
+	}
 	rec, err = rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)
 	done()
 	if err != nil {

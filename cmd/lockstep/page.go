@@ -100,6 +100,11 @@ func (f *runFlags) loadRecording(cmd *cobra.Command, name string) (*scenarios.Re
 	if err != nil {
 		return nil, err
 	}
+	if hasOtherLock(cmd) { // even --quiet keeps the events, so there is no cheaper command
+		report, done := recordingProgress(nil, 0)
+		defer done()
+		return scenarios.Record(cmd.Context(), plan, f.seed, nil, report)
+	}
 	return record(cmd.Context(), plan, f.seed)
 }
 

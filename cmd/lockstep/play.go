@@ -92,8 +92,8 @@ run (.trace), or a link. Press y in the player to copy a link to the current
 step. Saved runs from real servers are read-only.
 
 Use --on to watch the scenario live on real servers, and --save to keep the run.
-A counterexample, a branch or a won challenge keeps its order of events there,
-and opens with its verdict once it is complete.`,
+A counterexample, a branch or a won challenge is repeated there, in the same order
+or on the real clock, and opens with its verdict once it is complete.`,
 		Example: `  lockstep play queue
   lockstep play herd --set n=10
   lockstep play my-scenario.yaml --no-quiz
@@ -138,7 +138,7 @@ and opens with its verdict once it is complete.`,
 			if err != nil {
 				return err
 			}
-			if err := requireTerminal(args[0]); err != nil {
+			if err := requireTerminal(cmd, args[0]); err != nil {
 				return err
 			}
 			lesson := ""
@@ -165,7 +165,7 @@ func playSaved(cmd *cobra.Command, name string, f *screenFlags) error {
 	if err != nil {
 		return err
 	}
-	if err := requireTerminal(name); err != nil {
+	if err := requireTerminal(cmd, name); err != nil {
 		return err
 	}
 	return tui.Show(cmd.Context(), rec, step, f.options(cmd)).Run()
@@ -177,14 +177,17 @@ func playOtherLock(cmd *cobra.Command, name string, set []string, f *screenFlags
 	if err != nil {
 		return err
 	}
-	if err := requireTerminal(name + " --lock " + shellQuote(cmd.Flag(lockFlag).Value.String())); err != nil {
+	if err := requireTerminal(cmd, name); err != nil {
 		return err
 	}
 	return tui.Show(cmd.Context(), rec, 1, f.options(cmd)).Run()
 }
 
 // requireTerminal returns an error if the full-screen UI is unavailable. The error suggests "run --step" instead.
-func requireTerminal(name string) error {
+func requireTerminal(cmd *cobra.Command, name string) error {
+	if hasOtherLock(cmd) {
+		name += " --lock " + shellQuote(cmd.Flag(lockFlag).Value.String())
+	}
 	if err := tui.CheckTerminal(); err != nil {
 		return fmt.Errorf("play %w; for plain text, use: %s run %s --step", err, invocation(), name)
 	}

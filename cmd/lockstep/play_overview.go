@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -18,8 +19,10 @@ import (
 
 // comparedServices returns the plans of an overview in which each run uses another service, or nil if the plan is to be played
 // alone. That includes the case that no run can be real, for which playing it reports the reason.
-func comparedServices(plan *scenarios.Plan, target *backend.Target) []*scenarios.Plan {
-	if !target.AllowsAnyService() || overview.SelectsOneRun(plan) {
+func comparedServices(plan *scenarios.Plan, set []string, target *backend.Target) []*scenarios.Plan {
+	// The plan does not show that --set has named the default service.
+	namesService := func(setting string) bool { return strings.HasPrefix(setting, plan.Scenario.Beside+"=") }
+	if !target.AllowsAnyService() || overview.SelectsOneRun(plan) || slices.ContainsFunc(set, namesService) {
 		return nil
 	}
 	others, err := plan.Alternatives()

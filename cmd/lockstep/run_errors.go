@@ -28,8 +28,7 @@ func errorLines(rec *scenarios.Recording) (lines []string) {
 	for _, f := range quoted {
 		client, _ := t.NodeNamed(f.Client())
 		earlier := slices.DeleteFunc(slices.Clone(facts), func(later fact.Fact) bool { return later.Event > f.Event })
-		failure := outcomeText.T("past.failed", "at", t.Cursor().At(f.Event).At, "who", f.Client(), "why", i18n.Reason(f.Text))
-		lines = append(lines, i18n.JoinSentences(failure, describeExpiry(t, client, earlier)))
+		lines = append(lines, i18n.JoinSentences(quoteError(t, f), describeExpiry(t, client, earlier)))
 	}
 	var unquoted []string
 	for _, f := range errs[len(quoted):] {
@@ -43,6 +42,10 @@ func errorLines(rec *scenarios.Recording) (lines []string) {
 		lines = append(lines, runText.T("errored", "clients", i18n.List(recap.InNodeOrder(t, unquoted))))
 	}
 	return lines
+}
+
+func quoteError(t *trace.Trace, f findings.Finding) string {
+	return outcomeText.T("past.failed", "at", t.Cursor().At(f.Event).At, "who", f.Client(), "why", i18n.Reason(f.Text))
 }
 
 // describeExpiry says when a client's lease or session last expired since it acquired a lock. It returns "" if the facts

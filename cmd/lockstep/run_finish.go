@@ -1,8 +1,11 @@
 package main
 
 import (
+	"slices"
+
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 )
 
@@ -28,13 +31,31 @@ func finishLines(rec *scenarios.Recording) (lines []string, hasProblem bool) {
 	for _, f := range report.BesideFinish() {
 		problems = append(problems, paint.bad(recap.Finding(rec.Trace, f)))
 	}
-	return append([]string{ending}, problems...), report.Finish.IsBad() || len(problems) > 0
+	lines = slices.Concat([]string{ending}, finishErrorLines(rec), problems)
+	if report.Finish.IsBad() || len(problems) > 0 {
+		return lines, true
+	}
+	if warning, advice := leakWarning(rec); warning != "" {
+		return append(lines, warning, advice), true
+	}
+	return lines, false
+}
+
+// finishErrorLines quotes the first few distinct errors of the clients that the ending names as failed.
+func finishErrorLines(rec *scenarios.Recording) (lines []string) {
+	isQuoted := map[string]bool{}
+	for _, f := range rec.Findings().Finish.Errors {
+		if f.Text != "" && !isQuoted[f.Text] && len(lines) < maxErrors {
+			isQuoted[f.Text] = true
+			lines = append(lines, quoteError(rec.Trace, f))
+		}
+	}
+	return lines
 }
 
 // unfinishedLines says how to get the ending of a what-if that was not played out.
 func unfinishedLines(rec *scenarios.Recording) []string {
-	isOpen := rec.Driven() && !rec.PlayedOut() && rec.Stopped == nil
-	if !isOpen || rec.Real() || rec.IsShell() || !rec.Plan.UsesLock() {
+	if !playback.CanFinish(rec) || rec.IsShell() || !rec.Plan.UsesLock() {
 		return nil
 	}
 	if linkTo, err := rec.LinkTo(); err == nil { // the player needs no link

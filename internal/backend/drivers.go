@@ -13,7 +13,12 @@ type driver struct {
 	sharesEnsemble bool // runs share the target's ensemble; otherwise, each starts its own servers
 	checkInstalled func() error
 	checkPlan      func(*scenarios.Plan) error
-	open           func(*Target, context.Context, *scenarios.Plan, scenarios.Setup) (scenarios.LiveBackend, error)
+	open           func(*Target, context.Context, *scenarios.Plan, scenarios.Setup, runOptions) (scenarios.LiveBackend, error)
+}
+
+// runOptions holds the settings of one run that its scenario does not determine.
+type runOptions struct {
+	pollStats bool // record the servers' own statistics
 }
 
 // drivers holds the driver of each service that can run on real servers. The drivers are kept out of the service
@@ -52,6 +57,10 @@ func (t *Target) CheckPlan(p *scenarios.Plan) error {
 }
 
 func (t *Target) openReal(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
+	return t.openWith(ctx, p, s, runOptions{})
+}
+
+func (t *Target) openWith(ctx context.Context, p *scenarios.Plan, s scenarios.Setup, opts runOptions) (scenarios.LiveBackend, error) {
 	if err := t.CheckSystem(); err != nil {
 		return nil, err
 	}
@@ -67,7 +76,7 @@ func (t *Target) openReal(ctx context.Context, p *scenarios.Plan, s scenarios.Se
 			return nil, UnavailableError{err}
 		}
 	}
-	b, err := d.open(t, ctx, p, s)
+	b, err := d.open(t, ctx, p, s, opts)
 	if err == nil {
 		OnTrace(p, b.Trace())
 	}

@@ -15,7 +15,7 @@ var redisDriver = driver{
 }
 
 // openRedis starts a cluster that lasts for one run.
-func (t *Target) openRedis(ctx context.Context, _ *scenarios.Plan, s scenarios.Setup) (scenarios.LiveBackend, error) {
+func (t *Target) openRedis(ctx context.Context, _ *scenarios.Plan, s scenarios.Setup, _ runOptions) (scenarios.LiveBackend, error) {
 	text := messages.N("starting.redis", s.Servers)
 	if s.Redis.Sentinels > 0 {
 		text = messages.T("starting.sentinels", "servers", s.Servers, "sentinels", s.Redis.Sentinels)

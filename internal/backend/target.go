@@ -51,11 +51,10 @@ type Target struct {
 	// Dialer holds the credentials and TLS settings for an existing ensemble. It may be nil.
 	Dialer *zkclient.Dialer
 
-	auto      bool     // start the servers that each scenario needs
-	addrs     []string // addresses of an existing ensemble
-	chroot    string
-	size      int  // requested size of the temporary ensemble, or 0
-	pollStats bool // record the servers' own statistics
+	auto   bool     // start the servers that each scenario needs
+	addrs  []string // addresses of an existing ensemble
+	chroot string
+	size   int // requested size of the temporary ensemble, or 0
 
 	logged sync.Map // the texts that logOnce has logged
 
@@ -134,8 +133,7 @@ func (t *Target) Open(ctx context.Context, p *scenarios.Plan, s scenarios.Setup)
 
 // Follow starts a run on real servers that can be viewed while it proceeds. The caller must call stop.
 func (t *Target) Follow(ctx context.Context, p *scenarios.Plan, seed uint64) (run *scenarios.Live, stop func(), err error) {
-	t.pollStats = true
-	b, err := t.openReal(ctx, p, p.Setup(seed, true))
+	b, err := t.openWith(ctx, p, p.Setup(seed, true), runOptions{pollStats: true})
 	if err != nil {
 		return nil, nil, cmp.Or(ctx.Err(), err)
 	}

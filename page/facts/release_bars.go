@@ -18,8 +18,6 @@ func releaseBars(ctx context.Context, rec *scenarios.Recording) (*svg.Film, erro
 	if err != nil {
 		return nil, err
 	}
-	// On a scale of its own, a cheap lock would fill the chart. A herd sends two requests for each waiter.
-	herd := 2 * (len(costs.Bars) - 1)
-	bars := svg.ReleaseBars{Run: costs, Scale: max(releasecost.Scale(costs), herd)}
+	bars := svg.ReleaseBars{Run: costs, Scale: releasecost.Scale(costs, costs.Reference())}
 	return svg.FilmOf(bars.Draw(svg.Narrow, height)), nil
 }

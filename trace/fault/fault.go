@@ -32,6 +32,12 @@ type Fault struct {
 	Operation string
 }
 
+// EndsFault reports whether f ends a failure, as opposed to causing one. That is true of a recovery, and of a delay of zero.
+func (f Fault) EndsFault() bool {
+	endsDelay := f.Kind == Delay && f.By <= 0
+	return f.Kind.IsRecovery() || endsDelay
+}
+
 // Operations returns the ZooKeeper operations to which a DropReply fault can be limited, by their names in a trace.
 func Operations() []string {
 	return []string{"create", "delete", "exists", "get", "set", "get_children", "sync", "multi"}

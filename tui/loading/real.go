@@ -3,11 +3,11 @@ package loading
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"sync/atomic"
 	"time"
 
 	"lockstep/scenarios"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 )
 
@@ -34,5 +34,5 @@ func (r *realRun) report(text string) { r.status.Store(text) }
 
 func (r *realRun) line() string {
 	status, _ := r.status.Load().(string)
-	return fmt.Sprintf("%s, %d s", cmp.Or(status, msg.T("running.real")), int(time.Since(r.start).Seconds()))
+	return help.WithElapsed(cmp.Or(status, msg.T("running.real")), r.start)
 }

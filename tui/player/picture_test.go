@@ -190,8 +190,8 @@ func TestSummaryShowsTheStepThatItIsAbout(t *testing.T) {
 	d := openSmall(t, "session-expiry").press("G")
 	d.expect("summary, showing step 6/12", "shown: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
 	d.press("w", "esc").expect("shown: step 6")
-	d.press("left").expect("step 12/12", "No client holds the lock.").expectAbsent("above:", "lock-1")
-	d.press("T", "G").expect("SESSION EXPIRY").expectAbsent("above:")
+	d.press("left").expect("step 12/12", "No client holds the lock.").expectAbsent("shown:", "lock-1")
+	d.press("T", "G").expect("SESSION EXPIRY").expectAbsent("shown:")
 
 	defer i18n.Use("zh")()
 	openSmall(t, "session-expiry").press("G").expect("图示：第 6 步，持有者过多")

@@ -67,17 +67,13 @@ func (m *Model) showsReleaseBars() bool {
 // releaseBars renders one bar for each release that has been played.
 func (m *Model) releaseBars() []string {
 	chart := barview.Chart{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
-	if chart.Run != nil && m.inTimeLapse() {
+	if chart.Run == nil {
+		return chart.Box(m.look, m.w, m.releaseBarsHeight())
+	}
+	if m.inTimeLapse() {
 		bars, now := chart.Run.Bars, m.shownMoment().N()
 		played := sort.Search(len(bars), func(i int) bool { return bars[i].Event >= now })
 		chart.Hidden = len(bars) - played
 	}
-	return chart.Box(m.look, m.w, m.releaseBarsHeight(), m.minBarScale())
-}
-
-// minBarScale returns a release that costs one request for each client, to share a scale with. On a scale of its own, the constant
-// cost of a queue would fill the chart, and look higher than that of a herd.
-func (m *Model) minBarScale() *releasecost.Run {
-	cost := releasecost.Cost{Requests: len(m.Recording().Plan.Processes)}
-	return &releasecost.Run{Bars: []releasecost.Bar{{Release: 1, Cost: cost}}}
+	return chart.Box(m.look, m.w, m.releaseBarsHeight(), chart.Run.Reference())
 }

@@ -1,6 +1,10 @@
 package findings
 
-import "lockstep/trace"
+import (
+	"slices"
+
+	"lockstep/trace"
+)
 
 // Has reports whether there is a finding of one kind, whatever its status.
 func (r *Report) Has(kind Kind) bool { return len(r.All(kind)) > 0 }
@@ -32,7 +36,8 @@ func (f *Finish) covers(finding Finding) bool {
 	case RuntimeError: // it is why the ending is unknown
 		return true
 	case Error:
-		return !finding.InBackground
+		isSame := func(e Finding) bool { return e.Event == finding.Event }
+		return !finding.InBackground && slices.ContainsFunc(f.Errors, isSame)
 	}
 	return finding.Kind == f.Finding.Kind
 }

@@ -67,8 +67,7 @@ func (j *judge) finishStalled(stall *Stall, f *Finish) {
 }
 
 func endsFault(e trace.Event) bool {
-	endsDelay := e.Fault == fault.Delay && e.By == 0
-	return e.Kind == trace.Fault && (e.Fault.IsRecovery() || endsDelay)
+	return e.Kind == trace.Fault && fault.Fault{Kind: e.Fault, By: e.By}.EndsFault()
 }
 
 // lastDisturbance returns the last fault that is no recovery, or the user's first move if that is later.

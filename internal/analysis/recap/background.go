@@ -25,7 +25,7 @@ func Background(t *trace.Trace, report *findings.Report) []string {
 
 // explainsWaits reports whether an ending names the cause of the waits, or something that matters more.
 func explainsWaits(f *findings.Finish) bool {
-	followsCrash := f.Kind == findings.Recovered && f.Vacancy.Crashed != trace.NoNode
+	followsCrash := f.Kind == findings.Recovered && f.Vacancy.Length > 0 && f.Vacancy.Crashed != trace.NoNode
 	return followsCrash || f.IsBad()
 }
 

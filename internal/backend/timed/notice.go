@@ -13,8 +13,7 @@ import (
 
 // A Notice holds what the user should know before a run is repeated on the real clock.
 type Notice struct {
-	Duration time.Duration // an estimate, without the start of the servers
-	Fault    string        // the first fault that fell between messages, or ""
+	Fault string // the first fault that fell between messages, or ""
 
 	// Settled is the same what-if with that fault at the nearest settled step, or nil if there is none. Step is that step, from 1.
 	Settled *scenarios.Recording
@@ -38,7 +37,7 @@ func Preview(ctx context.Context, rec *scenarios.Recording) (Notice, error) {
 	if err != nil {
 		return Notice{}, err
 	}
-	notice := Notice{Duration: r.Duration()}
+	var notice Notice
 	if i := r.firstImprecise(); i >= 0 {
 		notice.Fault = r.legs[i].String()
 		notice.Settled, notice.Step, err = r.atSettledStep(ctx, i)

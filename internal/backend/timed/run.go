@@ -195,8 +195,7 @@ func (r *runner) perform(ctx context.Context, l leg) error {
 
 // retarget returns a fault with the names of the backend's clients. A recovery goes to the client that had the fault.
 func (r *runner) retarget(f fault.Fault, names renaming) fault.Fault {
-	endsDelay := f.Kind == fault.Delay && f.By == 0
-	if !f.Kind.IsRecovery() && !endsDelay {
+	if !f.EndsFault() {
 		r.victims[f.Node] = names.of(f.Node)
 		r.victims[f.Peer] = names.of(f.Peer)
 	}

@@ -206,7 +206,7 @@ func TestCheck(t *testing.T) {
 
 func TestIdleTimeIsLeftOut(t *testing.T) {
 	rec := open(t, crashedLeader, "wait 3m", "release c1")
-	if d := must(timed.Preview(t.Context(), rec)).Duration; d > time.Minute {
+	if d := must(timed.Prepare(t.Context(), rec)).Duration(); d > time.Minute {
 		t.Errorf("the replay takes %v", d)
 	}
 	v := standIn{}.repeat(t, rec).Result.Verdict
@@ -251,7 +251,7 @@ func TestMoveJustBeforeAnExpiryIsAWarning(t *testing.T) {
 
 func TestReplayEndsSoonAfterItsClients(t *testing.T) {
 	rec := open(t, "lesson=redis-failover,move=26+do+crash+s2", "finish") // s2 restarts after two idle minutes
-	if d := must(timed.Preview(t.Context(), rec)).Duration; d > 10*time.Second {
+	if d := must(timed.Prepare(t.Context(), rec)).Duration(); d > 10*time.Second {
 		t.Errorf("the replay takes %v", d)
 	}
 }

@@ -21,7 +21,7 @@ var msg = i18n.Area("largerun")
 // if there is none. The plan is nil for a run that cannot be repeated from its scenario alone.
 func Warning(p *scenarios.Plan, seed uint64) (text, command string) {
 	size := msg.T("size", "events", story.Thousands(MinEvents))
-	if p == nil || p.Setup(seed, false).Keep {
+	if p == nil || p.OtherLock() != "" || p.Setup(seed, false).Keep {
 		return i18n.JoinSentences(size, msg.T("advice.smaller")), ""
 	}
 	name, ok := argumentFor(p.Scenario)

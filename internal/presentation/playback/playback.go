@@ -48,18 +48,10 @@ func Arrivals(rec *scenarios.Recording) (clients []string) {
 	return clients
 }
 
-// IsIdle reports whether rec waits for the user's next move after its last step.
-func IsIdle(rec *scenarios.Recording) bool {
-	return rec.Driven() && rec.Stopped == nil && !rec.PlayedOut()
-}
-
 // CanFinish reports whether rec has yet to be played out. Only the simulator can do that.
-func CanFinish(rec *scenarios.Recording) bool { return IsIdle(rec) && !rec.Real() }
-
-// IsFinish reports whether m plays a run out.
-func IsFinish(m scenarios.Move) bool {
-	a, err := usermove.Parse(m.Act)
-	return err == nil && a.Kind == usermove.Finish
+func CanFinish(rec *scenarios.Recording) bool {
+	awaitsMove := rec.Driven() && rec.Stopped == nil && !rec.PlayedOut()
+	return awaitsMove && !rec.Real()
 }
 
 // FinishIndex returns the place of "finish" among the acts that can happen next. It comes last, unless no client can continue

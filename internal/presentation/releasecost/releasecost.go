@@ -147,3 +147,11 @@ func Scale(runs ...*Run) int {
 	}
 	return top
 }
+
+// Reference returns the costliest release of a herd of r's size, for a chart that shows r alone to share a scale with. On a scale
+// of its own, the constant cost of a queue would fill the chart, and look higher than that of a herd.
+func (r *Run) Reference() *Run {
+	const requestsPerWaiter = 2
+	waiters := max(0, len(r.Bars)-1)
+	return &Run{Bars: []Bar{{Release: 1, Cost: Cost{Requests: requestsPerWaiter * waiters}}}}
+}

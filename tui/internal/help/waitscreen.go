@@ -2,6 +2,7 @@ package help
 
 import (
 	"strings"
+	"time"
 
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
@@ -21,4 +22,9 @@ func WaitScreen(l *look.Look, sheet *Sheet, screen *keys.Screen, title, status s
 	}
 	notes := func(w int) []string { return look.Wrap(messages.T("help.waiting"), w) }
 	return strings.Join(sheet.Over(l, l.FitAll(lines, w, h), w, screen, notes), "\n")
+}
+
+// WithElapsed returns a status followed by the seconds since start.
+func WithElapsed(status string, start time.Time) string {
+	return messages.T("running.elapsed", "status", status, "seconds", int(time.Since(start).Seconds()))
 }
