@@ -39,7 +39,9 @@ func TestSaveLiveRun(t *testing.T) {
 	replay := startTerminal(t, nil, "play", path)
 	replay.wait("The queue")
 	replay.press("f")
-	replay.wait("a run on real servers")
+	replay.wait("The same moment in the simulator")
+	replay.press("q") // closes the menu
+	replay.wait("back to the real run")
 	replay.press("q")
 	if status := replay.waitExit(); status != 0 {
 		t.Errorf("exit status %d, want 0", status)
