@@ -307,7 +307,9 @@ func TestOrderedRunOnTemporaryServers(t *testing.T) {
 			dir, env := privateTempDir(t)
 			term := startTerminal(t, env, "run", d.path("bug.yaml"), "--on", on)
 			term.wait(starting)
-			term.wait(bothHeld)
+			for word := range strings.FieldsSeq(bothHeld) { // the terminal wraps the sentence
+				term.wait(word)
+			}
 			term.expectExit(0)
 			checkCleanedUp(t, dir)
 		})
