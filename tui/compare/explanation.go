@@ -46,7 +46,7 @@ func (m *Model) drawResults(h int) []string {
 		rows[0] = append(rows[0], s.shortLabel())
 		results = append(results, s.rec.Result)
 	}
-	for _, f := range m.figures(results) {
+	for _, f := range m.figures(results, h-borderHeight-len(rows)) {
 		rows = append(rows, append([]string{f.Label}, f.Values...))
 	}
 	var widths [1 + len(position{})]int
@@ -96,7 +96,8 @@ func (m *Model) drawResults(h int) []string {
 }
 
 // figures returns the rows of the results. They count notifications and messages between servers only if a run has some.
-func (m *Model) figures(results []*scenarios.Result) []scenarios.Figure {
+// The notifications give way if there would be more than room rows, because a table that is too tall is not shown.
+func (m *Model) figures(results []*scenarios.Result, room int) []scenarios.Figure {
 	notifications := scenarios.Figure{Label: m.format("notifications")}
 	for _, r := range results {
 		notifications.Values = append(notifications.Values, strconv.Itoa(r.WatchEvents))
@@ -105,10 +106,12 @@ func (m *Model) figures(results []*scenarios.Result) []scenarios.Figure {
 	last := len(figures) - 1
 	betweenServers := figures[last]
 	figures = figures[:last]
-	for _, f := range []scenarios.Figure{notifications, betweenServers} {
-		if slices.ContainsFunc(f.Values, func(v string) bool { return v != "0" }) {
-			figures = append(figures, f)
-		}
+	isNonzero := func(value string) bool { return value != "0" }
+	if slices.ContainsFunc(betweenServers.Values, isNonzero) {
+		figures = append(figures, betweenServers)
+	}
+	if slices.ContainsFunc(notifications.Values, isNonzero) && len(figures) < room {
+		figures = slices.Insert(figures, last, notifications)
 	}
 	return figures
 }
