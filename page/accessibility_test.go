@@ -44,7 +44,7 @@ func TestAccessibility(t *testing.T) {
 	audit("a lesson")
 	b.hit("f1c")
 	b.awaitMoves("crash c1")
-	b.hit(kb.End + kb.ArrowLeft)
+	b.watch(b.pressRight)
 	b.await(`awaitsMove()`)
 	audit("an idle run")
 	b.hit(kb.Enter)

@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
@@ -83,6 +84,9 @@ func checkSteady(d *driver, downs int) {
 		screen := uitest.Plain(d.View())
 		keyBar := screen[strings.LastIndex(screen, "\n"):]
 		ended := strings.Contains(keyBar, course.ContinueLabel())
+		if ended && strings.Contains(screen, "╭ "+releasecost.Title("herd")) { // the comparison's bars replace its pictures
+			return
+		}
 		if places := picturePlaces(screen); !maps.Equal(places, first) {
 			d.Errorf("the places were %v and are now %v:\n%s", first, places, screen)
 			return
