@@ -136,7 +136,8 @@ func TestCommandConfirmsBranch(t *testing.T) {
 	visit("lesson=watchdog,move=81+do+release+c2", summary)
 	b.tapText(".confirm summary", "Confirm on a real Redis")
 	b.awaitText(".confirm p", "With Lockstep and Redis installed")
-	visit("lesson=failover,set=service=database,move=0+do+wait+2s", summary)
+	b.navigate(site + "table.html?answered") // which has the SQL engine
+	visit("lesson=table,move=10+do+pause+db", summary)
 	expect(b, visibleOffers+".length", 0) // a database is only simulated
 }
 
