@@ -13,7 +13,7 @@ func (b *builder) wakeupByExpiry() string {
 	watchers := map[*Entry][]string{}
 	for _, edge := range b.Edges {
 		e, c := &b.Entries[edge.Entry], &b.Clients[edge.Client]
-		expiresWithSession := e.Timer != nil && !e.key // the end of a lease notifies no client
+		expiresWithSession := e.Timer != nil && !e.key                                  // the end of a lease notifies no client
 		waitsForEntry := edge.Kind == Watches && b.state.Procs[c.Node].WaitOn == e.Path // an earlier watch wakes no client
 		if !waitsForEntry || !expiresWithSession || !b.canWake(c) {
 			continue
