@@ -31,7 +31,7 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 	for _, progress := range []float64{0.1, 0.2, 0.3, 0.5} {
 		d.frameAt(progress)
 		if border() == previous {
-			t.Fatalf("the countdown stands still at %v:\n%s", progress, d.screen())
+			t.Fatalf("the countdown does not advance at %v:\n%s", progress, d.screen())
 		}
 		previous = border()
 	}
