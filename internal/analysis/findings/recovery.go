@@ -98,7 +98,7 @@ func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
 			if n >= from && completesCall(p) {
 				isTested = true
 			}
-			if n >= j.PlayOut.FirstMove && acquires(p) {
+			if n >= j.PlayOut.FirstMove && p.Acquires() {
 				if v := h.vacancyBefore(&e, p.Old.Since); v.Length >= MinVacancy {
 					vacancies = append(vacancies, v)
 				}
@@ -155,12 +155,10 @@ func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time
 	return Vacancy{}
 }
 
-func acquires(p *trace.ProcChange) bool { return len(p.New.Holds) > len(p.Old.Holds) }
-
 // completesCall reports whether an acquire or a release returns without an error.
 func completesCall(p *trace.ProcChange) bool {
 	if p.Old.Phase == trace.Releasing {
 		return slices.Contains([]trace.ProcPhase{trace.Idle, trace.Holding, trace.Done}, p.New.Phase) && p.Old.Life != trace.Crashed
 	}
-	return acquires(p)
+	return p.Acquires()
 }
