@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"flag"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -8,15 +9,22 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/uitest"
 )
+
+var printedLesson = flag.String("lesson", "", "make TestStoryboards print the screens of a lesson, such as 'orphan fixed=true'")
 
 var mainLessons = []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "redis-failover", "failover"}
 
 // A storyboard has every screen of a main lesson at 80×24, as a new user sees it. Its diff shows what a change to a general
 // rule does to the lesson, so read it after running this test with -update.
 func TestStoryboards(t *testing.T) {
+	if words := strings.Fields(*printedLesson); len(words) > 0 {
+		fmt.Print(playAsNewUser(t, words[0], words[1:]...).storyboard())
+		return
+	}
 	for _, lesson := range mainLessons {
 		t.Run(lesson, func(t *testing.T) {
 			checkStoryboard(playAsNewUser(t, lesson), lesson, "lockstep play "+lesson)
@@ -39,8 +47,26 @@ func TestStoryboards(t *testing.T) {
 	})
 }
 
-func playAsNewUser(t *testing.T, lesson string) *driver {
-	return startSmall(t, Play(t.Context(), lessonPlan(t, lesson), lesson, freshHome(t)))
+// playAsNewUser opens a lesson with settings such as "fixed=true".
+func playAsNewUser(t *testing.T, lesson string, settings ...string) *driver {
+	t.Helper()
+	s, err := scenarios.Lesson(lesson)
+	if err != nil {
+		t.Fatal(err)
+	}
+	values := map[string]string{}
+	for _, setting := range settings {
+		name, value, ok := strings.Cut(setting, "=")
+		if !ok {
+			t.Fatalf("%q is not of the form NAME=VALUE", setting)
+		}
+		values[name] = value
+	}
+	plan, err := s.Bind(values)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return startSmall(t, Play(t.Context(), plan, lesson, freshHome(t)))
 }
 
 // startSmall starts an app in a terminal of 80×24 cells.
@@ -58,7 +84,7 @@ func checkStoryboard(d *driver, name, command string) {
 
 // storyboard steps to the end of a lesson, submitting the first choice of each question, and returns all screens.
 func (d *driver) storyboard() string {
-	const maxScreens = 30
+	const maxScreens = 100
 	var all strings.Builder
 	for n := 1; n <= maxScreens; n++ {
 		screen := uitest.Plain(d.View())
