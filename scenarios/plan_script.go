@@ -86,6 +86,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		b.concludes = b.concludes || s.Concludes
 		s.premise = b.premise(blocks)
 		s.report = b.reportMark(blocks[reportKey])
+		b.optionalBool(blocks[endKey], &s.endsLesson)
 	case "part":
 		s.Kind, s.Text, s.startsPart = Say, b.text(value), true
 	case "start":
@@ -175,13 +176,13 @@ var blockKeys = map[string][]string{
 	"repeat":   {"do"},
 	"if":       {"do", "else"},
 	"say":      append([]string{reportKey}, premiseKeys...),
-	"conclude": premiseKeys,
+	"conclude": append([]string{endKey}, premiseKeys...),
 	"predict":  premiseKeys,
 }
 
 // isBlockKey reports whether a key accompanies the action of a step.
 func isBlockKey(key string) bool {
-	return key == "do" || key == "else" || key == reportKey || slices.Contains(premiseKeys, key)
+	return key == "do" || key == "else" || key == reportKey || key == endKey || slices.Contains(premiseKeys, key)
 }
 
 // reportUnknownStep is like [binder.reportUnknownKey], for a key of the step n.

@@ -39,6 +39,10 @@ func Of(rec *scenarios.Recording) Step {
 	if ending := rec.Findings().Finish; ending != nil {
 		return ofFinish(rec, ending)
 	}
+	if _, concluded := rec.PlayedEvents(); concluded {
+		last := len(rec.Stops()) - 1
+		return Step{Index: last, Events: rec.Stops()[last], reason: "conclusion"}
+	}
 	if card := rec.Plan.Card; card.ShowsConclusion && card.Describes(rec.Result) {
 		if event, _ := rec.Conclusion(); event >= 0 { // the evidence may be gone by the end of its step
 			return Step{Index: rec.StopOf(event), Events: scenarios.Stop{From: event, N: event + 1}, reason: "conclusion"}
