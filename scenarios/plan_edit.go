@@ -73,6 +73,7 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 		return nil, err
 	}
 	s.isLesson, s.editedLock = p.Scenario.isLesson, name
+	s.edition = p.Scenario.edition
 	s.unedited = cmp.Or(p.Scenario.unedited, p.Scenario)
 	return s.Bind(p.Values())
 }

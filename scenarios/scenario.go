@@ -16,6 +16,7 @@ import (
 type Scenario struct {
 	File       string
 	isLesson   bool      // whether it is an embedded lesson, for which File is not a path on disk
+	edition    int       // of a lesson, or 0 if it comes from a saved run
 	isShell    bool      // whether it stands in for a shell session, which has no source
 	editedLock string    // name of the user's recipe that replaces the lock, or ""
 	unedited   *Scenario // the scenario before the lock was replaced, or nil

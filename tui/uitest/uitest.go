@@ -24,6 +24,16 @@ func Record(t testing.TB, lesson string, params ...string) *scenarios.Recording 
 	return RecordScenario(t, s, params...)
 }
 
+// RecordEdition is like [Record] for one edition of the lesson, whose events and steps never change.
+func RecordEdition(t testing.TB, lesson string, edition int, params ...string) *scenarios.Recording {
+	t.Helper()
+	s, err := scenarios.LessonEdition(lesson, edition)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return RecordScenario(t, s, params...)
+}
+
 // RecordScenario is like [Record], but takes a scenario.
 func RecordScenario(t testing.TB, s *scenarios.Scenario, params ...string) *scenarios.Recording {
 	t.Helper()

@@ -18,6 +18,7 @@ const usage = `usage: translate COMMAND LANGUAGE [PREFIX...]
   todo     list those entries with their English text
   record   record the English source of new and edited translations
   confirm  like record, but also accept unedited translations of changed English text
+  move     like record, but first move a lesson's translations to the keys that have their English text now
 
   PREFIX   selects files in the language folder, such as pane or lessons/redis`
 
@@ -29,19 +30,24 @@ func main() {
 }
 
 func run(w io.Writer, root string, args []string) error {
-	if len(args) < 2 || args[1] == "en" || !slices.Contains([]string{"status", "todo", "record", "confirm"}, args[0]) {
+	if len(args) < 2 || args[1] == "en" || !slices.Contains([]string{"status", "todo", "record", "confirm", "move"}, args[0]) {
 		return errors.New(usage)
 	}
 	command, prefixes := args[0], args[2:]
-	files, err := load(root, args[1])
+	all, err := load(root, args[1])
 	if err != nil {
 		return err
 	}
-	files = slices.DeleteFunc(files, func(f *file) bool {
+	files := slices.DeleteFunc(slices.Clone(all), func(f *file) bool {
 		return len(prefixes) > 0 && !slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(f.name, p) })
 	})
 	if len(files) == 0 {
 		return fmt.Errorf("no file name starts with %s", strings.Join(prefixes, " or "))
+	}
+	if command == "move" {
+		if err := moveTranslations(all, files); err != nil {
+			return err
+		}
 	}
 	total := 0
 	for _, f := range files {
