@@ -14,6 +14,9 @@ import (
 // maxLookBackAccesses limits the search for fencing tokens and writes to this many of the latest accesses.
 const maxLookBackAccesses = 32
 
+// noToken stands for the highest token while there is none. The account accepts no negative token.
+const noToken = -1
+
 // An access is a read or write that the protected resource has answered.
 type access struct {
 	trace.Entry
@@ -54,16 +57,21 @@ func (b *builder) addAccount(from int) {
 	if i < 0 {
 		return
 	}
-	highest := int64(-1) // the account accepts no negative token
+	highest := int64(noToken)
 	for _, a := range b.recentAccesses() {
 		if a.request.Msg.HasToken() {
 			highest = max(highest, a.request.Msg.Number)
 		}
-		b.noteToken(&a.request, a.Refused)
+		b.noteToken(&a.request)
+		if a.Refused {
+			b.noteRejection(&a.request, highest)
+		}
 		isNotable := a.Write || a.Refused
 		if isNotable && a.Event >= from {
 			write := Message{From: a.Node, To: a.request.Peer, Label: describeAccess(&a.request.Msg), Rejected: a.Refused}
+			write.Detail = describeFencedAccess(&a.request.Msg, highest)
 			if a.Refused {
+				write.Detail = i18n.JoinClauses(write.LongLabel(), msg.T("message.rejected"))
 				write.Label = i18n.JoinClauses(write.Label, msg.T("message.rejected"))
 			}
 			b.Writes = append(b.Writes, write)
@@ -71,7 +79,7 @@ func (b *builder) addAccount(from int) {
 	}
 	for _, e := range b.inFlight {
 		if e.Msg.Class == trace.Access {
-			b.noteToken(&e, false)
+			b.noteToken(&e)
 		}
 	}
 	b.Account = resource.AccountAt(b.trace, b.cursor.N())
@@ -123,19 +131,26 @@ func (s *Scene) Resource() *Server {
 // HasOnlyAccount reports whether the scene has an account but no lock service.
 func (s *Scene) HasOnlyAccount() bool { return len(s.Servers) == 1 && s.Servers[0].Resource }
 
-// noteToken shows the fencing token of a request on the client that sent it, if the client still holds the lock or has
-// stopped because the token was rejected.
-func (b *builder) noteToken(request *trace.Event, rejected bool) {
+// noteToken shows the fencing token of a request on the client that sent it, if the client still holds the lock.
+func (b *builder) noteToken(request *trace.Event) {
 	column, ok := b.column[request.Node]
 	if !ok || !request.Msg.HasToken() {
 		return
 	}
 	p := b.state.Procs[request.Node]
-	isOfCurrentHold := p.IsHolder() && request.At >= p.Since
-	stoppedByRejection := rejected && p.Phase == trace.Failed
-	if isOfCurrentHold || stoppedByRejection {
-		b.Clients[column].Token = msg.T("token", "token", story.Token(request.Msg.Number))
+	if isOfCurrentHold := p.IsHolder() && request.At >= p.Since; isOfCurrentHold {
+		b.Clients[column].Token = describeToken(request.Msg.Number)
+	} else if !p.IsHolder() {
+		b.Clients[column].Token = "" // the request supersedes an earlier rejection
 	}
+}
+
+// describeFencedAccess describes an access and its token, or returns "" if it has none. For highest, see compareToken.
+func describeFencedAccess(m *trace.Msg, highest int64) string {
+	if !m.HasToken() {
+		return ""
+	}
+	return i18n.JoinClauses(describeAccess(m), compareToken(m.Number, highest))
 }
 
 func describeAccess(m *trace.Msg) string {

@@ -102,6 +102,7 @@ func (b *builder) addEntries() {
 			e.Orphan = true
 		}
 	}
+	b.addCounters()
 	var others []string
 	for at, z := range b.state.Znodes {
 		if _, added := b.entries[at.Path]; added || at.Server != b.view.Servers().Shown {
@@ -154,6 +155,8 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 		e.crashedCopies = b.countCrashedCopies(c)
 		e.Label = msg.T("entry.quorum", "who", b.trace.Name(c.Owner), "has", c.Has, "of", c.Of)
 		e.Brief = storedText.T("masters", "has", c.Has, "of", c.Of)
+	case !expires && !b.service.Rows:
+		e.Label = payloadText.T("key.no-ttl")
 	case !expires:
 		e.Label = msg.T("entry.forever")
 	default:
@@ -163,7 +166,9 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 		e.Timer = newTimer(c.Ends.Sub(b.now), b.leases[c.Name], true)
 	}
 	if masters := view.Masters(b.state); len(masters) == 1 {
-		b.describeMembers(e, b.state.Keys[trace.KeyKey{Server: masters[0], Name: c.Name}])
+		key := b.state.Keys[trace.KeyKey{Server: masters[0], Name: c.Name}]
+		e.setValue(key)
+		b.describeMembers(e, key)
 	}
 }
 
@@ -178,7 +183,7 @@ func (b *builder) describeMembers(e *Entry, key trace.Key) {
 		return
 	}
 	owners := b.trace.Names(b.trace.Owners(key))
-	e.members = firstWords(strings.Fields(key.Text))
+	e.members = firstWords(strings.Fields(readable(key.Text)))
 	e.memberOwners = firstWords(owners)
 }
 
@@ -205,7 +210,7 @@ func (b *builder) countCrashedCopies(c view.Claim) (n int) {
 // keyWantedBy returns the key of the lock that client n has requested, or "" if the shared band has no such key.
 func (b *builder) keyWantedBy(n trace.Node) string {
 	for _, key := range b.shared {
-		if b.trace.LockOf(key) == b.state.Procs[n].Part.Lock {
+		if b.trace.LockOf(key) == b.state.Procs[n].Part.Lock && !b.values.isCounter(key) {
 			return key
 		}
 	}

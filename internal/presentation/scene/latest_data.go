@@ -48,14 +48,14 @@ func asksToWrite(m *trace.Msg, path string) bool {
 	return m.Class == trace.Request && isWrite && strings.HasPrefix(path, m.Path)
 }
 
-// Contents describes the entry's members, or its data and version. It returns "" if they are not known.
+// Contents describes the entry's members, its data and version, or its value. It returns "" if they are not known.
 // It also returns a shorter form.
 func (e Entry) Contents() (long, short string) {
 	if e.members != "" {
 		return e.members, e.memberOwners
 	}
 	if e.Data == "" && e.Version == 0 {
-		return "", ""
+		return e.Value, e.briefValue
 	}
 	args := []any{"data", shortenData(e.Data), "version", e.Version}
 	return strings.TrimSpace(msg.T("tree.contents", args...)), strings.TrimSpace(msg.T("tree.contents.short", args...))

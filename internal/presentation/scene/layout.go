@@ -33,6 +33,7 @@ type Layout struct {
 	sharedColumns int                      // see Scene.SharedColumns
 	leases        map[string]time.Duration // the longest lease of each key in the events read
 	values        values
+	exchanges     exchangeLog
 	replication   *replication // nil unless the run is about the servers' copies of a znode
 	growing       bool         // see NewChallengeLayout
 	showsCost     bool
@@ -89,17 +90,18 @@ func (l *Layout) WithCost() *Layout {
 // newLayout returns the layout for t. previous is the layout that it follows on a screen, or nil.
 func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 	l := &Layout{
-		trace:    t,
-		service:  traits.Of(t),
-		growing:  growing,
-		hasKeys:  !traits.Of(t).Tree,
-		column:   map[trace.Node]int{},
-		private:  map[string]position{},
-		leases:   map[string]time.Duration{},
-		values:   newValues(),
-		contacts: map[trace.Node][]contact{},
-		deleted:  map[string]int{},
-		forced:   map[int64]int{},
+		trace:     t,
+		service:   traits.Of(t),
+		growing:   growing,
+		hasKeys:   !traits.Of(t).Tree,
+		column:    map[trace.Node]int{},
+		private:   map[string]position{},
+		leases:    map[string]time.Duration{},
+		values:    newValues(),
+		exchanges: newExchangeLog(),
+		contacts:  map[trace.Node][]contact{},
+		deleted:   map[string]int{},
+		forced:    map[int64]int{},
 	}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {

@@ -95,6 +95,9 @@ func (b *builder) addMessages() {
 			if b.isOutdated(&e.Msg, b.cursor.N()) {
 				m.Label = msg.T("message.stale")
 			}
+			if b.isHeldUp(&e) {
+				m.Detail = withPayload(m.Label, &e.Msg)
+			}
 		case trace.Request:
 			m.Label = story.Operation(e.Msg.Op.String())
 			if b.isOutdated(&e.Msg, b.cursor.N()) {
@@ -102,6 +105,7 @@ func (b *builder) addMessages() {
 			}
 		case trace.Access:
 			m.Label = describeAccess(&e.Msg)
+			m.Detail = describeFencedAccess(&e.Msg, noToken) // the account has yet to compare it
 		case trace.Peer:
 			m.Label = peerLabel(&e.Msg)
 			m.Stage = b.replication.isWriteStage(&e.Msg)
@@ -110,6 +114,14 @@ func (b *builder) addMessages() {
 		}
 		b.Messages = append(b.Messages, m)
 	}
+}
+
+// isHeldUp reports whether a fault keeps a message from its recipient, so that its contents can become outdated.
+func (b *builder) isHeldUp(send *trace.Event) bool {
+	link := b.state.Links[trace.NewLinkKey(send.Node, send.Peer)]
+	column, isClient := b.column[send.Peer]
+	isPaused := isClient && b.Clients[column].Paused
+	return link.Cut || link.Delay > 0 || isPaused
 }
 
 // peerLabel returns the label of a message between servers.
@@ -134,7 +146,8 @@ var lostLabels = map[trace.Class]string{
 func (b *builder) addLost(from int) {
 	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
 		if e := b.cursor.At(n); e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() {
-			b.Lost = append(b.Lost, Message{From: e.Peer, To: e.Node, Label: msg.T(lostLabels[e.Msg.Class])})
+			label := msg.T(lostLabels[e.Msg.Class])
+			b.Lost = append(b.Lost, Message{From: e.Peer, To: e.Node, Label: label, Detail: withPayload(label, &e.Msg)})
 		}
 	}
 	b.Lost = slices.Compact(b.Lost)

@@ -32,6 +32,8 @@ func (s *Scene) ShowRelease(total *Cost) {
 	s.OnlyRelease = true
 	s.Outlook = ""
 	s.Messages = nil
+	s.Commands = nil
+	s.UsesCommands = false
 	if len(woken) > 0 {
 		s.Headline = msg.N("release.woke", len(woken))
 		return

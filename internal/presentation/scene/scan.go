@@ -19,7 +19,7 @@ type pathUsage struct {
 }
 
 // scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases, l.values, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
+// l.leases, l.values, l.exchanges, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
@@ -37,6 +37,7 @@ func (l *Layout) scan() []*pathUsage {
 		e, _ := c.Next()
 		l.noteContact(e)
 		l.values.note(c, e)
+		l.exchanges.note(e)
 		l.hasQueue = l.hasQueue || e.Msg.Append
 		if e.Kind == trace.Fault && e.Fault == fault.Expire {
 			l.forced[sessions[e.Node]] = n
@@ -60,11 +61,14 @@ func (l *Layout) scan() []*pathUsage {
 	return order
 }
 
-// noteKey records a change to a key, if a client owns it. use returns the usage of a path.
+// noteKey records a change to a key, if a client owns it or it is a counter. use returns the usage of a path.
 func (l *Layout) noteKey(use func(path string) *pathUsage, change *trace.KeyChange, at trace.Time, hasIndependentMasters bool) {
 	name, key := change.Key.Name, change.New
 	owners := l.trace.Owners(key)
 	if len(owners) == 0 {
+		if l.values.isCounter(name) && !hasIndependentMasters {
+			use(name)
+		}
 		return
 	}
 	if key.Expires != trace.Forever {

@@ -80,10 +80,13 @@ func (s *Scene) Text() string {
 		status(msg.T("text.link", "a", s.Name(l.A), "b", s.Name(l.B)), l.Label)
 	}
 	for _, w := range s.Writes {
-		status(s.Name(w.From), w.Label)
+		status(s.Name(w.From), w.LongLabel())
 	}
 	for _, m := range s.Lost {
-		status(msg.T("text.link", "a", s.Name(m.From), "b", s.Name(m.To)), m.Label)
+		status(msg.T("text.link", "a", s.Name(m.From), "b", s.Name(m.To)), m.LongLabel())
+	}
+	for _, c := range s.Commands {
+		status(s.Name(c.Client), c.Text, c.Outcome)
 	}
 	if len(s.Messages) > 0 {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))

@@ -25,11 +25,23 @@ type values struct {
 	replaced map[revision]int64  // the transaction of the revision before
 	initial  map[string]int64    // the transaction that wrote the data that a znode has from the start, by path
 	counters map[string]bool     // the hashes whose only field has counted from 1 to 2, by name
+
+	incremented map[string]bool // the keys to which a client sends INCR
+	tokens      tokenSource
 }
 
 func newValues() values {
-	return values{data: map[revision]string{}, replaced: map[revision]int64{}, initial: map[string]int64{}, counters: map[string]bool{}}
+	return values{
+		data:        map[revision]string{},
+		replaced:    map[revision]int64{},
+		initial:     map[string]int64{},
+		counters:    map[string]bool{},
+		incremented: map[string]bool{},
+		tokens:      newTokenSource(),
+	}
 }
+
+func (v *values) isCounter(key string) bool { return v.incremented[key] }
 
 // answersRead reports whether a server sends the data of a znode in e.
 func answersRead(e *trace.Event) bool {
@@ -38,6 +50,10 @@ func answersRead(e *trace.Event) bool {
 
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
+	v.tokens.note(e)
+	if e.Msg.Aim == trace.Increment {
+		v.incremented[e.Msg.Path] = true
+	}
 	if m := &e.Msg; answersRead(e) && v.has(m.Path) {
 		v.data[v.revisionRead(c, e)] = m.Text
 	}
@@ -115,6 +131,7 @@ func (b *builder) addValues() {
 	if b.isTree() || b.cursor.N() > maxLayoutEvents {
 		return
 	}
+	b.addZnodeTokens()
 	for i := range b.Entries {
 		if e := &b.Entries[i]; b.values.has(e.Path) && !e.Missing {
 			z := b.znode(e.Path)
@@ -124,7 +141,37 @@ func (b *builder) addValues() {
 	}
 }
 
-// describeUndrawn names what is stored while the scene has no entries, such as a counter, or returns "" if nothing is.
+// addCounters adds an entry for each counter that has a reserved position.
+func (b *builder) addCounters() {
+	masters := view.Masters(b.state)
+	if len(masters) != 1 {
+		return
+	}
+	for _, name := range b.shared {
+		key := b.state.Keys[trace.KeyKey{Server: masters[0], Name: name}]
+		if !b.values.isCounter(name) || key.Kind != trace.StringKey || key.Owner != trace.NoNode {
+			continue
+		}
+		e := b.editEntry(name)
+		e.Missing = false
+		e.Label = payloadText.T("key.counter")
+		e.setValue(key)
+	}
+}
+
+// setValue shows the value of a string, or the columns of a row.
+func (e *Entry) setValue(key trace.Key) {
+	switch key.Kind {
+	case trace.StringKey:
+		e.briefValue = `"` + excerpt(key.Text) + `"`
+		e.Value = payloadText.T("key.value", "value", e.briefValue)
+	case trace.Row, trace.OpenRow:
+		e.briefValue = excerpt(key.Text)
+		e.Value = payloadText.T("row.value", "value", e.briefValue)
+	}
+}
+
+// describeUndrawn names what is stored while the scene has no entries, such as a key without an owner, or returns "" if nothing is.
 func (b *builder) describeUndrawn() string {
 	var names []string
 	masters := view.Masters(b.state)

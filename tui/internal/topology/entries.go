@@ -82,6 +82,9 @@ func (p *Picture) drawEntryBar(e scene.Entry, r rect) string {
 // entryDetails returns the label and the data of an entry, or as much of them as fits in w cells.
 func entryDetails(e scene.Entry, w int) string {
 	long, short := e.Contents()
+	if label := entryLabel(e, w); long == e.Value { // a value takes no room from the label
+		return join("  ", label, fit(w-look.Width(label)-2, long, short))
+	}
 	for _, data := range []string{long, short} {
 		if label := entryLabel(e, w-look.Width(data)-2); data != "" && label != "" {
 			return label + "  " + data

@@ -3,13 +3,14 @@ package topology
 import (
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
 	"lockstep/tui/look"
 )
 
-// drawTraffic draws the faulty links, the writes and the messages in flight from column x of line y. It returns the
-// column after them, or 0 if there are none.
+// drawTraffic draws the faulty links, the writes, the lost messages, the commands and the messages in flight from column x of
+// line y. It returns the column after them, or 0 if there are none.
 func (p *Picture) drawTraffic(x, y int) (end int) {
 	s := p.scene
 	add := func(text string, role look.Role) {
@@ -26,30 +27,67 @@ func (p *Picture) drawTraffic(x, y int) (end int) {
 		add(text, look.Bad)
 	}
 	if len(s.Writes) > 0 {
-		var writes routes
 		role := look.Fresh
-		for _, m := range s.Writes {
-			writes.add(s.Name(m.From), "─▶", s.Name(m.To), m.Label)
-			if m.Rejected {
-				role = look.Bad
-			}
+		if slices.ContainsFunc(s.Writes, func(m scene.Message) bool { return m.Rejected }) {
+			role = look.Bad
 		}
-		text := fit(p.width-1-x, writes.format(true), writes.format(false))
-		add(text, role)
+		add(fit(p.width-1-x, p.writeForms()...), role)
+	}
+	if len(s.Lost) > 0 {
+		long, short := p.messageRoutes(s.Lost, "┄╳")
+		add(fit(p.width-1-x, long.format(true), short.format(true), short.format(false)), look.Bad)
+	}
+	if !p.hasCommands {
+		add(fit(p.width-1-x, s.CommandForms()...), look.Voice)
 	}
 	if len(s.Messages) > 0 {
-		var messages routes
-		for _, m := range mergeLabels(s.Messages) {
-			arrow := "┄▷"
-			if m.Blocked {
-				arrow = "┄╳"
-			}
-			messages.add(s.Name(m.From), arrow, s.Name(m.To), m.Label)
-		}
-		add(fit(p.width-1-x, msg.T("flight", "messages", messages.format(true)),
-			msg.T("flight", "messages", messages.format(false)), msg.N("flight.count", len(s.Messages))), look.Note)
+		add(fit(p.width-1-x, p.flightForms()...), look.Note)
 	}
 	return end
+}
+
+// writeForms returns the forms of the step's writes, the longest first.
+func (p *Picture) writeForms() []string {
+	var long, short routes
+	var bySender []string
+	for _, m := range p.scene.Writes {
+		from, to := p.scene.Name(m.From), p.scene.Name(m.To)
+		long.add(from, "─▶", to, m.LongLabel())
+		short.add(from, "─▶", to, m.Label)
+		bySender = append(bySender, i18n.WithLabel(from, m.LongLabel()))
+	}
+	return []string{long.format(true), join("; ", bySender...), short.format(true), short.format(false)}
+}
+
+// flightForms returns the forms of the messages in flight, the most informative first.
+func (p *Picture) flightForms() []string {
+	inFlight := func(messages string) string { return msg.T("flight", "messages", messages) }
+	long, short := p.messageRoutes(p.scene.Messages, "┄▷")
+	detailed, plain := long.format(true), short.format(true)
+	forms := []string{inFlight(plain), inFlight(short.format(false)), msg.N("flight.count", len(p.scene.Messages))}
+	if detailed == plain {
+		return forms
+	}
+	return append([]string{inFlight(detailed), detailed}, forms...)
+}
+
+// messageRoutes groups messages with and without their contents. The arrow is for those that no partition blocks.
+func (p *Picture) messageRoutes(messages []scene.Message, arrow string) (long, short routes) {
+	group := func(messages []scene.Message) (rs routes) {
+		for _, m := range mergeLabels(messages) {
+			sign := arrow
+			if m.Blocked {
+				sign = "┄╳"
+			}
+			rs.add(p.scene.Name(m.From), sign, p.scene.Name(m.To), m.Label)
+		}
+		return rs
+	}
+	detailed := slices.Clone(messages)
+	for i, m := range detailed {
+		detailed[i].Label = m.LongLabel()
+	}
+	return group(detailed), group(messages)
 }
 
 func (p *Picture) links() (links routes) {

@@ -15,7 +15,25 @@ func (p *painter) footnote(key, class, text string) {
 	p.bottom += 22
 }
 
+// drawCommands draws the most complete form of the step's commands that is legible. Their line is reserved in every step.
+func (p *painter) drawCommands() {
+	const size, legibleSize, rowHeight = 15, 12, 24
+	const capitalWidth = 1.15 // relative to textWidth
+	if !p.UsesCommands {
+		return
+	}
+	room := (p.width - 2*gap) / capitalWidth
+	for _, form := range p.CommandForms() {
+		if textWidth(form)*legibleSize <= room {
+			p.add("commands", "", label{form, "", size}.fit(room).elementAt(point{p.width / 2, p.bottom + rowHeight/2}))
+			break
+		}
+	}
+	p.bottom += rowHeight
+}
+
 func (p *painter) drawFootnotes() {
+	p.drawCommands()
 	p.drawLegend()
 	if cost := p.Handover; cost != nil {
 		class := barClass(cost.Notifications)

@@ -133,6 +133,16 @@ func (p *painter) caption(text label, width float64, c curve, sides ...float64) 
 	return nil
 }
 
+// messageCaption is like caption, but adds the contents of a message to its label if there is room.
+func (p *painter) messageCaption(m scene.Message, text label, width float64, c curve, sides ...float64) []Element {
+	long := text
+	long.text = m.LongLabel()
+	if parts := p.caption(long, width, c, sides...); parts != nil {
+		return parts
+	}
+	return p.caption(text, width, c, sides...)
+}
+
 // drawMessages draws one arrow for each pair of sender and recipient, with a label if there is room. The stages of a
 // write take precedence. It skips notifications that an edge already shows, routine replies, and the replies to the
 // writes that it draws.
@@ -163,7 +173,7 @@ func (p *painter) drawMessages() {
 		}
 		parts := p.arrow(c)
 		if !p.clientsAsDots && (m.Stage || p.nodes[m.From].y != p.nodes[m.To].y) {
-			parts = append(parts, p.caption(text, 150, c, 0)...)
+			parts = append(parts, p.messageCaption(m, text, 150, c, 0)...)
 		}
 		class := classes("message", classIf(m.Rejected, "rejected"), classIf(p.isDense(), "dense"))
 		p.add("message "+p.Name(m.From)+" "+p.Name(m.To), class, parts...)
@@ -184,7 +194,7 @@ func (p *painter) drawLost() {
 		parts := []Element{way.line(), cross(way.to)}
 		if !p.clientsAsDots {
 			p.captions = append(p.captions, box{way.to, 10, 10})
-			parts = append(parts, p.caption(label{m.Label, "halo strong", 15}, 110, c, 1.2, -1.2, 0)...)
+			parts = append(parts, p.messageCaption(m, label{m.Label, "halo strong", 15}, 110, c, 1.2, -1.2, 0)...)
 		}
 		p.add(key, "message rejected", parts...)
 	}

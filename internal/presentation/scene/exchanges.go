@@ -1,0 +1,123 @@
+package scene
+
+import (
+	"math"
+
+	"lockstep/trace"
+)
+
+// never is the number of an event that does not happen.
+const never = math.MaxInt
+
+// An exchange is a Redis command or SQL statement that a client sends to one server, and its reply.
+type exchange struct {
+	client, server trace.Node
+	request, reply trace.Msg
+
+	// The events at which the request is sent and arrives, the reply is sent and arrives, and either is lost.
+	sent, arrived, answered, ended, lost int
+
+	modifies    bool // it changes a key or row
+	publishes   bool // it is a script that deletes its key and announces the release
+	subscribers int  // the notifications that it causes
+}
+
+// happensIn reports whether one of the exchange's events is in [from, to).
+func (x *exchange) happensIn(from, to int) bool {
+	for _, n := range []int{x.sent, x.arrived, x.answered, x.ended, x.lost} {
+		if from <= n && n < to {
+			return true
+		}
+	}
+	return false
+}
+
+// isIdleRetry reports whether the exchange is a retry that has changed nothing before event n. A renewal is no retry.
+func (x *exchange) isIdleRetry(n int) bool {
+	hasModified := x.modifies && x.arrived < n
+	return x.request.Again && x.request.Aim != trace.Renew && !hasModified
+}
+
+// A replyKey matches a reply with its request. Causes cannot, because another client causes the reply to a blocked request.
+type replyKey struct {
+	client, server trace.Node
+	op             trace.Op
+	aim            trace.Aim
+	path           string
+}
+
+// exchangeLog collects the exchanges of a run.
+type exchangeLog struct {
+	all        []*exchange // in the order of their requests
+	byEvent    map[int]*exchange
+	unanswered map[replyKey]*exchange
+	publishers map[trace.Node]*exchange // the latest on each server
+}
+
+func newExchangeLog() exchangeLog {
+	return exchangeLog{byEvent: map[int]*exchange{}, unanswered: map[replyKey]*exchange{}, publishers: map[trace.Node]*exchange{}}
+}
+
+// note records the next event of the run.
+func (l *exchangeLog) note(e *trace.Event) {
+	m := &e.Msg
+	if e.Kind == trace.Send && m.Class == trace.Notice {
+		l.noteNotification(e)
+		return
+	}
+	if !m.IsCommand() || !m.Class.IsLockTraffic() || m.Aim.AboutWait() {
+		return
+	}
+	switch x := l.byEvent[e.Cause]; {
+	case e.Kind == trace.Send && m.Class == trace.Request:
+		x = &exchange{client: e.Node, server: e.Peer, request: *m, sent: e.N, arrived: never, answered: never, ended: never, lost: never}
+		l.all = append(l.all, x)
+		l.byEvent[e.N] = x
+	case e.Kind == trace.Send:
+		l.noteReply(e)
+	case x == nil: // a recording can lack the Send event
+	case e.Kind == trace.Lost:
+		x.lost = e.N
+	case m.Class == trace.Request:
+		x.arrived = e.N
+		l.unanswered[replyKey{x.client, x.server, m.Op, m.Aim, m.Path}] = x
+		l.noteEffects(x, e)
+	default:
+		x.ended = e.N
+	}
+}
+
+func (l *exchangeLog) noteReply(e *trace.Event) {
+	key := replyKey{e.Peer, e.Node, e.Msg.Op, e.Msg.Aim, e.Msg.Path}
+	if x := l.unanswered[key]; x != nil {
+		delete(l.unanswered, key)
+		x.reply = e.Msg
+		x.answered = e.N
+		l.noteEffects(x, e)
+	}
+}
+
+// noteEffects records what the server does for x in event e.
+func (l *exchangeLog) noteEffects(x *exchange, e *trace.Event) {
+	l.byEvent[e.N] = x
+	for _, change := range e.Changes {
+		key, ok := change.(*trace.KeyChange)
+		if !ok {
+			continue
+		}
+		x.modifies = true
+		if x.request.Aim == trace.FreeAndPublish && key.New.Kind == trace.NoKey {
+			x.publishes = true
+			l.publishers[x.server] = x
+		}
+	}
+}
+
+// noteNotification counts a published message. A real server does not reveal its cause, so the latest release gets the credit.
+func (l *exchangeLog) noteNotification(e *trace.Event) {
+	if x := l.byEvent[e.Cause]; x != nil {
+		x.subscribers++
+	} else if x := l.publishers[e.Node]; x != nil {
+		x.subscribers++
+	}
+}

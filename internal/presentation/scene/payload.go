@@ -1,0 +1,118 @@
+package scene
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock/simenv"
+	"lockstep/trace"
+	"lockstep/trace/story"
+)
+
+var payloadText = i18n.Area("payload")
+
+// maxPayload is the number of characters to which a value or a reply is truncated.
+const maxPayload = 40
+
+// LongLabel returns the label of the message with its contents, if the picture shows them.
+func (m Message) LongLabel() string { return cmp.Or(m.Detail, m.Label) }
+
+// withPayload returns a label followed by what m carries, or "" if there is nothing to add.
+func withPayload(label string, m *trace.Msg) string {
+	if text := payload(m); text != "" {
+		return i18n.WithLabel(label, text)
+	}
+	return ""
+}
+
+// payload describes what a request asks for or what a reply says, or returns "".
+func payload(m *trace.Msg) string {
+	switch {
+	case m.Aim.AboutWait():
+		return ""
+	case m.Class == trace.Request:
+		return story.Operation(m.Op.String())
+	case m.Class != trace.Reply:
+		return ""
+	case m.IsCommand():
+		return commandResult(m)
+	case m.Err != "":
+		return m.Err
+	case m.Op == trace.Create && m.Text != "":
+		return excerpt(story.ShortName(m.Text))
+	case m.Op == trace.Get:
+		return excerpt(m.Text)
+	case m.Op == trace.GetChildren:
+		return excerpt(listChildren(m))
+	}
+	return ""
+}
+
+func listChildren(reply *trace.Msg) string {
+	names := reply.Names()
+	for i, name := range names {
+		names[i] = story.ShortName(name)
+	}
+	if int64(len(names)) < reply.Number {
+		names = append(names, "…")
+	}
+	return "[" + strings.Join(names, " ") + "]"
+}
+
+// commandResult describes the reply to a Redis command or SQL statement.
+func commandResult(reply *trace.Msg) string {
+	isLockScript := reply.Op == trace.Command("EVAL") && reply.Aim != trace.NoAim // its return value is a private convention
+	changesSubscription := reply.Aim == trace.Subscribe || reply.Aim == trace.Unsubscribe
+	switch {
+	case reply.Err == trace.Taken:
+		return payloadText.T("outcome.refused")
+	case reply.Err == trace.NotOwned, reply.Err == trace.TooLate:
+		return payloadText.T("outcome.not-owner")
+	case reply.Err != "":
+		return payloadText.T("outcome.error", "error", excerpt(strings.TrimPrefix(reply.Text, "(error) ")))
+	case isLockScript, changesSubscription:
+		return payloadText.T("outcome.done")
+	}
+	return excerpt(strings.TrimPrefix(reply.Text, "(integer) "))
+}
+
+// excerpt returns the start of a text, in readable form.
+func excerpt(text string) string {
+	runes := []rune(readable(text))
+	if len(runes) > maxPayload {
+		return string(runes[:maxPayload-1]) + "…"
+	}
+	return string(runes)
+}
+
+// unixTimeRE matches a Unix time in seconds or milliseconds.
+var unixTimeRE = regexp.MustCompile(`\b\d{10}(\d{3}|\.\d+)?\b`)
+
+// readable replaces the unprintable characters of a text, and writes its timestamps as times of the run.
+func readable(text string) string {
+	printable := func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return ' '
+	}
+	return unixTimeRE.ReplaceAllStringFunc(strings.Map(printable, text), runTime)
+}
+
+// runTime formats a Unix time on the first day of the simulator's clock as "t=1.5s". It returns any other number unchanged,
+// including a real timestamp, because a trace does not record when its run began.
+func runTime(number string) string {
+	for _, unit := range []string{"s", "ms"} {
+		unix, err := time.ParseDuration(number + unit)
+		elapsed := time.Unix(0, 0).Add(unix).Sub(simenv.Epoch)
+		if err == nil && elapsed >= 0 && elapsed < 24*time.Hour {
+			return "t=" + strconv.FormatFloat(float64(elapsed.Milliseconds())/1000, 'f', -1, 64) + "s"
+		}
+	}
+	return number
+}
