@@ -27,27 +27,33 @@ world:
 script:
   - start: c1
   - until: c1 holds
-  - say: c1 holds the lock. c2 has a slow connection.
-    when: holders == ['c1']
   - delay: {node: c2, by: 1s}
+  - say: c1 holds the lock, and will announce its release on the channel lock:free. c2 has a slow connection.
+    when: holders == ['c1']
   - start: c2
   - wait: 2500ms
-  - say: c2 failed to get the lock, and its SUBSCRIBE command is still in flight.
-    when: holders == ['c1'] and 'c2' in waiting
   - predict:
-      ask: c1 releases the lock now. When will c2 get it?
+      ask: c1 releases the lock now, while c2's SUBSCRIBE is still in flight. When will c2 get the lock?
       choices:
         soon: within a few seconds
         expiry: when the lease would have expired
       answer: "= c2.acquired_ms - c1.released_ms < 10000 ? 'soon' : 'expiry'"
-      because: c2 misses the release message, so it gets the lock promptly only if it retries after subscribing.
+      because: "{{fixed ? 'c2 retries once after subscribing.' : 'No message came, so only its timer woke c2.'}}"
     when: holders == ['c1'] and 'c2' in waiting
     finally: c2.acquired_ms >= 0
   - release: c1
-  - wait: 2s
-  - say: The release was published before c2 had subscribed. This is a lost wakeup.
+  - wait: 250ms
+  - say: The SUBSCRIBE arrives too late for the release message. This is a lost wakeup.
     when: c1.released_ms >= 0 and watch_events == 0
+  - if: = not fixed
+    do:
+      - wait: 25s
+      - say: The lock has been free for 25 seconds. c2 still waits, with a timer set to the TTL that c1's key had left.
+        when: len(holders) == 0 and c2.waits
   - until: c2 holds
+  - conclude: A release can fall between a failed attempt and the subscription. Only a retry after subscribing closes that gap.
+    when: c2.holds and watch_events == 0
+    end: true
   - release: c2
 expect:
   - acquired == ["c1", "c2"]

@@ -19,15 +19,12 @@ params:
 processes: 2
 lock: "= fixed ? 'redis' : 'redis-naive'"
 script:
-  - say: c1 has a slow connection, with a latency of one second each way.
   - delay: {node: c1, by: 1s}
+  - say: "{{fixed ? 'c1 creates the key and its TTL with one command, SET NX PX. Its connection is slow.' : 'c1 needs two commands: SET NX creates the key, and then PEXPIRE gives it a TTL. Its connection is slow.'}}"
   - start: c1
   - wait: 1500ms
-  - say: The server has set the key, but c1 will crash before the reply arrives.
-    when: "'c1' in waiting"
-    finally: c1.crashed_ms >= 0 and c1.acquired_ms < 0
   - predict:
-      ask: c2 requests the lock after the crash. When will it get it?
+      ask: c1 is about to crash, before the reply arrives. When will c2 get the lock?
       choices:
         never: never
         expiry: when the lease expires
@@ -35,10 +32,15 @@ script:
       because: A key expires only if it has a TTL.
     when: "'c1' in waiting"
   - crash: c1
-  - say: "{{fixed ? 'One atomic command set both the key and its TTL.' : 'The key has no TTL. A single atomic command could have set both together.'}}"
-    finally: "fixed ? c2.acquired_ms >= 0 : waiting == ['c2']"
   - start: c2
-  - until: ended
+  - if: = fixed
+    do: [until: c2 holds]
+    else: [until: ended]
+  - conclude: "{{fixed ? 'One atomic command set both the key and its TTL.' : 'c1 never sent PEXPIRE. One atomic command, SET NX PX, would have set the key and its TTL together.'}}"
+    when: "c1.crashed and (fixed ? c2.holds : waiting == ['c2'])"
+    end: true
+  - if: = fixed
+    do: [until: ended]
 expect:
   - "waiting == (fixed ? [] : ['c2'])"
   - "acquired == (fixed ? ['c2'] : [])"

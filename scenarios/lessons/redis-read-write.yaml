@@ -39,15 +39,20 @@ script:
     finally: len(acquired) > 1 and acquired[1] == 'ben'
   - start: ben
   - until: ben holds
+  - conclude: wim needs a moment with no readers, so it must now wait for ben too.
+    when: ben.holds and 'wim' in waiting
   - wait: 500ms
   - release: ann
   - wait: 500ms
   - start: cat
   - until: cat holds
+  - say: Each reader arrives before the previous one leaves, so the key is never free.
+    when: ben.holds and cat.holds and 'wim' in waiting
   - release: ben
   - wait: 500ms
   - conclude: ben and cat both arrived after wim, but wim is still waiting. This is starvation.
     when: "'ben' in acquired and 'cat' in acquired and 'wim' in waiting"
+    end: true
   - release: cat
   - until: wim holds
   - wait: 1s
@@ -60,4 +65,4 @@ card:
   term: Starvation
   means: A client waits indefinitely because other clients keep getting the lock first.
   result: Two readers overtook wim, the waiting writer.
-  saw: "max concurrent readers: {{max_holders}}; wim acquired at {{wim.acquired_ms}} ms"
+  saw: "readers that overtook wim: {{count([ben, cat], #.acquired_ms >= 0 and (wim.acquired_ms < 0 or #.acquired_ms < wim.acquired_ms))}}"

@@ -18,22 +18,32 @@ params:
 processes: [A, B, C]
 lock: "= fixed ? 'redis-tickets-atomic' : 'redis-tickets'"
 script:
-  - say: Three clients compete for two permits, which go to the lowest tickets in a sorted set. A has a slow network.
   - delay: {node: A, by: 1s}
+  - say: Each client takes a ticket from a counter and adds it to a sorted set. The two lowest tickets hold the permits. A has a slow network.
   - start: A
   - wait: 1500ms
   - predict:
-      ask: B and C are about to request permits too. How many clients will hold one at the same time?
+      ask: "{{fixed ? 'A has ticket 1, which is already in the set. B and C arrive now. How many clients will hold a permit at the same time?' : 'A has ticket 1, which is not in the set yet. B and C arrive now. How many clients will hold a permit at the same time?'}}"
       choices: ["1", "2", "3"]
       answer: = max_holders
-      because: Each client enters as soon as it finds fewer than two tickets ahead of its own.
+      because: "{{fixed ? 'C found two tickets ahead of its own.' : 'Each client was among the first two when it checked.'}}"
     finally: "max_holders == (fixed ? 2 : 3)"
   - start: B
   - until: B holds
   - start: C
+  - if: = not fixed
+    do:
+      - wait: 250ms
+      - say: Both permits are taken. C counted only one ticket ahead of its own, because ticket 1 is still on its way to A.
+        when: holders == ['B', 'C'] and 'A' in waiting
+      - wait: 750ms
+      - say: Ticket 1 joins the set late and pushes C into third place, but C has already entered.
+        when: holders == ['B', 'C'] and 'A' in waiting
+        finally: max_holders == 3
   - until: A holds
-  - conclude: "{{fixed ? 'A and B hold the permits, and C waits behind them in the sorted set.' : 'Three clients hold two permits, although each one checked its rank in the sorted set.'}}"
+  - conclude: "{{fixed ? 'One script takes a ticket and adds it, so tickets join the set in order. C waits behind A and B.' : \"This is a race: B and C took both permits between A's INCR and its ZADD.\"}}"
     when: "fixed ? A.holds and B.holds and 'C' in waiting : len(holders) == 3"
+    end: true
   - release: B
   - until: C holds
   - release: C

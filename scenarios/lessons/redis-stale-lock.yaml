@@ -21,25 +21,37 @@ script:
   - until: A holds
   - crash: A
   - wait: 10500ms
-  - say: A crashed and left a stale lock, whose expiry time has passed. B, on a slow network, and C want it.
-    when: A.crashed and acquired == ['A']
   - delay: {node: B, by: 500ms}
+  - say: A has crashed and left a stale lock. The key has no TTL, but the time in its value has passed. B, on a slow network, and C want it.
+    when: A.crashed and acquired == ['A']
   - start: B
   - wait: 1900ms
   - start: C
   - until: C holds
   - predict:
-      ask: C has taken over the lock, and B is still trying. Which clients will think they hold it after B's next attempt?
+      ask: C has taken over, but the reply on its way to B still has A's stale value. Which clients will think they hold the lock after B acts on it?
       choices:
         b: only B
         c: only C
         both: B and C
       answer: "= B.holds ? 'both' : 'c'"
-      because: Both clients found the same stale lock, and each one tries to take it over.
+      because: "{{fixed ? 'B replaces the value only if it is still the one that B read.' : 'DEL deletes the key, whatever its value is by then.'}}"
     when: holders == ['C'] and 'B' in waiting
-  - wait: 3s
-  - conclude: "{{fixed ? 'Only C took over the stale lock, and B is waiting for its turn.' : 'B and C both took over the stale lock, and both think they hold it.'}}"
-    when: "fixed ? holders == ['C'] and 'B' in waiting : B.holds and C.holds"
+  - if: = fixed
+    do:
+      - wait: 3s
+      - conclude: The value changed after B read it, so B's swap did nothing. Only C took over the stale lock.
+        when: holders == ['C'] and 'B' in waiting
+        end: true
+    else:
+      - wait: 1350ms
+      - say: Nothing tells C that its key was deleted, and nothing stops B's SETNX.
+        when: holders == ['C'] and 'B' in waiting
+        finally: max_holders == 2
+      - wait: 1650ms
+      - conclude: B read A's key but deleted C's. The lock changed hands between B's GET and its DEL.
+        when: B.holds and C.holds
+        end: true
   - release: C
   - until: B holds
   - release: B

@@ -42,16 +42,18 @@ script:
       - say: c1 holds the lock on r1, r2 and r3. Each master expires the key by its own clock.
         when: holders == ['c1']
       - jump clock: {node: r3, by: 1m}
+      - wait: 500ms
   - predict:
       ask: c2 now requests the lock. How many clients will think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
-      because: A clock jump expires a lock early only if the server measures timeouts with the wall clock.
+      because: "{{fixed ? 'The jump did not expire any session.' : 'r3 has now voted for both clients.'}}"
     when: holders == ['c1']
   - start: c2
   - wait: 3s
   - conclude: "{{fixed ? 'c2 is still waiting. ZooKeeper times sessions with a monotonic clock, which cannot be set.' : 'c2 also got the lock, because r3 expired the key by its wall clock. A monotonic clock would not have jumped.'}}"
     when: "fixed ? holders == ['c1'] and c2.waits : c1.holds and c2.holds"
+    end: true
   - release: c1
   - wait: 1s
   - release: c2

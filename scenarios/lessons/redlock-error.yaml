@@ -21,21 +21,33 @@ script:
   - say: Redlock should keep working when only one of its five masters fails.
   - crash: r5
   - predict:
-      ask: c1 requests the lock from all five masters. When will it get it?
+      ask: "{{fixed ? 'c1 asks each master in turn, and counts an error as a missing vote. When will it get the lock?' : 'c1 asks each master in turn, but starts over at the first error. When will it get the lock?'}}"
       choices:
         now: immediately
         expiry: after its own keys expire
       answer: "= c1.acquired_ms > 1000 ? 'expiry' : 'now'"
-      because: Three masters are enough, but only if the client does not abandon the attempt at the first error.
+      because: "{{fixed ? 'Three masters are enough.' : 'The keys of its first attempt blocked every retry.'}}"
     finally: c1.acquired_ms >= 0
   - start: c1
-  - wait: 5s
-  - if: = not fixed
+  - if: = fixed
     do:
-      - say: "c1 abandoned the attempt, leaving its key on four masters: an orphaned lock, with no holder."
+      - wait: 5s
+      - conclude: The error cost c1 only one vote, so it left no orphaned lock.
+        when: c1.holds
+        end: true
+    else:
+      - wait: 100ms
+      - say: "The error from r5 made c1 abandon the attempt without deleting its four keys: an orphaned lock, with no holder."
         when: c1.acquired_ms < 0
-  - restart: r5
-  - until: c1 holds
+      - wait: 4900ms
+      - restart: r5
+      - wait: 4s
+      - say: All five masters are running, but c1's old keys still make SET NX fail on four of them.
+        when: c1.acquired_ms < 0
+      - until: c1 holds
+      - conclude: c1 locked itself out for a whole lease. It should count an error as one missing vote, and delete its keys after a failed attempt.
+        when: c1.acquired_ms > 10000
+        end: true
   - release: c1
 expect:
   - "(c1.acquired_ms < 1000) == fixed"

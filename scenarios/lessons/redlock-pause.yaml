@@ -39,19 +39,25 @@ script:
         when: c1.holds
   - pause: c1
   - wait: 11s
-  - say: c1's eleven-second pause has outlasted its lease. A process pause can happen at any point.
+  - start: c2
+  - until: c2 holds
   - predict:
-      ask: c2 will acquire the lock, and then c1 will resume. How many clients will think they hold it?
+      ask: "{{when == 'before' ? 'c1 is about to resume and read the OK that r5 sent 12 seconds ago. How many clients will think they hold the lock?' : 'c1 is about to resume its work. How many clients will then think they hold the lock?'}}"
       choices: ["1", "2"]
       answer: = max_holders
       because: c1 can detect the pause only if it checks the clock afterward.
-    finally: c2.acquired_ms >= 0
-  - start: c2
-  - until: c2 holds
-  - say: c1 is unaware that c2 now holds the lock.
     when: c2.holds
   - resume: c1
   - wait: 2s
+  - if: = when == 'before'
+    do:
+      - conclude: "{{fixed ? 'c1 checked the elapsed time after the process pause, and discarded its five outdated votes.' : 'All five votes date from before the process pause, and their keys have expired. Redlock must check the elapsed time after the last reply.'}}"
+        when: c2.holds and c1.holds == not fixed
+        end: true
+    else:
+      - conclude: A process pause can come after any check that the client makes. Only the protected resource can reject c1's late work.
+        when: c1.holds and c2.holds
+        end: true
   - release: c2
   - until: c1 holds
   - wait: 1s

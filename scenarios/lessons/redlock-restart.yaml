@@ -35,7 +35,7 @@ script:
   - crash: r3
   - if: = not fixed
     do:
-      - say: c1's lease is far from over.
+      - wait: 1s
       - restart: r3
     else:
       - say: r3 will stay down for longer than the lease.
@@ -51,8 +51,11 @@ script:
     do:
       - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not yet on disk. A durable write would have survived the crash.'}}"
         when: "max_holders == (disk == 'always' ? 1 : 2)"
-  - say: c1 has finished its work.
-    when: c1.holds
+        end: true
+    else:
+      - conclude: While r3 is down, it cannot vote twice. By the time it returns, c1's lease will be over.
+        when: holders == ['c1'] and 'c2' in waiting
+        end: true
   - release: c1
   - until: c2 holds
   - if: = fixed

@@ -35,7 +35,7 @@ script:
         when: c1.holds
       - release: c1
     else:
-      - say: Four masters have set c1's key with an eight-second TTL.
+      - say: Four votes are enough, but c1 waits for the fifth while its eight-second lease runs down.
         when: "'c1' in waiting"
   - wait: 6s
   - start: c2
@@ -48,10 +48,9 @@ script:
     when: holders == ['c2']
     finally: "max_holders == (fixed ? 1 : 2)"
   - wait: 2s
-  - if: = not fixed
-    do:
-      - conclude: c1 has all five replies and thinks it holds the lock, but no validity time remains on its lease.
-        when: c1.holds and c2.holds
+  - conclude: "{{fixed ? 'c1 waited only 50 ms for r5, which left almost the whole lease as validity time.' : 'c1 spent 10 s acquiring an 8 s lease, which leaves no validity time. Only its late key on r5 remains, and one key is no majority.'}}"
+    when: "fixed ? holders == ['c2'] and c1.released_ms >= 0 : c1.holds and c2.holds"
+    end: true
   - release: c2
   - if: = not fixed
     do: [{release: c1}]

@@ -29,7 +29,7 @@ world:
   latency: 5ms
 lock: redlock
 job:
-  give_up: 20s
+  give_up: "= down < 3 ? '20s' : 'never'"
 script:
   - say: "This lock uses five independent Redis masters. {{down == 0 ? 'All of them are running' : down == 1 ? 'One of them is about to crash' : string(down) + ' of them are about to crash'}}."
   - predict:
@@ -38,7 +38,7 @@ script:
         "yes": "yes"
         "no": "no"
       answer: "= len(acquired) > 0 ? 'yes' : 'no'"
-      because: A client needs at least three of the five masters. Two clients cannot both have three at the same time.
+      because: A client needs at least three of the five masters.
     finally: (c1.acquired_ms >= 0) == (down < 3)
   - if: = down > 0
     do: [{crash: r5}]
@@ -54,12 +54,19 @@ script:
   - wait: 1s
   - if: = down < 3
     do:
-      - conclude: c1 set its key on a majority of the masters, so it holds the lock. This algorithm is called Redlock.
+      - conclude: This algorithm is called Redlock. The masters never talk to each other, and the client counts their votes.
         when: c1.holds
+    else:
+      - conclude: Redlock needs a majority of all five masters, not just of those that are running. No client can get the lock until three are up.
+        when: len(acquired) == 0
+        end: true
   - start: c2
   - wait: 1s
   - if: = down < 3
     do:
+      - conclude: Any two majorities share a master, so c2 cannot get one while c1's keys remain.
+        when: holders == ['c1'] and 'c2' in waiting
+        end: true
       - release: c1
       - until: c2 holds
       - release: c2
@@ -69,5 +76,5 @@ expect:
 card:
   term: Redlock
   means: A lock that spans several independent Redis masters. A client acquires it by setting its key on a majority of them before the lease runs out.
-  saw: "requests: {{requests.total}}, clients that got the lock: {{len(acquired)}}"
+  saw: "masters running: {{5 - down}} of 5, max concurrent holders: {{max_holders}}"
   next: {down: 3}

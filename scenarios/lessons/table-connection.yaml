@@ -35,7 +35,7 @@ lock: table-connection
 job:
   hold: 5s
 script:
-  - say: c1 takes the lock by inserting a row without committing it.
+  - say: To take this lock, a client runs BEGIN and inserts a row, but never runs COMMIT.
     finally: c1.acquired_ms >= 0
   - start: c1
   - until: c1 holds
@@ -61,6 +61,7 @@ script:
   - wait: 2s
   - conclude: The uncommitted row is a transaction-scoped lock. It lasts exactly as long as the database keeps the transaction open.
     when: "len(acquired) == (breaks == 'network' ? 1 : 2)"
+    end: true
   - until: ended
 expect:
   - "max_holders == (breaks == 'database' ? 2 : 1)"

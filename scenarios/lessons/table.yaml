@@ -23,15 +23,12 @@ world:
   lease: 10s
 lock: "= fixed ? 'table-lease' : 'table'"
 script:
-  - say: Three clients compete to insert the same row, which represents the lock.
+  - say: Each client runs INSERT INTO locks for the same row. The lock's name is the primary key, so only one INSERT can succeed.
   - start: c1
   - until: c1 holds
   - start: [c2, c3]
   - until: settled
   - wait: 1s
-  - say: After c1's release, the first client to retry gets the lock.
-    when: holders == ['c1'] and len(waiting) == 2
-    finally: c1.released_ms >= 0 and len(acquired) > 1
   - release: c1
   - until: somebody holds
   - wait: 1s
@@ -42,18 +39,23 @@ script:
         expiry: when the row expires
         never: never
       answer: "= len(acquired) == 3 ? 'expiry' : c2.crashed or c3.crashed ? 'never' : 'not yet'"
-      because: "{{fixed ? 'Once the row expires, another client can take it over, whether or not its owner is alive.' : 'The row has no expiry time, so it stays until an operator deletes it.'}}"
+      because: "{{fixed ? 'Once the row expires, another client can take it over, whether or not its owner is alive.' : 'The row stays until an operator deletes it.'}}"
     when: len(holders) == 1 and len(waiting) == 1
     finally: "len(acquired) == (fixed ? 3 : 2)"
   - crash: holder
   - if: = fixed
     do:
       - until: somebody holds
+      - conclude: The orphaned row expired, so no manual cleanup was needed.
+        when: len(acquired) == 3 and (c2.crashed or c3.crashed)
+        end: true
       - wait: 1s
       - release: holder
-    else: [wait: 1s]
-  - conclude: "{{fixed ? 'The orphaned row expired, so no manual cleanup was needed.' : 'The row is committed, but its owner has crashed. This orphaned row blocks every other client.'}}"
-    when: "len(acquired) == (fixed ? 3 : 2) and (c2.crashed or c3.crashed)"
+    else:
+      - wait: 1s
+      - conclude: The database does not tie a committed row to its client. Every INSERT now conflicts with this orphaned row.
+        when: len(acquired) == 2 and (c2.crashed or c3.crashed)
+        end: true
   - until: ended
 expect:
   - max_holders == 1
