@@ -13,32 +13,42 @@ var nearExpiry = []time.Duration{
 	0, 50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond, 250 * time.Millisecond,
 }
 
-// checkLeaseLesson runs two editions of a lesson. Both must meet their expectations and accept the number of holders that
-// the run had. The second must also show all its text.
+// checkLeaseLesson checks that a lesson meets its expectations and shows all its text.
 func checkLeaseLesson(t *testing.T, name string, values map[string]string) {
 	t.Helper()
-	for _, edition := range []int{1, 2} {
-		s, err := LessonEdition(name, edition)
-		if err != nil {
-			t.Fatal(err)
+	rec := recordLesson(t, name, values)
+	if !rec.Result.OK() {
+		t.Errorf("%v: %+v", values, rec.Result.Expectations)
+	}
+	for _, n := range rec.Trace.WithdrawnEvents() {
+		t.Errorf("%v: withdrawn: %s", values, rec.Trace.Cursor().At(n).Text)
+	}
+}
+
+// firstEditionResult runs the first edition of a lesson.
+func firstEditionResult(t *testing.T, name string, values map[string]string) *Result {
+	t.Helper()
+	s, err := LessonEdition(name, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return recordScenario(t, s, values).Result
+}
+
+func TestAnswerCountsHoldersDuringTheWork(t *testing.T) {
+	for _, c := range []struct{ work, drift, want string }{
+		{"10s", "0", "1"},
+		{"12s", "0", "2"},
+		{"30s", "0", "3"},
+		{"8s", "50", "2"},
+		{"12s", "-50", "when the key expires"}, // c1 finishes in time, so the lesson asks about a crash
+	} {
+		values := map[string]string{"work": c.work, "drift": c.drift}
+		if p := recordLesson(t, "redis-lock", values).Result.Predictions[0]; p.Withdrawn || p.Label != c.want {
+			t.Errorf("%v: got %+v, want %s", values, p, c.want)
 		}
-		rec := recordScenario(t, s, values)
-		for _, e := range rec.Result.Expectations {
-			if !e.OK {
-				t.Errorf("edition %d, %v: %s: got %v", edition, values, e.Text, e.Got)
-			}
-		}
-		for _, p := range rec.Result.Predictions {
-			asksForHolders := !p.Withdrawn && strings.Contains(p.Ask, "How many")
-			if asksForHolders && p.Label != fmt.Sprint(rec.Result.MaxHolders) {
-				t.Errorf("edition %d, %v: the answer is %s, want %d", edition, values, p.Label, rec.Result.MaxHolders)
-			}
-		}
-		if edition == 1 {
-			continue
-		}
-		for _, n := range rec.Trace.WithdrawnEvents() {
-			t.Errorf("%v: withdrawn: %s", values, rec.Trace.Cursor().At(n).Text)
+		if p := firstEditionResult(t, "redis-lock", values).Predictions[0]; !p.Withdrawn && p.Label != c.want {
+			t.Errorf("%v: the first edition answers %s, want %s or no question", values, p.Label, c.want)
 		}
 	}
 }
@@ -65,7 +75,11 @@ func TestPauseThatEndsNearTheExpiry(t *testing.T) {
 			pauses = append(pauses, lease+offset)
 		}
 		for _, pause := range pauses {
-			checkLeaseLesson(t, "watchdog", map[string]string{"lease": lease.String(), "pause": pause.String()})
+			values := map[string]string{"lease": lease.String(), "pause": pause.String()}
+			checkLeaseLesson(t, "watchdog", values)
+			if r := firstEditionResult(t, "watchdog", values); !r.OK() {
+				t.Errorf("%v: first edition: %+v", values, r.Expectations)
+			}
 		}
 	}
 }

@@ -29,6 +29,8 @@ script:
           answer: = max_holders
           because: Another client gets in if it retries after the key expires and before the holder finishes.
         when: holders == ['c1']
+        # If c1 finishes in time, the script stops at the crash, and a later holder decides max_holders.
+        finally: "any([c2, c3], #.acquired_ms >= 0 and #.acquired_ms <= c1.released_ms)"
       - wait: = work
       - release: c1
   - say: The holder will never delete its key.
@@ -45,3 +47,8 @@ card:
   saw: "failed attempts: {{failed.SET}}, max concurrent holders: {{max_holders}}"
   show: conclusion
   next: {work: 12s}
+expect:
+  - "work < lease * 100 / (100 + drift) + duration('250ms') or max_holders > 1"
+  - "work >= lease or work + duration('10ms') >= lease * 100 / (100 + drift) or max_holders == 1"
+  - len(acquired) == 3
+  - failed.SET >= ms(lease) * 100 / (100 + drift) / 250
