@@ -48,7 +48,6 @@ card:
   show: conclusion
   next: {work: 12s}
 expect:
-  - "work < lease * 100 / (100 + drift) + duration('250ms') or max_holders > 1"
-  - "work >= lease or work + duration('10ms') >= lease * 100 / (100 + drift) or max_holders == 1"
+  - "max_holders == 1 ? work < lease * 100 / (100 + drift) + duration('250ms') : work >= lease or work + duration('10ms') >= lease * 100 / (100 + drift)"
   - len(acquired) == 3
   - failed.SET >= ms(lease) * 100 / (100 + drift) / 250
