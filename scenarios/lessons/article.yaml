@@ -24,7 +24,7 @@ lock: "= fixed ? 'queue' : 'article'"
 script:
   - start: c2
   - until: c2 holds
-  - say: c2 has acquired the lock. So far, the recipe appears to work.
+  - say: "{{fixed ? 'c2 holds the lock. This is the queue recipe, which has none of the three bugs.' : 'This recipe has three bugs, yet it works for c2. Each client creates a znode named after itself, and the first in sorted(children()) gets the lock.'}}"
     when: holders == ['c2']
   - predict:
       ask: c1 now requests the lock. What will it do?
@@ -32,7 +32,7 @@ script:
         waits: wait for c2
         acquires: acquire the lock too
       answer: "= c1.waits ? 'waits' : c1.holds ? 'acquires' : 'nothing yet'"
-      because: "{{fixed ? 'The recipe sorts the queue by sequence number, and c2 arrived first.' : 'Each znode starts with the name of its client, and the recipe sorts by the full name.'}}"
+      because: "{{fixed ? 'The recipe sorts the queue by sequence number, and c2 arrived first.' : 'The recipe compares whole names, so c1-1 comes before c2-0.'}}"
     when: c2.holds
     finally: "max_holders == (fixed ? 1 : 2)"
   - start: c1
@@ -41,9 +41,11 @@ script:
     do:
       - conclude: c1 waits for c2, which has the lower sequence number.
         when: c2.holds and c1.waits
+        end: true
     else:
-      - conclude: Both clients think they hold the lock. This latent bug appears only when c2 arrives first. The other two require a timeout or a race.
+      - conclude: A test in which c1 arrives first would miss this latent bug. The other two need a timeout or a race. Find them in the code.
         when: c1.holds and c2.holds
+        end: true
   - start: c3
   - until: c3 waits
   - release: c2

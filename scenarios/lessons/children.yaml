@@ -27,27 +27,32 @@ world:
   timeout: = timeout
 lock: children
 script:
-  - say: "{{n == 1 ? 'One client requests the lock. This time, it watches the whole queue.' : string(n) + ' clients request the lock, one at a time. This time, each watches the whole queue.'}}"
-  - repeat: = n
+  - repeat: = n - 1
     do:
       - start: next
       - until: settled
-  - say: "Each arrival woke every waiter: a child watch fires when any child is created or deleted."
-    when: n > 2 and len(waiting) == n - 1 and watch_events >= n - 1
-  - predict:
-      ask: The queue lock needs {{5 * n - 2}} requests for {{n}} clients. How many will this lock need?
-      choices:
-        fewer: fewer
-        same: the same number
-        more: more
-      answer: "= requests.total < 5 * n - 2 ? 'fewer' : requests.total > 5 * n - 2 ? 'more' : 'same'"
-      because: Each release changes the children, so every waiter wakes up and calls getChildren again.
-    when: n > 1
-    finally: len(acquired) == n and watch_events >= n * (n - 1) / 2
+  - say: "{{n == 1 ? 'One client requests the lock. This time, it watches the whole queue.' : 'In this lock, a waiter watches the whole queue with a child watch on /lock. One more client is about to arrive.'}}"
+  - start: next
+  - until: settled
+  - if: = n > 2
+    do:
+      - predict:
+          ask: c1 is about to release the lock, and c2 is next in the queue. Which clients will wake up?
+          choices:
+            next: only c2
+            all: all the waiters
+          answer: "= watch_events > 2 + (n - 1) * (n - 2) / 2 ? 'all' : 'next'"
+          because: A child watch fires when any child is created or deleted.
+        when: holders == ['c1'] and len(waiting) == n - 1
+        finally: len(acquired) == n and watch_events >= n * (n - 1) / 2
   - release: holder
   - until: settled
-  - say: The release also woke every waiter, but only one got the lock.
-    when: n > 2 and len(acquired) == 2 and in_vain >= n - 2
+  - if: = n > 2
+    do:
+      - conclude: Only c2 needed to wake up. Each arrival and release wakes every waiter, so serving all {{n}} clients takes {{n * n + n + 1}} requests. The queue lock needs {{5 * n - 2}}.
+        when: holders == ['c2']
+        finally: requests.total == n * n + n + 1
+        end: true
   - repeat: = n - 1
     do:
       - release: holder
@@ -62,6 +67,6 @@ card:
   term: Child watch
   means: A watch that fires when a child of a znode is created or deleted. If every waiter sets one, each arrival and each release wakes them all.
   result: It took {{watch_events}} notifications to pass the lock along {{n}} clients.
-  saw: "{{watch_events}} notifications, {{in_vain}} unnecessary, {{requests.total}} requests"
+  saw: "whole run: {{watch_events}} notifications, {{in_vain}} unnecessary, {{requests.total}} requests"
   when: n > 1
   next: crash-persistent

@@ -21,31 +21,35 @@ lock: |
   """A group whose members discover each other."""
 
   def join(my):
-      create("member-" + my.name, EPHEMERAL)      # deleted when the session expires
+      create(my.name + ":8080", EPHEMERAL)        # deleted when the session expires
       while True:
           my.members, changed = watch_children()  # this watch fires only once
           wait(changed)
 job: [run: join]
 script:
-  - say: "{{n}} clients join a group, one at a time. Each creates a znode and watches the member list."
   - repeat: = n - 1
     do:
       - start: next
       - until: settled
+  - say: Each member of a group creates an ephemeral znode named after its address, such as c1:8080. It watches the list to find the others.
   - predict:
       ask: One more client is about to join. How many of the existing members will be notified?
       choices: ["0", "1", "{{max(2, n - 1)}}"]
       answer: = watch_events - (n - 1) * (n - 2) / 2
       because: Every member has a child watch on the group, and the new znode triggers all of them.
     when: watch_events == (n - 1) * (n - 2) / 2
+  - say: The newcomer needs to know only ZooKeeper's address.
   - start: next
   - until: settled
-  - conclude: Every member was notified and fetched the list again, so they all know about the newcomer. This is service discovery.
+  - conclude: Every member now knows the newcomer's address. This is service discovery.
     when: watch_events == n * (n - 1) / 2
-  - say: A member that crashes leaves the list automatically.
+  - say: A member that crashes cannot remove its own address.
     finally: c2.crashed_ms >= 0 and c2.expired_ms >= 0
   - crash: c2
   - until: ended
+  - conclude: c2's address was deleted with its session, so the remaining members no longer list it.
+    when: c2.expired_ms >= 0 and session.expired == 1
+    end: true
 expect:
   - session.expired == 1
 card:

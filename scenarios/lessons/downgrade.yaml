@@ -25,16 +25,16 @@ script:
   - until: w1 holds
   - start: w2
   - until: w2 waits
-  - say: w1 holds the write lock, and w2 is waiting. w1 now downgrades to a read lock.
+  - say: w1 is writing, and w2 is waiting to write. w1 will now downgrade by acquiring the read lock and then releasing the write lock.
     when: holders == ['w1'] and w2.waits
     finally: "count(acquired, # == 'w1') == 2"
   - predict:
-      ask: How long will w2 wait?
+      ask: "{{fixed ? 'This recipe keeps write-0 as long as w1 holds either lock. How long will w2 wait?' : 'This recipe deletes write-0 when w1 releases the write lock. How long will w2 wait?'}}"
       choices:
         write: until w1 stops writing
         read: until w1 stops reading
       answer: "= w2.acquired_ms < 0 ? 'not yet' : w1.released_ms < 0 or violations > 0 ? 'write' : 'read'"
-      because: w2 proceeds as soon as w1's write znode is deleted. It waits for the read only if w1 keeps that znode until it stops reading.
+      because: w1's read znode joins the queue behind w2, so only write-0 keeps w2 out.
     when: holders == ['w1'] and w2.waits
     finally: "violations == (fixed ? 0 : 1)"
   - go on: w1
@@ -47,9 +47,11 @@ script:
       - until: w2 holds
       - conclude: "The downgrade worked: w2 got the lock only after w1 finished reading."
         when: w2.holds and violations == 0
+        end: true
     else:
       - conclude: The downgrade let w2 acquire the lock. It can now change the data that w1 is reading.
         when: w1.holds and w2.holds
+        end: true
       - wait: 1s
       - release: w1
       - until: settled

@@ -40,7 +40,7 @@ script:
   - until: settled
   - start: c3
   - until: settled
-  - say: In this leader election, holding the lock makes c1 the leader of the application. c2 is next. This has nothing to do with the leader that ZooKeeper's servers elect among themselves.
+  - say: c1 is first in the queue, so it leads the application. It has written its name to the znode elected. c2 is next.
     when: holders == ['c1'] and c2.waits
   - pause: c1
   - predict:
@@ -52,12 +52,11 @@ script:
     finally: c1.expired_ms >= 0 and c2.acquired_ms >= 0
   - until: c2 holds
   - until: settled
-  - conclude: c1 is unaware that c2 has replaced it as leader.
+  - conclude: A leader election cannot stop the old leader. When c1 resumes, it will act as a second leader until it notices, so its writes need fencing.
     when: c1.holds and c2.holds
+    end: true
   - resume: c1
   - until: ended
-  - say: Until it reconnected, c1 could have acted as a second leader.
-    when: not c1.holds and max_holders > 1
 expect:
   - session.expired == 1
   - max_holders == 2

@@ -55,13 +55,25 @@ script:
       choices:
         present: w2 is still registered
         missing: w2 has disappeared
-      answer: "= session.expired > 1 ? 'missing' : 'present'"
-      because: The server expires a session after at least {{session_timeout}} without a heartbeat, whatever the cause.
+      answer: "= w2.expired_ms >= 0 ? 'missing' : 'present'"
+      because: The server checks sessions once per tick, and expires those that have been silent for over {{session_timeout}}, whatever the cause.
     when: w1.expired_ms >= 0 and w2.expired_ms < 0
   - wait: = pause
+  - if: = pause >= session_timeout + duration('2s')
+    do:
+      - conclude: This is a false alarm. w2 is only paused, but m cannot tell it from w1, which crashed. When w2 resumes, it must register again.
+        when: w1.crashed and not w2.crashed and w2.expired_ms >= 0
+        end: true
+    else:
+      - conclude: The pause is over. w2 keeps its znode only if it reaches the server before its session expires.
+        when: not w2.crashed and w2.expired_ms < 0
   - resume: w2
   - until: ended
-  - conclude: If a session expires during a pause, the worker finds out only after it resumes. It must then register again.
+  - if: = pause < session_timeout + duration('2s')
+    do:
+      - conclude: w2 was back in time, so m saw only the real crash. A longer timeout tolerates longer pauses, but detects a crash later.
+        when: w1.expired_ms >= 0 and w2.expired_ms < 0 and w2.view == 'connected'
+        end: true
 expect:
   - w1.expired_ms - w1.last_heard_ms > T - slack
   - w1.expired_ms - w1.last_heard_ms <= latest_expiry + slack

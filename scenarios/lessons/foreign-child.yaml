@@ -22,14 +22,14 @@ world:
   tree: {/lock/about: "The lock of the price list. Ask Anna."}
 lock: "= fixed ? 'queue' : 'queue-by-name'"
 script:
-  - say: "The lock is free, but its parent contains a foreign znode: an operator's note."
+  - say: "{{fixed ? 'The lock is free. The foreign znode about is a note from an operator. This recipe considers only names that start with lock-.' : 'The lock is free. The foreign znode about is a note from an operator. This recipe sorts all the children by name, and the first gets the lock.'}}"
   - predict:
       ask: c1 is about to request the lock. When will it get it?
       choices:
         now: immediately
         never: never
       answer: "= c1.holds or c1.released_ms >= 0 ? 'now' : c1.waits ? 'never' : 'not yet'"
-      because: c1 is the only contender, but it will wait if its recipe mistakes the note for another one.
+      because: "{{fixed ? 'The note is not part of the queue, so c1 is first.' : 'The name about sorts first, so c1 mistakes the note for the holder.'}}"
     finally: "fixed ? c1.acquired_ms >= 0 : c1.waits"
   - start: c1
   - until: settled
@@ -37,15 +37,17 @@ script:
     do:
       - conclude: c1 ignored the foreign znode and acquired the lock.
         when: c1.holds
+        end: true
       - start: c2
       - until: settled
       - release: c1
       - until: c2 holds
       - release: c2
     else:
-      - conclude: c1 is waiting for the foreign znode to be deleted, which will never happen.
+      - conclude: No client will delete the note, so c1 waits forever for a free lock. So would c2.
         when: c1.waits
         finally: c1.waits
+        end: true
 expect:
   - "acquired == (fixed ? ['c1', 'c2'] : [])"
   - "len(waiting) == (fixed ? 0 : 1)"

@@ -43,10 +43,12 @@ processes:
   c1: [run: make, wait]
   c2: [run: look]
 script:
-  - say: c1 creates znodes of each type. Each of two orders gets a container znode, but only order-1 gets a child.
   - start: c1
   - until: settled
-  - say: c2 watches five of the znodes to see which ones are deleted.
+  - say: c1 has created znodes of four types. Only the two ephemeral znodes belong to its session. The note has a time to live (TTL) of 5 s.
+    when: c1.view == 'connected' and requests.create == 6
+  - say: order-1 and order-2 are container znodes, but only order-1 has a child. c2 sets five watches to see what is deleted.
+    when: c1.view == 'connected'
     finally: c2.started_ms >= 0
   - start: c2
   - until: settled
@@ -59,12 +61,17 @@ script:
     finally: watch_events == 3
   - go on: c1
   - until: c1 closed
-  - say: The ephemeral znodes were deleted immediately. The server checks container and TTL znodes only once a minute.
-    when: c1.view == 'closed'
-  - wait: 66s
+  - wait: 6s
+  - say: The note's TTL has elapsed and order-1 is empty, but both still exist. The server checks such znodes only once a minute.
+    when: c1.view == 'closed' and watch_events == 1
+  - say: The next check is due.
+    when: c1.view == 'closed' and watch_events == 1
+    finally: watch_events == 3
+  - wait: 60s
   - until: settled
-  - conclude: The server deleted the note because its TTL had elapsed, and order-1 because its last child had been deleted.
+  - conclude: No client sent a delete. With a container as its parent, a lock such as order-1 leaves nothing behind.
     when: watch_events == 3 and requests.delete == 0
+    end: true
 expect:
   - watch_events == 3
   - requests.delete == 0

@@ -46,12 +46,11 @@ script:
   - until: settled
   - release: ben
   - until: wim holds
-  - say: Both readers have finished, so wim has exclusive access.
-    when: holders == ['wim']
   - release: wim
   - until: cat holds
   - conclude: cat got the lock only after wim released it. The queue serves readers and writers in order of arrival.
     when: acquired == ['ann', 'ben', 'wim', 'cat'] and violations == 0
+    end: true
   - release: cat
 expect:
   - violations == 0

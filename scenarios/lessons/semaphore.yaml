@@ -36,6 +36,7 @@ script:
   - until: settled
   - conclude: "{{n <= places ? 'There were enough permits for every client, so nobody waited.' : n == places + 1 ? 'The semaphore passed the permit to the only waiter.' : 'The semaphore passed the permit to the next client in the queue, but it woke every waiter to do so.'}}"
     when: "n <= places ? len(acquired) == n : len(acquired) == places + 1 and watch_events >= n - places"
+    end: true
   - repeat: = n - 1
     do:
       - release: holder

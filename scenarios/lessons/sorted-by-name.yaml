@@ -32,14 +32,14 @@ lock: "= fixed ? 'queue' : 'queue-by-name'"
 script:
   - start: c2
   - until: c2 holds
-  - say: c2 arrived first and holds the lock. c1 is about to request it.
+  - say: "{{fixed ? 'c2 holds the lock. This recipe sorts the znodes by sequence number, and the first one gets the lock.' : 'c2 holds the lock. This recipe names each znode after its client and sorts the names alphabetically. The first one gets the lock.'}}"
     when: holders == ['c2']
     finally: c1.started_ms >= 0
   - predict:
-      ask: How many clients will think they hold the lock at the same time?
+      ask: c1 now requests the lock. How many clients will then think they hold it?
       choices: ["0", "1", "2"]
       answer: "= c1.waits ? 1 : c1.holds ? 2 : 0"
-      because: Only the sequence number records the order of arrival. A prefix that differs between clients must not affect the order.
+      because: "{{fixed ? 'Both clients agree that the lower sequence number comes first.' : 'Sorted by name, the queue is c1-1, c2-0.'}}"
     when: holders == ['c2']
   - start: c1
   - until: settled
@@ -47,11 +47,13 @@ script:
     do:
       - conclude: c1 has the higher sequence number, so it waits.
         when: c2.holds and c1.waits
+        end: true
       - release: c2
       - until: c1 holds
     else:
-      - conclude: c1 has the higher sequence number, but its name sorts first. Both clients now think they hold the lock.
+      - conclude: The prefix let c1 jump the queue. Only the sequence number records the order of arrival, so a recipe must sort by that alone.
         when: c1.holds and c2.holds
+        end: true
       - release: c2
       - until: settled
   - release: c1

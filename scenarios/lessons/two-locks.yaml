@@ -27,18 +27,18 @@ script:
   - until: settled
   - start: c2
   - until: settled
-  - say: Each client needs two locks, “left” and “right”. c1 already holds “left”.
-    when: c1.holds
+  - say: "{{fixed ? 'Each client needs both locks, and both start with “left”. c1 got it first.' : 'Each client needs both locks. c1 has started with “left”, and c2 with “right”.'}}"
+    when: "c1.holds and (fixed ? c2.waits : c2.holds)"
   - predict:
       ask: How many of the two clients will eventually get both locks?
       choices: ["0", "1", "2"]
       answer: "= c1.waits and c2.waits ? 0 : len(acquired) == 4 ? 2 : 'not yet'"
-      because: It depends on the lock order. If both clients start with the same lock, one of them waits without blocking the other.
+      because: A client keeps its first lock while it waits for the second. That is safe only if both start with the same lock.
     when: c1.holds
   - go on: c1
+  - until: settled
   - if: = fixed
     do:
-      - until: settled
       - say: c2 holds no lock while it waits, so c1 was able to acquire both.
         when: acquired == ['c1', 'c1'] and c2.waits
       - go on: c1
@@ -47,12 +47,14 @@ script:
       - until: settled
       - conclude: Each client got both locks in turn. A consistent lock order prevents the deadlock.
         when: acquired == ['c1', 'c1', 'c2', 'c2']
+        end: true
       - go on: c2
     else:
       - go on: c2
       - until: settled
       - conclude: Each client holds the lock that the other needs. An inconsistent lock order has caused a deadlock.
         when: "all([c1, c2], #.holds and #.waits)"
+        end: true
 expect:
   - max_holders == 1
   - "acquired == (fixed ? ['c1', 'c1', 'c2', 'c2'] : ['c1', 'c2'])"
