@@ -52,7 +52,7 @@ script:
   - start: c3
   - until: c3 waits
   - predict:
-      ask: c1's delete is still waiting for a connection. When the partition heals, c1's library will send it in a new session. Who will then think they hold the lock?
+      ask: c1's delete is still waiting for a connection. When the partition heals, a library like Curator sends it in a new session. Who will then think they hold the lock?
       choices: [only c2, only c3, c2 and c3]
       answer: "= violations > 1 ? 'c2 and c3' : 'only c2'"
       because: A delete goes by name. The server does not check who owns the znode.

@@ -29,7 +29,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 holds the lock, and c2 is waiting for it.
+  - say: "{{fixed ? 'c1 holds the lock. In this recipe, a client that starts always creates a new znode.' : 'c1 holds the lock. In this recipe, a client that starts reuses any znode that has its name.'}}"
     when: holders == ['c1'] and c2.waits
   - wait: 1s
   - if: = orderly
@@ -38,10 +38,6 @@ script:
         when: c1.view == 'connected'
       - close: c1
       - wait: 10ms
-    else:
-      - say: A process can fail while it holds the lock.
-        when: c1.holds
-        finally: c1.crashed_ms >= 0
   - crash: c1
   - wait: 1s
   - predict:
@@ -49,19 +45,29 @@ script:
       choices:
         holds: it still holds the lock
         waits: it must wait
-      answer: "= max_holders == 2 ? 'holds' : 'waits'"
+      answer: "= c1.holds and not c1.crashed ? 'holds' : 'waits'"
       because: "{{orderly ? 'Closing the session deleted the old znode, so c1 joins the queue behind c2.' : \"An ephemeral znode belongs to a session, and c1 now has a new one. A recipe that checks only the znode's name misses the difference.\"}}"
     when: c1.crashed
     finally: "max_holders == (fixed or orderly ? 1 : 2)"
-  - say: A new process replaces it.
-    when: c1.crashed
   - restart: c1
-  - wait: 100ms
-  - if: = not orderly
+  - if: = fixed or orderly
     do:
-      - say: c1 has a new session, but its old session's znode remains. This is a stale znode.
+      - until: c1 waits
+    else:
+      - until: c1 holds
+  - if: = orderly
+    do:
+      - until: c2 holds
+      - conclude: c1 left no stale znode, so c2 did not have to wait for a timeout.
+        when: holders == ['c2'] and session.expired == 0
+        end: true
+    else:
+      - conclude: The first znode is a stale znode. c1's heartbeats now renew only its new session, so the old one keeps running out.
         when: c1.view == 'connected' and c1.expired_ms < 0
-  - until: c2 holds
+      - until: c2 holds
+      - conclude: "{{fixed ? 'c1 did not rely on the stale znode, so its deletion did no harm.' : 'c1 is connected, yet it has lost the lock. A client may rely only on a znode of its current session.'}}"
+        when: "c2.holds and (fixed ? c1.waits : c1.holds and c1.view == 'connected')"
+        end: true
   - wait: 1s
   - release: c2
   - until: c2 done

@@ -42,14 +42,11 @@ script:
     do:
       - start: next
       - until: settled
-  - say: c1 holds the lock, and c2 is waiting for it.
+  - say: c1 holds the lock, and c2 is waiting. Every write needs a quorum, here two of the three servers.
     when: holders == ['c1'] and c2.waits
   - wait: 1s
-  - say: Two of the three servers are about to crash.
-    when: c1.holds
-    finally: c1.released_ms >= 0
   - predict:
-      ask: When will c2 get the lock?
+      ask: Two servers are about to crash, and c1 will then try to release the lock. When will c2 get it?
       choices:
         now: immediately
         expiry: when c1's session expires
@@ -61,14 +58,20 @@ script:
   - crash: zk3
   - crash: zk2
   - until: c1 disconnected
-  - say: ZooKeeper needs a majority of its servers, called a quorum, so c1's release must wait.
-    when: c1.holds
   - release: c1
   - wait: "= (timeout < tick * 2 ? tick * 2 : timeout) * 2"
   - say: "The outage has lasted {{(timeout > session_timeout ? timeout : session_timeout) * 2}}, yet no session has expired, although the session timeout is {{session_timeout}}."
     when: session.expired == 0 and c2.acquired_ms < 0
+  - wait: 10ms
   - restart: zk2
+  - wait: 500ms
+  - say: A new leader restarts every session's timer, so the clients have time to return.
+    finally: session.expired == 0
   - until: c2 holds
+  - until: settled
+  - conclude: Without a quorum, the lock was unavailable, but it never had two holders.
+    when: holders == ['c2'] and max_holders == 1
+    end: true
   - release: c2
 expect:
   - max_holders == 1

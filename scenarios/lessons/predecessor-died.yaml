@@ -43,10 +43,12 @@ script:
       - wait: 10s
       - conclude: "That was a spurious wakeup: it was not yet c3's turn. c3 now waits for c1."
         when: holders == ['c1'] and c3.waits and watch_events > 0
+        end: true
     else:
       - until: c3 holds
       - conclude: "That was a spurious wakeup: it was not yet c3's turn, because c1 still holds the lock."
         when: c1.holds and c3.holds
+        end: true
       - wait: 2s
   - release: c1
   - until: settled

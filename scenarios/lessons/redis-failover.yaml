@@ -16,8 +16,8 @@ text: |
   and then r1 crashes.
 
   - After {{down_after}} without a response, the sentinels agree that r1 is down and promote r2.
-  - r2 does not have A's key, so **B acquires the lock**.
-  - A is not notified and still thinks it holds the lock.
+  - If A's key has not reached r2, **B acquires the lock**.
+  - Either way, A is not notified and still thinks it holds the lock.
 
   With `lag=0s`, the key reaches r2 in time. With `wait=true`, A uses `WAIT` to confirm that a
   replica has the key, which narrows the window but **does not make failover safe**. In ZooKeeper, a
@@ -40,7 +40,7 @@ script:
   - start: A
   - until: A holds
   - wait: 10ms
-  - say: "{{wait ? 'A used WAIT to confirm that r2 has the key.' : 'Acknowledging a write before the replicas have it is called asynchronous replication.'}}"
+  - say: "{{wait ? 'WAIT narrows the risk, but with more replicas, one that lacks the key could still take over.' : 'The master does not wait for its replicas before it replies. This is called asynchronous replication.'}}"
     when: holders == ['A']
   - predict:
       ask: r1 is about to crash, and B will request the lock from r2. How many clients will then think they hold it?
@@ -52,13 +52,15 @@ script:
   - start: B
   - wait: = down_after + duration("10s")
   - conclude: A lock survives a failover only if its key has reached the replica that is promoted.
+    end: true
   - restart: leader
   - wait: 15s
   - release: A
   - until: B holds
   - release: B
 expect:
-  - "max_holders == (lag > duration('10ms') and not wait ? 2 : 1)"
+  # r1 crashes 11 ms after the write: 1 ms for its reply, and then the script's wait.
+  - "max_holders == (lag > duration('11ms') and not wait ? 2 : 1)"
   - acquired == ["A", "B"]
 card:
   term: Asynchronous replication

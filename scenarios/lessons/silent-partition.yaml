@@ -53,11 +53,15 @@ script:
   - say: c1 holds the lock, and c2 is waiting for it.
     when: holders == ['c1'] and c2.waits
   - wait: = timeout / 2
-  - say: c1's network fails.
   - cut: c1
   - until: c1 disconnected
-  - say: Curator and kazoo call this connection state suspended.
-    when: c1.view == 'disconnected'
+  - if: = tolerate == 0 and not fixed
+    do:
+      - say: Curator and kazoo call this state suspended. c1 ignores it, and keeps working.
+        when: c1.holds and c1.view == 'disconnected'
+    else:
+      - say: "Curator and kazoo call this state suspended. c1 will work for another {{timeout * (fixed ? 33 : tolerate) / 100}}, and then stop."
+        when: c1.holds and c1.view == 'disconnected'
   - predict:
       ask: c1 keeps working for now. How many clients will think they hold the lock at the same time?
       choices: ["1", "2"]
@@ -66,12 +70,12 @@ script:
     when: c1.holds and c2.waits
     finally: c2.acquired_ms >= 0
   - until: c2 holds
-  - conclude: "{{fixed ? 'c1 stopped in time, so c2 is the only holder.' : 'The lock has passed to c2, and the server cannot notify c1.'}}"
+  - conclude: "{{fixed ? 'c1 stopped in time, so c2 is the only holder.' : 'The server cannot warn a suspended holder, so the holder must stop by itself before its session can expire.'}}"
     when: c2.holds and (not fixed or violations == 0)
+    end: true
   - wait: = timeout
   - release: c2
   - until: c2 done
-  - say: A client learns the state of its session only when it reaches a server again.
   - heal: c1
   - until: c1 expired
 expect:

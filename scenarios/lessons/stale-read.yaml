@@ -1,7 +1,7 @@
 title: Stale reads
 chapter: Server failures
 goal: See why reading its own znode does not prove that a client holds the lock.
-tags: [partition, stale read, sync, two holders]
+tags: [partition, stale read, sync, two holders, FIFO client order, linearizable writes, read your writes]
 questions:
   - Can ZooKeeper return stale data?
   - When do I need to call sync before a read?
@@ -21,9 +21,13 @@ text: |
   slightly. With `fixed=true`, c1 first calls `sync`, which makes zk1 catch up with the leader. zk1
   cannot reach the leader, so c1 gets no reply and does not write.
 
-  Even so, the check is not enough. A former leader can answer `sync` from stale data, and any reply
-  can be out of date by the time it arrives. The account must check a fencing token, as in the
-  lesson `gc-pause`.
+  Acquiring the queue lock needs no `sync`. A client's requests run in the order in which it sent
+  them (**FIFO client order**), so it reads its own writes. The list that follows its `create`
+  therefore has every znode that is still ahead of it.
+
+  Even with `sync`, a check before a write is not enough. A former leader can answer `sync` from
+  stale data, and any reply can be out of date by the time it arrives. The account must check a
+  fencing token, as in the lesson `gc-pause`.
 params:
   fixed: {default: false, about: call sync before reading}
   timeout: {default: 4s, min: 4s, max: 6s, about: session timeout requested by the clients}
@@ -39,31 +43,41 @@ script:
   - until: c1 holds
   - start: c2
   - until: settled
-  - say: c1 holds the lock through zk1. c2 waits through zk2.
+  - say: c1 holds the lock through zk1, and c2 waits through zk2. A client always reads its own writes, but a stale read can miss those of others.
     when: holders == ['c1'] and c2.waits
-  - say: c1's server is cut off.
+  - wait: 10ms
   - cut: {node: zk1, from: zk2}
   - cut: {node: zk1, from: zk3}
   - until: c2 holds
+  - wait: 10ms
   - say: zk1 still answers c1's heartbeats, so c1 suspects nothing.
     when: c1.holds and c1.view == 'connected'
   - predict:
-      ask: "c1 {{fixed ? 'calls sync, then ' : ''}}asks zk1 whether its znode still exists. What reply does it get?"
+      ask: "{{fixed ? 'Before it writes, c1 calls sync and then asks zk1 whether its znode exists. Will c1 write?' : 'Before it writes, c1 asks zk1 whether its znode exists. Will c1 write?'}}"
       choices:
-        exists: the znode exists
-        deleted: the znode does not exist
-        none: no reply
+        exists: yes, zk1 finds the znode
+        deleted: no, the znode is gone
+        none: no, zk1 does not reply
       answer: "= writes.late > 0 ? 'exists' : 'none'"
       because: zk1 answers from the data it had before the partition, unless c1 calls sync first.
     when: c1.holds and c2.holds
     finally: "writes.late == (fixed ? 0 : 1)"
   - release: c1
-  - wait: 1s
-  - conclude: "{{fixed ? 'The sync cannot complete during the partition, so c1 avoids a stale read.' : 'zk1 reported a znode that had already been deleted. c1 trusted this stale read and wrote without the lock.'}}"
-    finally: "writes.late == (fixed ? 0 : 1)"
-  - release: c2
+  - if: = fixed
+    do:
+      - until: c1 failed
+      - conclude: The sync cannot complete during the partition, so c1 avoids a stale read.
+        finally: writes.late == 0
+        end: true
+      - release: c2
+    else:
+      - wait: 1s
+      - release: c2
+      - until: c2 done
+      - conclude: c1 trusted a stale read, so it wrote during c2's turn, and a deposit was lost.
+        when: writes.late == 1 and account.lost > 0
+        end: true
   - wait: 10s
-  - say: A server that rejoins the ensemble first catches up with the leader.
   - heal: {node: zk1, from: zk2}
   - heal: {node: zk1, from: zk3}
 expect:
@@ -72,6 +86,6 @@ expect:
 card:
   term: Stale read
   means: A read that returns outdated data because the server lags behind the leader. Calling sync first makes the server catch up with its leader.
-  saw: "{{fixed ? 'with' : 'without'}} sync: late writes {{writes.late}}, balance {{account.holds}}, amount lost {{account.lost}}"
+  saw: "{{fixed ? 'with' : 'without'}} sync: late writes {{writes.late}}, final balance {{account.holds}}, amount lost {{account.lost}}"
   next: {fixed: true}
   try: {fixed: = not fixed}

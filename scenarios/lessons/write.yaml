@@ -16,8 +16,8 @@ text: |
   - Once a **majority** has logged the write, it can survive a server crash. zk3 tells the followers
     to **commit** it, and c1 gets its reply.
 
-  zk2 has a slow link and has not received the write yet. Each server answers reads from its own
-  copy, so reads are cheap but can be stale. All clients still see the writes in the same order.
+  Over a slow link, zk2 receives the write later. Each server answers reads from its own copy, so
+  reads are cheap but can be stale. All clients still see the writes in the same order.
 params:
   far: {default: 2s, min: 0s, max: 3s, about: extra latency between zk2 and zk3}
 world:
@@ -33,7 +33,7 @@ lock: |
       while get("setting") != "new":
           pause(5000)
 processes:
-  c1: [run: write]
+  c1: [wait, run: write, wait]
   c2: [wait, run: read]
   c3: [wait, run: read]
 script:
@@ -41,31 +41,48 @@ script:
   - until: settled
   - start: c3
   - until: settled
-  - say: c2 is connected to zk2, and c3 is connected to the leader, zk3.
-    when: c2.view == 'connected' and c3.view == 'connected'
-  - delay: {node: zk2, from: zk3, by: = far}
   - start: c1
-  - until: c1 done
-  - say: c1 has written a new value through zk1, and the write has been acknowledged.
-    when: c1.phase == 'done' and requests.set == 1
+  - until: settled
+  - delay: {node: zk2, from: zk3, by: = far}
+  - go on: c1
+  - wait: 500us
+  - say: c1 asks its server to change the value to "new". Replication must bring that write to all three copies.
+  # A message takes 1 ms in the simulator, so each of these steps shows one stage of the write.
+  - say: A follower cannot decide a write, so it forwards it to the leader.
+    when: c1.phase == 'running'
+  - wait: 1ms
+  - say: The leader logs the write, and proposes it to both followers.
+    when: c1.phase == 'running'
+  - wait: 1ms
+  - say: When the proposal reaches a follower, the follower logs it and sends an ack.
+    when: c1.phase == 'running'
+  - wait: 1ms
+  - say: The leader and one follower are two of three, so one ack is enough to commit the write.
+    when: c1.phase == 'running'
+  - wait: 1ms
+  - say: The follower applies the commit, and only then replies to its client.
+    when: c1.phase == 'running'
+  - until: c1 idle
   - predict:
       ask: c2 and c3 now read the znode. Which of them will see the new value?
       choices:
         neither: neither
         both: both
         one: only one
-      answer: "= requests.get > 3 ? 'neither' : requests.get > 2 ? 'one' : 'both'"
+      answer: "= c2.waits ? 'one' : c2.phase == 'done' ? 'both' : 'unknown'"
       because: A write is acknowledged once two of the three servers have it, but each read goes to a single server.
-    when: c1.phase == 'done'
+    when: c1.phase == 'idle' and requests.set == 1
+  - say: A server answers a read from its own copy, without asking the others.
   - go on: [c2, c3]
+  - until: c3 done
+  - wait: 100ms
+  - conclude: A committed write is safe, but a client sees it only once it has reached that client's server.
+    when: c1.phase == 'idle' and c3.phase == 'done'
+    end: true
+  - go on: c1
   - wait: = far + duration('1s')
-  - say: A slow link delays the writes on their way to a server, but does not reorder them.
-    when: far > duration('0s')
   - delay: {node: zk2, from: zk3, by: 0s}
   - until: c2 done
-  - until: c3 done
-  - conclude: "Replication is complete: every server has the new value, and both readers have seen it."
-    when: c2.phase == 'done' and c3.phase == 'done'
 expect:
   - requests.set == 1
 card:
