@@ -85,6 +85,9 @@ func Request(r zk.Request) trace.Msg {
 	switch r := r.(type) {
 	case *zk.CreateRequest:
 		m.Mode, m.Append = Mode(r.Mode), r.Mode.IsSequential()
+		if r.Mode.IsTTL() {
+			m.Number = r.TTL
+		}
 		if len(r.Data) > 0 {
 			m.Text = preview(r.Data)
 		}

@@ -71,6 +71,11 @@ func (k *keyScanner) tokenlessExpiry(e *trace.Event) {
 
 // requestedTTL returns the TTL that a request asks for, or 0 if it is unknown.
 func (k *keyScanner) requestedTTL(request *trace.Event) time.Duration {
+	return requestedTTL(k.cursor, request, k.cursor.N())
+}
+
+// requestedTTL is like the method, and looks for the reply before the event numbered end.
+func requestedTTL(c *trace.Cursor, request *trace.Event, end int) time.Duration {
 	m := &request.Msg
 	setsTTL := isAcquire(m.Aim) || m.Aim == trace.Renew || m.Aim == trace.SetTTL
 	if !isReceived(request, trace.Request) || !setsTTL {
@@ -78,8 +83,8 @@ func (k *keyScanner) requestedTTL(request *trace.Event) time.Duration {
 	}
 	millis := m.Number
 	// For a script, only the reply contains the TTL.
-	for n := request.N + 1; millis == 0 && m.Aim != trace.SetTTL && n < min(k.cursor.N(), request.N+maxShortStep); n++ {
-		if e := k.cursor.At(n); isSent(&e, trace.Reply) && e.Cause == request.N {
+	for n := request.N + 1; millis == 0 && m.Aim != trace.SetTTL && n < min(end, request.N+maxShortStep); n++ {
+		if e := c.At(n); isSent(&e, trace.Reply) && e.Cause == request.N {
 			millis = e.Msg.Number
 		}
 	}

@@ -39,8 +39,8 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 		{"redlock-clock", 4, "lock: c2 on 3/5 masters. c2 has a claim on it."},
 		{"redlock-clock", 4, "lock: c1 on 2/5 masters. c1 has a claim on it."},
 		{"write", 2, `zk1: follower, setting = "old". zk2: follower, setting = "old". zk3: leader, setting = "old".`},
-		{"write", 3, `zk1: follower, "new", ack sent. zk2: follower, "old", behind. zk3: leader, "new", 1 ack.`},
-		{"write", 9, `zk1: follower, "new", ack sent. zk2: follower, "new", ack sent. zk3: leader, "new", 2 acks.`},
+		{"write", 3, `zk1: follower, "new", ack sent. zk2: follower, "old", behind. zk3: leader, "new", 2/3 acks.`},
+		{"write", 9, `zk1: follower, "new", ack sent. zk2: follower, "new", ack sent. zk3: leader, "new", 3/3 acks.`},
 	} {
 		if got := stepScenes(uitest.Record(t, c.lesson))[c.step-1].Text(); !strings.Contains(got, c.want) {
 			t.Errorf("%s, step %d: %q lacks %q", c.lesson, c.step, got, c.want)
@@ -84,7 +84,7 @@ func TestOnlyRunsAboutCopiesHaveNotes(t *testing.T) {
 			got = append(got, lesson)
 		}
 	}
-	if want := []string{"stale-read", "write"}; !slices.Equal(slices.Sorted(slices.Values(got)), want) {
+	if want := []string{"finale", "leader-failover", "minority", "stale-read", "write"}; !slices.Equal(slices.Sorted(slices.Values(got)), want) {
 		t.Errorf("servers have notes in %v, want %v", got, want)
 	}
 	for _, s := range stepScenes(uitest.Record(t, "queue", "servers", "3")) {
@@ -187,7 +187,7 @@ script:
 			}
 		}
 	}
-	if got := layout.End(0).Text(); !strings.Contains(got, "4 acks") {
+	if got := layout.End(0).Text(); !strings.Contains(got, "5/5 acks") {
 		t.Errorf("the end is %q", got)
 	}
 }

@@ -35,7 +35,12 @@ type Layout struct {
 	values        values
 	exchanges     exchangeLog
 	replication   *replication // nil unless the run is about the servers' copies of a znode
-	growing       bool         // see NewChallengeLayout
+	treeRoot      string       // the top of the tree, if a run of recipes is drawn as one
+	ttls          map[revision]ttlPeriod
+	clocks        clocks
+	mixesHolds    bool // some client has different holds at once
+	crashesServer bool
+	growing       bool // see NewChallengeLayout
 	showsCost     bool
 	hasKeys       bool
 	hasQueue      bool                     // some client asks to create a sequential znode
@@ -52,7 +57,7 @@ type contact struct {
 	server trace.Node
 }
 
-// isTree reports whether the run is drawn as a tree of znodes.
+// isTree reports whether the run is drawn as the whole tree of znodes, because its clients run no recipe.
 func (l *Layout) isTree() bool { return !l.hasKeys && !l.hasRecipe }
 
 type position struct{ column, row int }
@@ -102,6 +107,8 @@ func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 		contacts:  map[trace.Node][]contact{},
 		deleted:   map[string]int{},
 		forced:    map[int64]int{},
+		ttls:      map[revision]ttlPeriod{},
+		clocks:    clocks{drift: map[trace.Node]int{}},
 	}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {
@@ -124,6 +131,7 @@ func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 	}
 	l.reservePositions(usage)
 	l.followCopies(previous)
+	l.findHierarchy(usage, previous)
 	switch {
 	case follows:
 		l.sharedColumns = previous.sharedColumns
@@ -136,6 +144,7 @@ func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 // keepSubject carries over what an earlier layout has learned about the scenario, because a move can end a run before that shows.
 func (l *Layout) keepSubject(earlier *Layout) {
 	l.values.inherit(&earlier.values)
+	l.crashesServer = l.crashesServer || earlier.crashesServer
 	l.hasRecipe = l.hasRecipe || earlier.replication != nil // a tree has no place for the copies
 }
 

@@ -30,6 +30,7 @@ func (l *Lineup) Add(s *Scene) {
 
 // Arrange adds s, and returns a copy of it that has the lineup's columns. A client that s lacks is idle.
 func (l *Lineup) Arrange(s *Scene) *Scene {
+	s = s.AsRow()
 	l.Add(s)
 	arranged := *s
 	arranged.SharedColumns = l.sharedColumns

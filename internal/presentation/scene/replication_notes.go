@@ -88,7 +88,7 @@ func (b *builder) describeStage(s *Server) string {
 	}
 	if s.Node == p.leader {
 		if acks, _ := slices.BinarySearch(p.counted, n); acks > 0 {
-			return storedText.N("stage.acks", acks)
+			return storedText.T("stage.acks", "acks", acks+1, "servers", len(b.view.Servers().Nodes)) // the leader counts its own
 		}
 		return storedText.T("stage.proposed")
 	}

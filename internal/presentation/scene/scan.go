@@ -18,8 +18,8 @@ type pathUsage struct {
 	watched     bool
 }
 
-// scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also sets
-// l.leases, l.values, l.exchanges, l.contacts, l.deleted, l.forced, l.hasQueue, l.hasLock and l.hasRecipe.
+// scan returns the usage of each path in the first maxLayoutEvents events, in order of appearance. It also records in l
+// what those events reveal about the whole run.
 func (l *Layout) scan() []*pathUsage {
 	var order []*pathUsage
 	byPath := map[string]*pathUsage{}
@@ -36,6 +36,10 @@ func (l *Layout) scan() []*pathUsage {
 		}
 		e, _ := c.Next()
 		l.noteContact(e)
+		l.clocks.note(c, e)
+		if e.Kind == trace.Fault && e.Fault == fault.Crash && l.trace.Nodes[e.Node].Serves() {
+			l.crashesServer = true
+		}
 		l.values.note(c, e)
 		l.exchanges.note(e)
 		l.hasQueue = l.hasQueue || e.Msg.Append
@@ -46,9 +50,11 @@ func (l *Layout) scan() []*pathUsage {
 			switch change := change.(type) {
 			case *trace.ZnodeChange:
 				l.noteZnode(use(change.Key.Path), change.New, n)
+				l.noteTTL(c, e, change)
 			case *trace.ProcChange:
 				sessions[change.Node] = change.New.Session
 				l.notePhase(change.New.Phase)
+				l.mixesHolds = l.mixesHolds || areMixed(change.New.Holds)
 			case *trace.WatchChange:
 				use(change.Key.Path).watched = true
 			case *trace.KeyChange:

@@ -47,7 +47,7 @@ func TestEveryStepMatchesTrace(t *testing.T) {
 				checkWatches(t, c, s)
 				checkRecipients(t, stop, c, s)
 				checkHolders(t, c, s)
-				checkPositions(t, s, positions)
+				checkPositions(t, s.AsRow(), positions)
 				if text := s.Text(); t.Failed() {
 					t.Fatalf("after event %d: %s", stop.N, text)
 				}

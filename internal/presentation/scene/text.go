@@ -74,7 +74,7 @@ func (s *Scene) Text() string {
 		lines = append(lines, msg.N("text.more", more))
 	}
 	for _, server := range s.Servers {
-		status(server.Name, server.Label, server.Note)
+		status(server.Name, server.Label, server.Clock, server.Note)
 	}
 	for _, l := range s.Links {
 		status(msg.T("text.link", "a", s.Name(l.A), "b", s.Name(l.B)), l.Label)

@@ -180,7 +180,7 @@ func (s *Scene) Before(c *trace.Cursor, event int) *Scene {
 	if s.Handover != nil {
 		earlier.ShowRelease(s.Handover)
 	}
-	if !s.Tree {
+	if !s.Tree || s.IsRecipeTree() {
 		return earlier
 	}
 	earlier.addData(c)

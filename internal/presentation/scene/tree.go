@@ -23,13 +23,16 @@ type Row struct {
 	WatcherNames []string // the clients that Watchers describes
 }
 
+// top returns the path of the first row of a tree.
+func (s *Scene) top() string { return cmp.Or(s.root, "/") }
+
 // addTree adds an entry for every znode, and notes the znodes that the step has changed. The step starts at the event
 // numbered from.
 func (b *builder) addTree(from int) {
-	shown := b.view.Servers().Shown
+	isDrawn := func(at trace.ZnodeKey) bool { return at.Server == b.view.Servers().Shown && isWithin(at.Path, b.top()) }
 	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
 		for _, change := range b.cursor.At(n).Changes {
-			if z, ok := change.(*trace.ZnodeChange); ok && z.Key.Server == shown {
+			if z, ok := change.(*trace.ZnodeChange); ok && isDrawn(z.Key) {
 				e := b.editEntry(z.Key.Path)
 				e.changed = true
 				if e.Missing {
@@ -40,7 +43,7 @@ func (b *builder) addTree(from int) {
 	}
 	var paths []string
 	for at := range b.state.Znodes {
-		if at.Server == shown {
+		if isDrawn(at) {
 			paths = append(paths, at.Path)
 		}
 	}
@@ -60,10 +63,11 @@ func (b *builder) editEntry(path string) *Entry {
 // addAncestors adds the missing ancestors of all entries. A proxy sees only the znodes that its clients use, so an
 // ancestor can exist although the trace says nothing about it. Such an entry has no label.
 func (b *builder) addAncestors() {
-	root := b.editEntry("/")
-	root.Missing, root.Label = false, ""
+	if root := b.editEntry(b.top()); root.Path == "/" {
+		root.Missing, root.Label = false, ""
+	}
 	for _, e := range b.Entries {
-		for path := e.Path; path != "/"; {
+		for path := e.Path; path != b.top(); {
 			path = trace.Parent(path)
 			if parent := b.editEntry(path); parent.Missing && !e.Missing {
 				parent.Missing, parent.Label = false, ""
@@ -88,7 +92,8 @@ func (s *Scene) Outline(limit int) []Row {
 	}
 	preferred := slices.Clone(paths)
 	slices.SortStableFunc(preferred, func(a, b string) int { return cmp.Compare(ranks[index[a]], ranks[index[b]]) })
-	chosen := chooseWithAncestors(preferred, limit)
+	aboveTop := len(lineage(s.top())) - 1 // these ancestors have no rows
+	chosen := chooseWithAncestors(preferred, limit+aboveTop)
 
 	var rows []Row
 	rowOf := map[string]int{}
@@ -99,7 +104,7 @@ func (s *Scene) Outline(limit int) []Row {
 		}
 		i := index[path]
 		row := Row{Entry: i, Name: path, Parent: -1, Last: true, Watchers: s.describeWatchers(edges[i])}
-		if path != "/" {
+		if path != s.top() {
 			row.Parent = rowOf[trace.Parent(path)]
 			row.Name = trace.Base(path)
 			if s.ShortNames {

@@ -46,7 +46,7 @@ func (m *Model) scene() *scene.Scene {
 		cursor.Seek(m.shownStop().N)
 		return m.form.simulated.At(cursor, m.shownStop().From)
 	case live:
-		if s := m.form.simulated.Next(m.real.Trace).End(m.real.Trace.Len()); !s.Tree {
+		if s := m.form.simulated.Next(m.real.Trace).End(m.real.Trace.Len()).AsRow(); !s.Tree {
 			return s
 		}
 	}

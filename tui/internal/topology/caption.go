@@ -24,6 +24,9 @@ func (p *Picture) drawScene() {
 	switch {
 	case w < minWidth || h == 0:
 		return
+	case p.scene.IsRecipeTree():
+		p.drawRecipeTree()
+		return
 	case p.scene.Tree:
 		p.drawOutline()
 		return

@@ -51,7 +51,7 @@ const minWidth = 16
 
 // Draw returns the picture in lines of w cells.
 func (k Lock) Draw(l *look.Look, w int, size Size) *Picture {
-	p := newPicture(k.Scene, l, max(0, w), int(size), k.Run...)
+	p := newPicture(k.Scene.AsRow(), l, max(0, w), int(size), k.Run...)
 	p.selected = k.Selected
 	if w >= minWidth {
 		p.drawLock(size, k.Readout, k.Asides)
@@ -127,6 +127,7 @@ func (p *Picture) entryRow(seats *seating, room rect) rect {
 	}
 	chosen := 0
 	for _, s := range p.run {
+		s = s.AsRow()
 		if chosen == len(rows)-1 || s.Tree || len(s.Clients) != len(seats.clients) || isShuffled(s) {
 			continue
 		}

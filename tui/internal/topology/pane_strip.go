@@ -9,7 +9,7 @@ import (
 // StripHeight returns the lines that the lifelines of rec take if they may have room lines. It is the same in every step, and 0
 // if the pane shows none.
 func (p *Pane) StripHeight(rec *scenarios.Recording, room int) int {
-	if p.IsOutline(rec) || p.lifelines == nil || p.NoTimers || room < minStripHeight {
+	if p.isRecordedTree(rec) || p.lifelines == nil || p.NoTimers || room < minStripHeight {
 		return 0
 	}
 	const axisHeight = 1

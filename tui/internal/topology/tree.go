@@ -2,9 +2,11 @@ package topology
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/trace"
 	"lockstep/tui/look"
 )
 
@@ -36,12 +38,17 @@ func (p *Picture) drawTree(r rect) {
 	r.x, r.w = r.x+1, r.w-2
 	room := r.h - min(len(p.clientLines(r.w)), (r.h+1)/3)
 	p.canvas.Tag = nil
-	rows := s.Outline(room)
-	if len(rows) < len(s.Entries) && room > 1 {
-		rows = s.Outline(room - 1)
-		p.text(r.x, r.y+len(rows), fit(r.w, msg.N("more", len(s.Entries)-len(rows))), look.Faint)
+	skipped := 0
+	if len(s.Entries) > room && hasPlainRoot(s) {
+		skipped = 1
 	}
-	guides, nameWidth := treeGuides(rows, r.w/3), 0
+	rows := s.Outline(room + skipped)
+	if len(rows) < len(s.Entries) && room > 1 {
+		rows = s.Outline(room + skipped - 1)
+		p.text(r.x, r.y+len(rows)-skipped, fit(r.w, msg.N("more", len(s.Entries)-len(rows))), look.Faint)
+	}
+	guides, nameWidth := treeGuides(rows, r.w/3)[skipped:], 0
+	rows = rows[skipped:]
 	for i, row := range rows {
 		nameWidth = max(nameWidth, look.Width(guides[i]+row.Name))
 	}
@@ -53,15 +60,48 @@ func (p *Picture) drawTree(r rect) {
 		p.drawRowDetails(rect{r.x + nameWidth + 2, r.y + i, r.w - nameWidth - 2, 1}, e, row)
 	}
 	clientLines := p.clientLines(r.w) // now without the countdowns that the rows show
-	clientLines = clientLines[:min(len(clientLines), r.h-room)]
+	clientLines = p.limitClients(clientLines, r.w, r.h-room)
 	for y, line := range clientLines {
 		x := r.x
 		for _, item := range line {
-			p.text(x, r.y+room+y, item.text, p.beginTarget(item.target, item.role))
+			p.endTarget()
+			if item.target.Node != trace.NoNode {
+				item.role = p.beginTarget(item.target, item.role)
+			}
+			p.text(x, r.y+room+y, item.text, item.role)
 			x += look.Width(item.text) + clientSpacing
 		}
 	}
 	p.endTarget()
+}
+
+// hasPlainRoot reports whether the first row of a recipe's tree has only a name, so that a low picture can omit it.
+func hasPlainRoot(s *scene.Scene) bool {
+	if !s.IsRecipeTree() {
+		return false
+	}
+	root := s.Outline(1)[0]
+	return root.Watchers == "" && s.Entries[root.Entry].Label == ""
+}
+
+// limitClients returns at most h of the lines. The last one then ends with the number of clients that are left out.
+func (p *Picture) limitClients(lines [][]clientItem, w, h int) [][]clientItem {
+	if len(lines) <= h || h == 0 {
+		return lines[:min(len(lines), h)]
+	}
+	omitted := len(slices.Concat(lines[h-1:]...))
+	var last []clientItem
+	for _, item := range lines[h-1] {
+		rest := w - look.Width(item.text) - clientSpacing
+		if last != nil && rest < look.Width(msg.N("more", omitted-1)) {
+			break
+		}
+		last = append(last, item)
+		w = rest
+		omitted--
+	}
+	count := clientItem{fit(w, msg.N("more", omitted)), look.Faint, Target{Node: trace.NoNode}}
+	return append(lines[:h-1], append(last, count))
 }
 
 const (

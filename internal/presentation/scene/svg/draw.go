@@ -181,6 +181,7 @@ func (p *painter) drawEdges() {
 			continue
 		}
 		points := p.route(from, to, e)
+		p.separate(points, e)
 		if e.Kind == scene.Notifies {
 			slices.Reverse(points)
 		}
@@ -402,7 +403,7 @@ func (p *painter) drawServers() {
 		texts := box{b.point, b.w - 4, b.h - 3}.stack(p.serverLabels(s)...)
 		class := classes("server", classIf(s.Leader, "leader"), classIf(s.Down, "down"), classIf(s.Damage != "", "damaged"),
 			classIf(s.Node == p.host, "plain"))
-		parts := append([]Element{title(classes(s.Name, s.Label, s.Note)), b.rect("body", 5)}, texts...)
+		parts := append([]Element{title(classes(s.Name, s.Label, s.Clock, s.Note)), b.rect("body", 5)}, texts...)
 		p.add("node "+s.Name, class, parts...)["data-node"] = s.Name
 	}
 }
@@ -413,7 +414,7 @@ const damageFontSize = 36
 func (p *painter) serverLabels(s scene.Server) []label {
 	switch {
 	case s.Node == p.host:
-		return []label{{classes(s.Name, s.Label), "strong", 16}}
+		return []label{{classes(s.Name, s.Label, s.Clock), "strong", 16}}
 	case s.Damage != "":
 		balance := label{i18n.WithLabel(s.Name, s.Balance), "", 14}
 		damage := label{"✗\u00a0" + s.Damage, "strong", damageFontSize}.fit(p.nodes[s.Node].w/boldWidth - gap)
@@ -421,7 +422,7 @@ func (p *painter) serverLabels(s scene.Server) []label {
 	case s.Resource:
 		return append([]label{{s.Name, "strong", 18}, {s.Label, "", 13}}, p.withToken(label{s.Balance, "", 16}, p.nodes[s.Node].w)...)
 	}
-	return []label{{s.Name, "strong", 16}, {s.Label, "", 13}, {s.Note, "", 13}}
+	return []label{{s.Name, "strong", 16}, {cmp.Or(s.Clock, s.Label), classIf(s.Clock != "", "strong"), 13}, {s.Note, "", 13}}
 }
 
 // withToken returns the lines for the account's balance and its highest token. They share a line only if it needs no

@@ -98,6 +98,9 @@ func (p *painter) drawTree() {
 			p.add("branch "+e.Path, "branch", polyline(point{x, parent.y + parent.h/2}, point{x, b.y}, left))
 		}
 		parts := []Element{b.rect("body", 2), title(e.Path)}
+		if p.IsRecipeTree() {
+			parts = append(parts, timerBar(box{b.add(b.w/3, -b.h/2), b.w / 3, b.h}, e.Timer)...) // beside the name
+		}
 		name := label{row.Name, "strong start", 15}.fit(b.w - 2*gap)
 		if details := rowDetails(e, row); details == "" {
 			parts = append(parts, name.elementAt(left.add(gap, 0)))

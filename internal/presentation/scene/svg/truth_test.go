@@ -34,7 +34,7 @@ func TestLabelsOfKeySteps(t *testing.T) {
 		{"herd", 4, []string{"HOLDER", "watches"}},
 		{"table", 5, []string{"no rows or locks"}},
 		{"redis-semaphore", 7, []string{"lock: B#1=2"}},
-		{"write", 3, []string{"proposal", `"old", behind`, `"new", 1 ack`}},
+		{"write", 3, []string{"proposal", `"old", behind`, `"new", 2/3 acks`}},
 		{"redis-failover", 6, []string{"request lost"}},
 		{"gone-before-watch", 2, []string{"reply", "delayed"}},
 		{"gone-before-watch", 3, []string{"lock-0", "deleted", "stale reply", "delayed"}},
