@@ -73,6 +73,7 @@ type Run struct {
 	Confirm *confirm.Offer `json:"confirm,omitempty"`
 
 	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
+	Newer      string      `json:"newer,omitempty"`  // link to the lesson's latest edition, if the run is of a former one
 	Topology   *topology   `json:"topology,omitempty"`
 	Comparison *Comparison `json:"comparison,omitempty"`
 	Others     []*Run      `json:"others,omitempty"` // the other runs of the comparison, if the page embeds them
@@ -177,8 +178,9 @@ const maxSteps = 5000
 
 // A finale names the exercise whose answer the finale plays.
 type finale struct {
-	Lesson string `json:"lesson"`
-	Title  string `json:"title"`
+	Lesson  string `json:"lesson"`
+	Title   string `json:"title"`
+	Edition int    `json:"edition"`
 }
 
 // NewRun converts a recording into page data. It returns an error if the run has too many steps.
@@ -201,6 +203,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	}
 	if plan.Scenario.Lesson() == course.Finale && plan.OtherLock() == "" {
 		r.Finale = &finale{Lesson: course.FinaleExercise().Name, Title: course.FinaleExercise().Title()}
+		r.Finale.Edition = scenarios.LatestEdition(r.Finale.Lesson)
 	}
 	if l := locklimits.OfRun(rec); l != nil {
 		r.Limits = append([]string{locklimits.Title()}, l.Paragraphs()...)
@@ -224,6 +227,9 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	}
 	var err error
 	if r.Next, err = nextRuns(plan); err != nil {
+		return nil, err
+	}
+	if r.Newer, err = newerLink(rec); err != nil {
 		return nil, err
 	}
 	for _, w := range t.Words {

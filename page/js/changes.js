@@ -1,5 +1,7 @@
 // What the header says about a run that the user drives.
 
+import { originalLink } from "./edition.js";
+
 /** The header has room for this many moves. */
 const shownMoves = 2;
 
@@ -10,13 +12,13 @@ const shownMoves = 2;
 export const latestMoves = moves => (moves.length > shownMoves ? ["…", ...moves.slice(-shownMoves)] : moves);
 
 /**
- * Returns the link of the run whose script a driven run has replaced. That is the page's own run, unless the page shows
- * another scenario or is itself about a driven run.
+ * Returns the link of the run whose script a driven run has replaced. That is the page's own run in the same edition,
+ * unless the page shows another scenario or is itself about a driven run.
  * @param {string} link of the driven run
  * @param {{link: string, moves?: string[]}} own
  */
 export function scriptedLink(link, own) {
   const fields = link.split(",");
   const isOwnScenario = fields[0] === own.link.split(",")[0];
-  return isOwnScenario && !own.moves ? own.link : fields.filter(field => !/^move=\d+\+do\+/.test(field)).join(",");
+  return isOwnScenario && !own.moves ? originalLink(link, own.link) : fields.filter(field => !/^move=\d+\+do\+/.test(field)).join(",");
 }

@@ -5,6 +5,7 @@ export { comparisonSummary, comparisonTabs, isOverviewStep, nextRun, overviewSte
 export { confirmView } from "./confirm.js";
 export { courseItem } from "./course.js";
 export { commitDraft, draftVersions, earlierAnswer, expectedDraft, loadAnswer, loadDraft, saveAnswer, saveDraft } from "./drafts.js";
+export { addressedLink, editionNote, missingRunText, originalLink, placeFragment } from "./edition.js";
 export { codePreview, guideView, solutionView, taskView } from "./exercise.js";
 export { playOut } from "./finish.js";
 export { actionOf, keyHelp, leavePage, legendOf } from "./keys.js";

@@ -154,14 +154,22 @@ func (r *run) open(ctx context.Context, progress func(events int)) (any, error) 
 	}
 	comparison, _, err := facts.Compare(ctx, r.Recording, progress)
 	data.SetComparison(comparison, err)
-	defaults, err := r.Plan.Scenario.Bind(nil)
-	isLesson := r.Plan.Scenario.Lesson() != "" && r.Plan.OtherLock() == ""
-	if err != nil || !isLesson || defaults.Text != r.Plan.Text { // send the text unless the lesson's page already has it
+	if !r.hasTextOfPage() {
 		for paragraph := range strings.SplitSeq(scenarios.ExpandTitles(r.Plan.Text), "\n\n") {
 			data.Text = append(data.Text, []any{"p", paragraph})
 		}
 	}
 	return openResponse{data, r.step}, nil
+}
+
+// hasTextOfPage reports whether the lesson's page already has the run's text. The page shows the latest edition.
+func (r *run) hasTextOfPage() bool {
+	lesson, err := scenarios.Lesson(r.Plan.Scenario.Lesson())
+	if err != nil || r.Plan.OtherLock() != "" {
+		return false
+	}
+	defaults, err := lesson.Bind(nil)
+	return err == nil && defaults.Text == r.Plan.Text
 }
 
 // changeResponse is the response to a "set" or "lock" request. It links to the resulting run.

@@ -31,6 +31,7 @@ type fileData struct {
 	LearningPath int               `json:"way,omitempty"`
 	Position     string            `json:"position,omitempty"` // in the course
 	Step         int               `json:"step,omitempty"`     // in the item at Position
+	Edition      int               `json:"edition,omitempty"`  // whose steps Step counts; 1 if absent
 }
 
 // An unreadableError reports that the progress file exists but cannot be parsed, or that permission to read it is
@@ -140,6 +141,7 @@ func (s *Store) adoptChoices(f fileData) {
 	s.learningPath = max(0, f.LearningPath)
 	if f.Position != "" {
 		s.position, s.step = f.Position, f.Step
+		s.edition = f.Edition
 	}
 	if len(f.Files) > 0 {
 		s.files = f.Files
@@ -170,7 +172,7 @@ func (s *Store) backUp(cause error) error {
 }
 
 func (s *Store) save() error {
-	f := fileData{version, map[string]string{}, s.files, s.learningPath, s.position, s.step}
+	f := fileData{version, map[string]string{}, s.files, s.learningPath, s.position, s.step, s.edition}
 	for lesson, state := range s.lessons {
 		f.Lessons[lesson] = stateNames[state]
 	}

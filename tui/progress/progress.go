@@ -36,6 +36,7 @@ type Store struct {
 	learningPath int
 	position     string
 	step         int
+	edition      int
 	notice       string
 	failure      error // why the latest save failed, or nil
 	newer        bool  // the file has a newer format and must not be overwritten
@@ -117,9 +118,19 @@ func (s *Store) Step() int { return s.step }
 // SetPosition saves the user's position in the course, at the first step of its item.
 func (s *Store) SetPosition(position string) error { return s.SetStep(position, 1) }
 
-// SetStep saves a position and a step of its item.
-func (s *Store) SetStep(position string, step int) error {
-	return s.update(func() { s.position, s.step = position, step })
+// Edition returns the edition of the lesson whose steps [Store.Step] counts.
+func (s *Store) Edition() int { return max(1, s.edition) }
+
+// SetStep saves a position and a step of its item, in the first edition.
+func (s *Store) SetStep(position string, step int) error { return s.SetEditionStep(position, 0, step) }
+
+// SetEditionStep saves a position, and a step in an edition of its lesson. Edition 0 stands for the first.
+func (s *Store) SetEditionStep(position string, edition, step int) error {
+	return s.update(func() {
+		s.position = position
+		s.edition = edition
+		s.step = step
+	})
 }
 
 // maxFiles is the maximum length of the list of recent files.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/neweredition"
 	"lockstep/internal/text/cmdline"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -51,7 +52,7 @@ func summaryCommand(name string, p *scenarios.Plan, seed uint64) string {
 // argumentFor returns the name by which a command can open s. A scenario from a pipe or a link has none.
 func argumentFor(s *scenarios.Scenario) (name string, ok bool) {
 	if lesson := s.Lesson(); lesson != "" {
-		return lesson, true
+		return lesson, !neweredition.Exists(s) // the name opens the latest edition
 	}
 	info, err := os.Stat(s.File)
 	return s.File, err == nil && info.Mode().IsRegular()

@@ -1,0 +1,19 @@
+// Package neweredition finds the run that a front end offers in place of a former edition of a lesson.
+package neweredition
+
+import "lockstep/scenarios"
+
+// Exists reports whether s is a former edition of a lesson.
+func Exists(s *scenarios.Scenario) bool {
+	n := s.Edition()
+	return n > 0 && n < scenarios.LatestEdition(s.Lesson())
+}
+
+// Plan returns the latest edition of p's lesson, with the lesson's own lock and the parameter values of p.
+func Plan(p *scenarios.Plan) (*scenarios.Plan, error) {
+	latest, err := scenarios.Lesson(p.Scenario.Lesson())
+	if err != nil {
+		return nil, err
+	}
+	return latest.Bind(p.Values())
+}

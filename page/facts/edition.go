@@ -1,0 +1,18 @@
+package facts
+
+import (
+	"lockstep/internal/presentation/neweredition"
+	"lockstep/scenarios"
+)
+
+// newerLink returns the link to the latest edition of a simulated run's lesson, or "" if the run is not of a former edition.
+func newerLink(rec *scenarios.Recording) (string, error) {
+	if rec.Real() || !neweredition.Exists(rec.Plan.Scenario) {
+		return "", nil
+	}
+	latest, err := neweredition.Plan(rec.Plan)
+	if err != nil {
+		return "", err
+	}
+	return latest.Link()
+}

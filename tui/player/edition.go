@@ -1,0 +1,41 @@
+package player
+
+import (
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/presentation/neweredition"
+	"lockstep/scenarios"
+)
+
+// offersNewerEdition reports whether the player was opened with a former edition of a lesson. A run on real servers is a
+// record of what they did, which no simulation replaces.
+func (m *Model) offersNewerEdition() bool {
+	rec := m.branches[0].rec
+	return !rec.Real() && neweredition.Exists(rec.Plan.Scenario)
+}
+
+// editionNotice returns the offer of a newer edition, or "".
+func (m *Model) editionNotice() string {
+	if !m.offersNewerEdition() {
+		return ""
+	}
+	return m.format("notice.edition.former", "edition", strconv.Itoa(m.branches[0].rec.Plan.Scenario.Edition()))
+}
+
+// openLatestEdition starts the lesson again in its latest edition. Steps and moves do not carry over, because they count
+// the events of this one.
+func openLatestEdition(m *Model) tea.Cmd {
+	if !m.offersNewerEdition() {
+		m.notice = m.format("notice.edition.none")
+		return nil
+	}
+	former := m.branches[0].rec.Plan
+	latest, err := neweredition.Plan(former)
+	if err != nil {
+		m.reportSuggestion(&scenarios.RunRef{Lesson: former.Scenario.Lesson()}, err)
+		return nil
+	}
+	return m.leave(Continue{latest})
+}
