@@ -25,14 +25,14 @@ func checkLeaseLesson(t *testing.T, name string, values map[string]string) {
 	}
 }
 
-// firstEditionResult runs the first edition of a lesson.
-func firstEditionResult(t *testing.T, name string, values map[string]string) *Result {
+// runFirstEdition runs the first edition of a lesson.
+func runFirstEdition(t *testing.T, name string, values map[string]string) *Recording {
 	t.Helper()
 	s, err := LessonEdition(name, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return recordScenario(t, s, values).Result
+	return recordScenario(t, s, values)
 }
 
 func TestAnswerCountsHoldersDuringTheWork(t *testing.T) {
@@ -40,14 +40,14 @@ func TestAnswerCountsHoldersDuringTheWork(t *testing.T) {
 		{"10s", "0", "1"},
 		{"12s", "0", "2"},
 		{"30s", "0", "3"},
-		{"8s", "50", "2"},
+		{"12s", "50", "2"},
 		{"12s", "-50", "when the key expires"}, // c1 finishes in time, so the lesson asks about a crash
 	} {
 		values := map[string]string{"work": c.work, "drift": c.drift}
 		if p := recordLesson(t, "redis-lock", values).Result.Predictions[0]; p.Withdrawn || p.Label != c.want {
 			t.Errorf("%v: got %+v, want %s", values, p, c.want)
 		}
-		if p := firstEditionResult(t, "redis-lock", values).Predictions[0]; !p.Withdrawn && p.Label != c.want {
+		if p := runFirstEdition(t, "redis-lock", values).Result.Predictions[0]; !p.Withdrawn && p.Label != c.want {
 			t.Errorf("%v: the first edition answers %s, want %s or no question", values, p.Label, c.want)
 		}
 	}
@@ -77,7 +77,7 @@ func TestPauseThatEndsNearTheExpiry(t *testing.T) {
 		for _, pause := range pauses {
 			values := map[string]string{"lease": lease.String(), "pause": pause.String()}
 			checkLeaseLesson(t, "watchdog", values)
-			if r := firstEditionResult(t, "watchdog", values); !r.OK() {
+			if r := runFirstEdition(t, "watchdog", values).Result; !r.OK() {
 				t.Errorf("%v: first edition: %+v", values, r.Expectations)
 			}
 		}

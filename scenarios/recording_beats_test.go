@@ -59,7 +59,7 @@ func TestFailedRetriesAreNotBeats(t *testing.T) {
 2.250 phase c2
 `,
 	} {
-		if got := describeBeats(recordLesson(t, lesson, nil)); got != want {
+		if got := describeBeats(runFirstEdition(t, lesson, nil)); got != want {
 			t.Errorf("%s:\n%s", lesson, got)
 		}
 	}

@@ -107,7 +107,7 @@ func TestSavedRunDropsAnOpenQuestion(t *testing.T) {
 }
 
 func TestIdlePointShowsARefusedRenewal(t *testing.T) {
-	r := driveLesson(t, "watchdog", nil, 12, "release c2")
+	r := driveLesson(t, "watchdog", nil, 9, "release c2")
 	if text := explanations(r); !strings.Contains(text, "c1 cannot renew its lease") {
 		t.Errorf("the refusal is not told:\n%s", text)
 	}

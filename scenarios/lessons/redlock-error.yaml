@@ -41,7 +41,7 @@ script:
         when: c1.acquired_ms < 0
       - wait: 4900ms
       - restart: r5
-      - wait: 4s
+      - wait: 4100ms
       - say: All five masters are running, but c1's old keys still make SET NX fail on four of them.
         when: c1.acquired_ms < 0
       - until: c1 holds

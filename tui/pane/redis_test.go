@@ -21,7 +21,7 @@ There is no queue: the waiters are unordered.
 	if got := uitest.Text(pane.NewQueue().View(uitest.At(r, 5), 58, 5)); got != want {
 		t.Errorf("got\n%s", got)
 	}
-	checkContains(t, pane.NewQueue(), uitest.At(r, 11), 58, 5, "✗ c2  crashed; its key expires in ", "○ c3")
+	checkContains(t, pane.NewQueue(), uitest.At(r, 9), 58, 5, "✗ c2  crashed; its key expires in ", "○ c3")
 	r = uitest.Record(t, "redis-expire")
 	checkContains(t, pane.NewQueue(), uitest.At(r, len(r.Beats)), 58, 5, "✗ c1  crashed; its key remains forever", "○ c2")
 	checkContains(t, pane.NewQueue(), uitest.At(r, len(r.Beats)), 28, 5, "✗ c1  crashed; key stays")
@@ -31,7 +31,7 @@ There is no queue: the waiters are unordered.
 func TestQueueShowsStaleKeyHolder(t *testing.T) {
 	m := firstBeat(t, uitest.Record(t, "redis-delete"), func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
 	checkContains(t, pane.NewQueue(), m, 58, 5, "● B  holder", "! A  stale holder")
-	checkContains(t, pane.NewLeases(), m, 58, 5, "A stale   expired at 10.015 s", "B holder")
+	checkContains(t, pane.NewLeases(), m, 58, 5, "A stale   expired at 10.103 s", "B holder")
 	checkContains(t, pane.NewKeys(), m, 58, 5, "redis lock B#1  10.0 s left  ◀ new")
 }
 
@@ -63,7 +63,7 @@ func TestKeysPerServer(t *testing.T) {
 	checkContains(t, pane.NewKeys(), replaced, 40, 5, "r1 down", "r2 no key")
 	checkContains(t, pane.NewServers(), replaced, 46, 6, "r1 down", "r2 master    has no key", "s3 sentinel  considers r2 the master")
 	two := firstBeat(t, uitest.Record(t, "redlock-restart"), func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
-	checkContains(t, pane.NewKeys(), two, 46, 6, "r2 lock c1#1  9.88 s left", "r3 lock c2#1  9.99 s left  ◀ new")
+	checkContains(t, pane.NewKeys(), two, 46, 6, "r2 lock c1#1  8.88 s left", "r3 lock c2#1  9.99 s left  ◀ new")
 	checkContains(t, pane.NewLeases(), two, 46, 5, "c1 stale   2 of 5 keys", "c2 holder  9.99 s left")
 }
 

@@ -76,7 +76,7 @@ func TestSequenceDiagramScreens(t *testing.T) {
 		{name: "crash-ephemeral", lesson: "crash-ephemeral", w: 78, h: 19, beats: []int{11, 12, 14}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			rec := uitest.Record(t, c.lesson, c.params...)
+			rec := uitest.RecordEdition(t, c.lesson, 1, c.params...)
 			var b strings.Builder
 			for _, beat := range c.beats {
 				m := uitest.At(rec, beat)

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
+	"lockstep/tui/uitest"
 )
 
 func record(t *testing.T, lesson string, values map[string]string) *scenarios.Recording {
@@ -62,6 +63,7 @@ func TestStepShowsTheResult(t *testing.T) {
 	}
 }
 
+// The first editions have no conclusion that ends them, so the step must be found from their events.
 func TestStepShowsTheTerm(t *testing.T) {
 	for lesson, want := range map[string]string{
 		"redlock-error":    "step 5: 1 client waits",
@@ -73,7 +75,7 @@ func TestStepShowsTheTerm(t *testing.T) {
 		"redisson-twice":   "step 2: a nested acquire",
 		"write":            "step 3: a server is behind",
 	} {
-		if got := Of(record(t, lesson, nil)).Caption(); !strings.Contains(got, want) {
+		if got := Of(uitest.RecordEdition(t, lesson, 1)).Caption(); !strings.Contains(got, want) {
 			t.Errorf("%s: %s Want %q", lesson, got, want)
 		}
 	}

@@ -54,7 +54,7 @@ func TestViewsAgree(t *testing.T) {
 		lesson string
 		step   int
 	}{{"queue", 6}, {"herd", 5}, {"crash-persistent", 1}, {"session-expiry", 3}, {"redis-failover", 2}, {"watchdog", 7}, {"table-connection", 6}} {
-		for _, x := range faultsAt(t, recordLesson(t, test.lesson), test.step-1) {
+		for _, x := range faultsAt(t, recordFirstEdition(t, test.lesson), test.step-1) {
 			if !slices.Contains([]string{"c1", "c2", "A", "r1"}, x.fault.Move.Fault.Node) {
 				continue
 			}

@@ -93,7 +93,7 @@ func TestMisexplainedFaults(t *testing.T) {
 		{"testdata/scenarios/compare-and-set.yaml", 5, "expire c1"},
 	} {
 		t.Run(test.fault, func(t *testing.T) {
-			offered := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
+			offered := faultsAt(t, recordFirstEdition(t, test.lesson), test.step-1)
 			i := slices.IndexFunc(offered, func(x experiment) bool { return x.fault.Text == test.fault })
 			if i < 0 {
 				t.Fatalf("%s does not offer the fault after step %d", test.lesson, test.step)

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/scenarios"
+	"lockstep/tui/uitest"
 )
 
 // An experiment is one change that a learner can make to a lesson: a fault or a parameter value.
@@ -96,6 +97,15 @@ func recordLesson(t *testing.T, name string) *scenarios.Recording {
 		t.Fatal(err)
 	}
 	return record(t, plan)
+}
+
+// recordFirstEdition is like recordLesson, for tests that refer to steps by number. The steps of an edition never change.
+func recordFirstEdition(t *testing.T, name string) *scenarios.Recording {
+	t.Helper()
+	if strings.HasSuffix(name, ".yaml") {
+		return recordLesson(t, name)
+	}
+	return uitest.RecordEdition(t, name, 1)
 }
 
 // faultsAt returns an experiment for each fault that the menu offers at a step of a lesson.

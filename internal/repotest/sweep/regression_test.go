@@ -24,7 +24,7 @@ func checkStatements(t *testing.T, cases []statementCase) {
 			if test.step == 0 {
 				x.param, x.value, _ = strings.Cut(test.change, "=")
 			} else {
-				faults := faultsAt(t, recordLesson(t, test.lesson), test.step-1)
+				faults := faultsAt(t, recordFirstEdition(t, test.lesson), test.step-1)
 				want, err := fault.Read(test.change) // the menu's delay depends on the lesson's timeouts
 				i := slices.IndexFunc(faults, func(x experiment) bool {
 					return err == nil && x.fault.Move.Fault.Kind == want.Kind && x.fault.Move.Fault.Node == want.Node
@@ -127,7 +127,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"own key on one master", "redlock-error", 4, "pause r2", "c1 has retried without success", "10 s. c1 retries but is blocked"},
 		{"holder that never had a majority", "redlock-slow", 3, "pause r3", "c2 does not know that its claim", "c2 does not know that it has lost"},
 		{"exact TTL", "redis-lock", 0, "lease=37.95s", "after its TTL of 37.95 s", "TTL of 38 s"},
-		{"crash after the expiry", "redis-lock", 0, "work=10m0s", "c2 crashes", "The crashed client's lock"},
+		{"work that outlasts every lease", "redis-lock", 0, "work=10m0s", "This lock is a lease", "The crashed client's lock"},
 		{"crash and restart in one step", "redlock-restart", 1, "drop request c1", "r3 crashes, which leaves 4 of 5", "leaves 5 of 5"},
 		{"violation that the fault does not cause", "predecessor-died", 1, "cut c4", "thinks it holds (they also overlap without this fault)", "still thinks it holds it"},
 		{"healed link to a crashed server", "stale-read", 15, "crash zk1", "The partition between zk1 and zk2 ends", "can reach each other"},

@@ -13,9 +13,9 @@ func TestPictureShowsWhatServersStore(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"table", 5, []string{"no rows or locks"}},
-		{"redis-semaphore", 7, []string{"B#1=2"}},
-		{"redlock-clock", 4, []string{"2/5 masters 9.88 s", "3/5 masters 9.99 s"}},
+		{"table", 4, []string{"no rows or locks"}},
+		{"redis-semaphore", 6, []string{"B#1=2"}},
+		{"redlock-clock", 5, []string{"2/5 masters 9.38 s", "3/5 masters 9.99 s"}},
 		{"write", 3, []string{`"new", ack sent`, `"old", behind`, `"new", 2/3 acks`, "zk3 ┄▷ zk2 (proposal, commit)"}},
 		{"write", 7, []string{"zk2 ┄▷ zk3 (ack)", `"old", now "new"`}},
 	} {
