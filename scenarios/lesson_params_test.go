@@ -26,24 +26,29 @@ func TestLessonsPassWithAllowedValues(t *testing.T) {
 					if err != nil {
 						continue // invalid in combination with the other defaults
 					}
-					w, err := Simulate(plan.Setup(1, false), false)
-					if err != nil {
-						t.Fatal(err)
-					}
-					r, err := Run(t.Context(), plan, w, 1)
-					w.Close()
-					if err != nil {
-						t.Errorf("%s=%s: %v", p.Name, expression.Format(v), err)
-						continue
-					}
-					for _, e := range r.Expectations {
-						if !e.OK {
-							t.Errorf("%s=%s: %s: %v", p.Name, expression.Format(v), e.Text, e.Got)
-						}
-					}
+					checkExpectations(t, plan)
 				}
 			}
 		})
+	}
+}
+
+func checkExpectations(t *testing.T, plan *Plan) {
+	t.Helper()
+	w, err := Simulate(plan.Setup(1, false), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer w.Close()
+	r, err := Run(t.Context(), plan, w, 1)
+	if err != nil {
+		t.Errorf("%v: %v", plan.Overrides(), err)
+		return
+	}
+	for _, e := range r.Expectations {
+		if !e.OK {
+			t.Errorf("%v: %s: %v", plan.Overrides(), e.Text, e.Got)
+		}
 	}
 }
 

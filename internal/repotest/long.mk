@@ -50,6 +50,11 @@ sweep: ## a lesson, narration or the topology
 	go test ./internal/repotest/sweep -run '^TestSweep(SwappedLocks)?$$/^($(LESSONS))$$' -count=1 -v -timeout 1h -sweep.all \
 	  -sweep.generated=$(GENERATED) -sweep.seed=$(FIRST)
 
+# boundaries runs each lesson with every combination of its parameters' bounds and defaults, for up to 100 clients. Its
+# expectations must hold. make test checks a sample.
+boundaries: ## a lesson
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./scenarios -run '^TestLessonsPassAtBoundaries$$/^($(LESSONS))$$' -count=1 -v -timeout 1h
+
 # moves makes every offered move at every step of every lesson, and CHAINS random series of moves for each lesson. It checks
 # each driven run's display, link, saved scenario and trace file. make test checks a sample.
 #   make long SUITE=moves LESSONS=queue CHAINS=100 FIRST=7
