@@ -35,6 +35,9 @@ func TestChineseAvoidsLiteralTranslations(t *testing.T) {
 		{regexp.MustCompile(`自行发生任何事`), "不操作就不会有新事件"},
 		{regexp.MustCompile(`经受住[^，。]*崩溃`), "应对崩溃"},
 		{regexp.MustCompile(`检查周期`), "tick"},
+		{regexp.MustCompile(`分区恢复`), "网络恢复"},
+		{regexp.MustCompile(`第 \S+/\S+ 个`), "第 1 个（共 3 个）"},
+		{regexp.MustCompile(`标准(（即目标）|步数)`), "目标"},
 	}
 	forEachChineseText(t, func(name, _, chinese string) {
 		for _, l := range literal {
