@@ -27,7 +27,7 @@ func explanationLines(rec *scenarios.Recording, result []string) []string {
 	case finishOf(rec) != nil:
 		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(t))
 	case t.Kept() && !hasLesson(p, r):
-		lines = slices.Concat(recap.Of(t).Sentences(), successorLines(t))
+		lines = slices.Concat(recap.Of(t).Sentences(), recap.TaskFailure(t, rec.Findings()), successorLines(t))
 	default:
 		lines = slices.Concat(crashLines(p, r), successorLines(t), rejectionLines(r))
 	}

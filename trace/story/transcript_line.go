@@ -177,6 +177,9 @@ func (t Teller) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		l.Arrow = "←"
 	}
 	show := (e.Kind == trace.Send) == fromProcess
+	if show { // the event is the client's
+		fact.MarkRenewal(c, e, c.State().Procs[e.Node])
+	}
 	switch e.Msg.Class {
 	case trace.Request, trace.Close, trace.Reply, trace.Upkeep, trace.UpkeepDone, trace.Access, trace.Accessed:
 	case trace.Notice:

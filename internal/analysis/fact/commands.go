@@ -68,6 +68,7 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 		return
 	}
 	request := k.requestOf(e)
+	k.markRenewal(e, request, client)
 	replyLost := e.Kind == trace.Lost && e.Msg.Class == trace.Reply
 	afterSend := e.Node == server || e.Kind == trace.Recv || replyLost
 	if !k.single && afterSend && k.hungUpAfter(client, server, max(0, request.Cause)) {
@@ -88,6 +89,10 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 			k.add(e, FindsMaster, client, Fact{Peer: server, Text: strings.Trim(e.Msg.Text, `"`)})
 		}
 	case e.Msg.Class == trace.Upkeep:
+	case request.Msg.Aim == trace.Renew && len(k.masters) > 1:
+		if finished {
+			k.recordRenewal(e, client, server)
+		}
 	case repeated:
 		if finished {
 			k.recordRepeat(e, request, client, server)

@@ -19,8 +19,9 @@ type keyScanner struct {
 	// told in full, while other repetitions are only mentioned. It is NoNode if there is no such process, or once its
 	// attempt has acquired or renewed the lock.
 	firstRepeater trace.Node
-	retries       map[trace.Node]*retries // of the clients that have retried without acquiring the lock
-	failingOver   bool                    // a sentinel has started a failover in this step
+	retries       map[trace.Node]*retries  // of the clients that have retried without acquiring the lock
+	renewals      map[trace.Node]*renewals // by client, if there are several masters
+	failingOver   bool                     // a sentinel has started a failover in this step
 }
 
 // retries describes the failed retries of one client.
@@ -31,7 +32,7 @@ type retries struct {
 
 func newKeyScanner(s *scanner) *keyScanner {
 	k := &keyScanner{scanner: s, masters: view.Masters(s.state), firstRepeater: trace.NoNode,
-		hangups: map[[2]trace.Node]int{}, retries: map[trace.Node]*retries{}}
+		hangups: map[[2]trace.Node]int{}, retries: map[trace.Node]*retries{}, renewals: map[trace.Node]*renewals{}}
 	for n := max(0, s.first-maxLookback); n < s.first; n++ {
 		e := s.cursor.At(n)
 		k.recordHangup(&e)
@@ -91,6 +92,7 @@ func (k *keyScanner) finish() {
 	for _, cmd := range k.commands {
 		k.outcome(cmd)
 	}
+	k.renewalOutcomes()
 	for _, n := range slices.Sorted(maps.Keys(k.retries)) {
 		r := k.retries[n]
 		kind := RetriesFail

@@ -312,7 +312,7 @@ func (o *outcome) quorumKind() *Kind {
 	f := &o.fact
 	p := o.state.Procs[o.cmd.client]
 	inCall := p.Phase == trace.Acquiring || p.Phase == trace.Releasing
-	pending := inCall && !o.res.received && !o.isSuperseded(cmd)
+	pending := inCall && !o.res.received && !o.isSuperseded(cmd) && !o.isRefusedConnection()
 	answered := 0
 	for _, res := range cmd.results {
 		if res.received {
@@ -387,8 +387,29 @@ func (o *outcome) quorumAcquireKind(pending bool) *Kind {
 		return MajorityTooSlow
 	case unused:
 		return MajorityUnused
+	case o.remainingKeys() < Quorum(f.Total):
+		return GrantsAreOutdated
 	}
 	return AsksMasters
+}
+
+// isRefusedConnection reports whether the last master has closed the connection instead of replying, and the client has gone on to wait.
+func (o *outcome) isRefusedConnection() bool {
+	lost := o.cmd.decisive.N
+	return o.res.lost && o.hungUpAfter(o.res.server, o.cmd.client, lost) && o.lastWait[o.cmd.client] > lost
+}
+
+// remainingKeys returns the number of masters that still have the client's key when the last reply to its command arrives.
+func (o *outcome) remainingKeys() (n int) {
+	then := o.after(max(o.res.replyEvent, o.cmd.decisive.N)).State()
+	for _, master := range o.masters {
+		key := then.Keys[trace.KeyKey{Server: master, Name: o.cmd.Path}]
+		mayBeOwn := key.Owner == trace.NoNode || slices.Contains(o.trace.Owners(key), o.cmd.client)
+		if key.Kind != trace.NoKey && mayBeOwn {
+			n++
+		}
+	}
+	return n
 }
 
 // failures describes the masters that refused the command, and then those that have not replied.

@@ -93,6 +93,8 @@ func (s *scanner) releaseKind(e *trace.Event, p *trace.ProcChange) *Kind {
 		return ReleasesNothing
 	case s.state.Procs[p.Node].Phase == trace.Holding && p.New.Holds != "" && s.next(p.Node, e.N) == NoAction:
 		return ReleasesOneHold
+	case p.New.Holds.Contains(p.New.Part.Lock) && p.New.View == trace.Connected && s.keys == nil:
+		return ReleasesOneHold
 	case p.New.View == trace.Disconnected && s.before(e.N).ClaimOf(p.Node) != nil:
 		return ReleasesOffline
 	}

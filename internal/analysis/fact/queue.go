@@ -70,7 +70,9 @@ func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool,
 		s.add(e, IsFirst, e.Node, f)
 	case len(ahead) == 0:
 		s.add(e, FindsNoneAhead, e.Node, f)
-	case watchesChildren && f.Next != Holds && permits <= 1:
+	case f.Next == Holds && permits <= 1: // the client does not think that any znode is ahead
+		s.add(e, ListsChildren, e.Node, Fact{Paths: slices.Sorted(slices.Values(e.Msg.Names())), Total: int(e.Msg.Number)})
+	case watchesChildren && permits <= 1:
 		s.add(e, IsNotFirst, e.Node, Fact{})
 	default:
 		f.Count = len(ahead)

@@ -18,6 +18,10 @@ func (s *scanner) access(e *trace.Event) {
 		if f.Kind == TokenRejected && s.after(e.N).Stale(e.Peer) {
 			f.Kind = StaleTokenRefused
 		}
+		if request := s.cause(e); f.Kind == OverwritesDeposit && s.wasSlow(request) {
+			f.Kind = OverwritesOnArrival
+			f.Time = s.sentAt(request)
+		}
 		s.facts = append(s.facts, f)
 	case e.Kind == trace.Send && m.Op == trace.Get && m.HasToken(): // a new holder reads first
 		s.add(e, GetsToken, e.Node, Fact{Number: m.Number})

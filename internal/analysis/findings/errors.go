@@ -189,18 +189,25 @@ func (j *judge) lostConnection(client trace.Node, event int) bool {
 }
 
 // backgroundError finds the first background task that fails without a reason.
-func (j *judge) backgroundError() []Finding {
+func (j *judge) backgroundError() []Finding { return j.taskError(false) }
+
+// taskError finds the first background task that fails after a fault has disturbed its client, or the first that fails without one.
+func (j *judge) taskError(isDisturbed bool) []Finding {
 	for _, a := range j.TaskErrors {
 		client, event := a.Client, a.Event
 		isInRun := j.From <= event && event <= j.last && int(client) < len(j.Trace.Nodes) && client >= 0 // a file may say anything
-		if !isInRun || j.hasClosed(client, event) || j.disturbance(client, event) != "" {
+		if !isInRun || j.hasClosed(client, event) {
+			continue
+		}
+		excuse := j.disturbance(client, event)
+		if (excuse != "") != isDisturbed {
 			continue
 		}
 		f := j.violation(Error, event, client)
 		f.Text = a.Text
 		f.Halts = a.Text == j.RecipeError
 		f.InBackground = true
-		return []Finding{f}
+		return []Finding{f.excusedBy(excuse)}
 	}
 	return nil
 }

@@ -21,6 +21,7 @@ func OfIndexed(run Run, index *history.Run) *Report {
 	if j.Trace.Kept() {
 		rules = append(rules, j.rejectedHolder, j.backgroundError, j.overtaking, j.excessRequests, j.needlessWakeup, j.rescue,
 			j.changedUnrelated, j.missingZnode, j.leak)
+		report.TaskFailures = j.taskError(true)
 	}
 	for _, rule := range rules {
 		report.Findings = append(report.Findings, rule()...)

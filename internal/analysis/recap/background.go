@@ -16,7 +16,7 @@ func Background(t *trace.Trace, report *findings.Report) []string {
 	if ending.Finding.Kind == findings.LostUpdate {
 		r.facts = slices.DeleteFunc(r.facts, func(f fact.Fact) bool { return f.Kind.General() == fact.UpdateLost })
 	}
-	sentences := r.events()
+	sentences := append(r.events(), TaskFailure(t, report)...)
 	if !explainsWaits(ending) {
 		sentences = append(sentences, r.longestDelay(report.Stalls)...)
 	}

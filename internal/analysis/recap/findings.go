@@ -28,6 +28,14 @@ func Finding(t *trace.Trace, f findings.Finding) string {
 		"operation", story.Operation(f.Text), "amount", f.Amount, "token", story.Token(f.Token), "other_token", story.Token(f.OtherToken))
 }
 
+// TaskFailure quotes the error of a background task that a fault has made fail, if there is one.
+func TaskFailure(t *trace.Trace, report *findings.Report) (sentences []string) {
+	for _, f := range report.TaskFailures {
+		sentences = append(sentences, i18n.Sentence(Finding(t, f)))
+	}
+	return sentences
+}
+
 func errorText(f findings.Finding) string {
 	if f.Halts {
 		return i18n.Diagnostic(f.Text)

@@ -52,6 +52,11 @@ const (
 // IsValue reports whether only a recipe that reports its values records the aside.
 func (a Aside) IsValue() bool { return a.Kind >= Ran }
 
+// IsTaskFailure reports whether the aside records the error that has ended a background task.
+func (a Aside) IsTaskFailure() bool {
+	return a.Kind == Return && a.Function == "background" && a.Text != ""
+}
+
 // A Test says whether a line decides something.
 type Test uint8
 

@@ -7,35 +7,39 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
 
 // commandRules cover Redis commands and SQL statements.
 var commandRules = factRules{
-	fact.SetsKey:             {takesKey, foundNoKey, grantsTTL},
-	fact.SetsKeyWithoutTTL:   {takesKey, foundNoKey, leavesNoTTL},
-	fact.SetsKeyOnRetry:      {takesKey, isRetry},
-	fact.SetsKeyUnconfirmed:  {takesKey, askedPeer, not(isReceived)},
-	fact.SetsBareUnconfirmed: {takesKey, askedPeer, not(isReceived), leavesNoTTL},
-	fact.WritesOpenRow:       {takesKey, leavesKind(trace.OpenRow)},
-	fact.ClaimsRow:           {takesKey, foundNoLease, grantsTTL},
-	fact.JoinsReaders:        {takesKey, not(foundNoKey), keepsOthers},
-	fact.CreatesHoldCount:    {takesKey, foundNoKey, leavesKind(trace.HashKey), grantsTTL},
-	fact.IncrementsHoldCount: {takesKey, foundOwnKey, grantsTTL},
-	fact.Refused:             {isRefusedKey, foundOthersKey},
-	fact.RefusedByOwnKey:     {isRefusedKey, foundOwnKey},
-	fact.RefusedByCrashed:    {isRefusedKey, foundOthersKey, ofOther(hasCrashed), not(leavesNoTTL)},
-	fact.RefusedForever:      {isRefusedKey, foundOthersKey, ofOther(hasCrashed), leavesNoTTL},
-	fact.RefusedAndWaits:     {isRefusedKey, foundOthersKey},
-	fact.RetriesFail:         {inStep(isRetry, not(both(takesKey, isReceived)))},
-	fact.RetriesHitOwnKey:    {inStep(isRefusedKey, foundOwnKey)},
-	fact.SetsTTL:             {answered(""), grantsTTL},
-	fact.Renews:              {renews, grantsTTL},
-	fact.KeepsRenewing:       {inStep(renews)},
-	fact.KeepsChanging:       {inStep(answered(""), askedForPath, writesKeyWithCommand)},
-	fact.RenewalFindsOther:   {answered(trace.TooLate), foundOthersKey},
-	fact.RenewalFindsNoKey:   {answered(trace.TooLate), foundNoLease},
+	fact.SetsKey:              {takesKey, foundNoKey, grantsTTL},
+	fact.SetsKeyWithoutTTL:    {takesKey, foundNoKey, leavesNoTTL},
+	fact.SetsKeyOnRetry:       {takesKey, isRetry},
+	fact.SetsKeyUnconfirmed:   {takesKey, askedPeer, not(isReceived)},
+	fact.SetsBareUnconfirmed:  {takesKey, askedPeer, not(isReceived), leavesNoTTL},
+	fact.WritesOpenRow:        {takesKey, leavesKind(trace.OpenRow)},
+	fact.ClaimsRow:            {takesKey, foundNoLease, grantsTTL},
+	fact.JoinsReaders:         {takesKey, not(foundNoKey), keepsOthers},
+	fact.CreatesHoldCount:     {takesKey, foundNoKey, leavesKind(trace.HashKey), grantsTTL},
+	fact.IncrementsHoldCount:  {takesKey, foundOwnKey, grantsTTL},
+	fact.Refused:              {isRefusedKey, foundOthersKey},
+	fact.RefusedByOwnKey:      {isRefusedKey, foundOwnKey},
+	fact.RefusedByCrashed:     {isRefusedKey, foundOthersKey, ofOther(hasCrashed), not(leavesNoTTL)},
+	fact.RefusedForever:       {isRefusedKey, foundOthersKey, ofOther(hasCrashed), leavesNoTTL},
+	fact.RefusedAndWaits:      {isRefusedKey, foundOthersKey},
+	fact.RetriesFail:          {inStep(isRetry, not(both(takesKey, isReceived)))},
+	fact.RetriesHitOwnKey:     {inStep(isRefusedKey, foundOwnKey)},
+	fact.SetsTTL:              {answered(""), grantsTTL},
+	fact.Renews:               {renews, grantsTTL},
+	fact.KeepsRenewing:        {inStep(renews)},
+	fact.RenewalFailsOnSome:   {failsToRenewOnNodes},
+	fact.RenewalLacksMajority: {failsToRenewOnNodes, countsServers, func(c *evidence) bool { return 2*len(c.Nodes) >= c.Total }},
+	fact.TaskFails:            {quotesTaskError},
+	fact.KeepsChanging:        {inStep(answered(""), askedForPath, writesKeyWithCommand)},
+	fact.RenewalFindsOther:    {answered(trace.TooLate), foundOthersKey},
+	fact.RenewalFindsNoKey:    {answered(trace.TooLate), foundNoLease},
 
 	fact.DeletesOthersKey:     {asked(), foundOthersKey, leavesKind(trace.NoKey)},
 	fact.ReleaseFindsOther:    {isReleasing, asked(), foundOthersKey, keepsOthers},
@@ -55,6 +59,7 @@ var commandRules = factRules{
 	fact.NothingToWithdraw:    {asked(), isReplied, not(changesKey), not(isNow(inPhase(trace.Releasing)))},
 
 	fact.AsksMasters:        {countsGrants, countIsMajority, inRound(aims(trace.Take))},
+	fact.GrantsAreOutdated:  {countsGrants, countIsMajority, inRound(aims(trace.Take)), lacksMajorityOfKeys},
 	fact.AwaitsMasters:      {countsServers, func(c *evidence) bool { return c.Count == c.countRound(takesKey, isReceived) }},
 	fact.NoMasterGrants:     {countsServers, func(c *evidence) bool { return c.Count == c.countRound() && c.countRound(takesKey, isReceived) == 0 }},
 	fact.TooFewGrant:        {countsGrants, not(countIsMajority)},
@@ -249,6 +254,29 @@ func wasAbandoned(c *evidence) bool {
 	return c.x.received == never && c.first(c.x.sent, c.end.n, func(e *trace.Event) bool {
 		return e.Node == c.who && (e.Kind == trace.Send && e.Msg.Class == trace.Hangup || e.Kind == trace.Fault && e.Fault == fault.Crash)
 	}) != nil
+}
+
+func failsToRenewOnNodes(c *evidence) bool {
+	return len(c.Nodes) > 0 && every(c.Nodes, func(master trace.Node) bool {
+		asksMaster := func(c *evidence) bool { return c.x.server == master }
+		return inStep(asksMaster, not(both(takesKey, isReceived)))(c)
+	})
+}
+
+func quotesTaskError(c *evidence) bool {
+	return slices.ContainsFunc(c.trace.Asides, func(a recipelog.Aside) bool {
+		return a.Kind == recipelog.Return && trace.Node(a.Node) == c.who && a.Before == c.e.N+1 && a.Text == c.Text
+	})
+}
+
+// lacksMajorityOfKeys checks the subject's keys when the round's last reply arrives, or else at the end of the step.
+func lacksMajorityOfKeys(c *evidence) bool {
+	round := c.round()
+	event := min(round[len(round)-1].received, c.end.n)
+	hasKey := func(c *evidence) bool {
+		return c.owns(c.who, c.keys.at(trace.KeyKey{Server: c.x.server, Name: c.Path}, event))
+	}
+	return 2*c.countRound(hasKey) <= c.Total
 }
 
 func acquiresNext(c *evidence) bool {

@@ -257,6 +257,7 @@ var messageRules = factRules{
 	fact.Receives:         {occurs(trace.Recv), withPeer},
 	fact.MessageLost:      {occurs(trace.Lost)},
 	fact.SendsRequest:     {occurs(trace.Send), asked()},
+	fact.CallsSyncAlone:   {occurs(trace.Send), asked(trace.Sync)},
 	fact.CallsSync:        {occurs(trace.Send), asked(trace.Sync)},
 	fact.Syncs:            {message(trace.Recv), asked(trace.Sync), atPeer},
 	fact.ServesRequest:    {message(trace.Recv), asked(), isServed, not(isReceived)},
