@@ -26,7 +26,7 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 		want   string
 	}{
 		{"table", 5, "database: no rows or locks."},
-		{"redis-semaphore", 5, "Redis: only the key lock:tickets."},
+		{"redis-semaphore", 5, `lock:tickets: counter, value "2".`},
 		{"missed-change", 1, `setting: persistent, "slow"`},
 		{"missed-change", 4, `setting: persistent, "fast"`},
 		{"missed-change", 5, `setting: persistent, "faster"`},
@@ -34,8 +34,8 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 		{"redisson-twice", 2, "hold count 2"},
 		{"redisson-twice", 5, "hold count 1"},
 		{"write", 7, `zk2: follower, sent "old", now "new".`},
-		{"redis-semaphore", 7, "lock: no expiry, B#1=2."},
-		{"redis-semaphore", 9, "lock: no expiry, A#1=1 B#1=2 C#1=3."},
+		{"redis-semaphore", 7, "lock: no TTL, B#1=2."},
+		{"redis-semaphore", 9, "lock: no TTL, A#1=1 B#1=2 C#1=3."},
 		{"redlock-clock", 4, "lock: c2 on 3/5 masters. c2 has a claim on it."},
 		{"redlock-clock", 4, "lock: c1 on 2/5 masters. c1 has a claim on it."},
 		{"write", 2, `zk1: follower, setting = "old". zk2: follower, setting = "old". zk3: leader, setting = "old".`},

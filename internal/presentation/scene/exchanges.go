@@ -17,9 +17,11 @@ type exchange struct {
 	// The events at which the request is sent and arrives, the reply is sent and arrives, and either is lost.
 	sent, arrived, answered, ended, lost int
 
-	modifies    bool // it changes a key or row
-	publishes   bool // it is a script that deletes its key and announces the release
-	subscribers int  // the notifications that it causes
+	handledAt   trace.Time // when the server last worked on it
+	isLate      bool       // see lateAfter
+	modifies    bool       // it changes a key or row
+	publishes   bool       // it is a script that deletes its key and announces the release
+	subscribers int        // the notifications that it causes
 }
 
 // happensIn reports whether one of the exchange's events is in [from, to).
@@ -49,6 +51,7 @@ type replyKey struct {
 // exchangeLog collects the exchanges of a run.
 type exchangeLog struct {
 	all        []*exchange // in the order of their requests
+	running    *exchange   // the latest to arrive
 	byEvent    map[int]*exchange
 	unanswered map[replyKey]*exchange
 	publishers map[trace.Node]*exchange // the latest on each server
@@ -65,6 +68,9 @@ func (l *exchangeLog) note(e *trace.Event) {
 		l.noteNotification(e)
 		return
 	}
+	if x := l.running; x != nil && e.Kind == trace.Expired && e.Node == x.server && e.At == x.handledAt {
+		x.modifies = true // the command has found its key expired, and this event holds its changes
+	}
 	if !m.IsCommand() || !m.Class.IsLockTraffic() || m.Aim.AboutWait() {
 		return
 	}
@@ -80,10 +86,12 @@ func (l *exchangeLog) note(e *trace.Event) {
 		x.lost = e.N
 	case m.Class == trace.Request:
 		x.arrived = e.N
+		l.running = x
 		l.unanswered[replyKey{x.client, x.server, m.Op, m.Aim, m.Path}] = x
 		l.noteEffects(x, e)
 	default:
 		x.ended = e.N
+		x.isLate = e.At.Sub(x.handledAt) >= lateAfter
 	}
 }
 
@@ -100,6 +108,7 @@ func (l *exchangeLog) noteReply(e *trace.Event) {
 // noteEffects records what the server does for x in event e.
 func (l *exchangeLog) noteEffects(x *exchange, e *trace.Event) {
 	l.byEvent[e.N] = x
+	x.handledAt = e.At
 	for _, change := range e.Changes {
 		key, ok := change.(*trace.KeyChange)
 		if !ok {

@@ -95,9 +95,9 @@ func TestMomentsInWords(t *testing.T) {
 	for run, want := range map[string][]string{
 		"gc-pause":                              {"c1: write 150.", "balance 150, 20 lost"},
 		"gc-pause fenced true":                  {"token 5.", "c2: HOLDER, token 7.", "balance 100, max token 7."},
-		"gc-pause fenced true pause 20s":        {"token 5.", "c1: write 150, REJECTED.", "balance 120, max token 7."},
-		"gc-pause fenced true service redis":    {"token 1.", "c1: write 150, REJECTED.", "max token 2."},
-		"gc-pause fenced true service database": {"c1: write 150, REJECTED.", "max token "},
+		"gc-pause fenced true pause 20s":        {"token 5 < 7.", "c1: write 150, token 5 < 7, REJECTED.", "balance 120, max token 7."},
+		"gc-pause fenced true service redis":    {"token 1 < 2.", "c1: write 150, token 1 < 2, REJECTED.", "max token 2."},
+		"gc-pause fenced true service database": {"c1: write 150, token 1 < 2, REJECTED.", "max token "},
 		"redis-failover":                        {"r1: crashed, key lost: A."},
 	} {
 		args := strings.Fields(run)

@@ -99,7 +99,7 @@ func (b *builder) addMessages() {
 				m.Detail = withPayload(m.Label, &e.Msg)
 			}
 		case trace.Request:
-			m.Label = story.Operation(e.Msg.Op.String())
+			m.Label = operationName(&e.Msg)
 			if b.isOutdated(&e.Msg, b.cursor.N()) {
 				m.Label += " " + story.ShortName(e.Msg.Path)
 			}
@@ -121,7 +121,7 @@ func (b *builder) isHeldUp(send *trace.Event) bool {
 	link := b.state.Links[trace.NewLinkKey(send.Node, send.Peer)]
 	column, isClient := b.column[send.Peer]
 	isPaused := isClient && b.Clients[column].Paused
-	return link.Cut || link.Delay > 0 || isPaused
+	return link.Cut || link.Delay > 0 || isPaused || b.now.Sub(send.At) >= lateAfter
 }
 
 // peerLabel returns the label of a message between servers.

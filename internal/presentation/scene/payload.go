@@ -19,6 +19,9 @@ var payloadText = i18n.Area("payload")
 // maxPayload is the number of characters to which a value or a reply is truncated.
 const maxPayload = 40
 
+// lateAfter is the age from which a reply counts as late. It is far above the latency of a healthy network.
+const lateAfter = 250 * time.Millisecond
+
 // LongLabel returns the label of the message with its contents, if the picture shows them.
 func (m Message) LongLabel() string { return cmp.Or(m.Detail, m.Label) }
 
@@ -36,7 +39,7 @@ func payload(m *trace.Msg) string {
 	case m.Aim.AboutWait():
 		return ""
 	case m.Class == trace.Request:
-		return story.Operation(m.Op.String())
+		return operationName(m)
 	case m.Class != trace.Reply:
 		return ""
 	case m.IsCommand():
@@ -44,13 +47,21 @@ func payload(m *trace.Msg) string {
 	case m.Err != "":
 		return m.Err
 	case m.Op == trace.Create && m.Text != "":
-		return excerpt(story.ShortName(m.Text))
+		return payloadText.T("reply.created", "name", excerpt(story.ShortName(m.Text)))
 	case m.Op == trace.Get:
 		return excerpt(m.Text)
 	case m.Op == trace.GetChildren:
 		return excerpt(listChildren(m))
 	}
 	return ""
+}
+
+// operationName names the operation of a request. Most Redis commands have no [trace.Op] of their own.
+func operationName(request *trace.Msg) string {
+	if name, _, _ := strings.Cut(request.Text, " "); request.IsCommand() && request.Op == trace.Other && name != "" {
+		return excerpt(name)
+	}
+	return story.Operation(request.Op.String())
 }
 
 func listChildren(reply *trace.Msg) string {

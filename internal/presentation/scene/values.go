@@ -28,6 +28,7 @@ type values struct {
 
 	incremented map[string]bool // the keys to which a client sends INCR
 	tokens      tokenSource
+	recovery    recovery
 }
 
 func newValues() values {
@@ -38,6 +39,7 @@ func newValues() values {
 		counters:    map[string]bool{},
 		incremented: map[string]bool{},
 		tokens:      newTokenSource(),
+		recovery:    recovery{uncertain: map[trace.Node]bool{}},
 	}
 }
 
@@ -51,6 +53,7 @@ func answersRead(e *trace.Event) bool {
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
 	v.tokens.note(e)
+	v.recovery.note(e)
 	if e.Msg.Aim == trace.Increment {
 		v.incremented[e.Msg.Path] = true
 	}
@@ -85,6 +88,12 @@ func (v *values) noteZnode(c *trace.Cursor, e *trace.Event, change *trace.ZnodeC
 	switch {
 	case z.Version == 0 && isPreset(z):
 		v.initial[path] = z.Mzxid
+	case z.Version == 0 && z.Size > 0 && change.Old.Mode == trace.NoZnode:
+		origin := fact.Origin(c, *e)
+		if _, known := v.data[revision{path, z.Mzxid}]; !known && origin.Msg.Op == trace.Create && asksToWrite(&origin.Msg, path) {
+			v.data[revision{path, z.Mzxid}] = origin.Msg.Text
+		}
+		return
 	case z.Version > change.Old.Version:
 		if change.Old.Mzxid < z.Mzxid {
 			v.replaced[revision{path, z.Mzxid}] = change.Old.Mzxid
@@ -126,19 +135,22 @@ func onlyValue(key trace.Key) string {
 	return value
 }
 
-// addValues gives the znodes that have data their current value.
+// addValues gives the znodes that have data their current value. It also adds their tokens.
 func (b *builder) addValues() {
 	if b.isTree() || b.cursor.N() > maxLayoutEvents {
 		return
 	}
-	b.addZnodeTokens()
 	for i := range b.Entries {
 		if e := &b.Entries[i]; b.values.has(e.Path) && !e.Missing {
 			z := b.znode(e.Path)
 			e.Data = b.values.data[revision{e.Path, z.Mzxid}]
 			e.Version = int(z.Version)
+		} else if data := b.values.data[revision{e.Path, b.znode(e.Path).Mzxid}]; data != "" && !e.Missing {
+			e.Value = excerpt(data)
+			e.briefValue = shortenData(e.Value)
 		}
 	}
+	b.addZnodeTokens()
 }
 
 // addCounters adds an entry for each counter that has a reserved position.

@@ -17,6 +17,9 @@ func (p *Picture) drawCauses(seats *seating, y int) {
 	p.endTarget()
 	s := p.scene
 	for i, column := range seats.columns {
+		if len(seats.columns) == 1 { // the mark cannot be mistaken for that of a neighbor
+			column.x, column.w = seats.inside.x, seats.inside.w
+		}
 		p.drawLoss(s.Clients[i].Node, column)
 	}
 	if len(s.Commands) == 0 {
@@ -24,10 +27,24 @@ func (p *Picture) drawCauses(seats *seating, y int) {
 	}
 	last := s.Commands[len(s.Commands)-1]
 	sender := slices.IndexFunc(s.Clients, func(c scene.Client) bool { return c.Node == last.Client })
-	if sender >= 0 {
-		text := fit(p.width-2, s.CommandForms()...)
-		p.hasCommands = p.drawNear(seats.columns[sender].center(), rect{0, y, p.width, 1}, text, look.Voice)
+	if sender < 0 {
+		return
 	}
+	for _, form := range p.commandForms() {
+		if p.drawNear(seats.columns[sender].center(), rect{0, y, p.width, 1}, form, look.Voice) {
+			p.hasCommands = true
+			return
+		}
+	}
+}
+
+// commandForms returns the forms of the commands as they are drawn, because their arrows are wider in ASCII.
+func (p *Picture) commandForms() []string {
+	forms := p.scene.CommandForms()
+	for i, form := range forms {
+		forms[i] = p.transliterate(form)
+	}
+	return forms
 }
 
 // drawLoss marks the first message that a client has lost, beside the wires above its column.
@@ -47,7 +64,7 @@ func (p *Picture) drawLoss(client trace.Node, column rect) {
 // drawNear draws a text in the free cells of a line, with a space on each side, as close to column center as possible. It
 // reports whether there is room.
 func (p *Picture) drawNear(center int, line rect, text string, role look.Role) bool {
-	w := look.Width(p.transliterate(text))
+	w := look.Width(text)
 	distance := func(x int) int { return max(x+w/2-center, center-x-w/2) }
 	best, free := -1, 0
 	for x := line.x; x < line.x+line.w; x++ {

@@ -38,7 +38,7 @@ func (p *Picture) drawTraffic(x, y int) (end int) {
 		add(fit(p.width-1-x, long.format(true), short.format(true), short.format(false)), look.Bad)
 	}
 	if !p.hasCommands {
-		add(fit(p.width-1-x, s.CommandForms()...), look.Voice)
+		add(fit(p.width-1-x, p.commandForms()...), look.Voice)
 	}
 	if len(s.Messages) > 0 {
 		add(fit(p.width-1-x, p.flightForms()...), look.Note)

@@ -194,7 +194,7 @@ func (p *painter) drawLost() {
 		parts := []Element{way.line(), cross(way.to)}
 		if !p.clientsAsDots {
 			p.captions = append(p.captions, box{way.to, 10, 10})
-			parts = append(parts, p.messageCaption(m, label{m.Label, "halo strong", 15}, 110, c, 1.2, -1.2, 0)...)
+			parts = append(parts, p.messageCaption(m, label{m.Label, "halo strong", 15}, 150, c, 1.2, -1.2, 0)...)
 		}
 		p.add(key, "message rejected", parts...)
 	}
