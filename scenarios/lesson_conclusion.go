@@ -28,6 +28,9 @@ func (b *binder) showsConclusion(n *yamltree.Node) bool {
 // reports whether that is the last text of the script, in which case the remaining steps only finish the run. A run that the
 // user has changed has no conclusion.
 func (r *Recording) Conclusion() (event int, isLastText bool) {
+	if n, concluded := r.PlayedEvents(); concluded {
+		return n - 1, true
+	}
 	texts := conclusions(r.Plan.Script)
 	if len(texts) == 0 || len(r.Moves) > 0 || r.Trace.Len() == 0 { // a live run starts without events
 		return -1, false
@@ -40,7 +43,8 @@ func (r *Recording) Conclusion() (event int, isLastText bool) {
 			continue
 		}
 		if slices.Contains(texts, e.Text) { // a stored trace does not say which step added an event
-			return n, isLastText
+			hasMoreToShow := r.findEnd() > 0 // or else the lesson would have ended
+			return n, isLastText && !hasMoreToShow
 		}
 		isLastText = false
 	}

@@ -50,6 +50,7 @@ func expandedLen(s Step) int {
 
 func (b *binder) stepList(n *yamltree.Node) []Step {
 	var steps []Step
+	var end *yamltree.Node // of an earlier step that always ends the lesson
 	for _, item := range b.list(n, "steps") {
 		b.stepCount++
 		if b.stepCount > maxSteps {
@@ -58,7 +59,13 @@ func (b *binder) stepList(n *yamltree.Node) []Step {
 			}
 			return steps
 		}
-		steps = append(steps, b.step(item)...)
+		parsed := b.step(item)
+		if end != nil {
+			b.checkReachable(parsed, end)
+		} else if slices.ContainsFunc(parsed, Step.ends) {
+			end = unconditionalEnd(item)
+		}
+		steps = append(steps, parsed...)
 	}
 	return steps
 }
@@ -119,6 +126,9 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		if i := slices.IndexFunc(s.Do, func(inner Step) bool { return inner.startsPart }); i >= 0 {
 			b.reportAt(yamltree.Pos(s.Do[i].Pos), `"part" cannot be inside "repeat"`, "")
 		}
+		if i := slices.IndexFunc(s.Do, Step.ends); i >= 0 {
+			b.reportAt(yamltree.Pos(s.Do[i].Pos), `a conclusion with "end" cannot be inside "repeat"`, "")
+		}
 	case "if":
 		return b.ifStep(n, action, blocks)
 	default:
@@ -139,7 +149,12 @@ func (b *binder) step(n *yamltree.Node) []Step {
 func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[string]*yamltree.Node, ok bool) {
 	blocks = map[string]*yamltree.Node{}
 	hasUnknownKey := false
+	concludes := slices.ContainsFunc(n.Fields, func(f yamltree.Field) bool { return f.Key == "conclude" })
 	for _, f := range n.Fields {
+		if f.Key == endKey && !concludes {
+			b.reportMisplacedEnd(n, f)
+			return yamltree.Field{}, nil, false
+		}
 		if !isBlockKey(f.Key) && !slices.Contains(stepKeywords, f.Key) {
 			hasUnknownKey = true
 			f.Key = b.reportUnknownStep(n, f)

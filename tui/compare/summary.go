@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/tui/look"
 )
@@ -88,6 +89,12 @@ func (m *Model) drawOutcomes() []string {
 	var lines []string
 	for _, p := range m.paragraphs(m.describeOutcome) {
 		lines = slices.Concat(lines, m.withName(p.name, p.lines))
+	}
+	for _, s := range m.sides {
+		if note := caveat.UnseenRest(s.rec); note != "" {
+			lines = append(m.look.Wrap(look.Faint, note, m.textWidth()-4), lines...)
+			break
+		}
 	}
 	return m.look.Box(m.withChartKey(m.format("outcomes")), look.Indent(lines), m.textWidth(), len(lines)+borderHeight, false)
 }

@@ -8,7 +8,7 @@ import (
 	"lockstep/tui/look"
 )
 
-// Timeline shows a whole run on one line, with its key events and the user's position. It is scaled by beats (see
+// Timeline shows a run on one line, with its key events and the user's position. It is scaled by beats (see
 // [scenarios.Recording]) instead of time, so idle periods take no space.
 type Timeline struct{}
 
@@ -46,7 +46,8 @@ func timelineMark(s *look.Signs, mark trace.Mark) (sign string, role look.Role, 
 type scale struct{ beats, cells int }
 
 func newScale(m *Moment, w int) scale {
-	return scale{max(1, len(m.Rec.Beats)), max(0, w-timelineLeft-timelineRight)}
+	played, _ := m.Rec.PlayedEvents()
+	return scale{1 + beatIndex(m, played-1), max(0, w-timelineLeft-timelineRight)}
 }
 
 func (s scale) cell(beat int) int {
@@ -151,7 +152,11 @@ func (Timeline) Marks(m *Moment, ends []int) []Part {
 // ticks returns the most important mark in each segment of the run, in a single pass over the key events.
 func (m *Moment) ticks(ends []int) []tick {
 	ticks, x := make([]tick, len(ends)), 0
+	played, _ := m.Rec.PlayedEvents()
 	for _, l := range m.Trace().Summary().Landmarks {
+		if l.Event >= played {
+			break
+		}
 		for x < len(ends)-1 && l.Event >= ends[x] {
 			x++
 		}

@@ -23,7 +23,7 @@ func (m *Model) advancePresent(wall time.Time) {
 		return
 	}
 	now := m.runClock.Now(t.End(), wall)
-	if b.atEnd() {
+	if _, concluded := b.rec.PlayedEvents(); b.atEnd() && !concluded {
 		b.showPresent(t.Len(), now)
 	}
 }

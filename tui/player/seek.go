@@ -42,7 +42,7 @@ func (m *Model) seekTo(text string) tea.Cmd {
 		}
 		return nil
 	}
-	when, last := trace.Time(min(max(at*unit, -1), 1e18)), b.rec.Trace.End()
+	when, last := trace.Time(min(max(at*unit, -1), 1e18)), b.timeAt(b.playedEvents())
 	if when < 0 || when > last {
 		m.notice = m.format("notice.seek.time", "text", text, "last", last.String())
 	}
@@ -55,7 +55,7 @@ func (m *Model) seekTo(text string) tea.Cmd {
 // previous step, provided that the previous step ends at the time of the event.
 func (m *Model) seekTime(at trace.Time) {
 	b := m.currentBranch()
-	n := sort.Search(b.rec.Trace.Len(), func(n int) bool { return b.cursor.At(n).At > at })
+	n := sort.Search(b.playedEvents(), func(n int) bool { return b.cursor.At(n).At > at })
 	i := b.rec.StopOf(n - 1)
 	if i > 0 && b.timeAt(b.steps.at(i).N) > at && b.timeAt(b.steps.at(i-1).N) == b.timeAt(n) {
 		i--

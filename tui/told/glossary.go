@@ -136,7 +136,8 @@ func readsCzxid(plan *scenarios.Plan) bool {
 func usedTerms(rec *scenarios.Recording) (keys []string) {
 	used := make([]bool, len(glossary))
 	c, prev := rec.Trace.Cursor(), trace.Event{}
-	for n := range min(rec.Trace.Len(), MaxScannedEvents) {
+	played, _ := rec.PlayedEvents()
+	for n := range min(played, MaxScannedEvents) {
 		e := c.At(n)
 		for i, entry := range glossary {
 			used[i] = used[i] || entry.matches(&e, &prev)

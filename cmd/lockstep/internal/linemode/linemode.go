@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/text/keys"
@@ -190,6 +191,9 @@ func (s *stepper) printMessages() {
 // finish prints the summary and the quiz score.
 func (s *stepper) finish() {
 	s.finished = true
+	if note := caveat.UnseenRest(s.rec); note != "" {
+		fmt.Fprintln(s.out, note)
+	}
 	s.PrintSummary()
 	if right, total := s.quiz.Score(s.cursor.N()); total > 0 {
 		fmt.Fprintln(s.out, " ", stepText.T("score", "right", right, "total", total))
