@@ -60,7 +60,7 @@ func TestLinkRoundTrip(t *testing.T) {
 		t.Fatalf("WithPlan: got divergence at %d, error %v", at, err)
 	}
 	again, link := checkLink(t, changed, 5)
-	if !strings.HasPrefix(link, "lesson=predecessor-died,lock=mine.star,move=") || len(link) > 2000 {
+	if !strings.HasPrefix(link, "lesson=predecessor-died,edition=2,lock=mine.star,move=") || len(link) > 2000 {
 		t.Errorf("the link has %d characters: %s", len(link), link)
 	}
 	if again.Plan.Recipe.Inlined() != script || again.Origin().Plan.Recipe.Inlined() == script {

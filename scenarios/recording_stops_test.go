@@ -132,7 +132,7 @@ func TestAnswerMatchingIsLenient(t *testing.T) {
 // A verdict appears in the step that settles it, however late the conclusion comes.
 func TestVerdictsAppearWhenSettled(t *testing.T) {
 	for name, mark := range map[string]trace.Mark{"crash-ephemeral": trace.ExpiryMark, "queue": trace.AcquiredMark,
-		"session-expiry": trace.AcquiredMark, "leader-failover": trace.AcquiredMark, "redis-failover": trace.AcquiredMark} {
+		"session-expiry": trace.AcquiredMark, "minority": trace.AcquiredMark, "redis-failover": trace.AcquiredMark} {
 		r := recordLesson(t, name, nil)
 		landmarks := r.Trace.Summary().Landmarks
 		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == mark && l.Event > r.Questions[0].Event })
