@@ -28,7 +28,7 @@ func afterEvent(t *testing.T, rec *scenarios.Recording, match func(*trace.Event)
 
 // The pane shows the tree of the leader, which commits first, and names the servers that lag.
 func TestZnodesPaneShowsLaggingServers(t *testing.T) {
-	rec := uitest.Record(t, "leader-failover", "n", "2")
+	rec := uitest.RecordEdition(t, "leader-failover", 1, "n", "2")
 	changes := func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Changes, func(c trace.Change) bool {
 			z, ok := c.(*trace.ZnodeChange)

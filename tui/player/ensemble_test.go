@@ -23,7 +23,7 @@ func TestServersPaneOpens(t *testing.T) {
 	if text := flatten(d.screen()); !strings.Contains(text, "zk2 wins the election and becomes the leader") {
 		t.Errorf("the election is not explained:\n%s", d.screen())
 	}
-	d.press("end").expect("zk3 follower")
+	d.press("end").expect("zk2 leader", "zk3 down")
 
 	s, err := scenarios.Parse("silent.yaml", []byte("title: T\nchapter: C\ngoal: G\nprocesses: 2\nworld: {servers: 3}\nlock: queue\nscript:\n"+
 		"  - start: all\n  - until: settled\n  - say: c1 holds the lock, and c2 waits.\n  - wait: 1s\n  - crash: leader\n  - wait: 1s\n"))
@@ -101,11 +101,11 @@ func TestNoCountdownWithoutLeader(t *testing.T) {
 	d.m.panes[sessionsPane].opened = true
 	d.focus(serversPane)
 	d.m.SetSize(100, 40)
-	d.stepUntil("so c1's release must wait")
+	d.stepUntil("c1 tries to release the lock")
 	for !strings.Contains(d.screen(), "restart zk2 ✓") {
 		d.expect("c1 disconnected timer stopped", "c2 disconnected timer stopped", "zk1 no leader  no clients").
 			expectAbsent("expiring", " left", "by deleting")
 		d.press("right")
 	}
-	d.expect("c1 connected", " s left", "zk1 follower  serves c1;", "zk2 leader    serves c2")
+	d.press("right").expect("c1 connected", " s left", "zk1 follower  serves c1;", "zk2 leader    serves c2")
 }

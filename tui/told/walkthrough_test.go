@@ -29,7 +29,7 @@ func TestStepExplanations(t *testing.T) {
 		{"kinds", 4, "c1 creates the TTL znode note", "creates the znodes"},
 		{"minority", 4, "With zk2 and zk3 down", "With zk3 down"},
 	} {
-		rec := uitest.Record(t, c.lesson)
+		rec := uitest.RecordEdition(t, c.lesson, 1)
 		stop, cursor := rec.Stops()[c.step-1], rec.Trace.Cursor()
 		cursor.Seek(stop.N)
 		if got := stop.Explain(story.Of(rec.Trace), cursor); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {

@@ -42,7 +42,7 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 		{"write", 3, `zk1: follower, "new", ack sent. zk2: follower, "old", behind. zk3: leader, "new", 2/3 acks.`},
 		{"write", 9, `zk1: follower, "new", ack sent. zk2: follower, "new", ack sent. zk3: leader, "new", 3/3 acks.`},
 	} {
-		if got := stepScenes(uitest.Record(t, c.lesson))[c.step-1].Text(); !strings.Contains(got, c.want) {
+		if got := stepScenes(uitest.RecordEdition(t, c.lesson, 1))[c.step-1].Text(); !strings.Contains(got, c.want) {
 			t.Errorf("%s, step %d: %q lacks %q", c.lesson, c.step, got, c.want)
 		}
 	}
@@ -193,7 +193,7 @@ script:
 }
 
 func TestWritePlaysStageByStage(t *testing.T) {
-	rec := uitest.Record(t, "write")
+	rec := uitest.RecordEdition(t, "write", 1)
 	hops := stepHops(rec)[2]
 	stepScenes(rec)[2].MarkStages(hops)
 	var got []trace.Op

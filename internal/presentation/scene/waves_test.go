@@ -56,7 +56,7 @@ func TestWaves(t *testing.T) {
 		{"the lock's traffic outranks that of servers and sessions", "leader-failover", 9, "", "c1>zk1 delete, zk2>c2 delete"},
 		{"a lost message plays", "orphan", 1, "", "c1>zk create, zk>c1 create lost"},
 	} {
-		rec := uitest.Record(t, c.lesson)
+		rec := uitest.RecordEdition(t, c.lesson, 1)
 		lead := trace.NoNode
 		if i := slices.IndexFunc(rec.Trace.Nodes, func(n trace.NodeInfo) bool { return n.Name == c.lead }); i >= 0 {
 			lead = trace.Node(i)
