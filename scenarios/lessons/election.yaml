@@ -40,7 +40,7 @@ script:
   - until: settled
   - start: c3
   - until: settled
-  - say: c1 is first in the queue, so it leads the application. It has written its name to the znode elected. c2 is next.
+  - say: c1 is first in the queue, so it is the leader of the application. This has nothing to do with the leader that ZooKeeper's servers elect.
     when: holders == ['c1'] and c2.waits
   - pause: c1
   - predict:
@@ -63,4 +63,4 @@ expect:
 card:
   term: Leader election
   means: Clients choose one of their group to lead until it fails. The leader is the client that holds the lock, not the server that leads ZooKeeper's ensemble.
-  saw: "clients acting as leader: {{max_holders}}, overlapping for {{overlap_ms * duration('1ms')}}"
+  saw: "clients that thought they were the leader at once: {{max_holders}}"

@@ -23,3 +23,7 @@ script:
   - until: ended
   - say: Until it reconnected, c1 could have acted as a second leader.
     when: not c1.holds and max_holders > 1
+card:
+  term: Leader election
+  means: Clients choose one of their group to lead until it fails. The leader is the client that holds the lock, not the server that leads ZooKeeper's ensemble.
+  saw: "clients acting as leader: {{max_holders}}, overlapping for {{overlap_ms * duration('1ms')}}"
