@@ -45,7 +45,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if err != nil {
 		return nil, err
 	}
-	confirmed := &Recording{Plan: r.Plan, Seed: r.Seed, Moves: slices.Clone(r.Moves), Trace: t, simulated: r, replay: &replayState{}}
+	confirmed := &Recording{Plan: r.Plan, Seed: r.Seed, Moves: slices.Clone(r.Moves), Trace: r.Plan.markElection(t), simulated: r, replay: &replayState{}}
 	play.runner.checkInvariants()
 	if v.Agrees() {
 		err = confirmed.adoptResult(r, play.Result(), runErr)

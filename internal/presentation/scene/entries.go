@@ -94,7 +94,6 @@ func (b *builder) addEntries() {
 	for _, c := range b.view.Claims() {
 		e := b.connect(Owns, c.Owner, b.pathOf(c))
 		e.Grants = e.Grants || b.grantsLock(c) // several clients can have a claim on one key
-		e.former = c.Former && !b.hasKeys
 		if c.Leased && e.Missing {
 			b.describeKey(e, c)
 		}

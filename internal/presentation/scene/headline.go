@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/analysis/status"
@@ -21,17 +22,20 @@ type headline struct {
 // no lock.
 func (b *builder) headline() headline {
 	if names := b.clientNames(func(c *Client) bool { return c.Conflict }); len(names) > 0 {
-		return headline{text: clientSentence("headline.conflict", names), alarm: true}
+		return headline{text: b.sentence("headline.conflict", names), alarm: true}
+	}
+	if text := b.abortedClaim(); text != "" {
+		return headline{text: text, alarm: b.hasBeliever()}
 	}
 	if names := b.clientNames(func(c *Client) bool { return c.State == Stale }); len(names) > 0 {
-		return headline{text: clientSentence("headline.stale", names), alarm: true}
+		return headline{text: b.sentence("headline.stale", names), alarm: true}
 	}
 	if names := b.namesOf(func(c status.Client) bool { return c.Kind == status.Split }); len(names) > 0 {
 		oldMaster, newMaster := b.trace.Name(b.oldMaster()), b.trace.Name(view.Masters(b.state)[0])
-		return headline{text: clientSentence("headline.split", names, "server", oldMaster, "leader", newMaster), alarm: true}
+		return headline{text: b.sentence("headline.split", names, "server", oldMaster, "leader", newMaster), alarm: true}
 	}
 	for _, c := range b.view.Claims() {
-		e := b.Entries[b.entries[c.Name]]
+		e := b.Entries[b.entries[b.pathOf(c)]]
 		if !c.First || !e.Grants {
 			continue
 		}
@@ -64,18 +68,18 @@ func (b *builder) holding() headline {
 		if text := b.missedWakeup(); text != "" {
 			return headline{text: text, alarm: true}
 		}
-		return headline{text: b.vacancy()}
+		return headline{text: cmp.Or(b.foreignWait(), b.vacancy())}
 	case len(b.state.Holders()) == 0: // no client reports a hold, so only the order of the queue is known
-		return headline{text: clientSentence("headline.first", holders)}
+		return headline{text: b.sentence("headline.first", holders)}
 	case b.trace.Anonymous():
-		return headline{text: clientSentence("headline.unverified", holders)}
+		return headline{text: b.sentence("headline.unverified", holders)}
 	case !b.hasSeveralLocks():
-		return headline{text: clientSentence("headline.held", holders)}
+		return headline{text: b.describeHolders(holders)}
 	}
 	if n := b.countLocks(b.state.Holders()[0]); len(holders) == 1 && n > 1 {
 		return headline{text: msg.T("headline.multiple", "who", holders[0], "n", n)}
 	}
-	return headline{text: clientSentence("headline.several", holders)}
+	return headline{text: b.sentence("headline.several", holders)}
 }
 
 // claimProblem describes why the owner of a granted claim, whose entry is e, cannot release it. The result is empty if
@@ -85,7 +89,6 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 	owner := b.state.Procs[c.Owner]
 	outage := b.outage()
 
-	databaseCrashed := c.Open && b.countCrashedCopies(c) > 0 // the row is removed only when the database restarts
 	crashed := owner.Life == trace.Crashed
 	orphaned := crashed && !e.Tied // no session, connection or lease will end the claim
 	hasTimeLeft := e.Timer != nil && e.Timer.Left > 0
@@ -93,8 +96,6 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 	leaseRanOut := b.hasKeys && e.Timer != nil && e.Timer.Left == 0 // but the server has not removed the key yet
 
 	switch {
-	case databaseCrashed:
-		return headline{text: msg.T(b.crashedDatabaseKey(c), "who", who)}
 	case orphaned && outage != "":
 		return headline{text: msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), alarm: true}
 	case orphaned:
@@ -121,19 +122,49 @@ func (b *builder) deadlock(ring []trace.Node) headline {
 	if b.Tree {
 		// A watch does not prove that a client is blocked. One that watches its own queue may be a person at a prompt, or
 		// a program with several threads.
-		return headline{text: clientSentence("headline.cycle", names), alarm: len(names) > 1, ring: names}
+		return headline{text: b.sentence("headline.cycle", names), alarm: len(names) > 1, ring: names}
 	}
-	return headline{text: clientSentence("headline.deadlock", names), alarm: true, ring: names}
+	return headline{text: b.sentence("headline.deadlock", names), alarm: true, ring: names}
 }
 
-// crashedDatabaseKey returns the key of the headline for a claim that ends with the database's crash. Only an uncommitted
-// row proves that there was a transaction, because an advisory lock needs none.
-func (b *builder) crashedDatabaseKey(c view.Claim) string {
-	database := view.Masters(b.state)[0]
-	if b.state.Keys[trace.KeyKey{Server: database, Name: c.Name}].Kind == trace.OpenRow {
-		return "headline.aborted"
+// abortedClaim describes a granted claim that has ended with the database's crash, or returns "".
+func (b *builder) abortedClaim() string {
+	for _, c := range b.view.Claims() {
+		switch {
+		case !b.grantsLock(c) || !status.IsAborted(b.state, c):
+		case b.isUncommittedRow(c):
+			return msg.T("headline.aborted", "who", b.trace.Name(c.Owner))
+		default:
+			return msg.T("headline.freed", "who", b.trace.Name(c.Owner))
+		}
 	}
-	return "headline.freed"
+	return ""
+}
+
+// isUncommittedRow reports whether a claim proves that there was a transaction. An advisory lock needs none.
+func (b *builder) isUncommittedRow(c view.Claim) bool {
+	database := view.Masters(b.state)[0]
+	return b.state.Keys[trace.KeyKey{Server: database, Name: c.Name}].Kind == trace.OpenRow
+}
+
+// describeHolders says how the named clients hold the only lock of the run.
+func (b *builder) describeHolders(names []string) string {
+	holders := b.state.Holders()
+	lock := b.state.Procs[holders[0]].Part.Lock
+	permits := b.trace.Places[lock]
+	taken := 0
+	for _, n := range holders {
+		taken += b.state.Procs[n].Holds.Permits(lock, permits)
+	}
+	switch {
+	case b.isSemaphore(lock):
+		return b.sentence("headline.permits", names, "taken", taken, "permits", permits)
+	case !b.isReadWrite(lock):
+		return b.sentence("headline.held", names)
+	case len(holders) == 1 && taken == permits:
+		return b.sentence("headline.writing", names)
+	}
+	return b.sentence("headline.reading", names)
 }
 
 // countLocks returns the number of different locks that client n holds. Each part of a multi-lock counts as one.

@@ -48,9 +48,9 @@ func asksToWrite(m *trace.Msg, path string) bool {
 	return m.Class == trace.Request && isWrite && strings.HasPrefix(path, m.Path)
 }
 
-// Contents describes the entry's members, its data and version, or its value. It returns "" if they are not known.
+// stored describes the entry's members, its data and version, or its value. It returns "" if they are not known.
 // It also returns a shorter form.
-func (e Entry) Contents() (long, short string) {
+func (e Entry) stored() (long, short string) {
 	if e.members != "" {
 		return e.members, e.memberOwners
 	}

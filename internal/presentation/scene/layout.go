@@ -34,6 +34,7 @@ type Layout struct {
 	leases        map[string]time.Duration // the longest lease of each key in the events read
 	values        values
 	exchanges     exchangeLog
+	lockRequests  lockRequests
 	replication   *replication // nil unless the run is about the servers' copies of a znode
 	treeRoot      string       // the top of the tree, if a run of recipes is drawn as one
 	ttls          map[revision]ttlPeriod
@@ -95,20 +96,21 @@ func (l *Layout) WithCost() *Layout {
 // newLayout returns the layout for t. previous is the layout that it follows on a screen, or nil.
 func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 	l := &Layout{
-		trace:     t,
-		service:   traits.Of(t),
-		growing:   growing,
-		hasKeys:   !traits.Of(t).Tree,
-		column:    map[trace.Node]int{},
-		private:   map[string]position{},
-		leases:    map[string]time.Duration{},
-		values:    newValues(),
-		exchanges: newExchangeLog(),
-		contacts:  map[trace.Node][]contact{},
-		deleted:   map[string]int{},
-		forced:    map[int64]int{},
-		ttls:      map[revision]ttlPeriod{},
-		clocks:    clocks{drift: map[trace.Node]int{}},
+		trace:        t,
+		service:      traits.Of(t),
+		growing:      growing,
+		hasKeys:      !traits.Of(t).Tree,
+		column:       map[trace.Node]int{},
+		private:      map[string]position{},
+		leases:       map[string]time.Duration{},
+		values:       newValues(),
+		exchanges:    newExchangeLog(),
+		lockRequests: newLockRequests(),
+		contacts:     map[trace.Node][]contact{},
+		deleted:      map[string]int{},
+		forced:       map[int64]int{},
+		ttls:         map[revision]ttlPeriod{},
+		clocks:       clocks{drift: map[trace.Node]int{}},
 	}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {

@@ -13,7 +13,7 @@ func (b *builder) obstacle() string {
 		return b.obstacles[c.Node].Cause == status.Unserved && !b.statuses[c.Node].Believes()
 	})
 	if len(waiters) > 0 {
-		return clientSentence("outlook.outage", waiters, "why", b.outage())
+		return b.sentence("outlook.outage", waiters, "why", b.outage())
 	}
 	if !b.hasLock {
 		return ""
@@ -43,13 +43,13 @@ func (b *builder) blockedBy(c view.Claim) []string {
 
 // claimSentence formats a message about a claim and the clients that it blocks.
 func (b *builder) claimSentence(key string, c view.Claim, blocked []string) string {
-	return clientSentence(key, blocked, "owner", b.trace.Name(c.Owner), "entry", b.claimName(c))
+	return b.sentence(key, blocked, "owner", b.trace.Name(c.Owner), "entry", b.claimName(c))
 }
 
 // claimName names the znode, key, row or database lock of a claim. A name such as "lock" or "active" does not say
 // what it refers to, so only a sequential znode goes by its name alone.
 func (b *builder) claimName(c view.Claim) string {
-	name := b.Entries[b.entries[c.Name]].Name
+	name := b.Entries[b.entries[b.pathOf(c)]].Name
 	switch {
 	case isSequential(c.Name):
 		return name

@@ -113,7 +113,7 @@ func (b *builder) stallOf(n trace.Node) stall {
 	switch {
 	case s.Condition != status.Healthy:
 		return stall{key: stallKeys[s.Condition]}
-	case w.Claim.First: // the headline names that claim
+	case w.Claim.First, b.waitsForForeignZnode(n): // the headline names that znode
 	case awaitsWatch:
 		return stall{"outlook.watching", story.ShortName(w.On)}
 	}

@@ -53,6 +53,7 @@ func (l *Layout) scan() []*pathUsage {
 				l.noteTTL(c, e, change)
 			case *trace.ProcChange:
 				sessions[change.Node] = change.New.Session
+				l.lockRequests.note(e, change)
 				l.notePhase(change.New.Phase)
 				l.mixesHolds = l.mixesHolds || areMixed(change.New.Holds)
 			case *trace.WatchChange:

@@ -61,14 +61,17 @@ func checkOwners(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 	for at, z := range state.Znodes {
 		switch {
 		case at.Server != shown:
+		case z.Owner != 0 && z.Owner != state.Procs[z.Maker].Session: // an old session owns it
 		case z.Owner != 0:
 			want[relation{state.Client(z.Owner), at.Path}] = true
-		case z.Maker != trace.NoNode && z.Children == 0 && z.Pzxid <= z.Czxid && c.Trace().EnclosingLock(trace.Parent(at.Path)) != "":
+		case z.Maker == trace.NoNode || state.Procs[z.Maker].Part.Lock == "": // its creator has requested no lock
+		case z.Children == 0 && z.Pzxid <= z.Czxid && c.Trace().EnclosingLock(trace.Parent(at.Path)) != "":
 			want[relation{z.Maker, at.Path}] = true
 		}
 	}
 	for at, key := range state.Keys {
-		if slices.Contains(view.Masters(state), at.Server) {
+		isAborted := key.Kind.Transient() && state.Procs[at.Server].Life == trace.Crashed
+		if slices.Contains(view.Masters(state), at.Server) && !isAborted {
 			for _, n := range c.Trace().Owners(key) {
 				want[relation{n, keyPath(c, at.Name, n)}] = true
 			}

@@ -28,11 +28,20 @@ func (b *builder) namesOf(match func(status.Client) bool) []string {
 // clientSentence formats a message about the named clients. If there are more than maxNamedClients, the message
 // contains their number instead of their names.
 func clientSentence(key string, names []string, args ...any) string {
+	return sentenceIn(msg.All(), key, names, args...)
+}
+
+// sentence is like clientSentence, in the terms of the run's subject.
+func (b *builder) sentence(key string, names []string, args ...any) string {
+	return sentenceIn(b.words(), key, names, args...)
+}
+
+func sentenceIn(words i18n.Messages, key string, names []string, args ...any) string {
 	who := i18n.List(names)
 	if len(names) > maxNamedClients {
 		who = msg.N("clients", len(names))
 	}
-	return msg.N(key, len(names), append(args, "who", who)...)
+	return words.N(key, len(names), append(args, "who", who)...)
 }
 
 // Text describes the scene in sentences, as an alternative to the picture. It describes the first eight entries and
@@ -147,8 +156,6 @@ func (e *Entry) edgeKey(kind EdgeKind) string {
 	switch {
 	case kind == Owns && e.unowned:
 		return "text.created"
-	case kind == Owns && e.former:
-		return "text.former"
 	case kind == Owns && e.partial:
 		return "text.claims"
 	case kind == Watches && e.key: // the trace does not record whether a server still has the subscription

@@ -41,11 +41,11 @@ func (b *builder) vacancy() string {
 	case text != "":
 		return text
 	case len(minority) > 0:
-		return clientSentence("headline.minority", slices.Compact(slices.Sorted(slices.Values(minority))))
+		return b.sentence("headline.minority", slices.Compact(slices.Sorted(slices.Values(minority))))
 	case len(owners) > 0:
-		return clientSentence("headline.leftover", owners, "server", b.trace.Name(b.oldMaster()))
+		return b.sentence("headline.leftover", owners, "server", b.trace.Name(b.oldMaster()))
 	}
-	return msg.T("headline.free")
+	return b.words().T("headline.free")
 }
 
 // isBeingAcquired reports whether a granted claim is best described as an acquisition in progress. If it blocks other
@@ -75,6 +75,20 @@ func (b *builder) isShortOfMajority(c view.Claim) bool {
 	return c.Of > 1 && b.statuses[c.Owner].Requests
 }
 
+// foreignWait names a client that is first in line but waits for a znode that is no claim, or returns "".
+func (b *builder) foreignWait() string {
+	for _, n := range b.clients {
+		if b.waitsForForeignZnode(n) {
+			return b.words().T("headline.foreign", "who", b.trace.Name(n), "entry", story.ShortName(b.obstacles[n].Path))
+		}
+	}
+	return ""
+}
+
+func (b *builder) waitsForForeignZnode(n trace.Node) bool {
+	return b.statuses[n].Requests && b.statuses[n].Granted && b.obstacles[n].Cause == status.UnownedZnode
+}
+
 // missedWakeup names a client that could have the lock but watches a missing znode, or returns "".
 func (b *builder) missedWakeup() string {
 	if slices.ContainsFunc(b.statuses, func(c status.Client) bool { return c.Kind == status.Releasing }) {
@@ -86,7 +100,7 @@ func (b *builder) missedWakeup() string {
 			continue
 		}
 		if couldHaveLock := s.Granted || b.view.Owner() == trace.NoNode; couldHaveLock {
-			return msg.T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", story.ShortName(o.Path))
+			return b.words().T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", story.ShortName(o.Path))
 		}
 	}
 	return ""

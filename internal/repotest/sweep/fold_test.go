@@ -358,6 +358,10 @@ func (f *fold) uncontested(client string) bool {
 	}
 	copies := map[string]bool{}
 	for at, k := range f.keys {
+		endedInCrash := k.Kind.Transient() && f.crashed(f.name(at.Server))
+		if endedInCrash || k.Expires <= f.now {
+			return false
+		}
 		copies[f.name(at.Server)] = copies[f.name(at.Server)] || ownsKey(client, k)
 	}
 	return len(f.keys) > 0 && len(f.clients(func(server string) bool { return f.duties[server].Kind == trace.Master && !copies[server] })) == 0

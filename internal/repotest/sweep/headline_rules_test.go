@@ -11,10 +11,10 @@ var headlineRules = []rule{
 	{holding, "headline.conflict", func(c claim) bool { return c.exactly("who", c.conflicting()) && c.number("n") == len(c.conflicting()) }},
 	{holding, "headline.unverified", func(c claim) bool { return areAll("who", (*fold).believes)(c) && len(c.clients(c.hasEntry)) == 0 }},
 	{holding, "headline.stale", is("who", isStale)},
-	{holding, "headline.held headline.several headline.multiple", func(c claim) bool {
+	{holding, "headline.held headline.several headline.multiple headline.permits headline.reading headline.writing", func(c claim) bool {
 		return areAll("who", (*fold).believes)(c) && is("who", isGranted)(c) && len(c.conflicting()) == 0
 	}},
-	{holding, "headline.free headline.next headline.pending headline.releasing headline.blocked headline.claimed headline.minority headline.leftover headline.missing",
+	{holding, "headline.free headline.next headline.pending headline.releasing headline.blocked headline.claimed headline.minority headline.leftover headline.missing headline.foreign",
 		func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
 	{waiting, "headline.free", func(c claim) bool { return len(c.clients(c.watchesEntry)) == 0 }},
 	{holding, "headline.next headline.pending headline.releasing headline.blocked headline.claimed", ownsEntry("owner")},
@@ -34,6 +34,14 @@ var headlineRules = []rule{
 	{blaming, "outlook.former", blocks(isFormerEntry)},
 	{waiting, "outlook.former", func(c claim) bool {
 		return c.each("who", func(name string) bool { return name != c.arg("owner") || c.waits(name) })
+	}},
+	{holding, "headline.writing", is("who", holdsExclusively)},
+	{holding, "headline.reading", is("who", func(f *fold, name string) bool { return !holdsExclusively(f, name) })},
+	{counting, "headline.permits", countsPermits},
+	{blaming, "headline.foreign", func(c claim) bool {
+		path := c.procs[c.arg("who")].WaitOn
+		z, exists := c.znodes[path]
+		return c.waits(c.arg("who")) && isDisplayedAs(path, c.arg("entry")) && exists && z.Owner == 0
 	}},
 	{blaming, "headline.missing", watchesMissing("entry")},
 	{blaming, "headline.deadlock headline.cycle", isDeadlock("who")},
@@ -107,6 +115,21 @@ var outages = newSurface("headline", "", ruleBook{"scene": {
 }})
 
 var sequenceSuffix = regexp.MustCompile(`[^/]*\d{10}$`)
+
+func holdsExclusively(f *fold, client string) bool {
+	return slices.ContainsFunc(slices.Collect(f.procs[client].Holds.All()), func(h trace.Hold) bool { return h.Share == 0 })
+}
+
+// countsPermits checks the number of a semaphore's permits, and of those that its holders have taken.
+func countsPermits(c claim) bool {
+	taken, permits := 0, 0
+	for _, name := range c.clients(c.believes) {
+		p := c.procs[name]
+		permits = c.permits[p.Part.Lock]
+		taken += p.Holds.Permits(p.Part.Lock, permits)
+	}
+	return c.number("taken") == taken && c.number("permits") == permits
+}
 
 // ownsEntry returns a check that the client in an argument has the entry that the statement names.
 func ownsEntry(arg string) func(claim) bool {

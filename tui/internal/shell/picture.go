@@ -69,7 +69,7 @@ func playSolution(ctx context.Context, task *scenarios.ShellTask) ([]*scene.Scen
 // draw renders a session's tree. The title shows the number of znodes that do not fit, or the legend if all fit.
 func (p *taskPicture) draw(l *look.Look, tree *scene.Scene, w int, size topology.Size) []string {
 	row, omitted := p.layout.Flatten(tree, max(w/znodeWidth, len(tree.Clients)))
-	titleNotes := topology.Legend()
+	titleNotes := topology.Legend(row)
 	if omitted > 0 {
 		titleNotes = []string{messages.N("omitted", omitted)}
 	}

@@ -2,7 +2,6 @@ package topology
 
 import (
 	"cmp"
-	"slices"
 
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/text/cells"
@@ -162,23 +161,6 @@ func (p *Picture) drawFooter(y, h int, legend, counts []string) {
 	}
 	text := fit(p.width-1-end-footerSpacing, counts...)
 	p.text(p.width-1-look.Width(text), y, text, look.Faint)
-}
-
-// Legend returns the forms of the text that explains the wires, the longest first.
-func Legend() []string { return []string{msg.T("legend.lines")} }
-
-// legend returns the forms of the legend for the scene, the longest first.
-func (p *Picture) legend(isCrowd bool) []string {
-	isSuspended := func(e scene.Edge) bool { return e.Kind == scene.Suspended }
-	switch {
-	case p.scene.HasOnlyAccount():
-		return nil
-	case isCrowd:
-		return []string{msg.T("legend.dots")}
-	case slices.ContainsFunc(p.scene.Edges, isSuspended):
-		return append([]string{msg.T("legend.lines") + "  " + msg.T("legend.suspended"), msg.T("legend.suspended")}, Legend()...)
-	}
-	return Legend()
 }
 
 // counts returns the forms of the message counts, the longest first.

@@ -27,7 +27,7 @@ func (p *Picture) drawRecipeTree() {
 	height := min(room, max(need, int(Boxed)-titleHeight))
 	p.drawTree(rect{0, titleHeight, p.width, height})
 	p.drawCaption(titleHeight+height, caption)
-	p.drawBeneathCaption(titleHeight+height+caption, []string{msg.T("legend.tree")}, counts)
+	p.drawBeneathCaption(titleHeight+height+caption, []string{p.treeLegend()}, counts)
 }
 
 // treeHeight returns the lines that the largest tree of the run takes, with its clients.

@@ -29,7 +29,7 @@ func (p *Picture) drawOutline() {
 	if figure := (rect{0, top, p.width, p.height - top - footer}); figure.h > 0 {
 		p.drawTree(figure)
 	}
-	p.drawFooter(p.height-footer, footer, []string{msg.T("legend.tree")}, nil)
+	p.drawFooter(p.height-footer, footer, []string{p.treeLegend()}, nil)
 }
 
 // drawTree draws the znodes as an outline, with one line for each, above a list of the clients.

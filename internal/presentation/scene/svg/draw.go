@@ -190,7 +190,7 @@ func (p *painter) drawEdges() {
 			last := len(points) - 1
 			parts = append(parts, straight(points[last-1], points[last]).head(10))
 		}
-		class := classes(string(e.Kind), classIf(p.holds(e), "grants"), classIf(p.isAbandoned(e), "broken"),
+		class := classes(entry.Verb(e.Kind), classIf(p.holds(e), "grants"), classIf(p.isAbandoned(e), "broken"),
 			classIf(p.isBackground(e), "quiet"), classIf(p.isDense(), "dense"))
 		p.add(fmt.Sprint(e.Kind, " ", client.Name, " ", entry.Path, e.Scope), class, parts...)
 		if p.Handover != nil && e.Kind == scene.Owns && entry.Grants && p.wasWokenToHold(e.Client) {

@@ -8,7 +8,7 @@ import (
 
 // legendKinds lists, in order, the classes of the shapes that need an explanation. "znode" stands for the entries of a
 // ring, which are too small for text, and "timer" for the bars.
-var legendKinds = []string{"znode", "owns", "watches", "polls", "suspended", "notifies", "replicates", "broken", "timer"}
+var legendKinds = []string{"znode", "owns", "claims", "watches", "polls", "suspended", "notifies", "replicates", "broken", "timer"}
 
 func (p *painter) footnote(key, class, text string) {
 	p.add(key, "", p.cell(0, 1, p.bottom, p.width, 22).stack(label{text, class, 15})...)

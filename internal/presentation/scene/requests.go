@@ -1,0 +1,60 @@
+package scene
+
+import (
+	"slices"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/trace"
+)
+
+// lockRequests holds what the calls of acquire in a run reveal about its locks and clients.
+type lockRequests struct {
+	exclusive map[string]bool // the locks of which some client requests all the permits
+	shared    map[string]bool // the locks of which some client requests only a share
+	timeouts  map[trace.Node][]timeout
+}
+
+// A timeout spans the events from the one at which a client gives up to its next request or crash.
+type timeout struct{ from, to int }
+
+func newLockRequests() lockRequests {
+	return lockRequests{exclusive: map[string]bool{}, shared: map[string]bool{}, timeouts: map[trace.Node][]timeout{}}
+}
+
+// note records a change of a client in event e.
+func (r *lockRequests) note(e *trace.Event, change *trace.ProcChange) {
+	p, timeouts := change.New, r.timeouts[change.Node]
+	switch {
+	case p.Phase != trace.Acquiring:
+	case p.Part.Share == 0:
+		r.exclusive[p.Part.Lock] = true
+	default:
+		r.shared[p.Part.Lock] = true
+	}
+	startsOver := p.Phase == trace.Acquiring || p.Life == trace.Crashed
+	switch {
+	case status.IsTimeout(e):
+		r.timeouts[change.Node] = append(timeouts, timeout{e.N, maxLayoutEvents})
+	case startsOver && len(timeouts) > 0:
+		last := &timeouts[len(timeouts)-1]
+		last.to = min(last.to, e.N)
+	}
+}
+
+// hasGivenUp reports whether the latest call of acquire by client n has ended in giving up.
+func (b *builder) hasGivenUp(n trace.Node) bool {
+	latest := b.cursor.N() - 1
+	return slices.ContainsFunc(b.lockRequests.timeouts[n], func(t timeout) bool { return t.from <= latest && latest < t.to })
+}
+
+// isReadWrite reports whether the run requests a lock in both shared and exclusive mode.
+func (l *Layout) isReadWrite(lock string) bool {
+	return l.trace.Places[lock] > 1 && l.lockRequests.exclusive[lock] && l.lockRequests.shared[lock]
+}
+
+// isSemaphore reports whether the clients share a lock, and are enough to take all its permits. That rules out the arbitrary
+// limit of a read/write lock.
+func (l *Layout) isSemaphore(lock string) bool {
+	permits := l.trace.Places[lock]
+	return 1 < permits && permits <= len(l.clients) && !l.lockRequests.exclusive[lock]
+}

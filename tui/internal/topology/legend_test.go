@@ -1,0 +1,29 @@
+package topology_test
+
+import (
+	"testing"
+
+	"lockstep/internal/presentation/scene"
+	"lockstep/tui/internal/topology"
+	"lockstep/tui/uitest"
+)
+
+func TestLegendSuitsWires(t *testing.T) {
+	for lesson, want := range map[string]string{
+		"queue":            "┃ owns  ┆ waits for  ▼ notifies",
+		"crash-persistent": "┃ claims  ┆ waits for  ▼ notifies",
+		"given-up":         "┃ owns  ┆ watches  ▼ notifies",
+		"discovery":        "┃ owns  ┆ watches  ▼ notifies",
+	} {
+		rec := uitest.Record(t, lesson)
+		layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
+		var scenes []*scene.Scene
+		for _, stop := range rec.Stops() {
+			cursor.Seek(stop.N)
+			scenes = append(scenes, layout.At(cursor, stop.From))
+		}
+		if got := topology.Legend(scenes...)[0]; got != want {
+			t.Errorf("%s: legend = %q, want %q", lesson, got, want)
+		}
+	}
+}
