@@ -37,7 +37,7 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 		{"redis-semaphore", 7, "lock: no TTL, B#1=2."},
 		{"redis-semaphore", 9, "lock: no TTL, A#1=1 B#1=2 C#1=3."},
 		{"redlock-clock", 4, "lock: c2 on 3/5 masters. c2 has a claim on it."},
-		{"redlock-clock", 4, "lock: c1 on 2/5 masters. c1 has a claim on it."},
+		{"redlock-clock", 4, "lock: 2/5 masters, invalid. c1 has a claim on it."},
 		{"write", 2, `zk1: follower, setting = "old". zk2: follower, setting = "old". zk3: leader, setting = "old".`},
 		{"write", 3, `zk1: follower, "new", ack sent. zk2: follower, "old", behind. zk3: leader, "new", 2/3 acks.`},
 		{"write", 9, `zk1: follower, "new", ack sent. zk2: follower, "new", ack sent. zk3: leader, "new", 3/3 acks.`},
@@ -57,16 +57,23 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 					continue
 				}
 				e, owner, copies := s.Entries[edge.Entry], s.Clients[edge.Client], 0
+				expired := 0
 				for _, master := range masters {
 					key := c.State().Keys[trace.KeyKey{Server: master, Name: e.Name}]
 					if slices.Contains(c.Trace().Owners(key), owner.Node) {
 						copies++
+						if key.Expires <= c.State().At {
+							expired++
+						}
 					}
 					if members, _ := e.Contents(); key.Kind.HasMembers() && members != key.Text {
 						t.Errorf("%s, event %d: %s shows %q, want %q", lesson, stop.N, e.Name, members, key.Text)
 					}
 				}
 				want := fmt.Sprintf("%s on %d/%d masters", owner.Name, copies, len(masters))
+				if owner.State == scene.Stale {
+					want = fmt.Sprintf("%d/%d masters, invalid", copies-expired, len(masters))
+				}
 				if copies == 0 || len(masters) > 1 && e.Label != want {
 					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, stop.N, owner.Name, e.Name, e.Label, want)
 				}

@@ -93,7 +93,7 @@ func TestCrashHeadlineNamesOtherHolders(t *testing.T) {
 	}
 	scenes := scenesOf(uitest.RecordScenario(t, s))
 	i := slices.IndexFunc(scenes, func(s *scene.Scene) bool { return strings.HasPrefix(s.Outlook, "c1 has crashed.") })
-	if i < 0 || scenes[i].Headline != "c2 holds the lock." {
+	if i < 0 || scenes[i].Headline != "c2 holds 1 of 2 permits." {
 		t.Errorf("no step names both the holder c2 and the crash of c1 (the crash is in step %d)", i)
 	}
 }

@@ -13,7 +13,8 @@ func TestOnlyHoldersHold(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		for i, s := range scenes(t, lesson) {
 			for _, shape := range Draw(s, Wide).Shapes {
-				if !strings.HasPrefix(shape.Attrs["class"].(string), "owns grants") {
+				class := shape.Attrs["class"].(string)
+				if !strings.HasPrefix(class, "owns grants") && !strings.HasPrefix(class, "claims grants") {
 					continue
 				}
 				name := strings.Fields(shape.Attrs["data-key"].(string))[1]
