@@ -33,8 +33,14 @@ func (l *Layout) findHierarchy(usage []*pathUsage, previous *Layout) {
 	}
 	hasSeveralParents := len(parents) > 1 || len(l.trace.Places) > 1
 	wasTree := previous != nil && previous.treeRoot != ""
-	if hasSeveralParents || l.mixesHolds || wasTree {
-		l.treeRoot = commonAncestor(paths)
+	if !hasSeveralParents && !l.mixesHolds && !wasTree {
+		return
+	}
+	l.treeRoot = commonAncestor(paths)
+	for _, u := range usage {
+		if isWithin(u.path, l.treeRoot) {
+			l.treeSize++
+		}
 	}
 }
 
@@ -77,6 +83,7 @@ func (b *builder) addHierarchy(from int) {
 	b.root = commonAncestor(paths)
 	b.placed = len(b.Entries)
 	b.Tree = true
+	b.TreeSize = b.treeSize
 	b.ShortNames = true
 	b.addTree(from)
 	for i := b.placed; i < len(b.Entries); i++ {

@@ -37,6 +37,7 @@ type Layout struct {
 	lockRequests  lockRequests
 	replication   *replication // nil unless the run is about the servers' copies of a znode
 	treeRoot      string       // the top of the tree, if a run of recipes is drawn as one
+	treeSize      int          // the number of znodes that the run uses in that tree
 	ttls          map[revision]ttlPeriod
 	clocks        clocks
 	mixesHolds    bool // some client has different holds at once

@@ -24,7 +24,8 @@ func (p *Picture) drawRecipeTree() {
 	if room > need || hasNetworkFault {
 		room-- // for the footer
 	}
-	height := min(room, max(need, int(Boxed)-titleHeight))
+	const usualHeight = int(Boxed) - titleHeight // puts the headline where the picture of a lock has it
+	height := min(room, max(need, usualHeight))
 	p.drawTree(rect{0, titleHeight, p.width, height})
 	p.drawCaption(titleHeight+height, caption)
 	p.drawBeneathCaption(titleHeight+height+caption, []string{p.treeLegend()}, counts)

@@ -105,8 +105,9 @@ func (p *Picture) limitClients(lines [][]clientItem, w, h int) [][]clientItem {
 }
 
 const (
-	clientSpacing = 3  // cells between the clients below a tree
-	detailsWidth  = 42 // cells that a long name leaves for the details of its row
+	clientSpacing  = 3  // cells between the clients below a tree
+	watchersColumn = 20 // where the watchers start within the details, if there is room to align them
+	detailsWidth   = 42 // cells that a long name leaves for the details of its row
 )
 
 // drawRowDetails draws a znode's data, kind, owner and watchers. The kind is the first to be omitted if r is narrow.
@@ -134,8 +135,12 @@ func (p *Picture) drawRowDetails(r rect, e scene.Entry, row scene.Row) {
 	}
 	p.text(r.x, r.y, text, entryRole(e))
 	p.noteTimer(row.Entry, text)
+	left := r.x
 	if text != "" {
 		r.x += look.Width(text) + 2
+	}
+	if column := left + watchersColumn; p.scene.IsRecipeTree() && watchersColumn+look.Width(watchers) <= r.w {
+		r.x = max(r.x, column)
 	}
 	p.text(r.x, r.y, watchers, look.Waiter)
 }
@@ -174,6 +179,9 @@ func (p *Picture) clientLines(w int) [][]clientItem {
 		c := p.client(i)
 		symbol := clientSymbol(c)
 		name := symbol.sign + " " + c.Name
+		if p.scene.IsRecipeTree() {
+			name = join("@", name, c.Server)
+		}
 		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), c.Token, fit(w/2, faultNotes(c)...)),
 			join(" ", name, clientLabel(c, w), c.Token), abbreviate(name, w)))
 		if used+look.Width(text) > w || lines == nil {

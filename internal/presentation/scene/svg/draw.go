@@ -414,7 +414,7 @@ const damageFontSize = 36
 func (p *painter) serverLabels(s scene.Server) []label {
 	switch {
 	case s.Node == p.host:
-		return []label{{classes(s.Name, s.Label, s.Clock), "strong", 16}}
+		return []label{{classes(s.Name, cmp.Or(s.Clock, s.Label)), "strong", 16}}
 	case s.Damage != "":
 		balance := label{i18n.WithLabel(s.Name, s.Balance), "", 14}
 		damage := label{"✗\u00a0" + s.Damage, "strong", damageFontSize}.fit(p.nodes[s.Node].w/boldWidth - gap)

@@ -144,7 +144,7 @@ func checkArrows(t *testing.T, s *scene.Scene, l *layout, p Picture) {
 		if e.Kind == scene.Notifies {
 			from, to = to, from
 		}
-		check(fmt.Sprintf("%s %s %s", e.Kind, client.Name, s.Entries[e.Entry].Path), from, to)
+		check(fmt.Sprintf("%s %s %s%s", e.Kind, client.Name, s.Entries[e.Entry].Path, e.Scope), from, to)
 	}
 	area := func(n trace.Node) box {
 		if n == l.host {

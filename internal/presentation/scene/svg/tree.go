@@ -12,6 +12,9 @@ const (
 	maxTreeRows    = 24
 	maxTreeClients = 12
 	treeRowHeight  = 38
+
+	maxReservedRows  = 10 // for znodes that do not exist yet, or no longer
+	maxCrossingEdges = 12 // more edges than this are hard to follow if they cross
 )
 
 // placeTree lays out a znode tree as an outline inside the server, with the clients in a column on its right.
@@ -20,6 +23,10 @@ func (l *layout) placeTree(s *scene.Scene) {
 	l.rows = s.Outline(maxTreeRows)
 	clientWidth := min(130, l.width/5)
 	edgeRoom := max(70, l.width/7)
+	if s.IsRecipeTree() { // its clients have longer labels, and its edges cross
+		clientWidth = min(150, l.width/4)
+		edgeRoom = max(70, l.width/6)
+	}
 	left, right := float64(margin), l.width-margin-clientWidth-edgeRoom
 	top := l.bottom + l.headerHeight()
 	deepest := 1
@@ -33,10 +40,13 @@ func (l *layout) placeTree(s *scene.Scene) {
 		l.entries[row.Entry] = box{point{x + w/2, top + float64(i)*(treeRowHeight+gap) + treeRowHeight/2}, w, treeRowHeight}
 	}
 	clients := s.Clients[:min(len(s.Clients), maxTreeClients)]
-	height := max(top-l.bottom+float64(len(l.rows)*(treeRowHeight+gap))+gap, float64(len(clients)*clientRow))
+	rows := max(len(l.rows), min(s.TreeSize, maxReservedRows))
+	height := max(top-l.bottom+float64(rows*(treeRowHeight+gap))+gap, float64(len(clients)*clientRow))
 	l.store = box{point{(left + right) / 2, l.bottom + height/2}, right - left, height}
+	// The clients are spread over the reserved rows only, so that they keep their places as the tree grows.
+	reserved := l.headerHeight() + float64(min(s.TreeSize, maxReservedRows)*(treeRowHeight+gap))
 	for i, c := range clients {
-		y := l.bottom + clientRow*(float64(i)+0.5) // from the top, so that a client keeps its place as the tree grows
+		y := l.bottom + max(clientRow, reserved/float64(len(clients)))*(float64(i)+0.5)
 		l.nodes[c.Node] = box{point{l.width - margin - clientWidth/2, y}, clientWidth, clientHeight}
 	}
 	l.bottom += height + gap
@@ -44,7 +54,7 @@ func (l *layout) placeTree(s *scene.Scene) {
 }
 
 // chooseTreeEdges selects edges that do not cross, the most important first. Nothing is lost by omitting the others,
-// because each row also names its owner and its watchers.
+// because each row also names its owner and its watchers. A small tree of recipes keeps them all: a deadlock is a crossing.
 func (l *layout) chooseTreeEdges(s *scene.Scene) {
 	rank := func(e scene.Edge) int {
 		switch {
@@ -58,13 +68,14 @@ func (l *layout) chooseTreeEdges(s *scene.Scene) {
 		return 3
 	}
 	compareRows := func(a, b scene.Edge) int { return cmp.Compare(l.entries[a.Entry].y, l.entries[b.Entry].y) }
+	mayCross := s.IsRecipeTree() && len(s.Edges) <= maxCrossingEdges
 	byRank := func(a, b scene.Edge) int { return rank(a) - rank(b) }
 	for _, e := range slices.SortedStableFunc(slices.Values(s.Edges), byRank) {
 		if _, shown := l.entries[e.Entry]; !shown || e.Client >= maxTreeClients {
 			continue
 		}
 		crosses := func(other scene.Edge) bool { return (e.Client-other.Client)*compareRows(e, other) < 0 }
-		if slices.ContainsFunc(l.treeEdges, crosses) {
+		if !mayCross && slices.ContainsFunc(l.treeEdges, crosses) {
 			l.crossing++
 		} else {
 			l.treeEdges = append(l.treeEdges, e)
