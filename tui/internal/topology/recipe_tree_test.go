@@ -12,12 +12,12 @@ import (
 
 func TestSomeStepShowsWhatDecides(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"two-locks":       "right ├ lock-0 ephemeral ━ c2 ◁┄ watched by c1 ╰ lock-1 ephemeral ━ c1",
-		"kinds":           "note TTL ▇▇▇▇▇▇",
-		"downgrade":       "write-0 deleted ◁┄ notifies w2",
-		"redlock-clock":   "r3 clock +1m",
-		"leader-failover": "had lock-0,1",
-		"article":         "by name: c1-1 < c2-0",
+		"two-locks":     "right ├ lock-0 ephemeral ━ c2 ◁┄ watched by c1 ╰ lock-1 ephemeral ━ c1",
+		"kinds":         "note TTL ▇▇▇▇▇▇",
+		"downgrade":     "write-0 deleted ◁┄ notifies w2",
+		"redlock-clock": "r3 clock +1m",
+		"minority":      "had lock-0,1",
+		"article":       "by name: c1-1 < c2-0",
 	} {
 		run := scenes(t, lesson)
 		shows := func(s *scene.Scene) bool {

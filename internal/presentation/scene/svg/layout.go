@@ -265,6 +265,9 @@ func (l *layout) route(client, entry box, e scene.Edge) []point {
 		return []point{c.from, c.to}
 	}
 	x := client.x + math.Copysign(l.clientColumnWidth/2, entry.x-client.x+1)
+	if e.Kind == scene.Owns { // the watches use the same gap
+		x -= math.Copysign(gap, entry.x-client.x+1)
+	}
 	low, high := point{x, bottom}, point{x, max(l.privateTop-3, entry.y+entry.h/2+11)}
 	return []point{client.port(low), low, high, entry.port(high)}
 }
