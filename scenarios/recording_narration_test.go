@@ -36,6 +36,12 @@ func TestLessonNarration(t *testing.T) {
 		values         map[string]string
 		want, unwanted string
 	}{
+		{"election", nil, "each think they are the leader", "mutual exclusion"},
+		{"redlock-pause", nil, "5 of 5 confirmations, but they are out of date", "masters confirm c1's key"},
+		{"redlock-error", nil, "does not treat the lock as acquired", "confirm c1's key. No reply"},
+		{"last-check", nil, "arrives only now", "c1 adds 50"},
+		{"sorted-by-name", nil, "c1 lists", "znode ahead"},
+		{"downgrade", nil, "w1 releases one of its holds", "w1 starts to release"},
 		{"downgrade", nil, "it is already a holder, so it skips the wait", "no writer is ahead"},
 		{"redis-lock", map[string]string{"work": "8s", "drift": "50"}, "runs fast, so c1's 10 s lease expires after only 6.67 s", "first client to retry will"},
 		{"redis-lock", map[string]string{"drift": "-50"}, "10 s lease takes 20 s to expire", "TTL of 20 s"},

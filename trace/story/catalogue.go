@@ -78,8 +78,16 @@ var serviceCatalogues = func() map[*traits.Traits]func() Catalogue {
 	return all
 }()
 
+// electionCatalogue words a ZooKeeper run in which the holder of the lock is a leader.
+var electionCatalogue = i18n.Cached(func() Catalogue {
+	return Catalogue(i18n.Messages(serviceCatalogues[traits.ZooKeeper]()).For("election"))
+})
+
 // Of returns a Teller that uses the display language and the terms of the trace's service.
 func Of(t *trace.Trace) Teller {
 	service := traits.Of(t)
+	if t.Election && service == traits.ZooKeeper {
+		return Teller{Catalogue: electionCatalogue()}
+	}
 	return Teller{Catalogue: serviceCatalogues[service](), Rows: service.Rows}
 }
