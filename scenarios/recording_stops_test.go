@@ -39,7 +39,7 @@ func TestRepeatedBeatsShareAStep(t *testing.T) {
 		// The passage of time is not a step.
 		"crash-persistent": "ask, c1, zk, say",
 		// Polling is one step, as are identical actions by several clients.
-		"redis-lock": "say, c1, c2, same c3, say, c1, c2, ask, say, redis, c3, say, c3",
+		"redis-lock": "say, c1, c2, same c3, say, c1, c2, ask, c2, redis, c3, say",
 	} {
 		r := recordLesson(t, name, nil)
 		c := r.Trace.Cursor()

@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
 	"lockstep/trace/fault"
+	"lockstep/tui/uitest"
 )
 
 // A statementCase is an experiment with a text that it must display and one that it must not.
@@ -21,8 +23,11 @@ func checkStatements(t *testing.T, cases []statementCase) {
 	for _, test := range cases {
 		t.Run(test.name, func(t *testing.T) {
 			x := experiment{lesson: test.lesson}
+			var rec *scenarios.Recording
+			var preview string
 			if test.step == 0 {
 				x.param, x.value, _ = strings.Cut(test.change, "=")
+				rec = uitest.RecordEdition(t, test.lesson, 1, x.param, x.value)
 			} else {
 				faults := faultsAt(t, recordFirstEdition(t, test.lesson), test.step-1)
 				want, err := fault.Read(test.change) // the menu's delay depends on the lesson's timeouts
@@ -34,8 +39,9 @@ func checkStatements(t *testing.T, cases []statementCase) {
 				}
 				x = faults[i]
 				x.fault.Move.Fault, x.fault.Text = &want, test.change
+				rec, preview = x.run(t)
 			}
-			if text := reviewText(x, show(x.run(t))); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
+			if text := reviewText(x, show(rec, preview)); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {
 				t.Errorf("want %q and not %q in:\n%s", test.want, test.wrong, text)
 			}
 		})
@@ -127,7 +133,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"own key on one master", "redlock-error", 4, "pause r2", "c1 has retried without success", "10 s. c1 retries but is blocked"},
 		{"holder that never had a majority", "redlock-slow", 3, "pause r3", "c2 does not know that its claim", "c2 does not know that it has lost"},
 		{"exact TTL", "redis-lock", 0, "lease=37.95s", "after its TTL of 37.95 s", "TTL of 38 s"},
-		{"work that outlasts every lease", "redis-lock", 0, "work=10m0s", "This lock is a lease", "The crashed client's lock"},
+		{"crash after the expiry", "redis-lock", 0, "work=10m0s", "c2 crashes", "The crashed client's lock"},
 		{"crash and restart in one step", "redlock-restart", 1, "drop request c1", "r3 crashes, which leaves 4 of 5", "leaves 5 of 5"},
 		{"violation that the fault does not cause", "predecessor-died", 1, "cut c4", "thinks it holds (they also overlap without this fault)", "still thinks it holds it"},
 		{"healed link to a crashed server", "stale-read", 15, "crash zk1", "The partition between zk1 and zk2 ends", "can reach each other"},
