@@ -33,8 +33,8 @@ func TestLabelsOfKeySteps(t *testing.T) {
 		want   []string
 	}{
 		{"herd", 4, []string{"HOLDER", "watches"}},
-		{"table", 5, []string{"no rows or locks"}},
-		{"redis-semaphore", 7, []string{"lock: B#1=2"}},
+		{"table", 4, []string{"no rows or locks"}},
+		{"redis-semaphore", 6, []string{"lock: B#1=2"}},
 		{"write", 3, []string{"proposal", `"old", behind`, `"new", 2/3 acks`}},
 		{"redis-failover", 6, []string{"request lost: SET"}},
 		{"gone-before-watch", 2, []string{"reply: [lock-1 lock-0]", "delayed"}},
@@ -43,7 +43,7 @@ func TestLabelsOfKeySteps(t *testing.T) {
 		{"redis-failover", 2, []string{"Stored on r1"}},
 		{"redis-failover", 8, []string{"Stored on r2"}},
 		{"redlock", 5, []string{"Stored on r1, r2, r3 and r4"}},
-		{"redlock-pause", 5, []string{"No entries on r1, r2, r3, r4 and r5"}},
+		{"redlock-pause", 3, []string{"No entries on r1, r2, r3, r4 and r5"}},
 		{"stale-read", 4, []string{"Stored on zk2 and zk3"}},
 	} {
 		s := scenes(t, c.lesson)[c.step-1]
