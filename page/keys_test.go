@@ -120,7 +120,7 @@ func TestRightArrowStaysOnSummary(t *testing.T) {
 // The evidence of multi-lock is gone by the end of the step that concludes it.
 func TestSummaryShowsMomentOfConclusion(t *testing.T) {
 	b := startBrowser(t)
-	rec := uitest.Record(t, "multi-lock")
+	rec := uitest.RecordEdition(t, "multi-lock", 1) // its conclusion is in the middle of a step
 	event, _ := rec.Conclusion()
 	c := rec.Trace.Cursor()
 	c.Seek(event + 1)

@@ -175,7 +175,7 @@ func TestLessonTextFollowsParameters(t *testing.T) {
 		{"semaphore", map[string]string{"places": "5"}, "nobody waited", "? "},
 		{"herd", map[string]string{"n": "1"}, "woke nobody", "1 clients"},
 		{"queue", map[string]string{"n": "1"}, "woke nobody", "1 clients"},
-		{"children", map[string]string{"n": "1"}, "No client is waiting.", "every waiter"},
+		{"children", map[string]string{"n": "1"}, "One client requests the lock.", "every waiter"},
 		{"redis-lock", map[string]string{"work": "8s", "drift": "50"}, "50% fast, so", "about to release"},
 		{"redis-lock", map[string]string{"work": "12s", "drift": "50"}, "expires after 6.667s", "after 10s"},
 		{"crash-ephemeral", map[string]string{"timeout": "1s"}, "4s here", "1s here"},

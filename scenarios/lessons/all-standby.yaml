@@ -22,7 +22,7 @@ params:
 processes: 2
 lock: "= fixed ? 'standby-owner.star' : 'standby.star'"
 script:
-  - say: Two clients hold an election. The one that creates the znode active is the leader. A client that finds it already there becomes a standby.
+  - say: Two clients hold an election. The one that creates the znode “active” is the leader. A client that finds it already there becomes a standby.
   - drop reply: c1
   - start: c1
   - until: c1 disconnected
@@ -55,7 +55,7 @@ expect:
 card:
   term: Standby
   means: A client that waits to take over from the active one. If every client is a standby, the service is down although nothing has crashed.
-  saw: "clients that became active: {{len(acquired)}}, still on standby: {{len(waiting)}}"
+  saw: "clients left on standby forever: {{len(waiting)}} of 2"
   next: {fixed: true}
 mend:
   ask: Fix the election so that exactly one client is active at a time and each gets its turn, even if requests or replies are lost.

@@ -49,10 +49,10 @@ script:
         when: w2.holds and violations == 0
         end: true
     else:
+      - wait: 1s
       - conclude: The downgrade let w2 acquire the lock. It can now change the data that w1 is reading.
         when: w1.holds and w2.holds
         end: true
-      - wait: 1s
       - release: w1
       - until: settled
   - release: w2

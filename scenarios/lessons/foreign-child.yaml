@@ -22,14 +22,14 @@ world:
   tree: {/lock/about: "The lock of the price list. Ask Anna."}
 lock: "= fixed ? 'queue' : 'queue-by-name'"
 script:
-  - say: "{{fixed ? 'The lock is free. The foreign znode about is a note from an operator. This recipe considers only names that start with lock-.' : 'The lock is free. The foreign znode about is a note from an operator. This recipe sorts all the children by name, and the first gets the lock.'}}"
+  - say: "{{fixed ? 'The lock is free. The foreign znode “about” is a note from an operator. This recipe considers only names that start with lock-.' : 'The lock is free. The foreign znode “about” is a note from an operator. This recipe sorts all the children by name, and the first gets the lock.'}}"
   - predict:
       ask: c1 is about to request the lock. When will it get it?
       choices:
         now: immediately
         never: never
       answer: "= c1.holds or c1.released_ms >= 0 ? 'now' : c1.waits ? 'never' : 'not yet'"
-      because: "{{fixed ? 'The note is not part of the queue, so c1 is first.' : 'The name about sorts first, so c1 mistakes the note for the holder.'}}"
+      because: "{{fixed ? 'The note is not part of the queue, so c1 is first.' : 'The name “about” sorts first, so c1 mistakes the note for the holder.'}}"
     finally: "fixed ? c1.acquired_ms >= 0 : c1.waits"
   - start: c1
   - until: settled
@@ -54,7 +54,7 @@ expect:
 card:
   term: Foreign znode
   means: A child znode that does not belong to the lock. A recipe should ignore names that do not match its own pattern.
-  saw: "clients that got the lock: {{len(acquired)}}, blocked by the note: {{len(waiting)}}"
+  saw: "clients blocked by the note: {{len(waiting)}}"
   next: {fixed: true}
 mend:
   ask: Fix the lock so that it admits one client at a time, whatever unrelated children its parent has. Leave those children unchanged.

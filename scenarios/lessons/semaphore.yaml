@@ -48,5 +48,5 @@ expect:
 card:
   term: Semaphore
   means: A lock with a fixed number of permits. A semaphore with one permit is an ordinary exclusive lock.
-  saw: "{{n}} clients, {{places}} {{places == 1 ? 'permit' : 'permits'}}: max holders {{max_holders}}, unnecessary notifications {{in_vain}}"
+  saw: "limit {{places}}, whole run: max holders {{max_holders}}, unnecessary notifications {{in_vain}}"
   try: {places: 4}

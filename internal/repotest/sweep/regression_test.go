@@ -106,7 +106,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"close deletes several znodes", "multi-lock", 4, "jump clock c1 by 10s", "deletes left/lock-0 and right/lock-1", "deletes left/lock-0."},
 		{"close after a partition", "stale-read", 1, "close c1", "request to close its session now takes effect", "This fault comes from the script, not from you. c1"},
 		{"pause without a session", "controller-epoch", 17, "pause c1", "It has no open session", "stops sending heartbeats"},
-		{"write explained in an earlier step", "discovery", 0, "n=2", "c2 adds a child znode", "c2 creates the ephemeral znode member-c2"},
+		{"write explained in an earlier step", "discovery", 0, "n=2", "c2 adds a child znode", "c2 creates the ephemeral znode c2:8080"},
 		{"first hold", "missed-unlock", 0, "fixed=true", "a hold count of 1 for c2", "increments c2's hold count"},
 		{"acquisition on a former master", "redis-failover", 4, "cut s1", "r2 has replaced it as the master. B thinks it holds the lock", "B does not know that it has lost"},
 		{"deletion that causes a violation", "redis-stale-lock", 7, "drop reply C", "B deletes the key, although it belongs to C", "NARRATION: B sets the key"},

@@ -24,3 +24,8 @@ script:
       - conclude: Both clients are healthy and connected, but they will stay on standby forever.
         when: "all([c1, c2], #.waits and #.view == 'connected')"
         finally: len(waiting) == 2
+card:
+  term: Standby
+  means: A client that waits to take over from the active one. If every client is a standby, the service is down although nothing has crashed.
+  saw: "clients that became active: {{len(acquired)}}, still on standby: {{len(waiting)}}"
+  next: {fixed: true}

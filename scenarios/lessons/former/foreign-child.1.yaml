@@ -23,3 +23,8 @@ script:
       - conclude: c1 is waiting for the foreign znode to be deleted, which will never happen.
         when: c1.waits
         finally: c1.waits
+card:
+  term: Foreign znode
+  means: A child znode that does not belong to the lock. A recipe should ignore names that do not match its own pattern.
+  saw: "clients that got the lock: {{len(acquired)}}, blocked by the note: {{len(waiting)}}"
+  next: {fixed: true}

@@ -18,3 +18,8 @@ script:
     do:
       - release: holder
       - until: settled
+card:
+  term: Semaphore
+  means: A lock with a fixed number of permits. A semaphore with one permit is an ordinary exclusive lock.
+  saw: "{{n}} clients, {{places}} {{places == 1 ? 'permit' : 'permits'}}: max holders {{max_holders}}, unnecessary notifications {{in_vain}}"
+  try: {places: 4}
