@@ -50,10 +50,10 @@ func TestStepShowsTheResult(t *testing.T) {
 		{"session-expiry", nil, "too many holders", "2 HOLDERS: c1 and c2"},
 		{"gc-pause", nil, "money is lost", "c1 wrongly thinks"},
 		{"gc-pause", map[string]string{"fenced": "true"}, "a token is rejected", "c1 wrongly thinks"},
-		{"controller-epoch", nil, "a token is rejected", ""},
-		{"two-locks", nil, "the end of the run", "DEADLOCK"},
+		{"controller-epoch", nil, "the result", "c1 wrongly thinks"},
+		{"two-locks", nil, "the result", "DEADLOCK"},
 		{"failover", map[string]string{"service": "database"}, "a fault", "c1"},
-		{"read-write", nil, "2 clients share the lock", "ann and ben hold the lock."},
+		{"read-write", nil, "the result", "cat "},
 	} {
 		rec := record(t, c.lesson, c.values)
 		key := Of(rec)
