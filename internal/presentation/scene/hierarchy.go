@@ -86,6 +86,9 @@ func (b *builder) addHierarchy(from int) {
 	b.TreeSize = b.treeSize
 	b.ShortNames = true
 	b.addTree(from)
+	for i, c := range b.Clients {
+		b.Clients[i].Label = cmp.Or(b.describeParts(c.Node), c.Label)
+	}
 	for i := b.placed; i < len(b.Entries); i++ {
 		if e := &b.Entries[i]; b.isPlainDirectory(e.Path) {
 			e.Label = ""

@@ -185,7 +185,9 @@ func (l *Layout) isPrivate(u *pathUsage) bool {
 	if !createdByClient || u.directory || u.contested {
 		return false
 	}
-	namedAfterCreator := strings.HasSuffix(u.path, l.trace.Name(u.creator))
+	creator := l.trace.Name(u.creator)
+	host, _, _ := strings.Cut(trace.Base(u.path), ":") // a member of a group often registers its address
+	namedAfterCreator := strings.HasSuffix(u.path, creator) || host == creator
 	sharedBandIsFull := len(l.shared) == maxSharedSlots
 	return isSequential(u.path) || namedAfterCreator || sharedBandIsFull
 }

@@ -126,6 +126,9 @@ func rowDetails(e scene.Entry, row scene.Row) string {
 	contents, short := e.Contents()
 	if row.Watchers != "" {
 		contents = short
+		if contents != "" && row.Owner != "" && e.Tied {
+			e.Label = "" // the line is full, and the owner implies that the znode is ephemeral
+		}
 	}
 	return withTime(i18n.JoinClauses(contents, e.Label, row.Owner, row.Watchers), e.Timer)
 }

@@ -1,0 +1,39 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/internal/analysis/status"
+	"lockstep/internal/i18n"
+	"lockstep/trace"
+)
+
+// describeParts names the parts of a multi-lock that client n has and waits for, or returns "" if its usual label says more. Such
+// a lock is declared as one, with a queue for each part beneath it. Until a client has every part, it holds none.
+func (b *builder) describeParts(n trace.Node) string {
+	var granted, awaited []string
+	for _, c := range b.view.Claims() {
+		part, isPart := strings.CutPrefix(c.Lock, b.state.Procs[n].Part.Lock+"/")
+		switch {
+		case !isPart || c.Owner != n || c.Former || !isSequential(c.Name):
+		case c.First:
+			granted = append(granted, part)
+		default:
+			awaited = append(awaited, part)
+		}
+	}
+	clause := func(key string, parts []string) string {
+		if parts == nil {
+			return ""
+		}
+		return treeText.T(key, "parts", i18n.List(slices.Compact(parts)))
+	}
+	switch s := b.statuses[n]; {
+	case s.Kind == status.Holding && !s.Blocked && awaited == nil:
+		return clause("parts.held", granted)
+	case s.Kind == status.Waiting && s.Requests && awaited != nil:
+		return i18n.JoinClauses(clause("parts.granted", granted), clause("parts.awaited", awaited))
+	}
+	return ""
+}
