@@ -88,10 +88,10 @@ func (r *Recording) findEnd() int {
 // noteEnds records, for each time that the script shows a text, whether the lesson ends there.
 func noteEnds(byText map[string][]bool, script []Step) {
 	for _, s := range script {
-		switch s.Kind {
-		case Say:
+		switch {
+		case s.Kind == Say && !s.startsPart:
 			byText[s.Text] = append(byText[s.Text], s.endsLesson)
-		case Repeat:
+		case s.Kind == Repeat:
 			for range s.Count {
 				noteEnds(byText, s.Do)
 			}

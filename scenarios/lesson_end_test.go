@@ -147,3 +147,20 @@ func TestVerdictWaitsOnlyForItsEvidence(t *testing.T) {
 		}
 	}
 }
+
+func TestLessonsEndWhereTheySay(t *testing.T) {
+	ending := 0
+	for _, name := range Names() {
+		r := recordLesson(t, name, nil)
+		if r.findEnd() == 0 {
+			continue
+		}
+		ending++
+		if n, concluded := r.PlayedEvents(); !concluded || n != r.findEnd() {
+			t.Errorf("%s: %d events are played, want %d", name, n, r.findEnd())
+		}
+	}
+	if ending == 0 {
+		t.Error("no lesson has a conclusion that ends it")
+	}
+}

@@ -2,9 +2,12 @@ package scenarios
 
 import (
 	"slices"
+	"unicode"
+	"unicode/utf8"
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/partjudge"
+	"lockstep/internal/i18n"
 	"lockstep/trace/view"
 )
 
@@ -91,12 +94,30 @@ func (r *runner) beginPart(s *Step) {
 		part.setOutcome(partjudge.Skipped, partjudge.Reason{Kind: why})
 		r.pc = end - 1
 	} else {
-		r.narrate(s)
+		heading := *s
+		heading.Text = r.plan.partHeading(len(r.parts.begun)+1, s.Text)
+		r.narrate(&heading)
 	}
 	r.parts = partsState{begun: append(slices.Clip(r.parts.begun), part), start: start, skipped: len(r.skipped)}
 	if r.observer != nil {
 		r.observer.setParts(r.allParts())
 	}
+}
+
+// partHeading returns the sentence that announces part n. The bare title would read as something that has just happened, and
+// would run on into the next sentence.
+func (p *Plan) partHeading(n int, title string) string {
+	total := 0
+	for _, s := range p.Script {
+		if s.startsPart {
+			total++
+		}
+	}
+	key := "stored.part"
+	if last, _ := utf8.DecodeLastRuneInString(title); unicode.Is(unicode.Sentence_Terminal, last) {
+		key = "stored.part.sentence"
+	}
+	return i18n.Display.In(i18n.SourceLanguage).T(key, "n", n, "of", total, "title", title)
 }
 
 // endPart judges the running part, if there is one. It is a failed expectation if the lock failed or the script stopped.

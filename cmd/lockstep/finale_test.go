@@ -76,7 +76,7 @@ func TestFinaleOnOneServer(t *testing.T) {
 	term.expectExit(0)
 
 	term = startTerminal(t, env, "run", "finale", "--on", "ensemble:1")
-	term.wait("── A holder crashes")
+	term.wait("── Part 1 of 5: A holder crashes")
 	term.press("\x03")
 	term.expectExit(130)
 	checkCleanedUp(t, dir)

@@ -1,6 +1,11 @@
 package caveat
 
-import "lockstep/scenarios"
+import (
+	"slices"
+
+	"lockstep/scenarios"
+	"lockstep/trace"
+)
 
 // UnseenRest introduces the results of a run that went on after the conclusion of its lesson. It returns "" if the steps cover
 // the whole run.
@@ -9,4 +14,20 @@ func UnseenRest(rec *scenarios.Recording) string {
 		return ""
 	}
 	return messages.T("unseen-rest")
+}
+
+// UnseenDamage is like [UnseenRest], but returns "" unless an overlap lasts longer, or the account is written more often, than
+// the learner has seen. The figures of a lesson's summary would then contradict its picture.
+func UnseenDamage(rec *scenarios.Recording) string {
+	played, concluded := rec.PlayedEvents()
+	if !concluded {
+		return ""
+	}
+	summary, end := rec.Trace.Summary(), rec.Trace.Cursor().At(played-1).At
+	overlapsLater := slices.ContainsFunc(summary.Violations, func(v trace.Overlap) bool { return v.To > end })
+	writesLater := slices.ContainsFunc(summary.Entries, func(e trace.Entry) bool { return e.Write && e.Event >= played })
+	if !overlapsLater && !writesLater {
+		return ""
+	}
+	return UnseenRest(rec)
 }

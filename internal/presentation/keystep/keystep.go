@@ -21,6 +21,7 @@ type Step struct {
 	Events scenarios.Stop // the step, or the part of it that the picture shows
 	reason string         // key of the message that says what the step shows
 	count  int            // of the clients that the message is about
+	who    string         // the node that the message names, if any
 }
 
 // Caption says in a sentence which step the picture shows, and why.
@@ -31,7 +32,7 @@ func (s Step) Labels() []string {
 	return []string{msg.T("label", "step", s.Index+1, "what", s.what()), msg.T("label.short", "step", s.Index+1)}
 }
 
-func (s Step) what() string { return msg.N(s.reason, s.count) }
+func (s Step) what() string { return msg.N(s.reason, s.count, "who", s.who) }
 
 // Of returns the moment that the run's ending is about or that the lesson's author has chosen, or else the step that best shows
 // the run's most serious result.
@@ -57,14 +58,14 @@ func Of(rec *scenarios.Recording) Step {
 func mostSerious(rec *scenarios.Recording) Step {
 	moments := candidates(rec)
 	for _, r := range rules {
-		best, most := 0, 0
+		best, most := moment{}, 0
 		for _, m := range moments {
 			if n := r.evidence(m); n > most {
-				best, most = m.index, n
+				best, most = m, n
 			}
 		}
 		if most > 0 {
-			return Step{Index: best, reason: r.reason, count: most}
+			return Step{Index: best.index, reason: r.reason, count: most}.withSubject(rec.Trace, best)
 		}
 	}
 	return Step{Index: len(rec.Stops()) - 1, reason: "end"}

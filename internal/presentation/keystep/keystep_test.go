@@ -43,16 +43,16 @@ func TestStepShowsTheResult(t *testing.T) {
 		{"herd", nil, "4 clients are notified", "No client holds the lock."},
 		{"herd", map[string]string{"n": "100"}, "99 clients are notified", "No client holds the lock."},
 		{"herd", map[string]string{"n": "1"}, "the lock is held", "c1 holds the lock."},
-		{"queue", nil, "1 client is notified", "c2's lock-1 is first in line"},
+		{"queue", nil, "only c2 is notified", "c2's lock-1 is first in line"},
 		{"crash-ephemeral", nil, "the result", "c2 holds the lock."},
 		{"leader-failover", nil, "the result", "c2 holds the lock."},
 		{"redis-delete", nil, "the result", "2 HOLDERS"},
 		{"session-expiry", nil, "too many holders", "2 HOLDERS: c1 and c2"},
-		{"gc-pause", nil, "money is lost", "c1 wrongly thinks"},
-		{"gc-pause", map[string]string{"fenced": "true"}, "a token is rejected", "c1 wrongly thinks"},
+		{"gc-pause", nil, "the result", "No client holds the lock."},
+		{"gc-pause", map[string]string{"fenced": "true"}, "the result", "No client holds the lock."},
 		{"controller-epoch", nil, "the result", "c1 wrongly thinks"},
 		{"two-locks", nil, "the result", "DEADLOCK"},
-		{"failover", map[string]string{"service": "database"}, "a fault", "c1"},
+		{"failover", map[string]string{"service": "database"}, "db crashes", "c1"},
 		{"read-write", nil, "the result", "cat "},
 	} {
 		rec := record(t, c.lesson, c.values)
@@ -67,6 +67,8 @@ func TestStepShowsTheResult(t *testing.T) {
 func TestStepShowsTheTerm(t *testing.T) {
 	for lesson, want := range map[string]string{
 		"redlock-error":    "step 5: 1 client waits",
+		"gc-pause":         "money is lost",
+		"controller-epoch": "a token is rejected",
 		"missed-unlock":    "step 8: 1 client waits",
 		"redis-read-write": "step 8: 1 client waits",
 		"semaphore":        "step 1: 2 clients share the lock",

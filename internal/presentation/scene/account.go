@@ -83,6 +83,7 @@ func (b *builder) addAccount(from int) {
 		}
 	}
 	b.Account = resource.AccountAt(b.trace, b.cursor.N())
+	b.Account.Shares = slices.DeleteFunc(b.Account.Shares, b.isForgotten)
 	b.Servers[i].describeAccount(b.Account, highest)
 	if highest >= 0 {
 		b.MaxToken = b.Servers[i].Brief
