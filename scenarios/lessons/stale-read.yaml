@@ -72,6 +72,8 @@ script:
       - release: c2
     else:
       - wait: 1s
+      - conclude: c2 is the rightful holder, but the balance that it read is now out of date.
+        when: c2.holds and writes.late == 1
       - release: c2
       - until: c2 done
       - conclude: c1 trusted a stale read, so it wrote during c2's turn, and a deposit was lost.
