@@ -9,8 +9,8 @@ import (
 	"lockstep/trace"
 )
 
-// describeParts names the parts of a multi-lock that client n has and waits for, or returns "" if its usual label says more. Such
-// a lock is declared as one, with a queue for each part beneath it. Until a client has every part, it holds none.
+// describeParts names the parts of a multi-lock that client n holds and waits for, or returns "" if its usual label says more. Such
+// a lock is declared as one, with a queue for each part beneath it.
 func (b *builder) describeParts(n trace.Node) string {
 	var granted, awaited []string
 	for _, c := range b.view.Claims() {
@@ -33,7 +33,7 @@ func (b *builder) describeParts(n trace.Node) string {
 	case s.Kind == status.Holding && !s.Blocked && awaited == nil:
 		return clause("parts.held", granted)
 	case s.Kind == status.Waiting && s.Requests && awaited != nil:
-		return i18n.JoinClauses(clause("parts.granted", granted), clause("parts.awaited", awaited))
+		return i18n.JoinClauses(clause("parts.held", granted), clause("parts.awaited", awaited))
 	}
 	return ""
 }
