@@ -24,7 +24,7 @@ func TestNextFollowsLearningPath(t *testing.T) {
 			return link.href;
 		})(document.querySelector('`+c.link+`'))`)))
 		b.await(`location.pathname.endsWith("/second-try.html") && document.querySelector("#why")?.textContent.length > 0`)
-		run(b, chromedp.Evaluate[bool](`location.hash = "step=999", true`))
+		run(b, chromedp.Evaluate[bool](`location.hash = own.link + ",step=999", true`))
 		b.await(`document.querySelector("#why a[href$='.html']") !== null`)
 		next := run(b, chromedp.Evaluate[string](`document.querySelector("#why a[href$='.html']").getAttribute("href")`))
 		if (next == "leader-failover.html") != c.onPath {

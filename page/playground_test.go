@@ -177,8 +177,12 @@ func sampledAnswers(t testing.TB) []exercisetest.Answer {
 func (b *browser) checkExercises(open func(string)) {
 	for _, a := range sampledAnswers(b) {
 		if !a.Correct {
-			open("playground.html#lesson=" + a.Lesson) // one page for all, so that the simulator loads once
-			b.await(fmt.Sprintf(`run.link === %q`, "lesson="+a.Lesson))
+			link, err := uitest.Record(b, a.Lesson).Link(0)
+			if err != nil {
+				b.Fatal(err)
+			}
+			open("playground.html#" + link) // one page for all, so that the simulator loads once
+			b.await(fmt.Sprintf(`run.link === %q`, link))
 			if run(b, chromedp.Evaluate[bool](`!!opensEditor(run)`)) {
 				b.await(`editing && editor?.root.activeElement`)
 				b.do(chromedp.KeyEvent(kb.Escape))

@@ -2,6 +2,7 @@ package simulator
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -104,7 +105,7 @@ func TestEveryRecipeIsEditable(t *testing.T) {
 	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		var s Simulator
-		link := "lesson=" + lesson
+		link := fmt.Sprintf("lesson=%s,edition=%d", lesson, scenarios.LatestEdition(lesson))
 		code, want := send(t, &s, Request{Ask: "editor", Link: link}).Lock+"\n# mine\n", false
 		if exercise := uitest.Record(t, lesson).Plan.Mend; exercise.Blank { // its editor may start without a lock
 			code, want = exercise.Solution.Inlined()+"# mine\n", true

@@ -58,4 +58,20 @@ func TestTranslationWorkflow(t *testing.T) {
 	expect("todo xx area", "OUTDATED, was: {who} holds it.")
 	expect("confirm xx area")
 	expect("todo xx area")
+
+	// A new edition moves one sentence, drops one and adds one.
+	const lesson, script = messagesDir + "/xx/lessons/a", "script: [say: Kept., say: Dropped.]"
+	write("scenarios/lessons/a.yaml", script)
+	write(lesson+".txt", "say1 = 保留\nsay2 = 删除")
+	expect("record xx lessons/a")
+	write("scenarios/lessons/former/a.1.yaml", script)
+	write("scenarios/lessons/a.yaml", "script: [say: Added., say: Kept.]")
+	expect("move xx lessons/a", "1  lessons/a.txt")
+	expect("todo xx lessons/a", "say1 = Added.")
+	expect("todo xx lessons/a.1")
+	for name, want := range map[string]string{lesson + ".txt": "say2 = 保留\n", lesson + ".1.txt": "say2 = 删除\n"} {
+		if got, err := os.ReadFile(filepath.Join(root, name)); err != nil || string(got) != want {
+			t.Errorf("%s has %q, %v; want %q", name, got, err, want)
+		}
+	}
 }

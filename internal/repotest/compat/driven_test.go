@@ -86,12 +86,13 @@ func storedTraces(t *testing.T, dir string, keep func(*scenarios.Recording) bool
 func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
 	uses := map[string]int{}
 	for i, name := range scenarios.Names() {
-		opensLesson := func(link string) bool { return strings.HasPrefix(link, "lesson="+name+",") }
+		latest := editionLink(name, scenarios.LatestEdition(name))
+		opensLesson := func(link string) bool { return strings.HasPrefix(link, latest+",") }
 		if slices.ContainsFunc(recorded, opensLesson) {
 			continue
 		}
 		rng := rand.New(rand.NewPCG(3, uint64(i)))
-		r, _ := openLink(t, "lesson="+name)
+		r, _ := openLink(t, latest)
 		stops := r.Stops()
 		at := stops[rng.IntN(len(stops))].N
 		for range 4 {

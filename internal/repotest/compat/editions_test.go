@@ -62,12 +62,22 @@ func (r paramRange) isNarrowerThan(other paramRange) bool {
 
 // stagingDigest identifies the sections of a scenario that decide its events and steps. It does not evaluate them, so it
 // covers every branch of every parameter.
-func stagingDigest(t *testing.T, source []byte) string {
+//
+// It leaves out each setting of the world that is only the value of a new parameter. No released link sets that parameter,
+// and the recorded links check its default.
+func stagingDigest(t *testing.T, source []byte, newParams ...string) string {
 	var sections map[string]any
 	if err := yaml.Unmarshal(source, &sections); err != nil {
 		t.Fatal(err)
 	}
 	removeWording(sections["script"])
+	world, _ := sections["world"].(map[string]any)
+	for _, name := range newParams {
+		maps.DeleteFunc(world, func(_ string, value any) bool { return value == "= "+name })
+	}
+	if len(world) == 0 {
+		delete(sections, "world")
+	}
 	var staging []any
 	for _, key := range []string{"processes", "world", "lock", "locks", "job", "scripts", "seed", "script"} {
 		staging = append(staging, sections[key])
@@ -93,10 +103,10 @@ func removeWording(script any) {
 	}
 }
 
-func currentLesson(t *testing.T, name string) releasedLesson {
+func currentLesson(t *testing.T, name string, newParams ...string) releasedLesson {
 	l := releasedLesson{Params: rangesOf(must(scenarios.Lesson(name))(t))}
 	for n := 1; n <= scenarios.LatestEdition(name); n++ {
-		l.Editions = append(l.Editions, stagingDigest(t, must(edition.Source(lessonFiles, name, n))(t)))
+		l.Editions = append(l.Editions, stagingDigest(t, must(edition.Source(lessonFiles, name, n))(t), newParams...))
 	}
 	return l
 }
@@ -128,7 +138,12 @@ func TestReleasedEditions(t *testing.T) {
 	for _, name := range scenarios.Names() {
 		t.Run(name, func(t *testing.T) {
 			released, current := lessons[name], currentLesson(t, name)
-			if problem := editionProblem(name, released.Editions, current.Editions); problem != "" {
+			newParams := slices.DeleteFunc(slices.Collect(maps.Keys(current.Params)), func(param string) bool {
+				_, isReleased := released.Params[param]
+				return isReleased
+			})
+			digests := currentLesson(t, name, newParams...).Editions
+			if problem := editionProblem(name, released.Editions, digests); problem != "" {
 				t.Errorf("%s; %s", problem, editionProcedure)
 			}
 			for n := 1; n <= len(current.Editions); n++ {
@@ -207,9 +222,11 @@ func TestStagingDigest(t *testing.T) {
 		{"1s", "2s", true},
 		{"fixed", "not fixed", true},
 		{"processes: 2", "processes: 3", true},
+		{"script:", "world: {jitter: = added}\nscript:", false},
+		{"script:", "world: {jitter: = released}\nscript:", true},
 	} {
 		edited := strings.Replace(source, c.old, c.new, 1)
-		if got := stagingDigest(t, []byte(edited)) != stagingDigest(t, []byte(source)); got != c.needsEdition {
+		if got := stagingDigest(t, []byte(edited), "added") != stagingDigest(t, []byte(source)); got != c.needsEdition {
 			t.Errorf("replacing %q with %q needs an edition: %v, want %v", c.old, c.new, got, c.needsEdition)
 		}
 	}
