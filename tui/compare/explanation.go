@@ -43,6 +43,9 @@ func (m *Model) drawResults(h int) []string {
 	rows := [][]string{{""}}
 	var results []*scenarios.Result
 	for _, s := range m.sides {
+		if _, concluded := s.rec.PlayedEvents(); concluded { // the figures then differ from those of the pictures
+			rows[0][0] = m.format("results.whole")
+		}
 		rows[0] = append(rows[0], s.shortLabel())
 		results = append(results, s.rec.Result)
 	}
