@@ -3,12 +3,15 @@ package tui
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/uitest"
@@ -18,16 +21,45 @@ var printedLesson = flag.String("lesson", "", "make TestStoryboards print the sc
 
 var mainLessons = []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "redis-failover", "failover"}
 
-// A storyboard has every screen of a main lesson at 80×24, as a new user sees it. Its diff shows what a change to a general
+// pictureLessons have the kinds of picture that neither the main lessons nor the course have.
+var pictureLessons = []string{
+	"kinds",            // nested znodes
+	"two-locks",        // several locks
+	"redis-stale-lock", // Redis commands, and the value of a key
+	"table",            // SQL statements, and the value of a row
+	"read-write",       // readers and writers
+	"election",         // a leader and its standbys
+}
+
+// storyboardRuns returns each lesson that has a storyboard, followed by the settings with which the course plays it.
+func storyboardRuns() []string {
+	runs := slices.Concat(mainLessons, pictureLessons)
+	for _, item := range course.Items() {
+		if item.Kind != course.Watch {
+			continue
+		}
+		run := item.Name
+		for _, name := range slices.Sorted(maps.Keys(item.Set)) {
+			run += " " + name + "=" + item.Set[name]
+		}
+		runs = append(runs, run)
+	}
+	slices.Sort(runs)
+	return slices.Compact(runs)
+}
+
+// A storyboard has every screen of a lesson at 80×24, as a new user sees it. Its diff shows what a change to a general
 // rule does to the lesson, so read it after running this test with -update.
 func TestStoryboards(t *testing.T) {
 	if words := strings.Fields(*printedLesson); len(words) > 0 {
 		fmt.Print(playAsNewUser(t, words[0], words[1:]...).storyboard())
 		return
 	}
-	for _, lesson := range mainLessons {
+	for _, run := range storyboardRuns() {
+		words := strings.Fields(run)
+		lesson, settings := words[0], words[1:]
 		t.Run(lesson, func(t *testing.T) {
-			checkStoryboard(playAsNewUser(t, lesson), lesson, "lockstep play "+lesson)
+			checkStoryboard(playAsNewUser(t, lesson, settings...), lesson, "lockstep play "+strings.Join(words, " --set "))
 		})
 	}
 	t.Run("after-expiry", func(t *testing.T) {
