@@ -43,7 +43,7 @@ script:
         when: c2.holds and c1.waits
         end: true
     else:
-      - conclude: A test in which c1 arrives first would miss this latent bug. The other two need a timeout or a race. Find them in the code.
+      - conclude: A test in which c1 arrives first would miss this latent bug. The other two need a timeout or a race. The exercise asks you to fix all three.
         when: c1.holds and c2.holds
         end: true
   - start: c3

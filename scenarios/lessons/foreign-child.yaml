@@ -29,7 +29,7 @@ script:
         now: immediately
         never: never
       answer: "= c1.holds or c1.released_ms >= 0 ? 'now' : c1.waits ? 'never' : 'not yet'"
-      because: "{{fixed ? 'The note is not part of the queue, so c1 is first.' : 'The name “about” sorts first, so c1 mistakes the note for the holder.'}}"
+      because: "{{fixed ? 'The note is not part of the queue, so c1 is first.' : 'The lowest number does not help: “about” sorts first by name, so c1 mistakes the note for the holder.'}}"
     finally: "fixed ? c1.acquired_ms >= 0 : c1.waits"
   - start: c1
   - until: settled

@@ -36,21 +36,23 @@ script:
       choices:
         now: immediately
         later: after wim
-      answer: "= 'cat' not in acquired ? 'not yet' : cat.acquired_ms < wim.acquired_ms or wim.acquired_ms < 0 ? 'now' : 'later'"
+      answer: "= cat.waits ? 'later' : cat.holds and wim.waits ? 'now' : 'not yet'"
       because: wim is ahead of cat in the queue. If readers could overtake a writer, the writer might never get the lock.
     when: wim.waits
     finally: acquired == ['ann', 'ben', 'wim', 'cat']
   - start: cat
   - until: settled
+  - conclude: Only readers hold the lock, yet cat waits.
+    when: ann.holds and ben.holds and cat.waits
   - release: ann
   - until: settled
   - release: ben
   - until: wim holds
+  - conclude: wim writes alone, and cat reads next. Readers share the lock only if no writer is queued between them.
+    when: holders == ['wim'] and cat.waits
+    end: true
   - release: wim
   - until: cat holds
-  - conclude: cat got the lock only after wim released it. The queue serves readers and writers in order of arrival.
-    when: acquired == ['ann', 'ben', 'wim', 'cat'] and violations == 0
-    end: true
   - release: cat
 expect:
   - violations == 0

@@ -43,7 +43,7 @@ script:
   - say: "{{wait ? 'WAIT narrows the risk, but with more replicas, one that lacks the key could still take over.' : 'The master does not wait for its replicas before it replies. This is called asynchronous replication.'}}"
     when: holders == ['A']
   - predict:
-      ask: r1 is about to crash, and B will request the lock from r2. How many clients will then think they hold it?
+      ask: r1 is about to crash, and r2 will take over. B will request the lock. How many clients will then think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
       because: r2 has only the writes that r1 sent before it crashed.

@@ -43,7 +43,7 @@ script:
   - wait: 2s
   - go on: c1
   - until: c2 holds
-  - conclude: The second release lowered the count to 0. Only then did the script delete the key and notify c2.
+  - conclude: This is a new key, with c2's own hold count. c1 needed one release for each acquire to free the lock.
     when: acquired == ['c1', 'c1', 'c2'] and violations == 0
     end: true
   - release: c2

@@ -33,7 +33,6 @@ script:
       - until: c1 holds
       - say: c1 holds the lock, and the leader decides when its session expires.
         when: holders == ['c1']
-      - jump clock: {node: leader, by: 1h}
     else:
       - cut: {node: c1, from: r4}
       - cut: {node: c1, from: r5}
@@ -41,14 +40,18 @@ script:
       - until: c1 holds
       - say: c1 holds the lock on r1, r2 and r3. Each master expires the key by its own clock.
         when: holders == ['c1']
-      - jump clock: {node: r3, by: 1m}
-      - wait: 500ms
   - predict:
-      ask: c2 now requests the lock. How many clients will think they hold it?
+      ask: One server's clock will jump forward, and then c2 will request the lock. How many clients will think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
       because: "{{fixed ? 'The jump did not expire any session.' : 'r3 has now voted for both clients.'}}"
     when: holders == ['c1']
+  - if: = fixed
+    do:
+      - jump clock: {node: leader, by: 1h}
+    else:
+      - jump clock: {node: r3, by: 1m}
+      - wait: 500ms
   - start: c2
   - wait: 3s
   - conclude: "{{fixed ? 'c2 is still waiting. ZooKeeper times sessions with a monotonic clock, which cannot be set.' : 'c2 also got the lock, because r3 expired the key by its wall clock. A monotonic clock would not have jumped.'}}"

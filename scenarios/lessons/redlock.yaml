@@ -32,14 +32,6 @@ job:
   give_up: "= down < 3 ? '20s' : 'never'"
 script:
   - say: "This lock uses five independent Redis masters. {{down == 0 ? 'All of them are running' : down == 1 ? 'One of them is about to crash' : string(down) + ' of them are about to crash'}}."
-  - predict:
-      ask: c1 will try to set its key on all five masters. Will it get the lock?
-      choices:
-        "yes": "yes"
-        "no": "no"
-      answer: "= len(acquired) > 0 ? 'yes' : 'no'"
-      because: A client needs at least three of the five masters.
-    finally: (c1.acquired_ms >= 0) == (down < 3)
   - if: = down > 0
     do: [{crash: r5}]
   - if: = down > 1
@@ -50,6 +42,14 @@ script:
     do: [{crash: r2}]
   - if: = down > 4
     do: [{crash: r1}]
+  - predict:
+      ask: c1 will try to set its key on all five masters. Will it get the lock?
+      choices:
+        "yes": "yes"
+        "no": "no"
+      answer: "= len(acquired) > 0 ? 'yes' : 'no'"
+      because: A client needs at least three of the five masters.
+    finally: (c1.acquired_ms >= 0) == (down < 3)
   - start: c1
   - wait: 1s
   - if: = down < 3

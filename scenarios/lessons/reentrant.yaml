@@ -49,15 +49,17 @@ script:
         when: c1.holds and c1.released_ms >= 0 and c2.waits
       - go on: c1
       - until: c2 holds
+      - conclude: c2 got the lock only after c1 had released it once for each acquire.
+        when: acquired == ['c1', 'c1', 'c2'] and violations == 0
+        end: true
       - release: c2
     else:
-      - conclude: c1 will wait forever for its own znode. A reentrant lock would have let it continue.
+      - conclude: c1 will wait forever for its own znode, and block every later client. A reentrant lock would have let it continue.
         when: c1.waits
         finally: c1.waits
+        end: true
       - start: c2
       - until: c2 waits
-      - say: Every client that arrives later is blocked too.
-        when: c1.waits and c2.waits
       - go on: c1
       - go on: c1
       - release: c2
@@ -67,7 +69,7 @@ expect:
 card:
   term: Reentrant lock
   means: A lock that its holder can acquire again without blocking. The holder must release it once for each acquire.
-  saw: "successful acquires by c1: {{count(acquired, # == 'c1')}} of 2, clients blocked forever: {{len(waiting)}}"
+  saw: "successful acquires by c1: {{count(acquired, # == 'c1')}} of 2"
   next: {fixed: true}
 mend:
   ask: Make the lock reentrant, so that its holder can acquire it again any number of times and must release it once per acquire.

@@ -31,7 +31,9 @@ text: |
 params:
   fixed: {default: false, about: call sync before reading}
   timeout: {default: 4s, min: 4s, max: 6s, about: session timeout requested by the clients}
-processes: 2
+processes:
+  c1:
+  c2: [acquire, read, hold, write, hold, release]
 world:
   servers: 3
   timeout: = timeout
@@ -59,7 +61,7 @@ script:
         deleted: no, the znode is gone
         none: no, zk1 does not reply
       answer: "= writes.late > 0 ? 'exists' : 'none'"
-      because: zk1 answers from the data it had before the partition, unless c1 calls sync first.
+      because: "{{fixed ? 'zk1 cannot answer a sync without the leader.' : 'zk1 answers from the data it had before the partition.'}}"
     when: c1.holds and c2.holds
     finally: "writes.late == (fixed ? 0 : 1)"
   - release: c1
@@ -70,15 +72,17 @@ script:
         finally: writes.late == 0
         end: true
       - release: c2
+      - wait: 500ms
     else:
       - wait: 1s
       - conclude: c2 is the rightful holder, but the balance that it read is now out of date.
         when: c2.holds and writes.late == 1
       - release: c2
-      - until: c2 done
+      - wait: 500ms
       - conclude: c1 trusted a stale read, so it wrote during c2's turn, and a deposit was lost.
         when: writes.late == 1 and account.lost > 0
         end: true
+  - release: c2
   - wait: 10s
   - heal: {node: zk1, from: zk2}
   - heal: {node: zk1, from: zk3}

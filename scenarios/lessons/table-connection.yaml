@@ -70,4 +70,4 @@ card:
   term: Transaction-scoped lock
   means: A lock held by an open transaction. The database releases it when the transaction ends or the connection closes, even if the client is still working.
   saw: "{{breaks}} failure: max concurrent holders {{max_holders}}, blocked clients {{len(waiting)}}"
-  try: {breaks: network}
+  next: {breaks: network}

@@ -47,6 +47,15 @@ script:
   - go on: c1
   - wait: 500us
   - say: c1 asks its server to change the value to "new". Replication must bring that write to all three copies.
+  - predict:
+      ask: c2 and c3 will read the znode as soon as c1 gets its reply. Which of them will see the new value?
+      choices:
+        neither: neither
+        both: both
+        one: only one
+      answer: "= c2.waits ? 'one' : c2.phase == 'done' ? 'both' : 'unknown'"
+      because: A write is acknowledged once two of the three servers have it, but each read goes to a single server.
+    finally: c1.phase == 'done' and requests.set == 1
   # A message takes 1 ms in the simulator, so each of these steps shows one stage of the write.
   - say: A follower cannot decide a write, so it forwards it to the leader.
     when: c1.phase == 'running'
@@ -57,21 +66,12 @@ script:
   - say: When the proposal reaches a follower, the follower logs it and sends an ack.
     when: c1.phase == 'running'
   - wait: 1ms
-  - say: The leader and one follower are two of three, so one ack is enough to commit the write.
+  - say: With its own ack and one follower's, the leader has two of three. That is a majority, so it commits the write.
     when: c1.phase == 'running'
   - wait: 1ms
   - say: The follower applies the commit, and only then replies to its client.
     when: c1.phase == 'running'
   - until: c1 idle
-  - predict:
-      ask: c2 and c3 now read the znode. Which of them will see the new value?
-      choices:
-        neither: neither
-        both: both
-        one: only one
-      answer: "= c2.waits ? 'one' : c2.phase == 'done' ? 'both' : 'unknown'"
-      because: A write is acknowledged once two of the three servers have it, but each read goes to a single server.
-    when: c1.phase == 'idle' and requests.set == 1
   - say: A server answers a read from its own copy, without asking the others.
   - go on: [c2, c3]
   - until: c3 done
@@ -89,5 +89,5 @@ card:
   term: Replication
   means: Each server keeps a copy of the data. A write commits when a majority has logged it, and the remaining servers catch up later.
   result: "{{requests.get > 2 ? 'A client read the old value after the write had succeeded.' : 'Both readers saw the new value at once.'}}"
-  saw: "delay {{far}}: {{requests.get}} reads in all to see the new value, {{slack > 0 ? 'an unknown number of' : peer_messages}} messages between servers"
+  saw: "delay {{far}}: {{requests.get > 2 ? 'one reader still saw the old value' : 'both readers saw the new value'}}"
   try: {far: 0s}

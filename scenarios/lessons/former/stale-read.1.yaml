@@ -1,3 +1,4 @@
+processes: 2
 script:
   - start: c1
   - until: c1 holds
@@ -30,3 +31,9 @@ script:
   - say: A server that rejoins the ensemble first catches up with the leader.
   - heal: {node: zk1, from: zk2}
   - heal: {node: zk1, from: zk3}
+card:
+  term: Stale read
+  means: A read that returns outdated data because the server lags behind the leader. Calling sync first makes the server catch up with its leader.
+  saw: "{{fixed ? 'with' : 'without'}} sync: late writes {{writes.late}}, balance {{account.holds}}, amount lost {{account.lost}}"
+  next: {fixed: true}
+  try: {fixed: = not fixed}

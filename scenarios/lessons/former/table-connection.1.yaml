@@ -26,3 +26,8 @@ script:
   - conclude: The uncommitted row is a transaction-scoped lock. It lasts exactly as long as the database keeps the transaction open.
     when: "len(acquired) == (breaks == 'network' ? 1 : 2)"
   - until: ended
+card:
+  term: Transaction-scoped lock
+  means: A lock held by an open transaction. The database releases it when the transaction ends or the connection closes, even if the client is still working.
+  saw: "{{breaks}} failure: max concurrent holders {{max_holders}}, blocked clients {{len(waiting)}}"
+  try: {breaks: network}
