@@ -37,6 +37,9 @@ func (e *Event) behavior() *Event {
 	if e.Work.What == Prints {
 		b.Work.Path = ""
 	}
+	if m.Class == Request && m.Mode == TTLZnode { // older traces do not record the TTL
+		b.Msg.Number = 0
+	}
 	b.Cause, b.Msg.Aim = -1, NoAim
 	b.Changes = slices.DeleteFunc(slices.Clone(e.Changes), func(c Change) bool {
 		_, isKey := c.(*KeyChange)

@@ -86,7 +86,7 @@ var electionCatalogue = i18n.Cached(func() Catalogue {
 // Of returns a Teller that uses the display language and the terms of the trace's service.
 func Of(t *trace.Trace) Teller {
 	service := traits.Of(t)
-	if t.Election && service == traits.ZooKeeper {
+	if t.Election && service.Tree {
 		return Teller{Catalogue: electionCatalogue()}
 	}
 	return Teller{Catalogue: serviceCatalogues[service](), Rows: service.Rows}
