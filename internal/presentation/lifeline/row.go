@@ -45,12 +45,12 @@ func (r *Run) row(l *line, hideFuture bool) Row {
 	return row
 }
 
-// until returns the time at which the line ends so far. An inferred expiry may have been noticed long after its deadline.
+// until returns the time at which the line ends so far. A lease ends at its deadline, even if the server removes the key later.
 func (l *line) until() trace.Time {
 	switch {
 	case l.Ending == lifetime.NotEnded:
 		return l.now
-	case l.Ending == lifetime.TimedOut && l.IsEndInferred && !l.isSession():
+	case l.Ending == lifetime.TimedOut && !l.isSession():
 		return min(l.End.At, l.Timer().Deadline)
 	}
 	return l.End.At

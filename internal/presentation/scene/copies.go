@@ -68,6 +68,10 @@ func (b *builder) hasShownKeys(server trace.Node) bool {
 	}
 	shown := map[string]bool{}
 	for _, c := range b.view.Claims() {
+		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
+		if ok && c.Of > 1 && !slices.Contains(b.trace.Owners(key), c.Owner) {
+			return false // each client's copies are an entry of their own
+		}
 		shown[c.Name] = true
 	}
 	stored := map[string]bool{} // for each owned key on the server, whether the scene shows one of its owners

@@ -66,7 +66,7 @@ func (b *builder) labelKey(n trace.Node) string {
 		return "client.giving_up"
 	case c.Kind == status.Waiting && c.Requests && b.trace.Election:
 		return "client.standby"
-	case c.Kind == status.Waiting && b.observesGroup(n):
+	case c.Kind == status.Waiting && b.observesGroup(n), c.Kind == status.Running && b.watchesForCreation(n):
 		return "client.watching"
 	}
 	return appearances[c.Kind].label
@@ -75,6 +75,16 @@ func (b *builder) labelKey(n trace.Node) string {
 // observesGroup reports whether client n follows a list of children without requesting a lock.
 func (b *builder) observesGroup(n trace.Node) bool {
 	return b.state.Procs[n].Phase == trace.Running && b.view.Wait(n).Way == view.WatchesChildren
+}
+
+// watchesForCreation reports whether client n has a watch on a znode that does not exist.
+func (b *builder) watchesForCreation(n trace.Node) bool {
+	for w := range b.state.Watches {
+		if w.Session == b.state.Procs[n].Session && b.znode(w.Path).Mode == trace.NoZnode {
+			return true
+		}
+	}
+	return false
 }
 
 // holdMode says whether client n holds a read/write lock for reading or for writing. It returns "" if it holds no such lock.
@@ -131,7 +141,7 @@ func (b *builder) conditionNote(n trace.Node) string {
 	case c.Condition == status.Healthy:
 		return ""
 	case c.Condition == status.CutOff && c.Believes() && hasNoticed:
-		return msg.T("client.suspended")
+		return msg.T("disconnected")
 	}
 	return msg.T(conditionNotes[c.Condition])
 }

@@ -84,7 +84,9 @@ func (b *builder) addMessages() {
 			m.Notification = true
 			recipient := b.statuses[e.Peer]
 			canReceive := recipient.Condition == status.Healthy && recipient.Kind != status.Crashed
-			if canReceive && !m.Blocked { // it counts as notified before the message arrives
+			if b.isSuperseded(e) { // an arrow would suggest that the latest write has fired a watch
+				m.Label = msg.T("message.superseded")
+			} else if canReceive && !m.Blocked { // it counts as notified before the message arrives
 				b.notify(e.Peer, &e.Msg)
 			}
 		case trace.Reply, trace.Accessed:

@@ -1,8 +1,11 @@
 package scene
 
 import (
+	"slices"
+
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/protocol/traits"
+	"lockstep/trace"
 	"lockstep/trace/view"
 )
 
@@ -50,6 +53,9 @@ func (b *builder) claimSentence(key string, c view.Claim, blocked []string) stri
 // what it refers to, so only a sequential znode goes by its name alone.
 func (b *builder) claimName(c view.Claim) string {
 	name := b.Entries[b.entries[b.pathOf(c)]].Name
+	hasMembers := func(server trace.Node) bool {
+		return b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}].Kind.HasMembers()
+	}
 	switch {
 	case isSequential(c.Name):
 		return name
@@ -57,6 +63,8 @@ func (b *builder) claimName(c view.Claim) string {
 		return msg.T("name.znode", "name", name)
 	case c.Open:
 		return msg.T("name.open")
+	case slices.ContainsFunc(view.Masters(b.state), hasMembers):
+		return msg.T("name.member", "name", name)
 	case traits.Of(b.trace).Rows:
 		return msg.T("name.row", "name", name)
 	}

@@ -13,6 +13,9 @@ import (
 // outlook returns a sentence about the waiters: who is waking, what keeps them waiting, or who will wake next.
 func (b *builder) outlook(above headline) string {
 	if slices.ContainsFunc(b.statuses, func(c status.Client) bool { return c.Kind == status.Waking }) {
+		if slices.ContainsFunc(b.inFlight, b.isSuperseded) {
+			return "" // it would read as the effect of the latest write
+		}
 		return clientSentence("outlook.notified", b.namesOf(func(c status.Client) bool { return c.HasWakeup }))
 	}
 	if text := cmp.Or(above.outlook, b.oldMasterUsers(), b.stalled()); text != "" {

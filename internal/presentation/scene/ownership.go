@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -31,7 +32,7 @@ func (e *Entry) Verb(kind EdgeKind) string {
 	return string(kind)
 }
 
-// IsMereWatch reports whether an edge is a watch of a client that has given up, or of a run in which nobody requests a lock.
+// IsMereWatch reports whether an edge is a watch of a client that holds the lock or has given up, or of a run without a lock.
 func (s *Scene) IsMereWatch(e Edge) bool { return e.Kind == Watches && s.Clients[e.Client].wantsNoLock }
 
 // qualifyClaims marks the claims that are left behind or no longer valid, and removes the edges that would overstate a
@@ -44,6 +45,11 @@ func (b *builder) qualifyClaims() {
 			b.markAborted(e, c)
 		case c.Of > 1 && owner.Mistaken():
 			b.markInvalid(e, c)
+		case b.isOrphaned(c):
+			e.Label = msg.T("entry.orphaned", "has", c.Has, "of", c.Of)
+			e.Brief = msg.T("entry.orphaned.short")
+		case b.isShortOfMajority(c) && 2*c.Has <= c.Of:
+			e.Timer = nil // it would read as the validity time of a lock
 		case e.IsZnode() && b.hasGivenUp(c.Owner) && status.CauseOf(c, owner) == status.LeftBehind:
 			e.remark = remark{msg.T("entry.abandoned"), msg.T("entry.abandoned")}
 		}
@@ -104,3 +110,14 @@ func (b *builder) markInvalid(e *Entry, c view.Claim) {
 
 // isOverdue reports whether a key has expired, although its server has yet to remove it.
 func (b *builder) isOverdue(key trace.Key) bool { return key.Expires <= b.state.At }
+
+// remarkOnDeletion names the client that deletes a znode in event n, if another client's session owns it.
+func (b *builder) remarkOnDeletion(n int, z trace.Znode) remark {
+	request, owner := fact.Origin(b.cursor, b.cursor.At(n)), b.state.Client(z.Owner)
+	isRequested := request.Kind == trace.Recv && request.Msg.Class == trace.Request && request.Msg.Op == trace.Delete
+	if !isRequested || z.Owner == 0 || owner == trace.NoNode || owner == request.Peer {
+		return remark{}
+	}
+	who := b.trace.Name(request.Peer)
+	return remark{msg.T("entry.deleted_by", "owner", b.trace.Name(owner), "who", who), msg.T("entry.deleted_by.short", "who", who)}
+}

@@ -25,6 +25,9 @@ func (b *builder) addCopies(from int) {
 		}
 		z := b.state.Znodes[trace.ZnodeKey{Server: s.Node, Path: r.path}]
 		s.Note, s.Brief = b.describeCopy(z)
+		if !r.hasData {
+			s.Note, _ = describeZnodes("copies.has", b.leavesOn(s.Node))
+		}
 		s.Lags = r.hasData && z.Mzxid < b.znode(r.path).Mzxid
 		if stage := b.describeStage(s); stage != "" {
 			s.Note = i18n.JoinClauses(s.Brief, stage)
@@ -101,4 +104,27 @@ func (b *builder) describeStage(s *Server) string {
 		return storedText.T("stage.behind")
 	}
 	return ""
+}
+
+// nameShownCopy says on which server the followed znode is missing, while another server still has it.
+func (b *builder) nameShownCopy() {
+	servers := b.view.Servers()
+	if b.replication == nil || servers.Inferred() {
+		return
+	}
+	path := b.replication.path
+	hasCopy := func(n trace.Node) bool {
+		return b.state.Znodes[trace.ZnodeKey{Server: n, Path: path}].Mode != trace.NoZnode
+	}
+	if hasCopy(servers.Shown) || !slices.ContainsFunc(servers.Nodes, hasCopy) {
+		return
+	}
+	server := b.trace.Name(servers.Shown)
+	b.Vacancy = storedText.T("copy.on", "state", b.Vacancy, "server", server)
+	for i := range b.Entries {
+		if e := &b.Entries[i]; e.Path == path {
+			e.Brief = e.Label
+			e.Label = storedText.T("copy.on", "state", e.Label, "server", server)
+		}
+	}
 }

@@ -24,7 +24,9 @@ func (b *builder) vacancy() string {
 		blocked := b.blockedBy(c)
 		inProgress := b.isBeingAcquired(c, len(blocked) > 0)
 		switch {
-		case inProgress && isSequential(c.Name): // only a queue has a line to be first in
+		case b.isOrphaned(c):
+			return msg.T("headline.own_keys", "owner", b.trace.Name(c.Owner))
+		case inProgress && isSequential(c.Name) && !b.hasForeignSibling(c): // only a queue has a line to be first in
 			return b.claimSentence("headline.next", c, nil)
 		case inProgress:
 			return b.claimSentence("headline.pending", c, nil)
@@ -62,7 +64,7 @@ func (b *builder) isBeingAcquired(c view.Claim, blocksOthers bool) bool {
 
 // isLeftOver reports whether a claim remains from an earlier session or an earlier attempt of its owner.
 func (b *builder) isLeftOver(c view.Claim) bool {
-	if c.Former {
+	if c.Former || b.predatesPhase(c.Name, c.Owner) {
 		return true
 	}
 	latest := b.view.ClaimOf(c.Owner)
@@ -104,4 +106,14 @@ func (b *builder) missedWakeup() string {
 		}
 	}
 	return ""
+}
+
+// hasForeignSibling reports whether the queue of a claim has a child that is not sequential, which a recipe may sort first.
+func (b *builder) hasForeignSibling(c view.Claim) bool {
+	for path := range b.state.ZnodesOn(b.view.Servers().Shown) {
+		if path != c.Lock && trace.Parent(path) == c.Lock && !isSequential(path) {
+			return true
+		}
+	}
+	return false
 }

@@ -28,7 +28,8 @@ type values struct {
 
 	incremented map[string]bool // the keys to which a client sends INCR
 	tokens      tokenSource
-	recovery    recovery
+	calls       callLog
+	history     history
 }
 
 func newValues() values {
@@ -39,7 +40,8 @@ func newValues() values {
 		counters:    map[string]bool{},
 		incremented: map[string]bool{},
 		tokens:      newTokenSource(),
-		recovery:    recovery{uncertain: map[trace.Node]bool{}},
+		calls:       newCallLog(),
+		history:     newHistory(),
 	}
 }
 
@@ -53,7 +55,8 @@ func answersRead(e *trace.Event) bool {
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
 	v.tokens.note(e)
-	v.recovery.note(e)
+	v.calls.note(c, e)
+	v.history.note(e)
 	if e.Msg.Aim == trace.Increment {
 		v.incremented[e.Msg.Path] = true
 	}

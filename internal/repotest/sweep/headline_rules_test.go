@@ -14,7 +14,7 @@ var headlineRules = []rule{
 	{holding, "headline.held headline.several headline.multiple headline.permits headline.reading headline.writing", func(c claim) bool {
 		return areAll("who", (*fold).believes)(c) && is("who", isGranted)(c) && len(c.conflicting()) == 0
 	}},
-	{holding, "headline.free headline.next headline.pending headline.releasing headline.blocked headline.claimed headline.minority headline.leftover headline.missing headline.foreign",
+	{holding, "headline.own_keys headline.free headline.next headline.pending headline.releasing headline.blocked headline.claimed headline.minority headline.leftover headline.missing headline.foreign",
 		func(c claim) bool { return len(c.clients(c.believes)) == 0 }},
 	{waiting, "headline.free", func(c claim) bool { return len(c.clients(c.watchesEntry)) == 0 }},
 	{holding, "headline.next headline.pending headline.releasing headline.blocked headline.claimed", ownsEntry("owner")},
@@ -46,7 +46,7 @@ var headlineRules = []rule{
 	{blaming, "headline.missing", watchesMissing("entry")},
 	{blaming, "headline.deadlock headline.cycle", isDeadlock("who")},
 	{blaming, "headline.orphan.outage headline.overdue outlook.outage", includes("why", outages)},
-	{waiting, "headline.next headline.pending", is("owner", (*fold).wants)},
+	{waiting, "headline.next headline.pending headline.own_keys", is("owner", (*fold).wants)},
 	{holding, "headline.releasing", is("owner", func(f *fold, name string) bool { return f.procs[name].Phase == trace.Releasing })},
 	{holding, "headline.minority headline.leftover", is("who", (*fold).hasEntry)},
 	{waiting, "headline.minority", is("who", (*fold).wants)}, // keys that are left over do not explain the vacancy

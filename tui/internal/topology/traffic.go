@@ -61,14 +61,22 @@ func (p *Picture) writeForms() []string {
 
 // flightForms returns the forms of the messages in flight, the most informative first.
 func (p *Picture) flightForms() []string {
-	inFlight := func(messages string) string { return msg.T("flight", "messages", messages) }
+	key, countKey := "flight", "flight.count"
+	if !slices.ContainsFunc(p.scene.Messages, p.hasRunningRecipient) { // they may have arrived long ago
+		key, countKey = "unread", "unread.count"
+	}
+	inFlight := func(messages string) string { return msg.T(key, "messages", messages) }
 	long, short := p.messageRoutes(p.scene.Messages, "┄▷")
 	detailed, plain := long.format(true), short.format(true)
-	forms := []string{inFlight(plain), inFlight(short.format(false)), msg.N("flight.count", len(p.scene.Messages))}
+	forms := []string{inFlight(plain), inFlight(short.format(false)), msg.N(countKey, len(p.scene.Messages))}
 	if detailed == plain {
 		return forms
 	}
 	return append([]string{inFlight(detailed), detailed}, forms...)
+}
+
+func (p *Picture) hasRunningRecipient(m scene.Message) bool {
+	return !slices.ContainsFunc(p.scene.Clients, func(c scene.Client) bool { return c.Node == m.To && c.Paused })
 }
 
 // messageRoutes groups messages with and without their contents. The arrow is for those that no partition blocks.

@@ -1,0 +1,64 @@
+package scene
+
+import (
+	"slices"
+
+	"lockstep/trace"
+	"lockstep/trace/view"
+)
+
+// isOrphaned reports whether a majority of the masters have keys from an attempt that their owner has abandoned for another.
+func (b *builder) isOrphaned(c view.Claim) bool {
+	if owner := b.statuses[c.Owner]; c.Of < 2 || !c.First || !owner.Requests || owner.Believes() || b.cursor.N() > maxLayoutEvents {
+		return false
+	}
+	old := 0
+	for _, server := range view.Masters(b.state) {
+		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
+		if ok && slices.Contains(b.trace.Owners(key), c.Owner) && b.hasAbandonedKey(c, server) {
+			old++
+		}
+	}
+	return 2*old > c.Of
+}
+
+// hasAbandonedKey reports whether the owner of a claim has been refused by a server, or has begun to wait, since it set its key there.
+func (b *builder) hasAbandonedKey(c view.Claim, server trace.Node) bool {
+	end := b.cursor.N()
+	for _, x := range slices.Backward(b.exchanges.all) {
+		switch {
+		case x.client != c.Owner || x.server != server || x.request.Path != c.Name || x.arrived >= end:
+		case x.isRefused():
+			return true
+		case x.modifies:
+			return slices.ContainsFunc(b.values.history.waits[c.Owner], func(n int) bool { return x.arrived < n && n < end })
+		}
+	}
+	return false
+}
+
+func (x *exchange) isRefused() bool { return x.reply.Err == trace.Taken }
+
+// refusedRetries returns the latest complete attempt of each client that its own keys block, if it was refused. The picture omits
+// other retries, because the holder explains their result.
+func (b *builder) refusedRetries() (groups [][]*exchange) {
+	isUnderway := func(x *exchange) bool { return min(x.ended, x.lost) >= b.cursor.N() }
+	for _, c := range b.view.Claims() {
+		if !b.isOrphaned(c) {
+			continue
+		}
+		isOther := func(x *exchange) bool { return x.client != c.Owner || x.request.Path != c.Name }
+		own := groupByCommand(slices.DeleteFunc(slices.Clone(b.exchanges.all), isOther))
+		for _, group := range slices.Backward(own) {
+			releases := group[0].request.Op != own[0][0].request.Op
+			if releases || slices.ContainsFunc(group, isUnderway) {
+				continue
+			}
+			if slices.ContainsFunc(group, (*exchange).isRefused) {
+				groups = append(groups, group)
+			}
+			break
+		}
+	}
+	return groups
+}

@@ -1,0 +1,63 @@
+package topology
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/presentation/scene"
+	"lockstep/tui/uitest"
+)
+
+func TestPictureShowsResults(t *testing.T) {
+	for lesson, wants := range map[string][]string{
+		"last-check":        {"c1: exists lock-0 → exists"},
+		"stale-read":        {"→ exists (zk1, stale)", "has lock-0,1", "deleted on zk3", "no znodes on zk3"},
+		"write":             {`read "old"`, `read "new"`},
+		"missed-change":     {`read "slow"`, `read "faster"`, "earlier notification"},
+		"after-expiry":      {"c2's, deleted by c1", "disconnected"},
+		"gone-before-watch": {"c2: exists lock-0 → does not exist"},
+		"controller-epoch":  {"→ BadVersion"},
+		"redlock-error":     {"orphaned", "c1 is blocked by its own keys", "→ refused (r1 r2 r3 r4)"},
+		"barrier":           {"watching", "passed"},
+		"semaphore":         {"┆ watches"},
+		"foreign-child":     {"c1 has its c1-1, but is still acquiring"},
+		"second-try":        {"c1's lock-c1#1-0 still exists"},
+		"redis-semaphore":   {`B has its entry in "lock"`},
+		"redlock-pause":     {"unread: r5"},
+		"finale":            {"═ token …", "REJECTED│"},
+	} {
+		pictures := picturesOf(t, uitest.Record(t, lesson))
+		for _, want := range wants {
+			if !anyContains(pictures, want) {
+				t.Errorf("%s: no picture has %q", lesson, want)
+			}
+		}
+	}
+}
+
+func TestRoutineCallsAreNotDrawn(t *testing.T) {
+	for _, lesson := range []string{"herd", "queue"} {
+		if pictures := picturesOf(t, uitest.Record(t, lesson)); anyContains(pictures, "→") {
+			t.Errorf("%s shows a call:\n%s", lesson, strings.Join(pictures, "\n"))
+		}
+	}
+}
+
+func TestMinorityOfKeysIsNoLock(t *testing.T) {
+	rec := uitest.Record(t, "redlock-slow")
+	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
+	for _, stop := range rec.Stops() {
+		c.Seek(stop.N)
+		s := layout.At(c, stop.From)
+		i := slices.IndexFunc(s.Entries, func(e scene.Entry) bool { return e.Label == "c1 on 1/5 masters" })
+		if i < 0 || len(s.Entries) < 2 {
+			continue
+		}
+		if s.Entries[i].Timer != nil || len(s.StoredOn) > 0 {
+			t.Errorf("timer %v, stored on %v; want neither", s.Entries[i].Timer, s.StoredOn)
+		}
+		return
+	}
+	t.Error("no step has keys of both clients")
+}
