@@ -23,6 +23,9 @@ func ownText(rec *scenarios.Recording) []string {
 		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
 	}
 	lines = append(lines, endingText(rec)...)
+	if stops := rec.Stops(); stops[len(stops)-1].N < rec.Trace.Len() {
+		lines = append(lines, i18n.Area("caveat").T("unseen-rest"))
+	}
 	total, passed := len(r.Expectations), countPassed(r)
 	lines = append(lines, msg.T("end.some.w", "n", passed, "of", total, "failed", total-passed))
 	for _, text := range card.Observations(r) {
