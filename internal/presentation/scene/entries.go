@@ -229,7 +229,7 @@ func (b *builder) markDeleted(from int) {
 			}
 			if i, shown := b.entries[z.Key.Path]; shown && b.Entries[i].Missing {
 				b.Entries[i].Label = msg.T("entry.deleted")
-				b.Entries[i].remark = b.remarkOnDeletion(n, z.Old)
+				b.nameDeleter(&b.Entries[i], n, z.Old)
 			}
 		}
 	}

@@ -111,13 +111,14 @@ func (b *builder) markInvalid(e *Entry, c view.Claim) {
 // isOverdue reports whether a key has expired, although its server has yet to remove it.
 func (b *builder) isOverdue(key trace.Key) bool { return key.Expires <= b.state.At }
 
-// remarkOnDeletion names the client that deletes a znode in event n, if another client's session owns it.
-func (b *builder) remarkOnDeletion(n int, z trace.Znode) remark {
+// nameDeleter names on e the client that deletes a znode in event n, if another client's session owns it.
+func (b *builder) nameDeleter(e *Entry, n int, z trace.Znode) {
 	request, owner := fact.Origin(b.cursor, b.cursor.At(n)), b.state.Client(z.Owner)
 	isRequested := request.Kind == trace.Recv && request.Msg.Class == trace.Request && request.Msg.Op == trace.Delete
 	if !isRequested || z.Owner == 0 || owner == trace.NoNode || owner == request.Peer {
-		return remark{}
+		return
 	}
-	who := b.trace.Name(request.Peer)
-	return remark{msg.T("entry.deleted_by", "owner", b.trace.Name(owner), "who", who), msg.T("entry.deleted_by.short", "who", who)}
+	who, whose := b.trace.Name(request.Peer), b.trace.Name(owner)
+	e.remark = remark{msg.T("entry.deleted_by", "owner", whose, "who", who), msg.T("entry.owner", "owner", whose)}
+	e.Brief = msg.T("entry.deleted_by.short", "who", who)
 }

@@ -12,7 +12,7 @@ import (
 func TestPictureShowsResults(t *testing.T) {
 	for lesson, wants := range map[string][]string{
 		"last-check":        {"c1: exists lock-0 → exists"},
-		"stale-read":        {"→ exists (zk1, stale)", "has lock-0,1", "deleted on zk3", "no znodes on zk3"},
+		"stale-read":        {"→ exists (zk1, stale)", "has lock-0,1", "deleted on zk3"},
 		"write":             {`read "old"`, `read "new"`},
 		"missed-change":     {`read "slow"`, `read "faster"`, "earlier notification"},
 		"after-expiry":      {"c2's, deleted by c1", "disconnected"},
@@ -60,4 +60,11 @@ func TestMinorityOfKeysIsNoLock(t *testing.T) {
 		return
 	}
 	t.Error("no step has keys of both clients")
+}
+
+func TestVacancyNamesItsServer(t *testing.T) {
+	const want = "no znodes on zk3"
+	if !anyContains(picturesOf(t, uitest.RecordEdition(t, "stale-read", 1)), want) {
+		t.Errorf("no picture has %q", want)
+	}
 }
