@@ -187,6 +187,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 		}
 		for _, lost := range losses {
 			lost.Label = pageText.T("board.lost", "what", lost.Label, "move", i+1)
+			lost.Detail = "" // it would replace the label, and the loss would seem to be new
 			earlierLosses = append(earlierLosses, lost)
 		}
 		view.Picture.Add(s, entry.From, entry.To, trace.NoNode)

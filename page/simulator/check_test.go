@@ -100,7 +100,7 @@ func TestBoardDrawsLostReply(t *testing.T) {
 	starter := uitest.Record(t, "orphan").Plan.Recipe.Inlined()
 	_, v := judge(t, new(Simulator), "lesson=orphan", "# unchanged\n"+starter)
 	for _, film := range []*svg.Film{v.Board.Picture.Wide, v.Board.Picture.Narrow} {
-		for move, want := range map[int]string{0: "reply lost", v.Board.Breaking: "reply lost in move 1"} {
+		for move, want := range map[int]string{0: "reply lost: created lock-0", v.Board.Breaking: "reply lost in move 1"} {
 			var words []string
 			for _, i := range film.Frames[move].Shapes {
 				if shape := film.Shapes[i]; shape.Attrs["data-key"] == "lost zk c1" {
