@@ -7,6 +7,8 @@ import (
 )
 
 // electionTag declares that a scenario's clients use their lock to elect a leader. No event can show that.
+//
+//i18n:ignore a tag
 const electionTag = "leader election"
 
 // markElection sets [trace.Trace.Election] if the plan is an election, and returns t.

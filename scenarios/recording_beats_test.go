@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -91,14 +92,35 @@ func TestRoutineRenewalsAreNotBeats(t *testing.T) {
 	}
 }
 
-// The state at the last step includes every request of the run.
+// The state at the last step includes every request of the run, unless a conclusion ends the lesson earlier. Such a
+// lesson must stop exactly there, and is then checked without its ending.
 func TestLastStepHasAllRequests(t *testing.T) {
 	for _, lesson := range Names() {
 		r := recordLesson(t, lesson, nil)
+		if n, concluded := r.PlayedEvents(); concluded {
+			if n != r.findEnd() {
+				t.Errorf("%s: the last step ends after %d events, want %d", lesson, n, r.findEnd())
+			}
+			r = recordWithoutEnding(t, *r.Plan)
+		}
 		stops, c := r.Stops(), r.Trace.Cursor()
 		c.Seek(stops[len(stops)-1].N)
 		if got, want := c.State().Counts.Requests, r.Trace.Head().Counts.Requests; got != want {
 			t.Errorf("%s: %d requests at the last step, %d in all", lesson, got, want)
 		}
 	}
+}
+
+// recordWithoutEnding records a plan as if none of its conclusions had "end: true".
+func recordWithoutEnding(t *testing.T, p Plan) *Recording {
+	t.Helper()
+	p.Script = slices.Clone(p.Script)
+	for i := range p.Script {
+		p.Script[i].endsLesson = false
+	}
+	r, err := Record(t.Context(), &p, 1, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
 }

@@ -12,7 +12,7 @@ import (
 
 // The owner of the key holds the lock until the key expires, and the other clients poll.
 func TestQueueShowsPollingClients(t *testing.T) {
-	r := uitest.Record(t, "redis-lock")
+	r := uitest.RecordEdition(t, "redis-lock", 1)
 	want := `● c1  holder for 2.83 s, lease 7.16 s left
 ○ c2  keeps retrying
 ○ c3  keeps retrying
@@ -75,7 +75,7 @@ func TestKeysAfterClockJump(t *testing.T) {
 		return e.Kind == trace.Fault && e.Fault == fault.JumpClock && m.Trace().Name(e.Node) == "r3"
 	})
 	checkContains(t, pane.NewKeys(), jumped, 46, 6, "r2 lock c1#1  9.89 s left", "r3 lock c1#1  expired  ◀ clock jumped")
-	checkContains(t, pane.NewLeases(), jumped, 46, 5, "c1 holder  0 ms left")
+	checkContains(t, pane.NewLeases(), jumped, 46, 5, "c1 stale  0 ms left")
 }
 
 // Failed retries are collapsed into one row per client, unless a retry is the whole step.

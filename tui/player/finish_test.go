@@ -23,7 +23,8 @@ func TestKeysGiveTheLinksOfWhatIfs(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			d := openPicture(t, lesson, step).press(strings.Fields(typed)...).expect("Played out from step")
+			rec := uitest.RecordEdition(t, lesson, 1) // as in a link that names no edition
+			d := openPictureOf(t, rec, step).press(strings.Fields(typed)...).expect("Played out from step")
 			if link, err := d.m.Recording().Link(0); link != fields[0] {
 				t.Errorf("link = %q, %v; want %q", link, err, fields[0])
 			}

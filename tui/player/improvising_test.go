@@ -51,7 +51,7 @@ func TestFirstMoveAnnouncesRemainingArrivals(t *testing.T) {
 
 func TestWaiterThatGivesUpIsShownAsTheTextDescribesIt(t *testing.T) {
 	d := openPicture(t, "children", 4, "n", "3").press("f", "3", "v")
-	d.expectSentences("c3 is giving up, so", "notifies 2 watchers: c2 and c3.", "Notifying c2 and c3.").expect("╰giving up─╯")
+	d.expectSentences("c3 is giving up, so", "notifies 2 watchers: c2 and c3.", "Notifying c2 and c3.").expect("╰── giving up ───╯")
 }
 
 func TestReconnectionWithoutQuorumAgreesWithThePicture(t *testing.T) {

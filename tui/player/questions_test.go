@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
 )
 
 // A question is something that a learner may ask about a lesson, with the keys that ask it.
@@ -74,7 +77,11 @@ func (q question) keyCount() int {
 
 // openPicture opens a lesson as the command does in a window of 80 by 24.
 func openPicture(t *testing.T, lesson string, step int, params ...string) *driver {
-	d := openLesson(t, lesson, Options{NoQuiz: true}, params...)
+	return openPictureOf(t, uitest.Record(t, lesson, params...), step)
+}
+
+func openPictureOf(t *testing.T, rec *scenarios.Recording, step int) *driver {
+	d := openRecording(t, rec, Options{NoQuiz: true})
 	d.m.setTopologyVisible(true)
 	d.m.SetSize(80, 24)
 	d.m.GoToStep(step)

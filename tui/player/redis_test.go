@@ -5,11 +5,12 @@ import (
 	"testing"
 
 	"lockstep/trace"
+	"lockstep/tui/uitest"
 )
 
 // The > key skips failed retries. It stops only at new events and at the ends of steps.
 func TestEventSteppingSkipsRetries(t *testing.T) {
-	d := openLesson(t, "redis-lock", Options{NoQuiz: true})
+	d := openRecording(t, uitest.RecordEdition(t, "redis-lock", 1), Options{NoQuiz: true})
 	steps := 0
 	for ; !d.m.currentBranch().atEnd(); steps++ {
 		d.press(">")
@@ -31,7 +32,7 @@ func TestEventSteppingSkipsRetries(t *testing.T) {
 
 // For a Redis lock, the panes show keys and leases.
 func TestRedisPanes(t *testing.T) {
-	d := openLesson(t, "redis-lock", Options{NoQuiz: true})
+	d := openRecording(t, uitest.RecordEdition(t, "redis-lock", 1), Options{NoQuiz: true})
 	d.m.SetSize(110, 40)
 	d.expect("a lock is a key", "╭ keys").expectAbsent("╭ leases", "╭ znodes")
 	d.stepUntil("crash c2")

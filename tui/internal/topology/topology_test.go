@@ -22,8 +22,11 @@ import (
 	"lockstep/tui/uitest"
 )
 
-func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) {
-	rec := uitest.Record(t, lesson, params...)
+func scenes(t *testing.T, lesson string, params ...string) []*scene.Scene {
+	return scenesOf(uitest.Record(t, lesson, params...))
+}
+
+func scenesOf(rec *scenarios.Recording) (all []*scene.Scene) {
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, stop := range rec.Stops() {
 		c.Seek(stop.N)

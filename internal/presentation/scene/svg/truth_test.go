@@ -35,7 +35,7 @@ func TestLabelsOfKeySteps(t *testing.T) {
 		{"herd", 4, []string{"HOLDER", "watches"}},
 		{"table", 4, []string{"no rows or locks"}},
 		{"redis-semaphore", 6, []string{"lock: B#1=2"}},
-		{"write", 3, []string{"proposal", `"old", behind`, `"new", 2/3 acks`}},
+		{"write", 7, []string{"proposal", `"old", behind`, `"new", 2/3 acks`}},
 		{"redis-failover", 6, []string{"request lost: SET"}},
 		{"gone-before-watch", 2, []string{"reply: [lock-1 lock-0]", "delayed"}},
 		{"gone-before-watch", 3, []string{"lock-0", "deleted", "stale reply:", "[lock-1 lock-0]", "delayed"}},
