@@ -40,7 +40,7 @@ func TestQuestionIsMarkedAtItsStep(t *testing.T) {
 }
 
 func TestIssueOfFencingTokenIsNarrated(t *testing.T) {
-	for service, want := range map[string]string{"zookeeper": "fencing token 7", "redis": "fencing token 2", "database": "fencing token 2"} {
+	for service, want := range map[string]string{"zookeeper": "fencing token is 7", "redis": "fencing token 2", "database": "fencing token is 2"} {
 		rec := uitest.Record(t, "gc-pause", "fenced", "true", "service", service)
 		var text string
 		for _, step := range rec.Stops() {

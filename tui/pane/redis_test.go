@@ -21,7 +21,7 @@ There is no queue: the waiters are unordered.
 	if got := uitest.Text(pane.NewQueue().View(uitest.At(r, 5), 58, 5)); got != want {
 		t.Errorf("got\n%s", got)
 	}
-	checkContains(t, pane.NewQueue(), uitest.At(r, 9), 58, 5, "✗ c2  crashed; its key expires in ", "○ c3")
+	checkContains(t, pane.NewQueue(), uitest.At(r, 11), 58, 5, "✗ c2  crashed; its key expires in ", "○ c3")
 	r = uitest.Record(t, "redis-expire")
 	checkContains(t, pane.NewQueue(), uitest.At(r, len(r.Beats)), 58, 5, "✗ c1  crashed; its key remains forever", "○ c2")
 	checkContains(t, pane.NewQueue(), uitest.At(r, len(r.Beats)), 28, 5, "✗ c1  crashed; key stays")
