@@ -43,6 +43,10 @@ type proxyBackend struct {
 	tree         *zkinfer.Tree
 	openSessions map[int64]*proxySession
 	upstreams    map[*upstreamConn]struct{}
+
+	// expiring counts the injected expiries in progress for each session. The takeover ends the client's connection, so
+	// a session can leave openSessions while the servers would still let its client resume it.
+	expiring map[int64]int
 }
 
 // A proxySession is a session that the proxy believes to be open.
@@ -73,6 +77,7 @@ func NewProxy(config ProxyConfig, log func(string)) *Server {
 		}
 	}
 	p := &proxyBackend{Server: s, config: config, openSessions: map[int64]*proxySession{}, upstreams: map[*upstreamConn]struct{}{}}
+	p.expiring = map[int64]int{}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	p.tree = zkinfer.NewTree(p.recordZnode)
 	s.backend = p
@@ -199,8 +204,7 @@ func (p *proxyBackend) handleFrame(c *conn, chunk []byte) {
 			p.log(unknownProtocolMsg(c.nc.RemoteAddr(), 0))
 			break
 		}
-		sess := p.openSessions[req.Session]
-		if p.link(req.Session).Cut || sess != nil && sess.forcedExpiry { // do not let the client reclaim a session that is being expired
+		if p.link(req.Session).Cut || p.expiring[req.Session] > 0 { // do not let the client reclaim a session that is being expired
 			p.closeConn(c)
 			return
 		}
@@ -447,6 +451,7 @@ func (p *proxyBackend) perform(_ fault.Capability, session int64) error {
 		}
 		p.recorder.recordFault(fault.Expire, id, 0)
 		sess.forcedExpiry = true
+		p.expiring[id]++
 		if p.recorder != nil {
 			sess.faultEvent = p.recorder.cause
 		}
@@ -458,6 +463,10 @@ func (p *proxyBackend) perform(_ fault.Capability, session int64) error {
 			p.inferExpiry(sess)
 		}
 		sess.forcedExpiry = false
+		p.expiring[id]--
+		if p.expiring[id] == 0 {
+			delete(p.expiring, id)
+		}
 		if err != nil {
 			return fmt.Errorf("cannot expire session %s: %w", trace.SessionID(id), err)
 		}
