@@ -23,6 +23,10 @@ func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.Outcome, c
 	}
 	printHeadline(w, out.Status(), out.Verdict())
 	fmt.Fprintln(w)
+	if behavior := out.WithoutFaults(); len(behavior.Lines) > 0 {
+		printDetails(w, []check.Detail{behavior})
+		fmt.Fprintln(w)
+	}
 	if c.allFaults {
 		printScoreCard(w, out.Cases())
 	}

@@ -84,7 +84,7 @@ func TestSubtleCases(t *testing.T) {
 				o.Runs, o.Patience = cmp.Or(ciRuns[c.file], 4), 3*time.Second
 			}
 			out := mustCheck(t, o)
-			report := fmt.Sprint(out.Verdict(), out.Details())
+			report := fmt.Sprint(out.Verdict(), out.WithoutFaults(), out.Details())
 			for _, f := range out.Findings {
 				report += fmt.Sprint(f.Title(), f.Explanation(), f.Output())
 			}

@@ -180,7 +180,7 @@ func (out *Outcome) Details() (all []check.Detail) {
 		add(msg.T("label.wait"), msg.T("wait", "time", story.Span(wait)))
 	}
 	add(checkText.T("label.unfired"), strings.Join(out.unfired(), ", "))
-	add(msg.T("label.notes"), slices.Concat(out.doubts(), out.notes())...)
+	add(msg.T("label.notes"), slices.Concat(out.doubts(), out.otherNotes())...)
 	return all
 }
 
@@ -340,8 +340,6 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.noTimeouts {
 		all = append(all, msg.T("note.no-timeouts"))
-	} else if out.neverTimedOut() {
-		all = append(all, msg.T("note.never-timed-out", "time", out.options.timeout()))
 	}
 	if out.tooBusy {
 		all = append(all, msg.T("note.too-busy"))
@@ -353,21 +351,15 @@ func (out *Outcome) doubts() (all []string) {
 }
 
 // notes returns the observations that are not violations.
-func (out *Outcome) notes() (all []string) {
-	if out.observed.Unfair {
-		all = append(all, msg.T("note.unfair"))
-	}
+func (out *Outcome) notes() []string { return slices.Concat(out.waitingNotes(), out.otherNotes()) }
+
+// otherNotes returns the notes that [Outcome.WithoutFaults] omits.
+func (out *Outcome) otherNotes() (all []string) {
 	if leaked := out.observed.Leaked; leaked != nil {
 		all = append(all, msg.T("note.leak", "first", displayLine(leaked[0]), "second", displayLine(leaked[1])))
 	}
 	if out.observed.Untold {
 		all = append(all, msg.T("note.untold"))
-	}
-	if out.observed.Polls {
-		all = append(all, msg.T("note.polls"))
-	}
-	if out.observed.Wakeups > 1 {
-		all = append(all, msg.T("note.herd", "n", out.observed.Wakeups))
 	}
 	return all
 }

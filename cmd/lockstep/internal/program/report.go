@@ -160,7 +160,7 @@ func (out *Outcome) Report(command func(*Finding) string) Report {
 		Verdict:     string(out.Status()),
 		Rounds:      o.Rounds,
 		Runs:        out.clean,
-		Reasons:     out.doubts(),
+		Reasons:     slices.Concat(out.doubts(), out.timeoutNotes()),
 		Assumptions: out.assumptions(),
 		Unfired:     out.unfired(),
 	}

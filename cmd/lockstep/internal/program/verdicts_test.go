@@ -134,7 +134,7 @@ func TestVerdicts(t *testing.T) {
 			o := quick(variant)
 			o.Budget = new(check.Budget)
 			out := mustCheck(t, o)
-			if got := fmt.Sprint(out.Verdict(), out.Details()); out.Finding != nil || !strings.Contains(got, want) {
+			if got := fmt.Sprint(out.Verdict(), out.WithoutFaults(), out.Details()); out.Finding != nil || !strings.Contains(got, want) {
 				t.Errorf("got %s, want no finding and %q", got, want)
 			}
 		})

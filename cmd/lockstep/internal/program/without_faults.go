@@ -1,0 +1,67 @@
+package program
+
+import (
+	"slices"
+
+	"lockstep/check"
+)
+
+// WithoutFaults describes how the lock behaves when nothing fails. A report starts with it, because users meet that behavior
+// every day, and a finding that needs a rare fault must not hide it. It has no lines if the check has seen nothing of it.
+func (out *Outcome) WithoutFaults() check.Detail {
+	return check.Detail{
+		Label: msg.T("label.no-faults"),
+		Lines: slices.Concat(out.resultWithoutFaults(), out.waitingNotes(), out.timeoutNotes()),
+	}
+}
+
+// resultWithoutFaults names the findings that need no fault or, if there are none, sums up the schedules that had no fault.
+func (out *Outcome) resultWithoutFaults() (lines []string) {
+	if out.options.Schedule != nil { // the search has kept to the faults of that schedule
+		return nil
+	}
+	plain := out.caseOf(0)
+	held := out.caseOf(longHold) // it has a case of its own, but nothing fails in it
+	for i, f := range out.Findings {
+		if slices.Contains(plain.Findings, i+1) || slices.Contains(held.Findings, i+1) {
+			lines = append(lines, msg.T("finding", "n", i+1, "title", f.Title()))
+		}
+	}
+	if lines == nil && plain.Clean && out.hasNoSuspectsWithoutFaults() {
+		return []string{msg.N("no-faults.clean", plain.Runs+held.Runs)}
+	}
+	return lines
+}
+
+// hasNoSuspectsWithoutFaults reports whether no schedule without faults had a violation, not even an unconfirmed one.
+func (out *Outcome) hasNoSuspectsWithoutFaults() bool {
+	return len(out.cases[0].violations) == 0 && len(out.cases[longHold].violations) == 0 && out.suspected() == nil
+}
+
+// caseOf returns the row of the score card to which an action belongs.
+func (out *Outcome) caseOf(a action) Case {
+	all := out.Cases()
+	return all[slices.IndexFunc(all, func(c Case) bool { return c.Name == caseName(a) })]
+}
+
+// waitingNotes describes how clients wait for the lock. The judge takes these notes only before a run's first fault.
+func (out *Outcome) waitingNotes() (all []string) {
+	if out.observed.Unfair {
+		all = append(all, msg.T("note.unfair"))
+	}
+	if out.observed.Polls {
+		all = append(all, msg.T("note.polls"))
+	}
+	if out.observed.Wakeups > 1 {
+		all = append(all, msg.T("note.herd", "n", out.observed.Wakeups))
+	}
+	return all
+}
+
+// timeoutNotes returns a note if the program supports try, but no such call has given up.
+func (out *Outcome) timeoutNotes() []string {
+	if out.noTimeouts || !out.neverTimedOut() {
+		return nil
+	}
+	return []string{msg.T("note.never-timed-out", "time", out.options.timeout())}
+}
