@@ -75,7 +75,7 @@ func TestStrips(t *testing.T) {
 			"c1 new: keepalive@4 keepalive@6 heard 1.98 s ago",
 		}},
 		{"lease", "watchdog", trace.Expired, false, []string{
-			"c1: keepalive@50 keepalive@60 pause@60 expiry@90 expired at 90.015 s",
+			"c1: keepalive@50 keepalive@60 pause@60 expiry@90 expired at 90.014 s",
 			"c2: set 0 ms ago",
 		}},
 	} {

@@ -70,7 +70,7 @@ func noteFacts(t *trace.Trace, e *trace.Event, facts map[fact]bool) {
 	}
 	expires := e.Kind == trace.Expired || e.Work.What == trace.KeyExpires
 	if expires {
-		facts[fact{lifeline.Expiry, e.Peer, e.At}] = true
+		facts[fact{lifeline.Expiry, e.Peer, expiryTime(e)}] = true
 	}
 	for _, change := range e.Changes {
 		key, ok := change.(*trace.KeyChange)
@@ -79,12 +79,22 @@ func noteFacts(t *trace.Trace, e *trace.Event, facts map[fact]bool) {
 		}
 		for _, owner := range append(t.Owners(key.Old), trace.NoNode) {
 			if expires {
-				facts[fact{lifeline.Expiry, owner, e.At}] = true
+				facts[fact{lifeline.Expiry, owner, expiryTime(e)}] = true
 			} else if key.New.Expires > key.Old.Expires {
 				facts[fact{lifeline.KeepAlive, owner, e.At}] = true
 			}
 		}
 	}
+}
+
+// expiryTime returns when the session or lease that e removes has ended. A server can remove a key after its deadline.
+func expiryTime(e *trace.Event) trace.Time {
+	for _, change := range e.Changes {
+		if key, ok := change.(*trace.KeyChange); ok {
+			return min(e.At, key.Old.Expires)
+		}
+	}
+	return e.At
 }
 
 // checkMarks checks that the strip invents no heartbeat or expiry, and that the countdowns agree with its forecasts.
@@ -126,7 +136,7 @@ func checkHidesFuture(t *testing.T, s *lifeline.Strip) {
 // timeout, and then have waited for no more than a tick.
 func checkExpiry(t *testing.T, rec *scenarios.Recording, e *trace.Event, s *lifeline.Strip) {
 	i := slices.IndexFunc(s.Rows, func(row lifeline.Row) bool {
-		return row.Client == e.Peer && slices.Contains(row.Marks, lifeline.Mark{Kind: lifeline.Expiry, At: e.At})
+		return row.Client == e.Peer && slices.Contains(row.Marks, lifeline.Mark{Kind: lifeline.Expiry, At: expiryTime(e)})
 	})
 	if i < 0 {
 		t.Errorf("the strip lacks the expiry in event %d: %q", e.N, describe(s))

@@ -73,6 +73,8 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 				want := fmt.Sprintf("%s on %d/%d masters", owner.Name, copies, len(masters))
 				if owner.State == scene.Stale {
 					want = fmt.Sprintf("%d/%d masters, invalid", copies-expired, len(masters))
+				} else if 2*copies > len(masters) && hasAbandonedAttempt(c, owner.Node) {
+					want = fmt.Sprintf("orphaned on %d/%d", copies, len(masters))
 				}
 				if copies == 0 || len(masters) > 1 && e.Label != want {
 					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, stop.N, owner.Name, e.Name, e.Label, want)
@@ -80,6 +82,28 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 			}
 		})
 	}
+}
+
+// hasAbandonedAttempt reports whether a contender has begun to wait since it set the keys that it still has.
+func hasAbandonedAttempt(c *trace.Cursor, client trace.Node) bool {
+	if p := c.State().Procs[client]; p.IsHolder() || !p.WantsLock() {
+		return false
+	}
+	for n := c.N() - 1; n >= 0; n-- {
+		for _, change := range c.At(n).Changes {
+			switch change := change.(type) {
+			case *trace.KeyChange:
+				if slices.Contains(c.Trace().Owners(c.State().Keys[change.Key]), client) {
+					return false
+				}
+			case *trace.ProcChange:
+				if change.Node == client && change.New.Waiting && !change.Old.Waiting {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 // Notes take room from the znodes, so a lock on a healthy ensemble has none.
@@ -103,7 +127,7 @@ func TestOnlyRunsAboutCopiesHaveNotes(t *testing.T) {
 
 func TestStaleCopyIsShown(t *testing.T) {
 	isStale := func(s *scene.Scene) bool {
-		return s.Servers[0].Note == "has lock-0" && s.Servers[2].Note == "no lock-0"
+		return s.Servers[0].Note == "has lock-0,1" && s.Servers[2].Note == "has lock-1"
 	}
 	if !slices.ContainsFunc(stepScenes(uitest.Record(t, "stale-read")), isStale) {
 		t.Error("no step shows that only zk1 still has the deleted znode")
@@ -112,7 +136,7 @@ func TestStaleCopyIsShown(t *testing.T) {
 
 func TestSyncShowsTheStaleCopy(t *testing.T) {
 	isStale := func(s *scene.Scene) bool {
-		return s.Servers[0].Note == "has lock-0" && s.Servers[2].Note == "no lock-0"
+		return s.Servers[0].Note == "has lock-0,1" && s.Servers[2].Note == "has lock-1"
 	}
 	if !slices.ContainsFunc(stepScenes(uitest.Record(t, "stale-read", "fixed", "true")), isStale) {
 		t.Error("no step shows that only zk1 still has the deleted znode")
@@ -120,7 +144,7 @@ func TestSyncShowsTheStaleCopy(t *testing.T) {
 }
 
 func TestMoveKeepsWhatServersStore(t *testing.T) {
-	for lesson, first := range map[string]string{"write": `setting = "old"`, "stale-read": "has lock-0"} {
+	for lesson, first := range map[string]string{"write": `setting = "old"`, "stale-read": "has lock-0,1"} {
 		rec := uitest.Record(t, lesson)
 		layout := scene.NewLayout(rec.Trace)
 		for _, stop := range rec.Stops()[:3] {

@@ -132,7 +132,8 @@ func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scen
 		e := c.At(n)
 		if class := e.Msg.Class; class.IsLockTraffic() || class == trace.Peer || class == trace.Access || class == trace.Accessed {
 			want = append(want, [2]trace.Node{e.Node, e.Peer})
-			if class == trace.Notice && !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut && c.State().Procs[e.Peer].Life == trace.Alive {
+			canArrive := !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut && c.State().Procs[e.Peer].Life == trace.Alive
+			if class == trace.Notice && canArrive && !reportsOverwrittenData(c, e) {
 				notified[e.Peer], awaited[e.Peer] = true, true
 			}
 		}
@@ -150,6 +151,17 @@ func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scen
 			t.Errorf("%s: Notified = %v", client.Name, client.Notified)
 		}
 	}
+}
+
+// reportsOverwrittenData reports whether a notification is about data that its server has changed again since.
+func reportsOverwrittenData(c *trace.Cursor, notice trace.Event) bool {
+	if notice.Msg.Op != trace.Set {
+		return false
+	}
+	then := c.Trace().Cursor()
+	then.Seek(notice.N + 1)
+	key := trace.ZnodeKey{Server: notice.Node, Path: notice.Msg.Path}
+	return c.State().Znodes[key].Version > then.State().Znodes[key].Version
 }
 
 func checkHolders(t *testing.T, c *trace.Cursor, s *scene.Scene) {

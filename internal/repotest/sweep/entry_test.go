@@ -52,7 +52,7 @@ func (e entry) isCalled(name string) bool {
 	if name == "database lock" {
 		return e.server != trace.NoNode && e.temporary
 	}
-	for _, noun := range []string{"znode ", "key ", "row "} {
+	for _, noun := range []string{"znode ", "key ", "row ", "entry in "} {
 		name = strings.TrimPrefix(name, noun)
 	}
 	return isDisplayedAs(e.name, strings.Trim(name, `"`))
