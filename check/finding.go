@@ -36,6 +36,7 @@ type Finding struct {
 
 	cycleNarration      int  // which of the replay's narrations, counting from 1, announces a livelock's cycle; 0 if none does
 	needsReplacedParent bool // the same trial passes unless the lock's parent is replaced
+	followsStages       bool // the lock has passed every stage of its exercise, and a later check has found this run
 
 	ensembleCause ensembleCause // set only by tryEnsemble
 }

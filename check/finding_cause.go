@@ -64,6 +64,7 @@ func (f *Finding) findCause(asides []recipelog.Aside) cause.Cause {
 	if found.Kind == cause.NoToken && f.Run.Plan.Mend.Solution != nil && !f.isAboutFencing() {
 		return cause.Cause{} // the exercise has another answer
 	}
+	found.Line = f.learnerLine(found, asides)
 	return found
 }
 

@@ -77,3 +77,7 @@ func (b *binder) refuseBuiltinLoads(n *yamltree.Node) {
 		return b.plan.Recipe, err
 	})
 }
+
+// StarterText returns the code under the exercise's key "starter", or "". Unlike [Plan.Starter], it stays the same when the
+// learner edits the lock.
+func (ex *Exercise) StarterText() string { return ex.starter }

@@ -46,6 +46,7 @@ type grade struct {
 	Stages []exercise.Stage `json:"stages,omitempty"`
 
 	message     string // of the first error of an invalid answer, in the display language
+	stageNote   string // see [board.Run.StageNote]
 	preparation string // names the items of the course that the failed stage needs, in the display language
 	status      check.Status
 	finding     *check.Finding
@@ -199,6 +200,7 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	g = grade{File: file, Grade: "wrong", Property: string(out.Property), status: check.Fail}
 	b := g.attach(out.Mistake)
 	g.Reason = b.Reason()
+	g.stageNote = b.StageNote
 	g.Cause = b.Diagnosis.ReportWithoutFix()
 	return g
 }
@@ -276,6 +278,9 @@ func (g *grade) print(w io.Writer, command string) {
 		if g.Grade != "invalid" {
 			fmt.Fprintln(w, indent+stage.String())
 		}
+	}
+	if g.stageNote != "" {
+		fmt.Fprintln(w, indent+g.stageNote)
 	}
 	if g.Grade == "wrong" && g.preparation != "" {
 		fmt.Fprintln(w, indent+g.preparation)

@@ -32,7 +32,8 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 		if e.Plan.Mend.Ask == "" { // the fix of an exercise is a hint that the learner asks for
 			j.Board.AddFix()
 		}
-		j.Headline, j.Cause = j.Board.Headline, j.Board.Cause
+		j.Headline = j.Board.Headline
+		j.Cause = i18n.JoinSentences(j.Board.Cause, j.Board.StageNote)
 	case err == nil && v.Holds() && failed && !scriptDecides && !e.hasInjectedFaults():
 		e.pass(&j, v)
 	case !e.hasInjectedFaults() && (failed && e.isExercise() && scriptDecides || e.Result.AcquireError != ""):

@@ -38,7 +38,14 @@ func (d *Diagnosis) Citation() string {
 	return messages.T("line.quoted", "file", d.Source.File, "line", d.Source.Line, "code", shorten.Text(d.Source.Code))
 }
 
-func (d *Diagnosis) fix() string { return d.Kind.fix(messages.All(), d.Naming) }
+func (d *Diagnosis) fix() string { return d.fixFrom(messages.All()) }
+
+func (d *Diagnosis) fixFrom(catalog i18n.Messages) string {
+	if d.concernsLostZnode() { // the lock may already follow the kind's general advice
+		return catalog.T("fix." + string(d.Kind) + d.variant())
+	}
+	return d.Kind.fix(catalog, d.Naming)
+}
 
 // Advice returns the fix and the name of the lesson in the display language, or "".
 func (d *Diagnosis) Advice() string {
@@ -84,7 +91,7 @@ type Report struct {
 func (d *Diagnosis) Report() *Report {
 	r := d.ReportWithoutFix()
 	if r != nil {
-		r.Fix = d.Kind.EnglishFixFor(d.Naming)
+		r.Fix = d.fixFrom(messages.English())
 		r.Lesson = d.Kind.Lesson()
 	}
 	return r

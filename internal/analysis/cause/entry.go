@@ -34,6 +34,17 @@ func OfPartialExpiry(a Acquire, lost Znode) Cause {
 	return a.blame(ExpiredPart, a.Own[0].Line).about(lost).with(a.Own[0])
 }
 
+// OfIgnoredRemoval explains the entry of a client whose only znode has been deleted from outside, as by an operator. The
+// client is at fault only if a reply has shown it that.
+func OfIgnoredRemoval(a Acquire, lost Znode) Cause {
+	_, created := a.last(func(s Step) bool { return s.Created == lost.Path })
+	reply, i := a.last(func(s Step) bool { return s.foundFree(lost.Path) })
+	if len(a.Own) > 0 || created < 0 || i < created {
+		return Cause{}
+	}
+	return a.blame(NoZnode, cmp.Or(reply.Then.Test(), reply.Line)).about(lost)
+}
+
 // firstKnown returns the cause from the first rule that matches. A rule that does not match returns the zero Cause.
 func firstKnown(rules ...func() Cause) Cause {
 	for _, rule := range rules {
@@ -66,9 +77,9 @@ func (a *Acquire) rivalAhead() (own, rival Znode, ok bool) {
 	return Znode{}, Znode{}, false
 }
 
-// fromStaleState detects a client that believes that it still holds the lock.
+// fromStaleState detects a client that believes that it holds the lock because of an earlier acquire.
 func (a *Acquire) fromStaleState() Cause {
-	if !a.HasHeld || len(a.Own) > 0 || slices.ContainsFunc(a.Steps, IsRequest) {
+	if !a.HasTried || len(a.Own) > 0 || slices.ContainsFunc(a.Steps, IsRequest) {
 		return Cause{}
 	}
 	return a.blame(StaleState, a.Start.Test())

@@ -9,7 +9,7 @@ func entryCases() []ruleCase {
 	overwrite := Step{Op: trace.Set, Path: shared, Outcome: Succeeded, Overwrote: "rival"}
 	return []ruleCase{
 		rule(NoRequest, OfEntry, outside(shared), adds(list())),
-		rule(StaleState, OfEntry, Acquire{Client: "me", HasHeld: true}, func(a *Acquire) { a.Own = znodesOf("me", shared) }),
+		rule(StaleState, OfEntry, Acquire{Client: "me", HasTried: true}, func(a *Acquire) { a.Own = znodesOf("me", shared) }),
 		rule(FormerSession, OfEntry, Acquire{Client: "me", Own: []Znode{{Path: shared, Former: true}}, Steps: []Step{read}},
 			func(a *Acquire) { a.Own[0].Former = false }),
 		rule(IgnoredLoss, OfEntry, outside(shared, request(trace.Create, shared, Unanswered)), adds(refusal())),

@@ -139,7 +139,7 @@ type Acquire struct {
 	OwnFields    []string // the fields in which clients keep the names of their own znodes
 
 	IsShared bool // several clients may hold the lock at once, so the prefixes of its znodes may be modes
-	HasHeld  bool // the client has acquired and released the lock before, and needed a request for that
+	HasTried bool // an earlier acquire of the client has sent a request, whether it then succeeded or failed
 	Expired  bool // its session has expired during the call, and it has continued
 
 	HadTime bool // it has had time to act on its last step; a recipe needs none

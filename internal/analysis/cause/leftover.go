@@ -96,12 +96,29 @@ func ofLostCreate(z Znode, steps []Step) Cause {
 // wasReplaced detects a znode whose creator has joined the same queue again in the same acquire.
 func (l *Leftover) wasReplaced() Cause {
 	for _, s := range l.Steps {
-		second := Znode{Path: s.Created}
+		second := Znode{Path: s.Created, Line: s.Line}
 		if l.Precedes(second) {
-			return l.blame(SecondZnode, s.Line).with(second)
+			return l.blame(SecondZnode, rejoiningLine(l.Steps, l.Znode, second)).with(second)
 		}
 	}
 	return Cause{}
+}
+
+// rejoiningLine returns the line at which a client decided to create a second znode. If one helper has created both, the
+// mistake may be to call it again.
+func rejoiningLine(steps []Step, first, second Znode) int {
+	joined, i := lastStep(steps, func(s Step) bool { return s.Created == first.Path })
+	rejoined, j := lastStep(steps, func(s Step) bool { return s.Created == second.Path })
+	if i < 0 || j <= i || joined.Line != rejoined.Line {
+		return second.Line
+	}
+	if joined.OuterLine != rejoined.OuterLine {
+		return rejoined.OuterLine
+	}
+	if previous := steps[j-1]; previous.Outcome == Unanswered {
+		return cmp.Or(previous.Then.Comparison, second.Line)
+	}
+	return second.Line
 }
 
 // afterUnansweredRequest detects a cleanup that has ended with a request that had no reply.

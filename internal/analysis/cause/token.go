@@ -7,6 +7,8 @@ type Token struct {
 	Number int64
 	Fence  Stored // the latest assignment to my.fence; the zero value if there was none, or if it is unknown
 	Return int    // the line at which its acquire returned, or 0
+
+	FormerZnode string // the path of the znode for which the client set my.fence, if it has replaced that znode since
 }
 
 // OfToken explains why the account could not tell two holders apart, or rejected the current holder. The tokens are
@@ -23,6 +25,7 @@ func OfToken(earlier, later Token) Cause {
 		c.Kind = SharedToken
 	case later.Number < earlier.Number:
 		c.Kind = FallingToken
+		c.Znode = later.FormerZnode
 	}
 	return c.orUnknown()
 }

@@ -50,7 +50,7 @@ func (a *Acquire) behindItself() Cause {
 		case first.ReplyLost && (second >= 0 || !first.IsSequential()):
 			return ofLostCreate(first, a.Steps)
 		case second >= 0:
-			return a.blame(SecondZnode, a.Own[i+1+second].Line).about(first).with(a.Own[i+1+second])
+			return a.blame(SecondZnode, rejoiningLine(a.Steps, first, a.Own[i+1+second])).about(first).with(a.Own[i+1+second])
 		}
 	}
 	return Cause{}

@@ -16,7 +16,7 @@ func (c Cause) English() string { return c.format(messages.English(), shorten.Te
 
 func (c Cause) format(catalog i18n.Messages, value string) string {
 	key := "cause." + string(c.Kind)
-	if variant := key + ".children"; c.watchesChildren() && catalog.Has(variant) {
+	if variant := key + c.variant(); catalog.Has(variant) {
 		key = variant
 	}
 	if !catalog.Has(key) {
@@ -24,4 +24,20 @@ func (c Cause) format(catalog i18n.Messages, value string) string {
 	}
 	return catalog.T(key, "who", c.Client, "other", c.Other, "znode", shorten.Name(c.Znode), "path", shorten.Text(c.Znode), "own", shorten.Name(c.Own),
 		"operation", story.Operation(c.Operation), "value", value, "token", story.Token(c.Token), "other_token", story.Token(c.OtherToken))
+}
+
+// variant returns the suffix of the messages that suit the cause better than those of its kind, if they exist.
+func (c Cause) variant() string {
+	switch {
+	case c.watchesChildren():
+		return ".children"
+	case c.concernsLostZnode():
+		return ".lost"
+	}
+	return ""
+}
+
+// concernsLostZnode reports whether the mistake is to rely on a znode that is gone. Otherwise these kinds name no znode.
+func (c Cause) concernsLostZnode() bool {
+	return c.Znode != "" && (c.Kind == NoZnode || c.Kind == FallingToken)
 }

@@ -29,6 +29,7 @@ type Run struct {
 
 	HeadlineIsError bool   // the headline quotes the error that ended a client or the run
 	ErrorAt         string // file and line of that error, unless they are unknown or the headline has them
+	StageNote       string // explains why the run fails a stage that has passed on its own, or is ""
 
 	recipe    *lock.Recipe
 	znodes    []string        // the paths that the verdict names

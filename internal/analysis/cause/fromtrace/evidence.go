@@ -100,8 +100,8 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 	if !slices.ContainsFunc(a.Steps, cause.IsRequest) { // whatever it has asked for is all that it knows
 		a.Steps = c.stepsAt(event)
 	}
-	a.HasHeld = slices.ContainsFunc(r.calls, func(earlier *call) bool {
-		return earlier.client == c.client && earlier.acquired && earlier.end < c.start && len(earlier.steps) > 0
+	a.HasTried = slices.ContainsFunc(r.calls, func(earlier *call) bool {
+		return earlier.client == c.client && earlier.Call == cause.InAcquire && earlier.start < c.start && len(earlier.steps) > 0
 	})
 	for _, z := range r.claimsOf(c.client) {
 		if shown := r.describe(z, event); shown.Former {

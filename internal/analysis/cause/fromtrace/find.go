@@ -4,7 +4,8 @@
 // The failure chooses the duties to examine: a leftover znode cannot explain two holders, and a wrong entry cannot explain
 // a deadlock. Among the breaches that fit, the first one counts. A client is not blamed for entering, waiting or failing
 // after its session has expired or an operator has deleted its znode, because no lock survives that. It is still blamed for
-// a znode that it leaves behind, because every lock can avoid that, and for what it does in a new session.
+// a znode that it leaves behind, because every lock can avoid that, for what it does in a new session, and for entering
+// after a reply has shown that its znode is gone.
 package fromtrace
 
 import (
@@ -42,7 +43,7 @@ func Find(t *trace.Trace, asides []recipelog.Aside, f Failure) cause.Cause {
 	client := r.node(f.Client)
 	switch f.Kind {
 	case findings.Exclusion:
-		return r.explainOverlap(f.From)
+		return cmp.Or(r.explainOverlap(f.From), r.explainIgnoredRemoval(f.From))
 	case findings.LostUpdate, findings.TokenOrder:
 		return cmp.Or(r.explainOverlap(f.From), r.explainToken(f))
 	case findings.Progress, findings.LockedOut:

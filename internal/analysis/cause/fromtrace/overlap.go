@@ -18,6 +18,27 @@ func (r *run) explainOverlap(from int) cause.Cause {
 	return cause.Cause{}
 }
 
+// explainIgnoredRemoval finds one of too many holders, from an event on, that has entered although it had been shown that
+// its znode was deleted from outside.
+func (r *run) explainIgnoredRemoval(from int) cause.Cause {
+	for _, a := range r.Acquisitions {
+		if a.End < from {
+			continue
+		}
+		for _, holder := range r.Trace.Conflicting(r.StateAfter(a.End).Procs) {
+			c := r.holdOf(holder, a.End)
+			lost := latest(r.claims, func(z *znode) bool { return z.request.call == c })
+			if lost == nil || lost.deleted > c.end || !r.isRemovedFromOutside(lost) {
+				continue
+			}
+			if found := cause.OfIgnoredRemoval(r.acquireAt(c, c.end, nil), r.describe(lost, c.end)); found.IsKnown() {
+				return found
+			}
+		}
+	}
+	return cause.Cause{}
+}
+
 // conflictAt returns the acquires of the holders that exclude each other after an event, the latest first. It disregards a
 // holder that has lost the lock through no fault of its own.
 func (r *run) conflictAt(event int) (holders []*call) {
@@ -70,7 +91,7 @@ func (r *run) explainTheft(victims []*call, event int) cause.Cause {
 	if request.call.Call == cause.InGiveUp && isUnconditional { // the test is missing in give_up, and not in a shared helper
 		line = request.OuterLine
 	}
-	return cause.OfDeletion(cause.Deletion{
+	found := cause.OfDeletion(cause.Deletion{
 		Client:        r.name(z.deleter),
 		Znode:         r.describe(z, z.deleted),
 		Call:          request.call.Call,
@@ -78,6 +99,10 @@ func (r *run) explainTheft(victims []*call, event int) cause.Cause {
 		FollowsLoss:   followsLoss,
 		FollowsExpiry: slices.ContainsFunc(expired, func(own *znode) bool { return own.path == z.path }),
 	})
+	if found.Kind == cause.DeletesInAcquire && request.start > request.call.end {
+		return cause.Cause{} // its acquire had returned, and the run does not show which code has sent the delete
+	}
+	return found
 }
 
 // isStolen reports whether a client has deleted a znode that another one was still using.
@@ -113,17 +138,23 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 	if len(r.claims) > 0 && len(suspects) > 0 {
 		culprit := r.lastInQueue(suspects)
 		found := cause.OfEntry(entryOf(culprit))
-		if r.isMisledByName(found, culprit) {
+		if r.isMisledByName(found, culprit) || overlooksEarlierAcquire(found, entryOf(culprit)) {
 			return cause.Cause{}
 		}
 		return found
 	}
 	for _, c := range holders {
-		if found := cmp.Or(r.explainAbandonment(c, event), cause.OfUnorderedEntry(entryOf(c))); found.IsKnown() {
+		found := cmp.Or(r.explainAbandonment(c, event), cause.OfUnorderedEntry(entryOf(c)))
+		if found.IsKnown() && !overlooksEarlierAcquire(found, entryOf(c)) {
 			return found
 		}
 	}
 	return cause.Cause{}
+}
+
+// overlooksEarlierAcquire reports whether a cause would advise a client to create a znode although it has one from before.
+func overlooksEarlierAcquire(found cause.Cause, a cause.Acquire) bool {
+	return found.Kind == cause.NoRequest && a.HasTried
 }
 
 // hasStolenZnode reports whether another client has deleted a znode of an acquire by an event, while it was in use.

@@ -23,6 +23,8 @@ func (r *reader) readAside(a *recipelog.Aside) {
 		if !a.InTask {
 			c.endWait(event)
 		}
+	case c.call == nil && a.Kind == recipelog.Call && a.Function == "release":
+		r.beginUnwinding(n, a)
 	case c.call == nil, a.InTask:
 	case a.IsValue():
 		c.readValue(a)
@@ -35,6 +37,10 @@ func (r *reader) readAside(a *recipelog.Aside) {
 		c.call.errorLine = line
 		if line == c.call.line { // acquire has returned False
 			c.call.errorLine = cmp.Or(c.call.returnLine, line)
+		}
+		if c.call.isUnwinding {
+			c.call.end = event
+			c.call = nil
 		}
 	case a.Kind == recipelog.DeadlinePassed:
 		c.call.code().Deadline = line
@@ -64,6 +70,15 @@ func (r *reader) readCall(n trace.Node, a *recipelog.Aside) {
 		c.call.line = int(a.Line)
 		c.call.opening = cause.Code{} // forget the lines of the entry point "share", which runs just before
 	}
+}
+
+// beginUnwinding notes the start of the release with which a failed job gives up its lock. The client's phase stays the
+// same, so only the asides show when that call starts and ends.
+func (r *reader) beginUnwinding(n trace.Node, a *recipelog.Aside) {
+	event := a.Before - 1
+	r.begin(n, cause.InRelease, event, r.StateAfter(event).Procs[n].Session)
+	r.clients[n].call.isUnwinding = true
+	r.readCall(n, a)
 }
 
 // code returns the description of the code that the call is running.

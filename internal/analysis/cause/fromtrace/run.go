@@ -27,10 +27,11 @@ const never = math.MaxInt
 // A call is an acquire, a give_up or a release.
 type call struct {
 	cause.Call
-	client     trace.Node
-	start, end int
-	session    int64 // the client's at the end, or at the end of the run; 0 between two sessions
-	acquired   bool  // it is an acquire that has succeeded
+	client      trace.Node
+	start, end  int
+	session     int64 // the client's at the end, or at the end of the run; 0 between two sessions
+	acquired    bool  // it is an acquire that has succeeded
+	isUnwinding bool  // it is a release that follows the failure of the client's job
 
 	opening cause.Code // before its first step
 	steps   []*step

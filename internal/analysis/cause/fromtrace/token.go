@@ -103,10 +103,12 @@ func (r *run) tokenOf(x history.Access) cause.Token {
 	if c := r.acquireOf(x.Client, x.Event); c != nil {
 		t.Return = c.returnLine
 	}
-	note := func(code cause.Code) {
+	var drawing *step // that precedes the latest assignment, or nil
+	note := func(code cause.Code, after *step) {
 		for _, v := range code.Stored {
 			if isFence(v) {
 				t.Fence = v
+				drawing = after
 			}
 		}
 	}
@@ -114,10 +116,25 @@ func (r *run) tokenOf(x history.Access) cause.Token {
 		if c.client != x.Client || c.start > x.Event {
 			continue
 		}
-		note(c.opening)
+		note(c.opening, nil)
 		for _, s := range c.steps {
-			note(s.Then)
+			note(s.Then, s)
 		}
 	}
+	if drawing != nil {
+		t.FormerZnode = r.replacedClaim(drawing, x.Event)
+	}
 	return t
+}
+
+// replacedClaim returns the path of the znode that an acquire had created by a step, if its client has lost that znode and
+// created another by an event. Otherwise it returns "".
+func (r *run) replacedClaim(s *step, event int) string {
+	claims := r.claimsOf(s.call.client)
+	former := latest(claims, func(z *znode) bool { return z.request.call == s.call && z.request.start <= s.start })
+	current := latest(claims, func(z *znode) bool { return z.created <= event })
+	if former == nil || current == nil || former.deleted > current.created {
+		return ""
+	}
+	return former.path
 }

@@ -19,7 +19,7 @@ func (s *State) describe(path string) cause.Znode {
 
 // acquireOf returns what the run shows about the latest acquire of c.
 func (s *State) acquireOf(c *Client) cause.Acquire {
-	a := cause.Acquire{Client: c.name(), Expired: c.Fault == Expiry && c.Excused, HasHeld: c.carriedOn != nil}
+	a := cause.Acquire{Client: c.name(), Expired: c.Fault == Expiry && c.Excused, HasTried: c.carriedOn != nil}
 	for _, path := range s.ClaimsOf(c) {
 		a.Own = append(a.Own, s.describe(path))
 	}

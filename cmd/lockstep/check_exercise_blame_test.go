@@ -1,0 +1,84 @@
+package main
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
+	"lockstep/tui/look"
+	"lockstep/tui/told"
+)
+
+func exercisePlan(t *testing.T, lesson string) *scenarios.Plan {
+	t.Helper()
+	s, err := scenarios.Lesson(lesson)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+// shownCause returns what the terminal and the pages show below the headline of an answer's verdict.
+func shownCause(t *testing.T, lesson, code string) string {
+	t.Helper()
+	p, err := exercisePlan(t, lesson).WithScript("answer.star", code)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := scenarios.Record(t.Context(), p, 0, []scenarios.Move{{Complete: true}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	end := told.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
+	return end.Judge(check.Exercise(t.Context(), p, check.Options{})).Cause
+}
+
+func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
+	markInLoop := applyEdits(t, exercisePlan(t, "orphan").Starter(), []string{
+		`my.place = create("lock-",`, "p = \"lock-\" + unique() + \"-\"\n    my.place = find(p) or create(p,"})
+	for _, test := range []struct {
+		name  string
+		edits []string
+		want  string
+	}{
+		{"new mark in each attempt", nil, "find(p) or create"},
+		{"translated comment", []string{"with several servers", "有多台服务器时"}, "find(p) or create"},
+		{"later call", []string{"    while True:", "    find(my.place)\n    while True:"}, "find(p) or create"},
+		{"edited helper", []string{"name.startswith(prefix)", "name == prefix"}, "name == prefix"},
+	} {
+		got, _ := (&fixCase{Exercise: "orphan"}).judge(t, applyEdits(t, markInLoop, test.edits))
+		if got == nil || !strings.Contains(got.Code, test.want) {
+			t.Errorf("%s: got %+v, want the line with %q", test.name, got, test.want)
+		}
+	}
+	if got := shownCause(t, "orphan", markInLoop); !strings.HasSuffix(got, "See line 7.") {
+		t.Errorf("got %q, want line 7", got)
+	}
+}
+
+func TestVerdictSaysWhyAPassedStageFails(t *testing.T) {
+	tier.Slow(t)
+	for answer, want := range map[string]string{
+		"plain-delete-in-give-up": "combines their faults",
+		"zxid-low32":              "tries harder runs",
+		"plain-delete":            "", // it fails the stage itself
+	} {
+		file := "../../check/testdata/exercises/harden.wrong-" + answer + ".star"
+		code, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, got := range []string{string(runCheck(t, "--exercise", "harden", file)), shownCause(t, "harden", string(code))} {
+			if hasNote := strings.Contains(got, "Each stage passed"); hasNote != (want != "") || !strings.Contains(got, want) {
+				t.Errorf("%s: got %q, want the note %q", answer, got, want)
+			}
+		}
+	}
+}
