@@ -9,9 +9,11 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/repotest/sample"
 	"lockstep/lock"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // correctRecipe matches the files in the testdata that hold a lock without a known bug.
@@ -68,7 +70,7 @@ func caseNamed(t *testing.T, plan *scenarios.Plan, name string) check.Case {
 }
 
 // TestCorrectLocksAreNotBlamed requires that an expiry or an operator's deletion gives a correct lock no cause, other than a
-// missing fencing token. "make long SUITE=causes" tries every lock.
+// missing fencing token or a listing that it has ignored. "make long SUITE=causes" tries every lock.
 func TestCorrectLocksAreNotBlamed(t *testing.T) {
 	all := correctLocks(t)
 	if len(all) < 100 {
@@ -89,10 +91,31 @@ func TestCorrectLocksAreNotBlamed(t *testing.T) {
 				if found == nil {
 					continue
 				}
-				if d := found.Diagnosis(); d != nil && d.Kind != cause.NoToken {
+				if d := found.Diagnosis(); d != nil && d.Kind != cause.NoToken && !ignoresListing(found, d) {
 					t.Errorf("%s, writes: %t: %s\n%s", strings.TrimSpace(c.Flags), c.Workload.Writes, d.English(), d.Source.Quote())
 				}
 			}
 		})
 	}
+}
+
+// ignoresListing reports whether the trace confirms that the blamed client has entered after a listing without its znode.
+// Some of the locks do, because they were not written to survive an operator.
+func ignoresListing(found *check.Finding, d *cause.Diagnosis) bool {
+	if found.What != check.TooManyHolders || d.Kind != cause.NoZnode || d.Znode == "" {
+		return false
+	}
+	client, _ := found.Run.Trace.NodeNamed(d.Client)
+	isMissing := false
+	c := found.Run.Trace.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		switch {
+		case e.Node != client:
+		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Op == trace.GetChildren:
+			isMissing = !slices.Contains(e.Msg.Names(), trace.Base(d.Znode))
+		case fact.IsAcquisition(e) && isMissing:
+			return true
+		}
+	}
+	return false
 }
