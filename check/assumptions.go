@@ -1,6 +1,8 @@
 package check
 
 import (
+	"slices"
+
 	"lockstep/check/internal/store"
 	"lockstep/lock"
 )
@@ -90,4 +92,17 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.outOfTries != nil, out.outOfTriesAssumption(p.Recipe))
 	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
 	return append(all, out.useFindings(assumes)...)
+}
+
+// surveyAssumptions is like assumptions for the first outcome of a survey. It leaves out those that do not restrict this
+// lock, and those that another case has lifted.
+func (out *Outcome) surveyAssumptions(cases []*Outcome) []string {
+	needless := []string{msg.T("assume.any-hold")}
+	if !serviceOf(out.Plan).Sessions { // only a ZooKeeper client reads from a follower
+		needless = append(needless, messagesFor(out.Plan).T("assume.server"))
+	}
+	if slices.ContainsFunc(cases, func(c *Outcome) bool { return c.rounds() > 1 }) {
+		needless = append(needless, envMsg.T("assume.no-return"))
+	}
+	return slices.DeleteFunc(out.assumptions(), func(text string) bool { return slices.Contains(needless, text) })
 }

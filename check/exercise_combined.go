@@ -168,10 +168,22 @@ func (mix faultMix) splitLostConnection() []faultMix {
 }
 
 // searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug or
-// reaches an unsupported feature. The shortest run may have a fault that only saves moves, such as a crash in place of a
-// release. That would mislead, so searchPair then tries to do without each one.
+// reaches an unsupported feature.
 func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
-	broken, err := searchPairOnce(ctx, p, o, mix)
+	out, err := withFewestFaults(mix, func(mix faultMix) (*Outcome, error) { return searchMix(ctx, planForMix(p, mix, 2), o, mix) })
+	if err != nil {
+		return nil, err
+	}
+	if out.Mistake == nil && !out.unsupported {
+		return nil, nil
+	}
+	return out, nil
+}
+
+// withFewestFaults returns the outcome of a search under a mix. The shortest failing run may have a fault that only saves
+// moves, such as a crash in place of a release. That would mislead, so it then tries to do without each one.
+func withFewestFaults(mix faultMix, search func(faultMix) (*Outcome, error)) (*Outcome, error) {
+	broken, err := search(mix)
 	if err != nil || !broken.hasMistake() {
 		return broken, err
 	}
@@ -181,7 +193,7 @@ func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix)
 			continue
 		}
 		fewer.Budget[f] = 0
-		simpler, err := searchPairOnce(ctx, p, o, fewer)
+		simpler, err := search(fewer)
 		if err != nil {
 			return nil, err
 		}
@@ -192,7 +204,9 @@ func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix)
 	return broken, nil
 }
 
-func searchPairOnce(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
+// planForMix returns a plan in which each client holds the lock once. If the mix has a timeout, the first client may time
+// out and try again.
+func planForMix(p *scenarios.Plan, mix faultMix, clients int) *scenarios.Plan {
 	acquire, release := firstRound(p)
 	use := []scenarios.Task{{Does: "hold"}}
 	if hasTrial(p, scenarios.Fencing) {
@@ -208,15 +222,14 @@ func searchPairOnce(ctx context.Context, p *scenarios.Plan, o Options, mix fault
 		tryTwice := scenarios.Task{Does: "try", Do: []scenarios.Task{impatient}, Else: []scenarios.Task{acquire}}
 		first = slices.Concat([]scenarios.Task{tryTwice}, patient[1:])
 	}
+	jobs := slices.Repeat([][]scenarios.Task{patient}, clients)
+	jobs[0] = first
+	return withNestedNames(p, jobs...)
+}
+
+func searchMix(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
 	o.Budget = mix.Budget
-	out, err := runTrialWithPlainNames(ctx, scenarios.Trial{Property: scenarios.Progress, Plan: withNestedNames(p, first, patient)}, o)
-	if err != nil {
-		return nil, err
-	}
-	if out.Mistake == nil && !out.unsupported {
-		return nil, nil
-	}
-	return out, nil
+	return runTrialWithPlainNames(ctx, scenarios.Trial{Property: scenarios.Progress, Plan: p}, o)
 }
 
 // withNestedNames is like unscripted, but the name of each client is a prefix of the next one's: c1, c11, c111. That

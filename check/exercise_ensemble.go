@@ -119,31 +119,43 @@ func runElections(ctx context.Context, p *scenarios.Plan, n int) (run *timedRun,
 	return run, crashes, err
 }
 
-// findLagFailure interrupts each of a client's writes in turn, and returns the first run that fails. It returns nil if
+// findLagFailure returns the run that [interruptEachWrite] finds. It returns nil if
 // there is none, or if the exercise does not ask the answer to survive a lost reply.
 func findLagFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
 	if combinedFaults(p).Budget[LostReply] == 0 {
 		return nil, nil
 	}
+	f, _, err := interruptEachWrite(ctx, p)
+	return f, err
+}
+
+// interruptEachWrite interrupts each of a client's writes in turn, and returns the first run that fails, if any. isComplete
+// means that every write was interrupted, and that each of those runs passed.
+func interruptEachWrite(ctx context.Context, p *scenarios.Plan) (_ *Finding, isComplete bool, _ error) {
+	halted := false
 	for write := range maxInterruptedWrites {
 		run, interrupted, err := runInterruptedWrite(ctx, p, write)
-		if err != nil || !interrupted {
-			return nil, err
+		if err != nil {
+			return nil, false, err
+		}
+		halted = halted || unsupportedReason(run.world.Err()) != ""
+		if !interrupted {
+			return nil, write > 0 && !halted, nil
 		}
 		if !run.breaksLock() {
 			continue
 		}
 		f, err := run.finding(ctx)
 		if f == nil {
-			return nil, err
+			return nil, false, err
 		}
 		f.ensembleCause = failedWhileSlow
 		if readsFromLaggingServer(f.Run.Trace) {
 			f.ensembleCause = staleRead
 		}
-		return f, nil
+		return f, false, nil
 	}
-	return nil, nil
+	return nil, false, nil
 }
 
 // runInterruptedWrite breaks the first client's connection when its write with the given index has reached a follower.

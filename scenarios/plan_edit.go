@@ -129,12 +129,16 @@ func unknownNameError(name string) error {
 	if isTopic := len(lessonsTagged(name, isSameTag)) > 0; isTopic {
 		return unknownLessonError{name}
 	}
-	suggestion := mistake.Nearest(name, slices.Concat(lock.Names(), lessonOrder))
+	suggestion := mistake.Nearest(name, slices.Concat(lock.Names(), lessonOrder, []string{lockToCopy}))
 	if suggestion != "" {
 		return fmt.Errorf("unknown lock or lesson %q%s", name, mistake.DidYouMean(suggestion))
 	}
-	return fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s", name, strings.Join(lock.Names(), ", "))
+	return fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check --all-faults",
+		name, strings.Join(lock.Names(), ", "), lockToCopy)
 }
+
+// lockToCopy is the lock with which the course ends.
+const lockToCopy = "queue-hardened-czxid"
 
 // lockSection matches the "lock" section of a scenario file.
 var lockSection = regexp.MustCompile(`(?m)^lock:.*(\n+ .*)*`)

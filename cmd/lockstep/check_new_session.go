@@ -25,11 +25,7 @@ func (c *checkCommand) offerNewSession(w io.Writer, cmd *cobra.Command, p *scena
 	if !c.canOfferNewSession(p) {
 		return
 	}
-	flags := sharedFlags(cmd, "new-session", "save", "force", "tui")
-	if c.allFaults {
-		flags += "--all-faults "
-	}
 	fmt.Fprintln(w)
 	printHanging(w, "", 0, checkText.T("offer.new-session"))
-	fmt.Fprintf(w, "  %s check %s %s--new-session\n", invocation(), shellQuote(cmd.Flags().Arg(0)), flags)
+	fmt.Fprintln(w, "  "+checkLine(cmd, "--new-session", "new-session", "save", "force", "tui"))
 }

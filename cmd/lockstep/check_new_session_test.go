@@ -68,7 +68,6 @@ func TestNewSessionVerdicts(t *testing.T) {
 func TestNewSessionIsOfferedAfterAnExpiry(t *testing.T) {
 	for args, want := range map[string]string{
 		"herd --expiry 1":    " check herd --clients=2 --expiry=1 --runs=1 --new-session\n",
-		"herd --all-faults":  " check herd --clients=2 --runs=1 --all-faults --new-session\n",
 		"herd":               "",
 		"herd --new-session": "",
 		"redis --expiry 1":   "",

@@ -48,6 +48,11 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 		return err
 	}
 	c.offerRealRun(w, f.Run)
+	if text && out.Status() == check.FencingNeeded {
+		advice, command := fencingAdvice(out.Plan, checkLine(cmd, "", "save", "force", "tui"))
+		fmt.Fprintln(w)
+		printNext(w, advice, command)
+	}
 	if !c.tui {
 		return nil
 	}
@@ -206,6 +211,19 @@ func printDiagnosis(w io.Writer, d *cause.Diagnosis) {
 			printHanging(w, label, indent, termtext.EscapeLine(row.Text))
 		}
 	}
+}
+
+// printNext prints the next step, after any advice. The command is not wrapped, so that it can be copied.
+func printNext(w io.Writer, advice, command string) {
+	if advice != "" {
+		printHanging(w, "", 0, advice)
+	}
+	fmt.Fprintln(w, cells.Pad(i18n.WithLabel(checkText.T("label.next"), ""), detailIndent)+command)
+}
+
+// checkLine returns the command line that checks the same lock, with the added flags after the [sharedFlags].
+func checkLine(cmd *cobra.Command, added string, omitted ...string) string {
+	return strings.TrimSpace(fmt.Sprintf("%s check %s %s%s", invocation(), shellQuote(cmd.Flags().Arg(0)), sharedFlags(cmd, omitted...), added))
 }
 
 // sharedFlags returns the flags of this invocation that are needed to reproduce one of its checks, except the omitted ones.

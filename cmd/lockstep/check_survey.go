@@ -5,12 +5,10 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"lockstep/check"
-	"lockstep/internal/i18n"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 )
@@ -21,8 +19,7 @@ func (c *checkCommand) offerAllFaults(w io.Writer, cmd *cobra.Command) {
 	for _, fault := range c.faultFlags() {
 		omitted = append(omitted, fault.name)
 	}
-	command := fmt.Sprintf("%s check %s %s--all-faults", invocation(), shellQuote(cmd.Flags().Arg(0)), sharedFlags(cmd, omitted...))
-	fmt.Fprintln(w, cells.Pad(i18n.WithLabel(checkText.T("label.next"), ""), detailIndent)+command) // not wrapped, so that it can be copied
+	printNext(w, "", checkLine(cmd, "--all-faults", omitted...))
 }
 
 // surveyRow is one row of the --all-faults table, as encoded in JSON.
@@ -31,61 +28,160 @@ type surveyRow struct {
 	Command string `json:"command,omitempty"` // command line that opens the counterexample, if any
 	Writes  bool   `json:"writes,omitempty"`  // the holders read and update the account
 	check.Report
+
+	outcome *check.Outcome
+	flags   string // select this case alone
 }
 
-// survey implements --all-faults, which checks each kind of fault in turn. In text format, it prints each row of the
+// extraRow is a [check.ExtraCase], as encoded in JSON.
+type extraRow struct {
+	Case    string       `json:"case"`
+	Verdict check.Status `json:"verdict"`
+	Bounds  string       `json:"bounds"`
+	Warning string       `json:"warning,omitempty"`
+	Command string       `json:"command,omitempty"` // command line that shows the run of the warning
+	Reasons []string     `json:"reasons,omitempty"` // why the case is inconclusive
+
+	result check.ExtraCase
+}
+
+// A survey holds the results of --all-faults.
+type survey struct {
+	*checkCommand
+	cmd  *cobra.Command
+	plan *scenarios.Plan
+
+	rows         []surveyRow
+	extras       []extraRow
+	addedWrites  []string // the cases that write to the account although neither the flags nor the scenario ask for it
+	retryClients int      // number of clients with which a retry was added to the timeout, or 0
+}
+
+// runSurvey implements --all-faults, which checks each kind of fault in turn. In text format, it prints each row of the
 // table as soon as that check has finished.
-func (c *checkCommand) survey(ctx context.Context, cmd *cobra.Command, name string, p *scenarios.Plan) error {
+func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *scenarios.Plan) error {
 	w := cmd.OutOrStdout()
 	if c.format == "json" {
 		w = io.Discard
 	}
-	var outcomes []*check.Outcome
-	var rows []surveyRow
-	var commands []string
-	var addedWrites []string // the cases that write to the account although neither the flags nor the scenario ask for it
+	s := &survey{checkCommand: c, cmd: cmd, plan: p, extras: []extraRow{}}
 	for _, sc := range check.Survey(p) {
-		load := sc.Workload
-		if exceeds(load, c.workload) {
+		if exceeds(sc.Workload, c.workload) {
 			continue
 		}
-		load = check.Workload{Rounds: cmp.Or(load.Rounds, c.workload.Rounds), Timeout: cmp.Or(load.Timeout, c.workload.Timeout),
-			Hold: cmp.Or(load.Hold, c.workload.Hold), Writes: load.Writes || c.workload.Writes, NewSession: c.workload.NewSession}
-		out, err := c.check(ctx, p, load, sc.Options(c.options))
+		row, err := s.runCase(ctx, sc)
 		if err != nil {
 			return err
 		}
-		row := surveyRow{Case: sc.Name, Writes: out.ChecksWrites(), Report: check.NewReport(out, c.retries)}
 		if sc.Workload.Writes && !c.workload.Writes && !p.UsesAccount() {
-			addedWrites = append(addedWrites, sc.Name)
+			s.addedWrites = append(s.addedWrites, sc.Name)
 		}
-		if out.Found() != nil {
-			row.Command = fmt.Sprintf("%s check %s %s%s --tui", invocation(), shellQuote(name), sharedFlags(cmd), caseFlags(sc, out))
-			commands = append(commands, "  "+row.Command)
+		if len(s.rows) == 0 {
+			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), caseWidth), checkText.T("survey.verdict"))
 		}
-		if len(rows) == 0 {
-			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), 17), checkText.T("survey.verdict"))
-		}
-		printSurveyRow(w, sc.Name, out)
-		outcomes, rows = append(outcomes, out), append(rows, row)
+		printSurveyRow(w, sc.Name, row.outcome)
+		s.rows = append(s.rows, row)
 	}
-	fmt.Fprintln(w)
-	printFirstCause(w, rows, outcomes)
-	if addedWrites != nil {
-		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.List(addedWrites)))
-		fmt.Fprintln(w)
+	if err := s.runExtraCases(ctx); err != nil {
+		return err
 	}
-	printDetails(w, check.SurveyDetails(p, outcomes))
-	c.offerNewSession(w, cmd, p)
-	if commands != nil {
-		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
-	}
+	s.printReport(w)
 	if c.format == "json" {
-		if err := printJSON(cmd.OutOrStdout(), map[string]any{"lock": p.Lock, "verdict": check.WorstStatus(outcomes), "cases": rows}); err != nil {
+		report := map[string]any{"lock": p.Lock, "verdict": s.status(), "cases": s.rows, "extra_cases": s.extras}
+		if err := printJSON(cmd.OutOrStdout(), report); err != nil {
 			return err
 		}
 	}
-	return c.exitStatus(outcomes...)
+	return c.exitStatus(s.outcomes()...)
+}
+
+func (s *survey) outcomes() (all []*check.Outcome) {
+	for _, row := range s.rows {
+		all = append(all, row.outcome)
+	}
+	return all
+}
+
+func (s *survey) status() check.Status { return check.WorstStatus(s.outcomes()) }
+
+// runCase checks one case, with a retry if the case calls for one and --again does not say otherwise.
+func (s *survey) runCase(ctx context.Context, sc check.Case) (surveyRow, error) {
+	plain, err := s.checkRow(ctx, sc, s.plan, s.retries, 0)
+	if err != nil || plain.outcome.Mistake != nil {
+		return plain, err
+	}
+	clients := sc.RetryClients(s.plan)
+	if clients == 0 || s.cmd.Flags().Changed("again") {
+		return plain, nil
+	}
+	s.retryClients = clients
+	retried, err := s.checkRow(ctx, sc, s.plan.LimitClients(clients), 1, retryStates)
+	if err != nil || retried.outcome.Mistake != nil {
+		return retried, err
+	}
+	if clients < len(s.plan.Processes) {
+		sampled, err := s.checkRow(ctx, sc, s.plan, 1, retrySampleStates)
+		if err != nil || sampled.outcome.Mistake != nil {
+			return sampled, err
+		}
+	}
+	isWorse := check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) != plain.outcome.Status()
+	if isWorse && !retried.outcome.Uncontended() { // too few clients for the permits are no reason to doubt the lock
+		return retried, nil
+	}
+	return plain, nil
+}
+
+const (
+	// retryStates limits the search with a retry on which the verdict rests. It keeps that search to seconds.
+	retryStates = 500_000
+	// retrySampleStates limits the search with a retry and every client. Like a random run, it can only find a bug.
+	retrySampleStates = 6000
+)
+
+// checkRow checks a case once. states limits the search unless it is 0, or --states sets another limit.
+func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan, retries, states int) (surveyRow, error) {
+	load := s.workload
+	load.Rounds = cmp.Or(sc.Workload.Rounds, load.Rounds)
+	load.Timeout = cmp.Or(sc.Workload.Timeout, load.Timeout)
+	load.Hold = cmp.Or(sc.Workload.Hold, load.Hold)
+	load.Writes = sc.Workload.Writes || load.Writes
+	o := sc.Options(s.options)
+	o.MostStates = cmp.Or(o.MostStates, states)
+	if retries != s.retries {
+		sc.Flags += fmt.Sprintf(" --again %d", retries)
+	}
+	out, err := s.check(ctx, p, load, retries, o)
+	if err != nil {
+		return surveyRow{}, err
+	}
+	row := surveyRow{Case: sc.Name, Writes: out.ChecksWrites(), Report: check.NewReport(out, retries), outcome: out, flags: caseFlags(sc, out)}
+	if out.Found() != nil {
+		row.Command = checkLine(s.cmd, row.flags+" --tui")
+	}
+	return row, nil
+}
+
+func (s *survey) runExtraCases(ctx context.Context) error {
+	surveyed := map[string]*check.Outcome{}
+	for _, row := range s.rows {
+		surveyed[row.Case] = row.outcome
+	}
+	o := s.options
+	o.HoldChosen = s.workload.Hold > 0
+	o.Open.Jobs = s.isRecipe
+	extras, err := check.ExtraCases(ctx, s.plan, s.workload, s.retries, o, surveyed)
+	for _, c := range extras {
+		row := extraRow{Case: c.Name, Verdict: c.Outcome.Status(), Bounds: c.Bounds, Warning: c.Warning, result: c}
+		row.Reasons = check.NewReport(c.Outcome, s.retries).Reasons
+		if c.Fails {
+			row.Command = checkLine(s.cmd, c.Flags+" --tui")
+		} else if c.Warning != "" {
+			row.Command = checkLine(s.cmd, cmp.Or(c.Flags, "--all-faults")) // the survey itself prints a run that has no flags
+		}
+		s.extras = append(s.extras, row)
+	}
+	return err
 }
 
 // exceeds reports whether a workload goes beyond one of the nonzero bounds.
@@ -96,34 +192,10 @@ func exceeds(w, bounds check.Workload) bool {
 	return moreRounds || longerHold || longerWait
 }
 
-func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
-	status, note := out.Status(), out.Summary()
-	switch {
-	case len(out.Unfired) > 0:
-		note = checkText.T("survey.never-fired")
-	case status == check.Pass:
-		fmt.Fprintf(w, "%s%s\n", cells.Pad(name, 17), paintStatus(status, status.Label()))
-		return
-	}
-	printHanging(w, cells.Pad(name, 17)+paintStatus(status, cells.Pad(status.Label(), 15)), 32, note)
-}
-
 // caseFlags returns the flags that reproduce the counterexample of a case. That of a semaphore may have several crashes.
 func caseFlags(sc check.Case, out *check.Outcome) string {
 	if crashes := out.Budget[check.Crash]; crashes > 1 {
 		return fmt.Sprintf("--%v %d", check.Crash, crashes)
 	}
 	return sc.Flags
-}
-
-// printFirstCause explains the first failure in the table, if there is one.
-func printFirstCause(w io.Writer, rows []surveyRow, outcomes []*check.Outcome) {
-	for i, out := range outcomes {
-		if out.Mistake != nil {
-			fmt.Fprintln(w, checkText.T("survey.first-failure", "case", rows[i].Case))
-			printCause(w, out.Mistake)
-			fmt.Fprintln(w)
-			return
-		}
-	}
 }

@@ -57,7 +57,8 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 			})
 		}
 	})
-	page += strings.Join(rows, "") + legend + editedSection(t, "After a session expires") + editedSection(t, fencingTitle)
+	page += strings.Join(rows, "") + legend
+	page += editedSection(t, "The lock to copy") + editedSection(t, "After a session expires") + editedSection(t, fencingTitle)
 	for _, l := range libraries {
 		page += "\n## " + l.name + "\n\n" + l.advice + "\n"
 	}

@@ -1,0 +1,245 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+// The cases in this file are the grader's further checks, applied to any lock. They go beyond the survey's bound of one
+// fault on one server, so their failures are only warnings.
+
+// extraStates is the default limit of each of their searches.
+const extraStates = 30_000
+
+// An ExtraCase is the result of a check beyond the bounds of a [Survey]. It has no part in the survey's verdict.
+type ExtraCase struct {
+	Name    string
+	Outcome *Outcome
+	Bounds  string // describes what was tried
+	Warning string // describes Outcome.Mistake, if there is one
+	Flags   string // flags of "lockstep check" that show that run, or "" if there are none
+	Fails   bool   // with those flags, the run is a counterexample rather than a warning
+}
+
+// ExtraCases tries combined faults, a lagging server and a new session, where they apply. surveyed holds the outcomes of
+// the [Survey] by the names of its cases, and w and retries are what the caller has applied to all of those.
+// A fault that breaks the lock on its own is left out, because its failure would hide any other.
+func ExtraCases(ctx context.Context, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*Outcome) ([]ExtraCase, error) {
+	o.MostStates = cmp.Or(o.MostStates, extraStates)
+	o.Runs = -1
+	o.skipVariants = true
+	s := &extraSurvey{plan: p, workload: w, retries: retries, options: o, surveyed: surveyed}
+	var all []ExtraCase
+	for _, extra := range []struct {
+		name    string
+		applies bool
+		run     func(context.Context) (ExtraCase, error)
+	}{
+		{"fault-pairs", s.canCombineFaults(), s.combineFaults},
+		{laggingServerUse, s.canLag(), s.lag},
+		{"new-session", s.canOpenNewSession(), s.openNewSession},
+	} {
+		if !extra.applies {
+			continue
+		}
+		c, err := extra.run(ctx)
+		if errors.Is(err, context.DeadlineExceeded) {
+			c.Outcome = inconclusiveOutcome(p, surveyText.T("out-of-time"))
+		} else if errors.Is(err, lock.ErrInvalidCode) {
+			c.Outcome = inconclusiveOutcome(p, i18n.ErrorText(err))
+		} else if err != nil {
+			return nil, err
+		}
+		c.Name = extra.name
+		all = append(all, c)
+	}
+	return all, nil
+}
+
+func inconclusiveOutcome(p *scenarios.Plan, reason string) *Outcome {
+	out := &Outcome{Plan: p, Result: &Result{}}
+	out.addDoubt(reason)
+	return out
+}
+
+// extraSurvey holds the arguments of [ExtraCases].
+type extraSurvey struct {
+	plan     *scenarios.Plan
+	workload Workload
+	retries  int
+	options  Options
+	surveyed map[string]*Outcome
+}
+
+// survives reports whether the named case has run and found no bug.
+func (s *extraSurvey) survives(name string) bool {
+	out := s.surveyed[name]
+	return out != nil && out.Mistake == nil
+}
+
+// searchByFlags searches as "lockstep check" does, so that the command finds the same counterexample.
+func (s *extraSurvey) searchByFlags(ctx context.Context, w Workload, retries int, b Budget) (*Outcome, error) {
+	sizes, err := PlansBySize(s.plan, w, retries, s.options.Open.Jobs)
+	if err != nil {
+		return nil, err
+	}
+	o := s.options
+	o.Budget = b
+	o.Open = Open{} // the other uses of the lock are no part of these cases
+	return Run(ctx, sizes, o)
+}
+
+// survivedFaults returns the faults to combine. As in the course, an expiry is not among them: it can happen in every
+// state, and would use up the search.
+func (s *extraSurvey) survivedFaults() faultMix {
+	mix := faultMix{timeout: s.survives(timeoutCase)}
+	for _, f := range []Fault{Crash, LostRequest, LostReply, LostConnection} {
+		if s.survives(f.String()) {
+			mix.Budget[f] = 1
+		}
+	}
+	return mix
+}
+
+// names returns the cases of the survey that the mix combines.
+func (mix faultMix) names() (names []string) {
+	if mix.timeout {
+		names = append(names, timeoutCase)
+	}
+	for f, n := range mix.Budget {
+		if n > 0 {
+			names = append(names, Fault(f).String())
+		}
+	}
+	return names
+}
+
+// contenders returns the smallest number of clients of which one has to wait.
+func contenders(p *scenarios.Plan) int { return max(2, ContendingClients(p)) }
+
+func (s *extraSurvey) canCombineFaults() bool {
+	hasContenders := len(s.plan.Processes) >= contenders(s.plan)
+	return s.options.Open.Jobs && hasContenders && len(s.survivedFaults().names()) > 1
+}
+
+func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
+	all, clients := s.survivedFaults(), contenders(s.plan)
+	c := ExtraCase{Bounds: surveyText.T("bounds.pairs", "n", clients, "faults", i18n.List(all.names()))}
+	w := Workload{Hold: s.workload.Hold, Writes: s.workload.Writes || issuesTokens(s.plan)}
+	for _, p := range plansByMode(s.plan) {
+		search := func(mix faultMix) (*Outcome, error) {
+			return searchMix(ctx, w.Apply(planForMix(p, mix, clients)), s.options, mix)
+		}
+		for _, mix := range all.splitLostConnection() {
+			out, err := withFewestFaults(mix, search)
+			if err != nil {
+				return c, err
+			}
+			// Two readers never exclude each other, but the writers have a search of their own.
+			if p.Recipe.Modes() != nil && out.Uncontended() && len(out.Doubts) == 1 {
+				out.Doubts = nil
+			}
+			if c.Outcome == nil || out.isWorseThan(c.Outcome) {
+				c.Outcome = out
+			}
+			if out.Mistake != nil {
+				return s.explainCombination(ctx, c)
+			}
+		}
+	}
+	return c, nil
+}
+
+// plansByMode returns, for each mode of the lock, a plan whose [firstRound] uses that mode.
+func plansByMode(p *scenarios.Plan) []*scenarios.Plan {
+	isDowngrade := func(p *scenarios.Plan) bool { return countAcquires(p.Job(p.Processes[0])) > 1 }
+	all := Mixes(p.LimitClients(1))
+	return append(all[:1:1], slices.DeleteFunc(all[1:], isDowngrade)...)
+}
+
+// explainCombination completes a case that has failed. The grader's clients have names and jobs that no flags select, so it
+// prefers a run that flags can repeat.
+func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (ExtraCase, error) {
+	found := c.Outcome.Mistake
+	mix, w, retries := found.suffered, s.workload, s.retries
+	var flags []string
+	for f, n := range mix.Budget {
+		if n > 0 {
+			flags = append(flags, fmt.Sprintf("--%v %d", Fault(f), n))
+		}
+	}
+	if flags == nil {
+		flags = append(flags, "--crash 0")
+	}
+	if mix.timeout {
+		w.Timeout = surveyTimeout
+		retries = max(retries, 1)
+		flags = append(flags, fmt.Sprintf("--give-up %v --again %d", w.Timeout, retries))
+	}
+	if found.What == LostUpdate || found.symptom == fencedOut {
+		w.Writes = true
+		flags = append(flags, "--writes")
+	}
+	repeated, err := s.searchByFlags(ctx, w, retries, mix.Budget)
+	if err != nil {
+		return c, err
+	}
+	if repeated.Mistake != nil {
+		c.Outcome = repeated
+		c.Flags = strings.Join(flags, " ")
+		c.Fails = true
+	}
+	faults := msg.T("bounds.no-faults")
+	if names := mix.names(); names != nil {
+		faults = i18n.List(names)
+	}
+	c.Warning = surveyText.T("warning.pairs", "faults", faults, "violation", c.Outcome.Mistake)
+	return c, nil
+}
+
+func (s *extraSurvey) canLag() bool {
+	out := s.surveyed[LostReply.String()]
+	return s.options.Open.Jobs && out != nil && out.canTryLag()
+}
+
+func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
+	c := ExtraCase{Bounds: surveyText.T("bounds.lag")}
+	out, err := runLagInEachMode(ctx, s.plan)
+	c.Outcome = out
+	if out.hasMistake() {
+		c.Flags = fmt.Sprintf("--%v 1", LostReply) // see Outcome.TryLaggingServer
+		c.Warning = envMsg.T("found."+lagUse(out.Mistake), "violation", out.Mistake)
+	}
+	return c, err
+}
+
+func (s *extraSurvey) canOpenNewSession() bool {
+	isCovered := s.workload.NewSession || s.plan.World.NewSession
+	return serviceOf(s.plan).Sessions && !isCovered && s.survives(Expiry.String())
+}
+
+func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
+	c := ExtraCase{Bounds: surveyText.T("bounds.new-session")}
+	w, flags := s.workload, "--new-session"
+	w.NewSession = true
+	if issuesTokens(s.plan) {
+		w.Writes = true
+		flags += " --writes"
+	}
+	out, err := s.searchByFlags(ctx, w, s.retries, Budget{Expiry: 1})
+	c.Outcome = out
+	if out.hasMistake() {
+		c.Flags = flags
+		c.Fails = true
+		c.Warning = surveyText.T("warning.new-session", "violation", out.Mistake)
+	}
+	return c, err
+}

@@ -1,0 +1,166 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"lockstep/check"
+	"lockstep/internal/i18n"
+	"lockstep/internal/text/cells"
+)
+
+var surveyText = i18n.Area("survey")
+
+// These are the widths of the first two columns of the --all-faults table.
+const caseWidth, statusWidth = 17, 15
+
+func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
+	note := out.Summary()
+	switch {
+	case len(out.Unfired) > 0:
+		note = checkText.T("survey.never-fired")
+	case out.Status() == check.Pass:
+		note = ""
+	}
+	printTableRow(w, name, out.Status(), out.Status().Label(), note)
+}
+
+func printTableRow(w io.Writer, name string, color check.Status, label, note string) {
+	if note == "" {
+		fmt.Fprintln(w, cells.Pad(name, caseWidth)+paintStatus(color, label))
+		return
+	}
+	printHanging(w, cells.Pad(name, caseWidth)+paintStatus(color, cells.Pad(label, statusWidth)), caseWidth+statusWidth, note)
+}
+
+func (s *survey) printExtraRows(w io.Writer) {
+	if len(s.extras) > 0 {
+		fmt.Fprintf(w, "\n%s\n", surveyText.T("extra"))
+	}
+	for _, row := range s.extras {
+		switch out := row.result.Outcome; row.Verdict {
+		case check.Fail:
+			printTableRow(w, row.Case, check.Inconclusive, surveyText.T("status.warning"), out.Summary())
+		case check.Inconclusive:
+			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), i18n.JoinSentences(row.Reasons...))
+		case check.FencingNeeded:
+			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), out.Summary())
+		default:
+			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), row.Bounds)
+		}
+	}
+}
+
+// printReport follows the rows of the table with the details, and ends with one verdict and one next step.
+func (s *survey) printReport(w io.Writer) {
+	s.printExtraRows(w)
+	fmt.Fprintln(w)
+	if s.addedWrites != nil {
+		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.List(s.addedWrites)))
+		fmt.Fprintln(w)
+	}
+	printDetails(w, s.details())
+	advice, next := s.nextStep()
+	s.printOtherCommands(w, next)
+	s.printWarnings(w)
+	if failed := s.rowsWith(check.Fail); failed != nil {
+		fmt.Fprintf(w, "\n%s\n", checkText.T("survey.first-failure", "case", failed[0].Case))
+		printCause(w, failed[0].outcome.Mistake)
+	}
+	fmt.Fprintln(w)
+	printHeadline(w, s.status(), s.verdict())
+	printNext(w, advice, next)
+}
+
+func (s *survey) details() []check.Detail {
+	details := check.SurveyDetails(s.plan, s.outcomes())
+	if s.retryClients == 0 {
+		return details
+	}
+	return append(details, check.Detail{Label: surveyText.T("label.retry"), Lines: []string{surveyText.N("retry", s.retryClients)}})
+}
+
+// printOtherCommands lists the commands that open a counterexample, except the one that is the next step.
+func (s *survey) printOtherCommands(w io.Writer, next string) {
+	var commands []string
+	for _, row := range s.rows {
+		if row.Command != "" && row.Command != next {
+			commands = append(commands, "  "+row.Command)
+		}
+	}
+	if commands != nil {
+		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
+	}
+}
+
+func (s *survey) printWarnings(w io.Writer) {
+	for _, row := range s.extrasWith(check.Fail) {
+		fmt.Fprintln(w)
+		printHanging(w, "", 0, i18n.WithLabel(checkText.T("label.warning"), row.Warning))
+		if row.result.Flags == "" {
+			printSteps(w, checkText.T("warning.run"), row.result.Outcome.Mistake)
+		} else {
+			fmt.Fprintln(w, "  "+row.Command)
+		}
+	}
+}
+
+func (s *survey) rowsWith(status check.Status) (rows []surveyRow) {
+	for _, row := range s.rows {
+		if row.outcome.Status() == status {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+func (s *survey) extrasWith(status check.Status) []extraRow {
+	return slices.DeleteFunc(slices.Clone(s.extras), func(row extraRow) bool { return row.Verdict != status })
+}
+
+// verdict names the cases that decide the survey's status, and the extra cases that qualify it.
+func (s *survey) verdict() string {
+	var deciding []string
+	for _, row := range s.rowsWith(s.status()) {
+		deciding = append(deciding, row.Case)
+	}
+	summary := surveyText.T("summary."+strings.ReplaceAll(string(s.status()), " ", "-"), "cases", i18n.List(deciding))
+	sentences := []string{checkText.T("verdict", "status", s.status().Label(), "summary", summary)}
+	for _, status := range []check.Status{check.Fail, check.Inconclusive} {
+		var names []string
+		for _, row := range s.extrasWith(status) {
+			names = append(names, row.Case)
+		}
+		if names != nil {
+			sentences = append(sentences, surveyText.T("extra."+string(status), "cases", i18n.List(names)))
+		}
+	}
+	return i18n.JoinSentences(sentences...)
+}
+
+// nextStep returns the most useful command, with its reason unless the verdict gives that. A warning comes before the need
+// for fencing, which every lock without a token has.
+func (s *survey) nextStep() (advice, command string) {
+	status := s.status()
+	first := s.rowsWith(status)[0]
+	if status == check.Fail {
+		return "", first.Command
+	}
+	for _, row := range s.extrasWith(check.Fail) {
+		if row.result.Flags != "" {
+			return "", row.Command
+		}
+	}
+	clients := len(s.plan.Processes)
+	switch {
+	case status == check.Inconclusive:
+		return surveyText.T("next.inconclusive"), checkLine(s.cmd, first.flags, "states")
+	case status == check.FencingNeeded:
+		return fencingAdvice(first.outcome.Plan, checkLine(s.cmd, first.flags))
+	case s.plan.Scenario.HasClientCount() && clients < check.MaxClients:
+		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("--clients %d", clients+1), "clients")
+	}
+	return surveyText.T("next.faults"), checkLine(s.cmd, "--lost-connection 2")
+}

@@ -1,0 +1,133 @@
+package main
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/internal/repotest/tier"
+)
+
+const surveyLocks = "testdata/survey/"
+
+type surveyJSON struct {
+	Verdict check.Status
+	Cases   []surveyRow
+	Extras  []extraRow `json:"extra_cases"`
+}
+
+func surveyArgs(line string) []string { return strings.Fields(line + " --all-faults --runs 1") }
+
+// followCommand runs a printed check, but prints its run instead of opening the player.
+func followCommand(t *testing.T, command string) string {
+	t.Helper()
+	_, args, _ := strings.Cut(strings.TrimSuffix(command, " --tui"), " check ")
+	return string(runCheck(t, strings.Fields(args)...))
+}
+
+func TestSurveyRetriesAfterATimeout(t *testing.T) {
+	tier.Slow(t)
+	for _, file := range []string{"again-early-count.star", "asked-flag.star"} {
+		for flags, want := range map[string]check.Status{"": check.Fail, "--again 0": check.Pass} {
+			got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+file+" --clients 2 "+flags)...)
+			row := got.Cases[slices.IndexFunc(got.Cases, func(row surveyRow) bool { return row.Case == "timeout" })]
+			if row.Verdict != string(want) || (got.Verdict == check.Fail) != (want == check.Fail) {
+				t.Fatalf("%s %s: got %s with the timeout %+v, want %s", file, flags, got.Verdict, row, want)
+			}
+			if want == check.Fail && !strings.HasPrefix(followCommand(t, row.Command), "FAIL") {
+				t.Errorf("%s does not fail", row.Command)
+			}
+		}
+	}
+}
+
+func TestSurveyWarningsShowTheirRuns(t *testing.T) {
+	tier.Slow(t)
+	for _, test := range []struct{ args, name, shows string }{
+		{surveyLocks + "pair-give-up-no-retry.star --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`},
+		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^PASS.*sync\(\).*The run with that warning:`},
+		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)The run with that warning:.*c11`},
+		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`},
+	} {
+		got := checkJSON[surveyJSON](t, surveyArgs(test.args)...)
+		i := slices.IndexFunc(got.Extras, func(row extraRow) bool { return row.Case == test.name && row.Warning != "" })
+		if i < 0 {
+			t.Errorf("%s: want a warning for %s, got %+v", test.args, test.name, got.Extras)
+			continue
+		}
+		if out := followCommand(t, got.Extras[i].Command); !regexp.MustCompile(test.shows).MatchString(out) {
+			t.Errorf("%s does not show the run:\n%s", got.Extras[i].Command, out)
+		}
+	}
+}
+
+func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
+	tier.Slow(t)
+	for _, test := range []struct {
+		args, verdict, next string
+		succeeds            bool
+	}{
+		{"queue", "FAIL", "--lost-reply 1 --tui", false},
+		{"queue-hardened-czxid --states 5", "INCONCLUSIVE", "--crash 0", false},
+		{"queue-hardened-czxid", "PASS", "--clients 3", true},
+		{"queue-complete", "NEEDS FENCING", "play gc-pause", true},
+		{surveyLocks + "no-sync.star", "NEEDS FENCING", "--lost-reply 1", true},
+		{surveyLocks + "pair-give-up-no-retry.star", "NEEDS FENCING", "--again 1 --tui", true},
+	} {
+		out, err := executeCheck(t, surveyArgs(test.args+" --clients 2 --strict")...)
+		ending := regexp.MustCompile(`\n\n` + test.verdict + `: (.+\n)+Next: .*` + test.next + `\n$`)
+		if !ending.Match(out) || (err == nil) != test.succeeds {
+			t.Errorf("%s: want the ending %s, got %v after\n%s", test.args, ending, err, out)
+		}
+	}
+}
+
+func TestSurveyKeepsItsVerdictIfAnExtraCaseReachesItsLimit(t *testing.T) {
+	out, err := executeCheck(t, surveyArgs("queue-hardened-czxid --clients 2 --states 2000 --strict")...)
+	if want := regexp.MustCompile(`(?s)\nfault-pairs +INCONCLUSIVE.*\nPASS: .*fault-pairs`); err != nil || !want.Match(out) {
+		t.Errorf("got %v after\n%s", err, out)
+	}
+}
+
+func TestSurveyPassesTheLockToCopy(t *testing.T) {
+	tier.Slow(t)
+	const name = "queue-hardened-czxid"
+	if _, err := executeCheck(t, "nosuch"); err == nil || !strings.Contains(err.Error(), name) {
+		t.Errorf("the list of locks lacks %s: %v", name, err)
+	}
+	got := checkJSON[surveyJSON](t, surveyArgs(name)...)
+	fallsShort := func(row extraRow) bool { return row.Verdict != check.Pass }
+	if got.Verdict != check.Pass || len(got.Extras) != 3 || slices.ContainsFunc(got.Extras, fallsShort) {
+		t.Errorf("got %s with %+v", got.Verdict, got.Extras)
+	}
+}
+
+func TestSurveyCombinesFaultsInEachMode(t *testing.T) {
+	tier.Slow(t)
+	got := checkJSON[surveyJSON](t, surveyArgs("readwrite --clients 2")...).Extras[0]
+	if got.Case != "fault-pairs" || got.Verdict != check.Pass {
+		t.Errorf("got %+v, want a pass although two readers never contend", got)
+	}
+}
+
+func TestSurveyOmitsNeedlessAssumptions(t *testing.T) {
+	for name, needless := range map[string]string{"redis": "never stale", "queue": "opens no new session"} {
+		if out := string(runCheck(t, surveyArgs(name+" --clients 1")...)); strings.Contains(out, needless) {
+			t.Errorf("%s: want no %q in\n%s", name, needless, out)
+		}
+	}
+}
+
+func TestNeedsFencingSaysWhatToDo(t *testing.T) {
+	out := string(runCheck(t, "queue", "--expiry", "1", "--clients", "2", "--runs", "1"))
+	if !strings.Contains(out, "my.fence") || !strings.HasSuffix(out, " play gc-pause\n") {
+		t.Errorf("want my.fence and the lesson in\n%s", out)
+	}
+	out = string(runCheck(t, "queue-hardened-czxid", "--new-session", "--clients", "2", "--runs", "1"))
+	_, next, _ := strings.Cut(out, "\nNext:")
+	if !strings.HasSuffix(next, " --writes\n") || !strings.HasPrefix(followCommand(t, next), "PASS") {
+		t.Errorf("want a command that passes with --writes in\n%s", out)
+	}
+}

@@ -1,0 +1,41 @@
+# give_up does not repeat a lost delete.
+def number(name):
+    return int(name[-10:])
+
+def line():
+    return sorted(retry(children), key = number)
+
+def mine(my):
+    retry(sync)
+    return [n for n in line() if my.id in n]
+
+def join(my, kind):
+    my.id = unique()
+    while True:
+        node = attempt(create, kind + my.id + "-", EPHEMERAL_SEQUENTIAL)
+        if node:
+            return node
+        found = mine(my)
+        if found:
+            return found[0]
+
+def acquire(my):
+    my.node = join(my, "m-")
+    while True:
+        names = line()
+        if my.node not in names:
+            my.node = join(my, "m-")
+            continue
+        i = names.index(my.node)
+        if i == 0:
+            return
+        w = retry(watch, names[i - 1])
+        if w:
+            wait(w)
+
+def release(my):
+    retry(delete, my.node)
+
+def give_up(my):
+    if my.node:
+        delete(my.node)
