@@ -28,6 +28,7 @@ type Finding struct {
 	resources    []string // resources of the client's most recent hold
 	interference string   // the sentence for the symptoms herd and polling
 	deletion     deletion
+	pile         pile   // set for the symptom pilesUp
 	znode        string // the znode of an exercise's goal that the symptom concerns
 	steps        int
 	symptom      symptom
@@ -52,6 +53,7 @@ const (
 	failsOnFreeLock          // like lockedOut, but the client only paused, so its error may not be a timeout
 	blockedByWaiters         // the client gave up, and no schedule would have let every waiter acquire the lock
 	cannotFinish             // like blockedByWaiters, but the run ends before any client gives up
+	pilesUp                  // the server's state grew many times while no client made progress
 	notReleased              // the client is locked out, because a release frees the lock no sooner than a crash
 	fencedOut                // the account rejected the token of a valid holder; see clientHistory.fencedOut
 	stillTaken               // the latecomer in an exercise timed out although the lock had been released
@@ -147,6 +149,8 @@ func (f *Finding) closingText() string {
 	switch {
 	case f.symptom == livelock:
 		return msg.English().T("run.end.cycle")
+	case f.symptom == pilesUp:
+		return msg.English().T("run.end.piles-up", "times", f.pile.height)
 	case f.symptom == stalledRun:
 		return msg.English().T("run.end.stall", "minutes", stallTime.Minutes())
 	case f.symptom == lockedOut, f.symptom == notReleased:
@@ -199,6 +203,8 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.background")
 	case f.symptom == livelock, f.symptom == unsharedLivelock:
 		return text.T("violation.livelock")
+	case f.symptom == pilesUp:
+		return text.T("violation.piles-up", "value", f.pile.describe(text), "times", f.pile.height)
 	case f.symptom == herd:
 		return text.T("violation.herd")
 	case f.symptom == polling:
@@ -288,6 +294,8 @@ func (f *Finding) ending() string {
 		return msg.T("because.blocked-by-waiters", "who", f.client)
 	case f.symptom == cannotFinish:
 		return msg.T("because.cannot-finish", "who", f.client, "function", f.function)
+	case f.symptom == pilesUp:
+		return msg.T("because.piles-up", "who", f.client, "function", f.function, "times", f.pile.height)
 	case f.What == Stuck:
 		return cmp.Or(recap.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
 	}
