@@ -20,6 +20,8 @@ type reachability struct {
 	heights []uint32 // for each state, its position in the current search's list of open states, plus one
 	steps   int      // number of moves applied so far
 	w, next *world
+
+	metPile bool // a limited search has ended because the server kept growing
 }
 
 // An aim says which runs a reachability looks for.
@@ -88,6 +90,7 @@ func (r *reachability) from(start *world, maxSteps int) (result answer) {
 	}
 	defer func() { settle(0, result) }()
 
+	var growth peakCounter
 	enter(root, start)
 	for first := r.steps; len(path) > 0; {
 		f := &path[len(path)-1]
@@ -113,6 +116,11 @@ func (r *reachability) from(start *world, maxSteps int) (result answer) {
 			return reachable
 		}
 		if maxSteps != unlimitedSteps && len(r.next.server.Records) > maxSoloRecords {
+			return undecided
+		}
+		growth.add(r.next.server)
+		if maxSteps != unlimitedSteps && growth.peaks > maxSidePeaks && r.looksForPiles() {
+			r.metPile = true
 			return undecided
 		}
 		switch to := r.add(r.next, f.state); {

@@ -27,11 +27,7 @@ const (
 //
 // With pacing.skippedWait, it skips that time after the first steps instead, so that the script can show the timeout.
 func (r *replay) awaitGivingUp() (elapsed, omitted time.Duration) {
-	r.gaveUpLast = violation{}
-	for progress := -1; progress != r.progress; { // the steps do not repeat while clients acquire or release
-		progress = r.progress
-		r.runUntilGivingUp(maxShownSteps)
-	}
+	r.runWhileProgressing()
 	if r.skippedWait > 0 {
 		r.narrate(msg.English().T("run.repeats"))
 		r.skipTime(r.skippedWait)
@@ -49,6 +45,15 @@ func (r *replay) awaitGivingUp() (elapsed, omitted time.Duration) {
 		r.report(violation{kind: Stuck, client: r.busyClient(), symptom: cannotFinish})
 	}
 	return elapsed, 0
+}
+
+// runWhileProgressing takes steps for as long as clients acquire or release, and then the first of those that repeat.
+func (r *replay) runWhileProgressing() {
+	r.gaveUpLast = violation{}
+	for progress := -1; progress != r.progress; {
+		progress = r.progress
+		r.runUntilGivingUp(maxShownSteps)
+	}
 }
 
 // isFaithful reports whether the model has represented every operation so far. Otherwise a state that seems not to be

@@ -66,6 +66,19 @@ func (out *Outcome) useLimits() []string {
 	return []string{envMsg.T("tried.limit", "states", strconv.Itoa(states))}
 }
 
+// adviceOnClients names --clients if an error may only mean that the lock knows fewer clients by name than the check has chosen.
+func (out *Outcome) adviceOnClients() []string {
+	n := len(out.Plan.Processes)
+	if out.Mistake == nil || !out.choseClients || n <= 2 { // no lock is written for one client
+		return nil
+	}
+	isError := out.Mistake.What == RuntimeError || out.Mistake.What == UnexpectedError
+	if !isError || !out.Plan.Recipe.Mentions(".name") {
+		return nil
+	}
+	return []string{msg.T("bounds.named-clients", "clients", n, "fewer", n-1)}
+}
+
 func useName(name string) string { return envMsg.T("use."+name, "n", laterSequence) }
 
 func (t *useTrial) bounds(p *scenarios.Plan) string {

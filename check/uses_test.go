@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
 )
 
 // allOpen is what "lockstep check" leaves open for a recipe without flags.
@@ -178,5 +179,19 @@ func TestReadersDoNotWrite(t *testing.T) {
 	bundled := mustPlan(t, editedRecipe(t, "readwrite", "", ""), 2)
 	if out := mustCheck(t, bundled, Workload{Writes: true}, Options{Runs: -1}); out.Status() != Pass {
 		t.Errorf("readwrite: got %s", out.Verdict(out.Plan))
+	}
+}
+
+func TestErrorOfAnUnknownClientNamesTheFlag(t *testing.T) {
+	p := mustPlan(t, readTestFile(t, "testdata/uses/philosophers-table.star"), 6)
+	for _, isChosen := range []bool{true, false} {
+		out, err := Run(t.Context(), [][]*scenarios.Plan{{p}}, Options{Open: Open{Clients: isChosen}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		details := fmt.Sprint(out.Details(0, false))
+		if out.Status() != Fail || strings.Contains(details, "--clients 5") != isChosen {
+			t.Errorf("the check chose the clients: %t; got %s\n%s", isChosen, out.Verdict(nil), details)
+		}
 	}
 }

@@ -51,16 +51,19 @@ func permutations(n int) (all [][]int) {
 
 // Reorder returns a reply to getChildren with its names in the order that has the given index in [ChildOrders].
 func (m *Model) Reorder(reply *Message, order int) *Message {
-	if m.reordered[reply] == nil {
-		sorted := slices.Sorted(slices.Values(reply.ZK.(*zk.ChildrenReply).Children))
-		for _, ranks := range ChildOrders(len(sorted)) {
-			names := make([]string, len(ranks))
-			for i, rank := range ranks {
-				names[i] = sorted[rank-1]
-			}
-			m.reordered[reply] = append(m.reordered[reply], m.internMessage(&Message{ZK: &zk.ChildrenReply{Children: names}}))
-		}
+	if known := m.reordered[reply]; known != nil && known[order] != nil {
+		return known[order]
 	}
+	sorted := slices.Sorted(slices.Values(reply.ZK.(*zk.ChildrenReply).Children))
+	orders := ChildOrders(len(sorted))
+	if m.reordered[reply] == nil {
+		m.reordered[reply] = make([]*Message, len(orders)) // filled on demand, because a solo run needs only one
+	}
+	names := make([]string, len(sorted))
+	for i, rank := range orders[order] {
+		names[i] = sorted[rank-1]
+	}
+	m.reordered[reply][order] = m.internMessage(&Message{ZK: &zk.ChildrenReply{Children: names}})
 	return m.reordered[reply][order]
 }
 

@@ -104,15 +104,25 @@ func Find(records []Record, name string) int {
 	return slices.IndexFunc(records, func(r Record) bool { return r.Name == name })
 }
 
+// findNear is like [Find], but looks around an index first, because a request rarely moves a record by more than one place.
+func findNear(records []Record, name string, index int) int {
+	for i := max(index-1, 0); i < min(index+2, len(records)); i++ {
+		if records[i].Name == name {
+			return i
+		}
+	}
+	return Find(records, name)
+}
+
 // Diff returns the changes between two sets of records.
 func Diff(before, after []Record) (changes []Change) {
-	for _, r := range before {
-		if i := Find(after, r.Name); i < 0 || after[i].Czxid != r.Czxid {
+	for k, r := range before {
+		if i := findNear(after, r.Name, k); i < 0 || after[i].Czxid != r.Czxid {
 			changes = append(changes, Change{Record: r, Type: Removed})
 		}
 	}
-	for _, r := range after {
-		switch i := Find(before, r.Name); {
+	for k, r := range after {
+		switch i := findNear(before, r.Name, k); {
 		case i < 0 || before[i].Czxid != r.Czxid:
 			changes = append(changes, Change{Record: r, Type: Written})
 		case before[i].Value != r.Value:

@@ -1,0 +1,193 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"lockstep/scenarios"
+)
+
+// Reduction: piles.
+//
+// Invariant: if one client alone can build a pile of a given height, the search looks only for nearby bugs, and is not
+// Complete. Such a lock repeats no state, so it has no cycle, and its search is too wide to get as deep as findGrowingValue needs.
+//
+// Weakens: a FAIL that lies deeper may become INCONCLUSIVE. The height exceeds the limits at which findGrowingValue stops for
+// a variable or a record, so a lock within them keeps its PASS. If the pile also grows in the simulator while the lock is free,
+// the lock fails. That rests on a count and is no proof, so the verdict states the count.
+//
+// Tests: TestPilesWithoutProgressFail, TestHarmlessPilesAreInconclusive, TestBoundedPilesPass.
+
+const (
+	// smallPile is the height at which a pile is worth a replay, and tallPile the one at which it decides a verdict.
+	smallPile = maxRecordValues
+	tallPile  = maxVariableValues + maxRecordValues
+
+	// unrankedPile is enough to stop the search of a service in which no ranks hide a record's values from findGrowingValue.
+	// It must stay below the 100 rows that a database's records cover.
+	unrankedPile = 2 * maxRecordValues
+
+	// Past a small pile, the search goes on for this many states. If the pile adds records, which makes each state slower, the
+	// number of levels is limited too.
+	statesAfterPile = 3000
+	levelsAfterPile = 32
+
+	// maxSidePeaks ends an early search for a lock-out that follows a pile, in which each step is slower than the last.
+	maxSidePeaks = 2 * smallPile
+
+	maxPileReplays = 4 // in one search
+)
+
+// pileFinder holds the state of the search for a pile.
+type pileFinder struct {
+	peakCounter
+	model   *model // for solo runs, so that they add nothing to the search's memory or observations; nil until needed
+	replays int
+	lone    peakCounter // of the states with one busy client
+
+	found     *pileOrigin // the first small pile, or nil
+	isBounded bool        // that pile does not get tall
+}
+
+// A pileOrigin is a state from which a client builds a pile.
+type pileOrigin struct {
+	pile
+	state, client int
+	searched      Size // when the pile was found
+	serverStates  int  // likewise
+}
+
+func (p *pileFinder) close() {
+	if p.model != nil {
+		p.model.close()
+	}
+}
+
+// looksForPiles excludes exercises, because the grader has limits of its own.
+func (s *searcher) looksForPiles() bool { return !s.options.ignorePiles && !isExercise(s.plan) }
+
+// examineGrowth looks for a pile if the server's state in w is larger than ever, and reports one that blocks the clients.
+func (s *searcher) examineGrowth(state int, w *world, enabled []move) error {
+	p := &s.piles
+	if p.found == nil && p.add(w.server) {
+		isOrdinary := p.peaks <= totalAcquires(s.plan)+2 // the initial state, a parent, and a record for each acquire
+		if isOrdinary || !s.looksForPiles() || s.done() {
+			return nil
+		}
+		if err := s.findPile(state); err != nil {
+			return err
+		}
+	}
+	isExpiry := func(mv move) bool { return mv.kind == expireRecord || mv.kind == expireSession }
+	if p.found == nil || p.isBounded || s.done() || w.busyClient() < 0 || slices.ContainsFunc(enabled, isExpiry) {
+		return nil
+	}
+	// Contention can explain a pile, so the replays after the first are kept for a client without rivals.
+	isLonePeak := w.countBusyClients() == 1 && p.lone.add(w.server)
+	if p.replays == 0 || isLonePeak {
+		s.replayPile(state, w)
+	}
+	return nil
+}
+
+// findPile records the first client that builds a small pile from the given state.
+func (s *searcher) findPile(state int) (err error) {
+	p := &s.piles
+	if p.model == nil {
+		if p.model, err = newModel(s.ctx, s.plan, s.options, s.abstraction); err != nil {
+			return err
+		}
+	}
+	for i := range s.automata {
+		if built := s.pileUpAlone(state, i, smallPile); built.height == smallPile {
+			p.found = &pileOrigin{pile: built, state: state, client: i, searched: Size{States: s.graph.size, Depth: s.result.Depth}}
+			p.found.serverStates = len(s.server.States)
+			break
+		}
+	}
+	return nil
+}
+
+// replayPile reports a violation if the pile keeps growing in the simulator after the holders in w have released the lock.
+func (s *searcher) replayPile(state int, w *world) {
+	if s.options.ignoreStuck || s.piles.replays == maxPileReplays || s.readsClock() {
+		return
+	}
+	s.piles.replays++
+	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: pilesUp}, path: s.graph.path(state)}
+	if f, _ := s.replay(&c, s.options, pacing{}); f != nil && f.pile.height == tallPile {
+		f.suffered.Budget = faultsIn(c.path)
+		s.result.Mistake = f
+	}
+}
+
+// stopsAtPile reports whether the search has gone far enough past a pile that it cannot exhaust.
+func (s *searcher) stopsAtPile() bool {
+	p, origin := &s.piles, s.piles.found
+	if origin == nil || p.isBounded {
+		return false
+	}
+	isTooWide := s.graph.size > origin.searched.States+statesAfterPile
+	isTooDeep := origin.addsRecords && s.result.Depth > origin.searched.Depth+levelsAfterPile
+	isTooSlow := len(s.server.States) > origin.serverStates+statesAfterPile // solo runs add to these too
+	if !isTooWide && !isTooDeep && !isTooSlow {
+		return false
+	}
+	if !s.options.piledUp { // otherwise the check can no longer pass
+		height := tallPile
+		if !serviceOf(s.plan).Tree {
+			height = unrankedPile
+		}
+		built := s.pileUpAlone(origin.state, origin.client, height)
+		isModelled := p.model.observed.unmodelledReasons == nil // a pile of tokens ends when the model runs out of them
+		p.isBounded = built.height < height && isModelled
+	}
+	return !p.isBounded
+}
+
+// pileUpAlone runs client i alone from a state, until its pile has the given height or stops growing.
+func (s *searcher) pileUpAlone(state, i, height int) pile {
+	m := s.piles.model
+	w := m.initialState(s.options.Budget)
+	for _, mv := range s.graph.path(state) {
+		m.apply(w, mv)
+	}
+	run := m.newSoloRun(w, i)
+	run.maxRecords = maxPileRecords
+	meter := newPileMeter(w.server.Records)
+	for meter.isGrowing() && meter.tallest.height < height {
+		run.postponeDeadlines()
+		mv, ok := run.next(height * maxLevelSteps)
+		if !ok {
+			break
+		}
+		run.apply(run.state, mv)
+		meter.measure(run.state.server.Records)
+	}
+	return meter.tallest
+}
+
+// postponeDeadlines lets the client's pauses end before its deadlines. The search tries that order too, so a deadline does not
+// bound its states.
+func (s *soloRun) postponeDeadlines() {
+	for k, t := range s.state.clients[s.client].Timers {
+		if t.Deadline || t.OfJob {
+			s.due[k] = s.now + 24*time.Hour
+		}
+	}
+}
+
+// searchPastPile returns a bug that a small search finds with more clients than out has, and otherwise out.
+func searchPastPile(ctx context.Context, out *Outcome, larger [][]*scenarios.Plan, o Options) (*Outcome, error) {
+	if len(larger) == 0 {
+		return out, nil
+	}
+	o.piledUp = true
+	o.MostStates = min(cmp.Or(o.MostStates, statesAfterPile), statesAfterPile)
+	if found, err := searchSizes(ctx, larger, o); err != nil || found.Mistake != nil {
+		return found, err
+	}
+	return out, nil
+}

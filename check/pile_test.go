@@ -1,0 +1,72 @@
+package check
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
+)
+
+// pilePlan returns a plan for two clients and a recipe of testdata/piles.
+func pilePlan(t *testing.T, name string) *scenarios.Plan {
+	t.Helper()
+	return mustPlan(t, readTestFile(t, "testdata/piles/"+name+".star"), 2)
+}
+
+func TestPilesWithoutProgressFail(t *testing.T) {
+	tier.Slow(t)
+	for name, want := range map[string]string{
+		"leak-on-timeout":  "the number of znodes named /lock/n-N grows 360 times",
+		"leak-with-tokens": "the number of znodes named /lock/cN#N-n-N grows 360 times",
+		"redis-list":       `the value of key "queue" grows 360 times`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := mustSearch(t, pilePlan(t, name), Options{Budget: oneCrash})
+			if r.Status() != Fail || !strings.Contains(r.Summary(), want) {
+				t.Fatalf("got %s\nwant FAIL with %q", r.Verdict(nil), want)
+			}
+			checkSavedCounterexample(t, r.Mistake)
+		})
+	}
+}
+
+func TestHarmlessPilesAreInconclusive(t *testing.T) {
+	tier.Slow(t)
+	for name, want := range map[string]string{
+		"spare-places": "the number of znodes named /lock/q-N keeps growing",
+		"deadline":     "the number of znodes named /lock/note-N keeps growing",
+		"data-log":     "data of znode /lock/log keeps growing",
+		"variable":     "because tries",
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := mustSearch(t, pilePlan(t, name), Options{})
+			if r.Status() != Inconclusive || !strings.Contains(r.Verdict(nil), want) {
+				t.Errorf("got %s\nwant INCONCLUSIVE with %q", r.Verdict(nil), want)
+			}
+		})
+	}
+}
+
+func TestBoundedPilesPass(t *testing.T) {
+	tier.Slow(t)
+	retrying, err := Plan(Workload{Timeout: time.Second}.Apply(pilePlan(t, "reentrant")), 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, p := range map[string]*scenarios.Plan{"sweep": pilePlan(t, "sweep"), "reentrant": retrying} {
+		if r := mustSearch(t, p, Options{}); r.Status() != Pass {
+			t.Errorf("%s: %s", name, r.Verdict(nil))
+		}
+	}
+}
+
+// A replay sees only 100 rows, which is too few for a FAIL.
+func TestPileOfRowsStopsTheSearch(t *testing.T) {
+	tier.Slow(t)
+	r := mustSearch(t, pilePlan(t, "rows"), Options{})
+	if r.Status() != Inconclusive || !strings.Contains(r.Verdict(nil), "the number of rows") {
+		t.Errorf("got %s\nwant INCONCLUSIVE with the number of rows", r.Verdict(nil))
+	}
+}
