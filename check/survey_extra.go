@@ -169,7 +169,8 @@ func plansByMode(p *scenarios.Plan) []*scenarios.Plan {
 // prefers a run that flags can repeat.
 func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (ExtraCase, error) {
 	found := c.Outcome.Mistake
-	mix, w, retries := found.suffered, s.workload, s.retries
+	mix, w := found.suffered, s.workload
+	retries := max(s.retries, 1) // the grader's client tries again after any error
 	var flags []string
 	for f, n := range mix.Budget {
 		if n > 0 {
@@ -181,9 +182,9 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 	}
 	if mix.timeout {
 		w.Timeout = surveyTimeout
-		retries = max(retries, 1)
-		flags = append(flags, fmt.Sprintf("--give-up %v --again %d", w.Timeout, retries))
+		flags = append(flags, fmt.Sprintf("--give-up %v", w.Timeout))
 	}
+	flags = append(flags, fmt.Sprintf("--again %d", retries))
 	if found.What == LostUpdate || found.symptom == fencedOut {
 		w.Writes = true
 		flags = append(flags, "--writes")

@@ -113,6 +113,9 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 	}
 	r, ok := lock.Find(cmp.Or(base, "queue"))
 	if !ok {
+		r, err = lock.Read(base+".star", lock.Library) // a recipe that only lessons use
+	}
+	if err != nil {
 		return "", nil, unknownNameError(base)
 	}
 	return r.Inlined(), defaultScenarioSource(r, file), nil

@@ -106,49 +106,41 @@ func (s *survey) status() check.Status { return check.WorstStatus(s.outcomes()) 
 
 // runCase checks one case, with a retry if the case calls for one and --again does not say otherwise.
 func (s *survey) runCase(ctx context.Context, sc check.Case) (surveyRow, error) {
-	plain, err := s.checkRow(ctx, sc, s.plan, s.retries, 0)
-	if err != nil || plain.outcome.Mistake != nil {
-		return plain, err
-	}
 	clients := sc.RetryClients(s.plan)
 	if clients == 0 || s.cmd.Flags().Changed("again") {
-		return plain, nil
+		return s.checkRow(ctx, sc, s.plan, s.retries)
 	}
 	s.retryClients = clients
-	retried, err := s.checkRow(ctx, sc, s.plan.LimitClients(clients), 1, retryStates)
-	if err != nil || retried.outcome.Mistake != nil {
+	retried, err := s.checkRow(ctx, sc, s.plan.LimitClients(clients), 1)
+	if err != nil {
 		return retried, err
 	}
-	if clients < len(s.plan.Processes) {
-		sampled, err := s.checkRow(ctx, sc, s.plan, 1, retrySampleStates)
-		if err != nil || sampled.outcome.Mistake != nil {
-			return sampled, err
-		}
-	}
-	isWorse := check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) != plain.outcome.Status()
-	if isWorse && !retried.outcome.Uncontended() { // too few clients for the permits are no reason to doubt the lock
+	if retried.outcome.Holds() && clients == len(s.plan.Processes) {
 		return retried, nil
 	}
-	return plain, nil
+	// Without the retry, the search covers every client, gets further within its limits, and gives a simpler counterexample.
+	plain, err := s.checkRow(ctx, sc, s.plan, 0)
+	if err != nil || retried.outcome.Uncontended() { // too few clients for the permits are no reason to doubt the lock
+		return plain, err
+	}
+	if plain.outcome.Status() == check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) {
+		return plain, nil
+	}
+	return retried, nil
 }
 
-const (
-	// retryStates limits the search with a retry on which the verdict rests. It keeps that search to seconds.
-	retryStates = 500_000
-	// retrySampleStates limits the search with a retry and every client. Like a random run, it can only find a bug.
-	retrySampleStates = 6000
-)
+// retryStates is the default limit of a search to which the survey adds a retry. It keeps that to seconds.
+const retryStates = 500_000
 
-// checkRow checks a case once. states limits the search unless it is 0, or --states sets another limit.
-func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan, retries, states int) (surveyRow, error) {
+func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan, retries int) (surveyRow, error) {
 	load := s.workload
 	load.Rounds = cmp.Or(sc.Workload.Rounds, load.Rounds)
 	load.Timeout = cmp.Or(sc.Workload.Timeout, load.Timeout)
 	load.Hold = cmp.Or(sc.Workload.Hold, load.Hold)
 	load.Writes = sc.Workload.Writes || load.Writes
 	o := sc.Options(s.options)
-	o.MostStates = cmp.Or(o.MostStates, states)
 	if retries != s.retries {
+		o.MostStates = cmp.Or(o.MostStates, retryStates)
 		sc.Flags += fmt.Sprintf(" --again %d", retries)
 	}
 	out, err := s.check(ctx, p, load, retries, o)

@@ -49,6 +49,7 @@ func TestSurveyWarningsShowTheirRuns(t *testing.T) {
 		{surveyLocks + "pair-give-up-no-retry.star --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`},
 		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^PASS.*sync\(\).*The run with that warning:`},
 		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)The run with that warning:.*c11`},
+		{"redis-takeover --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`},
 		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`},
 	} {
 		got := checkJSON[surveyJSON](t, surveyArgs(test.args)...)
