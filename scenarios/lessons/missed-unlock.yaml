@@ -37,8 +37,8 @@ script:
       choices:
         soon: within a few seconds
         expiry: when the lease would have expired
-      answer: "= c2.acquired_ms >= 0 and c2.acquired_ms - c1.released_ms < 10000 ? 'soon' : 'expiry'"
-      because: "{{fixed ? 'c2 retries once after subscribing.' : 'No message will come, so only its timer can wake c2.'}}"
+      answer: "= c2.acquired_ms - c1.released_ms < 10000 ? 'soon' : 'expiry'"
+      because: "{{fixed ? 'c2 retries once after subscribing.' : 'No message came, so only its timer woke c2.'}}"
     when: holders == ['c1'] and 'c2' in waiting
     finally: c2.acquired_ms >= 0
   - release: c1
@@ -48,9 +48,8 @@ script:
   - if: = not fixed
     do:
       - wait: 25s
-      - conclude: The lock has been free for 25 seconds, but c2 waits out the TTL of c1's key. It should have retried after subscribing.
+      - say: The lock has been free for 25 seconds. c2 still waits, with a timer set to the TTL that c1's key had left.
         when: len(holders) == 0 and c2.waits
-        end: true
   - until: c2 holds
   - conclude: A release can fall between a failed attempt and the subscription. Only a retry after subscribing closes that gap.
     when: c2.holds and watch_events == 0
@@ -63,5 +62,5 @@ card:
   term: Lost wakeup
   means: A notification that is sent after a client checks the lock but before it subscribes. The client must check again after subscribing.
   result: "{{fixed ? 'c2 missed the release, but got the lock when it retried.' : 'c2 got the lock ' + string((c2.acquired_ms - c1.released_ms) * duration('1ms')) + ' after c1 had released it.'}}"
-  saw: 'in all, c2 waited for {{((c2.acquired_ms < 0 ? duration_ms : c2.acquired_ms) - c2.started_ms) * duration(''1ms'')}}'
+  saw: 'c2 waited for {{((c2.acquired_ms < 0 ? duration_ms : c2.acquired_ms) - c2.started_ms) * duration(''1ms'')}}'
   next: {fixed: true}

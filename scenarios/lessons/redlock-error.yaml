@@ -25,8 +25,8 @@ script:
       choices:
         now: immediately
         expiry: after its own keys expire
-      answer: "= c1.acquired_ms < 0 or c1.acquired_ms > 1000 ? 'expiry' : 'now'"
-      because: "{{fixed ? 'Three masters are enough.' : 'c1 is still retrying, and the keys of its first attempt block every retry.'}}"
+      answer: "= c1.acquired_ms > 1000 ? 'expiry' : 'now'"
+      because: "{{fixed ? 'Three masters are enough.' : 'The keys of its first attempt blocked every retry.'}}"
     finally: c1.acquired_ms >= 0
   - start: c1
   - if: = fixed
@@ -44,11 +44,10 @@ script:
       - wait: 4100ms
       - say: All five masters are running, but c1's old keys still make SET NX fail on four of them.
         when: c1.acquired_ms < 0
-      - wait: 950ms
-      - conclude: Only now have the keys expired, so c1 locked itself out for a whole lease. It should count an error as one missing vote, and delete its keys after a failed attempt.
-        finally: c1.acquired_ms > 10000
-        end: true
       - until: c1 holds
+      - conclude: c1 locked itself out for a whole lease. It should count an error as one missing vote, and delete its keys after a failed attempt.
+        when: c1.acquired_ms > 10000
+        end: true
   - release: c1
 expect:
   - "(c1.acquired_ms < 1000) == fixed"

@@ -66,6 +66,8 @@ func checkLabels(t *testing.T, rec *scenarios.Recording, wanted, unwanted string
 func TestLabels(t *testing.T) {
 	for _, c := range []struct{ rule, lesson, wanted, unwanted string }{
 		{"giving up", "given-up", "c2: gave up|lock-1: left behind", "lock-2: left behind"},
+		{"crashed master", "redlock-restart", "r3: had key: c1|r2: key: c1", ""},
+		{"restarted master", "redlock-restart", "r3: key lost: c1|r4: no key", ""},
 		{"readers", "read-write", "ann: HOLDER, reading|ann and ben hold the read lock.", ""},
 		{"writer", "redis-read-write", "wim: HOLDER, writing|wim holds the write lock.", ""},
 		{"lost place", "downgrade", "w1: STALE, reading|w2: HOLDER, writing", ""},

@@ -42,6 +42,7 @@ type Layout struct {
 	clocks        clocks
 	mixesHolds    bool // some client has different holds at once
 	crashesServer bool
+	restartLosses []restartLoss
 	growing       bool // see NewChallengeLayout
 	showsCost     bool
 	hasKeys       bool

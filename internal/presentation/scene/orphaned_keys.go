@@ -15,7 +15,7 @@ func (b *builder) isOrphaned(c view.Claim) bool {
 	old := 0
 	for _, server := range view.Masters(b.state) {
 		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
-		if ok && slices.Contains(b.trace.Owners(key), c.Owner) && b.hasAbandonedKey(c, server) {
+		if ok && !b.isOverdue(key) && slices.Contains(b.trace.Owners(key), c.Owner) && b.hasAbandonedKey(c, server) {
 			old++
 		}
 	}

@@ -59,6 +59,7 @@ func (l *Layout) scan() []*pathUsage {
 			case *trace.WatchChange:
 				use(change.Key.Path).watched = true
 			case *trace.KeyChange:
+				l.noteRestartLoss(e, change)
 				l.noteKey(use, change, e.At, len(view.Masters(&roles)) > 1)
 			case *trace.DutyChange:
 				roles.Duties[change.Server] = change.New

@@ -16,7 +16,7 @@ script:
       ask: c2 now requests the lock from all five masters. How many clients will think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
-      because: c2 needs three masters that do not have c1's key. r4 and r5 are free, so the outcome depends on r3.
+      because: c2 needs three masters that do not have c1's key. r4 and r5 never had it, so the outcome depends on r3.
     when: holders == ['c1']
   - start: c2
   - wait: 5s
