@@ -37,9 +37,6 @@ func (e *Event) behavior() *Event {
 	if e.Work.What == Prints {
 		b.Work.Path = ""
 	}
-	if m.Class == Request && m.Mode == TTLZnode { // older traces do not record the TTL
-		b.Msg.Number = 0
-	}
 	b.Cause, b.Msg.Aim = -1, NoAim
 	b.Changes = slices.DeleteFunc(slices.Clone(e.Changes), func(c Change) bool {
 		_, isKey := c.(*KeyChange)
@@ -96,8 +93,17 @@ func firstDifference(a, b *Trace, equal func(e, f *Event) bool) (event int, diff
 
 // equal reports whether two events record the same facts.
 func (e *Event) equal(f *Event) bool {
-	return e.sameAction(f) && e.Cause == f.Cause && e.Msg == f.Msg && e.Work == f.Work && e.Key == f.Key && e.Inferred == f.Inferred &&
+	return e.sameAction(f) && e.Cause == f.Cause && sameMsg(e.Msg, f.Msg) && e.Work == f.Work && e.Key == f.Key && e.Inferred == f.Inferred &&
 		sameChanges(e.Changes, f.Changes)
+}
+
+// sameMsg reports whether two messages are equal. It ignores the TTL of a znode if one of them lacks it, as in older traces.
+func sameMsg(m, n Msg) bool {
+	lacksTTL := m.Number == 0 || n.Number == 0
+	if m.Class == Request && m.Mode == TTLZnode && lacksTTL {
+		m.Number = n.Number
+	}
+	return m == n
 }
 
 // sameChanges reports whether two lists of changes are equal. It ignores recipe positions, because equivalent recipes
