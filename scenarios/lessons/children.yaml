@@ -49,7 +49,7 @@ script:
   - until: settled
   - if: = n > 2
     do:
-      - conclude: Only c2 needed to wake up. Each arrival and release wakes every waiter, so serving all {{n}} clients takes {{n * n + n + 1}} requests. The queue lock needs {{5 * n - 2}}.
+      - conclude: Only c2 needed to wake up. Each arrival and release wakes every waiter, so the count of requests will reach {{n * n + n + 1}} for {{n}} clients. The queue lock needs {{5 * n - 2}}.
         when: holders == ['c2']
         finally: requests.total == n * n + n + 1
         end: true

@@ -20,7 +20,7 @@ func (s *scanner) access(e *trace.Event) {
 		}
 		if request := s.cause(e); f.Kind == OverwritesDeposit && s.wasSlow(request) {
 			f.Kind = OverwritesOnArrival
-			f.Time = s.sentAt(request)
+			f.Span = request.At.Sub(s.sentAt(request))
 		}
 		s.facts = append(s.facts, f)
 	case e.Kind == trace.Send && m.Op == trace.Get && m.HasToken(): // a new holder reads first

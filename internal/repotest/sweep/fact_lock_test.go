@@ -69,7 +69,7 @@ var lockRules = factRules{
 	fact.WritesResource:      {does(writes), askedPeer},
 	fact.Deposits:            {does(writes), statesDeposit},
 	fact.UpdateLost:          {does(writes), namesOverwritten},
-	fact.OverwritesOnArrival: {does(writes), statesDeposit, namesOverwritten, func(c *evidence) bool { return c.Time == c.events[c.x.sent].At }},
+	fact.OverwritesOnArrival: {does(writes), statesDeposit, namesOverwritten, func(c *evidence) bool { return c.Span == c.e.At.Sub(c.events[c.x.sent].At) }},
 	fact.OverwritesDeposit:   {does(writes), statesDeposit, namesOverwritten, func(c *evidence) bool { return c.Deposit.Due == c.deposits[c.e.N].due }},
 	fact.WroteLate:           {does(writes), func(c *evidence) bool { return c.nodes(c.acquiredLater) != nil }},
 	fact.WritesLate:          {does(writes), otherAcquiredLater},
