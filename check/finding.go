@@ -285,6 +285,8 @@ func (f *Finding) ending() string {
 		return f.describeInvariant()
 	case f.symptom == notReleased:
 		return msg.T("because.not-released", "who", f.client)
+	case f.symptom == lockedOut && f.endsWithOwnLease():
+		return msg.T("because.locked-out.own-lease", "who", f.client)
 	case f.symptom == lockedOut:
 		return msg.T("because.locked-out", "who", f.client)
 	case f.symptom == failsOnFreeLock:
@@ -326,4 +328,16 @@ func position(r *lock.Recipe, at trace.Spot) string {
 	}
 	at = r.Locate(at)
 	return fmt.Sprintf("%s:%d", at.File, at.Line)
+}
+
+// endsWithOwnLease reports whether the finding's client has the lock's key or row, with a TTL, when the run ends.
+func (f *Finding) endsWithOwnLease() bool {
+	t := f.Run.Trace
+	for at, key := range t.Head().Keys {
+		_, isLock := t.Places[at.Name]
+		if isLock && key.Expires != trace.Forever && slices.Contains(t.Names(t.Owners(key)), f.client) {
+			return true
+		}
+	}
+	return false
 }

@@ -50,6 +50,7 @@ func TestSurveyWarningsShowTheirRuns(t *testing.T) {
 		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^PASS.*sync\(\).*The run with that warning:`},
 		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)The run with that warning:.*c11`},
 		{"redis-takeover --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`},
+		{"redis --clients 2", "fault-pairs", `(?s)^FAIL.*its\s+own\s+lease`},
 		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`},
 	} {
 		got := checkJSON[surveyJSON](t, surveyArgs(test.args)...)
