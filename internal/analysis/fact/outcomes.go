@@ -182,6 +182,8 @@ func (o *outcome) purposeKind() *Kind {
 		return o.releaseKind()
 	case aim == trace.SetTTL:
 		return SetsTTL
+	case aim == trace.Renew && o.res.failed() && ownerOf(o.old) == o.cmd.client:
+		return RefusedByOwnKey
 	case aim == trace.Renew && o.res.failed():
 		return o.ifGone(RenewalFindsNoKey, RenewalFindsOther)
 	case aim == trace.Renew:

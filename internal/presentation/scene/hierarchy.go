@@ -86,6 +86,7 @@ func (b *builder) addHierarchy(from int) {
 	b.TreeSize = b.treeSize
 	b.ShortNames = true
 	b.addTree(from)
+	b.addValues() // of the znodes that only the tree has
 	for i, c := range b.Clients {
 		b.Clients[i].Label = cmp.Or(b.describeParts(c.Node), c.Label)
 	}
@@ -99,7 +100,7 @@ func (b *builder) addHierarchy(from int) {
 // isPlainDirectory reports whether a znode only groups others, so that its type would distract from them.
 func (b *builder) isPlainDirectory(path string) bool {
 	z := b.znode(path)
-	return z.Mode == trace.PersistentZnode && !isLeaf(z)
+	return z.Mode == trace.PersistentZnode && !isLeaf(z) && z.Size == 0
 }
 
 // IsRecipeTree reports whether the scene is a tree although its clients run recipes.

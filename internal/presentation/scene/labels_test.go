@@ -129,3 +129,55 @@ script: [start: kim, until: kim holds, start: al, until: al waits]
 		checkLabels(t, opened, want, "")
 	}
 }
+
+func TestWatchWithoutWaitIsNoBarrier(t *testing.T) {
+	checkLabels(t, recordSource(t, `
+processes: {c1: [run: look, wait], c2: [run: abort, wait]}
+script: [start: c1, wait: 500ms, start: c2, wait: 3s, say: Done.]
+lock: |
+  def look(my):
+      watch("abort")
+      pause(2000)
+  def abort(my):
+      create("abort", EPHEMERAL)
+`), "c2 owns abort", "c1: passed")
+}
+
+func TestTreeShowsDataOfParent(t *testing.T) {
+	found := false
+	eachStep(recordSource(t, `
+processes: {c1: [run: build, wait]}
+script: [start: c1, wait: 2s, say: Done.]
+lock: |
+  def build(my):
+      for name in ["d", "d/1", "e"]:
+          create(name, PERSISTENT)
+      set("d", "seven")
+`), func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+		found = slices.ContainsFunc(s.Entries, func(e scene.Entry) bool {
+			return e.Path == "/lock/d" && strings.Contains(e.Data+e.Value, "seven")
+		})
+	})
+	if !found {
+		t.Error("the last step does not show the data of /lock/d")
+	}
+}
+
+func TestBriefCommandIgnoresWordsInValue(t *testing.T) {
+	var briefs []string
+	eachStep(recordSource(t, `
+processes: {c1: [run: write]}
+script: [start: c1]
+lock: |
+  service = "redis"
+  def write(my):
+      set("note", "nx is an option", px = 9000)
+`), func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+		for _, c := range s.Commands {
+			briefs = append(briefs, c.Brief)
+		}
+	})
+	if !slices.Equal(slices.Compact(briefs), []string{"SET PX"}) {
+		t.Errorf("brief commands = %q, want only SET PX", briefs)
+	}
+}

@@ -14,7 +14,7 @@ type lockRequests struct {
 	timeouts  map[trace.Node][]timeout
 }
 
-// A timeout spans the events from the one at which a client gives up to its next request or crash.
+// A timeout spans the events from the one at which a client gives up to its next request, release or crash.
 type timeout struct{ from, to int }
 
 func newLockRequests() lockRequests {
@@ -31,11 +31,11 @@ func (r *lockRequests) note(e *trace.Event, change *trace.ProcChange) {
 	default:
 		r.shared[p.Part.Lock] = true
 	}
-	startsOver := p.Phase == trace.Acquiring || p.Life == trace.Crashed
+	movesOn := p.Phase == trace.Acquiring || p.Phase == trace.Releasing || p.Life == trace.Crashed
 	switch {
 	case status.IsTimeout(e):
 		r.timeouts[change.Node] = append(timeouts, timeout{e.N, maxLayoutEvents})
-	case startsOver && len(timeouts) > 0:
+	case movesOn && len(timeouts) > 0:
 		last := &timeouts[len(timeouts)-1]
 		last.to = min(last.to, e.N)
 	}

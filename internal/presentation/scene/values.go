@@ -205,7 +205,9 @@ func (b *builder) describeUndrawn() string {
 	names = slices.Compact(names)
 	const most = 2
 	key := "only.znodes"
-	if b.hasKeys {
+	if b.service.Rows {
+		key = "only.rows"
+	} else if b.hasKeys {
 		key = "only.keys"
 	}
 	switch {

@@ -18,7 +18,7 @@ func TestPictureShowsResults(t *testing.T) {
 		"after-expiry":      {"c2's, deleted by c1", "disconnected"},
 		"gone-before-watch": {"c2: exists lock-0 → does not exist"},
 		"controller-epoch":  {"→ BadVersion"},
-		"redlock-error":     {"orphaned", "c1 is blocked by its own keys", "→ refused (r1 r2 r3 r4)"},
+		"redlock-error":     {"orphaned", "c1 is blocked by the keys", "→ refused (r1 r2 r3 r4)"},
 		"barrier":           {"watching", "passed"},
 		"semaphore":         {"┆ watches"},
 		"foreign-child":     {"c1 has its c1-1, but is still acquiring"},
