@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"lockstep/scenarios"
 )
@@ -25,6 +26,11 @@ func (out *Outcome) TryLaggingServer(ctx context.Context, p *scenarios.Plan) err
 		out.trials = append([]useTrial{trial}, out.trials...) // the verdict shows the run of its first warning
 	}
 	return err
+}
+
+// WarnsOfLag reports whether [Outcome.TryLaggingServer] has added a warning.
+func (out *Outcome) WarnsOfLag() bool {
+	return slices.ContainsFunc(out.trials, func(t useTrial) bool { return t.name == laggingServerUse || t.name == staleReadUse })
 }
 
 func (out *Outcome) canTryLag() bool {

@@ -6,13 +6,15 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/check/internal/client"
 	"lockstep/scenarios"
 )
 
 // Reduction: piles.
 //
-// Invariant: if one client alone can build a pile of a given height, the search looks only for nearby bugs, and is not
-// Complete. Such a lock repeats no state, so it has no cycle, and its search is too wide to get as deep as findGrowingValue needs.
+// Invariant: if one client alone, or all in turn, can build a pile of a given height, the search looks only for nearby bugs, and
+// is not Complete. Such a lock repeats no state, so it has no cycle, and its search is too wide to get as deep as
+// findGrowingValue needs.
 //
 // Weakens: a FAIL that lies deeper may become INCONCLUSIVE. The height exceeds the limits at which findGrowingValue stops for
 // a variable or a record, so a lock within them keeps its PASS. If the pile also grows in the simulator while the lock is free,
@@ -37,6 +39,9 @@ const (
 	// maxSidePeaks ends an early search for a lock-out that follows a pile, in which each step is slower than the last.
 	maxSidePeaks = 2 * smallPile
 
+	// A pile that takes several clients never fails a lock, so the search first has this many states to find something that does.
+	statesBeforeJointPile = 3000
+
 	maxPileReplays = 4 // in one search
 )
 
@@ -51,12 +56,13 @@ type pileFinder struct {
 	isBounded bool        // that pile does not get tall
 }
 
-// A pileOrigin is a state from which a client builds a pile.
+// A pileOrigin is a state from which clients build a pile.
 type pileOrigin struct {
 	pile
-	state, client int
-	searched      Size // when the pile was found
-	serverStates  int  // likewise
+	state        int
+	clients      []int
+	searched     Size // when the pile was found
+	serverStates int  // likewise
 }
 
 func (p *pileFinder) close() {
@@ -84,6 +90,9 @@ func (s *searcher) examineGrowth(state int, w *world, enabled []move) error {
 	if p.found == nil || p.isBounded || s.done() || w.busyClient() < 0 || slices.ContainsFunc(enabled, isExpiry) {
 		return nil
 	}
+	if len(p.found.clients) > 1 { // the pile depends on an unlucky order of steps, so a count says nothing about progress
+		return nil
+	}
 	// Contention can explain a pile, so the replays after the first are kept for a client without rivals.
 	isLonePeak := w.countBusyClients() == 1 && p.lone.add(w.server)
 	if p.replays == 0 || isLonePeak {
@@ -92,7 +101,7 @@ func (s *searcher) examineGrowth(state int, w *world, enabled []move) error {
 	return nil
 }
 
-// findPile records the first client that builds a small pile from the given state.
+// findPile records the first client that builds a small pile from the given state, or else all clients if they do so in turn.
 func (s *searcher) findPile(state int) (err error) {
 	p := &s.piles
 	if p.model == nil {
@@ -100,10 +109,21 @@ func (s *searcher) findPile(state int) (err error) {
 			return err
 		}
 	}
+	var origins []pileOrigin
+	var everyone []int
 	for i := range s.automata {
-		if built := s.pileUpAlone(state, i, smallPile); built.height == smallPile {
-			p.found = &pileOrigin{pile: built, state: state, client: i, searched: Size{States: s.graph.size, Depth: s.result.Depth}}
-			p.found.serverStates = len(s.server.States)
+		origins = append(origins, pileOrigin{state: state, clients: []int{i}})
+		everyone = append(everyone, i)
+	}
+	if len(everyone) > 1 && s.graph.size > statesBeforeJointPile {
+		const initialState = 0 // no client is ahead there, so all can keep colliding
+		origins = append(origins, pileOrigin{state: state, clients: everyone}, pileOrigin{state: initialState, clients: everyone})
+	}
+	for _, origin := range origins {
+		if origin.pile = s.pileUp(origin.state, origin.clients, smallPile); origin.height == smallPile {
+			origin.searched = Size{States: s.graph.size, Depth: s.result.Depth}
+			origin.serverStates = len(s.server.States)
+			p.found = &origin
 			break
 		}
 	}
@@ -140,33 +160,54 @@ func (s *searcher) stopsAtPile() bool {
 		if !serviceOf(s.plan).Tree {
 			height = unrankedPile
 		}
-		built := s.pileUpAlone(origin.state, origin.client, height)
+		built := s.pileUp(origin.state, origin.clients, height)
 		isModelled := p.model.observed.unmodelledReasons == nil // a pile of tokens ends when the model runs out of them
 		p.isBounded = built.height < height && isModelled
 	}
 	return !p.isBounded
 }
 
-// pileUpAlone runs client i alone from a state, until its pile has the given height or stops growing.
-func (s *searcher) pileUpAlone(state, i, height int) pile {
+// pileUp lets the given clients take one step each in turn from a state, until their pile has the given height or stops growing.
+func (s *searcher) pileUp(state int, clients []int, height int) pile {
 	m := s.piles.model
 	w := m.initialState(s.options.Budget)
 	for _, mv := range s.graph.path(state) {
 		m.apply(w, mv)
 	}
-	run := m.newSoloRun(w, i)
-	run.maxRecords = maxPileRecords
+	runs := m.newJointRuns(w, clients)
 	meter := newPileMeter(w.server.Records)
-	for meter.isGrowing() && meter.tallest.height < height {
+	blocked := 0 // turns in a row without a move
+	for turn := 0; blocked < len(runs) && meter.isGrowing() && meter.tallest.height < height; turn++ {
+		run := runs[turn%len(runs)]
 		run.postponeDeadlines()
 		mv, ok := run.next(height * maxLevelSteps)
 		if !ok {
-			break
+			blocked++
+			continue
 		}
+		blocked = 0
 		run.apply(run.state, mv)
 		meter.measure(run.state.server.Records)
 	}
 	return meter.tallest
+}
+
+// newJointRuns returns a run for each of the clients. The runs share one copy of the state, but each has its own time.
+func (m *model) newJointRuns(from *world, clients []int) (runs []*soloRun) {
+	var observers []func(int, *client.Transition)
+	for _, i := range clients {
+		run := m.newSoloRun(from, i)
+		run.maxRecords = maxPileRecords
+		observers = append(observers, run.state.onTransition)
+		runs = append(runs, run)
+		run.state = runs[0].state
+	}
+	runs[0].state.onTransition = func(i int, t *client.Transition) {
+		for _, observe := range observers {
+			observe(i, t)
+		}
+	}
+	return runs
 }
 
 // postponeDeadlines lets the client's pauses end before its deadlines. The search tries that order too, so a deadline does not

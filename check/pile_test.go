@@ -38,6 +38,7 @@ func TestHarmlessPilesAreInconclusive(t *testing.T) {
 		"spare-places": "the number of znodes named /lock/q-N keeps growing",
 		"deadline":     "the number of znodes named /lock/note-N keeps growing",
 		"data-log":     "data of znode /lock/log keeps growing",
+		"in-turn":      "the number of znodes named /lock/log-N keeps growing",
 		"variable":     "because tries",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -68,5 +69,13 @@ func TestPileOfRowsStopsTheSearch(t *testing.T) {
 	r := mustSearch(t, pilePlan(t, "rows"), Options{})
 	if r.Status() != Inconclusive || !strings.Contains(r.Verdict(nil), "the number of rows") {
 		t.Errorf("got %s\nwant INCONCLUSIVE with the number of rows", r.Verdict(nil))
+	}
+}
+
+func TestRandomRunsStopAtAKnownPile(t *testing.T) {
+	r := &Result{observations: observations{piledUp: true}}
+	err := randomRuns(t.Context(), pilePlan(t, "leak-with-clock"), &Options{}, crossCheckRuns, false, r)
+	if err != nil || r.Mistake != nil || r.Runs >= crossCheckRuns/10 {
+		t.Errorf("got %v and %s, want only a few runs and no violation", err, r.Verdict(nil))
 	}
 }

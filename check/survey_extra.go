@@ -136,7 +136,8 @@ func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 	w := Workload{Hold: s.workload.Hold, Writes: s.workload.Writes || issuesTokens(s.plan)}
 	for _, p := range plansByMode(s.plan) {
 		search := func(mix faultMix) (*Outcome, error) {
-			return searchMix(ctx, w.Apply(planForMix(p, mix, clients)), s.options, mix)
+			bounded := mapJobs(planForMix(p, mix, clients), s.limitTimeouts)
+			return searchMix(ctx, w.Apply(bounded), s.options, mix)
 		}
 		for _, mix := range all.splitLostConnection() {
 			out, err := withFewestFaults(mix, search)
@@ -156,6 +157,19 @@ func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 		}
 	}
 	return c, nil
+}
+
+// limitTimeouts shortens the timeouts of a job that exceed the caller's.
+func (s *extraSurvey) limitTimeouts(job []scenarios.Task) (limited []scenarios.Task) {
+	for _, t := range job {
+		t.Do = s.limitTimeouts(t.Do)
+		t.Else = s.limitTimeouts(t.Else)
+		if t.Does == "acquire" {
+			t.For = s.workload.limitTimeout(t.For)
+		}
+		limited = append(limited, t)
+	}
+	return limited
 }
 
 // plansByMode returns, for each mode of the lock, a plan whose [firstRound] uses that mode.
@@ -181,7 +195,7 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 		flags = append(flags, "--crash 0")
 	}
 	if mix.timeout {
-		w.Timeout = surveyTimeout
+		w.Timeout = w.limitTimeout(surveyTimeout)
 		flags = append(flags, fmt.Sprintf("--give-up %v", w.Timeout))
 	}
 	flags = append(flags, fmt.Sprintf("--again %d", retries))

@@ -146,8 +146,7 @@ func (c *fixCase) allFaults(t *testing.T, recipe string) []faultRow {
 func (c *fixCase) worsenedCases(t *testing.T, before, after string) (names []string) {
 	t.Helper()
 	for i, row := range c.allFaults(t, after) {
-		acquiresAgain := row.Case == "second-round" || row.Again > 0
-		isUnsupported := acquiresAgain && strings.Contains(after, "stop()")
+		isUnsupported := row.Case == "second-round" && strings.Contains(after, "stop()")
 		if row.Verdict == string(check.Inconclusive) && !isUnsupported {
 			t.Errorf("the case %s is inconclusive: %s", row.Case, row.Reasons)
 		}

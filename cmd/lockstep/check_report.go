@@ -72,7 +72,7 @@ func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.O
 			fmt.Fprintf(w, "\n%s\n", checkText.T("warning.not-saved"))
 		}
 	}
-	if out.Status() != check.Pass {
+	if out.Status() != check.Pass || out.WarnsOfLag() { // for that warning, --all-faults would only lead back here
 		return
 	}
 	if hasOffer || hasRun {
@@ -221,8 +221,14 @@ func printNext(w io.Writer, advice, command string) {
 	fmt.Fprintln(w, cells.Pad(i18n.WithLabel(checkText.T("label.next"), ""), detailIndent)+command)
 }
 
-// checkLine returns the command line that checks the same lock, with the added flags after the [sharedFlags].
+// checkLine returns the command line that checks the same lock, with the added flags after the [sharedFlags] that
+// they do not override.
 func checkLine(cmd *cobra.Command, added string, omitted ...string) string {
+	for word := range strings.FieldsSeq(added) {
+		if name, isFlag := strings.CutPrefix(word, "--"); isFlag {
+			omitted = append(omitted, name)
+		}
+	}
 	return strings.TrimSpace(fmt.Sprintf("%s check %s %s%s", invocation(), shellQuote(cmd.Flags().Arg(0)), sharedFlags(cmd, omitted...), added))
 }
 

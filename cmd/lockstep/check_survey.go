@@ -51,10 +51,10 @@ type survey struct {
 	cmd  *cobra.Command
 	plan *scenarios.Plan
 
-	rows         []surveyRow
-	extras       []extraRow
-	addedWrites  []string // the cases that write to the account although neither the flags nor the scenario ask for it
-	retryClients int      // number of clients with which a retry was added to the timeout, or 0
+	rows        []surveyRow
+	extras      []extraRow
+	addedWrites []string // the cases that write to the account although neither the flags nor the scenario ask for it
+	retryNotes  []string // how a retry was added to the timeout, or why it could not be
 }
 
 // runSurvey implements --all-faults, which checks each kind of fault in turn. In text format, it prints each row of the
@@ -66,7 +66,8 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 	}
 	s := &survey{checkCommand: c, cmd: cmd, plan: p, extras: []extraRow{}}
 	for _, sc := range check.Survey(p) {
-		if exceeds(sc.Workload, c.workload) {
+		sc, fits := sc.Within(c.workload)
+		if !fits {
 			continue
 		}
 		row, err := s.runCase(ctx, sc)
@@ -77,6 +78,7 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 			s.addedWrites = append(s.addedWrites, sc.Name)
 		}
 		if len(s.rows) == 0 {
+			s.options = s.options.After(row.outcome)
 			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), caseWidth), checkText.T("survey.verdict"))
 		}
 		printSurveyRow(w, sc.Name, row.outcome)
@@ -110,7 +112,7 @@ func (s *survey) runCase(ctx context.Context, sc check.Case) (surveyRow, error) 
 	if clients == 0 || s.cmd.Flags().Changed("again") {
 		return s.checkRow(ctx, sc, s.plan, s.retries)
 	}
-	s.retryClients = clients
+	s.retryNotes = []string{surveyText.N("retry", clients)}
 	retried, err := s.checkRow(ctx, sc, s.plan.LimitClients(clients), 1)
 	if err != nil {
 		return retried, err
@@ -122,6 +124,10 @@ func (s *survey) runCase(ctx context.Context, sc check.Case) (surveyRow, error) 
 	plain, err := s.checkRow(ctx, sc, s.plan, 0)
 	if err != nil || retried.outcome.Uncontended() { // too few clients for the permits are no reason to doubt the lock
 		return plain, err
+	}
+	if retried.outcome.Unsupported() { // nor is a retry that nobody asked for and that Lockstep cannot run
+		s.retryNotes = retried.Reasons
+		return plain, nil
 	}
 	if plain.outcome.Status() == check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) {
 		return plain, nil
@@ -174,14 +180,6 @@ func (s *survey) runExtraCases(ctx context.Context) error {
 		s.extras = append(s.extras, row)
 	}
 	return err
-}
-
-// exceeds reports whether a workload goes beyond one of the nonzero bounds.
-func exceeds(w, bounds check.Workload) bool {
-	moreRounds := bounds.Rounds > 0 && w.Rounds > bounds.Rounds
-	longerHold := bounds.Hold > 0 && w.Hold > bounds.Hold
-	longerWait := bounds.Timeout > 0 && w.Timeout > bounds.Timeout
-	return moreRounds || longerHold || longerWait
 }
 
 // caseFlags returns the flags that reproduce the counterexample of a case. That of a semaphore may have several crashes.

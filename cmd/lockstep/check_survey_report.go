@@ -19,6 +19,8 @@ const caseWidth, statusWidth = 17, 15
 func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
 	note := out.Summary()
 	switch {
+	case out.Status() == check.Inconclusive && out.Growth() != "":
+		note = out.Growth()
 	case len(out.Unfired) > 0:
 		note = checkText.T("survey.never-fired")
 	case out.Status() == check.Pass:
@@ -76,10 +78,10 @@ func (s *survey) printReport(w io.Writer) {
 
 func (s *survey) details() []check.Detail {
 	details := check.SurveyDetails(s.plan, s.outcomes())
-	if s.retryClients == 0 {
+	if s.retryNotes == nil {
 		return details
 	}
-	return append(details, check.Detail{Label: surveyText.T("label.retry"), Lines: []string{surveyText.N("retry", s.retryClients)}})
+	return append(details, check.Detail{Label: surveyText.T("label.retry"), Lines: s.retryNotes})
 }
 
 // printOtherCommands lists the commands that open a counterexample, except the one that is the next step.
@@ -160,7 +162,7 @@ func (s *survey) nextStep() (advice, command string) {
 	case status == check.FencingNeeded:
 		return fencingAdvice(first.outcome.Plan, checkLine(s.cmd, first.flags))
 	case s.plan.Scenario.HasClientCount() && clients < check.MaxClients:
-		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("--clients %d", clients+1), "clients")
+		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("--clients %d", clients+1))
 	}
 	return surveyText.T("next.faults"), checkLine(s.cmd, "--lost-connection 2")
 }

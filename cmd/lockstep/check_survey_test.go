@@ -133,3 +133,46 @@ func TestNeedsFencingSaysWhatToDo(t *testing.T) {
 		t.Errorf("want a command that passes with --writes in\n%s", out)
 	}
 }
+
+func TestSurveyUsesTheSmallerTimeout(t *testing.T) {
+	tier.Slow(t)
+	for given, want := range map[string]string{"500ms": "--give-up 500ms ", "3s": "--give-up 1s "} {
+		got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"again-early-count.star --clients 2 --states 500 --give-up "+given)...)
+		failsOnTimeout := func(row surveyRow) bool {
+			return row.Case == "timeout" && strings.Contains(row.Command, want) && strings.Count(row.Command, "--give-up") == 1
+		}
+		if got.Verdict != check.Fail || !slices.ContainsFunc(got.Cases, failsOnTimeout) {
+			t.Errorf("%s: want a failure with only %q, got %+v", given, want, got)
+		}
+	}
+}
+
+func TestSurveyCombinesFaultsWithAShortTimeout(t *testing.T) {
+	tier.Slow(t)
+	got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"pair-give-up-no-retry.star --clients 2 --give-up 500ms")...).Extras[0]
+	if !strings.Contains(got.Bounds, "timeout") {
+		t.Errorf("want a timeout among the faults, got %+v", got)
+	}
+}
+
+func TestLagWarningDoesNotLeadBackToTheSurvey(t *testing.T) {
+	out := string(runCheck(t, surveyLocks+"no-sync.star", "--clients", "2", "--runs", "1", "--lost-reply", "1"))
+	if !strings.Contains(out, "sync()") || strings.Contains(out, "--all-faults") {
+		t.Errorf("want the warning and no --all-faults in\n%s", out)
+	}
+}
+
+func TestSurveyDropsAnUnsupportedRetry(t *testing.T) {
+	out := runCheck(t, surveyArgs("../../check/testdata/exercises/given-up.inconclusive-stop.star --clients 2 --rounds 1")...)
+	if !regexp.MustCompile(`(?s)\ntimeout +PASS.*\nRetry:.*stop\(\)`).Match(out) {
+		t.Errorf("want a pass, and the reason for no retry, in\n%s", out)
+	}
+}
+
+func TestSurveyRowsNameWhatGrows(t *testing.T) {
+	tier.Slow(t)
+	out := runCheck(t, surveyArgs("../../check/testdata/piles/spare-places.star --clients 2 --rounds 1")...)
+	if !regexp.MustCompile(`\ncrash +INCONCLUSIVE.*\n.*/lock/q-N`).Match(out) {
+		t.Errorf("want the znodes in the row, got\n%s", out)
+	}
+}

@@ -58,7 +58,7 @@ func TestAllFaultsObeysExplicitBounds(t *testing.T) {
 		{dir + "oneshot.star --clients 1 --rounds 1", "second-round", false},
 		{dir + "one-round.yaml", "second-round", false},
 		{"queue --clients 1 --give-up 2s", "timeout", true},
-		{"queue --clients 1 --give-up 100ms", "timeout", false},
+		{"queue --clients 1 --give-up 100ms", "timeout", true},
 		{"redisson --clients 1", "long-hold", true},
 		{"redisson --clients 1 --hold 2s", "long-hold", false},
 	} {
