@@ -12,7 +12,7 @@ import (
 const jarDir = "/usr/share/java/"
 
 var curator = library{
-	name: "Curator 5.4.0 and 5.7.1", advice: curatorAdvice, parallelism: 50,
+	name: "Curator 5.4.0 and 5.7.1", parallelism: 50,
 	checkInstalled: func() error {
 		if _, err := exec.LookPath("javac"); err != nil || !slices.ContainsFunc([]string{"5.4.0", "5.7.1"}, hasCurator) {
 			return errors.New("this test needs libcurator-recipes-java 5.4.0 or 5.7.1, and default-jdk-headless")

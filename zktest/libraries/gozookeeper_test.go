@@ -30,7 +30,7 @@ func (c *goClient) close()        { c.conn.Close() }
 
 var errSessionChanged = errors.New("the session ID changed during Lock")
 
-// lockInSession acquires the lock with the check of the session ID that goAdvice recommends.
+// lockInSession acquires the lock with the check of the session ID that docs/libraries.md recommends.
 func (c *goClient) lockInSession() error {
 	for c.conn.State() != zk.StateHasSession {
 		time.Sleep(time.Millisecond)
@@ -66,7 +66,7 @@ type discardLogger struct{}
 
 func (discardLogger) Printf(string, ...any) {}
 
-// reconnectingClient uses go-zookeeper's lock as goAdvice recommends.
+// reconnectingClient uses go-zookeeper's lock as docs/libraries.md recommends.
 type reconnectingClient struct {
 	*goClient
 	reconnect func() *goClient
@@ -94,12 +94,12 @@ func inBubble(connect func(testing.TB, *zkserver.Server) client) func(*testing.T
 }
 
 var goZookeeper = library{
-	name: "go-zookeeper " + goVersion(), advice: goAdvice,
+	name:  "go-zookeeper " + goVersion(),
 	setup: inBubble(func(t testing.TB, srv *zkserver.Server) client { return newGoClient(t, srv) }),
 }
 
 var goReconnecting = library{
-	name: "go-zookeeper, a new connection after each error", advice: goReconnectAdvice,
+	name: "go-zookeeper, a new connection after each error",
 	setup: inBubble(func(t testing.TB, srv *zkserver.Server) client {
 		return &reconnectingClient{newGoClient(t, srv), func() *goClient { return newGoClient(t, srv) }}
 	}),

@@ -20,7 +20,7 @@ var update = flag.Bool("update", false, "regenerate docs/libraries.md and testda
 // A library is a lock implementation covered by the generated page. Its name lists the versions of Debian 12 and 13, so
 // whichever is installed must give the stored results.
 type library struct {
-	name, advice   string
+	name           string
 	checkInstalled func() error // returns an error if the library is not installed
 	setup          func(*testing.T) (play func(injection) *trial)
 	parallelism    int // number of concurrent trials, for a library that runs in real time
@@ -58,9 +58,8 @@ func TestLibrariesDocIsUpToDate(t *testing.T) {
 		}
 	})
 	page += strings.Join(rows, "") + legend
-	page += editedSection(t, "The lock to copy") + editedSection(t, "After a session expires") + editedSection(t, fencingTitle)
-	for _, l := range libraries {
-		page += "\n## " + l.name + "\n\n" + l.advice + "\n"
+	for _, title := range []string{"The lock to copy", "After a session expires", fencingTitle, "Using go-zookeeper's lock"} {
+		page += editedSection(t, title)
 	}
 	checkGolden(t, summaryFile, page)
 	checkGolden(t, resultsFile, resultsPreface+strings.Join(sections, ""))

@@ -23,6 +23,9 @@ const legend = `
 - **STUCK**: a client waited forever or could not acquire the lock again.
 - **2 HOLDERS**: both clients thought they held the lock at the same time.
 
+The Curator runs use ` + "`InterProcessMutex`" + ` with up to ten retries, and kazoo's ` + "`acquire`" + ` retries by itself. Both libraries find
+their znode again by its unique prefix. The second row for go-zookeeper follows [the advice below](#using-go-zookeepers-lock).
+
 No lock can prevent its holder's session from expiring. Stopping work when the connection is lost shortens the overlap but
 does not rule it out: a holder that is paused, or whose server is partitioned from the leader, can notice too late.
 To reject late writes, use [fencing tokens](#get-a-fencing-token), as in ` + "`lockstep run gc-pause --set fenced=true`" + `.
@@ -52,20 +55,9 @@ var verdictText = [...]string{verdictOK: "ok", verdictError: "error", verdictStu
 var idleLabels = [...]string{"while holding the lock", "while waiting for c1"}
 
 const (
-	tableHeader = "| client | fault injected | connection lost | reply lost | session expired |\n| --- | --- | --- | --- | --- |\n"
-	goAdvice    = "After any error from `Lock` or `Unlock`, close the connection and create a new connection and `zk.Lock`. Ending the session\n" +
-		"deletes any znodes that the library has lost track of. Otherwise, the next `Lock` may wait for the client's own znode, or\n" +
-		"keep failing because the library thinks it already holds the lock.\n\n" +
-		"One further failure depends on timing and is not in the table. If the session expires just after the znode is created,\n" +
-		"`Lock` may see an empty queue and report success. To detect this:\n\n" +
-		"1. Wait until `conn.State()` is `zk.StateHasSession`. Until then, the session ID is 0.\n" +
-		"2. Read `conn.SessionID()`, and call `Lock`.\n" +
-		"3. Read the ID again. If it has changed, you may not hold the lock, so treat this as an error."
-	goReconnectAdvice = "These runs follow the advice above."
-	kazooAdvice       = "`acquire` retries automatically and identifies its znode by a unique prefix."
-	curatorAdvice     = "These runs use `InterProcessMutex` with up to ten retries. Like kazoo, Curator identifies its znode by a unique prefix."
-	twoHoldersText    = "now also holds the lock"
-	stuckText         = "waits forever"
+	tableHeader    = "| client | fault injected | connection lost | reply lost | session expired |\n| --- | --- | --- | --- | --- |\n"
+	twoHoldersText = "now also holds the lock"
+	stuckText      = "waits forever"
 )
 
 func requestLabel(request string) string      { return "at `" + request + "`" }
