@@ -48,12 +48,12 @@ func (b *builder) isSuperseded(send trace.Event) bool {
 	if send.Msg.Class != trace.Notice || send.Msg.Op != trace.Set {
 		return false
 	}
-	writes := b.values.history.modified[trace.ZnodeKey{Server: send.Node, Path: send.Msg.Path}]
+	writes := b.history.modified[trace.ZnodeKey{Server: send.Node, Path: send.Msg.Path}]
 	return slices.ContainsFunc(writes, func(w instant) bool { return w.at > send.At && w.event < b.cursor.N() })
 }
 
 // predatesPhase reports whether the znode at path was created before client n began its current phase.
 func (b *builder) predatesPhase(path string, n trace.Node) bool {
-	created, ok := b.values.history.created[revision{path, b.znode(path).Czxid}]
+	created, ok := b.history.created[revision{path, b.znode(path).Czxid}]
 	return ok && created.at < b.state.Procs[n].Since
 }

@@ -33,6 +33,9 @@ type Layout struct {
 	sharedColumns int                      // see Scene.SharedColumns
 	leases        map[string]time.Duration // the longest lease of each key in the events read
 	values        values
+	tokens        tokenSource
+	history       history
+	calls         callLog
 	exchanges     exchangeLog
 	lockRequests  lockRequests
 	replication   *replication // nil unless the run is about the servers' copies of a znode
@@ -106,6 +109,9 @@ func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 		private:      map[string]position{},
 		leases:       map[string]time.Duration{},
 		values:       newValues(),
+		tokens:       newTokenSource(),
+		history:      newHistory(),
+		calls:        newCallLog(),
 		exchanges:    newExchangeLog(),
 		lockRequests: newLockRequests(),
 		contacts:     map[trace.Node][]contact{},

@@ -31,7 +31,7 @@ func (b *builder) hasAbandonedKey(c view.Claim, server trace.Node) bool {
 		case x.isRefused():
 			return true
 		case x.modifies:
-			return slices.ContainsFunc(b.values.history.waits[c.Owner], func(n int) bool { return x.arrived < n && n < end })
+			return slices.ContainsFunc(b.history.waits[c.Owner], func(n int) bool { return x.arrived < n && n < end })
 		}
 	}
 	return false

@@ -41,6 +41,9 @@ func (l *Layout) scan() []*pathUsage {
 			l.crashesServer = true
 		}
 		l.values.note(c, e)
+		l.tokens.note(e)
+		l.history.note(e)
+		l.calls.note(c, e)
 		l.exchanges.note(e)
 		l.hasQueue = l.hasQueue || e.Msg.Append
 		if e.Kind == trace.Fault && e.Fault == fault.Expire {

@@ -41,12 +41,12 @@ func (t *tokenSource) note(e *trace.Event) {
 
 // addZnodeTokens shows on each znode of a lock the fencing token that it gives its owner.
 func (b *builder) addZnodeTokens() {
-	if b.values.tokens.refuted {
+	if b.tokens.refuted {
 		return
 	}
 	for i := range b.Entries {
 		e := &b.Entries[i]
-		if z := b.znode(e.Path); z.Mode == trace.EphemeralZnode && b.values.tokens.parents[trace.Parent(e.Path)] {
+		if z := b.znode(e.Path); z.Mode == trace.EphemeralZnode && b.tokens.parents[trace.Parent(e.Path)] {
 			e.Value = describeToken(z.Czxid)
 			e.briefValue = e.Value
 		}

@@ -27,9 +27,6 @@ type values struct {
 	counters map[string]bool     // the hashes whose only field has counted from 1 to 2, by name
 
 	incremented map[string]bool // the keys to which a client sends INCR
-	tokens      tokenSource
-	calls       callLog
-	history     history
 }
 
 func newValues() values {
@@ -39,9 +36,6 @@ func newValues() values {
 		initial:     map[string]int64{},
 		counters:    map[string]bool{},
 		incremented: map[string]bool{},
-		tokens:      newTokenSource(),
-		calls:       newCallLog(),
-		history:     newHistory(),
 	}
 }
 
@@ -54,9 +48,6 @@ func answersRead(e *trace.Event) bool {
 
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
-	v.tokens.note(e)
-	v.calls.note(c, e)
-	v.history.note(e)
 	if e.Msg.Aim == trace.Increment {
 		v.incremented[e.Msg.Path] = true
 	}
