@@ -45,7 +45,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if err != nil {
 		return nil, err
 	}
-	confirmed := &Recording{Plan: r.Plan, Seed: r.Seed, Moves: slices.Clone(r.Moves), Trace: r.Plan.markElection(t), simulated: r, replay: &replayState{}}
+	confirmed := r.newRepetition(t)
 	play.runner.checkInvariants()
 	if v.Agrees() {
 		err = confirmed.adoptResult(r, play.Result(), runErr)
@@ -74,6 +74,18 @@ func (r *Recording) adoptResult(simulated *Recording, result *Result, runErr err
 		return nil
 	}
 	return runErr
+}
+
+// newRepetition returns the recording of a trace that repeats r on other servers. It has no result yet.
+func (r *Recording) newRepetition(t *trace.Trace) *Recording {
+	return &Recording{
+		Plan:      r.Plan,
+		Seed:      r.Seed,
+		Moves:     slices.Clone(r.Moves),
+		Trace:     r.Plan.markElection(t),
+		simulated: r,
+		replay:    &replayState{},
+	}
 }
 
 // keepOnlyFacts completes a real run that has other events than the simulated one. The script's text and expectations describe

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/trace/story"
+	"lockstep/tui/internal/barview"
 	"lockstep/tui/look"
 )
 
@@ -132,19 +133,15 @@ func (c *Chart) crossovers() []crossover {
 	return crossovers
 }
 
-// barRole returns the color of a row's bar. Only a lock that is known to send fewer requests than all others is green.
-// One that is known to send more than another has the color of notifications.
+// barRole returns the color of a row's bar. A lock that is stuck counts as costlier than any other.
 func (r *row) barRole(column int) look.Role {
-	if slices.ContainsFunc(r.counts, func(count int) bool { return 0 <= count && count < r.counts[column] }) {
-		return look.Note
-	}
-	for other, count := range r.counts {
-		isCostlier := count > r.counts[column] || count == Stuck
-		if other != column && !isCostlier {
-			return look.Faint
+	totals := slices.Clone(r.counts)
+	for i, count := range totals {
+		if count == Stuck {
+			totals[i] = math.MaxInt
 		}
 	}
-	return look.Holder
+	return barview.Role(totals, column)
 }
 
 // Lines renders the chart in w cells: a header with the locks' names, then a line for each requested client count and

@@ -5,7 +5,6 @@ import (
 
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/tui/internal/barview"
-	"lockstep/tui/look"
 )
 
 // The bars give up lines to the chart down to minBarsHeight, and to anything else down to fullBarsHeight.
@@ -21,32 +20,20 @@ func (m *Model) showsBars() bool { return m.hasBars() && m.showsSummary() }
 // drawBars renders the bars of all runs on one scale, in h lines as wide as the window.
 func (m *Model) drawBars(h int) []string {
 	var runs []*releasecost.Run
+	var totals []int
 	if m.isTallied() {
 		for _, s := range m.sides {
 			runs = append(runs, s.tally.bars)
+			totals = append(totals, s.tally.bars.Total.Requests)
 		}
 	}
 	return m.columns(m.w, func(s *side, w int) []string {
 		c := barview.Chart{Name: s.label}
 		if m.isTallied() {
 			c.Run = s.tally.bars
-			c.Role = barRole(c.Run, runs)
+			c.Role = barview.Role(totals, slices.Index(m.sides, s))
 			c.Hidden = m.unplayed(len(c.Run.Bars))
 		}
 		return c.Box(m.look, w, h, runs...)
 	})
-}
-
-// barRole returns the color that the chart gives to the same total.
-func barRole(r *releasecost.Run, runs []*releasecost.Run) look.Role {
-	role := look.Holder
-	for _, other := range runs {
-		switch {
-		case other.Total.Requests < r.Total.Requests:
-			return look.Note
-		case other != r && other.Total.Requests == r.Total.Requests:
-			role = look.Faint
-		}
-	}
-	return role
 }

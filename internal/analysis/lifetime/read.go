@@ -6,6 +6,7 @@ import (
 
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/trace/view"
 )
 
 // A slot holds one life at a time: a client's session, or its lease on one key.
@@ -31,11 +32,7 @@ func read(t *trace.Trace, events int) *Index {
 		latest: map[slot]*Life{},
 		open:   map[trace.Node][]*Life{},
 	}
-	for _, node := range t.Nodes {
-		if node.Role == trace.Server {
-			r.servers++
-		}
-	}
+	r.servers = len(view.ServersAt(r.cursor).Nodes)
 	for range events {
 		e, _ := r.cursor.Next()
 		r.readEvent(e)

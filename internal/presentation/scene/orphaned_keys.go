@@ -9,13 +9,18 @@ import (
 
 // isOrphaned reports whether a majority of the masters have keys from an attempt that their owner has abandoned for another.
 func (b *builder) isOrphaned(c view.Claim) bool {
-	if owner := b.statuses[c.Owner]; c.Of < 2 || !c.First || !owner.Requests || owner.Believes() || b.cursor.N() > maxLayoutEvents {
+	if b.cursor.N() > maxLayoutEvents {
+		return false
+	}
+	owner := b.statuses[c.Owner]
+	hasMajority := c.Of > 1 && c.First
+	isStillTrying := owner.Requests && !owner.Believes()
+	if !hasMajority || !isStillTrying {
 		return false
 	}
 	old := 0
-	for _, server := range view.Masters(b.state) {
-		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
-		if ok && !b.isOverdue(key) && slices.Contains(b.trace.Owners(key), c.Owner) && b.hasAbandonedKey(c, server) {
+	for _, server := range b.mastersWithLiveKey(c) {
+		if b.hasAbandonedKey(c, server) {
 			old++
 		}
 	}
@@ -26,8 +31,9 @@ func (b *builder) isOrphaned(c view.Claim) bool {
 func (b *builder) hasAbandonedKey(c view.Claim, server trace.Node) bool {
 	end := b.cursor.N()
 	for _, x := range slices.Backward(b.exchanges.all) {
+		hasReachedServer := x.server == server && x.arrived < end
 		switch {
-		case x.client != c.Owner || x.server != server || x.request.Path != c.Name || x.arrived >= end:
+		case !x.isFor(c), !hasReachedServer:
 		case x.isRefused():
 			return true
 		case x.modifies:
@@ -36,6 +42,9 @@ func (b *builder) hasAbandonedKey(c view.Claim, server trace.Node) bool {
 	}
 	return false
 }
+
+// isFor reports whether the owner of a claim sends the command for the claim's key.
+func (x *exchange) isFor(c view.Claim) bool { return x.client == c.Owner && x.request.Path == c.Name }
 
 func (x *exchange) isRefused() bool { return x.reply.Err == trace.Taken }
 
@@ -47,7 +56,7 @@ func (b *builder) refusedRetries() (groups [][]*exchange) {
 		if !b.isOrphaned(c) {
 			continue
 		}
-		isOther := func(x *exchange) bool { return x.client != c.Owner || x.request.Path != c.Name }
+		isOther := func(x *exchange) bool { return !x.isFor(c) }
 		own := groupByCommand(slices.DeleteFunc(slices.Clone(b.exchanges.all), isOther))
 		for _, group := range slices.Backward(own) {
 			releases := group[0].request.Op != own[0][0].request.Op

@@ -92,13 +92,7 @@ func (b *builder) markAborted(e *Entry, c view.Claim) {
 
 // markInvalid replaces the timer of a holder's keys if too few of them are left. It would read as the lock's validity time.
 func (b *builder) markInvalid(e *Entry, c view.Claim) {
-	live := 0
-	for _, server := range view.Masters(b.state) {
-		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
-		if ok && !b.isOverdue(key) && slices.Contains(b.trace.Owners(key), c.Owner) {
-			live++
-		}
-	}
+	live := len(b.mastersWithLiveKey(c))
 	if 2*live > c.Of {
 		return
 	}
@@ -106,6 +100,17 @@ func (b *builder) markInvalid(e *Entry, c view.Claim) {
 	e.Grants = false
 	e.Label = msg.T("entry.invalid", "has", live, "of", c.Of)
 	e.Brief = msg.T("entry.invalid.short", "has", live, "of", c.Of)
+}
+
+// mastersWithLiveKey returns the masters on which the owner of a claim has a key that has not expired.
+func (b *builder) mastersWithLiveKey(c view.Claim) (masters []trace.Node) {
+	for _, server := range view.Masters(b.state) {
+		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
+		if ok && !b.isOverdue(key) && slices.Contains(b.trace.Owners(key), c.Owner) {
+			masters = append(masters, server)
+		}
+	}
+	return masters
 }
 
 // isOverdue reports whether a key has expired, although its server has yet to remove it.

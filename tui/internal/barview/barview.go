@@ -22,6 +22,21 @@ type Chart struct {
 	Hidden int              // number of releases at the end that have not been played yet
 }
 
+// Role returns the color of the bars of totals[i]. Only a total that is known to be lower than all others is green. One that is
+// known to be higher than another has the color of notifications. A negative total is unknown.
+func Role(totals []int, i int) look.Role {
+	role := look.Holder
+	for j, other := range totals {
+		switch {
+		case 0 <= other && other < totals[i]:
+			return look.Note
+		case j != i && other <= totals[i]:
+			role = look.Faint
+		}
+	}
+	return role
+}
+
 // Box renders the chart in a titled frame of h lines of w cells. Charts of one height that list each other's runs in beside
 // have the same scale.
 func (c Chart) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {

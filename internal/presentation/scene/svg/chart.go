@@ -1,11 +1,11 @@
 package svg
 
 import (
-	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
+
+	"lockstep/trace/story"
 )
 
 // A Chart holds one or more series of counts, which are not negative.
@@ -33,7 +33,7 @@ func (s Slide) WriteLines(w io.Writer, c Chart) error {
 	nameX := slideWidth - slideMargin - c.valueWidth(size) - labelGap - nameWidth
 
 	y := newAxis(c.maxY(), plotBottom, plotTop).rounded()
-	left := slideMargin + slideTextSize + 2*labelGap + textWidth(groupDigits(y.limit))*tickSize
+	left := slideMargin + slideTextSize + 2*labelGap + textWidth(story.Thousands(y.limit))*tickSize
 	x := newAxis(c.X[len(c.X)-1], left, nameX-leaderWidth)
 	body := slices.Concat(y.drawVertical(c.YTitle, x), x.drawHorizontal(c.XTitle))
 
@@ -55,7 +55,7 @@ func (s Slide) WriteLines(w io.Writer, c Chart) error {
 			shapes = append(shapes, pen.markerAt(p))
 		}
 		shapes = append(shapes, names[i].draw(point{nameX, labelY}, pen.color)...)
-		value := label{text: groupDigits(c.last(i)), size: size}
+		value := label{text: story.Thousands(c.last(i)), size: size}
 		shapes = append(shapes, bold(slideText(value, point{slideWidth - slideMargin, labelY}, "end", pen.color)))
 		body = append(body, Element{Tag: "g", Children: shapes})
 	}
@@ -78,7 +78,7 @@ func (s Slide) WriteBars(w io.Writer, c Chart) error {
 		bar := attrs{"x": round(x.from), "y": round(y - barHeight/2), "width": round(end - x.from), "height": round(barHeight), "fill": penFor(i).color}
 		shapes := []Element{title(c.Names[i]), {Tag: "rect", Attrs: bar}}
 		shapes = append(shapes, name.draw(point{slideMargin, y}, slideInk)...)
-		shapes = append(shapes, bold(slideText(label{text: groupDigits(c.last(i)), size: size}, point{end + labelGap, y}, "start", slideInk)))
+		shapes = append(shapes, bold(slideText(label{text: story.Thousands(c.last(i)), size: size}, point{end + labelGap, y}, "start", slideInk)))
 		body = append(body, Element{Tag: "g", Children: shapes})
 	}
 	return s.write(w, c.describe(), body)
@@ -89,21 +89,13 @@ func (c Chart) last(series int) int { return c.Y[series][len(c.X)-1] }
 func (c Chart) maxY() int { return slices.Max(slices.Concat(c.Y...)) }
 
 // valueWidth returns the room for any count of the chart.
-func (c Chart) valueWidth(size float64) float64 { return textWidth(groupDigits(c.maxY())) * size }
+func (c Chart) valueWidth(size float64) float64 { return textWidth(story.Thousands(c.maxY())) * size }
 
 // describe lists the count with which each series is labelled.
 func (c Chart) describe() string {
 	var items []string
 	for i, name := range c.Names {
-		items = append(items, name+": "+groupDigits(c.last(i)))
+		items = append(items, name+": "+story.Thousands(c.last(i)))
 	}
 	return strings.Join(items, "; ")
-}
-
-// groupDigits formats a count with a comma between thousands.
-func groupDigits(n int) string {
-	if n < 1000 {
-		return strconv.Itoa(n)
-	}
-	return fmt.Sprintf("%s,%03d", groupDigits(n/1000), n%1000)
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"lockstep/trace/story"
 )
 
 // An axis is a linear scale. It starts at zero, so that lengths can be compared.
@@ -18,7 +20,7 @@ type axis struct {
 func newAxis(limit int, from, to float64) axis {
 	const maxSteps = 6
 	a := axis{limit: max(1, limit), from: from, to: to}
-	labelWidth := (textWidth(groupDigits(limit)) + 2) * tickSize
+	labelWidth := (textWidth(story.Thousands(limit)) + 2) * tickSize
 	steps := maxSteps
 	if isHorizontal := from < to; isHorizontal {
 		steps = max(1, min(maxSteps, int((to-from)/labelWidth)))
@@ -48,7 +50,7 @@ func (a axis) drawHorizontal(name string) []Element {
 	for value := 0; value <= a.limit; value += a.step {
 		x := a.position(value)
 		shapes = append(shapes, stroke(pathThrough(point{x, plotBottom}, point{x, plotBottom + 8}), slideInk, 2))
-		shapes = append(shapes, slideText(label{text: groupDigits(value), size: tickSize}, point{x, plotBottom + 30}, "middle", slideFaint))
+		shapes = append(shapes, slideText(label{text: story.Thousands(value), size: tickSize}, point{x, plotBottom + 30}, "middle", slideFaint))
 	}
 	return append(shapes, slideText(label{text: name, size: slideTextSize}, point{(a.from + a.to) / 2, plotBottom + 68}, "middle", slideInk))
 }
@@ -58,7 +60,7 @@ func (a axis) drawVertical(name string, x axis) (shapes []Element) {
 	for value := 0; value <= a.limit; value += a.step {
 		y := a.position(value)
 		shapes = append(shapes, stroke(pathThrough(point{x.from, y}, point{x.to, y}), slideHair, 1))
-		shapes = append(shapes, slideText(label{text: groupDigits(value), size: tickSize}, point{x.from - labelGap, y}, "end", slideFaint))
+		shapes = append(shapes, slideText(label{text: story.Thousands(value), size: tickSize}, point{x.from - labelGap, y}, "end", slideFaint))
 	}
 	centre := point{slideMargin + slideTextSize/2, (a.from + a.to) / 2}
 	text := slideText(label{text: name, size: slideTextSize}, centre, "middle", slideInk)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"lockstep/internal/presentation/releasecost"
+	"lockstep/trace/story"
 )
 
 // ReleaseBars is a chart with one bar for each release of a run.
@@ -28,13 +29,13 @@ func (b ReleaseBars) Draw(width, height int) Picture {
 		label{total, "strong last", 24}.fit(half).elementAt(point{right, 16}),
 		label{join, "muted last", font}.fit(half).elementAt(point{right, 41}),
 		label{releasecost.ReleaseLabel(1), "muted start", font}.elementAt(point{left, base + 13}),
-		label{groupDigits(len(run.Bars)), "muted last", font}.elementAt(point{right, base + 13}),
+		label{story.Thousands(len(run.Bars)), "muted last", font}.elementAt(point{right, base + 13}),
 	}
 
 	columns := run.Columns(int(right-left) / minBarWidth)
 	tallest := releasecost.Tallest(columns)
 	pitch := (right - left) / float64(len(columns))
-	valueWidth := textWidth(groupDigits(tallest.Requests)) * font
+	valueWidth := textWidth(story.Thousands(tallest.Requests)) * font
 	labelsEveryBar := valueWidth+gap <= pitch
 	var outlines []string
 	for i, bar := range columns {
@@ -46,7 +47,7 @@ func (b ReleaseBars) Draw(width, height int) Picture {
 		outlines = append(outlines, fmt.Sprintf("M%.1f %dv-%.1f", x, round(base), length))
 		if labelsEveryBar || bar == tallest {
 			at := point{max(left+valueWidth/2, min(x, right-valueWidth/2)), base - length - 10}
-			parts = append(parts, label{groupDigits(bar.Requests), "strong", font}.elementAt(at))
+			parts = append(parts, label{story.Thousands(bar.Requests), "strong", font}.elementAt(at))
 		}
 	}
 	bars := pathElement("columns", outlines...)
