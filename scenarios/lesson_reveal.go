@@ -67,7 +67,8 @@ func (s settler) ofResult(in expression.Input) int {
 		countsAll := in.Field == "" || in.Field == "total"
 		return s.lastSent(func(m *trace.Msg) bool {
 			isExchange := m.Class == trace.Request || m.Class == trace.Reply
-			return isExchange && (countsAll || m.Op.String() == in.Field)
+			isCounted := countsAll || m.Op.String() == in.Field
+			return isExchange && isCounted
 		})
 	}
 	return unsettled

@@ -36,8 +36,11 @@ func (p *Plan) OtherLock() string {
 
 // LockChoices returns the main built-in locks that can replace the plan's.
 func (p *Plan) LockChoices() (choices []*lock.Recipe) {
+	if p.Scenario.source == nil || !p.UsesLock() {
+		return nil
+	}
 	needsOwnFunction := p.hasTask(func(t *Task) bool { return t.Does == doRun })
-	if p.Scenario.source == nil || p.Mend.Blank || !p.UsesLock() || needsOwnFunction || p.ordersEvents() {
+	if p.Mend.Blank || needsOwnFunction || p.ordersEvents() {
 		return nil
 	}
 	for _, name := range mainLocks {
@@ -51,7 +54,10 @@ func (p *Plan) LockChoices() (choices []*lock.Recipe) {
 // ordersEvents reports whether the script chooses single messages or timers, which another lock does not have.
 func (p *Plan) ordersEvents() bool {
 	return p.forChecker || slices.ContainsFunc(flatten(p.Script, nil), func(in instruction) bool {
-		return in.step != nil && (in.step.Kind == Take || in.step.Kind == Fire)
+		if in.step == nil {
+			return false
+		}
+		return in.step.Kind == Take || in.step.Kind == Fire
 	})
 }
 

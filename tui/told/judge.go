@@ -21,8 +21,11 @@ import (
 func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	j := exercise.Verdict{Result: exercise.Inconclusive, Headline: gradeText.T("headline.inconclusive"), Stages: exercise.Stages(e.Plan, v)}
 	outcome := e.outcome()
-	failed := outcome.IsFailure && e.Edited() || e.Stopped != nil
+	editFailed := outcome.IsFailure && e.Edited()
+	failed := editFailed || e.Stopped != nil
 	scriptDecides := !e.Plan.Mend.HasProperties()
+	failsExercise := failed && e.isExercise() && scriptDecides
+	runRefutesLock := failsExercise || e.Result.AcquireError != ""
 	switch {
 	case errors.Is(err, lock.ErrInvalidCode): // like a syntax error, even if only a fault leads to that line
 		return invalidCodeVerdict(err)
@@ -36,7 +39,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 		j.Cause = i18n.JoinSentences(j.Board.Cause, j.Board.StageNote)
 	case err == nil && v.Holds() && failed && !scriptDecides && !e.hasInjectedFaults():
 		e.pass(&j, v)
-	case !e.hasInjectedFaults() && (failed && e.isExercise() && scriptDecides || e.Result.AcquireError != ""):
+	case !e.hasInjectedFaults() && runRefutesLock:
 		j.Result, j.Headline, j.Cause = exercise.Failed, e.format("verify.run"), e.describe(outcome)
 		j.Board, j.Run = board.NewRun(e.Recording, e.Trace.Len(), e.Trace.Len()), e.Recording
 		j.Board.Headline, j.Board.Cause = j.Headline, j.Cause

@@ -39,5 +39,6 @@ func (c Cause) variant() string {
 
 // concernsLostZnode reports whether the mistake is to rely on a znode that is gone. Otherwise these kinds name no znode.
 func (c Cause) concernsLostZnode() bool {
-	return c.Znode != "" && (c.Kind == NoZnode || c.Kind == FallingToken)
+	hasLostVariant := c.Kind == NoZnode || c.Kind == FallingToken
+	return hasLostVariant && c.Znode != ""
 }

@@ -64,7 +64,8 @@ func (r *Report) Outcome(t *trace.Trace, c Circumstances) Outcome {
 	}
 	isUsed := len(t.Summary().Acquired) > 0
 	o.Kind = r.outcomeKind(o, c, isUsed)
-	o.WasSafe = isUsed && !r.doubtsSafety(c.HasUserFaults || hasFault(t))
+	isDisturbed := c.HasUserFaults || hasFault(t)
+	o.WasSafe = isUsed && !r.doubtsSafety(isDisturbed)
 	switch o.Kind {
 	case AcquiresFailed, Violated, Overlapped, LeftWaiting:
 		o.IsFailure = true

@@ -145,8 +145,9 @@ func (h *handovers) noteChange(e *trace.Event, p *trace.ProcChange) {
 // vacancyBefore returns the vacancy that an acquisition ends. The client has waited since requested.
 func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time) Vacancy {
 	const reactionTime = 5 * time.Second // after a longer time, the expiry does not explain the wait
+	waitedForExpiry := h.expiry != nil && requested < h.expiry.At
 	switch {
-	case h.expiry != nil && requested < h.expiry.At && acquisition.At.Sub(h.expiry.At) < reactionTime: // this also covers one of several locks or permits
+	case waitedForExpiry && acquisition.At.Sub(h.expiry.At) < reactionTime: // this also covers one of several locks or permits
 		crash := h.crashes[h.expiry.Peer]
 		return Vacancy{acquisition.At.Sub(crash.At), crash.Node, crash.N, acquisition.N}
 	case h.holders == 0:

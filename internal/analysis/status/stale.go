@@ -45,8 +45,11 @@ func (m moment) lostZnodeWhileHolding(n trace.Node) bool {
 
 // hasLapsed reports whether a granted claim has ended, although the servers have yet to remove it.
 func (m moment) hasLapsed(c view.Claim) bool {
+	if !c.First {
+		return false
+	}
 	lostMajority := c.Of > 1 && c.Ends <= m.state.At
-	return c.First && (lostMajority || IsAborted(m.state, c))
+	return lostMajority || IsAborted(m.state, c)
 }
 
 // IsAborted reports whether a claim has ended with the crash of its database. The trace removes it only at the restart.

@@ -47,7 +47,9 @@ func (l *line) hasLostClient(state *trace.State, servers *view.Servers) bool {
 	p := state.Procs[l.Client]
 	hasCrashed := slices.ContainsFunc(l.Faults, func(f lifetime.Fault) bool { return f.Kind == fault.Crash })
 	isDisconnected := l.isSession() && p.View == trace.Disconnected
-	return hasCrashed || l.Next != nil || p.Life != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)
+	isAbandoned := hasCrashed || l.Next != nil
+	isUnreachable := p.Life != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)
+	return isAbandoned || isUnreachable
 }
 
 // missesHeartbeats reports whether a session's heartbeat is overdue. Clients send one after a third of the timeout.

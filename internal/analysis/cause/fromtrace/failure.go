@@ -10,7 +10,8 @@ import (
 // explainError explains the last call of a client that has failed. If the client is unknown, it takes that of any.
 func (r *run) explainError(client trace.Node, from int) cause.Cause {
 	failed := latest(r.calls, func(c *call) bool {
-		return (client == trace.NoNode || c.client == client) && c.end >= from && r.hasFailed(c) && !c.isUnwinding
+		isOfClient := client == trace.NoNode || c.client == client
+		return isOfClient && c.end >= from && r.hasFailed(c) && !c.isUnwinding
 	})
 	if failed == nil {
 		return cause.Cause{}
