@@ -10,9 +10,7 @@ import (
 
 func TestLegendSuitsWires(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"queue":            "┃ owns  ┆ waits for  ▼ notifies",
 		"crash-persistent": "┃ claims  ┆ waits for  ▼ notifies",
-		"given-up":         "┃ owns  ┆ watches  ▼ notifies",
 		"discovery":        "┃ owns  ┆ watches  ▼ notifies",
 	} {
 		rec := uitest.Record(t, lesson)

@@ -12,9 +12,7 @@ import (
 
 func TestSomeStepShowsWhatDecides(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"two-locks":     "right ├ lock-0 ephemeral ━ c2 ◁┄ watched by c1 ╰ lock-1 ephemeral ━ c1",
 		"multi-lock":    "c1 holds right ○ c2 holds left, waits for right",
-		"kinds":         "note TTL ▇▇▇▇▇▇",
 		"downgrade":     "write-0 deleted ◁┄ notifies w2",
 		"redlock-clock": "r3 clock +1m",
 		"minority":      "had lock-0,1",

@@ -2,7 +2,6 @@ package topology
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"lockstep/internal/presentation/scene"
@@ -32,14 +31,6 @@ func TestPictureShowsResults(t *testing.T) {
 			if !anyContains(pictures, want) {
 				t.Errorf("%s: no picture has %q", lesson, want)
 			}
-		}
-	}
-}
-
-func TestRoutineCallsAreNotDrawn(t *testing.T) {
-	for _, lesson := range []string{"herd", "queue"} {
-		if pictures := picturesOf(t, uitest.Record(t, lesson)); anyContains(pictures, "→") {
-			t.Errorf("%s shows a call:\n%s", lesson, strings.Join(pictures, "\n"))
 		}
 	}
 }

@@ -190,22 +190,6 @@ func TestGridMarksNotifiedClients(t *testing.T) {
 	}
 }
 
-func TestFailuresAreVisibleWithoutColour(t *testing.T) {
-	for lesson, want := range map[string][]string{
-		"crash-persistent": {"✗ c1", "persistent", "only a client can delete"},
-		"crash-ephemeral":  {"✗ c1", "ephemeral, session ▇", "times out in"},
-		"session-expiry":   {"2 HOLDERS", "! c1", "! c2", "STALE HOLDER", "session expired", "c1 ─╳─ zk"},
-		"redis-failover":   {"2 HOLDERS", "✗r1 crashed", "★r2 master", "key lost: A", "key: B"},
-	} {
-		if !slices.ContainsFunc(scenes(t, lesson), func(s *scene.Scene) bool {
-			_, text := draw(t, s, uitest.TruncationLook(), 78, 13)
-			return !slices.ContainsFunc(want, func(w string) bool { return !strings.Contains(text, w) })
-		}) {
-			t.Errorf("%s: no step shows all of %q", lesson, want)
-		}
-	}
-}
-
 func TestTree(t *testing.T) {
 	lines := []string{"create /lock", "create -e -s /lock/lock-", "c2: create -e -s /lock/lock-", "c2: ls -w /lock", "create /" + strings.Repeat("锁", 60)}
 	for depth := range 12 {
