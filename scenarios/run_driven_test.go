@@ -134,7 +134,7 @@ func TestSummaryNamesOperatorsDeletion(t *testing.T) {
 	for _, servers := range []string{"1", "3"} {
 		r := recordLesson(t, "queue", map[string]string{"servers": servers})
 		r = driveFrom(t, r, eventAfter(t, r, trace.AcquiredMark), "wait 1s", "delete /lock/lock-0000000000")
-		if text := recap.Of(r.Trace).String(); !strings.Contains(text, "admin deleted c1's znode lock-0.") {
+		if text := strings.Join(recap.Of(r.Trace).Sentences(), " "); !strings.Contains(text, "admin deleted c1's znode lock-0.") {
 			t.Errorf("%s servers: got %q", servers, text)
 		}
 	}

@@ -109,7 +109,7 @@ func TestNewSessionSurvivesCloning(t *testing.T) {
 }
 
 func TestSummaryTellsLateRelease(t *testing.T) {
-	got := recap.Of(recordLesson(t, "after-expiry", nil).Trace).String()
+	got := strings.Join(recap.Of(recordLesson(t, "after-expiry", nil).Trace).Sentences(), " ")
 	const want = "still thought it held it. At 10.008 s, c1 continued in a new session. At 10.009 s, c1 deleted c2's znode lock-node. " +
 		"At 10.012 s, c3 acquired the lock before c2 had released it."
 	if !strings.Contains(got, want) {

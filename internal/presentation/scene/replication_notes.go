@@ -24,10 +24,7 @@ func (b *builder) addCopies(from int) {
 			continue
 		}
 		z := b.state.Znodes[trace.ZnodeKey{Server: s.Node, Path: r.path}]
-		s.Note, s.Brief = b.describeCopy(z)
-		if !r.hasData {
-			s.Note, _ = describeZnodes("copies.has", b.leavesOn(s.Node))
-		}
+		s.Note, s.Brief = b.describeCopy(s.Node, z)
 		s.Lags = r.hasData && z.Mzxid < b.znode(r.path).Mzxid
 		if stage := b.describeStage(s); stage != "" {
 			s.Note = i18n.JoinClauses(s.Brief, stage)
@@ -65,14 +62,19 @@ func (b *builder) valueSent(server trace.Node, from int) string {
 
 // describeCopy returns a note about one server's copy of the znode, and a shorter form. A value that no message of the run
 // carries is known only by its version.
-func (b *builder) describeCopy(z trace.Znode) (note, brief string) {
+func (b *builder) describeCopy(server trace.Node, z trace.Znode) (note, brief string) {
 	r := b.replication
 	name := story.ShortName(r.path)
+	brief = name
+	if z.Mode == trace.NoZnode {
+		brief = msg.T("entry.missing")
+	}
 	switch {
+	case !r.hasData: // only its place among the other znodes matters
+		note, _ = describeZnodes("copies.has", b.leavesOn(server))
+		return note, brief
 	case z.Mode == trace.NoZnode:
-		return storedText.T("copy.lacks", "entry", name), msg.T("entry.missing")
-	case !r.hasData:
-		return storedText.T("copy.has", "entry", name), name
+		return storedText.T("copy.lacks", "entry", name), brief
 	}
 	value := shortenData(b.values.data[revision{r.path, z.Mzxid}])
 	if value == "" {
