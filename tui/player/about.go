@@ -14,9 +14,9 @@ import (
 // openAbout shows the lesson's text and sources for users who are new to ZooKeeper or Redis. The term introduced in
 // the current step comes first, and the glossary of the whole run comes last.
 func openAbout(m *Model) tea.Cmd {
-	m.pause()
+	m.autoplay.pause()
 	lesson, terms := prose.New(m.look), prose.New(m.look)
-	m.overlay = &pager{title: m.phrase("title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(m *Model, w int) []string {
+	m.overlay = &pager{title: phraseOf(m.look, "title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []told.Term) {
 			list := ""
@@ -28,12 +28,12 @@ func openAbout(m *Model) tea.Cmd {
 			}
 		}
 		b := m.currentBranch()
-		if term, ok := m.newTerm(); ok {
+		if term, ok := m.narration().newTerm(); ok {
 			addGlossary("about.new", []told.Term{term})
 			lines = append(lines, "")
 		}
 		if m.Recording().Result.Verdict.EndsAtDifference() {
-			lines = append(append(lines, m.summaryLines(w, false)...), "")
+			lines = append(append(lines, m.summaryText().lines(w, false)...), "")
 		}
 		lines = append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title)))
 		if goal := b.rec.Plan.Scenario.Goal; goal != "" {

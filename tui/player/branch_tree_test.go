@@ -186,7 +186,7 @@ func TestCanceledJobAddsNoBranch(t *testing.T) {
 	d.expect("Working…", "esc cancel")
 	d.press("esc").expect("Stopped.")
 	d.run(cmd)
-	if d.m.Busy() || len(d.m.branches) != 1 {
+	if d.m.Busy() || len(d.m.tree.branches) != 1 {
 		t.Error("a cancelled job added a branch")
 	}
 }

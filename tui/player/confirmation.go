@@ -14,57 +14,63 @@ import (
 	"lockstep/tui/look"
 )
 
-// isConfirmed reports whether real servers have produced the current run by repeating a simulated one.
-func (m *Model) isConfirmed() bool { return m.Recording().Result.Verdict != nil }
+// isConfirmed reports whether real servers have produced the run by repeating a simulated one.
+func (b *branch) isConfirmed() bool { return b.rec.Result.Verdict != nil }
 
-// confirmRun repeats the run on the screen on real servers. If the run is the result of that, it shows the verdict.
-func confirmRun(m *Model) tea.Cmd {
-	m.pause()
-	switch rec := m.Recording(); {
-	case m.isConfirmed():
-		m.overlay = &pager{title: m.phrase("title.verdict"), maxWidth: 76, closeKey: keys.Player.Key(keys.Confirm), previous: m.overlay,
-			text: func(m *Model, w int) []string {
-				return m.wrapParagraphs(confirm.Paragraphs(m.look, rec.Result.Verdict), w)
-			}}
-	case rec.Real():
-		m.notice = m.format("notice.confirm.real")
-	default:
-		return confirm.Ask(rec)
+// A realReplay offers to repeat a simulated run on real servers, and shows their verdict. The app runs the servers.
+type realReplay struct {
+	servers     confirm.Servers            // would repeat a run; may be nil
+	repeated    *scenarios.Recording       // see [appmsg.Repeats]; may be nil
+	acceptsLive func(*scenarios.Plan) bool // nil if the next run is simulated; see [appmsg.ContinuesLive]
+}
+
+// confirm handles the key that repeats a branch on real servers. If the branch is the result of that, it shows the verdict.
+func (*realReplay) confirm(l *look.Look, b *branch) request {
+	switch {
+	case b.isConfirmed():
+		text := func(w int) []string { return wrapParagraphs(l, confirm.Paragraphs(l, b.rec.Result.Verdict), w) }
+		return showPager{&pager{title: phraseOf(l, "title.verdict"), maxWidth: 76, closeKey: keys.Player.Key(keys.Confirm), text: text}}
+	case b.rec.Real():
+		return notify(format(l, "notice.confirm.real"))
 	}
-	return nil
+	return command(confirm.Ask(b.rec))
+}
+
+func confirmRun(m *Model) tea.Cmd {
+	m.autoplay.pause()
+	return m.perform(m.replay.confirm(m.look, m.currentBranch()))
 }
 
 // confirmCounterexample repeats the run of the latest verdict on real servers.
-func (m *Model) confirmCounterexample() tea.Cmd {
-	if m.currentBranch().verdict != nil {
-		if run := m.judge().Run; run != nil {
-			return confirm.Ask(run)
+func (t task) confirmCounterexample() request {
+	if t.branch.verdict != nil {
+		if run := t.judge().Run; run != nil {
+			return command(confirm.Ask(run))
 		}
 	}
-	m.notice = m.format("notice.confirm.none")
-	return nil
+	return notify(format(t.look, "notice.confirm.none"))
 }
 
-// invitesConfirmation reports whether to name the key beside a run, which may be nil.
-func (m *Model) invitesConfirmation(offer *confirm.Offer, run *scenarios.Recording) bool {
-	return !m.opts.Item.Hides(course.Tools) && offer.AppliesOn(m.opts.Context, m.servers, run)
+// isOffered reports whether to name the key beside a run, which may be nil.
+func (r *realReplay) isOffered(opts Options, offer *confirm.Offer, run *scenarios.Recording) bool {
+	return !opts.Item.Hides(course.Tools) && offer.AppliesOn(opts.Context, r.servers, run)
 }
 
 // runOffer returns the hint for confirming the current run, and reports whether to show it. A lesson's own run has none, because it
 // is not the user's work.
-func (m *Model) runOffer() (hint look.KeyHint, ok bool) {
-	rec := m.Recording()
-	if m.isConfirmed() {
-		return keybar.Labelled(keys.Player, keys.Confirm, m.format("title.verdict")), true
+func (r *realReplay) runOffer(l *look.Look, opts Options, tree *branchTree) (hint look.KeyHint, ok bool) {
+	b := tree.shown()
+	if b.isConfirmed() {
+		return keybar.Labelled(keys.Player, keys.Confirm, format(l, "title.verdict")), true
 	}
-	isUsers := m.current > 0 || m.currentBranch().isCounterexample || ordered.Needed(rec.Plan, rec.Moves)
-	return keybar.Labelled(keys.Player, keys.Confirm, confirm.Label(rec)), isUsers && m.invitesConfirmation(&m.currentBranch().runOffer, rec)
+	isUsers := tree.current > 0 || b.isCounterexample || ordered.Needed(b.rec.Plan, b.rec.Moves)
+	return keybar.Labelled(keys.Player, keys.Confirm, confirm.Label(b.rec)), isUsers && r.isOffered(opts, &b.runOffer, b.rec)
 }
 
 // branchOffers returns the hints for listing and saving the user's branches, where a branch is idle or ends.
 func (m *Model) branchOffers() []look.KeyHint {
 	switch b := m.currentBranch(); {
-	case m.current == 0, !b.atEnd(), m.opts.Item.Hides(course.Tools):
+	case m.tree.current == 0, !b.atEnd(), m.opts.Item.Hides(course.Tools):
 		return nil
 	case b.saved:
 		return keybar.Hints(keys.Player, keys.Branches)
@@ -72,15 +78,15 @@ func (m *Model) branchOffers() []look.KeyHint {
 	return keybar.Hints(keys.Player, keys.Branches, keys.Save)
 }
 
-// withRunOffer writes the hints of [Model.branchOffers] and [Model.runOffer] into the bottom border of a box. The key bar has
+// withRunOffer writes the hints of [Model.branchOffers] and [realReplay.runOffer] into the bottom border of a box. The key bar has
 // no room for them.
 func (m *Model) withRunOffer(box []string) []string {
 	const corners = 8
 	hints := m.branchOffers()
-	if hint, ok := m.runOffer(); ok {
+	if hint, ok := m.replay.runOffer(m.look, m.opts, m.tree); ok {
 		hints = append(hints, hint)
 	}
-	for len(hints) > 1 && look.Width(keybar.Join(m.look, hints...)) > m.textWidth()-corners {
+	for len(hints) > 1 && look.Width(keybar.Join(m.look, hints...)) > m.geometry().textWidth()-corners {
 		hints = hints[:len(hints)-1]
 	}
 	if hints == nil || m.overlay != nil {
@@ -90,10 +96,10 @@ func (m *Model) withRunOffer(box []string) []string {
 }
 
 // counterexampleOffer renders the hint for confirming the run of the verdict that the board or the editor shows, or returns "".
-func (m *Model) counterexampleOffer() string {
+func (r *realReplay) counterexampleOffer(l *look.Look, opts Options, b *branch, front overlay) string {
 	hint := keybar.For(keys.Board, keys.Confirm)
 	var run *scenarios.Recording
-	switch o := m.overlay.(type) {
+	switch o := front.(type) {
 	case *verdictScreen:
 		if o.board != nil {
 			run = o.Run
@@ -103,9 +109,9 @@ func (m *Model) counterexampleOffer() string {
 			run, hint.Key = o.guide.verdict.Run, keys.Editor.Key(keys.Confirm)
 		}
 	}
-	if !m.invitesConfirmation(&m.currentBranch().counterexampleOffer, run) {
+	if !r.isOffered(opts, &b.counterexampleOffer, run) {
 		return ""
 	}
 	hint.Label = confirm.ShortLabel(run)
-	return "  " + keybar.Hint(m.look, hint) + " "
+	return "  " + keybar.Hint(l, hint) + " "
 }

@@ -18,18 +18,18 @@ var counterpartText = i18n.Area("counterpart")
 // pickMoveInSimulator leaves a run on real servers for the same moment in the simulator, and opens the menu of moves there. If
 // clicked is not nil, the node of the same name is preselected.
 func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
-	m.pause()
+	m.autoplay.pause()
 	real, events := m.Recording(), m.currentBranch().eventCount()
 	enter := func(m *Model, branch int) tea.Cmd {
-		m.current = branch
+		m.tree.current = branch
 		b := m.currentBranch()
 		match := counterpart.Find(b.rec, real.Trace, events)
 		b.seekStep(match.Step)
-		b.copyReplies(m.branches[0])
+		b.copyReplies(m.tree.original())
 		m.notice = m.look.Transliterate(describeMatch(match, real, b.rec))
 		return m.pickMove(sameTarget(clicked, real, b.rec))
 	}
-	if i := slices.IndexFunc(m.branches, func(b *branch) bool { return b.isCounterpart }); i >= 0 {
+	if i := slices.IndexFunc(m.tree.branches, func(b *branch) bool { return b.isCounterpart }); i >= 0 {
 		return enter(m, i)
 	}
 	return startMoveJob(m, counterpartText.T("name"), func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
@@ -39,27 +39,26 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 			m.notice = counterpartText.T("failed", "why", i18n.ErrorText(err))
 			return nil
 		}
-		b := m.newBranch(rec, -1)
+		b := newBranch(rec, -1)
 		b.isCounterpart = true
 		b.saved = true // it has no moves to lose
-		m.branches = append(m.branches, b)
-		return enter(m, len(m.branches)-1)
+		m.tree.branches = append(m.tree.branches, b)
+		return enter(m, len(m.tree.branches)-1)
 	})
 }
 
 // leaveForRepeated asks the app for the menu of moves in the simulated run that the real one repeats.
-func (m *Model) leaveForRepeated(clicked *topology.Target) tea.Cmd {
-	m.pause()
-	request := appmsg.WhatIf{Real: m.Recording(), Simulated: m.repeated, Events: m.currentBranch().eventCount(), Clicked: clicked}
-	return func() tea.Msg { return request }
+func (r *realReplay) leaveForRepeated(real *branch, clicked *topology.Target) tea.Cmd {
+	whatIf := appmsg.WhatIf{Real: real.rec, Simulated: r.repeated, Events: real.eventCount(), Clicked: clicked}
+	return func() tea.Msg { return whatIf }
 }
 
-// pickMoveInRepeated answers that request in a player of the simulated run.
-func (m *Model) pickMoveInRepeated(request appmsg.WhatIf) tea.Cmd {
-	match := counterpart.FindRepeated(request.Simulated, request.Real, request.Events)
+// pickMoveInRepeated answers [realReplay.leaveForRepeated] in a player of the simulated run.
+func (m *Model) pickMoveInRepeated(whatIf appmsg.WhatIf) tea.Cmd {
+	match := counterpart.FindRepeated(whatIf.Simulated, whatIf.Real, whatIf.Events)
 	m.GoToStep(match.Step + 1)
 	m.notice = m.look.Transliterate(counterpartText.T("repeated"))
-	return m.pickMove(sameTarget(request.Clicked, request.Real, request.Simulated))
+	return m.pickMove(sameTarget(whatIf.Clicked, whatIf.Real, whatIf.Simulated))
 }
 
 // describeMatch says that the simulator has taken over, and how its moment differs from the real one.

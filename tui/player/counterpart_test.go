@@ -44,7 +44,7 @@ func TestWhatIfInARealRunUsesTheSimulator(t *testing.T) {
 			t.Errorf("Esc leads to\n%s\ninstead of\n%s", after, before)
 		}
 		d.press("left", "f").expect("step 3/").press("esc", "b").expect("the real run", "the simulated run")
-		if n := len(d.m.branches); n != 3 {
+		if n := len(d.m.tree.branches); n != 3 {
 			t.Errorf("%d branches, want the real run, one simulated run and the crash", n)
 		}
 	}
@@ -54,7 +54,7 @@ func TestCountdownMovesOnlyWhileTheRunIsLive(t *testing.T) {
 	whole := uitest.Record(t, "crash-ephemeral")
 	crash := whole.Stops()[readyStep(whole)+1]
 	d := openRecording(t, asReal(t, whole, crash.N), Options{NoQuiz: true})
-	d.m.setTopologyVisible(true)
+	d.m.panes.setTopologyVisible(true)
 	d.run(d.m.Grow(d.m.Recording(), true))
 	start := time.Now()
 	pictureAfter := func(elapsed time.Duration) string {

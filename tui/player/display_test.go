@@ -83,7 +83,7 @@ func TestExplanationIsReadableAtMinimumSize(t *testing.T) {
 			if rows := d.m.bodyHeight() - 2; rows < 5 {
 				t.Fatalf("the sequence diagram has %d rows, want at least 5", rows)
 			}
-			want := strings.Join(d.m.explanationLines(56), " ")
+			want := strings.Join(d.m.narration().explanationLines(56), " ")
 			if !strings.Contains(flatten(d.screen()), strings.Join(strings.Fields(uitest.Plain(want)), " ")) {
 				d.expect("w why").press("w").expect("╭ why").press("w")
 			}
@@ -158,8 +158,8 @@ func TestHeaderShowsLessonAndBranch(t *testing.T) {
 			t.Errorf("%q is not in the title bar:\n%s", m, d.screen())
 		}
 	}
-	d.m.branches[1].rec.Plan.Scenario.Title = "A lesson with rather a long title"
-	defer func() { d.m.branches[1].rec.Plan.Scenario.Title = title }()
+	d.m.tree.branches[1].rec.Plan.Scenario.Title = "A lesson with rather a long title"
+	defer func() { d.m.tree.branches[1].rec.Plan.Scenario.Title = title }()
 	d.expect("A lesson with rather a long title ").expectAbsent("Lockstep ›")
 }
 

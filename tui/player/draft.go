@@ -42,65 +42,61 @@ func (e *editor) updateDraft() tea.Cmd {
 // A foundDraft is a draft that an earlier session has left.
 type foundDraft struct {
 	path, text string
-	conflicts  bool // the file has changes that the draft may lack
-	isShared   bool // the draft may belong to another lesson with the same lock
+	problem    string // why it cannot be read, or ""
+	conflicts  bool   // the file has changes that the draft may lack
+	isShared   bool   // the draft may belong to another lesson with the same lock
 }
 
-// findDraft returns the newest draft for a file, and reports whether there is one. An unreadable draft becomes a notice.
-func (m *Model) findDraft(file string) (d foundDraft, ok bool) {
+// findDraft returns the newest draft for a file, and reports whether there is one that can be read.
+func (lf lockFiles) findDraft(file string) (d foundDraft, ok bool) {
 	dir := filepath.Dir(file)
-	path, modTime := m.files.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
+	path, modTime := lf.store.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
 	info, err := os.Stat(file)
 	d.conflicts = err == nil && info.ModTime().After(modTime)
-	if path == "" && dir == m.copyDir() && dir != m.opts.Locks {
+	if path == "" && dir == lf.copyDir() && dir != lf.dir {
 		// Earlier releases kept the drafts of exercises with those of other lessons.
-		path, _ = m.files.Newest(m.opts.Locks, copyPattern(m.branches[0].rec.Plan)+workfile.DraftPattern)
-		d.conflicts = m.isChanged(file)
+		path, _ = lf.store.Newest(lf.dir, copyPattern(lf.original.rec.Plan)+workfile.DraftPattern)
+		d.conflicts = lf.isChanged(file)
 		d.isShared = true
 	}
 	d.path = path
-	text, problem := m.readSavedCode(path)
-	if problem != "" {
-		m.notice = problem
-	}
-	d.text = text
-	return d, text != "" // a kill can leave a new draft empty
+	d.text, d.problem = lf.readSavedCode(path)
+	return d, d.text != "" // a kill can leave a new draft empty
 }
 
 // resumeDraft restores the file's newest draft. If that may not be the user's latest work on the file, it asks first. A
 // declined draft stays on disk.
-func (e *editor) resumeDraft(m *Model) {
-	draft, ok := m.findDraft(e.file)
+func (e *editor) resumeDraft(wb workbench) request {
+	draft, ok := wb.files.findDraft(e.file)
 	if !ok {
-		return
+		return notify(draft.problem)
 	}
 	if !textedit.CanHold(e.translate(draft.text)) {
-		m.notice = m.format("notice.lock.fixed", "why", m.format("lock.unsupported", "file", shellPath(draft.path)))
-		return
+		return notify(format(wb.look, "notice.lock.fixed", "why", format(wb.look, "lock.unsupported", "file", shellPath(draft.path))))
 	}
-	restore := func(m *Model) tea.Cmd {
+	restore := func() request {
 		code := e.translate(draft.text)
 		e.area.Set(code, endOfChanges(e.original, code)) // not an undo step, which would discard it without a question
 		e.draft.Adopt(draft.path, draft.text)
 		if draft.conflicts {
 			e.onDisk = "" // makes saving report the conflict
 		}
-		m.overlay = e
 		return nil
 	}
 	if draft.conflicts || draft.isShared {
-		m.overlay = &confirmDialog{text: m.phrase("draft.restore", "file", shellPath(draft.path)), onConfirm: restore, previous: e}
-		return
+		return askFirst{phraseOf(wb.look, "draft.restore", "file", shellPath(draft.path)), restore}
 	}
-	restore(m)
-	m.notice = m.format("draft.restored")
+	restore()
+	return notify(format(wb.look, "draft.restored"))
 }
 
-// mentionDraft tells a user with an external editor about a file's draft, which that editor will not show.
-func (m *Model) mentionDraft(file string) {
-	if draft, ok := m.findDraft(file); ok && !draft.conflicts {
-		m.notice = m.format("draft.elsewhere", "file", shellPath(draft.path))
+// draftNotice tells a user with an external editor about a file's draft, which that editor will not show. It may return "".
+func (lf lockFiles) draftNotice(file string) string {
+	draft, ok := lf.findDraft(file)
+	if ok && !draft.conflicts {
+		return format(lf.look, "draft.elsewhere", "file", shellPath(draft.path))
 	}
+	return draft.problem
 }
 
 // endOfChanges returns the end of the last line of edited that differs from original, which is probably where the user

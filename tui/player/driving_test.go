@@ -59,8 +59,8 @@ func TestEnterAloneReachesTheSummary(t *testing.T) {
 					t.Errorf("Enter chose %q", m)
 				}
 			}
-			if len(d.m.branches) != 2 {
-				t.Errorf("%d branches, want the lesson and one more", len(d.m.branches))
+			if len(d.m.tree.branches) != 2 {
+				t.Errorf("%d branches, want the lesson and one more", len(d.m.tree.branches))
 			}
 			d.expect("esc to lesson").expectAbsent("script", "expectation")
 		})

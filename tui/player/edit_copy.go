@@ -16,61 +16,69 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"
+	"lockstep/tui/look"
 	"lockstep/tui/userio"
 )
 
-// copyDir returns the directory for copies of the current lock, or "" if there is none. Each exercise has its own, so
-// that a later session can find the user's answer.
-func (m *Model) copyDir() string {
-	if m.opts.Locks == "" || !m.isExercise() {
-		return m.opts.Locks
-	}
-	return workfile.AnswerDir(m.opts.Locks, m.branches[0].rec.Plan.Scenario.Name())
+// lockFiles finds the files in which the user edits the lock of a branch: their own file, copies, answers and drafts.
+type lockFiles struct {
+	look     *look.Look
+	store    *workfile.Store
+	dir      string // see [Options.Locks]
+	original *branch
+	branch   *branch
 }
 
-// chooseLockFile returns the file in which to edit the current lock: the user's own file, an earlier answer to the
+// copyDir returns the directory for copies of the current lock, or "" if there is none. Each exercise has its own, so
+// that a later session can find the user's answer.
+func (lf lockFiles) copyDir() string {
+	if lf.dir == "" || !lf.original.needsFix {
+		return lf.dir
+	}
+	return workfile.AnswerDir(lf.dir, lf.original.rec.Plan.Scenario.Name())
+}
+
+// choose returns the file in which to edit the current lock: the user's own file, an earlier answer to the
 // exercise, a copy with unsaved changes, or a new copy.
-func (m *Model) chooseLockFile() (string, error) {
-	plan := m.currentBranch().rec.Plan
+func (lf lockFiles) choose() (file string, resumesAnswer bool, err error) {
+	plan := lf.branch.rec.Plan
 	if file := plan.LockFile(); file != "" {
-		return file, nil
+		return file, false, nil
 	}
-	if file := m.draftedCopy(); file != "" {
-		m.currentBranch().copyText, _ = m.startingCode()
-		return file, nil
+	if file := lf.draftedCopy(); file != "" {
+		lf.branch.copyText, _ = lf.startingCode()
+		return file, false, nil
 	}
-	if file := m.resumableCopy(); file != "" {
-		if m.isChanged(file) {
-			m.notice = m.format("notice.resumed")
-		}
-		return file, nil
+	if file := lf.resumableCopy(); file != "" {
+		return file, lf.isChanged(file), nil
 	}
-	return m.newCopy(plan, m.savedCode())
+	file, err = lf.newCopy(plan, lf.savedCode())
+	return file, false, err
 }
 
 // draftedCopy returns the copy of the current lock in which an earlier session left unsaved changes. The copy itself may
 // not exist. draftedCopy returns "" if there is no draft, if an answer was saved after it, or if the run already uses an
 // edited lock.
-func (m *Model) draftedCopy() string {
-	rec := m.Recording()
-	draft, draftTime := m.files.Newest(m.copyDir(), copyPattern(rec.Plan)+workfile.DraftPattern)
+func (lf lockFiles) draftedCopy() string {
+	rec := lf.branch.rec
+	draft, draftTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)+workfile.DraftPattern)
 	if draft == "" || rec.Edited() || rec.Plan.LockFile() != "" {
 		return ""
 	}
-	if _, answerTime := m.files.Newest(m.copyDir(), copyPattern(rec.Plan)); m.isExercise() && answerTime.After(draftTime) {
+	if _, answerTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)); lf.original.needsFix && answerTime.After(draftTime) {
 		return ""
 	}
 	return workfile.FileOf(draft)
 }
 
 // startingCode returns the code that the editor starts with for the current run, and a note on which code was chosen.
-func (m *Model) startingCode() (code, note string) { return m.startingCodeFor(m.Recording()) }
+func (lf lockFiles) startingCode() (code, note string) { return lf.startingCodeFor(lf.branch.rec) }
 
 // startingCodeFor is like startingCode, but for rec. If rec's exercise continues a lesson, the code may be the user's latest
 // answer to that lesson; see [exercise.Start].
-func (m *Model) startingCodeFor(rec *scenarios.Recording) (code, note string) {
-	file, _ := m.files.Newest(workfile.AnswerDir(m.opts.Locks, rec.Plan.Mend.Continues), `.*\.star`)
-	earlier, problem := m.readSavedCode(file)
+func (lf lockFiles) startingCodeFor(rec *scenarios.Recording) (code, note string) {
+	file, _ := lf.store.Newest(workfile.AnswerDir(lf.dir, rec.Plan.Mend.Continues), `.*\.star`)
+	earlier, problem := lf.readSavedCode(file)
 	code, note = exercise.Start(rec, earlier)
 	if note != "" && problem != "" { // only an exercise that continues another has a note
 		note = i18n.JoinSentences(problem, note)
@@ -80,46 +88,48 @@ func (m *Model) startingCodeFor(rec *scenarios.Recording) (code, note string) {
 
 // readSavedCode returns the code that an earlier session left in a file, or a sentence that says why it cannot be read. A
 // missing file is like an empty one.
-func (m *Model) readSavedCode(file string) (code, problem string) {
-	code, err := m.files.Read(file)
+func (lf lockFiles) readSavedCode(file string) (code, problem string) {
+	code, err := lf.store.Read(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return "", m.format("notice.unreadable", "why", i18n.ErrorText(err))
+		return "", format(lf.look, "notice.unreadable", "why", i18n.ErrorText(err))
 	}
 	return code, ""
 }
 
 // resumableCopy returns the most recently saved answer to the current exercise. It returns "" if there is none, or if
 // the run already uses an edited lock.
-func (m *Model) resumableCopy() string {
-	rec := m.currentBranch().rec
-	if m.copyDir() == m.opts.Locks || rec.Edited() || rec.Plan.LockFile() != "" {
+func (lf lockFiles) resumableCopy() string {
+	rec := lf.branch.rec
+	if lf.copyDir() == lf.dir || rec.Edited() || rec.Plan.LockFile() != "" {
 		return ""
 	}
-	file, _ := m.files.Newest(m.copyDir(), copyPattern(rec.Plan))
+	file, _ := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan))
 	return file
 }
 
 // isChanged reports whether a copy differs from the original lock.
-func (m *Model) isChanged(file string) bool {
-	text, err := m.files.Read(file)
-	return err == nil && text != m.originalCode(file)
+func (lf lockFiles) isChanged(file string) bool {
+	text, err := lf.store.Read(file)
+	return err == nil && text != lf.originalCode(file)
 }
 
 // originalCode returns the text that a lock file had before the user's edits. In an exercise that continues another, that
 // is the user's earlier answer.
-func (m *Model) originalCode(file string) string {
-	plan := m.branches[0].rec.Plan
+func (lf lockFiles) originalCode(file string) string {
+	plan := lf.original.rec.Plan
 	if plan.LockFile() == file {
 		return plan.Recipe.Sources[0].Text
 	}
-	code, _ := m.startingCodeFor(m.branches[0].rec)
+	code, _ := lf.startingCodeFor(lf.original.rec)
 	return code
 }
 
 // restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
 func restartExercise(m *Model) tea.Cmd {
-	code, _ := m.startingCodeFor(m.branches[0].rec)
-	file, err := m.newCopy(m.branches[0].rec.Plan, code)
+	files := m.lockFiles()
+	m.closeOverlay()
+	code, _ := files.startingCodeFor(m.tree.original().rec)
+	file, err := files.newCopy(m.tree.original().rec.Plan, code)
 	if err != nil {
 		m.notice = m.format("notice.lock.fixed", "why", i18n.ErrorText(err))
 		return nil
@@ -137,15 +147,15 @@ func copyPattern(p *scenarios.Plan) string {
 
 // newCopy returns the path for a copy of a plan's lock: a free one, or that of an existing copy with the same contents. It
 // does not write the file, so that merely viewing the code creates no file; see [branch.writeCopy].
-func (m *Model) newCopy(p *scenarios.Plan, text string) (string, error) {
-	dir := m.copyDir()
+func (lf lockFiles) newCopy(p *scenarios.Plan, text string) (string, error) {
+	dir := lf.copyDir()
 	if dir == "" {
 		return "", errors.New(msg.T("lock.nofolder"))
 	}
-	m.currentBranch().copyText = text
+	lf.branch.copyText = text
 	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
 		file := filepath.Join(dir, exercise.FileStem(p)+suffix+".star")
-		old, err := m.files.Read(file)
+		old, err := lf.store.Read(file)
 		if errors.Is(err, fs.ErrNotExist) {
 			return file, nil
 		}
@@ -174,12 +184,12 @@ func (b *branch) writeCopy() error {
 }
 
 // prepareExternalEdit makes sure that the lock file is on disk, and that an external editor can save it if it is a copy.
-func (m *Model) prepareExternalEdit() error {
-	b := m.currentBranch()
-	if text, ok := m.files.InMemory(b.lockFile); ok {
-		return m.files.Write(b.lockFile, text)
+func (lf lockFiles) prepareExternalEdit() error {
+	b := lf.branch
+	if text, ok := lf.store.InMemory(b.lockFile); ok {
+		return lf.store.Write(b.lockFile, text)
 	}
-	if filepath.Dir(b.lockFile) != m.copyDir() {
+	if filepath.Dir(b.lockFile) != lf.copyDir() {
 		return nil
 	}
 	if err := b.writeCopy(); err != nil {

@@ -91,8 +91,8 @@ func TestCloseEditorConfirmsDiscard(t *testing.T) {
 		t.Errorf("%v remain without a saved edit", files)
 	}
 	d.press("E").expectAbsent(`x"""`).press("ctrl+s").expect("The code is unchanged.")
-	if files, _ := os.ReadDir(copies); len(files) != 1 || len(d.m.branches) != 1 {
-		t.Errorf("got files %v and %d branches, want one of each", files, len(d.m.branches))
+	if files, _ := os.ReadDir(copies); len(files) != 1 || len(d.m.tree.branches) != 1 {
+		t.Errorf("got files %v and %d branches, want one of each", files, len(d.m.tree.branches))
 	}
 }
 
@@ -112,7 +112,7 @@ func TestLockErrorsAreReported(t *testing.T) {
 		d.run(d.update(editorExitMsg{}))
 		d.m.opts.Editor = ""
 		d.expect("╭ your lock", c.want, "^", "The run is unchanged.", "step 3/")
-		if len(d.m.branches) != 1 || d.m.currentBranch().eventCount() != before {
+		if len(d.m.tree.branches) != 1 || d.m.currentBranch().eventCount() != before {
 			t.Errorf("%q: the run has changed", c.by)
 		}
 		d.press("E").expect(strings.TrimSpace(strings.Split(c.by, "\n")[0]))
@@ -131,7 +131,7 @@ func TestEditWithoutEffectKeepsPosition(t *testing.T) {
 	d.run(d.update(editorExitMsg{}))
 	d.press("esc").expect("does not change this run").press("enter")
 	if d.m.currentBranch().eventCount() != position || !strings.Contains(d.m.currentBranch().rec.Plan.Recipe.Sources[0].Text, "pass  # or") {
-		t.Errorf("the player is at %d of branch %d, and was at %d", d.m.currentBranch().eventCount(), d.m.current, position)
+		t.Errorf("the player is at %d of branch %d, and was at %d", d.m.currentBranch().eventCount(), d.m.tree.current, position)
 	}
 	d.crashHolder().press("b").expect("queue.star changed", "    ╰─ crash c1")
 }

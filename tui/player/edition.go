@@ -7,31 +7,32 @@ import (
 
 	"lockstep/internal/presentation/neweredition"
 	"lockstep/scenarios"
+	"lockstep/tui/look"
 )
 
 // offersNewerEdition reports whether the player was opened with a former edition of a lesson. A run on real servers is a
 // record of what they did, which no simulation replaces.
-func (m *Model) offersNewerEdition() bool {
-	rec := m.branches[0].rec
+func (t *branchTree) offersNewerEdition() bool {
+	rec := t.original().rec
 	return !rec.Real() && neweredition.Exists(rec.Plan.Scenario)
 }
 
 // editionNotice returns the offer of a newer edition, or "".
-func (m *Model) editionNotice() string {
-	if !m.offersNewerEdition() {
+func (t *branchTree) editionNotice(l *look.Look) string {
+	if !t.offersNewerEdition() {
 		return ""
 	}
-	return m.format("notice.edition.former", "edition", strconv.Itoa(m.branches[0].rec.Plan.Scenario.Edition()))
+	return format(l, "notice.edition.former", "edition", strconv.Itoa(t.original().rec.Plan.Scenario.Edition()))
 }
 
 // openLatestEdition starts the lesson again in its latest edition. Steps and moves do not carry over, because they count
 // the events of this one.
 func openLatestEdition(m *Model) tea.Cmd {
-	if !m.offersNewerEdition() {
+	if !m.tree.offersNewerEdition() {
 		m.notice = m.format("notice.edition.none")
 		return nil
 	}
-	former := m.branches[0].rec.Plan
+	former := m.tree.original().rec.Plan
 	latest, err := neweredition.Plan(former)
 	if err != nil {
 		m.reportSuggestion(&scenarios.RunRef{Lesson: former.Scenario.Lesson()}, err)

@@ -9,31 +9,31 @@ import (
 	"lockstep/tui/internal/help"
 )
 
-// actions lists what the editor does besides editing.
-func (e *editor) actions(m *Model) help.Actions {
-	with := func(action func(*Model) tea.Cmd) func() tea.Cmd {
-		return func() tea.Cmd { return action(m) }
-	}
-	do := func(action func(*Model)) func() tea.Cmd {
+// actions lists what the editor does besides editing. An action that has a request for the player stores it in result.
+func (e *editor) actions(wb workbench, result *request) help.Actions {
+	do := func(action func()) func() tea.Cmd {
 		return func() tea.Cmd {
-			action(m)
+			action()
 			return nil
 		}
 	}
+	ask := func(action func(workbench) request) func() tea.Cmd {
+		return do(func() { *result = action(wb) })
+	}
 	return help.Actions{Screen: keys.Editor, List: []help.Action{
-		{Action: keys.Run, Run: with(e.save)},
+		{Action: keys.Run, Run: ask(e.save)},
 		{Action: keys.Resume, Run: func() tea.Cmd { return nil }},
-		{Action: keys.Hint, Run: do(e.showHint), Hidden: !m.currentBranch().needsFix},
+		{Action: keys.Hint, Run: do(func() { e.showHint(wb) }), Hidden: !wb.branch.needsFix},
 		{Action: keys.Guide, Run: do(e.turnGuide)},
-		{Action: keys.Reference, Run: do((*Model).showReference)},
+		{Action: keys.Reference, Run: ask(workbench.showReference)},
 		{Action: keys.Undo, Run: do(e.undo)},
 		{Action: keys.Redo, Run: do(e.redo)},
-		{Action: keys.Restart, Run: do(e.offerReset)},
-		{Action: keys.Solution, Run: do(e.offerSolution), Hidden: !m.report().HasSolution()},
-		{Action: keys.Confirm, Run: m.confirmCounterexample, Hidden: e.guide.verdict.Run == nil},
-		help.LanguageAction(m.look),
-		m.help.Action(),
-		{Action: keys.Back, Run: with(e.leave)},
+		{Action: keys.Restart, Run: ask(e.offerReset)},
+		{Action: keys.Solution, Run: ask(e.offerSolution), Hidden: !wb.branch.report(wb.look).HasSolution()},
+		{Action: keys.Confirm, Run: ask(workbench.confirmCounterexample), Hidden: e.guide.verdict.Run == nil},
+		help.LanguageAction(wb.look),
+		wb.help,
+		{Action: keys.Back, Run: ask(e.leave)},
 	}}
 }
 
@@ -47,23 +47,22 @@ func followsEscape(k tea.KeyMsg, actions help.Actions) bool {
 	return actions.Offers(k.String()) || slices.Contains([]tea.KeyType{tea.KeyEnter, tea.KeyUp, tea.KeyDown}, k.Type)
 }
 
-func (e *editor) showHint(m *Model) {
-	m.revealHint()
+func (e *editor) showHint(wb workbench) {
+	wb.revealHint()
 	e.guide.top = 0
-	e.guide.seeksHint = len(m.revealedHints()) > 0
+	e.guide.seeksHint = len(wb.revealedHints()) > 0
 }
 
-func (e *editor) turnGuide(*Model) { e.guide.top = e.guide.next }
+func (e *editor) turnGuide() { e.guide.top = e.guide.next }
 
-func (e *editor) undo(*Model) { e.travel(&e.history.undo, &e.history.redo) }
+func (e *editor) undo() { e.travel(&e.history.undo, &e.history.redo) }
 
-func (e *editor) redo(*Model) { e.travel(&e.history.redo, &e.history.undo) }
+func (e *editor) redo() { e.travel(&e.history.redo, &e.history.undo) }
 
 // leave closes the editor. If that would discard changes, it asks first.
-func (e *editor) leave(m *Model) tea.Cmd {
+func (e *editor) leave(wb workbench) request {
 	if !e.isModified() {
-		return e.close(m)
+		return e.close()
 	}
-	m.overlay = &confirmDialog{text: m.phrase("lock.discard"), onConfirm: e.close, previous: e}
-	return nil
+	return askFirst{phraseOf(wb.look, "lock.discard"), e.close}
 }

@@ -3,10 +3,10 @@ package player
 import (
 	"strings"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"lockstep/internal/i18n"
 	"lockstep/tui/internal/textedit"
-
-	tea "github.com/charmbracelet/bubbletea"
 )
 
 // A snapshot is the text of the editor and the position of its cursor.
@@ -23,6 +23,16 @@ type editHistory struct {
 	restorers  []func(string) string // undo the translation of each text that was loaded
 	typing     bool                  // the last key typed part of a word, so the next such key joins its undo step
 	savedAt    textedit.Position     // the cursor when the file was last saved
+}
+
+// editHistories holds the history of each file.
+type editHistories map[string]*editHistory
+
+func (all editHistories) of(file string) *editHistory {
+	if all[file] == nil {
+		all[file] = &editHistory{}
+	}
+	return all[file]
 }
 
 const maxUndoSteps = 500

@@ -12,9 +12,9 @@ import (
 )
 
 // colorLine highlights a line of the editor as the board does.
-func (m *Model) colorLine(line string) (pieces []textedit.Piece) {
+func colorLine(l *look.Look, line string) (pieces []textedit.Piece) {
 	for _, span := range board.Highlight(line) {
-		paint := func(text string) string { return m.look.Paint(boardview.RoleOf(span), text) }
+		paint := func(text string) string { return l.Paint(boardview.RoleOf(span), text) }
 		pieces = append(pieces, textedit.Piece{Size: len(span.Text), Paint: paint})
 	}
 	return pieces
@@ -47,18 +47,18 @@ func (p *problem) follow(before, after string, edited int) {
 }
 
 // rows wraps the message to w cells. It follows a caret at the error's column if it fits in one row there.
-func (p *problem) rows(m *Model, w int) (rows []string) {
-	message := m.look.Transliterate(i18n.Diagnostic(p.err.Message()))
+func (p *problem) rows(l *look.Look, w int) (rows []string) {
+	message := l.Transliterate(i18n.Diagnostic(p.err.Message()))
 	role, lead := look.Bad, strings.Repeat(" ", max(0, p.err.Column-1))+"^ "
 	if p.isEdited {
 		role = look.Faint
 	}
 	if look.Width(lead+message) > w || strings.Contains(message, "\n") {
-		lead = m.look.Signs.Fault + " "
+		lead = l.Signs.Fault + " "
 	}
 	for line := range strings.SplitSeq(message, "\n") {
 		for _, row := range boardview.WrapClauses(line, max(1, w-look.Width(lead))) {
-			rows = append(rows, m.look.Paint(role, lead+row))
+			rows = append(rows, l.Paint(role, lead+row))
 			lead = strings.Repeat(" ", look.Width(lead))
 		}
 	}
@@ -66,11 +66,11 @@ func (p *problem) rows(m *Model, w int) (rows []string) {
 }
 
 // fitsIn reports whether the message and its line fit in an area.
-func (p *problem) fitsIn(m *Model, w, h int) bool { return p != nil && len(p.rows(m, w)) < h }
+func (p *problem) fitsIn(l *look.Look, w, h int) bool { return p != nil && len(p.rows(l, w)) < h }
 
-func (p *problem) note(m *Model) *textedit.Note {
+func (p *problem) note(l *look.Look) *textedit.Note {
 	if p == nil {
 		return nil
 	}
-	return &textedit.Note{Line: p.line, Rows: func(w int) []string { return p.rows(m, w) }}
+	return &textedit.Note{Line: p.line, Rows: func(w int) []string { return p.rows(l, w) }}
 }

@@ -98,7 +98,7 @@ func TestServerFaults(t *testing.T) {
 // c1 deletes its znode.
 func TestNoCountdownWithoutLeader(t *testing.T) {
 	d := openLesson(t, "minority", Options{NoQuiz: true})
-	d.m.panes[sessionsPane].opened = true
+	d.m.panes.all[sessionsPane].opened = true
 	d.focus(serversPane)
 	d.m.SetSize(100, 40)
 	d.stepUntil("c1 tries to release the lock")

@@ -1,28 +1,32 @@
 package player
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/check"
+	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/keys"
 	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
+	"lockstep/tui/internal/help"
 	"lockstep/tui/look"
 )
 
 // openExercise opens the run's exercise in the built-in editor. If the user has an external editor, which cannot show
 // the task, it shows the task instead. If there is an earlier answer without unsaved changes, it shows the verdict on that.
 func (m *Model) openExercise() tea.Cmd {
-	drafted := m.draftedCopy()
+	drafted := m.lockFiles().draftedCopy()
 	if m.hasExternalEditor() {
 		cmd := m.resumeExercise()
 		if drafted != "" {
-			m.mentionDraft(drafted)
+			m.notice = cmp.Or(m.lockFiles().draftNotice(drafted), m.notice)
 		}
 		return cmd
 	}
@@ -37,10 +41,11 @@ func (m *Model) openExercise() tea.Cmd {
 // resumeExercise grades the answer that an earlier session saved, which restores its verdict. If there is no such
 // answer, it shows the task and returns nil.
 func (m *Model) resumeExercise() tea.Cmd {
-	file := m.resumableCopy()
-	if file == "" || !m.isChanged(file) {
+	files := m.lockFiles()
+	file := files.resumableCopy()
+	if file == "" || !files.isChanged(file) {
 		m.showExercise()
-		_, m.notice = m.startingCode()
+		_, m.notice = files.startingCode()
 		return nil
 	}
 	m.currentBranch().lockFile = file
@@ -59,44 +64,69 @@ func (m *Model) returnToCode() tea.Cmd {
 // showsAnswer reports whether the answer's code is behind the overlay. In an exercise of the course, the lesson's run
 // would have nothing to do with the task.
 func (m *Model) showsAnswer() bool {
-	return m.isCourseExercise() && !m.currentBranch().isCounterexample && m.overlay != nil
+	return m.task().isCourseExercise() && !m.currentBranch().isCounterexample && m.overlay != nil
 }
 
 // answerView renders the saved answer in h lines of w cells.
-func (m *Model) answerView(w, h int) []string {
-	code, _ := i18n.TranslateRecipe(m.savedCode())
+func (lf lockFiles) answerView(w, h int) []string {
+	code, _ := i18n.TranslateRecipe(lf.savedCode())
 	var lines []string
 	for line := range strings.SplitSeq(code, "\n") {
-		lines = append(lines, m.look.Transliterate(mistake.Visible(line)))
+		lines = append(lines, lf.look.Transliterate(mistake.Visible(line)))
 	}
-	return m.look.Box(m.format("title.answer"), m.inset(lines), w, h, false)
+	return lf.look.Box(format(lf.look, "title.answer"), look.Indent(lines), w, h, false)
 }
 
-// handleExerciseAction performs the actions that the task and the verdict share, and reports whether action is one of them.
-func (m *Model) handleExerciseAction(action keys.Action) (cmd tea.Cmd, ok bool) {
+// A workbench is what the editor and the verdict need of the player.
+type workbench struct {
+	task
+	files      lockFiles
+	help       help.Action // opens the list of keys
+	height     int         // of the screen
+	isTooSmall bool        // the screen only asks for a larger window
+	isFolded   bool        // the window is wide and low
+}
+
+// exerciseRequest returns the request for an action that the screens of the task and the verdict share, or nil for any other.
+func (wb workbench) exerciseRequest(action keys.Action) request {
 	switch {
 	case action == keys.Reference:
-		m.showReference()
-	case action == keys.Solution && m.report().HasSolution():
-		m.showSolution(m.savedCode())
-	case action == keys.Restart && m.currentBranch().needsFix && m.branches[0].rec.Plan.LockFile() == "":
-		m.closeOverlay()
-		return restartExercise(m), true
-	default:
-		return nil, false
+		return wb.showReference()
+	case action == keys.Solution && wb.branch.report(wb.look).HasSolution():
+		return wb.showSolution(wb.files.savedCode())
+	case action == keys.Restart && wb.branch.needsFix && wb.original.rec.Plan.LockFile() == "":
+		return startAgain{}
 	}
-	return nil, true
+	return nil
 }
 
+// exerciseProgress records how far the user has got with the lesson's exercise. All branches share it.
+type exerciseProgress struct {
+	hintsShown map[int]int    // number of hints revealed so far, by stage
+	grade      *check.Outcome // the latest grade of an answer, or nil
+	isSolved   bool
+}
+
+// A task describes what the user is asked to do with the lock of a branch, if anything, and how their answer was judged.
+type task struct {
+	look     *look.Look
+	item     *course.Item // may be nil
+	original *branch
+	branch   *branch
+	progress *exerciseProgress
+}
+
+func isExerciseItem(item *course.Item) bool { return item != nil && item.IsExercise() }
+
 // isExercise reports whether the player was opened on a lock that the user is asked to fix or write.
-func (m *Model) isExercise() bool { return m.branches[0].needsFix }
+func (t task) isExercise() bool { return t.original.needsFix }
 
 // isCourseExercise reports whether the player was opened for an exercise of the course. The grade then takes priority
 // over the run, and Enter leads to the next thing to do.
-func (m *Model) isCourseExercise() bool { return m.opts.Item != nil && m.opts.Item.IsExercise() }
+func (t task) isCourseExercise() bool { return isExerciseItem(t.item) }
 
 // awaitsGrade reports whether the answer to an exercise is being checked.
-func (m *Model) awaitsGrade() bool { return m.isExercise() && m.checking == m.Recording() }
+func (m *Model) awaitsGrade() bool { return m.task().isExercise() && m.checker.run == m.Recording() }
 
 // showExercise shows the instructions for the lesson's exercise, and the hints revealed so far.
 func (m *Model) showExercise() *feedback {
@@ -109,51 +139,51 @@ func (m *Model) showExercise() *feedback {
 
 // offerHint shows the task with its next hint, if the run has an exercise.
 func (m *Model) offerHint() tea.Cmd {
-	if !m.hasOpenExercise() {
+	if !m.task().hasOpenExercise() {
 		return nil
 	}
-	m.pause()
-	m.revealHint()
+	m.autoplay.pause()
+	m.task().revealHint()
 	m.showExercise().endsWithHint = true
 	return nil
 }
 
 // hasOpenExercise reports whether the current run has an exercise that its lock does not solve yet.
-func (m *Model) hasOpenExercise() bool {
-	return m.currentBranch().needsFix && !m.solvesExercise(m.currentBranch())
+func (t task) hasOpenExercise() bool {
+	return t.branch.needsFix && !t.branch.solvesExercise(t.look)
 }
 
-// solvesExercise reports whether a branch's lock is a confirmed solution to the exercise.
-func (m *Model) solvesExercise(b *branch) bool {
-	return b.verdict != nil && b.verdict.err == nil && m.branchReport(b).Solved(b.verdict.Outcome)
+// solvesExercise reports whether the branch's lock is a confirmed solution to the exercise.
+func (b *branch) solvesExercise(l *look.Look) bool {
+	return b.verdict != nil && b.verdict.err == nil && b.report(l).Solved(b.verdict.Outcome)
 }
 
-func (m *Model) revealedHints() []string {
-	hints := exercise.Hints(m.Recording().Plan, m.grade)
-	return hints[:min(m.hintsShown[m.stage()], len(hints))]
+func (t task) revealedHints() []string {
+	hints := exercise.Hints(t.branch.rec.Plan, t.progress.grade)
+	return hints[:min(t.progress.hintsShown[t.stage()], len(hints))]
 }
 
 // stage returns the index of the exercise's current stage.
-func (m *Model) stage() int { return exercise.Current(m.Recording().Plan, m.grade) }
+func (t task) stage() int { return exercise.Current(t.branch.rec.Plan, t.progress.grade) }
 
 // nextHint returns the next hint for the exercise, or "" if there are no more.
-func (m *Model) nextHint() string {
-	if hints, n := exercise.Hints(m.Recording().Plan, m.grade), m.hintsShown[m.stage()]; n < len(hints) {
+func (t task) nextHint() string {
+	if hints, n := exercise.Hints(t.branch.rec.Plan, t.progress.grade), t.progress.hintsShown[t.stage()]; n < len(hints) {
 		return hints[n]
 	}
 	return ""
 }
 
 // revealHint reveals the exercise's next hint, if there is one. It returns the latest hint, or "" if there is none.
-func (m *Model) revealHint() string {
-	if m.currentBranch().needsFix && m.nextHint() != "" {
-		m.hintsShown[m.stage()]++
+func (t task) revealHint() string {
+	if t.branch.needsFix && t.nextHint() != "" {
+		t.progress.hintsShown[t.stage()]++
 	}
-	return m.latestHint()
+	return t.latestHint()
 }
 
-func (m *Model) latestHint() string {
-	hints := m.revealedHints()
+func (t task) latestHint() string {
+	hints := t.revealedHints()
 	if len(hints) == 0 {
 		return ""
 	}
@@ -161,45 +191,41 @@ func (m *Model) latestHint() string {
 }
 
 // savedCode returns the user's latest saved answer, or the run's lock code if there is none.
-func (m *Model) savedCode() string {
-	file := m.currentBranch().lockFile
+func (lf lockFiles) savedCode() string {
+	file := lf.branch.lockFile
 	if file == "" {
-		file = m.resumableCopy()
+		file = lf.resumableCopy()
 	}
-	if text, err := m.files.Read(file); err == nil {
+	if text, err := lf.store.Read(file); err == nil {
 		return textfile.ExpandTabs(textfile.Decode(text))
 	}
-	code, _ := m.startingCode()
+	code, _ := lf.startingCode()
 	return code
 }
 
-// showSolution shows a diff from code to the exercise's solution, if it has one. Closing the diff restores the current
-// overlay.
-func (m *Model) showSolution(code string) {
-	if !m.report().HasSolution() {
-		return
-	}
-	m.overlay = &pager{title: m.phrase("title.solution"), maxWidth: 120, previous: m.overlay, text: func(m *Model, w int) []string {
-		legend, diff := m.report().SolutionDiff(code)
-		lines := append(m.look.Wrap(look.Faint, m.look.Transliterate(legend), w), "")
+// showSolution shows a diff from code to the exercise's solution, which must exist.
+func (t task) showSolution(code string) request {
+	return showPager{&pager{title: phraseOf(t.look, "title.solution"), maxWidth: 120, text: func(w int) []string {
+		legend, diff := t.branch.report(t.look).SolutionDiff(code)
+		lines := append(t.look.Wrap(look.Faint, t.look.Transliterate(legend), w), "")
 		for _, line := range diff {
-			for _, row := range wrapDiffLine(m.look.Transliterate(line.Text), w) {
-				lines = append(lines, m.look.Paint(line.Role, row))
+			for _, row := range wrapDiffLine(t.look.Transliterate(line.Text), w) {
+				lines = append(lines, t.look.Paint(line.Role, row))
 			}
 		}
-		if l := locklimits.OfRecipe(m.Recording().Plan.Mend.Solution); l != nil {
-			lines = slices.Concat(lines, []string{"", m.look.Paint(look.Title, m.format("title.limits.solution"))}, m.limitLines(l, w))
+		if l := locklimits.OfRecipe(t.branch.rec.Plan.Mend.Solution); l != nil {
+			lines = slices.Concat(lines, []string{"", t.look.Paint(look.Title, format(t.look, "title.limits.solution"))}, limitLines(t.look, l, w))
 		}
 		return lines
-	}}
+	}}}
 }
 
-// showReference shows the function reference. Closing it restores the current overlay.
-func (m *Model) showReference() {
-	m.overlay = &pager{title: m.phrase("title.reference"), maxWidth: 100, closeKey: keys.Editor.Key(keys.Reference), previous: m.overlay,
-		text: func(m *Model, w int) []string {
-			return slices.Concat(referenceEntries(m, m.report().Reference(), w)...)
-		}}
+// showReference shows the function reference.
+func (t task) showReference() request {
+	return showPager{&pager{title: phraseOf(t.look, "title.reference"), maxWidth: 100, closeKey: keys.Editor.Key(keys.Reference),
+		text: func(w int) []string {
+			return slices.Concat(referenceEntries(t.look, t.branch.report(t.look).Reference(), w)...)
+		}}}
 }
 
 // wrapDiffLine wraps a line of a diff to w cells. Continuation lines are indented beyond the line's code.

@@ -35,7 +35,7 @@ func (d *driver) expectResult(want exercise.Result) *driver {
 	if s == nil || s.Result != want {
 		d.t.Fatalf("want a verdict that is %q:\n%s", want, d.screen())
 	}
-	_, sign := d.m.resultStyle(want)
+	_, sign := resultStyle(d.m.look, want)
 	if headline, _, _ := strings.Cut(s.Headline, "\n"); !strings.Contains(words(d.screen()), words(headline)) {
 		d.t.Fatalf("the headline %q is not whole:\n%s", headline, d.screen())
 	}
@@ -54,7 +54,7 @@ func TestEveryExerciseCanBeSolved(t *testing.T) {
 			d.press("m").submit(a.Code).expectResult(exercise.Passed).expectAbsent("✗")
 		}
 		summary := uitest.Plain(strings.Join(d.press("esc", "G").m.renderBottomOverlay(), "\n"))
-		if d.m.Solved() != a.Correct || d.m.hasOpenExercise() == a.Correct || strings.Contains(summary, strings.ToUpper(d.m.currentBranch().rec.Plan.Card.Term)) {
+		if d.m.Solved() != a.Correct || d.m.task().hasOpenExercise() == a.Correct || strings.Contains(summary, strings.ToUpper(d.m.currentBranch().rec.Plan.Card.Term)) {
 			t.Errorf("%s: solved = %v, want %v and a summary of the edited run:\n%s", a.Lesson, d.m.Solved(), a.Correct, summary)
 		}
 		ending := "no client was left waiting"

@@ -34,7 +34,7 @@ func (m *Model) showProblem(text phrase) {
 func (f *feedback) paragraphs(m *Model) []paragraph {
 	all := f.text()
 	if f.showsHints {
-		for _, hint := range m.revealedHints() {
+		for _, hint := range m.task().revealedHints() {
 			all = append(all, paragraph{Role: look.Voice, Text: hint})
 		}
 	}
@@ -46,26 +46,27 @@ func (*feedback) isBottomOverlay() {}
 func (*feedback) screen() *keys.Screen { return keys.Task }
 
 func (f *feedback) keyHints(m *Model) []look.KeyHint {
+	t := m.task()
 	edit := keybar.Labelled(keys.Task, keys.Edit, keytext.Label("edit-code"))
 	var hints []look.KeyHint
 	switch {
 	case m.awaitsGrade():
 		hints = []look.KeyHint{edit}
-	case m.isCourseExercise():
-		hints = append([]look.KeyHint{keybar.Labelled(keys.Task, keys.Proceed, edit.Label)}, m.assistanceHints()...)
+	case t.isCourseExercise():
+		hints = append([]look.KeyHint{keybar.Labelled(keys.Task, keys.Proceed, edit.Label)}, t.assistanceHints()...)
 	default:
 		proceed := keybar.Labelled(keys.Task, keys.Proceed, keytext.Label("continue"))
-		hints = slices.Concat([]look.KeyHint{proceed}, m.assistanceHints(), []look.KeyHint{edit})
+		hints = slices.Concat([]look.KeyHint{proceed}, t.assistanceHints(), []look.KeyHint{edit})
 	}
 	return append(hints, keybar.Hints(keys.Task, keys.Help, keys.Leave)...)
 }
 
 // assistanceHints returns the keys for the next hint and the solution, as far as the exercise has them.
-func (m *Model) assistanceHints() (hints []look.KeyHint) {
-	if m.nextHint() != "" && !m.solvesExercise(m.currentBranch()) {
+func (t task) assistanceHints() (hints []look.KeyHint) {
+	if t.nextHint() != "" && !t.branch.solvesExercise(t.look) {
 		hints = append(hints, keybar.For(keys.Task, keys.Hint))
 	}
-	if m.report().HasSolution() {
+	if t.branch.report(t.look).HasSolution() {
 		hints = append(hints, keybar.For(keys.Task, keys.Solution))
 	}
 	return hints
@@ -73,8 +74,8 @@ func (m *Model) assistanceHints() (hints []look.KeyHint) {
 
 func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	action := keys.Task.ActionOf(k.String())
-	if cmd, ok := m.handleExerciseAction(action); ok {
-		return cmd
+	if r := m.workbench().exerciseRequest(action); r != nil {
+		return m.perform(r)
 	}
 	// An exercise hides its lesson, which most of the player's actions would uncover.
 	uncoversLesson := !slices.Contains([]keys.Action{keys.Leave, keys.Edit, keys.Verify}, action)
@@ -83,16 +84,16 @@ func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	switch {
 	case action == keys.Proceed && m.awaitsGrade():
 		return nil
-	case action == keys.Proceed && m.isCourseExercise():
+	case action == keys.Proceed && m.task().isCourseExercise():
 		m.closeOverlay()
 		return editLock(m)
 	case action == keys.Hint && m.Recording().Plan.Mend.Ask != "":
-		if m.revealHint() != "" {
+		if m.task().revealHint() != "" {
 			f.showsHints, f.endsWithHint = true, true
 		}
 		return nil
 	case action == keys.Confirm && m.showsAnswer():
-		return m.confirmCounterexample()
+		return m.perform(m.task().confirmCounterexample())
 	case action == keys.Back && m.showsAnswer():
 		return goBack(m)
 	case uncoversLesson && m.showsAnswer():
@@ -119,7 +120,7 @@ func (f *feedback) view(m *Model, w, h int) []string {
 	if f.endsWithHint {
 		lines = lines[len(lines)-room:]
 	}
-	return m.fullWidthBox(m.format("title.lock"), lines[:room])
+	return textBox(m.look, m.format("title.lock"), lines[:room], w)
 }
 
 // wrapWithSource wraps text to w cells, except for indented lines, which quote source code. If a source line is

@@ -12,8 +12,8 @@ import (
 
 // promptFilter asks for the text by which to filter steps.
 func promptFilter(m *Model) tea.Cmd {
-	m.pause()
-	m.overlay = m.newPrompt(m.phrase("title.filter"), m.phrase("filter.about"), m.filter, func(m *Model, text string) tea.Cmd {
+	m.autoplay.pause()
+	m.overlay = newPrompt(phraseOf(m.look, "title.filter"), phraseOf(m.look, "filter.about"), m.filter, func(m *Model, text string) tea.Cmd {
 		m.filter = strings.TrimSpace(text)
 		if m.filter != "" {
 			m.notice = m.format("notice.filter", "what", m.filter)
@@ -32,14 +32,14 @@ func matchesFilter(l story.Line, filter string) bool {
 	return strings.Contains(text, strings.ToLower(filter))
 }
 
-// filterLabel describes the followed client and the text filter.
-func (m *Model) filterLabel() string {
+// label describes the followed client and the text filter.
+func (f stepFilter) label() string {
 	var parts []string
-	if f := m.followedNode(); f != trace.NoNode {
-		parts = append(parts, m.currentBranch().rec.Trace.Name(f))
+	if followed := f.branch.follow; followed != trace.NoNode {
+		parts = append(parts, f.branch.rec.Trace.Name(followed))
 	}
-	if m.filter != "" {
-		parts = append(parts, "“"+m.filter+"”")
+	if f.text != "" {
+		parts = append(parts, "“"+f.text+"”")
 	}
 	return strings.Join(parts, ", ")
 }
@@ -48,15 +48,15 @@ func (m *Model) filterLabel() string {
 // clients, it asks for a name instead.
 func followNext(m *Model) tea.Cmd {
 	const maxCycle = 12
-	processes := m.processes()
+	processes := m.currentBranch().processes()
 	if len(processes) > maxCycle {
-		m.pause()
-		current := m.currentBranch().rec.Trace.Name(m.followedNode())
-		m.overlay = m.newPrompt(m.phrase("title.follow"), m.phrase("follow.about"), current, (*Model).followNamed)
+		m.autoplay.pause()
+		current := m.currentBranch().rec.Trace.Name(m.currentBranch().follow)
+		m.overlay = newPrompt(phraseOf(m.look, "title.follow"), phraseOf(m.look, "follow.about"), current, (*Model).followNamed)
 		return nil
 	}
 	next := trace.NoNode
-	if i := slices.Index(processes, m.followedNode()) + 1; i < len(processes) {
+	if i := slices.Index(processes, m.currentBranch().follow) + 1; i < len(processes) {
 		next = processes[i]
 	}
 	m.setFollow(next)
@@ -88,7 +88,7 @@ func (m *Model) setFollow(n trace.Node) {
 
 // toggleCauses shows or hides the chain of causes.
 func toggleCauses(m *Model) tea.Cmd {
-	m.setTopologyVisible(false) // causes are drawn in the sequence diagram
+	m.panes.setTopologyVisible(false) // causes are drawn in the sequence diagram
 	m.showCauses = !m.showCauses
 	key := "notice.causes.off"
 	if m.showCauses {

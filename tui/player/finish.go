@@ -18,7 +18,7 @@ func (m *Model) playOut() tea.Cmd {
 	if !playback.CanFinish(idle) {
 		return m.Finish()
 	}
-	m.pause()
+	m.autoplay.pause()
 	move := idle.FinishMove()
 	return startMoveJob(m, m.format("job.finish"), func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
 		rec, err := idle.Branch(ctx, move, progress)
@@ -34,10 +34,10 @@ func (m *Model) playOut() tea.Cmd {
 			m.notice = m.format("notice.finish.failed", "why", i18n.ErrorText(err))
 			return m.Finish()
 		}
-		if m.extendsBranch(rec) {
-			m.extendBranch(rec)
+		if m.tree.extends(rec) {
+			m.tree.extend(rec)
 		} else {
-			m.addBranch(rec)
+			m.tree.add(rec)
 		}
 		m.notice = m.format("notice.finish", "step", strconv.Itoa(m.currentBranch().stepIndex()+1))
 		return m.Finish()

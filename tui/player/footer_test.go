@@ -63,7 +63,7 @@ func TestZoomPane(t *testing.T) {
 func (d *driver) focus(pane int) *driver {
 	d.t.Helper()
 	for range numPanes {
-		if d.m.focus == pane {
+		if d.m.panes.focus == pane {
 			return d
 		}
 		d.press("tab")

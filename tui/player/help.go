@@ -13,7 +13,7 @@ func (m *Model) helpNotes() func(w int) []string {
 		return nil
 	}
 	return func(w int) []string {
-		p := m.panes[m.focus].pane
+		p := m.panes.all[m.panes.focus].pane
 		about := []string{m.look.Paint(look.Title, m.format("help.pane", "pane", p.Name()))}
 		about = append(about, look.Wrap(m.look.Transliterate(p.Help()), w)...)
 		mouse := m.look.Wrap(look.Faint, m.format("help.mouse"), w)

@@ -18,9 +18,9 @@ import (
 const maxEvents = 24_000_000
 
 // eventBudget returns the number of events that a new branch may have.
-func (m *Model) eventBudget() int {
+func (t *branchTree) eventBudget() int {
 	events := maxEvents
-	for _, b := range m.branches {
+	for _, b := range t.branches {
 		events -= b.rec.Trace.Len()
 	}
 	return events
@@ -51,7 +51,7 @@ type jobMsg struct {
 // startJob runs work in the background and passes its result to done, unless the user cancels the job.
 func startJob[R any](m *Model, name string, work func(context.Context, func(events int)) (R, error), done func(*Model, R, error) tea.Cmd) tea.Cmd {
 	ctx, cancel := context.WithCancelCause(m.opts.Context)
-	j, budget := &job{name: name, cancel: cancel}, m.eventBudget()
+	j, budget := &job{name: name, cancel: cancel}, m.tree.eventBudget()
 	m.overlay = j
 	run := func() tea.Msg {
 		defer cancel(nil)

@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/tui/look"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
 )
@@ -11,9 +12,9 @@ import (
 // A phrase is a text that is formatted whenever it is drawn, so that it follows the display language.
 type phrase func() string
 
-// phrase is like [Model.format], but returns a phrase.
-func (m *Model) phrase(key string, pairs ...string) phrase {
-	return func() string { return m.format(key, pairs...) }
+// phraseOf is like format, but returns a phrase.
+func phraseOf(l *look.Look, key string, pairs ...string) phrase {
+	return func() string { return format(l, key, pairs...) }
 }
 
 // retranslate replaces the text that was cached in the previous language.
@@ -23,19 +24,19 @@ func (m *Model) retranslate() (cmd tea.Cmd) {
 	}
 	m.language = i18n.Language()
 	m.notice = ""
-	for _, b := range m.branches {
+	for _, b := range m.tree.branches {
 		b.terms, b.explanations, b.moment = told.Terms(b.rec), explanationCache{}, pane.Moment{}
 	}
 	for o := m.overlay; o != nil; o = behind(o) {
 		switch o := o.(type) {
 		case *editor:
-			o.retranslate(m)
+			o.retranslate(m.workbench())
 		case *verdictScreen:
-			o.retranslate(m)
+			o.retranslate(m.workbench())
 		case *menu:
 			cmd = o.reopen(m, o.selected)
 		case *picker:
-			cmd = o.reload(m)
+			cmd = m.reloadPicker(o)
 		}
 	}
 	return cmd

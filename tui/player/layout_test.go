@@ -35,7 +35,7 @@ func TestMentionedPanesAreVisible(t *testing.T) {
 			d := openRecording(t, rec, Options{NoQuiz: true})
 			d.m.SetSize(size[0], size[1])
 			titles := map[string]bool{}
-			for _, p := range d.m.panes {
+			for _, p := range d.m.panes.all {
 				titles[p.pane.Name()] = true
 			}
 			titles["servers"] = len(rec.Plan.Servers) > 1 // otherwise the leader is a client
@@ -131,7 +131,7 @@ func TestReassignedColumnIsMarked(t *testing.T) {
 // hasFullSidebar reports whether the step needs more panes than the three that fit in 24 lines.
 func hasFullSidebar(m *Model) bool {
 	const capacity = 3
-	sidebar := m.layout()[1:]
-	isSpare := func(r rect) bool { return m.priority(r.pane) < priorityNeeded }
-	return m.h == 24 && len(sidebar) == capacity && !slices.ContainsFunc(sidebar, isSpare)
+	beside := m.layout()[1:]
+	isSpare := func(r rect) bool { return (sidebar{m.panes, m.scannedBranch()}).priority(r.pane) < priorityNeeded }
+	return m.h == 24 && len(beside) == capacity && !slices.ContainsFunc(beside, isSpare)
 }

@@ -14,11 +14,11 @@ const maxCommandLink = 4000
 // leave sends msg to the app, which then closes the player. It first asks if that would lose a branch that no command can
 // reopen. In the course, a branch is only an experiment, so it does not ask.
 func (m *Model) leave(msg tea.Msg) tea.Cmd {
-	m.pause()
+	m.autoplay.pause()
 	leave := func(*Model) tea.Cmd { return func() tea.Msg { return msg } }
 	wouldBeLost := func(b *branch) bool { return !b.saved && b.commandLink() == "" }
-	if m.opts.Item == nil && slices.ContainsFunc(m.branches[1:], wouldBeLost) {
-		m.overlay = &confirmDialog{text: m.phrase("sure.quit"), onConfirm: leave, previous: m.overlay, isAboutLeaving: true}
+	if m.opts.Item == nil && slices.ContainsFunc(m.tree.branches[1:], wouldBeLost) {
+		m.overlay = &confirmDialog{text: phraseOf(m.look, "sure.quit"), onConfirm: leave, previous: m.overlay, isAboutLeaving: true}
 		return nil
 	}
 	return leave(m)
@@ -26,11 +26,11 @@ func (m *Model) leave(msg tea.Msg) tea.Cmd {
 
 // UnsavedBranches yields the name and the link of each branch that the user has not saved, if a command can reopen it.
 func (m *Model) UnsavedBranches(yield func(name, link string) bool) {
-	for i, b := range m.branches {
+	for i, b := range m.tree.branches {
 		if i == 0 || b.saved {
 			continue
 		}
-		if link := b.commandLink(); link != "" && !yield(m.branchName(i), link) {
+		if link := b.commandLink(); link != "" && !yield(m.tree.name(m.look, i), link) {
 			return
 		}
 	}

@@ -15,17 +15,18 @@ func openLimits(m *Model) tea.Cmd {
 		m.notice = m.format("notice.limits.none")
 		return nil
 	}
-	m.pause()
-	m.overlay = &pager{title: locklimits.Title, maxWidth: 88, closeKey: keys.Player.Key(keys.Limits), text: func(m *Model, w int) []string { return m.limitLines(l, w) }}
+	m.autoplay.pause()
+	m.overlay = &pager{title: locklimits.Title, maxWidth: 88, closeKey: keys.Player.Key(keys.Limits),
+		text: func(w int) []string { return limitLines(m.look, l, w) }}
 	return nil
 }
 
-func (m *Model) limitLines(l *locklimits.Lock, w int) (lines []string) {
-	for i, text := range l.Paragraphs() {
+func limitLines(l *look.Look, limits *locklimits.Lock, w int) (lines []string) {
+	for i, text := range limits.Paragraphs() {
 		if i > 0 {
 			lines = append(lines, "")
 		}
-		lines = append(lines, look.Wrap(m.look.Transliterate(text), w)...)
+		lines = append(lines, look.Wrap(l.Transliterate(text), w)...)
 	}
 	return lines
 }

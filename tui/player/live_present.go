@@ -17,9 +17,9 @@ type present struct {
 
 // advancePresent moves the panes to the given wall-clock time, if the user has caught up with a scripted live run.
 func (m *Model) advancePresent(wall time.Time) {
-	b := m.branches[0]
+	b := m.tree.original()
 	t := b.rec.Trace
-	if !m.live || b.rec.Captured() || t.Len() == 0 {
+	if !m.tree.isLive || b.rec.Captured() || t.Len() == 0 {
 		return
 	}
 	now := m.runClock.Now(t.End(), wall)

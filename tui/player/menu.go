@@ -82,7 +82,7 @@ func (mn *menu) view(m *Model, w, h int) []string {
 	rows := make([][]string, len(mn.items))
 	width, height := 0, 0
 	for i := range mn.items {
-		rows[i] = mn.row(m, i, textWidth, detailWidth)
+		rows[i] = mn.row(m.look, i, textWidth, detailWidth)
 		height += len(rows[i])
 		for _, line := range rows[i] {
 			width = max(width, look.Width(line))
@@ -140,7 +140,7 @@ func (mn *menu) columns(inner int) (textWidth, detailWidth int) {
 }
 
 // row renders item i: its key, its text and, if detailWidth is positive, its detail.
-func (mn *menu) row(m *Model, i, textWidth, detailWidth int) []string {
+func (mn *menu) row(l *look.Look, i, textWidth, detailWidth int) []string {
 	item := mn.items[i]
 	text, detail := look.Wrap(item.text, textWidth), look.Wrap(item.detail, detailWidth)
 	var lines []string
@@ -155,18 +155,18 @@ func (mn *menu) row(m *Model, i, textWidth, detailWidth int) []string {
 		if n < len(detail) {
 			right = detail[n]
 		}
-		key, left = m.look.Fit(key, 2), m.look.Fit(left, textWidth)
+		key, left = l.Fit(key, 2), l.Fit(left, textWidth)
 		if detailWidth > 0 {
-			right = "  " + m.look.Fit(right, detailWidth)
+			right = "  " + l.Fit(right, detailWidth)
 		}
 		if i != mn.selected {
-			lines = append(lines, strings.TrimRight(mark+" "+m.look.Paint(look.Key, key)+left+m.look.Paint(look.Faint, right), " "))
+			lines = append(lines, strings.TrimRight(mark+" "+l.Paint(look.Key, key)+left+l.Paint(look.Faint, right), " "))
 			continue
 		}
 		if n == 0 {
-			mark = m.look.Signs.Point
+			mark = l.Signs.Point
 		}
-		lines = append(lines, m.look.Paint(look.Select, mark+" "+key+left+right))
+		lines = append(lines, l.Paint(look.Select, mark+" "+key+left+right))
 	}
 	return lines
 }

@@ -16,9 +16,9 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 		switch {
 		case msg.Action != tea.MouseActionPress:
 		case msg.Button == tea.MouseButtonWheelDown:
-			return m.overlay.handleKey(m, tea.KeyMsg{Type: tea.KeyDown})
+			return m.handleOverlayKey(tea.KeyMsg{Type: tea.KeyDown})
 		case msg.Button == tea.MouseButtonWheelUp:
-			return m.overlay.handleKey(m, tea.KeyMsg{Type: tea.KeyUp})
+			return m.handleOverlayKey(tea.KeyMsg{Type: tea.KeyUp})
 		case msg.Button == tea.MouseButtonLeft:
 			return m.clickOverlay(msg.X, msg.Y)
 		}
@@ -27,12 +27,12 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 	if m.tooSmall() || msg.Action != tea.MouseActionPress && msg.Action != tea.MouseActionMotion {
 		return nil
 	}
-	timelineStart := m.w - m.textWidth()
+	timelineStart := m.w - m.geometry().textWidth()
 	if msg.Y == m.h-2 && msg.X >= timelineStart && msg.Button == tea.MouseButtonLeft { // a click or drag on the timeline
 		m.notice = ""
-		m.pause()
+		m.autoplay.pause()
 		b := m.currentBranch()
-		b.seekStep(b.steps.indexOf(m.timeline.At(m.moment(), m.textWidth(), msg.X-timelineStart) + 1))
+		b.seekStep(b.steps.indexOf(m.timeline.At(m.moment(), m.geometry().textWidth(), msg.X-timelineStart) + 1))
 		return nil
 	}
 	if msg.Action != tea.MouseActionPress {
@@ -51,7 +51,7 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 			if target := m.targetAt(msg.X, msg.Y); target != nil {
 				return m.pickMove(target)
 			}
-			m.setFocus(r.pane)
+			m.panes.setFocus(r.pane)
 		case tea.MouseButtonWheelDown:
 			return m.handleWheel(r.pane, "down", nextStep)
 		case tea.MouseButtonWheelUp:
@@ -83,7 +83,7 @@ func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cm
 	if p == mainPane {
 		return step(m)
 	}
-	if k, ok := m.panes[p].pane.(pane.Keyed); ok {
+	if k, ok := m.panes.all[p].pane.(pane.Keyed); ok {
 		k.Key(m.moment(), key)
 	}
 	return nil
@@ -91,27 +91,32 @@ func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cm
 
 // clickOverlay handles a click while an overlay is open.
 func (m *Model) clickOverlay(x, y int) tea.Cmd {
-	if p, ok := m.overlay.(*picker); ok && !m.tooSmall() {
+	if m.tooSmall() {
+		return nil
+	}
+	if p, ok := m.overlay.(*picker); ok {
 		if _, left, top := m.renderOverlay(); x >= left && y >= top {
-			return p.clickAt(m, x-left, y-top)
+			return m.perform(p.clickAt(x-left, y-top))
 		}
 		if target := m.targetAt(x, y); target != nil {
 			return m.pickMove(target)
 		}
 	}
-	if _, ok := m.overlay.(*summary); ok && !m.tooSmall() {
-		isUncovered := m.isFolded() || y < m.figureBottom()
+	if _, ok := m.overlay.(*summary); ok {
+		isUncovered := m.geometry().isFolded() || y < m.geometry().figureBottom()
 		if target := m.targetAt(x, y); target != nil && isUncovered {
 			return m.pickMoveFromSummary(target)
 		}
-	}
-	c, ok := m.overlay.(clickable)
-	if !ok || m.tooSmall() {
-		return nil
 	}
 	box, left, top := m.renderOverlay()
 	if y < top || y >= top+len(box) || x < left || x >= left+look.Width(box[0]) {
 		return nil
 	}
-	return c.click(m, y-top)
+	switch o := m.overlay.(type) {
+	case *menu:
+		return o.click(m, y-top)
+	case *quizDialog:
+		return m.perform(o.click(m.predictions(), y-top))
+	}
+	return nil
 }

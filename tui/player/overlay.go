@@ -4,36 +4,82 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/keybar"
 	"lockstep/tui/look"
 )
 
-// An overlay is a dialog that is drawn over the panes and receives key presses while it is open, except for global keys
+// An overlay is drawn over the panes and receives key presses while it is open, except for global keys
 // such as the one that switches the language.
 type overlay interface {
-	handleKey(m *Model, k tea.KeyMsg) tea.Cmd
-	// view renders the overlay, including its border, in at most h lines of equal width that are at most w cells wide.
-	view(m *Model, w, h int) []string
 	// screen returns the overlay's keys.
 	screen() *keys.Screen
 }
 
-// A hinter is an overlay whose key bar depends on the situation.
-type hinter interface {
-	keyHints(m *Model) []look.KeyHint
+// A dialog is an overlay that acts on the player directly. Every other overlay is a part, which returns a [request].
+type dialog interface {
+	overlay
+	handleKey(m *Model, k tea.KeyMsg) tea.Cmd
+	view(m *Model, w, h int) []string
+}
+
+// handleOverlayKey passes a key to the open overlay.
+func (m *Model) handleOverlayKey(k tea.KeyMsg) tea.Cmd {
+	switch o := m.overlay.(type) {
+	case *picker:
+		return m.perform(o.handleKey(m.moveSource(), k))
+	case *editor:
+		return m.perform(o.handleKey(m.workbench(), k))
+	case *verdictScreen:
+		return m.perform(o.handleKey(m.workbench(), k))
+	case *quizDialog:
+		return m.perform(o.handleKey(m.predictions(), m.narration().opening() != "", k))
+	case *pager:
+		return m.perform(o.handleKey(k))
+	}
+	return m.overlay.(dialog).handleKey(m, k)
+}
+
+// overlayView renders the open overlay, including its border, in at most h lines of equal width that are at most w cells wide.
+func (m *Model) overlayView(w, h int) []string {
+	switch o := m.overlay.(type) {
+	case *picker:
+		return o.view(m.moveSource(), w, h)
+	case *editor:
+		return o.view(m.workbench(), w, h)
+	case *verdictScreen:
+		return o.view(m.workbench(), w, h)
+	case *quizDialog:
+		return o.View(w, h)
+	case *pager:
+		return o.view(m.look, w, h)
+	}
+	return m.overlay.(dialog).view(m, w, h)
+}
+
+// overlayHints returns the entries of the open overlay's key bar.
+func (m *Model) overlayHints() []look.KeyHint {
+	switch o := m.overlay.(type) {
+	case *picker:
+		return o.keyHints(m.injectsLive())
+	case *editor:
+		return o.keyHints(m.workbench())
+	case *verdictScreen:
+		return o.keyHints(m.workbench())
+	case *feedback:
+		return o.keyHints(m)
+	case *summary:
+		return o.keyHints(m)
+	}
+	return keybar.Of(m.overlay.screen())
 }
 
 // A bottomOverlay is drawn in place of the explanation, so that the panes it refers to stay visible.
 type bottomOverlay interface{ isBottomOverlay() }
 
-// clickable is an overlay that handles clicks on its lines.
-type clickable interface {
-	// click handles a click on the given line of the most recent view.
-	click(m *Model, line int) tea.Cmd
-}
-
 // renderOverlay renders the open overlay and returns the position of its top-left corner.
 func (m *Model) renderOverlay() (box []string, x, y int) {
-	if m.isFolded() {
+	g := m.geometry()
+	if g.isFolded() {
 		return m.foldedOverlay()
 	}
 	bottom := m.h - 2 // leave the timeline and the key bar uncovered
@@ -42,7 +88,7 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 		if m.hidesRun() {
 			return box, 0, bottom + 1 - len(box)
 		}
-		if m.zoomed {
+		if m.panes.zoomed {
 			return box, 0, bottom - len(box)
 		}
 		return box, 0, min(1+m.bodyHeight(), bottom-len(box))
@@ -50,11 +96,11 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 	if m.isEditing() || m.hidesRun() { // there is no timeline, or it means nothing to the code
 		bottom++
 	}
-	box = m.overlay.view(m, m.w, bottom-1)
+	box = m.overlayView(m.w, bottom-1)
 	x, y = look.Middle(box, m.w, bottom-1)
 	y++ // leave the header uncovered
-	if m.showsPicture() && !m.isEditing() && len(box) <= bottom-m.figureBottom() {
-		y = max(y, min(1+m.pictureHeight(m.w), bottom-len(box)))
+	if g.showsPicture() && !m.isEditing() && len(box) <= bottom-g.figureBottom() {
+		y = max(y, min(1+g.pictureHeight(m.w), bottom-len(box)))
 	}
 	return box, x, y
 }
@@ -65,11 +111,12 @@ func (m *Model) hidesRun() bool { return m.visibleVerdict() != nil || m.showsAns
 // renderBottomOverlay renders the overlay that replaces the explanation. The overlay may grow as long as the picture, or else a
 // part of the panes, stays visible.
 func (m *Model) renderBottomOverlay() []string {
+	g := m.geometry()
 	const minVisible = 4
-	if m.showsPicture() {
-		return m.overlay.view(m, m.w, m.h-2-m.figureBottom())
+	if g.showsPicture() {
+		return m.overlayView(m.w, m.h-2-g.figureBottom())
 	}
-	return m.overlay.view(m, m.w, m.h-frameRows-minVisible)
+	return m.overlayView(m.w, m.h-frameRows-minVisible)
 }
 
 // bottomOverlayHeight returns the height of the open overlay if it is at the bottom, and otherwise 0.
@@ -80,9 +127,9 @@ func (m *Model) bottomOverlayHeight() int {
 	return len(m.renderBottomOverlay())
 }
 
-// fullWidthBox frames lines in a box that is as wide as the explanation.
-func (m *Model) fullWidthBox(title string, lines []string) []string {
-	return m.look.Box(title, m.inset(lines), m.textWidth(), len(lines)+2, true)
+// textBox frames lines in a focused box of w cells.
+func textBox(l *look.Look, title string, lines []string, w int) []string {
+	return l.Box(title, look.Indent(lines), w, len(lines)+2, true)
 }
 
 // closeOverlay closes the overlay and returns the focus to the panes.

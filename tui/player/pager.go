@@ -7,13 +7,14 @@ import (
 
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
+	"lockstep/tui/look"
 )
 
 // pager is an overlay that shows scrollable text.
 type pager struct {
 	title phrase
 	// text renders the content at width w.
-	text     func(m *Model, w int) []string
+	text     func(w int) []string
 	maxWidth int
 	closeKey string  // a key that opens the pager, and so also closes it; may be ""
 	previous overlay // overlay to restore on closing, or nil
@@ -22,15 +23,15 @@ type pager struct {
 
 func (*pager) screen() *keys.Screen { return keys.Pager }
 
-func (p *pager) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
+func (p *pager) handleKey(k tea.KeyMsg) request {
 	name := k.String()
 	closes := slices.Contains([]keys.Action{keys.Back, keys.Leave, keys.Proceed}, keys.Pager.ActionOf(name))
 	if !p.box.Scroll(name) && (closes || name == p.closeKey) {
-		m.overlay = p.previous
+		return dismiss{}
 	}
 	return nil
 }
 
-func (p *pager) view(m *Model, w, h int) []string {
-	return p.box.View(m.look, p.title(), p.text(m, max(1, min(w-4, p.maxWidth))), w, h)
+func (p *pager) view(l *look.Look, w, h int) []string {
+	return p.box.View(l, p.title(), p.text(max(1, min(w-4, p.maxWidth))), w, h)
 }

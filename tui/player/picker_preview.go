@@ -22,13 +22,13 @@ func (msg previewMsg) show() {
 }
 
 // startPreview runs the branch of the selected move in the background. The picker remains usable meanwhile.
-func (p *picker) startPreview(m *Model) tea.Cmd {
+func (p *picker) startPreview(src moveSource) tea.Cmd {
 	preview := p.selected().preview
 	if preview == nil || p.cancelPreview != nil {
 		return nil
 	}
-	ctx, cancel := context.WithCancel(m.opts.Context)
-	p.outcome, p.cancelPreview = m.format("job.running"), cancel
+	ctx, cancel := context.WithCancel(src.ctx)
+	p.outcome, p.cancelPreview = format(src.look, "job.running"), cancel
 	return func() tea.Msg {
 		text, err := preview(ctx)
 		if err != nil {

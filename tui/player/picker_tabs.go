@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"lockstep/trace"
 )
 
@@ -66,8 +64,8 @@ func (p *picker) index(n trace.Node) int {
 
 // add lists an entry under a node. It creates the tab if necessary, with a description of what the node is doing. The first
 // node to get an entry is the most relevant one.
-func (p *picker) add(m *Model, nodeName, description string, e pickerEntry) {
-	t := m.Recording().Trace
+func (p *picker) add(src moveSource, nodeName, description string, e pickerEntry) {
+	t := src.branch.rec.Trace
 	node, _ := t.NodeNamed(nodeName)
 	if !slices.ContainsFunc(p.tabs, func(tab pickerTab) bool { return tab.isNode() }) {
 		p.holder = node
@@ -87,21 +85,21 @@ func (p *picker) add(m *Model, nodeName, description string, e pickerEntry) {
 const maxReservedTabs = 9
 
 // reserveTabs gives an idle tab to each client that has no moves.
-func (p *picker) reserveTabs(m *Model) {
-	clients := m.processes()
+func (p *picker) reserveTabs(src moveSource) {
+	clients := src.branch.processes()
 	if len(clients) > maxReservedTabs {
 		return
 	}
 	for _, n := range clients {
-		if name := m.Recording().Trace.Name(n); p.index(n) < 0 {
-			p.tabs = append(p.tabs, idleTab(clientTabs, n, name, m.format("picker.client.idle", "who", name)))
+		if name := src.branch.rec.Trace.Name(n); p.index(n) < 0 {
+			p.tabs = append(p.tabs, idleTab(clientTabs, n, name, format(src.look, "picker.client.idle", "who", name)))
 		}
 	}
 }
 
 // idleTab returns a tab whose only entry says why it has no moves.
 func idleTab(group tabGroup, n trace.Node, name, why string) pickerTab {
-	entry := pickerEntry{name: why, choose: func(*Model) tea.Cmd { return nil }}
+	entry := pickerEntry{name: why}
 	return pickerTab{group: group, node: n, name: name, description: name, entries: []pickerEntry{entry}, isIdle: true}
 }
 

@@ -33,7 +33,7 @@ func TestTabsKeepTheirPlaces(t *testing.T) {
 				if !ok && move == 0 {
 					t.Fatalf("f opens no menu:\n%s", d.screen())
 				}
-				if !ok || len(d.m.processes()) > maxReservedTabs { // the run has stopped, or only a few clients have tabs
+				if !ok || len(d.m.currentBranch().processes()) > maxReservedTabs { // the run has stopped, or only a few clients have tabs
 					return
 				}
 				if p.tab != 0 || p.tabs[0].group != nextTab {

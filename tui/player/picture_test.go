@@ -36,23 +36,23 @@ func (w *pictureWatch) check() {
 	screen := strings.Split(w.screen(), "\n")
 	r := w.m.layout()[0]
 	picture := w.m.drawPicture(r)
-	lines := screen[1:w.m.figureBottom()]
+	lines := screen[1:w.m.geometry().figureBottom()]
 	if drawn := uitest.Text(picture.Lines()[:len(lines)]); uitest.Text(lines) != drawn {
 		w.t.Fatalf("the picture is covered, or does not start under the header:\n%s", w.screen())
 	}
 	if faults := picturetest.Faults(lines); faults != nil {
 		w.t.Fatalf("%q in:\n%s", faults, w.screen())
 	}
-	strip := w.m.addedStripRows(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
+	strip := w.m.geometry().addedStripRows(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
 	w.compare("the area", fmt.Sprint(r.x, r.y, r.w, r.h-strip))
 	w.compare(fmt.Sprint("the strip after the moves ", w.m.Recording().Moves), fmt.Sprint(strip))
-	if w.m.topology.IsOutline(w.m.Recording()) {
+	if w.m.panes.topology.IsOutline(w.m.Recording()) {
 		return
 	}
 	if r.w != w.m.w || len(lines) != int(topology.Boxed) {
 		w.t.Fatalf("the picture is not boxed at the full width:\n%s", w.screen())
 	}
-	for _, client := range w.m.processes() {
+	for _, client := range w.m.currentBranch().processes() {
 		if place := placeOf(picture, client, r.w, len(lines)); place != "" {
 			w.compare(w.m.Recording().Trace.Name(client), place)
 		} else {
@@ -153,7 +153,7 @@ func TestArrivingClientTakesTheLastPlace(t *testing.T) {
 	d.m.GoToStep(readyStep(d.m.Recording()) + 1)
 	d.press("f", "n")
 	clients := regexp.MustCompile(`c1 .* c2 .* c3 .* c4 `)
-	if !slices.ContainsFunc(strings.Split(d.screen(), "\n")[1:d.m.figureBottom()], clients.MatchString) {
+	if !slices.ContainsFunc(strings.Split(d.screen(), "\n")[1:d.m.geometry().figureBottom()], clients.MatchString) {
 		t.Errorf("the clients are not in their order of arrival:\n%s", d.screen())
 	}
 }
@@ -177,8 +177,8 @@ func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {
 				t.Fatalf("%s opens no dialog", key)
 			}
 			_, _, top := w.m.renderOverlay()
-			isBeneath := top >= w.m.figureBottom()
-			area := uitest.Text(strings.Split(w.screen(), "\n")[1:w.m.figureBottom()])
+			isBeneath := top >= w.m.geometry().figureBottom()
+			area := uitest.Text(strings.Split(w.screen(), "\n")[1:w.m.geometry().figureBottom()])
 			if strings.Contains(area, "╭ ZooKeeper") != isBeneath || strings.Contains(area, "○ c5") != isBeneath {
 				t.Errorf("the dialog of %s covers part of the picture:\n%s", key, w.screen())
 			}

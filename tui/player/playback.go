@@ -21,57 +21,64 @@ var speeds = [...]struct {
 
 const normalSpeed = 2
 
+// autoplay is the state of playback, which takes steps by itself.
+type autoplay struct {
+	isOn   bool
+	speed  int // index into speeds
+	tickID int // incremented to invalidate pending ticks
+}
+
 // playbackTick advances playback by one step.
 type playbackTick struct{ id int }
 
-// stepDuration returns the time for which playback shows the current step. It includes the time to read the text, at
+// stepDuration returns the time for which playback shows a step. It includes the time to read the text, at
 // four words per second at normal speed.
-func (m *Model) stepDuration() time.Duration {
+func (a *autoplay) stepDuration(lines []string) time.Duration {
 	const wordsPerSecond = 4
-	text := strings.Join(m.stepText(m.w), " ")
-	return speeds[m.speed].step * time.Duration(wordsPerSecond+i18n.WordCount(text)) / wordsPerSecond
+	text := strings.Join(lines, " ")
+	return speeds[a.speed].step * time.Duration(wordsPerSecond+i18n.WordCount(text)) / wordsPerSecond
 }
 
 func (m *Model) scheduleTick() tea.Cmd {
-	id, wait := m.tickID, m.stepDuration()
+	id, wait := m.autoplay.tickID, m.autoplay.stepDuration(m.narration().allText(m.w))
 	if m.inTimeLapse() { // the user watches first, and then reads
-		wait += m.timeLapseDuration()
+		wait += m.autoplay.timeLapseDuration(m.lapse.span)
 	}
 	return tea.Tick(wait, func(time.Time) tea.Msg { return playbackTick{id} })
 }
 
 // togglePlayback starts or pauses playback. At the end of the run, it restarts from the beginning.
 func togglePlayback(m *Model) tea.Cmd {
-	if m.playing {
-		m.pause()
+	if m.autoplay.isOn {
+		m.autoplay.pause()
 		return nil
 	}
-	m.playing = true
-	m.tickID++
+	m.autoplay.isOn = true
+	m.autoplay.tickID++
 	if m.currentBranch().atEnd() {
 		m.currentBranch().seekStep(0)
 		return m.scheduleTick()
 	}
-	return m.handleTick(playbackTick{m.tickID}) // advance at once, because the user has read the current step
+	return m.handleTick(playbackTick{m.autoplay.tickID}) // advance at once, because the user has read the current step
 }
 
-func (m *Model) pause() {
-	m.playing = false
-	m.tickID++
+func (a *autoplay) pause() {
+	a.isOn = false
+	a.tickID++
 }
 
 func (m *Model) handleTick(t playbackTick) tea.Cmd {
-	if !m.playing || t.id != m.tickID {
+	if !m.autoplay.isOn || t.id != m.autoplay.tickID {
 		return nil
 	}
 	if m.overlay != nil {
-		m.pause()
+		m.autoplay.pause()
 		return nil
 	}
 	from := m.currentBranch().eventCount()
 	cmd := nextStep(m)
 	cmd = tea.Batch(cmd, m.requestReleaseCosts(), m.startTimeLapse(from))
-	if !m.playing {
+	if !m.autoplay.isOn {
 		return cmd
 	}
 	return tea.Batch(cmd, m.scheduleTick())
@@ -81,11 +88,11 @@ func speedUp(m *Model) tea.Cmd  { return m.changeSpeed(1) }
 func slowDown(m *Model) tea.Cmd { return m.changeSpeed(-1) }
 
 func (m *Model) changeSpeed(delta int) tea.Cmd {
-	m.speed = max(0, min(m.speed+delta, len(speeds)-1))
-	m.notice = m.format("notice.speed", "speed", speeds[m.speed].name)
-	if !m.playing {
+	m.autoplay.speed = max(0, min(m.autoplay.speed+delta, len(speeds)-1))
+	m.notice = m.format("notice.speed", "speed", speeds[m.autoplay.speed].name)
+	if !m.autoplay.isOn {
 		return nil
 	}
-	m.tickID++
+	m.autoplay.tickID++
 	return m.scheduleTick()
 }

@@ -44,7 +44,7 @@ func openLesson(t *testing.T, lesson string, opts Options, params ...string) *dr
 func openRecording(t *testing.T, rec *scenarios.Recording, opts Options) *driver {
 	t.Helper()
 	d := &driver{t: t, m: New(rec, opts)}
-	d.m.setTopologyVisible(false) // topology_test.go covers the other view
+	d.m.panes.setTopologyVisible(false) // topology_test.go covers the other view
 	d.m.SetSize(100, 30)
 	return d
 }
@@ -64,7 +64,7 @@ func (d *driver) run(cmd tea.Cmd) { d.sent = append(d.sent, runCmd(d.m, cmd)...)
 
 // runCmd runs a command, skipping timers, and returns the messages meant for the app.
 func runCmd(m *Model, cmd tea.Cmd) []tea.Msg {
-	if cmd == nil || m.playing || teatest.IsTimer(cmd) {
+	if cmd == nil || m.autoplay.isOn || teatest.IsTimer(cmd) {
 		return nil
 	}
 	switch msg := cmd().(type) {

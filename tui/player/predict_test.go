@@ -82,7 +82,7 @@ func TestStepAfterQuestionShowsEvent(t *testing.T) {
 				continue
 			}
 			d.press("enter")
-			if _, ok := d.m.scriptedFault(); ok {
+			if _, ok := d.m.tree.scriptedFault(); ok {
 				d.expect("Your turn").press("right")
 			}
 			if text := d.m.explanation.Text(d.m.moment()); strings.HasPrefix(text, "?") {
@@ -97,12 +97,12 @@ func TestInjectScriptedFault(t *testing.T) {
 	d := openLesson(t, "crash-persistent", Options{NoQuiz: true})
 	d.expect("Your turn: press f, then c, to inject “crash c1”.")
 	d.press("f").expect("▸ c crash c1").press("c").expect("c1 crashes").expectAbsent("Your turn")
-	if len(d.m.branches) != 1 {
-		t.Errorf("there are %d branches", len(d.m.branches))
+	if len(d.m.tree.branches) != 1 {
+		t.Errorf("there are %d branches", len(d.m.tree.branches))
 	}
 	d.press("left").expect("Your turn").press("f", "p").expect("c1 pauses")
-	if len(d.m.branches) != 2 {
-		t.Errorf("another fault leaves %d branches", len(d.m.branches))
+	if len(d.m.tree.branches) != 2 {
+		t.Errorf("another fault leaves %d branches", len(d.m.tree.branches))
 	}
 	d.press("left").expect("step 1/").expectAbsent("Your turn") // the next fault is the user's own
 }
@@ -114,13 +114,13 @@ func TestEveryScriptedFaultCanBeInjected(t *testing.T) {
 		d := openLesson(t, lesson, Options{NoQuiz: true})
 		for step := range d.m.currentBranch().steps.count() {
 			d.m.currentBranch().seekStep(step)
-			f, ok := d.m.scriptedFault()
+			f, ok := d.m.tree.scriptedFault()
 			if !ok {
 				continue
 			}
 			faults++
 			d.press("f", f.Kind.Spec().Key)
-			if len(d.m.branches) != 1 || d.m.currentBranch().stepIndex() != step+1 {
+			if len(d.m.tree.branches) != 1 || d.m.currentBranch().stepIndex() != step+1 {
 				t.Errorf("%s, step %d: f and %s do not %v:\n%s", lesson, step+1, f.Kind.Spec().Key, f, d.screen())
 				break
 			}

@@ -19,7 +19,7 @@ type prompt struct {
 }
 
 // newPrompt returns a prompt whose input initially contains text.
-func (m *Model) newPrompt(title, description phrase, text string, onSubmit func(*Model, string) tea.Cmd) *prompt {
+func newPrompt(title, description phrase, text string, onSubmit func(*Model, string) tea.Cmd) *prompt {
 	const maxLength = 200
 	return &prompt{title: title, description: description, input: textedit.NewLine(text, maxLength), onSubmit: onSubmit}
 }

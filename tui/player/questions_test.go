@@ -82,7 +82,7 @@ func openPicture(t *testing.T, lesson string, step int, params ...string) *drive
 
 func openPictureOf(t *testing.T, rec *scenarios.Recording, step int) *driver {
 	d := openRecording(t, rec, Options{NoQuiz: true})
-	d.m.setTopologyVisible(true)
+	d.m.panes.setTopologyVisible(true)
 	d.m.SetSize(80, 24)
 	d.m.GoToStep(step)
 	return d

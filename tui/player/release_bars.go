@@ -36,8 +36,8 @@ func (c *releaseCosts) compute(ctx context.Context, t *trace.Trace) {
 // command that does so.
 func (m *Model) requestReleaseCosts() tea.Cmd {
 	b, ctx := m.currentBranch(), m.opts.Context
-	areNeeded := m.playing || m.isSummaryOpen()
-	if !areNeeded || b.costs.requested || m.showsLiveRun() || !releasecost.Summarizes(b.rec) {
+	areNeeded := m.autoplay.isOn || m.isSummaryOpen()
+	if !areNeeded || b.costs.requested || m.tree.showsLiveRun() || !releasecost.Summarizes(b.rec) {
 		return nil
 	}
 	b.costs.requested = true
@@ -53,14 +53,17 @@ func (m *Model) requestReleaseCosts() tea.Cmd {
 }
 
 // releaseBarsHeight returns the number of lines between the summary and the timeline.
-func (m *Model) releaseBarsHeight() int { return m.rowsBeneathPicture() - m.explanationHeight() }
+func (m *Model) releaseBarsHeight() int {
+	return m.geometry().rowsBeneathPicture() - m.explanationHeight()
+}
 
 // showsReleaseBars reports whether the bars are beneath the summary. They replace only panes that the user has not asked for.
 func (m *Model) showsReleaseBars() bool {
-	if !m.currentBranch().costs.requested || !m.isSummaryOpen() || m.isConfirmed() {
+	g := m.geometry()
+	if !m.currentBranch().costs.requested || !m.isSummaryOpen() || m.currentBranch().isConfirmed() {
 		return false
 	}
-	hasDefaultLayout := m.showsPicture() && !m.isFolded() && !m.zoomed && !m.asksForPanes()
+	hasDefaultLayout := g.showsPicture() && !g.isFolded() && !m.panes.zoomed && !m.panes.asksForPanes()
 	return hasDefaultLayout && m.releaseBarsHeight() >= barview.MinHeight
 }
 

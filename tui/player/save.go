@@ -17,39 +17,45 @@ import (
 
 var nonAlphanumeric = regexp.MustCompile(`[^\pL0-9]+`)
 
+// hyphenate turns the name of a branch into a part of a file name.
+func hyphenate(name string) string {
+	name = strings.ReplaceAll(name, "'", "")
+	return strings.Trim(nonAlphanumeric.ReplaceAllString(name, "-"), "-")
+}
+
 // promptSave asks where to save the current run. A branch is saved as a scenario file that reproduces it, unless the
 // name ends in .trace. The original run is saved, as a trace file, only if it cannot be reproduced. If the run is live or needs no saving, promptSave
 // shows a notice instead.
 func promptSave(m *Model) tea.Cmd {
-	m.pause()
-	name := strings.TrimSuffix(filepath.Base(m.branches[0].rec.Plan.Scenario.File), ".yaml")
+	m.autoplay.pause()
+	name := strings.TrimSuffix(filepath.Base(m.tree.original().rec.Plan.Scenario.File), ".yaml")
 	switch {
-	case m.showsLiveRun():
+	case m.tree.showsLiveRun():
 		m.notice = m.format("notice.save.live")
-	case m.current == 0 && m.currentBranch().rec.CheckEditable() != nil:
+	case m.tree.current == 0 && m.currentBranch().rec.CheckEditable() != nil:
 		m.promptFileName(name+"-"+m.currentBranch().rec.Result.Backend+".trace", nil)
-	case m.current == 0:
+	case m.tree.current == 0:
 		m.notice = m.format("notice.save.main")
 	default:
 		suffix := ".yaml"
-		if m.savesTrace() {
+		if m.tree.savesTrace() {
 			suffix = ".trace"
 		}
-		m.promptFileName(name+"-"+strings.Trim(nonAlphanumeric.ReplaceAllString(strings.ReplaceAll(m.branchName(m.current), "'", ""), "-"), "-")+suffix, nil)
+		m.promptFileName(name+"-"+hyphenate(m.tree.name(m.look, m.tree.current))+suffix, nil)
 	}
 	return nil
 }
 
 // savesTrace reports whether the current run is saved as a trace file. No scenario can reproduce a shell session.
-func (m *Model) savesTrace() bool { return m.current == 0 || m.currentBranch().rec.IsShell() }
+func (t *branchTree) savesTrace() bool { return t.current == 0 || t.shown().rec.IsShell() }
 
 // promptFileName asks for the file to write. A non-nil err is shown as the reason that the previous attempt failed.
 func (m *Model) promptFileName(name string, err error) {
 	title, about := "title.save", "save.about"
-	if m.savesTrace() {
+	if m.tree.savesTrace() {
 		title, about = "title.save.trace", "save.about.trace"
 	}
-	p := m.newPrompt(m.phrase(title), m.phrase(about), name, func(m *Model, file string) tea.Cmd {
+	p := newPrompt(phraseOf(m.look, title), phraseOf(m.look, about), name, func(m *Model, file string) tea.Cmd {
 		if file = strings.TrimSpace(file); file != "" {
 			m.saveTo(file, false)
 		}
@@ -68,7 +74,7 @@ func (m *Model) promptFileName(name string, err error) {
 func (m *Model) saveTo(file string, overwrite bool) {
 	var text bytes.Buffer
 	write, saved := m.currentBranch().rec.Save, "notice.saved"
-	asTrace := m.savesTrace() || strings.HasSuffix(file, ".trace")
+	asTrace := m.tree.savesTrace() || strings.HasSuffix(file, ".trace")
 	if asTrace {
 		write, saved = m.currentBranch().rec.SaveTrace, "notice.saved.trace"
 		file = strings.TrimSuffix(file, ".trace") + ".trace" // trace files are recognized by this suffix
@@ -82,7 +88,7 @@ func (m *Model) saveTo(file string, overwrite bool) {
 		return err
 	})
 	if errors.Is(err, fs.ErrExist) {
-		m.overlay = &confirmDialog{text: m.phrase("sure.overwrite", "file", file), onConfirm: func(m *Model) tea.Cmd {
+		m.overlay = &confirmDialog{text: phraseOf(m.look, "sure.overwrite", "file", file), onConfirm: func(m *Model) tea.Cmd {
 			m.saveTo(file, true)
 			return nil
 		}}

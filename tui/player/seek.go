@@ -12,8 +12,8 @@ import (
 
 // promptSeek asks for a step number or a time to jump to.
 func promptSeek(m *Model) tea.Cmd {
-	m.pause()
-	m.overlay = m.newPrompt(m.phrase("title.seek"), m.phrase("seek.about"), "", (*Model).seekTo)
+	m.autoplay.pause()
+	m.overlay = newPrompt(phraseOf(m.look, "title.seek"), phraseOf(m.look, "seek.about"), "", (*Model).seekTo)
 	return nil
 }
 
@@ -46,15 +46,14 @@ func (m *Model) seekTo(text string) tea.Cmd {
 	if when < 0 || when > last {
 		m.notice = m.format("notice.seek.time", "text", text, "last", last.String())
 	}
-	m.seekTime(when)
+	m.currentBranch().seekTime(when)
 	return nil
 }
 
 // seekTime jumps to the step that was in progress at the given time. It finds the last event at or before that time,
 // and normally chooses the step that contains the event. If that step ends after the given time, it prefers the
 // previous step, provided that the previous step ends at the time of the event.
-func (m *Model) seekTime(at trace.Time) {
-	b := m.currentBranch()
+func (b *branch) seekTime(at trace.Time) {
 	n := sort.Search(b.playedEvents(), func(n int) bool { return b.cursor.At(n).At > at })
 	i := b.rec.StopOf(n - 1)
 	if i > 0 && b.timeAt(b.steps.at(i).N) > at && b.timeAt(b.steps.at(i-1).N) == b.timeAt(n) {

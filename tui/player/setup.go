@@ -36,16 +36,14 @@ var presets = []preset{
 }
 
 // setupEntries returns the entries that start the scenario again with another value of a parameter.
-func (m *Model) setupEntries() (entries []pickerEntry) {
-	plan := m.Recording().Plan
-	params := m.changeableParams()
+func (src moveSource) setupEntries() (entries []pickerEntry) {
+	plan := src.branch.rec.Plan
+	params := src.changeableParams()
 	offered := map[string]bool{}
 	offer := func(key, name string, param scenarios.Param, value string) {
 		if setting := param.Name + "=" + value; value != plan.Values()[param.Name] && !offered[setting] {
 			offered[setting] = true
-			entries = append(entries, pickerEntry{key: key, name: name, about: describeParam(param), choose: func(m *Model) tea.Cmd {
-				return m.changeSetup(param, value, func(m *Model, why string) { m.notice = why })
-			}})
+			entries = append(entries, pickerEntry{key: key, name: name, about: describeParam(param), request: setValue{param, value}})
 		}
 	}
 	for _, p := range presets {
@@ -64,32 +62,29 @@ func (m *Model) setupEntries() (entries []pickerEntry) {
 			offer("", param.Name+" = "+value, param, value)
 		}
 		if param.Choices() == nil {
-			entries = append(entries, pickerEntry{name: param.Name + " = …", about: describeParam(param), choose: func(m *Model) tea.Cmd {
-				m.promptValue(param, plan.Values()[param.Name], "")
-				return nil
-			}})
+			entries = append(entries, pickerEntry{name: param.Name + " = …", about: describeParam(param), request: askForValue{param}})
 		}
 	}
 	for i := range entries {
 		entries[i].column = setupColumn
 	}
-	return append(entries, m.lockEntries()...)
+	return append(entries, src.lockEntries()...)
 }
 
 var otherLockText = i18n.Area("otherlock")
 
 // lockEntries returns the entries that repeat the run with another lock. The course has none, because one may be the answer to an
 // exercise.
-func (m *Model) lockEntries() (entries []pickerEntry) {
-	if m.opts.Item != nil || m.Recording().CheckEditable() != nil {
+func (src moveSource) lockEntries() (entries []pickerEntry) {
+	if src.item != nil || src.branch.rec.CheckEditable() != nil {
 		return nil
 	}
-	for _, recipe := range m.Recording().Plan.LockChoices() {
+	for _, recipe := range src.branch.rec.Plan.LockChoices() {
 		entries = append(entries, pickerEntry{
-			name:   recipe.Name,
-			column: lockColumn,
-			about:  otherLockText.T("entry.about", "title", i18n.Text(recipe.Title)),
-			choose: func(m *Model) tea.Cmd { return m.changeLock(recipe.Name) },
+			name:    recipe.Name,
+			column:  lockColumn,
+			about:   otherLockText.T("entry.about", "title", i18n.Text(recipe.Title)),
+			request: useLock{recipe.Name},
 		})
 	}
 	return entries
@@ -112,13 +107,12 @@ func (m *Model) changeLock(name string) tea.Cmd {
 
 // enterSetup adds a run with another set-up as a branch, and shows it.
 func (m *Model) enterSetup(rec *scenarios.Recording, lockFile string) {
-	b := m.newBranch(rec, -1)
+	b := newBranch(rec, -1)
 	b.saved = true // it has no moves of its own to lose
 	b.lockFile = lockFile
 	b.seekStep(readyStep(rec))
-	m.current = len(m.branches)
-	m.branches = append(m.branches, b)
-	m.notice = m.openingNotice()
+	m.tree.enter(b)
+	m.notice = m.currentBranch().openingNotice(m.look)
 }
 
 // setupChanges returns the settings in which a plan differs from its scenario's default run, such as "n=10".
@@ -131,12 +125,12 @@ func setupChanges(p *scenarios.Plan) []string {
 
 // changeableParams returns the parameters that the menu offers. The script of a counterexample fits only its own values. The
 // course offers only those of the presets, because another one may select the fix that an exercise asks for.
-func (m *Model) changeableParams() []scenarios.Param {
-	plan := m.Recording().Plan
-	if isScheduled(plan) || m.isCourseExercise() || plan.Mend.Blank || m.Recording().IsShell() {
+func (src moveSource) changeableParams() []scenarios.Param {
+	plan := src.branch.rec.Plan
+	if isScheduled(plan) || isExerciseItem(src.item) || plan.Mend.Blank || src.branch.rec.IsShell() {
 		return nil
 	}
-	if m.opts.Item == nil {
+	if src.item == nil {
 		return plan.Scenario.Params
 	}
 	return slices.DeleteFunc(slices.Clone(plan.Scenario.Params), func(param scenarios.Param) bool {
@@ -170,7 +164,7 @@ func describeParam(param scenarios.Param) string {
 func (m *Model) promptValue(param scenarios.Param, value, problem string) {
 	title := func() string { return param.Name }
 	about := func() string { return m.format("setup.value", "allowed", param.DisplayAllowed()) }
-	p := m.newPrompt(title, about, value, func(m *Model, text string) tea.Cmd {
+	p := newPrompt(title, about, value, func(m *Model, text string) tea.Cmd {
 		return m.changeSetup(param, strings.TrimSpace(text), func(m *Model, why string) { m.promptValue(param, text, why) })
 	})
 	p.errorText = problem
@@ -201,9 +195,9 @@ func (m *Model) changeSetup(param scenarios.Param, value string, fail func(m *Mo
 }
 
 // changesSetup reports whether branch i starts the scenario again with other parameters or another lock.
-func (m *Model) changesSetup(i int) bool {
-	b := m.branches[i]
-	if m.changesLock(i) { // a link or --lock opens such a run as a branch of the scenario's own
+func (t *branchTree) changesSetup(i int) bool {
+	b := t.branches[i]
+	if t.changesLock(i) { // a link or --lock opens such a run as a branch of the scenario's own
 		return b.rec.Plan.OtherLock() != "" && !b.rec.Edited()
 	}
 	return i > 0 && b.parent < 0

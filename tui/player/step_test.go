@@ -168,22 +168,22 @@ func stepInvolves(d *driver, name string) bool {
 func TestPlayback(t *testing.T) {
 	d := openLesson(t, "queue", Options{}, "n", "2")
 	d.press(" ").expect("playing ×1", "step 2/") // playback starts by advancing one step
-	tick := playbackTick{d.m.tickID}
+	tick := playbackTick{d.m.autoplay.tickID}
 	d.update(tick)
 	d.expect("step 3/")
 	d.press("+").expect("×2")
 	d.update(tick) // a stale tick from before the speed change
 	d.expect("step 3/")
-	for i := 0; d.m.playing; i++ {
-		d.update(playbackTick{d.m.tickID})
+	for i := 0; d.m.autoplay.isOn; i++ {
+		d.update(playbackTick{d.m.autoplay.tickID})
 		if i > 100 {
 			t.Fatal("playback does not stop")
 		}
 	}
 	d.expect("what do you think?", "When c1 releases")
 	d.press("esc", " ")
-	for d.m.playing {
-		d.update(playbackTick{d.m.tickID})
+	for d.m.autoplay.isOn {
+		d.update(playbackTick{d.m.autoplay.tickID})
 	}
 	d.expect("end of run")
 	d.press(" ").expect("step 1/", "playing").press(" ").expectAbsent("playing")
@@ -245,7 +245,7 @@ func TestStepByEventAlwaysChangesView(t *testing.T) {
 		last := ""
 		for !d.m.currentBranch().atEnd() {
 			d.update(uitest.Key(">"))
-			now := uitest.Text(d.m.panes[mainPane].pane.View(d.m.moment(), 100, 40)) + d.m.explanation.Text(d.m.moment())
+			now := uitest.Text(d.m.panes.all[mainPane].pane.View(d.m.moment(), 100, 40)) + d.m.explanation.Text(d.m.moment())
 			if now == last {
 				t.Errorf("%s: nothing new after %d events", lesson, d.m.currentBranch().eventCount())
 			}

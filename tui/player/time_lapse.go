@@ -24,14 +24,14 @@ type timeLapse struct {
 func (m *Model) startTimeLapse(from int) tea.Cmd {
 	b := m.currentBranch()
 	m.lapse = timeLapse{branch: b}
-	if m.showsLiveRun() || m.tooSmall() || !m.showsPicture() {
+	if m.tree.showsLiveRun() || m.tooSmall() || !m.geometry().showsPicture() {
 		return nil
 	}
 	m.lapse.span = lapse.Of(b.rec.Trace, from, b.eventCount())
 	if m.lapse.span == nil || !m.isWorthWatching() {
 		return nil
 	}
-	return m.lapse.clock.Start(m.timeLapseDuration())
+	return m.lapse.clock.Start(m.autoplay.timeLapseDuration(m.lapse.span))
 }
 
 // isWorthWatching reports whether the span shows more than a clock. The picture of a summary returns to an earlier step, so the
@@ -41,15 +41,15 @@ func (m *Model) isWorthWatching() bool {
 		return m.showsReleaseBars()
 	}
 	r := m.layout()[0]
-	pictureAt := func(progress float64) []string { return m.topology.View(m.momentAt(progress), r.w, r.h) }
+	pictureAt := func(progress float64) []string { return m.panes.topology.View(m.momentAt(progress), r.w, r.h) }
 	const early, late = 0.1, 0.9 // the messages at either end of a wait are no motion
 	return !slices.Equal(pictureAt(early), pictureAt(late))
 }
 
-// timeLapseDuration returns the time that the span takes at the selected speed.
-func (m *Model) timeLapseDuration() time.Duration {
-	slowdown := float64(speeds[m.speed].step) / float64(speeds[normalSpeed].step)
-	return time.Duration(float64(m.lapse.span.Duration()) * slowdown)
+// timeLapseDuration returns the time that a span takes at the selected speed.
+func (a *autoplay) timeLapseDuration(span *lapse.Span) time.Duration {
+	slowdown := float64(speeds[a.speed].step) / float64(speeds[normalSpeed].step)
+	return time.Duration(float64(span.Duration()) * slowdown)
 }
 
 // inTimeLapse reports whether the panes have yet to reach the user's position.

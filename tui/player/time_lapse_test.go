@@ -69,13 +69,13 @@ func TestTimeLapseEndsOnTheScreenOfItsStep(t *testing.T) {
 		played, stepped := openAsNewUser(t, rec, Options{NoQuiz: true}), openAsNewUser(t, rec, Options{NoQuiz: true})
 		played.m.SetSize(120, 40)
 		stepped.m.SetSize(120, 40)
-		for !played.m.ended() {
+		for !played.m.tree.ended() {
 			stepped.press("right")
 			played.press(" ")
 			if played.m.inTimeLapse() {
 				played.frameAt(0.3).frameAt(0.99).frameAt(1)
 			}
-			played.m.pause()
+			played.m.autoplay.pause()
 			if got, want := played.content(), stepped.content(); got != want {
 				t.Fatalf("%s: playback shows\n%s\nand stepping\n%s", lesson, got, want)
 			}

@@ -41,7 +41,7 @@ func TestTopologyShowsEverythingAt80x24(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			d := openSmall(t, lesson)
-			d.m.setTopologyVisible(true)
+			d.m.panes.setTopologyVisible(true)
 			b := d.m.currentBranch()
 			layout := scene.NewLayout(b.rec.Trace)
 			for step := range b.steps.count() {
@@ -148,7 +148,7 @@ func BenchmarkTopology(b *testing.B) {
 
 func TestLessonsOpenOnTheTopology(t *testing.T) {
 	for _, lesson := range []string{"herd", "second-try", "redis-failover"} {
-		if !New(uitest.Record(t, lesson), Options{}).topologyVisible() {
+		if !New(uitest.Record(t, lesson), Options{}).panes.topologyVisible() {
 			t.Errorf("%s opens on the sequence diagram", lesson)
 		}
 	}
@@ -158,11 +158,11 @@ func TestOnlyCounterexamplesOpenOnTheSequenceDiagram(t *testing.T) {
 	own := *uitest.Record(t, "herd")
 	plan := *own.Plan
 	own.Plan, plan.Scenario = &plan, &scenarios.Scenario{}
-	if !New(&own, Options{}).topologyVisible() {
+	if !New(&own, Options{}).panes.topologyVisible() {
 		t.Error("a user's scenario opens on the sequence diagram")
 	}
 	plan.Script = append(slices.Clip(plan.Script), scenarios.Step{Kind: scenarios.Take})
-	if New(&own, Options{}).topologyVisible() {
+	if New(&own, Options{}).panes.topologyVisible() {
 		t.Error("a scenario that orders its messages opens on the topology")
 	}
 }
@@ -170,7 +170,7 @@ func TestOnlyCounterexamplesOpenOnTheSequenceDiagram(t *testing.T) {
 func TestPictureNamesEachClientsServer(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true}, "servers", "3", "n", "3")
 	d.m.SetSize(80, 24)
-	if !d.m.topologyVisible() {
+	if !d.m.panes.topologyVisible() {
 		d.press("T")
 	}
 	d.press("n", "right", "right").expect("on zk1", "on zk2", "on ★zk3")

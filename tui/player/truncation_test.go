@@ -57,12 +57,12 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 		for _, w := range sample.Range(minWidth, widest) {
 			others = append(others, [2]int{w, minHeight}, [2]int{w, 40})
 		}
-		for _, size := range sample.Sizes(t, others[0], len(others)/5, others[1:], d.m.header()+what) {
+		for _, size := range sample.Sizes(t, others[0], len(others)/5, others[1:], d.m.headerLine().view()+what) {
 			w, h := size[0], size[1]
 			d.m.SetSize(w, h)
-			lines := []string{d.m.header(), d.m.keyBar()}
+			lines := []string{d.m.headerLine().view(), d.m.keyBar()}
 			if d.m.overlay != nil {
-				lines = append(lines, d.m.overlay.view(d.m, w-2, h-3)...)
+				lines = append(lines, d.m.overlayView(w-2, h-3)...)
 			} else {
 				lines = append(lines, keybar.WithNotice(d.m.look, make([]string, h), d.m.notice, w)...)
 			}

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"context"
 	"strconv"
 	"time"
 
@@ -38,17 +39,24 @@ type replayTick struct {
 	id      int
 }
 
-// requestReplays computes the replays of the pass on the screen in the background, unless that has been requested.
+// requestReplays returns the command that computes the replays of the verdict in front, if it needs them.
 func (m *Model) requestReplays() tea.Cmd {
-	s, ok := m.overlay.(*verdictScreen)
-	if !ok || s.replays != nil || !s.isPass() || !m.isExercise() {
+	if s, ok := m.overlay.(*verdictScreen); ok {
+		return s.requestReplays(m.opts.Context, m.task())
+	}
+	return nil
+}
+
+// requestReplays computes the replays of a pass in the background, unless that has been requested.
+func (s *verdictScreen) requestReplays(ctx context.Context, t task) tea.Cmd {
+	if s.replays != nil || !s.isPass() || !t.isExercise() {
 		return nil
 	}
-	request, ctx, plan := &replays{}, m.opts.Context, m.currentBranch().verdict.plan()
-	s.replays = request
+	pending, plan := &replays{}, t.branch.verdict.plan()
+	s.replays = pending
 	return func() tea.Msg {
 		all, failures := survival.Of(ctx, plan)
-		return replaysMsg{s, request, all, failures}
+		return replaysMsg{s, pending, all, failures}
 	}
 }
 
@@ -92,9 +100,9 @@ func (s *verdictScreen) scheduleTick() tea.Cmd {
 }
 
 // advance shows the next move, or starts the next replay. It stops if the replay is no longer in sight.
-func (s *verdictScreen) advance(m *Model, t replayTick) tea.Cmd {
+func (s *verdictScreen) advance(t replayTick, isInFront bool) tea.Cmd {
 	r := s.replays
-	isHidden := m.overlay != overlay(s) || s.board != nil
+	isHidden := !isInFront || s.board != nil
 	if r != t.request || r.tick != t.id || isHidden {
 		return nil
 	}
@@ -131,19 +139,19 @@ func (r *replays) notes() []string {
 func (r *replays) hasSeveral() bool { return r != nil && len(r.all) > 1 }
 
 // caption renders the stage and the sentence of the replay with index i in lines of at most w cells.
-func (r *replays) caption(m *Model, i, w int) []string {
+func (r *replays) caption(l *look.Look, i, w int) []string {
 	now := r.all[i]
-	lead := m.format("replay.lesson")
+	lead := format(l, "replay.lesson")
 	if now.Stage != "" {
-		lead = m.format("replay.stage", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(r.all)), "name", now.Stage)
+		lead = format(l, "replay.stage", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(r.all)), "name", now.Stage)
 	}
-	return append(m.look.Wrap(look.Faint, lead, w), m.look.Wrap(look.Normal, m.look.Transliterate(now.Sentence), w)...)
+	return append(l.Wrap(look.Faint, lead, w), l.Wrap(look.Normal, l.Transliterate(now.Sentence), w)...)
 }
 
 // maxCaptionHeight returns the number of lines of the longest caption.
-func (r *replays) maxCaptionHeight(m *Model, w int) (h int) {
+func (r *replays) maxCaptionHeight(l *look.Look, w int) (h int) {
 	for i := range r.all {
-		h = max(h, len(r.caption(m, i, w)))
+		h = max(h, len(r.caption(l, i, w)))
 	}
 	return h
 }

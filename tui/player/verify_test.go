@@ -12,7 +12,7 @@ func TestVerifyLock(t *testing.T) {
 	d.m.SetSize(100, 30)
 	d.press("V").expectResult(exercise.Failed).expectBoard()
 	d.press("esc").expectAbsent("╭ the code").press("V").expectBoard().press("p")
-	if d.m.current != 1 {
+	if d.m.tree.current != 1 {
 		t.Fatalf("p has not opened the run:\n%s", d.screen())
 	}
 	d.press("G").expect("├ counterexample", "COUNTEREXAMPLE")

@@ -40,7 +40,7 @@ func (d *driver) expectWhole(texts ...string) {
 // the unwrapped screens.
 func (d *driver) readLesson() (seen string) {
 	b := d.m.currentBranch()
-	answers := d.m.longestAnswers(b)
+	answers := d.m.predictions().longestAnswers()
 	for {
 		seen += unwrap(d.screen())
 		switch o := d.m.overlay.(type) {
@@ -48,10 +48,10 @@ func (d *driver) readLesson() (seen string) {
 			if b.rec.Result.Parts != nil { // the summary starts with a table of any length, so it scrolls
 				d.press(slices.Repeat([]string{"down"}, d.m.h)...)
 			}
-			for _, p := range d.m.report().Summary(true) {
+			for _, p := range d.m.currentBranch().report(d.m.look).Summary(true) {
 				d.expectWhole(p.Text)
 			}
-			d.expectWhole(d.m.score())
+			d.expectWhole(d.m.currentBranch().score(d.m.look))
 			return seen
 		case *quizDialog:
 			q := b.rec.Questions[o.index]
@@ -59,7 +59,7 @@ func (d *driver) readLesson() (seen string) {
 			for _, choice := range q.Choices {
 				d.expectWhole(i18n.Choice(q.Ask, choice))
 			}
-			d.run(o.answer(d.m, answers.Replies[o.index].Given))
+			d.run(d.m.perform(o.answer(d.m.predictions(), answers.Replies[o.index].Given)))
 		default:
 			d.expectWhole(d.textsOfStep()...)
 			d.press("right")
@@ -70,10 +70,10 @@ func (d *driver) readLesson() (seen string) {
 // textsOfStep returns the narration, the feedback and the invitation of the current step.
 func (d *driver) textsOfStep() []string {
 	b := d.m.currentBranch()
-	if opening := d.m.opening(); opening != "" {
+	if opening := d.m.narration().opening(); opening != "" {
 		return []string{opening}
 	}
-	texts := []string{b.step.Explain(story.Of(b.rec.Trace), b.cursor), uitest.Text(d.m.invitation(d.m.w))}
+	texts := []string{b.step.Explain(story.Of(b.rec.Trace), b.cursor), uitest.Text(d.m.narration().invitation(d.m.w))}
 	for _, i := range b.step.Answers {
 		q := b.rec.Questions[i]
 		texts = append(texts, told.Feedback(d.m.look, q, b.quiz.Replies[i].Given, q.Because).Text)
