@@ -47,12 +47,6 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 	})
 }
 
-// leaveForRepeated asks the app for the menu of moves in the simulated run that the real one repeats.
-func (r *realReplay) leaveForRepeated(real *branch, clicked *topology.Target) tea.Cmd {
-	whatIf := appmsg.WhatIf{Real: real.rec, Simulated: r.repeated, Events: real.eventCount(), Clicked: clicked}
-	return func() tea.Msg { return whatIf }
-}
-
 // pickMoveInRepeated answers [realReplay.leaveForRepeated] in a player of the simulated run.
 func (m *Model) pickMoveInRepeated(whatIf appmsg.WhatIf) tea.Cmd {
 	match := counterpart.FindRepeated(whatIf.Simulated, whatIf.Real, whatIf.Events)

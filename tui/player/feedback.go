@@ -61,17 +61,6 @@ func (f *feedback) keyHints(m *Model) []look.KeyHint {
 	return append(hints, keybar.Hints(keys.Task, keys.Help, keys.Leave)...)
 }
 
-// assistanceHints returns the keys for the next hint and the solution, as far as the exercise has them.
-func (t task) assistanceHints() (hints []look.KeyHint) {
-	if t.nextHint() != "" && !t.branch.solvesExercise(t.look) {
-		hints = append(hints, keybar.For(keys.Task, keys.Hint))
-	}
-	if t.branch.report(t.look).HasSolution() {
-		hints = append(hints, keybar.For(keys.Task, keys.Solution))
-	}
-	return hints
-}
-
 func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	action := keys.Task.ActionOf(k.String())
 	if r := m.workbench().exerciseRequest(action); r != nil {

@@ -7,7 +7,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // promptFilter asks for the text by which to filter steps.
@@ -21,27 +20,6 @@ func promptFilter(m *Model) tea.Cmd {
 		return nil
 	})
 	return nil
-}
-
-// matchesFilter reports whether a transcript line contains filter, ignoring case.
-func matchesFilter(l story.Line, filter string) bool {
-	if filter == "" {
-		return true
-	}
-	text := strings.ToLower(l.Node + " " + l.Arrow + " " + l.Peer + " " + l.Text)
-	return strings.Contains(text, strings.ToLower(filter))
-}
-
-// label describes the followed client and the text filter.
-func (f stepFilter) label() string {
-	var parts []string
-	if followed := f.branch.follow; followed != trace.NoNode {
-		parts = append(parts, f.branch.rec.Trace.Name(followed))
-	}
-	if f.text != "" {
-		parts = append(parts, "“"+f.text+"”")
-	}
-	return strings.Join(parts, ", ")
 }
 
 // followNext follows the next client, or stops following if the last client is already followed. If there are many

@@ -14,33 +14,6 @@ import (
 
 func (m *Model) hasFoldedWindow() bool { return fold.Applies(m.w, m.windowHeight) }
 
-// isFolded reports whether the window has two columns, as in fold.go. A zoomed pane takes both until a dialog needs one.
-func (g geometry) isFolded() bool {
-	if !fold.Applies(g.w, g.windowHeight) || g.overlayHasColumns {
-		return false
-	}
-	return !g.panes.zoomed || g.hasOverlay
-}
-
-// textWidth returns the width of the explanation, of the dialogs that replace it, and of the timeline. They all end at the
-// right edge of the window.
-func (g geometry) textWidth() int {
-	if g.isFolded() {
-		return fold.Right(g.w)
-	}
-	return g.w
-}
-
-func (g geometry) headerWidth() int {
-	if g.isFolded() {
-		return fold.Left(g.w)
-	}
-	return g.w
-}
-
-// foldedPane returns the rectangle between the header and the key bar in the left column.
-func (g geometry) foldedPane() rect { return rect{g.panes.focus, 0, 1, fold.Left(g.w), g.h - 2} }
-
 func (m *Model) foldedLines() []string {
 	return append(fold.Join(m.look, m.leftColumn(), m.rightColumn(), m.w, m.h-1), m.keyBar())
 }
@@ -54,26 +27,11 @@ func (m *Model) leftColumn() []string {
 	return append(header, m.drawPane(r)...)
 }
 
-// fillsLeftColumn reports whether the picture is boxed, and so leaves the lifelines to the right column.
-func (g geometry) fillsLeftColumn() bool {
-	r := g.foldedPane()
-	return r.h >= topology.PaneHeight(r.w, topology.Boxed)
-}
-
 func (m *Model) drawFoldedPicture(r rect) *topology.Picture {
 	if m.geometry().fillsLeftColumn() {
 		return m.panes.topology.Draw(m.shownMoment(), r.w, r.h)
 	}
 	return m.panes.topology.DrawWithStrip(m.shownMoment(), r.w, r.h)
-}
-
-// rightStripHeight returns the height of the lifelines at the top of the right column, if the text leaves them spare lines.
-func (g geometry) rightStripHeight(spare int) int {
-	const otherRows = 10 // the usual explanation, the timeline and the key bar
-	if !g.showsPicture() || !g.fillsLeftColumn() {
-		return 0
-	}
-	return g.panes.topology.StripHeight(g.branch.rec, min(spare, g.h-otherRows))
 }
 
 // rightStrip renders the lifelines in h lines, which may be 0.

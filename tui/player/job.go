@@ -14,18 +14,6 @@ import (
 	"lockstep/tui/look"
 )
 
-// maxEvents limits the total number of events in all branches. That many events use about 800 MB of memory.
-const maxEvents = 24_000_000
-
-// eventBudget returns the number of events that a new branch may have.
-func (t *branchTree) eventBudget() int {
-	events := maxEvents
-	for _, b := range t.branches {
-		events -= b.rec.Trace.Len()
-	}
-	return events
-}
-
 // A job is a background task, such as recording a branch. It also serves as the overlay that shows the task's progress
 // and lets the user cancel it.
 type job struct {

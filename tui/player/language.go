@@ -4,18 +4,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
 )
-
-// A phrase is a text that is formatted whenever it is drawn, so that it follows the display language.
-type phrase func() string
-
-// phraseOf is like format, but returns a phrase.
-func phraseOf(l *look.Look, key string, pairs ...string) phrase {
-	return func() string { return format(l, key, pairs...) }
-}
 
 // retranslate replaces the text that was cached in the previous language.
 func (m *Model) retranslate() (cmd tea.Cmd) {

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/tui/internal/lapse"
 )
 
 // speeds lists the playback speeds. Each has a name and the time to spend on a step, excluding the time to read its
@@ -95,4 +96,10 @@ func (m *Model) changeSpeed(delta int) tea.Cmd {
 	}
 	m.autoplay.tickID++
 	return m.scheduleTick()
+}
+
+// timeLapseDuration returns the time that a span takes at the selected speed.
+func (a *autoplay) timeLapseDuration(span *lapse.Span) time.Duration {
+	slowdown := float64(speeds[a.speed].step) / float64(speeds[normalSpeed].step)
+	return time.Duration(float64(span.Duration()) * slowdown)
 }

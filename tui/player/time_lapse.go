@@ -2,7 +2,6 @@ package player
 
 import (
 	"slices"
-	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -44,12 +43,6 @@ func (m *Model) isWorthWatching() bool {
 	pictureAt := func(progress float64) []string { return m.panes.topology.View(m.momentAt(progress), r.w, r.h) }
 	const early, late = 0.1, 0.9 // the messages at either end of a wait are no motion
 	return !slices.Equal(pictureAt(early), pictureAt(late))
-}
-
-// timeLapseDuration returns the time that a span takes at the selected speed.
-func (a *autoplay) timeLapseDuration(span *lapse.Span) time.Duration {
-	slowdown := float64(speeds[a.speed].step) / float64(speeds[normalSpeed].step)
-	return time.Duration(float64(span.Duration()) * slowdown)
 }
 
 // inTimeLapse reports whether the panes have yet to reach the user's position.

@@ -39,14 +39,6 @@ type replayTick struct {
 	id      int
 }
 
-// requestReplays returns the command that computes the replays of the verdict in front, if it needs them.
-func (m *Model) requestReplays() tea.Cmd {
-	if s, ok := m.overlay.(*verdictScreen); ok {
-		return s.requestReplays(m.opts.Context, m.task())
-	}
-	return nil
-}
-
 // requestReplays computes the replays of a pass in the background, unless that has been requested.
 func (s *verdictScreen) requestReplays(ctx context.Context, t task) tea.Cmd {
 	if s.replays != nil || !s.isPass() || !t.isExercise() {

@@ -10,10 +10,10 @@ import (
 	"regexp"
 	"strconv"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/cmdline"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/workfile"
 	"lockstep/tui/look"
@@ -124,22 +124,6 @@ func (lf lockFiles) originalCode(file string) string {
 	return code
 }
 
-// restartExercise edits a fresh copy of the exercise's original lock. Earlier answers stay on disk.
-func restartExercise(m *Model) tea.Cmd {
-	files := m.lockFiles()
-	m.closeOverlay()
-	code, _ := files.startingCodeFor(m.tree.original().rec)
-	file, err := files.newCopy(m.tree.original().rec.Plan, code)
-	if err != nil {
-		m.notice = m.format("notice.lock.fixed", "why", i18n.ErrorText(err))
-		return nil
-	}
-	b := m.currentBranch()
-	b.lockFile = file
-	b.setError(nil)
-	return editLock(m)
-}
-
 // copyPattern returns a regular expression for the file names of the copies of a plan's lock.
 func copyPattern(p *scenarios.Plan) string {
 	return regexp.QuoteMeta(exercise.FileStem(p)) + `(-\d+)?\.star`
@@ -197,3 +181,72 @@ func (lf lockFiles) prepareExternalEdit() error {
 	}
 	return workfile.Cause(userio.CheckWritable(b.lockFile, true))
 }
+
+// savedCode returns the user's latest saved answer, or the run's lock code if there is none.
+func (lf lockFiles) savedCode() string {
+	file := lf.branch.lockFile
+	if file == "" {
+		file = lf.resumableCopy()
+	}
+	if text, err := lf.store.Read(file); err == nil {
+		return textfile.ExpandTabs(textfile.Decode(text))
+	}
+	code, _ := lf.startingCode()
+	return code
+}
+
+// savedAnswer returns the user's latest answer to a lesson's exercise, or "" if none can be read. It only improves
+// another error, and that exercise reports an unreadable answer itself.
+func (lf lockFiles) savedAnswer(lesson string) string {
+	file, _ := lf.store.Newest(workfile.AnswerDir(lf.dir, lesson), `.*\.star`)
+	code, _ := lf.store.Read(file)
+	return code
+}
+
+// plan returns the branch's plan with the code in its lock file.
+func (lf lockFiles) plan() (p *scenarios.Plan, err error) {
+	b := lf.branch
+	if text, ok := lf.store.InMemory(b.lockFile); ok {
+		p, err = b.rec.Plan.WithScript(filepath.Base(b.lockFile), text)
+	} else {
+		p, err = b.rec.Plan.WithLock(b.lockFile)
+	}
+	return p, exercise.PointToHelpers(err, b.rec.Plan, lf.savedAnswer)
+}
+
+// A foundDraft is a draft that an earlier session has left.
+type foundDraft struct {
+	path, text string
+	problem    string // why it cannot be read, or ""
+	conflicts  bool   // the file has changes that the draft may lack
+	isShared   bool   // the draft may belong to another lesson with the same lock
+}
+
+// findDraft returns the newest draft for a file, and reports whether there is one that can be read.
+func (lf lockFiles) findDraft(file string) (d foundDraft, ok bool) {
+	dir := filepath.Dir(file)
+	path, modTime := lf.store.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
+	info, err := os.Stat(file)
+	d.conflicts = err == nil && info.ModTime().After(modTime)
+	if path == "" && dir == lf.copyDir() && dir != lf.dir {
+		// Earlier releases kept the drafts of exercises with those of other lessons.
+		path, _ = lf.store.Newest(lf.dir, copyPattern(lf.original.rec.Plan)+workfile.DraftPattern)
+		d.conflicts = lf.isChanged(file)
+		d.isShared = true
+	}
+	d.path = path
+	d.text, d.problem = lf.readSavedCode(path)
+	return d, d.text != "" // a kill can leave a new draft empty
+}
+
+// draftNotice tells a user with an external editor about a file's draft, which that editor will not show. It may return "".
+func (lf lockFiles) draftNotice(file string) string {
+	draft, ok := lf.findDraft(file)
+	if ok && !draft.conflicts {
+		return format(lf.look, "draft.elsewhere", "file", shellPath(draft.path))
+	}
+	return draft.problem
+}
+
+// shellPath formats a path as the user would type it in a shell.
+func shellPath(file string) string { return cmdline.Current().DisplayPath(file) }

@@ -1,20 +1,12 @@
 package player
 
 import (
-	"os"
-	"path/filepath"
-	"regexp"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/internal/workfile"
 )
-
-// SaveDraft writes unsaved text in the built-in editor to a draft next to the edited file or, failing that, in the
-// temporary directory. It returns a notice for the user, or "" if there was nothing to save.
-func (m *Model) SaveDraft() string { return strings.Join(m.files.Rescue(), "\n") }
 
 // draftSynced reports that writing an editor's draft has started to fail, or works again.
 type draftSynced struct {
@@ -37,31 +29,6 @@ func (e *editor) updateDraft() tea.Cmd {
 		}
 		return nil
 	}
-}
-
-// A foundDraft is a draft that an earlier session has left.
-type foundDraft struct {
-	path, text string
-	problem    string // why it cannot be read, or ""
-	conflicts  bool   // the file has changes that the draft may lack
-	isShared   bool   // the draft may belong to another lesson with the same lock
-}
-
-// findDraft returns the newest draft for a file, and reports whether there is one that can be read.
-func (lf lockFiles) findDraft(file string) (d foundDraft, ok bool) {
-	dir := filepath.Dir(file)
-	path, modTime := lf.store.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
-	info, err := os.Stat(file)
-	d.conflicts = err == nil && info.ModTime().After(modTime)
-	if path == "" && dir == lf.copyDir() && dir != lf.dir {
-		// Earlier releases kept the drafts of exercises with those of other lessons.
-		path, _ = lf.store.Newest(lf.dir, copyPattern(lf.original.rec.Plan)+workfile.DraftPattern)
-		d.conflicts = lf.isChanged(file)
-		d.isShared = true
-	}
-	d.path = path
-	d.text, d.problem = lf.readSavedCode(path)
-	return d, d.text != "" // a kill can leave a new draft empty
 }
 
 // resumeDraft restores the file's newest draft. If that may not be the user's latest work on the file, it asks first. A
@@ -88,15 +55,6 @@ func (e *editor) resumeDraft(wb workbench) request {
 	}
 	restore()
 	return notify(format(wb.look, "draft.restored"))
-}
-
-// draftNotice tells a user with an external editor about a file's draft, which that editor will not show. It may return "".
-func (lf lockFiles) draftNotice(file string) string {
-	draft, ok := lf.findDraft(file)
-	if ok && !draft.conflicts {
-		return format(lf.look, "draft.elsewhere", "file", shellPath(draft.path))
-	}
-	return draft.problem
 }
 
 // endOfChanges returns the end of the last line of edited that differs from original, which is probably where the user

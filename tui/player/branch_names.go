@@ -1,0 +1,87 @@
+package player
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/presentation/playback"
+	"lockstep/scenarios"
+	"lockstep/tui/internal/counterpart"
+	"lockstep/tui/look"
+)
+
+// name returns a short description of branch i.
+func (t *branchTree) name(l *look.Look, i int) string {
+	if t.branches[i].isCounterpart {
+		return counterpartText.T("name")
+	}
+	if counterpart.Exists(t.branches[i].rec) {
+		return counterpartText.T("name.real")
+	}
+	if t.branches[i].isCounterexample {
+		return format(l, "move.found")
+	}
+	if t.changesLock(i) && !t.changesSetup(i) {
+		return format(l, "move.lock", "file", t.branches[i].rec.Plan.Lock)
+	}
+	if overrides := setupChanges(t.branches[i].rec.Plan); t.changesSetup(i) && overrides != nil {
+		return strings.Join(overrides, " ")
+	}
+	if t.branches[i].parent < 0 || len(t.branches[i].rec.Moves) == 0 {
+		return format(l, "branch.main")
+	}
+	b := t.branches[i]
+	return moveName(l, b.rec.Moves[b.namingMove()])
+}
+
+// detail describes the user's position in branch i and, if the branch has a move, its time. It counts several
+// consecutive moves instead.
+func (t *branchTree) detail(l *look.Look, i int) string {
+	b := t.branches[i]
+	position := format(l, "branch.place", "step", strconv.Itoa(b.stepIndex()+1), "of", strconv.Itoa(b.steps.count()))
+	if b.parent < 0 || len(b.rec.Moves) == 0 {
+		return position
+	}
+	named := b.namingMove()
+	if added := named + 1 - len(t.branches[b.parent].rec.Moves); added > 1 && b.rec.Driven() {
+		return fmt.Sprintf("%s, %s", format(l, "branch.moves", "n", strconv.Itoa(added)), position)
+	}
+	at := b.rec.Trace.Cursor().At(min(b.rec.Moves[named].At, b.rec.Trace.Len()-1)).At
+	return fmt.Sprintf("%s, %s", format(l, "branch.at", "t", at.String()), position)
+}
+
+// backLabel names the run that Esc returns to.
+func (t *branchTree) backLabel(l *look.Look) string {
+	if t.branches[t.scriptedBranch()].rec.Real() {
+		return counterpartText.T("back")
+	}
+	if t.shown().rec.Plan.Scenario.Lesson() == "" {
+		return format(l, "back.scenario")
+	}
+	return format(l, "back.lesson")
+}
+
+// namingMove returns the index of the move after which the branch is named. Playing a run out only shows what the move before
+// leads to, so the branch keeps that name.
+func (b *branch) namingMove() int {
+	last := len(b.rec.Moves) - 1
+	if last > 0 && usermove.IsFinish(b.lastMove().Act) {
+		if before := b.rec.Moves[last-1]; before.Pick != nil || playback.Name(before) != "" {
+			return last - 1
+		}
+	}
+	return last
+}
+
+// moveName returns a short description of a move.
+func moveName(l *look.Look, move scenarios.Move) string {
+	switch {
+	case move.Pick != nil && move.Pick.From != "":
+		return format(l, "move.pick", "from", move.Pick.From, "to", move.Pick.Node)
+	case move.Pick != nil:
+		return format(l, "move.timer", "node", move.Pick.Node)
+	}
+	return playback.Name(move)
+}

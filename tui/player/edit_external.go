@@ -1,0 +1,61 @@
+package player
+
+import (
+	"errors"
+	"io/fs"
+	"os/exec"
+	"regexp"
+	"runtime"
+	"strconv"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/i18n"
+)
+
+// lineEditor matches the command of an editor that accepts +LINE before the file. Other editors might read it as a file name.
+var lineEditor = regexp.MustCompile(`^(\S*/)?(vi|vim|nvim|nano|emacs|emacsclient)(\s|$)`)
+
+// fileArguments returns the arguments that make an external editor open a file, if possible at a line. The line may be 0.
+func fileArguments(editor, file string, line int) []string {
+	if line > 0 && lineEditor.MatchString(editor) {
+		return []string{"+" + strconv.Itoa(line), file}
+	}
+	return []string{file}
+}
+
+// editorCommand returns the program and arguments for the value of $EDITOR, which is a path or a command line.
+func editorCommand(editor string) []string {
+	if _, err := exec.LookPath(editor); err == nil {
+		return []string{editor}
+	}
+	if runtime.GOOS != "windows" {
+		return []string{"/bin/sh", "-c", "exec env " + editor + ` "$@"`, "sh"}
+	}
+	if path, args, ok := strings.Cut(editor[1:], `"`); ok && editor[0] == '"' {
+		return append([]string{path}, strings.Fields(args)...)
+	}
+	return strings.Fields(editor)
+}
+
+// commandNotFound is the shell's exit status for a missing program.
+const commandNotFound = 127
+
+// editorExitMsg reports that the external editor has exited.
+type editorExitMsg struct{ err error }
+
+func (m *Model) handleEditorExit(e editorExitMsg) tea.Cmd {
+	file := m.currentBranch().lockFile
+	exit, exited := errors.AsType[*exec.ExitError](e.err)
+	switch {
+	case errors.Is(e.err, exec.ErrNotFound), errors.Is(e.err, fs.ErrNotExist), exited && exit.ExitCode() == commandNotFound:
+		m.showProblem(phraseOf(m.look, "lock.editor.none", "editor", m.opts.Editor))
+		m.opts.Editor = ""
+		return tea.EnableMouseCellMotion
+	case e.err != nil:
+		m.showProblem(phraseOf(m.look, "lock.editor", "editor", m.opts.Editor, "why", i18n.ErrorText(e.err), "file", shellPath(file)))
+		return tea.EnableMouseCellMotion
+	}
+	return tea.Batch(m.rerun(), tea.EnableMouseCellMotion) // running the editor disabled mouse reporting
+}

@@ -1,0 +1,150 @@
+package player
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/tui/told"
+)
+
+// A sidebar divides the lines beside the main pane among the other panes.
+type sidebar struct {
+	panes  *paneSet
+	branch *branch // its steps have been scanned
+}
+
+// layout divides h lines among the open panes next to the main pane. It drops panes, lowest priority first,
+// until their minimum heights fit. Panes of priorityStale are also dropped if the preferred heights do not fit. At
+// least one pane is kept.
+func (s sidebar) layout(h int, sourceColumn bool) []rect {
+	var open []int
+	for p := queuePane; p < numPanes; p++ {
+		if s.panes.isOpen(s.branch, p) && !(p == sourcePane && sourceColumn) {
+			open = append(open, p)
+		}
+	}
+	if len(open) == 0 {
+		open = []int{queuePane} // the sidebar is never empty
+	}
+	for len(open) > 1 {
+		lowest := slices.MinFunc(open, s.comparePriority)
+		if s.preferredHeight(open) <= h || s.priority(lowest) > priorityStale && s.minPaneHeight(open...) <= h {
+			break
+		}
+		open = slices.DeleteFunc(open, func(p int) bool { return p == lowest })
+	}
+	heights := make([]int, numPanes)
+	for _, p := range open {
+		heights[p] = min(s.minPaneHeight(p), h)
+	}
+	s.distributeHeight(heights, open, h-s.minPaneHeight(open...))
+	var rects []rect
+	for _, p := range open {
+		rects = append(rects, rect{pane: p, h: heights[p]})
+	}
+	return rects
+}
+
+// Priorities of sidebar panes, from lowest to highest.
+const (
+	priorityStale   = iota // the pane is open only because an earlier step needed it
+	priorityOpened         // the user opened the pane
+	priorityNeeded         // the current step needs the pane, or it is the account pane
+	priorityFocused        // the most recently focused sidebar pane
+)
+
+// comparePriority orders two panes by priority. Among equals, the pane that opens later in the run ranks higher, and
+// then the one with the lower index.
+func (s sidebar) comparePriority(a, b int) int {
+	opensAt := s.branch.paneOpensAt
+	return cmp.Or(cmp.Compare(s.priority(a), s.priority(b)), cmp.Compare(opensAt[a], opensAt[b]), cmp.Compare(b, a))
+}
+
+// priority returns the current priority of pane p.
+func (s sidebar) priority(p int) int {
+	switch {
+	case p == s.panes.sidebarFocus:
+		return priorityFocused
+	case s.branch.neededPanes[p], p == accountPane: // the account is the resource that the lock protects, so keep it visible
+		return priorityNeeded
+	case s.panes.all[p].opened:
+		return priorityOpened
+	}
+	return priorityStale
+}
+
+// distributeHeight adds spare lines to the heights of the open panes. It hands them out one at a time to the panes that
+// are below their full height, serving panes of priorityStale last. Any remaining lines are spread evenly.
+func (s sidebar) distributeHeight(heights, open []int, spare int) {
+	for _, active := range []bool{true, false} {
+		for filling := true; filling; {
+			filling = false
+			for _, p := range open {
+				if spare > 0 && heights[p] < s.fullHeight(p) && (s.priority(p) > priorityStale) == active {
+					heights[p]++
+					spare--
+					filling = true
+				}
+			}
+		}
+	}
+	for i := 0; spare > 0; i, spare = i+1, spare-1 {
+		heights[open[i%len(open)]]++
+	}
+}
+
+// fullHeight returns the number of lines that pane p can fill, including its border. The result applies to the whole
+// run, so that panes do not resize from step to step.
+func (s sidebar) fullHeight(p int) int {
+	b, processes := s.branch, len(s.branch.processes())
+	servers := len(b.rec.Trace.Nodes) - processes
+	lines := processes // one line per client
+	switch p {
+	case queuePane:
+		lines += 2 // plus the summary and the finished clients
+	case znodesPane:
+		lines = servers
+		if b.maxZnodes > 0 { // without znodes, assume one key per server
+			lines = 1 + b.maxZnodes // plus the lock directory
+		}
+	case accountPane:
+		lines++ // plus the balance
+	case sessionsPane:
+		lines = max(lines, b.maxSessions)
+	case countsPane:
+		lines = 4
+	case serversPane:
+		lines = servers + 1
+	case sourcePane:
+		return told.Never
+	}
+	return lines + 2
+}
+
+// preferredHeight returns the sum of the panes' preferred heights. A pane of priorityStale prefers its minimum height.
+// Any other pane prefers its full height, up to a fixed limit.
+func (s sidebar) preferredHeight(panes []int) int {
+	const limit = 8
+	sum := 0
+	for _, p := range panes {
+		if s.priority(p) == priorityStale {
+			sum += s.minPaneHeight(p)
+		} else {
+			sum += min(s.fullHeight(p), limit)
+		}
+	}
+	return sum
+}
+
+// minPaneHeight returns the sum of the panes' minimum useful heights.
+func (s sidebar) minPaneHeight(panes ...int) int {
+	sum := 0
+	for _, p := range panes {
+		h := s.panes.all[p].minHeight
+		if s.panes.topologyVisible() { // the picture shows what a dropped pane would, so no list need shrink to one entry
+			h++
+		}
+		sum += min(h, s.fullHeight(p))
+	}
+	return sum
+}
