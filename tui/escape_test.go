@@ -73,6 +73,16 @@ func TestEscapeDoesNotCancelTheOnlyRun(t *testing.T) {
 	}
 }
 
+func TestComparisonWorksAfterARefusedEscape(t *testing.T) {
+	opts := Options{Seed: 1, NoQuiz: true}
+	d := &driver{t, Compare(t.Context(), lessonPlan(t, "herd"), lessonPlan(t, "queue"), nil, nil, opts), false}
+	d.send(size(80, 24))
+	d.runCmd(d.Init())
+	d.press("esc", "There is no screen to go back to.")
+	d.pressEach("G r")
+	d.expectText("100 clients") // the next size on offer, once the run with 20 has finished
+}
+
 func TestEscapeCancelsTheWaitForRealServers(t *testing.T) {
 	plan, errStarted := lessonPlan(t, "queue"), errors.New("the run was not canceled")
 	record := func(ctx context.Context, _ *scenarios.Plan, _ func(string)) (*scenarios.Recording, error) {

@@ -42,6 +42,8 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	case action == keys.Proceed && m.continuesCourse():
 		m.cancel()
 		return func() tea.Msg { return course.Continue{} }
+	case action == keys.Back && m.isLastScreen: // the app refuses, so the background work must go on
+		return func() tea.Msg { return Quit{} }
 	case action == keys.Proceed && m.atLastPage(), action == keys.Leave, action == keys.Back:
 		return m.quit()
 	case action == keys.Play:
