@@ -71,7 +71,8 @@ func (m *Moment) findTopics() topics {
 		if !traits.Of(m.Trace()).Tree || len(m.lockEntries()) > 0 {
 			found |= dataTopic
 		}
-		if traits.Of(m.Trace()).Leases { // a lease from before the first step is already running
+		// A lease from before the first step is already running. Its pane would leave no room for an account.
+		if traits.Of(m.Trace()).Leases && !m.Rec.Plan.UsesAccount() {
 			found |= m.topicsInRange(0, from) & lifetimeTopic
 		}
 		if questions := m.Rec.Questions; len(questions) == 0 || questions[0].Event != from {

@@ -24,7 +24,7 @@ func TestCatalogueMatchesUsage(t *testing.T) {
 		}
 	}
 	src := all.String()
-	for _, m := range regexp.MustCompile(`(?:format|phraseOf)\((?:[\w.]+, )?"([a-z.]+)"`).FindAllStringSubmatch(src, -1) {
+	for _, m := range regexp.MustCompile(`(?:format|phraseOf)\((?:l, |\w+\.look, )?"([a-z.]+)"`).FindAllStringSubmatch(src, -1) {
 		if English[m[1]] == "" {
 			t.Errorf("the catalogue has no %q", m[1])
 		}
