@@ -80,7 +80,7 @@ func TestComparisonWorksAfterARefusedEscape(t *testing.T) {
 	d.runCmd(d.Init())
 	d.press("esc", "There is no screen to go back to.")
 	d.pressEach("G r")
-	d.expectText("100 clients") // the next size on offer, once the run with 20 has finished
+	d.expectText("try 100 clients") // the next size on offer, once the run with 20 has finished
 }
 
 func TestEscapeCancelsTheWaitForRealServers(t *testing.T) {

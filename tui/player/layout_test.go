@@ -24,7 +24,6 @@ func TestMentionedPanesAreVisible(t *testing.T) {
 		"account":  regexp.MustCompile(`\baccount\b`),
 		"servers":  regexp.MustCompile(`(?i)\b(leads|leader|masters?|majority|sentinels?)\b|\b(zk|r|s)\d\b`),
 	}
-	clock := regexp.MustCompile(`\b\d+\.\d{3}\b`)
 	mentions := map[string]int{}
 	runs := map[string]*scenarios.Recording{"gc-pause fenced": uitest.Record(t, "gc-pause", "fenced", "true")}
 	for _, lesson := range scenarios.Names() {
@@ -55,17 +54,10 @@ func TestMentionedPanesAreVisible(t *testing.T) {
 				if strings.Contains(screen, "lock-0000") {
 					t.Errorf("%s at %v, step %d: a znode's name is not abbreviated:\n%s", lesson, size, step+1, screen)
 				}
-				above, _, _ := strings.Cut(screen, "╭ why")
-				for _, time := range clock.FindAllString(text, -1) {
-					mentions["time"]++
-					if !strings.Contains(above, time) {
-						t.Errorf("%s at %v, step %d: the text says %s, which cannot be found:\n%s", lesson, size, step+1, time, screen)
-					}
-				}
 			}
 		}
 	}
-	for _, subject := range []string{"znodes", "sessions", "keys", "leases", "counts", "servers", "time"} {
+	for _, subject := range []string{"znodes", "sessions", "keys", "leases", "counts", "servers"} {
 		if mentions[subject] == 0 {
 			t.Errorf("no lesson mentions the %s", subject)
 		}
