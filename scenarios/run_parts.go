@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/partjudge"
+	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/trace/view"
 )
@@ -141,9 +142,9 @@ func (r *runner) endPart() {
 	line := code[0].step.Pos.Line
 	switch failure, failed := reason.Failure(); {
 	case outcome != partjudge.NotTested:
-		r.expectations = append(r.expectations, ExpectationResult{partjudge.ExpectationPrefix + part.Title, outcome.Holds(), part.Outcome, line})
+		r.expectations = append(r.expectations, ExpectationResult{stepmark.Part.Add(part.Title), outcome.Holds(), part.Outcome, line})
 	case failed:
-		r.expectations = append(r.expectations, ExpectationResult{partjudge.EarlyExpectationPrefix + part.Title, false, string(failure), line})
+		r.expectations = append(r.expectations, ExpectationResult{stepmark.EarlyPart.Add(part.Title), false, string(failure), line})
 	}
 }
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
+	"lockstep/internal/annotation/stepmark"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -43,7 +43,7 @@ func (p *transcript) printUpTo(t *trace.Trace, end int) error {
 // isQuestion reports whether an event asks a quiz question, which only --step can take an answer to. A "say" step may start
 // with the same mark.
 func (p *transcript) isQuestion(e *trace.Event) bool {
-	hasMark := e.Kind == trace.Say && strings.HasPrefix(e.Text, "? ") // see [story.Narration]
+	hasMark := e.Kind == trace.Say && stepmark.Question.Marks(e.Text)
 	return hasMark && !says(p.script, e.Text)
 }
 

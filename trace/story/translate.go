@@ -3,6 +3,7 @@ package story
 import (
 	"strings"
 
+	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -29,10 +30,10 @@ func FaultKind(k fault.Kind) string {
 	return i18n.Display.T("fault." + strings.ReplaceAll(k.String(), " ", "_"))
 }
 
-// Narration translates the text of a Say event. The prefix "? ", which marks a quiz question, is preserved.
+// Narration translates the text of a Say event. The mark of a quiz question is preserved.
 func Narration(text string) string {
-	if question, ok := strings.CutPrefix(text, "? "); ok {
-		return "? " + i18n.Text(question)
+	if question, ok := stepmark.Question.Cut(text); ok {
+		return stepmark.Question.Add(i18n.Text(question))
 	}
 	return i18n.Text(text)
 }

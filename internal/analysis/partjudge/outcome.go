@@ -37,9 +37,3 @@ func (o Outcome) Holds() bool { return o == Survived || o == WriteRejected }
 func (o Outcome) Fails() bool {
 	return o == DepositLost || o == TwoHolders || o == ClientFailed || o == Blocked
 }
-
-// The text of a part's expectation is its title after one of these. The second is for a failure before the part's fault.
-const (
-	ExpectationPrefix      = "part: "
-	EarlyExpectationPrefix = "before the fault of part: "
-)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
@@ -149,7 +150,7 @@ func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Stop) b
 		return false
 	}
 	e := c.At(step.From)
-	isQuestion := strings.HasPrefix(e.Text, "? ")
+	isQuestion := stepmark.Question.Marks(e.Text)
 	movesOn := c.At(step.N-1).At > e.At // the picture no longer shows what the statement describes
 	if e.Kind != trace.Say || isQuestion || movesOn || rec.Trace.Withdrawn(e.N) {
 		return false

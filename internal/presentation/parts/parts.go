@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/partjudge"
+	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/scenarios"
@@ -103,14 +104,14 @@ func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.Expectation
 		return false
 	}
 	return slices.ContainsFunc(p.Script, func(s scenarios.Step) bool {
-		return s.Kind == scenarios.Until && s.Pos.Line == failed.Line && failed.Text == "until "+s.Until.String()
+		return s.Kind == scenarios.Until && s.Pos.Line == failed.Line && failed.Text == stepmark.Until.Add(s.Until.String())
 	})
 }
 
 // IsRow reports whether an expectation is that of a part, and so repeats a row of the table.
 func IsRow(r *scenarios.Result, e scenarios.ExpectationResult) bool {
 	return slices.ContainsFunc(r.Parts, func(p scenarios.Part) bool {
-		return e.Text == partjudge.ExpectationPrefix+p.Title || e.Text == partjudge.EarlyExpectationPrefix+p.Title
+		return e.Text == stepmark.Part.Add(p.Title) || e.Text == stepmark.EarlyPart.Add(p.Title)
 	})
 }
 

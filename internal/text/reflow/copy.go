@@ -62,6 +62,9 @@ const maxPlainWords = 3
 
 // commands returns the commands in a line. One in quotes ends with them, and one that is set apart ends with its
 // field. One inside a sentence ends where the sentence goes on.
+//
+// This is an estimate for plain text, such as an error or a lesson's prose, and affects only where a line breaks. Code that
+// knows where its command ends uses [Keep].
 func commands(line string) (found spans) {
 	for _, match := range installCommand.FindAllStringIndex(line, -1) {
 		found = append(found, [2]int(match))
