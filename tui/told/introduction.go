@@ -2,11 +2,11 @@ package told
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/text/words"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -110,12 +110,7 @@ func (c *candidate) possibleBoxes(boxes []textBox) []*textBox {
 	return append(using, following...)
 }
 
-// uses reports whether a word of the text starts with form: "watches" uses "watch", but "release" does not use "lease".
-func (b *textBox) uses(form string) bool {
-	pieces := strings.Split(" "+strings.ToLower(b.text), strings.ToLower(form))
-	endsWord := func(before string) bool { return strings.TrimRight(before, "abcdefghijklmnopqrstuvwxyz") == before }
-	return slices.ContainsFunc(pieces[:len(pieces)-1], endsWord)
-}
+func (b *textBox) uses(form string) bool { return words.Uses(b.text, form, words.AfterNonLetter) }
 
 // textBoxes returns the boxes of the steps that can introduce a term. A step that repeats earlier ones has nothing new, and a
 // question takes the place of its step's box.

@@ -4,11 +4,11 @@ package keystep
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/text/words"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -155,7 +155,7 @@ func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Stop) b
 	if e.Kind != trace.Say || isQuestion || movesOn || rec.Trace.Withdrawn(e.N) {
 		return false
 	}
-	return strings.Contains(" "+strings.ToLower(e.Text), " "+strings.ToLower(term)) // "release" does not name "lease"
+	return words.Uses(e.Text, term, words.AfterSpace)
 }
 
 // marksBetween returns the key events with numbers in the range [from, to).
