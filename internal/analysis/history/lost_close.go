@@ -21,7 +21,7 @@ type LostClose struct {
 // FindLostClose returns the first point among a number of events at which a client that has sent a close still thinks that it holds the
 // lock, or resumes a session that has znodes. It returns nil if there is none, or if the trace does not keep its events.
 func FindLostClose(t *trace.Trace, events int) *LostClose {
-	if !t.Kept() || !HasDisconnection(t) { // most runs need not be read
+	if !t.Kept() || !hasDisconnection(t) { // most runs need not be read
 		return nil
 	}
 	closing := map[int64]bool{} // the sessions whose client has sent a close
@@ -47,8 +47,8 @@ func FindLostClose(t *trace.Trace, events int) *LostClose {
 	return nil
 }
 
-// HasDisconnection reports whether any client has lost its connection. It reads only the summary of the trace.
-func HasDisconnection(t *trace.Trace) bool {
+// hasDisconnection reports whether any client has lost its connection. It reads only the summary of the trace.
+func hasDisconnection(t *trace.Trace) bool {
 	return slices.ContainsFunc(t.Summary().Procs, func(p trace.ProcSummary) bool { return p.Disconnected >= 0 })
 }
 
