@@ -2,7 +2,6 @@ package findings
 
 import (
 	"slices"
-	"time"
 
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/lockznode"
@@ -76,9 +75,6 @@ func (j *judge) overlapAt(a *lockznode.Attempt) (Finding, bool) {
 	return f, true
 }
 
-// minLease is the shortest time after which a recipe is assumed to regard a holder's timestamp as expired.
-const minLease = time.Second
-
 // mayHaveLostUnseen reports whether a holder may have lost the lock by an event in a way that leaves no evidence. A lease
 // that the recipe keeps as a timestamp ends without an event, and a key without a token has no owner in the trace.
 func (j *judge) mayHaveLostUnseen(holder trace.Node, event int) bool {
@@ -86,9 +82,10 @@ func (j *judge) mayHaveLostUnseen(holder trace.Node, event int) bool {
 	if a == nil {
 		return false
 	}
-	age := j.history().Event(event).At.Sub(j.history().Event(a.Start).At)
-	mayHaveOutlivedLease := j.ReadsClock && a.End < event && age >= minLease
-	return mayHaveOutlivedLease || j.Trace.Anonymous() && j.canLoseRecord(a, event)
+	if j.mayHaveOutlivedStoredLease(a, event) {
+		return true
+	}
+	return j.Trace.Anonymous() && j.canLoseRecord(a, event)
 }
 
 // excuseOverlap returns the reason why a holder has lost the lock, if the other holders fit. It clears those that have
