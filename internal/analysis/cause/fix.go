@@ -18,10 +18,7 @@ const (
 // confirmed any advice.
 func (k Kind) Fix() string { return k.fix(messages.All(), UniqueName) }
 
-// EnglishFix is like [Kind.Fix] for JSON.
-func (k Kind) EnglishFix() string { return k.EnglishFixFor(UniqueName) }
-
-// EnglishFixFor is like [Kind.EnglishFix] for any naming.
+// EnglishFixFor is like [Kind.Fix] for JSON, and for any naming.
 func (k Kind) EnglishFixFor(n Naming) string { return k.fix(messages.English(), n) }
 
 func (k Kind) fix(catalog i18n.Messages, n Naming) string {
