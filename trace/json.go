@@ -93,7 +93,7 @@ func (t *Trace) jsonEvent(e *Event) jsonEvent {
 	case e.Kind == Work:
 		w := e.Work
 		j.Work = &jsonWork{w.What.String(), "", "", w.Count, w.Of, w.Number, w.Path}
-		if w.What >= Suspects {
+		if w.What.hasSubject() {
 			j.Work.Subject = t.Name(w.About)
 		}
 		if w.What == Replaces {
@@ -270,4 +270,13 @@ func (c *LinkChange) json(t *Trace) any {
 		}{l.Cut, int64(l.Delay)}
 	}
 	return jsonChange{Register: "link", Node: t.Name(c.Key.A), Peer: t.Name(c.Key.B), Old: convert(c.Old), New: convert(c.New)}
+}
+
+// hasSubject reports whether the JSON form of this kind of work names the node [WorkInfo.About].
+func (w WorkKind) hasSubject() bool {
+	switch w {
+	case NoWork, Starts, SetUp, Commits, Reports, ZnodeDeleted, KeyExpires:
+		return false
+	}
+	return true
 }

@@ -113,8 +113,11 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		}
 		l.Text = t.describeWork(c, e)
 		l.Sort, ok = Plain, t.Detailed
-		if what := e.Work.What; what >= trace.Suspects && what != trace.Resumes {
-			l.Sort, ok = Other, ok || what != trace.Agrees && what != trace.Campaigns && what != trace.Abandons
+		switch e.Work.What {
+		case trace.Suspects, trace.Answers, trace.Chooses, trace.FindsNoReplica, trace.Replaces, trace.ZnodeReaped, trace.Prints:
+			l.Sort, ok = Other, true
+		case trace.Agrees, trace.Campaigns, trace.Abandons: // the details of a failover
+			l.Sort = Other
 		}
 	}
 	if ok && e.Inferred {

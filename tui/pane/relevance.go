@@ -104,13 +104,20 @@ func (m *Moment) topicsInRange(from, to int) (found topics) {
 	return found
 }
 
+// serverDecisions lists the work that servers do unasked, and that can cost a lock its data: the stages of a failover, and
+// the deletion of an unused znode.
+var serverDecisions = []trace.WorkKind{
+	trace.Suspects, trace.Agrees, trace.Answers, trace.Campaigns, trace.Chooses, trace.FindsNoReplica, trace.Abandons, trace.Replaces,
+	trace.ZnodeReaped,
+}
+
 func (m *Moment) eventTopics(e *trace.Event) topics {
 	switch {
 	case e.Kind == trace.Fault && (e.Fault == fault.Delay || e.Fault.IsDrop()):
 		return serversTopic
 	case e.Kind == trace.Fault, e.Kind == trace.Expired:
 		return dataTopic | lifetimeTopic | serversTopic
-	case e.Kind == trace.Work && e.Work.What >= trace.Suspects && e.Work.What < trace.Resumes:
+	case e.Kind == trace.Work && slices.Contains(serverDecisions, e.Work.What):
 		return dataTopic | serversTopic
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Close && slices.ContainsFunc(e.Changes, isZnodeChange):
 		return lifetimeTopic
