@@ -42,9 +42,11 @@ func provedTrials() (all []trial) {
 		if results == nil {
 			continue
 		}
+		// A permit that stays unused is only a warning, so the judge must find no violation in those cases either.
+		correct := slices.Concat(results.Cases["proved"], results.Cases["unused-permit"])
 		for _, c := range slices.Sorted(maps.Keys(faultSteps)) {
 			hasSessions := recipe.On == lock.ZooKeeper
-			if slices.Contains(results.Cases["proved"], c) && (c != "expiry" || hasSessions) {
+			if slices.Contains(correct, c) && (c != "expiry" || hasSessions) {
 				all = append(all, trial{recipe, results.Writes, c})
 			}
 		}
