@@ -14,6 +14,8 @@ type Mark string
 const Question Mark = "? "
 
 // Marks of the result of an expectation.
+//
+//i18n:ignore They are a stored format.
 const (
 	Until     Mark = "until "                     // precedes the condition of an "until" step that has failed
 	Part      Mark = "part: "                     // precedes the title of a part
