@@ -119,6 +119,29 @@ func TestWordsOfEndings(t *testing.T) {
 	}
 }
 
+func TestEndingDoesNotDependOnTheNumberOfClients(t *testing.T) {
+	const scenario = `processes: %d
+script: [start: c1, until: c1 holds, start: c2, wait: 1s, crash: c1, stop: true]
+lock: |
+  def acquire(my):
+    for i in range(100000):
+      if create("owner", PERSISTENT): return
+      departure = watch("owner")
+      if departure: %s
+    fail("gave up")
+  def release(my): delete("owner")`
+	for wait, want := range map[string]string{
+		"wait(departure)":                  "Blocked forever.",
+		"wait(departure, timeout = 30000)": "The ending is unknown",
+	} {
+		for _, clients := range []int{2, 201} {
+			if got := endingOf(playOutSource(t, fmt.Sprintf(scenario, clients, wait))); !strings.HasPrefix(got, want) {
+				t.Errorf("%s with %d clients:\ngot  %q\nwant %q", wait, clients, got, want)
+			}
+		}
+	}
+}
+
 func TestEndingsOfUsersLocks(t *testing.T) {
 	const scenario = "processes: [ann, bob, cy]\nscript: [start: ann, until: ann holds, start: all, wait: 1s, %s: ann, stop: true]\nlock: |%s"
 	const boundedTries = `
