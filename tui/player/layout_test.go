@@ -11,8 +11,7 @@ import (
 	"lockstep/tui/uitest"
 )
 
-// If an explanation mentions the subject of a pane, that pane is open, even on a small screen. Any time that it
-// mentions is also visible.
+// If an explanation mentions the subject of a pane, that pane is open, even on a small screen.
 func TestMentionedPanesAreVisible(t *testing.T) {
 	tier.Slow(t)
 	subjects := map[string]*regexp.Regexp{ // keyed by pane title
