@@ -39,7 +39,10 @@ type painter struct {
 	captions []box // the labels that have been placed along lines
 }
 
-// Draw lays out a scene, with any strip at the cursor. The picture is wider than requested if the servers need more room.
+// Draw lays out a scene. The picture is wider than requested if the servers need more room.
+func Draw(s *scene.Scene, width int) Picture { return Lifelines{}.Draw(s, nil, width) }
+
+// Draw is like the function [Draw], and adds the strip at the cursor.
 func (l Lifelines) Draw(s *scene.Scene, c *trace.Cursor, width int) Picture {
 	strip := l.size(width)
 	p := &painter{layout: newLayout(s, float64(width), strip.height()), Scene: s}

@@ -327,6 +327,3 @@ func TestWriteEscapesText(t *testing.T) {
 		t.Errorf("texts = %q, error = %v", doc.Texts, err)
 	}
 }
-
-// Draw lays out a scene without lifelines.
-func Draw(s *scene.Scene, width int) Picture { return Lifelines{}.Draw(s, nil, width) }
