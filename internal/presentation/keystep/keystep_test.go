@@ -53,7 +53,7 @@ func TestStepShowsTheResult(t *testing.T) {
 		{"controller-epoch", nil, "the result", "c1 wrongly thinks"},
 		{"two-locks", nil, "the result", "DEADLOCK"},
 		{"failover", map[string]string{"service": "database"}, "db crashes", "c1"},
-		{"read-write", nil, "the result", "cat holds the read lock."},
+		{"read-write", nil, "the result", "wim holds the write lock."},
 	} {
 		rec := record(t, c.lesson, c.values)
 		key := Of(rec)
