@@ -1,7 +1,8 @@
 package player
 
 // This file gives each part what it needs of the player. The results describe the branch on the screen, so they are built for each
-// call, and not stored.
+// call. Only a question, pager or job about the lock code keeps one: it blocks a change of branch, and a live run, which replaces
+// its branch, cannot be edited.
 
 func (m *Model) moveSource() moveSource {
 	return moveSource{ctx: m.opts.Context, look: m.look, item: m.opts.Item, tree: m.tree, branch: m.currentBranch(),
@@ -18,7 +19,7 @@ func (m *Model) lockFiles() lockFiles {
 
 func (m *Model) workbench() workbench {
 	return workbench{task: m.task(), files: m.lockFiles(), help: m.help.Action(), height: m.h, isTooSmall: m.tooSmall(),
-		isFolded: m.hasFoldedWindow()}
+		hasFoldedWindow: m.hasFoldedWindow()}
 }
 
 func (m *Model) predictions() predictions {

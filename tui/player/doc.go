@@ -11,9 +11,10 @@
 //	verdict*.go       the verdict on the user's lock, with its board
 //	quiz.go           predictions
 //	real_replay.go    the offer to repeat a run on real servers, and their verdict
+//	pager.go          scrollable text
 //
-// A part never refers to Model, which TestPartsDoNotReferToModel checks. It gets what it needs as arguments (arguments.go). For a
-// change outside itself, it returns a request (request.go).
+// A part never refers to Model, which TestPartsDoNotReferToModel checks. It gets what it needs as arguments (arguments.go). It
+// may change them, as when it records a reply. To change the overlay, the notice or the position, it returns a request (request.go).
 //
 // These types have no keys, and do not refer to Model either:
 //
@@ -24,6 +25,6 @@
 //	stepFilter, autoplay                  which step comes next, and when
 //
 // The summary and the feedback on a lock are not parts. They leave most of the player's keys working, and offer the actions of
-// nearly every part, so their arguments would amount to Model. The small dialogs (menu, prompt, confirmDialog and job) only call
-// back the code that opened them.
+// nearly every part, so their arguments would amount to Model. The small dialogs (menu, prompt, confirmDialog and job) take
+// Model, to pass it to their callbacks.
 package player

@@ -17,23 +17,23 @@ func (e *editor) actions(wb workbench, result *request) help.Actions {
 			return nil
 		}
 	}
-	ask := func(action func(workbench) request) func() tea.Cmd {
+	requesting := func(action func(workbench) request) func() tea.Cmd {
 		return do(func() { *result = action(wb) })
 	}
 	return help.Actions{Screen: keys.Editor, List: []help.Action{
-		{Action: keys.Run, Run: ask(e.save)},
+		{Action: keys.Run, Run: requesting(e.save)},
 		{Action: keys.Resume, Run: func() tea.Cmd { return nil }},
 		{Action: keys.Hint, Run: do(func() { e.showHint(wb) }), Hidden: !wb.branch.needsFix},
 		{Action: keys.Guide, Run: do(e.turnGuide)},
-		{Action: keys.Reference, Run: ask(workbench.showReference)},
+		{Action: keys.Reference, Run: requesting(workbench.showReference)},
 		{Action: keys.Undo, Run: do(e.undo)},
 		{Action: keys.Redo, Run: do(e.redo)},
-		{Action: keys.Restart, Run: ask(e.offerReset)},
-		{Action: keys.Solution, Run: ask(e.offerSolution), Hidden: !wb.branch.report(wb.look).HasSolution()},
-		{Action: keys.Confirm, Run: ask(workbench.confirmCounterexample), Hidden: e.guide.verdict.Run == nil},
+		{Action: keys.Restart, Run: requesting(e.offerReset)},
+		{Action: keys.Solution, Run: requesting(e.offerSolution), Hidden: !wb.branch.report(wb.look).HasSolution()},
+		{Action: keys.Confirm, Run: requesting(workbench.confirmCounterexample), Hidden: e.guide.verdict.Run == nil},
 		help.LanguageAction(wb.look),
 		wb.help,
-		{Action: keys.Back, Run: ask(e.leave)},
+		{Action: keys.Back, Run: requesting(e.leave)},
 	}}
 }
 

@@ -10,14 +10,14 @@ import (
 
 // openLimits shows which faults break the run's lock.
 func openLimits(m *Model) tea.Cmd {
-	l := locklimits.OfRun(m.Recording())
-	if l == nil {
+	limits := locklimits.OfRun(m.Recording())
+	if limits == nil {
 		m.notice = m.format("notice.limits.none")
 		return nil
 	}
 	m.autoplay.pause()
 	m.overlay = &pager{title: locklimits.Title, maxWidth: 88, closeKey: keys.Player.Key(keys.Limits),
-		text: func(w int) []string { return limitLines(m.look, l, w) }}
+		text: func(w int) []string { return limitLines(m.look, limits, w) }}
 	return nil
 }
 

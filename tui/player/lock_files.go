@@ -29,10 +29,12 @@ type lockFiles struct {
 	branch   *branch
 }
 
+func (lf lockFiles) isExercise() bool { return lf.original.needsFix }
+
 // copyDir returns the directory for copies of the current lock, or "" if there is none. Each exercise has its own, so
 // that a later session can find the user's answer.
 func (lf lockFiles) copyDir() string {
-	if lf.dir == "" || !lf.original.needsFix {
+	if lf.dir == "" || !lf.isExercise() {
 		return lf.dir
 	}
 	return workfile.AnswerDir(lf.dir, lf.original.rec.Plan.Scenario.Name())
@@ -65,7 +67,7 @@ func (lf lockFiles) draftedCopy() string {
 	if draft == "" || rec.Edited() || rec.Plan.LockFile() != "" {
 		return ""
 	}
-	if _, answerTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)); lf.original.needsFix && answerTime.After(draftTime) {
+	if _, answerTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)); lf.isExercise() && answerTime.After(draftTime) {
 		return ""
 	}
 	return workfile.FileOf(draft)

@@ -103,20 +103,30 @@ func (m *Model) clickOverlay(x, y int) tea.Cmd {
 		}
 	}
 	if _, ok := m.overlay.(*summary); ok {
-		isUncovered := m.geometry().isFolded() || y < m.geometry().figureBottom()
+		g := m.geometry()
+		isUncovered := g.isFolded() || y < g.figureBottom()
 		if target := m.targetAt(x, y); target != nil && isUncovered {
 			return m.pickMoveFromSummary(target)
 		}
 	}
-	box, left, top := m.renderOverlay()
-	if y < top || y >= top+len(box) || x < left || x >= left+look.Width(box[0]) {
-		return nil
-	}
 	switch o := m.overlay.(type) {
 	case *menu:
-		return o.click(m, y-top)
+		if line, ok := m.overlayLineAt(x, y); ok {
+			return o.click(m, line)
+		}
 	case *quizDialog:
-		return m.perform(o.click(m.predictions(), y-top))
+		if line, ok := m.overlayLineAt(x, y); ok {
+			return m.perform(o.click(m.predictions(), line))
+		}
 	}
 	return nil
+}
+
+// overlayLineAt returns the line of the open overlay at a position on the screen, and reports whether the overlay covers it.
+func (m *Model) overlayLineAt(x, y int) (line int, ok bool) {
+	box, left, top := m.renderOverlay()
+	if y < top || y >= top+len(box) {
+		return 0, false
+	}
+	return y - top, x >= left && x < left+look.Width(box[0])
 }

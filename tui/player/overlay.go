@@ -22,6 +22,8 @@ type dialog interface {
 	view(m *Model, w, h int) []string
 }
 
+var _ = []dialog{&summary{}, &feedback{}, &menu{}, &prompt{}, &confirmDialog{}, &job{}}
+
 // handleOverlayKey passes a key to the open overlay.
 func (m *Model) handleOverlayKey(k tea.KeyMsg) tea.Cmd {
 	switch o := m.overlay.(type) {

@@ -4,38 +4,61 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// partFiles matches the files of the parts that doc.go lists.
-var partFiles = []string{
-	"picker*.go", "editor*.go", "verdict*.go", "quiz.go", "real_replay.go", "pager.go",
-	"branch.go", "branch_tree.go", "branch_names.go", "task.go", "workbench.go", "lock_files.go", "checker.go",
-	"panes.go", "geometry.go", "sidebar.go", "header.go", "narration*.go", "summary_text.go", "step_filter.go",
-}
+// Apart from the requests, only these types may refer to Model in a field or a method. See doc.go.
+var usersOfModel = []string{"Model", "dialog", "summary", "feedback", "menu", "prompt", "confirmDialog", "job", "jobMsg"}
 
 func TestPartsDoNotReferToModel(t *testing.T) {
-	positions := token.NewFileSet()
-	for _, pattern := range partFiles {
-		names, err := filepath.Glob(pattern)
-		if err != nil || len(names) == 0 {
-			t.Errorf("no file matches %s (error: %v)", pattern, err)
+	names, err := filepath.Glob("*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, name := range names {
+		if strings.HasSuffix(name, "_test.go") || name == "request.go" {
+			continue
 		}
-		for _, name := range names {
-			if strings.HasSuffix(name, "_test.go") {
-				continue
-			}
-			file, err := parser.ParseFile(positions, name, nil, parser.SkipObjectResolution)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for node := range ast.Preorder(file) {
-				if id, ok := node.(*ast.Ident); ok && id.Name == "Model" {
-					t.Errorf("%s: refers to Model; take an argument or return a request instead", positions.Position(id.Pos()))
-				}
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for node := range ast.Preorder(file) {
+			if owner := owningType(node); owner != "" && refersToModel(node) {
+				got = append(got, owner)
 			}
 		}
 	}
+	slices.Sort(got)
+	got = slices.Compact(got)
+	if want := slices.Sorted(slices.Values(usersOfModel)); !slices.Equal(got, want) {
+		t.Errorf("these types refer to Model:\ngot  %v\nwant %v\nA part takes arguments, and returns a request.", got, want)
+	}
+}
+
+// owningType returns the type that a node declares, or of which it declares a method. Otherwise it returns "".
+func owningType(node ast.Node) string {
+	switch node := node.(type) {
+	case *ast.TypeSpec:
+		return node.Name.Name
+	case *ast.FuncDecl:
+		if node.Recv != nil {
+			return strings.TrimPrefix(types.ExprString(node.Recv.List[0].Type), "*")
+		}
+	}
+	return ""
+}
+
+func refersToModel(root ast.Node) bool {
+	for node := range ast.Preorder(root) {
+		if id, ok := node.(*ast.Ident); ok && id.Name == "Model" {
+			return true
+		}
+	}
+	return false
 }

@@ -88,7 +88,9 @@ func (d *quizDialog) handleKey(p predictions, followsOpening bool, k tea.KeyMsg)
 	switch action {
 	case keys.Previous:
 		return d.stepBack(p, followsOpening)
-	case keys.Code, keys.LatestEdition: // the question stays open
+	case keys.Code: // the question stays open beside it
+		return playerAction(action)
+	case keys.LatestEdition:
 		return playerAction(action)
 	case keys.WhatIf, keys.Leave:
 		return inOrder{dismiss{}, playerAction(action)}

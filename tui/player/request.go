@@ -12,7 +12,7 @@ import (
 	"lockstep/tui/internal/topology"
 )
 
-// A request is what a part returns when a key calls for a change outside that part. The player performs it before it handles
+// A request is what a part returns when a key calls for a change that it cannot make. The player performs it before it handles
 // the next key. A [tea.Cmd] would not do, because its message can arrive after later keys.
 //
 // This file lists every request. A nil request asks for nothing.

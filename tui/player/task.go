@@ -125,8 +125,8 @@ func (t task) showSolution(code string) request {
 				lines = append(lines, t.look.Paint(line.Role, row))
 			}
 		}
-		if l := locklimits.OfRecipe(t.branch.rec.Plan.Mend.Solution); l != nil {
-			lines = slices.Concat(lines, []string{"", t.look.Paint(look.Title, format(t.look, "title.limits.solution"))}, limitLines(t.look, l, w))
+		if limits := locklimits.OfRecipe(t.branch.rec.Plan.Mend.Solution); limits != nil {
+			lines = slices.Concat(lines, []string{"", t.look.Paint(look.Title, format(t.look, "title.limits.solution"))}, limitLines(t.look, limits, w))
 		}
 		return lines
 	}}}

@@ -27,7 +27,7 @@ type replays struct {
 // replaysMsg delivers the replays for a request.
 type replaysMsg struct {
 	screen   *verdictScreen
-	request  *replays
+	replays  *replays
 	all      []survival.Replay
 	failures []string
 }
@@ -35,7 +35,7 @@ type replaysMsg struct {
 // replayTick advances a replay by one move.
 type replayTick struct {
 	screen  *verdictScreen
-	request *replays
+	replays *replays
 	id      int
 }
 
@@ -53,7 +53,7 @@ func (s *verdictScreen) requestReplays(ctx context.Context, t task) tea.Cmd {
 }
 
 func (s *verdictScreen) startReplays(msg replaysMsg) tea.Cmd {
-	if s.replays != msg.request {
+	if s.replays != msg.replays {
 		return nil
 	}
 	s.replays.all = msg.all
@@ -95,7 +95,7 @@ func (s *verdictScreen) scheduleTick() tea.Cmd {
 func (s *verdictScreen) advance(t replayTick, isInFront bool) tea.Cmd {
 	r := s.replays
 	isHidden := !isInFront || s.board != nil
-	if r != t.request || r.tick != t.id || isHidden {
+	if r != t.replays || r.tick != t.id || isHidden {
 		return nil
 	}
 	if r.hasEnded() {

@@ -8,11 +8,11 @@ import (
 // A workbench is what the editor and the verdict need of the player.
 type workbench struct {
 	task
-	files      lockFiles
-	help       help.Action // opens the list of keys
-	height     int         // of the screen
-	isTooSmall bool        // the screen only asks for a larger window
-	isFolded   bool        // the window is wide and low
+	files           lockFiles
+	help            help.Action // opens the list of keys
+	height          int         // of the screen
+	isTooSmall      bool        // the screen only asks for a larger window
+	hasFoldedWindow bool        // the window is wide and low
 }
 
 // exerciseRequest returns the request for an action that the screens of the task and the verdict share, or nil for any other.
