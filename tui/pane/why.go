@@ -24,7 +24,7 @@ func (*Why) Text(m *Moment) string { return m.Reasons().String() }
 func (*Why) View(m *Moment, w, h int) []string {
 	var text string
 	for n := len(m.Reasons()); n > 0; n-- {
-		text = m.Reasons().Text(n)
+		text = m.Look.Transliterate(m.Reasons().Text(n))
 		if len(look.Wrap(text, w)) <= h {
 			break
 		}

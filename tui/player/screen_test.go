@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/repotest/runtest"
 	"lockstep/tui/look"
 	"lockstep/tui/uitest"
 )
@@ -124,6 +125,11 @@ func TestASCIIOnly(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestNarrationNamesKeysInASCII(t *testing.T) {
+	rec := runtest.Record(t, "lock: queue", "processes: 2", "script: [start: all]")
+	openRecording(t, rec, Options{Look: uitest.PlainLook(true)}).expect("Press -> to take the first step.")
 }
 
 // When space is short, the counts pane yields to the queue and the sessions, unless the user opens it.
