@@ -107,7 +107,9 @@ func TestSavedRunDropsAnOpenQuestion(t *testing.T) {
 }
 
 func TestIdlePointShowsARefusedRenewal(t *testing.T) {
-	r := driveLesson(t, "watchdog", nil, 9, "release c2")
+	lesson := recordLesson(t, "watchdog", nil)
+	resumed, _ := lesson.PlayedEvents() // the lesson ends just after c1 has resumed
+	r := driveFrom(t, lesson, resumed, "release c2")
 	if text := explanations(r); !strings.Contains(text, "c1 cannot renew its lease") {
 		t.Errorf("the refusal is not told:\n%s", text)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
+	"lockstep/tui/compare"
 )
 
 func (d *driver) escapeRepeatedly() {
@@ -75,7 +76,9 @@ func TestEscapeDoesNotCancelTheOnlyRun(t *testing.T) {
 
 func TestComparisonWorksAfterARefusedEscape(t *testing.T) {
 	opts := Options{Seed: 1, NoQuiz: true}
-	d := &driver{t, Compare(t.Context(), lessonPlan(t, "herd"), lessonPlan(t, "queue"), nil, nil, opts), false}
+	herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
+	entrants := []compare.Entrant{compare.Simulated("herd", herd.Scenario, nil, 1), compare.Simulated("queue", queue.Scenario, nil, 1)}
+	d := &driver{t, Compare(t.Context(), herd, queue, entrants, []int{2}, opts), false}
 	d.send(size(80, 24))
 	d.runCmd(d.Init())
 	d.press("esc", "There is no screen to go back to.")

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
+	"lockstep/tui/uitest"
 )
 
 func TestQuestionIsNotGivenAway(t *testing.T) {
@@ -30,7 +31,7 @@ func TestSummaryWithoutPremise(t *testing.T) {
 }
 
 func TestSummaryOfBarrierAfterFault(t *testing.T) {
-	d := openLesson(t, "barrier", Options{NoQuiz: true})
+	d := openRecording(t, uitest.RecordEdition(t, "barrier", 1), Options{NoQuiz: true})
 	at := d.m.currentBranch().rec.Questions[0].Event
 	d.run(d.m.enterBranch(scenarios.Move{At: at, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}))
 	d.run(d.m.Finish())

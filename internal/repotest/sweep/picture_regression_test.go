@@ -80,7 +80,7 @@ script: [{start: c1}, {start: c2}, {wait: 1s}, {start: c3}, {start: c4}, {wait: 
 		t.Fatal(err)
 	}
 	steps := show(record(t, plan), "").steps
-	if got, want := steps[len(steps)-1].picture.Headline, `No holder yet: c3 has its key "lock", but is still acquiring.`; got != want {
+	if got, want := steps[len(steps)-1].picture.Headline, `No holder yet: c3 has its entry in "lock", but is still acquiring.`; got != want {
 		t.Errorf("headline = %q, want %q", got, want)
 	}
 }

@@ -124,7 +124,7 @@ var exemptions = []struct{ reason, keys string }{
 		findings/unrelated-znode findings/missing-znode findings/error.* findings/not-judged`},
 	{"Another feature shows it: the checker, an edit, a comparison, a recording of real clients, a full report or a warning.",
 		`check/because.error* check/because.deleted check/because.overtaken check/because.resources check/because.locked-out*
-		check/because.fails-on-free-lock check/because.blocked-by-waiters check/because.cannot-finish
+		check/because.fails-on-free-lock check/because.blocked-by-waiters check/because.cannot-finish check/because.piles-up
 		check/because.not-released check/because.long-lease check/because.never-returns check/because.requests check/because.invariant*
 		summary/verify.* summary/lock.* summary/end.same summary/end.witnessed summary/end.full summary/end.some summary/end.failed
 		scene/release.* scene/headline.first pane/queue.first* pane/queue.placed branch/cutoff* run/dialect.* run/variant`},
