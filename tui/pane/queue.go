@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -166,6 +167,15 @@ func (m *Moment) hiddenRowsText(rows []contender, visible []int, more int) strin
 	return m.label(key, "more", m.Look.Signs.Ellipsis, "n", strconv.Itoa(more))
 }
 
+// showsQueue reports whether a row is evidence that the lock orders its waiters. A waiter whose session has expired has no
+// claim, but may still watch its predecessor.
+func (m *Moment) showsQueue(r contender) bool {
+	if r.claim != nil {
+		return r.waiting || lockname.IsSequential(r.claim.Name)
+	}
+	return r.waiting && lockname.IsSequential(m.View().Wait(r.node).On)
+}
+
 // queueFooter returns the lines below the queue: a note if the waiters are unordered, and the clients that have
 // finished.
 func (m *Moment) queueFooter(rows []contender, done []string, w int) []string {
@@ -173,9 +183,9 @@ func (m *Moment) queueFooter(rows []contender, done []string, w int) []string {
 	waiting, queued, mode := 0, false, view.NotWaiting
 	blocked := false // the last waiter is in the database's own lock queue
 	for i := range rows {
+		queued = queued || m.showsQueue(rows[i])
 		if rows[i].waiting {
 			waiting++
-			queued = queued || rows[i].claim != nil
 			wait := m.View().Wait(rows[i].node)
 			mode, blocked = wait.Way, m.View().Blockers(rows[i].node, wait.On) != nil
 		}

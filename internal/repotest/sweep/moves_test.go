@@ -64,6 +64,8 @@ func TestMovesThatFailed(t *testing.T) {
 		"lesson=former-session,move=72+do+delete+%2Flock%2Flock-c1-0000000000",
 		"lesson=leader-failover,move=404+do+delete+%2Flock%2Flock-0000000000",
 		"lesson=election,move=105+do+crash+c2,move=141+do+wait+2s,move=146+do+release+c3",
+		"lesson=reentrant,edition=2,move=20+do+wait+2s,move=46+do+delay+c2+by+400ms,move=47+do+cut+c2,move=48+do+start+c3," +
+			"move=85+do+pause+c3,move=112+do+go+on+c1",
 		"lesson=minority,move=134+do+give+up+c2",
 		"lesson=redlock,move=6+do+pause+r1",
 		"lesson=redlock-slow,move=6+do+pause+r3",
