@@ -43,8 +43,8 @@ func TestFailoverOpensOnItsOverview(t *testing.T) {
 		}
 	}
 
-	// A released link names a step of the Redis run.
-	expect(b, `clearTimeout(resting), location.hash = "lesson=failover,step=9", true`, true)
+	// A link names a step of the Redis run.
+	expect(b, `clearTimeout(resting), location.hash = "lesson=failover,edition=2,step=9", true`, true)
 	b.awaitStep(8)
 	expect(b, countExpr("#all"), 0)
 	expect(b, `clearTimeout(resting), document.querySelector("#variants a").click(), true`, true)
