@@ -52,7 +52,10 @@ func TestTopologyShowsEverythingAt80x24(t *testing.T) {
 					want = append(want, c.Name)
 				}
 				for _, e := range s.Entries {
-					if !showsAbbreviated(body, e.Name) {
+					switch {
+					case d.m.panes.topology.IsOutline(b.rec): // each level of the path has its own line
+						want = append(want, strings.Split(e.Name, "/")...)
+					case !showsAbbreviated(body, e.Name):
 						want = append(want, e.Name)
 					}
 				}
