@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/runtest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -43,7 +44,7 @@ func checkEnsembleNote(t *testing.T, out *Outcome, code string) {
 func TestSyncPreventsTheStaleRead(t *testing.T) {
 	t.Parallel()
 	lagFailure := func(answer string) *Finding {
-		p, err := lessonPlan(t, "harden").WithScript("answer.star", storedAnswer(t, answer))
+		p, err := runtest.LessonPlan(t, "harden").WithScript("answer.star", storedAnswer(t, answer))
 		if err != nil {
 			t.Fatal(err)
 		}

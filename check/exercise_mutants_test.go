@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/runtest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -167,7 +168,7 @@ type gradeJudge struct {
 }
 
 func newGradeJudge(t *testing.T, name string) *gradeJudge {
-	p := lessonPlan(t, name)
+	p := runtest.LessonPlan(t, name)
 	return &gradeJudge{t: t, lesson: p, checks: deepChecks(p), isFair: map[deepCheck]bool{}}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/runtest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -82,7 +83,7 @@ func TestRestartNoteRestsOnARun(t *testing.T) {
 			if !strings.Contains(code, test.old) {
 				t.Fatalf("the answer lacks %q", test.old)
 			}
-			p, err := lessonPlan(t, "harden").WithScript("answer.star", strings.Replace(code, test.old, test.new, 1))
+			p, err := runtest.LessonPlan(t, "harden").WithScript("answer.star", strings.Replace(code, test.old, test.new, 1))
 			if err == nil {
 				p, err = answerPlan(p)
 			}

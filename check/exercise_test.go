@@ -11,27 +11,15 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/runtest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
-func lessonPlan(t testing.TB, name string) *scenarios.Plan {
-	t.Helper()
-	s, err := scenarios.Lesson(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
 func gradeAnswer(t testing.TB, lesson, code string) *Outcome {
 	t.Helper()
-	p, err := lessonPlan(t, lesson).WithScript("answer.star", code)
+	p, err := runtest.LessonPlan(t, lesson).WithScript("answer.star", code)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +34,7 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 	tier.Slow(t)
 	exercises := 0
 	for _, name := range scenarios.Names() {
-		p := lessonPlan(t, name)
+		p := runtest.LessonPlan(t, name)
 		if p.Mend.Ask == "" {
 			continue
 		}
@@ -75,7 +63,7 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 }
 
 func TestInvalidCodeIsAnError(t *testing.T) {
-	p, err := lessonPlan(t, "sorted-by-name").WithScript("answer.star", "def acquire(my):\n    my.name.push(1)\ndef release(my):\n    pass\n")
+	p, err := runtest.LessonPlan(t, "sorted-by-name").WithScript("answer.star", "def acquire(my):\n    my.name.push(1)\ndef release(my):\n    pass\n")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +78,7 @@ func TestInvalidCodeIsAnError(t *testing.T) {
 func TestExerciseStopsWhenCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := Exercise(ctx, lessonPlan(t, "sorted-by-name"), Options{Progress: func(Size) { cancel() }}); !errors.Is(err, context.Canceled) {
+	if _, err := Exercise(ctx, runtest.LessonPlan(t, "sorted-by-name"), Options{Progress: func(Size) { cancel() }}); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want context.Canceled", err)
 	}
 }
@@ -171,7 +159,7 @@ func checkAnswerBoard(t *testing.T, f *Finding, code string) {
 }
 
 func TestOnlyEqualWorkloadsShareASearch(t *testing.T) {
-	trials := lessonPlan(t, "harden").Trials()
+	trials := runtest.LessonPlan(t, "harden").Trials()
 	var repeated []scenarios.Property
 	for i, trial := range trials {
 		if slices.ContainsFunc(trials[:i], func(earlier scenarios.Trial) bool { return hasSameSearch(earlier, trial) }) {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/runtest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -80,7 +81,7 @@ func TestRejectedHolderIsLocatedAtItsRead(t *testing.T) {
 }
 
 func TestHardenRunShowsTheLateWrite(t *testing.T) {
-	starter := lessonPlan(t, "harden")
+	starter := runtest.LessonPlan(t, "harden")
 	solved, err := starter.WithScript("answer.star", starter.Mend.Solution.Inlined())
 	if err != nil {
 		t.Fatal(err)

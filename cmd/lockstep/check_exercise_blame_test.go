@@ -6,29 +6,17 @@ import (
 	"testing"
 
 	"lockstep/check"
+	"lockstep/internal/repotest/runtest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
 	"lockstep/tui/told"
 )
 
-func exercisePlan(t *testing.T, lesson string) *scenarios.Plan {
-	t.Helper()
-	s, err := scenarios.Lesson(lesson)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
 // shownCause returns what the terminal and the pages show below the headline of an answer's verdict.
 func shownCause(t *testing.T, lesson, code string) string {
 	t.Helper()
-	p, err := exercisePlan(t, lesson).WithScript("answer.star", code)
+	p, err := runtest.LessonPlan(t, lesson).WithScript("answer.star", code)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +29,7 @@ func shownCause(t *testing.T, lesson, code string) string {
 }
 
 func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
-	markInLoop := applyEdits(t, exercisePlan(t, "orphan").Starter(), []string{
+	markInLoop := applyEdits(t, runtest.LessonPlan(t, "orphan").Starter(), []string{
 		`my.place = create("lock-",`, "p = \"lock-\" + unique() + \"-\"\n    my.place = find(p) or create(p,"})
 	for _, test := range []struct {
 		name  string

@@ -24,6 +24,20 @@ func Plan(t testing.TB, lines ...string) *scenarios.Plan {
 	return plan
 }
 
+// LessonPlan returns the plan of a built-in lesson, with its default parameters.
+func LessonPlan(t testing.TB, name string) *scenarios.Plan {
+	t.Helper()
+	s, err := scenarios.Lesson(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
 // Record simulates a scenario, given as lines of YAML.
 func Record(t testing.TB, lines ...string) *scenarios.Recording {
 	t.Helper()
