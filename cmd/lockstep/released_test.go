@@ -70,7 +70,8 @@ func TestReleasedCommands(t *testing.T) {
 // The keys of JSON output keep their path and type, and the commands keep their exit status.
 func TestReleasedJSON(t *testing.T) {
 	for name, lines := range map[string][]string{
-		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent", "run finale", "run after-expiry"},
+		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent", "run finale", "run after-expiry",
+			"run crash-ephemeral --lock queue", "run gc-pause --lock herd"},
 		"events": {"run session-expiry", "run gc-pause", "run leader-failover", "run redis-failover", "run redlock-clock",
 			"run watchdog", "run table", "run finale", "run after-expiry"},
 		"compare": {"compare herd queue --n 2,3", "compare --matrix queue"},

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/annotation/usermove"
 	"lockstep/scenarios"
 )
@@ -57,7 +58,7 @@ func TestReleasedSavedScenarios(t *testing.T) {
 	})
 }
 
-// A trace of a run that a real ZooKeeper followed keeps its verdict.
+// A trace of a run that real servers followed, or repeated on their own clock, keeps its verdict.
 func TestReleasedVerdicts(t *testing.T) {
 	t.Parallel()
 	list := func(dir string) []string {
@@ -72,8 +73,17 @@ func TestReleasedVerdicts(t *testing.T) {
 		for _, o := range v.Outcomes {
 			outcomes = append(outcomes, fmt.Sprint(o.Kind, o.Clients))
 		}
-		return fmt.Sprintf("server=%q agrees=%v replies=%d events=%d outcomes=%q", v.Server, v.Agrees(), v.Replies, v.Events, outcomes)
+		text := fmt.Sprintf("server=%q agrees=%v replies=%d events=%d outcomes=%q", v.Server, v.Agrees(), v.Replies, v.Events, outcomes)
+		if v.IsTimed() {
+			text += fmt.Sprintf(" simulated=%s real=%s differences=%v", describeStanding(v.Timed.Simulated), describeStanding(v.Timed.Real), v.Timed.Differences)
+		}
+		return text
 	})
+}
+
+func describeStanding(s realverdict.Standing) string {
+	return fmt.Sprintf("{acquired=%v max_holders=%d violated=%v holding=%v waiting=%v failed=%v expired=%v lost=%d}",
+		s.Acquired, s.MaxHolders, s.Violated, s.Holding, s.Waiting, s.Failed, s.Expired, s.Lost)
 }
 
 // storedTraces returns the names of the traces in a release's archive whose runs satisfy keep.
@@ -100,11 +110,7 @@ func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
 			if len(moves) == 0 {
 				break
 			}
-			// The least used kind goes first, so that few links cover every kind.
-			rng.Shuffle(len(moves), func(i, j int) { moves[i], moves[j] = moves[j], moves[i] })
-			m := slices.MinFunc(moves, func(a, b scenarios.Move) int { return uses[kindOf(t, a)] - uses[kindOf(t, b)] })
-			uses[kindOf(t, m)]++
-			r = must(r.Branch(t.Context(), m, nil))(t)
+			r = must(r.Branch(t.Context(), leastUsedMove(t, rng, moves, uses), nil))(t)
 			at = r.Trace.Len()
 		}
 		if r.Driven() {
@@ -112,6 +118,14 @@ func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
 		}
 	}
 	return links
+}
+
+// leastUsedMove draws a move of the least used kind, so that few links cover every kind. It counts that use.
+func leastUsedMove(t *testing.T, rng *rand.Rand, moves []scenarios.Move, uses map[string]int) scenarios.Move {
+	rng.Shuffle(len(moves), func(i, j int) { moves[i], moves[j] = moves[j], moves[i] })
+	m := slices.MinFunc(moves, func(a, b scenarios.Move) int { return uses[kindOf(t, a)] - uses[kindOf(t, b)] })
+	uses[kindOf(t, m)]++
+	return m
 }
 
 // drivingMoves returns the faults and acts among the options, as moves that end the script.

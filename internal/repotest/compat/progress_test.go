@@ -71,9 +71,8 @@ func TestReleasedStarsOfUnlistedActivities(t *testing.T) {
 
 // releasedItems returns the IDs of the items in a release's course, in order.
 func releasedItems(t *testing.T, release string) []string {
-	if release == "18805453" { // it has the course of the release before it
-		release = "704ea940"
-	}
+	sameCourse := map[string]string{"18805453": "704ea940", "9dae4ee3": "a9cd0619"}
+	release = cmp.Or(sameCourse[release], release)
 	return strings.Fields(string(must(os.ReadFile("testdata/" + release + "/course-items.txt"))(t)))
 }
 
@@ -150,6 +149,7 @@ func TestReleasedCourseProgress(t *testing.T) {
 		{"18805453", "midway", "watch.leader-failover", 2, "break.persistent"},
 		{"a9cd0619", "midway", "watch.last-check", 3, ""},
 		{"a9cd0619", "finished", "", 1, ""},
+		{"9dae4ee3", "midway", "watch.last-check", 3, ""},
 	} {
 		t.Run(c.release+"/"+c.name, func(t *testing.T) {
 			items := releasedItems(t, c.release)
@@ -181,6 +181,15 @@ func TestReleasedCourseProgress(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// 9dae4ee3 also stores the edition that the step counts.
+func TestReleasedProgressKeepsEdition(t *testing.T) {
+	for release, want := range map[string]int{"a9cd0619": 1, "9dae4ee3": 2} {
+		if got := progress.Open(copyProgress(t, release+"/terminal/midway.json")).Edition(); got != want {
+			t.Errorf("the progress of %s is in edition %d, want %d", release, got, want)
+		}
 	}
 }
 

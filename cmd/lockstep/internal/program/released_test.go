@@ -15,7 +15,7 @@ import (
 )
 
 // releases lists the releases that wrote new adapters, oldest first.
-var releases = []string{"2f46741b", "6f4357a9", "704ea940", "a9cd0619"}
+var releases = []string{"2f46741b", "6f4357a9", "704ea940", "a9cd0619", "9dae4ee3"}
 
 // releasedScaffold returns the files that "lockstep new --for" wrote in a release. Users keep them, so never edit them.
 // A release's directory lacks the files that it wrote as the release before it did.
