@@ -27,8 +27,12 @@ func (m *Member) dispatch(p sim.Place, op operation) {
 		}
 	case op.req.Op() != zk.OpCloseSession && op.conn < m.newestConn[op.session]:
 		// The session has moved, so the write must not take effect after the client's later requests. Like any other
-		// failed write, it takes a zxid. See SessionTrackerImpl.checkSession. This rule follows ZooKeeper's source, and
-		// has not been compared with a real ensemble.
+		// failed write, it takes a zxid.
+		//
+		// ZooKeeper compares servers instead: SessionTrackerImpl.checkSession accepts only the one that revalidated the
+		// session last. A server's messages reach the leader in order, so the two rules differ only if an abandoned
+		// attempt to connect is revalidated after a newer one. ZooKeeper then rejects the live connection. That is not
+		// modelled, because links to released runs count their events.
 		t := m.core.Prepare(now(p), op.session, nil, &zk.UnknownRequest{})
 		t.Err = zk.ErrSessionMoved
 		m.propose(t, op)

@@ -185,6 +185,31 @@ func TestWriteFromFormerServerIsRejected(t *testing.T) {
 	e.expect("<nil> false <nil>")
 }
 
+// An abandoned attempt to reconnect does not take the session from a later one. On a real ensemble it does, as the
+// manual states under "Moved sessions".
+func TestAbandonedAttemptDoesNotMoveSession(t *testing.T) {
+	e := newEnsemble(t, createX)
+	e.inject(fault.Fault{Kind: fault.Delay, Node: "zk2", Peer: "zk3", By: 2 * time.Second})
+	e.inject(fault.Fault{Kind: fault.Disconnect, Node: "c1"}) // it tries zk2 for a second, and then connects to zk3
+	e.run(3 * time.Second)
+
+	var order []string
+	for n := range e.Trace().Len() {
+		switch ev := e.Trace().Cursor().At(n); {
+		case ev.Kind == trace.SessionUpdate && e.Trace().Name(ev.Peer) == "zk3":
+			order = append(order, "connected to zk3")
+		case ev.Kind == trace.Send && ev.Msg.Op == trace.SessionIsOpen:
+			order = append(order, "revalidated for "+e.Trace().Name(ev.Peer))
+		}
+	}
+	if want := []string{"connected to zk3", "revalidated for zk2"}; !slices.Equal(order, want) {
+		t.Fatalf("got %q, want %q", order, want)
+	}
+	e.order("c1")
+	e.run(time.Second)
+	e.expect(`created "/l/x": <nil>`)
+}
+
 // An isolated leader cannot commit a write. Its proposal is discarded after the others elect a new leader, and the
 // client sees only a connection loss.
 func TestUnacknowledgedProposal(t *testing.T) {

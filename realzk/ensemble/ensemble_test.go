@@ -27,9 +27,10 @@ const sessionTimeout = 4 * time.Second
 
 // conn is a minimal client that reads and writes raw frames.
 type conn struct {
-	t   *testing.T
-	net net.Conn
-	xid int32
+	t       *testing.T
+	net     net.Conn
+	xid     int32
+	session zk.ConnectReply
 }
 
 func dial(t *testing.T, addr string) *conn {
@@ -40,21 +41,38 @@ func dial(t *testing.T, addr string) *conn {
 // dialWithTimeout opens a session and checks that the server grants the requested timeout.
 func dialWithTimeout(t *testing.T, addr string, timeout time.Duration) *conn {
 	t.Helper()
+	c := sendConnect(t, addr, &zk.ConnectRequest{Timeout: int32(timeout.Milliseconds())})
+	c.awaitSession()
+	if c.session.Timeout != int32(timeout.Milliseconds()) {
+		t.Fatalf("connecting to %s returned %+v, want a session with timeout %v", addr, c.session, timeout)
+	}
+	return c
+}
+
+// sendConnect opens a connection and sends a connect request, without waiting for the reply.
+func sendConnect(t *testing.T, addr string, req *zk.ConnectRequest) *conn {
+	t.Helper()
 	nc, err := net.Dial("tcp", addr)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { nc.Close() })
 	c := &conn{t: t, net: nc}
-	c.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: int32(timeout.Milliseconds())}))
+	c.write(wire.AppendConnectRequest(nil, req))
+	return c
+}
+
+// awaitSession reads the reply to the connect request, which must grant a session.
+func (c *conn) awaitSession() {
+	c.t.Helper()
 	reply, err := wire.DecodeConnectReply(c.read())
 	if err != nil {
-		t.Fatal(err)
+		c.t.Fatal(err)
 	}
-	if reply.Session == 0 || reply.Timeout != int32(timeout.Milliseconds()) {
-		t.Fatalf("connecting to %s returned %+v, want a session with timeout %v", addr, reply, timeout)
+	if reply.Session == 0 {
+		c.t.Fatalf("%v granted no session", c.net.RemoteAddr())
 	}
-	return c
+	c.session = *reply
 }
 
 func (c *conn) write(body []byte) {
