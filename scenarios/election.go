@@ -14,7 +14,7 @@ const electionTag = "leader election"
 // markElection sets [trace.Trace.Election] if the plan is an election, and returns t.
 func (p *Plan) markElection(t *trace.Trace) *trace.Trace {
 	isTagged := p.Scenario != nil && slices.Contains(p.Scenario.Tags, electionTag)
-	if isTagged && !t.Election && hasOneMutex(t) && hasOneServer(t) {
+	if isTagged && !t.Election && hasOneMutex(t) && p.hasElectionWords(t) {
 		t.Election = true
 	}
 	return t
@@ -28,7 +28,10 @@ func hasOneMutex(t *trace.Trace) bool {
 	return permits == 1
 }
 
-// hasOneServer reports whether "leader" can only mean a client. An ensemble has a leader and elections of its own.
+// hasElectionWords reports whether the messages for the run's servers have variants for an election. Those for an ensemble
+// call its own leader "the servers' leader". Those for several Redis servers speak only of locks.
+func (p *Plan) hasElectionWords(t *trace.Trace) bool { return p.service().Tree || hasOneServer(t) }
+
 func hasOneServer(t *trace.Trace) bool {
 	servers := 0
 	for _, node := range t.Nodes {

@@ -2,6 +2,7 @@ package scene_test
 
 import (
 	"bytes"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -114,7 +115,7 @@ script: [start: kim, until: kim holds, start: al, until: al waits]
 	for header, want := range map[string]string{
 		"lock: herd":                          "kim: HOLDER|al: waiting",
 		"lock: herd\ntags: [leader election]": "kim: LEADER|al: standby",
-		"lock: herd\ntags: [leader election]\nworld: {servers: 3}": "kim: HOLDER|al: waiting",
+		"lock: herd\ntags: [leader election]\nworld: {servers: 3}": "kim: LEADER|al: standby",
 	} {
 		var file bytes.Buffer
 		rec := recordSource(t, header+body)
@@ -127,6 +128,39 @@ script: [start: kim, until: kim holds, start: al, until: al waits]
 			t.Fatal(err)
 		}
 		checkLabels(t, opened, want, "")
+	}
+}
+
+// The file was saved by "lockstep run election --on real".
+func TestRealElectionHasLeaders(t *testing.T) {
+	data, err := os.ReadFile("testdata/real-election.trace")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := scenarios.OpenTrace(bytes.NewReader(data))
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkLabels(t, rec, "c1: STALE LEADER|c2: LEADER|c3: standby|2 LEADERS: c1 and c2 each think they are the leader.", "")
+	for _, s := range stepScenes(rec) {
+		if text := strings.Join(labelsOf(s), "|"); strings.Contains(strings.ToLower(text), "hold") {
+			t.Errorf("a step speaks of a lock's holder: %s", text)
+		}
+	}
+}
+
+func TestElectionTellsServerLeaderFromClient(t *testing.T) {
+	rec := recordSource(t, `
+title: Mine
+tags: [leader election]
+lock: queue
+world: {servers: 3}
+processes: 2
+script: [start: c1, until: c1 holds, crash: zk3, wait: 3s]
+`)
+	got := changesOf(rec, func(s *scene.Scene) string { return s.Clients[0].Label + "; " + s.Servers[1].Label })
+	if want := "LEADER; server leader"; !slices.Contains(got, want) {
+		t.Errorf("%q lacks %q", got, want)
 	}
 }
 

@@ -77,5 +77,5 @@ func (b *builder) outage() string {
 	if outage.Kind == "" {
 		return ""
 	}
-	return msg.T("outage."+outage.Kind, "who", outage.Server)
+	return b.words().T("outage."+outage.Kind, "who", outage.Server)
 }
