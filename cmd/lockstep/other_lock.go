@@ -24,12 +24,16 @@ func (f *runFlags) openRun(cmd *cobra.Command, name string) (*scenarios.Recordin
 	if err != nil || !hasOtherLock(cmd) {
 		return rec, err
 	}
+	return withOtherLock(cmd, rec, !isSavedRun(name) || scenarios.IsLink(name))
+}
+
+// withOtherLock repeats a run with the lock of --lock. The run was either simulated by this command, or read from a file.
+func withOtherLock(cmd *cobra.Command, rec *scenarios.Recording, wasSimulated bool) (*scenarios.Recording, error) {
 	report, done := recordingProgress(nil, 0)
-	wasSimulated := !isSavedRun(name) || scenarios.IsLink(name)
 	if wasSimulated && rec.Trace.Len() >= largerun.MinEvents { // the user has been warned
 		report, done = eventProgress()
 	}
-	rec, err = rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)
+	rec, err := rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)
 	done()
 	if err != nil {
 		return nil, err
@@ -38,12 +42,9 @@ func (f *runFlags) openRun(cmd *cobra.Command, name string) (*scenarios.Recordin
 	return rec, nil
 }
 
-// runOtherLock prints a scenario or a saved run with the lock of --lock.
-func runOtherLock(cmd *cobra.Command, c *runFlags, output *runOutput, name string) error {
-	if err := output.validate(); err != nil {
-		return err
-	}
-	rec, err := c.openRun(cmd, name)
+// runOtherLock prints the result of [withOtherLock], or repeats it on the real servers that --on selects.
+func runOtherLock(cmd *cobra.Command, c *runFlags, output *runOutput, own *scenarios.Recording, wasSimulated bool) error {
+	rec, err := withOtherLock(cmd, own, wasSimulated)
 	if err != nil {
 		return err
 	}

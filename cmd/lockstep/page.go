@@ -100,6 +100,11 @@ func (f *runFlags) loadRecording(cmd *cobra.Command, name string) (*scenarios.Re
 	if err != nil {
 		return nil, err
 	}
+	return f.recordPlan(cmd, plan)
+}
+
+// recordPlan runs a plan in the simulator, with its own lock.
+func (f *runFlags) recordPlan(cmd *cobra.Command, plan *scenarios.Plan) (*scenarios.Recording, error) {
 	if hasOtherLock(cmd) { // even --quiet keeps the events, so there is no cheaper command
 		report, done := recordingProgress(nil, 0)
 		defer done()

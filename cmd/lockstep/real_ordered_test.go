@@ -179,7 +179,12 @@ func testOrderedFormats(t *testing.T, d workDir, server string) {
 		checkHas(t, out, want)
 		checkHas(t, diagnostics, bothHeld)
 	}
-	_, diagnostics := d.run(t, exitInvalidInput, "run real.trace --on zk://"+server)
+	otherLock := "run crash-ephemeral --lock queue --format svg --on zk://" + server
+	out, _ = d.run(t, 0, otherLock)
+	checkHas(t, out, "c2 holds the lock") // the moment of its ending
+	_, diagnostics := d.run(t, exitInvalidInput, otherLock+" --to 12")
+	checkHas(t, diagnostics, "has steps 1 to 11")
+	_, diagnostics = d.run(t, exitInvalidInput, "run real.trace --on zk://"+server)
 	checkHas(t, diagnostics, "real.trace is already a run on real servers", "play real.trace")
 }
 

@@ -18,12 +18,11 @@ const noteWidth = 60
 // Mermaid writes a sequence diagram of the steps in the range [from, to]. Steps are numbered from 1. A lower bound of 0
 // means the first step, and an upper bound of 0 means the last.
 func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
-	last := len(rec.Stops())
-	if to == 0 {
-		to = last
+	if err := CheckRange(rec, from, to); err != nil {
+		return err
 	}
-	if from = max(from, 1); from > to || to > last {
-		return fmt.Errorf("--from %d --to %d: steps must be between 1 and %d, and --from must not exceed --to", from, to, last)
+	if to == 0 {
+		to = len(rec.Stops())
 	}
 	run := told.NewWalkthrough(rec, nil)
 	w := bufio.NewWriter(out)
