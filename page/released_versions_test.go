@@ -13,3 +13,16 @@ func TestReleasedBrowserStorageWithVersions(t *testing.T) {
 	b.navigate(site + "index.html")
 	b.expectWork(site, p)
 }
+
+// Release 9dae4ee3 stores the edition of a lesson with the step.
+func TestReleasedBrowserStorageWithEdition(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	p := readProfile(t, "9dae4ee3", "edition")
+	b.navigate(site)
+	b.setStorage(p.Storage)
+	expect(b, continueExpr, p.Continue)
+	b.follow("#start", "Continue")
+	b.awaitPlace("lesson=last-check,edition=2,set=fenced=true", p.Step+1)
+}
