@@ -1,6 +1,9 @@
 package follow
 
-import "lockstep/trace"
+import (
+	"lockstep/internal/analysis/tracecopy"
+	"lockstep/trace"
+)
 
 // realTrace returns the first events of a mirrored run, with real session IDs and zxids in place of those that the simulated
 // servers recorded.
@@ -49,15 +52,7 @@ func (r *Run) applyChange(t *trace.Trace, change trace.Change) {
 		t.SetWatch(key, c.Armed)
 	case *trace.SessionChange:
 		t.SetSession(r.realSession(c.ID), c.New)
-	case *trace.SpotChange:
-		t.SetSpot(c.Node, c.New)
-	case *trace.LinkChange:
-		t.SetLink(c.Key, c.New)
-	case *trace.DutyChange:
-		t.SetDuty(c.Server, c.New)
-	case *trace.KeyChange:
-		t.SetKey(c.Key.Server, c.Key.Name, c.New)
-	case *trace.ReportChange:
-		t.SetReport(c.Server, c.New)
+	default:
+		tracecopy.Apply(t, change)
 	}
 }
