@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"lockstep/trace"
+	"lockstep/trace/fault"
 )
 
 // The embedded driver has these methods too. They are declared here because documentation omits the methods of an
@@ -16,6 +17,15 @@ func (w *World) Start(process string) error { return w.driver.Start(process) }
 // RunFor lets the clients run for a duration of real time.
 func (w *World) RunFor(ctx context.Context, duration time.Duration) error {
 	return w.driver.RunFor(ctx, duration)
+}
+
+// Inject injects or clears a fault now. Before a server crashes, it brings the reports up to date, because no server lists its
+// znodes during an election.
+func (w *World) Inject(f fault.Fault) error {
+	if w.cfg.Ask && f.Kind == fault.Crash && w.rt.Server(f.Node) != nil {
+		w.pollOutdated()
+	}
+	return w.driver.Inject(f)
 }
 
 // Trace returns the events that were recorded up to the driver's last call.
