@@ -3,6 +3,7 @@ package tui
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -15,6 +16,7 @@ import (
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/sim"
@@ -192,8 +194,10 @@ func TestConfirmFromEveryScreen(t *testing.T) {
 					t.Error("another run was confirmed")
 				}
 				d.press(o.key)
-				d.press("enter", "a real server", "step 1/")
-				if saved := roundTrip(t, d.top().(*confirmation).screen.(*player.Model).Recording()); saved.Result.Verdict.Agrees() != servers.verdict.Agrees() {
+				d.press("enter", "a real server")
+				real := d.top().(*confirmation).screen.(*player.Model).Recording()
+				d.expectText(fmt.Sprintf("step %d/", keystep.BeforeFirstFault(real)+1))
+				if saved := roundTrip(t, real); saved.Result.Verdict.Agrees() != servers.verdict.Agrees() {
 					t.Error("the trace file has another verdict")
 				}
 				for range 200 {
@@ -360,6 +364,6 @@ func TestConfirmationHasThePictureAboveItsVerdict(t *testing.T) {
 		d.send(window)
 		steady := picturetest.Steady{Height: 10, Clients: []string{"c1", "c2", "c3"}}
 		steady.Check(t, d.screen())
-		d.expectText("the end of the real run")
+		d.expectText("the end of the run")
 	}
 }

@@ -98,7 +98,7 @@ func TestWhatIfIsNotOfferedOnUnsuitableServers(t *testing.T) {
 
 func TestWhatIfInARepeatedRunOpensTheSimulatedOne(t *testing.T) {
 	d, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=278+do+crash+zk3")
-	d.expectAfter("step 3/", "Z", "enter", "enter", "right", "right") // with the fault moved
+	d.expectAfter("step 3/", "Z", "enter", "enter", "g", "right", "right") // with the fault moved
 	real := d.screen()
 	d.press("f", "the simulated run that the real servers repeated", " 3/")
 	if shownRun(d) != servers.asked[0] {
@@ -114,7 +114,7 @@ func TestSimulatedEnsembleIsNotCalledReal(t *testing.T) {
 	servers.verdict.SimulatedServers = 3
 	d.pressEach("Z enter")
 	d.expectSentences([]string{"The roles and copies of the 3 servers are simulated"})
-	d.press("right", "1 real, 3 simulated")
+	d.expectAfter("1 real, 3 simulated", "g", "right")
 	d.send(size(120, 36))
 	d.expectText("real replies, simulated ensemble")
 }

@@ -12,12 +12,14 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/screenlaws"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
+	"lockstep/tui/player"
 	"lockstep/tui/uitest"
 )
 
-var printedLesson = flag.String("lesson", "", "make TestStoryboards print the screens of a lesson, such as 'orphan fixed=true'")
+var printedLesson = flag.String("lesson", "", "make TestStoryboards print the screens of a lesson, such as 'orphan fixed=true', or of a trace file")
 
 var mainLessons = []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "redis-failover", "failover"}
 
@@ -51,6 +53,10 @@ func storyboardRuns() []string {
 // A storyboard has every screen of a lesson at 80×24, as a new user sees it. Its diff shows what a change to a general
 // rule does to the lesson, so read it after running this test with -update.
 func TestStoryboards(t *testing.T) {
+	if strings.HasSuffix(*printedLesson, ".trace") {
+		fmt.Print(playTraceFile(t, *printedLesson).storyboard())
+		return
+	}
 	if words := strings.Fields(*printedLesson); len(words) > 0 {
 		fmt.Print(playAsNewUser(t, words[0], words[1:]...).storyboard())
 		return
@@ -109,9 +115,19 @@ func startSmall(t *testing.T, a *App) *driver {
 	return d
 }
 
+// checkStoryboard compares the screens with those that are stored under a name, and checks that each picture agrees with its text.
 func checkStoryboard(d *driver, name, command string) {
 	file := filepath.Join("testdata", "storyboards", name+".txt")
 	checkGolden(d.T, file, []byte("$ "+command+"\n"+d.storyboard()))
+	top := d.top()
+	if c, ok := top.(*confirmation); ok {
+		top = c.screen
+	}
+	if p, ok := top.(*player.Model); ok { // the runs of a comparison have storyboards of their own
+		if err := screenlaws.Err(p.Recording()); err != nil {
+			d.Error(err)
+		}
+	}
 }
 
 // storyboard steps to the end of a lesson, submitting the first choice of each question, and returns all screens.
@@ -123,7 +139,7 @@ func (d *driver) storyboard() string {
 		fmt.Fprintf(&all, "\n=== screen %d\n%s\n", n, screen)
 		header, _, _ := strings.Cut(screen, "\n")
 		switch keyBar := screen[strings.LastIndex(screen, "\n"):]; {
-		case strings.Contains(header, "summary"), strings.Contains(keyBar, "enter close"):
+		case strings.Contains(header, "summary"), strings.Contains(screen, "╭ summary"), strings.Contains(keyBar, "enter close"):
 			return all.String()
 		case strings.Contains(keyBar, "enter submit"):
 			d.press("enter")

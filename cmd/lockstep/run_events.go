@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/scenarios"
 )
 
@@ -67,6 +68,7 @@ func isWorthRepeating(rec *scenarios.Recording, format string) bool {
 	if rec.Trace.Kept() || rec.Trace.Len() > maxShortEvents {
 		return false
 	}
-	needsExplanation := !hasLesson(rec.Plan, rec.Result) || firstFault(rec.Trace) >= 0
+	_, hasFault := fact.FirstFault(rec.Trace)
+	needsExplanation := !hasLesson(rec.Plan, rec.Result) || hasFault
 	return rec.Findings().NeedsEvents || format == "text" && needsExplanation
 }

@@ -25,11 +25,11 @@ func explanationLines(rec *scenarios.Recording, result []string) []string {
 	var lines []string
 	switch {
 	case finishOf(rec) != nil:
-		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(t))
+		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(rec))
 	case t.Kept() && !hasLesson(p, r):
-		lines = slices.Concat(recap.Of(t).Sentences(), recap.TaskFailure(t, rec.Findings()), successorLines(t))
+		lines = slices.Concat(recap.Of(t).Sentences(), recap.TaskFailure(t, rec.Findings()), successorLines(rec))
 	default:
-		lines = slices.Concat(crashLines(p, r), successorLines(t), rejectionLines(r))
+		lines = slices.Concat(crashLines(p, r), successorLines(rec), rejectionLines(r))
 	}
 	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts
 		lines = append(lines, lossLines(r)...)
@@ -81,61 +81,19 @@ func describeOutage(servedAfterMS int64) string {
 // formatMilliseconds returns a duration of a result in a unit that suits its length.
 func formatMilliseconds(ms int64) string { return story.Span(time.Duration(ms) * time.Millisecond) }
 
-// successorLines names the server that last became ZooKeeper's leader or Redis's master after a fault.
-func successorLines(t *trace.Trace) (lines []string) {
-	start := firstFault(t)
-	if start < 0 || !t.Kept() {
+// successorLines names the server that last became ZooKeeper's leader or Redis's master after a fault. The verdict of a timed replay
+// has done that.
+func successorLines(rec *scenarios.Recording) []string {
+	successions := fact.Successions(rec.Trace)
+	if len(successions) == 0 || rec.Result.Verdict.IsTimed() {
 		return nil
 	}
-	var leaders, masters []trace.Node
-	reported := trace.NoNode // the last real server that has called itself the leader
-	c := t.Cursor()
-	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		leader := fact.Elected(e)
-		if before, ok := modeBeforeLeading(e); ok {
-			isSuccessor := reported != trace.NoNode && reported != e.Node
-			if isSuccessor || before == trace.Refuses { // a leader that was merely slow to answer has not been elected again
-				leader = e.Node
-			}
-			reported = e.Node
-		}
-		switch {
-		case e.N < start:
-		case leader != trace.NoNode:
-			leaders = append(leaders, leader)
-		case e.Kind == trace.Work && e.Work.What == trace.Replaces:
-			masters = append(masters, e.Work.About)
-		}
+	last := successions[len(successions)-1]
+	key := "leader"
+	if last.Kind == fact.Promoted {
+		key = "master"
 	}
-	masters = slices.Compact(masters) // several sentinels can announce one promotion
-	if n := len(leaders); n > 0 {
-		lines = append(lines, runText.N("leader", n, "server", t.Name(leaders[n-1])))
-	}
-	if n := len(masters); n > 0 {
-		lines = append(lines, runText.N("master", n, "server", t.Name(masters[n-1])))
-	}
-	return lines
-}
-
-// modeBeforeLeading returns the previous mode of a real server that says in e that it has become the leader. Its election is
-// not in the trace. A deposed leader may repeat its claim for a while, which does not count.
-func modeBeforeLeading(e *trace.Event) (before trace.ServerMode, ok bool) {
-	for _, change := range e.Changes {
-		if r, isReport := change.(*trace.ReportChange); isReport && r.New.Mode == trace.LeaderMode {
-			return r.Old.Mode, r.Old.Mode != trace.LeaderMode
-		}
-	}
-	return trace.NoMode, false
-}
-
-// firstFault returns the number of the first event that injects a fault, or -1.
-func firstFault(t *trace.Trace) int {
-	for _, l := range t.Summary().Landmarks {
-		if l.Mark == trace.FaultMark {
-			return l.Event
-		}
-	}
-	return -1
+	return []string{runText.N(key, len(successions), "server", rec.Trace.Name(last.Who[0]))}
 }
 
 // accountLines describes an account that has lost nothing. A loss is part of the result.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockstep/check"
+	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/parts"
 	"lockstep/internal/presentation/parts/partsview"
@@ -34,7 +35,7 @@ func (s *summary) print(ctx context.Context, rec *scenarios.Recording) {
 	p, r := rec.Plan, rec.Result
 	var result []string
 	if r.Verdict != nil {
-		lines := verdictLines(r.Verdict)
+		lines := verdictLines(r.Verdict, recap.Verdict(rec.Trace, r.Verdict))
 		s.paragraph(lines[:1]...)
 		s.indented(lines[1:]...)
 	} else {

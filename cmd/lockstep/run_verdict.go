@@ -2,9 +2,8 @@ package main
 
 import "lockstep/internal/analysis/realverdict"
 
-// verdictLines returns the sentences of a verdict, with the first one in color unless it is only a warning.
-func verdictLines(v *realverdict.Verdict) []string {
-	lines := v.Sentences()
+// verdictLines colors the first of the sentences of a verdict, unless it is only a warning, and returns them.
+func verdictLines(v *realverdict.Verdict, lines []string) []string {
 	switch {
 	case v.Agrees():
 		lines[0] = newPainter().good(lines[0])

@@ -196,7 +196,7 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 			fmt.Fprintf(w, "%s %s: %s\n", paint.bad("✗"), v.Scenario, i18n.Text(v.Title))
 		}
 		if v.Verdict != nil {
-			fmt.Fprintf(w, "  %s\n", strings.Join(verdictLines(v.Verdict), "\n  "))
+			fmt.Fprintf(w, "  %s\n", strings.Join(verdictLines(v.Verdict, v.Verdict.Sentences()), "\n  "))
 		} else {
 			v.Fprint(w, false)
 		}

@@ -14,7 +14,7 @@ golden:
 
 # docs/screens.md, the storyboards and the READMEs' pictures.
 screens:
-	go test ./tui -run '^Test(ScreensDocIsUpToDate|ReadmeScreenIsUpToDate|Storyboards)$$' -count=1 -update
+	go test ./tui -run '^Test(ScreensDocIsUpToDate|ReadmeScreenIsUpToDate|Storyboards|RealStoryboards)$$' -count=1 -update
 
 # docs/commands.md, and the help text to translate.
 commands:

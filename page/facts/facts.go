@@ -107,6 +107,7 @@ type step struct {
 	Words    []int             `json:"words,omitempty"`   // indexes in Run.Words of the new terms
 	Asks     []int             `json:"asks,omitempty"`    // indexes in Run.Asks of the questions asked
 	Answers  []int             `json:"answers,omitempty"` // indexes in Run.Asks of the questions answered
+	Passed   bool              `json:"passed,omitempty"`  // stepping skips it, because the next step tells it too
 	Moments  map[int]moment    `json:"moments,omitempty"` // by svg.Beat.Event
 }
 
@@ -263,10 +264,11 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			return nil, err
 		}
 		r.Steps = append(r.Steps, enc.encodeStep(at))
+		r.Steps[i].Passed = playback.IsPassedOver(rec, i)
 		moving.Lifelines.MayBeAsking = asksFrom(rec, i)
 		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
-		if key != nil && key.Step == i && key.to < at.N {
+		if key.Step == i && key.to < at.N {
 			key.Moment = new(within.encodeEvents(at, key.to)[key.to])
 		}
 		shown = at.N
@@ -277,7 +279,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			r.markKeyEvents(at.Moment, steps)
 		}
 	}
-	if key != nil && key.Moment != nil {
+	if key.Moment != nil {
 		key.addFrame(moving, layout, rec.Trace)
 	}
 	for i, q := range rec.Questions {

@@ -20,11 +20,8 @@ type keyStep struct {
 	from, to int // the range of its events
 }
 
-// keyStepOf returns the step that the summary is about. A confirmed run has none, because its summary is the verdict on its end.
+// keyStepOf returns the step that the summary is about.
 func keyStepOf(rec *scenarios.Recording) *keyStep {
-	if rec.Result.Verdict != nil {
-		return nil
-	}
 	key := keystep.Of(rec)
 	return &keyStep{Step: key.Index, Caption: key.Caption(), from: key.Events.From, to: key.Events.N}
 }

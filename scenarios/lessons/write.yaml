@@ -66,7 +66,7 @@ script:
   - say: When the proposal reaches a follower, the follower logs it and sends an ack.
     when: c1.phase == 'running'
   - wait: 1ms
-  - say: With its own ack and one follower's, the leader has two of three. That is a majority, so it commits the write.
+  - say: The leader commits a write once a majority has logged it. Its own ack and one follower's make two of three.
     when: c1.phase == 'running'
   - wait: 1ms
   - say: The follower applies the commit, and only then replies to its client.

@@ -27,6 +27,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/internal/analysis/lockznode"
 	"lockstep/internal/protocol/lockname"
 	"lockstep/trace"
@@ -71,8 +72,9 @@ type View struct {
 	knownMarkers *lockznode.Markers     // computed lazily by markers
 }
 
-// At returns a view of the cursor's position. Expensive results are computed on demand.
-func At(c *trace.Cursor) *View { return &View{cursor: c, trace: c.Trace(), state: c.State()} }
+// At returns a view of the cursor's position. On real servers, it has all effects of a write as soon as the trace has the first.
+// Expensive results are computed on demand.
+func At(c *trace.Cursor) *View { return &View{cursor: c, trace: c.Trace(), state: hindsight.State(c)} }
 
 // Servers returns the state of the servers.
 func (v *View) Servers() *Servers {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/look"
@@ -105,8 +106,7 @@ func (m *Moment) collapseOps(ops []countRow, h int) []countRow {
 // maxCountedEvents events of the step.
 func stepCounts(m *Moment) *trace.Counts {
 	var c trace.Counts
-	for i := max(m.From, m.N()-maxCountedEvents); i < m.N(); i++ {
-		e := m.Cursor.At(i)
+	for e := range hindsight.Events(m.Cursor, max(m.From, m.N()-maxCountedEvents), m.N()) {
 		c.Event(&e)
 	}
 	return &c

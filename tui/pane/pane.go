@@ -28,8 +28,9 @@ type Moment struct {
 	Source bool       // the source pane is open
 
 	lockName   string     // if set, restricts the moment to this lock
-	view       *view.View // cached result of View, valid if N equals viewAt
+	view       *view.View // cached result of View, valid if N equals viewAt and the cursor's state is viewOf
 	viewAt     int
+	viewOf     *trace.State
 	obstacles  []status.Obstacle // cached with statuses
 	statuses   []status.Client   // cached for status, valid if view is statusView
 	statusView *view.View
@@ -58,21 +59,16 @@ func (m *Moment) N() int { return m.Cursor.N() }
 // Trace returns the trace of the run.
 func (m *Moment) Trace() *trace.Trace { return m.Rec.Trace }
 
-// State returns the state at the cursor. It is valid until the cursor moves.
-func (m *Moment) State() *trace.State {
-	if m.lockName != "" {
-		return m.View().State()
-	}
-	return m.Cursor.State()
-}
+// State returns the state of [Moment.View]. It is valid until the cursor moves.
+func (m *Moment) State() *trace.State { return m.View().State() }
 
 // Now returns the time of the latest event.
-func (m *Moment) Now() trace.Time { return m.State().At }
+func (m *Moment) Now() trace.Time { return m.Cursor.State().At }
 
 // View returns the lock's holders and waiters at the cursor.
 func (m *Moment) View() *view.View {
-	if m.view == nil || m.viewAt != m.N() {
-		m.view, m.viewAt = view.At(m.Cursor), m.N()
+	if m.view == nil || m.viewAt != m.N() || m.viewOf != m.Cursor.State() {
+		m.view, m.viewAt, m.viewOf = view.At(m.Cursor), m.N(), m.Cursor.State()
 		if m.lockName != "" {
 			m.view = m.view.Only(m.lockName)
 		}

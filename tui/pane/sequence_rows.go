@@ -351,7 +351,7 @@ func (w *walker) expiryRow(e *trace.Event, newRow rowFunc) (row, bool) {
 // inFlightRows returns rows for the messages in flight, in the order sent. It omits heartbeats, retries and messages
 // that the filters reject, and merges duplicate peer messages. Only the newest maxInFlight messages are considered.
 func (m *Moment) inFlightRows() []row {
-	sent := slices.Sorted(maps.Keys(m.State().InFlight))
+	sent := slices.Sorted(maps.Keys(m.Cursor.State().InFlight))
 	sent = sent[max(0, len(sent)-maxInFlight):]
 	var rows []row
 	for _, n := range sent {

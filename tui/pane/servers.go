@@ -137,11 +137,11 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 		r.mode, r.role = m.label("servers.crashed"), look.Bad
 	case life == trace.Paused:
 		r.mode, r.role = m.label("servers.paused"), look.Bad
+	case m.Servers().Inferred() && m.Servers().Role(n) != trace.NoDuty: // the report may be older than an election
+		m.showRole(&r, m.Servers().Role(n))
+	case report.Mode == trace.LeaderMode, report.Mode == trace.FollowerMode: // it no longer proves that role
 	case report.Mode != trace.NoMode:
 		r.mode = m.label("servers."+report.Mode.String(), "why", report.Why)
-		if report.Mode == trace.LeaderMode {
-			r.role = look.Holder
-		}
 	case load == nil && m.State().Duties[n].Kind == trace.NoDuty:
 	case m.isPartitioned(n):
 		r.mode, r.role = m.label("servers.cut"), look.Bad
@@ -156,16 +156,21 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 		case trace.Database:
 			r.mode = m.label("servers.redis.database")
 		}
-		switch m.Servers().Role(n) {
-		case trace.Leading:
-			r.mode, r.role = m.label("servers.leads"), look.Holder
-		case trace.Following:
-			r.mode = m.label("servers.follows")
-		case trace.Looking:
-			r.mode, r.role = m.label("servers.looks"), look.Waiter
-		}
+		m.showRole(&r, m.Servers().Role(n))
 	}
 	return r
+}
+
+// showRole makes a row state the role of a server in an ensemble, if it has one.
+func (m *Moment) showRole(r *serverRow, role trace.DutyKind) {
+	switch role {
+	case trace.Leading:
+		r.mode, r.role = m.label("servers.leads"), look.Holder
+	case trace.Following:
+		r.mode = m.label("servers.follows")
+	case trace.Looking:
+		r.mode, r.role = m.label("servers.looks"), look.Waiter
+	}
 }
 
 // simulatedLoads returns the clients and watches of each server in a simulated run. A client belongs to the server with

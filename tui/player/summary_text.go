@@ -28,7 +28,7 @@ func (s summaryText) lines(w int, short bool) []string {
 // paragraphs returns the text of the summary: the run's outcome and the quiz score.
 func (s summaryText) paragraphs(short bool) []paragraph {
 	if s.branch.isConfirmed() { // nothing else is known to hold for the real run
-		return confirm.Paragraphs(s.look, s.branch.rec.Result.Verdict)
+		return confirm.Paragraphs(s.look, s.branch.rec)
 	}
 	parts, outcome := s.partParagraphs(short), s.branch.report(s.look).Summary(short)
 	all := slices.Concat(parts, outcome)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"iter"
 
+	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -62,11 +63,12 @@ func (w *Walkthrough) Steps() iter.Seq2[int, Step] {
 	return func(yield func(int, Step) bool) {
 		why, before, schedule := pane.NewWhy(), 0, NewPaneSchedule(w.Recording)
 		panes, opened := Panes(w.Recording)
-		for index, stop := range w.Stops() {
+		for index := range w.Stops() {
+			stop := playback.Shown(w.Recording, index)
 			w.seek(stop)
 			step := Step{Stop: stop, Moment: w.moment, Why: why.Text(w.moment)}
 			since := *w.moment
-			since.From, before = min(before, step.From), step.N // include the idle events between the two steps
+			since.From, before = min(before, w.Stops()[index].From), step.N // include the idle events between the two steps
 			step.Signs, step.Rows = w.diagram.Signs(w.moment), w.diagram.Rows(&since)
 			for p, shown := range panes {
 				schedule.Observe(p, shown, w.moment)

@@ -3,6 +3,7 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -25,17 +26,16 @@ func (s *scanner) reachesQuorum(state *trace.State, n trace.Node) bool {
 	return state.Procs[n].Life == trace.Alive && countRunning(state, reachable) >= Quorum(len(s.servers.Nodes))
 }
 
-// roleFaultKind classifies a fault by the role that its server had before it. If the trace does not record roles, the
-// server's latest report decides.
+// roleFaultKind classifies a fault by the role that its server had before it. That of a real server may be unknown.
 func (s *scanner) roleFaultKind(e *trace.Event) *Kind {
-	before := s.before(e.N).State()
-	switch reported := before.Reports[e.Node].Mode; {
-	case before.Duties[e.Node].Kind == trace.Leading:
+	before := s.before(e.N)
+	switch role := before.Servers().Role(e.Node); {
+	case before.State().Duties[e.Node].Kind == trace.Leading:
 		return LeaderFault
 	case s.servers.RolesKnown():
-	case reported == trace.LeaderMode:
+	case role == trace.Leading:
 		return LeaderFault
-	case reported == trace.NoMode:
+	case role == trace.NoDuty:
 		return UnknownRoleFault
 	}
 	return FollowerFault
@@ -117,6 +117,18 @@ func Elected(e *trace.Event) trace.Node {
 		}
 	}
 	return trace.NoNode
+}
+
+// NewLeader is like [Elected], but also knows the elections of real servers, at their first sign.
+func NewLeader(t *trace.Trace, e *trace.Event) trace.Node {
+	if mayBeSign := isReceived(e, trace.Opened) || has[*trace.ReportChange](e); mayBeSign {
+		for _, election := range hindsight.Elections(t) {
+			if election.Event == e.N {
+				return election.Leader
+			}
+		}
+	}
+	return Elected(e)
 }
 
 // epochOf returns the epoch in which the server leads at the given event, or 0 if it is unknown.

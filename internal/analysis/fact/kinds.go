@@ -420,6 +420,7 @@ var (
 	CrashKeepsRow    = shared(Critical, "crash_keeps_row")
 	CrashFreesLocks  = shared(Critical, "crash_frees_locks")
 	RestartLosesKey  = single(Critical, "restart_loses_key")
+	AcceptsPromotion = single(Critical, "accepts_promotion")
 	CopyErasesKey    = single(Critical, "copy_erases_key")
 	RestartsAsMaster = single(Major, "restarts_as_master")
 	Demoted          = single(Critical, "demoted")

@@ -39,7 +39,7 @@ func (k *keyScanner) work(e *trace.Event) {
 	case trace.Suspects:
 		k.add(e, Suspects, e.Node, f)
 	case trace.Agrees:
-		if !k.failingOver { // other sentinels reach the same conclusion later, which would reverse cause and effect
+		if !k.failingOver && !k.hasChosenReplica(e) { // other sentinels reach the same conclusion later, which would reverse cause and effect
 			k.add(e, SentinelsAgree, trace.NoNode, Fact{Other: w.About, Count: int(w.Count), Total: int(w.Of)})
 		}
 	case trace.Campaigns, trace.Chooses, trace.FindsNoReplica:
@@ -180,11 +180,14 @@ func (k *keyScanner) restart(e *trace.Event) {
 	}
 }
 
-// peerMessage reports a message between servers that demotes a master or erases a holder's key, or that is a step of its own.
+// peerMessage reports a message between servers that promotes or demotes a master or erases a holder's key, or that is a step of its own.
 func (k *keyScanner) peerMessage(e *trace.Event) {
 	for d := range changesOf[*trace.DutyChange](e) {
 		if e.Kind == trace.Recv && d.New.Kind == trace.Replica && d.Old.Kind == trace.Master {
 			k.add(e, Demoted, e.Node, Fact{Peer: e.Peer, Other: d.New.Of})
+		}
+		if d.Old.Kind == trace.Replica && d.New.Kind == trace.Master && !k.announces(e.Node) {
+			k.add(e, AcceptsPromotion, e.Node, Fact{})
 		}
 	}
 	for c := range changesOf[*trace.KeyChange](e) {
@@ -195,4 +198,23 @@ func (k *keyScanner) peerMessage(e *trace.Event) {
 		}
 	}
 	k.wire(e)
+}
+
+// announces reports whether a sentinel announces the promotion of a server within the step.
+func (k *keyScanner) announces(master trace.Node) bool {
+	return slices.ContainsFunc(k.events, func(e trace.Event) bool { return isPromotion(&e) && e.Work.About == master })
+}
+
+// hasChosenReplica reports whether a sentinel has chosen the successor of the master that is down in e, before that event.
+func (k *keyScanner) hasChosenReplica(e *trace.Event) bool {
+	for n := e.N - 1; n >= max(0, e.N-maxLookback); n-- {
+		past := k.cursor.At(n)
+		switch {
+		case past.Kind == trace.Fault, past.Kind == trace.Work && past.Work.What == trace.Abandons:
+			return false
+		case past.Kind == trace.Work && past.Work.What == trace.Chooses:
+			return past.Work.About != e.Work.About
+		}
+	}
+	return false
 }

@@ -149,7 +149,8 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 		})
 		awaited := slices.ContainsFunc(deleted, func(path string) bool { return p.WaitOn == path || p.WaitOn == trace.Parent(path) })
 		stillWaits := p.Waits() && s.state.Procs[n].Waits() && s.lastWait[n] < e.N
-		if awaited && stillWaits && !s.awaitsNotification(n) {
+		mayBeUnrecorded := s.isReal && s.watches(n, p.WaitOn) // a live run may have yet to read the notification
+		if awaited && stillWaits && !s.awaitsNotification(n) && !mayBeUnrecorded {
 			waiters = append(waiters, n)
 		}
 	}
@@ -160,6 +161,11 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 		return []Fact{{Kind: NotifiesNobody, Count: len(deleted)}}
 	}
 	return nil
+}
+
+// watches reports whether a server has a watch of client n on a path at the end of the step.
+func (s *scanner) watches(n trace.Node, path string) bool {
+	return slices.Contains(s.end.Watchers(path, false), n) || slices.Contains(s.end.Watchers(path, true), n)
 }
 
 // awaitsNotification reports whether a notification is on its way to client n at the end of the step.
@@ -225,8 +231,11 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 	if revealsWrite { // a real server's reply and watch events come in any order
 		clients = append(clients, s.notified[e.Cause]...)
 	}
+	if s.isReal { // the trace proves its notifications, so none needs to be predicted
+		return distinct(clients)
+	}
 	// A server has yet to fire its watches if e is its last event so far, or if it has not applied the transaction. One
-	// that is down or partitioned may never apply it. Real servers can fire them after an inferred expiry.
+	// that is down or partitioned may never apply it. A recorded server can fire them after an inferred expiry.
 	pending := slices.DeleteFunc(slices.Clone(s.servers.Nodes), func(server trace.Node) bool {
 		lags := zxid != 0 && s.servers.Zxid(server) < zxid
 		mayFire := lags || revealsWrite || e.Inferred || e.N+1 >= s.cursor.N()

@@ -156,7 +156,7 @@ func (s *Standing) isNotable(a Aspect) bool {
 	case LostAmount:
 		return s.Lost != 0
 	}
-	return true
+	return len(s.Values(a)) > 0
 }
 
 // maxListed limits the clients in a sentence.

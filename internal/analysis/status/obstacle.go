@@ -73,15 +73,19 @@ func OutageAt(t *trace.Trace, v *view.View) Outage {
 		return Outage{Kind: "quorum"}
 	case majorityDown:
 		return Outage{"down", t.Name(down[0])}
-	case isTree && servers.RolesKnown() && !hasLeader(state, servers.Nodes):
+	case isTree && isLeaderless(state, servers):
 		return Outage{Kind: "leaderless"}
 	}
 	return Outage{}
 }
 
-// hasLeader reports whether one of the servers can commit a write.
-func hasLeader(state *trace.State, servers []trace.Node) bool {
-	return slices.ContainsFunc(servers, func(n trace.Node) bool { return leadsMajority(state, n, servers) })
+// isLeaderless reports whether the trace shows that none of the servers can commit a write.
+func isLeaderless(state *trace.State, servers *view.Servers) bool {
+	if servers.Inferred() {
+		return !servers.ExpiresSessions(state) // which only a leader does
+	}
+	commits := func(n trace.Node) bool { return leadsMajority(state, n, servers.Nodes) }
+	return servers.RolesKnown() && !slices.ContainsFunc(servers.Nodes, commits)
 }
 
 // leadsMajority reports whether a server is a running leader that can talk to a majority, including itself.

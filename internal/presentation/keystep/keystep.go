@@ -35,9 +35,16 @@ func (s Step) Labels() []string {
 
 func (s Step) what() string { return msg.N(s.reason, s.count, "who", s.who) }
 
-// Of returns the moment that the run's ending is about or that the lesson's author has chosen, or else the step that best shows
-// the run's most serious result.
+// Of returns the moment that the run's verdict or ending is about or that the lesson's author has chosen, or else the step that best
+// shows the run's most serious result.
 func Of(rec *scenarios.Recording) Step {
+	if rec.Result.Verdict != nil {
+		return ofVerdict(rec)
+	}
+	return ofRun(rec)
+}
+
+func ofRun(rec *scenarios.Recording) Step {
 	if ending := rec.Findings().Finish; ending != nil {
 		return ofFinish(rec, ending)
 	}

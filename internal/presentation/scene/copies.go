@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -35,19 +36,23 @@ func (b *builder) storesShownEntries(server trace.Node) bool {
 
 // reportsShownZnodes reports whether a real server has listed exactly the znodes of the scene. It can list only ephemeral ones.
 func (b *builder) reportsShownZnodes(server trace.Node) bool {
-	report := b.state.Reports[server]
-	listed := report.Ephemerals()
+	listed := hindsight.Listing(b.cursor, server)
 	isUnlisted := func(e Entry) bool { return !e.Missing && listed[e.Path] == 0 }
 	if listed == nil || slices.ContainsFunc(b.Entries, isUnlisted) {
 		return false
 	}
-	shown := map[string]int64{}
-	for path, z := range b.state.ZnodesOn(b.view.Servers().Shown) {
+	return maps.Equal(listed, b.ephemeralsOn(b.view.Servers().Shown))
+}
+
+// ephemeralsOn returns the session that owns each ephemeral znode in a server's tree, by path.
+func (b *builder) ephemeralsOn(server trace.Node) map[string]int64 {
+	owners := map[string]int64{}
+	for path, z := range b.state.ZnodesOn(server) {
 		if z.Mode == trace.EphemeralZnode {
-			shown[path] = z.Owner
+			owners[path] = z.Owner
 		}
 	}
-	return maps.Equal(listed, shown)
+	return owners
 }
 
 // versions returns the transaction that last modified each znode on a server, by path.

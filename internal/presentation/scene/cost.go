@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -31,8 +32,10 @@ func ReleaseCost(c *trace.Cursor) *Cost {
 	if onlyReleaser := len(h.involved) == 1; onlyReleaser {
 		return nil
 	}
-	for n := release + 1; n < c.N() && !h.isOver(); n++ {
-		e := c.At(n)
+	for e := range hindsight.Events(c, release+1, c.N()) {
+		if h.isOver() {
+			break
+		}
 		h.count(&e)
 	}
 	return h.cost

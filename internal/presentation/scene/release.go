@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/trace"
 )
 
@@ -51,7 +52,7 @@ func AllNotified(t *trace.Trace, from, to int) int {
 	cursor.Seek(to)
 	total := cursor.State().Counts.Notices
 	cursor.Seek(from)
-	for cursor.State().Counts.Notices < total {
+	for hindsight.State(cursor).Counts.Notices < total {
 		cursor.Seek(cursor.N() + 1)
 	}
 	return cursor.N()

@@ -39,11 +39,11 @@ func TestRealServersShowOnlyWhatTheyListed(t *testing.T) {
 	listings := 0
 	for _, s := range stepScenes(rec) {
 		for _, server := range s.Servers {
-			switch hasListed := !server.Down && slices.Contains(s.StoredOn, server.Name); {
-			case server.Resource:
-			case hasListed && strings.HasPrefix(server.Note, "listed "):
+			switch isListing := strings.HasPrefix(server.Note, "listed "); {
+			case server.Note == "", server.Down && isListing:
+			case isListing && slices.Contains(s.StoredOn, server.Name):
 				listings++
-			case server.Note != "copy not observed":
+			case !server.Down || server.Note != "copy not observed":
 				t.Errorf("%s has the note %q", server.Name, server.Note)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/analysis/hindsight"
 	"lockstep/trace"
 )
 
@@ -59,15 +60,16 @@ func Hops(c *trace.Cursor, from int) (hops []Hop) {
 		if !isShown(&m, fate) {
 			return
 		}
+		provenAt := hindsight.SentAt(c.Trace(), &send)
 		h := Hop{
 			From:    send.Node,
 			To:      send.Peer,
 			Msg:     m,
 			Kind:    kindOf(&m),
 			Fate:    fate,
-			Resumed: send.N < from,
+			Resumed: provenAt < from,
 			Event:   n,
-			sent:    send.N,
+			sent:    min(send.N, provenAt+1),
 			start:   send.At,
 			end:     at,
 		}
@@ -103,11 +105,14 @@ func Hops(c *trace.Cursor, from int) (hops []Hop) {
 			delete(sentAt, e.Cause)
 		}
 	}
-	for _, n := range slices.Sorted(maps.Keys(c.State().InFlight)) {
+	for _, n := range slices.Sorted(maps.Keys(hindsight.State(c).InFlight)) {
 		if n < from {
 			continue
 		}
 		send := c.At(n)
+		if hindsight.SentAt(c.Trace(), &send) < from {
+			continue
+		}
 		fate := Underway
 		if c.State().Links[trace.NewLinkKey(send.Node, send.Peer)].Cut {
 			fate = Blocked

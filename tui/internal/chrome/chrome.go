@@ -81,3 +81,13 @@ func CoverMiddle(l *look.Look, lines, dialog []string, w int) []string {
 func IsBottomBorder(l *look.Look, line string) bool {
 	return strings.HasPrefix(ansi.Strip(line), l.Signs.BottomLeft+l.Signs.Horizontal)
 }
+
+// WithAside extends the title of a box by the first of the asides with which it fits in w cells, if any.
+func WithAside(l *look.Look, title string, asides []string, w int) string {
+	for _, aside := range asides {
+		if longer := title + "  " + l.Paint(look.Voice, l.Transliterate(aside)); look.Width(longer) <= w {
+			return longer
+		}
+	}
+	return title
+}
