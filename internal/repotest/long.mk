@@ -119,6 +119,13 @@ replays: ## the simulated ZooKeeper, the checker or a verdict
 what-ifs: ## a real-server backend or the timed replay
 	LOCKSTEP_REAL=require go test ./internal/backend/timed -run '^TestRealServers$$/^($(CASE))$$' -count=2 -v -timeout 1h -timed.all
 
+# real-screens records every lesson and every what-if of internal/backend/timed/testdata on real servers, and checks that each
+# picture agrees with its text, also while the run is being recorded. SAVE keeps the traces. make test records a few runs.
+#   make long SUITE=real-screens CASE=herd SAVE=/tmp
+real-screens: ## a picture, the narration or a real-server backend
+	LOCKSTEP_REAL=require go test ./internal/repotest/screenlaws -run 'OnRealServers$$/^($(CASE))$$' -count=1 -v -timeout 2h \
+	  -screenlaws.all $(if $(SAVE),-screenlaws.save=$(abspath $(SAVE)))
+
 # headlines saves the counterexample of every faulty lock and wrong answer in the testdata, and checks that "lockstep run"
 # leads with the checker's violation. It lists the runs that lead with another finding. make test tries a sample.
 headlines: ## the checker, the judge of traces or the summary of run
