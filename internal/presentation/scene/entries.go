@@ -102,6 +102,7 @@ func (b *builder) addEntries() {
 		}
 	}
 	b.addCounters()
+	b.addTokenlessLocks()
 	var others []string
 	for at, z := range b.state.Znodes {
 		if _, added := b.entries[at.Path]; added || at.Server != b.view.Servers().Shown {

@@ -72,11 +72,11 @@ func (l *Layout) scan() []*pathUsage {
 	return order
 }
 
-// noteKey records a change to a key, if a client owns it or it is a counter. use returns the usage of a path.
+// noteKey records a change to a key, if a client owns it or it is a lock or a counter. use returns the usage of a path.
 func (l *Layout) noteKey(use func(path string) *pathUsage, change *trace.KeyChange, at trace.Time, hasIndependentMasters bool) {
 	name, key := change.Key.Name, change.New
 	owners := l.trace.Owners(key)
-	if len(owners) == 0 {
+	if len(owners) == 0 && !l.isTokenlessLock(name, key) {
 		if l.values.isCounter(name) && !hasIndependentMasters {
 			use(name)
 		}
