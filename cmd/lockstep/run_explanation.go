@@ -27,7 +27,7 @@ func explanationLines(rec *scenarios.Recording, result []string) []string {
 	case finishOf(rec) != nil:
 		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(rec))
 	case t.Kept() && !hasLesson(p, r):
-		lines = slices.Concat(recap.Of(t).Sentences(), recap.TaskFailure(t, rec.Findings()), successorLines(rec))
+		lines = slices.Concat(recap.Recount(t, rec.Findings()), successorLines(rec))
 	default:
 		lines = slices.Concat(crashLines(p, r), successorLines(rec), rejectionLines(r))
 	}

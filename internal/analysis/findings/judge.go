@@ -15,7 +15,7 @@ func Of(run Run) *Report { return OfIndexed(run, nil) }
 // OfIndexed is like [Of] for a caller that already has the index of the trace. A nil index is built if a rule needs it.
 func OfIndexed(run Run, index *history.Run) *Report {
 	j := &judge{Run: run, summary: run.Trace.Summary(), last: run.Trace.Len() - 1, index: index}
-	report := &Report{}
+	report := &Report{Timeouts: run.Timeouts}
 	j.judgeWaits(report)
 	rules := []func() []Finding{j.lostUpdate, j.overlaps, j.errors, j.invariants, j.notJudged}
 	if j.Trace.Kept() {

@@ -49,14 +49,20 @@ func (j *judge) finishUnblocked(f *Finish) {
 
 // finishStalled ends a run in which clients waited until Lockstep acted.
 func (j *judge) finishStalled(stall *Stall, f *Finish) {
-	f.Kind = BlockedUntil
 	f.Stall = stall
-	f.Served = j.servedFrom(stall.Event)
 	f.Claim, f.Keeper = j.abandonedClaim()
 
 	c := j.Trace.Cursor()
 	c.Seek(stall.Event)
 	v := view.At(c)
+	f.Outage = status.OutageAt(j.Trace, v)
+	served := j.servedFrom(stall.Event)
+	if len(served) == 0 { // nothing shows that the action has unblocked the lock
+		f.Kind = Unserved
+		return
+	}
+	f.Kind = BlockedUntil
+	f.Served = served
 	if _, o := status.MostBlocked(v, status.Obstacles(j.Trace, v, status.All(c, v))); o.Cause == status.LeftBehind {
 		f.StalledBy = o.Claim
 	}

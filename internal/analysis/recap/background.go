@@ -9,18 +9,22 @@ import (
 	"lockstep/trace"
 )
 
-// Background takes the place of [Run.Sentences] for a run whose report has an ending. It omits what [Finish] says, and every
+// Background takes the place of [Recount] for a run whose report has an ending. It omits what [Finish] says, and every
 // wait whose length Lockstep has chosen.
 func Background(t *trace.Trace, report *findings.Report) []string {
-	r, ending := Of(t), report.Finish
+	r, ending := ofJudged(t, report), report.Finish
 	if ending.Finding.Kind == findings.LostUpdate {
 		r.facts = slices.DeleteFunc(r.facts, func(f fact.Fact) bool { return f.Kind.General() == fact.UpdateLost })
 	}
 	sentences := append(r.events(), TaskFailure(t, report)...)
-	if !explainsWaits(ending) {
-		sentences = append(sentences, r.longestDelay(report.Stalls)...)
+	var waits []*status.Wait
+	if !explainsWaits(ending) || len(r.timeouts) > 0 { // finding them replays the run
+		waits = status.Waits(t)
 	}
-	return withoutEmpty(append(sentences, r.staleHolders()))
+	if !explainsWaits(ending) {
+		sentences = append(sentences, r.mainDelay(waits)...)
+	}
+	return withoutEmpty(append(sentences, r.overrun(waits), r.staleHolders()))
 }
 
 // explainsWaits reports whether an ending names the cause of the waits, or something that matters more.
@@ -29,35 +33,42 @@ func explainsWaits(f *findings.Finish) bool {
 	return followsCrash || f.IsBad()
 }
 
-// longestDelay tells the longest period in which a fault or a bug kept a client waiting, and which ended by itself.
-func (r Run) longestDelay(stalls []findings.Stall) []string {
-	var wait *status.Wait
-	var longest status.Period
-	for _, w := range status.Waits(r.cursor.Trace()) {
-		if w.End == nil {
+// mainDelay tells why a fault or a bug kept one client waiting. It prefers a wait that failed to the longest one. It ignores
+// a wait during which Lockstep has intervened, because any part of that would pass for the whole.
+func (r Run) mainDelay(waits []*status.Wait) (sentences []string) {
+	var main *status.Wait
+	for _, w := range waits {
+		isChosenByLockstep := slices.ContainsFunc(r.stalls, func(s findings.Stall) bool { return w.Spans(s.Event) })
+		if w.End == nil || isChosenByLockstep || delays(w) == nil {
 			continue
 		}
-		for _, p := range w.Periods {
-			if isAbnormal(w, p) && p.Length() > longest.Length() && !r.lastsUntilStall(w, p, stalls) {
-				wait, longest = w, p
-			}
+		if main == nil || mattersMore(w, main) {
+			main = w
 		}
 	}
-	if longest.Length() < findings.MinVacancy {
+	if main == nil {
 		return nil
 	}
-	return r.period(wait, longest)
+	for _, p := range delays(main) {
+		sentences = append(sentences, r.period(main, p)...)
+	}
+	return sentences
 }
 
-// lastsUntilStall reports whether Lockstep may have ended the cause of a period. A client's own fault can outlast its period, when
-// another obstacle takes precedence.
-func (r Run) lastsUntilStall(w *status.Wait, p status.Period, stalls []findings.Stall) bool {
-	end := p.To
-	if p.Cause == status.Stalled {
-		end = w.To
+// delays returns the main periods in which a fault or a bug prolonged a wait, or nil if they are all short.
+func delays(w *status.Wait) []status.Period {
+	periods := slices.DeleteFunc(mainPeriods(w), func(p status.Period) bool { return !isAbnormal(w, p) })
+	if !slices.ContainsFunc(periods, func(p status.Period) bool { return p.Length() >= findings.MinVacancy }) {
+		return nil
 	}
-	return slices.ContainsFunc(stalls, func(s findings.Stall) bool {
-		at := r.cursor.At(s.Event).At
-		return p.From < at && at <= end
-	})
+	return periods
 }
+
+func mattersMore(w, other *status.Wait) bool {
+	if hasFailed(w) != hasFailed(other) {
+		return hasFailed(w)
+	}
+	return timeLost(w) > timeLost(other)
+}
+
+func hasFailed(w *status.Wait) bool { return !w.End.Acquires() && w.End.New.Life != trace.Crashed }

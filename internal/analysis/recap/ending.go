@@ -53,7 +53,7 @@ func Obstacle(t *trace.Trace, client trace.Node, o status.Obstacle) string {
 var (
 	causeKeys = map[status.Cause]string{status.Deadlocked: "deadlock", status.OwnClaim: "own", status.MissingZnode: "absent",
 		status.UnownedZnode: "unowned", status.CrashedOwner: "crashed", status.FormerOwner: "former", status.LeftBehind: "left",
-		status.Held: "held", status.Preceded: "preceded"}
+		status.NoReplica: "no_replica", status.Unreplicated: "unreplicated", status.Held: "held", status.Preceded: "preceded"}
 	conditionKeys = map[status.Condition]string{status.Paused: "paused", status.Expired: "expired",
 		status.CutOff: "partitioned", status.Disconnected: "disconnected"}
 )

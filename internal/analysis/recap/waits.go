@@ -46,11 +46,11 @@ func (r Run) waits() (sentences []string) {
 			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), isTold)...)
 		}
 	}
-	return append(sentences, r.timeouts(waits, told))
+	return append(sentences, r.overrun(waits), r.giveUps(waits, told))
 }
 
-// timeouts names every client that gave up a wait. It returns "" if the waits that have been told name them all.
-func (r Run) timeouts(all, told []*status.Wait) string {
+// giveUps names every client that gave up a wait. It returns "" if the waits that have been told name them all.
+func (r Run) giveUps(all, told []*status.Wait) string {
 	clients := timedOut(all)
 	if slices.Equal(clients, timedOut(told)) {
 		return ""
@@ -143,6 +143,8 @@ func (r Run) cause(w *status.Wait, p status.Period) string {
 	args := []any{"from", p.From, "end", end, "lock", r.lockName(w.Lock)}
 	who := r.cursor.Trace().Name(w.Client)
 	switch {
+	case p.LacksMajority:
+		return text.T("past.cause.minority", append(args, "who", who)...)
 	case p.Vacant:
 		return text.T("past.cause.vacant", append(args, "who", who)...)
 	case p.Hindrance != status.Unhindered:
@@ -170,6 +172,7 @@ func (r Run) period(w *status.Wait, p status.Period) []string {
 		e := r.cursor.At(l.Event)
 		who := t.Name(l.Node)
 		switch {
+		case r.isRepair(l.Event): // it is no fault
 		case l.Mark == trace.FaultMark && faultMatters:
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
 		case l.Mark == trace.ReleasedMark && involved:

@@ -20,6 +20,14 @@ type Wait struct {
 	End      *trace.ProcChange // the change that ended it, or nil if the run ended first
 	TimedOut bool              // it ended because the client gave up
 	Periods  []Period          // in order of their start
+
+	StartEvent int
+	EndEvent   int // valid if End is set
+}
+
+// Spans reports whether the client is in this wait just before an event.
+func (w *Wait) Spans(event int) bool {
+	return w.StartEvent < event && (w.End == nil || event <= w.EndEvent)
 }
 
 // IsTimeout reports whether e records that a client has given up its wait, after a timeout or on an order.
@@ -28,10 +36,12 @@ func IsTimeout(e *trace.Event) bool { return fact.EndsInGivingUp(e) }
 // A Period is a part of a wait with one obstacle.
 type Period struct {
 	Obstacle
-	Hindrance Hindrance
-	Vacant    bool // the cause is unknown, and no client thinks that it holds the lock
-	From, To  trace.Time
-	Renewals  int // times that an attempt to reconnect renewed the session of its [Wait.Culprit]
+	Hindrance     Hindrance
+	Vacant        bool // the cause is unknown, and no client thinks that it holds the lock
+	LacksMajority bool // it is Vacant, and the client can reach no majority of the independent masters
+	From, To      trace.Time
+	Event         int // the number of events before it
+	Renewals      int // times that an attempt to reconnect renewed the session of its [Wait.Culprit]
 }
 
 // Length returns the duration of the period.
@@ -44,7 +54,8 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 	}
 	c := t.Cursor()
 	open := map[trace.Node]*Wait{}
-	var current []Period // by client, without their times; nil if they are out of date
+	unwinding := map[trace.Node]*Wait{} // their clients release their other locks before they say why the wait has ended
+	var current []Period                // by client, without their times; nil if they are out of date
 	for c.N() < t.Len() {
 		from, to := c.State().At, c.At(c.N()).At
 		if to > from && len(open) > 0 {
@@ -52,7 +63,7 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 				current = periodsAt(c)
 			}
 			for n, w := range open {
-				w.extend(current[n], from, to)
+				w.extend(current[n], c.N(), from, to)
 			}
 		}
 		e, _ := c.Next()
@@ -70,17 +81,25 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 			if !ok {
 				continue
 			}
+			if w := unwinding[p.Node]; w != nil && p.New.Phase != trace.Releasing {
+				w.TimedOut = IsTimeout(e)
+				delete(unwinding, p.Node)
+			}
 			w := open[p.Node]
 			switch requests := Own(p.New).Requests; {
 			case w == nil && requests:
-				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.Part.Lock, From: e.At, To: t.End()}
+				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.Part.Lock, From: e.At, To: t.End(), StartEvent: e.N}
 				waits = append(waits, open[p.Node])
 			case w != nil && !requests:
 				end := *p // the cursor reuses its events
 				w.To = e.At
 				w.End = &end
+				w.EndEvent = e.N
 				w.TimedOut = IsTimeout(e)
 				delete(open, p.Node)
+				if p.New.Phase == trace.Releasing {
+					unwinding[p.Node] = w
+				}
 			}
 		}
 	}
@@ -104,6 +123,7 @@ func periodsAt(c *trace.Cursor) []Period {
 			p.Vacant = !slices.ContainsFunc(state.Procs, func(other trace.Proc) bool {
 				return other.IsHolder() && other.Holds.Contains(proc.Part.Lock)
 			})
+			p.LacksMajority = p.Vacant && lacksMajority(state, trace.Node(n))
 		case o.Cause == Deadlocked && len(o.Owners) == 1: // whether or not its claim has reached the front
 			p.Cause = OwnClaim
 		case o.Cause.isOrdinary() && o.Claim.First:
@@ -112,6 +132,15 @@ func periodsAt(c *trace.Cursor) []Period {
 		periods[n] = p
 	}
 	return periods
+}
+
+// lacksMajority reports whether there are several independent masters, and a client can reach at most half of them.
+func lacksMajority(state *trace.State, client trace.Node) bool {
+	masters := view.Masters(state)
+	reached := slices.DeleteFunc(slices.Clone(masters), func(n trace.Node) bool {
+		return state.Procs[n].Life != trace.Alive || state.Links[trace.NewLinkKey(client, n)].Cut
+	})
+	return len(masters) > 1 && 2*len(reached) <= len(masters)
 }
 
 // A Hindrance keeps the only owner of a granted claim from releasing it.
@@ -155,13 +184,14 @@ func isDelayed(v *view.View, client trace.Node) bool {
 	})
 }
 
-// extend records that the wait was in period p between two times.
-func (w *Wait) extend(p Period, from, to trace.Time) {
+// extend records that the wait was in period p between two times, just before an event.
+func (w *Wait) extend(p Period, event int, from, to trace.Time) {
 	if last := len(w.Periods) - 1; last >= 0 && w.Periods[last].hasReasonOf(p) {
 		w.Periods[last].To = to
 		return
 	}
 	p.From, p.To = from, to
+	p.Event = event
 	w.Periods = append(w.Periods, p)
 }
 
@@ -169,7 +199,10 @@ func (w *Wait) extend(p Period, from, to trace.Time) {
 func (p Period) hasReasonOf(other Period) bool {
 	sameCause := p.Cause == other.Cause && p.Path == other.Path && p.Outage == other.Outage && p.Condition == other.Condition
 	sameOwners := slices.Equal(p.Owners, other.Owners) && p.Hindrance == other.Hindrance
-	return sameCause && sameOwners && p.Vacant == other.Vacant
+	if sameOwners && p.Hindrance != Unhindered { // it makes no difference that the owner has called release
+		return true
+	}
+	return sameCause && sameOwners && p.Vacant == other.Vacant && p.LacksMajority == other.LacksMajority
 }
 
 func extendsSession(change trace.Change) bool {

@@ -21,6 +21,8 @@ const (
 	CrashedOwner              // the owner of Claim has crashed
 	FormerOwner               // Claim belongs to a previous session of its owner
 	LeftBehind                // the owner of Claim is no longer using the lock
+	NoReplica                 // it waits for a replica to acknowledge its key, and there is none
+	Unreplicated              // it waits for replicas, which are slow, down or too few
 	Unserved                  // the servers have an [Outage]
 	Stalled                   // no claim blocks it, but its Condition does
 	Held                      // the Owners hold the lock
@@ -157,7 +159,7 @@ func (q *queues) isWaiting(n trace.Node) bool {
 
 // mayProceed reports whether client n is running, or may be waiting only for a server.
 func (q *queues) mayProceed(n trace.Node) bool {
-	if q.clients[n].Kind == Acquiring {
+	if q.clients[n].Kind == Acquiring || q.clients[n].LacksReplicas {
 		return true
 	}
 	unserved := q.outage.Kind != "" || q.view.Servers().CutOff(q.view.State(), n)
@@ -185,6 +187,10 @@ func (q *queues) obstacle(n trace.Node) Obstacle {
 		return Obstacle{Cause: UnownedZnode, Path: wait.On}
 	case !blockedByOthers && c.Condition != Healthy:
 		return Obstacle{Cause: Stalled, Condition: c.Condition}
+	case !blockedByOthers && c.LacksReplicas && hasReplica(state):
+		return Obstacle{Cause: Unreplicated}
+	case !blockedByOthers && c.LacksReplicas:
+		return Obstacle{Cause: NoReplica}
 	}
 	return o
 }
@@ -217,6 +223,9 @@ func (q *queues) isExcluded(n trace.Node, lock string) bool {
 
 // claimObstacle returns the most unusual of the granted claims that block client n, even from far ahead in its queue.
 func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
+	if q.clients[n].PollsForOwnZnode {
+		return Obstacle{Cause: OwnClaim, Owners: []trace.Node{n}, Claim: *q.view.ClaimOf(n)}
+	}
 	if q.isAboutToEnter(n) {
 		return o // its claim is granted, so no other client is in its way
 	}

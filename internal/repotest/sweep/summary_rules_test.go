@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/serviceorder"
 	"lockstep/scenarios"
@@ -83,7 +84,8 @@ var summaryRules = slices.Concat(waitRules, []rule{
 			}
 		}
 		c.args = map[string]string{"faults": list}
-		return c.includes("faults", faultLists) && len(faultLists.parse(list))+more == len(about(c.incidents, suffers, ""))
+		injected := slices.DeleteFunc(about(c.incidents, suffers, ""), c.isRepair)
+		return c.includes("faults", faultLists) && len(faultLists.parse(list))+more == len(injected)
 	}},
 	{failing, "past.new_session", happenedAt("who", "at", replacesSession)},
 	{deleting, "past.deleted", func(c claim) bool {
@@ -139,6 +141,11 @@ var faultLists = newSurface("summary", ", ", ruleBook{"summary": {
 		return !slices.ContainsFunc(c.incidents, func(i incident) bool { return i.at.Milliseconds() > c.time("at").Milliseconds() && c.isDropped(i) })
 	}},
 }})
+
+// isRepair reports whether Lockstep has announced a fault event as its own, while it played the run out.
+func (c claim) isRepair(i incident) bool {
+	return i.event > 0 && c.m.events[i.event-1].Text == usermove.Messages.English().T("finish.ends_fault")
+}
 
 // isDropped reports whether an incident is the loss of a message that the fault in the argument "fault" would drop.
 func (c claim) isDropped(i incident) bool {

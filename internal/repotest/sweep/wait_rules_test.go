@@ -14,13 +14,15 @@ import (
 // blockerRules cover the sentence about a client that is stuck at the end of a run.
 var blockerRules = []rule{
 	{waiting, `because.own because.missed because.absent because.unowned because.left because.down because.quorum because.leaderless
-		because.paused because.expired because.partitioned because.disconnected`, isAt("who", moment.wants)},
+		because.paused because.expired because.partitioned because.disconnected because.no_replica because.unreplicated`, isAt("who", moment.wants)},
 	{blaming, "because.deadlock", isDeadlock("clients")},
 	{blaming, "because.own", isDeadlock("who")},
 	{blaming, "because.missed because.absent", watchesMissing("znode")},
 	{blaming, "because.missed", func(c claim) bool { return len(about(c.incidents, losesZnode, c.arg("znode"))) > 0 }},
 	{blaming, "because.unowned", watchesUnowned},
 	{blaming, "because.left", blocks(isLeftBehind)},
+	{blaming, "because.no_replica because.unreplicated", isAt("who", moment.hasAskedForReplicas)},
+	{blaming, "because.no_replica", hasNoReplica},
 	{blaming, "because.down", isUnavailable},
 	{blaming, "because.quorum", quorumIsLost},
 	{blaming, "because.leaderless", leaderIsLost},
@@ -35,10 +37,10 @@ var waitRules = []rule{
 	{waiting, "past.wait.acquired", endedWait(func(c claim, end int) bool {
 		return c.m.did(c.node("who"), end, end+1, acquires) && c.holdsNamedLock(c.m.after(end+1), c.node("who"))
 	})},
-	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.events[end].Text == gaveUp })},
+	{waiting, "past.wait.timeout", endedWait(func(c claim, end int) bool { return c.m.reasonOfEnd(end) == gaveUp })},
 	{waiting, "past.timeouts", func(c claim) bool {
 		return c.eachNode("who", func(n trace.Node) bool {
-			return slices.ContainsFunc(c.m.calls(n), func(w call) bool { return w.to != never && c.m.events[w.to].Text == gaveUp })
+			return slices.ContainsFunc(c.m.calls(n), func(w call) bool { return w.to != never && c.m.reasonOfEnd(w.to) == gaveUp })
 		})
 	}},
 	{waiting, "past.wait.failed", endedWait(func(c claim, end int) bool {
@@ -52,7 +54,7 @@ var waitRules = []rule{
 	}},
 	{waiting, `past.cause.held past.cause.vacant past.cause.preceded past.cause.own past.cause.absent past.cause.unowned past.cause.crashed past.cause.former
 		past.cause.left past.cause.expired past.cause.down past.cause.quorum past.cause.leaderless past.cause.paused past.cause.partitioned
-		past.cause.disconnected`, throughout(isAt("who", moment.wants))},
+		past.cause.disconnected past.cause.minority past.cause.no_replica past.cause.unreplicated`, throughout(isAt("who", moment.wants))},
 	{holding, "past.cause.held", throughout(func(c claim) bool {
 		return c.eachNode("clients", func(n trace.Node) bool { return c.m.believes(n) && c.holdsNamedLock(c.m, n) })
 	})},
@@ -78,6 +80,14 @@ var waitRules = []rule{
 	{blaming, "past.cause.crashed", throughout(blocks(func(c claim, e entry) bool { return c.m.crashed(c.node("owner")) && c.m.outlivesOutage(e) }))},
 	{blaming, "past.cause.former", throughout(blocks(isFormerEntry))},
 	{blaming, "past.cause.left", throughout(blocks(isLeftBehind))},
+	{blaming, "past.cause.no_replica past.cause.unreplicated", throughout(isAt("who", moment.hasAskedForReplicas))},
+	{blaming, "past.cause.no_replica", throughout(hasNoReplica)},
+	{blaming, "past.cause.minority", throughout(isAt("who", func(m moment, n trace.Node) bool {
+		return !isMajority(len(m.reach(n)), len(m.servers()))
+	}))},
+	{waiting, "past.overrun.request", outlastsTimeout(func(trace.Proc) bool { return true })},
+	{waiting, "past.overrun.connection", outlastsTimeout(func(p trace.Proc) bool { return p.View != trace.Connected })},
+	{waiting, "past.overrun.paused", outlastsTimeout(func(p trace.Proc) bool { return p.Life == trace.Paused })},
 	{blaming, "past.cause.down", throughout(isUnavailable)},
 	{blaming, "past.cause.quorum", throughout(quorumIsLost)},
 	{blaming, "past.cause.leaderless", throughout(leaderIsLost)},
@@ -98,6 +108,45 @@ var waitRules = []rule{
 	{holding, "past.end.release", happenedAt("who", "at", releases)},
 	{failing, "past.end.session", happenedAt("who", "at", losesSession)},
 	{failing, "past.end.lease", happenedAt("who", "at", losesLease)},
+}
+
+// reasonOfEnd returns the reason that a client gives for an acquire that ends with an event. It first releases its other locks.
+func (m moment) reasonOfEnd(end int) string {
+	client := m.events[end].Node
+	reason := m.first(end, never, func(e *trace.Event) bool {
+		return e.Kind == trace.Phase && e.Node == client && m.after(e.N+1).proc(client).Phase != trace.Releasing
+	})
+	if reason == nil {
+		return ""
+	}
+	return reason.Text
+}
+
+// hasAskedForReplicas reports whether a client has sent WAIT in its current call of acquire.
+func (m moment) hasAskedForReplicas(n trace.Node) bool {
+	return nil != m.last(0, m.n, func(e *trace.Event) bool {
+		return e.Kind == trace.Send && e.Node == n && e.At >= m.proc(n).Since && strings.HasPrefix(e.Msg.Text, "WAIT ")
+	})
+}
+
+func hasNoReplica(c claim) bool {
+	return c.m.nodes(func(n trace.Node) bool { return c.m.duties.at(n, c.m.n).Kind == trace.Replica }) == nil
+}
+
+// outlastsTimeout returns a check that a client is still in a call of acquire after the stated timeout, in a state that matches.
+func outlastsTimeout(match func(trace.Proc) bool) func(claim) bool {
+	return func(c claim) bool {
+		who := c.node("who")
+		timeout, _ := parseDuration(c.arg("timeout"))
+		return timeout > 0 && slices.ContainsFunc(c.m.calls(who), func(w call) bool {
+			end := c.now
+			if w.to != never {
+				end = c.m.events[w.to].At
+			}
+			deadline := c.m.events[w.from].At.Add(timeout)
+			return deadline < end && slices.ContainsFunc(c.period(deadline, end), func(m moment) bool { return match(m.proc(who)) })
+		})
+	}
 }
 
 // holdersExclude reports whether the holders can be why a client waits. Readers are not why a reader waits behind a
@@ -128,7 +177,7 @@ func watchesQueuedWriter(m moment, client trace.Node) bool {
 // wait for a holder, because that is ordinary queueing.
 func endsInTimeout(c claim) bool {
 	return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
-		if w.to == never || c.m.events[w.to].Text != gaveUp {
+		if w.to == never || c.m.reasonOfEnd(w.to) != gaveUp {
 			return false
 		}
 		return c.m.events[w.from].At < c.periodEnd() && c.periodEnd() <= c.m.events[w.to].At

@@ -57,7 +57,7 @@ func TestWhatIfSummaries(t *testing.T) {
 		"failures":           {whatIf{"leader-failover", 1, "cut zk3", false}, "c1, c2, c4 and c5 stopped", "Blocked", "c3 holds"},
 		"failures, finished": {whatIf{"leader-failover", 1, "cut zk3", true}, "c2, c5 and c4", "still held", "c3 holds"},
 		"deadlock":           {whatIf{"two-locks", 0, "crash c1", false}, "No client was left waiting", "deadlock", "c2 holds"},
-		"deadlock, finished": {whatIf{"two-locks", 0, "crash c1", true}, "The lock", "deadlock", "c2 holds"},
+		"deadlock, finished": {whatIf{"two-locks", 0, "crash c1", true}, "each other until c1 crashed", "ended in a deadlock", "c2 holds"},
 		"blocked":            {whatIf{"crash-persistent", 1, "expire c1", true}, "Blocked forever", "never had", "still blocks"},
 		"unsafe":             {whatIf{"sorted-by-name", 5, "close c1", true}, "Unsafe", "never had", "2 HOLDERS"},
 		"lost update":        {whatIf{"gc-pause", 0, "pause zk", true}, "overwrote a deposit", "write overwrote", "c1 wrongly thinks"},
