@@ -52,6 +52,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	} else {
 		confirmed.keepOnlyFacts(staticSource{realBackendName, play.world.Timing(), t})
 		confirmed.Result.ending.FalseInvariants = play.runner.falseInvariants()
+		confirmed.adoptRepairs(r, func(event int) int { return event }) // the runs agree until the real one ends
 	}
 	confirmed.Result.Backend, confirmed.Result.Verdict = realBackendName, v
 	if v.Outcomes == nil {
