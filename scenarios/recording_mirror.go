@@ -66,6 +66,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 func (r *Recording) adoptResult(simulated *Recording, result *Result, runErr error) error {
 	r.Result, r.Questions, r.LeftOut = result, simulated.Questions, simulated.LeftOut
 	result.Predictions, result.questions = simulated.Result.Predictions, simulated.Questions
+	result.ending.Overholds = simulated.Result.ending.Overholds
 	result.diverged = simulated.Result.diverged
 	for _, n := range simulated.Trace.WithdrawnEvents() {
 		r.Trace.Withdraw(n)

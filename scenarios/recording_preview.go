@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/analysis/recap"
 	"lockstep/scenarios/internal/preview"
 	"lockstep/trace"
 )
@@ -68,7 +69,11 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 		if !isClient {
 			subject = trace.NoNode
 		}
-		return preview.OfDriven(branch.Trace, m.At, m.Fault != nil, subject, r.Plan.UsesLock()), nil
+		outcome := preview.OfDriven(branch.Trace, m.At, m.Fault != nil, subject, r.Plan.UsesLock())
+		if branch.inTime(branch.Trace.Len()) < branch.Trace.Len() { // an overhold follows the move
+			outcome.OverlapCause = recap.OverlapCause(branch.Findings())
+		}
+		return outcome, nil
 	}
 	return preview.Of(branch.Trace, m.At, r.Trace, r.Plan.UsesLock()), nil
 }

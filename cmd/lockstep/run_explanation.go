@@ -31,8 +31,11 @@ func explanationLines(rec *scenarios.Recording, result []string) []string {
 	default:
 		lines = slices.Concat(crashLines(p, r), successorLines(rec), rejectionLines(r))
 	}
-	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts
+	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts and causes
 		lines = append(lines, lossLines(r)...)
+		if cause := recap.OverlapCause(rec.Findings()); cause != "" {
+			lines = append(lines, cause)
+		}
 	}
 	lines = slices.Concat(lines, accountLines(r), observationLines(p, r))
 	if r.Verdict != nil {

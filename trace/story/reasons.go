@@ -20,6 +20,11 @@ type sentence struct {
 // Source returns the event that r[i] tells, and its subject, which is [trace.NoNode] unless it is about exactly one node.
 func (r Reasons) Source(i int) (event int, subject trace.Node) { return r[i].event, r[i].subject }
 
+// With returns the explanation with one more sentence about an event, which no lack of space removes.
+func (r Reasons) With(text string, event int) Reasons {
+	return append(r[:len(r):len(r)], sentence{text: text, brief: text, event: event, subject: trace.NoNode})
+}
+
 // String returns the explanation of the step.
 func (r Reasons) String() string { return r.Text(len(r)) }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -107,6 +108,9 @@ func (m *Moment) Servers() *view.Servers { return m.View().Servers() }
 func (m *Moment) Reasons() story.Reasons {
 	if at := [3]int{m.From, m.Told, m.N()}; m.reasons == nil || m.reasonsAt != at {
 		m.reasons, m.reasonsAt = m.Teller.Step(m.Cursor, m.From, m.Told, m.Alike), at
+		if note, event := playback.OverholdNote(m.Rec, m.From, m.N()); note != "" {
+			m.reasons = m.reasons.With(note, event)
+		}
 		m.Explained++
 	}
 	return m.reasons

@@ -33,6 +33,8 @@ func OfIndexed(run Run, index *history.Run) *Report {
 	}
 	isOutsideTrace := func(s Stall) bool { return s.Event < 0 || s.Event > j.last } // as in a damaged file
 	report.Stalls = slices.DeleteFunc(slices.Clone(j.Stalls), isOutsideTrace)
+	report.Overholds = j.overholds()
+	report.OverlapCause = j.causingOverhold(report)
 	report.Finish = j.finish(report)
 	report.NeedsEvents = !j.Trace.Kept() && j.mayHideFindings(report)
 	return report

@@ -32,7 +32,7 @@ func (r *Report) BesideFinish() (others []Finding) {
 func (f *Finish) covers(finding Finding) bool {
 	switch finding.Kind {
 	case Exclusion, LostUpdate:
-		return f.Kind == Unsafe
+		return f.Kind == Unsafe || f.Overhold != nil
 	case RuntimeError: // it is why the ending is unknown
 		return true
 	case Error:

@@ -8,8 +8,8 @@ import (
 	"lockstep/trace"
 )
 
-// Overlaps names the clients of each finding about too many holders, and says if there were even more at some time. It returns ""
-// if the report has no such finding.
+// Overlaps names the clients of each finding about too many holders, and says if there were even more at some time, or if
+// Lockstep's own wait was the cause. It returns "" if the report has no such finding.
 func Overlaps(t *trace.Trace, report *findings.Report) string {
 	var sentences []string
 	mostNamed := 0
@@ -24,7 +24,7 @@ func Overlaps(t *trace.Trace, report *findings.Report) string {
 	if most := t.Summary().MaxHolders; mostNamed > 0 && most > max(permits(t), mostNamed) {
 		sentences = append(sentences, messages.T("exclusion.most", "holders", most))
 	}
-	return i18n.JoinSentences(sentences...)
+	return i18n.JoinSentences(append(sentences, OverlapCause(report))...)
 }
 
 // permits returns the number of permits of the run's locks, which share one recipe.

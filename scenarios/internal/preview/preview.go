@@ -61,6 +61,9 @@ type Fact struct {
 
 // An Outcome describes the rest of a run after a fault.
 type Outcome struct {
+	// OverlapCause is a sentence that says that an overlap among the facts is not the effect of the move, or "".
+	OverlapCause string
+
 	Trace *trace.Trace
 	Facts []Fact // in event order
 

@@ -31,6 +31,7 @@ func (o *Outcome) Text() string {
 		}
 	}
 	if o.IsDriven {
+		sentences = append(sentences, o.OverlapCause)
 		return i18n.JoinSentences(append(sentences, o.idleText()...)...)
 	}
 	switch sentences = append(sentences, o.ending()...); {

@@ -163,7 +163,8 @@ func (s *stepper) back() {
 func (s *stepper) printStep() {
 	step := s.steps[s.current-1]
 	s.cursor.Seek(step.N)
-	text := step.Explain(s.narrator, s.cursor)
+	note, _ := playback.OverholdNote(s.rec, step.From, step.N)
+	text := i18n.JoinSentences(step.Explain(s.narrator, s.cursor), note)
 	if step.N == 0 { // the player's opening text mentions an arrow key, which does not work here
 		text = stepText.T("begin")
 	}

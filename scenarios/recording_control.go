@@ -1,0 +1,81 @@
+package scenarios
+
+import (
+	"context"
+	"math"
+	"slices"
+	"sort"
+	"time"
+
+	"lockstep/internal/annotation/usermove"
+	"lockstep/trace"
+)
+
+// The control of a what-if is the same run without the user's faults and acts. To be fair, it stops the script at the same moment,
+// keeps the user's waits, and is played out at the same time, unless an overhold would come first.
+
+// runControl finds out whether a bad ending needs the user's moves.
+func (r *Recording) runControl(ctx context.Context, progress func(events int)) error {
+	first := r.firstExperiment()
+	if first < 0 || r.playOut() == nil || !r.Findings().Finish.NeedsControl() {
+		return nil
+	}
+	// If the user has only waited, those waits are the moves to leave out.
+	keepsWaits := slices.ContainsFunc(r.Moves[first:], Move.waits) && slices.ContainsFunc(r.Moves[first:], Move.interferes)
+	moves := slices.Clone(r.Moves[:first])
+	hasStoppedScript := false
+	for i, m := range r.Moves[first:] {
+		switch {
+		case m.finishes(), m.waits() && keepsWaits:
+		case m.drives() && !hasStoppedScript:
+			m = idleMoveAt(m.At)
+		default:
+			continue
+		}
+		hasStoppedScript = true
+		if i > 0 { // from the first move on, the two runs have different events
+			control, err := r.recordControl(ctx, moves, progress)
+			if err != nil {
+				return err
+			}
+			m.At = control.inTime(control.placeAfter(r.timeAt(max(0, m.At-1))))
+		}
+		moves = append(moves, m)
+	}
+	control, err := r.recordControl(ctx, moves, progress)
+	if err != nil {
+		return err
+	}
+	r.Result.ending.WithoutMoves = control.Findings().Finish.Kind
+	r.Result.ending.ControlKeptWaits = keepsWaits
+	r.judged = judgment{}
+	return nil
+}
+
+// recordControl records r's plan with other moves. The run passes its idle point, as r may have.
+func (r *Recording) recordControl(ctx context.Context, moves []Move, progress func(events int)) (*Recording, error) {
+	return recordUntilIdle(ctx, r.Plan, r.Plan.withActs(moves), r.Seed, moves, math.MaxInt, math.MaxInt, progress)
+}
+
+// placeAfter returns the first step boundary that follows the run's moves, and its events up to a time.
+func (r *Recording) placeAfter(when trace.Time) int {
+	c := r.Trace.Cursor()
+	at := sort.Search(r.Trace.Len(), func(n int) bool { return c.At(n).At > when })
+	if len(r.Moves) > 0 {
+		at = max(at, r.Moves[len(r.Moves)-1].At+1)
+	}
+	return r.Boundary(at)
+}
+
+// idleMoveAt returns a move that stops the script and does nothing else: the shortest wait.
+func idleMoveAt(event int) Move {
+	return Move{At: event, Act: usermove.Act{Kind: usermove.Wait, For: time.Millisecond}.String(), Drives: true}
+}
+
+func (m Move) waits() bool {
+	a, err := usermove.Parse(m.Act)
+	return err == nil && a.Kind == usermove.Wait
+}
+
+// interferes reports whether the move does more than let the run continue.
+func (m Move) interferes() bool { return !m.isEditMarker() && !m.finishes() && !m.waits() }

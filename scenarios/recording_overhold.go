@@ -1,0 +1,141 @@
+package scenarios
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"lockstep/internal/analysis/findings"
+)
+
+// A scenario may let a holder outlast its lease on purpose, to show a slow client. Every other lapse that the user has not waited for
+// is an overhold: Lockstep has caused it.
+
+// overholds returns the lapses of a run of p that its script does not intend.
+func (p *Plan) overholds(ctx context.Context, seed uint64, lapses []lapse, progress func(events int)) ([]findings.Overhold, error) {
+	if p.OtherLock() == "" { // the script was written for this lock
+		lapses = slices.DeleteFunc(lapses, func(l lapse) bool { return !l.isDriven })
+	}
+	if len(lapses) == 0 {
+		return nil, nil
+	}
+	intent, err := p.scriptIntent(ctx, seed, progress)
+	if err != nil {
+		return nil, err
+	}
+	var all []findings.Overhold
+	for _, l := range lapses {
+		if !intent.covers(l) {
+			all = append(all, l.Overhold)
+		}
+	}
+	return all, nil
+}
+
+// A scriptIntent holds the lapses that a script asks for.
+type scriptIntent struct {
+	holds map[longHold]bool
+	slow  []string // the clients that outlast their lease in one of those holds; they stay slow when the script has stopped
+}
+
+func (s scriptIntent) covers(l lapse) bool {
+	return slices.ContainsFunc(l.Clients, func(client string) bool {
+		if l.isDriven {
+			return slices.Contains(s.slow, client)
+		}
+		return s.holds[longHold{l.step, client}]
+	})
+}
+
+func (p *Plan) scriptIntent(ctx context.Context, seed uint64, progress func(events int)) (scriptIntent, error) {
+	intent := scriptIntent{holds: map[longHold]bool{}}
+	own, err := p.withOwnLock()
+	if err != nil {
+		return intent, err
+	}
+	lapses, err := own.scriptLapses(ctx, seed, progress)
+	if err != nil {
+		return intent, err
+	}
+	for _, l := range lapses {
+		for _, client := range l.Clients {
+			intent.holds[longHold{l.step, client}] = true
+		}
+	}
+	if own != p {
+		timed, err := intendedHolds(ctx, p, seed, progress)
+		if err != nil {
+			return intent, err
+		}
+		maps.Copy(intent.holds, timed)
+		if lapses, err = p.scriptLapses(ctx, seed, progress); err != nil {
+			return intent, err
+		}
+	}
+	for _, l := range lapses {
+		if intent.covers(l) {
+			intent.slow = append(intent.slow, l.Clients...)
+		}
+	}
+	return intent, nil
+}
+
+// scriptLapses returns the lapses of the plan's script, without any move.
+func (p *Plan) scriptLapses(ctx context.Context, seed uint64, progress func(events int)) ([]lapse, error) {
+	var watch *holdWatch
+	err := followScript(ctx, p, seed, nil, progress, func(play *Play, _ []longHold) bool {
+		if watch == nil {
+			watch = newHoldWatch(play)
+		}
+		watch.observe()
+		return !watch.isOver
+	})
+	if err != nil {
+		return nil, err
+	}
+	return watch.lapses, nil
+}
+
+// inTime returns the number of events after which to play the run out, which is at unless an overhold precedes that. An overhold
+// that began before one of the moves stays, because going back would undo that move.
+func (r *Recording) inTime(at int) int {
+	lastMove := -1
+	if moves := r.movesBefore(at); len(moves) > 0 {
+		lastMove = moves[len(moves)-1].At
+	}
+	for _, o := range r.Result.ending.Overholds {
+		if o.IdleFrom > lastMove && o.Event < at {
+			return min(at, o.IdleFrom)
+		}
+	}
+	return at
+}
+
+// refreshEnding corrects the ending of a what-if from a trace file, which an earlier release may have written without its overholds
+// or with another control. A run that a replay does not reproduce keeps its ending.
+func (r *Recording) refreshEnding() {
+	if !r.Driven() || r.Real() || !r.Plan.UsesLock() {
+		return
+	}
+	hasControl := r.Result.ending.WithoutMoves != ""
+	if !hasControl && !r.Plan.mayHaveLease() {
+		return
+	}
+	if replay := r.quickReplay(); replay != nil {
+		stored, fresh := &r.Result.ending, replay.Result.ending
+		stored.Overholds = fresh.Overholds
+		stored.WithoutMoves = fresh.WithoutMoves
+		stored.ControlKeptWaits = fresh.ControlKeptWaits
+		r.judged = judgment{}
+	}
+}
+
+// inheritOverhold notes the overhold that has caused the overlap of a simulated run in its repetition on the real clock, which has
+// waited just as long. The two have different events, so it is placed at the repetition's first overlap.
+func (r *Recording) inheritOverhold(simulated *Recording) {
+	cause, overlaps := simulated.Findings().OverlapCause, r.Trace.Summary().Violations
+	if cause != nil && len(overlaps) > 0 {
+		event := overlaps[0].Event
+		r.Result.ending.Overholds = []findings.Overhold{{Clients: cause.Clients, IdleFrom: event, Event: event}}
+	}
+}

@@ -1,0 +1,250 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/findings"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+)
+
+// A healthy holder releases only when the script, the user or the move "finish" tells it to. If that order comes too late, the holder
+// loses its lease through no fault of the lock. The idle point prevents most such losses, but released links fix its place. A
+// holdWatch therefore only observes, and changes no event. recording_overhold.go decides which of its lapses Lockstep has caused.
+
+// reactionTime is the time within which the loss of a lock counts as the effect of a clock jump, or of a race with its acquisition.
+const reactionTime = time.Second
+
+// A lapse is the end of the lease of healthy holders that wait for an order, and do not renew it.
+type lapse struct {
+	findings.Overhold
+	isDriven bool // the script had stopped
+	step     Pos  // where the script was waiting otherwise
+}
+
+// An idleHold is a hold whose client waits for an order.
+type idleHold struct {
+	since int // the number of events at which it began to wait
+	// restPoint is the number of events at which the run first settled after the latest action. Until isSettled is set, it is the
+	// first step boundary after that action.
+	restPoint int
+	isSettled bool
+}
+
+// A holdWatch finds the lapses of a simulated run, up to its first overlap.
+type holdWatch struct {
+	play        *Play
+	cursor      *trace.Cursor
+	storesLease bool // the recipe may keep its lease as a timestamp, whose end shows only when another client takes the lock over
+
+	events, actions int // the numbers that have been examined
+	holds           map[trace.Node]*idleHold
+	lapses          []lapse
+	isOver          bool
+}
+
+// mayHaveLease reports whether a holder of the plan's lock can lose it just by keeping it for too long.
+func (p *Plan) mayHaveLease() bool {
+	return p.UsesLock() && (p.service().Leases || readsClock(p.Recipe))
+}
+
+func newHoldWatch(play *Play) *holdWatch {
+	plan := play.runner.plan
+	if !plan.mayHaveLease() {
+		return &holdWatch{isOver: true}
+	}
+	return &holdWatch{play: play, cursor: play.Trace().Cursor(), storesLease: readsClock(plan.Recipe), holds: map[trace.Node]*idleHold{}}
+}
+
+// observe must be called at each step boundary.
+func (w *holdWatch) observe() {
+	if w.isOver {
+		return
+	}
+	t := w.play.Trace()
+	hasActed := w.play.movesMade+len(w.play.actions) != w.actions
+	if len(w.holds) > 0 && !hasActed && !w.isUsersWait() {
+		w.examineStep()
+	}
+	w.events = t.Len()
+	w.actions = w.play.movesMade + len(w.play.actions)
+	w.updateHolds(hasActed)
+	w.isOver = len(t.Summary().Violations) > 0
+}
+
+// isUsersWait reports whether time passes because the user has asked for that.
+func (w *holdWatch) isUsersWait() bool {
+	r, wait := w.play.runner, w.play.wait
+	isTimed := wait != nil && wait.step != nil && wait.step.Kind == Wait
+	return isTimed && r.mode.has(driven) && !r.finishing.isActive
+}
+
+func (w *holdWatch) updateHolds(hasActed bool) {
+	t, simulation := w.play.Trace(), w.play.world
+	isIdle := func(n trace.Node) bool { return t.Head().Procs[n].IsHolder() && simulation.world.AwaitsOrder(n, GoOn) }
+	for n := range w.holds {
+		if !isIdle(n) {
+			delete(w.holds, n)
+		}
+	}
+	for _, n := range t.Summary().Believers {
+		if !isIdle(n) {
+			continue
+		}
+		h := w.holds[n]
+		if h == nil {
+			h = &idleHold{since: t.Len(), restPoint: t.Len()}
+			w.holds[n] = h
+		}
+		if hasActed {
+			h.restPoint = t.Len()
+			h.isSettled = false
+		}
+		if !h.isSettled && simulation.Settled() {
+			h.restPoint = t.Len()
+			h.isSettled = true
+		}
+	}
+}
+
+// examineStep notes a lapse among the events of the latest simulator step.
+func (w *holdWatch) examineStep() {
+	taker := trace.NoNode
+	for n := w.events; n < w.play.Trace().Len(); n++ {
+		e := w.cursor.At(n)
+		if e.Kind == trace.Recv && e.Msg.Class == trace.Request && w.play.Trace().Head().Procs[e.Peer].WantsLock() {
+			taker = e.Peer
+		}
+		switch {
+		case isKeyExpiry(&e), fact.IsTokenlessExpiry(w.play.Trace(), &e):
+			taker = trace.NoNode
+		case !w.storesLease || taker == trace.NoNode || !replacesData(&e):
+			continue
+		}
+		if w.noteLapse(&e, taker) {
+			return
+		}
+	}
+}
+
+func isKeyExpiry(e *trace.Event) bool { return e.Kind == trace.Expired && e.Key != "" }
+
+// replacesData reports whether an event may overwrite or delete a key, a row or a znode.
+func replacesData(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Changes, func(c trace.Change) bool {
+		if key, isKey := c.(*trace.KeyChange); isKey {
+			return key.Old.Kind != trace.NoKey
+		}
+		_, isZnode := c.(*trace.ZnodeChange)
+		return isZnode
+	})
+}
+
+// noteLapse reports whether an expiry, or the request of a taker, is a lapse. It is not if any holder is paused or cut off, because
+// that holder would have lost its lease anyway.
+func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
+	t, r := w.play.Trace(), w.play.runner
+	if slices.ContainsFunc(t.Summary().Believers, w.isImpaired) || w.followsClockJump(e) {
+		return false
+	}
+	l := lapse{Overhold: findings.Overhold{IdleFrom: e.N, Event: e.N}, isDriven: r.mode.has(driven)}
+	for _, n := range t.Summary().Believers {
+		h := w.holds[n]
+		if h == nil || taker != trace.NoNode && !w.needsLongHold(n, taker, e) {
+			continue
+		}
+		if w.losesLock(n, e) && !w.hasRenewed(n, h.since) {
+			l.Clients = append(l.Clients, t.Name(n))
+			l.IdleFrom = min(l.IdleFrom, h.restPoint)
+		}
+	}
+	if l.Clients == nil {
+		return false
+	}
+	if wait := w.play.wait; wait != nil && wait.step != nil {
+		l.step = wait.step.Pos
+	}
+	w.lapses = append(w.lapses, l)
+	return true
+}
+
+// isImpaired reports whether a client is paused, or cannot reach a majority of the servers that grant the lock.
+func (w *holdWatch) isImpaired(client trace.Node) bool {
+	t := w.play.Trace()
+	if !w.play.runner.isHealthy(t.Name(client)) {
+		return true
+	}
+	masters, cut := view.Masters(t.Head()), 0
+	for key, link := range t.Head().Links {
+		joins := func(master trace.Node) bool {
+			return key.A == client && key.B == master || key.B == client && key.A == master
+		}
+		if link.Cut && slices.ContainsFunc(masters, joins) {
+			cut++
+		}
+	}
+	return cut > 0 && 2*cut >= len(masters)
+}
+
+// losesLock reports whether the servers granted a holder its lock before the step of an event, and no longer do.
+func (w *holdWatch) losesLock(holder trace.Node, e *trace.Event) bool {
+	t := w.play.Trace()
+	if t.Anonymous() || fact.IsTokenlessExpiry(t, e) { // the key has no owner in the trace, so it counts for every holder
+		return true
+	}
+	isStaleAfter := func(events int) bool {
+		c := t.Cursor()
+		c.Seek(events)
+		return view.At(c).Stale(holder)
+	}
+	return isStaleAfter(t.Len()) && !isStaleAfter(w.events)
+}
+
+// hasRenewed reports whether a holder has sent a request to a server while it waited for an order.
+func (w *holdWatch) hasRenewed(holder trace.Node, since int) bool {
+	t := w.play.Trace()
+	for n := since; n < t.Len(); n++ {
+		e := w.cursor.At(n)
+		if e.Node == holder && e.Kind == trace.Send && e.Msg.Class == trace.Request && t.Nodes[e.Peer].Role == trace.Server {
+			return true
+		}
+	}
+	return false
+}
+
+// followsClockJump reports whether the clock of an event's server has just jumped.
+func (w *holdWatch) followsClockJump(e *trace.Event) bool {
+	return slices.ContainsFunc(w.clockJumps(e.Node), func(jump trace.Event) bool { return e.At.Sub(jump.At) < reactionTime })
+}
+
+// needsLongHold reports whether a taker could replace a holder's stored lease only because time had passed. That is not so if the
+// hold has just begun, or if the taker's clock has jumped over the rest of the lease.
+func (w *holdWatch) needsLongHold(holder, taker trace.Node, e *trace.Event) bool {
+	lease, since := w.play.world.Timing().Timeout, w.play.Trace().Head().Procs[holder].Since
+	if e.At.Sub(since) < min(reactionTime, lease/2) {
+		return false
+	}
+	var ahead time.Duration
+	for _, jump := range w.clockJumps(taker) {
+		ahead += jump.By
+		if max(0, jump.At.Sub(since))+ahead >= lease {
+			return false
+		}
+	}
+	return true
+}
+
+func (w *holdWatch) clockJumps(node trace.Node) (jumps []trace.Event) {
+	for _, l := range w.play.Trace().Summary().Landmarks {
+		if l.Mark != trace.FaultMark || l.Node != node {
+			continue
+		}
+		if e := w.cursor.At(l.Event); e.Fault == fault.JumpClock {
+			jumps = append(jumps, e)
+		}
+	}
+	return jumps
+}
