@@ -63,8 +63,10 @@ moves: ## a lesson, the runner or the grouping of steps
 	GOGC=400 go test ./internal/repotest/sweep -run '^TestMoves$$/^($(LESSONS))$$' -count=1 -v -timeout 2h -sweep.all \
 	  -sweep.chains=$(CHAINS) -sweep.seed=$(FIRST)
 
-# finish plays every lesson out after each fault of the menu, at two moments. Each run must end, and replay from its link and its
-# saved files. A blocked one must still be blocked ten simulated minutes later. make test checks one fault for each lesson.
+# finish plays every lesson, its fixed variant and the bundled locks with a lease out after each fault of the menu, at two moments.
+# Each run must end, and a blocked one must still be blocked ten simulated minutes later. No run may be unsafe because of an idle
+# lease, or end badly after a fault under which check passes its lock. Those of the lesson itself must also replay from their
+# links and saved files. make test checks one fault for each.
 finish: ## the move finish, or the rules for its ending
 	GOGC=400 go test ./internal/repotest/sweep -run '^TestFinish$$/^($(LESSONS))$$' -count=1 -v -timeout 2h -sweep.all -sweep.endings
 

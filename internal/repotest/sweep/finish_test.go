@@ -8,34 +8,88 @@ import (
 	"slices"
 	"testing"
 
+	checker "lockstep/check"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
+	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/tui/uitest"
 )
 
 var logsEndings = flag.Bool("sweep.endings", false, "log the link and the ending of each run that TestFinish plays out")
 
-// TestFinish plays every lesson out after a fault. With -sweep.all, it tries each fault of the menu at two moments.
+// TestFinish plays every lesson out after a fault. With -sweep.all, it tries each fault of the menu at two moments, and also does so
+// for the lesson's variants.
 func TestFinish(t *testing.T) {
 	tier.Slow(t)
 	for i, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()
-			base := recordLesson(t, lesson)
-			moves := faultsAtTwoMoments(t, base)
-			if !*all {
-				moves = []scenarios.Move{randomrun.Pick(rand.New(rand.NewPCG(*seed, uint64(i))), moves)}
-			}
-			for _, m := range moves {
-				if err := playOutAfter(t, base, m); err != nil {
-					t.Errorf("%v at event %d: %v", m, m.At, err)
-				}
+			rng := rand.New(rand.NewPCG(*seed, uint64(i)))
+			t.Run("default", func(t *testing.T) { playOutEach(t, recordLesson(t, lesson), rng, true) })
+			for _, v := range variantsOf(t, lesson) {
+				t.Run(v.name, func(t *testing.T) { playOutEach(t, v.record(t), rng, false) })
 			}
 		})
+	}
+}
+
+// A variant is a lesson with its fix, or with another lock.
+type variant struct {
+	name   string
+	record func(*testing.T) *scenarios.Recording
+}
+
+// hostLessons has a lesson for each service with leases. Every bundled lock of that service is tried in it.
+var hostLessons = []string{"redis-lock", "table"}
+
+func variantsOf(t *testing.T, lesson string) (variants []variant) {
+	s := loadLesson(t, lesson)
+	plan, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if plan.Params["fixed"] == false {
+		variants = append(variants, variant{name: "fixed", record: func(t *testing.T) *scenarios.Recording {
+			return uitest.RecordScenario(t, s, "fixed", "true")
+		}})
+	}
+	if !slices.Contains(hostLessons, lesson) {
+		return variants
+	}
+	for _, name := range lock.Names() {
+		if r, _ := lock.Find(name); r.On != plan.Recipe.On || name == plan.Lock || name == needsReplica {
+			continue
+		}
+		variants = append(variants, variant{name: name, record: func(t *testing.T) *scenarios.Recording {
+			rec, err := record(t, plan).WithOtherLock(t.Context(), name, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return rec
+		}})
+	}
+	return variants
+}
+
+// needsReplica is the lock that no client gets on a single server. It is the fix of redis-failover.
+const needsReplica = "redis-wait"
+
+// playOutEach checks the endings of base's what-ifs. Storing and replaying each of them takes most of the time.
+func playOutEach(t *testing.T, base *scenarios.Recording, rng *rand.Rand, checksStorage bool) {
+	moves := faultsAtTwoMoments(t, base)
+	if !*all {
+		moves = []scenarios.Move{randomrun.Pick(rng, moves)}
+	}
+	laws := &endingLaws{base: base, verdicts: map[checker.Fault]checker.Status{}}
+	for _, m := range moves {
+		if err := playOutAfter(t, laws, m, checksStorage); err != nil {
+			t.Errorf("%v at event %d: %v", m, m.At, err)
+		}
 	}
 }
 
@@ -48,8 +102,8 @@ func faultsAtTwoMoments(t *testing.T, base *scenarios.Recording) (moves []scenar
 	return moves
 }
 
-func playOutAfter(t *testing.T, base *scenarios.Recording, m scenarios.Move) error {
-	idle, err := base.Branch(t.Context(), m, nil)
+func playOutAfter(t *testing.T, laws *endingLaws, m scenarios.Move, checksStorage bool) error {
+	idle, err := laws.base.Branch(t.Context(), m, nil)
 	if err != nil {
 		return err
 	}
@@ -60,14 +114,36 @@ func playOutAfter(t *testing.T, base *scenarios.Recording, m scenarios.Move) err
 	if rec.Stopped != nil {
 		return rec.Stopped
 	}
-	if len(rec.Moves) != 2 {
+	if len(rec.Moves) != len(idle.Moves)+1 {
 		return fmt.Errorf("it has the moves %v", rec.Moves)
 	}
-	if f := rec.Findings().Finish; f != nil && *logsEndings {
-		t.Logf("\t%s\t%s\t%s", f.Kind, linkOf(rec), recap.Finish(rec.Trace, f))
+	late, err := playOutLate(t, idle, rec)
+	if err != nil {
+		return err
 	}
-	r := drivenRun{Recording: rec, ctx: t.Context(), parent: idle, move: rec.Moves[1]}
-	return errors.Join(r.checkStepOfMove(), r.checkLink(), r.checkTraceFile(), r.checkScenario(), r.checkFaultsEnded(), r.checkEnding())
+	if f := rec.Findings().Finish; f != nil && *logsEndings {
+		atLastStep := late.Findings().Finish
+		t.Logf("\t%s\t%s\t%s\tfrom the last step: %s, overhold: %t", f.Kind, linkOf(rec), recap.Finish(rec.Trace, f),
+			atLastStep.Kind, atLastStep.Overhold != nil)
+	}
+	r := drivenRun{Recording: rec, ctx: t.Context(), parent: idle, move: rec.Moves[len(idle.Moves)]}
+	err = errors.Join(r.checkStepOfMove(), r.checkFaultsEnded(), r.checkEnding(),
+		laws.checkIdleLease(rec), laws.checkIdleLease(late), laws.checkAgreesWithChecker(t, rec, m))
+	if checksStorage {
+		err = errors.Join(err, r.checkLink(), r.checkTraceFile(), r.checkScenario())
+	}
+	return err
+}
+
+// playOutLate plays a run out from its last step, as links of earlier releases do. That is inTime, unless the run has an overhold.
+func playOutLate(t *testing.T, idle, inTime *scenarios.Recording) (*scenarios.Recording, error) {
+	move, steps := idle.FinishMove(), idle.Stops()
+	last := steps[len(steps)-1].N
+	if move.At == last {
+		return inTime, nil
+	}
+	move.At = last
+	return idle.Branch(t.Context(), move, nil)
 }
 
 func (r drivenRun) checkFaultsEnded() error {
@@ -99,7 +175,7 @@ func (r drivenRun) checkEnding() error {
 	switch {
 	case f == nil:
 		return nil
-	case isUnsafe != (f.Kind == findings.Unsafe):
+	case isUnsafe != (f.Kind == findings.Unsafe || f.Overhold != nil):
 		return fmt.Errorf("the ending is %s, with the overlaps %v", f.Kind, r.Trace.Summary().Violations)
 	case isUnsafe:
 		return nil

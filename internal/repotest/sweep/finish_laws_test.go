@@ -1,0 +1,112 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	checker "lockstep/check"
+	"lockstep/internal/analysis/findings"
+	"lockstep/internal/protocol/traits"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/view"
+)
+
+// endingLaws checks the endings of the what-ifs of one run. Each what-if has one fault, and no wait.
+type endingLaws struct {
+	base     *scenarios.Recording
+	verdicts map[checker.Fault]checker.Status
+}
+
+// checkIdleLease verifies that no unsafe ending follows an idle lease that the script has not asked for.
+func (l *endingLaws) checkIdleLease(rec *scenarios.Recording) error {
+	f := rec.Findings().Finish
+	if f == nil || f.Kind != findings.Unsafe || f.BeganBeforeMove {
+		return nil
+	}
+	if holder := idleThroughLease(rec); holder != "" && holder != idleThroughLease(l.base) {
+		return fmt.Errorf("%s is unsafe, but %s only waited for an order until its lease ended", linkOf(rec), holder)
+	}
+	return nil
+}
+
+// idleThroughLease returns a holder in the first overlap of a run that had done nothing for about a lease, or "". It returns "" if
+// any of the holders was paused or cut off. It reads only the trace, and so is independent of the runner's own observation.
+func idleThroughLease(rec *scenarios.Recording) (holder string) {
+	t := rec.Trace
+	overlaps := t.Summary().Violations
+	if len(overlaps) == 0 || traits.Of(t).Tree {
+		return ""
+	}
+	overlap, lease := overlaps[0], rec.Plan.World.Redis.Lease
+	c, lastActive := t.Cursor(), map[trace.Node]trace.Time{}
+	for c.N() <= overlap.Event {
+		if e, _ := c.Next(); e.Kind == trace.Send || e.Kind == trace.Phase {
+			lastActive[e.Node] = e.At
+		}
+	}
+	const requestTime = 100 * time.Millisecond // the lease starts before the reply arrives
+	for _, n := range overlap.Believers {
+		if c.State().Procs[n].Life == trace.Paused || view.ServersAt(c).CutOff(c.State(), n) {
+			return ""
+		}
+		if overlap.From.Sub(lastActive[n]) >= lease-requestTime {
+			holder = t.Name(n)
+		}
+	}
+	return holder
+}
+
+// checkedFaults gives the fault of the checker that includes a fault of a client. A partition or a pause has no equivalent, because
+// it can both break a connection and end a session.
+var checkedFaults = map[fault.Kind]checker.Fault{
+	fault.Crash:       checker.Crash,
+	fault.DropRequest: checker.LostRequest,
+	fault.DropReply:   checker.LostReply,
+	fault.Expire:      checker.Expiry,
+}
+
+// checkAgreesWithChecker verifies that a fault alone ends neither unsafe nor blocked, if the checker passes the lock under it.
+func (l *endingLaws) checkAgreesWithChecker(t *testing.T, rec *scenarios.Recording, m scenarios.Move) error {
+	f := rec.Findings().Finish
+	kind, isChecked := checkedFaults[m.Fault.Kind]
+	node, _ := rec.Trace.NodeNamed(m.Fault.Node)
+	if f == nil || !f.IsBad() || !isChecked || rec.Trace.Nodes[node].Role != trace.Process || hasFaultBefore(rec, m.At) {
+		return nil
+	}
+	if l.verdict(t, kind) == checker.Pass {
+		return fmt.Errorf("%s is %s, but the checker passes the lock under the fault %v", linkOf(rec), f.Kind, kind)
+	}
+	return nil
+}
+
+func hasFaultBefore(rec *scenarios.Recording, event int) bool {
+	return slices.ContainsFunc(rec.Trace.Summary().Landmarks, func(l trace.Landmark) bool {
+		return l.Event < event && (l.Mark == trace.FaultMark || l.Mark == trace.ExpiryMark)
+	})
+}
+
+// verdict checks the lock with the lesson's jobs under one fault.
+func (l *endingLaws) verdict(t *testing.T, kind checker.Fault) checker.Status {
+	if status, ok := l.verdicts[kind]; ok {
+		return status
+	}
+	sizes, err := checker.PlansBySize(l.base.Plan, checker.Workload{}, 0, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	options := checker.Options{MostStates: 200_000}
+	options.Budget[kind] = 1
+	out, err := checker.Run(t.Context(), sizes, options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	l.verdicts[kind] = out.Status()
+	if *logsEndings {
+		t.Logf("check under %v: %s", kind, out.Status())
+	}
+	return out.Status()
+}
