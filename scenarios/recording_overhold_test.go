@@ -39,6 +39,7 @@ func TestOverlapFromLockstepsWaitIsUnknown(t *testing.T) {
 		finishedTooLate,
 		waitersClockJumps + ",move=600+do+crash+c3,move=601+do+finish",
 		"lesson=redis-read-write,lock=redis-takeover-atomic",
+		"lesson=redis-failover,edition=2,move=410+do+drop+reply+B,move=4969+do+finish",
 		"lesson=redlock-slow,edition=2,set=fixed=true,move=29+do+jump+clock+r1+by+10s,move=63+do+finish",
 	} {
 		r := openWhatIf(t, link)

@@ -156,7 +156,7 @@ func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 		if h == nil || taker != trace.NoNode && !w.needsLongHold(n, taker, e) {
 			continue
 		}
-		if w.losesLock(n, e) && !w.hasRenewed(n, h.since) {
+		if w.losesLock(n, h, e) && !w.hasRenewed(n, h.since) {
 			l.Clients = append(l.Clients, t.Name(n))
 			l.IdleFrom = min(l.IdleFrom, h.restPoint)
 		}
@@ -189,8 +189,9 @@ func (w *holdWatch) isImpaired(client trace.Node) bool {
 	return cut > 0 && 2*cut >= len(masters)
 }
 
-// losesLock reports whether the servers granted a holder its lock before the step of an event, and no longer do.
-func (w *holdWatch) losesLock(holder trace.Node, e *trace.Event) bool {
+// losesLock reports whether the servers granted a holder its lock before the step of an event, and no longer do. An earlier loss
+// counts too once the holder has been idle for a whole lease, because it would have lost the lock by then without any fault.
+func (w *holdWatch) losesLock(holder trace.Node, h *idleHold, e *trace.Event) bool {
 	t := w.play.Trace()
 	if t.Anonymous() || fact.IsTokenlessExpiry(t, e) { // the key has no owner in the trace, so it counts for every holder
 		return true
@@ -200,7 +201,8 @@ func (w *holdWatch) losesLock(holder trace.Node, e *trace.Event) bool {
 		c.Seek(events)
 		return view.At(c).Stale(holder)
 	}
-	return isStaleAfter(t.Len()) && !isStaleAfter(w.events)
+	hasIdledForLease := e.At.Sub(w.cursor.At(h.since-1).At) >= w.play.world.Timing().Timeout
+	return isStaleAfter(t.Len()) && (hasIdledForLease || !isStaleAfter(w.events))
 }
 
 // hasRenewed reports whether a holder has sent a request to a server while it waited for an order.

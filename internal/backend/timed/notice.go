@@ -179,6 +179,9 @@ func settledSteps(rec *scenarios.Recording, event, earliest, latest int) (steps 
 func branchAt(ctx context.Context, rec *scenarios.Recording, step int, moves []scenarios.Move) *scenarios.Recording {
 	for _, m := range moves {
 		m.At = rec.Stops()[step].N
+		if rec.Driven() { // the last step may come after an idle holder has lost its lease
+			m.At = min(m.At, rec.FinishMove().At)
+		}
 		var err error
 		if rec, err = rec.Branch(ctx, m, nil); err != nil {
 			return nil

@@ -182,6 +182,17 @@ func TestNearestSettledStep(t *testing.T) {
 	}
 }
 
+func TestNearestSettledStepFinishesInTime(t *testing.T) {
+	rec := open(t, "lesson=redis-lock,edition=2,move=19+do+jump+clock+c3+by+10s,move=27+do+finish")
+	offer := must(timed.Preview(t.Context(), rec)).Settled
+	if offer == nil {
+		t.Fatal("there is no offer")
+	}
+	if overlaps := offer.Trace.Summary().Violations; !offer.PlayedOut() || len(overlaps) > 0 {
+		t.Errorf("the offer has the moves %v and the overlaps %v", offer.Moves, overlaps)
+	}
+}
+
 func TestCheck(t *testing.T) {
 	const redis = "lesson=redis-failover,move=24+do+wait+2s"
 	for _, c := range []struct {
