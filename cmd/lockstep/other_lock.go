@@ -42,12 +42,20 @@ func withOtherLock(cmd *cobra.Command, rec *scenarios.Recording, wasSimulated bo
 	return rec, nil
 }
 
-// runOtherLock prints the result of [withOtherLock], or repeats it on the real servers that --on selects.
-func runOtherLock(cmd *cobra.Command, c *runFlags, output *runOutput, own *scenarios.Recording, wasSimulated bool) error {
-	rec, err := withOtherLock(cmd, own, wasSimulated)
+// recordWithOtherLock records a plan with the lock of --lock, for output that does not show the plan's own run.
+func recordWithOtherLock(cmd *cobra.Command, plan *scenarios.Plan, seed uint64) (*scenarios.Recording, error) {
+	report, done := recordingProgress(nil, 0)
+	rec, err := scenarios.RecordWithOtherLock(cmd.Context(), plan, seed, cmd.Flag(lockFlag).Value.String(), report)
+	done()
 	if err != nil {
-		return err
+		return nil, err
 	}
+	warnings.watch(rec.Plan)
+	return rec, nil
+}
+
+// runOtherLock prints a run with the lock of --lock, or repeats it on the real servers that --on selects.
+func runOtherLock(cmd *cobra.Command, c *runFlags, output *runOutput, rec *scenarios.Recording) error {
 	if c.target.Real() {
 		return runReal(cmd, c, output, realRun{plan: rec.Plan, seed: rec.Seed, ordered: rec})
 	}
