@@ -140,6 +140,11 @@ func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		return starlark.None, nil
 	}
 	l.lastCreated = created
+	if err == nil {
+		if err := l.countCreation(t); err != nil {
+			return nil, err
+		}
+	}
 	return requestResult(starlark.String(zk.Base(created)), err)
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"io"
 	"os"
 	"time"
@@ -65,7 +66,7 @@ func printLive(out io.Writer, run *scenarios.Live, servers scenarios.LiveBackend
 		if isOver {
 			end = seen
 		}
-		if err := lines.printUpTo(t, end); err != nil {
+		if err := lines.printUpTo(context.Background(), t, end); err != nil { // a signal ends the run instead
 			return err
 		}
 	}

@@ -29,12 +29,7 @@ func BenchmarkHerd(b *testing.B) {
 		b.Skip("needs -baseline")
 	}
 	run := func(program string) (seconds, mebibytes float64) {
-		cmd := exec.Command(program, "run", "herd", "--set", "n=1000", "--format", "json")
-		if out, err := cmd.CombinedOutput(); err != nil {
-			b.Fatalf("%s: %v\n%s", program, err, out)
-		}
-		used := cmd.ProcessState
-		return (used.UserTime() + used.SystemTime()).Seconds(), float64(used.SysUsage().(*syscall.Rusage).Maxrss) / 1024
+		return measure(b, program, "run", "herd", "--set", "n=1000", "--format", "json")
 	}
 	var ratios, peaks []float64
 	for b.Loop() {
@@ -139,4 +134,39 @@ func timeToHomeScreen(b *testing.B, program string) time.Duration {
 		written = append(written, buf[:n]...)
 	}
 	return time.Since(start)
+}
+
+// BenchmarkAgainstReference measures commands whose cost must stay near that of a reference. It reports the median ratios of their CPU
+// times and of their peak memory.
+func BenchmarkAgainstReference(b *testing.B) {
+	const largeHerd = "run herd --set n=1000 --quiet"
+	for _, c := range []struct{ name, command, reference string }{
+		{"replaced lock", "run herd --lock queue --set n=1000", "run queue --lock queue --set n=1000"},
+		{"spin", "run crash-ephemeral --lock testdata/runaway/spin.star", largeHerd},
+		{"quiet spin", "run crash-ephemeral --lock testdata/runaway/spin.star --quiet", largeHerd},
+		{"loop", "run herd --lock testdata/runaway/loop.star", largeHerd},
+		{"quiet loop", "run herd --lock testdata/runaway/loop.star --quiet", largeHerd},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			var cpu, memory, peaks []float64
+			for b.Loop() {
+				referenceSeconds, referencePeak := measure(b, *candidate, strings.Fields(c.reference)...)
+				seconds, peak := measure(b, *candidate, strings.Fields(c.command)...)
+				cpu, memory, peaks = append(cpu, seconds/referenceSeconds), append(memory, peak/referencePeak), append(peaks, peak)
+			}
+			b.ReportMetric(slices.Sorted(slices.Values(cpu))[len(cpu)/2], "cpu/reference")
+			b.ReportMetric(slices.Sorted(slices.Values(memory))[len(memory)/2], "memory/reference")
+			b.ReportMetric(slices.Max(peaks), "peak-MiB")
+		})
+	}
+}
+
+// measure runs a command, and returns its CPU time and peak memory. The command may end with an infinite loop, but no other error.
+func measure(b *testing.B, program string, args ...string) (seconds, mebibytes float64) {
+	cmd := exec.Command(program, args...)
+	if out, err := cmd.CombinedOutput(); err != nil && !strings.Contains(string(out), "possible infinite loop") {
+		b.Fatalf("%s: %v\n%s", program, err, out)
+	}
+	used := cmd.ProcessState
+	return (used.UserTime() + used.SystemTime()).Seconds(), float64(used.SysUsage().(*syscall.Rusage).Maxrss) / 1024
 }
