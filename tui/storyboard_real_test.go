@@ -18,6 +18,7 @@ var realLessons = []string{
 	"children",        // a notification that precedes the reply which names the new znode
 	"election",        // the words of an election on three servers
 	"leader-failover", // an election among the servers
+	"barrier",         // a client that has passed before the reply to the create
 	"stale-read",      // a server that is behind
 	"redis-failover",  // a promotion
 }

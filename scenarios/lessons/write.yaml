@@ -56,15 +56,16 @@ script:
       answer: "= c2.waits ? 'one' : c2.phase == 'done' ? 'both' : 'unknown'"
       because: A write is acknowledged once two of the three servers have it, but each read goes to a single server.
     finally: c1.phase == 'done' and requests.set == 1
-  # A message takes 1 ms in the simulator, so each of these steps shows one stage of the write.
+  # A message takes 1 ms in the simulator, so each of these steps shows one stage of the write. Real servers may have
+  # replied by then, which hides the earlier stages.
   - say: A follower cannot decide a write, so it forwards it to the leader.
-    when: c1.phase == 'running'
+    when: c1.phase == 'running' and messages == requests.total
   - wait: 1ms
   - say: The leader logs the write, and proposes it to both followers.
-    when: c1.phase == 'running'
+    when: c1.phase == 'running' and messages == requests.total
   - wait: 1ms
   - say: When the proposal reaches a follower, the follower logs it and sends an ack.
-    when: c1.phase == 'running'
+    when: c1.phase == 'running' and messages == requests.total
   - wait: 1ms
   - say: The leader commits a write once a majority has logged it. Its own ack and one follower's make two of three.
     when: c1.phase == 'running'

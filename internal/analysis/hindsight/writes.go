@@ -151,11 +151,17 @@ func SentAt(t *trace.Trace, send *trace.Event) int {
 	if send.Msg.Class != trace.Notice {
 		return send.N
 	}
+	return ProvenAt(t, send.N)
+}
+
+// ProvenAt returns the number of the first event that proves the given one. That is the event itself, unless it is a late effect of
+// a write.
+func ProvenAt(t *trace.Trace, event int) int {
 	w := &indexOf(t).writes
-	if i := w.search(send.N); i < len(w.effects) && w.effects[i].event == send.N {
+	if i := w.search(event); i < len(w.effects) && w.effects[i].event == event {
 		return w.effects[i].provenAt
 	}
-	return send.N
+	return event
 }
 
 // Events yields the events in the range [from, to), with each late notification right after the event that proves it. It therefore
