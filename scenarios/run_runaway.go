@@ -16,6 +16,8 @@ import (
 const (
 	// stalledEvents is the number of events without a key event after which a run is probed.
 	stalledEvents = 50_000
+	// stalledEventsPerNode adds to that, because one release can wake every client.
+	stalledEventsPerNode = 20
 	// shownLoopEvents is the number of events after the last key event that the recording of a runaway loop keeps.
 	shownLoopEvents = 100
 )
@@ -28,12 +30,6 @@ type runawayError struct {
 
 func (e *runawayError) Unwrap() error { return e.error }
 
-// A probe is the outcome of the repetition of a run.
-type probe struct {
-	err       error // the error that stops the run, or nil
-	keyEvents int   // the number of key events before that error
-}
-
 // checkRunaway returns a [*runawayError] if the run is in a loop that ends in an error. The moves are all those of the run.
 func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 	t := p.Trace()
@@ -44,19 +40,16 @@ func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 	if len(landmarks) > 0 {
 		since = landmarks[len(landmarks)-1].Event
 	}
-	if t.Len()-since < stalledEvents {
+	// A probe starts from the beginning, so the run must double in length before the next.
+	if t.Len()-since < stalledEvents+stalledEventsPerNode*len(t.Nodes) || t.Len() < 2*p.probedAt {
 		return nil
 	}
-	if p.probe == nil {
-		var err error
-		if p.probe, err = runProbe(ctx, p.runner.plan, p.runner.seed, moves); err != nil {
-			return err
-		}
+	p.probedAt = t.Len()
+	loopErr, err := p.probe(ctx, moves)
+	if err != nil || loopErr == nil {
+		return err
 	}
-	if p.probe.err == nil || p.probe.keyEvents != len(landmarks) {
-		return nil
-	}
-	return &stoppedError{&runawayError{p.probe.err, since + shownLoopEvents}}
+	return &stoppedError{&runawayError{loopErr, since + shownLoopEvents}}
 }
 
 // intervenes reports whether a move does more than mark where an edited lock diverges.
@@ -64,25 +57,32 @@ func (m Move) intervenes() bool {
 	return m.Fault != nil || m.Pick != nil || m.Command != "" || m.Act != ""
 }
 
-func runProbe(ctx context.Context, p *Plan, seed uint64, moves []Move) (*probe, error) {
-	play, err := newPlay(p.Setup(seed, false), p, false)
+// probe repeats the run without keeping its events, and returns the error that stops it before its next key event, if any.
+func (p *Play) probe(ctx context.Context, moves []Move) (loopErr, err error) {
+	plan, kept := p.runner.plan, p.Trace()
+	again, err := newPlay(plan.Setup(p.runner.seed, false), plan, false)
 	if err != nil {
 		return nil, err
 	}
-	defer play.Close()
-	isPlayedOut := p.OtherLock() != "" // a move then follows the script
-	err = play.runWithMoves(ctx, moves, func() bool { return !isPlayedOut || !play.runner.isScriptOver() }, nil)
+	defer again.Close()
+	t, isPlayedOut := again.Trace(), plan.OtherLock() != ""
+	isUndecided := func() bool {
+		hasProgressed := len(t.Summary().Landmarks) > len(kept.Summary().Landmarks)
+		awaitsFinish := isPlayedOut && again.runner.isScriptOver()
+		return !hasProgressed && !awaitsFinish && t.Len() <= maxEvents
+	}
+	err = again.runWithMoves(ctx, moves, isUndecided, func(int) {
+		if p.progress != nil { // the caller may use it to cancel the run
+			p.progress(kept.Len())
+		}
+	})
 	switch stopped, isStopped := errors.AsType[*stoppedError](err); {
 	case isStopped:
-		err = stopped.error
+		return stopped.error, nil
 	case err != nil:
 		return nil, err
-	default: // a lenient script can skip to its end after a recipe has halted the world
-		err = p.positionError(nil, play.world.world.Err())
 	}
-	t := play.Trace()
-	isEffectOfError := func(l trace.Landmark) bool { return l.Mark == trace.FailedMark && l.At == t.End() }
-	return &probe{err, len(slices.DeleteFunc(slices.Clone(t.Summary().Landmarks), isEffectOfError))}, nil
+	return plan.positionError(nil, again.world.world.Err()), nil // a recipe's error is also a key event
 }
 
 // recordRunaway records a run up to the first iterations of its runaway loop.
