@@ -26,10 +26,13 @@ var surfaces []*surface
 var (
 	headlines  = newSurface("headline", " ", ruleBook{"scene": headlineRules})
 	situations = newSurface("situation", " ", ruleBook{"situation": situationRules})
-	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, idleRules), "acts": pendingDropRules, "check": blockerRules})
-	blockers   = newSurface("blocker", " ", ruleBook{"check": blockerRules})
-	summaries  = newSurface("summary", " ", ruleBook{"summary": summaryRules, "check": blockerRules, "findings": findingRules})
-	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules, "findings": findingRules})
+	previews   = newSurface("preview", " ", ruleBook{"branch": slices.Concat(previewRules, idleRules), "acts": pendingDropRules,
+		"check": blockerRules, "overhold": overholdRules})
+	blockers  = newSurface("blocker", " ", ruleBook{"check": blockerRules})
+	summaries = newSurface("summary", " ", ruleBook{"summary": summaryRules, "check": blockerRules, "findings": findingRules,
+		"overhold": overholdRules})
+	runOutputs = newSurface("run", " ", ruleBook{"run": runRules, "summary": summaryRules, "check": blockerRules, "findings": findingRules,
+		"overhold": overholdRules})
 	queueRows  = newSurface("queue", "", ruleBook{"pane": slices.Concat(queueStatusRules, queueCompoundRules)})
 	queueNotes = newSurface("queue", "", ruleBook{"pane": queueNoteRules})
 )
