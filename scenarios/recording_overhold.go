@@ -111,23 +111,23 @@ func (r *Recording) inTime(at int) int {
 	return at
 }
 
-// refreshEnding corrects the ending of a what-if from a trace file, which an earlier release may have written without its overholds
-// or with another control. A run that a replay does not reproduce keeps its ending.
-func (r *Recording) refreshEnding() {
+// mayHaveStaleEnding reports whether r is a what-if that an earlier release would have saved without its overholds, or with another
+// control.
+func (r *Recording) mayHaveStaleEnding() bool {
 	if !r.Driven() || r.Real() || !r.Plan.UsesLock() {
-		return
+		return false
 	}
 	hasControl := r.Result.ending.WithoutMoves != ""
-	if !hasControl && !r.Plan.mayHaveLease() {
-		return
-	}
-	if replay := r.quickReplay(); replay != nil {
-		stored, fresh := &r.Result.ending, replay.Result.ending
-		stored.Overholds = fresh.Overholds
-		stored.WithoutMoves = fresh.WithoutMoves
-		stored.ControlKeptWaits = fresh.ControlKeptWaits
-		r.judged = judgment{}
-	}
+	return hasControl || r.Plan.mayHaveLease()
+}
+
+// adoptEnding takes the overholds and the result of the control from a replay of r.
+func (r *Recording) adoptEnding(replay *Recording) {
+	stored, fresh := &r.Result.ending, replay.Result.ending
+	stored.Overholds = fresh.Overholds
+	stored.WithoutMoves = fresh.WithoutMoves
+	stored.ControlKeptWaits = fresh.ControlKeptWaits
+	r.judged = judgment{}
 }
 
 // inheritOverhold notes the overhold that has caused the overlap of a simulated run in its repetition on the real clock, which has
