@@ -27,11 +27,7 @@ func openWhatIf(t *testing.T, link string) *Recording {
 
 func finishWhatIf(t *testing.T, r *Recording) *Recording {
 	t.Helper()
-	finished, err := r.Branch(t.Context(), r.FinishMove(), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return finished
+	return mustBranch(t, r, r.FinishMove())
 }
 
 func TestOverlapFromLockstepsWaitIsUnknown(t *testing.T) {

@@ -178,11 +178,8 @@ func (w *holdWatch) isImpaired(client trace.Node) bool {
 		return true
 	}
 	masters, cut := view.Masters(t.Head()), 0
-	for key, link := range t.Head().Links {
-		joins := func(master trace.Node) bool {
-			return key.A == client && key.B == master || key.B == client && key.A == master
-		}
-		if link.Cut && slices.ContainsFunc(masters, joins) {
+	for _, master := range masters {
+		if t.Head().Links[trace.NewLinkKey(client, master)].Cut {
 			cut++
 		}
 	}

@@ -33,7 +33,8 @@ func (e *runawayError) Unwrap() error { return e.error }
 // checkRunaway returns a [*runawayError] if the run is in a loop that ends in an error. The moves are all those of the run.
 func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 	t := p.Trace()
-	if p.world == nil || !t.Kept() || p.runner.plan.hasParts() || slices.ContainsFunc(moves, Move.intervenes) {
+	intervenes := func(m Move) bool { return !m.isEditMarker() }
+	if p.world == nil || !t.Kept() || p.runner.plan.hasParts() || slices.ContainsFunc(moves, intervenes) {
 		return nil // parts and interventions need their events, and have their own rules for loops
 	}
 	landmarks, since := t.Summary().Landmarks, 0
@@ -50,11 +51,6 @@ func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 		return err
 	}
 	return &stoppedError{&runawayError{loopErr, since + shownLoopEvents}}
-}
-
-// intervenes reports whether a move does more than mark where an edited lock diverges.
-func (m Move) intervenes() bool {
-	return m.Fault != nil || m.Pick != nil || m.Command != "" || m.Act != ""
 }
 
 // probe repeats the run without keeping its events, and returns the error that stops it before its next key event, if any.

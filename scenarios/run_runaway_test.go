@@ -44,12 +44,8 @@ def release(my):
 
 func planWithLock(t *testing.T, code string, lines ...string) *Plan {
 	t.Helper()
-	source := "title: A\nlock: |" + strings.ReplaceAll(code, "\n", "\n  ") + "\n" + strings.Join(lines, "\n")
-	s, err := Parse("a.yaml", []byte(source))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(nil)
+	source := "lock: |" + strings.ReplaceAll(code, "\n", "\n  ") + "\n" + strings.Join(lines, "\n")
+	p, err := bindText(source)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,19 +54,6 @@ func planWithLock(t *testing.T, code string, lines ...string) *Plan {
 
 const crashScript = "script: [start: c1, until: c1 holds, start: c2, crash: c1, until: c2 holds]"
 
-func planOfLesson(t *testing.T, name string, values map[string]string) *Plan {
-	t.Helper()
-	s, err := Lesson(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(values)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
 func TestRunawayLoopIsCutShort(t *testing.T) {
 	tier.Slow(t)
 	for name, code := range map[string]string{"spin": spinningLock, "growth": growingLock} {
@@ -78,11 +61,8 @@ func TestRunawayLoopIsCutShort(t *testing.T) {
 		if err := os.WriteFile(file, []byte(code), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		own, err := Record(t.Context(), planWithLock(t, code, "processes: 2", crashScript), 0, nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		other, err := RecordWithOtherLock(t.Context(), planOfLesson(t, "crash-ephemeral", map[string]string{"n": "2"}), 0, file, nil)
+		own := mustRecord(t, planWithLock(t, code, "processes: 2", crashScript))
+		other, err := RecordWithOtherLock(t.Context(), lessonPlan(t, "crash-ephemeral", map[string]string{"n": "2"}), 0, file, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -100,10 +80,7 @@ func TestLongLoopThatEndsIsKept(t *testing.T) {
 		"until an expiry": planWithLock(t, patientLock, "processes: 2", "world: {timeout: 40s}", crashScript),
 		"with a counter":  planWithLock(t, countingLock, "processes: 1", "script: [start: c1, until: c1 holds]"),
 	} {
-		rec, err := Record(t.Context(), p, 0, nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		rec := mustRecord(t, p)
 		if rec.Stopped != nil || rec.Trace.Len() <= stalledEvents {
 			t.Errorf("%s: the run has %d events, and the error %v", name, rec.Trace.Len(), rec.Stopped)
 		}
@@ -113,11 +90,8 @@ func TestLongLoopThatEndsIsKept(t *testing.T) {
 // The run that another lock replaces is needed only up to its last fault.
 func TestReplacedRunEndsWithItsFaults(t *testing.T) {
 	for lesson, wantFaults := range map[string]int{"herd": 0, "crash-ephemeral": 1} {
-		p := planOfLesson(t, lesson, nil)
-		whole, err := Record(t.Context(), p, 0, nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		p := lessonPlan(t, lesson, nil)
+		whole := mustRecord(t, p)
 		want, err := whole.WithOtherLock(t.Context(), "queue", nil)
 		if err != nil {
 			t.Fatal(err)

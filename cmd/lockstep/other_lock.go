@@ -24,16 +24,12 @@ func (f *runFlags) openRun(cmd *cobra.Command, name string) (*scenarios.Recordin
 	if err != nil || !hasOtherLock(cmd) {
 		return rec, err
 	}
-	return withOtherLock(cmd, rec, !isSavedRun(name) || scenarios.IsLink(name))
-}
-
-// withOtherLock repeats a run with the lock of --lock. The run was either simulated by this command, or read from a file.
-func withOtherLock(cmd *cobra.Command, rec *scenarios.Recording, wasSimulated bool) (*scenarios.Recording, error) {
 	report, done := recordingProgress(nil, 0)
+	wasSimulated := !isSavedRun(name) || scenarios.IsLink(name)
 	if wasSimulated && rec.Trace.Len() >= largerun.MinEvents { // the user has been warned
 		report, done = eventProgress()
 	}
-	rec, err := rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)
+	rec, err = rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)
 	done()
 	if err != nil {
 		return nil, err

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
-	"lockstep/scenarios"
 )
 
 func TestKeyWithoutTokenIsDrawn(t *testing.T) {
@@ -18,18 +17,7 @@ lock: |
   def release(my):
       delete(my.lock)
 script: [start: c1, until: c1 holds, start: c2, crash: c1, wait: 1s, stop: true]`
-	s, err := scenarios.Parse("test.yaml", []byte(source))
-	if err != nil {
-		t.Fatal(err)
-	}
-	plan, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	rec, err := scenarios.Record(t.Context(), plan, 0, nil, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	rec := recordSource(t, source)
 	end := rec.Trace.Cursor()
 	end.Seek(rec.Trace.Len())
 	picture := scene.NewLayout(rec.Trace).At(end, end.N())
