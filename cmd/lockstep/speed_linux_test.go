@@ -161,10 +161,12 @@ func BenchmarkAgainstReference(b *testing.B) {
 	}
 }
 
-// measure runs a command, and returns its CPU time and peak memory. The command may end with an infinite loop, but no other error.
+// measure runs a command, and returns its CPU time and peak memory. Only a runaway lock may fail, and only as an infinite loop.
 func measure(b *testing.B, program string, args ...string) (seconds, mebibytes float64) {
 	cmd := exec.Command(program, args...)
-	if out, err := cmd.CombinedOutput(); err != nil && !strings.Contains(string(out), "possible infinite loop") {
+	out, err := cmd.CombinedOutput()
+	isRunaway := strings.Contains(cmd.String(), "testdata/runaway/") && strings.Contains(string(out), "possible infinite loop")
+	if err != nil && !isRunaway {
 		b.Fatalf("%s: %v\n%s", program, err, out)
 	}
 	used := cmd.ProcessState
