@@ -6,8 +6,8 @@ import "lockstep/trace"
 
 // causes adds such facts for e. They precede the other facts of e, which are their effects.
 func (s *scanner) causes(e *trace.Event) {
-	switch p, _ := LastProcChange(e); {
-	case s.timesOut(e, &p):
+	switch p := endOfWait(e); {
+	case p != nil && s.timesOut(e, p):
 		s.add(e, WaitTimesOut, e.Node, Fact{Span: e.At.Sub(p.Old.Since)})
 	case s.keys != nil:
 	case s.isRetry(e):
@@ -41,10 +41,21 @@ func (s *scanner) timesOut(e *trace.Event, p *trace.ProcChange) bool {
 	waitsAgain := e.Msg.Again && s.lastWait[e.Node] >= e.N
 	sends := e.Kind == trace.Send && !waitsAgain
 	acts := e.Kind == trace.Phase || sends
-	if !acts || p.Old.WaitOn == "" || !endsWait(e) {
+	if !acts || p.Old.WaitOn == "" || e.Cause < 0 {
 		return false
 	}
-	return e.Cause >= 0 && s.cause(e).At < e.At // a process reacts to a message at once, so a timer has woken it
+	return s.cause(e).At < e.At && s.hasWaitedSinceCause(e)
+}
+
+// hasWaitedSinceCause reports whether a process began to wait after the cause of e, so that only a timer can have woken it. The
+// times alone do not tell, because on a real clock every effect is later than its cause.
+func (s *scanner) hasWaitedSinceCause(e *trace.Event) bool {
+	for n := e.N - 1; n >= e.Cause; n-- {
+		if past := s.cursor.At(n); past.Kind == trace.Wait && past.Node == e.Node {
+			return true
+		}
+	}
+	return false
 }
 
 // isRetry reports whether a client that has just reconnected sends its unanswered request again in e.

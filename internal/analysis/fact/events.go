@@ -131,8 +131,16 @@ func LastProcChange(e *trace.Event) (trace.ProcChange, bool) {
 func requestsLock(p *trace.ProcChange) bool { return p.New.WantsLock() && !p.Old.WantsLock() }
 
 // endsWait reports whether e.Node stops waiting in e.
-func endsWait(e *trace.Event) bool {
-	return hasChange(e, func(p *trace.ProcChange) bool { return p.Node == e.Node && p.Old.Waiting && !p.New.Waiting })
+func endsWait(e *trace.Event) bool { return endOfWait(e) != nil }
+
+// endOfWait returns the change in which e.Node stops waiting, or nil if e has none.
+func endOfWait(e *trace.Event) *trace.ProcChange {
+	for _, change := range e.Changes {
+		if p, ok := change.(*trace.ProcChange); ok && p.Node == e.Node && p.Old.Waiting && !p.New.Waiting {
+			return p
+		}
+	}
+	return nil
 }
 
 // committedZxid returns the ID of the transaction that e commits on a server, or 0 if there is none.
