@@ -47,25 +47,32 @@ func TestLeaseRequiresMajority(t *testing.T) {
 }
 
 // A client can find the new master through the first sentinel that knows it.
-func TestGrantOvertakesSentinels(t *testing.T) {
-	const a, b, old, successor = 0, 1, 2, 3
-	s := &trace.State{
-		Procs: []trace.Proc{old: {Life: trace.Crashed}, successor: {}},
-		Duties: map[trace.Node]trace.Duty{
-			4: {Kind: trace.Sentinel, Of: successor},
-			5: {Kind: trace.Sentinel, Of: old},
-			6: {Kind: trace.Sentinel, Of: old},
-		},
-		Keys: map[trace.KeyKey]trace.Key{{Server: old, Name: "lock"}: {Owner: a, Expires: 20}},
-	}
-	for key, want := range map[trace.Key]trace.Node{
-		{Owner: a, Expires: 21}: old, // a copy
-		{Owner: b, Expires: 10}: old, // an outdated copy
-		{Owner: b, Expires: 30}: successor,
+func TestFirstSentinelNamesTheSuccessor(t *testing.T) {
+	const old, successor, first, second, third = 0, 1, 2, 3, 4
+	for name, c := range map[string]struct {
+		life trace.Life
+		cut  []trace.Node // the sentinels that cannot reach the successor
+		want trace.Node
+	}{
+		"the master has crashed":           {trace.Crashed, nil, successor},
+		"one sentinel is partitioned":      {trace.Crashed, []trace.Node{third}, successor},
+		"a former master is partitioned":   {trace.Crashed, []trace.Node{second, third}, old},
+		"the master can still grant locks": {trace.Alive, nil, old},
 	} {
-		s.Keys[trace.KeyKey{Server: successor, Name: "lock"}] = key
-		if got := view.Masters(s); len(got) != 1 || got[0] != want {
-			t.Errorf("with %+v on the successor, got the masters %v, want %v", key, got, want)
+		s := &trace.State{
+			Procs: []trace.Proc{old: {Life: c.life}, successor: {Life: trace.Alive}},
+			Duties: map[trace.Node]trace.Duty{
+				first:  {Kind: trace.Sentinel, Of: successor},
+				second: {Kind: trace.Sentinel, Of: old},
+				third:  {Kind: trace.Sentinel, Of: old},
+			},
+			Links: map[trace.LinkKey]trace.Link{},
+		}
+		for _, sentinel := range c.cut {
+			s.Links[trace.NewLinkKey(sentinel, successor)] = trace.Link{Cut: true}
+		}
+		if got := view.Masters(s); len(got) != 1 || got[0] != c.want {
+			t.Errorf("%s: got the masters %v, want %v", name, got, c.want)
 		}
 	}
 }

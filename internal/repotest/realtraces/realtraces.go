@@ -1,8 +1,9 @@
 // Package realtraces holds runs that were recorded on ZooKeeper 3.8.0 and Redis 7.0, so that tests can draw real screens without
 // servers.
 //
-// A trace is named after its lesson, or after its what-if in internal/backend/timed/testdata. The long suite real-screens can save
-// new ones. Their order of events differs each time, so replace one only when its lesson has changed.
+// A trace is named after its lesson, or after its what-if in internal/backend/timed/testdata. A suffix marks a second run
+// with another order of events. The long suite real-screens can save new ones. Their order of events differs each time, so replace
+// one only when its lesson has changed.
 package realtraces
 
 import (

@@ -36,6 +36,7 @@ var laws = []func(*screen) []string{
 	(*screen).followersHaveLeader,
 	(*screen).successorsAreNamed,
 	(*screen).namedLeaderIsDrawn,
+	(*screen).lostKeysAreDrawn,
 	(*screen).listingsAreComplete,
 }
 

@@ -118,6 +118,7 @@ func TestLawsRejectFalseScreens(t *testing.T) {
 		{"crash-leader", replaceRole(trace.Looking, trace.Following), "there is no leader"},
 		{"crash-leader", omitFacts(fact.WinsElection), "takes over in the picture"},
 		{"redis-failover", omitFacts(fact.Promoted), "takes over in the picture"},
+		{"redis-failover", func(s *screen) { s.picture.Clients[0].State = scene.Holding }, "loses its key in the text"},
 		{"crash-leader", replaceRole(trace.Leading, trace.NoDuty), "becomes the leader in the text"},
 		{"crash-leader", func(s *screen) { s.picture.Servers[0].Note = "" }, "has no note"},
 	} {

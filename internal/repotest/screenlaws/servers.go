@@ -71,6 +71,17 @@ func (s *screen) namedLeaderIsDrawn() []string {
 	return nil
 }
 
+// lostKeysAreDrawn states that a client is no rightful holder once the text says that a failover has lost its key.
+func (s *screen) lostKeysAreDrawn() (violations []string) {
+	for _, f := range s.told {
+		stillHolds := func(c scene.Client) bool { return c.Node == f.Other && c.State == scene.Holding }
+		if f.Kind == fact.FailoverLosesKey && slices.ContainsFunc(s.picture.Clients, stillHolds) {
+			violations = append(violations, s.name(f.Other)+" loses its key in the text, but not in the picture")
+		}
+	}
+	return violations
+}
+
 // listingsAreComplete states that no ZooKeeper server looks empty for lack of a note, beside one that has a note about its copies.
 func (s *screen) listingsAreComplete() (violations []string) {
 	hasNote := func(server scene.Server) bool { return !server.Resource && server.Note != "" }
