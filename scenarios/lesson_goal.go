@@ -88,13 +88,17 @@ func (b *binder) solution(n *yamltree.Node) *lock.Recipe {
 	if !ok {
 		return nil
 	}
-	r, ok := lock.Find(name)
-	if !ok && !lock.IsScript(name) {
-		b.reportUnknown(n, "lock", name, lock.Names())
+	if !isBundled(name) && !lock.IsScript(name) {
+		b.reportUnknownLock(n, name)
 		return nil
 	}
+	r, ok := lock.Find(name)
 	if !ok {
 		open := b.recipes.open
+		if isBundled(name) {
+			name += ".star"
+			open = lock.Library
+		}
 		if b.isLesson { // the user's edit must not replace a file that the solution loads
 			open = lock.Library
 		}

@@ -44,14 +44,17 @@ func fileNamedLike(name string) string {
 
 // lessonsTagged returns the lessons with a tag that matches a topic, once both are normalized.
 func lessonsTagged(topic string, matches func(tag, topic string) bool) (names []string) {
-	isTopic := func(tag string) bool { return matches(normalizeTag(tag), normalizeTag(topic)) }
+	isMatch := func(tag string) bool { return matches(normalizeTag(tag), normalizeTag(topic)) }
 	for _, name := range lessonOrder {
-		if s, err := Lesson(name); err == nil && slices.ContainsFunc(s.Tags, isTopic) {
+		if s, err := Lesson(name); err == nil && slices.ContainsFunc(s.Tags, isMatch) {
 			names = append(names, name)
 		}
 	}
 	return names
 }
+
+// isTopic reports whether some lesson has the name as a tag.
+func isTopic(name string) bool { return len(lessonsTagged(name, isSameTag)) > 0 }
 
 // isSameTag reports whether a topic is a tag or its plural.
 func isSameTag(tag, topic string) bool {

@@ -117,7 +117,7 @@ func (b *binder) valueAs(form guess.Form, n *yamltree.Node) string {
 	case guess.Text:
 		fits = n.Text != ""
 	case guess.LockName:
-		if slices.Contains(lock.Names(), n.Text) {
+		if isBundled(n.Text) {
 			return n.Text
 		}
 		return guess.Word(guess.Lock, n.Text)

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -18,7 +19,6 @@ import (
 	"lockstep/internal/text/termtext"
 	"lockstep/internal/text/textfile"
 	"lockstep/lock"
-	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -117,6 +117,18 @@ func (s *recipeFiles) find(name string) (string, error) {
 	return "", errNoRecipeFile
 }
 
+// hasOwn reports whether the scenario embeds the named recipe file, or has it in its directory. It reads no file.
+func (s *recipeFiles) hasOwn(name string) bool {
+	if _, isEmbedded := s.all()[name]; isEmbedded {
+		return true
+	}
+	if s.dir == "" || !filepath.IsLocal(name) {
+		return false
+	}
+	info, err := os.Stat(filepath.Join(s.dir, name))
+	return err == nil && info.Mode().IsRegular()
+}
+
 // localName replaces the backslashes of a Windows path with slashes, unless a file has that exact name.
 func (s *recipeFiles) localName(name string) string {
 	slashed := strings.ReplaceAll(name, `\`, "/")
@@ -184,14 +196,18 @@ func (b *binder) lock(n *yamltree.Node) {
 	name, values, hasValues := strings.Cut(word, "?")
 	if r, ok := lock.Find(name); ok && !hasValues {
 		b.plan.Recipe = r
-	} else if ok {
-		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Read(r.Sources[0].File+"?"+values, lock.Library) })
+	} else if isBundled(name) {
+		file := name + ".star"
+		if hasValues {
+			file += "?" + values
+		}
+		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Read(file, lock.Library) })
 	} else if lock.IsScript(name) {
 		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Read(word, b.recipes.open) })
 	} else if textfile.HasExt(name, ".py", ".txt") {
 		b.report(n, "the name of a recipe file must end in .star; rename it to "+quote(recipeFileName(name)), "")
 	} else {
-		b.reportUnknownIn(guess.Lock, n, "lock", word, lock.Names())
+		b.reportUnknownLock(n, word)
 	}
 }
 
@@ -264,7 +280,7 @@ expect:
 func readRecipeFile(file string) (*Scenario, error) {
 	f, err := OpenFile(file) // opened only to get a clear error for a missing or non-regular file
 	if err != nil {
-		return nil, err
+		return nil, suggestForMissing(file, err)
 	}
 	f.Close()
 	return defaultScenario(file, recipeFilesFor(file))
@@ -302,11 +318,14 @@ func ForLock(name string) (*Scenario, error) {
 	if slices.Contains(lessonOrder, name) {
 		return Lesson(name)
 	}
-	file := name + ".star"
-	if r, err := lock.Read(file, lock.Library); err == nil {
-		return parseDefaultScenario(file, defaultScenarioSource(r, file), newRecipeFiles("", nil))
+	if !isBundled(name) {
+		return nil, unknownNameError(name, cmp.Or(recipeNamedLike(name), fileNamedLike(name)))
 	}
-	return nil, unknownNameError(name)
+	r, err := readBundled(name)
+	if err != nil {
+		return nil, err
+	}
+	return parseDefaultScenario(r.Name, defaultScenarioSource(r, r.Name), newRecipeFiles("", nil))
 }
 
 // defaultScenarioSource returns the text of the default scenario.

@@ -16,7 +16,6 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/lock"
-	"lockstep/mistake"
 	"lockstep/trace"
 )
 
@@ -96,8 +95,8 @@ func countRemaining(err error) error {
 }
 
 // Scaffold returns the source of a recipe for the user to edit, and a scenario that loads the recipe from the given
-// file. If base is the name of a lesson, both are copied from that lesson. Otherwise base is the name of a built-in
-// lock, "queue" by default, and the scenario has several clients acquire that lock in turn.
+// file. If base is the name of a lesson, both are copied from that lesson. Otherwise base is a lock as for
+// [FindLock], "queue" by default, and the scenario has several clients acquire that lock in turn.
 func Scaffold(base, file string) (script string, scenario []byte, err error) {
 	if slices.Contains(lessonOrder, base) {
 		s, err := Lesson(base)
@@ -111,12 +110,13 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 		scenario, err = p.sourceWithLock(file)
 		return p.Starter(), cardResult().ReplaceAll(scenario, []byte("$1")), err
 	}
-	r, ok := lock.Find(cmp.Or(base, "queue"))
-	if !ok {
-		r, err = lock.Read(base+".star", lock.Library) // a recipe that only lessons use
+	base = cmp.Or(base, "queue")
+	if !isBundled(base) && !lock.IsScript(base) {
+		return "", nil, unknownNameError(base, recipeNamedLike(base))
 	}
+	r, err := FindLock(base)
 	if err != nil {
-		return "", nil, unknownNameError(base)
+		return "", nil, err
 	}
 	return r.Inlined(), defaultScenarioSource(r, file), nil
 }
@@ -126,22 +126,6 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 func cardResult() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^(card:\n(?: .*\n)*?)  result:.*\n(?:   .*\n)*`)
 }
-
-// unknownNameError returns the error for a name that is neither a lock nor a lesson.
-func unknownNameError(name string) error {
-	if isTopic := len(lessonsTagged(name, isSameTag)) > 0; isTopic {
-		return unknownLessonError{name}
-	}
-	suggestion := mistake.Nearest(name, slices.Concat(lock.Names(), lessonOrder, []string{lockToCopy}))
-	if suggestion != "" {
-		return fmt.Errorf("unknown lock or lesson %q%s", name, mistake.DidYouMean(suggestion))
-	}
-	return fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check --all-faults",
-		name, strings.Join(lock.Names(), ", "), lockToCopy)
-}
-
-// lockToCopy is the lock with which the course ends.
-const lockToCopy = "queue-hardened-czxid"
 
 // lockSection matches the "lock" section of a scenario file.
 var lockSection = regexp.MustCompile(`(?m)^lock:.*(\n+ .*)*`)

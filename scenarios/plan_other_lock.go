@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
-	"strings"
+	"sync"
 
 	"lockstep/lock"
-	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -22,9 +20,26 @@ import (
 var lockSpecificSections = []string{"text", "always", "expect", "card", "mend"}
 
 // mainLocks lists the built-in locks that menus offer, in teaching order.
-var mainLocks = []string{"persistent", "herd", "queue", "queue-marked", "fenced", "reentrant",
+var mainLocks = []string{"persistent", "herd", "queue", "queue-marked", "fenced", lockToCopy, "reentrant",
 	"redis-naive", "redis", "redis-fenced", "redisson", "redlock", "redlock-unchecked",
 	"table", "table-lease", "table-fenced", "table-connection"}
+
+// mainRecipes returns the recipes of mainLocks by name. Each has that name, so that a menu can pass it to
+// [Recording.WithOtherLock].
+var mainRecipes = sync.OnceValue(func() map[string]*lock.Recipe {
+	all := map[string]*lock.Recipe{}
+	for _, name := range mainLocks {
+		r, err := readBundled(name)
+		if err != nil {
+			panic(err)
+		}
+		if r.Name != name { // this recipe has just been read, and is not shared
+			r.Name = name
+		}
+		all[name] = r
+	}
+	return all
+})
 
 // OtherLock returns the name of the lock that replaces the scenario's own, or "". See [Recording.WithOtherLock].
 func (p *Plan) OtherLock() string {
@@ -44,7 +59,9 @@ func (p *Plan) LockChoices() (choices []*lock.Recipe) {
 		return nil
 	}
 	for _, name := range mainLocks {
-		if r, _ := lock.Find(name); r.On == p.Recipe.On && name != p.Lock {
+		r := mainRecipes()[name]
+		isCurrent := p.Lock == name || p.Lock == name+".star" && p.Recipe.Sources[0].Text == r.Sources[0].Text
+		if r.On == p.Recipe.On && !isCurrent {
 			choices = append(choices, r)
 		}
 	}
@@ -59,17 +76,6 @@ func (p *Plan) ordersEvents() bool {
 		}
 		return in.step.Kind == Take || in.step.Kind == Fire
 	})
-}
-
-// findLock returns the name and the files of a built-in lock, or of the recipe at a path.
-func findLock(nameOrPath string) (string, *recipeFiles, error) {
-	if !lock.IsScript(nameOrPath) {
-		return nameOrPath, newRecipeFiles("", nil), nil
-	}
-	if _, err := readText(nameOrPath); err != nil { // a built-in recipe of that name must not stand in for it
-		return "", nil, err
-	}
-	return filepath.Base(nameOrPath), recipeFilesFor(nameOrPath), nil
 }
 
 // withOtherLock returns a plan like p for a built-in lock, or for one of the given recipe files.
@@ -119,20 +125,10 @@ func readOtherLock(name string, recipes *recipeFiles) (section string, r *lock.R
 		if lock.IsScript(name) {
 			return "", nil, fmt.Errorf("cannot open recipe %s: %v", quote(name), err)
 		}
-		return "", nil, unknownLockError(name)
+		return "", nil, unknownLockError(name, "")
 	}
 	r, err = lock.Read(file, recipes.open)
 	return file, r, err
-}
-
-func unknownLockError(name string) error {
-	if filepath.Ext(name) != "" {
-		return errors.New("the name of a recipe file must end in .star")
-	}
-	if meant := mistake.Nearest(name, lock.Names()); meant != "" {
-		return fmt.Errorf("unknown lock %s%s", quote(name), mistake.DidYouMean(meant))
-	}
-	return fmt.Errorf("unknown lock %s; expected a .star file or a built-in lock: %s", quote(name), strings.Join(lock.Names(), ", "))
 }
 
 // checkOtherLock returns an error if the other lock does not fit the scenario with the given parameter values.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/scenarios/matrix"
 )
@@ -28,9 +27,6 @@ func compareMatrix(cmd *cobra.Command, c *runFlags, locks []string) error {
 		locks = matrix.Locks()
 	}
 	for i, name := range locks {
-		if _, ok := lock.Find(name); !ok {
-			return fmt.Errorf("compare --matrix %s: unknown lock %q; expected %s", strings.Join(locks, " "), name, strings.Join(lock.Names(), ", "))
-		}
 		if slices.Contains(locks[:i], name) {
 			return fmt.Errorf("compare --matrix %s: %s is listed more than once", strings.Join(locks, " "), name)
 		}

@@ -36,3 +36,13 @@ func loadScenario(cmd *cobra.Command, name string) (*scenarios.Scenario, error) 
 		return scenarios.Read(name, pipe)
 	})
 }
+
+// loadScenarioOrLock is like [loadScenario], for a command whose subject is locks. It also takes the lock "redis",
+// and its errors suggest locks.
+func loadScenarioOrLock(cmd *cobra.Command, name string) (*scenarios.Scenario, error) {
+	s, err := loadScenario(cmd, name)
+	if err == nil || name == "-" || scenarios.IsPath(name) || isSavedRun(name) {
+		return s, err
+	}
+	return scenarios.ForLock(name)
+}

@@ -27,7 +27,7 @@ func newNewCmd() *cobra.Command {
 		Short: "Create a lock recipe and a scenario from a template",
 		Long: `Create a lock recipe (NAME.star) and a scenario that runs it (NAME.yaml) in the current directory.
 
-FROM is the bundled recipe or lesson to copy. The default is the queue recipe.
+FROM is the bundled recipe, .star file or lesson to copy. The default is queue.
 With --for, create instead an example lock in Java, Python or Go, and the adapter
 that lets "lockstep check" run it. With --blank, the lock's acquire and release
 are left for you to write. Existing files are never overwritten.`,
@@ -42,7 +42,7 @@ are left for you to write. Existing files are never overwritten.`,
 			}
 			return nil
 		},
-		ValidArgsFunction: completeTemplates,
+		ValidArgsFunction: completeLockArgument,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("for") {
 				return createProgram(cmd, language, blank, args)
@@ -120,18 +120,4 @@ func printExercise(cmd *cobra.Command, lesson string, e scenarios.Exercise, file
 	}
 	printHanging(cmd.OutOrStdout(), "", 0, task...)
 	cmd.Printf("\n%s\n  %s check --exercise %s %s\n", i18n.Display.T("new.grade"), invocation(), lesson, shellQuote(file))
-}
-
-// completeTemplates completes the names of recipes and lessons.
-func completeTemplates(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	names, _ := completeScenarios(cmd, args, prefix)
-	for _, r := range lock.Recipes() {
-		if strings.HasPrefix(r.Name, prefix) && !strings.Contains("\n"+strings.Join(names, "\n"), "\n"+r.Name+"\t") {
-			names = append(names, r.Name+"\t"+r.Title)
-		}
-	}
-	return names, cobra.ShellCompDirectiveNoFileComp
 }

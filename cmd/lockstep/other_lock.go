@@ -4,7 +4,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/presentation/largerun"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -13,7 +12,7 @@ const lockFlag = "lock"
 // addLockFlag registers the --lock flag, which runs a scenario with another lock.
 func addLockFlag(cmd *cobra.Command) {
 	cmd.Flags().String(lockFlag, "", "run the scenario with another `lock`: a built-in one, or a .star file")
-	cmd.RegisterFlagCompletionFunc(lockFlag, cobra.FixedCompletions(lock.Names(), cobra.ShellCompDirectiveDefault))
+	cmd.RegisterFlagCompletionFunc(lockFlag, completeLocks)
 }
 
 func hasOtherLock(cmd *cobra.Command) bool { return cmd.Flags().Changed(lockFlag) }

@@ -69,7 +69,7 @@ func (r *Run) Scenario() (*scenarios.Scenario, error) {
 	if src, err := runFS.ReadFile("runs/" + file); err == nil {
 		return scenarios.Parse(file, src)
 	}
-	return scenarios.Lesson(r.Lesson)
+	return scenarios.Find(r.Lesson)
 }
 
 func (r *Run) evaluate(ctx context.Context) error {

@@ -4,9 +4,11 @@
 package matrix
 
 import (
+	"bytes"
 	"context"
 	_ "embed"
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"lockstep/internal/analysis/findings"
@@ -23,7 +25,12 @@ var scenarioYAML []byte
 const Name = "matrix"
 
 // Scenario returns the scenario for a single cell. Its parameters "lock" and "fault" select the cell.
-func Scenario() (*scenarios.Scenario, error) { return scenarios.Parse(Name+".yaml", scenarioYAML) }
+func Scenario() (*scenarios.Scenario, error) { return scenarioIn(".") }
+
+// scenarioIn returns the scenario as if it were stored in dir. It can load only the recipe files in or below that directory.
+func scenarioIn(dir string) (*scenarios.Scenario, error) {
+	return scenarios.Read(filepath.Join(dir, Name+".yaml"), bytes.NewReader(scenarioYAML))
+}
 
 // noFault is the value of the "fault" parameter for the baseline run, which measures a lock's cost without faults.
 const noFault = "nothing"
@@ -97,16 +104,35 @@ type Table struct {
 	Faults []Fault  `json:"faults"`
 	Locks  []string `json:"locks"`
 	Cells  [][]Cell `json:"cells"` // indexed by lock, then by fault
+
+	recipes map[string]*lock.Recipe // by the names in Locks; set by Run
 }
 
-// Run simulates each of the locks under each of [Faults] and returns the results.
-func Run(ctx context.Context, locks []string, seed uint64) (*Table, error) {
-	s, err := Scenario()
-	if err != nil {
-		return nil, err
+// recipe returns the recipe of one of t.Locks. A table that [Run] has not built can have only built-in locks.
+func (t *Table) recipe(name string) *lock.Recipe {
+	if r := t.recipes[name]; r != nil {
+		return r
 	}
-	t := &Table{Faults: Faults, Locks: locks}
+	r, _ := lock.Find(name)
+	return r
+}
+
+// Run simulates each of the locks under each of [Faults] and returns the results. It finds the locks with
+// [scenarios.FindLock].
+func Run(ctx context.Context, locks []string, seed uint64) (*Table, error) {
+	t := &Table{Faults: Faults, Locks: locks, recipes: map[string]*lock.Recipe{}}
 	for _, name := range locks {
+		r, err := scenarios.FindLock(name)
+		if err != nil {
+			return nil, err
+		}
+		t.recipes[name] = r
+	}
+	for _, name := range locks {
+		s, err := scenarioIn(filepath.Dir(name))
+		if err != nil {
+			return nil, err
+		}
 		var row []Cell
 		for _, f := range Faults {
 			c, err := runCell(ctx, s, name, f.Name, seed)
@@ -121,7 +147,7 @@ func Run(ctx context.Context, locks []string, seed uint64) (*Table, error) {
 }
 
 func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, seed uint64) (Cell, error) {
-	p, err := s.Bind(map[string]string{"lock": lock, "fault": fault})
+	p, err := s.Bind(map[string]string{"lock": filepath.Base(lock), "fault": fault})
 	if err != nil {
 		return Cell{}, err
 	}

@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
 	"lockstep/internal/text/cells"
-	"lockstep/lock"
+	"lockstep/internal/text/cmdline"
+	"lockstep/internal/text/termtext"
 )
 
 func (c *Cell) text() string {
@@ -52,14 +55,13 @@ const maxColumns = 5
 const headingWidth = 24
 
 // columnWidth returns the width of a lock's column on a terminal, in cells.
-func columnWidth(lock string) int { return max(10, len(lock)+1) }
+func columnWidth(lock string) int { return max(10, cells.Width(lock)+1) }
 
 // blocks returns the indexes of the locks in each block of the table. A new block starts after maxColumns locks, before a
 // column that would not fit in width cells, and between locks on services with and without leases.
 func (t *Table) blocks(width int) (blocks [][]int) {
 	hasLeases := func(i int) bool {
-		r, _ := lock.Find(t.Locks[i])
-		return service.Of(r.On).Leases
+		return service.Of(t.recipe(t.Locks[i]).On).Leases
 	}
 	used := 0
 	for i, name := range t.Locks {
@@ -89,13 +91,19 @@ func (t *Table) FprintWidth(w io.Writer, width int) {
 			}
 			fmt.Fprintln(w, strings.TrimRight(line, " "))
 		}
-		printRow("", func(i int) string { return t.Locks[i] })
+		printRow("", func(i int) string { return termtext.EscapeLine(t.Locks[i]) })
 		for j := range t.Faults {
 			printRow(t.heading(j), func(i int) string { return t.Cells[i][j].text() + t.Cells[i][j].footnoteSuffix() })
 		}
 		fmt.Fprintln(w)
 	}
-	fmt.Fprintf(w, "%s\n\n%s\n", t.legend(), msg.T("play", "lock", t.Locks[len(t.Locks)-1], "fault", t.Faults[1].Name))
+	fmt.Fprintln(w, t.legend())
+	for _, name := range slices.Backward(t.Locks) {
+		if filepath.IsLocal(name) { // the scenario of a cell cannot load any other file
+			fmt.Fprintf(w, "\n%s\n", msg.T("play", "lock", cmdline.Current().Quote(name), "fault", t.Faults[1].Name))
+			return
+		}
+	}
 }
 
 func pad(s string, width int) string {
@@ -122,7 +130,7 @@ func (t *Table) markdownBlock(w io.Writer, from, to int) {
 	}
 	fmt.Fprintf(w, "\n| --- |%s\n", strings.Repeat(" --- |", to-from))
 	for i, name := range t.Locks {
-		fmt.Fprintf(w, "| `%s` |", name)
+		fmt.Fprintf(w, "| `%s` |", strings.ReplaceAll(termtext.EscapeLine(name), "|", `\|`))
 		for j := from; j < to; j++ {
 			text := t.Cells[i][j].text()
 			if t.Cells[i][j].outcome().isHarmful() {
@@ -147,7 +155,8 @@ func (t *Table) Markdown(w io.Writer) {
 	}
 	fmt.Fprintf(w, "\n## %s\n\n", msg.T("heading.locks"))
 	for _, name := range t.Locks {
-		r, _ := lock.Find(name)
-		fmt.Fprintf(w, "- %s\n", i18n.Sentence(i18n.Display.T("matrix.recipe", "name", name, "service", r.On, "title", i18n.Text(r.Title))))
+		r := t.recipe(name)
+		title := termtext.EscapeLine(i18n.Text(r.Title))
+		fmt.Fprintf(w, "- %s\n", i18n.Sentence(i18n.Display.T("matrix.recipe", "name", termtext.EscapeLine(name), "service", r.On, "title", title)))
 	}
 }
