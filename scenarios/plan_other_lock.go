@@ -20,7 +20,7 @@ import (
 var lockSpecificSections = []string{"text", "always", "expect", "card", "mend"}
 
 // mainLocks lists the built-in locks that menus offer, in teaching order.
-var mainLocks = []string{"persistent", "herd", "queue", "queue-marked", "fenced", lockToCopy, "reentrant",
+var mainLocks = []string{"persistent", "herd", "queue", "polling", "queue-marked", "fenced", lockToCopy, "reentrant",
 	"redis-naive", "redis", "redis-fenced", "redisson", "redlock", "redlock-unchecked",
 	"table", "table-lease", "table-fenced", "table-connection"}
 

@@ -11,6 +11,7 @@ import (
 	"lockstep/cmd/lockstep/internal/costs"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/reflow"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 )
 
@@ -29,6 +30,7 @@ func printCosts(cmd *cobra.Command, format string, table *costs.Table) error {
 		return table.WriteMarkdown(out)
 	case "csv":
 		warn(table.SkippedNote())
+		warn(i18n.JoinSentences(table.TimingNotes(termtext.EscapeLine)...))
 		return table.WriteCSV(out)
 	case "svg":
 		warn(table.NoChartNote())

@@ -86,6 +86,19 @@ func playedSize(sizes []int, left, right *scenarios.Scenario) (int, bool) {
 	return nearest(playable, usual), true
 }
 
+// sizeBesideLock returns the default size of a scenario that is played beside a lock, which has no reason to differ from it. It
+// returns false unless exactly one of the arguments names a lock.
+func (c *comparer) sizeBesideLock(left, right string) (int, bool) {
+	if c.isLock(left) {
+		left, right = right, left
+	}
+	if c.isLock(left) || !c.isLock(right) || !c.scenarios[left].HasClientCount() {
+		return 0, false
+	}
+	n, ok := sizeParam(c.scenarios[left]).Default.(int)
+	return n, ok && sizeParam(c.scenarios[right]).Accepts(n)
+}
+
 // sizesInSet returns the numbers of clients in each --set n=…, which takes the same values as --n.
 func sizesInSet(pairs []string) (sizes []int, err error) {
 	for _, pair := range pairs {

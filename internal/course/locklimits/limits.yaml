@@ -29,6 +29,13 @@
     stuck: [lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
     proved: [no-faults, crash, lost-request, restart, timeout, second-round]
     sampled: [slow]
+- name: polling
+  cases:
+    second-holder: [new-session]
+    two-holders: [expiry, delete, slow-pause, slow-partition]
+    stuck: [lost-request, lost-reply, lost-connection, slow-connection, slow-server-crash, slow-partition]
+    proved: [no-faults, crash, restart, timeout, second-round]
+    sampled: [slow]
 - name: queue-marked
   cases:
     two-holders: [expiry, new-session, delete, slow-pause, slow-partition]

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/outcome"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -30,7 +31,31 @@ func describeOtherLock(rec *scenarios.Recording) []string {
 	if rec.Parent != nil && rec.Parent.Plan != rec.Plan {
 		all = append(all, describeChangedRoles(rec.Parent.Trace, rec.Trace)...)
 	}
+	if flattersPolling(rec.Trace) {
+		all = append(all, otherLockText.T("short_holds"))
+	}
 	return all
+}
+
+// flattersPolling reports whether waiters poll in a run without faults, in which the lock is held for less time than they leave
+// it free. Most of them then succeed at their first retry, and the count of requests hides what polling costs.
+func flattersPolling(t *trace.Trace) bool {
+	sum := t.Summary()
+	hasFault := slices.ContainsFunc(sum.Landmarks, func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })
+	if hasFault || t.Head().Counts.Notices > 0 || outcome.TypicalHold(sum) >= sum.Unheld || len(sum.Acquired) < 2 {
+		return false
+	}
+	cursor := t.Cursor()
+	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
+		if e.Node == trace.NoNode {
+			continue
+		}
+		p := &cursor.State().Procs[e.Node]
+		if pausesBeforeRetry := p.WantsLock() && p.Waiting && p.WaitOn == ""; pausesBeforeRetry {
+			return true
+		}
+	}
+	return false
 }
 
 // A faultTarget is a node at the moment of a fault.

@@ -35,7 +35,8 @@ func (t *Table) WriteMarkdown(w io.Writer) error {
 		b.WriteString("|\n")
 	}
 	fmt.Fprintf(&b, "\n%s\n", t.totalNote())
-	notes := slices.Concat([]string{t.bytesNote()}, t.agreementNotes(codeSpan), t.conclusions(codeSpan, codeSpan), t.timeNotes(codeSpan))
+	notes := slices.Concat([]string{t.bytesNote()}, t.TimingNotes(codeSpan), t.agreementNotes(codeSpan),
+		t.conclusions(codeSpan, codeSpan), t.timeNotes(codeSpan))
 	for _, sentence := range append(notes, t.exceptionsNote(), t.sharedOutcomeNote(), t.SkippedNote()) {
 		if sentence != "" {
 			fmt.Fprintf(&b, "\n%s\n", sentence)

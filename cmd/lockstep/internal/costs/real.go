@@ -120,7 +120,7 @@ func (t *Table) timeNotes(quote func(string) string) (sentences []string) {
 		return nil
 	}
 	for _, r := range comparableRows(t.Rows) {
-		if slices.ContainsFunc(r.Costs, func(c Cost) bool { return c.Real.ReleasesMS == 0 }) {
+		if r.holdsDiffer() || slices.ContainsFunc(r.Costs, func(c Cost) bool { return c.Real.ReleasesMS == 0 }) {
 			continue
 		}
 		var times []string

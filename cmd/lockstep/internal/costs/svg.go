@@ -16,8 +16,9 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	for _, name := range t.Scenarios {
 		names = append(names, termtext.EscapeLine(name))
 	}
-	footnote := i18n.JoinSentences(t.serversNote(termtext.EscapeLine), t.exceptionsNote(), t.SkippedNote())
-	slide := svg.Slide{Subtitle: msg.T("counted"), Footnote: footnote}
+	hold, unheld := t.describeTiming(termtext.EscapeLine)
+	footnote := i18n.JoinSentences(t.serversNote(termtext.EscapeLine), unheld, t.exceptionsNote(), t.SkippedNote())
+	slide := svg.Slide{Subtitle: i18n.JoinSentences(msg.T("counted"), hold), Footnote: footnote}
 	if r := t.incomparableRow(); r != nil {
 		slide.Title = t.withSubject(r.headline())
 		slide.Subtitle = msg.T("incomparable")

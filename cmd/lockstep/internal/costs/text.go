@@ -52,6 +52,7 @@ func (t *Table) WriteText(w io.Writer, term Terminal) error {
 	}
 	add(t.totalNote())
 	add(t.bytesNote())
+	add(t.TimingNotes(termtext.EscapeLine)...)
 	add(t.agreementNotes(termtext.EscapeLine)...)
 	winner := func(name string) string { return term.Paint(story.Hold, termtext.EscapeLine(name)) }
 	add(t.conclusions(winner, termtext.EscapeLine)...)

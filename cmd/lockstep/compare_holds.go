@@ -1,0 +1,77 @@
+package main
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
+
+// The scenario of a lock keeps each client in the lock for a time that the user may not know of, while most lessons release it at
+// once. That time is what a polling lock pays for, and it passes on the real clock.
+
+// isLock reports whether an argument names a lock, and not a scenario.
+func (c *comparer) isLock(name string) bool {
+	if scenarios.IsPath(name) {
+		return lock.IsScript(name)
+	}
+	_, err := scenarios.FindLock(name)
+	return err == nil && c.scenarios[name].Lesson() == ""
+}
+
+// holdOf returns the time for which each client holds the lock that an argument names, or 0 if it names none.
+func (c *comparer) holdOf(name string) time.Duration {
+	if !c.isLock(name) {
+		return 0
+	}
+	values, err := c.flags.paramValues("n=1")
+	if err != nil { // the run reports it
+		return 0
+	}
+	plan, err := c.scenarios[name].Bind(values)
+	if err != nil {
+		return 0
+	}
+	hold, _ := plan.Params["hold"].(time.Duration)
+	return hold
+}
+
+// maxRealHolds limits the total time for which the clients of a real run of a default size hold a bundled lock.
+const maxRealHolds = time.Minute
+
+// withoutLongRuns returns the default sizes that a user would wait for on real servers, and a note on any others. It keeps the
+// first size, and does not count recipe files, for which earlier releases ran every size.
+func (c *comparer) withoutLongRuns(names []string, sizes []int) (kept []int, note string) {
+	if !c.flags.target.Real() {
+		return sizes, ""
+	}
+	var hold time.Duration
+	for _, name := range names {
+		if !scenarios.IsPath(name) {
+			hold = max(hold, c.holdOf(name))
+		}
+	}
+	var skipped []string
+	for i, n := range sizes {
+		if i > 0 && time.Duration(n)*hold > maxRealHolds {
+			skipped = append(skipped, strconv.Itoa(n))
+		} else {
+			kept = append(kept, n)
+		}
+	}
+	if skipped == nil {
+		return kept, ""
+	}
+	return kept, i18n.Area("costs").T("real.long_holds", "sizes", strings.Join(skipped, ", "), "hold", hold)
+}
+
+// chartName returns the name of a scenario in the interactive chart, which has no notes that could give the holds of a lock.
+func (c *comparer) chartName(name string) string {
+	if hold := c.holdOf(name); hold > 0 {
+		return i18n.Area("costs").T("timing.label", "lock", c.scenarios[name].Name(), "hold", hold)
+	}
+	return c.scenarios[name].Name()
+}

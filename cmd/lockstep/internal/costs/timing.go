@@ -1,0 +1,63 @@
+package costs
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/outcome"
+	"lockstep/trace"
+)
+
+// The totals alone misjudge a lock that polls. Its requests depend on how long the lock is held, which differs between scenarios,
+// and it can save requests by leaving the lock free for longer.
+
+// A timing holds the durations that put the counts of a run in context.
+type timing struct {
+	hold   time.Duration // see [outcome.TypicalHold]
+	unheld time.Duration // see [trace.Summary.Unheld]
+}
+
+func timingOf(s *trace.Summary) timing { return timing{outcome.TypicalHold(s), s.Unheld} }
+
+// TimingNotes says how long the clients of each scenario hold the lock, and how long it stays free while one of them wants it.
+// It is empty unless t.ShowsTiming is set and the costs can be compared. It formats names with quote.
+func (t *Table) TimingNotes(quote func(string) string) []string {
+	hold, unheld := t.describeTiming(quote)
+	if hold == "" {
+		return nil
+	}
+	return []string{hold, unheld, msg.T("timing.polls")}
+}
+
+// describeTiming returns the sentences of [Table.TimingNotes] that have figures, or empty strings.
+func (t *Table) describeTiming(quote func(string) string) (hold, unheld string) {
+	if !t.ShowsTiming || t.incomparableRow() != nil {
+		return "", ""
+	}
+	rows := comparableRows(t.Rows)
+	var holds, delays []string
+	for i, name := range t.Scenarios {
+		var longest time.Duration
+		for _, r := range rows {
+			longest = max(longest, r.Costs[i].timing.unheld)
+		}
+		holds = append(holds, describeDuration(quote(name), rows[len(rows)-1].Costs[i].timing.hold))
+		delays = append(delays, describeDuration(quote(name), longest))
+	}
+	return msg.T("timing.hold", "times", i18n.List(holds)), msg.T("timing.unheld", "times", i18n.List(delays))
+}
+
+func describeDuration(name string, d time.Duration) string {
+	if d < time.Second {
+		return msg.T("timing.ms", "lock", name, "ms", d.Milliseconds())
+	}
+	return msg.T("timing.seconds", "lock", name, "seconds", roundedSeconds(d.Milliseconds()))
+}
+
+// holdsDiffer reports whether the runs of a row hold the lock for such different times that their lengths say nothing about the
+// locks. The tolerance allows for Lockstep's own waits on real servers.
+func (r *Row) holdsDiffer() bool {
+	const tolerance = 500 * time.Millisecond
+	return slices.ContainsFunc(r.Costs, func(c Cost) bool { return (c.timing.hold - r.Costs[0].timing.hold).Abs() > tolerance })
+}
