@@ -98,6 +98,15 @@
       set: {n: 50}
       test: violations == 0 and acquired[0] == "c1" and acquired[49] == "c50" and requests.total == 5 * n - 2
       saw: "{{n}} clients acquired the lock in order of arrival, using {{requests.total}} requests."
+- says: A queue lock needs no polling.
+  runs:
+    - lesson: long-hold
+      test: requests.total == 8 and watch_events == 1
+      saw: The holder kept the lock for 10 s. The two clients sent {{requests.total}} requests, not counting heartbeats. The waiter was notified, and acquired the lock {{c2.acquired_ms - c1.released_ms}} ms after the release.
+    - lesson: long-hold
+      set: {lock: polling}
+      test: requests.total > 8 and watch_events == 0
+      saw: With a lock that polls every 200 ms instead, they sent {{requests.total}} requests, of which {{failed.create}} failed because the lock was held. The waiter acquired it {{c2.acquired_ms - c1.released_ms}} ms after the release.
 - says: If all clients watch the same znode, each release wakes every waiter.
   runs:
     - lesson: herd
