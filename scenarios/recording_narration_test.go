@@ -48,6 +48,7 @@ func TestLessonNarration(t *testing.T) {
 		{"redis-lock", nil, "expires after its TTL of 10 s", "clock"},
 		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server notifies", "creates the ephemeral znode ready."},
 		{"read-write", nil, "ben releases the lock by deleting read-1.", "also takes part"},
+		{"read-write", nil, "cat, a reader, watches the nearest earlier writer, wim's write-2", "cat watches its predecessor"},
 		{"multi-lock", map[string]string{"fixed": "true"}, "c3 now holds “left”.", "a share"},
 		{"all-standby", nil, "it has already created active itself", "c1 gets NodeExists, because c1 created"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},

@@ -44,7 +44,7 @@ script:
     finally: c1.expired_ms >= 0
   - cut: c1
   - until: c2 holds
-  - say: No lock can prevent this overlap. It ends when c1 finishes its work.
+  - say: c1 kept working while it was disconnected, so the two overlap until it finishes. Suspending its work would have avoided that in this run.
     when: c1.holds and c2.holds and c1.expired_ms >= 0
   - wait: 500ms
   - release: c1
@@ -83,6 +83,6 @@ card:
   means: A release that arrives after an expiry, in the client's new session. Make it harmless by giving each znode its own name. To recover, stop work and acquire the lock again.
   saw: "{{violations > 1 ? 'the late release let c3 acquire the lock while c2 still held it' : 'the late release deleted nothing, and c1 joined the queue again'}}"
   when: "c1.told_expired_ms >= 0 and violations == (fixed ? 1 : 2) and len(acquired) == (fixed ? 4 : 3)"
-  result: "{{violations > 1 ? 'The expiry let c2 in, which no lock can prevent. The late release let c3 in, which is a bug.' : 'The expiry caused that overlap. The late release did no harm.'}}"
+  result: "{{violations > 1 ? 'The expiry let c2 in while c1 kept working. The late release let c3 in, which is a bug.' : 'The expiry caused that overlap. The late release did no harm.'}}"
   show: conclusion
   next: {fixed: true}

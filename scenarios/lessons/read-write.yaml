@@ -42,7 +42,7 @@ script:
     finally: acquired == ['ann', 'ben', 'wim', 'cat']
   - start: cat
   - until: settled
-  - conclude: Only readers hold the lock, yet cat waits.
+  - conclude: Only readers hold the lock, yet cat waits. A reader ignores the readers ahead of it, but not an earlier writer.
     when: ann.holds and ben.holds and cat.waits
   - release: ann
   - until: settled

@@ -21,7 +21,7 @@ script:
   - say: Redlock should keep working when only one of its five masters fails.
   - crash: r5
   - predict:
-      ask: "{{fixed ? 'c1 asks each master in turn, and counts an error as a missing vote. When will it get the lock?' : 'c1 asks each master in turn, but starts over at the first error. When will it get the lock?'}}"
+      ask: "{{fixed ? 'c1 asks each master in turn, and counts an error as a missing vote. When will it get the lock?' : 'In this faulty variant, c1 asks each master in turn, but starts over at the first error. When will it get the lock?'}}"
       choices:
         now: immediately
         expiry: after its own keys expire

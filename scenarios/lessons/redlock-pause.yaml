@@ -9,7 +9,7 @@ source: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.ht
 text: |
   c1 sets its Redlock key on all five Redis masters, but **pauses** before it reads the last reply.
   The keys expire, and c2 acquires the lock. When c1 resumes, it reads the reply and thinks it holds
-  the lock too.
+  the lock too, because this faulty variant does not check the elapsed time.
 
   With `fixed=true`, c1 checks the elapsed time, as Redlock requires, and discards the expired
   attempt. This protects against a pause **before** the check.
@@ -31,7 +31,7 @@ script:
   - if: = when == 'before'
     do:
       - wait: 950ms
-      - say: Four masters have confirmed c1's key, and the fifth reply is in flight.
+      - say: "Four masters have confirmed c1's key, and the fifth reply is in flight. {{fixed ? 'Redlock checks the elapsed time after the last reply.' : 'Redlock checks the elapsed time after the last reply, but this faulty variant does not.'}}"
         when: "'c1' in waiting"
     else:
       - until: c1 holds
@@ -51,7 +51,7 @@ script:
   - wait: 2s
   - if: = when == 'before'
     do:
-      - conclude: "{{fixed ? 'c1 checked the elapsed time after the process pause, and discarded its five outdated votes.' : 'All five votes date from before the process pause, and their keys have expired. Redlock must check the elapsed time after the last reply.'}}"
+      - conclude: "{{fixed ? 'c1 checked the elapsed time after the process pause, and discarded its five outdated votes.' : 'All five votes date from before the process pause, and their keys have expired. The real Redlock would have discarded them, but this faulty variant skips its check of the elapsed time.'}}"
         when: c2.holds and c1.holds == not fixed
         end: true
     else:

@@ -35,7 +35,7 @@ script:
         when: c1.holds
       - release: c1
     else:
-      - say: Four votes are enough, but c1 waits for the fifth while its eight-second lease runs down.
+      - say: Four votes are enough, but c1 waits for the fifth while its eight-second lease runs down. This faulty variant lacks Redlock's short timeout and its check of the elapsed time.
         when: "'c1' in waiting"
   - wait: 6s
   - start: c2

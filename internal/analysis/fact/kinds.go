@@ -228,6 +228,7 @@ var (
 // Waits, changes to znodes and notifications.
 var (
 	WatchesPredecessor = single(Major, "watches_predecessor")
+	WatchesWriter      = single(Major, "watches_writer")
 	WatchesAlone       = single(Major, "watches_alone")
 	WatchesFirst       = shared(Detail, "watches_first")
 	WatchesWithOthers  = shared(Detail, "watches_with_others")

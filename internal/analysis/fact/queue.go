@@ -234,6 +234,8 @@ func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
 	case closesCycle:
 		f.Nodes = cycle
 		return Deadlock
+	case alone && s.isPredecessor(c, n) && s.isReaderBehindWriter(n, c):
+		return WatchesWriter
 	case alone && s.isPredecessor(c, n):
 		return WatchesPredecessor
 	case alone && s.end.ClaimOf(n) != nil:
@@ -251,4 +253,15 @@ func (s *scanner) isPredecessor(c *view.Claim, n trace.Node) bool {
 	claims := s.end.Claims()
 	next := 1 + slices.IndexFunc(claims, func(other view.Claim) bool { return other.Name == c.Name })
 	return next > 0 && next < len(claims) && claims[next].Lock == c.Lock && claims[next].Owner == n
+}
+
+// isReaderBehindWriter reports whether process n requests a share of a lock, and c is a request for all of that lock. To call c
+// its predecessor would state the rule of a mutex. An owner with several claims may be both a reader and a writer.
+func (s *scanner) isReaderBehindWriter(n trace.Node, c *view.Claim) bool {
+	reader, writer := s.state.Procs[n].Part, s.state.Procs[c.Owner].Part
+	isAnotherOfOwner := func(other view.Claim) bool { return other.Owner == c.Owner && other.Name != c.Name }
+	if reader.Lock != writer.Lock || slices.ContainsFunc(s.end.Claims(), isAnotherOfOwner) {
+		return false
+	}
+	return s.trace.Places[reader.Lock] > 1 && reader.Share > 0 && writer.Share == 0
 }

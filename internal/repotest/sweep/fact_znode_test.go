@@ -54,6 +54,7 @@ var znodeRules = factRules{
 	fact.IsBehind:        {lists, listsOwn, namesThoseAhead},
 
 	fact.WatchesPredecessor: {awaitsZnode, otherOwnsZnode, isOnlyWatcher, isPredecessor},
+	fact.WatchesWriter:      {awaitsZnode, otherOwnsZnode, isOnlyWatcher, isPredecessor, requestsShare, ofOther(not(requestsShare))},
 	fact.WatchesAlone:       {awaitsZnode, otherOwnsZnode, isOnlyWatcher},
 	fact.WatchesFirst:       {awaitsZnode, remains, watches(false)},
 	fact.WatchesWithOthers:  {awaitsZnode, remains, watches(false), countsWatchers(false)},
@@ -222,6 +223,8 @@ func isPredecessor(c *evidence) bool {
 	})
 	return len(behind) > 0 && behind[0].Maker == c.who
 }
+
+func requestsShare(c *evidence) bool { return c.end.proc(c.who).Part.Share > 0 }
 
 func waitsInRing(c *evidence) bool {
 	z := c.end.znode(c.end.proc(c.who).WaitOn)
