@@ -45,7 +45,7 @@ processes:
 script:
   - start: c1
   - until: settled
-  - say: c1 has created znodes of four types. Only the two ephemeral znodes have an owner. The note has a time to live (TTL) of 5 s.
+  - say: c1 has created znodes of four types. Only the two ephemeral znodes have an owner. The note has a time to live (TTL) of 5 s. Real servers reject TTL znodes unless extendedTypesEnabled is set.
     when: c1.view == 'connected' and requests.create == 6
   - say: order-1 and order-2 are container znodes, but only order-1 has a child. c2 sets five watches to see what is deleted.
     when: c1.view == 'connected'

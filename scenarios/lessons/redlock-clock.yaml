@@ -31,7 +31,7 @@ script:
     do:
       - start: c1
       - until: c1 holds
-      - say: c1 holds the lock, and the leader decides when its session expires.
+      - say: This run uses ZooKeeper instead of Redis. c1 holds the lock, and the leader decides when its session expires.
         when: holders == ['c1']
     else:
       - cut: {node: c1, from: r4}
@@ -54,7 +54,7 @@ script:
       - wait: 500ms
   - start: c2
   - wait: 3s
-  - conclude: "{{fixed ? 'c2 is still waiting. ZooKeeper times sessions with a monotonic clock, which cannot be set.' : 'c2 also got the lock, because r3 expired the key by its wall clock. A monotonic clock would not have jumped.'}}"
+  - conclude: "{{fixed ? 'c2 is still waiting. ZooKeeper times sessions with a monotonic clock, which cannot be set.' : 'c2 also got the lock, because r3 expired the key by its wall clock. A monotonic clock would not have jumped. No client can change that, so fixed=true replaces Redis with ZooKeeper.'}}"
     when: "fixed ? holders == ['c1'] and c2.waits : c1.holds and c2.holds"
     end: true
   - release: c1
@@ -64,6 +64,6 @@ expect:
   - "max_holders == (fixed ? 1 : 2)"
 card:
   term: Monotonic clock
-  means: A clock that measures elapsed time and cannot be set. A wall clock can jump, which may expire a lease early.
+  means: A clock that measures elapsed time and cannot be set. A wall clock can jump, which may expire a lease early. Redis uses a wall clock, so fixed=true switches to ZooKeeper.
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}

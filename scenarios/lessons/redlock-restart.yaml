@@ -49,11 +49,11 @@ script:
   - wait: 5s
   - if: = not fixed
     do:
-      - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not yet on disk. A durable write would have survived the crash.'}}"
+      - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not yet on disk. A durable write (disk=always) would have survived, but slows every write. The other fix, fixed=true, delays the restart until the lease is over.'}}"
         when: "max_holders == (disk == 'always' ? 1 : 2)"
         end: true
     else:
-      - conclude: While r3 is down, it cannot vote twice. By the time it returns, c1's lease will be over.
+      - conclude: While r3 is down, it cannot vote twice. By the time it returns, c1's lease will be over. A delayed restart therefore needs no durable write.
         when: holders == ['c1'] and 'c2' in waiting
         end: true
   - release: c1
@@ -67,6 +67,6 @@ expect:
   - "max_holders == (fixed or disk == 'always' ? 1 : 2)"
 card:
   term: Durable write
-  means: A write that is flushed to disk before the server replies, so that it survives a machine crash.
+  means: A write that is flushed to disk before the server replies, so that it survives a machine crash. Without it, a crashed master must stay down for longer than the lease.
   saw: 'max concurrent holders: {{max_holders}}{{overlap_ms > 0 ? '', overlapping for '' + string(overlap_ms * duration(''1ms'')) : ''''}}'
   next: {fixed: true}
