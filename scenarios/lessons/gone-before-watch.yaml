@@ -31,7 +31,7 @@ script:
   - delay: {node: c2, by: 1s}
   - go on: c2
   - wait: 4s
-  - say: c2 has yet to watch c1's znode, and its requests take a second to arrive.
+  - say: "c2 has yet to watch c1's znode, and its requests take a second to arrive. It will set the watch with exists, {{fixed ? 'and wait only if the reply says that the znode is there.' : 'and then wait for a notification, whatever the reply says.'}}"
     when: holders == ['c1'] and 'c2' in waiting
   - predict:
       ask: c1 releases the lock right now. What happens to c2?

@@ -28,7 +28,7 @@ script:
   - start: c1
   - until: c1 holds
   - delay: {node: c2, by: 1s}
-  - say: c1 holds the lock, and will announce its release on the channel lock:free. c2 has a slow connection.
+  - say: "c1 holds the lock, and will announce its release on the channel lock:free. {{fixed ? 'A refused client subscribes and retries once. Then it waits for that message, or until the lease would expire.' : 'A refused client subscribes. Then it waits for that message, or until the lease would expire.'}} c2 has a slow connection."
     when: holders == ['c1']
   - start: c2
   - wait: 2500ms

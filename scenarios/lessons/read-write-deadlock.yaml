@@ -27,7 +27,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: w1 holds the write lock. Next come the reader ann and the writer w2.
+  - say: "w1 holds the write lock. Next come the reader ann and the writer w2. In this recipe, a writer waits for every earlier client. {{fixed ? 'A reader waits only for earlier writers.' : 'A reader waits until the queue has no writer at all.'}}"
     when: holders == ['w1'] and ann.waits and w2.waits
   - predict:
       ask: When w1 releases the lock, which client gets it next?
@@ -36,7 +36,7 @@ script:
         w2: w2
         none: neither
       answer: "= ann.holds or ann.released_ms >= 0 ? 'ann' : w1.phase == 'done' ? 'none' : 'w1'"
-      because: ann is now first in the queue, but it gets the lock only if the recipe ignores writers that arrived later.
+      because: "{{fixed ? 'ann is first in the queue, and ignores the later writer.' : 'ann is first in the queue, but it also waits for a writer that arrived later.'}}"
     when: holders == ['w1'] and ann.waits and w2.waits
   - release: w1
   - until: w1 done

@@ -22,7 +22,7 @@ script:
   - crash: A
   - wait: 10500ms
   - delay: {node: B, by: 500ms}
-  - say: A has crashed and left a stale lock. The key has no TTL, but the time in its value has passed. B, on a slow network, and C want it.
+  - say: "A crashed and left a stale lock: the time in its value has passed. {{fixed ? 'To take over, a client GETs the value, and swaps it only if it is unchanged.' : 'To take over, a client checks that time with GET, then sends DEL and SETNX.'}} B, on a slow network, and C both try."
     when: A.crashed and acquired == ['A']
   - start: B
   - wait: 1900ms

@@ -25,7 +25,7 @@ lock: "= fixed ? 'reentrant' : 'queue'"
 script:
   - start: c1
   - until: c1 holds
-  - say: While holding the lock, c1 calls a function that acquires the same lock.
+  - say: "While holding the lock, c1 calls a function that acquires the same lock. {{fixed ? 'This recipe first checks whether the caller is the holder.' : 'This recipe treats every acquire as a new arrival.'}}"
     when: c1.holds
   - predict:
       ask: What happens on c1's second acquire?

@@ -10,6 +10,7 @@ var (
 	Violation           = single(Essential, "violation")
 	TooManyHolders      = single(Essential, "too_many_holders")
 	DeletesOthersKey    = single(Essential, "deletes_others_key")
+	DeletesCrashedKey   = single(Essential, "deletes_crashed_key")
 	AcquiredAndReleased = shared(Essential, "acquired_and_released")
 	Reacquired          = shared(Essential, "reacquired")
 	TookTurns           = shared(Essential, "took_turns")

@@ -123,6 +123,20 @@ func (o *outcome) deletesOthersKey() bool {
 	return deletes && ownerOf(o.old) != trace.NoNode && !slices.Contains(o.trace.Owners(o.old), o.cmd.client)
 }
 
+// foreignDeletionKind tells the cleanup after a crash from a deletion that takes the lock from a running client.
+func (o *outcome) foreignDeletionKind() *Kind {
+	if o.ownerHadCrashed() {
+		return DeletesCrashedKey
+	}
+	return DeletesOthersKey
+}
+
+// ownerHadCrashed reports whether the command found the key of a crashed client.
+func (o *outcome) ownerHadCrashed() bool {
+	owner := ownerOf(o.old)
+	return owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
+}
+
 // phase returns the client's phase when it sent the command.
 func (o *outcome) phase() trace.ProcPhase {
 	return o.before(o.cmd.request).State().Procs[o.cmd.client].Phase
@@ -173,7 +187,7 @@ func (o *outcome) purposeKind() *Kind {
 	case isAcquire(aim):
 		return o.grantKind()
 	case o.deletesOthersKey():
-		return DeletesOthersKey
+		return o.foreignDeletionKind()
 	case isRelease(aim) && !o.hadLock() && o.res.failed():
 		return NothingToWithdraw
 	case isRelease(aim) && !o.hadLock():
@@ -249,7 +263,7 @@ func (o *outcome) pendingKind() *Kind {
 	switch {
 	case o.res.failed(): // refused, so the command did not cause the key's state
 	case o.deletesOthersKey():
-		return DeletesOthersKey
+		return o.foreignDeletionKind()
 	case releases && current.Kind == trace.NoKey && ownerOf(o.old) == cmd.client:
 		if o.notifiesSubscribers() {
 			return ReleasesAndNotifies
@@ -294,7 +308,7 @@ func (o *outcome) grantKind() *Kind {
 func (o *outcome) refusalKind() *Kind {
 	client := o.cmd.client
 	owner := ownerOf(o.old)
-	ownerCrashed := owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
+	ownerCrashed := o.ownerHadCrashed()
 	switch {
 	case owner == client:
 		return RefusedByOwnKey

@@ -41,6 +41,7 @@ var commandRules = factRules{
 	fact.RenewalFindsOther:    {answered(trace.TooLate), foundOthersKey},
 	fact.RenewalFindsNoKey:    {answered(trace.TooLate), foundNoLease},
 
+	fact.DeletesCrashedKey:    {asked(), foundOthersKey, leavesKind(trace.NoKey), ofOther(hasCrashed)},
 	fact.DeletesOthersKey:     {asked(), foundOthersKey, leavesKind(trace.NoKey)},
 	fact.ReleaseFindsOther:    {isReleasing, asked(), foundOthersKey, keepsOthers},
 	fact.ReleaseFindsNoKey:    {isReleasing, asked(), foundNoLease},

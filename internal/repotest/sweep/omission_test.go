@@ -20,7 +20,8 @@ type keyEvent struct {
 
 var (
 	acquisitionKinds = []*fact.Kind{fact.Acquired, fact.AcquiredAndReleased, fact.Reacquired, fact.TookTurns}
-	releaseKinds     = []*fact.Kind{fact.ReleaseStarted, fact.Released, fact.AcquiredAndReleased, fact.Reacquired, fact.TookTurns, fact.DeletesOthersKey}
+	releaseKinds     = []*fact.Kind{fact.ReleaseStarted, fact.Released, fact.AcquiredAndReleased, fact.Reacquired, fact.TookTurns, fact.DeletesOthersKey,
+		fact.DeletesCrashedKey}
 )
 
 // keyEvents returns the key events in [from, to).
