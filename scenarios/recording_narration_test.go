@@ -50,6 +50,8 @@ func TestLessonNarration(t *testing.T) {
 		{"read-write", nil, "ben releases the lock by deleting read-1.", "also takes part"},
 		{"read-write", nil, "cat, a reader, watches the nearest earlier writer, wim's write-2", "cat watches its predecessor"},
 		{"redis-stale-lock", nil, "C deletes the key that A left behind when it crashed", "although it belongs to A"},
+		{"crash-ephemeral", nil, "The timeout ends at 8.003 s, too late for the previous tick", "ends at 10 s"},
+		{"session-expiry", nil, "expires at 10 s. The timeout ends at 8.003 s", "ends at 10 s"},
 		{"multi-lock", map[string]string{"fixed": "true"}, "c3 now holds “left”.", "a share"},
 		{"all-standby", nil, "it has already created active itself", "c1 gets NodeExists, because c1 created"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},

@@ -25,7 +25,7 @@ func TestOpeningDefinesOnlyWhatTheQuestionUses(t *testing.T) {
 
 func TestDefinitionUsesOnlySpareRoom(t *testing.T) {
 	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{}).press("right", "enter")
-	d.expect("heartbeat: A small")
+	d.expect("heartbeat: A regular")
 	d.m.SetSize(60, 24)
 	d.expectWhole(d.textsOfStep()...)
 	d.expect("i explains “heartbeat”").expectAbsent("heartbeat:")
@@ -35,7 +35,7 @@ func TestTitleNamesAtMostOneTerm(t *testing.T) {
 	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{})
 	d.m.definesTerms = false
 	d.expect("╭ why ─").press("right", "enter").expect("╭ why  i explains “heartbeat” ─")
-	d.press("i").expect("New in this step", "heartbeat: A small")
+	d.press("i").expect("New in this step", "heartbeat: A regular")
 }
 
 func TestEnterGoesFromConclusionToSummary(t *testing.T) {

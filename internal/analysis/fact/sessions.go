@@ -3,6 +3,7 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/analysis/lifetime"
 	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -162,13 +163,24 @@ func (s *scanner) deadline(e *trace.Event, n trace.Node) {
 		return
 	}
 	kind := s.deadlineKind(n)
+	if kind == SessionDeadline {
+		f.Then = s.missedTick(p.Session)
+	}
 	if p.Life == trace.Crashed {
-		if kind == SessionDeadline && session.Deadline.Sub(s.state.At) > f.Timeout {
-			f.Then = []Fact{{Kind: DeadlineRounded, Timeout: f.Timeout}}
-		}
-		f.Then = append(f.Then, s.remainingZnodes(n)...)
+		f.Then = append(s.remainingZnodes(n), f.Then...)
 	}
 	s.add(e, kind, n, f)
+}
+
+// missedTick returns the consequence that the timeout of a session ends before its deadline, as the picture's countdown shows.
+// It returns nil if that end is unknown or has passed.
+func (s *scanner) missedTick(session int64) []Fact {
+	countdown := lifetime.CountdownsAt(s.cursor).Of(session, s.state.At)
+	due := s.state.At.Add(countdown.Left)
+	if countdown.IsUpperBound || countdown.Left == 0 || due >= s.state.Sessions[session].Deadline {
+		return nil
+	}
+	return []Fact{{Kind: DeadlineRounded, Timeout: countdown.Timeout, Time: due}}
 }
 
 // remainingZnodes returns the consequence that a crashed client's znodes remain, or nil if it has none.

@@ -23,7 +23,9 @@ var causeRules = factRules{
 			return slices.ContainsFunc(c.found, func(f fact.Fact) bool { return f.Kind == c.parent.Kind && slices.Contains(f.Who, n) })
 		})
 	}},
-	fact.DeadlineRounded: {hasTimeout, func(c *evidence) bool { return c.parent.Time.Sub(c.end.now()) > c.Timeout }},
+	fact.DeadlineRounded: {hasTimeout, func(c *evidence) bool {
+		return c.end.now() < c.Time && c.Time < c.parent.Time && c.Time.Sub(c.end.now()) <= c.Timeout
+	}},
 }
 
 func isWaiting(m moment, n trace.Node) bool { return m.proc(n).Waiting }
