@@ -34,6 +34,15 @@ func (s *Shell) withFullPath(e ShellEntry) ShellEntry {
 	return e
 }
 
+// abbreviatesPath reports whether a command has missed a znode only because it abbreviates the path.
+func abbreviatesPath(t *trace.Trace, e ShellEntry) bool {
+	return slices.ContainsFunc(missedPaths(t, e), func(typed string) bool {
+		c := t.Cursor()
+		c.Seek(e.To)
+		return fullPath(c.State(), typed) != ""
+	})
+}
+
 // missedPaths returns the paths at which a command has found no znode. If zkCli has rejected the command, that may be
 // any operand. A create is not meant for an existing znode, so it misses none.
 func missedPaths(t *trace.Trace, e ShellEntry) (paths []string) {

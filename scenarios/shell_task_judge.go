@@ -65,7 +65,7 @@ func (j *taskJudge) stateAfter(t *trace.Trace, entries []ShellEntry) taskState {
 		state.holders = j.task.holdersAfter(state.holders, operations)
 		state.feedback = feedback{}
 		if !state.Solved && n >= len(j.task.Setup) {
-			state = j.judge(state, entries[n].Command, operations)
+			state = j.judge(state, entries[n].Command, operations, abbreviatesPath(t, entries[n]))
 		}
 		j.states = append(j.states, state)
 	}
@@ -77,12 +77,15 @@ func (j *taskJudge) stateAfter(t *trace.Trace, entries []ShellEntry) taskState {
 var hiddenReads = map[string]string{"ls": "get", "deleteall": "get_children"}
 
 // judge returns the state after a learner's command. A command that completes the current step is never a mistake.
-func (j *taskJudge) judge(before taskState, command string, operations []operation) taskState {
+// A typo does not count against par.
+func (j *taskJudge) judge(before taskState, command string, operations []operation, isTypo bool) taskState {
 	state := j.advance(before, operations)
 	_, text := cutClient(command)
 	verb, _, _ := strings.Cut(strings.TrimSpace(text), " ")
 	advanced := state.Steps > before.Steps
-	if advanced || verb == "sleep" || verb == "connect" || slices.ContainsFunc(operations, operation.acts) {
+	acts := verb == "sleep" || verb == "connect" || slices.ContainsFunc(operations, operation.acts)
+	isCounted := acts && !isTypo
+	if advanced || isCounted {
 		state.Commands++
 	}
 	if advanced {

@@ -130,6 +130,21 @@ func TestTaskRoutes(t *testing.T) {
 	}
 }
 
+func TestAbbreviatedPathDoesNotCountAgainstPar(t *testing.T) {
+	for command, want := range map[string]int{
+		"c2: stat -w /queue/n-0":          2,
+		"delete /queue/n-0":               2,
+		"c2: stat -w /queue/n-0000000000": 3,
+		"c2: stat -w /queue/other":        3,
+	} {
+		s := newTaskShell(t, "queue-recheck")
+		typeLines(t, s, "create -e -s /queue/n-", "c2: create -e -s /queue/n-", command)
+		if got := s.Progress().Commands; got != want {
+			t.Errorf("%s: %d commands count, want %d", command, got, want)
+		}
+	}
+}
+
 func TestTaskCommands(t *testing.T) {
 	s := newTaskShell(t, "watch")
 	for _, c := range [][2]string{
