@@ -46,14 +46,14 @@ func TestLessonNarration(t *testing.T) {
 		{"redis-lock", map[string]string{"work": "8s", "drift": "50"}, "runs fast, so c1's 10 s lease expires after only 6.67 s", "first client to retry will"},
 		{"redis-lock", map[string]string{"drift": "-50"}, "10 s lease takes 20 s to expire", "TTL of 20 s"},
 		{"redis-lock", nil, "expires after its TTL of 10 s", "clock"},
-		{"barrier", nil, "c4 creates the ephemeral znode ready, so the server notifies", "creates the ephemeral znode ready."},
+		{"barrier", nil, "c4 creates the ephemeral znode “ready”, so the server notifies", "creates the ephemeral znode “ready”."},
 		{"read-write", nil, "ben releases the lock by deleting read-1.", "also takes part"},
 		{"read-write", nil, "cat, a reader, watches the nearest earlier writer, wim's write-2", "cat watches its predecessor"},
 		{"redis-stale-lock", nil, "C deletes the key that A left behind when it crashed", "although it belongs to A"},
 		{"crash-ephemeral", nil, "The timeout ends at 8.003 s, too late for the previous tick", "ends at 10 s"},
 		{"session-expiry", nil, "expires at 10 s. The timeout ends at 8.003 s", "ends at 10 s"},
 		{"multi-lock", map[string]string{"fixed": "true"}, "c3 now holds “left”.", "a share"},
-		{"all-standby", nil, "it has already created active itself", "c1 gets NodeExists, because c1 created"},
+		{"all-standby", nil, "it has already created “active” itself", "c1 gets NodeExists, because c1 created"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},
 	} {
 		if got := explanations(recordLesson(t, c.lesson, c.values)); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
@@ -82,7 +82,7 @@ lock: |
 		"operator":             {operator + script, deletion},
 		"operator in ensemble": {operator + script + "world: {servers: 3}\n", deletion},
 		"no watcher":           {operator + "script: [start: c1, until: c1 holds, start: admin, until: settled, start: c2, until: settled]\n", deletion},
-		"setData":              {watcher(`set("x", "new")`), "to the znode x. The server notifies c1. c1 wakes up"},
+		"setData":              {watcher(`set("x", "new")`), "to the znode “x”. The server notifies c1. c1 wakes up"},
 		"exhausted counter": {"world: {tree: {/lock: {next: 2147483646}}}\nlock: queue\nprocesses: 3\n" +
 			"script: [{repeat: 3, do: [start: next, until: settled]}]\n", "The counter of /lock is exhausted"},
 	} {

@@ -12,15 +12,15 @@ func TestExplanationOfOtherLocks(t *testing.T) {
 	const release = "\ndef release(my):\n    delete('node')\n"
 	for name, c := range map[string]struct{ code, want, wrong string }{
 		"watches before it creates": {"def acquire(my):\n    w = watch('node')\n    if w:\n        wait(w)\n    create('node', EPHEMERAL)" + release,
-			"c1 finds that the znode node does not exist", "was deleted before c1"},
+			"c1 finds that the znode “node” does not exist", "was deleted before c1"},
 		"ignores a failed create": {"def acquire(my):\n    create('node', EPHEMERAL)" + release,
-			"c2 gets NodeExists for node, but its acquire returns anyway", "c2 creates"},
+			"c2 gets NodeExists for “node”, but its acquire returns anyway", "c2 creates"},
 		"keeps its znode": {"def acquire(my):\n    create('node', PERSISTENT)\ndef release(my):\n    pass",
-			"c1's release returns at once, and node still exists", "c1 releases the lock"},
+			"c1's release returns at once, and “node” still exists", "c1 releases the lock"},
 		"deletes the wrong name": {"def acquire(my):\n    create('node-', EPHEMERAL_SEQUENTIAL)" + release,
-			"tries to delete node but gets NoNode", "no longer exists"},
+			"tries to delete “node” but gets NoNode", "no longer exists"},
 		"lists without a queue": {"def acquire(my):\n    while children() or not create('node', EPHEMERAL):\n        pause(100)" + release,
-			"c2 lists node", "in the queue"},
+			"c2 lists “node”", "in the queue"},
 		"queues again on each wakeup": {`def acquire(my):
     for _ in range(2):
         my.node = create('n-', EPHEMERAL_SEQUENTIAL)

@@ -122,7 +122,7 @@ func TestListingConcernsTheListedZnode(t *testing.T) {
 		names []string
 		want  string
 	}{
-		{"/barrier", []string{"p", "q"}, "b lists p and q."},
+		{"/barrier", []string{"p", "q"}, "b lists “p” and “q”."},
 		{"/rw", []string{"x-__READ__0000000000", "y-__READ__0000000001"}, "b has the lowest sequence number, 0."},
 		{"/mutex", []string{"n-0000000000", "n-0000000001"}, "b finds one znode ahead"},
 		{"/mutex", []string{"n-0000000000"}, "b lists n-0."},

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
@@ -106,13 +107,13 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "path", "key":
 		return f.Path
 	case "base":
-		return ShortName(f.Path)
+		return w.quoteWord(ShortName(f.Path))
 	case "mine":
-		return ShortName(f.Own)
+		return w.quoteWord(ShortName(f.Own))
 	case "number":
 		return shortSequenceNumber(f.Own)
 	case "znodes":
-		return List(distinctNames(f.Paths))
+		return w.listNames(distinctNames(f.Paths))
 	case "locks":
 		return List(f.Paths)
 	case "children":
@@ -196,5 +197,22 @@ func (w wording) children(f *fact.Fact) string {
 	for i, name := range names {
 		names[i] = ShortName(name)
 	}
-	return List(names)
+	return w.listNames(names)
+}
+
+// listNames lists the names of znodes.
+func (w wording) listNames(names []string) string {
+	quoted := make([]string, len(names))
+	for i, name := range names {
+		quoted[i] = w.quoteWord(name)
+	}
+	return List(quoted)
+}
+
+// quoteWord quotes a name that has only letters, such as "here", because it would read as a word of the sentence.
+func (w wording) quoteWord(name string) string {
+	if name == "" || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
+		return name
+	}
+	return w.fragment("word", 0, "name", name)
 }

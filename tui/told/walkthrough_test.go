@@ -26,7 +26,7 @@ func TestStepExplanations(t *testing.T) {
 		{"read-write", 11, "wim releases the lock. cat has the lowest", "wim and cat"},
 		{"election", 2, "Without a heartbeat, c1's session expires at 8 s.", "While paused"},
 		{"election", 7, "c1 resumes.", "unaware that time has passed"},
-		{"kinds", 4, "c1 creates the TTL znode note", "creates the znodes"},
+		{"kinds", 4, "c1 creates the TTL znode “note”", "creates the znodes"},
 		{"minority", 4, "With zk2 and zk3 down", "With zk3 down"},
 	} {
 		rec := uitest.RecordEdition(t, c.lesson, 1)

@@ -123,7 +123,12 @@ func (b *builder) nameDeleter(e *Entry, n int, z trace.Znode) {
 	if !isRequested || z.Owner == 0 || owner == trace.NoNode || owner == request.Peer {
 		return
 	}
-	who, whose := b.trace.Name(request.Peer), b.trace.Name(owner)
+	e.markDeletedBy(b.trace.Name(request.Peer), b.trace.Name(owner))
+}
+
+// markDeletedBy labels an entry that the client who has deleted, although it belonged to the client whose.
+func (e *Entry) markDeletedBy(who, whose string) {
+	e.Label = msg.T("entry.deleted")
 	e.remark = remark{msg.T("entry.deleted_by", "owner", whose, "who", who), msg.T("entry.owner", "owner", whose)}
 	e.Brief = msg.T("entry.deleted_by.short", "who", who)
 }

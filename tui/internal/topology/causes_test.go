@@ -39,7 +39,7 @@ func TestPictureShowsCause(t *testing.T) {
 		"last-check fenced true": {"─ token 7 ─", "(write 150, token 5)", "write 150, token 5 < 7, REJECTED", "c1  token 5 < 7"},
 		"controller-epoch":       {"token 1 < 2, REJECTED", `"c2"`},
 		"redis-lock":             {`value "c1#1"`, "c1: SET lock c1#1 NX PX 10000 → OK", `EVAL "compare and delete" lock c1#1 → done`},
-		"redis-delete":           {"B: SET lock B#1 NX → OK; PEXPIRE lock 10000 → 1", "A: DEL lock → 1"},
+		"redis-delete":           {"B: SET lock B#1 NX → OK; PEXPIRE lock 10000 → 1", "A: DEL lock → 1", "B's, deleted by A"},
 		"redis-expire":           {"NX → no reply yet", "NX → reply lost", "NX → refused"},
 		"redis-stale-lock":       {"no TTL", `value "A#1 t=10s"`, `redis ┄▷ B (reply: "A#1 t=10s")`},
 		"redis-semaphore":        {"counter", `value "3"`, "(reply: 1)", "ZADD lock 1 A#1"},
