@@ -30,7 +30,7 @@ script:
       ask: One client is about to release its permit. How many will hold a permit once the waiters have reacted?
       choices: ["0", "1", "{{places}}", "{{n - 1}}"]
       answer: "= len(acquired) > places ? places : 'not yet'"
-      because: One permit becomes available, and the next client in the queue takes it.
+      because: One permit becomes available, and the next client in the queue takes it. It keeps the watch that it set while listing the queue.
     when: len(holders) == places and len(waiting) > 0
   - release: holder
   - until: settled

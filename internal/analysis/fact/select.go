@@ -56,6 +56,7 @@ func shorten(facts []Fact) (short []Fact) {
 		short = append(short, facts[i])
 	}
 	nameOmitted(short, facts)
+	nameAllWatchers(short, facts)
 	return short
 }
 
@@ -82,6 +83,27 @@ func nameOmitted(kept, all []Fact) {
 		f := last[kind]
 		likewise := Fact{Kind: Likewise, Event: f.Event, At: f.At, Cause: f.Cause, Nodes: distinct(nodes)}
 		f.Then = append(slices.Clone(f.Then), likewise)
+	}
+}
+
+// nameAllWatchers adds to the last kept fact about a child watch the clients whose same fact was dropped. The picture shows all
+// their watches, which last until the end of the step, so the order of events does not matter.
+func nameAllWatchers(kept, all []Fact) {
+	for _, f := range all {
+		if f.Kind != WatchesChildren {
+			continue
+		}
+		var last *Fact
+		unnamed := slices.Clone(f.Who)
+		for i := range kept {
+			if kept[i].sameDetails(&f) {
+				last = &kept[i]
+				unnamed = slices.DeleteFunc(unnamed, func(n trace.Node) bool { return slices.Contains(last.Who, n) })
+			}
+		}
+		if last != nil {
+			last.Who = distinct(slices.Concat(last.Who, unnamed))
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
+	"lockstep/trace/story"
 	"lockstep/trace/view"
 )
 
@@ -75,6 +76,9 @@ func (b *builder) holding() headline {
 		return headline{text: b.sentence("headline.unverified", holders)}
 	case !b.hasSeveralLocks():
 		return headline{text: b.describeHolders(holders)}
+	}
+	if partial := b.partialHolders(); len(partial) > 0 {
+		return headline{text: b.sentence("headline.partial", holders, "others", story.List(partial))}
 	}
 	if n := b.countLocks(b.state.Holders()[0]); len(holders) == 1 && n > 1 {
 		return headline{text: msg.T("headline.multiple", "who", holders[0], "n", n)}

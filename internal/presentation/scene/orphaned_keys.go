@@ -48,9 +48,10 @@ func (x *exchange) isFor(c view.Claim) bool { return x.client == c.Owner && x.re
 
 func (x *exchange) isRefused() bool { return x.reply.Err == trace.Taken }
 
-// refusedRetries returns the latest complete attempt of each client that its own keys block, if it was refused. The picture omits
-// other retries, because the holder explains their result.
+// refusedRetries returns the refusals in the latest complete attempt of each client that its own keys block. The attempt's other
+// results may be out of date. The picture omits other retries, because the holder explains their result.
 func (b *builder) refusedRetries() (groups [][]*exchange) {
+	isNotRefused := func(x *exchange) bool { return !x.isRefused() }
 	isUnderway := func(x *exchange) bool { return min(x.ended, x.lost) >= b.cursor.N() }
 	for _, c := range b.view.Claims() {
 		if !b.isOrphaned(c) {
@@ -63,8 +64,8 @@ func (b *builder) refusedRetries() (groups [][]*exchange) {
 			if releases || slices.ContainsFunc(group, isUnderway) {
 				continue
 			}
-			if slices.ContainsFunc(group, (*exchange).isRefused) {
-				groups = append(groups, group)
+			if refused := slices.DeleteFunc(group, isNotRefused); len(refused) > 0 {
+				groups = append(groups, refused)
 			}
 			break
 		}

@@ -11,7 +11,7 @@ var headlineRules = []rule{
 	{holding, "headline.conflict", func(c claim) bool { return c.exactly("who", c.conflicting()) && c.number("n") == len(c.conflicting()) }},
 	{holding, "headline.unverified", func(c claim) bool { return areAll("who", (*fold).believes)(c) && len(c.clients(c.hasEntry)) == 0 }},
 	{holding, "headline.stale", is("who", isStale)},
-	{holding, "headline.held headline.several headline.multiple headline.permits headline.reading headline.writing", func(c claim) bool {
+	{holding, "headline.held headline.several headline.partial headline.multiple headline.permits headline.reading headline.writing", func(c claim) bool {
 		return areAll("who", (*fold).believes)(c) && is("who", isGranted)(c) && len(c.conflicting()) == 0
 	}},
 	{holding, "headline.own_keys headline.free headline.next headline.pending headline.releasing headline.blocked headline.claimed headline.minority headline.leftover headline.missing headline.foreign",
@@ -98,6 +98,7 @@ var headlineRules = []rule{
 		})) > 0
 	}},
 	{waiting, "outlook.next", func(c claim) bool { return len(c.clients(c.believes)) <= 1 }},
+	{holding, "headline.partial", is("others", func(f *fold, name string) bool { return f.wants(name) && f.hasEntry(name) })},
 	{notifying, "outlook.notified", is("who", hasWakeup)},
 	{waiting, "outlook.expiry", func(c claim) bool {
 		return c.each("who", func(name string) bool {

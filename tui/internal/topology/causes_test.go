@@ -44,6 +44,7 @@ func TestPictureShowsCause(t *testing.T) {
 		"redis-stale-lock":       {"no TTL", `value "A#1 t=10s"`, `redis ┄▷ B (reply: "A#1 t=10s")`},
 		"redis-semaphore":        {"counter", `value "3"`, "(reply: 1)", "ZADD lock 1 A#1"},
 		"missed-unlock":          {"SUBSCRIBE lock:free → in flight", "PUBLISH to 0 subscribers; c2: SUBSCRIBE"},
+		"multi-lock":             {"c1 holds a lock, and c2 part of one."},
 		"watchdog":               {"PUBLISH to 0 subscribers", "→ not the owner"},
 		"redlock-error":          {"→ OK (r1 r2 r3 r4), request lost (r5)"},
 		"redlock-pause":          {"r5 ┄▷ c1 (reply: OK)", "→ late reply: OK (r5)"},
@@ -55,6 +56,31 @@ func TestPictureShowsCause(t *testing.T) {
 			if !anyContains(pictures, want) {
 				t.Errorf("no step of %s shows %q", lesson, want)
 			}
+		}
+	}
+}
+
+func TestBarrierDrawsEveryNotification(t *testing.T) {
+	hasFourArrows := func(picture string) bool {
+		return slices.ContainsFunc(strings.Split(picture, "\n"), func(line string) bool {
+			return strings.Count(line, "▼") == 4 && !strings.Contains(line, "━▼")
+		})
+	}
+	if pictures := picturesOf(t, uitest.Record(t, "barrier")); !slices.ContainsFunc(pictures, hasFourArrows) {
+		t.Errorf("no step has four arrows apart from the line of ownership:\n%s", strings.Join(pictures, "\n"))
+	}
+}
+
+func TestPictureOmitsOutdatedResults(t *testing.T) {
+	for _, picture := range picturesOf(t, uitest.Record(t, "redlock-error")) {
+		if strings.Contains(picture, "refused (r1 r2 r3 r4),") {
+			t.Errorf("a retry has a result from r5, which has changed since:\n%s", picture)
+		}
+	}
+	for _, picture := range picturesOf(t, uitest.Record(t, "missed-change")) {
+		drawing, _, _ := strings.Cut(picture, "▼ notifies")
+		if strings.Contains(drawing, "version 2") && strings.Contains(drawing, "▼") {
+			t.Errorf("the second write notifies nobody, but has an arrow:\n%s", picture)
 		}
 	}
 }

@@ -30,15 +30,15 @@ type net struct {
 }
 
 // drawnEdges returns the edges that have a wire. Ownership edges come first, so that they get the straight routes. A
-// notification has a wire only if no other edge joins its ends.
+// notification has a wire only if no watch joins its ends.
 func drawnEdges(s *scene.Scene) (edges []scene.Edge) {
 	for _, kind := range []scene.EdgeKind{scene.Owns, scene.Watches, scene.Suspended, scene.Polls, scene.Notifies} {
 		for _, e := range s.Edges {
 			if e.Kind != kind {
 				continue
 			}
-			hasSameEnds := func(o scene.Edge) bool { return o.Client == e.Client && o.Entry == e.Entry }
-			if kind != scene.Notifies || !slices.ContainsFunc(edges, hasSameEnds) {
+			isWatchOfIt := func(o scene.Edge) bool { return o.Kind != scene.Owns && o.Client == e.Client && o.Entry == e.Entry }
+			if kind != scene.Notifies || !slices.ContainsFunc(edges, isWatchOfIt) {
 				edges = append(edges, e)
 			}
 		}
@@ -52,7 +52,10 @@ func (g *graph) route(s *scene.Scene) bool {
 	edges := drawnEdges(s)
 	for _, byClient := range []bool{false, true} {
 		g.bundle(edges, byClient)
-		if g.assignColumns() && g.assignTracks() {
+		if !g.assignColumns() {
+			continue
+		}
+		if g.assignTracks(g.passesArrowhead) || g.assignTracks(func(*net, int) bool { return false }) {
 			return true
 		}
 	}
@@ -140,8 +143,9 @@ func (n *net) exit(src, dst rect) int {
 	return src.center() + cmp.Compare(dst.center(), src.center())*2
 }
 
-// assignTracks assigns a track to each net that bends, and reports whether they all fit in the channel.
-func (g *graph) assignTracks() bool {
+// assignTracks assigns a track to each net that bends, and reports whether they all fit in the channel. A net
+// gets no track that it avoids.
+func (g *graph) assignTracks(avoids func(n *net, track int) bool) bool {
 	tracks := g.tracks()
 	// Taking the nets from left to right needs no more tracks than there are nets that cross one column.
 	slices.SortStableFunc(g.nets, func(a, b *net) int { return cmp.Compare(a.left, b.left) })
@@ -150,7 +154,7 @@ func (g *graph) assignTracks() bool {
 		if n.left == n.right {
 			continue
 		}
-		i := slices.IndexFunc(tracks, func(track int) bool { return usedTo[track] <= n.left })
+		i := slices.IndexFunc(tracks, func(track int) bool { return usedTo[track] <= n.left && !avoids(n, track) })
 		if i < 0 {
 			return false
 		}
@@ -158,6 +162,18 @@ func (g *graph) assignTracks() bool {
 		usedTo[n.track] = n.right + 1
 	}
 	return true
+}
+
+// passesArrowhead reports whether a net of ownership would run through the arrowhead of a notification on a track, and so seem to
+// be that notification.
+func (g *graph) passesArrowhead(n *net, track int) bool {
+	if n.kind != scene.Owns || track != g.channel.h-1 {
+		return false
+	}
+	isPassed := func(x int) bool { return n.left < x && x < n.right }
+	return slices.ContainsFunc(g.nets, func(other *net) bool {
+		return other.kind == scene.Notifies && slices.ContainsFunc(other.bottoms, isPassed)
+	})
 }
 
 // tracks returns the lines of the channel, the best for a track first. The first line is better left to arrowheads, and a
