@@ -48,7 +48,7 @@ func TestLifelinesHideNoPartition(t *testing.T) {
 						continue
 					}
 					partitions++
-					if !strings.Contains(d.screen(), " ─╳─ ") {
+					if !strings.Contains(d.screen(), " ─╱─ ") {
 						t.Errorf("the screen hides a partition:\n%s", d.screen())
 					}
 				}

@@ -106,7 +106,7 @@ func TestPickFaultTarget(t *testing.T) {
 	d.click("○ c4").expect("[c4]").press("esc")
 	d.click("ZooKeeper").expect("crash zk").press("esc")
 	d.click("┃").expect("[c1]", "▸ x cut c1").press("esc")
-	d.click("○ c3").press("x").expect("New branch: cut c3.", "c3 ─╳─ zk")
+	d.click("○ c3").press("x").expect("New branch: cut c3.", "c3 ─╱─ zk")
 
 	d = openSmall(t, "herd", "n", "30").click("· c20").expect("No fault can be injected into c20")
 	d.m.GoToStep(5)

@@ -75,13 +75,13 @@ func TestFailedAnswerOpensOnTheBreakingMove(t *testing.T) {
 	d := answerOwnLock(t, unsortedQueue).expectResult(exercise.Failed)
 	d.expect("1 ✗  2 -", "holding the lock: c1, c2", "▸ 4         queue = children()", "▸ 4. c2", "lock-1, lock-0")
 	d.press("left").expect("▸ 2     my.place", "c2 ✗ 4 ", "▸ 3. c2").expectAbsent("c1, c2 ─")
-	d.press("T").expect("╭ ZooKeeper", "● c1", "▸ 3. c2").press("right").expect("! c1", "! c2").press("T", "left")
+	d.press("T").expect("╭ ZooKeeper", "● c1", "▸ 3. c2").press("right").expect("● c1", "! c2").press("T", "left")
 	d.press("d").expect("Write a fair lock").press("esc", "?").expect("open this run in the player").press("esc").expect("▸ 3. c2")
 	if d.press("e"); d.m.overlay.(*editor).area.Cursor().Line != 2 {
 		t.Errorf("the editor is not at the marked line:\n%s", d.screen())
 	}
 	d.press("esc", "esc").m.SetSize(140, 45)
-	d.expect("╭ ZooKeeper", "! c1", "! c2").expectBoard()
+	d.expect("╭ ZooKeeper", "● c1", "! c2").expectBoard()
 }
 
 func TestValuesFollowTheMove(t *testing.T) {

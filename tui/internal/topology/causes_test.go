@@ -37,6 +37,7 @@ func TestPictureShowsCause(t *testing.T) {
 		"second-try":             {"╳ request lost: getChildren"},
 		"gone-before-watch":      {"stale reply: [lock-1 lock-0]"},
 		"last-check fenced true": {"─ token 7 ─", "(write 150, token 5)", "write 150, token 5 < 7, REJECTED", "c1  token 5 < 7"},
+		"session-expiry":         {"! c1        ║    ║        ● c2", "c1 ─╱─ zk"},
 		"controller-epoch":       {"token 1 < 2, REJECTED", `"c2"`},
 		"redis-lock":             {`value "c1#1"`, "c1: SET lock c1#1 NX PX 10000 → OK", `EVAL "compare and delete" lock c1#1 → done`},
 		"redis-delete":           {"B: SET lock B#1 NX → OK; PEXPIRE lock 10000 → 1", "A: DEL lock → 1", "B's, deleted by A"},

@@ -55,7 +55,7 @@ script: [start: all, until: settled, cut: c1]
 	}
 	_, text := draw(t, s, uitest.TruncationLook(), 64, 10)
 	t.Log("\n" + text)
-	if strings.Count(text, "more") != 2 || !strings.Contains(text, "c1 ─╳─ zk") {
+	if strings.Count(text, "more") != 2 || !strings.Contains(text, "c1 ─╱─ zk") {
 		t.Error("want the numbers of omitted znodes and clients, and the partition")
 	}
 }

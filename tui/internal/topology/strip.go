@@ -41,7 +41,7 @@ var markStrokes = map[lifeline.MarkKind]stroke{
 	lifeline.KeepAlive: {"♥", look.Voice},
 	lifeline.Crash:     {"✗", look.Bad},
 	lifeline.Pause:     {"‖", look.Bad},
-	lifeline.Partition: {"╳", look.Bad},
+	lifeline.Partition: {"╱", look.Bad},
 	lifeline.Recovery:  {"✓", look.Mend},
 	lifeline.Timeout:   {"┫", look.Bad},
 	lifeline.Expiry:    {"◷", look.Bad},

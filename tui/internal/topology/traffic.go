@@ -85,7 +85,7 @@ func (p *Picture) messageRoutes(messages []scene.Message, arrow string) (long, s
 		for _, m := range mergeLabels(messages) {
 			sign := arrow
 			if m.Blocked {
-				sign = "┄╳"
+				sign = "┄╱"
 			}
 			rs.add(p.scene.Name(m.From), sign, p.scene.Name(m.To), m.Label)
 		}
@@ -102,7 +102,7 @@ func (p *Picture) links() (links routes) {
 	for _, l := range p.scene.Links {
 		arrow := "───"
 		if l.Cut {
-			arrow = "─╳─"
+			arrow = "─╱─"
 		}
 		links.add(p.scene.Name(l.A), arrow, p.scene.Name(l.B), l.Label)
 	}

@@ -342,7 +342,7 @@ func stateSymbol(c scene.Client) string {
 	switch {
 	case c.State == scene.Crashed:
 		return "✕"
-	case c.Conflict || c.State == scene.Stale:
+	case c.IsAlarming():
 		return "!!"
 	case c.State == scene.Holding:
 		return "●"
@@ -377,7 +377,7 @@ func clientClass(c scene.Client) string {
 	return classes(
 		"client",
 		string(c.State),
-		classIf(c.Conflict, "conflict"),
+		classIf(c.Conflict && c.IsAlarming(), "conflict"),
 		classIf(c.Notified, "notified"),
 		classIf(c.Paused || c.CutOff, "unreachable"),
 	)

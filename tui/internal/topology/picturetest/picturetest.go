@@ -55,7 +55,7 @@ func topRight(line []string, x int) int {
 		switch line[right] {
 		case "╮", "╗":
 			return right
-		case "╯", "┴", "┤", "┼", "▲", "△", "╳", "▼":
+		case "╯", "┴", "┤", "┼", "▲", "△", "╳", "╱", "▼":
 			return 0
 		}
 	}
