@@ -53,6 +53,7 @@ func TestLessonNarration(t *testing.T) {
 		{"crash-ephemeral", nil, "The timeout ends at 8.003 s, too late for the previous tick", "ends at 10 s"},
 		{"session-expiry", nil, "expires at 10 s. The timeout ends at 8.003 s", "ends at 10 s"},
 		{"semaphore", nil, "the limit is 2. c4 and c5 watch the children", "the limit is 2. c5 watches the children of /lock.\nThe semaphore"},
+		{"last-check", nil, "c1's session expires after its 6 s timeout", "without waiting for the timeout"},
 		{"multi-lock", map[string]string{"fixed": "true"}, "c3 now holds “left”.", "a share"},
 		{"all-standby", nil, "it has already created “active” itself", "c1 gets NodeExists, because c1 created"},
 		{"redis-semaphore", nil, "C takes number 3 from the counter lock:tickets", "changed the key"},

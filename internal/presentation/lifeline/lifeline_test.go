@@ -92,13 +92,15 @@ func TestStrips(t *testing.T) {
 func TestRunsWithoutLifelines(t *testing.T) {
 	for lesson, reason := range map[string]string{
 		"herd":            "no timeout matters",
-		"last-check":      "its expiry is forced",
 		"leader-failover": "an election restarts the timeouts",
 		"redlock-pause":   "each master has its own lease",
 	} {
 		if lifeline.Of(uitest.Record(t, lesson)) != nil {
 			t.Errorf("%s has lifelines, although %s", lesson, reason)
 		}
+	}
+	if lifeline.Of(uitest.RecordEdition(t, "last-check", 2)) != nil {
+		t.Error("edition 2 of last-check has lifelines, although its expiry is forced")
 	}
 }
 

@@ -80,6 +80,7 @@ func (b *builder) addAccount(from int) {
 	for _, e := range b.inFlight {
 		if e.Msg.Class == trace.Access {
 			b.noteToken(&e)
+			b.noteDelayedWrite(&e)
 		}
 	}
 	b.Account = resource.AccountAt(b.trace, b.cursor.N())
@@ -143,6 +144,13 @@ func (b *builder) noteToken(request *trace.Event) {
 		b.Clients[column].Token = describeToken(request.Msg.Number)
 	} else if !p.IsHolder() {
 		b.Clients[column].Token = "" // the request supersedes an earlier rejection
+	}
+}
+
+// noteDelayedWrite sets [Client.Writing] if a request in flight is a write that is held up.
+func (b *builder) noteDelayedWrite(request *trace.Event) {
+	if column, ok := b.column[request.Node]; ok && request.Msg.Op == trace.Set && b.isHeldUp(request) {
+		b.Clients[column].Writing = request.Msg.Text
 	}
 }
 

@@ -36,7 +36,7 @@ func TestPictureShowsCause(t *testing.T) {
 		"orphan fixed true":      {"c1: getChildren → [lock-c1#1-0]"},
 		"second-try":             {"╳ request lost: getChildren"},
 		"gone-before-watch":      {"stale reply: [lock-1 lock-0]"},
-		"last-check fenced true": {"─ token 7 ─", "(write 150, token 5)", "write 150, token 5 < 7, REJECTED", "c1  token 5 < 7"},
+		"last-check fenced true": {"─ token 7 ─", "write 150 ┄▷", "(write 150, token 5)", "write 150, token 5 < 7, REJECTED", "c1  token 5 < 7"},
 		"session-expiry":         {"! c1        ║    ║        ● c2", "c1 ─╱─ zk"},
 		"controller-epoch":       {"token 1 < 2, REJECTED", `"c2"`},
 		"redis-lock":             {`value "c1#1"`, "c1: SET lock c1#1 NX PX 10000 → OK", `EVAL "compare and delete" lock c1#1 → done`},
