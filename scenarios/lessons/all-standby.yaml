@@ -45,7 +45,7 @@ script:
       - until: c2 holds
       - release: c2
     else:
-      - conclude: Both clients are healthy and connected, but they will stay on standby forever.
+      - conclude: Both clients are healthy and connected, but they will stay on standby forever. After NodeExists, a client must check whether the znode is its own.
         when: "all([c1, c2], #.waits and #.view == 'connected')"
         finally: len(waiting) == 2
         end: true

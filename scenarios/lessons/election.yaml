@@ -40,7 +40,7 @@ script:
   - until: settled
   - start: c3
   - until: settled
-  - say: c1 is first in the queue, so it is the leader of the application. This has nothing to do with the leader that ZooKeeper's servers elect.
+  - say: c1 is first in the queue, so it is the leader of the application. It writes its name to the znode “elected”, so that others can find it. This has nothing to do with the leader that ZooKeeper's servers elect.
     when: holders == ['c1'] and c2.waits
   - pause: c1
   - predict:

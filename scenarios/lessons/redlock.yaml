@@ -54,7 +54,7 @@ script:
   - wait: 1s
   - if: = down < 3
     do:
-      - conclude: This algorithm is called Redlock. The masters never talk to each other, and the client counts their votes.
+      - conclude: This algorithm is called Redlock. The masters never talk to each other, and the client counts their votes. The lock is valid for less than the lease, because c1 subtracts the time that it took and a margin for clock drift.
         when: c1.holds
     else:
       - conclude: Redlock needs a majority of all five masters, not just of those that are running. No client can get the lock until three are up.
