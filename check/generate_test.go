@@ -77,7 +77,7 @@ var restylings = []restyling{
 		suffix: "def acquire(my):\n    def run():\n        return take_lock(my)\n    return [f() for f in [run]][0]\n"},
 	{name: "unused counter", changes: rewrites(`^( +)(while .*:) *$`, "${1}tries = 0\n$1$2\n$1    tries += 1")},
 	nameAsToken,
-	{name: "polling", changes: rewrites(`wait\((departure|change)\)`, "while wait($1, timeout = 300) == None: pass")},
+	{name: "polling", changes: rewrites(`^( +)wait\((departure|change)\)`, "${1}while wait($2, timeout = 300) == None: pass")},
 	{name: "bounded retries", onlyIfCorrect: true, changes: rewrites(`^( +)while not (attempt.*): *\n +pause\(200\) *\n`,
 		"${1}for _ in range(400):\n$1    got = $2\n$1    if got:\n$1        break\n$1    pause(200)\n${1}if not got:\n$1    fail('timed out')\n")},
 }
