@@ -381,12 +381,13 @@ func TestInputWaitsForSimulator(t *testing.T) {
 	b.leave(fmt.Sprintf(`location.assign(%q)`, site+"challenge-persistent.html"))
 	b.awaitText("#lines .keyword", "def")
 	b.awaitText("#loading:not([hidden])", "Loading the game")
-	b.hit("1")
 	b.click("#choices button", "c1")
+	b.hit("u2") // input waits for the moves before it
+	b.awaitText("#loading", "Your input will be played")
 	close(hold)
-	b.awaitGame()
-	expect(b, `location.hash`, "")
-	b.hit("1u21") // input waits for the moves before it
+	b.awaitText("#score", "moves: 1")
+	b.awaitText("#log", "c2 acquires the lock")
+	b.hit("u21")
 	b.awaitText("#score", "moves: 2")
 	b.awaitText("#log", "c2 acquires the lock")
 

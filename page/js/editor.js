@@ -58,6 +58,21 @@ const theme = EditorView.theme({
   ".cm-lintRange-warning": { backgroundImage: "none", textDecoration: "underline dotted 2px var(--waiter)" },
 });
 
+/**
+ * Replaces a selection before the browser does. It would keep the colors of the old text in a style attribute, which the page's
+ * content security policy forbids.
+ */
+const typingOverSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== "insertText" || data === null || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+    return true;
+  },
+  compositionstart(_, view) {
+    if (!view.state.selection.main.empty) view.dispatch(view.state.replaceSelection(""), { userEvent: "input.type" });
+  },
+});
+
 /** @import { Line } from "./board.js" */
 
 /** @type {import("@codemirror/state").StateEffectType<Line[]>} */
@@ -254,6 +269,7 @@ export function openEditor(host, { text, opensAt, label, lint, onChange, onRun, 
       lineNumbers(),
       highlightActiveLineGutter(),
       history(),
+      typingOverSelection,
       EditorView.lineWrapping,
       bracketMatching(),
       StreamLanguage.define(python),

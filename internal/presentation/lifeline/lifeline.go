@@ -74,6 +74,7 @@ type Options struct {
 // A Strip is the lifelines at one moment. Its spans, marks and axis all lie within [From, To].
 type Strip struct {
 	Rows     []Row
+	Omitted  int // the number of sessions or leases that have no row
 	From, To trace.Time
 	Now      trace.Time
 
@@ -145,10 +146,12 @@ func (r *Run) At(c *trace.Cursor, o Options) *Strip {
 		s.Note = msg.T("none.long_run")
 		return s
 	}
-	lines := choose(r.linesAt(c), o.Rows)
+	all := r.linesAt(c)
+	lines := choose(all, o.Rows)
 	if len(lines) == 0 {
 		return s
 	}
+	s.Omitted = len(all) - len(lines)
 	s.frame(lines[0], r.tick, o.HideFuture)
 	slices.SortFunc(lines, compareByClient)
 	for _, l := range lines {
@@ -172,5 +175,16 @@ func (s *Strip) Text() string {
 	for _, row := range s.Rows {
 		sentences = append(sentences, msg.T("text.row", "name", row.Name, "status", row.Status))
 	}
+	if s.Omitted > 0 {
+		sentences = append(sentences, msg.N("text.omitted", s.Omitted))
+	}
 	return i18n.JoinSentences(sentences...)
+}
+
+// OmittedLabel returns a short label that counts the omitted rows, or "" if there are none.
+func (s *Strip) OmittedLabel() string {
+	if s.Omitted == 0 {
+		return ""
+	}
+	return msg.T("name.omitted", "n", s.Omitted)
 }

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
 )
@@ -144,15 +145,32 @@ var lostLabels = map[trace.Class]string{
 }
 
 // addLost adds the lock's messages that were lost in the step, so that they are visible without animation. The step
-// starts at the event numbered from.
+// starts at the event numbered from. It omits those that a crashed client has taken with it, which would look like a second fault.
 func (b *builder) addLost(from int) {
 	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
-		if e := b.cursor.At(n); e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() {
+		if e := b.cursor.At(n); e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() && !b.isLostInCrash(&e) {
 			label := msg.T(lostLabels[e.Msg.Class])
 			b.Lost = append(b.Lost, Message{From: e.Peer, To: e.Node, Label: label, Detail: withPayload(label, &e.Msg)})
 		}
 	}
 	b.Lost = slices.Compact(b.Lost)
+}
+
+// isLostInCrash reports whether the client of a lost message had crashed by then, and is still down.
+func (b *builder) isLostInCrash(lost *trace.Event) bool {
+	client := lost.Node
+	if lost.Msg.Class == trace.Request {
+		client = lost.Peer
+	}
+	if b.state.Procs[client].Life != trace.Crashed {
+		return false
+	}
+	for n := lost.N; n < b.cursor.N(); n++ {
+		if e := b.cursor.At(n); e.Kind == trace.Fault && e.Fault == fault.Crash && e.Node == client {
+			return false
+		}
+	}
+	return true
 }
 
 // ElectionLabel returns the label of the votes between servers.

@@ -15,6 +15,8 @@
 //
 // A list or set shows its first members. On independent Redis masters, each client's copies of a key are one box.
 //
+// The label of a travelling or lost message names its client if it stands nearer to another one.
+//
 // In a tree, a line that would cross another is omitted. Each znode still names its owner and watchers.
 //
 // [Lifelines] adds the strip of package lifeline below a scene. [ReleaseBars] draws the chart of package releasecost.

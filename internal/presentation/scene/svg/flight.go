@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
 )
@@ -82,12 +83,21 @@ func flight(s, after *scene.Scene, width, stripHeight float64, wave scene.Wave, 
 	}
 	parts := append([]Element{{Tag: "g", Attrs: attrs{"class": "trails"}, Children: trails}}, marks...)
 	if text != "" {
-		words := label{text, "strong", tagFontSize}.fit(l.width * 0.6)
-		tag := l.placeTag(ways, textWidth(words.text)*words.size*words.stretch()+2*tagPadding, linkCaptions(s, l))
+		client := soleClient(s, wave)
+		words, tag := views[0].tag(text, ways, client)
+		if views[0].misleads(tag.point, client) {
+			words, tag = views[0].tag(i18n.WithLabel(s.Name(client), text), ways, client)
+		}
 		parts = append(parts, tag.rect("tag", tagHeight/2), words.elementAt(tag.point))
 	}
 	class := classes("flight", string(wave[0].Kind), classIf(len(ways) > maxSparse, "dense"))
 	return Element{Tag: "g", Attrs: attrs{"class": class, "data-hops": strings.Join(hops, ",")}, Children: parts}, true
+}
+
+// tag returns the label of a client's messages, and its box.
+func (v view) tag(text string, ways []curve, client trace.Node) (label, box) {
+	words := label{text, "strong", tagFontSize}.fit(v.width * 0.6)
+	return words, v.placeTag(ways, textWidth(words.text)*words.size*words.stretch()+2*tagPadding, client)
 }
 
 // linkCaptions returns the boxes of the labels of faulty links, which stay in the picture while messages play.
@@ -97,15 +107,16 @@ func linkCaptions(s *scene.Scene, l *layout) []box {
 	return p.captions
 }
 
-// placeTag returns the box of a label that covers no node, no entry and none of the captions. It is beside one of the ways if there is room, and
-// if possible clear of them all.
-func (l *layout) placeTag(ways []curve, width float64, captions []box) box {
+// placeTag returns the box of a label that covers no node, no entry and no caption. It is beside one of the ways if there is room, and
+// if possible clear of them all and near the client.
+func (v view) placeTag(ways []curve, width float64, client trace.Node) box {
+	l := v.layout
 	captionLine := box{point{l.width / 2, captionHeight - tagHeight/2}, width, tagHeight}
 	if l.clientsAsDots { // the lines of a ring leave no empty place
 		return captionLine
 	}
 	taken := append(slices.Collect(maps.Values(l.nodes)), l.store, box{point{l.width / 2, captionHeight / 2}, l.width, captionHeight})
-	taken = append(taken, captions...)
+	taken = append(taken, linkCaptions(v.Scene, l)...)
 	var free []box
 	for _, at := range tagPlaces(ways, width) {
 		at.x = min(max(at.x, width/2), l.width-width/2)
@@ -114,8 +125,10 @@ func (l *layout) placeTag(ways []curve, width float64, captions []box) box {
 			free = append(free, tag)
 		}
 	}
-	if i := slices.IndexFunc(free, func(tag box) bool { return !slices.ContainsFunc(ways, tag.isCrossedBy) }); i >= 0 {
-		return free[i]
+	uncrossed := slices.DeleteFunc(slices.Clone(free), func(tag box) bool { return slices.ContainsFunc(ways, tag.isCrossedBy) })
+	if len(uncrossed) > 0 {
+		nearClient := slices.IndexFunc(uncrossed, func(tag box) bool { return !v.misleads(tag.point, client) })
+		return uncrossed[max(0, nearClient)]
 	}
 	if len(free) > 0 && l.rows == nil {
 		return free[0]

@@ -103,7 +103,7 @@ func drawStrip(strip *lifeline.Strip, size stripSize, area box) []Element {
 		left:      area.x - area.w/2 + size.nameWidth + markRoom,
 		right:     area.x + area.w/2 - size.statusWidth - markRoom,
 	}
-	shapes := []Element{part("axis", "", slices.Concat([]Element{area.rect("store", 10)}, p.axis(), p.legend())...)}
+	shapes := []Element{part("axis", "", slices.Concat([]Element{area.rect("store", 10)}, p.axis(), p.legend(), p.omitted())...)}
 	for i, row := range strip.Rows {
 		y := p.top + float64(i+1)*p.rowHeight - markRoom // the labels of spans are above the line
 		name := box{point{p.left - markRoom - p.nameWidth/2, y}, p.nameWidth - gap, p.rowHeight}
@@ -152,6 +152,15 @@ func (p stripPainter) legend() []Element {
 	return append(tick.stack(label{p.Tick, "span-tick", p.font - 2}),
 		pathElement(markClass(lifeline.Mark{Kind: lifeline.KeepAlive}), markPath(lifeline.KeepAlive, sample)),
 		name.elementAt(sample.add(markRoom, 0)))
+}
+
+// omitted counts the lifelines that have no row, below the names.
+func (p stripPainter) omitted() []Element {
+	if p.Omitted == 0 {
+		return nil
+	}
+	corner := box{point{p.left - markRoom - p.nameWidth/2, p.axisTop() + stripAxisHeight/2}, p.nameWidth, stripAxisHeight}
+	return corner.stack(label{p.OmittedLabel(), "muted", p.font - 2})
 }
 
 // spans returns the lines of a row and their labels. What has yet to happen is dashed.

@@ -74,3 +74,19 @@ func TestLifelinesCanHideTheFuture(t *testing.T) {
 		}
 	}
 }
+
+func TestLifelinesCountOmittedRows(t *testing.T) {
+	for width, want := range map[int]string{Narrow: "+2 more", Half: "+2 more", Wide: "+1 more"} {
+		film := filmWithLifelines(t, "crash-ephemeral", width) // four clients
+		if text := strings.Join(texts(stripParts(film, 1, "without-future")), " "); !strings.Contains(text, want) {
+			t.Errorf("at width %d, the strip lacks %q: %s", width, want, text)
+		}
+		if text := film.Frames[1].Text; !strings.Contains(text, "not shown") {
+			t.Errorf("at width %d, the description does not mention the omitted rows: %s", width, text)
+		}
+	}
+	film := filmWithLifelines(t, "session-expiry", Wide) // three clients
+	if text := strings.Join(texts(stripParts(film, 1, "without-future")), " "); strings.Contains(text, "more") {
+		t.Errorf("a complete strip counts omitted rows: %s", text)
+	}
+}

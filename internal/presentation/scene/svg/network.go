@@ -3,8 +3,10 @@ package svg
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
 )
@@ -194,8 +196,23 @@ func (p *painter) drawLost() {
 		parts := []Element{way.line(), cross(way.to)}
 		if !p.clientsAsDots {
 			p.captions = append(p.captions, box{way.to, 10, 10})
-			parts = append(parts, p.messageCaption(m, label{m.Label, "halo strong", 15}, 150, c, 1.2, -1.2, 0)...)
+			parts = append(parts, p.lostCaption(m, c)...)
 		}
 		p.add(key, "message rejected", parts...)
 	}
+}
+
+// lostCaption returns the label of a lost message, on the side of its way that faces its client. It names that client if it
+// stands nearer to another.
+func (p *painter) lostCaption(m scene.Message, c curve) []Element {
+	const width = 150
+	client := clientOf(p.Scene, m.From, m.To)
+	side := math.Copysign(1.2, p.nodes[client].x-c.pointAt(faultPosition).x)
+	placed := len(p.captions)
+	parts := p.messageCaption(m, label{m.Label, "halo strong", 15}, width, c, side, -side, 0)
+	if parts == nil || !(view{p.Scene, p.layout}).misleads(p.captions[placed].point, client) {
+		return parts
+	}
+	p.captions = p.captions[:placed]
+	return p.caption(label{i18n.WithLabel(p.Name(client), m.Label), "halo strong", 15}, width, c, side, -side, 0)
 }
