@@ -11,13 +11,12 @@ import (
 //i18n:ignore a tag
 const electionTag = "leader election"
 
-// markElection sets [trace.Trace.Election] if the plan is an election, and returns t.
-func (p *Plan) markElection(t *trace.Trace) *trace.Trace {
+// markElection sets [trace.Trace.Election] if the plan is an election.
+func (p *Plan) markElection(t *trace.Trace) {
 	isTagged := p.Scenario != nil && slices.Contains(p.Scenario.Tags, electionTag)
 	if isTagged && !t.Election && hasOneMutex(t) && p.hasElectionWords(t) {
 		t.Election = true
 	}
-	return t
 }
 
 func hasOneMutex(t *trace.Trace) bool {

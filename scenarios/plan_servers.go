@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/scenarios/internal/yamltree"
+	"lockstep/trace"
 )
 
 // Servers that Lockstep did not start have their own tick and their own limits on session timeouts. This file makes
@@ -85,4 +86,13 @@ func (r *Recording) Tick() time.Duration {
 		return existing.tick
 	}
 	return 0
+}
+
+// annotate gives a trace what its wording needs from the plan, because no event shows it. It returns t.
+func (p *Plan) annotate(t *trace.Trace) *trace.Trace {
+	p.markElection(t)
+	if setsTick := p.existing == nil && p.service().Tree; setsTick && t.Tick == 0 {
+		t.Tick = p.World.Tick
+	}
+	return t
 }

@@ -84,7 +84,7 @@ func (r *Recording) newRepetition(t *trace.Trace) *Recording {
 		Plan:      r.Plan,
 		Seed:      r.Seed,
 		Moves:     slices.Clone(r.Moves),
-		Trace:     r.Plan.markElection(t),
+		Trace:     r.Plan.annotate(t),
 		simulated: r,
 		replay:    &replayState{},
 	}

@@ -27,6 +27,14 @@ func WithLabel(label, text string) string {
 // Quote puts text in the quotation marks of the display language.
 func Quote(text string) string { return commonText.T("quoted", "text", text) }
 
+// QuoteWord marks a name that has only letters, such as "here", because it would read as a word of the sentence.
+func QuoteWord(name string) string {
+	if name == "" || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
+		return name
+	}
+	return commonText.T("word", "name", name)
+}
+
 // WordCount estimates the reading length of a text, in English words. In scripts that are written without spaces, two
 // characters count as a word.
 func WordCount(text string) int {

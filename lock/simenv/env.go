@@ -4,6 +4,7 @@ package simenv
 import (
 	"time"
 
+	"lockstep/internal/protocol/simclock"
 	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/zk"
@@ -66,4 +67,4 @@ func (e Env) Now() time.Time { return Epoch.Add(e.Clock()) }
 func (e Env) Go(_ string, task func()) { e.Runtime.Go(task) }
 
 // Epoch is the date at which simulated runs begin.
-var Epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+var Epoch = simclock.Epoch

@@ -19,7 +19,7 @@ processes: [A, B, C]
 lock: "= fixed ? 'redis-tickets-atomic' : 'redis-tickets'"
 script:
   - delay: {node: A, by: 1s}
-  - say: Each client takes a ticket from a counter and adds it to a sorted set. The two lowest tickets hold the permits. A has a slow network.
+  - say: Each client takes a ticket from a counter (INCR), adds it to a sorted set (ZADD), and counts the tickets ahead of it (ZRANK). The two lowest tickets hold the permits. A has a slow network.
   - start: A
   - wait: 1500ms
   - predict:

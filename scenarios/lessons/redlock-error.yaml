@@ -42,7 +42,7 @@ script:
       - wait: 4900ms
       - restart: r5
       - wait: 4100ms
-      - say: All five masters are running, but c1's old keys still make SET NX fail on four of them.
+      - say: All five masters are running, but c1's old keys still make SET NX fail on four of them. Each attempt has a new token, so c1 does not recognize them.
         when: c1.acquired_ms < 0
       - until: c1 holds
       - conclude: c1 locked itself out for a whole lease. It should count an error as one missing vote, and delete its keys after a failed attempt.

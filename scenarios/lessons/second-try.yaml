@@ -30,7 +30,7 @@ script:
   - wait: 400ms
   - drop request: c1
   - delay: {node: c1, by: 0s}
-  - say: c1 requests the lock over an unreliable network. If this attempt fails, it will try once more.
+  - say: "c1 requests the lock over an unreliable network. If this attempt fails, it will try once more.{{fixed ? '' : ' Each attempt puts a new ID, such as c1#1, in the name of its znode.'}}"
     when: requests.create == 1 and c1.acquired_ms < 0
   - until: c1 disconnected
   - predict:

@@ -34,7 +34,7 @@ script:
     when: len(holders) == places and len(waiting) > 0
   - release: holder
   - until: settled
-  - conclude: "{{n <= places ? 'There were enough permits for every client, so nobody waited.' : n == places + 1 ? 'The semaphore passed the permit to the only waiter.' : 'The semaphore passed the permit to the next client in the queue, but it woke every waiter to do so.'}}"
+  - conclude: "{{n <= places ? 'There were enough permits for every client, so nobody waited.' : n == places + 1 ? 'The semaphore passed the permit to the only waiter.' : 'The semaphore passed the permit to the next client in the queue, but it woke every waiter to do so. Any holder can free a permit, so watching one predecessor is not enough.'}}"
     when: "n <= places ? len(acquired) == n : len(acquired) == places + 1 and watch_events >= n - places"
     end: true
   - repeat: = n - 1

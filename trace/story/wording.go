@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
+	"lockstep/internal/protocol/simclock"
 	"lockstep/trace"
 )
 
@@ -64,9 +64,17 @@ func (w wording) format(f *fact.Fact, key string) string {
 			w.Catalogue = English
 			return w.format(f, key)
 		}
+		if quotesMessage(f, name) {
+			value = simclock.Relative(value) // as in the picture
+		}
 		args = append(args, name, value)
 	}
 	return strings.TrimSpace(Catalogue{key: message}.Say(key, args...))
+}
+
+// quotesMessage reports whether a placeholder stands for what a client and a server have exchanged.
+func quotesMessage(f *fact.Fact, placeholder string) bool {
+	return f.Kind != fact.Prints && slices.Contains([]string{"what", "command", "reply", "text"}, placeholder)
 }
 
 // key returns the key of the most specific message for a fact.
@@ -107,13 +115,13 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "path", "key":
 		return f.Path
 	case "base":
-		return w.quoteWord(ShortName(f.Path))
+		return i18n.QuoteWord(ShortName(f.Path))
 	case "mine":
-		return w.quoteWord(ShortName(f.Own))
+		return i18n.QuoteWord(ShortName(f.Own))
 	case "number":
 		return shortSequenceNumber(f.Own)
 	case "znodes":
-		return w.listNames(distinctNames(f.Paths))
+		return listNames(distinctNames(f.Paths))
 	case "locks":
 		return List(f.Paths)
 	case "children":
@@ -190,29 +198,24 @@ func (w wording) fragment(name string, n int, args ...string) string {
 
 // children lists the names in a getChildren reply, or counts them if the trace has truncated the list or many clients get it.
 func (w wording) children(f *fact.Fact) string {
-	if len(f.Paths) < f.Total || f.Total == 0 || len(f.Who) > 2 {
+	if f.Total == 0 {
+		return w.fragment("no_children", 0)
+	}
+	if len(f.Paths) < f.Total || len(f.Who) > 2 {
 		return w.fragment("children", f.Total)
 	}
 	names := slices.Clone(f.Paths)
 	for i, name := range names {
 		names[i] = ShortName(name)
 	}
-	return w.listNames(names)
+	return listNames(names)
 }
 
 // listNames lists the names of znodes.
-func (w wording) listNames(names []string) string {
+func listNames(names []string) string {
 	quoted := make([]string, len(names))
 	for i, name := range names {
-		quoted[i] = w.quoteWord(name)
+		quoted[i] = i18n.QuoteWord(name)
 	}
 	return List(quoted)
-}
-
-// quoteWord quotes a name that has only letters, such as "here", because it would read as a word of the sentence.
-func (w wording) quoteWord(name string) string {
-	if name == "" || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
-		return name
-	}
-	return w.fragment("word", 0, "name", name)
 }

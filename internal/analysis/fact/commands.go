@@ -146,7 +146,7 @@ func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.
 		// A lost request changes nothing, but a lost reply can hide from the client that it has the key.
 		replyLost := !replied && e.Msg.Class == trace.Reply
 		if replyLost && !k.isSilent(client) && !k.isSilent(server) { // during an outage, that is told instead
-			k.add(e, MessageLost, e.Node, quoting(e))
+			k.add(e, lossKind(e), e.Node, quoting(e))
 		}
 		r := k.retries[client]
 		if r == nil {

@@ -215,3 +215,11 @@ func patternOf(t *trace.Trace, e *trace.Event) pattern {
 	}
 	return p
 }
+
+// lossKind classifies a lost message. A lost reply differs, because its request may have taken effect.
+func lossKind(e *trace.Event) *Kind {
+	if e.Msg.Class == trace.Reply {
+		return LosesReply
+	}
+	return MessageLost
+}

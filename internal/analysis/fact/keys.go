@@ -123,7 +123,7 @@ func (k *keyScanner) idle(last *trace.Event) {
 func (k *keyScanner) singleMessage(e *trace.Event, client, server trace.Node) {
 	switch f := quoting(e); {
 	case e.Kind == trace.Lost:
-		k.add(e, MessageLost, e.Node, f)
+		k.add(e, lossKind(e), e.Node, f)
 	case e.Kind == trace.Recv && e.Node == server:
 		f.Peer = server
 		k.add(e, ServesCommand, client, f)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/database"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -318,8 +319,15 @@ func (o *outcome) refusalKind() *Kind {
 		return RefusedByCrashed
 	case o.service.Channels && o.next(client, o.res.replyEvent) == Waits:
 		return RefusedAndWaits
+	case DeclinesToWait(&o.res.reply):
+		return WouldBlock
 	}
 	return Refused
+}
+
+// DeclinesToWait reports whether a database has refused a statement only because it would have had to wait for a lock.
+func DeclinesToWait(reply *trace.Msg) bool {
+	return reply.Err == trace.Taken && reply.Text == database.ErrBusy.Error()
 }
 
 // quorumKind classifies a command that is sent to several masters.

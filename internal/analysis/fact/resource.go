@@ -12,7 +12,7 @@ func (s *scanner) access(e *trace.Event) {
 	m := &e.Msg
 	switch {
 	case e.Kind == trace.Lost:
-		s.add(e, MessageLost, e.Node, quoting(e))
+		s.add(e, lossKind(e), e.Node, quoting(e))
 	case isSent(e, trace.Accessed):
 		f := accessResult(s.cursor, e)
 		if f.Kind == TokenRejected && s.after(e.N).Stale(e.Peer) {
@@ -25,6 +25,8 @@ func (s *scanner) access(e *trace.Event) {
 		s.facts = append(s.facts, f)
 	case e.Kind == trace.Send && m.Op == trace.Get && m.HasToken(): // a new holder reads first
 		s.add(e, GetsToken, e.Node, Fact{Number: m.Number})
+	case e.Kind == trace.Send && m.Op == trace.Set:
+		s.add(e, SendsBalance, e.Node, quoting(e))
 	case e.Kind == trace.Send:
 		s.add(e, Sends, e.Node, quoting(e))
 	default:

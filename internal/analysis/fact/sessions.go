@@ -2,6 +2,7 @@ package fact
 
 import (
 	"slices"
+	"time"
 
 	"lockstep/internal/analysis/lifetime"
 	"lockstep/internal/protocol/traits"
@@ -177,10 +178,16 @@ func (s *scanner) deadline(e *trace.Event, n trace.Node) {
 func (s *scanner) missedTick(session int64) []Fact {
 	countdown := lifetime.CountdownsAt(s.cursor).Of(session, s.state.At)
 	due := s.state.At.Add(countdown.Left)
-	if countdown.IsUpperBound || countdown.Left == 0 || due >= s.state.Sessions[session].Deadline {
+	deadline := s.state.Sessions[session].Deadline
+	if countdown.IsUpperBound || countdown.Left == 0 || due >= deadline {
 		return nil
 	}
-	return []Fact{{Kind: DeadlineRounded, Timeout: countdown.Timeout, Time: due}}
+	f := Fact{Kind: DeadlineRounded, Timeout: countdown.Timeout, Time: due}
+	if sincePreviousTick := s.trace.Tick - deadline.Sub(due); sincePreviousTick >= time.Millisecond {
+		f.Kind = MissesTick
+		f.Span = sincePreviousTick
+	}
+	return []Fact{f}
 }
 
 // remainingZnodes returns the consequence that a crashed client's znodes remain, or nil if it has none.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -90,6 +91,7 @@ func (b *builder) holding() headline {
 // there is no such reason.
 func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 	who := b.trace.Name(c.Owner)
+	name := i18n.QuoteWord(e.Name)
 	owner := b.state.Procs[c.Owner]
 	outage := b.outage()
 
@@ -101,13 +103,13 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 
 	switch {
 	case orphaned && outage != "":
-		return headline{text: msg.T("headline.orphan.outage", "who", who, "entry", e.Name, "why", outage), alarm: true}
+		return headline{text: msg.T("headline.orphan.outage", "who", who, "entry", name, "why", outage), alarm: true}
 	case orphaned:
-		return headline{text: msg.T("headline.orphan", "who", who, "entry", e.Name), alarm: true}
+		return headline{text: msg.T("headline.orphan", "who", who, "entry", name), alarm: true}
 	case crashed && e.Timer != nil && e.Timer.OfSession:
 		return headline{text: e.Timer.sessionSentence("headline.session", "who", who)}
 	case crashed && hasTimeLeft:
-		return headline{text: msg.T("headline.expiring", "who", who, "entry", e.Name, "time", e.Timer.Label)}
+		return headline{text: msg.T("headline.expiring", "who", who, "entry", name, "time", e.Timer.Label)}
 	case crashed && endsWithConnectionOrSession:
 		return headline{text: msg.T("headline.lingering", "who", who, "entry", b.claimName(c))}
 	case leaseRanOut && outage != "":

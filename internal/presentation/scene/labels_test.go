@@ -85,7 +85,7 @@ func TestLabels(t *testing.T) {
 		{"plain data", "kinds", "settings: persistent|c1 owns here", "c1 owns settings|c1 claims settings|c1 claims note"},
 		{"unnoticed partition", "silent-partition", "c1: HOLDER|c1: partitioned", ""},
 		{"noticed partition", "silent-partition", "c1: HOLDER|c1: disconnected", ""},
-		{"foreign znode", "foreign-child", "No holder: c1 waits for znode about, which is not a contender.", ""},
+		{"foreign znode", "foreign-child", "No holder: c1 waits for znode “about”, which is not a contender.", ""},
 		{"connected", "leader-failover", "c3: waiting|c3 names its server", ""},
 		{"disconnected", "leader-failover", "c3: disconnected", "c3 names its server"},
 		{"aborted transaction", "table-connection", "lock: rolled back|c1: STALE HOLDER", "c1 owns lock"},

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/i18n"
 	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -60,7 +61,7 @@ func (b *builder) claimName(c view.Claim) string {
 	case isSequential(c.Name):
 		return name
 	case !b.hasKeys:
-		return msg.T("name.znode", "name", name)
+		return msg.T("name.znode", "name", i18n.QuoteWord(name))
 	case c.Open:
 		return msg.T("name.open")
 	case slices.ContainsFunc(view.Masters(b.state), hasMembers):

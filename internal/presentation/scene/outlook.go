@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -90,7 +91,7 @@ func (b *builder) stalled() string {
 	if len(names) == 0 {
 		return ""
 	}
-	return clientSentence(first.key, names, "entry", first.entry)
+	return clientSentence(first.key, names, "entry", i18n.QuoteWord(first.entry))
 }
 
 // hasTurn reports whether the lock depends on client n's next move: it requests a lock that is free, or it has the

@@ -2,14 +2,13 @@ package scene
 
 import (
 	"cmp"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 	"unicode"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
-	"lockstep/lock/simenv"
+	"lockstep/internal/protocol/simclock"
 	"lockstep/trace"
 	"lockstep/trace/story"
 )
@@ -80,6 +79,8 @@ func commandResult(reply *trace.Msg) string {
 	isLockScript := reply.Op == trace.Command("EVAL") && reply.Aim != trace.NoAim // its return value is a private convention
 	changesSubscription := reply.Aim == trace.Subscribe || reply.Aim == trace.Unsubscribe
 	switch {
+	case fact.DeclinesToWait(reply):
+		return payloadText.T("outcome.would-block")
 	case reply.Err == trace.Taken:
 		return payloadText.T("outcome.refused")
 	case reply.Err == trace.NotOwned, reply.Err == trace.TooLate:
@@ -101,9 +102,6 @@ func excerpt(text string) string {
 	return string(runes)
 }
 
-// unixTimeRE matches a Unix time in seconds or milliseconds.
-var unixTimeRE = regexp.MustCompile(`\b\d{10}(\d{3}|\.\d+)?\b`)
-
 // readable replaces the unprintable characters of a text, and writes its timestamps as times of the run.
 func readable(text string) string {
 	printable := func(r rune) rune {
@@ -112,18 +110,5 @@ func readable(text string) string {
 		}
 		return ' '
 	}
-	return unixTimeRE.ReplaceAllStringFunc(strings.Map(printable, text), runTime)
-}
-
-// runTime formats a Unix time on the first day of the simulator's clock as "t=1.5s". It returns any other number unchanged,
-// including a real timestamp, because a trace does not record when its run began.
-func runTime(number string) string {
-	for _, unit := range []string{"s", "ms"} {
-		unix, err := time.ParseDuration(number + unit)
-		elapsed := time.Unix(0, 0).Add(unix).Sub(simenv.Epoch)
-		if err == nil && elapsed >= 0 && elapsed < 24*time.Hour {
-			return "t=" + strconv.FormatFloat(float64(elapsed.Milliseconds())/1000, 'f', -1, 64) + "s"
-		}
-	}
-	return number
+	return simclock.Relative(strings.Map(printable, text))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
@@ -81,7 +82,7 @@ func (b *builder) isShortOfMajority(c view.Claim) bool {
 func (b *builder) foreignWait() string {
 	for _, n := range b.clients {
 		if b.waitsForForeignZnode(n) {
-			return b.words().T("headline.foreign", "who", b.trace.Name(n), "entry", story.ShortName(b.obstacles[n].Path))
+			return b.words().T("headline.foreign", "who", b.trace.Name(n), "entry", i18n.QuoteWord(story.ShortName(b.obstacles[n].Path)))
 		}
 	}
 	return ""
@@ -102,7 +103,7 @@ func (b *builder) missedWakeup() string {
 			continue
 		}
 		if couldHaveLock := s.Granted || b.view.Owner() == trace.NoNode; couldHaveLock {
-			return b.words().T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", story.ShortName(o.Path))
+			return b.words().T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", i18n.QuoteWord(story.ShortName(o.Path)))
 		}
 	}
 	return ""

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -26,7 +27,7 @@ func (b *builder) wakeupByExpiry() string {
 	if first == nil || first.Grants || len(watchers[first]) > maxNamedClients {
 		return ""
 	}
-	return clientSentence("outlook.expiry", watchers[first], "entry", first.Name)
+	return clientSentence("outlook.expiry", watchers[first], "entry", i18n.QuoteWord(first.Name))
 }
 
 func (b *builder) deadlineOf(e *Entry) trace.Time {

@@ -18,7 +18,7 @@ const (
 // allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
 const allowedModulePackages = `database mistake redis scenarios trace zk internal/annotation/recipelog internal/course/board internal/analysis/shorten internal/analysis/cause internal/analysis/fact
 	internal/analysis/findings internal/analysis/recap internal/i18n internal/protocol/mirror internal/protocol/rediscmd internal/analysis/status internal/text/textfile
-	internal/annotation/timerlabel internal/protocol/zkversion`
+	internal/annotation/timerlabel internal/protocol/simclock internal/protocol/zkversion`
 
 // allowedImports lists the packages from outside this module whose names may all be used.
 const allowedImports = `bytes cmp crypto/sha1 embed encoding/base64 encoding/binary errors fmt io/fs iter maps math

@@ -108,6 +108,7 @@ func about(incidents []incident, v verb, name string) []incident {
 
 // isDisplayedAs reports whether name is a short form of a znode's path.
 func isDisplayedAs(path, name string) bool {
+	name = strings.Trim(name, "“”")
 	if _, tail, abbreviated := strings.Cut(name, "…"); abbreviated {
 		name = tail
 	}

@@ -25,6 +25,7 @@ var commandRules = factRules{
 	fact.CreatesHoldCount:     {takesKey, foundNoKey, leavesKind(trace.HashKey), grantsTTL},
 	fact.IncrementsHoldCount:  {takesKey, foundOwnKey, grantsTTL},
 	fact.Refused:              {isRefusedKey, foundOthersKey},
+	fact.WouldBlock:           {isRefusedKey, foundOthersKey},
 	fact.RefusedByOwnKey:      {isRefusedKey, foundOwnKey},
 	fact.RefusedByCrashed:     {isRefusedKey, foundOthersKey, ofOther(hasCrashed), not(leavesNoTTL)},
 	fact.RefusedForever:       {isRefusedKey, foundOthersKey, ofOther(hasCrashed), leavesNoTTL},

@@ -256,6 +256,8 @@ var messageRules = factRules{
 	fact.Sends:            {occurs(trace.Send), withPeer},
 	fact.Receives:         {occurs(trace.Recv), withPeer},
 	fact.MessageLost:      {occurs(trace.Lost)},
+	fact.LosesReply:       {occurs(trace.Lost), func(c *evidence) bool { return c.e.Msg.Class == trace.Reply }},
+	fact.SendsBalance:     {occurs(trace.Send), withPeer, func(c *evidence) bool { return c.e.Msg.Op == trace.Set }},
 	fact.SendsRequest:     {occurs(trace.Send), asked()},
 	fact.CallsSyncAlone:   {occurs(trace.Send), asked(trace.Sync)},
 	fact.CallsSync:        {occurs(trace.Send), asked(trace.Sync)},

@@ -10,10 +10,11 @@ import (
 
 func TestPictureShowsCause(t *testing.T) {
 	for lesson, wants := range map[string][]string{
-		"all-standby":            {"reply lost: created active"},
+		"all-standby":            {"reply lost: created active", "its znode “active”"},
+		"table-connection":       {"→ would block"},
 		"last-check fenced true": {"lock-1: token 7", "token 5 < 7"},
 		"redis-lock":             {`"c1#1"`, "SET lock c1#1 NX PX 10000 → OK"},
-		"redis-stale-lock":       {`reply: "A#1 t=10s"`},
+		"redis-stale-lock":       {`reply: "A#1 t=10s"`, "can delete “lock”"},
 	} {
 		words := strings.Fields(lesson)
 		run := scenes(t, words[0], words[1:]...)
