@@ -293,7 +293,7 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	b.typeKeys("create /a", kb.Enter)
 	want("c1 zk create /a", "zk c1 ✓ /a")
 	b.typeKeys("c2: create /a", kb.Enter)
-	want("c2 zk create /a", "zk c2 ✗ NodeExists")
+	want("c2 zk c2: create /a", "zk c2 c2: ✗ NodeExists")
 	b.typeKeys("undo", kb.Enter)
 	want()
 
@@ -301,7 +301,7 @@ func TestCommandsAndMovesPlayTheirMessages(t *testing.T) {
 	b.awaitGame()
 	b.do(chromedp.KeyEvent("1"))
 	b.awaitText("#score", "moves: 1")
-	want("c1 zk create lock-node", "zk c1 ✓ lock-node")
+	want("c1 zk c1: create lock-node", "zk c1 ✓ lock-node")
 	for _, moves := range []string{"2", "3", "4"} {
 		b.click("#hint", "")
 		b.click("#hint", "")
