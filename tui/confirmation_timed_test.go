@@ -29,7 +29,7 @@ func TestWhatIfIsOfferedForItsService(t *testing.T) {
 		"lesson=redis-failover,move=24+do+crash+r1":        "Redis",
 	} {
 		d, servers := openWhatIf(t, link)
-		d.press("G", "Z run this on a real "+service)
+		d.press("G", "Z real "+service)
 		finished := shownRun(d)
 		d.press("Z", "The same run on a real "+service, "verdict")
 		if !slices.Equal(servers.asked, []*scenarios.Recording{finished}) {
@@ -40,7 +40,7 @@ func TestWhatIfIsOfferedForItsService(t *testing.T) {
 
 func TestImpossibleWhatIfIsNotOffered(t *testing.T) {
 	d, servers := openWhatIf(t, "lesson=failover,set=service=database,move=0+do+wait+2s")
-	if d.press("G"); strings.Contains(d.screen(), "Z run") {
+	if d.press("G"); strings.Contains(d.screen(), "Z real") {
 		t.Errorf("the key is offered:\n%s", d.screen())
 	}
 	if d.press("Z", "Real servers cannot repeat this run"); servers.asked != nil {

@@ -84,7 +84,8 @@ func checkSteady(d *driver, downs int) {
 		screen := uitest.Plain(d.View())
 		keyBar := screen[strings.LastIndex(screen, "\n"):]
 		ended := strings.Contains(keyBar, course.ContinueLabel())
-		if ended && strings.Contains(screen, "╭ "+releasecost.Title("herd")) { // the comparison's bars replace its pictures
+		hasBars := strings.Contains(screen, "╭ "+releasecost.Title("herd")) || strings.Contains(screen, "╭ "+releasecost.Title(""))
+		if ended && hasBars { // they replace the picture
 			return
 		}
 		if places := picturePlaces(screen); !maps.Equal(places, first) {

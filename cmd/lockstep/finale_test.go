@@ -115,7 +115,8 @@ func TestNextRunKeepsItsServers(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	dir, env := privateTempDir(t)
-	term := startTerminal(t, env, "play", "herd", "--no-quiz", "--on", "ensemble:1")
+	const columns = 100 // so that the key bar has room for every offer
+	term := startInTerminal(t, programCommand(t, "play", "herd", "--no-quiz", "--on", "ensemble:1"), columns, env)
 	term.wait("step 1/")
 	term.waitAtEnd("side by side (simulated)")
 	term.press("\r")

@@ -58,7 +58,7 @@ func TestPresentationRemoteSteps(t *testing.T) {
 
 func TestLowWindowKeepsArrowsOfHerd(t *testing.T) {
 	d := openCosts(t, 120, 12, "5").press("n", "n")
-	if n := strings.Count(d.screen(), "▼"); n != 4+1 {
+	if n := strings.Count(strings.ReplaceAll(d.screen(), "▼ notifies", ""), "▼"); n != 4+1 {
 		t.Errorf("%d arrows, want 4 for the herd and 1 for the queue:\n%s", n, d.screen())
 	}
 }

@@ -57,7 +57,11 @@ func (m *Model) headerLine() headerLine {
 		h.offer = m.replay.counterexampleOffer(m.look, m.opts, h.branch, m.overlay)
 		return h
 	}
-	h.keyStep = m.shownKeyStep()
+	h.isSummary = m.showsSummary()
+	h.shownEvents = h.branch.eventCount()
+	if m.inTimeLapse() {
+		h.shownEvents = m.shownMoment().N()
+	}
 	if m.inTimeLapse() || h.branch.present != nil {
 		h.clock = m.shownMoment().Now().String()
 	}

@@ -207,7 +207,7 @@ func TestBranchWithSlowServer(t *testing.T) {
 	for range 30 {
 		d.press("right")
 	}
-	d.press("end").expect("end of run").press("n").expect("There are no later key events.").press("left", "g").expect("step 1/")
+	d.press("end").expect(summaryHeader).press("n").expect("There are no later key events.").press("left", "g").expect("step 1/")
 	d.press("b", "up", "enter").expect("Switched to branch “main”.")
 }
 

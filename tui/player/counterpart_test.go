@@ -38,7 +38,7 @@ func TestWhatIfInARealRunUsesTheSimulator(t *testing.T) {
 		d.press("f").expect("The same moment in the simulator.", "step 4/", "[next]").expectAbsent("● live", "a real server")
 		d.run(d.m.Grow(asReal(t, rec, rec.Trace.Len()), isLive))
 		d.press("c").expectMoves("crash c1")
-		d.press("G").expect("Z run this on a real ZooKeeper", "back to the real run")
+		d.press("G").expect("Z real ZooKeeper", "back to the real run")
 		d.press("esc").expect("on real servers again")
 		if after := d.press("left", "right").content(); after != before {
 			t.Errorf("Esc leads to\n%s\ninstead of\n%s", after, before)

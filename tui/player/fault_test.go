@@ -52,7 +52,7 @@ func TestFaultMenu(t *testing.T) {
 	if want := []string{"expired c1", "event at c2", "holds c2"}; !slices.Equal(events, want) {
 		t.Errorf("events of the branch = %q, want %q", events, want)
 	}
-	d.press("end").expect("end of run")
+	d.press("end").expect(summaryHeader)
 	d.press("b", "up", "enter").expect("Switched to branch “main”.").press("x")
 	if d.content() != before || d.m.currentBranch().rec != main {
 		t.Error("main has changed")
@@ -63,7 +63,7 @@ func TestPickMenu(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true}, "n", "3")
 	d.press("right", "m").expect("choose the next event", "Choose which pending message", "1 ")
 	d.press("enter").expect("New branch: c1 → zk first")
-	d.press("b").expect("main", "c1 → zk first").press("esc", "end").expect("end of run")
+	d.press("b").expect("main", "c1 → zk first").press("esc", "end").expect(summaryHeader)
 	d.press("g", "f", "m").expect("choose the next event").press("esc").expectAbsent("choose the next event")
 	d.press("right", "m", "down").expect("▸ 2 c1 sends a heartbeat").press("enter").expect("New branch: c1's timer first")
 	d.press("W").expect("queue-c1s-timer-first.yaml")

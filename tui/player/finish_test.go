@@ -46,8 +46,8 @@ func TestIdleRunOffersToFinish(t *testing.T) {
 func TestFinishedRunCanBeSteppedThrough(t *testing.T) {
 	d := atFullQueue(t).press("f", "3", "c", "G", "g").expect("├ crash c3")
 	d.stepToSentence("Lockstep plays the run out").stepToSentence("c2 holds the lock")
-	d.stepToEnd().expect("step 12/12").expectAbsent(idleText, "end of run").press("right").expect("end of run")
-	d.press("g", "G", "g", "f", "y").expect("end of run").expectMoves("crash c3", "finish")
+	d.stepToEnd().expect("step 12/12").expectAbsent(idleText, summaryHeader).press("right").expect(summaryHeader)
+	d.press("g", "G", "g", "f", "y").expect(summaryHeader).expectMoves("crash c3", "finish")
 	d.press("esc").expectMoves().expect("step 5/")
 }
 

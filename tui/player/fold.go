@@ -47,7 +47,7 @@ func (m *Model) rightColumn() []string {
 	g := m.geometry()
 	w, h := g.textWidth(), m.h-1
 	var lines []string
-	if m.overlay == nil {
+	if !m.showsOverlay() {
 		lines = m.foldedExplanation()
 	} else {
 		box, x, y := m.foldedOverlay()
@@ -56,7 +56,7 @@ func (m *Model) rightColumn() []string {
 	}
 	bottom := m.foldedNotice()
 	if bottom == nil && len(lines) < h && !m.hidesRun() {
-		bottom = []string{m.timeline.View(m.moment(), w)}
+		bottom = []string{m.timelineView(w)}
 	}
 	return slices.Concat(m.look.FitAll(lines, w, h-len(bottom)), bottom)
 }

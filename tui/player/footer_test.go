@@ -33,8 +33,8 @@ func TestKeyBarFollowsState(t *testing.T) {
 	d.press("f", "enter", "x")
 	check("a fault", "esc to lesson")
 	d.press("end", "x")
-	check("end of run", "← back", "q leave", "-→ next", "-f what if")
-	d.expect("b branches", "W save")
+	check("the end", "enter next", "esc to lesson", "? help  q leave", "-→ next", "-f what if")
+	d.press("left").expect("b branches", "W save")
 }
 
 // Pressing z toggles between all panes and the focused pane at full size. The position and the other keys are

@@ -44,7 +44,7 @@ func TestEnterGoesFromConclusionToSummary(t *testing.T) {
 		d.expectAbsent("enter summary").press("enter")
 	}
 	d.expect("there is no deadlock", "enter summary").press("right").expect("step 7/8")
-	d.press("left", "enter").expect("summary, showing step 6/8", "c2 holds the lock")
+	d.press("left", "enter").expect("shown: step 6", "c2 holds the lock")
 	if !d.m.AtEnd() {
 		t.Error("the lesson does not count as finished")
 	}

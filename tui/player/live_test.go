@@ -15,7 +15,7 @@ func TestSeekLatest(t *testing.T) {
 	d.expect("step 1/")
 	stops := d.m.currentBranch().rec.Stops()
 	d.m.SeekLatest()
-	d.expect(fmt.Sprintf("step %d/%d", len(stops), len(stops))).press("right").expect("end of run")
+	d.expect(fmt.Sprintf("step %d/%d", len(stops), len(stops))).press("right").expect(summaryHeader)
 }
 
 func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {

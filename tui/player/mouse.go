@@ -31,8 +31,7 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 	if msg.Y == m.h-2 && msg.X >= timelineStart && msg.Button == tea.MouseButtonLeft { // a click or drag on the timeline
 		m.notice = ""
 		m.autoplay.pause()
-		b := m.currentBranch()
-		b.seekStep(b.steps.indexOf(m.timeline.At(m.moment(), m.geometry().textWidth(), msg.X-timelineStart) + 1))
+		m.seekTimeline(msg.X-timelineStart, m.geometry().textWidth())
 		return nil
 	}
 	if msg.Action != tea.MouseActionPress {

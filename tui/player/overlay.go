@@ -134,6 +134,9 @@ func textBox(l *look.Look, title string, lines []string, w int) []string {
 	return l.Box(title, look.Indent(lines), w, len(lines)+2, true)
 }
 
+// showsOverlay reports whether an overlay is on the screen. A question or a summary waits for the time-lapse that leads to it.
+func (m *Model) showsOverlay() bool { return m.overlay != nil && !m.inTimeLapse() }
+
 // closeOverlay closes the overlay and returns the focus to the panes.
 func (m *Model) closeOverlay() { m.overlay = nil }
 

@@ -33,6 +33,10 @@ func watchPicture(t *testing.T, rec *scenarios.Recording, window [2]int, opts Op
 // check compares the screen with the picture that the player has drawn, and that with the earlier ones.
 func (w *pictureWatch) check() {
 	w.t.Helper()
+	if w.m.showsReleaseBars() {
+		w.expect("█").expectAbsent("╭ ZooKeeper")
+		return
+	}
 	screen := strings.Split(w.screen(), "\n")
 	r := w.m.layout()[0]
 	picture := w.m.drawPicture(r)
@@ -176,6 +180,10 @@ func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {
 			if w.press(key); w.m.overlay == nil {
 				t.Fatalf("%s opens no dialog", key)
 			}
+			if w.m.showsReleaseBars() {
+				w.expect(barsTitle, "release  ")
+				continue
+			}
 			_, _, top := w.m.renderOverlay()
 			isBeneath := top >= w.m.geometry().figureBottom()
 			area := uitest.Text(strings.Split(w.screen(), "\n")[1:w.m.geometry().figureBottom()])
@@ -188,7 +196,7 @@ func TestDialogsNeverCoverPartOfThePicture(t *testing.T) {
 
 func TestSummaryShowsTheStepThatItIsAbout(t *testing.T) {
 	d := openSmall(t, "session-expiry").press("G")
-	d.expect("summary, showing step 6/12", "shown: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
+	d.expect(summaryHeader, "shown: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
 	d.press("w", "esc").expect("shown: step 6")
 	d.press("left").expect("step 12/12", "No client holds the lock.").expectAbsent("shown:", "lock-1")
 	d.press("T", "G").expect("SESSION EXPIRY").expectAbsent("shown:")

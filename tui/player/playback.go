@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -32,20 +33,29 @@ type autoplay struct {
 // playbackTick advances playback by one step.
 type playbackTick struct{ id int }
 
-// stepDuration returns the time for which playback shows a step. It includes the time to read the text, at
-// four words per second at normal speed.
-func (a *autoplay) stepDuration(lines []string) time.Duration {
-	const wordsPerSecond = 4
-	text := strings.Join(lines, " ")
-	return speeds[a.speed].step * time.Duration(wordsPerSecond+i18n.WordCount(text)) / wordsPerSecond
+// stillDuration returns the time for which playback rests on a step that has the given number of unread words. That is enough to
+// skim them. A user who wants to read them pauses.
+func (a *autoplay) stillDuration(words int) time.Duration {
+	const wordsPerBeat, maxBeats = 8, 5
+	beat := speeds[a.speed].step
+	return min(beat+beat*time.Duration(words)/wordsPerBeat, maxBeats*beat)
+}
+
+// stepDurations returns how long the current step moves, and how long it then stands still.
+func (m *Model) stepDurations() (moving, still time.Duration) {
+	words := i18n.WordCount(strings.Join(m.narration().allText(m.w), " "))
+	if !m.inTimeLapse() {
+		return 0, m.autoplay.stillDuration(words)
+	}
+	const halfway = 0.5 // what has appeared by then is read while the picture moves
+	words -= i18n.WordCount(m.toldAt(halfway).String())
+	return m.autoplay.timeLapseDuration(m.lapse.span), m.autoplay.stillDuration(max(0, words))
 }
 
 func (m *Model) scheduleTick() tea.Cmd {
-	id, wait := m.autoplay.tickID, m.autoplay.stepDuration(m.narration().allText(m.w))
-	if m.inTimeLapse() { // the user watches first, and then reads
-		wait += m.autoplay.timeLapseDuration(m.lapse.span)
-	}
-	return tea.Tick(wait, func(time.Time) tea.Msg { return playbackTick{id} })
+	id := m.autoplay.tickID
+	moving, still := m.stepDurations()
+	return tea.Tick(moving+still, func(time.Time) tea.Msg { return playbackTick{id} })
 }
 
 // togglePlayback starts or pauses playback. At the end of the run, it restarts from the beginning.
@@ -77,8 +87,9 @@ func (m *Model) handleTick(t playbackTick) tea.Cmd {
 		return nil
 	}
 	from := m.currentBranch().eventCount()
+	before := cmp.Or(m.narration().opening(), m.explanation.Text(m.moment()))
 	cmd := nextStep(m)
-	cmd = tea.Batch(cmd, m.requestReleaseCosts(), m.startTimeLapse(from))
+	cmd = tea.Batch(cmd, m.requestReleaseCosts(), m.startTimeLapse(from, before))
 	if !m.autoplay.isOn {
 		return cmd
 	}

@@ -153,10 +153,10 @@ func withBriefAnswers(sheet quiz.Sheet) *quiz.Sheet {
 	return &sheet
 }
 
-// score formats the quiz score for the questions that the run has resolved so far. It returns "" if the user has
+// score formats the quiz score for the questions that the first events resolve. It returns "" if the user has
 // answered none of them.
-func (b *branch) score(l *look.Look) string {
-	right, total := b.quiz.Score(b.eventCount())
+func (b *branch) score(l *look.Look, events int) string {
+	right, total := b.quiz.Score(events)
 	if total == 0 {
 		return ""
 	}

@@ -52,19 +52,21 @@ func (m *Model) requestReleaseCosts() tea.Cmd {
 	}
 }
 
-// releaseBarsHeight returns the number of lines between the summary and the timeline.
+// releaseBarsHeight returns the number of lines of the bars, which leave room for the summary.
 func (m *Model) releaseBarsHeight() int {
-	return m.geometry().rowsBeneathPicture() - m.explanationHeight()
+	const maxHeight = 20
+	return min(maxHeight, m.h-frameRows-m.explanationHeight())
 }
 
-// showsReleaseBars reports whether the bars are beneath the summary. They replace only panes that the user has not asked for.
+// showsReleaseBars reports whether the bars are the summary's picture. That takes a tall window, in which the user has asked for
+// no other pane.
 func (m *Model) showsReleaseBars() bool {
 	g := m.geometry()
 	if !m.currentBranch().costs.requested || !m.isSummaryOpen() || m.currentBranch().isConfirmed() {
 		return false
 	}
 	hasDefaultLayout := g.showsPicture() && !g.isFolded() && !m.panes.zoomed && !m.panes.asksForPanes()
-	return hasDefaultLayout && m.releaseBarsHeight() >= barview.MinHeight
+	return hasDefaultLayout && g.rowsBeneathPicture() >= minTextHeight+barview.MinHeight
 }
 
 // releaseBars renders one bar for each release that has been played.

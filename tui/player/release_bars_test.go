@@ -17,7 +17,7 @@ func openWithRoomForBars(t *testing.T, lesson string, params ...string) *driver 
 func TestSummaryOfCostHasBars(t *testing.T) {
 	for lesson, total := range map[string]string{"herd": "30 in total", "queue": "23 in total"} {
 		d := openWithRoomForBars(t, lesson).expectAbsent(barsTitle)
-		d.press("G").expect(barsTitle, total, "summary, showing step", "waking")
+		d.press("G").expect(barsTitle, total, summaryHeader).expectAbsent("waking", "shown:")
 		d.m.SetSize(80, 24)
 		d.expect("waking").expectAbsent(barsTitle)
 		d.m.SetSize(120, 40)
@@ -34,8 +34,8 @@ func TestBarsGrowUnderSpace(t *testing.T) {
 	_, steps := d.m.Step()
 	d.m.GoToStep(steps - 1)
 	d.press(" ").expect("113 so far") // 39 to join, 38 and 36
-	d.frameAt(0.5).expect("347 so far")
-	d.frameAt(1).expect("420 in total", "summary, showing step")
+	d.frameAt(0.5).expect("347 so far").expectAbsent("HERD EFFECT", "Total")
+	d.frameAt(1).expect("420 in total", "HERD EFFECT")
 }
 
 func TestBarsOfLongRunAreComputedInBackground(t *testing.T) {

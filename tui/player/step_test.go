@@ -20,12 +20,12 @@ func TestStepKeys(t *testing.T) {
 	d.press("left").expect("step 3/").press("h").expect("step 3/").press("left").expect("step 2/")
 	d.press("left", "left").expect("step 1/", "This is the first step.")
 	d.press("right").expectAbsent("This is the first step.")
-	d.press("end").expect("PREDECESSOR WATCH", "end of run")
+	d.press("end").expect("PREDECESSOR WATCH", summaryHeader)
 	d.press("enter")
 	if len(d.sent) != 1 {
 		t.Errorf("Enter at the end sends %v, want the next lesson", d.sent)
 	}
-	d.press("g").expect("step 1/").press("G").expect("end of run").press("home").expect("step 1/")
+	d.press("g").expect("step 1/").press("G").expect(summaryHeader).press("home").expect("step 1/")
 }
 
 func TestStepByEvent(t *testing.T) {
@@ -185,7 +185,7 @@ func TestPlayback(t *testing.T) {
 	for d.m.autoplay.isOn {
 		d.update(playbackTick{d.m.autoplay.tickID})
 	}
-	d.expect("end of run")
+	d.expect(summaryHeader)
 	d.press(" ").expect("step 1/", "playing").press(" ").expectAbsent("playing")
 }
 

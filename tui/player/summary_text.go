@@ -38,7 +38,7 @@ func (s summaryText) paragraphs(short bool) []paragraph {
 	if s.isChecking {
 		all = slices.Insert(all, 0, paragraph{Role: look.Faint, Text: told.Format(s.look, "verify.running")})
 	}
-	if score := s.branch.score(s.look); score != "" {
+	if score := s.branch.score(s.look, s.branch.eventCount()); score != "" {
 		all = append(all, paragraph{Text: told.Format(s.look, "end.score", "score", score)})
 	}
 	return all

@@ -1,12 +1,13 @@
 package player
 
 import (
-	"slices"
-
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
+	"lockstep/trace/story"
 	"lockstep/tui/internal/lapse"
+	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
 
@@ -16,33 +17,59 @@ type timeLapse struct {
 	branch *branch
 	span   *lapse.Span
 	moment pane.Moment
+	before string // the explanation of the previous step
 }
 
 // startTimeLapse plays the events from the given one up to the user's position, if they are worth watching. It does nothing in a
-// live run, whose recording is replaced as it grows.
-func (m *Model) startTimeLapse(from int) tea.Cmd {
+// live run, whose recording is replaced as it grows. The explanation before stays until the step has a sentence of its own.
+func (m *Model) startTimeLapse(from int, before string) tea.Cmd {
 	b := m.currentBranch()
-	m.lapse = timeLapse{branch: b}
+	m.lapse = timeLapse{branch: b, before: before}
 	if m.tree.showsLiveRun() || m.tooSmall() || !m.geometry().showsPicture() {
 		return nil
 	}
 	m.lapse.span = lapse.Of(b.rec.Trace, from, b.eventCount())
-	if m.lapse.span == nil || !m.isWorthWatching() {
+	if m.lapse.span == nil || !m.keepMotion() {
 		return nil
 	}
 	return m.lapse.clock.Start(m.autoplay.timeLapseDuration(m.lapse.span))
 }
 
-// isWorthWatching reports whether the span shows more than a clock. The picture of a summary returns to an earlier step, so the
-// way there is played only if the bars keep its result.
-func (m *Model) isWorthWatching() bool {
+// keepMotion limits the span to the parts that show more than a clock, and reports whether there are any. The picture of a summary
+// returns to an earlier step, so the way there is played only if the bars keep its result.
+func (m *Model) keepMotion() bool {
 	if m.isSummaryOpen() {
 		return m.showsReleaseBars()
 	}
 	r := m.layout()[0]
-	pictureAt := func(progress float64) []string { return m.panes.topology.View(m.momentAt(progress), r.w, r.h) }
-	const early, late = 0.1, 0.9 // the messages at either end of a wait are no motion
-	return !slices.Equal(pictureAt(early), pictureAt(late))
+	return m.lapse.span.KeepMotion(func(progress float64) []string {
+		return m.panes.topology.View(m.momentAt(progress), r.w, r.h)
+	})
+}
+
+// toldAt returns the sentences of the current step whose events have happened at a fraction of the time-lapse.
+func (m *Model) toldAt(progress float64) story.Reasons {
+	now, reasons := m.momentAt(progress).N(), m.moment().Reasons()
+	for i := range reasons {
+		if event, _ := reasons.Source(i); event >= now {
+			return reasons[:i]
+		}
+	}
+	return reasons
+}
+
+// timeLapseText returns the text for the moment that the time-lapse has reached, in at most h lines of w cells. The result of a
+// prediction waits for the end of the step.
+func (m *Model) timeLapseText(w, h int) []string {
+	text, role := m.toldAt(m.lapse.clock.Progress()).String(), look.Normal
+	if text == "" {
+		text, role = m.lapse.before, look.Faint
+	}
+	lines := cells.WrapWithin(m.look.Transliterate(text), w, h, m.look.Signs.Ellipsis)
+	for i, line := range lines {
+		lines[i] = m.look.Paint(role, line)
+	}
+	return lines
 }
 
 // inTimeLapse reports whether the panes have yet to reach the user's position.

@@ -3,6 +3,7 @@ package player
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -40,6 +41,58 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 		t.Error("the last frame schedules another")
 	}
 	d.expect("t=10.000s", "waking", "playing")
+}
+
+func TestTextAndAnswerWaitForTheExpiry(t *testing.T) {
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{})
+	d.m.SetSize(140, 40)
+	d.press("right", "enter", " ")
+	for _, progress := range []float64{0, 0.5, 0.99} {
+		d.frameAt(progress).expect("c1 crashes without").expectAbsent("The server deletes", "You answered", "quiz 0")
+	}
+	if moving, still := d.m.stepDurations(); moving < 6900*time.Millisecond || still > 5*time.Second {
+		t.Errorf("seven seconds pass in %v, and then nothing moves for %v", moving, still)
+	}
+	d.frameAt(1).expect("The server deletes", "You answered", "quiz 0").expectAbsent("c1 crashes without")
+}
+
+func TestSentencesAppearWithTheirEvents(t *testing.T) {
+	tier.Slow(t)
+	const lines = 50 // so that no text is cut
+	withheld := 0
+	for _, lesson := range scenarios.Names() {
+		d := openAsNewUser(t, uitest.Record(t, lesson), Options{NoQuiz: true})
+		for !d.m.tree.ended() {
+			for d.press(" "); d.m.inTimeLapse(); d.frameAt(min(1, d.m.lapse.clock.Progress()+0.3)) {
+				shown, reasons := strings.Join(d.m.timeLapseText(10_000, lines), " "), d.m.moment().Reasons()
+				for i := range reasons {
+					event, _ := reasons.Source(i)
+					sentence, hasHappened := reasons[i:i+1].String(), event < d.m.shownMoment().N()
+					if hasHappened || strings.Contains(d.m.lapse.before, sentence) {
+						continue
+					}
+					withheld++
+					if strings.Contains(shown, sentence) {
+						t.Errorf("%s says %q too early:\n%s", lesson, sentence, d.screen())
+					}
+				}
+			}
+			d.m.autoplay.pause()
+		}
+	}
+	if withheld == 0 {
+		t.Error("no time-lapse has a sentence ahead of it")
+	}
+}
+
+func TestKeyOnlyRevealsWhatATimeLapseHides(t *testing.T) {
+	d := openWithRoomForBars(t, "herd", "n", "20")
+	_, steps := d.m.Step()
+	d.m.GoToStep(steps - 1)
+	d.press(" ").frameAt(0.5).expectAbsent("HERD EFFECT", "enter next")
+	if d.press("enter").expect("HERD EFFECT", "enter next"); len(d.sent) > 0 {
+		t.Errorf("Enter has left a summary that the user has not seen: %v", d.sent)
+	}
 }
 
 func TestOnlySpaceStartsTimeLapse(t *testing.T) {

@@ -51,7 +51,7 @@ func (d *driver) readLesson() (seen string) {
 			for _, p := range d.m.currentBranch().report(d.m.look).Summary(true) {
 				d.expectWhole(p.Text)
 			}
-			d.expectWhole(d.m.currentBranch().score(d.m.look))
+			d.expectWhole(d.m.currentBranch().score(d.m.look, d.m.currentBranch().eventCount()))
 			return seen
 		case *quizDialog:
 			q := b.rec.Questions[o.index]

@@ -115,9 +115,26 @@ func (b *builder) addMessages() {
 		default:
 			continue
 		}
+		m.Decisive = m.Stage || b.replication.isWriteRequest(&e.Msg) || b.isDecisive(&e)
 		b.Messages = append(b.Messages, m)
 	}
 }
+
+// isDecisive reports whether a fault holds up a message, or the run has changed since it was sent.
+func (b *builder) isDecisive(send *trace.Event) bool {
+	switch {
+	case send.Msg.Class == trace.Peer: // a vote may be old or go to a crashed server, and still change nothing
+		link := b.state.Links[trace.NewLinkKey(send.Node, send.Peer)]
+		return link.Cut || link.Delay > 0
+	case b.isHeldUp(send), b.isOutdated(&send.Msg, b.cursor.N()):
+		return true
+	case send.Msg.Class == trace.Notice:
+		return b.isSuperseded(*send)
+	}
+	return b.hasCrashed(send.Node) || b.hasCrashed(send.Peer)
+}
+
+func (b *builder) hasCrashed(n trace.Node) bool { return b.state.Procs[n].Life == trace.Crashed }
 
 // isHeldUp reports whether a fault keeps a message from its recipient, so that its contents can become outdated.
 func (b *builder) isHeldUp(send *trace.Event) bool {

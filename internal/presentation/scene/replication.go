@@ -180,6 +180,14 @@ func (r *replication) isWriteStage(m *trace.Msg) bool {
 	return stageLabels[m.Op] != "" && r.proposal(m.Zxid) != nil
 }
 
+// isWriteRequest reports whether a client asks for a write whose replication the run is about.
+func (r *replication) isWriteRequest(m *trace.Msg) bool {
+	if r == nil || len(r.writes) == 0 {
+		return false
+	}
+	return m.Class == trace.Request && m.Op == trace.Set && m.Path == r.path
+}
+
 // stageLabels holds the message keys of the stages of a write.
 var stageLabels = map[trace.Op]string{
 	trace.Forward: "message.forward",

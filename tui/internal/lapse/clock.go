@@ -1,5 +1,5 @@
-// Package lapse plays a long step as a short time-lapse. The user's position moves at once, and only the picture catches up, so
-// a key always acts on the step that the text describes.
+// Package lapse plays a long step as a short time-lapse. The user's position moves at once, and the screen catches up, so a
+// key always acts on the end of the step.
 //
 // A [Clock] says how far the time-lapse has come, and a [Span] finds that moment in a trace.
 package lapse

@@ -1,6 +1,7 @@
 package lapse
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -56,6 +57,32 @@ func TestFrameHasExactlyTheEventsUpToItsTime(t *testing.T) {
 			t.Fatalf("frame %d is at %v with %d events, after one at %v", i, now, c.N(), previous)
 		}
 		previous = now
+	}
+}
+
+func TestSpanSkipsThePartsThatStandStill(t *testing.T) {
+	tr := uitest.Record(t, "crash-persistent").Trace
+	whole := Of(tr, 1, tr.Len())
+	expiry := whole.marks(trace.ExpiryMark)[0]
+	afterExpiry := func() *Span { return Of(tr, expiry+1, tr.Len()) }
+
+	if afterExpiry().KeepMotion(func(float64) []string { return nil }) {
+		t.Error("a picture that never changes is played")
+	}
+
+	span := afterExpiry()
+	full, middle := span.Duration(), span.timeAt(0.5)
+	movesLate := func(progress float64) []string { return []string{fmt.Sprint(max(progress, 0.75))} }
+	if !span.KeepMotion(movesLate) || span.Duration() >= full/2 {
+		t.Errorf("the last quarter takes %v of %v", span.Duration(), full)
+	}
+	if c, _ := span.Seek(0); c.State().At <= middle {
+		t.Errorf("the time-lapse starts at %v, in the part that stands still", c.State().At)
+	}
+
+	wait := Of(tr, 1, expiry+1)
+	if full := wait.Duration(); !wait.KeepMotion(movesLate) || wait.Duration() != full {
+		t.Errorf("the wait for an expiry takes %v of %v", wait.Duration(), full)
 	}
 }
 

@@ -1,6 +1,8 @@
 package lapse
 
 import (
+	"math"
+	"slices"
 	"sort"
 	"time"
 
@@ -13,12 +15,15 @@ const (
 	minElapsed  = time.Second
 )
 
-// The pace of a time-lapse at normal speed.
+// The pace of a time-lapse at normal speed. Time passes as it did in the run, unless that would take longer than maxDuration.
 const (
 	timePerRelease = 500 * time.Millisecond
-	speedup        = 2
-	maxDuration    = 3 * time.Second
+	minDuration    = 500 * time.Millisecond // anything shorter is a flicker
+	maxDuration    = 8 * time.Second
 )
+
+// numParts is the number of equal parts in which [Span.KeepMotion] looks for motion.
+const numParts = 12
 
 // A Span is the part of a run that a time-lapse covers.
 type Span struct {
@@ -26,6 +31,7 @@ type Span struct {
 	from, to   int
 	begin, end trace.Time
 	releases   []int // the events that begin a release, or nil if the span advances by time
+	parts      []int // those of the numParts parts that are played, or nil for all
 }
 
 // Of returns the span of the events [from, to), or nil if it is too short to play.
@@ -59,12 +65,57 @@ func (s *Span) marks(kind trace.Mark) (events []int) {
 // ByRelease reports whether the span advances from release to release, instead of by time.
 func (s *Span) ByRelease() bool { return s.releases != nil }
 
+// KeepMotion drops the parts of the span in which the picture stands still, and reports whether enough remain to play. The function picture
+// draws the moment at a fraction of the span. It sees only the middle of each part, because the messages at either end of a wait
+// are no motion.
+func (s *Span) KeepMotion(picture func(progress float64) []string) bool {
+	var pictures [numParts][]string
+	for i := range pictures {
+		pictures[i] = picture((float64(i) + 0.5) / numParts)
+	}
+	var moving []int
+	for i, p := range pictures {
+		previous, next := pictures[max(i-1, 0)], pictures[min(i+1, numParts-1)]
+		changes := !slices.Equal(p, previous) || !slices.Equal(p, next)
+		if changes || s.awaitsExpiry(float64(i)/numParts) {
+			moving = append(moving, i)
+		}
+	}
+	if moving == nil {
+		return false
+	}
+	if !s.ByRelease() { // every release is worth its frame
+		s.parts = moving
+	}
+	return s.Duration() >= minDuration
+}
+
+// awaitsExpiry reports whether a session or lease expires after a fraction of the span. The wait for that is worth watching even
+// when its countdown has run out, as before the server's next tick.
+func (s *Span) awaitsExpiry(progress float64) bool {
+	now := s.timeAt(progress)
+	return slices.ContainsFunc(s.marks(trace.ExpiryMark), func(event int) bool { return s.cursor.At(event).At > now })
+}
+
 // Duration returns the time that the span takes to play at normal speed.
 func (s *Span) Duration() time.Duration {
 	if s.ByRelease() {
 		return min(time.Duration(len(s.releases))*timePerRelease, maxDuration)
 	}
-	return min(s.end.Sub(s.begin)/speedup, maxDuration)
+	whole := min(s.end.Sub(s.begin), maxDuration)
+	if s.parts == nil {
+		return whole
+	}
+	return whole * time.Duration(len(s.parts)) / numParts
+}
+
+// timeAt returns the time of the run at a fraction of the parts that are played.
+func (s *Span) timeAt(progress float64) trace.Time {
+	if s.parts != nil {
+		part, within := math.Modf(progress * float64(len(s.parts)))
+		progress = (float64(s.parts[int(part)]) + within) / numParts
+	}
+	return s.begin + trace.Time(progress*float64(s.end-s.begin))
 }
 
 // Seek returns a cursor at a fraction of the span, in the range [0, 1), and the first event to show as new. The time of the
@@ -75,7 +126,7 @@ func (s *Span) Seek(progress float64) (c *trace.Cursor, from int) {
 		s.cursor.Seek(s.firstDelivery(i))
 		return s.cursor, s.releases[i]
 	}
-	now := s.begin + trace.Time(progress*float64(s.end-s.begin))
+	now := s.timeAt(progress)
 	passed := sort.Search(s.to-s.from, func(i int) bool { return s.cursor.At(s.from+i).At > now })
 	s.cursor.Seek(s.from + passed)
 	s.cursor.State().At = now
