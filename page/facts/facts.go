@@ -194,7 +194,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if plan.Scenario.Beside == "" { // a scenario with a comparison already shows its alternative runs
 		t.Try(ctx)
 	}
-	r := &Run{Title: i18n.Text(plan.Scenario.Title), Chapter: i18n.Text(plan.Scenario.Chapter), Term: i18n.Text(t.Card().Term),
+	r := &Run{Title: caveat.Title(plan), Chapter: i18n.Text(plan.Scenario.Chapter), Term: i18n.Text(t.Card().Term),
 		End: Parts(t.Summary(false)), Say: maps.Clone(msg.All()), Sources: plan.Scenario.Sources, About: i18n.Text(cmp.Or(plan.Scenario.Goal, plan.Scenario.Title))}
 	if r.Link, _ = rec.Link(0); len(r.Link) > maxLinkLength {
 		r.Link = ""

@@ -10,7 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/largerun"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/keys"
@@ -131,5 +131,5 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = w, h }
 
 // View renders the progress screen.
 func (m *Model) View() string {
-	return help.WaitScreen(m.look, &m.help, keys.Waiting, i18n.Text(m.plan.Scenario.Title), m.Line(), m.w, m.h, m.Warning(m.w)...)
+	return help.WaitScreen(m.look, &m.help, keys.Waiting, caveat.Title(m.plan), m.Line(), m.w, m.h, m.Warning(m.w)...)
 }

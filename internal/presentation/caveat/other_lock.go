@@ -94,3 +94,12 @@ func faultTargets(t *trace.Trace) (all []faultTarget) {
 	}
 	return all
 }
+
+// Title returns the title of a plan's run in the display language. A scenario's own title may describe the lock that has been
+// replaced, so such a run is named after the scenario and its new lock.
+func Title(p *scenarios.Plan) string {
+	if name := p.OtherLock(); name != "" {
+		return otherLockText.T("title", "scenario", p.Scenario.Name(), "lock", name)
+	}
+	return i18n.Text(p.Scenario.Title)
+}

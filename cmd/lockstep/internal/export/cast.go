@@ -12,7 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
-	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -44,7 +44,7 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 		Width   int    `json:"width"`
 		Height  int    `json:"height"`
 		Title   string `json:"title"`
-	}{2, castWidth, castHeight, i18n.Text(rec.Plan.Scenario.Title)}
+	}{2, castWidth, castHeight, caveat.Title(rec.Plan)}
 	if err := c.out.Encode(header); err != nil {
 		return err
 	}
