@@ -23,26 +23,26 @@ func startPlayer(t *testing.T, lesson string) *driver {
 // Pressing c in the player compares the run with a suitable counterpart.
 func TestCompareFromPlayer(t *testing.T) {
 	d := startPlayer(t, "queue")
-	d.press("c", "queue vs. herd", "requests for n clients", "step 1/10")
+	d.press("c", "queue vs. herd", "requests for n clients", "1/5")
 	d.press("q", "The queue", "╭ why")
 	if d.quit {
 		t.Fatal("the program ended with the comparison")
 	}
 
 	d = startPlayer(t, "predecessor-died")
-	d.press("c", "predecessor-died fixed=false vs. predecessor-died fixed=true")
+	d.press("c", "predecessor-died: fixed=false vs. fixed=true")
 	if strings.Contains(uitest.Plain(d.View()), "contenders") {
 		t.Error("there is a chart of a lesson without n")
 	}
 
-	startPlayer(t, "session-expiry").press("c", "session-expiry timeout=6s vs. session-expiry timeout=12s")
+	startPlayer(t, "session-expiry").press("c", "session-expiry: timeout=6s vs. timeout=12s")
 	startPlayer(t, "herd").press("c", "herd vs. queue")
 
 	d = startPlayer(t, "queue")
 	d.press("n")
 	d.press("f", "what if …")
 	d.press("c", "crash c1")
-	d.press("c", "queue vs. queue, crash c1")
+	d.press("c", "queue: without your move vs. crash c1")
 	d.press("d", "first difference in")
 	d.press("q", "╭ why", "├ crash c1")
 }
@@ -88,7 +88,7 @@ func TestCompareMatrixCell(t *testing.T) {
 	d := &driver{t, Play(t.Context(), p, "", Options{Seed: 1, NoQuiz: true}), false}
 	d.send(tea.WindowSizeMsg{Width: 120, Height: 40})
 	d.runCmd(d.Init())
-	d.press("c", "matrix fault=holder-pause vs. matrix fault=nothing")
+	d.press("c", "matrix: fault=holder-pause vs. fault=nothing")
 }
 
 func TestCompareScreen(t *testing.T) {
@@ -99,7 +99,7 @@ func TestCompareScreen(t *testing.T) {
 		t.Errorf("before the runs:\n%s", s)
 	}
 	d.runCmd(d.Init())
-	d.press("right", "herd vs. queue", "step 2/")
+	d.press("n", "herd vs. queue", "/5")
 	d.press("q")
 	if !d.quit || d.Err() != nil {
 		t.Errorf("after q: quit = %v, err = %v", d.quit, d.Err())
@@ -172,4 +172,25 @@ func TestAnswersAreSharedBetweenScreens(t *testing.T) {
 	d.press("enter")
 	d.press("c")
 	step("Your prediction for fenced=true:")
+}
+
+// The lecture shows the ephemeral and the persistent lock side by side.
+func TestLectureComparesKindsOfZnode(t *testing.T) {
+	d := playAsNewUser(t, "crash-ephemeral")
+	d.pressEach("right enter right c right")
+	d.press("enter", "crash-ephemeral vs. crash-persistent", "c1 crashes")
+	d.press("right", "lock-node deleted", "outlives the session")
+	d.press("G", "c2 holds the lock", "3 clients are stuck")
+}
+
+func TestOtherLockReplacesTitle(t *testing.T) {
+	d := startPlayer(t, "crash-ephemeral")
+	other, err := shownRun(d).WithOtherLock(t.Context(), "persistent", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	header, _, _ := strings.Cut(uitest.Plain(startSmall(t, Show(t.Context(), other, 0, freshHome(t))).View()), "\n")
+	if !strings.Contains(header, "crash-ephemeral with the lock persistent") {
+		t.Errorf("the header is %q", header)
+	}
 }

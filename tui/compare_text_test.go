@@ -70,6 +70,12 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compa
 		opts.Quiz[i] = quiz.New(rec.Questions, rec.Stops())
 	}
 	m := compare.New(runs[0], runs[1], opts)
+	m.GoToStep(1)
+	if first, _ := m.Step(); first > 1 { // a story leaves out steps, but there is none without a chart
+		opts.Entrants = nil
+		m = compare.New(runs[0], runs[1], opts)
+		m.GoToStep(1)
+	}
 	m.SetSize(80, 24)
 	var screens []string
 	for leaves := false; !leaves; leaves = m.Update(uitest.Key("enter")) != nil {

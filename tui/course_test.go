@@ -312,17 +312,33 @@ func TestResumeAtStep(t *testing.T) {
 
 		d = startAt(t, opts, id)
 		_, steps := d.stepper.Step()
-		for range steps - 3 {
+		reached := 0
+		for reached < steps-2 {
 			d.press("enter")
+			reached, _ = d.stepper.Step()
 		}
 		d.expectAfter("", "q", "enter") // leaving keeps the step too
 		d = resume(t, opts, id)
-		if step, _ := d.stepper.Step(); step != steps-2 {
-			t.Errorf("%s resumes at step %d, want %d", id, step, steps-2)
+		if step, _ := d.stepper.Step(); step != reached {
+			t.Errorf("%s resumes at step %d, want %d", id, step, reached)
 		}
 		d.finish()
 		if !d.course.Finished(course.Find(id)) {
 			t.Errorf("the steps before the restart do not count toward %s", id)
+		}
+	}
+}
+
+// Earlier releases saved any of the comparison's 11 steps, of which its story shows five.
+func TestComparisonResumesAtOrBeforeReleasedStep(t *testing.T) {
+	const id = "compare.queue"
+	for saved, want := range map[int]string{3: "1/5", 7: "2/5", 9: "3/5", 10: "4/5"} {
+		opts := freshHome(t)
+		if err := progress.Open(opts.Progress).SetStep(id, saved); err != nil {
+			t.Fatal(err)
+		}
+		if screen := resume(t, opts, id).screen(); !strings.Contains(screen, want) {
+			t.Errorf("step %d does not resume at %s:\n%s", saved, want, screen)
 		}
 	}
 }

@@ -135,10 +135,6 @@ func TestEveryScreenNamesAKeyToLeave(t *testing.T) {
 	})
 }
 
-func TestFirstDifferenceNamesAKeyToLeave(t *testing.T) {
-	openItem(t, "watch.herd").expectAfter("first difference in requests or notifications  → next  ? help  q leave", "c", "d")
-}
-
 func TestEscapeLeadsHome(t *testing.T) {
 	onEveryScreen(t, func(d *driver) {
 		for range 6 {

@@ -47,7 +47,7 @@ func TestOpenOneRunOfComparison(t *testing.T) {
 func TestComparisonNarratesSteps(t *testing.T) {
 	d := startPlayer(t, "herd")
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-	d.press("c", "5 clients", "w: chart")
-	d.press("right", "w: chart", "creates")
+	d.press("c", "5 clients")
+	d.press("right", "releases the lock")
 	d.press("w", "requests for n clients")
 }

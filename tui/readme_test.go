@@ -29,7 +29,7 @@ type readmePicture struct {
 
 var readmePictures = []readmePicture{
 	{"terminal", "lockstep play queue", rightKeys(6), "lock-4", openLessonApp("queue")},
-	{"herd-vs-queue", "lockstep compare herd queue --tui", rightKeys(6), "◆ c5", openHerdAndQueue(nil)},
+	{"herd-vs-queue", "lockstep compare herd queue --tui", rightKeys(1), "◆ c5", openHerdAndQueue(nil)},
 	{"releases", "lockstep compare herd queue --tui --set n=100", []string{"G"}, "20.3", openHerdAndQueue(map[string]string{"n": "100"})},
 	{"lifelines", "lockstep play crash-ephemeral", rightKeys(2), "♥", openLessonApp("crash-ephemeral")},
 	{"failover", "lockstep play failover", rightKeys(6), "● c2", openLessonApp("failover")},

@@ -1,32 +1,64 @@
 package compare
 
 import (
+	"slices"
+
+	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 )
 
-// labelBranches labels the two runs by their difference if one is a branch of the other.
+// labelBranches labels the two runs by their difference if one is a branch of the other. Runs whose parameters differ keep their names.
 func (m *Model) labelBranches() {
-	if left, right := m.left.rec, m.right.rec; left.Parent == right || right.Parent == left {
-		m.left.label, m.right.label = m.branchName(left), m.branchName(right)
+	parent, branch := m.left, m.right
+	if parent.rec.Parent == branch.rec {
+		parent, branch = branch, parent
+	}
+	if branch.rec.Parent != parent.rec {
+		return
+	}
+	before, after := parent.rec.Plan, branch.rec.Plan
+	switch {
+	case before.OtherLock() != after.OtherLock() && lockName(before) != lockName(after):
+		parent.label, branch.label = lockName(before), lockName(after)
+	case !slices.Equal(before.Overrides(), after.Overrides()):
+	case before != after:
+		parent.label, branch.label = m.format("branch.original"), m.format("branch.edited")
+	default:
+		parent.label, branch.label = m.nameMoves(branch.rec.Moves[min(len(parent.rec.Moves), len(branch.rec.Moves)):])
 	}
 }
 
-// branchName returns a short label for a run. For a branch, the label names the edit, fault, act or scheduling choice that
-// created it. Any other run is labeled as the main run.
-func (m *Model) branchName(rec *scenarios.Recording) string {
-	if rec.Parent != nil && rec.Parent.Plan != rec.Plan {
-		return m.format("branch.lock", "file", rec.Plan.Lock)
+// lockName returns the name by which a user would select a plan's lock.
+func lockName(p *scenarios.Plan) string {
+	if name := p.OtherLock(); name != "" {
+		return name
 	}
-	if rec.Parent == nil || len(rec.Moves) == 0 {
-		return m.format("branch.main")
+	return textfile.TrimExt(p.Recipe.Name, ".star")
+}
+
+// nameMoves labels a run without some moves, and one with them. Playing a run out only shows what the other moves lead to.
+func (m *Model) nameMoves(moves []scenarios.Move) (without, with string) {
+	moves = slices.DeleteFunc(slices.Clone(moves), func(move scenarios.Move) bool {
+		return usermove.IsFinish(move.Act) || m.nameMove(move) == ""
+	})
+	switch len(moves) {
+	case 0:
+		return m.format("branch.scripted"), m.format("branch.finished")
+	case 1:
+		return m.format("branch.without_move"), m.nameMove(moves[0])
 	}
-	switch move := rec.Moves[len(rec.Moves)-1]; {
+	return m.format("branch.without_moves"), m.format("branch.moves")
+}
+
+// nameMove names a fault, an act or a scheduling choice. It returns "" for any other move.
+func (m *Model) nameMove(move scenarios.Move) string {
+	switch {
 	case move.Pick == nil:
 		return playback.Name(move)
 	case move.Pick.From != "":
 		return m.format("branch.pick", "from", move.Pick.From, "to", move.Pick.Node)
-	default:
-		return m.format("branch.timer", "node", move.Pick.Node)
 	}
+	return m.format("branch.timer", "node", move.Pick.Node)
 }

@@ -31,8 +31,9 @@ const maxPresses = 10_000
 func open(t *testing.T, left, right *scenarios.Recording, opts Options) *driver {
 	t.Helper()
 	d := &driver{t: t, Model: New(left, right, opts)}
-	d.topologyVisible = false // topology_test.go covers the other view
-	d.askUnlessTelling()      // as when a comparison opens on its sequence diagrams
+	d.toggleView() // story_test.go and topology_test.go cover the other view
+	d.seek(0)
+	d.askUnlessTelling() // as when a comparison opens on its sequence diagrams
 	d.SetSize(120, 40)
 	d.run(d.Init())
 	return d
@@ -107,7 +108,7 @@ func (d *driver) wantNoText(texts ...string) *driver {
 
 func TestAlignByKeyEvents(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.wantText("herd vs. queue", "by key event", "step 1/", "no client holds")
+	d.wantText("herd vs. queue", " 1/11", "no client holds")
 	d.press("n").wantText("c1 holds")
 	d.press("n").wantText("c1 unlocks: 1 notification, c2 wakes ")
 	d.press("n").wantText("c1 unlocks: 4 notifications, 1 wins", "c1 unlocks: 1 notification, c2 gets the lock")
@@ -115,7 +116,7 @@ func TestAlignByKeyEvents(t *testing.T) {
 	d.press("left").wantText("c1 unlocks: 4 notifications, 1 wins, 3 lose", "This release: 4 notifications, 8 requests",
 		"c1 unlocks: 1 notification, c2 gets the lock", "This release: 1 notification, 2 requests")
 	d.press("G", "N").wantText("c2 gets the lock")
-	d.press("g").wantText("step 1/").press("left").wantText("This is the first step.")
+	d.press("g").wantText(" 1/11").press("left").wantText("This is the first step.")
 	d.press("G").wantText("30 requests: 15 create", "23 requests; 4 notifications").press("right").wantText("The runs have ended.")
 }
 
@@ -143,10 +144,10 @@ func TestStepsAreReversible(t *testing.T) {
 
 func TestAlignByTime(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.press("n", "n", "=").wantText("by time", "Aligned by time")
+	d.press("n", "n", "=").wantText("Aligned by time")
 	for range 10 {
 		d.press("right").wantNoText("Aligned")
-		now := d.now()
+		now := max(d.Model.left.timeAt(d.Model.left.index), d.right.timeAt(d.right.index))
 		for _, s := range []*side{d.Model.left, d.right} {
 			if s.timeAt(s.index) > now || s.nextTime(s.index) < now { // steps at the same time have a screen each
 				t.Fatalf("%s is at %v with its next stop at %v, but the current time is %v", s.name, s.timeAt(s.index), s.nextTime(s.index), now)
@@ -161,8 +162,8 @@ func TestAlignByTime(t *testing.T) {
 
 func TestFirstDifference(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.press("G", "d").wantText("╭ ≠ herd", "╭ ≠ queue", "first difference in", "1 request: 1 create; 0 notifications", "2 requests: 1 create, 1 getChildren; 0 notifications")
-	d.press("left").wantNoText("≠")
+	d.press("G", "d").wantText("first difference in", "1 request: 1 create; 0 notifications", "2 requests: 1 create, 1 getChildren; 0 notifications")
+	d.press("left").wantNoText("first difference")
 
 	same := open(t, uitest.Record(t, "queue"), uitest.Record(t, "queue"), Options{})
 	same.press("d").wantText("The runs have the same").wantNoText("requests for n clients")
@@ -172,7 +173,7 @@ func TestCompareFaultyAndFixedRuns(t *testing.T) {
 	rec := uitest.Record(t, "predecessor-died")
 	fixed := uitest.Record(t, "predecessor-died", "fixed", "true")
 	d := open(t, rec, fixed, Options{Names: [2]string{"faulty", "repaired"}, NoQuiz: true})
-	d.press("d").wantText("faulty vs. repaired", "≠ faulty", "≠ repaired")
+	d.press("d").wantText("faulty vs. repaired", "first difference")
 }
 
 func TestChartScalesAndCrossover(t *testing.T) {
@@ -235,9 +236,9 @@ func TestHelpAndQuit(t *testing.T) {
 func TestMouseWheelSteps(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
 	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelDown})
-	d.wantText("step 2/")
+	d.wantText(" 2/11")
 	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelUp})
-	d.wantText("step 1/")
+	d.wantText(" 1/11")
 }
 
 func TestWindowTooSmall(t *testing.T) {

@@ -52,12 +52,11 @@ func (m *Model) seekDifference() {
 	case diffNone:
 		m.notice = m.format("difference.none")
 	default:
-		m.setAlignment(false)
+		m.setOrder(byKeyEvent)
 		m.seek(m.firstDiff)
+		m.notice = m.format("difference.here")
 	}
 }
 
-// atDifference reports whether the current position is the first at which the runs differ.
-func (m *Model) atDifference() bool {
-	return m.firstDiff >= 0 && m.keyEventAlignment.positions[m.firstDiff] == m.position()
-}
+// atDifference reports whether the user has just asked for the first difference, and is there.
+func (m *Model) atDifference() bool { return m.notice == m.format("difference.here") }

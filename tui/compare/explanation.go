@@ -34,10 +34,10 @@ func (m *Model) drawExplanation(h int) []string {
 
 func (m *Model) drawRunExplanation(s *side, w, h int) []string {
 	lines := pane.NewWhy().View(m.moment(s), w-4, h-2)
-	return m.look.Box(m.explanationTitle(), look.Indent(lines), w, h, false)
+	return m.look.Box(m.withChartKey(m.format("why")), look.Indent(lines), w, h, false)
 }
 
-// drawResults renders a table of the runs' results. If the first two runs use the same scenario, its summary precedes
+// drawResults renders a table of the runs' results. If the runs are variants of one lesson, its summary precedes
 // the table, provided that both fit in h lines. drawResults returns nil if the table is too wide for the screen.
 func (m *Model) drawResults(h int) []string {
 	rows := [][]string{{""}}
@@ -89,7 +89,8 @@ func (m *Model) drawResults(h int) []string {
 		}
 	}
 	title, card := m.format("outcome"), m.left.rec.Plan.Card
-	if card.Term != "" && m.left.rec.Plan.Scenario.Name() == m.right.rec.Plan.Scenario.Name() {
+	areVariants := m.left.rec.Plan.Scenario.Name() == m.right.rec.Plan.Scenario.Name() && !slices.ContainsFunc(m.sides, (*side).leavesScript)
+	if card.Term != "" && areVariants {
 		summary := look.Indent(look.Wrap(i18n.Text(card.Means), w-4))
 		if len(summary)+len(lines)+2 <= h {
 			title, lines = strings.ToUpper(i18n.Text(card.Term)), append(summary, lines...)
@@ -118,8 +119,6 @@ func (m *Model) figures(results []*scenarios.Result, room int) []scenarios.Figur
 	}
 	return figures
 }
-
-func (m *Model) explanationTitle() string { return m.withChartKey(m.format("why")) }
 
 // withChartKey adds the key for the chart to the title of a box, if the box hides one.
 func (m *Model) withChartKey(title string) string {

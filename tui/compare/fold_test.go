@@ -53,11 +53,11 @@ func TestClickOnChoiceInRightColumn(t *testing.T) {
 }
 
 func TestPresentationRemoteSteps(t *testing.T) {
-	openCosts(t, 80, 24, "5").press("pgdown").wantText("2/11").press("pgup").wantText(" 1/11")
+	openCosts(t, 80, 24, "5").press("pgdown").wantText("2/5").press("pgup").wantText(" 1/5")
 }
 
 func TestLowWindowKeepsArrowsOfHerd(t *testing.T) {
-	d := openCosts(t, 120, 12, "5").press("n", "n")
+	d := openCosts(t, 120, 12, "5").press("n")
 	if n := strings.Count(strings.ReplaceAll(d.screen(), "▼ notifies", ""), "▼"); n != 4+1 {
 		t.Errorf("%d arrows, want 4 for the herd and 1 for the queue:\n%s", n, d.screen())
 	}

@@ -78,7 +78,7 @@ func (m *Model) perform(action keys.Action) {
 	case keys.Difference:
 		m.seekDifference()
 	case keys.View:
-		m.topologyVisible = !m.topologyVisible
+		m.toggleView()
 	case keys.Align:
 		m.toggleAlignment()
 	case keys.Predict:
@@ -100,16 +100,13 @@ func (m *Model) perform(action keys.Action) {
 // statusBar renders the key bar.
 func (m *Model) statusBar() string {
 	screen := m.screen()
-	hints := keybar.Hints(keys.Comparison, keys.Next, keys.Previous, keys.Difference, keys.Help, keys.Leave)
+	hints := keybar.Hints(keys.Comparison, keys.Next, keys.Previous, keys.Help, keys.Leave)
 	switch {
 	case m.prompt != nil:
 		hints = keybar.Of(screen)
 	case m.continuesCourse():
 		hints = append([]look.KeyHint{keybar.Labelled(screen, keys.Proceed, course.ContinueLabel())},
 			keybar.Hints(screen, keys.Previous, keys.Help, keys.Leave)...)
-	case m.atDifference():
-		here := m.look.Paint(look.Voice, m.format("difference.here"))
-		return keybar.Fit(m.look, " "+here+"  "+keybar.Join(m.look, keybar.Hints(screen, keys.Next, keys.Previous, keys.Help, keys.Leave)...), m.w)
 	case m.opts.Open != nil:
 		hints = slices.Insert(hints, 2, look.KeyHint{Key: m.runKeys(), Label: keybar.For(screen, keys.Choose).Label})
 	}
@@ -117,8 +114,6 @@ func (m *Model) statusBar() string {
 		hints[0] = keybar.Labelled(screen, keys.Proceed, m.format("close")) // there is no next step
 	}
 	if n, ok := m.nextSize(); ok && m.comparesCosts() && m.showsSummary() {
-		difference := keybar.For(screen, keys.Difference)
-		hints = slices.DeleteFunc(hints, func(h look.KeyHint) bool { return h == difference })
 		hints = slices.Insert(hints, 1, keybar.Labelled(screen, keys.Repeat, m.plural("repeat", n)))
 	}
 	return keybar.Draw(m.look, m.w, hints...)

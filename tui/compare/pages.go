@@ -46,6 +46,9 @@ func (m *Model) pageRoom() int {
 
 // pages renders the pages of the current step. There is at least one.
 func (m *Model) pages() [][]string {
+	if m.order == asStory && m.atLastStep() { // the remaining releases are in the summary
+		return [][]string{m.drawSummary()}
+	}
 	room := m.pageRoom()
 	var chart []string
 	if m.chart != nil && !m.chartTakesTurns() {
@@ -55,26 +58,8 @@ func (m *Model) pages() [][]string {
 	for i := range pages {
 		pages[i] = append(pages[i], chart...)
 	}
-	switch {
-	case !m.atLastStep():
-		return pages
-	case m.chart != nil:
-		return append(pages, m.drawSummary())
-	}
-	return m.withResults(pages, room)
-}
-
-// withResults ends the last step's pages with the results. A page has the given room, but the results may also cover the
-// pictures' captions.
-func (m *Model) withResults(pages [][]string, room int) [][]string {
-	limit := m.textRoom(titleHeight + int(m.pictureSize()))
-	results, last := m.drawResults(room), len(pages)-1
-	switch {
-	case results == nil, len(results) > limit:
-	case len(pages[last])+len(results) <= room:
-		pages[last] = append(pages[last], results...)
-	default:
-		pages = append(pages, results)
+	if m.atLastStep() {
+		pages = append(pages, m.drawSummary())
 	}
 	return pages
 }
@@ -92,18 +77,18 @@ func (m *Model) narrationPages(h int) [][]string {
 // boxes renders texts on pages of at most h lines. On a wide screen, each run has its own box if one page is then enough.
 func (m *Model) boxes(texts []text, h int) (pages [][]string) {
 	if m.textWidth() >= sideBySideWidth {
-		if page := m.boxPerRun(texts); len(page) <= h {
+		if page := append(look.Indent(m.storyFeedback(m.textWidth()-2)), m.boxPerRun(texts)...); len(page) <= h {
 			return [][]string{page}
 		}
 	}
-	contents := m.paginate(m.paragraphs(texts...), h-borderHeight)
+	contents := m.paginate(m.storyFeedback(m.textWidth()-4), m.paragraphs(texts...), h-borderHeight)
 	for i, lines := range contents {
 		title := m.format("why")
 		if len(contents) > 1 {
 			title += " " + m.format("place", "i", strconv.Itoa(i+1), "of", strconv.Itoa(len(contents)))
 		}
 		height := max(len(lines)+borderHeight, min(h, narrationHeight))
-		pages = append(pages, m.look.Box(m.withChartKey(title), look.Indent(lines), m.textWidth(), height, false))
+		pages = append(pages, m.look.Box(title, look.Indent(lines), m.textWidth(), height, false))
 	}
 	return pages
 }
@@ -118,25 +103,30 @@ func (m *Model) boxPerRun(texts []text) []string {
 		h = max(h, len(contents[s])+borderHeight)
 	}
 	return m.columns(m.textWidth(), func(s *side, w int) []string {
-		return m.look.Box(m.explanationTitle(), look.Indent(contents[s]), w, h, false)
+		return m.look.Box(m.format("why"), look.Indent(contents[s]), w, h, false)
 	})
 }
 
-// paginate fills at least one page of at most h lines. It divides only a paragraph that is longer than a page.
-func (m *Model) paginate(paragraphs []paragraph, h int) (pages [][]string) {
+// paginate fills at least one page of at most h lines with some opening lines and the paragraphs. It divides only a part that is longer
+// than a page.
+func (m *Model) paginate(opening []string, paragraphs []paragraph, h int) (pages [][]string) {
 	var page []string
-	for i, p := range paragraphs {
-		name := p.name
-		if i > 0 && name == paragraphs[i-1].name && len(page)+len(p.lines) <= h {
-			name = "" // the page already has it
-		}
-		for part := range slices.Chunk(m.withName(name, p.lines), h) {
+	add := func(lines []string) {
+		for part := range slices.Chunk(lines, h) {
 			if len(page)+len(part) > h {
 				pages = append(pages, page)
 				page = nil
 			}
 			page = append(page, part...)
 		}
+	}
+	add(opening)
+	for i, p := range paragraphs {
+		name := p.name
+		if i > 0 && name == paragraphs[i-1].name && len(page)+len(p.lines) <= h {
+			name = "" // the page already has it
+		}
+		add(m.withName(name, p.lines))
 	}
 	return append(pages, page)
 }

@@ -24,7 +24,7 @@ func TestComparisonTellsBeforeItAsks(t *testing.T) {
 	}
 	d.wantNoText(question).press("right").wantText(question)
 	d.press("left").wantNoText(question).press("n").wantText(question)
-	d.press("enter").wantText(question).wantNoText("You answered").press("enter").wantText("step 2/")
+	d.press("enter").wantText(question).wantNoText("You answered").press("enter").wantText(" 2/")
 }
 
 func TestHintCoversNoChoice(t *testing.T) {
@@ -51,16 +51,11 @@ func TestPagesAreReversible(t *testing.T) {
 	}
 }
 
-// Progress files store a position of this comparison.
-func TestHerdAndQueueKeepTheirPositions(t *testing.T) {
-	d := openHerdAndQueue(t, Options{Sizes: []int{2, 4}}).press("T")
-	d.SetSize(80, 24)
-	if _, steps := d.Step(); steps != 11 {
-		t.Errorf("%d positions, want 11", steps)
-	}
+func TestChartTakesTurnsWithText(t *testing.T) {
 	const chart = "requests for n clients"
-	d.wantText("5 clients").wantNoText(chart).press("w").wantText(chart).press("w").wantNoText(chart)
-	d.press("G").wantText(chart).press("w").wantNoText(chart).press("right").wantText(chart, "11/11", "enter close").wantNoText("no znodes")
+	d := openCosts(t, 80, 24, "5").finishWork()
+	d.wantNoText(chart).press("w").wantText(chart).press("w").wantNoText(chart)
+	d.press("G").wantText(chart, "enter close").wantNoText("no znodes")
 }
 
 func TestOutlookGivesNoAnswerAway(t *testing.T) {

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -17,10 +16,13 @@ type text func(s *side, w int) []string
 
 // texts returns the kinds of paragraph that explain the current step, in reading order.
 func (m *Model) texts() []text {
-	if !m.hasNews() {
-		return []text{m.narrationWithQuestions}
+	switch {
+	case m.hasStory():
+		return []text{m.opening, m.narration, m.clockNote}
+	case !m.hasNews():
+		return []text{m.partingNote, m.narrationWithQuestions}
 	}
-	return []text{m.opening, m.narration, m.feedback, m.clockNote}
+	return []text{m.partingNote, m.opening, m.narration, m.feedback, m.clockNote}
 }
 
 // hasNews reports whether the current step has more to tell than its questions.
@@ -71,7 +73,15 @@ func (m *Model) feedback(s *side, w int) []string {
 	if !m.hasAdvanced(slices.Index(m.sides, s)) {
 		return nil
 	}
-	return cmp.Or(s.answers, s.quiz).Verdicts(m.look, s.cursor.N(), w)
+	return s.revealed(m.look, w)
+}
+
+// storyFeedback gives the answer to the story's question, which is about both runs.
+func (m *Model) storyFeedback(w int) []string {
+	if !m.hasStory() {
+		return nil
+	}
+	return m.feedback(m.left, w)
 }
 
 // definition defines the term of a lesson that opens with a question, which may well use it.
@@ -95,16 +105,24 @@ func (m *Model) newReasons(s *side) story.Reasons {
 
 // statements returns the new narration of a run, without the questions that the quiz asks.
 func (m *Model) statements(s *side) string {
-	var kept story.Reasons
-	all := m.newReasons(s)
+	switch {
+	case m.order == asStory:
+		return m.storyText(s)
+	case m.hasStory():
+		return withoutQuestions(m.newReasons(s), s.rec.Questions).String()
+	}
+	return withoutQuestions(m.newReasons(s), s.quiz.Questions).String()
+}
+
+func withoutQuestions(all story.Reasons, questions []scenarios.AskedQuestion) (kept story.Reasons) {
 	for i := range all {
 		event, _ := all.Source(i)
 		asks := func(q scenarios.AskedQuestion) bool { return q.Event == event && !q.Withdrawn }
-		if !slices.ContainsFunc(s.quiz.Questions, asks) {
+		if !slices.ContainsFunc(questions, asks) {
 			kept = append(kept, all[i])
 		}
 	}
-	return kept.String()
+	return kept
 }
 
 func (m *Model) wrap(sentences string, w int) []string {

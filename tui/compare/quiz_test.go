@@ -96,7 +96,7 @@ func (d *driver) stepToVerdict(s *side) *driver {
 // If the runs have different questions, each is asked only for its own run.
 func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 	for _, size := range sizes {
-		d := open(t, uitest.Record(t, "herd"), uitest.Record(t, "queue"), Options{})
+		d := open(t, uitest.Record(t, "herd"), uitest.Record(t, "queue"), Options{}) // without a chart, they are no story
 		d.SetSize(size[0], size[1])
 		d.stepToQuestion().wantText("How many requests will", "Your prediction for herd:").press("8", "enter")
 		d.wantText("Suppose that the last client is the fastest. When c1 releases the lock,", "which client gets it", "Your prediction for queue:", "▸ 1  any of them").wantNoText("You answered").press("2", "enter")
@@ -105,7 +105,7 @@ func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “8”. After c1's delete, every")
 	}
 	d := open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{})
-	d.wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText("step 2/") // these are asked at the first step
+	d.wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText(" 2/") // these are asked at the first step
 }
 
 // A skipped question can be answered until the run reveals the answer.

@@ -29,9 +29,11 @@ type repeatedMsg struct {
 }
 
 // clients returns the value of the parameter n, or 0 unless it is the number of clients of every run.
-func (m *Model) clients() int {
-	n, _ := m.left.rec.Plan.Params["n"].(int)
-	for _, s := range m.sides {
+func (m *Model) clients() int { return clientsOf(m.sides) }
+
+func clientsOf(sides []*side) int {
+	n, _ := sides[0].rec.Plan.Params["n"].(int)
+	for _, s := range sides {
 		if !s.rec.Plan.Scenario.HasClientCount() || s.rec.Plan.Params["n"] != n {
 			return 0
 		}
@@ -138,9 +140,6 @@ func (m *Model) showRepetition(result repeatedMsg) tea.Cmd {
 		return nil
 	}
 	index, wasAtEnd := m.index, m.atLastPage()
-	for i, s := range result.sides {
-		s.seen = m.sides[i].seen // the user's progress in the course
-	}
 	m.clock.Stop()
 	m.prompt = nil
 	m.setSides(result.sides)

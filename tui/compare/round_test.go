@@ -30,7 +30,7 @@ func TestPendingNotifications(t *testing.T) {
 	d.wantText("c1 crashes: no client is notified ").press("G").wantText("c1's session expires: no client is notified ").wantNoText("no notifications yet")
 }
 
-// A branch is labeled with its move, and its parent as the main run.
+// A branch is labeled with its move, and its parent as the run without it.
 func TestBranchTitles(t *testing.T) {
 	rec := uitest.Record(t, "queue")
 	o, err := rec.OptionsAt(t.Context(), 30)
@@ -49,9 +49,9 @@ func TestBranchTitles(t *testing.T) {
 			t.Fatal(err)
 		}
 		d := open(t, rec, branch, Options{})
-		d.wantText("╭ main  ", c.want)
+		d.wantText("╭ without your move  ", c.want)
 		d.SetSize(60, 24)
-		d.wantText("╭ main  ", strings.TrimRight(c.want, " "))
+		d.wantText("╭ without your move  ", strings.TrimRight(c.want, " "))
 	}
 }
 

@@ -9,13 +9,11 @@ import (
 	"lockstep/tui/look"
 )
 
-// A comparison that has a chart ends on a summary, which is the last page of its last step. It gives the ratio of the costs if
-// they can be compared, and otherwise the outcomes.
+// A comparison ends on a summary, which is the last page of its last step. Above its text are the bars, or else each run's decisive
+// picture. The text is the ratio of the costs if they can be compared, and otherwise the results or the outcomes.
 
 // showsSummary reports whether the summary is on the screen.
-func (m *Model) showsSummary() bool {
-	return m.chart != nil && m.prompt == nil && m.narrates() && m.atLastPage()
-}
+func (m *Model) showsSummary() bool { return m.prompt == nil && m.narrates() && m.atLastPage() }
 
 // summaryRoom returns the number of lines that the text of the summary may take.
 func (m *Model) summaryRoom() int {
@@ -28,6 +26,12 @@ func (m *Model) summaryRoom() int {
 // drawSummary renders the text of the summary. The chart and the results follow its conclusion where they fit whole.
 func (m *Model) drawSummary() []string {
 	room := m.summaryRoom()
+	if m.chart == nil {
+		limit := m.textRoom(titleHeight + int(m.pictureSize())) // the results may cover the pictures' captions
+		if results := m.drawResults(room); results != nil && len(results) <= limit {
+			return results
+		}
+	}
 	var lines, chart []string
 	if m.comparesCosts() {
 		lines = m.ratioLines()

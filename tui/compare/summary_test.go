@@ -47,7 +47,6 @@ func TestSummaryExplainsClocksAndCountsNotifications(t *testing.T) {
 	const note = "A simulated server takes no time"
 	d := openCosts(t, 160, 45, "20").finishWork()
 	d.press("G").wantText(note, "notifications                190   19").wantNoText("between servers")
-	d.press("left").wantText(note)
 }
 
 func TestChartHasRowForPlayedSize(t *testing.T) {
@@ -71,7 +70,7 @@ func TestDeadlockEndsOnOutcomes(t *testing.T) {
 func TestKeysWorkWhileBarsAreCounted(t *testing.T) {
 	d := openCosts(t, 80, 24, "5")
 	d.press("G").wantText("counting…").wantNoText("as many requests")
-	d.press("g").wantText("1/11").press("G").finishWork().wantText("30 in total", "1.3×")
+	d.press("g").wantText("1/5").press("G").finishWork().wantText("30 in total", "1.3×")
 }
 
 func TestRepeatCyclesThroughSizes(t *testing.T) {
@@ -120,7 +119,7 @@ func TestBarsGrowOnlyUnderSpace(t *testing.T) {
 		t.Error("the timer runs at rest")
 	}
 	d.wantText(atRest).Update(uitest.Key("space"))
-	d.wantText("so far").press("g").wantText("1/11")
+	d.wantText("so far").press("g").wantText("1/5")
 }
 
 func TestCountdownRunsUnderSpace(t *testing.T) {

@@ -29,11 +29,8 @@ func tallyOf(ctx context.Context, rec *scenarios.Recording) (*tally, error) {
 // A tallyMsg has the tally of each run of a comparison.
 type tallyMsg map[*side]*tally
 
-// tallyRuns returns a command that computes the tallies, or nil if the comparison has no summary.
+// tallyRuns returns a command that computes the tallies.
 func (m *Model) tallyRuns() tea.Cmd {
-	if m.chart == nil {
-		return nil
-	}
 	sides := m.sides
 	return func() tea.Msg {
 		tallies := tallyMsg{}

@@ -1,0 +1,160 @@
+package compare
+
+import (
+	"fmt"
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/releasecost"
+	"lockstep/scenarios"
+	"lockstep/trace"
+	"lockstep/trace/story"
+	"lockstep/trace/view"
+	"lockstep/tui/quiz"
+)
+
+// Two locks that do the same work differ in what a release costs. Their comparison is a short story about the first release: all
+// clients queued, the release, the next holder, the clients that wait again, and the summary. It asks one question of its own.
+
+const storyScreens = 5
+
+// A handover holds the steps in which a run passes its lock on for the first time.
+type handover struct {
+	release     int
+	acquisition int
+	nextRelease int
+	waiters     int // the clients that wait at the release
+}
+
+// handoverOf returns the first handover of a run without faults. It reports false unless the clients take turns, all of them are
+// waiting at the first release, and the steps show that release apart from the next one.
+func handoverOf(s *side) (h handover, ok bool) {
+	const first, second = 1, 3 // the indexes of the releases among the key events
+	if len(s.keyEvents) <= second || s.faultsBy(s.last()) > 0 {
+		return h, false
+	}
+	for i, e := range s.keyEvents[:second+1] {
+		if e.release != (i == first || i == second) {
+			return h, false
+		}
+	}
+	h = handover{release: s.keyEvents[first].step, acquisition: s.keyEvents[first+1].step, nextRelease: s.keyEvents[second].step}
+	c := s.rec.Trace.Cursor()
+	c.Seek(s.eventsAt(h.release - 1))
+	for _, p := range c.State().Procs {
+		if p.WantsLock() {
+			h.waiters++
+		}
+	}
+	allWait := h.waiters > 0 && h.waiters == len(s.rec.Plan.Processes)-1
+	return h, allWait && h.release < h.nextRelease
+}
+
+// screens returns the step that each screen of the story shows. A run stays at its release if one step has all of the later turns.
+func (h handover) screens(last int) [storyScreens]int {
+	settled := h.nextRelease - 1
+	return [...]int{h.release - 1, h.release, min(h.acquisition, settled), settled, last}
+}
+
+// alignAsStory returns the screens of the story. It returns no positions if the runs have no such story.
+func alignAsStory(sides []*side) alignment {
+	positions := make([]position, storyScreens)
+	for i, s := range sides {
+		h, ok := handoverOf(s)
+		if !ok || len(s.rec.Plan.Processes) != len(sides[0].rec.Plan.Processes) {
+			return alignment{}
+		}
+		for screen, step := range h.screens(s.last()) {
+			positions[screen][i] = step
+		}
+	}
+	positions = slices.Compact(positions)
+	release, acquisition := 1, min(2, len(positions)-1)
+	return alignment{positions, slices.Compact([]int{release, acquisition})}
+}
+
+// hasStory reports whether the runs can be told as a story.
+func (m *Model) hasStory() bool { return m.storyAlignment.positions != nil }
+
+// storyText tells what a run has done since the previous screen of the story. The first screen says how the clients wait.
+func (m *Model) storyText(s *side) string {
+	switch {
+	case s.retold != "":
+	case m.index == 0:
+		s.retold = i18n.JoinSentences(msg.T("story.opening", "n", len(s.rec.Plan.Processes)), describeWaits(s))
+	default:
+		from := s.eventsAt(m.positions[m.index-1][slices.Index(m.sides, s)])
+		if from < s.cursor.N() { // one text for all of these steps, so that it groups the clients that do the same
+			s.retold = withoutQuestions(story.Of(s.rec.Trace).Step(s.cursor, from, 0, nil), s.rec.Questions).String()
+		}
+	}
+	return s.retold
+}
+
+// describeWaits says what the waiters of a run wait for. It returns "" unless one rule describes them all.
+func describeWaits(s *side) string {
+	v := view.At(s.cursor)
+	waiters := slices.DeleteFunc(slices.Clone(v.Queue()), func(n trace.Node) bool { return s.cursor.State().Procs[n].IsHolder() })
+	all := func(follows func(view.Wait, trace.Node) bool) bool {
+		return len(waiters) > 0 && !slices.ContainsFunc(waiters, func(n trace.Node) bool { return !follows(v.Wait(n), n) })
+	}
+	claims := v.Claims()
+	watchesPredecessor := func(w view.Wait, n trace.Node) bool {
+		own := slices.IndexFunc(claims, func(c view.Claim) bool { return c.Owner == n })
+		return w.Way == view.Watches && own > 0 && claims[own-1].Name == w.On
+	}
+	watchesSame := func(w view.Wait, _ trace.Node) bool { return w.Way == view.Watches && w.On == v.Wait(waiters[0]).On }
+	switch {
+	case all(watchesPredecessor):
+		return msg.T("story.waits.predecessor")
+	case all(watchesSame):
+		return msg.T("story.waits.same", "znode", story.ShortName(v.Wait(waiters[0]).On))
+	case all(func(w view.Wait, _ trace.Node) bool { return w.Way == view.WatchesChildren }):
+		return msg.T("story.waits.children")
+	case all(func(w view.Wait, _ trace.Node) bool { return w.Way == view.Polls }):
+		return msg.T("story.waits.polling")
+	}
+	return ""
+}
+
+// storyQuiz returns a sheet with the story's question, which the release answers. The sheet is empty if the question would be trivial.
+func (m *Model) storyQuiz() *quiz.Sheet {
+	h, _ := handoverOf(m.left)
+	if h.waiters < 2 {
+		return &quiz.Sheet{}
+	}
+	answer := m.notifiedBy(m.storyAlignment.positions[len(m.storyAlignment.positions)-1])
+	guesses := [][2]int{answer}
+	for _, guess := range [][2]int{{1, 1}, {h.waiters, h.waiters}, {h.waiters, 1}} {
+		const choices = 3
+		if len(guesses) < choices && guess != answer {
+			guesses = append(guesses, guess)
+		}
+	}
+	slices.SortFunc(guesses, func(a, b [2]int) int { return slices.Compare(a[:], b[:]) })
+	describe := func(woken [2]int) string { // the same in every language, because a reply stores it
+		return fmt.Sprintf("%s: %d, %s: %d", m.left.label, woken[0], m.right.label, woken[1])
+	}
+	question := &scenarios.Question{Ask: m.storyQuestion()}
+	for _, guess := range guesses {
+		question.Choices = append(question.Choices, describe(guess))
+	}
+	asked := scenarios.AskedQuestion{Question: question, Event: m.left.eventsAt(h.release-1) - 1, Answer: describe(answer)}
+	screens := m.storyAlignment.positions
+	reveals := screens[slices.IndexFunc(screens[1:], func(at position) bool { return m.notifiedBy(at) == answer })+1]
+	return quiz.New([]scenarios.AskedQuestion{asked}, []scenarios.Stop{{N: m.left.eventsAt(reveals[0]), Answers: []int{0}}})
+}
+
+// notifiedBy returns the number of clients that each run's first release has notified by a position.
+func (m *Model) notifiedBy(at position) (clients [2]int) {
+	for i, s := range m.sides {
+		releases := releasecost.Releases(s.rec.Trace)
+		clients[i] = len(s.scanRound(releases[0], min(releases[1], s.eventsAt(at[i]))).woken)
+	}
+	return clients
+}
+
+func (m *Model) storyQuestion() string {
+	h, _ := handoverOf(m.left)
+	return msg.T("story.question", "n", h.waiters)
+}
