@@ -17,6 +17,8 @@ type text func(s *side, w int) []string
 // texts returns the kinds of paragraph that explain the current step, in reading order.
 func (m *Model) texts() []text {
 	switch {
+	case slices.ContainsFunc(m.sides, m.isCatchingUp): // the text waits for its events
+		return nil
 	case m.hasStory():
 		return []text{m.opening, m.narration, m.clockNote}
 	case !m.hasNews():
@@ -78,7 +80,7 @@ func (m *Model) feedback(s *side, w int) []string {
 
 // storyFeedback gives the answer to the story's question, which is about both runs.
 func (m *Model) storyFeedback(w int) []string {
-	if !m.hasStory() {
+	if !m.hasStory() || slices.ContainsFunc(m.sides, m.isCatchingUp) {
 		return nil
 	}
 	return m.feedback(m.left, w)
