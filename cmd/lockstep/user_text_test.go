@@ -334,7 +334,7 @@ func TestRecipeTextIsNoClickTarget(t *testing.T) {
 	if clickOn("click") {
 		t.Error("a click on the recipe's text changes the screen")
 	}
-	if !clickOn("restart") {
+	if !clickOn("help") {
 		t.Error("a click on the key bar does nothing")
 	}
 }

@@ -11,7 +11,7 @@ func TestSetUpOffersOtherLocks(t *testing.T) {
 	if d.m.overlay != nil { // the first click only selects
 		d.press("enter")
 	}
-	d.expect("lock=persistent")
+	d.expect("with the lock persistent")
 	if got := d.m.Recording().Findings().Finish.Kind; got != findings.Blocked {
 		t.Errorf("ending = %s, want the crash of c1 to block the others", got)
 	}
