@@ -329,6 +329,12 @@ func TestResumeAtStep(t *testing.T) {
 	}
 }
 
+func TestComparisonInCourseAsksSomethingNew(t *testing.T) {
+	d := startAt(t, freshHome(t), "compare.queue")
+	d.press("right", "Which lock has needed more requests")
+	d.press("enter", "✓ Correct: “queue”.", "sent 14 requests")
+}
+
 // Earlier releases saved any of the comparison's 11 steps, of which its story shows five.
 func TestComparisonResumesAtOrBeforeReleasedStep(t *testing.T) {
 	const id = "compare.queue"

@@ -1,20 +1,16 @@
 package compare
 
 import (
-	"fmt"
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/releasecost"
-	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/trace/view"
-	"lockstep/tui/quiz"
 )
 
 // Two locks that do the same work differ in what a release costs. Their comparison is a short story about the first release: all
-// clients queued, the release, the next holder, the clients that wait again, and the summary. It asks one question of its own.
+// clients queued, the release, the next holder, the clients that wait again, and the summary.
 
 const storyScreens = 5
 
@@ -23,7 +19,6 @@ type handover struct {
 	release     int
 	acquisition int
 	nextRelease int
-	waiters     int // the clients that wait at the release
 }
 
 // handoverOf returns the first handover of a run without faults. It reports false unless the clients take turns, all of them are
@@ -41,12 +36,13 @@ func handoverOf(s *side) (h handover, ok bool) {
 	h = handover{release: s.keyEvents[first].step, acquisition: s.keyEvents[first+1].step, nextRelease: s.keyEvents[second].step}
 	c := s.rec.Trace.Cursor()
 	c.Seek(s.eventsAt(h.release - 1))
+	waiters := 0
 	for _, p := range c.State().Procs {
 		if p.WantsLock() {
-			h.waiters++
+			waiters++
 		}
 	}
-	allWait := h.waiters > 0 && h.waiters == len(s.rec.Plan.Processes)-1
+	allWait := waiters > 0 && waiters == len(s.rec.Plan.Processes)-1
 	return h, allWait && h.release < h.nextRelease
 }
 
@@ -115,46 +111,4 @@ func describeWaits(s *side) string {
 		return msg.T("story.waits.polling")
 	}
 	return ""
-}
-
-// storyQuiz returns a sheet with the story's question, which the release answers. The sheet is empty if the question would be trivial.
-func (m *Model) storyQuiz() *quiz.Sheet {
-	h, _ := handoverOf(m.left)
-	if h.waiters < 2 {
-		return &quiz.Sheet{}
-	}
-	answer := m.notifiedBy(m.storyAlignment.positions[len(m.storyAlignment.positions)-1])
-	guesses := [][2]int{answer}
-	for _, guess := range [][2]int{{1, 1}, {h.waiters, h.waiters}, {h.waiters, 1}} {
-		const choices = 3
-		if len(guesses) < choices && guess != answer {
-			guesses = append(guesses, guess)
-		}
-	}
-	slices.SortFunc(guesses, func(a, b [2]int) int { return slices.Compare(a[:], b[:]) })
-	describe := func(woken [2]int) string { // the same in every language, because a reply stores it
-		return fmt.Sprintf("%s: %d, %s: %d", m.left.label, woken[0], m.right.label, woken[1])
-	}
-	question := &scenarios.Question{Ask: m.storyQuestion()}
-	for _, guess := range guesses {
-		question.Choices = append(question.Choices, describe(guess))
-	}
-	asked := scenarios.AskedQuestion{Question: question, Event: m.left.eventsAt(h.release-1) - 1, Answer: describe(answer)}
-	screens := m.storyAlignment.positions
-	reveals := screens[slices.IndexFunc(screens[1:], func(at position) bool { return m.notifiedBy(at) == answer })+1]
-	return quiz.New([]scenarios.AskedQuestion{asked}, []scenarios.Stop{{N: m.left.eventsAt(reveals[0]), Answers: []int{0}}})
-}
-
-// notifiedBy returns the number of clients that each run's first release has notified by a position.
-func (m *Model) notifiedBy(at position) (clients [2]int) {
-	for i, s := range m.sides {
-		releases := releasecost.Releases(s.rec.Trace)
-		clients[i] = len(s.scanRound(releases[0], min(releases[1], s.eventsAt(at[i]))).woken)
-	}
-	return clients
-}
-
-func (m *Model) storyQuestion() string {
-	h, _ := handoverOf(m.left)
-	return msg.T("story.question", "n", h.waiters)
 }
