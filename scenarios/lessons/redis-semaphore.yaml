@@ -41,7 +41,7 @@ script:
         when: holders == ['B', 'C'] and 'A' in waiting
         finally: max_holders == 3
   - until: A holds
-  - conclude: "{{fixed ? 'One script takes a ticket and adds it, so tickets join the set in order. C waits behind A and B.' : \"This is a race: B and C took both permits between A's INCR and its ZADD.\"}}"
+  - conclude: "{{fixed ? 'One script takes a ticket and adds it, so tickets join the set in order. C waits behind A and B.' : \"This is a race: B and C took both permits between A's INCR and its ZADD. The two must be one atomic step, such as a script.\"}}"
     when: "fixed ? A.holds and B.holds and 'C' in waiting : len(holders) == 3"
     end: true
   - release: B

@@ -49,7 +49,7 @@ script:
         when: holders == ['C'] and 'B' in waiting
         finally: max_holders == 2
       - wait: 1650ms
-      - conclude: B read A's key but deleted C's. The lock changed hands between B's GET and its DEL.
+      - conclude: B read A's key but deleted C's. The lock changed hands between B's GET and its DEL. The check and the takeover must be one atomic step.
         when: B.holds and C.holds
         end: true
   - release: C

@@ -41,7 +41,7 @@ script:
       - say: c1 holds the lock on r1, r2 and r3. Each master expires the key by its own clock.
         when: holders == ['c1']
   - predict:
-      ask: One server's clock will jump forward, and then c2 will request the lock. How many clients will think they hold it?
+      ask: The clock of one server that has c1's lock will jump forward, and then c2 will request the lock. How many clients will think they hold it?
       choices: ["1", "2"]
       answer: = max_holders
       because: "{{fixed ? 'The jump did not expire any session.' : 'r3 has now voted for both clients.'}}"

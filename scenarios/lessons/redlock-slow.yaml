@@ -25,7 +25,7 @@ lock: "= fixed ? 'redlock' : 'redlock-unchecked'"
 job:
   give_up: 60s
 script:
-  - say: "r5 is slow: a round trip from c1 will take ten seconds."
+  - say: "The network between c1 and r5 is slow: a round trip will take ten seconds."
   - delay: {node: c1, from: r5, by: 5s}
   - start: c1
   - wait: 3s

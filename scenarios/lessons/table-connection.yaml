@@ -35,7 +35,7 @@ lock: table-connection
 job:
   hold: 5s
 script:
-  - say: To take this lock, a client runs BEGIN and inserts a row, but never runs COMMIT. A plain INSERT by another client would wait for that transaction. This recipe sets it to fail instead, and polls.
+  - say: To take this lock, a client runs BEGIN and inserts a row, but never runs COMMIT. Another client's plain INSERT of the same primary key would wait for that transaction. This recipe sets it to fail instead, and polls.
     finally: c1.acquired_ms >= 0
   - start: c1
   - until: c1 holds
