@@ -139,7 +139,9 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 	requests := regexp.MustCompile(`requests (\d+) |(\d+) requests?\b`)
 	for _, view := range []string{"", "T"} {
 		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 45}} {
-			d := startAt(t, freshHome(t), "compare.queue")
+			opts := freshHome(t)
+			opts.NoQuiz = true // its question is about the cost of joining
+			d := startAt(t, opts, "compare.queue")
 			d.send(size)
 			if view != "" {
 				d.press(view)

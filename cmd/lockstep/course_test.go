@@ -89,7 +89,11 @@ func (t *terminal) finish(it *course.Item) {
 	default:
 		t.wait(it.Heading())
 		steps := len(uitest.Record(t.T, it.Name).Stops())
-		t.press(strings.Repeat("\r", steps-1) + "G")
+		next := "\r"
+		if it.Kind == course.Compare { // it has fewer screens than its lesson, and Enter would leave the last one
+			next = "\x1b[C"
+		}
+		t.press(strings.Repeat(next, steps-1) + "G")
 	}
 }
 
