@@ -23,7 +23,7 @@ func startPlayer(t *testing.T, lesson string) *driver {
 // Pressing c in the player compares the run with a suitable counterpart.
 func TestCompareFromPlayer(t *testing.T) {
 	d := startPlayer(t, "queue")
-	d.press("c", "queue vs. herd", "requests for n clients", "1/5")
+	d.press("c", "queue vs. herd", "1/5")
 	d.press("q", "The queue", "╭ why")
 	if d.quit {
 		t.Fatal("the program ended with the comparison")

@@ -202,6 +202,7 @@ func TestChartFillsIncrementally(t *testing.T) {
 	d := &driver{t: t, Model: New(uitest.Record(t, "herd"), uitest.Record(t, "queue"),
 		Options{Entrants: []Entrant{slow("a"), slow("bb")}, Sizes: []int{5, 7}})}
 	d.SetSize(120, 40)
+	d.press("w")
 	cmd := d.measure()
 	d.wantText("running a with n = 5…")
 	cmd = d.Update(cmd())

@@ -22,8 +22,11 @@ func (m *Model) narrates() bool {
 	return m.topologyVisible && !m.chartHidden && !prefersChart
 }
 
-// chartTakesTurns reports whether there is a chart, and the window is too short to show it with the explanation.
-func (m *Model) chartTakesTurns() bool { return m.chart != nil && m.h < minChartAndExplanationHeight }
+// chartTakesTurns reports whether there is a chart that is not shown with the explanation. The window may be too short for both, and a
+// story keeps its result for the end.
+func (m *Model) chartTakesTurns() bool {
+	return m.chart != nil && (m.h < minChartAndExplanationHeight || m.order == asStory)
+}
 
 // lastPage returns the index of the current step's last page.
 func (m *Model) lastPage() int {

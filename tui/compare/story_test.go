@@ -62,6 +62,9 @@ func TestStoryIsShortAndAsksOnce(t *testing.T) {
 					if q := d.left.quiz.Questions[0]; !strings.Contains(q.AnswerText(), "queue: 1") {
 						t.Errorf("the answer is %q", q.AnswerText())
 					}
+					if charts := strings.Count(all, d.format("chart.title")); charts != 1 {
+						t.Errorf("%d screens have the chart, want only the last", charts)
+					}
 					if !d.AtEnd() {
 						t.Error("the story does not count as read")
 					}
