@@ -25,7 +25,6 @@ func (m *Model) screen() *keys.Screen {
 var singleRunActions = []keys.Action{keys.WhatIf, keys.Code, keys.Edit, keys.Verify, keys.Copy, keys.About, keys.Reorder, keys.Save}
 
 func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
-	m.notice = ""
 	name := k.String()
 	if m.prompt != nil {
 		switch m.screen().ActionOf(name) {
