@@ -11,6 +11,7 @@ import (
 // goal holds the rules that a trial of an exercise adds to the usual properties. The zero value adds none.
 type goal struct {
 	together    uint16  // bit set of the clients that must be able to hold the lock at once
+	permits     uint8   // if not 0, those clients need to release the lock only while that many of them hold it
 	unrelated   nameSet // znodes that no request may change
 	znode       string  // znode that a client must create in order to acquire the lock, or ""
 	mustAcquire bool    // a fault does not excuse an acquire that ends the job with an error
@@ -83,6 +84,9 @@ func (w *world) mustRelease(i int) bool {
 	if !w.goal.mustShare(i) {
 		return true
 	}
+	if w.goal.permits > 0 {
+		return w.countHolders() >= int(w.goal.permits)
+	}
 	for k := range w.clients {
 		wantsLock := w.clients[k].Busy || len(w.clients[k].Holds) > 0
 		if wantsLock && !w.goal.mustShare(k) {
@@ -90,4 +94,13 @@ func (w *world) mustRelease(i int) bool {
 		}
 	}
 	return false
+}
+
+func (w *world) countHolders() (n int) {
+	for i := range w.clients {
+		if len(w.clients[i].Holds) > 0 {
+			n++
+		}
+	}
+	return n
 }

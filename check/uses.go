@@ -23,9 +23,9 @@ type use struct {
 	faults   useFaults
 	severity severity
 
-	// keepers, if set, returns the number of leading clients that may keep the lock while only they want it. The use then
-	// asks only whether they can all get it.
-	keepers func(*subject) int
+	// sharing, if set, returns a goal under which some holders may keep the lock. The use then asks only whether a client waits
+	// although it could join them.
+	sharing func(*subject) goal
 
 	// isBasic means that the use is tried even if the main search is inconclusive, because it has fewer clients and no faults,
 	// and so can still decide the verdict.
@@ -80,10 +80,10 @@ var uses = []use{
 	{name: "repeated-acquire", when: (*subject).choosesJobs, plans: (*subject).incidentalNesting, severity: assumes},
 
 	// Readers that take turns violate no property.
-	{name: sharingUse, when: (*subject).hasModes, plans: (*subject).twoReaders, keepers: bothReaders, severity: warns},
+	{name: sharingUse, when: (*subject).hasModes, plans: (*subject).twoReaders, sharing: bothReaders, severity: warns},
 
 	// Nor does a waiter that misses a free permit, because the other holders release theirs in the end.
-	{name: keptPermitsUse, when: (*subject).mayWastePermits, plans: (*subject).oneWaiter, keepers: (*subject).capacity,
+	{name: keptPermitsUse, when: (*subject).mayWastePermits, plans: (*subject).oneWaiter, sharing: (*subject).fillsPermits,
 		faults: faultsOfCheck, severity: warns},
 }
 
@@ -98,7 +98,12 @@ const (
 
 func always(*subject) bool { return true }
 
-func bothReaders(*subject) int { return 2 }
+func bothReaders(*subject) goal { return goal{together: 0b11} }
+
+// fillsPermits returns the goal that no client of [subject.oneWaiter] waits while a permit is free.
+func (s *subject) fillsPermits() goal {
+	return goal{together: 1<<(s.capacity()+1) - 1, permits: uint8(s.capacity())}
+}
 
 // choosesJobs reports whether the check may give the clients jobs of its own design.
 func (s *subject) choosesJobs() bool { return s.options.Open.Jobs }
