@@ -16,8 +16,8 @@ import (
 // The cases in this file are the grader's further checks, applied to any lock. They go beyond the survey's bound of one
 // fault on one server, so their failures are only warnings.
 
-// extraStates is the default limit of each of their searches.
-const extraStates = 30_000
+// extraStates is the default limit of each of their searches. It suffices for every bundled lock.
+const extraStates = 200_000
 
 // An ExtraCase is the result of a check beyond the bounds of a [Survey]. It has no part in the survey's verdict.
 type ExtraCase struct {
@@ -101,12 +101,24 @@ func (s *extraSurvey) searchByFlags(ctx context.Context, w Workload, retries int
 // state, and would use up the search.
 func (s *extraSurvey) survivedFaults() faultMix {
 	mix := faultMix{timeout: s.survives(timeoutCase)}
-	for _, f := range []Fault{Crash, LostRequest, LostReply, LostConnection} {
+	for _, f := range []Fault{Crash, LostRequest, LostReply, LostConnection, Restart} {
 		if s.survives(f.String()) {
 			mix.Budget[f] = 1
 		}
 	}
 	return mix
+}
+
+// splitForSearch divides a mix into parts that each fit a search. A restart is paired only with the lost messages, because it matters
+// where a client looks for a znode that it may have created.
+func (mix faultMix) splitForSearch() []faultMix {
+	restart := faultMix{Budget: Budget{Restart: mix.Budget[Restart]}}
+	mixes := mix.without(restart).splitLostConnection()
+	if mix.Budget[Restart] > 0 {
+		losses := faultMix{Budget: Budget{LostRequest: mix.Budget[LostRequest], LostReply: mix.Budget[LostReply]}}
+		mixes = append(mixes, restart.with(losses))
+	}
+	return mixes
 }
 
 // names returns the cases of the survey that the mix combines.
@@ -139,7 +151,7 @@ func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 			bounded := mapJobs(planForMix(p, mix, clients), s.limitTimeouts)
 			return searchMix(ctx, w.Apply(bounded), s.options, mix)
 		}
-		for _, mix := range all.splitLostConnection() {
+		for _, mix := range all.splitForSearch() {
 			out, err := withFewestFaults(mix, search)
 			if err != nil {
 				return c, err
