@@ -188,7 +188,7 @@ func TestLockOutSearchObeysLimits(t *testing.T) {
 		t.Errorf("the lock-out is not found early, but after %d states: %s", r.States, r.Verdict(p))
 	}
 	for name, o := range map[string]Options{"states": {MostStates: 100}, "memory": {MostBytes: 300 << 10}} {
-		if r := mustSearch(t, p, o); r.Status() != Inconclusive || !r.hitLimit {
+		if r := mustSearch(t, p, o); r.Status() != Inconclusive || r.limit == "" {
 			t.Errorf("limit on %s: %s", name, r.Verdict(p))
 		}
 	}

@@ -61,7 +61,7 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 
 // printSequel follows a verdict with the run of its warning, and with the commands that check more.
 func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.Outcome) {
-	hasOffer := out.Budget[check.Expiry] > 0 && c.canOfferNewSession(out.Plan)
+	hasOffer := out.Budget[check.Expiry] > 0 && out.Status() != check.Inconclusive && c.canOfferNewSession(out.Plan)
 	if hasOffer {
 		c.offerNewSession(w, cmd, out.Plan)
 	}
@@ -71,6 +71,10 @@ func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.O
 		if c.save.Path != "" {
 			fmt.Fprintf(w, "\n%s\n", checkText.T("warning.not-saved"))
 		}
+	}
+	if out.Status() == check.Inconclusive {
+		advice, command := c.stepPastLimit(cmd, "", out)
+		printNext(w, advice, command)
 	}
 	if out.Status() != check.Pass || out.WarnsOfLag() { // for that warning, --all-faults would only lead back here
 		return
@@ -218,7 +222,9 @@ func printNext(w io.Writer, advice, command string) {
 	if advice != "" {
 		printHanging(w, "", 0, advice)
 	}
-	fmt.Fprintln(w, cells.Pad(i18n.WithLabel(checkText.T("label.next"), ""), detailIndent)+command)
+	if command != "" {
+		fmt.Fprintln(w, cells.Pad(i18n.WithLabel(checkText.T("label.next"), ""), detailIndent)+command)
+	}
 }
 
 // checkLine returns the command line that checks the same lock, with the added flags after the [sharedFlags] that
@@ -229,7 +235,7 @@ func checkLine(cmd *cobra.Command, added string, omitted ...string) string {
 			omitted = append(omitted, name)
 		}
 	}
-	return strings.TrimSpace(fmt.Sprintf("%s check %s %s%s", invocation(), shellQuote(cmd.Flags().Arg(0)), sharedFlags(cmd, omitted...), added))
+	return strings.TrimSpace(fmt.Sprintf("%s check %s %s%s", invocation(), shellQuote(cmd.Flags().Arg(0)), sharedFlags(cmd, omitted...), strings.TrimSpace(added)))
 }
 
 // sharedFlags returns the flags of this invocation that are needed to reproduce one of its checks, except the omitted ones.

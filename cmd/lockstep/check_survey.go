@@ -48,13 +48,13 @@ type extraRow struct {
 // A survey holds the results of --all-faults.
 type survey struct {
 	*checkCommand
-	cmd  *cobra.Command
-	plan *scenarios.Plan
+	cmd *cobra.Command
 
 	rows        []surveyRow
 	extras      []extraRow
-	addedWrites []string // the cases that write to the account although neither the flags nor the scenario ask for it
-	retryNotes  []string // how a retry was added to the timeout, or why it could not be
+	addedWrites []string          // the cases that write to the account although neither the flags nor the scenario ask for it
+	firstWith   map[string]string // for each note in the table, the case that has stated it
+	retryNotes  []string          // how a retry was added to the timeout, or why it could not be
 }
 
 // runSurvey implements --all-faults, which checks each kind of fault in turn. In text format, it prints each row of the
@@ -64,7 +64,7 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 	if c.format == "json" {
 		w = io.Discard
 	}
-	s := &survey{checkCommand: c, cmd: cmd, plan: p, extras: []extraRow{}}
+	s := &survey{checkCommand: c, cmd: cmd, extras: []extraRow{}, firstWith: map[string]string{}}
 	for _, sc := range check.Survey(p) {
 		sc, fits := sc.Within(c.workload)
 		if !fits {
@@ -81,7 +81,7 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 			s.options = s.options.After(row.outcome)
 			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), caseWidth), checkText.T("survey.verdict"))
 		}
-		printSurveyRow(w, sc.Name, row.outcome)
+		s.printRow(w, sc.Name, row.outcome)
 		s.rows = append(s.rows, row)
 	}
 	if err := s.runExtraCases(ctx); err != nil {
@@ -129,6 +129,9 @@ func (s *survey) runCase(ctx context.Context, sc check.Case) (surveyRow, error) 
 		s.retryNotes = retried.Reasons
 		return plain, nil
 	}
+	if retried.outcome.Status() == check.Inconclusive && plain.outcome.Status() == check.Inconclusive {
+		plain.outcome.Certain = min(plain.outcome.Certain, retried.outcome.Certain) // the case needs both searches
+	}
 	if plain.outcome.Status() == check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) {
 		return plain, nil
 	}
@@ -146,7 +149,7 @@ func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan,
 	load.Writes = sc.Workload.Writes || load.Writes
 	o := sc.Options(s.options)
 	if retries != s.retries {
-		o.MostStates = cmp.Or(o.MostStates, retryStates)
+		o.MostStates = cmp.Or(s.statesLimit(s.cmd), retryStates)
 		sc.Flags += fmt.Sprintf(" --again %d", retries)
 	}
 	out, err := s.check(ctx, p, load, retries, o)
@@ -166,6 +169,7 @@ func (s *survey) runExtraCases(ctx context.Context) error {
 		surveyed[row.Case] = row.outcome
 	}
 	o := s.options
+	o.MostStates = s.statesLimit(s.cmd)
 	o.HoldChosen = s.workload.Hold > 0
 	o.Open.Jobs = s.isRecipe
 	extras, err := check.ExtraCases(ctx, s.plan, s.workload, s.retries, o, surveyed)

@@ -16,7 +16,7 @@ var surveyText = i18n.Area("survey")
 // These are the widths of the first two columns of the --all-faults table.
 const caseWidth, statusWidth = 17, 15
 
-func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
+func (s *survey) printRow(w io.Writer, name string, out *check.Outcome) {
 	note := out.Summary()
 	switch {
 	case out.Status() == check.Inconclusive && out.Growth() != "":
@@ -26,7 +26,23 @@ func printSurveyRow(w io.Writer, name string, out *check.Outcome) {
 	case out.Status() == check.Pass:
 		note = ""
 	}
-	printTableRow(w, name, out.Status(), out.Status().Label(), note)
+	printTableRow(w, name, out.Status(), out.Status().Label(), s.once(name, note))
+}
+
+// once returns the note of a case, or a reference to an earlier case with the same note.
+func (s *survey) once(name, note string) string {
+	if first, ok := s.firstWith[note]; ok && note != "" {
+		return surveyText.T("same", "case", first)
+	}
+	s.firstWith[note] = name
+	return note
+}
+
+// ownReasons returns the reasons why an extra case is inconclusive, without those that the details give for the other cases.
+func (s *survey) ownReasons(row extraRow) []string {
+	return slices.DeleteFunc(slices.Clone(row.Reasons), func(reason string) bool {
+		return slices.ContainsFunc(s.rows, func(other surveyRow) bool { return slices.Contains(other.Reasons, reason) })
+	})
 }
 
 func printTableRow(w io.Writer, name string, color check.Status, label, note string) {
@@ -44,11 +60,11 @@ func (s *survey) printExtraRows(w io.Writer) {
 	for _, row := range s.extras {
 		switch out := row.result.Outcome; row.Verdict {
 		case check.Fail:
-			printTableRow(w, row.Case, check.Inconclusive, surveyText.T("status.warning"), out.Summary())
+			printTableRow(w, row.Case, check.Inconclusive, surveyText.T("status.warning"), s.once(row.Case, out.Summary()))
 		case check.Inconclusive:
-			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), i18n.JoinSentences(row.Reasons...))
+			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), s.once(row.Case, i18n.JoinSentences(s.ownReasons(row)...)))
 		case check.FencingNeeded:
-			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), out.Summary())
+			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), s.once(row.Case, out.Summary()))
 		default:
 			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), row.Bounds)
 		}
@@ -77,7 +93,13 @@ func (s *survey) printReport(w io.Writer) {
 }
 
 func (s *survey) details() []check.Detail {
-	details := check.SurveyDetails(s.plan, s.outcomes())
+	var details []check.Detail
+	for _, d := range check.SurveyDetails(s.plan, s.outcomes()) {
+		d.Lines = slices.DeleteFunc(d.Lines, func(line string) bool { return s.firstWith[line] != "" }) // the table has stated it
+		if len(d.Lines) > 0 {
+			details = append(details, d)
+		}
+	}
 	if s.retryNotes == nil {
 		return details
 	}
@@ -122,7 +144,7 @@ func (s *survey) extrasWith(status check.Status) []extraRow {
 	return slices.DeleteFunc(slices.Clone(s.extras), func(row extraRow) bool { return row.Verdict != status })
 }
 
-// verdict names the cases that decide the survey's status, and the extra cases that qualify it.
+// verdict names the cases that decide the survey's status, and every other case that has failed or stayed open.
 func (s *survey) verdict() string {
 	var deciding []string
 	for _, row := range s.rowsWith(s.status()) {
@@ -132,6 +154,11 @@ func (s *survey) verdict() string {
 	sentences := []string{checkText.T("verdict", "status", s.status().Label(), "summary", summary)}
 	for _, status := range []check.Status{check.Fail, check.Inconclusive} {
 		var names []string
+		if status != s.status() { // otherwise the summary has named them
+			for _, row := range s.rowsWith(status) {
+				names = append(names, row.Case)
+			}
+		}
 		for _, row := range s.extrasWith(status) {
 			names = append(names, row.Case)
 		}
@@ -143,7 +170,7 @@ func (s *survey) verdict() string {
 }
 
 // nextStep returns the most useful command, with its reason unless the verdict gives that. A warning comes before the need
-// for fencing, which every lock without a token has.
+// for fencing, which every lock without a token has. There is no command if none would come nearer to a verdict.
 func (s *survey) nextStep() (advice, command string) {
 	status := s.status()
 	first := s.rowsWith(status)[0]
@@ -158,7 +185,11 @@ func (s *survey) nextStep() (advice, command string) {
 	clients := len(s.plan.Processes)
 	switch {
 	case status == check.Inconclusive:
-		return surveyText.T("next.inconclusive"), checkLine(s.cmd, first.flags, "states")
+		var open []*check.Outcome
+		for _, row := range s.rowsWith(status) {
+			open = append(open, row.outcome)
+		}
+		return s.stepPastLimit(s.cmd, "--all-faults", open...)
 	case status == check.FencingNeeded:
 		return fencingAdvice(first.outcome.Plan, checkLine(s.cmd, first.flags))
 	case s.plan.Scenario.HasClientCount() && clients < check.MaxClients:

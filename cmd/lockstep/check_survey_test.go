@@ -72,7 +72,7 @@ func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 		succeeds            bool
 	}{
 		{"queue", "FAIL", "--lost-reply 1 --tui", false},
-		{"queue-hardened-czxid --states 5", "INCONCLUSIVE", "--crash 0", false},
+		{"queue-hardened-czxid --states 5", "INCONCLUSIVE", "--all-faults --states 0", false},
 		{"queue-hardened-czxid", "PASS", "--clients 3", true},
 		{"queue-complete", "NEEDS FENCING", "play gc-pause", true},
 		{surveyLocks + "no-sync.star", "NEEDS FENCING", "--lost-reply 1", true},
@@ -172,7 +172,7 @@ func TestSurveyDropsAnUnsupportedRetry(t *testing.T) {
 func TestSurveyRowsNameWhatGrows(t *testing.T) {
 	tier.Slow(t)
 	out := runCheck(t, surveyArgs("../../check/testdata/piles/spare-places.star --clients 2 --rounds 1")...)
-	if !regexp.MustCompile(`\ncrash +INCONCLUSIVE.*\n.*/lock/q-N`).Match(out) {
+	if !regexp.MustCompile(`\nno-faults +INCONCLUSIVE.*\n.*/lock/q-N(.*\n)+crash +INCONCLUSIVE +as for no-faults`).Match(out) {
 		t.Errorf("want the znodes in the row, got\n%s", out)
 	}
 }

@@ -22,6 +22,11 @@ differential: ## the model checker
 laws: ## the model checker
 	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./check -run '^TestHarmlessFeaturesChangeNoVerdict$$' -count=1 -v -timeout 2h
 
+# advice runs each command that check prints for a bundled lock or a lock of the checker's tests, and then each that those print.
+# make test checks a sample.
+advice: ## a command that check prints
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./cmd/lockstep -run '^TestAdviceWorks$$' -count=1 -v -timeout 2h -advice.clients=3
+
 # explorer compares the checker's search with an unreduced explorer, for two clients of each built-in lock and of each
 # lock in check/testdata/laws and check/testdata/cases. CAP limits the explorer's states for one lock and one fault.
 # make test checks a sample.
