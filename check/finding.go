@@ -242,7 +242,7 @@ func (f *Finding) remarks() string {
 
 // advice returns hints for common mistakes, and says if the counterexample uses a longer lease.
 func (f *Finding) advice() []string {
-	lines := []string{defaultModeHint(f.Run.Plan)}
+	lines := []string{defaultModeHint(f.Run.Plan), f.reusedNameHint()}
 	if f.timing == relaxedLease {
 		lines = append(lines, msg.T("because.long-lease", "lease", f.Run.Plan.World.Redis.Lease))
 	}

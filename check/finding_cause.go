@@ -30,6 +30,7 @@ func (f *Finding) diagnose(c cause.Cause) *cause.Diagnosis {
 	}
 	return &cause.Diagnosis{
 		Cause:   c,
+		Lock:    f.lockKinds(),
 		Naming:  fromtrace.NamingOf(f.Run.Trace, c),
 		Source:  quote(f.Run.Plan.Recipe, c.Line),
 		Remarks: f.remarks(),

@@ -4,6 +4,8 @@ import (
 	"path"
 	"slices"
 
+	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -12,8 +14,8 @@ import (
 // Hint returns advice on a common mistake with the recipe language, if the trace of a failed run shows one. Otherwise
 // it returns "".
 func Hint(p *scenarios.Plan, t *trace.Trace) string {
-	if p.Recipe.Places > 1 && !p.Recipe.Defines("share") && len(t.Summary().Violations) > 0 {
-		return msg.T("hint.share", "places", p.Recipe.Places)
+	if hint := settingsHint(p.Recipe, t); hint != "" {
+		return hint
 	}
 	failed := slices.ContainsFunc(t.Head().Procs, func(p trace.Proc) bool { return p.Phase == trace.Failed || p.WantsLock() })
 	wentWrong := failed || len(t.Summary().Violations) > 0
@@ -68,6 +70,45 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 		}
 	}
 	return ""
+}
+
+// settingsHint returns advice if a run may have too many holders only because the recipe does not declare who shares the lock.
+func settingsHint(r *lock.Recipe, t *trace.Trace) string {
+	switch {
+	case len(t.Summary().Violations) == 0, declaresSharing(r):
+		return ""
+	case len(r.Modes()) > 0 && !hasFault(t): // a fault can give any lock two holders
+		return msg.T("hint.modes")
+	case len(r.Modes()) == 0 && r.Places > 1:
+		return msg.T("hint.share", "places", r.Places)
+	}
+	return ""
+}
+
+// hasFault reports whether a trace has kept a fault.
+func hasFault(t *trace.Trace) bool {
+	if !t.Kept() {
+		return false
+	}
+	c := t.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		if e.Kind == trace.Fault {
+			return true
+		}
+	}
+	return false
+}
+
+// reusedNameHint returns advice if a client has deleted the znode that replaced its own. That has no cause, because no check
+// before the delete can prevent it.
+func (f *Finding) reusedNameHint() string {
+	switch {
+	case f.What != TooManyHolders, !serviceOf(f.Run.Plan).Tree, !fromtrace.DeletesReusedName(f.Run.Trace):
+		return ""
+	case f.lockKinds() == cause.OneZnode:
+		return msg.T("hint.one-znode")
+	}
+	return msg.T("hint.fixed-names")
 }
 
 // isRefusal reports whether the error of an acquire is the recipe's way to say that another client has the lock.

@@ -46,6 +46,17 @@ func (m *model) noteWallClock(i int, from *client.State, in client.Input, t *cli
 	}
 }
 
+// noteStoredTimestamp records that the server has a timestamp. If a recipe has stored it in a znode, the search can prove
+// nothing whatever else the recipe changes. That reason then replaces the others, whose advice would lead to no verdict.
+func (m *model) noteStoredTimestamp() {
+	m.observed.sawTimestamps = true
+	if m.observed.storesTimeInZnode || m.observed.clockRead == nil || serviceOf(m.plan).Leases {
+		return
+	}
+	m.observed.storesTimeInZnode = true
+	m.observed.unmodelledReasons = []string{msg.T("unmodelled.stored-time", "at", position(m.recipe, *m.observed.clockRead))}
+}
+
 // blocksClockAdvance reports whether a move must be suppressed because it would advance the clock while a pending
 // request carries a fresh reading of it. Delaying that request would use up part of a lease, which is allowed only if
 // the budget includes Expiry faults. A suppressed move has no effect but stays enabled, so that a cycle that never

@@ -114,8 +114,9 @@ func closeSession(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, err
 var ErrAcquireAfterStop = errors.New("acquire after stop()")
 
 // secondSessionError returns the error for an attempt to acquire the lock after the recipe has called "stop".
+// It advises a queue because a delete in a lock with one znode can remove the next holder's.
 func (r *Recipe) secondSessionError() error {
 	err := r.errorAt(r.globals["acquire"].(*starlark.Function).Position(),
-		unsupported("opening a second session after stop()", "delete(name) to release the lock"))
+		unsupported("opening a second session after stop()", "a queue, in which a client releases the lock with delete(name)"))
 	return markedError{markedError{err, ErrAcquireAfterStop}, errors.ErrUnsupported}
 }

@@ -14,32 +14,32 @@ import (
 
 	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
 // A fixFile is the content of FIXES.yaml.
 type fixFile struct {
-	Locks    map[string]string
-	OneShape []struct {
-		Shape, Reason string
-		Kinds         []cause.Kind
-	} `yaml:"one_shape"`
+	Locks map[string]string
 	Cases []fixCase
 }
 
 // A fixCase is an entry of FIXES.yaml.
 type fixCase struct {
 	Kind        cause.Kind
+	Variant     string
 	Lock        string
+	Also        []string
+	Becomes     string
 	Edits, Both []string
 	Flags, Line string
-	Fix         string
 	Exercise    string
 	Job, World  string
 	Verdict     check.Status
 }
 
+// readFixFile returns FIXES.yaml, with a case of its own for each lock under "also".
 func readFixFile(t *testing.T) (all fixFile) {
 	file, err := os.Open(filepath.Join(causesDir, "FIXES.yaml"))
 	if err != nil {
@@ -48,6 +48,11 @@ func readFixFile(t *testing.T) (all fixFile) {
 	defer file.Close()
 	if err := yaml.NewDecoder(file, yaml.Strict()).Decode(&all); err != nil {
 		t.Fatal(err)
+	}
+	for _, c := range all.Cases {
+		for _, c.Lock = range c.Also {
+			all.Cases = append(all.Cases, c)
+		}
 	}
 	return all
 }
@@ -67,11 +72,58 @@ func applyEdits(t *testing.T, text string, edits []string) string {
 func (f *fixFile) recipes(t *testing.T, c fixCase) (broken, fixed string) {
 	t.Helper()
 	fixed = applyEdits(t, f.Locks[c.Lock], c.Both)
-	return applyEdits(t, fixed, c.Edits), fixed
+	return applyEdits(t, fixed, c.Edits), cmp.Or(f.Locks[c.Becomes], fixed)
 }
+
+// kindOfLock returns the kind of a lock in FIXES.yaml. It goes by the text, and so does not depend on the checker's answer.
+func kindOfLock(recipe string) cause.Locks {
+	hasPermits := strings.Contains(recipe, "places =") && !strings.Contains(recipe, "multi.star")
+	switch {
+	case hasPermits && hasModes(recipe):
+		return cause.ReadWrite
+	case hasPermits:
+		return cause.Semaphore
+	case strings.Contains(recipe, "_SEQUENTIAL"), strings.Contains(recipe, `load("queue.star"`):
+		return cause.Queue
+	}
+	return cause.OneZnode
+}
+
+func hasModes(recipe string) bool { return strings.Contains(recipe, "modes =") }
+
+// fixName returns the key in [cause.Offers] of the fix that a case tests.
+func (c *fixCase) fixName(lock cause.Locks) string {
+	name := string(c.Kind)
+	if c.Variant != "" {
+		name += "." + c.Variant
+	}
+	if worded := name + "." + lock.String(); cause.Offers()[worded] != 0 {
+		return worded
+	}
+	return name
+}
+
+// withClients limits a lock with modes to two clients, unless the arguments or a scenario give their number.
+func (c *fixCase) withClients(recipe string, args []string) []string {
+	if !hasModes(recipe) || slices.Contains(args, "--clients") || c.needsScenario() {
+		return args
+	}
+	return append(args, "--clients", "2")
+}
+
+func (c *fixCase) needsScenario() bool { return c.Job != "" || c.World != "" }
 
 // save writes a lock, and a scenario if the case needs one. It returns the file to check.
 func (c *fixCase) save(t *testing.T, recipe string) string {
+	t.Helper()
+	if c.needsScenario() {
+		return c.saveWithClients(t, recipe, 2)
+	}
+	return c.saveWithClients(t, recipe, 0)
+}
+
+// saveWithClients is like save, but writes a scenario with the given number of clients unless that is 0.
+func (c *fixCase) saveWithClients(t *testing.T, recipe string, clients int) string {
 	t.Helper()
 	dir := t.TempDir()
 	write := func(name, text string) string {
@@ -81,10 +133,10 @@ func (c *fixCase) save(t *testing.T, recipe string) string {
 		return filepath.Join(dir, name)
 	}
 	file := write("mine.star", recipe)
-	if c.Job == "" && c.World == "" {
+	if clients == 0 {
 		return file
 	}
-	scenario := "title: T\nprocesses: 2\nlock: mine.star\nscript: [start: all]\n"
+	scenario := fmt.Sprintf("title: T\nprocesses: %d\nlock: mine.star\nscript: [start: all]\n", clients)
 	for _, entry := range [][2]string{{"job", c.Job}, {"world", c.World}} {
 		if entry[1] != "" {
 			scenario += fmt.Sprintf("%s: %s\n", entry[0], entry[1])
@@ -101,7 +153,10 @@ func (c *fixCase) judge(t *testing.T, recipe string) (found *cause.Report, passe
 		grade := checkJSON[struct{ Answers []grade }](t, "--exercise", c.Exercise, file).Answers[0]
 		return grade.Cause, grade.Grade == "right"
 	}
-	report := checkJSON[check.Report](t, append([]string{file, "--runs", "5"}, strings.Fields(c.Flags)...)...)
+	report := cached(&reports, [...]string{recipe, c.Flags, c.Job, c.World}, func() check.Report {
+		args := append([]string{file, "--runs", "5"}, strings.Fields(c.Flags)...)
+		return checkJSON[check.Report](t, c.withClients(recipe, args)...)
+	})
 	return report.Cause, report.Verdict == string(cmp.Or(c.Verdict, check.Pass))
 }
 
@@ -121,24 +176,31 @@ func (r faultRow) hasTwoHolders() bool { return r.fails() && r.Property == "excl
 // stops at another bug does not get that far.
 func (r faultRow) isStaleRelease() bool { return r.Case == "delete" && r.Cause == nil }
 
-// faultRows caches the results of allFaults, because many cases have the same fixed lock.
-var faultRows sync.Map
+// These hold the results of judge and allFaults, because many cases have the same fixed lock.
+var reports, faultRows sync.Map
+
+func cached[T any](results *sync.Map, key any, compute func() T) T {
+	if result, ok := results.Load(key); ok {
+		return result.(T)
+	}
+	result := compute()
+	results.Store(key, result)
+	return result
+}
 
 func (c *fixCase) allFaults(t *testing.T, recipe string) []faultRow {
 	t.Helper()
-	key := [...]string{recipe, c.Job, c.World}
-	if rows, ok := faultRows.Load(key); ok {
-		return rows.([]faultRow)
-	}
-	args := []string{c.save(t, recipe), "--all-faults", "--runs", "1"}
-	if c.Lock == "multi" { // three clients in every mix of modes are too slow
-		args = append(args, "--clients", "2")
-	}
-	rows := checkJSON[struct{ Cases []faultRow }](t, args...).Cases
+	rows := cached(&faultRows, [...]string{recipe, c.Job, c.World}, func() []faultRow {
+		file := c.save(t, recipe)
+		if !c.needsScenario() && !hasModes(recipe) { // a scenario omits most extra cases, which are slow and are not compared
+			file = c.saveWithClients(t, recipe, 3)
+		}
+		args := []string{file, "--all-faults", "--runs", "1"}
+		return checkJSON[struct{ Cases []faultRow }](t, c.withClients(recipe, args)...).Cases
+	})
 	if len(rows) == 0 {
 		t.Fatalf("--all-faults has no cases for\n%s", recipe)
 	}
-	faultRows.Store(key, rows)
 	return rows
 }
 
@@ -146,15 +208,14 @@ func (c *fixCase) allFaults(t *testing.T, recipe string) []faultRow {
 func (c *fixCase) worsenedCases(t *testing.T, before, after string) (names []string) {
 	t.Helper()
 	for i, row := range c.allFaults(t, after) {
-		isUnsupported := row.Case == "second-round" && strings.Contains(after, "stop()")
-		if row.Verdict == string(check.Inconclusive) && !isUnsupported {
+		if row.Verdict == string(check.Inconclusive) {
 			t.Errorf("the case %s is inconclusive: %s", row.Case, row.Reasons)
 		}
 		if !row.hasTwoHolders() {
 			continue
 		}
 		former := c.allFaults(t, before)[i]
-		wasHidden := former.fails() && row.isStaleRelease() && lockShape(after) == "shared"
+		wasHidden := former.fails() && row.isStaleRelease() && !strings.Contains(after, "_SEQUENTIAL")
 		if !former.hasTwoHolders() && !wasHidden {
 			names = append(names, row.Case)
 		}
@@ -171,11 +232,12 @@ func TestFixes(t *testing.T) {
 		t.Run(string(c.Kind)+"/"+c.Lock, func(t *testing.T) {
 			t.Parallel()
 			broken, fixed := file.recipes(t, c)
+			want := i18n.Area("cause").English().T("fix." + c.fixName(kindOfLock(broken)))
 			switch got, _ := c.judge(t, broken); {
 			case got == nil || got.Kind != c.Kind || !strings.Contains(got.Code, c.Line):
 				t.Errorf("got %+v, want %s at %q for\n%s", got, c.Kind, c.Line, broken)
-			case !strings.Contains(got.Fix, c.Fix):
-				t.Errorf("got the fix %q, want it to contain %q", got.Fix, c.Fix)
+			case got.Fix != want && c.Exercise == "": // a grade omits the fix
+				t.Errorf("got the fix %q, want %q", got.Fix, want)
 			case strings.Contains(got.Fix, "sync()") && !strings.Contains(fixed, "sync"):
 				t.Errorf("the fixed lock does not follow the fix %q", got.Fix)
 			}
@@ -248,35 +310,24 @@ func TestFixSuitsTheLock(t *testing.T) {
 	}
 }
 
-// lockShape says whether the clients of a recipe form a queue, or compete for a shared znode.
-func lockShape(recipe string) string {
-	if strings.Contains(recipe, "_SEQUENTIAL") || strings.Contains(recipe, `load("queue.star"`) {
-		return "queue"
-	}
-	return "shared"
-}
-
-func TestEveryFixIsTestedOnBothShapes(t *testing.T) {
+func TestEveryOfferHasAnExample(t *testing.T) {
 	file := readFixFile(t)
-	tested := map[cause.Kind][]string{}
+	tested := map[string]cause.Locks{}
 	for _, c := range file.Cases {
-		broken, _ := file.recipes(t, c)
-		tested[c.Kind] = append(tested[c.Kind], lockShape(broken))
-		if c.Fix == "" && c.Kind.EnglishFixFor(cause.SharedName) != c.Kind.EnglishFixFor(cause.UniqueName) {
-			t.Errorf("%s/%s does not say which of the kind's fixes it tests", c.Kind, c.Lock)
+		broken, fixed := file.recipes(t, c)
+		tested[c.fixName(kindOfLock(broken))] |= kindOfLock(broken)
+		if strings.Contains(fixed, "stop()") {
+			t.Errorf("%s/%s needs stop(), after which no check of a second round has a verdict", c.Kind, c.Lock)
 		}
 	}
-	for _, kind := range cause.Kinds() {
-		want := []string{"queue", "shared"}
-		for _, exception := range file.OneShape {
-			if exception.Reason != "" && slices.Contains(exception.Kinds, kind) {
-				want = []string{exception.Shape}
-			}
+	for name, offered := range cause.Offers() {
+		if tested[name] != offered {
+			t.Errorf("fix.%s is offered to %q, but FIXES.yaml has examples for %q", name, offered, tested[name])
 		}
-		got := slices.Compact(slices.Sorted(slices.Values(tested[kind])))
-		if kind.Fix() != "" && !slices.Equal(got, want) {
-			t.Errorf("FIXES.yaml tests %s on the shapes %q, want %q; add a case, or a reason under one_shape", kind, got, want)
-		}
+		delete(tested, name)
+	}
+	for name := range tested {
+		t.Errorf("FIXES.yaml has an example for fix.%s, which is offered to no lock", name)
 	}
 }
 

@@ -2,6 +2,7 @@ package cause
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/trace"
@@ -65,6 +66,42 @@ func TestFixDependsOnNaming(t *testing.T) {
 		}
 		if got := test.kind.EnglishFixFor(test.naming); got != want {
 			t.Errorf("%s with naming %d: got %q, want %q", test.kind, test.naming, got, want)
+		}
+	}
+}
+
+func TestFixDependsOnKindOfLock(t *testing.T) {
+	for _, test := range []struct {
+		kind Kind
+		lock Locks
+		key  string // "" for no fix
+	}{
+		{MissedTurn, Queue, "fix.missed-turn"},
+		{MissedTurn, Semaphore, "fix.missed-turn.semaphore"},
+		{MissedTurn, ReadWrite, "fix.missed-turn.read-write"},
+		{MissedTurn, Semaphore | ReadWrite, ""},
+		{NoRecheck, Semaphore | ReadWrite, "fix.no-recheck"},
+		{WrongTest, OneZnode, ""},
+		{NotReentrant, ReadWrite, ""},
+	} {
+		want := ""
+		if test.key != "" {
+			want = messages.English().T(test.key)
+		}
+		d := Diagnosis{Cause: Cause{Kind: test.kind}, Lock: test.lock}
+		if got := d.Report().Fix; got != want {
+			t.Errorf("%s for %s: got %q, want %q", test.kind, test.lock, got, want)
+		}
+	}
+}
+
+func TestEveryOfferIsWorded(t *testing.T) {
+	for name := range offers {
+		switch key := "fix." + name; {
+		case !messages.English().Has(key):
+			t.Errorf("there is no message %s", key)
+		case strings.Contains(messages.English().T(key), "stop()"):
+			t.Errorf("%s advises stop(), after which no check of a second round has a verdict", key)
 		}
 	}
 }

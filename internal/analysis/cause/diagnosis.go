@@ -10,6 +10,7 @@ import (
 // A Diagnosis is a cause with its faulty line, as a report shows it.
 type Diagnosis struct {
 	Cause
+	Lock    Locks  // the kinds that the lock may be of; usually one
 	Naming  Naming // of the znode that the cause concerns
 	Source  Source
 	Remarks string // what a report must still say of the symptom, such as an error; in the display language
@@ -42,9 +43,9 @@ func (d *Diagnosis) fix() string { return d.fixFrom(messages.All()) }
 
 func (d *Diagnosis) fixFrom(catalog i18n.Messages) string {
 	if d.concernsLostZnode() { // the lock may already follow the kind's general advice
-		return catalog.T("fix." + string(d.Kind) + d.variant())
+		return offeredFix(catalog, string(d.Kind)+d.variant(), d.Lock)
 	}
-	return d.Kind.fix(catalog, d.Naming)
+	return d.Kind.fix(catalog, d.Naming, d.Lock)
 }
 
 // Advice returns the fix and the name of the lesson in the display language, or "".

@@ -24,6 +24,8 @@
 //  2. Return it from the function of its duty.
 //  3. Word cause.KIND and fix.KIND in the message area "cause". The cause must not give the fix away, because an exercise
 //     shows only the cause. If the fix is safe only for a unique name, also word fix.KIND.shared; see [Naming].
-//  4. Add a match and a near miss to the tests of this package.
-//  5. Add a case with a queue and one with a shared znode to cmd/lockstep/testdata/causes/FIXES.yaml.
+//  4. In offers.go, list the kinds of lock that the fix suits; see [Locks]. A kind that needs other advice gets a wording of
+//     its own, such as fix.KIND.semaphore. Any other kind is shown the cause without a fix.
+//  5. Add a match and a near miss to the tests of this package.
+//  6. For each kind of lock that you listed, add a case to cmd/lockstep/testdata/causes/FIXES.yaml.
 package cause

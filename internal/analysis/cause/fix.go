@@ -14,27 +14,35 @@ const (
 	SharedPersistent               // it has neither a sequence number nor an ephemeralOwner
 )
 
-// Fix says in the display language how to correct the mistake in a lock with unique names. It returns "" if no test has
-// confirmed any advice.
-func (k Kind) Fix() string { return k.fix(messages.All(), UniqueName) }
+// Fix returns the general advice for the mistake in the display language, or "" if there is none. It may not suit a given
+// lock; a [Diagnosis] has the fix that does.
+func (k Kind) Fix() string { return k.fix(messages.All(), UniqueName, 0) }
 
 // EnglishFixFor is like [Kind.Fix] for JSON, and for any naming.
-func (k Kind) EnglishFixFor(n Naming) string { return k.fix(messages.English(), n) }
+func (k Kind) EnglishFixFor(n Naming) string { return k.fix(messages.English(), n, 0) }
 
-func (k Kind) fix(catalog i18n.Messages, n Naming) string {
-	key := "fix." + string(k)
-	shared := key + ".shared"
-	needsEphemeral := catalog.Has(shared) || k == OwnAsRival || k == RepeatedDelete || k == MisreadOwner || k == UnhandledLoss
+func (k Kind) fix(catalog i18n.Messages, n Naming, lock Locks) string {
+	shared := string(k) + ".shared"
+	_, hasShared := offers[shared]
+	needsEphemeral := hasShared || k == OwnAsRival || k == RepeatedDelete || k == MisreadOwner || k == UnhandledLoss
 	isShared := n == SharedName || n == RecycledName && k.isFixedByDelete()
 	switch {
-	case !catalog.Has(key):
-		return ""
 	case n == SharedPersistent && needsEphemeral: // the advice would be to test an ephemeralOwner
 		return ""
-	case isShared && catalog.Has(shared):
-		return catalog.T(shared)
+	case isShared && hasShared:
+		return offeredFix(catalog, shared, lock)
 	}
-	return catalog.T(key)
+	return offeredFix(catalog, string(k), lock)
+}
+
+// offeredFix returns the wording of a fix that is offered to every kind that the lock may be of, or "" if there is none.
+func offeredFix(catalog i18n.Messages, name string, lock Locks) string {
+	for _, wording := range []string{name, name + "." + lock.String()} {
+		if suited, ok := offers[wording]; ok && suited.Contains(lock) {
+			return catalog.T("fix." + wording)
+		}
+	}
+	return ""
 }
 
 // isFixedByDelete reports whether the fix adds a delete that may arrive when the client's znode is already gone.

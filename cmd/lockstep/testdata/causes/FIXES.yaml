@@ -1,17 +1,21 @@
-# Each case gives a lock one bug. The lock without that bug is what the fix of the kind advises, and it must pass the same
-# check. It must also not have two holders in a case of --all-faults in which the lock with the bug has none.
-# Each fix needs a case with a queue and one with a shared znode, or a reason under "one_shape".
+# Each case gives a lock one bug. The lock without that bug is what the printed fix advises, and it must pass the same check.
+# It must also not have two holders in a case of --all-faults in which the lock with the bug has none.
+# A fix needs a case for each kind of lock to which internal/analysis/cause/offers.go offers it.
 # The locks are model-written, and the causes model-labelled.
 #
 #   kind    the cause that the check must name
+#   variant of the fix that the check must print: "shared", "lost" or none. A wording for the kind of lock needs no mention.
 #   lock    one of the locks below
+#   also    more locks, each of which gets the same edits and check
 #   edits   pairs of a text that occurs exactly once, and its replacement
 #   both    like edits, but for the lock with and without the bug
+#   becomes the lock without the bug, if the fix is to write another kind of lock
 #   flags   of the check; exercise names an exercise that grades the lock instead
 #   line    a part of the line that the check must name, if any
-#   fix     a part of the fix that the check must print, if the kind has several
 #   job     the job of a scenario, if the case needs one; world is its world
 #   verdict of the lock without the bug, if no lock can pass the check
+#
+# A lock with modes has two clients unless the flags say otherwise, because each mix of modes is a search of its own.
 
 locks:
   queue: |
@@ -145,8 +149,14 @@ locks:
         while is_mine(my.node):
             attempt(delete, "queue/" + my.node)
 
+    def candidates():
+        retry(sync)
+        return by_number(retry(catch, "NoNode", children, "queue") or [], "lock-")
+
     def give_up(my):
-        stop()
+        for name in [my.node] if my.node else candidates():
+            while is_mine(name):
+                attempt(delete, "queue/" + name)
 
   children: |
     def acquire(my):
@@ -264,6 +274,8 @@ locks:
         my.node = create(my.mode, EPHEMERAL_SEQUENTIAL)
         while True:
             names, change = watch_children()
+            if my.node not in names:
+                fail("its znode is gone")
             taken = 0
             for name in names:
                 if name[1:] < my.node[1:]:
@@ -285,35 +297,225 @@ locks:
     def release(my):
         delete("owner")
 
-one_shape:
-  - shape: queue
-    reason: The rule compares sequence numbers.
-    kinds: [no-recheck, early-listing, wrong-directory, sorted-by-name, wrong-sort-key, unsorted, overlooked, wrong-test,
-      waits-for-successor, missed-turn, late-child-watch, second-znode]
-  - shape: queue
-    reason: The rule needs a sequential znode, or a request to create one.
-    kinds: [stale-name, assumed-create, mistaken-owner, jumped-queue, rejoined]
-  - shape: queue
-    reason: The rule needs two holders whose znodes have different names.
-    kinds: [no-listing]
-  - shape: shared
-    reason: The rule needs the reply NodeExists, which a sequential create does not get.
-    kinds: [ignored-refusal, check-then-create, no-queue]
-  - shape: shared
-    reason: The rule needs a znode without a sequence number.
-    kinds: [own-as-rival]
-  - shape: shared
-    reason: The rule is for a lock that keeps its holder in the data of one znode.
-    kinds: [check-then-set]
-  - shape: shared
-    reason: The rule needs a waiter that has created no znode, and so is in no queue.
-    kinds: [no-second-create]
-  - shape: shared
-    reason: In a queue, this mistake follows a listing, and is reported as assumed-create, mistaken-owner or wrong-test.
-    kinds: [misread-owner]
-  - shape: queue
-    reason: Only the grader of an exercise finds this cause, and a grade omits the fix.
-    kinds: [shared-watch, polls]
+  turns: |
+    def acquire(my):
+        while True:
+            catch("NodeExists", retry, transaction().create("owner", EPHEMERAL).set_data(my.lock, "").commit)
+            my.turn = retry(exists, my.lock).version
+            taken = retry(watch, "owner")
+            if taken and taken.stat.ephemeralOwner == session_id():
+                return
+            if taken:
+                wait(taken)
+
+    def release(my):    # the parent's version keeps it from deleting the next holder's znode
+        catch(["BadVersion", "NoNode"], retry, transaction().check(my.lock, my.turn).delete("owner").commit)
+
+  guarded: |
+    def acquire(my):
+        my.node = create("lock-" + unique() + "-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            queue = by_number(children(), "lock-")
+            if my.node not in queue:
+                fail("its znode is gone")
+            at = queue.index(my.node)
+            if at == 0:
+                return
+            ahead = watch(queue[at - 1])
+            if ahead:
+                wait(ahead)
+
+    def release(my):
+        delete(my.node)
+
+  semaphore: |
+    places = 2
+
+    def share(my):
+        return 1
+
+    def acquire(my):
+        my.node = create("lock-" + unique() + "-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            names, changed = watch_children()
+            queue = sorted(names, key = lambda name: name[-10:])
+            at = queue.index(my.node)
+            if at < places:
+                return
+            wait(changed)
+
+    def release(my):
+        delete(my.node)    # leave
+
+    def give_up(my):
+        if my.node:
+            delete(my.node)
+
+  marked-semaphore: |
+    places = 2
+
+    def share(my):
+        return 1
+
+    def acquire(my):
+        my.mark = "lock-" + unique() + "-"
+        my.node = None
+        while not my.node:
+            my.node = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)
+        while True:
+            names, changed = retry(watch_children)
+            queue = by_number(names, "lock-")
+            at = queue.index(my.node)
+            if at < places:
+                return
+            wait(changed)
+
+    def find(mark):
+        retry(sync)
+        for name in retry(children):
+            if name.startswith(mark):
+                return name
+
+    def release(my):
+        surely(delete, my.node)
+
+    def give_up(my):
+        found = find(my.mark)
+        if found:
+            surely(delete, found)
+
+  owned-slots: |
+    places = 2
+
+    def share(my):
+        return 1
+
+    def is_mine(slot):
+        retry(sync)
+        stat = retry(exists, slot)
+        return stat != None and stat.ephemeralOwner == session_id()
+
+    def acquire(my):
+        while True:
+            taken, change = retry(watch_children)
+            for slot in [slot for slot in ["a", "b"] if slot not in taken]:
+                my.slot = slot
+                if attempt(create, slot, EPHEMERAL) or is_mine(slot):
+                    return
+            if len(taken) == places:
+                wait(change)
+
+    def release(my):
+        while is_mine(my.slot):
+            attempt(delete, my.slot)
+
+    def give_up(my):
+        if my.slot:
+            release(my)
+
+  read-write: |
+    places = 1000
+    modes = ["read", "write"]
+
+    def share(my):
+        return 1 if my.mode == "read" else places
+
+    def excludes(my, name):
+        return my.mode == "write" or "-write-" in name
+
+    def acquire(my):
+        my.node = create("lock-" + unique() + "-" + my.mode + "-", EPHEMERAL_SEQUENTIAL)
+        while True:
+            queue = sorted(children(), key = lambda name: name[-10:])
+            rivals = [name for name in queue[:queue.index(my.node)] if excludes(my, name)]
+            if not rivals:
+                return
+            ahead = watch(rivals[-1])
+            if ahead:
+                wait(ahead)
+
+    def release(my):
+        delete(my.node)    # leave
+
+    def give_up(my):
+        if my.node:
+            delete(my.node)
+
+  marked-read-write: |
+    places = 1000
+    modes = ["read", "write"]
+
+    def share(my):
+        return 1 if my.mode == "read" else places
+
+    def excludes(my, name):
+        return my.mode == "write" or "-write-" in name
+
+    def acquire(my):
+        my.mark = "lock-" + unique() + "-" + my.mode + "-"
+        my.node = None
+        while not my.node:
+            my.node = attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)
+        while True:
+            queue = by_number(retry(children), "lock-")
+            rivals = [name for name in queue[:queue.index(my.node)] if excludes(my, name)]
+            if not rivals:
+                return
+            ahead = retry(watch, rivals[-1])
+            if ahead:
+                wait(ahead)
+
+    def find(mark):
+        retry(sync)
+        for name in retry(children):
+            if name.startswith(mark):
+                return name
+
+    def release(my):
+        surely(delete, my.node)
+
+    def give_up(my):
+        found = find(my.mark)
+        if found:
+            surely(delete, found)
+
+  nested-semaphore: |
+    places = 2
+
+    def share(my):
+        return 1
+
+    def acquire(my):
+        my.node = create("queue/lock-", EPHEMERAL_SEQUENTIAL, parents = True)
+        while True:
+            names, changed = watch_children("queue")
+            if sorted(names).index(my.node) < places:
+                return
+            wait(changed)
+
+    def release(my):
+        delete("queue/" + my.node)
+
+  nested-read-write: |
+    places = 1000
+    modes = ["read", "write"]
+
+    def share(my):
+        return 1 if my.mode == "read" else places
+
+    def acquire(my):
+        my.node = create("queue/" + my.mode + "-", EPHEMERAL_SEQUENTIAL, parents = True)
+        while True:
+            queue = by_number(children("queue"), "")
+            rivals = [name for name in queue[:queue.index(my.node)] if my.mode == "write" or name.startswith("write-")]
+            if not rivals:
+                return
+            ahead = watch("queue/" + rivals[-1])
+            if ahead:
+                wait(ahead)
+
+    def release(my):
+        delete("queue/" + my.node)
 
 cases:
   - kind: no-request
@@ -322,6 +524,7 @@ cases:
     line: while my.busy
   - kind: no-request
     lock: queue
+    also: [semaphore, read-write]
     edits:
       - "def acquire(my):\n"
       - "def acquire(my):\n    if not my.busy:\n        return\n"
@@ -338,20 +541,21 @@ cases:
     line: if not my.holds
   - kind: stale-name
     lock: marked
+    also: [marked-semaphore, marked-read-write]
     edits: ["    my.node = None\n", ""]
     line: while not my.node
   - kind: former-session
     lock: marked
+    also: [marked-semaphore, marked-read-write]
     edits: [unique(), my.name, my.node = None, my.node = find(my.mark)]
     flags: --restart 1
     line: my.node = find
-    fix: such as unique()
   - kind: former-session
+    variant: shared
     lock: owner
     edits: ["or is_mine():", 'or retry(get, "owner") == my.name:']
     both: ["EPHEMERAL)", "EPHEMERAL, value = my.name)"]
     flags: --restart 1
-    fix: as yours only if
     line: == my.name
   - kind: ignored-loss
     lock: owner
@@ -367,11 +571,13 @@ cases:
     line: ahead == LOST
   - kind: assumed-create
     lock: marked
+    also: [marked-semaphore, marked-read-write]
     edits: [while not my.node, if not my.node]
     flags: --lost-request 1
     line: attempt(create
   - kind: timeout-as-turn
     lock: queue
+    also: [read-write]
     edits: [wait(ahead), "if not wait(ahead, timeout = 2000):\n                return"]
     line: wait(ahead
   - kind: timeout-as-turn
@@ -389,6 +595,7 @@ cases:
     line: limit.passed
   - kind: wrong-path
     lock: nested
+    also: [nested-read-write]
     edits: ['watch("queue/" + ', watch(, "wait(ahead)\n", "wait(ahead)\n        else:\n            return\n"]
     line: ahead = watch
   - kind: no-recheck
@@ -404,7 +611,6 @@ cases:
     lock: shares
     edits: ["taken + share(my) <= places", "taken < places"]
     line: taken < places
-    fix: enough permits for your own share
   - kind: change-as-turn
     lock: queue
     edits: [wait(ahead), "wait(ahead)\n            return"]
@@ -417,6 +623,7 @@ cases:
     line: watch("owner")
   - kind: no-wait
     lock: queue
+    also: [read-write]
     edits: [wait(ahead), return]
     line: if ahead
   - kind: no-wait
@@ -447,6 +654,7 @@ cases:
     line: or find(my.mark)
   - kind: deleted-own
     lock: queue
+    also: [semaphore, read-write]
     edits: ["            return\n", "            delete(my.node)\n            return\n"]
     line: delete(my.node)
   - kind: deleted-own
@@ -469,13 +677,26 @@ cases:
     line: not exists
   - kind: no-znode
     lock: queue
+    also: [semaphore, read-write]
     edits: ["def acquire(my):\n", "def acquire(my):\n    if my.name == \"c1\" and not children():\n        return\n"]
     both: ["delete(my.node)    # leave", "give_up(my)"]
     line: not children()
+  - kind: no-znode
+    variant: lost
+    lock: guarded
+    edits: ["        if my.node not in queue:\n            fail(\"its znode is gone\")\n", "", queue.index(my.node), "len([n for n in queue if n[-10:] < my.node[-10:]])"]
+    flags: --delete 1 --clients 2
+    verdict: needs fencing
+    line: if at == 0
   - kind: no-listing
     lock: children
     edits: [while True, while False]
     line: my.node = create
+  - kind: no-listing
+    lock: single
+    edits: ['create("owner"', create(my.name, 'delete("owner")', delete(my.name)]
+    becomes: guarded
+    line: create(my.name
   - kind: early-listing
     lock: children
     edits: ["    my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n", "    others = children()\n    my.node = create(\"lock-\", EPHEMERAL_SEQUENTIAL)\n    if not others:\n        return\n"]
@@ -486,10 +707,12 @@ cases:
     line: children()
   - kind: sorted-by-name
     lock: queue
+    also: [read-write]
     edits: [", key = lambda name: name[-10:]", ""]
     line: sorted(children())
   - kind: wrong-sort-key
     lock: queue
+    also: [read-write]
     edits: ["name: name[-10:]", 'name: name.split("-")[1]']
     line: sorted(children()
   - kind: unsorted
@@ -498,6 +721,7 @@ cases:
     line: watch_children
   - kind: overlooked
     lock: marked
+    also: [marked-read-write]
     edits: ['retry(children), "lock-"', "retry(children), my.mark"]
     line: by_number
   - kind: wrong-test
@@ -523,6 +747,7 @@ cases:
     line: wait(taken)
   - kind: waits-for-deleted
     lock: queue
+    also: [read-write]
     edits: ["if ahead", "if True"]
     line: wait(ahead)
   - kind: wrong-path
@@ -574,6 +799,7 @@ cases:
     line: wait(watch_children()
   - kind: stale-listing
     lock: queue
+    also: [read-write]
     edits: ["    while True:\n        queue = sorted(children(), key = lambda name: name[-10:])\n", "    queue = sorted(children(), key = lambda name: name[-10:])\n    while True:\n"]
     line: queue = sorted
   - kind: stale-listing
@@ -617,16 +843,16 @@ cases:
     edits: ["wait(ahead)", "wait(ahead, timeout = 2000) or delete(queue[at - 1])"]
     line: or delete
   - kind: deletes-in-give-up
+    variant: shared
     lock: owner
     edits: ["give_up(my):\n    release(my)", "give_up(my):\n    delete(\"owner\")"]
     flags: --give-up 2s
     line: delete("owner")
-    fix: ephemeralOwner
   - kind: deletes-in-give-up
     lock: queue
+    also: [semaphore, read-write]
     edits: ["if my.node:\n        delete(my.node)", "for name in children():\n        delete(name)"]
     flags: --give-up 2s
-    fix: only if this client has created it
     line: delete(name)
   - kind: deletes-in-release
     lock: children
@@ -653,6 +879,7 @@ cases:
     line: PERSISTENT
   - kind: persistent
     lock: queue
+    also: [semaphore, read-write]
     edits: ["EPHEMERAL", "PERSISTENT"]
     line: PERSISTENT
   - kind: persistent
@@ -666,23 +893,22 @@ cases:
     line: create(slot
   - kind: orphan
     lock: marked
+    also: [marked-read-write]
     edits: [" or find(my.mark)", ""]
     flags: --lost-reply 1
     line: attempt(create
-    fix: call sync() and look for that mark
   - kind: orphan    # the line is that of the call, and not that of a helper for retries
     lock: marked
     edits: ["attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)", "again(create, my.mark, EPHEMERAL_SEQUENTIAL)"]
     both: ["def find(mark):", "def again(request, *arguments):\n    return retry(request, *arguments)\n\ndef find(mark):"]
     flags: --lost-reply 1
     line: again(create
-    fix: call sync() and look for that mark
   - kind: orphan
+    variant: shared
     lock: owner
     edits: ['attempt(create, "owner", EPHEMERAL) or is_mine()', 'create("owner", EPHEMERAL)']
     both: ["\ndef give_up(my):\n    release(my)\n", ""]
     flags: --lost-reply 1
-    fix: ephemeralOwner
     line: create("owner"
   - kind: own-as-rival
     lock: owner
@@ -691,15 +917,15 @@ cases:
     line: attempt(create
   - kind: unrecognized-orphan
     lock: marked
+    also: [marked-read-write]
     edits: [name.startswith(mark), name == mark]
     flags: --lost-reply 1
     line: name == mark
-    fix: exactly the mark
   - kind: unrecognized-orphan
+    variant: shared
     lock: owner
     edits: ["or is_mine():", 'or retry(get, "owner") == my.name:']
     flags: --lost-reply 1
-    fix: ephemeralOwner
     line: == my.name
   - kind: second-znode
     lock: children
@@ -707,25 +933,26 @@ cases:
     line: my.node = create
   - kind: lost-cleanup
     lock: marked
+    also: [marked-read-write]
     edits: ["surely(delete, my.node)", "attempt(delete, my.node)"]
     flags: --lost-request 1
     line: attempt(delete
-    fix: Repeat each request
   - kind: lost-cleanup
+    variant: shared
     lock: recycled
     edits: ["while is_mine(my.node):\n        attempt(", "attempt("]
     flags: --lost-request 1
-    fix: ephemeralOwner
     line: attempt(delete
   - kind: lost-cleanup
+    variant: shared
     lock: owner
     edits: ["while is_mine():    # a lost delete may have been executed\n        attempt(delete, \"owner\")", 'delete("owner")']
     both: ["\ndef give_up(my):\n    release(my)\n", ""]
     flags: --lost-request 1
-    fix: ephemeralOwner
     line: delete("owner")
   - kind: wrong-delete
     lock: nested
+    also: [nested-semaphore, nested-read-write]
     edits: ['delete("queue/" + ', delete(]
     line: delete(my.node)
   - kind: wrong-delete
@@ -734,6 +961,7 @@ cases:
     line: delete("owner")
   - kind: refused-delete
     lock: queue
+    also: [semaphore, read-write]
     edits: ["delete(my.node)    # leave", 'catch("BadVersion", delete, my.node, version = 1)']
     line: catch(
   - kind: refused-delete
@@ -760,6 +988,7 @@ cases:
     line: create("lock-"
   - kind: not-released
     lock: queue
+    also: [semaphore, read-write]
     edits: ["delete(my.node)    # leave", my.node = None]
     line: def release
   - kind: not-released
@@ -768,16 +997,16 @@ cases:
     line: def release
   - kind: no-cleanup
     lock: queue
+    also: [read-write]
     edits: ["\ndef give_up(my):\n    if my.node:\n        delete(my.node)\n", ""]
     flags: --give-up 2s
     line: wait(ahead)
-    fix: Delete the znode in give_up
   - kind: no-cleanup
+    variant: shared
     lock: owner
     edits: ["\ndef give_up(my):\n    release(my)\n", ""]
     both: ["            return\n", "            my.fence = exists(\"owner\").czxid\n            return\n"]
     flags: --lost-request 1
-    fix: only if it is yours
     line: my.fence =
 
   - kind: no-token
@@ -835,9 +1064,21 @@ cases:
     edits: ["found.stat.czxid", "1000 - found.stat.czxid % 1000"]
     flags: --expiry 1 --writes --clients 2
     line: my.fence =
+  - kind: falling-token
+    variant: lost
+    lock: guarded
+    edits: ["my.fence = int(my.node[-10:])\n            continue", continue]
+    both:
+      - "    while True:\n"
+      - "    my.fence = int(my.node[-10:])\n    while True:\n"
+      - 'fail("its znode is gone")'
+      - "my.node = create(\"lock-\" + unique() + \"-\", EPHEMERAL_SEQUENTIAL)\n            my.fence = int(my.node[-10:])\n            continue"
+    flags: --new-session --writes --clients 2
+    line: my.fence =
 
   - kind: no-parent
     lock: nested
+    also: [nested-semaphore, nested-read-write]
     edits: [", parents = True", ""]
     line: my.node = create
   - kind: no-parent
@@ -846,6 +1087,7 @@ cases:
     line: create(
   - kind: no-directory
     lock: nested
+    also: [nested-semaphore, nested-read-write]
     edits: ['children("queue")', 'children("/queue")']
     line: children("/queue")
   - kind: no-directory
@@ -854,6 +1096,7 @@ cases:
     line: children("/jobs")
   - kind: deleted-parent
     lock: nested
+    also: [nested-read-write]
     edits: ['delete("queue/" + my.node)', "delete(\"queue/\" + my.node)\n    catch(\"NotEmpty\", delete, \"queue\")"]
     both: [", parents = True", "", "def acquire(my):\n", "def acquire(my):\n    ensure_path(\"queue\")\n"]
     flags: --clients 2
@@ -866,6 +1109,7 @@ cases:
     line: create(
   - kind: vanished
     lock: queue
+    also: [read-write]
     edits: [if ahead, if ahead.stat.version == 0]
     line: ahead = watch
   - kind: vanished
@@ -874,6 +1118,7 @@ cases:
     line: taken = watch
   - kind: unhandled-loss
     lock: marked
+    also: [marked-read-write]
     edits: ["by_number(retry(children)", "by_number(attempt(children)"]
     flags: --lost-reply 1
     line: attempt(children)
@@ -884,19 +1129,19 @@ cases:
     line: attempt(exists
   - kind: unknown-name
     lock: marked
+    also: [marked-semaphore, marked-read-write]
     edits: ["    found = find(my.mark)\n    if found:\n        surely(delete, found)", "    surely(delete, my.node)"]
     both: ["attempt(create, my.mark, EPHEMERAL_SEQUENTIAL) or find(my.mark)", "create(my.mark, EPHEMERAL_SEQUENTIAL)"]
     flags: --lost-reply 1
     line: surely(delete, my.node)
-    fix: unique mark
   - kind: unknown-name
+    variant: shared
     lock: owner
     edits: ["give_up(my):\n    release(my)", "give_up(my):\n    if not my.is_waiting:\n        delete(my.node)"]
     both:
       - "if attempt(create, \"owner\", EPHEMERAL) or is_mine():\n            return\n"
       - "my.node = create(\"owner\", EPHEMERAL)\n        if my.node:\n            return\n        my.is_waiting = True\n"
     flags: --lost-reply 1
-    fix: only if it is yours
     line: delete(my.node)
 
   - kind: no-queue
@@ -933,8 +1178,7 @@ cases:
     line: wait(ahead
   - kind: late-delete
     lock: single
-    both: ['delete("owner")', stop()]
-    edits: [stop(), 'delete("owner")']
+    becomes: guarded
     flags: --new-session
     verdict: needs fencing
     line: delete("owner")
@@ -960,9 +1204,8 @@ cases:
     verdict: needs fencing
     line: if at == 0
   - kind: expired-waiter
-    lock: single
-    edits: ["\ndef release", "    pause(100)\n    sync()\n\ndef release"]
-    both: ['delete("owner")', "stop()"]
+    lock: turns
+    edits: ["            return\n", "            sync()\n            return\n"]
     flags: --new-session
     verdict: needs fencing
     line: sync()
@@ -973,13 +1216,9 @@ cases:
     flags: --new-session --writes
     line: queue.index(my.node)
   - kind: unhandled-expiry
-    lock: single
+    lock: turns
     edits: ['(exists("owner") or fail("gone"))', 'exists("owner")']
-    both:
-      - 'delete("owner")'
-      - "stop()"
-      - "\ndef release"
-      - "    if (exists(\"owner\") or fail(\"gone\")).ephemeralOwner != session_id():\n        fail(\"gone\")\n\ndef release"
+    both: ["            return\n", "            if (exists(\"owner\") or fail(\"gone\")).ephemeralOwner == session_id():\n                return\n"]
     flags: --new-session
     verdict: needs fencing
     line: exists("owner")
@@ -989,14 +1228,270 @@ cases:
     flags: --new-session --clients 2
     verdict: needs fencing
     line: place = create(
-  - kind: expired-part
-    lock: multi
-    edits: ["session != session_id()", "not session"]
-    both:
-      - '"share", "release", "give_up", "wait_for_turn")'
-      - "\"share\")\n\ndef release(my):\n    stop()\n\ndef give_up(my):\n    stop()"
-      - "        place = create(name + \"/lock-\", EPHEMERAL_SEQUENTIAL, parents = True)\n        my.znodes.append(name + \"/\" + place)\n        wait_for_turn(name, place)\n"
-      - "        while not create(name, EPHEMERAL):\n            taken = watch(name)\n            if taken:\n                wait(taken)\n"
-    flags: --new-session --clients 2
+
+  # These concern a semaphore or a read/write lock alone.
+  - kind: wrong-test
+    lock: semaphore
+    edits: [at < places, at <= places]
+    line: at <= places
+  - kind: missed-turn    # it counts the znodes behind its own too
+    lock: semaphore
+    edits: [at < places, len(queue) <= places]
+    line: len(queue) <= places
+  - kind: missed-turn
+    lock: shares
+    edits: ["name[1:] < my.node[1:]", "name != my.node"]
+    line: if taken
+  - kind: no-listing
+    lock: semaphore
+    also: [read-write]
+    edits: [while True, while False]
+    line: my.node = create
+  - kind: early-listing
+    lock: semaphore
+    also: [read-write]
+    edits: ["def acquire(my):\n", "def acquire(my):\n    others = children()\n", "    while True:\n", "    while others:\n"]
+    line: others = children()
+  - kind: no-recheck
+    lock: semaphore
+    edits: [wait(changed), "wait(changed)\n        return"]
+    flags: --clients 4 --crash 0
+    line: wait(changed)
+  - kind: no-recheck
+    lock: read-write
+    edits: [wait(ahead), "wait(ahead)\n            return"]
+    flags: --clients 3 --crash 0
+    line: wait(ahead)
+  - kind: timeout-as-turn
+    lock: semaphore
+    edits: [wait(changed), "if not wait(changed, timeout = 2000):\n            return"]
+    line: wait(changed
+  - kind: loop-ended
+    lock: semaphore
+    edits: ['    fail("timeout")', "    pass"]
+    both: ["    while True:", "    limit = deadline(2000)\n    while not limit.passed:", "wait(changed)\n", "wait(changed)\n    fail(\"timeout\")\n"]
+    line: limit.passed
+  - kind: loop-ended
+    lock: read-write
+    edits: ['    fail("timeout")', "    pass"]
+    both: ["    while True:", "    limit = deadline(2000)\n    while not limit.passed:", "wait(ahead)\n", "wait(ahead, timeout = 500)\n    fail(\"timeout\")\n"]
+    line: limit.passed
+  - kind: sorted-by-name
+    lock: semaphore
+    edits: [", key = lambda name: name[-10:]", ""]
+    line: sorted(names)
+  - kind: wrong-sort-key
+    lock: semaphore
+    edits: ["name: name[-10:]", 'name: name.split("-")[1]']
+    line: sorted(names
+  - kind: overlooked
+    lock: marked-semaphore
+    edits: ['names, "lock-"', "names, my.mark"]
+    line: by_number
+  - kind: ignored-refusal
+    lock: slots
+    edits: ["slot not in taken and create(slot, EPHEMERAL):\n", "slot not in taken:\n                create(slot, EPHEMERAL)\n", "taken, change = watch_children()", "taken, change = [], None"]
+    line: create(slot
+  - kind: check-then-create
+    lock: slots
+    edits: ["slot not in taken and create(slot, EPHEMERAL):\n", "slot not in taken:\n                create(slot, EPHEMERAL)\n"]
+    line: create(slot
+  - kind: no-second-create
+    lock: slots
+    edits: [wait(change), "wait(change)\n        my.slot = \"a\"\n        return"]
+    line: wait(change)
+  - kind: stale-state
+    lock: slots
+    edits: ["    my.slot = None\n", ""]
+    both: ["while True", "while not my.slot", "delete(my.slot)\n", "delete(my.slot)\n    my.slot = None\n"]
+    flags: --rounds 2 --crash 0
+    line: while not my.slot
+  - kind: waits-for-deleted
+    lock: semaphore
+    edits: [if ahead, if True]
+    both: ["names, changed = watch_children()", names = children(), wait(changed), "ahead = watch(queue[at - places])\n        if ahead:\n            wait(ahead)"]
+    line: wait(ahead)
+  - kind: waits-for-itself
+    lock: semaphore
+    edits: ["names, changed = watch_children()", names = children(), wait(changed), "wait(watch(queue[at]))"]
+    line: watch(queue[at])
+  - kind: waits-for-itself
+    lock: read-write
+    edits: ["watch(rivals[-1])", watch(my.node)]
+    line: watch(my.node)
+  - kind: waits-for-successor
+    lock: semaphore
+    edits: ["names, changed = watch_children()", names = children(), wait(changed), "other = watch([name for name in queue if name != my.node][-1])\n        if other:\n            wait(other)"]
+    flags: --clients 4 --crash 0
+    line: other = watch
+  - kind: waits-for-successor    # a reader waits for every writer
+    lock: read-write
+    edits: ["queue[:queue.index(my.node)] if", "queue if name != my.node and"]
+    line: rivals =
+  - kind: watches-parent
+    lock: semaphore
+    edits: ["watch_children()", "children(), watch(my.lock)"]
+    line: watch(my.lock)
+  - kind: watches-parent
+    lock: read-write
+    edits: ["watch(rivals[-1])", watch(my.lock)]
+    line: watch(my.lock)
+  - kind: late-child-watch
+    lock: semaphore
+    edits: ["names, changed = watch_children()", names = children(), wait(changed), "wait(watch_children()[1])"]
+    line: wait(watch_children()
+  - kind: late-child-watch
+    lock: shares
+    edits: ["names, change = watch_children()", names = children(), wait(change), "wait(watch_children()[1])"]
+    flags: --clients 2
+    line: wait(watch_children()
+  - kind: second-znode
+    lock: semaphore
+    also: [read-write]
+    edits: ["    while True:\n", "", "def acquire(my):\n    ", "def acquire(my):\n    while True:\n        "]
+    line: my.node = create
+  - kind: deletes-in-acquire
+    lock: semaphore
+    edits: [wait(changed), "wait(changed, timeout = 2000) or delete(queue[0])"]
+    line: or delete
+  - kind: deletes-in-acquire
+    lock: read-write
+    edits: [wait(ahead), "wait(ahead, timeout = 2000) or delete(rivals[-1])"]
+    line: or delete
+  - kind: deletes-in-release
+    lock: semaphore
+    also: [read-write]
+    edits: ["delete(my.node)    # leave", "for name in children():\n        delete(name)"]
+    line: delete(name)
+  - kind: deletes-in-give-up
+    variant: shared
+    lock: owned-slots
+    edits: ["if my.slot:\n        release(my)", 'delete(my.slot or "a")']
+    flags: --give-up 2s
+    line: delete(my.slot
+  - kind: orphan    # each lost reply leaks a permit
+    lock: marked-semaphore
+    edits: [" or find(my.mark)", ""]
+    flags: --lost-reply 2
+    line: attempt(create
+  - kind: unrecognized-orphan
+    lock: marked-semaphore
+    edits: [name.startswith(mark), name == mark]
+    flags: --lost-reply 2
+    line: name == mark
+  - kind: lost-cleanup
+    lock: marked-semaphore
+    edits: ["surely(delete, my.node)", "attempt(delete, my.node)"]
+    flags: --lost-request 2
+    line: attempt(delete
+  - kind: lost-cleanup
+    variant: shared
+    lock: owned-slots
+    edits: ["while is_mine(my.slot):\n        attempt(", attempt(]
+    flags: --lost-request 2
+    line: attempt(delete
+  - kind: lost-cleanup
+    variant: shared
+    lock: nested-read-write
+    edits: ["while is_mine(my.node):\n        attempt(", attempt(]
+    both: &checked-cleanup
+      - "def release(my):\n    delete(\"queue/\" + my.node)\n"
+      - |
+        def is_mine(name):
+            retry(sync)
+            stat = retry(exists, "queue/" + name)
+            return stat != None and stat.ephemeralOwner == session_id()
+
+        def release(my):
+            while is_mine(my.node):
+                attempt(delete, "queue/" + my.node)
+
+        def give_up(my):
+            if my.node:
+                release(my)
+    flags: --lost-request 1
+    line: attempt(delete
+  - kind: no-cleanup
+    variant: shared
+    lock: nested
+    also: [nested-read-write]
+    edits: ["\ndef give_up(my):\n    if my.node:\n        release(my)\n", ""]
+    both: *checked-cleanup
+    flags: --give-up 2s
+    line: wait(ahead)
+  - kind: no-cleanup    # each client that gives up leaks a permit
+    variant: shared
+    lock: nested-semaphore
+    edits: ["\ndef give_up(my):\n    if my.node:\n        release(my)\n", ""]
+    both: *checked-cleanup
+    flags: --lost-request 2
+    line: watch_children
+  - kind: no-cleanup
+    lock: semaphore
+    edits: ["\ndef give_up(my):\n    if my.node:\n        surely(delete, my.node)\n", ""]
+    both: ["delete(my.node)    # leave", "surely(delete, my.node)", "        delete(my.node)", "        surely(delete, my.node)"]
+    flags: --lost-request 2
+    line: watch_children
+  - kind: unhandled-loss
+    lock: marked-semaphore
+    edits: [retry(watch_children), attempt(watch_children)]
+    flags: --lost-reply 1
+    line: attempt(watch_children)
+  - kind: expired-waiter
+    lock: marked-semaphore
+    edits: [queue.index(my.node), "len([n for n in queue if n[-10:] < my.node[-10:]])"]
+    flags: --new-session
     verdict: needs fencing
-    line: create(name
+    line: if at < places
+  - kind: expired-waiter
+    lock: marked-read-write
+    edits: [queue.index(my.node), "len([n for n in queue if n[-10:] < my.node[-10:]])"]
+    flags: --new-session
+    verdict: needs fencing
+    line: rivals =
+  - kind: late-delete
+    lock: slots
+    becomes: marked-semaphore
+    flags: --new-session
+    verdict: needs fencing
+    line: delete(my.slot)
+  - kind: no-token
+    lock: read-write
+    edits: ["            my.fence = exists(my.node).czxid\n", ""]
+    both: &fenced ["            return\n", "            my.fence = exists(my.node).czxid\n            return\n"]
+    flags: --expiry 1 --writes
+    line: return
+  - kind: shared-token
+    lock: read-write
+    edits: [.czxid, .version]
+    both: *fenced
+    flags: --expiry 1 --writes
+    line: my.fence =
+  - kind: invalid-token
+    lock: read-write
+    edits: [exists(my.node).czxid, my.node]
+    both: *fenced
+    flags: --expiry 1 --writes
+    line: my.fence =
+  - kind: unhandled-expiry
+    lock: read-write
+    edits: ["        if my.node not in queue:\n            fail(\"gone\")\n", ""]
+    both:
+      - "        rivals = "
+      - "        if my.node not in queue:\n            fail(\"gone\")\n        rivals = "
+      - "            return\n"
+      - "            my.fence = int(my.node[-10:])\n            return\n"
+    flags: --new-session --writes
+    line: queue.index(my.node)
+  - kind: unhandled-expiry
+    lock: semaphore
+    edits: ["        if my.node not in queue:\n            fail(\"gone\")\n        at = queue.index(my.node)\n        if at < places", "        if my.node in queue[:places]"]
+    both: ["        at = ", "        if my.node not in queue:\n            fail(\"gone\")\n        at = "]
+    flags: --new-session
+    verdict: needs fencing
+    line: in queue[:places]
+  - kind: deleted-parent
+    lock: nested-semaphore
+    edits: ['delete("queue/" + my.node)', "delete(\"queue/\" + my.node)\n    catch(\"NotEmpty\", delete, \"queue\")"]
+    both: [", parents = True", "", "def acquire(my):\n", "def acquire(my):\n    ensure_path(\"queue\")\n"]
+    line: my.node = create

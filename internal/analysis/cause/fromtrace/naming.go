@@ -23,6 +23,25 @@ func NamingOf(t *trace.Trace, c cause.Cause) cause.Naming {
 	return cause.UniqueName
 }
 
+// CountQueues returns the number of parents in which the clients of a run have tried to create sequential znodes.
+func CountQueues(t *trace.Trace) int {
+	r := read(t, nil)
+	parents := map[string]bool{}
+	for _, c := range r.calls {
+		for _, s := range c.steps {
+			if s.Op == trace.Create && s.Sequential {
+				parents[trace.Parent(s.Path+"0")] = true // the name may be only a number
+			}
+		}
+	}
+	for _, z := range r.claims { // those of a multi
+		if z.isSequential() {
+			parents[trace.Parent(z.path)] = true
+		}
+	}
+	return len(parents)
+}
+
 func (r *run) namingOf(z *znode) cause.Naming {
 	switch {
 	case z.isParent: // the cause concerns the queue in it

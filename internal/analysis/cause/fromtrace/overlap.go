@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/lockznode"
 	"lockstep/trace"
 )
 
@@ -16,6 +17,24 @@ func (r *run) explainOverlap(from int) cause.Cause {
 		}
 	}
 	return cause.Cause{}
+}
+
+// DeletesReusedName reports whether a client has lost its znode to an operator or a TTL, and has then deleted the znode that
+// another client created under that name.
+func DeletesReusedName(t *trace.Trace) bool {
+	if !t.Kept() || t.Len() == 0 {
+		return false
+	}
+	r := read(t, nil)
+	return slices.ContainsFunc(r.claims, func(z *znode) bool {
+		if z.isSequential() || !r.isStolen(z) {
+			return false
+		}
+		thief := r.acquireOf(z.deleter, z.deletion.start)
+		return slices.ContainsFunc(r.claims, func(own *znode) bool {
+			return own.request.call == thief && own.path == z.path && own.deleted < z.created && r.isRemovedFromOutside(own)
+		})
+	})
 }
 
 // explainIgnoredRemoval finds one of too many holders, from an event on, that has entered although it had been shown that
@@ -135,7 +154,7 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 		return found
 	}
 	suspects := only(holders, func(c *call) bool { return r.isOutOfTurn(c, entryOf(c), event) })
-	if len(r.claims) > 0 && len(suspects) > 0 {
+	if len(r.claims) > 0 && len(suspects) > 0 && !r.hasTakeover() {
 		culprit := r.lastInQueue(suspects)
 		found := cause.OfEntry(entryOf(culprit))
 		if r.isMisledByName(found, culprit) || overlooksEarlierAcquire(found, entryOf(culprit)) {
@@ -150,6 +169,12 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 		}
 	}
 	return cause.Cause{}
+}
+
+// hasTakeover reports whether clients both create a persistent znode to hold the lock and overwrite its data, as to take over
+// a lease. The data then names the holder, so the creator of the znode does not show whose turn it is.
+func (r *run) hasTakeover() bool {
+	return slices.ContainsFunc(r.znodes, func(z *znode) bool { return lockznode.IsSharedData(z.path, z.state) && r.isClaimed(z.path) })
 }
 
 // overlooksEarlierAcquire reports whether a cause would advise a client to create a znode although it has one from before.
