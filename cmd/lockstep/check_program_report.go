@@ -40,6 +40,10 @@ func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.Outcome, c
 		printProgramFinding(w, f, rerun(f), i == 0)
 		printWhereToLearn(w, f)
 	}
+	if omitted := out.OmittedFaults(); omitted != nil && out.Finding == nil {
+		fmt.Fprintln(w)
+		printCommand(w, programText.T("next.omitted"), omittedFaultsCommand(cmd, omitted, command))
+	}
 	return nil
 }
 
@@ -91,12 +95,38 @@ func printWhereToLearn(w io.Writer, f *program.Finding) {
 	printCommand(w, purpose, fmt.Sprint(invocation(), " --chapter ", chapter.Number))
 }
 
+var (
+	// replayFlags are the flags on which the run of a given schedule depends.
+	replayFlags = []string{"listen", "patience", "give-up", "hold", "again", "zookeeper"}
+	// searchFlags are the other flags that shape a search, apart from its faults.
+	searchFlags = []string{"clients", "rounds", "runs", "time", "isolate"}
+)
+
 // rerunCommand returns the command line that replays a finding.
 func rerunCommand(cmd *cobra.Command, f *program.Finding, command []string) string {
-	args := []string{"check", "--schedule", f.Schedule.String()}
-	for _, name := range []string{"listen", "patience", "give-up", "hold", "again", "zookeeper"} {
-		if flag := cmd.Flags().Lookup(name); flag.Changed {
+	return programCheckCommand(cmd, []string{"--schedule", f.Schedule.String()}, replayFlags, command)
+}
+
+// omittedFaultsCommand returns the command line that repeats a search with the faults that it has left out.
+func omittedFaultsCommand(cmd *cobra.Command, omitted []check.Fault, command []string) string {
+	faults := []string{"--all-faults"}
+	if len(omitted) == 1 {
+		faults = []string{"--" + omitted[0].String(), "1"}
+	}
+	return programCheckCommand(cmd, faults, slices.Concat(replayFlags, searchFlags), command)
+}
+
+// programCheckCommand returns the command line that checks a program with new flags, and with those of the kept flags that the
+// user has set.
+func programCheckCommand(cmd *cobra.Command, flags, kept, command []string) string {
+	args := append([]string{"check"}, flags...)
+	for _, name := range kept {
+		switch flag := cmd.Flags().Lookup(name); {
+		case !flag.Changed:
+		case flag.Value.Type() != "bool":
 			args = append(args, "--"+name, flag.Value.String())
+		case flag.Value.String() == "true":
+			args = append(args, "--"+name)
 		}
 	}
 	return invocation() + " " + shellJoin(slices.Concat(args, []string{"--"}, command))

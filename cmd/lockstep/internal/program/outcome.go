@@ -175,7 +175,7 @@ func (out *Outcome) Details() (all []check.Detail) {
 		return all
 	}
 	add(msg.T("label.sites"), out.coverage.describe()...)
-	add(msg.T("label.untried"), msg.T("untried"))
+	add(msg.T("label.untried"), out.describeUntried()...)
 	if wait := out.observed.LongestWait; wait > 0 {
 		add(msg.T("label.wait"), msg.T("wait", "time", story.Span(wait)))
 	}

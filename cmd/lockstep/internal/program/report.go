@@ -35,9 +35,6 @@ func caseName(a action) string {
 	return ""
 }
 
-// untriedFaults names the faults that Lockstep cannot inject into a program. The message "untried" describes them.
-var untriedFaults = []string{"server-outage", "server-failover", "partition", "pause", "restart", "delete", "clock-jump"}
-
 // mainFault returns the action of the schedule's case.
 func (s Schedule) mainFault() action {
 	for _, c := range slices.Backward(cases) {
@@ -176,7 +173,10 @@ func (out *Outcome) Report(command func(*Finding) string) Report {
 		r.Warnings = out.caveats()
 		r.Sites = out.coverage.report()
 	}
-	r.NotTried = untriedFaults
+	r.NotTried = impossibleFaults
+	for _, f := range out.OmittedFaults() {
+		r.Report.NotTried = append(r.Report.NotTried, f.String())
+	}
 	for _, f := range out.Findings {
 		r.Findings = append(r.Findings, f.report(command(f)))
 	}

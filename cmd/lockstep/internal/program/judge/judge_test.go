@@ -275,6 +275,7 @@ var rules = []struct{ name, script, want string }{
 	{"a session that lapses", queued + "1 disconnect; 1 release; 1 ok; 1 lapse; 1 loses a-0; 2 notify; 2 list /l; 2 ok; 1 finish", ""},
 	{"a second znode", "1 acquire; 1 lose-reply create; 1 create a-0; 1 create a-1; 1 watch a-0; 1 stall", "progress orphan 4 [blocked own]"},
 	{"a watch on its own znode", "1 acquire; 1 create a-0; 1 watch a-0; 1 stall", "progress self-wait 0 [blocked own]"},
+	{"a waiter that sleeps through a disconnection", queued + "2 disconnect; 1 release; 1 delete a-0; 1 ok; 2 stall", "progress stuck 8 [blocked]"},
 	{"polling its own znode", bothQueue + "1 get a-0; 1 repeats; 1 stall", "progress self-wait 0 [blocked own]"},
 	{"a task that reads its client's znode", bothQueue + "1 get a-0; 1 repeats; 1 recurs; 1 stall", "progress stuck 0 [blocked]"},
 	{"a stall behind a holder", queued + "1 stall", ""},

@@ -135,9 +135,12 @@ func (s *State) findStuck(busy []*Client, churn bool) *Violation {
 	}
 	mine := s.ClaimsOf(c)
 	hasOnlyClaim := len(mine) == 1 && len(s.Claims()) == 1
+	isSilentSinceFault := c.Fault != 0 && c.lastRequest.Op == trace.NoOp
 	switch {
 	case c.lostWatch:
 		return stuck(c, Stuck, c.because(LostWatch, ""))
+	case isSilentSinceFault: // it has not looked at the lock again, so it has not misjudged what it saw
+		return stuck(c, Stuck)
 	case hasOnlyClaim && !churn: // while znodes come and go, it may be alone only for a moment
 		return stuck(c, Stuck, c.because(Alone, mine[0]))
 	}

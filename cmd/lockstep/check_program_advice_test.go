@@ -1,0 +1,44 @@
+//go:build unix
+
+package main
+
+import (
+	"os/exec"
+	"strings"
+	"testing"
+
+	"lockstep/internal/repotest/tier"
+)
+
+// The default faults pass a waiter that hangs after a disconnection, so the report must lead to the check that finds it.
+func TestProgramCheckLeadsToOmittedFault(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	hasKazoo := func(python string) error { return exec.Command(python, "-c", "import kazoo").Run() }
+	python := "python3"
+	if hasKazoo(python) != nil {
+		python = "/usr/bin/python3" // Debian's Python, in case another is first on the PATH
+	}
+	tier.Need(t, "kazoo", hasKazoo(python))
+	dir := t.TempDir()
+	if err := exec.Command("cp", "internal/program/testdata/cases/waiter-event.py", dir).Run(); err != nil {
+		t.Fatal(err)
+	}
+	run := func(line string) (output string, status int) {
+		cmd := exec.CommandContext(t.Context(), "sh", "-c", line)
+		cmd.Dir = dir
+		text, _ := cmd.Output() // the status tells of an error
+		return strings.TrimSpace(string(text)), cmd.ProcessState.ExitCode()
+	}
+	run("lockstep new --for python")
+
+	report, status := run("lockstep check --runs 16 --patience 3s --hold 0s -- " + python + " waiter-event.py deleted-only")
+	next := strings.TrimSpace(report[strings.LastIndex(report, "\n")+1:])
+	if status != 0 || !strings.HasPrefix(next, "lockstep check --lost-connection 1 --patience 3s --hold 0s --runs 16 -- ") {
+		t.Fatalf("got the status %d, want 0 and a command for the omitted fault:\n%s", status, report)
+	}
+	report, status = run(next)
+	if status != exitCheckFailed || !strings.Contains(report, "a call never returns") || strings.Contains(report, "is the only one") {
+		t.Errorf("%s: got the status %d, want a stuck call that is not blamed on how the lock wins:\n%s", next, status, report)
+	}
+}

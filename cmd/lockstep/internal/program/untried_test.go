@@ -1,0 +1,47 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/internal/repotest/tier"
+)
+
+func TestOmittedFaultsAreNamed(t *testing.T) {
+	for name, c := range map[string]struct {
+		options Options
+		want    []string
+	}{
+		"default":    {Options{}, []string{"lost-connection"}},
+		"all faults": {Options{AllFaults: true}, nil},
+		"a budget":   {Options{Budget: &check.Budget{check.Crash: 1, check.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
+		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D")}, []string{"crash", "expiry", "lost-reply", "lost-request"}},
+	} {
+		out := &Outcome{options: c.options}
+		if got := slices.Sorted(slices.Values(out.Report(nil).Report.NotTried)); !slices.Equal(got, c.want) {
+			t.Errorf("%s: the report has %q, want %q", name, got, c.want)
+		}
+		details := fmt.Sprint(out.Details())
+		if got, want := strings.Contains(details, "a disconnection"), slices.Contains(c.want, "lost-connection"); got != want {
+			t.Errorf("%s: got %s, want a disconnection named = %t", name, details, want)
+		}
+	}
+}
+
+func TestBusyLoopInLaterRoundIsNoted(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for variant, polls := range map[string]bool{"never-cleared": true, "ok": false} {
+		t.Run(variant, func(t *testing.T) {
+			o := caseOptions(t, "waiter-event", variant)
+			o.Runs = 1 // without a long hold, the first schedule watches the waiters
+			out := mustCheck(t, o)
+			if out.Finding != nil || out.observed.Polls != polls {
+				t.Errorf("got %s %v, want no finding and polling = %t", out.Verdict(), out.WithoutFaults(), polls)
+			}
+		})
+	}
+}
