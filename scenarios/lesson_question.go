@@ -95,6 +95,7 @@ func (b *binder) answer(n *yamltree.Node) *Answer {
 	}
 	if kind := describeType(f.ResultType); kind == recordKind {
 		b.report(n, "the expression returns "+kind, "a string, number, boolean or list")
+		b.suggest(b.answerMeant(text))
 		return nil
 	}
 	return &Answer{Pos(n.Pos), text, f, b.plan.Params}

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -25,6 +26,8 @@ var beginnerMistakes = map[string]string{
 	"script: [wait: = t + 1m30s]":          `"t + duration('1m30s')"`,
 
 	"expect: ['filter([c1, c2], .holds) == holders']": "both as names and for their fields",
+
+	"script: [finish: true]": `a holder also needs a "release" step, or a job such as "job: {hold: 1s}"`,
 
 	"script: [crash: [c1, c9]]":     `unknown client or server "c9"`,
 	"script: [expire: [c1, zk]]":    `unknown client "zk"`,
@@ -76,6 +79,53 @@ func resultWithEntry(t *testing.T, entry string) *Result {
 		t.Fatal(err)
 	}
 	return r
+}
+
+func TestSuggestedAnswerIsValid(t *testing.T) {
+	const entry = "script: [start: all, predict: {ask: Who, answer: %q}, until: ended]"
+	for answer, want := range map[string]string{
+		"= c2":                 "= 'c2'",
+		"= c1.holds ? c1 : c2": "= c1.holds ? 'c1' : 'c2'",
+		"= requests":           "= requests.total",
+	} {
+		errs := errorsOf(scenarioWithParams(fmt.Sprintf(entry, answer)))
+		if len(errs) != 1 || errs[0].Suggestion != `"`+want+`"` {
+			t.Errorf("%s: got %v, want one error that suggests %s", answer, errs, want)
+		}
+		if r := resultWithEntry(t, fmt.Sprintf(entry, want)); len(r.Predictions) != 1 {
+			t.Errorf("%s: got the predictions %+v, want one", want, r.Predictions)
+		}
+	}
+}
+
+// suggestedStep matches a step that an error suggests.
+var suggestedStep = regexp.MustCompile(`"(?:- )?((?:until|cut|delay): [^"]+)"`)
+
+func TestSuggestedStepsDoWhatWasMeant(t *testing.T) {
+	const entry = "world: {servers: 3}\njob: {hold: 1s}\nscript: [start: all, %s]\nexpect: [%q]"
+	for _, c := range []struct{ step, want, outcome string }{
+		{"finish: true", "until: ended", "len(acquired) == 2"},
+		{"finish", "until: ended", "len(acquired) == 2"},
+		{"complete: all", "until: ended", "len(acquired) == 2"},
+		{"finish: c2", "until: c2 done", "c2 in acquired"},
+		{"cut: {node: zk1, from: [zk2, zk3]}", "cut: {node: zk1, from: zk2}, cut: {node: zk1, from: zk3}", "violations == 0"},
+		{"delay: {node: c1, from: [zk2], by: 1s}", "delay: {node: c1, from: zk2, by: 1s}", "violations == 0"},
+	} {
+		errs := errorsOf(scenarioWithParams(fmt.Sprintf(entry, c.step, c.outcome)))
+		if len(errs) != 1 {
+			t.Errorf("%s: got %v, want one error", c.step, errs)
+			continue
+		}
+		var steps []string
+		for _, match := range suggestedStep.FindAllStringSubmatch(errs[0].Message(), -1) {
+			steps = append(steps, match[1])
+		}
+		if got := strings.Join(steps, ", "); got != c.want {
+			t.Errorf("%s: got %v, want it to suggest %s", c.step, errs, c.want)
+		} else if r := resultWithEntry(t, fmt.Sprintf(entry, got, c.outcome)); !r.Expectations[0].OK {
+			t.Errorf("%s: got %+v", got, r.Expectations[0])
+		}
+	}
 }
 
 func TestComparedClientMeansItsName(t *testing.T) {

@@ -53,12 +53,21 @@ func (b *binder) reportUnknownKey(at guess.Place, n *yamltree.Node, f yamltree.F
 		return n.Has(key) || hasNoEffect // "nodes" beside "processes" means servers
 	})
 	if examples := b.examplesFor(at, n, f, usable); examples != "" {
-		b.suggest(examples)
+		b.suggestExamples(examples)
 		return ""
 	}
 	meant = meaningOf(at, f.Key, usable)
 	b.suggest(cmp.Or(meant, meaningOf(at, f.Key, known)))
 	return meant
+}
+
+// suggestExamples is like suggest. If the suggestion alone would not let the clients finish, it also says what they wait for.
+func (b *binder) suggestExamples(examples string) {
+	b.suggest(examples)
+	awaitsRelease := func(t *Task) bool { return t.Does == doHold && t.For == 0 }
+	if strings.Contains(examples, guess.RunToEnd) && b.plan != nil && b.plan.hasTask(awaitsRelease) {
+		b.errs[len(b.errs)-1].Found += `; a holder also needs a "release" step, or a job such as "job: {hold: 1s}"`
+	}
 }
 
 // entryWithColon returns the step or task that a text such as "crash c1" or "sleep:1s" stands for, in quotes, or "".
@@ -125,6 +134,9 @@ func (b *binder) stepMeant(text string) string {
 		if value, ok := strings.CutPrefix(text, name+" "); ok {
 			return cmp.Or(b.faultMeant(fault.Kind(kind), value), entryWithColon(guess.Step, text, stepKeywords))
 		}
+	}
+	if slices.ContainsFunc(guess.For(guess.Step, text), func(h guess.Hint) bool { return h.Example == guess.RunToEnd }) {
+		return quote(guess.RunToEnd)
 	}
 	return entryWithColon(guess.Step, text, stepKeywords)
 }

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"lockstep/scenarios/internal/expression"
@@ -36,4 +37,24 @@ func (b *binder) reportInvalid(n *yamltree.Node, t Type, found, expected string)
 func (t Type) canParse(text string) bool {
 	_, err := t.parse(text)
 	return err == nil
+}
+
+// stringOrName matches a string in an expression, or a name with its fields.
+var stringOrName = regexp.MustCompile(`'[^']*'|"[^"]*"|[\p{L}\p{N}_.-]+`)
+
+// answerMeant returns the answer that an expression which returns a record stands for, in quotes, or "". The record is a client
+// in place of its name, or a set of counts in place of their total.
+func (b *binder) answerMeant(text string) string {
+	withQuotedClients := stringOrName.ReplaceAllStringFunc(text, func(word string) string {
+		if slices.Contains(b.plan.Processes, word) {
+			return "'" + word + "'"
+		}
+		return word
+	})
+	for _, candidate := range []string{withQuotedClients, text + ".total"} {
+		if f, err := expression.Compile(candidate, b.answers); err == nil && describeType(f.ResultType) != recordKind {
+			return `"= ` + candidate + `"`
+		}
+	}
+	return ""
 }

@@ -3,10 +3,12 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/internal/service"
 	"lockstep/lock/resource"
+	"lockstep/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
@@ -46,6 +48,10 @@ func (b *binder) faults(kind fault.Kind, n *yamltree.Node) (all []fault.Fault) {
 	if fields["node"] == nil {
 		return nil
 	}
+	if from := fields["from"]; from != nil && len(from.Items) > 0 {
+		b.report(from, fmt.Sprintf(`"from" takes one name, so write a step for each link: %s`, stepsForLinks(kind, n, from)), "")
+		return nil
+	}
 	for _, target := range b.faultTargets(kind, fields["node"]) {
 		f.Node = target
 		if from := fields["from"]; from != nil {
@@ -54,6 +60,18 @@ func (b *binder) faults(kind fault.Kind, n *yamltree.Node) (all []fault.Fault) {
 		all = append(all, f)
 	}
 	return all
+}
+
+// stepsForLinks returns one step, in quotes, for each item of the list from, which is a value of the fault's mapping n.
+func stepsForLinks(kind fault.Kind, n, from *yamltree.Node) string {
+	at := slices.IndexFunc(n.Fields, func(f yamltree.Field) bool { return f.Value == from })
+	link := &yamltree.Node{Kind: yamltree.Mapping, Fields: slices.Clone(n.Fields)}
+	var steps []string
+	for _, peer := range from.Items {
+		link.Fields[at].Value = peer
+		steps = append(steps, `"- `+kind.String()+": "+flowText(link)+`"`)
+	}
+	return mistake.Visible(strings.Join(steps, ", "))
 }
 
 // mayBeLink reports whether a list can be read as the two ends of a link. There is no link between clients.

@@ -78,7 +78,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 	}
 	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), `a step such as "start: all"`)
-		b.suggest(b.stepMeant(n.Text))
+		b.suggestExamples(b.stepMeant(n.Text))
 		return nil
 	}
 	action, blocks, ok := b.action(n)

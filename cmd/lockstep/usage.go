@@ -26,7 +26,7 @@ func requireOneScenario(cmd *cobra.Command, args []string) error {
 		return nil
 	}
 	err := fmt.Errorf("%s %s: too many arguments; expected one scenario", cmd.Name(), strings.Join(args, " "))
-	return withSuggestion(err, cmp.Or(flagsForArguments(cmd, args), comparisonOf(cmd, args)))
+	return withSuggestion(err, cmp.Or(editionCommand(cmd, args), flagsForArguments(cmd, args), comparisonOf(cmd, args)))
 }
 
 func requireTwoScenarios(cmd *cobra.Command, args []string) error {
@@ -105,7 +105,12 @@ func flagError(cmd *cobra.Command, err error) error {
 		if unknown.GetSpecifiedShortnames() != "" {
 			flag = "-" + unknown.GetSpecifiedName()
 		}
-		if meant := flagForSetting(cmd, os.Args[1:], unknown.GetSpecifiedName(), valueAfter(flag, os.Args[1:])); meant != "" {
+		args := os.Args[1:]
+		meant := flagForSetting(cmd, args, unknown.GetSpecifiedName(), valueAfter(flag, args))
+		if meant == "" && flag == editionFlag {
+			meant = editionCommand(cmd, args)
+		}
+		if meant != "" {
 			return withSuggestion(fmt.Errorf("unknown flag %s", flag), meant)
 		}
 		return fmt.Errorf("unknown flag %s (see %s --help)", flag,

@@ -135,3 +135,24 @@ func comparisonOf(cmd *cobra.Command, args []string) string {
 	}
 	return ""
 }
+
+// editionFlag is the flag that users try in place of a link's key.
+const editionFlag = "--edition"
+
+// editionCommand returns the command that opens an edition of a lesson, if args ask for one with a flag or with "edition=N".
+// Otherwise it returns "". Only a link selects an edition.
+func editionCommand(cmd *cobra.Command, args []string) string {
+	value := cmp.Or(valueAfter(editionFlag, args), valueAfter("edition", args))
+	at := slices.IndexFunc(args, func(arg string) bool { return slices.Contains(scenarios.Names(), arg) })
+	if at < 0 || value == "" {
+		return ""
+	}
+	lesson := args[at]
+	n, _ := strconv.Atoi(value) // anything else asks for the first edition
+	n = max(1, min(n, scenarios.LatestEdition(lesson)))
+	command := "run"
+	if cmd.Name() == "play" {
+		command = "play"
+	}
+	return command + " lesson=" + lesson + ",edition=" + strconv.Itoa(n)
+}

@@ -17,6 +17,9 @@ func setting(movesTo Place, key, value, guesses string) entry {
 	return entry{Hint{Example: "world: {" + key + ": " + value + "}", MovesTo: movesTo, Setting: key}, guesses}
 }
 
+// RunToEnd is the example for a step that is meant to let the clients finish.
+const RunToEnd = "until: ended"
+
 // table holds the entries of each place. If a guess has several, the likeliest comes first. An example before a
 // word applies only if the value has the form of its slot.
 var table = [...][]entry{
@@ -148,7 +151,9 @@ var table = [...][]entry{
 		word("expect", "assert check verify ensure require"),
 		word("repeat", "loop times"),
 		word("do", "steps then body"),
-		word("stop", "end exit finish quit halt"),
+		word("stop", "end exit quit halt"),
+		example(RunToEnd, "finish complete done playout"),
+		example("until: <target c1> done", "finish complete done"),
 		word("predict", "quiz"),
 		example("say: <text c1 goes first>", "name title description text"),
 		example("wait: <duration 2s>", "at after time for duration hold timeout"),
