@@ -118,4 +118,9 @@ func TestShellPages(t *testing.T) {
 	b.awaitShell()
 	b.typeKeys("undo", kb.Enter, "get /config", kb.Enter)
 	b.awaitText("#output > :last-child", markup)
+
+	b.paste("[zk: host:2181(CONNECTED) 4] ls /\n[zk: host:2181(CONNECTED) 0] create /a\n")
+	b.awaitText("#output > :last-child", "Put c2: before each line")
+	b.paste("c2: [zk: host:2181(CONNECTED) 0] create /b\n")
+	b.awaitText("#output > :last-child", "c2 created /b")
 }

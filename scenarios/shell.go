@@ -35,6 +35,7 @@ type Shell struct {
 	moves     []Move
 	discarded []Move     // the moves before the last reset, which undo restores
 	judge     *taskJudge // nil if there is no task
+	prompts   promptNumbers
 }
 
 // A ShellEntry is a line of input with its output.
@@ -188,7 +189,9 @@ func (s *Shell) Recording(ctx context.Context) (*Recording, error) {
 // backend has failed; a simulated session is then as it was before the call. An empty line reports the notifications
 // that have arrived from real servers since the last call.
 func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
+	var prompt string
 	if len(line) <= 2*MaxShellLine { // leave room for a prompt, but do not search a huge line for one
+		prompt = promptOf(line)
 		line = cleanShellLine(line)
 	}
 	entry := ShellEntry{Command: line}
@@ -218,9 +221,17 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 		} else if c, invalid := parseShellCommand(line, s.run.plan.Processes); invalid == nil {
 			entry.rejected = c.fault == nil && c.sleep == 0 // help and typos get their answer even if the client has stopped
 		}
-		entry.Quit = text == line && len(words) > 0 && words[0] == "quit"
+		isTyped := prompt == "" // in a transcript, quit ends only one terminal
+		entry.Quit = isTyped && text == line && len(words) > 0 && words[0] == "quit"
+		if err == nil && text == line && s.prompts.startsOver(prompt) {
+			hint := ShellLine{ShellHint, defaultShellClient, shellNote("hint.other_terminal")}
+			entry.Lines = append(slices.Clip(entry.Lines), hint)
+		}
 	}
 	if reason, ok := errors.AsType[refusal](err); ok {
+		if isOwnCommand(words) && zkcli.HasComment(text) {
+			reason = shellNote("error.comment")
+		}
 		entry.Lines, err = []ShellLine{{Kind: ShellError, text: reason}}, nil
 	} else if note != nil {
 		entry.Lines = []ShellLine{{Kind: ShellNote, text: note}}
@@ -230,6 +241,11 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 	}
 	entry.Lines = slices.Concat(entry.Lines, s.progressLines(before))
 	return entry, err
+}
+
+// isOwnCommand reports whether a command is one that the shell adds to those of zkCli.
+func isOwnCommand(words []string) bool {
+	return len(words) > 0 && (words[0] == "sleep" || shellActions[words[0]] != nil || isFault(words, nil))
 }
 
 // append executes a command and records it as a move.

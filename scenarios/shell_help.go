@@ -55,12 +55,17 @@ func unknownCommand(word string) func() string {
 // copiedPrompt matches the prompt of Lockstep, of the manual or of a Unix shell.
 var copiedPrompt = regexp.MustCompile(`^((c\d+)?>|\$)`)
 
-// prefixMistake returns the error for a line whose first word is a prompt or a miswritten client, and otherwise nil.
+// zkCliScript matches the command that starts zkCli.
+var zkCliScript = regexp.MustCompile(`(?i)(^|[/\\])zkcli(\.\w+)?$`)
+
+// prefixMistake returns the error for a line whose first word is a prompt, zkCli itself or a miswritten client, and otherwise nil.
 func prefixMistake(word string) func() string {
 	lower := strings.ToLower(word)
 	switch client, _, hasColon := strings.Cut(word, ":"); {
 	case copiedPrompt.MatchString(word):
 		return shellNote("error.prompt", "prompt", copiedPrompt.FindString(word))
+	case zkCliScript.MatchString(word):
+		return shellNote("error.zkcli")
 	case clientPrefix.MatchString(word):
 		return shellNote("error.two_clients")
 	case clientPrefix.MatchString(lower):

@@ -28,12 +28,16 @@ real server. One sentence explains the effect of each command. Lockstep's own
 lines start with # or hint:. In a terminal, the znode tree is drawn beside them.
 
 Besides zkCli's commands, the shell accepts:
-  c2: COMMAND   run a command in another session; the default is c1
-  crash c1      also restart, pause, resume, cut, heal and expire
-  sleep 10s     let time pass
-  undo, reset   take back the last command, or all of them (simulator only)
-  save FILE     write the session as a trace file
-  link          print a link to the session
+  c2: COMMAND       run a command in another session; the default is c1
+  crash c1          also restart, pause, resume, cut, heal, expire and close
+  disconnect c1     break the client's connection
+  drop request c1   break it before the next request reaches the server
+  drop reply c1     break it before the next reply reaches the client
+  delay c1 by 50ms  slow its messages down; jump clock c1 by 5s moves its clock
+  sleep 10s         let time pass
+  undo, reset       take back the last command, or all of them (simulator only)
+  save FILE         write the session as a trace file
+  link              print a link to the session
 
 TASK is a guided task, which adds the commands goal, hint and solution: tree,
 ephemeral, watch, version, lock, herd, queue-recheck, fencing, or a .yaml file.

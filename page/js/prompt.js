@@ -5,16 +5,16 @@ import { actionOf } from "./keys.js";
 const maxHistory = 500;
 
 /** The prompts of zkCli and of Lockstep; promptPattern in tui/internal/shell. */
-const promptPattern = /^\s*(\[zk:.*?\([A-Z_]+\)\s*\d*\]|\[zk\w*:[^\]]*\]|(c\d+)?>)\s*/;
+const promptPattern = /^\s*(c\d+:\s*)?(?:(\[zk:.*?\([A-Z_]+\)\s*\d*\]|\[zk\w*:[^\]]*\])|(?:c\d+)?>)\s*/;
 
 /**
- * Splits pasted text into lines. If any has a prompt, it removes the prompts and empties the other lines, which are output.
+ * Splits pasted text into lines. If any has a prompt, it empties the other lines, which are output.
  * @param {string} text
  */
 function pastedLines(text) {
   const lines = text.split("\n");
   if (!lines.some(line => promptPattern.test(line))) return lines;
-  return lines.map(line => (promptPattern.test(line) ? line.replace(promptPattern, "") : ""));
+  return lines.map(line => (promptPattern.test(line) ? line : ""));
 }
 
 export class Prompt {
@@ -50,7 +50,7 @@ export class Prompt {
     field.addEventListener("input", () => {
       const lines = pastedLines(this.text);
       const unfinished = lines.pop() ?? "";
-      if (lines.length > 0) field.value = unfinished;
+      if (lines.length > 0) field.value = unfinished.replace(promptPattern, "$1");
       for (const line of lines) this.#send(line);
       handlers.change();
     });
@@ -83,16 +83,18 @@ export class Prompt {
   }
 
   submit() {
-    this.#send(this.text.replace(promptPattern, ""));
+    this.#send(this.text);
     this.text = "";
   }
 
-  /** @param {string} line */
-  #send(line) {
+  /** @param {string} text a line, which may start with a prompt */
+  #send(text) {
+    const line = text.replace(promptPattern, "$1");
+    const zkPrompt = promptPattern.exec(text)?.[2] ?? ""; // the session reads its number
     this.#recalled = 0;
     if (!line.trim()) return;
     if (line !== this.history.at(-1)) this.history = [...this.history, line].slice(-maxHistory);
-    this.#handlers.submit(line);
+    this.#handlers.submit(zkPrompt + line);
   }
 
   /** @param {number} delta positive for older lines */

@@ -95,20 +95,26 @@ func (t *Terminal) set(a arguments) error {
 		t.printStat(stat)
 	}
 	if extra := a.operands[2:]; len(extra) > 0 {
-		if _, err := strconv.Atoi(extra[0]); err == nil {
-			t.hint("hint.ignored_version", "command", "set", "version", extra[0])
-		} else {
-			t.hint("hint.extra_words")
-		}
+		t.hintAtExtraWord("set", extra[0], "hint.extra_words")
 	}
 	return nil
+}
+
+// hintAtExtraWord explains the first word that a command has ignored. A number is meant as a version, and any other word gets the
+// hint with the given key.
+func (t *Terminal) hintAtExtraWord(command, word, key string) {
+	if _, err := strconv.Atoi(word); err == nil {
+		t.hint("hint.ignored_version", "command", command, "version", word)
+		return
+	}
+	t.hintAtArguments(key)
 }
 
 func (t *Terminal) delete(a arguments) error {
 	path := a.operands[0]
 	if len(a.operands) > 1 {
 		t.print("'delete path [version]' has been deprecated. Please use 'delete [-v version] path' instead.")
-		t.hint("hint.ignored_version", "command", "delete", "version", a.operands[1])
+		t.hintAtExtraWord("delete", a.operands[1], "hint.one_path")
 	}
 	version, err := a.int32('v', zk.AnyVersion)
 	if err == nil {

@@ -3,6 +3,7 @@ package zkcli
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf16"
@@ -23,6 +24,18 @@ func Split(line string) (words []string) {
 		words = append(words, word)
 	}
 	return words
+}
+
+// HasComment reports whether a command is followed by what other shells take for a comment: an unquoted word that starts
+// with #.
+func HasComment(line string) bool {
+	words := wordPattern.FindAllStringSubmatch(line, -1)
+	return len(words) > 1 && slices.ContainsFunc(words[1:], func(match []string) bool { return match[1][0] == '#' })
+}
+
+// hasCommentSign reports whether a line has an unquoted # as a word of its own. Unlike "#fff", that is hardly meant as data.
+func hasCommentSign(line string) bool {
+	return slices.ContainsFunc(wordPattern.FindAllStringSubmatch(line, -1), func(match []string) bool { return match[1] == "#" })
 }
 
 // arguments holds the options and operands that follow a command's name.

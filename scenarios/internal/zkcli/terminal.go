@@ -58,6 +58,9 @@ type Terminal struct {
 	persistentWatches zkversion.PersistentWatches
 	lostWatches       []string        // paths on which the current command has cost a persistent watch
 	watchMode         zk.AddWatchMode // zkCli reuses the last mode of addWatch as its default
+
+	hasComment       bool // see [HasComment]; it describes the current line
+	needsCommentHint bool
 }
 
 // New returns a terminal that prints to out.
@@ -75,7 +78,12 @@ func (t *Terminal) Run(env lock.Env, client zk.Client, line string) {
 	t.env, t.client = env, client
 	t.Rejected = false
 	t.history = append(t.history, line)
+	t.hasComment = HasComment(line)
+	t.needsCommentHint = hasCommentSign(line)
 	t.execute(Split(line))
+	if t.needsCommentHint {
+		t.hint("hint.comment")
+	}
 	t.hintAtLostWatches()
 	if isRedacted(line) {
 		t.hint("hint.redacted")
@@ -106,6 +114,15 @@ func (t *Terminal) print(format string, args ...any) { t.out.Print(fmt.Sprintf(f
 
 func (t *Terminal) hint(key string, args ...any) {
 	t.out.Hint(func() string { return msg.T(key, args...) })
+}
+
+// hintAtArguments gives advice on a command's arguments, unless a comment is their likely cause.
+func (t *Terminal) hintAtArguments(key string, args ...any) {
+	if t.hasComment {
+		t.needsCommentHint = true
+		return
+	}
+	t.hint(key, args...)
 }
 
 // execute runs a command and prints its error, if any.
@@ -160,7 +177,7 @@ func (t *Terminal) parseAndRun(c *command, words []string) error {
 	}
 	if c.watchForm != "" && len(a.operands) > 1 {
 		t.print("'%s path [watch]' has been deprecated. Please use '%s %s' instead.", c.name, c.name, c.watchForm)
-		t.hint("hint.old_watch")
+		t.hintAtArguments("hint.old_watch")
 		words = slices.Clone(words)
 		words[1] = "-w" // zkCli overwrites this word even if it is the path
 		if a, err = c.options.parse(words); err != nil {
@@ -315,9 +332,9 @@ func (t *Terminal) report(c *command, err error) {
 	case unknownOptionError:
 		t.print("%v", e)
 		if _, err := (c.options + c.newerOptions).parseGroup(string(e), arguments{options: map[byte]string{}}); err == nil {
-			t.hint("hint.newer_option", "option", string(e), "usage", c.name+" "+c.usage)
+			t.hintAtArguments("hint.newer_option", "option", string(e), "usage", c.name+" "+c.usage)
 		} else {
-			t.hint("hint.option", "command", c.name, "option", string(e), "usage", c.name+" "+c.usage)
+			t.hintAtArguments("hint.option", "command", c.name, "option", string(e), "usage", c.name+" "+c.usage)
 		}
 	default:
 		switch err {
@@ -350,7 +367,7 @@ func (t *Terminal) reportCode(c *command, e keeperError) {
 	case e.code == zk.ErrUnimplemented && c.name == "create":
 		t.hint("hint.ttl")
 	case e.code == zk.ErrInvalidACL && e.path == "" && c.name == "create":
-		t.hint("hint.third_operand")
+		t.hintAtArguments("hint.third_operand")
 	case e.code == zk.ErrInvalidACL:
 		t.hint("hint.acl")
 	case e.code == zk.ErrNotEmpty:

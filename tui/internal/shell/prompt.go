@@ -102,7 +102,10 @@ func (m *Model) submit() tea.Cmd {
 }
 
 // run queues a line, and leaves the prompt as it is.
-func (m *Model) run(line string) tea.Cmd {
+func (m *Model) run(line string) tea.Cmd { return m.runJob(line, execute(line)) }
+
+// runJob queues the job that executes a line, unless the line is for the screen itself.
+func (m *Model) runJob(line string, j job) tea.Cmd {
 	m.scroll, m.recall = 0, len(m.history)
 	switch word := strings.TrimSpace(line); {
 	case m.Item != nil && (word == "next" || word == "" && m.progress.Solved):
@@ -115,7 +118,7 @@ func (m *Model) run(line string) tea.Cmd {
 	if n := len(m.history); n == 0 || m.history[n-1] != line {
 		m.history, m.recall = append(m.history, line), n+1
 	}
-	m.queue = append(m.queue, execute(line))
+	m.queue = append(m.queue, j)
 	return m.startJob()
 }
 
@@ -124,9 +127,11 @@ func (m *Model) paste(text string) tea.Cmd {
 	var cmds []tea.Cmd
 	lines := pastedLines(text)
 	for i, line := range lines {
-		m.input.Key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line), Paste: true})
+		m.input.Key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line.command), Paste: true})
 		if i < len(lines)-1 {
-			cmds = append(cmds, m.submit())
+			command := m.input.String()
+			m.setLine("")
+			cmds = append(cmds, m.runJob(command, executePasted(line.prompt+command)))
 		}
 	}
 	return tea.Batch(cmds...)

@@ -224,6 +224,15 @@ func execute(line string) job {
 	}
 }
 
+// executePasted is like execute, but quit closes only the client's session. Closing the screen would hide what the paste has done.
+func executePasted(line string) job {
+	return func(ctx context.Context, s *scenarios.Shell) ([]scenarios.ShellEntry, error) {
+		entry, err := s.Execute(ctx, line)
+		entry.Quit = false
+		return []scenarios.ShellEntry{entry}, err
+	}
+}
+
 func (m *Model) schedulePoll() tea.Cmd {
 	if !m.real {
 		return nil
