@@ -28,7 +28,7 @@ def read(my, in_the_way):
 
 def write(my, in_the_way):
     if my.reads > 0 and my.writes == 0:
-        fail("cannot upgrade a read lock to a write lock")
+        fail("cannot upgrade a read lock: it would wait for its own read znode")
     if my.writes == 0:
         my.writing = create("write-", EPHEMERAL_SEQUENTIAL)
         wait_for(in_the_way, my.writing, "")

@@ -47,7 +47,7 @@ def kind(my):
 
 def acquire(my):
     if kind(my) == "write" and my.reads > my.writes:
-        fail("cannot upgrade a read lock to a write lock")
+        fail("cannot upgrade a read lock: it would wait for itself to stop reading")
     got = 0
     while not got:
         got = attempt(eval, TAKE, [my.lock], [my.lease, my.token, kind(my), my.reads + my.writes + 1])
