@@ -20,7 +20,8 @@ func (b *browser) checkSearchRanking() {
 		b.Fatal(err)
 	}
 	queries := append(scenarios.Names(), "xyzzy", "constructor", "ÉPHÉMÈRE locks", "why is the", "w", "锁？watchi",
-		"ephemeralOwner", "dataVersion", "zxid", "为什么要部署奇数个节点", "odd number of servers", "沙盒")
+		"ephemeralOwner", "dataVersion", "zxid", "为什么要部署奇数个节点", "odd number of servers", "沙盒",
+		"JVM pauses", "how are sequence numbers generated", "一个真正的写数据流程是怎么样的")
 	for line := range strings.Lines(string(data) + string(answered)) {
 		query, _, _ := strings.Cut(line, "\t")
 		queries = append(queries, query)
@@ -28,7 +29,12 @@ func (b *browser) checkSearchRanking() {
 	var want []string
 	for _, query := range queries {
 		names := []string{query}
-		for _, r := range scenarios.Catalog().Search(query) {
+		results := scenarios.Catalog().Search(query)
+		if closest := scenarios.Catalog().Closest(query); len(results) == 0 && len(closest) > 0 {
+			names = append(names, "closest")
+			results = closest
+		}
+		for _, r := range results {
 			names = append(names, r.Name)
 		}
 		want = append(want, strings.Join(names, " "))
@@ -38,7 +44,8 @@ func (b *browser) checkSearchRanking() {
 		const box = document.getElementById("search");
 		box.value = query;
 		box.dispatchEvent(new Event("input"));
-		return [query, ...[...document.querySelectorAll("#list > *")].map(({dataset: d}) => d.lesson ?? d.activity ?? d.note)].join(" ");
+		const label = document.getElementById("closest").hidden ? [] : ["closest"];
+		return [query, ...label, ...[...document.querySelectorAll("#list > *")].map(({dataset: d}) => d.lesson ?? d.activity ?? d.note)].join(" ");
 	})`, list)))
 	for i := range want {
 		if got[i] != want[i] {

@@ -166,6 +166,24 @@ func TestSearchRejectsUnrelatedQueries(t *testing.T) {
 	}
 }
 
+func TestClosestHasPartOfTheQuery(t *testing.T) {
+	for query, want := range map[string]string{
+		"JVM pauses":                         "gc-pause",
+		"how are sequence numbers generated": "sorted-by-name",
+		"一个真正的写数据流程是怎么样的":                    "write",
+	} {
+		got := Catalog().Closest(query)
+		if len(got) != 3 || !slices.ContainsFunc(got, func(r search.Result) bool { return r.Name == want }) {
+			t.Errorf("%s: got %v, want three results with %s", query, got, want)
+		}
+	}
+	for _, query := range []string{"", "xyzzy", "why is the", "今天天气很好"} {
+		if got := Catalog().Closest(query); len(got) > 0 {
+			t.Errorf("%q: got %v", query, got)
+		}
+	}
+}
+
 func FuzzSearch(f *testing.F) {
 	f.Add("zk临时节点 isn't deleted?")
 	f.Fuzz(func(t *testing.T, query string) {

@@ -146,20 +146,30 @@ func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
 	fmt.Fprintln(w, line)
 }
 
-// printMatches prints the results of a search, with one section for each kind. If there are none, it offers the chapters
-// on stderr, so that a script does not take them for results.
+// printMatches prints the results of a search, with one section for each kind. If there are none, it offers the closest
+// entries or else the chapters. Those go to stderr, so that a script does not take them for results.
 func printMatches(ctx context.Context, w, stderr io.Writer, query string) error {
 	activities, err := scenarios.Activities(ctx)
 	if err != nil {
 		return err
 	}
-	results := scenarios.Catalog().Search(query)
-	if len(results) == 0 {
-		if err := printChapters(stderr); err != nil {
-			return err
-		}
-		return fmt.Errorf("--find %q: no lessons match; run lockstep list to see them all", query)
+	if results := scenarios.Catalog().Search(query); len(results) > 0 {
+		return printResults(w, results, activities)
 	}
+	if closest := scenarios.Catalog().Closest(query); len(closest) > 0 {
+		fmt.Fprintln(stderr, i18n.Display.T("list.closest"))
+		err = printResults(stderr, closest, activities)
+	} else {
+		err = printChapters(stderr)
+	}
+	if err != nil {
+		return err
+	}
+	return fmt.Errorf("--find %q: no lessons match; run lockstep list to see them all", query)
+}
+
+// printResults prints results that are grouped by kind.
+func printResults(w io.Writer, results []search.Result, activities []scenarios.Activity) error {
 	for len(results) > 0 {
 		n := 1
 		for n < len(results) && results[n].Kind == results[0].Kind {

@@ -8,7 +8,7 @@ import { actionOf, leavePage, showKeyHelp } from "./keys.js";
 import { Playback } from "./playback.js";
 import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
 import { chooseRow, startScreens } from "./screens.js";
-import { search } from "./search.js";
+import { closest, search } from "./search.js";
 import { Topology } from "./topology.js";
 
 /**
@@ -121,19 +121,22 @@ const index = JSON.parse(byId("index").textContent ?? "");
 
 /**
  * Returns an element for each result of a search. A site without the simulator has no activities.
- * @param {string} query
+ * @param {import("./search.js").Entry[]} results
  */
-function matches(query) {
-  return search(index, query).flatMap(({ name, title, text }) =>
+function elementsOf(results) {
+  return results.flatMap(({ name, title, text }) =>
     title
       ? [html("p", { "data-note": name }, html("b", {}, title), " ", text)]
       : [...lessons, ...activities].filter(link => (link.getAttribute("data-lesson") ?? link.getAttribute("data-activity")) === name),
   );
 }
 
-/** Lists what matches the search, or everything by chapter if it is empty. */
+/** Lists what matches the search or else comes closest to it, or everything by chapter if it is empty. */
 function showMatches() {
-  list.replaceChildren(...(searchBox.value.trim() ? matches(searchBox.value) : chapters));
+  const found = searchBox.value.trim() ? elementsOf(search(index, searchBox.value)) : chapters;
+  const nearby = found.length > 0 ? [] : elementsOf(closest(index, searchBox.value));
+  list.replaceChildren(...found, ...nearby);
+  byId("closest").hidden = nearby.length === 0;
   if (!byId("library").matches(".open")) {
     history.pushState(null, "", "#library"); // following the link would move the focus
     dispatchEvent(new Event("hashchange"));

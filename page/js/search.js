@@ -7,7 +7,7 @@
 
 /**
  * search.Result in Go.
- * @typedef {Entry & {score: number, hasAll: boolean, isAside: boolean}} Result
+ * @typedef {Entry & {score: number, hasAll: boolean, isAside: boolean, covers: boolean}} Result
  */
 
 /**
@@ -30,6 +30,7 @@ const minCoverage = 40;
 const fullWeight = 2;
 const minPercent = 60;
 const maxRelated = 3;
+const maxClosest = 3;
 const lessonKind = 0;
 const answerKind = 4;
 const lastGroup = 4;
@@ -114,6 +115,12 @@ const answeredTerms = (index, document, terms) =>
 
 /** @type {(index: Index, document: number, terms: string[]) => Result} */
 function match(index, document, terms) {
+  const result = scoreOf(index, document, terms);
+  return result.covers ? result : { ...result, score: 0, hasAll: false };
+}
+
+/** @type {(index: Index, document: number, terms: string[]) => Result} */
+function scoreOf(index, document, terms) {
   /** @type {Map<string, number>} */
   const weights = new Map();
   let total = 0;
@@ -129,11 +136,30 @@ function match(index, document, terms) {
   }
   const cues = index.cues[document];
   const isAside = cues.length > 0 && !cues.some(cue => cue.every(term => terms.includes(term)));
-  const entry = { ...index.entries[document], isAside };
-  if (!covers(index, weights, terms)) return { ...entry, score: 0, hasAll: false };
+  const entry = { ...index.entries[document], isAside, covers: covers(index, weights, terms) };
   for (const [term, weight] of weights) total += weight * index.rarity[term];
   const score = Math.floor((total * weights.size) / Math.max(1, terms.length));
   return { ...entry, score, hasAll: weights.size === terms.length };
+}
+
+/** @type {(index: Index, query: string) => string[]} */
+function queryTerms(index, query) {
+  const words = tokens(splitIdentifiers(index, query)).map((word, i, all) => (i === all.length - 1 ? complete(index, word) : word));
+  return termsOf(index, words);
+}
+
+/**
+ * Returns the best entries that have any part of a query that nothing matches.
+ * @type {(index: Index, query: string) => Entry[]}
+ */
+export function closest(index, query) {
+  const terms = queryTerms(index, query);
+  return index.entries
+    .map((_, i) => scoreOf(index, i, terms))
+    .filter(r => r.score > 0)
+    .sort((a, b) => Number(a.isAside) - Number(b.isAside) || b.score - a.score)
+    .slice(0, maxClosest)
+    .sort((a, b) => a.kind - b.kind);
 }
 
 /**
@@ -141,8 +167,7 @@ function match(index, document, terms) {
  * @type {(index: Index, query: string) => Entry[]}
  */
 export function search(index, query) {
-  const words = tokens(splitIdentifiers(index, query)).map((word, i, all) => (i === all.length - 1 ? complete(index, word) : word));
-  const terms = termsOf(index, words);
+  const terms = queryTerms(index, query);
   const answered = index.entries.map(({ kind }, i) => (kind === answerKind ? answeredTerms(index, i, terms) : []));
   const answers = index.entries.filter((_, i) => answered[i].length > 0);
   const matches = index.entries.flatMap(({ kind }, i) => (kind === answerKind ? [] : match(index, i, terms)));

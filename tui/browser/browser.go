@@ -50,6 +50,7 @@ type Model struct {
 
 	entries       []*entry // all entries, in display order
 	visible       []int    // indices of the entries that pass the filter
+	showsClosest  bool     // nothing has passed the latest filter, so they only come closest to it
 	selected      int      // index into visible
 	top           int      // index of the first list row on screen
 	filter        textedit.Line

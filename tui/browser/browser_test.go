@@ -217,6 +217,17 @@ func TestFilterRanksLikeSearch(t *testing.T) {
 	}
 }
 
+func TestFilterOffersTheClosest(t *testing.T) {
+	d := newDriver(t, 80, 24)
+	d.press("/")
+	d.press("JVM pauses", "Nothing matches the whole", "▸ · GC pauses")
+	if len(d.visible) != 3 {
+		t.Errorf("the list has %d entries, want 3", len(d.visible))
+	}
+	d.press("ctrl+u", "-Nothing matches")
+	d.press("pauses", "GC pauses", "-Nothing matches")
+}
+
 func TestFilterFindsGlossaryTerms(t *testing.T) {
 	d := newDriver(t, 80, 24)
 	d.press("/")

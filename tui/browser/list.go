@@ -28,6 +28,11 @@ const (
 // ranked have a heading only if they follow other results.
 func (m *Model) rows(visible []int, w, detail int) []row {
 	var rows []row
+	if m.isFiltered() && m.showsClosest && len(visible) > 0 {
+		for _, line := range look.Wrap(i18n.Display.T("list.closest"), max(1, w)) {
+			rows = append(rows, row{-1, line})
+		}
+	}
 	chapter := ""
 	for i, index := range visible {
 		e := m.entries[index]

@@ -1,7 +1,7 @@
 // Package search ranks short documents by how well they match a query in English or Chinese.
 //
-// The website runs the same queries on the JSON form of an [Index]. A change to [Index.Search] or to the functions that
-// it calls must therefore be repeated in page/js/search.js. Scores are integers, so that both give the same order.
+// The website runs the same queries on the JSON form of an [Index]. A change to [Index.Search], [Index.Closest] or the
+// functions that they call must therefore be repeated in page/js/search.js. Scores are integers, so that both give the same order.
 package search
 
 import (
@@ -107,6 +107,15 @@ type Result struct {
 	score    int
 	hasAll   bool // the document has every term of the query
 	isAside  bool // the document has cues, and the query has none of them
+	covers   bool // see [Index.covers]
+}
+
+// topic orders the results on a side topic after the others.
+func (r Result) topic() int {
+	if r.isAside {
+		return 1
+	}
+	return 0
 }
 
 const (
@@ -121,11 +130,7 @@ const maxRelated = 3
 // Search returns the answers to a query, and then the other documents that match it. A query of only ignored words matches
 // nothing.
 func (x *Index) Search(query string) []Result {
-	words := tokens(x.splitIdentifiers(query))
-	if last := len(words) - 1; last >= 0 {
-		words[last] = x.complete(words[last])
-	}
-	terms := x.terms(words)
+	terms := x.queryTerms(query)
 	var answers, others []Result
 	var answered []string
 	for i, entry := range x.Entries {
@@ -146,6 +151,33 @@ func (x *Index) Search(query string) []Result {
 	}
 	rest := slices.DeleteFunc(terms, func(term string) bool { return slices.Contains(answered, term) })
 	return slices.Concat(answers, x.relatedLessons(rest), others)
+}
+
+// maxClosest is the number of documents that are offered for a query that nothing matches.
+const maxClosest = 3
+
+// Closest returns the best documents that have any part of a query, by kind and then best first. It is for a query for which
+// [Index.Search] finds nothing. The results may be about something else, so the caller must say that they are no matches.
+func (x *Index) Closest(query string) []Result {
+	terms := x.queryTerms(query)
+	var results []Result
+	for i := range x.Entries {
+		if r := x.score(i, terms); r.score > 0 {
+			results = append(results, r)
+		}
+	}
+	slices.SortStableFunc(results, func(a, b Result) int { return cmp.Or(a.topic()-b.topic(), b.score-a.score) })
+	results = results[:min(len(results), maxClosest)]
+	slices.SortStableFunc(results, func(a, b Result) int { return cmp.Compare(a.Kind, b.Kind) })
+	return results
+}
+
+func (x *Index) queryTerms(query string) []string {
+	words := tokens(x.splitIdentifiers(query))
+	if last := len(words) - 1; last >= 0 {
+		words[last] = x.complete(words[last])
+	}
+	return x.terms(words)
 }
 
 // answeredTerms returns the terms of those phrases of an answer that a query has completely.
@@ -206,22 +238,24 @@ func rank(results []Result) []Result {
 		}
 		return r.Kind
 	}
-	topic := func(r Result) int {
-		if r.isAside {
-			return 1
-		}
-		return 0
-	}
 	slices.SortStableFunc(results, func(a, b Result) int {
-		return cmp.Or(cmp.Compare(group(a), group(b)), topic(a)-topic(b), b.score-a.score)
+		return cmp.Or(cmp.Compare(group(a), group(b)), a.topic()-b.topic(), b.score-a.score)
 	})
 	return results
 }
 
-// match scores a document. Each term counts once, by its rarity and the weightiest passage that has it. The passage that
+// match is like score, but returns no result for a document that has too little of the query.
+func (x *Index) match(document int, terms []string) Result {
+	if r := x.score(document, terms); r.covers {
+		return r
+	}
+	return Result{}
+}
+
+// score scores a document. Each term counts once, by its rarity and the weightiest passage that has it. The passage that
 // resembles the query most counts again, so that words which occur together beat words which are scattered. The
 // sum is scaled by the fraction of the terms that the document has.
-func (x *Index) match(document int, terms []string) Result {
+func (x *Index) score(document int, terms []string) Result {
 	r := Result{Entry: x.Entries[document], isAside: x.isAside(document, terms)}
 	weights := map[string]int{}
 	for _, p := range x.Documents[document] {
@@ -236,9 +270,7 @@ func (x *Index) match(document int, terms []string) Result {
 			r.score, r.Question = score, p.question
 		}
 	}
-	if !x.covers(weights, terms) {
-		return Result{}
-	}
+	r.covers = x.covers(weights, terms)
 	r.hasAll = len(weights) == len(terms)
 	for term, weight := range weights {
 		r.score += weight * x.Rarity[term]
