@@ -33,7 +33,7 @@ type autoplay struct {
 // playbackTick advances playback by one step.
 type playbackTick struct{ id int }
 
-// stillDuration returns the time for which playback rests on a step that has the given number of unread words. That is enough to
+// stillDuration returns the time for which playback stays on a step that has the given number of unread words. That is enough to
 // skim them. A user who wants to read them pauses.
 func (a *autoplay) stillDuration(words int) time.Duration {
 	const wordsPerBeat, maxBeats = 8, 5
@@ -41,7 +41,7 @@ func (a *autoplay) stillDuration(words int) time.Duration {
 	return min(beat+beat*time.Duration(words)/wordsPerBeat, maxBeats*beat)
 }
 
-// stepDurations returns how long the current step moves, and how long it then stands still.
+// stepDurations returns how long the current step is animated, and how long playback then waits.
 func (m *Model) stepDurations() (moving, still time.Duration) {
 	words := i18n.WordCount(strings.Join(m.narration().allText(m.w), " "))
 	if !m.inTimeLapse() {

@@ -60,7 +60,7 @@ func TestFrameHasExactlyTheEventsUpToItsTime(t *testing.T) {
 	}
 }
 
-func TestSpanSkipsThePartsThatStandStill(t *testing.T) {
+func TestSpanSkipsThePartsWithoutMotion(t *testing.T) {
 	tr := uitest.Record(t, "crash-persistent").Trace
 	whole := Of(tr, 1, tr.Len())
 	expiry := whole.marks(trace.ExpiryMark)[0]
@@ -77,7 +77,7 @@ func TestSpanSkipsThePartsThatStandStill(t *testing.T) {
 		t.Errorf("the last quarter takes %v of %v", span.Duration(), full)
 	}
 	if c, _ := span.Seek(0); c.State().At <= middle {
-		t.Errorf("the time-lapse starts at %v, in the part that stands still", c.State().At)
+		t.Errorf("the time-lapse starts at %v, in the part without motion", c.State().At)
 	}
 
 	wait := Of(tr, 1, expiry+1)
