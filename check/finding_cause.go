@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"strings"
 
 	"lockstep/internal/analysis/cause"
@@ -48,42 +49,67 @@ func quote(r *lock.Recipe, number int) cause.Source {
 	return cause.Source{}
 }
 
-// findCause returns the cause of the violation, given the asides of its run.
+// findCause returns the cause of the violation, given the asides of its run. A false cause is worse than none, so it returns
+// the unknown cause wherever the rules would blame the wrong line.
 func (f *Finding) findCause(asides []recipelog.Aside) cause.Cause {
-	kind, hasCause := f.failureKind()
-	if !hasCause || f.hasWrongSettings() {
+	failure, ok := f.tracedFailure()
+	if !ok || f.hasWrongSettings() || f.followsStaleRead() {
 		return cause.Cause{}
 	}
-	failure := fromtrace.Failure{Kind: kind, Client: f.client}
-	if f.What == RuntimeError { // it halts the run, whichever client has it
-		failure.Client = ""
-	}
-	if isAboutAccount := f.What == LostUpdate || f.symptom == fencedOut; f.ensembleCause != "" && !isAboutAccount {
-		return cause.Cause{} // a stale read has misled the client, and the rules would blame what it did next
-	}
 	found := fromtrace.Find(f.Run.Trace, asides, failure)
-	if found.Kind == cause.NoToken && f.Run.Plan.Mend.Solution != nil && !f.isAboutFencing() {
-		return cause.Cause{} // the exercise has another answer
+	if found.Kind == cause.NoToken && f.isSolvedWithoutToken() {
+		return cause.Cause{}
 	}
 	found.Line = f.learnerLine(found, asides)
 	return found
 }
 
-// failureKind returns the violation in the terms of package findings, and reports whether it can have a cause. One that
-// only fencing can make harmless has none, and nor has a broken goal of a scenario or an exercise.
-func (f *Finding) failureKind() (findings.Kind, bool) {
-	if f.symptom == unshared || f.symptom == unsharedLivelock {
-		return "", false
+// These maps give a violation's kind in the terms of package findings. A symptom is more specific, so it takes precedence.
+// The empty kind has no cause: neither has a violation that only fencing can make harmless, nor a broken goal of a scenario or
+// an exercise.
+var (
+	kindOfSymptom = map[symptom]findings.Kind{
+		fencedOut:        findings.TokenOrder,
+		rescued:          findings.Wakeup,
+		herd:             findings.Herd,
+		polling:          findings.Polling,
+		unshared:         "",
+		unsharedLivelock: "",
 	}
-	bySymptom := map[symptom]findings.Kind{fencedOut: findings.TokenOrder, rescued: findings.Wakeup, herd: findings.Herd,
-		polling: findings.Polling}
-	if kind, ok := bySymptom[f.symptom]; ok {
-		return kind, true
+	kindOfViolation = map[ViolationKind]findings.Kind{
+		TooManyHolders:  findings.Exclusion,
+		Stuck:           findings.Progress,
+		UnexpectedError: findings.Error,
+		RuntimeError:    findings.RuntimeError,
+		LostUpdate:      findings.LostUpdate,
+		Overtaken:       findings.FIFO,
 	}
-	kind, ok := map[ViolationKind]findings.Kind{TooManyHolders: findings.Exclusion, Stuck: findings.Progress,
-		UnexpectedError: findings.Error, RuntimeError: findings.RuntimeError, LostUpdate: findings.LostUpdate,
-		Overtaken: findings.FIFO}[f.What]
-	return kind, ok
+)
+
+// tracedFailure describes the violation to package fromtrace, and reports whether it can have a cause.
+func (f *Finding) tracedFailure() (fromtrace.Failure, bool) {
+	kind, ok := kindOfSymptom[f.symptom]
+	if !ok {
+		kind = kindOfViolation[f.What]
+	}
+	failure := fromtrace.Failure{Kind: kind, Client: f.client}
+	if f.What == RuntimeError { // it halts the run, whichever client has it
+		failure.Client = ""
+	}
+	return failure, kind != ""
+}
+
+// followsStaleRead reports whether a lagging server has misled the client, so that the rules would blame what the client did next.
+// The rules for the account compare only tokens, which a stale read does not change.
+func (f *Finding) followsStaleRead() bool {
+	isAboutAccount := f.What == LostUpdate || f.symptom == fencedOut
+	return f.ensembleCause != "" && !isAboutAccount
+}
+
+// isSolvedWithoutToken reports whether the recipe answers an exercise whose solution needs no fencing token. A missing token
+// is not the learner's mistake then.
+func (f *Finding) isSolvedWithoutToken() bool {
+	return f.Run.Plan.Mend.Solution != nil && !f.isAboutFencing()
 }
 
 // hasWrongSettings reports whether the holders may exceed the permits only because the recipe declares half of a semaphore,
@@ -101,15 +127,16 @@ func (f *Finding) isAboutFencing() bool {
 	return storesToken(f.Run.Plan.Recipe) || storesToken(f.Run.Plan.Mend.Solution)
 }
 
-// tokenKeys holds the message with which the board of a Redis or SQL lock explains each mistake with a token.
-var tokenKeys = map[cause.Kind]string{cause.NoToken: "token.none", cause.InvalidToken: "token.none",
-	cause.NegativeToken: "token.negative", cause.FallingToken: "token.lower", cause.SharedToken: "token.shared"}
-
-// explainToken words the cause of a Redis or SQL lock's failure for its board.
+// explainToken words a mistake with a token for the board of a Redis or SQL lock.
 func explainToken(b *board.Run, c cause.Cause) string {
-	key := tokenKeys[c.Kind]
-	if detail := b.ExplainMissingToken(c.Client); key == "token.none" && detail != "" {
-		return detail
+	args := []any{"who", c.Client, "token", story.Token(c.Token)}
+	switch c.Kind {
+	case cause.NegativeToken:
+		return gradeText.T("token.negative", args...)
+	case cause.FallingToken:
+		return gradeText.T("token.lower", args...)
+	case cause.SharedToken:
+		return gradeText.T("token.shared", args...)
 	}
-	return gradeText.T(key, "who", c.Client, "token", story.Token(c.Token))
+	return cmp.Or(b.ExplainMissingToken(c.Client), gradeText.T("token.none", args...))
 }
