@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
+	"lockstep/internal/analysis/fact"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -77,26 +78,12 @@ func settingsHint(r *lock.Recipe, t *trace.Trace) string {
 	switch {
 	case len(t.Summary().Violations) == 0, declaresSharing(r):
 		return ""
-	case len(r.Modes()) > 0 && !hasFault(t): // a fault can give any lock two holders
+	case len(r.Modes()) > 0 && !fact.HasFault(t): // a fault can give any lock two holders
 		return msg.T("hint.modes")
 	case len(r.Modes()) == 0 && r.Places > 1:
 		return msg.T("hint.share", "places", r.Places)
 	}
 	return ""
-}
-
-// hasFault reports whether a trace has kept a fault.
-func hasFault(t *trace.Trace) bool {
-	if !t.Kept() {
-		return false
-	}
-	c := t.Cursor()
-	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		if e.Kind == trace.Fault {
-			return true
-		}
-	}
-	return false
 }
 
 // reusedNameHint returns advice if a client has deleted the znode that replaced its own. That has no cause, because no check

@@ -68,7 +68,6 @@ func isWorthRepeating(rec *scenarios.Recording, format string) bool {
 	if rec.Trace.Kept() || rec.Trace.Len() > maxShortEvents {
 		return false
 	}
-	_, hasFault := fact.FirstFault(rec.Trace)
-	needsExplanation := !hasLesson(rec.Plan, rec.Result) || hasFault
+	needsExplanation := !hasLesson(rec.Plan, rec.Result) || fact.HasFault(rec.Trace)
 	return rec.Findings().NeedsEvents || format == "text" && needsExplanation
 }

@@ -14,6 +14,12 @@ func FirstFault(t *trace.Trace) (event int, ok bool) {
 	return 0, false
 }
 
+// HasFault reports whether a run has injected a fault.
+func HasFault(t *trace.Trace) bool {
+	_, ok := FirstFault(t)
+	return ok
+}
+
 // Successions returns a fact for each server that became ZooKeeper's leader or Redis's master after the first fault, in order. Their
 // kinds are [BecameLeader] and [Promoted].
 func Successions(t *trace.Trace) (all []Fact) {

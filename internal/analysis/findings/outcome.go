@@ -3,6 +3,7 @@ package findings
 import (
 	"slices"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -64,7 +65,7 @@ func (r *Report) Outcome(t *trace.Trace, c Circumstances) Outcome {
 	}
 	isUsed := len(t.Summary().Acquired) > 0
 	o.Kind = r.outcomeKind(o, c, isUsed)
-	isDisturbed := c.HasUserFaults || hasFault(t)
+	isDisturbed := c.HasUserFaults || fact.HasFault(t)
 	o.WasSafe = isUsed && !r.doubtsSafety(isDisturbed)
 	switch o.Kind {
 	case AcquiresFailed, Violated, Overlapped, LeftWaiting:
@@ -102,8 +103,4 @@ func (r *Report) outcomeKind(o Outcome, c Circumstances, isUsed bool) OutcomeKin
 func (r *Report) doubtsSafety(hasFaults bool) bool {
 	mayBeBug := func(f Finding) bool { return f.Status == Undecided || !hasFaults }
 	return len(r.Violations()) > 0 || r.Has(Exclusion) || slices.ContainsFunc(r.All(Error), mayBeBug)
-}
-
-func hasFault(t *trace.Trace) bool {
-	return slices.ContainsFunc(t.Summary().Landmarks, func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })
 }

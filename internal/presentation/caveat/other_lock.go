@@ -3,6 +3,7 @@ package caveat
 import (
 	"slices"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/outcome"
 	"lockstep/scenarios"
@@ -41,8 +42,7 @@ func describeOtherLock(rec *scenarios.Recording) []string {
 // it free. Most of them then succeed at their first retry, and the count of requests hides what polling costs.
 func flattersPolling(t *trace.Trace) bool {
 	sum := t.Summary()
-	hasFault := slices.ContainsFunc(sum.Landmarks, func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })
-	if hasFault || t.Head().Counts.Notices > 0 || outcome.TypicalHold(sum) >= sum.Unheld || len(sum.Acquired) < 2 {
+	if fact.HasFault(t) || t.Head().Counts.Notices > 0 || outcome.TypicalHold(sum) >= sum.Unheld || len(sum.Acquired) < 2 {
 		return false
 	}
 	cursor := t.Cursor()
