@@ -9,7 +9,10 @@ import (
 )
 
 // These name the warnings about a lagging server.
-const laggingServerUse, staleReadUse = "lagging-server", "stale-read"
+const (
+	laggingServerUse = "lagging-server"
+	staleReadUse     = "stale-read"
+)
 
 // TryLaggingServer adds a warning to the outcome of a check of p, if a ZooKeeper lock survives a lost reply on one server,
 // but not when its client reconnects to a server that lags. It replaces the jobs of p, so it does not suit a scenario.

@@ -9,8 +9,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// lockKinds returns the kind of the ZooKeeper lock that has failed, or several if it may be of any of them. They decide which
-// fix it is offered.
+// lockKinds returns the kind of the ZooKeeper lock that has failed. If the evidence fits several kinds, it returns them all,
+// and the lock is offered only a fix that suits each.
 func (f *Finding) lockKinds() cause.Locks {
 	r := f.Run.Plan.Recipe
 	queues := fromtrace.CountQueues(f.Run.Trace)
@@ -52,7 +52,7 @@ func sharingKinds(p *scenarios.Plan) cause.Locks {
 	if len(p.Locks) == 0 {
 		return either
 	}
-	takesOne, takesAll := false, false
+	var takesOne, takesAll bool // some mode takes one permit; some mode takes all of them
 	for _, mode := range modes {
 		g := grantAlone(context.Background(), p, scenarios.Task{Does: "acquire", Lock: p.Locks[0], Mode: mode})
 		switch {

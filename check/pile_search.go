@@ -120,7 +120,8 @@ func (s *searcher) findPile(state int) (err error) {
 		origins = append(origins, pileOrigin{state: state, clients: everyone}, pileOrigin{state: initialState, clients: everyone})
 	}
 	for _, origin := range origins {
-		if origin.pile = s.pileUp(origin.state, origin.clients, smallPile); origin.height == smallPile {
+		origin.pile = s.pileUp(origin.state, origin.clients, smallPile)
+		if origin.height == smallPile {
 			origin.searched = Size{States: s.graph.size, Depth: s.result.Depth}
 			origin.serverStates = len(s.server.States)
 			p.found = &origin
@@ -145,7 +146,8 @@ func (s *searcher) replayPile(state int, w *world) {
 
 // stopsAtPile reports whether the search has gone far enough past a pile that it cannot exhaust.
 func (s *searcher) stopsAtPile() bool {
-	p, origin := &s.piles, s.piles.found
+	p := &s.piles
+	origin := p.found
 	if origin == nil || p.isBounded {
 		return false
 	}

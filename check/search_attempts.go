@@ -52,7 +52,8 @@ func (a *attempts) advance(s *searcher) *Result {
 		a.restartWith(lock.Abstraction{WidenLoops: true, IgnoreDelays: true})
 		return nil
 	}
-	p, o := a.first.plan, a.first.options
+	p := a.first.plan
+	o := a.first.options
 	exclusionHeld := r.Status() == Pass && len(p.Processes) > 1 && !p.UsesAccount()
 	if r.excusedError && exclusionHeld && !o.strictErrors {
 		o.strictErrors = true // exclusion held, so the expired record was not the lock and excuses no error

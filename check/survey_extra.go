@@ -16,7 +16,7 @@ import (
 // The cases in this file are the grader's further checks, applied to any lock. They go beyond the survey's bound of one
 // fault on one server, so their failures are only warnings.
 
-// extraStates is the default limit of each of their searches. It suffices for every bundled lock.
+// extraStates is the default limit of each of their searches. It keeps a search to seconds.
 const extraStates = 200_000
 
 // An ExtraCase is the result of a check beyond the bounds of a [Survey]. It has no part in the survey's verdict.
@@ -143,7 +143,8 @@ func (s *extraSurvey) canCombineFaults() bool {
 }
 
 func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
-	all, clients := s.survivedFaults(), contenders(s.plan)
+	all := s.survivedFaults()
+	clients := contenders(s.plan)
 	c := ExtraCase{Bounds: surveyText.T("bounds.pairs", "n", clients, "faults", i18n.List(all.names()))}
 	w := Workload{Hold: s.workload.Hold, Writes: s.workload.Writes || issuesTokens(s.plan)}
 	for _, p := range plansByMode(s.plan) {
@@ -195,7 +196,8 @@ func plansByMode(p *scenarios.Plan) []*scenarios.Plan {
 // prefers a run that flags can repeat.
 func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (ExtraCase, error) {
 	found := c.Outcome.Mistake
-	mix, w := found.suffered, s.workload
+	mix := found.suffered
+	w := s.workload
 	retries := max(s.retries, 1) // the grader's client tries again after any error
 	var flags []string
 	for f, n := range mix.Budget {
@@ -255,7 +257,8 @@ func (s *extraSurvey) canOpenNewSession() bool {
 
 func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 	c := ExtraCase{Bounds: surveyText.T("bounds.new-session")}
-	w, flags := s.workload, "--new-session"
+	flags := "--new-session"
+	w := s.workload
 	w.NewSession = true
 	if issuesTokens(s.plan) {
 		w.Writes = true

@@ -13,8 +13,14 @@ import (
 
 var surveyText = i18n.Area("survey")
 
+// The report of --all-faults states each reason once. A row of the main table is printed as soon as its check ends, so it states
+// its reason or refers to an earlier row. The details omit what a row has stated, and an extra case omits what the details give.
+
 // These are the widths of the first two columns of the --all-faults table.
-const caseWidth, statusWidth = 17, 15
+const (
+	caseWidth   = 17
+	statusWidth = 15
+)
 
 func (s *survey) printRow(w io.Writer, name string, out *check.Outcome) {
 	note := out.Summary()
