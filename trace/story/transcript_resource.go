@@ -3,6 +3,7 @@ package story
 import (
 	"fmt"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -26,9 +27,8 @@ func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 
 // answeredToken returns the fencing token of the access that the message of e answers, or 0 if the trace does not show it.
 func answeredToken(c *trace.Cursor, e *trace.Event) int64 {
-	arrival := c.At(max(0, replySendIndex(e))).Cause
-	if request := c.At(max(0, arrival)).Msg; request.HasToken() {
-		return request.Number
+	if request, ok := pairing.Sent(c, e); ok && request.Msg.HasToken() {
+		return request.Msg.Number
 	}
 	return 0
 }

@@ -50,15 +50,6 @@ func (k *keyScanner) endpoints(e *trace.Event) (client, server trace.Node) {
 	return e.Node, e.Peer
 }
 
-// requestOf returns the arrival of the request that e answers, or e itself if it is not a reply.
-func (k *keyScanner) requestOf(e *trace.Event) *trace.Event {
-	if e.Msg.Class != trace.Reply {
-		return e
-	}
-	request := Origin(k.cursor, *e)
-	return &request
-}
-
 // recordCommand adds a message to the command that it belongs to, or records it as a repetition. Blocking pops, replies
 // from sentinels, abandoned requests and most messages in single-event steps are facts of their own.
 func (k *keyScanner) recordCommand(e *trace.Event) {

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -17,7 +18,7 @@ import (
 const maxCauseDepth = 24
 
 // Origin follows the causes of e back to the arrival of a client's message or to an expiry, and returns that event. It
-// returns e if there is none.
+// returns e if there is none. To find the request of a reply, use package pairing: another client may have caused the reply.
 func Origin(c *trace.Cursor, e trace.Event) trace.Event {
 	for at, steps := e, 0; steps < maxCauseDepth; steps++ {
 		switch {
@@ -27,6 +28,18 @@ func Origin(c *trace.Cursor, e trace.Event) trace.Event {
 			return e
 		}
 		at = c.At(at.Cause)
+	}
+	return e
+}
+
+// requestOf returns the arrival of the request that e answers. It returns e itself if that is no reply, or if the trace lacks the
+// request.
+func (s *scanner) requestOf(e *trace.Event) *trace.Event {
+	if !pairing.IsReply(&e.Msg) {
+		return e
+	}
+	if arrival, ok := pairing.Arrival(s.cursor, e); ok {
+		return &arrival
 	}
 	return e
 }

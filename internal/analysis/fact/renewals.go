@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 )
 
@@ -18,14 +19,8 @@ func MarkRenewal(c *trace.Cursor, e *trace.Event, client trace.Proc) {
 	if !mayRenew(&e.Msg) || client.Phase != trace.Holding || !client.Holds.Contains(e.Msg.Path) {
 		return
 	}
-	sent := *e
-	if sent.Msg.Class == trace.Reply {
-		sent = Origin(c, sent)
-	}
-	if sent.Kind != trace.Send {
-		sent = c.At(max(0, sent.Cause))
-	}
-	if sent.At <= client.Since { // a slow master is still answering the acquisition
+	sent, ok := pairing.Sent(c, e)
+	if !ok || sent.At <= client.Since { // a slow master is still answering the acquisition
 		return
 	}
 	e.Msg.Aim = trace.Renew

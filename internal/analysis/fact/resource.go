@@ -3,6 +3,7 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
@@ -40,7 +41,8 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 	isWrite := reply.Msg.Op == trace.Set
 	f := Fact{Peer: reply.Node, Other: successor(c.Trace(), client, reply.N)}
 	if IsRejectedAccess(reply) {
-		f.Number = c.At(max(0, reply.Cause)).Msg.Number
+		request, _ := pairing.Sent(c, reply)
+		f.Number = request.Msg.Number
 		if f.Number < 0 {
 			return at(reply, NegativeToken, client, f)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
@@ -52,13 +53,12 @@ func Log(t *trace.Trace) (texts []string) {
 type logger struct {
 	*trace.Cursor
 	log      []Entry
-	next     int          // index of the current event, or of the one that follows the current aside
-	now      trace.Time   // time of the latest event
-	start    trace.Time   // time at which the last entry started
-	involved []trace.Node // nodes whose actions belong to the last entry
-	clients  []clientLog  // indexed by node
-	sentFrom map[int]int  // the line of each request, by its Send event
-	requests map[requestKey]request
+	next     int             // index of the current event, or of the one that follows the current aside
+	now      trace.Time      // time of the latest event
+	start    trace.Time      // time at which the last entry started
+	involved []trace.Node    // nodes whose actions belong to the last entry
+	clients  []clientLog     // indexed by node
+	requests map[int]request // by the event that sends each
 
 	namesTokens bool // false in a challenge, whose player may not know of fencing tokens
 
@@ -73,23 +73,15 @@ type clientLog struct {
 	hasFailed                       bool // the log has given the reason for its next change of phase
 }
 
-// A requestKey matches a reply with the latest request that it can answer.
-type requestKey struct {
-	client, server trace.Node
-	op             trace.Op
-	path           string
-}
-
-// A request has reached its server.
+// A request holds what the log needs to report the fate of a request that a client has sent.
 type request struct {
 	trace.Msg
-	line  int
-	entry int // index of the entry that reports it
+	line  int // of the recipe; 0 for an access to the account
+	entry int // index of the entry that reports its arrival
 }
 
 func newLogger(t *trace.Trace, namesTokens bool) *logger {
-	return &logger{Cursor: t.Cursor(), clients: make([]clientLog, len(t.Nodes)), sentFrom: map[int]int{}, requests: map[requestKey]request{},
-		namesTokens: namesTokens}
+	return &logger{Cursor: t.Cursor(), clients: make([]clientLog, len(t.Nodes)), requests: map[int]request{}, namesTokens: namesTokens}
 }
 
 // read returns the entries for the trace's events and the given asides.
@@ -289,19 +281,25 @@ func (l *logger) addEvent(e *trace.Event) {
 	}
 }
 
-func isRequest(m *trace.Msg) bool { return m.Class == trace.Request || m.Class == trace.Access }
-func isReply(m *trace.Msg) bool   { return m.Class == trace.Reply || m.Class == trace.Accessed }
-
-// addSend completes the entry of a request when the server replies. If other moves came first, as when a statement
-// waits for a lock, the reply gets an entry of its own.
 func (l *logger) addSend(e *trace.Event) {
-	if e.Msg.Class == trace.Request {
-		l.sentFrom[e.N] = l.clients[e.Node].requestLine
+	switch {
+	case e.Msg.Class == trace.Request:
+		l.requests[e.N] = request{line: l.clients[e.Node].requestLine}
+	case pairing.IsReply(&e.Msg):
+		l.addReply(e)
 	}
-	if !isReply(&e.Msg) {
-		return
-	}
-	r, known := l.requests[requestKey{e.Peer, e.Node, e.Msg.Op, e.Msg.Path}]
+}
+
+// requestOf returns the request that the message of e is or answers.
+func (l *logger) requestOf(e *trace.Event) (r request, ok bool) {
+	r, ok = l.requests[pairing.RequestOf(l.Cursor, e).Sent]
+	return r, ok
+}
+
+// addReply completes the entry of a request when the server replies. If other moves came first, as when a statement
+// waits for a lock, the reply gets an entry of its own.
+func (l *logger) addReply(e *trace.Event) {
+	r, known := l.requestOf(e)
 	if known && r.entry == len(l.log)-1 && l.last().lastSentence().awaitsReply {
 		*l.last().lastSentence() = l.describeOutcome(e.Peer, e.Node, &r.Msg, &e.Msg, false)
 	} else {
@@ -349,9 +347,9 @@ func (l *logger) fullName(path string) (name string) {
 
 func (l *logger) addArrival(e *trace.Event) {
 	switch n, m := e.Node, &e.Msg; {
-	case isRequest(m):
-		r := request{Msg: *m, line: l.sentFrom[e.Cause], entry: len(l.log)}
-		l.requests[requestKey{e.Peer, n, m.Op, m.Path}] = r
+	case pairing.IsRequest(m):
+		r := request{Msg: *m, line: l.requests[e.Cause].line, entry: len(l.log)}
+		l.requests[e.Cause] = r
 		sends := l.sayRequest("sends", e.Peer, n, m)
 		sends.awaitsReply = true
 		l.move(e.Peer, r.line, sends)
@@ -375,18 +373,18 @@ func (l *logger) addArrival(e *trace.Event) {
 
 func (l *logger) addLoss(e *trace.Event) {
 	client := e.Node
-	if isRequest(&e.Msg) {
+	if pairing.IsRequest(&e.Msg) {
 		client = e.Peer
 	}
+	r, _ := l.requestOf(e) // an unknown request has no line
 	switch n, m := e.Node, &e.Msg; {
 	case l.State().Procs[client].Life == trace.Crashed: // the loss is part of the crash, and would read as a second fault
 		return
-	case isRequest(m):
-		line := l.sentFrom[e.Cause]
-		l.effect(e.Peer, line, l.sayRequest("lost.request", e.Peer, n, m))
-		l.cite(e.Peer, line)
-	case isReply(m):
-		l.effect(n, l.requests[requestKey{n, e.Peer, m.Op, m.Path}].line, l.say("lost.reply", n))
+	case pairing.IsRequest(m):
+		l.effect(e.Peer, r.line, l.sayRequest("lost.request", e.Peer, n, m))
+		l.cite(e.Peer, r.line)
+	case pairing.IsReply(m):
+		l.effect(n, r.line, l.say("lost.reply", n))
 	case m.Class == trace.Notice:
 		l.effect(n, 0, l.say("lost.notice", n))
 	default:
@@ -446,7 +444,7 @@ func (l *logger) addFault(e *trace.Event) {
 // awaitsReply reports whether the reply to a client's request is in flight.
 func (l *logger) awaitsReply(n trace.Node) bool {
 	for sent := range l.State().InFlight {
-		if e := l.At(sent); e.Peer == n && isReply(&e.Msg) {
+		if e := l.At(sent); e.Peer == n && pairing.IsReply(&e.Msg) {
 			return true
 		}
 	}

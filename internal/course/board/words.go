@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -136,7 +137,7 @@ func Request(t *trace.Trace, who string) string {
 	c := t.Cursor()
 	for n := t.Len() - 1; n >= 0; n-- {
 		e := c.At(n)
-		if e.Kind != trace.Send || !isRequest(&e.Msg) || t.Name(e.Node) != who {
+		if e.Kind != trace.Send || !pairing.IsRequest(&e.Msg) || t.Name(e.Node) != who {
 			continue
 		}
 		key := "request." + e.Msg.Op.String()

@@ -3,6 +3,7 @@ package survival
 import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/analysis/shorten"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -81,7 +82,7 @@ func (r *run) rejectedWrite() (claim, bool) {
 	if !ok {
 		return claim{}, false
 	}
-	write := r.event(refusal.Cause)
+	write, _ := pairing.Sent(r.Trace.Cursor(), &refusal) // without it, there is no token and so no claim
 	higher, ok := r.find(0, before(refusal), func(e *trace.Event) bool {
 		isAccess := e.Kind == trace.Recv && e.Msg.Class == trace.Access
 		return isAccess && e.Peer != refusal.Peer && e.Msg.HasToken() && e.Msg.Number > write.Msg.Number

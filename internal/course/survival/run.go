@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/annotation/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -84,7 +85,8 @@ func (r *run) findLoss(kind fault.Kind) (lost, request trace.Event, ok bool) {
 	if lost, ok = r.find(injected.N, isLost(class), client); !ok {
 		return lost, request, false
 	}
-	return lost, r.origin(lost), true
+	request, ok = pairing.Sent(r.Trace.Cursor(), &lost)
+	return lost, request, ok
 }
 
 // findWriteRequest returns the first request of a client that changes or deletes a znode from the given index on.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/i18n"
 	"lockstep/lock/resource"
 	"lockstep/trace"
@@ -29,25 +30,12 @@ func (b *builder) recentAccesses() []access {
 	end := sort.Search(len(entries), func(i int) bool { return entries[i].Event >= b.cursor.N() })
 	var accesses []access
 	for _, entry := range entries[max(0, end-maxLookBackAccesses):end] {
-		if request, ok := b.requestOf(entry); ok {
+		reply := b.cursor.At(entry.Event)
+		if request, ok := pairing.Sent(b.cursor, &reply); ok {
 			accesses = append(accesses, access{entry, request})
 		}
 	}
 	return accesses
-}
-
-// requestOf returns the event at which a client sent the request for an access, and reports whether the trace has it. It
-// follows the causes backward: from the reply to the arrival of the request, and from there to its Send event.
-func (b *builder) requestOf(entry trace.Entry) (trace.Event, bool) {
-	e := b.cursor.At(entry.Event)
-	for {
-		sentByClient := e.Kind == trace.Send && e.Node == entry.Node
-		hasEarlierCause := e.Cause >= 0 && e.Cause < e.N
-		if sentByClient || !hasEarlierCause {
-			return e, e.Kind == trace.Send && e.Msg.Class == trace.Access
-		}
-		e = b.cursor.At(e.Cause)
-	}
 }
 
 // addAccount adds the balance of the protected resource, the fencing tokens, and the writes that it has answered in the

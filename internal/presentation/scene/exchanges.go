@@ -3,6 +3,7 @@ package scene
 import (
 	"math"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 )
 
@@ -40,29 +41,20 @@ func (x *exchange) isIdleRetry(n int) bool {
 	return x.request.Again && x.request.Aim != trace.Renew && !hasModified
 }
 
-// A replyKey matches a reply with its request. Causes cannot, because another client causes the reply to a blocked request.
-type replyKey struct {
-	client, server trace.Node
-	op             trace.Op
-	aim            trace.Aim
-	path           string
-}
-
 // exchangeLog collects the exchanges of a run.
 type exchangeLog struct {
-	all        []*exchange // in the order of their requests
-	running    *exchange   // the latest to arrive
-	byEvent    map[int]*exchange
-	unanswered map[replyKey]*exchange
+	all        []*exchange              // in the order of their requests
+	running    *exchange                // the latest to arrive
+	byEvent    map[int]*exchange        // by the event that sends the request, and by those in which the server works on it
 	publishers map[trace.Node]*exchange // the latest on each server
 }
 
 func newExchangeLog() exchangeLog {
-	return exchangeLog{byEvent: map[int]*exchange{}, unanswered: map[replyKey]*exchange{}, publishers: map[trace.Node]*exchange{}}
+	return exchangeLog{byEvent: map[int]*exchange{}, publishers: map[trace.Node]*exchange{}}
 }
 
-// note records the next event of the run.
-func (l *exchangeLog) note(e *trace.Event) {
+// note records e, the latest event of c.
+func (l *exchangeLog) note(c *trace.Cursor, e *trace.Event) {
 	m := &e.Msg
 	if e.Kind == trace.Send && m.Class == trace.Notice {
 		l.noteNotification(e)
@@ -74,34 +66,25 @@ func (l *exchangeLog) note(e *trace.Event) {
 	if !m.IsCommand() || !m.Class.IsLockTraffic() || m.Aim.AboutWait() {
 		return
 	}
-	switch x := l.byEvent[e.Cause]; {
+	switch x := l.byEvent[pairing.RequestOf(c, e).Sent]; {
 	case e.Kind == trace.Send && m.Class == trace.Request:
 		x = &exchange{client: e.Node, server: e.Peer, request: *m, sent: e.N, arrived: never, answered: never, ended: never, lost: never}
 		l.all = append(l.all, x)
 		l.byEvent[e.N] = x
-	case e.Kind == trace.Send:
-		l.noteReply(e)
 	case x == nil: // a recording can lack the Send event
+	case e.Kind == trace.Send:
+		x.reply = *m
+		x.answered = e.N
+		l.noteEffects(x, e)
 	case e.Kind == trace.Lost:
 		x.lost = e.N
 	case m.Class == trace.Request:
 		x.arrived = e.N
 		l.running = x
-		l.unanswered[replyKey{x.client, x.server, m.Op, m.Aim, m.Path}] = x
 		l.noteEffects(x, e)
 	default:
 		x.ended = e.N
 		x.isLate = e.At.Sub(x.handledAt) >= lateAfter
-	}
-}
-
-func (l *exchangeLog) noteReply(e *trace.Event) {
-	key := replyKey{e.Peer, e.Node, e.Msg.Op, e.Msg.Aim, e.Msg.Path}
-	if x := l.unanswered[key]; x != nil {
-		delete(l.unanswered, key)
-		x.reply = e.Msg
-		x.answered = e.N
-		l.noteEffects(x, e)
 	}
 }
 

@@ -44,7 +44,7 @@ func (l *Layout) scan() []*pathUsage {
 		l.tokens.note(e)
 		l.history.note(e)
 		l.calls.note(c, e)
-		l.exchanges.note(e)
+		l.exchanges.note(c, e)
 		l.hasQueue = l.hasQueue || e.Msg.Append
 		if e.Kind == trace.Fault && e.Fault == fault.Expire {
 			l.forced[sessions[e.Node]] = n

@@ -16,7 +16,7 @@ const (
 )
 
 // allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
-const allowedModulePackages = `database mistake redis scenarios trace zk internal/annotation/recipelog internal/course/board internal/analysis/shorten internal/analysis/cause internal/analysis/fact
+const allowedModulePackages = `database mistake redis scenarios trace zk internal/annotation/recipelog internal/course/board internal/analysis/shorten internal/analysis/cause internal/analysis/fact internal/analysis/pairing
 	internal/analysis/findings internal/analysis/recap internal/i18n internal/protocol/mirror internal/protocol/rediscmd internal/analysis/status internal/text/textfile
 	internal/annotation/timerlabel internal/protocol/simclock internal/protocol/zkversion`
 

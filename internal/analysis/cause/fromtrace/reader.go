@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -14,6 +15,7 @@ import (
 // A reader builds a run from events and asides.
 type reader struct {
 	*run
+	cursor    *trace.Cursor
 	clients   []client // by node
 	hasAsides bool
 }
@@ -34,15 +36,15 @@ type client struct {
 func read(t *trace.Trace, asides []recipelog.Aside) *run {
 	r := &reader{
 		run:       &run{Run: history.Read(t), last: t.Len() - 1},
+		cursor:    t.Cursor(),
 		clients:   make([]client, len(t.Nodes)),
 		hasAsides: len(asides) > 0,
 	}
-	c := t.Cursor()
 	for next := 0; ; next++ {
 		for ; len(asides) > 0 && asides[0].Before <= next; asides = asides[1:] {
 			r.readAside(&asides[0])
 		}
-		e, ok := c.Next()
+		e, ok := r.cursor.Next()
 		if !ok {
 			break
 		}
@@ -122,10 +124,11 @@ func (r *reader) readRequest(e *trace.Event) {
 	}
 }
 
-// answer ends the oldest request of a client that matches the message of e.
+// answer ends the request of client n that the message of e is or answers, unless the client has abandoned it.
 func (r *reader) answer(n trace.Node, e *trace.Event, outcome cause.Outcome) {
 	c := &r.clients[n]
-	i := slices.IndexFunc(c.sent, func(s *step) bool { return s.Op == e.Msg.Op && s.Path == e.Msg.Path })
+	sent := pairing.RequestOf(r.cursor, e).Sent
+	i := slices.IndexFunc(c.sent, func(s *step) bool { return s.start == sent })
 	if i < 0 {
 		return
 	}
