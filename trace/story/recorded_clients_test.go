@@ -48,6 +48,18 @@ func TestExplainExistsReplies(t *testing.T) {
 	}
 }
 
+// In an ensemble, the causes of a reply need not lead back to its request, which alone says whether it leaves a watch.
+func TestReplyIsExplainedByItsOwnRequest(t *testing.T) {
+	tr := newEnsemble()
+	tr.deliver(c1, zk1, -1, trace.Msg{Class: trace.Request, Op: trace.Exists, Path: "/x", Watch: true})
+	commit := tr.deliver(zk2, zk1, -1, trace.Msg{Class: trace.Peer, Op: trace.Commit})
+	reply := tr.deliver(zk1, c1, commit, trace.Msg{Class: trace.Reply, Op: trace.Exists, Path: "/x", Err: "NoNode"})
+	const want = "c1 finds that the znode /x does not exist, and leaves a watch for its creation."
+	if got := Of(tr.Trace).Explain(cursorAtEnd(tr.Trace), reply-1); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestCollidingNamesUsePaths(t *testing.T) {
 	got := distinctNames([]string{"/y/lock-0000000000", "/x/lock-0000000000", "/z/lock-0000000001"})
 	if want := []string{"/x/lock-0000000000", "/y/lock-0000000000", "lock-1"}; !slices.Equal(got, want) {

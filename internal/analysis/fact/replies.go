@@ -13,13 +13,13 @@ import (
 
 func (s *scanner) reply(e *trace.Event) {
 	m := &e.Msg
-	request := Origin(s.cursor, *e)
+	request := s.requestOf(e)
 	tellsExistence := m.Err == "" || m.Err == "NoNode"
 	switch {
 	case m.Op == trace.Create && m.Err == "NodeExists":
-		s.nodeExists(e, &request)
+		s.nodeExists(e, request)
 	case m.Op == trace.Exists && tellsExistence:
-		s.exists(e, &request)
+		s.exists(e, request)
 	case m.Op == trace.Delete && m.Err == "NoNode" && s.deletedBy(e.Node, m.Path, request.N):
 		s.add(e, AlreadyDeleted, e.Node, quoting(e))
 	case errorKind(m) == BadVersion: // without the rest of the reply, so that the losers of a race share a sentence
@@ -27,12 +27,12 @@ func (s *scanner) reply(e *trace.Event) {
 	case m.Err != "":
 		s.add(e, errorKind(m), e.Node, quoting(e))
 	case isWrite(m):
-		s.writeReply(e, &request)
+		s.writeReply(e, request)
 	case m.Op == trace.GetChildren:
-		s.children(e, &request)
+		s.children(e, request)
 	case m.Op != trace.Get:
 		s.wire(e)
-	case !s.inferWait(e, &request):
+	case !s.inferWait(e, request):
 		s.add(e, withValue(m.Text, ReadsData, ReadsZnode), e.Node, Fact{Path: m.Path, Text: m.Text})
 	}
 }
