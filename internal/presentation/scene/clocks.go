@@ -53,7 +53,7 @@ func (b *builder) hasServerClockJumped() bool {
 
 // addClocks marks the running nodes whose clocks are wrong. A client's other notes are more urgent.
 func (b *builder) addClocks() {
-	if b.cursor.N() > maxLayoutEvents {
+	if b.isPastIndex() {
 		return
 	}
 	for i := range b.Servers {

@@ -119,17 +119,17 @@ func (b *builder) addEntries() {
 }
 
 // pathOf returns the path of the entry that shows a claim.
-func (l *Layout) pathOf(c view.Claim) string {
+func (x *runIndex) pathOf(c view.Claim) string {
 	if c.Of > 1 {
-		return l.copiesPath(c.Name, c.Owner)
+		return x.copiesPath(c.Name, c.Owner)
 	}
 	return c.Name
 }
 
 // copiesPath returns the path of the entry for a client's copies of a key on independent masters. Each client has an entry
 // of its own, because other masters may store the same key for another client.
-func (l *Layout) copiesPath(key string, owner trace.Node) string {
-	return key + " " + l.trace.Name(owner)
+func (x *runIndex) copiesPath(key string, owner trace.Node) string {
+	return key + " " + x.trace.Name(owner)
 }
 
 // grantsLock reports whether the servers consider the owner of a claim to be a lock holder.

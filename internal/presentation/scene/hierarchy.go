@@ -13,31 +13,31 @@ var treeText = i18n.Area("tree")
 
 // findHierarchy sets l.treeRoot if the run has several locks, creates znodes under several parents, or has a client that holds
 // a lock in two modes. One row of znodes would hide that structure. It keeps the form of previous, which may be nil.
-func (l *Layout) findHierarchy(usage []*pathUsage, previous *Layout) {
+func (l *Layout) findHierarchy(previous *Layout) {
 	if l.needsRow() {
 		return
 	}
 	parents := map[string]bool{}
 	var paths []string
-	for lock := range l.trace.Places {
+	for lock := range l.run.trace.Places {
 		paths = append(paths, lock)
 	}
-	for _, u := range usage {
+	for _, u := range l.run.paths {
 		_, createdByClient := l.column[u.creator]
 		if createdByClient && !u.directory {
 			parents[trace.Parent(u.path)] = true
 		}
-		if createdByClient || u.watched || l.values.has(u.path) {
+		if createdByClient || u.watched || l.run.values.has(u.path) {
 			paths = append(paths, u.path)
 		}
 	}
-	hasSeveralParents := len(parents) > 1 || len(l.trace.Places) > 1
+	hasSeveralParents := len(parents) > 1 || len(l.run.trace.Places) > 1
 	wasTree := previous != nil && previous.treeRoot != ""
-	if !hasSeveralParents && !l.mixesHolds && !wasTree {
+	if !hasSeveralParents && !l.run.mixesHolds && !wasTree {
 		return
 	}
 	l.treeRoot = commonAncestor(paths)
-	for _, u := range usage {
+	for _, u := range l.run.paths {
 		if isWithin(u.path, l.treeRoot) {
 			l.treeSize++
 		}
@@ -47,8 +47,8 @@ func (l *Layout) findHierarchy(usage []*pathUsage, previous *Layout) {
 // needsRow reports whether the run has something that a tree has no place for: keys, an account, the stages of a write, or room
 // for later moves.
 func (l *Layout) needsRow() bool {
-	hasAccount := slices.ContainsFunc(l.trace.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.Resource })
-	return l.hasKeys || hasAccount || l.replication != nil || l.growing
+	hasAccount := slices.ContainsFunc(l.run.trace.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.Resource })
+	return l.run.hasKeys || hasAccount || l.run.replication != nil || l.growing
 }
 
 // areMixed reports whether the holds differ in their locks or modes.

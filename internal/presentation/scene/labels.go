@@ -12,8 +12,8 @@ import (
 )
 
 // words returns the messages in the terms of the run's subject: a lock or an election.
-func (l *Layout) words() i18n.Messages {
-	if l.trace.Election {
+func (x *runIndex) words() i18n.Messages {
+	if x.trace.Election {
 		return msg.For("election")
 	}
 	return msg.All()

@@ -17,7 +17,8 @@ func Latest(t *trace.Trace, from int, now trace.Time) *Scene {
 		linked[key.A], linked[key.B] = true, true
 	}
 	isUsed := func(n trace.Node) bool { return state.Procs[n] != trace.Proc{} || linked[n] }
-	l := &Layout{trace: t, service: traits.Of(t), column: map[trace.Node]int{}}
+	unread := &runIndex{trace: t, service: traits.Of(t)}
+	l := &Layout{run: unread, column: map[trace.Node]int{}}
 	for i, info := range t.Nodes {
 		n := trace.Node(i)
 		if info.Role == trace.Process && isUsed(n) {

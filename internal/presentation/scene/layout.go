@@ -3,18 +3,13 @@ package scene
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"lockstep/internal/protocol/lockname"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/view"
 )
 
 const (
-	// maxLayoutEvents is the maximum number of events that NewLayout reads. Entries that first appear after that have
-	// no reserved position.
-	maxLayoutEvents = 20_000
 	// maxSharedSlots limits the positions that are reserved in the shared band (see the package comment).
 	maxSharedSlots = 4
 	// maxSharedColumns limits [Scene.SharedColumns], which narrow the clients.
@@ -23,52 +18,27 @@ const (
 
 // Layout holds the positions of a run's clients and entries.
 type Layout struct {
-	trace         *trace.Trace
-	service       *traits.Traits
-	clients       []trace.Node
-	column        map[trace.Node]int
+	run *runIndex
+
+	clients []trace.Node       // by column
+	column  map[trace.Node]int // the inverse of clients
+
 	shared        []string            // paths of the shared entries, indexed by slot
+	sharedColumns int                 // see Scene.SharedColumns
 	private       map[string]position // positions of the private entries, by path
 	privateRows   int
-	sharedColumns int                      // see Scene.SharedColumns
-	leases        map[string]time.Duration // the longest lease of each key in the events read
-	values        values
-	tokens        tokenSource
-	history       history
-	calls         callLog
-	exchanges     exchangeLog
-	lockRequests  lockRequests
-	replication   *replication // nil unless the run is about the servers' copies of a znode
-	treeRoot      string       // the top of the tree, if a run of recipes is drawn as one
-	treeSize      int          // the number of znodes that the run uses in that tree
-	ttls          map[revision]ttlPeriod
-	clocks        clocks
-	mixesHolds    bool // some client has different holds at once
-	crashesServer bool
-	restartLosses []restartLoss
-	growing       bool // see NewChallengeLayout
-	showsCost     bool
-	hasKeys       bool
-	hasQueue      bool                     // some client asks to create a sequential znode
-	hasLock       bool                     // some client requests a lock
-	hasRecipe     bool                     // some client runs a recipe
-	contacts      map[trace.Node][]contact // the servers that each client turns to, in order
-	deleted       map[string]int           // the event at which each znode is first deleted
-	forced        map[int64]int            // the event at which a fault forces a session to expire, by session ID
-}
 
-// A contact is the event at which a client starts to use a server.
-type contact struct {
-	event  int
-	server trace.Node
-}
+	treeRoot string // the top of the tree, if a run of recipes is drawn as one
+	treeSize int    // the number of znodes that the run uses in that tree
 
-// isTree reports whether the run is drawn as the whole tree of znodes, because its clients run no recipe.
-func (l *Layout) isTree() bool { return !l.hasKeys && !l.hasRecipe }
+	growing   bool // see NewChallengeLayout
+	showsCost bool // see Layout.WithCost
+}
 
 type position struct{ column, row int }
 
-// NewLayout returns the layout for t, based on the events recorded so far. It reads at most maxLayoutEvents events.
+// NewLayout returns the layout for t, based on the events recorded so far. An entry that first appears after
+// maxIndexedEvents events has no reserved position.
 func NewLayout(t *trace.Trace) *Layout { return newLayout(t, false, nil) }
 
 // Next returns the layout for another run on the same screen, such as a branch or a longer part of a live run. The clients
@@ -84,7 +54,7 @@ func (l *Layout) Next(t *trace.Trace) *Layout {
 // they have asked to join a queue, one for each client and one more for each reply that may be lost.
 func NewChallengeLayout(t *trace.Trace, lostReplies int) *Layout {
 	l := newLayout(t, true, nil)
-	if l.hasQueue {
+	if l.run.hasQueue {
 		l.privateRows = max(l.privateRows, 1+lostReplies)
 	} else if len(l.shared) == 0 {
 		l.shared = []string{""}
@@ -100,48 +70,28 @@ func (l *Layout) WithCost() *Layout {
 
 // newLayout returns the layout for t. previous is the layout that it follows on a screen, or nil.
 func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
-	l := &Layout{
-		trace:        t,
-		service:      traits.Of(t),
-		growing:      growing,
-		hasKeys:      !traits.Of(t).Tree,
-		column:       map[trace.Node]int{},
-		private:      map[string]position{},
-		leases:       map[string]time.Duration{},
-		values:       newValues(),
-		tokens:       newTokenSource(),
-		history:      newHistory(),
-		calls:        newCallLog(),
-		exchanges:    newExchangeLog(),
-		lockRequests: newLockRequests(),
-		contacts:     map[trace.Node][]contact{},
-		deleted:      map[string]int{},
-		forced:       map[int64]int{},
-		ttls:         map[revision]ttlPeriod{},
-		clocks:       clocks{drift: map[trace.Node]int{}},
+	var earlier *runIndex
+	if previous != nil {
+		earlier = previous.run
 	}
+	l := &Layout{run: newRunIndex(t, earlier), column: map[trace.Node]int{}, private: map[string]position{}, growing: growing}
 	for n, info := range t.Nodes {
 		if info.Role == trace.Process {
 			l.addClient(trace.Node(n))
 		}
 	}
-	usage := l.scan()
-	if previous != nil {
-		l.keepSubject(previous)
-	}
-	if l.isTree() {
+	if l.run.isTree() {
 		return l
 	}
 	if !growing {
-		l.orderClients(usage)
+		l.orderClients()
 	}
-	follows := previous != nil && !previous.isTree()
+	follows := previous != nil && !earlier.isTree()
 	if follows {
 		l.keepOrder(previous)
 	}
-	l.reservePositions(usage)
-	l.followCopies(previous)
-	l.findHierarchy(usage, previous)
+	l.reservePositions()
+	l.findHierarchy(previous)
 	switch {
 	case follows:
 		l.sharedColumns = previous.sharedColumns
@@ -149,13 +99,6 @@ func newLayout(t *trace.Trace, growing bool, previous *Layout) *Layout {
 		l.sharedColumns = len(l.shared)
 	}
 	return l
-}
-
-// keepSubject carries over what an earlier layout has learned about the scenario, because a move can end a run before that shows.
-func (l *Layout) keepSubject(earlier *Layout) {
-	l.values.inherit(&earlier.values)
-	l.crashesServer = l.crashesServer || earlier.crashesServer
-	l.hasRecipe = l.hasRecipe || earlier.replication != nil // a tree has no place for the copies
 }
 
 // addClient gives client n the next column.
@@ -166,9 +109,9 @@ func (l *Layout) addClient(n trace.Node) {
 
 // reservePositions assigns the paths to the private and the shared band. Private entries whose lifetimes do not overlap
 // can have the same position.
-func (l *Layout) reservePositions(usage []*pathUsage) {
+func (l *Layout) reservePositions() {
 	freeFrom := map[position]int{} // the event at which the latest entry at a position ends
-	for _, u := range usage {
+	for _, u := range l.run.paths {
 		switch {
 		case u.directory && !u.watched: // no edge would lead to it
 		case l.isPrivate(u):
@@ -183,6 +126,10 @@ func (l *Layout) reservePositions(usage []*pathUsage) {
 			l.shared = append(l.shared, u.path)
 		}
 	}
+	// The znode whose data the run follows needs a position, although no client may own or watch it.
+	if r := l.run.replication; r != nil && r.hasData && !l.hasPosition(r.path) {
+		l.shared = append(l.shared, r.path)
+	}
 }
 
 // isPrivate reports whether a path belongs in the column of its creator. A name that is neither sequential nor the
@@ -192,7 +139,7 @@ func (l *Layout) isPrivate(u *pathUsage) bool {
 	if !createdByClient || u.directory || u.contested {
 		return false
 	}
-	creator := l.trace.Name(u.creator)
+	creator := l.run.trace.Name(u.creator)
 	host, _, _ := strings.Cut(trace.Base(u.path), ":") // a member of a group often registers its address
 	namedAfterCreator := strings.HasSuffix(u.path, creator) || host == creator
 	sharedBandIsFull := len(l.shared) == maxSharedSlots

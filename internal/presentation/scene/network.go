@@ -58,8 +58,8 @@ func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
 	if servers := b.view.Servers().Nodes; len(servers) == 1 {
 		return servers
 	}
-	if b.cursor.N() > maxLayoutEvents {
-		return nil // the layout records contacts only for the first maxLayoutEvents events
+	if b.isPastIndex() {
+		return nil
 	}
 	for _, c := range slices.Backward(b.contacts[n]) {
 		if c.event >= b.cursor.N() || b.state.Duties[c.server].Kind == trace.Sentinel {

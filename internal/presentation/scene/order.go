@@ -10,11 +10,11 @@ import (
 
 // orderClients reorders the clients that create sequential znodes, so that their columns follow the order in which they
 // first join a queue. The other clients keep their columns.
-func (l *Layout) orderClients(usage []*pathUsage) {
+func (l *Layout) orderClients() {
 	var queued []trace.Node
 	var columns []int
 	seen := map[trace.Node]bool{}
-	for _, u := range usage {
+	for _, u := range l.run.paths {
 		if column, ok := l.column[u.creator]; ok && isSequential(u.path) && !seen[u.creator] {
 			seen[u.creator] = true
 			queued = append(queued, u.creator)
@@ -32,11 +32,11 @@ func (l *Layout) orderClients(usage []*pathUsage) {
 // the first run that has one, because only the wires of a queue depend on that order.
 func NewLayoutBeside(t *trace.Trace, others []*trace.Trace) *Layout {
 	l := NewLayout(t)
-	if l.privateRows > 0 || l.isTree() {
+	if l.privateRows > 0 || l.run.isTree() {
 		return l
 	}
 	for _, other := range others {
-		if beside := NewLayout(other); beside.hasQueue && !beside.isTree() {
+		if beside := NewLayout(other); beside.run.hasQueue && !beside.run.isTree() {
 			l.keepOrder(beside)
 			break
 		}
@@ -48,10 +48,10 @@ func NewLayoutBeside(t *trace.Trace, others []*trace.Trace) *Layout {
 func (l *Layout) keepOrder(earlier *Layout) {
 	columns := map[string]int{} // by name, because another run may number its nodes differently
 	for column, n := range earlier.clients {
-		columns[earlier.trace.Name(n)] = column
+		columns[earlier.run.trace.Name(n)] = column
 	}
 	earlierColumn := func(n trace.Node) int {
-		if column, ok := columns[l.trace.Name(n)]; ok {
+		if column, ok := columns[l.run.trace.Name(n)]; ok {
 			return column
 		}
 		return len(columns)

@@ -9,7 +9,7 @@ import (
 
 // isOrphaned reports whether a majority of the masters have keys from an attempt that their owner has abandoned for another.
 func (b *builder) isOrphaned(c view.Claim) bool {
-	if b.cursor.N() > maxLayoutEvents {
+	if b.isPastIndex() {
 		return false
 	}
 	owner := b.statuses[c.Owner]

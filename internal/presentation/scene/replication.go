@@ -22,28 +22,23 @@ type proposal struct {
 	sent     int
 	acked    map[trace.Node]int // when each follower sends its acknowledgement
 	counted  []int              // when acknowledgements reach the leader
-	obsolete int                // when a later leader takes over, or maxLayoutEvents
+	obsolete int                // when a later leader takes over, or maxIndexedEvents
 }
 
-// followCopies sets l.replication, if the run has an ensemble. It follows the same znode as previous, which may be nil. A znode
-// whose data is followed gets a position, although no client owns or watches it.
-func (l *Layout) followCopies(previous *Layout) {
-	servers := view.ServersAt(l.trace.Cursor()).Nodes
-	if l.hasKeys || len(servers) < 2 {
+// followCopies sets x.replication, if the run has an ensemble. It follows the same znode as earlier, which may be nil.
+func (x *runIndex) followCopies(earlier *runIndex) {
+	servers := view.ServersAt(x.trace.Cursor()).Nodes
+	if x.hasKeys || len(servers) < 2 {
 		return
 	}
 	var path string
-	if previous != nil && previous.replication != nil {
-		path = previous.replication.path
+	if earlier != nil && earlier.replication != nil {
+		path = earlier.replication.path
 	} else {
-		path = l.findReplicated(servers)
+		path = x.findReplicated(servers)
 	}
-	if path == "" {
-		return
-	}
-	l.replication = l.follow(path)
-	if l.replication.hasData && !l.hasPosition(path) {
-		l.shared = append(l.shared, path)
+	if path != "" {
+		x.replication = x.follow(path)
 	}
 }
 
@@ -53,15 +48,15 @@ func (l *Layout) followCopies(previous *Layout) {
 //   - is outdated on a server that a client asks for it, because a link to a newer copy is partitioned or delayed.
 //
 // Followers on a healthy network lag for a moment after every write, which would only distract from a lock.
-func (l *Layout) findReplicated(servers []trace.Node) string {
-	if !l.hasLock && len(l.values.paths) > 0 {
-		return l.values.paths[0]
+func (x *runIndex) findReplicated(servers []trace.Node) string {
+	if !x.hasLock && len(x.values.paths) > 0 {
+		return x.values.paths[0]
 	}
-	c := l.trace.Cursor()
+	c := x.trace.Cursor()
 	if view.ServersAt(c).Inferred() {
 		return "" // the trace does not show a real server's lag
 	}
-	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
+	for e, ok := c.Next(); ok && e.N < maxIndexedEvents; e, ok = c.Next() {
 		for _, path := range requestedZnodes(c.State(), e) {
 			if isOutdated(c.State(), e.Node, path, servers) {
 				return path
@@ -114,10 +109,10 @@ func hasFaultyLink(state *trace.State, a, b trace.Node) bool {
 }
 
 // follow collects the progress of each write to the znode at path.
-func (l *Layout) follow(path string) *replication {
-	r := &replication{path: path, hasData: l.values.has(path)}
-	c := l.trace.Cursor()
-	for e, ok := c.Next(); ok && e.N < maxLayoutEvents; e, ok = c.Next() {
+func (x *runIndex) follow(path string) *replication {
+	r := &replication{path: path, hasData: x.values.has(path)}
+	c := x.trace.Cursor()
+	for e, ok := c.Next(); ok && e.N < maxIndexedEvents; e, ok = c.Next() {
 		if e.Msg.Class == trace.Peer {
 			r.notePeerMessage(c, e)
 		}
@@ -133,7 +128,7 @@ func (r *replication) notePeerMessage(c *trace.Cursor, e *trace.Event) {
 			earlier.obsolete = min(earlier.obsolete, e.N)
 		}
 	case op == trace.Propose && isSend && p == nil && e.Msg.Path == r.path && setsZnode(c, e):
-		r.writes = append(r.writes, &proposal{zxid: e.Msg.Zxid, leader: e.Node, sent: e.N, acked: map[trace.Node]int{}, obsolete: maxLayoutEvents})
+		r.writes = append(r.writes, &proposal{zxid: e.Msg.Zxid, leader: e.Node, sent: e.N, acked: map[trace.Node]int{}, obsolete: maxIndexedEvents})
 	case op != trace.Ack || p == nil:
 	case isSend:
 		p.acked[e.Node] = e.N
@@ -200,6 +195,6 @@ var stageLabels = map[trace.Op]string{
 // one stage after another, like the traffic of a lock.
 func (s *Scene) MarkStages(hops []Hop) {
 	for i := range hops {
-		hops[i].Stage = s.layout.replication.isWriteStage(&hops[i].Msg)
+		hops[i].Stage = s.layout.run.replication.isWriteStage(&hops[i].Msg)
 	}
 }

@@ -11,7 +11,7 @@ import (
 // addCopies gives each server a note about its copy of the followed znode. The current step starts at the event numbered from.
 func (b *builder) addCopies(from int) {
 	r := b.replication
-	if r == nil || b.cursor.N() > maxLayoutEvents {
+	if r == nil || b.isPastIndex() {
 		return
 	}
 	for i := range b.Servers {

@@ -34,7 +34,7 @@ func (r *lockRequests) note(e *trace.Event, change *trace.ProcChange) {
 	movesOn := p.Phase == trace.Acquiring || p.Phase == trace.Releasing || p.Life == trace.Crashed
 	switch {
 	case status.IsTimeout(e):
-		r.timeouts[change.Node] = append(timeouts, timeout{e.N, maxLayoutEvents})
+		r.timeouts[change.Node] = append(timeouts, timeout{e.N, maxIndexedEvents})
 	case movesOn && len(timeouts) > 0:
 		last := &timeouts[len(timeouts)-1]
 		last.to = min(last.to, e.N)
@@ -48,13 +48,13 @@ func (b *builder) hasGivenUp(n trace.Node) bool {
 }
 
 // isReadWrite reports whether the run requests a lock in both shared and exclusive mode.
-func (l *Layout) isReadWrite(lock string) bool {
-	return l.trace.Places[lock] > 1 && l.lockRequests.exclusive[lock] && l.lockRequests.shared[lock]
+func (x *runIndex) isReadWrite(lock string) bool {
+	return x.trace.Places[lock] > 1 && x.lockRequests.exclusive[lock] && x.lockRequests.shared[lock]
 }
 
 // isSemaphore reports whether the clients share a lock, and are enough to take all its permits. That rules out the arbitrary
 // limit of a read/write lock.
-func (l *Layout) isSemaphore(lock string) bool {
-	permits := l.trace.Places[lock]
-	return 1 < permits && permits <= len(l.clients) && !l.lockRequests.exclusive[lock]
+func (b *builder) isSemaphore(lock string) bool {
+	permits := b.trace.Places[lock]
+	return 1 < permits && permits <= len(b.clients) && !b.lockRequests.exclusive[lock]
 }

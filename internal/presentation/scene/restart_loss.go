@@ -15,13 +15,13 @@ type restartLoss struct {
 }
 
 // noteRestartLoss records a change that e makes to a key, if it is such a loss.
-func (l *Layout) noteRestartLoss(e *trace.Event, change *trace.KeyChange) {
+func (x *runIndex) noteRestartLoss(e *trace.Event, change *trace.KeyChange) {
 	isRestart := e.Kind == trace.Fault && e.Fault == fault.Restart
 	if !isRestart || change.New.Kind != trace.NoKey || change.Old.Expires <= e.At {
 		return
 	}
-	for _, owner := range l.trace.Owners(change.Old) {
-		l.restartLosses = append(l.restartLosses, restartLoss{e.N, e.At, change.Key.Server, owner})
+	for _, owner := range x.trace.Owners(change.Old) {
+		x.restartLosses = append(x.restartLosses, restartLoss{e.N, e.At, change.Key.Server, owner})
 	}
 }
 

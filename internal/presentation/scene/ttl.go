@@ -14,17 +14,17 @@ type ttlPeriod struct {
 }
 
 // noteTTL records the period that a change to a TTL znode starts. Traces of earlier versions do not have its length.
-func (l *Layout) noteTTL(c *trace.Cursor, e *trace.Event, change *trace.ZnodeChange) {
+func (x *runIndex) noteTTL(c *trace.Cursor, e *trace.Event, change *trace.ZnodeChange) {
 	written := revision{change.Key.Path, change.New.Mzxid}
-	if _, known := l.ttls[written]; known || change.New.Mode != trace.TTLZnode {
+	if _, known := x.ttls[written]; known || change.New.Mode != trace.TTLZnode {
 		return
 	}
-	length := l.ttls[revision{written.path, change.New.Czxid}].length
+	length := x.ttls[revision{written.path, change.New.Czxid}].length
 	if request := fact.Origin(c, *e).Msg; request.Mode == trace.TTLZnode && asksToWrite(&request, written.path) {
 		length = time.Duration(request.Number) * time.Millisecond
 	}
 	if length > 0 {
-		l.ttls[written] = ttlPeriod{e.At, length}
+		x.ttls[written] = ttlPeriod{e.At, length}
 	}
 }
 

@@ -131,7 +131,7 @@ func onlyValue(key trace.Key) string {
 
 // addValues gives the znodes that have data their current value. It also adds their tokens.
 func (b *builder) addValues() {
-	if b.isTree() || b.cursor.N() > maxLayoutEvents {
+	if b.isTree() || b.isPastIndex() {
 		return
 	}
 	for i := range b.Entries {
