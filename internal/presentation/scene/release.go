@@ -35,6 +35,7 @@ func (s *Scene) ShowRelease(total *Cost) {
 	s.Messages = nil
 	s.Commands = nil
 	s.UsesCommands = false
+	s.Omission = nil
 	if len(woken) > 0 {
 		s.Headline = msg.N("release.woke", len(woken))
 		return

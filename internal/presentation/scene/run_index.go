@@ -19,6 +19,8 @@ type runIndex struct {
 	trace   *trace.Trace
 	service *traits.Traits
 
+	isPartial bool // the trace has more than maxIndexedEvents events
+
 	// The kind of run, which decides the form of its picture.
 	hasKeys       bool
 	hasRecipe     bool // some client runs a recipe
@@ -83,6 +85,7 @@ func newRunIndex(t *trace.Trace, earlier *runIndex) *runIndex {
 		clocks:       clocks{drift: map[trace.Node]int{}},
 	}
 	x.scan()
+	x.isPartial = t.Len() > maxIndexedEvents
 	if earlier != nil {
 		x.keepSubject(earlier)
 	}

@@ -100,6 +100,9 @@ func (s *Scene) Text() string {
 	if len(s.Messages) > 0 {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))
 	}
+	if s.Omission != nil {
+		lines = append(lines, s.Omission[0])
+	}
 	if s.Release != nil {
 		lines = append(lines, msg.T("text.cost", "cost", s.Release))
 	}

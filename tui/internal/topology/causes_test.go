@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/runtest"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
@@ -138,5 +139,27 @@ func TestReleaseCountsItsSubscribers(t *testing.T) {
 	}
 	if pictures := picturesOf(t, uitest.RecordScenario(t, s)); !anyContains(pictures, "PUBLISH to 2 subscribers") {
 		t.Errorf("no step counts both waiters:\n%s", strings.Join(pictures, "\n"))
+	}
+}
+
+func TestLongRunSaysWhatItOmits(t *testing.T) {
+	const limit, note = 20_000, "event 20,000"
+	rec := runtest.Record(t, "lock: redis", "processes:", "  c1: [{repeat: 2000, do: [acquire, hold: 1ms, release]}]",
+		"script: [start: c1, until: ended]")
+	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
+	for events, isLate := range map[int]bool{limit: false, limit + 1: true, rec.Trace.Len(): true} {
+		c.Seek(events)
+		s := layout.At(c, events-10)
+		if hasCommands := len(s.Commands) > 0; hasCommands == isLate {
+			t.Errorf("after %d events, got the commands %v", events, s.Commands)
+		}
+		for _, width := range []int{40, 80} {
+			if _, picture := draw(t, s, uitest.PlainLook(false), width, PaneHeight(width, Boxed)); strings.Contains(picture, note) != isLate {
+				t.Errorf("after %d events, want the note: %v, got\n%s", events, isLate, picture)
+			}
+		}
+		if strings.Contains(s.Text(), note) != isLate {
+			t.Errorf("after %d events, want the note: %v, got %q", events, isLate, s.Text())
+		}
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"lockstep/tui/look"
 )
 
-// drawTraffic draws the faulty links, the writes, the lost messages, the commands and the messages in flight from column x of
-// line y. It returns the column after them, or 0 if there are none.
+// drawTraffic draws the faulty links, the writes, the lost messages, the commands or why there are none, and the messages in
+// flight from column x of line y. It returns the column after them, or 0 if there are none.
 func (p *Picture) drawTraffic(x, y int) (end int) {
 	s := p.scene
 	add := func(text string, role look.Role) {
@@ -40,6 +40,7 @@ func (p *Picture) drawTraffic(x, y int) (end int) {
 	if !p.hasCommands {
 		add(fit(p.width-1-x, p.commandForms()...), look.Voice)
 	}
+	add(fit(p.width-1-x, s.Omission...), look.Faint)
 	if len(s.Messages) > 0 {
 		add(fit(p.width-1-x, p.flightForms()...), look.Note)
 	}

@@ -42,6 +42,9 @@ func (p *painter) drawFootnotes() {
 	} else if p.Release != nil && p.Release.Requests > 0 {
 		p.footnote("cost", "strong", p.Release.String())
 	}
+	if p.Omission != nil {
+		p.footnote("omitted details", "", p.Omission[0])
+	}
 	if p.crossing > 0 {
 		p.footnote("omitted edges", "", msg.N("omitted.edges", p.crossing))
 	}
