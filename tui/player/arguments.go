@@ -1,12 +1,16 @@
 package player
 
+import "lockstep/tui/look"
+
 // This file gives each part what it needs of the player. The results describe the branch on the screen, so they are built for each
 // call. Only a question, pager or job about the lock code keeps one: it blocks a change of branch, and a live run, which replaces
 // its branch, cannot be edited.
 
+func (m *Model) currentLook() *look.Look { return m.look }
+
 func (m *Model) moveSource() moveSource {
 	return moveSource{ctx: m.opts.Context, look: m.look, item: m.opts.Item, tree: m.tree, branch: m.currentBranch(),
-		moment: m.moment(), height: m.h}
+		moment: m.moment(), height: m.h, injectsLive: m.injectsLive()}
 }
 
 func (m *Model) task() task {
@@ -19,7 +23,7 @@ func (m *Model) lockFiles() lockFiles {
 
 func (m *Model) workbench() workbench {
 	return workbench{task: m.task(), files: m.lockFiles(), help: m.help.Action(), height: m.h, isTooSmall: m.tooSmall(),
-		hasFoldedWindow: m.hasFoldedWindow()}
+		hasFoldedWindow: m.hasFoldedWindow(), awaitsGrade: m.awaitsGrade(), showsAnswer: m.showsAnswer()}
 }
 
 func (m *Model) predictions() predictions {
@@ -33,6 +37,11 @@ func (m *Model) stepFilter() stepFilter {
 func (m *Model) narration() narration {
 	return narration{look: m.look, item: m.opts.Item, tree: m.tree, branch: m.currentBranch(), moment: m.moment(),
 		why: m.explanation, predictions: m.predictions(), definesTerms: m.definesTerms, notice: m.notice}
+}
+
+func (m *Model) runEnd() runEnd {
+	return runEnd{task: m.task(), text: m.summaryText(), tree: m.tree, opts: m.opts, replay: &m.replay, width: m.w,
+		withKeyStepLabel: m.withKeyStepLabel}
 }
 
 func (m *Model) summaryText() summaryText {

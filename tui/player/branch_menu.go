@@ -40,18 +40,18 @@ func (m *Model) branchMenu() *menu {
 		}
 	}
 	list(-1, 0)
-	l.onChoose = func(m *Model, i int) tea.Cmd {
+	l.onChoose = func(i int) tea.Cmd {
 		m.closeOverlay()
 		m.tree.current = order[i]
 		m.notice = m.format("notice.switched", "what", m.tree.name(m.look, m.tree.current))
 		return nil
 	}
-	l.onSave = func(m *Model) tea.Cmd {
+	l.onSave = func() tea.Cmd {
 		m.closeOverlay()
 		m.tree.current = order[l.selected]
 		return promptSave(m)
 	}
-	l.reopen = func(m *Model, selected int) tea.Cmd {
+	l.reopen = func(selected int) tea.Cmd {
 		l := m.branchMenu()
 		l.selected = selected
 		m.overlay = l

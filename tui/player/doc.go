@@ -3,18 +3,22 @@
 //
 // # Parts
 //
-// [Model] routes messages, runs background jobs and puts the screen together. Each of these parts has its own state, keys and
-// view:
+// [Model] routes messages, runs background jobs and puts the screen together. Each dialog is a part with its own state, keys and
+// view, and all of them implement one interface (overlay.go):
 //
-//	picker*.go        the menu of moves
-//	editor*.go        the built-in editor
-//	verdict*.go       the verdict on the user's lock, with its board
-//	quiz.go           predictions
-//	real_replay.go    the offer to repeat a run on real servers, and their verdict
-//	pager.go          scrollable text
+//	picker*.go      the menu of moves
+//	editor*.go      the built-in editor
+//	verdict*.go     the verdict on the user's lock, with its board
+//	feedback.go     the task of an exercise, and errors in the user's lock
+//	quiz.go         predictions
+//	summary*.go     the end of a run
+//	pager.go        scrollable text
+//	menu.go         a list of choices
+//	prompt.go       a line of input, and a yes-or-no question
+//	job.go          the progress of background work
 //
-// A part never refers to Model, which TestPartsDoNotReferToModel checks. It gets what it needs as arguments (arguments.go). It
-// may change them, as when it records a reply. To change the overlay, the notice or the position, it returns a request (request.go).
+// A part never refers to Model, which TestPartsDoNotReferToModel checks. It asks its host for what it needs (arguments.go). It
+// may change that, as when it records a reply. To change the overlay, the notice or the position, it returns a request (request.go).
 //
 // These types have no keys, and do not refer to Model either:
 //
@@ -23,8 +27,5 @@
 //	paneSet, geometry, sidebar            which panes are open, and their sizes
 //	headerLine, narration, summaryText    the text around the picture
 //	stepFilter, autoplay                  which step comes next, and when
-//
-// The summary and the feedback on a lock are not parts. They leave most of the player's keys working, and offer the actions of
-// nearly every part, so their arguments would amount to Model. The small dialogs (menu, prompt, confirmDialog and job) take
-// Model, to pass it to their callbacks.
+//	realReplay                            the offer to repeat a run on real servers
 package player

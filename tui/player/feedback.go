@@ -20,6 +20,7 @@ type paragraph = pane.Part
 
 // feedback is an overlay with messages about the user's lock. It replaces the explanation until the next key press.
 type feedback struct {
+	baseOverlay
 	text         func() []paragraph
 	showsHints   bool // the hints that have been revealed follow the text
 	endsWithHint bool // the last paragraph is a hint, which must stay visible if the text is cut
@@ -31,85 +32,85 @@ func (m *Model) showProblem(text phrase) {
 	m.showFeedback(func() []paragraph { return []paragraph{{Role: look.Bad, Text: text()}} })
 }
 
-func (f *feedback) paragraphs(m *Model) []paragraph {
+func (f *feedback) paragraphs(t task) []paragraph {
 	all := f.text()
 	if f.showsHints {
-		for _, hint := range m.task().revealedHints() {
+		for _, hint := range t.revealedHints() {
 			all = append(all, paragraph{Role: look.Voice, Text: hint})
 		}
 	}
 	return all
 }
 
-func (*feedback) isBottomOverlay() {}
+func (*feedback) replacesExplanation() bool { return true }
 
 func (*feedback) screen() *keys.Screen { return keys.Task }
 
-func (f *feedback) keyHints(m *Model) []look.KeyHint {
-	t := m.task()
+func (f *feedback) keyHints(from host) []look.KeyHint {
+	wb := from.workbench()
 	edit := keybar.Labelled(keys.Task, keys.Edit, keytext.Label("edit-code"))
 	var hints []look.KeyHint
 	switch {
-	case m.awaitsGrade():
+	case wb.awaitsGrade:
 		hints = []look.KeyHint{edit}
-	case t.isCourseExercise():
-		hints = append([]look.KeyHint{keybar.Labelled(keys.Task, keys.Proceed, edit.Label)}, t.assistanceHints()...)
+	case wb.isCourseExercise():
+		hints = append([]look.KeyHint{keybar.Labelled(keys.Task, keys.Proceed, edit.Label)}, wb.assistanceHints()...)
 	default:
 		proceed := keybar.Labelled(keys.Task, keys.Proceed, keytext.Label("continue"))
-		hints = slices.Concat([]look.KeyHint{proceed}, t.assistanceHints(), []look.KeyHint{edit})
+		hints = slices.Concat([]look.KeyHint{proceed}, wb.assistanceHints(), []look.KeyHint{edit})
 	}
 	return append(hints, keybar.Hints(keys.Task, keys.Help, keys.Leave)...)
 }
 
-func (f *feedback) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
+func (f *feedback) handleKey(from host, k tea.KeyMsg) request {
+	wb := from.workbench()
 	action := keys.Task.ActionOf(k.String())
-	if r := m.workbench().exerciseRequest(action); r != nil {
-		return m.perform(r)
+	if r := wb.exerciseRequest(action); r != nil {
+		return r
 	}
 	// An exercise hides its lesson, which most of the player's actions would uncover.
 	uncoversLesson := !slices.Contains([]keys.Action{keys.Leave, keys.Edit, keys.Verify}, action)
 	// A step would skip the explanation that the overlay covers.
 	onlyCloses := slices.Contains([]keys.Action{keys.Proceed, keys.Back, keys.Next, keys.PageDown, keys.Play}, action)
 	switch {
-	case action == keys.Proceed && m.awaitsGrade():
+	case action == keys.Proceed && wb.awaitsGrade:
 		return nil
-	case action == keys.Proceed && m.task().isCourseExercise():
-		m.closeOverlay()
-		return editLock(m)
-	case action == keys.Hint && m.Recording().Plan.Mend.Ask != "":
-		if m.task().revealHint() != "" {
-			f.showsHints, f.endsWithHint = true, true
+	case action == keys.Proceed && wb.isCourseExercise():
+		return inOrder{dismiss{}, playerAction(keys.Edit)}
+	case action == keys.Hint && wb.branch.rec.Plan.Mend.Ask != "":
+		if wb.revealHint() != "" {
+			f.showsHints = true
+			f.endsWithHint = true
 		}
 		return nil
-	case action == keys.Confirm && m.showsAnswer():
-		return m.perform(m.task().confirmCounterexample())
-	case action == keys.Back && m.showsAnswer():
-		return goBack(m)
-	case uncoversLesson && m.showsAnswer():
+	case action == keys.Confirm && wb.showsAnswer:
+		return wb.confirmCounterexample()
+	case action == keys.Back && wb.showsAnswer:
+		return leaveRun{}
+	case uncoversLesson && wb.showsAnswer:
 		return nil
-	case !onlyCloses && m.actions[action] != nil:
-		m.closeOverlay()
-		return m.actions[action](m)
+	case onlyCloses:
+		return dismiss{}
 	}
-	m.closeOverlay()
-	return nil
+	return inOrder{dismiss{}, playerAction(action)}
 }
 
-func (f *feedback) view(m *Model, w, h int) []string {
+func (f *feedback) view(from host, w, h int) []string {
+	wb := from.workbench()
 	var lines []string
-	if m.awaitsGrade() {
-		lines = m.look.Wrap(look.Faint, told.Format(m.look, "verify.running"), w-4)
+	if wb.awaitsGrade {
+		lines = wb.look.Wrap(look.Faint, told.Format(wb.look, "verify.running"), w-4)
 	}
-	for _, p := range f.paragraphs(m) {
+	for _, p := range f.paragraphs(wb.task) {
 		for _, line := range wrapWithSource(p.Text, w-4) {
-			lines = append(lines, m.look.Paint(p.Role, line))
+			lines = append(lines, wb.look.Paint(p.Role, line))
 		}
 	}
 	room := min(len(lines), max(0, h-2))
 	if f.endsWithHint {
 		lines = lines[len(lines)-room:]
 	}
-	return textBox(m.look, m.format("title.lock"), lines[:room], w)
+	return textBox(wb.look, format(wb.look, "title.lock"), lines[:room], w)
 }
 
 // wrapWithSource wraps text to w cells, except for indented lines, which quote source code. If a source line is

@@ -12,7 +12,7 @@ import (
 // promptFilter asks for the text by which to filter steps.
 func promptFilter(m *Model) tea.Cmd {
 	m.autoplay.pause()
-	m.overlay = newPrompt(phraseOf(m.look, "title.filter"), phraseOf(m.look, "filter.about"), m.filter, func(m *Model, text string) tea.Cmd {
+	m.overlay = newPrompt(phraseOf(m.look, "title.filter"), phraseOf(m.look, "filter.about"), m.filter, func(text string) tea.Cmd {
 		m.filter = strings.TrimSpace(text)
 		if m.filter != "" {
 			m.notice = m.format("notice.filter", "what", m.filter)
@@ -30,7 +30,7 @@ func followNext(m *Model) tea.Cmd {
 	if len(processes) > maxCycle {
 		m.autoplay.pause()
 		current := m.currentBranch().rec.Trace.Name(m.currentBranch().follow)
-		m.overlay = newPrompt(phraseOf(m.look, "title.follow"), phraseOf(m.look, "follow.about"), current, (*Model).followNamed)
+		m.overlay = newPrompt(phraseOf(m.look, "title.follow"), phraseOf(m.look, "follow.about"), current, m.followNamed)
 		return nil
 	}
 	next := trace.NoNode

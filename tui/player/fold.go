@@ -83,9 +83,9 @@ func (m *Model) foldedExplanation() []string {
 func (m *Model) foldedOverlay() (box []string, x, y int) {
 	g := m.geometry()
 	w, h := g.textWidth(), m.h-1-len(m.foldedNotice())
-	box = m.overlayView(w, h)
+	box = m.overlay.view(m, w, h)
 	top := g.rightStripHeight(h - len(box))
-	if _, replacesExplanation := m.overlay.(bottomOverlay); !replacesExplanation {
+	if !m.hasBottomOverlay() {
 		x, y = look.Middle(box, w, h-top)
 	}
 	return box, fold.Seam(m.w) + x, top + y

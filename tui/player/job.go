@@ -17,6 +17,7 @@ import (
 // A job is a background task, such as recording a branch. It also serves as the overlay that shows the task's progress
 // and lets the user cancel it.
 type job struct {
+	baseOverlay
 	name    string
 	events  atomic.Int64
 	visible bool // false until the first tick, so that short jobs do not flicker
@@ -38,8 +39,20 @@ type jobMsg struct {
 
 // startJob runs work in the background and passes its result to done, unless the user cancels the job.
 func startJob[R any](m *Model, name string, work func(context.Context, func(events int)) (R, error), done func(*Model, R, error) tea.Cmd) tea.Cmd {
+	return runJob(m, &job{name: name}, work, done)
+}
+
+// startMoveJob is like startJob, for a part of a move. A move takes several keys, which a user may type faster than the jobs
+// between them finish. Such a job therefore keeps the keys, and handles them when it has finished.
+func startMoveJob[R any](m *Model, name string, work func(context.Context, func(events int)) (R, error), done func(*Model, R, error) tea.Cmd) tea.Cmd {
+	return runJob(m, &job{name: name, keepsKeys: true}, work, done)
+}
+
+// runJob shows j as the overlay, and returns the command that does its work.
+func runJob[R any](m *Model, j *job, work func(context.Context, func(events int)) (R, error), done func(*Model, R, error) tea.Cmd) tea.Cmd {
 	ctx, cancel := context.WithCancelCause(m.opts.Context)
-	j, budget := &job{name: name, cancel: cancel}, m.tree.eventBudget()
+	j.cancel = cancel
+	budget := m.tree.eventBudget()
 	m.overlay = j
 	run := func() tea.Msg {
 		defer cancel(nil)
@@ -65,14 +78,6 @@ func startJob[R any](m *Model, name string, work func(context.Context, func(even
 	return tea.Batch(run, j.scheduleTick())
 }
 
-// startMoveJob is like startJob, for a part of a move. A move takes several keys, which a user may type faster than the jobs
-// between them finish. Such a job therefore keeps the keys, and handles them when it has finished.
-func startMoveJob[R any](m *Model, name string, work func(context.Context, func(events int)) (R, error), done func(*Model, R, error) tea.Cmd) tea.Cmd {
-	cmd := startJob(m, name, work, done)
-	m.overlay.(*job).keepsKeys = true
-	return cmd
-}
-
 // scheduleTick schedules the next refresh of the job's progress.
 func (j *job) scheduleTick() tea.Cmd {
 	return tea.Tick(100*time.Millisecond, func(time.Time) tea.Msg { return jobMsg{job: j} })
@@ -93,12 +98,11 @@ func (m *Model) handleJob(msg jobMsg) tea.Cmd {
 
 func (*job) screen() *keys.Screen { return keys.Job }
 
-func (j *job) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
+func (j *job) handleKey(from host, k tea.KeyMsg) request {
 	switch keys.Job.ActionOf(k.String()) {
 	case keys.Back, keys.Leave, keys.Interrupt:
 		j.cancel(context.Canceled)
-		m.closeOverlay()
-		m.notice = m.format("notice.stopped")
+		return inOrder{dismiss{}, notify(format(from.currentLook(), "notice.stopped"))}
 	default:
 		if j.keepsKeys && len(j.typed) < maxTypedKeys {
 			j.typed = append(j.typed, k)
@@ -107,13 +111,14 @@ func (j *job) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	return nil
 }
 
-func (j *job) view(m *Model, w, h int) []string {
+func (j *job) view(from host, w, h int) []string {
 	if !j.visible {
 		return nil
 	}
-	text := m.format("job.running")
+	l := from.currentLook()
+	text := format(l, "job.running")
 	if n := j.events.Load(); n > 0 {
-		text = m.format("job.events", "events", strconv.FormatInt(n, 10))
+		text = format(l, "job.events", "events", strconv.FormatInt(n, 10))
 	}
-	return chrome.Frame(m.look, j.name, look.Wrap(text, max(1, min(60, w-4))), w, h)
+	return chrome.Frame(l, j.name, look.Wrap(text, max(1, min(60, w-4))), w, h)
 }

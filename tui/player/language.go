@@ -9,7 +9,7 @@ import (
 )
 
 // retranslate replaces the text that was cached in the previous language.
-func (m *Model) retranslate() (cmd tea.Cmd) {
+func (m *Model) retranslate() tea.Cmd {
 	if m.language == i18n.Language() {
 		return nil
 	}
@@ -18,17 +18,9 @@ func (m *Model) retranslate() (cmd tea.Cmd) {
 	for _, b := range m.tree.branches {
 		b.terms, b.explanations, b.moment = told.Terms(b.rec), explanationCache{}, pane.Moment{}
 	}
-	for o := m.overlay; o != nil; o = behind(o) {
-		switch o := o.(type) {
-		case *editor:
-			o.retranslate(m.workbench())
-		case *verdictScreen:
-			o.retranslate(m.workbench())
-		case *menu:
-			cmd = o.reopen(m, o.selected)
-		case *picker:
-			cmd = m.reloadPicker(o)
-		}
+	var requests inOrder
+	for o := m.overlay; o != nil; o = o.behind() {
+		requests = append(requests, o.retranslate(m))
 	}
-	return cmd
+	return m.perform(requests)
 }

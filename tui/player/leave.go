@@ -15,13 +15,16 @@ const maxCommandLink = 4000
 // reopen. In the course, a branch is only an experiment, so it does not ask.
 func (m *Model) leave(msg tea.Msg) tea.Cmd {
 	m.autoplay.pause()
-	leave := func(*Model) tea.Cmd { return func() tea.Msg { return msg } }
+	send := func() tea.Msg { return msg }
 	wouldBeLost := func(b *branch) bool { return !b.saved && b.commandLink() == "" }
 	if m.opts.Item == nil && slices.ContainsFunc(m.tree.branches[1:], wouldBeLost) {
-		m.overlay = &confirmDialog{text: phraseOf(m.look, "sure.quit"), onConfirm: leave, previous: m.overlay, isAboutLeaving: true}
+		d := &confirmDialog{text: phraseOf(m.look, "sure.quit"), isAboutLeaving: true}
+		d.ifYes = func() request { return inOrder{dismissAll{}, command(send)} }
+		d.previous = m.overlay
+		m.overlay = d
 		return nil
 	}
-	return leave(m)
+	return send
 }
 
 // UnsavedBranches yields the name and the link of each branch that the user has not saved, if a command can reopen it.

@@ -21,23 +21,24 @@ type menuItem struct {
 
 // menu is an overlay with a list of choices.
 type menu struct {
+	baseOverlay
 	title    string
 	intro    string
 	items    []menuItem
 	selected int
 	keys     *keys.Screen
-	onChoose func(m *Model, i int) tea.Cmd
-	onSave   func(m *Model) tea.Cmd               // nil unless keys has that action
-	reopen   func(m *Model, selected int) tea.Cmd // opens the menu again in another language
+	onChoose func(i int) tea.Cmd
+	onSave   func() tea.Cmd             // nil unless keys has that action
+	reopen   func(selected int) tea.Cmd // opens the menu again in another language
 	lines    list.Lines
 }
 
 func (mn *menu) screen() *keys.Screen { return mn.keys }
 
-func (mn *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
+func (mn *menu) handleKey(_ host, k tea.KeyMsg) request {
 	switch name := k.String(); mn.keys.ActionOf(name) {
 	case keys.Back, keys.Leave:
-		m.closeOverlay()
+		return dismiss{}
 	case keys.Up:
 		mn.selected = max(0, mn.selected-1)
 	case keys.Down:
@@ -48,41 +49,50 @@ func (mn *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		mn.selected = max(0, len(mn.items)-1)
 	case keys.Proceed:
 		if mn.selected < len(mn.items) {
-			return mn.onChoose(m, mn.selected)
+			return mn.choose()
 		}
 	case keys.Save:
-		return mn.onSave(m)
+		return callback(mn.onSave)
 	case keys.Choose:
 		if i := slices.IndexFunc(mn.items, func(item menuItem) bool { return item.key == name }); i >= 0 {
 			mn.selected = i
-			return mn.onChoose(m, i)
+			return mn.choose()
 		}
 	}
 	return nil
 }
 
-// click selects the item on a line, or activates it if it is already selected.
-func (mn *menu) click(m *Model, line int) tea.Cmd {
-	i, ok := mn.lines.At(line)
+func (mn *menu) choose() request {
+	return callback(func() tea.Cmd { return mn.onChoose(mn.selected) })
+}
+
+// handleClick selects the item under the pointer, or chooses it if it is already selected.
+func (mn *menu) handleClick(_ host, at pointer) request {
+	i, ok := mn.lines.At(at.y)
 	switch {
-	case !ok:
+	case !at.isOnOverlay || !ok:
 		return nil
 	case i == mn.selected:
-		return mn.onChoose(m, i)
+		return mn.choose()
 	}
 	mn.selected = i
 	return nil
 }
 
+func (mn *menu) retranslate(host) request {
+	return callback(func() tea.Cmd { return mn.reopen(mn.selected) })
+}
+
 // view renders the menu, wrapping each item as needed. If the details do not fit next to the items, it shows only the
 // selected item's detail, below the list.
-func (mn *menu) view(m *Model, w, h int) []string {
+func (mn *menu) view(from host, w, h int) []string {
+	l := from.currentLook()
 	inner := max(1, w-4)
 	textWidth, detailWidth := mn.columns(inner)
 	rows := make([][]string, len(mn.items))
 	width, height := 0, 0
 	for i := range mn.items {
-		rows[i] = mn.row(m.look, i, textWidth, detailWidth)
+		rows[i] = mn.row(l, i, textWidth, detailWidth)
 		height += len(rows[i])
 		for _, line := range rows[i] {
 			width = max(width, look.Width(line))
@@ -101,15 +111,15 @@ func (mn *menu) view(m *Model, w, h int) []string {
 		room += len(intro)
 		intro = nil
 	}
-	from, to := list.VisibleRange(rows, mn.selected, room)
-	mn.lines.Record(1+len(intro), rows, nil, from, to)
-	lines := slices.Concat(rows[from:to]...)
+	first, end := list.VisibleRange(rows, mn.selected, room)
+	mn.lines.Record(1+len(intro), rows, nil, first, end)
+	lines := slices.Concat(rows[first:end]...)
 	for len(lines) < min(height, room) { // keep the height constant while scrolling
 		lines = append(lines, "")
 	}
 	lines = lines[:min(len(lines), room)]
-	lines[0] = m.look.Fit(lines[0], width)
-	return chrome.Frame(m.look, mn.title+list.RangeLabel(m.look, from, to, len(rows)), slices.Concat(intro, lines, below), w, h)
+	lines[0] = l.Fit(lines[0], width)
+	return chrome.Frame(l, mn.title+list.RangeLabel(l, first, end, len(rows)), slices.Concat(intro, lines, below), w, h)
 }
 
 // itemMargin is the width of the selection marker and shortcut key before an item.

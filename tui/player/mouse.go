@@ -3,7 +3,6 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/click"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
@@ -61,23 +60,6 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 	return nil
 }
 
-// handleHit handles a click on the editor's code or on a move of the board.
-func (m *Model) handleHit(hit click.Hit) {
-	switch o := m.overlay.(type) {
-	case *editor:
-		if hit.List == editorRows {
-			o.moveCursorTo(hit)
-		}
-	case *verdictScreen:
-		if o.board != nil {
-			o.board.Click(hit)
-		} else if view := o.replays.view(); view != nil {
-			o.replays.stop()
-			view.Click(hit)
-		}
-	}
-}
-
 func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cmd {
 	if p == mainPane {
 		return step(m)
@@ -93,39 +75,13 @@ func (m *Model) clickOverlay(x, y int) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
-	if p, ok := m.overlay.(*picker); ok {
-		if _, left, top := m.renderOverlay(); x >= left && y >= top {
-			return m.perform(p.clickAt(x-left, y-top))
-		}
-		if target := m.targetAt(x, y); target != nil {
-			return m.pickMove(target)
-		}
-	}
-	if _, ok := m.overlay.(*summary); ok {
-		g := m.geometry()
-		isUncovered := g.isFolded() || y < g.figureBottom()
-		if target := m.targetAt(x, y); target != nil && isUncovered {
-			return m.pickMoveFromSummary(target)
-		}
-	}
-	switch o := m.overlay.(type) {
-	case *menu:
-		if line, ok := m.overlayLineAt(x, y); ok {
-			return o.click(m, line)
-		}
-	case *quizDialog:
-		if line, ok := m.overlayLineAt(x, y); ok {
-			return m.perform(o.click(m.predictions(), line))
-		}
-	}
-	return nil
-}
-
-// overlayLineAt returns the line of the open overlay at a position on the screen, and reports whether the overlay covers it.
-func (m *Model) overlayLineAt(x, y int) (line int, ok bool) {
 	box, left, top := m.renderOverlay()
-	if y < top || y >= top+len(box) {
-		return 0, false
+	at := pointer{x: x - left, y: y - top}
+	if 0 <= at.y && at.y < len(box) {
+		at.isOnOverlay = 0 <= at.x && at.x < look.Width(box[0])
 	}
-	return y - top, x >= left && x < left+look.Width(box[0])
+	if !at.isOnOverlay {
+		at.target = m.targetAt(x, y)
+	}
+	return m.perform(m.overlay.handleClick(m, at))
 }

@@ -4,79 +4,79 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
+	"lockstep/tui/internal/topology"
 	"lockstep/tui/look"
 )
 
-// An overlay is drawn over the panes and receives key presses while it is open, except for global keys
-// such as the one that switches the language.
+// An overlay is a dialog that is drawn over the panes. While it is open, it receives the clicks and the keys, except for global
+// keys such as the one that switches the language.
+//
+// An overlay never refers to Model. It reads the player through a [host], and changes it by returning a [request]. Each embeds
+// [baseOverlay], and implements the methods in which it differs.
 type overlay interface {
 	// screen returns the overlay's keys.
 	screen() *keys.Screen
+	// keyHints returns the entries of the key bar, or nil for those that the screen lists.
+	keyHints(host) []look.KeyHint
+	// view renders the overlay, including its border, in at most h lines of equal width that are at most w cells wide.
+	view(from host, w, h int) []string
+	// replacesExplanation reports whether it is drawn in place of the explanation, so that the panes stay visible.
+	replacesExplanation() bool
+	// behind returns the overlay that closing it restores, or nil.
+	behind() overlay
+
+	handleKey(host, tea.KeyMsg) request
+	handleClick(host, pointer) request
+	// handleHit handles a click on an item that the view has marked with package click.
+	handleHit(click.Hit)
+	// retranslate replaces any text that it has kept in the previous language.
+	retranslate(host) request
 }
 
-// A dialog is an overlay that acts on the player directly. Every other overlay is a part, which returns a [request].
-type dialog interface {
-	overlay
-	handleKey(m *Model, k tea.KeyMsg) tea.Cmd
-	view(m *Model, w, h int) []string
+// A host gives the overlays what they may know of the player. Model implements it in arguments.go.
+type host interface {
+	currentLook() *look.Look
+	moveSource() moveSource
+	workbench() workbench
+	predictions() predictions
+	narration() narration
+	runEnd() runEnd
 }
 
-var _ = []dialog{&summary{}, &feedback{}, &menu{}, &prompt{}, &confirmDialog{}, &job{}}
+// A pointer is the place of a click.
+type pointer struct {
+	isOnOverlay bool
+	x, y        int              // relative to the overlay's top-left corner
+	target      *topology.Target // the node or link of the picture, if the overlay does not cover it; otherwise nil
+}
+
+// baseOverlay has the defaults of an overlay: it is centered, ignores clicks, and keeps no text.
+type baseOverlay struct {
+	previous overlay // to restore on closing, or nil
+}
+
+func (*baseOverlay) keyHints(host) []look.KeyHint      { return nil }
+func (*baseOverlay) replacesExplanation() bool         { return false }
+func (b *baseOverlay) behind() overlay                 { return b.previous }
+func (*baseOverlay) handleClick(host, pointer) request { return nil }
+func (*baseOverlay) handleHit(click.Hit)               {}
+func (*baseOverlay) retranslate(host) request          { return nil }
 
 // handleOverlayKey passes a key to the open overlay.
-func (m *Model) handleOverlayKey(k tea.KeyMsg) tea.Cmd {
-	switch o := m.overlay.(type) {
-	case *picker:
-		return m.perform(o.handleKey(m.moveSource(), k))
-	case *editor:
-		return m.perform(o.handleKey(m.workbench(), k))
-	case *verdictScreen:
-		return m.perform(o.handleKey(m.workbench(), k))
-	case *quizDialog:
-		return m.perform(o.handleKey(m.predictions(), m.narration().opening() != "", k))
-	case *pager:
-		return m.perform(o.handleKey(k))
-	}
-	return m.overlay.(dialog).handleKey(m, k)
-}
-
-// overlayView renders the open overlay, including its border, in at most h lines of equal width that are at most w cells wide.
-func (m *Model) overlayView(w, h int) []string {
-	switch o := m.overlay.(type) {
-	case *picker:
-		return o.view(m.moveSource(), w, h)
-	case *editor:
-		return o.view(m.workbench(), w, h)
-	case *verdictScreen:
-		return o.view(m.workbench(), w, h)
-	case *quizDialog:
-		return o.View(w, h)
-	case *pager:
-		return o.view(m.look, w, h)
-	}
-	return m.overlay.(dialog).view(m, w, h)
-}
+func (m *Model) handleOverlayKey(k tea.KeyMsg) tea.Cmd { return m.perform(m.overlay.handleKey(m, k)) }
 
 // overlayHints returns the entries of the open overlay's key bar.
 func (m *Model) overlayHints() []look.KeyHint {
-	switch o := m.overlay.(type) {
-	case *picker:
-		return o.keyHints(m.injectsLive())
-	case *editor:
-		return o.keyHints(m.workbench())
-	case *verdictScreen:
-		return o.keyHints(m.workbench())
-	case *feedback:
-		return o.keyHints(m)
-	case *summary:
-		return o.keyHints(m)
+	if hints := m.overlay.keyHints(m); hints != nil {
+		return hints
 	}
 	return keybar.Of(m.overlay.screen())
 }
 
-// A bottomOverlay is drawn in place of the explanation, so that the panes it refers to stay visible.
-type bottomOverlay interface{ isBottomOverlay() }
+// hasBottomOverlay reports whether an overlay has taken the place of the explanation.
+func (m *Model) hasBottomOverlay() bool { return m.overlay != nil && m.overlay.replacesExplanation() }
 
 // renderOverlay renders the open overlay and returns the position of its top-left corner.
 func (m *Model) renderOverlay() (box []string, x, y int) {
@@ -85,7 +85,7 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 		return m.foldedOverlay()
 	}
 	bottom := m.h - 2 // leave the timeline and the key bar uncovered
-	if _, ok := m.overlay.(bottomOverlay); ok {
+	if m.hasBottomOverlay() {
 		box = m.renderBottomOverlay()
 		if m.hidesRun() {
 			return box, 0, bottom + 1 - len(box)
@@ -98,7 +98,7 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 	if m.isEditing() || m.hidesRun() { // there is no timeline, or it means nothing to the code
 		bottom++
 	}
-	box = m.overlayView(m.w, bottom-1)
+	box = m.overlay.view(m, m.w, bottom-1)
 	x, y = look.Middle(box, m.w, bottom-1)
 	y++ // leave the header uncovered
 	if g.showsPicture() && !m.isEditing() && len(box) <= bottom-g.figureBottom() {
@@ -116,14 +116,14 @@ func (m *Model) renderBottomOverlay() []string {
 	g := m.geometry()
 	const minVisible = 4
 	if g.showsPicture() {
-		return m.overlayView(m.w, m.h-2-g.figureBottom())
+		return m.overlay.view(m, m.w, m.h-2-g.figureBottom())
 	}
-	return m.overlayView(m.w, m.h-frameRows-minVisible)
+	return m.overlay.view(m, m.w, m.h-frameRows-minVisible)
 }
 
 // bottomOverlayHeight returns the height of the open overlay if it is at the bottom, and otherwise 0.
 func (m *Model) bottomOverlayHeight() int {
-	if _, ok := m.overlay.(bottomOverlay); !ok {
+	if !m.hasBottomOverlay() {
 		return 0
 	}
 	return len(m.renderBottomOverlay())
@@ -139,16 +139,3 @@ func (m *Model) showsOverlay() bool { return m.overlay != nil && !m.inTimeLapse(
 
 // closeOverlay closes the overlay and returns the focus to the panes.
 func (m *Model) closeOverlay() { m.overlay = nil }
-
-// behind returns the overlay that closing o restores, or nil.
-func behind(o overlay) overlay {
-	switch o := o.(type) {
-	case *confirmDialog:
-		return o.previous
-	case *pager:
-		return o.previous
-	case *verdictScreen:
-		return o.previous
-	}
-	return nil
-}

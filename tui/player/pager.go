@@ -7,23 +7,22 @@ import (
 
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/look"
 )
 
 // pager is an overlay that shows scrollable text.
 type pager struct {
+	baseOverlay
 	title phrase
 	// text renders the content at width w.
 	text     func(w int) []string
 	maxWidth int
-	closeKey string  // a key that opens the pager, and so also closes it; may be ""
-	previous overlay // overlay to restore on closing, or nil
+	closeKey string // a key that opens the pager, and so also closes it; may be ""
 	box      chrome.ScrollBox
 }
 
 func (*pager) screen() *keys.Screen { return keys.Pager }
 
-func (p *pager) handleKey(k tea.KeyMsg) request {
+func (p *pager) handleKey(_ host, k tea.KeyMsg) request {
 	name := k.String()
 	closes := slices.Contains([]keys.Action{keys.Back, keys.Leave, keys.Proceed}, keys.Pager.ActionOf(name))
 	if !p.box.Scroll(name) && (closes || name == p.closeKey) {
@@ -32,6 +31,6 @@ func (p *pager) handleKey(k tea.KeyMsg) request {
 	return nil
 }
 
-func (p *pager) view(l *look.Look, w, h int) []string {
-	return p.box.View(l, p.title(), p.text(max(1, min(w-4, p.maxWidth))), w, h)
+func (p *pager) view(from host, w, h int) []string {
+	return p.box.View(from.currentLook(), p.title(), p.text(max(1, min(w-4, p.maxWidth))), w, h)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // Apart from the requests, only these types may refer to Model in a field or a method. See doc.go.
-var usersOfModel = []string{"Model", "dialog", "summary", "feedback", "menu", "prompt", "confirmDialog", "job", "jobMsg"}
+var usersOfModel = []string{"Model", "jobMsg"}
 
 func TestPartsDoNotReferToModel(t *testing.T) {
 	names, err := filepath.Glob("*.go")
@@ -37,7 +37,7 @@ func TestPartsDoNotReferToModel(t *testing.T) {
 	slices.Sort(got)
 	got = slices.Compact(got)
 	if want := slices.Sorted(slices.Values(usersOfModel)); !slices.Equal(got, want) {
-		t.Errorf("these types refer to Model:\ngot  %v\nwant %v\nA part takes arguments, and returns a request.", got, want)
+		t.Errorf("these types refer to Model:\ngot  %v\nwant %v\nA part asks its host, and returns a request.", got, want)
 	}
 }
 

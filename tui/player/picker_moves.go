@@ -25,6 +25,8 @@ type moveSource struct {
 	branch *branch
 	moment *pane.Moment
 	height int // of the screen
+
+	injectsLive bool // a fault takes effect in a live run, and makes no branch
 }
 
 // branchPicker returns a picker whose moves start or extend a branch. It opens on what can happen next.

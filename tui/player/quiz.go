@@ -43,7 +43,7 @@ func (p predictions) questionIsDue() bool {
 func (p predictions) ask(i int) *quizDialog {
 	p.branch.quiz.Replies[i].Asked = true
 	q := p.branch.quiz.Questions[i]
-	return &quizDialog{i, keys.OfQuestion(q.Choices), quiz.NewQuestion(p.look, q)}
+	return &quizDialog{index: i, keys: keys.OfQuestion(q.Choices), Question: quiz.NewQuestion(p.look, q)}
 }
 
 // maxQuestionHeight returns the height of the run's tallest question.
@@ -75,6 +75,7 @@ func (p predictions) longestAnswers() *quiz.Sheet {
 
 // quizDialog is the overlay for a quiz question.
 type quizDialog struct {
+	baseOverlay
 	index int
 	keys  *keys.Screen
 	*quiz.Question
@@ -82,12 +83,14 @@ type quizDialog struct {
 
 func (d *quizDialog) screen() *keys.Screen { return d.keys }
 
-// handleKey handles a key. If followsOpening is set, the question's step has shown an opening text first.
-func (d *quizDialog) handleKey(p predictions, followsOpening bool, k tea.KeyMsg) request {
+func (d *quizDialog) view(_ host, w, h int) []string { return d.View(w, h) }
+
+func (d *quizDialog) handleKey(from host, k tea.KeyMsg) request {
+	p := from.predictions()
 	action := d.keys.ActionOf(k.String())
 	switch action {
 	case keys.Previous:
-		return d.stepBack(p, followsOpening)
+		return d.stepBack(p, from.narration().opening() != "")
 	case keys.Code: // the question stays open beside it
 		return playerAction(action)
 	case keys.LatestEdition:
@@ -104,7 +107,8 @@ func (d *quizDialog) handleKey(p predictions, followsOpening bool, k tea.KeyMsg)
 	return d.answer(p, text)
 }
 
-// stepBack shows the previous step or the opening, if there is one. The question is then asked again when the user returns.
+// stepBack shows the previous step, or the opening text if the question's step has shown one first. The question
+// is then asked again when the user returns.
 func (d *quizDialog) stepBack(p predictions, followsOpening bool) request {
 	if p.branch.stepIndex() == 0 && !followsOpening {
 		return playerAction(keys.Previous) // which says that this is the start
@@ -116,7 +120,12 @@ func (d *quizDialog) stepBack(p predictions, followsOpening bool) request {
 	return inOrder{dismiss{}, playerAction(keys.Previous)}
 }
 
-func (d *quizDialog) click(p predictions, line int) request { return d.answer(p, d.Click(line)) }
+func (d *quizDialog) handleClick(from host, at pointer) request {
+	if !at.isOnOverlay {
+		return nil
+	}
+	return d.answer(from.predictions(), d.Click(at.y))
+}
 
 // answer records text as the user's answer and advances to the next step. It does nothing if text is empty.
 func (d *quizDialog) answer(p predictions, text string) request {
@@ -127,7 +136,7 @@ func (d *quizDialog) answer(p predictions, text string) request {
 	return inOrder{dismiss{}, playerAction(keys.Next)}
 }
 
-func (d *quizDialog) isBottomOverlay() {}
+func (*quizDialog) replacesExplanation() bool { return true }
 
 // feedback renders the results of the questions that the current step resolves.
 func (p predictions) feedback(w int) []string {

@@ -12,7 +12,7 @@ import (
 	"lockstep/tui/internal/topology"
 )
 
-// A request is what a part returns when a key calls for a change that it cannot make. The player performs it before it handles
+// A request is what an overlay returns when a key calls for a change that it cannot make. The player performs it before it handles
 // the next key. A [tea.Cmd] would not do, because its message can arrive after later keys.
 //
 // This file lists every request. A nil request asks for nothing.
@@ -43,10 +43,38 @@ type command tea.Cmd
 
 func (c command) perform(*Model) tea.Cmd { return tea.Cmd(c) }
 
-// playerAction does what the action's key does while no overlay is open.
+// callback calls a function that the player gave to a menu or a prompt when it opened it.
+type callback func() tea.Cmd
+
+func (f callback) perform(*Model) tea.Cmd { return f() }
+
+// playerAction does what the action's key does while no overlay is open, which may be nothing.
 type playerAction keys.Action
 
-func (a playerAction) perform(m *Model) tea.Cmd { return m.actions[keys.Action(a)](m) }
+func (a playerAction) perform(m *Model) tea.Cmd {
+	if act := m.actions[keys.Action(a)]; act != nil {
+		return act(m)
+	}
+	return nil
+}
+
+// actInstead closes the overlay for an action of the player, if that has one. If the action opens a pager, the overlay returns
+// after it.
+type actInstead keys.Action
+
+func (a actInstead) perform(m *Model) tea.Cmd {
+	act := m.actions[keys.Action(a)]
+	if act == nil {
+		return nil
+	}
+	closed := m.overlay
+	m.closeOverlay()
+	cmd := act(m)
+	if p, ok := m.overlay.(*pager); ok {
+		p.previous = closed
+	}
+	return cmd
+}
 
 // notify shows a notice. If it is empty, any earlier notice stays.
 type notify string
@@ -60,7 +88,15 @@ func (text notify) perform(m *Model) tea.Cmd {
 type dismiss struct{}
 
 func (dismiss) perform(m *Model) tea.Cmd {
-	m.overlay = behind(m.overlay)
+	m.overlay = m.overlay.behind()
+	return nil
+}
+
+// dismissAll closes the overlay, and any that are behind it.
+type dismissAll struct{}
+
+func (dismissAll) perform(m *Model) tea.Cmd {
+	m.closeOverlay()
 	return nil
 }
 
@@ -80,11 +116,9 @@ type askFirst struct {
 }
 
 func (r askFirst) perform(m *Model) tea.Cmd {
-	asker := m.overlay
-	m.overlay = &confirmDialog{text: r.question, previous: asker, onConfirm: func(m *Model) tea.Cmd {
-		m.overlay = asker
-		return m.perform(r.ifYes())
-	}}
+	d := &confirmDialog{text: r.question, ifYes: r.ifYes}
+	d.previous = m.overlay
+	m.overlay = d
 	return nil
 }
 
@@ -96,6 +130,8 @@ type (
 	useLock     struct{ name string }
 	listEvents  struct{ options *scenarios.Options }
 	askForValue struct{ param scenarios.Param }
+	pickMoveOf  struct{ target *topology.Target }
+	relistMoves struct{ stale *picker } // in the display language
 	setValue    struct {
 		param scenarios.Param
 		value string
@@ -110,6 +146,8 @@ func (r makeMove) perform(m *Model) tea.Cmd    { return m.enterBranch(r.move) }
 func (finishRun) perform(m *Model) tea.Cmd     { return m.playOut() }
 func (r injectFault) perform(m *Model) tea.Cmd { return m.injectLive(r.fault) }
 func (r useLock) perform(m *Model) tea.Cmd     { return m.changeLock(r.name) }
+func (r pickMoveOf) perform(m *Model) tea.Cmd  { return m.pickMove(r.target) }
+func (r relistMoves) perform(m *Model) tea.Cmd { return m.reloadPicker(r.stale) }
 func (r listEvents) perform(m *Model) tea.Cmd  { return m.showPicks(r.options, 0) }
 
 func (r askForValue) perform(m *Model) tea.Cmd {
@@ -125,7 +163,24 @@ func (r listMovesOf) perform(m *Model) tea.Cmd {
 	return m.loadPicker(&topology.Target{Node: r.client}, func(fresh *picker) { fresh.number = r.number })
 }
 
-// Requests of the editor and the verdict.
+// Requests of the summary.
+type (
+	leaveWith         struct{ msg tea.Msg }
+	openTask          struct{} // of the run's exercise
+	backToScript      struct{}
+	pickMoveAtKeyStep struct{ target *topology.Target } // which may be nil
+)
+
+func (r leaveWith) perform(m *Model) tea.Cmd         { return m.leave(r.msg) }
+func (openTask) perform(m *Model) tea.Cmd            { return m.resumeExercise() }
+func (r pickMoveAtKeyStep) perform(m *Model) tea.Cmd { return m.pickMoveFromSummary(r.target) }
+
+func (backToScript) perform(m *Model) tea.Cmd {
+	m.returnToScript()
+	return nil
+}
+
+// Requests of the editor, the verdict and the feedback.
 type (
 	runCode     struct{}
 	closeEditor struct{}

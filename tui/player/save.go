@@ -55,7 +55,7 @@ func (m *Model) promptFileName(name string, err error) {
 	if m.tree.savesTrace() {
 		title, about = "title.save.trace", "save.about.trace"
 	}
-	p := newPrompt(phraseOf(m.look, title), phraseOf(m.look, about), name, func(m *Model, file string) tea.Cmd {
+	p := newPrompt(phraseOf(m.look, title), phraseOf(m.look, about), name, func(file string) tea.Cmd {
 		if file = strings.TrimSpace(file); file != "" {
 			m.saveTo(file, false)
 		}
@@ -88,10 +88,11 @@ func (m *Model) saveTo(file string, overwrite bool) {
 		return err
 	})
 	if errors.Is(err, fs.ErrExist) {
-		m.overlay = &confirmDialog{text: phraseOf(m.look, "sure.overwrite", "file", file), onConfirm: func(m *Model) tea.Cmd {
+		replace := callback(func() tea.Cmd {
 			m.saveTo(file, true)
 			return nil
-		}}
+		})
+		m.overlay = &confirmDialog{text: phraseOf(m.look, "sure.overwrite", "file", file), ifYes: func() request { return replace }}
 		return
 	}
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 // promptSeek asks for a step number or a time to jump to.
 func promptSeek(m *Model) tea.Cmd {
 	m.autoplay.pause()
-	m.overlay = newPrompt(phraseOf(m.look, "title.seek"), phraseOf(m.look, "seek.about"), "", (*Model).seekTo)
+	m.overlay = newPrompt(phraseOf(m.look, "title.seek"), phraseOf(m.look, "seek.about"), "", m.seekTo)
 	return nil
 }
 

@@ -50,7 +50,7 @@ func setupChanges(p *scenarios.Plan) []string {
 func (m *Model) promptValue(param scenarios.Param, value, problem string) {
 	title := func() string { return param.Name }
 	about := func() string { return m.format("setup.value", "allowed", param.DisplayAllowed()) }
-	p := newPrompt(title, about, value, func(m *Model, text string) tea.Cmd {
+	p := newPrompt(title, about, value, func(text string) tea.Cmd {
 		return m.changeSetup(param, strings.TrimSpace(text), func(m *Model, why string) { m.promptValue(param, text, why) })
 	})
 	p.errorText = problem

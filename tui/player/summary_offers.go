@@ -18,61 +18,62 @@ import (
 const maxOffers = 2
 
 // keyHints returns the summary's only row of keys. The title of the next lesson gives way to the other offers.
-func (s *summary) keyHints(m *Model) []look.KeyHint {
+func (s *summary) keyHints(from host) []look.KeyHint {
 	const margins = 2
-	offers := s.offers(m)
+	end := from.runEnd()
+	offers := s.offers(end)
 	offers = offers[:min(len(offers), maxOffers)]
-	hints := slices.Concat([]look.KeyHint{s.proceedHint(m)}, offers, keybar.Of(keys.Summary))
-	if s.leadsToOtherLesson(m) && look.Width(keybar.Join(m.look, hints...))+margins > m.w {
-		hints[0] = m.runHint(keys.Proceed, m.format("offer.next.short"), m.replay.continuesLive(s.next))
+	hints := slices.Concat([]look.KeyHint{s.proceedHint(end)}, offers, keybar.Of(keys.Summary))
+	if s.leadsToOtherLesson(end) && look.Width(keybar.Join(end.look, hints...))+margins > end.width {
+		hints[0] = end.runHint(keys.Proceed, format(end.look, "offer.next.short"), end.replay.continuesLive(s.next))
 	}
 	return hints
 }
 
-func (s *summary) leadsToOtherLesson(m *Model) bool {
-	return s.next != nil && s.next.Scenario != m.Recording().Plan.Scenario
+func (s *summary) leadsToOtherLesson(end runEnd) bool {
+	return s.next != nil && s.next.Scenario != end.branch.rec.Plan.Scenario
 }
 
 // proceedHint says what Enter does, or else that the run has ended.
-func (s *summary) proceedHint(m *Model) look.KeyHint {
+func (s *summary) proceedHint(end runEnd) look.KeyHint {
 	switch {
-	case s.leadsToOtherLesson(m):
-		label := m.format("offer.next", "title", i18n.Text(s.next.Scenario.Title))
-		return m.runHint(keys.Proceed, label, m.replay.continuesLive(s.next))
+	case s.leadsToOtherLesson(end):
+		label := format(end.look, "offer.next", "title", i18n.Text(s.next.Scenario.Title))
+		return end.runHint(keys.Proceed, label, end.replay.continuesLive(s.next))
 	case s.next != nil:
-		label := told.Format(m.look, "end.same", "values", strings.Join(m.Recording().Plan.Next().Settings(), " "))
-		return m.runHint(keys.Proceed, label, m.replay.continuesLive(s.next))
-	case m.task().exerciseIsOpen():
-		return summaryHint(keys.Proceed, m.format("offer.edit"))
-	case m.opts.Item != nil:
+		label := told.Format(end.look, "end.same", "values", strings.Join(end.branch.rec.Plan.Next().Settings(), " "))
+		return end.runHint(keys.Proceed, label, end.replay.continuesLive(s.next))
+	case end.exerciseIsOpen():
+		return summaryHint(keys.Proceed, format(end.look, "offer.edit"))
+	case end.item != nil:
 		return summaryHint(keys.Proceed, course.ContinueLabel())
-	case m.opts.After != nil:
-		return summaryHint(keys.Proceed, m.format("offer.map"))
+	case end.opts.After != nil:
+		return summaryHint(keys.Proceed, format(end.look, "offer.map"))
 	}
 	return look.KeyHint{Label: keytext.Label("end")}
 }
 
 // offers returns what the user can do besides going on, the most useful first. The user's own work comes before other runs.
-func (s *summary) offers(m *Model) (hints []look.KeyHint) {
-	t, b := m.task(), m.currentBranch()
-	if t.hasOpenExercise() && !t.exerciseFollows() && !t.exerciseIsOpen() {
-		hints = append(hints, summaryHint(keys.Exercise, m.format("offer.mend")))
+func (s *summary) offers(end runEnd) (hints []look.KeyHint) {
+	b := end.branch
+	if end.hasOpenExercise() && !end.exerciseFollows() && !end.exerciseIsOpen() {
+		hints = append(hints, summaryHint(keys.Exercise, format(end.look, "offer.mend")))
 	}
 	if b.hasVerdict() {
-		hints = append(hints, summaryHint(keys.Verify, m.format("title.verdict")))
+		hints = append(hints, summaryHint(keys.Verify, format(end.look, "title.verdict")))
 	}
-	if m.tree.scriptedBranch() >= 0 && !m.tree.changesSetup(m.tree.current) { // another lock or set-up has interrupted no lesson
-		hints = append(hints, summaryHint(keys.Back, m.tree.backLabel(m.look)))
+	if end.tree.scriptedBranch() >= 0 && !end.tree.changesSetup(end.tree.current) { // another lock or set-up has interrupted no lesson
+		hints = append(hints, summaryHint(keys.Back, end.tree.backLabel(end.look)))
 	}
-	if _, ok := m.replay.runOffer(m.look, m.opts, m.tree); ok && !b.isConfirmed() { // a confirmed run's summary is its verdict
+	if _, ok := end.replay.runOffer(end.look, end.opts, end.tree); ok && !b.isConfirmed() { // a confirmed run's summary is its verdict
 		hints = append(hints, summaryHint(keys.Confirm, confirm.ShortLabel(b.rec)))
 	}
-	if s.alternative != nil && m.tree.current == 0 {
-		label := m.format("offer.try", "values", strings.Join(s.settings, " "))
-		hints = append(hints, m.runHint(keys.Variant, label, m.replay.continuesLive(s.alternative)))
+	if s.alternative != nil && end.tree.current == 0 {
+		label := format(end.look, "offer.try", "values", strings.Join(s.settings, " "))
+		hints = append(hints, end.runHint(keys.Variant, label, end.replay.continuesLive(s.alternative)))
 	}
 	if b.canBeCompared() {
-		hints = append(hints, m.runHint(keys.Compare, m.format("offer.compare"), false))
+		hints = append(hints, end.runHint(keys.Compare, format(end.look, "offer.compare"), false))
 	}
 	return append(hints, keybar.For(keys.Summary, keys.Previous))
 }
@@ -82,9 +83,9 @@ func summaryHint(a keys.Action, label string) look.KeyHint {
 }
 
 // runHint returns the hint for a key that starts another run. It says so if that run leaves the real servers.
-func (m *Model) runHint(a keys.Action, label string, keepsBackend bool) look.KeyHint {
-	if m.Recording().Real() && !keepsBackend {
-		label = m.format("offer.simulated", "offer", label)
+func (end runEnd) runHint(a keys.Action, label string, keepsBackend bool) look.KeyHint {
+	if end.branch.rec.Real() && !keepsBackend {
+		label = format(end.look, "offer.simulated", "offer", label)
 	}
 	return summaryHint(a, label)
 }

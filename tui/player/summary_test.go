@@ -166,7 +166,7 @@ script:
 func TestSummaryWithoutComparison(t *testing.T) {
 	d := openLesson(t, "kinds", Options{NoQuiz: true}).press("end").expect("CONTAINER ZNODE", "enter next:").expectAbsent("side by side")
 	d.press("esc", "g", "right", "f").expect("c crash").press("c", "end")
-	offers := d.m.overlay.(*summary).offers(d.m)
+	offers := d.m.overlay.(*summary).offers(d.m.runEnd())
 	if !slices.ContainsFunc(offers, func(h look.KeyHint) bool { return h.Label == "side by side" }) {
 		t.Errorf("the what-if offers only %v", offers)
 	}

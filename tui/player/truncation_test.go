@@ -62,7 +62,7 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 			d.m.SetSize(w, h)
 			lines := []string{d.m.headerLine().view(), d.m.keyBar()}
 			if d.m.overlay != nil {
-				lines = append(lines, d.m.overlayView(w-2, h-3)...)
+				lines = append(lines, d.m.overlay.view(d.m, w-2, h-3)...)
 			} else {
 				lines = append(lines, keybar.WithNotice(d.m.look, make([]string, h), d.m.notice, w)...)
 			}

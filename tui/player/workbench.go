@@ -5,7 +5,7 @@ import (
 	"lockstep/tui/internal/help"
 )
 
-// A workbench is what the editor and the verdict need of the player.
+// A workbench is what the editor, the verdict and the feedback need of the player.
 type workbench struct {
 	task
 	files           lockFiles
@@ -13,6 +13,8 @@ type workbench struct {
 	height          int         // of the screen
 	isTooSmall      bool        // the screen only asks for a larger window
 	hasFoldedWindow bool        // the window is wide and low
+	awaitsGrade     bool        // the answer to an exercise is being checked
+	showsAnswer     bool        // the code of that answer is behind the overlay
 }
 
 // exerciseRequest returns the request for an action that the screens of the task and the verdict share, or nil for any other.
