@@ -12,11 +12,12 @@ func (k *keyScanner) statementWait(e *trace.Event) {
 	client, _ := k.endpoints(e)
 	m := &e.Msg
 	isFirstNotice := e.Kind == trace.Send && !m.Again
-	worthTelling := isFirstNotice || k.single
+	isNews := isFirstNotice || k.single
 	switch {
 	case isSent(e, trace.Upkeep):
 		k.add(e, CancelsStatement, client, Fact{})
-	case m.Aim == trace.Defer && worthTelling:
+	case m.Aim == trace.Defer && isNews:
+		// The wait takes the place of the unanswered statement.
 		k.commands = slices.DeleteFunc(k.commands, func(cmd *command) bool {
 			return cmd.client == client && cmd.results[len(cmd.results)-1].replyEvent == 0
 		})
@@ -30,10 +31,9 @@ func (k *keyScanner) statementWait(e *trace.Event) {
 	}
 }
 
-// statementKind classifies a SQL statement. It returns nil if the command is not SQL, or is better described as an
-// ordinary lock operation.
+// statementKind returns the kind of a SQL statement's outcome, and records what the reply adds to it. It returns nil if the command is
+// not SQL, or is better described as an ordinary lock operation.
 func (o *outcome) statementKind() *Kind {
-	cmd := o.cmd
 	res := o.res
 	switch {
 	case !o.service.Statements || res.lost:
@@ -47,41 +47,75 @@ func (o *outcome) statementKind() *Kind {
 	if res.reply.Err == "error" {
 		return StatementFails
 	}
+	s := o.readStatement()
+	res.handleEvent = s.finished // a statement that waited has taken effect only then
+	kind, locks := s.classify()
+	o.fact.Paths = locks
+	return kind
+}
+
+// A statement holds what the trace shows of a SQL statement that has been answered without an error.
+type statement struct {
+	*command
+	reply    trace.Msg
+	finished int             // the event in which the server finished it
+	phase    trace.ProcPhase // of its client
+
+	gained, released []string // the database locks that its client gains and releases
+	hadWrites        bool     // it changes a row that had uncommitted writes
+	hadLock          bool     // its client held the recipe's lock
+	hasOwnerToken    bool
+	keepsNoLock      bool // it locks rows, but outside a transaction
+}
+
+func (o *outcome) readStatement() statement {
 	sent := o.cursor.At(o.replySent())
-	last := o.cause(&sent) // the event in which the server finished the statement
-	res.handleEvent = last.N
-	gained, released, hadWrites := o.lockChanges(last)
-	is := func(verb string) bool { return cmd.Op == trace.Command(verb) }
-	phase := o.phase()
-	undoesHold := hadWrites && phase != trace.Acquiring // a rollback then releases the lock
-	// Without an owner token, the statement's purpose is unknown.
-	isLockOperation := !is("SELECT") && phase != trace.Running && hasOwnerToken(o.cursor.Trace(), cmd.Text)
+	last := o.cause(&sent)
+	s := statement{command: o.cmd, reply: o.res.reply, finished: last.N, phase: o.phase()}
+	s.gained, s.released, s.hadWrites = o.lockChanges(last)
+	s.hadLock = s.released != nil && o.hadLock()
+	s.hasOwnerToken = hasOwnerToken(o.cursor.Trace(), o.cmd.Text)
+	s.keepsNoLock = o.cmd.locksRows() && !o.anyTransaction(last.N)
+	return s
+}
+
+// classify returns the statement's kind, and the database locks that the kind is about. The kind is nil for an ordinary lock
+// operation.
+func (s statement) classify() (kind *Kind, locks []string) {
+	succeeded := s.reply.Err == ""
+	isWrite := s.is("UPDATE") || s.is("DELETE") // the row matters more than its lock
 	switch {
-	case is("COMMIT") && res.reply.Text == "ROLLBACK":
-		return CommitRollsBack
-	case is("COMMIT") && hadWrites:
-		return Commits
-	case gained != nil && !res.failed():
-		o.fact.Paths = gained
-		return GetsDatabaseLock
-	case cmd.locksRows() && !res.failed() && !o.anyTransaction(last.N):
-		return LocksOnlyBriefly
-	case released != nil && !is("UPDATE") && !is("DELETE"):
-		o.fact.Paths = released
-		if !o.hadLock() {
-			return FreesDatabaseLock
-		}
-		return ReleasesDatabaseLock
-	case is("COMMIT"), is("ROLLBACK") && !undoesHold:
-		return EndsTransaction
-	case is("ROLLBACK") || is("BEGIN"):
-	case !isLockOperation:
-		if res.failed() {
-			return StatementHasNoRows
-		}
-		return StatementReturns
+	case s.is("COMMIT") && s.reply.Text == "ROLLBACK":
+		return CommitRollsBack, nil
+	case s.is("COMMIT") && s.hadWrites:
+		return Commits, nil
+	case s.gained != nil && succeeded:
+		return GetsDatabaseLock, s.gained
+	case s.keepsNoLock && succeeded:
+		return LocksOnlyBriefly, nil
+	case s.released != nil && !isWrite && s.hadLock:
+		return ReleasesDatabaseLock, s.released
+	case s.released != nil && !isWrite:
+		return FreesDatabaseLock, s.released
+	case s.is("COMMIT"), s.is("ROLLBACK") && !s.undoesHold():
+		return EndsTransaction, nil
+	case s.is("ROLLBACK"), s.is("BEGIN"), s.isLockOperation():
+		return nil, nil
+	case !succeeded:
+		return StatementHasNoRows, nil
 	}
-	return nil
+	return StatementReturns, nil
+}
+
+func (s statement) is(verb string) bool { return s.Op == trace.Command(verb) }
+
+// undoesHold reports whether a rollback would release the recipe's lock, by undoing the write that took it.
+func (s statement) undoesHold() bool { return s.hadWrites && s.phase != trace.Acquiring }
+
+// isLockOperation reports whether the statement takes, renews or releases the recipe's lock. Without an owner token, its purpose is
+// unknown.
+func (s statement) isLockOperation() bool {
+	return !s.is("SELECT") && s.phase != trace.Running && s.hasOwnerToken
 }
 
 // locksRows reports whether the command is a SELECT that locks the rows that it returns.
