@@ -42,7 +42,9 @@ func describeOtherLock(rec *scenarios.Recording) []string {
 // it free. Most of them then succeed at their first retry, and the count of requests hides what polling costs.
 func flattersPolling(t *trace.Trace) bool {
 	sum := t.Summary()
-	if fact.HasFault(t) || t.Head().Counts.Notices > 0 || outcome.TypicalHold(sum) >= sum.Unheld || len(sum.Acquired) < 2 {
+	hasShortHolds := len(sum.Acquired) > 1 && outcome.TypicalHold(sum) < sum.Unheld
+	usesNotifications := t.Head().Counts.Notices > 0
+	if !hasShortHolds || usesNotifications || fact.HasFault(t) {
 		return false
 	}
 	cursor := t.Cursor()
@@ -51,7 +53,7 @@ func flattersPolling(t *trace.Trace) bool {
 			continue
 		}
 		p := &cursor.State().Procs[e.Node]
-		if pausesBeforeRetry := p.WantsLock() && p.Waiting && p.WaitOn == ""; pausesBeforeRetry {
+		if p.WantsLock() && p.Waiting && p.WaitOn == "" { // it pauses before a retry
 			return true
 		}
 	}

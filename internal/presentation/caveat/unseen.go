@@ -7,7 +7,7 @@ import (
 	"lockstep/trace"
 )
 
-// UnseenRest introduces the results of a run that went on after the conclusion of its lesson. It returns "" if the steps cover
+// UnseenRest introduces the results of a run that continued after the conclusion of its lesson. It returns "" if the steps cover
 // the whole run.
 func UnseenRest(rec *scenarios.Recording) string {
 	if played, _ := rec.PlayedEvents(); played == rec.Trace.Len() {
@@ -23,7 +23,8 @@ func UnseenDamage(rec *scenarios.Recording) string {
 	if !concluded {
 		return ""
 	}
-	summary, end := rec.Trace.Summary(), rec.Trace.Cursor().At(played-1).At
+	summary := rec.Trace.Summary()
+	end := rec.Trace.Cursor().At(played - 1).At
 	overlapsLater := slices.ContainsFunc(summary.Violations, func(v trace.Overlap) bool { return v.To > end })
 	writesLater := slices.ContainsFunc(summary.Entries, func(e trace.Entry) bool { return e.Write && e.Event >= played })
 	if !overlapsLater && !writesLater {

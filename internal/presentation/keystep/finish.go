@@ -34,7 +34,8 @@ func ofFinish(rec *scenarios.Recording, f *findings.Finish) Step {
 	return upTo(rec.Trace.Len()-1, "end")
 }
 
-// firstService returns the last acquisition by the first of the served clients from which on all of them acquire the lock.
+// firstService returns the event at which the first of the served clients acquires the lock. That client may also have held it
+// before the fault, so the search goes back from the end only until it has met all of them.
 func firstService(t *trace.Trace, served []string) int {
 	seen := map[trace.Node]bool{}
 	for _, l := range slices.Backward(t.Summary().Landmarks) {

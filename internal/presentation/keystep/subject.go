@@ -14,7 +14,7 @@ var faultReasons = map[fault.Kind]string{
 	fault.JumpClock:  "fault.clock",
 }
 
-// withSubject makes the reason for showing a moment specific: which fault strikes whom, or which client is notified.
+// withSubject makes the reason for showing a moment specific: the fault and its target, or which client is notified.
 func (s Step) withSubject(t *trace.Trace, m moment) Step {
 	switch s.reason {
 	case "notified":
@@ -32,7 +32,8 @@ func (s Step) withSubject(t *trace.Trace, m moment) Step {
 				continue
 			}
 			if reason, ok := faultReasons[t.Cursor().At(l.Event).Fault]; ok {
-				s.reason, s.who = reason, t.Name(l.Node)
+				s.reason = reason
+				s.who = t.Name(l.Node)
 				return s
 			}
 		}

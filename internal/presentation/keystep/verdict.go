@@ -21,7 +21,7 @@ func ofVerdict(rec *scenarios.Recording) Step {
 		return step
 	}
 	last := successions[len(successions)-1]
-	if isStruckAfter(rec.Trace, last.Event) {
+	if hasServerFaultAfter(rec.Trace, last.Event) {
 		return step
 	}
 	index := rec.StopOf(last.Event)
@@ -32,8 +32,8 @@ func ofVerdict(rec *scenarios.Recording) Step {
 	return step
 }
 
-// isStruckAfter reports whether a server has another fault after an event, other than its recovery.
-func isStruckAfter(t *trace.Trace, event int) bool {
+// hasServerFaultAfter reports whether a server has another fault after an event, other than its recovery.
+func hasServerFaultAfter(t *trace.Trace, event int) bool {
 	c := t.Cursor()
 	return slices.ContainsFunc(t.Summary().Landmarks, func(l trace.Landmark) bool {
 		if l.Mark != trace.FaultMark || l.Event < event || t.Nodes[l.Node].Role != trace.Server {
@@ -46,8 +46,8 @@ func isStruckAfter(t *trace.Trace, event int) bool {
 // damages lists the reasons that matter more than a change of leader.
 var damages = []string{"lost", "rejected", "conflict", "failed"}
 
-// isJudgedAtEnd reports whether a verdict is about the state in which the real run has ended. So is a difference from the simulated
-// run, and a counterexample, which stops at its violation.
+// isJudgedAtEnd reports whether a verdict is about the state in which the real run has ended. That is so if the run has differed from
+// the simulated one, or is a counterexample. Either stops at the decisive event.
 func isJudgedAtEnd(rec *scenarios.Recording) bool {
 	v := rec.Result.Verdict
 	switch {

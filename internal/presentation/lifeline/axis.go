@@ -12,7 +12,7 @@ import (
 )
 
 // zoomLevels lists the lengths of the axis, in timeouts. There are few, so that the scale seldom changes. At the last one,
-// heartbeats can only just be told apart.
+// heartbeats are barely distinguishable.
 var zoomLevels = []time.Duration{2, 3, 4, 6, 8, 12}
 
 // frame chooses the period that the strip shows. It zooms out before it scrolls, so that the timeout of the most important line
@@ -32,7 +32,8 @@ func (s *Strip) frame(focus *line, tick time.Duration, hideFuture bool) {
 	first := s.floor(focus.decisiveFrom().Add(-timeout / 3)) // room for the heartbeat before
 	for _, level := range zoomLevels {
 		for _, from := range []trace.Time{0, first} {
-			s.From, s.To = from, from.Add(level*timeout)
+			s.From = from
+			s.To = from.Add(level * timeout)
 			if last <= s.To {
 				return
 			}

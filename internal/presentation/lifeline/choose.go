@@ -109,7 +109,7 @@ func compareByClient(a, b *line) int {
 	return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Start().Event, b.Start().Event))
 }
 
-// name returns the name of a line. It tells apart the lines of one client.
+// name returns the name of a line. It distinguishes the lines of one client.
 func (r *Run) name(t *trace.Trace, l *line) string {
 	name := t.Name(l.Client)
 	switch {

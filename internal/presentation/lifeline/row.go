@@ -128,7 +128,8 @@ func (row *Row) addTimeout(l *line, t lifetime.Timer) {
 
 // status describes the end of a line, or else its last contact.
 func (l *line) status() string {
-	end, last := instant(l.until()), l.LastContact()
+	end := instant(l.until())
+	last := l.LastContact()
 	elapsed := roundedUp(l.now.Sub(last.At))
 	switch {
 	case l.Ending == lifetime.Forced:

@@ -6,8 +6,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// OverholdNote says why a holder is still there, if its lease ends among the events in [from, to) only because nobody told it to
-// release. It also returns that event. The note is "" for any other events.
+// OverholdNote explains why a client still holds the lock, if its lease ends among the events in [from, to) only because
+// nothing ordered it to release. It also returns that event. The note is "" for any other events.
 func OverholdNote(rec *scenarios.Recording, from, to int) (note string, event int) {
 	if !rec.Driven() {
 		return "", 0

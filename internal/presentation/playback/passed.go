@@ -10,9 +10,9 @@ import (
 )
 
 // Real servers close their clients' connections one by one, and each loss begins a step. Links count those steps, so they stay.
-// But stepping stops only at the last of such a series, which tells all of it.
+// But stepping stops only at the last of such a series, which describes all of it.
 
-// IsPassedOver reports whether stepping skips the step with an index, because the next one tells it too.
+// IsPassedOver reports whether stepping skips the step with an index, because the next one describes it too.
 func IsPassedOver(rec *scenarios.Recording, index int) bool {
 	return onlyLosesConnections(rec, index) && onlyLosesConnections(rec, index+1)
 }

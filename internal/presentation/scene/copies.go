@@ -9,7 +9,7 @@ import (
 	"lockstep/trace/view"
 )
 
-// addStoredOn sets [Scene.StoredOn].
+// addStoredOn names the servers of a cluster whose data agrees with the picture, which shows only one copy.
 func (b *builder) addStoredOn() {
 	servers := b.view.Servers()
 	if len(servers.Nodes) < 2 {
@@ -34,7 +34,8 @@ func (b *builder) storesShownEntries(server trace.Node) bool {
 	return maps.Equal(b.versions(server), b.versions(b.view.Servers().Shown))
 }
 
-// reportsShownZnodes reports whether a real server has listed exactly the znodes of the scene. It can list only ephemeral ones.
+// reportsShownZnodes reports whether a real server has listed exactly the znodes of the scene. Its listing has only ephemeral
+// znodes, so it cannot confirm a scene that has a persistent one.
 func (b *builder) reportsShownZnodes(server trace.Node) bool {
 	listed := hindsight.Listing(b.cursor, server)
 	isUnlisted := func(e Entry) bool { return !e.Missing && listed[e.Path] == 0 }
@@ -66,26 +67,42 @@ func (b *builder) versions(server trace.Node) map[string]int64 {
 	return all
 }
 
-// hasShownKeys reports whether a server has a copy of each key in the scene, and no other key that a client owns.
+// hasShownKeys reports whether a server stores the keys of the scene, for the same owners, and no other key that a client owns.
 func (b *builder) hasShownKeys(server trace.Node) bool {
 	if b.state.Duties[server].Kind == trace.Sentinel {
 		return false // it stores no keys, and so would agree with every empty scene
 	}
-	shown := map[string]bool{}
 	for _, c := range b.view.Claims() {
-		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
-		if ok && c.Of > 1 && !slices.Contains(b.trace.Owners(key), c.Owner) {
-			return false // each client's copies are an entry of their own
+		if !b.storesClaim(server, c) {
+			return false
 		}
-		shown[c.Name] = true
 	}
-	stored := map[string]bool{} // for each owned key on the server, whether the scene shows one of its owners
+	return !b.storesHiddenKey(server)
+}
+
+// storesClaim reports whether a server has the key of a claim. Independent masters can give one key to different clients, and the
+// scene then has an entry for each. Such a master must have the key for the claim's owner.
+func (b *builder) storesClaim(server trace.Node, c view.Claim) bool {
+	owners := b.trace.Owners(b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}])
+	if c.Of > 1 {
+		return slices.Contains(owners, c.Owner)
+	}
+	return len(owners) > 0
+}
+
+// storesHiddenKey reports whether a server has a key that clients own, but that the scene shows for none of them.
+func (b *builder) storesHiddenKey(server trace.Node) bool {
 	for at, key := range b.state.Keys {
-		if owners := b.trace.Owners(key); at.Server == server && len(owners) > 0 {
-			stored[at.Name] = slices.ContainsFunc(owners, func(n trace.Node) bool { return b.hasClaim(n, at.Name) })
+		if at.Server != server {
+			continue
+		}
+		owners := b.trace.Owners(key)
+		isShown := slices.ContainsFunc(owners, func(n trace.Node) bool { return b.hasClaim(n, at.Name) })
+		if len(owners) > 0 && !isShown {
+			return true
 		}
 	}
-	return maps.Equal(stored, shown)
+	return false
 }
 
 // hasClaim reports whether client n has a claim with the given name.

@@ -11,8 +11,11 @@ import (
 // addDeletedKeys keeps a key or row in its place if a client has deleted it in this step although it was another's. An empty
 // server would look the same after a release or an expiry. The step starts at the event numbered from.
 func (b *builder) addDeletedKeys(from int) {
+	if !b.hasKeys {
+		return
+	}
 	masters := view.Masters(b.state)
-	if !b.hasKeys || len(masters) != 1 {
+	if len(masters) != 1 {
 		return
 	}
 	seen := map[string]bool{} // only the last change of a key explains its absence
@@ -35,7 +38,9 @@ func (b *builder) addDeletedKeys(from int) {
 // the key expired does not count.
 func (b *builder) foreignDeleter(e trace.Event, change *trace.KeyChange) trace.Node {
 	old := change.Old
-	if change.New.Kind != trace.NoKey || old.Owner == trace.NoNode || e.Kind == trace.Expired || old.Expires <= e.At {
+	deletesOwnedKey := change.New.Kind == trace.NoKey && old.Owner != trace.NoNode
+	hasExpired := e.Kind == trace.Expired || old.Expires <= e.At
+	if !deletesOwnedKey || hasExpired {
 		return trace.NoNode
 	}
 	request := fact.Origin(b.cursor, e)

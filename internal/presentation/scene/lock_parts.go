@@ -31,8 +31,11 @@ func (b *builder) describeParts(n trace.Node) string {
 // partialHolders returns the names of the waiting clients that have been granted a part of a multi-lock.
 func (b *builder) partialHolders() []string {
 	return b.clientNames(func(c *Client) bool {
+		if c.State != Waiting || !b.statuses[c.Node].Requests {
+			return false
+		}
 		granted, awaited := b.partsOf(c.Node)
-		return c.State == Waiting && b.statuses[c.Node].Requests && granted != nil && awaited != nil
+		return granted != nil && awaited != nil
 	})
 }
 

@@ -39,7 +39,8 @@ func (s *Scene) IsMereWatch(e Edge) bool { return e.Kind == Watches && s.Clients
 // client's relation to an entry. The entries must already have their positions, which depend on those edges.
 func (b *builder) qualifyClaims() {
 	for _, c := range b.view.Claims() {
-		e, owner := &b.Entries[b.entries[b.pathOf(c)]], b.statuses[c.Owner]
+		e := &b.Entries[b.entries[b.pathOf(c)]]
+		owner := b.statuses[c.Owner]
 		switch {
 		case status.IsAborted(b.state, c):
 			b.markAborted(e, c)
@@ -48,7 +49,7 @@ func (b *builder) qualifyClaims() {
 		case b.isOrphaned(c):
 			e.Label = msg.T("entry.orphaned", "has", c.Has, "of", c.Of)
 			e.Brief = msg.T("entry.orphaned.short")
-		case b.isShortOfMajority(c) && 2*c.Has <= c.Of:
+		case b.isCollectingKeys(c) && 2*c.Has <= c.Of:
 			e.Timer = nil // it would read as the validity time of a lock
 		case e.IsZnode() && b.hasGivenUp(c.Owner) && status.CauseOf(c, owner) == status.LeftBehind:
 			e.remark = remark{msg.T("entry.abandoned"), msg.T("entry.abandoned")}
@@ -118,7 +119,8 @@ func (b *builder) isOverdue(key trace.Key) bool { return key.Expires <= b.state.
 
 // nameDeleter names on e the client that deletes a znode in event n, if another client's session owns it.
 func (b *builder) nameDeleter(e *Entry, n int, z trace.Znode) {
-	request, owner := fact.Origin(b.cursor, b.cursor.At(n)), b.state.Client(z.Owner)
+	request := fact.Origin(b.cursor, b.cursor.At(n))
+	owner := b.state.Client(z.Owner)
 	isRequested := request.Kind == trace.Recv && request.Msg.Class == trace.Request && request.Msg.Op == trace.Delete
 	if !isRequested || z.Owner == 0 || owner == trace.NoNode || owner == request.Peer {
 		return
@@ -126,9 +128,9 @@ func (b *builder) nameDeleter(e *Entry, n int, z trace.Znode) {
 	e.markDeletedBy(b.trace.Name(request.Peer), b.trace.Name(owner))
 }
 
-// markDeletedBy labels an entry that the client who has deleted, although it belonged to the client whose.
-func (e *Entry) markDeletedBy(who, whose string) {
+// markDeletedBy labels an entry that one client has deleted, although another owned it.
+func (e *Entry) markDeletedBy(deleter, owner string) {
 	e.Label = msg.T("entry.deleted")
-	e.remark = remark{msg.T("entry.deleted_by", "owner", whose, "who", who), msg.T("entry.owner", "owner", whose)}
-	e.Brief = msg.T("entry.deleted_by.short", "who", who)
+	e.remark = remark{msg.T("entry.deleted_by", "owner", owner, "who", deleter), msg.T("entry.owner", "owner", owner)}
+	e.Brief = msg.T("entry.deleted_by.short", "who", deleter)
 }

@@ -23,7 +23,8 @@ func newLockRequests() lockRequests {
 
 // note records a change of a client in event e.
 func (r *lockRequests) note(e *trace.Event, change *trace.ProcChange) {
-	p, timeouts := change.New, r.timeouts[change.Node]
+	p := change.New
+	timeouts := r.timeouts[change.Node]
 	switch {
 	case p.Phase != trace.Acquiring:
 	case p.Part.Share == 0:

@@ -25,7 +25,7 @@ func (x *runIndex) noteRestartLoss(e *trace.Event, change *trace.KeyChange) {
 	}
 }
 
-// holdersWhoLostKey returns the names of the clients whose current hold rests on a key that a server has lost in a restart.
+// holdersWhoLostKey returns the names of the clients whose current hold depends on a key that a server has lost in a restart.
 func (b *builder) holdersWhoLostKey(server trace.Node) (names []string) {
 	for _, loss := range b.restartLosses {
 		if loss.server != server || loss.event >= b.cursor.N() {

@@ -7,18 +7,30 @@ import (
 	"lockstep/trace/view"
 )
 
-// isForgotten reports whether a client has only read the account, and has lost that balance by restarting.
+// isForgotten reports whether the picture should drop the balance that a client has read, because the client has restarted since and
+// will never write it back. A client that is still down keeps it, to show what the crash has interrupted.
 func (b *builder) isForgotten(share view.Share) bool {
-	if share.Wrote != 0 || share.Refused || b.cursor.State().Procs[share.Node].Life == trace.Crashed {
+	hasWritten := share.Wrote != 0 || share.Refused
+	isDown := b.cursor.State().Procs[share.Node].Life == trace.Crashed
+	if hasWritten || isDown {
 		return false
 	}
-	summary := b.trace.Summary()
-	for _, read := range slices.Backward(summary.Entries) {
-		if read.Node == share.Node && read.Event < b.cursor.N() {
-			return slices.ContainsFunc(summary.Landmarks, func(l trace.Landmark) bool {
-				return l.Mark == trace.CrashMark && l.Node == share.Node && l.Event > read.Event && l.Event < b.cursor.N()
-			})
+	read, ok := b.latestAccess(share.Node)
+	return ok && b.hasCrashedSince(share.Node, read.Event)
+}
+
+// latestAccess returns the latest access of client n to the account, and reports whether there is one.
+func (b *builder) latestAccess(n trace.Node) (trace.Entry, bool) {
+	for _, entry := range slices.Backward(b.trace.Summary().Entries) {
+		if entry.Node == n && entry.Event < b.cursor.N() {
+			return entry, true
 		}
 	}
-	return false
+	return trace.Entry{}, false
+}
+
+func (b *builder) hasCrashedSince(n trace.Node, event int) bool {
+	return slices.ContainsFunc(b.trace.Summary().Landmarks, func(l trace.Landmark) bool {
+		return l.Mark == trace.CrashMark && l.Node == n && event < l.Event && l.Event < b.cursor.N()
+	})
 }

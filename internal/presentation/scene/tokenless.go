@@ -10,8 +10,8 @@ func (x *runIndex) isTokenlessLock(name string, key trace.Key) bool {
 	return key.Kind == trace.StringKey && key.Owner == trace.NoNode && x.trace.Places[name] == 1 && !x.values.isCounter(name)
 }
 
-// addTokenlessLocks adds an entry for each such key on a single master. It has no edge, because the server does not know whose
-// it is.
+// addTokenlessLocks adds an entry for each such key on a single master. It has no edge, because the server does not know
+// its owner.
 func (b *builder) addTokenlessLocks() {
 	masters := view.Masters(b.state)
 	if len(masters) != 1 {

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/analysis/status"
@@ -10,16 +11,16 @@ import (
 	"lockstep/trace/view"
 )
 
-// vacancy returns the headline for a moment at which no client holds a lock. It names the claim that keeps the lock
-// from being free, preferring one that blocks a client.
+// vacancy returns the headline for a moment at which no client holds a lock. It explains why the lock is not simply free.
 func (b *builder) vacancy() string {
-	var text string
-	var minority []string
+	return cmp.Or(b.grantedClaim(), b.partialClaims(), b.keysOnOldMaster(), b.words().T("headline.free"))
+}
+
+// grantedClaim describes a claim that the servers have granted, or returns "". It prefers one that matters to a client: its owner
+// is about to enter, or others wait for it.
+func (b *builder) grantedClaim() (text string) {
 	for _, c := range b.view.Claims() {
 		if !c.First {
-			if b.isShortOfMajority(c) {
-				minority = append(minority, b.trace.Name(c.Owner))
-			}
 			continue
 		}
 		blocked := b.blockedBy(c)
@@ -27,7 +28,7 @@ func (b *builder) vacancy() string {
 		switch {
 		case b.isOrphaned(c):
 			return msg.T("headline.own_keys", "owner", b.trace.Name(c.Owner))
-		case inProgress && isSequential(c.Name) && !b.hasForeignSibling(c): // only a queue has a line to be first in
+		case inProgress && b.isInQueue(c):
 			return b.claimSentence("headline.next", c, nil)
 		case inProgress:
 			return b.claimSentence("headline.pending", c, nil)
@@ -35,24 +36,49 @@ func (b *builder) vacancy() string {
 			return b.claimSentence("headline.releasing", c, blocked)
 		case len(blocked) > 0:
 			return b.claimSentence("headline.blocked", c, blocked)
-		default:
-			text = b.claimSentence("headline.claimed", c, nil)
 		}
+		text = b.claimSentence("headline.claimed", c, nil)
 	}
-	owners := b.namesOf(func(c status.Client) bool { return c.OldMaster != trace.NoNode })
-	switch {
-	case text != "":
-		return text
-	case len(minority) > 0:
-		return b.sentence("headline.minority", slices.Compact(slices.Sorted(slices.Values(minority))))
-	case len(owners) > 0:
-		return b.sentence("headline.leftover", owners, "server", b.trace.Name(b.oldMaster()))
-	}
-	return b.words().T("headline.free")
+	return text
 }
 
-// isBeingAcquired reports whether a granted claim is best described as an acquisition in progress. If it blocks other
-// clients, that is so only while its owner can proceed. Otherwise the headline names the clients that it blocks.
+// isInQueue reports whether a claim is a sequential znode among others of its kind, so that it can be called first in line.
+func (b *builder) isInQueue(c view.Claim) bool {
+	return isSequential(c.Name) && !b.hasForeignSibling(c)
+}
+
+// isCollectingKeys reports whether the owner of a claim is trying to get a majority of several masters. That is not so for keys that
+// remain after a release, a failure or a crash.
+func (b *builder) isCollectingKeys(c view.Claim) bool {
+	return c.Of > 1 && b.statuses[c.Owner].Requests
+}
+
+// partialClaims names the clients that are collecting keys and have only a minority so far, or returns "".
+func (b *builder) partialClaims() string {
+	var owners []string
+	for _, c := range b.view.Claims() {
+		if !c.First && b.isCollectingKeys(c) {
+			owners = append(owners, b.trace.Name(c.Owner))
+		}
+	}
+	if owners == nil {
+		return ""
+	}
+	slices.Sort(owners)
+	return b.sentence("headline.minority", slices.Compact(owners))
+}
+
+// keysOnOldMaster names the clients whose keys remain only on a master that has been replaced, or returns "".
+func (b *builder) keysOnOldMaster() string {
+	owners := b.namesOf(func(c status.Client) bool { return c.OldMaster != trace.NoNode })
+	if len(owners) == 0 {
+		return ""
+	}
+	return b.sentence("headline.leftover", owners, "server", b.trace.Name(b.oldMaster()))
+}
+
+// isBeingAcquired reports whether the headline should say that the owner of a granted claim is about to enter. It should not if
+// the owner is stuck while others wait, because their wait is then the news.
 func (b *builder) isBeingAcquired(c view.Claim, blocksOthers bool) bool {
 	owner := b.statuses[c.Owner]
 	if !owner.Requests || b.isLeftOver(c) {
@@ -72,13 +98,7 @@ func (b *builder) isLeftOver(c view.Claim) bool {
 	return latest.Lock == c.Lock && latest.Name != c.Name
 }
 
-// isShortOfMajority reports whether a claim that is not granted is an attempt to get a majority of several masters. Keys
-// that remain after a release, a failure or a crash do not explain why the lock has no holder.
-func (b *builder) isShortOfMajority(c view.Claim) bool {
-	return c.Of > 1 && b.statuses[c.Owner].Requests
-}
-
-// foreignWait names a client that is first in line but waits for a znode that is no claim, or returns "".
+// foreignWait names a client that is first in line but waits for a znode that no client owns, or returns "".
 func (b *builder) foreignWait() string {
 	for _, n := range b.clients {
 		if b.waitsForForeignZnode(n) {
@@ -102,7 +122,8 @@ func (b *builder) missedWakeup() string {
 		if o.Cause != status.MissingZnode || !s.Requests {
 			continue
 		}
-		if couldHaveLock := s.Granted || b.view.Owner() == trace.NoNode; couldHaveLock {
+		isItsTurn := s.Granted || b.view.Owner() == trace.NoNode
+		if isItsTurn {
 			return b.words().T("headline.missing", "who", b.trace.Name(trace.Node(n)), "entry", i18n.QuoteWord(story.ShortName(o.Path)))
 		}
 	}

@@ -14,8 +14,10 @@ func (b *builder) wakeupByExpiry() string {
 	watchers := map[*Entry][]string{}
 	for _, edge := range b.Edges {
 		e, c := &b.Entries[edge.Entry], &b.Clients[edge.Client]
-		expiresWithSession := e.Timer != nil && !e.key                                  // the end of a lease notifies no client
-		waitsForEntry := edge.Kind == Watches && b.state.Procs[c.Node].WaitOn == e.Path // an earlier watch wakes no client
+		// The end of a lease notifies no client.
+		expiresWithSession := e.Timer != nil && !e.key
+		// A watch that remains from an earlier wait wakes no client.
+		waitsForEntry := edge.Kind == Watches && b.state.Procs[c.Node].WaitOn == e.Path
 		if !waitsForEntry || !expiresWithSession || !b.canWake(c) {
 			continue
 		}
@@ -34,9 +36,9 @@ func (b *builder) deadlineOf(e *Entry) trace.Time {
 	return b.state.Sessions[b.znode(e.Path).Owner].Deadline
 }
 
-// anotherWakesFirst reports whether the run's next notification for a waiter is not for one that a release would wake. The state
-// cannot show every such case: a waiter may be about to give up, for example. The search ends at the next fault, which the
-// picture must not anticipate.
+// anotherWakesFirst reports whether the run contradicts the prediction that the next release wakes the clients marked Next. For
+// example, a waiter may be about to give up, and so wake its successor. The state cannot show that, so this looks at the next
+// notification in the trace. The search ends at the next fault, which the picture must not anticipate.
 func (b *builder) anotherWakesFirst() bool {
 	isOtherWaiter := func(c Client) bool { return c.State == Waiting && !c.Next }
 	if !slices.ContainsFunc(b.Clients, isOtherWaiter) {

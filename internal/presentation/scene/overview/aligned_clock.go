@@ -7,8 +7,8 @@ import (
 	"lockstep/trace"
 )
 
-// Real servers take different times to reach the same point of a script. Their runs therefore share an aligned clock, which
-// counts one second for each moment until the crash, and real time from then on.
+// Real servers take different times to reach the same point of a script. To play their runs side by side, the overview uses an
+// aligned clock. Before the crash, it advances by one second for each key moment of a run. From the crash on, it shows real time.
 
 // crashTime is the time of every run's crash on the aligned clock. It leaves room for all earlier moments.
 const crashTime = trace.Time(time.Hour)

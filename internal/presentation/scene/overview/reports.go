@@ -6,7 +6,7 @@ import (
 )
 
 // isCopyKnown reports whether there is evidence for what [owners] returns. A real ZooKeeper server must have listed the znodes
-// that grant the lock. If it has not, its report may only be older than they are, so that does not show that it lacks them.
+// that grant the lock. A report without them proves nothing, because it may be older than they are.
 func (r *run) isCopyKnown(c *trace.Cursor, server trace.Node) bool {
 	if !r.isPolled {
 		return true

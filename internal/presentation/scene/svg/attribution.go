@@ -7,7 +7,7 @@ import (
 	"lockstep/trace"
 )
 
-// A reader takes a label for that of the nearest client. So the label of a message stays near its own client, or names it.
+// A label seems to belong to the nearest client. So the label of a message must stay near its own client, or else name it.
 
 // clientOf returns the client that sends or receives a message, or trace.NoNode if it passes between servers.
 func clientOf(s *scene.Scene, from, to trace.Node) trace.Node {

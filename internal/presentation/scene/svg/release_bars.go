@@ -17,12 +17,16 @@ type ReleaseBars struct {
 func (b ReleaseBars) Draw(width, height int) Picture {
 	const (
 		plotTop     = 72
+		axisHeight  = 24
 		minBarWidth = 3
 		font        = 15
 	)
 	run := b.Run
-	left, right, base := float64(margin), float64(width-margin), float64(height-24)
-	heading, total, join := releasecost.Title(""), run.TotalLabel(len(run.Bars)), run.JoinLabel()
+	left, right := float64(margin), float64(width-margin)
+	base := float64(height - axisHeight)
+	heading := releasecost.Title("")
+	total := run.TotalLabel(len(run.Bars))
+	join := run.JoinLabel()
 	half := (right - left) / 2
 	parts := []Element{
 		label{heading, "muted start", font}.fit(half).elementAt(point{left, 18}),
