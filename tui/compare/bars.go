@@ -7,8 +7,10 @@ import (
 	"lockstep/tui/internal/barview"
 )
 
-// The bars give up lines to the chart down to minBarsHeight, and to anything else down to fullBarsHeight.
-const minBarsHeight, fullBarsHeight = 9, 16
+const (
+	minBarsHeight  = 9  // the bars shrink this far to make room for the chart
+	fullBarsHeight = 16 // and only this far for any other text
+)
 
 // hasBars reports whether the summary has one bar for each release, in place of the pictures.
 func (m *Model) hasBars() bool {

@@ -6,7 +6,7 @@ import (
 	"lockstep/trace"
 )
 
-// A comparison that is not a story begins where its runs part. The earlier steps are the same in every run, and can be reached
+// Unless it has a story (see story.go), a comparison begins where its runs diverge. The earlier steps are the same in every run, and can be reached
 // by going back.
 
 // maxSharedEvents limits the search for that place, which delays the first screen.
@@ -33,8 +33,10 @@ func isSameAction(a, b trace.Event) bool {
 func partingEvents(left, right *trace.Trace) (l, r int, ok bool) {
 	a, b := left.Cursor(), right.Cursor()
 	for {
-		l, r = nextAction(a, l), nextAction(b, r)
-		leftEnds, rightEnds := l == left.Len(), r == right.Len()
+		l = nextAction(a, l)
+		r = nextAction(b, r)
+		leftEnds := l == left.Len()
+		rightEnds := r == right.Len()
 		if leftEnds || rightEnds {
 			return l, r, leftEnds != rightEnds
 		}
@@ -60,7 +62,7 @@ func (m *Model) partingIndex() int {
 	return first
 }
 
-// goToParting moves to the position at which the runs part, or to an earlier question that their difference decides.
+// goToParting moves to the position at which the runs diverge, or to an earlier question that their difference decides.
 func (m *Model) goToParting() {
 	start := m.partingIndex()
 	if start == 0 {

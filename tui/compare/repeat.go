@@ -84,7 +84,8 @@ func (m *Model) repeat() tea.Cmd {
 		m.repetition.cancel()
 	}
 	ctx, cancel := context.WithCancel(m.ctx)
-	r, originals := &repetition{n, cancel}, m.sides
+	r := &repetition{clients: n, cancel: cancel}
+	originals := m.sides
 	m.repetition = r
 	return func() tea.Msg {
 		defer cancel()
@@ -108,7 +109,7 @@ func (m *Model) recordLike(ctx context.Context, earlier *scenarios.Recording, pl
 	return scenarios.Record(ctx, plan, earlier.Seed, nil, nil)
 }
 
-// repeated records a run with n clients, and without its questions, which the user has had.
+// repeated records a run with n clients, and without its questions, which the user has already seen.
 func (m *Model) repeated(ctx context.Context, s *side, n int) (*side, error) {
 	plan, err := s.rec.Plan.Resolve(&scenarios.RunRef{Values: map[string]string{"n": strconv.Itoa(n)}})
 	if err != nil {

@@ -24,16 +24,16 @@ type handover struct {
 // handoverOf returns the first handover of a run without faults. It reports false unless the clients take turns, all of them are
 // waiting at the first release, and the steps show that release apart from the next one.
 func handoverOf(s *side) (h handover, ok bool) {
-	const first, second = 1, 3 // the indexes of the releases among the key events
-	if len(s.keyEvents) <= second || s.faultsBy(s.last()) > 0 {
+	isRelease := []bool{false, true, false, true} // the key events must begin with two turns
+	if len(s.keyEvents) < len(isRelease) || s.faultsBy(s.last()) > 0 {
 		return h, false
 	}
-	for i, e := range s.keyEvents[:second+1] {
-		if e.release != (i == first || i == second) {
+	for i, want := range isRelease {
+		if s.keyEvents[i].release != want {
 			return h, false
 		}
 	}
-	h = handover{release: s.keyEvents[first].step, acquisition: s.keyEvents[first+1].step, nextRelease: s.keyEvents[second].step}
+	h = handover{release: s.keyEvents[1].step, acquisition: s.keyEvents[2].step, nextRelease: s.keyEvents[3].step}
 	c := s.rec.Trace.Cursor()
 	c.Seek(s.eventsAt(h.release - 1))
 	waiters := 0
@@ -69,13 +69,13 @@ func alignAsStory(sides []*side) alignment {
 	return alignment{positions, slices.Compact([]int{release, acquisition})}
 }
 
-// hasStory reports whether the runs can be told as a story.
+// hasStory reports whether the comparison has a story.
 func (m *Model) hasStory() bool { return m.storyAlignment.positions != nil }
 
-// storyText tells what a run has done since the previous screen of the story. The first screen says how the clients wait.
+// storyText describes what a run has done since the previous screen of the story. The first screen says how the clients wait.
 func (m *Model) storyText(s *side) string {
 	switch {
-	case s.retold != "":
+	case s.retold != "": // cached
 	case m.index == 0:
 		s.retold = i18n.JoinSentences(msg.T("story.opening", "n", len(s.rec.Plan.Processes)), describeWaits(s))
 	default:

@@ -38,29 +38,36 @@ func (m *Model) storyQuestion() (storyQuestion, bool) {
 
 // notificationQuestion asks how many waiters the first release notifies.
 func (m *Model) notificationQuestion() (q storyQuestion, ok bool) {
-	screens, waiters := m.storyAlignment.positions, len(m.left.rec.Plan.Processes)-1
+	screens := m.storyAlignment.positions
+	waiters := len(m.left.rec.Plan.Processes) - 1
 	if waiters < 2 {
 		return q, false
 	}
 	answer := m.notifiedBy(screens[len(screens)-1])
-	guesses := [][2]int{answer}
-	for _, guess := range [][2]int{{1, 1}, {waiters, waiters}, {waiters, 1}} {
-		const choices = 3
-		if len(guesses) < choices && guess != answer {
-			guesses = append(guesses, guess)
-		}
-	}
-	slices.SortFunc(guesses, func(a, b [2]int) int { return slices.Compare(a[:], b[:]) })
 	describe := func(notified [2]int) string {
 		return fmt.Sprintf("%s: %d, %s: %d", m.left.label, notified[0], m.right.label, notified[1])
 	}
 	q.Ask = msg.T("story.notified", "n", waiters)
-	for _, guess := range guesses {
+	for _, guess := range notificationChoices(answer, waiters) {
 		q.Choices = append(q.Choices, describe(guess))
 	}
 	q.answer = describe(answer)
-	q.revealAt = screens[1+slices.IndexFunc(screens[1:], func(at position) bool { return m.notifiedBy(at) == answer })]
+	later := screens[1:]
+	q.revealAt = later[slices.IndexFunc(later, func(at position) bool { return m.notifiedBy(at) == answer })]
 	return q, true
+}
+
+// notificationChoices returns the answer and two plausible wrong ones, in an order that does not give the answer away.
+func notificationChoices(answer [2]int, waiters int) [][2]int {
+	const numChoices = 3
+	choices := [][2]int{answer}
+	for _, guess := range [][2]int{{1, 1}, {waiters, waiters}, {waiters, 1}} {
+		if len(choices) < numChoices && guess != answer {
+			choices = append(choices, guess)
+		}
+	}
+	slices.SortFunc(choices, func(a, b [2]int) int { return slices.Compare(a[:], b[:]) })
+	return choices
 }
 
 // notifiedBy returns the number of clients that each run's first release has notified by a position.

@@ -14,25 +14,22 @@ import (
 
 // name returns a short description of branch i.
 func (t *branchTree) name(l *look.Look, i int) string {
-	if t.branches[i].isCounterpart {
+	b := t.branches[i]
+	overrides := setupChanges(b.rec.Plan)
+	switch {
+	case b.isCounterpart:
 		return counterpartText.T("name")
-	}
-	if counterpart.Exists(t.branches[i].rec) {
+	case counterpart.Exists(b.rec):
 		return counterpartText.T("name.real")
-	}
-	if t.branches[i].isCounterexample {
+	case b.isCounterexample:
 		return format(l, "move.found")
-	}
-	if t.changesLock(i) && !t.changesSetup(i) {
-		return format(l, "move.lock", "file", t.branches[i].rec.Plan.Lock)
-	}
-	if overrides := setupChanges(t.branches[i].rec.Plan); t.changesSetup(i) && overrides != nil {
+	case t.changesLock(i) && !t.changesSetup(i):
+		return format(l, "move.lock", "file", b.rec.Plan.Lock)
+	case t.changesSetup(i) && overrides != nil:
 		return strings.Join(overrides, " ")
-	}
-	if t.branches[i].parent < 0 || len(t.branches[i].rec.Moves) == 0 {
+	case b.parent < 0 || len(b.rec.Moves) == 0:
 		return format(l, "branch.main")
 	}
-	b := t.branches[i]
 	return moveName(l, b.rec.Moves[b.namingMove()])
 }
 

@@ -57,7 +57,8 @@ func (c *checker) start(ctx context.Context, tree *branchTree) tea.Cmd {
 		c.cancel()
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	c.cancel, c.run = cancel, rec
+	c.cancel = cancel
+	c.run = rec
 	var limits check.Options
 	if first := tree.original(); first.isCounterexample && rec.Plan.Mend.Ask == "" { // an edit must face the same faults
 		limits.Budget = first.verdict.Budget

@@ -42,14 +42,21 @@ func editorCommand(editor string) []string {
 // commandNotFound is the shell's exit status for a missing program.
 const commandNotFound = 127
 
+// isMissingProgram reports whether a command has failed because it, or the shell that ran it, found no such program.
+func isMissingProgram(err error) bool {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		return exit.ExitCode() == commandNotFound
+	}
+	return errors.Is(err, exec.ErrNotFound) || errors.Is(err, fs.ErrNotExist)
+}
+
 // editorExitMsg reports that the external editor has exited.
 type editorExitMsg struct{ err error }
 
 func (m *Model) handleEditorExit(e editorExitMsg) tea.Cmd {
 	file := m.currentBranch().lockFile
-	exit, exited := errors.AsType[*exec.ExitError](e.err)
 	switch {
-	case errors.Is(e.err, exec.ErrNotFound), errors.Is(e.err, fs.ErrNotExist), exited && exit.ExitCode() == commandNotFound:
+	case isMissingProgram(e.err):
 		m.showProblem(phraseOf(m.look, "lock.editor.none", "editor", m.opts.Editor))
 		m.opts.Editor = ""
 		return tea.EnableMouseCellMotion

@@ -139,8 +139,12 @@ func (lf lockFiles) newCopy(p *scenarios.Plan, text string) (string, error) {
 		return "", errors.New(msg.T("lock.nofolder"))
 	}
 	lf.branch.copyText = text
-	for i, suffix := 2, ""; ; i, suffix = i+1, "-"+strconv.Itoa(i) {
-		file := filepath.Join(dir, exercise.FileStem(p)+suffix+".star")
+	for i := 1; ; i++ {
+		name := exercise.FileStem(p)
+		if i > 1 {
+			name += "-" + strconv.Itoa(i)
+		}
+		file := filepath.Join(dir, name+".star")
 		old, err := lf.store.Read(file)
 		if errors.Is(err, fs.ErrNotExist) {
 			return file, nil
@@ -241,7 +245,7 @@ func (lf lockFiles) findDraft(file string) (d foundDraft, ok bool) {
 	return d, d.text != "" // a kill can leave a new draft empty
 }
 
-// draftNotice tells a user with an external editor about a file's draft, which that editor will not show. It may return "".
+// draftNotice informs a user with an external editor about a file's draft, which that editor will not show. It may return "".
 func (lf lockFiles) draftNotice(file string) string {
 	draft, ok := lf.findDraft(file)
 	if ok && !draft.conflicts {

@@ -15,26 +15,13 @@ const maxFaultTargets = 6
 
 // livePicker returns a picker whose faults take effect immediately, regardless of the step on the screen.
 func (src moveSource) livePicker(injector FaultInjector, clicked *topology.Target) *picker {
-	rec := src.tree.original().rec
-	c := rec.Trace.Cursor()
-	c.Seek(rec.Trace.Len())
+	t := src.tree.original().rec.Trace
+	c := t.Cursor()
+	c.Seek(t.Len())
 	now, state := view.At(c), c.State()
 	p := &picker{title: format(src.look, "title.breaks")}
 	offer := func(n trace.Node, about string, kinds []fault.Kind) {
-		link := state.Links[trace.NewLinkKey(n, now.Servers().Shown)]
-		target := fault.State{Started: true, Crashed: state.Procs[n].Life != trace.Alive}
-		target.AddLink(link.Cut)
-		for _, kind := range kinds {
-			f := fault.Fault{Kind: kind, Node: rec.Trace.Name(n)}
-			if kind.Check(target) != nil || kind.Needs(fault.Sessions) && !hasSession(state, n) {
-				continue
-			}
-			if link.Delay == 0 { // if the link is already delayed, leave the amount zero to remove the delay
-				f.By = kind.Spec().Amount
-			}
-			if timeout := state.Sessions[state.Procs[n].Session].Timeout; kind == fault.Delay && timeout > 0 {
-				f.By = min(f.By, time.Duration(timeout/8)*time.Millisecond) // heartbeats must still arrive in time
-			}
+		for _, f := range liveFaults(c, now.Servers().Shown, n, kinds) {
 			e := faultEntry(f)
 			e.request = injectFault{f}
 			p.add(src, f.Node, about, e)
@@ -46,11 +33,11 @@ func (src moveSource) livePicker(injector FaultInjector, clicked *topology.Targe
 		clients = append(clients, clicked.Node)
 	}
 	for _, n := range clients {
-		about := rec.Trace.Name(n)
+		about := t.Name(n)
 		if w := now.Wait(n); now.Owner() == n {
 			about = format(src.look, "breaks.first", "who", about)
 		} else if w.Way == view.Watches {
-			about = format(src.look, "breaks.waits", "who", about, "owner", rec.Trace.Name(w.Claim.Owner))
+			about = format(src.look, "breaks.waits", "who", about, "owner", t.Name(w.Claim.Owner))
 		}
 		offer(n, about, clientFaults)
 	}
@@ -58,6 +45,29 @@ func (src moveSource) livePicker(injector FaultInjector, clicked *topology.Targe
 	p.arrange()
 	p.tab = max(0, p.index(p.holder))
 	return p
+}
+
+// liveFaults returns the faults of the given kinds that apply to node n at the cursor, with their amounts.
+func liveFaults(c *trace.Cursor, server, n trace.Node, kinds []fault.Kind) (faults []fault.Fault) {
+	state := c.State()
+	link := state.Links[trace.NewLinkKey(n, server)]
+	target := fault.State{Started: true, Crashed: state.Procs[n].Life != trace.Alive}
+	target.AddLink(link.Cut)
+	for _, kind := range kinds {
+		lacksSession := kind.Needs(fault.Sessions) && !hasSession(state, n)
+		if lacksSession || kind.Check(target) != nil {
+			continue
+		}
+		f := fault.Fault{Kind: kind, Node: c.Trace().Name(n)}
+		if link.Delay == 0 { // if the link is already delayed, leave the amount zero to remove the delay
+			f.By = kind.Spec().Amount
+		}
+		if timeout := state.Sessions[state.Procs[n].Session].Timeout; kind == fault.Delay && timeout > 0 {
+			f.By = min(f.By, time.Duration(timeout/8)*time.Millisecond) // heartbeats must still arrive in time
+		}
+		faults = append(faults, f)
+	}
+	return faults
 }
 
 // liveTargets returns up to maxFaultTargets clients to list in the live fault picker. In order of priority, they are
@@ -76,8 +86,14 @@ func (src moveSource) liveTargets(now *view.View, state *trace.State) []trace.No
 	}
 	var targets []trace.Node
 	for _, n := range slices.Concat(first, broken, rest) {
-		if n != trace.NoNode && (hasSession(state, n) || slices.Contains(broken, n)) && !slices.Contains(targets, n) && len(targets) < maxFaultTargets {
+		if n == trace.NoNode || slices.Contains(targets, n) {
+			continue
+		}
+		if hasSession(state, n) || slices.Contains(broken, n) {
 			targets = append(targets, n)
+		}
+		if len(targets) == maxFaultTargets {
+			break
 		}
 	}
 	return targets

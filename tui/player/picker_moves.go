@@ -33,7 +33,7 @@ type moveSource struct {
 func (src moveSource) branchPicker(o *scenarios.Options) *picker {
 	rec := src.branch.rec
 	p := &picker{title: format(src.look, "title.faults", "t", src.branch.timeAt(o.At).String())}
-	p.clientCanGoOn = playback.FinishIndex(o.Acts) > 0
+	p.clientCanContinue = playback.FinishIndex(o.Acts) > 0
 	p.reorder = listEvents{o}
 	for _, g := range o.Groups {
 		for _, option := range g.Options {
@@ -59,7 +59,8 @@ func (src moveSource) branchPicker(o *scenarios.Options) *picker {
 func (src moveSource) nextTab(p *picker, o *scenarios.Options) pickerTab {
 	var entries []pickerEntry
 	invited, isInvited := src.tree.scriptedFault()
-	if isInvited = isInvited && !src.branch.isUsersMove(src.branch.eventCount()); isInvited {
+	isInvited = isInvited && !src.branch.isUsersMove(src.branch.eventCount())
+	if isInvited {
 		entries = append(entries, src.offerScriptedFault(p, invited))
 	}
 	for _, e := range src.nextEntries(o) {
@@ -67,7 +68,8 @@ func (src moveSource) nextTab(p *picker, o *scenarios.Options) pickerTab {
 	}
 	if i := p.index(p.holder); i >= 0 {
 		for _, e := range p.tabs[i].entries {
-			if isListed := isInvited && e.is(invited); e.isHarmful() && !isListed {
+			isListed := isInvited && e.is(invited)
+			if e.isHarmful() && !isListed {
 				entries = appendEntry(entries, e)
 			}
 		}

@@ -18,7 +18,7 @@ type preset struct {
 	name       string // key of the message that names it
 }
 
-// presets lists the common questions about a set-up. Of those with the same key, the menu has the first that changes the run.
+// presets lists the common changes to a set-up. Of those with the same key, the menu has the first that changes the run.
 var presets = []preset{
 	{"S", "servers", 3, "setup.servers"},
 	{"S", "servers", 1, "setup.server"},
@@ -49,7 +49,8 @@ func (src moveSource) setupEntries() (entries []pickerEntry) {
 	params := src.changeableParams()
 	offered := map[string]bool{}
 	offer := func(key, name string, param scenarios.Param, value string) {
-		if setting := param.Name + "=" + value; value != plan.Values()[param.Name] && !offered[setting] {
+		setting := param.Name + "=" + value
+		if value != plan.Values()[param.Name] && !offered[setting] {
 			offered[setting] = true
 			entries = append(entries, pickerEntry{key: key, name: name, about: describeParam(param), request: setValue{param, value}})
 		}

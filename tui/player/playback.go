@@ -48,7 +48,7 @@ func (m *Model) stepDurations() (moving, still time.Duration) {
 		return 0, m.autoplay.stillDuration(words)
 	}
 	const halfway = 0.5 // what has appeared by then is read while the picture moves
-	words -= i18n.WordCount(m.toldAt(halfway).String())
+	words -= i18n.WordCount(m.sentencesAt(halfway).String())
 	return m.autoplay.timeLapseDuration(m.lapse.span), m.autoplay.stillDuration(max(0, words))
 }
 

@@ -28,7 +28,8 @@ func (s sidebar) layout(h int, sourceColumn bool) []rect {
 	}
 	for len(open) > 1 {
 		lowest := slices.MinFunc(open, s.comparePriority)
-		if s.preferredHeight(open) <= h || s.priority(lowest) > priorityStale && s.minPaneHeight(open...) <= h {
+		isWorthShrinking := s.priority(lowest) > priorityStale && s.minPaneHeight(open...) <= h
+		if s.preferredHeight(open) <= h || isWorthShrinking {
 			break
 		}
 		open = slices.DeleteFunc(open, func(p int) bool { return p == lowest })
@@ -73,23 +74,37 @@ func (s sidebar) priority(p int) int {
 	return priorityStale
 }
 
-// distributeHeight adds spare lines to the heights of the open panes. It hands them out one at a time to the panes that
-// are below their full height, serving panes of priorityStale last. Any remaining lines are spread evenly.
+// distributeHeight adds spare lines to the heights of the open panes. Panes of priorityStale are served last. Lines that no pane
+// can fill are spread evenly.
 func (s sidebar) distributeHeight(heights, open []int, spare int) {
-	for _, active := range []bool{true, false} {
-		for filling := true; filling; {
-			filling = false
-			for _, p := range open {
-				if spare > 0 && heights[p] < s.fullHeight(p) && (s.priority(p) > priorityStale) == active {
-					heights[p]++
-					spare--
-					filling = true
-				}
-			}
+	var current, stale []int
+	for _, p := range open {
+		if s.priority(p) == priorityStale {
+			stale = append(stale, p)
+		} else {
+			current = append(current, p)
 		}
 	}
-	for i := 0; spare > 0; i, spare = i+1, spare-1 {
+	spare = s.grow(heights, current, spare)
+	spare = s.grow(heights, stale, spare)
+	for i := range spare {
 		heights[open[i%len(open)]]++
+	}
+}
+
+// grow hands out spare lines, one at a time, to the panes that are below their full height. It returns the lines that remain.
+func (s sidebar) grow(heights, panes []int, spare int) int {
+	for {
+		before := spare
+		for _, p := range panes {
+			if spare > 0 && heights[p] < s.fullHeight(p) {
+				heights[p]++
+				spare--
+			}
+		}
+		if spare == before {
+			return spare
+		}
 	}
 }
 

@@ -60,34 +60,39 @@ func (f stepFilter) passesFollow(e *trace.Event) bool {
 // backward if it is -1. It returns the event count just after the match, and true. If it finds no match within about
 // told.MaxScannedEvents events, it returns the count at which it gave up, and false.
 func (f stepFilter) search(n, dir int) (int, bool) {
-	b := f.branch
-	c := b.rec.Trace.Cursor()
-	teller := story.Of(b.rec.Trace)
 	if dir < 0 {
-		// Search backward in chunks, but scan each chunk forward, because an event can be narrated only just after the
-		// cursor passes it.
-		for hi := n; hi > b.steps.start() && n-hi < told.MaxScannedEvents; {
-			lo := max(b.steps.start(), hi-512)
-			c.Seek(lo)
-			found := -1
-			for c.N() < hi {
-				if f.nextMatches(c, teller) {
-					found = c.N()
-				}
-			}
-			if found >= 0 {
-				return found, true
-			}
-			hi = lo
-		}
-		return max(b.steps.start(), n-told.MaxScannedEvents), false
+		return f.searchBackward(n)
 	}
-	for c.Seek(n); c.N() < min(b.playedEvents(), n+told.MaxScannedEvents); {
+	t := f.branch.rec.Trace
+	c, teller := t.Cursor(), story.Of(t)
+	c.Seek(n)
+	for c.N() < min(f.branch.playedEvents(), n+told.MaxScannedEvents) {
 		if f.nextMatches(c, teller) {
 			return c.N(), true
 		}
 	}
 	return c.N(), false
+}
+
+// searchBackward moves back in chunks, but scans each chunk forward, because an event can be narrated only just after the cursor
+// passes it.
+func (f stepFilter) searchBackward(n int) (int, bool) {
+	const chunkSize = 512
+	t, start := f.branch.rec.Trace, f.branch.steps.start()
+	c, teller := t.Cursor(), story.Of(t)
+	for end := n; end > start && n-end < told.MaxScannedEvents; end -= chunkSize {
+		c.Seek(max(start, end-chunkSize))
+		found := -1
+		for c.N() < end {
+			if f.nextMatches(c, teller) {
+				found = c.N()
+			}
+		}
+		if found >= 0 {
+			return found, true
+		}
+	}
+	return max(start, n-told.MaxScannedEvents), false
 }
 
 // nextMatches advances c by one event and reports whether that event matches the filters.

@@ -17,7 +17,7 @@ import (
 // maxOffers is the number of keys that a summary offers between Enter and the help, which lists all the others.
 const maxOffers = 2
 
-// keyHints returns the summary's only row of keys. The title of the next lesson gives way to the other offers.
+// keyHints returns the summary's only row of keys. If the row is too wide, it omits the title of the next lesson.
 func (s *summary) keyHints(from host) []look.KeyHint {
 	const margins = 2
 	end := from.runEnd()

@@ -35,8 +35,8 @@ func (m *Model) startTimeLapse(from int, before string) tea.Cmd {
 	return m.lapse.clock.Start(m.autoplay.timeLapseDuration(m.lapse.span))
 }
 
-// keepMotion limits the span to the parts that show more than a clock, and reports whether there are any. The picture of a summary
-// returns to an earlier step, so the way there is played only if the bars keep its result.
+// keepMotion limits the span to the parts in which more than the clock changes, and reports whether there are any. A summary
+// shows an earlier step, and the picture would jump back to it. So the events before a summary are played only if it shows the bars.
 func (m *Model) keepMotion() bool {
 	if m.isSummaryOpen() {
 		return m.showsReleaseBars()
@@ -47,8 +47,8 @@ func (m *Model) keepMotion() bool {
 	})
 }
 
-// toldAt returns the sentences of the current step whose events have happened at a fraction of the time-lapse.
-func (m *Model) toldAt(progress float64) story.Reasons {
+// sentencesAt returns the sentences of the current step whose events have happened at a fraction of the time-lapse.
+func (m *Model) sentencesAt(progress float64) story.Reasons {
 	now, reasons := m.momentAt(progress).N(), m.moment().Reasons()
 	for i := range reasons {
 		if event, _ := reasons.Source(i); event >= now {
@@ -61,9 +61,11 @@ func (m *Model) toldAt(progress float64) story.Reasons {
 // timeLapseText returns the text for the moment that the time-lapse has reached, in at most h lines of w cells. The result of a
 // prediction waits for the end of the step.
 func (m *Model) timeLapseText(w, h int) []string {
-	text, role := m.toldAt(m.lapse.clock.Progress()).String(), look.Normal
+	text := m.sentencesAt(m.lapse.clock.Progress()).String()
+	role := look.Normal
 	if text == "" {
-		text, role = m.lapse.before, look.Faint
+		text = m.lapse.before
+		role = look.Faint
 	}
 	lines := cells.WrapWithin(m.look.Transliterate(text), w, h, m.look.Signs.Ellipsis)
 	for i, line := range lines {

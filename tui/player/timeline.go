@@ -2,7 +2,7 @@ package player
 
 import "lockstep/tui/look"
 
-// timelineLabel tells the timeline from the lifelines, whose axis is in seconds.
+// timelineLabel says that the timeline counts steps, unlike the lifelines, whose axis is in seconds.
 func (m *Model) timelineLabel() string { return " " + m.format("title.timeline") }
 
 // timelineView renders the timeline in w cells. It is blank beneath a summary, whose picture is not at the user's position.

@@ -2,5 +2,5 @@ package appmsg
 
 import "time"
 
-// WallClock tells the player of a live run that its recording is complete up to this time.
+// WallClock informs the player of a live run that its recording is complete up to this time.
 type WallClock time.Time

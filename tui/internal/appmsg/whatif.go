@@ -5,7 +5,7 @@ import (
 	"lockstep/tui/internal/topology"
 )
 
-// Repeats tells the player of a run on real servers which simulated run they have repeated.
+// Repeats gives the player of a run on real servers the simulated run that it repeats.
 type Repeats struct{ Simulated *scenarios.Recording }
 
 // WhatIf asks for the menu of moves in the simulated run that a real one repeats. The real run's player sends it, and the app

@@ -12,7 +12,10 @@ import (
 )
 
 // MinWidth and MinHeight are the size of the smallest box in which a chart is legible.
-const MinWidth, MinHeight = 26, 7
+const (
+	MinWidth  = 26
+	MinHeight = 7
+)
 
 // A Chart shows the bars of one run, with its totals.
 type Chart struct {

@@ -47,7 +47,8 @@ func (m *Model) foldedView(lay layout, h int) []string {
 
 // foldedDepositsView renders the picture at the left, and the story above the menu at the right.
 func (m *Model) foldedDepositsView(lay layout, h int) []string {
-	w, storyHeight := fold.Right(m.w), h-lay.menuHeight
+	w := fold.Right(m.w)
+	storyHeight := h - lay.menuHeight
 	right := append(m.look.FitAll(m.story(storyHeight), w, storyHeight), m.menuList(w, lay.menuHeight)...)
 	return fold.Join(m.look, m.depositsPicture(fold.Left(m.w), h), right, m.w, h)
 }

@@ -9,8 +9,8 @@ import (
 	"lockstep/tui/pane"
 )
 
-// Real servers cannot have a fault between two particular messages. Before such a run, the user chooses between the nearest
-// settled step and the run as it is.
+// On the real clock, a fault cannot be placed between two particular messages. If a run has such a fault, the user chooses
+// whether to move it to the nearest settled step, or to repeat the run as it is.
 
 // handleChoiceKey handles a key other than those that close the screen.
 func (m *Model) handleChoiceKey(key string) tea.Cmd {

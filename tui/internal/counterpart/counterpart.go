@@ -74,7 +74,8 @@ func find(simulated *scenarios.Recording, want position, events int) Match {
 	for i, step := range simulated.Stops() {
 		have.advance(step.N)
 		if d := have.distance(&want); least == nil || slices.Compare(d, least) < 0 {
-			match.Step, least = i, d
+			match.Step = i
+			least = d
 		}
 	}
 	have.cursor.Seek(simulated.Stops()[match.Step].N)

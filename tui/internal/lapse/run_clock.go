@@ -6,7 +6,7 @@ import (
 	"lockstep/trace"
 )
 
-// A RunClock tells the time of a live run between its events. The zero value is ready to use.
+// A RunClock estimates the time of a live run between its events. The zero value is ready to use.
 type RunClock struct {
 	start time.Time // the latest wall-clock time at which the run can have started
 }

@@ -65,9 +65,9 @@ func (s *Span) marks(kind trace.Mark) (events []int) {
 // ByRelease reports whether the span advances from release to release, instead of by time.
 func (s *Span) ByRelease() bool { return s.releases != nil }
 
-// KeepMotion drops the parts of the span in which the picture does not change, and reports whether enough remain to play. The function picture
-// draws the moment at a fraction of the span. It sees only the middle of each part, because the messages at either end of a wait
-// are no motion.
+// KeepMotion drops the parts of the span in which the picture does not change, and reports whether enough remain to play.
+// The function picture draws the moment at a fraction of the span. It is called only for the middle of each part, so that the
+// messages at the two ends of a wait do not count as motion.
 func (s *Span) KeepMotion(picture func(progress float64) []string) bool {
 	var pictures [numParts][]string
 	for i := range pictures {

@@ -8,7 +8,8 @@ import (
 // foldedBody renders h lines of a wide, low window: the znodes and the goal at the left, and the current step and the
 // console at the right.
 func (m *Model) foldedBody(h int) []string {
-	if m.isIntroductionNew && len(m.output) == m.introduced { // the console may be too low for it, and its start matters most
+	// The console may be too low for a new introduction, so scroll to its start.
+	if m.isIntroductionNew && len(m.output) == m.introduced {
 		m.reveal = m.introduced
 	}
 	m.isIntroductionNew = false

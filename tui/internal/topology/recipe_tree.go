@@ -16,7 +16,8 @@ func (p *Picture) drawRecipeTree() {
 	}
 	caption := p.captionHeight(p.height - titleHeight - minTreeHeight)
 	need := p.treeHeight()
-	if isCramped := titleHeight+need+caption >= p.height; isCramped && caption > 1 && p.fitsCaption(caption-1) {
+	isCramped := titleHeight+need+caption >= p.height
+	if isCramped && caption > 1 && p.fitsCaption(caption-1) {
 		caption--
 	}
 	room := p.height - titleHeight - caption

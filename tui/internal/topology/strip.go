@@ -68,7 +68,8 @@ func (p *Picture) drawStrip(source stripSource, top, h int) {
 		}
 		return
 	}
-	names, statuses := 0, statusWidth
+	names := 0 // the widths of the columns beside the lines
+	statuses := statusWidth
 	for _, row := range s.Rows {
 		names = max(names, min(look.Width(row.Name), maxNameWidth))
 		statuses = max(statuses, look.Width(row.Status))
