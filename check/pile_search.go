@@ -18,7 +18,7 @@ import (
 //
 // Weakens: a FAIL that lies deeper may become INCONCLUSIVE. The height exceeds the limits at which findGrowingValue stops for
 // a variable or a record, so a lock within them keeps its PASS. If the pile also grows in the simulator while the lock is free,
-// the lock fails. That rests on a count and is no proof, so the verdict states the count.
+// the lock fails. That depends on a count and is no proof, so the verdict states the count.
 //
 // Tests: TestPilesWithoutProgressFail, TestHarmlessPilesAreInconclusive, TestBoundedPilesPass.
 
@@ -31,7 +31,7 @@ const (
 	// It must stay below the 100 rows that a database's records cover.
 	unrankedPile = 2 * maxRecordValues
 
-	// Past a small pile, the search goes on for this many states. If the pile adds records, which makes each state slower, the
+	// Past a small pile, the search continues for this many states. If the pile adds records, which makes each state slower, the
 	// number of levels is limited too.
 	statesAfterPile = 3000
 	levelsAfterPile = 32

@@ -35,10 +35,10 @@ func (w *World) recordRestart(i int) {
 	w.rt.Change(func(t *trace.Trace) {
 		t.SetReport(server, trace.Report{})
 		current := t.Head().ZnodesOn(currentServers(t, server)[0])
-		either := t.Head().ZnodesOn(server)
-		maps.Copy(either, current)
-		for _, path := range slices.Sorted(maps.Keys(either)) {
-			t.SetZnode(server, path, current[path])
+		oldAndCurrent := t.Head().ZnodesOn(server)
+		maps.Copy(oldAndCurrent, current)
+		for _, path := range slices.Sorted(maps.Keys(oldAndCurrent)) {
+			t.SetZnode(server, path, current[path]) // the zero value deletes a znode that no longer exists
 		}
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"lockstep/trace/view"
 )
 
-// A conclusion with "end: true" is the last step that the learner sees. The run still goes on, so its results do not depend on
+// A conclusion with "end: true" is the last step that the learner sees. The run still continues, so its results do not depend on
 // that key.
 
 // endKey is the key with which a "conclude" step ends the lesson.
@@ -19,7 +19,7 @@ func (s Step) ends() bool { return s.endsLesson }
 
 // reportMisplacedEnd reports the field "end" of a step that is no conclusion.
 func (b *binder) reportMisplacedEnd(step *yamltree.Node, end yamltree.Field) {
-	if mayMeanStop := len(step.Fields) == 1 && end.Value.Text != "true"; mayMeanStop {
+	if len(step.Fields) == 1 && end.Value.Text != "true" { // the author probably means the step "stop"
 		b.reportUnknownStep(step, end)
 		return
 	}
@@ -111,7 +111,8 @@ func (r *Recording) losesMoneyAfter(n int) bool {
 	return account != nil && account.Lost() < r.Result.Account.Lost
 }
 
-// ranAsWritten reports whether this is the run that the author had in mind. Only there is the rest known to teach nothing.
+// ranAsWritten reports whether this is the run that the author had in mind. In any other, something of interest may happen after
+// the conclusion.
 func (r *Recording) ranAsWritten() bool {
 	hasOwnLock := r.Plan.Scenario.editedLock == "" && r.Plan.OtherLock() == ""
 	isUnchanged := len(r.Moves) == 0 && !r.Result.diverged

@@ -8,7 +8,7 @@ import (
 )
 
 // The verdict on a prediction appears as soon as every result in its answer has its final value. No event shows that something
-// never happens, so an answer that rests on an absence, such as a client that still waits, appears where it is evaluated.
+// never happens, so an answer that depends on an absence, such as a client that still waits, appears where it is evaluated.
 
 // unsettled stands for the event of a result that no event has decided.
 const unsettled = -1

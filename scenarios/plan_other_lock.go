@@ -13,8 +13,8 @@ import (
 	"lockstep/scenarios/internal/yamltree"
 )
 
-// A scenario can run with another lock than the one that it was written for. Unlike an edited lock, which is still judged by the
-// scenario, such a lock takes only its clients, servers and script. See run_other_lock.go for the run.
+// A scenario can run with another lock than the one that it was written for. Such a run keeps only the scenario's clients,
+// servers and script. An edited lock, in contrast, is still judged by the scenario's expectations. See run_other_lock.go for the run.
 
 // lockSpecificSections lists the sections that describe or judge the scenario's own lock.
 var lockSpecificSections = []string{"text", "always", "expect", "card", "mend"}
@@ -33,7 +33,7 @@ var mainRecipes = sync.OnceValue(func() map[string]*lock.Recipe {
 		if err != nil {
 			panic(err)
 		}
-		if r.Name != name { // this recipe has just been read, and is not shared
+		if r.Name != name { // only a recipe that has just been read can differ; the others are shared, and must not be written
 			r.Name = name
 		}
 		all[name] = r
@@ -60,7 +60,8 @@ func (p *Plan) LockChoices() (choices []*lock.Recipe) {
 	}
 	for _, name := range mainLocks {
 		r := mainRecipes()[name]
-		isCurrent := p.Lock == name || p.Lock == name+".star" && p.Recipe.Sources[0].Text == r.Sources[0].Text
+		isUnchangedCopy := p.Lock == name+".star" && p.Recipe.Sources[0].Text == r.Sources[0].Text
+		isCurrent := p.Lock == name || isUnchangedCopy
 		if r.On == p.Recipe.On && !isCurrent {
 			choices = append(choices, r)
 		}

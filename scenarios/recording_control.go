@@ -22,25 +22,9 @@ func (r *Recording) runControl(ctx context.Context, progress func(events int)) e
 	}
 	// If the user has only waited, those waits are the moves to leave out.
 	keepsWaits := slices.ContainsFunc(r.Moves[first:], Move.waits) && slices.ContainsFunc(r.Moves[first:], Move.interferes)
-	moves := slices.Clone(r.Moves[:first])
-	hasStoppedScript := false
-	for i, m := range r.Moves[first:] {
-		switch {
-		case m.finishes(), m.waits() && keepsWaits:
-		case m.drives() && !hasStoppedScript:
-			m = idleMoveAt(m.At)
-		default:
-			continue
-		}
-		hasStoppedScript = true
-		if i > 0 { // from the first move on, the two runs have different events
-			control, err := r.recordControl(ctx, moves, progress)
-			if err != nil {
-				return err
-			}
-			m.At = control.inTime(control.placeAfter(r.timeAt(max(0, m.At-1))))
-		}
-		moves = append(moves, m)
+	moves, err := r.controlMoves(ctx, first, keepsWaits, progress)
+	if err != nil {
+		return err
 	}
 	control, err := r.recordControl(ctx, moves, progress)
 	if err != nil {
@@ -52,12 +36,38 @@ func (r *Recording) runControl(ctx context.Context, progress func(events int)) e
 	return nil
 }
 
+// controlMoves returns the moves of the control, given the index of the user's first experiment.
+func (r *Recording) controlMoves(ctx context.Context, first int, keepsWaits bool, progress func(events int)) ([]Move, error) {
+	moves := slices.Clone(r.Moves[:first])
+	hasStoppedScript := false
+	for i, m := range r.Moves[first:] {
+		switch {
+		case m.finishes(), m.waits() && keepsWaits: // the control has it too
+		case m.drives() && !hasStoppedScript:
+			m = idleMoveAt(m.At)
+		default:
+			continue
+		}
+		hasStoppedScript = true
+		if i > 0 { // from the first move on, the two runs have different events
+			control, err := r.recordControl(ctx, moves, progress)
+			if err != nil {
+				return nil, err
+			}
+			sameTime := control.placeAfter(r.timeAt(max(0, m.At-1)))
+			m.At = control.beforeOverhold(sameTime)
+		}
+		moves = append(moves, m)
+	}
+	return moves, nil
+}
+
 // recordControl records r's plan with other moves. The run passes its idle point, as r may have.
 func (r *Recording) recordControl(ctx context.Context, moves []Move, progress func(events int)) (*Recording, error) {
 	return recordUntilIdle(ctx, r.Plan, r.Plan.withActs(moves), r.Seed, moves, math.MaxInt, math.MaxInt, progress)
 }
 
-// placeAfter returns the first step boundary that follows the run's moves, and its events up to a time.
+// placeAfter returns the first step boundary that follows both the run's moves and the given time.
 func (r *Recording) placeAfter(when trace.Time) int {
 	c := r.Trace.Cursor()
 	at := sort.Search(r.Trace.Len(), func(n int) bool { return c.At(n).At > when })

@@ -8,8 +8,8 @@ import (
 	"lockstep/internal/analysis/findings"
 )
 
-// A scenario may let a holder outlast its lease on purpose, to show a slow client. Every other lapse that the user has not waited for
-// is an overhold: Lockstep has caused it.
+// A lapse is the expiry of a lease while its healthy holder waits for the order to release (see run_overhold.go). A scenario may cause
+// one on purpose, to show a slow client. Every other lapse is an overhold: Lockstep has caused it, so it is no fault of the lock.
 
 // overholds returns the lapses of a run of p that its script does not intend.
 func (p *Plan) overholds(ctx context.Context, seed uint64, lapses []lapse, progress func(events int)) ([]findings.Overhold, error) {
@@ -38,6 +38,7 @@ type scriptIntent struct {
 	slow  []string // the clients that outlast their lease in one of those holds; they stay slow when the script has stopped
 }
 
+// covers reports whether the script asks for a lapse.
 func (s scriptIntent) covers(l lapse) bool {
 	return slices.ContainsFunc(l.Clients, func(client string) bool {
 		if l.isDriven {
@@ -47,6 +48,8 @@ func (s scriptIntent) covers(l lapse) bool {
 	})
 }
 
+// scriptIntent finds the intended lapses by running the script without moves. With another lock, it uses those of the scenario's
+// own lock, and the holds whose length the script has chosen.
 func (p *Plan) scriptIntent(ctx context.Context, seed uint64, progress func(events int)) (scriptIntent, error) {
 	intent := scriptIntent{holds: map[longHold]bool{}}
 	own, err := p.withOwnLock()
@@ -96,9 +99,9 @@ func (p *Plan) scriptLapses(ctx context.Context, seed uint64, progress func(even
 	return watch.lapses, nil
 }
 
-// inTime returns the number of events after which to play the run out, which is at unless an overhold precedes that. An overhold
-// that began before one of the moves stays, because going back would undo that move.
-func (r *Recording) inTime(at int) int {
+// beforeOverhold returns the number of events after which to play the run out. That is at, or else the start of an overhold that
+// precedes it. It ignores an overhold that began before one of the moves, because going back would undo that move.
+func (r *Recording) beforeOverhold(at int) int {
 	lastMove := -1
 	if moves := r.movesBefore(at); len(moves) > 0 {
 		lastMove = moves[len(moves)-1].At
@@ -123,17 +126,19 @@ func (r *Recording) mayHaveStaleEnding() bool {
 
 // adoptEnding takes the overholds and the result of the control from a replay of r.
 func (r *Recording) adoptEnding(replay *Recording) {
-	stored, fresh := &r.Result.ending, replay.Result.ending
+	stored := &r.Result.ending
+	fresh := replay.Result.ending
 	stored.Overholds = fresh.Overholds
 	stored.WithoutMoves = fresh.WithoutMoves
 	stored.ControlKeptWaits = fresh.ControlKeptWaits
 	r.judged = judgment{}
 }
 
-// inheritOverhold notes the overhold that has caused the overlap of a simulated run in its repetition on the real clock, which has
-// waited just as long. The two have different events, so it is placed at the repetition's first overlap.
+// inheritOverhold copies an overhold from a simulated run to r, its repetition on the real clock, if it has caused an overlap. The
+// repetition has waited just as long, but has other events, so the overhold is placed at its first overlap.
 func (r *Recording) inheritOverhold(simulated *Recording) {
-	cause, overlaps := simulated.Findings().OverlapCause, r.Trace.Summary().Violations
+	cause := simulated.Findings().OverlapCause
+	overlaps := r.Trace.Summary().Violations
 	if cause != nil && len(overlaps) > 0 {
 		event := overlaps[0].Event
 		r.Result.ending.Overholds = []findings.Overhold{{Clients: cause.Clients, IdleFrom: event, Event: event}}

@@ -70,7 +70,7 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 			subject = trace.NoNode
 		}
 		outcome := preview.OfDriven(branch.Trace, m.At, m.Fault != nil, subject, r.Plan.UsesLock())
-		if branch.inTime(branch.Trace.Len()) < branch.Trace.Len() { // an overhold follows the move
+		if branch.beforeOverhold(branch.Trace.Len()) < branch.Trace.Len() { // an overhold follows the move
 			outcome.OverlapCause = recap.OverlapCause(branch.Findings())
 		}
 		return outcome, nil

@@ -11,9 +11,11 @@ import (
 	"lockstep/trace/view"
 )
 
-// A healthy holder releases only when the script, the user or the move "finish" tells it to. If that order comes too late, the holder
-// loses its lease through no fault of the lock. The idle point prevents most such losses, but released links fix its place. A
-// holdWatch therefore only observes, and changes no event. recording_overhold.go decides which of its lapses Lockstep has caused.
+// A healthy holder releases only when the script, the user or the move "finish" orders it to. If that order comes too late, the holder
+// loses its lease through no fault of the lock. A driven run prevents most such losses by stopping once it is idle. It cannot stop any
+// earlier, because released links count its events.
+//
+// A holdWatch therefore only observes the remaining losses. recording_overhold.go decides which of them Lockstep has caused.
 
 // reactionTime is the time within which the loss of a lock counts as the effect of a clock jump, or of a race with its acquisition.
 const reactionTime = time.Second
@@ -28,9 +30,9 @@ type lapse struct {
 // An idleHold is a hold whose client waits for an order.
 type idleHold struct {
 	since int // the number of events at which it began to wait
-	// restPoint is the number of events at which the run first settled after the latest action. Until isSettled is set, it is the
+	// settledAt is the number of events at which the run first settled after the latest action. Until isSettled is set, it is the
 	// first step boundary after that action.
-	restPoint int
+	settledAt int
 	isSettled bool
 }
 
@@ -48,7 +50,10 @@ type holdWatch struct {
 
 // mayHaveLease reports whether a holder of the plan's lock can lose it just by keeping it for too long.
 func (p *Plan) mayHaveLease() bool {
-	return p.UsesLock() && (p.service().Leases || readsClock(p.Recipe))
+	if !p.UsesLock() {
+		return false
+	}
+	return p.service().Leases || readsClock(p.Recipe)
 }
 
 func newHoldWatch(play *Play) *holdWatch {
@@ -96,15 +101,15 @@ func (w *holdWatch) updateHolds(hasActed bool) {
 		}
 		h := w.holds[n]
 		if h == nil {
-			h = &idleHold{since: t.Len(), restPoint: t.Len()}
+			h = &idleHold{since: t.Len(), settledAt: t.Len()}
 			w.holds[n] = h
 		}
 		if hasActed {
-			h.restPoint = t.Len()
+			h.settledAt = t.Len()
 			h.isSettled = false
 		}
 		if !h.isSettled && simulation.Settled() {
-			h.restPoint = t.Len()
+			h.settledAt = t.Len()
 			h.isSettled = true
 		}
 	}
@@ -112,19 +117,20 @@ func (w *holdWatch) updateHolds(hasActed bool) {
 
 // examineStep notes a lapse among the events of the latest simulator step.
 func (w *holdWatch) examineStep() {
-	taker := trace.NoNode
-	for n := w.events; n < w.play.Trace().Len(); n++ {
+	t := w.play.Trace()
+	taker := trace.NoNode // the waiter whose request the server is processing
+	for n := w.events; n < t.Len(); n++ {
 		e := w.cursor.At(n)
-		if e.Kind == trace.Recv && e.Msg.Class == trace.Request && w.play.Trace().Head().Procs[e.Peer].WantsLock() {
+		if e.Kind == trace.Recv && e.Msg.Class == trace.Request && t.Head().Procs[e.Peer].WantsLock() {
 			taker = e.Peer
 		}
-		switch {
-		case isKeyExpiry(&e), fact.IsTokenlessExpiry(w.play.Trace(), &e):
-			taker = trace.NoNode
-		case !w.storesLease || taker == trace.NoNode || !replacesData(&e):
-			continue
+		expires := isKeyExpiry(&e) || fact.IsTokenlessExpiry(t, &e)
+		if expires {
+			taker = trace.NoNode // the server has ended the lease, whichever request made it look
 		}
-		if w.noteLapse(&e, taker) {
+		takesOver := w.storesLease && taker != trace.NoNode && replacesData(&e)
+		mayEndLease := expires || takesOver
+		if mayEndLease && w.noteLapse(&e, taker) {
 			return
 		}
 	}
@@ -143,7 +149,7 @@ func replacesData(e *trace.Event) bool {
 	})
 }
 
-// noteLapse reports whether an expiry, or the request of a taker, is a lapse. It is not if any holder is paused or cut off, because
+// noteLapse reports whether an expiry, or the request of a taker, is a lapse. It is not if any holder is paused or partitioned, because
 // that holder would have lost its lease anyway.
 func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 	t, r := w.play.Trace(), w.play.runner
@@ -153,12 +159,15 @@ func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 	l := lapse{Overhold: findings.Overhold{IdleFrom: e.N, Event: e.N}, isDriven: r.mode.has(driven)}
 	for _, n := range t.Summary().Believers {
 		h := w.holds[n]
-		if h == nil || taker != trace.NoNode && !w.needsLongHold(n, taker, e) {
+		if h == nil {
+			continue
+		}
+		if taker != trace.NoNode && !w.needsLongHold(n, taker, e) { // an earlier release would not have prevented it
 			continue
 		}
 		if w.losesLock(n, h, e) && !w.hasRenewed(n, h.since) {
 			l.Clients = append(l.Clients, t.Name(n))
-			l.IdleFrom = min(l.IdleFrom, h.restPoint)
+			l.IdleFrom = min(l.IdleFrom, h.settledAt)
 		}
 	}
 	if l.Clients == nil {
@@ -177,7 +186,8 @@ func (w *holdWatch) isImpaired(client trace.Node) bool {
 	if !w.play.runner.isHealthy(t.Name(client)) {
 		return true
 	}
-	masters, cut := view.Masters(t.Head()), 0
+	masters := view.Masters(t.Head())
+	cut := 0
 	for _, master := range masters {
 		if t.Head().Links[trace.NewLinkKey(client, master)].Cut {
 			cut++
@@ -199,7 +209,10 @@ func (w *holdWatch) losesLock(holder trace.Node, h *idleHold, e *trace.Event) bo
 		return view.At(c).Stale(holder)
 	}
 	hasIdledForLease := e.At.Sub(w.cursor.At(h.since-1).At) >= w.play.world.Timing().Timeout
-	return isStaleAfter(t.Len()) && (hasIdledForLease || !isStaleAfter(w.events))
+	if !isStaleAfter(t.Len()) {
+		return false
+	}
+	return hasIdledForLease || !isStaleAfter(w.events)
 }
 
 // hasRenewed reports whether a holder has sent a request to a server while it waited for an order.
@@ -222,7 +235,8 @@ func (w *holdWatch) followsClockJump(e *trace.Event) bool {
 // needsLongHold reports whether a taker could replace a holder's stored lease only because time had passed. That is not so if the
 // hold has just begun, or if the taker's clock has jumped over the rest of the lease.
 func (w *holdWatch) needsLongHold(holder, taker trace.Node, e *trace.Event) bool {
-	lease, since := w.play.world.Timing().Timeout, w.play.Trace().Head().Procs[holder].Since
+	lease := w.play.world.Timing().Timeout
+	since := w.play.Trace().Head().Procs[holder].Since
 	if e.At.Sub(since) < min(reactionTime, lease/2) {
 		return false
 	}

@@ -37,8 +37,8 @@ func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 	if p.world == nil || !t.Kept() || p.runner.plan.hasParts() || slices.ContainsFunc(moves, intervenes) {
 		return nil // parts and interventions need their events, and have their own rules for loops
 	}
-	landmarks, since := t.Summary().Landmarks, 0
-	if len(landmarks) > 0 {
+	since := 0 // the last key event
+	if landmarks := t.Summary().Landmarks; len(landmarks) > 0 {
 		since = landmarks[len(landmarks)-1].Event
 	}
 	// A probe starts from the beginning, so the run must double in length before the next.
@@ -61,7 +61,8 @@ func (p *Play) probe(ctx context.Context, moves []Move) (loopErr, err error) {
 		return nil, err
 	}
 	defer again.Close()
-	t, isPlayedOut := again.Trace(), plan.OtherLock() != ""
+	t := again.Trace()
+	isPlayedOut := plan.OtherLock() != ""
 	isUndecided := func() bool {
 		hasProgressed := len(t.Summary().Landmarks) > len(kept.Summary().Landmarks)
 		awaitsFinish := isPlayedOut && again.runner.isScriptOver()

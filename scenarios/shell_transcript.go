@@ -22,8 +22,8 @@ type promptNumbers struct {
 	isStuck bool // the last number equals the one before it
 }
 
-// startsOver notes a prompt, and reports whether its number has failed to rise. A text that shows the same number on every line
-// starts over only once.
+// startsOver notes a prompt, and reports whether its number has failed to rise. If every line has the same number, it reports
+// that only once.
 func (p *promptNumbers) startsOver(prompt string) bool {
 	match := promptNumber.FindStringSubmatch(prompt)
 	if match == nil {

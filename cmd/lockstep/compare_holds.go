@@ -10,8 +10,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// The scenario of a lock keeps each client in the lock for a time that the user may not know of, while most lessons release it at
-// once. That time is what a polling lock pays for, and it passes on the real clock.
+// In the default scenario of a lock, each client holds the lock for a while, whereas most lessons release it at once. A comparison
+// states that time, because the requests of a polling lock grow with it, and so does the length of a run on real servers.
 
 // isLock reports whether an argument names a lock, and not a scenario.
 func (c *comparer) isLock(name string) bool {

@@ -18,7 +18,7 @@ import (
 )
 
 // comparedServices returns the plans of an overview in which each run uses another service, or nil if the plan is to be played
-// alone. That includes the case that no run can be real, for which playing it reports the reason.
+// alone. It also returns nil if none of them can run on real servers, so that playing the plan reports why.
 func comparedServices(plan *scenarios.Plan, set []string, target *backend.Target) []*scenarios.Plan {
 	// The plan does not show that --set has named the default service.
 	namesService := func(setting string) bool { return strings.HasPrefix(setting, plan.Scenario.Beside+"=") }

@@ -10,7 +10,7 @@ import (
 )
 
 // A lesson's name stands for its latest edition, but a user may have chosen --from or --to when an earlier one had more steps.
-// Only a run tells how many steps an edition has, because that depends on the parameters, the lock and the servers.
+// Only a run shows how many steps an edition has, because that depends on the parameters, the lock and the servers.
 
 // useEditionWithSteps calls use with s. While that fails with an [export.MissingStepError], it tries the former editions of the lesson,
 // newest first, and says which one it has used. If none has the steps, it returns the error of s.

@@ -58,7 +58,7 @@ func unfinishedLines(rec *scenarios.Recording) []string {
 	if !playback.CanFinish(rec) || rec.IsShell() || !rec.Plan.UsesLock() {
 		return nil
 	}
-	if linkTo, err := rec.LinkTo(); err == nil { // the player needs no link
+	if linkTo, err := rec.LinkTo(); err == nil { // a run without a link can still be played out in the player
 		if link := linkTo(rec.FinishMove()); len(link) <= maxPrintedLink {
 			return []string{runText.T("unfinished"), "  " + invocation() + " run " + shellQuote(link)}
 		}

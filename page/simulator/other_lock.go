@@ -15,7 +15,7 @@ func (r *run) lockField() (param, bool) {
 	if _, isTaken := r.Plan.Params[field.Name]; isTaken {
 		field.Name = "--lock"
 	}
-	if isInline := strings.Contains(field.Value, "\n"); isInline {
+	if strings.Contains(field.Value, "\n") { // the scenario has the lock's code, and no name for it
 		field.Value = r.Plan.Scenario.File
 	}
 	field.Choices = []string{field.Value}

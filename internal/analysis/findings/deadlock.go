@@ -62,7 +62,10 @@ func (j *judge) endOfDeadlock(cycle []trace.Node, event int, waits []*status.Wai
 	var first *status.Wait
 	for _, w := range waits {
 		isInCycle := slices.Contains(cycle, w.Client) && w.Spans(event)
-		if isInCycle && w.End != nil && (first == nil || w.EndEvent < first.EndEvent) {
+		if !isInCycle || w.End == nil {
+			continue
+		}
+		if first == nil || w.EndEvent < first.EndEvent {
 			first = w
 		}
 	}
@@ -71,17 +74,23 @@ func (j *judge) endOfDeadlock(cycle []trace.Node, event int, waits []*status.Wai
 	}
 	for _, l := range j.summary.Landmarks {
 		isMeanwhile := event <= l.Event && l.Event <= first.EndEvent
-		if isMeanwhile && l.Mark == trace.ExpiryMark && slices.Contains(cycle, l.Node) && j.Trace.Cursor().At(l.Event).Key == "" {
-			return &Deadlock{cycle, l.Node, SessionExpired}
+		if isMeanwhile && slices.Contains(cycle, l.Node) && j.expiresSession(l) {
+			return &Deadlock{Clients: cycle, Dropout: l.Node, Exit: SessionExpired}
 		}
 	}
+	d := &Deadlock{Clients: cycle, Dropout: first.Client, Exit: AcquireFailed}
 	switch {
 	case first.End.Acquires():
 		return nil
 	case first.End.New.Life == trace.Crashed:
-		return &Deadlock{cycle, first.Client, Crashed}
+		d.Exit = Crashed
 	case first.TimedOut:
-		return &Deadlock{cycle, first.Client, GaveUp}
+		d.Exit = GaveUp
 	}
-	return &Deadlock{cycle, first.Client, AcquireFailed}
+	return d
+}
+
+// expiresSession reports whether a landmark is the expiry of a session, and not that of a key or row.
+func (j *judge) expiresSession(l trace.Landmark) bool {
+	return l.Mark == trace.ExpiryMark && j.Trace.Cursor().At(l.Event).Key == ""
 }

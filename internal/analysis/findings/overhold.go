@@ -6,7 +6,7 @@ import (
 	"lockstep/trace"
 )
 
-// An Overhold is a hold that outlasted its lease only because nobody told the healthy holders to release. Lockstep causes it, so
+// An Overhold is a hold that outlasted its lease only because no script ordered the healthy holders to release. Lockstep causes it, so
 // an overlap that follows says nothing about the lock or about a fault.
 type Overhold struct {
 	Clients  []string `json:"clients"`

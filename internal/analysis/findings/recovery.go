@@ -155,9 +155,10 @@ func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time
 	switch {
 	case waitedForExpiry && acquisition.At.Sub(h.expiry.At) < reactionTime: // this also covers one of several locks or permits
 		crash := h.crashes[h.expiry.Peer]
-		return Vacancy{acquisition.At.Sub(crash.At), crash.Node, crash.N, acquisition.N}
+		return Vacancy{Length: acquisition.At.Sub(crash.At), Crashed: crash.Node, start: crash.N, end: acquisition.N}
 	case h.holders == 0:
-		return Vacancy{acquisition.At.Sub(max(h.freed.At, requested)), trace.NoNode, h.freed.N, acquisition.N}
+		since := max(h.freed.At, requested)
+		return Vacancy{Length: acquisition.At.Sub(since), Crashed: trace.NoNode, start: h.freed.N, end: acquisition.N}
 	}
 	return Vacancy{}
 }

@@ -27,8 +27,9 @@ func (j *judge) tokenlessClaims() (claims []view.Claim) {
 			continue
 		}
 		lock := at.Name
-		if j.Trace.Places[lock] == 0 && creation.Msg.Aim == trace.Take && len(j.Trace.Places) == 1 {
-			lock = state.Procs[creator].Part.Lock // the recipe has chosen a name of its own for the key
+		hasOtherName := j.Trace.Places[lock] == 0 && creation.Msg.Aim == trace.Take
+		if hasOtherName && len(j.Trace.Places) == 1 { // the recipe has named the key itself, but it can only be the one lock
+			lock = state.Procs[creator].Part.Lock
 		}
 		if j.Trace.Places[lock] == 1 {
 			copies[view.Claim{Lock: lock, Name: at.Name, Owner: creator, First: true, Leased: true, Ends: trace.Forever}]++

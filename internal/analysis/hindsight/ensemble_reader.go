@@ -84,7 +84,7 @@ func (r *ensembleReader) readSession(e *trace.Event, state *trace.State) {
 }
 
 func (r *ensembleReader) readHangup(e *trace.Event, state *trace.State) {
-	if byClient := r.trace.Nodes[e.Node].Role != trace.Server; byClient {
+	if r.trace.Nodes[e.Node].Role != trace.Server { // the client has hung up, which says nothing about the leader
 		r.isServing[e.Peer] = false
 		return
 	}
@@ -106,11 +106,13 @@ func (r *ensembleReader) readReport(e *trace.Event, server trace.Node, latest tr
 		return // a poll takes time, and the server has found its leader meanwhile
 	}
 	since := e.N
-	if isUndisturbed := r.serverFault < 0 && len(r.terms) == 1; isUndisturbed && r.signs[server] == nil {
+	isUndisturbed := r.serverFault < 0 && len(r.terms) == 1
+	if isUndisturbed && r.signs[server] == nil {
 		since = 0 // its role is older than the first poll
 	}
 	r.signs[server] = append(r.signs[server], sign{since, latest.Mode})
-	if hasRestarted := latest.Mode == trace.NoMode; hasRestarted || latest.Listing != "" {
+	hasRestarted := latest.Mode == trace.NoMode // which voids the server's earlier listing
+	if hasRestarted || latest.Listing != "" {
 		r.listings[server] = append(r.listings[server], report{e.N, latest})
 	}
 	switch {
@@ -137,8 +139,8 @@ func (r *ensembleReader) readClaim(e *trace.Event, server trace.Node, state *tra
 	isRepeated := r.modes[server] == trace.LeaderMode
 	isUnnamed := current.leader == trace.NoNode && !current.isVacant
 	switch {
-	case server == current.leader:
-	case isUnnamed && isRepeated && !r.reachesQuorum(state, server):
+	case server == current.leader: // nothing new
+	case isUnnamed && isRepeated && !r.reachesQuorum(state, server): // a deposed leader, which cannot lead this term
 	case isUnnamed && r.serverFault < current.start: // no fault can have changed the leader since the term began
 		current.leader = server
 	case !isRepeated:

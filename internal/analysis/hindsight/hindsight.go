@@ -4,7 +4,7 @@
 // the reply that names a new znode can follow a notification about it, and a server's role is only polled. A picture of the
 // recorded state would show a part of a herd, or the followers of a crashed leader.
 //
-// Nothing here is predicted: each result rests on an event of the trace, if a later one. A run that is still being recorded
+// Nothing here is predicted: each result follows from an event of the trace, which may be a later one. A run that is still being recorded
 // therefore gives fewer results, but no false ones. The results for any other trace are empty.
 package hindsight
 
@@ -63,5 +63,6 @@ func Applies(t *trace.Trace) bool { return indexOf(t).isReal }
 // isServerFault reports whether e injects a fault into a server, or into its link to another server.
 func isServerFault(t *trace.Trace, e *trace.Event) bool {
 	isServer := func(n trace.Node) bool { return n != trace.NoNode && t.Nodes[n].Role == trace.Server }
-	return e.Kind == trace.Fault && isServer(e.Node) && (e.Peer == trace.NoNode || isServer(e.Peer))
+	involvesClient := e.Peer != trace.NoNode && !isServer(e.Peer)
+	return e.Kind == trace.Fault && isServer(e.Node) && !involvesClient
 }

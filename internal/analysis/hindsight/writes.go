@@ -85,7 +85,7 @@ func (r *writeReader) readEffect(e *trace.Event) {
 		revealedAt = e.N
 		r.revealedAt[e.Cause] = e.N
 	}
-	revealedAt = min(revealedAt, r.takeFinding(e))
+	revealedAt = min(revealedAt, r.takeSighting(e))
 	if revealedAt == e.N {
 		return
 	}
@@ -100,8 +100,8 @@ func (r *writeReader) readEffect(e *trace.Event) {
 	r.maxDelay = max(r.maxDelay, e.N-provenAt)
 }
 
-// takeFinding returns the earlier reply that has shown a znode which e creates, or else e itself.
-func (r *writeReader) takeFinding(e *trace.Event) (event int) {
+// takeSighting returns the first reply that has shown a znode before e creates it, or else e itself. It forgets those replies.
+func (r *writeReader) takeSighting(e *trace.Event) (event int) {
 	event = e.N
 	for _, change := range e.Changes {
 		z, ok := change.(*trace.ZnodeChange)

@@ -53,7 +53,6 @@ type Fault struct {
 // An Ending says how a session or lease has ended.
 type Ending uint8
 
-// The endings.
 const (
 	NotEnded Ending = iota
 	Closed          // a session was closed, or a key was deleted, replaced or made permanent

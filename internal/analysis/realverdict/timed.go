@@ -21,7 +21,7 @@ type Timed struct {
 	BetweenMessages string `json:"between_messages,omitempty"`
 	// NearExpiry is set if an action, or the end of the run, came just before a lease expired.
 	NearExpiry bool `json:"near_expiry,omitempty"`
-	// StoppedBefore is the action before which the runs had parted, or "". The standings are then those at that point.
+	// StoppedBefore is the action before which the runs had diverged, or "". The standings are then those at that point.
 	StoppedBefore string `json:"stopped_before,omitempty"`
 	// DelayMS is the longest time by which an action was postponed until the servers had caught up.
 	DelayMS int64 `json:"delay_ms"`

@@ -33,7 +33,7 @@ func explainsWaits(f *findings.Finish) bool {
 	return followsCrash || f.IsBad()
 }
 
-// mainDelay tells why a fault or a bug kept one client waiting. It prefers a wait that failed to the longest one. It ignores
+// mainDelay explains why a fault or a bug kept one client waiting. It prefers a wait that failed to the longest one. It ignores
 // a wait during which Lockstep has intervened, because any part of that would pass for the whole.
 func (r Run) mainDelay(waits []*status.Wait) (sentences []string) {
 	var main *status.Wait

@@ -7,7 +7,7 @@ import (
 
 var overholdText = i18n.Area("overhold")
 
-// Overhold says why holders are still there when their lease ends.
+// Overhold explains why clients still hold the lock when their lease ends.
 func Overhold(o *findings.Overhold) string { return aboutOverhold("step", o) }
 
 // GoesBack says where a run is played out from, if an overhold follows its last move.
@@ -25,12 +25,12 @@ func aboutOverhold(key string, o *findings.Overhold) string {
 	return overholdText.N(key, len(o.Clients), "who", i18n.List(o.Clients))
 }
 
-func (e finishTeller) overheld() []string {
+func (e finishWriter) overheld() []string {
 	return []string{aboutOverhold("ending", e.Overhold), Finding(e.trace, e.Finding)}
 }
 
 // control says that the run has the same ending without the user's moves.
-func (e finishTeller) control() string {
+func (e finishWriter) control() string {
 	if e.ControlKeptWaits {
 		return overholdText.T("control." + string(e.Kind))
 	}

@@ -9,7 +9,7 @@ import (
 	"lockstep/trace/story"
 )
 
-// overrun tells the first acquire that lasted well beyond its timeout, and why it could. It returns "" if there is none.
+// overrun describes the first acquire that lasted well beyond its timeout, and the reason. It returns "" if there is none.
 func (r Run) overrun(waits []*status.Wait) string {
 	t := r.cursor.Trace()
 	hasAcquired := map[trace.Node]bool{}
@@ -21,7 +21,8 @@ func (r Run) overrun(waits []*status.Wait) string {
 			continue
 		}
 		key := "past.overrun.request"
-		switch p := r.procAt(w.Client, w.From.Add(timeout+slack/2)); {
+		overdue := w.From.Add(timeout + slack/2)
+		switch p := r.procAt(w.Client, overdue); {
 		case p.Life == trace.Paused:
 			key = "past.overrun.paused"
 		case p.SeeksServer():
@@ -43,7 +44,8 @@ func timeoutOf(tasks []findings.AcquireTask, lock string, isFirstCall bool) time
 		if task.Lock != lock {
 			continue
 		}
-		if task.Timeout == 0 || timeout != 0 && timeout != task.Timeout {
+		differs := timeout != 0 && timeout != task.Timeout
+		if task.Timeout == 0 || differs {
 			return 0
 		}
 		timeout = task.Timeout

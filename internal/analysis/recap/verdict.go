@@ -35,10 +35,10 @@ func Verdict(t *trace.Trace, v *realverdict.Verdict) []string {
 	return slices.Insert(sentences, afterHeadline, events)
 }
 
-// maxVerdictEvents limits the faults and changes of leader that a verdict tells.
+// maxVerdictEvents limits the faults and changes of leader that a verdict names.
 const maxVerdictEvents = 6
 
-// aftermath tells the faults and the changes of leader in order, and then what became of those who held a lock at the first fault.
+// aftermath describes the faults and the changes of leader in order, and then what became of those who held a lock at the first fault.
 func (r Run) aftermath() (sentences []string) {
 	t := r.cursor.Trace()
 	first, hasFault := fact.FirstFault(t)
@@ -47,7 +47,7 @@ func (r Run) aftermath() (sentences []string) {
 	}
 	facts := slices.Concat(r.facts, fact.Successions(t))
 	slices.SortStableFunc(facts, func(a, b fact.Fact) int { return a.Event - b.Event })
-	since := r.cursor.At(first).At // the latest fault of a server that is told
+	since := r.cursor.At(first).At // the latest fault of a server that has a sentence
 	for _, f := range facts {
 		switch f.Kind {
 		case fact.BecameLeader:
@@ -56,7 +56,7 @@ func (r Run) aftermath() (sentences []string) {
 			sentences = append(sentences, verdictText.T("past.master", "who", r.names(f.Who), "seconds", upperBound(f.At.Sub(since))))
 		case fact.Faulted:
 			e := r.cursor.At(f.Event)
-			if !r.isWorthTelling(&e) {
+			if !r.shapesRun(&e) {
 				continue
 			}
 			sentences = append(sentences, r.injection(&e))
@@ -77,9 +77,9 @@ func upperBound(d time.Duration) string {
 	return strconv.FormatFloat((d + tenth - 1).Truncate(tenth).Seconds(), 'f', 1, 64)
 }
 
-// isWorthTelling reports whether the fault in e shaped the run. Most recoveries are only Lockstep's clean-up at the end, but that of
+// shapesRun reports whether the fault in e is worth a sentence. Most recoveries are only Lockstep's clean-up at the end, but that of
 // a server matters if the service was down until then.
-func (r Run) isWorthTelling(e *trace.Event) bool {
+func (r Run) shapesRun(e *trace.Event) bool {
 	t := r.cursor.Trace()
 	if !t.FaultOf(e).EndsFault() {
 		return true
@@ -96,7 +96,7 @@ var injectionKeys = map[fault.Kind]string{
 	fault.Resume:  "past.resume",
 }
 
-// injection tells the fault in e.
+// injection describes the fault in e.
 func (r Run) injection(e *trace.Event) string {
 	t := r.cursor.Trace()
 	f := t.FaultOf(e)
@@ -131,7 +131,7 @@ func (r Run) fates(event int) (sentences []string) {
 	return sentences
 }
 
-// A fate is what became of a client's hold.
+// A fate describes how a client's hold has ended.
 type fate int
 
 const (

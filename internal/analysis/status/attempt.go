@@ -24,7 +24,8 @@ func (m moment) callEvents(n trace.Node) iter.Seq[*trace.Event] {
 	return func(yield func(*trace.Event) bool) {
 		for i := m.cursor.N() - 1; i >= max(0, m.cursor.N()-maxLookBack); i-- {
 			e := m.cursor.At(i)
-			if e.Kind == trace.Phase && e.Node == n || !yield(&e) {
+			beginsCall := e.Kind == trace.Phase && e.Node == n
+			if beginsCall || !yield(&e) {
 				return
 			}
 		}
@@ -76,9 +77,11 @@ func hasReplica(state *trace.State) bool {
 // pollsForOwnZnode reports whether client n retries for a mutex that its own znode has taken. It either holds the lock already,
 // or has failed to create that znode again, as it may after a lost reply.
 func (m moment) pollsForOwnZnode(n trace.Node) bool {
-	p, own := m.state.Procs[n], m.view.ClaimOf(n)
+	p := m.state.Procs[n]
+	own := m.view.ClaimOf(n)
 	polls := p.Waits() && p.WaitOn == ""
-	if !polls || !m.view.HasLock(n) || !view.IsZnode(own.Name) || m.cursor.Trace().Places[p.Part.Lock] != 1 {
+	isMutex := m.cursor.Trace().Places[p.Part.Lock] == 1
+	if !polls || !isMutex || !m.view.HasLock(n) || !view.IsZnode(own.Name) {
 		return false
 	}
 	isForWantedLock := m.cursor.Trace().LockOf(own.Lock) == p.Part.Lock

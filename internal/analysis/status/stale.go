@@ -7,7 +7,8 @@ import (
 	"lockstep/trace/view"
 )
 
-// mistakenKind tells whether client n, which wrongly thinks that it holds a lock, has jumped the queue or lost its place.
+// mistakenKind classifies client n, which wrongly thinks that it holds a lock. It is Early if it has entered before its turn, and
+// Stale if it has lost the lock since.
 func (m moment) mistakenKind(n trace.Node) Kind {
 	if m.hasClaim(n, awaitsGrant) {
 		if m.lostZnodeWhileHolding(n) { // as in a downgrade that keeps only the later of two znodes

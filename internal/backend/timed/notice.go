@@ -46,7 +46,7 @@ func Preview(ctx context.Context, rec *scenarios.Recording) (Notice, error) {
 }
 
 // firstImprecise returns the index of the first leg whose action interrupts an exchange of messages, or -1. A client accepts the order
-// to go on only when it is ready, so that order interrupts nothing.
+// "go on" only when it is ready, so that order interrupts nothing.
 func (r *Replay) firstImprecise() int {
 	return slices.IndexFunc(r.legs, func(l leg) bool {
 		givesUp := l.Kind == schedule.Order && l.Order != scenarios.GoOn
@@ -118,35 +118,50 @@ const maxCandidates = 6
 // atSettledStep returns the what-if with the action of leg i at the nearest settled step, and that step. The later moves follow,
 // each once the run is idle. It returns nil if there is no such what-if.
 func (r *Replay) atSettledStep(ctx context.Context, i int) (*scenarios.Recording, int, error) {
-	rec, event := r.simulated, r.legs[i].Event
-	base, earliest, latest := rec, 0, event // a script's fault can only be anticipated
-	moves := r.scriptedMove(i)
-	isAction := func(m scenarios.Move) bool { return rec.Boundary(m.At) == event && m.String() == r.legs[i].String() }
-	if n := slices.IndexFunc(rec.Moves, isAction); n >= 0 {
-		var err error
-		if base, err = scenarios.Record(ctx, rec.Plan, rec.Seed, rec.Moves[:n], nil); err != nil {
-			return nil, 0, err
-		}
-		moves = rec.Moves[n:]
-		latest = base.Trace.Len()
-		if n > 0 {
-			earliest = rec.Moves[n-1].At + 1
-		}
-	}
-	if moves == nil {
-		return nil, 0, nil
+	s, err := r.shiftOf(ctx, i)
+	if err != nil || s.moves == nil {
+		return nil, 0, err
 	}
 	for _, l := range r.legs[:i] {
 		if l.Kind == schedule.Inject { // the earlier faults must remain
-			earliest = max(earliest, l.Event+1)
+			s.earliest = max(s.earliest, l.Event+1)
 		}
 	}
-	for _, step := range settledSteps(base, event, earliest, latest) {
-		if moved := branchAt(ctx, base, step, moves); moved != nil {
+	for _, step := range settledSteps(s.base, r.legs[i].Event, s.earliest, s.latest) {
+		if moved := branchAt(ctx, s.base, step, s.moves); moved != nil {
 			return moved, step + 1, nil
 		}
 	}
 	return nil, 0, ctx.Err()
+}
+
+// A shift describes how an action can be moved to another step.
+type shift struct {
+	base             *scenarios.Recording // the run from which to branch
+	moves            []scenarios.Move     // the action and the later ones; nil if it cannot be moved
+	earliest, latest int                  // the events of base between which it can go
+}
+
+// shiftOf returns the shift of the action of leg i. A user's move can go anywhere after the previous move. A script's fault can only
+// come earlier, because the script would otherwise inject it first.
+func (r *Replay) shiftOf(ctx context.Context, i int) (shift, error) {
+	rec, action := r.simulated, r.legs[i]
+	isAction := func(m scenarios.Move) bool {
+		return rec.Boundary(m.At) == action.Event && m.String() == action.String()
+	}
+	n := slices.IndexFunc(rec.Moves, isAction)
+	if n < 0 {
+		return shift{base: rec, moves: r.scriptedMove(i), latest: action.Event}, nil
+	}
+	base, err := scenarios.Record(ctx, rec.Plan, rec.Seed, rec.Moves[:n], nil)
+	if err != nil {
+		return shift{}, err
+	}
+	s := shift{base: base, moves: rec.Moves[n:], latest: base.Trace.Len()}
+	if n > 0 {
+		s.earliest = rec.Moves[n-1].At + 1
+	}
+	return s, nil
 }
 
 // scriptedMove returns the move that can replace the rest of a script from leg i on, as in a saved branch. There is one if that leg

@@ -5,7 +5,7 @@ import (
 	"lockstep/trace/view"
 )
 
-// A progress counts what has happened in a run. The counts never decrease, so they tell which of two runs is behind.
+// A progress counts what has happened in a run. The counts never decrease, so they show which of two runs is behind.
 type progress struct {
 	acquisitions int
 	releases     int

@@ -75,7 +75,8 @@ func newReplay(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
 		return nil, err
 	}
 	r := &Replay{Plan: plan, simulated: rec, isRace: isRace(plan, rec.Trace)}
-	c, previous := rec.Trace.Cursor(), leg{}
+	c := rec.Trace.Cursor()
+	var previous leg
 	for _, a := range actions {
 		l := nextLeg(c, previous, a)
 		l.isBetweenMessages = isBetweenMessages(plan, c)
@@ -101,8 +102,10 @@ func (r *Replay) trimEnd() {
 
 // nextLeg advances the cursor from the previous action to a.
 func nextLeg(c *trace.Cursor, previous leg, a schedule.Action) leg {
-	t, l := c.Trace(), leg{Action: a}
-	changed, master := previous.At, masterOf(c.State())
+	t := c.Trace()
+	l := leg{Action: a}
+	changed := previous.At // when the busy part of the leg ends
+	master := masterOf(c.State())
 	for c.N() < a.Event {
 		e, _ := c.Next()
 		if e.Kind == trace.Recv && e.Msg.Class == trace.Opened && c.State().Procs[e.Node].Session != 0 {
@@ -139,7 +142,8 @@ func isRace(p *scenarios.Plan, t *trace.Trace) bool {
 
 // arriveTogether reports whether two clients ever ask for the lock before either has taken its place in the queue.
 func arriveTogether(t *trace.Trace) bool {
-	c, arriving := t.Cursor(), map[trace.Node]bool{}
+	c := t.Cursor()
+	arriving := map[trace.Node]bool{}
 	for e, ok := c.Next(); ok && len(arriving) < 2; e, ok = c.Next() {
 		if e.Node == trace.NoNode {
 			continue
@@ -190,7 +194,7 @@ func (r *Replay) shortened(ctx context.Context) (*Replay, error) {
 	}
 	defer simulation.Close()
 	rehearsal, err := short.Run(ctx, simulation, "", nil)
-	if isEquivalent := err == nil && rehearsal.Result.Verdict.Agrees(); isEquivalent {
+	if err == nil && rehearsal.Result.Verdict.Agrees() {
 		return &short, nil
 	}
 	return r, ctx.Err()

@@ -48,7 +48,7 @@ func (r *Replay) Run(ctx context.Context, b scenarios.Backend, server string, re
 		if err := run.approach(ctx, last); err != nil {
 			return nil, err
 		}
-		if run.hasParted(last) {
+		if run.hasDiverged(last) {
 			break
 		}
 		run.events = append(run.events, b.Trace().Len())
@@ -65,8 +65,8 @@ func (r *runner) approach(ctx context.Context, l leg) error {
 	master := masterOf(r.backend.Trace().Head())
 	r.reportWait(l, master)
 	least := l.busy
-	if followsEvent := l.hasProgressed && l.idle < precision; followsEvent {
-		least = 0 // the action comes at once, even if the event is early
+	if l.hasProgressed && l.idle < precision {
+		least = 0 // the action reacts to an event, so it comes at once even if that event is early
 	}
 	if err := r.wait(ctx, least); err != nil {
 		return err
@@ -130,6 +130,7 @@ func (r *runner) hasCaughtUp(l leg, master trace.Node) bool {
 	return true
 }
 
+// settle waits until no message is in flight, if that was so in the simulator. It returns the time taken.
 func (r *runner) settle(ctx context.Context, l leg) (time.Duration, error) {
 	switch {
 	case !l.IsSettled:
@@ -158,8 +159,8 @@ func (r *runner) progress() progress {
 	return progressAt(t, t.Head(), t.Len())
 }
 
-// hasParted reports whether the runs already differ so that the remaining actions would mean something else, or hide the difference.
-func (r *runner) hasParted(l leg) bool {
+// hasDiverged reports whether the runs already differ so that the remaining actions would mean something else, or hide the difference.
+func (r *runner) hasDiverged(l leg) bool {
 	real := r.progress().acquisitions
 	if real < l.progress.acquisitions {
 		return true

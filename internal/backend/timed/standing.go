@@ -46,7 +46,8 @@ func standingAt(t *trace.Trace, state *trace.State, events int) realverdict.Stan
 
 // fullStandingAt is like standingAt, but adds the aspects that take a pass over the trace.
 func fullStandingAt(t *trace.Trace, events int) realverdict.Standing {
-	c, most := t.Cursor(), 0
+	c := t.Cursor()
+	most := 0
 	for _, l := range landmarksBefore(t, events) {
 		if l.Mark == trace.AcquiredMark {
 			c.Seek(l.Event + 1)
@@ -76,10 +77,16 @@ type renaming map[string]string
 // matchWinners returns the renaming in which the winner of each real acquisition takes the place of the simulated one.
 func matchWinners(simulated, real []string) renaming {
 	forward, backward := renaming{}, renaming{}
+	assign := func(from, to string) {
+		forward[from] = to
+		backward[to] = from
+	}
 	for i := range min(len(simulated), len(real)) {
-		displaced, vacated := backward.of(real[i]), forward.of(simulated[i])
-		forward[displaced], backward[vacated] = vacated, displaced
-		forward[simulated[i]], backward[real[i]] = real[i], simulated[i]
+		// The client that stood for the real winner takes the place that the simulated winner leaves.
+		displaced := backward.of(real[i])
+		vacated := forward.of(simulated[i])
+		assign(displaced, vacated)
+		assign(simulated[i], real[i])
 	}
 	return forward
 }

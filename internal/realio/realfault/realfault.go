@@ -1,4 +1,4 @@
-// Package realfault lists the fault operations that the real backends support. It uses no network, so that a front end can tell
+// Package realfault lists the fault operations that the real backends support. It uses no network, so that a front end can decide
 // what to offer. It is intended for Lockstep's own use.
 package realfault
 

@@ -16,7 +16,7 @@ var notifyingKinds = []*fact.Kind{fact.Notifies, fact.AddsChild, fact.CreatesAwa
 
 // notifiedInText returns the clients that the text calls notified.
 func (s *screen) notifiedInText() (clients []trace.Node) {
-	for _, f := range s.told {
+	for _, f := range s.facts {
 		if slices.Contains(notifyingKinds, f.Kind) {
 			clients = append(clients, f.Nodes...)
 		}
@@ -81,11 +81,12 @@ func (s *screen) hasWatchOf(notification *trace.Event) bool {
 // costCountsNotifications states that the counts include the notifications that the text names.
 func (s *screen) costCountsNotifications() (violations []string) {
 	if s.before != nil {
-		if drawn, told := s.picture.Notifications-s.before.Notifications, len(s.notifiedInText()); drawn < told {
-			violations = append(violations, fmt.Sprintf("the text names %d notifications, but the total grows by %d", told, drawn))
+		drawn := s.picture.Notifications - s.before.Notifications
+		if named := len(s.notifiedInText()); drawn < named {
+			violations = append(violations, fmt.Sprintf("the text names %d notifications, but the total grows by %d", named, drawn))
 		}
 	}
-	releases := slices.DeleteFunc(slices.Clone(s.told), func(f fact.Fact) bool { return f.Kind.General() != fact.Released })
+	releases := slices.DeleteFunc(slices.Clone(s.facts), func(f fact.Fact) bool { return f.Kind.General() != fact.Released })
 	if len(releases) != 1 || len(releases[0].Then) == 0 || s.picture.Release == nil {
 		return violations
 	}
@@ -98,7 +99,7 @@ func (s *screen) costCountsNotifications() (violations []string) {
 // changesAreDrawn states that the picture has a znode whose creation notifies a client, and lacks one that a release has deleted.
 // It considers only the last change in a step, because a later one can reverse an earlier one.
 func (s *screen) changesAreDrawn() (violations []string) {
-	for _, f := range s.told {
+	for _, f := range s.facts {
 		if s.changesZnodesAfter(f) {
 			continue
 		}

@@ -22,7 +22,7 @@ import (
 type screen struct {
 	cursor  *trace.Cursor // at the end of the step
 	from    int           // the step's first event
-	told    []fact.Fact   // with their consequences
+	facts   []fact.Fact   // those that the text states, with their consequences
 	picture *scene.Scene
 	before  *scene.Scene // the picture of the previous step, or nil
 	leader  trace.Node   // the last ZooKeeper server that an earlier picture has shown as the leader, or NoNode
@@ -70,9 +70,9 @@ func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *
 		s.cursor.Seek(step.N)
 		s.from = step.From
 		s.picture = layout.At(s.cursor, step.From)
-		s.told = nil
+		s.facts = nil
 		for _, f := range fact.Select(fact.Step(s.cursor, step.From, step.Told, step.Alike)) {
-			s.told = append(append(s.told, f), f.Then...)
+			s.facts = append(append(s.facts, f), f.Then...)
 		}
 		if i >= first {
 			visit(i, &s)

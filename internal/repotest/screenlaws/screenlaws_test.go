@@ -99,7 +99,7 @@ func replaceRole(old, new trace.DutyKind) func(*screen) {
 
 func omitFacts(kinds ...*fact.Kind) func(*screen) {
 	return func(s *screen) {
-		s.told = slices.DeleteFunc(s.told, func(f fact.Fact) bool { return slices.Contains(kinds, f.Kind) })
+		s.facts = slices.DeleteFunc(s.facts, func(f fact.Fact) bool { return slices.Contains(kinds, f.Kind) })
 	}
 }
 

@@ -38,10 +38,12 @@ func (s *screen) successorsAreNamed() (violations []string) {
 	for i, now := range s.picture.Servers {
 		was := s.before.Servers[i].Role
 		hasHadOtherLeader := s.leader != trace.NoNode && s.leader != now.Node
-		isElected := now.Role == trace.Leading && was != trace.Leading && (was == trace.Looking || hasHadOtherLeader)
+		followsElection := was == trace.Looking || hasHadOtherLeader
+		isElected := now.Role == trace.Leading && was != trace.Leading && followsElection
 		isPromoted := now.Role == trace.Master && was == trace.Replica
 		resumes := s.before.Servers[i].Down // a deposed leader keeps its role until it notices
-		if (isElected || isPromoted) && !resumes && !s.namesSuccessor(now.Node) {
+		takesOver := isElected || isPromoted
+		if takesOver && !resumes && !s.namesSuccessor(now.Node) {
 			violations = append(violations, now.Name+" takes over in the picture, but not in the text")
 		}
 	}
@@ -49,7 +51,7 @@ func (s *screen) successorsAreNamed() (violations []string) {
 }
 
 func (s *screen) namesSuccessor(server trace.Node) bool {
-	return slices.ContainsFunc(s.told, func(f fact.Fact) bool {
+	return slices.ContainsFunc(s.facts, func(f fact.Fact) bool {
 		isSuccession := f.Kind.General() == fact.BecameLeader || f.Kind == fact.Promoted
 		return isSuccession && f.Who[0] == server
 	})
@@ -57,7 +59,7 @@ func (s *screen) namesSuccessor(server trace.Node) bool {
 
 // namedLeaderIsDrawn states that the last server to which the text gives the lead has it in the picture, unless a fault follows.
 func (s *screen) namedLeaderIsDrawn() []string {
-	for _, f := range slices.Backward(s.told) {
+	for _, f := range slices.Backward(s.facts) {
 		switch f.Kind.General() {
 		case fact.Faulted:
 			return nil
@@ -73,7 +75,7 @@ func (s *screen) namedLeaderIsDrawn() []string {
 
 // lostKeysAreDrawn states that a client is no rightful holder once the text says that a failover has lost its key.
 func (s *screen) lostKeysAreDrawn() (violations []string) {
-	for _, f := range s.told {
+	for _, f := range s.facts {
 		stillHolds := func(c scene.Client) bool { return c.Node == f.Other && c.State == scene.Holding }
 		if f.Kind == fact.FailoverLosesKey && slices.ContainsFunc(s.picture.Clients, stillHolds) {
 			violations = append(violations, s.name(f.Other)+" loses its key in the text, but not in the picture")

@@ -20,12 +20,13 @@ func (s *Source) bracesError(at Pos) *mistake.Error {
 	}
 	line := s.Lines[at.Line-1]
 	for _, m := range bracedValue.FindAllStringSubmatchIndex(line, -1) {
+		group := func(i int) string { return line[m[2*i]:m[2*i+1]] }
+		braced, inside, next := group(1), strings.TrimSpace(group(2)), group(3)
 		start := Pos{at.Line, 1 + utf8.RuneCountInString(line[:m[2]])}
-		if at.before(start) || at.Column > utf8.RuneCountInString(line[:m[3]]) {
+		if at.before(start) || at.Column >= start.Column+utf8.RuneCountInString(braced) {
 			continue
 		}
-		inside, next := strings.TrimSpace(line[m[4]:m[5]]), line[m[6]:m[7]]
-		if endsValue := strings.Contains(",]}#", next); !endsValue {
+		if !strings.Contains(",]}#", next) { // more text follows the braces
 			return s.ErrorAt(start, `text that starts with "{{" must be in quotes`, "")
 		}
 		return s.ErrorAt(start, fmt.Sprintf(`double braces work only in quoted text; add quotes, or write %q if the value is not text`, "= "+inside), "")

@@ -11,7 +11,7 @@ var impossibleFaults = []string{"server-outage", "server-failover", "partition",
 // OmittedFaults returns the faults that Lockstep can inject into a program, but that the options have left out.
 func (out *Outcome) OmittedFaults() (omitted []check.Fault) {
 	for f, a := range faultActions {
-		if a != 0 && !out.shouldInject(a) {
+		if a != noAction && !out.shouldInject(a) {
 			omitted = append(omitted, check.Fault(f))
 		}
 	}

@@ -6,6 +6,9 @@ import (
 	"lockstep/check"
 )
 
+// noAction selects the schedules in which Lockstep only lets the clients run.
+const noAction action = 0
+
 // WithoutFaults describes how the lock behaves when nothing fails. A report starts with it, because users meet that behavior
 // every day, and a finding that needs a rare fault must not hide it. It has no lines if the check has seen nothing of it.
 func (out *Outcome) WithoutFaults() check.Detail {
@@ -20,8 +23,8 @@ func (out *Outcome) resultWithoutFaults() (lines []string) {
 	if out.options.Schedule != nil { // the search has kept to the faults of that schedule
 		return nil
 	}
-	plain := out.caseOf(0)
-	held := out.caseOf(longHold) // it has a case of its own, but nothing fails in it
+	plain := out.caseOf(noAction)
+	held := out.caseOf(longHold) // a long hold has a row of its own, but is no fault
 	for i, f := range out.Findings {
 		if slices.Contains(plain.Findings, i+1) || slices.Contains(held.Findings, i+1) {
 			lines = append(lines, msg.T("finding", "n", i+1, "title", f.Title()))
@@ -35,7 +38,7 @@ func (out *Outcome) resultWithoutFaults() (lines []string) {
 
 // hasNoSuspectsWithoutFaults reports whether no schedule without faults had a violation, not even an unconfirmed one.
 func (out *Outcome) hasNoSuspectsWithoutFaults() bool {
-	return len(out.cases[0].violations) == 0 && len(out.cases[longHold].violations) == 0 && out.suspected() == nil
+	return len(out.cases[noAction].violations) == 0 && len(out.cases[longHold].violations) == 0 && out.suspected() == nil
 }
 
 // caseOf returns the row of the score card to which an action belongs.
