@@ -37,27 +37,75 @@
 //
 // # Where each text comes from
 //
-// This list gives what decides each text on the screen and, in parentheses, where its words are. To find any other
-// text, search messages/en for its words, and then the source for its key.
+// These lists give what decides each text on the screen and, in parentheses, where its words are. To find a single
+// message, search messages/en for its words, and then the source for its key.
+//
+// Steps and pictures:
 //
 //   - A step's narration: internal/analysis/fact (narration.txt)
 //   - The transcript, and the log under the key w: trace/story (story.txt)
 //   - A lesson's own sentences, questions and closing card: the lesson's script (scenarios/lessons)
-//   - The picture's headline and labels: internal/presentation/scene, from internal/analysis/status (scene.txt, stored.txt)
+//   - What replaces a lesson's sentence whose premise is false: trace/story (situation.txt)
+//   - The picture's headline and labels: internal/presentation/scene, from internal/analysis/status (scene.txt, stored.txt,
+//     tree.txt, payload.txt, clock.txt)
 //   - The picture's legend: internal/presentation/scene/svg, tui/internal/topology (svg.txt, topology.txt)
+//   - Lifelines: internal/presentation/lifeline (lifeline.txt)
 //   - Side panes, and the labels of messages: tui/pane (pane.txt)
+//   - The what-if menu: scenarios/internal/choices, internal/annotation/usermove (faults.txt, acts.txt)
 //   - A move's preview: scenarios/internal/preview (branch.txt)
-//   - A run's summary: internal/analysis/recap, tui/told (summary.txt)
+//
+// Results of a run:
+//
+//   - A run's summary: internal/analysis/recap, tui/told (summary.txt, findings.txt)
+//   - The ending of a run that was played out: internal/analysis/findings, worded by internal/analysis/recap (finish.txt,
+//     overhold.txt)
 //   - The result and counts that "lockstep run" prints: cmd/lockstep (run.txt)
 //   - The step shown above the summary: internal/presentation/keystep (keystep.txt)
-//   - Why a timeout differs or a question is omitted: internal/presentation/caveat (caveat.txt)
-//   - The board's log: internal/course/board (board.txt)
-//   - A check's verdict: check (check.txt)
+//   - The bar for each release: internal/presentation/releasecost (releasecost.txt)
+//   - The order in which clients got the lock: internal/presentation/serviceorder (serviceorder.txt)
+//   - Why a timeout differs or a question is omitted: internal/presentation/caveat (caveat.txt, otherlock.txt)
+//   - The warning about a large run: internal/presentation/largerun (largerun.txt)
+//   - Comparisons: cmd/lockstep/internal/costs, tui/compare, scenarios/matrix (costs.txt, comparison.txt, matrix.txt)
+//   - The overview of three services: internal/presentation/scene/overview (overview.txt)
+//
+// Checks:
+//
+//   - A check's verdict: check (check.txt, environment.txt, survey.txt)
+//   - An answer's grade: check (grade.txt)
 //   - The cause of a failure, and its fix: internal/analysis/cause (cause.txt)
+//   - The board's log and values: internal/course/board (board.txt, values.txt)
+//   - Why a right answer survives a fault: internal/course/survival (replay.txt)
+//   - The limits of a bundled lock: internal/course/locklimits (limits.txt)
+//   - Errors, warnings and notes about a recipe: lock (recipe.txt)
 //   - A finding about a program: cmd/lockstep/internal/program (program.txt)
+//
+// The course:
+//
+//   - Introductions and definitions: internal/course (course.txt, glossary.txt)
 //   - A task's steps, hints and advice: the task's file (scenarios/tasks)
+//   - The shell, and its part in a task: scenarios (shell.txt, task.txt)
+//   - Challenges: check (challenge.txt)
+//   - The editor's help: internal/course/exercise (exercise.txt)
 //   - The finale's table: internal/analysis/partjudge (parts.txt)
-//   - Introductions and definitions in the course: internal/course (course.txt, glossary.txt)
+//   - The verdicts of "lockstep claims": scenarios/claims (claims.txt)
+//   - The search: internal/i18n/search, scenarios (answers.txt, synonyms.txt)
+//
+// Real servers and clients:
+//
+//   - The verdict on a repeated run: internal/analysis/realverdict (verdict.txt)
+//   - Starting servers, and their errors: internal/backend (backend.txt, liveredis.txt)
+//   - "lockstep serve" and related commands: internal/realio/zkserver, cmd/lockstep (server.txt, serving.txt)
+//   - The report of "lockstep locks": realzk/stuck (locks.txt)
+//
+// Labels of the front ends:
+//
+//   - What each key does: internal/presentation/keytext (keys.txt)
+//   - The terminal's player: tui/player, tui/quiz (player.txt, counterpart.txt, quiz.txt)
+//   - Its other screens: tui and the packages below it (tui.txt, boardview.txt, browser.txt, confirmation.txt, finale.txt,
+//     game.txt, prompt.txt)
+//   - Web pages: page (page.txt, boardpage.txt, confirmpage.txt, shellpage.txt)
+//   - The prompts of "lockstep run --step": cmd/lockstep/internal/linemode (step.txt)
+//   - Lists, stored data and the errors of libraries: this package (common.txt, display.txt, diagnostic.txt)
 //
 // # Writing translatable code
 //
