@@ -85,6 +85,14 @@ func TestStoryboards(t *testing.T) {
 	})
 }
 
+// The title of a summary is the lesson's term, so only the header shows that the storyboard has ended.
+func TestStoryboardOfVariantEndsAtItsSummary(t *testing.T) {
+	screens := strings.Split(playAsNewUser(t, "redlock-pause", "fixed=true", "when=after").storyboard(), "=== screen")
+	if last := screens[len(screens)-1]; !strings.Contains(last, "Max concurrent holders") {
+		t.Errorf("the last screen is not the summary:\n%s", last)
+	}
+}
+
 // playAsNewUser opens a lesson with settings such as "fixed=true".
 func playAsNewUser(t *testing.T, lesson string, settings ...string) *driver {
 	t.Helper()

@@ -41,24 +41,13 @@ func lockName(p *scenarios.Plan) string {
 // nameMoves labels a run without some moves, and one with them. Playing a run out only shows what the other moves lead to.
 func (m *Model) nameMoves(moves []scenarios.Move) (without, with string) {
 	moves = slices.DeleteFunc(slices.Clone(moves), func(move scenarios.Move) bool {
-		return usermove.IsFinish(move.Act) || m.nameMove(move) == ""
+		return usermove.IsFinish(move.Act) || playback.Label(move) == ""
 	})
 	switch len(moves) {
 	case 0:
 		return m.format("branch.scripted"), m.format("branch.finished")
 	case 1:
-		return m.format("branch.without_move"), m.nameMove(moves[0])
+		return m.format("branch.without_move"), m.look.Transliterate(playback.Label(moves[0]))
 	}
 	return m.format("branch.without_moves"), m.format("branch.moves")
-}
-
-// nameMove names a fault, an act or a scheduling choice. It returns "" for any other move.
-func (m *Model) nameMove(move scenarios.Move) string {
-	switch {
-	case move.Pick == nil:
-		return playback.Name(move)
-	case move.Pick.From != "":
-		return m.format("branch.pick", "from", move.Pick.From, "to", move.Pick.Node)
-	}
-	return m.format("branch.timer", "node", move.Pick.Node)
 }

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/presentation/playback"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/counterpart"
 	"lockstep/tui/look"
 )
@@ -30,7 +29,7 @@ func (t *branchTree) name(l *look.Look, i int) string {
 	case b.parent < 0 || len(b.rec.Moves) == 0:
 		return format(l, "branch.main")
 	}
-	return moveName(l, b.rec.Moves[b.namingMove()])
+	return l.Transliterate(playback.Label(b.rec.Moves[b.namingMove()]))
 }
 
 // detail describes the user's position in branch i and, if the branch has a move, its time. It counts several
@@ -64,21 +63,8 @@ func (t *branchTree) backLabel(l *look.Look) string {
 // leads to, so the branch keeps that name.
 func (b *branch) namingMove() int {
 	last := len(b.rec.Moves) - 1
-	if last > 0 && usermove.IsFinish(b.lastMove().Act) {
-		if before := b.rec.Moves[last-1]; before.Pick != nil || playback.Name(before) != "" {
-			return last - 1
-		}
+	if last > 0 && usermove.IsFinish(b.lastMove().Act) && playback.Label(b.rec.Moves[last-1]) != "" {
+		return last - 1
 	}
 	return last
-}
-
-// moveName returns a short description of a move.
-func moveName(l *look.Look, move scenarios.Move) string {
-	switch {
-	case move.Pick != nil && move.Pick.From != "":
-		return format(l, "move.pick", "from", move.Pick.From, "to", move.Pick.Node)
-	case move.Pick != nil:
-		return format(l, "move.timer", "node", move.Pick.Node)
-	}
-	return playback.Name(move)
 }

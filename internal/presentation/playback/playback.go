@@ -32,6 +32,17 @@ func Name(m scenarios.Move) string {
 	return ""
 }
 
+// Label is like [Name], but also describes the choice of a message or timer.
+func Label(m scenarios.Move) string {
+	switch {
+	case m.Pick == nil:
+		return Name(m)
+	case m.Pick.From != "":
+		return usermove.Messages.T("name.pick", "from", m.Pick.From, "to", m.Pick.Node)
+	}
+	return usermove.Messages.T("name.timer", "node", m.Pick.Node)
+}
+
 // Arrivals returns the clients that the script still starts after the last move of a driven run, in that order.
 func Arrivals(rec *scenarios.Recording) (clients []string) {
 	move := rec.Moves[len(rec.Moves)-1]
