@@ -4,17 +4,18 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
-	"lockstep/check/internal/client"
 	"lockstep/scenarios"
 )
 
 // Reduction: piles.
 //
-// Invariant: if one client alone, or all in turn, can build a pile of a given height, the search looks only for nearby bugs, and
-// is not Complete. Such a lock repeats no state, so it has no cycle, and its search is too wide to get as deep as
-// findGrowingValue needs.
+// A pile is server state that keeps growing, as when a lock creates another znode for each retry and deletes none. Its height is the
+// number of times that it has grown. A lock with an endless pile repeats no state, so its search finds no cycle and never ends. That
+// search is also too wide to reach the depth at which findGrowingValue would stop it.
+//
+// Invariant: if one client alone, or all in turn, can build a pile of a given height, the search continues for only a bounded number
+// of states, and is not Complete.
 //
 // Weakens: a FAIL that lies deeper may become INCONCLUSIVE. The height exceeds the limits at which findGrowingValue stops for
 // a variable or a record, so a lock within them keeps its PASS. If the pile also grows in the simulator while the lock is free,
@@ -22,24 +23,29 @@ import (
 //
 // Tests: TestPilesWithoutProgressFail, TestHarmlessPilesAreInconclusive, TestBoundedPilesPass.
 
+// Heights of a pile.
 const (
-	// smallPile is the height at which a pile is worth a replay, and tallPile the one at which it decides a verdict.
+	// smallPile is the height at which a pile is worth a replay.
 	smallPile = maxRecordValues
-	tallPile  = maxVariableValues + maxRecordValues
-
-	// unrankedPile is enough to stop the search of a service in which no ranks hide a record's values from findGrowingValue.
-	// It must stay below the 100 rows that a database's records cover.
+	// tallPile is the height at which a pile decides a verdict.
+	tallPile = maxVariableValues + maxRecordValues
+	// unrankedPile stops the search of a Redis or SQL lock; see stoppingHeight. It must stay below the 100 rows that a database's
+	// records cover.
 	unrankedPile = 2 * maxRecordValues
+)
 
-	// Past a small pile, the search continues for this many states. If the pile adds records, which makes each state slower, the
-	// number of levels is limited too.
+// Limits on the work that a pile causes.
+const (
+	// statesAfterPile is the number of states that a search may add after it has found a small pile.
 	statesAfterPile = 3000
+	// levelsAfterPile also limits the depth of that search if the pile adds records, because each of them makes every state slower.
 	levelsAfterPile = 32
 
 	// maxSidePeaks ends an early search for a lock-out that follows a pile, in which each step is slower than the last.
 	maxSidePeaks = 2 * smallPile
 
-	// A pile that takes several clients never fails a lock, so the search first has this many states to find something that does.
+	// statesBeforeJointPile delays the search for a pile that takes several clients. Such a pile never fails a lock, so the search
+	// first gets this many states to find something that does.
 	statesBeforeJointPile = 3000
 
 	maxPileReplays = 4 // in one search
@@ -47,13 +53,14 @@ const (
 
 // pileFinder holds the state of the search for a pile.
 type pileFinder struct {
-	peakCounter
-	model   *model // for solo runs, so that they add nothing to the search's memory or observations; nil until needed
-	replays int
-	lone    peakCounter // of the states with one busy client
+	model *model // builds piles, so that they add nothing to the search's memory or observations; nil until needed
+
+	growth     peakCounter // of all states, until a pile is found
+	loneGrowth peakCounter // of the later states in which only one client is busy
+	replays    int
 
 	found     *pileOrigin // the first small pile, or nil
-	isBounded bool        // that pile does not get tall
+	isBounded bool        // that pile stops growing before it is tall
 }
 
 // A pileOrigin is a state from which clients build a pile.
@@ -74,31 +81,54 @@ func (p *pileFinder) close() {
 // looksForPiles excludes exercises, because the grader has limits of its own.
 func (s *searcher) looksForPiles() bool { return !s.options.ignorePiles && !isExercise(s.plan) }
 
-// examineGrowth looks for a pile if the server's state in w is larger than ever, and reports one that blocks the clients.
+// examineGrowth looks for a pile in a state of the search, and reports a violation if one blocks the clients.
 func (s *searcher) examineGrowth(state int, w *world, enabled []move) error {
 	p := &s.piles
-	if p.found == nil && p.add(w.server) {
-		isOrdinary := p.peaks <= totalAcquires(s.plan)+2 // the initial state, a parent, and a record for each acquire
-		if isOrdinary || !s.looksForPiles() || s.done() {
-			return nil
-		}
-		if err := s.findPile(state); err != nil {
+	if p.found == nil {
+		if err := s.findPileAtPeak(state, w); err != nil {
 			return err
 		}
 	}
-	isExpiry := func(mv move) bool { return mv.kind == expireRecord || mv.kind == expireSession }
-	if p.found == nil || p.isBounded || s.done() || w.busyClient() < 0 || slices.ContainsFunc(enabled, isExpiry) {
-		return nil
-	}
-	if len(p.found.clients) > 1 { // the pile depends on an unlucky order of steps, so a count says nothing about progress
+	if !s.mayBeBlockedByPile(w, enabled) {
 		return nil
 	}
 	// Contention can explain a pile, so the replays after the first are kept for a client without rivals.
-	isLonePeak := w.countBusyClients() == 1 && p.lone.add(w.server)
+	isLonePeak := false
+	if w.countBusyClients() == 1 {
+		isLonePeak = p.loneGrowth.add(w.server)
+	}
 	if p.replays == 0 || isLonePeak {
 		s.replayPile(state, w)
 	}
 	return nil
+}
+
+// findPileAtPeak looks for a pile if the server's state in w is larger than ever, and has grown more often than in an ordinary lock.
+func (s *searcher) findPileAtPeak(state int, w *world) error {
+	growth := &s.piles.growth
+	if !growth.add(w.server) {
+		return nil
+	}
+	ordinaryPeaks := totalAcquires(s.plan) + 2 // the initial state, a parent, and a record for each acquire
+	if growth.peaks <= ordinaryPeaks || !s.looksForPiles() || s.done() {
+		return nil
+	}
+	return s.findPile(state)
+}
+
+// mayBeBlockedByPile reports whether a replay from w could show that the pile keeps a client from making progress.
+func (s *searcher) mayBeBlockedByPile(w *world, enabled []move) bool {
+	p := &s.piles
+	isExpiry := func(mv move) bool { return mv.kind == expireRecord || mv.kind == expireSession }
+	switch {
+	case p.found == nil, p.isBounded, s.done():
+		return false
+	case len(p.found.clients) > 1: // the pile depends on an unlucky order of steps, so a count says nothing about progress
+		return false
+	case w.busyClient() < 0: // no client is trying to get anywhere
+		return false
+	}
+	return !slices.ContainsFunc(enabled, isExpiry) // an expiry that is still to come may unblock the client
 }
 
 // findPile records the first client that builds a small pile from the given state, or else all clients if they do so in turn.
@@ -138,88 +168,47 @@ func (s *searcher) replayPile(state int, w *world) {
 	}
 	s.piles.replays++
 	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: pilesUp}, path: s.graph.path(state)}
-	if f, _ := s.replay(&c, s.options, pacing{}); f != nil && f.pile.height == tallPile {
+	f, _ := s.replay(&c, s.options, pacing{}) // a pile that takes a run beyond the bounds is no violation
+	if f != nil && f.pile.height == tallPile {
 		f.suffered.Budget = faultsIn(c.path)
 		s.result.Mistake = f
 	}
 }
 
-// stopsAtPile reports whether the search has gone far enough past a pile that it cannot exhaust.
-func (s *searcher) stopsAtPile() bool {
-	p := &s.piles
-	origin := p.found
-	if origin == nil || p.isBounded {
+// isFarPastPile reports whether the search has used up its allowance since it found a pile that may be endless.
+func (s *searcher) isFarPastPile() bool {
+	origin := s.piles.found
+	if origin == nil || s.piles.isBounded {
 		return false
 	}
 	isTooWide := s.graph.size > origin.searched.States+statesAfterPile
 	isTooDeep := origin.addsRecords && s.result.Depth > origin.searched.Depth+levelsAfterPile
 	isTooSlow := len(s.server.States) > origin.serverStates+statesAfterPile // solo runs add to these too
-	if !isTooWide && !isTooDeep && !isTooSlow {
-		return false
-	}
-	if !s.options.piledUp { // otherwise the check can no longer pass
-		height := tallPile
-		if !serviceOf(s.plan).Tree {
-			height = unrankedPile
-		}
-		built := s.pileUp(origin.state, origin.clients, height)
-		isModelled := p.model.observed.unmodelledReasons == nil // a pile of tokens ends when the model runs out of them
-		p.isBounded = built.height < height && isModelled
-	}
-	return !p.isBounded
+	return isTooWide || isTooDeep || isTooSlow
 }
 
-// pileUp lets the given clients take one step each in turn from a state, until their pile has the given height or stops growing.
-func (s *searcher) pileUp(state int, clients []int, height int) pile {
-	m := s.piles.model
-	w := m.initialState(s.options.Budget)
-	for _, mv := range s.graph.path(state) {
-		m.apply(w, mv)
+// measurePile builds the pile that has been found as high as it goes, and sets isBounded if it stops short. The search then continues
+// to its end.
+func (s *searcher) measurePile() {
+	if s.options.piledUp { // an earlier search has stopped at a pile, so the check cannot pass whatever this one finds
+		return
 	}
-	runs := m.newJointRuns(w, clients)
-	meter := newPileMeter(w.server.Records)
-	blocked := 0 // turns in a row without a move
-	for turn := 0; blocked < len(runs) && meter.isGrowing() && meter.tallest.height < height; turn++ {
-		run := runs[turn%len(runs)]
-		run.postponeDeadlines()
-		mv, ok := run.next(height * maxLevelSteps)
-		if !ok {
-			blocked++
-			continue
-		}
-		blocked = 0
-		run.apply(run.state, mv)
-		meter.measure(run.state.server.Records)
-	}
-	return meter.tallest
+	p := &s.piles
+	height := stoppingHeight(s.plan)
+	built := s.pileUp(p.found.state, p.found.clients, height)
+	// A pile of tokens also ends when the model runs out of them. To be safe, anything unmodelled in any attempt to build a pile counts.
+	isModelled := p.model.observed.unmodelledReasons == nil
+	p.isBounded = built.height < height && isModelled
 }
 
-// newJointRuns returns a run for each of the clients. The runs share one copy of the state, but each has its own time.
-func (m *model) newJointRuns(from *world, clients []int) (runs []*soloRun) {
-	var observers []func(int, *client.Transition)
-	for _, i := range clients {
-		run := m.newSoloRun(from, i)
-		run.maxRecords = maxPileRecords
-		observers = append(observers, run.state.onTransition)
-		runs = append(runs, run)
-		run.state = runs[0].state
+// stoppingHeight returns the height of a pile that stops a search. ZooKeeper's sequence numbers and zxids are stored as ranks, so
+// findGrowingValue may not see a znode take new values, and the pile must be tall. On other services, a lower pile already exceeds
+// the limit of findGrowingValue.
+func stoppingHeight(p *scenarios.Plan) int {
+	if serviceOf(p).Tree {
+		return tallPile
 	}
-	runs[0].state.onTransition = func(i int, t *client.Transition) {
-		for _, observe := range observers {
-			observe(i, t)
-		}
-	}
-	return runs
-}
-
-// postponeDeadlines lets the client's pauses end before its deadlines. The search tries that order too, so a deadline does not
-// bound its states.
-func (s *soloRun) postponeDeadlines() {
-	for k, t := range s.state.clients[s.client].Timers {
-		if t.Deadline || t.OfJob {
-			s.due[k] = s.now + 24*time.Hour
-		}
-	}
+	return unrankedPile
 }
 
 // searchPastPile returns a bug that a small search finds with more clients than out has, and otherwise out.
