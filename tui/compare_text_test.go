@@ -16,12 +16,6 @@ import (
 	"lockstep/tui/uitest"
 )
 
-func TestMainComparisonsCutNoText(t *testing.T) {
-	for _, lesson := range []string{"herd", "crash-ephemeral", "session-expiry", "redis-failover"} {
-		checkComparisonText(t, lesson)
-	}
-}
-
 func TestNoComparisonCutsText(t *testing.T) {
 	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {

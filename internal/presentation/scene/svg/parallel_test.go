@@ -8,8 +8,6 @@ import (
 	"lockstep/scenarios"
 )
 
-func TestWatchOnOwnZnodeIsVisible(t *testing.T) { checkEdgesApart(t, "orphan") }
-
 func TestNoEdgeHidesAnother(t *testing.T) {
 	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
