@@ -17,7 +17,7 @@ import (
 // Wherever a lock is expected, a name that ends in .star is a recipe file. Any other name is that of a bundled recipe, even if a
 // file has that name with .star appended. Errors then suggest the file.
 
-// lockToCopy is the lock with which the course ends.
+// lockToCopy is the lock that Lockstep recommends copying. The course ends with it.
 const lockToCopy = "queue-hardened-czxid"
 
 // LockNames returns the names of the bundled locks to offer to a user. [FindLock] also accepts the names of the recipes that only
@@ -62,7 +62,7 @@ func readBundled(name string) (*lock.Recipe, error) {
 	return lock.Read(name+".star", lock.Library)
 }
 
-// recipeNamedLike returns the existing recipe file whose path lacks only its extension in name, or "".
+// recipeNamedLike returns name with ".star" appended if that file exists, and otherwise "".
 func recipeNamedLike(name string) string {
 	if info, err := os.Stat(name + ".star"); err == nil && info.Mode().IsRegular() {
 		return name + ".star"
@@ -103,7 +103,7 @@ func unknownLockError(name, file string) error {
 	return fmt.Errorf("unknown lock %s; expected a .star file or a built-in lock: %s", quote(name), strings.Join(LockNames(), ", "))
 }
 
-// unknownNameError is like [unknownLockError] where a lesson would do too.
+// unknownNameError is like [unknownLockError], for an argument that may also name a lesson.
 func unknownNameError(name, file string) error {
 	if file == "" && isTopic(name) {
 		return unknownLessonError{name}

@@ -2,7 +2,6 @@ package compare
 
 import (
 	"context"
-	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -45,6 +44,7 @@ func (m *Model) tallyRuns() tea.Cmd {
 	}
 }
 
+// recordTallies stores the tallies, except those of runs that a repetition has replaced meanwhile.
 func (m *Model) recordTallies(tallies tallyMsg) {
 	for _, s := range m.sides {
 		if t, ok := tallies[s]; ok {
@@ -53,18 +53,30 @@ func (m *Model) recordTallies(tallies tallyMsg) {
 	}
 }
 
+// isTallied reports whether every run has its tally. They all arrive in one message.
 func (m *Model) isTallied() bool { return m.left.tally != nil }
 
-// comparesCosts reports whether the runs do the same work, and do it correctly. Until they are tallied, it goes by the number
-// of acquisitions, which is enough to choose a layout but not to state a ratio.
+// comparesCosts reports whether the comparison is about cost: it has a chart, and all runs do the same work correctly.
 func (m *Model) comparesCosts() bool {
-	return m.chart != nil && !slices.ContainsFunc(m.sides, func(s *side) bool {
-		if s.rec.Stopped != nil {
-			return true
+	if m.chart == nil {
+		return false
+	}
+	for _, s := range m.sides {
+		if !m.isComparable(s) {
+			return false
 		}
-		if m.isTallied() {
-			return !s.tally.outcome.IsComparableTo(m.left.tally.outcome)
-		}
-		return len(s.rec.Result.Acquired) != len(m.left.rec.Result.Acquired)
-	})
+	}
+	return true
+}
+
+// isComparable reports whether a run has done the work of the first one. Until the runs are tallied, it goes by the number of
+// acquisitions, which is enough to choose a layout but not to state a ratio.
+func (m *Model) isComparable(s *side) bool {
+	switch {
+	case s.rec.Stopped != nil:
+		return false
+	case m.isTallied():
+		return s.tally.outcome.IsComparableTo(m.left.tally.outcome)
+	}
+	return len(s.rec.Result.Acquired) == len(m.left.rec.Result.Acquired)
 }

@@ -156,3 +156,19 @@ func countRunning(state *trace.State, servers []trace.Node) (running int) {
 
 // Quorum returns the size of a majority of total servers.
 func Quorum(total int) int { return total/2 + 1 }
+
+// FirstFault returns the number of the first event that injects a fault, and reports whether there is one.
+func FirstFault(t *trace.Trace) (event int, ok bool) {
+	for _, l := range t.Summary().Landmarks {
+		if l.Mark == trace.FaultMark {
+			return l.Event, true
+		}
+	}
+	return 0, false
+}
+
+// HasFault reports whether a run has injected a fault.
+func HasFault(t *trace.Trace) bool {
+	_, ok := FirstFault(t)
+	return ok
+}

@@ -4,22 +4,6 @@ import (
 	"lockstep/trace"
 )
 
-// FirstFault returns the number of the first event that injects a fault, and reports whether there is one.
-func FirstFault(t *trace.Trace) (event int, ok bool) {
-	for _, l := range t.Summary().Landmarks {
-		if l.Mark == trace.FaultMark {
-			return l.Event, true
-		}
-	}
-	return 0, false
-}
-
-// HasFault reports whether a run has injected a fault.
-func HasFault(t *trace.Trace) bool {
-	_, ok := FirstFault(t)
-	return ok
-}
-
 // Successions returns a fact for each server that became ZooKeeper's leader or Redis's master after the first fault, in order. Their
 // kinds are [BecameLeader] and [Promoted].
 func Successions(t *trace.Trace) (all []Fact) {

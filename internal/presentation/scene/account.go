@@ -142,12 +142,12 @@ func (b *builder) noteDelayedWrite(request *trace.Event) {
 	}
 }
 
-// describeFencedAccess describes an access and its token, or returns "" if it has none. For highest, see compareToken.
+// describeFencedAccess describes an access and its token, or returns "" if it has none. For highest, see describeTokenAgainst.
 func describeFencedAccess(m *trace.Msg, highest int64) string {
 	if !m.HasToken() {
 		return ""
 	}
-	return i18n.JoinClauses(describeAccess(m), compareToken(m.Number, highest))
+	return i18n.JoinClauses(describeAccess(m), describeTokenAgainst(m.Number, highest))
 }
 
 func describeAccess(m *trace.Msg) string {

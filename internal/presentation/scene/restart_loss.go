@@ -14,24 +14,27 @@ type restartLoss struct {
 	server, owner trace.Node
 }
 
-// noteRestartLoss records a change that e makes to a key, if it is such a loss.
+// noteRestartLoss records a change to a key if e is a restart that loses it. A key that would have expired anyway is no loss.
 func (x *runIndex) noteRestartLoss(e *trace.Event, change *trace.KeyChange) {
 	isRestart := e.Kind == trace.Fault && e.Fault == fault.Restart
-	if !isRestart || change.New.Kind != trace.NoKey || change.Old.Expires <= e.At {
+	losesLiveKey := change.New.Kind == trace.NoKey && change.Old.Expires > e.At
+	if !isRestart || !losesLiveKey {
 		return
 	}
 	for _, owner := range x.trace.Owners(change.Old) {
-		x.restartLosses = append(x.restartLosses, restartLoss{e.N, e.At, change.Key.Server, owner})
+		x.restartLosses = append(x.restartLosses, restartLoss{event: e.N, at: e.At, server: change.Key.Server, owner: owner})
 	}
 }
 
-// holdersWhoLostKey returns the names of the clients whose current hold depends on a key that a server has lost in a restart.
+// holdersWhoLostKey returns the names of the clients that have held a lock since before a server lost their key in a restart.
 func (b *builder) holdersWhoLostKey(server trace.Node) (names []string) {
 	for _, loss := range b.restartLosses {
 		if loss.server != server || loss.event >= b.cursor.N() {
 			continue
 		}
-		if owner := b.state.Procs[loss.owner]; owner.IsHolder() && owner.Since <= loss.at {
+		owner := b.state.Procs[loss.owner]
+		heldAtLoss := owner.IsHolder() && owner.Since <= loss.at
+		if heldAtLoss {
 			names = append(names, b.trace.Name(loss.owner))
 		}
 	}

@@ -15,7 +15,7 @@ type creation struct {
 type tokenSource struct {
 	created map[creation]string // the parent of each znode
 	parents map[string]bool     // the znodes whose children have supplied a token
-	refuted bool                // some token is no czxid, so any match is a coincidence
+	refuted bool                // some token is not a czxid, so any match is a coincidence
 }
 
 func newTokenSource() tokenSource {
@@ -55,15 +55,15 @@ func (b *builder) addZnodeTokens() {
 
 func describeToken(token int64) string { return msg.T("token", "token", story.Token(token)) }
 
-// compareToken describes a token and, if the account has seen a higher one, that one too.
-func compareToken(token, highest int64) string {
+// describeTokenAgainst describes a token and, if the account has seen a higher one, that one too.
+func describeTokenAgainst(token, highest int64) string {
 	if highest < 0 || token >= highest {
 		return describeToken(token)
 	}
 	return describeToken(token) + " < " + story.Token(highest)
 }
 
-// noteRejection shows why the account has rejected a client's token, until the client starts over.
+// noteRejection shows why the account has rejected a client's token, until the client starts over or crashes.
 func (b *builder) noteRejection(request *trace.Event, highest int64) {
 	const maxCompared = 9_999 // a client's box has no room for two longer tokens
 	column, ok := b.column[request.Node]
@@ -72,11 +72,11 @@ func (b *builder) noteRejection(request *trace.Event, highest int64) {
 	}
 	p := b.state.Procs[request.Node]
 	holdsAgain := p.IsHolder() && request.At < p.Since
-	switch {
-	case holdsAgain, p.Phase == trace.Acquiring, p.Life == trace.Crashed:
-	case highest > maxCompared:
-		b.Clients[column].Token = describeToken(request.Msg.Number)
-	default:
-		b.Clients[column].Token = compareToken(request.Msg.Number, highest)
+	if holdsAgain || p.Phase == trace.Acquiring || p.Life == trace.Crashed {
+		return
 	}
+	if highest > maxCompared {
+		highest = noToken
+	}
+	b.Clients[column].Token = describeTokenAgainst(request.Msg.Number, highest)
 }

@@ -3,10 +3,8 @@ package screenlaws
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/hindsight"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
 )
@@ -78,56 +76,27 @@ func (s *screen) hasWatchOf(notification *trace.Event) bool {
 	})
 }
 
-// costCountsNotifications states that the counts include the notifications that the text names.
-func (s *screen) costCountsNotifications() (violations []string) {
-	if s.before != nil {
-		drawn := s.picture.Notifications - s.before.Notifications
-		if named := len(s.notifiedInText()); drawn < named {
-			violations = append(violations, fmt.Sprintf("the text names %d notifications, but the total grows by %d", named, drawn))
-		}
+// totalCountsNotifications states that the total grows by at least the notifications that the text names.
+func (s *screen) totalCountsNotifications() []string {
+	if s.before == nil {
+		return nil
 	}
+	drawn := s.picture.Notifications - s.before.Notifications
+	if named := len(s.notifiedInText()); drawn < named {
+		return []string{fmt.Sprintf("the text names %d notifications, but the total grows by %d", named, drawn)}
+	}
+	return nil
+}
+
+// costCountsNotifications states that the cost of a release includes the notifications that the text gives as its consequence.
+func (s *screen) costCountsNotifications() []string {
 	releases := slices.DeleteFunc(slices.Clone(s.facts), func(f fact.Fact) bool { return f.Kind.General() != fact.Released })
-	if len(releases) != 1 || len(releases[0].Then) == 0 || s.picture.Release == nil {
-		return violations
+	if len(releases) != 1 || len(releases[0].Then) == 0 || s.picture.Release == nil { // a picture has the cost of only one
+		return nil
 	}
-	if then := releases[0].Then[0]; then.Kind == fact.Notifies && s.picture.Release.Notifications < then.Count {
-		violations = append(violations, fmt.Sprintf("the release notifies %d clients, but costs %d notifications", then.Count, s.picture.Release.Notifications))
+	consequence, cost := releases[0].Then[0], s.picture.Release
+	if consequence.Kind == fact.Notifies && cost.Notifications < consequence.Count {
+		return []string{fmt.Sprintf("the release notifies %d clients, but costs %d notifications", consequence.Count, cost.Notifications)}
 	}
-	return violations
-}
-
-// changesAreDrawn states that the picture has a znode whose creation notifies a client, and lacks one that a release has deleted.
-// It considers only the last change in a step, because a later one can reverse an earlier one.
-func (s *screen) changesAreDrawn() (violations []string) {
-	for _, f := range s.facts {
-		if s.changesZnodesAfter(f) {
-			continue
-		}
-		switch f.Kind {
-		case fact.AddsChild, fact.CreatesAwaited:
-			if !s.drawsZnode(func(path string) bool { return strings.HasPrefix(path, f.Path) }) {
-				violations = append(violations, "the text creates "+f.Path+", but the picture lacks it")
-			}
-		case fact.ReleasesZnode, fact.DeletesZnode:
-			if s.drawsZnode(func(path string) bool { return path == f.Path }) {
-				violations = append(violations, "the text deletes "+f.Path+", but the picture has it")
-			}
-		}
-	}
-	return violations
-}
-
-func (s *screen) drawsZnode(matches func(path string) bool) bool {
-	return slices.ContainsFunc(s.picture.Entries, func(e scene.Entry) bool { return !e.Missing && matches(e.Path) })
-}
-
-// changesZnodesAfter reports whether another request or an expiry changes a znode later in the step than a fact.
-func (s *screen) changesZnodesAfter(f fact.Fact) bool {
-	own := s.cursor.At(f.Event)
-	for e := range hindsight.Events(s.cursor, f.Event+1, s.cursor.N()) {
-		if fact.ChangesData(&e) && e.Cause != own.Cause {
-			return true
-		}
-	}
-	return false
+	return nil
 }

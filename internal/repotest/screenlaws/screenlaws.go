@@ -31,6 +31,7 @@ type screen struct {
 var laws = []func(*screen) []string{
 	(*screen).notifiedClientsAreDrawn,
 	(*screen).notificationsAreTogether,
+	(*screen).totalCountsNotifications,
 	(*screen).costCountsNotifications,
 	(*screen).changesAreDrawn,
 	(*screen).followersHaveLeader,

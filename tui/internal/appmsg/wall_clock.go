@@ -2,5 +2,5 @@ package appmsg
 
 import "time"
 
-// WallClock informs the player of a live run that its recording is complete up to this time.
+// WallClock is the real time up to which a live run's recording is complete.
 type WallClock time.Time
