@@ -93,6 +93,12 @@ func TestStoryboardOfVariantEndsAtItsSummary(t *testing.T) {
 	}
 }
 
+func TestStoryboardOfExerciseEndsInTheEditor(t *testing.T) {
+	if storyboard := playAsNewUser(t, "own-lock").storyboard(); strings.Count(storyboard, "=== screen") != 1 {
+		t.Errorf("want only the editor, got\n%s", storyboard)
+	}
+}
+
 // playAsNewUser opens a lesson with settings such as "fixed=true".
 func playAsNewUser(t *testing.T, lesson string, settings ...string) *driver {
 	t.Helper()
@@ -148,6 +154,8 @@ func (d *driver) storyboard() string {
 		header, _, _ := strings.Cut(screen, "\n")
 		switch keyBar := screen[strings.LastIndex(screen, "\n"):]; {
 		case strings.Contains(header, "summary"), strings.Contains(screen, "╭ summary"), strings.Contains(keyBar, "enter close"):
+			return all.String()
+		case strings.Contains(keyBar, "save and run"): // an exercise from an empty file has no steps
 			return all.String()
 		case strings.Contains(keyBar, "enter submit"):
 			d.press("enter")
