@@ -43,6 +43,12 @@ func (c printedCheck) String() string { return "check " + strings.Join(c.args, "
 // isRejected reports whether the command has ended with an error, and not with a verdict.
 func (c printedCheck) isRejected() bool { return c.err != nil && !errors.As(c.err, new(*exitError)) }
 
+// hasTooFewClients reports whether a complete search has found that no client ever had to wait. That is an error, but only the search
+// can show it, and it says what to change.
+func (c printedCheck) hasTooFewClients() bool {
+	return c.isRejected() && strings.Contains(c.err.Error(), "Mutual exclusion was not tested")
+}
+
 // openCases counts the verdicts that prove nothing.
 func (c printedCheck) openCases() int { return len(openCase.FindAllString(c.text, -1)) }
 
@@ -125,6 +131,7 @@ func (f *adviceFollower) follow(c printedCheck, depth int) {
 			continue
 		}
 		switch next := f.run(args); {
+		case next.hasTooFewClients():
 		case next.isRejected():
 			f.Errorf("%v advises %v: %v", c, next, next.err)
 		case slices.Contains(args, "--tui") && !strings.Contains(next.text, "\nCounterexample:"):
@@ -195,6 +202,14 @@ func TestLargeSearchIsOfferedBoundsThatFinish(t *testing.T) {
 		if second := f.next(first); !second.hasVerdict() || !strings.Contains(second.String(), "--clients 2") {
 			t.Errorf("want a verdict for two clients from %v:\n%s", second, second.text)
 		}
+	}
+}
+
+// This lock's list of tries grows without end, so every limit on memory stops its search.
+func TestMemoryLimitLeadsToNoLargerOne(t *testing.T) {
+	out := string(runCheck(t, strings.Fields("../../check/testdata/piles/variable.star --clients 2 --lost-reply 1 --memory 2 --runs 1")...))
+	if !strings.Contains(out, "memory limit of 2 MB") || strings.Contains(out, "\nNext:") {
+		t.Errorf("want the limit as the reason, and no next command, got\n%s", out)
 	}
 }
 

@@ -26,8 +26,8 @@ func (c *checkCommand) stepPastLimit(cmd *cobra.Command, flags string, open ...*
 	switch limited[0].ReachedLimit() {
 	case "states":
 		return "", again("--states 0")
-	case "memory":
-		return "", again(fmt.Sprintf("--memory %d", 2*c.memoryMB))
+	case "memory": // a search that never ends fills any amount, and Lockstep cannot tell it from a large one
+		return "", ""
 	}
 	return "", again("") // a printed command has no limit on time
 }
