@@ -100,7 +100,7 @@ func (f *Finding) tracedFailure() (fromtrace.Failure, bool) {
 }
 
 // followsStaleRead reports whether a lagging server has misled the client, so that the rules would blame what the client did next.
-// The rules for the account compare only tokens, which a stale read does not change.
+// A violation at the account still gets its cause.
 func (f *Finding) followsStaleRead() bool {
 	isAboutAccount := f.What == LostUpdate || f.symptom == fencedOut
 	return f.ensembleCause != "" && !isAboutAccount
