@@ -514,15 +514,20 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	if cause := c.At(max(0, e.Cause)); e.Cause >= 0 && cause.Kind != trace.Fault {
 		last := cause.At
 		key := "expired"
-		switch timeout, former := fact.ExpiredSession(c.State(), e); {
+		timeout, former := fact.ExpiredSession(c.State(), e)
+		// The leader hears of a contact indirectly, or not at all, so the cause need not be the client's last contact.
+		inEnsemble := view.ServersAt(c).Replicated()
+		switch {
 		case e.At.Sub(last) < timeout && fact.ExpiryWasInjected(c, e):
 			key += ".fault"
 		case e.At.Sub(last) < timeout:
 			key += ".decided" // a heartbeat arrived after the leader had decided to expire the session
+		case inEnsemble && former:
+			key += ".leader.former"
+		case inEnsemble:
+			key += ".leader"
 		case former:
 			key += ".former"
-		case view.ServersAt(c).Replicated(): // the leader hears of a contact indirectly, or not at all
-			key += ".leader"
 		}
 		text = t.Catalogue.Say(key, "who", who, "since", last.String(), "silence", t.Seconds(e.At.Sub(last)))
 	}

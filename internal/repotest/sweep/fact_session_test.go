@@ -13,13 +13,13 @@ import (
 var sessionRules = factRules{
 	fact.SessionEnded:         {does(losesSession)},
 	fact.SessionTimesOut:      {expiresCurrent, statesTimeout, lastHeardThen, timerRanOut},
-	fact.TimesOutAtLeader:     {expiresCurrent, statesTimeout, isEnsemble, not(wasForced), ofOther(isNow(onDuty(trace.Leading)))},
+	fact.TimesOutAtLeader:     {expiresCurrent, statesTimeout, isEnsemble, timedOut, ofOther(isNow(onDuty(trace.Leading)))},
 	fact.TimesOutAfterRestart: {expiresCurrent, statesTimeout, timerRanOut, restartedThen},
 	fact.TimesOutAfterVote:    {expiresCurrent, statesTimeout, timerRanOut, electedThen},
 	fact.TimesOutAfterPause:   {expiresCurrent, statesTimeout, serverResumedNow},
 	fact.HeartbeatTooLate:     {expiresCurrent, statesTimeout, not(wasForced), heardWithinTimeout},
 	fact.ExpiryForced:         {does(losesSession), wasForced},
-	fact.FormerSessionExpires: {does(losesSession), expiresFormer, statesTimeout, not(wasForced)},
+	fact.FormerSessionExpires: {does(losesSession), expiresFormer, statesTimeout, timedOut},
 	fact.UnusedSessionExpires: {does(losesSession), not(sessionWasUsed)},
 	fact.ConnectsTooSlowly:    {does(losesSession), not(sessionWasUsed), roundTripIsTooLong},
 
@@ -135,6 +135,16 @@ func serverResumedNow(c *evidence) bool {
 func wasForced(c *evidence) bool {
 	e := c.lastFault(c.who, fault.Expire)
 	return e != nil && (c.e.Cause == e.N || c.after(e.N).proc(c.who).Session == expiredSession(c.e).ID)
+}
+
+// timedOut checks that no fault has ended the session. A forced expiry is lost if the leader cannot commit it. The session then
+// stays open until the timer of the next leader runs out.
+func timedOut(c *evidence) bool {
+	if !wasForced(c) {
+		return true
+	}
+	election := c.latest(c.e.Node, leads)
+	return election > c.lastFault(c.who, fault.Expire).N && c.e.At.Sub(c.events[election].At) >= c.Timeout
 }
 
 // roundTripIsTooLong checks that the subject hung up after the stated time, and that its link was slower than that.
