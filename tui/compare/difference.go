@@ -55,8 +55,6 @@ func (m *Model) seekDifference() {
 		m.setOrder(byKeyEvent)
 		m.seek(m.firstDiff)
 		m.notice = m.format("difference.here")
+		m.atDifference = true
 	}
 }
-
-// atDifference reports whether the user has just asked for the first difference, and is there.
-func (m *Model) atDifference() bool { return m.notice == m.format("difference.here") }

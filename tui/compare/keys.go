@@ -178,7 +178,7 @@ func (m *Model) quit() tea.Cmd {
 // choice selects it, and clicking it again submits it.
 func (m *Model) handleMouse(msg tea.MouseMsg) {
 	left, top := m.textOrigin()
-	m.notice = ""
+	m.clearNotice()
 	switch {
 	case msg.Button == tea.MouseButtonWheelDown && m.prompt != nil:
 		m.handlePromptKey(tea.KeyMsg{Type: tea.KeyDown})
