@@ -265,7 +265,12 @@ type procEnv struct {
 	ExpiryNotified int `expr:"told_expired_ms"`
 	Expired        int `expr:"expired_ms"`
 	CrashedAt      int `expr:"crashed_ms"`
+
+	name string
 }
+
+// String returns the client's name, so that an answer such as [c1, c2] reads as it was written.
+func (e procEnv) String() string { return e.name }
 
 // resultEnv returns the variables that expectations can use. If t is nil, some values are placeholders for type
 // checking.
@@ -298,7 +303,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 		}
 	}
 	for _, name := range p.Processes {
-		e := procEnv{ProcNow: NowOf(trace.Proc{})}
+		e := procEnv{ProcNow: NowOf(trace.Proc{}), name: name}
 		if t != nil {
 			n, ok := t.NodeNamed(name)
 			if !ok {
@@ -307,7 +312,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 			proc := t.Head().Procs[n]
 			at := t.Summary().Proc(n)
 			e = procEnv{NowOf(proc), ms(at.Started), ms(at.Acquired), ms(at.Released),
-				ms(at.LastHeard), ms(at.Disconnected), ms(at.ToldExpired), ms(at.Expired), ms(at.Crashed)}
+				ms(at.LastHeard), ms(at.Disconnected), ms(at.ToldExpired), ms(at.Expired), ms(at.Crashed), name}
 		}
 		env[name] = e
 	}
