@@ -1,7 +1,6 @@
 package export
 
 import (
-	"cmp"
 	"fmt"
 
 	"lockstep/scenarios"
@@ -26,17 +25,14 @@ func CheckStep(rec *scenarios.Recording, step int) error {
 	return &MissingStepError{err, last}
 }
 
-// CheckRange returns an error unless [Mermaid] can draw the given steps of a run.
+// CheckRange returns an error unless [Mermaid] can draw the given steps of a run. A bound of 0 was not given.
 func CheckRange(rec *scenarios.Recording, from, to int) error {
 	last := len(rec.Stops())
-	from = max(from, 1)
-	isReversed := to != 0 && from > to // no run has such a range
-	if !isReversed && max(from, to) <= last {
-		return nil
+	switch {
+	case to > 0 && from > to: // no run has such a range
+		return fmt.Errorf("--from %d --to %d: steps must be between 1 and %d, and --from must not exceed --to", from, to, last)
+	case to >= 0 && from > last:
+		return &MissingStepError{fmt.Errorf("--from %d: %s has steps 1 to %d", from, rec.Plan.Scenario.Name(), last), last}
 	}
-	err := fmt.Errorf("--from %d --to %d: steps must be between 1 and %d, and --from must not exceed --to", from, cmp.Or(to, last), last)
-	if isReversed {
-		return err
-	}
-	return &MissingStepError{err, last}
+	return CheckStep(rec, to)
 }
