@@ -145,7 +145,7 @@ func (s *extraSurvey) canCombineFaults() bool {
 func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 	all := s.survivedFaults()
 	clients := contenders(s.plan)
-	c := ExtraCase{Bounds: surveyText.T("bounds.pairs", "n", clients, "faults", i18n.List(all.names()))}
+	c := ExtraCase{Bounds: surveyText.T("bounds.pairs", "n", clients, "faults", i18n.ListAll(all.names()))}
 	w := Workload{Hold: s.workload.Hold, Writes: s.workload.Writes || issuesTokens(s.plan)}
 	for _, p := range plansByMode(s.plan) {
 		search := func(mix faultMix) (*Outcome, error) {
@@ -228,7 +228,7 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 	}
 	faults := msg.T("bounds.no-faults")
 	if names := mix.names(); names != nil {
-		faults = i18n.List(names)
+		faults = i18n.ListAll(names)
 	}
 	c.Warning = surveyText.T("warning.pairs", "faults", faults, "violation", c.Outcome.Mistake)
 	return c, nil

@@ -84,7 +84,7 @@ func useName(name string) string { return envMsg.T("use."+name, "n", laterSequen
 func (t *useTrial) bounds(p *scenarios.Plan) string {
 	faults := msg.T("bounds.no-faults")
 	if counts := faultCounts(p, t.faults[:]); counts != nil {
-		faults = i18n.List(counts)
+		faults = i18n.ListAll(counts)
 	}
 	return i18n.JoinClauses(msg.N("bounds.clients", t.clients), faults)
 }

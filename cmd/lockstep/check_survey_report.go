@@ -82,7 +82,7 @@ func (s *survey) printReport(w io.Writer) {
 	s.printExtraRows(w)
 	fmt.Fprintln(w)
 	if s.addedWrites != nil {
-		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.List(s.addedWrites)))
+		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.ListAll(s.addedWrites)))
 		fmt.Fprintln(w)
 	}
 	printDetails(w, s.details())
@@ -116,13 +116,23 @@ func (s *survey) details() []check.Detail {
 func (s *survey) printOtherCommands(w io.Writer, next string) {
 	var commands []string
 	for _, row := range s.rows {
-		if row.Command != "" && row.Command != next {
+		if row.Command != "" && row.Command != next && !s.isMasked(row) {
 			commands = append(commands, "  "+row.Command)
 		}
 	}
 	if commands != nil {
 		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
 	}
+}
+
+// isMasked reports whether the lock fails without faults, and the row has no other failure. The row's command would then open
+// the same failure, whatever the row says, because the check of one case includes the runs without faults.
+func (s *survey) isMasked(row surveyRow) bool {
+	faultless := s.rows[0].outcome
+	if faultless.Status() != check.Fail {
+		return false
+	}
+	return row.outcome.Status() != check.Fail || row.outcome.Summary() == faultless.Summary()
 }
 
 func (s *survey) printWarnings(w io.Writer) {
@@ -156,7 +166,7 @@ func (s *survey) verdict() string {
 	for _, row := range s.rowsWith(s.status()) {
 		deciding = append(deciding, row.Case)
 	}
-	summary := surveyText.T("summary."+strings.ReplaceAll(string(s.status()), " ", "-"), "cases", i18n.List(deciding))
+	summary := surveyText.T("summary."+strings.ReplaceAll(string(s.status()), " ", "-"), "cases", i18n.ListAll(deciding))
 	sentences := []string{checkText.T("verdict", "status", s.status().Label(), "summary", summary)}
 	for _, status := range []check.Status{check.Fail, check.Inconclusive} {
 		var names []string
@@ -169,7 +179,7 @@ func (s *survey) verdict() string {
 			names = append(names, row.Case)
 		}
 		if names != nil {
-			sentences = append(sentences, surveyText.T("extra."+string(status), "cases", i18n.List(names)))
+			sentences = append(sentences, surveyText.T("extra."+string(status), "cases", i18n.ListAll(names)))
 		}
 	}
 	return i18n.JoinSentences(sentences...)

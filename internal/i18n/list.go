@@ -10,15 +10,22 @@ var Display = Area("display")
 // List joins names as in "c2, c3 and c4". Names after the eighth are only counted.
 func List(names []string) string {
 	const maxNames = 8
-	separator := commonText.T("list.separator")
-	switch n := len(names); {
-	case n == 0:
+	if len(names) <= maxNames {
+		return ListAll(names)
+	}
+	first := strings.Join(names[:maxNames], commonText.T("list.separator"))
+	return commonText.N("list.more", len(names)-maxNames, "first", first)
+}
+
+// ListAll is like [List], but omits no name.
+func ListAll(names []string) string {
+	switch n := len(names); n {
+	case 0:
 		return commonText.T("list.none")
-	case n == 1:
+	case 1:
 		return names[0]
-	case n > maxNames:
-		return commonText.N("list.more", n-maxNames, "first", strings.Join(names[:maxNames], separator))
 	default:
-		return commonText.T("list.and", "first", strings.Join(names[:n-1], separator), "last", names[n-1])
+		first := strings.Join(names[:n-1], commonText.T("list.separator"))
+		return commonText.T("list.and", "first", first, "last", names[n-1])
 	}
 }
