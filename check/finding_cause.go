@@ -60,6 +60,9 @@ func (f *Finding) findCause(asides []recipelog.Aside) cause.Cause {
 	if found.Kind == cause.NoToken && f.isSolvedWithoutToken() {
 		return cause.Cause{}
 	}
+	if found.Kind == cause.DeletesInAcquire && f.mayTakeOverLease() {
+		return cause.Cause{}
+	}
 	found.Line = f.learnerLine(found, asides)
 	return found
 }
@@ -110,6 +113,13 @@ func (f *Finding) followsStaleRead() bool {
 // is not the learner's mistake then.
 func (f *Finding) isSolvedWithoutToken() bool {
 	return f.Run.Plan.Mend.Solution != nil && !f.isAboutFencing()
+}
+
+// mayTakeOverLease reports whether the lock may keep a lease of its own in a persistent znode. Such a lock has to delete the znodes
+// of other clients, whether or not their sessions are open.
+func (f *Finding) mayTakeOverLease() bool {
+	r := f.Run.Plan.Recipe
+	return usesWallClock(f.Run.Plan) && !r.Mentions("EPHEMERAL", "EPHEMERAL_SEQUENTIAL")
 }
 
 // hasWrongSettings reports whether the holders may exceed the permits only because the recipe declares half of a semaphore,

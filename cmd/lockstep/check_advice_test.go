@@ -172,9 +172,14 @@ func TestAdviceWorks(t *testing.T) {
 			f := &adviceFollower{T: t, done: map[string]printedCheck{}}
 			for _, flags := range []string{"", "--all-faults", "--states 20"} {
 				args := slices.Concat(subjects[name], strings.Fields(flags), []string{"--runs", "2"})
-				if first := f.run(args); !first.isRejected() { // some files are invalid on purpose
-					f.follow(first, 2)
+				first := f.run(args)
+				if first.isRejected() { // some files are invalid on purpose
+					continue
 				}
+				if flags == "--all-faults" {
+					checkEndingNamesCases(t, first.text)
+				}
+				f.follow(first, 2)
 			}
 		})
 	}
@@ -272,14 +277,44 @@ func TestSurveyIsShortAndNamesWhatStaysOpen(t *testing.T) {
 			t.Errorf("%q is stated %d times:\n%s", reason, n, out)
 		}
 	}
-	ending := out[strings.LastIndex(out, "\n\n"):]
-	rows := regexp.MustCompile(`(?m)^(\S+) +(FAIL|INCONCLUSIVE|WARNING)`).FindAllStringSubmatch(out, -1)
-	for _, row := range rows {
+	if ending := checkEndingNamesCases(t, out); !strings.HasPrefix(ending, "FAIL") || !strings.Contains(out, " INCONCLUSIVE") {
+		t.Errorf("want a failure and an open case, got\n%s", out)
+	}
+}
+
+// checkEndingNamesCases checks that the last paragraph of a survey names each case that failed or stayed open, and returns it.
+func checkEndingNamesCases(t *testing.T, out string) string {
+	t.Helper()
+	ending := strings.TrimSpace(out[strings.LastIndex(out, "\n\n"):])
+	for _, row := range regexp.MustCompile(`(?m)^(\S+) +(FAIL|INCONCLUSIVE|WARNING)`).FindAllStringSubmatch(out, -1) {
 		if !strings.Contains(ending, row[1]) {
 			t.Errorf("the ending omits %s:\n%s", row[1], out)
 		}
 	}
-	if !strings.HasPrefix(ending, "\n\nFAIL") || !strings.Contains(out, " INCONCLUSIVE") {
-		t.Errorf("want a failure and an open case, got\n%s", out)
+	return ending
+}
+
+// A lock that fails without faults fails in nearly every case, and in the same way.
+func TestSurveyOfAFaultlessFailure(t *testing.T) {
+	out := string(runCheck(t, surveyArgs(adviceLocks+"lease-deleted.star")...))
+	checkEndingNamesCases(t, out)
+	if n := strings.Count(out, " FAIL "); n < 10 {
+		t.Errorf("want ten cases that fail, got %d:\n%s", n, out)
+	}
+	if n := strings.Count(out, "--tui"); n != 1 {
+		t.Errorf("want one command for the one failure, got %d:\n%s", n, out)
+	}
+}
+
+func TestFewerClientsAreAdvisedOnlyIfOneStillWaits(t *testing.T) {
+	for args, wantsAdvice := range map[string]bool{
+		"queue --clients 2 --states 20":      false,
+		"queue --clients 3 --states 100":     true,
+		"semaphore --clients 3 --states 100": false,
+	} {
+		out := string(runCheck(t, strings.Fields(args+" --runs 1")...))
+		if !strings.Contains(out, "state limit") || strings.Contains(out, "Fewer clients") != wantsAdvice {
+			t.Errorf("%s: want a limit, and the advice to use fewer clients: %v, got\n%s", args, wantsAdvice, out)
+		}
 	}
 }

@@ -64,6 +64,10 @@ func TestAdviceSuitsTheLock(t *testing.T) {
 
 		{"lease with a reused version", adviceSample(t, "lease-version-reused"), "",
 			check.Fail, []string{"The timestamp in /lock/lease"}, []string{"Cause:", "TTL"}},
+		{"lease that is taken over by a delete", adviceSample(t, "lease-deleted"), "",
+			check.Fail, []string{"deleted /lock/lock, which belonged to"}, []string{"Cause:", "Fix:"}},
+		{"lease with a clock jump", adviceSample(t, "lease-kept"), "--clients 2 --clock-jump 1",
+			check.Inconclusive, []string{"does not model clock jumps"}, []string{"for a proof"}},
 		{"lease", adviceSample(t, "lease-kept"), "--clients 2", check.Inconclusive, []string{undecidable}, []string{"deadline()", "TTL"}},
 		{"lease with a kept reading",
 			adviceSample(t, "lease-kept", "    while True:\n", "    while True:\n        now = wall_clock()\n", "< wall_clock()", "< now"),

@@ -910,6 +910,19 @@ cases:
     both: ["\ndef give_up(my):\n    release(my)\n", ""]
     flags: --lost-reply 1
     line: create("owner"
+  - kind: orphan    # the search for the znode can lose a message too
+    variant: shared
+    lock: owner
+    edits: [" or is_mine():\n            return", ":\n            return\n        sync()\n        stat = exists(\"owner\")\n        if stat and stat.ephemeralOwner == session_id():\n            return"]
+    both: ["\ndef give_up(my):\n    release(my)\n", ""]
+    flags: --lost-connection 2 --clients 2
+    line: attempt(create
+  - kind: orphan
+    lock: marked
+    edits: [retry(sync), sync()]
+    both: ["\ndef give_up(my):\n    found = find(my.mark)\n    if found:\n        surely(delete, found)\n", ""]
+    flags: --lost-connection 2 --clients 2
+    line: attempt(create
   - kind: own-as-rival
     lock: owner
     edits: [" or is_mine():\n            return", ":\n            return"]
