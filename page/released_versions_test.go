@@ -26,3 +26,18 @@ func TestReleasedBrowserStorageWithEdition(t *testing.T) {
 	b.follow("#start", "Continue")
 	b.awaitPlace("lesson=last-check,edition=2,set=fenced=true", p.Step+1)
 }
+
+// Release 25099271 saved these positions in the first editions of the main lessons.
+func TestReleasedBrowserPositions(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	for _, lesson := range []string{"queue", "herd", "crash-ephemeral", "session-expiry"} {
+		p := readProfile(t, "25099271", lesson)
+		b.navigate(site)
+		b.setStorage(p.Storage)
+		expect(b, continueExpr, p.Continue)
+		b.follow("#start", "Continue")
+		b.awaitPlace("lesson="+lesson, p.Step+1)
+	}
+}
