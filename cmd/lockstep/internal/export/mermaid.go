@@ -2,6 +2,7 @@ package export
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -16,14 +17,11 @@ import (
 const noteWidth = 60
 
 // Mermaid writes a sequence diagram of the steps in the range [from, to]. Steps are numbered from 1. A lower bound of 0
-// means the first step, and an upper bound of 0 means the last.
+// means the first step, and an upper bound of 0 means the last. So does any bound beyond the end of the run.
 func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
-	if err := CheckRange(rec, from, to); err != nil {
-		return err
-	}
-	if to == 0 {
-		to = len(rec.Stops())
-	}
+	last := len(rec.Stops())
+	from = min(from, last)
+	to = min(cmp.Or(to, last), last)
 	run := told.NewWalkthrough(rec, nil)
 	w := bufio.NewWriter(out)
 	fmt.Fprintln(w, "sequenceDiagram")

@@ -12,7 +12,7 @@ type MissingStepError struct {
 	Steps int // that the run has
 }
 
-// CheckStep returns an error unless [SVG] can draw the given step of a run.
+// CheckStep returns an error unless a run has the step that [SVG] is to draw.
 func CheckStep(rec *scenarios.Recording, step int) error {
 	last := len(rec.Stops())
 	if step >= 0 && step <= last {
@@ -25,7 +25,7 @@ func CheckStep(rec *scenarios.Recording, step int) error {
 	return &MissingStepError{err, last}
 }
 
-// CheckRange returns an error unless [Mermaid] can draw the given steps of a run. A bound of 0 was not given.
+// CheckRange returns an error unless a run has the steps that [Mermaid] is to draw. A bound of 0 was not given.
 func CheckRange(rec *scenarios.Recording, from, to int) error {
 	last := len(rec.Stops())
 	switch {
