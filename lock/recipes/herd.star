@@ -2,7 +2,7 @@
 
 def acquire(my):
     while not create("lock-node", EPHEMERAL):      # deleted when the session expires
-        departure = watch("lock-node")
+        departure = watch("lock-node")          # sends exists
         if departure:                           # false if the znode is already deleted
             wait(departure)
     return "it created the znode"

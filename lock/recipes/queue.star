@@ -8,11 +8,11 @@ def acquire(my):
 
 def wait_for_turn(my):
     while True:
-        queue = by_number(children(), "lock-")
+        queue = by_number(children(), "lock-")    # sends getChildren
         at = queue.index(my.place)
         if at == 0:
             return "it has the lowest sequence number"
-        departure = watch(queue[at - 1])
+        departure = watch(queue[at - 1])    # sends exists
         if departure:                   # false if the znode is already deleted
             wait(departure)
         # Check again: the predecessor may have crashed or given up while waiting.
