@@ -15,7 +15,9 @@ func TestLessonShowsLimits(t *testing.T) {
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "herd"))
 	b.press("!", 0)
-	b.awaitText("#text", "A client can wait forever after: a lost request")
+	b.awaitText("#text .limits", "Worst result for herd")
+	expect(b, `[...document.querySelectorAll(".limits tr")].find(row => row.cells[0].textContent === "lost request").cells[1].textContent`,
+		"✗ a client waits forever")
 }
 
 func TestTaskPageHasLimits(t *testing.T) {
@@ -31,7 +33,7 @@ func TestTaskPageHasLimits(t *testing.T) {
 		if err := page.WriteShell(&html, task, ""); err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Contains(html.String(), "<p>A client can wait forever after"); got != want {
+		if got := strings.Contains(html.String(), "<td>lost request<td>✗ a client waits forever"); got != want {
 			t.Errorf("the page of task %s has limits: %v, want %v", name, got, want)
 		}
 	}

@@ -84,8 +84,14 @@ func limitsHTML(task *scenarios.ShellTask) string {
 	if l == nil {
 		return ""
 	}
-	section := `<details id="limits"><summary>` + html.EscapeString(locklimits.Title()) + "</summary>"
-	for _, text := range l.Paragraphs() {
+	report := l.Report()
+	section := `<details id="limits"><summary>` + html.EscapeString(report.Title) + `</summary><table class="limits">`
+	section += "<tr><th>" + html.EscapeString(report.Table[0][0]) + "<th>" + html.EscapeString(report.Table[0][1])
+	for _, row := range report.Table[1:] {
+		section += "<tr><td>" + html.EscapeString(row[0]) + "<td>" + html.EscapeString(row[1])
+	}
+	section += "</table>"
+	for _, text := range report.Notes {
 		section += "<p>" + html.EscapeString(text) + "</p>"
 	}
 	return section + "</details>"

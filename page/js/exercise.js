@@ -1,6 +1,7 @@
 // Help for an exercise: its task, hints and solution, and the function reference next to the editor.
 
 import { button, html } from "./dom.js";
+import { limitsView } from "./limits.js";
 import { highlightRecipe } from "./syntax.js";
 import { isCompact } from "./window.js";
 
@@ -86,11 +87,11 @@ export function guideView({ exercise, reference, others }, say, showSolution) {
 
 /**
  * Returns the diff from the user's code to the solution.
- * @param {{legend: string, diff?: (string | [string, string])[], limits?: string[]}} solution simulator.solutionResponse in Go
+ * @param {{legend: string, diff?: (string | [string, string])[], limits?: import("./limits.js").Limits}} solution simulator.solutionResponse in Go
  * @param {Say} say
  */
 export function solutionView({ legend, diff = [], limits }, say) {
   const lines = diff.map(line => (typeof line === "string" ? html("code", {}, line) : html("code", { class: line[1] }, line[0])));
-  const caveats = limits ? [html("h2", {}, say("solution.limits")), ...limits.map(text => html("p", {}, text))] : [];
+  const caveats = limits ? [html("h2", {}, say("solution.limits")), ...limitsView(limits)] : [];
   return [html("h2", {}, say("solution")), html("p", {}, legend), html("div", { class: "diff" }, ...lines), ...caveats];
 }

@@ -9,6 +9,7 @@ export { addressedLink, editionNote, missingRunText, originalLink, placeFragment
 export { codePreview, guideView, solutionView, taskView } from "./exercise.js";
 export { playOut } from "./finish.js";
 export { actionOf, keyHelp, leavePage, legendOf } from "./keys.js";
+export { limitsView } from "./limits.js";
 export { MoveMenu } from "./menu.js";
 export { OverviewPlayer } from "./overview.js";
 export { Playback } from "./playback.js";

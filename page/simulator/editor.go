@@ -73,9 +73,9 @@ func (r *run) editor(earlier string) editorResponse {
 
 // solutionResponse is the response to a "solution" request.
 type solutionResponse struct {
-	Legend string     `json:"legend"`
-	Diff   facts.Line `json:"diff,omitempty"`   // one span per line
-	Limits []string   `json:"limits,omitempty"` // paragraphs that say which faults break the solution
+	Legend string             `json:"legend"`
+	Diff   facts.Line         `json:"diff,omitempty"`   // one span per line
+	Limits *locklimits.Report `json:"limits,omitempty"` // which faults break the solution
 }
 
 // solution compares code with the solution of the run's exercise.
@@ -87,7 +87,7 @@ func (r *run) solution(code string) (any, error) {
 	legend, diff := summary.SolutionDiff(code)
 	resp := solutionResponse{Legend: legend, Diff: facts.Parts(diff)}
 	if l := locklimits.OfRecipe(r.Plan.Mend.Solution); l != nil {
-		resp.Limits = l.Paragraphs()
+		resp.Limits = l.Report()
 	}
 	return resp, nil
 }

@@ -21,11 +21,12 @@ func openLimits(m *Model) tea.Cmd {
 	return nil
 }
 
-func limitLines(l *look.Look, limits *locklimits.Lock, w int) (lines []string) {
-	for i, text := range limits.Paragraphs() {
-		if i > 0 {
-			lines = append(lines, "")
-		}
+func limitLines(l *look.Look, limits *locklimits.Lock, w int) []string {
+	report := limits.Report()
+	lines := report.TableLines(w, l.Transliterate)
+	lines[0] = l.Paint(look.Faint, lines[0])
+	for _, text := range report.Notes {
+		lines = append(lines, "")
 		lines = append(lines, look.Wrap(l.Transliterate(text), w)...)
 	}
 	return lines

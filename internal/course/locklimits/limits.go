@@ -98,30 +98,6 @@ func Title() string { return msg.T("title") }
 // Label returns the label of the key that shows a lock's results.
 func Label() string { return msg.T("short") }
 
-// Paragraphs describes the results, worst first, and then how they were obtained.
-func (l *Lock) Paragraphs() (all []string) {
-	for _, o := range outcomes {
-		var cases []string
-		for _, name := range l.Cases[o] {
-			cases = append(cases, msg.T("case."+name))
-		}
-		if cases != nil {
-			all = append(all, msg.T("outcome."+string(o), "cases", i18n.JoinItems(cases...)))
-		}
-	}
-	if l.Writes {
-		all = append(all, msg.T("tokens"))
-	}
-	all = append(all, msg.T("method", "lock", l.Name))
-	if l.hasSessions() {
-		all = append(all, msg.T("sessions"))
-	}
-	if _, builtIn := lock.Find(l.Name); builtIn {
-		all = append(all, msg.T("command", "command", l.command()))
-	}
-	return all
-}
-
 // hasSessions reports whether the lock runs on ZooKeeper.
 func (l *Lock) hasSessions() bool {
 	r, err := lock.Read(l.Name+".star", lock.Library)

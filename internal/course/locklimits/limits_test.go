@@ -12,7 +12,6 @@ import (
 	"lockstep/check"
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
-	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/service"
 	"lockstep/lock"
@@ -307,22 +306,10 @@ func TestEveryPresentedLockIsDeclared(t *testing.T) {
 	}
 }
 
-func TestParagraphsNameEveryCase(t *testing.T) {
-	for _, language := range i18n.Languages() {
-		restore := i18n.Use(language)
-		for _, l := range declared() {
-			if got := l.Paragraphs(); len(got) <= len(l.Cases) { // a missing message panics
-				t.Errorf("%s in %s has %d outcomes, but only these paragraphs: %q", l.Name, language, len(l.Cases), got)
-			}
-		}
-		restore()
-	}
-}
-
 func TestOnlyZooKeeperLocksMentionNewSessions(t *testing.T) {
 	for name, want := range map[string]bool{"queue": true, "queue-short-czxid": true, "redis": false, "table-fenced": false} {
 		l := find(func(l *Lock) bool { return l.Name == name })
-		if got := slices.Contains(l.Paragraphs(), msg.T("sessions")); got != want {
+		if got := slices.Contains(l.Report().Notes, msg.T("sessions")); got != want {
 			t.Errorf("%s mentions new sessions: %v, want %v", name, got, want)
 		}
 	}

@@ -200,6 +200,6 @@ func TestSolvedTaskOffersTheLimitsOfItsLock(t *testing.T) {
 	for _, line := range d.task.Solution {
 		d.expect("-ctrl+o").press(line, "enter")
 	}
-	d.expect("ctrl+o limits").press("ctrl+o").expect("Limits of this lock", "Two clients can both think")
+	d.expect("ctrl+o limits").press("ctrl+o").expect("Limits of this lock", "✗ two holders")
 	open(t, "tree").press("ctrl+o").expect("-Limits")
 }

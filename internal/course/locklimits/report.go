@@ -1,0 +1,113 @@
+package locklimits
+
+import (
+	"slices"
+
+	"lockstep/internal/i18n"
+	"lockstep/internal/text/reflow"
+	"lockstep/lock"
+)
+
+// A Report presents the results of a lock.
+type Report struct {
+	Title string     `json:"title"`
+	Table [][]string `json:"table"` // a row of headings, and then each fault and its result, worst first
+	Notes []string   `json:"notes"` // paragraphs that follow the table
+}
+
+// Names of the cases that a report treats specially.
+const (
+	noFaults  = "no-faults"
+	lostReply = "lost-reply"
+)
+
+// recoveringLock is the bundled ZooKeeper lock to which a report points if a lost reply breaks another.
+const recoveringLock = "queue-marked"
+
+// fastTwins maps a case with slow links to the case that has the same fault without them.
+var fastTwins = map[string]string{"slow-connection": "lost-connection", "slow-partition": "partition"}
+
+// Report describes the results, and then how they were obtained.
+func (l *Lock) Report() *Report {
+	r := &Report{Title: Title(), Table: [][]string{{msg.T("heading.fault"), msg.T("heading.result", "lock", l.Name)}}, Notes: l.notes()}
+	for _, name := range l.listedCases() {
+		r.Table = append(r.Table, []string{msg.T("case." + name), l.describeResult(name)})
+	}
+	return r
+}
+
+// TableLines lays out the table for w cells. It first passes each text through transliterate, which may change its width.
+func (r *Report) TableLines(w int, transliterate func(string) string) []string {
+	var table reflow.Table
+	for _, row := range r.Table {
+		table.Rows = append(table.Rows, []string{transliterate(row[0]), transliterate(row[1])})
+	}
+	return table.Lines(w)
+}
+
+// listedCases returns the cases that get a row, worst first.
+func (l *Lock) listedCases() (names []string) {
+	for _, o := range outcomes {
+		for _, name := range l.Cases[o] {
+			if !slices.Contains(names, name) && !l.isImplied(name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}
+
+// isImplied reports whether the row of a case would add nothing to the others.
+func (l *Lock) isImplied(name string) bool {
+	if name == noFaults {
+		return l.violations(name) == nil
+	}
+	twin, hasTwin := fastTwins[name]
+	return hasTwin && l.hasCase(twin) && slices.Equal(l.violations(name), l.violations(twin))
+}
+
+func (l *Lock) hasCase(name string) bool {
+	return slices.ContainsFunc(outcomes, func(o outcome) bool { return slices.Contains(l.Cases[o], name) })
+}
+
+// violations returns what can go wrong in a case, worst first.
+func (l *Lock) violations(name string) (found []outcome) {
+	for _, o := range outcomes {
+		isPass := o == proved || o == sampled
+		if !isPass && slices.Contains(l.Cases[o], name) {
+			found = append(found, o)
+		}
+	}
+	return found
+}
+
+func (l *Lock) describeResult(name string) string {
+	var texts []string
+	for _, o := range l.violations(name) {
+		texts = append(texts, msg.T("outcome."+string(o)))
+	}
+	switch {
+	case texts != nil:
+		return "✗ " + i18n.JoinItems(texts...)
+	case slices.Contains(l.Cases[proved], name):
+		return "✓ " + msg.T("outcome."+string(proved))
+	}
+	return "✓ " + msg.T("outcome."+string(sampled))
+}
+
+func (l *Lock) notes() (all []string) {
+	if l.hasSessions() && l.violations(lostReply) != nil {
+		all = append(all, msg.T("lost-reply", "lock", recoveringLock))
+	}
+	if l.Writes {
+		all = append(all, msg.T("tokens"))
+	}
+	all = append(all, msg.T("method"))
+	if l.hasSessions() {
+		all = append(all, msg.T("sessions"))
+	}
+	if _, builtIn := lock.Find(l.Name); builtIn {
+		all = append(all, msg.T("command", "command", l.command()))
+	}
+	return all
+}

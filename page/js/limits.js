@@ -1,0 +1,16 @@
+// The faults that break a lock.
+
+import { html } from "./dom.js";
+
+/** @typedef {{title: string, table: string[][], notes: string[]}} Limits locklimits.Report in Go */
+
+/**
+ * Returns the table of faults and results, and its notes.
+ * @param {Limits} limits
+ */
+export function limitsView({ table: [headings = [], ...rows], notes }) {
+  /** @type {(tag: string, cells: string[]) => HTMLElement} */
+  const row = (tag, cells) => html("tr", {}, ...cells.map(text => html(tag, {}, text)));
+  const table = html("table", { class: "limits" }, row("th", headings), ...rows.map(cells => row("td", cells)));
+  return [table, ...notes.map(text => html("p", {}, text))];
+}
