@@ -52,7 +52,7 @@ func TestTouchAndAccessibility(t *testing.T) {
 		}
 	}
 	for _, want := range []string{`"heading" "The queue lock"`, `"button" "Next"`, `"button" "Back"`, `"slider" "Step"`, `"region" "Sequence diagram"`,
-		`"StaticText" "create lock- (E,S)"`, `"StaticText" "first in line, still acquiring"`} {
+		`"StaticText" "create lock- (ephemeral, sequential)"`, `"StaticText" "first in line, still acquiring"`} {
 		if !exposed[want] {
 			t.Errorf("the accessibility tree lacks %s", want)
 		}

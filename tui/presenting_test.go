@@ -58,7 +58,7 @@ func TestSidePanesListThreeEntries(t *testing.T) {
 	d := presentLesson(t, "session-expiry", 120, 30)
 	for range 10 {
 		d.press("right")
-		if strings.Contains(d.screen(), "… and 2 more") {
+		if strings.Contains(d.screen(), "… 2 more") {
 			t.Fatalf("a pane shows one of three entries:\n%s", d.screen())
 		}
 	}

@@ -37,13 +37,12 @@ func (*Account) View(m *Moment, w, h int) []string {
 		names = append(names, m.nodeName(a.Shares[i].Node))
 	}
 	name := maxWidth(max(3, w/4), names...)
+	var shares []string
 	for k, i := range visible {
 		s := &a.Shares[i]
-		lines = append(lines, m.accountLine(s.Lost > 0, m.Look.Fit(names[k], name)+"  ", m.shareText(s), w))
+		shares = append(shares, m.accountLine(s.Lost > 0, m.Look.Fit(names[k], name)+"  ", m.shareText(s), w))
 	}
-	if more := len(a.Shares) - len(visible); more > 0 {
-		lines = append(lines, m.moreLine(w, "more", more))
-	}
+	lines = append(lines, m.countGaps(shares, visible, len(a.Shares), w)...)
 	return m.Look.FitAll(lines, w, h)
 }
 

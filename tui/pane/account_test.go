@@ -43,5 +43,5 @@ func TestAccountShowsLostUpdate(t *testing.T) {
 func TestAccountInShortPane(t *testing.T) {
 	r := uitest.Record(t, "gc-pause")
 	checkContains(t, pane.NewAccount(), uitest.At(r, len(r.Beats)), 30, 1, "✗ balance 150, should be 170")
-	checkContains(t, pane.NewAccount(), uitest.At(r, len(r.Beats)), 30, 2, "✗ balance 150, should be 170", "… and 2 more")
+	checkContains(t, pane.NewAccount(), uitest.At(r, len(r.Beats)), 30, 2, "✗ balance 150, should be 170", "… 2 more")
 }

@@ -39,15 +39,15 @@ func TestZnodesPaneShowsLaggingServers(t *testing.T) {
 		return e.Work.What == trace.Commits && changes(e)
 	}
 	m := afterEvent(t, rec, commits)
-	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  E c1", "new", "zk1 and zk2 have not seen lock-0 yet")
+	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  ephemeral c1", "new", "zk1 and zk2 have not seen lock-0 yet")
 	checkContains(t, pane.NewZnodes(), m, 28, 8, "zk1 and zk2 lack lock-0")
 	checkContains(t, pane.NewServers(), m, 60, 4, "zk1 follower  0x2          serves c1; watches: 0", "zk3 leader    0x100000002  no clients; watches: 0")
 	m = afterEvent(t, rec, func(e *trace.Event) bool {
 		return e.Kind == trace.Recv && e.Msg.Op == trace.Commit && changes(e)
 	})
-	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  E c1", "zk2 has not seen lock-0 yet")
+	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  ephemeral c1", "zk2 has not seen lock-0 yet")
 	m = afterEvent(t, rec, func(e *trace.Event) bool { return commits(e) && e.At > 2e9 })
-	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  E c1", "deleted", "zk1 and zk3 still have lock-0")
+	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  ephemeral c1", "deleted", "zk1 and zk3 still have lock-0")
 }
 
 // The role and clients of each simulated server are derived from the trace.

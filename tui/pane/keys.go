@@ -84,8 +84,8 @@ func (*Keys) View(m *Moment, w, h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if more := len(rows) - len(visible); more > 0 && len(lines) < h {
-		lines = append(lines, m.moreLine(w, "more", more))
+	if len(lines) < h {
+		lines = m.countGaps(lines, visible, len(rows), w)
 	}
 	return m.Look.FitAll(lines, w, h)
 }

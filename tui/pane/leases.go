@@ -51,10 +51,7 @@ func (*Leases) View(m *Moment, w, h int) []string {
 		line := m.Look.Fit(names[k], name) + " " + m.Look.Paint(role, m.Look.Fit(states[k], state)) + "  "
 		lines = append(lines, line+m.drawTimer(m.leaseTimer(r), w-look.Width(line)))
 	}
-	if more := len(rows) - len(visible); more > 0 {
-		lines = append(lines, m.moreLine(w, "more", more))
-	}
-	return m.Look.FitAll(lines, w, h)
+	return m.Look.FitAll(m.countGaps(lines, visible, len(rows), w), w, h)
 }
 
 // Says implements [Sayer]. It lists the clients that own a key or think they hold the lock.

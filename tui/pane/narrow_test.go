@@ -203,7 +203,7 @@ func TestQueueAgreesWithZnodes(t *testing.T) {
 		return m.State().Client(z.Owner) == nodeC1(m) && m.State().Procs[nodeC1(m)].Phase == trace.Acquiring
 	}
 	m := firstMoment(t, uitest.Record(t, "herd"), owns)
-	checkContains(t, pane.NewZnodes(), m, 40, 6, "lock-node  E c1")
+	checkContains(t, pane.NewZnodes(), m, 40, 6, "lock-node  ephemeral c1")
 	checkContains(t, pane.NewQueue(), m, 60, 6, "○ c1  lock-node  first in line, still acquiring")
 	checkContains(t, pane.NewQueue(), m, 26, 6, "○ c1  first, acquiring")
 	checkContains(t, pane.NewLanes(), m, 46, 6, "○c1")

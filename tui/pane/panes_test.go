@@ -102,7 +102,7 @@ func TestQueueSummarizesHiddenClients(t *testing.T) {
 	r := uitest.Record(t, "queue", "n", "1000")
 	m := firstBeat(t, r, func(m *pane.Moment) bool { return m.State().Procs[999].Waiting })
 	m.Follow = 500
-	checkContains(t, pane.NewQueue(), m, 60, 10, "● c1 ", "○ c2 ", "○ c501 ", "○ c1000 ", "and 991 more wait")
+	checkContains(t, pane.NewQueue(), m, 60, 10, "● c1 ", "○ c2 ", "○ c501 ", "○ c1000 ", "… 494 more waiting", "… 498 more waiting")
 }
 
 // When a holder has not been notified that its session expired, the panes show both the client's and the server's view.
@@ -153,14 +153,14 @@ func TestQueueShowsOrphanedPersistentZnode(t *testing.T) {
 	r := uitest.Record(t, "crash-persistent")
 	m := uitest.At(r, len(r.Beats))
 	checkContains(t, pane.NewQueue(), m, 64, 6, "✗ c1", "crashed; its znode remains forever", "○ c2")
-	checkContains(t, pane.NewZnodes(), m, 64, 6, "lock-node  P", "watched by c2, c3, c4")
+	checkContains(t, pane.NewZnodes(), m, 64, 6, "lock-node  persistent", "watched by c2, c3, c4")
 }
 
 // Created and deleted znodes are marked in place.
 func TestZnodesMarkChanges(t *testing.T) {
 	r := uitest.Record(t, "queue")
-	checkContains(t, pane.NewZnodes(), uitest.At(r, 8), 64, 8, "3 children", "lock-2  E c3", "◀ new", "lock-0  E c1", "watched by c2")
-	checkContains(t, pane.NewZnodes(), uitest.At(r, 18), 64, 8, "4 children", "├ lock-0  E c1", "◀ deleted")
+	checkContains(t, pane.NewZnodes(), uitest.At(r, 8), 64, 8, "3 children", "lock-2  ephemeral c3", "◀ new", "lock-0  ephemeral c1", "watched by c2")
+	checkContains(t, pane.NewZnodes(), uitest.At(r, 18), 64, 8, "4 children", "├ lock-0  ephemeral c1", "◀ deleted")
 }
 
 func TestCountsShowStepDelta(t *testing.T) {

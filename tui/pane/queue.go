@@ -93,10 +93,8 @@ func (m *Moment) queueLines(w, h int) []string {
 		footer = footer[:len(footer)-1]
 	}
 	visible := m.selectQueueRows(rows, h-len(lines)-len(footer))
-	lines = append(lines, m.drawQueue(rows, visible, w)...)
-	if more := len(rows) - len(visible); more > 0 {
-		lines = append(lines, m.Look.Paint(look.Faint, m.hiddenRowsText(rows, visible, more)))
-	}
+	describeGap := func(from, to int) string { return m.Look.Paint(look.Faint, m.hiddenRowsText(rows[from:to])) }
+	lines = append(lines, markGaps(m.drawQueue(rows, visible, w), visible, len(rows), describeGap)...)
 	for _, f := range footer {
 		lines = append(lines, m.Look.Paint(look.Faint, f))
 	}
@@ -114,13 +112,13 @@ func (*Queue) Says(m *Moment) (lines []Line) {
 			lines = append(lines, Line{{look.Faint, text}})
 		}
 		visible := lock.selectQueueRows(rows, maxTextRows)
+		var shown []Line
 		for _, i := range visible {
 			r := &rows[i]
-			lines = append(lines, Line{{r.role, r.sign}, {look.Normal, lock.nodeName(r.node)}, {look.Faint, znodeName(trace.Base(r.znode))}, {r.role, r.status.preferred[0]}})
+			shown = append(shown, Line{{r.role, r.sign}, {look.Normal, lock.nodeName(r.node)}, {look.Faint, znodeName(trace.Base(r.znode))}, {r.role, r.status.preferred[0]}})
 		}
-		if more := len(rows) - len(visible); more > 0 {
-			lines = append(lines, Line{{look.Faint, lock.hiddenRowsText(rows, visible, more)}})
-		}
+		describeGap := func(from, to int) Line { return Line{{look.Faint, lock.hiddenRowsText(rows[from:to])}} }
+		lines = append(lines, markGaps(shown, visible, len(rows), describeGap)...)
 		for _, text := range lock.queueFooter(rows, done, unlimitedWidth) {
 			lines = append(lines, Line{{look.Faint, text}})
 		}
@@ -147,24 +145,17 @@ func (m *Moment) selectQueueRows(rows []contender, h int) []int {
 	active := activeClients(m)
 	return selectRows(len(rows), h, func(i int) bool {
 		r := &rows[i]
-		return r.rank == rankStale || r.node == m.Follow || len(active) == 1 && r.node == active[0]
+		return i == 0 || r.rank == rankStale || r.node == m.Follow || len(active) == 1 && r.node == active[0]
 	})
 }
 
-// hiddenRowsText returns a line such as "and 3 more" that stands for the rows that are not drawn. visible holds the
-// indexes of the drawn rows, and more is the number of the others.
-func (m *Moment) hiddenRowsText(rows []contender, visible []int, more int) string {
-	waiting := 0
-	for i := range rows {
-		if rows[i].waiting && !slices.Contains(visible, i) {
-			waiting++
-		}
+// hiddenRowsText returns a line such as "3 more" that stands for rows that are not drawn.
+func (m *Moment) hiddenRowsText(hidden []contender) string {
+	key := "queue.more.wait"
+	if slices.ContainsFunc(hidden, func(r contender) bool { return !r.waiting }) {
+		key = "more"
 	}
-	key := "more"
-	if waiting == more {
-		key = "queue.more.wait"
-	}
-	return m.label(key, "more", m.Look.Signs.Ellipsis, "n", strconv.Itoa(more))
+	return m.label(key, "more", m.Look.Signs.Ellipsis, "n", strconv.Itoa(len(hidden)))
 }
 
 // showsQueue reports whether a row is evidence that the lock orders its waiters. A waiter whose session has expired has no

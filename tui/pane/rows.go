@@ -26,30 +26,54 @@ func activeClients(m *Moment) []trace.Node {
 	return nodes
 }
 
-// selectRows returns the indexes of the rows to draw when n rows must fit in h lines. If they do not all fit, it leaves
-// one line for a summary and picks the first row, the important rows and then the earliest of the rest.
-func selectRows(n, h int, important func(i int) bool) []int {
-	all := make([]int, n)
-	for i := range all {
-		all[i] = i
-	}
-	if n <= h {
-		return all
-	}
-	room := max(0, h-1)
-	var visible []int
-	for i := 0; i < n && len(visible) < max(0, room-1); i++ {
-		if i > 0 && important(i) {
-			visible = append(visible, i)
-		}
-	}
-	for i := 0; i < n && len(visible) < room; i++ {
-		if !slices.Contains(visible, i) {
-			visible = append(visible, i)
+// selectRows returns the indexes of the rows to draw when n rows must fit in h lines. If they do not all fit, it picks the rows that
+// satisfy each test in turn, and then the earliest of the rest. It leaves a line for each gap; see [markGaps].
+func selectRows(n, h int, priorities ...func(i int) bool) (visible []int) {
+	isShown := make([]bool, n)
+	isHidden := func(i int) bool { return 0 <= i && i < n && !isShown[i] }
+	lines := 1 // for the gap of all rows
+	anyRow := func(int) bool { return true }
+	for _, isWanted := range append(priorities, anyRow) {
+		for i := range n {
+			growth := 0 // the row takes the line of its gap, and each side that stays hidden needs another
+			if isHidden(i - 1) {
+				growth++
+			}
+			if isHidden(i + 1) {
+				growth++
+			}
+			hasRoom := n <= h || lines+growth <= h
+			if isHidden(i) && hasRoom && isWanted(i) {
+				isShown[i] = true
+				lines += growth
+				visible = append(visible, i)
+			}
 		}
 	}
 	slices.Sort(visible)
 	return visible
+}
+
+// markGaps adds a line to those of the visible rows wherever some of the n rows are hidden. Otherwise a hidden row would seem not
+// to exist. describe returns the line for the rows in [from, to).
+func markGaps[L any](lines []L, visible []int, n int, describe func(from, to int) L) (all []L) {
+	next := 0
+	for k, i := range visible {
+		if next < i {
+			all = append(all, describe(next, i))
+		}
+		all = append(all, lines[k])
+		next = i + 1
+	}
+	if next < n {
+		all = append(all, describe(next, n))
+	}
+	return all
+}
+
+// countGaps is like [markGaps], with lines that only count the hidden rows.
+func (m *Moment) countGaps(lines []string, visible []int, n, w int) []string {
+	return markGaps(lines, visible, n, func(from, to int) string { return m.moreLine(w, "more", to-from) })
 }
 
 // moreLine renders the summary line for n hidden rows.

@@ -14,20 +14,16 @@ import (
 // maxLabelBytes limits how much of a message's text is used in a label. Longer text would not fit on an arrow.
 const maxLabelBytes = 400
 
-// modeLetters abbreviates the mode of a create request, such as "(E,S)" for ephemeral and sequential. It returns "" for
-// a persistent znode that is not sequential.
-func modeLetters(msg *trace.Msg) string {
-	var letters []string
-	if msg.Mode != trace.PersistentZnode && msg.Mode != trace.NoZnode {
-		letters = append(letters, modeLetter(trace.Znode{Mode: msg.Mode}))
-	}
-	if msg.Append {
-		letters = append(letters, "S")
-	}
-	if len(letters) == 0 {
+// createModeText names the mode of a create request, such as "(ephemeral, sequential)". It returns "" for a persistent znode that
+// is not sequential.
+func (m *Moment) createModeText(msg *trace.Msg) string {
+	switch {
+	case msg.Append:
+		return m.label("lane.mode.sequential", "kind", m.kindName(msg.Mode))
+	case msg.Mode == trace.PersistentZnode, msg.Mode == trace.NoZnode:
 		return ""
 	}
-	return "(" + strings.Join(letters, ",") + ")"
+	return m.label("lane.mode", "kind", m.kindName(msg.Mode))
 }
 
 // labelKey returns the catalogue key of a message's label.
@@ -98,7 +94,7 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 	}
 	pairs := []string{"path", msg.Path, "name", znodeName(msg.Path), "made", znodeName(msg.Text),
 		"op", story.Operation(msg.Op.String()), "err", msg.Err, "class", msg.Class.String()}
-	pairs = append(pairs, "list", m.childList(msg), "len", strconv.FormatInt(msg.Number, 10), "mode", modeLetters(msg),
+	pairs = append(pairs, "list", m.childList(msg), "len", strconv.FormatInt(msg.Number, 10), "mode", m.createModeText(msg),
 		"text", msg.Text[:min(len(msg.Text), maxLabelBytes)])
 	if msg.Class == trace.Notice && msg.Op != trace.NoOp { // a Redis notification has no event type
 		pairs = append(pairs, "event", m.label("event."+msg.Op.String()))

@@ -48,7 +48,8 @@ func (*Servers) View(m *Moment, w, h int) []string {
 	all := m.serverRows()
 	var rows []serverRow
 	var names, modes, zxids []string
-	for _, i := range selectRows(len(all), h, func(i int) bool { return all[i].role != look.Normal }) {
+	visible := selectRows(len(all), h, func(i int) bool { return all[i].role != look.Normal })
+	for _, i := range visible {
 		r := all[i]
 		rows, names, modes, zxids = append(rows, r), append(names, r.name), append(modes, r.mode), append(zxids, r.zxid)
 	}
@@ -71,9 +72,7 @@ func (*Servers) View(m *Moment, w, h int) []string {
 		}
 		lines = append(lines, line)
 	}
-	if more := len(all) - len(rows); more > 0 {
-		lines = append(lines, m.moreLine(w, "more", more))
-	}
+	lines = m.countGaps(lines, visible, len(all), w)
 	if r := m.ensembleReport(); r.Mode != trace.NoMode && len(lines) < h {
 		lines = append(lines, m.Look.Paint(look.Faint, m.fitLabel(w, "servers.all", "at", r.At.String(),
 			"sessions", strconv.Itoa(int(r.Sessions)), "owners", strconv.Itoa(int(r.Owners)))))

@@ -41,15 +41,14 @@ func (*Sessions) View(m *Moment, w, h int) []string {
 		return m.Look.FitAll([]string{m.Look.Paint(look.Faint, m.label("sessions.none"))}, w, h)
 	}
 	active := activeClients(m)
-	visible := selectRows(len(rows), h, func(i int) bool {
+	expiresNow := func(i int) bool { // the narration is about that session
+		_, now := m.lastContact(&rows[i])
+		return now
+	}
+	visible := selectRows(len(rows), h, expiresNow, func(i int) bool {
 		r := &rows[i]
 		return r.clientUnaware || !r.ended && (r.session.Client == m.Follow || slices.Contains(active[:min(len(active), 3)], r.session.Client))
 	})
-	expiresNow := func(r sessionRow) bool { _, now := m.lastContact(&r); return now }
-	if i := slices.IndexFunc(rows, expiresNow); i >= 0 && len(visible) > 0 && !slices.Contains(visible, i) {
-		visible[len(visible)-1] = i // the narration quotes its last contact
-		slices.Sort(visible)
-	}
 	names, ids := make([]string, len(visible)), make([]string, len(visible))
 	for k, i := range visible {
 		names[k], ids[k] = m.nodeName(rows[i].session.Client), m.shortID(rows[i].id)
@@ -58,13 +57,12 @@ func (*Sessions) View(m *Moment, w, h int) []string {
 		ids = nil // the client names are unique, so omit the IDs
 	}
 	lines := m.drawSessions(rows, visible, names, ids, w)
-	if more := len(rows) - len(visible); more > 0 {
-		key := "more"
-		if slices.IndexFunc(rows, func(r sessionRow) bool { return r.ended }) <= len(visible) && rows[0].ended {
-			key = "sessions.more.over"
+	lines = markGaps(lines, visible, len(rows), func(from, to int) string {
+		if slices.ContainsFunc(rows[from:to], func(r sessionRow) bool { return !r.ended }) {
+			return m.moreLine(w, "more", to-from)
 		}
-		lines = append(lines, m.moreLine(w, key, more))
-	}
+		return m.moreLine(w, "sessions.more.over", to-from)
+	})
 	return m.Look.FitAll(lines, w, h)
 }
 

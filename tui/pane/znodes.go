@@ -42,11 +42,8 @@ func (*Znodes) View(m *Moment, w, h int) []string {
 	lagging := m.lagLines(w)
 	lagging = lagging[:max(0, min(len(lagging), h-2))]
 	visible := m.selectZnodeRows(rows, h-1-len(lagging))
-	lines = append(lines, m.drawZnodeRows(rows, visible, w)...)
-	if more := len(rows) - len(visible); more > 0 {
-		key, deleted := hiddenZnodes(rows, visible)
-		lines = append(lines, m.moreLine(w, key, more, "gone", strconv.Itoa(deleted)))
-	}
+	describeGap := func(from, to int) string { return m.hiddenZnodesLine(rows[from:to], w) }
+	lines = append(lines, markGaps(m.drawZnodeRows(rows, visible, w), visible, len(rows), describeGap)...)
 	for _, text := range lagging {
 		lines = append(lines, m.Look.Paint(look.Waiter, text))
 	}
@@ -63,8 +60,9 @@ func (*Znodes) Says(m *Moment) []Line {
 	if nodes := m.watchers(""); len(nodes) > 0 {
 		top = append(top, Part{look.Note, m.label("znodes.list", "who", m.nameList(nodes, 3))})
 	}
-	lines, rows := []Line{top}, m.znodeRows()
+	rows := m.znodeRows()
 	visible := m.selectZnodeRows(rows, maxTextRows)
+	var shown []Line
 	for _, i := range visible {
 		r := &rows[i]
 		role, mark := r.roles()
@@ -72,7 +70,7 @@ func (*Znodes) Says(m *Moment) []Line {
 		if n := r.owner(); n != trace.NoNode {
 			owner = m.nodeName(n)
 		}
-		line := Line{{role, m.rowName(r)}, {look.Faint, m.label("znodes.kind." + modeLetter(r.znode))}, {role, owner}}
+		line := Line{{role, m.rowName(r)}, {look.Faint, m.kindName(r.znode.Mode)}, {role, owner}}
 		if version := m.versionText(r.znode); version != "" {
 			line = append(line, Part{look.Faint, version})
 		}
@@ -82,12 +80,10 @@ func (*Znodes) Says(m *Moment) []Line {
 		if watchers := m.watchers(r.name); len(watchers) > 0 {
 			line = append(line, Part{look.Note, m.watchersText(watchers, unlimitedWidth)})
 		}
-		lines = append(lines, line)
+		shown = append(shown, line)
 	}
-	if more := len(rows) - len(visible); more > 0 {
-		key, deleted := hiddenZnodes(rows, visible)
-		lines = append(lines, Line{{look.Faint, m.moreLine(unlimitedWidth, key, more, "gone", strconv.Itoa(deleted))}})
-	}
+	describeGap := func(from, to int) Line { return Line{{look.Faint, m.hiddenZnodesLine(rows[from:to], unlimitedWidth)}} }
+	lines := append([]Line{top}, markGaps(shown, visible, len(rows), describeGap)...)
 	for _, text := range m.lagLines(unlimitedWidth) {
 		lines = append(lines, Line{{look.Waiter, text}})
 	}
@@ -138,17 +134,18 @@ func (m *Moment) selectZnodeRows(rows []znodeRow, h int) []int {
 	})
 }
 
-// hiddenZnodes returns the message key that summarizes the hidden rows, and how many of them are deleted znodes.
-func hiddenZnodes(rows []znodeRow, visible []int) (key string, deleted int) {
-	for i := range rows {
-		if rows[i].change == "znodes.gone" && !slices.Contains(visible, i) {
+// hiddenZnodesLine counts rows that are not drawn, and the deleted znodes among them.
+func (m *Moment) hiddenZnodesLine(hidden []znodeRow, w int) string {
+	deleted := 0
+	for i := range hidden {
+		if hidden[i].change == "znodes.gone" {
 			deleted++
 		}
 	}
 	if deleted > 0 {
-		return "znodes.more.gone", deleted
+		return m.moreLine(w, "znodes.more.gone", len(hidden), "gone", strconv.Itoa(deleted))
 	}
-	return "more", deleted
+	return m.moreLine(w, "more", len(hidden))
 }
 
 // roles returns the roles of the znode and of its change marker.
@@ -274,17 +271,17 @@ func (m *Moment) drawDirectory(root trace.Znode, w int) string {
 	return m.Look.Paint(look.Title, left) + strings.Repeat(" ", gap) + m.Look.Paint(look.Faint, text)
 }
 
-// modeLetter returns the one-letter abbreviation of a znode's mode.
-func modeLetter(z trace.Znode) string {
-	switch z.Mode {
+// kindName names a znode's mode, such as "ephemeral".
+func (m *Moment) kindName(mode trace.ZnodeMode) string {
+	switch mode {
 	case trace.EphemeralZnode:
-		return "E"
+		return m.label("znodes.kind.ephemeral")
 	case trace.ContainerZnode:
-		return "C"
+		return m.label("znodes.kind.container")
 	case trace.TTLZnode:
-		return "T"
+		return m.label("znodes.kind.ttl")
 	}
-	return "P"
+	return m.label("znodes.kind.persistent")
 }
 
 // versionText returns the label for the data version of a znode, or "" if the data has not changed since creation.
@@ -304,12 +301,16 @@ func (m *Moment) formatZxid(z int64) string {
 	return "0x" + strconv.FormatInt(z, 16)
 }
 
+// minNotesWidth is the room that a row needs for the sign of a change and one watcher, which matter more than its mode.
+const minNotesWidth = 14
+
 // drawZnodeRows renders the visible rows in columns: display name, mode, owner, full name, creation zxid, version,
 // change and watchers.
 func (m *Moment) drawZnodeRows(rows []znodeRow, visible []int, w int) []string {
-	var names, fullNames, owners []string
+	var names, fullNames, kinds, owners []string
 	for _, i := range visible {
 		names, fullNames = append(names, m.rowName(&rows[i])), append(fullNames, rows[i].name)
+		kinds = append(kinds, m.kindName(rows[i].znode.Mode)+" ")
 		owner := m.label("znodes.sessionless")
 		if n := rows[i].owner(); n != trace.NoNode {
 			owner = m.nodeName(n)
@@ -317,16 +318,21 @@ func (m *Moment) drawZnodeRows(rows []znodeRow, visible []int, w int) []string {
 		owners = append(owners, owner)
 	}
 	name, owner := maxWidth(max(4, w/2), names...), maxWidth(max(3, w/5), owners...)
+	kind := maxWidth(w, kinds...)
+	if w < 2+name+2+kind+owner+minNotesWidth {
+		kind = 0
+	}
+	used := 2 + name + 2 + kind + owner
 	zxids := make([]string, len(visible))
 	for k, i := range visible {
 		zxids[k] = m.label("znodes.czxid", "n", m.formatZxid(rows[i].znode.Czxid))
 	}
 	zxid := maxWidth(w, append(zxids, strings.Repeat(" ", 9))...)
-	if w < max(52, 2+name+4+owner+2+zxid+11) {
+	if w < max(60, used+2+zxid+11) {
 		zxid = 0
 	}
 	full := maxWidth(w, fullNames...)
-	if full == maxWidth(w, names...) || w < 2+name+4+owner+2+full+2+zxid+30 {
+	if full == maxWidth(w, names...) || w < used+2+full+2+zxid+30 {
 		full = 0
 	}
 	var lines []string
@@ -338,7 +344,7 @@ func (m *Moment) drawZnodeRows(rows []znodeRow, visible []int, w int) []string {
 		}
 		role, changeRole := r.roles()
 		line := m.Look.Paint(look.Faint, branch) + " " + m.Look.Paint(role, m.Look.Fit(names[k], name)) + "  " +
-			m.Look.Paint(role, modeLetter(r.znode)+" "+m.Look.Fit(owners[k], owner))
+			m.Look.Paint(role, m.Look.Fit(kinds[k], kind)+m.Look.Fit(owners[k], owner))
 		if full > 0 {
 			line += "  " + m.Look.Paint(look.Faint, m.Look.Fit(fullNames[k], full))
 		}

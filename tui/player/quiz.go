@@ -169,5 +169,9 @@ func (b *branch) score(l *look.Look, events int) string {
 	if total == 0 {
 		return ""
 	}
+	return formatScore(l, right, total)
+}
+
+func formatScore(l *look.Look, right, total int) string {
 	return told.Format(l, "score", "right", strconv.Itoa(right), "of", strconv.Itoa(total))
 }

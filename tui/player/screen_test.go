@@ -49,7 +49,7 @@ func TestWindowTooSmall(t *testing.T) {
 func TestHelpOverlay(t *testing.T) {
 	d := openLesson(t, "queue", Options{})
 	d.press("?").expect("Twelve keys", "This pane: sequence diagram").press("?").expectAbsent("Twelve keys")
-	d.expectInHelp("(E,S) creates an ephemeral sequential znode", "Click a pane", "On this screen", "go to a given step or time")
+	d.expectInHelp("The server numbers a sequential znode", "Click a pane", "On this screen", "go to a given step or time")
 	d.press("tab", "?").expect("This pane: queue").press("esc").expectAbsent("Twelve keys")
 	d.m.SetSize(60, 18)
 	d.press("?").expect("Twelve keys", "1–14 of ", "↓")

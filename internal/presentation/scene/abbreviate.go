@@ -28,3 +28,6 @@ func (e *Entry) Number() string {
 	last := len(digits) - 1
 	return "#" + strings.TrimLeft(digits[:last], "0") + digits[last:]
 }
+
+// GoneLabel returns the shortest label of a znode that has been deleted.
+func GoneLabel() string { return msg.T("entry.gone") }

@@ -65,7 +65,7 @@ func (p *Picture) drawEntryBar(e scene.Entry, r rect) string {
 	details := entryDetails(e, r.w-3-look.Width(name))
 	switch {
 	case e.Missing && details == "": // without its label, it would look like an entry that exists
-		p.centered(r, 0, "✗"+shortEntryName(e, r.w-1), role)
+		p.centered(r, 0, missingEntryText(e, r.w), role)
 	case e.Missing:
 		p.box(r, border{"┄", "┄", 4: "┄"}, role, join(" ", name, details))
 	case name != e.Name && look.Width(e.Name) <= r.w: // drop the brackets rather than truncate the name
@@ -77,6 +77,15 @@ func (p *Picture) drawEntryBar(e scene.Entry, r rect) string {
 		p.box(r, border{"[", "]", 4: " "}, role, join(" ", name, details))
 	}
 	return details
+}
+
+// missingEntryText marks an entry that does not exist, in w cells. If only the number of a sequential znode would fit, a word is clearer.
+func missingEntryText(e scene.Entry, w int) string {
+	name := shortEntryName(e, w-1)
+	if name == e.Name || e.Number() == "" {
+		return "✗" + name
+	}
+	return fit(w, e.Label, scene.GoneLabel(), "✗")
 }
 
 // entryDetails returns the label and the data of an entry, or as much of them as fits in w cells.

@@ -220,7 +220,7 @@ func TestNarrowPanesStayReadable(t *testing.T) {
 		w, h   int
 		want   []string
 	}{
-		{"queue", 38, 11, []string{"✗#0", "lock-1"}},
+		{"queue", 38, 11, []string{" gone  lock-1", "lock-1"}},
 		{"failover", 26, 14, []string{"key: c1", "no key", "s1"}},
 		{"failover", 78, 9, []string{"r1 key: c1", "r2 no key"}},
 		{"leader-failover", 78, 12, []string{"△", "suspended watch"}},

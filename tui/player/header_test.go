@@ -1,0 +1,60 @@
+package player
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/internal/course"
+	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/tier"
+	"lockstep/scenarios"
+	"lockstep/tui/uitest"
+)
+
+// titleOf returns the part of the header before its label of the backend.
+func titleOf(d *driver) string {
+	h := d.m.headerLine()
+	title, _, _ := strings.Cut(uitest.Plain(h.view()), " "+strings.TrimSpace(uitest.Plain(h.backendLabel(true))))
+	return strings.TrimSpace(title)
+}
+
+func expectConstantTitle(t *testing.T, d *driver) {
+	t.Helper()
+	_, steps := d.m.Step()
+	for _, w := range []int{60, 80, 100, 140} {
+		d.m.SetSize(w, 24)
+		d.m.GoToStep(1)
+		first := titleOf(d)
+		for step := 2; step <= steps; step++ {
+			d.m.GoToStep(step)
+			if got := titleOf(d); got != first {
+				t.Errorf("at %d columns, the title changes from %q to %q in step %d", w, first, got, step)
+			}
+		}
+	}
+}
+
+func TestTitleIsTheSameInEveryStep(t *testing.T) {
+	tier.Slow(t)
+	for _, language := range i18n.Languages() {
+		restore := i18n.Use(language)
+		for _, name := range scenarios.Names() {
+			expectConstantTitle(t, openLesson(t, name, Options{NoQuiz: true}))
+		}
+		restore()
+	}
+}
+
+func TestCourseTitleKeepsItsPlace(t *testing.T) {
+	for _, it := range course.Items() {
+		if it.Kind != course.Watch {
+			continue
+		}
+		d := openLesson(t, it.Name, Options{NoQuiz: true, Item: it})
+		expectConstantTitle(t, d)
+		d.m.SetSize(80, 24)
+		if got := titleOf(d); len(it.Set) == 0 && !strings.Contains(got, it.PlaceInChapter()) {
+			t.Errorf("the title %q lacks the place of %s", got, it.ID())
+		}
+	}
+}
