@@ -23,6 +23,9 @@ var speeds = [...]struct {
 
 const normalSpeed = 2
 
+// livePollInterval is how often playback looks for the next step of a live run, once it has caught up.
+const livePollInterval = 250 * time.Millisecond
+
 // autoplay is the state of playback, which takes steps by itself.
 type autoplay struct {
 	isOn   bool
@@ -58,7 +61,8 @@ func (m *Model) scheduleTick() tea.Cmd {
 	return tea.Tick(moving+still, func(time.Time) tea.Msg { return playbackTick{id} })
 }
 
-// togglePlayback starts or pauses playback. At the end of the run, it restarts from the beginning.
+// togglePlayback starts or pauses playback. At the end of the run, it restarts from the beginning, unless the script has
+// more steps to come.
 func togglePlayback(m *Model) tea.Cmd {
 	if m.autoplay.isOn {
 		m.autoplay.pause()
@@ -66,11 +70,19 @@ func togglePlayback(m *Model) tea.Cmd {
 	}
 	m.autoplay.isOn = true
 	m.autoplay.tickID++
-	if m.currentBranch().atEnd() {
+	if m.currentBranch().atEnd() && !m.showsLiveScript() {
 		m.currentBranch().seekStep(0)
 		return m.scheduleTick()
 	}
 	return m.handleTick(playbackTick{m.autoplay.tickID}) // advance at once, because the user has read the current step
+}
+
+// showsLiveScript reports whether the current branch is a script that is still running on real servers.
+func (m *Model) showsLiveScript() bool { return m.tree.showsLiveRun() && !m.Recording().Captured() }
+
+// awaitsLiveStep reports whether the next step of a live script has yet to happen.
+func (m *Model) awaitsLiveStep() bool {
+	return m.showsLiveScript() && m.currentBranch().atEnd() && !m.predictions().questionIsDue()
 }
 
 func (a *autoplay) pause() {
@@ -85,6 +97,9 @@ func (m *Model) handleTick(t playbackTick) tea.Cmd {
 	if m.overlay != nil {
 		m.autoplay.pause()
 		return nil
+	}
+	if m.awaitsLiveStep() {
+		return tea.Tick(livePollInterval, func(time.Time) tea.Msg { return t })
 	}
 	from := m.currentBranch().eventCount()
 	before := cmp.Or(m.narration().opening(), m.explanation.Text(m.moment()))
