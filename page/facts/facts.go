@@ -271,7 +271,9 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		if key.Step == i && key.to < at.N {
 			key.Moment = new(within.encodeEvents(at, key.to)[key.to])
 		}
-		shown = at.N
+		if !r.Steps[i].Passed { // the next frame plays the messages of this one too
+			shown = at.N
+		}
 		if i == len(steps)-1 {
 			for _, p := range at.Panes {
 				r.Panes = append(r.Panes, p.Name())

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"lockstep/internal/repotest/realtraces"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/uitest"
@@ -31,4 +32,23 @@ func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {
 		d.expectWhole(whole.Plan.Scenario.Goal)
 		d.press("right", "enter", "s", "w").expect("step 1/")
 	}
+}
+
+func TestPlaybackWaitsForALiveRun(t *testing.T) {
+	whole := uitest.Record(t, "crash-ephemeral")
+	untilCrash := asReal(t, whole, whole.Stops()[1].N)
+	d := openRecording(t, untilCrash, Options{NoQuiz: true})
+	d.run(d.m.Grow(untilCrash, true))
+	d.press("right").expect("step 2/2")
+	togglePlayback(d.m)
+	d.expect("step 2/2")
+	d.run(d.m.Grow(asReal(t, whole, whole.Stops()[2].N), true))
+	d.m.handleTick(playbackTick{d.m.autoplay.tickID})
+	d.expect("step 3/3")
+}
+
+func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {
+	d := openRecording(t, realtraces.Open(t, "children"), Options{NoQuiz: true})
+	d.stepUntil("c1 releases the lock")
+	d.press("right").expectWhole("wake up", "c2 now holds the lock", "all the waiters")
 }

@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/text/words"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -117,8 +118,12 @@ func (b *textBox) uses(form string) bool { return words.Uses(b.text, form, words
 func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 	cursor, teller := rec.Trace.Cursor(), story.Of(rec.Trace)
 	hasStrip := lifeline.Of(rec) != nil
-	for i, step := range rec.Stops() {
-		if i == maxIntroducingSteps || step.N > MaxScannedEvents {
+	for i := range rec.Stops() {
+		if playback.IsPassedOver(rec, i) {
+			continue
+		}
+		step := playback.Shown(rec, i)
+		if i >= maxIntroducingSteps || step.N > MaxScannedEvents {
 			break
 		}
 		box := textBox{event: step.N - 1, hasStrip: hasStrip}

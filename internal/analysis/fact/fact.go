@@ -38,6 +38,8 @@ type Fact struct {
 	Next      Action // how the subject reacted
 	Completed bool   // the release that starts here frees the lock within the step
 	Then      []Fact // direct consequences, which are told with this fact or not at all
+
+	isOfRace bool // it tells a stage of a real [Race]
 }
 
 // A Deposit describes an access to the account that the lock protects.

@@ -14,7 +14,7 @@ const (
 	maxTurns    = 4 // sentences about consecutive acquisitions and releases in brief
 )
 
-// Select returns the facts to tell, in event order. It drops those that are minor or that a later one implies, merges
+// Select returns the facts to tell, in their given order. It drops those that are minor or that a later one implies, merges
 // those that differ only in their subjects, and drops the details that explain no other fact.
 // Numerous facts of one kind are condensed, and an essential one is never dropped. Select may modify its argument.
 func Select(facts []Fact) []Fact {
@@ -28,7 +28,7 @@ func Select(facts []Fact) []Fact {
 
 // shorten drops details. Major facts do not compete for room, because no rank can tell which of them explains a step: all
 // are kept, except that a numerous kind is told by its latest examples. Details are told only as the cause of a kept
-// fact, or as the background of a short step.
+// fact, as a stage of a real race, or as the background of a short step.
 func shorten(facts []Fact) (short []Fact) {
 	kept := map[int]bool{}
 	keep := func(i int) {
@@ -43,7 +43,8 @@ func shorten(facts []Fact) (short []Fact) {
 	for i, f := range slices.Backward(facts) {
 		examples[f.Kind]++
 		isExample := f.Kind.Importance == Major && examples[f.Kind] <= maxInDetail
-		if isExample || f.Kind.Importance > Major {
+		isSharedByRivals := f.isOfRace && f.Kind.Shared && f.Kind.Importance == Detail // such as that all wake up
+		if isExample || isSharedByRivals || f.Kind.Importance > Major {
 			keep(i)
 		}
 	}
@@ -195,6 +196,7 @@ func (f *Fact) sameDetails(other *Fact) bool {
 	a.Who = b.Who
 	a.Then = b.Then
 	a.Completed = b.Completed
+	a.isOfRace = b.isOfRace
 	return reflect.DeepEqual(&a, &b) && slices.EqualFunc(f.Then, other.Then, func(x, y Fact) bool { return x.sameDetails(&y) })
 }
 

@@ -268,12 +268,21 @@ func (s *scanner) wakesReceiver(e *trace.Event) bool { return endsWait(e) || s.i
 
 var wakeupKinds = map[trace.Op]*Kind{trace.GetChildren: WakesOnChildren, trace.Set: WakesOnData, trace.Create: WakesOnCreation}
 
+var wakeups = []*Kind{WakesOnDeletion, WakesOnChildren, WakesOnData, WakesOnCreation}
+
 // wakeup reports how a client reacts to a watch event. A client that is no longer waiting ignores it.
 func (s *scanner) wakeup(e *trace.Event) {
 	if !s.wakesReceiver(e) {
 		s.add(e, IgnoresNotification, e.Node, Fact{})
 		return
 	}
-	f := Fact{Path: e.Msg.Path, Next: s.next(e.Node, e.N)}
-	s.add(e, cmp.Or(wakeupKinds[e.Msg.Op], WakesOnDeletion), e.Node, f)
+	if !s.racesInLaterStep(e) {
+		s.addWakeup(e, e)
+	}
+}
+
+// addWakeup reports at e that the arrival of a notification has woken its receiver.
+func (s *scanner) addWakeup(e, notification *trace.Event) {
+	f := Fact{Cause: notification.N, Path: notification.Msg.Path, Next: s.next(e.Node, notification.N)}
+	s.add(e, cmp.Or(wakeupKinds[notification.Msg.Op], WakesOnDeletion), e.Node, f)
 }

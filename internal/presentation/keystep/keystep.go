@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/text/words"
 	"lockstep/scenarios"
@@ -58,7 +59,7 @@ func ofRun(rec *scenarios.Recording) Step {
 		}
 	}
 	step := mostSerious(rec)
-	step.Events = rec.Stops()[step.Index]
+	step.Events = playback.Shown(rec, step.Index)
 	return step
 }
 

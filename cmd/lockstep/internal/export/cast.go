@@ -13,6 +13,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/look"
@@ -55,6 +56,9 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 	p := player.New(rec, player.Options{Look: l, NoQuiz: true})
 	p.SetSize(castWidth, castHeight)
 	for i := range rec.Stops() {
+		if playback.IsPassedOver(rec, i) {
+			continue
+		}
 		if err := c.emit("m", fmt.Sprintf("step %d", i+1)); err != nil {
 			return err
 		}

@@ -47,7 +47,7 @@ type stepper struct {
 // Run steps through a recording under the control of commands that it reads from the input. It continues until the
 // recording or the input ends, and returns [ErrQuit] if the user quits.
 func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Recording, o Options) error {
-	s := &stepper{Options: o, out: out, rec: rec, steps: rec.Stops(), cursor: rec.Trace.Cursor(), narrator: story.Of(rec.Trace)}
+	s := &stepper{Options: o, out: out, rec: rec, steps: shownSteps(rec), cursor: rec.Trace.Cursor(), narrator: story.Of(rec.Trace)}
 	s.narrator.Detailed = o.Detail
 	questions := rec.Questions
 	if o.NoQuiz {
@@ -56,6 +56,16 @@ func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Record
 	s.quiz = quizState{Sheet: quiz.New(questions, s.steps), openQuestion: -1}
 	fmt.Fprintln(out, stepText.T("intro"))
 	return s.loop(ctx, readLines(in))
+}
+
+// shownSteps returns the steps at which stepping stops.
+func shownSteps(rec *scenarios.Recording) (steps []scenarios.Stop) {
+	for i := range rec.Stops() {
+		if !playback.IsPassedOver(rec, i) {
+			steps = append(steps, playback.Shown(rec, i))
+		}
+	}
+	return steps
 }
 
 // readLines returns a channel of the trimmed lines of r, which is closed at the end of the input. It reads in a
