@@ -95,7 +95,9 @@ func TestWordsOfEndings(t *testing.T) {
 	const crashedHolder = "processes: %d\nlock: %s\nscript: [start: all, until: settled, crash: c1]"
 	for name, test := range map[string]struct{ source, want string }{
 		"ephemeral": {fmt.Sprintf(crashedHolder, 3, "queue"),
-			"The lock recovered 8 s after c1 crashed, once its session had expired. c2 and c3 got it."},
+			"The lock recovered 8 s after c1 crashed, once its session had expired. That includes the wait for the server's next check. c2 and c3 got it."},
+		"forced expiry": {"processes: 2\nlock: queue\nscript: [start: all, until: settled, crash: c1, wait: 1s, expire: c1]",
+			"The lock recovered 1 s after c1 crashed, once its session had expired. c2 got it."},
 		"persistent": {fmt.Sprintf(crashedHolder, 2, "persistent"), "Blocked forever. The run ended with c2 still waiting. " +
 			"c2 waits for lock-node, which c1 left behind. It is persistent, so nothing deletes it."},
 		"no waiter": {fmt.Sprintf(crashedHolder, 1, "persistent"),

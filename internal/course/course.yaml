@@ -19,7 +19,7 @@
   items:
     - {kind: break, name: persistent, terms: [persistent]}
     - {kind: fix, name: crash-persistent}
-    - {kind: watch, name: crash-ephemeral, terms: [heartbeat, expiry, tick]}
+    - {kind: watch, name: crash-ephemeral, terms: [heartbeat, expiry]}
 - name: queue
   minutes: 15
   picture: queue

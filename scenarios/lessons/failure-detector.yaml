@@ -56,7 +56,7 @@ script:
         present: w2 is still registered
         missing: w2 has disappeared
       answer: "= w2.expired_ms >= 0 ? 'missing' : 'present'"
-      because: The server checks sessions once per tick, and expires those that have been silent for over {{session_timeout}}, whatever the cause.
+      because: The server expires every session that has been silent for over {{session_timeout}}, whatever the cause.
     when: w1.expired_ms >= 0 and w2.expired_ms < 0
   - wait: = pause
   - if: = pause >= session_timeout + duration('2s')
@@ -81,6 +81,6 @@ card:
   term: Failure detector
   means: A component that suspects a client has crashed when its heartbeats stop. A shorter timeout detects crashes sooner but raises more false alarms.
   result: "{{w2.expired_ms >= 0 ? 'w2 only paused, but lost its session just like w1, which crashed.' : 'Only w1, which crashed, lost its session.'}}"
-  saw: "timeout {{T / 1000}}s: crash detected after {{round((w1.expired_ms - w1.crashed_ms) / 1000)}} s, false alarms {{session.expired - 1}}"
+  saw: "timeout {{T / 1000}}s: crash detected after {{round((w1.expired_ms - w1.crashed_ms) / 1000)}} s (including the wait for the server's next check), false alarms {{session.expired - 1}}"
   when: w1.crashed_ms >= 0 and w1.expired_ms >= 0
   try: {timeout: 20s}

@@ -129,7 +129,7 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 	countdowns := map[string]bool{}
 	for _, progress := range []float64{0.1, 0.3, 0.5} {
 		d.Update(d.clock.TickAt(progress))
-		_, rest, _ := strings.Cut(d.wantNoText("session expires after").screen(), "─ ephemeral")
+		_, rest, _ := strings.Cut(d.wantNoText("timeout has run out").screen(), "─ ephemeral")
 		countdown, _, _ := strings.Cut(rest, "─")
 		countdowns[countdown] = true
 	}

@@ -161,11 +161,11 @@ func TestExplanationCoversViolation(t *testing.T) {
 	}
 }
 
-// While a session is timing out and nothing else happens, the explanation gives its deadline.
+// While a session is timing out and nothing else happens, the explanation says so.
 func TestExplanationReportsTimeUntilExpiry(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"crash-ephemeral": "c1's session expires at 10 s",
-		"session-expiry":  "c1's session expires at 10 s",
+		"crash-ephemeral": "c1's 6 s timeout will run out",
+		"session-expiry":  "c1's 6 s timeout will run out",
 	} {
 		m := firstMoment(t, uitest.Record(t, lesson), func(m *pane.Moment) bool {
 			p := m.State().Procs[nodeC1(m)]

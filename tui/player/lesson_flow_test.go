@@ -64,7 +64,7 @@ func TestOnlyEnterLeavesSummary(t *testing.T) {
 
 func TestSummaryStatesResultAsSentence(t *testing.T) {
 	for lesson, want := range map[string]string{
-		"crash-ephemeral": "│ The lock became available 6.978 s after c1 crashed.",
+		"crash-ephemeral": "│ The lock became available 6.978 s after c1 crashed, including the wait",
 		"multi-lock":      "│ c3 kept waiting for an unused lock after c2 had timed out.",
 	} {
 		openAsNewUser(t, uitest.Record(t, lesson), Options{}).press("end").expect(want)

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -13,10 +14,39 @@ import (
 func TestCountdownStartsFromTheTimeout(t *testing.T) {
 	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true})
 	d.press("right")
-	d.expect("Its session times out in 4.98 s", "4.98 s of 6 s", "silent for 1.02 s", "timeout 6 s", "tick 2 s")
+	d.expect("Its session times out in 4.98 s", "4.98 s of 6 s", "silent for 1.02 s", "timeout 6 s")
 	d.expectAbsent("6.97", "lock-node expires")
 	d.press("right")
 	d.expect("expired at 10 s", "♥────────♥────────♥")
+}
+
+// The countdown is a screen's only deadline. The ticks and the time of the coming expiry are in the full explanation.
+func TestScreensHaveOneDeadline(t *testing.T) {
+	otherDeadline := regexp.MustCompile(`\bticks?\b|session expires at \d|timeout ends at`)
+	for _, lesson := range scenarios.Names() {
+		rec := uitest.Record(t, lesson)
+		if lifeline.Of(rec) == nil {
+			continue
+		}
+		d := openAsNewUser(t, rec, Options{NoQuiz: true})
+		for _, size := range [][2]int{{80, 24}, {140, 40}} {
+			d.m.SetSize(size[0], size[1])
+			for i := range rec.Stops() {
+				d.m.currentBranch().seekStep(i)
+				if screen := uitest.Plain(d.m.View()); otherDeadline.MatchString(screen) {
+					t.Errorf("%s has %q in step %d:\n%s", lesson, otherDeadline.FindString(screen), i+1, screen)
+				}
+			}
+		}
+	}
+}
+
+func TestFullExplanationHasTheTicks(t *testing.T) {
+	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true})
+	d.press("w").expectAbsent("tick").press("w")
+	d.press("right", "w").expectWhole("once per tick, which is 2 s here. Without a heartbeat, c1's timeout ends at 8.003 s, " +
+		"and its session expires at the next check, at 10 s.")
+	d.press("w", "right", "w").expectWhole("c1's timeout ended at 8.003 s, and its session expired at the next check, at 10 s.")
 }
 
 func TestLifelinesKeepThePredictionOpen(t *testing.T) {

@@ -22,7 +22,7 @@ func TestInitialPanes(t *testing.T) {
 func TestPanesOpenWhenNeeded(t *testing.T) {
 	d := openLesson(t, "session-expiry", Options{NoQuiz: true})
 	d.expect("╭ znodes").expectAbsent("╭ sessions", "╭ counts").press("right").expect("✗ cut c1", "╭ sessions").expectAbsent("╭ counts")
-	d.stepUntil("c1's session expires after its 6 s timeout")
+	d.stepUntil("At the server's next check, c1's session")
 	d.expect("╭ znodes", "╭ sessions")
 	d.m.SetSize(100, 34) // make room for the summary
 	d.press("end").expect("╭ counts", "SESSION EXPIRY").press("g").expectAbsent("╭ sessions", "╭ counts")

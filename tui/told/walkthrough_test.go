@@ -24,7 +24,7 @@ func TestStepExplanations(t *testing.T) {
 		{"herd", 4, "c3, c4 and c5 get NodeExists", "c2"},
 		{"herd", 10, "c2 releases the lock. c3, c4 and c5 each acquire and release the lock.", "c1"},
 		{"read-write", 11, "wim releases the lock. cat has the lowest", "wim and cat"},
-		{"election", 2, "Without a heartbeat, c1's session expires at 8 s.", "While paused"},
+		{"election", 2, "Without a heartbeat, c1's 6 s timeout will run out", "While paused"},
 		{"election", 7, "c1 resumes.", "unaware that time has passed"},
 		{"kinds", 4, "c1 creates the TTL znode “note”", "creates the znodes"},
 		{"minority", 4, "With zk2 and zk3 down", "With zk3 down"},

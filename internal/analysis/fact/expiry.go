@@ -3,6 +3,7 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/analysis/lifetime"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -55,6 +56,9 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 		return FormerSessionExpires
 	case early:
 		return HeartbeatTooLate
+	case s.isReal && lifetime.Of(s.trace).FirstServerFault > e.N: // no election has interfered with the timeout
+		f.Time = last.At
+		return SessionTimesOut
 	case s.servers.Replicated():
 		return s.ensembleTimeoutKind(e, last, f)
 	}
@@ -99,9 +103,14 @@ func (s *scanner) serverTimeoutKind(e, last *trace.Event, f *Fact) *Kind {
 
 // ExpiryWasInjected reports whether a fault has ordered the client's session to expire since its previous expiry.
 func ExpiryWasInjected(c *trace.Cursor, expiry *trace.Event) bool {
-	since := previousExpiry(c.Trace(), expiry.Peer, expiry.N)
-	ordersExpiry := func(e trace.Event) bool { return e.Node == expiry.Peer && e.Fault == fault.Expire }
-	return slices.ContainsFunc(faultsIn(c, since+1, expiry.N), ordersExpiry)
+	return isExpiryOrdered(c, expiry.Peer, expiry.N)
+}
+
+// isExpiryOrdered reports whether a fault before an event orders a client's session to expire, and has yet to take effect.
+func isExpiryOrdered(c *trace.Cursor, client trace.Node, event int) bool {
+	since := previousExpiry(c.Trace(), client, event)
+	ordersExpiry := func(e trace.Event) bool { return e.Node == client && e.Fault == fault.Expire }
+	return slices.ContainsFunc(faultsIn(c, since+1, event), ordersExpiry)
 }
 
 // previousExpiry returns the index of a client's latest expiry before the given event, or -1.

@@ -285,11 +285,8 @@ var (
 	DroppedWithNoLeader = shared(Major, "dropped_with_no_leader")
 	HoldsDisconnected   = shared(Detail, "holds_disconnected")
 
-	SessionDeadline    = single(Major, "session_deadline")
-	UnknownDeadline    = single(Major, "unknown_deadline")
+	SessionDeadline    = single(Major, "session_will_expire")
 	QuorumDeadline     = single(Major, "quorum_deadline")
-	DeadlineRounded    = consequence("deadline_rounded")
-	MissesTick         = consequence("misses_tick")
 	EphemeralsRemain   = consequence("ephemerals_remain")
 	PersistentRemains  = consequence("persistent_remains")
 	SessionSurvives    = single(Major, "session_survives")

@@ -2,10 +2,7 @@ package fact
 
 import (
 	"slices"
-	"time"
 
-	"lockstep/internal/analysis/lifetime"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
@@ -155,39 +152,26 @@ func (s *scanner) sessionOutlook(e *trace.Event) {
 	}
 }
 
-// deadline reports when the session of a silent client will expire, and what happens to its znodes if it has crashed.
+// deadline reports that the session of a silent client will expire, and what happens to its znodes if it has crashed. It gives
+// no time, because that would compete with the picture's countdown.
 func (s *scanner) deadline(e *trace.Event, n trace.Node) {
 	p := s.state.Procs[n]
 	session := s.state.Sessions[p.Session]
-	f := Fact{Time: session.Deadline, Timeout: timeoutOf(session)}
 	if session.Deadline <= s.state.At { // the expiry is reported when it happens
 		return
 	}
-	kind := s.deadlineKind(n)
-	if kind == SessionDeadline {
-		f.Then = s.missedTick(p.Session)
+	if isExpiryOrdered(s.cursor, n, s.cursor.N()) { // it will not wait for the timeout
+		return
 	}
+	kind := SessionDeadline
+	if s.servers.Replicated() {
+		kind = QuorumDeadline
+	}
+	f := Fact{Timeout: timeoutOf(session)}
 	if p.Life == trace.Crashed {
-		f.Then = append(s.remainingZnodes(n), f.Then...)
+		f.Then = s.remainingZnodes(n)
 	}
 	s.add(e, kind, n, f)
-}
-
-// missedTick returns the consequence that the timeout of a session ends before its deadline, as the picture's countdown shows.
-// It returns nil if that end is unknown or has passed.
-func (s *scanner) missedTick(session int64) []Fact {
-	countdown := lifetime.CountdownsAt(s.cursor).Of(session, s.state.At)
-	due := s.state.At.Add(countdown.Left)
-	deadline := s.state.Sessions[session].Deadline
-	if countdown.IsUpperBound || countdown.Left == 0 || due >= deadline {
-		return nil
-	}
-	f := Fact{Kind: DeadlineRounded, Timeout: countdown.Timeout, Time: due}
-	if sincePreviousTick := s.trace.Tick - deadline.Sub(due); sincePreviousTick >= time.Millisecond {
-		f.Kind = MissesTick
-		f.Span = sincePreviousTick
-	}
-	return []Fact{f}
 }
 
 // remainingZnodes returns the consequence that a crashed client's znodes remain, or nil if it has none.
@@ -207,24 +191,6 @@ func (s *scanner) remainingZnodes(n trace.Node) []Fact {
 	return nil
 }
 
-// deadlineKind classifies a deadline by whether a message that client n has already sent can still extend it. The message
-// may be in transit, or a follower may not have reported it to the leader yet.
-func (s *scanner) deadlineKind(n trace.Node) *Kind {
-	if s.servers.Replicated() {
-		return QuorumDeadline
-	}
-	if traits.BoundsDeadlines(s.trace) {
-		return UnknownDeadline
-	}
-	inTransit := slices.ContainsFunc(s.inFlight(), func(e trace.Event) bool {
-		return e.Node == n && s.isServer(e.Peer) && e.Msg.Class != trace.Hangup
-	})
-	if inTransit && !s.servers.CutOff(s.state, n) {
-		return UnknownDeadline
-	}
-	return SessionDeadline
-}
-
 // inFlight returns the Send events of the messages that are in transit at the end of the step, in no particular order.
 func (s *scanner) inFlight() (sent []trace.Event) {
 	for n := range s.state.InFlight {
@@ -233,7 +199,7 @@ func (s *scanner) inFlight() (sent []trace.Event) {
 	return sent
 }
 
-// zooKeeperIdle reports when the sessions of silent clients will expire, or else that little happens.
+// zooKeeperIdle reports that the sessions of silent clients will expire, or else that little happens.
 func (s *scanner) zooKeeperIdle(last *trace.Event) {
 	for i, p := range s.state.Procs {
 		n := trace.Node(i)

@@ -18,6 +18,7 @@ type Vacancy struct {
 	Length time.Duration // 0 if there was none
 	// Crashed is the client whose crash began it and whose expiry ended it, or NoNode.
 	Crashed trace.Node
+	Expiry  int // the event of that expiry
 
 	start, end int // events
 }
@@ -155,7 +156,7 @@ func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time
 	switch {
 	case waitedForExpiry && acquisition.At.Sub(h.expiry.At) < reactionTime: // this also covers one of several locks or permits
 		crash := h.crashes[h.expiry.Peer]
-		return Vacancy{Length: acquisition.At.Sub(crash.At), Crashed: crash.Node, start: crash.N, end: acquisition.N}
+		return Vacancy{Length: acquisition.At.Sub(crash.At), Crashed: crash.Node, Expiry: h.expiry.N, start: crash.N, end: acquisition.N}
 	case h.holders == 0:
 		since := max(h.freed.At, requested)
 		return Vacancy{Length: acquisition.At.Sub(since), Crashed: trace.NoNode, start: h.freed.N, end: acquisition.N}

@@ -1,8 +1,8 @@
 // Package lifeline describes the strip that shows, on a time axis, what keeps each session or lease alive:
 //
-//	c1 •────────♥━━━━✗━━ timeout 6 s ━━━━━━━┫━ tick ━◷  expired at 10 s
+//	c1 •────────♥━━━━✗━━ timeout 6 s ━━━━━━━┫━ check ◷  expired at 10 s
 //	c2 •────────♥────────♥────────♥────────♥──────────  heard 1.99 s ago
-//	   0 s      2 s      4 s      6 s      8 s      10 s   ♥ heartbeat  tick 2 s
+//	   0 s      2 s      4 s      6 s      8 s      10 s   ♥ heartbeat
 //
 // A [Strip] holds no pixels or terminal cells; the terminal, the pages and the SVG export each draw it. It depends only on the
 // events before its moment, so it also serves a run that is still growing. Labels are in lifeline.txt under internal/i18n/messages.
@@ -79,7 +79,6 @@ type Strip struct {
 	Now      trace.Time
 
 	Legend string // explains the mark [KeepAlive]
-	Tick   string // gives the length of the server's tick, or is empty
 	Note   string // says why there are no rows
 
 	unit time.Duration // the finest division of the axis
@@ -162,9 +161,6 @@ func (r *Run) At(c *trace.Cursor, o Options) *Strip {
 	s.Legend = msg.T("legend.heartbeat")
 	if r.hasLeases {
 		s.Legend = msg.T("legend.renewal")
-	}
-	if r.tick > 0 {
-		s.Tick = msg.T("legend.tick", "time", Length(r.tick))
 	}
 	return s
 }

@@ -127,8 +127,8 @@ func TestSurvivedSilence(t *testing.T) {
 	rec := recordSource(t, shortPause)
 	strip := lifeline.Of(rec).At(after(t, rec, trace.Say), lifeline.Options{Rows: 2})
 	row := strip.Rows[0]
-	if row.Alarm || len(row.Spans) != 2 || row.Spans[1].Labels[0] != "silent for 16.0 s" || strip.Tick != "tick 3 s" {
-		t.Errorf("the row is %+v, with %q", row, strip.Tick)
+	if row.Alarm || len(row.Spans) != 2 || row.Spans[1].Labels[0] != "silent for 16.0 s" {
+		t.Errorf("the row is %+v", row)
 	}
 }
 

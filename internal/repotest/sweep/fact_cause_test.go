@@ -23,8 +23,6 @@ var causeRules = factRules{
 			return slices.ContainsFunc(c.found, func(f fact.Fact) bool { return f.Kind == c.parent.Kind && slices.Contains(f.Who, n) })
 		})
 	}},
-	fact.DeadlineRounded: {hasTimeout, endsBeforeDeadline},
-	fact.MissesTick:      {hasTimeout, endsBeforeDeadline, followsTick},
 }
 
 func isWaiting(m moment, n trace.Node) bool { return m.proc(n).Waiting }
@@ -64,10 +62,3 @@ func deletedItEarlier(c *evidence) bool {
 		return x.sent < c.x.sent && x.served != never && x.request.Op == trace.Delete && x.request.Path == c.Path
 	}) && wasDeleted(c)
 }
-
-func endsBeforeDeadline(c *evidence) bool {
-	return c.end.now() < c.Time && c.Time < c.parent.Time && c.Time.Sub(c.end.now()) <= c.Timeout
-}
-
-// followsTick checks the time by which a timeout has missed a tick. The simulator's ticks count from the start of the run.
-func followsTick(c *evidence) bool { return c.Span == c.Time.Sub(0)%c.trace.Tick }

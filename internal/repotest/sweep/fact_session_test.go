@@ -46,8 +46,7 @@ var sessionRules = factRules{
 	fact.DroppedWithNoLeader: {does(disconnects), heardFromPeer(trace.Hangup), hungUpWithoutLeader},
 	fact.HoldsDisconnected:   {stays(moment.believes), stays(sees(trace.Disconnected))},
 
-	fact.SessionDeadline:    {statesDeadline, hasTimeout, either(not(stays(moment.crashed)), expiresThen)},
-	fact.UnknownDeadline:    {hasTimeout},
+	fact.SessionDeadline:    {hasTimeout, stays(inSession(trace.SessionOpen)), not(isEnsemble)},
 	fact.QuorumDeadline:     {hasTimeout, isEnsemble},
 	fact.EphemeralsRemain:   {countsSessionZnodes},
 	fact.PersistentRemains:  {stays(hasZnode(trace.PersistentZnode))},
@@ -226,18 +225,7 @@ func anySession(match func(*evidence, trace.Session) bool) check {
 	}
 }
 
-var (
-	statesDeadline = anySession(func(c *evidence, s trace.Session) bool { return s.Deadline == c.Time })
-	hasTimeout     = anySession(func(c *evidence, s trace.Session) bool { return timeoutOf(s) == c.Timeout })
-)
-
-// expiresThen checks that the subject's session does expire at the stated time, unless another fault comes first.
-func expiresThen(c *evidence) bool {
-	next := c.first(c.end.n, never, func(e *trace.Event) bool {
-		return e.Kind == trace.Fault || e.Kind == trace.Expired && e.Peer == c.who && e.At >= c.Time || e.At.Sub(c.Time) > time.Second
-	})
-	return next == nil || next.Kind == trace.Fault || next.Kind == trace.Expired || len(c.end.running()) < len(c.servers())
-}
+var hasTimeout = anySession(func(c *evidence, s trace.Session) bool { return timeoutOf(s) == c.Timeout })
 
 func onlyHeartbeats(c *evidence) bool {
 	return c.first(c.start.n, c.end.n, func(e *trace.Event) bool { return e.Kind.HasMsg() && !e.Msg.Class.Heartbeat() }) == nil

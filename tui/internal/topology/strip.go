@@ -159,7 +159,7 @@ func (p stripPen) drawLabel(span lifeline.Span, marked []int, y int) {
 // drawAxis draws the times, each starting at its column, and the legend.
 func (p stripPen) drawAxis(y int) {
 	const minDivisionWidth = 7
-	legend := join("  ", markStrokes[lifeline.KeepAlive].sign+" "+p.strip.Legend, p.strip.Tick)
+	legend := markStrokes[lifeline.KeepAlive].sign + " " + p.strip.Legend
 	legendStart := min(p.right+2, p.width-1-look.Width(legend))
 	p.text(legendStart, y, legend, look.Faint)
 	free := p.left

@@ -25,7 +25,7 @@ type stripSize struct {
 	nameWidth, statusWidth float64
 }
 
-const stripAxisHeight = 26 // for the two lines of the legend
+const stripAxisHeight = 26
 
 // size returns the dimensions of the strip in a picture of the given width. They are the same at every step.
 func (l Lifelines) size(width int) stripSize {
@@ -146,15 +146,15 @@ func (p stripPainter) axis() []Element {
 	return append(labels, pathElement("grid", grid))
 }
 
-// legend explains the mark of a heartbeat and gives the length of a tick, below the statuses.
+// legend explains the mark of a heartbeat, below the statuses.
 func (p stripPainter) legend() []Element {
-	y := p.axisTop() + markRoom
+	y := p.axisTop() + stripAxisHeight/2
 	name := label{p.Legend, "muted start", p.font - 2}.fit(p.statusWidth - 2*markRoom - gap)
 	sample := point{p.right + markRoom + (p.statusWidth-textWidth(name.text)*name.size)/2, y}
-	tick := box{point{p.right + markRoom + p.statusWidth/2, y + p.font}, p.statusWidth - gap, stripAxisHeight}
-	return append(tick.stack(label{p.Tick, "span-tick", p.font - 2}),
+	return []Element{
 		pathElement(markClass(lifeline.Mark{Kind: lifeline.KeepAlive}), markPath(lifeline.KeepAlive, sample)),
-		name.elementAt(sample.add(markRoom, 0)))
+		name.elementAt(sample.add(markRoom, 0)),
+	}
 }
 
 // omitted counts the lifelines that have no row, below the names.

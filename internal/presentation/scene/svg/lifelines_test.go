@@ -42,7 +42,7 @@ func TestLifelinesExplainAnExpiry(t *testing.T) {
 	for _, width := range widths {
 		parts := stripParts(filmWithLifelines(t, "crash-ephemeral", width), 2, "without-future")
 		text := strings.Join(texts(parts), " ")
-		for _, want := range []string{"c1", "c2", "timeout 6 s", "tick 2 s", "expired at 10 s", "heartbeat"} {
+		for _, want := range []string{"c1", "c2", "timeout 6 s", "check", "expired at 10 s", "heartbeat"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("at width %d, the strip lacks %q: %s", width, want, text)
 			}
