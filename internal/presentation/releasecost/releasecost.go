@@ -37,8 +37,6 @@ type Run struct {
 	Join  Cost  `json:"join"` // before the first release
 	Bars  []Bar `json:"bars"`
 	Total Cost  `json:"total"`
-
-	joinsFirst bool // Join is the cost of joining: the clients arrive before the first release, and then wait to be notified
 }
 
 // Releases returns the events at which the releases of a run start. It reads only the trace's summary.
@@ -66,7 +64,6 @@ func Of(ctx context.Context, t *trace.Trace) (*Run, error) {
 	c := t.Cursor()
 	c.Seek(releases[0])
 	r.Join = costAt(c.State())
-	r.joinsFirst = total.Notifications > 0 && haveAllJoined(c)
 	for i, start := range releases {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -92,21 +89,6 @@ func countWaiters(s *trace.State) (n int) {
 		}
 	}
 	return n
-}
-
-// haveAllJoined reports whether every acquisition after the cursor is by a client that is already waiting for it.
-func haveAllJoined(c *trace.Cursor) bool {
-	served := map[trace.Node]bool{}
-	for _, l := range c.Trace().Summary().Landmarks {
-		if l.Mark != trace.AcquiredMark || l.Event < c.N() {
-			continue
-		}
-		if served[l.Node] || !c.State().Procs[l.Node].Waiting {
-			return false
-		}
-		served[l.Node] = true
-	}
-	return true
 }
 
 // TotalAfter returns the cost of joining and of the first n releases.

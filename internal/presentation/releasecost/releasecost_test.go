@@ -101,7 +101,7 @@ func TestHerdFallsAndQueueIsFlat(t *testing.T) {
 			t.Errorf("%d waiters: herd %v, queue %v", waiters, herd.Bars[i], queue.Bars[i])
 		}
 	}
-	if herd.JoinLabel() != "39 to join" || queue.JoinLabel() != "59 to join" {
+	if herd.JoinLabel() != "39 before release 1" || queue.JoinLabel() != "59 before release 1" {
 		t.Errorf("got %q and %q", herd.JoinLabel(), queue.JoinLabel())
 	}
 }
