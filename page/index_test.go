@@ -25,6 +25,9 @@ func (b *browser) expectCosts(n, phase int) {
 	for lock, costs := range map[string][3][2]int{"#herd": {{0, 0}, {n - 1, 1}, {n - 1, 2*n - 2}}, "#queue": {{0, 0}, {1, 1}, {1, 2}}} {
 		cost := costs[phase]
 		want := fmt.Sprintf("Notifications %d Requests %d", cost[0], cost[1])
+		if phase == 0 { // there is no release to count yet
+			want = ""
+		}
 		if got := b.pictureText(lock + " .bar"); got != want {
 			b.Errorf("%s shows %q, want %q", lock, got, want)
 		}
@@ -77,7 +80,7 @@ func TestIndexPlaysOneRelease(t *testing.T) {
 				t.Errorf("at %v, phase %d has %d words, want fewer than 300", size, phase, n)
 			}
 			expect(b, `document.getElementById("start").getBoundingClientRect().bottom <= innerHeight`, true)
-			if size[0] > 800 {
+			if size[0] > 800 && phase > 0 {
 				expect(b, `document.querySelector("[data-key=requests]").getBoundingClientRect().bottom <= innerHeight`, true)
 			}
 		}

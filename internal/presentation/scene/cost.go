@@ -15,7 +15,8 @@ type Cost struct {
 	Notifications int `json:"notifications"`
 	Requests      int `json:"requests"`
 
-	woken []trace.Node // the waiters that were notified
+	woken   []trace.Node // the waiters that were notified
+	isFinal bool
 }
 
 // ReleaseCost returns the cost of the last release before the cursor, as far as it has been paid. It returns nil if
@@ -38,8 +39,12 @@ func ReleaseCost(c *trace.Cursor) *Cost {
 		}
 		h.count(&e)
 	}
+	h.cost.isFinal = h.isOver()
 	return h.cost
 }
+
+// IsFinal reports whether the handover is over. Until then, c is only a part of what the release costs.
+func (c Cost) IsFinal() bool { return c.isFinal }
 
 // A handover adds up the cost of one release, event by event.
 type handover struct {
@@ -154,5 +159,9 @@ func lastRelease(c *trace.Cursor, after int) (event int, ok bool) {
 
 // String describes the cost in the display language.
 func (c Cost) String() string {
-	return msg.T("cost", "counts", i18n.JoinItems(msg.N("cost.notifications", c.Notifications), msg.N("cost.requests", c.Requests)))
+	counts := i18n.JoinItems(msg.N("cost.notifications", c.Notifications), msg.N("cost.requests", c.Requests))
+	if !c.isFinal {
+		return msg.T("cost.partial", "counts", counts)
+	}
+	return msg.T("cost", "counts", counts)
 }

@@ -35,13 +35,7 @@ func (p *painter) drawCommands() {
 func (p *painter) drawFootnotes() {
 	p.drawCommands()
 	p.drawLegend()
-	if cost := p.Handover; cost != nil {
-		class := barClass(cost.Notifications)
-		p.drawBar("wakeups", class, cost.Notifications)
-		p.drawBar("requests", class, cost.Requests)
-	} else if p.Release != nil && p.Release.Requests > 0 {
-		p.footnote("cost", "strong", p.Release.String())
-	}
+	p.drawCost()
 	if p.Omission != nil {
 		p.footnote("omitted details", "", p.Omission[0])
 	}
@@ -56,17 +50,33 @@ func (p *painter) drawFootnotes() {
 	}
 }
 
+// drawCost draws what the last release has cost. Only bars show a part of that, because a sentence would be taken for the whole.
+func (p *painter) drawCost() {
+	switch cost := p.Handover; {
+	case cost != nil && cost.Requests == 0: // there is no release yet, and a zero would seem to deny the requests to join
+		p.bottom += 2 * barRowHeight
+	case cost != nil:
+		class := barClass(cost.Notifications)
+		p.drawBar("wakeups", class, cost.Notifications)
+		p.drawBar("requests", class, cost.Requests)
+	case p.Release != nil && p.Release.IsFinal() && p.Release.Requests > 0:
+		p.footnote("cost", "strong", p.Release.String())
+	}
+}
+
+const barRowHeight = 38
+
 // drawBar draws a count with a bar. A full bar is two messages for each client, so that pictures with the same clients
 // share a scale.
 func (p *painter) drawBar(key, class string, n int) {
-	const left, indent, rowHeight = 230, 20, 38
-	y := p.bottom + rowHeight/2
+	const left, indent = 230, 20
+	y := p.bottom + barRowHeight/2
 	length := (p.width - left - indent) * min(1, float64(n)/float64(2*len(p.Clients)))
 	p.add(key, class,
 		label{msg.T("bar." + key), "start muted", 19}.elementAt(point{indent, y}),
 		label{fmt.Sprint(n), "strong last", 30}.elementAt(point{left - 2*gap, y}),
 		box{point{left + length/2, y}, length, 22}.rect("", 3))
-	p.bottom += rowHeight
+	p.bottom += barRowHeight
 }
 
 // drawnKinds returns the legendKinds that the picture has so far.
