@@ -107,17 +107,6 @@ func TestRepeatedPeerMessagesShareRow(t *testing.T) {
 	}
 }
 
-// Real servers are polled once a second, so a report may be out of date. The pane shows when it was taken.
-func TestServersShowReportTime(t *testing.T) {
-	r := uitest.Record(t, "queue")
-	r.Trace.Add(&trace.Event{At: 2_500_000_000, Kind: trace.Work, Node: r.Trace.Server(), Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
-	r.Trace.SetReport(r.Trace.Server(), trace.Report{Mode: trace.StandaloneMode, Clients: "0", Watches: 2, Sessions: 4, Owners: 3, At: 2_500_000_000})
-	r.Trace.Add(&trace.Event{At: 3_000_000_000, Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: "later"})
-	m := afterEvent(t, r, func(e *trace.Event) bool { return e.Text == "later" })
-	checkContains(t, pane.NewServers(), m, 70, 4, "standalone", "polled at 2.500: 4 sessions, 3 with ephemeral znodes")
-	checkContains(t, pane.NewServers(), m, 38, 4, "at 2.500: 4 sessions, 3 with znodes")
-}
-
 // A crashed server has no watches, and the others drop theirs during the election. The clients set them again afterwards.
 func TestZnodesPaneListsWatchesOfRunningServers(t *testing.T) {
 	rec := uitest.Record(t, "leader-failover")

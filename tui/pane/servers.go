@@ -11,7 +11,7 @@ import (
 )
 
 // Servers shows the state of each server. For real servers, it uses their status reports. For simulated servers, it
-// derives the state from the trace.
+// derives the state from the trace. It omits a reported count that the trace has overtaken.
 type Servers struct{}
 
 // NewServers returns a Servers pane.
@@ -97,12 +97,21 @@ func (*Servers) Says(m *Moment) []Line {
 
 // serverRows returns a row for each server.
 func (m *Moment) serverRows() (rows []serverRow) {
+	isPolled := len(m.State().Reports) > 0
 	loads := map[trace.Node]*serverLoad{}
-	if len(m.State().Reports) == 0 && (m.Servers().Replicated() || len(m.Servers().Nodes) == 1) {
-		loads = m.simulatedLoads()
+	if isPolled || m.Servers().Replicated() || len(m.Servers().Nodes) == 1 {
+		loads = m.tracedLoads()
 	}
 	for _, n := range m.Servers().Nodes {
-		rows = append(rows, m.serverRow(n, loads[n]))
+		if !isPolled {
+			rows = append(rows, m.serverRow(n, loads[n]))
+			continue
+		}
+		row := m.serverRow(n, nil)
+		if loads[n].isConfirmedBy(m.State().Reports[n]) {
+			row.load = loads[n]
+		}
+		rows = append(rows, row)
 	}
 	return rows
 }
@@ -115,9 +124,6 @@ const minLoadWidth = 22
 func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 	r := serverRow{name: m.nodeName(n), mode: m.label("servers.runs")}
 	report := m.State().Reports[n]
-	if report.Mode != trace.NoMode {
-		r.load = &serverLoad{report.Connected(), int(report.Watches)}
-	}
 	if load != nil {
 		if m.Servers().Replicated() && !m.Servers().Inferred() {
 			r.zxid = m.formatZxid(m.Servers().Zxid(n))
@@ -172,9 +178,9 @@ func (m *Moment) showRole(r *serverRow, role trace.DutyKind) {
 	}
 }
 
-// simulatedLoads returns the clients and watches of each server in a simulated run. A client belongs to the server with
+// tracedLoads returns the clients and watches of each server according to the trace. A client belongs to the server with
 // which it last exchanged a message.
-func (m *Moment) simulatedLoads() map[trace.Node]*serverLoad {
+func (m *Moment) tracedLoads() map[trace.Node]*serverLoad {
 	loads := map[trace.Node]*serverLoad{}
 	for _, n := range m.Servers().Nodes {
 		loads[n] = &serverLoad{}
@@ -230,16 +236,4 @@ func (m *Moment) loadText(s *serverLoad, w int) string {
 	}
 	add("servers.row.brief", "n", strconv.Itoa(len(names)))
 	return firstFit(w, forms)
-}
-
-// ensembleReport returns the status report that represents the ensemble: the leader's if there is one, or else the
-// first available.
-func (m *Moment) ensembleReport() trace.Report {
-	best := trace.Report{}
-	for _, n := range m.Servers().Nodes {
-		if r := m.State().Reports[n]; r.Mode != trace.NoMode && (best.Mode == trace.NoMode || r.Mode == trace.LeaderMode) {
-			best = r
-		}
-	}
-	return best
 }
