@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/keys"
-	"lockstep/scenarios"
+	"lockstep/tui/internal/lessontext"
 	"lockstep/tui/look"
 	"lockstep/tui/prose"
 	"lockstep/tui/told"
@@ -15,7 +15,7 @@ import (
 // the current step comes first, and the glossary of the whole run comes last.
 func openAbout(m *Model) tea.Cmd {
 	m.autoplay.pause()
-	lesson, terms := prose.New(m.look), prose.New(m.look)
+	lesson, terms := lessontext.Of(m.look, m.Recording().Plan), prose.New(m.look)
 	m.overlay = &pager{title: phraseOf(m.look, "title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []told.Term) {
@@ -35,24 +35,7 @@ func openAbout(m *Model) tea.Cmd {
 		if m.Recording().Result.Verdict.EndsAtDifference() {
 			lines = append(append(lines, m.summaryText().lines(w, false)...), "")
 		}
-		lines = append(lines, m.look.Paint(look.Title, i18n.Text(b.rec.Plan.Scenario.Title)))
-		if goal := b.rec.Plan.Scenario.Goal; goal != "" {
-			lines = append(lines, look.Wrap(i18n.Text(goal), w)...)
-		}
-		lines = append(lines, "")
-		if text := b.rec.Plan.Text; text != "" {
-			lines = append(append(lines, lesson.Draw(scenarios.ExpandTitles(text), w)...), "")
-		}
-		if questions := b.rec.Plan.Scenario.DisplayQuestions(); questions != "" {
-			lines = append(append(lines, lesson.Draw(questions, w)...), "")
-		}
-		if sources := b.rec.Plan.Scenario.Sources; len(sources) > 0 {
-			lines = append(lines, m.look.Paint(look.Title, m.format("about.sources")))
-			for _, source := range sources {
-				lines = append(lines, look.Wrap(source, w)...)
-			}
-			lines = append(lines, "")
-		}
+		lines = append(lines, lesson.Lines(w)...)
 		addGlossary("about.words", b.terms)
 		return lines
 	}}

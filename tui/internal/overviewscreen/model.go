@@ -54,6 +54,7 @@ type Model struct {
 	prediction prediction
 	pending    keys.Action // waits for the user to choose a run
 	notice     string      // shown until the next key press
+	about      *aboutBox   // nil unless the lesson's text is open
 	help       help.Sheet
 }
 
@@ -79,7 +80,10 @@ func (m *Model) atSummary() bool { return m.index == len(m.overview.Screens) }
 func (m *Model) current() *overview.Screen { return &m.overview.Screens[m.index] }
 
 func (m *Model) keys() *keys.Screen {
-	if m.isAsking() {
+	switch {
+	case m.about != nil:
+		return keys.Pager
+	case m.isAsking():
 		return keys.Question
 	}
 	return keys.Overview
@@ -108,6 +112,10 @@ func (m *Model) Update(message tea.Msg) tea.Cmd {
 }
 
 func (m *Model) handleKey(key string) tea.Cmd {
+	if m.about != nil {
+		m.handleAboutKey(key)
+		return nil
+	}
 	action, pending := keys.Overview.ActionOf(key), m.pending
 	m.notice = ""
 	m.pending = keys.None
@@ -127,6 +135,8 @@ func (m *Model) handleKey(key string) tea.Cmd {
 	case keys.WhatIf, keys.Code:
 		m.pending = action
 		m.notice = msg.T("choose."+string(action), "keys", m.runKeys())
+	case keys.About:
+		m.openAbout()
 	case keys.Proceed:
 		if m.atSummary() && m.opts.Continues {
 			return send(Continue{})

@@ -23,6 +23,9 @@ func (m *Model) summary(h int) []string {
 		return fold.Join(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
 	}
 	needed := len(means) + len(notes) + frameHeight
+	if len(table)+needed > h { // the rule gives way before the text has to scroll
+		table = slices.DeleteFunc(table, func(line string) bool { return line == m.rule() })
+	}
 	if len(table)+needed > h {
 		return m.box(msg.T("results"), h, table, notes, m.hang("", look.Title, title), means)
 	}
@@ -80,10 +83,15 @@ func (m *Model) table() []string {
 			lines = append(lines, strings.TrimRight(line, " "))
 		}
 		if row == 0 {
-			lines = append(lines, m.look.Paint(look.Faint, strings.Repeat(m.look.Signs.Horizontal, m.columnWidth()-4)))
+			lines = append(lines, m.rule())
 		}
 	}
 	return lines
+}
+
+// rule draws the line beneath the headings of the table.
+func (m *Model) rule() string {
+	return m.look.Paint(look.Faint, strings.Repeat(m.look.Signs.Horizontal, m.columnWidth()-4))
 }
 
 // cellRole counts the headings as row 0, and the labels as column 0.

@@ -1,6 +1,7 @@
 package overviewscreen
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"unicode"
@@ -47,7 +48,7 @@ func TestNothingIsCut(t *testing.T) {
 		runs := failoverRuns(t, params...)
 		for _, language := range []string{"en", "zh"} {
 			restore := i18n.Use(language)
-			for _, size := range [][2]int{{60, 18}, {60, 24}, {80, 24}, {120, 36}, {120, 12}, {180, 14}} {
+			for _, size := range [][2]int{{60, 18}, {60, 24}, {80, 24}, {120, 36}, {140, 40}, {120, 12}, {180, 14}} {
 				for _, screen := range open(runs, look.Unicode, size[0], size[1]).allScreens() {
 					lines := strings.Split(screen, "\n")
 					isFullSize := size[0] >= 80 && size[1] > fold.MinHeight
@@ -106,6 +107,41 @@ func TestPredictions(t *testing.T) {
 		screen := open(runs, look.Unicode, 80, 24).press("right right " + c.keys)
 		if text := strings.Join(strings.Fields(screen), " "); !strings.Contains(text, c.want) || strings.Contains(text, c.unwanted) {
 			t.Errorf("after %s, want %q and no %q:\n%s", c.keys, c.want, c.unwanted, screen)
+		}
+	}
+}
+
+func TestSummaryCountsRequests(t *testing.T) {
+	runs := failoverRuns(t)
+	want := "requests from clients"
+	for _, rec := range runs {
+		want += fmt.Sprint(" ", rec.Trace.Head().Counts.Total())
+	}
+	if screen := open(runs, look.Unicode, 80, 24).press("end"); !strings.Contains(strings.Join(strings.Fields(screen), " "), want) {
+		t.Errorf("want %q:\n%s", want, screen)
+	}
+}
+
+// A summary of real runs has one more row, as if the window were a line shorter.
+func TestRuleGivesWayToConclusions(t *testing.T) {
+	screens := open(failoverRuns(t), look.Unicode, 80, 23).allScreens()
+	if summary := screens[len(screens)-1]; !strings.Contains(summary, "your prediction") || !strings.Contains(summary, "╭ COMMITTED WRITE") {
+		t.Errorf("the table and the conclusions do not fit:\n%s", summary)
+	}
+}
+
+func TestLessonTextOpensOverTheSummary(t *testing.T) {
+	m := open(failoverRuns(t), look.Unicode, 80, 24)
+	summary := m.press("end")
+	text := m.press("i") + m.press("pgdown") + m.press("pgdown") + m.press("pgdown") + m.press("end")
+	for _, want := range []string{"Three clients take turns", "How a waiter learns of a release", "What frees a crashed holder", "Sources"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("want %q:\n%s", want, text)
+		}
+	}
+	for _, keys := range []string{"i", "i esc", "i q"} {
+		if screen := m.press(keys); screen != summary {
+			t.Errorf("after %q, want the summary:\n%s", keys, screen)
 		}
 	}
 }

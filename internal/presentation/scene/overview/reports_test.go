@@ -35,7 +35,7 @@ func TestRealRunIsAlignedAndLabelled(t *testing.T) {
 	for _, o := range mixed.Summary.Outcomes {
 		column = append(column, o.Cells[zookeeper].Text)
 	}
-	if want := []string{"real", "3 of 3", "yes", "1", "1.0 s", "not measured"}; !slices.Equal(column, want) {
+	if want := []string{"real", "3 of 3", "yes", "1", "1.0 s", "13", "not measured"}; !slices.Equal(column, want) {
 		t.Errorf("got the outcomes %q, want %q", column, want)
 	}
 	if text := mixed.narration(zookeeper); strings.Contains(text, "disk") {
