@@ -81,10 +81,10 @@ func (m *Model) drawResults(h int) []string {
 		lines = append(lines, line)
 	}
 	if m.narrates() { // otherwise the status lines have the scores
-		for i, s := range m.sides {
-			name := " " + rows[0][1+i] + ": "
-			if scores := s.quiz.Results(m.look, w-3-look.Width(name)); len(scores) == 1 && len(lines)+3 <= h {
-				lines = append(lines, name+scores[0])
+		for _, s := range m.sides {
+			scores := look.Indent(m.namedScores(s, w-4))
+			if len(lines)+len(scores)+borderHeight <= h {
+				lines = append(lines, scores...)
 			}
 		}
 	}
@@ -120,9 +120,10 @@ func (m *Model) figures(results []*scenarios.Result, room int) []scenarios.Figur
 	return figures
 }
 
-// withChartKey adds the key for the chart to the title of a box, if the box hides one.
+// withChartKey adds the key for the chart to the title of a box, if the box hides a chart of comparable costs.
 func (m *Model) withChartKey(title string) string {
-	if !m.chartTakesTurns() {
+	takesTurns := m.topologyVisible || m.h < minChartAndExplanationHeight
+	if !m.comparesCosts() || !takesTurns {
 		return title
 	}
 	return title + "  " + click.Key(m.look, keys.Comparison.Key(keys.Explain), m.format("chart.show"))

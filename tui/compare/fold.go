@@ -39,7 +39,7 @@ func (m *Model) hidesText() bool {
 		return true
 	case m.topologyVisible:
 		return false
-	case m.chart == nil:
+	case m.withholdsChart():
 		return !m.atLastStep() // which has the results
 	}
 	return m.showsExplanation()

@@ -160,7 +160,7 @@ func (m *Model) toggleScale() {
 // swapChart shows the chart in place of the explanation, or the reverse. The last step may have a page for each.
 func (m *Model) swapChart() {
 	switch {
-	case !m.narrates(), !m.atLastStep(), m.chartTakesTurns() && !m.summaryHasChart():
+	case !m.narrates(), !m.atLastStep(), !m.summaryHasChart():
 		m.swapped = !m.swapped
 	case m.atLastPage():
 		m.page = 0

@@ -16,16 +16,11 @@ const (
 	narrationHeight = 11
 )
 
-// narrates reports whether the area beneath the runs shows the pages of the step.
+// narrates reports whether the area beneath the runs shows the pages of the step. The chart is a result, so it takes their place
+// only if the user asks for it.
 func (m *Model) narrates() bool {
-	prefersChart := m.swapped && m.chartTakesTurns()
+	prefersChart := m.swapped && m.chart != nil
 	return m.topologyVisible && !m.chartHidden && !prefersChart
-}
-
-// chartTakesTurns reports whether there is a chart that is not shown with the explanation. The window may be too short for both, and a
-// story keeps its result for the end.
-func (m *Model) chartTakesTurns() bool {
-	return m.chart != nil && (m.h < minChartAndExplanationHeight || m.order == asStory)
 }
 
 // lastPage returns the index of the current step's last page.
@@ -52,15 +47,7 @@ func (m *Model) pages() [][]string {
 	if m.order == asStory && m.atLastStep() { // the remaining releases are in the summary
 		return [][]string{m.drawSummary()}
 	}
-	room := m.pageRoom()
-	var chart []string
-	if m.chart != nil && !m.chartTakesTurns() {
-		chart = m.drawChartBox(max(minPageHeight, room-maxExplanationHeight))
-	}
-	pages := m.narrationPages(max(minPageHeight, room-len(chart)))
-	for i := range pages {
-		pages[i] = append(pages[i], chart...)
-	}
+	pages := m.narrationPages(m.pageRoom())
 	if m.atLastStep() {
 		pages = append(pages, m.drawSummary())
 	}

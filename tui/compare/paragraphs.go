@@ -107,11 +107,11 @@ func (m *Model) newReasons(s *side) story.Reasons {
 
 // statements returns the new narration of a run, without the questions that the quiz asks.
 func (m *Model) statements(s *side) string {
-	switch {
-	case m.order == asStory:
+	if m.order == asStory {
 		return m.storyText(s)
-	case m.hasStory():
-		return withoutQuestions(m.newReasons(s), s.rec.Questions).String()
+	}
+	if m.hasStory() { // its quiz is not that of the run, whose questions the moment has left out
+		return m.newReasons(s).String()
 	}
 	return withoutQuestions(m.newReasons(s), s.quiz.Questions).String()
 }

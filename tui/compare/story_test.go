@@ -62,6 +62,7 @@ func TestStoryIsShortAndAsksOnce(t *testing.T) {
 					if q := d.left.quiz.Questions[0]; !strings.Contains(q.AnswerText(), "queue: 1") {
 						t.Errorf("the answer is %q", q.AnswerText())
 					}
+					checkOnlyOwnQuestion(d, screens)
 					if charts := strings.Count(all, d.format("chart.title")); charts != 1 {
 						t.Errorf("%d screens have the chart, want only the last", charts)
 					}
@@ -71,6 +72,28 @@ func TestStoryIsShortAndAsksOnce(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// checkOnlyOwnQuestion checks that a story has no question of its runs, and that its totals do not stand beside its answer.
+func checkOnlyOwnQuestion(d *driver, screens []string) {
+	d.t.Helper()
+	for _, screen := range screens {
+		if strings.Contains(screen, "── ? ") {
+			d.t.Errorf("a diagram has a question:\n%s", screen)
+		}
+	}
+	if summary := screens[len(screens)-1]; strings.Contains(summary, d.left.quiz.Questions[0].AnswerText()) {
+		d.t.Errorf("the summary has the answer about the first release:\n%s", summary)
+	}
+}
+
+func TestDiagramsOfStoryHaveNoOtherQuestion(t *testing.T) {
+	d := openStory(t, 140, 40, uitest.Record(t, "herd"), uitest.Record(t, "queue")).press("T", "g")
+	screens := d.read()
+	checkOnlyOwnQuestion(d, screens)
+	if all := strings.Join(screens, "\n"); strings.Contains(all, "Suppose that") {
+		t.Errorf("an explanation has the queue's question:\n%s", all)
 	}
 }
 

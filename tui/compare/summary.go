@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/releasecost"
+	"lockstep/trace"
 	"lockstep/tui/look"
 )
 
@@ -107,7 +108,7 @@ func (m *Model) describeOutcome(s *side, w int) []string {
 	if s.tally == nil {
 		return m.wrap(releasecost.PendingLabel(), w)
 	}
-	text := m.look.Transliterate(s.tally.outcome.Describe())
+	text := m.look.Transliterate(s.outcomeText())
 	switch {
 	case s.tally.outcome.IsFlawed():
 		return m.look.Wrap(look.Bad, m.look.Signs.Fault+" "+text, w)
@@ -115,4 +116,26 @@ func (m *Model) describeOutcome(s *side, w int) []string {
 		return m.look.Wrap(look.Holder, m.look.Signs.Mend+" "+text, w)
 	}
 	return look.Wrap(text, w)
+}
+
+// outcomeText says how a run ends, and whether that is later than its picture.
+func (s *side) outcomeText() string {
+	switch o := s.tally.outcome; {
+	case !s.endsAfterPicture():
+		return o.Describe()
+	case o.IsCompleted() && !o.HasObservations():
+		return msg.N("outcome.completes", o.Acquisitions)
+	default:
+		return i18n.JoinSentences(msg.T("outcome.continues"), o.Describe())
+	}
+}
+
+// endsAfterPicture reports whether a lock is acquired or released after the moment that the summary draws of a run. The picture then
+// has holders or waiters that the outcome does not.
+func (s *side) endsAfterPicture() bool {
+	pictured := s.keyStep().cursor.N()
+	return slices.ContainsFunc(s.rec.Trace.Summary().Landmarks, func(l trace.Landmark) bool {
+		changesHands := l.Mark == trace.AcquiredMark || l.Mark == trace.ReleasedMark
+		return changesHands && l.Event >= pictured
+	})
 }

@@ -32,13 +32,13 @@ func (d *driver) finishWork() *driver {
 	return d
 }
 
-var summarySizes = [][2]int{{60, 18}, {80, 24}, {120, 12}, {180, 14}, {120, 30}, {160, 45}}
+var summarySizes = [][2]int{{60, 18}, {80, 24}, {120, 12}, {180, 14}, {120, 30}, {140, 40}, {160, 45}}
 
 func TestCostsEndOnBars(t *testing.T) {
 	d := openCosts(t, 80, 24, "20").finishWork()
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
-		d.press("G").wantText("20 clients", "38", "█", "420 in total", "39 to join", "98 in total", "59 to join",
+		d.press("G").wantText("20 clients", "38", "█", "420 in total", "39 before release 1", "98 in total", "59 before release 1",
 			"herd sends 4.3× as many requests as queue.", "r try 100 clients").wantNoText("no znodes")
 	}
 }
@@ -57,13 +57,41 @@ func TestTwoReleasesHaveNoBars(t *testing.T) {
 	openCosts(t, 80, 24, "2").finishWork().press("G").wantText("queue sends 1.3×", "r try 5 clients").wantNoText("per release")
 }
 
+// unwrap removes what wrapping a text in a box adds to it.
+var unwrap = strings.NewReplacer("│", "", " ", "", "\u00a0", "", "\n", "").Replace
+
 func TestDeadlockEndsOnOutcomes(t *testing.T) {
 	const chart = "requests for n clients"
 	d := openCharted(t, 80, 24, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral")).finishWork()
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
-		d.press("G").wantText("✗ 3 clients are stuck", "✓ The lock is acquired 4 times").wantNoText(chart, "as many requests")
+		d.press("G").wantText("✗ 3 clients are stuck", "✓ The run continues after this").wantNoText(chart, "w: chart", "as many requests", "left waiting")
 		d.press("w").wantText(chart)
+	}
+}
+
+func TestOutcomeSaysThatItFollowsThePicture(t *testing.T) {
+	d := openCharted(t, 140, 40, uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent")).finishWork()
+	d.press("G").wantText("Next to wake: c3 and c4.", "crash-persistent  ✗ 3 clients are stuck",
+		"✓ The run continues after this picture, until the lock has been acquired 4 times and no client waits.")
+}
+
+func TestNoChartGivesDeadlockAway(t *testing.T) {
+	for _, view := range [][]string{nil, {"T"}} {
+		d := openStory(t, 140, 40, uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent"))
+		for _, screen := range d.press(view...).read() {
+			if strings.Contains(screen, "requests for n clients") {
+				t.Fatalf("a screen has the chart:\n%s", screen)
+			}
+		}
+	}
+}
+
+func TestScoreFollowsItsQuestion(t *testing.T) {
+	screens := openStory(t, 140, 40, uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent")).read()
+	const want = "crash-persistent: c1 holds the lock with a persistent znode. If c1 crashes now, how long will the others wait? ✗ You answered"
+	if summary := screens[len(screens)-1]; !strings.Contains(unwrap(summary), unwrap(want)) {
+		t.Errorf("want %q:\n%s", want, summary)
 	}
 }
 

@@ -28,6 +28,8 @@ type Moment struct {
 	Causes bool       // draw the causal chain of the newest row
 	Source bool       // the source pane is open
 
+	NoQuestions bool // leave the scenario's questions out of the narration, because the screen asks elsewhere
+
 	lockName   string     // if set, restricts the moment to this lock
 	view       *view.View // cached result of View, valid if N equals viewAt and the cursor's state is viewOf
 	viewAt     int
@@ -108,12 +110,30 @@ func (m *Moment) Servers() *view.Servers { return m.View().Servers() }
 func (m *Moment) Reasons() story.Reasons {
 	if at := [3]int{m.From, m.Told, m.N()}; m.reasons == nil || m.reasonsAt != at {
 		m.reasons, m.reasonsAt = m.Teller.Step(m.Cursor, m.From, m.Told, m.Alike), at
+		if m.NoQuestions {
+			m.reasons = m.withoutQuestions(m.reasons)
+		}
 		if note, event := playback.OverholdNote(m.Rec, m.From, m.N()); note != "" {
 			m.reasons = m.reasons.With(note, event)
 		}
 		m.Explained++
 	}
 	return m.reasons
+}
+
+func (m *Moment) withoutQuestions(all story.Reasons) (kept story.Reasons) {
+	for i := range all {
+		if event, _ := all.Source(i); !m.omitsQuestionAt(event) {
+			kept = append(kept, all[i])
+		}
+	}
+	return kept
+}
+
+// omitsQuestionAt reports whether an event asks a question that is to be left out.
+func (m *Moment) omitsQuestionAt(event int) bool {
+	asks := func(q scenarios.AskedQuestion) bool { return q.Event == event && !q.Withdrawn }
+	return m.NoQuestions && slices.ContainsFunc(m.Rec.Questions, asks)
 }
 
 // Server returns the server whose data the panes show. In a ZooKeeper ensemble, it prefers a running server, and then

@@ -196,7 +196,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			return newRow(shapeLocal, s.Expiry, look.Note, "lane.clears", "name", znodeName(e.Work.Path))
 		}
 	case trace.Say:
-		if !w.m.Trace().Withdrawn(e.N) {
+		if !w.m.Trace().Withdrawn(e.N) && !w.m.omitsQuestionAt(e.N) {
 			return newRow(shapeNarration, "", look.Voice, "", "text", story.Narration(e.Text))
 		}
 	}

@@ -48,7 +48,8 @@ func TestSheetScoring(t *testing.T) {
 			t.Errorf("after %d events: %q, want %q", n, got, want)
 		}
 	}
-	if got := strings.Join(s.Results(l, 80), "\n"); got != "✗ You answered “1”. Correct answer: “2”.\n✓ Correct: “c2”." {
+	const results = "How many?\n✗ You answered “1”. Correct answer: “2”.\nWho?\n✓ Correct: “c2”."
+	if got := strings.Join(s.Results(l, 80), "\n"); got != results {
 		t.Errorf("Results = %q", got)
 	}
 }

@@ -111,11 +111,12 @@ func (s *Sheet) Verdicts(l *look.Look, n, w int) []string {
 	return lines
 }
 
-// Results renders each of the user's answers with the correct one, for display at the end of the run.
+// Results renders each of the user's answers with its question and the correct one, for display at the end of the run.
 func (s *Sheet) Results(l *look.Look, w int) []string {
 	var lines []string
-	for i := range s.Questions {
+	for i, q := range s.Questions {
 		if s.Replies[i].Given != "" {
+			lines = append(lines, l.Wrap(look.Faint, i18n.Text(q.Ask), w)...)
 			lines = append(lines, s.verdict(l, i, "", w)...)
 		}
 	}
