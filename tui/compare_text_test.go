@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
@@ -42,7 +43,8 @@ func checkComparisonText(t *testing.T, lesson string) {
 		plan = left.Plan
 	}
 	runs := [2]*scenarios.Recording{left, record(plan)}
-	for _, answers := range []string{"right", "wrong", "none"} {
+	kindsOfAnswer := []string{"right", "wrong", "none"}
+	for _, answers := range kindsOfAnswer {
 		if answers == "none" {
 			withdrawQuestions(runs[0])
 			withdrawQuestions(runs[1])
@@ -50,14 +52,17 @@ func checkComparisonText(t *testing.T, lesson string) {
 		for _, language := range i18n.Languages() {
 			t.Run(fmt.Sprint(lesson, "/", answers, "/", language), func(t *testing.T) {
 				defer i18n.Use(language)()
-				readComparison(t, runs, entrants, answers)
+				for _, window := range sample.Windows(t, answers, kindsOfAnswer, lesson+language) {
+					readComparison(t, runs, entrants, answers, window)
+				}
 			})
 		}
 	}
 }
 
-// readComparison steps through two runs at 80x24, and checks that each of their texts is whole on some screen.
-func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compare.Entrant, answers string) {
+// readComparison steps through two runs, and checks that each of their texts is whole on some screen, and that no screen
+// distracts from a question.
+func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compare.Entrant, answers string, window [2]int) {
 	opts := compare.Options{Look: uitest.PlainLook(false), Names: runLabels(runs[0], runs[1]), Entrants: entrants}
 	opts.NoQuiz = answers == "none" || opts.Names[0] == opts.Names[1]
 	for i, rec := range runs {
@@ -70,7 +75,7 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compa
 		m = compare.New(runs[0], runs[1], opts)
 		m.GoToStep(1)
 	}
-	m.SetSize(80, 24)
+	m.SetSize(window[0], window[1])
 	var screens []string
 	for leaves := false; !leaves; leaves = m.Update(uitest.Key("enter")) != nil {
 		for _, sheet := range opts.Quiz {
@@ -84,8 +89,11 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compa
 	if strings.Contains(screens[0], quiz.Format(opts.Look, "title")) {
 		t.Errorf("the comparison asks before it tells:\n%s", screens[0])
 	}
+	for _, screen := range screens {
+		checkQuestionStandsAlone(t, screen, quiz.Format(opts.Look, "title"))
+	}
 	squeeze := strings.NewReplacer(" ", "", "\u00a0", "", "\n", "", "│", "").Replace
-	shown := squeeze(strings.Join(screens, ""))
+	shown := squeeze(byColumn(strings.Join(screens, "\n")))
 	for i, rec := range runs {
 		texts := narrationOf(rec)
 		if !opts.NoQuiz {
@@ -96,6 +104,26 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compa
 				t.Errorf("%s: no screen has all of %q", opts.Names[i], text)
 			}
 		}
+	}
+}
+
+// byColumn moves the lines of the right one of two boxes to the end, so that the text of each can be read in one piece.
+func byColumn(screens string) string {
+	var left, right strings.Builder
+	for line := range strings.Lines(screens) {
+		first, second, _ := strings.Cut(line, "││")
+		left.WriteString(first)
+		right.WriteString(second)
+	}
+	return left.String() + right.String()
+}
+
+// checkQuestionStandsAlone checks that a screen with a prompt has no other question, and no chart of results.
+func checkQuestionStandsAlone(t *testing.T, screen, promptTitle string) {
+	distractions := []string{"── ? ", i18n.Area("comparison").T("chart.title")}
+	hasDistraction := slices.ContainsFunc(distractions, func(text string) bool { return strings.Contains(screen, text) })
+	if hasDistraction && strings.Contains(screen, promptTitle) {
+		t.Errorf("the question does not stand alone:\n%s", screen)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/player"
@@ -29,6 +30,11 @@ var (
 // checkScreen checks an 80×24 screen for English, bad line breaks and misaligned pane borders.
 func checkScreen(t *testing.T, screen string) {
 	t.Helper()
+	checkScreenOfWidth(t, screen, 80)
+}
+
+func checkScreenOfWidth(t *testing.T, screen string, width int) {
+	t.Helper()
 	for _, re := range []*regexp.Regexp{englishWords, leadingPunctuation} {
 		if found := re.FindString(screen); found != "" {
 			t.Fatalf("found %q:\n%s", found, screen)
@@ -44,7 +50,7 @@ func checkScreen(t *testing.T, screen string) {
 			}
 		}
 		grid = append(grid, row)
-		if len(row) != 80 {
+		if len(row) != width {
 			t.Fatalf("line %d is %d cells wide:\n%s", len(grid), len(row), screen)
 		}
 	}
@@ -71,14 +77,17 @@ func TestEveryStepInChinese(t *testing.T) {
 	for _, name := range scenarios.Names() {
 		t.Run(name, func(t *testing.T) {
 			rec := uitest.Record(t, name)
-			for _, view := range []string{"", "esc T 3"} {
+			for _, view := range []struct {
+				keys   string
+				window [2]int
+			}{{"", sample.SmallWindow}, {"esc T 3", sample.SmallWindow}, {"", sample.LargeWindow}} {
 				m := player.New(rec, player.Options{})
-				m.SetSize(80, 24)
-				for _, key := range strings.Fields(view) {
+				m.SetSize(view.window[0], view.window[1])
+				for _, key := range strings.Fields(view.keys) {
 					m.Update(uitest.Key(key))
 				}
 				for range len(rec.Stops()) + 2*len(rec.Questions) {
-					checkScreen(t, m.View())
+					checkScreenOfWidth(t, m.View(), view.window[0])
 					if m.AtEnd() {
 						break
 					}
@@ -88,7 +97,7 @@ func TestEveryStepInChinese(t *testing.T) {
 					t.Fatalf("the lesson did not end:\n%s", m.View())
 				}
 				m.Update(uitest.Key("right"))
-				checkScreen(t, m.View())
+				checkScreenOfWidth(t, m.View(), view.window[0])
 			}
 		})
 	}

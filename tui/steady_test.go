@@ -59,7 +59,7 @@ func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
 			continue
 		}
 		for _, language := range i18n.Languages() {
-			for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 45}} {
+			for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 40}} {
 				t.Run(fmt.Sprint(it.ID(), "/", language, "/", size.Width), func(t *testing.T) {
 					for _, downs := range []int{0, 9} {
 						d := startAt(t, freshHome(t), it.ID())
@@ -138,7 +138,7 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 	tier.Slow(t)
 	requests := regexp.MustCompile(`requests (\d+) |(\d+) requests?\b`)
 	for _, view := range []string{"", "T"} {
-		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 45}} {
+		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 40}} {
 			opts := freshHome(t)
 			opts.NoQuiz = true // its question is about the cost of joining
 			d := startAt(t, opts, "compare.queue")

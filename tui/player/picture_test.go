@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -105,7 +106,7 @@ func TestPictureIsSteadyInEveryLesson(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, language := range i18n.Languages() {
-			for _, window := range pictureWindows {
+			for _, window := range sample.FirstAnd(t, 1, append(pictureWindows, sample.LargeWindow), lesson+language) {
 				t.Run(fmt.Sprint(lesson, "/", language, "/", window[0]), func(t *testing.T) {
 					defer i18n.Use(language)()
 					w := watchPicture(t, rec, window, Options{})

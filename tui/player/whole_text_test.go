@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -19,6 +20,12 @@ func openAsNewUser(t *testing.T, rec *scenarios.Recording, opts Options) *driver
 	d := &driver{t: t, m: New(rec, opts)}
 	d.m.Introduce()
 	d.m.SetSize(80, 24)
+	return d
+}
+
+// in resizes the window.
+func (d *driver) in(window [2]int) *driver {
+	d.m.SetSize(window[0], window[1])
 	return d
 }
 
@@ -99,8 +106,10 @@ func TestNoLessonCutsItsText(t *testing.T) {
 			runs = append(runs, uitest.Record(t, lesson, asPairs(next.Values)...))
 		}
 		inEachLanguage(t, lesson, func(t *testing.T) {
-			for _, rec := range runs {
-				openAsNewUser(t, rec, Options{}).readLesson()
+			for _, window := range sample.Windows(t, i18n.Language(), i18n.Languages(), lesson) {
+				for _, rec := range runs {
+					openAsNewUser(t, rec, Options{}).in(window).readLesson()
+				}
 			}
 		})
 	}
@@ -114,13 +123,15 @@ func TestCourseLessonsShowTheirTextAndTerms(t *testing.T) {
 		rec := uitest.Record(t, it.Name, asPairs(it.Set)...)
 		ownTerm := slices.IndexFunc(it.Definitions(), func(d course.Definition) bool { return strings.EqualFold(d.Name, rec.Plan.Card.Term) })
 		inEachLanguage(t, it.ID(), func(t *testing.T) {
-			seen := openAsNewUser(t, rec, Options{Item: it}).readLesson()
-			for i, d := range it.Definitions() {
-				if i == ownTerm {
-					d.Means = i18n.Text(rec.Plan.Card.Means)
-				}
-				if !strings.Contains(seen, unwrap(d.Means)) {
-					t.Errorf("no screen defines %q", d.Name)
+			for _, window := range sample.Windows(t, i18n.Language(), i18n.Languages(), it.ID()) {
+				seen := openAsNewUser(t, rec, Options{Item: it}).in(window).readLesson()
+				for i, d := range it.Definitions() {
+					if i == ownTerm {
+						d.Means = i18n.Text(rec.Plan.Card.Means)
+					}
+					if !strings.Contains(seen, unwrap(d.Means)) {
+						t.Errorf("no screen of %v defines %q", window, d.Name)
+					}
 				}
 			}
 		})
