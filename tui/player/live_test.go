@@ -3,6 +3,7 @@ package player
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"lockstep/internal/repotest/realtraces"
 	"lockstep/scenarios"
@@ -42,9 +43,13 @@ func TestPlaybackWaitsForALiveRun(t *testing.T) {
 	d.press("right").expect("step 2/2")
 	togglePlayback(d.m)
 	d.expect("step 2/2")
-	d.run(d.m.Grow(asReal(t, whole, whole.Stops()[2].N), true))
+	d.m.advancePresent(time.Now())
+	d.run(d.m.Grow(asReal(t, whole, whole.Trace.Len()), false))
 	d.m.handleTick(playbackTick{d.m.autoplay.tickID})
-	d.expect("step 3/3")
+	d.expect("t=10.000s", "step 3/")
+	if d.m.inTimeLapse() {
+		t.Error("playback repeats the wait that the user has watched")
+	}
 }
 
 func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {

@@ -103,7 +103,11 @@ func (m *Model) handleTick(t playbackTick) tea.Cmd {
 	}
 	from := m.currentBranch().eventCount()
 	before := cmp.Or(m.narration().opening(), m.explanation.Text(m.moment()))
+	hasWatchedLive := m.currentBranch().present != nil
 	cmd := nextStep(m)
+	if hasWatchedLive { // a time-lapse would turn the clock back
+		from = m.currentBranch().eventCount()
+	}
 	cmd = tea.Batch(cmd, m.requestReleaseCosts(), m.startTimeLapse(from, before))
 	if !m.autoplay.isOn {
 		return cmd
