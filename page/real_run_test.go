@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -8,6 +9,7 @@ import (
 	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/repotest/realtraces"
+	"lockstep/trace"
 )
 
 func TestPagePassesOverLostConnections(t *testing.T) {
@@ -28,4 +30,21 @@ func TestPagePassesOverLostConnections(t *testing.T) {
 	}
 	b.press(kb.ArrowRight, shown)
 	b.press(kb.ArrowLeft, crash)
+}
+
+func TestPageTellsARealRaceOnOneScreen(t *testing.T) {
+	t.Parallel()
+	rec := realtraces.Open(t, "crash-ephemeral-early-winner")
+	rec.Questions = nil // they would halt the arrow key
+	marks := rec.Trace.Summary().Landmarks
+	expiry := rec.StopOf(marks[slices.IndexFunc(marks, func(l trace.Landmark) bool { return l.Mark == trace.ExpiryMark })].Event)
+	race := playback.NextShown(rec, expiry+1, 1)
+	b := startBrowser(t)
+	b.open(rec)
+	for step := 1; step <= expiry; step++ {
+		b.press(kb.ArrowRight, step)
+	}
+	b.press(kb.ArrowRight, race)
+	b.awaitText("body", "c2, c3 and c4 wake up and race to create lock-node. c4 creates")
+	b.press(kb.ArrowLeft, expiry)
 }
