@@ -18,7 +18,7 @@ func TestFailureDetectorExplainsEachPause(t *testing.T) {
 		{"1m", "missing", "false alarm", "back in time"},
 	} {
 		rec := recordScenario(t, s, map[string]string{"pause": c.pause})
-		if p := rec.Result.Predictions[0]; p.Answer != c.answer || !strings.Contains(p.Because, "once per tick") {
+		if p := rec.Result.Predictions[0]; p.Answer != c.answer || !strings.Contains(p.Because, "At each check") {
 			t.Errorf("pause=%s: got %+v, want the answer %q, explained by the server's checks", c.pause, p, c.answer)
 		}
 		text := strings.Join(shownNarration(rec), "\n")

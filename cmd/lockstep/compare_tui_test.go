@@ -15,7 +15,7 @@ func TestCompareTUI(t *testing.T) {
 	term.press("w")
 	term.wait("requests for n clients")
 	term.press("n")
-	term.wait("waiters will be")
+	term.wait("waiters will that")
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()

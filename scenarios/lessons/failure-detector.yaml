@@ -56,7 +56,7 @@ script:
         present: w2 is still registered
         missing: w2 has disappeared
       answer: "= w2.expired_ms >= 0 ? 'missing' : 'present'"
-      because: The server expires every session that has been silent for over {{session_timeout}}, whatever the cause.
+      because: At each check, the server expires every session that has been silent for over {{session_timeout}}, whatever the cause.
     when: w1.expired_ms >= 0 and w2.expired_ms < 0
   - wait: = pause
   - if: = pause >= session_timeout + duration('2s')

@@ -40,7 +40,7 @@ func (t *Text) Lines(w int) []string {
 		lines = append(lines, "")
 	}
 	if len(scenario.Sources) > 0 {
-		lines = append(lines, t.look.Paint(look.Title, msg.T("about.sources")))
+		lines = append(lines, t.look.Paint(look.Title, i18n.Display.T("lesson.sources")))
 		for _, source := range scenario.Sources {
 			lines = append(lines, look.Wrap(source, w)...)
 		}
