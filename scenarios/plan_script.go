@@ -123,6 +123,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		s.Kind = Repeat
 		b.int(value, 0, maxExpandedSteps, &s.Count)
 		s.Do = b.block(n, action, blocks["do"])
+		b.optionalBool(blocks[unfoldKey], &s.unfolds)
 		if i := slices.IndexFunc(s.Do, func(inner Step) bool { return inner.startsPart }); i >= 0 {
 			b.reportAt(yamltree.Pos(s.Do[i].Pos), `"part" cannot be inside "repeat"`, "")
 		}
@@ -188,7 +189,7 @@ func (b *binder) action(n *yamltree.Node) (action yamltree.Field, blocks map[str
 
 // blockKeys lists the keys that may accompany each action.
 var blockKeys = map[string][]string{
-	"repeat":   {"do"},
+	"repeat":   {"do", unfoldKey},
 	"if":       {"do", "else"},
 	"say":      append([]string{reportKey}, premiseKeys...),
 	"conclude": append([]string{endKey}, premiseKeys...),
@@ -197,7 +198,7 @@ var blockKeys = map[string][]string{
 
 // isBlockKey reports whether a key accompanies the action of a step.
 func isBlockKey(key string) bool {
-	return key == "do" || key == "else" || key == reportKey || key == endKey || slices.Contains(premiseKeys, key)
+	return slices.Contains([]string{"do", "else", reportKey, endKey, unfoldKey}, key) || slices.Contains(premiseKeys, key)
 }
 
 // reportUnknownStep is like [binder.reportUnknownKey], for a key of the step n.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 )
 
@@ -16,9 +17,10 @@ type Live struct {
 	cancel  context.CancelFunc
 	done    chan struct{}
 
-	mu     sync.Mutex // serializes calls to Snapshot, and guards parts
+	mu     sync.Mutex // serializes calls to Snapshot, and guards parts and rounds
 	latest *Recording // the most recent snapshot
 	parts  []Part     // as of the start of the latest one
+	rounds []steps.Round
 	final  *Recording // the complete run; valid once done is closed
 	err    error      // why the run did not complete; valid once done is closed
 
@@ -61,6 +63,12 @@ func (l *Live) setParts(parts []Part) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.parts, l.latest = parts, nil
+}
+
+func (l *Live) setRounds(rounds []steps.Round) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.rounds = rounds
 }
 
 func (l *Live) beginNarration() { l.narrating.Lock() }
@@ -139,6 +147,7 @@ func (l *Live) Look() (rec *Recording, over bool, err error) {
 	}
 	result := computeResult(l.plan, staticSource{l.backend.Name(), l.backend.Timing(), t}, l.seed)
 	result.Parts = l.parts
+	result.rounds = roundsUpTo(l.rounds, t.Len())
 	result.isLive = true
 	l.latest = NewRecording(l.plan, result, t)
 	l.latest.Questions = questions

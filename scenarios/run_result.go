@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/scenarios/internal/expression"
+	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/view"
 	"lockstep/zk"
@@ -58,6 +59,7 @@ type Result struct {
 	timing         zk.Timing
 	earlySteps     []Step
 	questions      []AskedQuestion // parallel to Predictions
+	rounds         []steps.Round   // see lesson_rounds.go
 	observedValues []string        // values of the expressions in Saw; nil if the run did not finish
 	outcomeValues  []string        // the same for the card's outcome
 	resultValues   []string        // and for its result
