@@ -34,7 +34,7 @@ func checkLink(t *testing.T, r *Recording, step int) (*Recording, string) {
 // A link reproduces the run and the step, including parameter values, moves and an edited lock.
 func TestLinkRoundTrip(t *testing.T) {
 	r := recordLesson(t, "queue", map[string]string{"n": "3"})
-	if _, link := checkLink(t, r, 4); link != "lesson=queue,set=n=3,step=4" {
+	if _, link := checkLink(t, r, 4); link != "lesson=queue,edition=2,set=n=3,step=4" {
 		t.Errorf("the link is %s", link)
 	}
 	branch, err := r.Branch(t.Context(), Move{At: r.Stops()[2].N, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}, nil)

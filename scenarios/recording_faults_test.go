@@ -51,8 +51,8 @@ func TestFaultStopsNarration(t *testing.T) {
 	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := allWaitingAt(t, r)
 	original := narration(r)
-	if len(original) != 3 || len(r.Questions) != 1 {
-		t.Fatalf("got narration %q and %d questions, want 3 lines and 1 question", original, len(r.Questions))
+	if len(original) != 4 || len(r.Questions) != 1 {
+		t.Fatalf("got narration %q and %d questions, want 4 lines and 1 question", original, len(r.Questions))
 	}
 	pause := Move{At: at, Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}}
 	next := Move{At: at, Pick: &Pick{Node: NextStep}}
@@ -62,9 +62,9 @@ func TestFaultStopsNarration(t *testing.T) {
 		lines, questions int
 	}{
 		{"a fault", mustBranch(t, r, pause), 1, 0},
-		{"a pick", mustBranch(t, r, next), 3, 1},
+		{"a pick", mustBranch(t, r, next), 4, 1},
 		{"a pick, then a fault", mustBranch(t, mustBranch(t, r, Move{At: at - 10, Pick: next.Pick}), pause), 1, 0},
-		{"a fault at the end", mustBranch(t, r, Move{At: r.Trace.Len(), Fault: crashFault("c1")}), 3, 1},
+		{"a fault at the end", mustBranch(t, r, Move{At: r.Trace.Len(), Fault: crashFault("c1")}), 4, 1},
 	} {
 		if got := narration(c.run); len(got) != c.lines || len(c.run.Questions) != c.questions || !slices.Equal(got[:1], original[:1]) {
 			t.Errorf("after %s: got narration %q and %d questions", c.name, got, len(c.run.Questions))

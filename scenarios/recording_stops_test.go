@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
 	"lockstep/trace/story"
 )
@@ -33,9 +34,9 @@ func TestStopBoundaries(t *testing.T) {
 // Beats that repeat an earlier step are merged, whichever clients perform them, as are identical simultaneous actions.
 func TestRepeatedBeatsShareAStep(t *testing.T) {
 	for name, want := range map[string]string{
-		"herd": "say, c1, c2, same c3 c4 c5, ask, c1, c2, c3, say, same c2 c3 c4 c5",
+		"herd": "say, c1, c2, same c3 c4 c5, ask, c1, c2, c3, say, c2, c3, c4, c5, say",
 		// Before it does something new, c2 creates a znode and lists the children as c1 did.
-		"queue": "say, c1, c1, c2, same c3 c4 c5, ask, c1, c2, say, same c2 c3 c4 c5",
+		"queue": "say, c1, c1, c2, same c3 c4 c5, ask, c1, c2, say, c2, c3, c4, c5, say",
 		// The passage of time is not a step.
 		"crash-persistent": "ask, c1, zk, say",
 		// Polling is one step, as are identical actions by several clients.
@@ -67,7 +68,8 @@ func TestRepeatedBeatsShareAStep(t *testing.T) {
 	}
 }
 
-// In every lesson, consecutive steps differ in more than names and numbers, unless one client repeats another's turn.
+// In every lesson, consecutive steps differ in more than names and numbers, unless one client repeats another's turn, or
+// the script asks for each round.
 func TestConsecutiveStepsDiffer(t *testing.T) {
 	for _, name := range Names() {
 		r := recordLesson(t, name, nil)
@@ -81,7 +83,9 @@ func TestConsecutiveStepsDiffer(t *testing.T) {
 			c.Seek(stop.N)
 			text := stop.Explain(story.Of(r.Trace), c)
 			pattern := func(text string) string { return digits.ReplaceAllString(anonymize.Replace(text), "0") }
-			if text == previous || len(stop.Alike) != 1 && pattern(text) == pattern(previous) {
+			isRound := slices.ContainsFunc(r.Result.rounds, func(round steps.Round) bool { return round.From <= stop.From && stop.From < round.To })
+			mayRepeat := len(stop.Alike) == 1 || isRound
+			if text == previous || !mayRepeat && pattern(text) == pattern(previous) {
 				t.Errorf("%s: two consecutive steps have the same explanation: %s", name, text)
 			}
 			previous = text

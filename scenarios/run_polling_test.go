@@ -77,7 +77,7 @@ func TestEditedLockWithInfiniteLoop(t *testing.T) {
 // An edit that leaves the run unchanged keeps the lesson's text, also in a link.
 func TestEditWithdrawsTextOnlyIfRunChanges(t *testing.T) {
 	r := recordLesson(t, "herd", nil)
-	for code, withdrawn := range map[string]int{r.Plan.Recipe.Inlined() + "# a comment\n": 0, pollingLock: 3} {
+	for code, withdrawn := range map[string]int{r.Plan.Recipe.Inlined() + "# a comment\n": 0, pollingLock: 4} {
 		p, err := r.Plan.WithScript("mine.star", code)
 		if err != nil {
 			t.Fatal(err)

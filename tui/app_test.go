@@ -124,7 +124,6 @@ func TestAdvanceToNextLesson(t *testing.T) {
 	if progress.Open(path).Of("herd") != progress.Done {
 		t.Fatal("→ does not lead to the end of the lesson")
 	}
-	d.press("left")
 	d.press("right", "HERD EFFECT", "  5 clients:   10 notifications", "100 clients: 4950 notifications", "enter next: The queue", "e run with n=100")
 	d.press("enter", "› The queue", "step 1/")
 	if got := progress.Open(path).Of("queue"); got != progress.Opened {

@@ -311,9 +311,9 @@ func TestResumeAtStep(t *testing.T) {
 		}
 
 		d = startAt(t, opts, id)
-		_, steps := d.stepper.Step()
+		const afterFirstRelease = 8
 		reached := 0
-		for reached < steps-2 {
+		for reached < afterFirstRelease {
 			d.press("enter")
 			reached, _ = d.stepper.Step()
 		}

@@ -43,8 +43,9 @@ func TestShowSavedRun(t *testing.T) {
 			t.Fatalf("the saved run shows\n%s\nand the run\n%s", got, want)
 		}
 	}
-	d.press("left") // from the summary to the last step
-	d.press("left")
+	for range 5 { // to the first conclusion
+		d.press("left")
+	}
 	d.press("f", "crash c2")
 	d.press("c", "New branch: crash c2")
 	d.press("c", "crash c2") // compare the branch with its parent

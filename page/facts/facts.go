@@ -266,7 +266,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Steps = append(r.Steps, enc.encodeStep(at))
 		r.Steps[i].Passed = playback.IsPassedOver(rec, i)
 		moving.Lifelines.MayBeAsking = asksFrom(rec, i)
-		moving.Add(layout.At(at.Moment.Cursor, at.From), shown, at.N, lead(at.Moment))
+		moving.Add(layout.WithCalls(at.Moment.Cursor, at.From, playback.CountedBefore(rec, at.From)), shown, at.N, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
 		if key.Step == i && key.to < at.N {
 			key.Moment = new(within.encodeEvents(at, key.to)[key.to])
@@ -282,7 +282,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		}
 	}
 	if key.Moment != nil {
-		key.addFrame(moving, layout, rec.Trace)
+		key.addFrame(moving, layout, rec)
 	}
 	for i, q := range rec.Questions {
 		if q.Withdrawn {

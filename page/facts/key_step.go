@@ -2,6 +2,7 @@ package facts
 
 import (
 	"lockstep/internal/presentation/keystep"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
@@ -27,9 +28,9 @@ func keyStepOf(rec *scenarios.Recording) *keyStep {
 }
 
 // addFrame draws the moment as the last frame of a picture.
-func (k *keyStep) addFrame(p *picture.Picture, layout *scene.Layout, t *trace.Trace) {
-	c := t.Cursor()
+func (k *keyStep) addFrame(p *picture.Picture, layout *scene.Layout, rec *scenarios.Recording) {
+	c := rec.Trace.Cursor()
 	c.Seek(k.to)
 	k.Frame = len(p.Wide.Frames)
-	p.Add(layout.At(c, k.from), k.from, k.to, trace.NoNode)
+	p.Add(layout.WithCalls(c, k.from, playback.CountedBefore(rec, k.from)), k.from, k.to, trace.NoNode)
 }

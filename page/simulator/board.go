@@ -179,7 +179,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 		}
 		view.Moves = append(view.Moves, m)
 		cursor.Seek(entry.To)
-		s := layout.At(cursor, entry.From)
+		s := layout.WithCalls(cursor, entry.From, entry.From)
 		s.ShortNames = true // as in the log
 		losses := s.Lost
 		if i == run.Opening { // the board opens here, and a loss is part of the cause

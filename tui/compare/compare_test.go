@@ -108,15 +108,15 @@ func (d *driver) wantNoText(texts ...string) *driver {
 
 func TestAlignByKeyEvents(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.wantText("herd vs. queue", " 1/11", "no client holds")
+	d.wantText("herd vs. queue", " 1/15", "no client holds")
 	d.press("n").wantText("c1 holds")
 	d.press("n").wantText("c1 unlocks: 1 notification, c2 wakes ")
 	d.press("n").wantText("c1 unlocks: 4 notifications, 1 wins", "c1 unlocks: 1 notification, c2 gets the lock")
-	d.press("n").wantText("c5 unlocks: no waiters") // the other clients have already released the lock
+	d.press("n").wantText("c2 unlocks: 3 notifications", "c2 unlocks: 1 notification")
 	d.press("left").wantText("c1 unlocks: 4 notifications, 1 wins, 3 lose", "This release: 4 notifications, 8 requests",
 		"c1 unlocks: 1 notification, c2 gets the lock", "This release: 1 notification, 2 requests")
-	d.press("G", "N").wantText("c2 gets the lock")
-	d.press("g").wantText(" 1/11").press("left").wantText("This is the first step.")
+	d.press("G", "N").wantText("c5 unlocks: no waiters")
+	d.press("g").wantText(" 1/15").press("left").wantText("This is the first step.")
 	d.press("G").wantText("30 requests: 15 create", "23 requests; 4 notifications").press("right").wantText("The runs have ended.")
 }
 
@@ -237,9 +237,9 @@ func TestHelpAndQuit(t *testing.T) {
 func TestMouseWheelSteps(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
 	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelDown})
-	d.wantText(" 2/11")
+	d.wantText(" 2/15")
 	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelUp})
-	d.wantText(" 1/11")
+	d.wantText(" 1/15")
 }
 
 func TestWindowTooSmall(t *testing.T) {

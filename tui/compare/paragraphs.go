@@ -20,11 +20,11 @@ func (m *Model) texts() []text {
 	case slices.ContainsFunc(m.sides, m.isCatchingUp): // the text waits for its events
 		return nil
 	case m.hasStory():
-		return []text{m.opening, m.narration, m.clockNote}
+		return []text{m.opening, m.calls, m.narration, m.clockNote}
 	case !m.hasNews():
-		return []text{m.partingNote, m.narrationWithQuestions}
+		return []text{m.partingNote, m.calls, m.narrationWithQuestions}
 	}
-	return []text{m.partingNote, m.opening, m.narration, m.feedback, m.clockNote}
+	return []text{m.partingNote, m.opening, m.calls, m.narration, m.feedback, m.clockNote}
 }
 
 // hasNews reports whether the current step has more to tell than its questions.
@@ -60,6 +60,17 @@ func (m *Model) sharedOpening() (shared string) {
 
 // opening tells what the runs have in common, so that their difference stands out.
 func (m *Model) opening(_ *side, w int) []string { return m.wrap(m.sharedOpening(), w) }
+
+// calls lists the calls that a run has made since the previous position, which may lie several steps back.
+func (m *Model) calls(s *side, w int) []string {
+	const maxRows = 2
+	moment := m.moment(s)
+	moment.From = 0
+	if m.index > 0 {
+		moment.From = s.steps[m.positions[m.index-1][slices.Index(m.sides, s)]].N
+	}
+	return s.topology.Calls(moment, w, maxRows)
+}
 
 // narration tells the rest of a run's account.
 func (m *Model) narration(s *side, w int) []string {

@@ -126,22 +126,22 @@ func TestAnswerFollowsItsQuestion(t *testing.T) {
 func TestSavedStepResumesAtOrBeforeItsMoment(t *testing.T) {
 	d := openStory(t, 80, 24, uitest.Record(t, "queue"), uitest.Record(t, "herd"))
 	var resumed []int
-	for saved := 1; saved <= 11; saved++ {
+	for saved := 1; saved <= 15; saved++ {
 		d.GoToStep(saved)
 		step, steps := d.Step()
-		if steps != 11 {
-			t.Fatalf("%d steps, want 11", steps)
+		if steps != 15 {
+			t.Fatalf("%d steps, want 15", steps)
 		}
 		resumed = append(resumed, step)
 	}
-	if want := []int{6, 6, 6, 6, 6, 6, 7, 8, 8, 10, 11}; !slices.Equal(resumed, want) {
+	if want := []int{6, 6, 6, 6, 6, 6, 7, 8, 8, 10, 10, 10, 10, 10, 15}; !slices.Equal(resumed, want) {
 		t.Errorf("the saved steps resume at %v, want %v", resumed, want)
 	}
 }
 
 func TestOtherOrdersHaveEveryStep(t *testing.T) {
 	d := openCosts(t, 80, 24, "5").finishWork().press("right")
-	d.press("T").wantText("7/11").press("T").wantText("2/5")
+	d.press("T").wantText("7/15").press("T").wantText("2/5")
 	d.press("=").wantText("Aligned by time").wantNoText("/5").press("=").wantText("/5")
-	d.press("d").wantText("3/11", "first difference")
+	d.press("d").wantText("3/15", "first difference")
 }

@@ -210,7 +210,7 @@ func TestSequenceDiagramScrolling(t *testing.T) {
 
 // TestTimelineAt checks the mapping from timeline columns to events.
 func TestTimelineAt(t *testing.T) {
-	rec := uitest.Record(t, "session-expiry")
+	rec := uitest.RecordEdition(t, "session-expiry", 1) // whose timeline has every beat
 	for beat := range len(rec.Beats) {
 		m := uitest.At(rec, beat+1)
 		line := []rune(pane.Timeline{}.View(m, 100))

@@ -35,8 +35,12 @@ func (m *Model) stepFilter() stepFilter {
 }
 
 func (m *Model) narration() narration {
-	return narration{look: m.look, item: m.opts.Item, tree: m.tree, branch: m.currentBranch(), moment: m.moment(),
+	n := narration{look: m.look, item: m.opts.Item, tree: m.tree, branch: m.currentBranch(), moment: m.moment(),
 		why: m.explanation, predictions: m.predictions(), definesTerms: m.definesTerms, notice: m.notice}
+	if m.panes.topologyVisible() {
+		n.picture = &m.panes.topology
+	}
+	return n
 }
 
 func (m *Model) runEnd() runEnd {

@@ -156,10 +156,10 @@ func TestLinkRestoresBranch(t *testing.T) {
 		}
 		return link
 	}
-	copyLink("#lesson=queue,set=n=3,step=3")
+	copyLink("#lesson=queue,edition=2,set=n=3,step=3")
 	d.m.opts.Base = "https://example.org/locks/"
 	d.crashHolder().press("right")
-	link := copyLink("https://example.org/locks/queue.html#lesson=queue,set=n=3,move=")
+	link := copyLink("https://example.org/locks/queue.html#lesson=queue,edition=2,set=n=3,move=")
 	position := d.content()
 	rec, step, err := scenarios.OpenLink(t.Context(), link, nil)
 	if err != nil {

@@ -49,7 +49,8 @@ func TestSeekTimeFindsStep(t *testing.T) {
 // The player does not move past the last step that matches the filter.
 func TestFilterStopsAtLastMatch(t *testing.T) {
 	for _, keys := range [][]string{{"F"}, {"/", "c", "1", "enter"}} {
-		d := openLesson(t, "queue", Options{NoQuiz: true}).press(keys...)
+		endsWithoutText := uitest.RecordEdition(t, "queue", 1)
+		d := openRecording(t, endsWithoutText, Options{NoQuiz: true}).press(keys...)
 		for range 100 {
 			d.press("right")
 			if strings.Contains(d.screen(), "No later steps match ") {

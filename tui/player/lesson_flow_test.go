@@ -39,7 +39,7 @@ func TestTitleNamesAtMostOneTerm(t *testing.T) {
 }
 
 func TestEnterGoesFromConclusionToSummary(t *testing.T) {
-	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true})
+	d := openAsNewUser(t, uitest.RecordEdition(t, "crash-ephemeral", 1), Options{NoQuiz: true}) // steps follow its conclusion
 	for range 5 {
 		d.expectAbsent("enter summary").press("enter")
 	}
@@ -51,7 +51,7 @@ func TestEnterGoesFromConclusionToSummary(t *testing.T) {
 
 	d = openAsNewUser(t, uitest.Record(t, "session-expiry"), Options{NoQuiz: true}) // it has more to say
 	d.m.GoToStep(7)
-	d.expect("Session expiry frees the lock").press("enter").expect("step 8/12")
+	d.expect("Session expiry frees the lock").press("enter").expect("step 8/11")
 }
 
 func TestOnlyEnterLeavesSummary(t *testing.T) {

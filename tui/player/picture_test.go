@@ -199,7 +199,7 @@ func TestSummaryShowsTheStepThatItIsAbout(t *testing.T) {
 	d := openSmall(t, "session-expiry").press("G")
 	d.expect(summaryHeader, "shown: step 6, too many holders", "2 HOLDERS: c1 and c2", "lock-1")
 	d.press("w", "esc").expect("shown: step 6")
-	d.press("left").expect("step 12/12", "No client holds the lock.").expectAbsent("shown:", "lock-1")
+	d.press("left").expect("step 11/11", "c2 holds the lock.").expectAbsent("shown:", "2 HOLDERS")
 	d.press("T", "G").expect("SESSION EXPIRY").expectAbsent("shown:")
 
 	defer i18n.Use("zh")()
@@ -214,9 +214,9 @@ func TestLongSummaryScrollsBeneathThePicture(t *testing.T) {
 }
 
 func TestMoveFromSummaryAppliesToTheStepShown(t *testing.T) {
-	openSmall(t, "session-expiry").press("G", "f").expect("step 6/12", "what if", "STALE HOLDER")
-	openSmall(t, "queue").press("G").click("○ c4").expect("step 7/10", "[c4]", "crash c4")
-	openSmall(t, "queue").press("G", "left", "f").expect("step 10/10", "what if")
+	openSmall(t, "session-expiry").press("G", "f").expect("step 6/11", "what if", "STALE HOLDER")
+	openSmall(t, "queue").press("G").click("○ c4").expect("step 7/14", "[c4]", "crash c4")
+	openSmall(t, "queue").press("G", "left", "f").expect("step 14/14", "what if")
 }
 
 func TestEveryLessonNamesTheStepAboveItsSummary(t *testing.T) {

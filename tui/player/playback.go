@@ -105,8 +105,11 @@ func (m *Model) handleTick(t playbackTick) tea.Cmd {
 	before := cmp.Or(m.narration().opening(), m.explanation.Text(m.moment()))
 	hasWatchedLive := m.currentBranch().present != nil
 	cmd := nextStep(m)
-	if hasWatchedLive { // a time-lapse would turn the clock back
+	switch {
+	case hasWatchedLive: // a time-lapse would turn the clock back
 		from = m.currentBranch().eventCount()
+	case m.isSummaryOpen(): // its bars grow from the first release
+		from = m.currentBranch().steps.start()
 	}
 	cmd = tea.Batch(cmd, m.requestReleaseCosts(), m.startTimeLapse(from, before))
 	if !m.autoplay.isOn {

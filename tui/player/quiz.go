@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/look"
 	"lockstep/tui/quiz"
 	"lockstep/tui/told"
@@ -83,7 +84,16 @@ type quizDialog struct {
 
 func (d *quizDialog) screen() *keys.Screen { return d.keys }
 
-func (d *quizDialog) view(_ host, w, h int) []string { return d.View(w, h) }
+// view renders the question in place of the step's text. The calls, which can only be retries here, move to its border. Those of a
+// first step have been shown with its opening.
+func (d *quizDialog) view(from host, w, h int) []string {
+	const corners = 6
+	box, n := d.View(w, h), from.narration()
+	if calls := n.calls(w-corners, 1); len(calls) > 0 && n.opening() == "" {
+		return chrome.WithFooter(n.look, box, calls[0])
+	}
+	return box
+}
 
 func (d *quizDialog) handleKey(from host, k tea.KeyMsg) request {
 	p := from.predictions()

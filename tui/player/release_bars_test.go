@@ -33,7 +33,7 @@ func TestBarsGrowUnderSpace(t *testing.T) {
 	d := openWithRoomForBars(t, "herd", "n", "20")
 	_, steps := d.m.Step()
 	d.m.GoToStep(steps - 1)
-	d.press(" ").expect("113 so far") // 39 to join, 38 and 36
+	d.press(" ").playOn().expect("77 so far") // 39 to join, and 38
 	d.frameAt(0.5).expect("347 so far").expectAbsent("HERD EFFECT", "Total")
 	d.frameAt(1).expect("420 in total", "HERD EFFECT")
 }

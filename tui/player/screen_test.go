@@ -20,7 +20,7 @@ func TestInitialPanes(t *testing.T) {
 }
 
 func TestPanesOpenWhenNeeded(t *testing.T) {
-	d := openLesson(t, "session-expiry", Options{NoQuiz: true})
+	d := openRecording(t, uitest.RecordEdition(t, "session-expiry", 1), Options{NoQuiz: true}) // which is played to its end
 	d.expect("╭ znodes").expectAbsent("╭ sessions", "╭ counts").press("right").expect("✗ cut c1", "╭ sessions").expectAbsent("╭ counts")
 	d.stepUntil("At the server's next check, c1's session")
 	d.expect("╭ znodes", "╭ sessions")

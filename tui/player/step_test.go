@@ -117,11 +117,11 @@ func TestSeekPrompt(t *testing.T) {
 	d := openLesson(t, "session-expiry", Options{NoQuiz: true})
 	d.press("t").expect("Enter a step number (31)", "8s").press("5", "enter").expect("step 5/")
 	d.press("t", "6", ".", "0", "0", "4", "s", "enter").expect("t=6.004s")
-	d.press("t", "9", "9", "9", "enter").expect("step 12/12", "There is no step 999. This run has steps 1 to 12.")
+	d.press("t", "9", "9", "9", "enter").expect("step 11/11", "There is no step 999. This run has steps 1 to 11.")
 	d.press("t", "x", "enter").expect("not a step number")
-	d.press("t", "5", "esc").expect("step 12/12")
+	d.press("t", "5", "esc").expect("step 11/11")
 	d.press("t", "0", "enter").expect("step 1/", "There is no step 0")
-	d.press("t", "9", "9", "s", "enter").expect("step 12/12", "99s is outside this run")
+	d.press("t", "9", "9", "s", "enter").expect("step 11/11", "99s is outside this run")
 	d.press("t", "1", "e", "9", "9", "9", "s", "enter") // an overflowing number must not crash the player
 }
 

@@ -21,6 +21,12 @@ func (d *driver) frameAt(progress float64) *driver {
 	return d
 }
 
+// playOn lets playback take its next step.
+func (d *driver) playOn() *driver {
+	d.update(playbackTick{d.m.autoplay.tickID})
+	return d
+}
+
 func openBeforeExpiry(t *testing.T) *driver {
 	return openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true}).press("right")
 }
@@ -89,7 +95,7 @@ func TestKeyOnlyRevealsWhatATimeLapseHides(t *testing.T) {
 	d := openWithRoomForBars(t, "herd", "n", "20")
 	_, steps := d.m.Step()
 	d.m.GoToStep(steps - 1)
-	d.press(" ").frameAt(0.5).expectAbsent("HERD EFFECT", "enter next")
+	d.press(" ").playOn().frameAt(0.5).expectAbsent("HERD EFFECT", "enter next")
 	if d.press("enter").expect("HERD EFFECT", "enter next"); len(d.sent) > 0 {
 		t.Errorf("Enter has left a summary that the user has not seen: %v", d.sent)
 	}

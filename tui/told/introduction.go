@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/scene"
 	"lockstep/internal/text/words"
 	"lockstep/scenarios"
 	"lockstep/trace/story"
@@ -118,6 +119,7 @@ func (b *textBox) uses(form string) bool { return words.Uses(b.text, form, words
 func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 	cursor, teller := rec.Trace.Cursor(), story.Of(rec.Trace)
 	hasStrip := lifeline.Of(rec) != nil
+	layout := scene.NewLayout(rec.Trace)
 	for i := range rec.Stops() {
 		if playback.IsPassedOver(rec, i) {
 			continue
@@ -126,15 +128,18 @@ func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 		if i >= maxIntroducingSteps || step.N > MaxScannedEvents {
 			break
 		}
+		cursor.Seek(step.N)
 		box := textBox{event: step.N - 1, hasStrip: hasStrip}
 		switch q, asks := questionAt(rec, i); {
 		case asks && i == 0: // the opening prepares for the question, so it defines a term of that too
 			box.text = i18n.JoinSentences(Opening(rec), i18n.Text(q.Ask))
 			box.spare = boxHeight - height(Opening(rec))
 		case !asks && step.Alike == nil:
-			cursor.Seek(step.N)
 			box.text = step.Explain(teller, cursor)
 			box.spare = boxHeight - height(box.text) - feedbackHeight(rec, step)
+		}
+		if box.spare > 0 && !layout.Calls(cursor, playback.CountedBefore(rec, step.From)).IsEmpty() {
+			box.spare-- // the least that the calls take
 		}
 		boxes = append(boxes, box)
 	}

@@ -49,7 +49,7 @@ func ofRun(rec *scenarios.Recording) Step {
 	if ending := rec.Findings().Finish; ending != nil {
 		return ofFinish(rec, ending)
 	}
-	if _, concluded := rec.PlayedEvents(); concluded {
+	if n, concluded := rec.PlayedEvents(); concluded && !isViolationOver(rec, n) {
 		last := len(rec.Stops()) - 1
 		return Step{Index: last, Events: rec.Stops()[last], reason: "conclusion"}
 	}
@@ -61,6 +61,17 @@ func ofRun(rec *scenarios.Recording) Step {
 	step := mostSerious(rec)
 	step.Events = playback.Shown(rec, step.Index)
 	return step
+}
+
+// isViolationOver reports whether a lock has had too many holders in the first n events, but no longer has. A picture of that
+// moment would hide the result, unless an account shows its consequence.
+func isViolationOver(rec *scenarios.Recording, n int) bool {
+	if len(rec.Trace.Summary().Violations) == 0 || rec.Plan.UsesAccount() {
+		return false
+	}
+	c := rec.Trace.Cursor()
+	c.Seek(n)
+	return !rec.Trace.ExceedsPermits(c.State().Procs)
 }
 
 // mostSerious applies the rules. Among equal steps, it returns the earliest.

@@ -49,8 +49,8 @@ func (x *exchange) isFor(c view.Claim) bool { return x.client == c.Owner && x.re
 func (x *exchange) isRefused() bool { return x.reply.Err == trace.Taken }
 
 // refusedRetries returns the refusals that a client gets from its own abandoned keys, for each such client. They come from its
-// latest complete attempt, whose other results may be out of date. The picture omits other retries, because the holder explains them.
-func (b *builder) refusedRetries() (groups [][]*exchange) {
+// latest complete attempt, whose other results may be out of date. The calls omit other retries, because the holder explains them.
+func (b *builder) refusedRetries(since int) (groups [][]*exchange) {
 	isNotRefused := func(x *exchange) bool { return !x.isRefused() }
 	isUnderway := func(x *exchange) bool { return min(x.ended, x.lost) >= b.cursor.N() }
 	for _, c := range b.view.Claims() {
@@ -58,7 +58,7 @@ func (b *builder) refusedRetries() (groups [][]*exchange) {
 			continue
 		}
 		isOther := func(x *exchange) bool { return !x.isFor(c) }
-		own := groupByCommand(slices.DeleteFunc(slices.Clone(b.exchanges.all), isOther))
+		own := groupByCommand(slices.DeleteFunc(slices.Clone(b.exchanges.all), isOther), since)
 		for _, group := range slices.Backward(own) {
 			releases := group[0].request.Op != own[0][0].request.Op // the client's first command was an acquisition
 			if releases || slices.ContainsFunc(group, isUnderway) {

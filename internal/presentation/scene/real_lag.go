@@ -30,7 +30,7 @@ type staleAnswer struct {
 // addObservedLag notes which deleted znode a real server has been seen to keep. The note lasts while that server is partitioned, and
 // so cannot catch up. The current step starts at the event numbered from.
 func (b *builder) addObservedLag(from int) {
-	for _, stale := range slices.Backward(b.calls.staleAnswers) {
+	for _, stale := range slices.Backward(b.exchanges.staleAnswers) {
 		if stale.event >= b.cursor.N() {
 			continue
 		}

@@ -34,6 +34,7 @@ func (s *Scene) ShowRelease(total *Cost) {
 	s.Outlook = ""
 	s.Messages = nil
 	s.Commands = nil
+	s.calls = Calls{}
 	s.UsesCommands = false
 	s.Omission = nil
 	if len(woken) > 0 {

@@ -41,7 +41,6 @@ type runIndex struct {
 	restartLosses []restartLoss
 
 	// Its clients and servers.
-	calls        callLog
 	exchanges    exchangeLog
 	lockRequests lockRequests
 	contacts     map[trace.Node][]contact // the servers that each client turns to, in order
@@ -77,7 +76,6 @@ func newRunIndex(t *trace.Trace, earlier *runIndex) *runIndex {
 		deleted:      map[string]int{},
 		leases:       map[string]time.Duration{},
 		ttls:         map[revision]ttlPeriod{},
-		calls:        newCallLog(),
 		exchanges:    newExchangeLog(),
 		lockRequests: newLockRequests(),
 		contacts:     map[trace.Node][]contact{},
@@ -138,7 +136,6 @@ func (s *scanner) noteEvent(e *trace.Event) {
 	s.values.note(s.cursor, e)
 	s.tokens.note(e)
 	s.history.note(e)
-	s.calls.note(s.cursor, e)
 	s.exchanges.note(s.cursor, e)
 	s.hasQueue = s.hasQueue || e.Msg.Append
 	switch {

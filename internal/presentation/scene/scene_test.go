@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -19,7 +20,7 @@ func eachStep(rec *scenarios.Recording, visit func(scenarios.Stop, *trace.Cursor
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, stop := range rec.Stops() {
 		c.Seek(stop.N)
-		visit(stop, c, layout.At(c, stop.From))
+		visit(stop, c, layout.WithCalls(c, stop.From, playback.CountedBefore(rec, stop.From)))
 	}
 }
 

@@ -94,8 +94,8 @@ func (s *Scene) Text() string {
 	for _, m := range s.Lost {
 		status(msg.T("text.link", "a", s.Name(m.From), "b", s.Name(m.To)), m.LongLabel())
 	}
-	for _, c := range s.Commands {
-		status(s.Name(c.Client), c.Text, c.Outcome)
+	if !s.calls.IsEmpty() {
+		lines = append(lines, i18n.Sentence(s.calls.Text()))
 	}
 	if len(s.Messages) > 0 {
 		lines = append(lines, msg.N("text.messages", len(s.Messages)))

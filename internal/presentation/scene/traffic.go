@@ -180,7 +180,7 @@ func (s *Scene) Before(c *trace.Cursor, event int) *Scene {
 	c.Seek(event)
 	earlier := s.layout.At(c, min(s.from, c.N()))
 	earlier.Messages, earlier.Writes, earlier.Lost = nil, nil, nil
-	earlier.Commands = nil
+	earlier.UsesCommands = s.UsesCommands
 	earlier.ShortNames = s.ShortNames
 	if s.Handover != nil {
 		earlier.ShowRelease(s.Handover)

@@ -25,6 +25,7 @@ import (
 type screen struct {
 	cursor  *trace.Cursor // at the end of the step
 	from    int           // the step's first event
+	seen    int           // the number of events at the screen from which → leads here
 	facts   []fact.Fact   // those that the text states, with their consequences
 	picture *scene.Scene
 	before  *scene.Scene // the picture of the previous step, or nil
@@ -42,6 +43,8 @@ var laws = []func(*screen) []string{
 	(*screen).namedLeaderIsDrawn,
 	(*screen).lostKeysAreDrawn,
 	(*screen).listingsAreComplete,
+	(*screen).requestsAreListed,
+	(*screen).callsAreNew,
 }
 
 func (s *screen) violations() (all []string) {
@@ -73,7 +76,8 @@ func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *
 		step := playback.Shown(rec, i)
 		s.cursor.Seek(step.N)
 		s.from = step.From
-		s.picture = layout.At(s.cursor, step.From)
+		s.seen = eventsBefore(rec, i)
+		s.picture = layout.WithCalls(s.cursor, step.From, playback.CountedBefore(rec, step.From))
 		s.facts = nil
 		for _, f := range fact.Select(fact.Step(s.cursor, step.From, step.Told, step.Alike)) {
 			s.facts = append(append(s.facts, f), f.Then...)
@@ -86,6 +90,16 @@ func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *
 			s.leader = leaders[0]
 		}
 	}
+}
+
+// eventsBefore returns the number of events at the last step before an index that stepping does not pass over.
+func eventsBefore(rec *scenarios.Recording, index int) int {
+	for i := index - 1; i >= 0; i-- {
+		if !playback.IsPassedOver(rec, i) {
+			return rec.Stops()[i].N
+		}
+	}
+	return 0
 }
 
 func (s *screen) name(n trace.Node) string { return s.cursor.Trace().Name(n) }

@@ -114,6 +114,8 @@ func TestLawsRejectFalseScreens(t *testing.T) {
 		{"herd", func(s *screen) { s.picture.Notifications = 0 }, "the total grows by 0"},
 		{"herd", func(s *screen) { s.picture.Release = &scene.Cost{Notifications: 1} }, "costs 1 notifications"},
 		{"herd", func(s *screen) { s.picture.Entries = []scene.Entry{{Path: "/lock/lock-node"}} }, "the text deletes"},
+		{"herd", func(s *screen) { s.picture.Requests++ }, "but the calls add up to"},
+		{"herd", func(s *screen) { s.seen = s.cursor.N() }, "which is no new request"},
 		{"children", func(s *screen) { s.picture.Entries = nil }, "the text creates"},
 		{"crash-leader", replaceRole(trace.Looking, trace.Following), "there is no leader"},
 		{"crash-leader", omitFacts(fact.WinsElection), "takes over in the picture"},

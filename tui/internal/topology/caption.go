@@ -43,7 +43,7 @@ func (p *Picture) drawScene() {
 		counts = nil
 	}
 	top := int(size)
-	p.drawCauses(seats, top-1)
+	p.drawLosses(seats)
 	lines := p.captionHeight(h - top)
 	isCramped := h-top-lines < max(1, min(p.stripHeight, UsualStripHeight))
 	if isCramped && lines > 1 && p.fitsCaption(lines-1) {

@@ -7,22 +7,23 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/runtest"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
 )
 
-// picturesOf returns the picture of each step of a run, as a terminal of 80 by 24 cells shows it.
+// picturesOf returns the picture of each step of a run, as a terminal of 80 by 24 cells shows it, followed by its calls.
 func picturesOf(t *testing.T, rec *scenarios.Recording) (pictures []string) {
 	const width = 80
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, stop := range rec.Stops() {
 		c.Seek(stop.N)
-		s := layout.At(c, stop.From)
+		s := layout.WithCalls(c, stop.From, playback.CountedBefore(rec, stop.From))
 		draw(t, s, uitest.PlainLook(true), width, PaneHeight(width, Boxed)) // ASCII arrows are wider
 		_, text := draw(t, s, uitest.PlainLook(false), width, PaneHeight(width, Boxed))
-		pictures = append(pictures, text)
+		pictures = append(pictures, text+"\n"+scene.CallsOf(s).Text())
 	}
 	return pictures
 }
@@ -45,7 +46,7 @@ func TestPictureShowsCause(t *testing.T) {
 		"redis-expire":           {"NX → no reply yet", "NX → reply lost", "NX → refused"},
 		"redis-stale-lock":       {"no TTL", `value "A#1 t=10s"`, `redis ┄▷ B (reply: "A#1 t=10s")`},
 		"redis-semaphore":        {"counter", `value "3"`, "(reply: 1)", "ZADD lock 1 A#1"},
-		"missed-unlock":          {"SUBSCRIBE lock:free → in flight", "PUBLISH to 0 subscribers; c2: SUBSCRIBE"},
+		"missed-unlock":          {"SUBSCRIBE lock:free → in flight", "PUBLISH to 0 subscribers; c2: earlier SUBSCRIBE"},
 		"multi-lock":             {"c1 holds a lock, and c2 part of one."},
 		"watchdog":               {"PUBLISH to 0 subscribers", "→ not the owner"},
 		"redlock-error":          {"→ OK (r1 r2 r3 r4), request lost (r5)"},
@@ -75,7 +76,7 @@ func TestBarrierDrawsEveryNotification(t *testing.T) {
 
 func TestPictureOmitsOutdatedResults(t *testing.T) {
 	for _, picture := range picturesOf(t, uitest.Record(t, "redlock-error")) {
-		if strings.Contains(picture, "refused (r1 r2 r3 r4),") {
+		if strings.Contains(picture, "refused (r1 r2 r3 r4), request lost") {
 			t.Errorf("a retry has a result from r5, which has changed since:\n%s", picture)
 		}
 	}
@@ -149,7 +150,7 @@ func TestLongRunSaysWhatItOmits(t *testing.T) {
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for events, isLate := range map[int]bool{limit: false, limit + 1: true, rec.Trace.Len(): true} {
 		c.Seek(events)
-		s := layout.At(c, events-10)
+		s := layout.WithCalls(c, events-10, events-10)
 		if hasCommands := len(s.Commands) > 0; hasCommands == isLate {
 			t.Errorf("after %d events, got the commands %v", events, s.Commands)
 		}

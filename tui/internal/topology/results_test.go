@@ -10,13 +10,13 @@ import (
 
 func TestPictureShowsResults(t *testing.T) {
 	for lesson, wants := range map[string][]string{
-		"last-check":        {"c1: exists lock-0 → exists"},
-		"stale-read":        {"→ exists (zk1, stale)", "has lock-0,1", "deleted on zk3"},
+		"last-check":        {"c1: exists lock-0 → yes"},
+		"stale-read":        {"→ yes (zk1, stale)", "has lock-0,1", "deleted on zk3"},
 		"write":             {`read "old"`, `read "new"`},
 		"missed-change":     {`read "slow"`, `read "faster"`, "earlier notification"},
 		"after-expiry":      {"c2's, deleted by c1", "disconnected"},
-		"gone-before-watch": {"c2: exists lock-0 → does not exist"},
-		"controller-epoch":  {"→ BadVersion"},
+		"gone-before-watch": {"c2: earlier exists lock-0 (watch) → no"},
+		"controller-epoch":  {"→ late reply: BadVersion"},
 		"redlock-error":     {"orphaned", "c1 is blocked by the keys", "→ refused (r1 r2 r3 r4)"},
 		"barrier":           {"watching", "passed"},
 		"semaphore":         {"┆ watches"},

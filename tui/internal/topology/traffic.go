@@ -9,7 +9,7 @@ import (
 	"lockstep/tui/look"
 )
 
-// drawTraffic draws the faulty links, the writes, the lost messages, the commands or why there are none, and the messages in
+// drawTraffic draws the faulty links, the writes, the lost messages, the note on omitted details, and the messages in
 // flight from column x of line y. It returns the column after them, or 0 if there are none.
 func (p *Picture) drawTraffic(x, y int) (end int) {
 	s := p.scene
@@ -36,9 +36,6 @@ func (p *Picture) drawTraffic(x, y int) (end int) {
 	if len(s.Lost) > 0 {
 		long, short := p.messageRoutes(s.Lost, "┄╳")
 		add(fit(p.width-1-x, long.format(true), short.format(true), short.format(false)), look.Bad)
-	}
-	if !p.hasCommands {
-		add(fit(p.width-1-x, p.commandForms()...), look.Voice)
 	}
 	add(fit(p.width-1-x, s.Omission...), look.Faint)
 	if len(s.Messages) > 0 {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"lockstep/internal/presentation/scene"
 )
 
 // legendKinds lists, in order, the classes of the shapes that need an explanation. "znode" stands for the entries of a
@@ -15,25 +17,29 @@ func (p *painter) footnote(key, class, text string) {
 	p.bottom += 22
 }
 
-// drawCommands draws the most complete form of the step's commands that is legible. Their line is reserved in every step.
-func (p *painter) drawCommands() {
-	const size, legibleSize, rowHeight = 15, 12, 24
-	const capitalWidth = 1.15 // relative to textWidth
+// drawCalls draws the step's calls. Their lines are reserved in every step.
+func (p *painter) drawCalls() {
 	if !p.UsesCommands {
 		return
 	}
-	room := (p.width - 2*gap) / capitalWidth
-	for _, form := range p.CommandForms() {
-		if textWidth(form)*legibleSize <= room {
-			p.add("commands", "", label{form, "", size}.fit(room).elementAt(point{p.width / 2, p.bottom + rowHeight/2}))
-			break
-		}
+	size, rows := 14.0, 2
+	if p.width < Wide {
+		size, rows = 12, 3
 	}
-	p.bottom += rowHeight
+	rowHeight := size + 4
+	fits := func(line string) bool { return textWidth(line)*size <= p.width-2*gap }
+	var texts []Element
+	for i, line := range scene.CallsOf(p.Scene).Lines(rows, fits) {
+		texts = append(texts, label{strings.TrimSpace(line), "", size}.elementAt(point{p.width / 2, p.bottom + (float64(i)+0.5)*rowHeight}))
+	}
+	if texts != nil {
+		p.add("commands", "", texts...)
+	}
+	p.bottom += float64(rows) * rowHeight
 }
 
 func (p *painter) drawFootnotes() {
-	p.drawCommands()
+	p.drawCalls()
 	p.drawLegend()
 	p.drawCost()
 	if p.Omission != nil {

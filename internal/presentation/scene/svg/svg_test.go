@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -21,7 +22,7 @@ func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) 
 	layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, stop := range rec.Stops() {
 		cursor.Seek(stop.N)
-		all = append(all, layout.At(cursor, stop.From))
+		all = append(all, layout.WithCalls(cursor, stop.From, playback.CountedBefore(rec, stop.From)))
 	}
 	return all
 }

@@ -8,9 +8,8 @@ import (
 	"lockstep/tui/look"
 )
 
-// drawCauses draws the step's lost messages above their clients, and its commands on line y beneath them. It uses only the
-// cells that the picture has left free. Commands that do not fit are left to [Picture.drawTraffic].
-func (p *Picture) drawCauses(seats *seating, y int) {
+// drawLosses draws the step's lost messages above their clients. It uses only the cells that the picture has left free.
+func (p *Picture) drawLosses(seats *seating) {
 	if seats.isCrowd() {
 		return
 	}
@@ -22,29 +21,6 @@ func (p *Picture) drawCauses(seats *seating, y int) {
 		}
 		p.drawLoss(s.Clients[i].Node, column)
 	}
-	if len(s.Commands) == 0 {
-		return
-	}
-	last := s.Commands[len(s.Commands)-1]
-	sender := slices.IndexFunc(s.Clients, func(c scene.Client) bool { return c.Node == last.Client })
-	if sender < 0 {
-		return
-	}
-	for _, form := range p.commandForms() {
-		if p.drawNear(seats.columns[sender].center(), rect{0, y, p.width, 1}, form, look.Voice) {
-			p.hasCommands = true
-			return
-		}
-	}
-}
-
-// commandForms returns the forms of the commands as they are drawn, because their arrows are wider in ASCII.
-func (p *Picture) commandForms() []string {
-	forms := p.scene.CommandForms()
-	for i, form := range forms {
-		forms[i] = p.transliterate(form)
-	}
-	return forms
 }
 
 // drawLoss marks the first message that a client has lost, beside the wires above its column.

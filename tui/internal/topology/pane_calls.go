@@ -1,0 +1,30 @@
+package topology
+
+import (
+	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/scene"
+	"lockstep/tui/look"
+	"lockstep/tui/pane"
+)
+
+// A callsCache holds the calls of the latest moment, because one redraw asks for them several times.
+type callsCache struct {
+	layout   *scene.Layout // which changes with the run and the language
+	since, n int
+	calls    scene.Calls
+}
+
+// Calls renders the calls that lead to the picture of a moment, in at most h lines of w cells. A screen shows them at the top of
+// the moment's text.
+func (p *Pane) Calls(m *pane.Moment, w, h int) []string {
+	p.load(m.Rec)
+	since := playback.CountedBefore(m.Rec, m.From)
+	if c := &p.latestCalls; c.layout != p.layout || c.since != since || c.n != m.N() {
+		*c = callsCache{p.layout, since, m.N(), p.layout.Calls(m.Cursor, since)}
+	}
+	lines := p.latestCalls.calls.Lines(h, func(line string) bool { return look.Width(m.Look.Transliterate(line)) <= w })
+	for i, line := range lines {
+		lines[i] = m.Look.Paint(look.Voice, m.Look.Transliterate(line))
+	}
+	return lines
+}
