@@ -1,7 +1,7 @@
 title: Child watches
 chapter: Waiting for a lock
 goal: See the herd effect return when every waiter watches the whole queue.
-tags: [herd effect, sequential znodes]
+tags: [herd effect, sequential znodes, notification storm]
 questions:
   - Why not set a watch on the parent node with getChildren?
   - When does NodeChildrenChanged fire?

@@ -1,7 +1,7 @@
 title: Leader election
 chapter: Beyond locks
 goal: See how clients elect a leader, and why two can think they are the leader.
-tags: [leader election, two leaders, session expiry, pause]
+tags: [leader election, two leaders, session expiry, pause, leader]
 questions:
   - How do I elect a leader among my processes?
   - Why are there two leaders at the same time?

@@ -1,7 +1,7 @@
 title: Failure detection
 chapter: Beyond locks
 goal: See how long it takes to detect a crash, and why a slow client looks like a crashed one.
-tags: [failure detection, cluster membership, heartbeat, session expiry, false suspicion]
+tags: [failure detection, cluster membership, heartbeat, session expiry, false suspicion, liveness, keepalive, health check]
 questions:
   - How does ZooKeeper detect that a client is dead?
   - What session timeout should I choose?

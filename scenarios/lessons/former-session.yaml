@@ -1,10 +1,11 @@
 title: Stale znodes after a restart
 chapter: Holder failures
 goal: See why a restarted client must not reuse the znode from its previous session.
-tags: [restart, session, ephemeral, two holders]
+tags: [restart, session, ephemeral, two holders, graceful shutdown, SIGTERM, shutdown hook]
 questions:
   - Why does my old ephemeral node still exist after a restart?
   - Why does my ephemeral node disappear shortly after a restart?
+  - Should a client close its session on SIGTERM, for a graceful shutdown?
 source: https://issues.apache.org/jira/browse/CURATOR-604
 text: |
   c1 holds the lock, crashes and restarts a second later. Its old znode **still exists**, because

@@ -1,7 +1,7 @@
 title: Read/write locks
 chapter: Advanced locks
 goal: See how readers share a lock while writers get exclusive access.
-tags: [read/write lock, shared lock]
+tags: [read/write lock, shared lock, rwlock, rw lock, RWMutex, ReadWriteLock]
 questions:
   - How do I build a read/write lock with ZooKeeper?
   - Can several readers share a lock?

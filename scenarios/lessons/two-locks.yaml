@@ -1,10 +1,11 @@
 title: Lock ordering
 chapter: Advanced locks
 goal: See how two locks can deadlock when they are acquired in different orders.
-tags: [deadlock, lock order, several locks]
+tags: [deadlock, lock order, several locks, circular wait]
 questions:
   - Why do two clients deadlock when each takes two locks?
   - In what order should I acquire several locks?
+  - Is the ZooKeeper lock deadlock-free?
 source: https://www.postgresql.org/docs/current/explicit-locking.html#LOCKING-DEADLOCKS
 text: |
   To transfer money between two accounts, a client must lock both. c1 transfers from `left` to

@@ -1,7 +1,7 @@
 title: How a write is replicated
 chapter: Beyond locks
 goal: See when a write commits, and why a client can still read the old value.
-tags: [quorum, replication, zab, atomic broadcast, consistency, stale read]
+tags: [quorum, replication, zab, atomic broadcast, consistency, stale read, consensus]
 questions:
   - How does ZAB commit a write?
   - Is ZooKeeper strongly consistent?
