@@ -62,10 +62,11 @@ type Run struct {
 	// Deprecated: Introduction is always empty. Each step lists the Words that it introduces.
 	Introduction [][2]string `json:"introduction,omitempty"`
 
-	Sources []string           `json:"sources,omitempty"`
-	Limits  *locklimits.Report `json:"limits,omitempty"`  // which faults break the lock
-	Edited  bool               `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
-	Warning string             `json:"warning,omitempty"` // warning that is shown at every step
+	Sources     []string           `json:"sources,omitempty"`
+	Limits      []string           `json:"-"`                 // LimitsTable as a heading and paragraphs
+	LimitsTable *locklimits.Report `json:"limits,omitempty"`  // which faults break the lock
+	Edited      bool               `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
+	Warning     string             `json:"warning,omitempty"` // warning that is shown at every step
 
 	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
 	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
@@ -207,7 +208,8 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Finale.Edition = scenarios.LatestEdition(r.Finale.Lesson)
 	}
 	if l := locklimits.OfRun(rec); l != nil {
-		r.Limits = l.Report()
+		r.LimitsTable = l.Report()
+		r.Limits = r.LimitsTable.Paragraphs()
 	}
 	r.Edited = rec.Edited()
 	r.Confirm = confirm.For(rec)

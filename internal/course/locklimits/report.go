@@ -45,6 +45,15 @@ func (r *Report) TableLines(w int, transliterate func(string) string) []string {
 	return table.Lines(w)
 }
 
+// Paragraphs returns the title, a line for each fault, and the notes.
+func (r *Report) Paragraphs() []string {
+	all := []string{r.Title}
+	for _, row := range r.Table[1:] {
+		all = append(all, i18n.WithLabel(row[0], row[1]))
+	}
+	return append(all, r.Notes...)
+}
+
 // listedCases returns the cases that get a row, worst first.
 func (l *Lock) listedCases() (names []string) {
 	for _, o := range outcomes {
