@@ -58,7 +58,7 @@ func (cs Calls) Lines(rows int, fits func(line string) bool) []string {
 	if cs.IsEmpty() || rows <= 0 {
 		return nil
 	}
-	if lines, ok := cs.lineByLine(fits); ok && len(lines) <= rows {
+	if lines, ok := cs.lineByLine(rows, fits); ok && len(lines) <= rows {
 		return lines
 	}
 	for ; len(cs.Listed) > 0; cs = cs.withoutEarliest() {
@@ -78,22 +78,37 @@ func (cs Calls) Text() string {
 	return lines[0]
 }
 
-// lineByLine gives each series of calls by the same clients one line. It reports whether that is possible.
-func (cs Calls) lineByLine(fits func(string) bool) (lines []string, ok bool) {
-	for rest := cs.Listed; len(rest) > 0; {
-		n := slices.IndexFunc(rest, func(c Command) bool { return c.Client != rest[0].Client })
-		if n < 0 {
-			n = len(rest)
+// lineByLine starts a line for each series of calls by the same clients. A series that would have to shorten more than its first
+// call takes a second line, if there is one to spare. It reports whether every series fits.
+func (cs Calls) lineByLine(rows int, fits func(string) bool) (lines []string, ok bool) {
+	before, after := cs.notes()
+	all := cs.series()
+	spare := rows - len(before) - len(all) - len(after)
+	for _, series := range all {
+		own := 1
+		if mild, _ := series.wrap(int(withoutRoutine), fits); len(mild) > 1 && spare > 0 {
+			own = 2
 		}
-		line, ok := Calls{Listed: rest[:n]}.leastShortened(1, fits)
+		wrapped, ok := series.leastShortened(own, fits)
 		if !ok {
 			return nil, false
 		}
-		lines = append(lines, line...)
-		rest = rest[n:]
+		spare -= len(wrapped) - 1
+		lines = append(lines, wrapped...)
 	}
-	before, after := cs.notes()
 	return slices.Concat(before, lines, after), true
+}
+
+// series divides the listed calls wherever their senders change.
+func (cs Calls) series() (all []Calls) {
+	for i, c := range cs.Listed {
+		if i == 0 || c.Client != cs.Listed[i-1].Client {
+			all = append(all, Calls{})
+		}
+		last := &all[len(all)-1]
+		last.Listed = append(last.Listed, c)
+	}
+	return all
 }
 
 // leastShortened returns the most complete form of the calls that can be wrapped in the given number of lines, if there is one.
