@@ -82,7 +82,7 @@ func searchDocuments() (documents []search.Document, err error) {
 			return nil, err
 		}
 		// Most lessons take the name of their service for granted.
-		passages := append(s.passages(), search.Passage{Text: p.service().Messages, Weight: tagWeight})
+		passages := append(s.passages(), search.Passage{Text: p.service().Messages, Weight: tagWeight, IsLabel: true})
 		documents = append(documents, search.Document{Entry: search.Entry{Kind: search.Lesson, Name: name}, Passages: passages, Cues: p.searchCues()})
 	}
 	activities, err := Activities(context.Background())
@@ -144,21 +144,24 @@ func translations(weight int, text func(language string) string) (passages []sea
 // passages returns the searchable parts of a lesson, or of an activity's description, in every language.
 func (s *Scenario) passages() (passages []search.Passage) {
 	add := func(weight int, text string) { passages = append(passages, search.Passage{Text: text, Weight: weight}) }
+	addLabel := func(weight int, text string) {
+		passages = append(passages, search.Passage{Text: text, Weight: weight, IsLabel: true})
+	}
 	languages := i18n.Languages()
 	for _, question := range s.Questions {
 		for _, language := range languages {
 			passages = append(passages, search.Passage{Text: i18n.TextIn(language, question), Weight: questionWeight, Question: question})
 		}
 	}
-	add(titleWeight, s.Name())
+	addLabel(titleWeight, s.Name())
 	var texts []string
 	for _, language := range languages {
 		translate := func(english string) string { return i18n.TextIn(language, english) }
-		add(titleWeight, translate(s.Title))
+		addLabel(titleWeight, translate(s.Title))
 		add(goalWeight, translate(s.Goal))
 		add(chapterWeight, translate(s.Chapter))
 		for tag := range strings.SplitSeq(translate(strings.Join(s.Tags, ", ")), ", ") {
-			add(tagWeight, tag)
+			addLabel(tagWeight, tag)
 		}
 		texts = append(texts, i18n.MapParagraphs(s.Text, translate))
 	}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/i18n/search"
+	"lockstep/lock"
 	"lockstep/mistake"
 )
 
@@ -14,23 +16,52 @@ import (
 // every lesson.
 type unknownLessonError struct{ name string }
 
-// Error suggests an existing file, or else the lessons with that tag, a lesson with a similar name, or those whose tags have
-// that word.
+// maxSuggestedLessons is the number of lessons that are suggested for a topic.
+const maxSuggestedLessons = 3
+
+// Error suggests an existing file, a similar name, or else the lessons that a search for the name finds.
 func (e unknownLessonError) Error() string {
-	const maxSuggested = 8
-	file, similar := fileNamedLike(e.name), mistake.Nearest(e.name, lessonOrder)
-	tagged := lessonsTagged(e.name, isSameTag)
-	if len(tagged) == 0 && similar == "" {
-		tagged = lessonsTagged(e.name, strings.Contains)
+	if meant := e.meant(); meant != "" {
+		return fmt.Sprintf("unknown lesson %q%s", e.name, mistake.DidYouMean(meant))
 	}
-	if file == "" && len(tagged) > 0 {
-		return fmt.Sprintf("unknown lesson %q; for that topic, try %s", e.name, mistake.Either(tagged[:min(len(tagged), maxSuggested)]))
-	}
-	if suggestion := cmp.Or(file, similar); suggestion != "" {
-		return fmt.Sprintf("unknown lesson %q%s", e.name, mistake.DidYouMean(suggestion))
+	if _, lessons := e.Topic(); len(lessons) > 0 {
+		return fmt.Sprintf("unknown lesson %q; for that topic, try %s", e.name, mistake.Either(lessons))
 	}
 	return fmt.Sprintf(`unknown lesson %q; run "lockstep list" to see the lessons, or give a path such as ./mine.yaml`, e.name)
 }
+
+// meant returns the file, lesson or lock that the name may be a misspelling of, or "".
+func (e unknownLessonError) meant() string {
+	return cmp.Or(fileNamedLike(e.name), spelledLike(e.name, slices.Concat(lessonOrder, lock.Names())))
+}
+
+// Topic returns the name, and the first lessons that a search for it finds. There are none for a misspelling.
+func (e unknownLessonError) Topic() (name string, lessons []string) {
+	if e.meant() != "" {
+		return e.name, nil
+	}
+	for _, match := range Search(e.name) {
+		lessons = append(lessons, match.Lesson)
+	}
+	return e.name, lessons[:min(len(lessons), maxSuggestedLessons)]
+}
+
+// spelledLike returns the one of some names that a word may be a misspelling of, or "". The topic of a lesson is spelled rightly,
+// and so stands only for another form of itself: "fence" for "fenced", but not "deadlock" for "redlock".
+func spelledLike(word string, names []string) string {
+	similar := mistake.Nearest(word, names)
+	if similar == word { // the lock "redis", where a lesson is expected
+		return ""
+	}
+	isOtherForm := strings.HasPrefix(similar, strings.ToLower(word)) || strings.HasPrefix(strings.ToLower(word), similar)
+	if similar != "" && !isOtherForm && isTopic(word) {
+		return ""
+	}
+	return similar
+}
+
+// isTopic reports whether a lesson has a word in its name, its title or its tags.
+func isTopic(word string) bool { return len(search.LessonsAbout(Catalog(), word)) > 0 }
 
 // fileNamedLike returns an existing file that name may stand for, or "".
 func fileNamedLike(name string) string {
@@ -40,30 +71,4 @@ func fileNamedLike(name string) string {
 		}
 	}
 	return ""
-}
-
-// lessonsTagged returns the lessons with a tag that matches a topic, once both are normalized.
-func lessonsTagged(topic string, matches func(tag, topic string) bool) (names []string) {
-	isMatch := func(tag string) bool { return matches(normalizeTag(tag), normalizeTag(topic)) }
-	for _, name := range lessonOrder {
-		if s, err := Lesson(name); err == nil && slices.ContainsFunc(s.Tags, isMatch) {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
-// isTopic reports whether some lesson has the name as a tag.
-func isTopic(name string) bool { return len(lessonsTagged(name, isSameTag)) > 0 }
-
-// isSameTag reports whether a topic is a tag or its plural.
-func isSameTag(tag, topic string) bool {
-	return topic == tag || topic == strings.TrimSuffix(tag, " ")+"s "
-}
-
-var tagSeparators = strings.NewReplacer("-", " ", "_", " ")
-
-// normalizeTag returns a tag in lower case, with a space on both sides of each word.
-func normalizeTag(tag string) string {
-	return " " + tagSeparators.Replace(strings.ToLower(tag)) + " "
 }

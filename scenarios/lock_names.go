@@ -105,11 +105,11 @@ func unknownLockError(name, file string) error {
 
 // unknownNameError is like [unknownLockError], for an argument that may also name a lesson.
 func unknownNameError(name, file string) error {
-	if file == "" && isTopic(name) {
-		return unknownLessonError{name}
-	}
-	if meant := cmp.Or(file, mistake.Nearest(name, append(LockNames(), lessonOrder...))); meant != "" {
+	if meant := cmp.Or(file, spelledLike(name, append(LockNames(), lessonOrder...))); meant != "" {
 		return fmt.Errorf("unknown lock or lesson %q%s", name, mistake.DidYouMean(meant))
+	}
+	if isTopic(name) {
+		return unknownLessonError{name}
 	}
 	return fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check --all-faults",
 		name, strings.Join(lock.Names(), ", "), lockToCopy)

@@ -38,7 +38,7 @@ func Main() int {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: reflow.Stdout}, cancel: cancel}
-	err := newRootCmd(out).ExecuteContext(ctx)
+	cmd, err := newRootCmd(out).ExecuteContextC(ctx)
 	out.flush()
 	defer reflow.Stderr.Flush() // there is nowhere to report a failure
 	warnings.flush()
@@ -64,14 +64,17 @@ func Main() int {
 		}
 		return status.code
 	}
-	printError(err)
+	printError(withLessonsOnTopic(cmd, err))
 	if errors.As(err, new(backend.UnavailableError)) || backend.IsLimit(err) {
 		return exitServerUnavailable
 	}
 	return exitInvalidInput
 }
 
-func printError(err error) { fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.ErrorText(err)) }
+func printError(err error) {
+	fmt.Fprintln(reflow.Stderr, "lockstep:", i18n.ErrorText(err))
+	printAttempts(reflow.Stderr, err)
+}
 
 // cancelWriter wraps standard output. It records the first write error and cancels the command, so that callers need
 // not check each write.

@@ -40,10 +40,10 @@ directory, with the playground, shell and tasks if the simulator is available.
 Each page is written in every language; --lang chooses that of index.html.`,
 		Example: `  lockstep page herd -o herd.html
   lockstep page queue --set n=3 -o queue.html
-  lockstep page my-lock.star -o my-lock.html
-  lockstep page broken.trace -o broken.html
   lockstep page shell queue -o task.html
-  lockstep page --all -o site`,
+  lockstep page --all -o site
+  lockstep page my-lock.star -o my-lock.html
+  lockstep page broken.trace -o broken.html`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if all {
 				return requireNoArgs(cmd, args)

@@ -96,6 +96,8 @@ A counterexample, a branch or a won challenge is repeated there, in the same ord
 or on the real clock, and opens with its verdict once it is complete.`,
 		Example: `  lockstep play queue
   lockstep play herd --set n=10
+  lockstep play queue --on real
+  lockstep play herd --on zk://127.0.0.1:2181
   lockstep play my-scenario.yaml --no-quiz
   lockstep play my-lock.star
   lockstep play crash-ephemeral --lock my-lock.star

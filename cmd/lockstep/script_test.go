@@ -16,6 +16,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(englishLocale{m}, map[string]func(){
 		"lockstep":      func() { os.Exit(realruns.Check(Main)) },
 		"careless-lock": carelessLock,
+		"watch-catalog": watchCatalog,
 	})
 }
 

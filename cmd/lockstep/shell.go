@@ -50,11 +50,11 @@ repeated on real servers.
 A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
 		Example: `  lockstep shell
   lockstep shell tree
+  lockstep shell --on zk://127.0.0.1:2181
   lockstep shell tree --format json < answer.txt
   lockstep shell < tutorial.txt
   lockstep shell session.trace
-  lockstep shell session.trace --on real
-  lockstep shell --on zk://127.0.0.1:2181`,
+  lockstep shell session.trace --on real`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: cobra.FixedCompletions(scenarios.TaskNames(), cobra.ShellCompDirectiveDefault),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -10,9 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"lockstep/mistake"
-	"lockstep/scenarios"
 )
 
 // Usage errors follow the same pattern as other errors: they state what was found and what was expected.
@@ -39,7 +36,8 @@ func requireTwoScenarios(cmd *cobra.Command, args []string) error {
 		return nil
 	}
 	words := append([]string{cmd.Name()}, args...)
-	return fmt.Errorf("%s: expected at least two lessons or files (run %s list to see the lessons)", strings.Join(words, " "), invocation())
+	err := fmt.Errorf("%s: expected at least two lessons or files (run %s list to see the lessons)", strings.Join(words, " "), invocation())
+	return withExamples(err, cmd)
 }
 
 func requireNoArgs(cmd *cobra.Command, args []string) error {
@@ -47,24 +45,6 @@ func requireNoArgs(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("%s: unexpected argument %q", cmd.Name(), args[0])
 	}
 	return nil
-}
-
-// rejectUnknownCommand validates the root command's arguments. Any remaining argument is an unknown command.
-func rejectUnknownCommand(root *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return nil
-	}
-	text := fmt.Sprintf("unknown command %q; expected %s", args[0], mistake.Either(subcommandNames(root)))
-	root.SuggestionsMinimumDistance = 2
-	switch suggestions := root.SuggestionsFor(args[0]); {
-	case slices.Contains(scenarios.Names(), args[0]):
-		text += fmt.Sprintf(" (did you mean run %s?)", args[0])
-	case root.Flags().Lookup(args[0]) != nil:
-		text += mistake.DidYouMean("--" + args[0])
-	case len(suggestions) > 0:
-		text += fmt.Sprintf(" (did you mean %s?)", suggestions[0])
-	}
-	return errors.New(text)
 }
 
 // subcommandNames returns the names of the subcommands that the help text lists.
@@ -101,22 +81,46 @@ func flagError(cmd *cobra.Command, err error) error {
 	case errors.As(err, &missing):
 		return fmt.Errorf("--%s requires a value", missing.GetFlag().Name)
 	case errors.As(err, &unknown):
-		flag := "--" + unknown.GetSpecifiedName()
-		if unknown.GetSpecifiedShortnames() != "" {
-			flag = "-" + unknown.GetSpecifiedName()
-		}
-		args := os.Args[1:]
-		meant := flagForSetting(cmd, args, unknown.GetSpecifiedName(), valueAfter(flag, args))
-		if meant == "" && flag == editionFlag {
-			meant = editionCommand(cmd, args)
-		}
-		if meant != "" {
-			return withSuggestion(fmt.Errorf("unknown flag %s", flag), meant)
-		}
-		return fmt.Errorf("unknown flag %s (see %s --help)", flag,
-			strings.Replace(cmd.CommandPath(), "lockstep", invocation(), 1))
+		return unknownFlagError(cmd, unknown, os.Args[1:])
 	}
 	return err
+}
+
+// unknownFlagError returns the error for an unknown flag among the words of a command line. A wrong command or lesson before the
+// flag comes first, because the right one may have that flag.
+func unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError, words []string) error {
+	name := unknown.GetSpecifiedName()
+	flag := "--" + name
+	if letters := unknown.GetSpecifiedShortnames(); letters != "" {
+		name = shortFlagName(letters)
+		flag = "-" + name
+	}
+	if before := cmd.Flags().Args(); len(before) > 0 {
+		switch {
+		case !cmd.HasParent():
+			return unknownCommandError(cmd, words[slices.Index(words, before[0]):], flag)
+		case cmd.HasSubCommands():
+			return cmd.ValidateArgs(before)
+		case slices.Contains(lessonCommands, cmd.Name()) && checkLessonName(before[0]) != nil:
+			return checkLessonName(before[0])
+		}
+	}
+	if meant := flagMeant(cmd, flag, name, words); meant != "" {
+		return withSuggestion(fmt.Errorf("unknown flag %s", flag), meant)
+	}
+	err := fmt.Errorf("unknown flag %s (see %s --help)", flag, strings.Replace(cmd.CommandPath(), "lockstep", invocation(), 1))
+	return withExamples(err, cmd)
+}
+
+// lessonCommands lists the commands whose first argument can name a lesson, and can be no other word.
+var lessonCommands = []string{"play", "run", "compare", "verify"}
+
+// shortFlagName returns the name of the flag that follows a single dash: all the letters of "-server", but only "n" of "-n10".
+func shortFlagName(letters string) string {
+	if end := strings.IndexAny(letters, "=0123456789"); end > 0 {
+		return letters[:end]
+	}
+	return letters
 }
 
 // markExclusive makes it an error to combine flag with any of the others.

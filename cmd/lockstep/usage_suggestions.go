@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"lockstep/mistake"
 	"lockstep/scenarios"
@@ -19,6 +20,9 @@ const clientCountParam = "n"
 
 // clientCountNames are the names that users try for the number of clients.
 var clientCountNames = []string{clientCountParam, "clients", "processes"}
+
+// valuePlaceholder stands for a value that the user has yet to choose.
+const valuePlaceholder = "VALUE"
 
 var assignmentStart = regexp.MustCompile(`^\w+=`)
 
@@ -51,6 +55,31 @@ func flagsForArguments(cmd *cobra.Command, args []string) string {
 	return strings.Join(flags, " ")
 }
 
+// flagMeant returns what a user may mean by an unknown flag among the words of a command line, or "".
+func flagMeant(cmd *cobra.Command, flag, name string, words []string) string {
+	value := valueAfter(flag, words)
+	if meant := flagForSetting(cmd, words, name, value); meant != "" {
+		return meant
+	}
+	if flag == editionFlag {
+		return editionCommand(cmd, words)
+	}
+	var names []string
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden {
+			names = append(names, f.Name)
+		}
+	})
+	if meant := mistake.Nearest(name, names); meant != "" {
+		return "--" + meant
+	}
+	flagsItsFile := scenarios.IsPath(value) && slices.Equal(words, []string{cmd.Name(), flag, value}) // as in "run -f mine.yaml"
+	if flagsItsFile && cmd.ValidateArgs([]string{value}) == nil {
+		return shellJoin([]string{cmd.Name(), value})
+	}
+	return ""
+}
+
 // flagForSetting returns the flag that gives a setting a value. It returns "" unless the command, or a scenario among args, has
 // such a setting.
 func flagForSetting(cmd *cobra.Command, args []string, name, value string) string {
@@ -60,7 +89,7 @@ func flagForSetting(cmd *cobra.Command, args []string, name, value string) strin
 	}
 	for _, name := range names {
 		if f := cmd.Flags().Lookup(name); f != nil && f.Value.Type() != "bool" {
-			return "--" + name + " " + shellQuote(cmp.Or(value, "VALUE"))
+			return "--" + name + " " + shellQuote(cmp.Or(value, valuePlaceholder))
 		}
 	}
 	if cmd.Flags().Lookup("set") == nil {
@@ -100,7 +129,7 @@ func acceptedValue(s *scenarios.Scenario, name, value string) string {
 			return shellQuote(p.Choices()[other])
 		}
 	}
-	return "VALUE"
+	return valuePlaceholder
 }
 
 func hasParameter(s *scenarios.Scenario, name string) bool {

@@ -37,9 +37,9 @@ A scenario that an existing ensemble's settings do not allow is skipped. The exi
 status is then 3 if you named the scenario, or if --set made it too large.`,
 		Example: `  lockstep verify
   lockstep verify queue redis-failover
-  lockstep verify counterexample.yaml
   lockstep verify --set timeout=2s --set tick=500ms
-  lockstep verify herd --set n=20 --on zk://127.0.0.1:2181`,
+  lockstep verify herd --set n=20 --on zk://127.0.0.1:2181
+  lockstep verify counterexample.yaml`,
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, names []string) error {
 			if !c.target.Real() {

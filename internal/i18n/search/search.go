@@ -17,6 +17,7 @@ type Passage struct {
 	Text     string
 	Weight   int    // how well the passage's words indicate what the document is about
 	Question string // the English text, if the passage is a question that the document answers
+	IsLabel  bool   // it is a name, a title or a tag; see [LessonsAbout]
 }
 
 // A Document is an entry with its text.
@@ -43,6 +44,7 @@ type passage struct {
 	Terms  []string `json:"terms"`
 
 	question string
+	isLabel  bool
 }
 
 // New indexes documents. The synonyms map a term to the phrases that mean it. The phrases of the term "" are ignored.
@@ -70,7 +72,7 @@ func New(synonyms map[string][]string, documents []Document) *Index {
 		weights := map[string]int{}
 		for _, p := range document.Passages {
 			terms := x.terms(read(p.Text))
-			passages = append(passages, passage{p.Weight, append([]string{}, terms...), p.Question})
+			passages = append(passages, passage{p.Weight, append([]string{}, terms...), p.Question, p.IsLabel})
 			for _, term := range terms {
 				weights[term] = max(weights[term], p.Weight)
 			}

@@ -1,0 +1,26 @@
+package search
+
+import "slices"
+
+// LessonsAbout returns those lessons that a search finds whose labels have every word of a topic, best first. Unlike a query, the
+// topic must not be incomplete.
+func LessonsAbout(x *Index, topic string) (names []string) {
+	terms := x.terms(tokens(topic))
+	for _, r := range x.Search(topic) {
+		if r.Kind == Lesson && len(terms) > 0 && x.hasInLabels(slices.Index(x.Entries, r.Entry), terms) {
+			names = append(names, r.Name)
+		}
+	}
+	return names
+}
+
+// hasInLabels reports whether each of the terms occurs in a label of a document.
+func (x *Index) hasInLabels(document int, terms []string) bool {
+	for _, term := range terms {
+		has := func(p passage) bool { return p.isLabel && slices.Contains(p.Terms, term) }
+		if !slices.ContainsFunc(x.Documents[document], has) {
+			return false
+		}
+	}
+	return true
+}
