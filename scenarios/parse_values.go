@@ -61,7 +61,7 @@ func (b *binder) formula(p exprSource, in expression.Scope) (*expression.Formula
 	}
 	b.reportAt(at, exprErr.Found, exprErr.Expected)
 	e := b.errs[len(b.errs)-1]
-	b.suggest(cmp.Or(expressionMeant(p.text, exprErr.Offset, in), exprErr.Suggestion))
+	b.suggest(cmp.Or(b.quotesMeant(p.text, in), expressionMeant(p.text, exprErr.Offset, in), exprErr.Suggestion))
 	if exprErr.Found == expression.UnexpectedEnd && !p.node.Quoted && strings.Contains(e.Source, " #") {
 		e.Found += "; quote an expression that contains #, which otherwise starts a YAML comment"
 	}

@@ -1,5 +1,5 @@
 // Package caveat says where a run differs from what its scenario and parameters ask for, or from what a real client would do,
-// although nothing has failed. Every front end shows these sentences with the run.
+// and which steps of its script come too early. Every front end shows these sentences with the run.
 package caveat
 
 import (
@@ -64,16 +64,23 @@ func Of(p *scenarios.Plan, r *scenarios.Result) (all []string) {
 		for _, step := range r.EarlySteps() {
 			all = append(all, describeEarlyStep(p.Scenario, step))
 		}
+		if !isReal { // a trial in the simulator would not confirm advice for real servers
+			all = append(all, describePrematureSteps(p, r)...)
+		}
 	}
 	return all
 }
 
 func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
-	action := step.Kind.String()
+	return messages.T("early", "action", actionOf(step), "file", s.Location(), "line", step.Pos.Line, "client", step.Targets[0])
+}
+
+// actionOf returns the key with which a script writes a step.
+func actionOf(step scenarios.Step) string {
 	if step.Kind == scenarios.Inject {
-		action = step.Fault.Kind.String()
+		return step.Fault.Kind.String()
 	}
-	return messages.T("early", "action", action, "file", s.Location(), "line", step.Pos.Line, "client", step.Targets[0])
+	return step.Kind.String()
 }
 
 // FailedSuggestion says why a run that a summary suggests is not available.

@@ -1,0 +1,96 @@
+package caveat
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"lockstep/scenarios"
+)
+
+// Only "until" and "wait" steps let time pass, so a step can fail merely because the effect of the previous one is still to
+// come. This file finds such steps by running the script again with a wait, so the advice is known to work.
+
+// Each trial repeats the run, so their number and size are limited.
+const (
+	maxTriedSteps    = 3
+	maxTriedMessages = 100_000
+)
+
+// remedies lists the states to wait for, the shorter wait first. Only the second outlasts a session's timeout or a lease.
+var remedies = []scenarios.State{scenarios.Settled, scenarios.Ended}
+
+// describePrematureSteps returns a sentence for each step of a simulated run that has failed, and succeeds after a wait.
+func describePrematureSteps(p *scenarios.Plan, r *scenarios.Result) (all []string) {
+	if r.OK() || p.Recipe == nil || r.Messages > maxTriedMessages {
+		return nil
+	}
+	steps := failedSteps(p.Script, r)
+	for _, step := range steps[:min(len(steps), maxTriedSteps)] {
+		i := slices.IndexFunc(remedies, func(state scenarios.State) bool { return succeedsAfter(p, r, step, state) })
+		if i >= 0 {
+			all = append(all, messages.T("premature",
+				"action", actionOf(step), "file", p.Scenario.Location(), "line", step.Pos.Line, "state", remedies[i].String()))
+		}
+	}
+	return all
+}
+
+// failedSteps returns the steps of a script that have failed, apart from those that have a caveat as early steps.
+func failedSteps(script []scenarios.Step, r *scenarios.Result) (failed []scenarios.Step) {
+	for _, step := range script {
+		isReported := slices.ContainsFunc(r.EarlySteps(), func(early scenarios.Step) bool { return early.Pos == step.Pos })
+		if hasFailed(step, r) && !isReported {
+			failed = append(failed, step)
+		}
+		failed = append(failed, failedSteps(step.Do, r)...)
+	}
+	return failed
+}
+
+// hasFailed reports whether a result has a failure of a step that takes no time.
+func hasFailed(step scenarios.Step, r *scenarios.Result) bool {
+	return slices.ContainsFunc(failures(r), func(failure scenarios.ExpectationResult) bool {
+		switch step.Kind {
+		case scenarios.Check:
+			return failure.Line == step.Check.Pos.Line && failure.Text == step.Check.Text
+		case scenarios.Release, scenarios.GiveUp, scenarios.Inject:
+			return failure.Line == step.Pos.Line && strings.HasPrefix(failure.Text, actionOf(step))
+		}
+		return false
+	})
+}
+
+func failures(r *scenarios.Result) []scenarios.ExpectationResult {
+	return slices.DeleteFunc(slices.Clone(r.Expectations), func(e scenarios.ExpectationResult) bool { return e.OK })
+}
+
+// succeedsAfter reports whether waiting for a state repairs a step that has failed in r. A wait that is never over, or that makes
+// something else fail, is no repair.
+func succeedsAfter(p *scenarios.Plan, r *scenarios.Result, step scenarios.Step, state scenarios.State) bool {
+	wait := scenarios.Step{Pos: step.Pos, Kind: scenarios.Until, Until: scenarios.Condition{State: state}}
+	repaired := *p
+	repaired.Script = withWait(p.Script, wait)
+	trial, err := scenarios.Count(context.Background(), &repaired, r.Seed)
+	if err != nil || hasFailed(step, trial) {
+		return false
+	}
+	isNew := func(failure scenarios.ExpectationResult) bool {
+		return !slices.ContainsFunc(failures(r), func(old scenarios.ExpectationResult) bool {
+			return old.Line == failure.Line && old.Text == failure.Text
+		})
+	}
+	return !slices.ContainsFunc(failures(trial), isNew)
+}
+
+// withWait returns a copy of a script that has wait before the step with the same position.
+func withWait(script []scenarios.Step, wait scenarios.Step) (edited []scenarios.Step) {
+	for _, step := range script {
+		if step.Pos == wait.Pos {
+			edited = append(edited, wait)
+		}
+		step.Do = withWait(step.Do, wait)
+		edited = append(edited, step)
+	}
+	return edited
+}
