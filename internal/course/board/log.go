@@ -41,7 +41,7 @@ type Entry struct {
 
 // Log returns the text of each move of a challenge's run.
 func Log(t *trace.Trace) (texts []string) {
-	for _, entry := range newLogger(t, false).read(t.Asides) {
+	for _, entry := range newChallengeLogger(t).read(t.Asides) {
 		texts = append(texts, entry.Text)
 	}
 	return texts
@@ -60,7 +60,8 @@ type logger struct {
 	clients  []clientLog     // indexed by node
 	requests map[int]request // by the event that sends each
 
-	namesTokens bool // false in a challenge, whose player may not know of fencing tokens
+	// The player of a challenge may not know of fencing tokens, or that a session outlives its client.
+	isChallenge bool
 
 	values *history // nil unless the asides include values
 }
@@ -80,8 +81,14 @@ type request struct {
 	entry int // index of the entry that reports its arrival
 }
 
-func newLogger(t *trace.Trace, namesTokens bool) *logger {
-	return &logger{Cursor: t.Cursor(), clients: make([]clientLog, len(t.Nodes)), requests: map[int]request{}, namesTokens: namesTokens}
+func newLogger(t *trace.Trace) *logger {
+	return &logger{Cursor: t.Cursor(), clients: make([]clientLog, len(t.Nodes)), requests: map[int]request{}}
+}
+
+func newChallengeLogger(t *trace.Trace) *logger {
+	l := newLogger(t)
+	l.isChallenge = true
+	return l
 }
 
 // read returns the entries for the trace's events and the given asides.
@@ -467,6 +474,8 @@ func (l *logger) addExpiry(e *trace.Event) {
 	switch _, former := fact.ExpiredSession(l.State(), e); {
 	case former:
 		key = "expires.former"
+	case proc.Life == trace.Crashed && l.isChallenge:
+		add, key = l.effect, "expires.skipped"
 	case proc.Life == trace.Crashed:
 		add, key = l.effect, "expires"
 	case proc.View == trace.SessionExpired || proc.View == trace.SessionClosed:

@@ -41,7 +41,7 @@ type Run struct {
 // NewRun returns the board of a recording, without a headline. It opens on the move that contains the event
 // with the index breaking. A livelock's cycle starts at the event with the index cycle. Either may be t.Len().
 func NewRun(rec *scenarios.Recording, breaking, cycle int) *Run {
-	l := newLogger(rec.Trace, true)
+	l := newLogger(rec.Trace)
 	asides, hasValues := ReplayWithValues(rec)
 	if hasValues {
 		l.values = newHistory()
@@ -91,7 +91,7 @@ func (r *Run) summary() string {
 
 // NewWin is like [NewRun] for a run that has won a challenge. Its code reveals the bug, as [Listing] does after a win.
 func NewWin(p *scenarios.Plan, t *trace.Trace) *Run {
-	log := newLogger(t, false).read(t.Asides)
+	log := newChallengeLogger(t).read(t.Asides)
 	return &Run{Log: log, Breaking: len(log) - 1, Opening: len(log) - 1, Trace: t, recipe: p.Recipe, challenge: p}
 }
 

@@ -113,7 +113,7 @@ func (l *logger) describeAccess(client trace.Node, request, reply *trace.Msg) se
 	key := "account." + reply.Op.String()
 	if reply.Err != "" {
 		key += ".refused"
-	} else if !l.namesTokens {
+	} else if l.isChallenge {
 		key += ".plain"
 	}
 	token := logText.T("account.no-token")
