@@ -335,6 +335,18 @@ func TestComparisonInCourseAsksSomethingNew(t *testing.T) {
 	d.press("enter", "✓ Correct: “queue”.", "sent 14 requests")
 }
 
+func TestCourseComparisonTellsOnlyTheCost(t *testing.T) {
+	opts := freshHome(t)
+	opts.NoQuiz = true
+	d := startAt(t, opts, "compare.queue")
+	d.press("right", "adds 1 notification and 1 request.", "adds 4 notifications and 1 request.")
+	d.press("right", "adds 1 request.", "adds 4 requests.")
+	d.press("right", "adds nothing", "adds 3 requests.", "4 notifications, 8 requests")
+	if strings.Contains(d.text(), "herd effect") {
+		t.Errorf("the comparison repeats the lesson:\n%s", d.screen())
+	}
+}
+
 // Earlier releases saved any of the comparison's 11 steps, of which its story shows five.
 func TestComparisonResumesAtOrBeforeReleasedStep(t *testing.T) {
 	const id = "compare.queue"

@@ -78,13 +78,44 @@ func (m *Model) storyText(s *side) string {
 	case s.retold != "": // cached
 	case m.index == 0:
 		s.retold = i18n.JoinSentences(msg.T("story.opening", "n", len(s.rec.Plan.Processes)), describeWaits(s))
+	case m.opts.Item != nil: // the course has just told both stories
+		s.retold = m.addedCost(s)
 	default:
-		from := s.eventsAt(m.positions[m.index-1][slices.Index(m.sides, s)])
+		from := m.previousEvents(s)
 		if from < s.cursor.N() { // one text for all of these steps, so that it groups the clients that do the same
 			s.retold = withoutQuestions(story.Of(s.rec.Trace).Step(s.cursor, from, 0, nil), s.rec.Questions).String()
 		}
 	}
 	return s.retold
+}
+
+// previousEvents returns the number of a run's events on the previous screen of the story.
+func (m *Model) previousEvents(s *side) int {
+	return s.eventsAt(m.positions[m.index-1][slices.Index(m.sides, s)])
+}
+
+// addedCost says what a run has added to the cost of its first release since the previous screen of the story.
+func (m *Model) addedCost(s *side) string {
+	now := s.releaseCost(s.cursor.N())
+	if now == nil || m.atLastStep() { // the summary is about all releases
+		return ""
+	}
+	notifications, requests := now.Notifications, now.Requests
+	if before := s.releaseCost(m.previousEvents(s)); before != nil {
+		notifications -= before.Notifications
+		requests -= before.Requests
+	}
+	var counts []string
+	if notifications > 0 {
+		counts = append(counts, m.plural("events", notifications))
+	}
+	if requests > 0 {
+		counts = append(counts, m.plural("requests", requests))
+	}
+	if counts == nil {
+		return msg.T("story.adds.nothing")
+	}
+	return msg.T("story.adds", "counts", i18n.ListAll(counts))
 }
 
 // describeWaits says what the waiters of a run wait for. It returns "" unless one rule describes them all.
