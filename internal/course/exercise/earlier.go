@@ -8,7 +8,9 @@ import (
 
 	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course"
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
+	"lockstep/internal/text/textfile"
 	"lockstep/mistake"
 	"lockstep/scenarios"
 )
@@ -20,6 +22,7 @@ var undefinedName = regexp.MustCompile(`^undefined: (\w+)(?: \(did you mean \S+\
 // a learner easily takes for a built-in. It modifies err, and returns it.
 //
 // saved returns the learner's answer to a lesson, or "" if there is none. It is nil if the caller has no answers.
+// Otherwise the advice quotes the helper, because the terminal shows only one exercise at a time.
 func PointToHelpers(err error, p *scenarios.Plan, saved func(lesson string) string) error {
 	all, _ := errors.AsType[mistake.Errors](err)
 	for _, e := range all {
@@ -31,6 +34,9 @@ func PointToHelpers(err error, p *scenarios.Plan, saved func(lesson string) stri
 		if it := findHelper(name, p.Scenario.Lesson(), saved); it != nil {
 			advice := i18n.Area("recipe").English().T("error.earlier", "name", it.Name,
 				"chapter", it.Chapter.Number, "item", slices.Index(it.Chapter.Items, it)+1)
+			if saved != nil {
+				advice += quoteDefinition(earlierCode(it.Name, saved), name)
+			}
 			//i18n:ignore it joins clauses that are translated already
 			e.Found = "undefined: " + name + "; " + advice + lineEnd + e.Found[len(match[0]):]
 			e.Suggestion = ""
@@ -52,6 +58,24 @@ func findHelper(function, lesson string, saved func(lesson string) string) *cour
 		}
 	}
 	return nil
+}
+
+// quoteDefinition returns the lines of a function without their comments, each after a line break and a bar. The space
+// before the bar keeps a line from being translated, and the bar keeps it in the [ErrorMessage].
+func quoteDefinition(code, function string) (quote string) {
+	start := strings.Index("\n"+code, "\ndef "+function+"(")
+	for line := range strings.Lines(textfile.ExpandTabs(code[start:])) {
+		spans := board.Highlight(strings.TrimRight(line, "\r\n"))
+		text := board.Line{Spans: spans[:len(spans)-1]}.String() // the last span is the comment
+		if text == "" {
+			continue
+		}
+		if quote != "" && !strings.HasPrefix(text, " ") {
+			break
+		}
+		quote += "\n | " + text
+	}
+	return quote
 }
 
 // earlierCode returns the learner's answer to a lesson or, if that is unknown, the starter from which it was made.

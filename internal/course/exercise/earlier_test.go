@@ -35,3 +35,22 @@ func TestPointToHelpers(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviceQuotesTheSavedHelper(t *testing.T) {
+	s, err := scenarios.Lesson("own-lock")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	saved := func(string) string {
+		return "def other():\n    pass\ndef find(a):  # a comment\n\tb = \"#\"\r\n\n# more\n\treturn b\n\ndef last():\n    pass"
+	}
+	_, err = p.WithScript("mine.star", "def release(my): pass\ndef acquire(my):\n    find(1)\n")
+	_, got, _ := strings.Cut(ErrorMessage(PointToHelpers(err, p, saved)), "\n")
+	if want := " | def find(a):\n |     b = \"#\"\n |     return b"; got != want {
+		t.Errorf("the advice quotes:\n%s\nwant:\n%s", got, want)
+	}
+}
