@@ -144,3 +144,13 @@ func TestPassOfHardenStatesItsLimits(t *testing.T) {
 	d.press("e").answer(exercisetest.NoticeLostZnode(storedAnswer(t, "harden.right-find-without-sync"))).expectResult(exercise.Passed)
 	d.expect("The search used one server", "Call sync()").press("b").expect("had not yet applied its write")
 }
+
+func TestPassCountsSeveralNotes(t *testing.T) {
+	tier.Slow(t)
+	d, _ := openEditable(t, "harden")
+	d.m.SetSize(80, 24)
+	d.run(d.m.openExercise())
+	d.answer(storedAnswer(t, "harden.right-find-without-sync")).expectResult(exercise.Passed)
+	d.expect("The search used one server", "2 weaknesses outside the stages. Press d")
+	d.press("d").expect("continues in a new session", "Call sync()")
+}
