@@ -48,11 +48,17 @@ func watchGames(t *testing.T, opts Options, w, h int, test func(*gameWatcher)) {
 	}
 }
 
-func watchGame(t *testing.T, opts Options, name string, w, h int) *gameWatcher {
+// openGame opens a challenge, and checks nothing.
+func openGame(t *testing.T, opts Options, name string, w, h int) *gameWatcher {
 	app := newApp(t.Context(), opts)
 	app.openChallenge(name)
 	g := &gameWatcher{driver: &driver{T: t, App: app}, game: app.screens[0].(*challengeScreen)}
 	g.update(size(w, h))
+	return g
+}
+
+func watchGame(t *testing.T, opts Options, name string, w, h int) *gameWatcher {
+	g := openGame(t, opts, name, w, h)
 	g.menu = g.findMenu()
 	g.pictureRows = g.countPictureRows()
 	g.check()

@@ -6,8 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	tea "github.com/charmbracelet/bubbletea"
+
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/tui/progress"
 	"lockstep/tui/uitest"
 )
 
@@ -34,7 +38,51 @@ func TestShortcutsLeaveTheCourseUnstarted(t *testing.T) {
 	d.expectAfter(startButton, "G", "q")
 	d.press("c", "herd", "queue", "5 clients")
 	d.expectAfter(startButton, "G", "q")
+	d.press("e", "Ephemeral znodes", "step 1/")
+	d.expectAfter(startButton, "G", "q")
 	d.press("enter", "Lose a deposit", "your move")
+}
+
+func TestArrowsReachTheShortcuts(t *testing.T) {
+	for _, window := range [][2]int{{60, 18}, {80, 24}, {120, 12}, {120, 36}} {
+		d := startCourse(t, freshHome(t))
+		d.send(size(window[0], window[1]))
+		for range len(course.Chapters()) - 1 {
+			d.press("down")
+		}
+		for _, want := range []string{"▸s Step", "▸c Herd", "▸e Crash", "▸r Run", "▸r Run"} {
+			d.press("down", want)
+			if strings.Contains(d.screen(), "▸ 7") {
+				t.Errorf("the last chapter is still selected:\n%s", d.screen())
+			}
+		}
+		d.press("up", "[enter ▸ Crash a holder: ephemeral znodes]")
+		d.press("enter", "Ephemeral znodes")
+		d.expectAfter("▸ 7 Your own lock", "q", "up", "up", "up")
+		d.expectAfter("▸ 1 A lock in one znode", "down", "3", "esc")
+	}
+}
+
+func TestArrowsReachTheEndOnlyAfterTheCourse(t *testing.T) {
+	opts := freshHome(t)
+	if err := progress.Open(opts.Progress).SetPosition(course.End); err != nil {
+		t.Fatal(err)
+	}
+	d := startCourse(t, opts)
+	d.expectAfter("▸s Step", "down")
+	d.expectAfter("─ ▸ Finish the course ─", "up")
+	d.expectAfter("▸ 7 Your own lock", "up")
+}
+
+// A terminal may deliver all of the keys at once. Each of these words has the letter of a shortcut.
+func TestSlashSearchesTheLibrary(t *testing.T) {
+	for _, word := range []string{"redis", "crash", "queue"} {
+		d := startCourse(t, Options{})
+		d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("/" + word)})
+		d.expectText("lessons: " + word)
+	}
+	d := startCourse(t, Options{})
+	d.expectAfter("lessons: herd", "3", "/", "herd")
 }
 
 func TestShortcutToRealServersSaysWhatIsMissing(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/course/board"
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/boardview"
@@ -30,11 +31,41 @@ func (m *Model) layOutCode(narrowIndent bool, w int) *boardview.Code {
 	return boardview.LayOut(m.look, lines, m.margin(), w)
 }
 
-// codeBox renders as much of the code as fits in w by h cells, and always each client's line.
+// codeBox renders as much of the code as fits in w by h cells.
 func (m *Model) codeBox(lay layout, w, h int) []string {
-	code := m.layOutCode(lay.narrowIndent, w-frame)
-	box := m.look.Box(messages.T("code"), code.Excerpt(h-frame), w, max(0, h), false)
-	return chrome.WithFooter(m.look, box, m.showAllHint(code, h-frame))
+	rows, footer := m.visibleCode(m.layOutCode(lay.narrowIndent, w-frame), h-frame)
+	return chrome.WithFooter(m.look, m.look.Box(messages.T("code"), rows, w, max(0, h), false), footer)
+}
+
+// visibleCode returns at most h rows of the code, and a footer that says that it continues, or "". The full code scrolls;
+// otherwise the rows include each client's line.
+func (m *Model) visibleCode(code *boardview.Code, h int) (rows []string, footer string) {
+	h = max(0, h)
+	hidden := max(0, len(code.Rows)-h)
+	if m.fullCode {
+		m.maxScroll = hidden
+		m.scroll = min(m.scroll, hidden)
+	}
+	if hidden == 0 {
+		return code.Rows, ""
+	}
+	continues := screenText.T("continues")
+	if m.fullCode {
+		return code.Rows[m.scroll : m.scroll+h], continues + m.scrollArrows()
+	}
+	showAll := keybar.Labelled(keys.Challenge, keys.Code, keytext.Label("show-all"))
+	return code.Excerpt(h), i18n.WithLabel(continues, keybar.Hint(m.look, showAll))
+}
+
+// scrollArrows points to where the full code continues.
+func (m *Model) scrollArrows() (arrows string) {
+	if m.scroll > 0 {
+		arrows += " ↑"
+	}
+	if m.scroll < m.maxScroll {
+		arrows += " ↓"
+	}
+	return m.look.Transliterate(arrows)
 }
 
 // unframedCode renders the few rows of code that a small window has. They have no room for both the line at fault and the
@@ -52,14 +83,6 @@ func (m *Model) unframedCode(listing *boardview.Code, h int) []string {
 		return []string{m.look.Transliterate(" "+code+"  ") + m.look.Paint(look.Bad, m.look.Transliterate(lines[fault].Comment))}
 	}
 	return listing.Excerpt(h)
-}
-
-// showAllHint names the key that shows all of the code. It returns "" if the code fits in the given number of rows.
-func (m *Model) showAllHint(code *boardview.Code, rows int) string {
-	if len(code.Rows) <= rows {
-		return ""
-	}
-	return keybar.Hint(m.look, keybar.Labelled(keys.Challenge, keys.Code, keytext.Label("show-all")))
 }
 
 // margin returns the width of the names of all clients, such as "c1,c2".

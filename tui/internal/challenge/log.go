@@ -1,6 +1,7 @@
 package challenge
 
 import (
+	"lockstep/check"
 	"lockstep/internal/course/board"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/look"
@@ -31,23 +32,41 @@ func (m *Model) logPane(w, h int) (rows, overflow []string) {
 // status renders a notice or the dead end, if there is one. While a move is left, only a hint tells the player that the
 // game is lost.
 func (m *Model) status(w int) []string {
-	switch p := m.Position; {
+	switch {
 	case m.notice != "":
 		return m.paragraph(look.Voice, m.notice, w)
-	case len(p.Choices) == 0 && !m.hasWon():
-		return m.paragraph(look.Bad, p.Verdict[0], w)
+	case m.showsDeadEnd():
+		return m.paragraph(look.Bad, m.Position.Verdict[0], w)
 	}
 	return nil
 }
 
+// showsDeadEnd reports whether the player knows that the game is lost, because no move is left or a hint has said so.
+func (m *Model) showsDeadEnd() bool {
+	p := m.Position
+	isTold := p.Outlook == check.DeadEnd && m.notice != "" && m.notice == p.Hint
+	return isTold || len(p.Choices) == 0 && !m.hasWon()
+}
+
+// latestMove renders the whole of the latest move or, after a win, the selected one, for a log of w cells.
+func (m *Model) latestMove(w int) []string {
+	entries, selected := m.logEntries()
+	return boardview.CurrentEntry(m.look, entries, selected, w-1)
+}
+
 // logRows renders the end of the log in at most h rows or, after a win, the part around the selected move.
 func (m *Model) logRows(w, h int) []string {
+	entries, selected := m.logEntries()
+	return boardview.Log(m.look, entries, selected, w, h)
+}
+
+// logEntries returns the moves so far, and the index of the selected one, which is negative before a win.
+func (m *Model) logEntries() (entries []board.Entry, selected int) {
 	if m.hasWon() {
-		return boardview.Log(m.look, m.Position.Board.Log, m.move, w, h)
+		return m.Position.Board.Log, m.move
 	}
-	var entries []board.Entry
 	for _, text := range m.board.Log {
 		entries = append(entries, board.Entry{Text: text})
 	}
-	return boardview.Log(m.look, entries, -1, w, h)
+	return entries, -1
 }

@@ -74,6 +74,10 @@ func (m *Model) panesStacked(lay layout, h int) []string {
 		top = append(top, m.explanation()...)
 	}
 	h -= lay.menuHeight + logHeight
+	if m.movesUp(lay, logHeight, h) {
+		top = m.latestMove(m.w)
+		log = m.statusOrGoal(logHeight)
+	}
 	codeHeight := max(0, h-len(top))
 	var code, menu []string
 	if lay.arrangement == stacked {
@@ -82,6 +86,33 @@ func (m *Model) panesStacked(lay layout, h int) []string {
 		code, menu = m.unframedCodeAndMenu(lay, codeHeight)
 	}
 	return slices.Concat(m.look.FitAll(append(top, code...), m.w, h), menu, log)
+}
+
+// movesUp reports whether the latest move trades places with the goal, because the log would cut it. It then shares h rows
+// with the code, which must keep each client's line.
+func (m *Model) movesUp(lay layout, logHeight, h int) bool {
+	status, move := len(m.status(m.w)), len(m.latestMove(m.w))
+	if m.hasWon() || m.notice != "" || status > logHeight { // the goal's place is taken, or the user is reading the notice
+		return false
+	}
+	codeRows := 0
+	if lay.arrangement == stacked {
+		codeRows++ // its title
+	}
+	for _, line := range m.board.Code {
+		if line.Clients != nil {
+			codeRows++
+		}
+	}
+	return status+move > logHeight && move+codeRows <= h
+}
+
+// statusOrGoal renders the status or, if there is none, the goal if that fits in h lines.
+func (m *Model) statusOrGoal(h int) []string {
+	if status := m.status(m.w); status != nil || len(m.goal()) > h {
+		return status
+	}
+	return m.goal()
 }
 
 // framedCodeAndMenu renders the code in h lines, and the menu, whose frame closes that of the code.
@@ -94,8 +125,9 @@ func (m *Model) framedCodeAndMenu(lay layout, h int) (code, menu []string) {
 		return nil, menu
 	}
 	menu[0] = withEnds(l, menu[0], l.Signs.FromLeft, l.Signs.FromRight)
-	divider := chrome.WithFooter(l, menu[:1], m.showAllHint(listing, rows))
-	return l.Box(messages.T("code"), listing.Excerpt(rows), lay.menuWidth, rows+frame, false)[:h], append(divider, menu[1:]...)
+	visible, footer := m.visibleCode(listing, rows)
+	divider := chrome.WithFooter(l, menu[:1], footer)
+	return l.Box(messages.T("code"), visible, lay.menuWidth, rows+frame, false)[:h], append(divider, menu[1:]...)
 }
 
 // unframedCodeAndMenu renders the code in at most h lines, and the menu beneath a rule.
@@ -104,8 +136,11 @@ func (m *Model) unframedCodeAndMenu(lay layout, h int) (code, menu []string) {
 	title, options := m.menuGrid(m.w)
 	listing := m.layOutCode(lay.narrowIndent, m.w)
 	rule := withEnds(l, l.Box(title, nil, m.w, frame, true)[0], l.Signs.Horizontal, l.Signs.Horizontal)
-	menu = append(chrome.WithFooter(l, []string{rule}, m.showAllHint(listing, h)), options...)
-	return m.unframedCode(listing, h), menu
+	code, footer := m.visibleCode(listing, h)
+	if !m.fullCode {
+		code = m.unframedCode(listing, h)
+	}
+	return code, append(chrome.WithFooter(l, []string{rule}, footer), options...)
 }
 
 // withEnds replaces the corners of a box's top border.

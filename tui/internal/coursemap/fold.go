@@ -12,7 +12,7 @@ func (s *sheet) drawFoldedHome() {
 	right := &sheet{Model: s.Model, width: fold.Right(s.width), height: s.height}
 	right.addPitch()
 	right.add(right.shortcutList(right.room())...)
-	left := s.chaptersBox(s.item, fold.Left(s.width), true)
+	left := s.courseMenu(fold.Left(s.width))
 	h := min(s.height, max(len(left), len(right.lines)))
 	s.add(fold.Join(s.look, left, right.lines, s.width, h)...)
 }

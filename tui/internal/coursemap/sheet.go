@@ -70,11 +70,15 @@ const chapterRows, itemRows = "chapter", "item"
 
 // listRow renders row i of a list in w cells, with a pointer if it is selected.
 func (s *sheet) listRow(list string, i int, text string, selected bool, w int) string {
-	pointer := " "
+	return click.Item(s.look, list, i, s.look.Fit(s.pointer(selected)+" "+text, w))
+}
+
+// pointer renders the cell that marks the selected row.
+func (s *sheet) pointer(selected bool) string {
 	if selected {
-		pointer = s.look.Paint(look.Focus, s.look.Signs.Point)
+		return s.look.Paint(look.Focus, s.look.Signs.Point)
 	}
-	return click.Item(s.look, list, i, s.look.Fit(pointer+" "+text, w))
+	return " "
 }
 
 func (s *sheet) emphasize(text string, selected bool) string {
