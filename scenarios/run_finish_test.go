@@ -121,6 +121,50 @@ func TestWordsOfEndings(t *testing.T) {
 	}
 }
 
+func TestEndingNamesOnlyACrashThatWasInTheWay(t *testing.T) {
+	const scenario = "processes: 5\nlock: %s\nscript: [start: c1, until: c1 holds, start: all, wait: 1s, %s, stop: true]"
+	for _, test := range []struct{ lock, steps, want string }{
+		{"queue", "crash: c1, crash: c5", "after c1 crashed"},
+		{"queue", "crash: c5, crash: c1", "after c1 crashed"},
+		{"queue", "release: c1, crash: c2, crash: c5", "after c2 crashed"},
+		{"queue", "crash: c2, wait: 20s, crash: c1", "after c1 crashed"},
+		{"herd", "crash: c1, crash: c5", "after c1 crashed"},
+		{"redis", "crash: c1, crash: c5", "after c1 crashed"},
+		{"redlock", "crash: c1, crash: c5", "after c1 crashed"},
+		{"table-lease", "crash: c1, crash: c5", "after c1 crashed"},
+		{"queue", "crash: c1, crash: c2", "without a holder. c3, c4 and c5 got it."},
+		{"queue", "crash: c1, wait: 4s, crash: c2", "without a holder. c3, c4 and c5 got it."},
+	} {
+		if got := endingOf(playOutSource(t, fmt.Sprintf(scenario, test.lock, test.steps))); !strings.Contains(got, test.want) {
+			t.Errorf("%s with %s: got %q, want %q", test.lock, test.steps, got, test.want)
+		}
+	}
+}
+
+func TestEndingDoesNotPraiseALockWithAStaleHolder(t *testing.T) {
+	const want = "No client is blocked, but c1 was a stale holder"
+	for name, rec := range map[string]*scenarios.Recording{
+		"stale from the start": openWhatIf(t, "lesson=redlock-pause,edition=2,move=59+do+jump+clock+r1+by+10s,move=60+do+finish"),
+		"expired session": playOutSource(t,
+			"processes: 2\nlock: queue\nscript: [start: c1, until: c1 holds, pause: c1, wait: 20s, resume: c1, release: c1, wait: 5s, start: c2]"),
+	} {
+		if got := endingOf(rec); !strings.HasPrefix(got, want) || strings.Contains(got, "got it") {
+			t.Errorf("%s: got %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestEndingListsOnlyTheHoldersAfterTheRecovery(t *testing.T) {
+	for want, rec := range map[string]*scenarios.Recording{
+		"healed c3's partition. c3 got it.": openWhatIf(t, "lesson=table,edition=2,set=fixed=true,move=26+do+cut+c3,move=27+do+finish"),
+		"next check. c4 got it.":            playOutSource(t, "processes: 4\nlock: queue\nscript: [start: all, until: settled, crash: c3, stop: true]"),
+	} {
+		if got := endingOf(rec); !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestEndingDoesNotDependOnTheNumberOfClients(t *testing.T) {
 	const scenario = `processes: %d
 script: [start: c1, until: c1 holds, start: c2, wait: 1s, crash: c1, stop: true]

@@ -196,6 +196,22 @@ func ExpiredSession(state *trace.State, e *trace.Event) (timeout time.Duration, 
 	return timeoutOf(session), former
 }
 
+// ExpiresFormerSession reports whether an event expires a session that its client has already replaced, as after a restart.
+// "Its session expired" would then be taken for the live one.
+func ExpiresFormerSession(t *trace.Trace, event int) bool {
+	if !t.Kept() {
+		return false
+	}
+	c := t.Cursor()
+	e := c.At(event)
+	if e.Kind != trace.Expired || e.Key != "" {
+		return false
+	}
+	c.Seek(event)
+	_, former := ExpiredSession(c.State(), &e)
+	return former
+}
+
 func timeoutOf(s trace.Session) time.Duration { return time.Duration(s.Timeout) * time.Millisecond }
 
 // Recurs reports whether an event like the one behind f has happened earlier in the run, so that f needs no general

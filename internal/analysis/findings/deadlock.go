@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/view"
@@ -17,6 +18,8 @@ type Deadlock struct {
 	Clients []trace.Node
 	Dropout trace.Node
 	Exit    Exit // of the Dropout
+
+	end int // the event at which it drops out
 }
 
 // An Exit is the way in which a client has left a deadlock.
@@ -75,10 +78,10 @@ func (j *judge) endOfDeadlock(cycle []trace.Node, event int, waits []*status.Wai
 	for _, l := range j.summary.Landmarks {
 		isMeanwhile := event <= l.Event && l.Event <= first.EndEvent
 		if isMeanwhile && slices.Contains(cycle, l.Node) && j.expiresSession(l) {
-			return &Deadlock{Clients: cycle, Dropout: l.Node, Exit: SessionExpired}
+			return &Deadlock{Clients: cycle, Dropout: l.Node, Exit: SessionExpired, end: l.Event}
 		}
 	}
-	d := &Deadlock{Clients: cycle, Dropout: first.Client, Exit: AcquireFailed}
+	d := &Deadlock{Clients: cycle, Dropout: first.Client, Exit: AcquireFailed, end: first.EndEvent}
 	switch {
 	case first.End.Acquires():
 		return nil
@@ -90,7 +93,7 @@ func (j *judge) endOfDeadlock(cycle []trace.Node, event int, waits []*status.Wai
 	return d
 }
 
-// expiresSession reports whether a landmark is the expiry of a session, and not that of a key or row.
+// expiresSession reports whether a landmark is the expiry of a client's current session, and not that of a key or row.
 func (j *judge) expiresSession(l trace.Landmark) bool {
-	return l.Mark == trace.ExpiryMark && j.Trace.Cursor().At(l.Event).Key == ""
+	return l.Mark == trace.ExpiryMark && j.Trace.Cursor().At(l.Event).Key == "" && !fact.ExpiresFormerSession(j.Trace, l.Event)
 }

@@ -2,26 +2,12 @@ package findings
 
 import (
 	"slices"
-	"time"
 
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
 )
-
-// MinVacancy is the shortest wait for a free lock that is worth reporting. A shorter one is just the pause between two retries.
-const MinVacancy = time.Second
-
-// A Vacancy is a time in which a client waited although no running client held the lock, and after which it acquired the lock.
-type Vacancy struct {
-	Length time.Duration // 0 if there was none
-	// Crashed is the client whose crash began it and whose expiry ended it, or NoNode.
-	Crashed trace.Node
-	Expiry  int // the event of that expiry
-
-	start, end int // events
-}
 
 // finishUnblocked ends a run in which no client was blocked.
 func (j *judge) finishUnblocked(f *Finish) {
@@ -37,8 +23,12 @@ func (j *judge) finishUnblocked(f *Finish) {
 	}
 	f.Kind = Recovered
 	f.Served = served
+	f.Stale = j.staleHolders()
+	if f.Stale != nil { // nothing that follows would show that the lock has worked
+		return
+	}
 	for _, v := range vacancies {
-		stall := j.lastStall(func(s Stall) bool { return v.start < s.Event && s.Event <= v.end })
+		stall := j.lastStall(func(s Stall) bool { return v.start < s.Event && s.Event <= v.End })
 		switch {
 		case stall != nil: // Lockstep has chosen its length
 			f.Stall = stall
@@ -46,6 +36,31 @@ func (j *judge) finishUnblocked(f *Finish) {
 			f.Vacancy = v
 		}
 	}
+}
+
+// recoveryEvent returns the event from which the ending of a run that has Recovered counts the holders. A client that got the lock
+// before the recovery that the ending names is no evidence for it.
+func (j *judge) recoveryEvent(f *Finish) int {
+	recovery := 0
+	switch {
+	case f.Vacancy.Length > 0:
+		recovery = f.Vacancy.End
+	case f.Deadlock != nil:
+		recovery = f.Deadlock.end
+	case f.Stall != nil:
+		recovery = f.Stall.Event
+	}
+	return max(recovery, j.lastDisturbance())
+}
+
+// nextAcquisition returns the first acquisition from an event on, and reports whether there is one.
+func (j *judge) nextAcquisition(event int) (trace.Landmark, bool) {
+	for _, l := range j.summary.Landmarks {
+		if l.Mark == trace.AcquiredMark && l.Event >= event {
+			return l, true
+		}
+	}
+	return trace.Landmark{}, false
 }
 
 // finishStalled ends a run in which clients waited until Lockstep acted.
@@ -64,12 +79,12 @@ func (j *judge) finishStalled(stall *Stall, f *Finish) {
 	}
 	f.Kind = BlockedUntil
 	f.Served = served
+	f.Stale = j.staleHolders()
 	if _, o := status.MostBlocked(v, status.Obstacles(j.Trace, v, status.All(c, v))); o.Cause == status.LeftBehind {
 		f.StalledBy = o.Claim
 	}
-	isNextAcquisition := func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Event >= stall.Event }
-	if i := slices.IndexFunc(j.summary.Landmarks, isNextAcquisition); i >= 0 {
-		f.Lag = j.summary.Landmarks[i].At.Sub(c.State().At)
+	if next, ok := j.nextAcquisition(stall.Event); ok {
+		f.Lag = next.At.Sub(c.State().At)
 	}
 }
 
@@ -92,7 +107,7 @@ func (j *judge) lastDisturbance() int {
 // followHolders reports whether an acquire or a release succeeds from an event on. It also returns the vacancies that end after the
 // user's first move.
 func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
-	h := handovers{crashes: map[trace.Node]trace.Event{}}
+	h := handovers{trace: j.Trace, crashes: map[trace.Node]trace.Event{}}
 	c := j.Trace.Cursor()
 	for n := range j.Trace.Len() {
 		e := c.At(n)
@@ -106,7 +121,7 @@ func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
 				isTested = true
 			}
 			if n >= j.PlayOut.FirstMove && p.Acquires() {
-				if v := h.vacancyBefore(&e, p.Old.Since); v.Length >= MinVacancy {
+				if v := h.vacancyBefore(&e, p); v.Length >= MinVacancy {
 					vacancies = append(vacancies, v)
 				}
 			}
@@ -114,54 +129,6 @@ func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
 		}
 	}
 	return isTested, vacancies
-}
-
-// handovers follows the events that can let a waiter have the lock.
-type handovers struct {
-	holders int
-	freed   trace.Event // the latest at which a client stopped being a holder
-	crashes map[trace.Node]trace.Event
-	expiry  *trace.Event // of a crashed client, unless there has been an acquire or a release since
-}
-
-func (h *handovers) noteCrashOrExpiry(e *trace.Event) {
-	switch _, hasCrashed := h.crashes[e.Peer]; {
-	case e.Kind == trace.Fault && e.Fault == fault.Crash:
-		h.crashes[e.Node] = *e
-	case e.Kind == trace.Fault && e.Fault == fault.Restart:
-		delete(h.crashes, e.Node)
-		h.expiry = nil
-	case e.Kind == trace.Expired && hasCrashed:
-		h.expiry = new(*e)
-	}
-}
-
-func (h *handovers) noteChange(e *trace.Event, p *trace.ProcChange) {
-	if p.Old.Holds != p.New.Holds {
-		h.expiry = nil
-	}
-	switch {
-	case p.Old.IsHolder() && !p.New.IsHolder():
-		h.holders--
-		h.freed = *e
-	case p.New.IsHolder() && !p.Old.IsHolder():
-		h.holders++
-	}
-}
-
-// vacancyBefore returns the vacancy that an acquisition ends. The client has waited since requested.
-func (h *handovers) vacancyBefore(acquisition *trace.Event, requested trace.Time) Vacancy {
-	const reactionTime = 5 * time.Second // after a longer time, the expiry does not explain the wait
-	waitedForExpiry := h.expiry != nil && requested < h.expiry.At
-	switch {
-	case waitedForExpiry && acquisition.At.Sub(h.expiry.At) < reactionTime: // this also covers one of several locks or permits
-		crash := h.crashes[h.expiry.Peer]
-		return Vacancy{Length: acquisition.At.Sub(crash.At), Crashed: crash.Node, Expiry: h.expiry.N, start: crash.N, end: acquisition.N}
-	case h.holders == 0:
-		since := max(h.freed.At, requested)
-		return Vacancy{Length: acquisition.At.Sub(since), Crashed: trace.NoNode, start: h.freed.N, end: acquisition.N}
-	}
-	return Vacancy{}
 }
 
 // completesCall reports whether an acquire or a release returns without an error.

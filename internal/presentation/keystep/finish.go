@@ -1,11 +1,8 @@
 package keystep
 
 import (
-	"slices"
-
 	"lockstep/internal/analysis/findings"
 	"lockstep/scenarios"
-	"lockstep/trace"
 )
 
 // ofFinish returns the moment that the ending of a run is about. The picture stops there, because the rest of the step may
@@ -28,24 +25,10 @@ func ofFinish(rec *scenarios.Recording, f *findings.Finish) Step {
 		step := upTo(f.Stall.Event-1, "waiting")
 		step.count = len(f.Stall.Waiters)
 		return step
-	case f.Kind == findings.Recovered && len(f.Served) > 0:
-		return upTo(firstService(rec.Trace, f.Served), "served")
+	case f.Stale != nil:
+		return upTo(f.Stale.Event, "stale")
+	case len(f.Successors) > 0:
+		return upTo(f.Handover, "served")
 	}
 	return upTo(rec.Trace.Len()-1, "end")
-}
-
-// firstService returns the event at which the first of the served clients acquires the lock. That client may also have held it
-// before the fault, so the search goes back from the end only until it has met all of them.
-func firstService(t *trace.Trace, served []string) int {
-	seen := map[trace.Node]bool{}
-	for _, l := range slices.Backward(t.Summary().Landmarks) {
-		if l.Mark != trace.AcquiredMark {
-			continue
-		}
-		seen[l.Node] = true
-		if len(seen) == len(served) && t.Name(l.Node) == served[0] {
-			return l.Event
-		}
-	}
-	return t.Len() - 1
 }

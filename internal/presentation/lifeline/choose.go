@@ -17,6 +17,7 @@ type line struct {
 	isSilent    bool // it is open, but its client does not keep it alive
 	isHolder    bool
 	isSuccessor bool // it follows a life that its client did not close
+	wasAwaited  bool // its expiry has let a waiter acquire the lock at this moment
 }
 
 // linesAt returns the lives that have begun, except those that their clients have closed and replaced.
@@ -33,6 +34,7 @@ func (r *Run) linesAt(c *trace.Cursor) (lines []*line) {
 			continue
 		}
 		successors[l.Next] = true
+		l.wasAwaited = c.N() == r.vacancy.End+1 && l.hasExpired() && l.End.Event == r.vacancy.Expiry
 		if l.Ending == lifetime.NotEnded && l.Client != trace.NoNode {
 			l.isSilent = l.hasLostClient(state, servers) || l.missesHeartbeats()
 			l.isHolder = state.Procs[l.Client].IsHolder()
@@ -83,6 +85,7 @@ func (l *line) lastTrouble() int {
 func choose(lines []*line, n int) []*line {
 	slices.SortStableFunc(lines, func(a, b *line) int {
 		return cmp.Or(
+			trueFirst(a.wasAwaited, b.wasAwaited),
 			cmp.Compare(b.lastTrouble(), a.lastTrouble()),
 			trueFirst(a.isHealthy(), b.isHealthy()),
 			trueFirst(a.isSuccessor, b.isSuccessor),

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/lifetime"
 	"lockstep/internal/i18n"
 	"lockstep/internal/protocol/traits"
@@ -31,6 +32,7 @@ type Run struct {
 	isExact     bool          // the deadlines are not merely upper bounds
 	hasLeases   bool
 	hasManyKeys bool
+	vacancy     findings.Vacancy // the one that the ending of the run names, if any
 }
 
 // Of returns the lifelines of a recording, or nil if no timeout decides its outcome.
@@ -45,6 +47,11 @@ func Of(rec *scenarios.Recording) *Run {
 	}
 	if !r.hasLeases {
 		r.tick = rec.Tick()
+	}
+	if rec.PlayedOut() {
+		if ending := rec.Findings().Finish; ending != nil {
+			r.vacancy = ending.Vacancy
+		}
 	}
 	r.hasManyKeys = slices.ContainsFunc(r.index.Lives, func(l *lifetime.Life) bool { return l.Key != r.index.Lives[0].Key })
 	return r

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -146,5 +147,17 @@ func TestTimeoutStartsWhenTheLeaderHears(t *testing.T) {
 	spans := lifeline.Of(rec).At(after(t, rec, trace.Expired), lifeline.Options{Rows: 2}).Rows[0].Spans
 	if len(spans) != 4 || spans[1].Labels[0] != "to the leader" || spans[1].To != spans[2].From {
 		t.Errorf("the spans are %+v", spans)
+	}
+}
+
+func TestEndingShowsTheSessionThatItNames(t *testing.T) {
+	rec, _, err := scenarios.OpenLink(t.Context(), "lesson=queue,move=104+do+crash+c1,move=106+do+crash+c5,move=155+do+finish", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := rec.Trace.Cursor()
+	c.Seek(keystep.Of(rec).Events.N)
+	if got := lifeline.Of(rec).At(c, lifeline.Options{Rows: 2}).Rows; got[0].Name != "c1" || got[1].Name != "c2" {
+		t.Errorf("got the lifelines of %s and %s, want c1 and c2", got[0].Name, got[1].Name)
 	}
 }
