@@ -94,7 +94,11 @@ func (f *shellEffects) add(t *trace.Trace, e *trace.Event) {
 	}
 	for _, change := range e.Changes { // the end of a session precedes the deletions that it causes
 		if c, ok := change.(*trace.SessionChange); ok && c.Old.State != c.New.State && sessionEffects[c.New.State] != "" {
-			f.note(sessionEffects[c.New.State], t.Name(c.New.Client), "", "")
+			key := sessionEffects[c.New.State]
+			if c.New.State == trace.SessionTimeout && isFormerSession(t, c.New.Client, c.ID) {
+				key = "effect.expired.former"
+			}
+			f.note(key, t.Name(c.New.Client), "", "")
 		}
 	}
 	for _, change := range e.Changes {
@@ -106,11 +110,23 @@ func (f *shellEffects) add(t *trace.Trace, e *trace.Event) {
 	}
 }
 
-// addDroppedWatches names the clients whose sessions expire at e while they wait for a notification.
+// isFormerSession reports whether a client now has another session than the given one, as after a restart.
+func isFormerSession(t *trace.Trace, client trace.Node, session int64) bool {
+	if client == trace.NoNode {
+		return false
+	}
+	current := t.Head().Procs[client].Session
+	return current != 0 && current != session
+}
+
+// addDroppedWatches names the clients whose current sessions expire at e while they wait for a notification.
 func (f *shellEffects) addDroppedWatches(t *trace.Trace, e *trace.Event) {
 	for _, change := range e.Changes {
 		c, ok := change.(*trace.SessionChange)
-		if ok && c.New.State == trace.SessionTimeout && f.watches.includes(c.ID) {
+		if !ok || c.New.State != trace.SessionTimeout {
+			continue
+		}
+		if f.watches.includes(c.ID) && !isFormerSession(t, c.New.Client, c.ID) {
 			f.note("effect.watches_dropped", t.Name(c.New.Client), "", "")
 		}
 	}
@@ -222,6 +238,9 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 			f.noteOutcome(creationEffects[c.New.Mode], t.Name(c.New.Maker), c.Key.Path, "")
 		case c.Old.Version != c.New.Version:
 			f.noteOutcome("effect.changed", "", c.Key.Path, int(c.New.Version))
+			if c.New.Mode == trace.EphemeralZnode && isFormerSession(t, c.New.Maker, c.New.Owner) {
+				f.note("effect.keeps_owner", t.Name(c.New.Maker), c.Key.Path, "")
+			}
 		}
 	case *trace.WatchChange:
 		if client := t.Head().Client(c.Key.Session); c.Armed {

@@ -59,6 +59,9 @@ func describeExpiry(t *trace.Trace, client trace.Node, facts []fact.Fact) string
 		case fact.LeaseEnded:
 			return runText.T("expired.lease", "who", t.Name(client), "at", f.At)
 		case fact.SessionEnded:
+			if fact.ExpiresFormerSession(t, f.Event) {
+				return runText.T("expired.former", "who", t.Name(client), "at", f.At)
+			}
 			return runText.T("expired.session", "who", t.Name(client), "at", f.At)
 		case fact.Acquired:
 			return ""

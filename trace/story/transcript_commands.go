@@ -53,6 +53,21 @@ func demotesMaster(e *trace.Event) bool {
 // that came too late is not omitted.
 func isRepeat(m *trace.Msg) bool { return m.Again && m.Err != trace.TooLate }
 
+// isFailedRenewal reports whether e loses a message of a holder's renewal, or answers one with an error. That may be why the lease
+// ends, so the transcript shows it. Once the holder is stale, further failures explain nothing.
+func isFailedRenewal(c *trace.Cursor, e *trace.Event) bool {
+	hasFailed := e.Kind == trace.Lost || e.Msg.Err != ""
+	if !e.Msg.Again || !hasFailed {
+		return false
+	}
+	client := e.Node
+	if c.Trace().Nodes[client].Role != trace.Process {
+		client = e.Peer
+	}
+	p := c.State().Procs[client]
+	return p.Phase == trace.Holding && p.IsHolder() && !view.At(c).Stale(client)
+}
+
 // describeKeyWait describes what process n waits for: a notification that the lock is available, a blocked command, or
 // its next retry.
 func (t Teller) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, target string) string {

@@ -168,7 +168,8 @@ func (t Teller) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	l.Peer = tr.Name(e.Peer)
 	switch {
 	case e.Kind == trace.Lost:
-		if !t.Detailed && (!e.Msg.Class.IsLockTraffic() || e.Msg.Again) {
+		isRoutine := e.Msg.Again && !isFailedRenewal(c, e)
+		if !t.Detailed && (!e.Msg.Class.IsLockTraffic() || isRoutine) {
 			return false
 		}
 		l.Sort, l.Arrow = Bad, "✗"
@@ -190,7 +191,9 @@ func (t Teller) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	default:
 		show = false
 	}
-	if !show || isRepeat(&e.Msg) || e.Msg.Aim.AboutWait() && !fromProcess {
+	isRoutine := isRepeat(&e.Msg) && !isFailedRenewal(c, e)
+	answersWait := e.Msg.Aim.AboutWait() && !fromProcess
+	if !show || isRoutine || answersWait {
 		if !t.Detailed && !demotesMaster(e) {
 			return false
 		}
@@ -366,6 +369,8 @@ func (t Teller) describeNotice(c *trace.Cursor, e *trace.Event, args []string) s
 		trigger := fact.Origin(c, c.At(send.Cause))
 		args = append(args, "who", tr.Name(trigger.Peer), "other", ShortName(trigger.Msg.Path))
 		switch {
+		case trigger.Kind == trace.Expired && fact.ExpiresFormerSession(tr, trigger.N):
+			key = "notice.because.expired.former"
 		case trigger.Kind == trace.Expired:
 			key = "notice.because.expired"
 		case trigger.Msg.Class == trace.Close:
@@ -510,27 +515,22 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 		since := c.At(max(0, e.Cause)).At
 		return t.Catalogue.Say("expired.key", "who", who, "key", e.Key, "since", since.String(), "time", t.Seconds(e.At.Sub(since)))
 	}
-	text := t.Catalogue.Say("expired.fault", "who", who)
-	if cause := c.At(max(0, e.Cause)); e.Cause >= 0 && cause.Kind != trace.Fault {
-		last := cause.At
-		key := "expired"
-		timeout, former := fact.ExpiredSession(c.State(), e)
-		// The leader hears of a contact indirectly, or not at all, so the cause need not be the client's last contact.
-		inEnsemble := view.ServersAt(c).Replicated()
-		switch {
-		case e.At.Sub(last) < timeout && fact.ExpiryWasInjected(c, e):
-			key += ".fault"
-		case e.At.Sub(last) < timeout:
-			key += ".decided" // a heartbeat arrived after the leader had decided to expire the session
-		case inEnsemble && former:
-			key += ".leader.former"
-		case inEnsemble:
-			key += ".leader"
-		case former:
-			key += ".former"
-		}
-		text = t.Catalogue.Say(key, "who", who, "since", last.String(), "silence", t.Seconds(e.At.Sub(last)))
+	timeout, former := fact.ExpiredSession(c.State(), e)
+	cause := c.At(max(0, e.Cause))
+	silence := e.At.Sub(cause.At)
+	key := "expired"
+	switch {
+	case e.Cause < 0, cause.Kind == trace.Fault, silence < timeout && fact.ExpiryWasInjected(c, e):
+		key += ".fault"
+	case silence < timeout:
+		key += ".decided" // a heartbeat arrived after the leader had decided to expire the session
+	case view.ServersAt(c).Replicated():
+		key += ".leader" // which hears of a contact indirectly, or not at all, so the cause need not be the client's last contact
 	}
+	if former {
+		key += ".former"
+	}
+	text := t.Catalogue.Say(key, "who", who, "since", cause.At.String(), "silence", t.Seconds(silence))
 	if deleted := fact.DeletedZnodes(c, e); len(deleted) > 0 {
 		text = t.Catalogue.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -344,6 +345,9 @@ func (w *walker) expiryRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		key, name = "lane.expired", znodeName(deleted[0])
 	case len(deleted) > 1:
 		key = "lane.expired.many"
+	}
+	if fact.ExpiresFormerSession(w.m.Trace(), e.N) {
+		key += ".former"
 	}
 	return newRow(shapeLocal, w.m.Look.Signs.Expiry, look.Bad, key, "who", client, "gone", name, "len", strconv.Itoa(len(deleted)))
 }

@@ -47,10 +47,13 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 	last := s.cause(e)
 	restarted := func(past trace.Event) bool { return past.Node == e.Peer && past.Fault == fault.Restart }
 	early := e.At.Sub(last.At) < f.Timeout
+	followsFault := e.Cause < 0 || last.Kind == trace.Fault
+	wasOrdered := early && ExpiryWasInjected(s.cursor, e) // in an ensemble, messages come between the fault and the expiry
+	isForced := followsFault || wasOrdered
 	switch {
-	case e.Cause < 0, last.Kind == trace.Fault:
-		return ExpiryForced
-	case early && ExpiryWasInjected(s.cursor, e): // in an ensemble, messages come between the fault and the expiry
+	case isForced && former:
+		return FormerExpiryForced
+	case isForced:
 		return ExpiryForced
 	case former || slices.ContainsFunc(faultsIn(s.cursor, last.N, e.N), restarted):
 		return FormerSessionExpires

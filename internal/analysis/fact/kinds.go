@@ -94,6 +94,7 @@ var (
 	HeartbeatTooLate     = SessionEnded.single("heartbeat_too_late")
 	ExpiryForced         = SessionEnded.single("expiry_forced")
 	FormerSessionExpires = single(Essential, "former_session_expires")
+	FormerExpiryForced   = single(Essential, "former_expiry_forced")
 
 	LearnedOfExpiry     = shared(Essential, "learned_of_expiry")
 	LearnsOfLostLock    = LearnedOfExpiry.single("learns_of_lost_lock")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
 	"lockstep/trace"
@@ -180,6 +181,8 @@ func (r Run) period(w *status.Wait, p status.Period) []string {
 		case p.Claim.Ends == trace.Forever: // no expiry removes it
 		case l.Mark == trace.ExpiryMark && involved && e.Key != "":
 			return append(sentences, text.T("past.end.lease", "at", l.At, "who", who))
+		case l.Mark == trace.ExpiryMark && involved && fact.ExpiresFormerSession(t, l.Event):
+			return append(sentences, text.T("past.end.former", "at", l.At, "who", who))
 		case l.Mark == trace.ExpiryMark && involved:
 			return append(sentences, text.T("past.end.session", "at", l.At, "who", who))
 		}

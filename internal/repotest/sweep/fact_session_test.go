@@ -20,6 +20,7 @@ var sessionRules = factRules{
 	fact.HeartbeatTooLate:     {expiresCurrent, statesTimeout, not(wasForced), heardWithinTimeout},
 	fact.ExpiryForced:         {does(losesSession), wasForced},
 	fact.FormerSessionExpires: {does(losesSession), expiresFormer, statesTimeout, timedOut},
+	fact.FormerExpiryForced:   {does(losesSession), expiresFormer, wasForced},
 	fact.UnusedSessionExpires: {does(losesSession), not(sessionWasUsed)},
 	fact.ConnectsTooSlowly:    {does(losesSession), not(sessionWasUsed), roundTripIsTooLong},
 

@@ -49,7 +49,7 @@ func (h *history) keyEvents(from, to int) (all []keyEvent) {
 			add("fault", fact.Faulted)
 			all[len(all)-1].variant = variantOf(e)
 		case i.verb == losesSession && h.wasUsed(e):
-			add("session expiry", fact.SessionEnded, fact.FormerSessionExpires)
+			add("session expiry", fact.SessionEnded, fact.FormerSessionExpires, fact.FormerExpiryForced)
 		case i.verb == losesLease && at.isMaster(e.Node):
 			add("lease expiry", fact.LeaseEnded)
 		case i.verb == fails:

@@ -94,10 +94,12 @@ var summaryRules = slices.Concat(waitRules, []rule{
 			return x.request.Op == trace.Delete && isDisplayedAs(x.request.Path, c.arg("znode")) && x.reply.Err == ""
 		})
 	}},
-	{holding, "past.violation past.violation.session past.violation.lease past.violation.key", happenedAt("who", "at", acquires)},
-	{holding, "past.violation past.violation.session past.violation.lease past.violation.key past.permits", happenedAt("names", "at", overlaps)},
+	{holding, "past.violation past.violation.session past.violation.former past.violation.lease past.violation.key", happenedAt("who", "at", acquires)},
+	{holding, "past.violation past.violation.session past.violation.former past.violation.lease past.violation.key past.permits",
+		happenedAt("names", "at", overlaps)},
 	{counting, "past.permits", func(c claim) bool { return slices.Contains(slices.Collect(maps.Values(c.permits)), c.number("n")) }},
-	{failing, "past.violation.session", happenedAt("names", "expired", losesSession)},
+	{failing, "past.violation.session", lostSessionAt("names", "expired", currentSession)},
+	{failing, "past.violation.former", lostSessionAt("names", "expired", formerSession)},
 	{failing, "past.violation.lease", happenedAt("names", "expired", losesLease)},
 	{failing, "past.violation.key", func(c claim) bool {
 		return c.time("expired") <= c.time("at") && nil != c.m.first(0, never, func(e *trace.Event) bool {
@@ -159,6 +161,31 @@ func (c claim) isDropped(i incident) bool {
 // happenedAt returns a check that each node in an argument has an incident with the verb at the time in another.
 func happenedAt(arg, at string, v verb) func(claim) bool {
 	return func(c claim) bool { return c.each(arg, did(c.at(at), v)) }
+}
+
+// A sessionAge says whether a client has replaced a session.
+type sessionAge bool
+
+const (
+	currentSession sessionAge = false
+	formerSession  sessionAge = true
+)
+
+// lostSessionAt is like happenedAt for the expiry of a session. A former one leaves its client with an open session.
+func lostSessionAt(arg, at string, age sessionAge) func(claim) bool {
+	return func(c claim) bool {
+		return c.eachNode(arg, func(n trace.Node) bool {
+			return slices.ContainsFunc(c.at(at), func(i incident) bool {
+				if i.verb != losesSession || i.who != c.name(n) {
+					return false
+				}
+				before, after := c.m.after(i.event), c.m.after(i.event+1)
+				endsCurrent := before.session(n).State != after.session(n).State
+				isReplaced := after.proc(n).Session != 0 && !endsCurrent
+				return sessionAge(isReplaced) == age
+			})
+		})
+	}
 }
 
 // account returns the last accepted write, or the zero value if there is none.

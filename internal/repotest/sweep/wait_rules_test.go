@@ -106,7 +106,8 @@ var waitRules = []rule{
 	}},
 	{failing, "past.end.fault", func(c claim) bool { return slices.ContainsFunc(c.at("at"), c.isNamedFault) }},
 	{holding, "past.end.release", happenedAt("who", "at", releases)},
-	{failing, "past.end.session", happenedAt("who", "at", losesSession)},
+	{failing, "past.end.session", lostSessionAt("who", "at", currentSession)},
+	{failing, "past.end.former", lostSessionAt("who", "at", formerSession)},
 	{failing, "past.end.lease", happenedAt("who", "at", losesLease)},
 }
 
