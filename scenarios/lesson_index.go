@@ -120,7 +120,7 @@ func (p *Plan) searchCues() []string {
 	if p.service().Sessions {
 		return nil
 	}
-	return []string{p.Scenario.Name(), "redis", "redisson", "redlock", "setnx", "database"}
+	return []string{p.Scenario.Name(), "redis", "redisson", "redlock", "setnx", "database", "compare"}
 }
 
 // answeredPhrases returns a passage for each phrase that an answer lists under the given key, in any language.
