@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/check/internal/store"
+	"lockstep/internal/service"
 	"lockstep/lock"
 )
 
@@ -84,6 +85,8 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.sampledOrders, envMsg.T("assume.child-order", "n", store.MaxPermuted))
 	add(out.randomOnly && observesChildOrder(p), envMsg.T("assume.hash-order"))
 	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
+	add(serviceOf(p).Sessions && !isExercise(p), envMsg.T("assume.servers-run")) // the grader has runs of its own with a failover
+	add(out.randomOnly && out.Budget[Takeover] > 0 && serviceOf(p).Topology == service.Replicated, envMsg.T("assume.failover"))
 	add(out.Budget[Deletion] > 0, envMsg.T("assume.deletion"))
 	add(out.isAlwaysShared() && !out.trialOf(keptPermitsUse).isComplete, envMsg.T("assume.permits"))
 	add(out.idleReaders, envMsg.T("assume.readers"))

@@ -90,12 +90,20 @@ func settingsHint(r *lock.Recipe, t *trace.Trace) string {
 // before the delete can prevent it.
 func (f *Finding) reusedNameHint() string {
 	switch {
+	case f.isDeletionOfOnlyZnode():
+		return msg.T("hint.one-znode")
 	case f.What != TooManyHolders, !serviceOf(f.Run.Plan).Tree, !fromtrace.DeletesReusedName(f.Run.Trace):
 		return ""
 	case f.lockKinds() == cause.OneZnode:
 		return msg.T("hint.one-znode")
 	}
 	return msg.T("hint.fixed-names")
+}
+
+// isDeletionOfOnlyZnode reports whether an operator's delete has broken a lock in one znode. No repair within that design helps,
+// so the user should learn of it before fixing anything else.
+func (f *Finding) isDeletionOfOnlyZnode() bool {
+	return f.suffered.Budget[Deletion] > 0 && f.What == TooManyHolders && f.lockKinds() == cause.OneZnode
 }
 
 // isRefusal reports whether the error of an acquire is the recipe's way to say that another client has the lock.

@@ -32,6 +32,8 @@ type Report struct {
 	WorkloadsNotTried []string `json:"workloads_not_tried,omitempty"` // flags that would add timeouts or writes
 
 	Cause *cause.Report `json:"cause,omitempty"` // the mistake that the counterexample shows, if that is known
+
+	LastLines []cause.Whereabouts `json:"last_lines,omitempty"` // if it is not, what the clients of the violation did last
 }
 
 // NewReport returns the report for an outcome. retries is the value that was passed to [Plan].
@@ -68,6 +70,9 @@ func NewReport(r *Outcome, retries int) Report {
 		report.Steps = f.Steps()
 		report.Property = violationKeys[f.What]
 		report.Cause = f.Diagnosis().Report()
+		if report.Cause == nil {
+			report.LastLines = f.lastLines()
+		}
 	}
 	return report
 }

@@ -85,6 +85,7 @@ func (f *adviceFollower) run(args []string) printedCheck {
 	if _, ok := f.done[key]; !ok {
 		out, err := executeCheck(f.T, args...)
 		f.done[key] = printedCheck{args, string(out), err}
+		checkShowsCauseOrLine(f.T, f.done[key])
 	}
 	return f.done[key]
 }

@@ -1,6 +1,10 @@
 package main
 
-import "lockstep/scenarios"
+import (
+	"lockstep/internal/i18n"
+	"lockstep/lock"
+	"lockstep/scenarios"
+)
 
 // fencingLesson teaches how a resource checks a token.
 const fencingLesson = "gc-pause"
@@ -13,6 +17,8 @@ func fencingAdvice(p *scenarios.Plan, recheck string) (advice, command string) {
 	switch {
 	case isSemaphore:
 		return surveyText.T("fencing.semaphore"), lesson
+	case !p.Recipe.Mentions(".fence") && p.Recipe.On == lock.Redis:
+		return i18n.JoinSentences(surveyText.T("fencing.no-token", "lesson", fencingLesson), surveyText.T("fencing.counter")), lesson
 	case !p.Recipe.Mentions(".fence"):
 		return surveyText.T("fencing.no-token", "lesson", fencingLesson), lesson
 	case p.UsesAccount():

@@ -32,17 +32,18 @@ const (
 // specify.
 func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	w, f, text := cmd.OutOrStdout(), out.Found(), c.format == "text"
+	report := check.NewReport(out, c.retries)
 	if text {
 		c.printVerdict(w, out)
 		c.printSequel(w, cmd, out)
-	} else if err := printJSON(w, check.NewReport(out, c.retries)); err != nil {
+	} else if err := printJSON(w, report); err != nil {
 		return err
 	}
 	if f == nil {
 		return nil
 	}
 	if text && !c.tui {
-		printCounterexample(w, f)
+		printCounterexample(w, f, report.LastLines)
 	}
 	if err := c.saveRun(cmd, f.Run.Save); err != nil {
 		return err
@@ -180,19 +181,23 @@ func printSteps(w io.Writer, heading string, f *check.Finding) {
 	}
 }
 
-func printCounterexample(w io.Writer, f *check.Finding) {
+func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.Whereabouts) {
 	printSteps(w, checkText.T("counterexample"), f)
-	if f.Diagnosis() != nil || f.Explanation() != "" {
+	if f.Diagnosis() != nil || f.Explanation() != "" || lastLines != nil {
 		fmt.Fprintln(w)
-		printCause(w, f)
+		printCause(w, f, lastLines)
 	}
 }
 
-// printCause prints the diagnosis of a counterexample or, if it has none, how it ends.
-func printCause(w io.Writer, f *check.Finding) {
+// printCause prints the diagnosis of a counterexample or, if it has none, how it ends and the clients' last lines.
+func printCause(w io.Writer, f *check.Finding, lastLines []cause.Whereabouts) {
 	diagnosis := f.Diagnosis()
 	if diagnosis == nil {
 		fmt.Fprintln(w, cmp.Or(f.Explanation(), f.String()))
+		if lastLines != nil {
+			fmt.Fprintln(w)
+			printCauseRows(w, cause.UnknownRows(lastLines))
+		}
 		return
 	}
 	if diagnosis.Remarks != "" {
@@ -202,9 +207,11 @@ func printCause(w io.Writer, f *check.Finding) {
 }
 
 // printDiagnosis prints the cause, the faulty line, the fix and the lesson.
-func printDiagnosis(w io.Writer, d *cause.Diagnosis) {
+func printDiagnosis(w io.Writer, d *cause.Diagnosis) { printCauseRows(w, d.Rows(invocation())) }
+
+func printCauseRows(w io.Writer, rows []cause.Row) {
 	const indent = 8
-	for _, row := range d.Rows(invocation()) {
+	for _, row := range rows {
 		label := ""
 		if row.Label != "" {
 			label = strings.TrimSpace(i18n.WithLabel(row.Label, ""))

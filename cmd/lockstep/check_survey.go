@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -89,7 +90,8 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 	}
 	s.printReport(w)
 	if c.format == "json" {
-		report := map[string]any{"lock": p.Lock, "verdict": s.status(), "cases": s.rows, "extra_cases": s.extras}
+		report := map[string]any{"lock": p.Lock, "verdict": s.status(), "cases": s.rows, "extra_cases": s.extras,
+			"faults_not_tried": s.untriedFaults()}
 		if err := printJSON(cmd.OutOrStdout(), report); err != nil {
 			return err
 		}
@@ -102,6 +104,15 @@ func (s *survey) outcomes() (all []*check.Outcome) {
 		all = append(all, row.outcome)
 	}
 	return all
+}
+
+// untriedFaults returns the names of the faults that no case has tried.
+func (s *survey) untriedFaults() []string {
+	untried := append([]string{}, s.rows[0].NotTried...)
+	for _, row := range s.rows {
+		untried = slices.DeleteFunc(untried, func(fault string) bool { return !slices.Contains(row.NotTried, fault) })
+	}
+	return untried
 }
 
 func (s *survey) status() check.Status { return check.WorstStatus(s.outcomes()) }

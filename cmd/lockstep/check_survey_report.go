@@ -91,7 +91,7 @@ func (s *survey) printReport(w io.Writer) {
 	s.printWarnings(w)
 	if failed := s.rowsWith(check.Fail); failed != nil {
 		fmt.Fprintf(w, "\n%s\n", checkText.T("survey.first-failure", "case", failed[0].Case))
-		printCause(w, failed[0].outcome.Mistake)
+		printCause(w, failed[0].outcome.Mistake, failed[0].LastLines)
 	}
 	fmt.Fprintln(w)
 	printHeadline(w, s.status(), s.verdict())
@@ -161,6 +161,7 @@ func (s *survey) extrasWith(status check.Status) []extraRow {
 }
 
 // verdict names the cases that decide the survey's status, and every other case that has failed or stayed open.
+// Unless the lock has failed, it also names the faults that have no case.
 func (s *survey) verdict() string {
 	var deciding []string
 	for _, row := range s.rowsWith(s.status()) {
@@ -182,8 +183,15 @@ func (s *survey) verdict() string {
 			sentences = append(sentences, surveyText.T("extra."+string(status), "cases", i18n.ListAll(names)))
 		}
 	}
+	if untried := s.untriedFaults(); len(untried) > 0 && s.status() != check.Fail {
+		sentences = append(sentences, surveyText.T("untried", "faults", i18n.ListAll(untried)))
+	}
 	return i18n.JoinSentences(sentences...)
 }
+
+// enoughClients is the number of clients with which a pass is the end of the advice. A queue then has a holder, a waiter and a
+// waiter's successor.
+const enoughClients = 3
 
 // nextStep returns the most useful command, with its reason unless the verdict gives that. A warning comes before the need
 // for fencing, which every lock without a token has. There is no command if none would come nearer to a verdict.
@@ -208,8 +216,10 @@ func (s *survey) nextStep() (advice, command string) {
 		return s.stepPastLimit(s.cmd, "--all-faults", open...)
 	case status == check.FencingNeeded:
 		return fencingAdvice(first.outcome.Plan, checkLine(s.cmd, first.flags))
-	case s.plan.Scenario.HasClientCount() && clients < check.MaxClients:
-		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("--clients %d", clients+1))
+	case !s.plan.Scenario.HasClientCount():
+		return surveyText.T("next.none"), ""
+	case clients < enoughClients:
+		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("--all-faults --clients %d", enoughClients))
 	}
-	return surveyText.T("next.faults"), checkLine(s.cmd, "--lost-connection 2")
+	return i18n.JoinSentences(surveyText.T("next.none"), surveyText.T("next.optional")), ""
 }

@@ -202,9 +202,11 @@ func (ch *checker) outcome() *Outcome {
 		i := slices.IndexFunc(ch.inquiries, func(q *inquiry) bool { return q.result != nil && q.result.record == f.Record })
 		out.Findings = append(out.Findings, newFinding(ch.inquiries[i].result, f.Violation))
 	}
+	out.inquiries = ch.inquiries
+	faultless := out.findingsWithoutFaults()
+	out.Findings = append(faultless, slices.DeleteFunc(out.Findings, func(f *Finding) bool { return slices.Contains(faultless, f) })...)
 	if len(out.Findings) > 0 {
 		out.Finding = out.Findings[0]
 	}
-	out.inquiries = ch.inquiries
 	return out
 }

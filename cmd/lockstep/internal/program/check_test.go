@@ -110,6 +110,9 @@ func mustCheck(t *testing.T, o Options) *Outcome {
 	for _, f := range out.Findings {
 		t.Logf("%s: %v, %d times: %q", f.Title(), f.Schedule, f.Reproduced, f.Explanation())
 	}
+	if faultless := out.findingsWithoutFaults(); !slices.Equal(out.Findings[:len(faultless)], faultless) {
+		t.Errorf("the findings that need no fault do not come first: %q", out.WithoutFaults().Lines)
+	}
 	return out
 }
 

@@ -15,7 +15,7 @@ import (
 
 // An Outcome is the result of a check.
 type Outcome struct {
-	Findings []*Finding // one for each cause, worst first
+	Findings []*Finding // one for each cause; those that need no fault come first, and otherwise the worst
 	Finding  *Finding   // the first of them, or nil
 	totals
 	coverage     coverage
@@ -171,6 +171,7 @@ func (out *Outcome) Details() (all []check.Detail) {
 	add(checkText.T("label.assumptions"), out.assumptions()...)
 	if f := out.Finding; f != nil {
 		add(msg.T("label.reproduced"), msg.T("reproduced", "n", f.Reproduced, "total", f.Replays))
+		add(msg.T("label.untried"), out.describeUntried()...)
 		add(msg.T("label.notes"), out.doubts()...)
 		return all
 	}

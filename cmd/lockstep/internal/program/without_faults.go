@@ -18,18 +18,29 @@ func (out *Outcome) WithoutFaults() check.Detail {
 	}
 }
 
-// resultWithoutFaults names the findings that need no fault or, if there are none, sums up the schedules that had no fault.
-func (out *Outcome) resultWithoutFaults() (lines []string) {
+// findingsWithoutFaults returns the findings that need no fault.
+func (out *Outcome) findingsWithoutFaults() (found []*Finding) {
 	if out.options.Schedule != nil { // the search has kept to the faults of that schedule
 		return nil
 	}
-	plain := out.caseOf(noAction)
-	held := out.caseOf(longHold) // a long hold has a row of its own, but is no fault
+	numbers := slices.Concat(out.caseOf(noAction).Findings, out.caseOf(longHold).Findings) // a long hold has a row, but is no fault
 	for i, f := range out.Findings {
-		if slices.Contains(plain.Findings, i+1) || slices.Contains(held.Findings, i+1) {
-			lines = append(lines, msg.T("finding", "n", i+1, "title", f.Title()))
+		if slices.Contains(numbers, i+1) {
+			found = append(found, f)
 		}
 	}
+	return found
+}
+
+// resultWithoutFaults names the findings that need no fault or, if there are none, sums up the schedules that had no fault.
+func (out *Outcome) resultWithoutFaults() (lines []string) {
+	if out.options.Schedule != nil {
+		return nil
+	}
+	for _, f := range out.findingsWithoutFaults() {
+		lines = append(lines, msg.T("finding", "n", slices.Index(out.Findings, f)+1, "title", f.Title()))
+	}
+	plain, held := out.caseOf(noAction), out.caseOf(longHold)
 	if lines == nil && plain.Clean && out.hasNoSuspectsWithoutFaults() {
 		return []string{msg.N("no-faults.clean", plain.Runs+held.Runs)}
 	}

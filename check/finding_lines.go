@@ -1,0 +1,123 @@
+package check
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"lockstep/internal/analysis/cause"
+	"lockstep/internal/annotation/recipelog"
+	"lockstep/trace"
+	"lockstep/trace/fault"
+	"lockstep/trace/story"
+	"lockstep/zk"
+)
+
+// A violation without a known cause still has code to look at: what each client did last. Those lines are facts of the run. They
+// are no cause, because the mistake is often a line that is missing.
+
+// maxLeftZnodes limits the znodes whose creation a report shows.
+const maxLeftZnodes = 3
+
+// isUnavoidable reports whether the violation follows from a fault that takes any lock from its holder. In ZooKeeper, every fault
+// that ends a hold is of that kind. A lease can also end because it was not renewed, and a key be lost in a failover that another
+// lock survives.
+func (f *Finding) isUnavoidable() bool {
+	if f.What != NeedsFencing {
+		return false
+	}
+	isPause := func(_ *trace.Cursor, e *trace.Event) bool { return e.Kind == trace.Fault && e.Fault == fault.Pause }
+	return serviceOf(f.Run.Plan).Sessions || f.suffered.Budget[Expiry] > 0 || lastEvent(f.Run.Trace, isPause) < f.Run.Trace.Len()
+}
+
+// lastLines returns the last request or wait of each client in the violation, and the creation of each znode that is left behind.
+// It returns nil if the violation needs no such lines, because it states its own line or no line could prevent it.
+func (f *Finding) lastLines() (lines []cause.Whereabouts) {
+	if f.What == RuntimeError || f.isUnavoidable() {
+		return nil
+	}
+	t := f.Run.Trace
+	clients, event := f.involvedClients()
+	for _, n := range clients {
+		a, ok := lastAside(t, n, event, recipelog.Request, recipelog.Wait, recipelog.TimedWait, recipelog.Pause)
+		if !ok {
+			continue
+		}
+		did := cause.LastWait
+		if a.Kind == recipelog.Request {
+			did = cause.LastRequest
+		}
+		lines = append(lines, cause.Whereabouts{Client: t.Name(n), Did: did, Source: quote(f.Run.Plan.Recipe, int(a.Line))})
+	}
+	if f.What == Stuck {
+		lines = append(lines, f.leftZnodes()...)
+	}
+	return slices.DeleteFunc(lines, func(w cause.Whereabouts) bool { return w.Line == 0 })
+}
+
+// involvedClients returns the clients of the violation, and its event. If holders have overlapped, those are the holders when they
+// last began to. Otherwise they are all clients that have done something, at the end of the run.
+func (f *Finding) involvedClients() (clients []trace.Node, event int) {
+	t := f.Run.Trace
+	isAboutHolders := f.What == TooManyHolders || f.What == NeedsFencing || f.What == LostUpdate
+	if overlaps := t.Summary().Violations; isAboutHolders && len(overlaps) > 0 {
+		last := overlaps[len(overlaps)-1]
+		return last.Believers, last.Event
+	}
+	for _, name := range f.Run.Plan.Processes {
+		if n, ok := t.NodeNamed(name); ok {
+			clients = append(clients, n)
+		}
+	}
+	return clients, t.Len()
+}
+
+// lastAside returns the last aside of one of some kinds that a client has before an event, and whose line is known.
+func lastAside(t *trace.Trace, client trace.Node, event int, kinds ...recipelog.Kind) (recipelog.Aside, bool) {
+	for _, a := range slices.Backward(t.Asides) {
+		if trace.Node(a.Node) == client && a.Before <= event && a.Line > 0 && slices.Contains(kinds, a.Kind) {
+			return a, true
+		}
+	}
+	return recipelog.Aside{}, false
+}
+
+// leftZnodes returns the creation of each znode that outlives the acquire which has created it, although its client does not hold
+// the lock.
+func (f *Finding) leftZnodes() (lines []cause.Whereabouts) {
+	t := f.Run.Trace
+	end := t.Head()
+	byPath := func(a, b trace.ZnodeKey) int {
+		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Server, b.Server))
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(end.Znodes), byPath) {
+		z := end.Znodes[key]
+		if z.Maker == trace.NoNode || !mayBlock(end, key.Path, z) {
+			continue
+		}
+		if maker := end.Procs[z.Maker]; maker.IsHolder() || maker.Phase == trace.Releasing {
+			continue
+		}
+		created := creationOf(t, key.Path)
+		request, ok := lastAside(t, z.Maker, created, recipelog.Request)
+		if ok && hasReturnedSince(t, z.Maker, created) {
+			source := quote(f.Run.Plan.Recipe, int(request.Line))
+			lines = append(lines, cause.Whereabouts{Client: t.Name(z.Maker), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
+		}
+	}
+	lines = slices.Compact(lines) // each server of an ensemble has a copy
+	return lines[:min(len(lines), maxLeftZnodes)]
+}
+
+// mayBlock reports whether a znode can be a claim on the lock, unlike a directory or a counter, which is meant to stay.
+func mayBlock(end *trace.State, path string, z trace.Znode) bool {
+	isAwaited := slices.ContainsFunc(end.Procs, func(p trace.Proc) bool { return p.WaitOn == path })
+	return z.Children == 0 && (z.Mode == trace.EphemeralZnode || zk.SequenceNumber(path) != "" || isAwaited)
+}
+
+// hasReturnedSince reports whether one of a client's calls has ended after an event.
+func hasReturnedSince(t *trace.Trace, client trace.Node, event int) bool {
+	return slices.ContainsFunc(t.Asides, func(a recipelog.Aside) bool {
+		return trace.Node(a.Node) == client && a.Before > event && a.Kind == recipelog.Return && !a.InTask
+	})
+}

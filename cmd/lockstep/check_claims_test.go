@@ -1,0 +1,155 @@
+package main
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/check"
+	"lockstep/internal/analysis/cause"
+	"lockstep/internal/repotest/tier"
+)
+
+// This file tests that a report claims no more than its runs have shown.
+
+const unexplainedLocks = "testdata/unexplained/"
+
+// checkWords returns the output of a check on one line.
+func checkWords(t *testing.T, args string) string {
+	t.Helper()
+	return strings.Join(strings.Fields(string(runCheck(t, strings.Fields(args+" --runs 2")...))), " ")
+}
+
+func wantWords(t *testing.T, text string, wants ...string) {
+	t.Helper()
+	for _, want := range wants {
+		if !strings.Contains(text, want) {
+			t.Errorf("want %q in\n%s", want, text)
+		}
+	}
+}
+
+func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
+	tier.Slow(t)
+	for lock, fault := range map[string]string{"queue-hardened-czxid": "partition", "redis": "clock-jump"} {
+		args := lock + " --all-faults --clients 2"
+		text := checkWords(t, args)
+		wantWords(t, text, "Not tried: --"+fault, "Not tried: "+fault+".")
+		if strings.Contains(text, "no single fault") {
+			t.Errorf("%s claims too much:\n%s", lock, text)
+		}
+		report := checkJSON[struct {
+			NotTried []string `json:"faults_not_tried"`
+		}](t, strings.Fields(args+" --runs 2")...)
+		if !slices.Equal(report.NotTried, []string{fault}) {
+			t.Errorf("%s: the JSON has not tried %q, want %s", lock, report.NotTried, fault)
+		}
+	}
+}
+
+func TestFailureNamesWhatItDidNotTry(t *testing.T) {
+	wantWords(t, checkWords(t, "queue-unchecked"), "FAIL", "Not tried: --lost-request,")
+}
+
+func TestAdviceEndsAfterFullPass(t *testing.T) {
+	tier.Slow(t)
+	f := &adviceFollower{T: t, done: map[string]printedCheck{}}
+	last := f.next(f.run(strings.Fields("queue-hardened-czxid --all-faults --clients 2 --runs 2")))
+	text := strings.Join(strings.Fields(last.text), " ")
+	wantWords(t, text, "3 clients", "PASS: none of the faults above", "This is the last check", "optional, and much slower")
+	if strings.Contains(text, "Next:") {
+		t.Errorf("the advice goes on:\n%s", last.text)
+	}
+}
+
+func TestOnlyUnavoidableOverlapIsCalledSo(t *testing.T) {
+	const claim = "No lock can prevent this"
+	source, err := os.ReadFile(unexplainedLocks + "renewal-stops.star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	repaired := new(fixCase).save(t, strings.Replace(string(source), "STOP = True", "STOP = False", 1))
+	wantWords(t, checkWords(t, repaired+" --clients 2 --lost-request 1 --hold 30s"), "PASS")
+	for args, isUnavoidable := range map[string]bool{
+		unexplainedLocks + "renewal-stops.star --lost-request 1 --hold 30s": false,
+
+		"redis --hold 11s":   false,
+		"redis --takeover 1": false,
+		"redis --expiry 1":   true,
+		"queue --expiry 1":   true,
+	} {
+		text := checkWords(t, args+" --clients 2")
+		if !strings.HasPrefix(text, "NEEDS FENCING") || strings.Contains(text, claim) != isUnavoidable {
+			t.Errorf("%s: want NEEDS FENCING, with %q: %v, got\n%s", args, claim, isUnavoidable, text)
+		}
+	}
+}
+
+func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
+	const warning = "a failover can roll it back"
+	wantWords(t, checkWords(t, unexplainedLocks+"redis-owner.star --clients 2 --expiry 1"), "my.fence", warning)
+	wantWords(t, checkWords(t, unexplainedLocks+"redis-owner-fenced.star --takeover 1 --writes"), "FAIL", "c1 → account write 150 with token 1",
+		"c2 → account write 120 with token 1")
+	if text := checkWords(t, "queue --clients 2 --expiry 1"); strings.Contains(text, warning) {
+		t.Errorf("a ZooKeeper lock is warned of Redis:\n%s", text)
+	}
+}
+
+func TestOneZnodeIsRuledOutBeforeOtherFixes(t *testing.T) {
+	tier.Slow(t)
+	const hint = "No lock in one znode passes the case delete"
+	before, _, hasFix := strings.Cut(checkWords(t, unexplainedLocks+"one-znode.star --all-faults"), "Fix:")
+	if !hasFix || !strings.Contains(before, hint) {
+		t.Errorf("want the hint before a fix, got\n%s", before)
+	}
+	if text := checkWords(t, "queue-unchecked --all-faults"); strings.Contains(text, hint) {
+		t.Errorf("a queue gets the hint:\n%s", text)
+	}
+}
+
+func TestRandomFailoversStateTheirLimit(t *testing.T) {
+	wantWords(t, checkWords(t, "redis-wait --takeover 1"), "INCONCLUSIVE", "A failover crashes only the master.")
+}
+
+func TestUnknownCauseShowsLastLines(t *testing.T) {
+	type line struct {
+		did  cause.Deed
+		code string
+	}
+	for args, want := range map[string]line{
+		unexplainedLocks + "owner-by-name.star --restart 1":                             {cause.LastRequest, "watch_children()"},
+		unexplainedLocks + "semaphore-no-give-up.star --crash 0 --give-up 1s --again 1": {cause.LeftZnode, `create("export-"`},
+		unexplainedLocks + "redis-owner-fenced.star --takeover 1 --writes":              {cause.LastRequest, "retry(eval, TAKE"},
+		unexplainedLocks + "renewal-stops.star --lost-request 1 --hold 30s":             {cause.LastRequest, "eval, EXTEND"},
+
+		"table --crash 1": {cause.LastRequest, "sql"},
+	} {
+		report := checkJSON[check.Report](t, strings.Fields(args+" --runs 2")...)
+		matches := func(w cause.Whereabouts) bool { return w.Did == want.did && strings.Contains(w.Code, want.code) }
+		if report.Cause != nil || !slices.ContainsFunc(report.LastLines, matches) {
+			t.Errorf("%s: want no cause and %v, got %+v and %+v", args, want, report.Cause, report.LastLines)
+		}
+		wantWords(t, checkWords(t, args), "Cause: Not known.", want.code)
+	}
+}
+
+// recipeLine matches a line of a recipe.
+var recipeLine = regexp.MustCompile(`\.star:\d+`)
+
+// checkShowsCauseOrLine checks the law that the report of a failing lock has a cause, or a line of the recipe.
+func checkShowsCauseOrLine(t *testing.T, c printedCheck) {
+	t.Helper()
+	if !strings.Contains("\n"+c.text, "\nFAIL:") {
+		return
+	}
+	_, ending, ok := strings.Cut(c.text, "\nCounterexample:")
+	if !ok {
+		_, ending, _ = strings.Cut(c.text, "\nThe first failure")
+	}
+	hasCause := strings.Contains(ending, "\nCause:") && !strings.Contains(ending, "Not known.")
+	if !hasCause && !recipeLine.MatchString(ending) {
+		t.Errorf("%v fails with neither a cause nor a line:\n%s", c, c.text)
+	}
+}
