@@ -1,8 +1,6 @@
 package fakezk
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -11,7 +9,6 @@ import (
 	"lockstep/internal/protocol/mirror"
 	"lockstep/sim"
 	"lockstep/trace"
-	"lockstep/trace/fault"
 	"lockstep/zk"
 )
 
@@ -42,131 +39,9 @@ type Server struct {
 	mirror        mirror.Server            // see SetMirror; usually nil
 }
 
-// A serverSession holds the session state that the core does not track.
-type serverSession struct {
-	session   int64
-	client    trace.Node // node that opened or last resumed the session
-	connected bool
-	conn      int   // connection number, chosen by the client
-	timeout   int32 // negotiated session timeout, in milliseconds
-	lastEvent int   // number of the trace event for the last message received from the client
-}
-
 // NewServer returns a server in the state of a fresh installation.
 func NewServer(o zkcore.Options) *Server {
 	return &Server{core: zkcore.New(o), sessions: map[int64]*serverSession{}}
-}
-
-// Start starts the server. After a crash, the znodes and sessions survive, as they would on disk, but connections are
-// lost and every session's timeout is reset.
-func (s *Server) Start(p sim.Place) {
-	s.beginStep(p)
-	for _, session := range slices.Sorted(maps.Keys(s.sessions)) {
-		sess := s.sessions[session]
-		if sess.connected {
-			s.core.Disconnect(session)
-			s.mirrorDisconnect(sess)
-			sess.connected = false
-		}
-		s.core.Touch(now(p), session)
-	}
-	s.conns = nil
-	s.expiryAt = 0
-	p.After(sweepInterval, sim.Timer{Kind: timerSweep}, true)
-	s.scheduleExpiry(p)
-}
-
-// Provide creates persistent znodes before a run begins, using a temporary session. It is not an error if a znode
-// already exists. The trace shows the setup as a single event, without messages.
-func (s *Server) Provide(p sim.Place, znodes ...zk.Znode) error {
-	s.beginStep(p)
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.SetUp}})
-	exec := s.adminSession(p)
-	for _, z := range znodes {
-		if err := exec(zk.NewCreate(z.Path, z.Data, zk.Persistent, nil, 0)); err != zk.OK && err != zk.ErrNodeExists {
-			return fmt.Errorf("cannot create %s: %w", z.Path, err)
-		}
-	}
-	for _, z := range znodes {
-		if z.Next != 0 {
-			s.core.SetNextSequence(z.Path, z.Next)
-		}
-	}
-	exec(&zk.CloseRequest{})
-	return nil
-}
-
-// Delete deletes a znode on behalf of a client outside the simulation, such as an operator. It ignores errors.
-func (s *Server) Delete(p sim.Place, path string) {
-	s.beginStep(p)
-	exec := s.adminSession(p)
-	exec(&zk.DeleteRequest{Path: path, Version: -1})
-	exec(&zk.CloseRequest{})
-}
-
-// adminSession opens a session that belongs to no node, and returns a function that executes requests in it.
-func (s *Server) adminSession(p sim.Place) (exec func(zk.Request) zk.Error) {
-	s.requester = trace.NoNode
-	reply, _ := s.core.Connect(now(p), &zk.ConnectRequest{})
-	return func(r zk.Request) zk.Error {
-		h, _, _ := s.core.Request(now(p), reply.Session, 1, r, s)
-		return h.Err
-	}
-}
-
-// now returns the server's monotonic clock, in milliseconds.
-func now(p sim.Place) int64 { return p.Now().Milliseconds() }
-
-// beginStep binds the server to the current step. If the trace keeps events, it also registers an observer that records
-// the core's changes.
-func (s *Server) beginStep(p sim.Place) {
-	s.place = p
-	if p.Trace().Kept() {
-		s.core.SetObserver(observer{s})
-	}
-}
-
-// Leads returns true, because a standalone server orders all writes itself.
-func (s *Server) Leads() bool { return true }
-
-// Connections returns the connections to clients, sorted by node.
-func (s *Server) Connections() []sim.Connection {
-	var all []sim.Connection
-	for n, sess := range s.conns {
-		if sess != nil {
-			all = append(all, sim.Connection{Peer: trace.Node(n), Conn: sess.conn})
-		}
-	}
-	return all
-}
-
-// connectedSession returns the session on the client's connection, or nil if it is not connected.
-func (s *Server) connectedSession(client trace.Node) *serverSession {
-	if int(client) < len(s.conns) {
-		return s.conns[client]
-	}
-	return nil
-}
-
-// connect marks a session as connected. A node has at most one connection, so any other session of the same client is
-// disconnected.
-func (s *Server) connect(sess *serverSession) {
-	if old := s.connectedSession(sess.client); old != nil && old != sess {
-		s.core.Disconnect(old.session)
-		s.disconnect(old)
-	}
-	for int(sess.client) >= len(s.conns) {
-		s.conns = append(s.conns, nil)
-	}
-	s.conns[sess.client] = sess
-	sess.connected = true
-}
-
-// disconnect marks a session as disconnected. The session stays open until it expires or is closed.
-func (s *Server) disconnect(sess *serverSession) {
-	s.mirrorDisconnect(sess)
-	s.conns[sess.client] = nil
-	sess.connected = false
 }
 
 // Recv handles a message from a client.
@@ -182,50 +57,6 @@ func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
 			s.core.Disconnect(sess.session)
 			s.disconnect(sess)
 		}
-	}
-}
-
-// handleConnect opens a new session or resumes an existing one. A reply with session ID 0 means that the session cannot
-// be resumed.
-func (s *Server) handleConnect(p sim.Place, from trace.Node, m *connectMsg) {
-	reply, verdict := s.core.Connect(now(p), &m.req)
-	if verdict.Kick {
-		s.closeOldConn(p, m.req.Session, from)
-	}
-	if verdict.Outcome == zkcore.Refused {
-		p.Hangup(from, m.conn)
-		return
-	}
-	if reply.Session != 0 {
-		sess := s.sessions[reply.Session]
-		if sess == nil {
-			sess = &serverSession{session: reply.Session}
-			s.sessions[reply.Session] = sess
-			s.mirrorOpen(reply.Session)
-		}
-		sess.client, sess.conn, sess.timeout, sess.lastEvent = from, m.conn, reply.Timeout, p.Cause()
-		s.connect(sess)
-		if p.Trace().Kept() {
-			observer{s}.SessionMoved(reply.Session, s.core.Deadline(reply.Session))
-		}
-	}
-	p.Send(from, s.mirrorConnect(&connectReplyMsg{conn: m.conn, requestedSession: m.req.Session, reply: reply}))
-	if reply.Session == 0 {
-		p.Hangup(from, m.conn)
-	}
-	s.scheduleExpiry(p)
-}
-
-// closeOldConn closes a session's previous connection when the session is resumed by newClient. If that connection
-// belonged to the same client, the client has already abandoned it and needs no Hangup.
-func (s *Server) closeOldConn(p sim.Place, session int64, newClient trace.Node) {
-	sess := s.sessions[session]
-	if sess == nil || !sess.connected {
-		return
-	}
-	s.disconnect(sess)
-	if sess.client != newClient {
-		p.Hangup(sess.client, sess.conn)
 	}
 }
 
@@ -256,28 +87,6 @@ func (s *Server) handleRequest(p sim.Place, from trace.Node, m *requestMsg) {
 		}
 		p.Hangup(from, sess.conn)
 	}
-}
-
-// makeReply returns the reply message for a request, reusing storage where possible.
-func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMsg {
-	if m == ping {
-		if s.lastPong == nil || s.lastPong.hdr != hdr {
-			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
-		}
-		return s.lastPong
-	}
-	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
-		body = s.reorder(*children)
-	}
-	reply := m.reply
-	if reply == nil {
-		return &replyMsg{req: m.req, hdr: hdr, body: body}
-	}
-	reply.req, reply.hdr, reply.body = m.req, hdr, body
-	if _, ok := body.(*zk.ChildrenReply); ok {
-		reply.listing = s.core.Listing()
-	}
-	return reply
 }
 
 // Event sends a watch event to a session's client, if it is connected. It implements [zkcore.Sink].
@@ -312,11 +121,6 @@ func (s *Server) Fire(p sim.Place, t sim.Timer) {
 		}
 		p.After(sweepInterval, t, true)
 	}
-}
-
-// recordSweep records in the trace that the server is deleting a container or TTL znode.
-func recordSweep(p sim.Place, path string) {
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.ZnodeReaped, Path: path}})
 }
 
 // scheduleExpiry sets a timer for the earliest session deadline, unless one is already set for that time or earlier. It
@@ -361,61 +165,69 @@ func (s *Server) removeSession(p sim.Place, session int64) {
 	delete(s.sessions, session)
 }
 
-// newestSession returns the client's newest open session, or nil if it has none. A client that has restarted may have
-// several.
-func (s *Server) newestSession(client trace.Node) *serverSession {
-	var newest *serverSession
-	for _, sess := range s.sessions {
-		if sess.client == client && (newest == nil || sess.session > newest.session) {
-			newest = sess
-		}
-	}
-	return newest
-}
-
-// Can returns an error unless the fault is Expire and its target has an open session.
-func (s *Server) Can(p sim.Place, f fault.Fault) error {
-	if f.Kind != fault.Expire {
-		return fmt.Errorf("%v: this fault does not apply to a server", f)
-	}
-	if client, ok := p.Trace().NodeNamed(f.Node); !ok || s.newestSession(client) == nil {
-		return fmt.Errorf("%v: it has no session", f)
-	}
-	return nil
-}
-
-// Suffer expires the session of the target's running process or, if that has none, the target's newest session.
-// With Can, it implements [sim.FaultHandler].
-func (s *Server) Suffer(p sim.Place, f fault.Fault) error {
-	client, _ := p.Trace().NodeNamed(f.Node)
-	sess := cmp.Or(s.sessions[p.Trace().Head().Procs[client].Session], s.newestSession(client))
-	s.forceExpiry(p, sess.session)
-	return nil
-}
-
-// forceExpiry expires a session immediately, regardless of its deadline.
-func (s *Server) forceExpiry(p sim.Place, session int64) {
+// Start starts the server. After a crash, the znodes and sessions survive, as they would on disk, but connections are
+// lost and every session's timeout is reset.
+func (s *Server) Start(p sim.Place) {
 	s.beginStep(p)
-	s.forcingExpiry = true
-	s.core.End(now(p), session, s)
-	s.forcingExpiry = false
-	s.removeSession(p, session)
+	for _, session := range slices.Sorted(maps.Keys(s.sessions)) {
+		sess := s.sessions[session]
+		if sess.connected {
+			s.core.Disconnect(session)
+			s.mirrorDisconnect(sess)
+			sess.connected = false
+		}
+		s.core.Touch(now(p), session)
+	}
+	s.conns = nil
+	s.expiryAt = 0
+	p.After(sweepInterval, sim.Timer{Kind: timerSweep}, true)
+	s.scheduleExpiry(p)
+}
+
+// now returns the server's monotonic clock, in milliseconds.
+func now(p sim.Place) int64 { return p.Now().Milliseconds() }
+
+// beginStep binds the server to the current step. If the trace keeps events, it also registers an observer that records
+// the core's changes.
+func (s *Server) beginStep(p sim.Place) {
+	s.place = p
+	if p.Trace().Kept() {
+		s.core.SetObserver(observer{s})
+	}
+}
+
+// Leads returns true, because a standalone server orders all writes itself.
+func (s *Server) Leads() bool { return true }
+
+// makeReply returns the reply message for a request, reusing storage where possible.
+func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMsg {
+	if m == ping {
+		if s.lastPong == nil || s.lastPong.hdr != hdr {
+			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
+		}
+		return s.lastPong
+	}
+	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
+		body = s.reorder(*children)
+	}
+	reply := m.reply
+	if reply == nil {
+		return &replyMsg{req: m.req, hdr: hdr, body: body}
+	}
+	reply.req, reply.hdr, reply.body = m.req, hdr, body
+	if _, ok := body.(*zk.ChildrenReply); ok {
+		reply.listing = s.core.Listing()
+	}
+	return reply
+}
+
+// recordSweep records in the trace that the server is deleting a container or TTL znode.
+func recordSweep(p sim.Place, path string) {
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.ZnodeReaped, Path: path}})
 }
 
 // Core returns the server's state machine. The caller must not modify it.
 func (s *Server) Core() *zkcore.Core { return s.core }
-
-// ExpireFormer expires the oldest session that a client left behind when it restarted, and reports whether there was one.
-func (s *Server) ExpireFormer(p sim.Place, client trace.Node) bool {
-	for _, session := range slices.Sorted(maps.Keys(s.sessions)) {
-		if s.sessions[session].client == client && session != p.Trace().Head().Procs[client].Session {
-			p.SetCause(-1)
-			s.forceExpiry(p, session)
-			return true
-		}
-	}
-	return false
-}
 
 // ZnodeCount returns the number of znodes, which the simulator uses to detect runaway loops.
 func (s *Server) ZnodeCount() int {

@@ -3,7 +3,6 @@ package fakezk
 import (
 	"bytes"
 	"slices"
-	"sync"
 
 	"lockstep/lock/simenv"
 	"lockstep/sim"
@@ -27,75 +26,6 @@ type Session struct {
 }
 
 var _ zk.PersistentWatcher = (*Session)(nil)
-
-// A watch implements [zk.Watch]. The value of its source is the event that fired it.
-type watch struct{ simenv.Source }
-
-func (w watch) Event() zk.Event {
-	if e, ok := w.Value().(*eventAnswer); ok {
-		return zk.Event(*e)
-	}
-	return zk.Event{}
-}
-
-// connect binds the session to its runtime and registers its sources with the client library.
-func (s *Session) connect(rt *sim.Runtime) {
-	s.rt = rt
-	s.lost = simenv.Source{Source: rt.NewSource(sim.Latch, "").Named("the end of the session")}
-	s.disconnected = simenv.Source{Source: rt.NewSource(sim.Level, "").Named("the connection to break")}
-	rt.Call(&sourcesRequest{s.lost.ID(), s.disconnected.ID()})
-}
-
-// A slot is reusable storage for a request and its body. Slots are not reused if [sim.Options.Histories] is set.
-type slot[T any] struct {
-	serverRequest
-	body T
-}
-
-// take returns the slot, or a new one if it is in use.
-func (s *slot[T]) take() *slot[T] {
-	if s.req != nil {
-		return new(slot[T])
-	}
-	return s
-}
-
-// send sends a request, using r as storage, and waits for the reply. If the request sets a watch, watch is the ID of
-// the source to fire.
-func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Reply, error) {
-	r.xid, r.req, r.reply, r.watch = 0, body, nil, watch
-	if !s.replyInUse && !s.rt.KeepsHistory() {
-		s.replyInUse, r.reply = true, &s.reply
-	}
-	m := s.rt.Call(r).(*replyMsg)
-	reply, code := m.body, m.hdr.Err
-	if m == &s.reply {
-		// The server has replied, so the storage for the request and the reply can be reused. Releasing the listing
-		// here is safe, because the caller copies the children before any other code runs.
-		if m.listing != nil {
-			m.listing.Release()
-		}
-		s.replyInUse, m.body, m.listing, r.req = false, nil, nil, nil
-	}
-	switch code { // return common errors as constants, which avoids an allocation
-	case zk.OK:
-		return reply, nil
-	case zk.ErrNodeExists:
-		return nil, zk.ErrNodeExists
-	case zk.ErrNoNode:
-		return nil, zk.ErrNoNode
-	}
-	return nil, code
-}
-
-// sendRare is like send, for requests that are too rare to have a slot.
-func (s *Session) sendRare(body zk.Request, watch uint32) (zk.Reply, error) {
-	return s.send(new(serverRequest), body, watch)
-}
-
-func (s *Session) newWatch(path string) watch {
-	return watch{simenv.Source{Source: s.rt.NewSource(sim.Latch, path)}}
-}
 
 // Create implements [zk.Client].
 func (s *Session) Create(path string, data []byte, mode zk.Mode, opts ...zk.CreateOption) (string, error) {
@@ -203,17 +133,6 @@ func (s *Session) children(path string, watch uint32) ([]string, error) {
 		list = (*used)[:0]
 	}
 	return append(list, b.(*zk.ChildrenReply).Children...), nil
-}
-
-// childrenPool holds recycled slices of child names. Without it, every listing of a long lock queue would allocate a
-// large slice.
-var childrenPool sync.Pool
-
-// Recycle makes a slice returned by Children or ChildrenW available for reuse. The caller must not use it afterwards.
-func (s *Session) Recycle(children []string) {
-	if children != nil {
-		childrenPool.Put(&children)
-	}
 }
 
 // GetACL implements [zk.Client].

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/realio/live"
 	"lockstep/internal/realio/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -98,4 +99,31 @@ func (w *World) flushEvents(zxid int64) {
 // responsive reports whether the process can exchange frames on the connection now.
 func (cn *conn) responsive() bool {
 	return cn.clientOpen && cn.client.ready && !cn.client.closing && cn.member.Life == trace.Alive && !cn.link().Cut
+}
+
+// watch is an event source that fires when one of the library's watch channels delivers an event.
+type watch struct {
+	live.Source
+	kind  trace.WatchKind
+	ch    <-chan libraryEvent
+	event zk.Event
+}
+
+// Event returns the event that fired the watch.
+func (w *watch) Event() zk.Event { return w.event }
+
+func (c *client) newWatch(path string, kind trace.WatchKind) *watch {
+	return &watch{Source: live.Source{Process: c.process, Path: path, Text: path}, kind: kind}
+}
+
+// addWatch connects w to the library's event channel and adds it to the client's active watches. If the event has
+// already arrived or the session has ended, it fires w immediately instead.
+func (c *client) addWatch(w *watch, ch <-chan libraryEvent) {
+	w.ch = ch
+	switch {
+	case c.ended():
+		c.cancelWatch(w)
+	case !c.pollWatch(w, c.cause):
+		c.watches = append(c.watches, w)
+	}
 }

@@ -176,3 +176,6 @@ func (w *World) heal(a, b trace.Node) {
 		w.route(&it)
 	}
 }
+
+// A direction is an ordered pair of nodes.
+type direction struct{ from, to trace.Node }

@@ -109,3 +109,16 @@ func (p Place) Hangup(peer trace.Node, conn int) { p.world.hangup(p.node, Connec
 func (p Place) After(d time.Duration, t Timer, background bool) {
 	p.world.setTimer(p.node, p.world.now.Add(d), t, background)
 }
+
+// nodeState is the world's record of a node.
+type nodeState struct {
+	node              Node
+	inbound, outbound int32  // numbers of messages on the agenda to and from the node
+	incarnation       uint32 // incremented by each crash, which invalidates earlier timers
+	life              trace.Life
+	started           bool
+	orderPending      bool // an order will be delivered when the node resumes
+	clockOffset       trace.Time
+	uniqueCount       int64  // number of strings returned by Runtime.Unique
+	parkedItems       []item // messages and timers that became due during a pause
+}

@@ -9,16 +9,6 @@ import (
 	"lockstep/trace"
 )
 
-// Options configures a [World].
-type Options struct {
-	Seed    uint64        // seed for the jitter
-	Latency time.Duration // one-way latency of a link, before jitter and injected delays
-	Jitter  time.Duration // upper bound on the random delay added to each message
-	// Histories makes each process record the answers it receives, which [World.Clone] requires. It costs time and
-	// memory, and is kept for compatibility.
-	Histories bool
-}
-
 // A World is a simulation: a set of nodes, the network between them, a virtual clock, and an agenda of pending messages
 // and timers.
 //
@@ -49,20 +39,14 @@ type World struct {
 	manualFire bool // the current step was started by Fire
 }
 
-// A direction is an ordered pair of nodes.
-type direction struct{ from, to trace.Node }
-
-// nodeState is the world's record of a node.
-type nodeState struct {
-	node              Node
-	inbound, outbound int32  // numbers of messages on the agenda to and from the node
-	incarnation       uint32 // incremented by each crash, which invalidates earlier timers
-	life              trace.Life
-	started           bool
-	orderPending      bool // an order will be delivered when the node resumes
-	clockOffset       trace.Time
-	uniqueCount       int64  // number of strings returned by Runtime.Unique
-	parkedItems       []item // messages and timers that became due during a pause
+// Options configures a [World].
+type Options struct {
+	Seed    uint64        // seed for the jitter
+	Latency time.Duration // one-way latency of a link, before jitter and injected delays
+	Jitter  time.Duration // upper bound on the random delay added to each message
+	// Histories makes each process record the answers it receives, which [World.Clone] requires. It costs time and
+	// memory, and is kept for compatibility.
+	Histories bool
 }
 
 // New returns an empty world that records its events in t.
@@ -70,12 +54,6 @@ func New(t *trace.Trace, o Options) *World {
 	return &World{opts: o, rand: NewRand(o.Seed), trace: t, links: map[trace.LinkKey]*link{}, pendingHangups: map[direction]int{},
 		fifo: o.Jitter == 0, cause: -1}
 }
-
-// Trace returns the trace in which the world records its events.
-func (w *World) Trace() *trace.Trace { return w.trace }
-
-// Now returns the virtual time.
-func (w *World) Now() trace.Time { return w.now }
 
 // Add adds a node to the world and returns its ID. Call [World.Start] to start it.
 func (w *World) Add(name string, role trace.Role, n Node) trace.Node {
@@ -90,57 +68,6 @@ func (w *World) Start(id trace.Node) {
 	w.nodes[id].node.Start(Place{w, id})
 }
 
-// Node returns the node with the given ID.
-func (w *World) Node(id trace.Node) Node { return w.nodes[id].node }
-
-// Place returns a handle with which a driver can act on behalf of a node.
-func (w *World) Place(id trace.Node) Place { return Place{w, id} }
-
-// Life returns a node's state: running, paused or crashed.
-func (w *World) Life(id trace.Node) trace.Life { return w.nodes[id].life }
-
-// Quiet reports whether no message is in flight and no server is executing a request. It ignores heartbeats, routine
-// retries, and messages held by a partition or a paused node.
-func (w *World) Quiet() bool { return w.inFlight == 0 && !w.working() }
-
-// Idle returns how long there has been no activity other than heartbeats and routine retries. It returns 0 while a
-// client's message is in flight or a foreground timer, such as a sleep, is pending.
-func (w *World) Idle() time.Duration {
-	if w.clientInFlight > 0 || w.pendingTimers > 0 {
-		return 0
-	}
-	idle := w.now.Sub(w.trace.Summary().Active)
-	if w.peerInFlight > 0 {
-		// Messages between servers may belong to the last client request, so allow time for that request to complete.
-		// The allowance is limited, because servers may exchange messages indefinitely about clients that have given
-		// up.
-		idle = max(0, idle-maxHops*w.maxLatency())
-	}
-	return idle
-}
-
-// maxHops is the length of the chain of messages between servers that a write normally causes: it is
-// forwarded, proposed, acknowledged and committed.
-const maxHops = 4
-
-// maxLatency returns an upper bound on the one-way latency of any link, including jitter and injected delays.
-func (w *World) maxLatency() time.Duration {
-	delay := trace.Time(0)
-	for _, l := range w.links {
-		delay = max(delay, l.state.Delay)
-	}
-	return w.opts.Latency + w.opts.Jitter + time.Duration(delay)
-}
-
-// NextAt returns the time at which the next step is due, or false if the agenda is empty.
-func (w *World) NextAt() (trace.Time, bool) {
-	first := w.peek()
-	if first == nil {
-		return 0, false
-	}
-	return first.due, true
-}
-
 // Step delivers the message or fires the timer that is due first. Ties are broken by creation order. Step returns false
 // if the agenda is empty or the simulation has failed; see [World.Err].
 func (w *World) Step() bool {
@@ -149,24 +76,6 @@ func (w *World) Step() bool {
 	}
 	w.perform(&w.step)
 	return true
-}
-
-// Drain takes steps for as long as a client's message is in flight, and returns the number of steps taken, which is at
-// most limit. The world is neither quiet nor idle before any of these steps, so a driver need not check [World.Quiet]
-// and [World.Idle] between them.
-func (w *World) Drain(limit int) (steps int) {
-	for steps < limit && w.clientInFlight > 0 && w.Step() {
-		steps++
-	}
-	return steps
-}
-
-// Advance moves the clock forward to t. It panics if a step is due earlier.
-func (w *World) Advance(t trace.Time) {
-	if due, ok := w.NextAt(); ok && due < t {
-		panic(fmt.Sprintf("sim: cannot advance to %v past a step due at %v", t, due))
-	}
-	w.now = max(w.now, t)
 }
 
 // RunFor takes all steps that are due within d, and advances the clock by d. It returns early with an error if ctx is
@@ -186,6 +95,38 @@ func (w *World) RunFor(ctx context.Context, d time.Duration) error {
 		}
 	}
 }
+
+// NextAt returns the time at which the next step is due, or false if the agenda is empty.
+func (w *World) NextAt() (trace.Time, bool) {
+	first := w.peek()
+	if first == nil {
+		return 0, false
+	}
+	return first.due, true
+}
+
+// Advance moves the clock forward to t. It panics if a step is due earlier.
+func (w *World) Advance(t trace.Time) {
+	if due, ok := w.NextAt(); ok && due < t {
+		panic(fmt.Sprintf("sim: cannot advance to %v past a step due at %v", t, due))
+	}
+	w.now = max(w.now, t)
+}
+
+// Trace returns the trace in which the world records its events.
+func (w *World) Trace() *trace.Trace { return w.trace }
+
+// Now returns the virtual time.
+func (w *World) Now() trace.Time { return w.now }
+
+// Node returns the node with the given ID.
+func (w *World) Node(id trace.Node) Node { return w.nodes[id].node }
+
+// Place returns a handle with which a driver can act on behalf of a node.
+func (w *World) Place(id trace.Node) Place { return Place{w, id} }
+
+// Life returns a node's state: running, paused or crashed.
+func (w *World) Life(id trace.Node) trace.Life { return w.nodes[id].life }
 
 // Reachable reports whether peer is running and is not partitioned from node.
 func (w *World) Reachable(node, peer trace.Node) bool {

@@ -1,0 +1,47 @@
+package fakezk
+
+import (
+	"fmt"
+
+	"lockstep/sim"
+	"lockstep/trace"
+	"lockstep/zk"
+)
+
+// Provide creates persistent znodes before a run begins, using a temporary session. It is not an error if a znode
+// already exists. The trace shows the setup as a single event, without messages.
+func (s *Server) Provide(p sim.Place, znodes ...zk.Znode) error {
+	s.beginStep(p)
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.SetUp}})
+	exec := s.adminSession(p)
+	for _, z := range znodes {
+		if err := exec(zk.NewCreate(z.Path, z.Data, zk.Persistent, nil, 0)); err != zk.OK && err != zk.ErrNodeExists {
+			return fmt.Errorf("cannot create %s: %w", z.Path, err)
+		}
+	}
+	for _, z := range znodes {
+		if z.Next != 0 {
+			s.core.SetNextSequence(z.Path, z.Next)
+		}
+	}
+	exec(&zk.CloseRequest{})
+	return nil
+}
+
+// Delete deletes a znode on behalf of a client outside the simulation, such as an operator. It ignores errors.
+func (s *Server) Delete(p sim.Place, path string) {
+	s.beginStep(p)
+	exec := s.adminSession(p)
+	exec(&zk.DeleteRequest{Path: path, Version: -1})
+	exec(&zk.CloseRequest{})
+}
+
+// adminSession opens a session that belongs to no node, and returns a function that executes requests in it.
+func (s *Server) adminSession(p sim.Place) (exec func(zk.Request) zk.Error) {
+	s.requester = trace.NoNode
+	reply, _ := s.core.Connect(now(p), &zk.ConnectRequest{})
+	return func(r zk.Request) zk.Error {
+		h, _, _ := s.core.Request(now(p), reply.Session, 1, r, s)
+		return h.Err
+	}
+}

@@ -1,0 +1,62 @@
+package fakezk
+
+import (
+	"lockstep/lock/simenv"
+	"lockstep/sim"
+	"lockstep/zk"
+)
+
+// connect binds the session to its runtime and registers its sources with the client library.
+func (s *Session) connect(rt *sim.Runtime) {
+	s.rt = rt
+	s.lost = simenv.Source{Source: rt.NewSource(sim.Latch, "").Named("the end of the session")}
+	s.disconnected = simenv.Source{Source: rt.NewSource(sim.Level, "").Named("the connection to break")}
+	rt.Call(&sourcesRequest{s.lost.ID(), s.disconnected.ID()})
+}
+
+// send sends a request, using r as storage, and waits for the reply. If the request sets a watch, watch is the ID of
+// the source to fire.
+func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Reply, error) {
+	r.xid, r.req, r.reply, r.watch = 0, body, nil, watch
+	if !s.replyInUse && !s.rt.KeepsHistory() {
+		s.replyInUse, r.reply = true, &s.reply
+	}
+	m := s.rt.Call(r).(*replyMsg)
+	reply, code := m.body, m.hdr.Err
+	if m == &s.reply {
+		// The server has replied, so the storage for the request and the reply can be reused. Releasing the listing
+		// here is safe, because the caller copies the children before any other code runs.
+		if m.listing != nil {
+			m.listing.Release()
+		}
+		s.replyInUse, m.body, m.listing, r.req = false, nil, nil, nil
+	}
+	switch code { // return common errors as constants, which avoids an allocation
+	case zk.OK:
+		return reply, nil
+	case zk.ErrNodeExists:
+		return nil, zk.ErrNodeExists
+	case zk.ErrNoNode:
+		return nil, zk.ErrNoNode
+	}
+	return nil, code
+}
+
+// sendRare is like send, for requests that are too rare to have a slot.
+func (s *Session) sendRare(body zk.Request, watch uint32) (zk.Reply, error) {
+	return s.send(new(serverRequest), body, watch)
+}
+
+// A watch implements [zk.Watch]. The value of its source is the event that fired it.
+type watch struct{ simenv.Source }
+
+func (w watch) Event() zk.Event {
+	if e, ok := w.Value().(*eventAnswer); ok {
+		return zk.Event(*e)
+	}
+	return zk.Event{}
+}
+
+func (s *Session) newWatch(path string) watch {
+	return watch{simenv.Source{Source: s.rt.NewSource(sim.Latch, path)}}
+}

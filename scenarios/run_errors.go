@@ -1,0 +1,46 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockstep/lock"
+	"lockstep/mistake"
+	"lockstep/sim"
+)
+
+// positionError adds a source position to err. For an infinite loop, that is the line in the recipe. For any other
+// error, it is the position of step s, unless err already has a position, s is nil, or the scenario was generated for a
+// recipe file.
+func (p *Plan) positionError(s *Step, err error) error {
+	if loop, ok := errors.AsType[*sim.LoopError](err); ok {
+		for _, src := range p.Recipe.Sources {
+			if lines, n := strings.Split(src.Text, "\n"), int(loop.At.Line); src.File == loop.At.File && n >= 1 && n <= len(lines) {
+				line := strings.Repeat(" ", src.Indent) + lines[n-1]
+				column := 1 + len(line) - len(strings.TrimLeft(line, " \t"))
+				return &Error{File: src.File, Line: src.Line + n, Column: column, Found: loop.Message, Source: line}
+			}
+		}
+	}
+	var posErr *mistake.Error // an error in a recipe already has a position
+	if s == nil || err == nil || errors.As(err, &posErr) || lock.IsScript(p.Scenario.File) {
+		return err
+	}
+	return fmt.Errorf("%s:%d:%d: %w", p.Scenario.Location(), s.Pos.Line, s.Pos.Column, err)
+}
+
+// A stoppedError wraps an error that kept the script from continuing.
+type stoppedError struct{ error }
+
+func (e *stoppedError) Unwrap() error { return e.error }
+
+// unreachedMoveError returns an error if a move that drives the run is among those that remain at its end. The released kinds of
+// move are ignored there.
+func unreachedMoveError(remaining []Move, events int) error {
+	if i := slices.IndexFunc(remaining, Move.drives); i >= 0 {
+		return fmt.Errorf("%s: the move is at event %d, but the run has only %d events", quote(remaining[i].String()), remaining[i].At, events)
+	}
+	return nil
+}

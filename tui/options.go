@@ -1,0 +1,30 @@
+package tui
+
+import (
+	"github.com/charmbracelet/lipgloss"
+
+	"lockstep/scenarios"
+	"lockstep/tui/internal/confirm"
+	"lockstep/tui/look"
+)
+
+// Options configures an [App].
+type Options struct {
+	Renderer *lipgloss.Renderer // the terminal's renderer; nil for plain text
+	ASCII    bool               // draw with ASCII characters only
+	Look     *look.Look         // replaces Renderer and ASCII unless it is nil
+	NoQuiz   bool               // skip quiz questions
+	Seed     uint64
+	Progress string     // path of the progress file, or ""
+	Editor   string     // external editor command, or ""
+	Locks    string     // directory for edited copies of locks, or ""
+	Base     string     // base URL of the lesson site, or ""
+	Real     RealRunner // starts runs on real servers; nil if unavailable
+	Chapter  int        // number of the chapter at which [Browse] opens the course, or 0 for its map
+
+	// RealAccepts reports whether Real can run a plan. If it is nil, Real is tried for every plan.
+	RealAccepts func(*scenarios.Plan) bool
+
+	// Confirmer repeats a simulated run on a real ZooKeeper; nil if unavailable. [App.Run] closes it.
+	Confirmer confirm.Servers
+}
