@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 )
 
@@ -145,11 +146,13 @@ func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.Znode) bool 
 	if z.Deleted != history.Never || request == nil || request.Node != a.Client {
 		return false
 	}
+	c := r.Trace.Cursor()
 	for n := request.N; n <= last; n++ {
 		e := r.Event(n)
-		isAnswered := e.Kind == trace.Recv && e.Node == a.Client && e.Msg.Class == trace.Reply
-		isLost := e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() && (e.Node == a.Client || e.Peer == a.Client)
-		if isAnswered || isLost {
+		// A server answers in order, so the reply to a later request also shows that this one is over.
+		isAnswered := e.Kind == trace.Recv && e.Node == a.Client && e.Msg.Class == trace.Reply && pairing.RequestOf(c, &e).Sent >= request.N
+		breaksConnection := e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() && (e.Node == a.Client || e.Peer == a.Client)
+		if isAnswered || breaksConnection {
 			return false
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 )
 
@@ -66,7 +67,6 @@ func Read(t *trace.Trace) *Run {
 		}
 	}
 	slices.SortFunc(r.Acquisitions, func(a, b *lockznode.Attempt) int { return a.End - b.End })
-	asked := map[trace.Node]trace.Msg{} // each client's latest request to the account
 	for e, ok := r.cursor.Next(); ok; e, ok = r.cursor.Next() {
 		r.readChanges(e)
 		switch m := &e.Msg; {
@@ -79,12 +79,10 @@ func Read(t *trace.Trace) *Run {
 		case e.Kind == trace.Lost && m.Class.IsLockTraffic():
 			r.LostMessages = append(r.LostMessages, *e)
 		case e.Kind != trace.Send:
-		case m.Class == trace.Access:
-			asked[e.Node] = *m
 		case m.Class == trace.Accessed:
-			request := asked[e.Peer]
+			request, _ := pairing.Sent(r.cursor, e) // without one, no token is known
 			r.Accesses = append(r.Accesses, Access{Event: e.N, Client: e.Peer, IsWrite: m.Op == trace.Set,
-				Rejected: fact.IsRejectedAccess(e), HasToken: request.HasToken(), Token: request.Number})
+				Rejected: fact.IsRejectedAccess(e), HasToken: request.Msg.HasToken(), Token: request.Msg.Number})
 		case m.Class == trace.Request && (m.Op == trace.Delete || m.Op == trace.Multi):
 			r.deleteRequests = append(r.deleteRequests, *e)
 		}

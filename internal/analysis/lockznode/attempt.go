@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 )
 
@@ -69,7 +70,7 @@ func Read(t *trace.Trace) *History {
 	r := newReader()
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		r.read(e)
+		r.read(c, e)
 	}
 	r.findOwn()
 	return r.History
@@ -104,8 +105,8 @@ func newReader() *reader {
 	}
 }
 
-func (r *reader) read(e *trace.Event) {
-	r.readMessage(e)
+func (r *reader) read(c *trace.Cursor, e *trace.Event) {
+	r.readMessage(c, e)
 	for _, change := range e.Changes {
 		switch change := change.(type) {
 		case *trace.ProcChange:
@@ -134,12 +135,12 @@ type request struct {
 
 func canCreate(m *trace.Msg) bool { return m.Op == trace.Create || m.Op == trace.Multi }
 
-func (r *reader) readMessage(e *trace.Event) {
+func (r *reader) readMessage(c *trace.Cursor, e *trace.Event) {
 	switch {
 	case e.Kind == trace.Send && e.Msg.Class == trace.Request:
 		r.readRequest(e)
 	case e.Kind != trace.Send && e.Kind.HasMsg() && e.Msg.Class == trace.Reply:
-		r.readReply(e)
+		r.readReply(c, e)
 	}
 }
 
@@ -158,9 +159,9 @@ func (r *reader) readRequest(e *trace.Event) {
 }
 
 // readReply notes that a reply has reached its client, or never will.
-func (r *reader) readReply(e *trace.Event) {
+func (r *reader) readReply(c *trace.Cursor, e *trace.Event) {
 	req := r.latest[e.Node]
-	if req == nil || req.answered || req.msg.Op != e.Msg.Op {
+	if req == nil || req.answered || pairing.RequestOf(c, e).Sent != req.sent {
 		return
 	}
 	req.answered = true

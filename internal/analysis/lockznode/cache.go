@@ -34,9 +34,10 @@ func (s *markerSearch) catchUp(t *trace.Trace) {
 	if s.reader == nil {
 		s.reader = newReader()
 	}
+	requests := t.Cursor() // a lookup through c would overwrite the changes of e
 	for c := t.Cursor(); s.events < end; s.events++ {
 		e := c.At(s.events)
-		s.reader.read(&e)
+		s.reader.read(requests, &e)
 	}
 	s.markers = s.reader.markers()
 }

@@ -3,6 +3,7 @@ package recap
 import (
 	"slices"
 
+	"lockstep/internal/analysis/pairing"
 	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/story"
@@ -28,24 +29,23 @@ func (r Run) operatorDeletions() (sentences []string) {
 // deletionsBy returns the deletions of other clients' lock znodes by the clients that match.
 func (r Run) deletionsBy(matches func(*trace.Cursor, trace.Node) bool) (found []incident) {
 	t := r.cursor.Trace()
-	requested := map[trace.Node]string{} // the path of each such client's unanswered delete request
-	deleted := map[string]*deletion{}    // by path, while such a request is unanswered
+	deleted := map[string]*deletion{} // by path, since such a client asked to delete it
 	for c := t.Cursor(); c.N() < t.Len() && len(found) < maxDeletions; {
 		e, _ := c.Next()
 		noteDeletions(e, deleted)
 		if !e.Kind.HasMsg() || e.Msg.Op != trace.Delete || !matches(c, e.Node) {
 			continue
 		}
-		switch path := requested[e.Node]; {
+		switch {
 		case e.Kind == trace.Send && e.Msg.Class == trace.Request && t.EnclosingLock(e.Msg.Path) != "":
-			requested[e.Node] = e.Msg.Path
 			deleted[e.Msg.Path] = nil
-		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply:
-			if d := deleted[path]; d != nil && e.Msg.Err == "" && d.owner != trace.NoNode && d.owner != e.Node {
+		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Err == "":
+			request, _ := pairing.Sent(c, e) // without one, there is no path, and so no deletion
+			path := request.Msg.Path
+			if d := deleted[path]; d != nil && d.owner != trace.NoNode && d.owner != e.Node {
 				sentence := text.T("past.deleted", "at", d.at, "who", t.Name(e.Node), "owner", t.Name(d.owner), "znode", story.ShortName(path))
 				found = append(found, incident{d.at, sentence})
 			}
-			delete(requested, e.Node)
 		}
 	}
 	return found
