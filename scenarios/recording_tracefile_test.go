@@ -324,6 +324,18 @@ func TestOpenRejectsInvalidMetadata(t *testing.T) {
 }
 
 // The error that stopped a run survives a round trip through a trace file.
+func TestOpenSaysThatATraceHasNoScenario(t *testing.T) {
+	for _, about := range []any{nil, map[string]string{"author": "me"}} {
+		var file bytes.Buffer
+		if err := tracefile.Write(&file, trace.New(true), about); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := OpenTrace(&file); err == nil || !strings.Contains(err.Error(), "the trace has no scenario") {
+			t.Errorf("with the metadata %v: got %v, want an error about the scenario", about, err)
+		}
+	}
+}
+
 func TestOpenStoppedRun(t *testing.T) {
 	run := mustRecord(t, lessonPlan(t, "queue", nil))
 	run.Stopped = errors.New("the lesson queue:9:3: nobody can")

@@ -19,7 +19,8 @@ const magic = "lockstep trace "
 const trailerPrefix = "\nend sha256 "
 
 // Write writes t to w as a trace file. The trace must have kept its events. about is the caller's metadata, which is
-// stored in the header as JSON.
+// stored in the header as JSON. The command "lockstep play" opens only files whose metadata has a scenario; see
+// [lockstep/scenarios.Recording.SaveTrace].
 func Write(w io.Writer, t *trace.Trace, about any) error {
 	if !t.Kept() {
 		return errors.New("the events of this run were not kept")
