@@ -3,6 +3,7 @@ package lock
 import (
 	"time"
 
+	"lockstep/internal/protocol/simclock"
 	"lockstep/zk"
 )
 
@@ -56,7 +57,7 @@ type Env interface {
 }
 
 // Mark is an opaque point in time, returned by [Env.Mark].
-type Mark int64
+type Mark = simclock.Mark
 
 // printer is an optional interface of an [Env] that records the output of "print". The model checker's search discards
 // that output.

@@ -1,19 +1,16 @@
-// Package simenv implements [lock.Env] on the simulator, for any service. It is intended for Lockstep's own use.
+// Package simenv implements [lockstep/lock.Env] on the simulator, for any service. It is intended for Lockstep's own use.
 package simenv
 
 import (
 	"time"
 
 	"lockstep/internal/protocol/simclock"
-	"lockstep/lock"
 	"lockstep/sim"
 	"lockstep/zk"
 )
 
-// Env implements [lock.Env] for a simulated process.
+// Env implements [lockstep/lock.Env] for a simulated process.
 type Env struct{ *sim.Runtime }
-
-var _ lock.Env = Env{}
 
 // Source adapts a simulator source to [zk.Source].
 type Source struct{ *sim.Source }
@@ -25,7 +22,7 @@ func (s Source) Base() *sim.Source { return s.Source }
 // Order returns a source that fires each time the driver of the simulation sends the named order to the process.
 func (e Env) Order(name string) zk.Source { return Source{e.Runtime.Order(name)} }
 
-// Wait implements [lock.Env]. It panics if a source does not belong to a simulation.
+// Wait implements [lockstep/lock.Env]. It panics if a source does not belong to a simulation.
 func (e Env) Wait(sources ...zk.Source) zk.Source {
 	list := e.List(len(sources))[:len(sources)]
 	for i, s := range sources {
@@ -43,27 +40,27 @@ func (e Env) Wait(sources ...zk.Source) zk.Source {
 	return sources[e.Runtime.Wait(list...)]
 }
 
-// After implements [lock.Env].
+// After implements [lockstep/lock.Env].
 func (e Env) After(d time.Duration) zk.Source { return Source{e.Runtime.After(d)} }
 
-// Pause implements [lock.Env].
+// Pause implements [lockstep/lock.Env].
 func (e Env) Pause(d time.Duration) zk.Source { return Source{e.Runtime.Pause(d)} }
 
-// Stop implements [lock.Env].
+// Stop implements [lockstep/lock.Env].
 func (e Env) Stop(timer zk.Source) { e.Runtime.Stop(timer.(Source).Source) }
 
-// Mark implements [lock.Env].
-func (e Env) Mark() lock.Mark { return lock.Mark(e.Runtime.Mark()) }
+// Mark implements [lockstep/lock.Env].
+func (e Env) Mark() simclock.Mark { return simclock.Mark(e.Runtime.Mark()) }
 
-// Passed implements [lock.Env].
-func (e Env) Passed(since lock.Mark, d time.Duration) bool {
+// Passed implements [lockstep/lock.Env].
+func (e Env) Passed(since simclock.Mark, d time.Duration) bool {
 	return e.Runtime.Passed(int64(since), d)
 }
 
 // Now returns the time on the process's wall clock. Runs begin at [Epoch].
 func (e Env) Now() time.Time { return Epoch.Add(e.Clock()) }
 
-// Go implements [lock.Env]. It ignores the task's name.
+// Go implements [lockstep/lock.Env]. It ignores the task's name.
 func (e Env) Go(_ string, task func()) { e.Runtime.Go(task) }
 
 // Epoch is the date at which simulated runs begin.

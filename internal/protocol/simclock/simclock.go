@@ -10,6 +10,9 @@ import (
 // Epoch is the date at which simulated runs begin.
 var Epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
+// A Mark is an opaque point in time. Package lock exports it, and the simulator needs it without importing that package.
+type Mark int64
+
 // unixTimeRE matches a Unix time in seconds or milliseconds.
 var unixTimeRE = regexp.MustCompile(`\b\d{10}(\d{3}|\.\d+)?\b`)
 
