@@ -1,15 +1,17 @@
 package realzk_test
 
 import (
-	"fmt"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"lockstep/internal/repotest/waittest"
+	"lockstep/lock"
 	"lockstep/realzk/ensemble"
 	"lockstep/realzk/ensemble/ensembletest"
+	"lockstep/zk"
 )
 
 // An example cannot depend on ZooKeeper, so this test runs the functions that need it. It is the one test of the quick
@@ -22,24 +24,42 @@ func TestServersPlayTheExample(t *testing.T) {
 }
 
 func testLockInGo(t *testing.T, addrs []string) {
-	lines := make(chan string, 2*len(exampleClients))
-	if err := runOnEnsemble(waittest.Context(t), takeTurn(func(line string) { lines <- line }), addrs); err != nil {
+	fake, err := runOnFake(t.Context(), workUnderLock)
+	if err != nil {
 		t.Fatal(err)
 	}
-	close(lines)
-	var holders []string // real clients may join the queue in any order
-	for i := range exampleClients {
-		got := <-lines + ", " + <-lines
-		holder, _, _ := strings.Cut(got, " ")
-		holders = append(holders, holder)
-		if want := fmt.Sprintf("%s holds /lock/n-%010d, %[1]s releases /lock/n-%010[2]d", holder, i); got != want {
-			t.Errorf("got %q, want %q", got, want)
+	real, err := runOnEnsemble(waittest.Context(t), workUnderLock, addrs)
+	if err != nil || !slices.Equal(real, fake) {
+		t.Errorf("got %q, %v on real servers, want %q", real, err, fake)
+	}
+}
+
+func TestExampleEndsIfItsLockIsWrong(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		program clientProgram
+		want    string
+	}{
+		{"error", func(lock.Env, zk.Client, func(string)) error { return errors.New("out of luck") }, "out of luck"},
+		{"panic", func(lock.Env, zk.Client, func(string)) error { panic("on purpose") }, "no client has made progress"},
+		{"persistent znode", func(env lock.Env, client zk.Client, report func(string)) error {
+			return workUnderLock(env, persistentClient{client}, report)
+		}, `"c1 crashes"]`},
+	} {
+		if _, err := runOnFake(t.Context(), c.program); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s: got %v, want an error with %q", c.name, err, c.want)
 		}
 	}
-	slices.Sort(holders)
-	if !slices.Equal(holders, exampleClients) {
-		t.Errorf("got the holders %v, want each client once", holders)
+}
+
+// A persistentClient creates persistent znodes instead of ephemeral ones.
+type persistentClient struct{ zk.Client }
+
+func (c persistentClient) Create(path string, data []byte, mode zk.Mode, opts ...zk.CreateOption) (string, error) {
+	if mode == zk.EphemeralSequential {
+		mode = zk.PersistentSequential
 	}
+	return c.Client.Create(path, data, mode, opts...)
 }
 
 func testLessonOnBoth(t *testing.T, addrs []string) {
