@@ -51,3 +51,30 @@ func Example() {
 	// creating /ready
 	// event: Created /ready
 }
+
+// A client's write is replicated by three servers.
+func ExampleNewEnsemble() {
+	w := sim.New(trace.New(true), sim.Options{Latency: time.Millisecond})
+	defer w.Close()
+
+	servers := []trace.Node{0, 1, 2} // the IDs that the first three calls of Add return
+	members, err := fakezk.NewEnsemble(servers, zkcore.Options{})
+	if err != nil {
+		fmt.Println(err)
+		return
+	}
+	for i, member := range members {
+		w.Add(fmt.Sprint("zk", i+1), trace.Server, member)
+	}
+	for _, server := range servers {
+		w.Start(server)
+	}
+
+	program := func(p *fakezk.Process) { fmt.Println(p.ZK().Create("/ready", nil, zk.Persistent)) }
+	w.Start(w.Add("client", trace.Process, fakezk.NewProcess(program, servers, 6*time.Second)))
+	if err := w.RunFor(context.Background(), time.Second); err != nil {
+		fmt.Println(err)
+	}
+	// Output:
+	// /ready <nil>
+}

@@ -68,6 +68,9 @@ type pendingSync struct {
 
 // NewEnsemble returns the members of an ensemble that has just elected its first leader. Because all logs are empty,
 // the leader is the server with the highest ID. Server IDs are assigned in the order of nodes, starting at 1.
+//
+// The nodes must be the IDs that [sim.World.Add] will return for the members, in the same order. A world numbers its nodes
+// from 0, as they are added. A member that starts with another ID stops the world with an error.
 func NewEnsemble(nodes []trace.Node, o zkcore.Options) ([]*Member, error) {
 	tick := time.Duration(cmp.Or(o.Tick, 2000)) * time.Millisecond
 	var members []*Member
@@ -142,6 +145,10 @@ func (m *Member) beginStep(p sim.Place) {
 
 // Start starts the member. After a crash, it keeps what a real server has on disk and begins a new election.
 func (m *Member) Start(p sim.Place) {
+	if declared := m.nodes[m.peer.ID()-1]; declared != p.Node() {
+		p.Halt(fmt.Errorf("fakezk: World.Add gave this member the ID %d, but NewEnsemble was given %d for it", p.Node(), declared))
+		return
+	}
 	m.beginStep(p)
 	if m.started {
 		for _, session := range slices.Sorted(maps.Keys(m.sessions)) {

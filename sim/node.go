@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"time"
 
 	"lockstep/trace"
@@ -80,6 +81,13 @@ func (p Place) Clock() trace.Time { return p.world.now + p.world.nodes[p.node].c
 
 // Trace returns the trace in which the node records its changes.
 func (p Place) Trace() *trace.Trace { return p.world.trace }
+
+// Halt stops the simulation, because the node was set up in a way that cannot work. [World.Err] then returns the error.
+func (p Place) Halt(err error) {
+	if p.world.err == nil {
+		p.world.err = fmt.Errorf("%s: %w", p.Trace().Name(p.node), err)
+	}
+}
 
 // Event records an event at this node and makes it the cause of subsequent events. It fills in At, Node and Cause.
 func (p Place) Event(e trace.Event) { p.world.cause = p.EventWithCause(p.world.cause, e) }

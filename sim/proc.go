@@ -10,7 +10,7 @@ import (
 )
 
 // A Program is the blocking code that a process runs. It must act only through its [Runtime], and its behavior must
-// depend only on the answers it receives.
+// depend only on the answers it receives. If it panics, its process fails, and the panic is logged to standard error.
 type Program func(*Runtime)
 
 // A Library is the event-driven part of a process: a client for some server, with its connections and timers. The
@@ -190,6 +190,7 @@ func (p *Proc) run() {
 				p.recordAnswer(next)
 			}
 			req, blocked := p.runtime.switchTo(next).next()
+			p.runtime.current = noTask
 			if p.runtime.failure != "" {
 				p.fail(p.runtime.failure)
 			}

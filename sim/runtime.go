@@ -45,20 +45,11 @@ func newRuntime(p *Proc) *Runtime {
 	return r
 }
 
-// unwindSignal is the panic value that unwinds a task's stack when its process stops.
-type unwindSignal struct{}
-
 // addTask sets up co to run code as a new task.
 func (r *Runtime) addTask(co *coroutine, code func()) {
 	co.next, co.stop = iter.Pull(func(yield func(taskRequest) bool) {
 		co.yield = yield
-		defer func() {
-			switch reason := recover(); reason.(type) {
-			case nil, unwindSignal:
-			default:
-				r.failure = fmt.Sprintf("panic: %v", reason)
-			}
-		}()
+		defer r.recoverTask()
 		code()
 	})
 	r.tasks = append(r.tasks, co)
@@ -86,6 +77,7 @@ func (r *Runtime) Call(req any) Answer {
 func (r *Runtime) close() {
 	r.closing = true
 	for _, co := range r.tasks {
+		r.current = co // for its deferred calls
 		co.stop()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 )
 
@@ -82,6 +83,7 @@ func (t *Task) exit(panicValue any) {
 	defer p.world.Mu.Unlock()
 	if _, unwound := panicValue.(killSignal); panicValue != nil && !unwound && !p.Dead {
 		p.setPhase(trace.Failed, trace.Hold{}, fmt.Sprintf("panic: %v", panicValue))
+		termtext.LogPanic(p.Node.Name, panicValue)
 	}
 	p.tasks = slices.DeleteFunc(p.tasks, func(other *Task) bool { return other == t })
 	p.yield()
