@@ -79,13 +79,13 @@ func (s *Session) readStat(path string, watch uint32, stat *zk.Stat) (found bool
 
 // Get implements [zk.Client].
 func (s *Session) Get(path string) ([]byte, zk.Stat, error) {
-	return dataResult(s.sendRare(&zk.GetDataRequest{Path: path}, 0))
+	return dataResult(s.sendWithoutSlot(&zk.GetDataRequest{Path: path}, 0))
 }
 
 // GetW implements [zk.Client].
 func (s *Session) GetW(path string) ([]byte, zk.Stat, zk.Watch, error) {
 	w := s.newWatch(path)
-	b, stat, err := dataResult(s.sendRare(&zk.GetDataRequest{Path: path, Watch: true}, w.ID()))
+	b, stat, err := dataResult(s.sendWithoutSlot(&zk.GetDataRequest{Path: path, Watch: true}, w.ID()))
 	return b, stat, w, err
 }
 
@@ -99,7 +99,7 @@ func dataResult(b zk.Reply, err error) ([]byte, zk.Stat, error) {
 
 // Set implements [zk.Client].
 func (s *Session) Set(path string, data []byte, version int32) (zk.Stat, error) {
-	return statResult(s.sendRare(&zk.SetDataRequest{Path: path, Data: bytes.Clone(data), Version: version}, 0))
+	return statResult(s.sendWithoutSlot(&zk.SetDataRequest{Path: path, Data: bytes.Clone(data), Version: version}, 0))
 }
 
 func statResult(b zk.Reply, err error) (zk.Stat, error) {
@@ -137,7 +137,7 @@ func (s *Session) children(path string, watch uint32) ([]string, error) {
 
 // GetACL implements [zk.Client].
 func (s *Session) GetACL(path string) ([]zk.ACL, zk.Stat, error) {
-	b, err := s.sendRare(&zk.GetACLRequest{Path: path}, 0)
+	b, err := s.sendWithoutSlot(&zk.GetACLRequest{Path: path}, 0)
 	if err != nil {
 		return nil, zk.Stat{}, err
 	}
@@ -147,18 +147,18 @@ func (s *Session) GetACL(path string) ([]zk.ACL, zk.Stat, error) {
 
 // SetACL implements [zk.Client].
 func (s *Session) SetACL(path string, acl []zk.ACL, version int32) (zk.Stat, error) {
-	return statResult(s.sendRare(&zk.SetACLRequest{Path: path, ACL: acl, Version: version}, 0))
+	return statResult(s.sendWithoutSlot(&zk.SetACLRequest{Path: path, ACL: acl, Version: version}, 0))
 }
 
 // AddAuth implements [zk.Client].
 func (s *Session) AddAuth(scheme string, auth []byte) error {
-	_, err := s.sendRare(&zk.AuthRequest{Scheme: scheme, Auth: auth}, 0)
+	_, err := s.sendWithoutSlot(&zk.AuthRequest{Scheme: scheme, Auth: auth}, 0)
 	return err
 }
 
 // Multi implements [zk.Client].
 func (s *Session) Multi(ops ...zk.Request) ([]zk.Result, error) {
-	b, err := s.sendRare(&zk.MultiRequest{Ops: ops}, 0)
+	b, err := s.sendWithoutSlot(&zk.MultiRequest{Ops: ops}, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -167,20 +167,20 @@ func (s *Session) Multi(ops ...zk.Request) ([]zk.Result, error) {
 
 // Sync implements [zk.Client].
 func (s *Session) Sync(path string) error {
-	_, err := s.sendRare(&zk.SyncRequest{Path: path}, 0)
+	_, err := s.sendWithoutSlot(&zk.SyncRequest{Path: path}, 0)
 	return err
 }
 
 // AddWatch implements [zk.PersistentWatcher].
 func (s *Session) AddWatch(path string, mode zk.AddWatchMode) (zk.Watch, error) {
 	w := watch{simenv.Source{Source: s.rt.NewSource(sim.Token, path)}}
-	_, err := s.sendRare(&zk.AddWatchRequest{Path: path, Mode: mode}, w.ID())
+	_, err := s.sendWithoutSlot(&zk.AddWatchRequest{Path: path, Mode: mode}, w.ID())
 	return w, err
 }
 
 // RemoveWatches implements [zk.PersistentWatcher].
 func (s *Session) RemoveWatches(path string, kind zk.WatcherType) error {
-	_, err := s.sendRare(&zk.RemoveWatchesRequest{Path: path, Type: kind}, 0)
+	_, err := s.sendWithoutSlot(&zk.RemoveWatchesRequest{Path: path, Type: kind}, 0)
 	return err
 }
 
@@ -198,6 +198,6 @@ func (s *Session) Disconnected() zk.Source { return s.disconnected }
 
 // Close implements [zk.Client].
 func (s *Session) Close() error {
-	_, err := s.sendRare(&zk.CloseRequest{}, 0)
+	_, err := s.sendWithoutSlot(&zk.CloseRequest{}, 0)
 	return err
 }

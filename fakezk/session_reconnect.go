@@ -28,5 +28,5 @@ func (s *Session) Do(r zk.Request) (zk.Reply, error) {
 		_, err := s.AddWatch(r.Path, r.Mode)
 		return nil, err
 	}
-	return s.sendRare(r, 0)
+	return s.sendWithoutSlot(r, 0)
 }

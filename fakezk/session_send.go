@@ -42,8 +42,8 @@ func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Repl
 	return nil, code
 }
 
-// sendRare is like send, for requests that are too rare to have a slot.
-func (s *Session) sendRare(body zk.Request, watch uint32) (zk.Reply, error) {
+// sendWithoutSlot is like send, but allocates the storage. It serves the requests that have no slot.
+func (s *Session) sendWithoutSlot(body zk.Request, watch uint32) (zk.Reply, error) {
 	return s.send(new(serverRequest), body, watch)
 }
 

@@ -43,6 +43,7 @@ func (c *client) doOnce(t *live.Task, k *call, w *watch, send func(*gozk.Conn) (
 	c.activeCalls = append(c.activeCalls, k)
 	var err error
 	t.Call(func() int {
+		// The library blocks until the reply arrives, and the tap needs the mutex to record and forward the frames.
 		c.world.rt.Mu.Unlock()
 		var ch <-chan libraryEvent
 		ch, err = send(c.lib)

@@ -112,7 +112,7 @@ func (r *runner) skip(s *Step) {
 				text += " " + target
 			}
 			if r.impaired(target) {
-				r.lasting.withheld = append(slices.Clip(r.lasting.withheld), target)
+				r.userFaults.withheld = append(slices.Clip(r.userFaults.withheld), target)
 			}
 		}
 		text = "release" + text

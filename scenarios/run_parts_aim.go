@@ -42,8 +42,8 @@ type deferringBackend interface {
 	InjectBefore(fault.Fault, func(*trace.Event) bool) (cancel func())
 }
 
-// aimDrop performs a step that drops the reply to the create of the lock's own znode.
-func (r *runner) aimDrop(s *Step) (bool, error) {
+// dropReplyToOwnCreate performs a step that drops the reply to the create of the lock's own znode.
+func (r *runner) dropReplyToOwnCreate(s *Step) (bool, error) {
 	r.cancelAim()
 	t, aim := r.backend.Trace(), &r.parts.aim
 	*aim = aimedDrop{fault: s.Fault, acquisitions: len(t.Summary().Acquired), seen: t.Len()}

@@ -33,12 +33,12 @@ type runner struct {
 	failed         bool   // whether a step was impossible, so that the script stopped early
 	extended       bool   // whether a client has been ordered to continue after the script ended
 
-	mode      mode
-	skipped   []SkippedStep
-	lasting   lastingState
-	polling   pollingState
-	parts     partsState
-	finishing finishState
+	mode       mode
+	skipped    []SkippedStep
+	userFaults userFaultsState
+	polling    pollingState
+	parts      partsState
+	finishing  finishState
 	// observer, if not nil, receives the parts and the questions while the script runs.
 	observer *Live
 	// actionHook, if not nil, intercepts every action. It must call its second argument to perform the action.
@@ -180,7 +180,7 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 		}
 		perform := r.perform
 		if r.isInPart() && s.Kind == Inject && partjudge.AimsAtZnode(s.Fault) {
-			perform = r.aimDrop
+			perform = r.dropReplyToOwnCreate
 		}
 		ok, err := r.performNotingEarly(s, perform)
 		if err != nil {

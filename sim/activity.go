@@ -6,6 +6,14 @@ import (
 	"lockstep/trace"
 )
 
+// activity counts the items on the agenda that keep a world from being quiet or idle.
+type activity struct {
+	inFlight       int // messages on the agenda, excluding heartbeats and routine retries
+	clientInFlight int // subset of inFlight: client traffic, excluding connection setup and teardown
+	peerInFlight   int // subset of inFlight: traffic between servers
+	pendingTimers  int // timers that keep the run from ending
+}
+
 // Quiet reports whether no message is in flight and no server is executing a request. It ignores heartbeats, routine
 // retries, and messages held by a partition or a paused node.
 func (w *World) Quiet() bool { return w.inFlight == 0 && !w.working() }

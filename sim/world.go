@@ -22,21 +22,19 @@ type World struct {
 	trace *trace.Trace
 	nodes []nodeState
 	agenda
-	links          map[trace.LinkKey]*link
+	links     map[trace.LinkKey]*link
+	cause     int   // number of the trace event that will be recorded as the next event's cause, or -1
+	stepStart int   // number of the first event of the current step
+	step      item  // message or timer that Step is handling
+	err       error // error that stopped the simulation
+
+	// The other fields are bookkeeping, which a first reading can skip.
+	activity
 	pendingHangups map[direction]int // number of Hangup messages in flight in each direction
 	fifo           bool              // there is no jitter and no link has had a fault, so messages stay in order
-	cause          int               // number of the trace event that will be recorded as the next event's cause, or -1
-	stepStart      int               // number of the first event of the current step
-	step           item              // message or timer that Step is handling
-	inFlight       int               // messages on the agenda, excluding heartbeats and routine retries
-	clientInFlight int               // subset of inFlight: client traffic, excluding connection setup and teardown
-	peerInFlight   int               // subset of inFlight: traffic between servers
-	pendingTimers  int               // timers that keep the run from ending
+	manualFire     bool              // the current step was started by Fire
 	sources        slab.Of[Source]
 	stats          loopStats // call counts for loop detection
-	err            error     // error that stopped the simulation
-
-	manualFire bool // the current step was started by Fire
 }
 
 // Options configures a [World].

@@ -3,6 +3,7 @@ package tui
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/tui/browser"
 	"lockstep/tui/compare"
 	"lockstep/tui/internal/appmsg"
@@ -11,8 +12,79 @@ import (
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/finale"
 	"lockstep/tui/internal/overviewscreen"
+	"lockstep/tui/loading"
 	"lockstep/tui/player"
 )
+
+// handleRequest opens or closes a screen, if msg asks for that. It reports whether it has handled the message.
+func (a *App) handleRequest(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	switch msg := msg.(type) {
+	case player.Link:
+		return a.copyText(string(msg)), true
+	case coursemap.Start:
+		return a.startItem(msg.Item), true
+	case coursemap.Shortcut:
+		return a.takeShortcut(msg), true
+	case coursemap.Finale:
+		return a.openFinale(), true
+	case finale.OpenBoard:
+		return a.openFinaleBoard(msg), true
+	case coursemap.Library:
+		return a.openLibrary(), true
+	case browser.Play:
+		a.lesson = msg.Lesson
+		return a.play(msg.Rec), true
+	case loading.Done:
+		if l, ok := a.top().(*loading.Model); ok {
+			return a.handleLoaded(l, msg), true
+		}
+	case browser.PlayReal:
+		return a.startReal(msg.Plan), true
+	case startedMsg:
+		if a.top() == screen(msg.screen) {
+			return a.handleStarted(msg), true
+		}
+	case player.Continue:
+		if a.isNewerEditionOfItem(msg.Plan) {
+			return a.restartItem(), true
+		}
+		if a.continuesLive(msg.Plan) {
+			return a.continueLive(msg.Plan), true
+		}
+		return a.loadNext(msg.Plan), true
+	case player.Compare:
+		return a.openComparison(msg.Rec), true
+	case confirm.Request:
+		return a.confirm(msg.Run), true
+	case appmsg.WhatIf:
+		return a.openRepeated(msg), true
+	case compare.Quit:
+		comparison := a.top().(*compare.Model)
+		cmd := a.back()
+		if p, _ := a.top().(*player.Model); p != nil && comparison.AtEnd() && p.Fresh() {
+			return p.Finish(), true
+		}
+		return cmd, true
+	case overviewscreen.Recorded:
+		return a.showRecorded(msg), true
+	case overviewscreen.Open:
+		return a.openFromOverview(msg), true
+	case overviewscreen.Continue:
+		return a.continuePath(), true
+	case course.Continue:
+		return a.continueCourse(), true
+	case player.Done:
+		a.browser.ShowPaths()
+		return a.pop(), true
+	case browser.OpenChallenge:
+		return a.openChallenge(string(msg)), true
+	case browser.OpenShell:
+		return a.openShell(msg.Task, ShellSaver(a.ctx, false)), true
+	case player.Quit, browser.Quit, coursemap.Quit, finale.Quit, overviewscreen.Quit:
+		return a.back(), true
+	}
+	return nil, false
+}
 
 // isCurrent reports whether the screen that sent a request is still the active one. Requests arrive after a delay, so a
 // repeated key can send one twice, and the second must not open or close another screen.
