@@ -2,7 +2,7 @@ package main
 
 import (
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
 
@@ -17,7 +17,7 @@ func fencingAdvice(p *scenarios.Plan, recheck string) (advice, command string) {
 	switch {
 	case isSemaphore:
 		return surveyText.T("fencing.semaphore"), lesson
-	case !p.Recipe.Mentions(".fence") && p.Recipe.On == lock.Redis:
+	case !p.Recipe.Mentions(".fence") && service.Of(p.Recipe.On).Topology == service.Replicated:
 		return i18n.JoinSentences(surveyText.T("fencing.no-token", "lesson", fencingLesson), surveyText.T("fencing.counter")), lesson
 	case !p.Recipe.Mentions(".fence"):
 		return surveyText.T("fencing.no-token", "lesson", fencingLesson), lesson
