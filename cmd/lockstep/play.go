@@ -89,7 +89,8 @@ each step happens, and inject faults to explore other outcomes.
 
 SCENARIO is a lesson name, a scenario (.yaml), a lock recipe (.star), a saved
 run (.trace), or a link. Press y in the player to copy a link to the current
-step. Saved runs from real servers are read-only.
+step. If you make a move in a run from real servers, the simulator takes over.
+A recording of real clients is read-only.
 
 Use --on to watch the scenario live on real servers, and --save to keep the run.
 A counterexample, a branch or a won challenge is repeated there, in the same order
