@@ -1,6 +1,10 @@
 // Package lapse plays a long step as a short time-lapse. The user's position moves at once, and the screen catches up, so a
 // key always acts on the end of the step.
 //
+// Time passes as it did in the run, or faster if the step would take more than 8 seconds. Parts in which nothing moves are
+// skipped. The player shows each sentence when its event happens, and the result of a prediction at the end of the step. If a
+// question or the summary is due there, a key that interrupts the time-lapse only shows it.
+//
 // A [Clock] says how far the time-lapse has come, and a [Span] finds that moment in a trace.
 package lapse
 
