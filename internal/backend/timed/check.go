@@ -1,6 +1,18 @@
 // Package timed repeats a simulated what-if on the real clock, and compares the outcomes. It takes over where one real ZooKeeper
 // cannot follow the simulator request by request: for Redis, and for faults in an ensemble. It drives any backend, and uses no
 // network itself. It is intended for Lockstep's own use.
+//
+// # How a replay is timed
+//
+// A replay repeats the run's arrivals, releases and faults. If the run was played out, that includes the releases and recoveries
+// that the simulator added.
+//
+//   - The last ZooKeeper server leads at first, as in the simulator.
+//   - Before each move, the replay waits up to 20 seconds for the acquisitions, failures, expiries and elections that the
+//     simulator had by then. It then waits for the run to settle.
+//   - Idle time is shortened to 30 seconds, or to the lease or session timeout if that is longer. It is kept in full if
+//     shortening it would change the simulated outcome.
+//   - An election's duration is an upper bound. It runs until a client has reconnected or the new leader has answered a poll.
 package timed
 
 import (
