@@ -12,6 +12,10 @@ import (
 
 // A recipe does not declare which of its modes share the lock, or whether it is reentrant. This file finds that out by letting
 // one client acquire a free lock.
+//
+// A lock counts as reentrant if a holder's second acquire sends no request, or records a different share without waiting. A
+// violation in nested acquires then gives a warning. If the second acquire succeeds in another way, the verdict lists an
+// assumption instead.
 
 // A soloGrant is what a client gets from a series of acquires without a release.
 type soloGrant struct {

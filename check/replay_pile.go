@@ -14,6 +14,9 @@ const maxPileRecords = 4 * tallPile
 
 // awaitPile lets the holders release the lock and the clients run with their real timers. It reports a violation if a pile then
 // grows while no client makes progress. The script keeps only the first steps, and awaitPile returns the time at which it ends.
+//
+// There is no violation, and the check stays inconclusive, if a client makes progress, or may be waiting for a lease, a deadline
+// or the end of a long for loop. The same is true if the pile grows only while the clients take steps in turn.
 func (r *replay) awaitPile() (built pile, elapsed time.Duration) {
 	r.runWhileProgressing()
 	elapsed = r.now()

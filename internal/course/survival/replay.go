@@ -2,6 +2,7 @@
 //
 // Each sentence is read from the trace of its run, so it is true of a lock in any style. A fault targets the lock's own
 // znode, and not a marker or a parent. A run is omitted if that znode cannot be told from the others, or if no sentence fits.
+// The runs do not affect the grade.
 package survival
 
 import (
