@@ -14,6 +14,7 @@ import (
 
 // useEditionWithSteps calls use with s. While that fails with an [export.MissingStepError], it tries the former editions of the lesson,
 // newest first, and says which one it has used. If none has the steps, it returns the error of s.
+// The lesson of --beside is chosen in the same way. With --on, the real servers run each edition that is tried.
 func useEditionWithSteps(cmd *cobra.Command, s *scenarios.Scenario, use func(*scenarios.Scenario) error) error {
 	err := use(s)
 	missing, isMissing := errors.AsType[*export.MissingStepError](err)

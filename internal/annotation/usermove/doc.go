@@ -1,6 +1,25 @@
 // Package usermove defines the moves of a driven run that are not faults, such as a release or the arrival of a client. It is
 // intended for Lockstep's own use.
 //
+// # Moves in links and trace files
+//
+// In a link, a move of a driven run begins with "do", as in 104+do+release+c1; docs/sharing.md lists them. A trace file stores
+// such a move under the key "act". If the move is a fault, it has "fault" and "drives": true instead.
+//
+// Package scenarios also reads moves without "do", after which the script continues:
+//
+//	25+take+at+c2+from+zk  Deliver the next message from zk to c2.
+//	104+crash+c1           Inject a fault. The script runs unchanged, and may undo the fault.
+//	104+inject+crash+c1    Inject a fault. The script skips the steps that would undo or hide it.
+//	104+fault+crash+c1     The same, and a new holder keeps the lock until the other clients have reacted.
+//
+// Three more forms mark the event after which an edited lock behaves differently. Each turns off the lesson's narration from
+// there:
+//
+//	104           There is no further effect.
+//	104+complete  The clients finish their jobs after the script ends.
+//	104+adapt     The same, and they may release the lock in an order that the script does not expect.
+//
 // # Adding a move
 //
 //  1. Append a [Kind] and its row to the table in table.go. Links and trace files store the keyword, so it must never change.
