@@ -20,6 +20,17 @@
 //	104+complete  The clients finish their jobs after the script ends.
 //	104+adapt     The same, and they may release the lock in an order that the script does not expect.
 //
+// # Finishing a run with a lease
+//
+// In a driven run, a holder releases only when the user or the move "finish" tells it to, so its lease can end although nothing is
+// wrong. If that causes the first overlap, the ending is unknown. This happens if:
+//
+//   - the user makes another move after the lease has ended;
+//   - a link plays the run out too late; or
+//   - a delayed message outlasts the lease, because holders release only when no message is in flight.
+//
+// A trace file from an earlier release gets this ending too, if a replay reproduces it and it has at most 100,000 events.
+//
 // # Adding a move
 //
 //  1. Append a [Kind] and its row to the table in table.go. Links and trace files store the keyword, so it must never change.
