@@ -102,7 +102,7 @@ func TestDistinctQuestionsAreAskedPerRun(t *testing.T) {
 		d.wantText("Suppose that the last client is the fastest. When c1 releases the lock,", "which client gets it", "Your prediction for queue:", "▸ 1  any of them").wantNoText("You answered").press("2", "enter")
 		d.wantNoText("what do you think?", "You answered").press("n")
 		d.stepToVerdict(d.right).wantStatus(d.Model.left, "").wantStatus(d.right, "✓ Correct: “c2”. Only the client that watches")
-		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “8”. After c1's delete, every")
+		d.stepToVerdict(d.Model.left).wantStatus(d.Model.left, "✓ Correct: “8”. c1 sends one delete")
 	}
 	d := open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{})
 	d.wantText("Your prediction for crash-persistent:").press("3", "enter").wantText("Your prediction for crash-ephemeral:").press("2", "enter").wantText(" 2/") // these are asked at the first step
