@@ -140,8 +140,9 @@ func testPartitionUntilExpiry(t testing.TB, addrs []string) {
 
 func testPartitionHealedBeforeExpiry(t testing.TB, addrs []string) {
 	// The waiter is partitioned and reconnects before its session expires. Its watch, restored by setWatches, then
-	// reports the change that it missed.
-	d := newWorld(t, realzk.Config{Servers: addrs, Processes: clientNames(2), Program: contender("queue"), Timeout: 4 * time.Second})
+	// reports the change that it missed. The waiter disconnects after two thirds of its timeout, and the release and the
+	// healing must fit in the last third. The timeout is long, so that only a stall that retryIfStalled sees can use that up.
+	d := newWorld(t, realzk.Config{Servers: addrs, Processes: clientNames(2), Program: contender("queue"), Timeout: longestTimeout})
 	for _, name := range clientNames(2) {
 		d.start(name)
 		d.settle()

@@ -15,9 +15,13 @@ import (
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 const tick = 200 * time.Millisecond
+
+// longestTimeout is the longest session timeout that the server of these tests grants.
+const longestTimeout = 15 * time.Second
 
 // Runs on real servers mostly wait, so more of them can run in parallel than there are processors.
 func TestMain(m *testing.M) {
@@ -28,7 +32,7 @@ func TestMain(m *testing.M) {
 // TestRealStandaloneServer runs the tests that need only one server. They mostly wait for timeouts, so they run in parallel, except for
 // those that check for leaks, count requests or kill the server.
 func TestRealStandaloneServer(t *testing.T) {
-	e := testserver.ZooKeeper(t, ensemble.Config{TickTime: tick})
+	e := testserver.ZooKeeper(t, ensemble.Config{TickTime: tick, TimeoutRange: zk.TimeoutRange{Max: longestTimeout}})
 	addrs := e.Addrs()
 	t.Run("close releases resources", func(t *testing.T) { testCloseReleasesResources(t, addrs) })
 	t.Run("interrupted", func(t *testing.T) { testContextCanceled(t, addrs) })

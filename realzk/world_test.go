@@ -236,7 +236,7 @@ func testServerExit(t *testing.T, e *ensemble.Ensemble) {
 
 // The world detects the servers' tick and the session timeout that they grant.
 func testTimingDetection(t testing.TB, addrs []string) {
-	for requested, granted := range map[time.Duration]time.Duration{time.Millisecond: 2 * tick, timeout: timeout, time.Hour: 20 * tick} {
+	for requested, granted := range map[time.Duration]time.Duration{time.Millisecond: 2 * tick, timeout: timeout, time.Hour: longestTimeout} {
 		w, err := realzk.New(t.Context(), realzk.Config{Servers: addrs, Processes: clientNames(1), Program: emptyProgram, Locks: map[string]int{"/": 1}, Timeout: requested})
 		if err != nil {
 			t.Fatal(err)
