@@ -26,17 +26,19 @@ const (
 // A [zkcore.Core] holds the znodes, sessions and watches, and decides the result of each request. The Server adds what
 // the core leaves out: connections to clients, message delivery and timers.
 type Server struct {
-	core          *zkcore.Core
-	sessions      map[int64]*serverSession // open sessions, by session ID
-	conns         []*serverSession         // session on each client's connection, indexed by node; nil if it is not connected
-	expiryAt      int64                    // due time of the expiry timer, in milliseconds; 0 if none is set
-	place         sim.Place                // handle for the current step
-	lastEventMsg  *eventMsg                // last watch event sent, reused when several sessions receive it
-	lastPong      *replyMsg                // last ping reply sent, reused while its header is unchanged
-	forcingExpiry bool                     // the current step is an injected session expiry
-	requester     trace.Node               // client whose request was executed last, or trace.NoNode
-	childOrder    []int                    // see OrderChildren; nil for the order of the core
-	mirror        mirror.Server            // see SetMirror; usually nil
+	core     *zkcore.Core
+	sessions map[int64]*serverSession // open sessions, by session ID
+	conns    []*serverSession         // session on each client's connection, indexed by node; nil if it is not connected
+	expiryAt int64                    // due time of the expiry timer, in milliseconds; 0 if none is set
+	place    sim.Place                // handle for the current step
+
+	// The other fields are bookkeeping, which a first reading can skip.
+	lastEventMsg  *eventMsg     // last watch event sent, reused when several sessions receive it
+	lastPong      *replyMsg     // last ping reply sent, reused while its header is unchanged
+	forcingExpiry bool          // the current step is an injected session expiry
+	requester     trace.Node    // client whose request was executed last, or trace.NoNode
+	childOrder    []int         // see OrderChildren; nil for the order of the core
+	mirror        mirror.Server // repeats each request on a real server, to confirm a run; usually nil
 }
 
 // NewServer returns a server in the state of a fresh installation.
@@ -60,7 +62,8 @@ func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
 	}
 }
 
-// handleRequest executes a request in the core, and then replies or closes the connection as the core directs.
+// handleRequest executes a request in the core, and then replies or closes the connection as the core directs. Most
+// requests get [zkcore.Keep]: a reply on a connection that stays open.
 func (s *Server) handleRequest(p sim.Place, from trace.Node, m *requestMsg) {
 	sess := s.connectedSession(from)
 	if sess == nil {
@@ -69,15 +72,11 @@ func (s *Server) handleRequest(p sim.Place, from trace.Node, m *requestMsg) {
 	sess.lastEvent, s.requester = p.Cause(), from
 	s.mirrorRequest(sess, m)
 	hdr, body, next := s.core.Request(now(p), sess.session, m.xid, m.req, s)
-	if next == zkcore.Silent {
-		return
-	}
 	switch next {
-	case zkcore.Drop:
+	case zkcore.Keep, zkcore.Close:
+		p.Send(from, s.makeReply(m, hdr, s.mirrorReply(sess, m, hdr, body)))
 	case zkcore.Greet:
 		p.Send(from, &connectReplyMsg{conn: sess.conn, requestedSession: sess.session, reply: s.core.Greeting(sess.session)})
-	default:
-		p.Send(from, s.makeReply(m, hdr, s.mirrorReply(sess, m, hdr, body)))
 	}
 	if next == zkcore.Close || next == zkcore.Drop {
 		s.core.Disconnect(sess.session)
@@ -198,28 +197,6 @@ func (s *Server) beginStep(p sim.Place) {
 
 // Leads returns true, because a standalone server orders all writes itself.
 func (s *Server) Leads() bool { return true }
-
-// makeReply returns the reply message for a request, reusing storage where possible.
-func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMsg {
-	if m == ping {
-		if s.lastPong == nil || s.lastPong.hdr != hdr {
-			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
-		}
-		return s.lastPong
-	}
-	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
-		body = s.reorder(*children)
-	}
-	reply := m.reply
-	if reply == nil {
-		return &replyMsg{req: m.req, hdr: hdr, body: body}
-	}
-	reply.req, reply.hdr, reply.body = m.req, hdr, body
-	if _, ok := body.(*zk.ChildrenReply); ok {
-		reply.listing = s.core.Listing()
-	}
-	return reply
-}
 
 // recordSweep records in the trace that the server is deleting a container or TTL znode.
 func recordSweep(p sim.Place, path string) {

@@ -4,6 +4,7 @@ import (
 	"lockstep/fakezk/zkcore"
 	"lockstep/sim"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A serverSession holds the session state that the core does not track.
@@ -98,4 +99,26 @@ func (s *Server) disconnect(sess *serverSession) {
 	s.mirrorDisconnect(sess)
 	s.conns[sess.client] = nil
 	sess.connected = false
+}
+
+// makeReply returns the reply message for a request, reusing storage where possible.
+func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMsg {
+	if m == ping {
+		if s.lastPong == nil || s.lastPong.hdr != hdr {
+			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
+		}
+		return s.lastPong
+	}
+	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
+		body = s.reorder(*children)
+	}
+	reply := m.reply
+	if reply == nil {
+		return &replyMsg{req: m.req, hdr: hdr, body: body}
+	}
+	reply.req, reply.hdr, reply.body = m.req, hdr, body
+	if _, ok := body.(*zk.ChildrenReply); ok {
+		reply.listing = s.core.Listing()
+	}
+	return reply
 }

@@ -22,7 +22,9 @@ import (
 
 // This example has a queue lock in plain Go. Three clients queue, the holder crashes, and the next one gets the lock once the
 // holder's session has expired. The lock uses only zk.Client and lock.Env, so the same code runs on the fake server and on a real
-// ensemble. For the latter, call runOnEnsemble with the servers' addresses.
+// ensemble. With ZooKeeper installed, this test compares the two:
+//
+//	go test ./realzk -run TestServersPlayTheExample -v
 func Example_lockInGo() {
 	lines, err := runOnFake(context.Background(), workUnderLock)
 	if err != nil {
@@ -65,6 +67,7 @@ func acquireInQueue(env lock.Env, client zk.Client, parent string, report func(s
 		if err != nil {
 			return "", err
 		}
+		// In either case, list the queue again: the predecessor may have crashed without ever holding the lock.
 		if exists {
 			report(env.Name() + " watches " + queue[place-1])
 			env.Wait(watch)
@@ -72,8 +75,15 @@ func acquireInQueue(env lock.Env, client zk.Client, parent string, report func(s
 	}
 }
 
-// A clientProgram is what each client runs, on either backend.
+// A clientProgram is what each client runs, on either backend. Its Env provides time and waiting.
 type clientProgram func(env lock.Env, client zk.Client, report func(line string)) error
+
+// run runs the program. If that fails, the world stops, and its RunFor returns the error.
+func (program clientProgram) run(env lock.Env, client zk.Client, out *transcript) {
+	if err := program(env, client, out.report); err != nil {
+		env.Halt(err)
+	}
+}
 
 // workUnderLock holds the lock for a long job, and then releases it.
 func workUnderLock(env lock.Env, client zk.Client, report func(string)) error {
@@ -82,7 +92,7 @@ func workUnderLock(env lock.Env, client zk.Client, report func(string)) error {
 		return err
 	}
 	report(env.Name() + " holds " + zk.Base(own))
-	env.Wait(env.After(time.Hour))
+	env.Wait(env.After(time.Hour)) // not time.Sleep, which would stop the simulator
 	return client.Delete(own, zk.AnyVersion)
 }
 
@@ -97,7 +107,8 @@ type world interface {
 	Trace() *trace.Trace
 }
 
-// crashHolder queues the clients one by one, crashes the first, and waits for the lock to pass on.
+// crashHolder queues the clients one by one, crashes the first, and waits for the lock to pass on. A client's report shows
+// that it has settled, so that the next action can follow.
 func crashHolder(ctx context.Context, w world, start func(client string) error, out *transcript) ([]string, error) {
 	for _, client := range exampleClients {
 		if err := out.awaitReport(ctx, w, func() error { return start(client) }); err != nil {
@@ -122,7 +133,7 @@ func runOnFake(ctx context.Context, program clientProgram) ([]string, error) {
 	server := w.Add("zk", trace.Server, fakezk.NewServer(zkcore.Options{}))
 	w.Start(server)
 	start := func(client string) error {
-		run := func(p *fakezk.Process) { out.run(program, p, p.ZK()) }
+		run := func(p *fakezk.Process) { program.run(p, p.ZK(), out) }
 		w.Start(w.Add(client, trace.Process, fakezk.NewProcess(run, []trace.Node{server}, exampleTimeout)))
 		return nil
 	}
@@ -136,7 +147,7 @@ func runOnEnsemble(ctx context.Context, program clientProgram, addrs []string) (
 		Servers:   addrs,
 		Processes: exampleClients,
 		Timeout:   exampleTimeout,
-		Program:   func(p *realzk.Process) { out.run(program, p, p.ZK()) },
+		Program:   func(p *realzk.Process) { program.run(p, p.ZK(), out) },
 	})
 	if err != nil {
 		return nil, err
@@ -149,13 +160,6 @@ func runOnEnsemble(ctx context.Context, program clientProgram, addrs []string) (
 type transcript struct {
 	mu    sync.Mutex
 	lines []string
-}
-
-// run runs a client's program. If that fails, the world stops, and its RunFor returns the error.
-func (t *transcript) run(program clientProgram, env lock.Env, client zk.Client) {
-	if err := program(env, client, t.report); err != nil {
-		env.Halt(err)
-	}
 }
 
 func (t *transcript) report(line string) {

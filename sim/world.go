@@ -43,7 +43,7 @@ type Options struct {
 	Latency time.Duration // one-way latency of a link, before jitter and injected delays
 	Jitter  time.Duration // upper bound on the random delay added to each message
 	// Histories makes each process record the answers it receives, which [World.Clone] requires. It costs time and
-	// memory, and is kept for compatibility.
+	// memory. Like Clone, it is kept only for compatibility.
 	Histories bool
 }
 
@@ -53,7 +53,7 @@ func New(t *trace.Trace, o Options) *World {
 		fifo: o.Jitter == 0, cause: -1}
 }
 
-// Add adds a node to the world and returns its ID. Call [World.Start] to start it.
+// Add adds a node to the world and returns its ID, a [trace.Node]. Call [World.Start] to start it.
 func (w *World) Add(name string, role trace.Role, n Node) trace.Node {
 	w.nodes = append(w.nodes, nodeState{node: n})
 	return w.trace.AddNode(name, role)
@@ -69,10 +69,10 @@ func (w *World) Start(id trace.Node) {
 // Step delivers the message or fires the timer that is due first. Ties are broken by creation order. Step returns false
 // if the agenda is empty or the simulation has failed; see [World.Err].
 func (w *World) Step() bool {
-	if w.err != nil || !w.pop(&w.step) {
+	if w.err != nil || !w.pop(&w.step) { // agenda.go
 		return false
 	}
-	w.perform(&w.step)
+	w.perform(&w.step) // deliver.go
 	return true
 }
 
@@ -120,7 +120,7 @@ func (w *World) Now() trace.Time { return w.now }
 // Node returns the node with the given ID.
 func (w *World) Node(id trace.Node) Node { return w.nodes[id].node }
 
-// Place returns a handle with which a driver can act on behalf of a node.
+// Place returns a handle with which the code that runs the world can act on behalf of a node.
 func (w *World) Place(id trace.Node) Place { return Place{w, id} }
 
 // Life returns a node's state: running, paused or crashed.
