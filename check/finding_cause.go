@@ -40,9 +40,17 @@ func (f *Finding) diagnose(c cause.Cause) *cause.Diagnosis {
 
 // quote returns a line of a recipe's main file, or the zero value for the line 0.
 func quote(r *lock.Recipe, number int) cause.Source {
+	if number == 0 {
+		return cause.Source{}
+	}
+	return quoteSpot(r, trace.Spot{File: r.Sources[0].File, Line: int32(number)})
+}
+
+// quoteSpot is like quote, for a line of any of the recipe's files.
+func quoteSpot(r *lock.Recipe, spot trace.Spot) cause.Source {
 	for _, line := range r.Listing() {
-		if number > 0 && line.Number == number && line.File == r.Sources[0].File {
-			at := r.Locate(trace.Spot{File: line.File, Line: int32(number)})
+		if spot.Line > 0 && line.Number == int(spot.Line) && line.File == spot.File {
+			at := r.Locate(spot)
 			return cause.Source{File: at.File, Line: int(at.Line), Code: strings.TrimSpace(line.Code)}
 		}
 	}

@@ -47,7 +47,7 @@ func (f *Finding) lastLines() (lines []cause.Whereabouts) {
 		if a.Kind == recipelog.Request {
 			did = cause.LastRequest
 		}
-		lines = append(lines, cause.Whereabouts{Client: t.Name(n), Did: did, Source: quote(f.Run.Plan.Recipe, int(a.Line))})
+		lines = append(lines, cause.Whereabouts{Client: t.Name(n), Did: did, Source: f.sourceOf(a)})
 	}
 	if f.What == Stuck {
 		lines = append(lines, f.leftZnodes()...)
@@ -72,14 +72,26 @@ func (f *Finding) involvedClients() (clients []trace.Node, event int) {
 	return clients, t.Len()
 }
 
-// lastAside returns the last aside of one of some kinds that a client has before an event, and whose line is known.
+// lastAside returns the last aside of one of some kinds that a client has before an event, and whose line [Finding.sourceOf] can find.
 func lastAside(t *trace.Trace, client trace.Node, event int, kinds ...recipelog.Kind) (recipelog.Aside, bool) {
 	for _, a := range slices.Backward(t.Asides) {
-		if trace.Node(a.Node) == client && a.Before <= event && a.Line > 0 && slices.Contains(kinds, a.Kind) {
+		hasLine := a.Line > 0 || !a.InTask
+		if trace.Node(a.Node) == client && a.Before <= event && hasLine && slices.Contains(kinds, a.Kind) {
 			return a, true
 		}
 	}
 	return recipelog.Aside{}, false
+}
+
+// sourceOf returns the line of a request or wait. An aside has none if the recipe has loaded the whole entry point from another
+// file, but the trace has the position of each client's main task.
+func (f *Finding) sourceOf(a recipelog.Aside) cause.Source {
+	if a.Line > 0 {
+		return quote(f.Run.Plan.Recipe, int(a.Line))
+	}
+	c := f.Run.Trace.Cursor()
+	c.Seek(min(a.Before+1, f.Run.Trace.Len()))
+	return quoteSpot(f.Run.Plan.Recipe, c.State().Spots[a.Node])
 }
 
 // leftZnodes returns the creation of each znode that outlives the acquire which has created it, although its client does not hold
@@ -101,7 +113,7 @@ func (f *Finding) leftZnodes() (lines []cause.Whereabouts) {
 		created := creationOf(t, key.Path)
 		request, ok := lastAside(t, z.Maker, created, recipelog.Request)
 		if ok && hasReturnedSince(t, z.Maker, created) {
-			source := quote(f.Run.Plan.Recipe, int(request.Line))
+			source := f.sourceOf(request)
 			lines = append(lines, cause.Whereabouts{Client: t.Name(z.Maker), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
 		}
 	}
