@@ -25,6 +25,7 @@ func TestAdviceSuitsTheLock(t *testing.T) {
 	const (
 		oneZnodeRace  = "lock in one znode cannot rule out this race, but a queue can"
 		modesHint     = "define share(my) to return 1 for a reader and places for a writer"
+		noCause       = "Cause: Not known."
 		undecidable   = "cannot decide that it has none"
 		readersShare  = "def share(my):\n    return 1 if my.mode == \"read\" else places\n\ndef num"
 		unequalShares = "modes = [\"small\", \"large\"]\nplaces = 3\ndef share(my):\n    return 1 if my.mode == \"small\" else 2"
@@ -36,7 +37,7 @@ func TestAdviceSuitsTheLock(t *testing.T) {
 		want, unwanted      []string
 	}{
 		{"owner check after a deletion", adviceSample(t, "owner-check"), "--delete 1",
-			check.Fail, []string{oneZnodeRace}, []string{"stop()", "Cause:"}},
+			check.Fail, []string{oneZnodeRace, noCause}, []string{"stop()"}},
 		{"owner check in a new session", adviceSample(t, "owner-check"), "--new-session",
 			check.Fail, []string{oneZnodeRace}, []string{"stop()"}},
 		{"owner check after an expiry", adviceSample(t, "owner-check"), "--expiry 1",
@@ -54,7 +55,7 @@ func TestAdviceSuitsTheLock(t *testing.T) {
 			check.Pass, nil, []string{"Warning:"}},
 		{"semaphore with unequal shares",
 			adviceSample(t, "semaphore-fix", "places = 2\ndef share(my):\n    return 1", unequalShares, "<= places", "== 1"), "--clients 2",
-			check.Fail, []string{"Cause:"}, []string{"Fix:"}},
+			check.Fail, []string{"Cause:"}, []string{noCause, "Fix:"}},
 
 		{"modes without settings", adviceSample(t, "rw-no-share"), "", check.Fail, []string{modesHint}, nil},
 		{"modes without share", adviceSample(t, "rw-no-share", "def num", "places = 1000\n\ndef num"), "",
@@ -63,9 +64,9 @@ func TestAdviceSuitsTheLock(t *testing.T) {
 			check.Pass, nil, []string{"Hint:"}},
 
 		{"lease with a reused version", adviceSample(t, "lease-version-reused"), "",
-			check.Fail, []string{"The timestamp in /lock/lease"}, []string{"Cause:", "TTL"}},
+			check.Fail, []string{"The timestamp in /lock/lease", noCause}, []string{"TTL"}},
 		{"lease that is taken over by a delete", adviceSample(t, "lease-deleted"), "",
-			check.Fail, []string{"deleted /lock/lock, which belonged to"}, []string{"Cause:", "Fix:"}},
+			check.Fail, []string{"deleted /lock/lock, which belonged to", noCause}, []string{"Fix:"}},
 		{"lease with a clock jump", adviceSample(t, "lease-kept"), "--clients 2 --clock-jump 1",
 			check.Inconclusive, []string{"does not model clock jumps"}, []string{"for a proof"}},
 		{"lease", adviceSample(t, "lease-kept"), "--clients 2", check.Inconclusive, []string{undecidable}, []string{"deadline()", "TTL"}},

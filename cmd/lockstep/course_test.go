@@ -87,7 +87,7 @@ func (t *terminal) finish(it *course.Item) {
 		t.wait("#cleared")
 		t.press("\x1b[200~" + plan.Mend.Solution.Inlined() + "\x1b[201~" + save)
 	default:
-		t.wait(it.Heading())
+		t.wait(it.PlaceInChapter() + " › " + it.Title()) // the chapter gives way to a long title
 		steps := len(uitest.Record(t.T, it.Name).Stops())
 		next := "\r"
 		if it.Kind == course.Compare { // it has fewer screens than its lesson, and Enter would leave the last one

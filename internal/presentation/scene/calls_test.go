@@ -85,7 +85,7 @@ func TestCallsFitTheirRoom(t *testing.T) {
 		{"herd", 3, "c2: delete lock-node → done / c3: create lock-node (ephemeral) → done / " +
 			"c4, c5: create → NodeExists; exists lock-node (watch) → yes"},
 		{"herd", 1, "c2: delete; c3: create; c4, c5: create → NodeExists; exists (watch) → yes"},
-		{"kinds", 4, "c2: exists (watch) ×4 → yes; exists settings (watch) → yes"},
+		{"kinds", 4, "c2: exists (watch) ×2 → yes; exists note (watch) → yes /     exists order-2 (watch) → yes; exists settings (watch) → yes"},
 		{"election", 1, "3 requests not listed; c2, c3: create; getChildren; exists (watch) → yes"},
 		{"children", 1, "c5: getChildren (watch) → [lock-1 lock-0 lock-4 lock-3 lock-2]"},
 		{"two-locks", 2, "c1: create → left/lock-0000000000; getChildren /lock/left → [lock-0] / " +
