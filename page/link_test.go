@@ -14,7 +14,7 @@ import (
 func TestDamagedLinks(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
-	rec := uitest.Record(t, "queue", "n", "3")
+	rec := uitest.RecordEdition(t, "queue", 1, "n", "3") // these links name no edition
 	b.open(rec)
 	for _, c := range []struct {
 		fragment string

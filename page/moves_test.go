@@ -12,7 +12,7 @@ import (
 )
 
 // queued is the first step of the queue lesson at which all five clients are in the queue.
-const queued = "lesson=queue,step=5"
+const queued = "lesson=queue,edition=2,step=5"
 
 // menuReady is a condition that holds once the menu of moves has its content.
 const menuReady = `$("about").open && document.querySelector(".targets")`

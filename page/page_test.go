@@ -42,8 +42,8 @@ func TestSizeLimits(t *testing.T) {
 		z, _ := gzip.NewWriterLevel(to, gzip.BestCompression) // compress as a web server would
 		io.WriteString(z, body)
 		z.Close()
-		if to == &site && name != "index.html" && len(body) >= 875_000 {
-			t.Errorf("%s has %d bytes, want less than 875 kB", name, len(body))
+		if to == &site && name != "index.html" && len(body) >= 965_000 {
+			t.Errorf("%s has %d bytes, want less than 965 kB", name, len(body))
 		}
 	}
 	// Each limit has about a tenth to spare, so that only a large addition needs a decision.

@@ -69,7 +69,7 @@ func TestSummaryShowsItsStep(t *testing.T) {
 	expect(b, `go(card), document.querySelector(".pictured").innerText`, "The picture shows step 6: too many holders.")
 	expect(b, `document.querySelector(".scene").ariaLabel.includes("2 HOLDERS")`, true)
 	expect(b, `switchView(), document.querySelector(".pictured").offsetHeight`, 0)
-	expect(b, `switchView(), back(), document.querySelector(".scene").ariaLabel.includes("No client holds the lock.")`, true)
+	expect(b, `switchView(), back(), document.querySelector(".scene").ariaLabel.includes("c2 holds the lock")`, true)
 	expect(b, countExpr(".pictured"), 0)
 }
 

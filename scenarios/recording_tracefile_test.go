@@ -325,9 +325,11 @@ func TestOpenRejectsInvalidMetadata(t *testing.T) {
 
 // The error that stopped a run survives a round trip through a trace file.
 func TestOpenSaysThatATraceHasNoScenario(t *testing.T) {
+	run := trace.New(true)
+	run.AddNode("c1", trace.Process)
 	for _, about := range []any{nil, map[string]string{"author": "me"}} {
 		var file bytes.Buffer
-		if err := tracefile.Write(&file, trace.New(true), about); err != nil {
+		if err := tracefile.Write(&file, run, about); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := OpenTrace(&file); err == nil || !strings.Contains(err.Error(), "the trace has no scenario") {
