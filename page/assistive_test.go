@@ -57,7 +57,7 @@ func TestFocusSurvivesItsControl(t *testing.T) {
 	b.hit(kb.ArrowRight)
 	expect(b, focused, "code")
 
-	b.navigate(site + "queue.html#lesson=queue,set=n=2")
+	b.navigate(site + "queue.html#lesson=queue,edition=2,set=n=2")
 	b.activate("#changed a")
 	b.await(`run === own`)
 	expect(b, focused, "why")
@@ -67,7 +67,7 @@ func TestSlidersExposeWhatTheyShow(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	for address, want := range map[string]string{"queue.html#step=6": "6", "index.html#compare": "5"} {
+	for address, want := range map[string]string{"queue.html#edition=2,step=6": "6", "index.html#compare": "5"} {
 		b.navigate(site + address)
 		if got := string(b.exposed("slider")[0].Value.Value); got != want {
 			t.Errorf("%s: the slider's value is %s, want %s", address, got, want)
@@ -125,7 +125,7 @@ func TestBoardIsAnnouncedAndSurvivesForcedColors(t *testing.T) {
 	checkBoard(markedLine)
 	expect(b, outlined(`document.querySelector(".tools [aria-pressed=true]")`), true)
 
-	b.navigate(site + "queue.html#step=6")
+	b.navigate(site + "queue.html#edition=2,step=6")
 	b.click("#recipe", "")
 	b.await(outlined(`document.querySelector("#code .here")`))
 }
