@@ -28,11 +28,20 @@ func Relevant(p Pane, m *Moment) bool {
 	case *Sessions, *Leases:
 		return m.topics()&lifetimeTopic != 0
 	case *Counts:
-		return m.isQuizBeforeRelease() && m.topics()&lifetimeTopic == 0 // the Sessions or Leases pane has priority
+		return (m.isQuizBeforeRelease() || m.concludesAfterLastRelease()) && m.topics()&lifetimeTopic == 0 // the Sessions or Leases pane has priority
 	case *Servers:
 		return len(m.Servers().Nodes) > 1 && m.topics()&serversTopic != 0
 	}
 	return false
+}
+
+// concludesAfterLastRelease reports whether the run ends here, with narration that follows a release. That can add up the requests.
+func (m *Moment) concludesAfterLastRelease() bool {
+	keyEvents := m.Trace().Summary().Landmarks
+	if m.N() < m.Trace().Len() || len(keyEvents) == 0 {
+		return false
+	}
+	return keyEvents[len(keyEvents)-1].Mark == trace.ReleasedMark && m.Cursor.At(m.N()-1).Kind == trace.Say
 }
 
 // isQuizBeforeRelease reports whether the current step ends with a quiz question and the next key event is a release.

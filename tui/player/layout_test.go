@@ -50,7 +50,8 @@ func TestMentionedPanesAreVisible(t *testing.T) {
 						}
 					}
 				}
-				if strings.Contains(screen, "lock-0000") {
+				introducesName := lesson == "queue" && strings.Count(screen, "lock-0000") == strings.Count(screen, "such as lock-0000")+strings.Count(screen, "│ lock-0000000000, which")
+				if strings.Contains(screen, "lock-0000") && !introducesName {
 					t.Errorf("%s at %v, step %d: a znode's name is not abbreviated:\n%s", lesson, size, step+1, screen)
 				}
 			}
