@@ -190,7 +190,7 @@ func (p *Proc) run() {
 				p.recordAnswer(next)
 			}
 			req, blocked := p.runtime.switchTo(next).next()
-			p.runtime.current = noTask
+			p.runtime.current = &p.runtime.noTask
 			if p.runtime.failure != "" {
 				p.fail(p.runtime.failure)
 			}

@@ -21,6 +21,7 @@ type Runtime struct {
 	failure      string
 
 	mainTask coroutine // the first task, stored inline because most processes have no other
+	noTask   coroutine // current while no task runs; see refuseCall
 
 	orders map[string]*Source // sources by order name; allocated on first use
 	pos    trace.Spot         // source position set by Stand
@@ -40,6 +41,7 @@ type coroutine struct {
 
 func newRuntime(p *Proc) *Runtime {
 	r := &Runtime{proc: p}
+	r.noTask.yield = refuseCall
 	r.tasks = r.tasksBuf[:0]
 	r.addTask(&r.mainTask, func() { p.program(r) })
 	return r

@@ -16,11 +16,11 @@ func (unwindSignal) String() string {
 	return "sim: called after the process has crashed, or its world has been closed"
 }
 
-// noTask is the current task of a Runtime whose tasks are all blocked or finished. Any call then comes from outside the
-// program. A task that refuses it keeps that check out of [Runtime.Call], which must stay small.
-var noTask = &coroutine{yield: func(taskRequest) bool {
+// refuseCall is the yield function of a Runtime whose tasks are all blocked or finished. Any call then comes from outside the
+// program. Refusing it here keeps that check out of [Runtime.Call], which must stay small.
+func refuseCall(taskRequest) bool {
 	panic("sim: called outside the program of the process; only that program and the tasks that it starts may use its client")
-}}
+}
 
 // recoverTask is deferred by each task. A panic fails only the task's own process.
 func (r *Runtime) recoverTask() {
