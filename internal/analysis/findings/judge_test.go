@@ -67,10 +67,17 @@ def turn(my):
 	return fmt.Sprintf("lock: mine.star\nscripts: {mine.star: %q}\n", prelude+code)
 }
 
+// backgroundRelease returns a release that sends a read and then a call, and waits for neither reply.
+func backgroundRelease(call string) string {
+	return "def release(my):\n    background(lambda: children())\n    background(lambda: " + call + ")\n"
+}
+
 const (
 	queueUp       = "start: c1, until: settled, start: c2, until: settled"
 	queueUpThree  = queueUp + ", start: c3, until: settled"
 	restartHolder = "start: c1, until: c1 holds, crash: c1, restart: c1"
+	releaseInPart = "part: One, start: c1, until: c1 holds, release: c1"
+	nextReply     = "take: {at: zk, from: c1}, take: {at: c1, from: zk}"
 	newSession    = "world: {new_session: true}\n"
 	queueCode     = "def acquire(my):\n    join(my)\n    turn(my)\n"
 	resources     = "places = 9\nmodes = ['left', 'right', 'left+right', 'a+b']\ndef share(my):\n    return my.mode.split('+')\ndef acquire(my):\n    join(my)\n"
@@ -212,6 +219,11 @@ var ruleTests = []struct {
 		[]string{"violation exclusion c1 c2"}, ""},
 	{"a leak in a part", mine(queueCode+"def release(my):\n    pass") + "processes: 1\nscript: [part: One, start: c1, until: c1 holds, release: c1]",
 		[]string{"violation leak c1"}, "left its znode"},
+	{"a delete behind an answered request is no leak yet", mine(queueCode+backgroundRelease("delete(my.node)")) +
+		"processes: 1\njob: [acquire, hold, release, wait]\nscript: [" + releaseInPart + ", " + nextReply + ", stop: End.]", nil, ""},
+	{"a rejected delete behind an answered request", mine(queueCode+backgroundRelease("delete(my.node, version = 7)")) +
+		"processes: 1\njob: [acquire, hold, release, wait]\nscript: [" + releaseInPart + ", " + nextReply + ", " + nextReply + ", stop: End.]",
+		[]string{"violation error c1", "violation leak c1"}, ""},
 }
 
 func TestRules(t *testing.T) {

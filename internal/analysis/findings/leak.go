@@ -150,11 +150,18 @@ func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.Znode) bool 
 	for n := request.N; n <= last; n++ {
 		e := r.Event(n)
 		// A server answers in order, so the reply to a later request also shows that this one is over.
-		isAnswered := e.Kind == trace.Recv && e.Node == a.Client && e.Msg.Class == trace.Reply && pairing.RequestOf(c, &e).Sent >= request.N
+		isReply := e.Kind == trace.Recv && e.Node == a.Client && e.Msg.Class == trace.Reply
+		isAnswered := isReply && !answersRequestBefore(c, &e, request.N)
 		breaksConnection := e.Kind == trace.Lost && e.Msg.Class.IsLockTraffic() && (e.Node == a.Client || e.Peer == a.Client)
 		if isAnswered || breaksConnection {
 			return false
 		}
 	}
 	return true
+}
+
+// answersRequestBefore reports whether the trace shows that a reply answers a request that was sent before event n.
+func answersRequestBefore(c *trace.Cursor, reply *trace.Event, n int) bool {
+	sent := pairing.RequestOf(c, reply).Sent
+	return sent != pairing.None && sent < n
 }

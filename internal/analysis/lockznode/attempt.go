@@ -133,6 +133,10 @@ type request struct {
 	created  []*Znode
 }
 
+func (req *request) isAnsweredBy(c *trace.Cursor, reply *trace.Event) bool {
+	return !req.answered && req.msg.Op == reply.Msg.Op && pairing.RequestOf(c, reply).Sent == req.sent
+}
+
 func canCreate(m *trace.Msg) bool { return m.Op == trace.Create || m.Op == trace.Multi }
 
 func (r *reader) readMessage(c *trace.Cursor, e *trace.Event) {
@@ -161,7 +165,7 @@ func (r *reader) readRequest(e *trace.Event) {
 // readReply notes that a reply has reached its client, or never will.
 func (r *reader) readReply(c *trace.Cursor, e *trace.Event) {
 	req := r.latest[e.Node]
-	if req == nil || req.answered || pairing.RequestOf(c, e).Sent != req.sent {
+	if req == nil || !req.isAnsweredBy(c, e) {
 		return
 	}
 	req.answered = true
