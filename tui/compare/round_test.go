@@ -94,3 +94,18 @@ func TestStaleHolderSummary(t *testing.T) {
 	}
 	d.wantText("c2 unlocks: c1 still thinks it holds the lock").wantNoText("already holds")
 }
+
+// After a restart, the session that expires is not the one that the client has now.
+func TestExpiryOfPreviousSession(t *testing.T) {
+	d := open(t, uitest.Record(t, "former-session"), uitest.Record(t, "former-session", "fixed", "true"), Options{NoQuiz: true})
+	d.SetSize(140, 40)
+	named := false
+	_, steps := d.Step()
+	for range steps {
+		d.press("right").wantNoText("c1's session expires")
+		named = named || strings.Contains(d.screen(), "c1's previous session expires")
+	}
+	if !named {
+		t.Error("no step shows the expiry of the previous session")
+	}
+}

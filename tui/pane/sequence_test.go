@@ -305,3 +305,11 @@ func TestWaitLabelsAreStable(t *testing.T) {
 		checkContains(t, pane.NewLanes(), uitest.At(r, len(r.Beats)), 100, 200, want)
 	}
 }
+
+// After a restart, the session that expires is not the one that the client has now.
+func TestSequenceNamesPreviousSession(t *testing.T) {
+	for lesson, want := range map[string]string{"former-session": "c1's previous session", "crash-ephemeral": "c1's session"} {
+		m := firstBeat(t, uitest.Record(t, lesson), func(m *pane.Moment) bool { return m.State().Counts.Expired > 0 })
+		checkContains(t, pane.NewLanes(), m, 120, 30, want)
+	}
+}
