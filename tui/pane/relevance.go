@@ -28,11 +28,16 @@ func Relevant(p Pane, m *Moment) bool {
 	case *Sessions, *Leases:
 		return m.topics()&lifetimeTopic != 0
 	case *Counts:
-		return (m.isQuizBeforeRelease() || m.concludesAfterLastRelease()) && m.topics()&lifetimeTopic == 0 // the Sessions or Leases pane has priority
+		return m.discussesCost() && m.topics()&lifetimeTopic == 0 // the Sessions or Leases pane has priority
 	case *Servers:
 		return len(m.Servers().Nodes) > 1 && m.topics()&serversTopic != 0
 	}
 	return false
+}
+
+// discussesCost reports whether the current step is one at which a lesson speaks of the requests that releases take.
+func (m *Moment) discussesCost() bool {
+	return m.isQuizBeforeRelease() || m.concludesAfterLastRelease()
 }
 
 // concludesAfterLastRelease reports whether the run ends here, with narration that follows a release. That can add up the requests.
