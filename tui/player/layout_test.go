@@ -50,8 +50,10 @@ func TestMentionedPanesAreVisible(t *testing.T) {
 						}
 					}
 				}
-				introducesName := lesson == "queue" && strings.Count(screen, "lock-0000") == strings.Count(screen, "such as lock-0000")+strings.Count(screen, "│ lock-0000000000, which")
-				if strings.Contains(screen, "lock-0000") && !introducesName {
+				if lesson == "queue" { // its narration explains the short names with a full one
+					screen = strings.ReplaceAll(screen, " lock-0000000000,", "")
+				}
+				if strings.Contains(screen, "lock-0000") {
 					t.Errorf("%s at %v, step %d: a znode's name is not abbreviated:\n%s", lesson, size, step+1, screen)
 				}
 			}
