@@ -30,13 +30,14 @@ func TestMain(m *testing.M) {
 }
 
 // TestRealStandaloneServer runs the tests that need only one server. They mostly wait for timeouts, so they run in parallel, except for
-// those that check for leaks, count requests or kill the server.
+// those that check for leaks, count requests, read the log or kill the server.
 func TestRealStandaloneServer(t *testing.T) {
 	e := testserver.ZooKeeper(t, ensemble.Config{TickTime: tick, TimeoutRange: zk.TimeoutRange{Max: longestTimeout}})
 	addrs := e.Addrs()
 	t.Run("close releases resources", func(t *testing.T) { testCloseReleasesResources(t, addrs) })
 	t.Run("interrupted", func(t *testing.T) { testContextCanceled(t, addrs) })
 	t.Run("counts", func(t *testing.T) { testRequestCounts(t, addrs) })
+	t.Run("panic", func(t *testing.T) { retryIfStalled(t, addrs, testPanic) })
 	t.Run("parallel", func(t *testing.T) {
 		t.Run("client", func(t *testing.T) {
 			t.Parallel()
@@ -58,7 +59,6 @@ func TestRealStandaloneServer(t *testing.T) {
 			"ends when idle":           testRunEndsWhenIdle,
 			"expire":                   testExpire,
 			"jump clock":               testClockJump,
-			"panic":                    testPanic,
 			"pause":                    testPause,
 			"pause past the timeout":   testPausePastTimeout,
 			"pause without a znode":    testWaiterPause,

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"net"
 	"os"
 	"strings"
@@ -165,8 +166,11 @@ func testFaultValidation(t testing.TB, addrs []string) {
 	}
 }
 
-// A panic fails only its own process. The deferred calls of a crashed process have no effect.
+// A panic is logged, and fails only its own process. The deferred calls of a crashed process have no effect.
 func testPanic(t testing.TB, addrs []string) {
+	var logged strings.Builder
+	defer log.SetOutput(log.Writer())
+	log.SetOutput(&logged)
 	d := newWorld(t, realzk.Config{Servers: addrs, Processes: clientNames(2), Timeout: timeout, Program: func(p *realzk.Process) {
 		defer p.Phase(trace.Done, trace.Hold{}, "unwound")
 		p.Phase(trace.Idle, trace.Hold{}, "")
@@ -183,6 +187,10 @@ func testPanic(t testing.TB, addrs []string) {
 	d.mustFind("the reason", func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == "panic: out of luck" })
 	if p := d.proc("c2"); p.Phase != trace.Idle || p.Life != trace.Crashed {
 		t.Errorf("c2 is %+v", p)
+	}
+	text := logged.String()
+	if strings.Count(text, "panic in the program of") != 1 || !strings.Contains(text, "c1: out of luck") || !strings.Contains(text, "world_test.go:") {
+		t.Errorf("want only the panic of c1 in the log, with its stack, got %q", text)
 	}
 }
 
