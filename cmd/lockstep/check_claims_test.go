@@ -49,6 +49,18 @@ func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
 	}
 }
 
+// Only ZooKeeper has a flag for partitions.
+func TestOtherServicesAssumeNoPartition(t *testing.T) {
+	const assumption = "The network is never partitioned."
+	for args, assumes := range map[string]bool{
+		"redis": true, "redis --all-faults": true, "redlock": true, "table --crash 0": true, "queue": false,
+	} {
+		if text := checkWords(t, args+" --clients 2"); strings.Contains(text, assumption) != assumes {
+			t.Errorf("%s: want %q: %v, got\n%s", args, assumption, assumes, text)
+		}
+	}
+}
+
 func TestFailureNamesWhatItDidNotTry(t *testing.T) {
 	wantWords(t, checkWords(t, "queue-unchecked"), "FAIL", "Not tried: --lost-request,")
 }
