@@ -6,6 +6,28 @@ import (
 	"testing"
 )
 
+// A lock that counts its holds must be told of the release, although its znode is gone.
+func TestTryReleasesAfterExpiry(t *testing.T) {
+	const scenario = `lock: %s
+world: {new_session: %t}
+processes:
+  A: [{repeat: 2, do: [{try: [acquire, hold: {for: 5s, step_back: 3s}, release], else: [wait: 1s]}]}]
+  B: [acquire, hold: 8s, release]
+script: [start: A, until: A holds, start: B, until: settled, expire: A, wait: 5s, stop: End.]
+`
+	for _, lock := range []string{"reentrant", "readwrite"} {
+		for _, newSession := range []bool{false, true} {
+			run := mustRecord(t, mustBind(t, mustParse(t, fmt.Sprintf(scenario, lock, newSession)), nil))
+			if got := fmt.Sprint(run.Result.Acquired); got != "[A B]" {
+				t.Errorf("%s with new_session %t: acquired by %s, want [A B], because B still holds it", lock, newSession, got)
+			}
+			if waits := run.Trace.Head().Procs[0].Wants(); waits != newSession {
+				t.Errorf("%s with new_session %t: A waits: %t", lock, newSession, waits)
+			}
+		}
+	}
+}
+
 // TestJobOutcomes checks the order of acquisitions and each client's final phase for a variety of jobs.
 func TestJobOutcomes(t *testing.T) {
 	const steps = "script:\n  - start: all\n  - until: ended\n"
