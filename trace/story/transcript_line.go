@@ -515,7 +515,7 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 		since := c.At(max(0, e.Cause)).At
 		return t.Catalogue.Say("expired.key", "who", who, "key", e.Key, "since", since.String(), "time", t.Seconds(e.At.Sub(since)))
 	}
-	timeout, former := fact.ExpiredSession(c.State(), e)
+	timeout, former := fact.ExpiredSession(c.Trace(), c.State(), e)
 	cause := c.At(max(0, e.Cause))
 	silence := e.At.Sub(cause.At)
 	key := "expired"

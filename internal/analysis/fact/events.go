@@ -185,15 +185,21 @@ func ClosedByClient(c *trace.Cursor, e *trace.Event) bool {
 }
 
 // ExpiredSession returns the timeout of the session that expires in e, given the state just before or after e. It also
-// reports whether the client has already replaced that session with a new one.
-func ExpiredSession(state *trace.State, e *trace.Event) (timeout time.Duration, former bool) {
+// reports whether the client has already replaced that session with a new one, or has restarted since it used it.
+func ExpiredSession(t *trace.Trace, state *trace.State, e *trace.Event) (timeout time.Duration, former bool) {
 	current := state.Procs[e.Peer].Session
 	session := state.Sessions[current]
 	for c := range changesOf[*trace.SessionChange](e) {
 		session = c.New
-		former = current != 0 && c.ID != current
+		former = c.ID != current && (current != 0 || wasLeftByRestart(t, c.ID, e.N))
 	}
 	return timeoutOf(session), former
+}
+
+// wasLeftByRestart reports whether the process that used a session has restarted before an event.
+func wasLeftByRestart(t *trace.Trace, session int64, event int) bool {
+	forgetsSession := func(c *trace.ProcChange) bool { return c.Old.Session == session && c.New.Session != session }
+	return slices.ContainsFunc(faultsIn(t.Cursor(), 0, event), func(f trace.Event) bool { return hasChange(&f, forgetsSession) })
 }
 
 // ExpiresFormerSession reports whether an event expires a session that its client has already replaced, as after a restart.
@@ -208,7 +214,7 @@ func ExpiresFormerSession(t *trace.Trace, event int) bool {
 		return false
 	}
 	c.Seek(event)
-	_, former := ExpiredSession(c.State(), &e)
+	_, former := ExpiredSession(t, c.State(), &e)
 	return former
 }
 

@@ -15,7 +15,7 @@ func (s *scanner) sessionExpiry(e *trace.Event) {
 		s.unusedSession(e)
 		return
 	}
-	timeout, former := ExpiredSession(s.before(e.N).State(), e)
+	timeout, former := ExpiredSession(s.trace, s.before(e.N).State(), e)
 	f := Fact{Timeout: timeout, Other: e.Node}
 	s.add(e, s.expiryKind(e, former, &f), client, f)
 

@@ -471,7 +471,7 @@ func (l *logger) addExpiry(e *trace.Event) {
 	}
 	n, proc := e.Peer, l.State().Procs[e.Peer]
 	add, key := l.move, "expires.unnoticed"
-	switch _, former := fact.ExpiredSession(l.State(), e); {
+	switch _, former := fact.ExpiredSession(l.Trace(), l.State(), e); {
 	case former:
 		key = "expires.former"
 	case proc.Life == trace.Crashed && l.isChallenge:

@@ -134,7 +134,19 @@ func serverResumedNow(c *evidence) bool {
 // wasForced checks that a fault asked for the expiry of the session that the event expires.
 func wasForced(c *evidence) bool {
 	e := c.lastFault(c.who, fault.Expire)
-	return e != nil && (c.e.Cause == e.N || c.after(e.N).proc(c.who).Session == expiredSession(c.e).ID)
+	return e != nil && (c.e.Cause == e.N || c.isTargetOf(e))
+}
+
+// isTargetOf checks that an order to expire applies to the session that the event expires. That is the session of the process.
+// If the process has no open one, it is the next of the client's open sessions to expire.
+func (c *evidence) isTargetOf(order *trace.Event) bool {
+	then, id := c.after(order.N), expiredSession(c.e).ID
+	if then.proc(c.who).Session == id {
+		return true
+	}
+	expiresAnother := func(e *trace.Event) bool { return e.Kind == trace.Expired && e.Peer == c.who }
+	wasOpen := then.sessions.at(id, then.n).State == trace.SessionOpen
+	return wasOpen && then.session(c.who).State != trace.SessionOpen && c.last(order.N, c.e.N, expiresAnother) == nil
 }
 
 // timedOut checks that no fault has ended the session. A forced expiry is lost if the leader cannot commit it. The session then
