@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
 )
 
@@ -42,6 +43,12 @@ var findingRules = []rule{
 			return e.Kind == trace.Phase && e.Node == c.node("client") && e.Text == c.arg("error")
 		}
 		return c.each("client", did(c.incidents, fails)) && c.m.first(0, never, givesIt) != nil
+	}},
+	{failing, "error.background", func(c claim) bool {
+		return slices.ContainsFunc(c.m.trace.Asides, func(a recipelog.Aside) bool {
+			isQuoted := c.arg("error") == a.Text || c.arg("error") == a.Text+"." // a summary ends it as a sentence
+			return a.IsTaskFailure() && trace.Node(a.Node) == c.node("client") && isQuoted
+		})
 	}},
 	{failing, "runtime-error", func(c claim) bool {
 		last := c.m.last(0, len(c.m.events), func(e *trace.Event) bool { return e.Kind == trace.Phase })
