@@ -171,7 +171,8 @@ const (
 	formerSession  sessionAge = true
 )
 
-// lostSessionAt is like happenedAt for the expiry of a session. A former one leaves its client with an open session.
+// lostSessionAt is like happenedAt for the expiry of a session. A former one is not that of the client's process, which has
+// another or has restarted.
 func lostSessionAt(arg, at string, age sessionAge) func(claim) bool {
 	return func(c claim) bool {
 		return c.eachNode(arg, func(n trace.Node) bool {
@@ -181,7 +182,7 @@ func lostSessionAt(arg, at string, age sessionAge) func(claim) bool {
 				}
 				before, after := c.m.after(i.event), c.m.after(i.event+1)
 				endsCurrent := before.session(n).State != after.session(n).State
-				isReplaced := after.proc(n).Session != 0 && !endsCurrent
+				isReplaced := !endsCurrent && (after.proc(n).Session != 0 || c.m.wasUsed(&c.m.events[i.event]))
 				return sessionAge(isReplaced) == age
 			})
 		})
