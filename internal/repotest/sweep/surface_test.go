@@ -125,7 +125,7 @@ var exemptions = []struct{ reason, keys string }{
 	{"It predicts what follows the run. Package tui/player tests it by letting the time pass.", `acts/idle.failover`},
 	{"It needs a promise, a faulty recipe or a run without events, which no experiment has. Package internal/analysis/findings tests it.",
 		`findings/sharing findings/locked-out* findings/wakeup findings/requests findings/herd findings/polling findings/invariant
-		findings/unrelated-znode findings/missing-znode findings/error.* findings/not-judged`},
+		findings/unrelated-znode findings/missing-znode findings/error.unknown findings/not-judged`},
 	{"Another feature shows it: the checker, an edit, a comparison, a recording of real clients, a full report or a warning.",
 		`check/because.error* check/because.deleted check/because.overtaken check/because.resources check/because.locked-out*
 		check/because.fails-on-free-lock check/because.blocked-by-waiters check/because.cannot-finish check/because.piles-up
