@@ -42,6 +42,8 @@ func TestReleasedBrowserPositions(t *testing.T) {
 		{"9eaece53", "crash-ephemeral", "lesson=crash-ephemeral,edition=2"},
 		{"9eaece53", "session-expiry", "lesson=session-expiry,edition=2"},
 		{"9eaece53", "crash-persistent", "lesson=crash-persistent"},
+		{"bb7d26f0", "crash-ephemeral", "lesson=crash-ephemeral,edition=3"},
+		{"bb7d26f0", "session-expiry", "lesson=session-expiry,edition=3"},
 	} {
 		p := readProfile(t, c.release, c.profile)
 		b.navigate(site)

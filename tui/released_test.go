@@ -49,6 +49,8 @@ func TestReleasedPositionsAreResumed(t *testing.T) {
 		{"9eaece53", "herd", 2, 11, 215},
 		{"9eaece53", "crash-ephemeral", 2, 4, 140},
 		{"9eaece53", "session-expiry", 2, 9, 155},
+		{"bb7d26f0", "crash-ephemeral", 3, 4, 140},
+		{"bb7d26f0", "session-expiry", 3, 7, 122},
 	} {
 		t.Run(c.release+"/"+c.lesson, func(t *testing.T) {
 			d := resume(t, releasedProgress(t, c.release, c.lesson), "watch."+c.lesson)
