@@ -9,13 +9,12 @@
 // [testing/synctest] bubble and connect with [Server.Dial].
 //
 // Most faults take a session ID. Get it from the client, or call [Server.First] to find a lock's
-// holder. A fault that cannot be injected stops the test at once. If the caller is not the test's
-// own goroutine, which alone can stop it, the method panics.
+// holder. A fault that cannot be injected fails the test. On the goroutine that called [Start], it also
+// stops the test at once. On any other, such as that of a subtest, the method returns.
 package zktest
 
 import (
 	"errors"
-	"fmt"
 	"net"
 	"runtime"
 	"strings"
@@ -32,6 +31,7 @@ import (
 // Server is an in-memory ZooKeeper server. Create one with [Start].
 type Server struct {
 	t          testing.TB
+	goroutine  string // the ID of the goroutine that started the server, which runs t
 	server     *zkserver.Server
 	addr       string
 	listenOnce sync.Once
@@ -53,7 +53,7 @@ func StartVersion(t testing.TB, version string) *Server {
 
 func start(t testing.TB, version zkversion.Version) *Server {
 	options := zkcore.Options{Version: version, ServerID: 1, Refuse: true}
-	s := &Server{t: t, server: zkserver.New(options, func(text string) { t.Log("zktest:", text) })}
+	s := &Server{t: t, goroutine: goroutineID(), server: zkserver.New(options, func(text string) { t.Log("zktest:", text) })}
 	t.Cleanup(s.server.Close)
 	return s
 }
@@ -148,28 +148,21 @@ func (s *Server) check(err error) {
 	}
 }
 
-// fail ends the test. If it continued, it would probably wait for the effect of a fault that was not injected, and its log
-// would stay hidden until it timed out.
+// fail fails the test, and stops it if the caller can. If it continued, it would probably wait for the effect of a fault that
+// was not injected, and its log would stay hidden until it timed out.
 func (s *Server) fail(err error) {
 	s.t.Helper()
-	if !onTestGoroutine() {
-		panic(fmt.Sprintf("zktest: %s: %v", s.t.Name(), err))
+	if goroutineID() != s.goroutine { // package testing allows Fatalf only on the test's own goroutine
+		s.t.Errorf("zktest: %v", err)
+		return
 	}
 	s.t.Fatalf("zktest: %v", err)
 }
 
-// onTestGoroutine reports whether package testing runs the calling goroutine. Fatalf would end any other, and leave the test waiting.
-func onTestGoroutine() bool {
-	const maxDepth = 1024
-	callers := make([]uintptr, maxDepth)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers)])
-	for {
-		frame, more := frames.Next()
-		if strings.HasPrefix(frame.Function, "testing.") {
-			return true
-		}
-		if !more {
-			return false
-		}
-	}
+// goroutineID returns the ID of the calling goroutine, from the first line of its stack trace: "goroutine 7 [running]:".
+func goroutineID() string {
+	header := make([]byte, 64)
+	header = header[:runtime.Stack(header, false)]
+	id, _, _ := strings.Cut(strings.TrimPrefix(string(header), "goroutine "), " ")
+	return id
 }

@@ -2,6 +2,8 @@ package zktest_test
 
 import (
 	"fmt"
+	"slices"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -62,7 +64,7 @@ func TestExpireOverTCP(t *testing.T) {
 	}
 }
 
-// Misuse stops the test with an explanation, whichever goroutine it is on.
+// Misuse fails the test with an explanation. It stops the test only on the goroutine that started the server.
 func TestMisuseFailsTest(t *testing.T) {
 	const noSession = "invalid session ID 0: the client has not connected yet, or First found no holder"
 	for name, c := range map[string]struct {
@@ -79,31 +81,34 @@ func TestMisuseFailsTest(t *testing.T) {
 		"Latency":         {func(s *zktest.Server) { s.Latency(-time.Second) }, "the delay must not be negative"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			recorder := &fatalRecorder{TB: t}
+			recorder := &failureRecorder{TB: t}
 			srv := zktest.Start(recorder)
 			c.misuse(srv)
-			if want := "zktest: " + c.want; recorder.text != want {
-				t.Errorf("%q, want %q", recorder.text, want)
-			}
-			panicked := make(chan any)
-			go func() {
-				defer func() { panicked <- recover() }()
-				c.misuse(srv)
-			}()
-			if got, want := <-panicked, "zktest: "+t.Name()+": "+c.want; got != want {
-				t.Errorf("on another goroutine: got the panic %v, want %q", got, want)
+			var other sync.WaitGroup
+			other.Go(func() { c.misuse(srv) })
+			other.Wait()
+			t.Run("subtest", func(*testing.T) { c.misuse(srv) })
+			want := []string{"Fatalf zktest: " + c.want, "Errorf zktest: " + c.want, "Errorf zktest: " + c.want}
+			if !slices.Equal(recorder.calls, want) {
+				t.Errorf("got %q, want %q", recorder.calls, want)
 			}
 		})
 	}
 }
 
-// fatalRecorder is a testing.TB that records fatal errors instead of stopping the test.
-type fatalRecorder struct {
+// failureRecorder is a testing.TB that records failures instead of failing the test.
+type failureRecorder struct {
 	testing.TB
-	text string
+	calls []string
 }
 
-func (r *fatalRecorder) Fatalf(format string, args ...any) { r.text += fmt.Sprintf(format, args...) }
+func (r *failureRecorder) Fatalf(format string, args ...any) {
+	r.calls = append(r.calls, "Fatalf "+fmt.Sprintf(format, args...))
+}
+
+func (r *failureRecorder) Errorf(format string, args ...any) {
+	r.calls = append(r.calls, "Errorf "+fmt.Sprintf(format, args...))
+}
 
 // Only ZooKeeper 3.9 requires READ permission for exists.
 func TestStartVersion(test *testing.T) {
