@@ -82,6 +82,7 @@ export function showKeyHelp(screen) {
   dialog.append(close, keyHelp(screen));
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("keydown", event => {
+    if (!dialog.open) return; // it keeps the focus for a moment after it closes, and that key is meant for the page
     event.stopPropagation();
     if (actionOf(screen, event.key) === "leave") dialog.close();
   });
