@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
 
@@ -132,10 +133,8 @@ func skipExpiries(t *trace.Trace, n, direction int) trace.Event {
 }
 
 func isKeyExpiry(e trace.Event) bool {
-	if e.Kind == trace.Work { // the key names no owner
-		return e.Work.What == trace.KeyExpires
-	}
-	return e.Kind == trace.Expired && e.Key != ""
+	_, ok := traits.ExpiredKey(&e)
+	return ok
 }
 
 func isRequestArrival(e trace.Event) bool {

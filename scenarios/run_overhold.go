@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
@@ -124,7 +125,7 @@ func (w *holdWatch) examineStep() {
 		if e.Kind == trace.Recv && e.Msg.Class == trace.Request && t.Head().Procs[e.Peer].WantsLock() {
 			taker = e.Peer
 		}
-		expires := isKeyExpiry(&e) || fact.IsTokenlessExpiry(t, &e)
+		expires := traits.ExpiresOwnedKey(&e) || fact.IsTokenlessExpiry(t, &e)
 		if expires {
 			taker = trace.NoNode // the server has ended the lease, whichever request made it look
 		}
@@ -135,8 +136,6 @@ func (w *holdWatch) examineStep() {
 		}
 	}
 }
-
-func isKeyExpiry(e *trace.Event) bool { return e.Kind == trace.Expired && e.Key != "" }
 
 // replacesData reports whether an event may overwrite or delete a key, a row or a znode.
 func replacesData(e *trace.Event) bool {

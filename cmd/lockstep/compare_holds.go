@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/lock"
 	"lockstep/scenarios"
@@ -20,7 +21,7 @@ func (c *comparer) isLock(name string) bool {
 		return lock.IsScript(name)
 	}
 	_, err := scenarios.FindLock(name)
-	return err == nil && c.scenarios[name].Lesson() == ""
+	return err == nil && !course.IsLesson(c.scenarios[name])
 }
 
 // holdOf returns the time for which each client holds the lock that an argument names, or 0 if it names none.

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -118,7 +119,7 @@ func rejectionLines(r *scenarios.Result) []string {
 // observationLines returns what the card of a user's scenario says about the run. The observations of the built-in lessons
 // only repeat the result or the counts.
 func observationLines(p *scenarios.Plan, r *scenarios.Result) []string {
-	if p.Scenario.Lesson() != "" || !hasLesson(p, r) {
+	if course.IsLesson(p.Scenario) || !hasLesson(p, r) {
 		return nil
 	}
 	return translateAll(p.Card.Observations(r))

@@ -10,6 +10,7 @@ import (
 	"lockstep/check"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/backend"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/parts"
 	"lockstep/internal/presentation/parts/partsview"
@@ -97,7 +98,7 @@ func (s *summary) printExtras(ctx context.Context, rec *scenarios.Recording) {
 		s.indented(answerLines(rec.Result)...)
 	}
 	s.printParts(ctx, rec)
-	if rec.Plan.Scenario.Lesson() != "" {
+	if course.IsLesson(rec.Plan.Scenario) {
 		return
 	}
 	if hint := check.Hint(rec.Plan, rec.Trace); hint != "" {

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/costs"
 	"lockstep/internal/backend"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/scenarios"
@@ -146,7 +147,7 @@ func (s *summary) printVariantDetails(ctx context.Context, v variant) {
 	if v.isSubstitute {
 		details.indented(i18n.Display.T("beside.simulated"))
 	}
-	if s.detail || v.Plan.Scenario.Lesson() == "" { // a lesson's table and definition explain its runs
+	if s.detail || !course.IsLesson(v.Plan.Scenario) { // a lesson's table and definition explain its runs
 		result, _ := resultLines(v.Recording)
 		details.indented(explanationLines(v.Recording, result)...)
 	}

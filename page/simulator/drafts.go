@@ -6,6 +6,7 @@ import (
 	"hash/crc32"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/lock"
 	"lockstep/scenarios"
 )
@@ -18,7 +19,7 @@ var releasedChecksums string
 func draftNames(p *scenarios.Plan) (name string, former []string) {
 	prefix, main := p.Scenario.Name()+".", p.Recipe.Sources[0]
 	former = []string{prefix + checksum(p.Recipe.Inlined())}
-	if bundled, _ := lock.Library(main.File); p.Scenario.Lesson() == "" && main.Text != bundled {
+	if bundled, _ := lock.Library(main.File); !course.IsLesson(p.Scenario) && main.Text != bundled {
 		// Different users' files can have the same name.
 		return prefix + "own." + checksum(main.Text), former
 	}

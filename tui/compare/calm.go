@@ -3,6 +3,7 @@ package compare
 import (
 	"slices"
 
+	"lockstep/internal/course"
 	"lockstep/tui/internal/topology"
 )
 
@@ -13,7 +14,7 @@ import (
 func (m *Model) isCalm() bool { return m.showsLessonsAsPictures() && !m.expanded && !m.chartHidden }
 
 func (m *Model) showsLessonsAsPictures() bool {
-	isUsersScenario := func(s *side) bool { return s.rec.Plan.Scenario.Lesson() == "" }
+	isUsersScenario := func(s *side) bool { return !course.IsLesson(s.rec.Plan.Scenario) }
 	return m.topologyVisible && !slices.ContainsFunc(m.sides, isUsersScenario)
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/course"
 	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -76,7 +77,7 @@ func (m *Moment) topics() topics {
 func (m *Moment) findTopics() topics {
 	from := max(m.From, m.Told)
 	found := m.topicsInRange(from, m.N())
-	if from >= m.N() || m.Cursor.At(from).Kind != trace.Say || m.Rec.Plan.Scenario.Lesson() == "" {
+	if from >= m.N() || m.Cursor.At(from).Kind != trace.Say || !course.IsLesson(m.Rec.Plan.Scenario) {
 		return found
 	}
 	stops, at := m.Rec.Stops(), m.Rec.StopOf(from)

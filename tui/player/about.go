@@ -3,6 +3,7 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
@@ -16,7 +17,7 @@ import (
 // The course introduces its items itself.
 func (m *Model) aboutHints(earlier int) []look.KeyHint {
 	const closing = 2
-	if m.opts.Item != nil || m.Recording().Plan.Scenario.Lesson() == "" || earlier+closing >= keybar.MaxHints {
+	if m.opts.Item != nil || !course.IsLesson(m.Recording().Plan.Scenario) || earlier+closing >= keybar.MaxHints {
 		return nil
 	}
 	return keybar.Hints(keys.Player, keys.About)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/course"
 	"lockstep/internal/presentation/playback"
 	"lockstep/tui/internal/counterpart"
 	"lockstep/tui/look"
@@ -53,7 +54,7 @@ func (t *branchTree) backLabel(l *look.Look) string {
 	if t.branches[t.scriptedBranch()].rec.Real() {
 		return counterpartText.T("back")
 	}
-	if t.shown().rec.Plan.Scenario.Lesson() == "" {
+	if !course.IsLesson(t.shown().rec.Plan.Scenario) {
 		return format(l, "back.scenario")
 	}
 	return format(l, "back.lesson")

@@ -1,10 +1,12 @@
 package player
 
+import "lockstep/internal/course"
+
 // This file lays out the start of a lesson. In a window of any size, that is the picture and the explanation. A large window
 // has them near its middle, and opens the other panes only at the user's request.
 
 // isLesson reports whether the branch is a built-in lesson, with or without the user's moves.
-func (b *branch) isLesson() bool { return b.rec.Plan.Scenario.Lesson() != "" && !b.isCounterexample }
+func (b *branch) isLesson() bool { return course.IsLesson(b.rec.Plan.Scenario) && !b.isCounterexample }
 
 // isCalm reports whether the sequence diagram and the side panes are closed. The code opens without them.
 func (g geometry) isCalm() bool {

@@ -1,5 +1,7 @@
 package player
 
+import "lockstep/internal/course"
+
 // Deprecated: Use [FaultInjector].
 type Breaker = FaultInjector
 
@@ -22,4 +24,4 @@ func (m *Model) Mended() bool { return m.Solved() }
 func (m *Model) Tell(text string) { m.Notify(text) }
 
 // Deprecated: A lesson always defines its terms. Introduce only reports whether the run is a lesson.
-func (m *Model) Introduce() bool { return m.Recording().Plan.Scenario.Lesson() != "" }
+func (m *Model) Introduce() bool { return course.IsLesson(m.Recording().Plan.Scenario) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/parts"
 	"lockstep/internal/presentation/parts/partsview"
@@ -78,7 +79,7 @@ func (s summaryText) partParagraphs(short bool) (all []paragraph) {
 func (s summaryText) details(w int) []string {
 	rec := s.branch.rec
 	lines := s.lines(w, false)
-	showsExpectations := rec.Plan.Scenario.Lesson() == "" && !rec.Edited() && !rec.Driven() && !s.branch.isConfirmed()
+	showsExpectations := !course.IsLesson(rec.Plan.Scenario) && !rec.Edited() && !rec.Driven() && !s.branch.isConfirmed()
 	if s.branch.report(s.look).Changed && showsExpectations {
 		lines = append(lines, wrapParagraphs(s.look, s.branch.report(s.look).FailedExpectations(false), w)...)
 		lines = append(lines, s.look.Wrap(look.Faint, format(s.look, "end.branch"), w)...)

@@ -3,6 +3,7 @@ package told
 import (
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/internal/protocol/traits"
@@ -20,7 +21,7 @@ var exerciseText = i18n.Area("exercise")
 //
 // Deprecated: Use the Words of a [Walkthrough], whose steps introduce each term when it is needed.
 func Introduction(rec *scenarios.Recording) []Term {
-	if rec.Plan.Scenario.Lesson() == "" || !traits.Of(rec.Trace).Tree {
+	if !course.IsLesson(rec.Plan.Scenario) || !traits.Of(rec.Trace).Tree {
 		return nil
 	}
 	terms := []Term{{Name: exerciseText.T("zookeeper"), Means: exerciseText.T("zookeeper.means")}}

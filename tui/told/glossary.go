@@ -10,11 +10,9 @@ import (
 	"lockstep/trace"
 )
 
-// A Term is a glossary term that a run uses, with its definition.
-type Term struct {
-	Name, Means string
-	First       int // number of the event that introduces the term, or Never
-}
+// A Term is a glossary term that a run uses, with its definition. Its field First is the number of the event that introduces
+// it, or Never.
+type Term = course.Term
 
 var glossaryText = i18n.Area("glossary")
 

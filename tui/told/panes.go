@@ -3,6 +3,7 @@ package told
 import (
 	"slices"
 
+	"lockstep/internal/course"
 	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -78,7 +79,7 @@ func Needs(p pane.Pane, moment *pane.Moment) bool {
 	if pane.Relevant(p, moment) {
 		return true
 	}
-	if moment.Rec.Plan.Scenario.Lesson() != "" {
+	if course.IsLesson(moment.Rec.Plan.Scenario) {
 		return false
 	}
 	from := max(moment.From, moment.Told)

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/lockznode"
 	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
 
@@ -69,13 +70,12 @@ func Read(t *trace.Trace) *Run {
 	slices.SortFunc(r.Acquisitions, func(a, b *lockznode.Attempt) int { return a.End - b.End })
 	for e, ok := r.cursor.Next(); ok; e, ok = r.cursor.Next() {
 		r.readChanges(e)
+		_, expiresKey := traits.ExpiredKey(e)
 		switch m := &e.Msg; {
 		case e.Kind == trace.Fault:
 			r.Faults = append(r.Faults, *e)
-		case e.Kind == trace.Expired && e.Key != "":
+		case expiresKey:
 			r.addExpiry(e, e.Peer, 0)
-		case e.Kind == trace.Work && e.Work.What == trace.KeyExpires:
-			r.addExpiry(e, trace.NoNode, 0)
 		case e.Kind == trace.Lost && m.Class.IsLockTraffic():
 			r.LostMessages = append(r.LostMessages, *e)
 		case e.Kind != trace.Send:

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/trace/view"
@@ -41,13 +42,11 @@ func read(t *trace.Trace, events int) *Index {
 }
 
 func (r *reader) readEvent(e *trace.Event) {
-	switch {
-	case e.Kind == trace.Fault:
+	if e.Kind == trace.Fault {
 		r.readFault(e)
-	case e.Kind == trace.Expired && e.Key != "":
-		r.expireLeases(e, e.Key)
-	case e.Kind == trace.Work && e.Work.What == trace.KeyExpires:
-		r.expireLeases(e, e.Work.Path)
+	}
+	if key, ok := traits.ExpiredKey(e); ok {
+		r.expireLeases(e, key)
 	}
 	for _, change := range e.Changes {
 		switch c := change.(type) {

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
 	"lockstep/internal/text/textfile"
@@ -61,7 +62,7 @@ func Of(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) (all []stri
 		all = simulatedTimeout(p)
 	}
 	// A lesson omits questions on purpose, and so does a run that the user has changed.
-	if p.Scenario.Lesson() == "" && !r.Diverged() {
+	if !course.IsLesson(p.Scenario) && !r.Diverged() {
 		all = append(all, omittedQuestions(p, r)...)
 		for _, step := range r.EarlySteps() {
 			all = append(all, describeEarlyStep(p.Scenario, step))

@@ -2,6 +2,7 @@ package caveat
 
 import (
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/course"
 	"lockstep/scenarios"
 )
 
@@ -9,7 +10,7 @@ import (
 // library fails its unsent requests whenever it has tried every server. The result is "" if there is no such request, and for
 // an unchanged lesson, whose text says what its clients do.
 func describeQueuedRequest(rec *scenarios.Recording) string {
-	isLesson := rec.Plan.Scenario.Lesson() != "" && !rec.Result.Diverged()
+	isLesson := course.IsLesson(rec.Plan.Scenario) && !rec.Result.Diverged()
 	if isLesson || rec.Real() || !hasSessions(rec.Plan) {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -19,7 +20,7 @@ var text = i18n.Area("serviceorder")
 // does so unless the run follows the script of a built-in lesson. In other runs, a client may not request the lock as it starts.
 func Sentence(rec *scenarios.Recording) string {
 	plan, t := rec.Plan, rec.Trace
-	followsLesson := plan.Scenario.Lesson() != "" && plan.Card.Describes(rec.Result)
+	followsLesson := course.IsLesson(plan.Scenario) && plan.Card.Describes(rec.Result)
 	summary := t.Summary()
 	served := summary.Acquired
 	if plan.World.Jitter == 0 || !followsLesson || len(served) < 2 {

@@ -3,6 +3,7 @@ package steps
 import (
 	"slices"
 
+	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
 
@@ -213,7 +214,7 @@ func (f *beatFinder) insert(first int, c *trace.Cursor) {
 	}
 	after := slices.DeleteFunc(slices.Clone(f.starts[i:]), func(n int) bool {
 		e := c.At(n)
-		return e.Kind == trace.Expired && e.Key != ""
+		return traits.ExpiresOwnedKey(&e)
 	})
 	f.starts = append(append(f.starts[:i], first), after...)
 }

@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/keytext"
@@ -52,7 +53,7 @@ type stepper struct {
 func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Recording, o Options) error {
 	s := &stepper{Options: o, out: out, rec: rec, steps: shownSteps(rec), cursor: rec.Trace.Cursor(), narrator: story.Of(rec.Trace)}
 	s.narrator.Detailed = o.Detail
-	if rec.Plan.Scenario.Lesson() != "" {
+	if course.IsLesson(rec.Plan.Scenario) {
 		s.terms = told.Terms(rec)
 	}
 	questions := rec.Questions
@@ -214,10 +215,8 @@ func (s *stepper) printStep() {
 
 // definition defines the term that a step of a lesson introduces, or returns "".
 func (s *stepper) definition(step scenarios.Stop) string {
-	for _, t := range s.terms {
-		if step.From <= t.First && t.First < step.N {
-			return i18n.WithLabel(t.Name, t.Means)
-		}
+	if t, ok := course.NewTerm(s.terms, step.From, step.N); ok {
+		return i18n.WithLabel(t.Name, t.Means)
 	}
 	return ""
 }

@@ -1,6 +1,9 @@
 package overview
 
-import "lockstep/scenarios"
+import (
+	"lockstep/internal/course"
+	"lockstep/scenarios"
+)
 
 // Advises reports whether some runs have an overview whose summary says which service to choose.
 func Advises(recordings []*scenarios.Recording) bool {
@@ -20,7 +23,7 @@ func Advises(recordings []*scenarios.Recording) bool {
 // isChoiceOfService reports whether the runs are those of a built-in lesson that takes each service through a failover. The advice
 // is tested only against that lesson's locks and faults, so a user's scenario keeps its own conclusions.
 func isChoiceOfService(runs []*run) bool {
-	return runs[0].rec.Plan.Scenario.Lesson() != "" && isFailover(runs) && servicesDiffer(runs)
+	return course.IsLesson(runs[0].rec.Plan.Scenario) && isFailover(runs) && servicesDiffer(runs)
 }
 
 // advise returns a summary that says when to choose each service, and what none of them prevents.
