@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -46,5 +47,6 @@ func TestPageTellsARealRaceOnOneScreen(t *testing.T) {
 	}
 	b.press(kb.ArrowRight, race)
 	b.awaitText("body", "c2, c3 and c4 wake up and race to create lock-node. c4 creates")
+	b.awaitText("#count", fmt.Sprintf("%d–%d / %d", expiry+2, race+1, len(rec.Stops())))
 	b.press(kb.ArrowLeft, expiry)
 }

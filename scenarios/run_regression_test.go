@@ -198,7 +198,7 @@ func TestLeaseExpiryNarration(t *testing.T) {
 			"5.001  db       c1's lease expires: the row was written at 0.001, 5 s ago",
 		"processes: [zed]\nworld: {lease: 10s}\nlock: redis-readwrite\nscript:\n" +
 			"  - start: all\n  - until: zed holds\n  - wait: 20s\n": "" +
-			"expires zed's key lock: set at 0.001, 10.1 s ago",
+			"expires zed's key lock: TTL set at 0.001, 10.1 s ago",
 	} {
 		s, err := Parse("t.yaml", []byte("title: T\nchapter: T\ngoal: T\n"+src))
 		if err != nil {

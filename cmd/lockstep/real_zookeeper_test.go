@@ -46,7 +46,7 @@ func TestRunOnEnsemble(t *testing.T) {
 	term.wait("starting 3 ZooKeeper servers")
 	term.wait("ready after")
 	term.wait("98 requests: 39 getChildren, 20 create, 20 delete, 19 exists")
-	term.wait("215 messages in total")
+	term.wait("215 messages, including the replies")
 	term.expectExit(0)
 	checkCleanedUp(t, dir)
 }

@@ -134,6 +134,8 @@ func countLines(r *scenarios.Result) []string {
 	case r.WatchEvents == 0 || len(r.Acquired) == 0: // without a lock, no wakeup can be called unnecessary
 	case r.InVain > 0:
 		lines = append(lines, runText.N("watch.wasted", r.WatchEvents, "wasted", r.InVain))
+	case len(r.Violations) > 0: // a client may have taken the lock after a wakeup that came too early
+		lines = append(lines, runText.N("watch", r.WatchEvents))
 	default:
 		lines = append(lines, runText.N("watch.useful", r.WatchEvents))
 	}

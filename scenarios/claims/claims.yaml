@@ -1,5 +1,6 @@
 # Common claims about locks, and the runs that test them. A claim is true if every run supports it.
 # If only some do, it is true under the conditions ("if") of those runs.
+# "saw" states only what the player shows, which can end before the run does.
 
 - says: A ZooKeeper lock cannot be lost through a timeout.
   runs:
@@ -32,7 +33,7 @@
     - lesson: crash-ephemeral
       if: the deadlock is caused by a crashed holder
       test: len(waiting) == 0
-      saw: The first holder crashed, but all {{len(acquired)}} clients got the lock.
+      saw: The first holder crashed. Its session expired, and {{acquired[1]}} got the lock.
     - lesson: two-locks
       test: len(waiting) == 0
       saw: "{{len(waiting)}} clients deadlocked by acquiring two locks in opposite orders."
@@ -75,18 +76,18 @@
     - lesson: leader-failover
       set: {servers: 4}
       test: len(acquired) < n
-      saw: One of four servers crashed, and all {{len(acquired)}} clients still got the lock. However, four servers tolerate no more failures than three.
+      saw: One of four servers crashed, and the lock passed to {{acquired[1]}} while that server was still down. However, four servers tolerate no more failures than three.
 - says: A ZooKeeper ensemble needs more than three servers.
   runs:
     - lesson: leader-failover
       set: {servers: 3}
       test: len(acquired) < n
-      saw: One of three servers crashed, and all {{len(acquired)}} clients still got the lock.
+      saw: One of three servers crashed, and the lock passed to {{acquired[1]}} while that server was still down.
 - says: Every server in an ensemble returns the latest value.
   runs:
     - lesson: write
       test: requests.get == 2
-      saw: Two clients read from different servers just after a write. It took {{requests.get}} reads for both to see the new value.
+      saw: Two clients read from different servers just after a write. One saw the new value, and the other the old one.
 - says: A watch reports every change.
   runs:
     - lesson: missed-change
@@ -102,7 +103,7 @@
   runs:
     - lesson: long-hold
       test: requests.total == 8 and watch_events == 1
-      saw: The holder kept the lock for 10 s. The two clients sent {{requests.total}} requests, not counting heartbeats. The waiter was notified, and acquired the lock {{c2.acquired_ms - c1.released_ms}} ms after the release.
+      saw: The holder kept the lock for 10 s. The two clients sent {{requests.total}} requests, not counting heartbeats. With one server, the notified waiter acquired the lock {{c2.acquired_ms - c1.released_ms}} ms after the release.
     - lesson: long-hold
       set: {lock: polling}
       test: requests.total > 8 and watch_events == 0
@@ -123,7 +124,7 @@
   runs:
     - lesson: redis-read-write
       test: violations > 0 or max_holders < 2
-      saw: "{{max_holders}} readers shared the lock, and the writer had exclusive access. However, this recipe has no queue, so later readers overtook the writer."
+      saw: "{{max_holders}} readers shared the lock, and the writer had to wait. However, this recipe has no queue, so later readers overtook the writer."
 - says: Redlock survives the permanent loss of one server.
   runs:
     - lesson: matrix
@@ -139,7 +140,7 @@
       if: the master stays down for longer than a lease
       set: {fixed: true}
       test: max_holders == 1
-      saw: The master stayed down for a full lease, and at most {{max_holders}} client held the lock at a time.
+      saw: The master stayed down, so the second client got no majority, and at most {{max_holders}} client held the lock at a time.
 - says: A lock service can prevent writes by clients that have lost the lock.
   runs:
     - lesson: gc-pause
@@ -190,7 +191,7 @@
     - lesson: matrix
       set: {lock: queue, fault: nothing}
       test: c1.acquired_ms - 106 > 5
-      saw: In ZooKeeper, where a write needs a quorum, it took {{c1.acquired_ms - 106}} ms, or {{c1.acquired_ms - 100}} ms including connection setup.
+      saw: In ZooKeeper, where a write needs a quorum of the three servers, it took {{c1.acquired_ms - 106}} ms, or {{c1.acquired_ms - 100}} ms including connection setup.
     - lesson: matrix
       if: the Redis lock notifies its waiters
       set: {lock: redisson, fault: nothing}
@@ -199,7 +200,7 @@
     - lesson: matrix
       set: {lock: queue, fault: nothing}
       test: c2.acquired_ms - c1.released_ms > 7
-      saw: A ZooKeeper client that was notified acquired it {{c2.acquired_ms - c1.released_ms}} ms after the release.
+      saw: With three servers, a ZooKeeper client that was notified acquired it {{c2.acquired_ms - c1.released_ms}} ms after the release.
     - lesson: matrix
       set: {lock: redis, fault: nothing}
       test: min(c2.acquired_ms, c3.acquired_ms) - c1.released_ms < 7

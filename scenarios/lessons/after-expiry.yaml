@@ -16,7 +16,7 @@ text: |
   session, when the znode of that name belongs to c2. ZooKeeper does not check who owns a znode
   before deleting it.
 
-  With `fixed=true`, the clients use the lock `queue`, in which each znode has its own name.
+  With `fixed=true`, the clients use the queue lock, in which each znode has its own name.
 
   To recover from an expiry:
 

@@ -27,7 +27,7 @@ script:
   - start: c1
   - until: c1 disconnected
   - predict:
-      ask: "c1 will reconnect and send its create again. {{fixed ? 'If the znode exists, a client checks whose it is.' : 'This recipe never checks whose the znode is.'}} c2 joins later. Which client becomes the leader?"
+      ask: "c1 will reconnect and send its create again. {{fixed ? 'If the znode exists, a client checks whose it is.' : 'Its acquire never checks whose the znode is.'}} c2 joins later. Which client becomes the leader?"
       choices: [c1, c2, neither]
       answer: "= next_holder != '' ? next_holder : len(waiting) == 2 ? 'neither' : 'not yet'"
       because: "{{fixed ? 'The first request from c1 succeeded, and c1 finds that out after reconnecting.' : 'Each client concludes that another one is active.'}}"

@@ -12,7 +12,7 @@ text: |
 
   This run exposes only the first bug. Read the code to find the other two.
 
-  With `fixed=true`, the run uses the `queue` recipe, which has none of the three.
+  With `fixed=true`, the run uses the queue recipe, which has none of the three.
 params:
   fixed: {default: false, about: use the queue recipe}
 processes:

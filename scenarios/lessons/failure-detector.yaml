@@ -1,6 +1,6 @@
 title: Failure detection
 chapter: Beyond locks
-goal: See how long it takes to detect a crash, and why a slow client looks like a crashed one.
+goal: See how long it takes to detect a crash, and why a paused client looks like a crashed one.
 tags: [failure detection, cluster membership, heartbeat, session expiry, false suspicion, liveness, keepalive, health check]
 questions:
   - How does ZooKeeper detect that a client is dead?
@@ -13,11 +13,11 @@ text: |
   Two workers register by creating **ephemeral** znodes. A monitor, m, sets a child watch so that it
   is notified when a worker disappears.
 
-  w1 crashes. The server sees only that its heartbeats have stopped, and waits for the session
+  w1 crashes. A closed connection does not end a session, so the server waits for the session
   timeout before it expires the session.
 
   w2 merely pauses for {{pause}}, as in a long garbage collection, but its heartbeats stop too.
-  **A timeout cannot distinguish a crashed client from a slow one.** A shorter timeout detects
+  **A timeout cannot distinguish a crashed client from a paused one.** A shorter timeout detects
   crashes sooner but raises more false alarms.
 params:
   timeout: {default: 6s, min: 4s, max: 40s, about: session timeout requested by the clients}

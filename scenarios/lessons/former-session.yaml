@@ -88,7 +88,7 @@ mend:
   hints:
     - Which session owns the znode that c1 finds after it restarts?
     - The old session owns it. When that session expires, the znode is deleted and another client gets the lock.
-    - Always create a new znode instead of reusing one, as the `queue` recipe does.
+    - Always create a new znode instead of reusing one, as the queue recipe does.
   solution: queue
   properties:
     - recovery

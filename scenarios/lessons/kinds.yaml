@@ -64,7 +64,7 @@ script:
   - wait: 6s
   - say: The note's TTL has elapsed and order-1 is empty, but both still exist. The server checks such znodes only once a minute.
     when: c1.view == 'closed' and watch_events == 1
-  - say: The next check is due.
+  - say: Time passes until the next check.
     when: c1.view == 'closed' and watch_events == 1
     finally: watch_events == 3
   - wait: 60s

@@ -51,7 +51,7 @@ script:
       - say: The lock has been free for 25 seconds. c2 still waits, with a timer set to the TTL that c1's key had left.
         when: len(holders) == 0 and c2.waits
   - until: c2 holds
-  - conclude: A release can fall between a failed attempt and the subscription. Only a retry after subscribing closes that gap.
+  - conclude: A release can fall between a failed attempt and the subscription. A retry after subscribing closes that gap.
     when: c2.holds and watch_events == 0
     end: true
   - release: c2

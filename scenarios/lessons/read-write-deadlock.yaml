@@ -14,7 +14,7 @@ text: |
   reader, so the two deadlock.
 
   With `fixed=true`, a client waits only for lower sequence numbers. The client with the lowest
-  number never waits, so no cycle can form.
+  number never waits, so no cycle can form on this lock.
 params:
   fixed: {default: false, about: wait only for clients that arrived earlier}
 processes:
@@ -27,7 +27,7 @@ script:
     do:
       - start: next
       - until: settled
-  - say: "w1 holds the write lock. Next come the reader ann and the writer w2. In this recipe, a writer waits for every earlier client. {{fixed ? 'A reader waits only for earlier writers.' : 'A reader waits until the queue has no writer at all.'}}"
+  - say: "w1 holds the write lock. Next come the reader ann and the writer w2. In this recipe, a writer waits for {{fixed ? 'every earlier client. A reader waits only for earlier writers.' : 'every other client. A reader waits until the queue has no writer at all.'}}"
     when: holders == ['w1'] and ann.waits and w2.waits
   - predict:
       ask: When w1 releases the lock, which client gets it next?
@@ -43,7 +43,7 @@ script:
   - until: settled
   - if: = fixed
     do:
-      - conclude: ann holds the lock, and w2 waits. A circular wait is impossible, because clients wait only for lower sequence numbers.
+      - conclude: ann holds the lock, and w2 waits. A circular wait on this lock is impossible, because clients wait only for lower sequence numbers.
         when: holders == ['ann'] and w2.waits
       - release: ann
       - until: w2 holds
@@ -57,7 +57,7 @@ expect:
   - "len(waiting) == (fixed ? 0 : 2)"
 card:
   term: Circular wait
-  means: Each client waits for the next one in a cycle, causing a deadlock. It cannot occur if clients wait only for earlier arrivals.
+  means: Each client waits for the next one in a cycle, causing a deadlock. With one lock, it cannot occur if clients wait only for earlier arrivals.
   saw: "clients that got the lock: {{len(acquired)}} of 3, blocked forever: {{len(waiting)}}"
   next: {fixed: true}
 mend:

@@ -14,8 +14,8 @@ text: |
   With `fixed=true`, c1 checks the elapsed time, as Redlock requires, and discards the expired
   attempt. This protects against a pause **before** the check.
 
-  With `when=after`, c1 pauses just after the check. No client-side check can prevent that case,
-  whichever lock service is used.
+  With `fixed=true` and `when=after`, c1 pauses just after the check. No client-side check can
+  prevent that case, whichever lock service is used.
 params:
   fixed: {default: false, about: check the elapsed time after acquiring}
   when: {default: before, oneof: [before, after], about: whether c1 pauses before or after the acquire returns}

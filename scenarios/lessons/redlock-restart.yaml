@@ -49,7 +49,7 @@ script:
   - wait: 5s
   - if: = not fixed
     do:
-      - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not yet on disk. A durable write (disk=always) would have survived, but slows every write. The other fix, fixed=true, delays the restart until the lease is over.'}}"
+      - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not on disk. A durable write (disk=always) would have survived, but slows every write. The other fix, fixed=true, delays the restart until the lease is over.'}}"
         when: "max_holders == (disk == 'always' ? 1 : 2)"
         end: true
     else:

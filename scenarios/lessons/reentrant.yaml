@@ -10,7 +10,7 @@ text: |
   In a large program, a function that holds a lock can easily call another function that acquires
   the same lock.
 
-  The `queue` recipe does not handle this case. c1 creates a second znode and waits for its
+  The queue recipe does not handle this case. c1 creates a second znode and waits for its
   predecessor, which is c1's own first znode. c1 cannot release the lock while it is waiting, so it
   deadlocks.
 

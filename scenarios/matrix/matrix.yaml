@@ -2,7 +2,7 @@ title: One lock, one fault
 chapter: Fault matrix
 goal: See how a lock shared by three clients behaves under one fault.
 text: |
-  This run is one cell of `lockstep compare --matrix`: the lock `{{lock}}` with the fault `{{fault}}`.
+  This run is one cell of `lockstep compare --matrix`: the lock **{{lock}}** with the fault **{{fault}}**.
 params:
   lock: {default: queue, about: lock recipe}
   fault:
@@ -60,7 +60,7 @@ script:
       - wait: 2.7s
   - if: = fault startsWith 'leader-crash'
     do:
-      - say: The server that accepts writes fails permanently.
+      - say: A server that accepts writes fails permanently.
       - crash: leader
   - if: = fault startsWith 'restart'
     do:

@@ -57,7 +57,7 @@ func RequestKinds(requests, failed map[string]int) string {
 	})
 	for i, kind := range kinds {
 		key := "requests.kind"
-		if failed[kind] > 0 {
+		if failed[kind] > 0 && kind != trace.Exists.String() { // the answer no is not a failure
 			key += ".failed"
 		}
 		kinds[i] = storyText.N(key, requests[kind], "op", Operation(kind), "failed", failed[kind])

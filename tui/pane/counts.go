@@ -66,8 +66,12 @@ func (m *Moment) countRows(h int) []countRow {
 	rows := []countRow{{label: m.label("counts.requests"), total: total.Total(), delta: step.Total()}}
 	var ops []countRow
 	for _, op := range trace.Ops() {
+		failed := total.Failed[op]
+		if op == trace.Exists { // the answer no is not a failure
+			failed = 0
+		}
 		if total.Requests[op] > 0 {
-			ops = append(ops, countRow{story.Operation(op.String()), total.Requests[op], step.Requests[op], total.Failed[op], true})
+			ops = append(ops, countRow{story.Operation(op.String()), total.Requests[op], step.Requests[op], failed, true})
 		}
 	}
 	slices.SortStableFunc(ops, func(a, b countRow) int { return b.total - a.total })

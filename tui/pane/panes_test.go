@@ -165,7 +165,7 @@ func TestZnodesMarkChanges(t *testing.T) {
 
 func TestCountsShowStepDelta(t *testing.T) {
 	m := uitest.At(uitest.Record(t, "herd"), 8)
-	checkContains(t, pane.NewCounts(), m, 50, 8, "requests         6 +1", "create         4 +1 (3 failed)", "total messages")
+	checkContains(t, pane.NewCounts(), m, 50, 8, "requests        6 +1", "create        4 +1 (3 failed)", "messages")
 }
 
 // Manual scrolling lasts until the next step, which brings the active client's line into view.

@@ -1,11 +1,15 @@
 package player
 
 import (
+	"cmp"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/realtraces"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/tui/uitest"
@@ -56,5 +60,34 @@ func TestCourseTitleKeepsItsPlace(t *testing.T) {
 		if got := titleOf(d); len(it.Set) == 0 && !strings.Contains(got, it.PlaceInChapter()) {
 			t.Errorf("the title %q lacks the place of %s", got, it.ID())
 		}
+	}
+}
+
+// stepRange matches the position in a header, which is one step or a range.
+var stepRange = regexp.MustCompile(`(?:(\d+)–)?(\d+)/\d+ *$`)
+
+func TestPositionSkipsNoStep(t *testing.T) {
+	ranges := 0
+	for _, name := range realtraces.Names(t) {
+		d := openRecording(t, realtraces.Open(t, name), Options{NoQuiz: true})
+		d.m.SetSize(80, 24)
+		_, steps := d.m.Step()
+		for shown := 0; shown < steps; d.press("right") {
+			header := uitest.Plain(d.m.headerLine().view())
+			match := stepRange.FindStringSubmatch(header)
+			if match == nil || cmp.Or(match[1], match[2]) != strconv.Itoa(shown+1) {
+				t.Fatalf("%s: after step %d, the header is %q", name, shown, header)
+			}
+			if match[1] != "" {
+				ranges++
+			}
+			shown, _ = d.m.Step()
+		}
+		if len(d.m.Recording().Plan.Overrides()) == 0 { // their labels move with the position
+			expectConstantTitle(t, d)
+		}
+	}
+	if ranges == 0 {
+		t.Error("no screen covers several steps")
 	}
 }

@@ -45,7 +45,7 @@ func TestFullExplanationHasTheTicks(t *testing.T) {
 	d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true})
 	d.press("w").expectAbsent("tick").press("w")
 	d.press("right", "w").expectWhole("once per tick, which is 2 s here. Without a heartbeat, c1's timeout ends at 9.003 s, " +
-		"and its session expires at the next check, at 10 s.")
+		"and the check at 10 s expires its session.")
 	d.press("w", "right", "w").expectWhole("c1's timeout ended at 9.003 s, and its session expired at the next check, at 10 s.")
 }
 
@@ -124,4 +124,11 @@ func TestFeedbackKeepsTheTimeAxis(t *testing.T) {
 	if answers == 0 {
 		t.Error("no lesson with lifelines answers a question")
 	}
+}
+
+// The leader has made its check, and a quorum has yet to commit the expiry.
+func TestEnsembleForecastsNoCheck(t *testing.T) {
+	d := openSmall(t, "crash-ephemeral", "servers", "3")
+	d.m.GoToStep(2)
+	d.expect("timeout 6 s", "c1 has crashed. Its session has timed out.").expectAbsent("check", "◷ ")
 }

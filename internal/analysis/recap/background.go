@@ -19,7 +19,7 @@ func Background(t *trace.Trace, report *findings.Report) []string {
 	sentences := append(r.events(), TaskFailure(t, report)...)
 	var waits []*status.Wait
 	if !explainsWaits(ending) || len(r.timeouts) > 0 { // finding them replays the run
-		waits = status.Waits(t)
+		waits = waitsOf(t)
 	}
 	if !explainsWaits(ending) {
 		sentences = append(sentences, r.mainDelay(waits)...)
@@ -52,7 +52,7 @@ func (r Run) mainDelay(waits []*status.Wait) (sentences []string) {
 	for _, p := range delays(main) {
 		sentences = append(sentences, r.period(main, p)...)
 	}
-	return sentences
+	return append(sentences, r.otherPeriods(main)...)
 }
 
 // delays returns the main periods in which a fault or a bug prolonged a wait, or nil if they are all short.

@@ -18,7 +18,7 @@ const minWait = 100 * time.Millisecond
 // waits tells the first deadlock, the wait that faults or bugs prolonged most, and one wait that timed out or is stuck.
 // It names the other clients that timed out, and says nothing about clients that merely took turns.
 func (r Run) waits() (sentences []string) {
-	waits := status.Waits(r.cursor.Trace())
+	waits := waitsOf(r.cursor.Trace())
 	blocked, _, reason := BlockedClient(r.cursor.Trace())
 	if waits == nil {
 		return []string{reason}
@@ -46,6 +46,7 @@ func (r Run) waits() (sentences []string) {
 			isTold := func(s string) bool { return slices.Contains(sentences, s) }
 			sentences = append(sentences, slices.DeleteFunc(r.period(w, p), isTold)...)
 		}
+		sentences = append(sentences, r.otherPeriods(w)...)
 	}
 	return append(sentences, r.overrun(waits), r.giveUps(waits, told))
 }
@@ -119,20 +120,62 @@ func ending(w *status.Wait) string {
 	return "failed"
 }
 
-// mainPeriods returns the last period of a wait that needs telling, preceded by the longest of the others. An ordinary
-// period needs telling only if the client gave up in it.
-func mainPeriods(w *status.Wait) []status.Period {
-	periods := slices.DeleteFunc(slices.Clone(w.Periods), func(p status.Period) bool {
+// waitsOf is like [status.Waits], but a client's retries do not divide a period.
+func waitsOf(t *trace.Trace) []*status.Wait {
+	waits := status.Waits(t)
+	for _, w := range waits {
+		w.Periods = joinRetries(w.Periods)
+	}
+	return waits
+}
+
+// joinRetries joins the periods in which one leaked claim blocks a client, if only the round trips of its retries separate them.
+func joinRetries(periods []status.Period) (joined []status.Period) {
+	for _, p := range periods {
+		n := len(joined)
+		if n < 2 || !isRetry(joined[n-1]) || !haveSameLeak(joined[n-2], p) {
+			joined = append(joined, p)
+			continue
+		}
+		joined = joined[:n-1]
+		joined[n-2].To = p.To
+		joined[n-2].Renewals += p.Renewals
+	}
+	return joined
+}
+
+func isRetry(p status.Period) bool { return p.Cause == status.Unknown && p.Length() < minWait }
+
+func haveSameLeak(a, b status.Period) bool {
+	return a.Cause.IsLeak() && a.Cause == b.Cause && a.Claim == b.Claim
+}
+
+// notablePeriods returns the periods of a wait that need telling. An ordinary period does only if the client gave up in it.
+func notablePeriods(w *status.Wait) []status.Period {
+	return slices.DeleteFunc(slices.Clone(w.Periods), func(p status.Period) bool {
 		endsInTimeout := w.TimedOut && w.To.Sub(p.To) < minWait
 		explainsTimeout := endsInTimeout && p.Cause != status.Unknown && p.Length() >= minWait
 		return !isAbnormal(w, p) && !explainsTimeout
 	})
+}
+
+// mainPeriods returns the last notable period of a wait, preceded by the longest of the others.
+func mainPeriods(w *status.Wait) []status.Period {
+	periods := notablePeriods(w)
 	if len(periods) < 2 {
 		return periods
 	}
 	last := len(periods) - 1
 	longest := slices.MaxFunc(periods[:last], func(a, b status.Period) int { return cmp.Compare(a.Length(), b.Length()) })
 	return []status.Period{longest, periods[last]}
+}
+
+// otherPeriods says that a wait has more periods than its main ones, which would otherwise pass for all.
+func (r Run) otherPeriods(w *status.Wait) []string {
+	if len(mainPeriods(w)) == len(notablePeriods(w)) {
+		return nil
+	}
+	return []string{text.T("past.others", "who", r.cursor.Trace().Name(w.Client))}
 }
 
 // cause returns the sentence that says why a client waited during a period.

@@ -15,7 +15,7 @@ func TestEveryKind(t *testing.T) {
 		GiveUp:  {"give up c2", "c2 gives up", "You tell c2 to give up, but it sends nothing yet."},
 		Wait:    {"wait 2s", "wait 2 s", "You have waited 2 s."},
 		Delete:  {"delete /lock/a", "delete a", ""},
-		Finish:  {"finish", "finish", "Lockstep plays the run out: each healthy client finishes its job in turn."},
+		Finish:  {"finish", "finish", "Lockstep plays the run out: each healthy client gets the chance to finish its job."},
 	}
 	for kind, c := range cases {
 		a, err := Parse(c.text)

@@ -18,6 +18,7 @@ import (
 	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/view"
 )
 
 var msg = i18n.Area("lifeline")
@@ -30,6 +31,7 @@ type Run struct {
 	index       *lifetime.Index
 	tick        time.Duration // 0 if it is unknown, and for leases
 	isExact     bool          // the deadlines are not merely upper bounds
+	hasEnsemble bool          // a follower may yet report a heartbeat, so the check that expires a session cannot be forecast
 	hasLeases   bool
 	hasManyKeys bool
 	vacancy     findings.Vacancy // the one that the ending of the run names, if any
@@ -47,6 +49,7 @@ func Of(rec *scenarios.Recording) *Run {
 	}
 	if !r.hasLeases {
 		r.tick = rec.Tick()
+		r.hasEnsemble = len(view.ServersAt(t.Cursor()).Nodes) > 1
 	}
 	if rec.PlayedOut() {
 		if ending := rec.Findings().Finish; ending != nil {

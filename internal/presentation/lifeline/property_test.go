@@ -4,13 +4,16 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/analysis/lifetime"
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/protocol/traits"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/trace/view"
 	"lockstep/tui/uitest"
 )
 
@@ -55,6 +58,9 @@ func checkRun(t *testing.T, rec *scenarios.Recording) (expiries int) {
 			break
 		}
 		checkMarks(t, c, all, facts)
+		if len(view.ServersAt(c).Nodes) > 1 && traits.Of(rec.Trace).Tree {
+			checkForecastsNoCheck(t, all, run.Timing(c, c.N()))
+		}
 		checkHidesFuture(t, run.At(c, lifeline.Options{Rows: math.MaxInt, HideFuture: true}))
 		if e.Kind == trace.Expired {
 			checkExpiry(t, rec, e, run.At(c, lifeline.Options{Rows: lifeline.MaxRows}))
@@ -109,6 +115,20 @@ func checkMarks(t *testing.T, c *trace.Cursor, s *lifeline.Strip, facts map[fact
 				t.Errorf("event %d: no countdown of %s ends at %v", c.N(), row.Name, m.At)
 			}
 		}
+	}
+}
+
+// checkForecastsNoCheck checks a moment of an ensemble, in which a follower's report of a heartbeat can still postpone an expiry.
+func checkForecastsNoCheck(t *testing.T, s *lifeline.Strip, timing string) {
+	for _, row := range s.Rows {
+		hasSpan := slices.ContainsFunc(row.Spans, func(p lifeline.Span) bool { return p.Kind == lifeline.Tick && p.To > s.Now })
+		hasMark := slices.ContainsFunc(row.Marks, func(m lifeline.Mark) bool { return m.Kind == lifeline.Expiry && m.IsForecast })
+		if hasSpan || hasMark {
+			t.Errorf("at %v, the row forecasts the check: %+v", s.Now, row)
+		}
+	}
+	if strings.Contains(timing, "Without a heartbeat") {
+		t.Errorf("at %v, the text forecasts the check: %s", s.Now, timing)
 	}
 }
 

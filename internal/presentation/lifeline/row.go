@@ -30,11 +30,18 @@ func (r *Run) row(l *line, hideFuture bool) Row {
 	switch timer := l.Timer(); {
 	case l.Ending == lifetime.TimedOut:
 		row.addTimeout(l, l.expiredTimer())
+		row.addWaitForCheck(l, l.expiredTimer())
 	case !l.runsDown():
 	case hideFuture:
 		row.Spans = append(row.Spans, Span{Kind: row.timeoutKind(), From: timer.At, To: l.now})
+	case r.hasEnsemble:
+		row.addTimeout(l, timer)
+		if timer.Due() < l.now {
+			row.Spans = append(row.Spans, Span{Kind: Silence, From: timer.Due(), To: l.now})
+		}
 	default:
 		row.addTimeout(l, timer)
+		row.addWaitForCheck(l, timer)
 		if r.isExact {
 			row.Marks = append(row.Marks, Mark{Kind: Expiry, At: timer.Deadline, IsForecast: true})
 		}
@@ -109,7 +116,7 @@ func (row *Row) timeoutKind() SpanKind {
 	return Lease
 }
 
-// addTimeout adds a timeout and, for a session, the wait for the tick.
+// addTimeout adds the timeout of a session or lease.
 func (row *Row) addTimeout(l *line, t lifetime.Timer) {
 	length := Length(t.Length)
 	if !l.isSession() {
@@ -119,11 +126,16 @@ func (row *Row) addTimeout(l *line, t lifetime.Timer) {
 	if heard := l.LastContact().At; heard < t.At { // by a follower, but only the leader runs the timeout
 		row.Spans = append(row.Spans, Span{Alive, heard, t.At, []string{msg.T("span.relay"), msg.T("span.relay.short")}})
 	}
-	row.Spans = append(row.Spans,
-		Span{Silence, t.At, t.Due(), []string{msg.T("span.timeout", "time", length), length}},
-		Span{Tick, t.Due(), t.Deadline, []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}},
-	)
+	row.Spans = append(row.Spans, Span{Silence, t.At, t.Due(), []string{msg.T("span.timeout", "time", length), length}})
 	row.Marks = append(row.Marks, Mark{Kind: Timeout, At: t.Due(), IsForecast: t.Due() > l.now})
+}
+
+// addWaitForCheck adds the time from the end of a session's timeout to the server's check. A lease has no such wait.
+func (row *Row) addWaitForCheck(l *line, t lifetime.Timer) {
+	if l.isSession() {
+		labels := []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}
+		row.Spans = append(row.Spans, Span{Tick, t.Due(), t.Deadline, labels})
+	}
 }
 
 // status describes the end of a line, or else its last contact.

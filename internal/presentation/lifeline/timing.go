@@ -19,13 +19,21 @@ func (r *Run) Timing(c *trace.Cursor, from int) string {
 		case l.Ending == lifetime.TimedOut && l.End.Event >= from:
 			sentences = append(sentences, r.describeWait("timing.expired", c.Trace(), l, l.expiredTimer()))
 		case l.runsDown():
-			sentences = append(sentences, r.describeWait("timing.forecast", c.Trace(), l, l.Timer()))
+			sentences = append(sentences, r.forecastWait(c.Trace(), l))
 		}
 	}
 	if sentences == nil {
 		return ""
 	}
 	return i18n.JoinSentences(msg.T("timing.tick", "time", Length(r.tick)), i18n.JoinSentences(sentences...))
+}
+
+// forecastWait says which check will expire a silent session, or returns "" if that is not known.
+func (r *Run) forecastWait(t *trace.Trace, l *line) string {
+	if r.hasEnsemble {
+		return ""
+	}
+	return r.describeWait("timing.forecast", t, l, l.Timer())
 }
 
 // describeWait gives the times between which a session waits for the server's check, or "" if the trace does not have them.

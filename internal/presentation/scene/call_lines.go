@@ -253,7 +253,7 @@ func (cs Calls) keeping(listed, omitted []Command) Calls {
 	cs.Listed = listed
 	for _, c := range omitted {
 		cs.Unlisted += len(c.sent)
-		cs.omitsOnlyRepeats = cs.omitsOnlyRepeats && len(c.sent) == 0
+		cs.omitsOnlyRoutine = cs.omitsOnlyRoutine && len(c.sent) == 0
 		cs.loss = max(cs.loss, LosesCall)
 		if c.changesLock {
 			cs.loss = LosesChange
@@ -310,15 +310,15 @@ func (cs Calls) limitedTo(n int) Calls {
 	return cs.keeping(listed[first:], append(omitted, listed[:first]...))
 }
 
-// notes returns the note on unlisted requests, if there are any. It goes before the listed calls. Mere repeats are of less
-// interest, and go after them.
+// notes returns the note on unlisted requests, if there are any. It goes before the listed calls. Routine requests are of
+// less interest, and go after them.
 func (cs Calls) notes() (before, after []string) {
 	count := story.Thousands(cs.Unlisted)
 	switch {
 	case cs.Unlisted == 0:
 		return nil, nil
-	case cs.omitsOnlyRepeats:
-		return nil, []string{payloadText.N("calls.repeated", cs.Unlisted, "count", count)}
+	case cs.omitsOnlyRoutine:
+		return nil, []string{payloadText.N("calls.routine", cs.Unlisted, "count", count)}
 	}
 	return []string{payloadText.N("calls.unlisted", cs.Unlisted, "count", count)}, nil
 }

@@ -20,8 +20,8 @@ type Calls struct {
 	Listed   []Command // in the order in which the servers ran them
 	Unlisted int       // the number of other requests
 
-	omitsOnlyRepeats bool // each unlisted request is a retry or a renewal
-	loss             Loss // what the unlisted calls include, apart from such repeats
+	omitsOnlyRoutine bool // each unlisted request leaves the lock as it is, as a retry, a renewal or an UNSUBSCRIBE does
+	loss             Loss // what the unlisted calls include, apart from such requests
 }
 
 // Command is a ZooKeeper request, Redis command or SQL statement. It can stand for several requests: clients that make the same
@@ -86,7 +86,7 @@ func (b *builder) calls(since int) Calls {
 	}
 	var calls Calls
 	calls.Listed = b.share(mergeRepetitions(commands))
-	calls.omitsOnlyRepeats = b.hasKeys
+	calls.omitsOnlyRoutine = b.hasKeys
 	calls.Unlisted = counted - len(calls.Sent())
 	return calls.limitedTo(maxListedCalls)
 }

@@ -91,7 +91,7 @@ func TestCallsFitTheirRoom(t *testing.T) {
 		{"children", 1, "c5: getChildren (watch) → [lock-1 lock-0 lock-4 lock-3 lock-2]"},
 		{"two-locks", 2, "c1: create → left/lock-0000000000; getChildren /lock/left → [lock-0] / " +
 			"c2: create → right/lock-0; getChildren /lock/right → [lock-0]"},
-		{"redis-lock", 2, "c2: SET lock c2#1 NX PX 10000 → OK / 1 repeated request not listed"},
+		{"redis-lock", 2, "c2: SET lock c2#1 NX PX 10000 → OK / 1 routine request not listed"},
 		{"queue n 100", 4, "98 clients: create; getChildren; exists (watch) → yes"},
 		{"herd n 100", 4, "9,703 requests not listed"},
 	} {

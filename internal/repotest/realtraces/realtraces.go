@@ -3,7 +3,7 @@
 //
 // A trace is named after its lesson, or after its what-if in internal/backend/timed/testdata. A suffix marks a second run
 // with another order of events. The long suite real-screens can save new ones. Their order of events differs each time, so replace
-// one only when its lesson has changed.
+// one only when its lesson has changed. slow-reply is no lesson: it delays the reply to a successful SET.
 package realtraces
 
 import (

@@ -47,7 +47,7 @@ func (s *screen) callsAreNew() (violations []string) {
 }
 
 var (
-	unlistedNote = regexp.MustCompile(`^([\d,]+) (?:repeated )?requests? not listed$`)
+	unlistedNote = regexp.MustCompile(`^([\d,]+) (?:routine )?requests? not listed$`)
 	sendersLabel = regexp.MustCompile(`^(?:(\d+) clients|([^ ]+(?:, [^ ]+)*)): `)
 	brokenCall   = regexp.MustCompile(`;  {6}`) // precedes a line that continues a call
 	repetitions  = regexp.MustCompile(` ×(\d+)(?: →|$)`)

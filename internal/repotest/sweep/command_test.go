@@ -169,7 +169,7 @@ func operationName(op trace.Op) string {
 
 var runRules = []rule{
 	{counting, "messages", func(c claim) bool { return c.counts("n", c.messages) }},
-	{counting, "watch.useful watch.wasted", func(c claim) bool { return c.counts("n", c.notifications) }},
+	{counting, "watch watch.useful watch.wasted", func(c claim) bool { return c.counts("n", c.notifications) }},
 	{notifying, "watch.useful watch.wasted", func(c claim) bool { return max(0, c.number("wasted")) == c.notifications-c.m.countWakeupsThatWon() }},
 	{waiting, "queued", func(c claim) bool { return c.exactly("clients", c.clients(c.wants)) }},
 	{holding, "queued", is("holders", (*fold).believes)},

@@ -122,7 +122,7 @@ func TestMisleadingStatements(t *testing.T) {
 		{"unchecked wakeup without a rival", "predecessor-died", 2, "pause c1", "c3 assumes that the notification means it holds the lock", "c1 has not released it"},
 		{"partition is no deadlock", "redis-expire", 4, "cut c1", "partitioned", "DEADLOCK"},
 		{"contact that a follower has not reported", "write", 6, "crash c3", "and a quorum has committed the expiry", "due to expire at 8 s"},
-		{"holder loses its session in a nested acquire", "reentrant", 7, "expire c1", "it has lost its session and lock", "while it was trying to acquire"},
+		{"holder loses its session in a nested acquire", "reentrant", 7, "expire c1", "its session has expired. It has lost the lock", "while it was trying to acquire"},
 		{"reconnection within the step", "two-locks", 3, "drop reply c2", "c2 reconnects, and its session", "suspend its work"},
 		{"reply to an explained release", "watchdog", 2, "drop reply c1", "and the reply is on its way", "has no subscribers"},
 		{"znode deleted after the listing", "gone-before-watch", 2, "close c2", "c2's request to close its session now takes effect", "missing from the children"},

@@ -116,7 +116,7 @@ var exemptions = []struct{ reason, keys string }{
 		`branch/when.* branch/lock branch/clients branch/request* scene/clients scene/name.* situation/lock* summary/past.clients summary/past.until.*`},
 	{"It names a shape of the picture. checkPicture checks the shapes, and TestViewsAgree the labels of the clients.",
 		`scene/client.* scene/role.* scene/server.* scene/entry.* scene/message.* scene/tree.* scene/text.* scene/account* scene/cost*
-		scene/crashed scene/paused scene/expired scene/partitioned* scene/disconnected* scene/token scene/delayed scene/timer.tick
+		scene/crashed scene/paused scene/expired scene/partitioned* scene/disconnected* scene/token scene/delayed scene/timer.due
 		scene/service.* scene/vacancy.*`},
 	{"It is help, a prompt or a notice, and says nothing about the events of a run.",
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong

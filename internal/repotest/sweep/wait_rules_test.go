@@ -47,6 +47,7 @@ var waitRules = []rule{
 		return !c.m.did(c.node("who"), end, end+1, acquires) && c.m.events[end].Text != ""
 	})},
 	{waiting, "past.wait.crashed", endedWait(func(c claim, end int) bool { return c.m.after(end + 1).crashed(c.node("who")) })},
+	{waiting, "past.others", func(c claim) bool { return len(c.m.calls(c.node("who"))) > 0 }},
 	{waiting, "past.wait.open", func(c claim) bool {
 		return slices.ContainsFunc(c.m.calls(c.node("who")), func(w call) bool {
 			return w.to == never && c.arg("at") == c.m.events[w.from].At.String()

@@ -22,7 +22,7 @@ script:
   - wait: 5s
   - if: = not fixed
     do:
-      - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not yet on disk. A durable write would have survived the crash.'}}"
+      - conclude: "{{disk == 'always' ? 'r3 still has the key, because it flushed it to disk before replying. This is a durable write.' : 'r3 lost the key because it was not on disk. A durable write would have survived the crash.'}}"
         when: "max_holders == (disk == 'always' ? 1 : 2)"
   - say: c1 has finished its work.
     when: c1.holds

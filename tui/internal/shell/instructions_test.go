@@ -67,7 +67,7 @@ func TestTimerStartsFromTheTimeout(t *testing.T) {
 
 func TestTimerRunsDuringAnIdleSleep(t *testing.T) {
 	d := open(t, "ephemeral").paste("create -e /worker\ncrash c1\n").expect("5.99 s")
-	d.paste("sleep 7s\n").expect("next check", "-5.99 s")
+	d.paste("sleep 7s\n").expect("timed out", "-5.99 s")
 	d.paste("undo\nsleep 2s\n").expect("3.99 s")
 }
 

@@ -75,7 +75,9 @@ func (t *Table) describeTiming(quote func(string) string) (hold, unheld string) 
 		holds = append(holds, describeDuration(quote(name), rows[len(rows)-1].Costs[i].timing.hold))
 		delays = append(delays, describeDuration(quote(name), longest))
 	}
-	return msg.T("timing.hold", "times", i18n.List(holds)), msg.T("timing.unheld", "times", i18n.List(delays))
+	times := i18n.List(delays)
+	unheld = rows[0].either(msg.T("timing.unheld", "times", times), msg.T("timing.unheld.sizes", "times", times))
+	return msg.T("timing.hold", "times", i18n.List(holds)), unheld
 }
 
 func describeDuration(name string, d time.Duration) string {

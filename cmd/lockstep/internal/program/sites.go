@@ -27,6 +27,9 @@ const (
 // expireInGap is the fault of a probe that expires the session just after its site. It is not the action of any step.
 const expireInGap action = expireAfterReply
 
+// gapFaultName is the name of expireInGap in a report.
+const gapFaultName = "expiry-between-requests"
+
 // A site is a request in a call, such as the second getChildren of acquire. The site of a gap may also be a notification.
 type site struct {
 	call trace.ProcPhase // Acquiring or Releasing
@@ -295,7 +298,7 @@ func (cov *coverage) report() (all []SiteCoverage) {
 	for _, fault := range cov.faults {
 		row := SiteCoverage{Fault: caseName(fault), Sites: len(cov.sitesOf(fault))}
 		if fault == expireInGap {
-			row.Fault = "expiry-between-requests"
+			row.Fault = gapFaultName
 		}
 		for _, at := range cov.sitesOf(fault) {
 			p := probe{at, fault}
@@ -328,6 +331,9 @@ func (cov *coverage) describe() (lines []string) {
 			key = "sites.fault.missed"
 		}
 		lines = append(lines, msg.T(key, "fault", row.Fault, "n", row.Covered, "total", row.Sites, "missed", i18n.JoinItems(row.Missed...)))
+		if row.Fault == gapFaultName { // Lockstep cannot always see whether the library has done that
+			lines = append(lines, msg.T("sites.expiry"))
+		}
 	}
 	return lines
 }
