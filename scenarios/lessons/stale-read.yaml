@@ -13,8 +13,8 @@ text: |
   other two servers.
 
   - Until zk1 detects the partition, it keeps answering c1's reads and heartbeats from its own data.
-  - The leader no longer hears from c1. At its first check after the {{timeout}} timeout, it expires
-    the session, and c2 acquires the lock.
+  - The leader no longer hears from c1. Some time after the {{timeout}} timeout, it expires the
+    session, and c2 acquires the lock.
   - c1's check returns an outdated result. Both clients write, and one update is lost.
 
   Reads are cheap because a single server answers them, but even a healthy follower can lag

@@ -65,7 +65,7 @@ func TestQueueShowsTimeUntilExpiry(t *testing.T) {
 		{"crash-persistent", 28, isCrashed, "✗ c1  crashed; znode stays"},
 		{"crash-persistent", 64, isCrashed, "crashed; its znode remains forever"},
 		{"session-expiry", 28, isPartitioned, "● c1  isolated, 4.98 s left"},
-		{"session-expiry", 64, isPartitioned, "● c1  lock-0  isolated, 4.98 s left; holder"},
+		{"session-expiry", 64, isPartitioned, "● c1  lock-0  isolated, session 4.98 s left; holder"},
 	} {
 		m := firstMoment(t, uitest.Record(t, c.lesson), func(m *pane.Moment) bool { return c.when(m.State().Procs[nodeC1(m)], m) })
 		checkContains(t, pane.NewQueue(), m, c.w, 6, c.want)

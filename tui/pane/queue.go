@@ -431,9 +431,13 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 		return parseForms(m.label("queue.state", "state", state, "what", brief))
 	}
 	left := m.sessionTimeLeft(p.Session)
-	key = "queue.left"
-	if left <= 0 {
+	switch {
+	case left <= 0:
 		key = "queue.due"
+	case c.Kind == status.Crashed:
+		key = "queue.left"
+	default: // where there is room, it names the time, which could read as the rest of a pause or partition
+		key = "queue.left.session"
 	}
 	return parseForms(m.label(key, "state", state, "time", story.Span(left), "what", brief))
 }

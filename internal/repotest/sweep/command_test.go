@@ -154,7 +154,7 @@ var requestCounts = newSurface("run", ", ", ruleBook{"story": {
 			case e.Kind != trace.Send || operationName(e.Msg.Op) != c.arg("op"):
 			case e.Msg.Class == trace.Request:
 				sent++
-			case e.Msg.Class == trace.Reply && e.Msg.Err != "":
+			case e.Msg.Class == trace.Reply && e.Msg.Err != "" && e.Msg.Op != trace.Exists: // its answer no is not a failure
 				failed++
 			}
 		}

@@ -205,9 +205,9 @@ var (
 
 // queueCompoundRules cover a status that starts with a client's condition.
 var queueCompoundRules = []rule{
-	{failing, "queue.state queue.left queue.due", func(c claim) bool { return c.includes("state", queueConditions) && c.includes("what", queueStatuses) }},
-	{timing, "queue.left queue.due", ofRow(inSession(trace.SessionOpen))},
-	{timing, "queue.left queue.due", func(c claim) bool { return c.showsCountdown(c.m.proc(c.row.client).Session) }},
+	{failing, "queue.state queue.left queue.left.session queue.due", func(c claim) bool { return c.includes("state", queueConditions) && c.includes("what", queueStatuses) }},
+	{timing, "queue.left queue.left.session queue.due", ofRow(inSession(trace.SessionOpen))},
+	{timing, "queue.left queue.left.session queue.due", func(c claim) bool { return c.showsCountdown(c.m.proc(c.row.client).Session) }},
 }
 
 // queueNoteRules cover the lines above and below the rows.

@@ -75,8 +75,10 @@ func (t *Table) describeTiming(quote func(string) string) (hold, unheld string) 
 		holds = append(holds, describeDuration(quote(name), rows[len(rows)-1].Costs[i].timing.hold))
 		delays = append(delays, describeDuration(quote(name), longest))
 	}
-	times := i18n.List(delays)
-	unheld = rows[0].either(msg.T("timing.unheld", "times", times), msg.T("timing.unheld.sizes", "times", times))
+	unheld = msg.T("timing.unheld", "times", i18n.List(delays))
+	if len(rows) > 1 { // a chart has more sizes than a table, and may find a longer time
+		unheld = msg.T("timing.unheld.sizes", "times", i18n.List(delays))
+	}
 	return msg.T("timing.hold", "times", i18n.List(holds)), unheld
 }
 
