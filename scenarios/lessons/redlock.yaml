@@ -20,9 +20,8 @@ text: |
     restarts without its keys is a separate risk: see `redlock-restart`.
 
   An acquire takes five requests, one per master. A release, or the cleanup after a failed attempt,
-  takes five more. Redlock assumes that clocks run at about the same rate and that the holder
-  finishes while the lock is valid. The lessons `redlock-clock`, `redlock-pause` and `redlock-slow`
-  break these assumptions.
+  takes five more. Redlock assumes that clocks run at about the same rate and that the holder finishes while
+  the lock is valid. The lessons `redlock-clock`, `redlock-pause` and `redlock-slow` break these assumptions.
 params:
   down: {default: 1, min: 0, max: 5, about: number of masters that crash}
 processes: 2
