@@ -129,7 +129,7 @@ func waitsOf(t *trace.Trace) []*status.Wait {
 	return waits
 }
 
-// joinRetries joins the periods in which one leaked claim blocks a client, if only the round trips of its retries separate them.
+// joinRetries joins the periods in which one leaked lease blocks a client, if only the round trips of its retries separate them.
 func joinRetries(periods []status.Period) (joined []status.Period) {
 	for _, p := range periods {
 		n := len(joined)
@@ -146,8 +146,9 @@ func joinRetries(periods []status.Period) (joined []status.Period) {
 
 func isRetry(p status.Period) bool { return p.Cause == status.Unknown && p.Length() < minWait }
 
+// haveSameLeak considers only leases. A client that watches a znode stops waiting whenever it is notified.
 func haveSameLeak(a, b status.Period) bool {
-	return a.Cause.IsLeak() && a.Cause == b.Cause && a.Claim == b.Claim
+	return a.Claim.Leased && a.Cause.IsLeak() && a.Cause == b.Cause && a.Claim == b.Claim
 }
 
 // notablePeriods returns the periods of a wait that need telling. An ordinary period does only if the client gave up in it.
