@@ -94,14 +94,14 @@ func Terms(rec *scenarios.Recording) []Term {
 	card := &rec.Plan.Card
 	if card.Term != "" {
 		name := i18n.Text(card.Term)
-		all = append(all, &candidate{Term{name, i18n.Text(card.Means), Never}, []string{name}, ownTerm, Never})
+		all = append(all, &candidate{Term{Name: name, Means: i18n.Text(card.Means), First: Never}, []string{name}, ownTerm, Never})
 	}
 	for _, use := range usedTerms(rec) {
 		key := use.key
 		if isNamed(key, card.Term) {
 			continue
 		}
-		term := Term{glossaryText.T(key), glossaryText.T(key + ".means"), Never}
+		term := Term{Name: glossaryText.T(key), Means: glossaryText.T(key + ".means"), First: Never}
 		all = append(all, &candidate{term, formsOf(key), rankOf(key, rec.Plan.Scenario), use.event})
 	}
 	introduce(all, textBoxes(rec))
