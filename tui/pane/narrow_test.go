@@ -64,11 +64,23 @@ func TestQueueShowsTimeUntilExpiry(t *testing.T) {
 		{"crash-ephemeral", 64, isCrashed, "✗ c1  lock-node  crashed, 4.98 s left; first until it expires"},
 		{"crash-persistent", 28, isCrashed, "✗ c1  crashed; znode stays"},
 		{"crash-persistent", 64, isCrashed, "crashed; its znode remains forever"},
-		{"session-expiry", 28, isPartitioned, "● c1  isolated, 4.98 s left"},
+		{"session-expiry", 28, isPartitioned, "● c1  session 4.98 s left"},
+		{"session-expiry", 30, isPartitioned, "● c1  isolated, session 4.98 s"},
 		{"session-expiry", 64, isPartitioned, "● c1  lock-0  isolated, session 4.98 s left; holder"},
 	} {
 		m := firstMoment(t, uitest.Record(t, c.lesson), func(m *pane.Moment) bool { return c.when(m.State().Procs[nodeC1(m)], m) })
 		checkContains(t, pane.NewQueue(), m, c.w, 6, c.want)
+	}
+}
+
+// Without its name, a session's countdown would read as the rest of the pause or partition.
+func TestQueueNamesCountdownAtEveryWidth(t *testing.T) {
+	m := firstMoment(t, uitest.Record(t, "session-expiry"), func(m *pane.Moment) bool { return isPartitioned(trace.Proc{}, m) })
+	for w := 16; w <= 80; w++ {
+		text := uitest.Text(pane.NewQueue().View(m, w, 6))
+		if strings.Contains(text, "4.98 s") != strings.Contains(text, "session 4.98 s") {
+			t.Errorf("at width %d, the countdown has no name:\n%s", w, text)
+		}
 	}
 }
 

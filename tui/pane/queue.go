@@ -436,7 +436,7 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 		key = "queue.due"
 	case c.Kind == status.Crashed:
 		key = "queue.left"
-	default: // where there is room, it names the time, which could read as the rest of a pause or partition
+	default: // without its name, the time would read as the rest of a pause or partition
 		key = "queue.left.session"
 	}
 	return parseForms(m.label(key, "state", state, "time", story.Span(left), "what", brief))
