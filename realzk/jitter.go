@@ -1,8 +1,10 @@
 package realzk
 
 import (
+	"context"
 	"time"
 
+	"lockstep/internal/realio/live"
 	"lockstep/zk"
 )
 
@@ -35,10 +37,19 @@ func (w *World) measureJitter() {
 		stop := err != nil || w.serverFaulted
 		if !w.serverFaulted && w.rt.Ctx.Err() == nil { // a request that timed out also counts
 			w.maxJitter = max(w.maxJitter, time.Since(start)-jitterInterval)
+			w.rt.RecordStall(start.Add(jitterInterval))
 		}
 		w.rt.Mu.Unlock()
 		if stop {
 			return
 		}
+	}
+}
+
+// Ping sends "ruok", which a server answers even during an election. It leaves an existing ensemble to measureJitter,
+// because more connections could exceed the servers' limit.
+func (svc service) Ping(ctx context.Context, server *live.Node) {
+	if svc.cfg.Machines != nil {
+		svc.cfg.Dialer.Query(ctx, svc.servers[server.Index].addr, "ruok") // only the delay matters
 	}
 }

@@ -121,6 +121,8 @@ func (w *world) poll() {
 	}
 }
 
+func (svc service) Ping(ctx context.Context, server *live.Node) { svc.cluster.Ping(ctx, server.Index) }
+
 func (w *world) recordWork(n *live.Node, cause int, action trace.WorkInfo) int {
 	return w.rt.Add(trace.Event{Kind: trace.Work, Node: n.ID, Peer: trace.NoNode, Cause: cause, Work: action})
 }

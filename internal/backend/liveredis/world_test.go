@@ -184,3 +184,30 @@ func TestServerFailureEndsRun(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// Only lower bounds are checked, because they hold on a machine of any speed.
+func TestStallsAreMeasured(t *testing.T) {
+	t.Parallel()
+	const length = 500 * time.Millisecond
+	for name, stall := range map[string]func(*testing.T, *world){
+		"locked world": func(_ *testing.T, w *world) {
+			w.rt.Mu.Lock()
+			defer w.rt.Mu.Unlock()
+			time.Sleep(length)
+		},
+		"stopped server": func(t *testing.T, w *world) {
+			must(t, w.cluster.Pause(0))
+			time.Sleep(length)
+			must(t, w.cluster.Resume(0))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := openWorld(t, loadPlan(t, "redis-lock", nil).Setup(1, false))
+			delays := w.MeasureDelays()
+			stall(t, w)
+			if got := delays().Stalled; got < length/2 {
+				t.Errorf("measured %v of a stall of %v", got, length)
+			}
+		})
+	}
+}

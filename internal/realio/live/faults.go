@@ -36,8 +36,10 @@ func (d Driver) Check(f fault.Fault) error {
 func (d Driver) Inject(f fault.Fault) error {
 	err := d.Check(f)
 	if err == nil {
+		start := time.Now()
 		d.world.Mu.Lock() // the fault must precede its effects in the trace
 		err = d.world.inject(d.world.clientFirst(f))
+		d.world.recordInjection(f, time.Since(start))
 		d.world.Mu.Unlock()
 		d.world.Flush()
 	}

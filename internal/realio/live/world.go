@@ -36,6 +36,9 @@ type Service interface {
 	CheckState(fault.Kind, *Node) error
 	// Apply carries out one operation of a fault after the world has updated the node and its links to peers.
 	Apply(op fault.Capability, by time.Duration, n *Node, peers []*Node) error
+	// Ping returns when a server has answered or refused a request without effects, or ctx has ended. It is called
+	// without the mutex.
+	Ping(ctx context.Context, server *Node)
 	// Quiet reports whether no request, reply or notification is in flight and no task can run. A backend may ignore
 	// periodic traffic.
 	Quiet() bool
@@ -68,6 +71,7 @@ type World struct {
 	links    map[trace.LinkKey]*netfault.Link
 	haltErr  error          // first error passed to Halt
 	deferred *deferredFault // or nil
+	meter    *delayMeter    // nil until MeasureDelays is called
 	resource trace.Node
 	account  resource.Account
 }

@@ -38,6 +38,11 @@ func (p probe) run(ctx context.Context, addr string) bool {
 	})
 }
 
+// Ping reports whether node i answers before ctx ends.
+func (c *Cluster) Ping(ctx context.Context, i int) bool {
+	return probe(respondsToPing).run(ctx, c.Addr(i))
+}
+
 func respondsToPing(node query) bool { return node("PING").Text == "PONG" }
 
 // tuneSentinel makes a sentinel ask for INFO every second instead of every ten, and reports whether it responds.
