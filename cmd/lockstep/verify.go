@@ -23,7 +23,8 @@ func newVerifyCmd() *cobra.Command {
 		Long: `Run each scenario in the simulator and on real servers, then compare the
 requests, lock holders, order of events and timing. Counts and order must match,
 and times must fall within the expected bounds. If the runs disagree, verify
-reports the first difference and exits with status 1.
+reports the first difference and exits with status 1. If the machine was too
+busy to tell, the status is 3.
 
 SCENARIO may also be a saved run or a link. A counterexample, a branch or a won
 challenge keeps its order of events, and every reply is compared. It is skipped
@@ -67,16 +68,27 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 					err = cmp.Or(err, fmt.Errorf("%s: %w", v.Scenario, v.Limit))
 				}
 			}
-			for _, v := range verified {
-				if !v.Agrees && v.Skipped == "" && err == nil {
-					err = &exitError{exitCheckFailed, nil}
-				}
-			}
-			return err
+			return cmp.Or(err, verifyStatus(verified))
 		},
 	}
 	c.register(cmd, "text", "json")
 	return cmd
+}
+
+// verifyStatus returns the error for the exit status, or nil if every scenario matched or was skipped. A difference takes
+// precedence over an inconclusive comparison.
+func verifyStatus(all []*verify.Result) error {
+	var err error
+	for _, v := range all {
+		switch {
+		case v.Agrees, v.Skipped != "":
+		case v.Inconclusive != "":
+			err = &exitError{exitServerUnavailable, nil}
+		default:
+			return &exitError{exitCheckFailed, nil}
+		}
+	}
+	return err
 }
 
 // loadCases returns the runs that the names of scenarios, trace files and links stand for.
@@ -159,6 +171,8 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
 			outcome = "skipped"
 		case r.Failed != "":
 			outcome = "failed"
+		case r.Inconclusive != "":
+			outcome = "inconclusive"
 		case r.FailsAlike():
 			outcome = "alike"
 		}
@@ -172,7 +186,7 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
 // that did not run.
 func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 	paint := newPainter()
-	agree, differ, alike, skipped := 0, 0, 0, 0
+	var agree, differ, alike, inconclusive, skipped int
 	var versions []string
 	for _, v := range all {
 		versions = append(versions, v.Versions...)
@@ -184,6 +198,12 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 		case v.Failed != "":
 			differ++
 			fmt.Fprintf(w, "%s %s\n\n", paint.bad("✗"), servingText.T("verify.failed", "name", v.Scenario, "reason", i18n.Diagnostic(v.Failed)))
+			continue
+		case v.Inconclusive != "":
+			inconclusive++
+			seconds := fmt.Sprintf("%.2f", v.Stalls.Stalled.Seconds())
+			fmt.Fprintf(w, "? %s\n", servingText.T("verify.inconclusive", "name", v.Scenario, "runs", v.Stalls.Attempts))
+			fmt.Fprintf(w, "  %s\n\n", servingText.T("verify.stalled", "seconds", seconds, "outcome", i18n.Diagnostic(v.Stalls.Last.Error())))
 			continue
 		case v.Agrees:
 			agree++
@@ -216,6 +236,9 @@ func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
 	}
 	if alike > 0 {
 		counts = append(counts, paint.bad(servingText.N("verify.count.alike", alike)))
+	}
+	if inconclusive > 0 {
+		counts = append(counts, servingText.N("verify.count.inconclusive", inconclusive))
 	}
 	if skipped > 0 {
 		counts = append(counts, servingText.N("verify.count.skipped", skipped))

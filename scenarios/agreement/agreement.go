@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"lockstep/internal/service"
 	"lockstep/scenarios"
@@ -17,11 +18,13 @@ type Side struct {
 	Result *scenarios.Result
 	Trace  *trace.Trace
 	Timing zk.Timing
+
+	probePostponed time.Duration // how much longer than usual the backend waited before it probed for an expiry
 }
 
 // SideOf returns the Side for a run that has just ended on b.
 func SideOf(r *scenarios.Result, b scenarios.Backend) Side {
-	return Side{r, b.Trace(), b.Timing()}
+	return Side{Result: r, Trace: b.Trace(), Timing: b.Timing()}
 }
 
 // A Row compares one quantity between the two runs.
@@ -31,6 +34,8 @@ type Row struct {
 	Real string `json:"real"`
 	Rule string `json:"rule,omitempty"` // the rule that both values must satisfy; "" if they must be equal
 	OK   bool   `json:"ok"`
+
+	excess time.Duration // how far the real time is outside its bounds, if nothing else is wrong with the row
 }
 
 func (r Row) differs() bool { return !r.OK }
@@ -41,9 +46,11 @@ type Report struct {
 	Rows []Row           `json:"rows"`
 	// First describes the first difference, or is empty if the runs agree.
 	First string `json:"first_difference,omitempty"`
-	// Attempt is the number of times that the plan was run on real servers. [Run] retries if the real run differs from
-	// the simulation while the machine is under high load.
+	// Attempt is the number of times that the plan was run on real servers. [Run] repeats a run only if its stalls
+	// may explain its outcome.
 	Attempt int `json:"attempt"`
+
+	faultTime time.Duration // the time that the simulation waited for faults, as the real run did
 }
 
 // OK reports whether the runs agree.

@@ -16,4 +16,14 @@
 //
 // The first difference that is reported is never a renewal, a refused retry of a Redis command, or the time left on a
 // lease.
+//
+// # Busy machines
+//
+// [Run] applies the tolerance of an idle machine, and has the real backend measure its stalls: the time for which
+// Lockstep did not run, or waited for a server. Stalls may explain a time that misses its bounds by no more than their
+// total. If that total exceeds the usual slack, they may also explain a failure, or any difference other than a time.
+//
+// A difference that stalls cannot explain is reported at once. Otherwise, if a fault was slow to inject, the plan is
+// simulated again with the same wait. If the runs still differ, the real run is repeated, and after three such runs
+// the comparison is inconclusive.
 package agreement

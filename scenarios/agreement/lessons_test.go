@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/verify"
 	"lockstep/internal/repotest/serverversion"
+	"lockstep/internal/repotest/waittest"
 	"lockstep/scenarios"
 )
 
@@ -124,25 +125,42 @@ func TestNewSessionsMatchRealServers(t *testing.T) {
 	checkAllAgree(t, "ensemble:1", plans)
 }
 
+// checkAllAgree requires every plan to agree. An inconclusive comparison proves nothing, so it is repeated until the
+// machine is quiet enough for a verdict.
 func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
-	var cases []verify.Case
+	var pending []verify.Case
 	for _, p := range plans {
-		cases = append(cases, verify.Case{Plan: p, Seed: 1})
+		pending = append(pending, verify.Case{Plan: p, Seed: 1})
 	}
-	agreed := 0
-	_, err := verify.All(t.Context(), newTarget(t, on), cases, func(r *verify.Result) {
-		switch {
-		case r.Agrees:
-			agreed++
-		case r.Report != nil:
-			t.Errorf("%s %v:\n%s", r.Scenario, r.Plan.Params, formatReport(r.Report, true))
-		case r.Scenario == "last-check" && strings.Contains(r.Skipped, "protected resource"): // it delays a write to the account
-		case simulatedOnly[r.Scenario] == "":
-			t.Errorf("%s did not run: %s%s", r.Scenario, r.Skipped, r.Failed)
+	target, agreed := newTarget(t, on), 0
+	compare := func() bool {
+		results, err := verify.All(t.Context(), target, pending, func(r *verify.Result) {
+			switch {
+			case r.Agrees:
+				agreed++
+			case r.Inconclusive != "":
+				t.Logf("%s is inconclusive: %s", r.Scenario, r.Inconclusive)
+			case r.Report != nil:
+				t.Errorf("%s %v:\n%s", r.Scenario, r.Plan.Params, formatReport(r.Report, true))
+			case r.Scenario == "last-check" && strings.Contains(r.Skipped, "protected resource"): // it delays a write to the account
+			case simulatedOnly[r.Scenario] == "":
+				t.Errorf("%s did not run: %s%s", r.Scenario, r.Skipped, r.Failed)
+			}
+		})
+		if err != nil {
+			t.Fatal(err)
 		}
-	})
-	if err != nil {
-		t.Error(err)
+		var inconclusive []verify.Case
+		for i, r := range results {
+			if r.Inconclusive != "" {
+				inconclusive = append(inconclusive, pending[i])
+			}
+		}
+		pending = inconclusive
+		return len(pending) == 0
+	}
+	if !compare() { // the first round may take longer than the wait allows
+		waittest.Eventually(t, "a verdict on the inconclusive lessons", compare)
 	}
 	t.Logf("%d of %d agree", agreed, len(plans))
 }

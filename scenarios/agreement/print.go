@@ -30,7 +30,10 @@ func (r *Report) Fprint(w io.Writer, onlyDifferences bool) {
 		fmt.Fprintln(w, strings.Join(table.Lines(reflow.Columns(w)), "\n"))
 	}
 	if r.Attempt > 1 {
-		fmt.Fprintf(w, "  This was attempt %d on real servers. High machine load delayed replies in earlier attempts.\n", r.Attempt)
+		fmt.Fprintf(w, "  This was attempt %d on real servers. The machine stalled in earlier attempts.\n", r.Attempt)
+	}
+	if r.faultTime > 0 {
+		fmt.Fprintf(w, "  The faults took %s to inject on real servers, so the simulator took as long.\n", formatSeconds(r.faultTime))
 	}
 	if r.First != "" {
 		fmt.Fprintf(w, "  First difference: %s\n", r.First)

@@ -20,6 +20,9 @@ func (w window) widened(slack time.Duration) window { return window{w.lower - sl
 
 func (w window) contains(d time.Duration) bool { return d > w.lower && d <= w.upper }
 
+// excess returns the least change that would bring d into the window.
+func (w window) excess(d time.Duration) time.Duration { return max(0, w.lower+1-d, d-w.upper) }
+
 func (w window) String() string {
 	upper := fmt.Sprintf("at most %v", w.upper.Round(time.Millisecond))
 	if w.lower < 0 {
@@ -42,7 +45,7 @@ func (r *Report) compareTimes(sim, real Side) {
 		s, e := sim.measureTimes(name), real.measureTimes(name)
 		realExpiry := expiryWindow(real.Timing)
 		if !e.expiryVisible {
-			realExpiry.upper += realzk.ExpiryProbeDelay
+			realExpiry.upper += realzk.ExpiryProbeDelay + real.probePostponed
 			realExpiry = realExpiry.widened(real.Timing.Slack) // both the probe and its reply may be late
 		}
 		r.addTime(name+": time from last message to session expiry", s.expiry, e.expiry, expiryWindow(sim.Timing), realExpiry)
@@ -76,7 +79,10 @@ func (r *Report) addTime(what string, sim, real time.Duration, simWindow, realWi
 	if sim >= 0 && !(simWindow.contains(sim) && realWindow.contains(sim)) {
 		row.Rule = fmt.Sprintf("simulated: %v; real: %v", simWindow, realWindow)
 	}
-	row.OK = sim >= 0 && real >= 0 && simWindow.contains(sim) && realWindow.contains(real)
+	if sim >= 0 && real >= 0 && simWindow.contains(sim) {
+		row.excess = realWindow.excess(real)
+		row.OK = row.excess == 0
+	}
 	r.Rows = append(r.Rows, row)
 }
 
@@ -174,8 +180,9 @@ func (r *Report) compareAcquisitionTimes(sim, real Side) {
 	if r.Plan.World.Redis.Sentinels > 0 && sim.hasServerFault() {
 		tolerance += fakeredis.Failover
 	}
+	excess := max(0, (s[worst]-e[worst]).Abs()-tolerance)
 	r.Rows = append(r.Rows, Row{What: "time between acquisitions (worst)", Sim: formatSeconds(s[worst]), Real: formatSeconds(e[worst]),
-		Rule: "within " + formatSeconds(tolerance), OK: (s[worst] - e[worst]).Abs() <= tolerance})
+		Rule: "within " + formatSeconds(tolerance), OK: excess == 0, excess: excess})
 }
 
 // acquisitionIntervals returns the time to each acquisition from the previous one, or from the start.

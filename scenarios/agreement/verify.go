@@ -2,8 +2,10 @@ package agreement
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
+	"lockstep/internal/realio/live"
 	"lockstep/realzk"
 	"lockstep/scenarios"
 )
@@ -26,54 +28,82 @@ func Verify(ctx context.Context, p *scenarios.Plan, seed uint64, real BackendFac
 	return Run(ctx, p, seed, real)
 }
 
+// maxAttempts limits the number of runs on real servers.
+const maxAttempts = 3
+
 // Run runs a plan in the simulator and on real servers, and compares the runs. The error is an [*UnsupportedError] if
-// either backend lacks something that the plan needs.
+// either backend lacks something that the plan needs, and an [*InconclusiveError] if the machine was too busy to tell.
 func Run(ctx context.Context, p *scenarios.Plan, seed uint64, real BackendFactory) (*Report, error) {
-	sim := func(_ context.Context, s scenarios.Setup) (scenarios.Backend, error) {
-		b, err := scenarios.Simulate(s, false)
-		if err != nil {
-			return nil, &UnsupportedError{err}
-		}
-		return b, nil
+	simulation, err := scenarios.Simulate(p.Setup(seed, true), false)
+	if err != nil {
+		return nil, &UnsupportedError{err}
 	}
-	s, err := runSide(ctx, p, seed, sim)
+	sim, _, err := runSide(ctx, p, seed, simulation)
 	if err != nil {
 		return nil, err
 	}
 	for attempt := 1; ; attempt++ {
-		r, err := runSide(ctx, p, seed, real)
+		b, err := real(ctx, p.Setup(seed, true))
 		if err != nil {
 			return nil, err
 		}
-		report := Compare(p, s, r)
-		report.Attempt = attempt
-		if report.OK() || attempt == maxAttempts || r.Timing.Slack <= realzk.UsualSlack {
+		report, err := compareOnce(ctx, p, seed, sim, b)
+		if err == nil {
+			report.Attempt = attempt
 			return report, nil
+		}
+		inconclusive, ok := errors.AsType[*InconclusiveError](err)
+		if !ok {
+			return nil, err
+		}
+		if attempt == maxAttempts {
+			inconclusive.Attempts = attempt
+			return nil, inconclusive
 		}
 	}
 }
 
-// maxAttempts limits the number of runs on real servers. A run that differs is retried only if the machine was
-// overloaded, because stalled threads make clients lose their connections.
-const maxAttempts = 3
-
-func runSide(ctx context.Context, p *scenarios.Plan, seed uint64, newBackend BackendFactory) (Side, error) {
-	b, err := newBackend(ctx, p.Setup(seed, true))
+// compareOnce runs a plan on b, closes b, and compares the run with sim. The error is an [*InconclusiveError] if stalls
+// may explain a difference or a failure.
+func compareOnce(ctx context.Context, p *scenarios.Plan, seed uint64, sim Side, b scenarios.Backend) (*Report, error) {
+	real, delays, err := runSide(ctx, p, seed, b)
 	if err != nil {
-		return Side{}, err
+		if ctx.Err() == nil && mayChangeCourse(delays.Stalled) {
+			return nil, &InconclusiveError{Stalled: delays.Stalled, Last: err}
+		}
+		return nil, err
 	}
+	report := Compare(p, sim, real)
+	if !report.isExplainedBy(delays.Stalled) {
+		return report, nil
+	}
+	if agreed := compareWithSlowFaults(ctx, p, seed, real, delays); agreed != nil {
+		return agreed, nil
+	}
+	return nil, &InconclusiveError{Stalled: delays.Stalled, Last: errors.New(report.First)}
+}
+
+// runSide runs a plan on b, and closes b. It returns the delays of the run even if the run has failed.
+func runSide(ctx context.Context, p *scenarios.Plan, seed uint64, b scenarios.Backend) (Side, live.Delays, error) {
 	if err := scenarios.Feasible(p, b); err != nil {
 		b.Close()
-		return Side{}, &UnsupportedError{err}
+		return Side{}, live.Delays{}, &UnsupportedError{err}
+	}
+	measured := func() live.Delays { return live.Delays{} }
+	if b, ok := b.(measuredBackend); ok {
+		measured = b.MeasureDelays()
 	}
 	result, err := scenarios.Run(ctx, p, b, seed)
-	if err != nil {
-		b.Close()
-		return Side{}, err
+	s, delays := SideOf(result, b), measured()
+	if s.Timing.Slack > realzk.UsualSlack {
+		// A backend widens its slack to the worst delay that it has seen. That could hide a difference, so the delay
+		// counts as a stall instead.
+		delays.Stalled = max(delays.Stalled, s.Timing.Slack)
+		s.probePostponed = s.Timing.Slack - realzk.UsualSlack
+		s.Timing.Slack = realzk.UsualSlack
 	}
-	s := SideOf(result, b)
-	if err := b.Close(); err != nil {
-		return Side{}, fmt.Errorf("%s: %w", p.Scenario.Name(), err)
+	if closeErr := b.Close(); err == nil && closeErr != nil {
+		err = fmt.Errorf("%s: %w", p.Scenario.Name(), closeErr)
 	}
-	return s, nil
+	return s, delays, err
 }

@@ -27,6 +27,11 @@ type Result struct {
 	Failed   string `json:"failed,omitempty"`   // error message of a failed run
 	Limit    error  `json:"-"`                  // set if the scenario was skipped because it exceeds a server limit
 
+	// Inconclusive is set, and Report is nil, if the machine was too busy to tell whether the runs agree.
+	Inconclusive string `json:"inconclusive,omitempty"`
+	// Stalls holds the details of Inconclusive.
+	Stalls *agreement.InconclusiveError `json:"-"`
+
 	// Versions lists the versions that the servers reported, such as "ZooKeeper 3.8.0".
 	Versions []string `json:"server_versions,omitempty"`
 	// Verdict is set for an ordered run that the servers followed. Its Report has no rows.
@@ -155,13 +160,15 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 	return r, nil
 }
 
-// withError records why a run was skipped or failed. It returns err instead if no later run can succeed either.
+// withError records why a run was skipped, failed or was inconclusive. It returns err instead if no later run can succeed either.
 func (r *Result) withError(ctx context.Context, err error) (*Result, error) {
 	switch {
 	case errors.As(err, new(*agreement.UnsupportedError)):
 		r.Skipped = err.Error()
 	case backend.IsLimit(err):
 		r.Skipped, r.Limit = err.Error(), err
+	case errors.As(err, &r.Stalls):
+		r.Inconclusive = err.Error()
 	case ctx.Err() != nil || errors.As(err, new(backend.UnavailableError)):
 		return nil, err
 	default:

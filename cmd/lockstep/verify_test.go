@@ -1,0 +1,31 @@
+package main
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/backend/verify"
+	"lockstep/scenarios/agreement"
+)
+
+func TestInconclusiveComparisonIsNeitherMatchNorDifference(t *testing.T) {
+	stalls := &agreement.InconclusiveError{Attempts: 3, Stalled: 2 * time.Second, Last: errors.New("c2 was late.")}
+	inconclusive := &verify.Result{Scenario: "queue", Inconclusive: stalls.Error(), Stalls: stalls}
+	var out strings.Builder
+	printVerified(&out, []*verify.Result{inconclusive}, 1, "real")
+	for _, want := range []string{"? queue: inconclusive", "2.00 s", "c2 was late.", ": 0 scenarios matched, 1 inconclusive."} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("missing %q in\n%s", want, &out)
+		}
+	}
+	for status, results := range map[int][]*verify.Result{
+		exitServerUnavailable: {inconclusive, {Agrees: true}},
+		exitCheckFailed:       {inconclusive, {Agrees: false}, inconclusive},
+	} {
+		if got, ok := verifyStatus(results).(*exitError); !ok || *got != (exitError{status, nil}) {
+			t.Errorf("got %#v, want exit status %d", got, status)
+		}
+	}
+}
