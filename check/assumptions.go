@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"lockstep/check/internal/store"
+	"lockstep/internal/i18n"
 	"lockstep/internal/service"
 	"lockstep/lock"
+	"lockstep/scenarios"
 )
 
 // assumptions lists what the verdict relies on, besides its bounds.
@@ -82,6 +84,8 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	p := out.Plan
 	add(!out.trialOf(secondRoundUse).isComplete && rounds(p) == 1, envMsg.T("assume.no-return"))
 	add(!out.trialOf(laterSequenceUse).isComplete && usesSequenceNumbers(p), envMsg.T("assume.sequence"))
+	presets := presetZnodes(p)
+	add(presets != nil && !isExercise(p), envMsg.T("assume.znodes", "paths", i18n.ListAll(presets)))
 	add(out.sampledOrders, envMsg.T("assume.child-order", "n", store.MaxPermuted))
 	add(out.randomOnly && observesChildOrder(p), envMsg.T("assume.hash-order"))
 	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
@@ -96,6 +100,16 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.outOfTries != nil, out.outOfTriesAssumption(p.Recipe))
 	add(out.slowLivelock, envMsg.T("assume.slow-livelock", "pause", longSleep))
 	return append(all, out.useFindings(assumes)...)
+}
+
+// presetZnodes returns the paths of the initial znodes, except those that only set a sequence number.
+func presetZnodes(p *scenarios.Plan) (paths []string) {
+	for _, z := range p.World.Tree {
+		if z.Next == 0 {
+			paths = append(paths, z.Path)
+		}
+	}
+	return paths
 }
 
 // surveyAssumptions is like assumptions for the first outcome of a survey. It leaves out those that do not restrict this

@@ -20,6 +20,7 @@ import (
 	"lockstep/internal/text/textfile"
 	"lockstep/lock"
 	"lockstep/scenarios/internal/yamltree"
+	"lockstep/zk"
 )
 
 // recipeFiles resolves the recipe files that a scenario refers to. It looks among the files embedded in the scenario,
@@ -332,9 +333,21 @@ func ForLock(name string) (*Scenario, error) {
 func defaultScenarioSource(r *lock.Recipe, script string) []byte {
 	world := ""
 	if service.Of(r.On).Sessions {
-		world = "world: {tick: 500ms, timeout: 2s}       # a session expires after 2 s without a heartbeat\n"
+		world = "world: {tick: 500ms, timeout: 2s" + treeSetting(lessonZnodes(r)) + "}       # a session expires after 2 s without a heartbeat\n"
 	}
 	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(termtext.Escape(r.Title)), world, quoteYAML(script))
+}
+
+// treeSetting returns the text that adds initial znodes to a world in flow style, or "" if there are none.
+func treeSetting(znodes []zk.Znode) string {
+	if len(znodes) == 0 {
+		return ""
+	}
+	var entries []string
+	for _, z := range znodes {
+		entries = append(entries, fmt.Sprintf("%q: %q", z.Path, z.Data))
+	}
+	return ", tree: {" + strings.Join(entries, ", ") + "}"
 }
 
 // quoteYAML quotes text unless it is safe as a plain YAML scalar.
