@@ -111,7 +111,7 @@ func unknownNameError(name, file string) error {
 	if isTopic(name) {
 		return unknownLessonError{name}
 	}
-	err := fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check --all-faults",
+	err := fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check",
 		name, strings.Join(lock.Names(), ", "), lockToCopy)
 	return spellingError{error: err}
 }

@@ -96,7 +96,7 @@ func countRemaining(err error) error {
 
 // Scaffold returns the source of a recipe for the user to edit, and a scenario that loads the recipe from the given
 // file. If base is the name of a lesson, both are copied from that lesson. Otherwise base is a lock as for
-// [FindLock], "queue" by default, and the scenario has several clients acquire that lock in turn.
+// [FindLock], and the scenario has several clients acquire that lock in turn. The default is "queue-hardened-czxid".
 func Scaffold(base, file string) (script string, scenario []byte, err error) {
 	if slices.Contains(lessonOrder, base) {
 		s, err := Lesson(base)
@@ -110,7 +110,7 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 		scenario, err = p.sourceWithLock(file)
 		return p.Starter(), cardResult().ReplaceAll(scenario, []byte("$1")), err
 	}
-	base = cmp.Or(base, "queue")
+	base = cmp.Or(base, lockToCopy)
 	if !isBundled(base) && !lock.IsScript(base) {
 		return "", nil, unknownNameError(base, recipeNamedLike(base))
 	}

@@ -36,7 +36,7 @@ func TestScaffoldMatchesOriginal(t *testing.T) {
 		}
 		original, err := Lesson(name)
 		if err != nil {
-			original = mustParse(t, strings.Replace(string(scenario), "mine.star", cmp.Or(name, "queue"), 1))
+			original = mustParse(t, strings.Replace(string(scenario), "mine.star", cmp.Or(name, lockToCopy), 1))
 		}
 		if at, differ := trace.Difference(mustRecord(t, mustBind(t, original, nil)).Trace, r.Trace); differ {
 			t.Errorf("%s: the copy diverges at event %d", name, at)

@@ -27,7 +27,8 @@ func newNewCmd() *cobra.Command {
 		Short: "Create a lock recipe and a scenario from a template",
 		Long: `Create a lock recipe (NAME.star) and a scenario that runs it (NAME.yaml) in the current directory.
 
-FROM is the bundled recipe, .star file or lesson to copy. The default is queue.
+FROM is the bundled recipe, .star file or lesson to copy. The default is
+queue-hardened-czxid, which passes "lockstep check".
 With --for, create instead an example lock in Java, Python or Go, and the adapter
 that lets "lockstep check" run it. With --blank, the lock's acquire and release
 are left for you to write. Existing files are never overwritten.`,
@@ -102,14 +103,18 @@ func createFromTemplate(cmd *cobra.Command, from, name string) error {
 	cmd.Printf("%s\n  %s run %s\n", i18n.Display.T("new.run"), invocation(), shellQuote(files[1]))
 	// An exercise has its own faults. Some lessons, such as barrier, have a recipe that is not a lock.
 	if !isExercise && recipe.IsLock() {
-		cmd.Printf("%s\n  %s check %s --all-faults\n", i18n.Display.T("new.check"), invocation(), shellQuote(files[0]))
-		expected := "new.expected"
-		if from == "" || from == "queue" {
-			expected = "new.expected.queue"
+		cmd.Printf("%s\n  %s check %s\n", i18n.Display.T("new.check"), invocation(), shellQuote(files[0]))
+		if !isLockToCopy(script) {
+			printHanging(cmd.OutOrStdout(), "", 0, i18n.Display.T("new.expected"))
 		}
-		printHanging(cmd.OutOrStdout(), "", 0, i18n.Display.T(expected))
 	}
 	return nil
+}
+
+// isLockToCopy reports whether script is the default template, which passes the check. Several names select it.
+func isLockToCopy(script string) bool {
+	template, _, err := scenarios.Scaffold("", "")
+	return err == nil && script == template
 }
 
 // printExercise prints the task of a lesson's exercise, and the command that grades the answer in file.
