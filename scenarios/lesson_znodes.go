@@ -52,13 +52,33 @@ func lessonWithTree(name string) *Plan {
 }
 
 // isWrittenFor reports whether r is the lock of a lesson, its repair or its solution, or is derived from one of them.
-// A derived recipe either loads the original, or is a copy that has kept its title through any edits.
 func isWrittenFor(r *lock.Recipe, lesson *Plan) bool {
-	isOriginal := func(original *lock.Recipe) bool {
-		if original == nil {
-			return false
+	originals := []*lock.Recipe{lesson.Recipe, lesson.Repair(), lesson.Mend.Solution}
+	return slices.ContainsFunc(originals, func(original *lock.Recipe) bool { return original != nil && isDerived(r, original) })
+}
+
+// isDerived reports whether r has most lines of the original's main file, because it loads that file or is an edited copy.
+func isDerived(r, original *lock.Recipe) bool {
+	lines := codeLines(original.Sources[0])
+	own := codeLines(r.Sources...)
+	kept := 0
+	for line := range lines {
+		if own[line] {
+			kept++
 		}
-		return r.Title == original.Title || slices.Contains(r.Sources, original.Sources[0])
 	}
-	return isOriginal(lesson.Recipe) || isOriginal(lesson.Mend.Solution) || isOriginal(lesson.Repair())
+	return 2*kept > len(lines)
+}
+
+// codeLines returns the set of the files' lines, without indentation and comments.
+func codeLines(files ...lock.Source) map[string]bool {
+	lines := map[string]bool{}
+	for _, file := range files {
+		for line := range strings.Lines(file.Text) {
+			code, _, _ := strings.Cut(line, "#")
+			lines[strings.TrimSpace(code)] = true
+		}
+	}
+	delete(lines, "")
+	return lines
 }

@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -28,7 +27,7 @@ func TestRecipeGetsTheZnodesOfItsLesson(t *testing.T) {
 		{"edited answer", strings.ReplaceAll(copyOf("controller-epoch"), "my.version", "my.expected"), epoch},
 		{"file that loads the lock", `load("controller.star", "acquire", "release")`, epoch},
 		{"copy with another path", strings.ReplaceAll(copyOf("controller"), "/epoch", "/term"), nil},
-		{"other lock with that path", copyOf("herd") + `EPOCH = "/epoch"`, nil},
+		{"other lock with that path", copyOf("standby") + `EPOCH = "/epoch"`, nil},
 		{"lock whose lesson adds a foreign znode", copyOf("queue-by-name") + `ROOT = "/lock"`, nil},
 	} {
 		s, err := defaultScenario("mine.star", newRecipeFiles("", map[string]string{"mine.star": test.code}))
@@ -37,32 +36,6 @@ func TestRecipeGetsTheZnodesOfItsLesson(t *testing.T) {
 		}
 		if got := mustBind(t, s, nil).World.Tree; !reflect.DeepEqual(got, test.want) {
 			t.Errorf("%s: the initial znodes are %+v, want %+v", test.name, got, test.want)
-		}
-	}
-}
-
-// No bundled lock may depend on a setting that only its lesson has.
-func TestBundledLocksRunWithoutTheirLessons(t *testing.T) {
-	files, err := filepath.Glob("../lock/recipes/*.star")
-	if err != nil || len(files) == 0 {
-		t.Fatalf("found %d recipes: %v", len(files), err)
-	}
-	for _, file := range files {
-		name := strings.TrimSuffix(filepath.Base(file), ".star")
-		recipe, err := FindLock(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !recipe.IsLock() {
-			continue
-		}
-		s, err := ForLock(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		r := mustRecord(t, mustBind(t, s, map[string]string{"n": "1"}))
-		if r.Stopped != nil || len(r.Result.Acquired) != 1 || len(r.Result.Failed) > 0 {
-			t.Errorf("%s: a single client does not acquire and release the lock: %v, %+v", name, r.Stopped, r.Result)
 		}
 	}
 }

@@ -330,6 +330,8 @@ func ForLock(name string) (*Scenario, error) {
 }
 
 // defaultScenarioSource returns the text of the default scenario.
+//
+//i18n:ignore a scenario
 func defaultScenarioSource(r *lock.Recipe, script string) []byte {
 	world := ""
 	if service.Of(r.On).Sessions {
@@ -339,6 +341,8 @@ func defaultScenarioSource(r *lock.Recipe, script string) []byte {
 }
 
 // treeSetting returns the text that adds initial znodes to a world in flow style, or "" if there are none.
+//
+//i18n:ignore a scenario
 func treeSetting(znodes []zk.Znode) string {
 	if len(znodes) == 0 {
 		return ""
