@@ -42,7 +42,7 @@ func TestFinaleWithoutServers(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, test := range []struct{ answer, lock, cell, verdict string }{
-		{"", "the bundled solution of", "✓ write rejected", "survived every fault in the simulator"},
+		{"", "the bundled solution of", "✓ write rejected", "survived these faults in the simulator"},
 		{"def acquire(", "has an error: mine.star:1:", "✓ write rejected", "Your answer was not tried"},
 		{string(unfenced), "your answer to", "overwrote c2's deposit of 20", "did not survive every fault"},
 		{"def acquire(my):\n    pass\ndef release(my):\n    pass\n", "your answer to", "c2 got the lock while c1", "did not survive"},
@@ -109,7 +109,7 @@ func TestPlayerExplainsAFailedPart(t *testing.T) {
 		d.press("down")
 	}
 	d.expectText("only one moment")
-	d.expectText("--all-faults")
+	d.expectText("lockstep check ")
 	if strings.Contains(top+d.screen(), "until c2 waits") {
 		t.Errorf("the summary names a step of the script:\n%s", d.screen())
 	}

@@ -175,7 +175,7 @@ func TestFinaleInFoldedWindow(t *testing.T) {
 	d := startFinale(t, "")
 	d.inFoldedWindows(d.expectFilledWindow)
 	d.expectText("The reply to create is lost")
-	d.press("enter", "✓ write rejected", "survived every fault", "only one moment", "Next steps")
+	d.press("enter", "✓ write rejected", "survived these faults", "only one moment", "Next steps")
 	d.expectAfter("No result from real servers", "down", "down")
 }
 

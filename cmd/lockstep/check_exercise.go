@@ -37,7 +37,7 @@ type grade struct {
 	Property       string   `json:"property,omitempty"` // name of the violated property
 	Reason         string   `json:"reason,omitempty"`
 	Notes          []string `json:"notes,omitempty"`
-	Scope          string   `json:"scope,omitempty"`          // what the search of a right answer leaves out
+	Scope          string   `json:"scope,omitempty"`          // what the grade of a right answer leaves out
 	Warnings       []string `json:"warnings,omitempty"`       // valid code that is probably a mistake, regardless of the grade
 	Counterexample string   `json:"counterexample,omitempty"` // link that the play command opens
 
@@ -46,6 +46,7 @@ type grade struct {
 	Stages []exercise.Stage `json:"stages,omitempty"`
 
 	message     string // of the first error of an invalid answer, in the display language
+	serverScope string // the part of Scope that is printed with each answer; see [exercise.Scope]
 	stageNote   string // see [board.Run.StageNote]
 	preparation string // names the items of the course that the failed stage needs, in the display language
 	status      check.Status
@@ -124,7 +125,7 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 	if err := c.validate(cmd); err != nil {
 		return err
 	}
-	exercise, err := c.loadExercise(cmd)
+	task, err := c.loadExercise(cmd)
 	if err != nil {
 		return err
 	}
@@ -135,7 +136,7 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 	}
 	var grades []grade
 	for _, file := range files {
-		g := gradeFile(cmd.Context(), exercise, file, limits)
+		g := gradeFile(cmd.Context(), task, file, limits)
 		if err := cmd.Context().Err(); err != nil {
 			return err
 		}
@@ -146,11 +147,15 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 		if c.format == "text" {
 			g.print(cmd.OutOrStdout(), c.openCommand(&g))
 		}
-		if err := c.showCounterexample(cmd, exercise, &g); err != nil {
+		if err := c.showCounterexample(cmd, task, &g); err != nil {
 			return err
 		}
 		grades[len(grades)-1].finding = nil // do not keep a recording for every file
 		grades[len(grades)-1].outcome = nil
+	}
+	isRight := func(g grade) bool { return g.status == check.Pass }
+	if c.format == "text" && slices.ContainsFunc(grades, isRight) {
+		printHanging(cmd.OutOrStdout(), "", 0, exercise.Coverage(task))
 	}
 	if c.format == "json" {
 		if err := printJSON(cmd.OutOrStdout(), map[string]any{"exercise": c.exercise, "answers": grades}); err != nil {
@@ -187,7 +192,8 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	case err != nil:
 		return grade{File: file, Grade: "inconclusive", Reason: err.Error(), status: check.Inconclusive}
 	case out.Holds():
-		g = grade{File: file, Grade: "right", Notes: out.Notes, Scope: exercise.Scope(task), status: check.Pass}
+		g = grade{File: file, Grade: "right", Notes: out.Notes, serverScope: exercise.Scope(task), status: check.Pass}
+		g.Scope = i18n.JoinSentences(g.serverScope, exercise.Coverage(task))
 		if f := out.Noted(); f != nil {
 			g.attach(f)
 		}
@@ -285,7 +291,7 @@ func (g *grade) print(w io.Writer, command string) {
 	if g.Grade == "wrong" && g.preparation != "" {
 		fmt.Fprintln(w, indent+g.preparation)
 	}
-	if g.Scope != "" {
-		fmt.Fprintln(w, indent+g.Scope)
+	if g.serverScope != "" {
+		fmt.Fprintln(w, indent+g.serverScope)
 	}
 }

@@ -16,7 +16,7 @@ text: |
   In this run one connection breaks briefly. No client crashes, and no session expires.
 
   Watch the run, work out what goes wrong, and fix the code. `fixed=true` shows a solution.
-  `lockstep check all-standby` finds the shortest run that fails.
+  `lockstep check all-standby --lost-reply 1` finds the shortest run that fails.
 params:
   fixed: {default: false, about: use the solution}
 processes: 2

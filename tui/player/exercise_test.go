@@ -80,7 +80,7 @@ func TestUnusualAnswersAreFixes(t *testing.T) {
 	for _, test := range []struct{ lesson, code, note string }{
 		{"crash-persistent", poll, "this lock polls"},
 		{"gone-before-watch", poll, "this lock polls"},
-		{"redis-stale-lock", ttl, "passes every check"},
+		{"redis-stale-lock", ttl, "passes this exercise"},
 	} {
 		d, _ := openEditable(t, test.lesson)
 		d.m.SetSize(200, 40)

@@ -76,15 +76,12 @@ func show(j *exercise.Verdict, f *check.Finding) {
 
 func (e *End) pass(j *exercise.Verdict, v *check.Outcome) {
 	j.Result, j.Notes = exercise.Passed, slices.Clone(v.Notes)
-	switch {
-	case j.Stages != nil:
-		j.Headline = gradeText.N("headline.stages", len(j.Stages))
-		j.Cause = exercise.Scope(e.Plan)
-	case e.isExercise():
-		j.Headline = gradeText.T("headline.exercise")
-	default:
-		j.Headline = gradeText.T("headline.check")
+	if e.Plan.Mend.Ask != "" {
+		j.Headline = exercise.PassHeadline(e.Plan)
+	} else {
+		j.Headline = gradeText.T("headline.check", "bounds", check.Bounds(v.Plan, v.Budget, 0))
 	}
+	j.Cause = i18n.JoinSentences(exercise.Scope(e.Plan), gradeText.T("more-faults"))
 	if v.Fencing != nil {
 		j.Notes = append(j.Notes, gradeText.T("note.fencing"))
 	}

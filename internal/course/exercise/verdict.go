@@ -2,6 +2,7 @@ package exercise
 
 import (
 	"lockstep/internal/course/board"
+	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
 
@@ -9,7 +10,7 @@ import (
 type Verdict struct {
 	Result   Result   // Passed, Failed or Inconclusive
 	Headline string   // one plain sentence; for a failure, the board's
-	Cause    string   // a second sentence, or ""; on a pass, the [Scope]
+	Cause    string   // a second sentence, or ""; on a pass, what the check left out
 	Notes    []string // on a pass: a fragile token, waste, a timer's rescue, or the need for fencing
 	Details  []string // properties, bounds and assumptions
 	Stages   []Stage
@@ -25,4 +26,27 @@ func Scope(p *scenarios.Plan) string {
 		return ""
 	}
 	return gradeText.T("scope")
+}
+
+// PassHeadline returns the headline for a right answer to the plan's exercise. It names the faults that were tried.
+func PassHeadline(p *scenarios.Plan) string {
+	faults := Faults(p)
+	switch stages := len(p.Mend.Stages); {
+	case stages > 0 && faults != "":
+		return gradeText.N("headline.stages", stages, "faults", faults)
+	case stages > 0:
+		return gradeText.N("headline.stages.no-faults", stages)
+	case faults != "":
+		return gradeText.T("headline.exercise", "faults", faults)
+	}
+	return gradeText.T("headline.exercise.no-faults")
+}
+
+// Coverage returns the sentences that name the faults of the plan's exercise, for a grade that has no [PassHeadline].
+func Coverage(p *scenarios.Plan) string {
+	covered := gradeText.T("covers.no-faults")
+	if faults := Faults(p); faults != "" {
+		covered = gradeText.T("covers", "faults", faults)
+	}
+	return i18n.JoinSentences(covered, gradeText.T("more-faults"))
 }

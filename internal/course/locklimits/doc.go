@@ -5,7 +5,7 @@
 //
 // The tests try these cases on each lock:
 //
-//   - The cases of "lockstep check --all-faults", with --writes if the lock issues tokens. A semaphore also gets one
+//   - The cases of "lockstep check", with --writes if the lock issues tokens. A semaphore also gets one
 //     crash for each permit, and a ZooKeeper lock an expiry with --new-session.
 //   - A replaced parent, alone or with an expiry, for a ZooKeeper lock that issues tokens. This is the grader's search
 //     with two clients. Without an expiry, each client acquires the lock twice.

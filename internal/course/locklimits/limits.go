@@ -109,7 +109,7 @@ func (l *Lock) hasSessions() bool {
 
 // command returns the command that repeats the checker's cases.
 func (l *Lock) command() string {
-	command := "lockstep check " + l.Name + " --all-faults"
+	command := "lockstep check " + l.Name
 	if l.Writes {
 		command += " --writes"
 	}

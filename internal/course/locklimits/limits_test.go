@@ -155,7 +155,7 @@ func compare(declared, observed results) error {
 
 func issuesTokens(r *lock.Recipe) bool { return strings.Contains(r.Inlined(), "my.fence =") }
 
-// survey checks the lock as "lockstep check --all-faults" does.
+// survey checks the lock as "lockstep check" does.
 func (l presented) survey(t *testing.T, observed results) {
 	s, err := scenarios.ForLock(l.name)
 	if _, builtIn := lock.Find(l.name); !builtIn {

@@ -11,7 +11,7 @@ import (
 	"lockstep/trace"
 )
 
-// This file covers the replacement of a lock's empty parent. It is no fault of "check --all-faults", so the cases are
+// This file covers the replacement of a lock's empty parent. It is no fault of "check", so the cases are
 // a scripted run, and exercises, whose grader tries it on every right answer that issues tokens.
 
 var parentCases = []struct{ name, workload string }{

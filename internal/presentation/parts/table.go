@@ -82,7 +82,7 @@ func (t *Table) Advise(p *scenarios.Plan, program string) *Table {
 		argument, introduction = placeholder, messages.T("check.save", "file", placeholder)
 	}
 	t.Notes = []string{Caveat(), introduction}
-	t.Command = program + " check " + argument + " --all-faults"
+	t.Command = program + " check " + argument
 	return t
 }
 

@@ -190,7 +190,7 @@ func ending(u *user) {
 	t.press("\r")
 	t.await("your answer")
 	t.await("cannot start local servers on Windows")
-	t.await("survived every fault in the simulator")
+	t.await("survived these faults in the simulator")
 	t.press("\r")
 	t.await("cmd.exe")
 	t.press("q")

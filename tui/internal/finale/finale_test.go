@@ -17,7 +17,7 @@ import (
 	"lockstep/tui/look"
 )
 
-const band = "The lock survived every fault"
+const band = "The lock survived these faults"
 
 // ownLock returns the lock of a user whose answer is the given file.
 func ownLock(t *testing.T, file string) Lock {
