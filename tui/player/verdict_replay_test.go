@@ -36,7 +36,7 @@ func passExercise(t *testing.T, item string) *driver {
 
 func TestPassPlaysTheLessonWithTheAnswer(t *testing.T) {
 	d := passExercise(t, "fix.predecessor-died")
-	d.expect("every check of this exercise.", "enter ▸ continue the course", "╭ ZooKeeper", "c2's crash wakes c3").expectAbsent("crashed")
+	d.expect("passes this exercise, which tries a crash.", "tries more faults", "enter ▸ continue the course", "╭ ZooKeeper", "c2's crash wakes c3").expectAbsent("crashed")
 	d.finishReplay().expect("crashed", "c3 watches lock-0", "line 9: departure = watch(")
 	d.press("T").expect("╭ the code", "c3's values").press("T")
 

@@ -248,5 +248,6 @@ func TestEditAfterCheckKeepsTheFaults(t *testing.T) {
 	}
 	d := openRecording(t, out.Found().Run, Options{Locks: t.TempDir()})
 	d.update(boardview.Open{Outcome: out})
-	d.expectBoard().press("e", "end", " # changed", "ctrl+s").expect("Run lockstep check on the file").press("b").expectBoard()
+	d.expectBoard().press("e", "end", " # changed", "ctrl+s")
+	d.expect("at most 1 crash and 1 session expiry", "does not repeat the original one").press("b").expectBoard()
 }

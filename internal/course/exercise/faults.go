@@ -8,35 +8,29 @@ import (
 	"lockstep/trace/fault"
 )
 
-// faultKinds lists the kinds of fault that an exercise can ask for, with the keys of their names.
-var faultKinds = []struct {
-	kind fault.Kind
-	key  string
-}{
-	{fault.Crash, "fault.crash"},
-	{fault.Restart, "fault.restart"},
-	{fault.DropRequest, "fault.lost-request"},
-	{fault.DropReply, "fault.lost-reply"},
-	{fault.Disconnect, "fault.lost-connection"},
-	{fault.Expire, "fault.expiry"},
-}
-
-// Faults names the kinds of fault that an answer to the plan's exercise must survive, as in "a crash and a lost reply".
+// faultNames names the kinds of fault that an answer to the plan's exercise must survive, as in "a crash and a lost reply".
 // It returns "" if there are none.
-func Faults(p *scenarios.Plan) string {
+func faultNames(p *scenarios.Plan) string {
 	trials := p.Trials()
+	injects := func(kind fault.Kind) bool {
+		return slices.ContainsFunc(trials, func(t scenarios.Trial) bool { return t.Plan.Mend.Breaks[kind] > 0 })
+	}
 	var names []string
-	for _, f := range faultKinds {
-		if slices.ContainsFunc(trials, func(t scenarios.Trial) bool { return t.Plan.Mend.Breaks[f.kind] > 0 }) {
-			names = append(names, gradeText.T(f.key))
+	add := func(isTried bool, key string) {
+		if isTried {
+			names = append(names, gradeText.T(key))
 		}
 	}
-	if slices.ContainsFunc(trials, hasTimeout) {
-		names = append(names, gradeText.T("fault.timeout"))
-	}
-	if slices.ContainsFunc(trials, hasDeletion) {
-		names = append(names, gradeText.T("fault.delete"))
-	}
+	add(injects(fault.Crash), "fault.crash")
+	add(injects(fault.Restart), "fault.restart")
+	losesRequest, losesReply := injects(fault.DropRequest), injects(fault.DropReply)
+	add(losesRequest && losesReply, "fault.lost-message") // one name keeps the headline short
+	add(losesRequest && !losesReply, "fault.lost-request")
+	add(losesReply && !losesRequest, "fault.lost-reply")
+	add(injects(fault.Disconnect), "fault.lost-connection")
+	add(injects(fault.Expire), "fault.expiry")
+	add(slices.ContainsFunc(trials, hasTimeout), "fault.timeout")
+	add(slices.ContainsFunc(trials, hasDeletion), "fault.delete")
 	if names == nil {
 		return ""
 	}

@@ -14,8 +14,8 @@ func TestPassNamesTheFaultsOfItsExercise(t *testing.T) {
 		{"controller-epoch", "this exercise, which tries an operator's delete.", "The grade covers only an operator's delete."},
 		{"former-session", "this exercise, which tries a crash and a client restart.", "The grade covers only a crash and a client restart."},
 		{"own-lock", "all 5 stages, which try a crash, a lost reply and a timeout.", "The grade covers only a crash, a lost reply and a timeout."},
-		{"harden", "all 8 stages, which try a crash, a lost request, a lost reply, a lost connection, an expiry and a timeout.",
-			"The grade covers only a crash, a lost request,"},
+		{"harden", "all 8 stages, which try a crash, a lost message, a lost connection, an expiry and a timeout.",
+			"The grade covers only a crash, a lost message,"},
 	} {
 		s, err := scenarios.Lesson(test.lesson)
 		if err != nil {

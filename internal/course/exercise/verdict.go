@@ -30,7 +30,7 @@ func Scope(p *scenarios.Plan) string {
 
 // PassHeadline returns the headline for a right answer to the plan's exercise. It names the faults that were tried.
 func PassHeadline(p *scenarios.Plan) string {
-	faults := Faults(p)
+	faults := faultNames(p)
 	switch stages := len(p.Mend.Stages); {
 	case stages > 0 && faults != "":
 		return gradeText.N("headline.stages", stages, "faults", faults)
@@ -45,7 +45,7 @@ func PassHeadline(p *scenarios.Plan) string {
 // Coverage returns the sentences that name the faults of the plan's exercise, for a grade that has no [PassHeadline].
 func Coverage(p *scenarios.Plan) string {
 	covered := gradeText.T("covers.no-faults")
-	if faults := Faults(p); faults != "" {
+	if faults := faultNames(p); faults != "" {
 		covered = gradeText.T("covers", "faults", faults)
 	}
 	return i18n.JoinSentences(covered, gradeText.T("more-faults"))

@@ -32,13 +32,36 @@ func Button(l *look.Look, label string, w int) string {
 
 // Band announces a success in lines that fill w cells.
 func Band(l *look.Look, text string, w int) (lines []string) {
+	for _, line := range bandText(l, text, w) {
+		lines = append(lines, bandLine(l, line, w))
+	}
+	return lines
+}
+
+// BandWithButton is like [Band], with a button at the end of the last line or, if there is no room, below it.
+func BandWithButton(l *look.Look, text, button string, w int) []string {
+	lines := Band(l, text, w)
+	last := len(lines) - 1
+	lastText := bandText(l, text, w)[last]
+	room := w - look.Width(button) - 1
+	if look.Width(lastText) > room {
+		return append(lines, " "+button)
+	}
+	lines[last] = bandLine(l, lastText, room) + " " + button
+	return lines
+}
+
+// bandText returns the lines of a band without colour or padding.
+func bandText(l *look.Look, text string, w int) (lines []string) {
 	lead := " " + l.Signs.Mend + " "
 	for _, line := range look.Wrap(l.Transliterate(text), w-look.Width(lead)) {
-		lines = append(lines, Fill(l, look.Holder, l.Fit(lead+line, w)))
+		lines = append(lines, lead+line)
 		lead = "   "
 	}
 	return lines
 }
+
+func bandLine(l *look.Look, text string, w int) string { return Fill(l, look.Holder, l.Fit(text, w)) }
 
 // Centre indents lines of at most the given width, so that they are in the middle of w cells.
 func Centre(lines []string, width, w int) []string {
