@@ -33,12 +33,13 @@ func pythonCase(t *testing.T, file string) (python string, run func(line string)
 	return python, run
 }
 
-// The default faults pass a waiter that hangs after a disconnection, so the report must lead to the check that finds it.
+// The chosen faults pass a waiter that hangs after a disconnection, so the report must lead to the check that finds it.
 func TestProgramCheckLeadsToOmittedFault(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	python, run := pythonCase(t, "waiter-event.py")
-	report, status := run("lockstep check --runs 16 --patience 3s --hold 0s -- " + python + " waiter-event.py deleted-only")
+	const faults = "--crash 1 --expiry 1 --lost-request 1 --lost-reply 1"
+	report, status := run("lockstep check " + faults + " --runs 16 --patience 3s --hold 0s -- " + python + " waiter-event.py deleted-only")
 	next := strings.TrimSpace(report[strings.LastIndex(report, "\n")+1:])
 	if status != 0 || !strings.HasPrefix(next, "lockstep check --lost-connection 1 --patience 3s --hold 0s --runs 16 -- ") {
 		t.Fatalf("got the status %d, want 0 and a command for the omitted fault:\n%s", status, report)

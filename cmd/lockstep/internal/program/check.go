@@ -34,7 +34,7 @@ type Options struct {
 	KeepRounds      bool          // the user has chosen Rounds, so it also applies to a lock that seems to allow only one use
 	Again           int           // number of times that a client repeats a failed acquire
 	Budget          *check.Budget // faults of each run; nil tries each kind in turn
-	AllFaults       bool          // without a budget, also try the faults that are left out by default
+	AllFaults       bool          // report the result of each kind of fault
 	GiveUp          time.Duration // timeout of every acquire, or 0
 	Hold            time.Duration // length of a long hold, or 0 for none
 	Runs            int           // 0 selects a default

@@ -193,9 +193,6 @@ func (out *Outcome) bounds() string {
 		return msg.T("bounds.schedule")
 	}
 	faults := msg.T("bounds.each-fault")
-	if o.AllFaults {
-		faults = msg.T("bounds.all-faults")
-	}
 	if o.Budget != nil {
 		var counts []string
 		for f, n := range o.Budget {
@@ -253,7 +250,7 @@ func (out *Outcome) budget() (b check.Budget) {
 		return *out.options.Budget
 	}
 	for f, a := range faultActions {
-		if a != 0 && slices.Contains(out.options.faultTurns(), a) {
+		if a != noAction {
 			b[f] = 1
 		}
 	}

@@ -15,7 +15,7 @@ func TestOmittedFaultsAreNamed(t *testing.T) {
 		options Options
 		want    []string
 	}{
-		"default":    {Options{}, []string{"lost-connection"}},
+		"default":    {Options{}, nil},
 		"all faults": {Options{AllFaults: true}, nil},
 		"a budget":   {Options{Budget: &check.Budget{check.Crash: 1, check.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
 		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D")}, []string{"crash", "expiry", "lost-reply", "lost-request"}},
@@ -25,7 +25,7 @@ func TestOmittedFaultsAreNamed(t *testing.T) {
 			t.Errorf("%s: the report has %q, want %q", name, got, c.want)
 		}
 		details := fmt.Sprint(out.Details())
-		if got, want := strings.Contains(details, "a disconnection"), slices.Contains(c.want, "lost-connection"); got != want {
+		if got, want := strings.Contains(details, "a disconnection while"), slices.Contains(c.want, "lost-connection"); got != want {
 			t.Errorf("%s: got %s, want a disconnection named = %t", name, details, want)
 		}
 	}
