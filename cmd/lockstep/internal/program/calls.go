@@ -102,14 +102,16 @@ func (r *run) handleAnswer(c *client, a answer) {
 }
 
 // continueAfterError decides what a client does after a call has failed. As in the model checker, it keeps its session
-// after a failed acquire. After a failed release, it carries on as a service that logs the error would. If its znode
-// remains, however, it still holds the lock and has been told so, and is assumed to exit.
+// after a failed acquire. After a failed release, it carries on as a service that logs the error would, unless the judge
+// assumes that it exits.
 func (r *run) continueAfterError(c *client, call trace.ProcPhase) {
 	switch {
 	case r.over():
 	case r.seen.IsAssumedToExit(c.Client):
 		r.say(english.T("run.assumed-exit", "who", c.name))
 		r.inject(c, crash)
+	case r.seen.MayHaveKeptLock(c.Client) && len(r.layout.Claims) == 0: // nothing will show when the lock is free again
+		c.rounds = 0
 	case call == trace.Releasing:
 		c.rounds = max(c.rounds, c.spareRounds)
 		c.spareRounds = 0

@@ -55,7 +55,7 @@ func TestSubtleCases(t *testing.T) {
 		{"careful", false, false, nil, "burst: at 2 of 6", "did not finish"}, // only its listing of the queue gives up
 		{"stubborn-optimist", false, false, nil, "--lost-request 15", "burst: at 6 of 6"},
 		{"stubborn-optimist", false, true, &check.Budget{check.LostRequest: check.MaxFaults}, "requests in a row", "still retrying"},
-		{"release-raises", false, false, &check.Budget{check.LostRequest: 1}, "assumes that a client exits", "left behind"},
+		{"release-raises", false, true, &check.Budget{check.LostRequest: 1}, "kept its session", "assumed that it exits"},
 		{"own-timeout", false, false, new(check.Budget), "caused by LockTimeout", "herd"},
 		{"stops-client", false, true, new(check.Budget), "had closed its session", "sort differently"},
 		{"timed EmptyRelease", false, true, nil, "left /jobs/", "/clients"},

@@ -152,12 +152,20 @@ func (s *State) checkError(c *Client, e Event) {
 	s.report(v)
 }
 
-// IsAssumedToExit reports whether the release of c has failed and may have left the lock taken. The client has been told
-// so, and no lock could pass if it then kept its session.
-func (s *State) IsAssumedToExit(c *Client) bool {
+// MayHaveKeptLock reports whether the release of c has failed and may have left the lock taken.
+func (s *State) MayHaveKeptLock(c *Client) bool {
 	releaseFailed := c.In(trace.Failed) && c.failure.Phase == trace.Releasing
 	return releaseFailed && s.MayHaveClaim(c)
 }
+
+// IsAssumedToExit reports whether c may have kept the lock after a fault that a release cannot be required to overcome. One
+// retry overcomes a single loss, but any number of retries can run out.
+func (s *State) IsAssumedToExit(c *Client) bool {
+	return s.MayHaveKeptLock(c) && !c.hadOneLossInRelease()
+}
+
+// hadOneLossInRelease reports whether the client's latest release has lost its connection exactly once, and not its session.
+func (c *Client) hadOneLossInRelease() bool { return c.releaseLosses == 1 && !c.Stale }
 
 // noteAssumedExit records that the rest of the run depends on the exit of c, which the program has not shown.
 func (s *State) noteAssumedExit(c *Client) {
@@ -165,9 +173,10 @@ func (s *State) noteAssumedExit(c *Client) {
 	s.Notes.AssumedExit = cmp.Or(c.failure.Text, "error") // the program may have given no text
 }
 
-// checkExit checks the exit of a client's process. Many services exit when their session expires.
+// checkExit checks the exit of a client's process. Many services exit when their session expires, and one that
+// cannot release the lock frees it that way.
 func (s *State) checkExit(c *Client, e Event) {
-	if c.Expired {
+	if c.Expired || s.MayHaveKeptLock(c) {
 		return
 	}
 	exit := Reason{Cause: ProcessExited, Who: c.Index, Text: e.Text}

@@ -72,6 +72,7 @@ type Attempt struct {
 	deletedInHold string // a claim of its own that it has deleted since then, before its release
 
 	releaseSent   bool // its release has sent a request
+	releaseLosses int  // lost requests, lost replies and disconnections during its release
 	repeatsDelete bool // the reply to a delete in its release was lost
 }
 

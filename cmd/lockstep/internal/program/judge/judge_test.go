@@ -117,9 +117,10 @@ const (
 	byName        = "1 acquire; 1 create z-0; 1 list /l; 1 ok; 2 acquire; 2 create a-1; 2 list /l; 2 ok"
 	gaveUpInBurst = held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
 		"1 release; 1 delete a-0; 1 ok; "
-	anyOrder = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
-	stopped  = queued + "1 release; 1 delete a-0; 1 close; 1 ok; 2 notify; "
-	nextWins = "2 acquire; 2 create b-1; 2 list /l; 2 ok"
+	anyOrder   = held + "2 acquire; 2 create b-1; 2 list /l; 2 ok"
+	stopped    = queued + "1 release; 1 delete a-0; 1 close; 1 ok; 2 notify; "
+	losesTwice = "1 release; 1 lose-request delete; 1 lose-request delete; "
+	nextWins   = "2 acquire; 2 create b-1; 2 list /l; 2 ok"
 
 	bothQueue  = "1 acquire; 1 create a-0; 2 acquire; 2 create b-1; 1 list /l; 2 list /l; "
 	deadlocked = bothQueue + "1 watch b-1; 2 watch a-0; "
@@ -272,8 +273,12 @@ var rules = []struct{ name, script, want string }{
 	{"a release that deletes nothing", queued + "1 release; 1 list /l; 1 ok; 1 stall", "leftover orphan 0 [left blocked]"},
 	{"an abandoned wait", held + "2 try; 2 create b-1; 2 timeout; 1 release; 1 delete a-0; 1 ok; 1 stall", "leftover orphan 32 [left]"},
 	{"a persistent znode", "1 acquire; 1 persist a-0; 1 ok; 1 crash; 1 stall", "leftover persistent 1 [left]"},
-	{"a persistent znode after a failed release", "1 acquire; 1 persist a-0; 1 ok; 1 release; 1 lose-request delete; 1 error lost; 1 crash; 1 stall",
+	{"a persistent znode after a failed release", "1 acquire; 1 persist a-0; 1 ok; " + losesTwice + "1 error lost; 1 crash; 1 stall",
 		"leftover persistent 17 [error left assumed-exit]"},
+	{"a release that gives up after one loss", queued + "1 release; 1 lose-request delete; 1 error lost; 1 stall",
+		"leftover orphan 16 [error left kept-session blocked]"},
+	{"a release that ends in the background", held + "1 release; 1 lose-request delete; 1 error lost; 1 delete a-0; 1 stall", ""},
+	{"an exit after a failed release", held + "1 release; 1 lose-request delete; 1 error lost; 1 exit status 1", ""},
 	{"a TTL znode", "1 acquire; 1 ttl a-0; 1 ok; 1 crash; 2 acquire; 1 stall", ""},
 	{"a session that lapses", queued + "1 disconnect; 1 release; 1 ok; 1 lapse; 1 loses a-0; 2 notify; 2 list /l; 2 ok; 1 finish", ""},
 	{"a second znode", "1 acquire; 1 lose-reply create; 1 create a-0; 1 create a-1; 1 watch a-0; 1 stall", "progress orphan 4 [blocked own]"},
@@ -340,8 +345,10 @@ func TestNotes(t *testing.T) {
 		{"a watch from an acquire that is giving up", secondLeaves + wakesBoth, Notes{Wakeups: 1}},
 		{"a watch that is set again", secondReturns + "2 watch a-0; " + wakesBoth, Notes{Wakeups: 2}},
 		{"an old watch beside a new one", secondReturns + "2 watch-list /l; " + wakesBoth, Notes{Wakeups: 2}},
-		{"a release that leaves its znode", held + "1 release; 1 lose-request delete; 1 error lost; 1 crash", Notes{AssumedExit: "lost"}},
-		{"a release that fails without a text", held + "1 release; 1 lose-request delete; 1 error; 1 crash", Notes{AssumedExit: "error"}},
+		{"a release that leaves its znode", held + losesTwice + "1 error lost; 1 crash", Notes{AssumedExit: "lost"}},
+		{"a release that has lost one request", held + "1 release; 1 lose-request delete; 1 error lost; 1 crash", Notes{}},
+		{"a release after a disconnection in the hold", held + "1 disconnect; 1 release; 1 error lost; 1 crash", Notes{AssumedExit: "lost"}},
+		{"a release that fails without a text", held + losesTwice + "1 error; 1 crash", Notes{AssumedExit: "error"}},
 		{"a release that has deleted its znode", held + "1 release; 1 lose-reply delete; 1 loses a-0; 1 error lost; 1 crash", Notes{}},
 		{"a crash in release", held + "1 release; 1 crash", Notes{}},
 		{"a leak", round("/alive-1", 0) + round("/alive-2", 1) + "1 finish", Notes{Leaked: []string{"/alive-1", "/alive-2"}}},

@@ -146,6 +146,9 @@ func (k Kind) countsAsFault() bool {
 	return injected || k == Try
 }
 
+// isConnectionLoss reports whether the kind is a fault that ends a connection, but not its session.
+func (k Kind) isConnectionLoss() bool { return k == Disconnect || k == LostRequest || k == LostReply }
+
 // A Belief is a client's answer to the call "holds".
 type Belief uint8
 

@@ -30,7 +30,8 @@ func (s *State) checkStall(e Event) {
 	if e.Churn && slices.ContainsFunc(s.Clients, spins) {
 		v.Reasons = append(v.Reasons, Reason{Cause: Livelock})
 	}
-	if len(busy) > 0 && e.Took > 0 {
+	hasWaitedForSomeone := len(busy) > 0 || slices.ContainsFunc(s.Clients, s.MayHaveKeptLock)
+	if hasWaitedForSomeone && e.Took > 0 {
 		v.Reasons = append(v.Reasons, Reason{Cause: NoProgress, Time: e.Took})
 	}
 	v.addException(busy)
@@ -102,6 +103,9 @@ func (s *State) findLeftover(busy []*Client) *Violation {
 			v.Reasons = append(v.Reasons, owner.because(EmptyRelease, ""))
 		}
 		v.Reasons = append(v.Reasons, owner.because(LeftBehind, path))
+		if s.MayHaveKeptLock(owner) && z.mode == trace.EphemeralZnode {
+			v.Reasons = append(v.Reasons, owner.because(KeptSession, ""))
+		}
 		if len(busy) > 0 {
 			v.Reasons = append(v.Reasons, busy[0].because(Blocked, ""))
 		}

@@ -339,6 +339,9 @@ func (s *State) inject(c *Client, e Event) {
 	if c.In(trace.Acquiring) && e.Msg.Class == trace.Request {
 		c.unanswered = true
 	}
+	if c.In(trace.Releasing) && e.Kind.isConnectionLoss() {
+		c.releaseLosses++
+	}
 	switch e.Kind {
 	case Crash:
 		if s.IsAssumedToExit(c) {

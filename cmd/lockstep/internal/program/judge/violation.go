@@ -166,6 +166,7 @@ const (
 	// A run cannot finish.
 	LeftBehind       Cause = "left"
 	EmptyRelease     Cause = "empty-release"
+	KeptSession      Cause = "kept-session"
 	Blocked          Cause = "blocked"
 	OwnZnode         Cause = "own"
 	Alone            Cause = "alone"

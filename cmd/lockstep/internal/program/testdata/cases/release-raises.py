@@ -1,4 +1,4 @@
-"""Does not retry its delete, so release can fail while the znode stays. Expected exit status: 0, with a note."""
+"""Does not retry its delete, so release can fail while the znode stays. Expected exit status: 1."""
 from common import *
 
 
