@@ -111,6 +111,21 @@ func (m *Manual) Expire(sessions []int64) {
 	})
 }
 
+// Sweep deletes each empty container that once had a child, as a real server does periodically, and returns their paths.
+// A container that becomes empty as a result is left for the next sweep.
+func (m *Manual) Sweep() (paths []string) {
+	s := m.s
+	s.do(func() {
+		for _, txn := range s.core.Sweep(0) { // at time 0, no TTL has run out
+			work := trace.WorkInfo{What: trace.ZnodeReaped, Path: txn.Path}
+			m.Record(trace.Event{Kind: trace.Work, Node: m.Trace().Server(), Work: work})
+			paths = append(paths, txn.Path)
+			s.core.Apply(txn, s, false)
+		}
+	})
+	return paths
+}
+
 // SkipSequence makes next the sequence number of the next child of a znode, if it exists and has not reached that number.
 func (m *Manual) SkipSequence(path string, next int32) {
 	m.s.do(func() {

@@ -26,6 +26,12 @@ type layout struct {
 	singleUse     bool // release closes a session, and a second acquire fails
 	linksInOpen   int  // connections that a client makes without waiting for acquire; learned only for a shared port
 	deniesHolding bool // the client answered "no" to holds
+	hasContainers bool
+}
+
+// noteFeatures records what a run shows about the lock that calls for schedules of its own.
+func (l *layout) noteFeatures(r *run) {
+	l.hasContainers = l.hasContainers || r.hasContainers()
 }
 
 // learnLayout runs one client alone. It returns an error if the program cannot be checked at all, and leaves any bug in
@@ -44,6 +50,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		if r.exit != nil { // a program that cannot serve one client would exit on any schedule
 			return r.exit
 		}
+		ch.layout.noteFeatures(r)
 		c := r.clients[0]
 		v := r.verdict.Violation
 		missing := ch.layout.learn(r.server.Trace(), ch.tasks.deletes, v != nil)

@@ -209,6 +209,9 @@ func (out *Outcome) bounds() string {
 	if o.Hold > 0 {
 		parts = append(parts, msg.T("bounds.hold", "time", o.Hold))
 	}
+	if out.layout.hasContainers {
+		parts = append(parts, msg.T("bounds.sweep"))
+	}
 	if o.Again > 0 {
 		parts = append(parts, checkText.N("bounds.again", o.Again))
 	}

@@ -224,7 +224,9 @@ func (s *search) findSites(ctx context.Context) coverage {
 		return cov
 	}
 	strategy := s.tourStrategy(probe{})
-	s.hosts.runAll(ctx, 1, func(int) bool { return true }, func(_ int, h *host) { s.execute(ctx, h, s.searchPace(), nil, strategy) })
+	s.hosts.runAll(ctx, 1, func(int) bool { return true }, func(_ int, h *host) {
+		s.layout.noteFeatures(s.execute(ctx, h, s.searchPace(), nil, strategy))
+	})
 	dependsOnTiming := func(at site) bool { return strategy.tour.polled && !at.uncontended && at.nth > maxPolledSites }
 	cov.sites = slices.DeleteFunc(strategy.tour.sites, dependsOnTiming)
 	cov.gaps = slices.DeleteFunc(strategy.tour.gaps(), dependsOnTiming)

@@ -260,7 +260,7 @@ func TestTitlesAndChapters(t *testing.T) {
 	for _, s := range append(slices.Collect(maps.Keys(topics)), unknownCauses...) {
 		for set := range 1 << len(triggerTable) {
 			f := &Finding{violation: &judge.Violation{Symptom: s, Triggers: judge.Triggers(set)}}
-			known := set != 0 || !slices.Contains(unknownCauses, s)
+			known := judge.Triggers(set)&^judge.AfterSweep != 0 || !slices.Contains(unknownCauses, s)
 			if f.Title() == "" || (f.Chapter() > 0) != known || f.Chapter() > len(course.Chapters()) || strings.Contains(f.Example(), "redis") {
 				t.Errorf("%s with the triggers %b has the title %q, the chapter %d and the example %q", s, set, f.Title(), f.Chapter(), f.Example())
 			}

@@ -82,6 +82,7 @@ var triggerTable = []struct {
 	{judge.AfterLongHold, "long-hold", "failures"},
 	{judge.AfterHighSequence, "high-sequence", "queue"},
 	{judge.AfterBurst, "burst", "failures"},
+	{judge.AfterSweep, "sweep", ""}, // only the lesson "kinds" teaches containers
 }
 
 // englishTitle describes the bug in one clause.
@@ -98,7 +99,7 @@ func englishTitle(v *judge.Violation) string {
 // isPartOfCause reports whether a trigger belongs in the title of a symptom.
 func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
 	if symptom == judge.Failure {
-		return trigger == judge.AfterHighSequence // the one trigger that the title of a specific symptom names
+		return trigger == judge.AfterHighSequence || trigger == judge.AfterSweep // neither is a fault, which would excuse an error
 	}
 	return !symptom.Specific()
 }
@@ -134,6 +135,8 @@ func (f *Finding) Lesson() string {
 		return "second-try"
 	case v.Symptom == judge.Orphan && v.Triggers&judge.AfterTimeout != 0:
 		return "given-up"
+	case v.Triggers == judge.AfterSweep && isPartOfCause(judge.AfterSweep, v.Symptom):
+		return "kinds"
 	}
 	return topics[f.violation.Symptom].lesson
 }

@@ -94,7 +94,7 @@ func (s *State) noteEmptyRelease(c *Client, e Event) {
 
 // noteWait records how long a client has waited for a holder. After a fault, there may have been none.
 func (s *State) noteWait(d time.Duration) {
-	const harmless = AfterLongHold | AfterHighSequence // they affect no process or connection
+	const harmless = AfterLongHold | AfterHighSequence | AfterSweep // they affect no process or connection
 	if s.triggers&^harmless == 0 {
 		s.Notes.LongestWait = max(s.Notes.LongestWait, d)
 	}
@@ -211,5 +211,6 @@ func (s *State) report(v Violation) {
 			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(int(c.burstLosses))})
 		}
 	}
+	v.Reasons = slices.Concat(v.Reasons, s.swept)
 	s.Violation = &v
 }

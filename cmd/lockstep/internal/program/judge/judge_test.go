@@ -68,6 +68,8 @@ func parse(t *testing.T, script string) *Record {
 		case "repeats": // the request of the step before
 			r.Events[len(r.Events)-1].Repeats = MinRepeats
 			continue
+		case "sweep":
+			e = Event{Kind: Swept, Client: -1, Path: path}
 		case "close":
 			e.Kind, e.Msg.Class = Served, trace.Close
 		case "ok-early":
@@ -233,6 +235,8 @@ var rules = []struct{ name, script, want string }{
 	{"a short timeout that raises", "1 try; 1 error timed out", ""},
 	{"a short timeout with another error", "1 try; 1 error closed", "error error 32 [error]"},
 	{"an error", "1 acquire; 1 error KeyError", "error error 0 [error]"},
+	{"an error after a sweep", "1 sweep /l; 1 acquire; 1 error NoNode", "error error 512 [error container-deleted]"},
+	{"an acquire after a sweep", "1 sweep /l; " + handover, ""},
 	{"an error after a fault", "1 acquire; 1 lose-request create; 1 error ConnectionLoss", ""},
 	{"an error after recovery", "1 acquire; 1 lose-request create; 1 error ConnectionLoss; 1 reacquire; 1 error closed", "error error 8 [error recovered]"},
 	{"the lock's own timeout", queued + "2 wait; 2 error timed out", ""},

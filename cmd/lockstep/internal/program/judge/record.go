@@ -130,6 +130,7 @@ const (
 	LostReply
 	Burst // the LostRequest events that follow in this call are meant to use up its retries
 	LongHold
+	Swept        // the server deletes the empty container at Path; Client is -1
 	HighSequence // sequence numbers start just below 10
 
 	// Lockstep observes the whole run.

@@ -59,6 +59,7 @@ type State struct {
 	theft        []Reason        // the deletion of another client's znode, and where it came from
 	robbedHolder bool            // that client held the lock
 	overlaps     []overlap       // that the next survey decides
+	swept        []Reason        // the containers that the server has deleted
 }
 
 type request struct {
@@ -118,6 +119,9 @@ func (s *State) Apply(e Event) {
 		s.triggers |= AfterLongHold
 	case HighSequence:
 		s.triggers |= AfterHighSequence
+	case Swept:
+		s.triggers |= AfterSweep
+		s.swept = append(s.swept, Reason{Cause: ContainerDeleted, Path: e.Path})
 	case Surveyed:
 		s.checkBeliefs(c, e)
 	case Ticked:

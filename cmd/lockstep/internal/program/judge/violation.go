@@ -96,6 +96,7 @@ const (
 	AfterLongHold
 	AfterHighSequence
 	AfterBurst
+	AfterSweep
 )
 
 // triggerOf classifies a fault that is about to affect c.
@@ -181,6 +182,9 @@ const (
 	CarriedOn   Cause = "carried-on"
 	LostInARow  Cause = "lost-in-a-row"
 	AssumedExit Cause = "assumed-exit"
+
+	// So may an event that the lock does not expect.
+	ContainerDeleted Cause = "container-deleted"
 )
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)
