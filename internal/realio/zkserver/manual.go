@@ -154,6 +154,9 @@ func (m *Manual) Connect(client trace.Node, nc net.Conn) *ManualConn {
 // Closed reports whether the server has ended the connection. Its last messages may still be held.
 func (mc *ManualConn) Closed() bool { return mc.c.closing }
 
+// Session returns the connection's session, or 0 if it has none yet.
+func (mc *ManualConn) Session() int64 { return mc.c.session }
+
 // Receive processes a frame from the client, or the end of the connection if frame is nil. drop is 0,
 // [fault.DropRequest] or [fault.DropReply].
 func (mc *ManualConn) Receive(frame []byte, drop fault.Kind) {

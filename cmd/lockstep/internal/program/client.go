@@ -31,6 +31,11 @@ type client struct {
 	awaitsExpiry    bool // its delivered messages are kept back, to be sent together with the end of its connection
 	background      background
 
+	usedSessions []int64 // in the order of their first requests
+	lastSession  int64   // of its latest request
+	unreplaced   int     // sessions that have expired, less those that it has opened since
+	expiredAt    ticks
+
 	callStep int // the index of the step that made its latest call
 	callTime time.Time
 	sent     map[trace.Op]int // the requests of that call so far
@@ -64,8 +69,13 @@ func (c *client) connected() bool {
 	return slices.ContainsFunc(c.links, func(l *link) bool { return !l.Closed() })
 }
 
-// recovered reports whether the client has a working connection, as far as Lockstep can tell.
-func (c *client) recovered() bool { return c.connected() && !c.reconnecting && len(c.requests) == 0 }
+// hasAllSessions reports whether the client is connected, and has replaced each of its sessions that has expired.
+func (c *client) hasAllSessions() bool { return c.connected() && c.unreplaced == 0 }
+
+// recovered reports whether the client's connections work, as far as Lockstep can tell.
+func (c *client) recovered() bool {
+	return c.hasAllSessions() && !c.reconnecting && len(c.requests) == 0
+}
 
 // usesOldConnection reports whether the client has used the lock without ever connecting, as happens if the program
 // keeps its first connection in a static field.
@@ -162,7 +172,7 @@ func (r *run) identify(session int64) *client {
 	}
 	isOpening := func(c *client) bool { return c.In(trace.NotStarted) || len(c.links) < expected }
 	connectsInCall := func(c *client) bool { return !c.connected() && c.Busy() && !c.reconnecting }
-	replacesSession := func(c *client) bool { return !c.connected() && c.Fault == judge.Expiry }
+	replacesSession := func(c *client) bool { return !c.hasAllSessions() && c.Fault == judge.Expiry }
 	// The likeliest reason for a new session comes first.
 	for _, matches := range []func(*client) bool{isOpening, connectsInCall, replacesSession, (*client).Busy} {
 		if found := r.filter(matches); len(found) == 1 {
@@ -193,6 +203,9 @@ func (r *run) receive(c *client, q request) {
 	}
 	if q.msg.Class == trace.Open {
 		c.reconnecting = false
+	}
+	if q.msg.New && c.unreplaced > 0 {
+		c.unreplaced--
 	}
 	c.requests = append(c.requests, q)
 	r.touch(c)

@@ -6,7 +6,7 @@ import (
 	"lockstep/trace"
 )
 
-// This file expires a session between two requests of an acquire. No request fails, so a library that opens a new session
+// This file expires a session between two requests of a call. No request fails, so a library that opens a new session
 // by itself sends the next one there, and the lock must find out for itself that its znode is gone.
 
 // A client's thread that sends the next request races with the one that notices the end of the connection, and Lockstep
@@ -20,11 +20,11 @@ const (
 	gapPasses = 3
 )
 
-// pendingInAcquire returns the action that passes on the next request or notification of the client's acquire, or 0 if
-// there is none.
-func (c *client) pendingInAcquire() action {
+// pendingInCall returns the action that passes on the next request or notification of the client's acquire or release, or
+// 0 if there is none.
+func (c *client) pendingInCall() action {
 	switch {
-	case !c.In(trace.Acquiring):
+	case !c.In(trace.Acquiring) && !c.In(trace.Releasing):
 		return 0
 	case c.next().Class == trace.Request:
 		return serve
@@ -34,15 +34,15 @@ func (c *client) pendingInAcquire() action {
 	return 0
 }
 
-// expireAfter expires the session of c, after the action first if that is possible. The message and the end of the
+// expireAfter performs the expiry st, after the action st.after if that is possible. The message and the end of the
 // connection arrive together. Otherwise the client would have time to send its next request on the old connection.
-func (r *run) expireAfter(c *client, first action) {
+func (r *run) expireAfter(c *client, st step) {
 	switch {
-	case first == serve && c.next().Class == trace.Request:
+	case st.after == serve && c.next().Class == trace.Request:
 		r.serve(c, 0)
-	case first == deliver:
+	case st.after == deliver:
 	default:
-		r.inject(c, expire)
+		r.expire(c, st.session)
 		return
 	}
 	open := slices.DeleteFunc(slices.Clone(c.links), (*link).Closed)
@@ -52,7 +52,7 @@ func (r *run) expireAfter(c *client, first action) {
 	c.awaitsExpiry = true
 	r.flush(c)
 	c.awaitsExpiry = false
-	r.inject(c, expire)
+	r.expire(c, st.session)
 	for _, l := range open {
 		l.endsInGap = l.Closed() // another session of the client may have survived
 	}

@@ -27,11 +27,13 @@ type layout struct {
 	linksInOpen   int  // connections that a client makes without waiting for acquire; learned only for a shared port
 	deniesHolding bool // the client answered "no" to holds
 	hasContainers bool
+	sessions      int // that one client has at a time
 }
 
 // noteFeatures records what a run shows about the lock that calls for schedules of its own.
 func (l *layout) noteFeatures(r *run) {
 	l.hasContainers = l.hasContainers || r.hasContainers()
+	l.sessions = max(l.sessions, r.mostSessions)
 }
 
 // learnLayout runs one client alone. It returns an error if the program cannot be checked at all, and leaves any bug in

@@ -34,6 +34,7 @@ func (r *run) process(c *client, drop fault.Kind) {
 	c.requests = c.requests[1:]
 	r.processBackground(c, q.preceding)
 	r.locate(c, q)
+	c.noteSession(q)
 	if q.msg.Class == trace.Open {
 		r.observe(c, judge.Event{Kind: judge.Connected, Msg: q.msg})
 	}
@@ -46,6 +47,7 @@ func (r *run) process(c *client, drop fault.Kind) {
 	} else {
 		q.link.Receive(q.frame, drop)
 	}
+	r.mostSessions = max(r.mostSessions, len(c.sessions()))
 	r.observeZnodes(c)
 }
 

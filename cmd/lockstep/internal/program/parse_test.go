@@ -44,6 +44,7 @@ func FuzzParseSchedule(f *testing.F) {
 	f.Add("1o,2o,1a,1Rcreate,2t,2w,2a,1C")
 	f.Add("1o,2o,1a,2a,2B12get_children")
 	f.Add("1o,2o,1a,1r,1G,2a")
+	f.Add("1o,1a,1Z2,1E1")
 	f.Add("1o,1N,2o,1a,1E,1H,2D,2X")
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := ParseSchedule(text)

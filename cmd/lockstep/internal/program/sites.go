@@ -13,7 +13,7 @@ import (
 )
 
 // This file lets the program say where faults belong. One run without faults reveals the requests of its calls, and the
-// search then repeats that run with each fault at each of them, and with an expiry in each gap between those of an acquire.
+// search then repeats that run with each fault at each of them, and with an expiry in each gap between them.
 
 const (
 	// maxPolledSites is the number of sites for each operation of a call that polls. How many more times it polls depends on
@@ -37,9 +37,14 @@ type site struct {
 	nth  int             // among the call's requests with that operation, counting from 1
 
 	uncontended bool // the call is the first client's acquire, in which only gaps are probed
+	session     int  // that expires in a gap; see step
 }
 
 func (s site) String() string {
+	if n := s.session; n > 0 {
+		s.session = 0
+		return msg.T("site.session", "site", s.String(), "n", n)
+	}
 	if s.uncontended {
 		s.uncontended = false
 		return msg.T("site.uncontended", "site", s.String())
@@ -73,9 +78,24 @@ type tour struct {
 	sites  []site // that the run has passed
 	polled bool   // one of the two calls polls
 
-	// The requests and notifications that the acquires of the first two clients have passed. A lock that has lost its znode
-	// can go wrong in one way if the queue is empty, and in another if it is not.
-	messages [2][]site
+	// The messages that each of the gapCalls has passed.
+	messages [len(gapCalls)][]message
+}
+
+// A tourCall identifies a call of a tour.
+type tourCall struct {
+	client int
+	phase  trace.ProcPhase
+}
+
+// gapCalls lists the calls whose gaps are probed. A lock that has lost its znode can go wrong in one way if the queue is
+// empty, and in another if it is not. A release can do harm only if the lock has a successor.
+var gapCalls = [...]tourCall{{0, trace.Acquiring}, {1, trace.Acquiring}, {0, trace.Releasing}}
+
+// A message is a request or a notification of a call.
+type message struct {
+	site     site
+	sessions int // of the client at that time
 }
 
 // tourStrategy returns the strategy of a tour. Others overtake a client that is recovering from a fault, because that is
@@ -126,7 +146,7 @@ func (t *tour) visit(r *run, st step) (fault step, due bool) {
 	}
 	if t.visitGap(c, st.action) {
 		t.fired = true
-		return step{client: c.Index, action: expire, after: st.action}, true
+		return step{client: c.Index, action: expire, after: st.action, session: t.probe.site.session}, true
 	}
 	at, isSite := c.nextSite()
 	passesSite := st.action == serve && isSite && t.follows(r, c)
@@ -150,28 +170,37 @@ func (t *tour) visit(r *run, st step) (fault step, due bool) {
 	return fault, true
 }
 
-// visitGap notes the message that a passes on in the acquire of c, if any, and reports whether the probe's gap follows it.
+// visitGap notes the message that a passes on in the call of c, if any, and reports whether the probe's gap follows it.
 func (t *tour) visitGap(c *client, a action) bool {
-	if c.Index >= len(t.messages) || a != c.pendingInAcquire() {
+	call := slices.Index(gapCalls[:], tourCall{c.Index, c.Phase})
+	if call < 0 || a != c.pendingInCall() {
 		return false
 	}
-	passed := &t.messages[c.Index]
+	passed := &t.messages[call]
 	at, _ := c.nextSite()
-	at.uncontended = c.Index == 0
+	at.uncontended = c.Index == 0 && c.Phase == trace.Acquiring
 	if a == deliver {
 		at.op, at.nth = trace.NoOp, 1
-		for slices.Contains(*passed, at) {
+		for slices.ContainsFunc(*passed, func(m message) bool { return m.site == at }) {
 			at.nth++
 		}
 	}
-	*passed = append(*passed, at)
-	return t.probe == probe{at, expireInGap}
+	m := message{site: at, sessions: len(c.sessions())}
+	*passed = append(*passed, m)
+	at.session = t.probe.site.session
+	return t.probe == probe{at, expireInGap} && at.session <= m.sessions
 }
 
-// gaps returns the messages after which an acquire has gone on.
+// gaps returns the messages after which a call has gone on, once for each way to expire the client's sessions.
 func (t *tour) gaps() (all []site) {
 	for _, passed := range t.messages {
-		all = append(all, passed[:max(0, len(passed)-1)]...)
+		for _, m := range passed[:max(0, len(passed)-1)] {
+			for _, session := range sessionChoices(m.sessions) {
+				at := m.site
+				at.session = session
+				all = append(all, at)
+			}
+		}
 	}
 	return all
 }
@@ -201,7 +230,7 @@ func (o *Options) siteFaults() (faults []action) {
 // A coverage holds the probes of a search, and what has become of them.
 type coverage struct {
 	sites    []site
-	gaps     []site // the messages after which an acquire sends another request
+	gaps     []site // the messages after which a call sends another request
 	faults   []action
 	pending  []probe
 	taken    int // from pending

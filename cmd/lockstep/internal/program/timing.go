@@ -194,6 +194,8 @@ func (r *run) reacting(c *client) bool {
 		return false
 	case c.reconnecting, mayOpenSession:
 		return r.silence(c) <= toTicks(reconnectTime)
+	case usesLock && r.mayReplaceSession(c): // it is connected, but only in another session
+		return true
 	case idleAfterFault: // the library must notice its new connection before the next acquire
 		return r.silence(c) <= r.quiet
 	case holdsAfterFault && r.tasks.any(): // a background task must get to handle the fault before the release

@@ -207,6 +207,9 @@ func (s *State) report(v Violation) {
 		if c.assumedExit {
 			v.Reasons = append(v.Reasons, Reason{Cause: AssumedExit, Who: c.Index, Text: c.failure.Text})
 		}
+		if c.partlyExpired {
+			v.Reasons = append(v.Reasons, c.because(OneSession, ""))
+		}
 		if c.burstLosses.several() {
 			v.Reasons = append(v.Reasons, Reason{Cause: LostInARow, Who: c.Index, Text: strconv.Itoa(int(c.burstLosses))})
 		}

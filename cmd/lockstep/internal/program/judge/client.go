@@ -25,6 +25,7 @@ type Client struct {
 	burst          burstStage // of the call in progress
 	closed         bool       // it has closed a session, and has opened none since
 	failure        Reason     // the latest call that failed
+	partlyExpired  bool       // its latest expiry has spared another of its sessions
 	assumedExit    bool       // its crash stands for an exit after that call
 	carriedOn      *Reason    // the failed release after which it has called acquire again, or nil
 	exception      []string   // the output from the first exception in this call

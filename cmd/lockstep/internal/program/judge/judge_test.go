@@ -70,6 +70,8 @@ func parse(t *testing.T, script string) *Record {
 			continue
 		case "sweep":
 			e = Event{Kind: Swept, Client: -1, Path: path}
+		case "expire-other": // a session that has sent no request
+			e.Kind, e.Partial, e.KeepsWatch = Expiry, true, true
 		case "close":
 			e.Kind, e.Msg.Class = Served, trace.Close
 		case "ok-early":
@@ -296,6 +298,7 @@ var rules = []struct{ name, script, want string }{
 	{"an exception in a watcher", released + "2 notify; 2 watch a-0; 2 print Traceback (most recent call last):; 2 print KeyError; 1 stall",
 		"progress watcher-exception 0 [blocked exception]"},
 	{"ordinary output", released + "2 notify; 2 print no Error here; 1 stall", "progress lost-wakeup 0 [blocked ignored]"},
+	{"a watch in a session that survives", queued + "2 expire-other; 1 release; 1 delete a-0; 1 ok; 1 stall", "progress stuck 2 [blocked one-session]"},
 	{"a watch that has expired", queued + "2 expire; 2 loses b-1; 1 release; 1 delete a-0; 1 ok; 1 stall", "progress stuck 2 [blocked lost-watch]"},
 }
 

@@ -89,6 +89,9 @@ type Event struct {
 	Silence   time.Duration   // the time since the client last sent or received something
 	Churn     bool            // the lock's znodes have changed since the run last made progress
 	Beliefs   []Belief        // by client
+
+	Partial    bool // an expiry ends only one of the client's sessions
+	KeepsWatch bool // that is not the session of its last request
 }
 
 // A Kind is a type of event.

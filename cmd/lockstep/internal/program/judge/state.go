@@ -356,7 +356,8 @@ func (s *State) inject(c *Client, e Event) {
 		c.Stale = s.mayHaveWon(c)
 		c.Expired = true
 		c.Told = false
-		c.lostWatch = c.awaitsNotification(e)
+		c.lostWatch = c.awaitsNotification(e) && !e.KeepsWatch
+		c.partlyExpired = e.Partial
 	case LostRequest:
 		s.noteBurstLoss(c)
 	case LostReply:

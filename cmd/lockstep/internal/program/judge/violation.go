@@ -185,6 +185,7 @@ const (
 
 	// So may an event that the lock does not expect.
 	ContainerDeleted Cause = "container-deleted"
+	OneSession       Cause = "one-session"
 )
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)
