@@ -82,6 +82,7 @@ func (r *run) handleAnswer(c *client, a answer) {
 		return
 	}
 	r.observeWait(c)
+	r.noteLibraryError(c, a)
 	r.observe(c, judge.Event{Kind: kind, Text: a.text, Took: time.Since(c.callTime), Silence: time.Since(c.activeTime)})
 	switch {
 	case kind == judge.Unsupported:

@@ -30,6 +30,7 @@ type client struct {
 	reconnecting    bool
 	awaitsExpiry    bool // its delivered messages are kept back, to be sent together with the end of its connection
 	background      background
+	usesGoZooKeeper bool
 
 	usedSessions []int64 // in the order of their first requests
 	lastSession  int64   // of its latest request
@@ -121,6 +122,7 @@ func (r *run) readConn(c *client, nc net.Conn) {
 		if c != nil {
 			l.ManualConn = r.server.Connect(c.node, nc)
 			c.links = append(c.links, l)
+			c.usesGoZooKeeper = hello.NoReadOnly // the other libraries have sent that flag since ZooKeeper 3.4
 			r.receive(c, request{link: l, frame: frame, msg: zktrace.Open(hello)})
 		}
 	})
@@ -197,6 +199,7 @@ func (r *run) receive(c *client, q request) {
 		return
 	}
 	q.preceding = c.background.take()
+	r.noteReconnection(c, q.msg)
 	r.observeWait(c)
 	if r.mayBeAsleep(c) {
 		r.observeSilence(r.silence(c))

@@ -16,7 +16,7 @@ const (
 	maxGapAttempts = 8
 
 	// gapPasses is the number of clean runs that a gap needs, because not every miss can be seen. A library may fail the request
-	// without sending it, as go-zookeeper does in a few runs of a hundred, and as other libraries do after every expiry.
+	// without sending it, as go-zookeeper does in a few runs of a hundred even if it has enough addresses.
 	gapPasses = 3
 )
 
@@ -52,6 +52,7 @@ func (r *run) expireAfter(c *client, st step) {
 	c.awaitsExpiry = true
 	r.flush(c)
 	c.awaitsExpiry = false
+	r.watchReconnection(c)
 	r.expire(c, st.session)
 	for _, l := range open {
 		l.endsInGap = l.Closed() // another session of the client may have survived

@@ -145,6 +145,9 @@ func (out *Outcome) caveats() (all []string) {
 	if out.neverTimedOut() {
 		all = append(all, msg.T("caveat.never-timed-out"))
 	}
+	if out.coverage.missesEveryGap() {
+		all = append(all, msg.T("caveat.no-gaps"))
+	}
 	if out.lostExit != nil {
 		all = append(all, msg.T("caveat.exit"))
 	}
@@ -322,6 +325,9 @@ func (out *Outcome) doubts() (all []string) {
 	if out.lostExit != nil {
 		all = append(all, msg.T("note.exit"))
 		all = append(all, strings.Split(i18n.ErrorText(out.lostExit), "\n")[1:]...)
+	}
+	if out.coverage.lacksAddresses() {
+		all = append(all, msg.T("note.addresses"))
 	}
 	if text := out.coverage.explainOutlasted(); text != "" {
 		all = append(all, text)

@@ -95,7 +95,8 @@ var gapCalls = [...]tourCall{{0, trace.Acquiring}, {1, trace.Acquiring}, {0, tra
 // A message is a request or a notification of a call.
 type message struct {
 	site     site
-	sessions int // of the client at that time
+	request  requestKind // with any name
+	sessions int         // of the client at that time
 }
 
 // tourStrategy returns the strategy of a tour. Others overtake a client that is recovering from a fault, because that is
@@ -185,7 +186,7 @@ func (t *tour) visitGap(c *client, a action) bool {
 			at.nth++
 		}
 	}
-	m := message{site: at, sessions: len(c.sessions())}
+	m := message{site: at, request: kindOf(c.next()).withAnyName(), sessions: len(c.sessions())}
 	*passed = append(*passed, m)
 	at.session = t.probe.site.session
 	return t.probe == probe{at, expireInGap} && at.session <= m.sessions
@@ -229,6 +230,7 @@ func (o *Options) siteFaults() (faults []action) {
 
 // A coverage holds the probes of a search, and what has become of them.
 type coverage struct {
+	tour     *tour // that has found the sites
 	sites    []site
 	gaps     []site // the messages after which a call sends another request
 	faults   []action
@@ -240,10 +242,19 @@ type coverage struct {
 	// outlasted holds the length of each burst that has ended before its call's retries did. Such a site is not covered,
 	// because the lock's error handling has not run.
 	outlasted map[probe]int
+
+	failedByLibrary map[probe]bool // see wasFailedByLibrary
+	reopensAtOnce   bool           // go-zookeeper has replaced an expired session without a pause
 }
 
 func newCoverage(faults []action) coverage {
-	return coverage{faults: faults, attempts: map[probe]int{}, passes: map[probe]int{}, outlasted: map[probe]int{}}
+	return coverage{
+		faults:          faults,
+		attempts:        map[probe]int{},
+		passes:          map[probe]int{},
+		outlasted:       map[probe]int{},
+		failedByLibrary: map[probe]bool{},
+	}
 }
 
 // findSites runs a tour without faults, and plans the probes. It leaves any violation to the schedules that follow.
@@ -257,6 +268,7 @@ func (s *search) findSites(ctx context.Context) coverage {
 		s.layout.noteFeatures(s.execute(ctx, h, s.searchPace(), nil, strategy))
 	})
 	dependsOnTiming := func(at site) bool { return strategy.tour.polled && !at.uncontended && at.nth > maxPolledSites }
+	cov.tour = strategy.tour
 	cov.sites = slices.DeleteFunc(strategy.tour.sites, dependsOnTiming)
 	cov.gaps = slices.DeleteFunc(strategy.tour.gaps(), dependsOnTiming)
 	cov.pending = cov.probes()
@@ -297,6 +309,13 @@ func (cov *coverage) take() (p probe, ok bool) {
 func (cov *coverage) add(t *tour, r *result) (needsAnother bool) {
 	p := t.probe
 	cov.attempts[p]++
+	if r.reconnection.reopened && !r.reconnection.paused {
+		cov.reopensAtOnce = true
+	}
+	failedByLibrary := cov.wasFailedByLibrary(p.site, r.reconnection)
+	if failedByLibrary {
+		cov.failedByLibrary[p] = true
+	}
 	switch {
 	case r.verdict.Violation != nil: // the search reports it
 		return false
@@ -304,6 +323,8 @@ func (cov *coverage) add(t *tour, r *result) (needsAnother bool) {
 		return cov.attempts[p] < maxAttempts
 	case r.missedGap:
 		return cov.attempts[p] < maxGapAttempts
+	case failedByLibrary:
+		return cov.attempts[p] < maxAttempts
 	case r.abandoned != "":
 		return false
 	case p.action == burst && !r.verdict.RetriesUsedUp:
@@ -362,9 +383,6 @@ func (cov *coverage) describe() (lines []string) {
 			key = "sites.fault.missed"
 		}
 		lines = append(lines, msg.T(key, "fault", row.Fault, "n", row.Covered, "total", row.Sites, "missed", i18n.JoinItems(row.Missed...)))
-		if row.Fault == gapFaultName { // Lockstep cannot always see whether the library has done that
-			lines = append(lines, msg.T("sites.expiry"))
-		}
 	}
 	return lines
 }
