@@ -60,8 +60,9 @@ type checker struct {
 
 	// These fields change only while no run is in progress.
 	mode
-	layout      layout
-	startupTime time.Duration
+	layout       layout
+	startupTime  time.Duration
+	learnedAlone learned // before the search
 
 	// The runs share what they learn about the program. It affects their timing and their calls, but no verdict.
 	usesWatches, noTimeouts atomic.Bool
@@ -74,6 +75,7 @@ type checker struct {
 	out       Outcome
 	status    string
 	inquiries []*inquiry
+	hasFound  bool // FirstFinding has been called
 }
 
 // Check runs the program and checks its lock. It returns an error if the program does not follow the protocol. If ctx
@@ -137,6 +139,7 @@ func (ch *checker) check(ctx context.Context) (err error) {
 	if err := ch.learnLayout(ctx, hosts.host); err != nil {
 		return err
 	}
+	ch.learnedAlone = ch.copyLearned()
 	if ch.Schedule != nil {
 		hosts.stop()
 		if ch.replayGiven(ctx) {

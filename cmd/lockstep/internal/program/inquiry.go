@@ -129,7 +129,8 @@ func (ch *checker) keep(q *inquiry, c *confirmation) {
 	ch.mu.Lock()
 	defer ch.mu.Unlock()
 	v := c.verdict.Violation
-	if ch.FirstFinding != nil && len(ch.judged()) == 0 {
+	if ch.FirstFinding != nil && !ch.hasFound {
+		ch.hasFound = true
 		ch.FirstFinding(newFinding(c, v))
 	}
 	if q.hasOtherBugThan(v) { // shrinking has led to another bug, so keep both

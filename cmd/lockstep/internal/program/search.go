@@ -71,6 +71,9 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 		stop()
 		hosts.stop()
 		s.inquiring.Wait()
+		if ch.isolation == sharedProcess && s.next.isolation > sharedProcess && ctx.Err() == nil {
+			ch.forgetSharedSearch(ctx)
+		}
 		if !s.repeat || limited.Err() != nil {
 			return
 		}
@@ -254,6 +257,8 @@ func (s *search) reject(suspect *run, small Schedule) {
 		s.out.raced = true
 	}
 	switch {
+	case len(s.judged()) > 0 && s.isolation == sharedProcess && s.hasNewTasks(): // they may be other clients, and hide bugs
+		s.restart(mode{isolation: processPerClient})
 	case len(s.judged()) > 0: // the verdict is certain, and isolation would make the search much slower
 	case v.Symptom == judge.Exit && s.isolation == newProcesses: // the schedule is not the cause
 		s.fail(suspect.exit)

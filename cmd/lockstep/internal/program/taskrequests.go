@@ -51,6 +51,16 @@ func (t *taskRequests) add(kind requestKind) {
 	t.kinds[kind] = true
 }
 
+// set replaces all kinds.
+func (t *taskRequests) set(kinds []requestKind) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.kinds = map[requestKind]bool{}
+	for _, kind := range kinds {
+		t.kinds[kind] = true
+	}
+}
+
 // match returns the known kind that a request belongs to, if there is one.
 func (t *taskRequests) match(m trace.Msg) (kind requestKind, ok bool) {
 	kind = kindOf(m)
