@@ -15,10 +15,12 @@ import (
 //
 // Other libraries fail that request whatever their addresses, so their runs show what would really happen.
 
-const (
-	libraryPause  = time.Second
-	noServerError = "zk: could not connect to a server" // with which go-zookeeper fails the requests
-)
+const libraryPause = time.Second
+
+// noServerError is the error with which go-zookeeper fails the requests.
+//
+//i18n:ignore matched in a program's answer
+const noServerError = "zk: could not connect to a server"
 
 // A reconnection describes what a go-zookeeper client has done after an expiry between two requests.
 type reconnection struct {

@@ -26,6 +26,15 @@ func caseOptions(t *testing.T, name string, args ...string) Options {
 	return options(append([]string{python[0], filepath.Join(dir, name+".py")}, args...)...)
 }
 
+// reportOf returns the sentences of a report.
+func reportOf(out *Outcome) string {
+	report := fmt.Sprint(out.Verdict(), out.WithoutFaults(), out.Details())
+	for _, f := range out.Findings {
+		report += fmt.Sprint(f.Title(), f.Explanation(), f.Output())
+	}
+	return report
+}
+
 // TestSubtleCases checks the programs in testdata/cases, which once had a wrong verdict or explanation. Without -all, it
 // checks only those whose bugs the Go variants lack.
 func TestSubtleCases(t *testing.T) {
@@ -85,10 +94,7 @@ func TestSubtleCases(t *testing.T) {
 				o.Runs, o.Patience = cmp.Or(ciRuns[c.file], 4), 3*time.Second
 			}
 			out := mustCheck(t, o)
-			report := fmt.Sprint(out.Verdict(), out.WithoutFaults(), out.Details())
-			for _, f := range out.Findings {
-				report += fmt.Sprint(f.Title(), f.Explanation(), f.Output())
-			}
+			report := reportOf(out)
 			if (out.Finding != nil) != c.fails || !strings.Contains(report, c.want) || strings.Contains(report, c.wrong) {
 				t.Errorf("got %s, want failure = %v with %q and without %q", report, c.fails, c.want, c.wrong)
 			}

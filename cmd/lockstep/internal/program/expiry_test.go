@@ -6,7 +6,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/program/judge"
@@ -33,6 +35,9 @@ func TestExpiryBetweenAnyTwoRequests(t *testing.T) {
 			out := mustCheck(t, o)
 			if got := symptomsOf(out); !slices.Equal(got, want) {
 				t.Fatalf("found %q, want %q", got, want)
+			}
+			if out.coverage.lacksAddresses() {
+				t.Error("three addresses were taken for too few")
 			}
 			if want != nil {
 				o.Schedule = mustParse(t, out.Finding.Schedule.String())
@@ -121,6 +126,111 @@ func TestGapNeedsSeveralPasses(t *testing.T) {
 		}
 		if row := cov.report()[0]; row.Covered != c.covered {
 			t.Errorf("%s: got %+v, want %d covered", name, row, c.covered)
+		}
+	}
+}
+
+// The lock checks that the znode is its own and then deletes it, by which time it may be its successor's.
+func TestExpiryInRelease(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	command, _ := build(t, "go", true)
+	o := options(command[0], "single+ensemble")
+	o.Runs = defaultRuns
+	out := mustCheck(t, o)
+	if got := symptomsOf(out); !slices.Equal(got, []judge.Symptom{judge.Theft}) || !out.Finding.Schedule.has(expire) {
+		t.Fatalf("found %q, want a foreign delete after an expiry", got)
+	}
+	if gaps := fmt.Sprint(out.coverage.gaps); !strings.Contains(gaps, "exists #1 of release") {
+		t.Errorf("the gaps lack that of release: %s", gaps)
+	}
+}
+
+func TestEachSessionExpiresAlone(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for listensTo, want := range map[string][]judge.Symptom{"data": {judge.KeepsHolding}, "lock": nil} {
+		t.Run(listensTo, func(t *testing.T) {
+			t.Parallel()
+			o := caseOptions(t, "two-sessions", listensTo)
+			o.Runs = 2 * shortSearch
+			o.Patience = 4 * time.Second
+			out := mustCheck(t, o)
+			if got := symptomsOf(out); !slices.Equal(got, want) {
+				t.Fatalf("found %q, want %q", got, want)
+			}
+			if gaps := fmt.Sprint(out.coverage.gaps); !strings.Contains(gaps, "session 1 alone") || !strings.Contains(gaps, "session 2 alone") {
+				t.Errorf("the gaps lack a session: %s", gaps)
+			}
+			if want == nil {
+				return
+			}
+			o.Schedule = mustParse(t, out.Finding.Schedule.String())
+			if got := reportOf(mustCheck(t, o)); !strings.Contains(got, "only one of them had expired") {
+				t.Errorf("the replay does not name the session: %s", got)
+			}
+		})
+	}
+}
+
+func TestTooFewAddresses(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	t.Run("every gap is missed", func(t *testing.T) {
+		t.Parallel()
+		o := options(buildTicket(t), "later+one-address")
+		o.Runs = defaultRuns
+		out := mustCheck(t, o)
+		if err := out.Err(); err == nil || !strings.Contains(err.Error(), "address, address, address") {
+			t.Errorf("got the error %v, want the edit", err)
+		}
+		if got := reportOf(out); !strings.Contains(got, "expiry-between-requests: at 0 of 7") {
+			t.Errorf("some gap counts as covered: %s", got)
+		}
+	})
+	t.Run("a retry reaches the new session", func(t *testing.T) {
+		t.Parallel()
+		command, _ := build(t, "go", true)
+		o := options(command[0], "correct")
+		o.Budget = &check.Budget{check.Expiry: 1}
+		o.Runs = shortSearch
+		if out := mustCheck(t, o); out.Finding != nil || out.Err() != nil {
+			t.Errorf("got %s and the error %v", out.Verdict(), out.Err())
+		}
+	})
+}
+
+func TestGapAfterPauseOfLibrary(t *testing.T) {
+	request := func(op trace.Op, nth int) message {
+		return message{site: site{call: trace.Acquiring, op: op, nth: nth}, request: requestKind{op: op}}
+	}
+	list, create, watch := request(trace.GetChildren, 1), request(trace.Create, 1), request(trace.Exists, 1)
+	faultless := new(tour)
+	faultless.messages[1] = []message{list, create, request(trace.GetChildren, 2), watch}
+	paused := func(sequel message) reconnection { return reconnection{paused: true, sequel: sequel.request} }
+	for _, c := range []struct {
+		name    string
+		gap     message
+		seen    reconnection
+		covered bool
+	}{
+		{"the call fails", list, paused(message{}), false},
+		{"the call cleans up", list, paused(request(trace.Delete, 1)), false},
+		{"the call retries", list, paused(create), true},
+		{"the call may have started over", create, paused(list), false},
+		{"the call fails without a pause", list, reconnection{reopened: true}, true},
+		{"the library is another one", list, reconnection{}, true},
+	} {
+		out := &Outcome{coverage: newCoverage([]action{expireInGap})}
+		cov := &out.coverage
+		cov.tour = faultless
+		cov.gaps = []site{c.gap.site}
+		probed := &tour{probe: probe{c.gap.site, expireInGap}, fired: true}
+		for cov.add(probed, &result{reconnection: c.seen}) {
+		}
+		namesEdit := strings.Contains(fmt.Sprint(out.doubts()), "three times")
+		if covered := cov.report()[0].Covered == 1; covered != c.covered || namesEdit == covered || (out.Err() == nil) != covered {
+			t.Errorf("%s: got %+v, the notes %q and the error %v", c.name, cov.report(), out.doubts(), out.Err())
 		}
 	}
 }

@@ -91,7 +91,7 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 	s.out.coverage = coverage
 	s.updateStatus()
 	s.mu.Unlock()
-	more := func(i int) bool { return !s.isOutOfTime() || i < s.leastRuns() }
+	more := func(i int) bool { return !s.isOutOfTime() || s.isEssential(i) }
 	s.hosts.runAll(ctx, s.plannedRuns(), more, func(i int, h *host) {
 		script, strategy := s.planNext(i)
 		r := s.execute(ctx, h, s.searchPace(), script, strategy)
@@ -162,27 +162,40 @@ func (s *search) takeSecondLook(ctx, inquiryCtx context.Context) (repeated []*re
 func (s *search) planNext(i int) (Schedule, *strategy) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if i%2 == 1 {
-		if p, ok := s.out.coverage.take(); ok {
-			return nil, s.tourStrategy(p)
-		}
+	cov := &s.out.coverage
+	next := -1 // in cov.pending
+	switch {
+	case s.hasOnlyProbesLeft(i):
+		next = slices.IndexFunc(cov.pending, cov.isQuickAndUntried)
+	case i%2 == 1 && len(cov.pending) > 0:
+		next = 0
+	}
+	if next >= 0 {
+		return nil, s.tourStrategy(cov.take(next))
 	}
 	s.randomRuns++
 	return s.plan(s.randomRuns - 1)
 }
 
-// leastRuns returns the number of schedules that even a slow search tries.
-func (s *search) leastRuns() int {
+// hasOnlyProbesLeft reports whether a slow search with a finding has had its random schedules by schedule number i. It still
+// tries the quick probes, because the bug that it has found may have ended those schedules before their faults.
+func (s *search) hasOnlyProbesLeft(i int) bool {
+	return i >= minRuns/2 && s.isOutOfTime() && len(s.judged()) > 0
+}
+
+// isEssential reports whether even a slow search tries schedule number i.
+func (s *search) isEssential(i int) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	cov := &s.out.coverage
 	switch {
 	case s.out.lostExit != nil:
-		return s.out.exitSuspects
-	case len(s.judged()) > 0:
-		return minRuns / 2
+		return i < s.out.exitSuspects
+	case s.hasOnlyProbesLeft(i):
+		return slices.ContainsFunc(cov.pending, cov.isQuickAndUntried)
 	}
-	probes := s.out.coverage.taken + len(s.out.coverage.pending) // including their repeats
-	return probes + max(minRuns, probes)
+	probes := cov.taken + len(cov.pending) // including their repeats
+	return i < probes+max(minRuns, probes)
 }
 
 func (s *search) updateStatus() {

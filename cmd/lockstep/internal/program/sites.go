@@ -293,15 +293,17 @@ func (cov *coverage) probes() (all []probe) {
 	return all
 }
 
-// take returns the next probe, if one is left.
-func (cov *coverage) take() (p probe, ok bool) {
-	if len(cov.pending) == 0 {
-		return probe{}, false
-	}
-	p = cov.pending[0]
-	cov.pending = cov.pending[1:]
+// take removes and returns pending probe number i.
+func (cov *coverage) take(i int) probe {
+	p := cov.pending[i]
+	cov.pending = slices.Delete(cov.pending, i, i+1)
 	cov.taken++
-	return p, true
+	return p
+}
+
+// isQuickAndUntried reports whether a probe has yet to run, and is not a burst, which waits for many backoffs.
+func (cov *coverage) isQuickAndUntried(p probe) bool {
+	return p.action != burst && cov.attempts[p] == 0
 }
 
 // add records the result of a probe's run, and reports whether the probe needs another, as it does if it has not reached its

@@ -66,6 +66,7 @@ type Attempt struct {
 	foundNone   bool // that request was to watch a znode, which did not exist
 	notified    bool // a notification has reached the call since that request
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
+	interrupted bool // since that request, it has lost its connection while it waited for a notification
 
 	attemptLosses lossCount // the part of Client.burstLosses that this attempt has lost
 

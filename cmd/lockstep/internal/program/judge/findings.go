@@ -138,14 +138,14 @@ func (v *Violation) Explains(other *Violation) bool {
 }
 
 // Hides reports whether other is not worth confirming. If a property fails without faults and for an unknown reason, its
-// other symptoms say nothing new, unless a znode is evidence of them.
+// other symptoms say nothing new, unless a znode or an unanswered request is evidence of them.
 func (v *Violation) Hides(other *Violation) bool {
 	if v.Explains(other) {
 		return true
 	}
 	failsOutright := v.Vague() && v.Triggers == 0
-	hasZnodeAsEvidence := other.Symptom == Theft || other.Symptom == Orphan
-	return failsOutright && v.Property == other.Property && !hasZnodeAsEvidence
+	hasOwnEvidence := other.Symptom == Theft || other.Symptom == Orphan || other.Symptom == IgnoredLoss
+	return failsOutright && v.Property == other.Property && !hasOwnEvidence
 }
 
 // Vague reports whether the cause of v is unknown.

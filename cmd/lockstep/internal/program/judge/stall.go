@@ -30,9 +30,12 @@ func (s *State) checkStall(e Event) {
 	if e.Churn && slices.ContainsFunc(s.Clients, spins) {
 		v.Reasons = append(v.Reasons, Reason{Cause: Livelock})
 	}
-	hasWaitedForSomeone := len(busy) > 0 || slices.ContainsFunc(s.Clients, s.MayHaveKeptLock)
-	if hasWaitedForSomeone && e.Took > 0 {
+	switch {
+	case e.Took == 0:
+	case len(busy) > 0:
 		v.Reasons = append(v.Reasons, Reason{Cause: NoProgress, Time: e.Took})
+	case slices.ContainsFunc(s.Clients, s.MayHaveKeptLock):
+		v.Reasons = append(v.Reasons, Reason{Cause: Stayed, Time: e.Took})
 	}
 	v.addException(busy)
 	v.Timed = true
@@ -143,6 +146,8 @@ func (s *State) findStuck(busy []*Client, churn bool) *Violation {
 	switch {
 	case c.lostWatch:
 		return stuck(c, Stuck, c.because(LostWatch, ""))
+	case c.interrupted && !c.notified:
+		return stuck(c, Stuck, c.because(DisconnectedInWait, ""))
 	case isSilentSinceFault: // it has not looked at the lock again, so it has not misjudged what it saw
 		return stuck(c, Stuck)
 	case hasOnlyClaim && !churn: // while znodes come and go, it may be alone only for a moment

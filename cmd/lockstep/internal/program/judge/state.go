@@ -232,6 +232,7 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	c.notified = false
 	c.unanswered = false
 	c.lostWatch = false
+	c.interrupted = false
 	if s.layout.revealsLock(m) {
 		c.Stale = false
 	}
@@ -358,6 +359,8 @@ func (s *State) inject(c *Client, e Event) {
 		c.Told = false
 		c.lostWatch = c.awaitsNotification(e) && !e.KeepsWatch
 		c.partlyExpired = e.Partial
+	case Disconnect:
+		c.interrupted = c.interrupted || c.awaitsNotification(e)
 	case LostRequest:
 		s.noteBurstLoss(c)
 	case LostReply:

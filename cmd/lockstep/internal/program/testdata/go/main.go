@@ -75,7 +75,11 @@ func (l *lock) connect(address string) (conn *zk.Conn, err error) {
 	if variant == "one-connection" && first.Load() != nil {
 		return first.Load(), nil
 	}
-	conn, _, err = zk.Connect([]string{address}, 10*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)), zk.WithDialer(l.dial))
+	servers := []string{address}
+	if has("ensemble") { // the library then replaces an expired session without failing a request
+		servers = []string{address, address, address}
+	}
+	conn, _, err = zk.Connect(servers, 10*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)), zk.WithDialer(l.dial))
 	first.CompareAndSwap(nil, conn)
 	return conn, err
 }

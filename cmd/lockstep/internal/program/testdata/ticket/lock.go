@@ -1,6 +1,6 @@
 // This lock wins if no lower ticket is listed. If its session expires between two requests, the library opens a new one,
 // and the ticket is gone. The argument says in which listings the lock looks for its own ticket: never, first, later or always.
-// A second argument names a file; see failsOnce.
+// The suffix "+one-address" keeps the library from opening that session at once. A second argument names a file; see failsOnce.
 package main
 
 import (
@@ -14,6 +14,8 @@ import (
 )
 
 const room = "/tickets"
+
+var checkedListing, hasOneAddress = strings.CutSuffix(os.Args[1], "+one-address")
 
 type turnstile struct {
 	conn   *zk.Conn
@@ -50,7 +52,7 @@ func (t *turnstile) take() error {
 
 func (t *turnstile) await() error {
 	for listing := "first"; ; listing = "later" {
-		if os.Args[1] != "never" { // several gaps show that bug, so its check can afford to race with the library
+		if checkedListing != "never" { // several gaps show that bug, so its check can afford to race with the library
 			time.Sleep(10 * time.Millisecond)
 		}
 		names, _, err := t.conn.Children(room)
@@ -60,7 +62,7 @@ func (t *turnstile) await() error {
 		if len(names) == 0 && failsOnce() {
 			return zk.ErrConnectionClosed
 		}
-		checks := os.Args[1] == listing || os.Args[1] == "always"
+		checks := checkedListing == listing || checkedListing == "always"
 		if checks && !slices.Contains(names, t.ticket) {
 			return zk.ErrSessionExpired
 		}
@@ -94,7 +96,11 @@ func (t *turnstile) giveBack() error {
 
 func main() {
 	serve(func(address string) (client, error) {
-		conn, _, err := zk.Connect([]string{address, address, address}, 10*time.Second, zk.WithLogInfo(false))
+		servers := []string{address, address, address}
+		if hasOneAddress {
+			servers = servers[:1]
+		}
+		conn, _, err := zk.Connect(servers, 10*time.Second, zk.WithLogInfo(false))
 		t := &turnstile{conn: conn}
 		return client{acquire: t.take, release: t.giveBack, close: func() { conn.Close() }}, err
 	})

@@ -1,0 +1,108 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/check"
+	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/repotest/tier"
+)
+
+// expectFinding returns the first finding whose title and explanation have all the given parts.
+func expectFinding(t *testing.T, out *Outcome, parts ...string) *Finding {
+	t.Helper()
+	for _, f := range out.Findings {
+		text := fmt.Sprint(f.Title(), f.Explanation())
+		if !slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(text, part) }) {
+			return f
+		}
+	}
+	t.Fatalf("no finding says %q: %s", parts, reportOf(out))
+	return nil
+}
+
+func TestDefaultCheckDisconnectsWaiter(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	out := mustCheck(t, caseOptions(t, "queue_lock", "deleted-only"))
+	expectFinding(t, out, "a call never returns", "the disconnection itself must wake the waiter")
+}
+
+func TestDefaultCheckKeepsSessionAfterFailedRelease(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	out := mustCheck(t, caseOptions(t, "queue_lock", "bare-release"))
+	expectFinding(t, out, "an orphaned znode", "release failed", "kept its session")
+}
+
+// In one process, the lock's own mutex keeps two clients from finding the queue empty together.
+func TestDefaultCheckSeesThroughStaticMutex(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	o := caseOptions(t, "queue_lock", "static")
+	o.Patience = 4 * time.Second
+	expectFinding(t, mustCheck(t, o), "two clients hold the lock")
+}
+
+func TestFailedReleaseMayFinishInBackground(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	o := caseOptions(t, "late-cleanup")
+	o.Budget = &check.Budget{check.LostRequest: 1}
+	o.Runs = 12
+	out := mustCheck(t, o)
+	expect(t, out, "", "")
+	if row := out.coverage.report()[0]; row.Missed != nil || out.observed.AssumedExit != "" {
+		t.Errorf("got %+v, and assumed an exit after %q", row, out.observed.AssumedExit)
+	}
+}
+
+func TestDefaultCheckSweepsContainers(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	command, _ := build(t, "java", true)
+	for _, rounds := range []int{2, 1} {
+		o := options(append(command, "ReapedParent")...)
+		o.Rounds = rounds
+		o.Runs = shortSearch
+		f := expectFinding(t, mustCheck(t, o), "after the server deletes an empty container", "NoNode", "container /line")
+		o.Schedule = mustParse(t, f.Schedule.String())
+		expect(t, mustCheck(t, o), judge.NoErrors, "kinds")
+	}
+}
+
+func TestDefaultCheckSeparatesSharedHandle(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	command, _ := build(t, "java", true)
+	o := options(append(command, "SharedHandle")...)
+	o.Patience = 4 * time.Second
+	out := mustCheck(t, o)
+	expectFinding(t, out, "acquire succeeds although its request failed")
+	expectFinding(t, out, "a call never returns", "its session expired")
+	said := reportOf(out)
+	for _, f := range out.Findings {
+		said += transcript(f)
+	}
+	if strings.Contains(said, "background task") {
+		t.Errorf("the report names a background task: %s", said)
+	}
+}
+
+func TestRerunForgetsSharedSearch(t *testing.T) {
+	ch := new(checker)
+	ch.tasks.add(requestKind{pattern: "/health"})
+	ch.learnedAlone = ch.copyLearned()
+	ch.tasks.add(requestKind{pattern: "/lock"})
+	ch.usesWatches.Store(true)
+	ch.observeSleep(toTicks(time.Minute))
+	ch.known.Sleeps = true
+	ch.forgetSharedSearch(t.Context())
+	if got := ch.copyLearned(); fmt.Sprint(got) != fmt.Sprint(ch.learnedAlone) {
+		t.Errorf("the rerun starts with %+v, want %+v", got, ch.learnedAlone)
+	}
+}
