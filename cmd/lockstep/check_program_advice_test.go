@@ -3,6 +3,7 @@
 package main
 
 import (
+	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -59,4 +60,22 @@ func TestProgramCheckObeysRounds(t *testing.T) {
 	if status != exitCheckFailed || !strings.Contains(report, "two clients hold the lock") || !strings.Contains(report, "--rounds 2 -- ") {
 		t.Errorf("got the status %d, want two holders and a replay with the same rounds:\n%s", status, report)
 	}
+}
+
+// With one address, go-zookeeper hides the lock's bug, so the check must lead to the edit that reveals it.
+func TestProgramCheckAsksForThreeAddresses(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	lock, err := os.ReadFile("internal/program/testdata/ticket/lock.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := newProject(t, "", "--for go")
+	p.write("lockcheck/main.go", string(lock))
+	p.run(0, "go build -o ticket ./lockcheck")
+	report := p.run(exitInvalidInput, "lockstep check --hold 0s -- ./ticket never+one-address 2>&1")
+	if !strings.Contains(report, "zk.Connect([]string{address, address, address}") {
+		t.Errorf("the report does not name the edit:\n%s", report)
+	}
+	p.run(exitCheckFailed, "lockstep check --hold 0s -- ./ticket never")
 }
