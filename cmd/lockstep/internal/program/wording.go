@@ -121,7 +121,7 @@ func chapterName(v *judge.Violation) string {
 		return topics[judge.NoRecheck].chapter // a crashed client holds nothing, so its departure has misled a waiter
 	}
 	for _, t := range triggerTable {
-		if v.Triggers&t.trigger != 0 {
+		if v.Triggers&t.trigger != 0 && t.chapter != "" {
 			return t.chapter
 		}
 	}
