@@ -41,11 +41,12 @@ func TestReleasedAPI(t *testing.T) {
 	}
 	current := &apidiff.Module{Path: module}
 	for _, p := range all {
-		if p.Name != "main" && len(p.GoFiles) > 0 && !isInternal(p.PkgPath) {
+		if p.Name != "main" && len(p.GoFiles) > 0 && !isInternal(p.PkgPath) && !isUndocumented(p.Types) {
 			current.Packages = append(current.Packages, p.Types)
 		}
 	}
 	released, newNames := readAPI(t), string(must(os.ReadFile(newNamesFile))(t))
+	released.Packages = slices.DeleteFunc(released.Packages, isUndocumented)
 	for _, message := range incompatibleChanges(released, current) {
 		t.Error(message)
 	}
@@ -67,6 +68,9 @@ func TestReleasedAPI(t *testing.T) {
 		writeFile(t, keysFile, []byte(strings.Join(slices.Sorted(maps.Keys(keys)), "\n")+"\n"))
 	}
 }
+
+// isUndocumented reports whether a package may change freely, because the user docs do not show it.
+func isUndocumented(p *types.Package) bool { return p.Path() == module+"/check" }
 
 func incompatibleChanges(released, current *apidiff.Module) (messages []string) {
 	for _, change := range apidiff.ModuleChanges(released, resolveAliases(released, current)).Changes {
