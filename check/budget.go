@@ -1,8 +1,11 @@
 package check
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"lockstep/internal/service"
 	"lockstep/scenarios"
@@ -60,6 +63,17 @@ func (f Fault) String() string { return faultTable[f].flag }
 
 // Budget is the maximum number of faults of each kind in one run.
 type Budget [NumFaults]int
+
+// Flags returns the flags of "lockstep check" that select the budget.
+func (b Budget) Flags() string {
+	var flags []string
+	for f, n := range b {
+		if n > 0 {
+			flags = append(flags, fmt.Sprintf("--%v %d", Fault(f), n))
+		}
+	}
+	return cmp.Or(strings.Join(flags, " "), "--crash 0")
+}
 
 // MaxFaults is the largest count allowed in a [Budget].
 const MaxFaults = 15

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -460,6 +461,23 @@ func TestReductionsPreserveVerdicts(t *testing.T) {
 					t.Errorf("3 clients of %s with %v: %s, but %s: %s", name, b, want, variant, got)
 				}
 			}
+		}
+	}
+}
+
+func TestLargeCheckSettlesForFewerClients(t *testing.T) {
+	for _, test := range []struct {
+		lock                    string
+		clients, ample, settled int
+	}{
+		{"queue", 4, 1, 2},
+		{"queue", 4, 200, 3},
+		{"queue", 4, 100_000, 0},
+		{"semaphore", 4, 1, 3}, // it has two permits
+	} {
+		out := mustCheck(t, builtInPlan(t, test.lock, test.clients), Workload{}, Options{Budget: oneCrash, AmpleStates: test.ample, Runs: 1})
+		if !out.Holds() || out.Settled != test.settled || len(out.Plan.Processes) != cmp.Or(test.settled, test.clients) {
+			t.Errorf("%+v: got %s with %d of %d clients", test, out.Status(), out.Settled, len(out.Plan.Processes))
 		}
 	}
 }

@@ -63,8 +63,12 @@ func (s *searcher) keepsTrying(w *world) bool {
 
 // replayLoneWait reports a lock-out if the lone waiter in w gives up in the simulator.
 func (s *searcher) replayLoneWait(state int, w *world) {
-	s.lockOuts.endlessWaits++
 	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: lockedOut}, path: s.graph.path(state)}
+	c.awaitsLease = s.hasRunningLease(w)
+	if c.awaitsLease && s.options.ignoreLeaseStalls {
+		return
+	}
+	s.lockOuts.endlessWaits++
 	if f := s.reproduce(&c, s.options); f != nil && f.symptom != cannotFinish {
 		f.suffered.Budget = faultsIn(c.path)
 		s.result.Mistake = f

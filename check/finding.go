@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
@@ -38,8 +39,10 @@ type Finding struct {
 	cycleNarration      int  // which of the replay's narrations, counting from 1, announces a livelock's cycle; 0 if none does
 	needsReplacedParent bool // the same trial passes unless the lock's parent is replaced
 	followsStages       bool // the lock has passed every stage of its exercise, and a later check has found this run
+	awaitsLease         bool // a lock-out that the end of a lease would end; see lease_stall.go
 
-	ensembleCause ensembleCause // set only by tryEnsemble
+	idleTime      time.Duration // how long a missed wakeup can leave the lock idle; see missed_wakeup.go
+	ensembleCause ensembleCause // set only for a run on three servers; see exercise_ensemble.go
 }
 
 // A symptom tells how a violation shows, where its [ViolationKind] alone does not.
@@ -213,6 +216,8 @@ func (f *Finding) describe(text i18n.Messages) string {
 		return text.T("violation.herd")
 	case f.symptom == polling:
 		return text.T("violation.polling")
+	case f.idleTime > 0:
+		return text.T("violation.missed-wakeup", "timeout", f.idleTime.Round(time.Millisecond))
 	case f.symptom == rescued:
 		return text.T("violation.rescued")
 	case f.symptom == notReleased:

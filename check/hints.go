@@ -90,7 +90,7 @@ func settingsHint(r *lock.Recipe, t *trace.Trace) string {
 // before the delete can prevent it.
 func (f *Finding) reusedNameHint() string {
 	switch {
-	case f.isDeletionOfOnlyZnode():
+	case f.NeedsQueue():
 		return msg.T("hint.one-znode")
 	case f.What != TooManyHolders, !serviceOf(f.Run.Plan).Tree, !fromtrace.DeletesReusedName(f.Run.Trace):
 		return ""
@@ -100,9 +100,9 @@ func (f *Finding) reusedNameHint() string {
 	return msg.T("hint.fixed-names")
 }
 
-// isDeletionOfOnlyZnode reports whether an operator's delete has broken a lock in one znode. No repair within that design helps,
-// so the user should learn of it before fixing anything else.
-func (f *Finding) isDeletionOfOnlyZnode() bool {
+// NeedsQueue reports whether an operator's delete has broken a lock in one znode. No repair within that design helps, so the
+// user should learn of it before fixing anything else.
+func (f *Finding) NeedsQueue() bool {
 	return f.suffered.Budget[Deletion] > 0 && f.What == TooManyHolders && f.lockKinds() == cause.OneZnode
 }
 

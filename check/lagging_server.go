@@ -3,42 +3,45 @@ package check
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"lockstep/scenarios"
 )
 
-// These name the warnings about a lagging server.
+// These name the runs with a lagging server.
 const (
 	laggingServerUse = "lagging-server"
 	staleReadUse     = "stale-read"
 )
 
-// TryLaggingServer adds a warning to the outcome of a check of p, if a ZooKeeper lock survives a lost reply on one server,
-// but not when its client reconnects to a server that lags. It replaces the jobs of p, so it does not suit a scenario.
-func (out *Outcome) TryLaggingServer(ctx context.Context, p *scenarios.Plan) error {
+// TryLaggingServer completes the check of a ZooKeeper lock that survives a lost reply on one server. It returns the outcome of a
+// run in which the lock fails when its client reconnects to a server that lags, or else out. It replaces the jobs of p, so it does
+// not suit a scenario.
+func (out *Outcome) TryLaggingServer(ctx context.Context, p *scenarios.Plan) (*Outcome, error) {
 	if !out.canTryLag() {
-		return nil
+		return out, nil
 	}
 	lagged, err := runLagInEachMode(ctx, p)
-	if errors.Is(err, context.DeadlineExceeded) {
-		return nil // the verdict already assumes a single server
+	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		return out, nil // the verdict already assumes a single server
+	case lagged.hasMistake():
+		return lagged, nil
 	}
-	if lagged.hasMistake() {
-		trial := useTrial{name: lagUse(lagged.Mistake), clients: 2, finding: lagged.Mistake, severity: warns}
-		out.trials = append([]useTrial{trial}, out.trials...) // the verdict shows the run of its first warning
-	}
-	return err
-}
-
-// WarnsOfLag reports whether [Outcome.TryLaggingServer] has added a warning.
-func (out *Outcome) WarnsOfLag() bool {
-	return slices.ContainsFunc(out.trials, func(t useTrial) bool { return t.name == laggingServerUse || t.name == staleReadUse })
+	return out, err
 }
 
 func (out *Outcome) canTryLag() bool {
 	losesReplies := out.Budget[LostReply]+out.Budget[LostConnection] > 0
-	return serviceOf(out.Plan).Sessions && losesReplies && out.Found() == nil && len(out.Plan.Processes) > 1
+	return serviceOf(out.Plan).Sessions && losesReplies && out.Mistake == nil && len(out.Plan.Processes) > 1
+}
+
+// lagFailure returns the outcome for a run of [interruptEachWrite] that breaks the lock.
+func lagFailure(f *Finding) *Outcome {
+	out := &Outcome{Plan: f.Run.Plan, Budget: Budget{LostConnection: 1}, Result: &Result{Mistake: f}}
+	out.randomOnly = true // the assumptions of the search do not apply
+	out.failedUse = lagUse(f)
+	out.Notes = []string{envMsg.T("found."+out.failedUse, "violation", f)}
+	return out
 }
 
 func lagUse(f *Finding) string {
@@ -56,13 +59,10 @@ func runLagInEachMode(ctx context.Context, p *scenarios.Plan) (*Outcome, error) 
 		if err != nil {
 			return nil, err
 		}
-		out := &Outcome{Plan: p, Result: &Result{Complete: isComplete}}
-		if f != nil {
-			*out.findingSlot(f.What) = f
+		if f != nil && f.What != NeedsFencing {
+			return lagFailure(f), nil
 		}
-		if out.Mistake != nil {
-			return out, nil
-		}
+		out := &Outcome{Plan: p, Result: &Result{Complete: isComplete, Fencing: f}}
 		if !isComplete {
 			out.addDoubt(surveyText.T("lag-incomplete"))
 		}

@@ -49,7 +49,7 @@ func NewReport(r *Outcome, retries int) Report {
 		Rounds:      r.rounds(),
 		Complete:    r.Complete,
 		Runs:        r.Runs,
-		Reasons:     r.reasons(),
+		Reasons:     r.Reasons(),
 		Warnings:    r.warnings(),
 		Assumptions: r.assumptions(),
 		NotTried:    flagNames(r.untriedFaults(), ""),

@@ -64,9 +64,13 @@ func (m *model) acquireAlone(w *world, waiter int) *soloRun {
 				run.due[k] = forever
 			}
 		}
+		before := run.now
 		mv, ok := run.next(maxSoloMoves)
 		if !ok {
 			break
+		}
+		if c.Listening && mv.isTimer() {
+			run.listened += run.now - before
 		}
 		run.apply(run.state, mv)
 	}

@@ -214,9 +214,9 @@ func TestFaultyRecipesFail(t *testing.T) {
 		"queue-staying": {"queue", "timeout"}, "article": {"queue", "no-faults"}, "readwrite-any": {"readwrite", "no-faults"},
 		"readwrite-hasty": {"readwrite", "no-faults"}, "multi-greedy": {"multi", "timeout"}, "redis-naive": {"redis", "crash"},
 		"redis-tickets": {"redis-tickets-atomic", "no-faults"}, "redis-takeover": {"redis-takeover-atomic", "crash"},
+		"redisson-late": {"redisson", "no-faults"},
 	}
 	onlyDelay := map[string]string{
-		"redisson-late":     "a waiter that misses the release sleeps until the lease would have ended",
 		"redlock-abandoned": "abandoned keys delay the next client until they expire",
 		"redlock-unchecked": "it differs only if a delay uses up the lease, after which redlock needs fencing too",
 	}

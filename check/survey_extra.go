@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
-	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/lock"
@@ -14,54 +14,87 @@ import (
 )
 
 // The cases in this file are the grader's further checks, applied to any lock. They go beyond the survey's bound of one
-// fault on one server, so their failures are only warnings.
+// fault on one server.
 
 // extraStates is the default limit of each of their searches. It keeps a search to seconds.
 const extraStates = 200_000
 
-// An ExtraCase is the result of a check beyond the bounds of a [Survey]. It has no part in the survey's verdict.
+// An ExtraCase is the result of a check beyond the bounds of a [Survey]. A violation counts for the survey's verdict, but an
+// inconclusive outcome does not.
 type ExtraCase struct {
 	Name    string
 	Outcome *Outcome
-	Bounds  string // describes what was tried
-	Warning string // describes Outcome.Mistake, if there is one
-	Flags   string // flags of "lockstep check" that show that run, or "" if there are none
-	Fails   bool   // with those flags, the run is a counterexample rather than a warning
+	Bounds  string   // describes what was tried
+	Stall   *Finding // if Outcome has no bug, a lock-out that the end of a lease would end, or nil
+
+	// These concern Outcome.Mistake, or else Stall.
+	Description string
+	Flags       string // flags of "lockstep check" that fail with that run, or "" if there are none
+	Retries     int    // of a failed job in that run
 }
 
-// ExtraCases tries combined faults, a lagging server and a new session, where they apply. surveyed holds the outcomes of
-// the [Survey] by the names of its cases, and w and retries are what the caller has applied to all of those.
-// A fault that breaks the lock on its own is left out, because its failure would hide any other.
-func ExtraCases(ctx context.Context, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*Outcome) ([]ExtraCase, error) {
+// ExtraCases tries combined faults, a lagging server and a new session, where they apply, and yields each result when it is
+// known. surveyed holds the outcomes of the [Survey] by the names of its cases, and w and retries are what the caller has applied
+// to all of those. A fault that breaks the lock on its own is left out, because its failure would hide any other.
+func ExtraCases(ctx context.Context, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*Outcome) iter.Seq2[ExtraCase, error] {
 	o.MostStates = cmp.Or(o.MostStates, extraStates)
 	o.Runs = -1
 	o.skipVariants = true
-	s := &extraSurvey{plan: p, workload: w, retries: retries, options: o, surveyed: surveyed}
-	var all []ExtraCase
-	for _, extra := range []struct {
-		name    string
-		applies bool
-		run     func(context.Context) (ExtraCase, error)
-	}{
-		{"fault-pairs", s.canCombineFaults(), s.combineFaults},
-		{laggingServerUse, s.canLag(), s.lag},
-		{"new-session", s.canOpenNewSession(), s.openNewSession},
-	} {
-		if !extra.applies {
-			continue
+	s := extraSurvey{plan: p, workload: w, retries: retries, options: o, surveyed: surveyed}
+	return func(yield func(ExtraCase, error) bool) {
+		for _, extra := range []struct {
+			name    string
+			applies bool
+			run     extraCheck
+		}{
+			{"fault-pairs", s.canCombineFaults(), (*extraSurvey).combineFaults},
+			{laggingServerUse, s.canLag(), (*extraSurvey).lag},
+			{"new-session", s.canOpenNewSession(), (*extraSurvey).openNewSession},
+		} {
+			if !extra.applies {
+				continue
+			}
+			c, err := s.runPastStalls(ctx, extra.run)
+			c.Name = extra.name
+			if !yield(c, err) {
+				return
+			}
 		}
-		c, err := extra.run(ctx)
-		if errors.Is(err, context.DeadlineExceeded) {
-			c.Outcome = inconclusiveOutcome(p, surveyText.T("out-of-time"))
-		} else if errors.Is(err, lock.ErrInvalidCode) {
-			c.Outcome = inconclusiveOutcome(p, i18n.ErrorText(err))
-		} else if err != nil {
-			return nil, err
-		}
-		c.Name = extra.name
-		all = append(all, c)
 	}
-	return all, nil
+}
+
+// An extraCheck runs one extra case.
+type extraCheck func(*extraSurvey, context.Context) (ExtraCase, error)
+
+// runPastStalls runs a case. A search stops at its first violation, so if that is only a stall, it runs the case again to find
+// any other.
+func (s extraSurvey) runPastStalls(ctx context.Context, check extraCheck) (ExtraCase, error) {
+	c, err := s.run(ctx, check)
+	if err != nil || !c.Outcome.Mistake.isLeaseStall() {
+		return c, err
+	}
+	s.options.ignoreLeaseStalls = true
+	past, err := s.run(ctx, check)
+	if err != nil || past.Outcome.Mistake != nil {
+		return past, err
+	}
+	c.Stall = c.Outcome.Mistake
+	c.Outcome = past.Outcome
+	return c, nil
+}
+
+// run makes a case inconclusive if it runs out of time or reaches invalid code.
+func (s *extraSurvey) run(ctx context.Context, check extraCheck) (ExtraCase, error) {
+	c, err := check(s, ctx)
+	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		c.Outcome = inconclusiveOutcome(s.plan, surveyText.T("out-of-time"))
+	case errors.Is(err, lock.ErrInvalidCode):
+		c.Outcome = inconclusiveOutcome(s.plan, i18n.ErrorText(err))
+	default:
+		return c, err
+	}
+	return c, nil
 }
 
 func inconclusiveOutcome(p *scenarios.Plan, reason string) *Outcome {
@@ -150,6 +183,9 @@ func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 	for _, p := range plansByMode(s.plan) {
 		search := func(mix faultMix) (*Outcome, error) {
 			bounded := mapJobs(planForMix(p, mix, clients), s.limitTimeouts)
+			if s.pairRetries() == 0 {
+				bounded = mapJobs(bounded, withoutRetry)
+			}
 			return searchMix(ctx, w.Apply(bounded), s.options, mix)
 		}
 		for _, mix := range all.splitForSearch() {
@@ -170,6 +206,22 @@ func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 		}
 	}
 	return c, nil
+}
+
+// pairRetries returns how often a client of the combined faults may try again. The grader's client does so once.
+func (s *extraSurvey) pairRetries() int {
+	if s.options.Open.Retries {
+		return max(s.retries, 1)
+	}
+	return s.retries
+}
+
+// withoutRetry returns a job of [planForMix] in which a failed acquire ends the job.
+func withoutRetry(job []scenarios.Task) []scenarios.Task {
+	if job[0].Does == "try" {
+		return slices.Concat(job[0].Do, job[1:])
+	}
+	return job
 }
 
 // limitTimeouts shortens the timeouts of a job that exceed the caller's.
@@ -198,39 +250,34 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 	found := c.Outcome.Mistake
 	mix := found.suffered
 	w := s.workload
-	retries := max(s.retries, 1) // the grader's client tries again after any error
-	var flags []string
-	for f, n := range mix.Budget {
-		if n > 0 {
-			flags = append(flags, fmt.Sprintf("--%v %d", Fault(f), n))
-		}
-	}
-	if flags == nil {
-		flags = append(flags, "--crash 0")
-	}
+	retries := s.pairRetries()
+	flags := mix.Budget.Flags()
 	if mix.timeout {
 		w.Timeout = w.limitTimeout(surveyTimeout)
-		flags = append(flags, fmt.Sprintf("--give-up %v", w.Timeout))
+		flags += fmt.Sprintf(" --give-up %v", w.Timeout)
 	}
-	flags = append(flags, fmt.Sprintf("--again %d", retries))
+	flags += fmt.Sprintf(" --again %d", retries)
 	if found.What == LostUpdate || found.symptom == fencedOut {
 		w.Writes = true
-		flags = append(flags, "--writes")
+		flags += " --writes"
 	}
-	repeated, err := s.searchByFlags(ctx, w, retries, mix.Budget)
+	byFlags := *s
+	byFlags.options.ignoreLeaseStalls = false // as in the command
+	repeated, err := byFlags.searchByFlags(ctx, w, retries, mix.Budget)
 	if err != nil {
 		return c, err
 	}
-	if repeated.Mistake != nil {
+	isMilder := repeated.Mistake.isLeaseStall() && !found.isLeaseStall()
+	if repeated.Mistake != nil && !isMilder {
 		c.Outcome = repeated
-		c.Flags = strings.Join(flags, " ")
-		c.Fails = true
+		c.Flags = flags
+		c.Retries = retries
 	}
 	faults := msg.T("bounds.no-faults")
 	if names := mix.names(); names != nil {
 		faults = i18n.ListAll(names)
 	}
-	c.Warning = surveyText.T("warning.pairs", "faults", faults, "violation", c.Outcome.Mistake)
+	c.Description = surveyText.T("found.pairs", "faults", faults, "violation", c.Outcome.Mistake)
 	return c, nil
 }
 
@@ -245,7 +292,7 @@ func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
 	c.Outcome = out
 	if out.hasMistake() {
 		c.Flags = fmt.Sprintf("--%v 1", LostReply) // see Outcome.TryLaggingServer
-		c.Warning = envMsg.T("found."+lagUse(out.Mistake), "violation", out.Mistake)
+		c.Description = out.Notes[0]
 	}
 	return c, err
 }
@@ -266,10 +313,12 @@ func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 	}
 	out, err := s.searchByFlags(ctx, w, s.retries, Budget{Expiry: 1})
 	c.Outcome = out
-	if out.hasMistake() {
+	c.Retries = s.retries
+	if !s.options.ignoreLeaseStalls { // otherwise the command would stop at the stall
 		c.Flags = flags
-		c.Fails = true
-		c.Warning = surveyText.T("warning.new-session", "violation", out.Mistake)
+	}
+	if out.hasMistake() {
+		c.Description = surveyText.T("found.new-session", "violation", out.Mistake)
 	}
 	return c, err
 }

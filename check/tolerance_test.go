@@ -42,7 +42,6 @@ func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
 	}{
 		{"backoff", readBase(t, "retries/backoff").Inlined(), noFaults, livelock},
 		{"delayed release", editedRecipe(t, "redis", `"del", KEYS[1]`, `"pexpire", KEYS[1], 3000`), noFaults, handover},
-		{"silent release", editedRecipe(t, "redisson", `redis.call("publish", KEYS[2], ARGV[1])`, ""), noFaults, handover},
 		{"lost request", builtIn("queue"), oneLostRequest, faultError},
 		{"semaphore", builtIn("semaphore"), noFaults, permit},
 		{"queue", builtIn("queue"), oneCrash, ""},

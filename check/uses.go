@@ -11,7 +11,8 @@ import "lockstep/scenarios"
 type Open struct {
 	Jobs    bool // the plans stand for any use of the recipe, and not for the jobs of a scenario
 	Clients bool // a use may have more clients than the plans
-	Crashes bool // if the budget has a crash, a violation may need one for each permit of a semaphore
+	Crashes bool // if the budget has a crash, a violation may need two, or one for each permit of a semaphore
+	Retries bool // an extra case may let a client try again after an error
 }
 
 // A use is a way to use a lock that the main search does not cover.
@@ -38,6 +39,7 @@ type useFaults uint8
 const (
 	withoutFaults useFaults = iota
 	faultsOfCheck
+	twoCrashes
 	crashPerPermit
 )
 
@@ -72,6 +74,9 @@ var uses = []use{
 
 	// A writer that becomes a reader may let a waiting writer in.
 	{name: "downgrade", when: (*subject).choosesJobs, plans: (*subject).downgrades, faults: faultsOfCheck},
+
+	// A waiter may check the queue again after the first crash ahead of it, but not after the second.
+	{name: "two-crashes", when: (*subject).mayCrashTwice, plans: (*subject).fourClients, faults: twoCrashes},
 
 	// An inner release may free the lock. That is no failure, because an idempotent acquire behaves in the same way.
 	{name: "nested", when: (*subject).choosesJobs, plans: (*subject).intendedNesting, severity: warns},
@@ -121,6 +126,11 @@ func (s *subject) mayLeakPermits() bool {
 		return false
 	}
 	return crashes < s.capacity() || len(s.out.Plan.Processes) <= s.capacity()
+}
+
+// mayCrashTwice reports whether a ZooKeeper lock is checked with a crash, and the caller has left their number open.
+func (s *subject) mayCrashTwice() bool {
+	return s.choosesJobs() && serviceOf(s.out.Plan).Sessions && s.options.Open.Crashes && s.options.Budget[Crash] > 0
 }
 
 // mayWastePermits excludes a semaphore that is known to leak, which would get two warnings for one bug.

@@ -166,6 +166,17 @@ func (s *subject) twoWaiters() (plans []*scenarios.Plan) {
 	return plans
 }
 
+// fourClients returns a plan for each mode in which one of four clients has to wait.
+func (s *subject) fourClients() (plans []*scenarios.Plan) {
+	const clients = 4
+	for _, t := range s.modes() {
+		if t.capacity < clients {
+			plans = append(plans, s.planOf(t.copies(clients)...))
+		}
+	}
+	return plans
+}
+
 func (s *subject) returnToFullLock() (plans []*scenarios.Plan) {
 	if s.rounds > 0 { // the main search has all the rounds that are allowed
 		return nil

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"slices"
 	"strconv"
 
 	"lockstep/internal/i18n"
@@ -14,12 +15,15 @@ func (r *Result) Warned() *Finding {
 			return t.finding
 		}
 	}
+	if r.wakeupWarnings() != nil {
+		return r.missedWakeup
+	}
 	return nil
 }
 
 // warnings describes the behavior that is probably a bug, but does not fail the check.
 func (out *Outcome) warnings() []string {
-	return append(out.useFindings(warns), out.tolerance.warnings()...)
+	return slices.Concat(out.useFindings(warns), out.wakeupWarnings(), out.tolerance.warnings())
 }
 
 // useFindings describes the findings of the given severity.

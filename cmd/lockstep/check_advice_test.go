@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"lockstep/check"
 	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -127,7 +128,7 @@ func (f *adviceFollower) saveAndRun(c printedCheck) {
 // follow runs each check that c advises, and so on, to the given depth.
 func (f *adviceFollower) follow(c printedCheck, depth int) {
 	for _, args := range f.checksIn(c) {
-		if f.settings(args) == f.settings(c.args) {
+		if f.settings(args) == f.settings(c.args) { // with --tui, a survey opens a run that no other flags select
 			f.Errorf("%v advises itself:\n%s", c, c.text)
 			continue
 		}
@@ -171,13 +172,13 @@ func TestAdviceWorks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := &adviceFollower{T: t, done: map[string]printedCheck{}}
-			for _, flags := range []string{"", "--all-faults", "--states 20"} {
+			for _, flags := range []string{"", "--crash 1", "--crash 1 --states 20"} {
 				args := slices.Concat(subjects[name], strings.Fields(flags), []string{"--runs", "2"})
 				first := f.run(args)
 				if first.isRejected() { // some files are invalid on purpose
 					continue
 				}
-				if flags == "--all-faults" {
+				if flags == "" {
 					checkEndingNamesCases(t, first.text)
 				}
 				f.follow(first, 2)
@@ -213,7 +214,7 @@ func TestLargeSearchIsOfferedBoundsThatFinish(t *testing.T) {
 
 // This lock's list of tries grows without end, so every limit on memory stops its search.
 func TestMemoryLimitLeadsToNoLargerOne(t *testing.T) {
-	out := string(runCheck(t, strings.Fields("../../check/testdata/piles/variable.star --clients 2 --lost-reply 1 --memory 2 --runs 1")...))
+	out := string(runCheck(t, strings.Fields("../../check/testdata/piles/variable.star --clients 2 --crash 1 --memory 2 --runs 1")...))
 	if !strings.Contains(out, "memory limit of 2 MB") || strings.Contains(out, "\nNext:") {
 		t.Errorf("want the limit as the reason, and no next command, got\n%s", out)
 	}
@@ -236,7 +237,7 @@ def release(my):
 `
 	for listing, wantsAdvice := range map[string]bool{"children()": true, "sorted(children())": false, "sorted(retry(children))": false} {
 		file := new(fixCase).save(t, strings.Replace(recipe, "LISTING", listing, 1))
-		out := string(runCheck(t, file, "--clients", "4", "--states", "400", "--runs", "1"))
+		out := string(runCheck(t, file, "--crash", "1", "--clients", "4", "--states", "400", "--runs", "1"))
 		if !strings.HasPrefix(out, "INCONCLUSIVE") || strings.Contains(out, "sorted(children())") != wantsAdvice {
 			t.Errorf("%s: want the advice to sort: %v, got\n%s", listing, wantsAdvice, out)
 		}
@@ -255,15 +256,15 @@ func TestExtraCasesFinish(t *testing.T) {
 func TestPairsIncludeARestart(t *testing.T) {
 	tier.Slow(t)
 	got := checkJSON[surveyJSON](t, surveyArgs(adviceLocks+"name-as-mark.star --clients 2")...).Extras[0]
-	if !strings.Contains(got.Warning, "restart") || !strings.HasPrefix(followCommand(t, got.Command), "FAIL") {
-		t.Errorf("want a warning about a restart, with a command that fails, got %+v", got)
+	if got.Verdict != check.Fail || !strings.Contains(got.Warning, "restart") || !strings.HasPrefix(followCommand(t, got.Command), "FAIL") {
+		t.Errorf("want a failure with a restart, with a command that fails, got %+v", got)
 	}
 }
 
 func TestUnusedPermitIsAWarning(t *testing.T) {
 	const warning = "keeps waiting although"
 	for lock, warns := range map[string]bool{adviceLocks + "idle-permit.star": true, "semaphore": false} {
-		out := strings.Join(strings.Fields(string(runCheck(t, lock, "--runs", "1"))), " ")
+		out := strings.Join(strings.Fields(string(runCheck(t, lock, "--crash", "1", "--runs", "1"))), " ")
 		if !strings.HasPrefix(out, "PASS") || strings.Contains(out, warning) != warns {
 			t.Errorf("%s: want a pass, with a warning: %v, got\n%s", lock, warns, out)
 		}
@@ -313,7 +314,7 @@ func TestFewerClientsAreAdvisedOnlyIfOneStillWaits(t *testing.T) {
 		"queue --clients 3 --states 100":     true,
 		"semaphore --clients 3 --states 100": false,
 	} {
-		out := string(runCheck(t, strings.Fields(args+" --runs 1")...))
+		out := string(runCheck(t, strings.Fields(args+" --crash 1 --runs 1")...))
 		if !strings.Contains(out, "state limit") || strings.Contains(out, "Fewer clients") != wantsAdvice {
 			t.Errorf("%s: want a limit, and the advice to use fewer clients: %v, got\n%s", args, wantsAdvice, out)
 		}

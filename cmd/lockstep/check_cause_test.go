@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,6 +39,17 @@ func runCheck(t *testing.T, args ...string) []byte {
 		t.Fatalf("check %s: %v", strings.Join(args, " "), err)
 	}
 	return out
+}
+
+// faultFlagPattern matches a flag that selects the faults of a check.
+var faultFlagPattern = regexp.MustCompile(`^--(crash|lost-\w+|expiry|restart|delete|takeover|partition|clock-jump|new-session|all-faults)\b`)
+
+// orOneCrash adds "--crash 1" to the arguments of a check, unless they select its faults.
+func orOneCrash(args ...string) []string {
+	if slices.ContainsFunc(args, faultFlagPattern.MatchString) {
+		return args
+	}
+	return append(slices.Clip(args), "--crash", "1")
 }
 
 func checkJSON[T any](t *testing.T, args ...string) (result T) {
@@ -98,7 +110,7 @@ func TestCausesOfSamples(t *testing.T) {
 }
 
 func TestReportEndsWithTheCause(t *testing.T) {
-	got := string(runCheck(t, filepath.Join(causesDir, "timeout-leaves-znode.star")))
+	got := string(runCheck(t, filepath.Join(causesDir, "timeout-leaves-znode.star"), "--crash", "1"))
 	want := `its acquire times out.
 
 Cause:  c2 gave up and left _c_c2#1-lock-1 behind. Its session is still open, so
@@ -152,7 +164,7 @@ func TestSymptomsWithoutACause(t *testing.T) {
 		causesDir + "/ticket-first-skips-poll.star",           // likewise
 		causesDir + "/ticket-counts-children.star",            // likewise
 	} {
-		report := checkJSON[check.Report](t, strings.Fields(args)...)
+		report := checkJSON[check.Report](t, orOneCrash(strings.Fields(args)...)...)
 		if report.Found == "" || report.Cause != nil {
 			t.Errorf("%s: found %q with the cause %+v, want a symptom alone", args, report.Found, report.Cause)
 		}
@@ -168,7 +180,7 @@ func TestDataThatDecidesNothingHidesNoCause(t *testing.T) {
 
 // The senior client repeats its create in each lap and ignores NodeExists, but waits only for the other client.
 func TestRepeatedCreateIsNoWait(t *testing.T) {
-	report := checkJSON[check.Report](t, filepath.Join(causesDir, "senior-waits-untimed.star"), "--clients", "2")
+	report := checkJSON[check.Report](t, filepath.Join(causesDir, "senior-waits-untimed.star"), "--clients", "2", "--crash", "1")
 	if report.Cause != nil {
 		t.Errorf("got the cause %+v, want none", report.Cause)
 	}

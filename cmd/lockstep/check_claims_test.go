@@ -20,7 +20,7 @@ const unexplainedLocks = "testdata/unexplained/"
 // checkWords returns the output of a check on one line.
 func checkWords(t *testing.T, args string) string {
 	t.Helper()
-	return strings.Join(strings.Fields(string(runCheck(t, strings.Fields(args+" --runs 2")...))), " ")
+	return strings.Join(strings.Fields(string(runCheck(t, orOneCrash(strings.Fields(args+" --runs 2")...)...))), " ")
 }
 
 func wantWords(t *testing.T, text string, wants ...string) {
@@ -112,7 +112,7 @@ func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
 
 func TestOneZnodeIsRuledOutBeforeOtherFixes(t *testing.T) {
 	tier.Slow(t)
-	const hint = "No lock in one znode passes the case delete"
+	const hint = "A lock in one znode fails the case delete"
 	before, _, hasFix := strings.Cut(checkWords(t, unexplainedLocks+"one-znode.star --all-faults"), "Fix:")
 	if !hasFix || !strings.Contains(before, hint) {
 		t.Errorf("want the hint before a fix, got\n%s", before)
@@ -140,7 +140,7 @@ func TestUnknownCauseShowsLastLines(t *testing.T) {
 		"table --crash 1": {cause.LastRequest, "sql"},
 		"../../check/testdata/verdicts/10-in-order.star --clients 2": {cause.LastRequest, "attempt(set,"}, // in a file that it loads
 	} {
-		report := checkJSON[check.Report](t, strings.Fields(args+" --runs 2")...)
+		report := checkJSON[check.Report](t, orOneCrash(strings.Fields(args+" --runs 2")...)...)
 		matches := func(w cause.Whereabouts) bool { return w.Did == want.did && strings.Contains(w.Code, want.code) }
 		if report.Cause != nil || !slices.ContainsFunc(report.LastLines, matches) {
 			t.Errorf("%s: want no cause and %v, got %+v and %+v", args, want, report.Cause, report.LastLines)
@@ -180,7 +180,7 @@ func TestLastLinesBlameOnlyTheRequestThatTookTheLock(t *testing.T) {
 		"other-key.star --expiry 1":           {`c1 deleted c2: delete("k")`},
 		"last-seen.star":                      nil,
 	} {
-		report := checkJSON[check.Report](t, strings.Fields(unexplainedLocks+args)...)
+		report := checkJSON[check.Report](t, orOneCrash(strings.Fields(unexplainedLocks+args)...)...)
 		var got []string
 		for _, w := range report.LastLines {
 			if w.Other != "" {

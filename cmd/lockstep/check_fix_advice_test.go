@@ -77,7 +77,7 @@ func TestAdviceSuitsTheLock(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			args := append([]string{new(fixCase).save(t, test.recipe), "--runs", "1"}, strings.Fields(test.flags)...)
-			out := string(runCheck(t, args...))
+			out := string(runCheck(t, orOneCrash(args...)...))
 			unwrapped := strings.Join(strings.Fields(out), " ")
 			if !strings.HasPrefix(out, test.verdict.Label()) {
 				t.Errorf("want the verdict %s, got\n%s", test.verdict.Label(), out)

@@ -155,7 +155,7 @@ func (c *fixCase) judge(t *testing.T, recipe string) (found *cause.Report, passe
 	}
 	report := cached(&reports, [...]string{recipe, c.Flags, c.Job, c.World}, func() check.Report {
 		args := append([]string{file, "--runs", "5"}, strings.Fields(c.Flags)...)
-		return checkJSON[check.Report](t, c.withClients(recipe, args)...)
+		return checkJSON[check.Report](t, orOneCrash(c.withClients(recipe, args)...)...)
 	})
 	return report.Cause, report.Verdict == string(cmp.Or(c.Verdict, check.Pass))
 }

@@ -19,7 +19,7 @@ func (c *checkCommand) stepPastLimit(cmd *cobra.Command, flags string, open ...*
 	if len(limited) == 0 {
 		return "", ""
 	}
-	again := func(added string) string { return checkLine(cmd, flags+" "+added, "save", "force", "tui") }
+	again := func(added string) string { return checkLine(cmd, flags+" "+added) }
 	if clients := finishedClients(c.plan, limited); clients > 0 {
 		return surveyText.T("next.fewer-clients", "n", clients), again(fmt.Sprintf("--clients %d", clients))
 	}

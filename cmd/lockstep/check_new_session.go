@@ -27,5 +27,5 @@ func (c *checkCommand) offerNewSession(w io.Writer, cmd *cobra.Command, p *scena
 	}
 	fmt.Fprintln(w)
 	printHanging(w, "", 0, checkText.T("offer.new-session"))
-	fmt.Fprintln(w, "  "+checkLine(cmd, "--new-session", "save", "force", "tui"))
+	fmt.Fprintln(w, "  "+checkLine(cmd, "--new-session"))
 }

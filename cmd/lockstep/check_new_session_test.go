@@ -68,7 +68,7 @@ func TestNewSessionVerdicts(t *testing.T) {
 func TestNewSessionIsOfferedAfterAnExpiry(t *testing.T) {
 	for args, want := range map[string]string{
 		"herd --expiry 1":    " check herd --clients=2 --expiry=1 --runs=1 --new-session\n",
-		"herd":               "",
+		"herd --crash 1":     "",
 		"herd --new-session": "",
 		"redis --expiry 1":   "",
 	} {
@@ -89,11 +89,11 @@ func TestNewSessionAppliesToAllFaults(t *testing.T) {
 	t.Errorf("want the expiry to fail, with a command that repeats it; got %+v", got.Cases)
 }
 
-// The saved scenario has the option, which implies an expiry as the flag does.
+// The saved scenario has the option, so its clients continue after an expiry.
 func TestNewSessionCounterexampleIsSaved(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "bug.yaml")
 	runCheck(t, "herd", "--new-session", "--save", file)
-	if got := checkJSON[check.Report](t, file); got.Cause == nil || got.Cause.Kind != cause.LateDelete {
+	if got := checkJSON[check.Report](t, file, "--expiry", "1"); got.Cause == nil || got.Cause.Kind != cause.LateDelete {
 		t.Errorf("got %+v, want a late delete", got)
 	}
 }

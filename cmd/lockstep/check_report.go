@@ -50,14 +50,28 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	}
 	c.offerRealRun(w, f.Run)
 	if text && out.Status() == check.FencingNeeded {
-		advice, command := fencingAdvice(out.Plan, checkLine(cmd, "", "save", "force", "tui"))
+		advice, command := fencingAdvice(out.Plan, checkLine(cmd, ""))
 		fmt.Fprintln(w)
 		printNext(w, advice, command)
 	}
+	return c.openFinding(cmd, out)
+}
+
+// openFinding opens the run of an outcome's finding in the player, if the flags ask for that.
+func (c *checkCommand) openFinding(cmd *cobra.Command, out *check.Outcome) error {
 	if !c.tui {
 		return nil
 	}
-	return tui.ShowCheck(cmd.Context(), f.Run, "", out, c.screen.options(cmd)).Run()
+	return tui.ShowCheck(cmd.Context(), out.Found().Run, "", out, c.screen.options(cmd)).Run()
+}
+
+// offerAllFaults follows a pass, which holds only for the faults that were tried.
+func (c *checkCommand) offerAllFaults(w io.Writer, cmd *cobra.Command) {
+	omitted := []string{"new-session"}
+	for _, fault := range c.faultFlags() {
+		omitted = append(omitted, fault.name)
+	}
+	printNext(w, checkText.T("offer.all-faults"), checkLine(cmd, "", omitted...))
 }
 
 // printSequel follows a verdict with the run of its warning, and with the commands that check more.
@@ -77,7 +91,7 @@ func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.O
 		advice, command := c.stepPastLimit(cmd, "", out)
 		printNext(w, advice, command)
 	}
-	if out.Status() != check.Pass || out.WarnsOfLag() { // for that warning, --all-faults would only lead back here
+	if out.Status() != check.Pass {
 		return
 	}
 	if hasOffer || hasRun {
@@ -248,7 +262,7 @@ func checkLine(cmd *cobra.Command, added string, omitted ...string) string {
 // sharedFlags returns the flags of this invocation that are needed to reproduce one of its checks, except the omitted ones.
 // Each is quoted for a shell and followed by a space.
 func sharedFlags(cmd *cobra.Command, omitted ...string) (flags string) {
-	omitted = append(omitted, "all-faults", "format", "strict", "time")
+	omitted = append(omitted, "all-faults", "format", "strict", "time", "save", "force", "tui")
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		values := []string{f.Value.String()}
 		if list, ok := f.Value.(pflag.SliceValue); ok {

@@ -10,63 +10,49 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/check"
-	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 )
 
-// offerAllFaults follows a pass, which holds only for the faults that were tried.
-func (c *checkCommand) offerAllFaults(w io.Writer, cmd *cobra.Command) {
-	omitted := []string{"save", "force", "tui"}
-	for _, fault := range c.faultFlags() {
-		omitted = append(omitted, fault.name)
-	}
-	printNext(w, "", checkLine(cmd, "--all-faults", omitted...))
-}
-
-// surveyRow is one row of the --all-faults table, as encoded in JSON.
-type surveyRow struct {
-	Case    string `json:"case"`
-	Command string `json:"command,omitempty"` // command line that opens the counterexample, if any
-	Writes  bool   `json:"writes,omitempty"`  // the holders read and update the account
-	check.Report
-
-	outcome *check.Outcome
-	flags   string // select this case alone
-}
-
-// extraRow is a [check.ExtraCase], as encoded in JSON.
-type extraRow struct {
-	Case    string       `json:"case"`
-	Verdict check.Status `json:"verdict"`
-	Bounds  string       `json:"bounds"`
-	Warning string       `json:"warning,omitempty"`
-	Command string       `json:"command,omitempty"` // command line that shows the run of the warning
-	Reasons []string     `json:"reasons,omitempty"` // why the case is inconclusive
-
-	result check.ExtraCase
-}
-
-// A survey holds the results of --all-faults.
+// A survey checks each kind of fault in turn. It is what check does without a fault flag.
 type survey struct {
 	*checkCommand
 	cmd *cobra.Command
 
-	rows        []surveyRow
-	extras      []extraRow
+	rows        []*caseResult
+	extras      []*caseResult
+	untried     []string          // the faults that have no case
 	addedWrites []string          // the cases that write to the account although neither the flags nor the scenario ask for it
 	firstWith   map[string]string // for each note in the table, the case that has stated it
 	retryNotes  []string          // how a retry was added to the timeout, or why it could not be
 }
 
-// runSurvey implements --all-faults, which checks each kind of fault in turn. In text format, it prints each row of the
-// table as soon as that check has finished.
+// A caseResult is one row of a survey's table.
+type caseResult struct {
+	name    string
+	outcome *check.Outcome
+	clients int    // the most that the case has used, apart from the small uses of the lock
+	retries int    // of a failed job
+	flags   string // select this case alone, or "" if no flags do
+	bounds  string // what the case has tried, if its name does not tell
+
+	// These are set only for an extra case.
+	description string         // of its failure or stall
+	stall       *check.Finding // see [check.ExtraCase]
+}
+
+func (r *caseResult) status() check.Status { return r.outcome.Status() }
+
+// runSurvey runs the survey and reports its verdict. In text format, it prints each row of the table as soon as that check has
+// finished.
 func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *scenarios.Plan) error {
 	w := cmd.OutOrStdout()
 	if c.format == "json" {
 		w = io.Discard
 	}
-	s := &survey{checkCommand: c, cmd: cmd, extras: []extraRow{}, firstWith: map[string]string{}}
-	for _, sc := range check.Survey(p) {
+	s := &survey{checkCommand: c, cmd: cmd, firstWith: map[string]string{}}
+	cases := check.Survey(p)
+	s.untried = check.UntriedFaults(p, cases)
+	for _, sc := range cases {
 		sc, fits := sc.Within(c.workload)
 		if !fits {
 			continue
@@ -80,127 +66,201 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 		}
 		if len(s.rows) == 0 {
 			s.options = s.options.After(row.outcome)
-			fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), caseWidth), checkText.T("survey.verdict"))
 		}
-		s.printRow(w, sc.Name, row.outcome)
+		s.printRow(w, row)
 		s.rows = append(s.rows, row)
 	}
-	if err := s.runExtraCases(ctx); err != nil {
+	if err := s.runExtraCases(ctx, w); err != nil {
 		return err
 	}
 	s.printReport(w)
 	if c.format == "json" {
-		report := map[string]any{"lock": p.Lock, "verdict": s.status(), "cases": s.rows, "extra_cases": s.extras,
-			"faults_not_tried": s.untriedFaults()}
-		if err := printJSON(cmd.OutOrStdout(), report); err != nil {
+		if err := printJSON(cmd.OutOrStdout(), s.jsonReport()); err != nil {
 			return err
 		}
 	}
-	return c.exitStatus(s.outcomes()...)
+	if err := s.showRun(w); err != nil {
+		return err
+	}
+	return c.exitStatus(outcomesOf(s.decisive())...)
 }
 
-func (s *survey) outcomes() (all []*check.Outcome) {
-	for _, row := range s.rows {
+func outcomesOf(rows []*caseResult) (all []*check.Outcome) {
+	for _, row := range rows {
 		all = append(all, row.outcome)
 	}
 	return all
 }
 
-// untriedFaults returns the names of the faults that no case has tried.
-func (s *survey) untriedFaults() []string {
-	untried := append([]string{}, s.rows[0].NotTried...)
-	for _, row := range s.rows {
-		untried = slices.DeleteFunc(untried, func(fault string) bool { return !slices.Contains(row.NotTried, fault) })
-	}
-	return untried
+// decisive returns the cases that count for the verdict. An extra case counts only if it has found a violation.
+func (s *survey) decisive() []*caseResult {
+	isIgnored := func(row *caseResult) bool { return row.status() == check.Pass || row.status() == check.Inconclusive }
+	return slices.Concat(s.rows, slices.DeleteFunc(slices.Clone(s.extras), isIgnored))
 }
 
-func (s *survey) status() check.Status { return check.WorstStatus(s.outcomes()) }
+func (s *survey) status() check.Status { return check.WorstStatus(outcomesOf(s.decisive())) }
+
+func withStatus(rows []*caseResult, status check.Status) []*caseResult {
+	return slices.DeleteFunc(slices.Clone(rows), func(row *caseResult) bool { return row.status() != status })
+}
+
+// deciding returns the cases that have the survey's verdict.
+func (s *survey) deciding() []*caseResult { return withStatus(s.decisive(), s.status()) }
+
+// shown returns the case whose run --save and --tui show: the first failure with two holders, or else the first failure, or
+// else the first run that needs fencing. It returns nil if there is no run.
+func (s *survey) shown() *caseResult {
+	var twoHolders, failure, fencing *caseResult
+	for _, row := range s.decisive() {
+		switch out := row.outcome; {
+		case out.Mistake != nil && out.Mistake.What == check.TooManyHolders:
+			twoHolders = cmp.Or(twoHolders, row)
+		case out.Mistake != nil:
+			failure = cmp.Or(failure, row)
+		case out.Fencing != nil:
+			fencing = cmp.Or(fencing, row)
+		}
+	}
+	return cmp.Or(twoHolders, failure, fencing)
+}
+
+// showRun saves or opens the survey's run, as the flags specify.
+func (s *survey) showRun(w io.Writer) error {
+	row := s.shown()
+	if row == nil {
+		if s.save.Path != "" {
+			fmt.Fprintf(w, "\n%s\n", surveyText.T("not-saved"))
+		}
+		return nil
+	}
+	run := row.outcome.Found().Run
+	if err := s.saveRun(s.cmd, run.Save); err != nil {
+		return err
+	}
+	if s.save.Path != "" {
+		s.offerRealRun(w, run)
+	}
+	return s.openFinding(s.cmd, row.outcome)
+}
 
 // runCase checks one case, with a retry if the case calls for one and --again does not say otherwise.
-func (s *survey) runCase(ctx context.Context, sc check.Case) (surveyRow, error) {
-	clients := sc.RetryClients(s.plan)
+func (s *survey) runCase(ctx context.Context, sc check.Case) (*caseResult, error) {
+	p, o := s.fit(sc)
+	clients := sc.RetryClients(p)
 	if clients == 0 || s.cmd.Flags().Changed("again") {
-		return s.checkRow(ctx, sc, s.plan, s.retries)
+		return s.checkRow(ctx, sc, p, o, s.retries)
 	}
-	s.retryNotes = []string{surveyText.N("retry", clients)}
-	retried, err := s.checkRow(ctx, sc, s.plan.LimitClients(clients), 1)
+	retried, err := s.checkRow(ctx, sc, p.LimitClients(clients), o, 1)
 	if err != nil {
-		return retried, err
+		return nil, err
 	}
-	if retried.outcome.Holds() && clients == len(s.plan.Processes) {
+	s.retryNotes = []string{surveyText.N("retry", retried.clients)}
+	if retried.outcome.Holds() && retried.clients == len(p.Processes) {
 		return retried, nil
 	}
 	// Without the retry, the search covers every client, gets further within its limits, and gives a simpler counterexample.
-	plain, err := s.checkRow(ctx, sc, s.plan, 0)
+	plain, err := s.checkRow(ctx, sc, p, o, 0)
 	if err != nil || retried.outcome.Uncontended() { // too few clients for the permits are no reason to doubt the lock
 		return plain, err
 	}
 	if retried.outcome.Unsupported() { // nor is a retry that nobody asked for and that Lockstep cannot run
-		s.retryNotes = retried.Reasons
+		s.retryNotes = retried.outcome.Reasons()
 		return plain, nil
 	}
-	if retried.outcome.Status() == check.Inconclusive && plain.outcome.Status() == check.Inconclusive {
+	if retried.status() == check.Inconclusive && plain.status() == check.Inconclusive {
 		plain.outcome.Certain = min(plain.outcome.Certain, retried.outcome.Certain) // the case needs both searches
 	}
-	if plain.outcome.Status() == check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) {
+	if plain.status() == check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) {
 		return plain, nil
 	}
 	return retried, nil
 }
 
+// fit returns the plan and options for a case, which may have fewer clients unless --all-faults is given.
+func (s *survey) fit(sc check.Case) (*scenarios.Plan, check.Options) {
+	if s.allFaults {
+		return s.plan, s.options
+	}
+	p, o := sc.Quicken(s.plan, s.options)
+	if s.cmd.Flags().Changed("states") { // the user's limit replaces the default
+		return p, s.options
+	}
+	return p, o
+}
+
 // retryStates is the default limit of a search to which the survey adds a retry. It keeps that to seconds.
 const retryStates = 500_000
 
-func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan, retries int) (surveyRow, error) {
+func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan, o check.Options, retries int) (*caseResult, error) {
 	load := s.workload
 	load.Rounds = cmp.Or(sc.Workload.Rounds, load.Rounds)
 	load.Timeout = cmp.Or(sc.Workload.Timeout, load.Timeout)
 	load.Hold = cmp.Or(sc.Workload.Hold, load.Hold)
 	load.Writes = sc.Workload.Writes || load.Writes
-	o := sc.Options(s.options)
+	o = sc.Options(o)
 	if retries != s.retries {
 		o.MostStates = cmp.Or(s.statesLimit(s.cmd), retryStates)
 		sc.Flags += fmt.Sprintf(" --again %d", retries)
 	}
 	out, err := s.check(ctx, p, load, retries, o)
 	if err != nil {
-		return surveyRow{}, err
+		return nil, err
 	}
-	row := surveyRow{Case: sc.Name, Writes: out.ChecksWrites(), Report: check.NewReport(out, retries), outcome: out, flags: caseFlags(sc, out)}
-	if out.Found() != nil {
-		row.Command = checkLine(s.cmd, row.flags+" --tui")
+	if out.Budget[check.Crash] > o.Budget[check.Crash] { // a small use has needed more crashes
+		sc.Flags = out.Budget.Flags()
 	}
-	return row, nil
+	clients := cmp.Or(out.Settled, len(p.Processes))
+	return &caseResult{name: sc.Name, outcome: out, clients: clients, retries: retries, flags: sc.Flags, bounds: sc.Bounds}, nil
 }
 
-func (s *survey) runExtraCases(ctx context.Context) error {
+func (s *survey) runExtraCases(ctx context.Context, w io.Writer) error {
 	surveyed := map[string]*check.Outcome{}
 	for _, row := range s.rows {
-		surveyed[row.Case] = row.outcome
+		surveyed[row.name] = row.outcome
 	}
-	o := s.options
+	p, o := s.fit(check.Case{})
 	o.MostStates = s.statesLimit(s.cmd)
 	o.HoldChosen = s.workload.Hold > 0
-	o.Open.Jobs = s.isRecipe
-	extras, err := check.ExtraCases(ctx, s.plan, s.workload, s.retries, o, surveyed)
-	for _, c := range extras {
-		row := extraRow{Case: c.Name, Verdict: c.Outcome.Status(), Bounds: c.Bounds, Warning: c.Warning, result: c}
-		row.Reasons = check.NewReport(c.Outcome, s.retries).Reasons
-		if c.Fails {
-			row.Command = checkLine(s.cmd, c.Flags+" --tui")
-		} else if c.Warning != "" {
-			row.Command = checkLine(s.cmd, cmp.Or(c.Flags, "--all-faults")) // the survey itself prints a run that has no flags
+	o.Open = check.Open{Jobs: s.isRecipe, Retries: !s.cmd.Flags().Changed("again")}
+	for c, err := range check.ExtraCases(ctx, p, s.workload, s.retries, o, surveyed) {
+		if err != nil {
+			return err
 		}
+		row := &caseResult{name: c.Name, outcome: c.Outcome, clients: cmp.Or(c.Outcome.Settled, len(p.Processes)), retries: c.Retries,
+			flags: c.Flags, bounds: c.Bounds, description: c.Description, stall: c.Stall}
+		s.printExtraRow(w, row)
 		s.extras = append(s.extras, row)
 	}
-	return err
+	return nil
 }
 
-// caseFlags returns the flags that reproduce the counterexample of a case. That of a semaphore may have several crashes.
-func caseFlags(sc check.Case, out *check.Outcome) string {
-	if crashes := out.Budget[check.Crash]; crashes > 1 {
-		return fmt.Sprintf("--%v %d", check.Crash, crashes)
+// commandLine returns the command line that checks a case alone, with the added flags.
+func (s *survey) commandLine(row *caseResult, added string) string {
+	flags := row.flags
+	clients := max(row.clients, len(row.outcome.Plan.Processes)) // a small use may have more
+	if clients != len(s.plan.Processes) {
+		flags = fmt.Sprintf("--clients %d %s", clients, flags)
 	}
-	return sc.Flags
+	return checkLine(s.cmd, flags+" "+added)
+}
+
+// command returns the command line that opens the run of a case, or "" if it has no run or no command opens it.
+func (s *survey) command(row *caseResult) string {
+	switch {
+	case row.outcome.Found() == nil && row.stall == nil:
+		return ""
+	case row.flags != "":
+		return s.commandLine(row, "--tui")
+	case row == s.shown():
+		return checkLine(s.cmd, s.selection()+" --tui")
+	}
+	return ""
+}
+
+// selection returns the flag that selects this survey again, if it needs one.
+func (s *survey) selection() string {
+	if s.allFaults {
+		return "--all-faults"
+	}
+	return ""
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -13,26 +14,73 @@ import (
 
 var surveyText = i18n.Area("survey")
 
-// The report of --all-faults states each reason once. A row of the main table is printed as soon as its check ends, so it states
-// its reason or refers to an earlier row. The details omit what a row has stated, and an extra case omits what the details give.
+// The report of a survey states each reason once. A row of the table is printed as soon as its check ends, so it states its reason
+// or refers to an earlier row. The details omit what a row has stated, and an extra case omits what the details give.
 
-// These are the widths of the first two columns of the --all-faults table.
+// These are the widths of the first two columns of the table.
 const (
 	caseWidth   = 17
 	statusWidth = 15
 )
 
-func (s *survey) printRow(w io.Writer, name string, out *check.Outcome) {
+func (s *survey) printRow(w io.Writer, row *caseResult) {
+	if len(s.rows) == 0 {
+		fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), caseWidth), checkText.T("survey.verdict"))
+	}
+	out := row.outcome
 	note := out.Summary()
 	switch {
 	case out.Status() == check.Inconclusive && out.Growth() != "":
 		note = out.Growth()
+	case out.Unchecked():
+		note = out.Reasons()[len(out.Reasons())-1]
 	case len(out.Unfired) > 0:
 		note = checkText.T("survey.never-fired")
 	case out.Status() == check.Pass:
 		note = ""
 	}
-	printTableRow(w, name, out.Status(), out.Status().Label(), s.once(name, note))
+	note = cmp.Or(s.once(row.name, note), row.bounds)
+	printTableRow(w, row.name, out.Status(), out.Status().Label(), s.withClients(row, note))
+}
+
+func (s *survey) printExtraRow(w io.Writer, row *caseResult) {
+	if len(s.extras) == 0 {
+		fmt.Fprintf(w, "\n%s\n", surveyText.T("extra"))
+	}
+	color := row.status()
+	label := color.Label()
+	note := row.bounds
+	switch {
+	case row.stall != nil:
+		color = check.Inconclusive
+		label = surveyText.T("status.warning")
+		note = s.once(row.name, row.stall.String())
+	case row.status() == check.Inconclusive:
+		note = s.once(row.name, i18n.JoinSentences(s.ownReasons(row)...))
+	case row.status() == check.Fail: // it has another cause than any row above
+		note = row.outcome.Summary()
+	case row.status() == check.FencingNeeded:
+		note = s.once(row.name, row.outcome.Summary())
+	}
+	if row.flags != "" && row.stall == nil { // the bounds of the other cases have their own clients
+		note = s.withClients(row, note)
+	}
+	printTableRow(w, row.name, color, label, note)
+}
+
+// withClients adds the number of clients to the note of a case that has found no bug with fewer than all of them.
+func (s *survey) withClients(row *caseResult, note string) string {
+	switch {
+	case !s.hasFewerClients(row):
+		return note
+	case note == "":
+		return surveyText.T("fewer-clients", "n", row.clients)
+	}
+	return surveyText.T("fewer-clients.note", "n", row.clients, "note", note)
+}
+
+func (s *survey) hasFewerClients(row *caseResult) bool {
+	return row.clients < len(s.plan.Processes) && row.status() != check.Fail
 }
 
 // once returns the note of a case, or a reference to an earlier case with the same note.
@@ -45,9 +93,9 @@ func (s *survey) once(name, note string) string {
 }
 
 // ownReasons returns the reasons why an extra case is inconclusive, without those that the details give for the other cases.
-func (s *survey) ownReasons(row extraRow) []string {
-	return slices.DeleteFunc(slices.Clone(row.Reasons), func(reason string) bool {
-		return slices.ContainsFunc(s.rows, func(other surveyRow) bool { return slices.Contains(other.Reasons, reason) })
+func (s *survey) ownReasons(row *caseResult) []string {
+	return slices.DeleteFunc(row.outcome.Reasons(), func(reason string) bool {
+		return slices.ContainsFunc(s.rows, func(other *caseResult) bool { return slices.Contains(other.outcome.Reasons(), reason) })
 	})
 }
 
@@ -59,27 +107,8 @@ func printTableRow(w io.Writer, name string, color check.Status, label, note str
 	printHanging(w, cells.Pad(name, caseWidth)+paintStatus(color, cells.Pad(label, statusWidth)), caseWidth+statusWidth, note)
 }
 
-func (s *survey) printExtraRows(w io.Writer) {
-	if len(s.extras) > 0 {
-		fmt.Fprintf(w, "\n%s\n", surveyText.T("extra"))
-	}
-	for _, row := range s.extras {
-		switch out := row.result.Outcome; row.Verdict {
-		case check.Fail:
-			printTableRow(w, row.Case, check.Inconclusive, surveyText.T("status.warning"), s.once(row.Case, out.Summary()))
-		case check.Inconclusive:
-			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), s.once(row.Case, i18n.JoinSentences(s.ownReasons(row)...)))
-		case check.FencingNeeded:
-			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), s.once(row.Case, out.Summary()))
-		default:
-			printTableRow(w, row.Case, row.Verdict, row.Verdict.Label(), row.Bounds)
-		}
-	}
-}
-
 // printReport follows the rows of the table with the details, and ends with one verdict and one next step.
 func (s *survey) printReport(w io.Writer) {
-	s.printExtraRows(w)
 	fmt.Fprintln(w)
 	if s.addedWrites != nil {
 		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.ListAll(s.addedWrites)))
@@ -88,36 +117,52 @@ func (s *survey) printReport(w io.Writer) {
 	printDetails(w, s.details())
 	advice, next := s.nextStep()
 	s.printOtherCommands(w, next)
-	s.printWarnings(w)
-	if failed := s.rowsWith(check.Fail); failed != nil {
-		fmt.Fprintf(w, "\n%s\n", checkText.T("survey.first-failure", "case", failed[0].Case))
-		printCause(w, failed[0].outcome.Mistake, failed[0].LastLines)
-	}
+	s.printStalls(w)
+	s.printFailures(w)
 	fmt.Fprintln(w)
 	printHeadline(w, s.status(), s.verdict())
 	printNext(w, advice, next)
 }
 
-func (s *survey) details() []check.Detail {
-	var details []check.Detail
-	for _, d := range check.SurveyDetails(s.plan, s.outcomes()) {
-		d.Lines = slices.DeleteFunc(d.Lines, func(line string) bool { return s.firstWith[line] != "" }) // the table has stated it
-		if len(d.Lines) > 0 {
-			details = append(details, d)
+func (s *survey) details() (details []check.Detail) {
+	add := func(label string, lines ...string) {
+		if len(lines) > 0 {
+			details = append(details, check.Detail{Label: label, Lines: lines})
 		}
 	}
-	if s.retryNotes == nil {
-		return details
+	isInTable := func(line string) bool { return s.firstWith[line] != "" }
+	for _, d := range check.SurveyDetails(s.plan, outcomesOf(s.rows)) {
+		add(d.Label, slices.DeleteFunc(d.Lines, isInTable)...)
 	}
-	return append(details, check.Detail{Label: surveyText.T("label.retry"), Lines: s.retryNotes})
+	if len(s.untried) > 0 {
+		add(checkText.T("label.not-tried"), "--"+strings.Join(s.untried, ", --"))
+	}
+	add(surveyText.T("label.retry"), s.retryNotes...)
+	if slices.ContainsFunc(s.rows, s.hasFewerClients) && !s.allFaults {
+		add(surveyText.T("label.clients"), surveyText.T("all-clients", "n", len(s.plan.Processes)))
+	}
+	if slices.ContainsFunc(s.failures(), (*caseResult).needsQueue) {
+		add(checkText.T("label.hint"), checkText.T("survey.one-znode"))
+	}
+	return details
+}
+
+func (s *survey) failures() []*caseResult { return withStatus(s.decisive(), check.Fail) }
+
+func caseNames(rows []*caseResult) string {
+	var names []string
+	for _, row := range rows {
+		names = append(names, row.name)
+	}
+	return i18n.ListAll(names)
 }
 
 // printOtherCommands lists the commands that open a counterexample, except the one that is the next step.
 func (s *survey) printOtherCommands(w io.Writer, next string) {
 	var commands []string
-	for _, row := range s.rows {
-		if row.Command != "" && row.Command != next && !s.isMasked(row) {
-			commands = append(commands, "  "+row.Command)
+	for _, row := range s.decisive() {
+		if command := s.command(row); command != "" && command != next && !s.isMasked(row) {
+			commands = append(commands, "  "+command)
 		}
 	}
 	if commands != nil {
@@ -127,64 +172,80 @@ func (s *survey) printOtherCommands(w io.Writer, next string) {
 
 // isMasked reports whether the lock fails without faults, and the row has no other failure. The row's command would then open
 // the same failure, whatever the row says, because the check of one case includes the runs without faults.
-func (s *survey) isMasked(row surveyRow) bool {
+func (s *survey) isMasked(row *caseResult) bool {
 	faultless := s.rows[0].outcome
 	if faultless.Status() != check.Fail {
 		return false
 	}
-	return row.outcome.Status() != check.Fail || row.outcome.Summary() == faultless.Summary()
+	return row.status() != check.Fail || row.outcome.Summary() == faultless.Summary()
 }
 
-func (s *survey) printWarnings(w io.Writer) {
-	for _, row := range s.extrasWith(check.Fail) {
+func (s *survey) stalls() []*caseResult {
+	return slices.DeleteFunc(slices.Clone(s.extras), func(row *caseResult) bool { return row.stall == nil })
+}
+
+func (s *survey) printStalls(w io.Writer) {
+	for _, row := range s.stalls() {
 		fmt.Fprintln(w)
-		printHanging(w, "", 0, i18n.WithLabel(checkText.T("label.warning"), row.Warning))
-		if row.result.Flags == "" {
-			printSteps(w, checkText.T("warning.run"), row.result.Outcome.Mistake)
+		printHanging(w, "", 0, i18n.WithLabel(checkText.T("label.warning"), i18n.JoinSentences(row.description, surveyText.T("stall"))))
+		if row.flags == "" {
+			printSteps(w, checkText.T("warning.run"), row.stall)
 		} else {
-			fmt.Fprintln(w, "  "+row.Command)
+			fmt.Fprintln(w, "  "+s.command(row))
 		}
 	}
 }
 
-func (s *survey) rowsWith(status check.Status) (rows []surveyRow) {
-	for _, row := range s.rows {
-		if row.outcome.Status() == status {
-			rows = append(rows, row)
+func (r *caseResult) needsQueue() bool { return r.outcome.Mistake.NeedsQueue() }
+
+// hasOwnCause reports whether a failure is unlikely to share the cause of an earlier one, and no hint explains it. That is so for
+// the first with two holders, and for an extra case, whose faults the lock survives one at a time.
+func (s *survey) hasOwnCause(row *caseResult) bool {
+	isDistinct := row == s.shown() || slices.Contains(s.extras, row)
+	return isDistinct && !row.needsQueue()
+}
+
+// printFailures explains the first failure, and each other that has a cause of its own.
+func (s *survey) printFailures(w io.Writer) {
+	for i, row := range s.failures() {
+		heading := "survey.first-failure"
+		if i > 0 {
+			heading = "survey.other-failure"
+		}
+		if i > 0 && !s.hasOwnCause(row) {
+			continue
+		}
+		fmt.Fprintf(w, "\n%s\n", checkText.T(heading, "case", row.name))
+		if row.description != "" {
+			printHanging(w, "", 0, row.description)
+		}
+		lastLines := check.NewReport(row.outcome, row.retries).LastLines
+		if row.flags == "" { // no other command prints this run
+			printCounterexample(w, row.outcome.Mistake, lastLines)
+		} else {
+			printCause(w, row.outcome.Mistake, lastLines)
 		}
 	}
-	return rows
 }
 
-func (s *survey) extrasWith(status check.Status) []extraRow {
-	return slices.DeleteFunc(slices.Clone(s.extras), func(row extraRow) bool { return row.Verdict != status })
-}
-
-// verdict names the cases that decide the survey's status, and every other case that has failed or stayed open.
+// verdict names the cases that decide the survey's status, and every other case that has a warning or has stayed open.
 // Unless the lock has failed, it also names the faults that have no case.
 func (s *survey) verdict() string {
-	var deciding []string
-	for _, row := range s.rowsWith(s.status()) {
-		deciding = append(deciding, row.Case)
+	status := s.status()
+	summary := surveyText.T("summary."+strings.ReplaceAll(string(status), " ", "-"), "cases", caseNames(s.deciding()))
+	sentences := []string{checkText.T("verdict", "status", status.Label(), "summary", summary)}
+	if stalls := s.stalls(); len(stalls) > 0 {
+		sentences = append(sentences, surveyText.T("extra.warning", "cases", caseNames(stalls)))
 	}
-	summary := surveyText.T("summary."+strings.ReplaceAll(string(s.status()), " ", "-"), "cases", i18n.ListAll(deciding))
-	sentences := []string{checkText.T("verdict", "status", s.status().Label(), "summary", summary)}
-	for _, status := range []check.Status{check.Fail, check.Inconclusive} {
-		var names []string
-		if status != s.status() { // otherwise the summary has named them
-			for _, row := range s.rowsWith(status) {
-				names = append(names, row.Case)
-			}
-		}
-		for _, row := range s.extrasWith(status) {
-			names = append(names, row.Case)
-		}
-		if names != nil {
-			sentences = append(sentences, surveyText.T("extra."+string(status), "cases", i18n.ListAll(names)))
-		}
+	open := withStatus(s.extras, check.Inconclusive)
+	if status != check.Inconclusive { // otherwise the summary has named them
+		open = append(withStatus(s.rows, check.Inconclusive), open...)
 	}
-	if untried := s.untriedFaults(); len(untried) > 0 && s.status() != check.Fail {
-		sentences = append(sentences, surveyText.T("untried", "faults", i18n.ListAll(untried)))
+	if len(open) > 0 {
+		sentences = append(sentences, surveyText.T("extra.unknown", "cases", caseNames(open)))
+	}
+	if len(s.untried) > 0 && status != check.Fail {
+		sentences = append(sentences, surveyText.T("untried", "faults", i18n.ListAll(s.untried)))
 	}
 	return i18n.JoinSentences(sentences...)
 }
@@ -197,29 +258,24 @@ const enoughClients = 3
 // for fencing, which every lock without a token has. There is no command if none would come nearer to a verdict.
 func (s *survey) nextStep() (advice, command string) {
 	status := s.status()
-	first := s.rowsWith(status)[0]
+	first := s.deciding()[0]
 	if status == check.Fail {
-		return "", first.Command
+		return "", cmp.Or(s.command(first), s.command(s.shown()))
 	}
-	for _, row := range s.extrasWith(check.Fail) {
-		if row.result.Flags != "" {
-			return "", row.Command
+	for _, row := range s.stalls() {
+		if row.flags != "" {
+			return "", s.command(row)
 		}
 	}
-	clients := len(s.plan.Processes)
 	switch {
 	case status == check.Inconclusive:
-		var open []*check.Outcome
-		for _, row := range s.rowsWith(status) {
-			open = append(open, row.outcome)
-		}
-		return s.stepPastLimit(s.cmd, "--all-faults", open...)
+		return s.stepPastLimit(s.cmd, s.selection(), outcomesOf(s.deciding())...)
 	case status == check.FencingNeeded:
-		return fencingAdvice(first.outcome.Plan, checkLine(s.cmd, first.flags))
+		return fencingAdvice(first.outcome.Plan, s.commandLine(first, ""))
 	case !s.plan.Scenario.HasClientCount():
 		return surveyText.T("next.none"), ""
-	case clients < enoughClients:
-		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("--all-faults --clients %d", enoughClients))
+	case len(s.plan.Processes) < enoughClients:
+		return surveyText.T("next.clients"), checkLine(s.cmd, fmt.Sprintf("%s --clients %d", s.selection(), enoughClients))
 	}
 	return i18n.JoinSentences(surveyText.T("next.none"), surveyText.T("next.optional")), ""
 }

@@ -18,7 +18,7 @@ type surveyJSON struct {
 	Extras  []extraRow `json:"extra_cases"`
 }
 
-func surveyArgs(line string) []string { return strings.Fields(line + " --all-faults --runs 1") }
+func surveyArgs(line string) []string { return strings.Fields(line + " --runs 1") }
 
 // followCommand runs a printed check, but prints its run instead of opening the player.
 func followCommand(t *testing.T, command string) string {
@@ -43,20 +43,23 @@ func TestSurveyRetriesAfterATimeout(t *testing.T) {
 	}
 }
 
-func TestSurveyWarningsShowTheirRuns(t *testing.T) {
+func TestExtraCasesShowTheirRuns(t *testing.T) {
 	tier.Slow(t)
-	for _, test := range []struct{ args, name, shows string }{
-		{surveyLocks + "pair-give-up-no-retry.star --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`},
-		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^PASS.*sync\(\).*The run with that warning:`},
-		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)The run with that warning:.*c11`},
-		{"redis-takeover --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`},
-		{"redis --clients 2", "fault-pairs", `(?s)^FAIL.*its\s+own\s+lease`},
-		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`},
+	for _, test := range []struct {
+		args, name, shows string
+		fails             bool
+	}{
+		{surveyLocks + "pair-give-up-no-retry.star --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`, true},
+		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^FAIL.*sync\(\).*Counterexample:`, true},
+		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)Counterexample:.*c11.*\nFAIL: `, true},
+		{"redis-takeover --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`, true},
+		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`, true},
+		{"redis --clients 2", "fault-pairs", `(?s)^FAIL.*its\s+own\s+lease`, false},
 	} {
 		got := checkJSON[surveyJSON](t, surveyArgs(test.args)...)
 		i := slices.IndexFunc(got.Extras, func(row extraRow) bool { return row.Case == test.name && row.Warning != "" })
-		if i < 0 {
-			t.Errorf("%s: want a warning for %s, got %+v", test.args, test.name, got.Extras)
+		if i < 0 || (got.Extras[i].Verdict == check.Fail) != test.fails || (got.Verdict == check.Fail) != test.fails {
+			t.Errorf("%s: want a run for %s that fails the check: %v, got %s with %+v", test.args, test.name, test.fails, got.Verdict, got.Extras)
 			continue
 		}
 		if out := followCommand(t, got.Extras[i].Command); !regexp.MustCompile(test.shows).MatchString(out) {
@@ -72,11 +75,13 @@ func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 		succeeds            bool
 	}{
 		{"queue", "FAIL", "--lost-reply 1 --tui", false},
-		{"queue-hardened-czxid --states 5", "INCONCLUSIVE", "--all-faults --states 0", false},
+		{"queue-hardened-czxid --states 5", "INCONCLUSIVE", "--states 0", false},
+		{"queue-hardened-czxid --states 5 --all-faults", "INCONCLUSIVE", "--all-faults --states 0", false},
 		{"queue-hardened-czxid", "PASS", "--clients 3", true},
 		{"queue-complete", "NEEDS FENCING", "play gc-pause", true},
-		{surveyLocks + "no-sync.star", "NEEDS FENCING", "--lost-reply 1", true},
-		{surveyLocks + "pair-give-up-no-retry.star", "NEEDS FENCING", "--again 1 --tui", true},
+		{surveyLocks + "no-sync.star", "FAIL", "--lost-reply 1 --tui", false},
+		{surveyLocks + "pair-give-up-no-retry.star", "FAIL", "--again 1 --tui", false},
+		{"redis", "NEEDS FENCING", "--again 1 --tui", true},
 	} {
 		out, err := executeCheck(t, surveyArgs(test.args+" --clients 2 --strict")...)
 		ending := regexp.MustCompile(`\n\n` + test.verdict + `: (.+\n)+Next: .*` + test.next + `\n$`)
@@ -152,13 +157,6 @@ func TestSurveyCombinesFaultsWithAShortTimeout(t *testing.T) {
 	got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"pair-give-up-no-retry.star --clients 2 --give-up 500ms")...).Extras[0]
 	if !strings.Contains(got.Bounds, "timeout") {
 		t.Errorf("want a timeout among the faults, got %+v", got)
-	}
-}
-
-func TestLagWarningDoesNotLeadBackToTheSurvey(t *testing.T) {
-	out := string(runCheck(t, surveyLocks+"no-sync.star", "--clients", "2", "--runs", "1", "--lost-reply", "1"))
-	if !strings.Contains(out, "sync()") || strings.Contains(out, "--all-faults") {
-		t.Errorf("want the warning and no --all-faults in\n%s", out)
 	}
 }
 

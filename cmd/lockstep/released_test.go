@@ -75,7 +75,7 @@ func TestReleasedJSON(t *testing.T) {
 		"events": {"run session-expiry", "run gc-pause", "run leader-failover", "run redis-failover", "run redlock-clock",
 			"run watchdog", "run table", "run finale", "run after-expiry"},
 		"compare": {"compare herd queue --n 2,3", "compare --matrix queue"},
-		"check":   {"check queue --clients 2", "check crash-persistent --clients 2 --crash 1", "check herd --new-session"},
+		"check":   {"check queue --clients 2", "check queue --clients 2 --crash 1", "check crash-persistent --clients 2 --crash 1", "check herd --new-session"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			format, current := "json", map[string]bool{}

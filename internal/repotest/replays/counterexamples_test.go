@@ -157,7 +157,7 @@ const brokenRecipes = "scenarios/testdata/recipes/"
 // random runs of a lock that polls can take a minute.
 var surveyLimits = check.Options{MostStates: 5000, Runs: -1}
 
-// surveyCases checks a lock under each kind of fault, as "lockstep check --all-faults" does. If the lock fails without
+// surveyCases checks a lock under each kind of fault, as "lockstep check" does. If the lock fails without
 // faults, only that case has a run, because the others would repeat it.
 func surveyCases(name string, plan *scenarios.Plan) (cases []testCase) {
 	survey := check.Survey(plan)

@@ -881,6 +881,7 @@ cases:
     lock: queue
     also: [semaphore, read-write]
     edits: ["EPHEMERAL", "PERSISTENT"]
+    flags: --crash 2
     line: PERSISTENT
   - kind: persistent
     lock: single
@@ -890,6 +891,7 @@ cases:
     lock: slots
     both: ["    while True:", "    create('config', PERSISTENT)\n    while True:"]
     edits: [EPHEMERAL, PERSISTENT]
+    flags: --crash 2
     line: create(slot
   - kind: orphan
     lock: marked
