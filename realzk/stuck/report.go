@@ -49,6 +49,8 @@ type Entry struct {
 	// Undetermined is set if the entry may be either a holder or a waiter. First is then false.
 	Undetermined bool `json:"undetermined,omitempty"`
 	Client
+
+	holdsGate bool // the entry holds a semaphore's internal lock, which is no permit
 }
 
 // Client identifies the owner of a session.
@@ -283,6 +285,9 @@ func (l *Lock) findBlocker() {
 		return
 	}
 	l.Keeps = cmp.Or(l.Line[waiter].WaitsFor, l.Line[0].Znode)
+	if l.Semaphore && l.selfWait.kind != noSelfWait { // a free permit would not help
+		l.Keeps = cmp.Or(l.selfWait.entry.WaitsFor, l.Line[waiter].Znode)
+	}
 	remedy := processLookupRemedy(l.entry(l.Keeps))
 	if i := slices.IndexFunc(l.Wrong, func(problem Problem) bool { return problem.Znode == l.Keeps }); i >= 0 {
 		remedy = l.Wrong[i].Free

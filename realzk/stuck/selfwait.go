@@ -58,7 +58,7 @@ func (s *snapshot) noteSelfWait(l *Lock) {
 		l.addNote(msg.T("note.own_watch"))
 	case watch.kind == watchesOwnPredecessor:
 		l.addNote(msg.T("note.own_predecessor", "entry", s.shortName(watch.entry.Znode), "znode", s.shortName(watch.entry.WaitsFor)))
-	case l.mayWaitForItself():
+	case l.mayWaitForItself(), l.selfWait.kind == queuedBehindOwn:
 		l.addNote(msg.T("note.same_session"))
 	}
 	if l.mayWaitForItself() {
@@ -71,7 +71,7 @@ func (s *snapshot) findOwnWatch(l *Lock) selfWait {
 	for _, e := range l.Line {
 		z := s.znodes[e.Znode]
 		switch {
-		case z == nil || l.Semaphore:
+		case z == nil:
 		case e.Znode == l.Path && s.watchesOwn(z) && lockname.PurposeOf(z.path) == lockname.Locking:
 			return selfWait{watchesOwnLock, e} // a leader commonly watches its own znode, so an election does not count
 		case e.WaitsFor != "" && e.WaitsFor == s.ownPredecessor(z):
@@ -82,16 +82,13 @@ func (s *snapshot) findOwnWatch(l *Lock) selfWait {
 }
 
 // findEntryBehindOwn returns the first waiter whose session also has an entry at the front of the queue, or the zero value. This
-// needs no list of watches. A semaphore does not count, because any other holder can free a permit.
+// needs no list of watches. Only a semaphore's gate counts as its front, because any other holder can free a permit.
 func (l *Lock) findEntryBehindOwn() selfWait {
-	if l.Semaphore {
-		return selfWait{}
-	}
 	atFront := map[string]bool{}
 	for _, e := range l.Line {
 		switch {
 		case e.Session == "":
-		case e.First:
+		case e.holdsGate, e.First && !l.Semaphore:
 			atFront[e.Session] = true
 		case e.role() == "waiter" && atFront[e.Session]:
 			return selfWait{queuedBehindOwn, e}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/realzk/stuck"
+	"lockstep/zk"
 )
 
 // selfWaits lists states with their headlines. In those, A and B stand for the addresses of the clients.
@@ -74,3 +75,17 @@ func testSelfWaitHeadlines(t *testing.T, addr string) {
 }
 
 func TestSelfWaitHeadlines(t *testing.T) { testSelfWaitHeadlines(t, startServer(t)) }
+
+func TestRowOfAGuessedHolderSaysSo(t *testing.T) {
+	addr := startServer(t)
+	a, b := connect(t, addr), connect(t, addr)
+	a.mkdirs("", "members", "retried", "plain")
+	a.create("/members/billing", zk.Ephemeral)
+	a.enqueue("/retried/lock-", a.enqueue("/retried/lock-", ""))
+	b.enqueue("/plain/lock-", a.enqueue("/plain/lock-", ""))
+	for path, role := range map[string]string{"/members/billing": "possible holder", "/retried": "possible holder", "/plain": "holder"} {
+		if _, text := inspect(t, addr, path, stuck.Options{}); !strings.Contains(text, "\n  "+role+" ") {
+			t.Errorf("want the role %q in\n%s", role, text)
+		}
+	}
+}

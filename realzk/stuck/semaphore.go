@@ -153,6 +153,10 @@ func (s *snapshot) semaphore(path string, leases, waiters []*znode) Lock {
 		if e.First = i < len(leases); !e.First {
 			e.WaitsFor = s.watchedPredecessor(z)
 		}
+		e.holdsGate = i == len(leases)
+		if e.holdsGate && len(waiters) > 1 {
+			l.addNote(msg.T("note.gate", "entry", s.shortName(z.path)))
+		}
 		if z.persistent() && !s.isDeclaredPath(zk.Parent(z.path)) {
 			l.addNote(msg.T(s.adviceKey("note.persistent_lease", "note.persistent_lease.path")))
 		}

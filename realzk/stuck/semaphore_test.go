@@ -47,3 +47,27 @@ func TestSemaphoreFromEveryPath(t *testing.T) {
 		}
 	}
 }
+
+// A failed release has left an entry at the gate, and its session has queued again.
+func TestAbandonedGateBlocksEveryone(t *testing.T) {
+	addr := startServer(t)
+	a, b := connect(t, addr), connect(t, addr)
+	if _, err := a.call(zk.NewCreate("/pool", []byte("2"), zk.Persistent, zk.OpenACL, 0)); err != nil {
+		t.Fatal(err)
+	}
+	gate := a.create("/pool-__lock__", zk.Persistent)
+	abandoned := a.enqueue(gate+"/"+guid(1)+"__lock__", "")
+	b.enqueue(gate+"/"+guid(3)+"__lock__", a.enqueue(gate+"/"+guid(2)+"__lock__", abandoned))
+
+	for _, server := range []string{addr, noCommandsProxy(t, addr)} {
+		r, text := inspect(t, server, "/pool", stuck.Options{})
+		for _, want := range []string{"is queued behind its own znode", "internal lock  0000000000", "It blocks every other waiter", "waiting for itself"} {
+			if !strings.Contains(text, want) {
+				t.Errorf("want %q in\n%s", want, text)
+			}
+		}
+		if len(r.Locks) != 1 || r.Locks[0].Keeps != abandoned || strings.Count(text, "\n  waiter ") != 2 {
+			t.Errorf("want two waiters that %s blocks, got\n%s", abandoned, text)
+		}
+	}
+}

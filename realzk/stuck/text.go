@@ -60,6 +60,18 @@ func (e Entry) role() string {
 	return "waiter"
 }
 
+// roleLabel returns the first column of an entry's row, which claims no more than the headline does.
+func (l *Lock) roleLabel(e Entry) string {
+	mayBeAbandoned := !l.Semaphore && l.selfWait.kind == queuedBehindOwn && e.Session == l.selfWait.entry.Session
+	switch {
+	case e.holdsGate:
+		return msg.T("role.gate")
+	case e.First && (l.Unconfirmed || mayBeAbandoned):
+		return msg.T("role.possible_holder")
+	}
+	return msg.T("role." + e.role())
+}
+
 func (l *Lock) headline() string {
 	count := map[string]int{}
 	holder, several := "", false
@@ -161,7 +173,7 @@ func (l *Lock) writeText(b *strings.Builder, now time.Time, paint func(bad bool,
 func (l *Lock) writeEntries(b *strings.Builder, now time.Time) {
 	table, hasModes := reflow.Table{Indent: "  "}, l.hasModes()
 	for _, e := range l.Line[:min(len(l.Line), maxEntries)] {
-		row := []string{msg.T("role." + e.role())}
+		row := []string{l.roleLabel(e)}
 		if hasModes {
 			row = append(row, e.mode())
 		}
