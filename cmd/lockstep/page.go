@@ -140,9 +140,17 @@ func writeSite(cmd *cobra.Command, dir export.File, needPlayground bool) error {
 	if err := os.MkdirAll(dir.Path, 0o777); err != nil {
 		return dir.Wrap(err)
 	}
-	return page.MultilingualSite(cmd.Context(), func(name string, content func(io.Writer) error) error {
+	fileNamed := func(name string) export.File {
 		file := dir
 		file.Path = filepath.Join(dir.Path, name)
-		return file.Write(cmd.Context(), content)
+		return file
+	}
+	// A refusal must not leave half a site, so every file is checked before any is written.
+	check := func(name string, _ func(io.Writer) error) error { return fileNamed(name).Check() }
+	if err := page.MultilingualSite(cmd.Context(), check); err != nil {
+		return err
+	}
+	return page.MultilingualSite(cmd.Context(), func(name string, content func(io.Writer) error) error {
+		return fileNamed(name).Write(cmd.Context(), content)
 	})
 }
