@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -36,7 +37,7 @@ treated as data unless you pass --persistent. To read znodes protected by a
 digest ACL, use --auth-file or set LOCKSTEP_ZK_AUTH to user:password.
 
 The exit status is 0 if no problem was found, 1 if a lock needs attention,
-and 3 if no server is usable or the credentials do not allow reading PATH.`,
+and 3 if no server is usable, or an incomplete scan has found no problem.`,
 		Example: `  lockstep locks zk1:2181,zk2:2181,zk3:2181
   lockstep locks zk1:2181 /app/my-lock
   lockstep locks zk1:2181 --format json`,
@@ -78,10 +79,7 @@ and 3 if no server is usable or the credentials do not allow reading PATH.`,
 			} else {
 				_, err = io.WriteString(cmd.OutOrStdout(), formatLocks(r))
 			}
-			if err == nil && r.HasProblems() {
-				err = &exitError{code: exitCheckFailed}
-			}
-			return err
+			return cmp.Or(err, locksStatus(r))
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -98,6 +96,17 @@ and 3 if no server is usable or the credentials do not allow reading PATH.`,
 	cmd.Flags().BoolVar(&options.Persistent, "persistent", false, "treat PATH as a lock built from persistent znodes")
 	security.register(cmd)
 	return cmd
+}
+
+// locksStatus returns the error for a report's exit status. An incomplete scan does not show that all is well.
+func locksStatus(r *stuck.Report) error {
+	switch {
+	case r.HasProblems():
+		return &exitError{code: exitCheckFailed}
+	case len(r.Incomplete) > 0:
+		return &exitError{code: exitServerUnavailable}
+	}
+	return nil
 }
 
 // formatLocks returns a report in color, with the commands of its remedies marked as text to copy.
