@@ -1,4 +1,4 @@
-"""The lock of go-zookeeper, with the cleanup that it lacks."""
+"""A model of go-zookeeper's acquire only, with the cleanup that it lacks."""
 
 load("queue-marked.star", "find", give_back = "release", wait_in_line = "acquire")
 

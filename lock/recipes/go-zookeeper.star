@@ -1,4 +1,4 @@
-"""A model of the lock in go-zookeeper 1.0.4."""
+"""A model of go-zookeeper 1.0.4's acquire only: its Unlock does not repeat a delete."""
 
 load("queue-marked.star", "find_or_create", give_back = "release")
 

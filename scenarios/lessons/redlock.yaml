@@ -19,8 +19,8 @@ text: |
   - With `down=2`, the lock still works. With `down=3`, no client can acquire it. A master that
     restarts without its keys is a separate risk: see `redlock-restart`.
 
-  An acquire takes five requests, one per master. A release, or the cleanup after a failed attempt,
-  takes five more. Redlock assumes that clocks run at about the same rate and that the holder finishes while
+  An acquire takes five requests, one per master. The specification sends them in parallel, and this recipe in turn. A release,
+  or the cleanup after a failed attempt, takes five more. Redlock assumes that clocks run at about the same rate and that the holder finishes while
   the lock is valid. The lessons `redlock-clock`, `redlock-pause` and `redlock-slow` break these assumptions.
 params:
   down: {default: 1, min: 0, max: 5, about: number of masters that crash}

@@ -40,6 +40,7 @@ func TestFencingToken(t *testing.T) {
 			l := newRealLock(t, server, d)
 			testUniqueName(l, l.awaitParentDeleted)
 		})
+		t.Run("abandoned session", func(t *testing.T) { testAbandonedSession(newRealLock(t, server, d)) })
 		t.Run("readers", func(t *testing.T) { testSeveralHolders(newRealLock(t, server, d), "read-lock", "") })
 		t.Run("semaphore", func(t *testing.T) { testSeveralHolders(newRealLock(t, server, d), "lease", "/leases") })
 	})
@@ -169,6 +170,28 @@ func testExpiredSession(l *realLock) {
 	former.do("lock")
 	account.mustAccept("a read after acquiring again", former.token())
 	account.mustReject("a write after releasing", current)
+}
+
+// testAbandonedSession shows that a waiter enters on the znode of a session that Curator has given up, and gets no token.
+func testAbandonedSession(l *realLock) {
+	holder := l.newClient()
+	waiter := l.newClient()
+	holder.do("lock")
+	awaitLock := waiter.enqueue()
+	queued := l.czxids(l.path)[1]
+	holder.do("abandon-other-sessions")
+	holder.do("unlock")
+	awaitLock()
+	if got := l.czxids(l.path); len(got) != 1 || got[0] != queued {
+		l.t.Fatalf("got the czxids %v, want only that of the waiter's old znode, %d", got, queued)
+	}
+	waiter.mustHaveNoToken()
+
+	waiter.do("unlock")
+	waiter.do("lock")
+	if token := waiter.token(); token <= queued {
+		l.t.Errorf("got the token %d after acquiring again, want one above %d", token, queued)
+	}
 }
 
 // testDeletedParent compares the czxid with the sequence number when the lock's parent is deleted between two holders.

@@ -1,7 +1,8 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
-import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -20,6 +21,8 @@ class CuratorTokens extends FencedMutex {
     /** Long enough that only the test ends a session. */
     static final int TIMEOUT_MS = 600_000;
 
+    static final Map<String, CuratorTokens> clients = new ConcurrentHashMap<>();
+
     final ExecutorService thread = Executors.newSingleThreadExecutor();
     final CuratorFramework connection;
     final String path;
@@ -34,7 +37,6 @@ class CuratorTokens extends FencedMutex {
     }
 
     public static void main(String[] args) throws Exception {
-        var clients = new HashMap<String, CuratorTokens>();
         var in = new BufferedReader(new InputStreamReader(System.in));
         for (String line; (line = in.readLine()) != null;) {
             var words = line.split(" ");
@@ -48,6 +50,15 @@ class CuratorTokens extends FencedMutex {
         var parts = address.split("/", 2);
         var connection = CuratorFrameworkFactory.newClient(parts[0], TIMEOUT_MS, TIMEOUT_MS, new RetryNTimes(10, 100));
         return new CuratorTokens(connection, "/" + parts[1]);
+    }
+
+    /** Makes the lock's other clients give up their sessions, with the call that Curator uses after a long outage. */
+    void abandonOtherSessions() throws Exception {
+        for (var other : clients.values()) {
+            if (other != this && other.path.equals(path)) {
+                other.connection.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
+            }
+        }
     }
 
     String reply(String command) {
@@ -71,6 +82,7 @@ class CuratorTokens extends FencedMutex {
             case "single-lock" -> singleZnode = connection.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL)
                 .forPath(path + "/lock-node");
             case "single-unlock" -> connection.delete().forPath(singleZnode);
+            case "abandon-other-sessions" -> abandonOtherSessions();
             case "close" -> connection.close();
             case "token" -> {
                 return token();
