@@ -83,7 +83,7 @@ func TestMissedWakeups(t *testing.T) {
 			}
 			out := mustCheck(t, p, Workload{}, Options{Budget: test.budget, Runs: -1})
 			fails := out.Mistake != nil && out.Mistake.idleTime > 2*time.Second
-			warns := strings.Contains(strings.Join(out.warnings(), "\n"), "misses its wakeup")
+			warns := strings.Contains(strings.Join(out.warnings(), "\n"), "missed wakeup")
 			if fails != test.fails || warns != test.warns || out.Holds() == test.fails {
 				t.Fatalf("got %s with the warnings %q", out.Verdict(p), out.warnings())
 			}

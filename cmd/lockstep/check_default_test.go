@@ -22,8 +22,8 @@ func TestDefaultCheckNamesTheBug(t *testing.T) {
 	for lock, test := range map[string]struct{ row, says string }{
 		surveyLocks + "recheck-once.star":   {"crash FAIL more clients hold the lock", "its acquire returned although c1's lock-0 still existed"},
 		surveyLocks + "no-sync-fenced.star": {"lagging-server FAIL a client waits forever", "Call sync()"},
-		surveyLocks + "missed-wakeup.star":  {"no-faults FAIL a waiter misses its wakeup", "had already been deleted, but waited for it anyway"},
-		"redisson-late --clients 2":         {"no-faults FAIL a waiter misses its wakeup", "only a timer wakes"},
+		surveyLocks + "missed-wakeup.star":  {"no-faults FAIL a missed wakeup", "had already been deleted, but waited for it anyway"},
+		"redisson-late --clients 2":         {"no-faults FAIL a missed wakeup", "only a timer wakes"},
 		"herd":                              {"new-session FAIL more clients hold the lock", "cannot rule out this race, but a queue can"},
 	} {
 		t.Run(lock, func(t *testing.T) {
