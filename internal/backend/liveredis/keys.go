@@ -3,6 +3,7 @@ package liveredis
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/fakeredis"
@@ -14,10 +15,17 @@ import (
 // keyEventPrefix is the prefix of the channels on which Redis announces changed keys.
 const keyEventPrefix = "__keyevent@0__:"
 
+// ttlNotifications are the keyspace notifications that report a new expiry time. Any other write keeps or removes it.
+var ttlNotifications = []string{"expire", "rename_to", "copy_to", "move_to", "restore"}
+
+// expiryTolerance is the amount by which two readings of one expiry time may differ. Each is the sum of a TTL and a
+// reading of the clock, which Redis does not take at the same instant.
+const expiryTolerance = 50 * time.Millisecond
+
 // key is the last observed state of a key. Its kind is NoKey after a deletion.
 type key struct {
 	trace.Key
-	writeEvent int  // number of the trace event that last changed the key
+	ttlEvent   int  // number of the trace event that set the current expiry time, if any
 	writeCount int  // number of keyspace notifications for the key, excluding expiries
 	expired    bool // the key's expiry has already been recorded in the trace
 }
@@ -33,9 +41,11 @@ func (k key) ttl(now trace.Time) int64 {
 	return max(0, k.Expires.Sub(now).Milliseconds())
 }
 
+func expires(k trace.Key) bool { return k.Kind != trace.NoKey && k.Expires != trace.Forever }
+
 func (s *server) hasExpiringKey() bool {
 	for _, k := range s.keys {
-		if k.Kind != trace.NoKey && k.Expires != trace.Forever {
+		if expires(k.Key) {
 			return s.Life == trace.Alive
 		}
 	}
@@ -45,6 +55,7 @@ func (s *server) hasExpiringKey() bool {
 // handleKeyEvents records expiries, and rereads the keys named in all other notifications.
 func (s *server) handleKeyEvents(events []publication, cause int) error {
 	var written []string
+	hasNewTTL := map[string]bool{}
 	for _, e := range events {
 		name, k := e.payload, s.keys[e.payload]
 		if e.channel == keyEventPrefix+"expired" {
@@ -53,13 +64,16 @@ func (s *server) handleKeyEvents(events []publication, cause int) error {
 		}
 		k.writeCount, k.expired = k.writeCount+1, false
 		s.keys[name], s.cause, written = k, cause, append(written, name)
+		if slices.Contains(ttlNotifications, strings.TrimPrefix(e.channel, keyEventPrefix)) {
+			hasNewTTL[name] = true
+		}
 	}
-	return s.readKeys(written, cause)
+	return s.readKeys(written, cause, func(name string, _ time.Duration) bool { return hasNewTTL[name] })
 }
 
 func (s *server) expire(name string, inferred bool) {
 	k := s.keys[name]
-	e := trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: k.writeEvent, Inferred: inferred,
+	e := trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: k.ttlEvent, Inferred: inferred,
 		Work: trace.WorkInfo{What: trace.KeyExpires, Path: name}}
 	switch {
 	case k.expired:
@@ -90,7 +104,8 @@ func (s *server) readAllKeys(cause int) error {
 			s.expire(name, true)
 		}
 	}
-	return s.readKeys(slices.AppendSeq(present, maps.Keys(s.keys)), cause)
+	hasNewTTL := func(_ string, shift time.Duration) bool { return shift.Abs() > expiryTolerance }
+	return s.readKeys(slices.AppendSeq(present, maps.Keys(s.keys)), cause, hasNewTTL)
 }
 
 // readKeyScript returns a key's type, its contents, and its expiry time in Unix milliseconds or -1 if it has none.
@@ -103,7 +118,9 @@ return {kind, read and redis.call(unpack(read)) or {}, ttl < 0 and -1 or now[1] 
 
 var createCommands = map[string]string{"string": "SET", "hash": "HSET", "list": "RPUSH", "set": "SADD", "zset": "ZADD"}
 
-func (s *server) readKeys(names []string, cause int) error {
+// readKeys records the state of keys. For a key that had an expiry time and still has one, hasNewTTL decides whether it was
+// set again, given the difference between the two readings.
+func (s *server) readKeys(names []string, cause int, hasNewTTL func(name string, shift time.Duration) bool) error {
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		reply, err := s.admin.query("EVAL", readKeyScript, "1", name)
@@ -121,14 +138,19 @@ func (s *server) readKeys(names []string, cause int) error {
 				k.Expires = trace.Time(time.UnixMilli(last + 1).Sub(s.world.rt.Epoch))
 			}
 		}
-		s.setKey(name, k, cause)
+		ttlEvent := cause
+		if old := s.keys[name]; expires(old.Key) && expires(k) && !hasNewTTL(name, k.Expires.Sub(old.Expires)) {
+			k.Expires = old.Expires
+			ttlEvent = old.ttlEvent
+		}
+		s.setKey(name, k, ttlEvent)
 	}
 	return nil
 }
 
-func (s *server) setKey(name string, k trace.Key, cause int) {
+func (s *server) setKey(name string, k trace.Key, ttlEvent int) {
 	if old := s.keys[name]; old.Key != k {
-		s.keys[name] = key{Key: k, writeEvent: cause, writeCount: old.writeCount}
+		s.keys[name] = key{Key: k, ttlEvent: ttlEvent, writeCount: old.writeCount}
 		s.world.rt.Change(func(t *trace.Trace) { t.SetKey(s.ID, name, k) })
 	}
 }
