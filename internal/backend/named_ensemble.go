@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io/fs"
 	"time"
 
 	"lockstep/realzk/ensemble"
@@ -50,6 +51,9 @@ func (n NamedEnsemble) Run(ctx context.Context, report func(Startup) error) erro
 	})
 	if err != nil {
 		owner.Close(nil)
+		if errors.Is(err, fs.ErrExist) { // the choice of the directory is at fault, not a server
+			return err
+		}
 		return stopCause(ctx, err)
 	}
 	proxy, addrs, err := startProxy(e, n.Tick)

@@ -3,6 +3,7 @@ package ensemble
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -18,8 +19,9 @@ type Config struct {
 	TickTime time.Duration
 	// TimeoutRange limits the session timeouts that the servers grant. The default is 2 to 20 ticks.
 	TimeoutRange zk.TimeoutRange
-	// Dir is the directory for the servers' data and logs. It is created if necessary, and Stop keeps it. If Dir is
-	// empty, a temporary directory is used, which Stop removes.
+	// Dir is the directory for the servers' data and logs. It is created if necessary, and Stop keeps it. Start
+	// refuses a directory that has files but no earlier ensemble, with an error that matches fs.ErrExist. If Dir is "",
+	// a temporary directory is used, which Stop removes.
 	Dir string
 	// Progress, if not nil, is called during Start with the number of servers that are ready, from zero up to the
 	// total. Calls are not concurrent.
@@ -47,9 +49,25 @@ func (c Config) withDefaults() (Config, error) {
 	return c, c.TimeoutRange.Validate(c.TickTime)
 }
 
-// zooCfg returns the contents of zoo.cfg for a server with the given data directory and client port. The slice
-// serverPorts holds the ports of every server in the ensemble, ordered by ID.
-func zooCfg(c Config, dataDir string, clientPort int, serverPorts []ports) string {
+// fixedSettings are the lines of zoo.cfg that no Config changes.
+const fixedSettings = "clientPortAddress=127.0.0.1\n" +
+	"maxClientCnxns=0\n" +
+	"admin.enableServer=false\n" +
+	"4lw.commands.whitelist=*\n" +
+	"extendedTypesEnabled=true\n" // enables TTL znodes
+
+// generatedConfig matches what zooCfg has returned in any release, at the start of a file. The directories of earlier
+// releases have an absolute dataDir.
+var generatedConfig = regexp.MustCompile(`^tickTime=\d+\n(minSessionTimeout=\d+\n)?(maxSessionTimeout=\d+\n)?` +
+	`dataDir=(\.|.*/server\d)/data\nclientPort=\d+\n` + regexp.QuoteMeta(fixedSettings) +
+	`(initLimit=10\nsyncLimit=5\n(server\.\d=127\.0\.0\.1:\d+:\d+\n)+)?`)
+
+// zooCfg returns the contents of zoo.cfg for a server with the given client port. The slice serverPorts holds the ports
+// of every server in the ensemble, ordered by ID.
+//
+// The data directory is relative to the server's working directory. An absolute path could have characters that Java
+// misreads, because it reads the file as ISO-8859-1 with backslash escapes.
+func zooCfg(c Config, clientPort int, serverPorts []ports) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "tickTime=%d\n", c.TickTime.Milliseconds())
 	if d := c.TimeoutRange.Min; d != 0 {
@@ -58,13 +76,9 @@ func zooCfg(c Config, dataDir string, clientPort int, serverPorts []ports) strin
 	if d := c.TimeoutRange.Max; d != 0 {
 		fmt.Fprintf(&b, "maxSessionTimeout=%d\n", d.Milliseconds())
 	}
-	fmt.Fprintf(&b, "dataDir=%s\n", dataDir)
+	fmt.Fprintf(&b, "dataDir=./%s\n", dataDir)
 	fmt.Fprintf(&b, "clientPort=%d\n", clientPort)
-	b.WriteString("clientPortAddress=127.0.0.1\n" +
-		"maxClientCnxns=0\n" +
-		"admin.enableServer=false\n" +
-		"4lw.commands.whitelist=*\n" +
-		"extendedTypesEnabled=true\n") // enables TTL znodes
+	b.WriteString(fixedSettings)
 	if len(serverPorts) > 1 {
 		b.WriteString("initLimit=10\nsyncLimit=5\n")
 		for i, p := range serverPorts {

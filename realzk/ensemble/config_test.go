@@ -10,7 +10,7 @@ import (
 
 func TestZooCfg(t *testing.T) {
 	standalone := `tickTime=2000
-dataDir=/d
+dataDir=./data
 clientPort=1
 clientPortAddress=127.0.0.1
 maxClientCnxns=0
@@ -19,7 +19,7 @@ admin.enableServer=false
 extendedTypesEnabled=true
 `
 	one := []ports{{1, 2, 3}}
-	if got := zooCfg(Config{TickTime: 2 * time.Second}, "/d", 1, one); got != standalone {
+	if got := zooCfg(Config{TickTime: 2 * time.Second}, 1, one); got != standalone {
 		t.Errorf("one server:\n%s\nwant:\n%s", got, standalone)
 	}
 	quorum := strings.Replace(standalone, "tickTime=2000", "tickTime=500", 1) + `initLimit=10
@@ -29,7 +29,7 @@ server.2=127.0.0.1:5:6
 server.3=127.0.0.1:8:9
 `
 	three := []ports{{1, 2, 3}, {4, 5, 6}, {7, 8, 9}}
-	if got := zooCfg(Config{TickTime: 500 * time.Millisecond}, "/d", 1, three); got != quorum {
+	if got := zooCfg(Config{TickTime: 500 * time.Millisecond}, 1, three); got != quorum {
 		t.Errorf("three servers:\n%s\nwant:\n%s", got, quorum)
 	}
 }
@@ -73,7 +73,7 @@ func TestReservedPortsAreDistinct(t *testing.T) {
 
 func TestTimeoutRangeInConfig(t *testing.T) {
 	c := Config{TickTime: time.Second, TimeoutRange: zk.TimeoutRange{Min: 500 * time.Millisecond, Max: 2 * time.Minute}}
-	if got := zooCfg(c, "/d", 1, nil); !strings.Contains(got, "minSessionTimeout=500\nmaxSessionTimeout=120000\n") {
+	if got := zooCfg(c, 1, nil); !strings.Contains(got, "minSessionTimeout=500\nmaxSessionTimeout=120000\n") {
 		t.Errorf("zoo.cfg lacks the range:\n%s", got)
 	}
 	c.TimeoutRange.Max = 100 * time.Millisecond

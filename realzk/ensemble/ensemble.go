@@ -64,6 +64,7 @@ func start(ctx context.Context, install Install, cfg Config) (*Ensemble, error) 
 		return nil, err
 	}
 	cfg.Dir = e.dir
+	e.guard.Env = []string{javaLocale}
 	if err := e.startAll(ctx, install, cfg); err != nil {
 		return nil, errors.Join(err, e.Stop())
 	}
@@ -89,6 +90,9 @@ func prepare(cfg Config) (*Ensemble, error) {
 		return nil, err
 	}
 	defer lockFile.Close() // the guard inherits the lock and holds it until the servers have exited
+	if err := checkDir(dir, cfg.Servers); err != nil {
+		return nil, err
+	}
 	e.guard, err = supervise.NewGuard("", lockFile)
 	return e, err
 }

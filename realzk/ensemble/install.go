@@ -13,7 +13,7 @@ import (
 // Install describes an installation of Java and ZooKeeper.
 type Install struct {
 	Java      string   // path of the java executable
-	Classpath []string // jars and configuration directories
+	Classpath []string // paths of the jars
 }
 
 const installHint = "On Debian or Ubuntu, run: apt install default-jre-headless libzookeeper-java. With Homebrew, run: brew install zookeeper. " +
@@ -93,7 +93,7 @@ func classpathIn(home string) []string {
 		return names
 	}
 	if dir := zkhome.Release(home); dir != "" {
-		return append([]string{filepath.Join(dir, "conf")}, glob(dir, "lib/*.jar")...) // conf holds the logging configuration
+		return glob(dir, "lib/*.jar")
 	}
 	// Debian keeps jars in /usr/share/java. The manifest of zookeeper.jar names all dependencies except a logger, so
 	// add one.

@@ -37,7 +37,6 @@ func TestFindInRelease(t *testing.T) {
 		t.Errorf("Java is %s, want %s", got.Java, want)
 	}
 	want := []string{
-		filepath.Join(release, "conf"),
 		filepath.Join(release, "lib/zookeeper-3.9.3.jar"),
 		filepath.Join(release, "lib/zookeeper-jute-3.9.3.jar"),
 	}
@@ -59,7 +58,7 @@ func TestFindResolvesRelativeHomes(t *testing.T) {
 	if want := filepath.Join(home, "bin/java"); got.Java != want {
 		t.Errorf("Java is %s, want %s", got.Java, want)
 	}
-	if want := []string{filepath.Join(home, "conf"), filepath.Join(home, "lib/zookeeper-3.9.3.jar")}; !slices.Equal(got.Classpath, want) {
+	if want := []string{filepath.Join(home, "lib/zookeeper-3.9.3.jar")}; !slices.Equal(got.Classpath, want) {
 		t.Errorf("the classpath is %q, want %q", got.Classpath, want)
 	}
 }

@@ -5,9 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -37,29 +35,18 @@ const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 func newServer(install Install, g *supervise.Guard, cfg Config, id int, all []ports) (*server, error) {
 	s := &server{
 		id:      id,
-		dir:     filepath.Join(cfg.Dir, fmt.Sprintf("server%d", id)),
+		dir:     serverDir(cfg.Dir, id),
 		addr:    fmt.Sprintf("127.0.0.1:%d", all[id-1].client),
 		install: install,
 		guard:   g,
 	}
-	data := filepath.Join(s.dir, "data")
-	if err := os.MkdirAll(data, 0o700); err != nil {
-		return nil, err
-	}
-	if err := os.WriteFile(filepath.Join(data, "myid"), []byte(strconv.Itoa(id)+"\n"), 0o600); err != nil {
-		return nil, err
-	}
-	text := zooCfg(cfg, data, all[id-1].client, all)
-	if err := os.WriteFile(s.configFile(), []byte(text), 0o600); err != nil {
-		return nil, err
-	}
-	return s, nil
+	return s, writeServerFiles(s.dir, id, zooCfg(cfg, all[id-1].client, all))
 }
 
 // start starts the server's process without waiting until it is ready. No earlier process may be alive.
 func (s *server) start() error {
-	args := slices.Concat(javaFlags, memoryFlags(), s.flags)
-	args = append(args, "-cp", strings.Join(s.install.Classpath, string(os.PathListSeparator)), mainClass, s.configFile())
+	args := slices.Concat(javaFlags, loggingFlags, workingDirFlags(), memoryFlags(), s.flags)
+	args = append(args, "-cp", strings.Join(s.install.Classpath, string(os.PathListSeparator)), mainClass, "./"+configFile)
 	proc, err := s.guard.Start(s.dir, s.install.Java, args...)
 	if err != nil {
 		return fmt.Errorf("starting server %d: %w", s.id, err)
@@ -69,8 +56,6 @@ func (s *server) start() error {
 	s.proc, s.killed, s.paused = proc, false, false
 	return nil
 }
-
-func (s *server) configFile() string { return filepath.Join(s.dir, "zoo.cfg") }
 
 // state returns the server's state and its most recent process.
 func (s *server) state() (State, *supervise.Process) {

@@ -22,6 +22,8 @@ import (
 //
 // A parent-death signal is not sufficient: it exists only on Linux, is tied to a thread, and removes no files.
 type Guard struct {
+	Env []string // variables of the form NAME=value that Start adds to the environment
+
 	cmd *exec.Cmd
 	dir string // directory to remove, or ""
 
@@ -114,6 +116,7 @@ func (g *Guard) Start(dir, program string, args ...string) (*Process, error) {
 	}
 	defer log.Close()
 	p.cmd.Dir, p.cmd.Stdout, p.cmd.Stderr = dir, log, log
+	p.cmd.Env = append(p.cmd.Environ(), g.Env...)
 	Detach(p.cmd)
 	pipe, err := p.cmd.StdinPipe()
 	if err != nil {

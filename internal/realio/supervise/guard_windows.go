@@ -4,7 +4,7 @@ import "os"
 
 // A Guard starts groups of processes. On Windows it has no process of its own, because the system kills each [Group]
 // when the Go program exits. It cannot run servers or remove a directory.
-type Guard struct{}
+type Guard struct{ Env []string }
 
 // NewTempGuard returns the error of [CheckServers].
 func NewTempGuard(string) (*Guard, string, error) { return nil, "", CheckServers() }

@@ -30,7 +30,7 @@ func Candidates() []string {
 	return defaults
 }
 
-// Release returns the directory in home that has the lib and conf directories of a ZooKeeper release, or "" if there is
+// Release returns the directory in home that has the lib directory of a ZooKeeper release, or "" if there is
 // none. Homebrew unpacks the release in libexec.
 func Release(home string) string {
 	for _, dir := range []string{home, filepath.Join(home, "libexec")} {

@@ -134,6 +134,8 @@ const (
 func runZkCli(t *testing.T, addr string, commands []string) transcript {
 	t.Helper()
 	install, _ := ensemble.Find()
+	releaseConf := filepath.Join(filepath.Dir(install.Classpath[0]), "..", "conf") // has zkCli's logging settings
+	install.Classpath = append(install.Classpath, releaseConf)
 	cli := exec.CommandContext(t.Context(), install.Java, "-XX:TieredStopAtLevel=1", "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
 		"-Dstderr.encoding=UTF-8", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
 		"-cp", strings.Join(install.Classpath, string(filepath.ListSeparator)),
