@@ -35,6 +35,14 @@ func (e *CleanupError) Unwrap() error { return e.Err }
 // cleanupTimeout limits the removal of a run's znodes, even if the run was interrupted.
 const cleanupTimeout = 5 * time.Second
 
+// addDigest keeps a client's credential for the cleanup.
+func (w *World) addDigest(userPassword []byte) {
+	w.clientDigests = append(w.clientDigests, userPassword)
+	if w.cfg.OnDigest != nil {
+		w.cfg.OnDigest(userPassword)
+	}
+}
+
 func (w *World) cleanup() error {
 	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()

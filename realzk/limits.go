@@ -12,17 +12,17 @@ import (
 	"lockstep/zk"
 )
 
-// An existing ensemble may accept fewer connections than a run needs, or have a feature turned off. The outcome would
-// then describe the servers' configuration instead of the lock, so the run ends with a LimitError.
+// An existing ensemble may accept fewer connections than a run needs, and any server may lack a feature. The outcome would
+// then describe the servers instead of the lock, so the run ends with a LimitError.
 
 // Names of the server settings that a [LimitError] can report.
 const (
 	MaxClientCnxns       = zkclient.MaxClientCnxns
-	ExtendedTypesEnabled = "extendedTypesEnabled"
+	ExtendedTypesEnabled = zkclient.ExtendedTypesEnabled
 )
 
-// LimitError reports that the servers' configuration does not allow a run to continue. Its field Setting is the name
-// of the setting in zoo.cfg.
+// LimitError reports that the servers' configuration or version does not allow a run to continue. Its field Setting is
+// the name of the setting in zoo.cfg, or "" if a server is too old.
 type LimitError = zkclient.LimitError
 
 // connectionLimitError returns the error for a connection that the server at addr dropped while it served others.
@@ -108,11 +108,10 @@ func (w *World) explainDropped(addr string, err error) error {
 	return err
 }
 
-// haltIfDisabled ends the run if a reply shows that the server has turned off a feature that the request needs.
-func (cn *conn) haltIfDisabled(op zk.Op, code zk.Error) {
-	if op == zk.OpCreateTTL && code == zk.ErrUnimplemented && !cn.world.cfg.AllowNoTTL {
-		cn.world.rt.Halt(zkclient.NewLimitError(ExtendedTypesEnabled, fmt.Sprintf("%s has TTL znodes turned off, which is ZooKeeper's default; "+
-			"set %s=true in zoo.cfg on every server, or use --on real", cn.world.servers[cn.server].addr, ExtendedTypesEnabled)))
+// haltIfUnsupported ends the run if a reply shows that the server lacks a feature that the request needs.
+func (cn *conn) haltIfUnsupported(req zk.Request, hdr zk.Header) {
+	if err := zkclient.CheckReply(cn.world.servers[cn.server].addr, req, hdr); err != nil && !cn.world.cfg.AllowNoTTL {
+		cn.world.rt.Halt(err)
 	}
 }
 

@@ -19,6 +19,9 @@ func (c *client) Do(req zk.Request) (zk.Reply, error) {
 	if path := zk.PathOf(req); path != nil && !zk.ValidPath(*path) {
 		return nil, zk.ErrBadArguments
 	}
+	if err := c.admit(req); err != nil {
+		return nil, err
+	}
 	k := newCall(req.Op(), zktrace.Request(req).Path)
 	err := c.doWithoutWatch(k, func(*gozk.Conn) error {
 		c.world.rt.Mu.Lock()

@@ -65,6 +65,15 @@ func (c Cluster) dialAny(ctx context.Context, op string, events func(zk.Event)) 
 	return nil, unusable
 }
 
+// releaseTimeout limits the question for a server's version, which the server may ignore.
+const releaseTimeout = 3 * time.Second
+
+func (c Cluster) askRelease(ctx context.Context, addr string) zkclient.Release {
+	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
+	defer cancel()
+	return zkclient.Release{Addr: addr, Version: c.Dialer.ServerVersion(ctx, addr)}
+}
+
 // detectTiming determines whether the servers form an ensemble, which session timeout they grant and, unless it is
 // configured, their tickTime.
 func (w *World) detectTiming(ctx context.Context, sess *zkclient.Session) error {

@@ -45,7 +45,7 @@ func Main() int {
 	if out.err != nil {
 		err = out.err
 	}
-	if err == nil {
+	if err = cmp.Or(err, backend.TakeLeftovers()); err == nil {
 		return 0
 	}
 	i18n.Use(errorLanguage(os.Args[1:]))

@@ -4,12 +4,13 @@ import (
 	"errors"
 	"strings"
 
+	"lockstep/internal/realio/rediscluster"
 	"lockstep/realzk"
 )
 
-// IsLimit reports whether err means that the configuration of an existing ensemble did not allow a run.
+// IsLimit reports whether err means that the configuration or the version of the servers did not allow a run.
 func IsLimit(err error) bool {
-	return errors.As(err, new(*realzk.LimitError)) || errors.As(err, new(delayError))
+	return errors.As(err, new(*realzk.LimitError)) || errors.As(err, new(delayError)) || errors.As(err, new(*rediscluster.VersionError))
 }
 
 // IsConnectionLimit reports whether err means that an existing ensemble did not accept all the connections of a run.

@@ -5,9 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"slices"
+	"strings"
+	"sync"
 	"time"
 
 	"lockstep/internal/realio/supervise"
@@ -19,11 +23,12 @@ import (
 // A sweeper is a child process, "lockstep sweep", that deletes a run's znodes from an existing ensemble if this process
 // fails to. The sweeper starts deleting when its standard input closes without cleanupDoneMessage.
 //
-// The sweeper also reads the credentials and TLS settings from its standard input, as JSON. They are not passed as
-// arguments, because other users can see a command line.
+// The sweeper also reads the credentials and TLS settings from its standard input, as JSON, and again whenever they
+// change. They are not passed as arguments, because other users can see a command line.
 type sweeper struct {
-	pipe   io.WriteCloser
-	exited chan struct{}
+	pipe     io.WriteCloser
+	exited   chan struct{}
+	security zkclient.Security
 }
 
 const cleanupDoneMessage = "all is gone\n"
@@ -44,10 +49,37 @@ func startSweeper(addrs []string, znode string, security zkclient.Security) *swe
 	if err != nil || child.Start() != nil {
 		return nil
 	}
-	s := &sweeper{pipe, make(chan struct{})}
+	s := &sweeper{pipe, make(chan struct{}), security}
 	go func() { child.Wait(); close(s.exited) }()
 	json.NewEncoder(pipe).Encode(security) // fails only if the sweeper has exited
 	return s
+}
+
+// addDigest gives the sweeper, which may be nil, another credential.
+func (s *sweeper) addDigest(userPassword []byte) {
+	if s != nil {
+		s.security.Digests = append(slices.Clip(s.security.Digests), userPassword)
+		json.NewEncoder(s.pipe).Encode(s.security) // fails only if the sweeper has exited
+	}
+}
+
+// leftovers holds the root znodes that this process has failed to remove. It outlives the targets, some of which belong to
+// a screen that cannot end the command.
+var leftovers struct {
+	sync.Mutex
+	znodes []string
+}
+
+// TakeLeftovers returns an UnavailableError if any run since the last call has failed to remove its znodes.
+func TakeLeftovers() error {
+	leftovers.Lock()
+	defer leftovers.Unlock()
+	if len(leftovers.znodes) == 0 {
+		return nil
+	}
+	err := fmt.Errorf("the cleanup failed, so the servers may still have %s", strings.Join(leftovers.znodes, ", "))
+	leftovers.znodes = nil
+	return UnavailableError{err}
 }
 
 // finishCleanup handles the result of removing a run's znodes. It logs err if that is not nil. If err reports undeleted
@@ -56,9 +88,15 @@ func (t *Target) finishCleanup(s *sweeper, err error) {
 	if err != nil {
 		t.logf("%v", err)
 	}
+	left, isLeft := errors.AsType[*realzk.CleanupError](err)
+	if isLeft {
+		leftovers.Lock()
+		leftovers.znodes = append(leftovers.znodes, left.Znode)
+		leftovers.Unlock()
+	}
 	switch {
 	case s == nil:
-	case leftoverError(err) != nil:
+	case isLeft:
 		t.logf("a background process will retry the cleanup for up to %v", sweepTimeout)
 		s.pipe.Close()
 	default:
@@ -88,8 +126,10 @@ func Sweep(ctx context.Context, parent io.Reader, connectString, znode string) e
 		return err
 	}
 	var security zkclient.Security
-	if bytes.HasPrefix(input, []byte("{")) && json.Unmarshal(input, &security) != nil {
-		return errors.New("sweep: invalid connection settings on standard input")
+	for line := range bytes.Lines(input) { // the last settings are in effect
+		if bytes.HasPrefix(line, []byte("{")) && json.Unmarshal(line, &security) != nil {
+			return errors.New("sweep: invalid connection settings on standard input")
+		}
 	}
 	cluster := realzk.Cluster{Servers: t.addrs}
 	if cluster.Dialer, err = zkclient.NewDialer(security); err != nil {

@@ -8,6 +8,7 @@ import (
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/protocol/mirror"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 )
 
@@ -19,11 +20,15 @@ type realReply struct {
 	body zk.Reply // nil if the request failed
 }
 
-// do sends a request whose paths are relative to the run's root. An error of the connection ends the run.
+// do sends a request whose paths are relative to the run's root. An error of the connection ends the run, and so does a
+// feature that the server lacks.
 func (r *Run) do(s *session, req zk.Request) realReply {
 	reply := realReply{op: req.Op()}
 	if path := zk.PathOf(req); path != nil {
 		reply.path = *path
+	}
+	if r.fail(zkclient.Release{Addr: r.addr, Version: r.server}.Check(req)) {
+		return reply
 	}
 	restore := r.root.ResolveRequest(req)
 	defer restore()
@@ -32,6 +37,7 @@ func (r *Run) do(s *session, req zk.Request) realReply {
 	if !errors.As(err, new(zk.Error)) {
 		r.fail(err)
 	}
+	r.fail(zkclient.CheckReply(r.addr, req, reply.hdr))
 	r.root.StripReply(reply.body)
 	return reply
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/fakeredis"
+	"lockstep/internal/realio/rediscluster"
 	"lockstep/redis"
 	"lockstep/trace"
 )
@@ -28,6 +29,10 @@ func (c *conn) handleRequest(r *request, event int) {
 func (c *conn) executeQueued() {
 	for c.running == nil && len(c.queued) > 0 {
 		r := c.queued[0]
+		if err := rediscluster.CheckCommand(c.server.world.version, r.args); err != nil {
+			c.server.world.rt.Halt(err)
+			return
+		}
 		c.running, c.queued = r, c.queued[1:]
 		r.keyBefore, r.result = c.server.keys[r.msg.Path], make(chan result, 1)
 		if err := c.execute(r); err != nil {

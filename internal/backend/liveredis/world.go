@@ -21,6 +21,7 @@ type world struct {
 	rt      *live.World
 	setup   scenarios.Setup
 	cluster *rediscluster.Cluster
+	version string // of the installed server, such as "Redis 7.0.15"; "" if unknown
 	net     *network
 	servers []*server // data servers, then sentinels
 	conns   []*conn   // client connections; closed ones are pruned by newConn
@@ -61,6 +62,7 @@ func New(ctx context.Context, s scenarios.Setup) (scenarios.LiveBackend, error) 
 	if err != nil {
 		return nil, err
 	}
+	w.version = rediscluster.Version(ctx)
 	if err = w.startCluster(ctx); err == nil {
 		err = w.startRecording()
 	}

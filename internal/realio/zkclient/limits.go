@@ -2,12 +2,15 @@ package zkclient
 
 import "fmt"
 
-// MaxClientCnxns is the server setting that limits the connections from one address.
-const MaxClientCnxns = "maxClientCnxns"
+// Server settings.
+const (
+	MaxClientCnxns       = "maxClientCnxns"       // limits the connections from one address
+	ExtendedTypesEnabled = "extendedTypesEnabled" // enables TTL znodes
+)
 
-// LimitError reports that the servers' configuration does not allow a run to continue.
+// LimitError reports that the servers' configuration or version does not allow a run to continue.
 type LimitError struct {
-	Setting string // name of the setting in zoo.cfg
+	Setting string // name of the setting in zoo.cfg, or "" if a server is too old
 	message string
 }
 

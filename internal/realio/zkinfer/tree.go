@@ -203,6 +203,11 @@ func (t *Tree) OwnedBy(session int64) []string {
 // Owner returns the session that owns the znode, or owned it before its deletion, or 0 if there is none.
 func (t *Tree) Owner(path string) int64 { return t.entry(path).owner }
 
+// HasChildren reports whether a znode is known to have children.
+func (t *Tree) HasChildren(path string) bool {
+	return t.Exists(path) && len(t.nodes[path].children) > 0
+}
+
 // Ephemerals yields the ephemeral znodes in no particular order. Only EphemeralOwner and Czxid are set in each Stat.
 func (t *Tree) Ephemerals(yield func(path string, stat zk.Stat) bool) {
 	for path, z := range t.nodes {

@@ -1,6 +1,7 @@
 package zkcli
 
 import (
+	"errors"
 	"strings"
 
 	"lockstep/zk"
@@ -103,13 +104,20 @@ func (t *Terminal) setACL(a arguments) error {
 		return err
 	}
 	var failures strings.Builder // zkCli prints them without separators
+	var refused refusal
 	err = t.walk(path, false, func(path string) {
-		if _, err := set(path); err != nil {
+		if refused != nil {
+			return
+		}
+		if _, err := set(path); err != nil && !errors.As(err, &refused) {
 			failures.WriteString(err.Error())
 		}
 	})
 	if failures.Len() > 0 {
 		t.print("%s", &failures)
+	}
+	if refused != nil {
+		return refused
 	}
 	return err
 }

@@ -36,6 +36,12 @@ type (
 	reconnecter interface{ Reconnect() }
 )
 
+// A refusal is the error of a client that has chosen not to send a request. zkCli has no such error.
+type refusal interface {
+	error
+	Refused()
+}
+
 // A Terminal holds the state of one zkCli process. It is not safe for concurrent use.
 type Terminal struct {
 	// NeedsSession is set if a command needs a new session that the client cannot open itself. The caller must then
@@ -326,6 +332,8 @@ func (t *Terminal) report(c *command, err error) {
 	case keeperError:
 		t.Rejected = e.code == zk.ErrConnectionLoss
 		t.reportCode(c, e)
+	case refusal:
+		t.out.Hint(func() string { return msg.T("hint.refused", "reason", i18n.ErrorText(e)) })
 	case numberError:
 		t.print("%v", e)
 		t.hint("hint.number")
