@@ -25,7 +25,7 @@ func Example() {
 		finished[name] = false
 		run := func(p *fakezk.Process) {
 			program(p)
-			finished[name] = true // not deferred, so that a panic skips it
+			finished[name] = true
 		}
 		w.Start(w.Add(name, trace.Process, fakezk.NewProcess(run, []trace.Node{server}, sessionTimeout)))
 	}
@@ -52,7 +52,7 @@ func Example() {
 	if err := w.RunFor(context.Background(), 2*time.Second); err != nil {
 		fmt.Println(err)
 	}
-	// RunFor reports neither a program that has panicked nor one that is still blocked. In a test, call t.Error here.
+	// RunFor does not report a program that is still blocked. In a test, call t.Error here.
 	for name, ok := range finished {
 		if !ok {
 			fmt.Println(name, "did not finish")

@@ -2,7 +2,6 @@ package fakezk_test
 
 import (
 	"fmt"
-	"log"
 	"strings"
 	"testing"
 	"time"
@@ -15,15 +14,6 @@ import (
 	"lockstep/zk"
 )
 
-// captureLog collects the output of the standard logger. A test that calls it must not be parallel.
-func captureLog(t *testing.T) *strings.Builder {
-	var logged strings.Builder
-	previous := log.Writer()
-	log.SetOutput(&logged)
-	t.Cleanup(func() { log.SetOutput(previous) })
-	return &logged
-}
-
 // panicText returns the text of the panic that a call raises, or "<nil>".
 func panicText(call func()) (text string) {
 	defer func() { text = fmt.Sprint(recover()) }()
@@ -31,38 +21,60 @@ func panicText(call func()) (text string) {
 	return ""
 }
 
-func TestPanicIsLoggedAndFailsOnlyItsProcess(t *testing.T) {
-	logged := captureLog(t)
-	s := newFixture(t, 6*time.Second,
-		func(*fakezk.Process, func(string, ...any)) { panic("out of \x1b[2Jluck") },
-		func(p *fakezk.Process, logf func(string, ...any)) { logf("%s", create(p.ZK(), "/d/b", zk.Persistent)) })
-	s.runUntil(time.Second)
-	s.expect("b: /d/b")
-	if phase := s.Trace().Head().Procs[0].Phase; phase != trace.Failed {
-		t.Errorf("the phase of a is %v, want failed", phase)
+func TestPanicStopsTheWorld(t *testing.T) {
+	indexNothing := func(p *fakezk.Process) {
+		children, _ := p.ZK().Children("/missing")
+		_ = children[0]
 	}
-	text := logged.String()
-	if strings.Count(text, "panic in the program of a: out of") != 1 || !strings.Contains(text, "mistakes_test.go:") || strings.Contains(text, "\x1b") {
-		t.Errorf("want the escaped panic once, with its stack, got %q", text)
+	for name, c := range map[string]struct {
+		run  func(*fakezk.Process)
+		want string
+	}{
+		"at the start":    {func(*fakezk.Process) { panic("out of \x1b[2Jluck") }, "panic: out of "},
+		"after a request": {indexNothing, "panic: runtime error: index out of range"},
+		"in another task": {func(p *fakezk.Process) { p.Go("background", func() { indexNothing(p) }) }, "panic: runtime error: index out of range"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newFixture(t, 6*time.Second,
+				func(p *fakezk.Process, _ func(string, ...any)) { c.run(p) },
+				func(p *fakezk.Process, logf func(string, ...any)) {
+					sleep(p, time.Second)
+					logf("still running")
+				})
+			text := fmt.Sprint(s.RunFor(t.Context(), time.Minute))
+			for _, want := range []string{"a, at ", c.want, "mistakes_test.go:"} {
+				if !strings.Contains(text, want) {
+					t.Errorf("the error lacks %q: %s", want, text)
+				}
+			}
+			if strings.Contains(text, "\x1b") {
+				t.Errorf("the error has a control character: %q", text)
+			}
+			s.expect()
+			if phase := s.Trace().Head().Procs[0].Phase; phase != trace.Failed {
+				t.Errorf("the phase of a is %v, want failed", phase)
+			}
+		})
 	}
 }
 
-func TestCrashIsNotLogged(t *testing.T) {
-	logged := captureLog(t)
+func TestBlockedOrCrashedProgramIsNoError(t *testing.T) {
 	s := newFixture(t, 6*time.Second, func(p *fakezk.Process, _ func(string, ...any)) {
 		defer p.ZK().Close()
-		sleep(p, time.Hour)
+		_, _, watch, _ := p.ZK().ExistsW("/never")
+		p.Wait(watch)
 	})
-	s.runUntil(time.Second)
+	if err := s.RunFor(t.Context(), time.Minute); err != nil {
+		t.Errorf("blocked: %v", err)
+	}
 	s.inject(fault.Crash, "a")
-	if logged.Len() > 0 {
-		t.Errorf("logged %q", logged)
+	if err := s.RunFor(t.Context(), time.Minute); err != nil {
+		t.Errorf("crashed: %v", err)
 	}
 }
 
 func TestClientExplainsACallOutsideItsProgram(t *testing.T) {
 	const outside = "called outside the program"
-	logged := captureLog(t)
 	var ofWaiting, ofFinished zk.Client
 	s := newFixture(t, 6*time.Second,
 		func(p *fakezk.Process, _ func(string, ...any)) {
@@ -71,9 +83,8 @@ func TestClientExplainsACallOutsideItsProgram(t *testing.T) {
 		},
 		func(p *fakezk.Process, _ func(string, ...any)) { ofFinished = p.ZK() },
 		func(*fakezk.Process, func(string, ...any)) { create(ofWaiting, "/d/c", zk.Persistent) })
-	s.runUntil(time.Second)
-	if !strings.Contains(logged.String(), "program of c: sim: "+outside) {
-		t.Errorf("a call by another process logged %q", logged)
+	if text := fmt.Sprint(s.RunFor(t.Context(), time.Second)); !strings.Contains(text, "c, at 0.000 s: panic: sim: "+outside) {
+		t.Errorf("a call by another process returned %q", text)
 	}
 	expectPanic := func(client zk.Client, want string) {
 		t.Helper()

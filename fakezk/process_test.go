@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"lockstep/fakezk"
-	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -104,21 +103,6 @@ func TestPersistentWatch(t *testing.T) {
 		})
 	s.runUntil(6 * time.Second)
 	s.expect("a: Created /d/x", "a: DataChanged /d/x", "a: Deleted /d/x")
-}
-
-// A program that panics is marked as failed, and the simulation continues.
-func TestPanicIsFailure(t *testing.T) {
-	s := newFixture(t, 6*time.Second,
-		func(p *fakezk.Process, logf func(string, ...any)) { panic("no good") },
-		func(p *fakezk.Process, logf func(string, ...any)) {
-			_, err := p.ZK().Children("/d")
-			logf("%v", err)
-		})
-	s.runUntil(time.Second)
-	s.expect("b: <nil>")
-	if got := s.Trace().Head().Procs[0].Phase; got != trace.Failed {
-		t.Errorf("phase %v", got)
-	}
 }
 
 func TestJumpClock(t *testing.T) {

@@ -41,7 +41,7 @@ func TestExampleEndsIfItsLockIsWrong(t *testing.T) {
 		want    string
 	}{
 		{"error", func(lock.Env, zk.Client, func(string)) error { return errors.New("out of luck") }, "out of luck"},
-		{"panic", func(lock.Env, zk.Client, func(string)) error { panic("on purpose") }, "no client has made progress"},
+		{"panic", func(lock.Env, zk.Client, func(string)) error { panic("on purpose") }, "panic: on purpose"},
 		{"persistent znode", func(env lock.Env, client zk.Client, report func(string)) error {
 			return workUnderLock(env, persistentClient{client}, report)
 		}, `"c1 crashes"]`},

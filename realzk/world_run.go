@@ -14,7 +14,8 @@ import (
 // Start starts the program of the named client.
 func (w *World) Start(process string) error { return w.driver.Start(process) }
 
-// RunFor lets the clients run for a duration of real time.
+// RunFor lets the clients run for a duration of real time. If a program panics, all clients stop, and RunFor returns the
+// panic with its stack. A program that is still blocked is not an error.
 func (w *World) RunFor(ctx context.Context, duration time.Duration) error {
 	return w.driver.RunFor(ctx, duration)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log"
 	"net"
 	"os"
 	"strings"
@@ -166,32 +165,52 @@ func testFaultValidation(t testing.TB, addrs []string) {
 	}
 }
 
-// A panic is logged, and fails only its own process. The deferred calls of a crashed process have no effect.
+// A panic stops the other clients, and the driver returns it. The deferred calls of a crashed process have no effect.
 func testPanic(t testing.TB, addrs []string) {
-	var logged strings.Builder
-	defer log.SetOutput(log.Writer())
-	log.SetOutput(&logged)
-	d := newWorld(t, realzk.Config{Servers: addrs, Processes: clientNames(2), Timeout: timeout, Program: func(p *realzk.Process) {
+	d := newWorld(t, realzk.Config{Servers: addrs, Processes: clientNames(3), Timeout: timeout, Program: func(p *realzk.Process) {
 		defer p.Phase(trace.Done, trace.Hold{}, "unwound")
 		p.Phase(trace.Idle, trace.Hold{}, "")
 		p.Wait(p.Order("go"))
 		panic("out of luck")
 	}})
-	for _, name := range clientNames(2) {
+	for _, name := range clientNames(3) {
 		d.start(name)
 		d.settle()
 	}
 	d.inject(fault.Crash, "c2")
+	if err := d.RunFor(t.Context(), 0); err != nil {
+		t.Fatalf("with blocked and crashed programs: %v", err)
+	}
 	d.order("c1", "go")
-	d.runUntil("c1 fails", func() bool { return d.proc("c1").Phase == trace.Failed })
+	wantErrorContains(t, d.RunFor(waittest.Context(t), time.Hour), "c1, at ", "panic: out of luck", "world_test.go:")
 	d.mustFind("the reason", func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == "panic: out of luck" })
+	d.order("c3", "go")
+	wantErrorContains(t, d.RunFor(t.Context(), 100*time.Millisecond), "c1, at ")
+	_, err := d.RunUntil(t.Context(), func() bool { return true })
+	wantErrorContains(t, err, "panic: out of luck")
 	if p := d.proc("c2"); p.Phase != trace.Idle || p.Life != trace.Crashed {
 		t.Errorf("c2 is %+v", p)
 	}
-	text := logged.String()
-	if strings.Count(text, "panic in the program of") != 1 || !strings.Contains(text, "c1: out of luck") || !strings.Contains(text, "world_test.go:") {
-		t.Errorf("want only the panic of c1 in the log, with its stack, got %q", text)
+	if p := d.proc("c3"); p.Phase != trace.Idle {
+		t.Errorf("c3 has run after the panic, and is %+v", p)
 	}
+}
+
+// Close returns a panic that the test would otherwise never see.
+func testPanicBeforeClose(t testing.TB, addrs []string) {
+	w, err := realzk.New(t.Context(), realzk.Config{Servers: addrs, Processes: clientNames(1), Timeout: timeout, Tick: tick,
+		Program: func(*realzk.Process) { panic("out of luck") }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := w.Start("c1"); err != nil {
+		t.Fatal(err)
+	}
+	for ctx := waittest.Context(t); w.Trace().Head().Procs[0].Phase != trace.Failed && ctx.Err() == nil; {
+		w.Settled() // updates the trace
+		time.Sleep(time.Millisecond)
+	}
+	wantErrorContains(t, w.Close(), "panic: out of luck")
 }
 
 // A run ends when only heartbeats remain, but not while a process is sleeping.

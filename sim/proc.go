@@ -10,7 +10,7 @@ import (
 )
 
 // A Program is the blocking code that a process runs. It must act only through its [Runtime], and its behavior must
-// depend only on the answers it receives. If it panics, its process fails, and the panic is logged to standard error.
+// depend only on the answers it receives. If it panics, the world stops, and [World.Err] returns the panic with its stack.
 type Program func(*Runtime)
 
 // A Library is the event-driven part of a process: a client for some server, with its connections and timers. The
@@ -191,8 +191,8 @@ func (p *Proc) run() {
 			}
 			req, blocked := p.runtime.switchTo(next).next()
 			p.runtime.current = &p.runtime.noTask
-			if p.runtime.failure != "" {
-				p.fail(p.runtime.failure)
+			if p.runtime.panicErr != nil {
+				p.halt(p.runtime.panicErr)
 			}
 			if !blocked {
 				break

@@ -18,7 +18,7 @@ type Runtime struct {
 	current      *coroutine
 	lastSourceID uint32
 	closing      bool
-	failure      string
+	panicErr     error // set if a task has panicked
 
 	mainTask coroutine // the first task, stored inline because most processes have no other
 	noTask   coroutine // current while no task runs; see refuseCall

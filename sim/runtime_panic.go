@@ -1,10 +1,6 @@
 package sim
 
-import (
-	"fmt"
-
-	"lockstep/internal/text/termtext"
-)
+import "lockstep/internal/text/termtext"
 
 // unwindSignal is the panic value that unwinds a task's stack when its process stops.
 type unwindSignal struct{}
@@ -22,12 +18,11 @@ func refuseCall(taskRequest) bool {
 	panic("sim: called outside the program of the process; only that program and the tasks that it starts may use its client")
 }
 
-// recoverTask is deferred by each task. A panic fails only the task's own process.
+// recoverTask is deferred by each task. It keeps a panic for [Proc.run], which stops the world.
 func (r *Runtime) recoverTask() {
 	value := recover()
 	if value == nil || r.closing { // a process that has crashed would not really run its deferred calls
 		return
 	}
-	r.failure = fmt.Sprintf("panic: %v", value)
-	termtext.LogPanic(r.Name(), value)
+	r.panicErr = termtext.PanicError(value)
 }

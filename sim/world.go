@@ -77,7 +77,7 @@ func (w *World) Step() bool {
 }
 
 // RunFor takes all steps that are due within d, and advances the clock by d. It returns early with an error if ctx is
-// done or the simulation fails.
+// done or the simulation fails, as it does when a program panics. A program that is still blocked is not an error.
 func (w *World) RunFor(ctx context.Context, d time.Duration) error {
 	end := w.now.Add(d)
 	for steps := 0; ; steps++ {

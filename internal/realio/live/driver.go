@@ -68,6 +68,14 @@ func (d Driver) Order(process, order string) error {
 // RunUntil waits until the condition holds, and reports false if the run ends first. The condition
 // may read the trace and is evaluated after every event. A nil condition never holds.
 func (d Driver) RunUntil(ctx context.Context, condition func() bool) (bool, error) {
+	met, err := d.runUntil(ctx, condition)
+	if err := d.world.orPanic(err); err != nil {
+		return false, err
+	}
+	return met, nil
+}
+
+func (d Driver) runUntil(ctx context.Context, condition func() bool) (bool, error) {
 	w := d.world
 	w.evaluating = true
 	defer func() { w.evaluating = false }()
@@ -108,7 +116,7 @@ func (d Driver) RunFor(ctx context.Context, duration time.Duration) error {
 		err := cmp.Or(ctx.Err(), d.world.collect())
 		d.world.Flush()
 		if err != nil || time.Until(end) <= 0 {
-			return err
+			return d.world.orPanic(err)
 		}
 	}
 }
@@ -119,7 +127,7 @@ func (w *World) AwaitBlocked() {
 	defer w.Flush()
 	for end := time.Now().Add(time.Second); time.Now().Before(end); w.sleep(w.Ctx, time.Until(end)) {
 		w.Mu.Lock()
-		runnable := w.AnyProcess((*Process).Runnable)
+		runnable := w.panicErr == nil && w.AnyProcess((*Process).Runnable)
 		w.Mu.Unlock()
 		if !runnable {
 			return

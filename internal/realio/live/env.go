@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/analysis/shorten"
 	"lockstep/lock"
 	"lockstep/lock/resource"
 	"lockstep/trace"
@@ -106,10 +105,7 @@ func (e Env) Print(text string) {
 func (e Env) Halt(reason error) {
 	e.process.Enter()
 	defer e.process.Leave()
-	w := e.process.world
-	w.Halt(fmt.Errorf("%s, at %v s: %w", e.Name(), w.Now(), reason))
-	text := shorten.FirstLine(reason.Error())
-	e.process.setPhase(trace.Failed, trace.Hold{}, text)
+	e.process.fail(reason)
 	panic(killSignal{})
 }
 

@@ -1,9 +1,11 @@
 package live
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 )
@@ -82,12 +84,28 @@ func (t *Task) exit(panicValue any) {
 	p.world.Mu.Lock()
 	defer p.world.Mu.Unlock()
 	if _, unwound := panicValue.(killSignal); panicValue != nil && !unwound && !p.Dead {
-		p.setPhase(trace.Failed, trace.Hold{}, fmt.Sprintf("panic: %v", panicValue))
-		termtext.LogPanic(p.Node.Name, panicValue)
+		p.stopWorld(termtext.PanicError(panicValue))
 	}
 	p.tasks = slices.DeleteFunc(p.tasks, func(other *Task) bool { return other == t })
 	p.yield()
 }
+
+// stopWorld fails the process because of a panic, and suspends all processes until the world shuts down.
+func (p *Process) stopWorld(panicErr error) {
+	w := p.world
+	w.panicErr = cmp.Or(w.panicErr, p.fail(panicErr))
+}
+
+// fail marks the process as failed and halts the run. It returns the reason with the name of the process and the time.
+func (p *Process) fail(reason error) error {
+	err := fmt.Errorf("%s, at %v s: %w", p.Node.Name, p.world.Now(), reason)
+	p.world.Halt(err)
+	p.setPhase(trace.Failed, trace.Hold{}, shorten.FirstLine(reason.Error()))
+	return err
+}
+
+// isSuspended reports whether the tasks must not run, because the process is paused or a program has panicked.
+func (p *Process) isSuspended() bool { return p.Node.Life == trace.Paused || p.world.panicErr != nil }
 
 func (p *Process) setPhase(phase trace.ProcPhase, hold trace.Hold, reason string) {
 	p.Cause = p.world.Add(trace.Event{Kind: trace.Phase, Node: p.Node.ID, Peer: trace.NoNode, Cause: p.Cause, Text: reason})
@@ -98,12 +116,12 @@ func (p *Process) setPhase(phase trace.ProcPhase, hold trace.Hold, reason string
 }
 
 // Enter must be called, without the mutex, at the start of every call that a program makes. It acquires the mutex,
-// blocks while the process is paused, and returns the calling task. If the process is dead, Enter unwinds the task
+// blocks while the process is suspended, and returns the calling task. If the process is dead, Enter unwinds the task
 // instead. The caller must defer Leave.
 func (p *Process) Enter() *Task {
 	p.world.Mu.Lock()
 	t := p.running
-	if !p.Dead && t != nil && p.Node.Life == trace.Paused {
+	if !p.Dead && t != nil && p.isSuspended() {
 		p.ready = slices.Insert(p.ready, 0, t)
 		p.yield()
 		t.awaitTurn()
@@ -169,10 +187,10 @@ func (p *Process) yield() {
 	p.world.Notify()
 }
 
-// dispatch runs the next ready task. It does nothing if a task is already running, or if the process is paused and not
+// dispatch runs the next ready task. It does nothing if a task is already running, or if the process is suspended and not
 // dead.
 func (p *Process) dispatch() {
-	if p.running == nil && len(p.ready) > 0 && (p.Node.Life != trace.Paused || p.Dead) {
+	if p.running == nil && len(p.ready) > 0 && (!p.isSuspended() || p.Dead) {
 		p.running, p.ready = p.ready[0], p.ready[1:]
 		p.running.turn <- struct{}{}
 	}

@@ -74,6 +74,9 @@ type World struct {
 	meter    *delayMeter    // nil until MeasureDelays is called
 	resource trace.Node
 	account  resource.Account
+
+	panicErr      error // first panic of a program; no task runs after it
+	panicReported bool  // the driver has returned panicErr
 }
 
 // New returns a world in which no client has started.
@@ -133,14 +136,27 @@ func (w *World) Halt(err error) {
 	w.Notify()
 }
 
+// orPanic returns the panic of a program if there is one, and otherwise err. A panic takes precedence even over success, so that
+// a test cannot pass in spite of it. orPanic acquires the mutex.
+func (w *World) orPanic(err error) error {
+	w.Mu.Lock()
+	defer w.Mu.Unlock()
+	w.panicReported = w.panicErr != nil
+	return cmp.Or(w.panicErr, err)
+}
+
 const shutdownTimeout = 5 * time.Second
 
 // Shutdown stops recording, kills all processes, calls disconnect and waits up to five seconds for all goroutines. It
-// acquires the mutex, and holds it during disconnect.
+// acquires the mutex, and holds it during disconnect. Its error includes a panic that the driver has not returned.
 func (w *World) Shutdown(disconnect func()) error {
 	w.Flush()
 	w.Mu.Lock()
 	w.Closing = true
+	var unreported error
+	if !w.panicReported {
+		unreported = w.panicErr
+	}
 	for _, n := range w.Clients {
 		if n.Process != nil {
 			n.Process.kill()
@@ -156,8 +172,8 @@ func (w *World) Shutdown(disconnect func()) error {
 	}()
 	select {
 	case <-done:
-		return nil
+		return unreported
 	case <-time.After(shutdownTimeout):
-		return errors.New("cannot stop a client because its program never makes a blocking call")
+		return errors.Join(unreported, errors.New("cannot stop a client because its program never makes a blocking call"))
 	}
 }

@@ -1,16 +1,15 @@
 package termtext
 
 import (
+	"errors"
 	"fmt"
-	"log"
 	"runtime/debug"
 )
 
-// LogPanic reports a panic that the program of a process has raised. Like net/http, it writes the value and the stack to the
-// standard logger, which is standard error by default. It must be called by the deferred function that has recovered the panic,
-// while the stack still shows its origin.
+// PanicError returns an error with the value of a panic on its first line, followed by the stack. It must be called by the
+// deferred function that has recovered the panic, while the stack still shows its origin.
 //
-//i18n:ignore a log line for the author of a Go program
-func LogPanic(process string, value any) {
-	log.Print(Escape(fmt.Sprintf("lockstep: panic in the program of %s: %v\n%s", process, value, debug.Stack())))
+//i18n:ignore an error for the author of a Go program
+func PanicError(value any) error {
+	return errors.New(Escape(fmt.Sprintf("panic: %v\n\n%s", value, debug.Stack())))
 }
