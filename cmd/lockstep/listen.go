@@ -20,6 +20,7 @@ func (f *listenFlags) register(cmd *cobra.Command, defaultAddr string) {
 	f.Save.Flag = "save"
 	cmd.Flags().StringVar(&f.Listen, "listen", defaultAddr, "address to listen on; port 0 selects a free port")
 	cmd.Flags().StringVar(&f.Save.Path, "save", "", "record client activity to this .trace file")
+	cmd.Flags().BoolVar(&f.Data, "data", false, "also record the first 32 bytes of znode data")
 	cmd.Flags().BoolVar(&f.FullScreen, "tui", false, "show client activity live in the terminal")
 	cmd.Flags().BoolVar(&f.Save.Force, "force", false, "overwrite the --save file if it exists")
 	cmd.MarkFlagFilename("save", traceSuffix[1:])

@@ -13,7 +13,6 @@ import (
 )
 
 func newRecordCmd() *cobra.Command {
-	var data bool
 	var f listenFlags
 	var security securityFlags
 	cmd := &cobra.Command{
@@ -68,7 +67,7 @@ own sessions, so clients must send theirs.`,
 			if err != nil {
 				return err
 			}
-			proxy, err := capture.Proxy(cmd.Context(), realzk.Cluster{Servers: servers, Dialer: dialer}, data)
+			proxy, err := capture.Proxy(cmd.Context(), realzk.Cluster{Servers: servers, Dialer: dialer})
 			if err != nil {
 				return err
 			}
@@ -76,7 +75,6 @@ own sessions, so clients must send theirs.`,
 		},
 	}
 	f.register(cmd, "127.0.0.1:2182")
-	cmd.Flags().BoolVar(&data, "data", false, "also record the first 32 bytes of znode data")
 	security.register(cmd)
 	return cmd
 }

@@ -123,8 +123,8 @@ func (b *builder) describeResult(x *exchange) (result string, isRoutine bool) {
 		return payloadText.T("reply.missing"), false
 	case reply.Err != "":
 		return excerpt(reply.Err), false
-	case op == trace.Get:
-		return cmp.Or(excerpt(reply.Text), `""`), false
+	case op == trace.Get: // without a text, the data is null or was not recorded
+		return cmp.Or(excerpt(reply.Text), payloadText.T("outcome.done")), false
 	case op == trace.GetChildren:
 		return listChildren(reply), true
 	case x == b.exchanges.firstSequential:

@@ -71,6 +71,7 @@ func (sess *proxySession) mayHaveExpired() bool {
 // NewProxy returns a server that forwards its clients to real servers and reports noteworthy events to log.
 func NewProxy(config ProxyConfig, log func(string)) *Server {
 	s := newServer(log)
+	s.recordsData = config.Data
 	if config.Dial == nil {
 		config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
 			return config.Dialer.Connect(ctx, addr, dialTimeout)
@@ -221,7 +222,7 @@ func (p *proxyBackend) handleFrame(c *conn, chunk []byte) {
 		dropped := p.takeDrop(c.session, req)
 		pending := pendingRequest{zkinfer.Request{By: c.clientID(), Xid: xid, Req: req, At: -1}, dropped == fault.DropReply}
 		if p.recorder != nil && c.traced != nil {
-			p.recorder.recordReceive(c.traced, p.redact(zktrace.Request(req)), dropped == fault.DropRequest)
+			p.recorder.recordReceive(c.traced, zktrace.Request(req), dropped == fault.DropRequest)
 			pending.At = p.recorder.cause
 		}
 		if dropped == fault.DropRequest {
@@ -243,16 +244,6 @@ func (c *conn) clientID() zkinfer.Client {
 		return zkinfer.Client{Node: trace.NoNode, Session: c.session}
 	}
 	return zkinfer.Client{Node: c.traced.node, Session: c.session}
-}
-
-// redact removes znode data from m, unless the recording should include it.
-func (p *proxyBackend) redact(m trace.Msg) trace.Msg {
-	isCreateRequest := m.Op == trace.Create && m.Class == trace.Request // the reply holds the path, not the data
-	carriesData := m.Op == trace.Get || m.Op == trace.Set || isCreateRequest
-	if carriesData && !p.config.Data {
-		m.Text = ""
-	}
-	return m
 }
 
 func (p *proxyBackend) setCause(event int) {

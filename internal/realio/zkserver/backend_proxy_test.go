@@ -1,7 +1,6 @@
 package zkserver
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -15,7 +14,6 @@ import (
 	"lockstep/realzk/ensemble"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/tracefile"
 	"lockstep/zk"
 )
 
@@ -47,36 +45,6 @@ func TestProxyForwardsUnchanged(t *testing.T) {
 					t.Errorf("the client received %q", got)
 				}
 			})
-		})
-	}
-}
-
-// A recording never contains passwords or credentials, and contains znode data only on request.
-func TestProxyOmitsSecrets(t *testing.T) {
-	for _, data := range []bool{false, true} {
-		withProxy(t, func(t *testing.T, s *Server) {
-			s.backend.(*proxyBackend).config.Data = data
-			s.Record(testLimits, "ready")
-			c := connect(t, s.Dial(), zk.ConnectReply{})
-			for _, r := range []zk.Request{
-				&zk.AuthRequest{Scheme: "digest", Auth: []byte("user:credential")}, zk.NewCreate("/a", []byte("secret"), zk.Ephemeral, nil, 0),
-				&zk.SetDataRequest{Path: "/a", Data: []byte("secret"), Version: -1}, &zk.GetDataRequest{Path: "/a"}, &zk.CloseRequest{},
-			} {
-				c.want("reply", c.roundTrip(r), "ok")
-			}
-			tr, _ := s.Recorded()
-			var text bytes.Buffer
-			if err := trace.WriteJSON(&text, tr); err != nil {
-				t.Fatal(err)
-			}
-			if err := tracefile.Write(&text, tr, nil); err != nil {
-				t.Fatal(err)
-			}
-			for secret, wantPresent := range map[string]bool{string(c.connectReply.Password[:]): false, "credential": false, "secret": data, "/a": true} {
-				if strings.Contains(text.String(), secret) != wantPresent {
-					t.Errorf("with Data = %v: recording contains %q = %v", data, secret, !wantPresent)
-				}
-			}
 		})
 	}
 }

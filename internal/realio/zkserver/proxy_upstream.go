@@ -123,7 +123,7 @@ func (u *upstreamConn) handleServerChunk(chunk []byte) {
 	_, reply, _ := wire.DecodeReply(frame, req.Req.Op()) // if the body cannot be decoded, the header is enough
 	p.addExternalOwner(reply)
 	p.setCause(req.At)
-	describeReply := func() trace.Msg { return p.redact(zktrace.Reply(req.Req, hdr, reply)) }
+	describeReply := func() trace.Msg { return zktrace.Reply(req.Req, hdr, reply) }
 	if req.dropReply {
 		c.dropReply(describeReply)
 	} else {

@@ -63,6 +63,10 @@ func (s *Server) Record(limits RecordLimits, text string) {
 	r.narrate(text)
 }
 
+// RecordData makes a recording include the start of each znode's data, which it otherwise omits. It must be called before any
+// client connects.
+func (s *Server) RecordData() { s.recordsData = true }
+
 // Recorded returns a snapshot of the recording. It also reports whether recording has stopped because a limit was
 // reached.
 func (s *Server) Recorded() (t *trace.Trace, full bool) {
@@ -74,7 +78,16 @@ func (s *Server) Recorded() (t *trace.Trace, full bool) {
 func (r *recorder) add(e trace.Event) int {
 	e.At = trace.Time(time.Since(r.server.startTime))
 	e.Msg.Path, e.Msg.Text, e.Work.Path = printable(e.Msg.Path), printable(e.Msg.Text), printable(e.Work.Path)
+	if carriesData(&e.Msg) && !r.server.recordsData {
+		e.Msg.Text = ""
+	}
 	return r.trace.Add(&e)
+}
+
+// carriesData reports whether the text of m is znode data. Data may be secret, and recordings are attached to bug reports.
+func carriesData(m *trace.Msg) bool {
+	isCreateRequest := m.Op == trace.Create && m.Class == trace.Request // the reply holds the path, not the data
+	return m.Op == trace.Get || m.Op == trace.Set || isCreateRequest
 }
 
 // printable is applied to paths. A client can put control characters in them, but a trace that has any cannot be saved.

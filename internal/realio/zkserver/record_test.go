@@ -220,3 +220,35 @@ func transcriptOf(tr *trace.Trace) string {
 	}
 	return transcript.String()
 }
+
+// A recording never contains passwords or credentials, and contains znode data only on request.
+func TestRecordingOmitsSecrets(t *testing.T) {
+	for _, data := range []bool{false, true} {
+		withEachBackend(t, func(t *testing.T, s *Server) {
+			if data {
+				s.RecordData()
+			}
+			s.Record(testLimits, "ready")
+			c := connect(t, s.Dial(), zk.ConnectReply{})
+			for _, r := range []zk.Request{
+				&zk.AuthRequest{Scheme: "digest", Auth: []byte("user:credential")}, zk.NewCreate("/a", []byte("secret"), zk.Ephemeral, nil, 0),
+				&zk.SetDataRequest{Path: "/a", Data: []byte("secret"), Version: -1}, &zk.GetDataRequest{Path: "/a"}, &zk.CloseRequest{},
+			} {
+				c.want("reply", c.roundTrip(r), "ok")
+			}
+			tr, _ := s.Recorded()
+			var text bytes.Buffer
+			if err := trace.WriteJSON(&text, tr); err != nil {
+				t.Fatal(err)
+			}
+			if err := tracefile.Write(&text, tr, nil); err != nil {
+				t.Fatal(err)
+			}
+			for secret, wantPresent := range map[string]bool{string(c.connectReply.Password[:]): false, "credential": false, "secret": data, "/a": true} {
+				if strings.Contains(text.String(), secret) != wantPresent {
+					t.Errorf("with Data = %v: recording contains %q = %v", data, secret, !wantPresent)
+				}
+			}
+		})
+	}
+}

@@ -32,6 +32,7 @@ type Server struct {
 
 	recorder     *recorder // nil when not recording
 	lastRecorder *recorder // the most recent recorder; stays set after a limit stops the recording
+	recordsData  bool      // a recording includes znode data
 
 	// The following fields hold the state of the in-memory backend. In a proxy, core is nil.
 	core           *zkcore.Core

@@ -45,16 +45,15 @@ func InMemory(s Settings) Endpoint {
 	}
 }
 
-// Proxy returns a proxy for real servers, at least one of which must be reachable. If the data argument is true, the
-// recording includes the contents of znodes.
-func Proxy(ctx context.Context, cluster realzk.Cluster, data bool) (Endpoint, error) {
+// Proxy returns a proxy for real servers, at least one of which must be reachable.
+func Proxy(ctx context.Context, cluster realzk.Cluster) (Endpoint, error) {
 	timing, err := cluster.Timing(ctx)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return Endpoint{}, backend.Unavailable(ctx, err)
 	}
 	return Endpoint{
 		start: func(log func(string)) *zkserver.Server {
-			return zkserver.NewProxy(zkserver.ProxyConfig{Servers: cluster.Servers, Dialer: cluster.Dialer, Timing: timing, Data: data}, log)
+			return zkserver.NewProxy(zkserver.ProxyConfig{Servers: cluster.Servers, Dialer: cluster.Dialer, Timing: timing}, log)
 		},
 		intro: func(addr net.Addr) string {
 			return fmt.Sprintf("The proxy at %s forwards connections to %s.", addr, strings.Join(cluster.Servers, ", "))
@@ -69,6 +68,7 @@ type Options struct {
 	Listen     string
 	Save       export.File // if Save.Path is set, the recording is saved periodically and at the end
 	FullScreen bool        // the caller shows the recording live, so diagnostics wait until the end
+	Data       bool        // the recording includes znode data
 	Log        func(string)
 }
 
@@ -87,6 +87,9 @@ func (e Endpoint) Serve(ctx context.Context, o Options, use func(addr string, so
 	s := e.start(warnings.add)
 	defer s.Close()
 	addr := l.Addr().(*net.TCPAddr)
+	if o.Data {
+		s.RecordData()
+	}
 	if o.Save.Path != "" || o.FullScreen {
 		s.Record(limits, e.intro(addr))
 	}
