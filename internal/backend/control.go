@@ -10,7 +10,6 @@ import (
 
 	"lockstep/internal/realio/zkserver"
 	"lockstep/realzk/ensemble/remote"
-	"lockstep/zk/fourletter"
 )
 
 // Listening reports whether a program accepts connections at addr.
@@ -27,7 +26,8 @@ func Listening(addr string) bool {
 func ControlServer(ctx context.Context, addr, chroot, fault string) (string, error) {
 	limited, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	reply, err := fourletter.Query(limited, addr, "ctl "+strings.Replace(fault, " /", " "+chroot+"/", 1)+"\n")
+	dial := func() (net.Conn, error) { return new(net.Dialer).DialContext(limited, "tcp", addr) }
+	reply, err := zkserver.Control(limited, dial, strings.Replace(fault, " /", " "+chroot+"/", 1))
 	if ctx.Err() != nil {
 		return "", ctx.Err()
 	}

@@ -12,7 +12,6 @@ import (
 
 	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
-	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -62,7 +61,7 @@ func TestProxyDetectsExternalHolder(t *testing.T) {
 		if v := latestView(s); v.Owner() != 2 || v.Wait(1).Claim.Owner != 2 {
 			t.Errorf("holder is %v, and c1 waits for %+v", v.Owner(), v.Wait(1))
 		}
-		if got := ctl(t, s.Dial(), "expire /lock"); !strings.HasSuffix(got, " holds /lock, but is not connected through this proxy\n") {
+		if got := ctl(t, s, "expire /lock"); !strings.HasSuffix(got, " holds /lock, but is not connected through this proxy\n") {
 			t.Error(got)
 		}
 		external.want("release", external.roundTrip(&zk.DeleteRequest{Path: "/lock/lock-0000000000", Version: -1}), "ok")
@@ -111,7 +110,7 @@ func TestProxyWithRealServer(t *testing.T) {
 	if v := latestView(s); v.Owner() != 1 || v.Wait(2).Claim.Owner != 1 {
 		t.Errorf("holder is %v, and c2 waits for %+v", v.Owner(), v.Wait(2))
 	}
-	if got := ctl(t, s.Dial(), "expire /lock"); got != faultAppliedMsg(fault.Fault{Kind: fault.Expire}, first.session)+"\n" {
+	if got := ctl(t, s, "expire /lock"); got != faultAppliedMsg(fault.Fault{Kind: fault.Expire}, first.session)+"\n" {
 		t.Error(got)
 	}
 	second.want("ping after the expiry", second.roundTrip(ping), "ok")

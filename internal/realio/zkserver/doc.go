@@ -25,5 +25,6 @@
 //
 // A connection that begins with text carries a single command: either one of ZooKeeper's
 // four-letter commands, or a line such as "ctl drop reply /lock". There is no ambiguity, because a
-// valid frame length never looks like text.
+// valid frame length never looks like text. A proxy takes the latter only from its own user, through
+// [Control].
 package zkserver

@@ -170,19 +170,6 @@ func (s *Server) Watches() map[string][]int64 {
 	return watches
 }
 
-// control executes a control command, such as "cut c1", and returns the reply. See [fault.Read] for the syntax.
-func (s *Server) control(line string) string {
-	f, err := fault.Read(line)
-	var result string
-	if err == nil {
-		result, err = s.Suffer(f)
-	}
-	if err != nil {
-		return ErrorPrefix + err.Error()
-	}
-	return result
-}
-
 // Suffer applies f to the target that it names and returns a description of the result.
 func (s *Server) Suffer(f fault.Fault) (result string, err error) {
 	switch {
@@ -231,6 +218,3 @@ func (s *Server) injectClientFault(f fault.Fault) (string, error) {
 	}
 	return strings.Join(results, "\n"), nil
 }
-
-// ErrorPrefix starts the reply to a control command that failed.
-const ErrorPrefix = "error: "

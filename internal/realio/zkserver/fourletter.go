@@ -26,16 +26,6 @@ func isText(first []byte) bool {
 	return true
 }
 
-// controlPrefix starts a control command, which injects a fault.
-const controlPrefix = "ctl "
-
-// serveControl reads and executes a control command.
-func (c *conn) serveControl(r *bufio.Reader) {
-	if line, err := r.ReadSlice('\n'); err == nil {
-		c.replyAndClose(r, c.server.control(strings.TrimSpace(string(line[len(controlPrefix):])))+"\n")
-	}
-}
-
 // replyAndClose writes text and ends the connection.
 func (c *conn) replyAndClose(r *bufio.Reader, text string) {
 	c.nc.SetDeadline(time.Now().Add(lingerTimeout))

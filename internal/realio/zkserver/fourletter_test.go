@@ -117,7 +117,7 @@ func TestControlCommands(t *testing.T) {
 		{"hurt all", `error: "hurt all": expected a fault and a target, such as "cut c1"; available faults: crash, .*`},
 	} {
 		names := strings.NewReplacer("#B", fmt.Sprint(b.session), " A", " "+trace.SessionID(a.session), " B", " "+trace.SessionID(b.session))
-		got := ctl(t, dial(t, addr), names.Replace(c.line))
+		got := sendText(t, dial(t, addr), "ctl "+names.Replace(c.line)+"\n")
 		if !regexp.MustCompile("^" + names.Replace(c.want) + "\n$").MatchString(got) {
 			t.Errorf("%s: %q, want %q", c.line, got, c.want)
 		}

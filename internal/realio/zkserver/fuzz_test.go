@@ -36,7 +36,7 @@ func FuzzConnection(f *testing.F) {
 				}
 			}
 			for _, cmd := range []string{"restart server", "heal all", "delay all by 0s"} {
-				ctl(t, s.Dial(), cmd)
+				ctl(t, s, cmd)
 			}
 			if c := connect(t, s.Dial(), zk.ConnectReply{}); c == nil || c.roundTrip(ping) != "ok" {
 				t.Error("the server no longer serves new clients")

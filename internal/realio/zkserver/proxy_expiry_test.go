@@ -40,7 +40,7 @@ func TestProxyExpiresClientThatReconnectsAtOnce(t *testing.T) {
 
 		gateNext.Store(true)
 		answer := make(chan string, 1)
-		go func() { answer <- ctl(t, s.Dial(), "expire all") }()
+		go func() { answer <- ctl(t, s, "expire all") }()
 		c.want("the takeover", c.next(), "ended")
 		synctest.Wait()
 		if connect(t, s.Dial(), c.connectReply) != nil {

@@ -78,12 +78,12 @@ func TestRecordFaults(t *testing.T) {
 			t.Fatal(got)
 		}
 		c = connect(t, s.Dial(), c.connectReply)
-		c.want("control", ctl(t, s.Dial(), "expire c1"), faultAppliedMsg(fault.Fault{Kind: fault.Expire}, c.session)+"\n")
+		c.want("control", ctl(t, s, "expire c1"), faultAppliedMsg(fault.Fault{Kind: fault.Expire}, c.session)+"\n")
 		c = connect(t, s.Dial(), zk.ConnectReply{})
 		s.Inject(fault.Cut, c.session, 0)
 		c.nc.Close()
 		time.Sleep(time.Minute) // the session expires while partitioned
-		c.want("control", ctl(t, s.Dial(), "heal c2"), faultAppliedMsg(fault.Fault{Kind: fault.Heal}, c.session)+"\n")
+		c.want("control", ctl(t, s, "heal c2"), faultAppliedMsg(fault.Fault{Kind: fault.Heal}, c.session)+"\n")
 		tr, _ := s.Recorded()
 		if links := tr.Head().Links; len(links) > 0 {
 			t.Errorf("links after healing = %v, want none", links)

@@ -236,13 +236,13 @@ func TestRestartKeepsSessions(t *testing.T) {
 	withMemoryServer(t, func(t *testing.T, s *Server) {
 		a := connect(t, s.Dial(), zk.ConnectReply{})
 		a.want("create", a.roundTrip(ephemeral("/a")), "ok")
-		a.want("control", ctl(t, s.Dial(), "crash server"), "the server is down; its sessions are preserved\n")
+		a.want("control", ctl(t, s, "crash server"), "the server is down; its sessions are preserved\n")
 		a.want("the connection", a.next(), "ended")
 		if connect(t, s.Dial(), a.connectReply) != nil {
 			t.Error("a crashed server accepted a connection")
 		}
 		time.Sleep(time.Minute)
-		a.want("control", ctl(t, s.Dial(), "restart server"), "the server is running again\n")
+		a.want("control", ctl(t, s, "restart server"), "the server is running again\n")
 		time.Sleep(9 * time.Second)
 		a = connect(t, s.Dial(), a.connectReply)
 		a.want("delete after the restart", a.roundTrip(&zk.DeleteRequest{Path: "/a", Version: -1}), "ok")
@@ -250,7 +250,14 @@ func TestRestartKeepsSessions(t *testing.T) {
 }
 
 // ctl sends a control command and returns the reply.
-func ctl(t *testing.T, nc net.Conn, line string) string { return sendText(t, nc, "ctl "+line+"\n") }
+func ctl(t *testing.T, s *Server, line string) string {
+	t.Helper()
+	reply, err := Control(t.Context(), func() (net.Conn, error) { return s.Dial(), nil }, line)
+	if err != nil {
+		t.Error(err)
+	}
+	return reply
+}
 
 func sendText(t *testing.T, nc net.Conn, text string) string {
 	t.Helper()

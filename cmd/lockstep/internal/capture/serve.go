@@ -23,6 +23,7 @@ type Endpoint struct {
 	start          func(log func(string)) *zkserver.Server
 	intro          func(net.Addr) string // returns the opening narration of a recording
 	tick           time.Duration
+	isProxy        bool
 	usesClientCert bool // clients reach the servers with the proxy's client certificate
 }
 
@@ -59,6 +60,7 @@ func Proxy(ctx context.Context, cluster realzk.Cluster) (Endpoint, error) {
 			return fmt.Sprintf("The proxy at %s forwards connections to %s.", addr, strings.Join(cluster.Servers, ", "))
 		},
 		tick:           timing.Tick,
+		isProxy:        true,
 		usesClientCert: cluster.Dialer.Security().Cert != nil,
 	}, nil
 }
@@ -102,10 +104,19 @@ func (e Endpoint) Serve(ctx context.Context, o Options, use func(addr string, so
 	}
 	s.Serve(l)
 	if !addr.IP.IsLoopback() {
-		warnings.add("warning: anyone who can reach this address can connect and inject faults")
-		if e.usesClientCert {
-			warnings.add("warning: these connections are not encrypted, and reach the servers with your client certificate")
-		}
+		e.warnOfExposure(warnings)
 	}
 	return use(addr.String(), &Source{Server: s, Tick: e.tick})
+}
+
+// warnOfExposure says what other machines can do with an endpoint that they can reach.
+func (e Endpoint) warnOfExposure(warnings *log) {
+	if !e.isProxy {
+		warnings.add("warning: anyone who can reach this address can connect and inject faults")
+		return
+	}
+	warnings.add("warning: anyone who can reach this address can connect to the servers")
+	if e.usesClientCert {
+		warnings.add("warning: these connections are not encrypted, and reach the servers with your client certificate")
+	}
 }
