@@ -14,6 +14,7 @@
 package zktest
 
 import (
+	"cmp"
 	"errors"
 	"net"
 	"runtime"
@@ -37,22 +38,37 @@ type Server struct {
 	listenOnce sync.Once
 }
 
-// Start starts a server that is closed automatically when the test finishes. It behaves like ZooKeeper 3.8.0.
-func Start(t testing.TB) *Server { return start(t, zkversion.V380) }
+// Options configures a server. The zero value selects ZooKeeper 3.8.0 with its default settings.
+type Options struct {
+	Version string // the version of ZooKeeper that the server behaves like: "3.8.0" or "3.9"
+	TTL     bool   // accept TTL znodes, as a server with extendedTypesEnabled does
+}
+
+// Start starts a server that is closed automatically when the test finishes. It behaves like ZooKeeper 3.8.0 with its default
+// settings, so it rejects TTL znodes.
+func Start(t testing.TB) *Server { return StartWith(t, Options{}) }
 
 // StartVersion is like [Start], but the server behaves like the given version of ZooKeeper: "3.8.0" or "3.9". Any
 // other version fails the test.
 func StartVersion(t testing.TB, version string) *Server {
 	t.Helper()
-	v, err := zkversion.Parse(version)
-	if err != nil {
-		t.Fatalf("zktest: ZooKeeper version %q: %v", version, err)
-	}
-	return start(t, v)
+	return start(t, Options{Version: version})
 }
 
-func start(t testing.TB, version zkversion.Version) *Server {
-	options := zkcore.Options{Version: version, ServerID: 1, Refuse: true}
+// StartWith is like [Start], but takes options. An unknown version fails the test.
+func StartWith(t testing.TB, o Options) *Server {
+	t.Helper()
+	o.Version = cmp.Or(o.Version, zkversion.V380.String())
+	return start(t, o)
+}
+
+func start(t testing.TB, o Options) *Server {
+	t.Helper()
+	version, err := zkversion.Parse(o.Version)
+	if err != nil {
+		t.Fatalf("zktest: ZooKeeper version %q: %v", o.Version, err)
+	}
+	options := zkcore.Options{Version: version, ServerID: 1, NoTTL: !o.TTL, Refuse: true}
 	s := &Server{t: t, goroutine: goroutineID(), server: zkserver.New(options, func(text string) { t.Log("zktest:", text) })}
 	t.Cleanup(s.server.Close)
 	return s

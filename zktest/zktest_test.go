@@ -125,3 +125,27 @@ func TestStartVersion(test *testing.T) {
 		})
 	}
 }
+
+// ZooKeeper rejects TTL znodes by default, so a test that needs them must ask for them.
+func TestTTLZnodesAreOffByDefault(test *testing.T) {
+	for name, c := range map[string]struct {
+		start    func() *zktest.Server
+		accepted bool
+	}{
+		"Start":        {func() *zktest.Server { return zktest.Start(t) }, false},
+		"StartVersion": {func() *zktest.Server { return zktest.StartVersion(t, "3.9") }, false},
+		"no options":   {func() *zktest.Server { return zktest.StartWith(t, zktest.Options{}) }, false},
+		"TTL":          {func() *zktest.Server { return zktest.StartWith(t, zktest.Options{TTL: true}) }, true},
+		"TTL on 3.9":   {func() *zktest.Server { return zktest.StartWith(t, zktest.Options{Version: "3.9", TTL: true}) }, true},
+	} {
+		synctest.Test(test, func(bubble *testing.T) {
+			t = bubble
+			srv := c.start()
+			_, err := connect(srv).CreateTTL("/lease", nil, zk.FlagTTL, zk.WorldACL(zk.PermAll), time.Minute)
+			_, exists := srv.Tree()["/lease"]
+			if exists != c.accepted || (err == nil) != c.accepted {
+				t.Errorf("%s: got the error %v, and the znode exists = %v", name, err, exists)
+			}
+		})
+	}
+}

@@ -97,7 +97,7 @@ func printWhereToLearn(w io.Writer, f *program.Finding) {
 
 var (
 	// replayFlags are the flags on which the run of a given schedule depends.
-	replayFlags = []string{"listen", "patience", "give-up", "hold", "again", "zookeeper", "rounds"}
+	replayFlags = []string{"listen", "patience", "give-up", "hold", "again", "zookeeper", "ttl", "rounds"}
 	// searchFlags are the other flags that shape a search, apart from its faults.
 	searchFlags = []string{"clients", "runs", "time", "isolate"}
 )

@@ -61,7 +61,7 @@ live. The recording is saved periodically and again on exit.`,
 	cmd.Flags().DurationVar(&s.Tick, "tick", 2*time.Second, "ZooKeeper's tickTime")
 	cmd.Flags().DurationVar(&s.TimeoutRange.Min, "min-session-timeout", 0, "ZooKeeper's minSessionTimeout (default 2 ticks)")
 	cmd.Flags().DurationVar(&s.TimeoutRange.Max, "max-session-timeout", 0, "ZooKeeper's maxSessionTimeout (default 20 ticks)")
-	cmd.Flags().BoolVar(&s.NoTTL, "no-ttl", false, "reject TTL znodes, as a server without extendedTypesEnabled does")
+	addTTLFlags(cmd.Flags(), &s.TTL)
 	addZooKeeperFlag(cmd, &s.Version, "ZooKeeper version that the server follows: 3.8.0 or 3.9")
 	return cmd
 }

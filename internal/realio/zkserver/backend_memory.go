@@ -217,6 +217,7 @@ func (mb memoryBackend) handleRequest(c *conn, xid int32, r zk.Request) {
 	header, reply, next := mb.core.Request(mb.now(), c.session, xid, r, mb)
 	mb.notify()
 	mb.logLostWatches(c, r, header.Err)
+	mb.noteRejectedTTL(r)
 	describeReply := func() trace.Msg { return zktrace.Reply(r, header, reply) }
 	if dropped == fault.DropReply {
 		c.dropReply(describeReply)

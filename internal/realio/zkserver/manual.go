@@ -16,9 +16,11 @@ import (
 // no I/O, and grants session timeouts so long that a session expires only on request. It is not safe for concurrent use.
 type Manual struct{ s *Server }
 
-// NewManual returns a server of the given version, whose trace begins with the given narration.
-func NewManual(version zkversion.Version, narration string) *Manual {
-	s := New(zkcore.Options{Version: version, TimeoutRange: zk.TimeoutRange{Min: time.Hour, Max: time.Hour}, Refuse: true}, func(string) {})
+// NewManual returns a server of the given version, whose trace begins with the given narration. It accepts TTL znodes only if
+// ttl is set.
+func NewManual(version zkversion.Version, ttl bool, narration string) *Manual {
+	timeouts := zk.TimeoutRange{Min: time.Hour, Max: time.Hour}
+	s := New(zkcore.Options{Version: version, TimeoutRange: timeouts, NoTTL: !ttl, Refuse: true}, func(string) {})
 	s.nextSweep = math.MaxInt64
 	s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, narration)
 	return &Manual{s}
@@ -29,6 +31,9 @@ func (m *Manual) Close() { m.s.Close() }
 
 // Trace returns the trace that the server is writing.
 func (m *Manual) Trace() *trace.Trace { return m.s.recorder.trace }
+
+// RejectedTTL reports whether a client has tried to create a TTL znode, although they are off.
+func (m *Manual) RejectedTTL() bool { return m.s.rejectedTTL }
 
 // AddClient adds a client to the trace. Unlike a client of an ordinary recording, it can have several sessions.
 func (m *Manual) AddClient() trace.Node { return m.s.recorder.addClient(0).node }

@@ -40,6 +40,7 @@ type Server struct {
 	pendingEvents  []watchEvent
 	refusals       map[refusal]bool // refused clients that have been logged
 	lostWatchPaths map[string]bool  // paths whose lost watch has been logged
+	rejectedTTL    bool             // a client has tried to create a TTL znode, although they are off
 	down           bool             // crashed and not yet restarted
 	timer          *time.Timer
 	nextTick       int64 // when timer fires next, in milliseconds since startTime

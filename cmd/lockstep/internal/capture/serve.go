@@ -32,12 +32,12 @@ type Settings struct {
 	Version      zkversion.Version
 	Tick         time.Duration
 	TimeoutRange zk.TimeoutRange
-	NoTTL        bool // reject TTL znodes
+	TTL          bool // accept TTL znodes
 }
 
 // InMemory returns an in-memory ZooKeeper server.
 func InMemory(s Settings) Endpoint {
-	options := zkcore.Options{ServerID: 1, Tick: s.Tick.Milliseconds(), TimeoutRange: s.TimeoutRange, NoTTL: s.NoTTL,
+	options := zkcore.Options{ServerID: 1, Tick: s.Tick.Milliseconds(), TimeoutRange: s.TimeoutRange, NoTTL: !s.TTL,
 		Version: s.Version, Refuse: true, Seed: uint64(time.Now().UnixNano())}
 	return Endpoint{
 		start: func(log func(string)) *zkserver.Server { return zkserver.New(options, log) },

@@ -46,6 +46,7 @@ type Options struct {
 	Schedule        Schedule // if set, replay it, and search only near it
 
 	ZooKeeper zkversion.Version // that the servers follow
+	TTL       bool              // the servers accept TTL znodes
 
 	// These functions may be nil. They are never called concurrently.
 	Progress     func(status string)
@@ -67,6 +68,8 @@ type checker struct {
 	// The runs share what they learn about the program. It affects their timing and their calls, but no verdict.
 	usesWatches, noTimeouts atomic.Bool
 	longestSleep            atomic.Int64 // in ticks
+
+	rejectedTTL atomic.Bool // the server of some run has rejected a TTL znode
 
 	tasks taskRequests // shared too; a record notes what was known about them at each event
 
@@ -200,6 +203,7 @@ func (ch *checker) outcome() *Outcome {
 	out.layout = ch.layout
 	out.isolated = ch.isolation > sharedProcess
 	out.noTimeouts = ch.noTimeouts.Load()
+	out.rejectedTTL = ch.rejectedTTL.Load()
 	out.tasks = ch.tasks.describe()
 	out.unconfirmed = ch.unconfirmed()
 	for _, f := range ch.judged() {

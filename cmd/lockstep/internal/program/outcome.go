@@ -33,6 +33,7 @@ type Outcome struct {
 	replayPassed bool // the user's schedule has no violation
 	isolated     bool
 	noTimeouts   bool
+	rejectedTTL  bool
 	gaveUp       bool
 	interrupted  bool
 }
@@ -299,6 +300,9 @@ func (out *Outcome) stoppedToSaveTime() bool {
 
 // doubts returns the reasons why the search covered less than it should have.
 func (out *Outcome) doubts() (all []string) {
+	if out.rejectedTTL {
+		all = append(all, msg.T("note.ttl"))
+	}
 	for _, v := range out.unconfirmed {
 		all = append(all, msg.T("note.unconfirmed", "violation", i18n.Text(englishTitle(v))))
 	}
