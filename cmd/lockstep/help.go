@@ -28,7 +28,7 @@ var flagGroups = map[string][]flagGroup{
 		{"Workload and limits, for a LOCK, SCENARIO or COMMAND:", "clients rounds hold give-up again runs time"},
 		{"Faults, for a LOCK, SCENARIO or COMMAND:", "all-faults crash expiry lost-request lost-reply lost-connection"},
 		{"Flags for a LOCK or SCENARIO:", "restart delete takeover partition clock-jump new-session writes requests set states memory"},
-		{"Flags for a COMMAND:", "isolate listen patience schedule zookeeper"},
+		{"Flags for a COMMAND:", "isolate listen no-ttl patience schedule ttl zookeeper"},
 		{"Flags for grading an exercise:", "exercise set states memory"},
 	},
 }
