@@ -38,19 +38,18 @@ func (j *judge) finishUnblocked(f *Finish) {
 	}
 }
 
-// recoveryEvent returns the event from which the ending of a run that has Recovered counts the holders. A client that got the lock
-// before the recovery that the ending names is no evidence for it.
+// recoveryEvent returns the event from which the ending of a run that has Recovered counts the holders. That is the recovery that
+// the ending names, even if another fault follows. An ending that names none is about the last disturbance.
 func (j *judge) recoveryEvent(f *Finish) int {
-	recovery := 0
 	switch {
 	case f.Vacancy.Length > 0:
-		recovery = f.Vacancy.End
+		return f.Vacancy.End
 	case f.Deadlock != nil:
-		recovery = f.Deadlock.end
+		return f.Deadlock.end
 	case f.Stall != nil:
-		recovery = f.Stall.Event
+		return f.Stall.Event
 	}
-	return max(recovery, j.lastDisturbance())
+	return j.lastDisturbance()
 }
 
 // nextAcquisition returns the first acquisition from an event on, and reports whether there is one.

@@ -3,11 +3,13 @@ package sweep
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	checker "lockstep/check"
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -58,6 +60,37 @@ func idleThroughLease(rec *scenarios.Recording) (holder string) {
 		}
 	}
 	return holder
+}
+
+// checkSuccessors verifies that an ending which names a recovery lists first the client that got the lock then, and that its
+// picture shows that acquisition.
+func checkSuccessors(rec *scenarios.Recording) error {
+	f := rec.Findings().Finish
+	if f == nil || f.Vacancy.Length == 0 {
+		return nil
+	}
+	successor := rec.Trace.Name(rec.Trace.Cursor().At(f.Vacancy.End).Node)
+	if slices.Index(f.Successors, successor) != 0 {
+		return fmt.Errorf("%s recovers when %s gets the lock, but lists %v", linkOf(rec), successor, f.Successors)
+	}
+	if shown := keystep.Of(rec).Events.N - 1; shown != f.Vacancy.End {
+		return fmt.Errorf("%s recovers in event %d, but its picture shows event %d", linkOf(rec), f.Vacancy.End, shown)
+	}
+	return nil
+}
+
+// TestFinish injects only one fault into each run.
+func TestEndingFollowsTheFaultThatItNames(t *testing.T) {
+	rec, _, err := scenarios.OpenLink(t.Context(), "lesson=queue,edition=2,move=110+do+crash+c2,move=168+do+crash+c4,move=207+do+finish", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := checkSuccessors(rec); err != nil {
+		t.Error(err)
+	}
+	if text := endingText(rec)[0]; !strings.Contains(text, "after c2 crashed") || !strings.Contains(text, "c3 and c5 went on to get it") {
+		t.Errorf("the ending is %q", text)
+	}
 }
 
 // checkedFaults gives the fault of the checker that includes a fault of a client. A partition or a pause has no equivalent, because

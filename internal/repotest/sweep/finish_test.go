@@ -127,7 +127,7 @@ func playOutAfter(t *testing.T, laws *endingLaws, m scenarios.Move, checksStorag
 			atLastStep.Kind, atLastStep.Overhold != nil)
 	}
 	r := drivenRun{Recording: rec, ctx: t.Context(), parent: idle, move: rec.Moves[len(idle.Moves)]}
-	err = errors.Join(r.checkStepOfMove(), r.checkFaultsEnded(), r.checkEnding(),
+	err = errors.Join(r.checkStepOfMove(), r.checkFaultsEnded(), r.checkEnding(), checkSuccessors(rec),
 		laws.checkIdleLease(rec), laws.checkIdleLease(late), laws.checkAgreesWithChecker(t, rec, m))
 	if checksStorage {
 		err = errors.Join(err, r.checkLink(), r.checkTraceFile(), r.checkScenario())
