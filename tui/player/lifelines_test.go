@@ -55,6 +55,24 @@ func TestLifelinesKeepThePredictionOpen(t *testing.T) {
 	d.expect("silent for").expectAbsent("timeout 6 s", "┫")
 }
 
+func TestLifelinesHaveWholeNames(t *testing.T) {
+	s, err := scenarios.Parse("names.yaml", []byte(`
+lock: queue
+processes: [billing-1, billing-2]
+script: [start: billing-1, until: settled, start: billing-2, until: settled, crash: billing-2, wait: 1s, restart: billing-2, wait: 10s]
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec := uitest.RecordScenario(t, s)
+	d := openAsNewUser(t, rec, Options{NoQuiz: true})
+	for _, size := range [][2]int{{80, 24}, {140, 40}} {
+		d.m.SetSize(size[0], size[1])
+		d.m.currentBranch().seekStep(len(rec.Stops()) - 1)
+		d.expect("billing-2 old", "billing-2 new")
+	}
+}
+
 func TestWhatIfGainsLifelines(t *testing.T) {
 	d := openAsNewUser(t, uitest.Record(t, "queue"), Options{NoQuiz: true})
 	d.press("right", "right")

@@ -15,7 +15,8 @@ type line struct {
 	lifetime.Life
 	now         trace.Time
 	isSilent    bool // it is open, but its client does not keep it alive
-	isHolder    bool
+	isHolder    bool // it has the lock according to the servers, or its client thinks so
+	isInOverlap bool // its client is one of too many holders
 	isSuccessor bool // it follows a life that its client did not close
 	wasAwaited  bool // its expiry has let a waiter acquire the lock at this moment
 }
@@ -23,6 +24,7 @@ type line struct {
 // linesAt returns the lives that have begun, except those that their clients have closed and replaced.
 func (r *Run) linesAt(c *trace.Cursor) (lines []*line) {
 	state, servers := c.State(), view.ServersAt(c)
+	holders := holdersAt(c)
 	successors := map[*lifetime.Life]bool{}
 	lines = make([]*line, 0, len(r.index.Lives))
 	for _, life := range r.index.Lives {
@@ -37,11 +39,50 @@ func (r *Run) linesAt(c *trace.Cursor) (lines []*line) {
 		l.wasAwaited = c.N() == r.vacancy.End+1 && l.hasExpired() && l.End.Event == r.vacancy.Expiry
 		if l.Ending == lifetime.NotEnded && l.Client != trace.NoNode {
 			l.isSilent = l.hasLostClient(state, servers) || l.missesHeartbeats()
-			l.isHolder = state.Procs[l.Client].IsHolder()
 		}
+		l.isHolder = holders.believesBy(l) || holders.isGrantedBy(l)
+		l.isInOverlap = holders.believesBy(l) && slices.Contains(holders.conflicting, l.Client)
 		lines = append(lines, l)
 	}
 	return lines
+}
+
+// holders describes who has a lock at one moment.
+type holders struct {
+	acquisitions map[trace.Node]int // the latest event at which each client that thinks it holds a lock has acquired one
+	conflicting  []trace.Node
+	claims       []view.Claim
+}
+
+func holdersAt(c *trace.Cursor) holders {
+	procs := c.State().Procs
+	h := holders{acquisitions: map[trace.Node]int{}, conflicting: c.Trace().Conflicting(procs)}
+	for _, l := range c.Trace().Summary().Landmarks {
+		if l.Mark == trace.AcquiredMark && l.Event < c.N() && procs[l.Node].IsHolder() {
+			h.acquisitions[l.Node] = l.Event
+		}
+	}
+	for _, claim := range view.At(c).Claims() {
+		if claim.First {
+			h.claims = append(h.claims, claim)
+		}
+	}
+	return h
+}
+
+// believesBy reports whether a client thinks that it holds a lock that it acquired with a line, which may have expired since.
+func (h holders) believesBy(l *line) bool {
+	acquisition, believes := h.acquisitions[l.Client]
+	wasReplaced := l.Next != nil && l.Next.Start().Event <= acquisition
+	return believes && l.Start().Event <= acquisition && !wasReplaced && l.Ending != lifetime.Closed
+}
+
+// isGrantedBy reports whether a line keeps a granted claim alive, as that of a crashed holder does.
+func (h holders) isGrantedBy(l *line) bool {
+	isFormer := l.Next != nil
+	return l.Ending == lifetime.NotEnded && slices.ContainsFunc(h.claims, func(c view.Claim) bool {
+		return c.Owner == l.Client && c.Former == isFormer
+	})
 }
 
 // hasLostClient reports whether the client cannot reach a server, or no longer uses this session or lease.
@@ -80,22 +121,38 @@ func (l *line) lastTrouble() int {
 	return latest
 }
 
-// choose returns at most n lines, the most important first. Those in trouble come first, but one row goes to a healthy line, which
-// shows what they lack.
+// choose returns at most n lines, the one with the latest trouble first. The first rows go to the trouble that concerns the lock,
+// or else to the latest. The next go to the other holders in an overlap, to the latest trouble, and to one healthy line, which shows
+// what the others lack.
 func choose(lines []*line, n int) []*line {
-	slices.SortStableFunc(lines, func(a, b *line) int {
-		return cmp.Or(
-			trueFirst(a.wasAwaited, b.wasAwaited),
-			cmp.Compare(b.lastTrouble(), a.lastTrouble()),
-			trueFirst(a.isHealthy(), b.isHealthy()),
-			trueFirst(a.isSuccessor, b.isSuccessor),
-			trueFirst(a.isHolder, b.isHolder),
-		)
-	})
-	if healthy := slices.IndexFunc(lines, (*line).isHealthy); n > 1 && healthy >= n {
-		lines[n-1] = lines[healthy]
+	slices.SortStableFunc(lines, compareByTrouble)
+	var chosen []*line
+	add := func(isWanted func(*line) bool) {
+		for _, l := range lines {
+			if len(chosen) < n && !slices.Contains(chosen, l) && isWanted(l) {
+				chosen = append(chosen, l)
+			}
+		}
 	}
-	return lines[:min(len(lines), n)]
+	add(func(l *line) bool { return l.wasAwaited })
+	add(func(l *line) bool { return l.isHolder && !l.isHealthy() })
+	add(func(*line) bool { return len(chosen) == 0 })
+	add(func(l *line) bool { return l.isInOverlap })
+	add(func(l *line) bool { return l == lines[0] })
+	add(func(l *line) bool { return l.isHealthy() && !slices.ContainsFunc(chosen, (*line).isHealthy) })
+	add(func(*line) bool { return true })
+	slices.SortStableFunc(chosen, compareByTrouble)
+	return chosen
+}
+
+func compareByTrouble(a, b *line) int {
+	return cmp.Or(
+		trueFirst(a.wasAwaited, b.wasAwaited),
+		cmp.Compare(b.lastTrouble(), a.lastTrouble()),
+		trueFirst(a.isHealthy(), b.isHealthy()),
+		trueFirst(a.isSuccessor, b.isSuccessor),
+		trueFirst(a.isHolder, b.isHolder),
+	)
 }
 
 func trueFirst(a, b bool) int {

@@ -28,10 +28,27 @@ func TestStripsAgreeWithTheTrace(t *testing.T) {
 			expiries += checkRun(t, recordSource(t, randomrun.NewSessionScenario(seed)))
 		})
 	}
+	t.Run("restarted waiter", func(t *testing.T) { checkRun(t, recordSource(t, restartedWaiter)) })
+	t.Run("crashed waiter", func(t *testing.T) { checkRun(t, recordSource(t, crashedWaiter)) })
 	if expiries < 50 {
 		t.Errorf("only %d expiries were checked", expiries)
 	}
 }
+
+// In these scenarios, a waiter's trouble is more recent than the holder's.
+const (
+	restartedWaiter = `
+lock: queue
+processes: 3
+script: [start: c1, until: settled, start: c2, until: settled, start: c3, until: settled,
+  pause: c1, wait: 2s, crash: c2, wait: 1s, restart: c2, until: c3 holds, release: c3, wait: 1s]
+`
+	crashedWaiter = `
+lock: queue
+processes: 3
+script: [start: c1, until: settled, start: c2, until: settled, start: c3, until: settled, crash: c1, wait: 2s, crash: c3, until: c2 holds]
+`
+)
 
 // A fact is an event that a mark may stand for.
 type fact struct {
@@ -62,6 +79,7 @@ func checkRun(t *testing.T, rec *scenarios.Recording) (expiries int) {
 			checkForecastsNoCheck(t, all, run.Timing(c, c.N()))
 		}
 		checkHidesFuture(t, run.At(c, lifeline.Options{Rows: math.MaxInt, HideFuture: true}))
+		checkShowsHolders(t, c, all, run.At(c, lifeline.Options{Rows: 2}))
 		if e.Kind == trace.Expired {
 			checkExpiry(t, rec, e, run.At(c, lifeline.Options{Rows: lifeline.MaxRows}))
 			expiries++
@@ -114,6 +132,25 @@ func checkMarks(t *testing.T, c *trace.Cursor, s *lifeline.Strip, facts map[fact
 			if m.Kind == lifeline.Timeout && m.IsForecast && !countsDownTo(c, row.Client, m.At) {
 				t.Errorf("event %d: no countdown of %s ends at %v", c.N(), row.Name, m.At)
 			}
+		}
+	}
+}
+
+// checkShowsHolders checks that a low strip gives no row to another client while it omits a holder whose timeout is running or has
+// passed. A client is a holder if it thinks so, or if the servers do.
+func checkShowsHolders(t *testing.T, c *trace.Cursor, all, low *lifeline.Strip) {
+	isHolder := func(n trace.Node) bool {
+		isGranted := func(claim view.Claim) bool { return claim.First && claim.Owner == n }
+		return n != trace.NoNode && (c.State().Procs[n].IsHolder() || slices.ContainsFunc(view.At(c).Claims(), isGranted))
+	}
+	if !slices.ContainsFunc(low.Rows, func(row lifeline.Row) bool { return !isHolder(row.Client) }) {
+		return
+	}
+	for _, row := range all.Rows {
+		isHealthy := slices.ContainsFunc(all.Rows, func(other lifeline.Row) bool { return other.Client == row.Client && !other.Alarm })
+		isShown := slices.ContainsFunc(low.Rows, func(other lifeline.Row) bool { return other.Client == row.Client })
+		if isHolder(row.Client) && !isHealthy && !isShown {
+			t.Errorf("event %d: the strip lacks the holder %s: %q", c.N(), row.Name, describe(low))
 		}
 	}
 }

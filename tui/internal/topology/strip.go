@@ -20,8 +20,8 @@ const (
 	// UsualStripHeight is the height of two lifelines and their axis.
 	UsualStripHeight = 3
 
-	maxNameWidth = 12
-	statusWidth  = 19
+	nameShare   = 4 // the names take at most one part in so many of the width
+	statusWidth = 19
 )
 
 type stroke struct {
@@ -76,7 +76,7 @@ func (p *Picture) drawStrip(source stripSource, top, h int) {
 	names := 0 // the widths of the columns beside the lines
 	statuses := statusWidth
 	for _, row := range s.Rows {
-		names = max(names, min(look.Width(row.Name), maxNameWidth))
+		names = max(names, min(look.Width(row.Name), p.width/nameShare))
 		statuses = max(statuses, look.Width(row.Status))
 	}
 	pen := stripPen{Picture: p, strip: s, left: 1 + names + 1, right: p.width - 1 - statuses - 2}
