@@ -78,6 +78,7 @@ func (t Teller) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, tar
 	args := []string{"channel", target, "owner", c.Trace().Name(owner)}
 	masters := view.Masters(s)
 	unreachable := len(masters) == 1 && (s.Procs[masters[0]].Life != trace.Alive || s.Links[trace.NewLinkKey(n, masters[0])].Cut)
+	isOwn := func(claim view.Claim) bool { return claim.Owner == n }
 	key := "wait.key"
 	switch list, blocked := s.Procs[n].BlockedOn(); {
 	case blocked:
@@ -88,8 +89,10 @@ func (t Teller) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, tar
 		key = "wait.news"
 	case unreachable:
 		key, args = "wait.silent", append(args, "server", c.Trace().Name(masters[0]))
-	case owner == n:
+	case owner == n && slices.ContainsFunc(v.BlockingClaims(n), isOwn):
 		key = "wait.own"
+	case owner == n: // its attempt has succeeded, so it need not retry
+		key = "wait"
 	case owner == trace.NoNode:
 		key = "wait.again"
 	case v.ClaimOf(owner) != nil && v.ClaimOf(owner).Open: // the claim may be an advisory or table lock rather than a row

@@ -331,6 +331,7 @@ func (v *View) waitOn(n trace.Node, target string) Wait {
 // claim that it watches, the database locks that its statement needs, the claims ahead of its own in the queue, or the
 // claims that hold the lock. BlockingClaims returns nil if the process is not waiting, watches a znode that does not
 // exist, has been granted the database lock that it waits for, or has reached the front of a list or set.
+// A key or row that the process has just set blocks it only once an attempt has failed.
 func (v *View) BlockingClaims(n trace.Node) []Claim {
 	switch w := v.Wait(n); w.Way {
 	case NotWaiting, WatchFired, AwaitsCreation:
@@ -353,7 +354,8 @@ func (v *View) BlockingClaims(n trace.Node) []Claim {
 	p := &v.state.Procs[n]
 	isUnwanted := func(c Claim) bool { return p.Phase == trace.Acquiring && !v.isFor(&c, p.Part.Lock) }
 	if !has || claims[index].Former || claims[index].Leased || isUnwanted(claims[index]) {
-		return slices.DeleteFunc(slices.Clone(claims), func(c Claim) bool { return !c.First || isUnwanted(c) })
+		isOwnSuccess := func(c Claim) bool { return c.Owner == n && c.Leased && !v.obstructsOwner(c) }
+		return slices.DeleteFunc(slices.Clone(claims), func(c Claim) bool { return !c.First || isUnwanted(c) || isOwnSuccess(c) })
 	}
 	first := index
 	for first > 0 && claims[first-1].Lock == claims[index].Lock {

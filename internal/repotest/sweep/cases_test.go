@@ -36,6 +36,8 @@ func TestMisexplainedScenarios(t *testing.T) {
 		{"futile-reconnects", `c1's attempts to reconnect renewed its session`, `cannot reach`},
 		{"expiry-during-restart", `The server expires c1's previous session`, `expires c1's session`},
 		{"expiry-of-new-session", `(?s)expires c1's session without waiting.*expires c1's session without waiting`, `previous session`},
+		{"pause-after-set", `c1 sets the key`, `(?i)its own key|deadlock`},
+		{"pause-after-set-without-ttl", `c1 sets the key`, `(?i)its own key|deadlock`},
 		{"timer-restart", `restart at 31\.\d+ s started c1's 6 s timeout over`, `The 6 s timeout has elapsed`},
 	} {
 		t.Run(test.file, func(t *testing.T) {

@@ -185,10 +185,6 @@ var runRules = []rule{
 		return c.number("done") == len(c.clients(isDone)) && c.counts("n", c.processes)
 	}},
 	{holding, "overlap.open", func(c claim) bool { return len(c.conflicting()) > 0 }},
-	{counting, "overlap.time", func(c claim) bool {
-		_, edges := c.m.overlapTime()
-		return c.counts("n", edges/2)
-	}},
 	{counting, "rejected", func(c claim) bool {
 		isRejection := func(i incident) bool {
 			return i.verb == writeIsRejected && c.m.exchanges[i.event].request.Op == trace.Set
@@ -197,11 +193,6 @@ var runRules = []rule{
 	}},
 	{failing, "leader", isLastSuccessor(leads)},
 	{failing, "master", isLastSuccessor(replacesMaster)},
-	{timing, "overlap.time", func(c claim) bool {
-		total, periods := c.m.overlapTime()
-		shown, precision := parseDuration(c.arg("time"))
-		return (total - shown).Abs() <= precision+time.Duration(periods)*time.Millisecond
-	}},
 	{counting, "balance.right balance.wrong", func(c claim) bool {
 		a := c.m.account()
 		return a.basis == nil && c.arg("balance") != "" || int64(c.number("balance")) == a.balance
@@ -256,22 +247,6 @@ func (h *history) countWakeupsThatWon() (n int) {
 		}
 	}
 	return n
-}
-
-// overlapTime returns how long some lock had too many holders, and how often that began or ended.
-func (h *history) overlapTime() (total time.Duration, periods int) {
-	f, overlapping := newFold(h.trace), false
-	for n := range h.events {
-		if overlapping {
-			total += h.events[n].At.Sub(f.now)
-		}
-		f.advance(h.events[:n+1])
-		if len(h.events[n].Changes) > 0 && overlapping != (len(f.conflicting()) > 0) {
-			overlapping = !overlapping
-			periods++
-		}
-	}
-	return total, periods
 }
 
 // servedAfterCrash returns the time from the crash in the previous statement until a client next received an answer from

@@ -94,6 +94,19 @@ func (m moment) isBlockedBy(client, owner trace.Node, match func(entry) bool) bo
 	return m.isPending(client) && m.has(owner, func(e entry) bool { return match(e) && m.isAheadOf(e, client) })
 }
 
+// mayBlockItself reports whether a client has a znode, a key from before its current call, or a key that it had when a request of
+// its own was refused or went unanswered.
+func (m moment) mayBlockItself(client trace.Node) bool {
+	return m.has(client, func(e entry) bool {
+		precedesCall := slices.ContainsFunc(m.calls(client), func(w call) bool { return e.since < w.from && w.from < m.n })
+		hasFailed := slices.ContainsFunc(m.requests[client], func(x *exchange) bool {
+			isUnsuccessful := x.reply.Err != "" || x.received == never
+			return isUnsuccessful && e.since <= x.replied && x.replied < m.n
+		})
+		return e.server == trace.NoNode || precedesCall || hasFailed
+	})
+}
+
 func anyEntry(entry) bool { return true }
 
 // isPartitioned reports whether a client is cut off from some server, and from all that have not crashed.

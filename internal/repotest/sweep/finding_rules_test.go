@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"lockstep/internal/annotation/recipelog"
 	"lockstep/trace"
@@ -17,6 +18,16 @@ var findingRules = []rule{
 	}},
 	{holding, "exclusion.most", func(c claim) bool { return c.number("holders") == c.maxHolders }},
 	{holding, "exclusion exclusion.resource exclusion.permits", func(c claim) bool { return c.each("clients", did(c.incidents, overlaps)) }},
+	{counting, "exclusion.time", func(c claim) bool {
+		_, periods := c.overlapOfNamedClients()
+		return c.counts("n", periods)
+	}},
+	{timing, "exclusion.time", func(c claim) bool {
+		total, _ := c.overlapOfNamedClients()
+		shown, precision := parseDuration(c.arg("time"))
+		return (total - shown).Abs() <= precision+time.Millisecond
+	}},
+	{holding, "exclusion.others", func(c claim) bool { return len(c.clients(did(c.incidents, overlaps))) > 2 }},
 	{holding, "exclusion.resource", func(c claim) bool {
 		return c.each("clients", func(name string) bool { return c.hasRequested(name, c.arg("resource")) })
 	}},
@@ -136,4 +147,29 @@ func (f *fold) sharingResources() (all []string) {
 		}
 	}
 	return all
+}
+
+// overlapOfNamedClients returns for how long, and in how many periods, all clients of the previous statement were among too many
+// holders.
+func (c claim) overlapOfNamedClients() (total time.Duration, periods int) {
+	c.statement = c.previous
+	named, _ := c.list("clients")
+	f, wasOverlapping, end := newFold(c.m.trace), false, trace.Time(never)
+	for n, e := range c.m.events {
+		if wasOverlapping {
+			total += e.At.Sub(f.now)
+			end = e.At
+		}
+		f.advance(c.m.events[:n+1])
+		if len(e.Changes) == 0 {
+			continue
+		}
+		holders := f.conflicting()
+		isOverlapping := every(named, func(name string) bool { return slices.Contains(holders, name) })
+		if isOverlapping && !wasOverlapping && e.At > end {
+			periods++
+		}
+		wasOverlapping = isOverlapping
+	}
+	return total, periods
 }

@@ -160,6 +160,7 @@ var queueStatusRules = []rule{
 		return masterIsDown || !c.m.hasQuorum() || len(c.keys) == 0 && c.m.isLeaderless()
 	}},
 	{blaming, "queue.tries queue.tries.granted queue.tries.own queue.tries.some", func(c claim) bool { return c.m.proc(c.row.client).WaitOn == "" }},
+	{blaming, "queue.tries.own", ofRow(moment.mayBlockItself)},
 	{blaming, "queue.pops queue.listens", func(c claim) bool { return c.m.proc(c.row.client).WaitOn != "" && len(c.znodes) == 0 }},
 	{failing, "queue.asks.connecting queue.comes", ofRow(sees(trace.Connecting))},
 	{holding, "queue.releases", func(c claim) bool { return c.m.proc(c.row.client).Phase == trace.Releasing && c.isHere(c.row.client) }},

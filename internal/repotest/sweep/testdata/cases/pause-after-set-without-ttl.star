@@ -1,0 +1,9 @@
+service = "redis"
+
+def acquire(my):
+    while not set(my.lock, unique(), nx = True):
+        pause(500)
+    pause(1500)
+
+def release(my):
+    delete(my.lock)
