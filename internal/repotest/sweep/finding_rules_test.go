@@ -154,7 +154,7 @@ func (f *fold) sharingResources() (all []string) {
 func (c claim) overlapOfNamedClients() (total time.Duration, periods int) {
 	c.statement = c.previous
 	named, _ := c.list("clients")
-	f, wasOverlapping, end := newFold(c.m.trace), false, trace.Time(never)
+	f, wasOverlapping, end := newFold(c.m.trace), false, trace.Time(-1)
 	for n, e := range c.m.events {
 		if wasOverlapping {
 			total += e.At.Sub(f.now)
