@@ -9,6 +9,10 @@ import (
 // maxWaves is the number of waves that a viewer can follow in one step. Failures can exceed it, because they always play.
 const maxWaves = 6
 
+// maxOpenWaves is the number of waves of one kind that a message can still join. Without a limit, a step in which no
+// messages travel together, such as a busy loop, would take quadratic time.
+const maxOpenWaves = 32
+
 // A Wave is one or more messages that are alike and are played together. It is never empty.
 type Wave []Hop
 
@@ -60,7 +64,7 @@ func (h Hop) isRedundant() bool {
 // A step with too many waves shows only one round of what it repeats. That is the first round, unless it lacks lead, the
 // client that the narration follows. lead may be [trace.NoNode].
 func Waves(hops []Hop, lead trace.Node) []Wave {
-	waves := gather(selectHops(hops), Hop.travelsWith)
+	waves := gather(selectHops(hops), (*Hop).travelsWith)
 	if len(waves) <= maxWaves {
 		return waves
 	}
@@ -73,7 +77,9 @@ func Waves(hops []Hop, lead trace.Node) []Wave {
 }
 
 // Kinds returns one wave for each kind of message in a step, so that every hop is in a wave however long the step is.
-func Kinds(hops []Hop) []Wave { return gather(hops, Hop.resembles) }
+func Kinds(hops []Hop) []Wave {
+	return gather(hops, func(_, _ *Hop) bool { return true })
+}
 
 // selectHops returns the failures, and the informative messages of the most important topic that has any. If there are
 // none of either, it settles for redundant messages about the lock, which are then all that happens in the step.
@@ -97,17 +103,24 @@ func selectHops(hops []Hop) []Hop {
 	return selected
 }
 
-// gather adds each hop to the latest wave whose first hop it joins, or else starts a wave with it.
-func gather(hops []Hop, joins func(h, first Hop) bool) (waves []Wave) {
+// gather adds each hop to the latest wave of alike messages whose first hop it joins, or else starts a wave with it.
+func gather(hops []Hop, joins func(h, first *Hop) bool) (waves []Wave) {
+	open := map[likeness][]int{} // indexes in waves
 next:
-	for _, h := range hops {
-		for i, w := range slices.Backward(waves) {
-			if joins(h, w[0]) {
-				waves[i] = append(w, h)
+	for n := range hops {
+		h := &hops[n]
+		kind := h.likeness()
+		for _, i := range slices.Backward(open[kind]) {
+			if joins(h, &waves[i][0]) {
+				waves[i] = append(waves[i], *h)
 				continue next
 			}
 		}
-		waves = append(waves, Wave{h})
+		open[kind] = append(open[kind], len(waves))
+		if len(open[kind]) > maxOpenWaves {
+			open[kind] = open[kind][1:]
+		}
+		waves = append(waves, Wave{*h})
 	}
 	return waves
 }
@@ -122,7 +135,7 @@ func oneRound(waves []Wave, start int) (round []Wave) {
 	}
 	room = max(room, 1)
 	for i, w := range waves {
-		repeats := slices.ContainsFunc(round, func(played Wave) bool { return w[0].resembles(played[0]) })
+		repeats := slices.ContainsFunc(round, func(played Wave) bool { return w[0].likeness() == played[0].likeness() })
 		switch {
 		case w.fails():
 			round = append(round, w)
@@ -143,28 +156,38 @@ func (w Wave) involves(n trace.Node) bool {
 	return slices.ContainsFunc(w, func(h Hop) bool { return h.From == n || h.To == n })
 }
 
-// resembles reports whether two messages differ at most in their ends and their data. Background messages all count
-// as alike.
-func (h Hop) resembles(other Hop) bool {
-	if h.IsBackground() || other.IsBackground() {
-		return h.IsBackground() == other.IsBackground()
-	}
-	a, b := &h.Msg, &other.Msg
-	sameOperation := a.Class == b.Class && a.Op == b.Op && a.Aim == b.Aim && a.Watch == b.Watch
-	sameOutcome := a.Err == b.Err && h.Fails() == other.Fails() && h.Arrives() == other.Arrives()
-	return sameOperation && sameOutcome
+// A likeness is equal for messages that differ at most in their ends and their data. Background messages all count as
+// alike.
+type likeness struct {
+	isBackground bool
+
+	// The operation.
+	class trace.Class
+	op    trace.Op
+	aim   trace.Aim
+	watch bool
+
+	// The outcome.
+	err     string
+	fails   bool
+	arrives bool
 }
 
-// travelsWith reports whether h is played in the wave that an earlier hop leads. Failures and background messages
-// need not be simultaneous, so that a long outage or election takes one wave.
-func (h Hop) travelsWith(earlier Hop) bool {
-	if !h.resembles(earlier) {
-		return false
+func (h *Hop) likeness() likeness {
+	if h.IsBackground() {
+		return likeness{isBackground: true}
 	}
-	return h.IsBackground() || h.Fails() || h.accompanies(earlier)
+	m := &h.Msg
+	return likeness{class: m.Class, op: m.Op, aim: m.Aim, watch: m.Watch, err: m.Err, fails: h.Fails(), arrives: h.Arrives()}
+}
+
+// travelsWith reports whether h is played in the wave that an earlier, alike hop leads. Failures and background
+// messages need not be simultaneous, so that a long outage or election takes one wave.
+func (h *Hop) travelsWith(earlier *Hop) bool {
+	return h.accompanies(earlier) || h.IsBackground() || h.Fails()
 }
 
 // accompanies reports whether h was sent before an earlier hop ended, and ends about as soon.
-func (h Hop) accompanies(earlier Hop) bool {
+func (h *Hop) accompanies(earlier *Hop) bool {
 	return h.sent < earlier.Event && h.end-earlier.end <= min(h.end-h.start, earlier.end-earlier.start)
 }

@@ -44,7 +44,8 @@ func checkFlights(t *testing.T, s *scene.Scene, hops []scene.Hop, name Labeler) 
 			}
 			for _, width := range widths {
 				wave := scene.Wave{hop}
-				shape, _ := flight(s, s, float64(width), 0, wave, waveLabel(wave, name))
+				behind := newBackdrop(s, float64(width), 0)
+				shape, _ := flight(behind, behind, wave, waveLabel(wave, name))
 				checkAttribution(t, s, width, shape, c.Name)
 			}
 		}

@@ -94,7 +94,15 @@ func AddStep(step Step, c *trace.Cursor, films ...*Film) {
 		f.addFrame(step.Lifelines.Draw(step.Scene, c, f.Width))
 	}
 	for _, f := range films {
-		shot := shooting{step: step, cursor: c, film: f, frame: &f.Frames[len(f.Frames)-1], sceneBefore: sceneBefore, stills: map[int]int{}}
+		shot := shooting{
+			step:        step,
+			cursor:      c,
+			film:        f,
+			frame:       &f.Frames[len(f.Frames)-1],
+			sceneBefore: sceneBefore,
+			stills:      map[int]int{},
+			backdrops:   map[*scene.Scene]*backdrop{},
+		}
 		shot.frame.Waves = shot.beats(waves, false)
 		if beats := shot.beats(each, true); !slices.Equal(beats, shot.frame.Waves) {
 			shot.frame.Each = beats
@@ -117,13 +125,21 @@ type shooting struct {
 	frame       *Frame
 	sceneBefore func(event int) *scene.Scene
 	stills      map[int]int // indexes in frame.Stills, by event
+	backdrops   map[*scene.Scene]*backdrop
+}
+
+func (s *shooting) backdropOf(behind *scene.Scene) *backdrop {
+	if s.backdrops[behind] == nil {
+		stripHeight := s.step.Lifelines.size(s.film.Width).height()
+		s.backdrops[behind] = newBackdrop(behind, float64(s.film.Width), stripHeight)
+	}
+	return s.backdrops[behind]
 }
 
 // beats draws each wave that the picture has room for. Background messages get a label only if labelsPeers is set,
 // or if they are an election.
 func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 	event := 0
-	stripHeight := s.step.Lifelines.size(s.film.Width).height()
 	for _, wave := range waves {
 		event = max(event, wave[0].Moment()) // time never runs backwards
 		beat := Beat{Still: -1}
@@ -138,7 +154,7 @@ func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 		} else if slices.ContainsFunc(wave, func(h scene.Hop) bool { return h.Msg.Op == trace.Vote }) {
 			text = scene.ElectionLabel()
 		}
-		if shape, visible := flight(behind, s.step.Scene, float64(s.film.Width), stripHeight, wave, text); visible {
+		if shape, visible := flight(s.backdropOf(behind), s.backdropOf(s.step.Scene), wave, text); visible {
 			beat.Flights = [1]int(s.film.store([]Element{shape}))
 			beats = append(beats, beat)
 		}

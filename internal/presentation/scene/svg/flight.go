@@ -56,21 +56,22 @@ func commonName(wave scene.Wave, name Labeler) string {
 	return msg.T("flight.other")
 }
 
-// flight returns the shape that carries a wave across the picture of s, and reports whether the picture shows the ends of
-// any of its messages. The shape has a way for each message, along which js/flight.js moves a dot, and a label that stands
-// still, unless text is empty. Its data-hops attribute lists the messages. after is the scene at the end of the step.
-func flight(s, after *scene.Scene, width, stripHeight float64, wave scene.Wave, text string) (Element, bool) {
-	l := newLayout(s, width, stripHeight)
-	views := []view{{s, l}, {after, newLayout(after, width, stripHeight)}}
+// flight returns the shape that carries a wave across a picture, and reports whether the picture shows the ends of any of
+// its messages. The shape has a way for each message, along which js/flight.js moves a dot, and a label that stands still,
+// unless text is empty. Its data-hops attribute lists the messages. after is the picture at the end of the step.
+func flight(behind, after *backdrop, wave scene.Wave, text string) (Element, bool) {
+	s := behind.Scene
+	isDrawn := map[curve]bool{}
 	var ways []curve
 	var trails, marks []Element
 	var hops []string
 	for _, h := range wave {
 		hops = append(hops, classes(s.Name(h.From), s.Name(h.To), string(h.Fate)))
-		c, ok := l.way(h, views)
-		if !ok || slices.Contains(ways, c) {
+		c, ok := behind.way(h, behind, after)
+		if !ok || isDrawn[c] {
 			continue
 		}
+		isDrawn[c] = true
 		trail := Element{Tag: "path", Attrs: attrs{"d": c.line().Attrs["d"], "pathLength": 1}}
 		ways = append(ways, c)
 		trails = append(trails, trail)
@@ -84,9 +85,9 @@ func flight(s, after *scene.Scene, width, stripHeight float64, wave scene.Wave, 
 	parts := append([]Element{{Tag: "g", Attrs: attrs{"class": "trails"}, Children: trails}}, marks...)
 	if text != "" {
 		client := soleClient(s, wave)
-		words, tag := views[0].tag(text, ways, client)
-		if views[0].misleads(tag.point, client) {
-			words, tag = views[0].tag(i18n.WithLabel(s.Name(client), text), ways, client)
+		words, tag := behind.tag(text, ways, client)
+		if behind.misleads(tag.point, client) {
+			words, tag = behind.tag(i18n.WithLabel(s.Name(client), text), ways, client)
 		}
 		parts = append(parts, tag.rect("tag", tagHeight/2), words.elementAt(tag.point))
 	}
@@ -166,10 +167,25 @@ type view struct {
 	*layout
 }
 
+// A backdrop is a view that messages travel across. All the waves of a step share it, because a layout takes time in
+// proportion to the scene.
+type backdrop struct {
+	view
+	shownEntries map[string]box // by path
+}
+
+func newBackdrop(s *scene.Scene, width, stripHeight float64) *backdrop {
+	b := &backdrop{view: view{s, newLayout(s, width, stripHeight)}, shownEntries: map[string]box{}}
+	for _, i := range slices.Backward(slices.Sorted(maps.Keys(b.entries))) { // the first entry with a path wins
+		b.shownEntries[s.Entries[i].Path] = b.entries[i]
+	}
+	return b
+}
+
 // way returns the curve along which a message travels, and reports whether the picture shows its ends. On a standalone
-// server, it joins the client to the entry that the message is about, in the first view that has it. A message that does
+// server, it joins the client to the entry that the message is about, in the first backdrop that has it. A message that does
 // not arrive stops on the way.
-func (l *layout) way(h scene.Hop, views []view) (curve, bool) {
+func (l *layout) way(h scene.Hop, backdrops ...*backdrop) (curve, bool) {
 	c, ok := l.curveBetween(h.From, h.To)
 	if !ok {
 		return c, false
@@ -177,7 +193,7 @@ func (l *layout) way(h scene.Hop, views []view) (curve, bool) {
 	if !h.Arrives() { // on the line of the connection, where a partition is marked
 		return c.prefix(faultPosition), true
 	}
-	entry, found := findEntry(&h.Msg, views)
+	entry, found := findEntry(h.Msg.Path, backdrops)
 	switch {
 	case found && h.To == l.host:
 		return l.reach(l.nodes[h.From], entry), true
@@ -188,10 +204,9 @@ func (l *layout) way(h scene.Hop, views []view) (curve, bool) {
 	return c, true
 }
 
-func findEntry(m *trace.Msg, views []view) (box, bool) {
-	for _, v := range views {
-		i := slices.IndexFunc(v.Entries, func(e scene.Entry) bool { return e.Path == m.Path })
-		if entry, shown := v.entries[i]; shown {
+func findEntry(path string, backdrops []*backdrop) (box, bool) {
+	for _, b := range backdrops {
+		if entry, shown := b.shownEntries[path]; shown {
 			return entry, true
 		}
 	}

@@ -21,7 +21,8 @@ func checkTags(t *testing.T, s *scene.Scene, hops []scene.Hop, name Labeler) {
 		l := newLayout(s, float64(width), 0)
 		boxes := slices.AppendSeq(slices.Collect(maps.Values(l.nodes)), maps.Values(l.entries))
 		for _, wave := range append(scene.Waves(hops, trace.NoNode), everyMessage(hops)...) {
-			shape, _ := flight(s, s, float64(width), 0, wave, waveLabel(wave, name))
+			behind := newBackdrop(s, float64(width), 0)
+			shape, _ := flight(behind, behind, wave, waveLabel(wave, name))
 			a := shape.Children[len(shape.Children)-2].Attrs
 			x, y, w, h := float64(a["x"].(int)), float64(a["y"].(int)), float64(a["width"].(int)), float64(a["height"].(int))
 			tag := box{point{x + w/2, y + h/2}, w - 2, h - 2} // without the rounding
