@@ -13,7 +13,10 @@ func (a *App) refusesEscape() bool { return a.escaped && len(a.screens) == 1 }
 // back closes the active screen at the user's request, or says which key does.
 func (a *App) back() tea.Cmd {
 	if !a.refusesEscape() {
-		return a.pop()
+		if quit := a.pop(); quit != nil {
+			return quit
+		}
+		return a.refreshFinale()
 	}
 	key := "escape.last"
 	if isActive[*shellScreen](a) { // q would be typed

@@ -7,7 +7,6 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/course"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/finale"
@@ -22,9 +21,23 @@ func (a *App) openFinale() tea.Cmd {
 	return a.push(finale.New(a.ctx, a.look, lock, a.startFinale))
 }
 
+// refreshFinale starts the finale again if it is the active screen and the user's answer has changed, because its table and
+// its grade would be about other code.
+func (a *App) refreshFinale() tea.Cmd {
+	f, ok := a.top().(*finale.Model)
+	if !ok {
+		return nil
+	}
+	if lock, err := finale.ChooseLock(a.files, a.opts.Locks); err == nil && f.Plays(lock) {
+		return nil
+	}
+	a.pop()
+	return a.openFinale()
+}
+
 // openFinaleBoard opens the board of the answer's grade on top of the finale, where the user can edit the answer.
 func (a *App) openFinaleBoard(board finale.OpenBoard) tea.Cmd {
-	a.lesson = course.FinaleExercise().Key()
+	a.lesson = board.Exercise.Key()
 	p := a.newPlayer(board.Run)
 	p.Update(boardview.Open{Outcome: board.Outcome, File: board.File}) // before Init, which would open the editor
 	return a.push(p)

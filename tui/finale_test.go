@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -17,15 +18,29 @@ import (
 	"lockstep/tui/progress"
 )
 
+const emptyLock = "def acquire(my):\n    pass\ndef release(my):\n    pass\n"
+
 // startFinale opens the finale for a user whose answer to harden has the given code, or who has none.
 func startFinale(t *testing.T, answer string) *driver {
 	dir := t.TempDir()
 	if answer != "" {
-		file := filepath.Join(dir, "exercise-harden", "mine.star")
-		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(answer), 0o666)); err != nil {
-			t.Fatal(err)
-		}
+		storeAnswer(t, filepath.Join(dir, "exercise-harden", "mine.star"), answer, time.Hour)
 	}
+	return startFinaleIn(t, dir)
+}
+
+// storeAnswer writes a file as if the user had saved it some time ago.
+func storeAnswer(t *testing.T, file, code string, age time.Duration) {
+	t.Helper()
+	savedAt := time.Now().Add(-age)
+	err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(code), 0o666), os.Chtimes(file, savedAt, savedAt))
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// startFinaleIn opens the finale for a user whose locks are in dir.
+func startFinaleIn(t *testing.T, dir string) *driver {
 	app, err := Browse(t.Context(), Options{Locks: dir})
 	if err != nil {
 		t.Fatal(err)
@@ -45,7 +60,7 @@ func TestFinaleWithoutServers(t *testing.T) {
 		{"", "the bundled solution of", "✓ write rejected", "survived these faults in the simulator"},
 		{"def acquire(", "has an error: mine.star:1:", "✓ write rejected", "Your answer was not tried"},
 		{string(unfenced), "your answer to", "overwrote c2's deposit of 20", "did not survive every fault"},
-		{"def acquire(my):\n    pass\ndef release(my):\n    pass\n", "your answer to", "c2 got the lock while c1", "did not survive"},
+		{emptyLock, "your answer to", "c2 got the lock while c1", "did not survive"},
 	} {
 		d := startFinale(t, test.answer)
 		for _, want := range []string{test.lock, "Simulator", "A holder crashes ▸ running"} {
@@ -82,6 +97,54 @@ func TestFinaleOffersTheBoardOfAWrongAnswer(t *testing.T) {
 	d.expectText("A holder crashes ✓ survived")
 	if got := d.progress.Of(course.FinaleExercise().Key()); got >= progress.Done {
 		t.Errorf("the exercise has the state %d", got)
+	}
+}
+
+func TestFinalePlaysTheAnswerThatWasRunLast(t *testing.T) {
+	const ownLock, harden = "exercise-own-lock/own-lock.star", "exercise-harden/harden.star"
+	for name, test := range map[string]struct {
+		files    []string // oldest first
+		exercise string
+	}{
+		"harden skipped":    {[]string{ownLock}, "write.own-lock"},
+		"harden last":       {[]string{ownLock, harden}, "write.harden"},
+		"own-lock last":     {[]string{harden, ownLock}, "write.own-lock"},
+		"a draft of harden": {[]string{ownLock, harden + ".draft"}, "write.own-lock"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			for i, file := range test.files {
+				storeAnswer(t, filepath.Join(dir, file), emptyLock, time.Duration(len(test.files)-i)*time.Hour)
+			}
+			item := course.Find(test.exercise)
+			d := startFinaleIn(t, dir)
+			d.press("enter")
+			d.expectText("The lock is your answer to “" + item.Title() + "”")
+			d.expectText("Your answer fails “" + item.Title() + "”")
+			d.press("b")
+			if d.lesson != item.Key() {
+				t.Errorf("the board counts for %q", d.lesson)
+			}
+		})
+	}
+}
+
+func TestFinaleStartsAgainAfterAnEdit(t *testing.T) {
+	d := startFinale(t, emptyLock)
+	d.press("enter")
+	d.expectAfter("your lock: mine.star", "b", "e")
+	d.expectAfter("Outdated", "(", "ctrl+s", "ctrl+c")
+	for i := 0; i < 3 && !isActive[*finale.Model](d.App); i++ {
+		d.press("q")
+	}
+	d.press("enter")
+	d.expectText("your answer has an error")
+	if strings.Contains(d.screen(), "Your answer fails") {
+		t.Errorf("the grade is about the earlier code:\n%s", d.screen())
+	}
+	d.press("q")
+	if !isActive[*coursemap.Model](d.App) {
+		t.Errorf("the earlier finale is still open:\n%s", d.screen())
 	}
 }
 

@@ -89,7 +89,7 @@ func (m *Model) gradeLines(w int) []string {
 	if m.lock.origin != ownAnswer {
 		return nil
 	}
-	role, text := m.grade.describe()
+	role, text := m.grade.describe(m.lock.exercise.Title())
 	if text == "" {
 		return nil
 	}

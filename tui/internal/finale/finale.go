@@ -102,6 +102,11 @@ func (m *Model) Close() { m.cancel() }
 // AtEnd reports whether the table is complete.
 func (m *Model) AtEnd() bool { return m.stage == ended }
 
+// Plays reports whether the screen's table and grade are about the given lock.
+func (m *Model) Plays(lock Lock) bool {
+	return m.lock.origin == lock.origin && m.lock.file == lock.file && m.lock.code == lock.code
+}
+
 // SetSize sets the size of the screen.
 func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 

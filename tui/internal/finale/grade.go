@@ -16,12 +16,13 @@ import (
 
 // OpenBoard is the message that asks to show the board of an answer's grade.
 type OpenBoard struct {
-	Run     *scenarios.Recording // the exercise's own run, which the player shows behind the board
-	File    string               // the answer
-	Outcome *check.Outcome
+	Exercise *course.Item
+	Run      *scenarios.Recording // the exercise's own run, which the player shows behind the board
+	File     string               // the answer
+	Outcome  *check.Outcome
 }
 
-// A grade is the verdict of the last exercise on the user's answer.
+// A grade is the verdict of an exercise on the user's answer to it.
 type grade struct {
 	board OpenBoard
 	err   error // why there is no outcome, or nil
@@ -29,7 +30,7 @@ type grade struct {
 
 // grade checks the user's answer as the exercise does.
 func (l Lock) grade(ctx context.Context) *grade {
-	task, err := bind(course.FinaleExercise().Name)
+	task, err := bind(l.exercise.Name)
 	if err != nil {
 		return &grade{err: err}
 	}
@@ -47,7 +48,7 @@ func (l Lock) grade(ctx context.Context) *grade {
 		behind = answer
 	}
 	run, err := scenarios.Record(ctx, behind, 0, nil, nil)
-	return &grade{OpenBoard{run, l.file, outcome}, err}
+	return &grade{OpenBoard{l.exercise, run, l.file, outcome}, err}
 }
 
 // passes reports whether the answer is known to be right.
@@ -71,9 +72,8 @@ func (m *Model) counterexample() *scenarios.Recording {
 	return m.grade.board.Outcome.Mistake.Run
 }
 
-// describe words the grade. The text is "" for an answer that passes without a note.
-func (g *grade) describe() (look.Role, string) {
-	title := course.FinaleExercise().Title()
+// describe words the grade of the exercise with the given title. The text is "" for an answer that passes without a note.
+func (g *grade) describe(title string) (look.Role, string) {
 	unknown := func(why string) (look.Role, string) {
 		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", shorten.FirstLine(why))
 	}

@@ -2,6 +2,7 @@ package finale
 
 import (
 	"path/filepath"
+	"time"
 
 	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/course"
@@ -13,8 +14,9 @@ import (
 
 // A Lock is the lock that the finale plays.
 type Lock struct {
-	plan   *scenarios.Plan
-	origin origin
+	plan     *scenarios.Plan
+	origin   origin
+	exercise *course.Item // that the lock answers or solves
 
 	file, code string // of the user's answer
 	problem    error  // why that does not load, or nil
@@ -29,26 +31,29 @@ const (
 	invalidAnswer origin = "lock.invalid"
 )
 
-// ChooseLock returns the user's latest answer to the last exercise if it loads, and otherwise the bundled solution. dir is
-// the directory of the user's answers, or "".
+// ChooseLock returns the user's latest answer to any of [course.FinaleExercises] if it loads, and otherwise the bundled
+// solution. dir is the directory of the user's answers, or "".
 func ChooseLock(files *workfile.Store, dir string) (Lock, error) {
 	bundled, err := bind(course.Finale)
 	if err != nil {
 		return Lock{}, err
 	}
-	file := answerFile(files, dir)
+	fallback := Lock{plan: bundled, origin: noAnswer, exercise: course.FinaleExercise()}
+	file, answered := latestAnswer(files, dir)
 	if file == "" {
-		return Lock{plan: bundled, origin: noAnswer}, nil
+		return fallback, nil
 	}
+	var own *scenarios.Plan
 	text, err := files.Read(file)
-	if err != nil {
-		return Lock{plan: bundled, origin: invalidAnswer, problem: err}, nil
+	if err == nil {
+		own, err = bundled.WithScript(filepath.Base(file), text)
 	}
-	own, err := bundled.WithScript(filepath.Base(file), text)
 	if err != nil {
-		return Lock{plan: bundled, origin: invalidAnswer, problem: err}, nil
+		fallback.origin = invalidAnswer
+		fallback.problem = err
+		return fallback, nil
 	}
-	return Lock{plan: own, origin: ownAnswer, file: file, code: text}, nil
+	return Lock{plan: own, origin: ownAnswer, exercise: answered, file: file, code: text}, nil
 }
 
 func bind(lesson string) (*scenarios.Plan, error) {
@@ -59,12 +64,22 @@ func bind(lesson string) (*scenarios.Plan, error) {
 	return s.Bind(nil)
 }
 
-func answerFile(files *workfile.Store, dir string) string {
+// latestAnswer returns the answer that the user has run last and its exercise, or "" if there is none. Running an answer
+// writes its file, and unsaved text is in a draft, which the pattern excludes.
+func latestAnswer(files *workfile.Store, dir string) (file string, answered *course.Item) {
 	if dir == "" {
-		return ""
+		return "", nil
 	}
-	file, _ := files.Newest(workfile.AnswerDir(dir, course.FinaleExercise().Name), `.+\.star`)
-	return file
+	var latest time.Time
+	for _, item := range course.FinaleExercises() {
+		answer, savedAt := files.Newest(workfile.AnswerDir(dir, item.Name), `.+\.star`)
+		if savedAt.After(latest) {
+			file = answer
+			answered = item
+			latest = savedAt
+		}
+	}
+	return file, answered
 }
 
 // String says in the display language where the lock comes from.
@@ -73,5 +88,5 @@ func (l Lock) String() string {
 	if l.problem != nil {
 		why = shorten.FirstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
 	}
-	return messages.T(string(l.origin), "exercise", course.FinaleExercise().Title(), "why", why)
+	return messages.T(string(l.origin), "exercise", l.exercise.Title(), "why", why)
 }
