@@ -60,7 +60,7 @@ func TestAccessibility(t *testing.T) {
 	audit("the board of a challenge")
 
 	b.navigate(site + "crash-persistent.html?exercise")
-	b.await(`editor?.root.activeElement`)
+	b.await(`bench.editor?.root.activeElement`)
 	b.hit(kb.Enter, kb.ModifierCtrl)
 	b.await(`document.querySelector(".board.has-run")`)
 	audit("the board of an exercise")

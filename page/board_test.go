@@ -14,10 +14,10 @@ import (
 
 // Expressions that read the board.
 const (
-	editorText    = `editor.state.doc.toString()`
+	editorText    = `bench.editor.state.doc.toString()`
 	selectedEntry = `document.querySelector(".log [aria-current]")`
 	selectedMove  = `Number(` + selectedEntry + `.querySelector("b").textContent)`
-	markedLine    = `editor.dom.querySelector(".cm-marked")`
+	markedLine    = `bench.editor.dom.querySelector(".cm-marked")`
 	clientMarks   = `[...editor.dom.querySelectorAll(".cm-clients .cm-gutterElement")].map(e => e.textContent).join(" ").trim()`
 	stageSigns    = `[...document.querySelectorAll(".stages li")].map(e => e.textContent[0]).join("")`
 	boardPicture  = `document.querySelector(".board .picture svg").ariaLabel`
@@ -49,22 +49,22 @@ func (b *browser) awaitVerdict(want string) {
 // submit replaces the editor's text, runs it, and waits for the verdict and for the run's address.
 func (b *browser) submit(code, want string) {
 	b.Helper()
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	b.edit(run(b, chromedp.Evaluate[string](editorText)), code)
 	b.awaitVerdict(want)
-	b.await(`run.edited && location.hash === address()`)
+	b.await(`!awaited && run.edited && location.hash === address()`)
 }
 
 // holdReplays keeps the replays of a pass off the board until show is called. They arrive soon after the verdict and
 // replace its stages and warnings, so a test that reads those would otherwise depend on the machine's speed.
 func (b *browser) holdReplays() (show func()) {
 	b.Helper()
-	b.await(`board`)
-	run(b, chromedp.Evaluate[bool](`board.showReplays = (...held) => { window.heldReplays = held; }, true`))
+	b.await(`bench.board`)
+	run(b, chromedp.Evaluate[bool](`bench.board.showReplays = (...held) => { window.heldReplays = held; }, true`))
 	return func() {
 		b.Helper()
 		b.await(`window.heldReplays`)
-		run(b, chromedp.Evaluate[bool](`delete board.showReplays, board.showReplays(...heldReplays), true`))
+		run(b, chromedp.Evaluate[bool](`delete bench.board.showReplays, bench.board.showReplays(...heldReplays), true`))
 		b.await(`document.querySelector(".verdict .replay")`)
 	}
 }
@@ -75,11 +75,18 @@ func (b *browser) key(key string) {
 	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`document.activeElement.dispatchEvent(new KeyboardEvent("keydown", {key: %q, bubbles: true}))`, key)))
 }
 
-// reload reloads the page, and waits for the new one.
-func (b *browser) reload() {
+// reloadPage reloads the page, and waits for the new one.
+func (b *browser) reloadPage() {
 	b.Helper()
 	run(b, chromedp.Evaluate[bool](`window.old = true, setTimeout(() => location.reload()), true`))
-	b.await(`!window.old && typeof run === "object"`)
+	b.await(`!window.old`)
+}
+
+// reload reloads the page of a run, and waits for its script.
+func (b *browser) reload() {
+	b.Helper()
+	b.reloadPage()
+	b.await(`typeof run === "object"`)
 }
 
 // uncovered returns a condition that holds if the start of an element is on the screen, and neither clipped nor covered.
@@ -94,7 +101,7 @@ func TestBoardNamesTheCause(t *testing.T) {
 	b.navigate(site + "own-lock.html?exercise")
 	b.submit(unsortedLock, "failed")
 	b.awaitText(".verdict", "entered because the server listed lock-1 first, but c1's lock-0 has a lower sequence number. See line 4.")
-	expect(b, `editor.dom.querySelector(".cm-cause").textContent.includes("queue = children()")`, true)
+	expect(b, `bench.editor.dom.querySelector(".cm-cause").textContent.includes("queue = children()")`, true)
 	expect(b, fmt.Sprintf(`document.body.textContent.includes(%q)`, cause.Unsorted.Fix()), false)
 }
 
@@ -143,7 +150,7 @@ func TestBoardOfFailedAnswer(t *testing.T) {
 	b.await(markedLine)
 
 	b.key("e")
-	expect(b, `editor.hasFocus && editor.state.doc.lineAt(editor.state.selection.main.head).number`, 44)
+	expect(b, `bench.editor.hasFocus && bench.editor.state.doc.lineAt(bench.editor.state.selection.main.head).number`, 44)
 	b.do(chromedp.KeyEvent(kb.ArrowLeft), chromedp.KeyEvent(kb.ArrowRight))
 	expect(b, selectedMove, breaking)
 	b.do(chromedp.KeyEvent("\r"))
@@ -178,12 +185,12 @@ func TestVerdictSurvivesLeaving(t *testing.T) {
 	b.awaitVerdict("failed")
 
 	run(b, chromedp.Evaluate[bool](`history.back(), true`))
-	b.await(`run === own && editor`)
-	b.awaitVerdict("failed")
+	b.await(`run === own && bench.editor`)
+	expect(b, stageSigns, "○○○○○") // Back has undone the Run
 
 	b.navigate(site)
 	b.navigate(site + "own-lock.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	expect(b, stageSigns, "✓✓✗○○")
 	b.awaitVerdict("failed")
 	expect(b, editorText, herd)
@@ -202,7 +209,7 @@ func TestBoardOfCheck(t *testing.T) {
 		b.await(`document.querySelector(".listing .marked") || (document.querySelector(".controls button").click(), false)`)
 		code := run(b, chromedp.Evaluate[string](`[...document.querySelectorAll(".listing .marked span:not(.line-value, .line-note)")].map(e => e.textContent).join("").trim()`))
 		b.key("e")
-		b.await(fmt.Sprintf(`editor?.state.doc.lineAt(editor.state.selection.main.head).text.includes(%q)`, code))
+		b.await(fmt.Sprintf(`bench.editor?.state.doc.lineAt(bench.editor.state.selection.main.head).text.includes(%q)`, code))
 	}
 }
 
@@ -212,7 +219,7 @@ func TestBoardOfRuntimeError(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "own-lock.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	b.edit(run(b, chromedp.Evaluate[string](editorText)), strings.Replace(unsortedLock, "queue.index(my.place)", "queue[7]", 1))
 	for range 2 {
 		b.awaitVerdict("failed")

@@ -29,7 +29,7 @@ func TestBoardShowsValues(t *testing.T) {
 	expect(b, inEditor(".line-note"), "! note: this line discards its value, so it has no effect")
 	expect(b, inEditor(".cm-unused .line-value"), "(lines 10 to 12 never ran)")
 	b.awaitText(".fields", `c2:my.place = lock-1my.text = "<img src=x>"`)
-	expect(b, inEditor(".line-value")+`.includes("<img src=x>") && !editor.dom.querySelector("img[src]") && !document.querySelector("img")`, true)
+	expect(b, inEditor(".line-value")+`.includes("<img src=x>") && !bench.editor.dom.querySelector("img[src]") && !document.querySelector("img")`, true)
 
 	b.do(chromedp.KeyEvent(kb.Home))
 	b.awaitText(".fields", `c1:my.place = lock-0`)
@@ -42,7 +42,7 @@ func TestBoardShowsValues(t *testing.T) {
 	b.click(".tools button", "Values")
 	expect(b, isPressed, "true")
 	b.awaitText(".fields", "c1:")
-	expect(b, `board.code.dataset.subject`, "→ c1's values")
+	expect(b, `bench.board.code.dataset.subject`, "→ c1's values")
 	expect(b, `document.body.textContent.includes("→ c1's values")`, false) // only the code's heading says so
 }
 
@@ -50,14 +50,14 @@ func TestErrorAppearsUnderItsLine(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	b.navigate(serveSite(t, nil) + "own-lock.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	b.edit(run(b, chromedp.Evaluate[string](editorText)), strings.Replace(unsortedLock, "children()", "childs()", 1))
 	b.await(inEditor(".cm-problem") + `.startsWith("✗ undefined: childs")`)
-	expect(b, `editor.dom.querySelector(".cm-problem").previousElementSibling.textContent.includes("childs()")`, true)
-	expect(b, `editor.hasFocus && editor.state.doc.lineAt(editor.state.selection.main.head).text.includes("childs()")`, true)
+	expect(b, `bench.editor.dom.querySelector(".cm-problem").previousElementSibling.textContent.includes("childs()")`, true)
+	expect(b, `bench.editor.hasFocus && bench.editor.state.doc.lineAt(bench.editor.state.selection.main.head).text.includes("childs()")`, true)
 	b.submit(unsortedLock, "failed")
 	expect(b, inEditor(".cm-problem"), "")
-	expect(b, `board.code.dataset.subject`, "→ c2's values")
+	expect(b, `bench.board.code.dataset.subject`, "→ c2's values")
 }
 
 func TestPassPlaysTheAnswer(t *testing.T) {
@@ -74,7 +74,7 @@ func TestPassPlaysTheAnswer(t *testing.T) {
 
 	b.prefer("prefers-reduced-motion", "no-preference") // the replays now play by themselves
 	b.click(".verdict button", "Next fault")
-	b.await(`document.querySelector(".verdict .replay").textContent.includes("A lost reply") && board.move.text.includes("c1 acquires")`)
+	b.await(`document.querySelector(".verdict .replay").textContent.includes("A lost reply") && bench.board.move.text.includes("c1 acquires")`)
 }
 
 func TestPassReportsAFailedReplay(t *testing.T) {
@@ -84,7 +84,7 @@ func TestPassReportsAFailedReplay(t *testing.T) {
 	b.submit(inlined(t, "herd-short.star"), "passed")
 	b.awaitText(".verdict .replay", "c1's session expires after its crash")
 	// A right answer hardly ever fails, so ask for the replays of other code.
-	b.await(`Boolean(replay([...verdicts.values()].pop(),
+	b.await(`Boolean(bench.replay(verdictOfRun(),
 		{ ask: "replays", link: run.link, text: "def release(my): pass\ndef acquire(my): my.name.nope()\n" }))`)
 	b.awaitText(".verdict", "A replay with your lock stopped")
 }
@@ -108,16 +108,16 @@ func TestStagesTickWhileTheEditorWorks(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "own-lock.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	run(b, chromedp.Evaluate[bool](`window.ticks = new Set(), new MutationObserver(() => {
 		const signs = `+stageSigns+`;
-		if (!board.verdict.dataset.result) ticks.add(signs);
-		if (signs === "✓○○○○") editor.dispatch({changes: {from: 0, insert: "# typed\n"}}), editor.focus();
-	}).observe(board.verdict, {childList: true}), true`))
+		if (!bench.board.verdict.dataset.result) ticks.add(signs);
+		if (signs === "✓○○○○") bench.editor.dispatch({changes: {from: 0, insert: "# typed\n"}}), bench.editor.focus();
+	}).observe(bench.board.verdict, {childList: true}), true`))
 	b.edit(run(b, chromedp.Evaluate[string](editorText)), inlined(t, "queue.star"))
-	b.await(`board.verdict.dataset.result === "failed"`)
+	b.await(`bench.board.verdict.dataset.result === "failed"`)
 	expect(b, `[...ticks].join(" ")`, "○○○○○ ✓○○○○ ✓✓○○○ ✓✓✓○○ ✓✓✓✓○") // it does not survive a lost reply
-	expect(b, `editor.hasFocus && `+editorText+`.startsWith("# typed")`, true)
+	expect(b, `bench.editor.hasFocus && `+editorText+`.startsWith("# typed")`, true)
 }
 
 func inlined(t testing.TB, file string) string {
@@ -137,11 +137,11 @@ func BenchmarkSecondGrading(t *testing.B) {
 	measure := func(dir string) (second time.Duration) {
 		b := startLearnersBrowser(t)
 		b.navigate(serveStatic(t, dir) + "own-lock.html?exercise")
-		b.await(`editor`)
+		b.await(`bench.editor`)
 		for i := range 2 {
 			start := time.Now()
 			code := fmt.Sprintf("%s# answer %d\n", inlined(t, "queue-hardened.star"), i)
-			run(b, chromedp.Evaluate[bool](fmt.Sprintf(`window.result = "", ask({ask: "check", text: %q}).then(v => result = v.result), true`, code)))
+			run(b, chromedp.Evaluate[bool](fmt.Sprintf(`window.result = "", ask({ask: "grade", text: %q}).then(v => result = v.result), true`, code)))
 			b.await(`result === "passed"`)
 			second = time.Since(start)
 		}
@@ -170,7 +170,7 @@ func BenchmarkVerdict(t *testing.B) {
 				b := startLearnersBrowser(t)
 				defer b.navigate("about:blank")
 				b.navigate(serveStatic(t, dir) + lesson + ".html?exercise")
-				b.await(`editor && run?.link`)
+				b.await(`bench.editor && run?.link`)
 				start := time.Now()
 				b.edit(run(b, chromedp.Evaluate[string](editorText)), solution)
 				b.awaitVerdict("passed")

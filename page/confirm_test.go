@@ -108,7 +108,7 @@ func TestCommandConfirmsCounterexample(t *testing.T) {
 	run(b, chromedp.Evaluate[bool](`history.back(), true`))
 	b.awaitVerdict("failed")
 	b.await(visibleOffers + ".length === 1")
-	run(b, chromedp.Evaluate[bool](`editor.dispatch({changes: {from: 0, insert: "\n"}}), true`))
+	run(b, chromedp.Evaluate[bool](`bench.editor.dispatch({changes: {from: 0, insert: "\n"}}), true`))
 	b.await(visibleOffers + ".length === 0") // the counterexample is not about the new code
 }
 

@@ -22,7 +22,7 @@ var courseTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 	"course":  i18n.Area("course").T,
 	"added":   course.AdditionsNotice,
 	"repairs": course.RepairsNotice,
-	"finale":  course.FinaleExercise,
+	"finale":  course.FinaleExercises,
 	"whole":   HasSimulator,
 	"split":   strings.Split,
 	"odd":     func(n int) bool { return n%2 == 1 },

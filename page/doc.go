@@ -13,12 +13,15 @@
 // A playground adds page/worker, the simulator compiled to WebAssembly. Every action there produces a new link, so the
 // browser's Back button acts as undo. Pages insert the simulator's output as text, never as markup.
 //
+// js/work.js owns the learner's code, and js/versions.js keeps tabs from overwriting each other's. js/simulator.js orders the
+// requests, and interrupts one that nobody is waiting for.
+//
 // The simulator embeds only English, and each page supplies its own translation. A page grades all stages of an
 // exercise in order in one worker, because two workers are no faster on two cores.
 //
 // # The site
 //
 // Go renders the course from course.html, and scripts add only the stored progress. They reach the storage through
-// js/local.js, because from disk it may be that of a shared frame. js/versions.js keeps tabs from overwriting each
-// other's work. js/search.js repeats the scoring of package internal/i18n/search.
+// js/local.js, because from disk it may be that of a shared frame. js/search.js repeats the scoring of package
+// internal/i18n/search.
 package page

@@ -60,7 +60,7 @@ func TestEditionsShareTheirDraft(t *testing.T) {
 	b.openEditor()
 	expect(b, `editorUI.replaceText(editor, "# mine"), true`, true)
 	b.navigate(site + "orphan.html?exercise")
-	b.await(`document.querySelector("#editor") && run === own && editor?.state.doc.toString() === "# mine"`)
+	b.await(`document.querySelector("#editor") && run === own && bench.editor?.state.doc.toString() === "# mine"`)
 }
 
 func TestCourseResumesInSavedEdition(t *testing.T) {

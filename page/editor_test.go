@@ -13,9 +13,9 @@ func TestTypingOverSelection(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "own-lock.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	selectAll := func() {
-		run(b, chromedp.Evaluate[bool](`editor.focus(), editor.dispatch({ selection: { anchor: 0, head: editor.state.doc.length } }), true`))
+		run(b, chromedp.Evaluate[bool](`bench.editor.focus(), bench.editor.dispatch({ selection: { anchor: 0, head: bench.editor.state.doc.length } }), true`))
 	}
 
 	selectAll()

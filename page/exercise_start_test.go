@@ -15,14 +15,14 @@ func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
 	t.Parallel()
 	site, b := serveSite(t, nil), startBrowser(t)
 	open := func(code, note string) {
+		b.navigate("about:blank")
 		b.navigate(site + "harden.html")
-		b.await(`editor`)
+		b.await(`bench.editor`)
 		expect(b, editorText, code)
 		b.awaitText("#actions", note)
 	}
 	store := func(key, text string) {
 		run(b, chromedp.Evaluate[bool](fmt.Sprintf(`localStorage.setItem(%q, %q), true`, key, text)))
-		b.navigate("about:blank")
 	}
 	starter := uitest.Record(t, "harden").Plan.Starter()
 	open(starter, "no earlier lock")
@@ -36,15 +36,17 @@ func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
 	b.navigate(site + "own-lock.html")
 	b.submit("# newer\n"+own, "failed")
 	open("# newer\n"+own, "a copy of your own lock")
+	writeComment(b, "typed")
 	b.click("#actions button", "Reset")
-	expect(b, editorText, starter)
+	expect(b, editorText, "# newer\n"+own)
+	open("# newer\n"+own, "a copy of your own lock")
 }
 
 func TestPassShowsTheRejectedWrite(t *testing.T) {
 	t.Parallel()
 	site, b := serveSite(t, nil), startBrowser(t)
 	b.navigate(site + "last-check.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	b.edit("    while True:", "    my.fence = exists(my.place).czxid\n    while True:")
 	b.awaitVerdict("passed")
 	b.awaitText(".verdict", "the account rejects c1's late write")
@@ -56,8 +58,8 @@ func TestExerciseOpensAtItsBug(t *testing.T) {
 	site, b := serveSite(t, nil), startBrowser(t)
 	for lesson, function := range map[string]string{"downgrade": "release", "crash-persistent": "acquire"} {
 		b.navigate(site + lesson + ".html?exercise")
-		b.await(`editor`)
-		expect(b, `editor.state.doc.lineAt(editor.state.selection.main.head).text.split("(")[0]`, "def "+function)
+		b.await(`bench.editor`)
+		expect(b, `bench.editor.state.doc.lineAt(bench.editor.state.selection.main.head).text.split("(")[0]`, "def "+function)
 	}
 }
 

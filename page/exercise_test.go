@@ -22,11 +22,11 @@ func TestHelpInExercise(t *testing.T) {
 	}
 	b := startBrowser(t)
 	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), true) })
-	const code = `editor.state.doc.toString()`
+	const code = `bench.editor.state.doc.toString()`
 	b.do(chromedp.KeyEvent(kb.End))
 	b.click(".task button", "Hint")
 	b.click(".task button", "Fix this lock")
-	b.await(`editor`) // until then, the guide has only the task
+	b.await(`bench.editor`) // until then, the guide has only the task
 	if text := b.awaitText("#guide", "Fix the lock so that a client"); !strings.Contains(text, "Hint 1 of 3") || strings.Contains(text, "Hint 2") || !strings.Contains(text, "by_number(names, prefix)") {
 		t.Errorf("guide = %q", text)
 	}
@@ -36,14 +36,14 @@ func TestHelpInExercise(t *testing.T) {
 
 	b.click("#guide button", "Show solution")
 	b.awaitText(".diff", "+     while True:")
-	run(b, chromedp.Evaluate[bool](`$("about").close(), editor.focus(), true`))
+	run(b, chromedp.Evaluate[bool](`$("about").close(), bench.editor.focus(), true`))
 
 	original := run(b, chromedp.Evaluate[string](code))
 	const typed = "x = b'1'" // a bytes literal, which gets a warning
 	edited := strings.Replace(original, "def acquire", typed+"\ndef acquire", 1)
-	run(b, chromedp.Evaluate[bool](`editor.dispatch({ changes: { from: editor.state.selection.main.head, insert: "\n" } }), true`))
+	run(b, chromedp.Evaluate[bool](`bench.editor.dispatch({ changes: { from: bench.editor.state.selection.main.head, insert: "\n" } }), true`))
 	b.do(chromedp.KeyEvent(typed))
-	b.await(`editor.dom.querySelector(".cm-lintRange-warning") && !editor.dom.querySelector(".cm-lintRange-error")`)
+	b.await(`bench.editor.dom.querySelector(".cm-lintRange-warning") && !bench.editor.dom.querySelector(".cm-lintRange-error")`)
 	b.do(chromedp.KeyEvent(kb.Escape))
 	expect(b, `document.activeElement.id`, "why")
 
@@ -64,7 +64,7 @@ func TestHelpInExercise(t *testing.T) {
 	b.click("#actions button", "Run")
 	b.awaitVerdict("failed")
 	b.await(`run.edited && location.hash === address()`)
-	run(b, chromedp.Evaluate[bool](`editor.dispatch({ changes: { from: 0, insert: "# unrun\n" } }), true`))
+	run(b, chromedp.Evaluate[bool](`bench.editor.dispatch({ changes: { from: 0, insert: "# unrun\n" } }), true`))
 	reopen()
 	expect(b, code, "# unrun\n"+edited)
 	b.click("#actions button", "Reset")
@@ -79,27 +79,27 @@ func TestOwnLockStages(t *testing.T) {
 	b, rec := startBrowser(t), uitest.Record(t, "own-lock")
 	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, true) })
 	b.awaitText("#guide", "attempt(function")
-	b.await(`editor?.root.activeElement`)
-	expect(b, `editor.state.doc.toString()`, rec.Plan.Starter())
-	run(b, chromedp.Evaluate[bool](`editor.dispatch({ changes: { from: 0, insert: "x" } }), true`))
+	b.await(`bench.editor?.root.activeElement`)
+	expect(b, `bench.editor.state.doc.toString()`, rec.Plan.Starter())
+	run(b, chromedp.Evaluate[bool](`bench.editor.dispatch({ changes: { from: 0, insert: "x" } }), true`))
 	b.awaitText("#actions", "Line 1:")
 	b.click("#actions button", "Undo")
-	b.await(`!editor.dom.querySelector(".cm-lintRange-error, .cm-lintPoint-error")`) // an empty answer is not an error yet
+	b.await(`!bench.editor.dom.querySelector(".cm-lintRange-error, .cm-lintPoint-error")`) // an empty answer is not an error yet
 	expect(b, `document.querySelector("#actions pre")`+" === null", true)
-	run(b, chromedp.Evaluate[bool](`document.addEventListener("exercise-solved", e => { window.solved = e.detail.lesson; }), true`))
+	const isSolved = `lessonUI.isCompleted("solved:own-lock")`
 
 	b.edit(rec.Plan.Starter(), strings.Replace(rec.Plan.Mend.Solution.Inlined(), "queue[at - 1]", "queue[0]", 1))
 	b.awaitText(".stages .bad", "✗ 3 No herd or missed wakeup")
 	b.click("#guide button", "Hint")
 	b.awaitText("#guide", "Hint 1 of 3: A release should wake")
 	b.awaitText(".headline", "wakes")
-	expect(b, `window.solved ?? ""`, "")
+	expect(b, isSolved, false)
 
 	showReplays := b.holdReplays()
 	b.edit("queue[0]", "queue[at - 1]")
 	b.awaitVerdict("passed")
 	expect(b, stageSigns, "✓✓✓✓✓")
-	expect(b, `window.solved`, "own-lock")
+	expect(b, isSolved, true)
 
 	showReplays() // a replay takes the place of the stages
 	expect(b, stageSigns, "")
@@ -115,7 +115,7 @@ func TestExerciseOnPhone(t *testing.T) {
 		return `(r => r.height > 0 && r.top >= -1 && r.bottom <= innerHeight + 1)(document.querySelector("` + selector + `").getBoundingClientRect())`
 	}
 	b.navigate(site + "crash-persistent.html?exercise")
-	b.await(`editor`)
+	b.await(`bench.editor`)
 	expect(b, `$("editor").offsetHeight > innerHeight / 2 && $("editor").offsetWidth > 0.95 * innerWidth`, true)
 	expect(b, inView("#guide p")+" && "+inView("#actions button"), true)
 
@@ -132,7 +132,7 @@ func TestExerciseOnPhone(t *testing.T) {
 	b.navigate(address)
 	b.await(`run.origin`)
 	b.click("#changed a", "back to the verdict")
-	b.await(`editor?.state.doc.toString().includes("# mine")`)
+	b.await(`bench.editor?.state.doc.toString().includes("# mine")`)
 	b.edit("PERSISTENT", "EPHEMERAL")
 	b.follow(courseBar+" .onward", "Continue")
 	b.awaitItem(course.Find("fix.crash-persistent").Next())

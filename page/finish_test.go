@@ -43,8 +43,8 @@ func TestFinishCanBeCancelledOnPage(t *testing.T) {
 		this.onmessage({data: 4096});
 	})(Worker.prototype.postMessage), true`))
 	b.hit("G")
-	b.awaitText("#finishing", "4096 events")
-	b.tapText("#text button", "Cancel")
+	b.awaitText("#busy", "4096 events")
+	b.tapText("#busy button", "Cancel")
 	b.awaitMoves("crash c3")
 
 	b.hit("G")

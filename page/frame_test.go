@@ -95,9 +95,9 @@ func TestEnterKeepsItsOtherJobs(t *testing.T) {
 	expect(b, `clicks`, 1)
 
 	open(course.Fix)
-	lines := run(b, chromedp.Evaluate[int](`editor.focus(), editor.state.doc.lines`))
+	lines := run(b, chromedp.Evaluate[int](`bench.editor.focus(), bench.editor.state.doc.lines`))
 	b.hit(kb.Enter)
-	expect(b, `editor.state.doc.lines`, lines+1)
+	expect(b, `bench.editor.state.doc.lines`, lines+1)
 	expect(b, `clicks`, 0)
 }
 
@@ -146,7 +146,7 @@ func TestChallengeResumesAndOffersItsLesson(t *testing.T) {
 
 	b.follow("#lesson", "See it from the server's side")
 	b.awaitStep(0)
-	expect(b, `location.pathname.endsWith("/crash-persistent.html") && !editing`, true)
+	expect(b, `location.pathname.endsWith("/crash-persistent.html") && !bench.mode`, true)
 	expect(b, countExpr("#why .choices"), 0) // the win has answered the lesson's question
 	b.press(kb.Enter, 1)
 	expect(b, countExpr(".course"), 0) // the course has only this lesson's exercise

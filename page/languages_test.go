@@ -33,7 +33,7 @@ func TestLanguageSwitch(t *testing.T) {
 	b.do(chromedp.KeyEvent(kb.End))
 	b.await(`document.querySelector('#why a[href="crash-ephemeral.zh.html"]')`)
 	b.openEditor()
-	b.await(`/# \p{Script=Han}/u.test(editor.state.doc.toString())`)
+	b.await(`/# \p{Script=Han}/u.test(bench.editor.state.doc.toString())`)
 	b.edit("PERSISTENT", "EPHEMERAL")
 	b.awaitText(".verdict", "✓")
 	if text := b.text(".verdict"); regexp.MustCompile(`[a-z]+ [a-z]+ [a-z]+`).MatchString(text) {

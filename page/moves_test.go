@@ -30,7 +30,7 @@ func openDrivable(t *testing.T, w window) *browser {
 // visitLink shows the run and the step of a link.
 func (b *browser) visitLink(link string) {
 	b.Helper()
-	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`follow(%q), true`, link)))
+	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`location.hash = %q, true`, link)))
 	b.await(fmt.Sprintf(`address() === %q`, "#"+link))
 }
 

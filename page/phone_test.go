@@ -18,7 +18,7 @@ func startPhone(t *testing.T) *browser {
 // wholeInEditor returns a condition that holds if all of a line is in the visible part of the editor.
 func wholeInEditor(selector string) string {
 	return `((line, box) => line && line.top >= box.top - 1 && line.bottom <= box.bottom + 1)` +
-		`(editor.dom.querySelector("` + selector + `")?.getBoundingClientRect(), editor.scrollDOM.getBoundingClientRect())`
+		`(bench.editor.dom.querySelector("` + selector + `")?.getBoundingClientRect(), bench.editor.scrollDOM.getBoundingClientRect())`
 }
 
 func TestFailedAnswerShowsItsCodeOnPhone(t *testing.T) {
@@ -37,14 +37,14 @@ func TestFailedAnswerShowsItsCodeOnPhone(t *testing.T) {
 		b.navigate(site + c.page)
 		b.submit(c.code, "failed")
 		b.await(wholeInEditor(".cm-cause") + " && " + uncovered(selectedEntry))
-		expect(b, `editor.scrollDOM.clientHeight >= 7 * editor.defaultLineHeight`, true)
+		expect(b, `bench.editor.scrollDOM.clientHeight >= 7 * bench.editor.defaultLineHeight`, true)
 		b.do(chromedp.KeyEvent(kb.Home))
 		b.await(wholeInEditor(".cm-marked"))
 	}
 
 	b.click(".log .breaking", "") // a write to the account, which runs no line
 	b.key("e")
-	expect(b, `editor.state.doc.lineAt(editor.state.selection.main.head).text.trim()`, "return")
+	expect(b, `bench.editor.state.doc.lineAt(bench.editor.state.selection.main.head).text.trim()`, "return")
 }
 
 func TestFailedStageNamesItsItemOnPhone(t *testing.T) {

@@ -33,13 +33,13 @@ func (b *browser) click(selector, text string) {
 func (b *browser) openEditor() {
 	b.Helper()
 	run(b, chromedp.Evaluate[bool](`document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "E", bubbles: true}))`))
-	b.await(`editing && editor`)
+	b.await(`bench.editor`)
 }
 
 // edit replaces the first occurrence of old in the editor and runs the recipe.
 func (b *browser) edit(old, replacement string) {
 	b.Helper()
-	if !run(b, chromedp.Evaluate[bool](fmt.Sprintf(`(old => { const insert = old.replace(%q, %q); editor.dispatch({ changes: { from: 0, to: old.length, insert } }); editor.focus(); return insert !== old; })(editor.state.doc.toString())`, old, replacement))) {
+	if !run(b, chromedp.Evaluate[bool](fmt.Sprintf(`(old => { const insert = old.replace(%q, %q); bench.editor.dispatch({ changes: { from: 0, to: old.length, insert } }); bench.editor.focus(); return insert !== old; })(bench.editor.state.doc.toString())`, old, replacement))) {
 		b.Fatalf("the recipe has no %q", old)
 	}
 	b.do(chromedp.KeyEvent("s", chromedp.KeyModifiers(2))) // modifier 2 is Ctrl
@@ -47,7 +47,7 @@ func (b *browser) edit(old, replacement string) {
 
 func (b *browser) address() string {
 	b.Helper()
-	b.await(`typeof submitted === "undefined"`) // a verdict can arrive before the run of the submitted code
+	b.await(`!awaited`) // a verdict can arrive before the run of the submitted code
 	return run(b, chromedp.Evaluate[string](`location.origin, location.href.split("#")[0] + address()`))
 }
 
@@ -184,7 +184,7 @@ func (b *browser) checkExercises(open func(string)) {
 			open("playground.html#" + link) // one page for all, so that the simulator loads once
 			b.await(fmt.Sprintf(`run.link === %q`, link))
 			if run(b, chromedp.Evaluate[bool](`!!opensEditor(run)`)) {
-				b.await(`editing && editor?.root.activeElement`)
+				b.await(`bench.editor?.root.activeElement`)
 				b.do(chromedp.KeyEvent(kb.Escape))
 			}
 			b.do(chromedp.KeyEvent(kb.End))
@@ -199,7 +199,7 @@ func (b *browser) checkExercises(open func(string)) {
 		}
 		if a.Correct {
 			b.submit(a.Code, "passed")
-			b.await(`run.link === lessonUI.loadAnswer(help.name).link`)
+			b.await(`!awaited`)
 		} else {
 			b.submit(a.Code, "failed")
 			expect(b, `!!`+selectedEntry+` && !!document.querySelector(".log .breaking")`, true)

@@ -177,7 +177,7 @@ func (v visit) win() {
 // solve runs a wrong answer, and then the solution.
 func (v visit) solve() {
 	v.Helper()
-	v.await(`editor`)
+	v.await(`bench.editor`)
 	v.inspect("start")
 	v.runAnswer(strings.Replace(solution(v, v.item), "def release(my):\n", "def release(my):\n    return\n", 1), "failed")
 	v.await(uncovered(`document.querySelector(".headline")`))
@@ -197,7 +197,7 @@ func (v visit) runAnswer(code, want string) {
 
 func (v visit) runCode(code string) {
 	v.Helper()
-	if run(v.browser, chromedp.Evaluate[bool](`!editor.hasFocus`)) {
+	if run(v.browser, chromedp.Evaluate[bool](`!bench.editor.hasFocus`)) {
 		v.tap("#editor")
 	}
 	v.hit("a", kb.ModifierCtrl)
@@ -205,7 +205,7 @@ func (v visit) runCode(code string) {
 	v.insert(code)
 	v.await(fmt.Sprintf(`%s === %q`, editorText, code))
 	v.tap("#actions .primary")
-	v.await(`location.hash === address() && !submitted`)
+	v.await(`location.hash === address() && !awaited`)
 }
 
 // TestCourseByPointer takes the whole course, from Start to its ending.
@@ -263,7 +263,7 @@ func TestNothingWrapsAlone(t *testing.T) {
 			name := fmt.Sprintf(address, suffix)
 			b.navigate("file://" + site + "/" + name)
 			if strings.HasSuffix(name, "?exercise") {
-				b.await(`editor`)
+				b.await(`bench.editor`)
 				b.click("#actions .primary", "")
 				b.awaitVerdict("failed")
 			}

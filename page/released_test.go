@@ -187,7 +187,7 @@ func (b *browser) expectWork(site string, p profile) {
 	for page, draft := range p.Drafts {
 		b.navigate(site + page)
 		b.await(`document.querySelector("#editor")`)
-		if got := run(b, chromedp.Evaluate[string](`editor.state.doc.toString()`)); got != draft {
+		if got := run(b, chromedp.Evaluate[string](`bench.editor.state.doc.toString()`)); got != draft {
 			b.Errorf("%s has lost its draft, whose key must be among simulator.editorResponse.Former:\n%s", page, got)
 		}
 	}
@@ -215,7 +215,8 @@ func TestFinishedLearnerIsLedThroughNewItems(t *testing.T) {
 
 	b.navigate(site + "#end")
 	b.setStorage(p.Storage)
-	b.awaitText("#bundled", "lockstep run finale") // that course had no harden
+	b.expectDownload(p.Drafts["own-lock.html?exercise"]) // that course had no harden, and stored no grade
+	b.expectDownloadNote("Write a fair lock", "not known to pass")
 
 	added := slices.DeleteFunc(course.Items(), func(it *course.Item) bool { return slices.Contains(p.Marks, it.ID()) })
 	expect(b, countExpr("#end .skipped li"), len(added))
@@ -245,7 +246,7 @@ func TestReleasedAddressesOfFormerItems(t *testing.T) {
 		expect(b, countExpr(".course"), 0)
 		expect(b, `localStorage.getItem("lockstep.position") === null`, true)
 		if strings.HasSuffix(addresses[id], "?exercise") {
-			b.await(`editor`)
+			b.await(`bench.editor`)
 		}
 	}
 }
@@ -260,5 +261,5 @@ func TestReleasedDraftOfRewordedRecipe(t *testing.T) {
 	b.navigate(site + "redlock.html")
 	b.await(`typeof run === "object" && run?.link`)
 	b.openEditor()
-	expect(b, `editor.state.doc.toString()`, "# mine")
+	expect(b, `bench.editor.state.doc.toString()`, "# mine")
 }

@@ -138,14 +138,14 @@ func TestExerciseShowsCodeWhileLoading(t *testing.T) {
 	}
 	check := func() {
 		b.Helper()
-		b.await(`editor`)
+		b.await(`bench.editor`)
 		want := run(b, chromedp.Evaluate[string](editorText))
 		reload("yes")
 		b.awaitText("#actions", "Loading")
 		expect(b, `[...document.querySelectorAll(".preview code")].map(line => line.textContent).join("\n")`, want)
 		expect(b, uncovered(`document.querySelector(".preview code")`), true)
 		reload("")
-		b.await(`editor`)
+		b.await(`bench.editor`)
 	}
 	b.navigate(site + "crash-persistent.html?exercise")
 	check()

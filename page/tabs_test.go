@@ -38,13 +38,13 @@ type workplace struct {
 }
 
 var workplaces = []workplace{
-	{"crash-persistent.html?exercise", `typeof editor === "object"`, editorText, writeComment},
-	{"own-lock.zh.html?exercise", `typeof editor === "object"`, editorText, writeComment},
+	{"crash-persistent.html?exercise", `typeof bench === "object" && bench.editor`, editorText, writeComment},
+	{"own-lock.zh.html?exercise", `typeof bench === "object" && bench.editor`, editorText, writeComment},
 	{"task-tree.html?course", `document.querySelector("#output p") && !document.body.matches(".busy")`, `document.getElementById("output").textContent`, createZnode},
 }
 
 func writeComment(b *browser, word string) {
-	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`editor.dispatch({ changes: { from: 0, insert: "# %s\n" } }), true`, word)))
+	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`bench.editor.dispatch({ changes: { from: 0, insert: "# %s\n" } }), true`, word)))
 }
 
 func createZnode(b *browser, word string) {
@@ -127,7 +127,7 @@ func TestTwoTabsLoseNoWork(t *testing.T) {
 				two.front().await(versionsQuestion)
 				w.write(two, "bravo")
 				one.front().await(versionsQuestion)
-				w.open(one, c.site)
+				one.reloadPage()
 				w.expectVersions(one, "alpha", "bravo")
 
 				// Both versions outlive their tabs.
@@ -150,24 +150,4 @@ func TestTwoTabsLoseNoWork(t *testing.T) {
 			})
 		}
 	}
-}
-
-// Typing over the code of a link keeps a draft that an earlier release has stored.
-func TestLinkKeepsEarlierDraft(t *testing.T) {
-	t.Parallel()
-	site, w := serveSite(t, nil), workplaces[0]
-	b := startBrowser(t)
-	w.open(b, site)
-	b.submit("# alpha\n"+run(b, chromedp.Evaluate[string](editorText)), "failed")
-	link, name := b.address(), run(b, chromedp.Evaluate[string](`help.name`))
-	b.reload()
-	w.expectVersions(b, "alpha")
-
-	b.setStorage(map[string]string{"lockstep.draft." + name: "# bravo"})
-	b.navigate("about:blank")
-	b.navigate(link)
-	b.await(w.ready)
-	w.write(b, "delta")
-	w.open(b, site)
-	w.expectVersions(b, "alpha delta", "bravo")
 }

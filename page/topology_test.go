@@ -123,10 +123,10 @@ func (b *browser) checkIndex(open func(string)) {
 func (b *browser) checkEditor() {
 	const height = `$("editor").offsetHeight`
 	b.do(chromedp.KeyEvent("E"))
-	b.await(`$("editor") && editor.dom.querySelector(".cm-lineNumbers") && editor.dom.querySelector(".cm-line span")`)
+	b.await(`$("editor") && bench.editor.dom.querySelector(".cm-lineNumbers") && bench.editor.dom.querySelector(".cm-line span")`)
 	before := run(b, chromedp.Evaluate[int](height))
 	b.do(chromedp.KeyEvent("x = missing\r")) // includes keys that are shortcuts outside the editor
-	b.await(`editor.dom.querySelector(".cm-lintRange-error")?.textContent === "missing"`)
+	b.await(`bench.editor.dom.querySelector(".cm-lintRange-error")?.textContent === "missing"`)
 	b.awaitText("#actions", "Line 1:")
 	expect(b, height, before)
 	b.edit("x = missing", "x = 1")

@@ -83,6 +83,7 @@ func searchDocuments() (documents []search.Document, err error) {
 		}
 		// Most lessons take the name of their service for granted.
 		passages := append(s.passages(), search.Passage{Text: p.service().Messages, Weight: tagWeight, IsLabel: true})
+		passages = append(passages, courseTitles(name, "watch", "compare", "fix", "write")...)
 		documents = append(documents, search.Document{Entry: search.Entry{Kind: search.Lesson, Name: name}, Passages: passages, Cues: p.searchCues()})
 	}
 	activities, err := Activities(context.Background())
@@ -90,7 +91,8 @@ func searchDocuments() (documents []search.Document, err error) {
 		return nil, err
 	}
 	for _, a := range activities {
-		add(search.Activity, a.Key, a.About.passages())
+		kind, name, _ := strings.Cut(a.Key, ":")
+		add(search.Activity, a.Key, append(a.About.passages(), courseTitles(name, courseKinds[kind])...))
 	}
 	var claims []struct{ Says string }
 	if err := yaml.Unmarshal(claimsYAML, &claims); err != nil {
@@ -112,6 +114,21 @@ func searchDocuments() (documents []search.Document, err error) {
 		}
 	}
 	return documents, nil
+}
+
+// courseKinds holds the kind of course item that presents each kind of activity.
+var courseKinds = map[string]string{"task": "type", "challenge": "break"}
+
+// courseTitles returns the titles that the course gives to a lesson or an activity, in every language. The course imports this
+// package, so the index reads its messages instead.
+func courseTitles(name string, kinds ...string) (passages []search.Passage) {
+	messages := i18n.Area("course")
+	for _, kind := range kinds {
+		if key := kind + "." + name + ".title"; messages.English()[key] != "" {
+			passages = append(passages, translations(questionWeight, func(language string) string { return messages.In(language).T(key) })...)
+		}
+	}
+	return passages
 }
 
 // searchCues returns the phrases that ask for a lesson on Redis or a database, and nil for one on ZooKeeper. A symptom alone

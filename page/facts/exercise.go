@@ -1,7 +1,9 @@
 package facts
 
 import (
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/scenarios"
 	"lockstep/tui/told"
 )
 
@@ -19,4 +21,19 @@ func NewExercise(run *told.End) *Exercise {
 		return nil
 	}
 	return &Exercise{i18n.Text(run.Plan.Mend.Ask), run.Hints(), run.HasSolution(), run.Plan.Mend.Blank}
+}
+
+// A FinaleExercise names an exercise whose answer the finale can play.
+type FinaleExercise struct {
+	Lesson  string `json:"lesson"`
+	Title   string `json:"title"`
+	Edition int    `json:"edition"`
+}
+
+// FinaleExercises describes [course.FinaleExercises].
+func FinaleExercises() (all []FinaleExercise) {
+	for _, it := range course.FinaleExercises() {
+		all = append(all, FinaleExercise{it.Name, it.Title(), scenarios.LatestEdition(it.Name)})
+	}
+	return all
 }

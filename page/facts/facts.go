@@ -46,7 +46,7 @@ type Run struct {
 	Term    string            `json:"term,omitempty"` // the term that the lesson teaches
 	End     []part            `json:"end,omitempty"`  // summary shown after the last step
 	Parts   *parts.Table      `json:"parts,omitempty"`
-	Finale  *finale           `json:"finale,omitempty"`
+	Finale  []FinaleExercise  `json:"finale,omitempty"`
 	Mend    []string          `json:"mend,omitempty"`   // the exercise's task, followed by its hints; pages use Exercise
 	Primer  string            `json:"primer,omitempty"` // opens the first step outside the course
 	Words   [][2]string       `json:"words,omitempty"`  // glossary terms and their definitions
@@ -179,13 +179,6 @@ const maxLinkLength = 100_000
 // maxSteps is the maximum number of steps that a page can show.
 const maxSteps = 5000
 
-// A finale names the exercise whose answer the finale plays.
-type finale struct {
-	Lesson  string `json:"lesson"`
-	Title   string `json:"title"`
-	Edition int    `json:"edition"`
-}
-
 // NewRun converts a recording into page data. It returns an error if the run has too many steps.
 func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	steps, plan := rec.Stops(), rec.Plan
@@ -205,8 +198,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Parts = parts.NewTable(parts.ColumnOf(rec)).Advise(plan, "lockstep")
 	}
 	if plan.Scenario.Lesson() == course.Finale && plan.OtherLock() == "" {
-		r.Finale = &finale{Lesson: course.FinaleExercise().Name, Title: course.FinaleExercise().Title()}
-		r.Finale.Edition = scenarios.LatestEdition(r.Finale.Lesson)
+		r.Finale = FinaleExercises()
 	}
 	if l := locklimits.OfRun(rec); l != nil {
 		r.LimitsTable = l.Report()

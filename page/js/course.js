@@ -4,7 +4,7 @@ import { button, html } from "./dom.js";
 import "./enter.js";
 import { canKeep, globals } from "./local.js";
 import { prefetch } from "./prefetch.js";
-import { isCompleted, markCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
+import { isCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
 import { filesFrom, following, simulatorFiles } from "./route.js";
 import { isCompact } from "./window.js";
 
@@ -22,6 +22,12 @@ function hideFeatures(features) {
   toggle.hidden = false;
   toggle.addEventListener("click", () => (toggle.ariaPressed = String(!document.body.classList.toggle("hide-panes"))));
 }
+
+/**
+ * Reports whether an address carries a lock. The course does not resume there, because work.js has the learner's latest code.
+ * @param {string} fragment
+ */
+const hasCode = fragment => /files(=|%3D)/i.test(fragment);
 
 class Item {
   #bar;
@@ -56,7 +62,7 @@ class Item {
     this.button = /** @type {HTMLAnchorElement} */ (bar.querySelector(".onward"));
     if (this.guided) savePosition(this.id);
     const place = savedPlace(this.id) ?? "";
-    if (this.guided && !this.finished && place.length > 1 && !location.hash) history.replaceState(null, "", place);
+    if (this.guided && !this.finished && place.length > 1 && !hasCode(place) && !location.hash) history.replaceState(null, "", place);
     this.remember(location.hash);
     this.button.addEventListener("click", () => {
       savePosition(this.#next.id);
@@ -88,7 +94,7 @@ class Item {
    * @param {string} fragment
    */
   remember(fragment) {
-    if (this.guided && !this.#repeating) savePlace(this.id, fragment || "#");
+    if (this.guided && !this.#repeating && !hasCode(fragment)) savePlace(this.id, fragment || "#");
   }
 
   /**
@@ -140,9 +146,6 @@ if (unsaved) {
   addEventListener("storage", () => (unsaved.hidden &&= !globals.lockstepDisk?.failed)); // the storage can fill up later
 }
 
-document.addEventListener("exercise-solved", event => {
-  markCompleted(`solved:${/** @type {CustomEvent} */ (event).detail.lesson}`);
-});
 for (const a of document.querySelectorAll("a")) {
   if (a.hreflang) a.search = location.search;
 }

@@ -13,6 +13,11 @@ import { isCompact } from "./window.js";
  */
 
 /**
+ * simulator.guide in Go.
+ * @typedef {{exercise?: Exercise, reference: string[], others?: string[], stages?: import("./verdict.js").Stage[], preparation?: string}} Guide
+ */
+
+/**
  * The number of hints revealed so far, by the first hint, which differs between stages. The summary and the editor share it.
  * @type {Map<string, number>}
  */
@@ -68,7 +73,7 @@ export function codePreview(text, say) {
 
 /**
  * Returns the contents of the panel next to the editor.
- * @param {{exercise?: Exercise, reference: string[], others?: string[]}} help simulator.guide in Go
+ * @param {Guide} help
  * @param {Say} say
  * @param {() => void} showSolution
  */

@@ -137,12 +137,16 @@ function showMatches() {
   const nearby = found.length > 0 ? [] : elementsOf(closest(index, searchBox.value));
   list.replaceChildren(...found, ...nearby);
   byId("closest").hidden = nearby.length === 0;
-  if (!byId("library").matches(".open")) {
-    history.pushState(null, "", "#library"); // following the link would move the focus
-    dispatchEvent(new Event("hashchange"));
-  }
   byId("overview").hidden = searchBox.value.trim() !== "";
   byId("none").hidden = list.children.length > 0;
+}
+
+/** Shows the matches in the library. */
+function onSearch() {
+  showMatches();
+  if (byId("library").matches(".open")) return;
+  history.pushState(null, "", "#library"); // following the link would move the focus
+  dispatchEvent(new Event("hashchange"));
 }
 
 function showProgress() {
@@ -204,7 +208,8 @@ slider.ariaValueMin = String(sizes[0]);
 slider.ariaValueMax = String(sizes.at(-1));
 slider.valueAsNumber = sizes.indexOf(initialClients);
 slider.addEventListener("input", draw);
-searchBox.addEventListener("input", showMatches);
+searchBox.addEventListener("input", onSearch);
+addEventListener("pageshow", () => setTimeout(showMatches)); // after Back, the browser restores the query without an event
 for (const link of document.querySelectorAll("[data-path] a, #list a")) {
   const path = Number(link.closest("[data-path]")?.getAttribute("data-path") ?? 0);
   for (const type of ["click", "auxclick"]) link.addEventListener(type, () => choosePath(path));
@@ -213,4 +218,5 @@ onProgress(showProgress);
 startScreens();
 addEventListener("hashchange", restart); // after the screen has changed
 restart();
-if (searchBox.value) showMatches(); // the user has typed before this script ran
+if (searchBox.value && document.activeElement === searchBox) onSearch(); // the user has typed before this script ran
+else showMatches();

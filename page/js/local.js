@@ -22,8 +22,6 @@ export const globals = /** @type {typeof self & {lockstepDisk?: Disk}} */ (self)
  */
 export const local = () => globals.lockstepDisk?.storage ?? localStorage;
 
-export const localKeys = () => globals.lockstepDisk?.storage?.keys() ?? Object.keys(localStorage);
-
 /** A key that exists only while a page tests the storage. */
 export const probeKey = "lockstep.probe";
 
@@ -37,5 +35,81 @@ export function canKeep() {
     return true;
   } catch {
     return false;
+  }
+}
+
+/** A storage that falls back to memory, because sandboxed frames and some privacy settings forbid storage. */
+export class Store {
+  /** @type {Map<string, string>} */
+  #unstored = new Map();
+
+  #area;
+
+  /** @param {() => Items} area */
+  constructor(area) {
+    this.#area = area;
+  }
+
+  /** @param {string} key */
+  get(key) {
+    try {
+      return this.#unstored.get(key) ?? this.#area().getItem(key);
+    } catch {
+      return null;
+    }
+  }
+
+  /**
+   * Sets a value, and reports whether it will outlast the page.
+   * @param {string} key
+   * @param {string} value
+   */
+  set(key, value) {
+    try {
+      this.#area().setItem(key, value);
+      this.#unstored.delete(key);
+      return true;
+    } catch {
+      this.#unstored.set(key, value);
+      return false;
+    }
+  }
+
+  /** @param {string} key */
+  remove(key) {
+    this.#unstored.delete(key);
+    if (this.get(key) !== null) this.#area().removeItem(key);
+  }
+
+  /**
+   * Returns the object that a key holds as JSON, or undefined if it is missing or damaged.
+   * @param {string} key
+   * @returns {any}
+   */
+  getObject(key) {
+    try {
+      const value = JSON.parse(this.get(key) ?? "null");
+      return typeof value === "object" && value !== null ? value : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/** What all tabs share. */
+export const siteStore = new Store(local);
+
+/** What one tab keeps across its pages and reloads. */
+export const tabStore = new Store(() => sessionStorage);
+
+/**
+ * Returns the keys of the site's storage that have a prefix.
+ * @param {string} prefix
+ */
+export function keysWith(prefix) {
+  try {
+    return (globals.lockstepDisk?.storage?.keys() ?? Object.keys(localStorage)).filter(key => key.startsWith(prefix));
+  } catch {
+    return [];
   }
 }

@@ -133,8 +133,7 @@ export class MoveMenu {
       this.#typedAhead.length = 0;
       this.#setTypedAhead(undefined);
     }
-    const offersCancel = this.#dialog.open && this.#dialog.querySelector("#finishing");
-    if (!isMenuKey || offersCancel) return false;
+    if (!isMenuKey || document.activeElement?.closest("#busy")) return false;
     if (this.#typedAhead) {
       if (!repeat) this.#typedAhead.push(key);
       return true;

@@ -6,10 +6,10 @@ import { byId, formatter, html } from "./dom.js";
 import { LivePicture } from "./picture.js";
 import { markCompleted } from "./progress.js";
 import { Prompt } from "./prompt.js";
-import { Simulator } from "./simulator.js";
+import { isCanceled, Simulator } from "./simulator.js";
 import { latestState, loadState, saveState } from "./storage.js";
 import { highlightCommand, markCommands } from "./syntax.js";
-import { Versions } from "./versions.js";
+import { addVersion, storedVersions, Versions } from "./versions.js";
 
 /**
  * facts.Line and simulator.shellResponse in Go.
@@ -55,7 +55,13 @@ const nextTask = /** @type {HTMLAnchorElement} */ (byId("next"));
 const picture = new LivePicture(byId("picture"));
 const simulator = new Simulator(message);
 
-const versions = new Versions({ name: storageKey, text: JSON.stringify(stored), latest: latestState(storageKey), isExpendable, adopt }, message);
+const latest = latestState(storageKey);
+const isKept = latest === undefined || isExpendable(latest) || storedVersions(storageKey).some(({ text }) => text === latest);
+if (!isKept) addVersion(storageKey, latest); // earlier releases stored no versions
+
+/** @type {import("./versions.js").Subject} */
+const session = { name: storageKey, own: JSON.stringify(stored), get shown() { return this.own; }, isExpendable, adopt };
+const versions = new Versions(session, message);
 document.querySelector(".course, #brief")?.before(versions.element);
 
 field.value = (stored.draft ?? "") + field.value; // the user may have typed before this script was loaded
@@ -90,7 +96,7 @@ function adopt(text) {
 function store() {
   if (replaced) return;
   const text = sessionJSON();
-  versions.edit(text);
+  if (text !== session.own) versions.edit(text);
   saveState(storageKey, text);
   byId("waiting").textContent = waiting.map(line => `> ${line}`).join("\n");
 }
@@ -163,11 +169,13 @@ function enqueue(job) {
 async function open() {
   /** @type {Entry[]} */
   const entries = [];
+  const options = { isBackground: () => waiting.length === 0 }; // the page is usable meanwhile
   /** @type {Response} */
-  let response = await simulator.ask({ ask: "shell.open", text: page.task });
+  let response = await simulator.ask({ ask: "shell.open", text: page.task }, options);
   try {
     if (link) response = await simulator.ask({ ask: "shell.open", text: page.task, link });
   } catch (error) {
+    if (isCanceled(error)) throw error; // the lines that follow belong to the link's session
     entries.push([[message("link.failed", { why: describe(error) }), "bad"]]);
   }
   entries.push(...(response.entries ?? []));

@@ -1,4 +1,5 @@
-// The verdict on a lock, shown on a board. It belongs to the text that it judged, and is outdated while the editor has another.
+// The verdict on a lock, shown on a board. It belongs to the text that it judged. While the editor has another, the verdict is
+// outdated, and stays only if the board shows the run that it describes.
 
 import { Board } from "./board.js";
 import { confirmView } from "./confirm.js";
@@ -15,7 +16,7 @@ import { keysOf } from "./keys.js";
  */
 
 /**
- * simulator.verdictResponse in Go. The page adds typed, which differs from source if comments were translated.
+ * simulator.verdictResponse in Go.
  * @typedef {object} Verdict
  * @property {Result} result
  * @property {string} headline
@@ -23,12 +24,12 @@ import { keysOf } from "./keys.js";
  * @property {string[]} [notes]
  * @property {string[]} [warnings]
  * @property {string[]} [details]
- * @property {{stages?: Stage[], preparation?: string}} guide
- * @property {string} source
- * @property {string} [typed]
+ * @property {import("./exercise.js").Guide} guide
+ * @property {boolean} [solved]
  * @property {import("./editor.js").Diagnostic} [problem] an error in the code that only a run has found
  * @property {import("./board.js").Run} [board]
  * @property {string} [link]
+ * @property {boolean} [showsLesson]
  * @property {import("./confirm.js").Offer} [confirm]
  */
 
@@ -42,7 +43,7 @@ import { keysOf } from "./keys.js";
  * What the page does for the board's keys and buttons.
  * @typedef {object} Actions
  * @property {(line?: import("./board.js").Line) => void} edit
- * @property {(link: string, step: number) => void} play
+ * @property {(verdict: Verdict, step: number) => void} play
  * @property {(...content: HTMLElement[]) => void} dialog
  * @property {(lines: import("./board.js").Line[]) => void} mark
  * @property {() => HTMLElement | undefined} onward returns the button that continues the course
@@ -72,6 +73,13 @@ function stageList(stages) {
   return html("ol", { class: "stages" }, ...items);
 }
 
+/**
+ * Returns stages with other results. A stage without one has not been reached.
+ * @type {(stages: Stage[], results?: string[]) => Stage[]}
+ */
+const withResults = (stages, results = []) =>
+  stages.map(({ name }, i) => ({ name, result: results[i] in looks ? /** @type {Result} */ (results[i]) : "not reached", text: name }));
+
 const prefersStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export class VerdictBoard extends Board {
@@ -83,6 +91,11 @@ export class VerdictBoard extends Board {
 
   /** @type {string | undefined} the editor's text, if there is an editor */
   #text;
+
+  /** @type {string | undefined} the text that the verdict, the stages and the running check belong to */
+  #judgedText;
+
+  #isChecking = false;
 
   /** @type {Stage[]} */
   #stages = [];
@@ -125,30 +138,57 @@ export class VerdictBoard extends Board {
   }
 
   get outdated() {
-    if (!this.#judged || this.#text === undefined) return false;
-    return this.#text !== this.#judged.typed && this.#text !== this.#judged.source.replace(/\r\n?/g, "\n");
+    return this.#text !== this.#judgedText;
   }
 
   /**
    * Removes the verdict.
    * @param {string | undefined} text the editor's text, or undefined to show a read-only listing
    * @param {Stage[]} stages
+   * @param {string[]} [results] of the stages for that text, if they are known
    */
-  reset(text, stages = []) {
+  reset(text, stages = [], results = undefined) {
     this.#text = text;
-    this.#stages = stages;
+    this.#judgedText = text;
+    this.#stages = results ? withResults(stages, results) : stages;
     this.#judged = undefined;
+    this.#isChecking = false;
     if (text === undefined) this.showListing();
-    this.announce(text === undefined ? undefined : html("p", { class: "faint" }, this.#say("exercise.prompt")));
+    this.#announce(text === undefined ? undefined : this.#prompt());
+  }
+
+  #prompt() {
+    return html("p", { class: "faint" }, this.#say("exercise.prompt"));
+  }
+
+  /** @param {HTMLElement | undefined} notice */
+  #announce(notice) {
+    this.#notice = notice;
+    this.#render();
   }
 
   /**
-   * Shows a notice above the stages, which keep their results.
-   * @param {HTMLElement | undefined} notice
+   * Replaces the verdict with a notice.
+   * @param {string | undefined} text that is checked
+   * @param {HTMLElement} notice
    */
-  announce(notice) {
-    this.#notice = notice;
-    this.#render();
+  startChecking(text, notice) {
+    if (text !== this.#judgedText) this.#stages = withResults(this.#stages);
+    this.#judgedText = text;
+    this.#judged = undefined;
+    this.#isChecking = true;
+    this.#announce(notice);
+  }
+
+  /**
+   * Ends a check, if one is running, without a verdict.
+   * @param {HTMLElement} [reason]
+   */
+  stopChecking(reason = this.#prompt()) {
+    if (!this.#isChecking) return;
+    this.#isChecking = false;
+    this.#stages = withResults(this.#stages);
+    this.#announce(reason);
   }
 
   /**
@@ -156,18 +196,26 @@ export class VerdictBoard extends Board {
    * @param {number} passed
    */
   showProgress(passed) {
-    this.#stages = this.#stages.map(({ name }, i) => ({ name, result: i < passed ? "passed" : "not reached", text: name }));
+    this.#stages = withResults(this.#stages, Array(passed).fill("passed"));
     this.#render();
   }
 
-  /** @param {Verdict} verdict */
+  /** @param {Verdict} verdict ends the running check */
   showVerdict(verdict) {
     this.#judged = verdict;
+    this.#isChecking = false;
     this.#stages = verdict.guide.stages ?? [];
     this.#showsNote = false;
     this.#replays = [];
     this.#replayFailures = [];
-    this.announce(undefined);
+    this.#announce(undefined);
+  }
+
+  /** The verdict on the board. A failure's run helps to correct the code, so it outlasts an edit. */
+  get #shown() {
+    const verdict = this.#judged;
+    const hasFailingRun = verdict?.result === "failed" && verdict.board;
+    return !this.outdated || hasFailingRun ? verdict : undefined;
   }
 
   /**
@@ -185,8 +233,7 @@ export class VerdictBoard extends Board {
 
   /** The replay on the board, if any. */
   get #replay() {
-    const isHidden = this.#notice || !this.#judged || this.#showsNote || this.outdated;
-    return isHidden ? undefined : this.#replays[this.#replayIndex];
+    return !this.#shown || this.#showsNote ? undefined : this.#replays[this.#replayIndex];
   }
 
   /** @param {number} index */
@@ -226,13 +273,14 @@ export class VerdictBoard extends Board {
 
   /** @returns {Record<string, (() => void) | undefined>} what the board can do now, by action */
   get #commands() {
-    const { details, link } = (!this.#notice && this.#judged) || {};
+    const verdict = this.#shown;
+    const details = verdict?.details;
     return {
       edit: () => this.#actions.edit(this.outdated ? undefined : this.#place),
       values: this.move?.subject && (() => this.#toggleValues()),
       details: details && (() => this.#actions.dialog(html("h2", {}, this.#say("board.details")), ...details.map(text => html("p", {}, text)))),
       "next-replay": this.#replay && this.#replays.length > 1 ? () => this.#play(this.#replayIndex + 1) : undefined,
-      "open-run": link && !this.#replay ? () => this.#actions.play(link, this.move?.step ?? 1) : undefined,
+      "open-run": verdict?.link && !this.#replay ? () => this.#actions.play(verdict, this.move?.step ?? 1) : undefined,
     };
   }
 
@@ -261,17 +309,20 @@ export class VerdictBoard extends Board {
   }
 
   #render() {
-    const verdict = this.#notice ? undefined : this.#judged;
+    const verdict = this.#shown;
+    const isStale = this.hasVerdict && this.outdated;
     const replay = this.#replay;
     const run = verdict?.result !== "passed" || this.#showsNote ? verdict?.board : replay?.board;
-    const stages = this.#stages.length > 0 && !replay ? stageList(this.#stages) : ""; // the headline says that all have passed
+    const graded = verdict || !this.outdated ? this.#stages : withResults(this.#stages);
+    const stages = graded.length > 0 && !replay ? stageList(graded) : ""; // the headline says that all have passed
     const hadFocus = this.verdict.contains(document.activeElement) || this.tools.contains(document.activeElement);
     clearTimeout(this.#timer);
     const details = this.#tool("details", this.#say("board.details"));
-    this.element.classList.toggle("outdated", Boolean(verdict) && this.outdated);
-    this.element.classList.toggle("judged", Boolean(verdict));
+    this.element.classList.toggle("outdated", isStale);
+    this.element.classList.toggle("judged", this.hasVerdict);
     this.verdict.dataset.result = verdict?.result ?? "";
-    this.verdict.replaceChildren(...(verdict ? this.#describe(verdict, Boolean(run)) : [this.#notice ?? ""]), stages, ...this.#caption());
+    const stale = isStale ? html("p", { class: "stale" }, this.#say("board.outdated")) : "";
+    this.verdict.replaceChildren(stale, ...(verdict ? this.#describe(verdict, Boolean(run)) : [this.#notice ?? ""]), stages, ...this.#caption());
     if (verdict) this.verdict.append(html("p", { class: "choices" }, ...this.#offers(verdict), ...(run ? [] : [details])));
     this.#confirm.replaceChildren(confirmView(this.outdated ? undefined : verdict?.confirm));
     this.show(run, prefersStill() ? undefined : replay?.first);
@@ -294,7 +345,6 @@ export class VerdictBoard extends Board {
   #describe({ result, headline, cause, guide, notes = [], warnings = [] }, showsRun) {
     const { sign, role } = looks[result];
     return [
-      this.outdated ? html("p", { class: "stale" }, this.#say("board.outdated")) : "",
       html("p", { class: `headline ${role}` }, `${sign} ${headline}`),
       cause ? html("p", {}, cause) : "",
       guide.preparation ? html("p", { class: "preparation faint" }, guide.preparation) : "",
@@ -305,7 +355,7 @@ export class VerdictBoard extends Board {
   /** @param {Verdict} verdict */
   #offers({ result, board }) {
     if (result !== "passed") return [];
-    const onward = (!this.outdated && this.#actions.onward()) || "";
+    const onward = this.#actions.onward() ?? "";
     const playNext = this.#commands["next-replay"];
     const next = playNext ? button(this.#say("board.replay.next"), playNext, { "aria-keyshortcuts": keyOf("next-replay") }) : "";
     if (!board) return [onward, next];

@@ -1,21 +1,21 @@
 // Keeps every version of a piece of work that no edit has replaced, so that two tabs cannot overwrite each other's. If
 // there are several, the page asks which to keep.
 //
-// Each version is a storage entry that never changes. An edit adds one, and removes only those with the text that it
-// changed. Tabs therefore need no lock, even if each sees the other's writes late.
+// Each version is a storage entry that never changes. An edit adds one, and removes only the version that its tab continues.
+// Tabs therefore need no lock, even if each sees the other's writes late.
 
 import { button, html } from "./dom.js";
-import { local, localKeys } from "./local.js";
+import { keysWith, local, siteStore } from "./local.js";
 
 /** @import { Say } from "./dom.js" */
 
 /**
- * @typedef {object} Work
+ * @typedef {object} Subject
  * @property {string} name is the same in every tab
- * @property {string} text what this tab shows at first
- * @property {string | undefined} latest the text that the next edit overwrites elsewhere in the storage
+ * @property {string} own the version that this tab continues; Versions keeps it up to date
+ * @property {string} shown is own, unless the tab shows an earlier state of its work or that of a link
  * @property {(text: string) => boolean} isExpendable reports whether losing a text would lose no work
- * @property {(text: string) => void} adopt shows a text in this tab, and stores it as the latest
+ * @property {(text: string) => void} adopt shows a text in this tab
  */
 
 /** @param {string} name */
@@ -25,13 +25,24 @@ const prefixOf = name => `lockstep.version.${name},`;
  * Returns the stored versions, oldest first.
  * @param {string} name
  */
-export function storedVersions(name) {
+export const storedVersions = name => keysWith(prefixOf(name)).sort().map(key => ({ key, text: siteStore.get(key) ?? "" }));
+
+/**
+ * Stores a text as the newest version in the place of any equal one, and reports whether that has succeeded.
+ * @param {string} name
+ * @param {string} text
+ */
+export function addVersion(name, text) {
+  const before = storedVersions(name);
+  const newest = parseInt(before.at(-1)?.key.slice(prefixOf(name).length) ?? "") || 0;
+  const time = Math.max(Date.now(), newest + 1); // even within a millisecond, or after the clock has been set back
   try {
-    const keys = localKeys().filter(key => key.startsWith(prefixOf(name)));
-    return keys.sort().map(key => ({ key, text: local().getItem(key) ?? "" }));
+    local().setItem(`${prefixOf(name)}${time},${Math.random()}`, text);
   } catch {
-    return [];
+    return false; // the storage is unavailable or full
   }
+  for (const { key } of before.filter(version => version.text === text)) siteStore.remove(key);
+  return true;
 }
 
 export class Versions {
@@ -39,65 +50,43 @@ export class Versions {
   element = html("div", { class: "versions", hidden: "" });
 
   #question = html("p", { role: "alert" });
-  #closed = new AbortController();
-  #work;
+  #subject;
   #say;
-  #text;
 
   /**
-   * @param {Work} work
+   * @param {Subject} subject
    * @param {Say} say
+   * @param {AbortSignal} [signal] stops the watching of other tabs
    */
-  constructor(work, say) {
-    this.#work = work;
+  constructor(subject, say, signal) {
+    this.#subject = subject;
     this.#say = say;
-    this.#text = work.text;
     this.element.append(
       this.#question,
       button(say("versions.next"), () => this.#showNext()),
       button(say("versions.keep"), () => this.#discardOthers()),
     );
-    const { name, latest } = work;
-    const isKept = storedVersions(name).some(({ text }) => text === latest);
-    if (latest !== undefined && !isKept) this.#add(latest); // earlier releases stored no versions
-    for (const type of ["storage", "pageshow"]) addEventListener(type, () => this.#ask(), { signal: this.#closed.signal });
+    for (const type of ["storage", "pageshow"]) addEventListener(type, () => this.#ask(), { signal });
     this.#ask();
   }
 
   /**
-   * Replaces this tab's version.
+   * Replaces this tab's version, and reports whether the new one is safe.
    * @param {string} text
    */
   edit(text) {
-    if (text === this.#text) return;
-    const before = this.#text;
-    this.#text = text;
-    this.#store(old => old === before || this.#work.isExpendable(old));
+    const { own, isExpendable } = this.#subject;
+    this.#subject.own = text;
+    const isStored = this.#store(old => old === own || isExpendable(old));
     this.#ask();
-  }
-
-  close() {
-    this.#closed.abort();
+    return isStored;
   }
 
   /** The texts of the other versions, oldest first. */
   get #others() {
-    const texts = new Set(storedVersions(this.#work.name).map(({ text }) => text));
-    return [...texts].filter(text => text !== this.#text && !this.#work.isExpendable(text));
-  }
-
-  /**
-   * Stores a text as the newest version, and reports whether it is safe.
-   * @param {string} text
-   */
-  #add(text) {
-    if (this.#work.isExpendable(text)) return true;
-    try {
-      local().setItem(`${prefixOf(this.#work.name)}${Date.now()},${Math.random()}`, text);
-      return true;
-    } catch {
-      return false; // the storage is unavailable or full
-    }
+    const { name, own, shown, isExpendable } = this.#subject;
+    const texts = new Set(storedVersions(name).map(({ text }) => text));
+    return [...texts].filter(text => text !== own && text !== shown && !isExpendable(text));
   }
 
   /**
@@ -105,9 +94,10 @@ export class Versions {
    * @param {(text: string) => boolean} isReplaced
    */
   #store(isReplaced) {
-    const replaced = storedVersions(this.#work.name).filter(({ text }) => text === this.#text || isReplaced(text));
-    if (!this.#add(this.#text)) return false;
-    for (const { key } of replaced) local().removeItem(key);
+    const { name, own, isExpendable } = this.#subject;
+    const replaced = storedVersions(name).filter(({ text }) => isReplaced(text));
+    if (!isExpendable(own) && !addVersion(name, own)) return false;
+    for (const { key } of replaced) siteStore.remove(key);
     return true;
   }
 
@@ -121,15 +111,19 @@ export class Versions {
   /** Makes this tab's version the newest and shows the oldest, so that each comes in turn. */
   #showNext() {
     const [next] = this.#others;
-    if (next === undefined || !this.#store(() => false)) return;
-    this.#text = next;
-    this.#work.adopt(next);
-    this.#ask();
+    if (next !== undefined && this.#store(() => false)) this.#adopt(next);
   }
 
   #discardOthers() {
+    this.#subject.own = this.#subject.shown;
     this.#store(() => true);
-    this.#work.adopt(this.#text);
+    this.#adopt(this.#subject.own);
+  }
+
+  /** @param {string} text */
+  #adopt(text) {
+    this.#subject.own = text;
+    this.#subject.adopt(text);
     this.#ask();
   }
 }

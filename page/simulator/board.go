@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
+	"lockstep/lock"
 	"lockstep/mistake"
 	"lockstep/page/internal/confirm"
 	"lockstep/page/internal/picture"
@@ -21,7 +22,7 @@ import (
 
 var pageText = i18n.Area("boardpage")
 
-// verdictResponse is the response to a "check" request.
+// verdictResponse is the response to a "check" or "grade" request.
 type verdictResponse struct {
 	Result   exercise.Result `json:"result"`
 	Headline string          `json:"headline"`
@@ -30,49 +31,56 @@ type verdictResponse struct {
 	Warnings []string        `json:"warnings,omitempty"` // about the code, regardless of the result
 	Details  []string        `json:"details,omitempty"`
 	Problem  *diagnostic     `json:"problem,omitempty"` // an error in the code that only a run has found
-	Source   string          `json:"source"`            // the judged code, to which the board's line numbers refer
 	Solved   bool            `json:"solved,omitempty"`  // the lock solves the exercise
 	Guide    guide           `json:"guide"`             // the help that fits the verdict
 	Board    *boardView      `json:"board,omitempty"`
 	Link     string          `json:"link,omitempty"` // opens the board's run in the player
 	Confirm  *confirm.Offer  `json:"confirm,omitempty"`
+
+	ShowsLesson bool `json:"showsLesson,omitempty"` // the board's run is the lesson's own, and not one that the checker has found
 }
 
-// checkScript checks the run's lock, or else script if there is one. That serves a lock that halts the lesson's run,
-// which then has no link.
-func (s *Simulator) checkScript(ctx context.Context, r *run, script string) (any, error) {
-	if script == "" {
-		return r.check(ctx, s.StagesPassed)
+// grade answers a "grade" request. It runs the lesson with the plan's lock only if the checker finds no mistake, because a broken
+// lock can make that run very long.
+func (s *Simulator) grade(ctx context.Context, e editor, plan *scenarios.Plan) (verdictResponse, error) {
+	found, checkErr := s.search(ctx, plan)
+	hasMistake := checkErr == nil && found.Mistake != nil
+	if hasMistake || errors.Is(checkErr, lock.ErrInvalidCode) {
+		return e.verdict(plan, found, checkErr)
 	}
-	plan, err := r.planWith(script)
+	base, err := s.loadRun(ctx, e.base)
 	if err != nil {
-		return nil, err
+		return verdictResponse{}, err
 	}
-	rec, _, err := s.rerun(ctx, r.Recording, plan)
+	rec, _, err := s.rerun(ctx, base.Recording, plan)
 	if err != nil {
-		return nil, err
+		return verdictResponse{}, err
 	}
-	return (&run{Recording: rec}).check(ctx, s.StagesPassed)
+	return (&run{Recording: rec}).verdict(plan, found, checkErr)
 }
 
-// check model-checks the run's lock.
-func (r *run) check(ctx context.Context, stagesPassed func(int)) (resp verdictResponse, err error) {
-	limits := check.Options{StagesPassed: stagesPassed}
-	if r.Plan.Mend.Ask == "" { // a grade has its own limits
+// search model-checks the plan's lock.
+func (s *Simulator) search(ctx context.Context, plan *scenarios.Plan) (*check.Outcome, error) {
+	limits := check.Options{StagesPassed: s.StagesPassed}
+	if plan.Mend.Ask == "" { // a grade has its own limits
 		limits.MostStates = maxStates
 	}
-	found, checkErr := check.Exercise(ctx, r.Plan, limits)
+	return check.Exercise(ctx, plan, limits)
+}
+
+// verdict describes the result of a search of the plan's lock. Unless the search has found a mistake, r must be a run of that plan.
+func (r *run) verdict(plan *scenarios.Plan, found *check.Outcome, checkErr error) (resp verdictResponse, err error) {
 	summary := newSummary(r.Recording)
 	v := summary.Judge(found, checkErr)
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
 		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run, scene.NewLayout)}
-	for _, w := range r.Plan.Recipe.Warnings() {
+	for _, w := range plan.Recipe.Warnings() {
 		resp.Warnings = append(resp.Warnings, i18n.WithLabel(pageText.T("board.line", "line", w.Line), i18n.Diagnostic(w.Message())))
 	}
-	if at, ok := errors.AsType[*mistake.Error](checkErr); ok && at.File == r.Plan.Recipe.Sources[0].File {
+	if at, ok := errors.AsType[*mistake.Error](checkErr); ok && at.File == plan.Recipe.Sources[0].File {
 		resp.Problem = &diagnostic{Line: at.Line, Column: at.Column, Message: i18n.Diagnostic(at.Message())}
 	}
-	resp.Source, _ = i18n.TranslateRecipe(r.Plan.Recipe.Sources[0].Text)
+	resp.ShowsLesson = v.Run == r.Recording
 	if v.Result == exercise.Failed {
 		resp.Confirm = confirm.For(v.Run)
 	}
@@ -91,16 +99,9 @@ type replayView struct {
 	Board    *boardView `json:"board"`
 }
 
-// replays answers a "replays" request. That is apart from "check", so that a verdict does not wait for it.
-// script is as for [Simulator.checkScript].
-func (r *run) replays(ctx context.Context, script string) (views []replayView, err error) {
-	plan := r.Plan
-	if script != "" {
-		if plan, err = r.planWith(script); err != nil {
-			return nil, err
-		}
-	}
-	views = []replayView{}
+// replays answers a "replays" request. That is apart from "grade", so that a verdict does not wait for it.
+func replays(ctx context.Context, plan *scenarios.Plan) []replayView {
+	views := []replayView{}
 	all, failures := survival.Of(ctx, plan)
 	for _, one := range all {
 		views = append(views, replayView{Stage: one.Stage, Sentence: one.Sentence, First: one.First,
@@ -109,7 +110,7 @@ func (r *run) replays(ctx context.Context, script string) (views []replayView, e
 	for _, text := range failures {
 		views = append(views, replayView{Failure: text})
 	}
-	return views, nil
+	return views
 }
 
 // A boardView holds what js/board.js needs to step through a run without asking the simulator again.

@@ -16,10 +16,10 @@ import (
 func judge(t *testing.T, s *Simulator, lesson, code string) (link string, v verdictResponse) {
 	t.Helper()
 	a := send(t, s, Request{Ask: "lock", Link: lesson, Text: code})
-	if a.Error != "" {
-		t.Fatal(a.Error)
+	if a.Link == "" {
+		t.Fatal(a.Error, a.Halted)
 	}
-	resp, err := s.dispatch(t.Context(), &Request{Ask: "check", Link: a.Link})
+	resp, err := s.dispatch(t.Context(), &Request{Ask: "grade", Link: lesson, Text: code})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,8 +61,8 @@ func TestBoardRefersToTypedLines(t *testing.T) {
 		code := strings.Repeat("\n", blank) + unsorted
 		var v verdictResponse
 		link, v = judge(t, &s, link, code)
-		if v.Source != code || send(t, new(Simulator), Request{Ask: "editor", Link: link}).Lock != code {
-			t.Errorf("the verdict or the editor has other code than:\n%s", code)
+		if send(t, new(Simulator), Request{Ask: "editor", Link: link}).Edited != code {
+			t.Errorf("the editor has other code than:\n%s", code)
 		}
 		breaking := v.Board.Moves[v.Board.Breaking]
 		if got := v.Board.Listing[breaking.Marked].Number; got != 4+blank || breaking.Line != got || fmt.Sprint(breaking.Holders) != "[c1 c2]" {
@@ -117,13 +117,37 @@ func TestBoardDrawsLostReply(t *testing.T) {
 }
 
 func TestFailedReplayIsReported(t *testing.T) {
-	r, err := new(Simulator).loadRun(t.Context(), "lesson=own-lock")
-	if err != nil {
-		t.Fatal(err)
-	}
-	views, err := r.replays(t.Context(), "def release(my): pass\ndef acquire(my):\n    my.name.nope()\n")
-	if err != nil || len(views) != 1 || !strings.Contains(views[0].Failure, ".star:3:") {
+	resp, err := new(Simulator).dispatch(t.Context(), &Request{Ask: "replays", Link: "lesson=own-lock",
+		Text: "def release(my): pass\ndef acquire(my):\n    my.name.nope()\n"})
+	if views, _ := resp.([]replayView); err != nil || len(views) != 1 || !strings.Contains(views[0].Failure, ".star:3:") {
 		t.Errorf("got %+v, %v; want the error at line 3", views, err)
+	}
+}
+
+// Neither the editor nor a verdict waits for the lesson's run with a lock that spins.
+func TestBrokenLockIsNotRunForItsEditorOrGrade(t *testing.T) {
+	const lesson = "lesson=crash-persistent"
+	const spin = "def acquire(my):\n    while not create('lock-node', EPHEMERAL):\n        pass\ndef release(my):\n    delete('lock-node')\n"
+	link := send(t, new(Simulator), Request{Ask: "lock", Link: lesson, Text: spin}).Link
+	right := uitest.Record(t, "crash-persistent").Plan.Mend.Solution.Inlined()
+	var s Simulator
+	if got := send(t, &s, Request{Ask: "editor", Link: link}); got.Edited != spin || got.OriginalLink != lesson {
+		t.Errorf("the editor has %q and the link %q: %s", got.Edited, got.OriginalLink, got.Error)
+	}
+	for code, want := range map[string]string{strings.Replace(spin, "EPHEMERAL", "PERSISTENT", 1): "failed", right: "passed"} {
+		if got := send(t, &s, Request{Ask: "grade", Link: link, Text: code}); got.Result != want {
+			t.Errorf("got %q, want %s for:\n%s%s", got.Result, want, code, got.Error)
+		}
+	}
+	if len(s.runs) != 1 || s.runs[0].link != lesson {
+		t.Errorf("the simulator has opened %d runs, want only the lesson's own", len(s.runs))
+	}
+}
+
+// An empty editor must not get the grade of the lesson's own lock.
+func TestEmptyAnswerGetsItsOwnGrade(t *testing.T) {
+	if got := send(t, new(Simulator), Request{Ask: "grade", Link: "lesson=queue"}); got.Result == "passed" {
+		t.Error("an empty lock has passed")
 	}
 }
 

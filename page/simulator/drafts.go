@@ -14,7 +14,7 @@ import (
 //go:embed released-checksums.txt
 var releasedChecksums string
 
-// draftNames returns the name under which a page stores the draft of a plan's recipe, and the names that releases used
+// draftNames returns the name under which a page stores the work on a plan's recipe, and the names that releases used
 // for it. The name does not depend on the text of a bundled recipe, so rewording one loses no draft.
 func draftNames(p *scenarios.Plan) (name string, former []string) {
 	prefix, main := p.Scenario.Name()+".", p.Recipe.Sources[0]

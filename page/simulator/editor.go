@@ -1,6 +1,8 @@
 package simulator
 
 import (
+	"cmp"
+	"context"
 	"errors"
 
 	"lockstep/check"
@@ -8,17 +10,93 @@ import (
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/page/facts"
+	"lockstep/scenarios"
 )
+
+// An editor answers the requests about code that is typed over a link's run. It does not run the code in the link, which may be
+// slow or broken, unless a move depends on it.
+type editor struct {
+	*run // the lesson without the link's edit and moves, if the link can be taken apart; otherwise the link's run
+
+	code     string // the edited lock of the link
+	isEdited bool
+	base     string // link of the run that a new lock repeats
+}
+
+func (s *Simulator) newEditor(ctx context.Context, link string) (e editor, err error) {
+	parts, ok := scenarios.SplitEditedLink(link)
+	if ok {
+		e = editor{code: parts.Code, isEdited: true, base: parts.Original}
+		if parts.HasMoves {
+			e.base = link
+		}
+		e.run, err = s.loadRun(ctx, parts.Original)
+		return e, err
+	}
+	r, err := s.loadRun(ctx, link)
+	if err != nil {
+		return e, err
+	}
+	return editor{run: r, code: r.Plan.Recipe.Sources[0].Text, isEdited: r.Edited(), base: link}, nil
+}
+
+// dispatchEditor handles a request about the text of the editor.
+func (s *Simulator) dispatchEditor(ctx context.Context, req *Request) (any, error) {
+	e, err := s.newEditor(ctx, req.Link)
+	if err != nil {
+		return nil, err
+	}
+	switch req.Ask {
+	case "editor":
+		return e.source(req.Text)
+	case "solution":
+		return e.solution(req.Text)
+	case "lint":
+		return e.lint(req.Text), nil
+	case "lock":
+		resp, err := s.editLock(ctx, e, req.Text)
+		if err != nil { // the lock's fault, which the page must tell from a request that it can repeat
+			return changeResponse{Halted: i18n.ErrorText(cmp.Or(context.Cause(ctx), err))}, nil
+		}
+		return resp, nil
+	}
+	plan, err := e.planWith(req.Text)
+	if err != nil {
+		return nil, err
+	}
+	if req.Ask == "grade" {
+		return s.grade(ctx, e, plan)
+	}
+	return replays(ctx, plan), nil
+}
+
+// editLock reruns the editor's run with script as its recipe.
+func (s *Simulator) editLock(ctx context.Context, e editor, script string) (any, error) {
+	plan, err := e.planWith(script)
+	if err != nil {
+		return nil, err
+	}
+	base, err := s.loadRun(ctx, e.base)
+	if err != nil {
+		return nil, err
+	}
+	return s.applyRecipe(ctx, base.Recording, plan)
+}
 
 // editorResponse is the response to an "editor" request. It holds the code to edit and the help that is shown next to it.
 type editorResponse struct {
-	Lock     string `json:"lock"`
-	Original string `json:"original"` // the code before the user's edits
-	Name     string `json:"name"`     // identifies the scenario and its original lock, in any language
-	// Former lists the names under which releases stored the same draft, newest first.
-	Former    []string `json:"former"`
-	Continues string   `json:"continues,omitempty"` // the lesson whose answer the request should carry
-	Note      string   `json:"note,omitempty"`      // says which code an unedited run starts from
+	Name string `json:"name"` // identifies the scenario and its original lock, in any language
+	// Former lists the names under which releases stored the same work, newest first.
+	Former []string `json:"former"`
+
+	Original     string  `json:"original"`         // the scenario's own code
+	OriginalLink string  `json:"originalLink"`     // to the run of that code
+	Edited       *string `json:"edited,omitempty"` // the code in the link, exactly as it was typed
+
+	Continues string `json:"continues,omitempty"` // the lesson whose answer the request should carry
+	Earlier   string `json:"earlier,omitempty"`   // that answer, if the exercise starts from it
+	Note      string `json:"note,omitempty"`      // says which code the exercise starts from
+
 	// OpensAt says where the editor opens an exercise; see [exercise.Openings]. Only the page has the draft to search.
 	OpensAt []string `json:"opensAt,omitempty"`
 	guide
@@ -55,20 +133,26 @@ func (r *run) guide(grade *check.Outcome) guide {
 	return g
 }
 
-func (r *run) editor(earlier string) editorResponse {
-	origin := r.Origin().Plan
-	code, note := exercise.Start(r.Recording, earlier)
-	e := editorResponse{guide: r.guide(nil), Continues: origin.Mend.Continues, Note: note}
-	e.Name, e.Former = draftNames(origin)
-	if e.Exercise != nil {
-		e.OpensAt = exercise.Openings(origin)
+// source answers an "editor" request. earlier is the learner's answer to the lesson that the exercise continues, or "".
+func (e editor) source(earlier string) (resp editorResponse, err error) {
+	origin := e.Origin()
+	resp = editorResponse{guide: e.guide(nil), Continues: origin.Plan.Mend.Continues}
+	resp.Name, resp.Former = draftNames(origin.Plan)
+	resp.Original, _ = i18n.TranslateRecipe(origin.Plan.Starter())
+	start, note := exercise.Start(origin, earlier)
+	resp.Note = note
+	if start == earlier {
+		resp.Earlier = earlier
 	}
-	if r.Edited() { // exactly as it was typed, because a verdict refers to its lines
-		code = r.Plan.Recipe.Sources[0].Text
+	if e.isEdited {
+		code, _ := i18n.TranslateRecipe(e.code)
+		resp.Edited = &code
 	}
-	e.Lock, _ = i18n.TranslateRecipe(code)
-	e.Original, _ = i18n.TranslateRecipe(origin.Starter())
-	return e
+	if resp.Exercise != nil {
+		resp.OpensAt = exercise.Openings(origin.Plan)
+	}
+	resp.OriginalLink, err = origin.Link(0)
+	return resp, err
 }
 
 // solutionResponse is the response to a "solution" request.

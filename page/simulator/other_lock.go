@@ -59,5 +59,5 @@ func (s *Simulator) changeSetup(ctx context.Context, r *run, values map[string]s
 		return nil, err
 	}
 	s.cache(&run{link, rec, 1})
-	return changeResponse{link}, nil
+	return changeResponse{Link: link}, nil
 }

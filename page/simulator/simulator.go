@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"lockstep/check"
-	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
 	"lockstep/mistake"
 	"lockstep/page/facts"
@@ -48,7 +47,7 @@ const maxStates = 300_000
 
 // A Request is a request from a page. Ask names the operation, which determines the other fields that are used.
 type Request struct {
-	Ask    string            `json:"ask"` // "open", "ideas", "preview", "finish", "set", "editor", "solution", "lint", "lock", "check", "challenge" or "shell.…"
+	Ask    string            `json:"ask"`
 	Link   string            `json:"link"`
 	Step   int               `json:"step"`
 	Values map[string]string `json:"values"`
@@ -91,6 +90,17 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 	if strings.HasPrefix(req.Ask, "shell.") {
 		return s.dispatchShell(ctx, req)
 	}
+	switch req.Ask {
+	case "open", "ideas", "preview", "finish", "set", "check":
+		return s.dispatchRun(ctx, req)
+	case "editor", "solution", "lint", "lock", "grade", "replays":
+		return s.dispatchEditor(ctx, req)
+	}
+	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, finish, set, check, editor, solution, lint, lock, grade or replays", req.Ask)
+}
+
+// dispatchRun handles a request about the run of a link.
+func (s *Simulator) dispatchRun(ctx context.Context, req *Request) (any, error) {
 	r, err := s.loadRun(ctx, req.Link)
 	if err != nil {
 		return nil, err
@@ -104,22 +114,12 @@ func (s *Simulator) dispatch(ctx context.Context, req *Request) (resp any, err e
 		return r.preview(ctx, req.Step, req.Text)
 	case "finish":
 		return s.finish(ctx, r)
-	case "editor":
-		return r.editor(req.Text), nil
-	case "solution":
-		return r.solution(req.Text)
-	case "lint":
-		return r.lint(req.Text), nil
 	case "set":
 		return s.changeSetup(ctx, r, req.Values)
-	case "lock":
-		return s.editLock(ctx, r, req.Text)
-	case "check":
-		return s.checkScript(ctx, r, req.Text)
-	case "replays":
-		return r.replays(ctx, req.Text)
+	default:
+		found, err := s.search(ctx, r.Plan)
+		return r.verdict(r.Plan, found, err)
 	}
-	return nil, fmt.Errorf("unknown request %q; expected open, ideas, preview, finish, set, editor, solution, lint, lock, check or replays", req.Ask)
 }
 
 // loadRun returns the run for a link, from the cache if possible.
@@ -174,7 +174,8 @@ func (r *run) hasTextOfPage() bool {
 
 // changeResponse is the response to a "set" or "lock" request. It links to the resulting run.
 type changeResponse struct {
-	Link string `json:"link"`
+	Link   string `json:"link,omitempty"`
+	Halted string `json:"halted,omitempty"` // why the run with an edited lock has no link
 }
 
 // setParams reruns the scenario with other parameter values. It keeps an edited recipe but drops the user's moves,
@@ -200,72 +201,6 @@ func (s *Simulator) recordWith(ctx context.Context, rec *scenarios.Recording, va
 	return scenarios.Record(ctx, plan, rec.Seed, nil, s.progress)
 }
 
-// scriptName returns the file name of the recipe in the editor.
-func (r *run) scriptName() string {
-	return exercise.FileStem(r.Plan) + ".star"
-}
-
-// diagnostic is an error or a warning that the editor marks in the recipe.
-type diagnostic struct {
-	Line    int    `json:"line"`
-	Column  int    `json:"column"`
-	Message string `json:"message"`
-	Warning bool   `json:"warning,omitempty"`
-}
-
-// lint returns the errors that can be found without running script, or else its warnings. If none of the errors has a
-// position in the script, they are reported together at its start.
-func (r *run) lint(script string) []diagnostic {
-	found := []diagnostic{}
-	plan, err := r.withScript(script)
-	all, _ := errors.AsType[mistake.Errors](err)
-	if single, ok := errors.AsType[*mistake.Error](err); ok && all == nil {
-		all = mistake.Errors{single}
-	}
-	if err == nil {
-		all = plan.Recipe.Warnings()
-	}
-	for _, e := range all {
-		if e.File == r.scriptName() {
-			found = append(found, diagnostic{e.Line, e.Column, i18n.Diagnostic(e.Message()), err == nil})
-		}
-	}
-	if err != nil && len(found) == 0 {
-		found = append(found, diagnostic{1, 1, i18n.ErrorText(err), false})
-	}
-	return found
-}
-
-// withScript returns the run's plan with script as its recipe.
-func (r *run) withScript(script string) (*scenarios.Plan, error) {
-	plan, err := r.Plan.WithScript(r.scriptName(), script)
-	return plan, exercise.PointToHelpers(err, r.Plan, nil)
-}
-
-// editLock reruns r with script as its recipe.
-func (s *Simulator) editLock(ctx context.Context, r *run, script string) (any, error) {
-	plan, err := r.planWith(script)
-	if err != nil {
-		return nil, err
-	}
-	return s.applyRecipe(ctx, r.Recording, plan)
-}
-
-// planWith returns the run's plan with the editor's text as its recipe.
-func (r *run) planWith(script string) (*scenarios.Plan, error) {
-	origin := r.Origin().Plan
-	sources := []string{r.Plan.Recipe.Inlined(), origin.Recipe.Inlined(), origin.Starter()} // where translated text can come from
-	if solution := r.Plan.Mend.Solution; solution != nil {
-		sources = append(sources, solution.Inlined())
-	}
-	for _, source := range sources {
-		_, restore := i18n.TranslateRecipe(source)
-		script = restore(script)
-	}
-	plan, err := r.withScript(script)
-	return plan, firstError(err)
-}
-
 // applyRecipe reruns rec with the recipe of the given plan, caches the new run and returns a response that links to it.
 // If the recipe is unchanged, it caches and links to rec instead.
 func (s *Simulator) applyRecipe(ctx context.Context, rec *scenarios.Recording, plan *scenarios.Plan) (any, error) {
@@ -286,7 +221,7 @@ func (s *Simulator) applyRecipe(ctx context.Context, rec *scenarios.Recording, p
 		return nil, err
 	}
 	s.cache(&run{link, rec, 1 + rec.StopOf(max(0, at))})
-	return changeResponse{link}, nil
+	return changeResponse{Link: link}, nil
 }
 
 // rerun is like [scenarios.Recording.WithPlan]. An answer that was written from an empty file is not a variant of the

@@ -14,18 +14,21 @@ import (
 
 // response has the fields of every kind of response.
 type response struct {
-	Error, Link string
-	Result      string
-	Step        int
-	Steps       []any
-	Acts        []option
-	GeneralKeys []string
-	Groups      []optionGroup
-	Values      []param
-	Lock        string
-	Outcome     string
-	Name        string
-	Former      []string
+	Error, Link  string
+	Halted       string
+	Result       string
+	Step         int
+	Steps        []any
+	Acts         []option
+	GeneralKeys  []string
+	Groups       []optionGroup
+	Values       []param
+	Edited       string
+	Original     string
+	OriginalLink string
+	Outcome      string
+	Name         string
+	Former       []string
 }
 
 // diverges reports whether the response links to a run that an edit has changed.
@@ -83,7 +86,7 @@ func TestPreview(t *testing.T) {
 // Changing parameters keeps an edited recipe and drops the user's moves.
 func TestSetKeepsEditAndDropsMoves(t *testing.T) {
 	var s Simulator
-	script := send(t, &s, Request{Ask: "editor", Link: "lesson=queue"}).Lock
+	script := send(t, &s, Request{Ask: "editor", Link: "lesson=queue"}).Original
 	a := send(t, &s, Request{Ask: "lock", Link: "lesson=queue,move=60+crash+c1", Text: strings.Replace(script, "while True:", "if True:", 1)})
 	if !a.diverges() {
 		t.Errorf("after an edit: link = %q, error = %q", a.Link, a.Error)
@@ -106,12 +109,12 @@ func TestEveryRecipeIsEditable(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		var s Simulator
 		link := fmt.Sprintf("lesson=%s,edition=%d", lesson, scenarios.LatestEdition(lesson))
-		code, want := send(t, &s, Request{Ask: "editor", Link: link}).Lock+"\n# mine\n", false
+		code, want := send(t, &s, Request{Ask: "editor", Link: link}).Original+"\n# mine\n", false
 		if exercise := uitest.Record(t, lesson).Plan.Mend; exercise.Blank { // its editor may start without a lock
 			code, want = exercise.Solution.Inlined()+"# mine\n", true
 		}
 		a := send(t, &s, Request{Ask: "lock", Link: link, Text: code})
-		if a.Error != "" || a.diverges() != want {
+		if a.Link == "" || a.diverges() != want {
 			t.Errorf("%s: the edit changes the run: %v, want %v; error = %q", lesson, a.diverges(), want, a.Error)
 		} else if o := send(t, &s, Request{Ask: "open", Link: a.Link}); o.Error != "" {
 			t.Errorf("%s: %s", lesson, o.Error)
@@ -130,11 +133,11 @@ func TestInvalidRequests(t *testing.T) {
 		{Request{Ask: "set", Link: "lesson=herd", Values: map[string]string{"n": "0"}}, "expected an integer from 1"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my):\n    while True:\n        pass\n\ndef release(my):\n    pass\n"}, "steps"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my:"}, "herd.star:1:12"},
-		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, finish, set, editor, solution, lint, lock, check or replays"},
+		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, finish, set, check, editor, solution, lint, lock, grade or replays"},
 		{Request{Ask: "solution", Link: "lesson=herd"}, "no exercise"},
 	} {
 		var s Simulator
-		if a := send(t, &s, c.req); !strings.Contains(a.Error, c.want) {
+		if a := send(t, &s, c.req); !strings.Contains(a.Error+a.Halted, c.want) {
 			t.Errorf("%s %s: %s, want %s", c.req.Ask, c.req.Link, a.Error, c.want)
 		}
 	}

@@ -1,0 +1,142 @@
+package page_test
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/internal/course"
+)
+
+const crashedWaiter = "#lesson=queue,edition=2,move=104+do+crash+c3,step=6"
+
+// pressEverything presses the player's keys and buttons, and checks that the address and the copied link stay as they are.
+func (b *browser) pressEverything(fragment string) {
+	b.Helper()
+	b.hit(kb.ArrowRight + kb.ArrowLeft + kb.End + "tpfV")
+	run(b, chromedp.Evaluate[bool](`navigator.clipboard.writeText = async text => { window.copied = text; };
+		for (const id of ["next", "back", "play", "view", "whatif", "link"]) $(id).click();
+		setTimeout(() => { window.rested = true; }, 500); // after the delay of a write to the address
+		true`))
+	b.await(`window.rested && window.copied`)
+	copied := run(b, chromedp.Evaluate[string](`new URL(window.copied).hash`))
+	if address := run(b, chromedp.Evaluate[string](`location.hash`)); address != fragment || copied != fragment {
+		b.Errorf("the address is %s and the copied link is %s, want %s", address, copied, fragment)
+	}
+	expect(b, `$("about").open || $("topology").checkVisibility({visibilityProperty: true})`, false)
+}
+
+// cancel waits for the notice of a long wait, and presses its button.
+func (b *browser) cancel() {
+	b.Helper()
+	b.awaitText("#busy", "Working for")
+	b.click("#busy button", "Cancel")
+}
+
+func TestLoadingLinkIsNotOverwritten(t *testing.T) {
+	t.Parallel()
+	hold := make(chan struct{})
+	site, b := serveSite(t, hold), startBrowser(t)
+	run(b, chromedp.Evaluate[bool](`location.href = "`+site+"queue.html"+crashedWaiter+`", true`))
+	b.awaitText("#why", "Loading")
+	b.pressEverything(crashedWaiter)
+
+	b.cancel()
+	b.awaitText("#why", "You canceled the request")
+	close(hold)
+	b.click("#why button", "Try again")
+	b.awaitMoves("crash c3")
+	b.awaitStep(5)
+}
+
+func TestFailedLinkIsNotOverwritten(t *testing.T) {
+	t.Parallel()
+	site, b := withFile(t, serveSite(t, nil), "simulator.js", ""), startBrowser(t)
+	b.navigate(site + "queue.html" + crashedWaiter)
+	b.awaitText("#why", "simulator.js is damaged")
+	b.pressEverything(crashedWaiter)
+	b.click("#why a", "own run")
+	b.await(`!awaited && run === own && location.hash === address()`)
+}
+
+// hangNext makes the worker ignore the next request of a kind, as if it took forever. Only a restart then helps.
+func (b *browser) hangNext(kind string) {
+	b.Helper()
+	run(b, chromedp.Evaluate[bool](`window.hung = false, (post => Worker.prototype.postMessage = function (message) {
+		if (!String(message).includes('"ask":"`+kind+`"')) return post.call(this, message);
+		Worker.prototype.postMessage = post;
+		window.hung = true;
+	})(Worker.prototype.postMessage), true`))
+}
+
+func TestNoRequestWaitsForAnUnneededOne(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site + "crash-persistent.html?exercise")
+	original, right := b.code(), solution(t, course.Find("fix.crash-persistent"))
+	for _, kind := range []string{"lock", "open", "grade"} {
+		b.hangNext(kind)
+		b.edit(b.code(), "# "+kind+"\n"+original)
+		b.await(`hung`)
+		b.submit("# "+kind+"\n"+right, "passed")
+	}
+
+	b.hangNext("grade")
+	b.edit(b.code(), "# canceled\n"+original)
+	b.cancel()
+	b.awaitText(".verdict", "You canceled the request")
+	b.hangNext("grade")
+	b.click("#actions button", "Run")
+	b.await(`hung`)
+	b.back()
+	b.awaitCode("# grade\n" + right)
+	b.awaitVerdict("passed")
+	b.await(`!$("busy")`)
+}
+
+func TestPredictionsAreKept(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		expectScore := func() {
+			b.Helper()
+			b.await(`run === own && !awaited`)
+			b.key("End")
+			b.awaitText("#why", "1 of 1")
+		}
+		b.navigate(site + "queue.html")
+		run(b, chromedp.Evaluate[bool](`forward(card), showsOpening() || open(place) !== undefined || forward(card), true`))
+		b.click("#why .choices button", "c2")
+		b.await(`location.hash === address()`)
+		b.reload()
+		expectScore()
+
+		b.visitLink(crashedWaiter[1:])
+		b.back()
+		expectScore()
+	})
+}
+
+func TestDrivenRunEndsWithItsOffer(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site + "queue.html" + crashedWaiter)
+	b.awaitMoves("crash c3")
+	run(b, chromedp.Evaluate[bool](`$("place").value = $("place").max, $("place").dispatchEvent(new Event("input"))`))
+	b.awaitText("#finish", "See how it ends")
+
+	b.do(chromedp.EmulateViewport(390, 720))
+	b.await(`$("rest").getBoundingClientRect().top >= document.querySelector(".narration").getBoundingClientRect().bottom`)
+	expect(b, `$("why").scrollHeight <= $("why").clientHeight + 1`, true)
+}
+
+func TestSearchSurvivesBack(t *testing.T) {
+	inSetting(t, phoneOnDisk, func(b *browser, site string) {
+		const results = `[...document.querySelectorAll("#list > *")].map(e => e.dataset.lesson).join()`
+		b.navigate(site + "index.html#library")
+		b.do(chromedp.SendKeys(chromedp.CSS("#search"), "A Redis server crashes"))
+		found := run(b, chromedp.Evaluate[string](results))
+		b.follow(`#list > [data-lesson="redis-failover"]`, "")
+		b.back()
+		b.await(`document.getElementById("search")?.value && ` + results + ` === "` + found + `"`)
+	})
+}
