@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/protocol/lockname"
@@ -85,24 +86,17 @@ func (s *Scene) Outline(limit int) []Row {
 	for i, e := range s.Entries {
 		index[e.Path] = i
 	}
-	paths := slices.SortedFunc(maps.Keys(index), lockname.ComparePaths)
-	ranks := make([]int, len(s.Entries))
-	for i, e := range s.Entries {
-		ranks[i] = outlineRank(e, edges[i])
-	}
-	preferred := slices.Clone(paths)
-	slices.SortStableFunc(preferred, func(a, b string) int { return cmp.Compare(ranks[index[a]], ranks[index[b]]) })
 	aboveTop := len(lineage(s.top())) - 1 // these ancestors have no rows
-	chosen := chooseWithAncestors(preferred, limit+aboveTop)
+	chosen := chooseWithAncestors(s.pathsByRank(edges), limit+aboveTop)
 
 	var rows []Row
 	rowOf := map[string]int{}
 	lastChild := map[int]int{} // by the row of the parent
-	for _, path := range paths {
-		if !chosen[path] {
+	for _, path := range slices.SortedFunc(maps.Keys(chosen), lockname.ComparePaths) {
+		i, hasEntry := index[path]
+		if !hasEntry {
 			continue
 		}
-		i := index[path]
 		row := Row{Entry: i, Name: path, Parent: -1, Last: true, Watchers: s.describeWatchers(edges[i])}
 		if path != s.top() {
 			row.Parent = rowOf[trace.Parent(path)]
@@ -131,6 +125,21 @@ func (s *Scene) Outline(limit int) []Row {
 	return rows
 }
 
+// pathsByRank returns the paths of the entries in the order in which an outline prefers them.
+func (s *Scene) pathsByRank(edges [][]Edge) []string {
+	byRank := map[int][]string{}
+	for i, e := range s.Entries {
+		rank := outlineRank(e, edges[i])
+		byRank[rank] = append(byRank[rank], e.Path)
+	}
+	paths := make([]string, 0, len(s.Entries))
+	for _, rank := range slices.Sorted(maps.Keys(byRank)) {
+		slices.SortFunc(byRank[rank], lockname.ComparePaths) // quick, because addTree adds most entries in this order
+		paths = append(paths, byRank[rank]...)
+	}
+	return paths
+}
+
 // edgesByEntry returns the edges of each entry.
 func (s *Scene) edgesByEntry() [][]Edge {
 	edges := make([][]Edge, len(s.Entries))
@@ -150,7 +159,7 @@ func outlineRank(e Entry, edges []Edge) int {
 	case len(edges) > 0:
 		return 2
 	}
-	return 3 + len(lineage(e.Path))
+	return 3 + strings.Count(e.Path, "/")
 }
 
 // lineage returns path and its ancestors, ending with the root.
@@ -168,6 +177,9 @@ func lineage(path string) []string {
 func chooseWithAncestors(paths []string, limit int) map[string]bool {
 	chosen := map[string]bool{}
 	for _, path := range paths {
+		if len(chosen) >= limit {
+			break
+		}
 		needed := slices.DeleteFunc(lineage(path), func(p string) bool { return chosen[p] })
 		if len(chosen)+len(needed) <= limit {
 			for _, p := range needed {

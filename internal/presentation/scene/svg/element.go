@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"encoding/xml"
 	"fmt"
+	"hash/maphash"
 	"maps"
 	"slices"
 	"strings"
@@ -25,6 +26,20 @@ func (e Element) MarshalJSON() ([]byte, error) { return json.Marshal(e.list()) }
 func (e Element) equal(other Element) bool {
 	sameContent := e.Text == other.Text && slices.EqualFunc(e.Children, other.Children, Element.equal)
 	return e.Tag == other.Tag && sameContent && maps.Equal(e.Attrs, other.Attrs)
+}
+
+var hashSeed = maphash.MakeSeed()
+
+// hash returns the same number for equal elements, within one process.
+func (e Element) hash() uint64 {
+	sum := maphash.String(hashSeed, e.Text)
+	for _, value := range e.Attrs { // addition does not depend on the order
+		sum += maphash.Comparable(hashSeed, value)
+	}
+	for _, child := range e.Children {
+		sum = maphash.Comparable(hashSeed, [2]uint64{sum, child.hash()})
+	}
+	return sum
 }
 
 func (e Element) list() []any {

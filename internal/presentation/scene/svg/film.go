@@ -1,7 +1,6 @@
 package svg
 
 import (
-	"cmp"
 	"slices"
 
 	"lockstep/internal/presentation/scene"
@@ -16,9 +15,9 @@ const (
 	// maxStillMessages is the number of messages in a step up to which each travels over a picture of its own moment.
 	maxStillMessages = 60
 
-	// maxStillClients bounds the time and space that a film spends on pictures from the middle of steps, each of which
-	// counts once for each client. Later messages travel over the picture of their step's end.
-	maxStillClients = 2000
+	// maxStillCost bounds the time and space that a film spends on pictures from the middle of steps; see stillCost. Later
+	// messages travel over the picture of their step's end.
+	maxStillCost = 2000
 )
 
 // Film is a sequence of pictures for a web page. A shape that several frames share is stored once. The script that
@@ -29,8 +28,8 @@ type Film struct {
 	Shapes []Element `json:"shapes"`
 	Frames []Frame   `json:"frames"`
 
-	byKey        map[any][]int // indexes in Shapes, by data-key or, for a flight, data-hops
-	stillClients int
+	byHash    map[uint64][]int // indexes in Shapes
+	stillCost int
 }
 
 // Frame is the picture at the end of a step, and the messages that lead to it. Its numbers are indexes in Film.Shapes.
@@ -50,7 +49,7 @@ type Beat struct {
 }
 
 // NewFilm returns an empty film whose scenes are drawn at the given width.
-func NewFilm(width int) *Film { return &Film{Width: width, byKey: map[any][]int{}} }
+func NewFilm(width int) *Film { return &Film{Width: width, byHash: map[uint64][]int{}} }
 
 // Add draws a scene as the next frame.
 func (f *Film) Add(s *scene.Scene) { f.addFrame(Draw(s, f.Width)) }
@@ -164,8 +163,8 @@ func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 
 // drawStill adds the picture before an event to s.stills, and reports whether the film had room for it.
 func (s *shooting) drawStill(event int) bool {
-	if _, drawn := s.stills[event]; !drawn && s.film.stillClients < maxStillClients {
-		s.film.stillClients += len(s.step.Scene.Clients)
+	if _, drawn := s.stills[event]; !drawn && s.film.stillCost < maxStillCost {
+		s.film.stillCost += stillCost(s.step.Scene)
 		before := s.sceneBefore(event)
 		if s.step.Lifelines.Run != nil {
 			s.cursor.Seek(event)
@@ -174,6 +173,14 @@ func (s *shooting) drawStill(event int) bool {
 	}
 	_, drawn := s.stills[event]
 	return drawn
+}
+
+// stillCost counts one for each client, and one for each screenful of a tree, whose hidden znodes also take time.
+func stillCost(s *scene.Scene) int {
+	if s.Tree {
+		return len(s.Clients) + len(s.Entries)/maxTreeRows
+	}
+	return len(s.Clients)
 }
 
 // addStill returns the index of a picture in f.Stills, adding it if it is new.
@@ -189,14 +196,14 @@ func (f *Frame) addStill(shapes []int) int {
 func (f *Film) store(shapes []Element) []int {
 	indexes := []int{}
 	for _, shape := range shapes {
-		key := cmp.Or(shape.Attrs["data-key"], shape.Attrs["data-hops"])
-		i := slices.IndexFunc(f.byKey[key], func(known int) bool { return f.Shapes[known].equal(shape) })
+		hash := shape.hash()
+		i := slices.IndexFunc(f.byHash[hash], func(known int) bool { return f.Shapes[known].equal(shape) })
 		if i < 0 {
-			i = len(f.byKey[key])
-			f.byKey[key] = append(f.byKey[key], len(f.Shapes))
+			i = len(f.byHash[hash])
+			f.byHash[hash] = append(f.byHash[hash], len(f.Shapes))
 			f.Shapes = append(f.Shapes, shape)
 		}
-		indexes = append(indexes, f.byKey[key][i])
+		indexes = append(indexes, f.byHash[hash][i])
 	}
 	return indexes
 }
