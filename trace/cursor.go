@@ -18,6 +18,7 @@ type groupCache struct {
 	group  int // group index, or -1 if the cache is empty
 	size   int // encoded size, to detect that the last group has grown
 	events []Event
+	last   int // offset of the last event in the group's encoding
 }
 
 // Cursor returns a cursor positioned before the first event. It panics if the trace does not keep its events.
@@ -105,8 +106,11 @@ func (c *Cursor) At(n int) Event { return *c.trace.event(&c.lookupCache, n) }
 func (t *Trace) event(d *groupCache, n int) *Event {
 	group := n / groupSize
 	if size := t.groupByteCount(group); d.group != group || d.size != size {
-		d.events = t.decodeGroup(group, t.groupBytes(group), d.events[:0])
-		d.group, d.size = group, size
+		if d.group != group {
+			*d = groupCache{group: group, events: d.events[:0]}
+		}
+		d.extend(t.tables, t.groupBytes(group))
+		d.size = size
 	}
 	return &d.events[n-group*groupSize]
 }
@@ -131,17 +135,26 @@ func (t *Trace) groupBytes(group int) []byte {
 	return t.tail.buf
 }
 
-func (t *Trace) decodeGroup(group int, data []byte, events []Event) []Event {
-	d := decoder{tables: t.tables, buf: data}
+// extend decodes the events that the cache lacks, so that following a growing trace takes linear time. It decodes the
+// last cached event again, because that may have gained changes.
+func (c *groupCache) extend(tables *tables, data []byte) {
 	if len(data) == 0 {
-		return events
+		return
 	}
+	d := decoder{tables: tables, buf: data}
 	at := Time(d.int())
-	for n := group * groupSize; d.pos < len(d.buf); n++ {
-		events = append(events, Event{})
-		e := &events[len(events)-1]
+	if len(c.events) > 0 {
+		c.events = c.events[:len(c.events)-1]
+		d.pos = c.last
+	}
+	if len(c.events) > 0 {
+		at = c.events[len(c.events)-1].At
+	}
+	for n := c.group*groupSize + len(c.events); d.pos < len(d.buf); n++ {
+		c.last = d.pos
+		c.events = append(c.events, Event{})
+		e := &c.events[len(c.events)-1]
 		d.event(e, n, at)
 		at = e.At
 	}
-	return events
 }

@@ -29,12 +29,18 @@ func Split(line string) (words []string) {
 // HasComment reports whether a command is followed by what other shells take for a comment: an unquoted word that starts
 // with #.
 func HasComment(line string) bool {
+	if !strings.Contains(line, "#") { // the pattern is slow, and undo repeats every command
+		return false
+	}
 	words := wordPattern.FindAllStringSubmatch(line, -1)
 	return len(words) > 1 && slices.ContainsFunc(words[1:], func(match []string) bool { return match[1][0] == '#' })
 }
 
 // hasCommentSign reports whether a line has an unquoted # as a word of its own. Unlike "#fff", that is hardly meant as data.
 func hasCommentSign(line string) bool {
+	if !strings.Contains(line, "#") {
+		return false
+	}
 	return slices.ContainsFunc(wordPattern.FindAllStringSubmatch(line, -1), func(match []string) bool { return match[1] == "#" })
 }
 
@@ -210,5 +216,8 @@ func Redact(line string) string {
 
 // isRedacted reports whether a command line has asterisks in place of its passwords.
 func isRedacted(line string) bool {
+	if !strings.Contains(line, "***") { // the patterns are slow, and undo repeats every command
+		return false
+	}
 	return Redact(line) == line && strings.Contains(Redact(strings.ReplaceAll(line, "***", "secret")), "***")
 }
