@@ -1,6 +1,8 @@
 package main
 
 import (
+	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +16,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/page"
 	"lockstep/scenarios"
+	"lockstep/tui/userio"
 )
 
 func newPageCmd() *cobra.Command {
@@ -70,7 +73,8 @@ Each page is written in every language; --lang chooses that of index.html.`,
 			if err != nil {
 				return err
 			}
-			return out.Write(cmd.Context(), write)
+			defer elapsedProgress(runText.T("progress.page"))()
+			return buildAndWrite(cmd.Context(), out, write)
 		},
 	}
 	f := cmd.Flags()
@@ -84,6 +88,22 @@ Each page is written in every language; --lang chooses that of index.html.`,
 	addLockFlag(cmd)
 	markExclusive(cmd, "all", "set", "seed", lockFlag)
 	return cmd
+}
+
+// buildAndWrite creates a file only once its content is complete, so that a process that is killed meanwhile leaves
+// nothing behind. It returns as soon as ctx ends, even in the middle of a long step.
+func buildAndWrite(ctx context.Context, file export.File, content func(io.Writer) error) error {
+	built, err := userio.Await(ctx, func() (*bytes.Buffer, error) {
+		var buf bytes.Buffer
+		return &buf, content(&buf)
+	})
+	if err != nil {
+		return file.Wrap(err)
+	}
+	return file.Write(ctx, func(w io.Writer) error {
+		_, err := built.WriteTo(w)
+		return err
+	})
 }
 
 // loadRecording opens a saved run or a link, or else runs the named scenario in the simulator and records it.
@@ -145,12 +165,13 @@ func writeSite(cmd *cobra.Command, dir export.File, needPlayground bool) error {
 		file.Path = filepath.Join(dir.Path, name)
 		return file
 	}
+	defer elapsedProgress(runText.T("progress.site"))()
 	// A refusal must not leave half a site, so every file is checked before any is written.
 	check := func(name string, _ func(io.Writer) error) error { return fileNamed(name).Check() }
 	if err := page.MultilingualSite(cmd.Context(), check); err != nil {
 		return err
 	}
 	return page.MultilingualSite(cmd.Context(), func(name string, content func(io.Writer) error) error {
-		return fileNamed(name).Write(cmd.Context(), content)
+		return buildAndWrite(cmd.Context(), fileNamed(name), content)
 	})
 }

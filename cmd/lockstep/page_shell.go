@@ -40,12 +40,14 @@ func (f *runFlags) pageFor(cmd *cobra.Command, args []string, playground bool) (
 	}
 	rec, err := f.openRun(cmd, args[0])
 	if err != nil {
-		if _, taskErr := scenarios.FindTask(cmd.Context(), args[0]); taskErr == nil && !hasOtherLock(cmd) {
+		if !hasOtherLock(cmd) && isOnlyTask(cmd, args[0]) {
 			return shellPageFor(cmd, args[0])
 		}
 		return nil, err
 	}
-	if rec.Stopped != nil {
+	// A trace file shows as much as was recorded, and its summary says why it ends there.
+	isAsSaved := isTrace(args[0]) && !hasOtherLock(cmd)
+	if rec.Stopped != nil && !isAsSaved {
 		return nil, rec.Stopped
 	}
 	// The simulator might give a real session other results, so its page shows the recording.
@@ -55,4 +57,13 @@ func (f *runFlags) pageFor(cmd *cobra.Command, args []string, playground bool) (
 		}
 	}
 	return func(w io.Writer) error { return page.Write(cmd.Context(), w, rec, playground) }, nil
+}
+
+// isOnlyTask reports whether name is that of a task, and of no scenario.
+func isOnlyTask(cmd *cobra.Command, name string) bool {
+	if _, err := scenarios.FindTask(cmd.Context(), name); err != nil {
+		return false
+	}
+	_, err := loadScenario(cmd, name)
+	return err != nil && cmd.Context().Err() == nil
 }

@@ -63,6 +63,32 @@ func (f *runFlags) runProgress(p *scenarios.Plan, b scenarios.Backend) (report f
 	return recordingProgress(p, f.seed)
 }
 
+// elapsedProgress uses [terminalProgress] to show the time so far, once an operation has taken more than a second. It
+// suits work whose parts differ too much in size to be counted.
+func elapsedProgress(label string) (done func()) {
+	report, erase := terminalProgress(time.Second, func(elapsed time.Duration) string {
+		return fmt.Sprintf("%s (%s)", label, elapsed.Truncate(time.Second))
+	})
+	start := time.Now()
+	stop := make(chan struct{})
+	var reporter sync.WaitGroup
+	reporter.Go(func() {
+		for {
+			select {
+			case <-time.After(time.Second / 4):
+				report(time.Since(start))
+			case <-stop:
+				return
+			}
+		}
+	})
+	return func() {
+		close(stop)
+		reporter.Wait()
+		erase()
+	}
+}
+
 // terminalProgress shows a progress line on standard error, if that is a terminal, once an operation has taken longer
 // than delay. Calling report updates the line, and done erases it. Standard output is not affected.
 func terminalProgress[T any](delay time.Duration, format func(T) string) (report func(T), done func()) {

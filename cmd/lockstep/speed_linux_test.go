@@ -79,7 +79,7 @@ func compareGrading(b *testing.B, files []string, wantExit int) {
 		if out, err := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != wantExit {
 			b.Fatalf("%s: %v\n%s", program, err, out)
 		}
-		return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+		return usedSeconds(cmd.ProcessState)
 	}
 	old, now := make([]float64, len(files)), make([]float64, len(files))
 	for b.Loop() {
@@ -144,6 +144,7 @@ func BenchmarkAgainstReference(b *testing.B) {
 		{"replaced lock", "run herd --lock queue --set n=1000", "run queue --lock queue --set n=1000"},
 		{"spin", "run crash-ephemeral --lock testdata/runaway/spin.star", largeHerd},
 		{"quiet spin", "run crash-ephemeral --lock testdata/runaway/spin.star --quiet", largeHerd},
+		{"page of spin", "page crash-persistent --lock testdata/busy.star --force -o /dev/null", "run crash-persistent --lock testdata/busy.star"},
 		{"loop", "run herd --lock testdata/runaway/loop.star", largeHerd},
 		{"quiet loop", "run herd --lock testdata/runaway/loop.star --quiet", largeHerd},
 	} {
@@ -154,8 +155,8 @@ func BenchmarkAgainstReference(b *testing.B) {
 				seconds, peak := measure(b, *candidate, strings.Fields(c.command)...)
 				cpu, memory, peaks = append(cpu, seconds/referenceSeconds), append(memory, peak/referencePeak), append(peaks, peak)
 			}
-			b.ReportMetric(slices.Sorted(slices.Values(cpu))[len(cpu)/2], "cpu/reference")
-			b.ReportMetric(slices.Sorted(slices.Values(memory))[len(memory)/2], "memory/reference")
+			b.ReportMetric(median(cpu), "cpu/reference")
+			b.ReportMetric(median(memory), "memory/reference")
 			b.ReportMetric(slices.Max(peaks), "peak-MiB")
 		})
 	}
@@ -170,5 +171,5 @@ func measure(b *testing.B, program string, args ...string) (seconds, mebibytes f
 		b.Fatalf("%s: %v\n%s", program, err, out)
 	}
 	used := cmd.ProcessState
-	return (used.UserTime() + used.SystemTime()).Seconds(), float64(used.SysUsage().(*syscall.Rusage).Maxrss) / 1024
+	return usedSeconds(used), float64(used.SysUsage().(*syscall.Rusage).Maxrss) / 1024
 }
