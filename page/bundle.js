@@ -7,6 +7,7 @@ import { build } from "esbuild";
 /** Entry modules, and the globals through which the classic scripts use their exports. */
 const entries = {
   lesson: "lessonUI",
+  playground: "lessonUI",
   editor: "editorUI",
   home: undefined,
   shell: undefined,

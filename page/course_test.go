@@ -215,7 +215,7 @@ func (b *browser) finish(item *course.Item) {
 		}
 		expect(b, countExpr(".log .breaking[aria-current]"), 1)
 	case course.Fix, course.Write:
-		b.await(`editor?.root.activeElement`)
+		b.await(`bench.editor?.root.activeElement`)
 		b.hit("a", kb.ModifierCtrl)
 		b.hit(kb.Backspace)
 		b.insert(solution(b, item)) // the editor would indent typed lines

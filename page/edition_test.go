@@ -58,7 +58,7 @@ func TestEditionsShareTheirDraft(t *testing.T) {
 	b.navigate(site + "orphan.html#lesson=orphan")
 	b.awaitPlace("lesson=orphan", 1)
 	b.openEditor()
-	expect(b, `editorUI.replaceText(editor, "# mine"), true`, true)
+	expect(b, `editorUI.replaceText(bench.editor, "# mine"), true`, true)
 	b.navigate(site + "orphan.html?exercise")
 	b.await(`document.querySelector("#editor") && run === own && bench.editor?.state.doc.toString() === "# mine"`)
 }

@@ -21,7 +21,8 @@ func TestHelpInExercise(t *testing.T) {
 		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
 	}
 	b := startBrowser(t)
-	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), true) })
+	write := func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), true) }
+	b.load(write)
 	const code = `bench.editor.state.doc.toString()`
 	b.do(chromedp.KeyEvent(kb.End))
 	b.click(".task button", "Hint")
@@ -47,14 +48,9 @@ func TestHelpInExercise(t *testing.T) {
 	b.do(chromedp.KeyEvent(kb.Escape))
 	expect(b, `document.activeElement.id`, "why")
 
-	reopen := func() {
-		address := run(b, chromedp.Evaluate[string](`location.href`))
-		b.navigate("about:blank")
-		b.navigate(address)
-		b.await(`run.link === target().link`)
-		b.openEditor()
-	}
-	reopen()
+	b.navigate("about:blank")
+	b.load(write)
+	b.openEditor()
 	expect(b, code, edited)
 	b.click("#actions button", "Reset")
 	expect(b, code, original)
@@ -63,10 +59,10 @@ func TestHelpInExercise(t *testing.T) {
 
 	b.click("#actions button", "Run")
 	b.awaitVerdict("failed")
-	b.await(`run.edited && location.hash === address()`)
+	b.await(`!awaited && run.edited && location.hash === address()`)
 	run(b, chromedp.Evaluate[bool](`bench.editor.dispatch({ changes: { from: 0, insert: "# unrun\n" } }), true`))
-	reopen()
-	expect(b, code, "# unrun\n"+edited)
+	b.reload()
+	b.awaitCode("# unrun\n" + edited)
 	b.click("#actions button", "Reset")
 	expect(b, code, original)
 }
@@ -124,7 +120,7 @@ func TestExerciseOnPhone(t *testing.T) {
 	b.await(inView(".verdict") + " && " + inView(".picture svg") + " && " + inView("#actions button"))
 	b.awaitText("#changed", "your lock show original")
 	b.click(".controls button", "Player")
-	b.await(`run.origin && location.hash === address()`)
+	b.await(`!awaited && run.origin && location.hash === address()`)
 	expect(b, inView("#topology svg")+" && "+inView("#next"), true)
 
 	address := run(b, chromedp.Evaluate[string](`location.href`))

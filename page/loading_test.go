@@ -106,7 +106,7 @@ func TestPredictionsAreKept(t *testing.T) {
 		b.navigate(site + "queue.html")
 		run(b, chromedp.Evaluate[bool](`forward(card), showsOpening() || open(place) !== undefined || forward(card), true`))
 		b.click("#why .choices button", "c2")
-		b.await(`location.hash === address()`)
+		b.await(`!awaited && location.hash === address()`)
 		b.reload()
 		expectScore()
 

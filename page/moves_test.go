@@ -31,7 +31,7 @@ func openDrivable(t *testing.T, w window) *browser {
 func (b *browser) visitLink(link string) {
 	b.Helper()
 	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`location.hash = %q, true`, link)))
-	b.await(fmt.Sprintf(`address() === %q`, "#"+link))
+	b.await(fmt.Sprintf(`!awaited && address() === %q`, "#"+link))
 }
 
 // awaitMoves waits for the driven run that has the given moves.

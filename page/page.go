@@ -51,6 +51,9 @@ var playgroundScript string
 //go:embed dist/lesson.min.js
 var lessonBundle string
 
+//go:embed dist/playground.min.js
+var playgroundBundle string
+
 // editorBundle is the script of the recipe editor. It is included only together with the simulator, because it is large
 // and the editor cannot work without the simulator.
 //
@@ -86,7 +89,7 @@ func Write(ctx context.Context, w io.Writer, rec *scenarios.Recording, playgroun
 // lessonScript returns the JavaScript of a lesson page, excluding the editor.
 func lessonScript(withPlayground bool) string {
 	if withPlayground {
-		return lessonBundle + pageScript + playgroundScript
+		return playgroundBundle + pageScript + playgroundScript
 	}
 	return lessonBundle + pageScript
 }

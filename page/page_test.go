@@ -50,7 +50,7 @@ func TestSizeLimits(t *testing.T) {
 	sizes := map[string][2]int{
 		"the page of herd":                            {herd.Len(), 290_000},
 		"the lessons, compressed":                     {site.Len(), 2_200_000},
-		"the shell, tasks and challenges, compressed": {activities.Len(), 250_000},
+		"the shell, tasks and challenges, compressed": {activities.Len(), 275_000},
 		"the simulator, compressed":                   {simulator.Len(), 9_200_000},
 		"the database simulator, compressed":          {database.Len(), 12_600_000},
 	}

@@ -151,7 +151,7 @@ func (b *browser) checkLink() {
 	before := run(b, chromedp.Evaluate[string](`$("count").textContent`))
 	b.navigate("about:blank")
 	b.navigate(link)
-	b.await(`address() === location.hash`)
+	b.await(`!awaited && address() === location.hash`)
 	b.compare(momentAt(rec, step-1))
 	if now := run(b, chromedp.Evaluate[string](`$("count").textContent`)); now != before {
 		b.Errorf("%s: position before = %q, after = %q", link, before, now)
