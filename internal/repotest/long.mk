@@ -11,6 +11,14 @@ exhaustive: ## a layout, a lesson, a challenge or the simulator
 	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./check ./page ./scenarios ./tui/...
 	LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) race
 
+# work makes random sequences of edits, Runs, reloads, links and tabs in a browser, and checks after each what becomes of the code.
+#   make long SUITE=work SEQUENCES=50
+SEQUENCES = 12
+work: ## how the browser keeps the learner's code
+	$(MAKE) simulator
+	go test ./page -run '^TestWorkFollowsItsRules$$' -count=1 -timeout 2h -work.seeds=$(SEQUENCES) -work.actions=60
+	go test ./page -run 'Spinning|ContinueOpens|BackUndoes|TestFinale|Predictions|SearchSurvives' -count=1 -timeout 2h -work.everywhere
+
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
 #   make long SUITE=differential RECIPES=200
 RECIPES = 2000
@@ -82,11 +90,13 @@ limits: ## a lock, a lesson or the checker
 
 # speed compares the simulator's CPU time with that of the commit BASELINE, whose locks are compiled Go. For herd with 1,000
 # clients, the median ratio must be at most 1.4. It needs Linux and the Git history.
+# It then times each command at its usual size and at ten times that, and page against run. docs/performance.md has the figures.
 BASELINE = 5b368fb
-speed: ## the path of a simulated request
+speed: ## the path of a simulated request, or the work of a command
 	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(BASELINE) | tar -x -C "$$dir" && \
 	  go build -C "$$dir" -o old ./cmd/lockstep && go build -o "$$dir/new" ./cmd/lockstep && \
-	  go test ./cmd/lockstep -run '^$$' -bench Herd -benchtime 21x -baseline "$$dir/old" -candidate "$$dir/new"
+	  go test ./cmd/lockstep -run '^$$' -bench Herd -benchtime 21x -baseline "$$dir/old" -candidate "$$dir/new" && \
+	  go test ./cmd/lockstep -run '^$$' -bench 'Scaling|AgainstReference/page' -benchtime 3x -timeout 1h -candidate "$$dir/new"
 
 # spin compares the checker's CPU time with that of the Spin model checker, for 5 to 8 clients. Spin's time includes
 # compiling its verifier, and Lockstep's includes the random runs. It needs spin and a C compiler.
