@@ -106,6 +106,9 @@ func readDigests(ctx context.Context, file string) (digests [][]byte, err error)
 		if text, err = readSecretFile(ctx, "auth-file", file, maxAuthSize); err != nil {
 			return nil, err
 		}
+		if problem := textfile.CheckEncoding(text); problem != nil {
+			return nil, fmt.Errorf("%s:%w", file, problem)
+		}
 	}
 	for i, line := range strings.Split(text, "\n") {
 		if strings.TrimSpace(line) == "" {

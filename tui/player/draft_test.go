@@ -106,6 +106,25 @@ func TestEditorPreservesText(t *testing.T) {
 	}
 }
 
+func TestEditorRefusesUndecodableFiles(t *testing.T) {
+	for text, want := range map[string]string{
+		"# GBK: \xd5\xc5\n":           "1:8: invalid UTF-8",
+		"#\x00\n\x00":                 "1:2: unexpected NUL byte",
+		"\xff\xfe#\x00\x00\xd8\n\x00": "without losing text",
+	} {
+		d, _ := openEditable(t, "herd")
+		file := d.press("E", "esc", "esc").lockFile()
+		if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		d.press("E").expect(want)
+		d.press("ctrl+s")
+		if got := readFile(t, file); got != text {
+			t.Errorf("the editor changed %q to %q", text, got)
+		}
+	}
+}
+
 func TestEditorCommand(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "my editor")
 	if err := os.WriteFile(program, []byte("#!/bin/sh\nprintf '[%s]' \"$@\"\n"), 0o755); err != nil {

@@ -2,73 +2,71 @@ package textfile
 
 import (
 	"bufio"
-	"fmt"
+	"bytes"
 	"io"
+
+	"golang.org/x/text/transform"
 )
 
 // Lines decodes a stream as [Decode] decodes a file. It returns each line as soon as its end arrives.
 type Lines struct {
 	r       *bufio.Reader
 	limit   int
-	number  int    // of the last line returned
-	bom     string // the byte order mark if the stream is UTF-16
+	number  int // of the last line returned
 	afterCR bool
 }
 
 // NewLines returns a reader of the lines in r. Of a longer line, it returns only the first limit bytes, unchecked.
-func NewLines(r io.Reader, limit int) *Lines { return &Lines{r: bufio.NewReader(r), limit: limit} }
+func NewLines(r io.Reader, limit int) *Lines {
+	decoded := transform.NewReader(r, &firstLineFlusher{Transformer: newDecoder()})
+	return &Lines{r: bufio.NewReader(decoded), limit: limit}
+}
 
 // Next returns the next line without its end. It returns the last line, which may be empty, with [io.EOF]. If the line
 // is in an unsupported encoding, it returns the bytes of the line and a [*Problem].
 func (l *Lines) Next() (string, error) {
 	l.number++
-	if l.number == 1 {
-		l.readBOM()
-	}
-	data, err := l.readLine()
-	line := Decode(l.bom + string(data))
-	if p := checkEncoding(line); p != nil && len(data) < l.limit {
+	line, err := l.readLine()
+	if p := CheckEncoding(line); p != nil && len(line) < l.limit {
 		p.Line = l.number
 		return line, p
 	}
 	return line, err
 }
 
-func (l *Lines) readBOM() {
-	if first, _ := l.r.Peek(1); len(first) == 0 || first[0] < 0xfe { // do not wait for a second byte needlessly
-		return
-	}
-	if start, _ := l.r.Peek(2); string(start) == littleEndianBOM || string(start) == bigEndianBOM {
-		l.bom = string(start)
-		l.r.Discard(2)
-	}
-}
-
-// readLine reads code units up to a CR or LF.
-func (l *Lines) readLine() (data []byte, err error) {
-	cr, lf := "\r", "\n"
-	switch l.bom {
-	case littleEndianBOM:
-		cr, lf = "\r\x00", "\n\x00"
-	case bigEndianBOM:
-		cr, lf = "\x00\r", "\x00\n"
-	}
+// readLine reads up to a CR or LF. It does not wait for an LF after a CR, but skips it on the next call.
+func (l *Lines) readLine() (string, error) {
+	var line []byte
 	for {
-		unit, err := l.r.Peek(len(lf))
-		l.r.Discard(len(unit))
-		endsCRLF := l.afterCR && string(unit) == lf
-		l.afterCR = string(unit) == cr
+		b, err := l.r.ReadByte()
+		if err != nil {
+			return string(line), err
+		}
+		endsCRLF := l.afterCR && b == '\n'
+		l.afterCR = b == '\r'
 		switch {
 		case endsCRLF:
-		case l.afterCR, string(unit) == lf:
-			return data, nil
-		case len(data) < l.limit:
-			data = append(data, unit...)
-		}
-		if err != nil {
-			return data, err
+		case b == '\r', b == '\n':
+			return string(line), nil
+		case len(line) < l.limit:
+			line = append(line, b)
 		}
 	}
 }
 
-func (p *Problem) Error() string { return fmt.Sprintf("%d:%d: %s", p.Line, p.Column, p.Message) }
+// A firstLineFlusher keeps the decoder from holding back a short first line. The decoder waits for three bytes before it
+// produces any, but a user who has only pressed Enter sends no more until the program replies.
+type firstLineFlusher struct {
+	transform.Transformer
+	started bool // the decoder has consumed input
+}
+
+func (f *firstLineFlusher) Transform(dst, src []byte, atEOF bool) (nDst, nSrc int, err error) {
+	nDst, nSrc, err = f.Transformer.Transform(dst, src, atEOF)
+	f.started = f.started || nSrc > 0
+	if !f.started && bytes.ContainsAny(src, "\r\n") {
+		f.started = true
+		return f.Transformer.Transform(dst, src, true)
+	}
+	return nDst, nSrc, err
+}

@@ -3,52 +3,29 @@
 package textfile
 
 import (
-	"encoding/binary"
 	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf16"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"lockstep/trace"
 )
 
-// The byte order marks of UTF-16.
-const (
-	littleEndianBOM = "\xff\xfe"
-	bigEndianBOM    = "\xfe\xff"
-)
+// newDecoder returns the decoder of files and streams. It passes invalid UTF-8 through, so that [CheckEncoding] can
+// locate it. It replaces invalid UTF-16 with U+FFFD.
+func newDecoder() transform.Transformer { return unicode.BOMOverride(transform.Nop) }
 
 var newlines = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
 
-// Decode converts UTF-8, or UTF-16 with a byte order mark, to UTF-8 with LF line endings
-// and no byte order mark. It never guesses: bytes in other encodings are left for [Check]
-// to report. Decoding twice gives the same result as decoding once.
+// Decode converts UTF-8, or UTF-16 with a byte order mark, to UTF-8 with LF line endings and no byte order mark.
+// It never guesses: bytes in other encodings are left for [Check] to report.
 func Decode(data string) string {
-	switch {
-	case strings.HasPrefix(data, littleEndianBOM):
-		data = fromUTF16([]byte(data), binary.LittleEndian)
-	case strings.HasPrefix(data, bigEndianBOM):
-		data = fromUTF16([]byte(data), binary.BigEndian)
-	}
-	if !utf8.ValidString(data) {
-		return data
-	}
-	return newlines.Replace(strings.TrimLeft(data, "\ufeff"))
-}
-
-// fromUTF16 converts UTF-16 to UTF-8. It returns data unchanged if it is not valid UTF-16.
-func fromUTF16(data []byte, order binary.ByteOrder) string {
-	units := make([]uint16, len(data)/2)
-	for i := range units {
-		units[i] = order.Uint16(data[2*i:])
-	}
-	runes := utf16.Decode(units)
-	if len(data)%2 != 0 || !slices.Equal(utf16.Encode(runes), units) {
-		return string(data)
-	}
-	return string(runes)
+	text, _, _ := transform.String(newDecoder(), data) // the decoder accepts any bytes
+	return newlines.Replace(text)
 }
 
 // Problem describes text that a file must not contain. Line and Column are 1-based.
@@ -57,10 +34,12 @@ type Problem struct {
 	Message      string
 }
 
+func (p *Problem) Error() string { return fmt.Sprintf("%d:%d: %s", p.Line, p.Column, p.Message) }
+
 // Check returns the first problem that it finds in decoded text: an unsupported encoding, a leading Markdown code
 // fence, or a control character. It returns nil if there is none.
 func Check(text string) *Problem {
-	if p := checkEncoding(text); p != nil {
+	if p := CheckEncoding(text); p != nil {
 		return p
 	}
 	if rest := strings.TrimLeft(text, " \t\n"); strings.HasPrefix(rest, "```") {
@@ -73,10 +52,8 @@ func Check(text string) *Problem {
 	return nil
 }
 
-func checkEncoding(text string) *Problem {
-	if strings.HasPrefix(text, littleEndianBOM) || strings.HasPrefix(text, bigEndianBOM) { // Decode has rejected it
-		return problemAt(text, 0, "invalid UTF-16 (the file may be truncated, or mix encodings); save the file as UTF-8")
-	}
+// CheckEncoding returns the first sign that decoded text was in an unsupported encoding, or nil if there is none.
+func CheckEncoding(text string) *Problem {
 	for i, r := range text {
 		switch {
 		case r == 0:

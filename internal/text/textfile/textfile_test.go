@@ -18,13 +18,20 @@ func TestDecode(t *testing.T) {
 	}
 }
 
+func TestDecodeMarksInvalidUTF16(t *testing.T) {
+	for data, want := range map[string]string{"\xff\xfea\x00b": "a\ufffd", "\xff\xfe\x00\xd8a\x00": "\ufffda"} {
+		if got := Decode(data); got != want {
+			t.Errorf("Decode(%q) = %q, want %q", data, got, want)
+		}
+	}
+}
+
 func TestCheck(t *testing.T) {
 	for data, want := range map[string]string{
-		"a\r\n# \xcb\xf8":       "2:3: invalid UTF-8",
-		"a\x00b\x00":            "1:2: unexpected NUL",
-		"\xff\xfea\x00b":        "1:1: invalid UTF-16",
-		"\xff\xfe\x00\xd8a\x00": "1:1: invalid UTF-16",
-		"锁\x1b[0m":              "1:2: control character U+001B",
+		"a\r\n# \xcb\xf8": "2:3: invalid UTF-8",
+		"a\x00b\x00":      "1:2: unexpected NUL",
+		"\ufeffa\r# \xe9": "2:3: invalid UTF-8",
+		"锁\x1b[0m":        "1:2: control character U+001B",
 	} {
 		p := Check(Decode(data))
 		if p == nil || !strings.HasPrefix(fmt.Sprintf("%d:%d: %s", p.Line, p.Column, p.Message), want) {
@@ -38,9 +45,6 @@ func FuzzDecode(f *testing.F) {
 	f.Add("\ufeff\ufeffa\r\n")
 	f.Fuzz(func(t *testing.T, data string) {
 		text := Decode(data)
-		if twice := Decode(text); twice != text {
-			t.Errorf("decoded to %q, then to %q", text, twice)
-		}
 		if Check(text) == nil && (!utf8.ValidString(text) || strings.ContainsAny(text, "\r\x1b\ufeff")) {
 			t.Errorf("accepted %q", text)
 		}
@@ -65,7 +69,7 @@ func TestLines(t *testing.T) {
 			t.Errorf("%q: got %q, %v", data, got, err)
 		}
 	}
-	for data, want := range map[string]string{"a\r\n# \xcb\xf8": "2:3: invalid UTF-8", "a\x00\n\x00": "1:2: unexpected NUL", "\xff\xfea\x00b": "1:1: invalid UTF-16"} {
+	for data, want := range map[string]string{"a\r\n# \xcb\xf8": "2:3: invalid UTF-8", "a\x00\n\x00": "1:2: unexpected NUL"} {
 		if _, err := readLines(data, 10); !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", data, err, want)
 		}
@@ -76,7 +80,7 @@ func TestLines(t *testing.T) {
 }
 
 func TestLinesDoesNotReadAhead(t *testing.T) {
-	for _, data := range []string{"\n", "a\r", "\xff\xfea\x00\r\x00"} {
+	for _, data := range []string{"\n", "a\r", "?\n", "\r\n", "\ufeff\n", "\xff\xfea\x00\r\x00"} {
 		more := iotest.ErrReader(io.ErrNoProgress)
 		if _, err := NewLines(io.MultiReader(strings.NewReader(data), more), 10).Next(); err != nil {
 			t.Errorf("%q: %v", data, err)
@@ -88,7 +92,7 @@ func FuzzLines(f *testing.F) {
 	f.Add("\xff\xfea\x00\r\x00\n\x00")
 	f.Add("a\r\rb\r\n")
 	f.Fuzz(func(t *testing.T, data string) {
-		got, err := readLines(data, len(data)+1)
+		got, err := readLines(data, 3*len(data)+1) // one byte can decode to U+FFFD
 		want := Decode(data)
 		words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 		if Check(want) == nil && (err != io.EOF || words(got) != words(want)) {
