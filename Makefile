@@ -128,16 +128,3 @@ test-build: simulator
 	go list -export -test ./... >/dev/null
 race-build:
 	go list $(RACEFLAGS) -export -deps -test $(RACE) >/dev/null
-
-# Aliases.
-SUITE_ALIASES = agreement causes conformance crowd differential exhaustive explorer false-alarms fuzz fuzz-tui gozookeeper grades
-SUITE_ALIASES += headlines histories kazoo laws limits moves mutants platforms programs replays speed spin sweep
-FILE_ALIASES = bundle claims commands comparison golden libraries screens
-.PHONY: $(SUITE_ALIASES) $(FILE_ALIASES) picture test-short
-$(SUITE_ALIASES):
-	@$(MAKE) long SUITE=$@
-$(FILE_ALIASES):
-	@$(MAKE) generate FILES=$@
-picture: screens
-test-short:
-	LOCKSTEP_TIER=quick LOCKSTEP_REAL=skip go test -short $(TESTFLAGS) ./...
