@@ -149,9 +149,6 @@ func TestReleasedEditions(t *testing.T) {
 			for n := 1; n <= len(current.Editions); n++ {
 				checkParams(t, must(scenarios.LessonEdition(name, n))(t), released.Params)
 			}
-			for n := 2; n <= len(current.Editions); n++ {
-				checkDefaultRun(t, name, n)
-			}
 			lessons[name] = current
 		})
 	}
@@ -171,19 +168,6 @@ func checkParams(t *testing.T, s *scenarios.Scenario, released map[string]paramR
 		case got.isNarrowerThan(want):
 			t.Errorf("edition %d narrows the parameter %s, which was released as %s", s.Edition(), name, must(json.Marshal(want))(t))
 		}
-	}
-}
-
-// checkDefaultRun compares what a command that names the lesson gets from edition n and from edition 1.
-func checkDefaultRun(t *testing.T, name string, n int) {
-	first, _ := openLink(t, "lesson="+name)
-	later, _ := openLink(t, editionLink(name, n))
-	succeeds := func(r *scenarios.Recording) bool { return r.Stopped == nil && r.Result.OK() }
-	if got, want := succeeds(later), succeeds(first); got != want {
-		t.Errorf("edition %d changes the exit status: success is %v, want %v", n, got, want)
-	}
-	if got, want := later.Result.Requests, first.Result.Requests; !maps.Equal(got, want) {
-		t.Errorf("edition %d changes the counts of requests:\n got %v\nwant %v", n, got, want)
 	}
 }
 

@@ -1,1 +1,0 @@
-# Define acquire(my) and release(my) below.
