@@ -17,11 +17,9 @@ import (
 const noteWidth = 60
 
 // Mermaid writes a sequence diagram of the steps in the range [from, to]. Steps are numbered from 1. A lower bound of 0
-// means the first step, and an upper bound of 0 means the last. So does any bound beyond the end of the run.
+// means the first step, and an upper bound of 0 means the last. The bounds must pass [CheckRange].
 func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
-	last := len(rec.Stops())
-	from = min(from, last)
-	to = min(cmp.Or(to, last), last)
+	to = cmp.Or(to, len(rec.Stops()))
 	run := told.NewWalkthrough(rec, nil)
 	w := bufio.NewWriter(out)
 	fmt.Fprintln(w, "sequenceDiagram")

@@ -6,23 +6,13 @@ import (
 	"lockstep/scenarios"
 )
 
-// A MissingStepError reports that a run ends before the step to draw.
-type MissingStepError struct {
-	error
-	Steps int // that the run has
-}
-
 // CheckStep returns an error unless a run has the step that [SVG] is to draw.
 func CheckStep(rec *scenarios.Recording, step int) error {
 	last := len(rec.Stops())
 	if step >= 0 && step <= last {
 		return nil
 	}
-	err := fmt.Errorf("--to %d: %s has steps 1 to %d", step, rec.Plan.Scenario.Name(), last)
-	if step < 0 {
-		return err
-	}
-	return &MissingStepError{err, last}
+	return fmt.Errorf("--to %d: %s has steps 1 to %d", step, rec.Plan.Scenario.Name(), last)
 }
 
 // CheckRange returns an error unless a run has the steps that [Mermaid] is to draw. A bound of 0 was not given.
@@ -32,7 +22,7 @@ func CheckRange(rec *scenarios.Recording, from, to int) error {
 	case to > 0 && from > to: // no run has such a range
 		return fmt.Errorf("--from %d --to %d: steps must be between 1 and %d, and --from must not exceed --to", from, to, last)
 	case to >= 0 && from > last:
-		return &MissingStepError{fmt.Errorf("--from %d: %s has steps 1 to %d", from, rec.Plan.Scenario.Name(), last), last}
+		return fmt.Errorf("--from %d: %s has steps 1 to %d", from, rec.Plan.Scenario.Name(), last)
 	}
 	return CheckStep(rec, to)
 }
