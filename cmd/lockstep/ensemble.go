@@ -1,8 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
+	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -30,9 +33,6 @@ stop and their temporary files are removed.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(newEnsembleStartCmd(), newEnsembleStatusCmd(), newEnsembleStopCmd())
-	for _, a := range ctlAliases {
-		cmd.AddCommand(a.command())
-	}
 	return cmd
 }
 
@@ -68,14 +68,47 @@ func controlEnsemble(cmd *cobra.Command, name string, r remote.Request) error {
 	return nil
 }
 
-// rejectUnknownSubcommand validates the arguments of a command that has subcommands. Any remaining argument is an
-// unknown subcommand.
+// rejectUnknownSubcommand validates the arguments of "lockstep ensemble". Any remaining argument is an unknown subcommand.
 func rejectUnknownSubcommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
+	if line, ok := ctlLine(args); ok {
+		if name := valueAfter("--name", os.Args[1:]); name != "" { // without it, ctl may choose another server
+			line += " --name " + name
+		}
+		return fmt.Errorf("unknown command %q; to inject or clear a fault, run: %s ctl %s", cmd.Name()+" "+args[0], invocation(), line)
+	}
 	return fmt.Errorf("unknown command %q; expected %s after %s",
 		cmd.Name()+" "+args[0], mistake.Either(subcommandNames(cmd)), cmd.Name())
+}
+
+// ctlLine returns the arguments of "lockstep ctl" for the server fault that args describe, and reports whether they
+// describe one. If they name no valid server, it chooses an example.
+func ctlLine(args []string) (string, bool) {
+	verb := args[0]
+	if verb == "kill" {
+		verb = "crash"
+	}
+	var servers []string
+	for _, arg := range args[1:] {
+		if server, err := remote.ParseServer(arg); err == nil {
+			servers = append(servers, string(server))
+		}
+	}
+	switch verb {
+	case "crash", "restart", "pause", "resume":
+		servers = servers[:min(len(servers), 1)]
+	case "cut", "heal":
+		servers = servers[:min(len(servers), 2)]
+	default:
+		return "", false
+	}
+	example := "zk1"
+	if verb == "heal" {
+		example = "all"
+	}
+	return verb + " " + cmp.Or(strings.Join(servers, " from "), example), true
 }
 
 // resolveEnsemble returns name if that ensemble is running. If name is empty, it returns the name of the only running

@@ -62,9 +62,9 @@ func TestCommandReference(t *testing.T) {
 	}
 }
 
-// commandReference returns a Markdown page with a section for root and each command below it, except the aliases of ctl.
+// commandReference returns a Markdown page with a section for root and each command below it.
 func commandReference(root *cobra.Command) string {
-	commands := slices.DeleteFunc(commandTree(root), isCtlAlias)
+	commands := commandTree(root)
 	users := flagUsers(commands)
 	var page strings.Builder
 	page.WriteString(referencePreface + "\n")
@@ -103,10 +103,6 @@ func commandReference(root *cobra.Command) string {
 		writeFlags(&page, shared[group])
 	}
 	return page.String()
-}
-
-func isCtlAlias(cmd *cobra.Command) bool {
-	return slices.ContainsFunc(ctlAliases, func(a ctlAlias) bool { return a.use == cmd.Use })
 }
 
 // longHelp returns the paragraphs of a command's help, including those that follow its flags.
