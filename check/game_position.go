@@ -137,7 +137,7 @@ func (g *Game) simulate(p *Position, path []move) error {
 		lastMove = len(r.script)
 		r.applyMove(mv)
 	}
-	run, err := scenarios.Simulate(g.plan.Setup(1, true), false) // unlike the replay, this run keeps its events
+	run, err := scenarios.Simulate(g.plan.Setup(1, true)) // unlike the replay, this run keeps its events
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ script: [start: c1, until: c1 holds, %s start: c2, until: c2 holds]
 			t.Fatal(err)
 		}
 		for _, keep := range []bool{true, false} {
-			world, err := scenarios.Simulate(plan.Setup(1, keep), false)
+			world, err := scenarios.Simulate(plan.Setup(1, keep))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -13,11 +13,6 @@ import (
 // MaxClients is the largest number of clients that can be checked.
 const MaxClients = 12
 
-// MostClients is a number of clients that is guaranteed to be within the checker's limit.
-//
-// Deprecated: Use [MaxClients], which is the actual limit.
-const MostClients = 7
-
 // Plan prepares a scenario for checking. Only its clients, jobs, lock, world and invariants are used, not its script. A
 // client whose job fails restarts the job, up to retries times.
 func Plan(p *scenarios.Plan, retries int) (*scenarios.Plan, error) {

@@ -107,7 +107,7 @@ func (h handover) check(ctx context.Context) *Outcome {
 func (h handover) wait(ctx context.Context) (time.Duration, bool) {
 	p := h.scenario()
 	p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish})
-	world, err := scenarios.Simulate(p.Setup(0, false), false)
+	world, err := scenarios.Simulate(p.Setup(0, false))
 	if err != nil {
 		return 0, false
 	}

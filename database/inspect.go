@@ -46,9 +46,6 @@ func (s *session) holdsRow(id int64) bool {
 // RowCount returns the number of rows, with uncommitted changes applied.
 func (e *Engine) RowCount() int { return len(e.latestRows()) }
 
-// ClockReads returns a counter that grows whenever a statement reads the time.
-func (e *Engine) ClockReads() int { return e.clockReads }
-
 func (e *Engine) clientsWhere(match func(*session) bool) (all []int64) {
 	for _, s := range e.sessions {
 		if match(s) {

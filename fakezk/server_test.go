@@ -26,8 +26,6 @@ func (n *probe) Recv(p sim.Place, _ trace.Node, m sim.Message) {
 	}
 }
 func (n *probe) Fire(sim.Place, sim.Timer) {}
-func (n *probe) Clone() sim.Node           { return n }
-func (n *probe) Fingerprint(*sim.Hash)     {}
 
 // A createSession opcode sent as an ordinary request gets a connect reply, and the connection stays open.
 func TestCreateSessionAsRequest(t *testing.T) {

@@ -2,7 +2,7 @@ package fakezk
 
 import "sync"
 
-// A slot is reusable storage for a request and its body. Slots are not reused if [sim.Options.Histories] is set.
+// A slot is reusable storage for a request and its body.
 type slot[T any] struct {
 	serverRequest
 	body T

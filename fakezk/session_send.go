@@ -18,7 +18,7 @@ func (s *Session) connect(rt *sim.Runtime) {
 // the source to fire.
 func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Reply, error) {
 	r.xid, r.req, r.reply, r.watch = 0, body, nil, watch
-	if !s.replyInUse && !s.rt.KeepsHistory() {
+	if !s.replyInUse {
 		s.replyInUse, r.reply = true, &s.reply
 	}
 	m := s.rt.Call(r).(*replyMsg)

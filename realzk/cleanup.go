@@ -51,11 +51,6 @@ func (w *World) cleanup() error {
 	return cluster.Remove(ctx, string(w.chroot))
 }
 
-// Remove calls [Cluster.Remove] without TLS or credentials.
-func Remove(ctx context.Context, servers []string, znode string) error {
-	return Cluster{Servers: servers}.Remove(ctx, znode)
-}
-
 // Remove deletes a run's root znode and all its descendants, including the ephemeral znodes of sessions that are still
 // open. Any error is a [*CleanupError].
 func (c Cluster) Remove(ctx context.Context, znode string) error {

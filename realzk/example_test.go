@@ -41,7 +41,7 @@ func playOnBoth(ctx context.Context, name string, addrs []string) (fake, real *s
 	const seed = 0 // the lesson's own
 	setup := plan.Setup(seed, true)
 
-	simulation, err := scenarios.Simulate(setup, false)
+	simulation, err := scenarios.Simulate(setup)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -105,11 +105,6 @@ func (c Cluster) detectTick(ctx context.Context, addr string) (time.Duration, er
 	return max(minTimeout/2, time.Millisecond), err
 }
 
-// Timing calls [Cluster.Timing] without TLS or credentials.
-func Timing(ctx context.Context, servers []string) (zk.Timing, error) {
-	return Cluster{Servers: servers}.Timing(ctx)
-}
-
 // Timing returns the timing parameters of the ensemble. It leaves Timeout zero, because each session has its own. It
 // also works if the servers require SASL. If no server is usable, the error is an [*UnusableError].
 func (c Cluster) Timing(ctx context.Context) (zk.Timing, error) {

@@ -20,7 +20,7 @@ func benchmarkRun(b *testing.B, name string, n int, keep bool) {
 	b.ReportAllocs()
 	messages, bytes, events := 0, 0, 0
 	for b.Loop() {
-		world, err := Simulate(p.Setup(1, keep), false)
+		world, err := Simulate(p.Setup(1, keep))
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -51,62 +51,5 @@ func BenchmarkRunCountOnly(b *testing.B) {
 func BenchmarkRunKeepEvents(b *testing.B) {
 	for _, n := range []int{250, 1000} {
 		b.Run(fmt.Sprintf("herd/%d", n), func(b *testing.B) { benchmarkRun(b, "herd", n, true) })
-	}
-}
-
-// midRunPlay returns a Play partway through the queue lesson with n clients.
-func midRunPlay(b *testing.B, n int) *Play {
-	s, err := Lesson("queue")
-	if err != nil {
-		b.Fatal(err)
-	}
-	p, err := s.Bind(map[string]string{"n": strconv.Itoa(n)})
-	if err != nil {
-		b.Fatal(err)
-	}
-	play, err := NewPlay(p, 1)
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.Cleanup(play.Close)
-	for range 15 * n {
-		if _, err := play.Step(); err != nil {
-			b.Fatal(err)
-		}
-	}
-	return play
-}
-
-func BenchmarkClone(b *testing.B) {
-	for _, n := range []int{4, 100} {
-		b.Run(strconv.Itoa(n), func(b *testing.B) {
-			play := midRunPlay(b, n)
-			b.ReportAllocs()
-			for b.Loop() {
-				play.Clone()
-			}
-		})
-	}
-}
-
-// BenchmarkCloneAndStep includes the cost of replaying a client's history, which a clone must do before that client can
-// take a step.
-func BenchmarkCloneAndStep(b *testing.B) {
-	play := midRunPlay(b, 4)
-	for b.Loop() {
-		c := play.Clone()
-		c.Step()
-		c.Close()
-	}
-}
-
-func BenchmarkFingerprint(b *testing.B) {
-	for _, n := range []int{4, 100} {
-		b.Run(strconv.Itoa(n), func(b *testing.B) {
-			w := midRunPlay(b, n).world.world
-			for b.Loop() {
-				w.Fingerprint()
-			}
-		})
 	}
 }

@@ -32,7 +32,7 @@ func TestDocsExample(t *testing.T) {
 	example := docsExample(t)
 	for _, values := range []map[string]string{nil, {"n": "1"}, {"n": "50"}} {
 		p := mustBind(t, mustParse(t, example), values)
-		world, err := Simulate(p.Setup(1, false), false)
+		world, err := Simulate(p.Setup(1, false))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/scenarios/internal/choices"
 )
 
 // AnswerText returns the correct answer as text: the label of the choice with that value or, if there is no such
@@ -21,9 +22,9 @@ func (a AskedQuestion) AnswerText() string {
 	v := reflect.ValueOf(a.Answer)
 	switch {
 	case a.Answer == nil:
-		return English.Say("answer.unknown")
+		return choices.Messages.English().T("answer.unknown")
 	case a.Answer == "", v.Kind() == reflect.Slice && v.Len() == 0:
-		return English.Say("answer.nobody")
+		return choices.Messages.English().T("answer.nobody")
 	case v.Kind() != reflect.Slice:
 		return fmt.Sprint(a.Answer)
 	}

@@ -57,7 +57,7 @@ func transcriptWithNames(t *testing.T, lesson string, names []string) string {
 	}
 	r := mustRecord(t, p)
 	var b strings.Builder
-	teller := story.Teller{Catalogue: story.English}
+	teller := story.Teller{}
 	story.Write(&b, r.Trace, teller, nil)
 	c := r.Trace.Cursor()
 	for i, from := range r.Beats {

@@ -35,7 +35,7 @@ func TestLessonsPassWithAllowedValues(t *testing.T) {
 
 func checkExpectations(t *testing.T, plan *Plan) {
 	t.Helper()
-	w, err := Simulate(plan.Setup(1, false), false)
+	w, err := Simulate(plan.Setup(1, false))
 	if err != nil {
 		t.Fatal(err)
 	}

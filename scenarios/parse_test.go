@@ -71,7 +71,7 @@ func TestInvalidRecipes(t *testing.T) {
 				if p, err = s.Bind(nil); err != nil {
 					t.Fatal(err)
 				}
-				w, err2 := Simulate(p.Setup(1, true), false)
+				w, err2 := Simulate(p.Setup(1, true))
 				if err2 != nil {
 					t.Fatal(err2)
 				}

@@ -65,7 +65,7 @@ func (p *Plan) countWithSQLite(ctx context.Context, seed uint64, maxEvents int) 
 	if other.Recipe, err = p.Recipe.WithDialect(lock.SQLite); err != nil {
 		return nil, err
 	}
-	world, err := Simulate(other.Setup(seed, false), false)
+	world, err := Simulate(other.Setup(seed, false))
 	if err != nil {
 		return nil, err
 	}

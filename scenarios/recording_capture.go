@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"lockstep/lock"
+	"lockstep/scenarios/internal/choices"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -27,7 +28,7 @@ const captureBackendName = "serve"
 
 // capturePlan returns a placeholder plan for a captured trace, which has no scenario.
 func capturePlan(t *trace.Trace) *Plan {
-	p := &Plan{Scenario: &Scenario{File: captureBackendName, Title: English.Say("witness.title"), Goal: English.Say("witness.goal")},
+	p := &Plan{Scenario: &Scenario{File: captureBackendName, Title: choices.Messages.English().T("witness.title"), Goal: choices.Messages.English().T("witness.goal")},
 		Recipe: new(lock.Recipe), Params: map[string]any{}}
 	p.World = defaultWorld(p.service())
 	for _, n := range t.Nodes {

@@ -21,8 +21,7 @@ type follower interface {
 	// Proceed is called between steps, and reports whether the run may continue.
 	Proceed() bool
 	// Conclude is called after the last step. It returns the real trace, and its verdict, which may leave the outcomes to the judge.
-	// Its argument is always nil, and remains because the signature of [Recording.Confirm] is released.
-	Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error)
+	Conclude() (*trace.Trace, *realverdict.Verdict, error)
 }
 
 // Confirm repeats a simulated run with the replies of a real ZooKeeper, and returns the real run, whose result has a verdict. It
@@ -31,7 +30,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if err := r.ensureReplayed(ctx, nil); err != nil {
 		return nil, err
 	}
-	play, err := newPlay(r.Plan.withActs(r.Moves).Setup(r.Seed, true), r.Plan, false)
+	play, err := newPlay(r.Plan.withActs(r.Moves).Setup(r.Seed, true), r.Plan)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +40,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	t, v, err := f.Conclude(nil)
+	t, v, err := f.Conclude()
 	if err != nil {
 		return nil, err
 	}

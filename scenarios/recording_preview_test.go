@@ -111,12 +111,3 @@ func TestPreviewLimits(t *testing.T) {
 		t.Errorf("canceled: got %v", err)
 	}
 }
-
-// The deprecated Possible still gives the consequence of each fault.
-func TestPossibleHasConsequences(t *testing.T) {
-	r := recordLesson(t, "queue", nil)
-	o, err := r.Possible(t.Context(), allWaitingAt(t, r))
-	if err != nil || !strings.Contains(o.Faults()[0].Then, "c2 acquires the lock") {
-		t.Errorf("got %+v, %v", o, err)
-	}
-}

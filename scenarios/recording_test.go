@@ -161,7 +161,7 @@ func TestBranchAfterClockJump(t *testing.T) {
 			t.Fatal("the key never expires")
 		}
 		if e.Kind == trace.Expired {
-			narrator := story.Teller{Catalogue: story.English}
+			narrator := story.Teller{}
 			if why := narrator.Explain(c, e.N); !strings.Contains(why, "30 s lease has expired, although only 20") {
 				t.Error(why)
 			}
@@ -293,7 +293,7 @@ func TestSaveAnyBranch(t *testing.T) {
 		if plan.Text != wantText {
 			rt.Fatalf("got text %q\nwant %q", plan.Text, wantText)
 		}
-		world, err := Simulate(plan.Setup(0, true), false)
+		world, err := Simulate(plan.Setup(0, true))
 		if err != nil {
 			rt.Fatal(err)
 		}

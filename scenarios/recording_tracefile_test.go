@@ -159,7 +159,7 @@ func TestOpenAnyBranch(t *testing.T) {
 // NewRecording on the result of Run is equivalent to Record.
 func TestNewRecordingMatchesRecord(t *testing.T) {
 	plan := lessonPlan(t, "queue", nil)
-	w, err := Simulate(plan.Setup(0, true), false)
+	w, err := Simulate(plan.Setup(0, true))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,7 +42,7 @@ func TestRunWaitsForSlowRetry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	play, err := newPlay(p.Setup(1, true), p, false)
+	play, err := NewPlay(p, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func TestRunWaitsForSlowRetry(t *testing.T) {
 // A run does not end while servers that have a quorum are still electing a leader.
 func TestRunWaitsForElection(t *testing.T) {
 	p := lessonPlan(t, "leader-failover", nil)
-	play, err := newPlay(p.Setup(1, true), p, false)
+	play, err := NewPlay(p, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,7 +31,7 @@ func TestFeasible(t *testing.T) {
 		p := lessonPlan(t, c.lesson, nil)
 		setup := p.Setup(1, true)
 		setup.Servers = c.servers
-		world, err := Simulate(setup, false)
+		world, err := Simulate(setup)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -21,7 +21,7 @@ func FuzzRecipe(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w, err := Simulate(p.Setup(1, true), false)
+		w, err := Simulate(p.Setup(1, true))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -21,19 +21,8 @@ func TestInvariants(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		play, err := NewPlay(p, 1)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer play.Close()
-		for more := true; more; { // cloning at every step must not change the result
-			old := play
-			play = old.Clone()
-			old.Close()
-			if more, err = play.Step(); err != nil {
-				t.Fatal(err)
-			}
-		}
+		play := startPlay(t, p)
+		takeSteps(t, play, allSteps)
 		for _, r := range []*Result{counted, play.Result()} {
 			if len(r.Expectations) != 1 {
 				t.Fatalf("%s: %+v", text, r.Expectations)

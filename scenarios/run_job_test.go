@@ -21,7 +21,7 @@ script: [start: A, until: A holds, start: B, until: settled, expire: A, wait: 5s
 			if got := fmt.Sprint(run.Result.Acquired); got != "[A B]" {
 				t.Errorf("%s with new_session %t: acquired by %s, want [A B], because B still holds it", lock, newSession, got)
 			}
-			if waits := run.Trace.Head().Procs[0].Wants(); waits != newSession {
+			if waits := run.Trace.Head().Procs[0].WantsLock(); waits != newSession {
 				t.Errorf("%s with new_session %t: A waits: %t", lock, newSession, waits)
 			}
 		}

@@ -60,7 +60,7 @@ func TestInfiniteLoopStopsRun(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, setup := planWithCustomJob(t, false, c.job)
-			w, err := Simulate(setup, false)
+			w, err := Simulate(setup)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -131,7 +131,7 @@ func TestEventLimit(t *testing.T) {
 	maxEvents = 20_000
 	const want = "the run has more than 0.02 million events, too many to keep"
 	p := lessonPlan(t, "herd", map[string]string{"n": "200"})
-	w, err := Simulate(p.Setup(1, true), false)
+	w, err := Simulate(p.Setup(1, true))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestEventLimit(t *testing.T) {
 	if r := mustRecord(t, p); r.Stopped == nil || !strings.Contains(r.Stopped.Error(), want) {
 		t.Errorf("the recording stopped because of %v", r.Stopped)
 	}
-	counting, err := Simulate(p.Setup(1, false), false)
+	counting, err := Simulate(p.Setup(1, false))
 	if err != nil {
 		t.Fatal(err)
 	}

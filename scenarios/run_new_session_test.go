@@ -91,23 +91,6 @@ func TestNewSessionSurvivesSharing(t *testing.T) {
 	})
 }
 
-func TestNewSessionSurvivesCloning(t *testing.T) {
-	forNewSessionPlans(t, func(t *testing.T, p *Plan) {
-		whole := startPlay(t, p)
-		steps := takeSteps(t, whole, allSteps)
-		play := startPlay(t, p)
-		for step := range steps {
-			clone := play.Clone()
-			takeSteps(t, clone, allSteps)
-			if !slices.Equal(clone.world.Trace().Summary().Landmarks, whole.world.Trace().Summary().Landmarks) {
-				t.Errorf("a clone at step %d gives another run", step)
-			}
-			clone.Close()
-			takeSteps(t, play, 1)
-		}
-	})
-}
-
 func TestSummaryTellsLateRelease(t *testing.T) {
 	got := strings.Join(recap.Of(recordLesson(t, "after-expiry", nil).Trace).Sentences(), " ")
 	const want = "still thought it held it. At 10.008 s, c1 continued in a new session. At 10.009 s, c1 deleted c2's znode lock-node. " +

@@ -18,7 +18,7 @@ func RecordWithOtherLock(ctx context.Context, p *Plan, seed uint64, nameOrPath s
 
 // recordFaults records a run until its script has injected all faults. That shows which clients they were meant to hit.
 func recordFaults(ctx context.Context, p *Plan, seed uint64, progress func(events int)) (*Recording, error) {
-	play, err := newPlay(p.Setup(seed, true), p, false)
+	play, err := NewPlay(p, seed)
 	if err != nil {
 		return nil, err
 	}

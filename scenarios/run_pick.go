@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/internal/annotation/timerlabel"
 	"lockstep/lock/resource"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
@@ -118,22 +117,4 @@ func (s *Simulation) resolvePick(p Pick) (take func(), err error) {
 		}
 	}
 	return nil, p.notPendingError()
-}
-
-// NextRoutineStep returns the earliest routine step that can be taken next: a heartbeat, or a timer of a server or
-// client library. It returns false if there is no such step.
-//
-// Deprecated: Use [Play.Choices], which lists every step that can be taken next.
-func (s *Simulation) NextRoutineStep() (Pick, bool) {
-	for _, c := range s.world.Choices() {
-		if c.Message != nil && !c.Message.Tag().Class.Heartbeat() || s.world.Meaning(c) == timerlabel.Wake {
-			continue
-		}
-		p := Pick{Node: s.Trace().Name(c.Node)}
-		if c.Message != nil {
-			p.From = s.Trace().Name(c.From)
-		}
-		return p, true
-	}
-	return Pick{}, false
 }

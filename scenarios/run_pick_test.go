@@ -27,7 +27,7 @@ func TestSimulatorOnlyStepsAreRejected(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		world, err := Simulate(p.Setup(1, true), false)
+		world, err := Simulate(p.Setup(1, true))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -2,18 +2,15 @@ package scenarios
 
 import (
 	"bytes"
-	"flag"
 	"fmt"
 	"runtime"
 	"slices"
 	"testing"
-	"time"
 
 	"pgregory.net/rapid"
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
-	"lockstep/trace/fault"
 )
 
 // lessonPlans returns a plan for each lesson, and another named NAME-fixed for each lesson with the parameter "fixed".
@@ -85,69 +82,6 @@ func TestPlayMatchesRun(t *testing.T) {
 	}
 }
 
-// A run can be cloned at any step, and changes to one copy do not affect the others.
-func TestCloneAtAnyStep(t *testing.T) {
-	tier.Slow(t)
-	// The checks are repeated for every variant of every lesson, so a few suffice. Use -rapid.checks for more.
-	if checks := flag.Lookup("rapid.checks"); checks.Value.String() == checks.DefValue {
-		checks.Value.Set("15")
-		defer checks.Value.Set(checks.DefValue)
-	}
-	for name, plan := range lessonPlans(t) {
-		t.Run(name, func(t *testing.T) {
-			whole := startPlay(t, plan)
-			length := takeSteps(t, whole, allSteps)
-			want := traceJSON(t, whole)
-			rapid.Check(t, func(r *rapid.T) {
-				play, err := NewPlay(plan, 1)
-				if err != nil {
-					r.Fatal(err)
-				}
-				defer play.Close()
-				at := rapid.IntRange(0, length-1).Draw(r, "step")
-				takeSteps(t, play, at)
-				untouched, branch := play.Clone(), play.Clone()
-				defer untouched.Close()
-				defer branch.Close()
-				if a, b := play.world.world.Fingerprint(), untouched.world.world.Fingerprint(); a != b {
-					r.Fatalf("fingerprint of the clone %x, of the original %x", b, a)
-				}
-				randomWalk(r, branch)
-				takeSteps(t, untouched, allSteps)
-				takeSteps(t, play, allSteps)
-				if !bytes.Equal(traceJSON(t, play), want) {
-					r.Fatal("the original diverged")
-				}
-				if !bytes.Equal(traceJSON(t, untouched), want) {
-					r.Fatal("the untouched clone diverged")
-				}
-			})
-		})
-	}
-}
-
-// randomWalk takes random steps and injects random faults.
-func randomWalk(r *rapid.T, p *Play) {
-	for range rapid.IntRange(1, 60).Draw(r, "wander") {
-		if rapid.IntRange(0, 5).Draw(r, "break") == 0 {
-			nodes := p.Trace().Nodes
-			kinds := []fault.Kind{fault.Crash, fault.Restart, fault.Pause, fault.Resume, fault.Cut, fault.Heal,
-				fault.DropReply, fault.Delay, fault.Expire, fault.Close, fault.JumpClock}
-			f := fault.Fault{
-				Kind: rapid.SampledFrom(kinds).Draw(r, "fault"),
-				Node: rapid.SampledFrom(nodes[:len(nodes)-1]).Draw(r, "node").Name,
-				By:   50 * time.Millisecond,
-			}
-			p.Inject(f) // impossible faults are rejected
-		}
-		choices, err := p.Choices()
-		if err != nil || len(choices) == 0 {
-			return // the run is over, or a script step is impossible on this branch
-		}
-		p.Take(choices[rapid.IntRange(0, len(choices)-1).Draw(r, "choice")])
-	}
-}
-
 // Closing a Play at any step leaves no goroutines behind.
 func TestCloseLeaksNoGoroutines(t *testing.T) {
 	before := runtime.NumGoroutine()
@@ -158,9 +92,6 @@ func TestCloseLeaksNoGoroutines(t *testing.T) {
 				t.Fatal(err)
 			}
 			takeSteps(t, play, at)
-			clone := play.Clone()
-			takeSteps(t, clone, 5)
-			clone.Close()
 			play.Close()
 		}
 	}

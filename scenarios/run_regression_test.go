@@ -48,7 +48,7 @@ func runToEnd(t *testing.T, p *Plan) (*Result, error) {
 	var results [2]string
 	var last *Result
 	for i, keep := range []bool{true, false} {
-		w, err := Simulate(p.Setup(1, keep), false)
+		w, err := Simulate(p.Setup(1, keep))
 		if err != nil {
 			return nil, err
 		}

@@ -56,7 +56,7 @@ func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 // probe repeats the run without keeping its events, and returns the error that stops it before its next key event, if any.
 func (p *Play) probe(ctx context.Context, moves []Move) (loopErr, err error) {
 	plan, kept := p.runner.plan, p.Trace()
-	again, err := newPlay(plan.Setup(p.runner.seed, false), plan, false)
+	again, err := newPlay(plan.Setup(p.runner.seed, false), plan)
 	if err != nil {
 		return nil, err
 	}

@@ -26,12 +26,11 @@ var _ Backend = (*Simulation)(nil)
 // simBackendName is the backend name of a simulated run.
 const simBackendName = "sim"
 
-// Simulate creates a simulation for the setup. Pass false for histories, which only the deprecated
-// [Simulation.Clone] needs.
-func Simulate(s Setup, histories bool) (*Simulation, error) {
+// Simulate creates a simulation for the setup.
+func Simulate(s Setup) (*Simulation, error) {
 	t := trace.New(s.Keep)
 	t.Places = s.Locks
-	w := sim.New(t, sim.Options{Seed: s.Seed, Latency: s.Latency, Jitter: s.Jitter, Histories: histories})
+	w := sim.New(t, sim.Options{Seed: s.Seed, Latency: s.Latency, Jitter: s.Jitter})
 	d, c := service.Of(s.On), s.config()
 	if err := d.Populate(w, c); err != nil {
 		return nil, err

@@ -19,7 +19,7 @@ import (
 
 func mustSimulate(t testing.TB, p *Plan, seed uint64) (*Simulation, *Result) {
 	t.Helper()
-	w, err := Simulate(p.Setup(seed, true), false)
+	w, err := Simulate(p.Setup(seed, true))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +51,7 @@ func TestGoldenTranscripts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			world, r := mustSimulate(t, plans[name], 1)
 			var b bytes.Buffer
-			story.Write(&b, world.Trace(), story.Teller{Catalogue: story.English}, nil)
+			story.Write(&b, world.Trace(), story.Teller{}, nil)
 			for _, e := range r.Expectations {
 				if !e.OK {
 					t.Errorf("line %d: %s: got %v", e.Line, e.Text, e.Got)
@@ -134,7 +134,7 @@ func TestRequestCountFormulas(t *testing.T) {
 func TestDiscardingEventsPreservesResult(t *testing.T) {
 	for name, plan := range lessonPlans(t) {
 		_, want := mustSimulate(t, plan, 1)
-		w, err := Simulate(plan.Setup(1, false), false)
+		w, err := Simulate(plan.Setup(1, false))
 		if err != nil {
 			t.Fatal(err)
 		}

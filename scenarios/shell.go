@@ -101,7 +101,7 @@ func NewRealShell(ctx context.Context, open func(context.Context, *Plan, Setup) 
 // restart replaces the simulation with one that has applied the moves. If it fails, the shell is unchanged.
 func (s *Shell) restart(ctx context.Context, moves []Move) error {
 	plan := shellPlan(MaxShellClients)
-	play, err := newPlay(plan.Setup(0, true), plan, false)
+	play, err := NewPlay(plan, 0)
 	if err != nil {
 		return err
 	}

@@ -13,9 +13,8 @@ func (r *Runtime) AsideRecorder() func(recipelog.Aside) {
 	return r.proc.recordAside
 }
 
-// keepsAsides is false for a world with histories, because a clone would record its asides again when it replays them.
 func (p *Proc) keepsAsides() bool {
-	return p.Trace().Kept() && len(p.Trace().Nodes) <= maxNodesWithAsides && !p.world.opts.Histories
+	return p.Trace().Kept() && len(p.Trace().Nodes) <= maxNodesWithAsides
 }
 
 func (p *Proc) recordAside(a recipelog.Aside) {

@@ -60,7 +60,7 @@ type TimerLabeler interface {
 const Stale = "stale"
 
 // Take performs the chosen step. The choice must have been returned by [World.Choices] in the current state of this
-// world, or of the world from which it was cloned.
+// world.
 func (w *World) Take(c Choice) {
 	if taken := w.take(func(it *item) bool { return it.seq == c.seq }); len(taken) == 1 {
 		w.step = taken[0]

@@ -28,6 +28,5 @@
 // Links preserve order, like TCP. A partition holds messages back until it heals, and prevents new connections. When a
 // node crashes, its messages in flight still arrive, followed by a [Hangup] on each of its connections.
 //
-// Cloning and fingerprinting of worlds are kept for compatibility, and no Lockstep command uses them. To branch a run,
-// Lockstep replays it from the start, because a coroutine cannot be copied.
+// A world cannot be copied, because a coroutine cannot. To branch a run, replay it from the start.
 package sim

@@ -21,7 +21,6 @@ func (n intMsg) Tag() trace.Tag { m := n.Describe(); return m.Tag() }
 func (n intMsg) Describe() trace.Msg {
 	return trace.Msg{Class: trace.Request, Op: trace.Other, Text: fmt.Sprint(int(n))}
 }
-func (n intMsg) Fingerprint(h *Hash) { h.Int(int64(n)) }
 
 func (l *listener) Start(Place) {}
 func (l *listener) Recv(p Place, from trace.Node, m Message) {
@@ -29,9 +28,7 @@ func (l *listener) Recv(p Place, from trace.Node, m Message) {
 		l.received = append(l.received, int(n))
 	}
 }
-func (l *listener) Fire(Place, Timer)   {}
-func (l *listener) Clone() Node         { return &listener{slices.Clone(l.received)} }
-func (l *listener) Fingerprint(h *Hash) { h.Int(int64(len(l.received))) }
+func (l *listener) Fire(Place, Timer) {}
 
 // Messages on a link arrive in the order sent despite faults, and all of them arrive once the faults end.
 func TestLinkKeepsOrder(t *testing.T) {

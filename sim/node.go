@@ -16,20 +16,14 @@ type Node interface {
 	Recv(p Place, from trace.Node, m Message)
 	// Fire handles a timer that the node set.
 	Fire(Place, Timer)
-	// Clone returns an independent copy. It is used only to clone a world.
-	Clone() Node
-	// Fingerprint adds the node's observable state to the hash. It is used only to fingerprint a world.
-	Fingerprint(*Hash)
 }
 
-// A Message is a value sent over a link. It must not be modified once sent, because clones of the world share it.
+// A Message is a value sent over a link. It must not be modified once sent, because the receiver gets the same value.
 type Message interface {
 	// Describe returns the message's contents, for a trace that keeps its events.
 	Describe() trace.Msg
 	// Tag returns the tag under which the message is counted. It is called for every message, so it should be cheap.
 	Tag() trace.Tag
-	// Fingerprint adds the message's contents to the hash.
-	Fingerprint(*Hash)
 }
 
 // A Timer identifies a timer that a node has set, and is passed back to the node when the timer fires. The node defines

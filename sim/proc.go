@@ -14,23 +14,19 @@ import (
 type Program func(*Runtime)
 
 // A Library is the event-driven part of a process: a client for some server, with its connections and timers. The
-// program calls it through [Runtime.Call]. Start, Recv, Fire, Clone and Fingerprint correspond to the methods of
-// [Node].
+// program calls it through [Runtime.Call]. Start, Recv and Fire correspond to the methods of [Node].
 type Library interface {
 	Start(*Proc)
 	// Call handles a task's request. The task stays blocked until the library calls [Proc.Answer].
 	Call(p *Proc, task int, request any)
 	Recv(p *Proc, from trace.Node, m Message)
 	Fire(p *Proc, t Timer)
-	Clone() Library
-	Fingerprint(*Hash)
 	// Connections returns the library's open and opening connections.
 	Connections() []Connection
 }
 
-// An Answer is the result of a task's call. It must not be modified once delivered, because [Options.Histories] records
-// it and clones of the world share it.
-type Answer interface{ Fingerprint(*Hash) }
+// An Answer is the result of a task's call. It must not be nil.
+type Answer any
 
 // A Proc is a [Node] that simulates a process. It consists of a [Library] and of tasks that run on coroutines.
 type Proc struct {
@@ -38,7 +34,7 @@ type Proc struct {
 	// and thousands of processes do not fit in the CPU's inner caches.
 	lib          Library
 	Place                      // handle for the current step
-	runtime      *Runtime      // nil in a clone until it first runs
+	runtime      *Runtime      // nil unless the program has been started
 	conns        []rpcConn     // connections used by Runtime.Request; see rpc.go
 	ready        []taskAnswer  // answers whose tasks have not been resumed yet
 	readyBuf     [1]taskAnswer // initial storage for ready
@@ -51,10 +47,8 @@ type Proc struct {
 	lastConn      int   // number of connections opened so far
 	lastRequestID int64 // ID of the latest RPC request
 
-	program     Program
-	failure     string       // message of the program's first failure, or ""
-	history     []taskAnswer // all answers so far, if Options.Histories is set
-	historyHash Hash         // fingerprint of history
+	program Program
+	failure string // message of the program's first failure, or ""
 }
 
 // A taskAnswer is an answer addressed to a task.
@@ -91,7 +85,7 @@ func (p *Proc) Start(place Place) {
 	p.close()
 	// Keep the connection counter, so that messages in flight to the previous incarnation are not mistaken for new
 	// ones.
-	*p = Proc{program: p.program, lib: p.lib, Place: place, historyHash: *NewHash(), lastConn: p.lastConn}
+	*p = Proc{program: p.program, lib: p.lib, Place: place, lastConn: p.lastConn}
 	p.runtime = newRuntime(p)
 	p.tasks, p.ready = p.tasksBuf[:], p.readyBuf[:0]
 	p.lib.Start(p)
@@ -183,12 +177,6 @@ func (p *Proc) run() {
 		next := p.ready[0]
 		p.ready = p.ready[:copy(p.ready, p.ready[1:])]
 		for next.answer != nil {
-			if p.runtime == nil {
-				p.replayHistory()
-			}
-			if p.world.opts.Histories {
-				p.recordAnswer(next)
-			}
 			req, blocked := p.runtime.switchTo(next).next()
 			p.runtime.current = &p.runtime.noTask
 			if p.runtime.panicErr != nil {

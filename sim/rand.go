@@ -21,3 +21,11 @@ func (r *Rand) Int63n(n int64) int64 {
 	}
 	return int64(r.Uint64()>>1) % n
 }
+
+// mix is the finalizer of splitmix64.
+func mix(z uint64) uint64 {
+	z += 0x9e3779b97f4a7c15
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}

@@ -124,16 +124,3 @@ func TestListen(t *testing.T) {
 		t.Errorf("sources still fired after Stop: %v", kept)
 	}
 }
-
-// The value of a fired source affects the next wait, so it is part of the fingerprint.
-func TestFingerprintIncludesFiredValue(t *testing.T) {
-	fired := func(value Answer) uint64 {
-		p, h := NewProc(nil), NewHash()
-		p.FireSource(1, value)
-		p.Fingerprint(h)
-		return h.Sum()
-	}
-	if fired(boolAnswer(true)) == fired(boolAnswer(false)) {
-		t.Error("different values have the same fingerprint")
-	}
-}

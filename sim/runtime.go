@@ -9,7 +9,7 @@ import (
 )
 
 // A Runtime is a program's interface to the simulator. Its methods block the calling task until the world answers. The
-// state of a Runtime depends only on those answers, so it can be rebuilt by replaying them.
+// state of a Runtime depends only on those answers.
 type Runtime struct {
 	// The fields that every step uses come first, for cache locality.
 	proc         *Proc
@@ -34,7 +34,7 @@ type coroutine struct {
 	answer    Answer
 	isRetry   bool        // the task is retrying; see Runtime.Again
 	smallList [3]*Source  // storage for short lists; see Runtime.List
-	wait      waitRequest // reused for each wait unless Options.Histories is set
+	wait      waitRequest // reused for each wait
 	largeList []*Source   // storage for lists that do not fit in smallList
 	stop      func()
 }
@@ -189,9 +189,6 @@ func (r *Runtime) List(n int) []*Source {
 // Wait blocks until one of the sources has fired, and returns its index. Nil sources never fire.
 func (r *Runtime) Wait(sources ...*Source) int {
 	req := &r.current.wait
-	if r.KeepsHistory() {
-		req = new(waitRequest) // clones of the world share it, so it cannot be reused
-	}
 	*req = waitRequest{firedLatch: -1}
 	req.ids = req.idsBuf[:0]
 	for i, s := range sources {
@@ -239,7 +236,9 @@ func isPause(id uint32) bool { return id&(orderBit|pauseBit) == pauseBit }
 
 // orderID derives a source ID from an order's name, so that the order can be given before the process waits for it.
 func orderID(name string) uint32 {
-	h := NewHash()
-	h.String(name)
-	return uint32(h.Sum())&(orderBit-1) | orderBit | tokenBit
+	var sum uint64
+	for i := range len(name) {
+		sum = mix(sum ^ uint64(name[i]))
+	}
+	return uint32(sum)&(orderBit-1) | orderBit | tokenBit
 }

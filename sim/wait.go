@@ -11,7 +11,7 @@ import (
 // for. It is empty unless the task is blocked in [Runtime.Wait].
 type taskState struct {
 	waits  []uint32
-	result waitResult // reused for each wait's result unless Options.Histories is set
+	result waitResult // reused for each wait's result
 	pause  pause      // most recent pause
 }
 
@@ -117,12 +117,9 @@ func (p *Proc) syncTrace() {
 	}
 }
 
-// newWaitResult returns the answer to a wait. Unless [Options.Histories] is set, it reuses one value per task.
+// newWaitResult returns the answer to a wait. It reuses one value per task.
 func (p *Proc) newWaitResult(task int, id uint32, value Answer) *waitResult {
 	isRetry := isPause(id) && !p.world.manualFire
-	if p.world.opts.Histories {
-		return &waitResult{id, value, isRetry}
-	}
 	w := &p.tasks[task].result
 	*w = waitResult{id, value, isRetry}
 	return w

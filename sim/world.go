@@ -42,9 +42,6 @@ type Options struct {
 	Seed    uint64        // seed for the jitter
 	Latency time.Duration // one-way latency of a link, before jitter and injected delays
 	Jitter  time.Duration // upper bound on the random delay added to each message
-	// Histories makes each process record the answers it receives, which [World.Clone] requires. It costs time and
-	// memory. Like Clone, it is kept only for compatibility.
-	Histories bool
 }
 
 // New returns an empty world that records its events in t.

@@ -71,7 +71,7 @@ func (f *fakeServers) Proceed() bool {
 	return f.verdict.Agrees() || f.world.Trace().Len() < f.verdict.Difference.Event
 }
 
-func (f *fakeServers) Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error) {
+func (f *fakeServers) Conclude() (*trace.Trace, *realverdict.Verdict, error) {
 	return f.world.Trace(), f.verdict, nil
 }
 

@@ -21,7 +21,7 @@ func releasedLocks(t *testing.T) Options {
 
 func TestReleasedAnswerIsResumed(t *testing.T) {
 	opts := releasedLocks(t)
-	stored, err := os.ReadFile(player.AnswerPath(opts.Locks, "crash-persistent"))
+	stored, err := os.ReadFile(filepath.Join(opts.Locks, "exercise-crash-persistent", "persistent.star"))
 	if err != nil {
 		t.Fatal(err)
 	}

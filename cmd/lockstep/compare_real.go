@@ -45,7 +45,7 @@ func (c *comparer) completeMeasurement(p *scenarios.Plan, m *costs.Measurement) 
 }
 
 func (c *comparer) simulatedCost(p *scenarios.Plan) (*costs.Cost, error) {
-	world, err := scenarios.Simulate(p.Setup(c.flags.seed, false), false)
+	world, err := scenarios.Simulate(p.Setup(c.flags.seed, false))
 	if err != nil {
 		return nil, err
 	}

@@ -3,7 +3,6 @@ package rdcore_test
 import (
 	"flag"
 	"math/rand/v2"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -73,17 +72,6 @@ func sortUnordered(name string, r redis.Reply) {
 	}
 }
 
-type recordingHash struct{ values []any }
-
-func (r *recordingHash) Int(v int64)     { r.values = append(r.values, v) }
-func (r *recordingHash) String(s string) { r.values = append(r.values, s) }
-
-func fingerprint(state interface{ Fingerprint(rdcore.Hash) }) []any {
-	var r recordingHash
-	state.Fingerprint(&r)
-	return r.values
-}
-
 // scriptCall precedes a command to send it from Lua.
 var scriptCall = []string{"EVAL", "return redis.pcall(unpack(ARGV))", "0"}
 
@@ -126,7 +114,7 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 		history = nil
 		runOnBoth(0, "DEL", "DEL", "a", "b", "c/é")
 		for range 25 {
-			clone, before := core.Clone(), fingerprint(core)
+			clone, before := core.Clone(), core.Dump()
 			runOnBoth(1, "WATCH", "WATCH", "a")
 			switch words, mode := randomCommand(rng, seed%len(commandFamilies)), rng.IntN(6); {
 			case mode == 0 && words[0] != "SCRIPT" && !strings.HasPrefix(words[0], "EVAL"):
@@ -137,7 +125,7 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 				runOnBoth(0, words[0], words...)
 			}
 			runOnBoth(1, "EXEC", rediscmd.Transaction{Watched: []string{"a"}}.Encode()...)
-			if !reflect.DeepEqual(fingerprint(core.Keys()), fingerprint(replica.Keys())) || !reflect.DeepEqual(fingerprint(clone), before) {
+			if core.Keys().Dump() != replica.Keys().Dump() || clone.Dump() != before {
 				t.Fatalf("%q: the replica differs, or the clone has changed", history)
 			}
 		}
@@ -215,17 +203,17 @@ func TestAllCommandsImplementedOrOmitted(t *testing.T) {
 	}
 }
 
-func TestFingerprintDistinguishesStates(t *testing.T) {
-	var seen [][]any
+func TestCloneKeepsDistinctStates(t *testing.T) {
+	var seen []string
 	for _, script := range []string{"GET k", "SET k a", "RPUSH k a", "SADD k a", "ZADD k 0 a", "ZADD k 1 a", "RPUSH k a b", "RPUSH k b a",
 		"WATCH k", "WATCH k; SET k a; DEL k", "BLPOP k 0", "BRPOP k 0", "SCRIPT LOAD return"} {
 		core := rdcore.New()
 		for line := range strings.SplitSeq(script, ";") {
 			core.Serve(0, 1, strings.Fields(line)...)
 		}
-		got := fingerprint(core.Clone())
-		if slices.ContainsFunc(seen, func(other []any) bool { return slices.Equal(got, other) }) {
-			t.Errorf("%s has the fingerprint of an earlier state", script)
+		got := core.Clone().Dump()
+		if slices.Contains(seen, got) {
+			t.Errorf("the clone after %s equals an earlier one", script)
 		}
 		seen = append(seen, got)
 	}

@@ -14,7 +14,7 @@ type Entry struct {
 // A Log is a server's history of proposals, in increasing zxid order. Old entries are compacted and survive only in the
 // host's state, so the log begins after a base zxid.
 //
-// Entries are never overwritten in place, because clones share them.
+// Entries are never overwritten in place, because the slices that [Log.After] returns share them.
 type Log struct {
 	base    Zxid // zxid that precedes the first entry
 	entries []Entry
@@ -54,7 +54,7 @@ func (l *Log) index(z Zxid) (int, bool) {
 func (l *Log) append(e Entry) { l.entries = append(l.entries, e) }
 
 // truncate removes the entries after z, and reports whether z was found. It also clips the capacity, so that later
-// appends cannot overwrite entries shared with a clone.
+// appends cannot overwrite entries that a caller still holds.
 func (l *Log) truncate(z Zxid) bool {
 	rest, ok := l.After(z)
 	if ok {

@@ -1,65 +1,9 @@
 package zab
 
 import (
-	"encoding/binary"
-	"fmt"
 	"math/rand/v2"
 	"testing"
 )
-
-// byteHash is a Hash that records its input as bytes.
-type byteHash []byte
-
-func (s *byteHash) Int(v int64) { *s = binary.BigEndian.AppendUint64(*s, uint64(v)) }
-func (s *byteHash) Zxid(z Zxid) { s.Int(int64(z)) }
-func (s *byteHash) Txn(txn any) { *s = fmt.Append(*s, txn, ";") }
-
-func stateOf(p *Peer) string {
-	var s byteHash
-	p.Fingerprint(&s)
-	return string(s)
-}
-
-// A clone is unaffected by changes to the original, and two clones behave identically given the same inputs.
-func TestClone(t *testing.T) {
-	for seed := range uint64(300) {
-		r := rand.New(rand.NewPCG(seed, 1))
-		profile := randomProfile(r, 3)
-		w := newCluster(3, shortLimits)
-		for i := range 3 {
-			w.start(i)
-		}
-		for range 20 {
-			for range 30 {
-				w.do(w.randomOp(r, profile))
-			}
-			i := r.IntN(3)
-			c, before := w.peers[i].Clone(), stateOf(w.peers[i])
-			for range 30 {
-				w.do(w.randomOp(r, profile))
-			}
-			if stateOf(c) != before {
-				t.Fatalf("seed %d: a clone of server %d changed with the original", seed, i+1)
-			}
-			// Replace the original with a clone, and compare that with a second clone.
-			c = w.peers[i].Clone()
-			other := c.Clone()
-			w.peers[i] = c
-			for range 5 {
-				if !w.up[i] {
-					break
-				}
-				w.tick(i)
-				other.Tick()
-				other.Ready()
-				if stateOf(c) != stateOf(other) {
-					t.Fatalf("seed %d: two clones of server %d diverged", seed, i+1)
-				}
-			}
-		}
-		expectNoViolation(t, w)
-	}
-}
 
 // Arbitrary messages cause no panic and preserve the invariants of the persistent state.
 func TestArbitraryMessages(t *testing.T) {

@@ -185,16 +185,6 @@ func benchmarkChildrenAfterChange(b *testing.B, n int, release bool) {
 	}
 }
 
-// benchHash is a Hash that costs about as much as a realistic one.
-type benchHash uint64
-
-func (s *benchHash) Int(v int64)     { *s = (*s ^ benchHash(v)) * 0x9e3779b97f4a7c15 }
-func (s *benchHash) Zxid(v int64)    { s.Int(v) }
-func (s *benchHash) Time(v int64)    { s.Int(v) }
-func (s *benchHash) Session(v int64) { s.Int(v) }
-func (s *benchHash) String(v string) { s.Int(int64(hashString(v))) }
-func (s *benchHash) Bytes(v []byte)  { s.String(string(v)) }
-
 func BenchmarkClone(b *testing.B) {
 	for _, n := range []int{4, 1000, 10_000} {
 		c, ids := newCoreWithQueue(b, n, true)
@@ -209,19 +199,6 @@ func BenchmarkClone(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
 				c.Clone().Request(0, ids[0], 1, del, nil)
-			}
-		})
-	}
-}
-
-func BenchmarkFingerprint(b *testing.B) {
-	for _, n := range []int{4, 1000, 10_000} {
-		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			c, _ := newCoreWithQueue(b, n, true)
-			b.ReportAllocs()
-			for b.Loop() {
-				var s benchHash
-				c.Fingerprint(&s)
 			}
 		})
 	}

@@ -166,20 +166,3 @@ func (b *testbed) watches(name string) string {
 	slices.Sort(all)
 	return strings.Join(all, ", ")
 }
-
-// dumpState returns the observable state of c as text.
-func dumpState(c *Core) string {
-	var h textHash
-	c.Fingerprint(&h)
-	return h.text.String()
-}
-
-// textHash is a Hash that records its input losslessly as text.
-type textHash struct{ text strings.Builder }
-
-func (h *textHash) Int(v int64)     { fmt.Fprintf(&h.text, "%d ", v) }
-func (h *textHash) Zxid(v int64)    { fmt.Fprintf(&h.text, "z%d ", v) }
-func (h *textHash) Time(v int64)    { fmt.Fprintf(&h.text, "t%d ", v) }
-func (h *textHash) Session(v int64) { fmt.Fprintf(&h.text, "s%x ", v) }
-func (h *textHash) Bytes(v []byte)  { fmt.Fprintf(&h.text, "%q ", v) }
-func (h *textHash) String(v string) { fmt.Fprintf(&h.text, "%q ", v) }

@@ -3,6 +3,7 @@ package zkcore
 import (
 	"math/rand/v2"
 	"reflect"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -13,9 +14,9 @@ import (
 
 // treeText returns the tree of c as text.
 func treeText(c *Core) string {
-	var h textHash
-	c.hashZnode(root, &h)
-	return h.text.String()
+	var b strings.Builder
+	dumpZnode(&b, c, root)
+	return b.String()
 }
 
 // A txnGenerator prepares random transactions: writes, session creations and session closes.

@@ -258,12 +258,6 @@ func (c *Core) deleteSessionWatches(session int32) {
 	}
 }
 
-// Armed reports whether a session has any watches.
-func (c *Core) Armed(session int64) bool {
-	pos := c.sessions.find(session)
-	return pos != none && c.sessions.all[pos].watches != none
-}
-
 func (w *watchTable) clone() watchTable {
 	return watchTable{
 		all: slices.Clone(w.all), free: slices.Clone(w.free), byKey: w.byKey.clone(),

@@ -127,7 +127,7 @@ func (t *Target) AllowsAnyService() bool { return t.auto || !t.Real() }
 // Open returns the backend for one run of p, whose setup is s. The caller must close it.
 func (t *Target) Open(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (scenarios.Backend, error) {
 	if !t.Real() {
-		return scenarios.Simulate(s, false)
+		return scenarios.Simulate(s)
 	}
 	return t.openReal(ctx, p, s)
 }

@@ -118,7 +118,7 @@ func forecast(ctx context.Context, p *scenarios.Plan, s scenarios.Setup, servers
 
 // simulatedDuration includes the idle time after which a run with waiting clients ends.
 func simulatedDuration(ctx context.Context, p *scenarios.Plan, s scenarios.Setup) (time.Duration, error) {
-	simulation, err := scenarios.Simulate(s, false)
+	simulation, err := scenarios.Simulate(s)
 	if err != nil {
 		return 0, err
 	}

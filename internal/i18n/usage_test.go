@@ -140,12 +140,11 @@ func stringLiteral(e ast.Expr) string {
 	return ""
 }
 
-// TestWrappedCallsHaveMessages covers the packages that format messages through helper methods,
-// because their callers can supply a catalogue of their own.
+// TestWrappedCallsHaveMessages covers the packages that format messages through helper methods.
 func TestWrappedCallsHaveMessages(t *testing.T) {
 	for _, c := range []struct{ glob, area, prefix, call string }{
 		{"trace/story/wording.go", "narration", "why.fragment.", `\bw\.fragment\(`},
-		{"trace/story/*.go", "story", "", `Catalogue\.Say\(|return format\(`},
+		{"trace/story/*.go", "story", "", `\b[tw]\.Say\(|return format\(`},
 		{"tui/pane/*.go", "pane", "", `\bm\.(?:label\(|forms\(|fitLabel\([^,"]+, )`},
 		{"scenarios/internal/choices/*.go", "faults", "", `\bm\.say\(`},
 	} {

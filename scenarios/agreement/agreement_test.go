@@ -127,7 +127,7 @@ func (b slowElection) Inject(f fault.Fault) error {
 func TestSlowElectionIsNotADifference(t *testing.T) {
 	p := bindLesson(t, "leader-failover", nil)
 	r, err := agreement.Verify(t.Context(), p, 1, func(_ context.Context, s scenarios.Setup) (scenarios.Backend, error) {
-		b, err := scenarios.Simulate(s, false)
+		b, err := scenarios.Simulate(s)
 		return slowElection{b}, err
 	})
 	if err != nil {
@@ -209,7 +209,7 @@ func simulate(t *testing.T, p *scenarios.Plan) agreement.Side { return simulateW
 
 func simulateWithSeed(t *testing.T, p *scenarios.Plan, seed uint64) agreement.Side {
 	t.Helper()
-	b, err := scenarios.Simulate(p.Setup(seed, true), false)
+	b, err := scenarios.Simulate(p.Setup(seed, true))
 	if err != nil {
 		t.Fatal(err)
 	}

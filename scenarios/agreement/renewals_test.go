@@ -14,7 +14,7 @@ func simulateBusy(t *testing.T, p *scenarios.Plan, delay time.Duration) agreemen
 	t.Helper()
 	setup := p.Setup(1, true)
 	setup.Latency = delay
-	b, err := scenarios.Simulate(setup, false)
+	b, err := scenarios.Simulate(setup)
 	if err != nil {
 		t.Fatal(err)
 	}

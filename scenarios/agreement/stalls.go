@@ -82,7 +82,7 @@ func compareWithSlowFaults(ctx context.Context, p *scenarios.Plan, seed uint64, 
 	if total == 0 {
 		return nil
 	}
-	b, err := scenarios.Simulate(p.Setup(seed, true), false)
+	b, err := scenarios.Simulate(p.Setup(seed, true))
 	if err != nil {
 		return nil
 	}

@@ -39,7 +39,7 @@ func (m machine) open(s scenarios.Setup) (scenarios.Backend, error) {
 	if m.keepsKeys {
 		s.Redis.Disk = fakeredis.Always
 	}
-	b, err := scenarios.Simulate(s, false)
+	b, err := scenarios.Simulate(s)
 	return imitation{b, m, map[fault.Fault][]time.Duration{}}, err
 }
 

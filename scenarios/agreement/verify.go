@@ -34,7 +34,7 @@ const maxAttempts = 3
 // Run runs a plan in the simulator and on real servers, and compares the runs. The error is an [*UnsupportedError] if
 // either backend lacks something that the plan needs, and an [*InconclusiveError] if the machine was too busy to tell.
 func Run(ctx context.Context, p *scenarios.Plan, seed uint64, real BackendFactory) (*Report, error) {
-	simulation, err := scenarios.Simulate(p.Setup(seed, true), false)
+	simulation, err := scenarios.Simulate(p.Setup(seed, true))
 	if err != nil {
 		return nil, &UnsupportedError{err}
 	}

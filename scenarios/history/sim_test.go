@@ -81,7 +81,7 @@ func (cfg runConfig) simulate(t testing.TB, seed uint64, schedule Schedule) (Out
 	b, err := scenarios.Simulate(scenarios.Setup{
 		Processes: processNames(numProcesses), Program: w.Program, Servers: max(1, cfg.servers), Locks: map[string]int{scenarios.Root: 1}, Tick: simTick,
 		Timeout: simTimeout, Latency: time.Millisecond, Jitter: 3 * time.Millisecond, Seed: seed, Keep: true,
-	}, false)
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

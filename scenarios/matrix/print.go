@@ -3,7 +3,6 @@ package matrix
 import (
 	"fmt"
 	"io"
-	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -76,9 +75,6 @@ func (t *Table) blocks(width int) (blocks [][]int) {
 	}
 	return blocks
 }
-
-// Fprint is like [Table.FprintWidth] for a terminal of any width.
-func (t *Table) Fprint(w io.Writer) { t.FprintWidth(w, math.MaxInt) }
 
 // FprintWidth writes the table for a terminal of width cells, with a column for each lock. It leaves the sentences below
 // the table for w to wrap.

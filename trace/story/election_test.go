@@ -4,16 +4,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"lockstep/internal/i18n"
 )
 
 // Where the clients elect a leader, a sentence about the ensemble's own leader or election must say whose it is.
 func TestElectionNamesServersLeader(t *testing.T) {
 	mentionsLeader := regexp.MustCompile(`\b(leader|election)\b`)
 	argument := regexp.MustCompile(`\{\w+\}`)
-	election := i18n.Messages(English).For("election")
-	for key, text := range English {
+	election := english.For("election")
+	for key, text := range english {
 		isVariant := strings.Contains(key, "@")
 		isBetweenServers := strings.HasPrefix(key, "why.peer.") // explains a message of Zab, which no client takes part in
 		if !strings.HasPrefix(key, "why.") || isVariant || isBetweenServers {

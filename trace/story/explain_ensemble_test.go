@@ -19,7 +19,7 @@ func TestExplainRealEnsemble(t *testing.T) {
 	explain := func(from int) string {
 		c := tr.Cursor()
 		c.Seek(tr.Len())
-		return Teller{Catalogue: English}.Explain(c, from)
+		return Teller{}.Explain(c, from)
 	}
 	wantContains := func(text string, want ...string) {
 		t.Helper()

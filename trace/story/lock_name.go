@@ -19,14 +19,14 @@ func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
 	hold := change.New.Part
 	key, name := fact.LockPhrase(c.Trace(), hold.Lock)
 	if hold.Share == 0 {
-		return t.Catalogue.Say(key, "name", name)
+		return t.Say(key, "name", name)
 	}
 	resources := e.Text
 	if change.Acquires() || change.New.Phase == trace.Holding {
 		resources = requestedResources(c, e, change.Old.Since)
 	}
 	if resources == "" {
-		return t.Catalogue.Say(key+".place", "name", name)
+		return t.Say(key+".place", "name", name)
 	}
 	names := strings.Split(resources, ", ")
 	for i, name := range names {

@@ -28,10 +28,10 @@ func (t Teller) Status(c *trace.Cursor) string {
 	}
 	var parts []string
 	for _, lock := range locks[:min(len(locks), maxNamedLocks)] {
-		parts = append(parts, t.Catalogue.Say("standing.lock", "lock", lock, "status", t.lockStatus(c, v.Only(lock))))
+		parts = append(parts, t.Say("standing.lock", "lock", lock, "status", t.lockStatus(c, v.Only(lock))))
 	}
 	if more := len(locks) - maxNamedLocks; more > 0 {
-		parts = append(parts, t.Catalogue.Say(t.Catalogue.plural("standing.locks", more), "n", fmt.Sprint(more)))
+		parts = append(parts, t.Say(t.messages().Plural("standing.locks", more), "n", fmt.Sprint(more)))
 	}
 	return strings.Join(parts, " | ")
 }
@@ -69,15 +69,15 @@ func (t Teller) lockStatus(c *trace.Cursor, v *view.View) string {
 		}
 		who := c.Trace().Name(n)
 		if client.Kind == status.Waking {
-			parts = append(parts, t.Catalogue.Say("standing.wakes", "who", who))
+			parts = append(parts, t.Say("standing.wakes", "who", who))
 		} else if blockers := v.BlockingClaims(n); len(blockers) > 0 {
-			parts = append(parts, t.Catalogue.Say("standing.waits.for", "who", who, "owner", c.Trace().Name(blockers[len(blockers)-1].Owner)))
+			parts = append(parts, t.Say("standing.waits.for", "who", who, "owner", c.Trace().Name(blockers[len(blockers)-1].Owner)))
 		} else {
-			parts = append(parts, t.Catalogue.Say("standing.waits", "who", who))
+			parts = append(parts, t.Say("standing.waits", "who", who))
 		}
 	}
 	if more := waiting - maxNamedWaiters; more > 0 {
-		parts = append(parts, t.Catalogue.Say(t.Catalogue.plural("standing.more", more), "n", fmt.Sprint(more)))
+		parts = append(parts, t.Say(t.messages().Plural("standing.more", more), "n", fmt.Sprint(more)))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -94,7 +94,7 @@ var holderKeys = map[status.Kind]string{
 // queue, because recorded clients do not report when they acquire a lock.
 func (t Teller) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
 	if names := c.Trace().Names(c.Trace().Conflicting(v.State().Procs)); len(names) > 1 {
-		return []string{t.Catalogue.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
+		return []string{t.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
 	}
 	groups := map[string][]string{}
 	for n, client := range clients {
@@ -103,10 +103,10 @@ func (t Teller) holders(c *trace.Cursor, v *view.View, clients []status.Client) 
 		}
 	}
 	if len(groups) == 0 {
-		return []string{t.Catalogue.Say("standing.nobody")}
+		return []string{t.Say("standing.nobody")}
 	}
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
-		parts = append(parts, t.Catalogue.Say(t.Catalogue.plural(key, len(groups[key])), "who", List(groups[key])))
+		parts = append(parts, t.Say(t.messages().Plural(key, len(groups[key])), "who", List(groups[key])))
 	}
 	return parts
 }

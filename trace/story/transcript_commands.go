@@ -34,8 +34,8 @@ func (t Teller) Command(m *trace.Msg) string {
 		candidates = []string{key + ".error"}
 	}
 	for _, candidate := range candidates {
-		if t.Catalogue.message(candidate) != "" {
-			return t.Catalogue.Say(candidate, append([]string{"text", commandText(m)}, args...)...)
+		if t.messages()[candidate] != "" {
+			return t.Say(candidate, append([]string{"text", commandText(m)}, args...)...)
 		}
 	}
 	return m.Text
@@ -73,7 +73,7 @@ func isFailedRenewal(c *trace.Cursor, e *trace.Event) bool {
 func (t Teller) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, target string) string {
 	s, owner := c.State(), v.Owner()
 	if blockers := v.Blockers(n, target); blockers != nil {
-		return t.Catalogue.Say("wait.statement", "owner", c.Trace().Name(blockers[0].Owner), "name", target)
+		return t.Say("wait.statement", "owner", c.Trace().Name(blockers[0].Owner), "name", target)
 	}
 	args := []string{"channel", target, "owner", c.Trace().Name(owner)}
 	masters := view.Masters(s)
@@ -98,5 +98,5 @@ func (t Teller) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, tar
 	case v.ClaimOf(owner) != nil && v.ClaimOf(owner).Open: // the claim may be an advisory or table lock rather than a row
 		key = "wait.locked"
 	}
-	return t.Catalogue.Say(key, args...)
+	return t.Say(key, args...)
 }

@@ -71,9 +71,9 @@ func Width(t *trace.Trace) int {
 // A Teller turns events into transcript lines and explanations. Unless Detailed is set, the transcript omits
 // server-internal events, heartbeats and redundant lines.
 type Teller struct {
-	Catalogue Catalogue
-	Detailed  bool
-	Rows      bool // the trace's service is a database, whose locks are rows
+	Messages i18n.Messages // nil for English, in the terms of ZooKeeper
+	Detailed bool
+	Rows     bool // the trace's service is a database, whose locks are rows
 }
 
 // Tell returns the transcript line for e, which must be the event that the cursor has just passed. It returns false if
@@ -101,7 +101,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		if IsRepair(e) {
 			l.Sort, sign = Repair, "✓ "
 		}
-		l.Text = sign + t.Catalogue.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
+		l.Text = sign + t.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
 	case trace.Say:
 		l.Sort = Narrator
 		l.Text, ok = narrationLine(c, e)
@@ -121,7 +121,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		}
 	}
 	if ok && e.Inferred {
-		l.Text += t.Catalogue.Say("inferred")
+		l.Text += t.Say("inferred")
 	}
 	return l, ok
 }
@@ -138,9 +138,9 @@ func (t Teller) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMess
 	}
 	name := c.Trace().Name(leader)
 	if showsMessage {
-		l.Text = t.Catalogue.Say("elected.after", "message", l.Text, "who", name)
+		l.Text = t.Say("elected.after", "message", l.Text, "who", name)
 	} else {
-		*l = Line{At: e.At, Node: name, Text: t.Catalogue.Say("elected")}
+		*l = Line{At: e.At, Node: name, Text: t.Say("elected")}
 	}
 	l.Sort = Other
 	return true
@@ -173,7 +173,7 @@ func (t Teller) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 			return false
 		}
 		l.Sort, l.Arrow = Bad, "✗"
-		l.Text = t.Catalogue.Say("reply.lost", "what", t.Message(c, e))
+		l.Text = t.Say("reply.lost", "what", t.Message(c, e))
 		return true
 	case e.Kind == trace.Send:
 		l.Arrow = "→"
@@ -219,7 +219,7 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 	args := []string{"path", m.Path, "base", ShortName(m.Path), "text", m.Text, "name", ShortName(fact.CreatedPath(m)),
 		"op", Operation(m.Op.String()), "err", m.Err, "mode", t.createMode(m), "list", t.childList(m),
 		"n", fmt.Sprint(m.Number), "token", Token(m.Number)}
-	format := func(key string) string { return strings.TrimSpace(t.Catalogue.Say(key, args...)) }
+	format := func(key string) string { return strings.TrimSpace(t.Say(key, args...)) }
 	if m.IsCommand() {
 		return t.Command(m)
 	}
@@ -240,9 +240,9 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 			return format(key + ".version")
 		case m.Op == trace.Create && m.Text != "":
 			return format("request.create.data")
-		case m.Watch && t.Catalogue.has(key+".watch"):
+		case m.Watch && t.messages().Has(key+".watch"):
 			return format(key + ".watch")
-		case t.Catalogue.has(key):
+		case t.messages().Has(key):
 			return format(key)
 		}
 		return format("request.other")
@@ -257,7 +257,7 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 	case trace.Accessed:
 		return t.describeAccessReply(c, e)
 	case trace.Upkeep:
-		return format(t.Catalogue.plural("request.upkeep", int(m.Number)))
+		return format(t.messages().Plural("request.upkeep", int(m.Number)))
 	case trace.UpkeepDone:
 		return format("reply.upkeep")
 	case trace.Close:
@@ -296,7 +296,7 @@ func (t Teller) describeReply(m *trace.Msg, format func(key string) string) stri
 		return format("reply.error")
 	case m.Op == trace.Get && m.Text == "": // the data is null or was not recorded
 		return format("reply.get.bare")
-	case t.Catalogue.has(key):
+	case t.messages().Has(key):
 		return format(key)
 	}
 	return format("reply.other")
@@ -306,10 +306,10 @@ func (t Teller) describeReply(m *trace.Msg, format func(key string) string) stri
 func (t Teller) createMode(m *trace.Msg) string {
 	var flags []string
 	if m.Mode != trace.NoZnode {
-		flags = append(flags, t.Catalogue.Say("mode."+m.Mode.String()))
+		flags = append(flags, t.Say("mode."+m.Mode.String()))
 	}
 	if m.Append {
-		flags = append(flags, t.Catalogue.Say("mode.append"))
+		flags = append(flags, t.Say("mode.append"))
 	}
 	return i18n.JoinSentences(flags...)
 }
@@ -321,7 +321,7 @@ func (t Teller) childList(m *trace.Msg) string {
 		names[i] = ShortName(name)
 	}
 	if len(names) < int(m.Number) {
-		return t.Catalogue.Say("list.more", "names", strings.Join(names, " "), "n", fmt.Sprint(m.Number))
+		return t.Say("list.more", "names", strings.Join(names, " "), "n", fmt.Sprint(m.Number))
 	}
 	return "[" + strings.Join(names, " ") + "]"
 }
@@ -340,9 +340,9 @@ func (t Teller) describeWork(c *trace.Cursor, e *trace.Event) string {
 	w, tr := &e.Work, c.Trace()
 	mode := ""
 	if m := c.State().Reports[e.Node].Mode; m != trace.NoMode {
-		mode = t.Catalogue.Say("server." + m.String())
+		mode = t.Say("server." + m.String())
 	}
-	return t.Catalogue.Say("work."+w.What.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
+	return t.Say("work."+w.What.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
 		"count", fmt.Sprint(w.Count), "n", fmt.Sprint(w.Of), "zxid", Zxid(w.Number), "mode", mode)
 }
 
@@ -352,7 +352,7 @@ func (t Teller) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string 
 	if setter == trace.NoNode {
 		return t.describeWork(c, e)
 	}
-	return t.Catalogue.Say("expired.tokenless", "key", e.Work.Path, "who", c.Trace().Name(setter))
+	return t.Say("expired.tokenless", "key", e.Work.Path, "who", c.Trace().Name(setter))
 }
 
 // describeNotice describes a watch event and, if the trace records it, the request or session expiry that triggered the
@@ -360,7 +360,7 @@ func (t Teller) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string 
 func (t Teller) describeNotice(c *trace.Cursor, e *trace.Event, args []string) string {
 	tr := c.Trace()
 	key := "notice"
-	args = append(args, "event", t.Catalogue.Say("event."+e.Msg.Op.String()))
+	args = append(args, "event", t.Say("event."+e.Msg.Op.String()))
 	send := *e
 	if e.Kind != trace.Send && e.Cause >= 0 {
 		send = c.At(e.Cause)
@@ -387,7 +387,7 @@ func (t Teller) describeNotice(c *trace.Cursor, e *trace.Event, args []string) s
 			key = "notice.because.set"
 		}
 	}
-	return t.Catalogue.Say(key, args...)
+	return t.Say(key, args...)
 }
 
 func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
@@ -399,33 +399,33 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		if !t.Detailed {
 			return false // the first request already implies this phase
 		}
-		l.Text = t.Catalogue.Say("phase.acquiring", "lock", t.lockName(c, e))
+		l.Text = t.Say("phase.acquiring", "lock", t.lockName(c, e))
 	case trace.Holding:
 		if !fact.IsAcquisition(e) {
 			return t.recoveryLine(e, l)
 		}
 		l.Sort = Hold
-		l.Text = t.Catalogue.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text))
+		l.Text = t.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text))
 		if len(c.Trace().Places) > 1 {
 			state = view.At(c).Only(p.Part.Lock).State()
 		}
 		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
 			l.Sort = Bad
-			l.Text = t.Catalogue.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text), "count", fmt.Sprint(len(holders)),
+			l.Text = t.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text), "count", fmt.Sprint(len(holders)),
 				"names", i18n.JoinItems(c.Trace().Names(holders)...))
 		}
 	case trace.Releasing:
-		l.Text = t.Catalogue.Say("phase.releasing", "lock", t.lockName(c, e))
+		l.Text = t.Say("phase.releasing", "lock", t.lockName(c, e))
 	case trace.Running:
-		l.Text = t.Catalogue.Say("phase.running", "what", e.Text)
+		l.Text = t.Say("phase.running", "what", e.Text)
 	case trace.Failed:
 		l.Sort = Bad
-		l.Text = t.Catalogue.Say("phase.failed", "why", i18n.Reason(e.Text))
+		l.Text = t.Say("phase.failed", "why", i18n.Reason(e.Text))
 	case trace.Done:
 		if !t.Detailed {
 			return false
 		}
-		l.Text = t.Catalogue.Say("phase.done")
+		l.Text = t.Say("phase.done")
 	default:
 		return t.recoveryLine(e, l)
 	}
@@ -436,9 +436,9 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
 	switch {
 	case fact.EndsInGivingUp(e):
-		l.Text = t.Catalogue.Say("phase.gives.up")
+		l.Text = t.Say("phase.gives.up")
 	case e.Text != "":
-		l.Text = t.Catalogue.Say("phase.goes.on", "why", i18n.Reason(e.Text))
+		l.Text = t.Say("phase.goes.on", "why", i18n.Reason(e.Text))
 	}
 	return e.Text != ""
 }
@@ -449,17 +449,17 @@ func (t Teller) describeWait(c *trace.Cursor, n trace.Node) string {
 	v := view.At(c)
 	switch w := v.Wait(n); {
 	case w.Way == view.WatchesData:
-		return t.Catalogue.Say("wait.change", "base", ShortName(w.On))
+		return t.Say("wait.change", "base", ShortName(w.On))
 	case w.Way == view.WatchesChildren:
-		return t.Catalogue.Say("wait.children", "path", w.On)
+		return t.Say("wait.children", "path", w.On)
 	case w.Way == view.Watches && w.Claim.Ends == trace.Forever:
-		return t.Catalogue.Say("wait.nobody", "base", ShortName(w.On))
+		return t.Say("wait.nobody", "base", ShortName(w.On))
 	case w.Way == view.Watches:
-		return t.Catalogue.Say("wait.owner", "owner", c.Trace().Name(w.Claim.Owner), "base", ShortName(w.On))
+		return t.Say("wait.owner", "owner", c.Trace().Name(w.Claim.Owner), "base", ShortName(w.On))
 	case w.Way == view.Listens || w.Way == view.Pops || w.Way == view.Polls && len(view.Masters(c.State())) > 0:
 		return t.describeKeyWait(c, n, v, w.On)
 	}
-	return t.Catalogue.Say("wait")
+	return t.Say("wait")
 }
 
 // sessionLine fills in l for a change in a client's view of its session, and reports whether to show it.
@@ -499,7 +499,7 @@ func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 	}
 	session := c.State().Sessions[change.New.Session]
-	l.Text = t.Catalogue.Say(key, "timeout", t.Seconds(time.Duration(session.Timeout)*time.Millisecond))
+	l.Text = t.Say(key, "timeout", t.Seconds(time.Duration(session.Timeout)*time.Millisecond))
 	return true
 }
 
@@ -513,7 +513,7 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	who := c.Trace().Name(e.Peer)
 	if e.Key != "" {
 		since := c.At(max(0, e.Cause)).At
-		return t.Catalogue.Say("expired.key", "who", who, "key", e.Key, "since", since.String(), "time", t.Seconds(e.At.Sub(since)))
+		return t.Say("expired.key", "who", who, "key", e.Key, "since", since.String(), "time", t.Seconds(e.At.Sub(since)))
 	}
 	timeout, former := fact.ExpiredSession(c.Trace(), c.State(), e)
 	cause := c.At(max(0, e.Cause))
@@ -530,9 +530,9 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	if former {
 		key += ".former"
 	}
-	text := t.Catalogue.Say(key, "who", who, "since", cause.At.String(), "silence", t.Seconds(silence))
+	text := t.Say(key, "who", who, "since", cause.At.String(), "silence", t.Seconds(silence))
 	if deleted := fact.DeletedZnodes(c, e); len(deleted) > 0 {
-		text = t.Catalogue.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
+		text = t.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
 	}
 	return text
 }
@@ -540,5 +540,5 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 // Seconds formats a duration in seconds, with up to three decimals and no trailing zeros.
 func (t Teller) Seconds(d time.Duration) string {
 	s := strings.TrimRight(strings.TrimRight(fmt.Sprintf("%.3f", d.Seconds()), "0"), ".")
-	return t.Catalogue.Say("duration.seconds", "n", s)
+	return t.Say("duration.seconds", "n", s)
 }

@@ -21,12 +21,12 @@ func (t Teller) describeProposal(c *trace.Cursor, e *trace.Event) string {
 	var what string
 	switch from := fact.Origin(c, *e); {
 	case fact.ProposesExpiry(c, e):
-		what = t.Catalogue.Say("peer.expires")
+		what = t.Say("peer.expires")
 	case from.Kind == trace.Expired || from.N == e.N:
 	case from.Msg.Class == trace.Open:
-		what = t.Catalogue.Say("peer.opens")
+		what = t.Say("peer.opens")
 	case from.Msg.Class == trace.Close:
-		what = t.Catalogue.Say("peer.closes")
+		what = t.Say("peer.closes")
 	default:
 		what = Operation(from.Msg.Op.String())
 	}
@@ -40,7 +40,7 @@ func (t Teller) describeProposal(c *trace.Cursor, e *trace.Event) string {
 func (t Teller) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
 	if m.Class == trace.PeerPing {
-		return t.Catalogue.Say("peer.ping")
+		return t.Say("peer.ping")
 	}
 	who := c.Trace().Name(m.About)
 	args := []string{"text", m.Text, "zxid", Zxid(m.Zxid), "epoch", Epoch(m.Zxid), "number", strconv.FormatInt(m.Number, 10), "who", who, "what", ""}
@@ -55,8 +55,8 @@ func (t Teller) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
 	case m.Op == trace.AnnounceLeader && m.About == sender(e):
 		key += ".itself"
 	}
-	if e.Kind == trace.Send && t.Catalogue.message(key+".send") != "" {
+	if e.Kind == trace.Send && t.messages()[key+".send"] != "" {
 		key += ".send"
 	}
-	return t.Catalogue.Say(key, args...)
+	return t.Say(key, args...)
 }

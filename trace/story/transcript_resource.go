@@ -22,7 +22,7 @@ func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 	case m.Op == trace.Get && m.Number != 0:
 		key += ".holds"
 	}
-	return t.Catalogue.Say(key, "sum", fmt.Sprint(m.Number), "lost", lost, "resource", c.Trace().Name(sender(e)))
+	return t.Say(key, "sum", fmt.Sprint(m.Number), "lost", lost, "resource", c.Trace().Name(sender(e)))
 }
 
 // answeredToken returns the fencing token of the access that the message of e answers, or 0 if the trace does not show it.
@@ -45,7 +45,7 @@ func replySendIndex(e *trace.Event) int {
 func (t Teller) describeLostDeposits(tr *trace.Trace, shares []view.Share) string {
 	var deposits []string
 	for _, s := range shares {
-		deposits = append(deposits, t.Catalogue.Say("account.share", "who", tr.Name(s.Node), "sum", fmt.Sprint(s.Lost)))
+		deposits = append(deposits, t.Say("account.share", "who", tr.Name(s.Node), "sum", fmt.Sprint(s.Lost)))
 	}
 	if len(deposits) == 0 {
 		return ""

@@ -49,10 +49,9 @@ func (w wording) sentence(f *fact.Fact) string {
 	return text
 }
 
-// format fills in a fact's message, without its general explanation if the fact recurs. A message that was written for
-// another release may have a placeholder that no longer exists, and is then replaced by the English one.
+// format fills in a fact's message, without its general explanation if the fact recurs.
 func (w wording) format(f *fact.Fact, key string) string {
-	message := w.Catalogue.message(key)
+	message := w.messages()[key]
 	if event, _, explains := strings.Cut(message, "{once}"); explains && fact.Recurs(w.cursor, f) {
 		message = event
 	}
@@ -60,16 +59,13 @@ func (w wording) format(f *fact.Fact, key string) string {
 	var args []string
 	for _, name := range placeholders {
 		value := w.value(f, name)
-		if value == "{"+name+"}" && English.has(key) && w.Catalogue.message(key) != English[key] {
-			w.Catalogue = English
-			return w.format(f, key)
-		}
 		if quotesMessage(f, name) {
 			value = simclock.Relative(value) // as in the picture
 		}
 		args = append(args, name, value)
 	}
-	return strings.TrimSpace(Catalogue{key: message}.Say(key, args...))
+	text, _ := i18n.Expand(message, args...)
+	return strings.TrimSpace(text)
 }
 
 // quotesMessage reports whether a placeholder stands for what a client and a server have exchanged.
@@ -82,20 +78,20 @@ func (w wording) key(f *fact.Fact) (key string) {
 	kind := f.Kind
 	for ; ; kind = kind.Parent {
 		key = "why." + strings.Replace(kind.Name, "*", f.Variant, 1)
-		if kind.Parent == nil || w.Catalogue.has(key) && (kind.Shared || len(f.Who) < 2) {
+		if kind.Parent == nil || w.messages().Has(key) && (kind.Shared || len(f.Who) < 2) {
 			break
 		}
 	}
-	if variant := key + "." + string(f.Next); w.Catalogue.has(variant) {
+	if variant := key + "." + string(f.Next); w.messages().Has(variant) {
 		key = variant
 	}
-	if variant := key + ".tick"; w.cursor.Trace().Tick > 0 && w.Catalogue.has(variant) {
+	if variant := key + ".tick"; w.cursor.Trace().Tick > 0 && w.messages().Has(variant) {
 		key = variant
 	}
 	if kind.Shared {
-		return w.Catalogue.plural(key, len(f.Who))
+		return w.messages().Plural(key, len(f.Who))
 	}
-	return w.Catalogue.plural(key, f.Count)
+	return w.messages().Plural(key, f.Count)
 }
 
 // value returns the text for a placeholder. Names in one case are synonyms, which make a message easier to read.
@@ -134,9 +130,9 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 		return w.lockName(w.cursor, &e)
 	case "some_lock":
 		if len(w.cursor.Trace().Places) > 1 {
-			return w.Catalogue.Say("lock.any")
+			return w.Say("lock.any")
 		}
-		return w.Catalogue.Say("lock")
+		return w.Say("lock")
 
 	case "count":
 		return fmt.Sprint(f.Count)
@@ -198,7 +194,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 
 // fragment formats a message that is the value of a placeholder, in the form that suits the count {n}.
 func (w wording) fragment(name string, n int, args ...string) string {
-	return w.Catalogue.Say(w.Catalogue.plural("why.fragment."+name, n), append(args, "n", fmt.Sprint(n))...)
+	return w.Say(w.messages().Plural("why.fragment."+name, n), append(args, "n", fmt.Sprint(n))...)
 }
 
 // children lists the names in a getChildren reply, or counts them if the trace has truncated the list or many clients get it.

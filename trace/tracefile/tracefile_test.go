@@ -240,7 +240,7 @@ func TestLegacyTranscripts(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		var got bytes.Buffer
-		story.Write(&got, tr, story.Teller{Catalogue: story.English}, nil)
+		story.Write(&got, tr, story.Teller{}, nil)
 		golden := strings.TrimSuffix(name, ".trace") + ".txt"
 		if *update {
 			if err := os.WriteFile(golden, got.Bytes(), 0o666); err != nil {
@@ -545,7 +545,7 @@ func checkFile(t *testing.T, file []byte) {
 	if err := trace.WriteJSON(io.Discard, got); err != nil {
 		t.Fatal(err)
 	}
-	teller := story.Teller{Catalogue: story.English, Detailed: true}
+	teller := story.Teller{Detailed: true}
 	if err := story.Write(io.Discard, got, teller, func(_ story.Sort, line string) string { return line }); err != nil {
 		t.Fatal(err)
 	}

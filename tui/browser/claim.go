@@ -27,7 +27,7 @@ func claimEntries(lessons []*entry) ([]*entry, error) {
 				return nil, err
 			}
 		}
-		e := &entry{chapter: English.Say("claims"), claim: &c}
+		e := &entry{chapter: messages.English().T("claims"), claim: &c}
 		e.setRun(r, byName[r.Lesson])
 		entries = append(entries, e)
 	}
@@ -37,7 +37,7 @@ func claimEntries(lessons []*entry) ([]*entry, error) {
 // setRun configures a claim's entry to play run r of scenario s, with the text of the claim as the title.
 func (e *entry) setRun(r *claims.Run, s *scenarios.Scenario) {
 	titled := *s
-	titled.Title, titled.Goal, titled.Tags = e.claim.Says, English.Say("claims.ask"), nil
+	titled.Title, titled.Goal, titled.Tags = e.claim.Says, messages.English().T("claims.ask"), nil
 	titled.Questions = nil
 	e.scenario, e.values = &titled, r.Set
 }

@@ -135,7 +135,7 @@ func expandPath(typed string) string {
 
 // addFile adds a scenario file to the list, replacing any earlier entry for the same file, and selects it.
 func (m *Model) addFile(s *scenarios.Scenario) {
-	e := &entry{scenario: s, chapter: English.Say("own")}
+	e := &entry{scenario: s, chapter: messages.English().T("own")}
 	at := len(m.entries)
 	for i, old := range m.entries {
 		if old.lesson == "" && absPath(old.scenario.File) == absPath(s.File) {

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/trace/story"
+	"lockstep/internal/i18n"
 	"lockstep/tui/internal/barview"
 	"lockstep/tui/look"
 )
@@ -152,7 +152,7 @@ func (r *row) barRole(column int) look.Role {
 
 // Lines renders the chart in w cells: a header with the locks' names, then a line for each requested client count and
 // each crossover, then any crossover notes that do not fit beside the bars. If log is true, the scale is logarithmic.
-func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) []string {
+func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []string {
 	const labelWidth = 8
 	column := max(0, w-labelWidth) / max(1, len(c.Names))
 	digits, maxCount := 1, 1
@@ -162,7 +162,7 @@ func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) [
 			digits = max(digits, len(strconv.Itoa(count)))
 		}
 	}
-	head := l.Fit(l.Paint(look.Faint, messages.Say("chart.n")), labelWidth)
+	head := l.Fit(l.Paint(look.Faint, messages.T("chart.n")), labelWidth)
 	for _, name := range c.Names {
 		head += l.Fit(l.Paint(look.Title, l.Cut(name, column-1)), column)
 	}
@@ -179,7 +179,7 @@ func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) [
 			line = l.Fit(line, labelWidth+i*column) + cell
 		}
 		for _, cross := range crossovers {
-			note := "  " + l.Signs.ToLeft + " " + messages.Say("chart.turn", "name", cross.name)
+			note := "  " + l.Signs.ToLeft + " " + messages.T("chart.turn", "name", cross.name)
 			switch {
 			case cross.clients != r.clients:
 			case look.Width(line)+look.Width(note) <= w:
@@ -188,7 +188,7 @@ func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) [
 				if mark := "  " + l.Signs.ToLeft; look.Width(line)+look.Width(mark) <= w {
 					line += l.Paint(look.Holder, mark)
 				}
-				below = append(below, l.Paint(look.Holder, l.Signs.ToLeft+" "+l.Transliterate(messages.Say("chart.turn.at", "n", strconv.Itoa(cross.clients), "name", cross.name))))
+				below = append(below, l.Paint(look.Holder, l.Signs.ToLeft+" "+l.Transliterate(messages.T("chart.turn.at", "n", strconv.Itoa(cross.clients), "name", cross.name))))
 			}
 		}
 		lines = append(lines, l.Fit(line, w))
@@ -200,18 +200,18 @@ func (c *Chart) Lines(l *look.Look, messages story.Catalogue, w int, log bool) [
 }
 
 // cell renders a bar and its count in at most w cells. If both do not fit, it omits the bar.
-func (c *Chart) cell(l *look.Look, messages story.Catalogue, count int, fraction float64, w, digits int, role look.Role) string {
+func (c *Chart) cell(l *look.Look, messages i18n.Messages, count int, fraction float64, w, digits int, role look.Role) string {
 	switch count {
 	case Unknown:
 		return l.Cut(l.Paint(look.Faint, l.Signs.Ellipsis), w)
 	case Failed:
-		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.Say("chart.failed")), w)
+		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.T("chart.failed")), w)
 	case Stuck:
-		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.Say("chart.stuck")), w)
+		return l.Cut(l.Paint(look.Bad, l.Signs.Fault+" "+messages.T("chart.stuck")), w)
 	case Refused:
-		return l.Cut(l.Paint(look.Faint, messages.Say("chart.refused")), w)
+		return l.Cut(l.Paint(look.Faint, messages.T("chart.refused")), w)
 	case Incomparable:
-		return l.Cut(l.Paint(look.Faint, messages.Say("chart.incomparable")), w)
+		return l.Cut(l.Paint(look.Faint, messages.T("chart.incomparable")), w)
 	}
 	text := strconv.Itoa(count)
 	room := w - digits - 1

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/trace/story"
+	"lockstep/internal/i18n"
 	"lockstep/tui/look"
 )
 
-var testMessages = story.Catalogue{"chart.n": "     n", "chart.turn": "{name} from here", "chart.turn.at": "{name} from {n}", "chart.failed": "failed",
+var testMessages = i18n.Messages{"chart.n": "     n", "chart.turn": "{name} from here", "chart.turn.at": "{name} from {n}", "chart.failed": "failed",
 	"chart.incomparable": "not comparable"}
 
 // fill measures every cell that the chart requests, and returns the sizes in the order requested.

@@ -56,7 +56,7 @@ func Simulated(name string, s *scenarios.Scenario, values map[string]string, see
 // judgedRun simulates a plan. It keeps the events only if a client waits or fails, because only they show why.
 func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.Recording, error) {
 	const maxEvents = 2_000_000 // bounds the memory
-	world, err := scenarios.Simulate(plan.Setup(seed, false), false)
+	world, err := scenarios.Simulate(plan.Setup(seed, false))
 	if err != nil {
 		return nil, err
 	}

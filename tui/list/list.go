@@ -6,14 +6,10 @@ import (
 	"strconv"
 
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
 	"lockstep/tui/look"
 )
 
 var msg = i18n.Area("tui")
-
-// English holds the messages of lists, by key.
-var English = story.Catalogue(msg.English())
 
 // Lines maps the lines of a box to the list rows drawn on them.
 type Lines struct {

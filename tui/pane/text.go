@@ -21,13 +21,14 @@ func (m *Moment) messages() i18n.Messages {
 	return paneText.All()
 }
 
-// label formats the message with the given key. The catalogue of m.Teller takes precedence over the pane's own
-// messages.
+// label formats the message with the given key, which belongs to the panes or to the transcript.
 func (m *Moment) label(key string, pairs ...string) string {
-	if _, ok := m.Teller.Catalogue[key]; ok {
-		return m.Teller.Catalogue.Say(key, pairs...)
+	messages := m.messages()
+	if !messages.Has(key) {
+		return m.Teller.Say(key, pairs...)
 	}
-	return story.Catalogue(m.messages()).Say(key, pairs...)
+	text, _ := i18n.FormatPartial(messages, key, pairs...)
+	return text
 }
 
 // forms returns the forms of a message (see [textForms]). It splits the message before substituting the values, so that

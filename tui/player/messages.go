@@ -2,14 +2,10 @@ package player
 
 import (
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
 	"lockstep/tui/look"
 )
 
 var msg = i18n.Area("player")
-
-// English holds the messages of the player, by key.
-var English = story.Catalogue(msg.English())
 
 // format formats a message from the player's catalogue. The pairs alternate between placeholder names and values.
 func format(l *look.Look, key string, pairs ...string) string {

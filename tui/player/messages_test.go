@@ -25,11 +25,11 @@ func TestCatalogueMatchesUsage(t *testing.T) {
 	}
 	src := all.String()
 	for _, m := range regexp.MustCompile(`(?:format|phraseOf)\((?:l, |\w+\.look, )?"([a-z.]+)"`).FindAllStringSubmatch(src, -1) {
-		if English[m[1]] == "" {
+		if msg.English()[m[1]] == "" {
 			t.Errorf("the catalogue has no %q", m[1])
 		}
 	}
-	for key := range English {
+	for key := range msg.English() {
 		if !strings.Contains(src, `"`+key+`"`) {
 			t.Errorf("message %q is unused", key)
 		}

@@ -85,10 +85,6 @@ func (s *Store) Notice() string {
 	return s.notice
 }
 
-// Fresh reports whether the user appears to be new: no lesson has any progress, and the file was neither unreadable nor
-// written by a newer version.
-func (s *Store) Fresh() bool { return len(s.lessons) == 0 && !s.newer && s.notice == "" }
-
 // Of returns the state of a lesson.
 func (s *Store) Of(lesson string) State { return s.lessons[lesson] }
 

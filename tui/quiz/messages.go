@@ -2,14 +2,10 @@ package quiz
 
 import (
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
 	"lockstep/tui/look"
 )
 
 var msg = i18n.Area("quiz")
-
-// English holds the messages of the quiz, by key.
-var English = story.Catalogue(msg.English())
 
 // Format formats a message in the character set of l. The pairs alternate between placeholder names and values.
 func Format(l *look.Look, key string, pairs ...string) string {

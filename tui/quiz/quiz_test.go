@@ -90,14 +90,14 @@ func TestNumericChoices(t *testing.T) {
 // Every message in the catalogue is used.
 func TestAllMessagesAreUsed(t *testing.T) {
 	var src strings.Builder
-	for _, name := range []string{"sheet.go", "question.go", "deprecated.go", "../player/predict.go", "../player/quiz.go", "../compare/quiz.go"} {
+	for _, name := range []string{"sheet.go", "question.go", "../player/predict.go", "../player/quiz.go", "../compare/quiz.go"} {
 		text, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		src.Write(text)
 	}
-	for key := range English {
+	for key := range msg.English() {
 		if !strings.Contains(src.String(), `"`+key+`"`) {
 			t.Errorf("message %q is unused", key)
 		}

@@ -85,16 +85,6 @@ func (s *Sheet) Shares(other *Sheet, i int) bool {
 		slices.Equal(s.Questions[i].Choices, other.Questions[i].Choices)
 }
 
-// ChangesBetween reports whether a question is asked or its answer revealed between two event counts.
-func (s *Sheet) ChangesBetween(from, to int) bool {
-	for i, q := range s.Questions {
-		if !q.Withdrawn && (q.Event >= from && q.Event < to || s.revealAt[i] > from && s.revealAt[i] <= to) {
-			return true
-		}
-	}
-	return false
-}
-
 // Verdicts renders the correct answers that the run reveals after exactly n events, each with the user's answer, if
 // any, and an explanation. A question that the user has jumped past is shown before its answer.
 func (s *Sheet) Verdicts(l *look.Look, n, w int) []string {

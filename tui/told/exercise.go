@@ -3,33 +3,15 @@ package told
 import (
 	"strings"
 
-	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
 	"lockstep/lock"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/linediff"
 	"lockstep/tui/look"
 	"lockstep/tui/pane"
 )
 
 var exerciseText = i18n.Area("exercise")
-
-// Introduction returns the definitions that a newcomer needs before the first step of a run. It returns nil unless the
-// run is a lesson about ZooKeeper.
-//
-// Deprecated: Use the Words of a [Walkthrough], whose steps introduce each term when it is needed.
-func Introduction(rec *scenarios.Recording) []Term {
-	if !course.IsLesson(rec.Plan.Scenario) || !traits.Of(rec.Trace).Tree {
-		return nil
-	}
-	terms := []Term{{Name: exerciseText.T("zookeeper"), Means: exerciseText.T("zookeeper.means")}}
-	for _, key := range []string{"znode", "session", "ephemeral"} {
-		terms = append(terms, Term{Name: glossaryText.T(key), Means: glossaryText.T(key + ".means")})
-	}
-	return terms
-}
 
 // Hints returns the hints of the run's exercise, numbered and in Markdown.
 func (e *End) Hints() []string { return exercise.Hints(e.Plan, nil) }

@@ -94,13 +94,6 @@ func Needs(p pane.Pane, moment *pane.Moment) bool {
 // maxNarrationEvents is the number of events at the start of a step that are searched for narration.
 const maxNarrationEvents = 100
 
-// Note is like [PaneSchedule.Observe], but schedules the pane if text mentions its subject.
-func (s PaneSchedule) Note(p int, shown pane.Pane, moment *pane.Moment, text string) {
-	if n := moment.N(); s[p] > n && Mentions(shown, moment, text) {
-		s[p] = n
-	}
-}
-
 // eventsUntil returns the number of events up to and including the first event that satisfies pred. It returns Never if
 // there is no such event among the first MaxScannedEvents.
 func eventsUntil(t *trace.Trace, pred func(*trace.Event) bool) int {

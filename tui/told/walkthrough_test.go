@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
+	"lockstep/trace"
 	"lockstep/trace/story"
 	"lockstep/tui/pane"
 	"lockstep/tui/told"
@@ -78,15 +79,15 @@ func TestRedisLessonsDefineNoZooKeeperTerm(t *testing.T) {
 }
 
 func TestPanesDoNotDependOnBuiltInText(t *testing.T) {
-	keywords := story.Catalogue{}
-	for key := range story.English {
+	keywords := i18n.Messages{}
+	for key := range story.Of(trace.New(false)).Messages {
 		keywords[key] = "znode session key lease leader requests"
 	}
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		panes, _ := told.Panes(rec)
 		for i, step := range told.NewWalkthrough(rec, nil).Steps() {
-			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Teller: story.Teller{Catalogue: keywords}}
+			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Teller: story.Teller{Messages: keywords}}
 			for _, p := range panes {
 				if told.Needs(p, reworded) != pane.Relevant(p, step.Moment) {
 					t.Errorf("%s step %d: the %s pane depends on wording", lesson, i+1, p.Name())

@@ -279,7 +279,7 @@ func (r *trial) add(e *trace.Event) {
 	}
 }
 
-var narrator = story.Teller{Catalogue: story.English}
+var narrator = story.Teller{}
 
 // lines returns the transcript without timestamps, which would depend on the machine's speed.
 func (r *trial) lines() (lines []string) {

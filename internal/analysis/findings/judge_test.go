@@ -274,7 +274,7 @@ func TestRunWithoutEvents(t *testing.T) {
 	notJudged := 0
 	for _, test := range ruleTests {
 		whole := record(t, test.scenario)
-		world, err := scenarios.Simulate(whole.Plan.Setup(0, false), false)
+		world, err := scenarios.Simulate(whole.Plan.Setup(0, false))
 		if err != nil {
 			t.Fatal(err)
 		}

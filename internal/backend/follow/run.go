@@ -176,7 +176,7 @@ func (r *Run) differ(d realverdict.Difference) {
 }
 
 // Conclude returns the real trace and its verdict. See [scenarios.Recording.Confirm].
-func (r *Run) Conclude(map[string]int) (*trace.Trace, *realverdict.Verdict, error) {
+func (r *Run) Conclude() (*trace.Trace, *realverdict.Verdict, error) {
 	end := r.findEnd()
 	if err := cmp.Or(r.ctx.Err(), r.err); err != nil {
 		return nil, nil, err

@@ -99,7 +99,7 @@ func TestScenariosMatchSimulator(t *testing.T) {
 				defer cancel()
 				p := loadPlan(t, file, nil)
 				must(t, CheckPlan(p))
-				simulated, err := scenarios.Simulate(p.Setup(0, true), false)
+				simulated, err := scenarios.Simulate(p.Setup(0, true))
 				must(t, err)
 				defer simulated.Close()
 				for _, b := range []scenarios.Backend{simulated, openWorld(t, p.Setup(0, true))} {

@@ -188,7 +188,7 @@ func (r *Replay) shortened(ctx context.Context) (*Replay, error) {
 	if short.skipped == 0 {
 		return r, nil
 	}
-	simulation, err := scenarios.Simulate(r.Plan.Setup(r.simulated.Seed, true), false)
+	simulation, err := scenarios.Simulate(r.Plan.Setup(r.simulated.Seed, true))
 	if err != nil {
 		return nil, err
 	}

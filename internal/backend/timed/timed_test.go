@@ -95,7 +95,7 @@ func (s standIn) repeat(t *testing.T, rec *scenarios.Recording, changes ...func(
 	for _, change := range changes {
 		change(&setup)
 	}
-	s.Simulation = must(scenarios.Simulate(setup, false))
+	s.Simulation = must(scenarios.Simulate(setup))
 	defer s.Close()
 	return must(replay.Run(t.Context(), s, "The stand-in", nil))
 }
@@ -243,7 +243,7 @@ func TestRepetitionClaimsNoEnding(t *testing.T) {
 
 func TestRunStopsWhenCanceled(t *testing.T) {
 	replay := must(timed.Prepare(t.Context(), open(t, crashedLeader)))
-	simulation := must(scenarios.Simulate(replay.Plan.Setup(0, true), false))
+	simulation := must(scenarios.Simulate(replay.Plan.Setup(0, true)))
 	defer simulation.Close()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -273,7 +273,7 @@ func TestProgressNamesWhatTheOutcomeAwaits(t *testing.T) {
 		"to expire":             open(t, crashedLeader, "crash c1"),
 	} {
 		replay := must(timed.Prepare(t.Context(), rec))
-		simulation := must(scenarios.Simulate(replay.Plan.Setup(rec.Seed, true), false))
+		simulation := must(scenarios.Simulate(replay.Plan.Setup(rec.Seed, true)))
 		defer simulation.Close()
 		var lines []string
 		must(replay.Run(t.Context(), simulation, "", func(line string) { lines = append(lines, line) }))

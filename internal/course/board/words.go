@@ -17,7 +17,7 @@ import (
 
 var logText = i18n.Area("board")
 
-func seconds(d time.Duration) string { return story.Teller{Catalogue: story.English}.Seconds(d) }
+func seconds(d time.Duration) string { return story.Teller{}.Seconds(d) }
 
 // describeRequest returns a phrase for a request to the given server.
 func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {

@@ -36,9 +36,6 @@ func Label(name string) string { return messages.T("label." + name) }
 // Legend returns a screen's key bar as a line of text, for a page.
 func Legend(s *keys.Screen) string { return barLine(s, keys.InProse, " · ") }
 
-// PlainBar returns a screen's key bar as a line of text, for a terminal.
-func PlainBar(s *keys.Screen) string { return barLine(s, keys.InBar, "   ") }
-
 func barLine(s *keys.Screen, keyName func(string) string, separator string) string {
 	var entries []string
 	for _, a := range s.Bar {

@@ -322,13 +322,3 @@ func (cs Calls) notes() (before, after []string) {
 	}
 	return []string{payloadText.N("calls.unlisted", cs.Unlisted, "count", count)}, nil
 }
-
-// CommandForms returns the line that shows the scene's calls in full, or nil if it has none.
-//
-// Deprecated: A picture fits the calls to its own room.
-func (s *Scene) CommandForms() []string {
-	if s.calls.IsEmpty() {
-		return nil
-	}
-	return []string{s.calls.Text()}
-}

@@ -1,5 +1,5 @@
 // Package compat holds the tests that keep Lockstep compatible with its releases: saved runs, links, scenario and
-// recipe files, exported Go names and JSON keys. The command line is checked in cmd/lockstep. The package is intended
+// recipe files, the documented Go programs and JSON keys. The command line is checked in cmd/lockstep. The package is intended
 // for Lockstep's own use.
 //
 // The files in testdata were written by released builds. Add to them at a release; never regenerate them to make a test

@@ -1,17 +1,12 @@
 package compat
 
 import (
-	"encoding/json"
-	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // shownNarration returns the script's narration among the first n events.
@@ -48,38 +43,5 @@ func TestReleasedLinksKeepNarrationBeforeMove(t *testing.T) {
 	edited, _, err := lesson.WithPlan(t.Context(), must(lesson.Plan.WithScript("mine.star", herd.Plan.Recipe.Inlined()))(t), nil)
 	if got := shownNarration(must(edited, err)(t), at); len(got) > 0 {
 		t.Errorf("an edited lock keeps the narration %q", got)
-	}
-}
-
-// unformatted matches a message key or a placeholder.
-var unformatted = regexp.MustCompile(`\b(why|standing|phase|request|reply|wait|peer|work|expired)\.[a-z][a-z_.-]*|\{[a-z_]+\}`)
-
-// The catalogue is story.English of 2f46741b, which stands for a user's translation of it.
-func TestReleasedCatalogue(t *testing.T) {
-	defer func(strict bool) { i18n.Strict = strict }(i18n.Strict)
-	i18n.Strict = false
-	var released story.Catalogue
-	if err := json.Unmarshal(must(os.ReadFile("testdata/2f46741b/catalogue.json"))(t), &released); err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range scenarios.Names() {
-		r, _ := openLink(t, "lesson="+name)
-		teller := story.Of(r.Trace)
-		teller.Catalogue, teller.Detailed = released, true
-		if teller.Rows {
-			teller.Catalogue = released.ForDatabase(nil)
-		}
-		var text strings.Builder
-		if err := story.Write(&text, r.Trace, teller, nil); err != nil {
-			t.Fatal(err)
-		}
-		c := r.Trace.Cursor()
-		for _, stop := range r.Stops() {
-			c.Seek(stop.N)
-			text.WriteString(teller.Explain(c, stop.From) + "\n")
-		}
-		if found := unformatted.FindAllString(text.String(), -1); found != nil {
-			t.Errorf("%s shows %q", name, slices.Compact(found))
-		}
 	}
 }

@@ -36,11 +36,10 @@ var allowedNames = map[string]string{
 
 // exemptions lists the further imports and names that single files may use.
 var exemptions = map[string]string{
-	"check/check.go":            "context.WithDeadline time.Until",   // divides the caller's time limit
-	"lock/warnings_values.go":   "sync.Mutex",                        // guards a set that no run reads, and that is listed in sorted order
-	"sim/runtime_panic.go":      "lockstep/internal/text/termtext",   // logs a panic, which no run reads
-	"fakezk/door/deprecated.go": "lockstep/internal/realio/zkserver", // keeps the released names of the network server
-	"fakezk/zkcore/index.go":    "maphash.MakeSeed",                  // affects only the placement of entries in an index
+	"check/check.go":          "context.WithDeadline time.Until", // divides the caller's time limit
+	"lock/warnings_values.go": "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
+	"sim/runtime_panic.go":    "lockstep/internal/text/termtext", // logs a panic, which no run reads
+	"fakezk/zkcore/index.go":  "maphash.MakeSeed",                // affects only the placement of entries in an index
 }
 
 func hasField(list, field string) bool { return slices.Contains(strings.Fields(list), field) }

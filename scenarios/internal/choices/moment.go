@@ -32,13 +32,13 @@ type Moment struct {
 	clients  []status.Client // indexed by node
 	queue    []trace.Node    // the waiting clients, in order
 	servers  *view.Servers
-	messages story.Catalogue
+	messages i18n.Messages
 }
 
 // At returns the moment after the first at events of a trace. The world must have been replayed to that point.
 func At(t *trace.Trace, at int, w *sim.World, on *service.Descriptor, c *service.Config, latency time.Duration) *Moment {
 	m := &Moment{at: at, world: w, service: on, config: c, latency: latency, cursor: t.Cursor(),
-		teller: story.Of(t), messages: story.Catalogue(Messages.For(on.Messages))}
+		teller: story.Of(t), messages: Messages.For(on.Messages)}
 	m.cursor.Seek(at)
 	m.state, m.view = m.cursor.State(), view.At(m.cursor)
 	m.servers = m.view.Servers()
@@ -52,7 +52,8 @@ func (m *Moment) isServer(n trace.Node) bool   { return m.world.Trace().Nodes[n]
 func (m *Moment) proc(n trace.Node) trace.Proc { return m.state.Procs[n] }
 
 func (m *Moment) say(key string, pairs ...string) string {
-	return strings.TrimSpace(m.messages.Say(key, pairs...))
+	text, _ := i18n.FormatPartial(m.messages, key, pairs...)
+	return strings.TrimSpace(text)
 }
 
 // linkOf combines the faults on all links of a node.

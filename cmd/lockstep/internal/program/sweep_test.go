@@ -186,5 +186,5 @@ func holderReplacedZnode(run *trace.Trace) bool {
 		}
 		replaced[e.Node] = (p.Phase == trace.Acquiring || p.Phase == trace.Holding) && len(own) > 1 && slices.Contains(own, e.Msg.Path)
 	}
-	return slices.ContainsFunc(c.State().Believers(), func(n trace.Node) bool { return replaced[n] })
+	return slices.ContainsFunc(c.State().Holders(), func(n trace.Node) bool { return replaced[n] })
 }

@@ -1,4 +1,0 @@
-package ensemble
-
-// Deprecated: Use [State.Alive].
-func (s State) Lives() bool { return s.Alive() }

@@ -1,4 +1,0 @@
-package fault
-
-// Deprecated: Use [Kind.IsRecovery].
-func (k Kind) Mends() bool { return k.IsRecovery() }

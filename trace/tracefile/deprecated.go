@@ -1,4 +1,0 @@
-package tracefile
-
-// Deprecated: Use [MaxEvents].
-const MostEvents = MaxEvents
