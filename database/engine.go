@@ -24,7 +24,6 @@ type Engine struct {
 	sequence int64
 
 	reuseSerials bool
-	clockReads   int
 }
 
 // evaluator plans and evaluates SQL on behalf of an [Engine]. It is implemented with SQLite.

@@ -284,7 +284,6 @@ func (x *execution) findTargets() error {
 
 // readClock records that a SQL function has read the time t, and returns t.
 func (x *execution) readClock(t int64) int64 {
-	x.clockReads++
 	if x.clock == 0 || t < x.clock {
 		x.clock = t
 	}

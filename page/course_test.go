@@ -320,7 +320,7 @@ func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 			if strings.EqualFold(d.Name, rec.Plan.Card.Term) { // the summary defines it
 				continue
 			}
-			i := slices.IndexFunc(terms, func(term told.Term) bool { return term.Name == d.Name })
+			i := slices.IndexFunc(terms, func(term course.Term) bool { return term.Name == d.Name })
 			if i < 0 || terms[i].First == told.Never {
 				t.Fatalf("%s never introduces %q", item.Name, d.Name)
 			}

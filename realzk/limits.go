@@ -13,17 +13,7 @@ import (
 )
 
 // An existing ensemble may accept fewer connections than a run needs, and any server may lack a feature. The outcome would
-// then describe the servers instead of the lock, so the run ends with a LimitError.
-
-// Names of the server settings that a [LimitError] can report.
-const (
-	MaxClientCnxns       = zkclient.MaxClientCnxns
-	ExtendedTypesEnabled = zkclient.ExtendedTypesEnabled
-)
-
-// LimitError reports that the servers' configuration or version does not allow a run to continue. Its field Setting is
-// the name of the setting in zoo.cfg, or "" if a server is too old.
-type LimitError = zkclient.LimitError
+// then describe the servers instead of the lock, so the run ends with a [zkclient.LimitError].
 
 // connectionLimitError returns the error for a connection that the server at addr dropped while it served others.
 func (w *World) connectionLimitError(addr string) error {
@@ -36,7 +26,7 @@ func droppedHint(tried []Attempt) string {
 	if !slices.ContainsFunc(tried, func(a Attempt) bool { return zkclient.Dropped(a.Err) }) {
 		return ""
 	}
-	return "; a server closes new connections if this address has reached " + MaxClientCnxns + " or if it has no quorum"
+	return "; a server closes new connections if this address has reached " + zkclient.MaxClientCnxns + " or if it has no quorum"
 }
 
 // connectFailures holds the evidence that a server's connection limit is keeping a client from connecting.

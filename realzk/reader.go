@@ -17,11 +17,6 @@ type Reader struct {
 	stop    func() bool
 }
 
-// NewReader calls [Cluster.NewReader] without TLS or credentials.
-func NewReader(ctx context.Context, servers []string) (*Reader, error) {
-	return Cluster{Servers: servers}.NewReader(ctx)
-}
-
 // NewReader opens a session on the first server that accepts one. The connection lasts until Close is called or ctx
 // ends. If no server is usable, the error is an [*UnusableError].
 func (c Cluster) NewReader(ctx context.Context) (*Reader, error) {

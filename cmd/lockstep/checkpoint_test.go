@@ -18,7 +18,7 @@ import (
 
 func openSession(t *testing.T, addr string) {
 	t.Helper()
-	s, err := zkclient.Dial(t.Context(), addr, zk.ConnectRequest{Timeout: 40_000}, nil)
+	s, err := new(zkclient.Dialer).Dial(t.Context(), addr, zk.ConnectRequest{Timeout: 40_000}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockstep/cmd/lockstep/internal/costs"
+	"lockstep/internal/presentation/outcome"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
 )
@@ -69,15 +70,15 @@ func TestCompareCSVHasTheNumbersOfJSON(t *testing.T) {
 }
 
 func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
-	completed := costs.Outcome{Acquisitions: 3, Finished: 3}
+	completed := outcome.Outcome{Acquisitions: 3, Finished: 3}
 	for _, c := range []struct {
-		other                    costs.Outcome
+		other                    outcome.Outcome
 		wantOther, wantCompleted error
 	}{
-		{costs.Outcome{Acquisitions: 1, Stuck: 2}, compare.ErrStuck, nil},
-		{costs.Outcome{Watching: 3}, compare.ErrIncomparable, compare.ErrIncomparable},
-		{costs.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, compare.ErrIncomparable, compare.ErrIncomparable},
-		{costs.Outcome{Acquisitions: 3, Finished: 2}, nil, nil},
+		{outcome.Outcome{Acquisitions: 1, Stuck: 2}, compare.ErrStuck, nil},
+		{outcome.Outcome{Watching: 3}, compare.ErrIncomparable, compare.ErrIncomparable},
+		{outcome.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, compare.ErrIncomparable, compare.ErrIncomparable},
+		{outcome.Outcome{Acquisitions: 3, Finished: 2}, nil, nil},
 	} {
 		for column := range 2 { // of the other run
 			runs := make([]chartedRun, 2)
@@ -96,7 +97,7 @@ func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
 func TestThirdRunDoesNotCostTwoTheirBars(t *testing.T) {
 	runs := make([]chartedRun, 3)
 	for i, acquisitions := range []int{3, 3, 2} {
-		runs[i].Outcome = costs.Outcome{Acquisitions: acquisitions, Finished: acquisitions}
+		runs[i].Outcome = outcome.Outcome{Acquisitions: acquisitions, Finished: acquisitions}
 	}
 	for column, want := range []error{nil, nil, compare.ErrIncomparable} {
 		if _, err := chartedRequests(runs, column); err != want {

@@ -2,8 +2,6 @@ package rdcore
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"lockstep/internal/protocol/rediscmd"
@@ -115,9 +113,6 @@ func init() { // avoids an initialization cycle: EVAL refers back to commands
 func (cmd command) acceptsArity(n int) bool {
 	return n == cmd.arity || cmd.arity < 0 && n >= -cmd.arity
 }
-
-// Commands returns the names of the implemented commands, sorted.
-func Commands() []string { return slices.Sorted(maps.Keys(commands)) }
 
 // run validates and executes a command.
 func (c *Core) run(argv []string) redis.Reply {

@@ -194,6 +194,3 @@ func (s Status) String() string {
 	}
 	return s.Role.String()
 }
-
-// Disk returns the peer's persistent state.
-func (p *Peer) Disk() *Persistent { return &p.disk }

@@ -33,7 +33,7 @@ func TestArbitraryMessages(t *testing.T) {
 				p.Step(ID(r.IntN(5)), m)
 			}
 			p.Ready()
-			d := p.Disk()
+			d := &p.disk
 			for i, e := range d.Log.entries {
 				if last := d.Log.base; i == 0 && e.Zxid <= last || i > 0 && e.Zxid <= d.Log.entries[i-1].Zxid {
 					t.Fatalf("seed %d: zxids in the log do not increase: base %v, %s", seed, last, zxids(p))

@@ -194,7 +194,7 @@ func (w *cluster) checkRecovery() {
 		w.fail("there is no leader, long after all faults have ended")
 		return
 	}
-	if last := l.Disk().Log.Last(); l.Disk().Delivered != last {
+	if last := l.disk.Log.Last(); l.disk.Delivered != last {
 		w.fail("leader %d has not committed %v, long after all faults have ended", l.ID(), last)
 	}
 	w.propose(int(l.ID()) - 1)

@@ -290,7 +290,7 @@ func TestLostAcksAreRepeated(t *testing.T) {
 		t.Errorf("the reconnected follower got: %s, expected: %s", sync, want)
 	}
 	expectLeader(t, w, 5, 1)
-	if d := w.peers[4].Disk().Delivered; d != 0x100000001 {
+	if d := w.peers[4].disk.Delivered; d != 0x100000001 {
 		t.Errorf("the leader has delivered up to %v", d)
 	}
 }
@@ -360,7 +360,7 @@ func TestCrashedLeaderProposal(t *testing.T) {
 			}
 			w.run(2)
 			l := w.leader()
-			if l == nil || l.Disk().Delivered != c.newest {
+			if l == nil || l.disk.Delivered != c.newest {
 				t.Fatalf("leader %v, expected one that has delivered up to %v", l, c.newest)
 			}
 			expectNoViolation(t, w)
@@ -378,8 +378,8 @@ func TestIsolatedLeader(t *testing.T) {
 	}
 	w.propose(2)
 	w.run(15)
-	if l := w.peers[2]; l.role != Looking || l.Disk().Delivered != 0 {
-		t.Errorf("after syncLimit the old leader is %v and has delivered up to %v", l.role, l.Disk().Delivered)
+	if l := w.peers[2]; l.role != Looking || l.disk.Delivered != 0 {
+		t.Errorf("after syncLimit the old leader is %v and has delivered up to %v", l.role, l.disk.Delivered)
 	}
 	expectLeader(t, w, 2, 2)
 }
@@ -579,8 +579,8 @@ func TestFollowerRejectsInvalidMessages(t *testing.T) {
 			p := w.peers[0]
 			c.m.Conn = p.conn
 			p.Step(3, c.m)
-			if p.role != Looking || p.Disk().Log.Last() != 0 || p.Disk().AcceptedEpoch != 1 {
-				t.Errorf("it is %v, log up to %v, epoch %d", p.role, p.Disk().Log.Last(), p.Disk().AcceptedEpoch)
+			if p.role != Looking || p.disk.Log.Last() != 0 || p.disk.AcceptedEpoch != 1 {
+				t.Errorf("it is %v, log up to %v, epoch %d", p.role, p.disk.Log.Last(), p.disk.AcceptedEpoch)
 			}
 			if first := p.Ready()[0]; first.To != 3 || first.Msg.Kind != Close {
 				t.Errorf("the first effect is %v, expected a close to 3", first)

@@ -5,18 +5,18 @@ import (
 	"strings"
 
 	"lockstep/internal/realio/rediscluster"
-	"lockstep/realzk"
+	"lockstep/internal/realio/zkclient"
 )
 
 // IsLimit reports whether err means that the configuration or the version of the servers did not allow a run.
 func IsLimit(err error) bool {
-	return errors.As(err, new(*realzk.LimitError)) || errors.As(err, new(delayError)) || errors.As(err, new(*rediscluster.VersionError))
+	return errors.As(err, new(*zkclient.LimitError)) || errors.As(err, new(delayError)) || errors.As(err, new(*rediscluster.VersionError))
 }
 
 // IsConnectionLimit reports whether err means that an existing ensemble did not accept all the connections of a run.
 func IsConnectionLimit(err error) bool {
-	limit, ok := errors.AsType[*realzk.LimitError](err)
-	return ok && limit.Setting == realzk.MaxClientCnxns
+	limit, ok := errors.AsType[*zkclient.LimitError](err)
+	return ok && limit.Setting == zkclient.MaxClientCnxns
 }
 
 // logDisabledCommands logs the four-letter commands that the servers did not allow, if there are any.

@@ -115,7 +115,7 @@ func TestAdviceToListEveryServer(t *testing.T) {
 	})
 	down := startProxy(t, addr, func([]byte, io.Reader, net.Conn, net.Conn) {}) // drops every connection
 	for _, servers := range [][]string{{addr}, {addr, addr}, {addr, down}} {
-		r, err := stuck.Look(t.Context(), servers, "/")
+		r, err := stuck.Inspect(t.Context(), servers, "/", stuck.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

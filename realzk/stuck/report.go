@@ -115,11 +115,6 @@ type Options struct {
 // confirmDelay is how long a problem must persist before it is reported.
 const confirmDelay = 500 * time.Millisecond
 
-// Look calls [Inspect] with the default options.
-func Look(ctx context.Context, servers []string, path string) (*Report, error) {
-	return Inspect(ctx, servers, path, Options{})
-}
-
 // Inspect reports the locks at or under a path. It returns a [*realzk.UnusableError] if no server is usable, and
 // [lockstep/zk.ErrNoNode] if the path does not exist.
 func Inspect(ctx context.Context, servers []string, path string, o Options) (*Report, error) {

@@ -422,7 +422,7 @@ func TestInspectWithoutFourLetterCommands(t *testing.T) {
 	a.enqueue(dir+"/b/_c_1-lock-", "")
 	b.enqueue(dir+"/b/_c_2-lock-", "")
 	a.nc.Close()
-	r, err := stuck.Look(t.Context(), []string{addr}, "/")
+	r, err := stuck.Inspect(t.Context(), []string{addr}, "/", stuck.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -452,7 +452,7 @@ func TestTextEscapesNames(t *testing.T) {
 		}
 		holder.disconnect()
 	}
-	r, err := stuck.Look(t.Context(), []string{addr}, "/")
+	r, err := stuck.Inspect(t.Context(), []string{addr}, "/", stuck.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -514,10 +514,10 @@ func startProxy(t *testing.T, addr string, forward func(first []byte, in io.Read
 }
 
 func TestInspectMissingPathOrServer(t *testing.T) {
-	if _, err := stuck.Look(t.Context(), []string{startServer(t)}, "/nowhere"); !errors.Is(err, zk.ErrNoNode) {
+	if _, err := stuck.Inspect(t.Context(), []string{startServer(t)}, "/nowhere", stuck.Options{}); !errors.Is(err, zk.ErrNoNode) {
 		t.Errorf("missing path: %v", err)
 	}
-	if _, err := stuck.Look(t.Context(), []string{"127.0.0.1:1"}, "/"); !errors.As(err, new(*realzk.UnusableError)) {
+	if _, err := stuck.Inspect(t.Context(), []string{"127.0.0.1:1"}, "/", stuck.Options{}); !errors.As(err, new(*realzk.UnusableError)) {
 		t.Errorf("no server: %v", err)
 	}
 }

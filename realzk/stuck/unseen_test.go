@@ -39,7 +39,7 @@ func TestDeadHolderWithOneServerDown(t *testing.T) {
 		{"only a follower listed", "/dead", []string{addrs[follower]}, true, false},
 		{"connected holder", "/alive", addrs, false, false},
 	} {
-		r, err := stuck.Look(t.Context(), c.servers, c.path)
+		r, err := stuck.Inspect(t.Context(), c.servers, c.path, stuck.Options{})
 		if err != nil || len(r.Locks) != 1 {
 			t.Fatalf("%s: got %+v, %v", c.name, r, err)
 		}

@@ -126,7 +126,7 @@ func (b slowElection) Inject(f fault.Fault) error {
 // The runs agree even if the election is slow.
 func TestSlowElectionIsNotADifference(t *testing.T) {
 	p := bindLesson(t, "leader-failover", nil)
-	r, err := agreement.Verify(t.Context(), p, 1, func(_ context.Context, s scenarios.Setup) (scenarios.Backend, error) {
+	r, err := agreement.Run(t.Context(), p, 1, func(_ context.Context, s scenarios.Setup) (scenarios.Backend, error) {
 		b, err := scenarios.Simulate(s)
 		return slowElection{b}, err
 	})

@@ -19,15 +19,6 @@ func (e *UnsupportedError) Unwrap() error { return e.Why }
 // A BackendFactory creates the backend for one run.
 type BackendFactory func(context.Context, scenarios.Setup) (scenarios.Backend, error)
 
-// Verify is like [Run], for a backend that provides only ZooKeeper.
-func Verify(ctx context.Context, p *scenarios.Plan, seed uint64, real BackendFactory) (*Report, error) {
-	setup := p.Setup(seed, false)
-	if err := setup.CheckRealZooKeeper(); err != nil {
-		return nil, &UnsupportedError{err}
-	}
-	return Run(ctx, p, seed, real)
-}
-
 // maxAttempts limits the number of runs on real servers.
 const maxAttempts = 3
 

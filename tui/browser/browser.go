@@ -137,11 +137,6 @@ func (m *Model) MarkFinished(lesson string) {
 	}
 }
 
-// MarkSolved records that the user has solved a lesson's exercise.
-func (m *Model) MarkSolved(lesson string) {
-	m.progress.Reach(lesson, progress.Solved) // the app reports a failure
-}
-
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
 	if m.help.Update(msg, m.screen()) {

@@ -505,6 +505,6 @@ func TestEscapeWithoutAFilterQuits(t *testing.T) {
 func TestStarIsExplainedOnceEarned(t *testing.T) {
 	d := newDriver(t, 80, 24)
 	d.press("j", "-exercise solved")
-	d.MarkSolved("crash-persistent")
+	d.progress.Reach("crash-persistent", progress.Solved)
 	d.press("k", "★ exercise solved")
 }

@@ -6,12 +6,6 @@ import (
 	"lockstep/internal/text/cells"
 )
 
-// Overlay returns a copy of lines, which are w cells wide, with box drawn over the centre.
-func Overlay(lines, box []string, w int) []string {
-	x, y := Middle(box, w, len(lines))
-	return OverlayAt(lines, box, x, y, w)
-}
-
 // Middle returns the top-left position that centres box in h lines of w cells.
 func Middle(box []string, w, h int) (x, y int) {
 	if len(box) == 0 {
@@ -20,8 +14,8 @@ func Middle(box []string, w, h int) (x, y int) {
 	return max(0, (w-Width(box[0]))/2), max(0, (h-len(box))/2)
 }
 
-// OverlayAt is like [Overlay], but places box at column x and line y. It omits a box that would extend past the last
-// line.
+// OverlayAt returns a copy of lines, which are w cells wide, with box drawn at column x and line y. It omits a box that
+// would extend past the last line.
 func OverlayAt(lines, box []string, x, y, w int) []string {
 	out := append([]string(nil), lines...)
 	if len(box) == 0 || y+len(box) > len(lines) {

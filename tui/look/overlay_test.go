@@ -16,7 +16,8 @@ func TestOverlay(t *testing.T) {
 		{[]string{"abcdef"}, []string{"XY", "XY"}, []string{"abcdef"}}, // the box is too tall
 	} {
 		before := slices.Clone(c.lines)
-		if got := Overlay(c.lines, c.box, 6); !slices.Equal(got, c.want) {
+		x, y := Middle(c.box, 6, len(c.lines))
+		if got := OverlayAt(c.lines, c.box, x, y, 6); !slices.Equal(got, c.want) {
 			t.Errorf("%q over %q: %q, want %q", c.box, before, got, c.want)
 		}
 		if !slices.Equal(c.lines, before) {

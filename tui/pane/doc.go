@@ -17,7 +17,6 @@
 //
 //  1. Implement [Pane] in a new file. Draw only from the Moment that you are given.
 //  2. Implement [Sayer] if the pane should also appear on web pages.
-//  3. Register it in tui/told/panes.go. NumPanes and the signature of Panes are part of the released API, so expose a
-//     longer list through a new function.
+//  3. Register it in tui/told/panes.go.
 //  4. Add its labels to internal/i18n/messages/en, then run "make generate".
 package pane

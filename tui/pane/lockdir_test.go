@@ -20,7 +20,7 @@ func TestRecordedSingleZnodeLock(t *testing.T) {
 	defer server.Close()
 	server.Record(zkserver.RecordLimits{Events: 1000, Clients: 10, Locks: 10}, "ready")
 	for _, req := range []zk.Request{zk.NewCreate("/leader", nil, zk.Ephemeral, nil, 0), &zk.ExistsRequest{Path: "/leader", Watch: true}} {
-		client, err := zkclient.Open(t.Context(), server.Dial(), zk.ConnectRequest{Timeout: 40_000}, nil)
+		client, err := new(zkclient.Dialer).Open(t.Context(), server.Dial(), zk.ConnectRequest{Timeout: 40_000}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

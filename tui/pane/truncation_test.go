@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/protocol/traits"
 	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -55,7 +56,7 @@ func TestPanesAreNotTruncated(t *testing.T) {
 	tier.Slow(t)
 	forEachRun(t, func(run string, r *scenarios.Recording, branch bool) {
 		panes := []pane.Pane{pane.NewQueue(), pane.NewZnodes(), pane.NewSessions(), pane.NewCounts(), pane.NewServers(), pane.NewAccount()}
-		if r.Plan.Keyed() {
+		if !traits.Of(r.Trace).Tree {
 			panes[1], panes[2] = pane.NewKeys(), pane.NewLeases()
 		}
 		widths, heights, step := []int{26, 27, 28, 30, 34, 44, 58}, []int{2, 5, 12}, 1

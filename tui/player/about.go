@@ -10,7 +10,6 @@ import (
 	"lockstep/tui/internal/lessontext"
 	"lockstep/tui/look"
 	"lockstep/tui/prose"
-	"lockstep/tui/told"
 )
 
 // aboutHints returns the hint for a lesson's text, unless the earlier hints leave only the room for help and for leaving.
@@ -30,7 +29,7 @@ func openAbout(m *Model) tea.Cmd {
 	lesson, terms := lessontext.Of(m.look, m.Recording().Plan), prose.New(m.look)
 	m.overlay = &pager{title: phraseOf(m.look, "title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(w int) []string {
 		var lines []string
-		addGlossary := func(title string, words []told.Term) {
+		addGlossary := func(title string, words []course.Term) {
 			list := ""
 			for _, word := range words {
 				list += "- " + i18n.WithLabel("**"+word.Name+"**", word.Means) + "\n"
@@ -41,7 +40,7 @@ func openAbout(m *Model) tea.Cmd {
 		}
 		b := m.currentBranch()
 		if term, ok := m.narration().newTerm(); ok {
-			addGlossary("about.new", []told.Term{term})
+			addGlossary("about.new", []course.Term{term})
 			lines = append(lines, "")
 		}
 		if m.Recording().Result.Verdict.EndsAtDifference() {

@@ -35,11 +35,11 @@ func TestFileChangedOnDisk(t *testing.T) {
 
 func TestSaveAndRestoreDraft(t *testing.T) {
 	d, copies := openEditable(t, "herd")
-	if notice := d.press("E").m.SaveDraft(); notice != "" {
+	if notice := d.press("E").m.saveDraft(); notice != "" {
 		t.Errorf("saved a draft without changes: %s", notice)
 	}
 	file := d.m.currentBranch().lockFile
-	d.press("# mine", "enter", "esc", "esc").m.SaveDraft() // while the discard prompt is open
+	d.press("# mine", "enter", "esc", "esc").m.saveDraft() // while the discard prompt is open
 	d = openLesson(t, "herd", Options{NoQuiz: true, Locks: copies})
 	d.press("E").expect("Restored your unsaved changes", "# mine").press("ctrl+s")
 	if _, err := os.Stat(file + ".draft"); !os.IsNotExist(err) || !strings.HasPrefix(readFile(t, file), "# mine\n") {
@@ -146,3 +146,7 @@ func TestEditorCommand(t *testing.T) {
 	d.update(editorExitMsg{err})
 	d.expect("Editor not found")
 }
+
+// saveDraft writes unsaved text in the built-in editor to a draft next to the edited file or, failing that, in the
+// temporary directory. It returns a notice for the user, or "" if there was nothing to save.
+func (m *Model) saveDraft() string { return strings.Join(m.files.Rescue(), "\n") }

@@ -110,7 +110,7 @@ func TestExerciseResumes(t *testing.T) {
 	d, copies := openEditable(t, "crash-persistent")
 	restart := func() *driver { return openLesson(t, "crash-persistent", Options{NoQuiz: true, Locks: copies}) }
 	file := d.press("E", "# saved", "enter", "ctrl+s").m.currentBranch().lockFile
-	d.press("E", "# unsaved", "enter", "ctrl+l", "y").m.SaveDraft() // while the solution is open
+	d.press("E", "# unsaved", "enter", "ctrl+l", "y").m.saveDraft() // while the solution is open
 
 	d = restart().press("G", "m").expectBoard().expect("# saved").press("E").expect("# saved", "# unsaved")
 	d.press("ctrl+r", "y").expectAbsent("# saved")
@@ -125,7 +125,7 @@ func TestExerciseResumes(t *testing.T) {
 
 func TestDraftOfEditedCopyIsOffered(t *testing.T) {
 	d, copies := openEditable(t, "queue")
-	d.press("E", "# saved", "enter", "ctrl+s", "E", "# unsaved", "enter").m.SaveDraft()
+	d.press("E", "# saved", "enter", "ctrl+s", "E", "# unsaved", "enter").m.saveDraft()
 	openLesson(t, "queue", Options{NoQuiz: true, Locks: copies}).press("E").expect("# saved", "# unsaved")
 }
 

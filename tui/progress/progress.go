@@ -69,9 +69,6 @@ func Open(path string) *Store {
 	return s
 }
 
-// Newer reports whether the file has the format of a newer version of Lockstep, in which case nothing is saved.
-func (s *Store) Newer() bool { return s.newer }
-
 // Notice returns a message explaining that progress is not being saved, or that an unreadable file was backed up. It
 // returns "" if neither is the case.
 func (s *Store) Notice() string {

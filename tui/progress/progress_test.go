@@ -69,8 +69,8 @@ func TestDamagedFileIsBackedUp(t *testing.T) {
 		if kept, err := os.ReadFile(path + ".bak-2"); err != nil || string(kept) != text || !strings.Contains(s.Notice(), path+".bak-2") {
 			t.Errorf("%q: backup %q, %v; notice %q", text, kept, err, s.Notice())
 		}
-		if s.Of("herd") != New || s.Newer() {
-			t.Errorf("%q: herd %v, newer %v", text, s.Of("herd"), s.Newer())
+		if s.Of("herd") != New || s.newer {
+			t.Errorf("%q: herd %v, newer %v", text, s.Of("herd"), s.newer)
 		}
 		if err := s.Reach("herd", Done); err != nil {
 			t.Errorf("%q: %v", text, err)
@@ -118,7 +118,7 @@ func TestNewerFileIsNotOverwritten(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := Open(path)
-	if !s.Newer() {
+	if !s.newer {
 		t.Error("a file of version 2 is not reported as newer")
 	}
 	if s.Reach("herd", Done) == nil || s.Reset() == nil {

@@ -10,10 +10,6 @@ import (
 	"lockstep/trace"
 )
 
-// A Term is a glossary term that a run uses, with its definition. Its field First is the number of the event that introduces
-// it, or Never.
-type Term = course.Term
-
 var glossaryText = i18n.Area("glossary")
 
 // A glossaryEntry is a term of the glossary. Its name, its definition and its forms are in glossaryText.
@@ -89,23 +85,23 @@ func isNotification(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg.
 
 // Terms returns the terms that a run uses: the lesson's own term, if any, followed by those of the glossary. A step
 // introduces at most one term, and only if it uses the term and leaves room for the definition.
-func Terms(rec *scenarios.Recording) []Term {
+func Terms(rec *scenarios.Recording) []course.Term {
 	var all []*candidate
 	card := &rec.Plan.Card
 	if card.Term != "" {
 		name := i18n.Text(card.Term)
-		all = append(all, &candidate{Term{Name: name, Means: i18n.Text(card.Means), First: Never}, []string{name}, ownTerm, Never})
+		all = append(all, &candidate{course.Term{Name: name, Means: i18n.Text(card.Means), First: Never}, []string{name}, ownTerm, Never})
 	}
 	for _, use := range usedTerms(rec) {
 		key := use.key
 		if isNamed(key, card.Term) {
 			continue
 		}
-		term := Term{Name: glossaryText.T(key), Means: glossaryText.T(key + ".means"), First: Never}
+		term := course.Term{Name: glossaryText.T(key), Means: glossaryText.T(key + ".means"), First: Never}
 		all = append(all, &candidate{term, formsOf(key), rankOf(key, rec.Plan.Scenario), use.event})
 	}
 	introduce(all, textBoxes(rec))
-	var terms []Term
+	var terms []course.Term
 	for _, c := range all {
 		terms = append(terms, c.Term)
 	}

@@ -55,7 +55,7 @@ func rankOf(key string, s *scenarios.Scenario) rank {
 
 // A candidate is a term that a step may introduce.
 type candidate struct {
-	Term
+	course.Term
 	forms []string // the words by which a text uses it
 	rank  rank
 	shown int // the first event that is an instance of it, or Never

@@ -6,6 +6,7 @@ import (
 	"context"
 	"iter"
 
+	"lockstep/internal/course"
 	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -17,7 +18,7 @@ import (
 // A Walkthrough presents a run step by step, for front ends other than the terminal UI.
 type Walkthrough struct {
 	End
-	Words   []Term // the glossary terms that the run uses
+	Words   []course.Term // the glossary terms that the run uses
 	moment  *pane.Moment
 	diagram *pane.Diagram
 }

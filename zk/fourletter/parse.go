@@ -3,9 +3,7 @@ package fourletter
 import (
 	"fmt"
 	"iter"
-	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -74,9 +72,6 @@ func Sessions(output string) []int64 {
 
 // WithEphemerals parses the output of the "dump" command and returns the sessions that own ephemeral znodes.
 func WithEphemerals(output string) []int64 { return leadingSessionIDs(ephemeralsSection(output)) }
-
-// Ephemerals parses the output of the "dump" command and returns the sorted paths of all ephemeral znodes.
-func Ephemerals(output string) []string { return slices.Sorted(maps.Keys(Owners(output))) }
 
 // Owners parses the output of the "dump" command and returns the session that owns each ephemeral znode.
 func Owners(output string) map[string]int64 {

@@ -1,6 +1,7 @@
 package fourletter
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -68,7 +69,7 @@ func TestParseSessionDetails(t *testing.T) {
 		{"cons", Connections(cons), []Connection{{0x300017fd2140000, "127.0.0.1:43858"}, {0x300017fd2140003, "127.0.0.1:43898"}}},
 		{"cons of IPv6", Connections(" /[0:0:0:0:0:0:0:1]:5[1](queued=0,sid=0x1,to=1)\n"), []Connection{{1, "[0:0:0:0:0:0:0:1]:5"}}},
 		{"wchp", Watched("/a b\n\t0x1\n\t0x2\n/c\n\t0x1\n\n"), map[string][]int64{"/a b": {1, 2}, "/c": {1}}},
-		{"ephemerals", Ephemerals(leaderDump), []string{"/lock/lock-0000000001"}},
+		{"ephemerals", slices.Sorted(maps.Keys(Owners(leaderDump))), []string{"/lock/lock-0000000001"}},
 		{"expiries", Expiries(leaderDump), map[int64]time.Time{0x200017fd1340000: expiry, 0x100017fd1370000: expiry}},
 		{"expiries on a follower", Expiries(followerDump), map[int64]time.Time{}},
 		{"expiries in an unknown time zone", Expiries(strings.ReplaceAll(local, "CET", "XYZ")), map[int64]time.Time{}},
@@ -89,7 +90,7 @@ func FuzzParse(f *testing.F) {
 		Connections(output)
 		Watched(output)
 		Expiries(output)
-		Ephemerals(output)
+		Owners(output)
 		if n, err := Watches(output); err == nil && n < 0 {
 			t.Errorf("%d watches", n)
 		}

@@ -64,7 +64,7 @@ func TestFixDependsOnNaming(t *testing.T) {
 		if test.key != "" {
 			want = messages.English().T(test.key)
 		}
-		if got := test.kind.EnglishFixFor(test.naming); got != want {
+		if got := test.kind.fix(messages.English(), test.naming, 0); got != want {
 			t.Errorf("%s with naming %d: got %q, want %q", test.kind, test.naming, got, want)
 		}
 	}

@@ -18,9 +18,6 @@ const (
 // lock; a [Diagnosis] has the fix that does.
 func (k Kind) Fix() string { return k.fix(messages.All(), UniqueName, 0) }
 
-// EnglishFixFor is like [Kind.Fix] for JSON, and for any naming.
-func (k Kind) EnglishFixFor(n Naming) string { return k.fix(messages.English(), n, 0) }
-
 func (k Kind) fix(catalog i18n.Messages, n Naming, lock Locks) string {
 	shared := string(k) + ".shared"
 	_, hasShared := offers[shared]

@@ -98,7 +98,7 @@ func (s server) agree(t *testing.T, rec *scenarios.Recording) *scenarios.Recordi
 }
 
 func (s server) runZnodes(t *testing.T) []string {
-	reader, err := realzk.NewReader(t.Context(), []string{string(s)})
+	reader, err := realzk.Cluster{Servers: []string{string(s)}}.NewReader(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

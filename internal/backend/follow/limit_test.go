@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"lockstep/realzk"
+	"lockstep/internal/realio/zkclient"
 	"lockstep/zk"
 )
 
@@ -54,13 +54,13 @@ func (s server) testConnectionLimit(t *testing.T) {
 	rec := simulate(t, "queue-unchecked", twoHolders)
 
 	_, err := s.droppingProxy(t, false).try(t.Context(), rec)
-	limit, isLimit := errors.AsType[*realzk.LimitError](err)
-	if !isLimit || limit.Setting != realzk.MaxClientCnxns || errors.As(err, new(*ServerError)) {
-		t.Errorf("a server at its limit gives %v, want a LimitError for %s", err, realzk.MaxClientCnxns)
+	limit, isLimit := errors.AsType[*zkclient.LimitError](err)
+	if !isLimit || limit.Setting != zkclient.MaxClientCnxns || errors.As(err, new(*ServerError)) {
+		t.Errorf("a server at its limit gives %v, want a LimitError for %s", err, zkclient.MaxClientCnxns)
 	}
 
 	_, err = s.droppingProxy(t, true).try(t.Context(), rec)
-	if errors.As(err, new(*realzk.LimitError)) || !errors.As(err, new(*ServerError)) {
+	if errors.As(err, new(*zkclient.LimitError)) || !errors.As(err, new(*ServerError)) {
 		t.Errorf("a server that fails gives %v, want a ServerError", err)
 	}
 }

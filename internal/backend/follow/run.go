@@ -160,7 +160,7 @@ func (r *Run) fail(err error) bool {
 	if err == nil {
 		return false
 	}
-	if !errors.As(err, new(*realzk.LimitError)) { // a server that enforces a limit has not failed
+	if !errors.As(err, new(*zkclient.LimitError)) { // a server that enforces a limit has not failed
 		err = &ServerError{r.addr, err}
 	}
 	r.err = cmp.Or(r.err, err)

@@ -34,18 +34,16 @@ func PairFor(s *keys.Screen, a keys.Action) Hint {
 func Label(name string) string { return messages.T("label." + name) }
 
 // Legend returns a screen's key bar as a line of text, for a page.
-func Legend(s *keys.Screen) string { return barLine(s, keys.InProse, " · ") }
-
-func barLine(s *keys.Screen, keyName func(string) string, separator string) string {
+func Legend(s *keys.Screen) string {
 	var entries []string
 	for _, a := range s.Bar {
-		key := keyName(s.Key(a))
+		key := keys.InProse(s.Key(a))
 		if a == keys.Up {
-			key += "/" + keyName(s.Key(keys.Down))
+			key += "/" + keys.InProse(s.Key(keys.Down))
 		}
 		entries = append(entries, key+" "+HintFor(s, a).Label)
 	}
-	return strings.Join(entries, separator)
+	return strings.Join(entries, " · ")
 }
 
 // Describe says what an action does on a screen.

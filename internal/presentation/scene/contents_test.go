@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -111,7 +112,7 @@ func TestOnlyRunsAboutCopiesHaveNotes(t *testing.T) {
 	var got []string
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		if !view.HaveKeys(rec.Trace) && scene.NewLayout(rec.Trace).End(0).Servers[0].Note != "" {
+		if traits.Of(rec.Trace).Tree && scene.NewLayout(rec.Trace).End(0).Servers[0].Note != "" {
 			got = append(got, lesson)
 		}
 	}

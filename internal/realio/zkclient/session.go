@@ -51,16 +51,6 @@ type Session struct {
 	pingWG    sync.WaitGroup
 }
 
-// Dial calls [Dialer.Dial] without TLS or credentials.
-func Dial(ctx context.Context, addr string, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
-	return new(Dialer).Dial(ctx, addr, req, onEvent)
-}
-
-// Open calls [Dialer.Open] without credentials.
-func Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
-	return new(Dialer).Open(ctx, nc, req, onEvent)
-}
-
 // Open is like [Dialer.Dial] but uses an existing connection, which it closes if the handshake fails.
 func (d *Dialer) Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
 	stop := context.AfterFunc(ctx, func() { nc.SetDeadline(time.Unix(1, 0)) })

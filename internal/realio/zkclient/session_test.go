@@ -36,7 +36,7 @@ func TestReplyBeforeDisconnectIsDelivered(t *testing.T) {
 			}
 		}()
 		conn := &slowWriter{Conn: client}
-		s, err := Open(t.Context(), conn, zk.ConnectRequest{}, nil)
+		s, err := new(Dialer).Open(t.Context(), conn, zk.ConnectRequest{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -79,9 +79,6 @@ func (mb memoryBackend) fourLetterReply(cmd string) string {
 	return cmd + " is not executed because it is not in the whitelist.\n"
 }
 
-// Version is the version that a server reports by default.
-const Version = "3.8.0-lockstep, built on 02/25/2022 08:49 UTC"
-
 // activeConns returns the connections that are not closing, oldest first.
 func (s *Server) activeConns() []*conn {
 	all := slices.SortedFunc(maps.Keys(s.conns), func(a, b *conn) int {

@@ -14,8 +14,9 @@ import (
 )
 
 func TestBannerOfDefaultVersion(t *testing.T) {
-	if got := zkversion.V380.Banner(); got != Version {
-		t.Errorf("got %q, want the released %q", got, Version)
+	const want = "3.8.0-lockstep, built on 02/25/2022 08:49 UTC"
+	if got := zkversion.V380.Banner(); got != want {
+		t.Errorf("got %q, want the released %q", got, want)
 	}
 }
 

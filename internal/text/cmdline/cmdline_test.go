@@ -70,10 +70,7 @@ func TestOnlyPOSIXAbbreviatesHome(t *testing.T) {
 	const file = "/home/ann/my locks/$a.star"
 	for _, c := range []struct{ got, want string }{
 		{POSIX.DisplayPath(file), `~/my\ locks/$a.star`},
-		{POSIX.PathArgument(file), `~/my\ locks/\$a.star`},
 		{Cmd.DisplayPath(file), file},
-		{Cmd.PathArgument(file), `"` + file + `"`},
-		{PowerShell.PathArgument(file), `'` + file + `'`},
 	} {
 		if c.got != c.want {
 			t.Errorf("got %s, want %s", c.got, c.want)

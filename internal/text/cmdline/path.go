@@ -2,7 +2,6 @@ package cmdline
 
 import (
 	"os"
-	"regexp"
 	"strings"
 )
 
@@ -17,15 +16,4 @@ func (s Shell) DisplayPath(file string) string {
 		}
 	}
 	return strings.ReplaceAll(file, " ", `\ `)
-}
-
-var posixMetacharacter = regexp.MustCompile("[!\"#$&'()*;<>?[\\]`{|}]")
-
-// PathArgument returns a file's path as an argument of a command. For a POSIX shell it uses backslashes instead of
-// quotes, which would disable both "~" and the continuation of a line.
-func (s Shell) PathArgument(file string) string {
-	if s.OnWindows() {
-		return s.Quote(file)
-	}
-	return posixMetacharacter.ReplaceAllString(s.DisplayPath(file), `\$0`)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/outcome"
 )
 
 var msg = i18n.Area("costs")
@@ -35,11 +36,11 @@ func (c Cost) counts() []string {
 // Otherwise it is empty.
 func (t *Table) sharedOutcomeNote() string {
 	r := t.Rows[len(t.Rows)-1]
-	outcome := r.Costs[0].Outcome
-	if t.incomparableRow() != nil || !r.isComparable() || !outcome.HasObservations() {
+	first := r.Costs[0].Outcome
+	if t.incomparableRow() != nil || !r.isComparable() || !first.HasObservations() {
 		return ""
 	}
-	return i18n.JoinSentences(r.either(msg.T("alike"), msg.N("alike.size", r.N)), outcome.Describe())
+	return i18n.JoinSentences(r.either(msg.T("alike"), msg.N("alike.size", r.N)), first.Describe())
 }
 
 // exceptionsNote names the sizes that the chart and the conclusions leave out. It is empty if there are none.
@@ -58,7 +59,7 @@ func (r *Row) whyLeftOut() string {
 	if differences := r.differences(); differences != nil {
 		return msg.T("left_out.settings", "n", r.N, "what", differences.Names())
 	}
-	if r.all(func(run, first Outcome) bool { return run.Acquisitions == first.Acquisitions }) {
+	if r.all(func(run, first outcome.Outcome) bool { return run.Acquisitions == first.Acquisitions }) {
 		return msg.T("left_out", "n", r.N)
 	}
 	var counts []string

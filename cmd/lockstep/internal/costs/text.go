@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/termtext"
 	"lockstep/trace/story"
@@ -88,7 +89,7 @@ func (t *Table) outcomeLines(r *Row, term Terminal) (lines []string) {
 }
 
 // paintSign marks an outcome without relying on color.
-func (term Terminal) paintSign(o Outcome) string {
+func (term Terminal) paintSign(o outcome.Outcome) string {
 	switch {
 	case o.IsFlawed():
 		return term.Paint(story.Bad, "✗")

@@ -39,7 +39,7 @@ type stepper struct {
 	out      io.Writer
 	rec      *scenarios.Recording
 	narrator story.Teller
-	terms    []told.Term // nil unless the run is a lesson
+	terms    []course.Term // nil unless the run is a lesson
 
 	steps    []scenarios.Stop
 	current  int // the current step, counted from 1
