@@ -47,7 +47,6 @@ type Run struct {
 	End     []part            `json:"end,omitempty"`  // summary shown after the last step
 	Parts   *parts.Table      `json:"parts,omitempty"`
 	Finale  []FinaleExercise  `json:"finale,omitempty"`
-	Mend    []string          `json:"mend,omitempty"`   // the exercise's task, followed by its hints; pages use Exercise
 	Primer  string            `json:"primer,omitempty"` // opens the first step outside the course
 	Words   [][2]string       `json:"words,omitempty"`  // glossary terms and their definitions
 	Code    [][3]any          `json:"code,omitempty"`   // line number, code and comment of each line
@@ -60,14 +59,10 @@ type Run struct {
 
 	Exercise *Exercise `json:"exercise,omitempty"`
 
-	// Deprecated: Introduction is always empty. Each step lists the Words that it introduces.
-	Introduction [][2]string `json:"introduction,omitempty"`
-
-	Sources     []string           `json:"sources,omitempty"`
-	Limits      []string           `json:"-"`                 // LimitsTable as a heading and paragraphs
-	LimitsTable *locklimits.Report `json:"limits,omitempty"`  // which faults break the lock
-	Edited      bool               `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
-	Warning     string             `json:"warning,omitempty"` // warning that is shown at every step
+	Sources []string           `json:"sources,omitempty"`
+	Limits  *locklimits.Report `json:"limits,omitempty"`  // which faults break the lock
+	Edited  bool               `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
+	Warning string             `json:"warning,omitempty"` // warning that is shown at every step
 
 	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
 	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
@@ -201,8 +196,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Finale = FinaleExercises()
 	}
 	if l := locklimits.OfRun(rec); l != nil {
-		r.LimitsTable = l.Report()
-		r.Limits = r.LimitsTable.Paragraphs()
+		r.Limits = l.Report()
 	}
 	r.Edited = rec.Edited()
 	r.Confirm = confirm.For(rec)
@@ -215,12 +209,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Rest = idle.Text(rec.Trace)
 	}
 	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), caveat.Notice(ctx, rec))
-	if r.Exercise = NewExercise(&t.End); r.Exercise != nil {
-		r.Mend = []string{r.Exercise.Task}
-		for _, hint := range plan.Mend.Hints {
-			r.Mend = append(r.Mend, i18n.Text(hint))
-		}
-	}
+	r.Exercise = NewExercise(&t.End)
 	var err error
 	if r.Next, err = nextRuns(plan); err != nil {
 		return nil, err

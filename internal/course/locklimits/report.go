@@ -50,18 +50,6 @@ func (r *Report) TableLines(w int, transliterate func(string) string) []string {
 	return table.Lines(w)
 }
 
-// Paragraphs returns the title, any introduction, a line for each fault, and the notes.
-func (r *Report) Paragraphs() []string {
-	all := []string{r.Title}
-	if r.Intro != "" {
-		all = append(all, r.Intro)
-	}
-	for _, row := range r.Table[1:] {
-		all = append(all, i18n.WithLabel(row[0], row[1]))
-	}
-	return append(all, r.Notes...)
-}
-
 // listedCases returns the cases that get a row: those that the lock survives, and the others, worst first.
 func (l *Lock) listedCases() (survived, broken []string) {
 	for _, o := range outcomes {

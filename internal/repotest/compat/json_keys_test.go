@@ -17,8 +17,6 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-const module = "lockstep"
-
 // Struct tags cover the keys that no sample in cmd/lockstep's TestReleasedJSON prints.
 func TestReleasedJSONKeys(t *testing.T) {
 	tier.Slow(t)
@@ -42,8 +40,10 @@ func TestReleasedJSONKeys(t *testing.T) {
 var releasedPackage = map[string]string{"backend": "main", "costs": "main", "export": "main", "partjudge": "judge",
 	"realverdict": "verdict", "verify": "main"}
 
-// jsonKeys returns the keys in all json struct tags, as "package:key". It skips the page packages, whose
-// JSON is only read by scripts of the same build.
+// pagePackages lists the packages whose JSON only a page's own script reads.
+var pagePackages = []string{"page", "pagedata", "simulator", "svg", "overview", "board", "locklimits", "search"}
+
+// jsonKeys returns the keys in all json struct tags, as "package:key", except those of pages.
 func jsonKeys(t *testing.T, all []*packages.Package) map[string]bool {
 	keys := map[string]bool{}
 	for _, p := range all {
@@ -51,7 +51,7 @@ func jsonKeys(t *testing.T, all []*packages.Package) map[string]bool {
 			// Reading every file also invalidates this test's cached result when a tag changes.
 			for n := range ast.Preorder(must(parser.ParseFile(token.NewFileSet(), file, nil, parser.SkipObjectResolution))(t)) {
 				field, ok := n.(*ast.Field)
-				if !ok || field.Tag == nil || strings.HasPrefix(p.PkgPath, module+"/page") {
+				if !ok || field.Tag == nil || slices.Contains(pagePackages, p.Name) {
 					continue
 				}
 				if key, _, _ := strings.Cut(reflect.StructTag(strings.Trim(field.Tag.Value, "`")).Get("json"), ","); key != "" && key != "-" {

@@ -9,6 +9,8 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
+const module = "lockstep"
+
 // The Go programs that the user docs of 76f5a367 show still build in a user's module, which cannot import internal packages.
 func TestReleasedGoPrograms(t *testing.T) {
 	tier.Slow(t)

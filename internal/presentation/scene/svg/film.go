@@ -43,9 +43,9 @@ type Frame struct {
 
 // A Beat is some messages that travel together.
 type Beat struct {
-	Flights [1]int `json:"flights"`         // one shape carries them all; the list is part of the released format
-	Still   int    `json:"still"`           // the picture meanwhile, as an index in Frame.Stills, or -1 for that of the frame
-	Event   int    `json:"event,omitempty"` // the still shows the moment before this event
+	Flight int `json:"flight"`          // one shape carries all its messages
+	Still  int `json:"still"`           // the picture meanwhile, as an index in Frame.Stills, or -1 for that of the frame
+	Event  int `json:"event,omitempty"` // the still shows the moment before this event
 }
 
 // NewFilm returns an empty film whose scenes are drawn at the given width.
@@ -154,7 +154,7 @@ func (s *shooting) beats(waves []scene.Wave, labelsPeers bool) (beats []Beat) {
 			text = scene.ElectionLabel()
 		}
 		if shape, visible := flight(s.backdropOf(behind), s.backdropOf(s.step.Scene), wave, text); visible {
-			beat.Flights = [1]int(s.film.store([]Element{shape}))
+			beat.Flight = s.film.store([]Element{shape})[0]
 			beats = append(beats, beat)
 		}
 	}
