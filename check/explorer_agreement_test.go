@@ -50,7 +50,7 @@ func TestExplorerAgreesWithSearch(t *testing.T) {
 	tried := 0
 	locks := map[string]bool{}
 	results := map[explorerResult]int{}
-	for _, trial := range sample.Of(t, explorerSample, all, "explorer") {
+	for _, trial := range sample.Sample(t, explorerSample, all, "explorer") {
 		t.Run(trial.name(), func(t *testing.T) {
 			tried++
 			locks[trial.lock] = true

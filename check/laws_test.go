@@ -33,7 +33,7 @@ func TestHarmlessFeaturesChangeNoVerdict(t *testing.T) {
 	}
 	tried := 0
 	verdicts := map[Status]int{}
-	for _, trial := range sample.Of(t, lawSample, all, "laws") {
+	for _, trial := range sample.Sample(t, lawSample, all, "laws") {
 		features := cmp.Or(strings.Join(trial.features, "+"), "plain")
 		t.Run(trial.name()+"/"+features, func(t *testing.T) {
 			tried++

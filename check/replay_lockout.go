@@ -126,8 +126,8 @@ func (r *replay) pendingSteps(node trace.Node) []sim.Choice {
 		involvesClient := c.Node == node || c.From == node
 		return c.Message == nil || !involvesClient
 	})
-	wakes := r.world.Timers(node, timerlabel.Wake)
-	retries := r.world.Timers(node, timerlabel.Retry)
+	wakes := r.world.Timers(node, timerlabel.WakeTimer)
+	retries := r.world.Timers(node, timerlabel.RetryTimer)
 	return slices.Concat(messages, wakes, retries, r.world.BlockTimers(node))
 }
 
@@ -139,9 +139,9 @@ func (r *replay) take(c sim.Choice) {
 	case role == serverRole:
 		blocked := r.world.Node(c.Node).(sim.Blocker).BlockedClient(c.Timer)
 		r.fireOnServer(slices.Index(r.nodes.clients, blocked), r.world.Meaning(c))
-	case r.world.Meaning(c) == timerlabel.Retry:
-		r.fireTimer(c.Node, scenarios.Step{Text: timerlabel.Retry})
+	case r.world.Meaning(c) == timerlabel.RetryTimer:
+		r.fireTimer(c.Node, scenarios.Step{Text: timerlabel.RetryTimer})
 	default:
-		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, timerlabel.Wake), c)})
+		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, timerlabel.WakeTimer), c)})
 	}
 }

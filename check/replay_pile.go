@@ -53,7 +53,7 @@ func (r *replay) timeMayHelp(earlier []sim.Choice) bool {
 
 func (r *replay) wakeTimers() (all []sim.Choice) {
 	for _, node := range r.nodes.clients {
-		all = append(all, r.world.Timers(node, timerlabel.Wake)...)
+		all = append(all, r.world.Timers(node, timerlabel.WakeTimer)...)
 	}
 	return all
 }

@@ -59,9 +59,9 @@ func (r *replay) simulateServe(i int) {
 	case !r.state.server.Running(r.state.session(i)):
 		r.deliverNext(r.nodes.standalone(), r.nodes.clients[i])
 	case wait == nil || r.state.cancelsStatement(i):
-		r.fireOnServer(i, timerlabel.Resume)
+		r.fireOnServer(i, timerlabel.ResumeTimer)
 	case wait.Deadlock:
-		r.fireOnServer(i, timerlabel.Deadlock)
+		r.fireOnServer(i, timerlabel.DeadlockTimer)
 	}
 }
 

@@ -57,9 +57,9 @@ const (
 
 var timerPurposes = [...]string{
 	timerExpire:   "expire",
-	timerResume:   timerlabel.Resume,
-	timerDeadlock: timerlabel.Deadlock,
-	timerTimeout:  timerlabel.Block,
+	timerResume:   timerlabel.ResumeTimer,
+	timerDeadlock: timerlabel.DeadlockTimer,
+	timerTimeout:  timerlabel.BlockTimer,
 }
 
 // Fire handles a timer that continues or ends a statement, or that marks the expiry of a row.

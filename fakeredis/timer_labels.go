@@ -13,7 +13,7 @@ func (s *Server) Meaning(t sim.Timer) string {
 		return sim.Stale
 	}
 	return [...]string{timerExpiry: "expire", timerDisk: "disk", timerSync: "join", timerWait: "answer", timerLag: "lag",
-		timerPop: timerlabel.Block}[t.Kind]
+		timerPop: timerlabel.BlockTimer}[t.Kind]
 }
 
 // Meaning returns a one-word label for a sentinel's timer.

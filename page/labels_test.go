@@ -52,7 +52,7 @@ func TestLabelsDoNotOverlap(t *testing.T) {
 		b.open(rec)
 		tried := screens
 		if !isInCourse(lesson) {
-			tried = sample.Of(t, 1, screens, lesson)
+			tried = sample.Sample(t, 1, screens, lesson)
 		}
 		for _, screen := range tried {
 			b.do(chromedp.EmulateViewport(screen.width, screen.height))

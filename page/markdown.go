@@ -22,7 +22,7 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 		element := ""
 		switch n := n.(type) {
 		case *ast.Text:
-			content := mdtext.Of(n, source)
+			content := mdtext.NodeText(n, source)
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				content += " "
 			}
@@ -38,7 +38,7 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 			all = append(all, string(n.Segments.Value(source)))
 			continue
 		case *ast.Link:
-			all = append(append(all, childElements(n, source)...), " "+mdtext.Decode(string(n.Destination)))
+			all = append(append(all, childElements(n, source)...), " "+mdtext.DecodeText(string(n.Destination)))
 			continue
 		case *ast.Emphasis:
 			element = []string{"em", "strong"}[min(n.Level, 2)-1]

@@ -167,7 +167,7 @@ func sampledAnswers(t testing.TB) []exercisetest.Answer {
 			others = append(others, a.Lesson)
 		}
 	}
-	others = sample.Of(t, 3, others, "exercises")
+	others = sample.Sample(t, 3, others, "exercises")
 	return slices.DeleteFunc(answers, func(a exercisetest.Answer) bool {
 		return !isInCourse(a.Lesson) && !slices.Contains(others, a.Lesson)
 	})

@@ -115,7 +115,7 @@ func clientNames(n int) []string {
 // runUntil runs the world until a condition holds, and fails the test if the run ends first.
 func (d driver) runUntil(what string, condition func() bool) {
 	d.t.Helper()
-	ok, err := d.RunUntil(waittest.Context(d.t), condition)
+	ok, err := d.RunUntil(waittest.WaitContext(d.t), condition)
 	if err != nil {
 		d.t.Fatalf("until %s: %v\n%s", what, err, d.dump())
 	}

@@ -55,7 +55,7 @@ func (w *World) checkServerFault(f fault.Fault) error {
 	switch {
 	case w.cfg.Machines == nil:
 		return errExternalServers
-	case realfault.Server.Supports(f.Kind):
+	case realfault.RealServerOps.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Clocks):
 		return errors.New("cannot change the clock of a real server; target a client instead")

@@ -29,7 +29,7 @@ func TestServersUnderFaults(t *testing.T) {
 		{"no majority", testQuorumLoss},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if err := e.AwaitReady(waittest.Context(t)); err != nil {
+			if err := e.AwaitReady(waittest.WaitContext(t)); err != nil {
 				t.Fatal(err)
 			}
 			test.run(t, e)

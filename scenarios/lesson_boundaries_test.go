@@ -32,7 +32,7 @@ func TestLessonsPassAtBoundaries(t *testing.T) {
 			if len(plans) == 0 {
 				t.Fatal("every combination is rejected")
 			}
-			plans = sample.Of(t, 2, plans, name)
+			plans = sample.Sample(t, 2, plans, name)
 			for _, plan := range plans {
 				checkExpectations(t, plan)
 			}

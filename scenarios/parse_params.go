@@ -186,12 +186,12 @@ func (t Type) parse(text string) (any, error) {
 		v, err = strconv.Atoi(text)
 	case Bool:
 		var ok bool
-		if v, ok = literal.Bool(text); !ok {
+		if v, ok = literal.ParseBool(text); !ok {
 			err = strconv.ErrSyntax
 		}
 	case Duration:
 		var d time.Duration
-		if d, err = literal.Duration(text); d.Abs() > expression.MaxDuration {
+		if d, err = literal.ParseDuration(text); d.Abs() > expression.MaxDuration {
 			return nil, fmt.Errorf("a duration of at most %s", expression.Format(expression.MaxDuration))
 		}
 		v = d
@@ -224,7 +224,7 @@ func (b *binder) assignParams(values map[string]string) {
 		v, err := p.Type.parse(text)
 		if err != nil || !p.Accepts(v) {
 			e := &Error{File: b.File, Param: p.Name, Found: "invalid value " + quote(text), Expected: p.Allowed()}
-			if _, err := literal.Duration(text); p.Type == Duration && errors.Is(err, literal.ErrNoUnit) {
+			if _, err := literal.ParseDuration(text); p.Type == Duration && errors.Is(err, literal.ErrNoUnit) {
 				e.Found, e.Expected = err.Error(), ""
 			}
 			if err != nil && p.Type == String {

@@ -103,7 +103,7 @@ func (b *binder) faultMeant(kind fault.Kind, text string) string {
 	unused := faultKeys(kind)[1:]
 	entries := []string{"node: " + words[0]}
 	for _, word := range words[1:] {
-		_, durationErr := literal.Duration(word)
+		_, durationErr := literal.ParseDuration(word)
 		var key string
 		switch {
 		case slices.Contains(connectives, word):

@@ -184,12 +184,12 @@ func (b *binder) duration(n *yamltree.Node, lo time.Duration, dst *time.Duration
 }
 
 func (b *binder) checkDuration(n *yamltree.Node, v any, desc, expected string, lo time.Duration, dst *time.Duration) {
-	if _, err := literal.Duration(expression.Format(v)); errors.Is(err, literal.ErrNoUnit) {
+	if _, err := literal.ParseDuration(expression.Format(v)); errors.Is(err, literal.ErrNoUnit) {
 		b.reportIfTaken(n, err.Error(), "")
 		return
 	}
 	if text, isText := v.(string); isText {
-		if d, err := literal.Duration(text); err == nil {
+		if d, err := literal.ParseDuration(text); err == nil {
 			v = d
 		}
 	}
@@ -237,7 +237,7 @@ func (b *binder) bool(n *yamltree.Node) (v, ok bool) {
 	if !ok {
 		return false, false
 	}
-	if v, ok := literal.Bool(expression.Format(got)); ok {
+	if v, ok := literal.ParseBool(expression.Format(got)); ok {
 		return v, true
 	}
 	b.report(n, desc, expected)

@@ -74,7 +74,7 @@ func latestShape(t *trace.Trace) (*lockznode.Attempt, lockznode.Shape) {
 	if !t.Kept() {
 		return nil, lockznode.Shape{}
 	}
-	history := lockznode.Read(t)
+	history := lockznode.LockHistoryOf(t)
 	for _, a := range slices.Backward(history.Attempts) {
 		if shape, ok := history.Shape(a.Hold); ok && len(a.Own) > 0 {
 			return a, shape

@@ -120,7 +120,7 @@ func (p *Proc) Fire(place Place, t Timer) {
 func (p *Proc) Meaning(t Timer) string {
 	switch t.Kind {
 	case timerWake:
-		return timerlabel.Wake
+		return timerlabel.WakeTimer
 	case timerRequestTimeout:
 		if p.connForRequest(t.Arg) == nil {
 			return Stale

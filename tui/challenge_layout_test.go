@@ -220,7 +220,7 @@ func (g *gameWatcher) checkFrame() {
 	if !strings.Contains(picture[0], " ZooKeeper ") {
 		g.fail("the picture is not under the header")
 	}
-	if faults := picturetest.Faults(picture); len(faults) > 0 {
+	if faults := picturetest.PictureFlaws(picture); len(faults) > 0 {
 		g.fail("the picture has the faults %q", faults)
 	}
 	var names []string

@@ -362,7 +362,7 @@ func TestConfirmationHasThePictureAboveItsVerdict(t *testing.T) {
 	d.press("Z", "gave the same")
 	for _, window := range []tea.WindowSizeMsg{size(80, 24), size(120, 36)} {
 		d.send(window)
-		steady := picturetest.Steady{Height: 10, Clients: []string{"c1", "c2", "c3"}}
+		steady := picturetest.SteadyPicture{Height: 10, Clients: []string{"c1", "c2", "c3"}}
 		steady.Check(t, d.screen())
 		d.expectText("the end of the run")
 	}

@@ -64,7 +64,7 @@ func StartWith(t testing.TB, o Options) *Server {
 
 func start(t testing.TB, o Options) *Server {
 	t.Helper()
-	version, err := zkversion.Parse(o.Version)
+	version, err := zkversion.ParseVersion(o.Version)
 	if err != nil {
 		t.Fatalf("zktest: ZooKeeper version %q: %v", o.Version, err)
 	}

@@ -168,7 +168,7 @@ func adviceSubjects(t *testing.T) map[string][]string {
 func TestAdviceWorks(t *testing.T) {
 	tier.Slow(t)
 	subjects := adviceSubjects(t)
-	for _, name := range sample.Of(t, 6, slices.Sorted(maps.Keys(subjects)), "advice") {
+	for _, name := range sample.Sample(t, 6, slices.Sorted(maps.Keys(subjects)), "advice") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := &adviceFollower{T: t, done: map[string]printedCheck{}}

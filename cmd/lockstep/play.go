@@ -51,7 +51,7 @@ func (f *screenFlags) register(cmd *cobra.Command) {
 
 // look returns the symbols and colors that the flags choose, or else those that suit the terminal.
 func (f *screenFlags) look(cmd *cobra.Command) *look.Look {
-	terminal, traits := tui.Terminal(), termprobe.Ask()
+	terminal, traits := tui.Terminal(), termprobe.ProbeTerminal()
 	ascii := f.ascii
 	if !cmd.Flags().Changed("ascii") {
 		ascii = tui.NeedsASCII(os.Getenv) || traits.WideLines

@@ -32,19 +32,19 @@ func eventProgress() (report func(events int), done func()) {
 }
 
 // recordingProgress is like [eventProgress], for a run that keeps its events. It also warns once, even without a terminal, if the
-// run turns out to be large. Its arguments are those of [largerun.Warning].
+// run turns out to be large. Its arguments are those of [largerun.LargeRunWarning].
 func recordingProgress(plan *scenarios.Plan, seed uint64) (report func(events int), done func()) {
 	show, erase := eventProgress()
 	warn := sync.OnceFunc(func() {
 		erase()
-		text, command := largerun.Warning(plan, seed)
+		text, command := largerun.LargeRunWarning(plan, seed)
 		fmt.Fprintln(reflow.Stderr, "lockstep:", text)
 		if command != "" {
 			fmt.Fprintln(termtext.Stderr, "  "+termtext.EscapeLine(command)) // not wrapped, so that it can be copied
 		}
 	})
 	report = func(events int) {
-		if events >= largerun.MinEvents {
+		if events >= largerun.LargeRunEvents {
 			warn()
 		}
 		show(events)

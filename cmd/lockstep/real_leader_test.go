@@ -18,7 +18,7 @@ import (
 func TestRealLeaderExpiresSession(t *testing.T) {
 	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: time.Second})
-	leader, err := e.Leader(waittest.Context(t))
+	leader, err := e.Leader(waittest.WaitContext(t))
 	if err != nil {
 		t.Fatal(err)
 	}

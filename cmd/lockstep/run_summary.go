@@ -123,7 +123,7 @@ func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
 	width := reflow.Stdout.Width(80) - len("  ")
 	l := newPainter().look
 	table := parts.NewTable(columns...).Advise(p, invocation())
-	s.indented(partsview.Lines(table, l, width, partsview.AllReasons)...)
+	s.indented(partsview.TerminalLines(table, l, width, partsview.AllReasons)...)
 	s.indented(append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command)...)
 }
 

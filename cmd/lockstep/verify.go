@@ -57,7 +57,7 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 			usesEnsemble := func(c verify.Case) bool { return backend.UsesEnsemble(c.Plan) }
 			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(cases, usesEnsemble)
 			defer c.target.Close()
-			verified, err := verify.All(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
+			verified, err := verify.VerifyAll(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
 			if c.format == "json" {
 				err = cmp.Or(err, printJSON(cmd.OutOrStdout(), verified))
 			} else if len(verified) > 0 {
@@ -77,7 +77,7 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 
 // verifyStatus returns the error for the exit status, or nil if every scenario matched or was skipped. A difference takes
 // precedence over an inconclusive comparison.
-func verifyStatus(all []*verify.Result) error {
+func verifyStatus(all []*verify.CaseResult) error {
 	var err error
 	for _, v := range all {
 		switch {
@@ -160,9 +160,9 @@ func (f *runFlags) bindAll(cmd *cobra.Command, names []string) ([]*scenarios.Pla
 }
 
 // verifyProgress returns a function that logs the outcome for one scenario and the number of scenarios done so far.
-func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
+func verifyProgress(cmd *cobra.Command, total int) func(*verify.CaseResult) {
 	done := 0
-	return func(r *verify.Result) {
+	return func(r *verify.CaseResult) {
 		outcome := "differed"
 		switch {
 		case r.Agrees:
@@ -184,7 +184,7 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.Result) {
 
 // printVerified prints the results of the verify command. The total is the number of scenarios requested, including any
 // that did not run.
-func printVerified(w io.Writer, all []*verify.Result, total int, on string) {
+func printVerified(w io.Writer, all []*verify.CaseResult, total int, on string) {
 	paint := newPainter()
 	var agree, differ, alike, inconclusive, skipped int
 	var versions []string

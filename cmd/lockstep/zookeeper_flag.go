@@ -12,7 +12,7 @@ type zooKeeperFlag struct{ *zkversion.Version }
 func (f zooKeeperFlag) Type() string { return "version" }
 
 func (f zooKeeperFlag) Set(text string) (err error) {
-	*f.Version, err = zkversion.Parse(text)
+	*f.Version, err = zkversion.ParseVersion(text)
 	return err
 }
 
@@ -20,7 +20,7 @@ func (f zooKeeperFlag) Set(text string) (err error) {
 func addZooKeeperFlag(cmd *cobra.Command, version *zkversion.Version, usage string) {
 	cmd.Flags().Var(zooKeeperFlag{version}, "zookeeper", usage)
 	var names []string
-	for _, v := range zkversion.All {
+	for _, v := range zkversion.Versions {
 		names = append(names, v.String())
 	}
 	cmd.RegisterFlagCompletionFunc("zookeeper", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))

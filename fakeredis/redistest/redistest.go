@@ -9,22 +9,22 @@ import (
 	"lockstep/realzk/realtest"
 )
 
-// Server is a temporary Redis server on a loopback port.
-type Server struct {
+// RedisServer is a temporary Redis server on a loopback port.
+type RedisServer struct {
 	Addr    string // host:port
 	cluster *rediscluster.Cluster
 }
 
-// Start starts a server that stops when the test ends. Options are lines of redis.conf, such as
-// "appendonly yes". It calls [Require] first.
-func Start(t testing.TB, options ...string) *Server {
+// StartRedis starts a server that stops when the test ends. Options are lines of redis.conf, such as
+// "appendonly yes". It calls [RequireRedis] first.
+func StartRedis(t testing.TB, options ...string) *RedisServer {
 	t.Helper()
-	Require(t)
+	RequireRedis(t)
 	c, err := rediscluster.New(rediscluster.Config{Servers: 1, Options: options})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &Server{c.Addr(0), c}
+	s := &RedisServer{c.Addr(0), c}
 	t.Cleanup(func() { s.Stop(t) })
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
@@ -32,18 +32,18 @@ func Start(t testing.TB, options ...string) *Server {
 	return s
 }
 
-// Require skips or fails the test if Redis is not installed. See [realtest.Need].
-func Require(t testing.TB) {
+// RequireRedis skips or fails the test if Redis is not installed. See [realtest.NeedInstalled].
+func RequireRedis(t testing.TB) {
 	t.Helper()
-	realtest.Need(t, "a real Redis", rediscluster.CheckInstalled())
+	realtest.NeedInstalled(t, "a real Redis", rediscluster.CheckInstalled())
 }
 
 // Stop shuts the server down, if it is still running, and removes its files.
-func (s *Server) Stop(t testing.TB) {
+func (s *RedisServer) Stop(t testing.TB) {
 	if err := errors.Join(s.cluster.Shutdown(0), s.cluster.Close()); err != nil {
 		t.Error(err)
 	}
 }
 
 // Kill ends the server with SIGKILL.
-func (s *Server) Kill() { s.cluster.Kill(0) }
+func (s *RedisServer) Kill() { s.cluster.Kill(0) }

@@ -111,7 +111,7 @@ var edgeCases = []edgeCase{
 }
 
 func TestRequestEdgeCases(t *testing.T) {
-	for _, version := range zkversion.All {
+	for _, version := range zkversion.Versions {
 		t.Run("fake "+version.String(), func(t *testing.T) {
 			for _, tc := range edgeCasesFor(version) {
 				t.Run(tc.name, func(t *testing.T) {

@@ -21,7 +21,7 @@ func newSeededSource(seed uint64) seededSource { return seededSource{rand.New(ra
 
 func TestFakeMatchesItself(t *testing.T) {
 	for seed := range uint64(20) {
-		version := zkversion.All[int(seed)%len(zkversion.All)]
+		version := zkversion.Versions[int(seed)%len(zkversion.Versions)]
 		s := newSequence(newFake(version), newFake(version))
 		for r := newSeededSource(seed); len(s.history) < 500; {
 			if err := s.apply(randomStep(r, version)); err != nil {

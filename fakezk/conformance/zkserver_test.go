@@ -13,8 +13,8 @@ import (
 // installation. Together with TestConformance, it shows that clients cannot distinguish zkserver from a real server.
 func TestTCPServerMatchesRealServer(t *testing.T) {
 	requests := 0
-	for seed := range uint64(8 * len(zkversion.All)) {
-		version := zkversion.All[int(seed)%len(zkversion.All)]
+	for seed := range uint64(8 * len(zkversion.Versions)) {
+		version := zkversion.Versions[int(seed)%len(zkversion.Versions)]
 		run, err := startZKServer(t, version).newRun() // a new server for each run, so that no sweep occurs
 		if err != nil {
 			t.Fatal(err)

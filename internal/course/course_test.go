@@ -48,7 +48,7 @@ func shownText(t *testing.T, it *course.Item) []string {
 		exercise := uitest.Record(t, it.Name).Plan.Mend
 		texts = append(append(texts, exercise.Ask), exercise.Hints...)
 	default:
-		w := told.NewWalkthrough(uitest.Record(t, it.Name), nil)
+		w := told.New(uitest.Record(t, it.Name), nil)
 		for _, step := range w.Steps() {
 			texts = append(texts, step.Why)
 		}

@@ -64,4 +64,4 @@ func (e Env) Now() time.Time { return Epoch.Add(e.Clock()) }
 func (e Env) Go(_ string, task func()) { e.Runtime.Go(task) }
 
 // Epoch is the date at which simulated runs begin.
-var Epoch = simclock.Epoch
+var Epoch = simclock.SimulatedEpoch

@@ -7,10 +7,10 @@ import (
 
 // newerLink returns the link to the latest edition of a simulated run's lesson, or "" if the run is not of a former edition.
 func newerLink(rec *scenarios.Recording) (string, error) {
-	if rec.Real() || !neweredition.Exists(rec.Plan.Scenario) {
+	if rec.Real() || !neweredition.HasNewerEdition(rec.Plan.Scenario) {
 		return "", nil
 	}
-	latest, err := neweredition.Plan(rec.Plan)
+	latest, err := neweredition.NewerEdition(rec.Plan)
 	if err != nil {
 		return "", err
 	}

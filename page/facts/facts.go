@@ -67,7 +67,7 @@ type Run struct {
 	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
 	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
 
-	Confirm *confirm.Offer `json:"confirm,omitempty"`
+	Confirm *confirm.ConfirmOffer `json:"confirm,omitempty"`
 
 	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
 	Newer      string      `json:"newer,omitempty"`  // link to the lesson's latest edition, if the run is of a former one
@@ -180,7 +180,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if len(steps) > maxSteps {
 		return nil, fmt.Errorf("the run has %d steps, but a page is limited to %d; use smaller parameter values", len(steps), maxSteps)
 	}
-	t := told.NewWalkthrough(rec, Look)
+	t := told.New(rec, Look)
 	if plan.Scenario.Beside == "" { // a scenario with a comparison already shows its alternative runs
 		t.Try(ctx)
 	}
@@ -199,14 +199,14 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Limits = l.Report()
 	}
 	r.Edited = rec.Edited()
-	r.Confirm = confirm.For(rec)
+	r.Confirm = confirm.ConfirmOfferFor(rec)
 	for _, m := range rec.Moves {
 		if m.Drives || m.Act != "" {
 			r.Moves = append(r.Moves, playback.Name(m))
 		}
 	}
 	if playback.CanFinish(rec) && t.StopReason() == "" {
-		r.Rest = idle.Text(rec.Trace)
+		r.Rest = idle.IdleText(rec.Trace)
 	}
 	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), caveat.Notice(ctx, rec))
 	r.Exercise = NewExercise(&t.End)
@@ -235,7 +235,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	for _, c := range t.Columns() {
 		r.Columns = append(r.Columns, column(c))
 	}
-	moving := picture.New(rec.Trace, svg.Wide)
+	moving := picture.NewPicture(rec.Trace, svg.Wide)
 	moving.Lifelines.Run = lifeline.Of(rec)
 	within := newMomentEncoder(rec)
 	r.Lesson = plan.Scenario.Lesson()

@@ -24,18 +24,18 @@ var pageText = i18n.Area("boardpage")
 
 // verdictResponse is the response to a "check" or "grade" request.
 type verdictResponse struct {
-	Result   exercise.Result `json:"result"`
-	Headline string          `json:"headline"`
-	Cause    string          `json:"cause,omitempty"`
-	Notes    []string        `json:"notes,omitempty"`
-	Warnings []string        `json:"warnings,omitempty"` // about the code, regardless of the result
-	Details  []string        `json:"details,omitempty"`
-	Problem  *diagnostic     `json:"problem,omitempty"` // an error in the code that only a run has found
-	Solved   bool            `json:"solved,omitempty"`  // the lock solves the exercise
-	Guide    guide           `json:"guide"`             // the help that fits the verdict
-	Board    *boardView      `json:"board,omitempty"`
-	Link     string          `json:"link,omitempty"` // opens the board's run in the player
-	Confirm  *confirm.Offer  `json:"confirm,omitempty"`
+	Result   exercise.Result       `json:"result"`
+	Headline string                `json:"headline"`
+	Cause    string                `json:"cause,omitempty"`
+	Notes    []string              `json:"notes,omitempty"`
+	Warnings []string              `json:"warnings,omitempty"` // about the code, regardless of the result
+	Details  []string              `json:"details,omitempty"`
+	Problem  *diagnostic           `json:"problem,omitempty"` // an error in the code that only a run has found
+	Solved   bool                  `json:"solved,omitempty"`  // the lock solves the exercise
+	Guide    guide                 `json:"guide"`             // the help that fits the verdict
+	Board    *boardView            `json:"board,omitempty"`
+	Link     string                `json:"link,omitempty"` // opens the board's run in the player
+	Confirm  *confirm.ConfirmOffer `json:"confirm,omitempty"`
 
 	ShowsLesson bool `json:"showsLesson,omitempty"` // the board's run is the lesson's own, and not one that the checker has found
 }
@@ -82,7 +82,7 @@ func (r *run) verdict(plan *scenarios.Plan, found *check.Outcome, checkErr error
 	}
 	resp.ShowsLesson = v.Run == r.Recording
 	if v.Result == exercise.Failed {
-		resp.Confirm = confirm.For(v.Run)
+		resp.Confirm = confirm.ConfirmOfferFor(v.Run)
 	}
 	if v.Run != nil && v.Run.Stopped == nil { // a halted run has no link
 		resp.Link, err = v.Run.Link(0)
@@ -156,7 +156,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 		line := &view.Listing[i]
 		line.Value, line.Remark, line.Fresh = "", "", false
 	}
-	view.Picture = picture.New(run.Trace, svg.Half)
+	view.Picture = picture.NewPicture(run.Trace, svg.Half)
 	layout, cursor := newLayout(run.Trace), run.Trace.Cursor()
 	var earlierLosses []scene.Message
 	for i, entry := range run.Log {

@@ -150,7 +150,7 @@ func newShellResponse(shell *scenarios.Shell, entries ...scenarios.ShellEntry) *
 	if len(entries) == 1 && entries[0].To == from {
 		from = entries[0].From
 	}
-	resp := &shellResponse{Picture: picture.Last(shell.Trace(), told.ShellScene(shell), from), Commands: len(userEntries(shell))}
+	resp := &shellResponse{Picture: picture.LastPicture(shell.Trace(), told.ShellScene(shell), from), Commands: len(userEntries(shell))}
 	for _, entry := range entries {
 		if parts := told.ShellOutput(entry); parts != nil {
 			resp.Entries = append(resp.Entries, facts.Parts(parts))

@@ -17,7 +17,7 @@ import (
 
 func leaderOf(t *testing.T, e *ensemble.Ensemble) int {
 	t.Helper()
-	i, err := e.Leader(waittest.Context(t))
+	i, err := e.Leader(waittest.WaitContext(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func leaderOf(t *testing.T, e *ensemble.Ensemble) int {
 
 func awaitReady(t *testing.T, e *ensemble.Ensemble) {
 	t.Helper()
-	if err := e.AwaitReady(waittest.Context(t)); err != nil {
+	if err := e.AwaitReady(waittest.WaitContext(t)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -113,8 +113,8 @@ func TestStandaloneLifecycle(t *testing.T) {
 	must(t, err)
 	must(t, proc.Kill())
 	waittest.Eventually(t, "the server to exit", func() bool { return states(t, e) == "ended by itself" })
-	wantError(t, e.AwaitReady(waittest.Context(t)), "exited unexpectedly; last lines of its log")
-	_, err = e.Leader(waittest.Context(t))
+	wantError(t, e.AwaitReady(waittest.WaitContext(t)), "exited unexpectedly; last lines of its log")
+	_, err = e.Leader(waittest.WaitContext(t))
 	wantError(t, err, "no leader: ZooKeeper server 1")
 	must(t, e.Restart(t.Context(), 0))
 	awaitReady(t, e)

@@ -84,7 +84,7 @@ func (c *conn) write(body []byte) {
 
 func (c *conn) read() []byte {
 	c.t.Helper()
-	c.net.SetReadDeadline(time.Now().Add(waittest.Timeout))
+	c.net.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
 	body, err := wire.ReadFrame(c.net, wire.MaxFrame)
 	if err != nil {
 		c.t.Fatal(err)

@@ -29,7 +29,7 @@ var (
 func TestSessionExpiryTiming(t *testing.T) {
 	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: *expiryTick})
-	leader, err := e.Leader(waittest.Context(t))
+	leader, err := e.Leader(waittest.WaitContext(t))
 	if err != nil {
 		t.Fatal(err)
 	}

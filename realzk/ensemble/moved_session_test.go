@@ -55,7 +55,7 @@ func (c *conn) wantRejectedCreate(name string, witness *conn) {
 	c.t.Helper()
 	c.xid++
 	c.write(wire.AppendRequest(nil, c.xid, zk.NewCreate(name, nil, zk.Persistent, nil, 0)))
-	must(c.t, c.net.SetReadDeadline(time.Now().Add(waittest.Timeout)))
+	must(c.t, c.net.SetReadDeadline(time.Now().Add(waittest.WaitTimeout)))
 	if frame, err := wire.ReadFrame(c.net, wire.MaxFrame); !errors.Is(err, io.EOF) {
 		c.t.Errorf("the create of %s returned %x, %v; want the connection closed", name, frame, err)
 	}

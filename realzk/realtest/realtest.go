@@ -7,9 +7,9 @@ import (
 	"testing"
 )
 
-// Need skips the test if err is not nil, treating any error as a sign that the named dependency is missing. If
+// NeedInstalled skips the test if err is not nil, treating any error as a sign that the named dependency is missing. If
 // LOCKSTEP_REAL=require is set, it fails the test instead. If LOCKSTEP_REAL=skip is set, it always skips the test.
-func Need(t testing.TB, dependency string, err error) {
+func NeedInstalled(t testing.TB, dependency string, err error) {
 	t.Helper()
 	if os.Getenv("LOCKSTEP_REAL") == "skip" {
 		t.Skipf("this test needs %s, and LOCKSTEP_REAL=skip allows only Go", dependency)

@@ -89,7 +89,7 @@ func TestGroundTruth(t *testing.T) {
 func chooseTrials(t *testing.T) map[string][]int {
 	names, all := slices.Sorted(maps.Keys(mixes)), sample.Range(0, *seeds-1)
 	if tier.IsQuick(t) {
-		names, all = sample.Of(t, 6, names, "mixes"), sample.Of(t, 1, all, "seeds")
+		names, all = sample.Sample(t, 6, names, "mixes"), sample.Sample(t, 1, all, "seeds")
 	}
 	trials := map[string][]int{}
 	for _, name := range names {

@@ -134,7 +134,7 @@ func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
 	}
 	target, agreed := newTarget(t, on), 0
 	compare := func() bool {
-		results, err := verify.All(t.Context(), target, pending, func(r *verify.Result) {
+		results, err := verify.VerifyAll(t.Context(), target, pending, func(r *verify.CaseResult) {
 			switch {
 			case r.Agrees:
 				agreed++

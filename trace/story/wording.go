@@ -60,7 +60,7 @@ func (w wording) format(f *fact.Fact, key string) string {
 	for _, name := range placeholders {
 		value := w.value(f, name)
 		if quotesMessage(f, name) {
-			value = simclock.Relative(value) // as in the picture
+			value = simclock.RelativeTimestamps(value) // as in the picture
 		}
 		args = append(args, name, value)
 	}

@@ -39,7 +39,7 @@ func (r rect) contains(x, y int) bool {
 // areas holds the position of each box. A hidden box has an empty rectangle.
 type areas struct{ list, text, params rect }
 
-func (m *Model) tooSmall() bool { return !fold.Fits(m.w, m.h, MinWidth, MinHeight) }
+func (m *Model) tooSmall() bool { return !fold.FitsFolded(m.w, m.h, MinWidth, MinHeight) }
 
 // areas lays out the boxes between the header and the notice or key bar.
 func (m *Model) areas() areas {

@@ -36,7 +36,7 @@ func TestNoTruncation(t *testing.T) {
 			}
 			d.showText = false
 			check("the lesson")
-			if !slices.Contains(sample.Sizes(t, sizes[0], 1, sizes[2:], strconv.Itoa(i)), size) {
+			if !slices.Contains(sample.SampleSizes(t, sizes[0], 1, sizes[2:], strconv.Itoa(i)), size) {
 				continue
 			}
 			if d.areas().text.h == 0 { // only the list or the text fits

@@ -147,7 +147,7 @@ func (r *row) barRole(column int) look.Role {
 			totals[i] = math.MaxInt
 		}
 	}
-	return barview.Role(totals, column)
+	return barview.BarRole(totals, column)
 }
 
 // Lines renders the chart in w cells: a header with the locks' names, then a line for each requested client count and

@@ -30,10 +30,10 @@ func (m *Model) drawBars(h int) []string {
 		}
 	}
 	return m.columns(m.w, func(s *side, w int) []string {
-		c := barview.Chart{Name: s.label}
+		c := barview.Bars{Name: s.label}
 		if m.isTallied() {
 			c.Run = s.tally.bars
-			c.Role = barview.Role(totals, slices.Index(m.sides, s))
+			c.Role = barview.BarRole(totals, slices.Index(m.sides, s))
 			c.Hidden = m.unplayed(len(c.Run.Bars))
 		}
 		return c.Box(m.look, w, h, runs...)

@@ -19,7 +19,7 @@ func TestViewIsNotTruncated(t *testing.T) {
 		recs[i] = uitest.Record(t, name)
 	}
 	for i, name := range names {
-		for _, size := range sample.Sizes(t, [2]int{60, 18}, 1, [][2]int{{60, 40}, {160, 50}}, name) {
+		for _, size := range sample.SampleSizes(t, [2]int{60, 18}, 1, [][2]int{{60, 40}, {160, 50}}, name) {
 			var entrants []Entrant
 			for _, n := range []string{name, names[(i+1)%len(names)]} {
 				s, err := scenarios.Lesson(n)

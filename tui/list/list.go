@@ -9,17 +9,17 @@ import (
 	"lockstep/tui/look"
 )
 
-var msg = i18n.Area("tui")
+var listMessages = i18n.Area("tui")
 
-// Lines maps the lines of a box to the list rows drawn on them.
-type Lines struct {
+// ListLines maps the lines of a box to the list rows drawn on them.
+type ListLines struct {
 	top   int   // box line on which the list starts
 	rowAt []int // row index for each line, or -1 for a heading
 }
 
 // Record notes that rows[from:to] are drawn in the box, starting at the line with index top. Row i begins with
 // headings[i] heading lines, which do not map to any row.
-func (l *Lines) Record(top int, rows [][]string, headings []int, from, to int) {
+func (l *ListLines) Record(top int, rows [][]string, headings []int, from, to int) {
 	l.top, l.rowAt = top, nil
 	for i := from; i < to; i++ {
 		for n := range rows[i] {
@@ -33,7 +33,7 @@ func (l *Lines) Record(top int, rows [][]string, headings []int, from, to int) {
 }
 
 // At returns the index of the row on the given line of the box, and reports whether there is one.
-func (l *Lines) At(line int) (int, bool) {
+func (l *ListLines) At(line int) (int, bool) {
 	line -= l.top
 	if line < 0 || line >= len(l.rowAt) || l.rowAt[line] < 0 {
 		return 0, false
@@ -72,7 +72,7 @@ func RangeLabel(l *look.Look, from, to, total int) string {
 	if from == 0 && to >= total {
 		return ""
 	}
-	text := "  " + msg.T("range", "from", strconv.Itoa(from+1), "to", strconv.Itoa(to), "all", strconv.Itoa(total))
+	text := "  " + listMessages.T("range", "from", strconv.Itoa(from+1), "to", strconv.Itoa(to), "all", strconv.Itoa(total))
 	if from > 0 {
 		text += " ↑"
 	}

@@ -115,10 +115,10 @@ func (m *Model) Line() string {
 
 // Warning returns lines of at most w cells that name a cheaper command, once the run has turned out to be large. The first is blank.
 func (m *Model) Warning(w int) []string {
-	if m.events.Load() < largerun.MinEvents {
+	if m.events.Load() < largerun.LargeRunEvents {
 		return nil
 	}
-	text, command := largerun.Warning(m.plan, m.seed)
+	text, command := largerun.LargeRunWarning(m.plan, m.seed)
 	lines := append([]string{""}, look.Indent(m.look.Wrap(look.Voice, m.look.Transliterate(text), w-2))...)
 	if command == "" {
 		return lines

@@ -25,7 +25,7 @@ func momentAfterReport(t *testing.T, report trace.Report) *pane.Moment {
 		copied.Changes = nil
 		queued.Add(&copied)
 		for _, change := range e.Changes {
-			tracecopy.Apply(queued, change)
+			tracecopy.ApplyChange(queued, change)
 		}
 	}
 	report.Mode = trace.StandaloneMode
@@ -56,7 +56,7 @@ func TestServersOmitOutdatedCounts(t *testing.T) {
 
 // The survivors were polled during the election, and not again until the queue had drained.
 func TestServersDoNotDenyReconnectedClients(t *testing.T) {
-	m := afterEvent(t, realtraces.Open(t, "crash-leader"), func(e *trace.Event) bool { return e.Msg.Class == trace.Notice })
+	m := afterEvent(t, realtraces.OpenRealTrace(t, "crash-leader"), func(e *trace.Event) bool { return e.Msg.Class == trace.Notice })
 	checkContains(t, pane.NewServers(), m, 70, 4, "zk1 follower", "zk2 leader")
 	if text := uitest.Text(pane.NewServers().View(m, 70, 4)); strings.Contains(text, "no clients") {
 		t.Errorf("five clients are connected, but the pane says:\n%s", text)
@@ -64,7 +64,7 @@ func TestServersDoNotDenyReconnectedClients(t *testing.T) {
 }
 
 func TestServersShowCountsOfRealEnsembleAtRest(t *testing.T) {
-	m := afterEvent(t, realtraces.Open(t, "leader-failover"), func(e *trace.Event) bool { return e.Kind == trace.Fault })
+	m := afterEvent(t, realtraces.OpenRealTrace(t, "leader-failover"), func(e *trace.Event) bool { return e.Kind == trace.Fault })
 	m.Cursor.Seek(m.From)
 	checkContains(t, pane.NewServers(), m, 70, 4, "serves c1", "polled at")
 }

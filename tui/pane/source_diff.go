@@ -30,13 +30,13 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 	before, after, title := m.recipeVersions()
 	rows := []string{m.Look.Paint(look.Title, title)}
 	from, to := functionLines(before), functionLines(after)
-	for _, l := range linediff.All(comparableCode(from), comparableCode(to)) {
+	for _, l := range linediff.Diff(comparableCode(from), comparableCode(to)) {
 		switch l.Sign {
-		case linediff.Removed:
+		case linediff.LineRemoved:
 			rows = append(rows, m.diffRows(l.Sign, from[l.From], look.Bad, w)...)
-		case linediff.Added:
+		case linediff.LineAdded:
 			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Mend, w)...)
-		case linediff.Unchanged:
+		case linediff.LineUnchanged:
 			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Normal, w)...)
 		}
 	}
@@ -45,7 +45,7 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 }
 
 // diffRows wraps one line of a diff. Only the first row of its code has the sign.
-func (m *Moment) diffRows(sign linediff.Sign, l lock.Line, role look.Role, w int) (rows []string) {
+func (m *Moment) diffRows(sign linediff.DiffSign, l lock.Line, role look.Role, w int) (rows []string) {
 	above, code := m.placeComment(l.Code, l.Comment, role, w-3)
 	for _, text := range above {
 		rows = append(rows, "  "+text)

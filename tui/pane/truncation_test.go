@@ -27,7 +27,7 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 		}
 		faults := o.Faults()
 		if course.Find("watch."+lesson) == nil {
-			faults = sample.Of(t, 4, faults, lesson)
+			faults = sample.Sample(t, 4, faults, lesson)
 		}
 		for _, f := range faults {
 			branch, err := r.Branch(t.Context(), f.Move, nil)
@@ -90,7 +90,7 @@ func TestSequenceDiagramIsNotTruncated(t *testing.T) {
 		end := uitest.At(r, len(r.Beats))
 		const besideSidebar, alone = 46, 78 // the diagram's widths in 80 columns
 		widths := sample.Range(30, maxWidth)
-		for _, w := range append(sample.FirstAnd(t, len(widths)/4, widths, run), besideSidebar, alone) {
+		for _, w := range append(sample.FirstAndSample(t, len(widths)/4, widths, run), besideSidebar, alone) {
 			checkNotTruncated(t, lanes, end, run, w, fullHeight)
 		}
 		for beat := 0; beat <= len(r.Beats) && !branch; beat++ {

@@ -26,7 +26,7 @@ func (m *Model) aboutHints(earlier int) []look.KeyHint {
 // the current step comes first, and the glossary of the whole run comes last.
 func openAbout(m *Model) tea.Cmd {
 	m.autoplay.pause()
-	lesson, terms := lessontext.Of(m.look, m.Recording().Plan), prose.New(m.look)
+	lesson, terms := lessontext.LessonTextOf(m.look, m.Recording().Plan), prose.New(m.look)
 	m.overlay = &pager{title: phraseOf(m.look, "title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []course.Term) {

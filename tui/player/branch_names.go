@@ -19,7 +19,7 @@ func (t *branchTree) name(l *look.Look, i int) string {
 	switch {
 	case b.isCounterpart:
 		return counterpartText.T("name")
-	case counterpart.Exists(b.rec):
+	case counterpart.HasCounterpart(b.rec):
 		return counterpartText.T("name.real")
 	case b.isCounterexample:
 		return format(l, "move.found")

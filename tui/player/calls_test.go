@@ -74,7 +74,7 @@ func TestEveryStepIsReachedWithItsCalls(t *testing.T) {
 
 func TestRealRunsShowTheirCalls(t *testing.T) {
 	for _, name := range []string{"herd", "queue", "crash-ephemeral"} {
-		rec := realtraces.Open(t, name)
+		rec := realtraces.OpenRealTrace(t, name)
 		if total, _ := openAsNewUser(t, rec, Options{}).addUpCalls(); total != rec.Result.Requests["total"] {
 			t.Errorf("%s: the screens have %d requests, want %d", name, total, rec.Result.Requests["total"])
 		}

@@ -23,7 +23,7 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 	enter := func(m *Model, branch int) tea.Cmd {
 		m.tree.current = branch
 		b := m.currentBranch()
-		match := counterpart.Find(b.rec, real.Trace, events)
+		match := counterpart.FindCounterpart(b.rec, real.Trace, events)
 		b.seekStep(match.Step)
 		b.copyReplies(m.tree.original())
 		m.notice = m.look.Transliterate(describeMatch(match, real, b.rec))
@@ -33,7 +33,7 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 		return enter(m, i)
 	}
 	return startMoveJob(m, counterpartText.T("name"), func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
-		return counterpart.Record(ctx, real, progress)
+		return counterpart.RecordCounterpart(ctx, real, progress)
 	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {
 		if err != nil {
 			m.notice = counterpartText.T("failed", "why", i18n.ErrorText(err))
@@ -56,12 +56,12 @@ func (m *Model) pickMoveInRepeated(whatIf appmsg.WhatIf) tea.Cmd {
 }
 
 // describeMatch says that the simulator has taken over, and how its moment differs from the real one.
-func describeMatch(match counterpart.Match, real, simulated *scenarios.Recording) string {
+func describeMatch(match counterpart.CounterpartMatch, real, simulated *scenarios.Recording) string {
 	sentences := []string{counterpartText.T("moment.same")}
 	if match.ClientsDiffer {
 		sentences[0] = counterpartText.T("moment.closest")
 	}
-	if n := counterpart.Servers(simulated); n != counterpart.Servers(real) {
+	if n := counterpart.RealServersOf(simulated); n != counterpart.RealServersOf(real) {
 		sentences = append(sentences, counterpartText.N("servers", n))
 	} else if match.OtherLeader != "" {
 		sentences = append(sentences, counterpartText.T("leader", "server", match.OtherLeader))

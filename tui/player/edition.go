@@ -14,7 +14,7 @@ import (
 // record of what they did, which no simulation replaces.
 func (t *branchTree) offersNewerEdition() bool {
 	rec := t.original().rec
-	return !rec.Real() && neweredition.Exists(rec.Plan.Scenario)
+	return !rec.Real() && neweredition.HasNewerEdition(rec.Plan.Scenario)
 }
 
 // editionNotice returns the offer of a newer edition, or "".
@@ -33,7 +33,7 @@ func openLatestEdition(m *Model) tea.Cmd {
 		return nil
 	}
 	former := m.tree.original().rec.Plan
-	latest, err := neweredition.Plan(former)
+	latest, err := neweredition.NewerEdition(former)
 	if err != nil {
 		m.reportSuggestion(&scenarios.RunRef{Lesson: former.Scenario.Lesson()}, err)
 		return nil

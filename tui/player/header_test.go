@@ -68,8 +68,8 @@ var stepRange = regexp.MustCompile(`(?:(\d+)–)?(\d+)/\d+ *$`)
 
 func TestPositionSkipsNoStep(t *testing.T) {
 	ranges := 0
-	for _, name := range realtraces.Names(t) {
-		d := openRecording(t, realtraces.Open(t, name), Options{NoQuiz: true})
+	for _, name := range realtraces.RealTraceNames(t) {
+		d := openRecording(t, realtraces.OpenRealTrace(t, name), Options{NoQuiz: true})
 		d.m.SetSize(80, 24)
 		_, steps := d.m.Step()
 		for shown := 0; shown < steps; d.press("right") {

@@ -53,7 +53,7 @@ func TestPlaybackWaitsForALiveRun(t *testing.T) {
 }
 
 func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {
-	d := openRecording(t, realtraces.Open(t, "children"), Options{NoQuiz: true})
+	d := openRecording(t, realtraces.OpenRealTrace(t, "children"), Options{NoQuiz: true})
 	d.stepUntil("c1 releases the lock")
 	d.press("right").expectWhole("wake up", "c2 now holds the lock", "all the waiters")
 }

@@ -23,7 +23,7 @@ import (
 // lockFiles finds the files in which the user edits the lock of a branch: their own file, copies, answers and drafts.
 type lockFiles struct {
 	look     *look.Look
-	store    *workfile.Store
+	store    *workfile.CodeStore
 	dir      string // see [Options.Locks]
 	original *branch
 	branch   *branch
@@ -183,9 +183,9 @@ func (lf lockFiles) prepareExternalEdit() error {
 		return nil
 	}
 	if err := b.writeCopy(); err != nil {
-		return workfile.Cause(err)
+		return workfile.FailureCause(err)
 	}
-	return workfile.Cause(userio.CheckWritable(b.lockFile, true))
+	return workfile.FailureCause(userio.CheckWritable(b.lockFile, true))
 }
 
 // savedCode returns the user's latest saved answer, or the run's lock code if there is none.

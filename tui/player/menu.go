@@ -30,7 +30,7 @@ type menu struct {
 	onChoose func(i int) tea.Cmd
 	onSave   func() tea.Cmd             // nil unless keys has that action
 	reopen   func(selected int) tea.Cmd // opens the menu again in another language
-	lines    list.Lines
+	lines    list.ListLines
 }
 
 func (mn *menu) screen() *keys.Screen { return mn.keys }

@@ -30,7 +30,7 @@ type bareHost struct {
 	ctx      context.Context
 	look     *look.Look
 	tree     *branchTree
-	store    workfile.Store
+	store    workfile.CodeStore
 	progress exerciseProgress
 }
 

@@ -45,7 +45,7 @@ func (w *pictureWatch) check() {
 	if drawn := uitest.Text(picture.Lines()[:len(lines)]); uitest.Text(lines) != drawn {
 		w.t.Fatalf("the picture is covered, or is not in its place:\n%s", w.screen())
 	}
-	if faults := picturetest.Faults(lines); faults != nil {
+	if faults := picturetest.PictureFlaws(lines); faults != nil {
 		w.t.Fatalf("%q in:\n%s", faults, w.screen())
 	}
 	strip := w.m.geometry().addedStripRows(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
@@ -106,7 +106,7 @@ func TestPictureIsSteadyInEveryLesson(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, language := range i18n.Languages() {
-			for _, window := range sample.FirstAnd(t, 1, append(pictureWindows, sample.LargeWindow), lesson+language) {
+			for _, window := range sample.FirstAndSample(t, 1, append(pictureWindows, sample.LargeWindow), lesson+language) {
 				t.Run(fmt.Sprint(lesson, "/", language, "/", window[0]), func(t *testing.T) {
 					defer i18n.Use(language)()
 					w := watchPicture(t, rec, window, Options{})

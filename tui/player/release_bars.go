@@ -66,12 +66,12 @@ func (m *Model) showsReleaseBars() bool {
 		return false
 	}
 	hasDefaultLayout := g.showsPicture() && !g.isFolded() && !m.panes.zoomed && !m.panes.asksForPanes()
-	return hasDefaultLayout && g.rowsBeneathPicture() >= minTextHeight+barview.MinHeight
+	return hasDefaultLayout && g.rowsBeneathPicture() >= minTextHeight+barview.MinBarsHeight
 }
 
 // releaseBars renders one bar for each release that has been played.
 func (m *Model) releaseBars() []string {
-	chart := barview.Chart{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
+	chart := barview.Bars{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
 	if chart.Run == nil {
 		return chart.Box(m.look, m.w, m.releaseBarsHeight())
 	}

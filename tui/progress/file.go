@@ -72,7 +72,7 @@ func (s *Store) probe() error {
 	if err := userio.CheckWritable(s.path, true); err != nil {
 		return err
 	}
-	name := tempfile.Name(s.path)
+	name := tempfile.TempName(s.path)
 	defer os.Remove(name)
 	return os.WriteFile(name, []byte{0}, 0o600)
 }

@@ -77,7 +77,7 @@ func (s *Store) Notice() string {
 		return msg.T("progress.newer", "file", s.path)
 	case s.failure != nil:
 		dir := cmdline.Current().DisplayPath(filepath.Dir(s.path))
-		return i18n.JoinSentences(s.notice, msg.T("progress.unsaved", "dir", dir, "why", i18n.ErrorText(workfile.Cause(s.failure))))
+		return i18n.JoinSentences(s.notice, msg.T("progress.unsaved", "dir", dir, "why", i18n.ErrorText(workfile.FailureCause(s.failure))))
 	}
 	return s.notice
 }

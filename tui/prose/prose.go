@@ -115,7 +115,7 @@ func (r *renderer) inline(parent ast.Node, s ansi.Style) string {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
 		switch n := n.(type) {
 		case *ast.Text:
-			b.WriteString(r.paint(s, r.look.Transliterate(mdtext.Of(n, r.source))))
+			b.WriteString(r.paint(s, r.look.Transliterate(mdtext.NodeText(n, r.source))))
 			if n.HardLineBreak() {
 				b.WriteByte('\n')
 			} else if n.SoftLineBreak() {
@@ -140,7 +140,7 @@ func (r *renderer) inline(parent ast.Node, s ansi.Style) string {
 		case *ast.RawHTML:
 			b.WriteString(r.paint(s, string(n.Segments.Value(r.source))))
 		case *ast.Link:
-			b.WriteString(r.inline(n, s) + " " + r.paint(s.Underline(true), mdtext.Decode(string(n.Destination))))
+			b.WriteString(r.inline(n, s) + " " + r.paint(s.Underline(true), mdtext.DecodeText(string(n.Destination))))
 		default:
 			b.WriteString(r.inline(n, s))
 		}

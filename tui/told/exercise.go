@@ -40,7 +40,7 @@ func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 		solution = sources[0].Text // code has none of the comment lines that Inlined adds
 	}
 	to, toCode := comparableLines(solution)
-	hunks := linediff.Hunks(fromCode, toCode)
+	hunks := linediff.DiffHunks(fromCode, toCode)
 	if hunks == nil {
 		return exerciseText.T("solution.same"), nil
 	}
@@ -50,11 +50,11 @@ func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 		}
 		for _, l := range hunk {
 			switch l.Sign {
-			case linediff.Removed:
+			case linediff.LineRemoved:
 				lines = append(lines, pane.Part{Role: look.Bad, Text: "- " + from[l.From]})
-			case linediff.Added:
+			case linediff.LineAdded:
 				lines = append(lines, pane.Part{Role: look.Mend, Text: "+ " + to[l.To]})
-			case linediff.Unchanged:
+			case linediff.LineUnchanged:
 				lines = append(lines, pane.Part{Text: "  " + to[l.To]})
 			}
 		}

@@ -132,7 +132,7 @@ func (c *candidate) boxesAtInstance(boxes []textBox) (near []*textBox) {
 	return near
 }
 
-func (b *textBox) uses(form string) bool { return words.Uses(b.text, form, words.AfterNonLetter) }
+func (b *textBox) uses(form string) bool { return words.UsesTerm(b.text, form, words.AfterNonLetter) }
 
 // textBoxes returns the boxes of the steps that can introduce a term. A step that repeats earlier ones has nothing new, and a
 // question takes the place of its step's box.

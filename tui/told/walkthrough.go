@@ -34,8 +34,8 @@ type Step struct {
 	Words  []int        // indexes in Walkthrough.Words of the new terms
 }
 
-// NewWalkthrough returns a walkthrough of rec. If l is nil, it uses plain text with Unicode signs.
-func NewWalkthrough(rec *scenarios.Recording, l *look.Look) *Walkthrough {
+// New returns a walkthrough of rec. If l is nil, it uses plain text with Unicode signs.
+func New(rec *scenarios.Recording, l *look.Look) *Walkthrough {
 	if l == nil {
 		l = &look.Look{Signs: look.Unicode}
 	}

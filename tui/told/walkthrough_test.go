@@ -46,7 +46,7 @@ func TestTermsAreIntroducedGradually(t *testing.T) {
 	}
 	used := map[string]bool{}
 	for _, rec := range runs {
-		run := told.NewWalkthrough(rec, nil)
+		run := told.New(rec, nil)
 		for i, step := range run.Steps() {
 			if len(step.Words) > 1 {
 				t.Errorf("%s step %d introduces %d terms", rec.Plan.Scenario.Name(), i+1, len(step.Words))
@@ -86,7 +86,7 @@ func TestPanesDoNotDependOnBuiltInText(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		panes, _ := told.Panes(rec)
-		for i, step := range told.NewWalkthrough(rec, nil).Steps() {
+		for i, step := range told.New(rec, nil).Steps() {
 			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Teller: story.Teller{Messages: keywords}}
 			for _, p := range panes {
 				if told.Needs(p, reworded) != pane.Relevant(p, step.Moment) {
@@ -104,7 +104,7 @@ func TestUserNarrationOpensPanes(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := false
-		for _, step := range told.NewWalkthrough(uitest.RecordScenario(t, s), nil).Steps() {
+		for _, step := range told.New(uitest.RecordScenario(t, s), nil).Steps() {
 			got = got || slices.ContainsFunc(step.Panes, func(p pane.Sayer) bool { _, ok := p.(*pane.Sessions); return ok })
 		}
 		if got != want {
@@ -142,7 +142,7 @@ func TestDatabaseRunsUseDatabaseTerms(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, step := range told.NewWalkthrough(branch, nil).Steps() {
+			for _, step := range told.New(branch, nil).Steps() {
 				check(step.Why)
 				for _, p := range step.Panes {
 					check(p.Help())

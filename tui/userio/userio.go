@@ -85,7 +85,7 @@ func WriteFile(ctx context.Context, path string, overwrite bool, content func(io
 // replace writes a temporary file next to path and renames it to path. perm is the mode of the existing file, or 0 if
 // there is none.
 func replace(ctx context.Context, path string, perm fs.FileMode, content func(io.Writer) error) error {
-	tmp := tempfile.Name(path)
+	tmp := tempfile.TempName(path)
 	err := create(ctx, tmp, cmp.Or(perm, 0o666), content)
 	if err != nil {
 		return err

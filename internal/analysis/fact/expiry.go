@@ -58,7 +58,7 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 		return FormerSessionExpires
 	case early:
 		return HeartbeatTooLate
-	case s.isReal && lifetime.Of(s.trace).FirstServerFault > e.N: // no election has interfered with the timeout
+	case s.isReal && lifetime.LifetimesOf(s.trace).FirstServerFault > e.N: // no election has interfered with the timeout
 		f.Time = last.At
 		return SessionTimesOut
 	case s.servers.Replicated():

@@ -58,7 +58,7 @@ type releases struct{ *history.Run }
 
 // leftZnode returns the first znode that outlives a release from an event on, and that its owner does not go on to delete.
 // The znode is nil if there is none.
-func (r releases) leftZnode(from int) (*lockznode.Attempt, *lockznode.Znode) {
+func (r releases) leftZnode(from int) (*lockznode.Attempt, *lockznode.LockZnode) {
 	for _, a := range r.Attempts {
 		if a.ReleaseEnd < from {
 			continue
@@ -75,7 +75,7 @@ func (r releases) leftZnode(from int) (*lockznode.Attempt, *lockznode.Znode) {
 
 // isPassed reports whether another client has acquired the lock although a released znode still existed, which shows that the
 // znode blocks nobody.
-func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool {
+func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.LockZnode) bool {
 	return slices.ContainsFunc(r.Acquisitions, func(a *lockznode.Attempt) bool {
 		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
 	})
@@ -85,7 +85,7 @@ func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.Znode) bool
 // but no client comes after it to show that it is harmless.
 func (r releases) leavesHarmlessZnodes() bool {
 	return slices.ContainsFunc(r.Attempts, func(a *lockznode.Attempt) bool {
-		isPassed := func(z *lockznode.Znode) bool { return r.isPassed(a, z) }
+		isPassed := func(z *lockznode.LockZnode) bool { return r.isPassed(a, z) }
 		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isPassed)
 	})
 }
@@ -98,7 +98,7 @@ func (r releases) hasFailedRelease(a *lockznode.Attempt) bool {
 
 // isMarkedAsFree reports whether a release left its znode on purpose, and wrote data instead. A lock that usually deletes its znode
 // may write data for any other reason, so then only another client that deletes the znode shows the purpose.
-func (r releases) isMarkedAsFree(a *lockznode.Attempt, z *lockznode.Znode) bool {
+func (r releases) isMarkedAsFree(a *lockznode.Attempt, z *lockznode.LockZnode) bool {
 	if !r.writesData(a.Client, a.ReleaseStart, a.ReleaseEnd) {
 		return false
 	}
@@ -125,13 +125,13 @@ func (r releases) writesData(client trace.Node, from, to int) bool {
 // releasesInBackground reports whether any client has deleted its znode after release returned.
 func (r releases) releasesInBackground() bool {
 	return slices.ContainsFunc(r.Attempts, func(a *lockznode.Attempt) bool {
-		isDeleted := func(z *lockznode.Znode) bool { return r.isDeletedByOwner(a, z) }
+		isDeleted := func(z *lockznode.LockZnode) bool { return r.isDeletedByOwner(a, z) }
 		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isDeleted)
 	})
 }
 
 // isDeletedByOwner reports whether a request of a release deleted a znode, rather than another client or the end of the session.
-func (r releases) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.Znode) bool {
+func (r releases) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.LockZnode) bool {
 	if z.Deleted == history.Never {
 		return false
 	}
@@ -140,7 +140,7 @@ func (r releases) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.Znode) boo
 }
 
 // isBeingDeleted reports whether a request of a release to delete a znode is still on its way when the trace ends.
-func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.Znode) bool {
+func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.LockZnode) bool {
 	last := r.Trace.Len() - 1
 	request := r.DeleteOf(z, a.ReleaseStart, last)
 	if z.Deleted != history.Never || request == nil || request.Node != a.Client {
@@ -163,5 +163,5 @@ func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.Znode) bool 
 // answersRequestBefore reports whether the trace shows that a reply answers a request that was sent before event n.
 func answersRequestBefore(c *trace.Cursor, reply *trace.Event, n int) bool {
 	sent := pairing.RequestOf(c, reply).Sent
-	return sent != pairing.None && sent < n
+	return sent != pairing.NoEvent && sent < n
 }

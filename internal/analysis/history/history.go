@@ -17,7 +17,7 @@ const Never = lockznode.Never
 
 // A Run is the index of one trace. Each list is in the order of the events.
 type Run struct {
-	*lockznode.History
+	*lockznode.LockHistory
 	Trace *trace.Trace
 
 	Acquisitions []*lockznode.Attempt // the attempts that succeeded, by their ends
@@ -61,7 +61,7 @@ type Deletion struct {
 
 // Read returns the index of a trace, which must keep its events.
 func Read(t *trace.Trace) *Run {
-	r := &Run{History: lockznode.Read(t), Trace: t, cursor: t.Cursor()}
+	r := &Run{LockHistory: lockznode.LockHistoryOf(t), Trace: t, cursor: t.Cursor()}
 	for _, a := range r.Attempts {
 		if a.Acquired {
 			r.Acquisitions = append(r.Acquisitions, a)
@@ -175,7 +175,7 @@ func (r *Run) NextAcquisition(event int) *lockznode.Attempt {
 }
 
 // DeleteOf returns the latest request in the events [from, to] that can have deleted a znode, or nil.
-func (r *Run) DeleteOf(z *lockznode.Znode, from, to int) *trace.Event {
+func (r *Run) DeleteOf(z *lockznode.LockZnode, from, to int) *trace.Event {
 	for i, e := range slices.Backward(r.deleteRequests) {
 		namesZnode := e.Msg.Path == z.Path || e.Msg.Op == trace.Multi
 		if from <= e.N && e.N <= to && namesZnode {

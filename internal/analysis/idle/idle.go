@@ -11,9 +11,9 @@ import (
 	"lockstep/trace/view"
 )
 
-// Text says that the run in t is idle or, if a client has just arrived and lost the race for the lock, that it could have won. It
+// IdleText says that the run in t is idle or, if a client has just arrived and lost the race for the lock, that it could have won. It
 // names any fault or failover that has yet to take effect.
-func Text(t *trace.Trace) string {
+func IdleText(t *trace.Trace) string {
 	c := t.Cursor()
 	c.Seek(t.Len())
 	key := "idle"

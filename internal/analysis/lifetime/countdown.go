@@ -22,10 +22,10 @@ type Countdowns struct {
 
 // CountdownsAt returns the countdowns at a cursor.
 func CountdownsAt(c *trace.Cursor) Countdowns {
-	if c.N() > MaxEvents {
+	if c.N() > MaxLifeEvents {
 		return Countdowns{cursor: c}
 	}
-	return Countdowns{c, Of(c.Trace()).sessions}
+	return Countdowns{c, LifetimesOf(c.Trace()).sessions}
 }
 
 // Of returns the countdown of an open session at time now, which is that of the cursor or later.

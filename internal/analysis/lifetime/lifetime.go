@@ -14,48 +14,48 @@ import (
 	"lockstep/trace/fault"
 )
 
-// MaxEvents limits the index to the start of a long run, so that no key has to wait for a pass over all of it.
-const MaxEvents = 100_000
+// MaxLifeEvents limits the index to the start of a long run, so that no key has to wait for a pass over all of it.
+const MaxLifeEvents = 100_000
 
 // Never is the number of an event that has not occurred.
 const Never = math.MaxInt
 
-// A Point is an event and its time.
-type Point struct {
+// A LifePoint is an event and its time.
+type LifePoint struct {
 	Event int
 	At    trace.Time
 }
 
-func (p Point) event() int { return p.Event }
+func (p LifePoint) event() int { return p.Event }
 
 // A Contact is a message of a session that a server has received, or a write that has set a lease.
 type Contact struct {
-	Point
+	LifePoint
 	IsKeepAlive bool // a heartbeat, or the renewal of a lease
 }
 
-// A Timer is one start of a timeout. The next start replaces it.
-type Timer struct {
-	Point
+// A LifeTimer is one start of a timeout. The next start replaces it.
+type LifeTimer struct {
+	LifePoint
 	Length   time.Duration
 	Deadline trace.Time // when the server acts on it, which for a session is the tick after Due
 }
 
 // Due returns the time at which the timeout has passed.
-func (t Timer) Due() trace.Time { return min(t.At.Add(t.Length), t.Deadline) }
+func (t LifeTimer) Due() trace.Time { return min(t.At.Add(t.Length), t.Deadline) }
 
-// A Fault is a crash, pause or partition of a client, or its recovery from one.
-type Fault struct {
-	Point
+// A LifeFault is a crash, pause or partition of a client, or its recovery from one.
+type LifeFault struct {
+	LifePoint
 	Kind fault.Kind
 }
 
-// An Ending says how a session or lease has ended.
-type Ending uint8
+// A LifeEnding says how a session or lease has ended.
+type LifeEnding uint8
 
 const (
-	NotEnded Ending = iota
-	Closed          // a session was closed, or a key was deleted, replaced or made permanent
+	NotEnded LifeEnding = iota
+	Closed              // a session was closed, or a key was deleted, replaced or made permanent
 	TimedOut
 	Forced // a fault expired the session without waiting for its timeout
 )
@@ -66,12 +66,12 @@ type Life struct {
 	Session int64      // 0 for a lease
 	Key     string     // "" for a session
 
-	Contacts []Contact // the first one begins the life
-	Timers   []Timer   // not empty
-	Faults   []Fault
+	Contacts []Contact   // the first one begins the life
+	Timers   []LifeTimer // not empty
+	Faults   []LifeFault
 
-	Ending Ending
-	End    Point
+	Ending LifeEnding
+	End    LifePoint
 	// IsEndInferred is set if the expiry was deduced from its effects, so that it happened at End.At or before.
 	IsEndInferred bool
 	ForcedBy      int // the fault that orders the expiry, or Never
@@ -80,10 +80,10 @@ type Life struct {
 }
 
 // Start returns the event that begins the life.
-func (l *Life) Start() Point { return l.Contacts[0].Point }
+func (l *Life) Start() LifePoint { return l.Contacts[0].LifePoint }
 
 // Timer returns the latest start of the timeout.
-func (l *Life) Timer() Timer { return l.Timers[len(l.Timers)-1] }
+func (l *Life) Timer() LifeTimer { return l.Timers[len(l.Timers)-1] }
 
 // LastContact returns the latest contact.
 func (l *Life) LastContact() Contact { return l.Contacts[len(l.Contacts)-1] }
@@ -96,7 +96,7 @@ func (l *Life) UpTo(n int) Life {
 	past.Faults = upTo(l.Faults, n)
 	if l.End.Event >= n {
 		past.Ending = NotEnded
-		past.End = Point{}
+		past.End = LifePoint{}
 		past.IsEndInferred = false
 	}
 	if l.ForcedBy >= n {
@@ -112,8 +112,8 @@ func upTo[P interface{ event() int }](points []P, n int) []P {
 	return points[:sort.Search(len(points), func(i int) bool { return points[i].event() >= n })]
 }
 
-// An Index holds the lives in the first [MaxEvents] events of a trace. It is immutable.
-type Index struct {
+// A Lifetimes holds the lives in the first [MaxLifeEvents] events of a trace. It is immutable.
+type Lifetimes struct {
 	// Lives is ordered by their starts. It omits keys that several servers store, because each copy has its own lease.
 	Lives []*Life
 	// FirstServerFault is the first fault of a server or between servers, or Never.
@@ -123,12 +123,12 @@ type Index struct {
 	sessions map[int64]*Life
 }
 
-var indexes pertrace.Cache[*Index]
+var indexes pertrace.Cache[*Lifetimes]
 
-// Of returns the index of a trace, which must keep its events.
-func Of(t *trace.Trace) *Index {
-	events := min(t.Len(), MaxEvents)
-	return indexes.Update(t, func(x **Index) {
+// LifetimesOf returns the index of a trace, which must keep its events.
+func LifetimesOf(t *trace.Trace) *Lifetimes {
+	events := min(t.Len(), MaxLifeEvents)
+	return indexes.Update(t, func(x **Lifetimes) {
 		if *x == nil || (*x).events != events {
 			*x = read(t, events)
 		}

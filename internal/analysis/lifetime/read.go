@@ -17,7 +17,7 @@ type slot struct {
 }
 
 type reader struct {
-	*Index
+	*Lifetimes
 	trace   *trace.Trace
 	cursor  *trace.Cursor
 	servers int
@@ -25,20 +25,20 @@ type reader struct {
 	open    map[trace.Node][]*Life // the lives that have not ended, by client
 }
 
-func read(t *trace.Trace, events int) *Index {
+func read(t *trace.Trace, events int) *Lifetimes {
 	r := &reader{
-		Index:  &Index{FirstServerFault: Never, events: events, sessions: map[int64]*Life{}},
-		trace:  t,
-		cursor: t.Cursor(),
-		latest: map[slot]*Life{},
-		open:   map[trace.Node][]*Life{},
+		Lifetimes: &Lifetimes{FirstServerFault: Never, events: events, sessions: map[int64]*Life{}},
+		trace:     t,
+		cursor:    t.Cursor(),
+		latest:    map[slot]*Life{},
+		open:      map[trace.Node][]*Life{},
 	}
 	r.servers = len(view.ServersAt(r.cursor).Nodes)
 	for range events {
 		e, _ := r.cursor.Next()
 		r.readEvent(e)
 	}
-	return r.Index
+	return r.Lifetimes
 }
 
 func (r *reader) readEvent(e *trace.Event) {
@@ -65,10 +65,10 @@ func (r *reader) has(n trace.Node, role trace.Role) bool {
 	return n != trace.NoNode && r.trace.Nodes[n].Role == role
 }
 
-func pointOf(e *trace.Event) Point { return Point{e.N, e.At} }
+func pointOf(e *trace.Event) LifePoint { return LifePoint{e.N, e.At} }
 
 func (r *reader) begin(e *trace.Event, s slot) *Life {
-	l := &Life{Client: s.client, Key: s.key, Contacts: []Contact{{Point: pointOf(e)}}, ForcedBy: Never}
+	l := &Life{Client: s.client, Key: s.key, Contacts: []Contact{{LifePoint: pointOf(e)}}, ForcedBy: Never}
 	if previous := r.latest[s]; previous != nil {
 		previous.Next = l
 	}
@@ -79,7 +79,7 @@ func (r *reader) begin(e *trace.Event, s slot) *Life {
 }
 
 // end ends l, unless it is nil or has ended.
-func (r *reader) end(e *trace.Event, l *Life, how Ending) {
+func (r *reader) end(e *trace.Event, l *Life, how LifeEnding) {
 	if !l.isOpen() {
 		return
 	}
@@ -101,7 +101,7 @@ func (r *reader) readSession(e *trace.Event, c *trace.SessionChange) {
 	switch {
 	case !l.isOpen():
 	case hasTimer(c.New):
-		l.Timers = append(l.Timers, Timer{pointOf(e), timeoutOf(c.New), c.New.Deadline})
+		l.Timers = append(l.Timers, LifeTimer{pointOf(e), timeoutOf(c.New), c.New.Deadline})
 	case c.New.State == trace.SessionEnded:
 		r.end(e, l, Closed)
 	case c.New.State == trace.SessionTimeout && r.isForced(e, l):
@@ -136,7 +136,7 @@ func (r *reader) readContact(e *trace.Event) {
 	// has reached only a follower, and restarts the timeout when the leader hears of it.
 	timer := l.Timer()
 	if timer.Event != e.N && e.At.Add(timer.Length) < timer.Deadline {
-		timer.Point = pointOf(e)
+		timer.LifePoint = pointOf(e)
 		l.Timers = append(l.Timers, timer)
 	}
 }
@@ -184,7 +184,7 @@ func (r *reader) readKey(e *trace.Event, c *trace.KeyChange) {
 		default:
 			l.Contacts = append(l.Contacts, Contact{pointOf(e), c.New.Expires > l.Timer().Deadline})
 		}
-		l.Timers = append(l.Timers, Timer{pointOf(e), c.New.Expires.Sub(e.At), c.New.Expires})
+		l.Timers = append(l.Timers, LifeTimer{pointOf(e), c.New.Expires.Sub(e.At), c.New.Expires})
 	}
 }
 
@@ -225,7 +225,7 @@ func (r *reader) readFault(e *trace.Event) {
 		}
 	case fault.Crash, fault.Pause, fault.Resume, fault.Cut, fault.Heal: // a restart does not resume a session or lease
 		for _, l := range r.open[client] {
-			l.Faults = append(l.Faults, Fault{pointOf(e), e.Fault})
+			l.Faults = append(l.Faults, LifeFault{pointOf(e), e.Fault})
 		}
 	}
 }

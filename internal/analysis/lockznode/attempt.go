@@ -28,14 +28,14 @@ type Attempt struct {
 	ReleaseStart, ReleaseEnd int
 
 	// Own holds the lock's own znodes that the attempt created: the first, and any that replaced it.
-	Own []*Znode
+	Own []*LockZnode
 
 	requests []trace.Msg // those that can create a znode
-	created  []*Znode
+	created  []*LockZnode
 }
 
-// A Znode is a znode that a client created during an attempt. Moments are event numbers, or [Never].
-type Znode struct {
+// A LockZnode is a znode that a client created during an attempt. Moments are event numbers, or [Never].
+type LockZnode struct {
 	Path    string
 	Request trace.Msg // the create or multi
 	Sent    int       // the client sent Request
@@ -48,36 +48,36 @@ type Znode struct {
 }
 
 // ExistsAfter reports whether the znode exists once the given event has occurred.
-func (z *Znode) ExistsAfter(event int) bool {
+func (z *LockZnode) ExistsAfter(event int) bool {
 	return z.Created <= event && (z.Deleted == Never || z.Deleted > event)
 }
 
 // OwnAfter returns the attempt's own znodes that exist once the given event has occurred.
-func (a *Attempt) OwnAfter(event int) []*Znode {
-	return slices.DeleteFunc(slices.Clone(a.Own), func(z *Znode) bool { return !z.ExistsAfter(event) })
+func (a *Attempt) OwnAfter(event int) []*LockZnode {
+	return slices.DeleteFunc(slices.Clone(a.Own), func(z *LockZnode) bool { return !z.ExistsAfter(event) })
 }
 
-// A History holds the attempts of a run.
-type History struct {
+// A LockHistory holds the attempts of a run.
+type LockHistory struct {
 	Attempts []*Attempt // in the order in which they started
 
 	shapes map[trace.Hold]Shape
 	users  map[string][]trace.Node // the clients that have named each path in a request
 }
 
-// Read returns the history of a trace, which must keep its events.
-func Read(t *trace.Trace) *History {
+// LockHistoryOf returns the history of a trace, which must keep its events.
+func LockHistoryOf(t *trace.Trace) *LockHistory {
 	r := newReader()
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		r.read(c, e)
 	}
 	r.findOwn()
-	return r.History
+	return r.LockHistory
 }
 
 // findOwn sets each attempt's own znodes.
-func (h *History) findOwn() {
+func (h *LockHistory) findOwn() {
 	clear(h.shapes)
 	h.findShapes()
 	for _, a := range h.Attempts {
@@ -88,24 +88,24 @@ func (h *History) findOwn() {
 	}
 }
 
-// A reader builds a History from events.
-type reader struct {
-	*History
+// A attemptReader builds a History from events.
+type attemptReader struct {
+	*LockHistory
 	current map[trace.Node]*Attempt // each client's attempt, until acquire ends
 	latest  map[trace.Node]*request // each client's latest request that can create a znode
-	znodes  map[znodeID]*Znode
+	znodes  map[znodeID]*LockZnode
 }
 
-func newReader() *reader {
-	return &reader{
-		History: &History{shapes: map[trace.Hold]Shape{}, users: map[string][]trace.Node{}},
-		current: map[trace.Node]*Attempt{},
-		latest:  map[trace.Node]*request{},
-		znodes:  map[znodeID]*Znode{},
+func newReader() *attemptReader {
+	return &attemptReader{
+		LockHistory: &LockHistory{shapes: map[trace.Hold]Shape{}, users: map[string][]trace.Node{}},
+		current:     map[trace.Node]*Attempt{},
+		latest:      map[trace.Node]*request{},
+		znodes:      map[znodeID]*LockZnode{},
 	}
 }
 
-func (r *reader) read(c *trace.Cursor, e *trace.Event) {
+func (r *attemptReader) read(c *trace.Cursor, e *trace.Event) {
 	r.readMessage(c, e)
 	for _, change := range e.Changes {
 		switch change := change.(type) {
@@ -130,7 +130,7 @@ type request struct {
 	sent     int
 	lost     int
 	answered bool
-	created  []*Znode
+	created  []*LockZnode
 }
 
 func (req *request) isAnsweredBy(c *trace.Cursor, reply *trace.Event) bool {
@@ -139,7 +139,7 @@ func (req *request) isAnsweredBy(c *trace.Cursor, reply *trace.Event) bool {
 
 func canCreate(m *trace.Msg) bool { return m.Op == trace.Create || m.Op == trace.Multi }
 
-func (r *reader) readMessage(c *trace.Cursor, e *trace.Event) {
+func (r *attemptReader) readMessage(c *trace.Cursor, e *trace.Event) {
 	switch {
 	case e.Kind == trace.Send && e.Msg.Class == trace.Request:
 		r.readRequest(e)
@@ -148,7 +148,7 @@ func (r *reader) readMessage(c *trace.Cursor, e *trace.Event) {
 	}
 }
 
-func (r *reader) readRequest(e *trace.Event) {
+func (r *attemptReader) readRequest(e *trace.Event) {
 	if path := e.Msg.Path; !slices.Contains(r.users[path], e.Node) {
 		r.users[path] = append(r.users[path], e.Node)
 	}
@@ -163,7 +163,7 @@ func (r *reader) readRequest(e *trace.Event) {
 }
 
 // readReply notes that a reply has reached its client, or never will.
-func (r *reader) readReply(c *trace.Cursor, e *trace.Event) {
+func (r *attemptReader) readReply(c *trace.Cursor, e *trace.Event) {
 	req := r.latest[e.Node]
 	if req == nil || !req.isAnsweredBy(c, e) {
 		return
@@ -177,7 +177,7 @@ func (r *reader) readReply(c *trace.Cursor, e *trace.Event) {
 	}
 }
 
-func (r *reader) readPhase(event int, c *trace.ProcChange) {
+func (r *attemptReader) readPhase(event int, c *trace.ProcChange) {
 	if c.Old.Phase == c.New.Phase {
 		return
 	}
@@ -205,7 +205,7 @@ func (r *reader) readPhase(event int, c *trace.ProcChange) {
 }
 
 // unreleased returns a client's latest acquisition of a hold whose release has not ended, or nil.
-func (r *reader) unreleased(client trace.Node, hold trace.Hold) *Attempt {
+func (r *attemptReader) unreleased(client trace.Node, hold trace.Hold) *Attempt {
 	for _, a := range slices.Backward(r.Attempts) {
 		if a.Client == client && a.Hold == hold && a.Acquired && a.ReleaseEnd == Never {
 			return a
@@ -214,7 +214,7 @@ func (r *reader) unreleased(client trace.Node, hold trace.Hold) *Attempt {
 	return nil
 }
 
-func (r *reader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
+func (r *attemptReader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
 	if c.New.Mode == trace.NoZnode {
 		forgetsTree := e.Kind == trace.Fault && e.Node == c.Key.Server // a crash or restart deletes nothing
 		if z := r.znodes[znodeID{c.Key.Path, c.Old.Czxid}]; z != nil && z.Deleted == Never && !forgetsTree {
@@ -235,12 +235,12 @@ func (r *reader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
 }
 
 // create returns a new znode, and adds it to the attempt that requested it, if there is one.
-func (r *reader) create(event int, c *trace.ZnodeChange) *Znode {
+func (r *attemptReader) create(event int, c *trace.ZnodeChange) *LockZnode {
 	req := r.latest[c.New.Maker]
 	if req == nil || !strings.HasPrefix(c.Key.Path, req.msg.Path) { // a multi has no path
-		return &Znode{Path: c.Key.Path, Sent: Never, Lost: Never, Created: event, Deleted: Never, state: c.New}
+		return &LockZnode{Path: c.Key.Path, Sent: Never, Lost: Never, Created: event, Deleted: Never, state: c.New}
 	}
-	z := &Znode{Path: c.Key.Path, Request: req.msg, Sent: req.sent, Lost: req.lost, Created: event, Deleted: Never, state: c.New}
+	z := &LockZnode{Path: c.Key.Path, Request: req.msg, Sent: req.sent, Lost: req.lost, Created: event, Deleted: Never, state: c.New}
 	req.created = append(req.created, z)
 	req.attempt.created = append(req.attempt.created, z)
 	return z

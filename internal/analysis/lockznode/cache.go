@@ -10,7 +10,7 @@ const maxMarkerEvents = 10_000
 
 // A markerSearch follows one trace, which may still grow.
 type markerSearch struct {
-	reader  *reader
+	reader  *attemptReader
 	events  int // the number that reader has read
 	markers Markers
 }

@@ -41,11 +41,11 @@ func kindOf(path string, z trace.Znode) kind {
 	return kind{strings.Join(words, ""), z.Mode, lockname.IsSequential(path)}
 }
 
-func (z *Znode) kind() kind { return kindOf(z.Path, z.state) }
+func (z *LockZnode) kind() kind { return kindOf(z.Path, z.state) }
 
 // markers returns the markers among the znodes so far. If in doubt, it leaves a znode out.
-func (r *reader) markers() Markers {
-	leaves := map[trace.Node][]*Znode{} // by creator
+func (r *attemptReader) markers() Markers {
+	leaves := map[trace.Node][]*LockZnode{} // by creator
 	kinds := map[kind]bool{}
 	for _, z := range r.znodes {
 		if isClientsLeaf(z.state) && !z.isParent {
@@ -71,7 +71,7 @@ func (r *reader) markers() Markers {
 
 // excludingKinds returns the kinds that may keep a client waiting: those of own znodes, those that a client other than the
 // creator has asked for, and all those of an attempt that has acquired the lock with an unknown znode.
-func (r *reader) excludingKinds() map[kind]bool {
+func (r *attemptReader) excludingKinds() map[kind]bool {
 	kinds := map[kind]bool{}
 	for _, a := range r.Attempts {
 		own := a.Own
@@ -92,7 +92,7 @@ func (r *reader) excludingKinds() map[kind]bool {
 
 // doesWithout reports whether z, which the attempt's client has created, is no second stage of the lock. A semaphore, for
 // example, may guard its leases with a queue in another directory.
-func (a *Attempt) doesWithout(z *Znode) bool {
+func (a *Attempt) doesWithout(z *LockZnode) bool {
 	own := a.Own[0]
 	isQueue := isSequential(own)
 	isSibling := trace.Parent(z.Path) == trace.Parent(own.Path)

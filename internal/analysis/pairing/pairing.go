@@ -21,8 +21,8 @@ import (
 	"lockstep/trace"
 )
 
-// None stands for an event that the trace does not have.
-const None = -1
+// NoEvent stands for an event that the trace does not have.
+const NoEvent = -1
 
 // A Request holds the numbers of a request's events. Sent identifies it among the requests of a run.
 type Request struct {
@@ -30,7 +30,7 @@ type Request struct {
 	Arrived int // None if the request is in flight or lost
 }
 
-var noRequest = Request{Sent: None, Arrived: None}
+var noRequest = Request{Sent: NoEvent, Arrived: NoEvent}
 
 // IsRequest reports whether m is a request that this package pairs.
 func IsRequest(m *trace.Msg) bool { return m.Class == trace.Request || m.Class == trace.Access }
@@ -38,7 +38,7 @@ func IsRequest(m *trace.Msg) bool { return m.Class == trace.Request || m.Class =
 // IsReply reports whether m is a reply that this package pairs.
 func IsReply(m *trace.Msg) bool { return m.Class == trace.Reply || m.Class == trace.Accessed }
 
-// RequestOf returns the request that the message of e is or answers, as of that event. Both fields are [None] if there is no such
+// RequestOf returns the request that the message of e is or answers, as of that event. Both fields are [NoEvent] if there is no such
 // request. Any cursor of the event's trace will do; it does not move.
 func RequestOf(c *trace.Cursor, e *trace.Event) Request {
 	switch {
@@ -51,7 +51,7 @@ func RequestOf(c *trace.Cursor, e *trace.Event) Request {
 	case e.Kind == trace.Recv:
 		return Request{Sent: sendOf(e), Arrived: e.N}
 	}
-	return Request{Sent: sendOf(e), Arrived: None}
+	return Request{Sent: sendOf(e), Arrived: NoEvent}
 }
 
 // Sent returns the event in which a client sent the request that e is or answers, and reports whether the trace has it.
@@ -65,7 +65,7 @@ func Arrival(c *trace.Cursor, e *trace.Event) (trace.Event, bool) {
 }
 
 func eventAt(c *trace.Cursor, n int) (trace.Event, bool) {
-	if n == None {
+	if n == NoEvent {
 		return trace.Event{}, false
 	}
 	return c.At(n), true
@@ -80,11 +80,11 @@ func sendOf(e *trace.Event) int {
 }
 
 // readers keeps each reader's place, so that a trace is read once, and only as far as needed.
-var readers pertrace.Cache[reader]
+var readers pertrace.Cache[requestReader]
 
 // answeredBy returns the request whose reply is sent in event n.
 func answeredBy(c *trace.Cursor, n int) Request {
-	pairs := readers.Update(c.Trace(), func(r *reader) { r.readThrough(c, n) }).pairs
+	pairs := readers.Update(c.Trace(), func(r *requestReader) { r.readThrough(c, n) }).pairs
 	i, ok := slices.BinarySearchFunc(pairs, n, func(p pair, n int) int { return cmp.Compare(p.answered, n) })
 	if !ok {
 		return noRequest

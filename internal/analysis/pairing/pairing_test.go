@@ -19,13 +19,13 @@ const (
 
 const noCause = -1
 
-var unpaired = pairing.Request{Sent: pairing.None, Arrived: pairing.None}
+var unpaired = pairing.Request{Sent: pairing.NoEvent, Arrived: pairing.NoEvent}
 
-// A run is a trace that a test writes message by message.
-type run struct{ *trace.Trace }
+// A runExchanges is a trace that a test writes message by message.
+type runExchanges struct{ *trace.Trace }
 
-func newRun() run {
-	r := run{trace.New(true)}
+func newRun() runExchanges {
+	r := runExchanges{trace.New(true)}
 	r.AddNode("c1", trace.Process)
 	r.AddNode("c2", trace.Process)
 	r.AddNode("server", trace.Server)
@@ -33,88 +33,88 @@ func newRun() run {
 }
 
 // deliver adds the two events of a message.
-func (r run) deliver(from, to trace.Node, cause int, m trace.Msg) (sent, arrived int) {
+func (r runExchanges) deliver(from, to trace.Node, cause int, m trace.Msg) (sent, arrived int) {
 	sent = r.Add(&trace.Event{Kind: trace.Send, Node: from, Peer: to, Cause: cause, Msg: m})
 	return sent, r.Add(&trace.Event{Kind: trace.Recv, Node: to, Peer: from, Cause: sent, Msg: m})
 }
 
-func (r run) request(client trace.Node, path string) pairing.Request {
+func (r runExchanges) request(client trace.Node, path string) pairing.Request {
 	sent, arrived := r.deliver(client, server, noCause, trace.Msg{Class: trace.Request, Op: trace.Set, Path: path})
 	return pairing.Request{Sent: sent, Arrived: arrived}
 }
 
 // reply delivers a reply, and returns the request with which it is paired.
-func (r run) reply(client trace.Node, path string, cause int) pairing.Request {
+func (r runExchanges) reply(client trace.Node, path string, cause int) pairing.Request {
 	_, arrived := r.deliver(server, client, cause, trace.Msg{Class: trace.Reply, Op: trace.Set, Path: path})
 	return r.requestOf(arrived)
 }
 
-func (r run) requestOf(event int) pairing.Request {
+func (r runExchanges) requestOf(event int) pairing.Request {
 	c := r.Cursor()
 	e := c.At(event)
 	return pairing.RequestOf(c, &e)
 }
 
 func TestRules(t *testing.T) {
-	for name, test := range map[string]func(run) (got, want pairing.Request){
-		"the cause comes before the order": func(r run) (got, want pairing.Request) {
+	for name, test := range map[string]func(runExchanges) (got, want pairing.Request){
+		"the cause comes before the order": func(r runExchanges) (got, want pairing.Request) {
 			r.request(c1, "/a")
 			second := r.request(c1, "/a")
 			return r.reply(c1, "/a", second.Arrived), second
 		},
-		"another client's request is no match": func(r run) (got, want pairing.Request) {
+		"another client's request is no match": func(r runExchanges) (got, want pairing.Request) {
 			blocked := r.request(c1, "/a")
 			other := r.request(c2, "/a")
 			return r.reply(c1, "/a", other.Arrived), blocked
 		},
-		"another path is no match": func(r run) (got, want pairing.Request) {
+		"another path is no match": func(r runExchanges) (got, want pairing.Request) {
 			other := r.request(c1, "/b")
 			own := r.request(c1, "/a")
 			return r.reply(c1, "/a", other.Arrived), own
 		},
-		"the oldest is answered first": func(r run) (got, want pairing.Request) {
+		"the oldest is answered first": func(r runExchanges) (got, want pairing.Request) {
 			first := r.request(c1, "/a")
 			r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), first
 		},
-		"a request is answered once": func(r run) (got, want pairing.Request) {
+		"a request is answered once": func(r runExchanges) (got, want pairing.Request) {
 			first := r.request(c1, "/a")
 			second := r.request(c1, "/a")
 			r.reply(c1, "/a", first.Arrived)
 			return r.reply(c1, "/a", first.Arrived), second
 		},
-		"a retry follows a hangup": func(r run) (got, want pairing.Request) {
+		"a retry follows a hangup": func(r runExchanges) (got, want pairing.Request) {
 			r.request(c1, "/a")
 			r.deliver(c1, server, noCause, trace.Msg{Class: trace.Hangup})
 			retry := r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), retry
 		},
-		"a retry follows a reconnection": func(r run) (got, want pairing.Request) {
+		"a retry follows a reconnection": func(r runExchanges) (got, want pairing.Request) {
 			r.request(c1, "/a")
 			r.deliver(c1, server, noCause, trace.Msg{Class: trace.Open})
 			retry := r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), retry
 		},
-		"a retry follows a crash of the server": func(r run) (got, want pairing.Request) {
+		"a retry follows a crash of the server": func(r runExchanges) (got, want pairing.Request) {
 			r.request(c1, "/a")
 			r.Add(&trace.Event{Kind: trace.Fault, Fault: fault.Crash, Node: server, Peer: trace.NoNode, Cause: noCause})
 			retry := r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), retry
 		},
-		"a server answers before it learns of a hangup": func(r run) (got, want pairing.Request) {
+		"a server answers before it learns of a hangup": func(r runExchanges) (got, want pairing.Request) {
 			request := r.request(c1, "/a")
 			r.Add(&trace.Event{Kind: trace.Send, Node: c1, Peer: server, Cause: noCause, Msg: trace.Msg{Class: trace.Hangup}})
 			return r.reply(c1, "/a", noCause), request
 		},
-		"a reply has no request": func(r run) (got, want pairing.Request) {
+		"a reply has no request": func(r runExchanges) (got, want pairing.Request) {
 			r.request(c2, "/a")
 			return r.reply(c1, "/a", noCause), unpaired
 		},
-		"a request in flight has not arrived": func(r run) (got, want pairing.Request) {
+		"a request in flight has not arrived": func(r runExchanges) (got, want pairing.Request) {
 			request := r.request(c1, "/a")
-			return r.requestOf(request.Sent), pairing.Request{Sent: request.Sent, Arrived: pairing.None}
+			return r.requestOf(request.Sent), pairing.Request{Sent: request.Sent, Arrived: pairing.NoEvent}
 		},
-		"a fault is no request": func(r run) (got, want pairing.Request) {
+		"a fault is no request": func(r runExchanges) (got, want pairing.Request) {
 			return r.requestOf(r.Add(&trace.Event{Kind: trace.Fault, Node: c1, Peer: trace.NoNode, Cause: noCause})), unpaired
 		},
 	} {
@@ -135,8 +135,8 @@ func TestEveryReplyHasARequestOfItsOwn(t *testing.T) {
 		}
 		replies += checkPairs(t, name, rec.Trace)
 	}
-	for _, name := range realtraces.Names(t) {
-		replies += checkPairs(t, name+" on real servers", realtraces.Open(t, name).Trace)
+	for _, name := range realtraces.RealTraceNames(t) {
+		replies += checkPairs(t, name+" on real servers", realtraces.OpenRealTrace(t, name).Trace)
 	}
 	if replies == 0 {
 		t.Error("no reply was checked")

@@ -8,8 +8,8 @@ import (
 	"lockstep/trace/fault"
 )
 
-// A reader pairs the replies of a trace with their requests, in one pass. The zero value is at the start of the trace.
-type reader struct {
+// A requestReader pairs the replies of a trace with their requests, in one pass. The zero value is at the start of the trace.
+type requestReader struct {
 	next       int                      // the first event that has not been read
 	unanswered map[connection][]pending // oldest first
 	pairs      []pair                   // in the order of their replies; only appended to, so that callers can share it
@@ -31,7 +31,7 @@ type pair struct {
 }
 
 // readThrough reads the events up to and including event n.
-func (r *reader) readThrough(c *trace.Cursor, n int) {
+func (r *requestReader) readThrough(c *trace.Cursor, n int) {
 	if r.unanswered == nil {
 		r.unanswered = map[connection][]pending{}
 	}
@@ -41,7 +41,7 @@ func (r *reader) readThrough(c *trace.Cursor, n int) {
 	}
 }
 
-func (r *reader) read(e *trace.Event) {
+func (r *requestReader) read(e *trace.Event) {
 	conn := connection{client: e.Peer, server: e.Node} // only the events at a server matter
 	switch {
 	case e.Kind == trace.Recv && IsRequest(&e.Msg):
@@ -57,7 +57,7 @@ func (r *reader) read(e *trace.Event) {
 }
 
 // answer pairs a reply with its request, by the rules in the package comment.
-func (r *reader) answer(conn connection, reply *trace.Event) {
+func (r *requestReader) answer(conn connection, reply *trace.Event) {
 	queue := r.unanswered[conn]
 	matches := func(p pending) bool { return p.op == reply.Msg.Op && p.path == reply.Msg.Path }
 	i := slices.IndexFunc(queue, func(p pending) bool { return matches(p) && p.Arrived == reply.Cause })

@@ -91,9 +91,9 @@ func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 }
 
 // znodeOf returns the lock's own znode whose creation a lost reply would have reported, or nil.
-func (p *part) znodeOf(lost *trace.Event) *lockznode.Znode {
+func (p *part) znodeOf(lost *trace.Event) *lockznode.LockZnode {
 	for _, a := range p.Attempts {
-		if i := slices.IndexFunc(a.Own, func(z *lockznode.Znode) bool { return z.Lost == lost.N }); i >= 0 {
+		if i := slices.IndexFunc(a.Own, func(z *lockznode.LockZnode) bool { return z.Lost == lost.N }); i >= 0 {
 			return a.Own[i]
 		}
 	}

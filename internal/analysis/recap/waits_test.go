@@ -31,7 +31,7 @@ func TestPeriodsOfAWait(t *testing.T) {
 		rec  *scenarios.Recording
 		want []string
 	}{
-		{"a real server takes time to confirm a key", realtraces.Open(t, "slow-reply"), []string{
+		{"a real server takes time to confirm a key", realtraces.OpenRealTrace(t, "slow-reply"), []string{
 			"From 1.005 s to 5.306 s, c2 waited although no running client held the lock.",
 		}},
 		{"retries follow a dropped reply", runtest.Record(t, "lock: redis", "processes: 1",

@@ -9,8 +9,8 @@ import (
 	"lockstep/trace/story"
 )
 
-// Name returns the short name of a znode or key. A long one loses its middle, and so keeps its sequence number.
-func Name(path string) string {
+// ShortBaseName returns the short name of a znode or key. A long one loses its middle, and so keeps its sequence number.
+func ShortBaseName(path string) string {
 	const head, tail = 14, 14
 	name := []rune(story.ShortName(path))
 	if len(name) > head+tail+1 {
@@ -19,11 +19,11 @@ func Name(path string) string {
 	return string(name)
 }
 
-// Text shortens a text that a recipe or a scenario has chosen, so that it fits into a sentence.
-func Text(text string) string { return Limit(text, 24, 160) }
+// ShortText shortens a text that a recipe or a scenario has chosen, so that it fits into a sentence.
+func ShortText(text string) string { return Truncate(text, 24, 160) }
 
-// Limit returns the start of a text, with an ellipsis if it has more words or runes than allowed.
-func Limit(text string, maxWords, maxRunes int) string {
+// Truncate returns the start of a text, with an ellipsis if it has more words or runes than allowed.
+func Truncate(text string, maxWords, maxRunes int) string {
 	words := strings.Fields(text)
 	short := []rune(strings.Join(words[:min(len(words), maxWords)], " "))
 	if len(words) > maxWords || len(short) > maxRunes {
@@ -38,20 +38,20 @@ func FirstLine(text string) string {
 	return line
 }
 
-// Error returns the reason for a failure in the display language, short and without a final period; see [i18n.Reason].
-func Error(english string) string { return clause(i18n.Reason(english)) }
+// ShortError returns the reason for a failure in the display language, short and without a final period; see [i18n.Reason].
+func ShortError(english string) string { return clause(i18n.Reason(english)) }
 
-// Diagnostic is like [Error] for a text that no user has written, such as a recipe's runtime error.
-func Diagnostic(english string) string { return clause(i18n.Diagnostic(english)) }
+// ShortDiagnostic is like [ShortError] for a text that no user has written, such as a recipe's runtime error.
+func ShortDiagnostic(english string) string { return clause(i18n.Diagnostic(english)) }
 
-// Returned returns the error with which a recipe's function has ended, in the form of [Error].
-func Returned(a recipelog.Aside) string {
+// ReturnedValue returns the error with which a recipe's function has ended, in the form of [ShortError].
+func ReturnedValue(a recipelog.Aside) string {
 	if a.Halts {
-		return Diagnostic(a.Text)
+		return ShortDiagnostic(a.Text)
 	}
-	return Error(a.Text)
+	return ShortError(a.Text)
 }
 
 func clause(text string) string {
-	return strings.TrimRight(Text(text), ".。")
+	return strings.TrimRight(ShortText(text), ".。")
 }

@@ -3,8 +3,8 @@ package tracecopy
 
 import "lockstep/trace"
 
-// Apply records a change of another trace as one of the latest event of t.
-func Apply(t *trace.Trace, change trace.Change) {
+// ApplyChange records a change of another trace as one of the latest event of t.
+func ApplyChange(t *trace.Trace, change trace.Change) {
 	switch c := change.(type) {
 	case *trace.ProcChange:
 		t.SetProc(c.Node, c.New)

@@ -4,7 +4,7 @@ import "testing"
 
 func TestReleasedTextsKeepTheirMarks(t *testing.T) {
 	tests := []struct {
-		mark         Mark
+		mark         StepMark
 		stored, rest string
 	}{
 		{Question, "? Who is next?", "Who is next?"},

@@ -7,14 +7,14 @@ package timerlabel
 
 // Timers of a client.
 const (
-	Wake  = "wake"  // set by the client's program, as for a sleep or the timeout of a wait
-	Retry = "retry" // the ZooKeeper library tries to reconnect
+	WakeTimer  = "wake"  // set by the client's program, as for a sleep or the timeout of a wait
+	RetryTimer = "retry" // the ZooKeeper library tries to reconnect
 )
 
 // Timers of a server.
 const (
-	Sweep    = "sweep"    // ZooKeeper deletes unused container and TTL znodes
-	Block    = "block"    // a blocked request times out
-	Resume   = "resume"   // the database continues a statement
-	Deadlock = "deadlock" // the database checks a waiting statement for a deadlock
+	SweepTimer    = "sweep"    // ZooKeeper deletes unused container and TTL znodes
+	BlockTimer    = "block"    // a blocked request times out
+	ResumeTimer   = "resume"   // the database continues a statement
+	DeadlockTimer = "deadlock" // the database checks a waiting statement for a deadlock
 )

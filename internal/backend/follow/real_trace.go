@@ -53,6 +53,6 @@ func (r *Run) applyChange(t *trace.Trace, change trace.Change) {
 	case *trace.SessionChange:
 		t.SetSession(r.realSession(c.ID), c.New)
 	default:
-		tracecopy.Apply(t, change)
+		tracecopy.ApplyChange(t, change)
 	}
 }

@@ -45,8 +45,8 @@ func (r *Run) do(s *session, req zk.Request) realReply {
 // isTransaction reports whether a request takes a zxid, as even a write that fails does.
 func isTransaction(req zk.Request) bool { return !zkcore.Local(req) && req.Op() != zk.OpSync }
 
-// Execute implements [mirror.Server].
-func (r *Run) Execute(c mirror.Conn, xid int32, req zk.Request, zxid int64) {
+// Execute implements [mirror.MirrorServer].
+func (r *Run) Execute(c mirror.MirrorConn, xid int32, req zk.Request, zxid int64) {
 	s := r.sessions[c.Session]
 	hasEffect := isTransaction(req) || r.current(c) != nil // a write that has reached the leader outlives its connection
 	if r.isOver() || s.ended || !hasEffect {
@@ -78,8 +78,8 @@ func (r *Run) Execute(c mirror.Conn, xid int32, req zk.Request, zxid int64) {
 	}
 }
 
-// Reply implements [mirror.Server].
-func (r *Run) Reply(c mirror.Conn, hdr zk.Header, body zk.Reply) zk.Reply {
+// Reply implements [mirror.MirrorServer].
+func (r *Run) Reply(c mirror.MirrorConn, hdr zk.Header, body zk.Reply) zk.Reply {
 	s := r.current(c)
 	if s == nil {
 		return body

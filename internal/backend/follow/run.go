@@ -137,7 +137,7 @@ func (r *Run) askVersion() string {
 func (r *Run) Attach(w *sim.World) {
 	r.world = w
 	for n := range w.Trace().Nodes {
-		if server, ok := w.Node(trace.Node(n)).(interface{ SetMirror(mirror.Server) }); ok {
+		if server, ok := w.Node(trace.Node(n)).(interface{ SetMirror(mirror.MirrorServer) }); ok {
 			server.SetMirror(r)
 		}
 	}

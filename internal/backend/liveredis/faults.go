@@ -24,7 +24,7 @@ func (svc service) Check(f fault.Fault) error {
 	switch s := svc.rt.Server(f.Node); {
 	case s != nil && f.Kind.Needs(fault.Boot) && svc.setup.Redis.Disk == fakeredis.EverySecond && !svc.servers[s.Index].sentinel:
 		return errors.New(msg.English().T("page.cache"))
-	case s == nil && realfault.RedisClient.Supports(f.Kind), s != nil && realfault.Server.Supports(f.Kind):
+	case s == nil && realfault.RealRedisClientOps.Supports(f.Kind), s != nil && realfault.RealServerOps.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Sessions):
 		return errors.New(msg.English().T("no.session"))

@@ -103,11 +103,11 @@ func isSupported(rec *scenarios.Recording, e *trace.Event) bool {
 	case isAccount(e.Node), isAccount(e.Peer):
 		return false
 	case ordered.IsServerFault(rec.Trace, e):
-		return realfault.Server.Supports(e.Fault)
+		return realfault.RealServerOps.Supports(e.Fault)
 	case usesRedis(rec.Plan):
-		return realfault.RedisClient.Supports(e.Fault)
+		return realfault.RealRedisClientOps.Supports(e.Fault)
 	}
-	return realfault.ZooKeeperClient.Supports(e.Fault)
+	return realfault.RealZooKeeperClientOps.Supports(e.Fault)
 }
 
 // needsPowerFailure reports whether a fault restarts a Redis server that would have lost its last second of writes.

@@ -14,7 +14,7 @@ import (
 
 // compareOrdered makes the target follow an ordered run. Like comparePlan, it returns an error only if ctx has ended or
 // the servers are unavailable.
-func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios.Recording) (*Result, error) {
+func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios.Recording) (*CaseResult, error) {
 	r := newResult(simulated.Plan)
 	if err := ordered.Check(simulated); err != nil {
 		r.Skipped = err.Error()

@@ -18,8 +18,8 @@ import (
 	"lockstep/scenarios/agreement"
 )
 
-// Result is the outcome of comparing one scenario.
-type Result struct {
+// CaseResult is the outcome of comparing one scenario.
+type CaseResult struct {
 	Scenario string `json:"scenario"`
 	Title    string `json:"title"`
 	Agrees   bool   `json:"agrees"`
@@ -39,8 +39,8 @@ type Result struct {
 	*agreement.Report
 }
 
-func newResult(p *scenarios.Plan) *Result {
-	return &Result{Scenario: p.Scenario.Name(), Title: p.Scenario.Title}
+func newResult(p *scenarios.Plan) *CaseResult {
+	return &CaseResult{Scenario: p.Scenario.Name(), Title: p.Scenario.Title}
 }
 
 // A Case is a run to compare.
@@ -52,7 +52,7 @@ type Case struct {
 }
 
 // FailsAlike reports whether the runs break a rule, such as an expectation, but in the same way.
-func (r *Result) FailsAlike() bool {
+func (r *CaseResult) FailsAlike() bool {
 	differs := func(row agreement.Row) bool { return !row.OK && row.Sim != row.Real }
 	return r.Report != nil && !r.OK() && !slices.ContainsFunc(r.Rows, differs)
 }
@@ -61,10 +61,10 @@ func (r *Result) FailsAlike() bool {
 // its time waiting.
 const parallelRuns = 6
 
-// All runs each case on both the simulator and the target, and returns the comparisons in the order of cases. It calls
+// VerifyAll runs each case on both the simulator and the target, and returns the comparisons in the order of cases. It calls
 // progress after each case. If ctx ends or the servers become unavailable, it returns the results so far with an error.
-func All(ctx context.Context, t *backend.Target, cases []Case, progress func(*Result)) ([]*Result, error) {
-	results := make([]*Result, len(cases))
+func VerifyAll(ctx context.Context, t *backend.Target, cases []Case, progress func(*CaseResult)) ([]*CaseResult, error) {
+	results := make([]*CaseResult, len(cases))
 	err := compareTimed(ctx, t, cases, results, progress)
 	for i, c := range cases { // one at a time, because each takes a fraction of a second
 		if c.Ordered == nil || err != nil {
@@ -74,11 +74,11 @@ func All(ctx context.Context, t *backend.Target, cases []Case, progress func(*Re
 			progress(results[i])
 		}
 	}
-	return slices.DeleteFunc(results, func(r *Result) bool { return r == nil }), err
+	return slices.DeleteFunc(results, func(r *CaseResult) bool { return r == nil }), err
 }
 
 // compareTimed compares the cases that run on the real clock, and stores each result at the index of its case.
-func compareTimed(ctx context.Context, t *backend.Target, cases []Case, results []*Result, progress func(*Result)) error {
+func compareTimed(ctx context.Context, t *backend.Target, cases []Case, results []*CaseResult, progress func(*CaseResult)) error {
 	var plans []*scenarios.Plan
 	var caseOf []int // for each plan, the index of its case
 	for i, c := range cases {
@@ -123,7 +123,7 @@ func compareTimed(ctx context.Context, t *backend.Target, cases []Case, results 
 // compareShared calls comparePlan with a read lock on the servers mutex, so that other runs can proceed concurrently.
 // Those runs share the connection limit of an existing ensemble. If this run cannot connect, compareShared therefore
 // repeats it with the write lock held.
-func compareShared(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed uint64, servers *sync.RWMutex) (*Result, error) {
+func compareShared(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed uint64, servers *sync.RWMutex) (*CaseResult, error) {
 	servers.RLock()
 	r, err := comparePlan(ctx, t, p, seed)
 	servers.RUnlock()
@@ -137,7 +137,7 @@ func compareShared(ctx context.Context, t *backend.Target, p *scenarios.Plan, se
 
 // comparePlan compares the simulated and real runs of one plan. It returns an error only if ctx has ended or the
 // servers are unavailable. Other failures are recorded in the result.
-func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed uint64) (*Result, error) {
+func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed uint64) (*CaseResult, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
@@ -161,7 +161,7 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 }
 
 // withError records why a run was skipped, failed or was inconclusive. It returns err instead if no later run can succeed either.
-func (r *Result) withError(ctx context.Context, err error) (*Result, error) {
+func (r *CaseResult) withError(ctx context.Context, err error) (*CaseResult, error) {
 	switch {
 	case errors.As(err, new(*agreement.UnsupportedError)):
 		r.Skipped = err.Error()

@@ -227,7 +227,7 @@ func (l *logger) addCall(n trace.Node, a *recipelog.Aside) {
 	case a.Function != "acquire":
 		return
 	case a.Text != "":
-		l.effect(n, int(a.Line), l.say("call.mode", n, "mode", shorten.Text(a.Text)).about(a.Text))
+		l.effect(n, int(a.Line), l.say("call.mode", n, "mode", shorten.ShortText(a.Text)).about(a.Text))
 	case c.hasAcquired:
 		l.effect(n, int(a.Line), l.say("call.again", n))
 	}
@@ -283,7 +283,7 @@ func (l *logger) addEvent(e *trace.Event) {
 		if e.Work.What == trace.KeyExpires {
 			l.addKeyExpiry(n, e.Work.Path)
 		} else if line, told := story.Of(l.Trace()).Tell(l.Cursor, e); told {
-			l.effect(n, 0, l.say("work", n, "what", shorten.Text(line.Text)).about(e.Work.What.String(), shorten.Name(e.Work.Path)))
+			l.effect(n, 0, l.say("work", n, "what", shorten.ShortText(line.Text)).about(e.Work.What.String(), shorten.ShortBaseName(e.Work.Path)))
 		}
 	}
 }
@@ -331,7 +331,7 @@ func (l *logger) noteReply(client trace.Node, reply *trace.Msg) {
 		e.Fault = e.Fault || l.isOperator(client)
 	}
 	if full := l.fullName(path); full != "" {
-		l.effect(client, 0, newSentence("zeros", "short", shorten.Name(path), "full", full).about(full))
+		l.effect(client, 0, newSentence("zeros", "short", shorten.ShortBaseName(path), "full", full).about(full))
 	}
 }
 
@@ -368,7 +368,7 @@ func (l *logger) addArrival(e *trace.Event) {
 			l.cite(n, l.clients[n].waitLine)
 		}
 	case m.Class == trace.Notice:
-		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", shorten.Name(m.Path)).about(shorten.Name(m.Path)))
+		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", shorten.ShortBaseName(m.Path)).about(shorten.ShortBaseName(m.Path)))
 	case m.Class == trace.Close:
 		if deleted := l.describeDeletions(e); deleted != nil {
 			l.effect(e.Peer, 0, slices.Insert(deleted, 0, l.say("closes", e.Peer))...)
@@ -421,7 +421,7 @@ func (l *logger) addPhase(e *trace.Event) {
 	case phase == trace.Running:
 		l.effect(n, 0, l.say("call", n, "function", e.Text).about(e.Text))
 	case phase != trace.Acquiring && e.Text != "" && !c.hasFailed:
-		l.effect(n, 0, l.say("continues", n, "error", shorten.Error(e.Text)).about(e.Text))
+		l.effect(n, 0, l.say("continues", n, "error", shorten.ShortError(e.Text)).about(e.Text))
 	default:
 		c.hasFailed = false
 		return
@@ -459,7 +459,7 @@ func (l *logger) awaitsReply(n trace.Node) bool {
 }
 
 func (l *logger) addKeyExpiry(server trace.Node, key string) {
-	l.move(server, 0, newSentence("expires.key", "key", shorten.Name(key)).about(shorten.Name(key)))
+	l.move(server, 0, newSentence("expires.key", "key", shorten.ShortBaseName(key)).about(shorten.ShortBaseName(key)))
 	l.last().Fault = true
 	l.last().milestone = true
 }

@@ -86,7 +86,7 @@ func (r *Run) summary() string {
 	if reason := i18n.JoinSentences(r.Headline, detail); i18n.WordCount(reason) <= maxWords {
 		return reason
 	}
-	return shorten.Limit(r.Headline, maxWords, len(r.Headline))
+	return shorten.Truncate(r.Headline, maxWords, len(r.Headline))
 }
 
 // NewWin is like [NewRun] for a run that has won a challenge. Its code reveals the bug, as [Listing] does after a win.

@@ -24,7 +24,7 @@ func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
 	if m.Class == trace.Access {
 		return logText.T("account.request." + m.Op.String())
 	}
-	text := story.Operation(m.Op.String()) + " " + shorten.Name(m.Path)
+	text := story.Operation(m.Op.String()) + " " + shorten.ShortBaseName(m.Path)
 	if isQuoted(m) {
 		text = l.literal(m)
 	}
@@ -48,7 +48,7 @@ func (l *logger) literal(m *trace.Msg) string {
 	if m.Class == trace.Reply && m.Text == "done" && slices.Contains([]string{"INSERT", "UPDATE", "DELETE"}, m.Op.String()) {
 		raw.Text = "0 rows" // traces store no count for a write that changed nothing
 	}
-	return shorten.Limit(story.Of(l.Trace()).Command(&raw), 60, 300)
+	return shorten.Truncate(story.Of(l.Trace()).Command(&raw), 60, 300)
 }
 
 // describeOutcome returns a sentence for a request and its reply. If late is true, an earlier entry has the request.
@@ -64,7 +64,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case request.Watch:
 		key += ".watch"
 	}
-	znode, value := shorten.Name(reply.Path), shorten.Text(cmp.Or(reply.Text, request.Text))
+	znode, value := shorten.ShortBaseName(reply.Path), shorten.ShortText(cmp.Or(reply.Text, request.Text))
 	var data []string // of the znode or its children, if the sentence shows it
 	switch {
 	case reply.Err != "":
@@ -74,7 +74,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case reply.Op == trace.Get, reply.Op == trace.Set:
 		data = []string{value}
 	case reply.Op == trace.Create:
-		znode = shorten.Name(fact.CreatedPath(reply))
+		znode = shorten.ShortBaseName(fact.CreatedPath(reply))
 	case reply.Op == trace.GetChildren:
 		data = shortNames(reply.Names())
 		value = describeChildren(reply)
@@ -95,7 +95,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 
 func shortNames(paths []string) (names []string) {
 	for _, path := range paths {
-		names = append(names, shorten.Name(path))
+		names = append(names, shorten.ShortBaseName(path))
 	}
 	return names
 }
@@ -149,7 +149,7 @@ func Request(t *trace.Trace, who string) string {
 		case !messages.Has(key):
 			key = "request.other"
 		}
-		return messages.T(key, "sum", e.Msg.Text, "znode", shorten.Name(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
+		return messages.T(key, "sum", e.Msg.Text, "znode", shorten.ShortBaseName(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
 	}
 	return ""
 }

@@ -25,7 +25,7 @@ type claim struct {
 }
 
 func (c claim) sentence() string {
-	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", shorten.Name(c.znode),
+	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", shorten.ShortBaseName(c.znode),
 		"operation", story.Operation(c.operation), "token", story.Token(c.token), "other_token", story.Token(c.otherToken))
 }
 

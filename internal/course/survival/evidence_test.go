@@ -151,7 +151,7 @@ func (w witness) named(who string, event int) *life {
 	w.t.Helper()
 	own := w.ownZnodes(who, event)
 	w.require(len(own) > 0, "an own znode of "+who)
-	i := slices.IndexFunc(own, func(z *life) bool { return shorten.Name(z.path) == w.words["znode"] })
+	i := slices.IndexFunc(own, func(z *life) bool { return shorten.ShortBaseName(z.path) == w.words["znode"] })
 	w.require(i >= 0, "the name of the own znode "+own[0].path)
 	return own[i]
 }

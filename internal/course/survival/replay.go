@@ -92,5 +92,5 @@ func describeFailure(err error) string {
 	if inRecipe, ok := errors.AsType[*mistake.Error](err); ok {
 		err = inRecipe // without the client and the time, which differ between runs
 	}
-	return messages.T("failure", "error", shorten.Diagnostic(exercise.ErrorMessage(err)))
+	return messages.T("failure", "error", shorten.ShortDiagnostic(exercise.ErrorMessage(err)))
 }

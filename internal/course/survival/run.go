@@ -15,12 +15,12 @@ import (
 // A run finds events in a recording.
 type run struct {
 	*scenarios.Recording
-	history *lockznode.History
+	history *lockznode.LockHistory
 	atStake string // the lock's own znode at which the run's drop was aimed, or ""
 }
 
 func newRun(rec *scenarios.Recording) *run {
-	return &run{Recording: rec, history: lockznode.Read(rec.Trace)}
+	return &run{Recording: rec, history: lockznode.LockHistoryOf(rec.Trace)}
 }
 
 // A test says whether an event matches.

@@ -174,7 +174,7 @@ func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Stop) b
 	if e.Kind != trace.Say || isQuestion || movesOn || rec.Trace.Withdrawn(e.N) {
 		return false
 	}
-	return words.Uses(e.Text, term, words.AfterSpace)
+	return words.UsesTerm(e.Text, term, words.AfterSpace)
 }
 
 // marksBetween returns the key events with numbers in the range [from, to).

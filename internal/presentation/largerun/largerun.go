@@ -1,5 +1,5 @@
 // Package largerun words the warning about a run that keeps very many events. The number of clients does not predict that, because
-// it depends on the lock, so a front end warns as soon as the run has passed [MinEvents].
+// it depends on the lock, so a front end warns as soon as the run has passed [LargeRunEvents].
 package largerun
 
 import (
@@ -13,15 +13,15 @@ import (
 	"lockstep/trace/story"
 )
 
-// MinEvents is the size from which a run is large. Its transcript then has about 15 MB.
-const MinEvents = 500_000
+// LargeRunEvents is the size from which a run is large. Its transcript then has about 15 MB.
+const LargeRunEvents = 500_000
 
 var msg = i18n.Area("largerun")
 
-// Warning says that a run is large. It also returns the command that prints the run's summary without keeping its events, or ""
+// LargeRunWarning says that a run is large. It also returns the command that prints the run's summary without keeping its events, or ""
 // if there is none. The plan is nil for a run that cannot be repeated from its scenario alone.
-func Warning(p *scenarios.Plan, seed uint64) (text, command string) {
-	size := msg.T("size", "events", story.Thousands(MinEvents))
+func LargeRunWarning(p *scenarios.Plan, seed uint64) (text, command string) {
+	size := msg.T("size", "events", story.Thousands(LargeRunEvents))
 	if p == nil || p.OtherLock() != "" || p.Setup(seed, false).Keep {
 		return i18n.JoinSentences(size, msg.T("advice.smaller")), ""
 	}
@@ -52,7 +52,7 @@ func summaryCommand(name string, p *scenarios.Plan, seed uint64) string {
 // argumentFor returns the name by which a command can open s. A scenario from a pipe or a link has none.
 func argumentFor(s *scenarios.Scenario) (name string, ok bool) {
 	if lesson := s.Lesson(); lesson != "" {
-		return lesson, !neweredition.Exists(s) // the name opens the latest edition
+		return lesson, !neweredition.HasNewerEdition(s) // the name opens the latest edition
 	}
 	info, err := os.Stat(s.File)
 	return s.File, err == nil && info.Mode().IsRegular()

@@ -88,7 +88,7 @@ func (h holders) isGrantedBy(l *line) bool {
 // hasLostClient reports whether the client cannot reach a server, or no longer uses this session or lease.
 func (l *line) hasLostClient(state *trace.State, servers *view.Servers) bool {
 	p := state.Procs[l.Client]
-	hasCrashed := slices.ContainsFunc(l.Faults, func(f lifetime.Fault) bool { return f.Kind == fault.Crash })
+	hasCrashed := slices.ContainsFunc(l.Faults, func(f lifetime.LifeFault) bool { return f.Kind == fault.Crash })
 	isDisconnected := l.isSession() && p.View == trace.Disconnected
 	isAbandoned := hasCrashed || l.Next != nil
 	isUnreachable := p.Life != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)

@@ -28,7 +28,7 @@ const MaxRows = 4
 
 // A Run makes the strips of one recording.
 type Run struct {
-	index       *lifetime.Index
+	index       *lifetime.Lifetimes
 	tick        time.Duration // 0 if it is unknown, and for leases
 	isExact     bool          // the deadlines are not merely upper bounds
 	hasEnsemble bool          // a follower may yet report a heartbeat, so the check that expires a session cannot be forecast
@@ -43,7 +43,7 @@ func Of(rec *scenarios.Recording) *Run {
 	if !t.Kept() || rec.Captured() {
 		return nil
 	}
-	r := &Run{index: lifetime.Of(t), isExact: !traits.BoundsDeadlines(t), hasLeases: !traits.Of(t).Tree}
+	r := &Run{index: lifetime.LifetimesOf(t), isExact: !traits.BoundsDeadlines(t), hasLeases: !traits.Of(t).Tree}
 	if !slices.ContainsFunc(r.index.Lives, r.isDecisive) {
 		return nil
 	}
@@ -151,7 +151,7 @@ func (r *Run) At(c *trace.Cursor, o Options) *Strip {
 	case c.N() > r.index.FirstServerFault:
 		s.Note = msg.T("none.server_fault")
 		return s
-	case c.N() > lifetime.MaxEvents:
+	case c.N() > lifetime.MaxLifeEvents:
 		s.Note = msg.T("none.long_run")
 		return s
 	}

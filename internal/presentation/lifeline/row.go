@@ -73,7 +73,7 @@ func (l *line) runsDown() bool {
 
 // expiredTimer returns the timer that has expired the line, cut off at that moment. It need not be the latest: the trace of real
 // servers records a contact even if it comes too late.
-func (l *line) expiredTimer() lifetime.Timer {
+func (l *line) expiredTimer() lifetime.LifeTimer {
 	expired := l.Timer()
 	for i := len(l.Timers) - 2; i >= 0 && expired.Due() > l.End.At; i-- {
 		if l.Timers[i].Due() <= l.Timers[i+1].At {
@@ -117,7 +117,7 @@ func (row *Row) timeoutKind() SpanKind {
 }
 
 // addTimeout adds the timeout of a session or lease.
-func (row *Row) addTimeout(l *line, t lifetime.Timer) {
+func (row *Row) addTimeout(l *line, t lifetime.LifeTimer) {
 	length := Length(t.Length)
 	if !l.isSession() {
 		row.Spans = append(row.Spans, Span{row.timeoutKind(), t.At, t.Deadline, []string{msg.T("span.lease", "time", length), length}})
@@ -131,7 +131,7 @@ func (row *Row) addTimeout(l *line, t lifetime.Timer) {
 }
 
 // addWaitForCheck adds the time from the end of a session's timeout to the server's check. A lease has no such wait.
-func (row *Row) addWaitForCheck(l *line, t lifetime.Timer) {
+func (row *Row) addWaitForCheck(l *line, t lifetime.LifeTimer) {
 	if l.isSession() {
 		labels := []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}
 		row.Spans = append(row.Spans, Span{Tick, t.Due(), t.Deadline, labels})

@@ -10,7 +10,7 @@ import (
 // no session is timing out then, or has timed out in the step. A screen has only one deadline, its countdown, so this text is for
 // readers who ask for more. The run may be nil.
 func (r *Run) Timing(c *trace.Cursor, from int) string {
-	if r == nil || r.tick == 0 || c.N() > min(r.index.FirstServerFault, lifetime.MaxEvents) {
+	if r == nil || r.tick == 0 || c.N() > min(r.index.FirstServerFault, lifetime.MaxLifeEvents) {
 		return ""
 	}
 	var sentences []string
@@ -37,7 +37,7 @@ func (r *Run) forecastWait(t *trace.Trace, l *line) string {
 }
 
 // describeWait gives the times between which a session waits for the server's check, or "" if the trace does not have them.
-func (r *Run) describeWait(key string, t *trace.Trace, l *line, timer lifetime.Timer) string {
+func (r *Run) describeWait(key string, t *trace.Trace, l *line, timer lifetime.LifeTimer) string {
 	if !r.isExact {
 		return ""
 	}

@@ -105,7 +105,7 @@ func TestCallsFitTheirRoom(t *testing.T) {
 // A real server's replies are read in any order, but the calls name the winner of a race first.
 func TestWinnerOfRealRaceComesFirst(t *testing.T) {
 	for _, name := range []string{"herd", "herd-20", "crash-ephemeral"} {
-		rec := realtraces.Open(t, name)
+		rec := realtraces.OpenRealTrace(t, name)
 		stops := rec.Stops()
 		release := rec.StopOf(rec.Questions[0].Event)
 		conclusion, _ := rec.Conclusion()

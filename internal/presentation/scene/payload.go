@@ -110,5 +110,5 @@ func readable(text string) string {
 		}
 		return ' '
 	}
-	return simclock.Relative(strings.Map(printable, text))
+	return simclock.RelativeTimestamps(strings.Map(printable, text))
 }

@@ -13,12 +13,12 @@ import (
 
 var text = i18n.Area("serviceorder")
 
-// Sentence lists the clients in the order of service, and names the first that overtook another. The text is in the
+// ServiceOrder lists the clients in the order of service, and names the first that overtook another. The text is in the
 // display language.
 //
 // It returns "" for a run without jitter, because equal delays make even an unfair lock serve in order of arrival. It also
 // does so unless the run follows the script of a built-in lesson. In other runs, a client may not request the lock as it starts.
-func Sentence(rec *scenarios.Recording) string {
+func ServiceOrder(rec *scenarios.Recording) string {
 	plan, t := rec.Plan, rec.Trace
 	followsLesson := course.IsLesson(plan.Scenario) && plan.Card.Describes(rec.Result)
 	summary := t.Summary()

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Epoch is the date at which simulated runs begin.
-var Epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+// SimulatedEpoch is the date at which simulated runs begin.
+var SimulatedEpoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // A Mark is an opaque point in time. Package lock exports it, and the simulator needs it without importing that package.
 type Mark int64
@@ -16,14 +16,14 @@ type Mark int64
 // unixTimeRE matches a Unix time in seconds or milliseconds.
 var unixTimeRE = regexp.MustCompile(`\b\d{10}(\d{3}|\.\d+)?\b`)
 
-// Relative writes each Unix time in text that falls on the first day of the clock as a time of the run, such as "t=1.5s". It
+// RelativeTimestamps writes each Unix time in text that falls on the first day of the clock as a time of the run, such as "t=1.5s". It
 // leaves any other number unchanged, including a real timestamp, because a trace does not record when its run began.
-func Relative(text string) string { return unixTimeRE.ReplaceAllStringFunc(text, runTime) }
+func RelativeTimestamps(text string) string { return unixTimeRE.ReplaceAllStringFunc(text, runTime) }
 
 func runTime(number string) string {
 	for _, unit := range []string{"s", "ms"} {
 		unix, err := time.ParseDuration(number + unit)
-		elapsed := time.Unix(0, 0).Add(unix).Sub(Epoch)
+		elapsed := time.Unix(0, 0).Add(unix).Sub(SimulatedEpoch)
 		if err == nil && elapsed >= 0 && elapsed < 24*time.Hour {
 			return "t=" + strconv.FormatFloat(float64(elapsed.Milliseconds())/1000, 'f', -1, 64) + "s"
 		}

@@ -9,7 +9,7 @@ func TestRelative(t *testing.T) {
 		"1798761600000":     "1798761600000", // a year later
 		"lock-0000000001":   "lock-0000000001",
 	} {
-		if got := Relative(text); got != want {
+		if got := RelativeTimestamps(text); got != want {
 			t.Errorf("Relative(%q) = %q, want %q", text, got, want)
 		}
 	}

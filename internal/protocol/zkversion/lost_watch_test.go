@@ -77,7 +77,7 @@ func TestParse(t *testing.T) {
 		"3.8": "3.8.0", "3.8.0": "3.8.0", "3.9": "3.9", "3.9.3": "3.9",
 		"": "error", "3": "error", "3.8.4": "error", "3.90": "error", "v3.9": "error", "localhost:2181": "error",
 	} {
-		v, err := zkversion.Parse(text)
+		v, err := zkversion.ParseVersion(text)
 		got := fmt.Sprint(v)
 		if err != nil {
 			got = "error"

@@ -14,8 +14,8 @@ const (
 	V39                 // 3.9, as of 3.9.3
 )
 
-// All lists the modelled versions, oldest first.
-var All = []Version{V380, V39}
+// Versions lists the modelled versions, oldest first.
+var Versions = []Version{V380, V39}
 
 // releases describes the release that each version is compared with.
 var releases = [...]struct{ name, series, number, built string }{
@@ -23,10 +23,10 @@ var releases = [...]struct{ name, series, number, built string }{
 	V39:  {name: "3.9", series: "3.9", number: "3.9.3", built: "2024-10-17 23:17 UTC"},
 }
 
-// Parse returns the version for a series, such as "3.9", or for the modelled release of that series, such as "3.9.3".
+// ParseVersion returns the version for a series, such as "3.9", or for the modelled release of that series, such as "3.9.3".
 // It rejects other releases, because they can differ: 3.8.4 has some of the rules of 3.9.
-func Parse(text string) (Version, error) {
-	for _, v := range All {
+func ParseVersion(text string) (Version, error) {
+	for _, v := range Versions {
 		if text == releases[v].series || text == releases[v].number {
 			return v, nil
 		}

@@ -6,7 +6,7 @@ import "lockstep/trace/fault"
 
 // The operations that are supported on each kind of node.
 const (
-	ZooKeeperClient = fault.Machines | fault.Links | fault.LoseRequest | fault.LoseReply | fault.Sessions | fault.Clocks
-	RedisClient     = fault.Machines | fault.Links | fault.Connections | fault.Clocks
-	Server          = fault.Machines | fault.Links
+	RealZooKeeperClientOps = fault.Machines | fault.Links | fault.LoseRequest | fault.LoseReply | fault.Sessions | fault.Clocks
+	RealRedisClientOps     = fault.Machines | fault.Links | fault.Connections | fault.Clocks
+	RealServerOps          = fault.Machines | fault.Links
 )

@@ -63,7 +63,7 @@ func startFirefox(t *testing.T, home string) (b *browser, quit func()) {
 }
 
 func (m *marionette) receive(message any) error {
-	m.conn.SetDeadline(time.Now().Add(waittest.Timeout))
+	m.conn.SetDeadline(time.Now().Add(waittest.WaitTimeout))
 	var length int
 	if _, err := fmt.Fscanf(m.reader, "%d:", &length); err != nil {
 		return err

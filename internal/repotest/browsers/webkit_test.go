@@ -52,7 +52,7 @@ func (session webDriver) call(c command, parameters object) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	response, err := (&http.Client{Timeout: waittest.Timeout}).Do(request)
+	response, err := (&http.Client{Timeout: waittest.WaitTimeout}).Do(request)
 	if err != nil {
 		return nil, err
 	}

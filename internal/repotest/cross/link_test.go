@@ -12,7 +12,7 @@ import (
 
 // Each system needs the standard library and every dependency compiled again. Optimization is off to save time.
 func TestLinks(t *testing.T) {
-	for _, s := range sample.Of(t, 1, systems, "systems") {
+	for _, s := range sample.Sample(t, 1, systems, "systems") {
 		t.Run(s.os, func(t *testing.T) {
 			build := exec.CommandContext(t.Context(), "go", "build",
 				"-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w", "-o", os.DevNull, program)

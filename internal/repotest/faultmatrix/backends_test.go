@@ -48,8 +48,8 @@ var backends = []struct {
 		scenario("real", "lock: queue\nworld: {servers: 3, timeout: 40s}", testserver.NeedZooKeeper),
 	},
 	{"real Redis", anyClient, anyNode &^ fault.Clocks, scenario("real", redis, testserver.NeedRedis)},
-	{"serve", fault.Links | fault.Connections | fault.ExpireSession, fault.Kill | fault.Boot, server(false)},
-	{"record", fault.Links | fault.Connections | fault.ExpireSession, 0, server(true)},
+	{"serve", fault.Links | fault.Connections | fault.ExpireSession, fault.Kill | fault.Boot, backendServer(false)},
+	{"record", fault.Links | fault.Connections | fault.ExpireSession, 0, backendServer(true)},
 }
 
 func must[T any](v T, err error) func(*testing.T) T {
@@ -136,8 +136,8 @@ func write(place lock.Place) (err error) {
 	return err
 }
 
-// server returns the setup function for the server behind "lockstep serve", or for the proxy behind "lockstep record".
-func server(proxy bool) func(*testing.T) starter {
+// backendServer returns the setup function for the server behind "lockstep serve", or for the proxy behind "lockstep record".
+func backendServer(proxy bool) func(*testing.T) starter {
 	return func(*testing.T) starter {
 		return func(t *testing.T, p *probe) system {
 			s := zkserver.New(zkcore.Options{}, func(string) {})

@@ -18,8 +18,8 @@ import (
 //go:embed testdata/*.trace
 var files embed.FS
 
-// Names returns the names of all traces.
-func Names(t testing.TB) (names []string) {
+// RealTraceNames returns the names of all traces.
+func RealTraceNames(t testing.TB) (names []string) {
 	t.Helper()
 	entries, err := fs.ReadDir(files, "testdata")
 	if err != nil {
@@ -31,8 +31,8 @@ func Names(t testing.TB) (names []string) {
 	return names
 }
 
-// Open returns the run with a name.
-func Open(t testing.TB, name string) *scenarios.Recording {
+// OpenRealTrace returns the run with a name.
+func OpenRealTrace(t testing.TB, name string) *scenarios.Recording {
 	t.Helper()
 	file, err := files.Open("testdata/" + name + ".trace")
 	if err != nil {

@@ -76,7 +76,7 @@ func TestCorrectLocksAreNotBlamed(t *testing.T) {
 	if len(all) < 100 {
 		t.Fatalf("found only %d correct locks", len(all))
 	}
-	for _, l := range sample.Of(t, 30, all, "causes") {
+	for _, l := range sample.Sample(t, 30, all, "causes") {
 		t.Run(l.name, func(t *testing.T) {
 			t.Parallel()
 			if found, _ := checkCase(l.plan, caseNamed(t, l.plan, check.Crash.String())); found != nil {

@@ -70,7 +70,7 @@ func TestHeadlines(t *testing.T) {
 	var others []string
 	for _, g := range counterexampleGroups() {
 		t.Run(g.name, func(t *testing.T) {
-			for _, c := range sample.Of(t, g.sample, g.cases(t), g.name) {
+			for _, c := range sample.Sample(t, g.sample, g.cases(t), g.name) {
 				t.Run(c.name, func(t *testing.T) {
 					t.Parallel()
 					s := c.subject(t, g.name)

@@ -88,7 +88,7 @@ func TestReplays(t *testing.T) {
 	for _, g := range groups {
 		t.Run(g.name, func(t *testing.T) {
 			all := g.cases(t)
-			chosen := sample.Of(t, g.sample, all, g.name)
+			chosen := sample.Sample(t, g.sample, all, g.name)
 			counts := r.addGroup(g, len(chosen), len(all))
 			for _, c := range chosen {
 				t.Run(c.name, func(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 	"testing"
 )
 
-// Of returns n of the cases in their original order, or all if there are no more than that. Different keys give
+// Sample returns n of the cases in their original order, or all if there are no more than that. Different keys give
 // independent choices.
-func Of[T any](t testing.TB, n int, cases []T, key string) []T {
+func Sample[T any](t testing.TB, n int, cases []T, key string) []T {
 	t.Helper()
 	setting := cmp.Or(os.Getenv("LOCKSTEP_SAMPLE"), "1")
 	if setting == "all" {
@@ -35,16 +35,16 @@ func Of[T any](t testing.TB, n int, cases []T, key string) []T {
 	return chosen
 }
 
-// FirstAnd returns the first case, which should be the hardest, and a sample of n of the others.
-func FirstAnd[T any](t testing.TB, n int, cases []T, key string) []T {
+// FirstAndSample returns the first case, which should be the hardest, and a sample of n of the others.
+func FirstAndSample[T any](t testing.TB, n int, cases []T, key string) []T {
 	t.Helper()
-	return slices.Concat(cases[:1], Of(t, n, cases[1:], key))
+	return slices.Concat(cases[:1], Sample(t, n, cases[1:], key))
 }
 
-// Sizes returns 80×24, at which the course is always tested, then the hardest terminal size, and a sample of n others.
-func Sizes(t testing.TB, hardest [2]int, n int, others [][2]int, key string) [][2]int {
+// SampleSizes returns 80×24, at which the course is always tested, then the hardest terminal size, and a sample of n others.
+func SampleSizes(t testing.TB, hardest [2]int, n int, others [][2]int, key string) [][2]int {
 	t.Helper()
-	return append([][2]int{{80, 24}, hardest}, Of(t, n, others, key)...)
+	return append([][2]int{{80, 24}, hardest}, Sample(t, n, others, key)...)
 }
 
 // Range returns the integers from first to last.

@@ -13,9 +13,9 @@ func TestSamplesAreRepeatableAndReachEveryCase(t *testing.T) {
 	reached := map[int]bool{}
 	for i := range 50 {
 		key := strconv.Itoa(i)
-		got := Of(t, 3, digits, key)
+		got := Sample(t, 3, digits, key)
 		isAscending := len(got) == 3 && got[0] < got[1] && got[1] < got[2]
-		if again := Of(t, 3, digits, key); !isAscending || !slices.Equal(got, again) {
+		if again := Sample(t, 3, digits, key); !isAscending || !slices.Equal(got, again) {
 			t.Fatalf("key %s gives %v and then %v, want the same three cases in their order", key, got, again)
 		}
 		for _, d := range got {
@@ -25,18 +25,18 @@ func TestSamplesAreRepeatableAndReachEveryCase(t *testing.T) {
 	if len(reached) != len(digits) {
 		t.Errorf("50 keys reach only %v", reached)
 	}
-	if got := Of(t, 11, digits, ""); !slices.Equal(got, digits) {
+	if got := Sample(t, 11, digits, ""); !slices.Equal(got, digits) {
 		t.Errorf("a sample larger than the cases is %v", got)
 	}
 }
 
 func TestFirstAnd(t *testing.T) {
 	t.Setenv("LOCKSTEP_SAMPLE", "")
-	if got := FirstAnd(t, 2, digits, ""); len(got) != 3 || got[0] != 0 || got[1] == 0 {
+	if got := FirstAndSample(t, 2, digits, ""); len(got) != 3 || got[0] != 0 || got[1] == 0 {
 		t.Errorf("got %v, want 0 and two others", got)
 	}
 	t.Setenv("LOCKSTEP_SAMPLE", "all")
-	if got := FirstAnd(t, 2, Range(0, 9), ""); !slices.Equal(got, digits) {
+	if got := FirstAndSample(t, 2, Range(0, 9), ""); !slices.Equal(got, digits) {
 		t.Errorf("all gives %v", got)
 	}
 }
@@ -44,7 +44,7 @@ func TestFirstAnd(t *testing.T) {
 func TestSetting(t *testing.T) {
 	with := func(setting string) []int {
 		t.Setenv("LOCKSTEP_SAMPLE", setting)
-		return Of(t, 5, digits, "")
+		return Sample(t, 5, digits, "")
 	}
 	if got := with("all"); !slices.Equal(got, digits) {
 		t.Errorf("all gives %v", got)

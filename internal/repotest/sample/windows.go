@@ -14,7 +14,7 @@ var (
 // Windows returns the small and the large window for one of a test's variants, such as its languages, and only the small one for
 // the others, because large screens are slow to draw. Each key, such as a lesson's name, has its own choice.
 func Windows[T comparable](t testing.TB, variant T, variants []T, key string) [][2]int {
-	if slices.Contains(Of(t, 1, variants, key), variant) {
+	if slices.Contains(Sample(t, 1, variants, key), variant) {
 		return [][2]int{SmallWindow, LargeWindow}
 	}
 	return [][2]int{SmallWindow}

@@ -23,7 +23,7 @@ func ErrWhileRecording(rec *scenarios.Recording) error {
 		copied.Changes = nil
 		growing.Add(&copied)
 		for _, change := range e.Changes {
-			tracecopy.Apply(growing, change)
+			tracecopy.ApplyChange(growing, change)
 		}
 		if !mayOutrunEvidence(e) {
 			continue

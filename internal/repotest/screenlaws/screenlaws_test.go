@@ -33,10 +33,10 @@ func checkLaws(t *testing.T, rec *scenarios.Recording) {
 }
 
 func TestRecordedRuns(t *testing.T) {
-	for _, name := range realtraces.Names(t) {
+	for _, name := range realtraces.RealTraceNames(t) {
 		t.Run(name, func(t *testing.T) {
 			const maxQuickEvents = 1000
-			rec := realtraces.Open(t, name)
+			rec := realtraces.OpenRealTrace(t, name)
 			if rec.Trace.Len() > maxQuickEvents {
 				tier.Slow(t)
 			}
@@ -125,7 +125,7 @@ func TestLawsRejectFalseScreens(t *testing.T) {
 		{"crash-leader", func(s *screen) { s.picture.Servers[0].Note = "" }, "has no note"},
 	} {
 		var violations []string
-		visitScreens(realtraces.Open(t, c.run), 0, func(_ int, s *screen) {
+		visitScreens(realtraces.OpenRealTrace(t, c.run), 0, func(_ int, s *screen) {
 			c.falsify(s)
 			violations = append(violations, s.violations()...)
 		})

@@ -31,11 +31,11 @@ func ZooKeeper(t testing.TB, addr string) zkversion.Version {
 		t.Fatalf("asking ZooKeeper for its version: %v", err)
 	}
 	var known []string
-	for _, v := range zkversion.All {
+	for _, v := range zkversion.Versions {
 		known = append(known, v.Release())
 	}
 	release := need(t, "ZooKeeper", zooKeeperRE, report, known...)
-	return zkversion.All[slices.Index(known, release)]
+	return zkversion.Versions[slices.Index(known, release)]
 }
 
 // ZooKeeperOnItsJava is like [ZooKeeper], but also needs the Java that the model assumes, for tests that depend on the
@@ -76,7 +76,7 @@ func Redis(t testing.TB, addr string) string {
 // RequireKnownRedis checks the installed version, for a test whose servers are started by the code under test.
 func RequireKnownRedis(t testing.TB) {
 	t.Helper()
-	server := redistest.Start(t)
+	server := redistest.StartRedis(t)
 	Redis(t, server.Addr)
 	server.Stop(t)
 }
@@ -97,7 +97,7 @@ func need(t testing.TB, server string, pattern *regexp.Regexp, report string, kn
 	version := match[1]
 	if !slices.Contains(known, version) {
 		unknown := fmt.Errorf("the server is %s %s, whose differences from the model are unknown", server, version)
-		realtest.Need(t, server+" "+strings.Join(known, " or "), unknown)
+		realtest.NeedInstalled(t, server+" "+strings.Join(known, " or "), unknown)
 	}
 	return version
 }

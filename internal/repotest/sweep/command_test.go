@@ -103,7 +103,7 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
 		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r),
-		serviceorder.Sentence(rec)}
+		serviceorder.ServiceOrder(rec)}
 	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}

@@ -96,7 +96,7 @@ func TestMovesInOtherRuns(t *testing.T) {
 	defer r.print(t)
 	rng := rand.New(rand.NewPCG(*seed, 0))
 	runs := []*scenarios.Recording{counterexample(t, "persistent")}
-	for _, name := range sample.Of(t, 2, scenarios.ChallengeNames(), "driven challenges") {
+	for _, name := range sample.Sample(t, 2, scenarios.ChallengeNames(), "driven challenges") {
 		challenge, err := scenarios.FindChallenge(name)
 		if err != nil {
 			t.Fatal(err)

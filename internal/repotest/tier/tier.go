@@ -28,13 +28,13 @@ func IsQuick(t testing.TB) bool {
 }
 
 // Need leaves a test that needs more than Go out of the quick tier. In the full tier, a non-nil err means that the dependency is
-// missing; see [realtest.Need].
+// missing; see [realtest.NeedInstalled].
 func Need(t testing.TB, dependency string, err error) {
 	t.Helper()
 	if !isFull(t) {
 		skip(t, "needs "+dependency)
 	}
-	realtest.Need(t, dependency, err)
+	realtest.NeedInstalled(t, dependency, err)
 }
 
 func isFull(t testing.TB) bool {

@@ -56,6 +56,6 @@ func TestSelection(t *testing.T) {
 		}
 		check("Slow", c.slow, Slow)
 		check("Need", c.need, func(t testing.TB) { Need(t, "a server", nil) })
-		check("the released helper", "", func(t testing.TB) { realtest.Need(t, "a server", nil) })
+		check("the released helper", "", func(t testing.TB) { realtest.NeedInstalled(t, "a server", nil) })
 	}
 }

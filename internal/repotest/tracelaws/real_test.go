@@ -78,7 +78,7 @@ func runWitnessed(t *testing.T, e *ensemble.Ensemble, file string) *trace.Trace 
 }
 
 func openWorld(t *testing.T, e *ensemble.Ensemble, plan *scenarios.Plan) *realzk.World {
-	if err := e.AwaitReady(waittest.Context(t)); err != nil {
+	if err := e.AwaitReady(waittest.WaitContext(t)); err != nil {
 		t.Fatal(err)
 	}
 	cfg := backend.ZooKeeperConfig(plan.Setup(1, true), e.Addrs())
@@ -97,7 +97,7 @@ func openWorld(t *testing.T, e *ensemble.Ensemble, plan *scenarios.Plan) *realzk
 
 // openSessions returns the sessions that the leader tracks. They include that of the run's observer.
 func openSessions(t *testing.T, e *ensemble.Ensemble) (sessions []int64) {
-	ctx := waittest.Context(t)
+	ctx := waittest.WaitContext(t)
 	waittest.Eventually(t, "the leader's sessions", func() bool {
 		leader, err := e.Leader(ctx)
 		if err != nil {

@@ -7,19 +7,19 @@ import (
 	"time"
 )
 
-// Timeout limits a wait. It is far longer than a slow machine needs, so that it detects only hangs.
-const Timeout = 5 * time.Minute
+// WaitTimeout limits a wait. It is far longer than a slow machine needs, so that it detects only hangs.
+const WaitTimeout = 5 * time.Minute
 
-// Context returns a context that ends after [Timeout], or with the test.
-func Context(t testing.TB) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), Timeout)
+// WaitContext returns a context that ends after [WaitTimeout], or with the test.
+func WaitContext(t testing.TB) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), WaitTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }
 
-// Poll calls cond repeatedly, and reports whether it returned true within [Timeout].
+// Poll calls cond repeatedly, and reports whether it returned true within [WaitTimeout].
 func Poll(cond func() bool) bool {
-	for deadline := time.Now().Add(Timeout); !cond(); time.Sleep(20 * time.Millisecond) {
+	for deadline := time.Now().Add(WaitTimeout); !cond(); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			return false
 		}
@@ -31,6 +31,6 @@ func Poll(cond func() bool) bool {
 func Eventually(t *testing.T, what string, cond func() bool) {
 	t.Helper()
 	if !Poll(cond) {
-		t.Fatalf("timed out after %v waiting for %s", Timeout, what)
+		t.Fatalf("timed out after %v waiting for %s", WaitTimeout, what)
 	}
 }

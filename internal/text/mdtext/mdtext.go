@@ -11,17 +11,17 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// Of returns the text of a node. Text in a code span is not decoded.
-func Of(n *ast.Text, source []byte) string {
+// NodeText returns the text of a node. Text in a code span is not decoded.
+func NodeText(n *ast.Text, source []byte) string {
 	if n.IsRaw() {
 		return string(n.Value(source))
 	}
-	return Decode(string(n.Value(source)))
+	return DecodeText(string(n.Value(source)))
 }
 
-// Decode replaces backslash escapes and character references, such as \* and &amp;. It makes one pass, so the result of
+// DecodeText replaces backslash escapes and character references, such as \* and &amp;. It makes one pass, so the result of
 // one is never part of another.
-func Decode(text string) string {
+func DecodeText(text string) string {
 	var decoded strings.Builder
 	for text != "" {
 		value, length := decodeFirst(text)

@@ -14,7 +14,7 @@ func TestDecode(t *testing.T) {
 		`&#38; &#x9501; &#X26;`:      "& 锁 &",
 		`\&amp; &amp;lt; &#92;* \\*`: `&amp; &lt; \* \*`,
 	} {
-		if got := Decode(text); got != want {
+		if got := DecodeText(text); got != want {
 			t.Errorf("Decode(%q) = %q, want %q", text, got, want)
 		}
 	}
@@ -22,7 +22,7 @@ func TestDecode(t *testing.T) {
 
 func TestDecodeKeepsOtherText(t *testing.T) {
 	for _, text := range []string{`C:\dir\锁\`, "R&D; & &; &amp &nosuch; &#; &#x; &#-1; &", "&#27; &#0; &#x202e; &#xd800; &#99999999999;"} {
-		if got := Decode(text); got != text {
+		if got := DecodeText(text); got != text {
 			t.Errorf("Decode(%q) = %q", text, got)
 		}
 	}
@@ -32,7 +32,7 @@ func FuzzDecode(f *testing.F) {
 	f.Add(`\*锁 &amp; &#x1b;`)
 	isPrintable := func(s string) bool { return utf8.ValidString(s) && !strings.ContainsFunc(s, unicode.IsControl) }
 	f.Fuzz(func(t *testing.T, text string) {
-		if got := Decode(text); isPrintable(text) && !isPrintable(got) {
+		if got := DecodeText(text); isPrintable(text) && !isPrintable(got) {
 			t.Errorf("Decode(%q) = %q", text, got)
 		}
 	})

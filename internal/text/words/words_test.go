@@ -15,10 +15,10 @@ func TestUses(t *testing.T) {
 		{"它的会话已过期。", "会话", false, true},
 		{"", "lock", false, false},
 	} {
-		if got := Uses(test.text, test.term, AfterSpace); got != test.afterSpace {
+		if got := UsesTerm(test.text, test.term, AfterSpace); got != test.afterSpace {
 			t.Errorf("Uses(%q, %q, AfterSpace) = %v", test.text, test.term, got)
 		}
-		if got := Uses(test.text, test.term, AfterNonLetter); got != test.afterNonLetter {
+		if got := UsesTerm(test.text, test.term, AfterNonLetter); got != test.afterNonLetter {
 			t.Errorf("Uses(%q, %q, AfterNonLetter) = %v", test.text, test.term, got)
 		}
 	}

@@ -8,13 +8,13 @@ import (
 	"lockstep/scenarios"
 )
 
-var msg = i18n.Area("confirmpage")
+var confirmText = i18n.Area("confirmpage")
 
-// maxLinkLength keeps the link within the 128 KiB that Linux allows for one argument.
-const maxLinkLength = 100_000
+// maxCommandLinkLength keeps the link within the 128 KiB that Linux allows for one argument.
+const maxCommandLinkLength = 100_000
 
-// An Offer is the data of js/confirm.js. It has its own labels, so that pages without an offer do not embed them.
-type Offer struct {
+// A ConfirmOffer is the data of js/confirm.js. It has its own labels, so that pages without an offer do not embed them.
+type ConfirmOffer struct {
 	Title string `json:"title"`
 	Text  string `json:"text"` // introduces the command, or says why there is none
 
@@ -24,9 +24,9 @@ type Offer struct {
 	Selected string `json:"selected,omitempty"` // replaces Copied if the page may not use the clipboard
 }
 
-// For returns the offer for a run. It returns nil unless rec is a complete run whose order of events the simulator chose,
+// ConfirmOfferFor returns the offer for a run. It returns nil unless rec is a complete run whose order of events the simulator chose,
 // and real servers can repeat it.
-func For(rec *scenarios.Recording) *Offer {
+func ConfirmOfferFor(rec *scenarios.Recording) *ConfirmOffer {
 	if rec == nil || rec.Real() || rec.Stopped != nil {
 		return nil
 	}
@@ -37,14 +37,14 @@ func For(rec *scenarios.Recording) *Offer {
 		return nil
 	}
 	service := timed.Product(rec)
-	title, text := msg.T("title", "service", service), msg.T("text")
+	title, text := confirmText.T("title", "service", service), confirmText.T("text")
 	if timed.Applies(rec) {
-		text = msg.T("text.timed", "service", service)
+		text = confirmText.T("text.timed", "service", service)
 	}
 	link, err := rec.Link(0)
-	if err != nil || len(link) > maxLinkLength {
-		return &Offer{Title: title, Text: msg.T("too-long")}
+	if err != nil || len(link) > maxCommandLinkLength {
+		return &ConfirmOffer{Title: title, Text: confirmText.T("too-long")}
 	}
-	return &Offer{Title: title, Text: text,
-		Link: link, Copy: msg.T("copy"), Copied: msg.T("copied"), Selected: msg.T("selected")}
+	return &ConfirmOffer{Title: title, Text: text,
+		Link: link, Copy: confirmText.T("copy"), Copied: confirmText.T("copied"), Selected: confirmText.T("selected")}
 }

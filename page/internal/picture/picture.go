@@ -20,8 +20,8 @@ type Picture struct {
 	label  svg.Labeler
 }
 
-// New returns a picture of t without frames. Its wide layout has the given width.
-func New(t *trace.Trace, width int) *Picture {
+// NewPicture returns a picture of t without frames. Its wide layout has the given width.
+func NewPicture(t *trace.Trace, width int) *Picture {
 	return &Picture{Wide: svg.NewFilm(width), Narrow: svg.NewFilm(svg.Narrow), cursor: t.Cursor(), label: pane.MessageLabeler(t)}
 }
 
@@ -33,9 +33,9 @@ func (p *Picture) Add(s *scene.Scene, from, to int, lead trace.Node) {
 	svg.AddStep(step, p.cursor, p.Wide, p.Narrow)
 }
 
-// Last returns a picture whose only frame is the end of t.
-func Last(t *trace.Trace, s *scene.Scene, from int) *Picture {
-	p := New(t, svg.Half)
+// LastPicture returns a picture whose only frame is the end of t.
+func LastPicture(t *trace.Trace, s *scene.Scene, from int) *Picture {
+	p := NewPicture(t, svg.Half)
 	p.Add(s, from, t.Len(), trace.NoNode)
 	return p
 }

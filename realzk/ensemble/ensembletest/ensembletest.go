@@ -8,11 +8,11 @@ import (
 	"lockstep/realzk/realtest"
 )
 
-// Start starts servers and stops them when the test ends. It calls [Require] first, and fails the test if the servers
+// StartZooKeeper starts servers and stops them when the test ends. It calls [RequireZooKeeper] first, and fails the test if the servers
 // do not start.
-func Start(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
+func StartZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 	t.Helper()
-	Require(t)
+	RequireZooKeeper(t)
 	e, err := ensemble.Start(t.Context(), cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -25,9 +25,9 @@ func Start(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 	return e
 }
 
-// Require skips or fails the test, as [realtest.Need] does, if ZooKeeper or Java is not installed.
-func Require(t testing.TB) {
+// RequireZooKeeper skips or fails the test, as [realtest.NeedInstalled] does, if ZooKeeper or Java is not installed.
+func RequireZooKeeper(t testing.TB) {
 	t.Helper()
 	_, err := ensemble.Find()
-	realtest.Need(t, "a real ZooKeeper", err)
+	realtest.NeedInstalled(t, "a real ZooKeeper", err)
 }

@@ -105,7 +105,7 @@ func (s Scope) explainDurations(text string, err *Error) *Error {
 }
 
 func durationWithUnit(word string) (time.Duration, bool) {
-	d, err := literal.Duration(word)
+	d, err := literal.ParseDuration(word)
 	return d, err == nil && word != "0"
 }
 

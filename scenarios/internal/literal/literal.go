@@ -18,9 +18,9 @@ var (
 	numberPattern = regexp.MustCompile(`^[-+]?\d*\.?\d+$`)
 )
 
-// Duration is like [time.ParseDuration], but also accepts spaces, upper case and spelled-out units, as in "10 s",
+// ParseDuration is like [time.ParseDuration], but also accepts spaces, upper case and spelled-out units, as in "10 s",
 // "10sec" or "1 minute 30 seconds".
-func Duration(text string) (time.Duration, error) {
+func ParseDuration(text string) (time.Duration, error) {
 	text = strings.TrimSpace(text)
 	d, err := time.ParseDuration(termPattern.ReplaceAllStringFunc(text, func(t string) string {
 		m := termPattern.FindStringSubmatch(t)
@@ -54,9 +54,9 @@ func canonicalUnit(name string) string {
 	return name
 }
 
-// Bool parses "true", "false", "yes", "no", "on" or "off", ignoring case and surrounding space. For any other text, ok
+// ParseBool parses "true", "false", "yes", "no", "on" or "off", ignoring case and surrounding space. For any other text, ok
 // is false.
-func Bool(text string) (value, ok bool) {
+func ParseBool(text string) (value, ok bool) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "true", "yes", "on":
 		return true, true

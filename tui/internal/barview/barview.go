@@ -11,23 +11,23 @@ import (
 	"lockstep/tui/look"
 )
 
-// MinWidth and MinHeight are the size of the smallest box in which a chart is legible.
+// MinBarsWidth and MinBarsHeight are the size of the smallest box in which a chart is legible.
 const (
-	MinWidth  = 26
-	MinHeight = 7
+	MinBarsWidth  = 26
+	MinBarsHeight = 7
 )
 
-// A Chart shows the bars of one run, with its totals.
-type Chart struct {
+// A Bars shows the bars of one run, with its totals.
+type Bars struct {
 	Name   string           // may be empty
 	Run    *releasecost.Run // nil while it is being computed
 	Role   look.Role        // the color of the bars
 	Hidden int              // number of releases at the end that have not been played yet
 }
 
-// Role returns the color of the bars of totals[i]. Only a total that is known to be lower than all others is green. One that is
+// BarRole returns the color of the bars of totals[i]. Only a total that is known to be lower than all others is green. One that is
 // known to be higher than another has the color of notifications. A negative total is unknown.
-func Role(totals []int, i int) look.Role {
+func BarRole(totals []int, i int) look.Role {
 	role := look.Holder
 	for j, other := range totals {
 		switch {
@@ -42,7 +42,7 @@ func Role(totals []int, i int) look.Role {
 
 // Box renders the chart in a titled frame of h lines of w cells. Charts of one height that list each other's runs in beside
 // have the same scale.
-func (c Chart) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {
+func (c Bars) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {
 	lines := []string{" " + l.Paint(look.Faint, l.Transliterate(releasecost.PendingLabel()))}
 	if c.Run != nil {
 		lines = c.lines(l, w-2, h-2, beside)
@@ -55,19 +55,19 @@ func (c Chart) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string 
 	return l.Box(title, lines, w, h, false)
 }
 
-func (c Chart) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string {
-	if w < MinWidth-2 || h < MinHeight-2 || len(c.Run.Bars) == 0 {
+func (c Bars) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string {
+	if w < MinBarsWidth-2 || h < MinBarsHeight-2 || len(c.Run.Bars) == 0 {
 		return look.Indent(totalsOf(c.Run, c.played()))
 	}
 	runs := append([]*releasecost.Run{c.Run}, beside...)
-	p := &plot{Chart: c, layout: newLayout(c.Run, runs, w, h), canvas: canvas.New(l, w, h)}
+	p := &plot{Bars: c, layout: newLayout(c.Run, runs, w, h), canvas: canvas.NewCanvas(l, w, h)}
 	p.drawBars()
 	p.drawAxis()
 	p.drawTotals()
 	return p.canvas.Lines()
 }
 
-func (c Chart) played() int { return len(c.Run.Bars) - c.Hidden }
+func (c Bars) played() int { return len(c.Run.Bars) - c.Hidden }
 
 func totalsOf(r *releasecost.Run, played int) []string {
 	return []string{r.TotalLabel(played), r.JoinLabel()}
@@ -75,7 +75,7 @@ func totalsOf(r *releasecost.Run, played int) []string {
 
 // A plot is a chart that is being drawn.
 type plot struct {
-	Chart
+	Bars
 	layout
 	canvas *canvas.Canvas
 }

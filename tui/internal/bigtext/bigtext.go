@@ -9,14 +9,14 @@ import (
 	"lockstep/tui/look"
 )
 
-// A Size is the height of a text in lines.
-type Size int
+// A TextSize is the height of a text in lines.
+type TextSize int
 
 // A pixel of a Small text is half a cell, and one of a Large text is two cells wide.
 const (
-	Plain Size = 1
-	Small Size = 3
-	Large Size = 5
+	PlainText TextSize = 1
+	SmallText TextSize = 3
+	LargeText TextSize = 5
 )
 
 const glyphHeight = 5
@@ -38,13 +38,13 @@ var glyphs = map[rune][glyphHeight]string{
 	'∞': {" ###   ### ", "#   # #   #", "#    #    #", "#   # #   #", " ###   ### "},
 }
 
-// Draw returns lines of equal width. text may have digits and the signs "-", "/" and "∞". ASCII has no half cells, so
+// DrawBigText returns lines of equal width. text may have digits and the signs "-", "/" and "∞". ASCII has no half cells, so
 // there a Small text is a plain one between blank lines.
-func Draw(l *look.Look, text string, size Size) []string {
+func DrawBigText(l *look.Look, text string, size TextSize) []string {
 	switch {
-	case size == Large:
+	case size == LargeText:
 		return drawLarge(l, pixels(text))
-	case size == Small && l.Signs != look.ASCII:
+	case size == SmallText && l.Signs != look.ASCII:
 		return drawSmall(pixels(text))
 	}
 	lines := make([]string, size)
@@ -91,8 +91,8 @@ func drawSmall(rows [glyphHeight]string) (lines []string) {
 	return lines
 }
 
-// Solid redraws the full blocks of styled lines as reversed spaces, because many fonts leave a seam between two blocks.
-func Solid(l *look.Look, lines []string) []string {
+// SolidText redraws the full blocks of styled lines as reversed spaces, because many fonts leave a seam between two blocks.
+func SolidText(l *look.Look, lines []string) []string {
 	if !l.Styled() {
 		return lines
 	}

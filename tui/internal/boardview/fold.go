@@ -15,12 +15,12 @@ func (v *View) RenderFolded(l *look.Look, w, h int, text Text) []string {
 	var left []string
 	right := text.Verdict
 	if v.showsCode(h) {
-		left = v.codeAndLog(l, fold.Left(w), h)
+		left = v.codeAndLog(l, fold.LeftWidth(w), h)
 	} else {
-		left = v.drawPicture(l, fold.Left(w), topology.SizeFor(h))
+		left = v.drawPicture(l, fold.LeftWidth(w), topology.SizeFor(h))
 		if spare := room - len(right); spare > border {
-			right = slices.Concat(right, v.logAndLine(l, fold.Right(w), spare))
+			right = slices.Concat(right, v.logAndLine(l, fold.RightWidth(w), spare))
 		}
 	}
-	return fold.Join(l, left, append(l.FitAll(right, fold.Right(w), room), text.Hint...), w, h)
+	return fold.JoinColumns(l, left, append(l.FitAll(right, fold.RightWidth(w), room), text.Hint...), w, h)
 }

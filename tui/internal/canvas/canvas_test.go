@@ -24,7 +24,7 @@ func TestTextOverwritesAndClips(t *testing.T) {
 		{"wide over halves", []at{{0, "锁锁锁"}, {1, "锁"}}, " 锁 锁"},
 		{"wide character at the edge", []at{{5, "锁"}}, "     …"},
 	} {
-		canvas := New(&look.Look{Signs: look.Unicode}, 6, 1)
+		canvas := NewCanvas(&look.Look{Signs: look.Unicode}, 6, 1)
 		for _, p := range c.puts {
 			canvas.Text(p.x, 0, p.text, look.Normal)
 		}
@@ -35,7 +35,7 @@ func TestTextOverwritesAndClips(t *testing.T) {
 }
 
 func TestStrictKeepsEarlierText(t *testing.T) {
-	c := New(&look.Look{Signs: look.Unicode}, 4, 1)
+	c := NewCanvas(&look.Look{Signs: look.Unicode}, 4, 1)
 	c.Strict, c.Tag = true, "first"
 	c.Text(0, 0, "ab", look.Normal)
 	c.Tag = "second"

@@ -23,7 +23,7 @@ func (m *Model) foldedFullCode(h int) []string {
 	_, menu := m.framedCodeAndMenu(lay, 0)
 	storyHeight := h - len(menu)
 	story := m.look.FitAll(m.story(storyHeight), lay.menuWidth, storyHeight)
-	return fold.Join(m.look, m.codeBox(lay, fold.Left(m.w), h), append(story, menu...), m.w, h)
+	return fold.JoinColumns(m.look, m.codeBox(lay, fold.LeftWidth(m.w), h), append(story, menu...), m.w, h)
 }
 
 // stackedFullCode renders the goal or the win, the code, the menu and the log. The frames go before the code has to scroll,

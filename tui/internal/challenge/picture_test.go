@@ -98,7 +98,7 @@ func TestClientsKeepTheirColumns(t *testing.T) {
 					if first[win] == nil {
 						first[win] = columns
 					}
-					faults := slices.Concat(picturetest.Faults(p.Lines()), seatingFaults(m, columns), labelFaults(p.Lines()))
+					faults := slices.Concat(picturetest.PictureFlaws(p.Lines()), seatingFaults(m, columns), labelFaults(p.Lines()))
 					if !maps.EqualFunc(columns, first[win], slices.Equal) {
 						faults = append(faults, "the clients have moved")
 					}
@@ -152,7 +152,7 @@ func TestReadoutCountsTheHolders(t *testing.T) {
 			case holders > 1 && m.Position.Outlook != check.Won:
 				t.Fatalf("after %v, two holders have not won:\n%s", m.Position.Moves, picture)
 			}
-			for _, want := range append(bigtext.Draw(m.look, figure, bigtext.Small), title) {
+			for _, want := range append(bigtext.DrawBigText(m.look, figure, bigtext.SmallText), title) {
 				if !strings.Contains(picture, want) {
 					t.Fatalf("after %v, want %q for %s in:\n%s", m.Position.Moves, want, figure, picture)
 				}

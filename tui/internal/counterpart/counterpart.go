@@ -16,17 +16,17 @@ import (
 // serversParam is the parameter with which a scenario lets the user choose the size of its ensemble.
 const serversParam = "servers"
 
-// Exists reports whether rec is a scenario's own run on real servers, which the simulator can perform too.
-func Exists(rec *scenarios.Recording) bool {
+// HasCounterpart reports whether rec is a scenario's own run on real servers, which the simulator can perform too.
+func HasCounterpart(rec *scenarios.Recording) bool {
 	followsScript := !rec.Captured() && !rec.IsShell() && len(rec.Moves) == 0
 	return rec.Real() && followsScript && rec.Result.Verdict == nil
 }
 
-// Record simulates the scenario of a real run. Real servers are often three where the scenario has one, so it uses their number
+// RecordCounterpart simulates the scenario of a real run. Real servers are often three where the scenario has one, so it uses their number
 // if the scenario allows that.
-func Record(ctx context.Context, real *scenarios.Recording, progress func(events int)) (*scenarios.Recording, error) {
+func RecordCounterpart(ctx context.Context, real *scenarios.Recording, progress func(events int)) (*scenarios.Recording, error) {
 	values := map[string]string{}
-	if n := Servers(real); n != len(real.Plan.Servers) && allowsEnsemble(real.Plan, n) {
+	if n := RealServersOf(real); n != len(real.Plan.Servers) && allowsEnsemble(real.Plan, n) {
 		values[serversParam] = strconv.Itoa(n)
 	}
 	plan, err := real.Plan.Resolve(&scenarios.RunRef{Values: values}) // this also drops the timing of an existing ensemble
@@ -44,11 +44,13 @@ func allowsEnsemble(p *scenarios.Plan, size int) bool {
 	})
 }
 
-// Servers returns the number of servers in a run.
-func Servers(rec *scenarios.Recording) int { return len(view.ServersAt(rec.Trace.Cursor()).Nodes) }
+// RealServersOf returns the number of servers in a run.
+func RealServersOf(rec *scenarios.Recording) int {
+	return len(view.ServersAt(rec.Trace.Cursor()).Nodes)
+}
 
-// A Match is the simulated step that is closest to a moment of a real run.
-type Match struct {
+// A CounterpartMatch is the simulated step that is closest to a moment of a real run.
+type CounterpartMatch struct {
 	Step int // counting from 0
 	// ClientsDiffer is set if a client is in another state there, for example because another waiter has won a race.
 	ClientsDiffer bool
@@ -56,20 +58,20 @@ type Match struct {
 	OtherLeader string
 }
 
-// Find returns the step of a simulated run that is closest to the moment after the given number of real events.
-func Find(simulated *scenarios.Recording, real *trace.Trace, events int) Match {
+// FindCounterpart returns the step of a simulated run that is closest to the moment after the given number of real events.
+func FindCounterpart(simulated *scenarios.Recording, real *trace.Trace, events int) CounterpartMatch {
 	return find(simulated, position{cursor: real.Cursor()}, events)
 }
 
-// FindRepeated is like [Find] for a real run that repeats the simulated one.
-func FindRepeated(simulated, real *scenarios.Recording, events int) Match {
+// FindRepeated is like [FindCounterpart] for a real run that repeats the simulated one.
+func FindRepeated(simulated, real *scenarios.Recording, events int) CounterpartMatch {
 	return find(simulated, position{cursor: real.Trace.Cursor(), ignoresNarration: real.Result.Verdict.IsTimed()}, events)
 }
 
-func find(simulated *scenarios.Recording, want position, events int) Match {
+func find(simulated *scenarios.Recording, want position, events int) CounterpartMatch {
 	have := position{cursor: simulated.Trace.Cursor(), ignoresNarration: want.ignoresNarration}
 	want.advance(events)
-	var match Match
+	var match CounterpartMatch
 	var least []int64
 	for i, step := range simulated.Stops() {
 		have.advance(step.N)

@@ -11,7 +11,7 @@ func TestEveryStepFindsItself(t *testing.T) {
 	for _, lesson := range []string{"queue", "herd", "crash-ephemeral", "redis-failover"} {
 		rec := uitest.Record(t, lesson)
 		for i, step := range rec.Stops() {
-			if got := Find(rec, rec.Trace, step.N); got != (Match{Step: i}) {
+			if got := FindCounterpart(rec, rec.Trace, step.N); got != (CounterpartMatch{Step: i}) {
 				t.Errorf("%s: step %d matches %+v", lesson, i, got)
 			}
 		}
@@ -34,7 +34,7 @@ func TestKeyEventsMatchAcrossBackends(t *testing.T) {
 	for _, kind := range []trace.Kind{trace.Fault, trace.Expired} {
 		step := ensemble.Stops()[ensemble.StopOf(first(ensemble.Trace, kind))]
 		want := single.StopOf(first(single.Trace, kind))
-		if got := Find(single, ensemble.Trace, step.N); got.Step != want || got.ClientsDiffer {
+		if got := FindCounterpart(single, ensemble.Trace, step.N); got.Step != want || got.ClientsDiffer {
 			t.Errorf("%v: got %+v, want step %d", kind, got, want)
 		}
 	}
@@ -42,7 +42,7 @@ func TestKeyEventsMatchAcrossBackends(t *testing.T) {
 
 func TestOtherClientStatesAreReported(t *testing.T) {
 	crashed := uitest.Record(t, "crash-ephemeral").Trace
-	if !Find(uitest.Record(t, "queue"), crashed, crashed.Len()).ClientsDiffer {
+	if !FindCounterpart(uitest.Record(t, "queue"), crashed, crashed.Len()).ClientsDiffer {
 		t.Error("a run without a crash has the same moment as one with a crash")
 	}
 }
@@ -50,12 +50,12 @@ func TestOtherClientStatesAreReported(t *testing.T) {
 func TestRecordUsesTheRealNumberOfServers(t *testing.T) {
 	real := uitest.Record(t, "queue", "n", "2", "servers", "3")
 	real.Plan = uitest.Record(t, "queue", "n", "2").Plan
-	got, err := Record(t.Context(), real, nil)
+	got, err := RecordCounterpart(t.Context(), real, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if Servers(got) != 3 || got.Plan.Values()["n"] != "2" {
-		t.Errorf("the run has %d servers and the values %v", Servers(got), got.Plan.Values())
+	if RealServersOf(got) != 3 || got.Plan.Values()["n"] != "2" {
+		t.Errorf("the run has %d servers and the values %v", RealServersOf(got), got.Plan.Values())
 	}
 }
 
@@ -69,7 +69,7 @@ func TestOtherLeaderIsReported(t *testing.T) {
 		server, _ := real.NodeNamed(elected)
 		real.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
 		real.SetReport(server, trace.Report{Mode: trace.LeaderMode})
-		if got := Find(simulated, real, real.Len()).OtherLeader; got != want {
+		if got := FindCounterpart(simulated, real, real.Len()).OtherLeader; got != want {
 			t.Errorf("with %s as the real leader, got %q, want %q", elected, got, want)
 		}
 	}

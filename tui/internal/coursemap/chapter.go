@@ -138,7 +138,7 @@ func (s *sheet) drawSummary() {
 		lines = append(lines, s.markdown("- "+line, s.width-inset)...)
 	}
 	needed := len(lines) + frame
-	showsChapters := needed+chaptersHeight()+int(bigtext.Small) <= s.room()
+	showsChapters := needed+chaptersHeight()+int(bigtext.SmallText) <= s.room()
 	if showsChapters {
 		needed += chaptersHeight()
 	}

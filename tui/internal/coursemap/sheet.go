@@ -50,7 +50,7 @@ func (s *sheet) box(title string, lines []string, w, h int, focused bool) []stri
 // only the text, or nothing.
 func (s *sheet) addHeading(role look.Role, figure, title, text string, needed int) {
 	const margins = 5
-	big := bigtext.Solid(s.look, bigtext.Draw(s.look, figure, bigtext.Small))
+	big := bigtext.SolidText(s.look, bigtext.DrawBigText(s.look, figure, bigtext.SmallText))
 	w := look.Width(big[0]) + margins
 	for i, line := range big {
 		big[i] = "  " + s.look.Paint(role, line)

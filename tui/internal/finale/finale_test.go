@@ -30,7 +30,7 @@ func ownLock(t *testing.T, file string) Lock {
 	if err := errors.Join(os.MkdirAll(answers, 0o777), os.WriteFile(filepath.Join(answers, "mine.star"), code, 0o666)); err != nil {
 		t.Fatal(err)
 	}
-	lock, err := ChooseLock(&workfile.Store{}, dir)
+	lock, err := ChooseLock(&workfile.CodeStore{}, dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 // foldedRun renders h lines of a wide, low window: the picture at the left, and the outcomes so far at the right.
 func (m *Model) foldedRun(h int) []string {
 	const tableWidth = 70 // fits the names of the faults; its margin is the gutter
-	left := min(fold.Left(m.w), m.w-tableWidth)
+	left := min(fold.LeftWidth(m.w), m.w-tableWidth)
 	right := m.w - left
 	picture := append(m.picture(left, h-1), " "+m.look.Cut(m.eventLine(), left-2))
 	outcomes := append(m.paragraph(look.Normal, m.lock.String(), right), m.unframedTable(right, partsview.NoReasons)...)

@@ -33,7 +33,7 @@ const (
 
 // ChooseLock returns the user's latest answer to any of [course.FinaleExercises] if it loads, and otherwise the bundled
 // solution. dir is the directory of the user's answers, or "".
-func ChooseLock(files *workfile.Store, dir string) (Lock, error) {
+func ChooseLock(files *workfile.CodeStore, dir string) (Lock, error) {
 	bundled, err := bind(course.Finale)
 	if err != nil {
 		return Lock{}, err
@@ -66,7 +66,7 @@ func bind(lesson string) (*scenarios.Plan, error) {
 
 // latestAnswer returns the answer that the user has run last and its exercise, or "" if there is none. Running an answer
 // writes its file, and unsaved text is in a draft, which the pattern excludes.
-func latestAnswer(files *workfile.Store, dir string) (file string, answered *course.Item) {
+func latestAnswer(files *workfile.CodeStore, dir string) (file string, answered *course.Item) {
 	if dir == "" {
 		return "", nil
 	}

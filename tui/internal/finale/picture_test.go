@@ -46,7 +46,7 @@ func prefix(whole *trace.Trace, n int) *trace.Trace {
 }
 
 func TestPictureIsSteadyInBothRuns(t *testing.T) {
-	lock, err := ChooseLock(&workfile.Store{}, "")
+	lock, err := ChooseLock(&workfile.CodeStore{}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestPictureIsSteadyInBothRuns(t *testing.T) {
 		t.Cleanup(m.Close)
 		m.SetSize(size.w, size.h)
 		m.Update(m.record()())
-		steady := picturetest.Steady{Height: size.picture, Clients: m.lock.plan.Processes}
+		steady := picturetest.SteadyPicture{Height: size.picture, Clients: m.lock.plan.Processes}
 		seen := map[stage]bool{}
 		for m.stage != ended {
 			seen[m.stage] = true

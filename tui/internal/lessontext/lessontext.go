@@ -8,23 +8,25 @@ import (
 	"lockstep/tui/prose"
 )
 
-var msg = i18n.Area("player")
+var lessonMessages = i18n.Area("player")
 
-// A Text is the title, goal, text and sources of a lesson.
-type Text struct {
+// A LessonText is the title, goal, text and sources of a lesson.
+type LessonText struct {
 	look     *look.Look
 	plan     *scenarios.Plan
 	markdown *prose.Text
 }
 
-// Of returns the text of a plan's lesson.
-func Of(l *look.Look, plan *scenarios.Plan) *Text { return &Text{l, plan, prose.New(l)} }
+// LessonTextOf returns the text of a plan's lesson.
+func LessonTextOf(l *look.Look, plan *scenarios.Plan) *LessonText {
+	return &LessonText{l, plan, prose.New(l)}
+}
 
-// Title returns the title of a box with the text.
-func Title() string { return msg.T("title.about") }
+// LessonTextTitle returns the title of a box with the text.
+func LessonTextTitle() string { return lessonMessages.T("title.about") }
 
 // Lines renders the text in w cells. A blank line follows each of its parts.
-func (t *Text) Lines(w int) []string {
+func (t *LessonText) Lines(w int) []string {
 	scenario := t.plan.Scenario
 	lines := []string{t.look.Paint(look.Title, i18n.Text(scenario.Title))}
 	if scenario.Goal != "" {

@@ -8,39 +8,39 @@ import (
 	"github.com/aymanbagabas/go-udiff/lcs"
 )
 
-// A Sign says which of the lists have a line. It is the line's prefix in a unified diff.
-type Sign string
+// A DiffSign says which of the lists have a line. It is the line's prefix in a unified diff.
+type DiffSign string
 
 // The signs of lines.
 const (
-	Unchanged Sign = " "
-	Removed   Sign = "-"
-	Added     Sign = "+"
+	LineUnchanged DiffSign = " "
+	LineRemoved   DiffSign = "-"
+	LineAdded     DiffSign = "+"
 )
 
-// A Line is one line of a diff. From and To count the lines that precede it in each list, so each is the line's index if
+// A DiffLine is one line of a diff. From and To count the lines that precede it in each list, so each is the line's index if
 // that list has it.
-type Line struct {
-	Sign     Sign
+type DiffLine struct {
+	Sign     DiffSign
 	From, To int
 }
 
-// All returns every line of both lists. It keeps as many lines unchanged as it can, unless the lists differ in more than
+// Diff returns every line of both lists. It keeps as many lines unchanged as it can, unless the lists differ in more than
 // about 100 lines.
-func All(from, to []string) (lines []Line) {
+func Diff(from, to []string) (lines []DiffLine) {
 	var i, j int
 	keepUntil := func(end int) {
 		for ; i < end; i, j = i+1, j+1 {
-			lines = append(lines, Line{Unchanged, i, j})
+			lines = append(lines, DiffLine{LineUnchanged, i, j})
 		}
 	}
 	for _, change := range lcs.DiffLines(from, to) {
 		keepUntil(change.Start)
 		for ; i < change.End; i++ {
-			lines = append(lines, Line{Removed, i, j})
+			lines = append(lines, DiffLine{LineRemoved, i, j})
 		}
 		for ; j < change.ReplEnd; j++ {
-			lines = append(lines, Line{Added, i, j})
+			lines = append(lines, DiffLine{LineAdded, i, j})
 		}
 	}
 	keepUntil(len(from))
@@ -50,13 +50,13 @@ func All(from, to []string) (lines []Line) {
 // contextLines is the number of unchanged lines that a hunk has on each side of a change.
 const contextLines = 3
 
-// Hunks returns each group of changes with the unchanged lines around it, or nil if the lists are equal.
-func Hunks(from, to []string) (hunks [][]Line) {
-	lines := All(from, to)
+// DiffHunks returns each group of changes with the unchanged lines around it, or nil if the lists are equal.
+func DiffHunks(from, to []string) (hunks [][]DiffLine) {
+	lines := Diff(from, to)
 	inHunk := false
 	for i, line := range lines {
 		nearby := lines[max(0, i-contextLines):min(len(lines), i+contextLines+1)]
-		if !slices.ContainsFunc(nearby, func(l Line) bool { return l.Sign != Unchanged }) {
+		if !slices.ContainsFunc(nearby, func(l DiffLine) bool { return l.Sign != LineUnchanged }) {
 			inHunk = false
 			continue
 		}

@@ -17,11 +17,11 @@ var examples = []struct{ from, to, hunks, all string }{
 	{"XaaY", "ZaaW", "-X+Z a a-Y+W", "-X+Z a a-Y+W"}, // a repeated line between changes stays unchanged
 }
 
-func format(lines []Line, from, to []string) string {
+func format(lines []DiffLine, from, to []string) string {
 	var b strings.Builder
 	for _, l := range lines {
 		b.WriteString(string(l.Sign))
-		if l.Sign == Removed {
+		if l.Sign == LineRemoved {
 			b.WriteString(from[l.From])
 		} else {
 			b.WriteString(to[l.To])
@@ -34,13 +34,13 @@ func TestExamples(t *testing.T) {
 	for _, test := range examples {
 		from, to := strings.Split(test.from, ""), strings.Split(test.to, "")
 		var hunks []string
-		for _, hunk := range Hunks(from, to) {
+		for _, hunk := range DiffHunks(from, to) {
 			hunks = append(hunks, format(hunk, from, to))
 		}
 		if got := strings.Join(hunks, "|"); got != test.hunks {
 			t.Errorf("Hunks(%q, %q) = %q, want %q", from, to, got, test.hunks)
 		}
-		if got := format(All(from, to), from, to); got != test.all {
+		if got := format(Diff(from, to), from, to); got != test.all {
 			t.Errorf("All(%q, %q) = %q, want %q", from, to, got, test.all)
 		}
 	}
@@ -54,14 +54,14 @@ func FuzzAll(f *testing.F) {
 	f.Fuzz(func(t *testing.T, a, b string) {
 		from, to := strings.Split(a, ""), strings.Split(b, "")
 		var gotFrom, gotTo []string
-		for _, l := range All(from, to) {
-			if l.Sign != Added {
+		for _, l := range Diff(from, to) {
+			if l.Sign != LineAdded {
 				gotFrom = append(gotFrom, from[l.From])
 			}
-			if l.Sign != Removed {
+			if l.Sign != LineRemoved {
 				gotTo = append(gotTo, to[l.To])
 			}
-			if l.Sign == Unchanged && from[l.From] != to[l.To] {
+			if l.Sign == LineUnchanged && from[l.From] != to[l.To] {
 				t.Errorf("%q is reported as unchanged, but became %q", from[l.From], to[l.To])
 			}
 		}

@@ -11,12 +11,12 @@ import (
 
 // An aboutBox shows the lesson's text over the overview.
 type aboutBox struct {
-	text *lessontext.Text
+	text *lessontext.LessonText
 	box  chrome.ScrollBox
 }
 
 func (m *Model) openAbout() {
-	m.about = &aboutBox{text: lessontext.Of(m.look, m.overview.Runs[0].Plan)}
+	m.about = &aboutBox{text: lessontext.LessonTextOf(m.look, m.overview.Runs[0].Plan)}
 }
 
 // handleAboutKey scrolls or closes the text. The key that has opened it also closes it.
@@ -33,6 +33,6 @@ func (m *Model) handleAboutKey(key string) {
 func (m *Model) aboutLines(body []string) []string {
 	const maxWidth = 88
 	lines := m.about.text.Lines(min(m.w-4, maxWidth))
-	box := m.about.box.View(m.look, lessontext.Title(), lines[:len(lines)-1], m.w, len(body))
+	box := m.about.box.View(m.look, lessontext.LessonTextTitle(), lines[:len(lines)-1], m.w, len(body))
 	return append(chrome.CoverMiddle(m.look, body, box, m.w), keybar.Draw(m.look, m.w, keybar.Of(keys.Pager)...))
 }

@@ -20,7 +20,7 @@ func (m *Model) summary(h int) []string {
 			table = m.table()
 			notes = append(notes, m.hang("", look.Faint, s.Footnote)...)
 		}
-		return fold.Join(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
+		return fold.JoinColumns(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
 	}
 	needed := len(means) + len(notes) + frameHeight
 	if len(table)+needed > h { // the rule gives way before the text has to scroll

@@ -13,11 +13,11 @@ func (m *Model) foldedBody(h int) []string {
 		m.reveal = m.introduced
 	}
 	m.isIntroductionNew = false
-	w := fold.Right(m.w)
+	w := fold.RightWidth(m.w)
 	step := m.stepLines(w, h/2)
 	right := append(step, m.console(w, h-len(step))...)
 	right = m.menu.Over(m.look, right, w, m.actions())
-	return fold.Join(m.look, m.znodesAndGoal(fold.Left(m.w), h), right, m.w, h)
+	return fold.JoinColumns(m.look, m.znodesAndGoal(fold.LeftWidth(m.w), h), right, m.w, h)
 }
 
 func (m *Model) znodesAndGoal(w, h int) []string {

@@ -13,8 +13,8 @@ import (
 	"syscall"
 )
 
-// Name returns a name beside path. It includes the ID of this process, and cannot be mistaken for a user's backup.
-func Name(path string) string {
+// TempName returns a name beside path. It includes the ID of this process, and cannot be mistaken for a user's backup.
+func TempName(path string) string {
 	return fmt.Sprintf("%s.lockstep-%d-%08x.tmp", path, os.Getpid(), rand.Uint32())
 }
 

@@ -18,7 +18,7 @@ func TestRemoveAbandoned(t *testing.T) {
 	stays := map[string]bool{
 		file:               true,
 		file + ".20261229": true,
-		Name(file):         true,
+		TempName(file):     true,
 		fmt.Sprintf("%s.lockstep-%d-0123abcd.tmp", file, ended.Process.Pid): false,
 	}
 	for name := range stays {

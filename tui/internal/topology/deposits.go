@@ -25,23 +25,23 @@ func (s Deposits) Draw(l *look.Look, w, h int) []string {
 	p := newPicture(s.Scene, l, max(0, w), max(0, h))
 	s.drawDeposits(p)
 	if s.Damage != nil {
-		return bigtext.Solid(l, p.Lines())
+		return bigtext.SolidText(l, p.Lines())
 	}
 	return p.Lines()
 }
 
 // damageSize returns the size of the figure for a box that should take at most w by h cells. It is never plain.
-func (s Deposits) damageSize(l *look.Look, w, h int) bigtext.Size {
-	large := bigtext.Draw(l, s.Damage.Figure, bigtext.Large)
+func (s Deposits) damageSize(l *look.Look, w, h int) bigtext.TextSize {
+	large := bigtext.DrawBigText(l, s.Damage.Figure, bigtext.LargeText)
 	if look.Width(large[0])+padding <= w && len(large)+frameHeight <= h {
-		return bigtext.Large
+		return bigtext.LargeText
 	}
-	return bigtext.Small
+	return bigtext.SmallText
 }
 
 // damageWidth returns the width that the damage needs for its longest caption and a figure of the given size.
-func (s Deposits) damageWidth(l *look.Look, size bigtext.Size) int {
-	figure := bigtext.Draw(l, s.Damage.Figure, size)[0]
+func (s Deposits) damageWidth(l *look.Look, size bigtext.TextSize) int {
+	figure := bigtext.DrawBigText(l, s.Damage.Figure, size)[0]
 	return max(look.Width(figure), look.Width(s.Damage.Title), look.Width(s.Damage.Captions[0])) + 2*padding
 }
 
@@ -53,7 +53,7 @@ func (s Deposits) drawOnlyDamage(p *Picture) {
 }
 
 // drawReadout draws the account or the damage in the middle of a row, and the clients' accesses above it.
-func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.Size, clients []rect) {
+func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.TextSize, clients []rect) {
 	const overhang = 13 // leaves room for the labels of the outer wires
 	width := 0
 	if clients != nil {
@@ -66,7 +66,7 @@ func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.Size, clients [
 		s.Damage.draw(p, row.narrow(max(width, s.damageWidth(p.canvas.Look, size))), size, look.Bad)
 		return
 	}
-	balance := bigtext.Draw(p.canvas.Look, strconv.FormatInt(s.Account.Holds, 10), size)
+	balance := bigtext.DrawBigText(p.canvas.Look, strconv.FormatInt(s.Account.Holds, 10), size)
 	box := row.narrow(max(width, look.Width(balance[0])+overhang))
 	p.box(box, thinBorder, look.Normal, slices.Concat([]string{msg.T("account")}, balance, []string{""})...)
 }
@@ -74,8 +74,8 @@ func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.Size, clients [
 func (s Deposits) drawDeposits(p *Picture) {
 	const cardHeight, cardWidth, columnWidth = 4, 31, 34
 	room := p.height - cardHeight - minWireHeight
-	fitsFigure := room >= frameHeight+int(bigtext.Small)
-	size := bigtext.Plain
+	fitsFigure := room >= frameHeight+int(bigtext.SmallText)
+	size := bigtext.PlainText
 	switch {
 	case s.Damage != nil && !fitsFigure:
 		s.drawOnlyDamage(p)
@@ -83,7 +83,7 @@ func (s Deposits) drawDeposits(p *Picture) {
 	case s.Damage != nil:
 		size = s.damageSize(p.canvas.Look, p.width, room)
 	case fitsFigure:
-		size = bigtext.Small
+		size = bigtext.SmallText
 	}
 	foot := frameHeight + int(size)
 	wire := max(minWireHeight, min(p.height-cardHeight-foot, maxWireHeight))

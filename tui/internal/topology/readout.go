@@ -13,7 +13,7 @@ import (
 // balance, the number of holders, or the damage that the winning move of a challenge has done.
 type Readout struct {
 	Title    string
-	Figure   string   // see [bigtext.Draw]
+	Figure   string   // see [bigtext.DrawBigText]
 	Captions []string // alternatives, the longest first
 	Broken   bool     // the figure shows a violation, so the box is highlighted
 }
@@ -21,7 +21,7 @@ type Readout struct {
 // Holders returns the readout of a run without an account: the number of clients that hold the lock.
 func Holders(n int) *Readout { return &Readout{Title: msg.T("holders"), Figure: strconv.Itoa(n)} }
 
-const readoutHeight = frameHeight + int(bigtext.Small)
+const readoutHeight = frameHeight + int(bigtext.SmallText)
 
 // readoutWidth returns the width of the readout in a picture of w cells, or 0 if it has no room for one.
 func readoutWidth(w int) int {
@@ -64,7 +64,7 @@ func (p *Picture) drawReadout(readout *Readout, r rect) {
 	if server := p.scene.Resource(); server != nil {
 		role = p.beginTarget(Target{Node: server.Node}, role)
 	}
-	readout.draw(p, r, bigtext.Small, role)
+	readout.draw(p, r, bigtext.SmallText, role)
 }
 
 func (s *Readout) role() look.Role {
@@ -75,12 +75,12 @@ func (s *Readout) role() look.Role {
 }
 
 // draw draws the readout in r, which must be as high as a figure of the given size in a box.
-func (s *Readout) draw(p *Picture, r rect, size bigtext.Size, role look.Role) {
+func (s *Readout) draw(p *Picture, r rect, size bigtext.TextSize, role look.Role) {
 	frame, inside := thinBorder, r.w-2
 	if s.Broken {
 		frame = doubleBorder
 	}
-	figure := bigtext.Draw(p.canvas.Look, s.Figure, size)
+	figure := bigtext.DrawBigText(p.canvas.Look, s.Figure, size)
 	if look.Width(figure[0]) > inside {
 		figure = make([]string, size)
 		figure[size/2] = abbreviate(s.Figure, inside)

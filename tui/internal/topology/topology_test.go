@@ -43,7 +43,7 @@ func draw(t *testing.T, s *scene.Scene, l *look.Look, w, h int, run ...*scene.Sc
 	if p.canvas.Skipped > 0 || strings.Contains(text, uitest.TruncationMark) {
 		t.Fatalf("%d cells overlap or are clipped at %dx%d:\n%s", p.canvas.Skipped, w, h, text)
 	}
-	if faults := append(picturetest.Faults(p.Lines()), touchingLabels(p)...); len(faults) > 0 && !s.Tree {
+	if faults := append(picturetest.PictureFlaws(p.Lines()), touchingLabels(p)...); len(faults) > 0 && !s.Tree {
 		t.Fatalf("at %dx%d, %s:\n%s", w, h, faults[0], text)
 	}
 	return p, text

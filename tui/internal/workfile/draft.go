@@ -21,7 +21,7 @@ func FileOf(draft string) string { return draft[:strings.LastIndex(draft, draftS
 
 // A Draft holds the unsaved text of one editor. The editor calls Set for each change, and Sync in the background.
 type Draft struct {
-	store *Store
+	store *CodeStore
 	file  string
 	text  atomic.Pointer[string] // nil if nothing is unsaved
 
@@ -31,7 +31,7 @@ type Draft struct {
 }
 
 // NewDraft returns an empty draft for a file. The caller must close it once its text is saved or discarded.
-func (s *Store) NewDraft(file string) *Draft {
+func (s *CodeStore) NewDraft(file string) *Draft {
 	d := &Draft{store: s, file: file}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -70,7 +70,7 @@ func (d *Draft) Sync() error {
 	case d.path == "" || *text != d.written:
 		err = d.write(*text)
 	}
-	return Cause(err)
+	return FailureCause(err)
 }
 
 // ownsPath reports whether the draft on disk is as this editor left it. An editor in another terminal may have adopted it.

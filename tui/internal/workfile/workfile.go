@@ -22,10 +22,10 @@ import (
 
 var messages = i18n.Area("tui")
 
-// A Store reads and writes the files of one program. It is safe for concurrent use, and its zero value is ready.
+// A CodeStore reads and writes the files of one program. It is safe for concurrent use, and its zero value is ready.
 //
 // A *Store is also the message with which the app shares its store with a player.
-type Store struct {
+type CodeStore struct {
 	mu       sync.Mutex
 	inMemory map[string]memoryFile // by path
 	drafts   []*Draft
@@ -38,7 +38,7 @@ type memoryFile struct {
 }
 
 // Read returns the text of a file. If the path cannot be reached at all, the error is [fs.ErrNotExist].
-func (s *Store) Read(path string) (string, error) {
+func (s *CodeStore) Read(path string) (string, error) {
 	if text, ok := s.InMemory(path); ok {
 		return text, nil
 	}
@@ -50,7 +50,7 @@ func (s *Store) Read(path string) (string, error) {
 }
 
 // InMemory returns the text of a file whose latest write failed, and reports whether path is such a file.
-func (s *Store) InMemory(path string) (text string, ok bool) {
+func (s *CodeStore) InMemory(path string) (text string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	file, ok := s.inMemory[path]
@@ -58,7 +58,7 @@ func (s *Store) InMemory(path string) (text string, ok bool) {
 }
 
 // Write creates or replaces a file. If that fails, it returns the cause, and later reads return the text all the same.
-func (s *Store) Write(path, text string) error {
+func (s *CodeStore) Write(path, text string) error {
 	err := writeFile(path, text)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -70,7 +70,7 @@ func (s *Store) Write(path, text string) error {
 		s.inMemory = map[string]memoryFile{}
 	}
 	s.inMemory[path] = memoryFile{text, time.Now()}
-	return Cause(err)
+	return FailureCause(err)
 }
 
 // writeFile takes no context, because it also rescues work while the program shuts down.
@@ -84,8 +84,8 @@ func writeFile(path, text string) error {
 	})
 }
 
-// Cause removes the path from a file error. It may be that of a temporary file, which means nothing to the user.
-func Cause(err error) error {
+// FailureCause removes the path from a file error. It may be that of a temporary file, which means nothing to the user.
+func FailureCause(err error) error {
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		return pathErr.Err
 	}
@@ -97,7 +97,7 @@ func AnswerDir(locks, lesson string) string { return filepath.Join(locks, "exerc
 
 // Newest returns the most recently modified regular file in dir whose whole name matches a regular expression, or ""
 // if there is none.
-func (s *Store) Newest(dir, pattern string) (file string, modTime time.Time) {
+func (s *CodeStore) Newest(dir, pattern string) (file string, modTime time.Time) {
 	name := regexp.MustCompile("^" + pattern + "$")
 	consider := func(path string, t time.Time) {
 		if name.MatchString(filepath.Base(path)) && !t.Before(modTime) {
@@ -122,7 +122,7 @@ func (s *Store) Newest(dir, pattern string) (file string, modTime time.Time) {
 
 // GuardDrafts syncs the open drafts at each tick, until ctx is canceled. An editor in another terminal may adopt a draft
 // and then discard it, while its text is still unsaved here.
-func (s *Store) GuardDrafts(ctx context.Context, ticks <-chan time.Time) {
+func (s *CodeStore) GuardDrafts(ctx context.Context, ticks <-chan time.Time) {
 	for {
 		select {
 		case <-ctx.Done():
@@ -139,7 +139,7 @@ func (s *Store) GuardDrafts(ctx context.Context, ticks <-chan time.Time) {
 }
 
 // Rescue writes everything that is unsaved, and returns notices that say where it is.
-func (s *Store) Rescue() (notices []string) {
+func (s *CodeStore) Rescue() (notices []string) {
 	s.mu.Lock()
 	drafts, inMemory := slices.Clone(s.drafts), maps.Clone(s.inMemory)
 	s.mu.Unlock()

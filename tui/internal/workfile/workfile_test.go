@@ -26,7 +26,7 @@ func contents(t *testing.T, dir string) (all []string) {
 func TestTwoEditorsKeepTheirOwnDrafts(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "a.star")
-	first, second := new(Store).NewDraft(file), new(Store).NewDraft(file)
+	first, second := new(CodeStore).NewDraft(file), new(CodeStore).NewDraft(file)
 	set := func(d *Draft, text string, want ...string) {
 		t.Helper()
 		d.Set(text)
@@ -51,7 +51,7 @@ func TestUnwritableFilesAreKeptAndRescued(t *testing.T) {
 	file := filepath.Join(blocker, "a.star")
 	for _, temporary := range []string{rescued, blocker} {
 		t.Setenv("TMPDIR", temporary)
-		var s Store
+		var s CodeStore
 		if err := s.Write(file, "answer"); err == nil {
 			t.Fatal("writing below a regular file returned no error")
 		}
@@ -80,8 +80,8 @@ func TestUnwritableFilesAreKeptAndRescued(t *testing.T) {
 func TestDraftThatAnotherEditorDiscardsComesBack(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "a.star")
-	var s Store
-	mine, theirs := s.NewDraft(file), new(Store).NewDraft(file)
+	var s CodeStore
+	mine, theirs := s.NewDraft(file), new(CodeStore).NewDraft(file)
 	mine.Set("work")
 	if err := mine.Sync(); err != nil {
 		t.Fatal(err)

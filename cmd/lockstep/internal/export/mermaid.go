@@ -20,7 +20,7 @@ const noteWidth = 60
 // means the first step, and an upper bound of 0 means the last. The bounds must pass [CheckRange].
 func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
 	to = cmp.Or(to, len(rec.Stops()))
-	run := told.NewWalkthrough(rec, nil)
+	run := told.New(rec, nil)
 	w := bufio.NewWriter(out)
 	fmt.Fprintln(w, "sequenceDiagram")
 	columns := run.Columns()

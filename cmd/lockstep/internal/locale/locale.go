@@ -13,8 +13,8 @@ import (
 	"lockstep/internal/i18n"
 )
 
-// Parse returns the available language that a tag or locale name selects, such as "zh" for "zh_CN.UTF-8".
-func Parse(name string) (string, error) {
+// ParseLanguage returns the available language that a tag or locale name selects, such as "zh" for "zh_CN.UTF-8".
+func ParseLanguage(name string) (string, error) {
 	available := i18n.Languages()
 	if slices.Contains(available, name) {
 		return name, nil
@@ -33,9 +33,9 @@ func Parse(name string) (string, error) {
 	return "", fmt.Errorf("unknown language %q; the available languages are %s", name, strings.Join(available, ", "))
 }
 
-// System returns the language of the POSIX locale or, if none is set, the display language of Windows. It returns English
+// SystemLanguage returns the language of the POSIX locale or, if none is set, the display language of Windows. It returns English
 // if that language is not available, or if the locale's encoding is not UTF-8.
-func System(getenv func(string) string) string { return choose(getenv, displayLanguage()) }
+func SystemLanguage(getenv func(string) string) string { return choose(getenv, displayLanguage()) }
 
 func choose(getenv func(string) string, display string) string {
 	name := cmp.Or(getenv("LC_ALL"), getenv("LC_MESSAGES"), getenv("LANG"), display, "C")
@@ -44,6 +44,6 @@ func choose(getenv func(string) string, display string) string {
 	if name == "C" || !isUTF8 {
 		return i18n.SourceLanguage
 	}
-	tag, _ := Parse(name)
+	tag, _ := ParseLanguage(name)
 	return cmp.Or(tag, i18n.SourceLanguage)
 }

@@ -17,7 +17,7 @@ func TestSystemLanguage(t *testing.T) {
 		{"", "", "../zh", "en"},
 	} {
 		env := map[string]string{"LC_ALL": c.all, "LC_MESSAGES": c.messages, "LANG": c.lang}
-		if got := System(func(name string) string { return env[name] }); got != c.want {
+		if got := SystemLanguage(func(name string) string { return env[name] }); got != c.want {
 			t.Errorf("%v: got %s, want %s", env, got, c.want)
 		}
 	}

@@ -17,28 +17,28 @@ import (
 	"github.com/muesli/cancelreader"
 )
 
-// Traits describes a terminal. A field is false if the terminal has not said otherwise.
-type Traits struct {
+// TerminalTraits describes a terminal. A field is false if the terminal has not said otherwise.
+type TerminalTraits struct {
 	// KnownBackground is set if Lip Gloss has detected the background. Otherwise it has only assumed a dark one.
 	KnownBackground bool
 	// WideLines is set if line-drawing characters take two cells, as in some terminals for East Asian text.
 	WideLines bool
 }
 
-// patience is the longest wait for a terminal that does not answer. A later answer would be read as keys.
-const patience = time.Second
+// probeTimeout is the longest wait for a terminal that does not answer. A later answer would be read as keys.
+const probeTimeout = time.Second
 
-// Ask queries the terminal of the standard input and output.
-func Ask() Traits {
+// ProbeTerminal queries the terminal of the standard input and output.
+func ProbeTerminal() TerminalTraits {
 	name := os.Getenv("TERM")
 	isMultiplexer := strings.HasPrefix(name, "tmux") || strings.HasPrefix(name, "screen")
-	var traits Traits
+	var traits TerminalTraits
 	switch {
 	case isMultiplexer, runtime.GOOS == "windows": // Lip Gloss does not query these either
 	case name == "linux": // the console is black, and has no query for that
 		traits.KnownBackground = true
 	case term.IsTerminal(os.Stdout.Fd()):
-		traits = parse(exchange(os.Stdin, os.Stdout, patience))
+		traits = parse(exchange(os.Stdin, os.Stdout, probeTimeout))
 	}
 	if strings.Contains(os.Getenv("COLORFGBG"), ";") { // rxvt and Konsole name their colors there
 		traits.KnownBackground = true
@@ -78,9 +78,9 @@ func exchange(in *os.File, out io.Writer, timeout time.Duration) string {
 	return string(answers)
 }
 
-func parse(answers string) Traits {
+func parse(answers string) TerminalTraits {
 	position := positionReport.FindStringSubmatch(answers)
-	return Traits{
+	return TerminalTraits{
 		KnownBackground: strings.Contains(answers, "\x1b]11;rgb:"),
 		WideLines:       position != nil && position[1] == "3",
 	}

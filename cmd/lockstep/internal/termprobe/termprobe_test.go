@@ -14,7 +14,7 @@ import (
 
 func TestAnswers(t *testing.T) {
 	const black = "\x1b]11;rgb:0000/0000/0000\x1b\\"
-	for answers, want := range map[string]Traits{
+	for answers, want := range map[string]TerminalTraits{
 		black + "\x1b[5;2R":               {KnownBackground: true},
 		"\x1b]11;rgb:00/00/00\a\x1b[1;3R": {KnownBackground: true, WideLines: true},
 		"\x1b[33;3R":                      {WideLines: true},
@@ -57,7 +57,7 @@ func TestExchangeLeavesLaterKeys(t *testing.T) {
 func FuzzParse(f *testing.F) {
 	f.Add("\x1b]11;rgb:00/00/00\a\x1b[1;3R")
 	f.Fuzz(func(t *testing.T, answers string) {
-		if got := parse(answers); got != (Traits{}) && !strings.Contains(answers, "\x1b") {
+		if got := parse(answers); got != (TerminalTraits{}) && !strings.Contains(answers, "\x1b") {
 			t.Errorf("the keys %q count as %+v", answers, got)
 		}
 	})

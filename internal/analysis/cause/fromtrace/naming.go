@@ -75,7 +75,7 @@ func (r *run) mayLoseParent(z *znode) bool {
 
 // OwnZnodes returns the paths of the znodes with which a client has claimed the lock before an event.
 func OwnZnodes(t *trace.Trace, client trace.Node, event int) (paths []string) {
-	for _, a := range lockznode.Read(t).Attempts {
+	for _, a := range lockznode.LockHistoryOf(t).Attempts {
 		if a.Client != client || a.Start > event {
 			continue
 		}

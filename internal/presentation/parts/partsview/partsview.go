@@ -48,9 +48,9 @@ func (d Detail) Shows(reason parts.Reason) bool {
 	return d == AllReasons || d == ProblemReasons && reason.Status != parts.Held
 }
 
-// Lines renders a table in lines of at most w cells, and cuts the titles if that is too narrow. A column is as wide as any
+// TerminalLines renders a table in lines of at most w cells, and cuts the titles if that is too narrow. A column is as wide as any
 // outcome, so that it does not move while a run goes on.
-func Lines(t *parts.Table, l *look.Look, w int, detail Detail) []string {
+func TerminalLines(t *parts.Table, l *look.Look, w int, detail Detail) []string {
 	const gap, sign = 2, 2
 	titleWidth, cellWidth := cells.Width(t.Headings[0]), 0
 	for _, row := range t.Rows {

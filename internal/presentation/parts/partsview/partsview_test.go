@@ -26,7 +26,7 @@ var overwritten = partjudge.Reason{Kind: partjudge.Overwritten, Client: "c1", Ot
 func TestTableFitsItsWidth(t *testing.T) {
 	lost := column("Simulator", partjudge.DepositLost, overwritten)
 	for w := 45; w < 100; w++ {
-		lines := Lines(parts.NewTable(lost, lost), plain, w, AllReasons)
+		lines := TerminalLines(parts.NewTable(lost, lost), plain, w, AllReasons)
 		text := strings.Join(strings.Fields(strings.Join(lines, " ")), " ")
 		isTooWide := slices.ContainsFunc(lines, func(line string) bool { return look.Width(line) > w })
 		hasReasons := strings.Count(text, overwritten.String()) == 1 && strings.Contains(text, "c1 crashed while")
@@ -39,7 +39,7 @@ func TestTableFitsItsWidth(t *testing.T) {
 func TestRunsThatDifferEachHaveTheirReason(t *testing.T) {
 	table := parts.NewTable(column("Simulator", partjudge.DepositLost, overwritten),
 		column("3 real servers", partjudge.NotTested, partjudge.Reason{Kind: partjudge.NoLateWrite, Client: "c1"}))
-	text := strings.Join(Lines(table, plain, 100, ProblemReasons), "\n")
+	text := strings.Join(TerminalLines(table, plain, 100, ProblemReasons), "\n")
 	for _, want := range []string{"? not tested", "Simulator: c1 wrote without", "3 real servers: c1 sent no late write"} {
 		if !strings.Contains(text, want) || strings.Contains(text, "c1 crashed while") {
 			t.Errorf("want %q, and no evidence for a tick:\n%s", want, text)
@@ -50,7 +50,7 @@ func TestRunsThatDifferEachHaveTheirReason(t *testing.T) {
 func TestHeadingWiderThanEveryOutcomeIsWhole(t *testing.T) {
 	defer i18n.Use("zh")()
 	real := column(parts.RealHeading(3), partjudge.DepositLost, overwritten)
-	if heading := Lines(parts.NewTable(real), plain, 76, NoReasons)[0]; !strings.Contains(heading, real.Heading) {
+	if heading := TerminalLines(parts.NewTable(real), plain, 76, NoReasons)[0]; !strings.Contains(heading, real.Heading) {
 		t.Errorf("got %q", heading)
 	}
 }

@@ -15,26 +15,26 @@ import (
 func NeedZooKeeper(t testing.TB) {
 	t.Helper()
 	tier.Need(t, "a real ZooKeeper", nil)
-	ensembletest.Require(t)
+	ensembletest.RequireZooKeeper(t)
 }
 
 // ZooKeeper starts servers that stop when the test ends.
 func ZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 	t.Helper()
 	NeedZooKeeper(t)
-	return ensembletest.Start(t, cfg)
+	return ensembletest.StartZooKeeper(t, cfg)
 }
 
 // NeedRedis ends the test unless it may start Redis, and can.
 func NeedRedis(t testing.TB) {
 	t.Helper()
 	tier.Need(t, "a real Redis", nil)
-	redistest.Require(t)
+	redistest.RequireRedis(t)
 }
 
 // Redis starts a server that stops when the test ends. Options are lines of redis.conf.
-func Redis(t testing.TB, options ...string) *redistest.Server {
+func Redis(t testing.TB, options ...string) *redistest.RedisServer {
 	t.Helper()
 	NeedRedis(t)
-	return redistest.Start(t, options...)
+	return redistest.StartRedis(t, options...)
 }

@@ -9,9 +9,9 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Faults describes the boxes that are broken or that touch. Pass only the lines of the picture, because the panes below it
+// PictureFlaws describes the boxes that are broken or that touch. Pass only the lines of the picture, because the panes below it
 // touch by design.
-func Faults(lines []string) (faults []string) {
+func PictureFlaws(lines []string) (faults []string) {
 	grid := make([][]string, len(lines))
 	for y, line := range lines {
 		grid[y] = cellsOf(ansi.Strip(line))

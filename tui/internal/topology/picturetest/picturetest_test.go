@@ -13,7 +13,7 @@ func TestFaults(t *testing.T) {
 		"╭──╮\nwaiting\n╰──╯":                         1,
 		"[lock-0][lock-1]":                            1,
 	} {
-		if got := Faults(strings.Split(picture, "\n")); len(got) != want {
+		if got := PictureFlaws(strings.Split(picture, "\n")); len(got) != want {
 			t.Errorf("got %q, want %d faults in\n%s", got, want, picture)
 		}
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// A Steady checks that the successive states of a screen have the same picture directly under the header. The screen must
+// A SteadyPicture checks that the successive states of a screen have the same picture directly under the header. The screen must
 // have Unicode signs and no colors.
-type Steady struct {
+type SteadyPicture struct {
 	Height  int      // of the picture
 	Clients []string // from left to right
 
@@ -23,13 +23,13 @@ type Steady struct {
 var client = regexp.MustCompile(`[\[│║┆] *[●○◆▸·✗!] ?(\w+)[^]│║┆]*[]│║┆]`)
 
 // Check fails the test if the screen lacks the picture, if that has a fault, or if a client has moved.
-func (s *Steady) Check(t testing.TB, screen string) {
+func (s *SteadyPicture) Check(t testing.TB, screen string) {
 	t.Helper()
 	screen = ansi.Strip(screen)
 	picture := strings.Split(screen, "\n")[1:][:s.Height]
 	itemHeight := s.Height/2 - 2
 	isFramed := strings.HasPrefix(picture[0], "╭ ") && strings.HasPrefix(picture[1+itemHeight], "╰")
-	if faults := Faults(picture); !isFramed || faults != nil {
+	if faults := PictureFlaws(picture); !isFramed || faults != nil {
 		t.Fatalf("no whole picture of %d lines under the header %q:\n%s", s.Height, faults, screen)
 	}
 	var names []string
