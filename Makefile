@@ -25,7 +25,7 @@ PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 PACKAGES += chromium-headless-shell groff-base man-db zip
 
 deps: packages ## Install what the tests need (Debian, as root)
-	@$(MAKE) page/node_modules/.package-lock.json
+	@$(MAKE) internal/page/node_modules/.package-lock.json
 
 packages:
 	@missing=""; for p in $(PACKAGES); do \
@@ -54,11 +54,11 @@ else
 endif
 
 compat: ## Run only the tests that guard what has been released
-	go test ./internal/repotest/compat ./cmd/lockstep ./cmd/lockstep/internal/program -run 'Released|Legacy'
+	go test ./internal/repotest/stored ./cmd/lockstep ./internal/program -run 'Released|Legacy'
 
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests.
-RACE = ./internal/backend/liveredis ./internal/realio/zkserver ./zktest ./realzk ./realzk/stuck ./realzk/ensemble/remote ./tui/userio
+RACE = ./internal/redis/realredis ./internal/zookeeper/zkserver ./zktest ./realzk ./internal/zookeeper/stuck ./internal/backend/remote ./internal/realio/userio
 # Compiling takes longer than these tests, so inlining is off. SQLite is left out, because none of them runs SQL.
 RACEFLAGS = -race -tags nosqlite -gcflags='all=-l -dwarf=false'
 race: ## Test the concurrent packages with the race detector
@@ -68,7 +68,7 @@ race: ## Test the concurrent packages with the race detector
 # them. make test type-checks for both. There is no timeout, because CI runs this at the lowest priority.
 SAMPLE = all
 cross: ## Build for Windows and macOS
-	LOCKSTEP_SAMPLE=$(SAMPLE) go test -tags platforms ./internal/repotest/cross -run '^TestLinks$$' -count=1 -v -timeout 0
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test -tags platforms ./internal/repotest/structure -run '^TestLinks$$' -count=1 -v -timeout 0
 
 bench: ## Run the microbenchmarks
 	go test -run '^$$' -bench . -benchmem ./...
@@ -76,17 +76,17 @@ bench: ## Run the microbenchmarks
 # "go tool" would compile the standard library a second time, with flags of its own.
 STATICCHECK = go run honnef.co/go/tools/cmd/staticcheck
 check: check-js ## Run the linters and the type checker
-	@unformatted=$$(gofmt -l . | grep -v '^page/node_modules/'); if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi
+	@unformatted=$$(gofmt -l . | grep -v '^internal/page/node_modules/'); if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi
 	go mod tidy -diff
 	go vet -tags platforms ./...
 	$(STATICCHECK) -tags platforms ./...
 
-# check-js lints and type-checks the modules in page/js, and verifies that page/dist is up to date.
-check-js: page/node_modules/.package-lock.json
-	cd page && npm run --silent check
+# check-js lints and type-checks the modules in internal/page/js, and verifies that internal/page/dist is up to date.
+check-js: internal/page/node_modules/.package-lock.json
+	cd internal/page && npm run --silent check
 
-page/node_modules/.package-lock.json: page/package.json page/package-lock.json
-	cd page && npm ci --ignore-scripts --no-audit --no-fund
+internal/page/node_modules/.package-lock.json: internal/page/package.json internal/page/package-lock.json
+	cd internal/page && npm ci --ignore-scripts --no-audit --no-fund
 
 check-workflows: ## Lint the GitHub workflows (needs actionlint)
 	actionlint
@@ -101,7 +101,7 @@ generate: ## Rewrite every generated file, or only FILES=GROUP
 
 # simulator builds the WebAssembly files that later builds of lockstep embed for the playground.
 simulator: ## Build the simulator for the browser
-	go generate ./page
+	go generate ./internal/page
 
 site: simulator ## Write the course as a static site
 	go run ./cmd/lockstep page --all --lang en --force -o site

@@ -64,4 +64,4 @@ require (
 
 tool honnef.co/go/tools/cmd/staticcheck
 
-ignore ./page/node_modules
+ignore ./internal/page/node_modules

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/fakezk/zab"
+	"lockstep/fakezk/internal/zab"
 	"lockstep/fakezk/zkcore"
 	"lockstep/sim"
 	"lockstep/trace"

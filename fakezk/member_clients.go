@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/fakezk/zab"
+	"lockstep/fakezk/internal/zab"
 	"lockstep/fakezk/zkcore"
 	"lockstep/sim"
 	"lockstep/trace"

@@ -1,11 +1,11 @@
 package fakezk
 
 import (
-	"lockstep/fakezk/zab"
+	"lockstep/fakezk/internal/zab"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/zktrace"
 )
 
 // This file defines the messages between the servers of an ensemble.

@@ -8,7 +8,7 @@ import (
 
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
-	"lockstep/lock/simenv"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"

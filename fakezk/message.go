@@ -2,10 +2,10 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/zktrace"
 )
 
 // The messages in this file correspond to the frames of ZooKeeper's client protocol. The conn fields hold the client's

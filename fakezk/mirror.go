@@ -1,11 +1,12 @@
-// Package mirror connects a simulated ZooKeeper to a real one. It is intended for Lockstep's own use.
-//
-// A simulated server passes everything that it executes to its [MirrorServer], which repeats it on a real ZooKeeper and supplies the
-// real reply. The simulator thus decides the order of events, and ZooKeeper their results. This package holds only the
-// interfaces, so that the simulator does not depend on the network; package internal/backend/follow implements them.
-package mirror
+package fakezk
 
 import "lockstep/zk"
+
+// This file connects a simulated ZooKeeper to a real one.
+//
+// A simulated server passes everything that it executes to its [MirrorServer], which repeats it on a real ZooKeeper and supplies the
+// real reply. The simulator thus decides the order of events, and ZooKeeper their results. This file holds only the
+// interfaces, so that the simulator does not depend on the network; package internal/backend/follow implements them.
 
 // A MirrorConn identifies a connection to a simulated server.
 type MirrorConn struct {

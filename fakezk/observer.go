@@ -1,8 +1,8 @@
 package fakezk
 
 import (
-	"lockstep/fakezk/coretrace"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 )
 
@@ -12,7 +12,7 @@ type observer struct{ server *Server }
 func (o observer) trace() *trace.Trace { return o.server.place.Trace() }
 
 func (o observer) ZnodeChanged(z *zkcore.Znode) {
-	coretrace.Znode(o.trace(), o.server.place.Node(), o.server.requester, z)
+	zktrace.Znode(o.trace(), o.server.place.Node(), o.server.requester, z)
 }
 
 func (o observer) ZnodeDeleted(path string) {
@@ -20,11 +20,11 @@ func (o observer) ZnodeDeleted(path string) {
 }
 
 func (o observer) WatchArmed(session int64, path string, kind zkcore.WatchKind, mode zkcore.WatchMode) {
-	coretrace.AddWatch(o.trace(), o.server.place.Node(), session, path, kind, mode)
+	zktrace.AddWatch(o.trace(), o.server.place.Node(), session, path, kind, mode)
 }
 
 func (o observer) WatchGone(session int64, path string, kind zkcore.WatchKind) {
-	coretrace.RemoveWatch(o.trace(), o.server.place.Node(), session, path, kind)
+	zktrace.RemoveWatch(o.trace(), o.server.place.Node(), session, path, kind)
 }
 
 func (o observer) SessionOpened(session int64, timeout int32, deadline int64) {}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/mirror"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -33,12 +32,12 @@ type Server struct {
 	place    sim.Place                // handle for the current step
 
 	// The other fields are bookkeeping, which a first reading can skip.
-	lastEventMsg  *eventMsg           // last watch event sent, reused when several sessions receive it
-	lastPong      *replyMsg           // last ping reply sent, reused while its header is unchanged
-	forcingExpiry bool                // the current step is an injected session expiry
-	requester     trace.Node          // client whose request was executed last, or trace.NoNode
-	childOrder    []int               // see OrderChildren; nil for the order of the core
-	mirror        mirror.MirrorServer // repeats each request on a real server, to confirm a run; usually nil
+	lastEventMsg  *eventMsg    // last watch event sent, reused when several sessions receive it
+	lastPong      *replyMsg    // last ping reply sent, reused while its header is unchanged
+	forcingExpiry bool         // the current step is an injected session expiry
+	requester     trace.Node   // client whose request was executed last, or trace.NoNode
+	childOrder    []int        // see OrderChildren; nil for the order of the core
+	mirror        MirrorServer // repeats each request on a real server, to confirm a run; usually nil
 }
 
 // NewServer returns a server in the state of a fresh installation.

@@ -2,7 +2,6 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/mirror"
 	"lockstep/zk"
 )
 
@@ -10,10 +9,10 @@ import (
 
 // SetMirror makes a real ZooKeeper repeat what the server executes from now on, and supply its replies. The servers of an
 // ensemble must have the same mirror. It is intended for Lockstep's own use.
-func (s *Server) SetMirror(m mirror.MirrorServer) { s.mirror = m }
+func (s *Server) SetMirror(m MirrorServer) { s.mirror = m }
 
-func (sess *serverSession) mirrorConn() mirror.MirrorConn {
-	return mirror.MirrorConn{Session: sess.session, Number: sess.conn}
+func (sess *serverSession) mirrorConn() MirrorConn {
+	return MirrorConn{Session: sess.session, Number: sess.conn}
 }
 
 // mirrorOpen mirrors the session that a standalone server has just created.
@@ -30,7 +29,7 @@ func (s *Server) mirrorConnect(m *connectReplyMsg) *connectReplyMsg {
 	case m.reply.Session == 0:
 		s.mirror.Reject(m.requestedSession)
 	default:
-		m.realSession = s.mirror.Connect(mirror.MirrorConn{Session: m.reply.Session, Number: m.conn}, s.core.Zxid)
+		m.realSession = s.mirror.Connect(MirrorConn{Session: m.reply.Session, Number: m.conn}, s.core.Zxid)
 	}
 	return m
 }
@@ -65,6 +64,6 @@ func (m *Member) mirrorCommit(op *operation, t *zkcore.Txn) {
 	case op.expired:
 		m.mirror.Expire(op.session, t.Zxid)
 	case op.req != nil && t.Err != zk.ErrSessionMoved: // a write from an abandoned connection has no effect
-		m.mirror.Execute(mirror.MirrorConn{Session: op.session, Number: op.conn}, op.xid, op.req, t.Zxid)
+		m.mirror.Execute(MirrorConn{Session: op.session, Number: op.conn}, op.xid, op.req, t.Zxid)
 	}
 }

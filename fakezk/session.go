@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"lockstep/lock/simenv"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/zk"
 )

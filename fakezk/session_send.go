@@ -1,7 +1,7 @@
 package fakezk
 
 import (
-	"lockstep/lock/simenv"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/zk"
 )

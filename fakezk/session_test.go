@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/fakezk"
-	"lockstep/lock/simenv"
+	"lockstep/internal/service/simenv"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

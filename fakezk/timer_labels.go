@@ -1,7 +1,7 @@
 package fakezk
 
 import (
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/record/label"
 	"lockstep/sim"
 	"lockstep/zk"
 )
@@ -17,12 +17,12 @@ func (c *client) Meaning(t sim.Timer) string {
 	case current && c.dialing && t.Kind == timerConnect:
 		return "connect"
 	case current && !c.dialing && !connected && t.Kind == timerRetry:
-		return timerlabel.RetryTimer
+		return label.RetryTimer
 	}
 	return sim.Stale
 }
 
 // Meaning implements [sim.TimerLabeler].
 func (s *Server) Meaning(t sim.Timer) string {
-	return [...]string{timerExpiry: "expiry", timerSweep: timerlabel.SweepTimer, timerTick: "tick", timerRefused: "refused"}[t.Kind]
+	return [...]string{timerExpiry: "expiry", timerSweep: label.SweepTimer, timerTick: "tick", timerRefused: "refused"}[t.Kind]
 }

@@ -1,17 +1,20 @@
+// Package lock defines [Env], which is all that a lock sees of its runtime. A lock that uses only an Env and a [zk.Client] runs
+// unchanged in the simulator and on real servers.
+//
+// The folder recipes has the built-in locks, which are written in Starlark; see docs/recipes.md.
 package lock
 
 import (
 	"time"
 
-	"lockstep/internal/protocol/simclock"
 	"lockstep/zk"
 )
 
-// Env provides everything that a recipe needs apart from its servers: waiting, time, identity and background tasks.
-// The simulator, the model checker and runs on real servers each implement it, so the same recipe runs on all three.
+// Env provides everything that a lock needs apart from its servers: waiting, time, identity and background tasks.
+// The simulator, the model checker and runs on real servers each implement it, so the same lock runs on all three.
 //
 // An Env belongs to one client. The client's tasks are scheduled cooperatively: only one runs at a time, and another
-// can take over only while it is blocked in a call to the Env or to a server. Recipes therefore need no mutexes.
+// can take over only while it is blocked in a call to the Env or to a server. Locks therefore need no mutexes.
 type Env interface {
 	// Wait blocks until one of the sources has fired, and returns that source. If several have fired, it returns the
 	// first in the list. A nil source never fires.
@@ -57,15 +60,4 @@ type Env interface {
 }
 
 // Mark is an opaque point in time, returned by [Env.Mark].
-type Mark = simclock.Mark
-
-// printer is an optional interface of an [Env] that records the output of "print". The model checker's search discards
-// that output.
-type printer interface{ Print(text string) }
-
-// lineTracer is an optional interface of an [Env]. Finding the current line is costly, so a Lock skips the call of
-// Stand before a request or wait if NeedsLine returns false.
-type lineTracer interface {
-	NeedsLine() bool
-	SetTaskOrigin(file string, line int) // is called before Go
-}
+type Mark int64

@@ -12,10 +12,10 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // What becomes due during a pause takes effect afterwards in its original order, and the program reacts to each item

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"time"
 
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 

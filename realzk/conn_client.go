@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/netfault"
-	"lockstep/internal/realio/zkinfer"
+	"lockstep/internal/zookeeper/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
 )

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/lock"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/ensembletest"
 	"lockstep/zk"
 )
 
@@ -18,7 +18,7 @@ import (
 // tier that starts servers.
 func TestServersPlayTheExample(t *testing.T) {
 	t.Parallel()
-	servers := ensembletest.StartZooKeeper(t, ensemble.Config{Servers: 3})
+	servers := testserver.StartZooKeeper(t, ensemble.Config{Servers: 3})
 	t.Run("lesson", func(t *testing.T) { testLessonOnBoth(t, servers.Addrs()) })
 	t.Run("lock in Go", func(t *testing.T) { testLockInGo(t, servers.Addrs()) })
 }
@@ -28,7 +28,7 @@ func testLockInGo(t *testing.T, addrs []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	real, err := runOnEnsemble(waittest.WaitContext(t), workUnderLock, addrs)
+	real, err := runOnEnsemble(tier.WaitContext(t), workUnderLock, addrs)
 	if err != nil || !slices.Equal(real, fake) {
 		t.Errorf("got %q, %v on real servers, want %q", real, err, fake)
 	}
@@ -63,7 +63,7 @@ func (c persistentClient) Create(path string, data []byte, mode zk.Mode, opts ..
 }
 
 func testLessonOnBoth(t *testing.T, addrs []string) {
-	fake, real, err := playOnBoth(waittest.WaitContext(t), "queue", addrs)
+	fake, real, err := playOnBoth(tier.WaitContext(t), "queue", addrs)
 	if err != nil {
 		t.Fatal(err)
 	}

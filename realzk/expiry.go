@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
 )
 
 // No frame announces that a session has expired, and a line of the trace cannot be taken back. An expiry is therefore

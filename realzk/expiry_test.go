@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/tracelaws"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 const ownedZnode = "/lock/a"

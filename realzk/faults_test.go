@@ -12,12 +12,12 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 const timeout = time.Second
@@ -516,7 +516,7 @@ func testCloseReleasesResources(t *testing.T, addrs []string) {
 		}
 	}()
 	// The library's goroutines exit shortly after it is closed.
-	waittest.Eventually(t, "the world's goroutines and sockets to be released", func() bool {
+	tier.Eventually(t, "the world's goroutines and sockets to be released", func() bool {
 		return runtime.NumGoroutine() <= goroutines && countSockets(t) <= open
 	})
 }

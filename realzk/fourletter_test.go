@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace"
@@ -63,7 +63,7 @@ func restartWithWhitelist(t *testing.T, e *ensemble.Ensemble, allowed string) {
 		t.Fatal(err)
 	}
 	// Open a session to test readiness, because the whitelist may forbid the commands that report it.
-	waittest.Eventually(t, "the restarted server to accept a session", func() bool {
+	tier.Eventually(t, "the restarted server to accept a session", func() bool {
 		w, err := realzk.New(t.Context(), realzk.Config{Servers: e.Addrs(), Processes: clientNames(1), Program: emptyProgram, Locks: map[string]int{"/": 1}, Timeout: timeout})
 		if err == nil {
 			w.Close()

@@ -7,10 +7,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // pausableMachines accepts a server's pause. The test itself withholds the server's reply.

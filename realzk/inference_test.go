@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // connectWatcher returns a connection of c2, which watches ownedZnode and the children of its parent.

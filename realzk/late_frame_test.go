@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tracelaws"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // newWatchingTap returns a connection that watches the children of /lock.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"sync"
 
+	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/trace"
-	"lockstep/zk/fourletter"
 )
 
 // A leaderTracker knows which server leads the ensemble, because only the leader ends sessions and no frame names it. It

@@ -6,10 +6,10 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/zk/wire"
 )
 
 // A server drops a connection that resumes a session just as the session expires. That is not a connection limit.

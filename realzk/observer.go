@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/netfault"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
 )

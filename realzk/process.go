@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/realio/live"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/zk"
 )
 
@@ -20,8 +20,8 @@ type env = live.Env
 // waits for it.
 func (p *Process) ZK() zk.Client { return p.client }
 
-// Place returns a lock.Place that holds only the process's ZooKeeper session.
-func (p *Process) Place() lock.Place { return lock.Place{ZK: p.client} }
+// Place returns a recipe.Place that holds only the process's ZooKeeper session.
+func (p *Process) Place() recipe.Place { return recipe.Place{ZK: p.client} }
 
 // member is a client node. It persists across restarts.
 type member struct {

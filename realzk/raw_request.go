@@ -5,9 +5,9 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/zk"
-	"lockstep/zk/wire"
-	"lockstep/zk/zktrace"
 )
 
 // Do sends a request that the library lacks, such as whoAmI or addWatch. A watch that it sets is restored after a

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/internal/repotest/waittest"
-	"lockstep/lock"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace"
@@ -115,7 +115,7 @@ func clientNames(n int) []string {
 // runUntil runs the world until a condition holds, and fails the test if the run ends first.
 func (d driver) runUntil(what string, condition func() bool) {
 	d.t.Helper()
-	ok, err := d.RunUntil(waittest.WaitContext(d.t), condition)
+	ok, err := d.RunUntil(tier.WaitContext(d.t), condition)
 	if err != nil {
 		d.t.Fatalf("until %s: %v\n%s", what, err, d.dump())
 	}
@@ -168,10 +168,10 @@ func (d driver) dump() string {
 
 // contender returns a program that acquires the lock, holds it until the script sends "release", and then releases it
 // and closes its session.
-func contender(recipe string) func(*realzk.Process) {
-	r, _ := lock.Find(recipe)
+func contender(lockRecipe string) func(*realzk.Process) {
+	r, _ := recipe.Find(lockRecipe)
 	return func(p *realzk.Process) {
-		l := r.New(p, lock.Place{Name: "/lock", ZK: p.ZK()})
+		l := r.New(p, recipe.Place{Name: "/lock", ZK: p.ZK()})
 		p.Phase(trace.Acquiring, trace.Hold{}, "")
 		if err := l.Acquire(); err != nil {
 			p.Phase(trace.Failed, trace.Hold{}, err.Error())

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"lockstep/internal/realio/live"
-	"lockstep/internal/realio/realfault"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -55,7 +54,7 @@ func (w *World) checkServerFault(f fault.Fault) error {
 	switch {
 	case w.cfg.Machines == nil:
 		return errExternalServers
-	case realfault.RealServerOps.Supports(f.Kind):
+	case fault.RealServerOps.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Clocks):
 		return errors.New("cannot change the clock of a real server; target a client instead")

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace"
@@ -29,7 +29,7 @@ func TestServersUnderFaults(t *testing.T) {
 		{"no majority", testQuorumLoss},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if err := e.AwaitReady(waittest.WaitContext(t)); err != nil {
+			if err := e.AwaitReady(tier.WaitContext(t)); err != nil {
 				t.Fatal(err)
 			}
 			test.run(t, e)
@@ -118,7 +118,7 @@ func testLeaderPartitioned(t *testing.T, e *ensemble.Ensemble) {
 	d.inject(fault.Cut, leader)
 	wantErrorContains(t, d.Inject(fault.Fault{Kind: fault.Cut, Node: leader}), "it is already partitioned")
 	// For a few ticks the old leader keeps its role, and accepts clients that it cannot serve.
-	waittest.Eventually(t, "a new leader", func() bool { return d.leader() != leader })
+	tier.Eventually(t, "a new leader", func() bool { return d.leader() != leader })
 	d.settle()
 	d.inject(fault.Heal, leader)
 	d.checkHandoffs(3)

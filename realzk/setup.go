@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/protocol/zkchroot"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkchroot"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
 )

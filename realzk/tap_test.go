@@ -12,12 +12,12 @@ import (
 
 	"lockstep/internal/realio/live"
 	"lockstep/internal/realio/netfault"
-	"lockstep/internal/realio/zkclient"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // tapFixture is a tapped connection for which the test acts as both the library and the server.
@@ -80,7 +80,7 @@ func (f *tapFixture) write(body []byte) {
 // receive reads a frame as the server.
 func (f *tapFixture) receive() []byte {
 	f.t.Helper()
-	f.server.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
+	f.server.SetReadDeadline(time.Now().Add(tier.WaitTimeout))
 	body, err := wire.ReadFrame(f.server, wire.MaxFrame)
 	if err != nil {
 		f.t.Fatal(err)
@@ -105,7 +105,7 @@ func (f *tapFixture) request(req zk.Request) {
 // send writes a frame as the server.
 func (f *tapFixture) send(body []byte) {
 	f.t.Helper()
-	f.server.SetWriteDeadline(time.Now().Add(waittest.WaitTimeout))
+	f.server.SetWriteDeadline(time.Now().Add(tier.WaitTimeout))
 	if _, err := f.server.Write(wire.AppendFrame(nil, body)); err != nil {
 		f.t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func (f *tapFixture) reply(zxid int64, err zk.Error, r zk.Reply) {
 // read reads a frame as the library.
 func (f *tapFixture) read() []byte {
 	f.t.Helper()
-	f.conn.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
+	f.conn.SetReadDeadline(time.Now().Add(tier.WaitTimeout))
 	body, err := wire.ReadFrame(f.conn, zkclient.MaxReply)
 	if err != nil {
 		f.t.Fatal(err)
@@ -211,7 +211,7 @@ func TestTapRecordsFrames(t *testing.T) {
 	f.reply(7, zk.OK, nil)
 	f.read()
 	f.server.Close()
-	f.conn.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
+	f.conn.SetReadDeadline(time.Now().Add(tier.WaitTimeout))
 	if _, err := f.conn.Read(make([]byte, 4)); err != io.EOF {
 		t.Errorf("after the server closed, the library read %v, want EOF", err)
 	}
@@ -288,7 +288,7 @@ func TestPartitionHoldsMessages(t *testing.T) {
 	f.write(wire.AppendRequest(nil, zk.XidPing, &zk.PingRequest{}))
 	f.send(eventFrame(zk.EventDeleted, "/top/lock/a"))
 	f.Lock()
-	for deadline := time.Now().Add(waittest.WaitTimeout); len(f.conn.down) == 0 && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(tier.WaitTimeout); len(f.conn.down) == 0 && time.Now().Before(deadline); {
 		netfault.Wait(f.m.Cond, deadline)
 	}
 	queued := len(f.conn.down) > 0

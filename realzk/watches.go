@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/realio/live"
-	"lockstep/internal/realio/zkinfer"
+	"lockstep/internal/zookeeper/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
 )

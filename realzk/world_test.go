@@ -11,15 +11,14 @@ import (
 	"time"
 
 	"lockstep/internal/realio/supervise"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 func emptyProgram(*realzk.Process) {}
@@ -182,7 +181,7 @@ func testPanic(t testing.TB, addrs []string) {
 		t.Fatalf("with blocked and crashed programs: %v", err)
 	}
 	d.order("c1", "go")
-	wantErrorContains(t, d.RunFor(waittest.WaitContext(t), time.Hour), "c1, at ", "panic: out of luck", "world_test.go:")
+	wantErrorContains(t, d.RunFor(tier.WaitContext(t), time.Hour), "c1, at ", "panic: out of luck", "world_test.go:")
 	d.mustFind("the reason", func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Text == "panic: out of luck" })
 	d.order("c3", "go")
 	wantErrorContains(t, d.RunFor(t.Context(), 100*time.Millisecond), "c1, at ")
@@ -206,7 +205,7 @@ func testPanicBeforeClose(t testing.TB, addrs []string) {
 	if err := w.Start("c1"); err != nil {
 		t.Fatal(err)
 	}
-	for ctx := waittest.WaitContext(t); w.Trace().Head().Procs[0].Phase != trace.Failed && ctx.Err() == nil; {
+	for ctx := tier.WaitContext(t); w.Trace().Head().Procs[0].Phase != trace.Failed && ctx.Err() == nil; {
 		w.Settled() // updates the trace
 		time.Sleep(time.Millisecond)
 	}
@@ -223,7 +222,7 @@ func testRunEndsWhenIdle(t testing.TB, addrs []string) {
 		p.Wait(p.ZK().Lost())
 	}})
 	d.start("c1")
-	if ok, err := d.RunUntil(waittest.WaitContext(t), nil); ok || err != nil {
+	if ok, err := d.RunUntil(tier.WaitContext(t), nil); ok || err != nil {
 		t.Errorf("RunUntil returned %v, %v, want false", ok, err)
 	}
 	counts := d.Trace().Head().Counts
@@ -253,9 +252,9 @@ func testServerExit(t *testing.T, e *ensemble.Ensemble) {
 			t.Fatal(err)
 		}
 		server.Kill()
-		_, err = d.RunUntil(waittest.WaitContext(t), nil)
+		_, err = d.RunUntil(tier.WaitContext(t), nil)
 		wantErrorContains(t, err, c.want)
-		if err := errors.Join(e.Restart(t.Context(), 0), e.AwaitReady(waittest.WaitContext(t))); err != nil {
+		if err := errors.Join(e.Restart(t.Context(), 0), e.AwaitReady(tier.WaitContext(t))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -359,7 +358,7 @@ func testExpiryProbe(t testing.TB, addrs []string) {
 		}
 		d.inject(fault.Crash, name)
 	}
-	if _, err := d.RunUntil(waittest.WaitContext(t), nil); err != nil {
+	if _, err := d.RunUntil(tier.WaitContext(t), nil); err != nil {
 		t.Fatal(err)
 	}
 	if got := d.Trace().Head().Counts.Expired; got != n {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 //go:embed challenges/*.yaml challenges/*.star

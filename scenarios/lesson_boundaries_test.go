@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios/internal/expression"
 )
@@ -32,7 +31,7 @@ func TestLessonsPassAtBoundaries(t *testing.T) {
 			if len(plans) == 0 {
 				t.Fatal("every combination is rejected")
 			}
-			plans = sample.Sample(t, 2, plans, name)
+			plans = tier.Sample(t, 2, plans, name)
 			for _, plan := range plans {
 				checkExpectations(t, plan)
 			}

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A conclusion with "end: true" is the last step that the learner sees. The run still continues, so its results do not depend on

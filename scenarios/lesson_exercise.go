@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -25,7 +25,7 @@ type Exercise struct {
 	Requests int // maximum requests per acquire, or 0 for no limit
 
 	// Solution is the reference answer, or nil. Its "places" and "share" apply to every answer.
-	Solution *lock.Recipe
+	Solution *recipe.Recipe
 
 	Blank     bool    // the learner writes the whole lock, and may not load a built-in recipe
 	Stages    []Stage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole

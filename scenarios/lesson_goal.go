@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -83,27 +83,27 @@ func (p *Plan) Trials() (all []Trial) {
 }
 
 // solution loads the reference solution of an exercise: a built-in recipe or a recipe file.
-func (b *binder) solution(n *yamltree.Node) *lock.Recipe {
+func (b *binder) solution(n *yamltree.Node) *recipe.Recipe {
 	name, ok := b.word(n)
 	if !ok {
 		return nil
 	}
-	if !isBundled(name) && !lock.IsScript(name) {
+	if !isBundled(name) && !recipe.IsScript(name) {
 		b.reportUnknownLock(n, name)
 		return nil
 	}
-	r, ok := lock.Find(name)
+	r, ok := recipe.Find(name)
 	if !ok {
 		open := b.recipes.open
 		if isBundled(name) {
 			name += ".star"
-			open = lock.Library
+			open = recipe.Library
 		}
 		if b.isLesson { // the user's edit must not replace a file that the solution loads
-			open = lock.Library
+			open = recipe.Library
 		}
 		var err error
-		if r, err = lock.Read(name, open); err != nil {
+		if r, err = recipe.Read(name, open); err != nil {
 			b.report(n, "cannot load the solution "+quote(name)+": "+err.Error(), "")
 			return nil
 		}

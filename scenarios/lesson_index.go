@@ -46,10 +46,10 @@ const (
 	textWeight     = 1
 )
 
-// Package claims imports this one, so the index reads its file instead.
+// ClaimsYAML holds the claims of docs/claims.md. The search lists them, and package internal/course/claims tests them.
 //
-//go:embed claims/claims.yaml
-var claimsYAML []byte
+//go:embed claims.yaml
+var ClaimsYAML []byte
 
 var (
 	catalogOnce  sync.Once
@@ -95,7 +95,7 @@ func searchDocuments() (documents []search.Document, err error) {
 		add(search.Activity, a.Key, append(a.About.passages(), courseTitles(name, courseKinds[kind])...))
 	}
 	var claims []struct{ Says string }
-	if err := yaml.Unmarshal(claimsYAML, &claims); err != nil {
+	if err := yaml.Unmarshal(ClaimsYAML, &claims); err != nil {
 		return nil, err
 	}
 	for _, c := range claims {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/repotest/tier"
-	"lockstep/trace/story"
 )
 
 // Narration does not depend on a client's name, even if the name is a word used in messages, commands or server

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/annotation/stepmark"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
@@ -77,7 +77,7 @@ func (r *runner) narrate(s *Step) {
 // narration returns the text that a "say", "conclude" or "predict" step adds to the trace.
 func (s *Step) narration() string {
 	if s.Kind == Predict {
-		return stepmark.Question.Add(s.Predict.Ask)
+		return label.Question.Add(s.Predict.Ask)
 	}
 	return s.Text
 }

@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/yamltree"
 )
 
-// Starter returns the code from which a learner starts to edit the plan's lock. That is [lock.Recipe.Inlined], unless
+// Starter returns the code from which a learner starts to edit the plan's lock. That is [recipe.Recipe.Inlined], unless
 // the plan has an exercise that has not been answered yet. An exercise may supply that code. Otherwise a blank
 // one starts from a comment, and any other without the notes that give away the bug of a built-in lock.
 func (p *Plan) Starter() string {
@@ -30,8 +30,8 @@ func (p *Plan) Starter() string {
 	return p.Recipe.Inlined()
 }
 
-func isBuiltinRecipe(src lock.Source) bool {
-	text, err := lock.Library(src.File)
+func isBuiltinRecipe(src recipe.Source) bool {
+	text, err := recipe.Library(src.File)
 	return err == nil && text == src.Text
 }
 
@@ -40,10 +40,10 @@ var commentPadding = regexp.MustCompile(`(\S) +#`)
 
 // withoutSpoilers returns the code of a recipe without its "faulty" setting, and without the docstring and comments of
 // its main file, which describe its bug. It keeps the comments that the solution shares. The solution may be nil.
-func withoutSpoilers(r, solution *lock.Recipe) string {
+func withoutSpoilers(r, solution *recipe.Recipe) string {
 	code := strings.Replace(r.Inlined(), "faulty = True\n", "", 1)
 	for _, line := range r.Listing() {
-		isShared := solution != nil && slices.ContainsFunc(solution.Listing(), func(l lock.Line) bool { return l.Comment == line.Comment })
+		isShared := solution != nil && slices.ContainsFunc(solution.Listing(), func(l recipe.Line) bool { return l.Comment == line.Comment })
 		if line.File != r.Sources[0].File || line.Number == 0 || line.Comment == "" || isShared {
 			continue
 		}
@@ -66,10 +66,10 @@ func (b *binder) refuseBuiltinLoads(n *yamltree.Node) {
 	if len(sources) < 2 || isBuiltinRecipe(sources[0]) {
 		return
 	}
-	b.loadRecipe(n, func() (*lock.Recipe, error) {
-		_, err := lock.Parse(sources[0], func(file string) (string, error) {
+	b.loadRecipe(n, func() (*recipe.Recipe, error) {
+		_, err := recipe.Parse(sources[0], func(file string) (string, error) {
 			text, err := b.recipes.open(file)
-			if isBuiltinRecipe(lock.Source{File: file, Text: text}) {
+			if isBuiltinRecipe(recipe.Source{File: file, Text: text}) {
 				return "", errBuiltinLock
 			}
 			return text, err

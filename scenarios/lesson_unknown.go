@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n/search"
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 )
 
 // An unknownLessonError reports a name that no lesson has. It looks for suggestions only when it is printed, because that reads
@@ -32,7 +32,7 @@ func (e unknownLessonError) Error() string {
 
 // meant returns the file, lesson or lock that the name may be a misspelling of, or "".
 func (e unknownLessonError) meant() string {
-	return cmp.Or(fileNamedLike(e.name), spelledLike(e.name, slices.Concat(lessonOrder, lock.Names())))
+	return cmp.Or(fileNamedLike(e.name), spelledLike(e.name, slices.Concat(lessonOrder, recipe.Names())))
 }
 
 // Topic returns the name, and the first lessons that a search for it finds. There are none for a misspelling.

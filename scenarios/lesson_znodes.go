@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/edition"
-	"lockstep/lock"
 	"lockstep/zk"
 )
 
@@ -15,7 +15,7 @@ import (
 // znodes of that lesson's tree whose absolute paths are in the recipe's code.
 //
 // Any other recipe gets none, even if it uses the same path, because they would hide a bug in how it creates them.
-func lessonZnodes(r *lock.Recipe) []zk.Znode {
+func lessonZnodes(r *recipe.Recipe) []zk.Znode {
 	if !containsCode(r, `"/`) { // most recipes need no lesson to be read
 		return nil
 	}
@@ -30,8 +30,8 @@ func lessonZnodes(r *lock.Recipe) []zk.Znode {
 	return nil
 }
 
-func containsCode(r *lock.Recipe, code string) bool {
-	return slices.ContainsFunc(r.Sources, func(s lock.Source) bool { return strings.Contains(s.Text, code) })
+func containsCode(r *recipe.Recipe, code string) bool {
+	return slices.ContainsFunc(r.Sources, func(s recipe.Source) bool { return strings.Contains(s.Text, code) })
 }
 
 // lessonWithTree returns the plan of a lesson, or nil if its world has no initial znodes.
@@ -52,13 +52,13 @@ func lessonWithTree(name string) *Plan {
 }
 
 // isWrittenFor reports whether r is the lock of a lesson, its repair or its solution, or is derived from one of them.
-func isWrittenFor(r *lock.Recipe, lesson *Plan) bool {
-	originals := []*lock.Recipe{lesson.Recipe, lesson.Repair(), lesson.Mend.Solution}
-	return slices.ContainsFunc(originals, func(original *lock.Recipe) bool { return original != nil && isDerived(r, original) })
+func isWrittenFor(r *recipe.Recipe, lesson *Plan) bool {
+	originals := []*recipe.Recipe{lesson.Recipe, lesson.Repair(), lesson.Mend.Solution}
+	return slices.ContainsFunc(originals, func(original *recipe.Recipe) bool { return original != nil && isDerived(r, original) })
 }
 
 // isDerived reports whether r has most lines of the original's main file, because it loads that file or is an edited copy.
-func isDerived(r, original *lock.Recipe) bool {
+func isDerived(r, original *recipe.Recipe) bool {
 	lines := codeLines(original.Sources[0])
 	own := codeLines(r.Sources...)
 	kept := 0
@@ -71,7 +71,7 @@ func isDerived(r, original *lock.Recipe) bool {
 }
 
 // codeLines returns the set of the files' lines, without indentation and comments.
-func codeLines(files ...lock.Source) map[string]bool {
+func codeLines(files ...recipe.Source) map[string]bool {
 	lines := map[string]bool{}
 	for _, file := range files {
 		for line := range strings.Lines(file.Text) {

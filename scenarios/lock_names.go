@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -22,10 +22,10 @@ const lockToCopy = "queue-hardened-czxid"
 
 // LockNames returns the names of the bundled locks to offer to a user. [FindLock] also accepts the names of the recipes that only
 // lessons use.
-func LockNames() []string { return append(lock.Names(), lockToCopy) }
+func LockNames() []string { return append(recipe.Names(), lockToCopy) }
 
 // FindLock returns the bundled recipe with the given name, or the recipe in the given .star file.
-func FindLock(nameOrPath string) (*lock.Recipe, error) {
+func FindLock(nameOrPath string) (*recipe.Recipe, error) {
 	name, recipes, err := findLock(nameOrPath)
 	if err != nil {
 		return nil, err
@@ -39,7 +39,7 @@ func findLock(nameOrPath string) (string, *recipeFiles, error) {
 	if isBundled(nameOrPath) {
 		return nameOrPath, newRecipeFiles("", nil), nil
 	}
-	if !lock.IsScript(nameOrPath) {
+	if !recipe.IsScript(nameOrPath) {
 		return "", nil, unknownLockError(nameOrPath, recipeNamedLike(nameOrPath))
 	}
 	if _, err := readText(nameOrPath); err != nil { // a bundled recipe of that name must not stand in for it
@@ -48,18 +48,18 @@ func findLock(nameOrPath string) (string, *recipeFiles, error) {
 	return filepath.Base(nameOrPath), recipeFilesFor(nameOrPath), nil
 }
 
-// isBundled reports whether name is that of a bundled recipe, which need not be among [lock.Names].
+// isBundled reports whether name is that of a bundled recipe, which need not be among [recipe.Names].
 func isBundled(name string) bool {
-	_, err := lock.Library(name + ".star")
+	_, err := recipe.Library(name + ".star")
 	return err == nil
 }
 
 // readBundled returns the recipe with a name for which [isBundled] reports true.
-func readBundled(name string) (*lock.Recipe, error) {
-	if r, ok := lock.Find(name); ok {
+func readBundled(name string) (*recipe.Recipe, error) {
+	if r, ok := recipe.Find(name); ok {
 		return r, nil
 	}
-	return lock.Read(name+".star", lock.Library)
+	return recipe.Read(name+".star", recipe.Library)
 }
 
 // recipeNamedLike returns name with ".star" appended if that file exists, and otherwise "".
@@ -112,7 +112,7 @@ func unknownNameError(name, file string) error {
 		return unknownLessonError{name}
 	}
 	err := fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check",
-		name, strings.Join(lock.Names(), ", "), lockToCopy)
+		name, strings.Join(recipe.Names(), ", "), lockToCopy)
 	return spellingError{error: err}
 }
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // A menu passes on the name of a choice, and a link must then open the same run.
@@ -18,7 +18,7 @@ func TestEveryLockChoiceOpensFromItsLink(t *testing.T) {
 		t.Fatal(err)
 	}
 	choices := p.LockChoices()
-	if !slices.ContainsFunc(choices, func(r *lock.Recipe) bool { return r.Name == lockToCopy }) {
+	if !slices.ContainsFunc(choices, func(r *recipe.Recipe) bool { return r.Name == lockToCopy }) {
 		t.Errorf("the choices lack %s", lockToCopy)
 	}
 	for _, r := range choices {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -42,7 +42,7 @@ func (b *binder) examplesFor(at guess.Place, n *yamltree.Node, f yamltree.Field,
 func (b *binder) mayUseSetting(root *yamltree.Node, key string) bool {
 	plan := b.plan
 	if plan == nil {
-		plan = &Plan{Scenario: b.Scenario, Recipe: new(lock.Recipe)}
+		plan = &Plan{Scenario: b.Scenario, Recipe: new(recipe.Recipe)}
 		i := slices.IndexFunc(root.Fields, func(f yamltree.Field) bool { return f.Key == "lock" })
 		if i >= 0 && !isComputed(root.Fields[i].Value) {
 			b.accepts(func(trial *binder) {

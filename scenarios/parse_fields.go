@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/mistake"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
 )

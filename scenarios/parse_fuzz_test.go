@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/expression"
 )
 
@@ -123,7 +123,7 @@ func FuzzExpression(f *testing.F) {
 		f.Add(text)
 	}
 	values := map[string]any{"n": 2, "t": 6 * time.Second, "fixed": true, "who": "c1"}
-	plan := &Plan{Recipe: new(lock.Recipe), Processes: []string{"c1", "c2"}}
+	plan := &Plan{Recipe: new(recipe.Recipe), Processes: []string{"c1", "c2"}}
 	results := resultEnv(plan, sampleResult(plan), nil)
 	results["acquired"] = []string{"c1", "c2", "c1"}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -8,10 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
-	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
@@ -186,12 +185,12 @@ func (t Type) parse(text string) (any, error) {
 		v, err = strconv.Atoi(text)
 	case Bool:
 		var ok bool
-		if v, ok = literal.ParseBool(text); !ok {
+		if v, ok = expression.ParseBool(text); !ok {
 			err = strconv.ErrSyntax
 		}
 	case Duration:
 		var d time.Duration
-		if d, err = literal.ParseDuration(text); d.Abs() > expression.MaxDuration {
+		if d, err = expression.ParseDuration(text); d.Abs() > expression.MaxDuration {
 			return nil, fmt.Errorf("a duration of at most %s", expression.Format(expression.MaxDuration))
 		}
 		v = d
@@ -224,7 +223,7 @@ func (b *binder) assignParams(values map[string]string) {
 		v, err := p.Type.parse(text)
 		if err != nil || !p.Accepts(v) {
 			e := &Error{File: b.File, Param: p.Name, Found: "invalid value " + quote(text), Expected: p.Allowed()}
-			if _, err := literal.ParseDuration(text); p.Type == Duration && errors.Is(err, literal.ErrNoUnit) {
+			if _, err := expression.ParseDuration(text); p.Type == Duration && errors.Is(err, expression.ErrNoUnit) {
 				e.Found, e.Expected = err.Error(), ""
 			}
 			if err != nil && p.Type == String {

@@ -15,10 +15,10 @@ import (
 	"strings"
 	"sync"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
 	"lockstep/internal/text/termtext"
 	"lockstep/internal/text/textfile"
-	"lockstep/lock"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/zk"
 )
@@ -30,7 +30,7 @@ type recipeFiles struct {
 	dir string // the scenario's directory, or "" if it has none
 	// dialect is the SQL dialect for recipes that do not declare one. It is set only for a scenario that comes from a
 	// saved run or a link.
-	dialect lock.Dialect
+	dialect recipe.Dialect
 	// isEdited is set if the main recipe replaces the scenario's own, as an answer to an exercise does.
 	isEdited bool
 
@@ -70,7 +70,7 @@ func (s *recipeFiles) path(name string) string {
 // recipeFilesFor returns a resolver for the scenario in the given file.
 func recipeFilesFor(file string) *recipeFiles { return newRecipeFiles(filepath.Dir(file), nil) }
 
-// open implements [lock.Open].
+// open implements [recipe.Open].
 func (s *recipeFiles) open(name string) (string, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -95,7 +95,7 @@ func (s *recipeFiles) find(name string) (string, error) {
 	switch {
 	case !filepath.IsLocal(local):
 		return "", errors.New(`".." and absolute paths are not allowed; put the recipe in the scenario's directory or a subdirectory`)
-	case !lock.IsScript(name):
+	case !recipe.IsScript(name):
 		return "", errors.New("the name of a recipe file must end in .star")
 	}
 	if file := s.paths[name]; file != "" {
@@ -109,7 +109,7 @@ func (s *recipeFiles) find(name string) (string, error) {
 			return readText(file)
 		}
 	}
-	if text, err := lock.Library(name); err == nil {
+	if text, err := recipe.Library(name); err == nil {
 		return text, nil
 	}
 	if s.dir == "" && s.isEdited {
@@ -155,7 +155,7 @@ func isMisnamedRecipe(file string, src []byte) bool {
 // recipeFileName returns the name that a recipe file with the wrong extension should have.
 func recipeFileName(file string) string {
 	name := strings.TrimSuffix(file, filepath.Ext(file))
-	if lock.IsScript(name) { // an editor has appended its own extension
+	if recipe.IsScript(name) { // an editor has appended its own extension
 		return name
 	}
 	return name + ".star"
@@ -182,7 +182,7 @@ func (s *recipeFiles) all() map[string]string {
 func (b *binder) lock(n *yamltree.Node) {
 	defer b.applyDialect(n)
 	if n.Kind == yamltree.Scalar && strings.Contains(n.Text, "\n") {
-		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Parse(inlineRecipe(b.source, n), b.recipes.open) })
+		b.loadRecipe(n, func() (*recipe.Recipe, error) { return recipe.Parse(inlineRecipe(b.source, n), b.recipes.open) })
 		b.plan.Lock = n.Text
 		return
 	}
@@ -195,16 +195,16 @@ func (b *binder) lock(n *yamltree.Node) {
 	}
 	b.plan.Lock = word
 	name, values, hasValues := strings.Cut(word, "?")
-	if r, ok := lock.Find(name); ok && !hasValues {
+	if r, ok := recipe.Find(name); ok && !hasValues {
 		b.plan.Recipe = r
 	} else if isBundled(name) {
 		file := name + ".star"
 		if hasValues {
 			file += "?" + values
 		}
-		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Read(file, lock.Library) })
-	} else if lock.IsScript(name) {
-		b.loadRecipe(n, func() (*lock.Recipe, error) { return lock.Read(word, b.recipes.open) })
+		b.loadRecipe(n, func() (*recipe.Recipe, error) { return recipe.Read(file, recipe.Library) })
+	} else if recipe.IsScript(name) {
+		b.loadRecipe(n, func() (*recipe.Recipe, error) { return recipe.Read(word, b.recipes.open) })
 	} else if textfile.HasExt(name, ".py", ".txt") {
 		b.report(n, "the name of a recipe file must end in .star; rename it to "+quote(recipeFileName(name)), "")
 	} else {
@@ -216,14 +216,14 @@ func (b *binder) lock(n *yamltree.Node) {
 // have that extension only within quotes.
 func isRecipeFileName(text string) bool {
 	name, _, _ := strings.Cut(text, "?")
-	return lock.IsScript(name) && !strings.ContainsAny(name, "\"'`")
+	return recipe.IsScript(name) && !strings.ContainsAny(name, "\"'`")
 }
 
 // loadRecipe calls read and stores the recipe in the plan, or reports the errors.
-func (b *binder) loadRecipe(n *yamltree.Node, read func() (*lock.Recipe, error)) {
+func (b *binder) loadRecipe(n *yamltree.Node, read func() (*recipe.Recipe, error)) {
 	r, err := read()
 	var errs Errors
-	var unknown *lock.OverrideError
+	var unknown *recipe.OverrideError
 	switch {
 	case err == nil:
 		b.plan.Recipe = r
@@ -237,8 +237,8 @@ func (b *binder) loadRecipe(n *yamltree.Node, read func() (*lock.Recipe, error))
 }
 
 // inlineRecipe returns the recipe source in the scalar n, with its position in the scenario file.
-func inlineRecipe(s *yamltree.Source, n *yamltree.Node) lock.Source {
-	src := lock.Source{File: s.File, Text: n.Text}
+func inlineRecipe(s *yamltree.Source, n *yamltree.Node) recipe.Source {
+	src := recipe.Source{File: s.File, Text: n.Text}
 	first, _, _ := strings.Cut(strings.TrimLeft(n.Text, "\n"), "\n")
 	if at := s.Locate(n, first); s.HasTextAt(at, first) {
 		src.Line = at.Line - 1 - strings.Count(n.Text[:strings.Index(n.Text, first)], "\n")
@@ -293,7 +293,7 @@ func defaultScenario(file string, recipes *recipeFiles) (*Scenario, error) {
 	if strings.Contains(name, "?") {
 		return nil, fmt.Errorf(`the name of the recipe file %s contains "?", which starts a list of settings; rename the file`, quote(name))
 	}
-	recipe, err := lock.Read(name, recipes.open)
+	recipe, err := recipe.Read(name, recipes.open)
 	if err != nil {
 		return nil, err
 	}
@@ -313,7 +313,7 @@ func parseDefaultScenario(file string, src []byte, recipes *recipeFiles) (*Scena
 // ForLock returns a scenario in which several clients acquire the named built-in lock in turn. If there is no such
 // lock, it returns the lesson with that name, or else the scenario for a recipe that only lessons use.
 func ForLock(name string) (*Scenario, error) {
-	if r, ok := lock.Find(name); ok {
+	if r, ok := recipe.Find(name); ok {
 		return parseDefaultScenario(name, defaultScenarioSource(r, name), newRecipeFiles("", nil))
 	}
 	if slices.Contains(lessonOrder, name) {
@@ -332,7 +332,7 @@ func ForLock(name string) (*Scenario, error) {
 // defaultScenarioSource returns the text of the default scenario.
 //
 //i18n:ignore a scenario
-func defaultScenarioSource(r *lock.Recipe, script string) []byte {
+func defaultScenarioSource(r *recipe.Recipe, script string) []byte {
 	world := ""
 	if service.Of(r.On).Sessions {
 		world = "world: {tick: 500ms, timeout: 2s" + treeSetting(lessonZnodes(r)) + "}       # a session expires after 2 s without a heartbeat\n"
@@ -369,7 +369,7 @@ func (b *binder) embeddedRecipes(n *yamltree.Node) {
 		return
 	}
 	for _, f := range n.Fields {
-		if !lock.IsScript(f.Key) {
+		if !recipe.IsScript(f.Key) {
 			b.reportAt(f.Pos, "invalid recipe file name "+quote(f.Key), `a name such as "my.star"`)
 		} else if b.checkText(f.Value) && b.recipes.path(f.Key) == "" { // the user's edited file takes precedence
 			b.recipes.texts[f.Key] = f.Value.Text

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -160,8 +160,8 @@ func TestRecipeTitleWithControlCharacterRuns(t *testing.T) {
 
 // ForLock does not try the bounds of the default scenario's parameters, so this test does.
 func TestDefaultScenarioIsValidAtItsBounds(t *testing.T) {
-	for _, name := range lock.Names() {
-		recipe, _ := lock.Find(name)
+	for _, name := range recipe.Names() {
+		recipe, _ := recipe.Find(name)
 		if _, err := parse(name, defaultScenarioSource(recipe, name), newRecipeFiles("", nil)); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}

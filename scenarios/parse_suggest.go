@@ -9,10 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
-	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
@@ -103,7 +102,7 @@ func (b *binder) faultMeant(kind fault.Kind, text string) string {
 	unused := faultKeys(kind)[1:]
 	entries := []string{"node: " + words[0]}
 	for _, word := range words[1:] {
-		_, durationErr := literal.ParseDuration(word)
+		_, durationErr := expression.ParseDuration(word)
 		var key string
 		switch {
 		case slices.Contains(connectives, word):

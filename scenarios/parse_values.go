@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	"lockstep/scenarios/internal/expression"
-	"lockstep/scenarios/internal/literal"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -184,12 +183,12 @@ func (b *binder) duration(n *yamltree.Node, lo time.Duration, dst *time.Duration
 }
 
 func (b *binder) checkDuration(n *yamltree.Node, v any, desc, expected string, lo time.Duration, dst *time.Duration) {
-	if _, err := literal.ParseDuration(expression.Format(v)); errors.Is(err, literal.ErrNoUnit) {
+	if _, err := expression.ParseDuration(expression.Format(v)); errors.Is(err, expression.ErrNoUnit) {
 		b.reportIfTaken(n, err.Error(), "")
 		return
 	}
 	if text, isText := v.(string); isText {
-		if d, err := literal.ParseDuration(text); err == nil {
+		if d, err := expression.ParseDuration(text); err == nil {
 			v = d
 		}
 	}
@@ -237,7 +236,7 @@ func (b *binder) bool(n *yamltree.Node) (v, ok bool) {
 	if !ok {
 		return false, false
 	}
-	if v, ok := literal.ParseBool(expression.Format(got)); ok {
+	if v, ok := expression.ParseBool(expression.Format(got)); ok {
 		return v, true
 	}
 	b.report(n, desc, expected)

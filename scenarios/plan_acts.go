@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/annotation/usermove"
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/usermove"
+	"lockstep/internal/redis"
 )
 
 // The moves of a driven run can need clients that the scenario lacks. A trace lists its clients before its servers, so they
@@ -55,7 +55,7 @@ func withoutInitialWaits(job []Task) []Task {
 // canInterruptWaits reports whether a waiter can accept the order to give up without any other change to the run. A client in a
 // blocking pop cannot.
 func (p *Plan) canInterruptWaits() bool {
-	return !slices.ContainsFunc(p.Recipe.Sources, func(s lock.Source) bool { return rediscmd.MentionsBlockingPop(s.Text) })
+	return !slices.ContainsFunc(p.Recipe.Sources, func(s recipe.Source) bool { return redis.MentionsBlockingPop(s.Text) })
 }
 
 // newClientModel returns the client whose job a new client gets: the last one that acquires a lock or, if none does, the last

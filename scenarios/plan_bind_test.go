@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
@@ -123,7 +123,7 @@ func TestBind(t *testing.T) {
 		t.Errorf("text %q, want %q", p.Text, want)
 	}
 	if want := (World{Servers: 3, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: 2 * time.Millisecond, Jitter: 500 * time.Microsecond,
-		Redis: defaultWorld(service.Of(lock.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
+		Redis: defaultWorld(service.Of(recipe.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
 		t.Errorf("world %+v, want %+v", p.World, want)
 	}
 	want := []Task{{Does: doRepeat, Times: 2, Do: []Task{{Does: doAcquire, For: 9 * time.Second}, {Does: doHold}, {Does: doRelease}}}}
@@ -270,7 +270,7 @@ func minimalScenario(top, steps string) string {
 func TestBindDefaults(t *testing.T) {
 	p := mustBind(t, mustParse(t, minimalScenario("", "")), nil)
 	if want := (World{Servers: 1, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: time.Millisecond,
-		Redis: defaultWorld(service.Of(lock.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
+		Redis: defaultWorld(service.Of(recipe.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
 		t.Errorf("world %+v, want %+v", p.World, want)
 	}
 	if got, want := p.Job("A"), []Task{{Does: doAcquire}, {Does: doHold}, {Does: doRelease}}; !reflect.DeepEqual(got, want) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/yamltree"
 )
 
@@ -29,7 +29,7 @@ const (
 // run under SQLite fails or is much longer than the original.
 func (p *Plan) DialectWarning(ctx context.Context, seed uint64, result *Result) string {
 	main := p.Recipe.Sources[0]
-	if builtin, _ := lock.Library(main.File); p.Recipe.Table == "" || p.Recipe.Dialect() != "" || builtin == main.Text {
+	if builtin, _ := recipe.Library(main.File); p.Recipe.Table == "" || p.Recipe.Dialect() != "" || builtin == main.Text {
 		return ""
 	}
 	limit := dialectExtraEvents
@@ -62,7 +62,7 @@ const maxListedHolders = 6
 // periodic check finds that the run has more than maxEvents events.
 func (p *Plan) countWithSQLite(ctx context.Context, seed uint64, maxEvents int) (_ *Result, err error) {
 	other := *p
-	if other.Recipe, err = p.Recipe.WithDialect(lock.SQLite); err != nil {
+	if other.Recipe, err = p.Recipe.WithDialect(recipe.SQLite); err != nil {
 		return nil, err
 	}
 	world, err := Simulate(other.Setup(seed, false))
@@ -83,13 +83,13 @@ func (p *Plan) countWithSQLite(ctx context.Context, seed uint64, maxEvents int) 
 // nothing if there is no such dialect, or if the recipe has no table or already has a dialect.
 func (b *binder) applyDialect(n *yamltree.Node) {
 	if r := b.plan.Recipe; r != nil && r.Table != "" && r.Dialect() == "" && b.recipes.dialect != "" {
-		b.loadRecipe(n, func() (*lock.Recipe, error) { return r.WithDialect(b.recipes.dialect) })
+		b.loadRecipe(n, func() (*recipe.Recipe, error) { return r.WithDialect(b.recipes.dialect) })
 	}
 }
 
 // impliedDialect returns the dialect that a saved run or link supplied for the plan's recipe. It returns "" if none was
 // supplied or the recipe has no table. A dialect that the recipe declares takes precedence over this one.
-func (p *Plan) impliedDialect() lock.Dialect {
+func (p *Plan) impliedDialect() recipe.Dialect {
 	if p.Recipe == nil || p.Recipe.Table == "" {
 		return ""
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 )
 
@@ -23,7 +23,7 @@ import (
 
 // LockFile returns the path of the user's file that contains the plan's recipe, or "" if there is no such file.
 func (p *Plan) LockFile() string {
-	if !lock.IsScript(p.Lock) {
+	if !recipe.IsScript(p.Lock) {
 		return ""
 	}
 	return p.Scenario.recipes.path(p.Lock)
@@ -45,7 +45,7 @@ func (p *Plan) WithScript(name, text string) (*Plan, error) {
 func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 	recipes.dialect = p.Scenario.recipes.dialect
 	recipes.isEdited = true
-	recipe, err := lock.Read(name, recipes.open)
+	recipe, err := recipe.Read(name, recipes.open)
 	if err != nil {
 		return nil, countRemaining(err)
 	}
@@ -111,7 +111,7 @@ func Scaffold(base, file string) (script string, scenario []byte, err error) {
 		return p.Starter(), cardResult().ReplaceAll(scenario, []byte("$1")), err
 	}
 	base = cmp.Or(base, lockToCopy)
-	if !isBundled(base) && !lock.IsScript(base) {
+	if !isBundled(base) && !recipe.IsScript(base) {
 		return "", nil, unknownNameError(base, recipeNamedLike(base))
 	}
 	r, err := FindLock(base)

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -19,7 +19,7 @@ import (
 func TestScaffoldMatchesOriginal(t *testing.T) {
 	tier.Slow(t)
 	chdirWithFiles(t, nil)
-	for _, name := range append(append(Names(), lock.Names()...), "") {
+	for _, name := range append(append(Names(), recipe.Names()...), "") {
 		script, scenario, err := Scaffold(name, "mine.star")
 		if err != nil {
 			t.Fatal(err)

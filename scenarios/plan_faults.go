@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"lockstep/internal/service"
-	"lockstep/lock/resource"
-	"lockstep/mistake"
+	"lockstep/internal/service/account"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
@@ -130,7 +130,7 @@ func (b *binder) peer(f fault.Fault, n *yamltree.Node) string {
 	if slices.Contains(b.plan.Servers, f.Node) {
 		nodes = slices.Concat(b.plan.Servers, b.plan.Processes)
 	} else if f.Kind == fault.Delay && b.plan.UsesAccount() {
-		nodes = append(slices.Clip(nodes), resource.NameAmong(b.plan.Processes))
+		nodes = append(slices.Clip(nodes), account.NameAmong(b.plan.Processes))
 	}
 	b.checkNodeName(n, "peer", word, nil, nodes)
 	return word

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -26,8 +26,8 @@ var mainLocks = []string{"persistent", "herd", "queue", "polling", "queue-marked
 
 // mainRecipes returns the recipes of mainLocks by name. Each has that name, so that a menu can pass it to
 // [Recording.WithOtherLock].
-var mainRecipes = sync.OnceValue(func() map[string]*lock.Recipe {
-	all := map[string]*lock.Recipe{}
+var mainRecipes = sync.OnceValue(func() map[string]*recipe.Recipe {
+	all := map[string]*recipe.Recipe{}
 	for _, name := range mainLocks {
 		r, err := readBundled(name)
 		if err != nil {
@@ -50,7 +50,7 @@ func (p *Plan) OtherLock() string {
 }
 
 // LockChoices returns the main built-in locks that can replace the plan's.
-func (p *Plan) LockChoices() (choices []*lock.Recipe) {
+func (p *Plan) LockChoices() (choices []*recipe.Recipe) {
 	if p.Scenario.source == nil || !p.UsesLock() {
 		return nil
 	}
@@ -114,21 +114,21 @@ func (s *Scenario) withOtherLock(name string, recipes *recipeFiles) (*Scenario, 
 }
 
 // readOtherLock returns a recipe, and the text of a "lock" section that selects it.
-func readOtherLock(name string, recipes *recipeFiles) (section string, r *lock.Recipe, err error) {
-	if r, ok := lock.Find(name); ok {
+func readOtherLock(name string, recipes *recipeFiles) (section string, r *recipe.Recipe, err error) {
+	if r, ok := recipe.Find(name); ok {
 		return name, r, nil
 	}
 	file := name
-	if !lock.IsScript(name) {
+	if !recipe.IsScript(name) {
 		file += ".star" // some recipes of the lessons are not listed by name
 	}
 	if _, err := recipes.open(file); err != nil {
-		if lock.IsScript(name) {
+		if recipe.IsScript(name) {
 			return "", nil, fmt.Errorf("cannot open recipe %s: %v", quote(name), err)
 		}
 		return "", nil, unknownLockError(name, "")
 	}
-	r, err = lock.Read(file, recipes.open)
+	r, err = recipe.Read(file, recipes.open)
 	return file, r, err
 }
 

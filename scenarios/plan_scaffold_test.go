@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 )
 
 // suggestedLine matches a comment that holds a step, a key, an assignment or a call instead of prose.
@@ -52,7 +52,7 @@ func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
 			t.Errorf("new %s: error %v, warnings %v, result %+v", base, err, p.Warnings(), r)
 		}
 	}
-	for _, base := range slices.Concat([]string{""}, lock.Names(), lessonOrder) {
+	for _, base := range slices.Concat([]string{""}, recipe.Names(), lessonOrder) {
 		recipe, source, err := Scaffold(base, "mine.star")
 		if err != nil {
 			t.Fatal(err)

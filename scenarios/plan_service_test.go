@@ -3,7 +3,7 @@ package scenarios
 import (
 	"testing"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 )
 
 // The lock service can be identified from the trace alone, which is all that a view has.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -71,7 +71,7 @@ func (p *Plan) variants(param Param) (all []*Plan, err error) {
 // Repair returns the fixed version of the plan's recipe if that recipe is faulty, and the faulty version otherwise. It
 // finds the other version by toggling each boolean parameter in turn, and considers only recipes for the same service.
 // It returns nil if there is none.
-func (p *Plan) Repair() *lock.Recipe {
+func (p *Plan) Repair() *recipe.Recipe {
 	isCounterpart := func(other *Plan) bool {
 		return other.Recipe.On == p.Recipe.On && other.Recipe.Faulty != p.Recipe.Faulty
 	}
@@ -88,7 +88,7 @@ func (p *Plan) Repair() *lock.Recipe {
 
 // MayUse reports whether the plan's lock uses the service, or would use it if one boolean or "oneof" parameter had
 // another value.
-func (p *Plan) MayUse(service lock.Service) bool {
+func (p *Plan) MayUse(service recipe.Service) bool {
 	return p.anyVariant(func(p *Plan) bool { return p.Recipe.On == service })
 }
 

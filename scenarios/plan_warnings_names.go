@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 )

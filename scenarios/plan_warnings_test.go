@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 func TestWarningsForIgnoredKeys(t *testing.T) {
@@ -60,7 +60,7 @@ func TestWarningForCommaThatHidesKey(t *testing.T) {
 
 func TestLessonsHaveNoWarnings(t *testing.T) {
 	plans := lessonPlans(t)
-	for _, name := range lock.Names() {
+	for _, name := range recipe.Names() {
 		s, err := ForLock(name)
 		if err != nil {
 			t.Fatal(err)

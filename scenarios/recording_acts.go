@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/record/usermove"
 	"lockstep/scenarios/internal/choices"
 )
 

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/choices"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -29,7 +29,7 @@ const captureBackendName = "serve"
 // capturePlan returns a placeholder plan for a captured trace, which has no scenario.
 func capturePlan(t *trace.Trace) *Plan {
 	p := &Plan{Scenario: &Scenario{File: captureBackendName, Title: choices.Messages.English().T("witness.title"), Goal: choices.Messages.English().T("witness.goal")},
-		Recipe: new(lock.Recipe), Params: map[string]any{}}
+		Recipe: new(recipe.Recipe), Params: map[string]any{}}
 	p.World = defaultWorld(p.service())
 	for _, n := range t.Nodes {
 		if n.Serves() {

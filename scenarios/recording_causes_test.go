@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/trace/story"
+	"lockstep/internal/analysis/story"
 )
 
 func recordNarrationCase(t *testing.T, name string) *Recording {

@@ -7,7 +7,7 @@ import (
 	"sort"
 	"time"
 
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/record/usermove"
 	"lockstep/trace"
 )
 

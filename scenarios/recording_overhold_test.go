@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
-	"lockstep/trace/tracefile"
+	"lockstep/internal/record/tracefile"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/trace/story"
+	"lockstep/internal/analysis/story"
 )
 
 // The explanation of a learner's lock must not presuppose what the bundled locks do.

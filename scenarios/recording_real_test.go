@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/trace"

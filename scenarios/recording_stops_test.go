@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // Stops are in order, and each ends with its last significant event rather than with trailing heartbeats.

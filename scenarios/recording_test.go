@@ -11,10 +11,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 func mustRecord(t testing.TB, p *Plan, moves ...Move) *Recording {

@@ -17,10 +17,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/record/tracefile"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/tracefile"
 )
 
 type fataler interface {

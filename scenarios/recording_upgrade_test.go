@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // A saved run must not point at the wrong lines of a bundled recipe that has since been edited.
@@ -16,7 +16,7 @@ func TestSavedLineNumbers(t *testing.T) {
 	source := plan.Recipe.Sources[0]
 	source.Text = "\n\n\n" + source.Text
 	var err error
-	if plan.Recipe, err = lock.Parse(source, lock.Library); err != nil {
+	if plan.Recipe, err = recipe.Parse(source, recipe.Library); err != nil {
 		t.Fatal(err)
 	}
 	earlier := mustRecord(t, &plan)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/analysis/idle"
+	"lockstep/internal/record/usermove"
 	"lockstep/trace"
 )
 
@@ -50,7 +50,7 @@ func TestLeaseExpiresOnlyForAReason(t *testing.T) {
 			if len(r.Result.Acquired) != c.acquired || (countExpiries(r) > 0) != c.hasExpired {
 				t.Errorf("acquired by %q, with %d expiries", r.Result.Acquired, countExpiries(r))
 			}
-			if text := idle.IdleText(r.Trace); !strings.Contains(text, "No lease expires before your next move") {
+			if text := usermove.IdleText(r.Trace); !strings.Contains(text, "No lease expires before your next move") {
 				t.Errorf("when idle: %s", text)
 			}
 			var file bytes.Buffer

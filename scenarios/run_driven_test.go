@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/recap"
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/record/usermove"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // moveAt returns the move that drives a run with an act or a fault.

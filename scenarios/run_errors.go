@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/sim"
 )
 
@@ -25,7 +25,7 @@ func (p *Plan) positionError(s *Step, err error) error {
 		}
 	}
 	var posErr *mistake.Error // an error in a recipe already has a position
-	if s == nil || err == nil || errors.As(err, &posErr) || lock.IsScript(p.Scenario.File) {
+	if s == nil || err == nil || errors.As(err, &posErr) || recipe.IsScript(p.Scenario.File) {
 		return err
 	}
 	return fmt.Errorf("%s:%d:%d: %w", p.Scenario.Location(), s.Pos.Line, s.Pos.Column, err)

@@ -3,12 +3,12 @@ package scenarios
 import (
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // FuzzRecipe checks that a run terminates for any recipe, with or without an error.
 func FuzzRecipe(f *testing.F) {
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		f.Add([]byte(r.Sources[0].Text))
 	}
 	addSeedFiles(f, "testdata/recipes/*.star")

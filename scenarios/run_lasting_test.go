@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // lastingMove returns a lasting move that injects a fault, which is given in script syntax.

@@ -10,9 +10,9 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/internal/repotest/waittest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
@@ -132,7 +132,7 @@ script:
 	live := scenarios.Follow(t.Context(), p, newRealBackend(t, p, e), 1)
 	defer live.Stop()
 	var rec *scenarios.Recording
-	waittest.Eventually(t, "both questions", func() bool {
+	tier.Eventually(t, "both questions", func() bool {
 		rec, _, _ = live.Look()
 		return len(rec.Questions) == 2
 	})

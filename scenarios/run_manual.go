@@ -11,7 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/fakezk"
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/sim"
@@ -24,11 +24,11 @@ func (k StepKind) isManual() bool { return k >= Fire && k <= OrderChildren }
 
 // namedTimers lists the timers that a "fire" step can select by name. Timers that a client's program has set are
 // selected by number instead, counting from 1 for the oldest.
-var namedTimers = append([]string{timerlabel.RetryTimer, timerlabel.SweepTimer}, requestTimers...)
+var namedTimers = append([]string{label.RetryTimer, label.SweepTimer}, requestTimers...)
 
 // requestTimers lists the server timers that belong to a blocked request. A "fire" step selects such a timer by naming
 // the client that sent the request.
-var requestTimers = []string{timerlabel.BlockTimer, timerlabel.ResumeTimer, timerlabel.DeadlockTimer}
+var requestTimers = []string{label.BlockTimer, label.ResumeTimer, label.DeadlockTimer}
 
 func (b *binder) manualStep(s *Step, action string, value *yamltree.Node) {
 	switch s.Kind = StepKind(slices.Index(stepKindNames[:], action)); s.Kind {
@@ -149,7 +149,7 @@ func (s *Simulation) fire(step *Step) error {
 	}
 	meaning, index := step.Text, 0
 	if step.Count > 0 {
-		meaning, index = timerlabel.WakeTimer, step.Count-1
+		meaning, index = label.WakeTimer, step.Count-1
 	}
 	timers := s.world.Timers(n, meaning)
 	if slices.Contains(requestTimers, meaning) {

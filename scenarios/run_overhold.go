@@ -6,10 +6,10 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // A healthy holder releases only when the script, the user or the move "finish" orders it to. If that order comes too late, the holder

@@ -7,9 +7,9 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/partjudge"
-	"lockstep/internal/annotation/stepmark"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
-	"lockstep/trace/view"
+	"lockstep/internal/record/label"
 )
 
 // A Part is the outcome of the steps from one "part" step of a script to the next.
@@ -142,9 +142,9 @@ func (r *runner) endPart() {
 	at := code[0].step.Pos
 	switch failure, failed := reason.Failure(); {
 	case outcome != partjudge.NotTested:
-		r.addOutcome(at, ExpectationResult{stepmark.Part.Add(part.Title), outcome.Holds(), part.Outcome, at.Line})
+		r.addOutcome(at, ExpectationResult{label.Part.Add(part.Title), outcome.Holds(), part.Outcome, at.Line})
 	case failed:
-		r.addOutcome(at, ExpectationResult{stepmark.EarlyPart.Add(part.Title), false, string(failure), at.Line})
+		r.addOutcome(at, ExpectationResult{label.EarlyPart.Add(part.Title), false, string(failure), at.Line})
 	}
 }
 

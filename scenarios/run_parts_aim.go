@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -26,7 +26,7 @@ type aimedDrop struct {
 // A dropTrigger recognizes a client's request for the lock's own znode.
 type dropTrigger struct {
 	client trace.Node
-	shape  lockznode.Shape // its Skip counts down
+	shape  traceindex.Shape // its Skip counts down
 }
 
 func (t *dropTrigger) isDue(e *trace.Event) bool {
@@ -70,17 +70,17 @@ func (r *runner) dropReplyToOwnCreate(s *Step) (bool, error) {
 
 // latestShape returns the latest attempt that created a znode of the lock, with the shape of that. The attempt is nil if there
 // is none.
-func latestShape(t *trace.Trace) (*lockznode.Attempt, lockznode.Shape) {
+func latestShape(t *trace.Trace) (*traceindex.Attempt, traceindex.Shape) {
 	if !t.Kept() {
-		return nil, lockznode.Shape{}
+		return nil, traceindex.Shape{}
 	}
-	history := lockznode.LockHistoryOf(t)
+	history := traceindex.LockHistoryOf(t)
 	for _, a := range slices.Backward(history.Attempts) {
 		if shape, ok := history.Shape(a.Hold); ok && len(a.Own) > 0 {
 			return a, shape
 		}
 	}
-	return nil, lockznode.Shape{}
+	return nil, traceindex.Shape{}
 }
 
 // injectAimedDrop injects the fault that a simulated run holds back, if its request has been sent. The reply takes another step.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace"
 )
@@ -50,14 +50,14 @@ func (b *binder) pick(n *yamltree.Node) Pick {
 	fields, _ := b.fields(n, "a take step", []string{"at", "from"}, "at")
 	nodes := slices.Concat(b.plan.Processes, b.plan.Servers)
 	if b.plan.UsesAccount() {
-		nodes = append(nodes, resource.NameAmong(b.plan.Processes))
+		nodes = append(nodes, account.NameAmong(b.plan.Processes))
 	}
 	var p Pick
 	for key, to := range map[string]*string{"at": &p.Node, "from": &p.From} {
 		if field := fields[key]; field != nil {
 			if word, ok := b.word(field); ok {
 				if word == "resource" && !slices.Contains(nodes, word) { // older files call the account "resource"
-					word = resource.NameAmong(b.plan.Processes)
+					word = account.NameAmong(b.plan.Processes)
 				}
 				b.checkNodeName(field, "client or server", word, nil, nodes)
 				*to = word

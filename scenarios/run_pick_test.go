@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 )
 
 // nonStepper hides a simulation's Take method, so that it looks like a real backend.
@@ -44,7 +44,7 @@ func TestSimulatorOnlyStepsAreRejected(t *testing.T) {
 
 // A take step can deliver a message to the protected resource, by its current or its legacy name.
 func TestTakeAtResource(t *testing.T) {
-	for _, name := range []string{resource.Name, "resource"} {
+	for _, name := range []string{account.Name, "resource"} {
 		checkTakeAt(t, name)
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // queuePlan returns a plan for three clients of the queue lock, with the given semicolon-separated steps and extra

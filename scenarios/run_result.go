@@ -9,10 +9,10 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/analysis/view"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/trace"
-	"lockstep/trace/view"
 	"lockstep/zk"
 )
 

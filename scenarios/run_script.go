@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/partjudge"
-	"lockstep/internal/annotation/stepmark"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios/internal/steps"
 )
 
@@ -212,7 +212,7 @@ func (r *runner) endWait(w waitSpec, satisfied bool) {
 		r.fail(w.step, "release holder", "no client holds the lock")
 		r.pc = len(r.code)
 	case w.until != nil && !satisfied:
-		r.fail(w.step, stepmark.Until.Add(w.step.Until.String()), r.whyUnmet(w.step.Until))
+		r.fail(w.step, label.Until.Add(w.step.Until.String()), r.whyUnmet(w.step.Until))
 		r.pc = len(r.code)
 	case w.step.Kind == Until && !w.retry || w.step.Kind == Wait:
 		r.pc++

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -38,7 +38,7 @@ type Scenario struct {
 
 	// These are set if the scenario runs with another lock, whose files are then in recipes. See plan_other_lock.go.
 	otherLock   string // the name of a built-in lock or a recipe file
-	otherRecipe *lock.Recipe
+	otherRecipe *recipe.Recipe
 	written     *Scenario // the scenario with its own lock
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
 	"lockstep/zk"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/text/termtext"
-	"lockstep/scenarios/internal/literal"
+	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -71,13 +71,13 @@ func parseShellCommand(line string, clients []string) (c shellCommand, err error
 	case len(words) == 0:
 		return c, shellError("error.no_command", "who", c.client)
 	case words[0] == "sleep":
-		if c.sleep, err = literal.ParseDuration(strings.Join(words[1:], " ")); err != nil || c.sleep <= 0 {
+		if c.sleep, err = expression.ParseDuration(strings.Join(words[1:], " ")); err != nil || c.sleep <= 0 {
 			return c, shellError("error.sleep")
 		}
 	case isFault(words, clients):
 		text := strings.Join(words, " ")
 		if target, by, ok := strings.Cut(text, " by "); ok {
-			if d, err := literal.ParseDuration(by); err == nil {
+			if d, err := expression.ParseDuration(by); err == nil {
 				text = target + " by " + d.String()
 			}
 		}

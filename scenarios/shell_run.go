@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/termtext"
-	"lockstep/lock"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"
 	"lockstep/trace"
@@ -23,7 +23,7 @@ import (
 // shellPlan returns the plan of a shell session with the given number of clients. It has no lock and no script.
 func shellPlan(clients int) *Plan {
 	p := &Plan{Scenario: &Scenario{File: "shell", Title: shellText.English().T("plan.title"), Goal: shellText.English().T("plan.goal"), isShell: true},
-		Recipe: new(lock.Recipe), Params: map[string]any{}, Processes: processNames(clients)}
+		Recipe: new(recipe.Recipe), Params: map[string]any{}, Processes: processNames(clients)}
 	p.World = defaultWorld(p.service())
 	p.Servers = ServerNames(p.Recipe.On, p.World)
 	return p

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )

@@ -1,6 +1,6 @@
 package sim
 
-import "lockstep/internal/annotation/recipelog"
+import "lockstep/internal/record/recipelog"
 
 // maxNodesWithAsides excludes large runs, whose asides would take far more memory than their encoded events.
 const maxNodesWithAsides = 32

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/record/label"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -120,7 +120,7 @@ func (p *Proc) Fire(place Place, t Timer) {
 func (p *Proc) Meaning(t Timer) string {
 	switch t.Kind {
 	case timerWake:
-		return timerlabel.WakeTimer
+		return label.WakeTimer
 	case timerRequestTimeout:
 		if p.connForRequest(t.Arg) == nil {
 			return Stale

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"lockstep/sim/slab"
+	"lockstep/internal/slab"
 	"lockstep/trace"
 )
 

@@ -1,5 +1,4 @@
-// Package simclock defines the wall clock of simulated runs, and shortens its timestamps for display.
-package simclock
+package trace
 
 import (
 	"regexp"
@@ -9,9 +8,6 @@ import (
 
 // SimulatedEpoch is the date at which simulated runs begin.
 var SimulatedEpoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-
-// A Mark is an opaque point in time. Package lock exports it, and the simulator needs it without importing that package.
-type Mark int64
 
 // unixTimeRE matches a Unix time in seconds or milliseconds.
 var unixTimeRE = regexp.MustCompile(`\b\d{10}(\d{3}|\.\d+)?\b`)

@@ -1,4 +1,4 @@
-package simclock
+package trace
 
 import "testing"
 

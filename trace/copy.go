@@ -1,28 +1,25 @@
-// Package tracecopy copies the contents of one trace to another.
-package tracecopy
-
-import "lockstep/trace"
+package trace
 
 // ApplyChange records a change of another trace as one of the latest event of t.
-func ApplyChange(t *trace.Trace, change trace.Change) {
+func ApplyChange(t *Trace, change Change) {
 	switch c := change.(type) {
-	case *trace.ProcChange:
+	case *ProcChange:
 		t.SetProc(c.Node, c.New)
-	case *trace.ZnodeChange:
+	case *ZnodeChange:
 		t.SetZnode(c.Key.Server, c.Key.Path, c.New)
-	case *trace.WatchChange:
+	case *WatchChange:
 		t.SetWatch(c.Key, c.Armed)
-	case *trace.SessionChange:
+	case *SessionChange:
 		t.SetSession(c.ID, c.New)
-	case *trace.SpotChange:
+	case *SpotChange:
 		t.SetSpot(c.Node, c.New)
-	case *trace.LinkChange:
+	case *LinkChange:
 		t.SetLink(c.Key, c.New)
-	case *trace.DutyChange:
+	case *DutyChange:
 		t.SetDuty(c.Server, c.New)
-	case *trace.KeyChange:
+	case *KeyChange:
 		t.SetKey(c.Key.Server, c.Key.Name, c.New)
-	case *trace.ReportChange:
+	case *ReportChange:
 		t.SetReport(c.Server, c.New)
 	}
 }

@@ -18,13 +18,13 @@
 // totals can discard its events.
 //
 // A recipe's timers, calls and errors are not events. A small simulated run records them as asides (package
-// internal/annotation/recipelog), which the board reads.
+// internal/record/recipelog), which the board reads.
 //
 // # Related packages
 //
-//   - trace/view derives holders, waiters, stale holders and deadlocks from the servers' state.
+//   - internal/analysis/view derives holders, waiters, stale holders and deadlocks from the servers' state.
 //   - internal/analysis/status alone decides each client's status and why it waits. Every view only words its answer.
-//   - internal/analysis/lockznode finds the znode with which a client takes a lock, among the others that it creates.
+//   - internal/analysis/traceindex finds the znode with which a client takes a lock, among the others that it creates.
 //   - trace/fault describes each fault once, as operations that a backend implements or rejects.
-//   - trace/tracefile writes trace files, and reads every released version.
+//   - internal/record/tracefile writes trace files, and reads every released version.
 package trace

@@ -14,10 +14,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/repotest/teatest"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 // A driver simulates a user of an App: it presses keys, runs the resulting commands and checks the screen.

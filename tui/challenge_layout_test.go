@@ -11,15 +11,14 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/teatest"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/uitest"
 )
 
 // unlistedChallenge opens only by name or link.
@@ -220,7 +219,7 @@ func (g *gameWatcher) checkFrame() {
 	if !strings.Contains(picture[0], " ZooKeeper ") {
 		g.fail("the picture is not under the header")
 	}
-	if faults := picturetest.PictureFlaws(picture); len(faults) > 0 {
+	if faults := teatest.PictureFlaws(picture); len(faults) > 0 {
 		g.fail("the picture has the faults %q", faults)
 	}
 	var names []string

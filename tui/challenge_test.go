@@ -10,11 +10,11 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/check"
+	"lockstep/internal/check"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 func TestChallengesFromTheList(t *testing.T) {

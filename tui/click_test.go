@@ -7,8 +7,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 )
 
 // clickOn clicks on the start of the last occurrence of a text, and then checks that the screen contains want.

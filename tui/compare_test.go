@@ -6,10 +6,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/matrix"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/scenarios/matrix"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 func startPlayer(t *testing.T, lesson string) *driver {

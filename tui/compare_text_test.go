@@ -6,15 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 	"lockstep/tui/compare"
 	"lockstep/tui/quiz"
-	"lockstep/tui/uitest"
 )
 
 func TestNoComparisonCutsText(t *testing.T) {
@@ -52,7 +51,7 @@ func checkComparisonText(t *testing.T, lesson string) {
 		for _, language := range i18n.Languages() {
 			t.Run(fmt.Sprint(lesson, "/", answers, "/", language), func(t *testing.T) {
 				defer i18n.Use(language)()
-				for _, window := range sample.Windows(t, answers, kindsOfAnswer, lesson+language) {
+				for _, window := range tier.Windows(t, answers, kindsOfAnswer, lesson+language) {
 					readComparison(t, runs, entrants, answers, window)
 				}
 			})

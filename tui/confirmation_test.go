@@ -12,21 +12,20 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keystep"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/tui/internal/confirm"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/internal/topology/picturetest"
 	"lockstep/tui/player"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 // fakeServers stands in for a real ZooKeeper. It repeats a run in the simulator, and gives it a fixed verdict.
@@ -113,7 +112,7 @@ var origins = []origin{
 	}, shownRun},
 	{"saved counterexample", "Z", func(t *testing.T) *driver { return startShow(t, savedCounterexample(t)) }, shownRun},
 	{"finale", "Z", func(t *testing.T) *driver {
-		wrong, err := os.ReadFile("../check/testdata/exercises/harden.wrong-plain-delete.star")
+		wrong, err := os.ReadFile("../internal/check/testdata/exercises/harden.wrong-plain-delete.star")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -362,7 +361,7 @@ func TestConfirmationHasThePictureAboveItsVerdict(t *testing.T) {
 	d.press("Z", "gave the same")
 	for _, window := range []tea.WindowSizeMsg{size(80, 24), size(120, 36)} {
 		d.send(window)
-		steady := picturetest.SteadyPicture{Height: 10, Clients: []string{"c1", "c2", "c3"}}
+		steady := teatest.SteadyPicture{Height: 10, Clients: []string{"c1", "c2", "c3"}}
 		steady.Check(t, d.screen())
 		d.expectText("the end of the run")
 	}

@@ -2,9 +2,9 @@ package tui
 
 import (
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/tui/internal/finale"
 	"lockstep/tui/player"
-	"lockstep/tui/progress"
 )
 
 // trackProgress updates the progress of the current lesson if the user has finished it or solved its exercise.

@@ -13,11 +13,11 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/player"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 func freshHome(t *testing.T) Options {
@@ -151,7 +151,7 @@ func TestOnlyFormerGraduateIsToldOfNewItems(t *testing.T) {
 		"704ea940/terminal/finished.json": false,
 		"2f46741b/progress.json":          false,
 	} {
-		stored, err := os.ReadFile("../internal/repotest/compat/testdata/" + file)
+		stored, err := os.ReadFile("../internal/repotest/stored/testdata/" + file)
 		opts := freshHome(t)
 		if err := errors.Join(err, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
 			t.Fatal(err)
@@ -168,7 +168,7 @@ func TestOnlyFormerGraduateIsToldOfNewItems(t *testing.T) {
 }
 
 func TestStoredPositionWinsOverMovedItems(t *testing.T) {
-	stored, err := os.ReadFile("../internal/repotest/compat/testdata/18805453/terminal/midway.json")
+	stored, err := os.ReadFile("../internal/repotest/stored/testdata/18805453/terminal/midway.json")
 	opts := freshHome(t)
 	if err := errors.Join(err, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
 		t.Fatal(err)
@@ -253,7 +253,7 @@ func TestCourseUsesReleasedProgress(t *testing.T) {
 
 func TestFormerGraduatePlaysOnlyNewItems(t *testing.T) {
 	tier.Slow(t)
-	const released = "../internal/repotest/compat/testdata/6f4357a9/"
+	const released = "../internal/repotest/stored/testdata/6f4357a9/"
 	former, err := os.ReadFile(released + "course-items.txt")
 	stored, err2 := os.ReadFile(released + "terminal/finished.json")
 	opts := freshHome(t)
@@ -362,7 +362,7 @@ func TestComparisonResumesAtOrBeforeReleasedStep(t *testing.T) {
 }
 
 func TestResumeAtReleasedStep(t *testing.T) {
-	stored, err := os.ReadFile("../internal/repotest/compat/testdata/704ea940/terminal/midway.json")
+	stored, err := os.ReadFile("../internal/repotest/stored/testdata/704ea940/terminal/midway.json")
 	opts := freshHome(t)
 	opts.NoQuiz = true
 	if err := errors.Join(err, os.WriteFile(opts.Progress, stored, 0o644)); err != nil {
@@ -505,7 +505,7 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 	item := course.Find("fix.given-up")
 	startAt(t, opts, item.ID()).finish()
 	stored, _ := filepath.Glob(filepath.Join(opts.Locks, "*", "*.star"))
-	formerlyRight, err := os.ReadFile("../check/testdata/exercises/given-up.wrong-persistent-znode.star")
+	formerlyRight, err := os.ReadFile("../internal/check/testdata/exercises/given-up.wrong-persistent-znode.star")
 	if err != nil || len(stored) != 1 {
 		t.Fatalf("got the stored answers %v, want one; %v", stored, err)
 	}

@@ -15,11 +15,11 @@
 // # Screens
 //
 // An App is a Bubble Tea model that holds a stack of screens, and this package has only the navigation between them. The
-// main screen is in package tui/player, and its panes are in tui/pane. A screen draws a moment of a [scenarios.Recording],
+// main screen is in package tui/player, and its panes are in internal/presentation/pane. A screen draws a moment of a [scenarios.Recording],
 // and never talks to a server. The caller passes a live run to Watch, and the UI starts further ones through
 // [Options.Real].
 //
-// Package tui/told selects the panes, glossary terms and summary for both this UI and the pages.
+// Package internal/presentation/walkthrough selects the panes, glossary terms and summary for both this UI and the pages.
 //
 // # Shared parts
 //

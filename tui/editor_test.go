@@ -9,9 +9,9 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // hurry sends keys and draws the screen, but does not run their commands, which would write a draft for each.

@@ -3,7 +3,7 @@ package tui
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/appmsg"
+	"lockstep/tui/player"
 )
 
 // refusesEscape reports whether the latest key is an Esc that must not close the active screen. Esc never closes the last
@@ -33,5 +33,5 @@ func (a *App) notifyLastScreen() tea.Cmd {
 		return nil
 	}
 	a.lastScreen = a.screens[0]
-	return a.lastScreen.Update(appmsg.LastScreen{})
+	return a.lastScreen.Update(player.LastScreen{})
 }

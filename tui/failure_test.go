@@ -10,7 +10,7 @@ import (
 
 	"lockstep/scenarios"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/loading"
+	"lockstep/tui/internal/loading"
 )
 
 // failToLoad opens a loading screen on top of the course, and ends its recording with err.

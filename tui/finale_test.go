@@ -11,11 +11,11 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/finale"
 	"lockstep/tui/player"
-	"lockstep/tui/progress"
 )
 
 const emptyLock = "def acquire(my):\n    pass\ndef release(my):\n    pass\n"
@@ -52,7 +52,7 @@ func startFinaleIn(t *testing.T, dir string) *driver {
 }
 
 func TestFinaleWithoutServers(t *testing.T) {
-	unfenced, err := os.ReadFile("../check/testdata/exercises/harden.wrong-no-token.star")
+	unfenced, err := os.ReadFile("../internal/check/testdata/exercises/harden.wrong-no-token.star")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +77,7 @@ func TestFinaleWithoutServers(t *testing.T) {
 }
 
 func TestFinaleOffersTheBoardOfAWrongAnswer(t *testing.T) {
-	fiveTicks, err := os.ReadFile("../check/testdata/exercises/harden.wrong-plain-delete.star")
+	fiveTicks, err := os.ReadFile("../internal/check/testdata/exercises/harden.wrong-plain-delete.star")
 	if err != nil {
 		t.Fatal(err)
 	}

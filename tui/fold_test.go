@@ -8,16 +8,16 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/text/cells"
 	"lockstep/tui/compare"
-	"lockstep/tui/internal/fold"
-	"lockstep/tui/look"
+	"lockstep/tui/internal/chrome"
 )
 
 func openFolded(t *testing.T, id string) *driver {
 	d := openItem(t, id)
-	d.send(size(fold.MinFoldWidth, fold.MinHeight))
+	d.send(size(chrome.MinFoldWidth, chrome.MinHeight))
 	return d
 }
 
@@ -25,7 +25,7 @@ func openFolded(t *testing.T, id string) *driver {
 func (d *driver) inFoldedWindows(check func()) {
 	for range 2 {
 		d.press("f2")
-		for _, window := range [][2]int{{121, 17}, {180, 14}, {fold.MinFoldWidth, fold.MinHeight}} {
+		for _, window := range [][2]int{{121, 17}, {180, 14}, {chrome.MinFoldWidth, chrome.MinHeight}} {
 			d.send(size(window[0], window[1]))
 			check()
 		}
@@ -52,7 +52,7 @@ func (d *driver) expectWholeColumns() {
 	d.Helper()
 	d.expectFilledWindow()
 	screen := d.screen()
-	seam := fold.FoldSeam(d.w)
+	seam := chrome.FoldSeam(d.w)
 	if isActive[*compare.Model](d.App) { // its runs may take more than half of the width
 		top := strings.Split(screen, "\n")[1]
 		seam = look.Width(top[:max(0, strings.LastIndex(top, "╭"))])
@@ -60,7 +60,7 @@ func (d *driver) expectWholeColumns() {
 	var leftEdge, rightEdge string
 	for y, line := range strings.Split(screen, "\n")[:d.h-1] {
 		cell := func(x int) string { return cells.Truncate(cells.TruncateLeft(line, x), 1, "") }
-		hasGutter := y > 0 && seam >= fold.FoldSeam(d.w) // the header spans the window, and the boxes of the bars touch
+		hasGutter := y > 0 && seam >= chrome.FoldSeam(d.w) // the header spans the window, and the boxes of the bars touch
 		if hasGutter && strings.TrimSpace(cell(seam-1)) != "" {
 			d.Fatalf("line %d crosses the gutter:\n%s", y, screen)
 		}
@@ -134,10 +134,10 @@ func TestEveryScreenInFoldedWindow(t *testing.T) {
 }
 
 func TestLifelinesInFoldedWindow(t *testing.T) {
-	d := presentLesson(t, "crash-ephemeral", fold.MinFoldWidth, fold.MinHeight)
+	d := presentLesson(t, "crash-ephemeral", chrome.MinFoldWidth, chrome.MinHeight)
 	d.pressEach("right right")
-	for _, w := range []int{fold.MinFoldWidth, 180} {
-		for h := fold.MinHeight; fold.Folds(w, h); h++ {
+	for _, w := range []int{chrome.MinFoldWidth, 180} {
+		for h := chrome.MinHeight; chrome.Folds(w, h); h++ {
 			d.send(size(w, h))
 			d.expectWholeColumns()
 			for _, row := range []string{"c1 +•", "c2 +•", "♥ heartbeat"} {

@@ -9,10 +9,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 func TestHomePictureComesFromRuns(t *testing.T) {

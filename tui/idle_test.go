@@ -7,7 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // Outside playback, no timers keep running: the commands that a key starts always terminate.

@@ -8,10 +8,10 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/uitest"
 )
 
 func (d *driver) screen() string { return uitest.Plain(d.View()) }

@@ -12,11 +12,10 @@ import (
 	"github.com/rivo/uniseg"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/player"
-	"lockstep/tui/uitest"
 )
 
 // These tests change the language of the process, so they must not run in parallel with others.
@@ -80,7 +79,7 @@ func TestEveryStepInChinese(t *testing.T) {
 			for _, view := range []struct {
 				keys   string
 				window [2]int
-			}{{"", sample.SmallWindow}, {"esc T 3", sample.SmallWindow}, {"", sample.LargeWindow}} {
+			}{{"", tier.SmallWindow}, {"esc T 3", tier.SmallWindow}, {"", tier.LargeWindow}} {
 				m := player.New(rec, player.Options{})
 				m.SetSize(view.window[0], view.window[1])
 				for _, key := range strings.Fields(view.keys) {

@@ -9,11 +9,11 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 const pacedLesson = `

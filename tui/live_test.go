@@ -10,9 +10,9 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/repotest/uitest"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // serverRun adapts a server to the [LiveRun] interface.

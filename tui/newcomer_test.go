@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // firstLessons gives what each of the lessons that a user may see first must say outside the course, in that order.

@@ -7,12 +7,12 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/scenarios"
-	"lockstep/tui/loading"
+	"lockstep/tui/internal/loading"
 	"lockstep/tui/player"
-	"lockstep/tui/progress"
 )
 
 // open plays a recording and marks the current lesson, if any, as opened.

@@ -3,9 +3,9 @@ package tui
 import (
 	"github.com/charmbracelet/lipgloss"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/confirm"
-	"lockstep/tui/look"
 )
 
 // Options configures an [App].

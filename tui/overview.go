@@ -10,8 +10,8 @@ import (
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/loading"
 	"lockstep/tui/internal/overviewscreen"
-	"lockstep/tui/loading"
 	"lockstep/tui/quiz"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/repotest/teatest"
 	"lockstep/tui/internal/shell"
-	"lockstep/tui/internal/teatest"
 	"lockstep/tui/player"
 )
 

@@ -24,13 +24,13 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/look"
 	"lockstep/tui/player"
-	"lockstep/tui/uitest"
 )
 
 var (

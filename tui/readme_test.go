@@ -13,10 +13,10 @@ import (
 	"github.com/muesli/termenv"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // A readmePicture is a screen of the command that precedes it in the READMEs.

@@ -5,15 +5,15 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/player"
-	"lockstep/tui/uitest"
 )
 
 // releasedLocks returns a new home with the folder "locks" that release 18805453 wrote.
 func releasedLocks(t *testing.T) Options {
 	opts := freshHome(t)
 	opts.NoQuiz = true
-	if err := os.CopyFS(opts.Locks, os.DirFS("../internal/repotest/compat/testdata/18805453/terminal/locks")); err != nil {
+	if err := os.CopyFS(opts.Locks, os.DirFS("../internal/repotest/stored/testdata/18805453/terminal/locks")); err != nil {
 		t.Fatal(err)
 	}
 	return opts
@@ -70,7 +70,7 @@ func TestReleasedExercisePositionIsResumed(t *testing.T) {
 // releasedProgress returns a new home with a progress file that a release wrote.
 func releasedProgress(t *testing.T, release, name string) Options {
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("../internal/repotest/compat/testdata/"+release+"/terminal")); err != nil {
+	if err := os.CopyFS(dir, os.DirFS("../internal/repotest/stored/testdata/"+release+"/terminal")); err != nil {
 		t.Fatal(err)
 	}
 	opts := freshHome(t)

@@ -4,15 +4,14 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
-	"lockstep/tui/browser"
 	"lockstep/tui/compare"
-	"lockstep/tui/internal/appmsg"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/finale"
+	"lockstep/tui/internal/library"
+	"lockstep/tui/internal/loading"
 	"lockstep/tui/internal/overviewscreen"
-	"lockstep/tui/loading"
 	"lockstep/tui/player"
 )
 
@@ -31,14 +30,14 @@ func (a *App) handleRequest(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		return a.openFinaleBoard(msg), true
 	case coursemap.Library:
 		return a.openLibrary(), true
-	case browser.Play:
+	case library.Play:
 		a.lesson = msg.Lesson
 		return a.play(msg.Rec), true
 	case loading.Done:
 		if l, ok := a.top().(*loading.Model); ok {
 			return a.handleLoaded(l, msg), true
 		}
-	case browser.PlayReal:
+	case library.PlayReal:
 		return a.startReal(msg.Plan), true
 	case startedMsg:
 		if a.top() == screen(msg.screen) {
@@ -56,7 +55,7 @@ func (a *App) handleRequest(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		return a.openComparison(msg.Rec), true
 	case confirm.Request:
 		return a.confirm(msg.Run), true
-	case appmsg.WhatIf:
+	case player.WhatIf:
 		return a.openRepeated(msg), true
 	case compare.Quit:
 		comparison := a.top().(*compare.Model)
@@ -76,11 +75,11 @@ func (a *App) handleRequest(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	case player.Done:
 		a.browser.ShowPaths()
 		return a.pop(), true
-	case browser.OpenChallenge:
+	case library.OpenChallenge:
 		return a.openChallenge(string(msg)), true
-	case browser.OpenShell:
+	case library.OpenShell:
 		return a.openShell(msg.Task, ShellSaver(a.ctx, false)), true
-	case player.Quit, browser.Quit, coursemap.Quit, finale.Quit, overviewscreen.Quit:
+	case player.Quit, library.Quit, coursemap.Quit, finale.Quit, overviewscreen.Quit:
 		return a.back(), true
 	}
 	return nil, false
@@ -92,15 +91,15 @@ func (a *App) isCurrent(msg tea.Msg) bool {
 	switch msg.(type) {
 	case coursemap.Start, coursemap.Shortcut, coursemap.Finale, coursemap.Library, coursemap.Quit:
 		return isActive[*coursemap.Model](a)
-	case browser.Play, browser.PlayReal, browser.OpenChallenge, browser.OpenShell, browser.Quit:
-		return isActive[*browser.Model](a)
+	case library.Play, library.PlayReal, library.OpenChallenge, library.OpenShell, library.Quit:
+		return isActive[*library.Model](a)
 	case player.Continue, player.Compare, player.Done, player.Quit:
 		return isPlayer(a.top())
 	case confirm.Request:
 		return a.mayConfirm()
 	case confirm.Quit, confirm.Step:
 		return isConfirmation(a.top()) && !isPlayer(a.top())
-	case appmsg.WhatIf:
+	case player.WhatIf:
 		return isConfirmation(a.top())
 	case finale.Quit, finale.OpenBoard:
 		return isActive[*finale.Model](a)

@@ -12,12 +12,12 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/progress"
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 var update = flag.Bool("update", false, "regenerate docs/screens.md, the storyboards and the screens of the READMEs")

@@ -8,10 +8,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/progress"
+	"lockstep/internal/realio/userio"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/shell"
-	"lockstep/tui/progress"
-	"lockstep/tui/userio"
 )
 
 // RunShell runs a shell session in the terminal, and closes it on exit. If saved is not nil, it first repeats that

@@ -4,8 +4,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockstep/internal/course/progress"
 	"lockstep/scenarios"
-	"lockstep/tui/progress"
 )
 
 func TestTasksSaveProgress(t *testing.T) {

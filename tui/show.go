@@ -3,7 +3,7 @@ package tui
 import (
 	"context"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
 )

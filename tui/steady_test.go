@@ -12,11 +12,11 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // A client's name follows the sign of its state.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/internal/overviewscreen"
@@ -30,7 +30,7 @@ const leaderCrash = "lesson=queue,set=servers=3,move=254+do+crash+zk3"
 func TestRealStoryboards(t *testing.T) {
 	for _, lesson := range realLessons {
 		t.Run(lesson, func(t *testing.T) {
-			d := startSmall(t, Show(t.Context(), realtraces.OpenRealTrace(t, lesson), 0, freshHome(t)))
+			d := startSmall(t, Show(t.Context(), fixture.OpenRealTrace(t, lesson), 0, freshHome(t)))
 			checkStoryboard(d, "real/"+lesson, "lockstep play "+lesson+" --on real")
 		})
 	}
@@ -39,23 +39,23 @@ func TestRealStoryboards(t *testing.T) {
 	})
 	t.Run("failover", func(t *testing.T) {
 		database := playAsNewUser(t, "failover", "service=database")
-		runs := []*scenarios.Recording{realtraces.OpenRealTrace(t, "failover"), realtraces.OpenRealTrace(t, "failover-zookeeper"), shownRun(database)}
+		runs := []*scenarios.Recording{fixture.OpenRealTrace(t, "failover"), fixture.OpenRealTrace(t, "failover-zookeeper"), shownRun(database)}
 		a := newApp(t.Context(), freshHome(t))
 		a.showRecorded(overviewscreen.Recorded{Runs: runs})
 		checkStoryboard(startSmall(t, a), "real/failover", "lockstep play failover --on real")
 	})
 	t.Run("crash-leader", func(t *testing.T) {
-		checkStoryboard(confirmWith(t, leaderCrash, realtraces.OpenRealTrace(t, "crash-leader")), "real/crash-leader", "lockstep play "+leaderCrash+" # after G and Z")
+		checkStoryboard(confirmWith(t, leaderCrash, fixture.OpenRealTrace(t, "crash-leader")), "real/crash-leader", "lockstep play "+leaderCrash+" # after G and Z")
 	})
 	t.Run("counterexample", func(t *testing.T) {
-		d := startSmall(t, Show(t.Context(), realtraces.OpenRealTrace(t, "counterexample"), 0, freshHome(t)))
+		d := startSmall(t, Show(t.Context(), fixture.OpenRealTrace(t, "counterexample"), 0, freshHome(t)))
 		checkStoryboard(d, "real/counterexample", "lockstep play bug.yaml --on real")
 	})
 }
 
 // compareRecorded opens the comparison of two lessons, whose runs on real servers are recorded ones.
 func compareRecorded(t *testing.T, left, right string) *driver {
-	runs := []*scenarios.Recording{realtraces.OpenRealTrace(t, left), realtraces.OpenRealTrace(t, right)}
+	runs := []*scenarios.Recording{fixture.OpenRealTrace(t, left), fixture.OpenRealTrace(t, right)}
 	record := func(_ context.Context, p *scenarios.Plan, _ func(string)) (*scenarios.Recording, error) {
 		return runs[slices.IndexFunc(runs, func(r *scenarios.Recording) bool { return r.Plan == p })], nil
 	}

@@ -13,10 +13,10 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/repotest/screenlaws"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/compare"
 	"lockstep/tui/player"
-	"lockstep/tui/uitest"
 )
 
 var printedLesson = flag.String("lesson", "", "make TestStoryboards print the screens of a lesson, such as 'orphan fixed=true', or of a trace file")

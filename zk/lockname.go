@@ -1,6 +1,6 @@
 package zk
 
-import "lockstep/internal/protocol/lockname"
+import "lockstep/internal/zookeeper/lockname"
 
 // SequenceNumber returns the sequence number at the end of a znode's name, or "" if there is none.
 func SequenceNumber(name string) string { return lockname.SequenceNumber(name) }

@@ -1,6 +1,4 @@
-package zkversion
-
-import "lockstep/zk"
+package zk
 
 // PersistentWatches tracks the persistent watches that a client has asked for, to tell when ZooKeeper 3.8.0 loses one.
 // It does so if a request on the same path overwrites or removes the entry that the watch is stored in; see
@@ -11,41 +9,41 @@ type PersistentWatches map[persistentWatch]bool
 
 type persistentWatch struct {
 	path string
-	mode zk.AddWatchMode
+	mode AddWatchMode
 }
 
 // Update records a request and its result. It returns the paths on which the request makes ZooKeeper 3.8.0 lose all or
 // part of a persistent watch.
-func (w PersistentWatches) Update(r zk.Request, result zk.Error) (lost []string) {
-	_, isExists := r.(*zk.ExistsRequest)
-	watchesMissingZnode := isExists && result == zk.ErrNoNode
-	if result != zk.OK && !watchesMissingZnode {
+func (w PersistentWatches) Update(r Request, result Error) (lost []string) {
+	_, isExists := r.(*ExistsRequest)
+	watchesMissingZnode := isExists && result == ErrNoNode
+	if result != OK && !watchesMissingZnode {
 		return nil
 	}
 	switch r := r.(type) {
-	case *zk.ExistsRequest:
+	case *ExistsRequest:
 		if r.Watch {
 			return w.needingData(r.Path)
 		}
-	case *zk.GetDataRequest:
+	case *GetDataRequest:
 		if r.Watch {
 			return w.needingData(r.Path)
 		}
-	case *zk.GetChildrenRequest:
+	case *GetChildrenRequest:
 		if r.Watch {
 			return w.needingChildren(r.Path)
 		}
-	case *zk.AddWatchRequest:
+	case *AddWatchRequest:
 		return w.add(r.Path, r.Mode)
-	case *zk.RemoveWatchesRequest:
+	case *RemoveWatchesRequest:
 		return w.remove(r.Path, r.Type)
-	case *zk.SetWatchesRequest:
+	case *SetWatchesRequest:
 		// The server restores these after the one-time watches, so they lose only to each other.
 		for _, path := range r.Persistent {
-			lost = append(lost, w.add(path, zk.WatchPersistent)...)
+			lost = append(lost, w.add(path, WatchPersistent)...)
 		}
 		for _, path := range r.Recursed {
-			lost = append(lost, w.add(path, zk.WatchPersistentRecursive)...)
+			lost = append(lost, w.add(path, WatchPersistentRecursive)...)
 		}
 	}
 	return lost
@@ -53,17 +51,17 @@ func (w PersistentWatches) Update(r zk.Request, result zk.Error) (lost []string)
 
 // needingData returns path if a persistent watch depends on its data entry, as those of both modes do.
 func (w PersistentWatches) needingData(path string) []string {
-	return w.having(path, zk.WatchPersistent, zk.WatchPersistentRecursive)
+	return w.having(path, WatchPersistent, WatchPersistentRecursive)
 }
 
 // needingChildren returns path if a persistent watch depends on its child entry. A recursive watch does not, because it
 // reports the events of the children themselves.
 func (w PersistentWatches) needingChildren(path string) []string {
-	return w.having(path, zk.WatchPersistent)
+	return w.having(path, WatchPersistent)
 }
 
 // having returns path if it has a watch of one of the modes, and nil otherwise.
-func (w PersistentWatches) having(path string, modes ...zk.AddWatchMode) []string {
+func (w PersistentWatches) having(path string, modes ...AddWatchMode) []string {
 	for _, mode := range modes {
 		if w[persistentWatch{path, mode}] {
 			return []string{path}
@@ -72,23 +70,23 @@ func (w PersistentWatches) having(path string, modes ...zk.AddWatchMode) []strin
 	return nil
 }
 
-func (w PersistentWatches) add(path string, mode zk.AddWatchMode) (lost []string) {
+func (w PersistentWatches) add(path string, mode AddWatchMode) (lost []string) {
 	w[persistentWatch{path, mode}] = true
-	if mode == zk.WatchPersistent {
-		return w.having(path, zk.WatchPersistentRecursive)
+	if mode == WatchPersistent {
+		return w.having(path, WatchPersistentRecursive)
 	}
-	return w.having(path, zk.WatchPersistent)
+	return w.having(path, WatchPersistent)
 }
 
-func (w PersistentWatches) remove(path string, t zk.WatcherType) (lost []string) {
+func (w PersistentWatches) remove(path string, t WatcherType) (lost []string) {
 	switch t {
-	case zk.WatcherData:
+	case WatcherData:
 		return w.needingData(path)
-	case zk.WatcherChildren:
+	case WatcherChildren:
 		return w.needingChildren(path)
-	case zk.WatcherAny:
-		delete(w, persistentWatch{path, zk.WatchPersistent})
-		delete(w, persistentWatch{path, zk.WatchPersistentRecursive})
+	case WatcherAny:
+		delete(w, persistentWatch{path, WatchPersistent})
+		delete(w, persistentWatch{path, WatchPersistentRecursive})
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-package zkversion_test
+package zk_test
 
 import (
 	"fmt"
@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 )
 
@@ -18,7 +17,7 @@ func (l *eventLog) Expiring(int64)            {}
 
 // eventsAfter sends requests to a new server with the znode /w, and returns the paths reported as lost. It then uses
 // up any one-time watches, and returns the events of further changes at and below /w.
-func eventsAfter(v zkversion.Version, requests ...zk.Request) (events eventLog, lost []string) {
+func eventsAfter(v zk.Version, requests ...zk.Request) (events eventLog, lost []string) {
 	core := zkcore.New(zkcore.Options{Version: v})
 	session, _ := core.Connect(0, &zk.ConnectRequest{})
 	send := func(r zk.Request) zk.Error {
@@ -26,7 +25,7 @@ func eventsAfter(v zkversion.Version, requests ...zk.Request) (events eventLog, 
 		return header.Err
 	}
 	send(zk.NewCreate("/w", nil, zk.Persistent, nil, 0))
-	watches := zkversion.PersistentWatches{}
+	watches := zk.PersistentWatches{}
 	for _, r := range requests {
 		lost = append(lost, watches.Update(r, send(r))...)
 	}
@@ -62,8 +61,8 @@ func TestLossMatchesCore(t *testing.T) {
 		add := &zk.AddWatchRequest{Path: "/w", Mode: mode}
 		for _, r := range requests {
 			for _, order := range [][]zk.Request{{add, r}, {r, add}} {
-				old, lost := eventsAfter(zkversion.V380, order...)
-				kept, _ := eventsAfter(zkversion.V39, order...)
+				old, lost := eventsAfter(zk.V380, order...)
+				kept, _ := eventsAfter(zk.V39, order...)
 				if differ := !slices.Equal(old, kept); differ != (len(lost) > 0) {
 					t.Errorf("%#v, %#v: lost %q, but 3.8.0 delivers %q and 3.9 %q", order[0], order[1], lost, old, kept)
 				}
@@ -77,7 +76,7 @@ func TestParse(t *testing.T) {
 		"3.8": "3.8.0", "3.8.0": "3.8.0", "3.9": "3.9", "3.9.3": "3.9",
 		"": "error", "3": "error", "3.8.4": "error", "3.90": "error", "v3.9": "error", "localhost:2181": "error",
 	} {
-		v, err := zkversion.ParseVersion(text)
+		v, err := zk.ParseVersion(text)
 		got := fmt.Sprint(v)
 		if err != nil {
 			got = "error"

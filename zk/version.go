@@ -1,10 +1,11 @@
-// Package zkversion names the ZooKeeper versions that Lockstep models, and the rules in which they differ.
+package zk
+
+import "errors"
+
+// This file names the ZooKeeper versions that Lockstep models, and the rules in which they differ.
 //
 // Code asks for a rule, such as [Version.KeepsWatchModes], and never compares versions. The comment of each rule names
 // the issue that changed it, which is at https://issues.apache.org/jira/browse/ followed by its key.
-package zkversion
-
-import "errors"
 
 // A Version is a modelled version of the ZooKeeper server. The zero value is the default.
 type Version uint8

@@ -1,6 +1,4 @@
-package zkversion
-
-import "lockstep/zk"
+package zk
 
 // KeepsWatchModes reports whether a session's one-time, persistent and recursive watches on one path are independent
 // (ZOOKEEPER-4466). Otherwise they share an entry, and the latest request sets its mode.
@@ -24,8 +22,8 @@ func (v Version) HasPersistentWatcherTypes() bool { return v >= V39 }
 
 // The watcher types of [Version.HasPersistentWatcherTypes].
 const (
-	WatcherPersistent          zk.WatcherType = 4
-	WatcherPersistentRecursive zk.WatcherType = 5
+	WatcherPersistent          WatcherType = 4
+	WatcherPersistentRecursive WatcherType = 5
 )
 
 // EventsHaveZxid reports whether a watch event carries the zxid of the transaction that fired it (ZOOKEEPER-4655). The

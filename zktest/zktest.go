@@ -24,9 +24,9 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/zkversion"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/trace/fault"
+	"lockstep/zk"
 )
 
 // Server is an in-memory ZooKeeper server. Create one with [Start].
@@ -58,13 +58,13 @@ func StartVersion(t testing.TB, version string) *Server {
 // StartWith is like [Start], but takes options. An unknown version fails the test.
 func StartWith(t testing.TB, o Options) *Server {
 	t.Helper()
-	o.Version = cmp.Or(o.Version, zkversion.V380.String())
+	o.Version = cmp.Or(o.Version, zk.V380.String())
 	return start(t, o)
 }
 
 func start(t testing.TB, o Options) *Server {
 	t.Helper()
-	version, err := zkversion.ParseVersion(o.Version)
+	version, err := zk.ParseVersion(o.Version)
 	if err != nil {
 		t.Fatalf("zktest: ZooKeeper version %q: %v", o.Version, err)
 	}

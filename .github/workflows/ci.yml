@@ -72,7 +72,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26' # its latest patch release; go.mod names the earliest
-      - run: go generate ./page
+      - run: go generate ./internal/page
       - run: go install ./cmd/lockstep
       - run: lockstep run queue
       - run: lockstep compare herd queue

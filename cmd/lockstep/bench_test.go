@@ -14,7 +14,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 )
 

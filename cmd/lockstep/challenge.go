@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"slices"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 )
 

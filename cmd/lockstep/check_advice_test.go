@@ -13,8 +13,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"lockstep/check"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
@@ -152,7 +151,7 @@ func adviceSubjects(t *testing.T) map[string][]string {
 	for _, name := range scenarios.LockNames() {
 		all[name] = []string{name, "--clients", *adviceClients}
 	}
-	for _, pattern := range []string{"testdata/*/*.star", "../../check/testdata/*/*.star"} {
+	for _, pattern := range []string{"testdata/*/*.star", "../../internal/check/testdata/*/*.star"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)
@@ -168,7 +167,7 @@ func adviceSubjects(t *testing.T) map[string][]string {
 func TestAdviceWorks(t *testing.T) {
 	tier.Slow(t)
 	subjects := adviceSubjects(t)
-	for _, name := range sample.Sample(t, 6, slices.Sorted(maps.Keys(subjects)), "advice") {
+	for _, name := range tier.Sample(t, 6, slices.Sorted(maps.Keys(subjects)), "advice") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := &adviceFollower{T: t, done: map[string]printedCheck{}}
@@ -214,7 +213,7 @@ func TestLargeSearchIsOfferedBoundsThatFinish(t *testing.T) {
 
 // This lock's list of tries grows without end, so every limit on memory stops its search.
 func TestMemoryLimitLeadsToNoLargerOne(t *testing.T) {
-	out := string(runCheck(t, strings.Fields("../../check/testdata/piles/variable.star --clients 2 --crash 1 --memory 2 --runs 1")...))
+	out := string(runCheck(t, strings.Fields("../../internal/check/testdata/piles/variable.star --clients 2 --crash 1 --memory 2 --runs 1")...))
 	if !strings.Contains(out, "memory limit of 2 MB") || strings.Contains(out, "\nNext:") {
 		t.Errorf("want the limit as the reason, and no next command, got\n%s", out)
 	}

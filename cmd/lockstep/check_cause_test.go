@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -140,7 +140,7 @@ func TestExerciseDoesNotGiveTheFixAway(t *testing.T) {
 }
 
 func TestSymptomsWithoutACause(t *testing.T) {
-	const cases = "../../check/testdata/cases/"
+	const cases = "../../internal/check/testdata/cases/"
 	for _, args := range []string{
 		"queue --expiry 1",
 		"queue --delete 1",

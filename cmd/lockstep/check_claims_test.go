@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -138,7 +138,7 @@ func TestUnknownCauseShowsLastLines(t *testing.T) {
 		unexplainedLocks + "renewal-stops.star --lost-request 1 --hold 30s":             {cause.LastRequest, "eval, EXTEND"},
 
 		"table --crash 1": {cause.LastRequest, "sql"},
-		"../../check/testdata/verdicts/10-in-order.star --clients 2": {cause.LastRequest, "attempt(set,"}, // in a file that it loads
+		"../../internal/check/testdata/verdicts/10-in-order.star --clients 2": {cause.LastRequest, "attempt(set,"}, // in a file that it loads
 	} {
 		report := checkJSON[check.Report](t, orOneCrash(strings.Fields(args+" --runs 2")...)...)
 		matches := func(w cause.Whereabouts) bool { return w.Did == want.did && strings.Contains(w.Code, want.code) }

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )

@@ -15,16 +15,16 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/cells"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/termtext"
 	"lockstep/internal/text/textfile"
-	"lockstep/lock"
-	"lockstep/mistake"
 	"lockstep/scenarios"
 )
 
@@ -187,7 +187,7 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 	}()
 	out, err = check.Exercise(ctx, p, limits)
 	switch {
-	case errors.Is(err, lock.ErrInvalidCode):
+	case errors.Is(err, recipe.ErrInvalidCode):
 		return invalid(err)
 	case err != nil:
 		return grade{File: file, Grade: "inconclusive", Reason: err.Error(), status: check.Inconclusive}
@@ -235,7 +235,7 @@ func loadAnswer(task *scenarios.Plan, file string) (*scenarios.Plan, error) {
 	}
 	// The name goes into the scenario's text, and must not hide a built-in recipe that the answer loads.
 	name := filepath.Base(file)
-	if _, err := lock.Library(name); err == nil || !plainRecipeName.MatchString(name) {
+	if _, err := recipe.Library(name); err == nil || !plainRecipeName.MatchString(name) {
 		name = "answer.star"
 	}
 	p, err := task.WithScript(name, textfile.Decode(string(code)))

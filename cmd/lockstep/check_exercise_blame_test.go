@@ -5,18 +5,18 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/check"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // shownCause returns what the terminal and the pages show below the headline of an answer's verdict.
 func shownCause(t *testing.T, lesson, code string) string {
 	t.Helper()
-	p, err := runtest.LessonPlan(t, lesson).WithScript("answer.star", code)
+	p, err := fixture.LessonPlan(t, lesson).WithScript("answer.star", code)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,12 +24,12 @@ func shownCause(t *testing.T, lesson, code string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	end := told.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
+	end := walkthrough.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
 	return end.Judge(check.Exercise(t.Context(), p, check.Options{})).Cause
 }
 
 func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
-	markInLoop := applyEdits(t, runtest.LessonPlan(t, "orphan").Starter(), []string{
+	markInLoop := applyEdits(t, fixture.LessonPlan(t, "orphan").Starter(), []string{
 		`my.place = create("lock-",`, "p = \"lock-\" + unique() + \"-\"\n    my.place = find(p) or create(p,"})
 	for _, test := range []struct {
 		name  string
@@ -58,7 +58,7 @@ func TestVerdictSaysWhyAPassedStageFails(t *testing.T) {
 		"zxid-low32":              "tries harder runs",
 		"plain-delete":            "", // it fails the stage itself
 	} {
-		file := "../../check/testdata/exercises/harden.wrong-" + answer + ".star"
+		file := "../../internal/check/testdata/exercises/harden.wrong-" + answer + ".star"
 		code, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

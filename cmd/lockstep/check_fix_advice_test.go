@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 )
 
 // adviceSample returns the text of a lock in testdata/advice, after some edits.

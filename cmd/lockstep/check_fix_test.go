@@ -12,8 +12,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"

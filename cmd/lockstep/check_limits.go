@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 )
 

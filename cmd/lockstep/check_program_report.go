@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
+	"lockstep/internal/program"
 	"lockstep/internal/text/cells"
 )
 

@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/program"
 	"lockstep/internal/text/cells"
-	"lockstep/trace/story"
 )
 
 // positionColumn is where the position of a request starts, unless the request is too long.

@@ -10,14 +10,14 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 	"lockstep/tui"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 )
 
 // surveyReport is the JSON report of a survey. Its embedded report describes the first case with the survey's verdict, or for a

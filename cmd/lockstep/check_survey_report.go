@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/cells"
 )

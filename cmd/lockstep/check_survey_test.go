@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -161,7 +161,7 @@ func TestSurveyCombinesFaultsWithAShortTimeout(t *testing.T) {
 }
 
 func TestSurveyDropsAnUnsupportedRetry(t *testing.T) {
-	out := runCheck(t, surveyArgs("../../check/testdata/exercises/given-up.inconclusive-stop.star --clients 2 --rounds 1")...)
+	out := runCheck(t, surveyArgs("../../internal/check/testdata/exercises/given-up.inconclusive-stop.star --clients 2 --rounds 1")...)
 	if !regexp.MustCompile(`(?s)\ntimeout +PASS.*\nRetry:.*stop\(\)`).Match(out) {
 		t.Errorf("want a pass, and the reason for no retry, in\n%s", out)
 	}
@@ -169,7 +169,7 @@ func TestSurveyDropsAnUnsupportedRetry(t *testing.T) {
 
 func TestSurveyRowsNameWhatGrows(t *testing.T) {
 	tier.Slow(t)
-	out := runCheck(t, surveyArgs("../../check/testdata/piles/spare-places.star --clients 2 --rounds 1")...)
+	out := runCheck(t, surveyArgs("../../internal/check/testdata/piles/spare-places.star --clients 2 --rounds 1")...)
 	if !regexp.MustCompile(`\nno-faults +INCONCLUSIVE.*\n.*/lock/q-N(.*\n)+crash +INCONCLUSIVE +as for no-faults`).Match(out) {
 		t.Errorf("want the znodes in the row, got\n%s", out)
 	}

@@ -8,15 +8,15 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 )
 
-// TestCheckCorpusVerdicts runs every row of the tables in check/testdata: arguments, acceptable verdicts and a reason.
+// TestCheckCorpusVerdicts runs every row of the tables in internal/check/testdata: arguments, acceptable verdicts and a reason.
 // The name of a use stands for a failure in that use, after the main search has found none.
 func TestCheckCorpusVerdicts(t *testing.T) {
 	tier.Slow(t)
-	tables, _ := filepath.Glob("../../check/testdata/*/EXPECTED.tsv")
+	tables, _ := filepath.Glob("../../internal/check/testdata/*/EXPECTED.tsv")
 	rows := 0
 	for _, table := range tables {
 		text, err := os.ReadFile(table)
@@ -50,7 +50,7 @@ func TestCheckCorpusVerdicts(t *testing.T) {
 }
 
 func TestAllFaultsObeysExplicitBounds(t *testing.T) {
-	const dir = "../../check/testdata/bounds/"
+	const dir = "../../internal/check/testdata/bounds/"
 	for _, test := range []struct {
 		args, name string
 		want       bool

@@ -9,9 +9,8 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/realio/zkclient"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/scenarios"
 	"lockstep/zk"
 )
@@ -49,7 +48,7 @@ func TestRecordingSurvivesSIGKILL(t *testing.T) {
 	defer proxy.Process.Kill()
 	for n := 1; n <= 2; n++ {
 		openSession(t, addr)
-		waittest.Eventually(t, fmt.Sprintf("checkpoints that contain client %d", n), func() bool {
+		tier.Eventually(t, fmt.Sprintf("checkpoints that contain client %d", n), func() bool {
 			return recordedClients(proxied) >= n && recordedClients(served) >= n
 		})
 	}

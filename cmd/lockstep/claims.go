@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/course/claims"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/reflow"
-	"lockstep/scenarios/claims"
 )
 
 func newClaimsCmd() *cobra.Command {

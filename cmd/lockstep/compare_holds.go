@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -18,7 +18,7 @@ import (
 // isLock reports whether an argument names a lock, and not a scenario.
 func (c *comparer) isLock(name string) bool {
 	if scenarios.IsPath(name) {
-		return lock.IsScript(name)
+		return recipe.IsScript(name)
 	}
 	_, err := scenarios.FindLock(name)
 	return err == nil && !course.IsLesson(c.scenarios[name])

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/mistake"
-	"lockstep/scenarios/matrix"
+	"lockstep/internal/course/matrix"
+	"lockstep/internal/text/mistake"
 )
 
 // checkMatrixFormat returns an error unless the fault matrix can be printed in the given format.

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // A new user finishes every item of the course in a terminal, and restarts the program after each chapter.

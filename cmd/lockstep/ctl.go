@@ -11,10 +11,10 @@ import (
 
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/internal/backend"
+	"lockstep/internal/backend/remote"
 	"lockstep/internal/i18n"
-	"lockstep/internal/realio/zkclient"
-	"lockstep/mistake"
-	"lockstep/realzk/ensemble/remote"
+	"lockstep/internal/text/mistake"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace/fault"
 )
 

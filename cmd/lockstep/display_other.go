@@ -1,6 +1,6 @@
 //go:build !windows
 
-package locale
+package main
 
 // displayLanguage returns "", because these systems state their language in the environment.
 func displayLanguage() string { return "" }

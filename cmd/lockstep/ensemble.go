@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
+	"lockstep/internal/backend/remote"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
-	"lockstep/realzk/ensemble/remote"
+	"lockstep/internal/text/mistake"
 )
 
 func newEnsembleCmd() *cobra.Command {

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
-	"lockstep/realzk/ensemble/remote"
+	"lockstep/internal/backend/remote"
 )
 
 // startFlags holds the flags of the "ensemble start" command.

@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
+	"lockstep/internal/backend/remote"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/reflow"
-	"lockstep/realzk/ensemble/remote"
 )
 
 func newEnsembleStatusCmd() *cobra.Command {

@@ -14,10 +14,9 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"lockstep/internal/backend/remote"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
-	"lockstep/realzk/ensemble/remote"
 )
 
 // TestEnsembleScripts runs the scripts in testdata/ensemble. Those in the "real" subdirectory start real servers.
@@ -63,7 +62,7 @@ func stopAll(env *testscript.Env) {
 
 // waitStarted implements the script command "up NAME", which waits until an ensemble has started.
 func waitStarted(t *testing.T, ts *testscript.TestScript, name string) {
-	started := waittest.Poll(func() bool {
+	started := tier.Poll(func() bool {
 		return ts.Exec("lockstep", "ensemble", "status", "--name", name, "--format", "json") == nil &&
 			strings.Contains(ts.ReadFile("stdout"), `"connect": "zk://`)
 	})
@@ -90,7 +89,7 @@ func waitRemoved(t *testing.T, ts *testscript.TestScript, statusFile string) {
 	for _, server := range s.Servers {
 		pids = append(pids, server.PID)
 	}
-	removed := waittest.Poll(func() bool {
+	removed := tier.Poll(func() bool {
 		for _, pid := range pids {
 			if !errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
 				return false

@@ -14,9 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/page"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/page"
 )
 
 var (

@@ -11,7 +11,7 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/presentation/parts"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/scenarios"
 )
 
@@ -48,7 +48,7 @@ func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 func TestFinaleAgreesOnRealServers(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	const answers, others = "../../check/testdata/exercises/harden.", "../../internal/presentation/parts/testdata/"
+	const answers, others = "../../internal/check/testdata/exercises/harden.", "../../internal/presentation/parts/testdata/"
 	for file, fourth := range map[string]string{
 		answers + "right-mark-in-data.star":            "write rejected",
 		answers + "right-counter-after-acquiring.star": "write rejected",

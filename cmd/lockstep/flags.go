@@ -11,7 +11,7 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 )
 

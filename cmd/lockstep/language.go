@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/cmd/lockstep/internal/locale"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/helptext"
 	"lockstep/internal/text/reflow"
@@ -60,9 +59,9 @@ func printsForPrograms(cmd *cobra.Command) bool {
 func chosenLanguage(root *cobra.Command) (string, error) {
 	flag := root.PersistentFlags().Lookup("lang")
 	if !flag.Changed {
-		return locale.SystemLanguage(os.Getenv), nil
+		return SystemLanguage(os.Getenv), nil
 	}
-	tag, err := locale.ParseLanguage(flag.Value.String())
+	tag, err := ParseLanguage(flag.Value.String())
 	if err != nil {
 		return "", fmt.Errorf("--lang: %w", err)
 	}
@@ -72,7 +71,7 @@ func chosenLanguage(root *cobra.Command) (string, error) {
 // errorLanguage returns the language for the error that ends a command. It reads the arguments itself, because parsing
 // stops at the first invalid flag, which may precede --lang. Unlike the output, the error is translated in every format.
 func errorLanguage(args []string) string {
-	language := locale.SystemLanguage(os.Getenv)
+	language := SystemLanguage(os.Getenv)
 	for i, arg := range args {
 		value, hasValue := strings.CutPrefix(arg, "--lang=")
 		switch {
@@ -83,7 +82,7 @@ func errorLanguage(args []string) string {
 		case !hasValue:
 			continue
 		}
-		if tag, err := locale.ParseLanguage(value); err == nil {
+		if tag, err := ParseLanguage(value); err == nil {
 			language = tag
 		}
 	}

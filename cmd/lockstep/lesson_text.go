@@ -7,9 +7,9 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/prose"
 	"lockstep/internal/text/reflow"
-	"lockstep/tui/look"
-	"lockstep/tui/prose"
 )
 
 var listItem = regexp.MustCompile(`^(?:•|\d+\.) `)

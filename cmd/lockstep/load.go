@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/course/claims"
+	"lockstep/internal/realio/userio"
 	"lockstep/scenarios"
-	"lockstep/scenarios/claims"
-	"lockstep/tui/userio"
 )
 
 // loadScenario reads a scenario. The name may be a lesson, the path of a file or pipe, or "-" for standard input.

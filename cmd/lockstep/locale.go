@@ -1,6 +1,4 @@
-// Package locale chooses the display language. It is separate from i18n to keep the tables of golang.org/x/text out of
-// the browser simulator. It is intended for Lockstep's own use.
-package locale
+package main
 
 import (
 	"cmp"
@@ -12,6 +10,9 @@ import (
 
 	"lockstep/internal/i18n"
 )
+
+// This file chooses the display language. It is not in package i18n, to keep the tables of golang.org/x/text out of
+// the browser simulator.
 
 // ParseLanguage returns the available language that a tag or locale name selects, such as "zh" for "zh_CN.UTF-8".
 func ParseLanguage(name string) (string, error) {

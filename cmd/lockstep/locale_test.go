@@ -1,4 +1,4 @@
-package locale
+package main
 
 import "testing"
 

@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/capture"
-	"lockstep/internal/realio/zkclient"
 	"lockstep/internal/text/reflow"
-	"lockstep/realzk/stuck"
+	"lockstep/internal/zookeeper/stuck"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 

@@ -16,9 +16,9 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
-	"lockstep/tui/userio"
 )
 
 func main() {

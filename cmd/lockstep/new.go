@@ -10,13 +10,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/cmd/lockstep/internal/program"
 	"lockstep/internal/i18n"
+	"lockstep/internal/program"
+	"lockstep/internal/realio/userio"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/lock"
-	"lockstep/mistake"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
 )
 
 func newNewCmd() *cobra.Command {
@@ -91,7 +91,7 @@ func createFromTemplate(cmd *cobra.Command, from, name string) error {
 		}
 	}
 	cmd.Printf("%s\n\n", i18n.Display.T("new.created", "recipe", files[0], "scenario", files[1]))
-	recipe, err := lock.Parse(lock.Source{File: files[0], Text: script}, lock.Library)
+	recipe, err := recipe.Parse(recipe.Source{File: files[0], Text: script}, recipe.Library)
 	exercise, isExercise := findExercise(from)
 	if isExercise {
 		printExercise(cmd, from, exercise, files[0])

@@ -12,11 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/cmd/lockstep/internal/program"
 	"lockstep/internal/i18n"
+	"lockstep/internal/program"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/reflow"
-	"lockstep/tui/userio"
 )
 
 // createProgram implements "new --for". It writes nothing if one of the files exists.

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/cmd/lockstep/internal/program"
+	"lockstep/internal/program"
 	"lockstep/internal/repotest/tier"
 )
 

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"lockstep/internal/presentation/largerun"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/scenarios"
 )
 
@@ -25,7 +25,7 @@ func (f *runFlags) openRun(cmd *cobra.Command, name string) (*scenarios.Recordin
 	}
 	report, done := recordingProgress(nil, 0)
 	wasSimulated := !isSavedRun(name) || scenarios.IsLink(name)
-	if wasSimulated && rec.Trace.Len() >= largerun.LargeRunEvents { // the user has been warned
+	if wasSimulated && rec.Trace.Len() >= caveat.LargeRunEvents { // the user has been warned
 		report, done = eventProgress()
 	}
 	rec, err = rec.WithOtherLock(cmd.Context(), cmd.Flag(lockFlag).Value.String(), report)

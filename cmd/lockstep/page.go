@@ -14,9 +14,9 @@ import (
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/page"
+	"lockstep/internal/page"
+	"lockstep/internal/realio/userio"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
 )
 
 func newPageCmd() *cobra.Command {
@@ -33,7 +33,7 @@ lock recipe (.star), a saved run (.trace), or a link.
 
 With --playground, readers can also inject faults, change parameters and edit
 the lock's code. This needs the browser simulator. To include it, run
-"go generate ./page" in Lockstep's source before you build.
+"go generate ./internal/page" in Lockstep's source before you build.
 
 "page shell" exports the interactive shell, and "page shell TASK" a guided task.
 The page of a simulated shell session continues it. These need the simulator too.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockstep/page"
+	"lockstep/internal/page"
 	"lockstep/scenarios"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
 )
 
 func TestSiteWithoutSimulator(t *testing.T) {
@@ -26,7 +26,7 @@ func TestSiteWithoutSimulator(t *testing.T) {
 		err := root.ExecuteContext(ctx)
 		return stderr.String(), err
 	}
-	if stderr, _ := export(); !strings.Contains(stderr, "lack 20 of the course's 30 items") || !strings.Contains(stderr, "go generate ./page") {
+	if stderr, _ := export(); !strings.Contains(stderr, "lack 20 of the course's 30 items") || !strings.Contains(stderr, "go generate ./internal/page") {
 		t.Errorf("no warning in %q", stderr)
 	}
 	if _, err := export("--playground"); !errors.Is(err, page.ErrNoSimulator) {

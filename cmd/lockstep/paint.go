@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/charmbracelet/lipgloss"
 
-	"lockstep/trace/story"
-	"lockstep/tui/look"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 )
 
 // A painter colors lines if the output is a terminal that supports it. Colour is never the only indication of meaning.

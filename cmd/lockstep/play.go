@@ -12,13 +12,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/export"
-	"lockstep/cmd/lockstep/internal/termprobe"
 	"lockstep/internal/backend"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/scenarios"
 	"lockstep/tui"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
 )
 
 // screenFlags holds the flags of the commands that use the full-screen UI.
@@ -51,7 +50,7 @@ func (f *screenFlags) register(cmd *cobra.Command) {
 
 // look returns the symbols and colors that the flags choose, or else those that suit the terminal.
 func (f *screenFlags) look(cmd *cobra.Command) *look.Look {
-	terminal, traits := tui.Terminal(), termprobe.ProbeTerminal()
+	terminal, traits := tui.Terminal(), ProbeTerminal()
 	ascii := f.ascii
 	if !cmd.Flags().Changed("ascii") {
 		ascii = tui.NeedsASCII(os.Getenv) || traits.WideLines

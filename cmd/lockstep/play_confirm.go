@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/scenarios"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 )
 
 var challengeWinArgs = []string{"challenge", "persistent", "c1.request", "c1.crash", "c2.request", "c2.request"}

@@ -10,8 +10,8 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/presentation/scene/overview"
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis/cluster"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/tui"
@@ -30,7 +30,7 @@ func comparedServices(plan *scenarios.Plan, set []string, target *backend.Target
 		return nil
 	}
 	plans := slices.Insert(others, 0, plan)
-	services := map[lock.Service]bool{}
+	services := map[recipe.Service]bool{}
 	for _, p := range plans {
 		services[p.Recipe.On] = true
 	}
@@ -56,7 +56,7 @@ func checkRunnable(p *scenarios.Plan, target *backend.Target) error {
 		_, err := ensemble.Find()
 		return err
 	}
-	return rediscluster.CheckInstalled()
+	return cluster.CheckInstalled()
 }
 
 // playOverview shows the overview of plans. It simulates those that cannot run on real servers.

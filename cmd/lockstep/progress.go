@@ -10,12 +10,12 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"lockstep/internal/presentation/largerun"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
 
 // record runs a plan in the simulator and keeps all of its events.
@@ -32,19 +32,19 @@ func eventProgress() (report func(events int), done func()) {
 }
 
 // recordingProgress is like [eventProgress], for a run that keeps its events. It also warns once, even without a terminal, if the
-// run turns out to be large. Its arguments are those of [largerun.LargeRunWarning].
+// run turns out to be large. Its arguments are those of [caveat.LargeRunWarning].
 func recordingProgress(plan *scenarios.Plan, seed uint64) (report func(events int), done func()) {
 	show, erase := eventProgress()
 	warn := sync.OnceFunc(func() {
 		erase()
-		text, command := largerun.LargeRunWarning(plan, seed)
+		text, command := caveat.LargeRunWarning(plan, seed)
 		fmt.Fprintln(reflow.Stderr, "lockstep:", text)
 		if command != "" {
 			fmt.Fprintln(termtext.Stderr, "  "+termtext.EscapeLine(command)) // not wrapped, so that it can be copied
 		}
 	})
 	report = func(events int) {
-		if events >= largerun.LargeRunEvents {
+		if events >= caveat.LargeRunEvents {
 			warn()
 		}
 		show(events)

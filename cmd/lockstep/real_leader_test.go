@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 )
 
@@ -18,7 +18,7 @@ import (
 func TestRealLeaderExpiresSession(t *testing.T) {
 	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: time.Second})
-	leader, err := e.Leader(waittest.WaitContext(t))
+	leader, err := e.Leader(tier.WaitContext(t))
 	if err != nil {
 		t.Fatal(err)
 	}

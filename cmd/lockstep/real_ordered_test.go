@@ -16,9 +16,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/cmd/lockstep/internal/export"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/check"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 )

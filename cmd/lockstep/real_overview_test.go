@@ -5,7 +5,7 @@ package main
 import (
 	"testing"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 )
 
 func TestOverviewOnRealServers(t *testing.T) {

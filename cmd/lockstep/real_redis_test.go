@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 )
 
 // processesIn returns the /proc directories of the processes whose working directory or arguments contain dir. The
@@ -36,13 +36,13 @@ func TestRedisCleanupOnSignal(t *testing.T) {
 				t.Parallel()
 				dir, env := privateTempDir(t)
 				term := startTerminal(t, env, "run", "redis-failover", "--on", "real")
-				waittest.Eventually(t, "the processes to start", func() bool { return len(processesIn(dir)) >= started })
+				tier.Eventually(t, "the processes to start", func() bool { return len(processesIn(dir)) >= started })
 				term.cmd.Process.Signal(signal)
 				if signal == syscall.SIGINT {
 					term.expectExit(130)
 				} else {
 					term.waitExit()
-					waittest.Eventually(t, "the processes to exit", func() bool { return len(processesIn(dir)) == 0 })
+					tier.Eventually(t, "the processes to exit", func() bool { return len(processesIn(dir)) == 0 })
 				}
 				if left := processesIn(dir); len(left) > 0 {
 					t.Errorf("still running: %v", left)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 )
 
 // privateTempDir returns a new directory and the environment that makes the program use it for temporary files.

@@ -8,7 +8,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/capture"
 	"lockstep/internal/i18n"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk"
 )
 

@@ -7,11 +7,11 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // hasLesson reports whether a lesson explains the run, so that the summary need not recount it.

@@ -6,8 +6,8 @@ import (
 
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // Both formats can draw each step of each edition of each lesson.

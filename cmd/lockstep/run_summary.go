@@ -7,18 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/backend"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/parts"
-	"lockstep/internal/presentation/parts/partsview"
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/reflow"
-	"lockstep/lock"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 var runText = i18n.Area("run")
@@ -123,7 +122,7 @@ func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
 	width := reflow.Stdout.Width(80) - len("  ")
 	l := newPainter().look
 	table := parts.NewTable(columns...).Advise(p, invocation())
-	s.indented(partsview.TerminalLines(table, l, width, partsview.AllReasons)...)
+	s.indented(parts.TerminalLines(table, l, width, parts.AllReasons)...)
 	s.indented(append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command)...)
 }
 
@@ -151,7 +150,7 @@ func (s *summary) expectationLines(p *scenarios.Plan, r *scenarios.Result) (line
 			lines = append(lines, paint.good("✓")+" "+e.Text)
 		case isListed(p, r, e):
 			line := paint.bad("✗") + " " + runText.T("failed", "expectation", e.Text, "value", i18n.Observed(e.Got))
-			if !lock.IsScript(p.Scenario.File) { // a bare recipe runs in a generated scenario, which has no source lines
+			if !recipe.IsScript(p.Scenario.File) { // a bare recipe runs in a generated scenario, which has no source lines
 				line += fmt.Sprintf("  (%s:%d)", i18n.Diagnostic(p.Scenario.Location()), e.Line)
 			}
 			lines = append(lines, line)

@@ -8,10 +8,10 @@ import (
 	"io"
 	"slices"
 
-	"lockstep/internal/annotation/stepmark"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // A transcript prints the events of a trace, which may still be growing. It uses color if the output is a terminal.
@@ -72,7 +72,7 @@ func isKeyEvent(t *trace.Trace, event int) bool {
 // isQuestion reports whether an event asks a quiz question, which only --step can take an answer to. A "say" step may start
 // with the same mark.
 func (p *transcript) isQuestion(e *trace.Event) bool {
-	hasMark := e.Kind == trace.Say && stepmark.Question.Marks(e.Text)
+	hasMark := e.Kind == trace.Say && label.Question.Marks(e.Text)
 	return hasMark && !says(p.script, e.Text)
 }
 

@@ -14,9 +14,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/textfile"
-	"lockstep/tui/userio"
+	"lockstep/internal/zookeeper/zkclient"
 )
 
 const authEnvVar = "LOCKSTEP_ZK_AUTH"

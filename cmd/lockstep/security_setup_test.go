@@ -22,8 +22,8 @@ import (
 	"time"
 
 	"lockstep/internal/realio/supervise"
-	"lockstep/internal/realio/zkclient"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )

@@ -16,9 +16,8 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/realio/zkclient"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 
@@ -194,7 +193,7 @@ func (c *credentials) checkSweeper(t *testing.T, admin *zkclient.Session, target
 	}
 	defer cmd.Wait()
 	defer cmd.Process.Kill()
-	waittest.Eventually(t, "the run to create its znode", func() bool { return runs() == 1 })
+	tier.Eventually(t, "the run to create its znode", func() bool { return runs() == 1 })
 	processes, _ := filepath.Glob("/proc/[0-9]*/cmdline") // empty on systems without /proc
 	sweepers := 0
 	for _, p := range processes {
@@ -207,7 +206,7 @@ func (c *credentials) checkSweeper(t *testing.T, admin *zkclient.Session, target
 		t.Error("found no sweeper")
 	}
 	cmd.Process.Signal(syscall.SIGKILL)
-	waittest.Eventually(t, "the sweeper to delete the run's znode", func() bool { return runs() == 0 })
+	tier.Eventually(t, "the sweeper to delete the run's znode", func() bool { return runs() == 0 })
 }
 
 func TestDigestACL(t *testing.T) {
@@ -256,7 +255,7 @@ func TestLocksWithBothPorts(t *testing.T) {
 	c.run(t, "locks "+plain+flags, 0, "/app/orders")
 	c.checkRejected(t, secure, "--tls-ca ca.pem", "asked for a client certificate", "locks") // TLS 1.2 in ZooKeeper 3.8
 	holder.Disconnect()
-	waittest.Eventually(t, "the server to drop the connection", func() bool {
+	tier.Eventually(t, "the server to drop the connection", func() bool {
 		answer, _ := c.dialer(false).Query(t.Context(), plain, "cons")
 		return strings.Count(answer, "(queued=") == 1
 	})

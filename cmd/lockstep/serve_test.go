@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/zk/fourletter"
+	"lockstep/internal/zookeeper/fourletter"
 )
 
 // The server is ready as soon as it prints its address, and SIGINT stops it.

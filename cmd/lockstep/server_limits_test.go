@@ -15,8 +15,8 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/cmd/lockstep/internal/costs"
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 )
@@ -153,7 +153,7 @@ func TestServerLimits(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer w.Close()
-		waittest.Eventually(t, "the disabled commands to be noticed", func() bool {
+		tier.Eventually(t, "the disabled commands to be noticed", func() bool {
 			return slices.Equal(w.DisabledCommands(), []string{"cons", "dump", "mntr", "wchs"})
 		})
 	})
@@ -169,7 +169,7 @@ func TestServerLimits(t *testing.T) {
 		for range connectionLimit {
 			c := connectEnsemble(t, e)
 			defer c.Close()
-			waittest.Eventually(t, "a session", func() bool { return c.State() == zk.StateHasSession })
+			tier.Eventually(t, "a session", func() bool { return c.State() == zk.StateHasSession })
 		}
 		runOnLimitedServer(t, "locks "+addr, exitServerUnavailable, "maxClientCnxns")
 	})

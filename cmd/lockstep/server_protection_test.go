@@ -16,8 +16,8 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 )
 
@@ -101,7 +101,7 @@ func TestNoZnodeIsLeftUnnoticed(t *testing.T) {
 		term.wait("Created /a/b")
 		term.cmd.Process.Kill()
 		term.waitExit()
-		waittest.Eventually(t, "the shell's znodes to be deleted", isClean)
+		tier.Eventually(t, "the shell's znodes to be deleted", isClean)
 	})
 	t.Run("failed cleanup", func(t *testing.T) {
 		setChrootACL := func(perms int32) {
@@ -114,7 +114,7 @@ func TestNoZnodeIsLeftUnnoticed(t *testing.T) {
 			runWithStdin(t, command+on, "", exitServerUnavailable, "the cleanup failed, so the servers may still have /apps/lockstep-")
 		}
 		setChrootACL(zk.PermAll)
-		waittest.Eventually(t, "the background processes to delete the znodes", isClean)
+		tier.Eventually(t, "the background processes to delete the znodes", isClean)
 	})
 }
 

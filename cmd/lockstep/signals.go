@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 // signalError records the signal that ended the program.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/creack/pty"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 var (

@@ -11,10 +11,10 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/backend/remote"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/remote"
 	"lockstep/scenarios"
 )
 
@@ -41,7 +41,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 	}
 	start := func(t *testing.T) *terminal {
 		term := startTerminal(t, nil, "run", "crash-persistent", "--on", remote.ConnectString(e.Addrs())+chroot)
-		waittest.Eventually(t, "a client to hold the lock", func() bool {
+		tier.Eventually(t, "a client to hold the lock", func() bool {
 			run := children(chroot)
 			return len(run) == 1 && len(children(chroot+"/"+run[0]+scenarios.Root)) == 1
 		})
@@ -60,7 +60,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 		term := start(t)
 		term.cmd.Process.Signal(syscall.SIGKILL)
 		term.waitExit()
-		waittest.Eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
+		tier.Eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
 	})
 	t.Run("without quorum", func(t *testing.T) {
 		term := start(t)
@@ -84,7 +84,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 		if err := e.AwaitReady(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		waittest.Eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
+		tier.Eventually(t, "the run's znodes to be deleted", func() bool { return len(children(chroot)) == 0 })
 	})
 }
 

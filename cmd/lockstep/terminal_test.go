@@ -17,7 +17,7 @@ import (
 
 	"github.com/creack/pty"
 
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
 )
 
 // A terminal runs the program in a pseudo-terminal and collects its output.
@@ -288,7 +288,7 @@ func checkExitStatus(t *testing.T, cmd *exec.Cmd, want int) {
 // would stop it, so the program needs --no-quiz.
 func (t *terminal) waitAtEnd(want string) {
 	t.Helper()
-	waittest.Eventually(t.T, want, func() bool {
+	tier.Eventually(t.T, want, func() bool {
 		t.mu.Lock()
 		isOver := t.closed || strings.Contains(t.written.String()[t.offset:], want)
 		t.mu.Unlock()

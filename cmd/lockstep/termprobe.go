@@ -1,8 +1,4 @@
-// Package termprobe finds out how the terminal displays text, as far as the terminal is willing to say.
-//
-// Bubble Tea asks for the background before Lockstep starts. A terminal that answers no query at all therefore delays every
-// command by five seconds, unless TERM names a multiplexer.
-package termprobe
+package main
 
 import (
 	"io"
@@ -16,6 +12,11 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/muesli/cancelreader"
 )
+
+// This file finds out how the terminal displays text, as far as the terminal is willing to say.
+//
+// Bubble Tea asks for the background before Lockstep starts. A terminal that answers no query at all therefore delays every
+// command by five seconds, unless TERM names a multiplexer.
 
 // TerminalTraits describes a terminal. A field is false if the terminal has not said otherwise.
 type TerminalTraits struct {

@@ -1,6 +1,6 @@
 //go:build unix
 
-package termprobe
+package main
 
 import (
 	"bufio"

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n/search"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -93,7 +93,7 @@ func isOwnInput(arg string) bool {
 
 // isComparable reports whether an argument names a lock, a lesson or a valid file.
 func isComparable(arg string) bool {
-	_, isLock := lock.Find(arg)
+	_, isLock := recipe.Find(arg)
 	return isLock || scenarioNamed(arg) != nil
 }
 

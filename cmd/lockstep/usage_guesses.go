@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/course/claims"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/search"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
-	"lockstep/scenarios/claims"
 )
 
 // This file answers a wrong guess at a command or a lesson. It uses the spelling and the search of lessons, and knows no synonyms.

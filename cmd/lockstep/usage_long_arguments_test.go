@@ -10,7 +10,7 @@ import (
 
 	"lockstep/internal/i18n/search"
 	"lockstep/internal/repotest/tier"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 )
 

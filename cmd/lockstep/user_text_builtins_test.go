@@ -46,7 +46,7 @@ type signature struct{ name, parameters string }
 
 // signaturesIn reads the tables from the source of package lock, because they are private and some are built on demand.
 func signaturesIn(t *testing.T, pattern string) (all []signature) {
-	files, _ := filepath.Glob(filepath.Join("../../lock", pattern)) // the pattern is valid
+	files, _ := filepath.Glob(filepath.Join("../../internal/recipe", pattern)) // the pattern is valid
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {
 			continue

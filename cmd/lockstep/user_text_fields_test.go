@@ -18,9 +18,9 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 // A poisoner adds a text to the strings of Go values.

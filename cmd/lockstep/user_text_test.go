@@ -19,12 +19,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui"
-	"lockstep/tui/uitest"
 )
 
 // The tests in the user_text files put these texts wherever a user can, and inspect all that Lockstep then shows.

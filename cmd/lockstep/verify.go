@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/verify"
+	"lockstep/internal/backend/agreement"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
@@ -54,10 +54,10 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 			if err != nil {
 				return err
 			}
-			usesEnsemble := func(c verify.Case) bool { return backend.UsesEnsemble(c.Plan) }
+			usesEnsemble := func(c agreement.Case) bool { return backend.UsesEnsemble(c.Plan) }
 			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(cases, usesEnsemble)
 			defer c.target.Close()
-			verified, err := verify.VerifyAll(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
+			verified, err := agreement.VerifyAll(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
 			if c.format == "json" {
 				err = cmp.Or(err, printJSON(cmd.OutOrStdout(), verified))
 			} else if len(verified) > 0 {
@@ -77,7 +77,7 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 
 // verifyStatus returns the error for the exit status, or nil if every scenario matched or was skipped. A difference takes
 // precedence over an inconclusive comparison.
-func verifyStatus(all []*verify.CaseResult) error {
+func verifyStatus(all []*agreement.CaseResult) error {
 	var err error
 	for _, v := range all {
 		switch {
@@ -92,7 +92,7 @@ func verifyStatus(all []*verify.CaseResult) error {
 }
 
 // loadCases returns the runs that the names of scenarios, trace files and links stand for.
-func (f *runFlags) loadCases(cmd *cobra.Command, names []string) ([]verify.Case, error) {
+func (f *runFlags) loadCases(cmd *cobra.Command, names []string) ([]agreement.Case, error) {
 	runs := make([]realRun, len(names))
 	var err error
 	for i, name := range names {
@@ -106,7 +106,7 @@ func (f *runFlags) loadCases(cmd *cobra.Command, names []string) ([]verify.Case,
 	if err != nil {
 		return nil, err
 	}
-	var cases []verify.Case
+	var cases []agreement.Case
 	for i, run := range runs {
 		if !isSavedRun(names[i]) {
 			if run, err = realRunOf(cmd.Context(), plans[0], f.seed); err != nil {
@@ -114,7 +114,7 @@ func (f *runFlags) loadCases(cmd *cobra.Command, names []string) ([]verify.Case,
 			}
 			plans = plans[1:]
 		}
-		cases = append(cases, verify.Case{Plan: run.plan, Seed: run.seed, Ordered: run.ordered})
+		cases = append(cases, agreement.Case{Plan: run.plan, Seed: run.seed, Ordered: run.ordered})
 	}
 	return cases, nil
 }
@@ -160,9 +160,9 @@ func (f *runFlags) bindAll(cmd *cobra.Command, names []string) ([]*scenarios.Pla
 }
 
 // verifyProgress returns a function that logs the outcome for one scenario and the number of scenarios done so far.
-func verifyProgress(cmd *cobra.Command, total int) func(*verify.CaseResult) {
+func verifyProgress(cmd *cobra.Command, total int) func(*agreement.CaseResult) {
 	done := 0
-	return func(r *verify.CaseResult) {
+	return func(r *agreement.CaseResult) {
 		outcome := "differed"
 		switch {
 		case r.Agrees:
@@ -184,7 +184,7 @@ func verifyProgress(cmd *cobra.Command, total int) func(*verify.CaseResult) {
 
 // printVerified prints the results of the verify command. The total is the number of scenarios requested, including any
 // that did not run.
-func printVerified(w io.Writer, all []*verify.CaseResult, total int, on string) {
+func printVerified(w io.Writer, all []*agreement.CaseResult, total int, on string) {
 	paint := newPainter()
 	var agree, differ, alike, inconclusive, skipped int
 	var versions []string

@@ -6,21 +6,20 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/backend/verify"
-	"lockstep/scenarios/agreement"
+	"lockstep/internal/backend/agreement"
 )
 
 func TestInconclusiveComparisonIsNeitherMatchNorDifference(t *testing.T) {
 	stalls := &agreement.InconclusiveError{Attempts: 3, Stalled: 2 * time.Second, Last: errors.New("c2 was late.")}
-	inconclusive := &verify.CaseResult{Scenario: "queue", Inconclusive: stalls.Error(), Stalls: stalls}
+	inconclusive := &agreement.CaseResult{Scenario: "queue", Inconclusive: stalls.Error(), Stalls: stalls}
 	var out strings.Builder
-	printVerified(&out, []*verify.CaseResult{inconclusive}, 1, "real")
+	printVerified(&out, []*agreement.CaseResult{inconclusive}, 1, "real")
 	for _, want := range []string{"? queue: inconclusive", "2.00 s", "c2 was late.", ": 0 scenarios matched, 1 inconclusive."} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("missing %q in\n%s", want, &out)
 		}
 	}
-	for status, results := range map[int][]*verify.CaseResult{
+	for status, results := range map[int][]*agreement.CaseResult{
 		exitServerUnavailable: {inconclusive, {Agrees: true}},
 		exitCheckFailed:       {inconclusive, {Agrees: false}, inconclusive},
 	} {

@@ -3,15 +3,14 @@ package zkcore
 import (
 	"cmp"
 
-	"lockstep/internal/protocol/zkversion"
-	"lockstep/sim/slab"
+	"lockstep/internal/slab"
 	"lockstep/zk"
 )
 
 // Options configures a Core.
 type Options struct {
 	// Version selects the ZooKeeper version whose rules the core follows. The zero value is 3.8.0.
-	Version zkversion.Version
+	Version zk.Version
 
 	ServerID byte  // the high byte of session IDs
 	Tick     int64 // tickTime in milliseconds (default 2000)

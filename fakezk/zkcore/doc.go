@@ -1,5 +1,5 @@
 // Package zkcore implements the request processing of a single ZooKeeper server. It is intended for Lockstep's own use.
-// It follows 3.8.0 or 3.9, and package internal/protocol/zkversion names each difference between them.
+// It follows 3.8.0 or 3.9, and package zk names each difference between them.
 //
 // A [Core] is a deterministic state machine with no network, clock or goroutines. The caller supplies the time and
 // session for each request, and receives replies and watch events as values. The simulator, the model checker, the test

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // An exchange is a request recorded against a new ZooKeeper 3.8.0 server, with the frames received before the next
@@ -24,7 +24,7 @@ type exchange struct {
 
 func goldenExchanges(t *testing.T) []exchange {
 	t.Helper()
-	text, err := os.ReadFile("../../zk/wire/testdata/wire-3.8.0.jsonl")
+	text, err := os.ReadFile("../../internal/zookeeper/wire/testdata/wire-3.8.0.jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/zk"
 )
 
 // A nameSet is a set of strings with the iteration order of java.util.HashSet<String>. A real server lists children,
@@ -252,7 +252,7 @@ func (s *nameSet) forEach(f func(name string, ref int32)) {
 
 // javaClone copies the set like HashSet.clone: it sizes the new table for the number of elements, and inserts them in
 // iteration order.
-func (s *nameSet) javaClone(v zkversion.Version) *nameSet {
+func (s *nameSet) javaClone(v zk.Version) *nameSet {
 	if s.tableLen == 0 {
 		return s.copy(s.owner)
 	}
@@ -271,7 +271,7 @@ func (s *nameSet) javaClone(v zkversion.Version) *nameSet {
 
 // cloneOrder returns the names in the iteration order of a Java clone of the set. A real server uses such a clone for
 // getEphemerals and for closing a session (DataTree.getEphemerals).
-func (s *nameSet) cloneOrder(v zkversion.Version) []string {
+func (s *nameSet) cloneOrder(v zk.Version) []string {
 	if s.tableLen == 0 || s.size <= 1 {
 		return s.collect()
 	}

@@ -3,7 +3,7 @@ package zkcore
 import (
 	"iter"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/zk"
 )
 
 // This file provides read-only views for administration. They do not extend a session's deadline or consume a zxid.
@@ -68,7 +68,7 @@ func (c *Core) Ephemerals(session int64) []string {
 	return c.sessions.all[pos].ephemeralPaths(c.options.Version)
 }
 
-func (s *session) ephemeralPaths(v zkversion.Version) []string {
+func (s *session) ephemeralPaths(v zk.Version) []string {
 	if s.ephemerals == nil || s.ephemerals.size == 0 {
 		return nil
 	}

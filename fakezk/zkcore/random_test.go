@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/fakezk/zkgen"
+	"lockstep/internal/repotest/zkgen"
 	"lockstep/zk"
 )
 

@@ -25,7 +25,7 @@ const (
 // connection. Watch events are passed to out before Request returns, so they precede the reply.
 //
 // Connect requests are handled by [Core.Connect]. A request whose body could not be decoded must be passed as the part
-// that [lockstep/zk/wire.DecodeRequest] returns, or else as a [zk.UnknownRequest] with its opcode and no body. Requests
+// that [lockstep/internal/zookeeper/wire.DecodeRequest] returns, or else as a [zk.UnknownRequest] with its opcode and no body. Requests
 // for a session that is closed, closing or unknown are dropped.
 //
 // The reply shares memory with the Core and must not be modified.

@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 )
 
@@ -46,9 +45,9 @@ func (c *Core) selectedBy(t zk.WatcherType) ([]WatchKind, WatchMode) {
 		return dataKind, mode
 	case t == zk.WatcherAny:
 		return bothKinds, anyMode
-	case t == zkversion.WatcherPersistent && version.HasPersistentWatcherTypes():
+	case t == zk.WatcherPersistent && version.HasPersistentWatcherTypes():
 		return c.persistentKinds(Persistent), Persistent
-	case t == zkversion.WatcherPersistentRecursive && version.HasPersistentWatcherTypes():
+	case t == zk.WatcherPersistentRecursive && version.HasPersistentWatcherTypes():
 		return c.persistentKinds(Recursive), Recursive
 	}
 	return nil, anyMode

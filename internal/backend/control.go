@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/realio/zkserver"
-	"lockstep/realzk/ensemble/remote"
+	"lockstep/internal/backend/remote"
+	"lockstep/internal/zookeeper/zkserver"
 )
 
 // Listening reports whether a program accepts connections at addr.

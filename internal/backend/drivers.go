@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -24,10 +24,10 @@ type runOptions struct {
 
 // drivers holds the driver of each service that can run on real servers. The drivers are kept out of the service
 // descriptors, so that the WebAssembly build, which imports the descriptors, does not depend on them.
-var drivers = map[lock.Service]driver{
-	lock.ZooKeeper:    zooKeeperDriver,
-	lock.Redis:        redisDriver,
-	lock.RedisMasters: redisDriver,
+var drivers = map[recipe.Service]driver{
+	recipe.ZooKeeper:    zooKeeperDriver,
+	recipe.Redis:        redisDriver,
+	recipe.RedisMasters: redisDriver,
 }
 
 // HasRealServers reports whether the service of p's lock can run on real servers.

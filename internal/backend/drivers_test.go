@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -18,8 +18,8 @@ func TestOnlyFollowedRunPollsStatistics(t *testing.T) {
 		polls = append(polls, opts.pollStats)
 		return nil, errNoServer
 	}
-	drivers[lock.ZooKeeper] = recorder
-	defer func() { drivers[lock.ZooKeeper] = zooKeeperDriver }()
+	drivers[recipe.ZooKeeper] = recorder
+	defer func() { drivers[recipe.ZooKeeper] = zooKeeperDriver }()
 
 	lesson, err := scenarios.Lesson("queue")
 	if err != nil {

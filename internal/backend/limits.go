@@ -4,13 +4,13 @@ import (
 	"errors"
 	"strings"
 
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/redis/cluster"
+	"lockstep/internal/zookeeper/zkclient"
 )
 
 // IsLimit reports whether err means that the configuration or the version of the servers did not allow a run.
 func IsLimit(err error) bool {
-	return errors.As(err, new(*zkclient.LimitError)) || errors.As(err, new(delayError)) || errors.As(err, new(*rediscluster.VersionError))
+	return errors.As(err, new(*zkclient.LimitError)) || errors.As(err, new(delayError)) || errors.As(err, new(*cluster.VersionError))
 }
 
 // IsConnectionLimit reports whether err means that an existing ensemble did not accept all the connections of a run.

@@ -7,8 +7,8 @@ import (
 	"io/fs"
 	"time"
 
+	"lockstep/internal/backend/remote"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/ensemble/remote"
 )
 
 // NamedEnsemble is a ZooKeeper ensemble that other processes can find, control and stop.

@@ -3,15 +3,15 @@ package backend
 import (
 	"context"
 
-	"lockstep/internal/backend/liveredis"
-	"lockstep/internal/realio/rediscluster"
+	"lockstep/internal/redis/cluster"
+	"lockstep/internal/redis/realredis"
 	"lockstep/scenarios"
 )
 
 var redisDriver = driver{
 	name:           "Redis",
-	checkInstalled: rediscluster.CheckInstalled,
-	checkPlan:      liveredis.CheckPlan,
+	checkInstalled: cluster.CheckInstalled,
+	checkPlan:      realredis.CheckPlan,
 	open:           (*Target).openRedis,
 }
 
@@ -22,7 +22,7 @@ func (t *Target) openRedis(ctx context.Context, _ *scenarios.Plan, s scenarios.S
 		text = messages.T("starting.sentinels", "servers", s.Servers, "sentinels", s.Redis.Sentinels)
 	}
 	t.logf("%s", text)
-	b, err := liveredis.New(ctx, s)
+	b, err := realredis.New(ctx, s)
 	if err != nil {
 		return nil, Unavailable(ctx, err)
 	}

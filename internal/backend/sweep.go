@@ -14,10 +14,10 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/internal/backend/remote"
 	"lockstep/internal/realio/supervise"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk"
-	"lockstep/realzk/ensemble/remote"
 )
 
 // A sweeper is a child process, "lockstep sweep", that deletes a run's znodes from an existing ensemble if this process

@@ -1,5 +1,4 @@
-// Package backend parses the --on flag, and starts and stops the servers that it selects. It is intended for Lockstep's
-// own use.
+// Package backend parses the --on flag, and starts and stops the servers that it selects.
 package backend
 
 import (
@@ -15,7 +14,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/realio/supervise"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/trace"

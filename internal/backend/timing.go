@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/zk"

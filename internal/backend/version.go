@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/realio/rediscluster"
+	"lockstep/internal/redis/cluster"
 	"lockstep/scenarios"
 )
 
@@ -13,7 +13,7 @@ import (
 // out a server that does not answer.
 func (t *Target) ServerVersions(ctx context.Context, p *scenarios.Plan) (versions []string) {
 	if !UsesEnsemble(p) {
-		return slices.DeleteFunc([]string{rediscluster.Version(ctx)}, func(v string) bool { return v == "" })
+		return slices.DeleteFunc([]string{cluster.Version(ctx)}, func(v string) bool { return v == "" })
 	}
 	if !t.Existing() {
 		return t.versions

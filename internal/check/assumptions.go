@@ -3,10 +3,10 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -35,7 +35,7 @@ func (out *Outcome) assumptions() []string {
 	if len(p.Processes) == 1 && out.Mistake == nil {
 		all = append(all, msg.T("assume.alone"))
 	}
-	if p.Recipe.Dialect() == lock.SQLite {
+	if p.Recipe.Dialect() == recipe.SQLite {
 		return append(all, msg.T("assume.sqlite"))
 	}
 	for _, key := range serviceOf(p).Assumptions {

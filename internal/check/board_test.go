@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"lockstep/internal/course/board"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -243,7 +243,7 @@ func TestBoardsOfSurveyedLocks(t *testing.T) {
 	for _, name := range []string{"queue", "go-zookeeper", "redis-naive", "redis-wait", "redlock-unchecked", "table", "table-lease", "table-connection"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r, _ := lock.Find(name)
+			r, _ := recipe.Find(name)
 			p, err := mutantPlan(r.Inlined(), 2)
 			if err != nil {
 				t.Fatal(err)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/store"
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/check/store"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -172,7 +172,7 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 // records whether the client's acquire times out before then.
 func (m *monitor) measureSleep(i int, step *scenarios.Step) time.Duration {
 	node := m.nodes.clients[i]
-	timers := m.world.Timers(node, timerlabel.WakeTimer)
+	timers := m.world.Timers(node, label.WakeTimer)
 	var due time.Duration
 	if step.Count > 0 && step.Count <= len(timers) {
 		due = time.Duration(timers[step.Count-1].Due)
@@ -206,7 +206,7 @@ func (m *monitor) leasesEndingWithin(d time.Duration) (live, abandoned bool) {
 // nextDue returns the time at which client i's next message, sleep or step of a SQL statement is due, or forever.
 func (m *monitor) nextDue(i int) time.Duration {
 	node := m.nodes.clients[i]
-	pending := m.world.Timers(node, timerlabel.WakeTimer)
+	pending := m.world.Timers(node, label.WakeTimer)
 	for _, c := range m.world.Choices() {
 		involvesClient := c.From == node || c.Node == node
 		if c.Message != nil && involvesClient {
@@ -214,7 +214,7 @@ func (m *monitor) nextDue(i int) time.Duration {
 		}
 	}
 	for _, c := range m.world.BlockTimers(node) {
-		if m.world.Meaning(c) == timerlabel.ResumeTimer {
+		if m.world.Meaning(c) == label.ResumeTimer {
 			pending = append(pending, c)
 		}
 	}
@@ -251,7 +251,7 @@ func (m *monitor) spareIdleTime() time.Duration {
 	if spare := m.spareLeaseTime(); spare != forever {
 		return spare
 	}
-	if sweeps := m.world.Timers(m.nodes.standalone(), timerlabel.SweepTimer); len(sweeps) > 0 {
+	if sweeps := m.world.Timers(m.nodes.standalone(), label.SweepTimer); len(sweeps) > 0 {
 		return time.Duration(sweeps[0].Due) - m.now()
 	}
 	return 0

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -35,7 +35,7 @@ const crossCheckRuns, fallbackRuns = 100, 500
 // of sizes holds the [Mixes] for one number of clients, smallest first; see [PlansBySize]. Run reports a counterexample
 // with as few clients as possible, and prefers one without faults.
 //
-// If a client reaches code that can never run, Run returns an error that matches [lock.ErrInvalidCode].
+// If a client reaches code that can never run, Run returns an error that matches [recipe.ErrInvalidCode].
 func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
 	out, err := rejectInvalidCode(findViolation(ctx, sizes, o))
 	if err == nil {
@@ -46,7 +46,7 @@ func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, e
 
 // rejectInvalidCode turns a counterexample that stops at invalid code into an error, because it is no verdict on the lock.
 func rejectInvalidCode(out *Outcome, err error) (*Outcome, error) {
-	if err == nil && out.Mistake.stoppedBy(lock.ErrInvalidCode) {
+	if err == nil && out.Mistake.stoppedBy(recipe.ErrInvalidCode) {
 		return nil, out.Mistake.Run.Stopped
 	}
 	return out, err

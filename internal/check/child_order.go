@@ -4,8 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
 	"lockstep/scenarios"
 	"lockstep/zk"
 )
@@ -16,7 +16,7 @@ import (
 // Reduction: orders of children.
 //
 // Invariant: a listing has a single move only if it has fewer than two names, or if its line only sorts, counts or
-// searches them; see [lock.Recipe.UnorderedListings]. Sorting with by_number counts only while no two numbers are equal.
+// searches them; see [recipe.Recipe.UnorderedListings]. Sorting with by_number counts only while no two numbers are equal.
 //
 // Soundness: every order of such a listing leads to the same behavior of the client.
 //

@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/scenarios"
 	"lockstep/zk"
 )

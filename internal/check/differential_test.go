@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -60,8 +60,8 @@ var commentPattern = regexp.MustCompile(`(?m) *# .*$`)
 // run finds a violation, and a restyling must never change the search's verdict.
 func TestEnginesAgreeOnGeneratedRecipes(t *testing.T) {
 	tier.Slow(t)
-	bases := slices.Concat(lock.Recipes(), redisBases(t), databaseBases(t), zooKeeperBases(t))
-	d := &differentialTest{t: t, seen: map[string]bool{}, verdicts: map[Status]int{}, services: map[lock.Service]int{}, styles: map[string]int{}}
+	bases := slices.Concat(recipe.Recipes(), redisBases(t), databaseBases(t), zooKeeperBases(t))
+	d := &differentialTest{t: t, seen: map[string]bool{}, verdicts: map[Status]int{}, services: map[recipe.Service]int{}, styles: map[string]int{}}
 	for seed := *firstSeed; len(d.seen) < *recipeCount; seed++ {
 		d.checkMutant(bases[seed%uint64(len(bases))], seed)
 	}
@@ -77,7 +77,7 @@ type differentialTest struct {
 	t           *testing.T
 	seen        map[string]bool // texts of the recipes compared so far
 	verdicts    map[Status]int
-	services    map[lock.Service]int
+	services    map[recipe.Service]int
 	styles      map[string]int // number of uses of each restyling
 	numRefuted  int            // recipes in which a random run found a bug
 	numClusters int            // recipes skipped because they need a cluster
@@ -87,7 +87,7 @@ type differentialTest struct {
 type specimen struct {
 	name     string // description for failure messages
 	text     string
-	service  lock.Service
+	service  recipe.Service
 	clients  int
 	plan     *scenarios.Plan
 	workload Workload
@@ -95,7 +95,7 @@ type specimen struct {
 }
 
 // checkMutant derives a recipe from base, and compares the engines on it and on one restyling of it.
-func (d *differentialTest) checkMutant(base *lock.Recipe, seed uint64) {
+func (d *differentialTest) checkMutant(base *recipe.Recipe, seed uint64) {
 	rng := rand.New(rand.NewPCG(seed, 24))
 	text := commentPattern.ReplaceAllString(base.Inlined(), "")
 	for range []int{0, 1, 1, 1, 2}[rng.IntN(5)] {

@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/client"
+	"lockstep/internal/check/client"
 	"lockstep/trace"
 )
 

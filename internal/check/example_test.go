@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"log"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 )
@@ -33,7 +33,7 @@ func courseExercises() (lessons []string) {
 
 func TestOnlyCourseExercisesCombineFaults(t *testing.T) {
 	for _, name := range scenarios.Names() {
-		ex := runtest.LessonPlan(t, name).Mend
+		ex := fixture.LessonPlan(t, name).Mend
 		inCourse := slices.Contains(courseExercises(), name)
 		if combines, saysSo := ex.Combined != nil, strings.Contains(ex.Ask, "can coincide"); combines != inCourse || saysSo != inCourse {
 			t.Errorf("%s: in the course: %v; combines its faults: %v; its task says so: %v", name, inCourse, combines, saysSo)
@@ -46,7 +46,7 @@ func TestFaultsStayApartWithoutTheKey(t *testing.T) {
 	t.Parallel()
 	for _, answer := range []string{"given-up.wrong-unguarded-delete", "orphan.wrong-three-looks"} {
 		lesson, _, _ := strings.Cut(answer, ".")
-		p, err := runtest.LessonPlan(t, lesson).WithScript("answer.star", storedAnswer(t, answer))
+		p, err := fixture.LessonPlan(t, lesson).WithScript("answer.star", storedAnswer(t, answer))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -59,7 +59,7 @@ func TestFaultsStayApartWithoutTheKey(t *testing.T) {
 
 func TestLongQueueLeavesOutExceptedFaults(t *testing.T) {
 	t.Parallel()
-	p, err := runtest.LessonPlan(t, "orphan").WithScript("answer.star", storedAnswer(t, "orphan.wrong-three-looks"))
+	p, err := fixture.LessonPlan(t, "orphan").WithScript("answer.star", storedAnswer(t, "orphan.wrong-three-looks"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,7 +96,7 @@ func TestExcusedBlockHasItsRun(t *testing.T) {
 
 func TestSurveyTestsTheTokenUnderExpiry(t *testing.T) {
 	for lesson, wantWrites := range map[string]bool{"harden": true, "own-lock": false} {
-		p := runtest.LessonPlan(t, lesson)
+		p := fixture.LessonPlan(t, lesson)
 		p.Recipe = p.Mend.Solution
 		cases := Survey(p)
 		expiry := cases[slices.IndexFunc(cases, func(c Case) bool { return c.Name == Expiry.String() })]

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -44,7 +44,7 @@ func checkEnsembleNote(t *testing.T, out *Outcome, code string) {
 func TestSyncPreventsTheStaleRead(t *testing.T) {
 	t.Parallel()
 	lagFailure := func(answer string) *Finding {
-		p, err := runtest.LessonPlan(t, "harden").WithScript("answer.star", storedAnswer(t, answer))
+		p, err := fixture.LessonPlan(t, "harden").WithScript("answer.star", storedAnswer(t, answer))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
 
 // The property [scenarios.NoHerd] concerns notifications and time, which the search does not keep. It is therefore

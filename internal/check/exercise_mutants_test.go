@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -168,7 +168,7 @@ type gradeJudge struct {
 }
 
 func newGradeJudge(t *testing.T, name string) *gradeJudge {
-	p := runtest.LessonPlan(t, name)
+	p := fixture.LessonPlan(t, name)
 	return &gradeJudge{t: t, lesson: p, checks: deepChecks(p), isFair: map[deepCheck]bool{}}
 }
 

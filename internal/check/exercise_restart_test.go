@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -83,7 +83,7 @@ func TestRestartNoteRestsOnARun(t *testing.T) {
 			if !strings.Contains(code, test.old) {
 				t.Fatalf("the answer lacks %q", test.old)
 			}
-			p, err := runtest.LessonPlan(t, "harden").WithScript("answer.star", strings.Replace(code, test.old, test.new, 1))
+			p, err := fixture.LessonPlan(t, "harden").WithScript("answer.star", strings.Replace(code, test.old, test.new, 1))
 			if err == nil {
 				p, err = answerPlan(p)
 			}

@@ -11,15 +11,15 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
 func gradeAnswer(t testing.TB, lesson, code string) *Outcome {
 	t.Helper()
-	p, err := runtest.LessonPlan(t, lesson).WithScript("answer.star", code)
+	p, err := fixture.LessonPlan(t, lesson).WithScript("answer.star", code)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +34,7 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 	tier.Slow(t)
 	exercises := 0
 	for _, name := range scenarios.Names() {
-		p := runtest.LessonPlan(t, name)
+		p := fixture.LessonPlan(t, name)
 		if p.Mend.Ask == "" {
 			continue
 		}
@@ -63,14 +63,14 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 }
 
 func TestInvalidCodeIsAnError(t *testing.T) {
-	p, err := runtest.LessonPlan(t, "sorted-by-name").WithScript("answer.star", "def acquire(my):\n    my.name.push(1)\ndef release(my):\n    pass\n")
+	p, err := fixture.LessonPlan(t, "sorted-by-name").WithScript("answer.star", "def acquire(my):\n    my.name.push(1)\ndef release(my):\n    pass\n")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Exercise(t.Context(), p, Options{}); !errors.Is(err, lock.ErrInvalidCode) {
+	if _, err := Exercise(t.Context(), p, Options{}); !errors.Is(err, recipe.ErrInvalidCode) {
 		t.Errorf("Exercise: got %v, want lock.ErrInvalidCode", err)
 	}
-	if _, err := runPlan(t.Context(), p, Options{}); !errors.Is(err, lock.ErrInvalidCode) {
+	if _, err := runPlan(t.Context(), p, Options{}); !errors.Is(err, recipe.ErrInvalidCode) {
 		t.Errorf("Run: got %v, want lock.ErrInvalidCode", err)
 	}
 }
@@ -78,7 +78,7 @@ func TestInvalidCodeIsAnError(t *testing.T) {
 func TestExerciseStopsWhenCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := Exercise(ctx, runtest.LessonPlan(t, "sorted-by-name"), Options{Progress: func(Size) { cancel() }}); !errors.Is(err, context.Canceled) {
+	if _, err := Exercise(ctx, fixture.LessonPlan(t, "sorted-by-name"), Options{Progress: func(Size) { cancel() }}); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want context.Canceled", err)
 	}
 }
@@ -159,7 +159,7 @@ func checkAnswerBoard(t *testing.T, f *Finding, code string) {
 }
 
 func TestOnlyEqualWorkloadsShareASearch(t *testing.T) {
-	trials := runtest.LessonPlan(t, "harden").Trials()
+	trials := fixture.LessonPlan(t, "harden").Trials()
 	var repeated []scenarios.Property
 	for i, trial := range trials {
 		if slices.ContainsFunc(trials[:i], func(earlier scenarios.Trial) bool { return hasSameSearch(earlier, trial) }) {

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -50,7 +49,7 @@ func TestExplorerAgreesWithSearch(t *testing.T) {
 	tried := 0
 	locks := map[string]bool{}
 	results := map[explorerResult]int{}
-	for _, trial := range sample.Sample(t, explorerSample, all, "explorer") {
+	for _, trial := range tier.Sample(t, explorerSample, all, "explorer") {
 		t.Run(trial.name(), func(t *testing.T) {
 			tried++
 			locks[trial.lock] = true
@@ -72,7 +71,7 @@ func explorerTrials(t *testing.T) (all []explorerTrial) {
 			all = append(all, explorerTrial{"laws/" + c.lock + "/" + c.Break, c.text, c.budget, false})
 		}
 	}
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		if r.IsLock() {
 			all = append(all, underEveryFault(t, "built-in/"+r.Name, r.Inlined())...)
 		}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check/internal/store"
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/check/store"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -152,10 +152,10 @@ func (r *exploredRun) clientBranches(i int) (all []branch) {
 	if r.proc(i).Life != trace.Alive {
 		return nil
 	}
-	for k := range r.world.Timers(node, timerlabel.WakeTimer) {
+	for k := range r.world.Timers(node, label.WakeTimer) {
 		all = append(all, branch{kind: wakeClient, client: i, arg: k + 1})
 	}
-	if len(r.world.Timers(node, timerlabel.RetryTimer)) > 0 {
+	if len(r.world.Timers(node, label.RetryTimer)) > 0 {
 		all = append(all, branch{kind: redial, client: i})
 	}
 	switch {
@@ -277,7 +277,7 @@ func (r *exploredRun) take(b branch) {
 		c.wakeups++
 		c.log.add(b)
 	case redial:
-		r.fireTimer(node, scenarios.Step{Text: timerlabel.RetryTimer})
+		r.fireTimer(node, scenarios.Step{Text: label.RetryTimer})
 		c.log.add(b)
 	case endHold:
 		r.performAt(scenarios.Release, node)

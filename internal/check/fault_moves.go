@@ -1,8 +1,8 @@
 package check
 
 import (
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
 )
 
 // Reduction: faults in one move.

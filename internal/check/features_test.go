@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // A feature is something that real locks have, and that neither breaks a correct lock nor fixes a broken one.
@@ -13,9 +13,9 @@ type feature struct {
 	name     string
 	needs    string // a pattern that a line of the recipe must match, if any
 	changes  []rewrite
-	suffix   string         // code to append to the recipe
-	timeout  time.Duration  // the job's timeout, if any
-	services []lock.Service // the services that have the feature; nil means all
+	suffix   string           // code to append to the recipe
+	timeout  time.Duration    // the job's timeout, if any
+	services []recipe.Service // the services that have the feature; nil means all
 
 	limitsTime     bool // an acquire can time out
 	needsConnected bool // the feature changes what a client does after its connection breaks
@@ -32,9 +32,9 @@ const (
 const acquireHeader = `^def acquire\(my\):`
 
 var (
-	onZooKeeper = []lock.Service{lock.ZooKeeper}
-	onRedis     = []lock.Service{lock.Redis}
-	onDatabase  = []lock.Service{lock.Database}
+	onZooKeeper = []recipe.Service{recipe.ZooKeeper}
+	onRedis     = []recipe.Service{recipe.Redis}
+	onDatabase  = []recipe.Service{recipe.Database}
 )
 
 var failingTimeout = feature{
@@ -137,7 +137,7 @@ def acquire(my):
 }
 
 // healthCheck returns a background task that sends a request for as long as the client runs.
-func healthCheck(services []lock.Service, request string) feature {
+func healthCheck(services []recipe.Service, request string) feature {
 	return feature{
 		name: "health check",
 		suffix: `def check_health():
@@ -183,7 +183,7 @@ func featureSets() [][]feature {
 }
 
 // isHarmlessIn reports whether the law applies to the feature in a case whose lock uses the given service.
-func (f *feature) isHarmlessIn(c *corpusCase, service lock.Service) bool {
+func (f *feature) isHarmlessIn(c *corpusCase, service recipe.Service) bool {
 	switch {
 	case f.services != nil && !slices.Contains(f.services, service):
 		return false

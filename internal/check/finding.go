@@ -10,11 +10,11 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // Finding is a violation together with a simulator run that demonstrates it.
@@ -25,7 +25,7 @@ type Finding struct {
 
 	client       string
 	function     string // recipe entry point that the client is executing, or ""
-	failure      lock.Return
+	failure      recipe.Return
 	resources    []string // resources of the client's most recent hold
 	interference string   // the sentence for the symptoms herd and polling
 	deletion     deletion
@@ -331,7 +331,7 @@ func (f *Finding) describeInvariant() string {
 }
 
 // position formats a source position in a recipe as "file:line". If the line is unknown, it returns only the file name.
-func position(r *lock.Recipe, at trace.Spot) string {
+func position(r *recipe.Recipe, at trace.Spot) string {
 	if at.Line == 0 {
 		return r.Sources[0].File
 	}

@@ -9,14 +9,14 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
-	"lockstep/internal/analysis/shorten"
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/text/mistake"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 var boardText = i18n.Area("board")
@@ -147,9 +147,9 @@ func (f *Finding) locate() breach {
 	case f.What == TooManyRequests:
 		b.headline = say("requests")
 	case f.What == InvariantViolated && f.symptom != plainViolation:
-		b.headline = say(goalKeys[f.symptom], "znode", shorten.ShortBaseName(f.znode))
+		b.headline = say(goalKeys[f.symptom], "znode", story.ShortBaseName(f.znode))
 	case f.What == InvariantViolated:
-		b.headline = say("invariant", "invariant", shorten.ShortText(f.Says))
+		b.headline = say("invariant", "invariant", story.ShortText(f.Says))
 	}
 	b.headline = cmp.Or(b.headline, boardText.T("headline.other", "violation", f))
 	if b.clients == nil && f.client != "" {
@@ -301,7 +301,7 @@ func (f *Finding) locateOverlap() (b breach) {
 	switch d := f.deletion; {
 	case d.isOfSubject() && slices.Contains(holders, d.owner):
 		b.clients, b.znodes = append(b.clients, d.client), []string{d.name} // the owner is the victim
-		b.cause = boardText.T("cause.deleted", "who", d.client, "name", shorten.ShortBaseName(d.name), "owner", d.owner)
+		b.cause = boardText.T("cause.deleted", "who", d.client, "name", story.ShortBaseName(d.name), "owner", d.owner)
 	case len(stale) == 1:
 		b.clients = append(b.clients, stale[0])
 		b.cause = boardText.T("cause.stale", "who", stale[0])
@@ -336,7 +336,7 @@ func (f *Finding) locateError() breach {
 		returnsError := a.Kind == recipelog.Return && a.Text != ""
 		causesFinding := haltsRun || isFailure
 		if returnsError && causesFinding {
-			headline := boardText.T("fails", "who", who, "function", a.Function, "error", shorten.ReturnedValue(a))
+			headline := boardText.T("fails", "who", who, "function", a.Function, "error", story.ReturnedValue(a))
 			return breach{event: a.Before, headline: headline, errorAt: f.errorPosition(), clients: []string{who}}
 		}
 	}
@@ -353,11 +353,11 @@ func (f *Finding) locateError() breach {
 		failure := c.At(failed)
 		b.event = failed
 		b.clients = []string{t.Name(failure.Node)}
-		b.headline = boardText.T("stops.error", "who", t.Name(failure.Node), "error", shorten.ShortError(failure.Text))
+		b.headline = boardText.T("stops.error", "who", t.Name(failure.Node), "error", story.ShortError(failure.Text))
 	} else if reason := f.Run.Result.AcquireError; reason != "" {
-		b.headline = boardText.T("headline.halted", "error", shorten.ShortError(reason))
+		b.headline = boardText.T("headline.halted", "error", story.ShortError(reason))
 	} else if f.Run.Stopped != nil {
-		b.headline = boardText.T("headline.halted", "error", shorten.ShortDiagnostic(f.Run.Stopped.Error()))
+		b.headline = boardText.T("headline.halted", "error", story.ShortDiagnostic(f.Run.Stopped.Error()))
 	}
 	return b
 }

@@ -7,15 +7,15 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course/board"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // Diagnosis returns the mistake that the counterexample shows, with its line. It returns nil if the run shows none, or if
-// the lock does not use ZooKeeper. It is intended for Lockstep's own use.
+// the lock does not use ZooKeeper.
 func (f *Finding) Diagnosis() *cause.Diagnosis {
 	if !serviceOf(f.Run.Plan).Tree {
 		return nil
@@ -39,7 +39,7 @@ func (f *Finding) diagnose(c cause.Cause) *cause.Diagnosis {
 }
 
 // quote returns a line of a recipe's main file, or the zero value for the line 0.
-func quote(r *lock.Recipe, number int) cause.Source {
+func quote(r *recipe.Recipe, number int) cause.Source {
 	if number == 0 {
 		return cause.Source{}
 	}
@@ -47,7 +47,7 @@ func quote(r *lock.Recipe, number int) cause.Source {
 }
 
 // quoteSpot is like quote, for a line of any of the recipe's files.
-func quoteSpot(r *lock.Recipe, spot trace.Spot) cause.Source {
+func quoteSpot(r *recipe.Recipe, spot trace.Spot) cause.Source {
 	for _, line := range r.Listing() {
 		if spot.Line > 0 && line.Number == int(spot.Line) && line.File == spot.File {
 			at := r.Locate(spot)
@@ -141,7 +141,7 @@ func (f *Finding) hasWrongSettings() bool {
 
 // isAboutFencing reports whether the recipe, or the solution of its exercise, stores a fencing token.
 func (f *Finding) isAboutFencing() bool {
-	storesToken := func(r *lock.Recipe) bool { return r != nil && r.Mentions(".fence") }
+	storesToken := func(r *recipe.Recipe) bool { return r != nil && r.Mentions(".fence") }
 	return storesToken(f.Run.Plan.Recipe) || storesToken(f.Run.Plan.Mend.Solution)
 }
 

@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 	"lockstep/zk"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause/fromtrace"
-	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course/board"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 

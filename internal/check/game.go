@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -44,7 +44,7 @@ func NewGame(ctx context.Context, c *scenarios.Challenge) (*Game, error) {
 		p, err = Plan(p, c.Retries)
 	}
 	if err == nil {
-		g.model, err = newModel(ctx, p, &g.options, lock.Abstraction{})
+		g.model, err = newModel(ctx, p, &g.options, recipe.Abstraction{})
 	}
 	if err != nil {
 		return nil, err

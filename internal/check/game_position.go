@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 var gameText = i18n.Area("challenge")

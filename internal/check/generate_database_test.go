@@ -3,11 +3,11 @@ package check
 import (
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // databaseBases returns the recipes from which TestEnginesAgreeOnGeneratedRecipes derives mutants that wait for locks in a database.
-func databaseBases(t *testing.T) (bases []*lock.Recipe) {
+func databaseBases(t *testing.T) (bases []*recipe.Recipe) {
 	for _, name := range []string{"blocking-insert", "for-update", "nowait", "advisory", "lock-timeout", "lock-table", "quartz-fixed", "surrogate-key"} {
 		bases = append(bases, readBase(t, "database/"+name))
 	}

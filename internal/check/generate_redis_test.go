@@ -3,7 +3,7 @@ package check
 import (
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 func init() {
@@ -17,7 +17,7 @@ func init() {
 }
 
 // redisBases returns recipes with the Redis operations that no built-in lock uses.
-func redisBases(t *testing.T) (bases []*lock.Recipe) {
+func redisBases(t *testing.T) (bases []*recipe.Recipe) {
 	for _, name := range []string{"redis/token-list", "redis/watch", "redis/getset", "ports/python-redis-lock", "ports/bsm-redislock"} {
 		bases = append(bases, readBase(t, name))
 	}

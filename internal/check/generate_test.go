@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // rewrite replaces a pattern in a recipe.
@@ -101,10 +101,10 @@ func (r *restyling) apply(text string) string {
 }
 
 // readBase reads the recipe testdata/FILE.star, which may load files from its own directory.
-func readBase(t *testing.T, file string) *lock.Recipe {
+func readBase(t *testing.T, file string) *recipe.Recipe {
 	t.Helper()
 	dir, name := filepath.Split("testdata/" + file + ".star")
-	r, err := lock.Read(name, func(name string) (string, error) {
+	r, err := recipe.Read(name, func(name string) (string, error) {
 		text, err := fs.ReadFile(os.DirFS(dir), name)
 		return string(text), err
 	})

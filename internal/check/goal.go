@@ -3,8 +3,8 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
 	"lockstep/scenarios"
 )
 

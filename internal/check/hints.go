@@ -7,7 +7,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/internal/analysis/fact"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -74,7 +74,7 @@ func Hint(p *scenarios.Plan, t *trace.Trace) string {
 }
 
 // settingsHint returns advice if a run may have too many holders only because the recipe does not declare who shares the lock.
-func settingsHint(r *lock.Recipe, t *trace.Trace) string {
+func settingsHint(r *recipe.Recipe, t *trace.Trace) string {
 	switch {
 	case len(t.Summary().Violations) == 0, declaresSharing(r):
 		return ""
@@ -107,9 +107,9 @@ func (f *Finding) NeedsQueue() bool {
 }
 
 // isRefusal reports whether the error of an acquire is the recipe's way to say that another client has the lock.
-func isRefusal(r *lock.Recipe, t *trace.Trace, message string) bool {
+func isRefusal(r *recipe.Recipe, t *trace.Trace, message string) bool {
 	wasHeld := t.Summary().MaxHolders > 0
-	if lock.ReturnedFalse(message) { // a counterexample can end before the rival's acquire returns
+	if recipe.ReturnedFalse(message) { // a counterexample can end before the rival's acquire returns
 		return wasHeld || slices.ContainsFunc(t.Head().Procs, func(p trace.Proc) bool { return p.WantsLock() })
 	}
 	return wasHeld && r.FailsWith(message) // without a holder, "fail" may be an assertion

@@ -5,9 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 )
 
 const (
@@ -33,7 +32,7 @@ func TestHarmlessFeaturesChangeNoVerdict(t *testing.T) {
 	}
 	tried := 0
 	verdicts := map[Status]int{}
-	for _, trial := range sample.Sample(t, lawSample, all, "laws") {
+	for _, trial := range tier.Sample(t, lawSample, all, "laws") {
 		features := cmp.Or(strings.Join(trial.features, "+"), "plain")
 		t.Run(trial.name()+"/"+features, func(t *testing.T) {
 			tried++
@@ -57,7 +56,7 @@ func lawTrials(t *testing.T, c corpusCase) []lawTrial {
 }
 
 // withFeatures adds features to a case. It reports whether all of them fit the lock and are harmless.
-func withFeatures(c corpusCase, service lock.Service, features []feature) (lawTrial, bool) {
+func withFeatures(c corpusCase, service recipe.Service, features []feature) (lawTrial, bool) {
 	trial := lawTrial{corpusCase: c}
 	for _, f := range features {
 		trial.text = f.addTo(trial.text)

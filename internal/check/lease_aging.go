@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/trace"
 )
 

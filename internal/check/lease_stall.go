@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 )
 
 // A client may time out only because a lease that nobody uses has yet to end, as after the reply to its own SET is lost.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
+	"lockstep/internal/check/client"
 )
 
 // The search lets timers fire in any order. Clients that back off would then appear to livelock, because the attempt of

@@ -5,8 +5,8 @@ import (
 	"iter"
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
 )
 
 // This file detects livelocks. Because jobs are finite, a client that returns to an earlier state has made no progress.

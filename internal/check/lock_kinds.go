@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -37,7 +37,7 @@ func (f *Finding) lockKinds() cause.Locks {
 }
 
 // declaresSharing reports whether a recipe has both settings that let several clients hold the lock.
-func declaresSharing(r *lock.Recipe) bool { return r.Places > 1 && r.Defines("share") }
+func declaresSharing(r *recipe.Recipe) bool { return r.Places > 1 && r.Defines("share") }
 
 // sharingKinds returns the kinds that the permits of a lock's modes fit. It returns none if each mode excludes its like, as in
 // a multi-lock.

@@ -3,7 +3,7 @@ package check
 import (
 	"strings"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 )
 
 // lockZnodes decides which znodes an operator may delete as a Deletion fault.

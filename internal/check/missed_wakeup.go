@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
+	"lockstep/internal/check/client"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -58,7 +58,7 @@ func (m *model) noteMissingZnode(call client.Call, reply *store.Message) {
 }
 
 // assumption describes the calls, which are in recipe r.
-func (s missingZnodeCalls) assumption(r *lock.Recipe) string {
+func (s missingZnodeCalls) assumption(r *recipe.Recipe) string {
 	var calls []string
 	for _, call := range s {
 		calls = append(calls, envMsg.T("call", "function", call.function, "at", position(r, call.at)))

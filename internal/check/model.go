@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/service/account"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/zktrace"
 )
 
 // model is the transition system that the exhaustive search explores. The moves that are enabled in a state, and their
@@ -33,7 +33,7 @@ type model struct {
 // modelInputs holds what a model derives from its plan and options. It does not change after newModel returns.
 type modelInputs struct {
 	plan      *scenarios.Plan
-	recipe    *lock.Recipe // instrumented copy of the plan's recipe
+	recipe    *recipe.Recipe // instrumented copy of the plan's recipe
 	rules     *rules
 	deletable lockZnodes
 
@@ -72,15 +72,15 @@ type world struct {
 type clientState struct {
 	*client.State
 	leaseUsage
-	leases         nameSet         // records whose lifetime the client has started or renewed
-	leaseAge       time.Duration   // time slept while holding the lock since the last renewal; see model.ageLeases
-	pendingWrite   resource.Access // account write that is still in flight after a crash, or the zero value
-	formerSessions uint8           // number of sessions or connections that restarts and expiries have replaced
-	started        bool            // the client has made a move, and has not finished
-	clockAdvanced  bool            // the server's clock has advanced during the current hold
+	leases         nameSet        // records whose lifetime the client has started or renewed
+	leaseAge       time.Duration  // time slept while holding the lock since the last renewal; see model.ageLeases
+	pendingWrite   account.Access // account write that is still in flight after a crash, or the zero value
+	formerSessions uint8          // number of sessions or connections that restarts and expiries have replaced
+	started        bool           // the client has made a move, and has not finished
+	clockAdvanced  bool           // the server's clock has advanced during the current hold
 }
 
-func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a lock.Abstraction) (*model, error) {
+func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a recipe.Abstraction) (*model, error) {
 	recipe, err := p.Recipe.Instrumented(a)
 	if err != nil {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -29,7 +29,7 @@ func supportsDowngrade(p *scenarios.Plan, downgrade []scenarios.Task) bool {
 	if r, err := searchAlone(p, job); err != nil || !r.Complete {
 		return false
 	}
-	m, err := newModel(context.Background(), alone(p, job), &Options{}, lock.Abstraction{})
+	m, err := newModel(context.Background(), alone(p, job), &Options{}, recipe.Abstraction{})
 	if err != nil {
 		return false
 	}

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock/resource"
-	"lockstep/lock/simenv"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/service/account"
+	"lockstep/internal/service/simenv"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -199,7 +199,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		}
 	case receiver == accountRole:
 		if q, ok := c.Message.(*sim.Request); ok {
-			m.applyAccess(from, q.Message.(resource.Access))
+			m.applyAccess(from, q.Message.(account.Access))
 		}
 	case sender == clientRole && isRequest: // in this case and the remaining ones, the receiver is a server
 		m.lastRequests[from] = c.Message

@@ -3,10 +3,10 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/service/account"
 )
 
 // move is a transition of the model.
@@ -206,7 +206,7 @@ func (m *model) clientMoves(w *world, i int, list []move) []move {
 	add(c.Access != nil || c.pendingWrite.Write, access, 0)
 	add(c.CanProceed, proceed, 0)
 	for k, t := range c.Timers {
-		m.observed.sawWidenedLoop = m.observed.sawWidenedLoop || t.After == lock.LoopDeadline
+		m.observed.sawWidenedLoop = m.observed.sawWidenedLoop || t.After == recipe.LoopDeadline
 		add(true, fire, k)
 	}
 	add(m.clockAdvance(w, i) > 0, advanceClock, 0)
@@ -280,7 +280,7 @@ func (m *model) apply(w *world, mv move) {
 	case access:
 		if c.pendingWrite.Write {
 			w.applyAccess(i, c.pendingWrite)
-			c.pendingWrite = resource.Access{}
+			c.pendingWrite = account.Access{}
 		} else {
 			m.applyInput(w, i, client.Input{Kind: client.AccountReply, Arg: boolToUint32(w.applyAccess(i, *c.Access))})
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -51,13 +51,13 @@ var harmlessMutants = map[string]string{
 
 // Every mutant of the queue recipe must either fail the check or be listed in harmlessMutants.
 func TestQueueMutantsAreDetected(t *testing.T) {
-	text, err := lock.Library("queue.star")
+	text, err := recipe.Library("queue.star")
 	if err != nil {
 		t.Fatal(err)
 	}
 	found := 0
 	for name, script := range mutants(text) {
-		if _, err := lock.Parse(lock.Source{File: "mutant.star", Text: script}, lock.Library); err != nil {
+		if _, err := recipe.Parse(recipe.Source{File: "mutant.star", Text: script}, recipe.Library); err != nil {
 			continue // the mutant does not compile
 		}
 		detected := false

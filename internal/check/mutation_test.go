@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 )
 
 var mutantSample = flag.Uint64("check.mutants", 30, "TestMutants checks one in this many mutants, chosen by -check.seed")
@@ -63,13 +63,13 @@ func isSampled(key string) bool {
 }
 
 // correctRecipes returns every lock in the recipe directory that does not declare itself faulty.
-func correctRecipes(t *testing.T) (all []*lock.Recipe) {
-	files, _ := filepath.Glob("../lock/recipes/*.star")
-	if len(files) < len(lock.Names()) {
+func correctRecipes(t *testing.T) (all []*recipe.Recipe) {
+	files, _ := filepath.Glob("../../lock/recipes/*.star")
+	if len(files) < len(recipe.Names()) {
 		t.Fatalf("found only %d recipe files", len(files))
 	}
 	for _, file := range files {
-		r, err := lock.Read(filepath.Base(file), lock.Library)
+		r, err := recipe.Read(filepath.Base(file), recipe.Library)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -37,7 +37,7 @@ func grantAlone(ctx context.Context, p *scenarios.Plan, acquires ...scenarios.Ta
 	}
 	p = alone(p, job)
 	p.Always = nil // invariants may name any client
-	m, err := newModel(ctx, p, &Options{}, lock.Abstraction{})
+	m, err := newModel(ctx, p, &Options{}, recipe.Abstraction{})
 	if err != nil {
 		return soloGrant{} // the main search reports the error
 	}

@@ -1,7 +1,7 @@
 package check
 
 import (
-	"lockstep/check/internal/client"
+	"lockstep/internal/check/client"
 	"lockstep/trace"
 )
 

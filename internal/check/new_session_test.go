@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -17,7 +17,7 @@ var countsAhead = strings.NewReplacer(
 
 func TestNewSessionGetsANote(t *testing.T) {
 	tier.Slow(t)
-	solution := runtest.LessonPlan(t, "harden").Mend.Solution.Inlined()
+	solution := fixture.LessonPlan(t, "harden").Mend.Solution.Inlined()
 	for note, code := range map[string]string{
 		"holders": countsAhead.Replace(solution),
 		"lock":    strings.Replace(solution, "if not znode:", "if False:", 1),
@@ -45,7 +45,7 @@ func TestNewSessionGetsANote(t *testing.T) {
 
 func TestExplorerFindsAnEntryInANewSession(t *testing.T) {
 	tier.Slow(t)
-	code := countsAhead.Replace(runtest.LessonPlan(t, "harden").Mend.Solution.Inlined())
+	code := countsAhead.Replace(fixture.LessonPlan(t, "harden").Mend.Solution.Inlined())
 	p := Workload{NewSession: true}.Apply(mustPlan(t, code, explorerClients))
 	if e := explore(t, p, oneExpiry, 20_000); e.bug == nil || e.bug.kind != TooManyHolders {
 		t.Errorf("after %d states, the explorer has found %v, want two holders", e.states, e.bug)

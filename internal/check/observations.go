@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/trace"
 )
 
@@ -21,7 +21,7 @@ type observations struct {
 	growth            string           // the doubt that names that value
 	excusedError      bool             // an error went unreported because a holder's lease had expired
 	sawTimeout        bool             // a call of the recipe gave up
-	ignoredDelays     bool             // the search used lock.Abstraction.IgnoreDelays
+	ignoredDelays     bool             // the search used recipe.Abstraction.IgnoreDelays
 	everAcquired      bool             // a client acquired the lock
 	sawLeases         bool             // the server had a record with a TTL or a stored timestamp
 	sampledOrders     bool             // a listing had too many children to try every order
@@ -80,7 +80,7 @@ type modelObservations struct {
 
 	// These tell whether an abstraction may have affected the result; see attempt.run and model.clockFrozen.
 	sleptWithLease    bool        // a client with a lease slept while holding the lock or before a non-crash fault
-	sawWidenedLoop    bool        // a widened loop's deadline was pending; see lock.Abstraction.WidenLoops
+	sawWidenedLoop    bool        // a widened loop's deadline was pending; see recipe.Abstraction.WidenLoops
 	temporaryZnodes   nameSet     // see model.noteTemporaryZnodes
 	sawTimestamps     bool        // the server had a stored timestamp
 	clockRead         *trace.Spot // position of the first reading of a clock, or nil

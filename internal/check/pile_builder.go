@@ -3,7 +3,7 @@ package check
 import (
 	"time"
 
-	"lockstep/check/internal/client"
+	"lockstep/internal/check/client"
 )
 
 // This file builds a pile by running clients without a search; see pile_search.go.

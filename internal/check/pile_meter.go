@@ -1,6 +1,6 @@
 package check
 
-import "lockstep/check/internal/store"
+import "lockstep/internal/check/store"
 
 // A peakCounter counts how often the server's state is larger than ever. Unlike a pileMeter, it is cheap enough for every state.
 type peakCounter struct {

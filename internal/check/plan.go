@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"lockstep/fakeredis"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/zk"

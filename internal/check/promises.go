@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -38,7 +38,7 @@ func (r *rules) promisesOf(f *Finding, p *scenarios.Plan) findings.Promises {
 }
 
 // permitsSource returns the name of an exercise's solution, or "" if its "places" and "share" cannot differ from the answer's.
-func permitsSource(answer, solution *lock.Recipe) string {
+func permitsSource(answer, solution *recipe.Recipe) string {
 	if solution == nil {
 		return ""
 	}
@@ -46,7 +46,7 @@ func permitsSource(answer, solution *lock.Recipe) string {
 	switch {
 	case answer.Places == solution.Places && !hasShares:
 		return ""
-	case slices.Contains(lock.Names(), solution.Name):
+	case slices.Contains(recipe.Names(), solution.Name):
 		return solution.Name
 	}
 	return solution.Sources[0].File

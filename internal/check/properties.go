@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/service/account"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -46,9 +46,9 @@ func (k ViolationKind) isMoreSevereThan(other ViolationKind) bool {
 type violation struct {
 	kind      ViolationKind
 	client    int
-	failure   lock.Return // the failed call, if kind is UnexpectedError
-	invariant string      // text of the invariant, if kind is InvariantViolated
-	znode     string      // the znode that the invariant of a goal concerns
+	failure   recipe.Return // the failed call, if kind is UnexpectedError
+	invariant string        // text of the invariant, if kind is InvariantViolated
+	znode     string        // the znode that the invariant of a goal concerns
 	symptom   symptom
 }
 
@@ -136,7 +136,7 @@ func (c *clientHistory) seesDeletion(request *trace.Msg) bool {
 
 // sharedHistory holds the facts about the whole run's past that the properties depend on.
 type sharedHistory struct {
-	account         resource.Account
+	account         account.Account
 	touches         uint8 // number of writes by an operator; see goal.touches
 	replacedParent  bool  // an operator has replaced the lock's parent; see tryReplacedParent
 	sawFault        bool  // a fault other than a client crash has occurred
@@ -479,7 +479,7 @@ func (pc *propertyChecker) noteStop(i int) {
 }
 
 // applyAccess applies a request to the account, and reports whether the account refused it.
-func (pc *propertyChecker) applyAccess(i int, a resource.Access) (refused bool) {
+func (pc *propertyChecker) applyAccess(i int, a account.Access) (refused bool) {
 	refused = pc.account.Use(a).Refused
 	isValidHolder := len(pc.holds[i]) > 0 && !pc.history[i].lostLock()
 	pc.history[i].fencedOut = refused && pc.checkTokenOrder && isValidHolder

@@ -9,7 +9,7 @@ import (
 	"sort"
 	"time"
 
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -301,7 +301,7 @@ func (r *timedRun) step(next sim.Choice) {
 // longestSleep returns the time until the last timer of any client fires.
 func (r *timedRun) longestSleep() (d time.Duration) {
 	for i := range r.clients {
-		for _, t := range append(r.world.Timers(r.nodes.clients[i], timerlabel.WakeTimer), r.world.BlockTimers(r.nodes.clients[i])...) {
+		for _, t := range append(r.world.Timers(r.nodes.clients[i], label.WakeTimer), r.world.BlockTimers(r.nodes.clients[i])...) {
 			d = max(d, time.Duration(t.Due)-r.now())
 		}
 	}

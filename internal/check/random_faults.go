@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"

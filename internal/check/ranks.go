@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 )
 
 // Reduction: counters by rank.
@@ -18,7 +18,7 @@ import (
 // graph keeps the first state of each class, so every path from the initial state remains an actual run.
 //
 // Soundness: equivalent states behave alike under two conditions. The recipe must only compare the numbers with each
-// other; see [lock.Unobserved]. And a counter may be incremented only while no number of its kind is greater, because
+// other; see [recipe.Unobserved]. And a counter may be incremented only while no number of its kind is greater, because
 // the order does not tell how soon it would catch up. If the recipe cuts a number's digits or a counter may catch up,
 // checkCounters starts the search over with exact numbers.
 //

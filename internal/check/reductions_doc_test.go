@@ -46,7 +46,7 @@ func commentsByFile(t *testing.T) map[string][]string {
 
 func TestCommentsNameExistingTests(t *testing.T) {
 	var tests strings.Builder
-	for _, file := range goFiles(t, true, ".", "../lock") {
+	for _, file := range goFiles(t, true, ".", "../recipe") {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

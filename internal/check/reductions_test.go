@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/scenarios"
 )
 
@@ -28,7 +28,7 @@ func mustPlan(t *testing.T, recipe string, clients int) *scenarios.Plan {
 
 func mustModel(t *testing.T, p *scenarios.Plan, o Options) *model {
 	t.Helper()
-	m, err := newModel(t.Context(), p, &o, lock.Abstraction{})
+	m, err := newModel(t.Context(), p, &o, recipe.Abstraction{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -143,7 +143,7 @@ func TestFinishedTwinsHaveEqualWrites(t *testing.T) {
 		w := m.initialState(Budget{Crash: 2})
 		for i, token := range c.tokens {
 			m.apply(w, faultMove(Crash, i, 0))
-			w.clients[i].pendingWrite = resource.Access{Write: true, Token: token}
+			w.clients[i].pendingWrite = account.Access{Write: true, Token: token}
 		}
 		if !w.clients[0].Finished || !w.clients[1].Finished {
 			t.Fatalf("%s: the crashed clients have not finished", c.name)

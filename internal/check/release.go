@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"

@@ -3,7 +3,7 @@ package check
 import (
 	"context"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -68,7 +68,7 @@ func TestReplacedParentOutranksRescue(t *testing.T) {
 	code := strings.NewReplacer(
 		"        if departure:\n            wait(departure)", "        wait(departure, timeout = 60000)",
 		"    while True:", "    my.fence = int(my.place[-10:])\n    while True:",
-	).Replace(runtest.LessonPlan(t, "last-check").Starter())
+	).Replace(fixture.LessonPlan(t, "last-check").Starter())
 	out := gradeAnswer(t, "last-check", code)
 	if !out.Holds() || out.Rescue == nil {
 		t.Fatalf("want a right answer that a timer rescues; got %s", out.Verdict(out.Plan))
@@ -78,7 +78,7 @@ func TestReplacedParentOutranksRescue(t *testing.T) {
 
 // An answer can depend on its parent for more than its token. The note must not blame the token then.
 func TestReplacedParentBreaksTheLockItself(t *testing.T) {
-	code := strings.Replace(runtest.LessonPlan(t, "last-check").Mend.Solution.Inlined(), "    znode = exists(my.place)\n", `
+	code := strings.Replace(fixture.LessonPlan(t, "last-check").Mend.Solution.Inlined(), "    znode = exists(my.place)\n", `
     parent = exists(my.lock).czxid
     if my.parent and my.parent != parent:
         fail("the parent has changed")
@@ -93,7 +93,7 @@ func TestReplacedParentBreaksTheLockItself(t *testing.T) {
 
 // A search that reaches its limit proves nothing, so silence would be a wrong answer.
 func TestReplacedParentUndecided(t *testing.T) {
-	p := runtest.LessonPlan(t, "last-check")
+	p := fixture.LessonPlan(t, "last-check")
 	p, err := p.WithScript("answer.star", p.Mend.Solution.Inlined())
 	if err != nil {
 		t.Fatal(err)

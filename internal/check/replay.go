@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -243,7 +243,7 @@ func (r *replay) startAll(done func() bool) {
 func (r *replay) deadlocked() bool {
 	for i := range r.trackers {
 		_, sending := r.inFlight(r.nodes.standalone(), r.nodes.clients[i])
-		canGoOn := sending || len(r.world.Timers(r.nodes.clients[i], timerlabel.WakeTimer)) > 0
+		canGoOn := sending || len(r.world.Timers(r.nodes.clients[i], label.WakeTimer)) > 0
 		if canGoOn && r.proc(i).Life != trace.Crashed {
 			return false
 		}

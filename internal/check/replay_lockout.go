@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/check/client"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -126,8 +126,8 @@ func (r *replay) pendingSteps(node trace.Node) []sim.Choice {
 		involvesClient := c.Node == node || c.From == node
 		return c.Message == nil || !involvesClient
 	})
-	wakes := r.world.Timers(node, timerlabel.WakeTimer)
-	retries := r.world.Timers(node, timerlabel.RetryTimer)
+	wakes := r.world.Timers(node, label.WakeTimer)
+	retries := r.world.Timers(node, label.RetryTimer)
 	return slices.Concat(messages, wakes, retries, r.world.BlockTimers(node))
 }
 
@@ -139,9 +139,9 @@ func (r *replay) take(c sim.Choice) {
 	case role == serverRole:
 		blocked := r.world.Node(c.Node).(sim.Blocker).BlockedClient(c.Timer)
 		r.fireOnServer(slices.Index(r.nodes.clients, blocked), r.world.Meaning(c))
-	case r.world.Meaning(c) == timerlabel.RetryTimer:
-		r.fireTimer(c.Node, scenarios.Step{Text: timerlabel.RetryTimer})
+	case r.world.Meaning(c) == label.RetryTimer:
+		r.fireTimer(c.Node, scenarios.Step{Text: label.RetryTimer})
 	default:
-		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, timerlabel.WakeTimer), c)})
+		r.fireTimer(c.Node, scenarios.Step{Count: 1 + slices.Index(r.world.Timers(c.Node, label.WakeTimer), c)})
 	}
 }

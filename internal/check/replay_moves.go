@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/store"
-	"lockstep/internal/annotation/timerlabel"
-	"lockstep/lock"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -31,14 +31,14 @@ func (r *replay) simulate(mv move) {
 		r.orderChildren(mv)
 		r.simulateServe(i)
 	case timeOut:
-		r.fireOnServer(i, timerlabel.BlockTimer)
+		r.fireOnServer(i, label.BlockTimer)
 	case receive:
 		r.exchangeNotices(i)
 		if _, sent := r.inFlight(node, server); sent {
 			r.deliverNext(node, server)
 		}
 	case reconnect:
-		r.fireTimer(node, scenarios.Step{Text: timerlabel.RetryTimer})
+		r.fireTimer(node, scenarios.Step{Text: label.RetryTimer})
 		r.handshake(node)
 	case fire:
 		r.fireClientTimer(i, int(mv.arg))
@@ -190,10 +190,10 @@ func (r *replay) accessAccount(i int) {
 func (r *replay) fireClientTimer(i, index int) {
 	timers := r.state.clients[i].Timers
 	switch {
-	case timers[index].After == lock.LoopDeadline:
+	case timers[index].After == recipe.LoopDeadline:
 		r.err = errDiverged
 	case timers[index].OnServer:
-		r.fireTimer(r.nodes.clients[i], scenarios.Step{Text: timerlabel.BlockTimer})
+		r.fireTimer(r.nodes.clients[i], scenarios.Step{Text: label.BlockTimer})
 	case timers[index].Deadline:
 		r.skipTime(r.due[i][index] - r.now() + r.plan.World.Latency)
 		r.narrate(msg.English().T("run.deadline", "who", r.plan.Processes[i], "after", timers[index].After))
@@ -252,7 +252,7 @@ func (r *replay) expire(rec store.Record) {
 		r.narrate(storedMessages(r.plan).T("run.expiry", "name", rec.Subject))
 	}
 	if serviceOf(r.plan).Tree {
-		r.fireTimer(server, scenarios.Step{Text: timerlabel.SweepTimer})
+		r.fireTimer(server, scenarios.Step{Text: label.SweepTimer})
 	} else if next, pending := r.inFlight(server, trace.NoNode); pending && !r.isBlockTimer(next) {
 		r.deliverNext(server, trace.NoNode)
 	}
@@ -262,7 +262,7 @@ func (r *replay) expire(rec store.Record) {
 // isBlockTimer reports whether a timer of the server resumes or ends a blocked request. The model has moves of its own
 // for those, so an expiry must not fire them.
 func (r *replay) isBlockTimer(c sim.Choice) bool {
-	return r.resumedClient(c) >= 0 || slices.Contains(r.world.Timers(r.nodes.standalone(), timerlabel.BlockTimer), c)
+	return r.resumedClient(c) >= 0 || slices.Contains(r.world.Timers(r.nodes.standalone(), label.BlockTimer), c)
 }
 
 func (r *replay) expireSession(i int, znode string) {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/timerlabel"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/label"
 	"lockstep/sim"
 )
 
@@ -53,7 +53,7 @@ func (r *replay) timeMayHelp(earlier []sim.Choice) bool {
 
 func (r *replay) wakeTimers() (all []sim.Choice) {
 	for _, node := range r.nodes.clients {
-		all = append(all, r.world.Timers(node, timerlabel.WakeTimer)...)
+		all = append(all, r.world.Timers(node, label.WakeTimer)...)
 	}
 	return all
 }
@@ -65,7 +65,7 @@ func (m *model) outlastsDeadlines(d time.Duration) bool {
 	for _, a := range m.automata {
 		for _, state := range a.States {
 			for _, t := range state.Timers {
-				mayBePending := t.After >= d || t.After == lock.LoopDeadline
+				mayBePending := t.After >= d || t.After == recipe.LoopDeadline
 				if t.Deadline && mayBePending {
 					return false
 				}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/scenarios"
 )
 
@@ -46,7 +46,7 @@ type Options struct {
 	StagesPassed func(stages int)
 
 	skipVariants  bool             // skip the probes and uses that have no faults, because another check covers them
-	ignoreDelays  bool             // an earlier search in this check had to use lock.Abstraction.IgnoreDelays
+	ignoreDelays  bool             // an earlier search in this check had to use recipe.Abstraction.IgnoreDelays
 	ranked        store.CounterSet // counters that the search compares by rank; see rankIndex
 	exactCounters bool             // comparing counters by rank has failed
 	piledUp       bool             // an earlier search in this check has stopped at a pile

@@ -6,15 +6,15 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/check/internal/store"
-	"lockstep/lock"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
 // Reduction: widened loops.
 //
 // Invariant: a long loop over a range, whose variable does not matter, may end after any iteration instead of counting
-// them; see [lock.Abstraction].
+// them; see [recipe.Abstraction].
 //
 // Soundness: that includes the iteration at which the loop really ends, so it only adds runs. If a replay fails once a
 // loop has been widened, the violation may be one of those, and Search starts over without the abstraction.
@@ -66,7 +66,7 @@ func (r *Result) isConclusive() bool {
 type searcher struct {
 	*model
 	options     *Options
-	abstraction lock.Abstraction
+	abstraction recipe.Abstraction
 	graph       *graph
 	result      *Result
 

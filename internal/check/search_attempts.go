@@ -1,7 +1,7 @@
 package check
 
 import (
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -9,7 +9,7 @@ import (
 type attempt struct {
 	plan        *scenarios.Plan
 	options     Options
-	abstraction lock.Abstraction
+	abstraction recipe.Abstraction
 }
 
 // attempts decides when [Search] starts over, and with which inputs.
@@ -27,7 +27,7 @@ type attempts struct {
 }
 
 func newAttempts(p *scenarios.Plan, o Options) attempts {
-	usual := lock.Abstraction{WidenLoops: true, IgnoreDelays: o.ignoreDelays || serviceOf(p).Sessions}
+	usual := recipe.Abstraction{WidenLoops: true, IgnoreDelays: o.ignoreDelays || serviceOf(p).Sessions}
 	first := attempt{plan: p, options: o, abstraction: usual}
 	return attempts{first: first, current: first}
 }
@@ -45,11 +45,11 @@ func (a *attempts) advance(s *searcher) *Result {
 			r = a.growing
 		}
 	case s.tooCoarse: // only a widened loop or an ignored delay sets it, so the exact search does not
-		a.restartWith(lock.Abstraction{})
+		a.restartWith(recipe.Abstraction{})
 		return nil
 	case r.unbounded && !r.ignoredDelays: // the growing value may be only a backoff counter
 		a.growing = r
-		a.restartWith(lock.Abstraction{WidenLoops: true, IgnoreDelays: true})
+		a.restartWith(recipe.Abstraction{WidenLoops: true, IgnoreDelays: true})
 		return nil
 	}
 	p := a.first.plan
@@ -63,7 +63,7 @@ func (a *attempts) advance(s *searcher) *Result {
 	return r
 }
 
-func (a *attempts) restartWith(abstraction lock.Abstraction) {
+func (a *attempts) restartWith(abstraction recipe.Abstraction) {
 	a.current = a.first
 	a.current.abstraction = abstraction
 }

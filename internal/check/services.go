@@ -1,13 +1,13 @@
 package check
 
 import (
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/fakedb"
-	"lockstep/fakeredis"
 	"lockstep/fakezk"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/database/fakedb"
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/zk"
@@ -16,16 +16,16 @@ import (
 // serviceModel holds the functions that adapt one lock service, such as ZooKeeper or Redis, to the checker.
 type serviceModel struct {
 	// newStore returns the server that the search explores.
-	newStore func(recipe *lock.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error)
+	newStore func(recipe *recipe.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error)
 	// records returns the records that a simulated server holds.
 	records func(server sim.Node, crashed bool) []store.Record
 	// connect returns the service clients that a recipe uses during the search.
-	connect func(client.Factory) lock.Place
+	connect func(client.Factory) recipe.Place
 }
 
 var serviceModels = [...]serviceModel{
-	lock.ZooKeeper: {
-		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error) {
+	recipe.ZooKeeper: {
+		newStore: func(recipe *recipe.Recipe, setup *scenarios.Setup, o *Options) (*store.Model, error) {
 			visible := visibleStat(recipe, o)
 			visible.Offset = o.ranked
 			sessions := o.Budget[Restart] + 1
@@ -42,10 +42,10 @@ var serviceModels = [...]serviceModel{
 		},
 		connect: client.Factory.ZooKeeper,
 	},
-	lock.Redis:        redisModel,
-	lock.RedisMasters: redisModel,
-	lock.Database: {
-		newStore: func(recipe *lock.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
+	recipe.Redis:        redisModel,
+	recipe.RedisMasters: redisModel,
+	recipe.Database: {
+		newStore: func(recipe *recipe.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
 			return store.NewDatabase(recipe.Table, recipe.Inlined(), setup.Redis.Lease)
 		},
 		records: func(server sim.Node, _ bool) []store.Record {
@@ -56,7 +56,7 @@ var serviceModels = [...]serviceModel{
 }
 
 var redisModel = serviceModel{
-	newStore: func(_ *lock.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
+	newStore: func(_ *recipe.Recipe, setup *scenarios.Setup, _ *Options) (*store.Model, error) {
 		return store.NewRedis(setup.Redis.Lease), nil
 	},
 	records: func(server sim.Node, crashed bool) []store.Record {

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -128,7 +128,7 @@ func checkSavedCounterexample(t *testing.T, f *Finding) {
 
 func builtInPlan(t testing.TB, name string, clients int) *scenarios.Plan {
 	t.Helper()
-	r, _ := lock.Find(name)
+	r, _ := recipe.Find(name)
 	p, err := recipePlan(r.Inlined(), clients)
 	if err != nil {
 		t.Fatal(err)
@@ -151,7 +151,7 @@ func TestOneStallOutlastsSeveralLeases(t *testing.T) {
 }
 
 func TestMultiIsCheckedForExclusion(t *testing.T) {
-	multi, _ := lock.Find("multi")
+	multi, _ := recipe.Find("multi")
 	for from, c := range map[string]struct {
 		to   string
 		want ViolationKind
@@ -163,7 +163,7 @@ func TestMultiIsCheckedForExclusion(t *testing.T) {
 }
 
 func TestWatchdogRenewalPeriod(t *testing.T) {
-	redisson, _ := lock.Find("redisson")
+	redisson, _ := recipe.Find("redisson")
 	for period, want := range map[string]Status{"my.lease / 3": Pass, "my.lease * 2": FencingNeeded} {
 		p, err := recipePlan(strings.Replace(redisson.Inlined(), "my.lease / 3", period, 1), 2)
 		if err != nil {
@@ -177,7 +177,7 @@ func TestWatchdogRenewalPeriod(t *testing.T) {
 
 // Random runs refute what the search cannot model, and shrinking leaves only the clients that matter.
 func TestRandomRunsFindAndShrinkViolations(t *testing.T) {
-	redlock, _ := lock.Find("redlock")
+	redlock, _ := recipe.Find("redlock")
 	for name, recipe := range map[string]string{
 		"no quorum": strings.Replace(redlock.Inlined(), "votes > len(masters()) / 2", "votes > 0", 1),
 		"clock":     redisRecipe("began = clock()\nwhile not take(my) and clock() - began < 2000:\n    pause(100)"),
@@ -220,7 +220,7 @@ func TestFaultyRecipesFail(t *testing.T) {
 		"redlock-abandoned": "abandoned keys delay the next client until they expire",
 		"redlock-unchecked": "it differs only if a delay uses up the lease, after which redlock needs fencing too",
 	}
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		if !r.Faulty {
 			continue
 		}

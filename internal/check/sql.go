@@ -3,9 +3,9 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -59,9 +59,9 @@ func (r *replay) simulateServe(i int) {
 	case !r.state.server.Running(r.state.session(i)):
 		r.deliverNext(r.nodes.standalone(), r.nodes.clients[i])
 	case wait == nil || r.state.cancelsStatement(i):
-		r.fireOnServer(i, timerlabel.ResumeTimer)
+		r.fireOnServer(i, label.ResumeTimer)
 	case wait.Deadlock:
-		r.fireOnServer(i, timerlabel.DeadlockTimer)
+		r.fireOnServer(i, label.DeadlockTimer)
 	}
 }
 

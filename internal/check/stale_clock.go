@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/trace"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -89,7 +89,7 @@ func (s *extraSurvey) run(ctx context.Context, check extraCheck) (ExtraCase, err
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		c.Outcome = inconclusiveOutcome(s.plan, surveyText.T("out-of-time"))
-	case errors.Is(err, lock.ErrInvalidCode):
+	case errors.Is(err, recipe.ErrInvalidCode):
 		c.Outcome = inconclusiveOutcome(s.plan, i18n.ErrorText(err))
 	default:
 		return c, err

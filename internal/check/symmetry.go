@@ -3,7 +3,7 @@ package check
 import (
 	"reflect"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -17,14 +17,14 @@ import (
 //   - their jobs differ, including their modes and hold times;
 //   - the recipe mentions any field called name, because my.name is its only way to read its own;
 //   - the recipe mentions unique, whose results contain the name, unless it runs on ZooKeeper and only tests them for
-//     equality (see [lock.Unobserved]);
+//     equality (see [recipe.Unobserved]);
 //   - the recipe can read a session ID, because those are ordered (applyInput then puts each ID in its client's state);
 //   - only one of them is among the clients that must share the lock;
 //   - the scenario has invariants, which name clients; or
 //   - [Options.Apart] is set, as it is for a game.
 //
 // The conditions on the recipe come from its source, so they apply even if no run reaches the code that meets them; see
-// [lock.Recipe.Mentions].
+// [recipe.Recipe.Mentions].
 //
 // Invariant: swapping two twins, along with their tokens, maps the state to itself. A client that has not moved has had
 // no request executed, so no record, watch or history of another client refers to it. Finished clients can be twins
@@ -40,7 +40,7 @@ import (
 
 // allowsSymmetry reports whether neither the recipe nor the properties can tell apart two clients with the same job by
 // their names. Session IDs are part of the clients' states, so hasTwin sees those.
-func allowsSymmetry(p *scenarios.Plan, r *lock.Recipe, o *Options) bool {
+func allowsSymmetry(p *scenarios.Plan, r *recipe.Recipe, o *Options) bool {
 	invariantsNameClients := len(p.Always) > 0
 	return !o.Apart && !invariantsNameClients && !observesClientName(r)
 }
@@ -53,7 +53,7 @@ func tellsClientsApart(p *scenarios.Plan) bool {
 
 // observesClientName reports whether a recipe can depend on its client's name, which is also part of each result of
 // unique().
-func observesClientName(r *lock.Recipe) bool {
+func observesClientName(r *recipe.Recipe) bool {
 	if r.Mentions(".name") {
 		return true
 	}

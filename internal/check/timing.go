@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/service/account"
 	"lockstep/trace"
 )
 
@@ -124,7 +124,7 @@ func (s *soloRun) next(maxMoves int) (move, bool) {
 type timingQuery struct {
 	client  clientState
 	server  *store.State
-	account resource.Account
+	account account.Account
 	move    move
 	other   *client.State // nil unless another client moves too; see noteStaleReadings
 }
@@ -301,7 +301,7 @@ func (m *model) canRecurOnTime(w *world, mv move) bool {
 		return true
 	}
 	limit := maxSoloMoves
-	if w.clients[mv.client].Timers[mv.arg].After == lock.LoopDeadline {
+	if w.clients[mv.client].Timers[mv.arg].After == recipe.LoopDeadline {
 		limit = maxWidenedMoves
 	}
 	return m.cachedBool(w, mv, func(s *soloRun) bool {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -81,7 +81,7 @@ func TestRejectedHolderIsLocatedAtItsRead(t *testing.T) {
 }
 
 func TestHardenRunShowsTheLateWrite(t *testing.T) {
-	starter := runtest.LessonPlan(t, "harden")
+	starter := fixture.LessonPlan(t, "harden")
 	solved, err := starter.WithScript("answer.star", starter.Mend.Solution.Inlined())
 	if err != nil {
 		t.Fatal(err)

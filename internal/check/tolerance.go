@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -39,7 +39,7 @@ func (t *tolerance) noteOutOfTries(at trace.Spot) {
 }
 
 // outOfTriesAssumption names the errors in t.outOfTries, because Lockstep cannot tell whether they are meant as timeouts.
-func (t *tolerance) outOfTriesAssumption(r *lock.Recipe) string {
+func (t *tolerance) outOfTriesAssumption(r *recipe.Recipe) string {
 	var positions []string
 	for _, at := range t.outOfTries {
 		positions = append(positions, position(r, at))

@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // editedRecipe returns a built-in recipe in which the first occurrence of from is replaced.
 func editedRecipe(t *testing.T, name, from, to string) string {
 	t.Helper()
-	r, _ := lock.Find(name)
+	r, _ := recipe.Find(name)
 	if !strings.Contains(r.Inlined(), from) {
 		t.Fatalf("%s does not contain %q", name, from)
 	}

@@ -3,8 +3,8 @@ package check
 import (
 	"iter"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // Transcript returns the narration of the counterexample. Unlike a lesson's narration, it includes retries and

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/zk"
 )
 

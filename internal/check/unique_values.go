@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
 )
 
 // Reduction: reused tokens.

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"strings"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/trace"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course/board"
+	"lockstep/internal/record/recipelog"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
 
 var (
@@ -137,7 +137,7 @@ func rounds(p *scenarios.Plan) (fewest int) {
 }
 
 // DescribeModes returns a description of the modes that [Mixes] combines, or "" if the lock has none.
-func DescribeModes(r *lock.Recipe) string {
+func DescribeModes(r *recipe.Recipe) string {
 	modes := r.Modes()
 	if len(modes) == 0 {
 		return ""

@@ -3,9 +3,9 @@ package check
 import (
 	"slices"
 
-	"lockstep/check/internal/client"
-	"lockstep/check/internal/store"
-	"lockstep/lock"
+	"lockstep/internal/check/client"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -21,7 +21,7 @@ import (
 // Tests: TestSearchModelsZooKeeperDetails, TestReductionsPreserveVerdicts.
 
 // visibleStat returns the znode metadata that can affect a recipe.
-func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
+func visibleStat(r *recipe.Recipe, o *Options) store.VisibleStat {
 	_, session := r.Uses("session_id")
 	return store.VisibleStat{
 		Czxid:    o.Zxids || r.Mentions(".czxid"),
@@ -37,7 +37,7 @@ func visibleStat(r *lock.Recipe, o *Options) store.VisibleStat {
 	}
 }
 
-func visibleToClient(r *lock.Recipe) client.Visibility {
+func visibleToClient(r *recipe.Recipe) client.Visibility {
 	_, state := r.Uses("state")
 	return client.Visibility{EventTypes: r.Mentions(".type"), Reconnection: state}
 }

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
-	"lockstep/tui/uitest"
 )
 
 // termPatterns matches the uses of each glossary term in English text. A pattern is narrower than the term where the
@@ -48,7 +48,7 @@ func shownText(t *testing.T, it *course.Item) []string {
 		exercise := uitest.Record(t, it.Name).Plan.Mend
 		texts = append(append(texts, exercise.Ask), exercise.Hints...)
 	default:
-		w := told.New(uitest.Record(t, it.Name), nil)
+		w := walkthrough.New(uitest.Record(t, it.Name), nil)
 		for _, step := range w.Steps() {
 			texts = append(texts, step.Why)
 		}

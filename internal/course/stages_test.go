@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestEveryStageBuildsOnAnEarlierItem(t *testing.T) {

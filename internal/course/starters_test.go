@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // advisoryFunctions lists the functions that take an advisory key of one or two integers. Each has a variant with the

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // This file runs the statements that have [Options.SQLiteOnly] set. Each statement takes one step and never waits.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 var rowIDPattern = regexp.MustCompile(`(?i)\b(rowid|_rowid_|oid)\b`)

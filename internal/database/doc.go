@@ -1,11 +1,11 @@
 // Package database defines the client interface for SQL locks, and an [Engine] that models PostgreSQL's locking at READ
-// COMMITTED. It is intended for Lockstep's own use.
+// COMMITTED.
 //
 // The engine keeps rows, transactions and locks in plain Go values, so a clone is cheap. SQLite holds no state: it
 // evaluates each step of a statement on the rows that the engine passes to it. With [Options.SQLiteOnly], the engine
 // models SQLite's locking instead.
 //
-// Package database/internal/sqlplan splits a PostgreSQL statement into queries for SQLite and the locks that it needs.
+// Package internal/database/sqlplan splits a PostgreSQL statement into queries for SQLite and the locks that it needs.
 // The engine runs these in steps that can interleave. A statement outside this model (fallback.go) or in the SQLite
 // dialect (dialect.go) runs whole.
 //

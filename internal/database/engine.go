@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // Engine is a database with at most one table. It has no clock and never blocks: a statement runs in steps, and the

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // Error is an error that the database reports. If it models an error of PostgreSQL, the text ends with the SQLSTATE.

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // Patterns for the syntax that PostgreSQL accepts and SQLite does not.

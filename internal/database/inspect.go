@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // latestRows returns the rows with the uncommitted writes of all sessions applied.

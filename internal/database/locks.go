@@ -3,7 +3,7 @@ package database
 import (
 	"slices"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 type resourceKind uint8

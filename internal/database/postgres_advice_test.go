@@ -5,7 +5,7 @@ package database_test
 import (
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // testWritesUnderLock confirms the advice of docs/claims.md for the recipe table-connection: write in the transaction
@@ -17,7 +17,7 @@ func testWritesUnderLock(t *testing.T, server *postgres) {
 		acquired        = "#1"
 		uniqueViolation = "23505"
 	)
-	recipe, _ := lock.Find("table-connection")
+	recipe, _ := recipe.Find("table-connection")
 	for _, c := range []struct {
 		name    string
 		release []string

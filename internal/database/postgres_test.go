@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/database"
+	"lockstep/internal/database"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 )
 
 var sequences = flag.Int("database.sequences", 40, "number of random sequences for TestEngineMatchesPostgres")
@@ -250,7 +250,7 @@ func testRandom(t *testing.T, server *postgres) {
 
 // The statement of the built-in lease recipe is valid in PostgreSQL, which infers an interval for its third parameter.
 func testLeaseRecipe(t *testing.T, server *postgres) {
-	recipe, _ := lock.Find("table-lease")
+	recipe, _ := recipe.Find("table-lease")
 	newComparison(t, server, recipe.Table)
 	_, take, _ := strings.Cut(recipe.Sources[0].Text, `TAKE = """`)
 	take, _, _ = strings.Cut(take, `"""`)

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"slices"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // usedSerials returns the integers that are in use in a column, including those of uncommitted rows and of rows about

@@ -2,7 +2,7 @@
 
 package database
 
-import "lockstep/database/internal/sqlplan"
+import "lockstep/internal/database/sqlplan"
 
 // Available reports whether this build includes SQLite. The builds for most web pages omit SQLite, because it would
 // make them 50% larger. The tag "nosqlite" omits it on any system, for tests that run no SQL.

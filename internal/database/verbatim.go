@@ -11,7 +11,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 // verbatimConn is a connection that has the table exactly as the recipe defined it, and SQLite's own functions.

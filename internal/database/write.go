@@ -3,7 +3,7 @@ package database
 import (
 	"slices"
 
-	"lockstep/database/internal/sqlplan"
+	"lockstep/internal/database/sqlplan"
 )
 
 func (x *execution) writeRows() error {

@@ -1,4 +1,4 @@
-// Package i18n holds the text that Lockstep displays. It is intended for Lockstep's own use.
+// Package i18n holds the text that Lockstep displays.
 //
 // Messages are embedded from messages/LANGUAGE/AREA.txt. A file looks like this:
 //
@@ -43,29 +43,29 @@
 // Steps and pictures:
 //
 //   - A step's narration: internal/analysis/fact (narration.txt)
-//   - The transcript, and the log under the key w: trace/story (story.txt)
+//   - The transcript, and the log under the key w: internal/analysis/story (story.txt)
 //   - A lesson's own sentences, questions and closing card: the lesson's script (scenarios/lessons)
-//   - What replaces a lesson's sentence whose premise is false: trace/story (situation.txt)
+//   - What replaces a lesson's sentence whose premise is false: internal/analysis/story (situation.txt)
 //   - The picture's headline and labels: internal/presentation/scene, from internal/analysis/status (scene.txt, stored.txt,
 //     tree.txt, payload.txt, clock.txt)
 //   - The picture's legend: internal/presentation/scene/svg, tui/internal/topology (svg.txt, topology.txt)
 //   - Lifelines: internal/presentation/lifeline (lifeline.txt)
-//   - Side panes, and the labels of messages: tui/pane (pane.txt)
-//   - The what-if menu: scenarios/internal/choices, internal/annotation/usermove (faults.txt, acts.txt)
+//   - Side panes, and the labels of messages: internal/presentation/pane (pane.txt)
+//   - The what-if menu: scenarios/internal/choices, internal/record/usermove (faults.txt, acts.txt)
 //   - A move's preview: scenarios/internal/preview (branch.txt)
 //
 // Results of a run:
 //
-//   - A run's summary: internal/analysis/recap, tui/told (summary.txt, findings.txt)
+//   - A run's summary: internal/analysis/recap, internal/presentation/walkthrough (summary.txt, findings.txt)
 //   - The ending of a run that was played out: internal/analysis/findings, worded by internal/analysis/recap (finish.txt,
 //     overhold.txt)
 //   - The result and counts that "lockstep run" prints: cmd/lockstep (run.txt)
 //   - The step shown above the summary: internal/presentation/keystep (keystep.txt)
 //   - The bar for each release: internal/presentation/releasecost (releasecost.txt)
-//   - The order in which clients got the lock: internal/presentation/serviceorder (serviceorder.txt)
+//   - The order in which clients got the lock: internal/presentation/walkthrough (serviceorder.txt)
 //   - Why a timeout differs or a question is omitted: internal/presentation/caveat (caveat.txt, otherlock.txt)
-//   - The warning about a large run: internal/presentation/largerun (largerun.txt)
-//   - Comparisons: cmd/lockstep/internal/costs, tui/compare, scenarios/matrix (costs.txt, comparison.txt, matrix.txt)
+//   - The warning about a large run: internal/presentation/caveat (largerun.txt)
+//   - Comparisons: cmd/lockstep/internal/costs, tui/compare, internal/course/matrix (costs.txt, comparison.txt, matrix.txt)
 //   - The overview of three services: internal/presentation/scene/overview (overview.txt)
 //
 // Checks:
@@ -77,7 +77,7 @@
 //   - Why a right answer survives a fault: internal/course/survival (replay.txt)
 //   - The limits of a bundled lock: internal/course/locklimits (limits.txt)
 //   - Errors, warnings and notes about a recipe: lock (recipe.txt)
-//   - A finding about a program: cmd/lockstep/internal/program (program.txt)
+//   - A finding about a program: internal/program (program.txt)
 //
 // The course:
 //
@@ -87,15 +87,15 @@
 //   - Challenges: check (challenge.txt)
 //   - The editor's help: internal/course/exercise (exercise.txt)
 //   - The finale's table: internal/analysis/partjudge (parts.txt)
-//   - The verdicts of "lockstep claims": scenarios/claims (claims.txt)
+//   - The verdicts of "lockstep claims": internal/course/claims (claims.txt)
 //   - The search: internal/i18n/search, scenarios (answers.txt, synonyms.txt)
 //
 // Real servers and clients:
 //
 //   - The verdict on a repeated run: internal/analysis/realverdict (verdict.txt)
 //   - Starting servers, and their errors: internal/backend (backend.txt, liveredis.txt)
-//   - "lockstep serve" and related commands: internal/realio/zkserver, cmd/lockstep (server.txt, serving.txt)
-//   - The report of "lockstep locks": realzk/stuck (locks.txt)
+//   - "lockstep serve" and related commands: internal/zookeeper/zkserver, cmd/lockstep (server.txt, serving.txt)
+//   - The report of "lockstep locks": internal/zookeeper/stuck (locks.txt)
 //
 // Labels of the front ends:
 //

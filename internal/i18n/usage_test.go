@@ -143,9 +143,9 @@ func stringLiteral(e ast.Expr) string {
 // TestWrappedCallsHaveMessages covers the packages that format messages through helper methods.
 func TestWrappedCallsHaveMessages(t *testing.T) {
 	for _, c := range []struct{ glob, area, prefix, call string }{
-		{"trace/story/wording.go", "narration", "why.fragment.", `\bw\.fragment\(`},
-		{"trace/story/*.go", "story", "", `\b[tw]\.Say\(|return format\(`},
-		{"tui/pane/*.go", "pane", "", `\bm\.(?:label\(|forms\(|fitLabel\([^,"]+, )`},
+		{"internal/analysis/story/wording.go", "narration", "why.fragment.", `\bw\.fragment\(`},
+		{"internal/analysis/story/*.go", "story", "", `\b[tw]\.Say\(|return format\(`},
+		{"internal/presentation/pane/*.go", "pane", "", `\bm\.(?:label\(|forms\(|fitLabel\([^,"]+, )`},
 		{"scenarios/internal/choices/*.go", "faults", "", `\bm\.say\(`},
 	} {
 		paths, _ := filepath.Glob("../../" + c.glob)
@@ -172,7 +172,7 @@ func TestWrappedCallsHaveMessages(t *testing.T) {
 func TestFrontEndsTranslateErrors(t *testing.T) {
 	untranslated := regexp.MustCompile(`(?m)^.*("why", |showError\(|notice = |print\(look\.Bad, )[\w.]+\.Error\(\).*$`)
 	checked := 0
-	for _, dir := range []string{"../../tui", "../../page"} {
+	for _, dir := range []string{"../../tui", "../page"} {
 		err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err

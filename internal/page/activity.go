@@ -11,8 +11,8 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/simulator"
 	"lockstep/internal/text/keys"
-	"lockstep/page/simulator"
 	"lockstep/scenarios"
 )
 

@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"lockstep/lock"
-	"lockstep/tui/uitest"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/uitest"
 )
 
 // inEditor returns an expression for the texts of the matching elements in the editor.
@@ -121,7 +121,7 @@ func TestStagesTickWhileTheEditorWorks(t *testing.T) {
 }
 
 func inlined(t testing.TB, file string) string {
-	r, err := lock.Read(file, lock.Library)
+	r, err := recipe.Read(file, recipe.Library)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,11 +14,11 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/i18n"
-	"lockstep/page"
+	"lockstep/internal/page"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
-	"lockstep/tui/uitest"
 )
 
 // waitTimeout limits a wait. It is far longer than a slow machine needs, so that it detects only hangs.
@@ -200,7 +200,7 @@ func TestLessonPageInBrowser(t *testing.T) {
 func (b *browser) compare(m *pane.Moment) (question string) {
 	b.Helper()
 	why, asked := strings.CutPrefix(normalizeSpace(pane.NewWhy().Text(m)), "? ")
-	why = i18n.JoinSentences(told.Primer(m.Rec, m.Cursor), why)
+	why = i18n.JoinSentences(walkthrough.Primer(m.Rec, m.Cursor), why)
 	if got := b.text("#why"); !strings.HasPrefix(got, why) {
 		b.Errorf("after %d events: page shows %q, want the terminal's %q", m.N(), got, why)
 	}

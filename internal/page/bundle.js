@@ -1,4 +1,4 @@
-// Bundles the modules in page/js into page/dist. The bundles are committed so that Go builds do not need Node.js.
+// Bundles the modules in internal/page/js into internal/page/dist. The bundles are committed so that Go builds do not need Node.js.
 // With --check, it only reports bundles that are out of date.
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -41,13 +41,13 @@ for (const [name, globalName] of Object.entries(entries)) {
     target: "es2022",
     metafile: true,
     write: false,
-    banner: { js: `// Code generated from page/${source} by "make generate". DO NOT EDIT.` },
+    banner: { js: `// Code generated from internal/page/${source} by "make generate". DO NOT EDIT.` },
   });
   const code = outputFiles[0].text + licences(Object.keys(metafile.inputs));
   if (!process.argv.includes("--check")) {
     writeFileSync(target, code);
   } else if (readFileSync(target, "utf8") !== code) {
-    console.error(`page/${target} is out of date; run make generate`);
+    console.error(`internal/page/${target} is out of date; run make generate`);
     process.exitCode = 1;
   }
 }

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/simulator"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
-	"lockstep/page/simulator"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
 )
 
 //go:embed challenge.html
@@ -34,7 +34,7 @@ type challengeData struct {
 }
 
 func challengePage(c *scenarios.Challenge, suffix string) activityPage {
-	data := challengeData{Name: c.Name, Key: scenarios.ChallengeKey(c.Name), Playground: strings.TrimSuffix(told.Playground, ".html") + suffix,
+	data := challengeData{Name: c.Name, Key: scenarios.ChallengeKey(c.Name), Playground: strings.TrimSuffix(walkthrough.Playground, ".html") + suffix,
 		Messages: scriptMessages(challengeText)}
 	maps.Copy(data.Messages, i18n.Area("boardpage").All())
 	data.Messages["server-side"] = i18n.Area("course").T("server-side")

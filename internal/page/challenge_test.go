@@ -8,9 +8,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/page"
 	"lockstep/internal/presentation/scene/svg"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
 )
 
 // awaitGame waits until a challenge takes input.

@@ -10,8 +10,8 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
 )
 
 //go:embed course.html
@@ -199,8 +199,8 @@ func definingSteps(rec *scenarios.Recording) map[string]int {
 	if rec == nil {
 		return steps
 	}
-	for _, term := range told.Terms(rec) {
-		if term.First != told.Never && term.Name != i18n.Text(rec.Plan.Card.Term) {
+	for _, term := range walkthrough.Terms(rec) {
+		if term.First != walkthrough.Never && term.Name != i18n.Text(rec.Plan.Card.Term) {
 			steps[term.Name] = rec.StopOf(term.First) + 1
 		}
 	}

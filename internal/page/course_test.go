@@ -13,9 +13,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
-	"lockstep/tui/uitest"
 )
 
 const (
@@ -301,7 +301,7 @@ func TestContinuePassesFinishedItems(t *testing.T) {
 	}
 }
 
-// A lesson defines each of its item's terms once, at the step that told.Terms chooses for the terminal too.
+// A lesson defines each of its item's terms once, at the step that walkthrough.Terms chooses for the terminal too.
 func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
@@ -315,13 +315,13 @@ func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 			values = append(values, name, value)
 		}
 		rec := uitest.Record(t, item.Name, values...)
-		terms, want := told.Terms(rec), map[string][]int{}
+		terms, want := walkthrough.Terms(rec), map[string][]int{}
 		for _, d := range item.Definitions() {
 			if strings.EqualFold(d.Name, rec.Plan.Card.Term) { // the summary defines it
 				continue
 			}
 			i := slices.IndexFunc(terms, func(term course.Term) bool { return term.Name == d.Name })
-			if i < 0 || terms[i].First == told.Never {
+			if i < 0 || terms[i].First == walkthrough.Never {
 				t.Fatalf("%s never introduces %q", item.Name, d.Name)
 			}
 			want[d.Name] = []int{rec.StopOf(terms[i].First)}

@@ -1,16 +1,15 @@
 // Package page renders a run as a self-contained HTML file that works without a server. A page shows the same steps and
-// explanations as the terminal player, and can embed the simulator so that users can modify the run. It is intended for
-// Lockstep's own use.
+// explanations as the terminal player, and can embed the simulator so that users can modify the run.
 //
 // # Data and pictures
 //
-// Package page/facts converts a run to JSON, which this package embeds in the page. Package internal/presentation/scene/svg lays out
-// the topology view in Go, and the modules in page/js only display and animate its shapes. style.go defines the kinds
+// Package internal/page/pagedata converts a run to JSON, which this package embeds in the page. Package internal/presentation/scene/svg lays out
+// the topology view in Go, and the modules in internal/page/js only display and animate its shapes. style.go defines the kinds
 // of window for which the style sheets have layouts. keys.go embeds the table of keys, which js/keys.js reads.
 //
 // # The playground
 //
-// A playground adds page/worker, the simulator compiled to WebAssembly. Every action there produces a new link, so the
+// A playground adds internal/page/worker, the simulator compiled to WebAssembly. Every action there produces a new link, so the
 // browser's Back button acts as undo. Pages insert the simulator's output as text, never as markup.
 //
 // js/work.js owns the learner's code, and js/versions.js keeps tabs from overwriting each other's. js/simulator.js orders the

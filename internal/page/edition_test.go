@@ -7,7 +7,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"lockstep/internal/course"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func (b *browser) setFragment(fragment string) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {

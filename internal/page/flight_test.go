@@ -17,11 +17,11 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
+	"lockstep/internal/page"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // A beat is some messages that the page has played together.

@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // expectTwelveKeys checks that the open dialog starts with the twelve keys, and then closes it with q.

@@ -9,9 +9,9 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/scene/svg"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // findOverlaps is a function that visits the given number of steps, and describes each pair of labels that overlap. The
@@ -52,7 +52,7 @@ func TestLabelsDoNotOverlap(t *testing.T) {
 		b.open(rec)
 		tried := screens
 		if !isInCourse(lesson) {
-			tried = sample.Sample(t, 1, screens, lesson)
+			tried = tier.Sample(t, 1, screens, lesson)
 		}
 		for _, screen := range tried {
 			b.do(chromedp.EmulateViewport(screen.width, screen.height))

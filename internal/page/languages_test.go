@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
 	"lockstep/scenarios"
 )
 

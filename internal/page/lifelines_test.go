@@ -3,7 +3,7 @@ package page_test
 import (
 	"testing"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 const showsForecast = `[...document.querySelectorAll(".lifeline .forecast")].some(e => e.getBoundingClientRect().width > 0)`

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestLessonShowsLimits(t *testing.T) {

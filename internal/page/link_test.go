@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // A link opens the step that it names, or the page explains why it cannot.
@@ -38,7 +38,7 @@ func TestDamagedLinks(t *testing.T) {
 		{"lesson=herd,step=5", 1, "one run"},
 	} {
 		step := run(b, chromedp.Evaluate[int](fmt.Sprintf(`go(2); history.replaceState(null, "", %q);
-			dispatchEvent(new Event("hashchange")); place + 1`, "#"+c.fragment)))
+			dispatchEvent(new PopStateEvent("popstate")); place + 1`, "#"+c.fragment)))
 		warning := run(b, chromedp.Evaluate[string](`document.querySelector("#why > p.bad")?.textContent ?? ""`))
 		if step != c.step || !strings.Contains(warning, c.warning) || c.warning == "" && warning != "" {
 			t.Errorf("#%s opens step %d with warning %q; want step %d and %q", c.fragment, step, warning, c.step, c.warning)
@@ -60,14 +60,14 @@ func TestSourcesAreLinked(t *testing.T) {
 	}
 }
 
-// The delayed update of the address bar must not undo a navigation whose hashchange event is still pending.
+// The delayed update of the address bar must not undo a navigation.
 func TestPendingAddressUpdate(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "queue", "n", "3"))
 	got := run(b, chromedp.Evaluate[string](`setTimeout = f => { self.pending = f; };
-		go(2); location.hash = "step=5"; pending(); location.hash`))
-	if got != "#step=5" {
-		t.Errorf("the address is %q, want #step=5", got)
+		go(2); const write = pending; location.hash = own.link + ",step=5"; write(); location.hash`))
+	if !strings.HasSuffix(got, ",step=5") {
+		t.Errorf("the address is %q, want step 5", got)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
-	"lockstep/internal/text/mdtext"
+	"lockstep/internal/presentation/prose"
 )
 
 // markdownElements converts Markdown into the tree from which a page builds DOM elements: strings, and lists that start
@@ -22,7 +22,7 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 		element := ""
 		switch n := n.(type) {
 		case *ast.Text:
-			content := mdtext.NodeText(n, source)
+			content := prose.NodeText(n, source)
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				content += " "
 			}
@@ -38,7 +38,7 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 			all = append(all, string(n.Segments.Value(source)))
 			continue
 		case *ast.Link:
-			all = append(append(all, childElements(n, source)...), " "+mdtext.DecodeText(string(n.Destination)))
+			all = append(append(all, childElements(n, source)...), " "+prose.DecodeText(string(n.Destination)))
 			continue
 		case *ast.Emphasis:
 			element = []string{"em", "strong"}[min(n.Level, 2)-1]

@@ -6,12 +6,12 @@ import (
 	"regexp"
 	"testing"
 
-	"lockstep/page/facts"
-	"lockstep/tui/uitest"
+	"lockstep/internal/page/pagedata"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestLabelsExist(t *testing.T) {
-	run, err := facts.NewRun(t.Context(), uitest.Record(t, "herd"))
+	run, err := pagedata.NewRun(t.Context(), uitest.Record(t, "herd"))
 	if err != nil {
 		t.Fatal(err)
 	}

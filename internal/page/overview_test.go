@@ -8,15 +8,15 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/scene/overview"
-	"lockstep/page/facts"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestFailoverOpensOnItsOverview(t *testing.T) {
 	t.Parallel()
 	rec := uitest.Record(t, "failover")
-	_, runs, err := facts.Compare(t.Context(), rec, nil)
+	_, runs, err := pagedata.Compare(t.Context(), rec, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,9 +16,9 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/service"
 	"lockstep/internal/text/keys"
-	"lockstep/page/facts"
 	"lockstep/scenarios"
 )
 
@@ -95,12 +95,12 @@ func lessonScript(withPlayground bool) string {
 }
 
 // pageData returns the page data for rec, including the data of the runs that rec is compared with.
-func pageData(ctx context.Context, rec *scenarios.Recording) (*facts.Run, error) {
+func pageData(ctx context.Context, rec *scenarios.Recording) (*pagedata.Run, error) {
 	run, err := runData(ctx, rec)
 	if err != nil {
 		return nil, err
 	}
-	comparison, runs, err := facts.Compare(ctx, rec, nil)
+	comparison, runs, err := pagedata.Compare(ctx, rec, nil)
 	run.SetComparison(comparison, err)
 	for i, r := range runs {
 		if r == rec {
@@ -120,8 +120,8 @@ func pageData(ctx context.Context, rec *scenarios.Recording) (*facts.Run, error)
 	return run, ctx.Err()
 }
 
-func runData(ctx context.Context, rec *scenarios.Recording) (*facts.Run, error) {
-	run, err := facts.NewRun(ctx, rec)
+func runData(ctx context.Context, rec *scenarios.Recording) (*pagedata.Run, error) {
+	run, err := pagedata.NewRun(ctx, rec)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func simulatorFor(p *scenarios.Plan) string {
 }
 
 // ErrNoSimulator is returned when a playground is requested from a build without the browser simulator.
-var ErrNoSimulator = errors.New(`this build of lockstep does not include the browser simulator; run "go generate ./page" in its source, and build it again`)
+var ErrNoSimulator = errors.New(`this build of lockstep does not include the browser simulator; run "go generate ./internal/page" in its source, and build it again`)
 
 // simulatorJSON returns the named simulator's worker script and WebAssembly binary as a JSON array.
 func simulatorJSON(name string) (string, error) {
@@ -169,7 +169,7 @@ func simulatorJSON(name string) (string, error) {
 
 // writePage writes a lesson page. The run is embedded as JSON, so the browser never interprets it as markup or script.
 // If the run's data is too large, writePage removes the topology and the comparison from r.
-func writePage(ctx context.Context, w io.Writer, r *facts.Run, simulator, script string, at placement) error {
+func writePage(ctx context.Context, w io.Writer, r *pagedata.Run, simulator, script string, at placement) error {
 	data, err := json.Marshal(r) // escapes < as \u003c, so no text can close the script element
 	if err != nil {
 		return err

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // TestSizeLimits enforces size limits on a lesson page, all lessons, the activities and the simulators.

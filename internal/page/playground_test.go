@@ -10,10 +10,10 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"lockstep/internal/repotest/exercisetest"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // awaitText waits until an element contains text, and returns the element's full text.
@@ -159,16 +159,16 @@ func (b *browser) checkLink() {
 }
 
 // sampledAnswers returns the answers to the exercises of the course's lessons, and to a sample of the others.
-func sampledAnswers(t testing.TB) []exercisetest.Answer {
-	answers := exercisetest.Answers(t)
+func sampledAnswers(t testing.TB) []fixture.Answer {
+	answers := fixture.Answers(t)
 	var others []string
 	for _, a := range answers {
 		if a.Correct && !isInCourse(a.Lesson) {
 			others = append(others, a.Lesson)
 		}
 	}
-	others = sample.Sample(t, 3, others, "exercises")
-	return slices.DeleteFunc(answers, func(a exercisetest.Answer) bool {
+	others = tier.Sample(t, 3, others, "exercises")
+	return slices.DeleteFunc(answers, func(a fixture.Answer) bool {
 		return !isInCourse(a.Lesson) && !slices.Contains(others, a.Lesson)
 	})
 }

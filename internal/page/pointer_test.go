@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -239,7 +239,7 @@ func TestItemsInChineseByPointer(t *testing.T) {
 	site := writeSiteFiles(t, `\.js$|\.zh\.html$`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	others := []window{{667, 375, true}, {932, 430, true}, {720, 450, false}, {960, 540, false}, {1366, 600, false}, {800, 600, false}}
-	for _, w := range append([]window{phoneSideways, zoomed}, sample.Sample(t, 1, others, "windows")...) {
+	for _, w := range append([]window{phoneSideways, zoomed}, tier.Sample(t, 1, others, "windows")...) {
 		t.Run(w.String(), func(t *testing.T) {
 			b := startBrowser(t)
 			b.resize(w)

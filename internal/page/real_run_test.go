@@ -9,13 +9,13 @@ import (
 
 	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/playback"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/trace"
 )
 
 func TestPagePassesOverLostConnections(t *testing.T) {
 	t.Parallel()
-	rec := realtraces.OpenRealTrace(t, "crash-leader")
+	rec := fixture.OpenRealTrace(t, "crash-leader")
 	crash := keystep.BeforeFirstFault(rec) + 1
 	shown := crash + 1
 	for playback.IsPassedOver(rec, shown) {
@@ -35,7 +35,7 @@ func TestPagePassesOverLostConnections(t *testing.T) {
 
 func TestPageTellsARealRaceOnOneScreen(t *testing.T) {
 	t.Parallel()
-	rec := realtraces.OpenRealTrace(t, "crash-ephemeral-early-winner")
+	rec := fixture.OpenRealTrace(t, "crash-ephemeral-early-winner")
 	rec.Questions = nil // they would halt the arrow key
 	marks := rec.Trace.Summary().Landmarks
 	expiry := rec.StopOf(marks[slices.IndexFunc(marks, func(l trace.Landmark) bool { return l.Mark == trace.ExpiryMark })].Event)

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // expectBars checks the number of bars of the chart inside an element, and its total.

@@ -33,7 +33,7 @@ const (
 )
 
 func readProfile(t *testing.T, release, name string) (p profile) {
-	text, err := os.ReadFile("../internal/repotest/compat/testdata/" + release + "/browser/" + name + ".json")
+	text, err := os.ReadFile("../repotest/stored/testdata/" + release + "/browser/" + name + ".json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ import (
 
 // checkSearchRanking checks that the open index finds the same entries as the terminal, in the same order.
 func (b *browser) checkSearchRanking() {
-	data, err := os.ReadFile("../scenarios/testdata/queries.tsv")
-	answered, err2 := os.ReadFile("../scenarios/testdata/answers.tsv")
+	data, err := os.ReadFile("../../scenarios/testdata/queries.tsv")
+	answered, err2 := os.ReadFile("../../scenarios/testdata/answers.tsv")
 	if err := errors.Join(err, err2); err != nil {
 		b.Fatal(err)
 	}

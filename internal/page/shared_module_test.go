@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"lockstep/page"
+	"lockstep/internal/page"
 )
 
 // compileSimulator is a script that compiles the simulator, and keeps the module in a global variable.

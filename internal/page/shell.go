@@ -10,9 +10,9 @@ import (
 
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/simulator"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/text/keys"
-	"lockstep/page/simulator"
 	"lockstep/scenarios"
 )
 

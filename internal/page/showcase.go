@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/pagedata"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
-	"lockstep/page/facts"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
 )
 
 // showcase is the data for the comparison of two locks at the top of the index page. The script js/index.js displays it.
@@ -35,8 +35,8 @@ type showcaseLock struct {
 	Films    []*svg.Film `json:"films"`
 	Bars     []*svg.Film `json:"bars"` // the cost of each release
 
-	Narration   [][]string   `json:"narration"`   // of each film's frames
-	Conclusions []facts.Line `json:"conclusions"` // the lesson's summary at each size
+	Narration   [][]string      `json:"narration"`   // of each film's frames
+	Conclusions []pagedata.Line `json:"conclusions"` // the lesson's summary at each size
 
 	costs []*releasecost.Run
 }
@@ -70,7 +70,7 @@ func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
 			l.costs = append(l.costs, costs)
 			l.Requests, l.Films = append(l.Requests, rec.Result.Requests["total"]), append(l.Films, film)
 			l.Narration = append(l.Narration, narration)
-			l.Conclusions = append(l.Conclusions, facts.Parts(told.New(rec, facts.Look).Summary(true)))
+			l.Conclusions = append(l.Conclusions, pagedata.Parts(walkthrough.New(rec, pagedata.Look).Summary(true)))
 		}
 		s.Locks = append(s.Locks, l)
 	}
@@ -109,7 +109,7 @@ func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string
 	cursor := rec.Trace.Cursor()
 	notified := scene.AllNotified(rec.Trace, before, after)
 	layout, film := scene.NewLayout(rec.Trace).WithCost(), svg.NewFilm(svg.Half)
-	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: facts.Look, Teller: story.Of(rec.Trace), Follow: trace.NoNode,
+	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: pagedata.Look, Teller: story.Of(rec.Trace), Follow: trace.NoNode,
 		From: rec.Stops()[rec.StopOf(before-1)].From}
 	shown, label := before, pane.MessageLabeler(rec.Trace)
 	for _, n := range []int{before, notified, after} {

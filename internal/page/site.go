@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
 )
 
 //go:embed index.html
@@ -160,7 +160,7 @@ func (s site) writePages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		name := strings.TrimSuffix(told.Playground, ".html")
+		name := strings.TrimSuffix(walkthrough.Playground, ".html")
 		e := indexEntry{Name: name, File: name + suffix, Scenario: scenario}
 		if err := e.write(ctx, playground, s); err != nil {
 			return err

@@ -15,8 +15,8 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
 )
 
 const siteRoot = "/teaching/locks/"

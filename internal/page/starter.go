@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 
-	"lockstep/page/facts"
-	"lockstep/page/simulator"
+	"lockstep/internal/page/pagedata"
+	"lockstep/internal/page/simulator"
 )
 
 // A starter is the part of the simulator's response to an "editor" request that a page needs to find an exercise's code.
@@ -18,7 +18,7 @@ type starter struct {
 }
 
 // starterJSON returns the starter of a run's exercise, or null if it has none.
-func starterJSON(ctx context.Context, r *facts.Run) (string, error) {
+func starterJSON(ctx context.Context, r *pagedata.Run) (string, error) {
 	if r.Exercise == nil {
 		return "null", nil
 	}

@@ -13,8 +13,8 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // expect compares the value of a JavaScript expression with want.

@@ -10,8 +10,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // This file tests what happens to the learner's code: see js/work.js.

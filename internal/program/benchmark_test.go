@@ -11,7 +11,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 )
 

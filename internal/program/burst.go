@@ -3,7 +3,7 @@ package program
 import (
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -141,7 +141,7 @@ func TestBlockedCallbackHasNoLesson(t *testing.T) {
 
 // manualElection builds the election that the manual shows for a language, and returns its command.
 func manualElection(t *testing.T, language string) []string {
-	manual, err := os.ReadFile("../../../../docs/programs.md")
+	manual, err := os.ReadFile("../../docs/programs.md")
 	code := regexp.MustCompile("(?s)## Elections.*?```" + language + "\n(.*?)```").FindSubmatch(manual)
 	if code == nil {
 		t.Fatalf("the manual has no election in %s (%v)", language, err)

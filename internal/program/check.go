@@ -1,5 +1,4 @@
-// Package program checks a lock that is written with a real ZooKeeper client library. It is intended for Lockstep's own
-// use.
+// Package program checks a lock that is written with a real ZooKeeper client library.
 //
 // The user's program hosts clients and takes calls on its standard input; docs/programs.md defines the protocol. Each
 // run gives a few clients their own server, holds their requests and notifications, and releases them in an order that a
@@ -21,10 +20,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/realio/supervise"
+	"lockstep/zk"
 )
 
 // Options specifies a check.
@@ -45,8 +44,8 @@ type Options struct {
 	Isolate         bool     // give each client its own process during the search
 	Schedule        Schedule // if set, replay it, and search only near it
 
-	ZooKeeper zkversion.Version // that the servers follow
-	TTL       bool              // the servers accept TTL znodes
+	ZooKeeper zk.Version // that the servers follow
+	TTL       bool       // the servers accept TTL znodes
 
 	// These functions may be nil. They are never called concurrently.
 	Progress     func(status string)

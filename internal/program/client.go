@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/program/judge"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkserver"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/wire"
-	"lockstep/zk/zktrace"
 )
 
 // A client is one user of the lock in one run.

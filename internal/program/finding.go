@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace"

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 )
 
 const (

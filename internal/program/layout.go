@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/program/judge"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 )
 
 func TestExpiredHolderReleasesInItsNewSession(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"

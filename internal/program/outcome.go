@@ -6,11 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
+	"lockstep/internal/program/judge"
 )
 
 // An Outcome is the result of a check.
@@ -319,7 +318,7 @@ func (out *Outcome) doubts() (all []string) {
 	}
 	if out.Finding != nil {
 		if out.aborted != nil {
-			reason := shorten.FirstLine(i18n.ErrorText(out.aborted))
+			reason := story.FirstLine(i18n.ErrorText(out.aborted))
 			all = append(all, msg.T("note.aborted", "reason", reason))
 		} else if out.interrupted {
 			all = append(all, msg.T("note.interrupted"))

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )

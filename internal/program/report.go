@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 )
 
 // cases lists the rows of the score card. A run belongs to the last one whose action it has.

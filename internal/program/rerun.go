@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 )
 
 // This file discards what a search has learned in a shared process, once it turns out that clients may affect each other

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/program/judge"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/text/cmdline"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // templates has a directory for each language, and the files that replace the example under blank. The suffix .txt

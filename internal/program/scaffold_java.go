@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"lockstep/internal/realio/zkhome"
 	"lockstep/internal/text/cmdline"
+	"lockstep/internal/zookeeper/zkhome"
 )
 
 // quickStart makes the JVM start sooner, by leaving out its optimizing compiler.

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 

@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // This file lets the program say where faults belong. One run without faults reveals the requests of its calls, and the

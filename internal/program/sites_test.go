@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )

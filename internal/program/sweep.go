@@ -3,7 +3,7 @@ package program
 import (
 	"slices"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 

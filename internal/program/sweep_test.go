@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
 

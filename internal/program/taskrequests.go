@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sync"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // This file remembers which kinds of request the program's background tasks send.

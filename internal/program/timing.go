@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 )
 
 // This file explains why a program has never connected. Lockstep sees no traffic then, so only the program's error and

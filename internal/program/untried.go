@@ -1,7 +1,7 @@
 package program
 
 import (
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 )
 

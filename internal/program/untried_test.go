@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 )
 

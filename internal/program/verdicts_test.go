@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
+	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
 

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/check"
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check"
+	"lockstep/internal/program/judge"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // maxFrames limits the frames that the text report shows of one stack.

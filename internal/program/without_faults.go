@@ -3,7 +3,7 @@ package program
 import (
 	"slices"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 )
 
 // noAction selects the schedules in which Lockstep only lets the clients run.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
+	"lockstep/internal/program/judge"
 )
 
 // This file puts the judge's results into words, and says where to learn about them.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/cmd/lockstep/internal/program/judge"
+	"lockstep/internal/program/judge"
 )
 
 // The keys of these messages are computed, so a missing one would show only when some program breaks that rule.

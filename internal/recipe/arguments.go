@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import "go.starlark.net/starlark"
 

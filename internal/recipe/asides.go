@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -8,8 +8,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/mistake"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/text/mistake"
 )
 
 // asideRecorder is an optional interface of an [Env]. AsideRecorder returns nil if the run keeps no asides.

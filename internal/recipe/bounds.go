@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"iter"
@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // This file limits how much a recipe may compute between two blocking calls. The interpreter counts instructions, but

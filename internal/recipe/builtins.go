@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -10,9 +10,9 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/database"
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/redis"
+	"lockstep/internal/database"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/redis"
 	"lockstep/zk"
 )
 

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -9,8 +9,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/database"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/database"
+	"lockstep/internal/record/recipelog"
 	"lockstep/zk"
 )
 

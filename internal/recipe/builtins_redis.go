@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -6,9 +6,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/redis"
 )
 
 // redisRequest is a command and the decoder for its reply.
@@ -39,7 +38,7 @@ func (s redisServer) submit(l *Lock, t *starlark.Thread, r redisRequest) (starla
 	if err != nil {
 		return nil, err
 	}
-	if reply.Kind == redis.Nil && rediscmd.IsBlockingPop(r.args[0]) && t == l.mainThread {
+	if reply.Kind == redis.Nil && redis.IsBlockingPop(r.args[0]) && t == l.mainThread {
 		l.noteTimePassed(recipelog.WaitTimeout)
 		if len(l.giveUp) > 0 { // a giveUp source may have fired during the pop
 			return l.wait(t, nil, starlark.MakeInt(0))

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"math"
@@ -8,7 +8,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // redisCommand is a built-in that sends one command.

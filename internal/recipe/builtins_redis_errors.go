@@ -1,11 +1,10 @@
-package lock
+package recipe
 
 import (
 	"errors"
 	"strings"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // redisErrors lists the error names that a Redis recipe can catch: error codes of Redis, followed by exception names of
@@ -37,12 +36,12 @@ func redisErrorNames(err error) []string {
 
 // redisError returns the error that a built-in reports for the outcome of a request, or nil if the request succeeded.
 func redisError(r redis.Reply, err error) error {
-	switch e := rediscmd.AsUnsupported(r); {
+	switch e := redis.AsUnsupported(r); {
 	case e != nil && e.Line > 0:
 		return unsupported(messages.English().T("redis.in-script", "feature", e.Feature, "line", e.Line), e.Alternative)
 	case e != nil:
 		return unsupported(e.Feature, e.Alternative)
-	case errors.Is(err, rediscmd.ErrBlocked):
+	case errors.Is(err, redis.ErrBlocked):
 		return unsupportedDiagnostic(messages.English().T("redis.blocked"))
 	case err != nil:
 		return operationError{err}
@@ -73,7 +72,7 @@ func unknownRedisName(service Service, name string) *diagnostic {
 	if alternative := connectionCommands[command]; alternative != "" && serviceBuiltins[Redis][name] == nil {
 		return diagnosticf("undefined: %s; use %s", name, alternative)
 	}
-	if e := rediscmd.LookupUnsupported(command); e != nil && e.Alternative != "" {
+	if e := redis.LookupUnsupported(command); e != nil && e.Alternative != "" {
 		return unsupported(name, strings.ToLower(e.Alternative))
 	}
 	return nil

@@ -1,12 +1,11 @@
-package lock
+package recipe
 
 import (
 	"slices"
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // pipeline queues commands, like the Pipeline of redis-py. While it is watching keys and its "multi" method has not
@@ -137,7 +136,7 @@ func (p *pipeline) execute(l *Lock, t *starlark.Thread, a arguments) (starlark.V
 }
 
 func (p *pipeline) sendTransaction(l *Lock, t *starlark.Thread) ([]redis.Reply, error) {
-	tx := rediscmd.Transaction{Watched: p.watched}
+	tx := redis.Transaction{Watched: p.watched}
 	for _, r := range p.queue {
 		tx.Commands = append(tx.Commands, r.args)
 	}

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -6,7 +6,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // replyValue converts a Redis reply to a Starlark value.

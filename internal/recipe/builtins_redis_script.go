@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -7,8 +7,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/redis"
-	"lockstep/redis/lua"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/lua"
 )
 
 func scriptSHA(_ *Lock, _ *starlark.Thread, a arguments) (starlark.Value, error) {

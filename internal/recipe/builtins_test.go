@@ -1,16 +1,17 @@
-package lock
+package recipe
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
+	"lockstep/lock"
 	"lockstep/zk"
 )
 
 // haltEnv records the diagnostic that stops a run.
 type haltEnv struct {
-	Env
+	lock.Env
 	halted error
 }
 

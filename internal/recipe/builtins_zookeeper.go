@@ -1,11 +1,11 @@
-package lock
+package recipe
 
 import (
 	intern "unique"
 
 	"go.starlark.net/starlark"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/zk"
 )
 

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -9,7 +9,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/zk"
 )
 

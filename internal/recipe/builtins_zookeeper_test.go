@@ -1,11 +1,11 @@
-package lock_test
+package recipe_test
 
 import (
 	"strings"
 	"testing"
 )
 
-// The results of valid calls are tested against a real server too, in scenarios/agreement.
+// The results of valid calls are tested against a real server too, in internal/backend/agreement.
 func TestZooKeeperDiagnostics(t *testing.T) {
 	for code, want := range map[string]string{
 		`create("x", "EPHEMERAL")`:                 "write EPHEMERAL without quotes",

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -11,10 +11,10 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/database"
+	"lockstep/internal/database"
+	"lockstep/internal/redis/lua"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/mistake"
-	"lockstep/redis/lua"
 )
 
 // check reports the lines that are invalid in every run: those with an undefined name, and calls that a built-in cannot

@@ -1,10 +1,10 @@
-package lock_test
+package recipe_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 const emptyLock = "def acquire(my):\n    pass\ndef release(my):\n    pass\n"
@@ -19,7 +19,7 @@ func withAcquire(lines ...string) string {
 func readWarnings(t *testing.T, text string) string {
 	t.Helper()
 	open := func(string) (string, error) { return "def swap(c):\n    c.mark = c.node\n", nil }
-	r, err := lock.Parse(lock.Source{File: "a", Text: text}, open)
+	r, err := recipe.Parse(recipe.Source{File: "a", Text: text}, open)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -67,7 +67,7 @@ func TestCorrectStylesHaveNoWarnings(t *testing.T) {
 
 func TestEntryPointsThatCannotBeCalled(t *testing.T) {
 	for _, header := range []string{"give_up()", "give_up(self, my)", "give_up(my, *, force)", "give_up(*, my = None)", "give_up(**my)"} {
-		_, err := lock.Parse(lock.Source{File: "a", Text: emptyLock + "def " + header + ":\n    pass\n"}, nil)
+		_, err := recipe.Parse(recipe.Source{File: "a", Text: emptyLock + "def " + header + ":\n    pass\n"}, nil)
 		if err == nil || !strings.Contains(err.Error(), "expected def give_up(my)") {
 			t.Errorf("%s: got %v", header, err)
 		}

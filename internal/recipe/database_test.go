@@ -1,11 +1,11 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // SQL errors are reported with their position before the recipe runs.
@@ -23,7 +23,7 @@ func TestSQLErrorPositions(t *testing.T) {
 		{table, "'''UPDATE locks\nSET owner = $1::text\nWHERE nme = 1'''", "mine.star:6:7: invalid SQL: no such column: nme"},
 		{table, "'DELETE FROM locks WHERE name = ?'", ""},
 	} {
-		_, err := lock.Parse(lock.Source{File: "mine.star", Text: fmt.Sprintf(script, c.table, c.statement)}, nil)
+		_, err := recipe.Parse(recipe.Source{File: "mine.star", Text: fmt.Sprintf(script, c.table, c.statement)}, nil)
 		if got := fmt.Sprint(err); err == nil && c.want != "" || !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s, %s: got %v, want %s", c.table, c.statement, err, c.want)
 		}

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -12,10 +12,10 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe/python"
+	"lockstep/internal/redis/lua"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/lock/internal/python"
-	"lockstep/mistake"
-	"lockstep/redis/lua"
 )
 
 // messages holds the texts of diagnostics, and the comments that [Recipe.Inlined] adds.

@@ -1,10 +1,10 @@
-package lock_test
+package recipe_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 func TestUnclosedBracket(t *testing.T) {
@@ -30,7 +30,7 @@ func TestUnclosedBracket(t *testing.T) {
 		{`print("a)`, "unexpected newline in string"},
 		{`print(1）`, "replace it with an ASCII"},
 	} {
-		_, err := lock.Parse(lock.Source{File: "mine.star", Text: "def acquire(my):\n    " + c.line + rest}, nil)
+		_, err := recipe.Parse(recipe.Source{File: "mine.star", Text: "def acquire(my):\n    " + c.line + rest}, nil)
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s\n got %v\nwant %s", c.line, err, c.want)
 		}

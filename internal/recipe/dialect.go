@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"io/fs"
@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // Dialect identifies the database system whose SQL syntax and locking apply to a recipe.

@@ -1,11 +1,11 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 func TestDialectSetting(t *testing.T) {
@@ -13,17 +13,17 @@ func TestDialectSetting(t *testing.T) {
 	open := func(string) (string, error) { return header + "dialect = 'sqlite'\ndef helper(): pass\n", nil }
 	for _, c := range []struct {
 		text    string
-		want    lock.Dialect
+		want    recipe.Dialect
 		warning string
 	}{
 		{"", "", ""},
-		{"dialect = 'sqlite'", lock.SQLite, ""},
-		{"dialect = 'sql' + 'ite'", lock.SQLite, ""},
-		{"dialect = 'postgresql'", lock.PostgreSQL, ""},
-		{"dialect = 'sqlite'\ndef f(my, dialect): return dict(dialect = dialect or my.name)", lock.SQLite, ""},
-		{"load('lib.star', 'helper')", lock.SQLite, ""},
-		{"load('lib.star', 'dialect')", lock.SQLite, ""},
-		{"load('lib.star', 'helper')\ndialect = 'postgresql'", lock.PostgreSQL, ""},
+		{"dialect = 'sqlite'", recipe.SQLite, ""},
+		{"dialect = 'sql' + 'ite'", recipe.SQLite, ""},
+		{"dialect = 'postgresql'", recipe.PostgreSQL, ""},
+		{"dialect = 'sqlite'\ndef f(my, dialect): return dict(dialect = dialect or my.name)", recipe.SQLite, ""},
+		{"load('lib.star', 'helper')", recipe.SQLite, ""},
+		{"load('lib.star', 'dialect')", recipe.SQLite, ""},
+		{"load('lib.star', 'helper')\ndialect = 'postgresql'", recipe.PostgreSQL, ""},
 		{"dialect = 'SQLite3'", "", "mine.star:3:1: warning: "},
 		{"dialect = 'sqlite'\ndef f(): return dialect", "", "it is a variable"},
 		{"load('lib.star', 'dialect')\ndef f(): return dialect", "", "it is a variable"},
@@ -31,14 +31,14 @@ func TestDialectSetting(t *testing.T) {
 		{"def dialect(): pass", "", ""},
 		{"dialect, other = 'sqlite', 1", "", ""},
 	} {
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: header + c.text + "\ndef acquire(my): pass\ndef release(my): pass\n"}, open)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: header + c.text + "\ndef acquire(my): pass\ndef release(my): pass\n"}, open)
 		if err != nil {
 			t.Fatalf("%s: %v", c.text, err)
 		}
 		if all := r.Warnings(); r.Dialect() != c.want || (all == nil) != (c.warning == "") || !strings.Contains(fmt.Sprint(all), c.warning) {
 			t.Errorf("%s: got %q and warnings %v, want %q and %q", c.text, r.Dialect(), all, c.want, c.warning)
 		}
-		if inlined, err := lock.Parse(lock.Source{File: "mine.star", Text: r.Inlined()}, nil); err != nil || inlined.Dialect() != c.want {
+		if inlined, err := recipe.Parse(recipe.Source{File: "mine.star", Text: r.Inlined()}, nil); err != nil || inlined.Dialect() != c.want {
 			t.Errorf("%s: inlining changed the dialect (error %v):\n%s", c.text, err, r.Inlined())
 		}
 	}

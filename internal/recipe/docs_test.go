@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"os"
@@ -18,7 +18,7 @@ func manualPages(service Service) []string {
 // manualFor returns the text of a service's pages.
 func manualFor(t *testing.T, service Service) (text string) {
 	for _, file := range manualPages(service) {
-		page, err := os.ReadFile("../" + file)
+		page, err := os.ReadFile("../../" + file)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -10,9 +10,9 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/python"
-	"lockstep/lock/internal/slips"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/python"
+	"lockstep/internal/recipe/slips"
+	"lockstep/internal/text/mistake"
 )
 
 // This file tells the author of a recipe in Python style which edits it needs.

@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"cmp"
@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 )
 
 // linkedEdit matches one of several edits: its line, the line whose indentation it takes, and the new code.
@@ -21,7 +21,7 @@ var linkedEdit = regexp.MustCompile(`^- \w+ line (\d+)(?: like line (\d+), and c
 // applyReportedEdits follows the instructions in a recipe's errors and warnings, as its author would.
 func applyReportedEdits(t *testing.T, text string) string {
 	t.Helper()
-	r, err := lock.Parse(lock.Source{File: "draft.star", Text: text}, nil)
+	r, err := recipe.Parse(recipe.Source{File: "draft.star", Text: text}, nil)
 	problems, _ := errors.AsType[mistake.Errors](err)
 	if err == nil {
 		problems = r.Warnings()
@@ -70,7 +70,7 @@ func TestPythonDraftsRunAfterReportedEdits(t *testing.T) {
 
 func TestManualEditsHideNoErrors(t *testing.T) {
 	const text = "def acquire(my):\n    global n\n    with pipeline() as p:\n        creat(p)\n    pause()\n    x = 2 ** 3\n"
-	_, err := lock.Parse(lock.Source{File: "a", Text: text}, nil)
+	_, err := recipe.Parse(recipe.Source{File: "a", Text: text}, nil)
 	for _, want := range []string{"a:2:5: Starlark has no global", "a:3:5: Starlark has no with", "a:4:9: undefined: creat", "a:5:10: missing", "x = pow(2, 3)"} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
@@ -92,7 +92,7 @@ func TestTextAroundCode(t *testing.T) {
 		"'''\n```\n'''\ncreat()\n":                   "undefined: creat (did you mean create?)",
 		"public void acquire(my) {\n}\n":             "expected end of line",
 	} {
-		_, err := lock.Parse(lock.Source{File: "a", Text: text}, nil)
+		_, err := recipe.Parse(recipe.Source{File: "a", Text: text}, nil)
 		if got, _, _ := strings.Cut(fmt.Sprint(err), "\n"); !strings.HasSuffix(got, want) {
 			t.Errorf("%s\n got %s\nwant %s", text, got, want)
 		}

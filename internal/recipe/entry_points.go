@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -7,8 +7,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/mistake"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/text/mistake"
 )
 
 // entryPoint is a recipe function that a Lock calls by name.

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -8,8 +8,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/database"
-	"lockstep/mistake"
+	"lockstep/internal/database"
+	"lockstep/internal/text/mistake"
 	"lockstep/zk"
 )
 

@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -45,7 +45,7 @@ func evaluate(t *testing.T, service, code string) string {
 }
 
 func TestNameOutsideItsFunction(t *testing.T) {
-	_, err := lock.Parse(lock.Source{File: "mine.star", Text: "def acquire(my):\n    pass\nmy.fence = 1\n"}, lock.Library)
+	_, err := recipe.Parse(recipe.Source{File: "mine.star", Text: "def acquire(my):\n    pass\nmy.fence = 1\n"}, recipe.Library)
 	if err == nil || !strings.Contains(err.Error(), "check this line's indentation") || strings.Contains(err.Error(), "did you mean") {
 		t.Errorf("got the error %v", err)
 	}

@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"context"
@@ -9,7 +9,7 @@ import (
 
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -18,13 +18,13 @@ import (
 // Two simulated clients take turns with a built-in recipe, without a scenario.
 func Example() {
 	const parent = "/lock"
-	recipe, _ := lock.Find("queue")
+	lockRecipe, _ := recipe.Find("queue")
 	client := func(p *fakezk.Process) {
 		// The recipe expects the parent of its znodes to exist.
 		if _, err := p.ZK().Create(parent, nil, zk.Persistent); err != nil && !errors.Is(err, zk.ErrNodeExists) {
 			log.Fatal(err)
 		}
-		l := recipe.New(p, lock.Place{Name: parent, ZK: p.ZK()})
+		l := lockRecipe.New(p, recipe.Place{Name: parent, ZK: p.ZK()})
 
 		// The phases tell the trace who holds the lock. Without them, MaxHolders would stay 0.
 		hold := trace.Hold{Lock: parent}

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // fieldGuard is the name under which compiled recipes call requireField.

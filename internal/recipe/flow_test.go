@@ -1,18 +1,18 @@
-package lock_test
+package recipe_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 )
 
 // parseAcquire returns a recipe whose acquire function has the given body, which starts on line 2.
-func parseAcquire(t *testing.T, body, rest string) *lock.Recipe {
+func parseAcquire(t *testing.T, body, rest string) *recipe.Recipe {
 	t.Helper()
 	text := "def acquire(my):\n    " + strings.ReplaceAll(body, "\n", "\n    ") + "\ndef release(my):\n    pass\n" + rest + "\n"
-	r, err := lock.Parse(lock.Source{File: "mine.star", Text: text}, nil)
+	r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: text}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,11 +1,11 @@
-package lock
+package recipe
 
 import (
 	"fmt"
 
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // temporaryPrefix starts the names of the variables that hoistTargets adds. A recipe cannot refer to them.

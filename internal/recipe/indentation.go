@@ -1,12 +1,12 @@
-package lock
+package recipe
 
 import (
 	"strings"
 
 	"go.starlark.net/syntax"
 
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/mistake"
 )
 
 // Starlark accepts any mix of tabs and spaces, and takes a tab for eight columns. Most editors show four, so a statement

@@ -1,11 +1,11 @@
-package lock
+package recipe
 
 import (
 	"slices"
 
 	"go.starlark.net/starlark"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 	"lockstep/trace"
 )
 

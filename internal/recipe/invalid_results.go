@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"math/big"
@@ -7,8 +7,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/lock/internal/slips"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/recipe/slips"
 )
 
 // acquireResultError returns the error for a result of "acquire" that has no meaning.

@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // Constant arguments are bound when a recipe is read. The call must behave as if they were computed at run time.
@@ -35,7 +35,7 @@ func TestConstantArgumentsMatchComputed(t *testing.T) {
 }
 
 func TestFileDoesNotExportBuiltins(t *testing.T) {
-	_, err := lock.Parse(lock.Source{File: "a.star", Text: `load("herd.star", "create")`}, lock.Library)
+	_, err := recipe.Parse(recipe.Source{File: "a.star", Text: `load("herd.star", "create")`}, recipe.Library)
 	if got := fmt.Sprint(err); !strings.Contains(got, "herd.star does not define create") || strings.Contains(got, "#") {
 		t.Errorf("got %s", got)
 	}

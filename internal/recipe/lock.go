@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -6,7 +6,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
+	"lockstep/lock"
 	"lockstep/zk"
 )
 
@@ -35,7 +36,7 @@ type Lock struct {
 	place           Place
 
 	// The environment, and the events that can end a wait.
-	env         Env
+	env         lock.Env
 	probe       Probe       // nil unless the Env implements Probe
 	sessionLost zk.Source   // fires when the ZooKeeper session ends; nil on other services
 	giveUp      []zk.Source // arguments of the running Acquire call
@@ -80,7 +81,7 @@ var (
 
 // New returns a client's handle on the lock at place. It runs the recipe's "start" function, if there is one, so it may
 // block. If that function fails, [Lock.Acquire] returns its error.
-func (r *Recipe) New(env Env, place Place) *Lock {
+func (r *Recipe) New(env lock.Env, place Place) *Lock {
 	l := &Lock{env: env, place: place, recipe: r}
 	l.vars = clientVars{name: env.Name(), lock: place.Name, lease: place.Lease}
 	l.mainThread = newThread(l)

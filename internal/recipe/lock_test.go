@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
@@ -7,7 +7,7 @@ import (
 
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -23,17 +23,17 @@ type fixture struct {
 }
 
 // newFixture starts the simulation. If limit is positive, the contenders give up after that time.
-func newFixture(t *testing.T, recipe string, contenders int, limit time.Duration, operator func(c zk.Client, p *fakezk.Process)) *fixture {
-	r, ok := lock.Find(recipe)
+func newFixture(t *testing.T, lockRecipe string, contenders int, limit time.Duration, operator func(c zk.Client, p *fakezk.Process)) *fixture {
+	r, ok := recipe.Find(lockRecipe)
 	if !ok {
-		t.Fatalf("unknown recipe %q", recipe)
+		t.Fatalf("unknown recipe %q", lockRecipe)
 	}
 	f := &fixture{T: t}
 	f.w = sim.New(trace.New(true), sim.Options{Latency: time.Millisecond})
 	server := trace.Node(contenders + 1)
 	contender := func(name string) func(p *fakezk.Process) {
 		return func(p *fakezk.Process) {
-			l := r.New(p, lock.Place{Name: "/l", ZK: p.ZK()})
+			l := r.New(p, recipe.Place{Name: "/l", ZK: p.ZK()})
 			var giveUp []zk.Source
 			if limit > 0 {
 				giveUp = append(giveUp, p.After(limit))
@@ -160,16 +160,16 @@ func TestPredecessorDeletedBeforeWatch(t *testing.T) {
 
 // Unrelated znodes in the lock's directory are not contenders.
 func TestUnrelatedChildrenAreIgnored(t *testing.T) {
-	for _, recipe := range []string{"queue", "children"} {
-		t.Run(recipe, func(t *testing.T) {
-			f := newFixture(t, recipe, 0, 0, func(c zk.Client, p *fakezk.Process) {
+	for _, lockRecipe := range []string{"queue", "children"} {
+		t.Run(lockRecipe, func(t *testing.T) {
+			f := newFixture(t, lockRecipe, 0, 0, func(c zk.Client, p *fakezk.Process) {
 				for _, name := range []string{"config", "lock-", "lock-7", "lock-000000000x", "a-0000000000"} {
 					if _, err := c.Create("/l/"+name, nil, zk.Persistent); err != nil {
 						t.Error(err)
 					}
 				}
-				r, _ := lock.Find(recipe)
-				l := r.New(p, lock.Place{Name: "/l", ZK: c})
+				r, _ := recipe.Find(lockRecipe)
+				l := r.New(p, recipe.Place{Name: "/l", ZK: c})
 				t.Log(l.Acquire(p.After(time.Second)))
 				if err := l.Release(); err != nil {
 					t.Errorf("release: %v", err)
@@ -275,8 +275,8 @@ func TestSessionExpiryEndsAcquire(t *testing.T) {
 func TestReleaseUnheld(t *testing.T) {
 	for _, name := range []string{"queue", "children", "herd"} {
 		f := newFixture(t, name, 0, 0, func(c zk.Client, p *fakezk.Process) {
-			r, _ := lock.Find(name)
-			if err := r.New(p, lock.Place{Name: "/l", ZK: c}).Release(); err != lock.ErrNotHeld {
+			r, _ := recipe.Find(name)
+			if err := r.New(p, recipe.Place{Name: "/l", ZK: c}).Release(); err != recipe.ErrNotHeld {
 				t.Errorf("%s: %v", name, err)
 			}
 		})
@@ -286,8 +286,8 @@ func TestReleaseUnheld(t *testing.T) {
 
 // Every built-in recipe loads, can be found by name and has a title.
 func TestBuiltinRecipesLoad(t *testing.T) {
-	for _, r := range lock.Recipes() {
-		if found, ok := lock.Find(r.Name); !ok || found != r {
+	for _, r := range recipe.Recipes() {
+		if found, ok := recipe.Find(r.Name); !ok || found != r {
 			t.Errorf("%s is not found", r.Name)
 		}
 		if r.Title == "" || r.Title == r.Name || r.Sources[0].File != r.Name+".star" {

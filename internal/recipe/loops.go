@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -7,7 +7,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // LoopDeadline is the duration of the deadline that ends a widened loop; see [Abstraction]. It is longer than

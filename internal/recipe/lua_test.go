@@ -1,9 +1,9 @@
-package lock_test
+package recipe_test
 
 import (
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // A Lua syntax error is reported at its position, even in a loaded file.
@@ -18,7 +18,7 @@ func TestLuaErrorPositions(t *testing.T) {
 		`load("other.star", "UNLOCK")`:        "other.star:4:14",
 		`load("other.star", UNLOCK="UNLOCK")`: "other.star:4:14",
 	} {
-		_, err := lock.Parse(lock.Source{File: "mine.star", Text: "service = 'redis'\n" + text + rest}, func(string) (string, error) { return other, nil })
+		_, err := recipe.Parse(recipe.Source{File: "mine.star", Text: "service = 'redis'\n" + text + rest}, func(string) (string, error) { return other, nil })
 		if err == nil || err.Error()[:min(len(want), len(err.Error()))] != want {
 			t.Errorf("%s: want %s, got %v", text, want, err)
 		}

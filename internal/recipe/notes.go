@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -6,8 +6,8 @@ import (
 
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/slips"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/slips"
+	"lockstep/internal/text/mistake"
 )
 
 // asSlipsFile returns a checked module in the form that package slips takes.

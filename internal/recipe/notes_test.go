@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -57,7 +57,7 @@ var slipCases = map[string]string{
 
 func notesOn(t *testing.T, body string) string {
 	t.Helper()
-	r, err := lock.Parse(lock.Source{File: "mine.star", Text: withHelpers(body)}, nil)
+	r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: withHelpers(body)}, nil)
 	if err != nil {
 		t.Fatalf("%s: %v", body, err)
 	}
@@ -179,13 +179,13 @@ func TestNotedComparisonsAreFalse(t *testing.T) {
 
 // In the editor, one file holds every use of a field, so more notes are possible than in the files as they are bundled.
 func TestEditableRecipesHaveNoNotes(t *testing.T) {
-	files, _ := filepath.Glob("recipes/*.star")
-	if len(files) < len(lock.Names()) {
+	files, _ := filepath.Glob("../../lock/recipes/*.star")
+	if len(files) < len(recipe.Names()) {
 		t.Fatalf("found only %d recipes", len(files))
 	}
 	texts := map[string]string{}
 	for _, file := range files {
-		if r, err := lock.Read(filepath.Base(file), lock.Library); err == nil && r.IsLock() {
+		if r, err := recipe.Read(filepath.Base(file), recipe.Library); err == nil && r.IsLock() {
 			texts[file] = r.Inlined()
 		}
 	}
@@ -206,7 +206,7 @@ func TestEditableRecipesHaveNoNotes(t *testing.T) {
 		}
 	}
 	for name, text := range texts {
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: text}, lock.Library)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: text}, recipe.Library)
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 		} else if len(r.Warnings()) > 0 {
@@ -245,7 +245,7 @@ func TestErrorsShowTheWayOut(t *testing.T) {
 		`sync() // flush`:                                          "undefined: flush",
 		`// flush`:                                                 "start it with #",
 	} {
-		_, err := lock.Parse(lock.Source{File: "mine.star", Text: withHelpers(body)}, nil)
+		_, err := recipe.Parse(recipe.Source{File: "mine.star", Text: withHelpers(body)}, nil)
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %q", body, err, want)
 		}

@@ -1,11 +1,11 @@
-package lock
+package recipe
 
 import (
 	"regexp"
 
 	"go.starlark.net/starlark"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // Unobserved lists the values that a recipe provably does not depend on. A model checker may replace them with others

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -6,8 +6,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/database"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/database"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"fmt"
@@ -9,10 +9,10 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/recipe/observe"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/lock/internal/instrument"
-	"lockstep/lock/internal/observe"
-	"lockstep/mistake"
 )
 
 // recipeExt is the extension of recipe files.

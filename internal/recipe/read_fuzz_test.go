@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"errors"
@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 )
 
 // maxReadAlloc bounds the bytes that reading one recipe may allocate. Allocation measures work independently of the
@@ -19,7 +19,7 @@ const maxReadAlloc = 1 << 30
 // FuzzRead checks that any text is accepted or rejected after a bounded amount of work, and that every error has a
 // position.
 func FuzzRead(f *testing.F) {
-	for _, pattern := range []string{"recipes/*.star", "../scenarios/testdata/recipes/*.star"} {
+	for _, pattern := range []string{"../../lock/recipes/*.star", "../../scenarios/testdata/recipes/*.star"} {
 		files, _ := filepath.Glob(pattern)
 		if len(files) < 19 {
 			f.Fatalf("%s: %d files", pattern, len(files))
@@ -39,7 +39,7 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		r, err := lock.Parse(lock.Source{File: "my.star", Text: text}, lock.Library)
+		r, err := recipe.Parse(recipe.Source{File: "my.star", Text: text}, recipe.Library)
 		runtime.ReadMemStats(&after)
 		if allocated := after.TotalAlloc - before.TotalAlloc; allocated > maxReadAlloc {
 			t.Errorf("Parse allocated %d MB, want at most %d MB", allocated>>20, maxReadAlloc>>20)

@@ -1,16 +1,16 @@
-package lock
+package recipe
 
 import (
-	"embed"
 	"slices"
 	"sync"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/lock/internal/observe"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/recipe/observe"
+	"lockstep/internal/text/mistake"
+	"lockstep/lock"
 )
 
 // Recipe is a compiled lock recipe: the code that one client runs to acquire and release a lock. Use [Recipe.New] to
@@ -81,12 +81,9 @@ var builtinRecipeNames = []string{"persistent", "herd", "children", "queue", "po
 	"redlock-unchecked", "redlock-abandoned", "table", "table-lease", "table-fenced",
 	"table-connection"}
 
-//go:embed recipes/*.star
-var recipeFS embed.FS
-
 // Library is an [Open] function for the files of the built-in recipes.
 func Library(file string) (string, error) {
-	text, err := recipeFS.ReadFile("recipes/" + file)
+	text, err := lock.Recipes.ReadFile("recipes/" + file)
 	return string(text), err
 }
 

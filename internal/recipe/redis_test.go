@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"errors"
@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis"
-	"lockstep/lock"
-	"lockstep/redis"
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -19,19 +19,19 @@ const lease = 10 * time.Second
 
 // startRedisClients runs the programs concurrently as clients a, b, …. Each gets a Lock for the key l, on one master
 // or, for Redlock, on five.
-func startRedisClients(t *testing.T, recipe string, programs ...func(p *fakeredis.Process, l *lock.Lock)) *sim.World {
-	r, ok := lock.Find(recipe)
+func startRedisClients(t *testing.T, lockRecipe string, programs ...func(p *fakeredis.Process, l *recipe.Lock)) *sim.World {
+	r, ok := recipe.Find(lockRecipe)
 	if !ok {
-		t.Fatalf("unknown recipe %q", recipe)
+		t.Fatalf("unknown recipe %q", lockRecipe)
 	}
 	w := sim.New(trace.New(true), sim.Options{Latency: time.Millisecond})
 	masters := []trace.Node{trace.Node(len(programs))}
-	for r.On == lock.RedisMasters && len(masters) < 5 {
+	for r.On == recipe.RedisMasters && len(masters) < 5 {
 		masters = append(masters, masters[0]+trace.Node(len(masters)))
 	}
 	for i, program := range programs {
 		w.Add(string(rune('a'+i)), trace.Process, fakeredis.NewProcess(func(p *fakeredis.Process) {
-			program(p, r.New(p, lock.Place{Name: "l", Redis: p.Redis(), Lease: lease}))
+			program(p, r.New(p, recipe.Place{Name: "l", Redis: p.Redis(), Lease: lease}))
 		}, fakeredis.Servers{Masters: masters, Patience: 50 * time.Millisecond}))
 	}
 	for i, m := range masters {
@@ -73,10 +73,10 @@ var redisRecipes = []string{"redis", "redis-naive", "redis-fenced", "redisson", 
 
 // At most one client holds the lock at a time, and no lock key remains at the end.
 func TestRedisMutualExclusion(t *testing.T) {
-	for _, recipe := range redisRecipes {
-		t.Run(recipe, func(t *testing.T) {
+	for _, lockRecipe := range redisRecipes {
+		t.Run(lockRecipe, func(t *testing.T) {
 			holds, held := 0, 0
-			contend := func(p *fakeredis.Process, l *lock.Lock) {
+			contend := func(p *fakeredis.Process, l *recipe.Lock) {
 				for range 3 {
 					if err := l.Acquire(); err != nil {
 						t.Errorf("acquire: %v", err)
@@ -94,7 +94,7 @@ func TestRedisMutualExclusion(t *testing.T) {
 					p.Wait(p.After(time.Second))
 				}
 			}
-			w := startRedisClients(t, recipe, contend, contend, contend)
+			w := startRedisClients(t, lockRecipe, contend, contend, contend)
 			runFor(t, w, time.Minute)
 			if held != 9 {
 				t.Errorf("the lock was held %d times, want 9", held)
@@ -108,19 +108,19 @@ func TestRedisMutualExclusion(t *testing.T) {
 
 // A client that gives up gets ErrGaveUp and leaves the keys unchanged.
 func TestRedisLocksGiveUp(t *testing.T) {
-	for _, recipe := range redisRecipes {
-		t.Run(recipe, func(t *testing.T) {
+	for _, lockRecipe := range redisRecipes {
+		t.Run(lockRecipe, func(t *testing.T) {
 			var got error
-			w := startRedisClients(t, recipe,
-				func(p *fakeredis.Process, l *lock.Lock) { l.Acquire() },
-				func(p *fakeredis.Process, l *lock.Lock) {
+			w := startRedisClients(t, lockRecipe,
+				func(p *fakeredis.Process, l *recipe.Lock) { l.Acquire() },
+				func(p *fakeredis.Process, l *recipe.Lock) {
 					p.Wait(p.After(time.Second))
 					got = l.Acquire(p.After(3 * time.Second))
 				})
 			runFor(t, w, time.Second)
 			before := storedKeys(w)
 			runFor(t, w, 5*time.Second)
-			if got != lock.ErrGaveUp || !slices.Equal(storedKeys(w), before) {
+			if got != recipe.ErrGaveUp || !slices.Equal(storedKeys(w), before) {
 				t.Errorf("%v; keys %q, before %q", got, storedKeys(w), before)
 			}
 		})
@@ -129,12 +129,12 @@ func TestRedisLocksGiveUp(t *testing.T) {
 
 // If the reply to the first attempt is lost, the client still acquires the lock, and its release leaves no keys behind.
 func TestLostReplyToAcquire(t *testing.T) {
-	for _, recipe := range []string{"redis", "redisson", "redlock"} {
-		t.Run(recipe, func(t *testing.T) {
+	for _, lockRecipe := range []string{"redis", "redisson", "redlock"} {
+		t.Run(lockRecipe, func(t *testing.T) {
 			var acquired, released error
 			left := []string{"not asked"}
 			var w *sim.World
-			w = startRedisClients(t, recipe, func(p *fakeredis.Process, l *lock.Lock) {
+			w = startRedisClients(t, lockRecipe, func(p *fakeredis.Process, l *recipe.Lock) {
 				acquired = l.Acquire()
 				released = l.Release()
 				left = storedKeys(w)
@@ -150,8 +150,8 @@ func TestLostReplyToAcquire(t *testing.T) {
 
 // A release succeeds if it was executed but its reply was lost.
 func TestLostReplyToRelease(t *testing.T) {
-	released := lock.ErrGaveUp
-	w := startRedisClients(t, "redis", func(p *fakeredis.Process, l *lock.Lock) {
+	released := recipe.ErrGaveUp
+	w := startRedisClients(t, "redis", func(p *fakeredis.Process, l *recipe.Lock) {
 		l.Acquire()
 		p.Wait(p.After(time.Second))
 		released = l.Release()
@@ -167,10 +167,10 @@ func TestLostReplyToRelease(t *testing.T) {
 // An unrenewed lock expires with its lease, and the holder's release then fails. Redisson renews the lease, so its lock
 // expires one lease after the holder crashes.
 func TestLeaseExpiryAndRenewal(t *testing.T) {
-	for recipe, renewed := range map[string]bool{"redis": false, "redisson": true, "redlock": false} {
-		t.Run(recipe, func(t *testing.T) {
+	for lockRecipe, renewed := range map[string]bool{"redis": false, "redisson": true, "redlock": false} {
+		t.Run(lockRecipe, func(t *testing.T) {
 			var released error
-			w := startRedisClients(t, recipe, func(p *fakeredis.Process, l *lock.Lock) {
+			w := startRedisClients(t, lockRecipe, func(p *fakeredis.Process, l *recipe.Lock) {
 				l.Acquire()
 				p.Wait(p.After(3 * lease))
 				released = l.Release()
@@ -181,7 +181,7 @@ func TestLeaseExpiryAndRenewal(t *testing.T) {
 				t.Errorf("after one lease, held = %v, want %v", held, renewed)
 			}
 			runFor(t, w, 3*lease)
-			if want := map[bool]error{false: lock.ErrNotHeld}[renewed]; fmt.Sprint(released) != fmt.Sprint(want) {
+			if want := map[bool]error{false: recipe.ErrNotHeld}[renewed]; fmt.Sprint(released) != fmt.Sprint(want) {
 				t.Errorf("release: %v, want %v", released, want)
 			}
 			injectFault(t, w, fault.Crash)
@@ -197,8 +197,8 @@ func TestLeaseExpiryAndRenewal(t *testing.T) {
 // was paused does not count, and the next hold is renewed like the first.
 func TestRedissonIsReentrant(t *testing.T) {
 	var released []error
-	release := func(l *lock.Lock) { released = append(released, l.Release()) }
-	w := startRedisClients(t, "redisson", func(p *fakeredis.Process, l *lock.Lock) {
+	release := func(l *recipe.Lock) { released = append(released, l.Release()) }
+	w := startRedisClients(t, "redisson", func(p *fakeredis.Process, l *recipe.Lock) {
 		l.Acquire()
 		l.Acquire()
 		release(l)
@@ -221,7 +221,7 @@ func TestRedissonIsReentrant(t *testing.T) {
 	runFor(t, w, 2*lease)
 	injectFault(t, w, fault.Resume)
 	runFor(t, w, 8*lease)
-	want := []error{nil, nil, lock.ErrNotHeld, nil}
+	want := []error{nil, nil, recipe.ErrNotHeld, nil}
 	if fmt.Sprint(released) != fmt.Sprint(want) {
 		t.Errorf("\n got %v\nwant %v", released, want)
 	}
@@ -230,7 +230,7 @@ func TestRedissonIsReentrant(t *testing.T) {
 // Redlock reports the lock's validity: the lease minus the time spent acquiring, minus 1 % and 2 ms for clock drift.
 func TestRedlockValidityTime(t *testing.T) {
 	var reason string
-	runFor(t, startRedisClients(t, "redlock", func(_ *fakeredis.Process, l *lock.Lock) {
+	runFor(t, startRedisClients(t, "redlock", func(_ *fakeredis.Process, l *recipe.Lock) {
 		l.Acquire()
 		reason = l.Reason()
 	}), time.Second)
@@ -242,7 +242,7 @@ func TestRedlockValidityTime(t *testing.T) {
 // Each acquisition of a fenced lock gets a larger token than all earlier ones.
 func TestRedisFencingTokensIncrease(t *testing.T) {
 	var tokens []int64
-	contend := func(p *fakeredis.Process, l *lock.Lock) {
+	contend := func(p *fakeredis.Process, l *recipe.Lock) {
 		for range 4 {
 			l.Acquire()
 			tokens = append(tokens, l.Token())
@@ -257,10 +257,10 @@ func TestRedisFencingTokensIncrease(t *testing.T) {
 
 // A release is retried until the server is back. Redlock does not retry, and leaves its keys to expire.
 func TestReleaseWhileServersAreDown(t *testing.T) {
-	for recipe, want := range map[string]error{"redis": nil, "redisson": nil, "redlock": redis.ErrConnectionLost} {
-		t.Run(recipe, func(t *testing.T) {
+	for lockRecipe, want := range map[string]error{"redis": nil, "redisson": nil, "redlock": redis.ErrConnectionLost} {
+		t.Run(lockRecipe, func(t *testing.T) {
 			released := errors.New("not yet")
-			w := startRedisClients(t, recipe, func(p *fakeredis.Process, l *lock.Lock) {
+			w := startRedisClients(t, lockRecipe, func(p *fakeredis.Process, l *recipe.Lock) {
 				l.Acquire()
 				p.Wait(p.After(2 * time.Second))
 				released = l.Release()

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -8,13 +8,12 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/lock/internal/observe"
+	"lockstep/internal/recipe/observe"
+	"lockstep/internal/record/recipelog"
 )
 
 // WithValues returns a copy of the recipe that also records, in the asides of a trace, the value of each line of its
-// main file and the fields of "my". The copy is slower, and reaches the limit on computation sooner. It is intended for
-// Lockstep's own use.
+// main file and the fields of "my". The copy is slower, and reaches the limit on computation sooner.
 func (r *Recipe) WithValues() (*Recipe, error) {
 	return r.reread(&reader{reportsValues: true, features: features{dialect: dialectState{implied: r.dialect.implied}}})
 }

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"iter"
@@ -7,8 +7,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/lock/internal/observe"
+	"lockstep/internal/recipe/observe"
+	"lockstep/internal/record/recipelog"
 )
 
 // This file records how a recipe reaches its decisions: which lines test, sort and store. Its requests do not show that,

@@ -1,10 +1,10 @@
-package lock
+package recipe
 
 import (
 	"time"
 
-	"lockstep/database"
-	"lockstep/redis"
+	"lockstep/internal/database"
+	"lockstep/internal/redis"
 	"lockstep/zk"
 )
 

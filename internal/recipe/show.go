@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -9,7 +9,7 @@ import (
 	"go.starlark.net/starlark"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock/internal/observe"
+	"lockstep/internal/recipe/observe"
 	"lockstep/zk"
 )
 

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -9,8 +9,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/text/mistake"
 )
 
 // builtin is a function that Lockstep provides to recipes. It implements [starlark.Callable].

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"fmt"
@@ -11,7 +11,8 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -21,7 +22,7 @@ import (
 type Snapshot struct {
 	// Source and Deadline encode values that belong to the Env. They are called only for reachable values.
 	Source   func(zk.Source) string
-	Deadline func(since Mark, d time.Duration) string
+	Deadline func(since lock.Mark, d time.Duration) string
 
 	Key       []byte
 	Variables []Variable

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -8,9 +8,9 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/internal/recipe/python"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/lock/internal/python"
-	"lockstep/mistake"
 )
 
 // Source is the text of a recipe. Line and Indent locate a recipe that is embedded in another file.

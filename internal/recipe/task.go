@@ -1,9 +1,9 @@
-package lock
+package recipe
 
 import (
 	"go.starlark.net/starlark"
 
-	"lockstep/lock/internal/observe"
+	"lockstep/internal/recipe/observe"
 )
 
 // task holds the state that built-ins keep for an interpreter thread. Every thread in this package has one.

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -6,8 +6,8 @@ import (
 
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/text/mistake"
 )
 
 // recordFields adds the fields in an assignment target to m.fields. Only "my" has fields that can be assigned, so the

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"cmp"
@@ -10,7 +10,7 @@ import (
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // resolveErrors converts the resolver's errors into diagnostics. Spelling suggestions are taken from names.

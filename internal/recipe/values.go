@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"errors"
@@ -7,8 +7,9 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/redis"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/redis"
+	"lockstep/lock"
 	"lockstep/zk"
 )
 
@@ -139,7 +140,7 @@ func (s *subscription) close() error {
 type deadline struct {
 	opaqueValue
 	lock     *Lock
-	since    Mark
+	since    lock.Mark
 	duration time.Duration
 }
 

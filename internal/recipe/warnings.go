@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -7,10 +7,10 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/lock/internal/slips"
-	"lockstep/mistake"
-	"lockstep/redis"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/recipe/slips"
+	"lockstep/internal/redis"
+	"lockstep/internal/text/mistake"
 )
 
 // Warnings returns diagnostics for code that is valid but probably does not do what its author intended, such as code

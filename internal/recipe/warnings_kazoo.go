@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 	"lockstep/zk"
 )
 

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // Lockstep finds settings and optional entry points by name. A recipe that misspells one still runs, but without it.

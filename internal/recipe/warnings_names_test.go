@@ -1,11 +1,11 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 func TestMisspelledNames(t *testing.T) {
@@ -31,7 +31,7 @@ func TestMisspelledNames(t *testing.T) {
 		"def restart(my): pass": "",
 		"unused = True":         "",
 	} {
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: code + "\ndef acquire(my): pass\ndef release(my): pass\n"}, nil)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: code + "\ndef acquire(my): pass\ndef release(my): pass\n"}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -53,7 +53,7 @@ func TestQuotedFlags(t *testing.T) {
 		`"ephemeral owner"`:              false,
 		`"sequential", ephemeral = True`: false,
 	} {
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: withHelpers(`create("a", ` + mode + ")")}, nil)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: withHelpers(`create("a", ` + mode + ")")}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

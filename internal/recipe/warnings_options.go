@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"regexp"
@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // zkCliOptions matches the options with which zkCli's create command selects a mode, at the start of a text.

@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"slices"
@@ -7,8 +7,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/text/mistake"
 	"lockstep/zk"
 )
 

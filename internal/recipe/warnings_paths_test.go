@@ -1,11 +1,11 @@
-package lock_test
+package recipe_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 func TestSlashWarnings(t *testing.T) {
@@ -35,7 +35,7 @@ func TestSlashWarnings(t *testing.T) {
 			want = append(want, strings.Index(line, "^")+1)
 			line = strings.Replace(line, "^", "", 1)
 		}
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: line}, nil)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: line}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

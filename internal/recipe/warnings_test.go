@@ -1,4 +1,4 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 )
 
 // withoutNotes removes the notes, which the bare expressions of these tests would all get.
@@ -45,7 +45,7 @@ func TestRedisRecipeWarnings(t *testing.T) {
 		`setnx = lambda: 0; setnx() == 0`:                       "",
 		`catch("ERR", setnx, "k", 1) == "ERR"`:                  "",
 	} {
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: "service = 'redis'\ndef f(my):\n    " + code}, nil)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: "service = 'redis'\ndef f(my):\n    " + code}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -120,7 +120,7 @@ func TestZooKeeperRecipeWarnings(t *testing.T) {
 		"if exists('a'): return True\n    return False":                                     "",
 		"while True:\n        if exists('a'): return True":                                  "",
 	} {
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: "def release(my): pass\ndef acquire(my):\n    " + code}, nil)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: "def release(my): pass\ndef acquire(my):\n    " + code}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -131,7 +131,7 @@ func TestZooKeeperRecipeWarnings(t *testing.T) {
 }
 
 func TestBundledRecipesHaveNoWarnings(t *testing.T) {
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		if got := r.Warnings(); len(got) > 0 {
 			t.Errorf("%s: %v", r.Name, got)
 		}

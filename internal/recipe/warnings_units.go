@@ -1,4 +1,4 @@
-package lock
+package recipe
 
 import (
 	"math"
@@ -8,8 +8,8 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/text/mistake"
 )
 
 // isLikelySeconds reports whether a TTL is more plausible in seconds than in milliseconds: it is short, or a whole

@@ -1,11 +1,11 @@
-package lock_test
+package recipe_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -86,7 +86,7 @@ func TestCreateThatChecksItsOwnerHasNoWarning(t *testing.T) {
 		`return exists("owner").ephemeralOwner == session_id()`:     0,
 	} {
 		text := "def acquire(my):\n    attempt(create, 'owner', EPHEMERAL)\n    " + check + "\ndef release(my):\n    pass\n"
-		r, err := lock.Parse(lock.Source{File: "mine.star", Text: text}, nil)
+		r, err := recipe.Parse(recipe.Source{File: "mine.star", Text: text}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

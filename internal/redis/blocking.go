@@ -1,7 +1,4 @@
-// Package rediscmd describes Redis commands for the code on both sides of a connection: which ones block, how a
-// transaction is encoded as one request, and which ones Lockstep does not simulate. It is intended for Lockstep's own
-// use.
-package rediscmd
+package redis
 
 import (
 	"errors"

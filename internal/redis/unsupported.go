@@ -1,11 +1,9 @@
-package rediscmd
+package redis
 
 import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"lockstep/redis"
 )
 
 // UnsupportedError reports something that Redis can do but Lockstep does not simulate.
@@ -22,11 +20,11 @@ func (e *UnsupportedError) Error() string {
 }
 
 // Reply encodes the error as a reply, with a code that Redis does not use.
-func (e *UnsupportedError) Reply() redis.Reply { return redis.Fail(redis.Error(e.Error())) }
+func (e *UnsupportedError) Reply() Reply { return Fail(Error(e.Error())) }
 
 // AsUnsupported reverses [UnsupportedError.Reply]. It returns nil for any other reply.
-func AsUnsupported(r redis.Reply) *UnsupportedError {
-	if r.Kind != redis.Failure {
+func AsUnsupported(r Reply) *UnsupportedError {
+	if r.Kind != Failure {
 		return nil
 	}
 	var e UnsupportedError

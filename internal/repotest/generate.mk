@@ -9,8 +9,8 @@ all: $(GROUPS)
 # The transcripts of the lessons, the expected errors and the screens of the panes. Stored traces are baselines, and stay as they are.
 golden:
 	go test ./scenarios -run 'Golden|^TestInvalid(Scenarios|Recipes)$$' -count=1 -update
-	go test ./trace/tracefile -run '^TestLegacyTranscripts$$' -count=1 -update
-	go test ./tui/pane -count=1 -update
+	go test ./internal/record/tracefile -run '^TestLegacyTranscripts$$' -count=1 -update
+	go test ./internal/presentation/pane -count=1 -update
 
 # docs/screens.md, the storyboards and the READMEs' pictures.
 screens:
@@ -22,17 +22,17 @@ commands:
 
 # docs/comparison.md, from a run of every lock under every fault.
 comparison:
-	go test ./scenarios/matrix -run '^TestComparisonDocIsUpToDate$$' -count=1 -update
+	go test ./internal/course/matrix -run '^TestComparisonDocIsUpToDate$$' -count=1 -update
 
 # docs/claims.md.
 claims:
-	go test ./scenarios/claims -run '^TestClaimsDocIsUpToDate$$' -count=1 -update
+	go test ./internal/course/claims -run '^TestClaimsDocIsUpToDate$$' -count=1 -update
 
-# page/dist, from page/js. It needs Node.js.
+# internal/page/dist, from internal/page/js. It needs Node.js.
 bundle:
-	$(MAKE) page/node_modules/.package-lock.json
-	cd page && npm run --silent bundle
+	$(MAKE) internal/page/node_modules/.package-lock.json
+	cd internal/page && npm run --silent bundle
 
 # docs/libraries.md, from a fault at each message of each client library's lock. It needs those libraries.
 libraries:
-	LOCKSTEP_REAL=require go test ./zktest/libraries -run '^TestLibrariesDocIsUpToDate$$' -count=1 -update
+	LOCKSTEP_REAL=require go test ./internal/repotest/libraries -run '^TestLibrariesDocIsUpToDate$$' -count=1 -update

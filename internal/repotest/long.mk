@@ -4,11 +4,11 @@
 .PHONY: $(MAKECMDGOALS)
 SAMPLE = all
 
-# exhaustive tries every case of the loops that use package internal/repotest/sample. make test and make race try a sample.
+# exhaustive tries every case of the loops that use tier.Sample. make test and make race try a sample.
 #   make long SUITE=exhaustive SAMPLE=7    tries the sample of another seed
 exhaustive: ## a layout, a lesson, a challenge or the simulator
 	$(MAKE) simulator cross
-	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./check ./page ./scenarios ./tui/...
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./internal/check ./internal/page ./scenarios ./tui/...
 	LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) race
 
 # work makes random sequences of edits, Runs, reloads, links and tabs in a browser, and checks after each what becomes of the code.
@@ -16,19 +16,19 @@ exhaustive: ## a layout, a lesson, a challenge or the simulator
 SEQUENCES = 12
 work: ## how the browser keeps the learner's code
 	$(MAKE) simulator
-	go test ./page -run '^TestWorkFollowsItsRules$$' -count=1 -timeout 2h -work.seeds=$(SEQUENCES) -work.actions=60
-	go test ./page -run 'Spinning|ContinueOpens|BackUndoes|TestFinale|Predictions|SearchSurvives' -count=1 -timeout 2h -work.everywhere
+	go test ./internal/page -run '^TestWorkFollowsItsRules$$' -count=1 -timeout 2h -work.seeds=$(SEQUENCES) -work.actions=60
+	go test ./internal/page -run 'Spinning|ContinueOpens|BackUndoes|TestFinale|Predictions|SearchSurvives' -count=1 -timeout 2h -work.everywhere
 
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
 #   make long SUITE=differential RECIPES=200
 RECIPES = 2000
 differential: ## the model checker
-	go test ./check -run '^TestEnginesAgreeOnGeneratedRecipes$$' -count=1 -v -timeout 2h -check.recipes=$(RECIPES)
+	go test ./internal/check -run '^TestEnginesAgreeOnGeneratedRecipes$$' -count=1 -v -timeout 2h -check.recipes=$(RECIPES)
 
 # laws adds harmless features, such as a timeout or a health check, to the correct and broken locks of
-# check/testdata/laws, and checks that no verdict changes. make test checks a sample.
+# internal/check/testdata/laws, and checks that no verdict changes. make test checks a sample.
 laws: ## the model checker
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./check -run '^TestHarmlessFeaturesChangeNoVerdict$$' -count=1 -v -timeout 2h
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/check -run '^TestHarmlessFeaturesChangeNoVerdict$$' -count=1 -v -timeout 2h
 
 # advice runs each command that check prints for a bundled lock or a lock of the checker's tests, and then each that those print.
 # make test checks a sample.
@@ -36,22 +36,22 @@ advice: ## a command that check prints
 	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./cmd/lockstep -run '^TestAdviceWorks$$' -count=1 -v -timeout 2h -advice.clients=3
 
 # explorer compares the checker's search with an unreduced explorer, for two clients of each built-in lock and of each
-# lock in check/testdata/laws and check/testdata/cases. CAP limits the explorer's states for one lock and one fault.
+# lock in internal/check/testdata/laws and internal/check/testdata/cases. CAP limits the explorer's states for one lock and one fault.
 # make test checks a sample.
 CAP = 4000
 explorer: ## a reduction of the search
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./check -run '^TestExplorer' -count=1 -v -timeout 2h -check.cap=$(CAP)
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/check -run '^TestExplorer' -count=1 -v -timeout 2h -check.cap=$(CAP)
 
 # mutants checks that the checker rejects every mutant of the built-in locks that are not marked faulty, or that the
-# mutant is listed in check/testdata/surviving-mutants.txt. make test checks a sample.
+# mutant is listed in internal/check/testdata/surviving-mutants.txt. make test checks a sample.
 #   make long SUITE=mutants LOCKS='queue|redis'
 LOCKS = .*
 mutants: ## the checker or a built-in lock
-	GOGC=400 go test ./check -run '^TestMutants$$/^($(LOCKS))$$' -count=1 -v -timeout 2h -check.mutants=1
+	GOGC=400 go test ./internal/check -run '^TestMutants$$/^($(LOCKS))$$' -count=1 -v -timeout 2h -check.mutants=1
 
 # grades compares the grade of each mutant of the course's solutions with much deeper checks. make test checks a sample.
 grades: ## the grader or an exercise of the course
-	GOGC=400 go test ./check -run '^TestExerciseMutants$$' -count=1 -v -timeout 2h -check.mutants=1
+	GOGC=400 go test ./internal/check -run '^TestExerciseMutants$$' -count=1 -v -timeout 2h -check.mutants=1
 
 # sweep checks what each lesson displays against the raw events, for every offered fault, parameter bound and
 # swapped lock. It checks GENERATED random scenarios in the same way, whose seeds count up from FIRST.
@@ -102,7 +102,7 @@ speed: ## the path of a simulated request, or the work of a command
 # compiling its verifier, and Lockstep's includes the random runs. It needs spin and a C compiler.
 spin: ## the speed of the search
 	go build -o dist/lockstep ./cmd/lockstep
-	check/testdata/spin.sh dist/lockstep
+	internal/check/testdata/spin.sh dist/lockstep
 
 # conformance compares the fake with a real server on random sequences of operations. A failure prints
 # the command that reproduces it. SEED=0 picks a random seed.
@@ -114,12 +114,12 @@ SEQUENCES = 200
 OPERATIONS = 500
 DURATION = 12h
 conformance: ## a simulated server
-	LOCKSTEP_REAL=require go test ./fakezk/conformance -run '^TestConformance$$' -count=1 -v -timeout $(DURATION) \
+	LOCKSTEP_REAL=require go test ./internal/repotest/conformance -run '^TestConformance$$' -count=1 -v -timeout $(DURATION) \
 	  -rapid.seed=$(SEED) -rapid.checks=$(SEQUENCES) -conformance.operations=$(OPERATIONS)
 
 # agreement compares every lesson between the simulator and real servers. make test compares a sample.
 agreement: ## a simulated server
-	LOCKSTEP_REAL=require go test ./scenarios/agreement -run '^TestLessonsMatchRealServers$$' -count=1 -v -timeout 1h -agreement.all
+	LOCKSTEP_REAL=require go test ./internal/backend/agreement -run '^TestLessonsMatchRealServers$$' -count=1 -v -timeout 1h -agreement.all
 
 # replays confirms counterexamples, the challenges' wins and random runs on a real ZooKeeper, and compares every reply.
 # A failure prints the command that repeats it. make test confirms a sample.
@@ -161,9 +161,9 @@ PLATFORM_PACKAGES = firefox-esr webkit2gtk-driver xvfb xauth fonts-dejavu-core w
 platforms: ## a page's scripts, or code for Windows
 	@$(MAKE) simulator packages PACKAGES='$(PLATFORM_PACKAGES)'
 	$(if $(SCREENSHOTS),mkdir -p "$(SCREENSHOTS)")
-	LOCKSTEP_REAL=require go test -tags platforms -count=1 -timeout 1h ./internal/repotest/browsers \
+	LOCKSTEP_REAL=require go test -tags platforms -count=1 -timeout 1h ./internal/repotest/platforms -run '^TestSite$$' \
 	  $(if $(SCREENSHOTS),-screenshots="$(abspath $(SCREENSHOTS))")
-	LOCKSTEP_REAL=require go test -tags platforms -count=1 -timeout 1h ./internal/repotest/wine
+	LOCKSTEP_REAL=require go test -tags platforms -count=1 -timeout 1h ./internal/repotest/platforms -run '^TestWine$$'
 
 # kazoo runs kazoo's test suite against lockstep serve. The script lists the excluded tests, with reasons.
 kazoo: ## the test server
@@ -172,7 +172,7 @@ kazoo: ## the test server
 # crowd has 500 clients connect to lockstep serve VISITS times each.
 VISITS = 1000
 crowd: ## the test server
-	go test ./internal/realio/zkserver -run '^TestManyConcurrentClients$$' -count=1 -timeout $(DURATION) -zkserver.crowd=500 -zkserver.visits=$(VISITS)
+	go test ./internal/zookeeper/zkserver -run '^TestManyConcurrentClients$$' -count=1 -timeout $(DURATION) -zkserver.crowd=500 -zkserver.visits=$(VISITS)
 
 # gozookeeper runs go-zookeeper's test suite against lockstep serve. The test lists exclusions, with reasons.
 gozookeeper: ## the test server
@@ -181,13 +181,13 @@ gozookeeper: ## the test server
 # programs checks every variant of the test locks in Java, Python and Go with "check -- COMMAND". It also checks
 # the mutants of two Python locks, and lists each survivor with its reason from testdata/mutants/survivors.txt.
 programs: ## check -- COMMAND
-	go test ./cmd/lockstep/internal/program -count=1 -timeout 1h -parallel 4 -v -all
+	go test ./internal/program -count=1 -timeout 1h -parallel 4 -v -all
 
 # false-alarms checks the mutexes and elections of Curator and kazoo, and the examples, once for each seed, with every core busy.
 SEEDS = 10
 BUSY = true
 false-alarms: ## check -- COMMAND
-	go test ./cmd/lockstep/internal/program -run '^TestNoFalseAlarms$$' -count=1 -timeout 2h -parallel 4 -v -seeds=$(SEEDS) -busy=$(BUSY)
+	go test ./internal/program -run '^TestNoFalseAlarms$$' -count=1 -timeout 2h -parallel 4 -v -seeds=$(SEEDS) -busy=$(BUSY)
 
 # histories injects random faults into three real servers and checks the histories with porcupine.
 # SEED=0 picks a random seed. The trace of each failure is saved in TRACES.
@@ -195,7 +195,7 @@ false-alarms: ## check -- COMMAND
 SCHEDULES = 200
 TRACES = /tmp
 histories: ## a real-server backend
-	LOCKSTEP_REAL=require go test ./scenarios/history -run '^TestRealEnsembleHistories$$' -count=1 -v -timeout $(DURATION) \
+	LOCKSTEP_REAL=require go test ./internal/repotest/histories -run '^TestRealEnsembleHistories$$' -count=1 -v -timeout $(DURATION) \
 	  -history.seed=$(SEED) -history.schedules=$(SCHEDULES) -history.save=$(abspath $(TRACES))
 
 # fuzz runs each fuzz target for FUZZTIME. Failing inputs are saved in the package's testdata. It first sends INPUTS

@@ -3,10 +3,10 @@ package service
 import (
 	"regexp"
 
-	sqldb "lockstep/database"
-	"lockstep/fakedb"
-	"lockstep/internal/protocol/traits"
-	"lockstep/lock"
+	"lockstep/internal/analysis/traits"
+	sqldb "lockstep/internal/database"
+	"lockstep/internal/database/fakedb"
+	"lockstep/internal/recipe"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -18,7 +18,7 @@ var database = &Descriptor{
 	Topology:    Standalone, Servers: 1, RequestTimeout: defaultRequestTimeout,
 	ReservedNames: regexp.MustCompile(`^db$`), standaloneName: "db",
 	NewClient: func(c *Config, servers []trace.Node, resourceNode trace.Node) *sim.Proc {
-		run := func(p *fakedb.Process) { c.Program(&Client{p.Env, lock.Place{Database: p.Database()}, resourceNode}) }
+		run := func(p *fakedb.Process) { c.Program(&Client{p.Env, recipe.Place{Database: p.Database()}, resourceNode}) }
 		return fakedb.NewProcess(run, servers[0], c.RequestTimeout)
 	},
 	Timing: leaseTiming, populate: populateDatabase,

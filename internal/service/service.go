@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/internal/protocol/traits"
-	"lockstep/lock"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/recipe"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -52,22 +52,22 @@ const (
 )
 
 var descriptors = [...]*Descriptor{
-	lock.ZooKeeper:    zooKeeper,
-	lock.Redis:        newRedisDescriptor(Replicated, 1, defaultRequestTimeout, "lag", "sentinels", "down_after"),
-	lock.RedisMasters: newRedisDescriptor(Independent, 5, 50*time.Millisecond),
-	lock.Database:     database,
+	recipe.ZooKeeper:    zooKeeper,
+	recipe.Redis:        newRedisDescriptor(Replicated, 1, defaultRequestTimeout, "lag", "sentinels", "down_after"),
+	recipe.RedisMasters: newRedisDescriptor(Independent, 5, 50*time.Millisecond),
+	recipe.Database:     database,
 }
 
 const defaultRequestTimeout = 3 * time.Second
 
 // Of returns the descriptor of a service.
-func Of(s lock.Service) *Descriptor { return descriptors[s] }
+func Of(s recipe.Service) *Descriptor { return descriptors[s] }
 
 // All iterates over the services in order.
-func All() iter.Seq2[lock.Service, *Descriptor] {
-	return func(yield func(lock.Service, *Descriptor) bool) {
+func All() iter.Seq2[recipe.Service, *Descriptor] {
+	return func(yield func(recipe.Service, *Descriptor) bool) {
 		for i, d := range descriptors {
-			if !yield(lock.Service(i), d) {
+			if !yield(recipe.Service(i), d) {
 				return
 			}
 		}

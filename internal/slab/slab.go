@@ -1,4 +1,4 @@
-// Package slab allocates small values in batches. It is intended for Lockstep's own use.
+// Package slab allocates small values in batches.
 package slab
 
 // batchSize is the number of values allocated at once. One live value keeps its whole batch in memory.

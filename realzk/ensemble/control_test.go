@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )
 
 func leaderOf(t *testing.T, e *ensemble.Ensemble) int {
 	t.Helper()
-	i, err := e.Leader(waittest.WaitContext(t))
+	i, err := e.Leader(tier.WaitContext(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func leaderOf(t *testing.T, e *ensemble.Ensemble) int {
 
 func awaitReady(t *testing.T, e *ensemble.Ensemble) {
 	t.Helper()
-	if err := e.AwaitReady(waittest.WaitContext(t)); err != nil {
+	if err := e.AwaitReady(tier.WaitContext(t)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -112,9 +112,9 @@ func TestStandaloneLifecycle(t *testing.T) {
 	proc, err := os.FindProcess(e.Status(t.Context())[0].PID)
 	must(t, err)
 	must(t, proc.Kill())
-	waittest.Eventually(t, "the server to exit", func() bool { return states(t, e) == "ended by itself" })
-	wantError(t, e.AwaitReady(waittest.WaitContext(t)), "exited unexpectedly; last lines of its log")
-	_, err = e.Leader(waittest.WaitContext(t))
+	tier.Eventually(t, "the server to exit", func() bool { return states(t, e) == "ended by itself" })
+	wantError(t, e.AwaitReady(tier.WaitContext(t)), "exited unexpectedly; last lines of its log")
+	_, err = e.Leader(tier.WaitContext(t))
 	wantError(t, err, "no leader: ZooKeeper server 1")
 	must(t, e.Restart(t.Context(), 0))
 	awaitReady(t, e)

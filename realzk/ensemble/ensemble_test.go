@@ -14,12 +14,12 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
-	"lockstep/zk/wire"
 )
 
 // sessionTimeout is a timeout that servers grant unchanged with any tick from 200 ms to 2 s.
@@ -84,7 +84,7 @@ func (c *conn) write(body []byte) {
 
 func (c *conn) read() []byte {
 	c.t.Helper()
-	c.net.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
+	c.net.SetReadDeadline(time.Now().Add(tier.WaitTimeout))
 	body, err := wire.ReadFrame(c.net, wire.MaxFrame)
 	if err != nil {
 		c.t.Fatal(err)
@@ -290,5 +290,5 @@ func TestCleanupAfterParentKilled(t *testing.T) {
 		_, statErr := os.Stat(dir)
 		return err != nil && errors.Is(statErr, os.ErrNotExist)
 	}
-	waittest.Eventually(t, "the guard to stop the server and remove its directory", cleanedUp)
+	tier.Eventually(t, "the guard to stop the server and remove its directory", cleanedUp)
 }

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 var (
@@ -29,7 +29,7 @@ var (
 func TestSessionExpiryTiming(t *testing.T) {
 	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: *expiryTick})
-	leader, err := e.Leader(waittest.WaitContext(t))
+	leader, err := e.Leader(tier.WaitContext(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"lockstep/internal/realio/zkhome"
+	"lockstep/internal/zookeeper/zkhome"
 )
 
 // Install describes an installation of Java and ZooKeeper.

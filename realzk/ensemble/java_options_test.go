@@ -3,7 +3,7 @@ package ensemble_test
 import (
 	"testing"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 )
 

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // The leader accepts a session's writes only from the server that last asked it to resume the session. The manual relies on
@@ -55,7 +55,7 @@ func (c *conn) wantRejectedCreate(name string, witness *conn) {
 	c.t.Helper()
 	c.xid++
 	c.write(wire.AppendRequest(nil, c.xid, zk.NewCreate(name, nil, zk.Persistent, nil, 0)))
-	must(c.t, c.net.SetReadDeadline(time.Now().Add(waittest.WaitTimeout)))
+	must(c.t, c.net.SetReadDeadline(time.Now().Add(tier.WaitTimeout)))
 	if frame, err := wire.ReadFrame(c.net, wire.MaxFrame); !errors.Is(err, io.EOF) {
 		c.t.Errorf("the create of %s returned %x, %v; want the connection closed", name, frame, err)
 	}

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )
@@ -26,8 +26,8 @@ func TestPartition(t *testing.T) {
 	old := leaderOf(t, e)
 
 	setIsolated(t, e, old, true)
-	waittest.Eventually(t, "the majority to elect a new leader", func() bool { return leaderOf(t, e) != old })
-	waittest.Eventually(t, "the partitioned leader to stop serving", func() bool { return !serves(old) })
+	tier.Eventually(t, "the majority to elect a new leader", func() bool { return leaderOf(t, e) != old })
+	tier.Eventually(t, "the partitioned leader to stop serving", func() bool { return !serves(old) })
 	leader := leaderOf(t, e)
 	dial(t, e.Addrs()[leader]).call(zk.NewCreate("/meanwhile", []byte("hello"), zk.Persistent, nil, 0))
 
@@ -43,7 +43,7 @@ func TestPartition(t *testing.T) {
 	}
 
 	setIsolated(t, e, old, true)
-	waittest.Eventually(t, "the partitioned follower to stop serving", func() bool { return !serves(old) })
+	tier.Eventually(t, "the partitioned follower to stop serving", func() bool { return !serves(old) })
 	if got := leaderOf(t, e); got != leader {
 		t.Errorf("with a follower partitioned, leader = %d, want %d", got, leader)
 	}

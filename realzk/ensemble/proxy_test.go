@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/netfault"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
 	"lockstep/trace/fault"
 )
 
@@ -70,7 +70,7 @@ func (f *proxyFixture) connect() (from, to *net.TCPConn) {
 // accept accepts a connection on the target listener.
 func (f *proxyFixture) accept() *net.TCPConn {
 	f.Helper()
-	f.target.(*net.TCPListener).SetDeadline(time.Now().Add(waittest.WaitTimeout))
+	f.target.(*net.TCPListener).SetDeadline(time.Now().Add(tier.WaitTimeout))
 	c, err := f.target.Accept()
 	if err != nil {
 		f.Fatal(err)
@@ -88,7 +88,7 @@ func (f *proxyFixture) send(c net.Conn, text string) {
 
 func (f *proxyFixture) receive(c net.Conn, want string) {
 	f.Helper()
-	c.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
+	c.SetReadDeadline(time.Now().Add(tier.WaitTimeout))
 	got := make([]byte, len(want))
 	if n, err := io.ReadFull(c, got); err != nil || string(got) != want {
 		f.Fatalf("received %q (%v), want %q", got[:n], err, want)
@@ -108,7 +108,7 @@ func (f *proxyFixture) wantNoData(c net.Conn) {
 
 func (f *proxyFixture) wantClosed(c net.Conn) {
 	f.Helper()
-	c.SetReadDeadline(time.Now().Add(waittest.WaitTimeout))
+	c.SetReadDeadline(time.Now().Add(tier.WaitTimeout))
 	var b [1]byte
 	if n, err := c.Read(b[:]); n > 0 || err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
 		f.Errorf("read %d bytes with error %v, want a closed connection", n, err)

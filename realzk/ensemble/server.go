@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/supervise"
-	"lockstep/zk/fourletter"
+	"lockstep/internal/zookeeper/fourletter"
 )
 
 // A server is one ZooKeeper server, with its files and its most recent process.

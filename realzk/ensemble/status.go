@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/zk/fourletter"
+	"lockstep/internal/zookeeper/fourletter"
 )
 
 // State is the state of a server's process.

@@ -19,22 +19,22 @@
 //  4. The preview reports general effects, such as an expiry. Add a fact for any other to addEvent in
 //     scenarios/internal/preview/preview.go, and word it in scenarios/internal/preview/text.go.
 //  5. Extend the checker, as described below, if it should try the fault.
-//  6. Run the tests of internal/repotest/faultmatrix, which inject every fault on every backend, and "make long SUITE='sweep moves'".
+//  6. Run the tests of internal/repotest/conformance, which inject every fault on every backend, and "make long SUITE='sweep moves'".
 //
 // # Checking a new fault
 //
 // The checkers have their own lists of faults, and do not try one that is only in this package's table.
 //
-//  1. Add a constant and a row of faultTable to check/budget.go, and limit it to its services in appliesTo. NumFaults is
+//  1. Add a constant and a row of faultTable to internal/check/budget.go, and limit it to its services in appliesTo. NumFaults is
 //     released and cannot change, so the constant belongs after it, with a count in faultBudget. Only random runs inject
 //     such a fault.
-//  2. Inject it in injectScheduled (check/random_faults.go). In check/monitor.go, inject records what it excuses.
+//  2. Inject it in injectScheduled (internal/check/random_faults.go). In internal/check/monitor.go, inject records what it excuses.
 //  3. For the exhaustive search, make the fault a case of a kind in the Budget. Enable its move in faultMoves and apply it
-//     in applyFault (check/fault_moves.go). Replay that move in simulateFault (check/replay_moves.go), because a
+//     in applyFault (internal/check/fault_moves.go). Replay that move in simulateFault (internal/check/replay_moves.go), because a
 //     counterexample counts only if the simulator reproduces it. Run "make long SUITE='differential explorer'".
 //  4. To show that an answer to an exercise survives the fault, add a script to scriptName in internal/course/survival/scripts.go,
 //     and a case to explainer in internal/course/survival/claims.go.
-//  5. To try it on programs, declare an action in cmd/lockstep/internal/program/schedule.go. There, faultActions maps a
+//  5. To try it on programs, declare an action in internal/program/schedule.go. There, faultActions maps a
 //     kind in the Budget to it, and eventKinds gives the event that the judge of programs receives. Perform it in inject in
-//     cmd/lockstep/internal/program/run.go.
+//     internal/program/run.go.
 package fault

@@ -1,12 +1,11 @@
-// Package realfault lists the fault operations that the real backends support. It uses no network, so that a front end can decide
-// what to offer. It is intended for Lockstep's own use.
-package realfault
+package fault
 
-import "lockstep/trace/fault"
+// This file lists the fault operations that the real backends support. It uses no network, so that a front end can decide
+// what to offer.
 
 // The operations that are supported on each kind of node.
 const (
-	RealZooKeeperClientOps = fault.Machines | fault.Links | fault.LoseRequest | fault.LoseReply | fault.Sessions | fault.Clocks
-	RealRedisClientOps     = fault.Machines | fault.Links | fault.Connections | fault.Clocks
-	RealServerOps          = fault.Machines | fault.Links
+	RealZooKeeperClientOps = Machines | Links | LoseRequest | LoseReply | Sessions | Clocks
+	RealRedisClientOps     = Machines | Links | Connections | Clocks
+	RealServerOps          = Machines | Links
 )

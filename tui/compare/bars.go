@@ -3,8 +3,8 @@ package compare
 import (
 	"slices"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/tui/internal/barview"
 )
 
 const (
@@ -30,10 +30,10 @@ func (m *Model) drawBars(h int) []string {
 		}
 	}
 	return m.columns(m.w, func(s *side, w int) []string {
-		c := barview.Bars{Name: s.label}
+		c := chart.Bars{Name: s.label}
 		if m.isTallied() {
 			c.Run = s.tally.bars
-			c.Role = barview.BarRole(totals, slices.Index(m.sides, s))
+			c.Role = chart.BarRole(totals, slices.Index(m.sides, s))
 			c.Hidden = m.unplayed(len(c.Run.Bars))
 		}
 		return c.Box(m.look, w, h, runs...)

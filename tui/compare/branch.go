@@ -3,8 +3,8 @@ package compare
 import (
 	"slices"
 
-	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/record/usermove"
 	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 )

@@ -3,10 +3,10 @@ package compare
 import (
 	"slices"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // outcomeText says how a run ends. If that is later than its picture, it explains any recovery that the picture shows.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // Minimum and maximum height of an explanation box, including its frame.

@@ -1,14 +1,14 @@
 package compare
 
 import (
-	"lockstep/tui/internal/fold"
+	"lockstep/internal/presentation/look"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
 )
 
 // In a wide, low window, the runs share the left column, and the text that would be beneath them has the right one.
 
-func (m *Model) isFolded() bool { return fold.Folds(m.w, m.h) }
+func (m *Model) isFolded() bool { return chrome.Folds(m.w, m.h) }
 
 // bodyHeight returns the number of lines between the header and the key bar.
 func (m *Model) bodyHeight() int { return m.h - 2 }
@@ -16,7 +16,7 @@ func (m *Model) bodyHeight() int { return m.h - 2 }
 // leftWidth returns the width of the left column. It may take more than half of the window, because it has two pictures.
 func (m *Model) leftWidth() int {
 	const minPictureWidth = 37 // a narrower one has no arrows for five clients
-	return max(fold.LeftWidth(m.w), 2*minPictureWidth)
+	return max(chrome.LeftWidth(m.w), 2*minPictureWidth)
 }
 
 // seam returns the first cell of the right column, after a gutter.

@@ -9,8 +9,8 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestLowWindowCutsNothing(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/presentation/chart"
 	"lockstep/scenarios"
-	"lockstep/tui/chart"
 )
 
 // An Entrant is one of the locks in the chart.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 // Beneath the pictures, a step is told in full. If that needs more room than there is, the step has several pages. Its

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // A text renders one kind of paragraph about a run in lines of w cells. It returns nil if the run has none in this step.

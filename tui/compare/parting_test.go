@@ -3,9 +3,9 @@ package compare
 import (
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 func openPictures(t *testing.T, left, right *scenarios.Recording, opts Options) *driver {

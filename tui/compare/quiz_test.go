@@ -7,9 +7,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/quiz"
-	"lockstep/tui/uitest"
 )
 
 // sizes lists a small and a large terminal size.

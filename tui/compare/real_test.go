@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // limitedServers stands in for real servers that accept up to 60 clients. It answers with recorded runs.
@@ -25,12 +25,12 @@ func (s *limitedServers) record(_ context.Context, p *scenarios.Plan) (*scenario
 		return nil, RefusedError{errors.New("maxClientCnxns")}
 	}
 	s.recorded = append(s.recorded, len(p.Processes))
-	return realtraces.OpenRealTrace(s.t, fmt.Sprintf("%s-%d", p.Scenario.Name(), len(p.Processes))), nil
+	return fixture.OpenRealTrace(s.t, fmt.Sprintf("%s-%d", p.Scenario.Name(), len(p.Processes))), nil
 }
 
 func (s *limitedServers) open(t *testing.T) *driver {
 	s.t = t
-	d := openCharted(t, 80, 24, realtraces.OpenRealTrace(t, "herd"), realtraces.OpenRealTrace(t, "queue"))
+	d := openCharted(t, 80, 24, fixture.OpenRealTrace(t, "herd"), fixture.OpenRealTrace(t, "queue"))
 	d.opts.RecordReal = s.record
 	return d.finishWork().press("G")
 }
@@ -52,12 +52,12 @@ func TestSizeRefusedInChartIsNotOffered(t *testing.T) {
 }
 
 func TestSimulatorDoesNotStandInForRealRun(t *testing.T) {
-	d := openCharted(t, 80, 24, realtraces.OpenRealTrace(t, "herd"), uitest.Record(t, "queue")).finishWork()
+	d := openCharted(t, 80, 24, fixture.OpenRealTrace(t, "herd"), uitest.Record(t, "queue")).finishWork()
 	d.press("G").wantText("real and simulated", "linear scale, simulated").wantNoText("r try")
 }
 
 func TestCostOfRealReleaseHasAllNotifications(t *testing.T) {
-	d := openCharted(t, 80, 24, realtraces.OpenRealTrace(t, "herd"), realtraces.OpenRealTrace(t, "queue")).finishWork()
+	d := openCharted(t, 80, 24, fixture.OpenRealTrace(t, "herd"), fixture.OpenRealTrace(t, "queue")).finishWork()
 	releases := releasecost.Releases(d.left.rec.Trace)
 	counts := map[int]bool{}
 	for n := releases[0] + 1; n <= releases[1]; n++ {

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 // The last release has no waiters to notify.

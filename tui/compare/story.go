@@ -3,10 +3,10 @@ package compare
 import (
 	"slices"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // Two locks that do the same work differ in what a release costs. Their comparison is a short story about the first release: all

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/quiz"
-	"lockstep/tui/uitest"
 )
 
 // openStory compares two runs with a chart and their questions.
@@ -42,8 +42,8 @@ func TestStoryIsShortAndAsksOnce(t *testing.T) {
 	for name, runs := range map[string][2]*scenarios.Recording{
 		"simulated": {uitest.Record(t, "herd"), uitest.Record(t, "queue")},
 		"reversed":  {uitest.Record(t, "queue"), uitest.Record(t, "herd")},
-		"real":      {realtraces.OpenRealTrace(t, "herd"), realtraces.OpenRealTrace(t, "queue")},
-		"real, 20":  {realtraces.OpenRealTrace(t, "herd-20"), realtraces.OpenRealTrace(t, "queue-20")},
+		"real":      {fixture.OpenRealTrace(t, "herd"), fixture.OpenRealTrace(t, "queue")},
+		"real, 20":  {fixture.OpenRealTrace(t, "herd-20"), fixture.OpenRealTrace(t, "queue-20")},
 		"3 servers": {uitest.Record(t, "herd", "servers", "3"), uitest.Record(t, "queue", "servers", "3")},
 		"jitter":    {uitest.Record(t, "herd", "jitter", "3ms"), uitest.Record(t, "queue", "jitter", "3ms")},
 		"100":       {uitest.Record(t, "herd", "n", "100"), uitest.Record(t, "queue", "n", "100")},

@@ -3,12 +3,12 @@ package compare
 import (
 	"slices"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // A comparison ends on a summary, which is the last page of its last step. Above its text are the bars, or else each run's decisive

@@ -7,9 +7,9 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // openCharted compares two runs with a small chart. It leaves the background work to the caller.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestHerdAndQueueOpenOnTopology(t *testing.T) {

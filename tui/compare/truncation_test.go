@@ -4,10 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // No text is truncated when two runs are compared.
@@ -19,7 +18,7 @@ func TestViewIsNotTruncated(t *testing.T) {
 		recs[i] = uitest.Record(t, name)
 	}
 	for i, name := range names {
-		for _, size := range sample.SampleSizes(t, [2]int{60, 18}, 1, [][2]int{{60, 40}, {160, 50}}, name) {
+		for _, size := range tier.SampleSizes(t, [2]int{60, 18}, 1, [][2]int{{60, 40}, {160, 50}}, name) {
 			var entrants []Entrant
 			for _, n := range []string{name, names[(i+1)%len(names)]} {
 				s, err := scenarios.Lesson(n)

@@ -5,11 +5,11 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/prose"
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/internal/lessontext"
-	"lockstep/tui/look"
-	"lockstep/tui/prose"
 )
 
 // aboutHints returns the hint for a lesson's text, unless the earlier hints leave only the room for help and for leaving.
@@ -26,7 +26,7 @@ func (m *Model) aboutHints(earlier int) []look.KeyHint {
 // the current step comes first, and the glossary of the whole run comes last.
 func openAbout(m *Model) tea.Cmd {
 	m.autoplay.pause()
-	lesson, terms := lessontext.LessonTextOf(m.look, m.Recording().Plan), prose.New(m.look)
+	lesson, terms := chrome.LessonTextOf(m.look, m.Recording().Plan), prose.New(m.look)
 	m.overlay = &pager{title: phraseOf(m.look, "title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []course.Term) {

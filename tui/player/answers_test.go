@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/repotest/tier"
-	"lockstep/mistake"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
+	"lockstep/internal/text/mistake"
 )
 
 // compact removes the spaces and frames from a screen or a text, so that wrapping does not matter.

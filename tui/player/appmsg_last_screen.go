@@ -1,5 +1,4 @@
-// Package appmsg holds the messages between the app and its screens that are not part of their API.
-package appmsg
+package player
 
 // LastScreen tells a screen that there is none below it. Esc will not close it, so it need not ask whether to leave.
 type LastScreen struct{}

@@ -1,4 +1,4 @@
-package appmsg
+package player
 
 import "time"
 

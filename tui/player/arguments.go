@@ -1,6 +1,6 @@
 package player
 
-import "lockstep/tui/look"
+import "lockstep/internal/presentation/look"
 
 // This file gives each part what it needs of the player. The results describe the branch on the screen, so they are built for each
 // call. Only a question, pager or job about the lock code keeps one: it blocks a change of branch, and a live run, which replaces

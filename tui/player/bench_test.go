@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // BenchmarkKeys measures Update and View in a run of a thousand clients and millions of events.

@@ -6,9 +6,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
 )
 
 // openBranchMenu lists the branches as a tree.

@@ -5,11 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/playback"
-	"lockstep/tui/internal/counterpart"
-	"lockstep/tui/look"
+	"lockstep/internal/record/usermove"
 )
 
 // name returns a short description of branch i.
@@ -19,7 +18,7 @@ func (t *branchTree) name(l *look.Look, i int) string {
 	switch {
 	case b.isCounterpart:
 		return counterpartText.T("name")
-	case counterpart.HasCounterpart(b.rec):
+	case HasCounterpart(b.rec):
 		return counterpartText.T("name.real")
 	case b.isCounterexample:
 		return format(l, "move.found")

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 // atFirstHolder opens the queue lesson at the step where the first client holds the lock.

@@ -7,10 +7,9 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 var (
@@ -54,7 +53,7 @@ func TestCallsAreOmittedOnlyForLackOfRoom(t *testing.T) {
 	for _, view := range []struct {
 		language string
 		window   [2]int
-	}{{"en", sample.SmallWindow}, {"zh", sample.SmallWindow}, {"en", sample.LargeWindow}} {
+	}{{"en", tier.SmallWindow}, {"zh", tier.SmallWindow}, {"en", tier.LargeWindow}} {
 		for _, run := range runs {
 			t.Run(view.language+" "+strings.Join(run, " "), func(t *testing.T) {
 				defer i18n.Use(view.language)()

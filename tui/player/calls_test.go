@@ -4,12 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/realtraces"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/screenlaws"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // requestsOnScreen returns the number of requests for which the calls on the screen stand.
@@ -63,7 +62,7 @@ func TestEveryStepIsReachedWithItsCalls(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) {
 			rec := uitest.Record(t, lesson)
-			for _, window := range [][2]int{sample.SmallWindow, sample.LargeWindow} {
+			for _, window := range [][2]int{tier.SmallWindow, tier.LargeWindow} {
 				if _, steps := openAsNewUser(t, rec, Options{}).in(window).addUpCalls(); len(steps) != len(rec.Stops()) {
 					t.Errorf("→ reaches %d of %d steps", len(steps), len(rec.Stops()))
 				}
@@ -74,7 +73,7 @@ func TestEveryStepIsReachedWithItsCalls(t *testing.T) {
 
 func TestRealRunsShowTheirCalls(t *testing.T) {
 	for _, name := range []string{"herd", "queue", "crash-ephemeral"} {
-		rec := realtraces.OpenRealTrace(t, name)
+		rec := fixture.OpenRealTrace(t, name)
 		if total, _ := openAsNewUser(t, rec, Options{}).addUpCalls(); total != rec.Result.Requests["total"] {
 			t.Errorf("%s: the screens have %d requests, want %d", name, total, rec.Result.Requests["total"])
 		}

@@ -9,7 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 )

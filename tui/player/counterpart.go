@@ -8,8 +8,6 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/appmsg"
-	"lockstep/tui/internal/counterpart"
 	"lockstep/tui/internal/topology"
 )
 
@@ -23,7 +21,7 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 	enter := func(m *Model, branch int) tea.Cmd {
 		m.tree.current = branch
 		b := m.currentBranch()
-		match := counterpart.FindCounterpart(b.rec, real.Trace, events)
+		match := FindCounterpart(b.rec, real.Trace, events)
 		b.seekStep(match.Step)
 		b.copyReplies(m.tree.original())
 		m.notice = m.look.Transliterate(describeMatch(match, real, b.rec))
@@ -33,7 +31,7 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 		return enter(m, i)
 	}
 	return startMoveJob(m, counterpartText.T("name"), func(ctx context.Context, progress func(int)) (*scenarios.Recording, error) {
-		return counterpart.RecordCounterpart(ctx, real, progress)
+		return RecordCounterpart(ctx, real, progress)
 	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {
 		if err != nil {
 			m.notice = counterpartText.T("failed", "why", i18n.ErrorText(err))
@@ -48,20 +46,20 @@ func (m *Model) pickMoveInSimulator(clicked *topology.Target) tea.Cmd {
 }
 
 // pickMoveInRepeated answers [realReplay.leaveForRepeated] in a player of the simulated run.
-func (m *Model) pickMoveInRepeated(whatIf appmsg.WhatIf) tea.Cmd {
-	match := counterpart.FindRepeated(whatIf.Simulated, whatIf.Real, whatIf.Events)
+func (m *Model) pickMoveInRepeated(whatIf WhatIf) tea.Cmd {
+	match := FindRepeated(whatIf.Simulated, whatIf.Real, whatIf.Events)
 	m.GoToStep(match.Step + 1)
 	m.notice = m.look.Transliterate(counterpartText.T("repeated"))
 	return m.pickMove(sameTarget(whatIf.Clicked, whatIf.Real, whatIf.Simulated))
 }
 
 // describeMatch says that the simulator has taken over, and how its moment differs from the real one.
-func describeMatch(match counterpart.CounterpartMatch, real, simulated *scenarios.Recording) string {
+func describeMatch(match CounterpartMatch, real, simulated *scenarios.Recording) string {
 	sentences := []string{counterpartText.T("moment.same")}
 	if match.ClientsDiffer {
 		sentences[0] = counterpartText.T("moment.closest")
 	}
-	if n := counterpart.RealServersOf(simulated); n != counterpart.RealServersOf(real) {
+	if n := RealServersOf(simulated); n != RealServersOf(real) {
 		sentences = append(sentences, counterpartText.N("servers", n))
 	} else if match.OtherLeader != "" {
 		sentences = append(sentences, counterpartText.T("leader", "server", match.OtherLeader))

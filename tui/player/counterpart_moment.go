@@ -1,17 +1,18 @@
-// Package counterpart finds the moment of a run on real servers in the simulator. Real sessions and leases cannot wait for the
-// user, so a what-if starts there instead.
-package counterpart
+package player
 
 import (
 	"context"
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
+
+// This file finds the moment of a run on real servers in the simulator. Real sessions and leases cannot wait for the
+// user, so a what-if starts there instead.
 
 // serversParam is the parameter with which a scenario lets the user choose the size of its ensemble.
 const serversParam = "servers"

@@ -1,10 +1,10 @@
-package counterpart
+package player
 
 import (
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func TestEveryStepFindsItself(t *testing.T) {

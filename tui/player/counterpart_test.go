@@ -5,10 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/internal/appmsg"
-	"lockstep/tui/uitest"
 )
 
 // asReal returns the first n events of a simulated run, as if real servers had produced them.
@@ -58,7 +57,7 @@ func TestCountdownMovesOnlyWhileTheRunIsLive(t *testing.T) {
 	d.run(d.m.Grow(d.m.Recording(), true))
 	start := time.Now()
 	pictureAfter := func(elapsed time.Duration) string {
-		d.run(d.update(appmsg.WallClock(start.Add(elapsed))))
+		d.run(d.update(WallClock(start.Add(elapsed))))
 		return strings.Join(d.m.drawPicture(d.m.layout()[0]).Lines(), "\n")
 	}
 	if pictureAfter(0) != pictureAfter(time.Second) {

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // When there is no later violation, the notice for v matches the current position.

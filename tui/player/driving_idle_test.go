@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/playback"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 func TestIdleRunPromptsOnce(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func atFullQueue(t *testing.T) *driver { return openPicture(t, "queue", 5) }

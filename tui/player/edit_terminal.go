@@ -5,7 +5,7 @@ import (
 	"os"
 	"os/exec"
 
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 // terminalCmd adapts a command to Bubble Tea's ExecCommand. The command controls the terminal while it runs.

@@ -5,16 +5,16 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/presentation/neweredition"
+	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 // offersNewerEdition reports whether the player was opened with a former edition of a lesson. A run on real servers is a
 // record of what they did, which no simulation replaces.
 func (t *branchTree) offersNewerEdition() bool {
 	rec := t.original().rec
-	return !rec.Real() && neweredition.HasNewerEdition(rec.Plan.Scenario)
+	return !rec.Real() && caveat.HasNewerEdition(rec.Plan.Scenario)
 }
 
 // editionNotice returns the offer of a newer edition, or "".
@@ -33,7 +33,7 @@ func openLatestEdition(m *Model) tea.Cmd {
 		return nil
 	}
 	former := m.tree.original().rec.Plan
-	latest, err := neweredition.NewerEdition(former)
+	latest, err := caveat.NewerEdition(former)
 	if err != nil {
 		m.reportSuggestion(&scenarios.RunRef{Lesson: former.Scenario.Lesson()}, err)
 		return nil

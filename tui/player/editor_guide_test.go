@@ -9,7 +9,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/repotest/exercisetest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/tui/internal/textedit"
 )
@@ -22,7 +22,7 @@ func words(text string) string { return regexp.MustCompile(`[^\pL\pN]`).ReplaceA
 func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 	tier.Slow(t)
 	lastEntry := regexp.MustCompile("give_up\\(my\\)`? Define|for the other functions")
-	for _, a := range exercisetest.Answers(t) {
+	for _, a := range fixture.Answers(t) {
 		if !a.Correct {
 			continue
 		}

@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/teatest"
+	"lockstep/internal/repotest/teatest"
 )
 
 // Every key returns at every position of a few short texts, and undo reverses what it has done.

@@ -5,10 +5,10 @@ import (
 
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/text/mistake"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/look"
 )
 
 // colorLine highlights a line of the editor as the board does.

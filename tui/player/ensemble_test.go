@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 // The servers pane opens when the narration mentions the servers or when a server is affected by an event.

@@ -7,8 +7,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/text/mistake"
 )
 
 // openExercise opens the run's exercise in the built-in editor. If the user has an external editor, which cannot show

@@ -12,10 +12,10 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/repotest/exercisetest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/uitest"
 )
 
 // answer replaces the text in the open editor and runs it.
@@ -65,7 +65,7 @@ func TestEditorReturnsToTheLastEdit(t *testing.T) {
 
 func TestExercisesOpenAtTheirBug(t *testing.T) {
 	elsewhere := map[string]string{"downgrade": "release", "read-write-deadlock": "in_the_way"}
-	for _, a := range exercisetest.Answers(t) {
+	for _, a := range fixture.Answers(t) {
 		if !a.Correct || a.Lesson == "own-lock" {
 			continue
 		}
@@ -127,7 +127,7 @@ func TestOpenExerciseWithExternalEditor(t *testing.T) {
 // storedAnswer returns one of the grader's test answers.
 func storedAnswer(t *testing.T, name string) string {
 	t.Helper()
-	code, err := os.ReadFile("../../check/testdata/exercises/" + name + ".star")
+	code, err := os.ReadFile("../../internal/check/testdata/exercises/" + name + ".star")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestPassOfHardenStatesItsLimits(t *testing.T) {
 	d.run(d.m.openExercise())
 	d.answer(storedAnswer(t, "harden.right-czxid")).expectResult(exercise.Passed).expect("passes all 8 stages", "The search used one server")
 
-	d.press("e").answer(exercisetest.NoticeLostZnode(storedAnswer(t, "harden.right-find-without-sync"))).expectResult(exercise.Passed)
+	d.press("e").answer(fixture.NoticeLostZnode(storedAnswer(t, "harden.right-find-without-sync"))).expectResult(exercise.Passed)
 	d.expect("The search used one server", "Call sync()").press("b").expect("had not yet applied its write")
 }
 

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/repotest/exercisetest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func init() { checkTimeout = time.Hour } // verdicts must not depend on machine speed
@@ -45,7 +45,7 @@ func (d *driver) expectResult(want exercise.Result) *driver {
 func TestEveryExerciseCanBeSolved(t *testing.T) {
 	tier.Slow(t)
 	var d *driver
-	for _, a := range exercisetest.Answers(t) {
+	for _, a := range fixture.Answers(t) {
 		if !a.Correct { // the solution follows in the same session
 			d, _ = openEditable(t, a.Lesson)
 			d.m.SetSize(80, 24)

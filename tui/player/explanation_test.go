@@ -3,10 +3,10 @@ package player
 import (
 	"testing"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // The explanation box keeps its height from step to step, so the panes do not move.

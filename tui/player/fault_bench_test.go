@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // faultMenuKeys opens the fault picker, previews several faults and closes it.

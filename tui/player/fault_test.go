@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 // selectMove moves down the open tab of the picker until the selected entry starts with a text.

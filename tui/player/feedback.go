@@ -7,12 +7,12 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
 )
 
 // A paragraph is a piece of text with a style.
@@ -99,7 +99,7 @@ func (f *feedback) view(from host, w, h int) []string {
 	wb := from.workbench()
 	var lines []string
 	if wb.awaitsGrade {
-		lines = wb.look.Wrap(look.Faint, told.Format(wb.look, "verify.running"), w-4)
+		lines = wb.look.Wrap(look.Faint, walkthrough.Format(wb.look, "verify.running"), w-4)
 	}
 	for _, p := range f.paragraphs(wb.task) {
 		for _, line := range wrapWithSource(p.Text, w-4) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // openArguments opens the player as "lockstep play" does for a lesson, with any --set and --lock flags.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestKeysGiveTheLinksOfWhatIfs(t *testing.T) {

@@ -3,20 +3,20 @@ package player
 import (
 	"slices"
 
-	"lockstep/tui/internal/fold"
+	"lockstep/internal/presentation/look"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
 )
 
 // This file lays out a wide, low window. The left column has the header and the focused pane. The right one has the
 // explanation or a dialog, and the timeline. The lifelines go whole into one of them.
 
-func (m *Model) hasFoldedWindow() bool { return fold.Folds(m.w, m.windowHeight) }
+func (m *Model) hasFoldedWindow() bool { return chrome.Folds(m.w, m.windowHeight) }
 
 func (m *Model) foldedLines() []string {
 	g, h := m.geometry(), m.h-1
-	left := m.look.FitAll(m.leftColumn(), g.leftWidth()+fold.FoldGutter, h)
+	left := m.look.FitAll(m.leftColumn(), g.leftWidth()+chrome.FoldGutter, h)
 	return append(look.Beside(left, m.look.FitAll(m.rightColumn(), g.textWidth(), h)), m.keyBar())
 }
 
@@ -54,7 +54,7 @@ func (m *Model) rightColumn() []string {
 	} else {
 		box, x, y := m.foldedOverlay()
 		strip := m.rightStrip(g.rightStripHeight(y))
-		lines = look.OverlayAt(m.look.FitAll(strip, w, y+len(box)), box, x-fold.FoldSeam(m.w), y, w)
+		lines = look.OverlayAt(m.look.FitAll(strip, w, y+len(box)), box, x-chrome.FoldSeam(m.w), y, w)
 	}
 	bottom := m.foldedNotice()
 	if bottom == nil && len(lines) < h && !m.hidesRun() {
@@ -90,5 +90,5 @@ func (m *Model) foldedOverlay() (box []string, x, y int) {
 	if !m.hasBottomOverlay() {
 		x, y = look.Middle(box, w, h-top)
 	}
-	return box, fold.FoldSeam(m.w) + x, top + y
+	return box, chrome.FoldSeam(m.w) + x, top + y
 }

@@ -9,10 +9,10 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // titleOf returns the part of the header before its label of the backend.
@@ -68,8 +68,8 @@ var stepRange = regexp.MustCompile(`(?:(\d+)–)?(\d+)/\d+ *$`)
 
 func TestPositionSkipsNoStep(t *testing.T) {
 	ranges := 0
-	for _, name := range realtraces.RealTraceNames(t) {
-		d := openRecording(t, realtraces.OpenRealTrace(t, name), Options{NoQuiz: true})
+	for _, name := range fixture.RealTraceNames(t) {
+		d := openRecording(t, fixture.OpenRealTrace(t, name), Options{NoQuiz: true})
 		d.m.SetSize(80, 24)
 		_, steps := d.m.Step()
 		for shown := 0; shown < steps; d.press("right") {

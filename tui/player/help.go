@@ -3,8 +3,8 @@ package player
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/look"
 )
 
 // helpNotes explains the focused pane, the timeline and the mouse. It returns nil if a dialog has taken their place.

@@ -4,8 +4,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/presentation/walkthrough"
 )
 
 // retranslate replaces the text that was cached in the previous language.
@@ -16,7 +16,7 @@ func (m *Model) retranslate() tea.Cmd {
 	m.language = i18n.Language()
 	m.notice = ""
 	for _, b := range m.tree.branches {
-		b.terms, b.explanations, b.moment = told.Terms(b.rec), explanationCache{}, pane.Moment{}
+		b.terms, b.explanations, b.moment = walkthrough.Terms(b.rec), explanationCache{}, pane.Moment{}
 	}
 	var requests inOrder
 	for o := m.overlay; o != nil; o = o.behind() {

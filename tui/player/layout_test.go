@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // If an explanation mentions the subject of a pane, that pane is open, even on a small screen.

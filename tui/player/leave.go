@@ -5,7 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/told"
+	"lockstep/internal/presentation/walkthrough"
 )
 
 // maxCommandLink limits a link that is printed in a command. Some terminals cut a line of input at 4,096 bytes.
@@ -45,5 +45,5 @@ func (b *branch) commandLink() string {
 	if err != nil || len(link) > maxCommandLink {
 		return ""
 	}
-	return told.Address("", b.rec, link)
+	return walkthrough.Address("", b.rec, link)
 }

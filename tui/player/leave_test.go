@@ -5,8 +5,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestLeavingDoesNotAskAboutBranchesThatHaveLinks(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestCountdownStartsFromTheTimeout(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course/locklimits"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/look"
 )
 
 // openLimits shows which faults break the run's lock.

@@ -4,7 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/told"
+	"lockstep/internal/presentation/walkthrough"
 )
 
 // Link is the message that asks the app to copy a link to the clipboard.
@@ -18,6 +18,6 @@ func copyLink(m *Model) tea.Cmd {
 		m.notice = m.format("notice.link.failed", "why", i18n.ErrorText(err))
 		return nil
 	}
-	text = told.Address(m.opts.Base, b.rec, text)
+	text = walkthrough.Address(m.opts.Base, b.rec, text)
 	return func() tea.Msg { return Link(text) }
 }

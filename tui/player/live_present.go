@@ -3,9 +3,9 @@ package player
 import (
 	"time"
 
+	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
 )
 
 // A present is the moment that the panes show while the user waits at the last step of a live run. It lies after that step, so

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 // SeekLatest moves to the end even if the run finished before the first refresh.
@@ -53,7 +53,7 @@ func TestPlaybackWaitsForALiveRun(t *testing.T) {
 }
 
 func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {
-	d := openRecording(t, realtraces.OpenRealTrace(t, "children"), Options{NoQuiz: true})
+	d := openRecording(t, fixture.OpenRealTrace(t, "children"), Options{NoQuiz: true})
 	d.stepUntil("c1 releases the lock")
 	d.press("right").expectWhole("wake up", "c2 now holds the lock", "all the waiters")
 }

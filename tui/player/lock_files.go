@@ -11,19 +11,19 @@ import (
 	"strconv"
 
 	"lockstep/internal/course/exercise"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/workfile"
-	"lockstep/tui/look"
-	"lockstep/tui/userio"
 )
 
 // lockFiles finds the files in which the user edits the lock of a branch: their own file, copies, answers and drafts.
 type lockFiles struct {
 	look     *look.Look
-	store    *workfile.CodeStore
+	store    *progress.CodeStore
 	dir      string // see [Options.Locks]
 	original *branch
 	branch   *branch
@@ -37,7 +37,7 @@ func (lf lockFiles) copyDir() string {
 	if lf.dir == "" || !lf.isExercise() {
 		return lf.dir
 	}
-	return workfile.AnswerDir(lf.dir, lf.original.rec.Plan.Scenario.Name())
+	return progress.AnswerDir(lf.dir, lf.original.rec.Plan.Scenario.Name())
 }
 
 // choose returns the file in which to edit the current lock: the user's own file, an earlier answer to the
@@ -63,14 +63,14 @@ func (lf lockFiles) choose() (file string, resumesAnswer bool, err error) {
 // edited lock.
 func (lf lockFiles) draftedCopy() string {
 	rec := lf.branch.rec
-	draft, draftTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)+workfile.DraftPattern)
+	draft, draftTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)+progress.DraftPattern)
 	if draft == "" || rec.Edited() || rec.Plan.LockFile() != "" {
 		return ""
 	}
 	if _, answerTime := lf.store.Newest(lf.copyDir(), copyPattern(rec.Plan)); lf.isExercise() && answerTime.After(draftTime) {
 		return ""
 	}
-	return workfile.FileOf(draft)
+	return progress.FileOf(draft)
 }
 
 // startingCode returns the code that the editor starts with for the current run, and a note on which code was chosen.
@@ -79,7 +79,7 @@ func (lf lockFiles) startingCode() (code, note string) { return lf.startingCodeF
 // startingCodeFor is like startingCode, but for rec. If rec's exercise continues a lesson, the code may be the user's latest
 // answer to that lesson; see [exercise.Start].
 func (lf lockFiles) startingCodeFor(rec *scenarios.Recording) (code, note string) {
-	file, _ := lf.store.Newest(workfile.AnswerDir(lf.dir, rec.Plan.Mend.Continues), `.*\.star`)
+	file, _ := lf.store.Newest(progress.AnswerDir(lf.dir, rec.Plan.Mend.Continues), `.*\.star`)
 	earlier, problem := lf.readSavedCode(file)
 	code, note = exercise.Start(rec, earlier)
 	if note != "" && problem != "" { // only an exercise that continues another has a note
@@ -183,9 +183,9 @@ func (lf lockFiles) prepareExternalEdit() error {
 		return nil
 	}
 	if err := b.writeCopy(); err != nil {
-		return workfile.FailureCause(err)
+		return progress.FailureCause(err)
 	}
-	return workfile.FailureCause(userio.CheckWritable(b.lockFile, true))
+	return progress.FailureCause(userio.CheckWritable(b.lockFile, true))
 }
 
 // savedCode returns the user's latest saved answer, or the run's lock code if there is none.
@@ -204,7 +204,7 @@ func (lf lockFiles) savedCode() string {
 // savedAnswer returns the user's latest answer to a lesson's exercise, or "" if none can be read. It only improves
 // another error, and that exercise reports an unreadable answer itself.
 func (lf lockFiles) savedAnswer(lesson string) string {
-	file, _ := lf.store.Newest(workfile.AnswerDir(lf.dir, lesson), `.*\.star`)
+	file, _ := lf.store.Newest(progress.AnswerDir(lf.dir, lesson), `.*\.star`)
 	code, _ := lf.store.Read(file)
 	return code
 }
@@ -231,12 +231,12 @@ type foundDraft struct {
 // findDraft returns the newest draft for a file, and reports whether there is one that can be read.
 func (lf lockFiles) findDraft(file string) (d foundDraft, ok bool) {
 	dir := filepath.Dir(file)
-	path, modTime := lf.store.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+workfile.DraftPattern)
+	path, modTime := lf.store.Newest(dir, regexp.QuoteMeta(filepath.Base(file))+progress.DraftPattern)
 	info, err := os.Stat(file)
 	d.conflicts = err == nil && info.ModTime().After(modTime)
 	if path == "" && dir == lf.copyDir() && dir != lf.dir {
 		// Earlier releases kept the drafts of exercises with those of other lessons.
-		path, _ = lf.store.Newest(lf.dir, copyPattern(lf.original.rec.Plan)+workfile.DraftPattern)
+		path, _ = lf.store.Newest(lf.dir, copyPattern(lf.original.rec.Plan)+progress.DraftPattern)
 		d.conflicts = lf.isChanged(file)
 		d.isShared = true
 	}

@@ -6,10 +6,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/list"
-	"lockstep/tui/look"
 )
 
 // menuItem is an entry in a menu.
@@ -30,7 +29,7 @@ type menu struct {
 	onChoose func(i int) tea.Cmd
 	onSave   func() tea.Cmd             // nil unless keys has that action
 	reopen   func(selected int) tea.Cmd // opens the menu again in another language
-	lines    list.ListLines
+	lines    chrome.ListLines
 }
 
 func (mn *menu) screen() *keys.Screen { return mn.keys }
@@ -111,7 +110,7 @@ func (mn *menu) view(from host, w, h int) []string {
 		room += len(intro)
 		intro = nil
 	}
-	first, end := list.VisibleRange(rows, mn.selected, room)
+	first, end := chrome.VisibleRange(rows, mn.selected, room)
 	mn.lines.Record(1+len(intro), rows, nil, first, end)
 	lines := slices.Concat(rows[first:end]...)
 	for len(lines) < min(height, room) { // keep the height constant while scrolling
@@ -119,7 +118,7 @@ func (mn *menu) view(from host, w, h int) []string {
 	}
 	lines = lines[:min(len(lines), room)]
 	lines[0] = l.Fit(lines[0], width)
-	return chrome.Frame(l, mn.title+list.RangeLabel(l, first, end, len(rows)), slices.Concat(intro, lines, below), w, h)
+	return chrome.Frame(l, mn.title+chrome.RangeLabel(l, first, end, len(rows)), slices.Concat(intro, lines, below), w, h)
 }
 
 // itemMargin is the width of the selection marker and shortcut key before an item.

@@ -2,7 +2,7 @@ package player
 
 import (
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 var msg = i18n.Area("player")

@@ -3,8 +3,8 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 )
 
 // handleMouse handles mouse input. A click focuses a pane, seeks on the timeline, opens the menu of moves on a topology

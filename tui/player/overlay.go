@@ -3,11 +3,11 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
 )
 
 // An overlay is a dialog that is drawn over the panes. While it is open, it receives the clicks and the keys, except for global

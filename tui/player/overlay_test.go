@@ -11,16 +11,16 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course/exercise"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/keys"
-	"lockstep/trace/story"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/textedit"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/internal/workfile"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // This file tests each overlay without a Model.
@@ -30,7 +30,7 @@ type bareHost struct {
 	ctx      context.Context
 	look     *look.Look
 	tree     *branchTree
-	store    workfile.CodeStore
+	store    progress.CodeStore
 	progress exerciseProgress
 }
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 	"lockstep/tui/internal/topology"
 )
 

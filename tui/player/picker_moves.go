@@ -4,15 +4,15 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/record/usermove"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // A moveSource is the moment whose moves a [picker] lists. The picker does not keep it, because a live run grows while the menu

@@ -8,13 +8,12 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/uitest"
 )
 
 var pictureWindows = [][2]int{{80, 24}, {120, 36}}
@@ -45,7 +44,7 @@ func (w *pictureWatch) check() {
 	if drawn := uitest.Text(picture.Lines()[:len(lines)]); uitest.Text(lines) != drawn {
 		w.t.Fatalf("the picture is covered, or is not in its place:\n%s", w.screen())
 	}
-	if faults := picturetest.PictureFlaws(lines); faults != nil {
+	if faults := teatest.PictureFlaws(lines); faults != nil {
 		w.t.Fatalf("%q in:\n%s", faults, w.screen())
 	}
 	strip := w.m.geometry().addedStripRows(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
@@ -106,7 +105,7 @@ func TestPictureIsSteadyInEveryLesson(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		for _, language := range i18n.Languages() {
-			for _, window := range sample.FirstAndSample(t, 1, append(pictureWindows, sample.LargeWindow), lesson+language) {
+			for _, window := range tier.FirstAndSample(t, 1, append(pictureWindows, tier.LargeWindow), lesson+language) {
 				t.Run(fmt.Sprint(lesson, "/", language, "/", window[0]), func(t *testing.T) {
 					defer i18n.Use(language)()
 					w := watchPicture(t, rec, window, Options{})

@@ -7,9 +7,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/teatest"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/uitest"
 )
 
 // A driver presses keys in a player and checks the screen after each.

@@ -1,4 +1,4 @@
-package counterpart
+package player
 
 import "lockstep/trace"
 

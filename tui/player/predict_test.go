@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // After an answer, the run continues, and the result appears at the step that reveals it.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 func TestQuestionIsNotGivenAway(t *testing.T) {

@@ -3,10 +3,10 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/look"
 )
 
 // prompt is an overlay that asks for a line of text.

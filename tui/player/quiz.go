@@ -6,11 +6,11 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/look"
 	"lockstep/tui/quiz"
-	"lockstep/tui/told"
 )
 
 // predictions decides when to ask the questions of a branch, and words their results. The replies are on the branch's sheet.
@@ -197,5 +197,5 @@ func (b *branch) score(l *look.Look, events int) string {
 }
 
 func formatScore(l *look.Look, right, total int) string {
-	return told.Format(l, "score", "right", strconv.Itoa(right), "of", strconv.Itoa(total))
+	return walkthrough.Format(l, "score", "right", strconv.Itoa(right), "of", strconv.Itoa(total))
 }

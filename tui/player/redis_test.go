@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 // The > key skips failed retries. It stops only at new events and at the ends of steps.

@@ -7,10 +7,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/chart"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/trace"
-	"lockstep/tui/internal/barview"
-	"lockstep/tui/look"
 )
 
 // maxInlineBarEvents is the length of the longest run whose bars can be computed between a key and its screen.
@@ -66,12 +66,12 @@ func (m *Model) showsReleaseBars() bool {
 		return false
 	}
 	hasDefaultLayout := g.showsPicture() && !g.isFolded() && !m.panes.zoomed && !m.panes.asksForPanes()
-	return hasDefaultLayout && g.rowsBeneathPicture() >= minTextHeight+barview.MinBarsHeight
+	return hasDefaultLayout && g.rowsBeneathPicture() >= minTextHeight+chart.MinBarsHeight
 }
 
 // releaseBars renders one bar for each release that has been played.
 func (m *Model) releaseBars() []string {
-	chart := barview.Bars{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
+	chart := chart.Bars{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
 	if chart.Run == nil {
 		return chart.Box(m.look, m.w, m.releaseBarsHeight())
 	}

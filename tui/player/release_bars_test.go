@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 const barsTitle = "equests per release"

@@ -12,7 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 var nonAlphanumeric = regexp.MustCompile(`[^\pL0-9]+`)

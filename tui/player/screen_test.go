@@ -6,9 +6,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/repotest/runtest"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestInitialPanes(t *testing.T) {
@@ -136,7 +136,7 @@ func TestASCIIOnly(t *testing.T) {
 }
 
 func TestNarrationNamesKeysInASCII(t *testing.T) {
-	rec := runtest.Record(t, "lock: queue", "processes: 2", "script: [start: all]")
+	rec := fixture.Record(t, "lock: queue", "processes: 2", "script: [start: all]")
 	openRecording(t, rec, Options{Look: uitest.PlainLook(true)}).expect("Press -> to take the first step.")
 }
 

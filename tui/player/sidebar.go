@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/tui/told"
+	"lockstep/internal/presentation/walkthrough"
 )
 
 // A sidebar divides the lines beside the main pane among the other panes.
@@ -163,7 +163,7 @@ func (s sidebar) fullHeight(p int) int {
 	case serversPane:
 		lines = servers + 1
 	case sourcePane:
-		return told.Never
+		return walkthrough.Never
 	}
 	return lines + 2
 }

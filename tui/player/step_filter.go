@@ -3,9 +3,9 @@ package player
 import (
 	"strings"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/told"
 )
 
 // A stepFilter selects the steps of a branch that involve the followed client and mention a text.
@@ -58,7 +58,7 @@ func (f stepFilter) passesFollow(e *trace.Event) bool {
 
 // search looks for an event that matches the filters. It starts at event count n, and moves forward if dir is 1 or
 // backward if it is -1. It returns the event count just after the match, and true. If it finds no match within about
-// told.MaxScannedEvents events, it returns the count at which it gave up, and false.
+// walkthrough.MaxScannedEvents events, it returns the count at which it gave up, and false.
 func (f stepFilter) search(n, dir int) (int, bool) {
 	if dir < 0 {
 		return f.searchBackward(n)
@@ -66,7 +66,7 @@ func (f stepFilter) search(n, dir int) (int, bool) {
 	t := f.branch.rec.Trace
 	c, teller := t.Cursor(), story.Of(t)
 	c.Seek(n)
-	for c.N() < min(f.branch.playedEvents(), n+told.MaxScannedEvents) {
+	for c.N() < min(f.branch.playedEvents(), n+walkthrough.MaxScannedEvents) {
 		if f.nextMatches(c, teller) {
 			return c.N(), true
 		}
@@ -80,7 +80,7 @@ func (f stepFilter) searchBackward(n int) (int, bool) {
 	const chunkSize = 512
 	t, start := f.branch.rec.Trace, f.branch.steps.start()
 	c, teller := t.Cursor(), story.Of(t)
-	for end := n; end > start && n-end < told.MaxScannedEvents; end -= chunkSize {
+	for end := n; end > start && n-end < walkthrough.MaxScannedEvents; end -= chunkSize {
 		c.Seek(max(start, end-chunkSize))
 		found := -1
 		for c.N() < end {
@@ -92,7 +92,7 @@ func (f stepFilter) searchBackward(n int) (int, bool) {
 			return found, true
 		}
 	}
-	return max(start, n-told.MaxScannedEvents), false
+	return max(start, n-walkthrough.MaxScannedEvents), false
 }
 
 // nextMatches advances c by one event and reports whether that event matches the filters.

@@ -6,11 +6,10 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func TestStepKeys(t *testing.T) {
@@ -193,7 +192,7 @@ func TestSteppingIsReversible(t *testing.T) {
 	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		for _, size := range sample.FirstAndSample(t, 1, [][2]int{{80, 24}, {100, 30}, {160, 50}}, lesson) {
+		for _, size := range tier.FirstAndSample(t, 1, [][2]int{{80, 24}, {100, 30}, {160, 50}}, lesson) {
 			d := openRecording(t, rec, Options{NoQuiz: true})
 			d.m.SetSize(size[0], size[1])
 			screens := []string{d.m.View()}

@@ -7,11 +7,11 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // maxOffers is the number of keys that a summary offers between Enter and the help, which lists all the others.
@@ -41,7 +41,7 @@ func (s *summary) proceedHint(end runEnd) look.KeyHint {
 		label := format(end.look, "offer.next", "title", i18n.Text(s.next.Scenario.Title))
 		return end.runHint(keys.Proceed, label, end.replay.continuesLive(s.next))
 	case s.next != nil:
-		label := told.Format(end.look, "end.same", "values", strings.Join(end.branch.rec.Plan.Next().Settings(), " "))
+		label := walkthrough.Format(end.look, "end.same", "values", strings.Join(end.branch.rec.Plan.Next().Settings(), " "))
 		return end.runHint(keys.Proceed, label, end.replay.continuesLive(s.next))
 	case end.exerciseIsOpen():
 		return summaryHint(keys.Proceed, format(end.look, "offer.edit"))

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // summaryHeader ends the first line of a summary.

@@ -6,12 +6,11 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/parts"
-	"lockstep/internal/presentation/parts/partsview"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/cmdline"
 	"lockstep/tui/internal/confirm"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // A summaryText words the outcome of a branch.
@@ -37,10 +36,10 @@ func (s summaryText) paragraphs(short bool) []paragraph {
 		all = slices.Concat(outcome, parts)
 	}
 	if s.isChecking {
-		all = slices.Insert(all, 0, paragraph{Role: look.Faint, Text: told.Format(s.look, "verify.running")})
+		all = slices.Insert(all, 0, paragraph{Role: look.Faint, Text: walkthrough.Format(s.look, "verify.running")})
 	}
 	if score := s.branch.score(s.look, s.branch.eventCount()); score != "" {
-		all = append(all, paragraph{Text: told.Format(s.look, "end.score", "score", score)})
+		all = append(all, paragraph{Text: walkthrough.Format(s.look, "end.score", "score", score)})
 	}
 	return all
 }
@@ -52,9 +51,9 @@ func (s summaryText) partParagraphs(short bool) (all []paragraph) {
 	if rec.Result.Parts == nil {
 		return nil
 	}
-	detail := partsview.AllReasons
+	detail := parts.AllReasons
 	if short {
-		detail = partsview.ProblemReasons
+		detail = parts.ProblemReasons
 	}
 	add := func(role look.Role, text string) {
 		all = append(all, paragraph{Role: role, Text: s.look.Transliterate(text)})
@@ -62,10 +61,10 @@ func (s summaryText) partParagraphs(short bool) (all []paragraph) {
 	table := parts.NewTable(parts.ColumnOf(rec)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
 	for _, row := range table.Rows {
 		cell := row.Cells[0]
-		add(partsview.Role(cell.Status), partsview.Sign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
+		add(parts.Role(cell.Status), parts.Sign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
 		for _, reason := range row.Reasons {
 			if detail.Shows(reason) {
-				add(partsview.ReasonRole(reason), "  "+reason.Text)
+				add(parts.ReasonRole(reason), "  "+reason.Text)
 			}
 		}
 	}

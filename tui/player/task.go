@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/course/locklimits"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
 )
 
 // A task describes what the user is asked to do with the lock of a branch, if anything, and how their answer was judged.

@@ -3,12 +3,12 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 	"lockstep/tui/internal/lapse"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // A timeLapse shows how playback got to the current step. Its other fields are valid only while the clock is running.

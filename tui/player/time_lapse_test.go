@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // frameAt advances the time-lapse without waiting.

@@ -1,6 +1,6 @@
 package player
 
-import "lockstep/tui/look"
+import "lockstep/internal/presentation/look"
 
 // timelineLabel says that the timeline counts steps, unlike the lifelines, whose axis is in seconds.
 func (m *Model) timelineLabel() string { return " " + m.format("title.timeline") }

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 // openSmall opens a lesson on its default view at 80x24.

@@ -5,11 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/uitest"
 )
 
 // checkNotTruncated reports an error for each line that contains truncated text.
@@ -28,7 +27,7 @@ func TestNoTruncation(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		others := [][2]int{{60, 40}, {70, 24}, {100, 30}, {160, 50}, {240, 70}}
-		for _, size := range sample.SampleSizes(t, [2]int{60, 18}, 1, others, lesson) {
+		for _, size := range tier.SampleSizes(t, [2]int{60, 18}, 1, others, lesson) {
 			d := openRecording(t, rec, Options{NoQuiz: true, Look: uitest.TruncationLook()})
 			d.m.SetSize(size[0], size[1])
 			for step := range d.m.currentBranch().steps.count() {
@@ -54,10 +53,10 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 	t.Chdir(t.TempDir()) // W writes files
 	check := func(d *driver, what string, widest int) {
 		var others [][2]int
-		for _, w := range sample.Range(minWidth, widest) {
+		for _, w := range tier.Range(minWidth, widest) {
 			others = append(others, [2]int{w, minHeight}, [2]int{w, 40})
 		}
-		for _, size := range sample.SampleSizes(t, others[0], len(others)/5, others[1:], d.m.headerLine().view()+what) {
+		for _, size := range tier.SampleSizes(t, others[0], len(others)/5, others[1:], d.m.headerLine().view()+what) {
 			w, h := size[0], size[1]
 			d.m.SetSize(w, h)
 			lines := []string{d.m.headerLine().view(), d.m.keyBar()}

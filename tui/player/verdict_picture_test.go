@@ -3,9 +3,9 @@ package player
 import (
 	"testing"
 
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // A pictureWindow is a screen size, with the height of the picture in it.
@@ -16,7 +16,7 @@ func TestBoardHasASteadyPicture(t *testing.T) {
 	d.m.look = uitest.PlainLook(false)
 	stepThrough := func(size pictureWindow, below string) {
 		d.m.SetSize(size.w, size.h)
-		steady := picturetest.SteadyPicture{Height: size.picture, Clients: []string{"c1", "c2", "c3"}}
+		steady := teatest.SteadyPicture{Height: size.picture, Clients: []string{"c1", "c2", "c3"}}
 		d.press("home")
 		for range d.m.visibleVerdict().Board.Log {
 			steady.Check(t, d.expect(below).screen())
@@ -44,7 +44,7 @@ func TestPictureIsSteadyThroughAllReplays(t *testing.T) {
 		replays := d.m.visibleVerdict().replays
 		for _, size := range []pictureWindow{{60, 18, 6}, {80, 24, 10}, {120, 36, 10}} {
 			d.m.SetSize(size.w, size.h)
-			steady := picturetest.SteadyPicture{Height: size.picture, Clients: clients}
+			steady := teatest.SteadyPicture{Height: size.picture, Clients: clients}
 			for range replays.all {
 				d.press("home")
 				for range replays.board.Run.Log {

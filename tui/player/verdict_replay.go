@@ -9,8 +9,8 @@ import (
 
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/survival"
+	"lockstep/internal/presentation/look"
 	"lockstep/tui/internal/boardview"
-	"lockstep/tui/look"
 )
 
 // replays holds the runs that show a right answer surviving its faults. They play by themselves until the user steps.

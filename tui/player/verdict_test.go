@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/internal/boardview"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 const unsortedQueue = `def acquire(my):

@@ -5,14 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/told"
-	"lockstep/tui/uitest"
 )
 
 // openAsNewUser opens a run with its picture in a terminal of 80×24 cells.
@@ -82,7 +81,7 @@ func (d *driver) textsOfStep() []string {
 	texts := []string{d.m.narration().primer(), b.step.Explain(story.Of(b.rec.Trace), b.cursor), uitest.Text(d.m.narration().invitation(d.m.w))}
 	for _, i := range b.step.Answers {
 		q := b.rec.Questions[i]
-		texts = append(texts, told.Feedback(d.m.look, q, b.quiz.Replies[i].Given, q.Because).Text)
+		texts = append(texts, walkthrough.Feedback(d.m.look, q, b.quiz.Replies[i].Given, q.Because).Text)
 	}
 	return texts
 }
@@ -105,7 +104,7 @@ func TestNoLessonCutsItsText(t *testing.T) {
 			runs = append(runs, uitest.Record(t, lesson, asPairs(next.Values)...))
 		}
 		inEachLanguage(t, lesson, func(t *testing.T) {
-			for _, window := range sample.Windows(t, i18n.Language(), i18n.Languages(), lesson) {
+			for _, window := range tier.Windows(t, i18n.Language(), i18n.Languages(), lesson) {
 				for _, rec := range runs {
 					openAsNewUser(t, rec, Options{}).in(window).readLesson()
 				}
@@ -122,7 +121,7 @@ func TestCourseLessonsShowTheirTextAndTerms(t *testing.T) {
 		rec := uitest.Record(t, it.Name, asPairs(it.Set)...)
 		ownTerm := slices.IndexFunc(it.Definitions(), func(d course.Definition) bool { return strings.EqualFold(d.Name, rec.Plan.Card.Term) })
 		inEachLanguage(t, it.ID(), func(t *testing.T) {
-			for _, window := range sample.Windows(t, i18n.Language(), i18n.Languages(), it.ID()) {
+			for _, window := range tier.Windows(t, i18n.Language(), i18n.Languages(), it.ID()) {
 				seen := openAsNewUser(t, rec, Options{Item: it}).in(window).readLesson()
 				for i, d := range it.Definitions() {
 					if i == ownTerm {

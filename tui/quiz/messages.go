@@ -2,7 +2,7 @@ package quiz
 
 import (
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 var msg = i18n.Area("quiz")

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // newTestSheet returns a sheet of three questions. The second is revealed in the step that asks the third, and the

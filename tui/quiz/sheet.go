@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // A Sheet holds the questions of a run and the user's replies.
@@ -125,7 +125,7 @@ func (s *Sheet) Results(l *look.Look, w int) []string {
 }
 
 func (s *Sheet) verdict(l *look.Look, i int, reason string, w int) []string {
-	feedback := told.Feedback(l, s.Questions[i], s.Replies[i].Given, reason)
+	feedback := walkthrough.Feedback(l, s.Questions[i], s.Replies[i].Given, reason)
 	return l.Wrap(feedback.Role, feedback.Text, w)
 }
 

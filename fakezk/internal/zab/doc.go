@@ -1,5 +1,4 @@
-// Package zab implements Zab, the atomic broadcast protocol of ZooKeeper 3.8. It is intended for
-// Lockstep's own use.
+// Package zab implements Zab, the atomic broadcast protocol of ZooKeeper 3.8.
 //
 // A [Peer] is a deterministic state machine with no network, clock or goroutines. Transactions are
 // opaque to it. Its caller, the host, supplies inputs through [Peer.Step], [Peer.Tick], [Peer.Lost]
@@ -59,5 +58,5 @@
 //
 // "make test" checks the invariants on a sample of random schedules. For a longer run:
 //
-//	go test ./fakezk/zab -run TestRandomSchedules -zab.schedules 100000
+//	go test ./fakezk/internal/zab -run TestRandomSchedules -zab.schedules 100000
 package zab

@@ -3,7 +3,7 @@ package cause
 import (
 	"fmt"
 
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 )
 
@@ -36,7 +36,7 @@ func (d *Diagnosis) Sentences() string {
 
 // Citation returns a sentence in the display language that names and quotes the line, which must be known.
 func (d *Diagnosis) Citation() string {
-	return messages.T("line.quoted", "file", d.Source.File, "line", d.Source.Line, "code", shorten.ShortText(d.Source.Code))
+	return messages.T("line.quoted", "file", d.Source.File, "line", d.Source.Line, "code", story.ShortText(d.Source.Code))
 }
 
 func (d *Diagnosis) fix() string { return d.fixFrom(messages.All()) }

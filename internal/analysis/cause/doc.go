@@ -15,7 +15,7 @@
 // a lock. If no rule fits, the result is the zero [Cause]: a false cause is worse than none.
 //
 // Two packages gather the evidence. Package fromtrace reads it from the trace of a recipe, for the checker, the grader and
-// the finale. The judge of programs, in cmd/lockstep/internal/program/judge, observes a program's requests but not its
+// the finale. The judge of programs, in internal/program/judge, observes a program's requests but not its
 // code, and leaves out what it cannot see.
 //
 // # Adding a rule

@@ -3,7 +3,7 @@ package cause
 import (
 	"slices"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 

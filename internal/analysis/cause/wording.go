@@ -1,18 +1,17 @@
 package cause
 
 import (
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
 )
 
 var messages = i18n.Area("cause")
 
 // String states the cause in the display language. It returns "" for the zero value, and for a kind from a newer version.
-func (c Cause) String() string { return c.format(messages.All(), shorten.ShortError(c.Value)) }
+func (c Cause) String() string { return c.format(messages.All(), story.ShortError(c.Value)) }
 
 // English is like [Cause.String] for JSON and stored text.
-func (c Cause) English() string { return c.format(messages.English(), shorten.ShortText(c.Value)) }
+func (c Cause) English() string { return c.format(messages.English(), story.ShortText(c.Value)) }
 
 func (c Cause) format(catalog i18n.Messages, value string) string {
 	key := "cause." + string(c.Kind)
@@ -22,7 +21,7 @@ func (c Cause) format(catalog i18n.Messages, value string) string {
 	if !catalog.Has(key) {
 		return ""
 	}
-	return catalog.T(key, "who", c.Client, "other", c.Other, "znode", shorten.ShortBaseName(c.Znode), "path", shorten.ShortText(c.Znode), "own", shorten.ShortBaseName(c.Own),
+	return catalog.T(key, "who", c.Client, "other", c.Other, "znode", story.ShortBaseName(c.Znode), "path", story.ShortText(c.Znode), "own", story.ShortBaseName(c.Own),
 		"operation", story.Operation(c.Operation), "value", value, "token", story.Token(c.Token), "other_token", story.Token(c.OtherToken))
 }
 

@@ -3,13 +3,13 @@ package fact
 import (
 	"testing"
 
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/trace"
 )
 
 func TestAccessRepliesAreClassified(t *testing.T) {
 	reply := func(kind trace.Kind, write, rejected bool) trace.Event {
-		verdict := resource.Verdict{Access: resource.Access{Write: write}, Refused: rejected}
+		verdict := account.Verdict{Access: account.Access{Write: write}, Refused: rejected}
 		return trace.Event{Kind: kind, Msg: verdict.Describe()}
 	}
 	setData := func(err string) trace.Event {

@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
 )
 
 // On a real clock, a client that reacts to a reply also acts later than the reply arrived.
 func TestTimeoutsOnRealClock(t *testing.T) {
 	for lesson, want := range map[string]int{"given-up": 1, "missed-unlock": 0, "queue": 0} {
-		run := realtraces.OpenRealTrace(t, lesson).Trace
+		run := fixture.OpenRealTrace(t, lesson).Trace
 		end := run.Cursor()
 		end.Seek(run.Len())
 		got := 0

@@ -6,7 +6,7 @@ import (
 	"sort"
 	"time"
 
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -35,10 +35,10 @@ func Origin(c *trace.Cursor, e trace.Event) trace.Event {
 // requestOf returns the arrival of the request that e answers. It returns e itself if that is no reply, or if the trace lacks the
 // request.
 func (s *scanner) requestOf(e *trace.Event) *trace.Event {
-	if !pairing.IsReply(&e.Msg) {
+	if !traceindex.IsReply(&e.Msg) {
 		return e
 	}
-	if arrival, ok := pairing.Arrival(s.cursor, e); ok {
+	if arrival, ok := traceindex.Arrival(s.cursor, e); ok {
 		return &arrival
 	}
 	return e

@@ -3,7 +3,7 @@ package fact
 import (
 	"slices"
 
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -58,7 +58,7 @@ func (s *scanner) expiryKind(e *trace.Event, former bool, f *Fact) *Kind {
 		return FormerSessionExpires
 	case early:
 		return HeartbeatTooLate
-	case s.isReal && lifetime.LifetimesOf(s.trace).FirstServerFault > e.N: // no election has interfered with the timeout
+	case s.isReal && view.LifetimesOf(s.trace).FirstServerFault > e.N: // no election has interfered with the timeout
 		f.Time = last.At
 		return SessionTimesOut
 	case s.servers.Replicated():

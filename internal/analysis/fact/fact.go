@@ -3,8 +3,8 @@ package fact
 import (
 	"time"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A Fact is one thing that happened. Which of the fields after Who are set depends on its kind; see kinds.go.

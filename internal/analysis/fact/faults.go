@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // fault reports an injected fault or repair, in the circumstances of its time, and what follows from it.

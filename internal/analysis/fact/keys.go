@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A keyScanner finds the facts of a lock on Redis or a database. It groups messages into commands, each of which may go

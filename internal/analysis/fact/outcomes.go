@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/database"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/database"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // An outcome is a command whose fact is being determined.

@@ -3,8 +3,8 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // This file finds the changes in a process's phase, and the violations that acquisitions cause.

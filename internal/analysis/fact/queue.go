@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/view"
 	"lockstep/zk"
 )
 

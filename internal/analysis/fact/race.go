@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/hindsight"
-	"lockstep/internal/analysis/pertrace"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -29,7 +29,7 @@ type raceIndex struct {
 	races  Races
 }
 
-var raceIndexes pertrace.Cache[raceIndex]
+var raceIndexes traceindex.Cache[raceIndex]
 
 // RealRaces returns the races of a trace from real ZooKeeper servers, and nil for any other.
 func RealRaces(t *trace.Trace) Races {

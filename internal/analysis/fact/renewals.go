@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -19,7 +19,7 @@ func MarkRenewal(c *trace.Cursor, e *trace.Event, client trace.Proc) {
 	if !mayRenew(&e.Msg) || client.Phase != trace.Holding || !client.Holds.Contains(e.Msg.Path) {
 		return
 	}
-	sent, ok := pairing.Sent(c, e)
+	sent, ok := traceindex.Sent(c, e)
 	if !ok || sent.At <= client.Since { // a slow master is still answering the acquisition
 		return
 	}

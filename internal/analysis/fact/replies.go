@@ -5,8 +5,8 @@ import (
 	"path"
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // This file finds what a ZooKeeper client learns from a reply.

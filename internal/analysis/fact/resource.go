@@ -3,9 +3,9 @@ package fact
 import (
 	"slices"
 
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // access finds the facts of a message to or from the protected resource. An access happens when the resource replies.
@@ -41,7 +41,7 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 	isWrite := reply.Msg.Op == trace.Set
 	f := Fact{Peer: reply.Node, Other: successor(c.Trace(), client, reply.N)}
 	if IsRejectedAccess(reply) {
-		request, _ := pairing.Sent(c, reply)
+		request, _ := traceindex.Sent(c, reply)
 		f.Number = request.Msg.Number
 		if f.Number < 0 {
 			return at(reply, NegativeToken, client, f)

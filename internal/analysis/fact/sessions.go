@@ -3,9 +3,9 @@ package fact
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // This file finds what a ZooKeeper client learns about its session, and when the session will expire.

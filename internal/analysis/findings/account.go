@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // lostUpdate finds the first write that overwrites another client's deposit. No fault excuses it, because a fencing token

@@ -3,7 +3,7 @@ package findings
 import (
 	"slices"
 
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -54,7 +54,7 @@ func (j *judge) lockOut() (found []Finding) {
 }
 
 // lockOutOf judges a failed acquire. To give up is no fault of the lock while a holder that could release it keeps it.
-func (j *judge) lockOutOf(a *lockznode.Attempt) (Finding, bool) {
+func (j *judge) lockOutOf(a *traceindex.Attempt) (Finding, bool) {
 	if !j.timedOut(a) && !j.endsBlockedRequest(a) {
 		return Finding{}, false
 	}

@@ -6,8 +6,8 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // minDeadlock is the shortest cycle of waits that counts as a deadlock. A shorter one may be only a view of messages in flight.

@@ -5,8 +5,8 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -74,7 +74,7 @@ func (j *judge) excuseError(e history.JobError) Excuse {
 }
 
 // attemptEndingAt returns the acquire of a client that ends at an event, or nil.
-func (j *judge) attemptEndingAt(client trace.Node, event int) *lockznode.Attempt {
+func (j *judge) attemptEndingAt(client trace.Node, event int) *traceindex.Attempt {
 	for _, a := range slices.Backward(j.history().Attempts) {
 		if a.Client == client && a.End == event {
 			return a
@@ -85,7 +85,7 @@ func (j *judge) attemptEndingAt(client trace.Node, event int) *lockznode.Attempt
 
 // timedOut reports whether a failed acquire has given up, has waited for one of its own timers, or has kept trying for some
 // time. The trace cannot tell a recipe's deadline from another error at such a point. a may be nil.
-func (j *judge) timedOut(a *lockznode.Attempt) bool {
+func (j *judge) timedOut(a *traceindex.Attempt) bool {
 	if a == nil {
 		return false
 	}
@@ -96,7 +96,7 @@ func (j *judge) timedOut(a *lockznode.Attempt) bool {
 
 // endsBlockedRequest reports whether an acquire fails after a server has kept one of its requests waiting, as Redis and a
 // database can. The server may have applied a timeout that the recipe set. a may be nil.
-func (j *judge) endsBlockedRequest(a *lockznode.Attempt) bool {
+func (j *judge) endsBlockedRequest(a *traceindex.Attempt) bool {
 	if a == nil || traits.Of(j.Trace).Tree {
 		return false
 	}
@@ -105,7 +105,7 @@ func (j *judge) endsBlockedRequest(a *lockznode.Attempt) bool {
 }
 
 // hasSpun reports whether an attempt has repeated a request, and has lasted some time without ever waiting.
-func (j *judge) hasSpun(a *lockznode.Attempt) bool {
+func (j *judge) hasSpun(a *traceindex.Attempt) bool {
 	h := j.history()
 	sent := map[request]bool{}
 	repeats := false

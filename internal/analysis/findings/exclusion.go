@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // overlaps finds the acquisitions after which too many clients think that they hold a lock. The trace's summary tells when
@@ -50,7 +50,7 @@ func (j *judge) mayHaveExcuse(event int) bool {
 }
 
 // overlapAt judges the holders of a lock just after an acquisition, and reports whether there are too many.
-func (j *judge) overlapAt(a *lockznode.Attempt) (Finding, bool) {
+func (j *judge) overlapAt(a *traceindex.Attempt) (Finding, bool) {
 	procs := slices.Clone(j.history().StateAfter(a.End).Procs)
 	for n := range procs {
 		procs[n].Holds = procs[n].Holds.Of(a.Hold.Lock)
@@ -121,7 +121,7 @@ func (j *judge) lossOf(holder trace.Node, event int) Excuse {
 
 // lostToOperator reports whether an operator has deleted a znode of an acquisition. That is no excuse for a waiter that
 // has looked at the znode afterwards, and has taken the lock all the same.
-func (j *judge) lostToOperator(a *lockznode.Attempt, event int) bool {
+func (j *judge) lostToOperator(a *traceindex.Attempt, event int) bool {
 	return slices.ContainsFunc(j.history().Deletions, func(d history.Deletion) bool {
 		isInTime := a.Start < d.Event && d.Event <= event
 		return isInTime && d.Owner == a.Client && j.isByOperator(d) && !j.couldNotice(a, d)
@@ -133,7 +133,7 @@ func (j *judge) isByOperator(d history.Deletion) bool {
 }
 
 // couldNotice reports whether a server has executed a request of an acquire whose reply reveals a deletion.
-func (j *judge) couldNotice(a *lockznode.Attempt, d history.Deletion) bool {
+func (j *judge) couldNotice(a *traceindex.Attempt, d history.Deletion) bool {
 	for n := d.Event; n < a.End; n++ {
 		e := j.history().Event(n)
 		if e.Kind != trace.Recv || e.Msg.Class != trace.Request || e.Peer != a.Client {
@@ -149,7 +149,7 @@ func (j *judge) couldNotice(a *lockznode.Attempt, d history.Deletion) bool {
 }
 
 // lostToFault reports whether the servers no longer have the key or row of an acquisition after a fault.
-func (j *judge) lostToFault(a *lockznode.Attempt, event int) bool {
+func (j *judge) lostToFault(a *traceindex.Attempt, event int) bool {
 	if !j.canLoseRecord(a, event) {
 		return false
 	}
@@ -159,7 +159,7 @@ func (j *judge) lostToFault(a *lockznode.Attempt, event int) bool {
 
 // canLoseRecord reports whether a fault during an acquisition can have removed its key or row, as a failover or a broken
 // connection can. A znode survives those.
-func (j *judge) canLoseRecord(a *lockznode.Attempt, event int) bool {
+func (j *judge) canLoseRecord(a *traceindex.Attempt, event int) bool {
 	return !traits.Of(j.Trace).Tree && slices.ContainsFunc(j.history().Faults, func(e trace.Event) bool {
 		strikesIt := e.Node == a.Client || !j.isClient(e.Node)
 		return a.Start < e.N && e.N <= event && strikesIt

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 

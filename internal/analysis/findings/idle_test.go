@@ -8,8 +8,8 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/annotation/timerlabel"
 	"lockstep/internal/backend/ordered"
+	"lockstep/internal/record/label"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/sim"
@@ -61,7 +61,7 @@ func (p *stuckProbe) Proceed() bool {
 func (p *stuckProbe) findStuck() (clients []string) {
 	t, pending := p.world.Trace(), findings.Pending{IsKnown: true}
 	for n := range trace.Node(len(t.Nodes)) {
-		if len(p.world.Timers(n, timerlabel.WakeTimer)) > 0 {
+		if len(p.world.Timers(n, label.WakeTimer)) > 0 {
 			pending.Timers = append(pending.Timers, n)
 		}
 		if p.world.AwaitsOrder(n, scenarios.GoOn) {

@@ -10,14 +10,14 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/course/locklimits"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 )
 
 // A trial is a lock with a case under which the checker has proved it correct.
 type trial struct {
-	recipe *lock.Recipe
+	recipe *recipe.Recipe
 	writes bool
 	name   string // of the case, as in internal/course/locklimits/limits.yaml
 }
@@ -36,18 +36,18 @@ var faultSteps = map[string][]string{
 }
 
 func provedTrials() (all []trial) {
-	for _, name := range lock.Names() {
-		recipe, _ := lock.Find(name)
-		results := locklimits.OfRecipe(recipe)
+	for _, name := range recipe.Names() {
+		lockRecipe, _ := recipe.Find(name)
+		results := locklimits.OfRecipe(lockRecipe)
 		if results == nil {
 			continue
 		}
 		// A permit that stays unused is only a warning, so the judge must find no violation in those cases either.
 		correct := slices.Concat(results.Cases["proved"], results.Cases["unused-permit"])
 		for _, c := range slices.Sorted(maps.Keys(faultSteps)) {
-			hasSessions := recipe.On == lock.ZooKeeper
+			hasSessions := lockRecipe.On == recipe.ZooKeeper
 			if slices.Contains(correct, c) && (c != "expiry" || hasSessions) {
-				all = append(all, trial{recipe, results.Writes, c})
+				all = append(all, trial{lockRecipe, results.Writes, c})
 			}
 		}
 	}

@@ -5,8 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -58,7 +57,7 @@ type releases struct{ *history.Run }
 
 // leftZnode returns the first znode that outlives a release from an event on, and that its owner does not go on to delete.
 // The znode is nil if there is none.
-func (r releases) leftZnode(from int) (*lockznode.Attempt, *lockznode.LockZnode) {
+func (r releases) leftZnode(from int) (*traceindex.Attempt, *traceindex.LockZnode) {
 	for _, a := range r.Attempts {
 		if a.ReleaseEnd < from {
 			continue
@@ -75,8 +74,8 @@ func (r releases) leftZnode(from int) (*lockznode.Attempt, *lockznode.LockZnode)
 
 // isPassed reports whether another client has acquired the lock although a released znode still existed, which shows that the
 // znode blocks nobody.
-func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.LockZnode) bool {
-	return slices.ContainsFunc(r.Acquisitions, func(a *lockznode.Attempt) bool {
+func (r releases) isPassed(released *traceindex.Attempt, z *traceindex.LockZnode) bool {
+	return slices.ContainsFunc(r.Acquisitions, func(a *traceindex.Attempt) bool {
 		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
 	})
 }
@@ -84,25 +83,25 @@ func (r releases) isPassed(released *lockznode.Attempt, z *lockznode.LockZnode) 
 // leavesHarmlessZnodes reports whether any released znode has been passed. The last holder of such a lock leaves a znode too,
 // but no client comes after it to show that it is harmless.
 func (r releases) leavesHarmlessZnodes() bool {
-	return slices.ContainsFunc(r.Attempts, func(a *lockznode.Attempt) bool {
-		isPassed := func(z *lockznode.LockZnode) bool { return r.isPassed(a, z) }
+	return slices.ContainsFunc(r.Attempts, func(a *traceindex.Attempt) bool {
+		isPassed := func(z *traceindex.LockZnode) bool { return r.isPassed(a, z) }
 		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isPassed)
 	})
 }
 
 // hasFailedRelease reports whether a release ended with a crash or an error, instead of returning.
-func (r releases) hasFailedRelease(a *lockznode.Attempt) bool {
+func (r releases) hasFailedRelease(a *traceindex.Attempt) bool {
 	end := r.Event(a.ReleaseEnd)
 	return end.Kind != trace.Phase || end.Text != ""
 }
 
 // isMarkedAsFree reports whether a release left its znode on purpose, and wrote data instead. A lock that usually deletes its znode
 // may write data for any other reason, so then only another client that deletes the znode shows the purpose.
-func (r releases) isMarkedAsFree(a *lockznode.Attempt, z *lockznode.LockZnode) bool {
+func (r releases) isMarkedAsFree(a *traceindex.Attempt, z *traceindex.LockZnode) bool {
 	if !r.writesData(a.Client, a.ReleaseStart, a.ReleaseEnd) {
 		return false
 	}
-	usuallyDeletes := slices.ContainsFunc(r.Attempts, func(other *lockznode.Attempt) bool {
+	usuallyDeletes := slices.ContainsFunc(r.Attempts, func(other *traceindex.Attempt) bool {
 		return other.ReleaseEnd != history.Never && len(other.OwnAfter(other.ReleaseEnd)) < len(other.OwnAfter(other.ReleaseStart))
 	})
 	request := r.DeleteOf(z, a.ReleaseStart, z.Deleted)
@@ -124,14 +123,14 @@ func (r releases) writesData(client trace.Node, from, to int) bool {
 
 // releasesInBackground reports whether any client has deleted its znode after release returned.
 func (r releases) releasesInBackground() bool {
-	return slices.ContainsFunc(r.Attempts, func(a *lockznode.Attempt) bool {
-		isDeleted := func(z *lockznode.LockZnode) bool { return r.isDeletedByOwner(a, z) }
+	return slices.ContainsFunc(r.Attempts, func(a *traceindex.Attempt) bool {
+		isDeleted := func(z *traceindex.LockZnode) bool { return r.isDeletedByOwner(a, z) }
 		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isDeleted)
 	})
 }
 
 // isDeletedByOwner reports whether a request of a release deleted a znode, rather than another client or the end of the session.
-func (r releases) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.LockZnode) bool {
+func (r releases) isDeletedByOwner(a *traceindex.Attempt, z *traceindex.LockZnode) bool {
 	if z.Deleted == history.Never {
 		return false
 	}
@@ -140,7 +139,7 @@ func (r releases) isDeletedByOwner(a *lockznode.Attempt, z *lockznode.LockZnode)
 }
 
 // isBeingDeleted reports whether a request of a release to delete a znode is still on its way when the trace ends.
-func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.LockZnode) bool {
+func (r releases) isBeingDeleted(a *traceindex.Attempt, z *traceindex.LockZnode) bool {
 	last := r.Trace.Len() - 1
 	request := r.DeleteOf(z, a.ReleaseStart, last)
 	if z.Deleted != history.Never || request == nil || request.Node != a.Client {
@@ -162,6 +161,6 @@ func (r releases) isBeingDeleted(a *lockznode.Attempt, z *lockznode.LockZnode) b
 
 // answersRequestBefore reports whether the trace shows that a reply answers a request that was sent before event n.
 func answersRequestBefore(c *trace.Cursor, reply *trace.Event, n int) bool {
-	sent := pairing.RequestOf(c, reply).Sent
-	return sent != pairing.NoEvent && sent < n
+	sent := traceindex.RequestOf(c, reply).Sent
+	return sent != traceindex.NoEvent && sent < n
 }

@@ -2,8 +2,8 @@ package findings
 
 import (
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A client can go on after it has lost the lock. That alone breaks no promise, so it is not part of a [Report].

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -12,7 +12,7 @@ import (
 // session, is the lock's responsibility.
 
 // lostToExpiry reports whether an expiry up to an event excuses the hold that an acquisition begins or reenters.
-func (j *judge) lostToExpiry(a *lockznode.Attempt, event int) bool {
+func (j *judge) lostToExpiry(a *traceindex.Attempt, event int) bool {
 	h := j.history()
 	beganKnowingly := h.StateAfter(a.End).Procs[a.Client].Reopening
 	if h.HasExpired(a, event) && !beganKnowingly {

@@ -3,7 +3,7 @@ package findings
 import (
 	"slices"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 

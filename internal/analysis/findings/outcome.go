@@ -5,8 +5,8 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // An OutcomeKind is the state in which a run stopped. Unlike a [FinishKind], it says nothing about what would happen next.

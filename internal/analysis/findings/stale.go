@@ -5,9 +5,9 @@ import (
 
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // StaleHolders lists the clients that thought they held a lock that they had lost. Without an overlap that breaks no promise, but

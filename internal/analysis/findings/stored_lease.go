@@ -3,9 +3,9 @@ package findings
 import (
 	"time"
 
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A recipe that reads a clock may store its lease as a timestamp in a znode, key or row. Such a lease ends without an event,
@@ -16,7 +16,7 @@ import (
 const minLease = time.Second
 
 // mayHaveOutlivedStoredLease reports whether an acquisition is old enough at an event for its stored lease to have ended.
-func (j *judge) mayHaveOutlivedStoredLease(a *lockznode.Attempt, event int) bool {
+func (j *judge) mayHaveOutlivedStoredLease(a *traceindex.Attempt, event int) bool {
 	age := j.history().Event(event).At.Sub(j.history().Event(a.Start).At)
 	return j.ReadsClock && a.End < event && age >= minLease
 }

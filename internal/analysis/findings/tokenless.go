@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A key or row whose value has no client's token is no claim in a view. If it never expires, it can still be why a run is

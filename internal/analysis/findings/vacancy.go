@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // MinVacancy is the shortest wait for a free lock that is worth reporting. A shorter one is just the pause between two retries.

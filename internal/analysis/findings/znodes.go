@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // changedUnrelated finds a request that writes to or deletes a znode that is not part of the lock.

@@ -9,8 +9,8 @@
 package hindsight
 
 import (
-	"lockstep/internal/analysis/pertrace"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 
@@ -22,7 +22,7 @@ type index struct {
 	ensemble ensemble
 }
 
-var indexes pertrace.Cache[*index]
+var indexes traceindex.Cache[*index]
 
 func indexOf(t *trace.Trace) *index {
 	return indexes.Update(t, func(x **index) {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -44,7 +44,7 @@ const inferenceLag = 500 * time.Millisecond
 
 // HasExpired reports whether the session or lease under which a client took the lock had expired by an event. The expiry of
 // an earlier or later one says nothing about this acquisition.
-func (r *Run) HasExpired(a *lockznode.Attempt, event int) bool {
+func (r *Run) HasExpired(a *traceindex.Attempt, event int) bool {
 	latest := r.Event(event).At.Add(inferenceLag)
 	return slices.ContainsFunc(r.Expiries, func(x Expiry) bool {
 		isItsSession := x.session != 0 && x.session == a.Session

@@ -6,21 +6,20 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 
 // Never is the number of an event that has not occurred.
-const Never = lockznode.Never
+const Never = traceindex.Never
 
 // A Run is the index of one trace. Each list is in the order of the events.
 type Run struct {
-	*lockznode.LockHistory
+	*traceindex.LockHistory
 	Trace *trace.Trace
 
-	Acquisitions []*lockznode.Attempt // the attempts that succeeded, by their ends
+	Acquisitions []*traceindex.Attempt // the attempts that succeeded, by their ends
 	Accesses     []Access
 	JobErrors    []JobError
 	Faults       []trace.Event
@@ -61,13 +60,13 @@ type Deletion struct {
 
 // Read returns the index of a trace, which must keep its events.
 func Read(t *trace.Trace) *Run {
-	r := &Run{LockHistory: lockznode.LockHistoryOf(t), Trace: t, cursor: t.Cursor()}
+	r := &Run{LockHistory: traceindex.LockHistoryOf(t), Trace: t, cursor: t.Cursor()}
 	for _, a := range r.Attempts {
 		if a.Acquired {
 			r.Acquisitions = append(r.Acquisitions, a)
 		}
 	}
-	slices.SortFunc(r.Acquisitions, func(a, b *lockznode.Attempt) int { return a.End - b.End })
+	slices.SortFunc(r.Acquisitions, func(a, b *traceindex.Attempt) int { return a.End - b.End })
 	for e, ok := r.cursor.Next(); ok; e, ok = r.cursor.Next() {
 		r.readChanges(e)
 		_, expiresKey := traits.ExpiredKey(e)
@@ -80,7 +79,7 @@ func Read(t *trace.Trace) *Run {
 			r.LostMessages = append(r.LostMessages, *e)
 		case e.Kind != trace.Send:
 		case m.Class == trace.Accessed:
-			request, _ := pairing.Sent(r.cursor, e) // without one, no token is known
+			request, _ := traceindex.Sent(r.cursor, e) // without one, no token is known
 			r.Accesses = append(r.Accesses, Access{Event: e.N, Client: e.Peer, IsWrite: m.Op == trace.Set,
 				Rejected: fact.IsRejectedAccess(e), HasToken: request.Msg.HasToken(), Token: request.Msg.Number})
 		case m.Class == trace.Request && (m.Op == trace.Delete || m.Op == trace.Multi):
@@ -146,16 +145,16 @@ func (r *Run) After(event int) *trace.Cursor {
 func (r *Run) StateAfter(event int) *trace.State { return r.After(event).State() }
 
 // LatestAcquisition returns the last acquisition up to an event, or nil.
-func (r *Run) LatestAcquisition(event int) *lockznode.Attempt {
-	return r.lastAcquisition(func(a *lockznode.Attempt) bool { return a.End <= event })
+func (r *Run) LatestAcquisition(event int) *traceindex.Attempt {
+	return r.lastAcquisition(func(a *traceindex.Attempt) bool { return a.End <= event })
 }
 
 // AcquisitionOf returns a client's last acquisition up to an event, or nil.
-func (r *Run) AcquisitionOf(client trace.Node, event int) *lockznode.Attempt {
-	return r.lastAcquisition(func(a *lockznode.Attempt) bool { return a.End <= event && a.Client == client })
+func (r *Run) AcquisitionOf(client trace.Node, event int) *traceindex.Attempt {
+	return r.lastAcquisition(func(a *traceindex.Attempt) bool { return a.End <= event && a.Client == client })
 }
 
-func (r *Run) lastAcquisition(matches func(*lockznode.Attempt) bool) *lockznode.Attempt {
+func (r *Run) lastAcquisition(matches func(*traceindex.Attempt) bool) *traceindex.Attempt {
 	for _, a := range slices.Backward(r.Acquisitions) {
 		if matches(a) {
 			return a
@@ -165,7 +164,7 @@ func (r *Run) lastAcquisition(matches func(*lockznode.Attempt) bool) *lockznode.
 }
 
 // NextAcquisition returns the first acquisition after an event, or nil.
-func (r *Run) NextAcquisition(event int) *lockznode.Attempt {
+func (r *Run) NextAcquisition(event int) *traceindex.Attempt {
 	for _, a := range r.Acquisitions {
 		if a.End > event {
 			return a
@@ -175,7 +174,7 @@ func (r *Run) NextAcquisition(event int) *lockznode.Attempt {
 }
 
 // DeleteOf returns the latest request in the events [from, to] that can have deleted a znode, or nil.
-func (r *Run) DeleteOf(z *lockznode.LockZnode, from, to int) *trace.Event {
+func (r *Run) DeleteOf(z *traceindex.LockZnode, from, to int) *trace.Event {
 	for i, e := range slices.Backward(r.deleteRequests) {
 		namesZnode := e.Msg.Path == z.Path || e.Msg.Op == trace.Multi
 		if from <= e.N && e.N <= to && namesZnode {

@@ -1,7 +1,7 @@
 package history
 
 import (
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -35,7 +35,7 @@ func (r *Run) reactsToMessage(action *trace.Event) bool {
 }
 
 // LastWait returns the last event of an attempt at which its client begins to wait or goes on waiting, or [Never].
-func (r *Run) LastWait(a *lockznode.Attempt) int {
+func (r *Run) LastWait(a *traceindex.Attempt) int {
 	for n := a.End - 1; n > a.Start; n-- {
 		for _, change := range r.Event(n).Changes {
 			if p, isProc := change.(*trace.ProcChange); isProc && p.Node == a.Client && p.New.Waiting {

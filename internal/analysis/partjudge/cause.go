@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 )
 
 // causeOf returns the mistake behind a failure of the part, or the zero value. It does without the asides, because a real

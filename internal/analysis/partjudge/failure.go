@@ -7,7 +7,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
 )
 
@@ -100,7 +100,7 @@ func (p *part) jobError() (Reason, bool) {
 		return p.caughtError()
 	}
 	kind := map[trace.ProcPhase]Kind{trace.Acquiring: AcquireFailed, trace.Releasing: ReleaseFailed}[f.During]
-	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: shorten.FirstLine(f.Text),
+	return Reason{Kind: cmp.Or(kind, JobFailed), Event: f.Event, Client: f.Client(), Detail: story.FirstLine(f.Text),
 		Cause: p.causeOf(f.Kind, f.Client())}, true
 }
 
@@ -124,7 +124,7 @@ func (p *part) caughtError() (Reason, bool) {
 		if a.End < p.from || a.Acquired || p.Event(a.End).Kind != trace.Phase {
 			break
 		}
-		return Reason{Kind: AcquireFailed, Event: a.End, Client: p.stop.Client, Detail: shorten.FirstLine(p.Event(a.End).Text)}, true
+		return Reason{Kind: AcquireFailed, Event: a.End, Client: p.stop.Client, Detail: story.FirstLine(p.Event(a.End).Text)}, true
 	}
 	return Reason{}, false
 }

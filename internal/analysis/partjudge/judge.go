@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -51,7 +51,7 @@ func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
 	return p.evidence()
 }
 
-const never = lockznode.Never
+const never = traceindex.Never
 
 // A part is the end of a run, with what the script meant it to show.
 type part struct {
@@ -128,7 +128,7 @@ func (p *part) firstFaultEvent() int {
 
 // timedOut returns the quitter's attempt that was still running at its timeout, and the first event at or after that. The attempt
 // is nil if there is none.
-func (p *part) timedOut() (*lockznode.Attempt, int) {
+func (p *part) timedOut() (*traceindex.Attempt, int) {
 	for _, a := range p.Attempts {
 		last := a.End
 		if last == never {

@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/partjudge"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -18,7 +18,7 @@ const runsOut = ", wait: 60s"
 // record runs some steps while c1 holds the lock. c1 and c2 write before they release, and c3 gives up after a second.
 func record(t *testing.T, lock, steps string) findings.Run {
 	t.Helper()
-	rec := runtest.Record(t, lock,
+	rec := fixture.Record(t, lock,
 		"processes:",
 		"  c1: [try: [acquire, read, hold, write, release], wait]",
 		"  c2: [acquire, read, hold, write, release]",
@@ -36,8 +36,8 @@ func TestJudge(t *testing.T) {
 		timeout   = partjudge.Intent{Quitter: "c3", Patience: time.Second}
 		noFault   = partjudge.Intent{}
 
-		admitsTwo    = runtest.Lock(t, "queue", "at == 0", "at <= 1")
-		neverDeletes = runtest.Lock(t, "herd", `not delete("lock-node")`, "False")
+		admitsTwo    = fixture.Lock(t, "queue", "at == 0", "at <= 1")
+		neverDeletes = fixture.Lock(t, "herd", `not delete("lock-node")`, "False")
 	)
 	const (
 		queue       = "lock: queue"

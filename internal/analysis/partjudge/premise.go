@@ -7,10 +7,10 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // falsePremise returns the first way in which the part did not go as its script intends, and reports whether there is one.
@@ -44,7 +44,7 @@ func (p *part) missingSequel() (Reason, bool) {
 	if waiter := p.waiter(); waiter != trace.NoNode && !p.isHeld() && p.NextAcquisition(faultEvent) == nil {
 		return Reason{Kind: EndedWhileWaiting, Client: p.Trace.Name(waiter)}, true
 	}
-	isUsed := slices.ContainsFunc(p.Attempts, func(a *lockznode.Attempt) bool {
+	isUsed := slices.ContainsFunc(p.Attempts, func(a *traceindex.Attempt) bool {
 		return a.Acquired && (a.End > faultEvent || a.ReleaseEnd > faultEvent)
 	})
 	if isUsed || p.isHeld() {
@@ -91,9 +91,9 @@ func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 }
 
 // znodeOf returns the lock's own znode whose creation a lost reply would have reported, or nil.
-func (p *part) znodeOf(lost *trace.Event) *lockznode.LockZnode {
+func (p *part) znodeOf(lost *trace.Event) *traceindex.LockZnode {
 	for _, a := range p.Attempts {
-		if i := slices.IndexFunc(a.Own, func(z *lockznode.LockZnode) bool { return z.Lost == lost.N }); i >= 0 {
+		if i := slices.IndexFunc(a.Own, func(z *traceindex.LockZnode) bool { return z.Lost == lost.N }); i >= 0 {
 			return a.Own[i]
 		}
 	}
@@ -141,7 +141,7 @@ func (p *part) missedLateWrite() (Reason, bool) {
 
 // wasQueued reports whether a waiter was competing for the lock just before its timeout. In a queue, it must have a znode. Any
 // other lock keeps nothing for a waiter, so a request is all that it can show.
-func (p *part) wasQueued(a *lockznode.Attempt, timeout int) bool {
+func (p *part) wasQueued(a *traceindex.Attempt, timeout int) bool {
 	if shape, ok := p.Shape(a.Hold); ok && shape.Sequential {
 		return len(a.OwnAfter(timeout-1)) > 0
 	}

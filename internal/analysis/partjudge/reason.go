@@ -2,8 +2,8 @@ package partjudge
 
 import (
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
 )
 
 // A Reason is the evidence for an outcome. The zero value means that the outcome needs none.

@@ -7,9 +7,9 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // waiter returns a client that is acquiring the lock when the trace ends, or [trace.NoNode].

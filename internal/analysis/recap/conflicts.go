@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // A conflict is a period in which a lock has too many holders, and they stay the same. A [trace.Overlap] lasts while its holders

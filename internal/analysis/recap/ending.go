@@ -3,11 +3,11 @@ package recap
 import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // staleHolders returns a sentence about the clients that end the run unaware that they have lost a lock, or "".

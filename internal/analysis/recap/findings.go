@@ -5,9 +5,9 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // This file states the findings of a run in the display language.

@@ -3,10 +3,10 @@ package recap
 import (
 	"slices"
 
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // maxDeletions is the largest number of deletions of one kind that a summary tells.
@@ -40,7 +40,7 @@ func (r Run) deletionsBy(matches func(*trace.Cursor, trace.Node) bool) (found []
 		case e.Kind == trace.Send && e.Msg.Class == trace.Request && t.EnclosingLock(e.Msg.Path) != "":
 			deleted[e.Msg.Path] = nil
 		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Err == "":
-			request, _ := pairing.Sent(c, e) // without one, there is no path, and so no deletion
+			request, _ := traceindex.Sent(c, e) // without one, there is no path, and so no deletion
 			path := request.Msg.Path
 			if d := deleted[path]; d != nil && d.owner != trace.NoNode && d.owner != e.Node {
 				sentence := text.T("past.deleted", "at", d.at, "who", t.Name(e.Node), "owner", t.Name(d.owner), "znode", story.ShortName(path))

@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -16,7 +16,7 @@ import (
 // record runs some steps while c1 holds the lock. c3 gives up after a second.
 func record(t *testing.T, lock, steps string) *scenarios.Recording {
 	t.Helper()
-	return runtest.Record(t, lock,
+	return fixture.Record(t, lock,
 		"processes:",
 		"  c1: [acquire, hold, release]",
 		"  c2: [acquire, hold, release]",
@@ -83,7 +83,7 @@ func TestSentencesTellOnlyWhatWasUnusual(t *testing.T) {
 func TestOverlapsNamesHoldersInNodeOrder(t *testing.T) {
 	for _, test := range []struct{ lock, want string }{
 		{"lock: queue", ""},
-		{runtest.Lock(t, "queue", "at == 0", "True"), "c2 and c3 thought they held the lock at the same time."},
+		{fixture.Lock(t, "queue", "at == 0", "True"), "c2 and c3 thought they held the lock at the same time."},
 	} {
 		rec := record(t, test.lock, "release: c1, wait: 1s, start: c3, until: c3 holds, start: c2")
 		if got := recap.Overlaps(rec.Trace, rec.Findings()); got != test.want {

@@ -5,8 +5,8 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // overrun describes the first acquire that lasted well beyond its timeout, and the reason. It returns "" if there is none.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/recap"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
 )
 
 func TestVerdictSaysWhatHappened(t *testing.T) {
@@ -18,7 +18,7 @@ func TestVerdictSaysWhatHappened(t *testing.T) {
 		"quorum-loss-restart-release": "zk3 was killed. zk2 became the leader within T. zk2 was killed. zk2 was restarted. zk2 became the leader within T. c1 kept the lock.",
 		"redis-master-crash":          "r1 was killed. r2 became the master within T. A lost the lock.",
 	} {
-		rec := realtraces.OpenRealTrace(t, run)
+		rec := fixture.OpenRealTrace(t, run)
 		sentences := recap.Verdict(rec.Trace, rec.Result.Verdict)
 		if got := seconds.ReplaceAllString(sentences[1], "T"); got != want {
 			t.Errorf("%s: got %q, want %q", run, got, want)

@@ -8,8 +8,8 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // minWait is the shortest period that a summary mentions. A shorter one is just the round trips of an acquire.

@@ -6,8 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/recap"
-	"lockstep/internal/repotest/realtraces"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 )
 
@@ -31,14 +30,14 @@ func TestPeriodsOfAWait(t *testing.T) {
 		rec  *scenarios.Recording
 		want []string
 	}{
-		{"a real server takes time to confirm a key", realtraces.OpenRealTrace(t, "slow-reply"), []string{
+		{"a real server takes time to confirm a key", fixture.OpenRealTrace(t, "slow-reply"), []string{
 			"From 1.005 s to 5.306 s, c2 waited although no running client held the lock.",
 		}},
-		{"retries follow a dropped reply", runtest.Record(t, "lock: redis", "processes: 1",
+		{"retries follow a dropped reply", fixture.Record(t, "lock: redis", "processes: 1",
 			"script: [drop reply: c1, start: c1, until: c1 holds]"), []string{
 			"From 0.002 s to 10.100 s, c1 was blocked by its own key.",
 		}},
-		{"elections divide a wait", runtest.Record(t, "lock: queue", "world: {servers: 3, timeout: 6s}", "processes: 2",
+		{"elections divide a wait", fixture.Record(t, "lock: queue", "world: {servers: 3, timeout: 6s}", "processes: 2",
 			"script: ["+crashedHolder+", "+elections+", until: c2 holds]"), []string{
 			"From 2.205 s to 6.030 s, c2 was blocked by the znode of c1, which had crashed.",
 			"From 18.405 s to 26.002 s, c2 was blocked by the znode of c1, which had crashed.",

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // The state of a run does not show why a client with a granted claim is still inside acquire. This file finds that in the

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // maxExplained limits the product of a run's events and nodes up to which [Waits] replays it.

@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/status"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 )
 
 // Stored traces have this reason, so rewording the error would change their format.
 func TestIsTimeout(t *testing.T) {
 	for kind, want := range map[trace.Kind]bool{trace.Phase: true, trace.Say: false} {
-		if got := status.IsTimeout(&trace.Event{Kind: kind, Text: lock.ErrGaveUp.Error()}); got != want {
+		if got := status.IsTimeout(&trace.Event{Kind: kind, Text: recipe.ErrGaveUp.Error()}); got != want {
 			t.Errorf("IsTimeout of a %v event = %v, want %v", kind, got, want)
 		}
 	}

@@ -3,9 +3,9 @@ package status
 import (
 	"slices"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A Cause is a reason why a client waits. The order of the constants matters only to [Cause.Outranks], so list a new one

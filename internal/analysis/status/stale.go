@@ -3,8 +3,8 @@ package status
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // mistakenKind classifies client n, which wrongly thinks that it holds a lock. It is Early if it has entered before its turn, and

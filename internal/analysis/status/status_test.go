@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/trace/view"
-	"lockstep/tui/uitest"
 )
 
 const checkThenCreate = `lock: |

@@ -1,4 +1,4 @@
-// Package story describes a trace in prose. It is intended for Lockstep's own use.
+// Package story describes a trace in prose.
 //
 // [Of] returns a [Teller] for a trace. [Teller.Tell] and [Write] produce the transcript, with at most one line per event.
 // [Teller.Step] explains a range of events: what happened, what caused it and what follows from it.

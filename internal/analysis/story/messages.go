@@ -3,8 +3,8 @@ package story
 import (
 	"maps"
 
+	"lockstep/internal/analysis/traits"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // ensemble builds a trace with three servers and one client.

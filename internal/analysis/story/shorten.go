@@ -1,18 +1,18 @@
-// Package shorten shortens the names and texts that a recipe has chosen, so that they fit into a sentence.
-package shorten
+package story
 
 import (
 	"strings"
 
-	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
+	"lockstep/internal/record/recipelog"
 )
+
+// This file shortens the names and texts that a recipe has chosen, so that they fit into a sentence.
 
 // ShortBaseName returns the short name of a znode or key. A long one loses its middle, and so keeps its sequence number.
 func ShortBaseName(path string) string {
 	const head, tail = 14, 14
-	name := []rune(story.ShortName(path))
+	name := []rune(ShortName(path))
 	if len(name) > head+tail+1 {
 		return string(name[:head]) + "…" + string(name[len(name)-tail:])
 	}

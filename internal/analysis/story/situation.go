@@ -2,9 +2,9 @@ package story
 
 import (
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 var situationText = i18n.Area("situation")

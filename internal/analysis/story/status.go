@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A status line names at most maxNamedLocks locks, and at most maxNamedWaiters waiting clients for each lock.

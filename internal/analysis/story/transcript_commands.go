@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/redis"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // This file describes Redis and SQL messages, and waits for keys, for the transcript.

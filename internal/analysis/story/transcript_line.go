@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // Sort is the category of a transcript line. Front ends use it to choose a color or symbol.

@@ -3,9 +3,9 @@ package story
 import (
 	"fmt"
 
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // describeAccessReply describes the resource's reply to an access, including any deposits that the access overwrote.
@@ -27,7 +27,7 @@ func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 
 // answeredToken returns the fencing token of the access that the message of e answers, or 0 if the trace does not show it.
 func answeredToken(c *trace.Cursor, e *trace.Event) int64 {
-	if request, ok := pairing.Sent(c, e); ok && request.Msg.HasToken() {
+	if request, ok := traceindex.Sent(c, e); ok && request.Msg.HasToken() {
 		return request.Msg.Number
 	}
 	return 0

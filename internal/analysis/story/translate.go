@@ -3,8 +3,8 @@ package story
 import (
 	"strings"
 
-	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
+	"lockstep/internal/record/label"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -32,8 +32,8 @@ func FaultKind(k fault.Kind) string {
 
 // Narration translates the text of a Say event. The mark of a quiz question is preserved.
 func Narration(text string) string {
-	if question, ok := stepmark.Question.Cut(text); ok {
-		return stepmark.Question.Add(i18n.Text(question))
+	if question, ok := label.Question.Cut(text); ok {
+		return label.Question.Add(i18n.Text(question))
 	}
 	return i18n.Text(text)
 }

@@ -8,7 +8,6 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/simclock"
 	"lockstep/trace"
 )
 
@@ -60,7 +59,7 @@ func (w wording) format(f *fact.Fact, key string) string {
 	for _, name := range placeholders {
 		value := w.value(f, name)
 		if quotesMessage(f, name) {
-			value = simclock.RelativeTimestamps(value) // as in the picture
+			value = trace.RelativeTimestamps(value) // as in the picture
 		}
 		args = append(args, name, value)
 	}

@@ -1,15 +1,15 @@
-// Package lockznode finds in a trace the znode with which a client takes a lock or queues for it.
+// Package traceindex finds in a trace which request a reply answers, and with which znode a client takes a lock or queues for it.
+// It caches each result for as long as the trace is in use.
 //
 // A lock may also create a parent, register its client or leave a marker. A statement about "the client's znode" must not
 // be about one of those. The package reads only the trace, so it works for any recipe, and it names no znode if the
 // trace does not tell them apart.
-package lockznode
+package traceindex
 
 import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/pairing"
 	"lockstep/trace"
 )
 
@@ -134,7 +134,7 @@ type request struct {
 }
 
 func (req *request) isAnsweredBy(c *trace.Cursor, reply *trace.Event) bool {
-	return !req.answered && req.msg.Op == reply.Msg.Op && pairing.RequestOf(c, reply).Sent == req.sent
+	return !req.answered && req.msg.Op == reply.Msg.Op && RequestOf(c, reply).Sent == req.sent
 }
 
 func canCreate(m *trace.Msg) bool { return m.Op == trace.Create || m.Op == trace.Multi }

@@ -1,9 +1,6 @@
-package lockznode
+package traceindex
 
-import (
-	"lockstep/internal/analysis/pertrace"
-	"lockstep/trace"
-)
+import "lockstep/trace"
 
 // maxMarkerEvents limits the search for markers to the start of a long run, which only repeats its kinds of znode.
 const maxMarkerEvents = 10_000
@@ -16,7 +13,7 @@ type markerSearch struct {
 }
 
 // Every moment of a run needs the same markers.
-var searches pertrace.Cache[markerSearch]
+var searches Cache[markerSearch]
 
 // MarkersOf returns the markers of a run, finished or not. The caller must not modify the result.
 func MarkersOf(t *trace.Trace) Markers {

@@ -1,10 +1,10 @@
-package lockznode
+package traceindex
 
 import (
 	"strings"
 	"unicode"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 

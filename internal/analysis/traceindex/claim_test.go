@@ -1,11 +1,11 @@
-package lockznode_test
+package traceindex_test
 
 import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/scene"
-	"lockstep/trace/view"
 )
 
 func TestMarkerBlocksNobody(t *testing.T) {

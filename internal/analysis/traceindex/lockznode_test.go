@@ -1,4 +1,4 @@
-package lockznode_test
+package traceindex_test
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -86,7 +86,7 @@ def release(my):
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got []string
-			for _, a := range lockznode.LockHistoryOf(run(t, test.acquire)).Attempts {
+			for _, a := range traceindex.LockHistoryOf(run(t, test.acquire)).Attempts {
 				for _, z := range a.Own {
 					got = append(got, z.Path)
 					if !z.ExistsAfter(a.End) || !z.ExistsAfter(a.ReleaseStart) || z.ExistsAfter(a.ReleaseEnd) {

@@ -1,4 +1,13 @@
-// Package pairing matches each reply in a trace with the request that it answers.
+package traceindex
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/trace"
+)
+
+// This file matches each reply in a trace with the request that it answers.
 //
 // A trace has no request IDs, and the cause of a reply is not always its request. In an ensemble, a commit causes the reply to a
 // write or a sync, and its causes need not lead back to the request. Another client's push causes the reply to a BLPOP. So there
@@ -11,15 +20,6 @@
 //
 // The package pairs the lock's own requests, and those to the protected resource. It ignores heartbeats, handshakes and what a
 // client library sends by itself.
-package pairing
-
-import (
-	"cmp"
-	"slices"
-
-	"lockstep/internal/analysis/pertrace"
-	"lockstep/trace"
-)
 
 // NoEvent stands for an event that the trace does not have.
 const NoEvent = -1
@@ -80,7 +80,7 @@ func sendOf(e *trace.Event) int {
 }
 
 // readers keeps each reader's place, so that a trace is read once, and only as far as needed.
-var readers pertrace.Cache[requestReader]
+var readers Cache[requestReader]
 
 // answeredBy returns the request whose reply is sent in event n.
 func answeredBy(c *trace.Cursor, n int) Request {

@@ -1,11 +1,10 @@
-package pairing_test
+package traceindex_test
 
 import (
 	"testing"
 
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/repotest/realtraces"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -19,7 +18,7 @@ const (
 
 const noCause = -1
 
-var unpaired = pairing.Request{Sent: pairing.NoEvent, Arrived: pairing.NoEvent}
+var unpaired = traceindex.Request{Sent: traceindex.NoEvent, Arrived: traceindex.NoEvent}
 
 // A runExchanges is a trace that a test writes message by message.
 type runExchanges struct{ *trace.Trace }
@@ -38,83 +37,83 @@ func (r runExchanges) deliver(from, to trace.Node, cause int, m trace.Msg) (sent
 	return sent, r.Add(&trace.Event{Kind: trace.Recv, Node: to, Peer: from, Cause: sent, Msg: m})
 }
 
-func (r runExchanges) request(client trace.Node, path string) pairing.Request {
+func (r runExchanges) request(client trace.Node, path string) traceindex.Request {
 	sent, arrived := r.deliver(client, server, noCause, trace.Msg{Class: trace.Request, Op: trace.Set, Path: path})
-	return pairing.Request{Sent: sent, Arrived: arrived}
+	return traceindex.Request{Sent: sent, Arrived: arrived}
 }
 
 // reply delivers a reply, and returns the request with which it is paired.
-func (r runExchanges) reply(client trace.Node, path string, cause int) pairing.Request {
+func (r runExchanges) reply(client trace.Node, path string, cause int) traceindex.Request {
 	_, arrived := r.deliver(server, client, cause, trace.Msg{Class: trace.Reply, Op: trace.Set, Path: path})
 	return r.requestOf(arrived)
 }
 
-func (r runExchanges) requestOf(event int) pairing.Request {
+func (r runExchanges) requestOf(event int) traceindex.Request {
 	c := r.Cursor()
 	e := c.At(event)
-	return pairing.RequestOf(c, &e)
+	return traceindex.RequestOf(c, &e)
 }
 
 func TestRules(t *testing.T) {
-	for name, test := range map[string]func(runExchanges) (got, want pairing.Request){
-		"the cause comes before the order": func(r runExchanges) (got, want pairing.Request) {
+	for name, test := range map[string]func(runExchanges) (got, want traceindex.Request){
+		"the cause comes before the order": func(r runExchanges) (got, want traceindex.Request) {
 			r.request(c1, "/a")
 			second := r.request(c1, "/a")
 			return r.reply(c1, "/a", second.Arrived), second
 		},
-		"another client's request is no match": func(r runExchanges) (got, want pairing.Request) {
+		"another client's request is no match": func(r runExchanges) (got, want traceindex.Request) {
 			blocked := r.request(c1, "/a")
 			other := r.request(c2, "/a")
 			return r.reply(c1, "/a", other.Arrived), blocked
 		},
-		"another path is no match": func(r runExchanges) (got, want pairing.Request) {
+		"another path is no match": func(r runExchanges) (got, want traceindex.Request) {
 			other := r.request(c1, "/b")
 			own := r.request(c1, "/a")
 			return r.reply(c1, "/a", other.Arrived), own
 		},
-		"the oldest is answered first": func(r runExchanges) (got, want pairing.Request) {
+		"the oldest is answered first": func(r runExchanges) (got, want traceindex.Request) {
 			first := r.request(c1, "/a")
 			r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), first
 		},
-		"a request is answered once": func(r runExchanges) (got, want pairing.Request) {
+		"a request is answered once": func(r runExchanges) (got, want traceindex.Request) {
 			first := r.request(c1, "/a")
 			second := r.request(c1, "/a")
 			r.reply(c1, "/a", first.Arrived)
 			return r.reply(c1, "/a", first.Arrived), second
 		},
-		"a retry follows a hangup": func(r runExchanges) (got, want pairing.Request) {
+		"a retry follows a hangup": func(r runExchanges) (got, want traceindex.Request) {
 			r.request(c1, "/a")
 			r.deliver(c1, server, noCause, trace.Msg{Class: trace.Hangup})
 			retry := r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), retry
 		},
-		"a retry follows a reconnection": func(r runExchanges) (got, want pairing.Request) {
+		"a retry follows a reconnection": func(r runExchanges) (got, want traceindex.Request) {
 			r.request(c1, "/a")
 			r.deliver(c1, server, noCause, trace.Msg{Class: trace.Open})
 			retry := r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), retry
 		},
-		"a retry follows a crash of the server": func(r runExchanges) (got, want pairing.Request) {
+		"a retry follows a crash of the server": func(r runExchanges) (got, want traceindex.Request) {
 			r.request(c1, "/a")
 			r.Add(&trace.Event{Kind: trace.Fault, Fault: fault.Crash, Node: server, Peer: trace.NoNode, Cause: noCause})
 			retry := r.request(c1, "/a")
 			return r.reply(c1, "/a", noCause), retry
 		},
-		"a server answers before it learns of a hangup": func(r runExchanges) (got, want pairing.Request) {
+		"a server answers before it learns of a hangup": func(r runExchanges) (got, want traceindex.Request) {
 			request := r.request(c1, "/a")
 			r.Add(&trace.Event{Kind: trace.Send, Node: c1, Peer: server, Cause: noCause, Msg: trace.Msg{Class: trace.Hangup}})
 			return r.reply(c1, "/a", noCause), request
 		},
-		"a reply has no request": func(r runExchanges) (got, want pairing.Request) {
+		"a reply has no request": func(r runExchanges) (got, want traceindex.Request) {
 			r.request(c2, "/a")
 			return r.reply(c1, "/a", noCause), unpaired
 		},
-		"a request in flight has not arrived": func(r runExchanges) (got, want pairing.Request) {
+		"a request in flight has not arrived": func(r runExchanges) (got, want traceindex.Request) {
 			request := r.request(c1, "/a")
-			return r.requestOf(request.Sent), pairing.Request{Sent: request.Sent, Arrived: pairing.NoEvent}
+			return r.requestOf(request.Sent), traceindex.Request{Sent: request.Sent, Arrived: traceindex.NoEvent}
 		},
-		"a fault is no request": func(r runExchanges) (got, want pairing.Request) {
+		"a fault is no request": func(r runExchanges) (got, want traceindex.Request) {
 			return r.requestOf(r.Add(&trace.Event{Kind: trace.Fault, Node: c1, Peer: trace.NoNode, Cause: noCause})), unpaired
 		},
 	} {
@@ -129,14 +128,14 @@ func TestRules(t *testing.T) {
 func TestEveryReplyHasARequestOfItsOwn(t *testing.T) {
 	replies := 0
 	for _, name := range scenarios.Names() {
-		rec, err := scenarios.Record(t.Context(), runtest.LessonPlan(t, name), 0, nil, nil)
+		rec, err := scenarios.Record(t.Context(), fixture.LessonPlan(t, name), 0, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		replies += checkPairs(t, name, rec.Trace)
 	}
-	for _, name := range realtraces.RealTraceNames(t) {
-		replies += checkPairs(t, name+" on real servers", realtraces.OpenRealTrace(t, name).Trace)
+	for _, name := range fixture.RealTraceNames(t) {
+		replies += checkPairs(t, name+" on real servers", fixture.OpenRealTrace(t, name).Trace)
 	}
 	if replies == 0 {
 		t.Error("no reply was checked")
@@ -148,10 +147,10 @@ func checkPairs(t *testing.T, name string, tr *trace.Trace) int {
 	answered := map[int]bool{}
 	c := tr.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		if e.Kind != trace.Send || !pairing.IsReply(&e.Msg) {
+		if e.Kind != trace.Send || !traceindex.IsReply(&e.Msg) {
 			continue
 		}
-		request, isPaired := pairing.Sent(c, e)
+		request, isPaired := traceindex.Sent(c, e)
 		switch {
 		case !isPaired:
 			t.Errorf("%s: the reply in event %d has no request", name, e.N)

@@ -1,5 +1,4 @@
-// Package pertrace caches what an analysis has read from a trace, for as long as the trace is in use.
-package pertrace
+package traceindex
 
 import (
 	"runtime"

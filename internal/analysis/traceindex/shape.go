@@ -1,11 +1,11 @@
-package lockznode
+package traceindex
 
 import (
 	"slices"
 	"strings"
 	"unicode"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 

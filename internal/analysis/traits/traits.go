@@ -1,5 +1,5 @@
 // Package traits holds the part of each service's descriptor that views need. It depends only on the trace, so it also
-// describes saved runs and recordings of real clients, which may have no recipe. It is intended for Lockstep's own use.
+// describes saved runs and recordings of real clients, which may have no recipe.
 package traits
 
 import "lockstep/trace"

@@ -3,8 +3,8 @@ package view_test
 import (
 	"testing"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A client owns the lock for as long as a majority of the masters store its key.

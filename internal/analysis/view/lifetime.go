@@ -1,18 +1,19 @@
-// Package lifetime reads from a trace what kept each session and lease alive, and how it ended.
-//
-// A trace records only a session's deadline, which the server has rounded up to a tick. The moment from which the timeout runs
-// follows from the messages that the server received. Every countdown and lifeline takes it from here, so that they agree.
-package lifetime
+package view
 
 import (
 	"math"
 	"sort"
 	"time"
 
-	"lockstep/internal/analysis/pertrace"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
+
+// This file reads from a trace what kept each session and lease alive, and how it ended.
+//
+// A trace records only a session's deadline, which the server has rounded up to a tick. The moment from which the timeout runs
+// follows from the messages that the server received. Every countdown and lifeline takes it from here, so that they agree.
 
 // MaxLifeEvents limits the index to the start of a long run, so that no key has to wait for a pass over all of it.
 const MaxLifeEvents = 100_000
@@ -123,7 +124,7 @@ type Lifetimes struct {
 	sessions map[int64]*Life
 }
 
-var indexes pertrace.Cache[*Lifetimes]
+var indexes traceindex.Cache[*Lifetimes]
 
 // LifetimesOf returns the index of a trace, which must keep its events.
 func LifetimesOf(t *trace.Trace) *Lifetimes {

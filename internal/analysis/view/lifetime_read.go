@@ -1,13 +1,12 @@
-package lifetime
+package view
 
 import (
 	"slices"
 	"time"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // A slot holds one life at a time: a client's session, or its lease on one key.
@@ -33,7 +32,7 @@ func read(t *trace.Trace, events int) *Lifetimes {
 		latest:    map[slot]*Life{},
 		open:      map[trace.Node][]*Life{},
 	}
-	r.servers = len(view.ServersAt(r.cursor).Nodes)
+	r.servers = len(ServersAt(r.cursor).Nodes)
 	for range events {
 		e, _ := r.cursor.Next()
 		r.readEvent(e)

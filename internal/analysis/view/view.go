@@ -17,8 +17,6 @@
 //     children, waits for every claim that blocks it. A cycle of such waits is a deadlock.
 //
 // Recorded clients do not report what they believe. They are described by their claims and watches.
-//
-// The package is intended for Lockstep's own use.
 package view
 
 import (
@@ -28,8 +26,8 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/hindsight"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 
@@ -69,7 +67,7 @@ type View struct {
 	lockFilter string // the lock that the view is restricted to, or "" for all locks
 
 	watchers     map[watch][]trace.Node // computed lazily by Watchers
-	knownMarkers *lockznode.Markers     // computed lazily by markers
+	knownMarkers *traceindex.Markers    // computed lazily by markers
 }
 
 // At returns a view of the cursor's position. On real servers, it has all effects of a write as soon as the trace has the first.

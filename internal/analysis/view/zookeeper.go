@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 
@@ -33,7 +33,7 @@ func (v *View) znodeClaims() []Claim {
 }
 
 // znodeClaim returns the claim that a znode represents, if a process created it for a lock; see
-// [lockznode.Markers.CanBeClaim]. An ephemeral znode's claim ends with its session. Other claims never expire.
+// [traceindex.Markers.CanBeClaim]. An ephemeral znode's claim ends with its session. Other claims never expire.
 func (v *View) znodeClaim(path string) (Claim, bool) {
 	z := v.znode(path)
 	if !v.markers().CanBeClaim(path, z) {
@@ -50,9 +50,9 @@ func (v *View) znodeClaim(path string) (Claim, bool) {
 	return c, true
 }
 
-func (v *View) markers() lockznode.Markers {
+func (v *View) markers() traceindex.Markers {
 	if v.knownMarkers == nil {
-		markers := lockznode.MarkersOf(v.trace)
+		markers := traceindex.MarkersOf(v.trace)
 		v.knownMarkers = &markers
 	}
 	return *v.knownMarkers
@@ -79,7 +79,7 @@ func (v *View) keepsStateInData(lock string) bool {
 		return false
 	}
 	for at, z := range v.state.Znodes {
-		if lockznode.IsSharedData(at.Path, z) && v.trace.EnclosingLock(at.Path) == lock {
+		if traceindex.IsSharedData(at.Path, z) && v.trace.EnclosingLock(at.Path) == lock {
 			return true
 		}
 	}

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/zk"
 )
 

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/backend/agreement"
 	"lockstep/internal/repotest/tracelaws/realruns"
 	"lockstep/scenarios"
-	"lockstep/scenarios/agreement"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )

@@ -1,6 +1,4 @@
-// Package verify runs many scenarios on both the simulator and real servers and compares the results. It is intended
-// for Lockstep's own use.
-package verify
+package agreement
 
 import (
 	"context"
@@ -12,11 +10,12 @@ import (
 
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
-	"lockstep/internal/realio/zkclient"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/scenarios"
-	"lockstep/scenarios/agreement"
 )
+
+// This file runs many scenarios on both the simulator and real servers and compares the results.
 
 // CaseResult is the outcome of comparing one scenario.
 type CaseResult struct {
@@ -30,13 +29,13 @@ type CaseResult struct {
 	// Inconclusive is set, and Report is nil, if the machine was too busy to tell whether the runs agree.
 	Inconclusive string `json:"inconclusive,omitempty"`
 	// Stalls holds the details of Inconclusive.
-	Stalls *agreement.InconclusiveError `json:"-"`
+	Stalls *InconclusiveError `json:"-"`
 
 	// Versions lists the versions that the servers reported, such as "ZooKeeper 3.8.0".
 	Versions []string `json:"server_versions,omitempty"`
 	// Verdict is set for an ordered run that the servers followed. Its Report has no rows.
 	Verdict *realverdict.Verdict `json:"verdict,omitempty"`
-	*agreement.Report
+	*Report
 }
 
 func newResult(p *scenarios.Plan) *CaseResult {
@@ -53,7 +52,7 @@ type Case struct {
 
 // FailsAlike reports whether the runs break a rule, such as an expectation, but in the same way.
 func (r *CaseResult) FailsAlike() bool {
-	differs := func(row agreement.Row) bool { return !row.OK && row.Sim != row.Real }
+	differs := func(row Row) bool { return !row.OK && row.Sim != row.Real }
 	return r.Report != nil && !r.OK() && !slices.ContainsFunc(r.Rows, differs)
 }
 
@@ -89,7 +88,7 @@ func compareTimed(ctx context.Context, t *backend.Target, cases []Case, results 
 	}
 	var mu sync.Mutex
 	var servers sync.RWMutex
-	versions := map[lock.Service][]string{}
+	versions := map[recipe.Service][]string{}
 	for _, batch := range t.Batches(plans) {
 		group, batchCtx := errgroup.WithContext(ctx)
 		group.SetLimit(parallelRuns)
@@ -147,7 +146,7 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 		r.Skipped = err.Error()
 		return r, nil
 	}
-	r.Report, err = agreement.Run(ctx, p, seed, func(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
+	r.Report, err = Run(ctx, p, seed, func(ctx context.Context, s scenarios.Setup) (scenarios.Backend, error) {
 		return t.Open(ctx, p, s)
 	})
 	if err != nil {
@@ -163,7 +162,7 @@ func comparePlan(ctx context.Context, t *backend.Target, p *scenarios.Plan, seed
 // withError records why a run was skipped, failed or was inconclusive. It returns err instead if no later run can succeed either.
 func (r *CaseResult) withError(ctx context.Context, err error) (*CaseResult, error) {
 	switch {
-	case errors.As(err, new(*agreement.UnsupportedError)):
+	case errors.As(err, new(*UnsupportedError)):
 		r.Skipped = err.Error()
 	case backend.IsLimit(err):
 		r.Skipped, r.Limit = err.Error(), err

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/service"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // A message is a request, reply or notification in a client's transcript.

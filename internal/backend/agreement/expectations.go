@@ -3,7 +3,7 @@ package agreement
 import (
 	"fmt"
 
-	"lockstep/internal/annotation/stepmark"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 )
 
@@ -76,7 +76,7 @@ func mergedKeys(sim, real *scenarios.Result) []expectationKey {
 
 // isWait reports whether the key belongs to an "until" step. A run has a result for such a step only if the wait
 // failed.
-func (k expectationKey) isWait() bool { return stepmark.Until.Marks(k.text) }
+func (k expectationKey) isWait() bool { return label.Until.Marks(k.text) }
 
 // describeOutcome describes the outcome of the expectation, given all outcomes of a run.
 func (k expectationKey) describeOutcome(results map[expectationKey]scenarios.ExpectationResult) string {

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/verify"
+	"lockstep/internal/backend/agreement"
 	"lockstep/internal/repotest/serverversion"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -106,7 +106,7 @@ func TestMessageCountsMatchRealServers(t *testing.T) {
 func TestNewSessionsMatchRealServers(t *testing.T) {
 	requireKnownZooKeeper(t)
 	t.Parallel()
-	files, err := filepath.Glob("../testdata/new-session/*.yaml")
+	files, err := filepath.Glob("../../../scenarios/testdata/new-session/*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("found %d scenarios: %v", len(files), err)
 	}
@@ -128,13 +128,13 @@ func TestNewSessionsMatchRealServers(t *testing.T) {
 // checkAllAgree requires every plan to agree. An inconclusive comparison proves nothing, so it is repeated until the
 // machine is quiet enough for a verdict.
 func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
-	var pending []verify.Case
+	var pending []agreement.Case
 	for _, p := range plans {
-		pending = append(pending, verify.Case{Plan: p, Seed: 1})
+		pending = append(pending, agreement.Case{Plan: p, Seed: 1})
 	}
 	target, agreed := newTarget(t, on), 0
 	compare := func() bool {
-		results, err := verify.VerifyAll(t.Context(), target, pending, func(r *verify.CaseResult) {
+		results, err := agreement.VerifyAll(t.Context(), target, pending, func(r *agreement.CaseResult) {
 			switch {
 			case r.Agrees:
 				agreed++
@@ -150,7 +150,7 @@ func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var inconclusive []verify.Case
+		var inconclusive []agreement.Case
 		for i, r := range results {
 			if r.Inconclusive != "" {
 				inconclusive = append(inconclusive, pending[i])
@@ -160,7 +160,7 @@ func checkAllAgree(t *testing.T, on string, plans []*scenarios.Plan) {
 		return len(pending) == 0
 	}
 	if !compare() { // the first round may take longer than the wait allows
-		waittest.Eventually(t, "a verdict on the inconclusive lessons", compare)
+		tier.Eventually(t, "a verdict on the inconclusive lessons", compare)
 	}
 	t.Logf("%d of %d agree", agreed, len(plans))
 }

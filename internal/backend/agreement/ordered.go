@@ -1,4 +1,4 @@
-package verify
+package agreement
 
 import (
 	"context"
@@ -9,7 +9,6 @@ import (
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
 	"lockstep/scenarios"
-	"lockstep/scenarios/agreement"
 )
 
 // compareOrdered makes the target follow an ordered run. Like comparePlan, it returns an error only if ctx has ended or
@@ -27,7 +26,7 @@ func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios
 	r.Verdict = followed.Result.Verdict
 	r.Agrees = r.Verdict.Agrees()
 	r.Versions = []string{r.Verdict.Server}
-	r.Report = &agreement.Report{Plan: simulated.Plan, Rows: []agreement.Row{}, Attempt: 1}
+	r.Report = &Report{Plan: simulated.Plan, Rows: []Row{}, Attempt: 1}
 	if !r.Agrees {
 		r.First = describe(r.Verdict.Difference)
 	}

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/backend/agreement"
 	"lockstep/scenarios"
-	"lockstep/scenarios/agreement"
 )
 
 // simulateBusy runs a plan with a delay on every message, as a busy machine would.

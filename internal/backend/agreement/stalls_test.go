@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis"
+	"lockstep/internal/backend/agreement"
 	"lockstep/internal/realio/live"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/redis/fakeredis"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk"
 	"lockstep/scenarios"
-	"lockstep/scenarios/agreement"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/fakeredis"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/realzk"
 	"lockstep/trace"
 	"lockstep/trace/fault"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/serverversion"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 )
 

@@ -1,9 +1,9 @@
-// Package follow makes a real ZooKeeper follow a simulated run. It is intended for Lockstep's own use.
+// Package follow makes a real ZooKeeper follow a simulated run.
 //
 // A counterexample or a branch fixes its order of events, which real time cannot keep. Package internal/backend/ordered decides
 // which runs need this package, and which are refused.
 //
-// The run is simulated a second time, with a [Run] as the mirror of its servers; see package internal/protocol/mirror. Each simulated session
+// The run is simulated a second time, with a [Run] as the mirror of its servers; see package fakezk. Each simulated session
 // has a real one, which sends a request at the moment at which the simulated server executes it, and waits for the reply. Nothing
 // is concurrent and no real timer matters, so the load of the machine cannot change a verdict.
 //

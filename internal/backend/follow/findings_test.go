@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 )
 

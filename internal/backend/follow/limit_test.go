@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 

@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A frame is a reply or a watch event on its way from the server.

@@ -1,9 +1,6 @@
 package follow
 
-import (
-	"lockstep/internal/analysis/tracecopy"
-	"lockstep/trace"
-)
+import "lockstep/trace"
 
 // realTrace returns the first events of a mirrored run, with real session IDs and zxids in place of those that the simulated
 // servers recorded.
@@ -53,6 +50,6 @@ func (r *Run) applyChange(t *trace.Trace, change trace.Change) {
 	case *trace.SessionChange:
 		t.SetSession(r.realSession(c.ID), c.New)
 	default:
-		tracecopy.ApplyChange(t, change)
+		trace.ApplyChange(t, change)
 	}
 }

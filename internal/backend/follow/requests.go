@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/protocol/mirror"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 
@@ -45,8 +45,8 @@ func (r *Run) do(s *session, req zk.Request) realReply {
 // isTransaction reports whether a request takes a zxid, as even a write that fails does.
 func isTransaction(req zk.Request) bool { return !zkcore.Local(req) && req.Op() != zk.OpSync }
 
-// Execute implements [mirror.MirrorServer].
-func (r *Run) Execute(c mirror.MirrorConn, xid int32, req zk.Request, zxid int64) {
+// Execute implements [fakezk.MirrorServer].
+func (r *Run) Execute(c fakezk.MirrorConn, xid int32, req zk.Request, zxid int64) {
 	s := r.sessions[c.Session]
 	hasEffect := isTransaction(req) || r.current(c) != nil // a write that has reached the leader outlives its connection
 	if r.isOver() || s.ended || !hasEffect {
@@ -78,8 +78,8 @@ func (r *Run) Execute(c mirror.MirrorConn, xid int32, req zk.Request, zxid int64
 	}
 }
 
-// Reply implements [mirror.MirrorServer].
-func (r *Run) Reply(c mirror.MirrorConn, hdr zk.Header, body zk.Reply) zk.Reply {
+// Reply implements [fakezk.MirrorServer].
+func (r *Run) Reply(c fakezk.MirrorConn, hdr zk.Header, body zk.Reply) zk.Reply {
 	s := r.current(c)
 	if s == nil {
 		return body

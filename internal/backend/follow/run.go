@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"time"
 
+	"lockstep/fakezk"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/ordered"
-	"lockstep/internal/protocol/mirror"
-	"lockstep/internal/protocol/zkchroot"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkchroot"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk"
 	"lockstep/scenarios"
 	"lockstep/sim"
@@ -137,7 +137,7 @@ func (r *Run) askVersion() string {
 func (r *Run) Attach(w *sim.World) {
 	r.world = w
 	for n := range w.Trace().Nodes {
-		if server, ok := w.Node(trace.Node(n)).(interface{ SetMirror(mirror.MirrorServer) }); ok {
+		if server, ok := w.Node(trace.Node(n)).(interface{ SetMirror(fakezk.MirrorServer) }); ok {
 			server.SetMirror(r)
 		}
 	}

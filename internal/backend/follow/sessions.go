@@ -7,9 +7,9 @@ import (
 	"math"
 	"sync"
 
+	"lockstep/fakezk"
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/protocol/mirror"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
 
@@ -88,7 +88,7 @@ func (r *Run) resume(s *session) error {
 
 // current returns the session of a connection. It returns nil if the run is over, or if the client has moved to a newer
 // connection, and so ignores what a server sends on this one.
-func (r *Run) current(c mirror.MirrorConn) *session {
+func (r *Run) current(c fakezk.MirrorConn) *session {
 	if s := r.sessions[c.Session]; !r.isOver() && s.isConnected && s.number == c.Number {
 		return s
 	}
@@ -104,7 +104,7 @@ func (r *Run) clientOf(session int64) string {
 	return t.Name(t.Head().Sessions[session].Client)
 }
 
-// Open implements [mirror.MirrorServer].
+// Open implements [fakezk.MirrorServer].
 func (r *Run) Open(id, zxid int64) {
 	if r.isOver() {
 		return
@@ -118,7 +118,7 @@ func (r *Run) Open(id, zxid int64) {
 	}
 }
 
-// Expire implements [mirror.MirrorServer]. A server expires a session with the same transaction that closes one.
+// Expire implements [fakezk.MirrorServer]. A server expires a session with the same transaction that closes one.
 func (r *Run) Expire(id, zxid int64) {
 	s := r.sessions[id]
 	if r.isOver() || s.ended {
@@ -138,8 +138,8 @@ const (
 	sessionExpired = "session expired"
 )
 
-// Connect implements [mirror.MirrorServer].
-func (r *Run) Connect(c mirror.MirrorConn, applied func() int64) (realID int64) {
+// Connect implements [fakezk.MirrorServer].
+func (r *Run) Connect(c fakezk.MirrorConn, applied func() int64) (realID int64) {
 	s := r.sessions[c.Session]
 	if r.isOver() {
 		return 0
@@ -163,7 +163,7 @@ func (r *Run) Connect(c mirror.MirrorConn, applied func() int64) (realID int64) 
 	return s.conn.ID
 }
 
-// Reject implements [mirror.MirrorServer].
+// Reject implements [fakezk.MirrorServer].
 func (r *Run) Reject(id int64) {
 	s := r.sessions[id]
 	if r.isOver() || s == nil {
@@ -182,8 +182,8 @@ func (r *Run) Reject(id int64) {
 	}
 }
 
-// Disconnect implements [mirror.MirrorServer].
-func (r *Run) Disconnect(c mirror.MirrorConn) {
+// Disconnect implements [fakezk.MirrorServer].
+func (r *Run) Disconnect(c fakezk.MirrorConn) {
 	if s := r.current(c); s != nil {
 		r.awaitEvents(s)
 		r.rejectExtraEvent(c.Session)
@@ -191,8 +191,8 @@ func (r *Run) Disconnect(c mirror.MirrorConn) {
 	}
 }
 
-// Notify implements [mirror.MirrorServer].
-func (r *Run) Notify(c mirror.MirrorConn, simulated zk.Event) {
+// Notify implements [fakezk.MirrorServer].
+func (r *Run) Notify(c fakezk.MirrorConn, simulated zk.Event) {
 	s := r.current(c)
 	if s == nil {
 		return

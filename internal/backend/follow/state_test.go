@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/zk"

@@ -1,6 +1,6 @@
 // Package timed repeats a simulated what-if on the real clock, and compares the outcomes. It takes over where one real ZooKeeper
 // cannot follow the simulator request by request: for Redis, and for faults in an ensemble. It drives any backend, and uses no
-// network itself. It is intended for Lockstep's own use.
+// network itself.
 //
 // # How a replay is timed
 //
@@ -19,11 +19,10 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/fakeredis"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/i18n"
-	"lockstep/internal/realio/realfault"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -50,7 +49,7 @@ func takesOver(rec *scenarios.Recording, obstacle error) bool {
 }
 
 func usesRedis(p *scenarios.Plan) bool {
-	return p.Recipe.On == lock.Redis || p.Recipe.On == lock.RedisMasters
+	return p.Recipe.On == recipe.Redis || p.Recipe.On == recipe.RedisMasters
 }
 
 // choosesOrder reports whether events happen in another order than the clock gives them, as in a counterexample.
@@ -103,11 +102,11 @@ func isSupported(rec *scenarios.Recording, e *trace.Event) bool {
 	case isAccount(e.Node), isAccount(e.Peer):
 		return false
 	case ordered.IsServerFault(rec.Trace, e):
-		return realfault.RealServerOps.Supports(e.Fault)
+		return fault.RealServerOps.Supports(e.Fault)
 	case usesRedis(rec.Plan):
-		return realfault.RealRedisClientOps.Supports(e.Fault)
+		return fault.RealRedisClientOps.Supports(e.Fault)
 	}
-	return realfault.RealZooKeeperClientOps.Supports(e.Fault)
+	return fault.RealZooKeeperClientOps.Supports(e.Fault)
 }
 
 // needsPowerFailure reports whether a fault restarts a Redis server that would have lost its last second of writes.

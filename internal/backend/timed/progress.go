@@ -1,8 +1,8 @@
 package timed
 
 import (
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A progress counts what has happened in a run. The counts never decrease, so they show which of two runs is behind.

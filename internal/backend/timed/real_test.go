@@ -9,7 +9,7 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tracelaws/realruns"
 )
 

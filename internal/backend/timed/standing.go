@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // standingAt returns how the clients stand in the state after a number of events.

@@ -1,5 +1,4 @@
-// Package client turns a lock client into a finite automaton for the exhaustive search. It is intended for Lockstep's
-// own use.
+// Package client turns a lock client into a finite automaton for the exhaustive search.
 //
 // A state consists of the client's call stacks, live variables, job position and connection. To compute a transition,
 // the client is rerun from its start with the inputs that first led to the state. Transitions are memoized.
@@ -10,10 +9,10 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -80,9 +79,9 @@ type State struct {
 	At        trace.Spot // position of the main task
 	Holds     []Hold
 	Calls     []Call
-	Access    *resource.Access // request in flight to the account, or nil
-	Timers    []Timer          // pending timers, oldest first
-	Variables []lock.Variable
+	Access    *account.Access // request in flight to the account, or nil
+	Timers    []Timer         // pending timers, oldest first
+	Variables []recipe.Variable
 	Depth     int // number of inputs on the path that first reached the state
 
 	Busy           bool // the client is in a call that must return; see Tracker.Busy
@@ -126,7 +125,7 @@ type Config struct {
 	Name            string
 	Program         func(scenarios.Process) // runs the client's job, which must use an instrumented recipe
 	Service         *service.Descriptor
-	Connect         func(Factory) lock.Place
+	Connect         func(Factory) recipe.Place
 	DelayedDelivery bool // messages from the server arrive in separate transitions
 	IgnoresDelays   bool // the states omit a variable that affects the length of a pause
 	NewSession      bool // after an expiry, a client continues in a new session

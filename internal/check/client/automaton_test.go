@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/check/internal/store"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -35,19 +35,19 @@ func notification(event zk.EventType, path string) Input {
 // whileWaiting returns the inputs that make the client wait for its watch, followed by more.
 func whileWaiting(more ...Input) []Input { return append([]Input{start, refused, succeeded}, more...) }
 
-// newHerdClient returns the automaton of a client that acquires, holds and releases. See [runtest.Lock] for the edits.
+// newHerdClient returns the automaton of a client that acquires, holds and releases. See [fixture.Lock] for the edits.
 func newHerdClient(t *testing.T, edits ...string) *Automaton {
 	t.Helper()
-	plan := runtest.Plan(t, runtest.Lock(t, "herd", edits...), "processes: {c1: [acquire, hold, release]}", "script: [start: c1]")
-	recipe, err := plan.Recipe.Instrumented(lock.Abstraction{})
+	plan := fixture.Plan(t, fixture.Lock(t, "herd", edits...), "processes: {c1: [acquire, hold, release]}", "script: [start: c1]")
+	lockRecipe, err := plan.Recipe.Instrumented(recipe.Abstraction{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan.Recipe = recipe
+	plan.Recipe = lockRecipe
 	a := New(Config{
 		Name:         "c1",
 		Program:      plan.Setup(0, false).Program,
-		Service:      service.Of(lock.ZooKeeper),
+		Service:      service.Of(recipe.ZooKeeper),
 		Connect:      Factory.ZooKeeper,
 		OnUnmodelled: func(operation string, _ trace.Spot) { t.Errorf("%s is not modelled", operation) },
 	})

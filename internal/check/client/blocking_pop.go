@@ -3,8 +3,8 @@ package client
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
-	"lockstep/internal/protocol/rediscmd"
+	"lockstep/internal/check/store"
+	"lockstep/internal/redis"
 )
 
 // blockedPop is a blocking pop that the server has executed but will reply to later.
@@ -38,7 +38,7 @@ func (p *process) deliver(in Input) {
 func (p *process) enterBlockingPop(c *call) {
 	p.pop = &blockedPop{}
 	p.connected = true
-	if limit, _ := rediscmd.BlockTime(c.request.Command); limit > 0 {
+	if limit, _ := redis.BlockTime(c.request.Command); limit > 0 {
 		p.pop.timeout = p.newTimer(serverTimer, limit)
 	}
 	p.proc.Waiting = p.proc.CanWait()
@@ -53,5 +53,5 @@ func (p *process) abortBlockingPop() {
 }
 
 func (p *process) inBlockingPop() bool {
-	return slices.ContainsFunc(p.calls, func(c *call) bool { return rediscmd.IsBlockingPop(c.request.Command[0]) })
+	return slices.ContainsFunc(p.calls, func(c *call) bool { return redis.IsBlockingPop(c.request.Command[0]) })
 }

@@ -3,7 +3,7 @@ package client
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/trace"
 	"lockstep/zk"
 )

@@ -3,8 +3,8 @@ package client
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
-	"lockstep/database"
+	"lockstep/internal/check/store"
+	"lockstep/internal/database"
 	"lockstep/zk"
 )
 

@@ -6,10 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis"
+	"lockstep/internal/service/account"
+	"lockstep/internal/service/simenv"
 	"lockstep/lock"
-	"lockstep/lock/resource"
-	"lockstep/lock/simenv"
-	"lockstep/redis"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -97,7 +98,7 @@ func (p *process) cancelTimer(timer *source) {
 	p.timers = slices.DeleteFunc(p.timers, func(s *source) bool { return s == timer })
 }
 
-// env implements scenarios.Process and lock.Probe.
+// env implements scenarios.Process and recipe.Probe.
 type env struct{ *process }
 
 func (e env) Wait(sources ...zk.Source) zk.Source {
@@ -185,38 +186,38 @@ func (e env) Phase(phase trace.ProcPhase, part trace.Hold, _ string) {
 //
 // Tests: TestFencingPreventsLostUpdates.
 
-func (e env) Use(a resource.Access) (int64, error) {
+func (e env) Use(a account.Access) (int64, error) {
 	a.Sum = 0 // the balance does not affect what clients do
 	e.access = &a
 	e.block()
 	e.appendJournal("account", e.accessRefused)
-	return 0, resource.Verdict{Refused: e.accessRefused}.Err()
+	return 0, account.Verdict{Refused: e.accessRefused}.Err()
 }
 
-func (e env) Place() lock.Place { return e.Connect(Factory{e.process}) }
+func (e env) Place() recipe.Place { return e.Connect(Factory{e.process}) }
 
 // Factory creates a process's client for each service.
 type Factory struct{ process *process }
 
-func (f Factory) ZooKeeper() lock.Place { return lock.Place{ZK: zkClient{process: f.process}} }
+func (f Factory) ZooKeeper() recipe.Place { return recipe.Place{ZK: zkClient{process: f.process}} }
 
-func (f Factory) Database() lock.Place { return lock.Place{Database: sqlClient(f)} }
+func (f Factory) Database() recipe.Place { return recipe.Place{Database: sqlClient(f)} }
 
-func (f Factory) Redis() lock.Place {
+func (f Factory) Redis() recipe.Place {
 	c := &redisClient{process: f.process}
 	c.Commands = redis.Commands{Doer: c}
-	return lock.Place{Redis: []redis.Client{c}}
+	return recipe.Place{Redis: []redis.Client{c}}
 }
 
-func (e env) Enter(l *lock.Lock, _ string) {
+func (e env) Enter(l *recipe.Lock, _ string) {
 	if !slices.Contains(e.locks, l) {
 		e.locks = append(e.locks, l)
 	}
 }
 
-func (e env) Leave(_ *lock.Lock, r lock.Return) {
+func (e env) Leave(_ *recipe.Lock, r recipe.Return) {
 	e.appendJournal(r.Function, r.Result, r.Err != nil && r.Function != "give_up", r.TimedOut)
 }
 
-func (env) Waiting()               {}
-func (env) TaskFailed(lock.Return) {}
+func (env) Waiting()                 {}
+func (env) TaskFailed(recipe.Return) {}

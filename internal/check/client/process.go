@@ -6,9 +6,9 @@ import (
 	"iter"
 	"slices"
 
-	"lockstep/check/internal/store"
-	"lockstep/lock"
-	"lockstep/lock/resource"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
+	"lockstep/internal/service/account"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -19,7 +19,7 @@ type process struct {
 	connection
 	tracker Tracker
 	proc    trace.Proc
-	locks   []*lock.Lock
+	locks   []*recipe.Lock
 
 	tasks         []*task // unfinished tasks, oldest first
 	ready         []*task
@@ -28,7 +28,7 @@ type process struct {
 	marks         []*source // deadlines, indexed by lock.Mark
 	jobTimer      *source   // the job's latest timer, such as the timeout of an acquire, or nil if it has none in this phase
 	orders        source
-	access        *resource.Access
+	access        *account.Access
 	accessRefused bool // the account refused the latest request
 
 	// journal lists everything that the job has observed so far. It identifies the client's position in the job, and it

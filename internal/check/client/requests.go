@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
 	"lockstep/zk"
 )
 

@@ -3,9 +3,8 @@ package client
 import (
 	"slices"
 
-	"lockstep/check/internal/store"
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/check/store"
+	"lockstep/internal/redis"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -124,7 +123,7 @@ func (c *redisClient) Do(args ...string) (redis.Reply, error) {
 
 func (c *redisClient) send(args ...string) (redis.Reply, error) {
 	if c.process.inBlockingPop() {
-		return redis.Reply{}, rediscmd.ErrBlocked
+		return redis.Reply{}, redis.ErrBlocked
 	}
 	if m := c.process.call(store.Request{Command: args}, nil); m != nil {
 		return m.Redis, nil

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/check/internal/store"
+	"lockstep/internal/check/store"
+	"lockstep/internal/recipe"
 	"lockstep/lock"
 	"lockstep/zk"
 )
@@ -20,12 +21,12 @@ const longPause = 5 * time.Second
 // Reduction: dead variables.
 //
 // Invariant: a state's key holds everything that can affect the client's future: its position in the job, its call
-// stacks and operands, its pending requests and timers, and the values that it may still read. [lock.Snapshot] omits a
+// stacks and operands, its pending requests and timers, and the values that it may still read. [recipe.Snapshot] omits a
 // variable that is dead or feeds only messages, and caps a counter above the greatest constant that it is compared
 // with. Watches and deadlines that no such value refers to are dropped.
 //
 // Soundness: clients with equal keys respond alike to every input, so the first one can stand for all. The analyses in
-// lock/internal/instrument keep a value unless they prove it irrelevant. A value that cannot be encoded makes the check
+// internal/recipe/instrument keep a value unless they prove it irrelevant. A value that cannot be encoded makes the check
 // inconclusive.
 //
 // Tests: TestSearchWithoutRandomRuns, TestSearchSeesContainersThatDecide, TestStealAfterRetriesIsDetected.
@@ -105,7 +106,7 @@ func (p *process) snapshot() *State {
 		p.OnUnmodelled(e.Opaque, p.current.pos)
 	}
 	s.Key = string(e.Key)
-	s.Variables = append(e.Variables, lock.Variable{Name: "background()", Value: fmt.Sprint(len(p.tasks))})
+	s.Variables = append(e.Variables, recipe.Variable{Name: "background()", Value: fmt.Sprint(len(p.tasks))})
 	return s
 }
 
@@ -177,7 +178,7 @@ func (p *process) encodeConnection(s *State, e *encoder) {
 
 // encoder builds the key of a state. It numbers sources in order of first appearance.
 type encoder struct {
-	lock.Snapshot
+	recipe.Snapshot
 	sources       []*source
 	ignoresDelays bool // see [Config.IgnoresDelays]
 }

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/recipelog"
 	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -15,7 +16,7 @@ import (
 // Hold is one successful acquire that has not been released.
 type Hold struct {
 	trace.Hold
-	Resources []string // named resources that the hold covers; see lock.Lock.Resources
+	Resources []string // named resources that the hold covers; see recipe.Lock.Resources
 }
 
 // EventKind is a kind of [Event].
@@ -46,7 +47,7 @@ type Event struct {
 	Kind      EventKind
 	Holds     []Hold // the client's holds after the event
 	Requested trace.Hold
-	Failure   lock.Return
+	Failure   recipe.Return
 	Time      TimeUse // set only for CallTimedOut
 }
 
@@ -61,14 +62,14 @@ type Tracker struct {
 	Time     TimeUse // of the entry point that is running
 	// Failure is the result of the latest recipe call. Calls of "give_up" and successful calls of "share" leave it
 	// unchanged. If the job fails while Failure.Err is nil, Failure holds the job's error instead.
-	Failure lock.Return
+	Failure recipe.Return
 
 	phase       trace.ProcPhase
-	lock        *lock.Lock // lock whose entry point was called most recently
-	hasJobTimer bool       // the job has started a timer since the latest recipe call began
+	lock        *recipe.Lock // lock whose entry point was called most recently
+	hasJobTimer bool         // the job has started a timer since the latest recipe call began
 }
 
-var _ lock.Probe = (*Tracker)(nil)
+var _ recipe.Probe = (*Tracker)(nil)
 
 // Busy reports whether the client is in a call that must eventually return.
 func (t *Tracker) Busy() bool {
@@ -78,18 +79,18 @@ func (t *Tracker) Busy() bool {
 
 func (t *Tracker) report(kind EventKind) { t.Report(Event{Kind: kind, Holds: t.Holds}) }
 
-// Enter implements lock.Probe.
-func (t *Tracker) Enter(l *lock.Lock, function string) {
+// Enter implements recipe.Probe.
+func (t *Tracker) Enter(l *recipe.Lock, function string) {
 	t.lock = l
 	t.Function = function
 	t.hasJobTimer = false
-	if p, ok := t.Process.(lock.Probe); ok {
+	if p, ok := t.Process.(recipe.Probe); ok {
 		p.Enter(l, function)
 	}
 }
 
-// Leave implements lock.Probe.
-func (t *Tracker) Leave(l *lock.Lock, r lock.Return) {
+// Leave implements recipe.Probe.
+func (t *Tracker) Leave(l *recipe.Lock, r recipe.Return) {
 	t.Function = ""
 	isSuccessfulShare := r.Function == "share" && r.Err == nil
 	if r.Function != "give_up" && !isSuccessfulShare {
@@ -105,15 +106,15 @@ func (t *Tracker) Leave(l *lock.Lock, r lock.Return) {
 	if r.Function == "acquire" && r.Err != nil {
 		t.Report(Event{Kind: AcquireAbandoned, Holds: t.Holds, Failure: r})
 	}
-	if p, ok := t.Process.(lock.Probe); ok {
+	if p, ok := t.Process.(recipe.Probe); ok {
 		p.Leave(l, r)
 	}
 }
 
-// TaskFailed implements lock.Probe. It reports a Failed event unless the task ended with the client's ZooKeeper session
+// TaskFailed implements recipe.Probe. It reports a Failed event unless the task ended with the client's ZooKeeper session
 // or connection, as every task does when the job ends.
-func (t *Tracker) TaskFailed(r lock.Return) {
-	ended := []error{lock.ErrSessionLost, zk.ErrSessionClosing, zk.ErrSessionExpired, zk.ErrConnectionLoss}
+func (t *Tracker) TaskFailed(r recipe.Return) {
+	ended := []error{recipe.ErrSessionLost, zk.ErrSessionClosing, zk.ErrSessionExpired, zk.ErrConnectionLoss}
 	if !slices.ContainsFunc(ended, func(err error) bool { return errors.Is(r.Err, err) }) {
 		t.Report(Event{Kind: Failed, Holds: t.Holds, Failure: r})
 	}
@@ -146,7 +147,7 @@ func (t *Tracker) TimePassed(kind recipelog.Kind) {
 	}
 }
 
-// Waiting implements lock.Probe.
+// Waiting implements recipe.Probe.
 func (t *Tracker) Waiting() {
 	if t.Function == "acquire" {
 		t.report(AcquireBlocked)
@@ -170,7 +171,7 @@ func (t *Tracker) Phase(phase trace.ProcPhase, part trace.Hold, reason string) {
 		t.report(ReleaseStarted)
 	case trace.Failed:
 		if t.Failure.Err == nil {
-			t.Failure = lock.Return{Err: errors.New(reason), TimedOut: t.hasJobTimer}
+			t.Failure = recipe.Return{Err: errors.New(reason), TimedOut: t.hasJobTimer}
 		}
 		if !t.Failure.TimedOut {
 			t.Report(Event{Kind: Failed, Failure: t.Failure})

@@ -3,12 +3,12 @@ package client
 import (
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
-// WallClock implements lock.WallClock.
+// WallClock implements recipe.WallClock.
 func (t *Tracker) WallClock() time.Time {
-	if c, ok := t.Process.(lock.WallClock); ok {
+	if c, ok := t.Process.(recipe.WallClock); ok {
 		return c.WallClock()
 	}
 	return t.Now()

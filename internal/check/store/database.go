@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/database"
+	"lockstep/internal/database"
 )
 
 // sqlServer is the model of a database server. Each Serve operation runs one step of a statement, and the request stays

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/lock/simenv"
+	"lockstep/internal/service/simenv"
 )
 
 // Kind specifies how a record can disappear without a client requesting its removal.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/fakeredis/rdcore"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/rdcore"
 )
 
 // timeDependence specifies how a Redis command depends on time.

@@ -1,4 +1,4 @@
-// Package store models a lock service for the exhaustive search. It is intended for Lockstep's own use.
+// Package store models a lock service for the exhaustive search.
 //
 // Requests run on the same server cores as in the simulator, but the clock advances only through explicit transitions.
 // States are interned and transitions are memoized, so each distinct request runs once in each distinct state.
@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/database"
-	"lockstep/lock/simenv"
-	"lockstep/redis"
+	"lockstep/internal/database"
+	"lockstep/internal/redis"
+	"lockstep/internal/service/simenv"
 	"lockstep/zk"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/lock/simenv"
+	"lockstep/internal/service/simenv"
 	"lockstep/zk"
 )
 

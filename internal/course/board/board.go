@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 var messages = i18n.Area("challenge")
@@ -37,7 +37,7 @@ func describeState(p *scenarios.Plan, t *trace.Trace) string {
 		parts = append(parts, describeZnodes(t))
 	}
 	if p.UsesAccount() {
-		account := resource.AccountAt(t, t.Len())
+		account := account.AccountAt(t, t.Len())
 		parts = append(parts, messages.T("account", "balance", account.Holds))
 	}
 	return strings.Join(parts, "   ")

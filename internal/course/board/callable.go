@@ -3,7 +3,7 @@ package board
 import (
 	"go.starlark.net/syntax"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 )
 

@@ -29,7 +29,7 @@
 //
 // # Values
 //
-// The values beside the code come from a replay with lock.Recipe.WithValues, so they cannot change a verdict. If the
+// The values beside the code come from a replay with recipe.Recipe.WithValues, so they cannot change a verdict. If the
 // replay differs from the run, the board has no values. That can happen to code that comes close to the limit on
 // computation.
 package board

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -121,7 +121,7 @@ func accountLines(p *scenarios.Plan, c *trace.Cursor) (lines []Line) {
 
 // judge marks a line with a bug comment as at fault if reveal is true and a client that has not crashed has run it.
 // Otherwise it hides the comment.
-func (l *Line) judge(source lock.Line, t *trace.Trace, reveal bool) {
+func (l *Line) judge(source recipe.Line, t *trace.Trace, reveal bool) {
 	if !strings.HasPrefix(source.Comment, bugMark) {
 		return
 	}
@@ -190,7 +190,7 @@ func function(lines []Line, name string) (start, end int) {
 	return start, end
 }
 
-// tokenPattern has a group for each kind of span. A test keeps its copy in page/js/syntax.js identical.
+// tokenPattern has a group for each kind of span. A test keeps its copy in internal/page/js/syntax.js identical.
 var tokenPattern = regexp.MustCompile(`(?<string>"[^"]*"|'[^']*')` +
 	`|\b(?<keyword>and|break|continue|def|elif|else|for|if|in|lambda|load|not|or|pass|return|while)\b` +
 	`|\b(?<constant>True|False|None|[A-Z][A-Z_]+|\d+)\b` +

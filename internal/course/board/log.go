@@ -6,12 +6,11 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // An Entry is one move of the log. It reports, and does not interpret.
@@ -227,7 +226,7 @@ func (l *logger) addCall(n trace.Node, a *recipelog.Aside) {
 	case a.Function != "acquire":
 		return
 	case a.Text != "":
-		l.effect(n, int(a.Line), l.say("call.mode", n, "mode", shorten.ShortText(a.Text)).about(a.Text))
+		l.effect(n, int(a.Line), l.say("call.mode", n, "mode", story.ShortText(a.Text)).about(a.Text))
 	case c.hasAcquired:
 		l.effect(n, int(a.Line), l.say("call.again", n))
 	}
@@ -283,7 +282,7 @@ func (l *logger) addEvent(e *trace.Event) {
 		if e.Work.What == trace.KeyExpires {
 			l.addKeyExpiry(n, e.Work.Path)
 		} else if line, told := story.Of(l.Trace()).Tell(l.Cursor, e); told {
-			l.effect(n, 0, l.say("work", n, "what", shorten.ShortText(line.Text)).about(e.Work.What.String(), shorten.ShortBaseName(e.Work.Path)))
+			l.effect(n, 0, l.say("work", n, "what", story.ShortText(line.Text)).about(e.Work.What.String(), story.ShortBaseName(e.Work.Path)))
 		}
 	}
 }
@@ -292,14 +291,14 @@ func (l *logger) addSend(e *trace.Event) {
 	switch {
 	case e.Msg.Class == trace.Request:
 		l.requests[e.N] = request{line: l.clients[e.Node].requestLine}
-	case pairing.IsReply(&e.Msg):
+	case traceindex.IsReply(&e.Msg):
 		l.addReply(e)
 	}
 }
 
 // requestOf returns the request that the message of e is or answers.
 func (l *logger) requestOf(e *trace.Event) (r request, ok bool) {
-	r, ok = l.requests[pairing.RequestOf(l.Cursor, e).Sent]
+	r, ok = l.requests[traceindex.RequestOf(l.Cursor, e).Sent]
 	return r, ok
 }
 
@@ -331,7 +330,7 @@ func (l *logger) noteReply(client trace.Node, reply *trace.Msg) {
 		e.Fault = e.Fault || l.isOperator(client)
 	}
 	if full := l.fullName(path); full != "" {
-		l.effect(client, 0, newSentence("zeros", "short", shorten.ShortBaseName(path), "full", full).about(full))
+		l.effect(client, 0, newSentence("zeros", "short", story.ShortBaseName(path), "full", full).about(full))
 	}
 }
 
@@ -354,7 +353,7 @@ func (l *logger) fullName(path string) (name string) {
 
 func (l *logger) addArrival(e *trace.Event) {
 	switch n, m := e.Node, &e.Msg; {
-	case pairing.IsRequest(m):
+	case traceindex.IsRequest(m):
 		r := request{Msg: *m, line: l.requests[e.Cause].line, entry: len(l.log)}
 		l.requests[e.Cause] = r
 		sends := l.sayRequest("sends", e.Peer, n, m)
@@ -368,7 +367,7 @@ func (l *logger) addArrival(e *trace.Event) {
 			l.cite(n, l.clients[n].waitLine)
 		}
 	case m.Class == trace.Notice:
-		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", shorten.ShortBaseName(m.Path)).about(shorten.ShortBaseName(m.Path)))
+		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", story.ShortBaseName(m.Path)).about(story.ShortBaseName(m.Path)))
 	case m.Class == trace.Close:
 		if deleted := l.describeDeletions(e); deleted != nil {
 			l.effect(e.Peer, 0, slices.Insert(deleted, 0, l.say("closes", e.Peer))...)
@@ -380,17 +379,17 @@ func (l *logger) addArrival(e *trace.Event) {
 
 func (l *logger) addLoss(e *trace.Event) {
 	client := e.Node
-	if pairing.IsRequest(&e.Msg) {
+	if traceindex.IsRequest(&e.Msg) {
 		client = e.Peer
 	}
 	r, _ := l.requestOf(e) // an unknown request has no line
 	switch n, m := e.Node, &e.Msg; {
 	case l.State().Procs[client].Life == trace.Crashed: // the loss is part of the crash, and would read as a second fault
 		return
-	case pairing.IsRequest(m):
+	case traceindex.IsRequest(m):
 		l.effect(e.Peer, r.line, l.sayRequest("lost.request", e.Peer, n, m))
 		l.cite(e.Peer, r.line)
-	case pairing.IsReply(m):
+	case traceindex.IsReply(m):
 		l.effect(n, r.line, l.say("lost.reply", n))
 	case m.Class == trace.Notice:
 		l.effect(n, 0, l.say("lost.notice", n))
@@ -421,7 +420,7 @@ func (l *logger) addPhase(e *trace.Event) {
 	case phase == trace.Running:
 		l.effect(n, 0, l.say("call", n, "function", e.Text).about(e.Text))
 	case phase != trace.Acquiring && e.Text != "" && !c.hasFailed:
-		l.effect(n, 0, l.say("continues", n, "error", shorten.ShortError(e.Text)).about(e.Text))
+		l.effect(n, 0, l.say("continues", n, "error", story.ShortError(e.Text)).about(e.Text))
 	default:
 		c.hasFailed = false
 		return
@@ -451,7 +450,7 @@ func (l *logger) addFault(e *trace.Event) {
 // awaitsReply reports whether the reply to a client's request is in flight.
 func (l *logger) awaitsReply(n trace.Node) bool {
 	for sent := range l.State().InFlight {
-		if e := l.At(sent); e.Peer == n && pairing.IsReply(&e.Msg) {
+		if e := l.At(sent); e.Peer == n && traceindex.IsReply(&e.Msg) {
 			return true
 		}
 	}
@@ -459,7 +458,7 @@ func (l *logger) awaitsReply(n trace.Node) bool {
 }
 
 func (l *logger) addKeyExpiry(server trace.Node, key string) {
-	l.move(server, 0, newSentence("expires.key", "key", shorten.ShortBaseName(key)).about(shorten.ShortBaseName(key)))
+	l.move(server, 0, newSentence("expires.key", "key", story.ShortBaseName(key)).about(story.ShortBaseName(key)))
 	l.last().Fault = true
 	l.last().milestone = true
 }

@@ -3,7 +3,7 @@ package board
 import (
 	"context"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -31,7 +31,7 @@ type Run struct {
 	ErrorAt         string // file and line of that error, unless they are unknown or the headline has them
 	StageNote       string // explains why the run fails a stage that has passed on its own, or is ""
 
-	recipe    *lock.Recipe
+	recipe    *recipe.Recipe
 	znodes    []string        // the paths that the verdict names
 	challenge *scenarios.Plan // nil unless the run has won a challenge
 	values    *history        // nil unless the run has values
@@ -86,7 +86,7 @@ func (r *Run) summary() string {
 	if reason := i18n.JoinSentences(r.Headline, detail); i18n.WordCount(reason) <= maxWords {
 		return reason
 	}
-	return shorten.Truncate(r.Headline, maxWords, len(r.Headline))
+	return story.Truncate(r.Headline, maxWords, len(r.Headline))
 }
 
 // NewWin is like [NewRun] for a run that has won a challenge. Its code reveals the bug, as [Listing] does after a win.

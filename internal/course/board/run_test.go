@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 )
 
@@ -15,7 +15,7 @@ import (
 
 func TestCodeKeepsEveryLineAndItsIndentation(t *testing.T) {
 	source := []string{"def acquire(my):", "    # take it", `    exists("a")  # now`, "", "def release(my):", `    delete("a")`}
-	recipe, err := lock.Read("a.star", func(string) (string, error) { return strings.Join(source, "\n"), nil })
+	recipe, err := recipe.Read("a.star", func(string) (string, error) { return strings.Join(source, "\n"), nil })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,12 +43,12 @@ func TestHighlight(t *testing.T) {
 
 // A lesson's page colors its recipe without the simulator, so it has a copy of the expression.
 func TestPagesHighlightAlike(t *testing.T) {
-	script, err := os.ReadFile("../../../page/js/syntax.js")
+	script, err := os.ReadFile("../../page/js/syntax.js")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if want := "/" + tokenPattern.String() + "/g"; !strings.Contains(string(script), want) {
-		t.Errorf("set recipeTokens in page/js/syntax.js to %s, and run make generate", want)
+		t.Errorf("set recipeTokens in internal/page/js/syntax.js to %s, and run make generate", want)
 	}
 }
 

@@ -8,11 +8,10 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 var logText = i18n.Area("board")
@@ -24,7 +23,7 @@ func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
 	if m.Class == trace.Access {
 		return logText.T("account.request." + m.Op.String())
 	}
-	text := story.Operation(m.Op.String()) + " " + shorten.ShortBaseName(m.Path)
+	text := story.Operation(m.Op.String()) + " " + story.ShortBaseName(m.Path)
 	if isQuoted(m) {
 		text = l.literal(m)
 	}
@@ -48,7 +47,7 @@ func (l *logger) literal(m *trace.Msg) string {
 	if m.Class == trace.Reply && m.Text == "done" && slices.Contains([]string{"INSERT", "UPDATE", "DELETE"}, m.Op.String()) {
 		raw.Text = "0 rows" // traces store no count for a write that changed nothing
 	}
-	return shorten.Truncate(story.Of(l.Trace()).Command(&raw), 60, 300)
+	return story.Truncate(story.Of(l.Trace()).Command(&raw), 60, 300)
 }
 
 // describeOutcome returns a sentence for a request and its reply. If late is true, an earlier entry has the request.
@@ -64,7 +63,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case request.Watch:
 		key += ".watch"
 	}
-	znode, value := shorten.ShortBaseName(reply.Path), shorten.ShortText(cmp.Or(reply.Text, request.Text))
+	znode, value := story.ShortBaseName(reply.Path), story.ShortText(cmp.Or(reply.Text, request.Text))
 	var data []string // of the znode or its children, if the sentence shows it
 	switch {
 	case reply.Err != "":
@@ -74,7 +73,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case reply.Op == trace.Get, reply.Op == trace.Set:
 		data = []string{value}
 	case reply.Op == trace.Create:
-		znode = shorten.ShortBaseName(fact.CreatedPath(reply))
+		znode = story.ShortBaseName(fact.CreatedPath(reply))
 	case reply.Op == trace.GetChildren:
 		data = shortNames(reply.Names())
 		value = describeChildren(reply)
@@ -95,7 +94,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 
 func shortNames(paths []string) (names []string) {
 	for _, path := range paths {
-		names = append(names, shorten.ShortBaseName(path))
+		names = append(names, story.ShortBaseName(path))
 	}
 	return names
 }
@@ -137,7 +136,7 @@ func Request(t *trace.Trace, who string) string {
 	c := t.Cursor()
 	for n := t.Len() - 1; n >= 0; n-- {
 		e := c.At(n)
-		if e.Kind != trace.Send || !pairing.IsRequest(&e.Msg) || t.Name(e.Node) != who {
+		if e.Kind != trace.Send || !traceindex.IsRequest(&e.Msg) || t.Name(e.Node) != who {
 			continue
 		}
 		key := "request." + e.Msg.Op.String()
@@ -149,7 +148,7 @@ func Request(t *trace.Trace, who string) string {
 		case !messages.Has(key):
 			key = "request.other"
 		}
-		return messages.T(key, "sum", e.Msg.Text, "znode", shorten.ShortBaseName(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
+		return messages.T(key, "sum", e.Msg.Text, "znode", story.ShortBaseName(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
 	}
 	return ""
 }

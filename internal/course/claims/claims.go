@@ -1,5 +1,4 @@
-// Package claims tests common claims about distributed locks by running simulations. It implements `lockstep claims`
-// and is intended for Lockstep's own use.
+// Package claims tests common claims about distributed locks by running simulations. It implements `lockstep claims`.
 package claims
 
 import (
@@ -12,13 +11,10 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"lockstep/internal/course/matrix"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/scenarios/matrix"
 )
-
-//go:embed claims.yaml
-var claimsYAML []byte
 
 // runFS holds the scenarios of claims that no lesson tests.
 //
@@ -47,7 +43,7 @@ type Run struct {
 // All returns the bundled claims, not yet evaluated.
 func All() ([]Claim, error) {
 	var all []Claim
-	return all, yaml.UnmarshalWithOptions(claimsYAML, &all, yaml.Strict())
+	return all, yaml.UnmarshalWithOptions(scenarios.ClaimsYAML, &all, yaml.Strict())
 }
 
 // Judge executes the claim's runs and records their outcomes.

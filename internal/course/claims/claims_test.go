@@ -24,7 +24,7 @@ To repeat the runs, and get the command that steps through each:
 
 // TestClaimsDocIsUpToDate checks that docs/claims.md matches the current results.
 func TestClaimsDocIsUpToDate(t *testing.T) {
-	const file = "../../docs/claims.md"
+	const file = "../../../docs/claims.md"
 	all, err := All()
 	if err != nil {
 		t.Fatal(err)

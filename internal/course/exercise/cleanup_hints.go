@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/check"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/check"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

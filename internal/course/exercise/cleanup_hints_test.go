@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
@@ -27,7 +27,7 @@ func TestHintsFollowTheLostReply(t *testing.T) {
 			}
 			p, err := lesson.Bind(nil)
 			if err == nil {
-				p, err = p.WithLock("../../../check/testdata/exercises/" + answer + ".star")
+				p, err = p.WithLock("../../check/testdata/exercises/" + answer + ".star")
 			}
 			if err != nil {
 				t.Fatal(err)

@@ -3,7 +3,7 @@
 // # From an answer to its verdict
 //
 // check.Exercise grades an answer. If it fails, package internal/course/board turns the trace into a log and a listing. The
-// method End.Judge of package tui/told combines that board with the stages and notes into a [Verdict]. After a pass,
+// method End.Judge of package internal/presentation/walkthrough combines that board with the stages and notes into a [Verdict]. After a pass,
 // package internal/course/survival runs the answer through the exercise's faults, and reads a sentence from each trace.
 //
 // # How the grader exposes a wrong answer
@@ -17,18 +17,18 @@
 //   - For the property fencing, the random runs include a clock jump if the recipe uses wall_clock in a way that the
 //     search cannot follow.
 //   - For operator-write, the operator may write to any ephemeral znode of a holder, and to the oldest ephemeral znode
-//     (check/goal.go).
-//   - The property no-herd is tested in one timed run with three waiters (check/exercise_herd.go).
+//     (internal/check/goal.go).
+//   - The property no-herd is tested in one timed run with three waiters (internal/check/exercise_herd.go).
 //   - The search for coinciding faults names its clients c1 and c11, which exposes a lock that recognizes its znode by
 //     the client's name. A lost connection gets a search of its own, in which only a timeout can join it
-//     (check/exercise_combined.go).
+//     (internal/check/exercise_combined.go).
 //   - In the long queue, the waiters crash or time out from back to front, which exposes a lock that checks the queue
-//     only a fixed number of times (check/exercise_long_queue.go).
+//     only a fixed number of times (internal/check/exercise_long_queue.go).
 //   - On three servers, the leader crashes three times, and a new client uses the account after each election. In other
 //     runs, the connection breaks during each write in turn, and the client reconnects to a follower that lags by 3 s
-//     (check/exercise_ensemble.go).
+//     (internal/check/exercise_ensemble.go).
 //
-// Two kinds of timer count as a missed wakeup (check/rescue.go):
+// Two kinds of timer count as a missed wakeup (internal/check/rescue.go):
 //
 //   - The timeout of a wait on a watch or subscription counts unless a lease expired in the run, because that notifies
 //     nobody.

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/annotation/recipelog"
 	"lockstep/internal/course"
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
+	"lockstep/internal/record/recipelog"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/mistake"
 	"lockstep/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"

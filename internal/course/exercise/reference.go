@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/scenarios"
 )
 

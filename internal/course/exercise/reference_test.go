@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course/exercise"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestSuggestedFunctionsAreInTheReference(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -272,8 +272,8 @@ func TestRandomRunsFindKnownBugs(t *testing.T) {
 		{"queue-marked", "sync()", "slow-connection", stuck},
 		{"redis-fenced", "", "slow-pause", fencedOut},
 	} {
-		r, err := lock.Read(test.lock+".star", func(file string) (string, error) {
-			text, err := lock.Library(file)
+		r, err := recipe.Read(test.lock+".star", func(file string) (string, error) {
+			text, err := recipe.Library(file)
 			return strings.ReplaceAll(text, test.deleted, ""), err
 		})
 		if err != nil {

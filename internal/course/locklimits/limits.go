@@ -8,8 +8,8 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -64,12 +64,12 @@ func find(matches func(*Lock) bool) *Lock {
 
 // OfRecipe returns the results of a bundled recipe. It returns nil if the recipe has a known bug, or if any of its code
 // is not Lockstep's. r may be nil.
-func OfRecipe(r *lock.Recipe) *Lock {
+func OfRecipe(r *recipe.Recipe) *Lock {
 	if r == nil || len(r.Sources) == 0 {
 		return nil
 	}
 	for _, s := range r.Sources {
-		if bundled, err := lock.Library(s.File); err != nil || bundled != s.Text {
+		if bundled, err := recipe.Library(s.File); err != nil || bundled != s.Text {
 			return nil
 		}
 	}
@@ -100,7 +100,7 @@ func Label() string { return msg.T("short") }
 
 // hasSessions reports whether the lock runs on ZooKeeper.
 func (l *Lock) hasSessions() bool {
-	r, err := lock.Read(l.Name+".star", lock.Library)
+	r, err := recipe.Read(l.Name+".star", recipe.Library)
 	if err != nil {
 		panic(err) // limits.yaml names only bundled recipes
 	}

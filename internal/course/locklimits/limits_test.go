@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/check"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -32,18 +32,18 @@ var formerSolutions = []string{"queue-hardened"}
 // A presented lock is one that a lesson, an exercise or the list of built-in locks offers without a known bug.
 type presented struct {
 	name   string
-	recipe *lock.Recipe
+	recipe *recipe.Recipe
 	tree   map[string]string // the znodes that its lesson creates for it
 }
 
 // presentedLocks finds the locks without consulting limits.yaml.
 func presentedLocks(t *testing.T) (all []presented) {
-	add := func(r *lock.Recipe, p *scenarios.Plan) {
+	add := func(r *recipe.Recipe, p *scenarios.Plan) {
 		if r == nil || !r.IsLock() || r.Faulty {
 			return
 		}
 		l := presented{name: strings.TrimSuffix(r.Sources[0].File, ".star"), recipe: r, tree: map[string]string{}}
-		if _, err := lock.Library(r.Sources[0].File); err != nil {
+		if _, err := recipe.Library(r.Sources[0].File); err != nil {
 			requireLoadedLock(t, p)
 			return
 		}
@@ -57,7 +57,7 @@ func presentedLocks(t *testing.T) (all []presented) {
 		}
 		all = append(all, l)
 	}
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		add(r, nil)
 	}
 	for _, name := range scenarios.Names() {
@@ -67,7 +67,7 @@ func presentedLocks(t *testing.T) (all []presented) {
 		}
 	}
 	for _, name := range formerSolutions {
-		r, err := lock.Read(name+".star", lock.Library)
+		r, err := recipe.Read(name+".star", recipe.Library)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -153,12 +153,12 @@ func compare(declared, observed results) error {
 	return fmt.Errorf("limits.yaml declares\n%vbut the runs show\n%v", declared, observed)
 }
 
-func issuesTokens(r *lock.Recipe) bool { return strings.Contains(r.Inlined(), "my.fence =") }
+func issuesTokens(r *recipe.Recipe) bool { return strings.Contains(r.Inlined(), "my.fence =") }
 
 // survey checks the lock as "lockstep check" does.
 func (l presented) survey(t *testing.T, observed results) {
 	s, err := scenarios.ForLock(l.name)
-	if _, builtIn := lock.Find(l.name); !builtIn {
+	if _, builtIn := recipe.Find(l.name); !builtIn {
 		s, err = scenarios.Parse("limits.yaml", fmt.Appendf(nil, "title: T\nchapter: C\ngoal: G\nparams: {n: 3}\nprocesses: = n\nlock: %s.star\n"+
 			"world: {tick: 500ms, timeout: 2s, tree: %s}\njob: {hold: 5s}\nscript: [start: all]\n", l.name, l.treeYAML()))
 	}
@@ -316,9 +316,9 @@ func TestOnlyZooKeeperLocksMentionNewSessions(t *testing.T) {
 }
 
 func TestChangedCodeHasNoResults(t *testing.T) {
-	read := func(changed string) *lock.Recipe {
-		r, err := lock.Read("queue-marked.star", func(file string) (string, error) {
-			text, err := lock.Library(file)
+	read := func(changed string) *recipe.Recipe {
+		r, err := recipe.Read("queue-marked.star", func(file string) (string, error) {
+			text, err := recipe.Library(file)
 			if file == changed {
 				text = strings.ReplaceAll(text, "EPHEMERAL_SEQUENTIAL", "PERSISTENT_SEQUENTIAL")
 			}

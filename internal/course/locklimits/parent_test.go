@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace"

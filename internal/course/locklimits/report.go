@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/reflow"
-	"lockstep/lock"
 )
 
 // A Report presents the results of a lock.
@@ -115,7 +115,7 @@ func (l *Lock) notes() (all []string) {
 	if l.hasSessions() {
 		all = append(all, msg.T("sessions"))
 	}
-	if _, builtIn := lock.Find(l.Name); builtIn {
+	if _, builtIn := recipe.Find(l.Name); builtIn {
 		all = append(all, msg.T("name", "lock", l.Name), msg.T("command", "command", l.command()))
 	}
 	return all

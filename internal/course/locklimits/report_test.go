@@ -77,7 +77,7 @@ server crash *              ✗ a client waits forever`
 	}
 }
 
-// The tests in zktest/libraries show that Curator survives a lost reply.
+// The tests in internal/repotest/libraries show that Curator survives a lost reply.
 func TestAdviceOnLostReply(t *testing.T) {
 	if !slices.Contains(named(recoveringLock).Cases[proved], lostReply) {
 		t.Errorf("%s does not survive a lost reply", recoveringLock)

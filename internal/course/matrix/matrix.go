@@ -1,6 +1,5 @@
 // Package matrix simulates bundled locks (see [Locks]) under each of a set of faults. For every pair, it reports
-// whether mutual exclusion was violated, whether a late write was accepted, and how long the lock was unavailable. It
-// is intended for Lockstep's own use.
+// whether mutual exclusion was violated, whether a late write was accepted, and how long the lock was unavailable.
 package matrix
 
 import (
@@ -13,7 +12,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -60,7 +59,7 @@ func describeFaults(names ...string) []Fault {
 // faulty.
 func Locks() []string {
 	var names []string
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		if !r.Faulty && r.Places == 1 {
 			names = append(names, r.Name)
 		}
@@ -105,22 +104,22 @@ type Table struct {
 	Locks  []string `json:"locks"`
 	Cells  [][]Cell `json:"cells"` // indexed by lock, then by fault
 
-	recipes map[string]*lock.Recipe // by the names in Locks; set by Run
+	recipes map[string]*recipe.Recipe // by the names in Locks; set by Run
 }
 
 // recipe returns the recipe of one of t.Locks. A table that [Run] has not built can have only built-in locks.
-func (t *Table) recipe(name string) *lock.Recipe {
+func (t *Table) recipe(name string) *recipe.Recipe {
 	if r := t.recipes[name]; r != nil {
 		return r
 	}
-	r, _ := lock.Find(name)
+	r, _ := recipe.Find(name)
 	return r
 }
 
 // Run simulates each of the locks under each of [Faults] and returns the results. It finds the locks with
 // [scenarios.FindLock].
 func Run(ctx context.Context, locks []string, seed uint64) (*Table, error) {
-	t := &Table{Faults: Faults, Locks: locks, recipes: map[string]*lock.Recipe{}}
+	t := &Table{Faults: Faults, Locks: locks, recipes: map[string]*recipe.Recipe{}}
 	for _, name := range locks {
 		r, err := scenarios.FindLock(name)
 		if err != nil {

@@ -24,7 +24,7 @@ func TestComparisonDocIsUpToDate(t *testing.T) {
 	var b strings.Builder
 	b.WriteString(preface)
 	table.Markdown(&b)
-	const file = "../../docs/comparison.md"
+	const file = "../../../docs/comparison.md"
 	if *update {
 		if err := os.WriteFile(file, []byte(b.String()), 0o666); err != nil {
 			t.Fatal(err)

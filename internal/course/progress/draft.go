@@ -1,4 +1,4 @@
-package workfile
+package progress
 
 import (
 	"os"
@@ -8,7 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 const draftSuffix = ".draft"

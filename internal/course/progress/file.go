@@ -14,9 +14,8 @@ import (
 	"github.com/rogpeppe/go-internal/lockedfile"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/textfile"
-	"lockstep/tui/internal/tempfile"
-	"lockstep/tui/userio"
 )
 
 var msg = i18n.Area("tui")
@@ -72,7 +71,7 @@ func (s *Store) probe() error {
 	if err := userio.CheckWritable(s.path, true); err != nil {
 		return err
 	}
-	name := tempfile.TempName(s.path)
+	name := userio.TempName(s.path)
 	defer os.Remove(name)
 	return os.WriteFile(name, []byte{0}, 0o600)
 }

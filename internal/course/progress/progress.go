@@ -1,6 +1,6 @@
-// Package progress stores lesson progress and recently opened files in the user's configuration directory. Concurrent
-// processes merge their changes under a file lock. A file that cannot be parsed is renamed, and a file in a newer
-// format is not modified. It is intended for Lockstep's own use.
+// Package progress stores lesson progress, recently opened files and the user's code in the user's configuration directory.
+// Concurrent processes merge their progress under a file lock. A progress file that cannot be parsed is renamed, and one in a newer
+// format is not modified.
 package progress
 
 import (
@@ -10,9 +10,8 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/cmdline"
-	"lockstep/tui/internal/tempfile"
-	"lockstep/tui/internal/workfile"
 )
 
 // State is the user's progress in a lesson.
@@ -57,7 +56,7 @@ func Open(path string) *Store {
 	if path == "" {
 		return s
 	}
-	tempfile.RemoveAbandoned(filepath.Dir(path))
+	userio.RemoveAbandoned(filepath.Dir(path))
 	switch err := s.merge(); {
 	case errors.As(err, new(unreadableError)):
 		s.update(func() {}) // backs up the file, and records any failure
@@ -77,7 +76,7 @@ func (s *Store) Notice() string {
 		return msg.T("progress.newer", "file", s.path)
 	case s.failure != nil:
 		dir := cmdline.Current().DisplayPath(filepath.Dir(s.path))
-		return i18n.JoinSentences(s.notice, msg.T("progress.unsaved", "dir", dir, "why", i18n.ErrorText(workfile.FailureCause(s.failure))))
+		return i18n.JoinSentences(s.notice, msg.T("progress.unsaved", "dir", dir, "why", i18n.ErrorText(FailureCause(s.failure))))
 	}
 	return s.notice
 }

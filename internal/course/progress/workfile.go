@@ -1,6 +1,4 @@
-// Package workfile stores the code that the user writes. It keeps a draft of unsaved changes on disk, and a file that
-// cannot be written in memory, so that neither a kill nor a full disk loses work.
-package workfile
+package progress
 
 import (
 	"context"
@@ -16,9 +14,12 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/cmdline"
-	"lockstep/tui/userio"
 )
+
+// This file stores the code that the user writes. It keeps a draft of unsaved changes on disk, and a file that
+// cannot be written in memory, so that neither a kill nor a full disk loses work.
 
 var messages = i18n.Area("tui")
 

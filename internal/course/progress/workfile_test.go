@@ -1,4 +1,4 @@
-package workfile
+package progress
 
 import (
 	"context"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -73,7 +73,7 @@ func needsAim(s scenarios.Step) bool {
 //   - A lost request is the one after that, because an earlier loss would leave no state on the server.
 func (r *run) findTarget(drop trace.Event) (target, bool) {
 	client := drop.Node
-	i := slices.IndexFunc(r.history.Attempts, func(a *lockznode.Attempt) bool {
+	i := slices.IndexFunc(r.history.Attempts, func(a *traceindex.Attempt) bool {
 		return a.Client == client && a.Acquired && !isBetween(a.ReleaseStart, 0, drop.N)
 	})
 	if i < 0 {

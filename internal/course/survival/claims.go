@@ -3,11 +3,10 @@ package survival
 import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // A claim is a sentence that a run bears out.
@@ -25,7 +24,7 @@ type claim struct {
 }
 
 func (c claim) sentence() string {
-	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", shorten.ShortBaseName(c.znode),
+	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", story.ShortBaseName(c.znode),
 		"operation", story.Operation(c.operation), "token", story.Token(c.token), "other_token", story.Token(c.otherToken))
 }
 
@@ -82,7 +81,7 @@ func (r *run) rejectedWrite() (claim, bool) {
 	if !ok {
 		return claim{}, false
 	}
-	write, _ := pairing.Sent(r.Trace.Cursor(), &refusal) // without it, there is no token and so no claim
+	write, _ := traceindex.Sent(r.Trace.Cursor(), &refusal) // without it, there is no token and so no claim
 	higher, ok := r.find(0, before(refusal), func(e *trace.Event) bool {
 		isAccess := e.Kind == trace.Recv && e.Msg.Class == trace.Access
 		return isAccess && e.Peer != refusal.Peer && e.Msg.HasToken() && e.Msg.Number > write.Msg.Number

@@ -1,8 +1,8 @@
 package survival
 
 import (
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -12,7 +12,7 @@ func (r *run) timeout() (claim, bool) {
 	timeout, quitter, _ := r.findTimeout()
 	attempt := r.attemptAt(quitter, timeout)
 	acquired, ok := r.find(timeout.N+1, isAcquisition, notAt(quitter))
-	if !ok || attempt == nil || attempt.Acquired || attempt.End == lockznode.Never {
+	if !ok || attempt == nil || attempt.Acquired || attempt.End == traceindex.Never {
 		return claim{}, false
 	}
 	c := claim{event: acquired.N, who: r.name(quitter), other: r.name(acquired.Node)}

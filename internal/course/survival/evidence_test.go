@@ -7,11 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/shorten"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // This file checks the English sentences against the raw events. It shares no code with the claims or with package
@@ -151,7 +150,7 @@ func (w witness) named(who string, event int) *life {
 	w.t.Helper()
 	own := w.ownZnodes(who, event)
 	w.require(len(own) > 0, "an own znode of "+who)
-	i := slices.IndexFunc(own, func(z *life) bool { return shorten.ShortBaseName(z.path) == w.words["znode"] })
+	i := slices.IndexFunc(own, func(z *life) bool { return story.ShortBaseName(z.path) == w.words["znode"] })
 	w.require(i >= 0, "the name of the own znode "+own[0].path)
 	return own[i]
 }

@@ -10,11 +10,11 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 )
 
@@ -92,5 +92,5 @@ func describeFailure(err error) string {
 	if inRecipe, ok := errors.AsType[*mistake.Error](err); ok {
 		err = inRecipe // without the client and the time, which differ between runs
 	}
-	return messages.T("failure", "error", shorten.ShortDiagnostic(exercise.ErrorMessage(err)))
+	return messages.T("failure", "error", story.ShortDiagnostic(exercise.ErrorMessage(err)))
 }

@@ -108,7 +108,7 @@ func TestRightAnswers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			checkAnswer(t, name, must(t)(p.WithScript("solution.star", p.Mend.Solution.Inlined())))
 		})
-		files, _ := filepath.Glob("../../../check/testdata/exercises/" + name + ".right-*.star")
+		files, _ := filepath.Glob("../../check/testdata/exercises/" + name + ".right-*.star")
 		if len(files) < 2 {
 			t.Errorf("%s has only %d right answers", name, len(files))
 		}

@@ -4,9 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -15,18 +14,18 @@ import (
 // A run finds events in a recording.
 type run struct {
 	*scenarios.Recording
-	history *lockznode.LockHistory
+	history *traceindex.LockHistory
 	atStake string // the lock's own znode at which the run's drop was aimed, or ""
 }
 
 func newRun(rec *scenarios.Recording) *run {
-	return &run{Recording: rec, history: lockznode.LockHistoryOf(rec.Trace)}
+	return &run{Recording: rec, history: traceindex.LockHistoryOf(rec.Trace)}
 }
 
 // A test says whether an event matches.
 type test func(*trace.Event) bool
 
-// find returns the first event from the given index on that passes all tests. There is none from [lockznode.Never] on.
+// find returns the first event from the given index on that passes all tests. There is none from [traceindex.Never] on.
 func (r *run) find(start int, tests ...test) (trace.Event, bool) {
 	c := r.Trace.Cursor()
 events:
@@ -85,7 +84,7 @@ func (r *run) findLoss(kind fault.Kind) (lost, request trace.Event, ok bool) {
 	if lost, ok = r.find(injected.N, isLost(class), client); !ok {
 		return lost, request, false
 	}
-	request, ok = pairing.Sent(r.Trace.Cursor(), &lost)
+	request, ok = traceindex.Sent(r.Trace.Cursor(), &lost)
 	return lost, request, ok
 }
 
@@ -116,7 +115,7 @@ func (r *run) findOperatorWrite() (trace.Event, bool) {
 }
 
 // attemptAt returns the latest attempt that a client has started by the time of an event, or nil.
-func (r *run) attemptAt(client trace.Node, e trace.Event) *lockznode.Attempt {
+func (r *run) attemptAt(client trace.Node, e trace.Event) *traceindex.Attempt {
 	for _, a := range slices.Backward(r.history.Attempts) {
 		if a.Client == client && a.Start <= e.N {
 			return a
@@ -125,7 +124,7 @@ func (r *run) attemptAt(client trace.Node, e trace.Event) *lockznode.Attempt {
 	return nil
 }
 
-// isBetween reports whether an event number is at least start, and lower than end. [lockznode.Never] is in no range.
+// isBetween reports whether an event number is at least start, and lower than end. [traceindex.Never] is in no range.
 func isBetween(n, start, end int) bool { return start <= n && n < end }
 
 func isAcquisition(e *trace.Event) bool { return fact.IsAcquisition(e) }

@@ -5,8 +5,8 @@ import (
 	"embed"
 	"slices"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 )
@@ -85,7 +85,7 @@ func (s script) record(ctx context.Context, answer *scenarios.Plan) (*run, error
 }
 
 // bind returns the plan of an embedded script with another lock.
-func (s script) bind(recipe *lock.Recipe, values map[string]string) (*scenarios.Plan, error) {
+func (s script) bind(recipe *recipe.Recipe, values map[string]string) (*scenarios.Plan, error) {
 	file := "scripts/" + s.name + ".yaml"
 	text, err := files.ReadFile(file)
 	if err != nil {

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"time"
 
-	"lockstep/database"
-	"lockstep/lock/simenv"
+	"lockstep/internal/database"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/database"
+	"lockstep/internal/database"
 	"lockstep/sim"
 	"lockstep/trace"
 )

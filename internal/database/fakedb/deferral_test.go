@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
 
 const (

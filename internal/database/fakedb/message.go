@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/database"
+	"lockstep/internal/database"
 	"lockstep/trace"
 )
 

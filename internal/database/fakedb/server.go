@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/database"
-	"lockstep/internal/annotation/timerlabel"
-	"lockstep/lock/simenv"
+	"lockstep/internal/database"
+	"lockstep/internal/record/label"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -57,9 +57,9 @@ const (
 
 var timerPurposes = [...]string{
 	timerExpire:   "expire",
-	timerResume:   timerlabel.ResumeTimer,
-	timerDeadlock: timerlabel.DeadlockTimer,
-	timerTimeout:  timerlabel.BlockTimer,
+	timerResume:   label.ResumeTimer,
+	timerDeadlock: label.DeadlockTimer,
+	timerTimeout:  label.BlockTimer,
 }
 
 // Fire handles a timer that continues or ends a statement, or that marks the expiry of a row.

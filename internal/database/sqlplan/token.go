@@ -1,5 +1,5 @@
 // Package sqlplan splits a PostgreSQL statement into queries that SQLite can evaluate, and determines the locks that it
-// needs. It is intended for Lockstep's own use.
+// needs.
 //
 // It is not a SQL parser. It finds clauses by their keywords, rewrites the expressions that SQLite would read
 // differently, and rejects what the model in package database does not cover. SQLite checks the rest of the syntax.

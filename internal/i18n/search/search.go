@@ -1,7 +1,7 @@
 // Package search ranks short documents by how well they match a query in English or Chinese.
 //
 // The website runs the same queries on the JSON form of an [Index]. A change to [Index.Search], [Index.Closest] or the
-// functions that they call must therefore be repeated in page/js/search.js. Scores are integers, so that both give the same order.
+// functions that they call must therefore be repeated in internal/page/js/search.js. Scores are integers, so that both give the same order.
 package search
 
 import (

@@ -7,7 +7,7 @@ import (
 	"github.com/yuin/goldmark"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 const repoRoot = "../../.."
@@ -49,10 +49,10 @@ func TestLessonTextsAreTranslated(t *testing.T) {
 func TestRecipeTranslationRoundTrip(t *testing.T) {
 	for _, language := range i18n.Languages()[1:] {
 		t.Cleanup(i18n.Use(language))
-		for _, r := range lock.Recipes() {
+		for _, r := range recipe.Recipes() {
 			source := r.Inlined()
 			translated, restore := i18n.TranslateRecipe(source)
-			if _, err := lock.Parse(lock.Source{File: r.Name + ".star", Text: translated}, lock.Library); err != nil {
+			if _, err := recipe.Parse(recipe.Source{File: r.Name + ".star", Text: translated}, recipe.Library); err != nil {
 				t.Errorf("%s: %v", language, err)
 			}
 			if translated == source || restore(translated) != source {

@@ -12,29 +12,33 @@ import (
 // Errors are written in English in the Go source, because their text is stored in traces, sent between processes and
 // returned to Go programs. This file collects that text, so that i18n.Diagnostic can translate it for display.
 
-// errorFiles assigns the source's directories to the files of a language folder. The first match counts, and a text that
+// errorFiles assigns the source's directories to the files of a language folder. The longest match counts, and a text that
 // occurs in several places goes to the first file. The browser loads only the first two.
 var errorFiles = []struct{ name, dirs string }{
-	{"errors/recipes.txt", "lock mistake database redis internal/text/textfile internal/protocol/rediscmd"},
-	{"errors/scenarios.txt", "scenarios sim check trace page/simulator page/facts internal/presentation/playback internal/annotation/usermove internal/analysis/idle internal/analysis/partjudge internal/course/exercise internal/presentation/parts internal/course/survival"},
-	{"errors/servers.txt", "realzk realredis zk internal/realio internal/backend internal/protocol/zkchroot"},
+	{"errors/recipes.txt", `internal/recipe internal/service/account internal/service/simenv internal/text/mistake internal/text/textfile
+		internal/database internal/redis`},
+	{"errors/scenarios.txt", `scenarios sim trace internal/check internal/record internal/analysis/story internal/analysis/view
+		internal/analysis/partjudge internal/page/simulator internal/page/pagedata internal/presentation/playback internal/presentation/parts
+		internal/course/claims internal/course/exercise internal/course/matrix internal/course/survival`},
+	{"errors/servers.txt", `realzk zk internal/realio internal/backend internal/zookeeper internal/redis/cluster internal/redis/realredis
+		internal/redis/redisconn`},
 	{"errors/commands.txt", "."},
 }
 
 // untranslated lists the directories and files whose strings are not Lockstep's own errors, by reason. To exclude a single
 // declaration or statement, see [ignoreDirective].
 var untranslated = map[string]string{
-	"imitates the words of a server or of zkCli": `fakezk fakeredis fakedb scenarios/internal/zkcli redis/lua/run.go
-		redis/lua/library.go internal/realio/zkserver/fourletter.go internal/backend/liveredis/socket.go database/dialect.go`,
+	"imitates the words of a server or of zkCli": `fakezk internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb
+		scenarios/internal/zkcli internal/zookeeper/zktrace/core.go internal/redis/lua/run.go
+		internal/redis/lua/library.go internal/zookeeper/zkserver/fourletter.go internal/redis/realredis/socket.go internal/database/dialect.go`,
 	"is used only by tests and maintainers": `internal/repotest internal/i18n/translate internal/i18n/parse.go
-		internal/i18n/format.go internal/text/keys internal/presentation/keytext zktest realzk/realtest realzk/ensemble/ensembletest tui/uitest
-		tui/internal/topology/picturetest page/internal`,
-	"writes or recognizes a format": `internal/presentation/scene/svg internal/realio/rediscluster/config.go internal/backend/liveredis/keys.go
-		lock/internal/python trace/tracefile/v1.go trace/json_text.go trace/event.go trace/registers.go zk/mode.go zk/state.go
-		zk/wire/connect.go zk/wire/event.go zk/wire/multi.go zk/wire/reply.go zk/wire/request.go page/style.go
-		page/activity.go page/storage.go cmd/lockstep/internal/program/scaffold_java.go`,
-	"lists keywords or message keys":          `scenarios/internal/guess tui/pane internal/course/exercise/reference.go internal/analysis/partjudge/outcome.go`,
-	"writes a report that is only in English": `scenarios/agreement`,
+		internal/i18n/format.go internal/text/keys internal/presentation/keytext zktest internal/page/generate`,
+	"writes or recognizes a format": `internal/presentation/scene/svg internal/redis/cluster/config.go internal/redis/realredis/keys.go
+		internal/recipe/python internal/record/tracefile/v1.go trace/json_text.go trace/event.go trace/registers.go zk/mode.go zk/state.go
+		internal/zookeeper/wire/connect.go internal/zookeeper/wire/event.go internal/zookeeper/wire/multi.go internal/zookeeper/wire/reply.go internal/zookeeper/wire/request.go internal/page/style.go
+		internal/page/activity.go internal/page/storage.go internal/program/scaffold_java.go`,
+	"lists keywords or message keys":          `scenarios/internal/guess internal/presentation/pane internal/course/exercise/reference.go internal/analysis/partjudge/outcome.go`,
+	"writes a report that is only in English": `internal/backend/agreement`,
 }
 
 // isUnder reports whether a slash-separated path is one of the space-separated paths in list, or is inside one.
@@ -42,6 +46,16 @@ func isUnder(name, list string) bool {
 	return slices.ContainsFunc(strings.Fields(list), func(dir string) bool {
 		return dir == "." || name == dir || strings.HasPrefix(name, dir+"/")
 	})
+}
+
+// errorFileOf returns the file for the errors of a directory.
+func errorFileOf(dir string) string {
+	for _, f := range errorFiles {
+		if slices.Contains(strings.Fields(f.dirs), dir) {
+			return f.name
+		}
+	}
+	return errorFileOf(path.Dir(dir))
 }
 
 // addErrors adds the English phrases of the Go source.
@@ -52,8 +66,8 @@ func (c corpus) addErrors(root string) error {
 	}
 	byFile := map[string][]entry{}
 	for _, p := range packages {
-		i := slices.IndexFunc(errorFiles, func(f struct{ name, dirs string }) bool { return isUnder(p.dir, f.dirs) })
-		byFile[errorFiles[i].name] = append(byFile[errorFiles[i].name], p.phrases()...)
+		file := errorFileOf(p.dir)
+		byFile[file] = append(byFile[file], p.phrases()...)
 	}
 	seen := map[string]bool{}
 	for _, f := range errorFiles {

@@ -1,4 +1,4 @@
-// Translate maintains the language folders in internal/i18n/messages. It is intended for Lockstep's own use. Run it
+// Translate maintains the language folders in internal/i18n/messages. Run it
 // from the root of the repository; docs/translating.md describes the workflow.
 package main
 

@@ -40,9 +40,9 @@ func TestTranslationWorkflow(t *testing.T) {
 	write("scenarios/tasks/mistakes/a.yaml", "- when: watch")
 	write("scenarios/challenges/a.star", "n = 1")
 	write("scenarios/challenges/a.yaml", "title: Task")
-	write("scenarios/matrix/matrix.yaml", "title: Matrix")
-	write("scenarios/claims/runs/empty.yaml", "lock: queue")
-	write("scenarios/claims/claims.yaml", "- says: Locks are safe.")
+	write("internal/course/matrix/matrix.yaml", "title: Matrix")
+	write("internal/course/claims/runs/empty.yaml", "lock: queue")
+	write("scenarios/claims.yaml", "- says: Locks are safe.")
 	write("cmd/lockstep/testdata/help.txt", "## lockstep a\n\nDo it\nnow.\n\ngo fast\n")
 	expect("todo xx", "= Do it now.", "= go fast", "holds = {who} holds it.", "say1.1 = {n} wait for {v1} ms.", "say1.2 = {n} waits.",
 		"= count the votes", "= {v1} masters granted it", "locks-are-safe = ")

@@ -1,5 +1,5 @@
-// Generate builds the WebAssembly simulators that pages embed, and writes them to page/worker. It needs only Go. Run it
-// with "go generate ./page".
+// Generate builds the WebAssembly simulators that pages embed, and writes them to internal/page/worker. It needs only Go. Run it
+// with "go generate ./internal/page".
 package main
 
 import (

@@ -8,7 +8,7 @@ import { isCompleted, onProgress, savePlace, savePosition, savedPlace } from "./
 import { filesFrom, following, simulatorFiles } from "./route.js";
 import { isCompact } from "./window.js";
 
-/** The bars that page/course.html has rendered. A lesson that is watched and then fixed has two. */
+/** The bars that internal/page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
 
 /**

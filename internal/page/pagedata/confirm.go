@@ -1,5 +1,4 @@
-// Package confirm gives a page the command that confirms a run on real servers, which a browser cannot start.
-package confirm
+package pagedata
 
 import (
 	"lockstep/internal/backend/ordered"
@@ -7,6 +6,8 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
+
+// This file gives a page the command that confirms a run on real servers, which a browser cannot start.
 
 var confirmText = i18n.Area("confirmpage")
 

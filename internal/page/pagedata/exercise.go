@@ -1,10 +1,10 @@
-package facts
+package pagedata
 
 import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
 )
 
 // An Exercise is the task of fixing a run's lock. Its texts can contain code spans in backticks.
@@ -16,7 +16,7 @@ type Exercise struct {
 }
 
 // NewExercise returns the exercise of a run, or nil if it has none.
-func NewExercise(run *told.End) *Exercise {
+func NewExercise(run *walkthrough.End) *Exercise {
 	if !run.NeedsFix() {
 		return nil
 	}

@@ -1,10 +1,9 @@
-package facts
+package pagedata
 
 import (
 	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
-	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -28,7 +27,7 @@ func keyStepOf(rec *scenarios.Recording) *keyStep {
 }
 
 // addFrame draws the moment as the last frame of a picture.
-func (k *keyStep) addFrame(p *picture.Picture, layout *scene.Layout, rec *scenarios.Recording) {
+func (k *keyStep) addFrame(p *Picture, layout *scene.Layout, rec *scenarios.Recording) {
 	c := rec.Trace.Cursor()
 	c.Seek(k.to)
 	k.Frame = len(p.Wide.Frames)

@@ -1,4 +1,4 @@
-package facts
+package pagedata
 
 import (
 	"fmt"
@@ -6,11 +6,11 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene/svg"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
 )
 
 // A moment holds what the page shows beside a picture from the middle of a step, so that the narration and the panes do
@@ -56,7 +56,7 @@ func newMomentEncoder(rec *scenarios.Recording) *momentEncoder {
 }
 
 // encode returns the moment of each still of a step's frame, by its event.
-func (enc *momentEncoder) encode(s told.Step, frame *svg.Frame) map[int]moment {
+func (enc *momentEncoder) encode(s walkthrough.Step, frame *svg.Frame) map[int]moment {
 	var events []int
 	for _, beat := range slices.Concat(frame.Waves, frame.Each) {
 		if beat.Still >= 0 {
@@ -70,7 +70,7 @@ func (enc *momentEncoder) encode(s told.Step, frame *svg.Frame) map[int]moment {
 }
 
 // encodeEvents returns the moment before each of the given events of a step.
-func (enc *momentEncoder) encodeEvents(s told.Step, events ...int) map[int]moment {
+func (enc *momentEncoder) encodeEvents(s walkthrough.Step, events ...int) map[int]moment {
 	slices.Sort(events)
 	finalPanes, finalCode := paneLines(s.Panes, s.Moment), positionsAt(s.Moment)
 	moments := map[int]moment{}

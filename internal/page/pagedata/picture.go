@@ -1,11 +1,10 @@
-// Package picture prepares the moving picture of a run for a page.
-package picture
+package pagedata
 
 import (
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
 	"lockstep/trace"
-	"lockstep/tui/pane"
 )
 
 // A Picture holds the same frames in two layouts.

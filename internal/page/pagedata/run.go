@@ -1,6 +1,5 @@
-// Package facts converts a recorded run into the JSON data that a page displays at each step. It is intended for
-// Lockstep's own use.
-package facts
+// Package pagedata converts a recorded run into the JSON data that a page displays at each step.
+package pagedata
 
 import (
 	"cmp"
@@ -12,22 +11,20 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/idle"
 	"lockstep/internal/course"
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/parts"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
-	"lockstep/page/internal/confirm"
-	"lockstep/page/internal/picture"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/record/usermove"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
 )
 
 var msg, summary = i18n.Area("page"), i18n.Area("summary")
@@ -67,7 +64,7 @@ type Run struct {
 	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
 	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
 
-	Confirm *confirm.ConfirmOffer `json:"confirm,omitempty"`
+	Confirm *ConfirmOffer `json:"confirm,omitempty"`
 
 	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
 	Newer      string      `json:"newer,omitempty"`  // link to the lesson's latest edition, if the run is of a former one
@@ -180,7 +177,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	if len(steps) > maxSteps {
 		return nil, fmt.Errorf("the run has %d steps, but a page is limited to %d; use smaller parameter values", len(steps), maxSteps)
 	}
-	t := told.New(rec, Look)
+	t := walkthrough.New(rec, Look)
 	if plan.Scenario.Beside == "" { // a scenario with a comparison already shows its alternative runs
 		t.Try(ctx)
 	}
@@ -199,16 +196,16 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Limits = l.Report()
 	}
 	r.Edited = rec.Edited()
-	r.Confirm = confirm.ConfirmOfferFor(rec)
+	r.Confirm = ConfirmOfferFor(rec)
 	for _, m := range rec.Moves {
 		if m.Drives || m.Act != "" {
 			r.Moves = append(r.Moves, playback.Name(m))
 		}
 	}
 	if playback.CanFinish(rec) && t.StopReason() == "" {
-		r.Rest = idle.IdleText(rec.Trace)
+		r.Rest = usermove.IdleText(rec.Trace)
 	}
-	r.Warning = cmp.Or(told.AcquireFailure(rec.Result), caveat.Notice(ctx, rec))
+	r.Warning = cmp.Or(walkthrough.AcquireFailure(rec.Result), caveat.Notice(ctx, rec))
 	r.Exercise = NewExercise(&t.End)
 	var err error
 	if r.Next, err = nextRuns(plan); err != nil {
@@ -235,7 +232,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	for _, c := range t.Columns() {
 		r.Columns = append(r.Columns, column(c))
 	}
-	moving := picture.NewPicture(rec.Trace, svg.Wide)
+	moving := NewPicture(rec.Trace, svg.Wide)
 	moving.Lifelines.Run = lifeline.Of(rec)
 	within := newMomentEncoder(rec)
 	r.Lesson = plan.Scenario.Lesson()
@@ -334,7 +331,7 @@ func (r *Run) markKeyEvents(m *pane.Moment, steps []scenarios.Stop) {
 func primerOf(rec *scenarios.Recording) string {
 	c := rec.Trace.Cursor()
 	c.Seek(rec.Stops()[0].N)
-	return told.Primer(rec, c)
+	return walkthrough.Primer(rec, c)
 }
 
 // A stepEncoder delta-encodes steps. It holds the most recently emitted values.
@@ -346,7 +343,7 @@ type stepEncoder struct {
 }
 
 // encodeStep converts s, omitting the parts that are unchanged from the previous step.
-func (enc *stepEncoder) encodeStep(s told.Step) step {
+func (enc *stepEncoder) encodeStep(s walkthrough.Step) step {
 	out := step{At: playback.StepTime(s.Moment.Cursor, s.Moment.From, s.Moment.N()), Why: s.Why, Length: i18n.WordCount(s.Why), Words: s.Words, Answers: s.Answers, Panes: map[string][]Line{}}
 	for i, lines := range paneLines(s.Panes, s.Moment) {
 		if name := s.Panes[i].Name(); !reflect.DeepEqual(lines, enc.panes[name]) {

@@ -5,17 +5,16 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/course/survival"
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
-	"lockstep/lock"
-	"lockstep/mistake"
-	"lockstep/page/internal/confirm"
-	"lockstep/page/internal/picture"
+	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -24,18 +23,18 @@ var pageText = i18n.Area("boardpage")
 
 // verdictResponse is the response to a "check" or "grade" request.
 type verdictResponse struct {
-	Result   exercise.Result       `json:"result"`
-	Headline string                `json:"headline"`
-	Cause    string                `json:"cause,omitempty"`
-	Notes    []string              `json:"notes,omitempty"`
-	Warnings []string              `json:"warnings,omitempty"` // about the code, regardless of the result
-	Details  []string              `json:"details,omitempty"`
-	Problem  *diagnostic           `json:"problem,omitempty"` // an error in the code that only a run has found
-	Solved   bool                  `json:"solved,omitempty"`  // the lock solves the exercise
-	Guide    guide                 `json:"guide"`             // the help that fits the verdict
-	Board    *boardView            `json:"board,omitempty"`
-	Link     string                `json:"link,omitempty"` // opens the board's run in the player
-	Confirm  *confirm.ConfirmOffer `json:"confirm,omitempty"`
+	Result   exercise.Result        `json:"result"`
+	Headline string                 `json:"headline"`
+	Cause    string                 `json:"cause,omitempty"`
+	Notes    []string               `json:"notes,omitempty"`
+	Warnings []string               `json:"warnings,omitempty"` // about the code, regardless of the result
+	Details  []string               `json:"details,omitempty"`
+	Problem  *diagnostic            `json:"problem,omitempty"` // an error in the code that only a run has found
+	Solved   bool                   `json:"solved,omitempty"`  // the lock solves the exercise
+	Guide    guide                  `json:"guide"`             // the help that fits the verdict
+	Board    *boardView             `json:"board,omitempty"`
+	Link     string                 `json:"link,omitempty"` // opens the board's run in the player
+	Confirm  *pagedata.ConfirmOffer `json:"confirm,omitempty"`
 
 	ShowsLesson bool `json:"showsLesson,omitempty"` // the board's run is the lesson's own, and not one that the checker has found
 }
@@ -45,7 +44,7 @@ type verdictResponse struct {
 func (s *Simulator) grade(ctx context.Context, e editor, plan *scenarios.Plan) (verdictResponse, error) {
 	found, checkErr := s.search(ctx, plan)
 	hasMistake := checkErr == nil && found.Mistake != nil
-	if hasMistake || errors.Is(checkErr, lock.ErrInvalidCode) {
+	if hasMistake || errors.Is(checkErr, recipe.ErrInvalidCode) {
 		return e.verdict(plan, found, checkErr)
 	}
 	base, err := s.loadRun(ctx, e.base)
@@ -82,7 +81,7 @@ func (r *run) verdict(plan *scenarios.Plan, found *check.Outcome, checkErr error
 	}
 	resp.ShowsLesson = v.Run == r.Recording
 	if v.Result == exercise.Failed {
-		resp.Confirm = confirm.ConfirmOfferFor(v.Run)
+		resp.Confirm = pagedata.ConfirmOfferFor(v.Run)
 	}
 	if v.Run != nil && v.Run.Stopped == nil { // a halted run has no link
 		resp.Link, err = v.Run.Link(0)
@@ -115,13 +114,13 @@ func replays(ctx context.Context, plan *scenarios.Plan) []replayView {
 
 // A boardView holds what js/board.js needs to step through a run without asking the simulator again.
 type boardView struct {
-	Headline string           `json:"headline"`
-	Cause    string           `json:"cause,omitempty"`
-	Listing  []board.Line     `json:"listing"`
-	Moves    []move           `json:"moves"`
-	Opening  int              `json:"opening"`
-	Breaking int              `json:"breaking"`
-	Picture  *picture.Picture `json:"picture"` // one frame for each move
+	Headline string            `json:"headline"`
+	Cause    string            `json:"cause,omitempty"`
+	Listing  []board.Line      `json:"listing"`
+	Moves    []move            `json:"moves"`
+	Opening  int               `json:"opening"`
+	Breaking int               `json:"breaking"`
+	Picture  *pagedata.Picture `json:"picture"` // one frame for each move
 }
 
 // A move is an entry of the log, with the positions of the clients after it.
@@ -156,7 +155,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 		line := &view.Listing[i]
 		line.Value, line.Remark, line.Fresh = "", "", false
 	}
-	view.Picture = picture.NewPicture(run.Trace, svg.Half)
+	view.Picture = pagedata.NewPicture(run.Trace, svg.Half)
 	layout, cursor := newLayout(run.Trace), run.Trace.Cursor()
 	var earlierLosses []scene.Message
 	for i, entry := range run.Log {

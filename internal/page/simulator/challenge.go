@@ -3,11 +3,10 @@ package simulator
 import (
 	"context"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/scene"
-	"lockstep/page/internal/confirm"
-	"lockstep/page/internal/picture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -15,11 +14,11 @@ import (
 // challengeResponse is the response to a "challenge" request.
 type challengeResponse struct {
 	*check.Position
-	Board   *board.Board          `json:"board"`
-	Win     *boardView            `json:"win,omitempty"`
-	Picture *picture.Picture      `json:"picture"`
-	Replay  string                `json:"replay"` // link of the winning run, or ""
-	Confirm *confirm.ConfirmOffer `json:"confirm,omitempty"`
+	Board   *board.Board           `json:"board"`
+	Win     *boardView             `json:"win,omitempty"`
+	Picture *pagedata.Picture      `json:"picture"`
+	Replay  string                 `json:"replay"` // link of the winning run, or ""
+	Confirm *pagedata.ConfirmOffer `json:"confirm,omitempty"`
 }
 
 // playChallenge returns the position that a challenge's link describes.
@@ -44,10 +43,10 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 		return nil, err
 	}
 	newLayout := func(t *trace.Trace) *scene.Layout { return scene.NewChallengeLayout(t, c.Faults["lost-reply"]) }
-	resp := challengeResponse{Position: p, Board: b, Picture: picture.LastPicture(p.Trace, newLayout(p.Trace).End(p.From), p.From)}
+	resp := challengeResponse{Position: p, Board: b, Picture: pagedata.LastPicture(p.Trace, newLayout(p.Trace).End(p.From), p.From)}
 	resp.Win = newBoardView(p.Board, p.Run, newLayout) // in the game's layout, so that nothing moves at the win
 	if p.Run != nil {
-		resp.Confirm = confirm.ConfirmOfferFor(p.Run)
+		resp.Confirm = pagedata.ConfirmOfferFor(p.Run)
 		resp.Replay, err = p.Run.Link(0)
 	}
 	return resp, err

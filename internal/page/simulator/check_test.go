@@ -9,7 +9,7 @@ import (
 
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/presentation/scene/svg"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // judge runs code as the lock of a lesson, and returns the link of that run and the verdict.

@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/course"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -19,7 +19,7 @@ var releasedChecksums string
 func draftNames(p *scenarios.Plan) (name string, former []string) {
 	prefix, main := p.Scenario.Name()+".", p.Recipe.Sources[0]
 	former = []string{prefix + checksum(p.Recipe.Inlined())}
-	if bundled, _ := lock.Library(main.File); !course.IsLesson(p.Scenario) && main.Text != bundled {
+	if bundled, _ := recipe.Library(main.File); !course.IsLesson(p.Scenario) && main.Text != bundled {
 		// Different users' files can have the same name.
 		return prefix + "own." + checksum(main.Text), former
 	}

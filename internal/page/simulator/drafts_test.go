@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/matrix"
 	"lockstep/scenarios"
-	"lockstep/scenarios/matrix"
 )
 
 // Each line of the baseline has a link, and the name under which a release stored that run's draft.

@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
-	"lockstep/page/facts"
+	"lockstep/internal/page/pagedata"
 	"lockstep/scenarios"
 )
 
@@ -104,11 +104,11 @@ type editorResponse struct {
 
 // A guide is the help next to the editor.
 type guide struct {
-	Exercise    *facts.Exercise `json:"exercise,omitempty"`
-	Stages      []stage         `json:"stages,omitempty"`
-	Preparation string          `json:"preparation,omitempty"` // names the items of the course that the failed stage needs
-	Reference   []string        `json:"reference"`
-	Others      []string        `json:"others,omitempty"` // entries of the reference that the exercise does not need
+	Exercise    *pagedata.Exercise `json:"exercise,omitempty"`
+	Stages      []stage            `json:"stages,omitempty"`
+	Preparation string             `json:"preparation,omitempty"` // names the items of the course that the failed stage needs
+	Reference   []string           `json:"reference"`
+	Others      []string           `json:"others,omitempty"` // entries of the reference that the exercise does not need
 }
 
 type stage struct {
@@ -120,7 +120,7 @@ type stage struct {
 // guide returns the help that fits a grade, which may be nil.
 func (r *run) guide(grade *check.Outcome) guide {
 	summary := newSummary(r.Recording)
-	g := guide{Exercise: facts.NewExercise(summary)}
+	g := guide{Exercise: pagedata.NewExercise(summary)}
 	g.Reference, g.Others = exercise.Reference(r.Recording)
 	if g.Exercise != nil {
 		g.Exercise.Hints = exercise.Hints(r.Plan, grade)
@@ -158,7 +158,7 @@ func (e editor) source(earlier string) (resp editorResponse, err error) {
 // solutionResponse is the response to a "solution" request.
 type solutionResponse struct {
 	Legend string             `json:"legend"`
-	Diff   facts.Line         `json:"diff,omitempty"`   // one span per line
+	Diff   pagedata.Line      `json:"diff,omitempty"`   // one span per line
 	Limits *locklimits.Report `json:"limits,omitempty"` // which faults break the solution
 }
 
@@ -169,7 +169,7 @@ func (r *run) solution(code string) (any, error) {
 		return nil, errors.New("this run has no exercise with a solution")
 	}
 	legend, diff := summary.SolutionDiff(code)
-	resp := solutionResponse{Legend: legend, Diff: facts.Parts(diff)}
+	resp := solutionResponse{Legend: legend, Diff: pagedata.Parts(diff)}
 	if l := locklimits.OfRecipe(r.Plan.Mend.Solution); l != nil {
 		resp.Limits = l.Report()
 	}

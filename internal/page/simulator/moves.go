@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/annotation/usermove"
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/record/usermove"
 	"lockstep/internal/text/keys"
-	"lockstep/page/facts"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/told"
 )
 
 // optionsResponse is the response to an "ideas" request. It lists the changes that the user can make to a run.
@@ -103,7 +103,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 		finish := option{Text: usermove.Messages.T("finish"), Description: usermove.Messages.T("about.finish"), Key: usermove.FinishKey}
 		all.Acts = slices.Insert(all.Acts, playback.FinishIndex(options.Acts), finish)
 	}
-	picks := scenarios.Group{About: told.Format(facts.Look, "picks"), Options: options.Picks}
+	picks := scenarios.Group{About: walkthrough.Format(pagedata.Look, "picks"), Options: options.Picks}
 	for _, group := range append(stoppedServersLast(options.Groups, r.Trace, c), picks) {
 		for _, link := range []bool{false, true} {
 			g := optionGroup{Node: group.Node, Link: link, Key: keyOf[group.Node], Description: group.About}

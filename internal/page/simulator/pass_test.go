@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course/exercise"
-	"lockstep/internal/repotest/exercisetest"
+	"lockstep/internal/repotest/fixture"
 )
 
 func TestPassOfHardenStatesItsLimits(t *testing.T) {
@@ -19,7 +19,7 @@ func TestPassOfHardenStatesItsLimits(t *testing.T) {
 		t.Errorf("got %s with the notes %q, want a pass and the note on a new session with its run", v.Result, v.Notes)
 	}
 
-	_, v = judge(t, new(Simulator), "lesson=harden", exercisetest.NoticeLostZnode(string(answer)))
+	_, v = judge(t, new(Simulator), "lesson=harden", fixture.NoticeLostZnode(string(answer)))
 	if v.Result != exercise.Passed || !strings.Contains(v.Cause, "used one server") {
 		t.Errorf("got %s, %q; want a pass that says that the search used one server", v.Result, v.Cause)
 	}

@@ -9,18 +9,17 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
-	"lockstep/page/facts"
-	"lockstep/page/internal/picture"
+	"lockstep/internal/page/pagedata"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
 )
 
 var promptText, shellPageText = i18n.Area("prompt"), i18n.Area("shellpage")
 
 // shellResponse is the response to a "shell.open" or "shell.run" request.
 type shellResponse struct {
-	Entries []facts.Line     `json:"entries,omitempty"` // the new commands, each with its output
-	Picture *picture.Picture `json:"picture"`
+	Entries []pagedata.Line   `json:"entries,omitempty"` // the new commands, each with its output
+	Picture *pagedata.Picture `json:"picture"`
 
 	Commands int    `json:"commands"`          // the number of the user's commands that are in effect
 	Score    string `json:"score,omitempty"`   // the commands counted against par
@@ -52,7 +51,7 @@ func (s *Simulator) dispatchShell(ctx context.Context, req *Request) (any, error
 	case req.Ask == "shell.run":
 		return runCommand(ctx, s.shell, req.Text)
 	case req.Ask == "shell.complete":
-		line, candidates := told.ShellCompletion(s.shell, req.Text)
+		line, candidates := walkthrough.ShellCompletion(s.shell, req.Text)
 		return completion{line, candidates}, nil
 	}
 	return nil, fmt.Errorf("unknown request %q; expected shell.open, shell.run or shell.complete", req.Ask)
@@ -136,7 +135,7 @@ func runCommand(ctx context.Context, shell *scenarios.Shell, line string) (any, 
 	if err != nil {
 		return nil, err
 	}
-	link := told.ShellLink(entry)
+	link := walkthrough.ShellLink(entry)
 	if link != "" {
 		entry.Lines = nil // the page prints the link with its own address
 	}
@@ -150,10 +149,10 @@ func newShellResponse(shell *scenarios.Shell, entries ...scenarios.ShellEntry) *
 	if len(entries) == 1 && entries[0].To == from {
 		from = entries[0].From
 	}
-	resp := &shellResponse{Picture: picture.LastPicture(shell.Trace(), told.ShellScene(shell), from), Commands: len(userEntries(shell))}
+	resp := &shellResponse{Picture: pagedata.LastPicture(shell.Trace(), walkthrough.ShellScene(shell), from), Commands: len(userEntries(shell))}
 	for _, entry := range entries {
-		if parts := told.ShellOutput(entry); parts != nil {
-			resp.Entries = append(resp.Entries, facts.Parts(parts))
+		if parts := walkthrough.ShellOutput(entry); parts != nil {
+			resp.Entries = append(resp.Entries, pagedata.Parts(parts))
 		}
 	}
 	if task := shell.Task(); task != nil {

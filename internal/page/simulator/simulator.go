@@ -1,5 +1,5 @@
 // Package simulator handles requests from a playground page. Each run is identified by its link, and each change to a
-// run produces a new link. It is intended for Lockstep's own use.
+// run produces a new link.
 package simulator
 
 import (
@@ -9,12 +9,12 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
-	"lockstep/page/facts"
+	"lockstep/internal/page/pagedata"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
-	"lockstep/tui/told"
 )
 
 // A Simulator records runs on request and caches the most recent ones. The zero value is ready to use.
@@ -143,16 +143,16 @@ func (s *Simulator) cache(r *run) *run {
 
 // openResponse is the response to an "open" request.
 type openResponse struct {
-	*facts.Run
+	*pagedata.Run
 	Step int `json:"step"`
 }
 
 func (r *run) open(ctx context.Context, progress func(events int)) (any, error) {
-	data, err := facts.NewRun(ctx, r.Recording)
+	data, err := pagedata.NewRun(ctx, r.Recording)
 	if err != nil {
 		return nil, err
 	}
-	comparison, _, err := facts.Compare(ctx, r.Recording, progress)
+	comparison, _, err := pagedata.Compare(ctx, r.Recording, progress)
 	data.SetComparison(comparison, err)
 	if !r.hasTextOfPage() {
 		for paragraph := range strings.SplitSeq(scenarios.ExpandTitles(r.Plan.Text), "\n\n") {
@@ -239,8 +239,8 @@ func (s *Simulator) rerun(ctx context.Context, rec *scenarios.Recording, plan *s
 }
 
 // newSummary returns the end-of-run summary of rec.
-func newSummary(rec *scenarios.Recording) *told.End {
-	return &told.End{Recording: rec, Look: facts.Look, Changed: rec.Parent != nil}
+func newSummary(rec *scenarios.Recording) *walkthrough.End {
+	return &walkthrough.End{Recording: rec, Look: pagedata.Look, Changed: rec.Parent != nil}
 }
 
 // firstError returns the first element if err is a [mistake.Errors], so that the user fixes one error at a time.

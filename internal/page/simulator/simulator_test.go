@@ -8,8 +8,8 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // response has the fields of every kind of response.

@@ -1,7 +1,6 @@
 //go:build js
 
-// Worker is the WebAssembly entry point of the simulator. worker.js starts it in a web worker. It is intended for
-// Lockstep's own use.
+// Worker is the WebAssembly entry point of the simulator. worker.js starts it in a web worker.
 package main
 
 import (
@@ -10,7 +9,7 @@ import (
 	"syscall/js"
 
 	"lockstep/internal/i18n"
-	"lockstep/page/simulator"
+	"lockstep/internal/page/simulator"
 )
 
 // The garbage collector shares the worker's one thread with the checker, so it runs less often than usual. The limit

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
@@ -31,7 +31,7 @@ func OfRecording(ctx context.Context, rec *scenarios.Recording) []string {
 func Notice(ctx context.Context, rec *scenarios.Recording) string {
 	var all []string
 	for _, w := range rec.Plan.Warnings() {
-		text := shorten.FirstLine(w.Error())
+		text := story.FirstLine(w.Error())
 		all = append(all, messages.T("warning", "text", i18n.Diagnostic(text)))
 	}
 	all = append(all, SimulatedEnsemble(rec))
@@ -88,7 +88,7 @@ func actionOf(step scenarios.Step) string {
 
 // FailedSuggestion says why a run that a summary suggests is not available.
 func FailedSuggestion(run *scenarios.RunRef, err error) string {
-	why := shorten.FirstLine(i18n.ErrorText(err))
+	why := story.FirstLine(i18n.ErrorText(err))
 	return messages.T("suggestion", "what", cmp.Or(run.Lesson, strings.Join(run.Settings(), " ")), "why", why)
 }
 

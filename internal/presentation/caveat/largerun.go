@@ -1,17 +1,17 @@
-// Package largerun words the warning about a run that keeps very many events. The number of clients does not predict that, because
-// it depends on the lock, so a front end warns as soon as the run has passed [LargeRunEvents].
-package largerun
+package caveat
 
 import (
 	"os"
 	"strconv"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/neweredition"
 	"lockstep/internal/text/cmdline"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
+
+// This file words the warning about a run that keeps very many events. The number of clients does not predict that, because
+// it depends on the lock, so a front end warns as soon as the run has passed [LargeRunEvents].
 
 // LargeRunEvents is the size from which a run is large. Its transcript then has about 15 MB.
 const LargeRunEvents = 500_000
@@ -52,7 +52,7 @@ func summaryCommand(name string, p *scenarios.Plan, seed uint64) string {
 // argumentFor returns the name by which a command can open s. A scenario from a pipe or a link has none.
 func argumentFor(s *scenarios.Scenario) (name string, ok bool) {
 	if lesson := s.Lesson(); lesson != "" {
-		return lesson, !neweredition.HasNewerEdition(s) // the name opens the latest edition
+		return lesson, !HasNewerEdition(s) // the name opens the latest edition
 	}
 	info, err := os.Stat(s.File)
 	return s.File, err == nil && info.Mode().IsRegular()

@@ -1,5 +1,4 @@
-// Package neweredition finds the run that a front end offers in place of a former edition of a lesson.
-package neweredition
+package caveat
 
 import "lockstep/scenarios"
 

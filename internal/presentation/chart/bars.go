@@ -1,15 +1,15 @@
-// Package barview draws the bars of package releasecost in a terminal.
-package barview
+package chart
 
 import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/trace/story"
-	"lockstep/tui/internal/canvas"
-	"lockstep/tui/look"
 )
+
+// This file draws the bars of package releasecost in a terminal.
 
 // MinBarsWidth and MinBarsHeight are the size of the smallest box in which a chart is legible.
 const (
@@ -60,7 +60,7 @@ func (c Bars) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string 
 		return look.Indent(totalsOf(c.Run, c.played()))
 	}
 	runs := append([]*releasecost.Run{c.Run}, beside...)
-	p := &plot{Bars: c, layout: newLayout(c.Run, runs, w, h), canvas: canvas.NewCanvas(l, w, h)}
+	p := &plot{Bars: c, layout: newLayout(c.Run, runs, w, h), canvas: look.NewCanvas(l, w, h)}
 	p.drawBars()
 	p.drawAxis()
 	p.drawTotals()
@@ -77,7 +77,7 @@ func totalsOf(r *releasecost.Run, played int) []string {
 type plot struct {
 	Bars
 	layout
-	canvas *canvas.Canvas
+	canvas *look.Canvas
 }
 
 // The signs for a cell that is filled by 0 to 8 eighths.

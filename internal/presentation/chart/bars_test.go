@@ -1,4 +1,4 @@
-package barview
+package chart
 
 import (
 	"math/rand/v2"
@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func runOf(requests ...int) *releasecost.Run {

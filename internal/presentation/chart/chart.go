@@ -1,5 +1,4 @@
-// Package chart draws a bar chart of request counts, with one row per client count and one column per lock. It is
-// intended for Lockstep's own use.
+// Package chart draws a bar chart of request counts, with one row per client count and one column per lock.
 package chart
 
 import (
@@ -9,8 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/internal/barview"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 // Special values that replace a request count.
@@ -147,7 +145,7 @@ func (r *row) barRole(column int) look.Role {
 			totals[i] = math.MaxInt
 		}
 	}
-	return barview.BarRole(totals, column)
+	return BarRole(totals, column)
 }
 
 // Lines renders the chart in w cells: a header with the locks' names, then a line for each requested client count and

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 var testMessages = i18n.Messages{"chart.n": "     n", "chart.turn": "{name} from here", "chart.turn.at": "{name} from {n}", "chart.failed": "failed",

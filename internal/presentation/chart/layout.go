@@ -1,11 +1,11 @@
-package barview
+package chart
 
 import (
 	"strconv"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 const (

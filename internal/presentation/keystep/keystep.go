@@ -5,11 +5,10 @@ package keystep
 import (
 	"slices"
 
-	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/text/words"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -169,12 +168,12 @@ func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Stop) b
 		return false
 	}
 	e := c.At(step.From)
-	isQuestion := stepmark.Question.Marks(e.Text)
+	isQuestion := label.Question.Marks(e.Text)
 	movesOn := c.At(step.N-1).At > e.At // the picture no longer shows what the statement describes
 	if e.Kind != trace.Say || isQuestion || movesOn || rec.Trace.Withdrawn(e.N) {
 		return false
 	}
-	return words.UsesTerm(e.Text, term, words.AfterSpace)
+	return UsesTerm(e.Text, term, AfterSpace)
 }
 
 // marksBetween returns the key events with numbers in the range [from, to).

@@ -7,8 +7,8 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func record(t *testing.T, lesson string, values map[string]string) *scenarios.Recording {

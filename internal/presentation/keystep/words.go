@@ -1,5 +1,4 @@
-// Package words finds a term in prose.
-package words
+package keystep
 
 import "strings"
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -49,7 +49,7 @@ func (s *Strip) frame(focus *line, tick time.Duration, hideFuture bool) {
 func (l *line) decisiveFrom() trace.Time {
 	timer := l.Timer()
 	switch {
-	case l.Ending == lifetime.TimedOut:
+	case l.Ending == view.TimedOut:
 		return l.expiredTimer().At
 	case l.isSilent:
 		return timer.At

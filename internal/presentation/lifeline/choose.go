@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // A line is a life up to one moment.
 type line struct {
-	lifetime.Life
+	view.Life
 	now         trace.Time
 	isSilent    bool // it is open, but its client does not keep it alive
 	isHolder    bool // it has the lock according to the servers, or its client thinks so
@@ -25,19 +24,19 @@ type line struct {
 func (r *Run) linesAt(c *trace.Cursor) (lines []*line) {
 	state, servers := c.State(), view.ServersAt(c)
 	holders := holdersAt(c)
-	successors := map[*lifetime.Life]bool{}
+	successors := map[*view.Life]bool{}
 	lines = make([]*line, 0, len(r.index.Lives))
 	for _, life := range r.index.Lives {
 		if life.Start().Event >= c.N() {
 			break
 		}
 		l := &line{Life: life.UpTo(c.N()), now: state.At, isSuccessor: successors[life]}
-		if l.Ending == lifetime.Closed && l.Next != nil {
+		if l.Ending == view.Closed && l.Next != nil {
 			continue
 		}
 		successors[l.Next] = true
 		l.wasAwaited = c.N() == r.vacancy.End+1 && l.hasExpired() && l.End.Event == r.vacancy.Expiry
-		if l.Ending == lifetime.NotEnded && l.Client != trace.NoNode {
+		if l.Ending == view.NotEnded && l.Client != trace.NoNode {
 			l.isSilent = l.hasLostClient(state, servers) || l.missesHeartbeats()
 		}
 		l.isHolder = holders.believesBy(l) || holders.isGrantedBy(l)
@@ -74,13 +73,13 @@ func holdersAt(c *trace.Cursor) holders {
 func (h holders) believesBy(l *line) bool {
 	acquisition, believes := h.acquisitions[l.Client]
 	wasReplaced := l.Next != nil && l.Next.Start().Event <= acquisition
-	return believes && l.Start().Event <= acquisition && !wasReplaced && l.Ending != lifetime.Closed
+	return believes && l.Start().Event <= acquisition && !wasReplaced && l.Ending != view.Closed
 }
 
 // isGrantedBy reports whether a line keeps a granted claim alive, as that of a crashed holder does.
 func (h holders) isGrantedBy(l *line) bool {
 	isFormer := l.Next != nil
-	return l.Ending == lifetime.NotEnded && slices.ContainsFunc(h.claims, func(c view.Claim) bool {
+	return l.Ending == view.NotEnded && slices.ContainsFunc(h.claims, func(c view.Claim) bool {
 		return c.Owner == l.Client && c.Former == isFormer
 	})
 }
@@ -88,7 +87,7 @@ func (h holders) isGrantedBy(l *line) bool {
 // hasLostClient reports whether the client cannot reach a server, or no longer uses this session or lease.
 func (l *line) hasLostClient(state *trace.State, servers *view.Servers) bool {
 	p := state.Procs[l.Client]
-	hasCrashed := slices.ContainsFunc(l.Faults, func(f lifetime.LifeFault) bool { return f.Kind == fault.Crash })
+	hasCrashed := slices.ContainsFunc(l.Faults, func(f view.LifeFault) bool { return f.Kind == fault.Crash })
 	isDisconnected := l.isSession() && p.View == trace.Disconnected
 	isAbandoned := hasCrashed || l.Next != nil
 	isUnreachable := p.Life != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)
@@ -102,9 +101,9 @@ func (l *line) missesHeartbeats() bool {
 
 func (l *line) isSession() bool { return l.Session != 0 }
 
-func (l *line) hasExpired() bool { return l.Ending == lifetime.TimedOut || l.Ending == lifetime.Forced }
+func (l *line) hasExpired() bool { return l.Ending == view.TimedOut || l.Ending == view.Forced }
 
-func (l *line) isHealthy() bool { return l.Ending == lifetime.NotEnded && !l.isSilent }
+func (l *line) isHealthy() bool { return l.Ending == view.NotEnded && !l.isSilent }
 
 // lastTrouble returns the latest event that has threatened or expired the life, or -1.
 func (l *line) lastTrouble() int {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/lifeline"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestLeaseExpiresAtItsDeadline(t *testing.T) {

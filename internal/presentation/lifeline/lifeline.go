@@ -13,12 +13,11 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 var msg = i18n.Area("lifeline")
@@ -28,7 +27,7 @@ const MaxRows = 4
 
 // A Run makes the strips of one recording.
 type Run struct {
-	index       *lifetime.Lifetimes
+	index       *view.Lifetimes
 	tick        time.Duration // 0 if it is unknown, and for leases
 	isExact     bool          // the deadlines are not merely upper bounds
 	hasEnsemble bool          // a follower may yet report a heartbeat, so the check that expires a session cannot be forecast
@@ -43,7 +42,7 @@ func Of(rec *scenarios.Recording) *Run {
 	if !t.Kept() || rec.Captured() {
 		return nil
 	}
-	r := &Run{index: lifetime.LifetimesOf(t), isExact: !traits.BoundsDeadlines(t), hasLeases: !traits.Of(t).Tree}
+	r := &Run{index: view.LifetimesOf(t), isExact: !traits.BoundsDeadlines(t), hasLeases: !traits.Of(t).Tree}
 	if !slices.ContainsFunc(r.index.Lives, r.isDecisive) {
 		return nil
 	}
@@ -56,19 +55,19 @@ func Of(rec *scenarios.Recording) *Run {
 			r.vacancy = ending.Vacancy
 		}
 	}
-	r.hasManyKeys = slices.ContainsFunc(r.index.Lives, func(l *lifetime.Life) bool { return l.Key != r.index.Lives[0].Key })
+	r.hasManyKeys = slices.ContainsFunc(r.index.Lives, func(l *view.Life) bool { return l.Key != r.index.Lives[0].Key })
 	return r
 }
 
 // isDecisive reports whether the timeout of a life matters while the servers are healthy: it passes, a fault lets it run down, or
 // only renewals keep a lease from running out.
-func (r *Run) isDecisive(whole *lifetime.Life) bool {
-	if whole.Start().Event >= r.index.FirstServerFault || whole.Ending == lifetime.Forced {
+func (r *Run) isDecisive(whole *view.Life) bool {
+	if whole.Start().Event >= r.index.FirstServerFault || whole.Ending == view.Forced {
 		return false
 	}
 	l := whole.UpTo(r.index.FirstServerFault)
 	outlastsFirstLease := r.hasLeases && l.Timer().At >= l.Timers[0].Deadline
-	return l.Ending == lifetime.TimedOut || len(l.Faults) > 0 || outlastsFirstLease
+	return l.Ending == view.TimedOut || len(l.Faults) > 0 || outlastsFirstLease
 }
 
 // Rows returns the number of rows that the strips of the run can fill, at most [MaxRows].
@@ -151,7 +150,7 @@ func (r *Run) At(c *trace.Cursor, o Options) *Strip {
 	case c.N() > r.index.FirstServerFault:
 		s.Note = msg.T("none.server_fault")
 		return s
-	case c.N() > lifetime.MaxLifeEvents:
+	case c.N() > view.MaxLifeEvents:
 		s.Note = msg.T("none.long_run")
 		return s
 	}

@@ -9,9 +9,9 @@ import (
 
 	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func recordSource(t *testing.T, source string) *scenarios.Recording {

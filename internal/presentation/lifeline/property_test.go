@@ -7,14 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/lifeline"
-	"lockstep/internal/protocol/traits"
 	"lockstep/internal/repotest/randomrun"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
-	"lockstep/tui/uitest"
 )
 
 func TestStripsAgreeWithTheTrace(t *testing.T) {
@@ -172,7 +171,7 @@ func checkForecastsNoCheck(t *testing.T, s *lifeline.Strip, timing string) {
 func countsDownTo(c *trace.Cursor, client trace.Node, due trace.Time) bool {
 	now := c.State().At
 	for id, session := range c.State().Sessions {
-		if session.Client == client && now.Add(lifetime.CountdownsAt(c).Of(id, now).Left) == due && due <= session.Deadline {
+		if session.Client == client && now.Add(view.CountdownsAt(c).Of(id, now).Left) == due && due <= session.Deadline {
 			return true
 		}
 	}

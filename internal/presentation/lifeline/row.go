@@ -4,10 +4,10 @@ import (
 	"sort"
 	"time"
 
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 var faultMarks = map[fault.Kind]MarkKind{
@@ -28,7 +28,7 @@ func (r *Run) row(l *line, hideFuture bool) Row {
 		row.Marks = append(row.Marks, Mark{Kind: faultMarks[f.Kind], At: f.At})
 	}
 	switch timer := l.Timer(); {
-	case l.Ending == lifetime.TimedOut:
+	case l.Ending == view.TimedOut:
 		row.addTimeout(l, l.expiredTimer())
 		row.addWaitForCheck(l, l.expiredTimer())
 	case !l.runsDown():
@@ -55,9 +55,9 @@ func (r *Run) row(l *line, hideFuture bool) Row {
 // until returns the time at which the line ends so far. A lease ends at its deadline, even if the server removes the key later.
 func (l *line) until() trace.Time {
 	switch {
-	case l.Ending == lifetime.NotEnded:
+	case l.Ending == view.NotEnded:
 		return l.now
-	case l.Ending == lifetime.TimedOut && !l.isSession():
+	case l.Ending == view.TimedOut && !l.isSession():
 		return min(l.End.At, l.Timer().Deadline)
 	}
 	return l.End.At
@@ -65,7 +65,7 @@ func (l *line) until() trace.Time {
 
 // runsDown reports whether the line will time out unless something changes. Nothing renews a lease by itself.
 func (l *line) runsDown() bool {
-	if l.Ending != lifetime.NotEnded || l.ForcedBy != lifetime.Never {
+	if l.Ending != view.NotEnded || l.ForcedBy != view.Never {
 		return false
 	}
 	return l.isSilent || !l.isSession()
@@ -73,7 +73,7 @@ func (l *line) runsDown() bool {
 
 // expiredTimer returns the timer that has expired the line, cut off at that moment. It need not be the latest: the trace of real
 // servers records a contact even if it comes too late.
-func (l *line) expiredTimer() lifetime.LifeTimer {
+func (l *line) expiredTimer() view.LifeTimer {
 	expired := l.Timer()
 	for i := len(l.Timers) - 2; i >= 0 && expired.Due() > l.End.At; i-- {
 		if l.Timers[i].Due() <= l.Timers[i+1].At {
@@ -117,7 +117,7 @@ func (row *Row) timeoutKind() SpanKind {
 }
 
 // addTimeout adds the timeout of a session or lease.
-func (row *Row) addTimeout(l *line, t lifetime.LifeTimer) {
+func (row *Row) addTimeout(l *line, t view.LifeTimer) {
 	length := Length(t.Length)
 	if !l.isSession() {
 		row.Spans = append(row.Spans, Span{row.timeoutKind(), t.At, t.Deadline, []string{msg.T("span.lease", "time", length), length}})
@@ -131,7 +131,7 @@ func (row *Row) addTimeout(l *line, t lifetime.LifeTimer) {
 }
 
 // addWaitForCheck adds the time from the end of a session's timeout to the server's check. A lease has no such wait.
-func (row *Row) addWaitForCheck(l *line, t lifetime.LifeTimer) {
+func (row *Row) addWaitForCheck(l *line, t view.LifeTimer) {
 	if l.isSession() {
 		labels := []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}
 		row.Spans = append(row.Spans, Span{Tick, t.Due(), t.Deadline, labels})
@@ -144,15 +144,15 @@ func (l *line) status() string {
 	last := l.LastContact()
 	elapsed := roundedUp(l.now.Sub(last.At))
 	switch {
-	case l.Ending == lifetime.Forced:
+	case l.Ending == view.Forced:
 		return msg.T("status.forced")
-	case l.Ending == lifetime.TimedOut && l.IsEndInferred:
+	case l.Ending == view.TimedOut && l.IsEndInferred:
 		return msg.T("status.expired.inferred", "time", end)
-	case l.Ending == lifetime.TimedOut:
+	case l.Ending == view.TimedOut:
 		return msg.T("status.expired", "time", end)
-	case l.Ending == lifetime.Closed && l.isSession():
+	case l.Ending == view.Closed && l.isSession():
 		return msg.T("status.closed", "time", end)
-	case l.Ending == lifetime.Closed:
+	case l.Ending == view.Closed:
 		return msg.T("status.removed", "time", end)
 	case l.isSession() && l.isSilent:
 		return msg.T("status.silent", "time", elapsed)

@@ -1,7 +1,7 @@
 package lifeline
 
 import (
-	"lockstep/internal/analysis/lifetime"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -10,13 +10,13 @@ import (
 // no session is timing out then, or has timed out in the step. A screen has only one deadline, its countdown, so this text is for
 // readers who ask for more. The run may be nil.
 func (r *Run) Timing(c *trace.Cursor, from int) string {
-	if r == nil || r.tick == 0 || c.N() > min(r.index.FirstServerFault, lifetime.MaxLifeEvents) {
+	if r == nil || r.tick == 0 || c.N() > min(r.index.FirstServerFault, view.MaxLifeEvents) {
 		return ""
 	}
 	var sentences []string
 	for _, l := range choose(r.linesAt(c), MaxRows) {
 		switch {
-		case l.Ending == lifetime.TimedOut && l.End.Event >= from:
+		case l.Ending == view.TimedOut && l.End.Event >= from:
 			sentences = append(sentences, r.describeWait("timing.expired", c.Trace(), l, l.expiredTimer()))
 		case l.runsDown():
 			sentences = append(sentences, r.forecastWait(c.Trace(), l))
@@ -37,7 +37,7 @@ func (r *Run) forecastWait(t *trace.Trace, l *line) string {
 }
 
 // describeWait gives the times between which a session waits for the server's check, or "" if the trace does not have them.
-func (r *Run) describeWait(key string, t *trace.Trace, l *line, timer lifetime.LifeTimer) string {
+func (r *Run) describeWait(key string, t *trace.Trace, l *line, timer view.LifeTimer) string {
 	if !r.isExact {
 		return ""
 	}

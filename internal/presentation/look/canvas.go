@@ -1,6 +1,4 @@
-// Package canvas provides a grid of terminal cells on which styled text is drawn at any position. It is intended for
-// Lockstep's own use.
-package canvas
+package look
 
 import (
 	"slices"
@@ -10,13 +8,14 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/text/termtext"
-	"lockstep/tui/look"
 )
+
+// This file provides a grid of terminal cells on which styled text is drawn at any position.
 
 // A Cell is one position in the grid.
 type Cell struct {
 	Text string // "" for the second half of a wide character
-	Role look.Role
+	Role Role
 	Fill bool // the role colors the background
 	Used bool // a character has been drawn here
 	Tag  any  // value of Canvas.Tag when the cell was drawn
@@ -25,7 +24,7 @@ type Cell struct {
 // A Canvas is a grid of cells. By default, text replaces whatever was drawn before it, and text that crosses the left
 // or right edge leaves a truncation sign there.
 type Canvas struct {
-	Look    *look.Look
+	Look    *Look
 	Tag     any  // stored in the cells drawn next, for hit testing
 	Fill    bool // stored in the cells drawn next
 	Strict  bool // skip cells that are used or outside the grid
@@ -38,7 +37,7 @@ type Canvas struct {
 }
 
 // NewCanvas returns a blank canvas of h lines of w cells. Neither may be negative.
-func NewCanvas(l *look.Look, w, h int) *Canvas {
+func NewCanvas(l *Look, w, h int) *Canvas {
 	return &Canvas{Look: l, width: w, height: h, cells: slices.Repeat([]Cell{{Text: " "}}, w*h)}
 }
 
@@ -51,7 +50,7 @@ func (c *Canvas) At(x, y int) *Cell {
 }
 
 // Text draws s on line y starting at column x, and returns the column after it. Control characters are escaped.
-func (c *Canvas) Text(x, y int, s string, role look.Role) int {
+func (c *Canvas) Text(x, y int, s string, role Role) int {
 	if r, n := utf8.DecodeRuneInString(s); n == len(s) && isSimple(r) { // fast path for one common character
 		c.put(x, y, s, 1, role)
 		return x + 1
@@ -73,7 +72,7 @@ func (c *Canvas) Text(x, y int, s string, role look.Role) int {
 func isSimple(r rune) bool { return r >= ' ' && r < 0x7f || r >= 0x2500 && r < 0x25f0 }
 
 // put draws one character that is w cells wide.
-func (c *Canvas) put(x, y int, char string, w int, role look.Role) {
+func (c *Canvas) put(x, y int, char string, w int, role Role) {
 	if !c.Strict {
 		if x < 0 || x+w > c.width {
 			if char != " " && x < 0 {
@@ -131,12 +130,12 @@ func (c *Canvas) Lines() []string {
 	return lines
 }
 
-func (c *Cell) hasBackground() bool { return c.Fill || c.Role == look.Select }
+func (c *Cell) hasBackground() bool { return c.Fill || c.Role == Select }
 
 // paint styles text like a cell.
 func (c *Canvas) paint(style Cell, text string) string {
 	if style.Fill {
-		text = c.Look.Paint(look.Select, text)
+		text = c.Look.Paint(Select, text)
 	}
 	return c.Look.Paint(style.Role, text)
 }

@@ -1,10 +1,6 @@
-package canvas
+package look
 
-import (
-	"testing"
-
-	"lockstep/tui/look"
-)
+import "testing"
 
 func TestTextOverwritesAndClips(t *testing.T) {
 	type at struct {
@@ -24,9 +20,9 @@ func TestTextOverwritesAndClips(t *testing.T) {
 		{"wide over halves", []at{{0, "锁锁锁"}, {1, "锁"}}, " 锁 锁"},
 		{"wide character at the edge", []at{{5, "锁"}}, "     …"},
 	} {
-		canvas := NewCanvas(&look.Look{Signs: look.Unicode}, 6, 1)
+		canvas := NewCanvas(&Look{Signs: Unicode}, 6, 1)
 		for _, p := range c.puts {
-			canvas.Text(p.x, 0, p.text, look.Normal)
+			canvas.Text(p.x, 0, p.text, Normal)
 		}
 		if got := canvas.Lines()[0]; got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
@@ -35,11 +31,11 @@ func TestTextOverwritesAndClips(t *testing.T) {
 }
 
 func TestStrictKeepsEarlierText(t *testing.T) {
-	c := NewCanvas(&look.Look{Signs: look.Unicode}, 4, 1)
+	c := NewCanvas(&Look{Signs: Unicode}, 4, 1)
 	c.Strict, c.Tag = true, "first"
-	c.Text(0, 0, "ab", look.Normal)
+	c.Text(0, 0, "ab", Normal)
 	c.Tag = "second"
-	c.Text(1, 0, "wxyz", look.Normal)
+	c.Text(1, 0, "wxyz", Normal)
 	if got := c.Lines()[0]; got != "abxy" || c.Skipped != 2 {
 		t.Errorf("got %q with %d cells skipped, want abxy with 2", got, c.Skipped)
 	}

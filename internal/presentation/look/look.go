@@ -1,5 +1,5 @@
 // Package look defines the colors, symbols and boxes of the terminal UI, and measures text in terminal cells. Symbols
-// accompany colors, so that the UI is usable without color. It is intended for Lockstep's own use.
+// accompany colors, so that the UI is usable without color.
 package look
 
 import (

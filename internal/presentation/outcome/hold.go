@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -87,7 +87,7 @@ func maySendAfterTimeout(p *scenarios.Plan) bool {
 		}
 	}
 	r := p.Recipe
-	setsSQLTimeout := func(s lock.Source) bool { return strings.Contains(strings.ToLower(s.Text), "_timeout") }
+	setsSQLTimeout := func(s recipe.Source) bool { return strings.Contains(strings.ToLower(s.Text), "_timeout") }
 	switch traits := service.Of(r.On); {
 	case traits.Leases && !traits.Statements: // a key has a lease, and a blocking command a timeout
 		return true

@@ -3,8 +3,8 @@ package pane
 import (
 	"strconv"
 
-	"lockstep/trace/view"
-	"lockstep/tui/look"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/presentation/look"
 )
 
 // Account shows the bank account that the lock protects: its balance, each client's reads and writes, and any lost

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 )
 
 // A lost update is highlighted as a fault on the balance and on the affected client, for every service.

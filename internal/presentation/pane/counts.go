@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/hindsight"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // Counts shows the lock's traffic so far, starting with the number of requests.

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // recordRecipe records a scenario with the given client names, inline recipe and script. Clients release the lock only

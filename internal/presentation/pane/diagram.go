@@ -3,8 +3,8 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // Diagram provides the content of the [Lanes] pane without a terminal layout. Its columns are fixed for the whole run.

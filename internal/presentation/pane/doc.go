@@ -1,5 +1,4 @@
-// Package pane renders views of one moment of a run, such as the sequence diagram, the queue and the znode tree. It is
-// intended for Lockstep's own use.
+// Package pane renders views of one moment of a run, such as the sequence diagram, the queue and the znode tree.
 //
 // A [Pane] draws a [Moment] into a rectangle of terminal cells. It reads only the recording and keeps no state except
 // the user's choices, so a moment looks the same however the user reached it. Panes limit most searches through past
@@ -17,6 +16,6 @@
 //
 //  1. Implement [Pane] in a new file. Draw only from the Moment that you are given.
 //  2. Implement [Sayer] if the pane should also appear on web pages.
-//  3. Register it in tui/told/panes.go.
+//  3. Register it in internal/presentation/walkthrough/panes.go.
 //  4. Add its labels to internal/i18n/messages/en, then run "make generate".
 package pane

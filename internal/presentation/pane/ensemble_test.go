@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // afterEvent returns the moment after the first matching event, with that event as the whole step.

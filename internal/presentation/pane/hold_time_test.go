@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 func TestNestedCallsDoNotRestartHoldTime(t *testing.T) {

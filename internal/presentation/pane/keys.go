@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // Keys shows the keys on each Redis server or the rows in a database: their values and lifetimes, the changes of the

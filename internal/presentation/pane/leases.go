@@ -4,10 +4,10 @@ import (
 	"strconv"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
-	"lockstep/tui/look"
 )
 
 // Leases shows each client's lease on the lock, as seen by the servers and by the client. It replaces the [Sessions]

@@ -1,12 +1,13 @@
-// Package linediff compares two lists of lines. It reports positions instead of text, so that a caller can compare
-// simplified lines and display the originals. It is intended for Lockstep's own use.
-package linediff
+package pane
 
 import (
 	"slices"
 
 	"github.com/aymanbagabas/go-udiff/lcs"
 )
+
+// This file compares two lists of lines. It reports positions instead of text, so that a caller can compare
+// simplified lines and display the originals.
 
 // A DiffSign says which of the lists have a line. It is the line's prefix in a unified diff.
 type DiffSign string

@@ -1,6 +1,6 @@
 package pane
 
-import "lockstep/tui/look"
+import "lockstep/internal/presentation/look"
 
 // Sayer is a pane that can provide its content as structured text, without a terminal layout.
 type Sayer interface {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 )
 
 // TestStructuredTextMatchesView checks that every word returned by Says also appears in a large enough View.

@@ -5,22 +5,22 @@ import (
 	"sync"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/trace"
 )
 
 // A listing is a recipe's source code as shown in the source pane.
 type listing struct {
-	lines     []lock.Line
+	lines     []recipe.Line
 	lineIndex map[trace.Spot]int // index in lines of each source position
 }
 
-var listings = i18n.Cached(func() *sync.Map { return new(sync.Map) }) // cache keyed by *lock.Recipe
+var listings = i18n.Cached(func() *sync.Map { return new(sync.Map) }) // cache keyed by *recipe.Recipe
 
 // Listing returns a recipe's listing with its comments in the display language.
-func Listing(r *lock.Recipe) []lock.Line {
+func Listing(r *recipe.Recipe) []recipe.Line {
 	lines := r.Listing()
-	translate := func(part func(*lock.Line) *string) {
+	translate := func(part func(*recipe.Line) *string) {
 		texts := make([]string, len(lines))
 		for i := range lines {
 			texts[i] = *part(&lines[i])
@@ -30,12 +30,12 @@ func Listing(r *lock.Recipe) []lock.Line {
 			*part(&lines[i]) = text
 		}
 	}
-	translate(func(l *lock.Line) *string { return &l.Comment })
-	translate(func(l *lock.Line) *string { return &l.Code }) // translates docstrings, failure reasons, and comments in Lua or SQL
+	translate(func(l *recipe.Line) *string { return &l.Comment })
+	translate(func(l *recipe.Line) *string { return &l.Code }) // translates docstrings, failure reasons, and comments in Lua or SQL
 	return lines
 }
 
-func cachedListing(r *lock.Recipe) *listing {
+func cachedListing(r *recipe.Recipe) *listing {
 	if l, ok := listings().Load(r); ok {
 		return l.(*listing)
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/realio/zkclient"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
+	"lockstep/internal/zookeeper/zkclient"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/scenarios"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 	"lockstep/zk"
 )
 

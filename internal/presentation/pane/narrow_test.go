@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // forEachBeat calls visit for every beat of every lesson.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 func momentAtStep(rec *scenarios.Recording, step scenarios.Stop) *pane.Moment {

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
-	"lockstep/tui/look"
 )
 
 // A Moment is the user's position in a run, together with the display options.

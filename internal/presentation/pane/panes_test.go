@@ -6,10 +6,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 func newPanes() []pane.Pane {

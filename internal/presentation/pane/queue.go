@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
-	"lockstep/tui/look"
 )
 
 // Queue shows the lock's holders, its stale holders, and its waiters in queue order with the clients they wait for.

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // The owner of the key holds the lock until the key expires, and the other clients poll.

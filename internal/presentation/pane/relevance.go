@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/traits"
 	"lockstep/internal/course"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

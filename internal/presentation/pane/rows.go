@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // activeClients returns the clients involved in the last 200 events of the current step, most recent first. Heartbeats

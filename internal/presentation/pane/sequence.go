@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 // Lanes is the sequence diagram of a run up to the current moment. Its columns are nodes, and its rows show events such

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // lifelineInputs holds the state of the processes and links at one row of the diagram, from which the lifelines are

@@ -3,8 +3,8 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // This file draws rows that involve several servers. A fan is one message sent by a node to several others (fan-out),

@@ -3,8 +3,8 @@ package pane
 import (
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // matchesFilter reports whether r passes the user's filters. If the user follows a client, r must concern that client

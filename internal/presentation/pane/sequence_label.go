@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // maxLabelBytes limits how much of a message's text is used in a label. Longer text would not fit on an arrow.

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 func TestLineCanvasKeepsWidth(t *testing.T) {

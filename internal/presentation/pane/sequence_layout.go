@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // Distances between columns, in cells.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // This file merges the rows of messages between servers, which would otherwise fill the diagram. Identical messages

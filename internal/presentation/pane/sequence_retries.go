@@ -3,8 +3,8 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // This file collapses repeated attempts to acquire a lock and repeated lease renewals into one row per client, provided

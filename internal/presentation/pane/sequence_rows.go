@@ -8,11 +8,11 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
-	"lockstep/tui/look"
 )
 
 // shape determines how a row is drawn.

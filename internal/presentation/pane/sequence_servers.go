@@ -3,8 +3,8 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // groupServers returns the servers to show in each column. Every server gets its own column if they all fit in room

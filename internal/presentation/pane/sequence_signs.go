@@ -2,8 +2,8 @@ package pane
 
 import (
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // pickSign returns the Unicode or ASCII form of a symbol that is not part of look.Signs.

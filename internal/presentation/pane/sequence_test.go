@@ -12,11 +12,11 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden screens and transcripts")

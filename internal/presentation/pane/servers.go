@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // Servers shows the state of each server. For real servers, it uses their status reports. For simulated servers, it

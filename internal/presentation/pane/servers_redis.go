@@ -3,9 +3,9 @@ package pane
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // redisStatus describes the lock key on server n or, for a sentinel, its view of the master.

@@ -4,12 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/tracecopy"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // momentAfterReport returns the moment at which three clients are queued, and their server has made a report.
@@ -25,7 +24,7 @@ func momentAfterReport(t *testing.T, report trace.Report) *pane.Moment {
 		copied.Changes = nil
 		queued.Add(&copied)
 		for _, change := range e.Changes {
-			tracecopy.ApplyChange(queued, change)
+			trace.ApplyChange(queued, change)
 		}
 	}
 	report.Mode = trace.StandaloneMode
@@ -56,7 +55,7 @@ func TestServersOmitOutdatedCounts(t *testing.T) {
 
 // The survivors were polled during the election, and not again until the queue had drained.
 func TestServersDoNotDenyReconnectedClients(t *testing.T) {
-	m := afterEvent(t, realtraces.OpenRealTrace(t, "crash-leader"), func(e *trace.Event) bool { return e.Msg.Class == trace.Notice })
+	m := afterEvent(t, fixture.OpenRealTrace(t, "crash-leader"), func(e *trace.Event) bool { return e.Msg.Class == trace.Notice })
 	checkContains(t, pane.NewServers(), m, 70, 4, "zk1 follower", "zk2 leader")
 	if text := uitest.Text(pane.NewServers().View(m, 70, 4)); strings.Contains(text, "no clients") {
 		t.Errorf("five clients are connected, but the pane says:\n%s", text)
@@ -64,7 +63,7 @@ func TestServersDoNotDenyReconnectedClients(t *testing.T) {
 }
 
 func TestServersShowCountsOfRealEnsembleAtRest(t *testing.T) {
-	m := afterEvent(t, realtraces.OpenRealTrace(t, "leader-failover"), func(e *trace.Event) bool { return e.Kind == trace.Fault })
+	m := afterEvent(t, fixture.OpenRealTrace(t, "leader-failover"), func(e *trace.Event) bool { return e.Kind == trace.Fault })
 	m.Cursor.Seek(m.From)
 	checkContains(t, pane.NewServers(), m, 70, 4, "serves c1", "polled at")
 }

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // Sessions shows each session as seen by its client and by the server.

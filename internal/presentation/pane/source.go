@@ -8,11 +8,11 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/keys"
-	"lockstep/lock"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // Source shows the lock's recipe and marks the line that each client has reached.
@@ -101,7 +101,7 @@ const minSpacedHeight = 15
 func (m *Moment) layOutCode(w, h int) (c codeLayout) {
 	listing := cachedListing(m.Rec.Plan.Recipe)
 	byLine, activeLine := m.clientsByLine(listing)
-	acquireLine := slices.IndexFunc(listing.lines, func(l lock.Line) bool { return strings.HasPrefix(l.Code, "def acquire(") })
+	acquireLine := slices.IndexFunc(listing.lines, func(l recipe.Line) bool { return strings.HasPrefix(l.Code, "def acquire(") })
 	margins := map[int]string{}
 	var names []string
 	for line, nodes := range byLine {

@@ -3,14 +3,13 @@ package pane
 import (
 	"strings"
 
-	"lockstep/lock"
-	"lockstep/tui/internal/linediff"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/recipe"
 )
 
 // recipeVersions returns the two recipes to diff and a title for the diff: the original and the user's edit, or else a
 // faulty recipe and its fix. It returns nil recipes if there is no such pair.
-func (m *Moment) recipeVersions() (before, after *lock.Recipe, title string) {
+func (m *Moment) recipeVersions() (before, after *recipe.Recipe, title string) {
 	plan := m.Rec.Plan
 	if first := m.Rec.Origin().Plan; first != plan {
 		return first.Recipe, plan.Recipe, m.label("source.changed", "lock", first.Recipe.Name)
@@ -30,13 +29,13 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 	before, after, title := m.recipeVersions()
 	rows := []string{m.Look.Paint(look.Title, title)}
 	from, to := functionLines(before), functionLines(after)
-	for _, l := range linediff.Diff(comparableCode(from), comparableCode(to)) {
+	for _, l := range Diff(comparableCode(from), comparableCode(to)) {
 		switch l.Sign {
-		case linediff.LineRemoved:
+		case LineRemoved:
 			rows = append(rows, m.diffRows(l.Sign, from[l.From], look.Bad, w)...)
-		case linediff.LineAdded:
+		case LineAdded:
 			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Mend, w)...)
-		case linediff.LineUnchanged:
+		case LineUnchanged:
 			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Normal, w)...)
 		}
 	}
@@ -45,7 +44,7 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 }
 
 // diffRows wraps one line of a diff. Only the first row of its code has the sign.
-func (m *Moment) diffRows(sign linediff.DiffSign, l lock.Line, role look.Role, w int) (rows []string) {
+func (m *Moment) diffRows(sign DiffSign, l recipe.Line, role look.Role, w int) (rows []string) {
 	above, code := m.placeComment(l.Code, l.Comment, role, w-3)
 	for _, text := range above {
 		rows = append(rows, "  "+text)
@@ -59,8 +58,8 @@ func (m *Moment) diffRows(sign linediff.DiffSign, l lock.Line, role look.Role, w
 }
 
 // functionLines returns the lines of code in a recipe's function definitions.
-func functionLines(r *lock.Recipe) []lock.Line {
-	var lines []lock.Line
+func functionLines(r *recipe.Recipe) []recipe.Line {
+	var lines []recipe.Line
 	inFunc := false
 	for _, l := range Listing(r) {
 		if code := strings.TrimSpace(l.Code); code != "" {
@@ -74,7 +73,7 @@ func functionLines(r *lock.Recipe) []lock.Line {
 }
 
 // comparableCode returns the code of each line without its indentation and comment, which the diff ignores.
-func comparableCode(lines []lock.Line) []string {
+func comparableCode(lines []recipe.Line) []string {
 	code := make([]string, len(lines))
 	for i, l := range lines {
 		code[i] = strings.TrimSpace(l.Code)

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // contentionScenario is a scenario in which three clients contend for a lock. The recipe's name replaces %s.
@@ -50,7 +50,7 @@ var requestCode = map[string]string{
 // In every recipe, a client that awaits a reply is shown at the line that sent the request, and any other waiting
 // client at a line that waits.
 func TestSourceShowsCurrentLine(t *testing.T) {
-	for _, r := range lock.Recipes() {
+	for _, r := range recipe.Recipes() {
 		rec := record(t, fmt.Sprintf(contentionScenario, r.Name))
 		m := uitest.At(rec, 0)
 		seen := map[string]bool{}
@@ -89,7 +89,7 @@ func TestSourceShowsCurrentLine(t *testing.T) {
 
 // The listing includes the functions that a recipe uses from another file, and no others.
 func TestListingIncludesLoadedFunctions(t *testing.T) {
-	r, _ := lock.Find("queue-marked")
+	r, _ := recipe.Find("queue-marked")
 	var defs []string
 	for _, l := range r.Listing() {
 		if l.Number == 0 || strings.HasPrefix(l.Code, "def ") {

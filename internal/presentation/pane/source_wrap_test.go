@@ -5,7 +5,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 func TestWrapCodeByCells(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // Subject is a pane that recognizes text about its content, so that it can be shown when the narrator mentions it.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traits"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 var paneText = i18n.Area("pane")

@@ -3,9 +3,9 @@ package pane
 import (
 	"sort"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // Timeline shows a run on one line, with its key events and the user's position. It is scaled by beats (see

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/analysis/lifetime"
-	"lockstep/tui/look"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/presentation/look"
 )
 
 // A timer is the time left on a lease or session. If total is zero, it is only a status text.
@@ -42,5 +42,5 @@ func (m *Moment) drawTimer(t timer, w int) string {
 
 // sessionTimeLeft returns what is left of an open session's timeout.
 func (m *Moment) sessionTimeLeft(session int64) time.Duration {
-	return lifetime.CountdownsAt(m.Cursor).Of(session, m.Now()).Left
+	return view.CountdownsAt(m.Cursor).Of(session, m.Now()).Left
 }

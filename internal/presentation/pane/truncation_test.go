@@ -4,13 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/traits"
 	"lockstep/internal/course"
-	"lockstep/internal/protocol/traits"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // forEachRun calls visit for each lesson, and for the branches created by injecting a fault halfway through it. For
@@ -27,7 +26,7 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 		}
 		faults := o.Faults()
 		if course.Find("watch."+lesson) == nil {
-			faults = sample.Sample(t, 4, faults, lesson)
+			faults = tier.Sample(t, 4, faults, lesson)
 		}
 		for _, f := range faults {
 			branch, err := r.Branch(t.Context(), f.Move, nil)
@@ -89,8 +88,8 @@ func TestSequenceDiagramIsNotTruncated(t *testing.T) {
 		}
 		end := uitest.At(r, len(r.Beats))
 		const besideSidebar, alone = 46, 78 // the diagram's widths in 80 columns
-		widths := sample.Range(30, maxWidth)
-		for _, w := range append(sample.FirstAndSample(t, len(widths)/4, widths, run), besideSidebar, alone) {
+		widths := tier.Range(30, maxWidth)
+		for _, w := range append(tier.FirstAndSample(t, len(widths)/4, widths, run), besideSidebar, alone) {
 			checkNotTruncated(t, lanes, end, run, w, fullHeight)
 		}
 		for beat := 0; beat <= len(r.Beats) && !branch; beat++ {

@@ -1,8 +1,8 @@
 package pane
 
 import (
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
-	"lockstep/tui/look"
 )
 
 // Why explains the current step in a few sentences: what happened, its cause and its effect.

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/matrix"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/scenarios/matrix"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // TestExplanationTranscripts compares the explanation of every beat of every lesson with golden files.

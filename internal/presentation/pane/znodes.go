@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/tui/look"
 	"lockstep/zk"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // lagLines describes how the trees of lagging servers differ from the tree that is shown. Servers with the same

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	answers      = "../../../check/testdata/exercises/"
+	answers      = "../../check/testdata/exercises/"
 	pollingLocks = "../../repotest/sweep/testdata/locks/"
 	fiveTicks    = "survived, survived, survived, write rejected, survived"
 )

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/partjudge"
-	"lockstep/internal/annotation/stepmark"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/record/label"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -104,14 +104,14 @@ func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.Expectation
 		return false
 	}
 	return slices.ContainsFunc(p.Script, func(s scenarios.Step) bool {
-		return s.Kind == scenarios.Until && s.Pos.Line == failed.Line && failed.Text == stepmark.Until.Add(s.Until.String())
+		return s.Kind == scenarios.Until && s.Pos.Line == failed.Line && failed.Text == label.Until.Add(s.Until.String())
 	})
 }
 
 // IsRow reports whether an expectation is that of a part, and so repeats a row of the table.
 func IsRow(r *scenarios.Result, e scenarios.ExpectationResult) bool {
 	return slices.ContainsFunc(r.Parts, func(p scenarios.Part) bool {
-		return e.Text == stepmark.Part.Add(p.Title) || e.Text == stepmark.EarlyPart.Add(p.Title)
+		return e.Text == label.Part.Add(p.Title) || e.Text == label.EarlyPart.Add(p.Title)
 	})
 }
 

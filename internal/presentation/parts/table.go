@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/text/cmdline"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -93,7 +93,7 @@ func CheckArgument(p *scenarios.Plan) string {
 		return cmdline.Current().Quote(file)
 	}
 	main := p.Recipe.Sources[0]
-	if bundled, err := lock.Library(main.File); err == nil && bundled == main.Text {
+	if bundled, err := recipe.Library(main.File); err == nil && bundled == main.Text {
 		return strings.TrimSuffix(main.File, ".star") // with the extension, it would name a file on disk
 	}
 	return ""

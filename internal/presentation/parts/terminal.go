@@ -1,35 +1,35 @@
-// Package partsview draws the table of a script's parts in a terminal.
-package partsview
+package parts
 
 import (
 	"strings"
 
 	"lockstep/internal/analysis/partjudge"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
+// This file draws the table of a script's parts in a terminal.
+
 // Role returns the color of a status.
-func Role(s parts.Status) look.Role {
-	return map[parts.Status]look.Role{
-		parts.Held:     look.Holder,
-		parts.Broken:   look.Bad,
-		parts.Untested: look.Waiter,
-		parts.Running:  look.Voice,
-		parts.Open:     look.Faint,
+func Role(s Status) look.Role {
+	return map[Status]look.Role{
+		Held:     look.Holder,
+		Broken:   look.Bad,
+		Untested: look.Waiter,
+		Running:  look.Voice,
+		Open:     look.Faint,
 	}[s]
 }
 
 // Sign returns the mark of a status.
-func Sign(l *look.Look, s parts.Status) string {
-	return map[parts.Status]string{
-		parts.Held:     l.Signs.Mend,
-		parts.Broken:   l.Signs.Fault,
-		parts.Untested: "?",
-		parts.Running:  l.Signs.Point,
-		parts.Open:     "-",
+func Sign(l *look.Look, s Status) string {
+	return map[Status]string{
+		Held:     l.Signs.Mend,
+		Broken:   l.Signs.Fault,
+		Untested: "?",
+		Running:  l.Signs.Point,
+		Open:     "-",
 	}[s]
 }
 
@@ -44,20 +44,20 @@ const (
 )
 
 // Shows reports whether a reason appears at this level of detail.
-func (d Detail) Shows(reason parts.Reason) bool {
-	return d == AllReasons || d == ProblemReasons && reason.Status != parts.Held
+func (d Detail) Shows(reason Reason) bool {
+	return d == AllReasons || d == ProblemReasons && reason.Status != Held
 }
 
 // TerminalLines renders a table in lines of at most w cells, and cuts the titles if that is too narrow. A column is as wide as any
 // outcome, so that it does not move while a run goes on.
-func TerminalLines(t *parts.Table, l *look.Look, w int, detail Detail) []string {
+func TerminalLines(t *Table, l *look.Look, w int, detail Detail) []string {
 	const gap, sign = 2, 2
 	titleWidth, cellWidth := cells.Width(t.Headings[0]), 0
 	for _, row := range t.Rows {
 		titleWidth = max(titleWidth, cells.Width(row.Title))
 	}
 	for _, outcome := range partjudge.Outcomes {
-		cellWidth = max(cellWidth, sign+cells.Width(parts.CellOf(scenarios.Part{Outcome: string(outcome)}).Text))
+		cellWidth = max(cellWidth, sign+cells.Width(CellOf(scenarios.Part{Outcome: string(outcome)}).Text))
 	}
 	for _, heading := range t.Headings[1:] {
 		cellWidth = max(cellWidth, cells.Width(heading))
@@ -90,14 +90,14 @@ func TerminalLines(t *parts.Table, l *look.Look, w int, detail Detail) []string 
 }
 
 // ReasonRole returns the color of a reason. The evidence that a lock held is there to be checked, and need not stand out.
-func ReasonRole(reason parts.Reason) look.Role {
-	if reason.Status == parts.Held {
+func ReasonRole(reason Reason) look.Role {
+	if reason.Status == Held {
 		return look.Faint
 	}
 	return Role(reason.Status)
 }
 
-func reasonLines(l *look.Look, reason parts.Reason, w int) (lines []string) {
+func reasonLines(l *look.Look, reason Reason, w int) (lines []string) {
 	const indent = "  "
 	for _, line := range l.Wrap(ReasonRole(reason), l.Transliterate(reason.Text), w-len(indent)) {
 		lines = append(lines, indent+line)

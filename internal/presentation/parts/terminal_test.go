@@ -1,4 +1,4 @@
-package partsview
+package parts
 
 import (
 	"slices"
@@ -7,15 +7,14 @@ import (
 
 	"lockstep/internal/analysis/partjudge"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 var plain = &look.Look{Signs: look.Unicode}
 
-func column(heading string, outcome partjudge.Outcome, reason partjudge.Reason) parts.Column {
-	return parts.Column{Heading: heading, Parts: []scenarios.Part{
+func column(heading string, outcome partjudge.Outcome, reason partjudge.Reason) Column {
+	return Column{Heading: heading, Parts: []scenarios.Part{
 		{Title: "A holder crashes", Outcome: "survived", Balance: 120, Reason: partjudge.Reason{Kind: partjudge.HolderCrashed, Client: "c1", Other: "c2"}},
 		{Title: "A partitioned holder writes late", Outcome: string(outcome), Balance: 280, Reason: reason},
 	}}
@@ -26,7 +25,7 @@ var overwritten = partjudge.Reason{Kind: partjudge.Overwritten, Client: "c1", Ot
 func TestTableFitsItsWidth(t *testing.T) {
 	lost := column("Simulator", partjudge.DepositLost, overwritten)
 	for w := 45; w < 100; w++ {
-		lines := TerminalLines(parts.NewTable(lost, lost), plain, w, AllReasons)
+		lines := TerminalLines(NewTable(lost, lost), plain, w, AllReasons)
 		text := strings.Join(strings.Fields(strings.Join(lines, " ")), " ")
 		isTooWide := slices.ContainsFunc(lines, func(line string) bool { return look.Width(line) > w })
 		hasReasons := strings.Count(text, overwritten.String()) == 1 && strings.Contains(text, "c1 crashed while")
@@ -37,7 +36,7 @@ func TestTableFitsItsWidth(t *testing.T) {
 }
 
 func TestRunsThatDifferEachHaveTheirReason(t *testing.T) {
-	table := parts.NewTable(column("Simulator", partjudge.DepositLost, overwritten),
+	table := NewTable(column("Simulator", partjudge.DepositLost, overwritten),
 		column("3 real servers", partjudge.NotTested, partjudge.Reason{Kind: partjudge.NoLateWrite, Client: "c1"}))
 	text := strings.Join(TerminalLines(table, plain, 100, ProblemReasons), "\n")
 	for _, want := range []string{"? not tested", "Simulator: c1 wrote without", "3 real servers: c1 sent no late write"} {
@@ -49,8 +48,8 @@ func TestRunsThatDifferEachHaveTheirReason(t *testing.T) {
 
 func TestHeadingWiderThanEveryOutcomeIsWhole(t *testing.T) {
 	defer i18n.Use("zh")()
-	real := column(parts.RealHeading(3), partjudge.DepositLost, overwritten)
-	if heading := TerminalLines(parts.NewTable(real), plain, 76, NoReasons)[0]; !strings.Contains(heading, real.Heading) {
+	real := column(RealHeading(3), partjudge.DepositLost, overwritten)
+	if heading := TerminalLines(NewTable(real), plain, 76, NoReasons)[0]; !strings.Contains(heading, real.Heading) {
 		t.Errorf("got %q", heading)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/repotest/realtraces"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -25,8 +25,8 @@ func factsOf(rec *scenarios.Recording, step scenarios.Stop) []fact.Fact {
 }
 
 func TestPassingOverLosesNoEventOrAnswer(t *testing.T) {
-	for _, name := range realtraces.RealTraceNames(t) {
-		rec := realtraces.OpenRealTrace(t, name)
+	for _, name := range fixture.RealTraceNames(t) {
+		rec := fixture.OpenRealTrace(t, name)
 		shown := shownSteps(rec)
 		var answers, shownAnswers []int
 		for i, step := range rec.Stops() {
@@ -51,8 +51,8 @@ func TestRealRacesAreToldInStages(t *testing.T) {
 		fact.WakesOnDeletion, fact.WakesOnChildren, fact.NowHolds, fact.LosesRace, fact.IsNotFirst, fact.WatchesWithOthers, fact.WatchesChildren,
 	}
 	races := 0
-	for _, name := range realtraces.RealTraceNames(t) {
-		rec := realtraces.OpenRealTrace(t, name)
+	for _, name := range fixture.RealTraceNames(t) {
+		rec := fixture.OpenRealTrace(t, name)
 		for _, step := range shownSteps(rec) {
 			if onlyRace(rec.Trace, step) == nil {
 				continue
@@ -83,7 +83,7 @@ func TestScreenOfRealRaceNamesAllRivals(t *testing.T) {
 		"crash-ephemeral-early-winner": {3, 2},
 		"discovery":                    {4, 0}, // its second race only repeats the first
 	} {
-		rec := realtraces.OpenRealTrace(t, name)
+		rec := fixture.OpenRealTrace(t, name)
 		screens := 0
 		for _, step := range shownSteps(rec) {
 			if onlyRace(rec.Trace, step) == nil {

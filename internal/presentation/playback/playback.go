@@ -4,12 +4,11 @@ package playback
 import (
 	"slices"
 
-	"lockstep/fakeredis"
-	"lockstep/internal/analysis/idle"
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/record/usermove"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // Fault returns the move with which the user injects f after the first at events of rec. It ends the script, except in a shell
@@ -49,7 +48,7 @@ func Arrivals(rec *scenarios.Recording) (clients []string) {
 	a, _ := usermove.Parse(move.Act)
 	for c, n := rec.Trace.Cursor(), move.At; n < rec.Trace.Len(); n++ {
 		e := c.At(n)
-		if !idle.IsArrival(&e) {
+		if !usermove.IsArrival(&e) {
 			continue
 		}
 		if name := rec.Trace.Name(e.Node); name != a.Client && slices.Contains(rec.Plan.Processes, name) {
@@ -79,7 +78,7 @@ func FinishIndex(acts []scenarios.Option) int {
 
 // AwaitFailover returns the move that lets enough time pass for a failover, and reports whether one is due at the end of rec.
 func AwaitFailover(rec *scenarios.Recording) (scenarios.Move, bool) {
-	if _, isDue := idle.DueFailover(rec.Trace); !isDue {
+	if _, isDue := usermove.DueFailover(rec.Trace); !isDue {
 		return scenarios.Move{}, false
 	}
 	wait := usermove.Act{Kind: usermove.Wait, For: min(rec.Plan.World.Redis.DownAfter+fakeredis.Failover, usermove.MaxWait)}

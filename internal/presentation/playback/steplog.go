@@ -4,8 +4,8 @@ import (
 	"iter"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // This file lists the events of a step literally, without selecting among them.

@@ -1,5 +1,4 @@
-// Package mdtext decodes the text of Markdown nodes, which goldmark's parser leaves as it is written.
-package mdtext
+package prose
 
 import (
 	"strconv"
@@ -10,6 +9,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
 )
+
+// This file decodes the text of Markdown nodes, which goldmark's parser leaves as it is written.
 
 // NodeText returns the text of a node. Text in a code span is not decoded.
 func NodeText(n *ast.Text, source []byte) string {

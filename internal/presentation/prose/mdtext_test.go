@@ -1,4 +1,4 @@
-package mdtext
+package prose
 
 import (
 	"strings"

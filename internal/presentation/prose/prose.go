@@ -1,5 +1,4 @@
-// Package prose renders Markdown lesson text for the terminal, in color where available. It is intended for Lockstep's
-// own use.
+// Package prose renders Markdown lesson text for the terminal, in color where available.
 package prose
 
 import (
@@ -11,10 +10,9 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
-	"lockstep/internal/text/mdtext"
 	"lockstep/internal/text/termtext"
-	"lockstep/tui/look"
 )
 
 // Text renders Markdown. It caches the last result and renders again only if the source or the width changes.
@@ -115,7 +113,7 @@ func (r *renderer) inline(parent ast.Node, s ansi.Style) string {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
 		switch n := n.(type) {
 		case *ast.Text:
-			b.WriteString(r.paint(s, r.look.Transliterate(mdtext.NodeText(n, r.source))))
+			b.WriteString(r.paint(s, r.look.Transliterate(NodeText(n, r.source))))
 			if n.HardLineBreak() {
 				b.WriteByte('\n')
 			} else if n.SoftLineBreak() {
@@ -140,7 +138,7 @@ func (r *renderer) inline(parent ast.Node, s ansi.Style) string {
 		case *ast.RawHTML:
 			b.WriteString(r.paint(s, string(n.Segments.Value(r.source))))
 		case *ast.Link:
-			b.WriteString(r.inline(n, s) + " " + r.paint(s.Underline(true), mdtext.DecodeText(string(n.Destination))))
+			b.WriteString(r.inline(n, s) + " " + r.paint(s.Underline(true), DecodeText(string(n.Destination))))
 		default:
 			b.WriteString(r.inline(n, s))
 		}

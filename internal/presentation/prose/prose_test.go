@@ -7,10 +7,10 @@ import (
 	xansi "github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 const markdown = "# Heading\n\nOne two *three four five six* seven\n`eight-nine` ten **eleven twelve**.\n\n" +

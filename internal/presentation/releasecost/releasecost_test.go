@@ -6,12 +6,12 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func barsOf(t *testing.T, rec *scenarios.Recording) *Run {
@@ -68,9 +68,9 @@ func TestBarsAddUpToTotals(t *testing.T) {
 		seeds = 2
 	}
 	bars := 0
-	for i, recipe := range randomrun.Locks() {
+	for i, lockRecipe := range randomrun.Locks() {
 		for seed := range seeds {
-			source := randomrun.Scenario(uint64(100*i+seed), []*lock.Recipe{recipe})
+			source := randomrun.Scenario(uint64(100*i+seed), []*recipe.Recipe{lockRecipe})
 			rec := recordSource(t, source)
 			r := barsOf(t, rec)
 			bars += len(r.Bars)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/trace/story"
 )
 
 var msg = i18n.Area("releasecost")

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"sort"
 
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // maxLookBackAccesses limits the search for fencing tokens and writes to this many of the latest accesses.
@@ -31,7 +31,7 @@ func (b *builder) recentAccesses() []access {
 	var accesses []access
 	for _, entry := range entries[max(0, end-maxLookBackAccesses):end] {
 		reply := b.cursor.At(entry.Event)
-		if request, ok := pairing.Sent(b.cursor, &reply); ok {
+		if request, ok := traceindex.Sent(b.cursor, &reply); ok {
 			accesses = append(accesses, access{entry, request})
 		}
 	}
@@ -71,7 +71,7 @@ func (b *builder) addAccount(from int) {
 			b.noteDelayedWrite(&e)
 		}
 	}
-	b.Account = resource.AccountAt(b.trace, b.cursor.N())
+	b.Account = account.AccountAt(b.trace, b.cursor.N())
 	b.Account.Shares = slices.DeleteFunc(b.Account.Shares, b.isForgotten)
 	b.Servers[i].describeAccount(b.Account, highest)
 	if highest >= 0 {

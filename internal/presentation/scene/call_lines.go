@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/cells"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // A brevity says how much a call omits to fit in a line.

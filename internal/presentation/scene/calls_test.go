@@ -6,13 +6,12 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/repotest/realtraces"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/screenlaws"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 // callsOfSteps returns the calls of each step that has any, in a room of some lines of 76 cells. " / " separates the lines.
@@ -59,7 +58,7 @@ func TestCallsShowWhatBecameOfEachRequest(t *testing.T) {
 			[]string{"c1: delete lock-0 → in flight", "c1: earlier delete lock-0 → done"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			rec := runtest.Record(t, "lock: queue", "processes: 1", "script: ["+c.script+"]")
+			rec := fixture.Record(t, "lock: queue", "processes: 1", "script: ["+c.script+"]")
 			steps := callsOfSteps(rec, 4)
 			rest := steps
 			for _, want := range c.want {
@@ -105,7 +104,7 @@ func TestCallsFitTheirRoom(t *testing.T) {
 // A real server's replies are read in any order, but the calls name the winner of a race first.
 func TestWinnerOfRealRaceComesFirst(t *testing.T) {
 	for _, name := range []string{"herd", "herd-20", "crash-ephemeral"} {
-		rec := realtraces.OpenRealTrace(t, name)
+		rec := fixture.OpenRealTrace(t, name)
 		stops := rec.Stops()
 		release := rec.StopOf(rec.Questions[0].Event)
 		conclusion, _ := rec.Conclusion()

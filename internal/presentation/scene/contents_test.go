@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
-	"lockstep/tui/uitest"
 )
 
 func stepScenes(rec *scenarios.Recording) (all []*scene.Scene) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/hindsight"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // addStoredOn names the servers of a cluster whose data agrees with the picture, which shows only one copy.

@@ -7,8 +7,8 @@ import (
 
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // The herd's release is one delete, a create by each waiter, and an exists by each loser. The queue's is a delete and a

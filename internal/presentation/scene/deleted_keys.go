@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // addDeletedKeys keeps a key or row in its place if a client has deleted it in this step although it was another's. An empty

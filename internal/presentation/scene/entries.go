@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 var znodeLabels = map[trace.ZnodeMode]string{

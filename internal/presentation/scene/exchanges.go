@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"lockstep/internal/analysis/hindsight"
-	"lockstep/internal/analysis/pairing"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -125,7 +125,7 @@ func (l *exchangeLog) note(c *trace.Cursor, e *trace.Event) {
 	if !e.Kind.HasMsg() || !m.Class.IsLockTraffic() || m.Aim.AboutWait() {
 		return
 	}
-	switch x := l.byEvent[pairing.RequestOf(c, e).Sent]; {
+	switch x := l.byEvent[traceindex.RequestOf(c, e).Sent]; {
 	case e.Kind == trace.Send && m.Class == trace.Request:
 		x = &exchange{client: e.Node, server: e.Peer, request: *m, sent: e.N, arrived: never, answered: never, ended: never, lost: never}
 		x.proven = never

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/text/cells"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // maxDirectoryWidth keeps a directory from crowding out the rest of the frame's title.

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // A headline is the first sentence of a scene. It records the facts that the outlook must not repeat.

@@ -8,8 +8,8 @@ import (
 
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestLessonsThatAreTrees(t *testing.T) {

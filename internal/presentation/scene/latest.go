@@ -1,7 +1,7 @@
 package scene
 
 import (
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // addNameOrders marks each early holder whose znode comes first by name, but not by number, in the list of children that it acted

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 func (b *builder) addLinks() {

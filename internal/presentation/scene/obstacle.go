@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // obstacle describes what blocks the waiting clients for longer than a handover takes: an outage, or a claim that its

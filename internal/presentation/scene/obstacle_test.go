@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {

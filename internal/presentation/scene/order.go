@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 

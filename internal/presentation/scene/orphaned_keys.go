@@ -3,8 +3,8 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // isOrphaned reports whether a majority of the masters have keys from an attempt that their owner has abandoned for another.

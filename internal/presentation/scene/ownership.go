@@ -5,9 +5,9 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A remark says why an entry is not the ordinary claim that it seems to be.

@@ -7,10 +7,9 @@ import (
 	"unicode"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/simclock"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 var payloadText = i18n.Area("payload")
@@ -110,5 +109,5 @@ func readable(text string) string {
 		}
 		return ' '
 	}
-	return simclock.RelativeTimestamps(strings.Map(printable, text))
+	return trace.RelativeTimestamps(strings.Map(printable, text))
 }

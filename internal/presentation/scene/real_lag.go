@@ -3,8 +3,8 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // The trace has one inferred tree for all real servers. Only a reply can show that one of them is behind.

@@ -9,7 +9,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
 )
 
 // A recorded client that watches its own queue may be a person at a prompt, or a program with several threads.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // A replication follows one znode across the servers of an ensemble, in a run that is about their copies of it.

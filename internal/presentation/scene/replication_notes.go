@@ -3,9 +3,9 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // addCopies gives each server a note about its copy of the followed znode. The current step starts at the event numbered from.

@@ -3,8 +3,8 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // isForgotten reports whether the picture should drop the balance that a client has read, because the client has restarted since and

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"time"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // maxIndexedEvents is the number of events that a runIndex reads. It bounds the time that a long run takes to open.

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/view"
-	"lockstep/tui/uitest"
 	"lockstep/zk"
 )
 

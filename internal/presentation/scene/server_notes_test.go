@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestCrashedServerKeepsItsOldCopy(t *testing.T) {

@@ -1,8 +1,8 @@
 package scene
 
 import (
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // isTokenlessLock reports whether a key is a mutex whose value names no client, so that no claim stands for it.

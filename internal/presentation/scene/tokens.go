@@ -1,8 +1,8 @@
 package scene
 
 import (
+	"lockstep/internal/analysis/story"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // A creation identifies a znode by its creator and its czxid.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 // A Row is one line of the outline of a znode tree.

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func TestOutline(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // A revision is one state of a znode's data.

@@ -7,10 +7,10 @@ import (
 
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 // queueAfter returns the scenes that follow a fault in a queue of five clients.

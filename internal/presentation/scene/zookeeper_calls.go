@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/zk"
 )
 

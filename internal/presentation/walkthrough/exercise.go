@@ -1,14 +1,13 @@
-package told
+package walkthrough
 
 import (
 	"strings"
 
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
-	"lockstep/tui/internal/linediff"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/recipe"
 )
 
 var exerciseText = i18n.Area("exercise")
@@ -18,7 +17,7 @@ func (e *End) Hints() []string { return exercise.Hints(e.Plan, nil) }
 
 // solution returns the reference answer to the run's exercise. If the scenario names none, it returns the correct lock
 // that one of its parameters selects, or nil.
-func (e *End) solution() *lock.Recipe {
+func (e *End) solution() *recipe.Recipe {
 	if e.Plan.Mend.Solution != nil {
 		return e.Plan.Mend.Solution
 	}
@@ -40,7 +39,7 @@ func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 		solution = sources[0].Text // code has none of the comment lines that Inlined adds
 	}
 	to, toCode := comparableLines(solution)
-	hunks := linediff.DiffHunks(fromCode, toCode)
+	hunks := pane.DiffHunks(fromCode, toCode)
 	if hunks == nil {
 		return exerciseText.T("solution.same"), nil
 	}
@@ -50,11 +49,11 @@ func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 		}
 		for _, l := range hunk {
 			switch l.Sign {
-			case linediff.LineRemoved:
+			case pane.LineRemoved:
 				lines = append(lines, pane.Part{Role: look.Bad, Text: "- " + from[l.From]})
-			case linediff.LineAdded:
+			case pane.LineAdded:
 				lines = append(lines, pane.Part{Role: look.Mend, Text: "+ " + to[l.To]})
-			case linediff.LineUnchanged:
+			case pane.LineUnchanged:
 				lines = append(lines, pane.Part{Text: "  " + to[l.To]})
 			}
 		}

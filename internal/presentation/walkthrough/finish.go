@@ -1,10 +1,10 @@
-package told
+package walkthrough
 
 import (
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 )
 
 // finishSummary is the summary of a run that has an ending: that ending, any other problem, what led to them, and the counts.

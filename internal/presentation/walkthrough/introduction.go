@@ -1,17 +1,17 @@
-package told
+package walkthrough
 
 import (
 	"slices"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/text/words"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // The inside of the text box in a terminal of 80×24 cells. Terms are assigned to steps for this size, so that every window and
@@ -132,7 +132,9 @@ func (c *candidate) boxesAtInstance(boxes []textBox) (near []*textBox) {
 	return near
 }
 
-func (b *textBox) uses(form string) bool { return words.UsesTerm(b.text, form, words.AfterNonLetter) }
+func (b *textBox) uses(form string) bool {
+	return keystep.UsesTerm(b.text, form, keystep.AfterNonLetter)
+}
 
 // textBoxes returns the boxes of the steps that can introduce a term. A step that repeats earlier ones has nothing new, and a
 // question takes the place of its step's box.

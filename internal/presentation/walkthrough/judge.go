@@ -1,4 +1,4 @@
-package told
+package walkthrough
 
 import (
 	"cmp"
@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 )
 
 // Judge returns the verdict on the run's lock. v and err are the results of [check.Exercise].
@@ -27,7 +27,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	failsExercise := failed && e.isExercise() && scriptDecides
 	runRefutesLock := failsExercise || e.Result.AcquireError != ""
 	switch {
-	case errors.Is(err, lock.ErrInvalidCode): // like a syntax error, even if only a fault leads to that line
+	case errors.Is(err, recipe.ErrInvalidCode): // like a syntax error, even if only a fault leads to that line
 		return invalidCodeVerdict(err)
 	case err == nil && v.Mistake != nil:
 		j.Result = exercise.Failed

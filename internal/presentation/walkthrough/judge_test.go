@@ -1,15 +1,15 @@
-package told_test
+package walkthrough_test
 
 import (
 	"os"
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 func TestJudge(t *testing.T) {
@@ -45,7 +45,7 @@ func TestJudge(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		end := told.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
+		end := walkthrough.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
 		v := end.Judge(check.Exercise(t.Context(), p, check.Options{}))
 		notes, move := strings.Join(v.Notes, " "), ""
 		if v.Board != nil {
@@ -76,7 +76,7 @@ func TestPassNamesItsFaults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	end := told.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
+	end := walkthrough.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
 	for want, budget := range map[string]check.Budget{
 		"The check found no bug with 3 clients, 1 round, at most 1 crash.":                    {},
 		"The check found no bug with 3 clients, 1 round, at most 1 crash and 1 lost request.": {check.LostRequest: 1},

@@ -1,8 +1,8 @@
-package told
+package walkthrough
 
 import (
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 var msg = i18n.Area("summary")

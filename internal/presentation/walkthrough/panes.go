@@ -1,13 +1,13 @@
-package told
+package walkthrough
 
 import (
 	"slices"
 
+	"lockstep/internal/analysis/traits"
 	"lockstep/internal/course"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
 )
 
 // Indexes of the panes in the result of [Panes]. The timeline and the explanation are not included.

@@ -1,12 +1,12 @@
-package told
+package walkthrough
 
 import (
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 var primerText = i18n.Area("primer")

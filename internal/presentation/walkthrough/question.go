@@ -1,12 +1,12 @@
-package told
+package walkthrough
 
 import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // Opening returns the text to show before a question in the first step, so that a lesson tells before it asks. It returns ""

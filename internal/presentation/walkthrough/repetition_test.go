@@ -1,4 +1,4 @@
-package told_test
+package walkthrough_test
 
 import (
 	"regexp"
@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/told"
-	"lockstep/tui/uitest"
 )
 
 // faultVerbs matches the verbs with which a script might announce a fault.
@@ -43,7 +43,7 @@ func TestNoStepSaysAnythingTwice(t *testing.T) {
 }
 
 func checkRepetitions(t *testing.T, name string, params ...string) {
-	for i, step := range told.New(uitest.Record(t, name, params...), nil).Steps() {
+	for i, step := range walkthrough.New(uitest.Record(t, name, params...), nil).Steps() {
 		if sentence := repeatedSentence(step.Why); sentence != "" {
 			t.Errorf("%s %v, step %d says %q twice: %s", name, params, i+1, sentence, step.Why)
 		}
@@ -74,7 +74,7 @@ func repeatedSentence(text string) string {
 
 // announcedFault returns a sentence of the script that reports the fault which follows it in the same step, or "". A
 // general statement, such as "A member that crashes leaves the list", is no report.
-func announcedFault(step told.Step) string {
+func announcedFault(step walkthrough.Step) string {
 	c := step.Moment.Cursor
 	for n := step.From + 1; n < step.N; n++ {
 		say, e := c.At(n-1), c.At(n)

@@ -1,5 +1,4 @@
-// Package serviceorder describes the order in which the clients of a lesson got the lock.
-package serviceorder
+package walkthrough
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package serviceorder
+package walkthrough
 
 import (
 	"strings"

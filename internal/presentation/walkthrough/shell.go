@@ -1,13 +1,13 @@
-package told
+package walkthrough
 
 import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // ShellPrompt precedes a command in the shell's output.

@@ -1,4 +1,4 @@
-package told
+package walkthrough
 
 import (
 	"maps"
@@ -11,17 +11,16 @@ import (
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/parts"
-	"lockstep/internal/presentation/serviceorder"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // End summarizes a finished run.
@@ -88,7 +87,7 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	for _, text := range observations {
 		all = append(all, pane.Part{Role: look.Fresh, Text: e.asSentence(i18n.Text(text))})
 	}
-	add(serviceorder.ServiceOrder(e.Recording))
+	add(ServiceOrder(e.Recording))
 	if e.tryErr != nil {
 		add(caveat.FailedSuggestion(e.Plan.Card.Try, e.tryErr))
 	}

@@ -1,12 +1,12 @@
-package told_test
+package walkthrough_test
 
 import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 func TestSummaryWithoutConclusion(t *testing.T) {
@@ -107,7 +107,7 @@ script: [{start: all}, {wait: 5s}]
 		if err != nil {
 			t.Fatal(err)
 		}
-		end, got := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}, ""
+		end, got := walkthrough.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}, ""
 		for _, part := range end.Summary(false) {
 			got += part.Text + "\n"
 		}

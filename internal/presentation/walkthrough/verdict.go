@@ -1,18 +1,18 @@
-package told
+package walkthrough
 
 import (
 	"slices"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // AcquireFailure returns a warning if every attempt to acquire the lock failed with an error, and "" otherwise.

@@ -1,18 +1,18 @@
-// Package told provides the presentation logic shared by the terminal and the pages: the panes and glossary terms at
-// each step, the summary of a run, and the verdict on an exercise. It is intended for Lockstep's own use.
-package told
+// Package walkthrough provides the presentation logic shared by the terminal and the pages: the panes and glossary terms at
+// each step, the summary of a run, and the verdict on an exercise.
+package walkthrough
 
 import (
 	"context"
 	"iter"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // A Walkthrough presents a run step by step, for front ends other than the terminal UI.

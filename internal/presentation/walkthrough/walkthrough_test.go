@@ -1,4 +1,4 @@
-package told_test
+package walkthrough_test
 
 import (
 	"regexp"
@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
-	"lockstep/tui/uitest"
 )
 
 func TestStepExplanations(t *testing.T) {
@@ -46,7 +46,7 @@ func TestTermsAreIntroducedGradually(t *testing.T) {
 	}
 	used := map[string]bool{}
 	for _, rec := range runs {
-		run := told.New(rec, nil)
+		run := walkthrough.New(rec, nil)
 		for i, step := range run.Steps() {
 			if len(step.Words) > 1 {
 				t.Errorf("%s step %d introduces %d terms", rec.Plan.Scenario.Name(), i+1, len(step.Words))
@@ -71,7 +71,7 @@ func bareName(term string) string {
 }
 
 func TestRedisLessonsDefineNoZooKeeperTerm(t *testing.T) {
-	for _, term := range told.Terms(uitest.Record(t, "redis-failover")) {
+	for _, term := range walkthrough.Terms(uitest.Record(t, "redis-failover")) {
 		if strings.Contains(term.Means, "session") {
 			t.Errorf("the glossary has %q", term.Name)
 		}
@@ -85,11 +85,11 @@ func TestPanesDoNotDependOnBuiltInText(t *testing.T) {
 	}
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		panes, _ := told.Panes(rec)
-		for i, step := range told.New(rec, nil).Steps() {
+		panes, _ := walkthrough.Panes(rec)
+		for i, step := range walkthrough.New(rec, nil).Steps() {
 			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Teller: story.Teller{Messages: keywords}}
 			for _, p := range panes {
-				if told.Needs(p, reworded) != pane.Relevant(p, step.Moment) {
+				if walkthrough.Needs(p, reworded) != pane.Relevant(p, step.Moment) {
 					t.Errorf("%s step %d: the %s pane depends on wording", lesson, i+1, p.Name())
 				}
 			}
@@ -104,7 +104,7 @@ func TestUserNarrationOpensPanes(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := false
-		for _, step := range told.New(uitest.RecordScenario(t, s), nil).Steps() {
+		for _, step := range walkthrough.New(uitest.RecordScenario(t, s), nil).Steps() {
 			got = got || slices.ContainsFunc(step.Panes, func(p pane.Sayer) bool { _, ok := p.(*pane.Sessions); return ok })
 		}
 		if got != want {
@@ -142,7 +142,7 @@ func TestDatabaseRunsUseDatabaseTerms(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, step := range told.New(branch, nil).Steps() {
+			for _, step := range walkthrough.New(branch, nil).Steps() {
 				check(step.Why)
 				for _, p := range step.Panes {
 					check(p.Help())

@@ -24,5 +24,5 @@
 //
 // Run the quick tests while you work, and "make long SUITE='programs false-alarms'" at the end:
 //
-//	go test ./cmd/lockstep/internal/program/... -run 'Rules|Judge|Titles'
+//	go test ./internal/program/... -run 'Rules|Judge|Titles'
 package judge

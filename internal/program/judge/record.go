@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

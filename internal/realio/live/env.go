@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/service/account"
 	"lockstep/lock"
-	"lockstep/lock/resource"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -126,7 +126,7 @@ func (e Env) Order(name string) zk.Source {
 
 // Use accesses the protected resource. The resource is in memory, so an access is immediate and unaffected by network
 // faults.
-func (e Env) Use(a resource.Access) (value int64, err error) {
+func (e Env) Use(a account.Access) (value int64, err error) {
 	e.process.Enter()
 	defer e.process.Leave()
 	w, client := e.process.world, e.process.Node.ID

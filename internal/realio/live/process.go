@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/text/termtext"
 	"lockstep/trace"
 )
@@ -100,7 +100,7 @@ func (p *Process) stopWorld(panicErr error) {
 func (p *Process) fail(reason error) error {
 	err := fmt.Errorf("%s, at %v s: %w", p.Node.Name, p.world.Now(), reason)
 	p.world.Halt(err)
-	p.setPhase(trace.Failed, trace.Hold{}, shorten.FirstLine(reason.Error()))
+	p.setPhase(trace.Failed, trace.Hold{}, story.FirstLine(reason.Error()))
 	return err
 }
 

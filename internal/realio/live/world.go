@@ -1,5 +1,4 @@
-// Package live runs client programs in real time and records them in a trace, for any service. It is intended for
-// Lockstep's own use.
+// Package live runs client programs in real time and records them in a trace, for any service.
 //
 // Each task of a client is a goroutine. Only one task of a client runs at a time, and tasks switch only at blocking
 // calls, as in the simulator. A backend implements [Service] to add its servers and client library, and embeds [Driver]
@@ -21,7 +20,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/netfault"
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -73,7 +72,7 @@ type World struct {
 	deferred *deferredFault // or nil
 	meter    *delayMeter    // nil until MeasureDelays is called
 	resource trace.Node
-	account  resource.Account
+	account  account.Account
 
 	panicErr      error // first panic of a program; no task runs after it
 	panicReported bool  // the driver has returned panicErr
@@ -81,13 +80,13 @@ type World struct {
 
 // New returns a world in which no client has started.
 func New(cfg Config, service Service) *World {
-	w := &World{service: service, links: map[trace.LinkKey]*netfault.Link{}, resource: trace.NoNode, account: resource.Open(),
+	w := &World{service: service, links: map[trace.LinkKey]*netfault.Link{}, resource: trace.NoNode, account: account.Open(),
 		recorder: recorder{Epoch: time.Now(), trace: trace.New(cfg.KeepEvents), wake: make(chan struct{}, 1)}}
 	w.trace.Places = cfg.Locks
 	w.Ctx, w.cancel = context.WithCancel(context.Background())
 	w.Clients, w.Servers = w.addNodes(cfg.Clients, trace.Process), w.addNodes(cfg.Servers, trace.Server)
 	if cfg.Resource {
-		w.resource = w.trace.AddNode(resource.NameAmong(cfg.Clients), trace.Resource)
+		w.resource = w.trace.AddNode(account.NameAmong(cfg.Clients), trace.Resource)
 	}
 	return w
 }

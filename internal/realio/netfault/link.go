@@ -1,4 +1,4 @@
-// Package netfault injects partitions, delays and drops into real connections. It is intended for Lockstep's own use.
+// Package netfault injects partitions, delays and drops into real connections.
 //
 // A [Link] holds the faults between two nodes, and a [Queue] holds the messages in flight in one direction of a
 // connection. The caller synchronizes both, so that it can record a delivery in the same critical section. [Relay]

@@ -1,6 +1,4 @@
-// Package tempfile names the temporary file through which another file is replaced, and removes those that a killed
-// process has left behind.
-package tempfile
+package userio
 
 import (
 	"errors"
@@ -12,6 +10,9 @@ import (
 	"strconv"
 	"syscall"
 )
+
+// This file names the temporary file through which another file is replaced, and removes those that a killed
+// process has left behind.
 
 // TempName returns a name beside path. It includes the ID of this process, and cannot be mistaken for a user's backup.
 func TempName(path string) string {

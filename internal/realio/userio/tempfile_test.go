@@ -1,4 +1,4 @@
-package tempfile
+package userio
 
 import (
 	"fmt"

@@ -1,5 +1,5 @@
 // Package userio writes to files, pipes and the terminal. Files are replaced atomically, and blocking writes return
-// when their context is canceled. It is intended for Lockstep's own use.
+// when their context is canceled.
 package userio
 
 import (
@@ -12,8 +12,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-
-	"lockstep/tui/internal/tempfile"
 )
 
 // Await calls f, which may block, and returns its result. If ctx is canceled first, Await returns the context's error;
@@ -85,7 +83,7 @@ func WriteFile(ctx context.Context, path string, overwrite bool, content func(io
 // replace writes a temporary file next to path and renames it to path. perm is the mode of the existing file, or 0 if
 // there is none.
 func replace(ctx context.Context, path string, perm fs.FileMode, content func(io.Writer) error) error {
-	tmp := tempfile.TempName(path)
+	tmp := TempName(path)
 	err := create(ctx, tmp, cmp.Or(perm, 0o666), content)
 	if err != nil {
 		return err

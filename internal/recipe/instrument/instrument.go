@@ -1,5 +1,4 @@
-// Package instrument prepares a Starlark file so that a blocked thread can be identified by its state. It is intended
-// for Lockstep's own use.
+// Package instrument prepares a Starlark file so that a blocked thread can be identified by its state.
 //
 // The interpreter exposes local variables, but not its operand stack or its iterators. [Analysis.File] inserts calls
 // that report both, and computes which variables are live during each call.

@@ -7,7 +7,7 @@ import (
 
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // The names of the functions that rewritten code calls. The first argument of each is an index into the result of

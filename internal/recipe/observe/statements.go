@@ -5,7 +5,7 @@ import (
 
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // assignedField returns the name of the field that a statement sets, or "". Only "my" has fields that can be set.

@@ -3,7 +3,7 @@ package slips
 import (
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // checkComparison notes an equality test whose operands are always different, or always the same.

@@ -9,8 +9,8 @@ import (
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
-	"lockstep/mistake"
+	"lockstep/internal/recipe/instrument"
+	"lockstep/internal/text/mistake"
 )
 
 // fenceField is the one field of "my" that Lockstep itself reads.

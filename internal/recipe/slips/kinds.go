@@ -7,7 +7,7 @@ import (
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // kinds is a set of the kinds of values that an expression may have. It may be too large, but never too small.

@@ -13,7 +13,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/i18n"
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 var messages = i18n.Area("recipe")

@@ -4,7 +4,7 @@ import (
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
 
-	"lockstep/lock/internal/instrument"
+	"lockstep/internal/recipe/instrument"
 )
 
 // A variable is a name of the file or a field of "my". Fields are identified by their names alone, because "my" is the

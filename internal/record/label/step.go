@@ -1,8 +1,8 @@
-// Package stepmark says which kind of step of a script has recorded a text.
+// Package label holds the fixed strings of a run: the marks that say which kind of step has recorded a text, and the names of timers.
 //
 // A Say event and the result of an expectation have no field for that kind, so their text starts with a mark. Trace files
 // and JSON output contain the marks, so the values must not change.
-package stepmark
+package label
 
 import "strings"
 

@@ -1,4 +1,4 @@
-package stepmark
+package label
 
 import "testing"
 

@@ -40,7 +40,7 @@ const (
 	DeadlinePassed             // the recipe finds that a deadline of Duration has passed
 	RequestTimeout             // the client library stops waiting for a reply
 
-	// Only a recipe from lock.Recipe.WithValues records the following kinds.
+	// Only a recipe from recipe.Recipe.WithValues records the following kinds.
 
 	Ran          // Line runs; Text is its value in the display language, or "" if it has none yet
 	Fields       // the fields of "my" have changed; Text has a line NAME=VALUE for each, in the display language

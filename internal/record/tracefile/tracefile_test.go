@@ -17,10 +17,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden transcripts and the golden file of the current format version")
@@ -512,7 +512,7 @@ func FuzzRecords(f *testing.F) {
 // seedFiles returns the golden files of each format version, for both the sample trace and a lesson.
 func seedFiles(f *testing.F) []string {
 	files, _ := filepath.Glob("testdata/v*.trace")
-	runs, _ := filepath.Glob("../../scenarios/testdata/v*.trace")
+	runs, _ := filepath.Glob("../../../scenarios/testdata/v*.trace")
 	if len(files) == 0 || len(runs) == 0 {
 		f.Fatalf("saved runs: %v, %v", files, runs)
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // An Act is a move that is not a fault. Kind determines which other field applies.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 	"lockstep/zk"
 )
 

@@ -1,10 +1,10 @@
-package idle
+package usermove
 
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // IsArrival reports whether a client starts its job in e.

@@ -1,5 +1,4 @@
-// Package usermove defines the moves of a driven run that are not faults, such as a release or the arrival of a client. It is
-// intended for Lockstep's own use.
+// Package usermove defines the moves of a driven run that are not faults, such as a release or the arrival of a client.
 //
 // # Moves in links and trace files
 //

@@ -1,10 +1,10 @@
-package idle
+package usermove
 
 import (
 	"slices"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // DueFailover returns the Redis master at the end of t, and reports whether the sentinels will replace it if time passes. That

@@ -1,15 +1,15 @@
-// Package idle describes the state in which a driven run waits for the user's next move. It is intended for Lockstep's own use.
-package idle
+package usermove
 
 import (
 	"slices"
 
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
+
+// This file describes the state in which a driven run waits for the user's next move.
 
 // IdleText says that the run in t is idle or, if a client has just arrived and lost the race for the lock, that it could have won. It
 // names any fault or failover that has yet to take effect.
@@ -20,12 +20,12 @@ func IdleText(t *trace.Trace) string {
 	if slices.ContainsFunc(view.At(c).Claims(), func(claim view.Claim) bool { return claim.Leased }) {
 		key = "idle.lease" // the run stops before that lease could expire
 	}
-	text := usermove.Messages.T(key)
+	text := Messages.T(key)
 	if loser := arrivalThatLostRace(t); loser != trace.NoNode {
-		text = usermove.Messages.T("new-client.lost-race", "who", t.Name(loser))
+		text = Messages.T("new-client.lost-race", "who", t.Name(loser))
 	}
 	if master, isDue := DueFailover(t); isDue {
-		text = usermove.Messages.T("idle.failover", "server", t.Name(master))
+		text = Messages.T("idle.failover", "server", t.Name(master))
 	}
 	return i18n.JoinSentences(append(PendingDrops(t), text)...)
 }
@@ -54,7 +54,7 @@ func PendingDrops(t *trace.Trace) (sentences []string) {
 		if d.kind == fault.DropRequest {
 			key = "idle.request"
 		}
-		sentences = append(sentences, usermove.Messages.T(key, "who", t.Name(d.client)))
+		sentences = append(sentences, Messages.T(key, "who", t.Name(d.client)))
 	}
 	return sentences
 }

@@ -1,6 +1,6 @@
-// Package rediscluster runs temporary Redis servers and sentinels on free loopback ports. It needs no privileges. The
-// processes and their files are removed even if this process is killed. It is intended for Lockstep's own use.
-package rediscluster
+// Package cluster runs temporary Redis servers and sentinels on free loopback ports. It needs no privileges. The
+// processes and their files are removed even if this process is killed.
+package cluster
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package rediscluster
+package cluster
 
 import (
 	"context"
@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/realio/redisconn"
 	"lockstep/internal/realio/supervise"
+	"lockstep/internal/redis/redisconn"
+	"lockstep/internal/repotest/redisclient"
 	"lockstep/internal/repotest/tier"
-	"lockstep/realredis"
 )
 
 func must(t *testing.T, err error) {
@@ -40,8 +40,8 @@ func newCluster(t *testing.T, cfg Config) *Cluster {
 	return c
 }
 
-func connect(t *testing.T, addr string) *realredis.Client {
-	client := realredis.New(addr, realredis.Options{})
+func connect(t *testing.T, addr string) *redisclient.Client {
+	client := redisclient.New(addr, redisclient.Options{})
 	t.Cleanup(func() { client.Close() })
 	return client
 }

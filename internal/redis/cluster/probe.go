@@ -1,4 +1,4 @@
-package rediscluster
+package cluster
 
 import (
 	"context"
@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/realio/redisconn"
 	"lockstep/internal/realio/supervise"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/redisconn"
 )
 
 // A probe reports whether a node has reached some state.

@@ -1,8 +1,8 @@
 package fakeredis
 
 import (
-	"lockstep/fakeredis/rdcore"
-	"lockstep/internal/protocol/rediscmd"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/rdcore"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -18,7 +18,7 @@ func (s *Server) block(p sim.Place, cc *clientConn, c *command) {
 	s.lastWaitID++
 	cc.pop = &blockedPop{s.lastWaitID, c}
 	p.Trace().Block(p.Now(), cc.client, c.key(), p.Cause())
-	if timeout, _ := rediscmd.BlockTime(c.args); timeout > 0 {
+	if timeout, _ := redis.BlockTime(c.args); timeout > 0 {
 		p.After(timeout, sim.Timer{Kind: timerPop, Arg: s.lastWaitID}, true)
 	}
 }

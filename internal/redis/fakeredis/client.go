@@ -4,9 +4,8 @@ import (
 	"errors"
 	"time"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/lock/simenv"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -71,7 +70,7 @@ func (c *client) Do(args ...string) (redis.Reply, error) {
 	if err := c.resubscribe(); err != nil {
 		return redis.Reply{}, err
 	}
-	r, err := c.roundTrip(c.master, rediscmd.ReplyTimeout(c.servers.Patience, args), args...)
+	r, err := c.roundTrip(c.master, redis.ReplyTimeout(c.servers.Patience, args), args...)
 	isReadOnly := r.Kind == redis.Failure && redis.Error(r.Text).Code() == redis.ErrReadOnly.Code()
 	if len(c.servers.Sentinels) > 0 && (err != nil || isReadOnly) {
 		c.master = trace.NoNode // the master may have changed
@@ -79,15 +78,15 @@ func (c *client) Do(args ...string) (redis.Reply, error) {
 	return r, err
 }
 
-// roundTrip sends a command to node and waits for the reply. It fails with rediscmd.ErrBlocked while another task of
+// roundTrip sends a command to node and waits for the reply. It fails with redis.ErrBlocked while another task of
 // the client is in a blocking pop.
 func (c *client) roundTrip(node trace.Node, timeout time.Duration, args ...string) (redis.Reply, error) {
 	if c.blocked {
-		return redis.Reply{}, rediscmd.ErrBlocked
+		return redis.Reply{}, redis.ErrBlocked
 	}
-	isBlockingPop := rediscmd.IsBlockingPop(args[0])
+	isBlockingPop := redis.IsBlockingPop(args[0])
 	if isBlockingPop {
-		limit, _ := rediscmd.BlockTime(args)
+		limit, _ := redis.BlockTime(args)
 		c.rt.WillBlock(limit)
 		c.blocked = true
 		defer func() { c.blocked = false }()

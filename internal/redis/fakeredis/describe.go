@@ -1,9 +1,9 @@
 package fakeredis
 
 import (
-	"lockstep/fakeredis/rdcore"
-	"lockstep/redis"
-	"lockstep/redis/lua"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/lua"
+	"lockstep/internal/redis/rdcore"
 	"lockstep/trace"
 )
 

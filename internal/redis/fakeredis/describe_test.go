@@ -3,8 +3,8 @@ package fakeredis_test
 import (
 	"testing"
 
-	"lockstep/fakeredis"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/fakeredis"
 )
 
 func TestScriptWithoutKeysIsNotRefused(t *testing.T) {

@@ -3,7 +3,7 @@ package fakeredis
 import (
 	"maps"
 
-	"lockstep/fakeredis/rdcore"
+	"lockstep/internal/redis/rdcore"
 )
 
 // Disk is a persistence policy, like Redis's appendfsync. Data on disk survives a crash.

@@ -1,5 +1,4 @@
 // Package fakeredis simulates Redis masters, replicas, sentinels and clients.
-// It is intended for Lockstep's own use.
 //
 // Package rdcore executes the commands. This package adds connections, persistence, replication and failover. As in
 // Redis, a master acknowledges a write before any replica has it. Sentinels agree that a master is down, elect a leader

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"

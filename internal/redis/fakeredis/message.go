@@ -7,9 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
-	"lockstep/redis/lua"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/lua"
 	"lockstep/trace"
 )
 
@@ -33,7 +32,7 @@ func newCommand(args []string, isRepeat bool) *command {
 		c.purpose, c.op = scriptPurpose(c.script), trace.Command("EVAL")
 	case name == "SET" && len(args) > 3 && (slices.Contains(args[3:], "XX") || slices.Contains(args[3:], "GET")):
 		c.purpose = trace.NoAim
-	case rediscmd.IsBlockingPop(name):
+	case redis.IsBlockingPop(name):
 		c.purpose = trace.Block
 	case c.op == trace.Other && c.purpose == trace.NoAim:
 		c.purpose = trace.Plain
@@ -158,7 +157,7 @@ func (c *command) key() string {
 
 // String formats the command for display. A script is shown by its title, by the commands that it uses, or else as "…".
 func (c *command) String() string {
-	if t, ok := rediscmd.ParseTransaction(c.args); ok {
+	if t, ok := redis.ParseTransaction(c.args); ok {
 		parts := []string{"MULTI"}
 		for _, args := range t.Commands {
 			parts = append(parts, newCommand(args, false).String())

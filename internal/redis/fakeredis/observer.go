@@ -1,7 +1,7 @@
 package fakeredis
 
 import (
-	"lockstep/fakeredis/rdcore"
+	"lockstep/internal/redis/rdcore"
 	"lockstep/trace"
 )
 

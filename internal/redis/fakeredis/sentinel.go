@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 	"lockstep/sim"
 	"lockstep/trace"
 )

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis"
-	"lockstep/lock/simenv"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/fakeredis"
+	"lockstep/internal/service/simenv"
 	"lockstep/trace/fault"
 )
 

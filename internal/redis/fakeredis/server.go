@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/fakeredis/rdcore"
-	"lockstep/lock/simenv"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/rdcore"
+	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
 )

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -3,7 +3,7 @@ package fakeredis
 import (
 	"slices"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 	"lockstep/sim"
 	"lockstep/trace"
 )

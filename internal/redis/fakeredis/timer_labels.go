@@ -1,7 +1,7 @@
 package fakeredis
 
 import (
-	"lockstep/internal/annotation/timerlabel"
+	"lockstep/internal/record/label"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -13,7 +13,7 @@ func (s *Server) Meaning(t sim.Timer) string {
 		return sim.Stale
 	}
 	return [...]string{timerExpiry: "expire", timerDisk: "disk", timerSync: "join", timerWait: "answer", timerLag: "lag",
-		timerPop: timerlabel.BlockTimer}[t.Kind]
+		timerPop: label.BlockTimer}[t.Kind]
 }
 
 // Meaning returns a one-word label for a sentinel's timer.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/lua"
 	"lockstep/internal/repotest/tier"
-	"lockstep/redis"
-	"lockstep/redis/lua"
 )
 
 // run runs a script against a server that echoes each command's arguments.

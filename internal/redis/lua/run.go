@@ -11,8 +11,7 @@ import (
 
 	lua "github.com/yuin/gopher-lua"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // maxSteps limits the computation of one run. Each instruction counts as a step, and so does each byte of a string.
@@ -28,7 +27,7 @@ type machine struct {
 	callRedis func(command []string) redis.Reply
 	steps     float64 // a float, so that large costs cannot overflow
 
-	unsupported *rediscmd.UnsupportedError // unsupported feature that the script used; pcall cannot catch it
+	unsupported *redis.UnsupportedError // unsupported feature that the script used; pcall cannot catch it
 }
 
 var machinePool = sync.Pool{New: func() any { return newMachine() }}
@@ -133,7 +132,7 @@ func (m *machine) execCommand(L *lua.LState) lua.LValue {
 		}
 	}
 	r := m.callRedis(args)
-	if e := rediscmd.AsUnsupported(r); e != nil {
+	if e := redis.AsUnsupported(r); e != nil {
 		m.raiseUnsupported(e.Feature, e.Alternative)
 	}
 	return m.toLua(r)
@@ -141,7 +140,7 @@ func (m *machine) execCommand(L *lua.LState) lua.LValue {
 
 // raiseUnsupported ends the script because it uses a feature that is not simulated.
 func (m *machine) raiseUnsupported(feature, alternative string) {
-	m.unsupported = &rediscmd.UnsupportedError{Feature: feature, Alternative: alternative}
+	m.unsupported = &redis.UnsupportedError{Feature: feature, Alternative: alternative}
 	for level := 0; m.unsupported.Line <= 0; level++ {
 		frame, ok := m.GetStack(level)
 		if !ok {

@@ -1,5 +1,4 @@
-// Package lua runs Redis scripts: Lua 5.1 with redis.call and the parts of the standard library that locks need. It is
-// intended for Lockstep's own use.
+// Package lua runs Redis scripts: Lua 5.1 with redis.call and the parts of the standard library that locks need.
 //
 // A script's result depends only on its text, its arguments and the replies to its commands.
 //

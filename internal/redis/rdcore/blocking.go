@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // A waiter is a client that is blocked in BLPOP or a similar command.

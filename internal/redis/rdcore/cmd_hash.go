@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // findOrCreateHash returns the hash at key, creating it if necessary. If the key holds another kind of value, it

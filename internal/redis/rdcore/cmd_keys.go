@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // del implements "DEL key [key ...]" and its synonym UNLINK.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // A side is one end of a list. Its value is the prefix of the command names for that end, as in LPUSH and RPUSH.

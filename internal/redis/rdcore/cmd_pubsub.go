@@ -3,7 +3,7 @@ package rdcore
 import (
 	"slices"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // subscriberMap maps each channel to its subscribers, in order of subscription.

@@ -4,9 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
-	"lockstep/redis/lua"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/lua"
 )
 
 // eval implements "EVAL script numkeys [key ...] [arg ...]". If the script fails, its earlier writes are not rolled
@@ -87,9 +86,9 @@ func (c *Core) runFromScript(argv []string) redis.Reply {
 	switch {
 	case ok && !cmd.acceptsArity(len(argv)):
 		return redis.Fail("ERR Wrong number of args calling Redis command from script")
-	case slices.Contains(noScriptCommands, name) || rediscmd.IsBlockingPop(name):
+	case slices.Contains(noScriptCommands, name) || redis.IsBlockingPop(name):
 		return redis.Fail("ERR This Redis command is not allowed from script")
-	case !ok && rediscmd.LookupUnsupported(name) == nil:
+	case !ok && redis.LookupUnsupported(name) == nil:
 		return redis.Fail("ERR Unknown Redis command called from script")
 	}
 	return c.run(argv)

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis/rdcore"
-	"lockstep/realredis"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/rdcore"
+	"lockstep/internal/repotest/redisclient"
 )
 
 // scripts must produce the same replies and errors on the core and on a real server. Each runs with the keys k, which
@@ -81,7 +81,7 @@ var variableRE = regexp.MustCompile(`(?:local|global|field|upvalue) '[^']*' \((a
 
 func TestScriptsMatchRedis(t *testing.T) {
 	addr, isRedis8 := startRedis(t)
-	c := realredis.New(addr, realredis.Options{})
+	c := redisclient.New(addr, redisclient.Options{})
 	defer c.Close()
 	core, now := rdcore.New(), time.Now().UnixMilli()
 	runOnBoth := func(command ...string) (fake, real redis.Reply) {
@@ -105,7 +105,7 @@ func TestScriptsMatchRedis(t *testing.T) {
 // marked true, because the core does not always report it.
 func TestSyntaxErrorsMatchRedis(t *testing.T) {
 	addr, _ := startRedis(t)
-	c := realredis.New(addr, realredis.Options{})
+	c := redisclient.New(addr, redisclient.Options{})
 	defer c.Close()
 	for text, same := range map[string]bool{
 		`if x then`: true, `if 1 then return 1`: true, "if a then\n return 1\n\n": true, "local function f()\n return 1\n": true, "repeat\n x()": true, `x = "abc`: true,

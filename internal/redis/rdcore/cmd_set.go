@@ -1,6 +1,6 @@
 package rdcore
 
-import "lockstep/redis"
+import "lockstep/internal/redis"
 
 // sadd implements "SADD key member [member ...]".
 func (c *Core) sadd(args []string) redis.Reply {

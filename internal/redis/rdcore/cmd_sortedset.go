@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 func parseScore(s string) (float64, bool) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // zinterStore implements "ZINTERSTORE destination numkeys key [key ...] [WEIGHTS weight [weight ...]]".

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // parseScoreRange parses a range of scores. A bound that starts with "(" is exclusive.

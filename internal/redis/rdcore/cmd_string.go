@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 type setOptions struct {

@@ -4,8 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // A watch is a client's WATCH on one key.
@@ -64,11 +63,11 @@ func (c *Core) conflicts(expected []string) bool {
 // exec runs a transaction. An invalid command or a change to a watched key aborts it before any command runs. A command
 // that fails at run time does not stop or undo the others. The exception is a command that uses an unsupported feature,
 // after which the rest are skipped.
-func (c *Core) exec(t rediscmd.Transaction) redis.Reply {
+func (c *Core) exec(t redis.Transaction) redis.Reply {
 	conflict := c.conflicts(t.Watched)
 	c.dropWatches(c.client)
 	for _, argv := range t.Commands {
-		if _, r := c.validate(argv); rediscmd.AsUnsupported(r) != nil {
+		if _, r := c.validate(argv); redis.AsUnsupported(r) != nil {
 			return r
 		} else if isError(r) {
 			return redis.Fail("EXECABORT Transaction discarded because of previous errors.")
@@ -80,7 +79,7 @@ func (c *Core) exec(t rediscmd.Transaction) redis.Reply {
 	var replies []redis.Reply
 	for _, argv := range t.Commands {
 		r := c.run(argv)
-		if rediscmd.AsUnsupported(r) != nil {
+		if redis.AsUnsupported(r) != nil {
 			return r
 		}
 		replies = append(replies, r)

@@ -3,7 +3,7 @@ package rdcore
 import (
 	"slices"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // Kind is the type of a value.

@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // A command describes one Redis command. Its arity is the number of arguments, including the command name. A negative
@@ -131,8 +130,8 @@ func (c *Core) validate(argv []string) (command, redis.Reply) {
 	name := strings.ToUpper(argv[0])
 	cmd, ok := c.lookupCommand(name)
 	switch {
-	case !ok && rediscmd.LookupUnsupported(name) != nil:
-		return cmd, rediscmd.LookupUnsupported(name).Reply()
+	case !ok && redis.LookupUnsupported(name) != nil:
+		return cmd, redis.LookupUnsupported(name).Reply()
 	case !ok:
 		return cmd, unknownCommandError(argv)
 	case !cmd.acceptsArity(len(argv)):
@@ -144,7 +143,7 @@ func (c *Core) validate(argv []string) (command, redis.Reply) {
 }
 
 func unsupportedReply(feature, alternative string) redis.Reply {
-	return (&rediscmd.UnsupportedError{Feature: feature, Alternative: alternative}).Reply()
+	return (&redis.UnsupportedError{Feature: feature, Alternative: alternative}).Reply()
 }
 
 func unknownCommandError(argv []string) redis.Reply {

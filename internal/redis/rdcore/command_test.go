@@ -9,10 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/fakeredis/rdcore"
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/realredis"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/rdcore"
+	"lockstep/internal/repotest/redisclient"
 )
 
 var numSequences = flag.Int("redis.sequences", 150, "number of sequences for TestEveryCommandMatchesRedis")
@@ -56,8 +55,8 @@ func randomCommand(rng *rand.Rand, family int) []string {
 	return words
 }
 
-func connect(t *testing.T, addr string) *realredis.Client {
-	c := realredis.New(addr, realredis.Options{ReadTimeout: time.Minute})
+func connect(t *testing.T, addr string) *redisclient.Client {
+	c := redisclient.New(addr, redisclient.Options{ReadTimeout: time.Minute})
 	t.Cleanup(func() { c.Close() })
 	return c
 }
@@ -79,7 +78,7 @@ var scriptCall = []string{"EVAL", "return redis.pcall(unpack(ARGV))", "0"}
 // writes as on a real server, a replica must equal its master, and a clone must be unaffected.
 func TestEveryCommandMatchesRedis(t *testing.T) {
 	addr, isRedis8 := startRedis(t)
-	conns := []*realredis.Client{connect(t, addr), connect(t, addr)}
+	conns := []*redisclient.Client{connect(t, addr), connect(t, addr)}
 	core, replica, now := rdcore.New(), rdcore.New(), time.Now().UnixMilli()
 	succeeded := map[string]bool{"TIME": true, "TTL": true, "PTTL": true} // these depend on the clock
 	var history [][]string
@@ -88,14 +87,14 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 		out := core.Serve(now, int64(client), words...)
 		if isRedis8 && isRefusedPop(name, out.Reply) {
 			pop := words[len(scriptCall):]
-			out = core.Serve(now, int64(client), rediscmd.Transaction{Commands: [][]string{pop}}.Encode()...)
+			out = core.Serve(now, int64(client), redis.Transaction{Commands: [][]string{pop}}.Encode()...)
 			out.Reply = out.Reply.Items[0]
 		}
 		if isRedis8 && strings.HasPrefix(name, "Z") {
 			out.Reply = withShortScores(out.Reply)
 		}
 		replica.Apply(now, out.Effects)
-		if tx, ok := rediscmd.ParseTransaction(words); ok {
+		if tx, ok := redis.ParseTransaction(words); ok {
 			for _, queued := range append([][]string{{"MULTI"}}, tx.Commands...) {
 				send(t, conns[client], queued...)
 			}
@@ -119,12 +118,12 @@ func TestEveryCommandMatchesRedis(t *testing.T) {
 			switch words, mode := randomCommand(rng, seed%len(commandFamilies)), rng.IntN(6); {
 			case mode == 0 && words[0] != "SCRIPT" && !strings.HasPrefix(words[0], "EVAL"):
 				runOnBoth(0, words[0], slices.Concat(scriptCall, words)...)
-			case mode == 1 || rediscmd.IsBlockingPop(words[0]):
-				runOnBoth(0, words[0], rediscmd.Transaction{Commands: [][]string{words, {"EXISTS", "a"}}}.Encode()...)
+			case mode == 1 || redis.IsBlockingPop(words[0]):
+				runOnBoth(0, words[0], redis.Transaction{Commands: [][]string{words, {"EXISTS", "a"}}}.Encode()...)
 			default:
 				runOnBoth(0, words[0], words...)
 			}
-			runOnBoth(1, "EXEC", rediscmd.Transaction{Watched: []string{"a"}}.Encode()...)
+			runOnBoth(1, "EXEC", redis.Transaction{Watched: []string{"a"}}.Encode()...)
 			if core.Keys().Dump() != replica.Keys().Dump() || clone.Dump() != before {
 				t.Fatalf("%q: the replica differs, or the clone has changed", history)
 			}
@@ -197,7 +196,7 @@ func TestAllCommandsImplementedOrOmitted(t *testing.T) {
 			}
 			continue
 		}
-		if slices.Contains(implemented, name) == (rediscmd.LookupUnsupported(name) != nil) {
+		if slices.Contains(implemented, name) == (redis.LookupUnsupported(name) != nil) {
 			t.Errorf("%s must be either implemented or listed as omitted", name)
 		}
 	}

@@ -10,9 +10,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/fakeredis/rdcore"
-	"lockstep/realredis"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/rdcore"
+	"lockstep/internal/repotest/redisclient"
 )
 
 // These tests send the same commands to a core and to a real server, and compare the replies.
@@ -28,7 +28,7 @@ func TestRandomSequencesMatchRedis(t *testing.T) {
 	for _, active := range []string{"0", "1"} {
 		t.Run("active-expire "+active, func(t *testing.T) {
 			addr, _ := startRedis(t, "enable-debug-command local")
-			c := realredis.New(addr, realredis.Options{})
+			c := redisclient.New(addr, redisclient.Options{})
 			defer c.Close()
 			send(t, c, "DEBUG", "SET-ACTIVE-EXPIRE", active)
 			rapid.Check(t, func(r *rapid.T) { compareSequence(r, c) })
@@ -36,7 +36,7 @@ func TestRandomSequencesMatchRedis(t *testing.T) {
 	}
 }
 
-func send(t rapid.TB, c *realredis.Client, command ...string) redis.Reply {
+func send(t rapid.TB, c *redisclient.Client, command ...string) redis.Reply {
 	reply, err := c.Do(command...)
 	if err != nil {
 		t.Fatalf("%q: %v", command, err)
@@ -45,7 +45,7 @@ func send(t rapid.TB, c *realredis.Client, command ...string) redis.Reply {
 }
 
 // compareSequence runs a random sequence of commands on both sides and compares the replies.
-func compareSequence(t *rapid.T, c *realredis.Client) {
+func compareSequence(t *rapid.T, c *redisclient.Client) {
 	core := rdcore.New()
 	start := time.Now()
 	now := start.UnixMilli()
@@ -210,7 +210,7 @@ func commandGen() *rapid.Generator[[]string] {
 // TestEdgeCasesMatchRedis compares cases that random sequences rarely produce.
 func TestEdgeCasesMatchRedis(t *testing.T) {
 	addr, _ := startRedis(t)
-	c := realredis.New(addr, realredis.Options{})
+	c := redisclient.New(addr, redisclient.Options{})
 	defer c.Close()
 	core := rdcore.New()
 	now := time.Now().UnixMilli()

@@ -5,8 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // A Core holds one server's keys and subscribers. It is not safe for concurrent use. Arguments named now are the
@@ -73,12 +72,12 @@ const noClient = -1
 func (c *Core) Serve(now, client int64, command ...string) Outcome {
 	c.begin(now, false)
 	c.client = client
-	if t, ok := rediscmd.ParseTransaction(command); ok {
+	if t, ok := redis.ParseTransaction(command); ok {
 		c.outcome.Reply = c.exec(t)
 	} else {
 		c.outcome.Reply = c.run(command)
 	}
-	if c.outcome.Reply.Kind == redis.Nil && client != noClient && rediscmd.IsBlockingPop(strings.ToUpper(command[0])) {
+	if c.outcome.Reply.Kind == redis.Nil && client != noClient && redis.IsBlockingPop(strings.ToUpper(command[0])) {
 		c.waiters, c.outcome.Blocked = append(c.waiters, waiter{client, command}), true
 	}
 	c.wakeWaiters()

@@ -1,5 +1,4 @@
 // Package rdcore executes the commands of one Redis 7.0 server.
-// It is intended for Lockstep's own use.
 //
 // A [Core] is a deterministic state machine without connections or a clock. The caller supplies the time, and receives
 // the reply, the effects for replicas and the messages for subscribers.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // pexpire implements "PEXPIRE key milliseconds [NX | XX | GT | LT]".

@@ -3,7 +3,7 @@ package rdcore
 import (
 	"strconv"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // find returns the value at key, or nil if it is missing or expired. A master deletes an expired key on access

@@ -5,10 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/protocol/rediscmd"
+	"lockstep/internal/redis"
 	"lockstep/internal/repotest/serverversion"
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/redis"
+	"lockstep/internal/repotest/testserver"
 )
 
 // The core follows Redis 7.0. This file states how Redis 8.0 differs, so that the comparisons are exact on both.
@@ -40,7 +39,7 @@ var redis8Commands = strings.Fields(`HEXPIRETIME HPEXPIRETIME HPERSIST HGETDEL H
 // isRefusedPop reports whether the core's reply refuses a script's blocking pop. Redis 8 runs such a pop without
 // blocking, as both versions do in a transaction.
 func isRefusedPop(name string, reply redis.Reply) bool {
-	return rediscmd.IsBlockingPop(name) && reply.Text == notAllowedFromScript
+	return redis.IsBlockingPop(name) && reply.Text == notAllowedFromScript
 }
 
 // withShortScores returns the core's reply with the scores of sorted sets as Redis 8 formats them: with as few digits

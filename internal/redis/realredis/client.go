@@ -1,12 +1,12 @@
-package liveredis
+package realredis
 
 import (
 	"slices"
 
 	"lockstep/internal/realio/live"
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/lock"
-	"lockstep/redis"
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/cluster"
 	"lockstep/trace"
 )
 
@@ -16,7 +16,7 @@ type process struct {
 	clients []redis.Client
 }
 
-func (p process) Place() lock.Place { return lock.Place{Redis: p.clients} }
+func (p process) Place() recipe.Place { return recipe.Place{Redis: p.clients} }
 
 // Connect creates a Redis client for each independent master, and starts the process's program. The clients connect on
 // first use.
@@ -26,7 +26,7 @@ func (svc service) Connect(p *live.Process) error {
 		p.Cause = svc.recordWork(p.Node, -1, trace.WorkInfo{What: trace.Starts})
 	}
 	masters, env := svc.servers[:svc.setup.Servers], process{Env: p.Env()}
-	if svc.setup.On == lock.Redis {
+	if svc.setup.On == recipe.Redis {
 		masters = masters[:1]
 	}
 	for _, master := range masters {
@@ -96,7 +96,7 @@ func (c *client) findMaster(t *live.Task) (*conn, error) {
 	return nil, redis.ErrNoMaster
 }
 
-var masterQuery = []string{"SENTINEL", "get-master-addr-by-name", rediscluster.MasterName}
+var masterQuery = []string{"SENTINEL", "get-master-addr-by-name", cluster.MasterName}
 
 // subscription is a subscription to a Redis channel. As a source, it fires once for each message, and once when its
 // connection closes.

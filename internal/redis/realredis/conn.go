@@ -1,13 +1,12 @@
-package liveredis
+package realredis
 
 import (
 	"slices"
 	"time"
 
-	"lockstep/fakeredis"
-	"lockstep/internal/protocol/rediscmd"
 	"lockstep/internal/realio/live"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -72,10 +71,10 @@ func (c *conn) isFinished() bool {
 // fails at once if a blocking pop is pending on the connection.
 func (c *conn) call(t *live.Task, args ...string) (redis.Reply, error) {
 	if slices.ContainsFunc(c.pending, (*request).isBlockingPop) {
-		return redis.Reply{}, rediscmd.ErrBlocked
+		return redis.Reply{}, redis.ErrBlocked
 	}
-	blockTimeout, _ := rediscmd.BlockTime(args)
-	timeout, cause := rediscmd.ReplyTimeout(c.server.world.setup.Redis.Patience, args), c.client.Process.Cause
+	blockTimeout, _ := redis.BlockTime(args)
+	timeout, cause := redis.ReplyTimeout(c.server.world.setup.Redis.Patience, args), c.client.Process.Cause
 	r := &request{args: args, msg: fakeredis.DescribeCommand(args, t.Repeating), blockTimeout: blockTimeout, task: t,
 		timeout: &pipe{net: c.up.net, from: c.client, to: c.client, delay: timeout}}
 	if c.pending = append(c.pending, r); c.established || len(c.pending) == 1 {

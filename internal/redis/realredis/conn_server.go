@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"context"
@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/fakeredis"
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/cluster"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/trace"
 )
 
@@ -29,7 +29,7 @@ func (c *conn) handleRequest(r *request, event int) {
 func (c *conn) executeQueued() {
 	for c.running == nil && len(c.queued) > 0 {
 		r := c.queued[0]
-		if err := rediscluster.CheckCommand(c.server.world.version, r.args); err != nil {
+		if err := cluster.CheckCommand(c.server.world.version, r.args); err != nil {
 			c.server.world.rt.Halt(err)
 			return
 		}

@@ -1,5 +1,5 @@
-// Package liveredis runs scenarios on real Redis servers and sentinels, and produces the same kind of trace as the
-// simulator. It is intended for Lockstep's own use.
+// Package realredis runs scenarios on real Redis servers and sentinels, and produces the same kind of trace as the
+// simulator.
 //
 // Every message passes through an in-process network, which records it and injects faults. A client's command crosses
 // that network and is then sent on the client's own connection. Servers and sentinels know each other
@@ -16,4 +16,4 @@
 //   - Roles and failovers come from ROLE, and from the sentinels' events.
 //   - Replicated writes and votes come from the network. Heartbeats are omitted, and a repeated sentinel message is
 //     recorded at most once a second.
-package liveredis
+package realredis

@@ -1,14 +1,13 @@
-package liveredis
+package realredis
 
 import (
 	"errors"
 	"slices"
 	"time"
 
-	"lockstep/fakeredis"
 	"lockstep/internal/i18n"
 	"lockstep/internal/realio/live"
-	"lockstep/internal/realio/realfault"
+	"lockstep/internal/redis/fakeredis"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -24,7 +23,7 @@ func (svc service) Check(f fault.Fault) error {
 	switch s := svc.rt.Server(f.Node); {
 	case s != nil && f.Kind.Needs(fault.Boot) && svc.setup.Redis.Disk == fakeredis.EverySecond && !svc.servers[s.Index].sentinel:
 		return errors.New(msg.English().T("page.cache"))
-	case s == nil && realfault.RealRedisClientOps.Supports(f.Kind), s != nil && realfault.RealServerOps.Supports(f.Kind):
+	case s == nil && fault.RealRedisClientOps.Supports(f.Kind), s != nil && fault.RealServerOps.Supports(f.Kind):
 		return nil
 	case f.Kind.Needs(fault.Sessions):
 		return errors.New(msg.English().T("no.session"))

@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"maps"
@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/fakeredis"
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/fakeredis"
+	"lockstep/internal/redis/redisconn"
 	"lockstep/trace"
 )
 

@@ -1,13 +1,13 @@
-package liveredis
+package realredis
 
 import (
 	"strconv"
 	"strings"
 	"time"
 
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/cluster"
+	"lockstep/internal/redis/redisconn"
 	"lockstep/trace"
 )
 
@@ -102,7 +102,7 @@ func (c *peerConn) describeReply(reply redis.Reply) *trace.Msg {
 	m := c.pendingQueries[0]
 	c.pendingQueries = c.pendingQueries[1:]
 	switch {
-	case element(reply, 1) == rediscluster.SentinelID(c.caller.server.Index):
+	case element(reply, 1) == cluster.SentinelID(c.caller.server.Index):
 		m.Op, m.Number = trace.GiveVote, reply.Items[2].Int
 	case reply.Items[0].Int == 1:
 		m.Op, m.Number = trace.IsDown, 0

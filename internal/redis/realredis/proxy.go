@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"bufio"
@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/cluster"
+	"lockstep/internal/redis/redisconn"
 	"lockstep/trace"
 )
 
@@ -145,7 +145,7 @@ func (c *peerConn) identify(args []string) {
 	w, command := c.callee.server.world, strings.Join(args, " ")
 	for _, s := range w.servers {
 		replica := strings.HasPrefix(command, "REPLCONF listening-port ") && w.serverAt(field(args, 2)) == s
-		if !replica && !strings.HasPrefix(command, "CLIENT SETNAME sentinel-"+rediscluster.SentinelID(s.Index)[:8]) {
+		if !replica && !strings.HasPrefix(command, "CLIENT SETNAME sentinel-"+cluster.SentinelID(s.Index)[:8]) {
 			continue
 		}
 		c.caller.server, c.replication = s, replica

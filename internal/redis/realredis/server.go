@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"errors"
@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"lockstep/internal/realio/live"
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/redisconn"
 	"lockstep/trace"
 )
 

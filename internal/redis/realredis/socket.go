@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"context"
@@ -6,9 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/protocol/rediscmd"
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/redisconn"
 )
 
 // responseTimeout is how long a running server may take to answer before the run fails.
@@ -68,7 +67,7 @@ func (sock *socket) request(args []string) (redis.Reply, error) {
 	case "UNWATCH", "MULTI":
 		sock.watchedKeys = nil
 	}
-	tx, ok := rediscmd.ParseTransaction(args)
+	tx, ok := redis.ParseTransaction(args)
 	if !ok {
 		return sock.do(ctx, args...)
 	}

@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"context"

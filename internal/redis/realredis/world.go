@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"context"
@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"lockstep/internal/realio/live"
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/lock"
+	"lockstep/internal/recipe"
+	"lockstep/internal/redis/cluster"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -20,7 +20,7 @@ type world struct {
 	live.Driver
 	rt      *live.World
 	setup   scenarios.Setup
-	cluster *rediscluster.Cluster
+	cluster *cluster.Cluster
 	version string // of the installed server, such as "Redis 7.0.15"; "" if unknown
 	net     *network
 	servers []*server // data servers, then sentinels
@@ -62,7 +62,7 @@ func New(ctx context.Context, s scenarios.Setup) (scenarios.LiveBackend, error) 
 	if err != nil {
 		return nil, err
 	}
-	w.version = rediscluster.Version(ctx)
+	w.version = cluster.Version(ctx)
 	if err = w.startCluster(ctx); err == nil {
 		err = w.startRecording()
 	}
@@ -75,7 +75,7 @@ func New(ctx context.Context, s scenarios.Setup) (scenarios.LiveBackend, error) 
 
 func (w *world) startCluster(ctx context.Context) (err error) {
 	r := w.setup.Redis
-	cfg := rediscluster.Config{Servers: w.setup.Servers, Sentinels: r.Sentinels, Replicated: w.setup.On == lock.Redis,
+	cfg := cluster.Config{Servers: w.setup.Servers, Sentinels: r.Sentinels, Replicated: w.setup.On == recipe.Redis,
 		DownAfter: r.DownAfter, Disk: r.Disk.String(), Options: []string{"notify-keyspace-events EA", recipeACL}}
 	if cfg.Replicated {
 		for _, s := range w.servers {
@@ -85,7 +85,7 @@ func (w *world) startCluster(ctx context.Context) (err error) {
 			cfg.PublicAddrs = append(cfg.PublicAddrs, s.proxy.Addr().String())
 		}
 	}
-	if w.cluster, err = rediscluster.New(cfg); err != nil {
+	if w.cluster, err = cluster.New(cfg); err != nil {
 		return err
 	}
 	for _, s := range w.servers {

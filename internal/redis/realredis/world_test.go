@@ -1,4 +1,4 @@
-package liveredis
+package realredis
 
 import (
 	"context"
@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/realio/rediscluster"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/cluster"
 	"lockstep/internal/repotest/serverversion"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/redis"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -38,7 +38,7 @@ func loadPlan(t *testing.T, name string, params map[string]string) *scenarios.Pl
 
 func openWorld(t *testing.T, s scenarios.Setup) *world {
 	t.Helper()
-	tier.Need(t, "a real Redis", rediscluster.CheckInstalled())
+	tier.Need(t, "a real Redis", cluster.CheckInstalled())
 	b, err := New(t.Context(), s)
 	must(t, err)
 	t.Cleanup(func() {

@@ -10,7 +10,7 @@ import (
 
 	redigo "github.com/gomodule/redigo/redis"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // Options configures a connection.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/redis"
+	"lockstep/internal/redis"
 )
 
 // This file reads version 2 of the Redis serialization protocol.

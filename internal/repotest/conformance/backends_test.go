@@ -1,4 +1,4 @@
-package faultmatrix
+package conformance
 
 import (
 	"cmp"
@@ -14,10 +14,10 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/backend"
-	"lockstep/internal/realio/zkserver"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/lock"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -119,7 +119,7 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 }
 
 // write makes a change that succeeds only if the servers can replicate it.
-func write(place lock.Place) (err error) {
+func write(place recipe.Place) (err error) {
 	switch {
 	case place.ZK != nil:
 		_, err = place.ZK.Set(scenarios.Root, nil, zk.AnyVersion)

@@ -12,11 +12,11 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/internal/repotest/serverversion"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
+	"lockstep/zk"
 )
 
 var (
@@ -125,7 +125,7 @@ type printableStep struct{ testStep }
 
 func (p printableStep) GoString() string { return strings.ReplaceAll(p.String(), rootPath, "~") }
 
-func stepGenerator(version zkversion.Version) *rapid.Generator[printableStep] {
+func stepGenerator(version zk.Version) *rapid.Generator[printableStep] {
 	return rapid.Custom(func(t *rapid.T) printableStep { return printableStep{randomStep(rapidSource{t}, version)} })
 }
 
@@ -153,7 +153,7 @@ func (s rapidSource) IntN(n int) int {
 type launcher struct {
 	t       *testing.T
 	server  *ensemble.Ensemble
-	version zkversion.Version // as the server reports it
+	version zk.Version // as the server reports it
 	real    *target
 }
 

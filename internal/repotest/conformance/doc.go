@@ -1,5 +1,5 @@
 // Package conformance compares the simulated ZooKeeper server with a real one, byte for byte.
-// It contains only tests and is intended for Lockstep's own use.
+// It contains only tests. They also try every fault on every backend.
 //
 // The tests generate random sequences in which clients open sessions, send valid and malformed
 // requests, reconnect and expire. Each step runs on both servers at the frame level, which also

@@ -5,9 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // An edgeCase lists requests on a new session and the expected responses, with lines joined by "; ". Zxid 1 created the
@@ -111,7 +110,7 @@ var edgeCases = []edgeCase{
 }
 
 func TestRequestEdgeCases(t *testing.T) {
-	for _, version := range zkversion.Versions {
+	for _, version := range zk.Versions {
 		t.Run("fake "+version.String(), func(t *testing.T) {
 			for _, tc := range edgeCasesFor(version) {
 				t.Run(tc.name, func(t *testing.T) {

@@ -7,9 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // This file defines the cases that sequences exclude, because the real server's response depends on timing or because
@@ -66,7 +65,7 @@ func staysUnderRoot(r zk.Request) bool {
 }
 
 // mayOvertake reports whether r may be answered before an earlier request.
-func mayOvertake(r zk.Request, version zkversion.Version) bool {
+func mayOvertake(r zk.Request, version zk.Version) bool {
 	if r.Op() == zk.OpCheck {
 		return version.ForbidsStandaloneCheck() // it is rejected at once, like any unknown opcode
 	}

@@ -4,10 +4,9 @@ import (
 	"encoding/binary"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/zkversion"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // fakeServer implements server by adding in-memory connections to a core.
@@ -25,7 +24,7 @@ type fakeConn struct {
 	out           [][]byte // frames not yet returned by drain
 }
 
-func newFake(version zkversion.Version) *fakeServer {
+func newFake(version zk.Version) *fakeServer {
 	f := &fakeServer{core: zkcore.New(zkcore.Options{Version: version, ServerID: 1, Tick: tick}), sessionConns: map[int64]*fakeConn{}}
 	setUp, _ := f.core.Connect(0, &zk.ConnectRequest{})
 	h, _, _ := f.core.Request(0, setUp.Session, 1, zk.NewCreate(rootPath, nil, zk.Persistent, nil, 0), f)

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/serverversion"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
-	"lockstep/zk/wire"
 )
 
 // Package zkserver answers four-letter commands like a real server, apart from instance-specific values.

@@ -3,13 +3,12 @@ package conformance
 import (
 	"slices"
 
-	"lockstep/fakezk/zkgen"
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/repotest/zkgen"
 	"lockstep/zk"
 )
 
 // randomStep returns a random step, usually a single request. Expiry is slow, so it is only 1 step in 400.
-func randomStep(source zkgen.Source, version zkversion.Version) testStep {
+func randomStep(source zkgen.Source, version zk.Version) testStep {
 	g := generator{zkgen.Gen{Source: source, Root: rootPath}, version}
 	switch n := g.IntN(400); {
 	case n < 340:
@@ -37,7 +36,7 @@ func randomStep(source zkgen.Source, version zkversion.Version) testStep {
 // A generator produces random steps and requests.
 type generator struct {
 	zkgen.Gen
-	version zkversion.Version // of the servers
+	version zk.Version // of the servers
 }
 
 func choose[T any](g generator, from ...T) T { return from[g.IntN(len(from))] }

@@ -1,8 +1,8 @@
 package conformance
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // unusualRequest returns a request that clients rarely or never send.

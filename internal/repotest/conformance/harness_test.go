@@ -7,9 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // These tests check the harness itself, using a fake in place of the real server.
@@ -21,7 +20,7 @@ func newSeededSource(seed uint64) seededSource { return seededSource{rand.New(ra
 
 func TestFakeMatchesItself(t *testing.T) {
 	for seed := range uint64(20) {
-		version := zkversion.Versions[int(seed)%len(zkversion.Versions)]
+		version := zk.Versions[int(seed)%len(zk.Versions)]
 		s := newSequence(newFake(version), newFake(version))
 		for r := newSeededSource(seed); len(s.history) < 500; {
 			if err := s.apply(randomStep(r, version)); err != nil {
@@ -49,7 +48,7 @@ func (b buggyServer) send(conn int, stream []byte, last finalFrameFunc) (readRes
 func TestMismatchIsMinimized(t *testing.T) {
 	var table string
 	applyAll := func(steps []testStep) error {
-		s := newSequence(newFake(zkversion.V380), buggyServer{newFake(zkversion.V380)})
+		s := newSequence(newFake(zk.V380), buggyServer{newFake(zk.V380)})
 		for _, step := range steps {
 			if err := s.apply(step); err != nil {
 				table = s.formatTable()
@@ -115,7 +114,7 @@ func TestRunRetriesAfterStall(t *testing.T) {
 		starts := 0
 		run, err := newRetryingRun(func() (*sequence, error) {
 			starts++
-			return newSequence(stalledServer{newFake(zkversion.V380), &fails}, newFake(zkversion.V380)), nil
+			return newSequence(stalledServer{newFake(zk.V380), &fails}, newFake(zk.V380)), nil
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -1,4 +1,4 @@
-package faultmatrix
+package conformance
 
 import (
 	"errors"

@@ -3,8 +3,8 @@ package conformance
 import (
 	"bytes"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A normalizer makes one server's responses comparable with another's. It replaces session IDs with ordinals, and makes

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A realSession holds what is needed to keep a session alive while it is disconnected.

@@ -9,21 +9,20 @@ import (
 	"syscall"
 	"time"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A target is a running server that executes sequences one at a time. It must have no other clients, use a tick of 100
 // ms and never sweep.
 type target struct {
 	addr      string
-	version   zkversion.Version
+	version   zk.Version
 	sequences int
 }
 
 // newTarget returns a target for the server at addr, which must not have been used by another target.
-func newTarget(addr string, version zkversion.Version) *target {
+func newTarget(addr string, version zk.Version) *target {
 	return &target{addr: addr, version: version}
 }
 

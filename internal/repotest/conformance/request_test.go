@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A request is a ZooKeeper request with an optional corruption of its encoding.

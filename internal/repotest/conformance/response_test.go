@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A response is a received frame in comparable form: a connect reply, a reply to op, a watch event or undecodable

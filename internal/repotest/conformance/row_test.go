@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A row records what one connection received on both servers as a result of a step.

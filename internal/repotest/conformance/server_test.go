@@ -1,8 +1,8 @@
 package conformance
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A server is the real or fake server during one sequence. Connections are numbered from 0 in dial order. Frames in

@@ -1,8 +1,8 @@
 package conformance
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 func (o openStep) run(s *sequence) error {

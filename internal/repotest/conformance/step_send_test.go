@@ -3,8 +3,8 @@ package conformance
 import (
 	"bytes"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 func (step sendStep) run(s *sequence) error {

@@ -1,8 +1,6 @@
 package conformance
 
-import (
-	"fmt"
-)
+import "fmt"
 
 // numClients is the number of clients in a sequence. Each has at most one open session.
 const numClients = 4

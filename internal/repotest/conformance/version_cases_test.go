@@ -3,7 +3,6 @@ package conformance
 import (
 	"slices"
 
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/zk"
 )
 
@@ -145,8 +144,8 @@ var versionCases = []struct {
 		"removing a persistent watch by type",
 		[]zk.Request{
 			watchRoot,
-			&zk.RemoveWatchesRequest{Path: rootPath, Type: zkversion.WatcherPersistentRecursive},
-			&zk.RemoveWatchesRequest{Path: rootPath, Type: zkversion.WatcherPersistent},
+			&zk.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherPersistentRecursive},
+			&zk.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherPersistent},
 			setRoot,
 		},
 		"2 ok {Err:ok}; 2 MarshallingError; 2 MarshallingError; event DataChanged ~; 3 ok c1 m3 p1 v1",
@@ -164,10 +163,10 @@ var versionCases = []struct {
 }
 
 // edgeCasesFor returns all edge cases, with the responses of the given version.
-func edgeCasesFor(version zkversion.Version) []edgeCase {
+func edgeCasesFor(version zk.Version) []edgeCase {
 	cases := slices.Clone(edgeCases)
 	for _, c := range versionCases {
-		wants := map[zkversion.Version]string{zkversion.V380: c.want380, zkversion.V39: c.want39}
+		wants := map[zk.Version]string{zk.V380: c.want380, zk.V39: c.want39}
 		cases = append(cases, edgeCase{c.name, c.requests, wants[version]})
 	}
 	return cases

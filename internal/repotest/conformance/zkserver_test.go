@@ -5,16 +5,16 @@ import (
 	"testing"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/zkversion"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
+	"lockstep/zk"
 )
 
 // TestTCPServerMatchesRealServer compares package zkserver, over TCP and in real time, with the bare core. It needs no ZooKeeper
 // installation. Together with TestConformance, it shows that clients cannot distinguish zkserver from a real server.
 func TestTCPServerMatchesRealServer(t *testing.T) {
 	requests := 0
-	for seed := range uint64(8 * len(zkversion.Versions)) {
-		version := zkversion.Versions[int(seed)%len(zkversion.Versions)]
+	for seed := range uint64(8 * len(zk.Versions)) {
+		version := zk.Versions[int(seed)%len(zk.Versions)]
 		run, err := startZKServer(t, version).newRun() // a new server for each run, so that no sweep occurs
 		if err != nil {
 			t.Fatal(err)
@@ -33,7 +33,7 @@ func TestTCPServerMatchesRealServer(t *testing.T) {
 }
 
 // startZKServer starts an in-memory zkserver.
-func startZKServer(t *testing.T, version zkversion.Version) *target {
+func startZKServer(t *testing.T, version zk.Version) *target {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

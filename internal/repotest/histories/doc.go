@@ -1,6 +1,5 @@
-// Package history tests locks under random faults. It checks mutual exclusion, FIFO fairness, and
-// that a counter protected by the lock never loses an increment. It is intended for Lockstep's own
-// use, and all of its code is in test files.
+// Package histories tests locks under random faults. It checks mutual exclusion, FIFO fairness, and
+// that a counter protected by the lock never loses an increment. All of its code is in test files.
 //
 // In a [Workload], clients take turns incrementing a [Register], a store that is separate from the
 // lock service. A [Schedule] injects and clears faults. [Run] combines the two on any backend and
@@ -39,5 +38,5 @@
 // "make test" runs a sample. "make long SUITE=histories" runs more on three real servers, and this command does so in the
 // simulator:
 //
-//	LOCKSTEP_TIER=full go test ./scenarios/history -skip TestRealEnsembleHistories -history.times 12
-package history
+//	LOCKSTEP_TIER=full go test ./internal/repotest/histories -skip TestRealEnsembleHistories -history.times 12
+package histories

@@ -1,11 +1,11 @@
-package history
+package histories
 
 import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // explainStuck describes the waiters of a run that did not finish after all faults were cleared. This concerns progress

@@ -1,4 +1,4 @@
-package history
+package histories
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"

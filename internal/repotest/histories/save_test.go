@@ -1,4 +1,4 @@
-package history
+package histories
 
 import (
 	"encoding/json"
@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/record/tracefile"
 	"lockstep/trace"
-	"lockstep/trace/tracefile"
 )
 
 // Case is a finding together with the parameters of its run.

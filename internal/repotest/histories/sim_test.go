@@ -1,4 +1,4 @@
-package history
+package histories
 
 import (
 	"bytes"
@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -57,8 +57,8 @@ func (cfg runConfig) claims(t testing.TB) Claims {
 	return Claims{InOrder: cfg.findRecipe(t).InOrder, Fencing: cfg.fencing}
 }
 
-func (cfg runConfig) findRecipe(t testing.TB) *lock.Recipe {
-	r, ok := lock.Find(cfg.recipe)
+func (cfg runConfig) findRecipe(t testing.TB) *recipe.Recipe {
+	r, ok := recipe.Find(cfg.recipe)
 	if !ok {
 		t.Fatalf("there is no recipe %q", cfg.recipe)
 	}

@@ -1,4 +1,4 @@
-package history
+package histories
 
 import (
 	"errors"
@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/lock"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -18,7 +18,7 @@ import (
 // Workload is the program of one run. Each process repeatedly acquires the lock, increments the register and releases
 // the lock. The processes draw rounds from a shared total, so the survivors take over from any process that fails.
 type Workload struct {
-	Recipe   *lock.Recipe
+	Recipe   *recipe.Recipe
 	Fencing  Fencing
 	Register *Register
 	Rounds   int           // total for all processes
@@ -70,13 +70,13 @@ type worker struct {
 	*Workload
 	proc scenarios.Process
 	rand *rand.Rand
-	lock *lock.Lock
+	lock *recipe.Lock
 }
 
 // Program is the program that each process runs. It closes the session when no rounds remain, or after any error, which
 // releases the lock.
 func (w *Workload) Program(proc scenarios.Process) {
-	worker{w, proc, w.newRand(), w.Recipe.New(proc, lock.Place{Name: scenarios.Root, ZK: proc.Place().ZK})}.run()
+	worker{w, proc, w.newRand(), w.Recipe.New(proc, recipe.Place{Name: scenarios.Root, ZK: proc.Place().ZK})}.run()
 }
 
 func (w worker) run() {
@@ -107,7 +107,7 @@ func (w worker) round() error {
 		w.proc.Stop(limit)
 	}
 	switch {
-	case err == lock.ErrGaveUp:
+	case err == recipe.ErrGaveUp:
 		return nil
 	case err != nil:
 		return err

@@ -1,5 +1,5 @@
 // Package libraries injects faults into the locks of unmodified client libraries and generates
-// docs/libraries.md, which describes the method. It is intended for Lockstep's own use.
+// docs/libraries.md, which describes the method.
 //
 // Results depend on server state rather than timeouts: a client is stuck if it waits for a znode
 // whose owner has no work left.

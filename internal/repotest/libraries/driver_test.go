@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
 )
 
 // A driver is a subprocess, written in another language, that operates the locks of many clients on command.

@@ -12,8 +12,8 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/tier/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )

@@ -14,7 +14,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/trace/fault"
 )
 
@@ -179,7 +179,7 @@ func TestGoSessionExpiresAfterCreate(t *testing.T) {
 
 // goVersion returns the version of go-zookeeper required by go.mod.
 func goVersion() string {
-	mod, _ := os.ReadFile("../../go.mod")
+	mod, _ := os.ReadFile("../../../go.mod")
 	_, rest, _ := strings.Cut(string(mod), "github.com/go-zookeeper/zk v")
 	version, _, _ := strings.Cut(rest, "\n")
 	return version

@@ -28,7 +28,7 @@ type library struct {
 
 // The generated files are a summary for the manual, and the outcome of every trial with the traces of the failures.
 const (
-	summaryFile = "../../docs/libraries.md"
+	summaryFile = "../../../docs/libraries.md"
 	resultsFile = "testdata/results.md"
 )
 

@@ -16,9 +16,9 @@ import (
 
 	gozk "github.com/go-zookeeper/zk"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // longTimeout is the timeout of every session, so that none expires merely because the machine is slow.

@@ -8,7 +8,7 @@ In the runs below, the locks of kazoo and Curator survive a lost connection; go-
 
 ` + "`make generate`" + ` runs each library against the [test server](testing.md). In each run, c2 requests the lock while c1 holds
 it, and one fault is injected. A client retries once after an error, and finally acquires the lock again.
-The table counts runs by outcome, and ` + "`zktest/libraries/testdata/results.md`" + ` lists them.
+The table counts runs by outcome, and ` + "`internal/repotest/libraries/testdata/results.md`" + ` lists them.
 
 `
 

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
 )
 
 // A client is a library's connection and its lock on /lock.

@@ -1,6 +1,6 @@
 //go:build platforms
 
-package browsers
+package platforms
 
 import (
 	"encoding/base64"
@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
 )
 
 var screenshots = flag.String("screenshots", "", "write screenshots to this `directory`")
@@ -74,7 +74,7 @@ func (b *browser) evaluate(expression string) any {
 func (b *browser) await(condition string) {
 	b.Helper()
 	var err error
-	met := waittest.Poll(func() bool {
+	met := tier.Poll(func() bool {
 		var value any
 		value, err = b.driver.call(execute, script("!!("+condition+")")) // fails while the page navigates
 		return value == true

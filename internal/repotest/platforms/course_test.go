@@ -1,6 +1,6 @@
 //go:build platforms
 
-package browsers
+package platforms
 
 import (
 	"encoding/json"
@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
-	"lockstep/page"
 )
 
 // ownLine distinguishes the learner's lock from the one with which harden starts by itself.
@@ -155,7 +155,7 @@ func testReleasedSharedStorage(t *testing.T, site string) {
 		Marks                     []string
 		Step                      int // at which Continue opens the lesson, counting from 0
 	}
-	text, err := os.ReadFile("../compat/testdata/18805453/browser/disk.json")
+	text, err := os.ReadFile("../stored/testdata/18805453/browser/disk.json")
 	if err != nil {
 		t.Fatal(err)
 	}

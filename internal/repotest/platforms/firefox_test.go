@@ -1,6 +1,6 @@
 //go:build platforms
 
-package browsers
+package platforms
 
 import (
 	"bufio"
@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
 )
 
 // Automation would otherwise turn off the strict origin policy, and give all files on disk one storage. The proxy, on a
@@ -63,7 +63,7 @@ func startFirefox(t *testing.T, home string) (b *browser, quit func()) {
 }
 
 func (m *marionette) receive(message any) error {
-	m.conn.SetDeadline(time.Now().Add(waittest.WaitTimeout))
+	m.conn.SetDeadline(time.Now().Add(tier.WaitTimeout))
 	var length int
 	if _, err := fmt.Fscanf(m.reader, "%d:", &length); err != nil {
 		return err

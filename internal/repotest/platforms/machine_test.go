@@ -1,6 +1,6 @@
 //go:build platforms
 
-package wine
+package platforms
 
 import (
 	"errors"

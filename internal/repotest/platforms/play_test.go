@@ -1,15 +1,15 @@
 //go:build platforms
 
-package browsers
+package platforms
 
 import (
 	"fmt"
 	"strings"
 
 	"lockstep/internal/course"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 const (
@@ -72,7 +72,7 @@ const termsAreDottedExpr = `[...document.querySelectorAll("#why small button")].
 
 func (b *browser) watch() {
 	b.Helper()
-	if !waittest.Poll(func() bool {
+	if !tier.Poll(func() bool {
 		b.press(right)
 		if b.evaluate(termsAreDottedExpr) != true {
 			b.Error("a new term lacks its dotted underline")

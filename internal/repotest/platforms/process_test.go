@@ -1,6 +1,6 @@
 //go:build platforms
 
-package browsers
+package platforms
 
 import (
 	"net"
@@ -13,7 +13,6 @@ import (
 
 	"lockstep/internal/realio/supervise"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/waittest"
 )
 
 // need returns the path of a program that "make long SUITE=platforms" installs.
@@ -57,7 +56,7 @@ func dial(t *testing.T, port string) net.Conn {
 	t.Helper()
 	var conn net.Conn
 	var err error
-	connected := waittest.Poll(func() bool {
+	connected := tier.Poll(func() bool {
 		conn, err = net.Dial("tcp", "127.0.0.1:"+port)
 		return err == nil
 	})

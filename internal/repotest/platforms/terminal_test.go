@@ -1,6 +1,6 @@
 //go:build platforms
 
-package wine
+package platforms
 
 import (
 	"errors"
@@ -17,9 +17,9 @@ import (
 	"github.com/creack/pty"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 // A terminal is a console window with a running command.

@@ -1,6 +1,6 @@
 //go:build platforms
 
-package browsers
+package platforms
 
 import (
 	"bytes"
@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/waittest"
 )
 
 // webDriver sends commands over HTTP. Its value is the URL of the session.
@@ -52,7 +51,7 @@ func (session webDriver) call(c command, parameters object) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	response, err := (&http.Client{Timeout: waittest.WaitTimeout}).Do(request)
+	response, err := (&http.Client{Timeout: tier.WaitTimeout}).Do(request)
 	if err != nil {
 		return nil, err
 	}

@@ -6,19 +6,19 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 )
 
 // Locks returns the built-in recipes that are locks.
-func Locks() []*lock.Recipe {
-	return slices.DeleteFunc(lock.Recipes(), func(r *lock.Recipe) bool { return !r.IsLock() })
+func Locks() []*recipe.Recipe {
+	return slices.DeleteFunc(recipe.Recipes(), func(r *recipe.Recipe) bool { return !r.IsLock() })
 }
 
 // Scenario returns the source of a random scenario for one of the given built-in locks.
-func Scenario(seed uint64, locks []*lock.Recipe) string {
+func Scenario(seed uint64, locks []*recipe.Recipe) string {
 	g := &generator{rng: rand.New(rand.NewPCG(seed, 0))}
 	g.recipe = Pick(g.rng, locks)
 	return g.scenario()
@@ -28,7 +28,7 @@ func Scenario(seed uint64, locks []*lock.Recipe) string {
 // and many of them are expiries.
 func NewSessionScenario(seed uint64) string {
 	g := &generator{rng: rand.New(rand.NewPCG(seed, 1)), newSession: true}
-	g.recipe = Pick(g.rng, slices.DeleteFunc(Locks(), func(r *lock.Recipe) bool { return !service.Of(r.On).Sessions }))
+	g.recipe = Pick(g.rng, slices.DeleteFunc(Locks(), func(r *recipe.Recipe) bool { return !service.Of(r.On).Sessions }))
 	return g.scenario()
 }
 
@@ -36,7 +36,7 @@ func NewSessionScenario(seed uint64) string {
 type generator struct {
 	rng     *rand.Rand
 	text    strings.Builder
-	recipe  *lock.Recipe
+	recipe  *recipe.Recipe
 	servers []string
 	clients []string
 	ordered []string // the clients whose hold ends with a release step

@@ -1,4 +1,4 @@
-package realredis
+package redisclient
 
 import (
 	"cmp"
@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/redisconn"
 )
 
 // Options holds a client's timeouts. A zero value selects the default, and a negative one means no limit.

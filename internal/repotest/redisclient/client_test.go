@@ -1,4 +1,4 @@
-package realredis_test
+package redisclient_test
 
 import (
 	"context"
@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
-	"lockstep/realredis"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/repotest/redisclient"
+	"lockstep/internal/repotest/testserver"
 )
 
 func TestSubscribeReportsErrorReply(t *testing.T) {
 	server := testserver.Redis(t, "user default on nopass ~* resetchannels +@all")
-	c := realredis.New(server.Addr, realredis.Options{})
+	c := redisclient.New(server.Addr, redisclient.Options{})
 	defer c.Close()
 	sub, err := c.Subscribe("released")
 	if reply, ok := errors.AsType[redis.Error](err); sub != nil || !ok || reply.Code() != "NOPERM" {
@@ -24,13 +24,13 @@ func TestSubscribeReportsErrorReply(t *testing.T) {
 	}
 }
 
-func connect(t *testing.T, addr string, readTimeout time.Duration) *realredis.Client {
-	c := realredis.New(addr, realredis.Options{ReadTimeout: readTimeout})
+func connect(t *testing.T, addr string, readTimeout time.Duration) *redisclient.Client {
+	c := redisclient.New(addr, redisclient.Options{ReadTimeout: readTimeout})
 	t.Cleanup(func() { c.Close() })
 	return c
 }
 
-func mustDo(t *testing.T, c *realredis.Client, command ...string) redis.Reply {
+func mustDo(t *testing.T, c *redisclient.Client, command ...string) redis.Reply {
 	t.Helper()
 	reply, err := c.Do(command...)
 	if err != nil {
@@ -61,7 +61,7 @@ func TestSubscriptionSurvivesCancelAndDisconnect(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sub := source.(*realredis.Subscription)
+	sub := source.(*redisclient.Subscription)
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := sub.Next(cancelled); !errors.Is(err, context.Canceled) {

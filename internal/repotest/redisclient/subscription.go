@@ -1,12 +1,12 @@
-package realredis
+package redisclient
 
 import (
 	"context"
 	"net"
 	"sync/atomic"
 
-	"lockstep/internal/realio/redisconn"
-	"lockstep/redis"
+	"lockstep/internal/redis"
+	"lockstep/internal/redis/redisconn"
 )
 
 // Subscription is a subscription to one channel, on a dedicated connection.

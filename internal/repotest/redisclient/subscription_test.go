@@ -1,4 +1,4 @@
-package realredis
+package redisclient
 
 import (
 	"bufio"
@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 )
 
 // subscribe subscribes to the channel "ch" with a client that has no time limits.

@@ -7,17 +7,17 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/repotest/sample"
-	"lockstep/lock"
+	"lockstep/internal/check"
+	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
 // correctRecipe matches the files in the testdata that hold a lock without a known bug.
-var correctRecipe = regexp.MustCompile(`\.right-|\.solution\.|/ok-[^/]*$|-ok\.star$|^check/testdata/(laws|ports)/`)
+var correctRecipe = regexp.MustCompile(`\.right-|\.solution\.|/ok-[^/]*$|-ok\.star$|^internal/check/testdata/(laws|ports)/`)
 
 // A namedPlan is a lock under its default workload.
 type namedPlan struct {
@@ -32,7 +32,7 @@ func correctLocks(t *testing.T) (all []namedPlan) {
 			all = append(all, namedPlan{name, plan})
 		}
 	}
-	for _, name := range lock.Names() {
+	for _, name := range recipe.Names() {
 		if s, err := scenarios.ForLock(name); err == nil {
 			add(name, s)
 		}
@@ -76,7 +76,7 @@ func TestCorrectLocksAreNotBlamed(t *testing.T) {
 	if len(all) < 100 {
 		t.Fatalf("found only %d correct locks", len(all))
 	}
-	for _, l := range sample.Sample(t, 30, all, "causes") {
+	for _, l := range tier.Sample(t, 30, all, "causes") {
 		t.Run(l.name, func(t *testing.T) {
 			t.Parallel()
 			if found, _ := checkCase(l.plan, caseNamed(t, l.plan, check.Crash.String())); found != nil {

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/check"
-	"lockstep/lock"
+	"lockstep/internal/check"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -29,7 +29,7 @@ func testdataRecipes(t *testing.T) (files []string) {
 			return err
 		case entry.IsDir() && slices.Contains([]string{"node_modules", ".git"}, entry.Name()):
 			return fs.SkipDir
-		case strings.Contains(file, "/testdata/") && lock.IsScript(file):
+		case strings.Contains(file, "/testdata/") && recipe.IsScript(file):
 			files = append(files, file)
 		}
 		return nil
@@ -67,10 +67,10 @@ func exerciseOf(file string) string {
 var notWrong = regexp.MustCompile(`\.(right-.*|inconclusive-.*|solution)\.star$|^internal/course/survival/`)
 
 // A serviceFilter selects the locks of a group by their service.
-type serviceFilter func(lock.Service) bool
+type serviceFilter func(recipe.Service) bool
 
-func onZooKeeper(s lock.Service) bool     { return s == lock.ZooKeeper }
-func onOtherServices(s lock.Service) bool { return s != lock.ZooKeeper }
+func onZooKeeper(s recipe.Service) bool     { return s == recipe.ZooKeeper }
+func onOtherServices(s recipe.Service) bool { return s != recipe.ZooKeeper }
 
 // answerCases grades every answer to an exercise that may be wrong.
 func answerCases(t *testing.T, uses serviceFilter) (cases []testCase) {
@@ -106,7 +106,7 @@ func grade(t *testing.T, exercise *scenarios.Plan, code string) *subject {
 		return nil
 	}
 	out, err := check.Exercise(t.Context(), plan, check.Options{})
-	if errors.Is(err, lock.ErrInvalidCode) {
+	if errors.Is(err, recipe.ErrInvalidCode) {
 		t.Logf("the answer is invalid: %v", err)
 		return nil
 	}
@@ -118,8 +118,8 @@ func grade(t *testing.T, exercise *scenarios.Plan, code string) *subject {
 
 // bundledLockCases checks the built-in locks that have a known bug, or those that have none.
 func bundledLockCases(t *testing.T, uses serviceFilter, faulty bool) (cases []testCase) {
-	for _, name := range lock.Names() {
-		r, _ := lock.Find(name)
+	for _, name := range recipe.Names() {
+		r, _ := recipe.Find(name)
 		if !r.IsLock() || !uses(r.On) || r.Faulty != faulty {
 			continue
 		}

@@ -12,13 +12,12 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/check"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // minLeadingShare is the percentage of the counterexamples for which "lockstep run" must lead with the checker's violation.
@@ -70,7 +69,7 @@ func TestHeadlines(t *testing.T) {
 	var others []string
 	for _, g := range counterexampleGroups() {
 		t.Run(g.name, func(t *testing.T) {
-			for _, c := range sample.Sample(t, g.sample, g.cases(t), g.name) {
+			for _, c := range tier.Sample(t, g.sample, g.cases(t), g.name) {
 				t.Run(c.name, func(t *testing.T) {
 					t.Parallel()
 					s := c.subject(t, g.name)
@@ -140,7 +139,7 @@ func runSaved(t *testing.T, binary string, scenario []byte, flags ...string) (st
 
 // checkPlayerSummary tests the outcome with which the player and the pages end a counterexample.
 func checkPlayerSummary(t *testing.T, run *scenarios.Recording) {
-	end := &told.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
+	end := &walkthrough.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
 	for _, part := range end.Summary(false) {
 		if goodNews.MatchString(part.Text) {
 			t.Errorf("the player says %q", part.Text)

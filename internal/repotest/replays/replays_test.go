@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
-	"lockstep/internal/repotest/sample"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/check"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/scenarios"
 )
@@ -88,7 +88,7 @@ func TestReplays(t *testing.T) {
 	for _, g := range groups {
 		t.Run(g.name, func(t *testing.T) {
 			all := g.cases(t)
-			chosen := sample.Sample(t, g.sample, all, g.name)
+			chosen := tier.Sample(t, g.sample, all, g.name)
 			counts := r.addGroup(g, len(chosen), len(all))
 			for _, c := range chosen {
 				t.Run(c.name, func(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/randomrun"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -32,7 +32,7 @@ func seededCases(seeds uint64, run func(t *testing.T, seed uint64) *scenarios.Re
 func drivenCases(t *testing.T) []testCase {
 	var lessons []*scenarios.Plan
 	for _, name := range scenarios.Names() {
-		if plan := lessonPlan(t, name); plan.Recipe.On == lock.ZooKeeper {
+		if plan := lessonPlan(t, name); plan.Recipe.On == recipe.ZooKeeper {
 			lessons = append(lessons, plan)
 		}
 	}
@@ -61,8 +61,8 @@ func generatedCases(*testing.T) []testCase {
 	})
 }
 
-func zooKeeperLocks() []*lock.Recipe {
-	return slices.DeleteFunc(randomrun.Locks(), func(r *lock.Recipe) bool { return r.On != lock.ZooKeeper })
+func zooKeeperLocks() []*recipe.Recipe {
+	return slices.DeleteFunc(randomrun.Locks(), func(r *recipe.Recipe) bool { return r.On != recipe.ZooKeeper })
 }
 
 func hasClientFault(rec *scenarios.Recording) bool {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"

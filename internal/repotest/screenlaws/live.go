@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"lockstep/internal/analysis/tracecopy"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -23,7 +22,7 @@ func ErrWhileRecording(rec *scenarios.Recording) error {
 		copied.Changes = nil
 		growing.Add(&copied)
 		for _, change := range e.Changes {
-			tracecopy.ApplyChange(growing, change)
+			trace.ApplyChange(growing, change)
 		}
 		if !mayOutrunEvidence(e) {
 			continue

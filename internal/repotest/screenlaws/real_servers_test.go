@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/repotest/runtest"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/scenarios"
 )
 
@@ -28,7 +28,7 @@ func TestLessonsOnRealServers(t *testing.T) {
 	}
 	target := newTarget(t)
 	for _, name := range names {
-		plan := runtest.LessonPlan(t, name)
+		plan := fixture.LessonPlan(t, name)
 		delaysAccount := name == "last-check"               // a backend refuses that only once it has started
 		if target.CheckPlan(plan) != nil || delaysAccount { // package agreement tests which lessons the target refuses
 			continue

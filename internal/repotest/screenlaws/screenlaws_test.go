@@ -10,8 +10,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/repotest/realtraces"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -33,10 +32,10 @@ func checkLaws(t *testing.T, rec *scenarios.Recording) {
 }
 
 func TestRecordedRuns(t *testing.T) {
-	for _, name := range realtraces.RealTraceNames(t) {
+	for _, name := range fixture.RealTraceNames(t) {
 		t.Run(name, func(t *testing.T) {
 			const maxQuickEvents = 1000
-			rec := realtraces.OpenRealTrace(t, name)
+			rec := fixture.OpenRealTrace(t, name)
 			if rec.Trace.Len() > maxQuickEvents {
 				tier.Slow(t)
 			}
@@ -65,7 +64,7 @@ func TestRecordedRuns(t *testing.T) {
 
 func TestSimulatedLessons(t *testing.T) {
 	for _, name := range scenarios.Names() {
-		rec, err := scenarios.Record(t.Context(), runtest.LessonPlan(t, name), 1, nil, nil)
+		rec, err := scenarios.Record(t.Context(), fixture.LessonPlan(t, name), 1, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -125,7 +124,7 @@ func TestLawsRejectFalseScreens(t *testing.T) {
 		{"crash-leader", func(s *screen) { s.picture.Servers[0].Note = "" }, "has no note"},
 	} {
 		var violations []string
-		visitScreens(realtraces.OpenRealTrace(t, c.run), 0, func(_ int, s *screen) {
+		visitScreens(fixture.OpenRealTrace(t, c.run), 0, func(_ int, s *screen) {
 			c.falsify(s)
 			violations = append(violations, s.violations()...)
 		})

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/fakeredis/redistest"
-	"lockstep/internal/protocol/zkversion"
-	"lockstep/realredis"
-	"lockstep/realzk/realtest"
-	"lockstep/zk/fourletter"
+	"lockstep/internal/repotest/redisclient"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/zk"
 )
 
 var (
@@ -24,23 +24,23 @@ var (
 )
 
 // ZooKeeper returns the version of the server at addr.
-func ZooKeeper(t testing.TB, addr string) zkversion.Version {
+func ZooKeeper(t testing.TB, addr string) zk.Version {
 	t.Helper()
 	report, err := fourletter.Query(t.Context(), addr, "srvr")
 	if err != nil {
 		t.Fatalf("asking ZooKeeper for its version: %v", err)
 	}
 	var known []string
-	for _, v := range zkversion.Versions {
+	for _, v := range zk.Versions {
 		known = append(known, v.Release())
 	}
 	release := need(t, "ZooKeeper", zooKeeperRE, report, known...)
-	return zkversion.Versions[slices.Index(known, release)]
+	return zk.Versions[slices.Index(known, release)]
 }
 
 // ZooKeeperOnItsJava is like [ZooKeeper], but also needs the Java that the model assumes, for tests that depend on the
 // order of hash sets.
-func ZooKeeperOnItsJava(t testing.TB, addr string) zkversion.Version {
+func ZooKeeperOnItsJava(t testing.TB, addr string) zk.Version {
 	t.Helper()
 	version := ZooKeeper(t, addr)
 	report, err := fourletter.Query(t.Context(), addr, "envi")
@@ -64,7 +64,7 @@ const (
 // Redis returns the series of the server at addr: [Redis7] or [Redis8].
 func Redis(t testing.TB, addr string) string {
 	t.Helper()
-	c := realredis.New(addr, realredis.Options{})
+	c := redisclient.New(addr, redisclient.Options{})
 	defer c.Close()
 	report, err := c.Do("INFO", "server")
 	if err != nil {
@@ -76,7 +76,7 @@ func Redis(t testing.TB, addr string) string {
 // RequireKnownRedis checks the installed version, for a test whose servers are started by the code under test.
 func RequireKnownRedis(t testing.TB) {
 	t.Helper()
-	server := redistest.StartRedis(t)
+	server := testserver.StartRedis(t)
 	Redis(t, server.Addr)
 	server.Stop(t)
 }
@@ -97,7 +97,7 @@ func need(t testing.TB, server string, pattern *regexp.Regexp, report string, kn
 	version := match[1]
 	if !slices.Contains(known, version) {
 		unknown := fmt.Errorf("the server is %s %s, whose differences from the model are unknown", server, version)
-		realtest.NeedInstalled(t, server+" "+strings.Join(known, " or "), unknown)
+		tier.NeedInstalled(t, server+" "+strings.Join(known, " or "), unknown)
 	}
 	return version
 }

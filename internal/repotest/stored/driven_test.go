@@ -1,4 +1,4 @@
-package compat
+package stored
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/record/usermove"
 	"lockstep/scenarios"
 )
 

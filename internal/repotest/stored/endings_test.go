@@ -1,4 +1,4 @@
-package compat
+package stored
 
 import (
 	"fmt"
@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 )
 
@@ -89,7 +89,7 @@ func drawFinishedRun(t *testing.T, rng *rand.Rand, r *scenarios.Recording, uses 
 // leastUsedLocks returns up to n of the locks that a menu offers for p, and counts their use.
 func leastUsedLocks(p *scenarios.Plan, n int, uses map[string]int) (names []string) {
 	choices := p.LockChoices()
-	slices.SortStableFunc(choices, func(a, b *lock.Recipe) int { return uses[a.Name] - uses[b.Name] })
+	slices.SortStableFunc(choices, func(a, b *recipe.Recipe) int { return uses[a.Name] - uses[b.Name] })
 	for _, r := range choices[:min(n, len(choices))] {
 		uses[r.Name]++
 		names = append(names, r.Name)

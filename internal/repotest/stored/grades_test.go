@@ -1,11 +1,11 @@
-package compat
+package stored
 
 import (
 	"io/fs"
 	"os"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 )
 

@@ -1,4 +1,4 @@
-package compat
+package stored
 
 import (
 	"cmp"
@@ -14,11 +14,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui"
-	"lockstep/tui/browser"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
 )
 
 // copyProgress returns the path of a temporary copy of a progress file in testdata.
@@ -45,26 +44,6 @@ func TestReleasedProgressOfActivities(t *testing.T) {
 	} {
 		if got := s.Of(key); got != want {
 			t.Errorf("%s has the state %d, want %d", key, got, want)
-		}
-	}
-}
-
-func TestReleasedStarsOfUnlistedActivities(t *testing.T) {
-	library := func(progressFile string) string {
-		b := must(browser.New(browser.Options{Progress: progress.Open(progressFile)}))(t)
-		b.SetSize(200, 200)
-		return uitest.Plain(b.View())
-	}
-	old, fresh := library(copyProgress(t, "2f46741b/progress-unlisted.json")), library("")
-	for _, title := range []string{
-		must(scenarios.FindTask(t.Context(), "queue"))(t).Title,
-		must(scenarios.FindChallenge("go-zookeeper"))(t).Title,
-	} {
-		if !strings.Contains(old, "★ "+title) {
-			t.Errorf("%q has no star:\n%s", title, old)
-		}
-		if strings.Count(fresh, title) >= strings.Count(old, title) {
-			t.Errorf("%q is also listed for a new user", title)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package compat
+package stored
 
 import (
 	"crypto/sha256"
@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"

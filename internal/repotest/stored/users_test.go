@@ -1,4 +1,4 @@
-package compat
+package stored
 
 import (
 	"encoding/json"
@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -52,7 +52,7 @@ func TestUserFiles(t *testing.T) {
 			r := recordFile(t, filepath.Join(usersDir, name))
 			got := stableFields(t, r)
 			latest.check(t, name, got)
-			if r.Plan.Recipe.On != lock.Database {
+			if r.Plan.Recipe.On != recipe.Database {
 				first.check(t, name, got)
 			}
 			same := func(key string) bool { return reflect.DeepEqual(first[name][key], got[key]) }
@@ -73,7 +73,7 @@ func TestUserFilesWithSQLite(t *testing.T) {
 		}
 		text = strings.Replace(text, "lock: |\n", "lock: |\n  dialect = 'sqlite'\n", 1)
 		text = strings.Replace(text, "lock: table-connection\n", "lock: |\n  "+
-			strings.ReplaceAll(must(lock.Library("table-connection.star"))(t), "\n", "\n  ")+"dialect = 'sqlite'\n", 1)
+			strings.ReplaceAll(must(recipe.Library("table-connection.star"))(t), "\n", "\n  ")+"dialect = 'sqlite'\n", 1)
 		writeFile(t, filepath.Join(dir, filepath.Base(file)), []byte(text))
 	}
 	for _, name := range slices.Sorted(maps.Keys(first)) {

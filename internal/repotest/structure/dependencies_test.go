@@ -1,4 +1,4 @@
-package layers
+package structure
 
 import (
 	"go/build"
@@ -31,10 +31,12 @@ func thirdPartyImports(t *testing.T, name string, seen map[string]bool) (found [
 
 // A Go program that uses only the fake server must not have to download and compile SQLite, Lua and Starlark.
 func TestFakeServerImportsNoThirdPartyModule(t *testing.T) {
-	if found := thirdPartyImports(t, "scenarios", map[string]bool{}); !slices.Contains(found, "go.starlark.net/starlark, through lock") {
+	if found := thirdPartyImports(t, "scenarios", map[string]bool{}); !slices.Contains(found, "go.starlark.net/starlark, through internal/recipe") {
 		t.Fatalf("found %q for scenarios, want Starlark too", found)
 	}
-	for _, imported := range thirdPartyImports(t, "fakezk", map[string]bool{}) {
-		t.Errorf("fakezk imports %s", imported)
+	for _, name := range []string{"fakezk", "lock", "sim", "zktest"} {
+		for _, imported := range thirdPartyImports(t, name, map[string]bool{}) {
+			t.Errorf("%s imports %s", name, imported)
+		}
 	}
 }

@@ -1,4 +1,4 @@
-package layers
+package structure
 
 import (
 	"go/ast"
@@ -8,17 +8,17 @@ import (
 	"testing"
 )
 
-// The packages in deterministicPackages, except those in realTimePackages, must not read the wall clock, start
-// goroutines, do I/O or use global randomness. They may use only each other and what this file lists.
-const (
-	deterministicPackages = "lock sim check fakezk fakeredis fakedb internal/service internal/protocol/traits"
-	realTimePackages      = "fakeredis/redistest"
-)
+// The packages in deterministicPackages must not read the wall clock, start goroutines, do I/O or use global randomness.
+// They may use only each other and what this file lists.
+const deterministicPackages = `lock sim fakezk internal/recipe internal/check internal/service internal/slab internal/analysis/traits
+	internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb`
 
-// allowedModulePackages lists the other packages of this module that may be imported. An entry covers its subdirectories.
-const allowedModulePackages = `database mistake redis scenarios trace zk internal/annotation/recipelog internal/course/board internal/analysis/shorten internal/analysis/cause internal/analysis/fact internal/analysis/pairing
-	internal/analysis/findings internal/analysis/recap internal/i18n internal/protocol/mirror internal/protocol/rediscmd internal/analysis/status internal/text/textfile
-	internal/annotation/timerlabel internal/protocol/simclock internal/protocol/zkversion`
+// allowedModulePackages lists the other packages of this module that may be imported.
+const allowedModulePackages = `scenarios trace trace/fault zk internal/course/board internal/database internal/i18n internal/redis internal/redis/lua
+	internal/analysis/cause internal/analysis/cause/fromtrace internal/analysis/fact internal/analysis/findings internal/analysis/recap
+	internal/analysis/status internal/analysis/story internal/analysis/traceindex internal/analysis/view
+	internal/record/label internal/record/recipelog internal/text/mistake internal/text/textfile
+	internal/zookeeper/fourletter internal/zookeeper/wire internal/zookeeper/zktrace`
 
 // allowedImports lists the packages from outside this module whose names may all be used.
 const allowedImports = `bytes cmp crypto/sha1 embed encoding/base64 encoding/binary errors fmt io/fs iter maps math
@@ -36,22 +36,22 @@ var allowedNames = map[string]string{
 
 // exemptions lists the further imports and names that single files may use.
 var exemptions = map[string]string{
-	"check/check.go":          "context.WithDeadline time.Until", // divides the caller's time limit
-	"lock/warnings_values.go": "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
-	"sim/runtime_panic.go":    "lockstep/internal/text/termtext", // logs a panic, which no run reads
-	"fakezk/zkcore/index.go":  "maphash.MakeSeed",                // affects only the placement of entries in an index
+	"internal/check/check.go":            "context.WithDeadline time.Until", // divides the caller's time limit
+	"internal/recipe/warnings_values.go": "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
+	"sim/runtime_panic.go":               "lockstep/internal/text/termtext", // logs a panic, which no run reads
+	"fakezk/zkcore/index.go":             "maphash.MakeSeed",                // affects only the placement of entries in an index
 }
 
 func hasField(list, field string) bool { return slices.Contains(strings.Fields(list), field) }
 
 func mustBeDeterministic(name string) bool {
-	return longestMatch(deterministicPackages, name) > longestMatch(realTimePackages, name)
+	return longestMatch(deterministicPackages, name) > 0
 }
 
 // isAllowedImport reports whether deterministic code may use every name of a package.
 func isAllowedImport(imported string) bool {
 	if name, inModule := strings.CutPrefix(imported, "lockstep/"); inModule {
-		return mustBeDeterministic(name) || longestMatch(allowedModulePackages, name) > 0
+		return mustBeDeterministic(name) || hasField(allowedModulePackages, name)
 	}
 	return hasField(allowedImports, imported)
 }
@@ -122,8 +122,8 @@ func TestAllowedUsesAreAccepted(t *testing.T) {
 		{"sim/a.go", `import "math/rand/v2"; var _ = rand.New(rand.NewPCG(1, 2)).Perm(3)`},
 		{"sim/a.go", `import "time"; var _ = w.time.Now()`},
 		{"lock/a.go", `import intern "unique"`},
-		{"check/check.go", `import "time"; var _ = time.Until(t)`},
-		{"fakeredis/redistest/a.go", `import "net"`},
+		{"internal/check/check.go", `import "time"; var _ = time.Until(t)`},
+		{"internal/repotest/testserver/a.go", `import "net"`},
 		{"tui/a.go", `import "time"; var _ = time.Now()`},
 	} {
 		if got := violations(t, c.file, []byte("package p; "+c.source)); got != nil {

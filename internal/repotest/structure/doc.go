@@ -1,2 +1,3 @@
-// Package layers tests the structural rules in docs/architecture.md. It is intended for Lockstep's own use.
-package layers
+// Package structure tests the repository as a whole: the rules in docs/architecture.md, the references and the glossary in the
+// documentation, and that the program builds for Windows and macOS.
+package structure

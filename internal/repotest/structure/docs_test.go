@@ -1,4 +1,4 @@
-package doccheck
+package structure
 
 import (
 	"fmt"
@@ -29,7 +29,7 @@ func TestDocReferencesResolve(t *testing.T) {
 			t.Errorf("README.md does not link to %s", name)
 		}
 	}
-	for _, name := range append(pages, "README.md", "CONTRIBUTING.md", "internal/repotest/compat/README.md") {
+	for _, name := range append(pages, "README.md", "CONTRIBUTING.md", "internal/repotest/stored/README.md") {
 		for _, ref := range brokenReferences(t, repo, name) {
 			t.Errorf("%s: %s does not exist", name, ref)
 		}

@@ -1,4 +1,4 @@
-package layers
+package structure
 
 import (
 	"io/fs"
@@ -18,11 +18,11 @@ var mayWriteRaw = strings.Join([]string{
 	"internal/text/termtext",
 	"tui/internal/terminal",                    // draws finished frames
 	"cmd/lockstep/console.go",                  // sets the console's mode
-	"cmd/lockstep/internal/termprobe",          // sends fixed queries
+	"cmd/lockstep/termprobe.go",                // sends fixed queries
 	"cmd/lockstep/internal/capture/command.go", // lends the terminal to the user's command
 	"tui/player/edit_terminal.go",              // lends the terminal to the user's editor
 	"internal/i18n/translate",                  // a maintainer's tool
-	"page/internal/generate",                   // a maintainer's tool
+	"internal/page/generate",                   // a maintainer's tool
 }, " ")
 
 // rawWrites returns the expressions of a source file that bypass package termtext.

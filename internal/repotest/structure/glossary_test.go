@@ -1,4 +1,4 @@
-package doccheck
+package structure
 
 import (
 	"os"

@@ -1,4 +1,4 @@
-package layers
+package structure
 
 import (
 	"go/ast"
@@ -16,17 +16,22 @@ import (
 // layers lists the layers from lowest to highest. A package may import its own layer and those listed before it. An
 // entry covers its subdirectories, unless a longer entry matches.
 var layers = []struct{ name, packages string }{
-	{"shared types", "trace zk redis database mistake internal/text internal/i18n internal/protocol internal/annotation internal/analysis"},
-	{"runtimes", "lock sim"},
-	{"services", "fakezk fakeredis fakedb realzk realredis internal/realio"},
+	{"shared types", `trace zk lock internal/redis internal/database internal/zookeeper internal/record internal/analysis internal/i18n
+		internal/text internal/slab`},
+	{"runtimes", "sim internal/recipe internal/service/account internal/service/simenv"},
+	{"services", `fakezk realzk internal/realio internal/database/fakedb internal/backend/remote
+		internal/redis/cluster internal/redis/fakeredis internal/redis/rdcore internal/redis/redisconn
+		internal/zookeeper/stuck internal/zookeeper/zkclient internal/zookeeper/zkhome internal/zookeeper/zkinfer internal/zookeeper/zkserver
+		internal/zookeeper/zktrace`},
 	{"descriptors", "internal/service"},
-	{"execution", "scenarios check internal/backend internal/course"},
-	{"front ends", "tui page zktest internal/presentation internal/repotest"},
+	{"execution", "scenarios internal/check internal/backend internal/course internal/redis/realredis"},
+	{"front ends", "tui zktest internal/page internal/program internal/presentation internal/repotest"},
 	{"commands", "cmd"},
 }
 
 // serviceSpecific lists the only files and packages that may name a particular service.
-const serviceSpecific = "lock redis fakezk fakeredis fakedb realzk realredis internal/service internal/backend internal/backend/liveredis check/services.go"
+const serviceSpecific = `fakezk realzk internal/recipe internal/redis internal/database/fakedb internal/zookeeper/stuck internal/service
+	internal/backend internal/check/services.go`
 
 // longestMatch returns the length of the longest entry in list that covers name, or 0 if none does.
 func longestMatch(list, name string) (longest int) {
@@ -85,7 +90,7 @@ func violations(t *testing.T, name string, source []byte) (found []string) {
 			if x, ok := n.X.(*ast.Ident); ok {
 				used = x.Name + "." + used
 			}
-			named := slices.Contains([]string{"lock.ZooKeeper", "lock.Redis", "lock.RedisMasters", "lock.Database"}, used)
+			named := slices.Contains([]string{"recipe.ZooKeeper", "recipe.Redis", "recipe.RedisMasters", "recipe.Database"}, used)
 			if named && longestMatch(serviceSpecific, name) == 0 {
 				found = append(found, "uses "+used+" instead of the service's descriptor")
 			}
@@ -123,12 +128,12 @@ func TestSourceFollowsArchitectureRules(t *testing.T) {
 
 func TestRuleViolationsAreDetected(t *testing.T) {
 	for _, c := range []struct{ file, source, want string }{
-		{"trace/view/a.go", `import "lockstep/tui/pane"`, "higher layer"},
+		{"internal/analysis/view/a.go", `import "lockstep/internal/presentation/pane"`, "higher layer"},
 		{"internal/unlisted/a.go", "", "no layer"},
-		{"tui/a.go", "var _ = on == lock.Redis", "descriptor"},
-		{"trace/story/a.go", "var _ = duty.Kind != trace.Database", "trait"},
+		{"tui/a.go", "var _ = on == recipe.Redis", "descriptor"},
+		{"internal/analysis/story/a.go", "var _ = duty.Kind != trace.Database", "trait"},
 		{"tui/a.go", "var _ = traits.Of(t) == traits.Redis", "trait"},
-		{"page/a.go", `var _ = d.Messages == "redis"`, "trait"},
+		{"internal/page/a.go", `var _ = d.Messages == "redis"`, "trait"},
 	} {
 		if got := violations(t, c.file, []byte("package p; "+c.source)); len(got) != 1 || !strings.Contains(got[0], c.want) {
 			t.Errorf("%s with %q: got %q, want a violation containing %q", c.file, c.source, got, c.want)

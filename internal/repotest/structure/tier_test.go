@@ -1,4 +1,4 @@
-package layers
+package structure
 
 import (
 	"io/fs"
@@ -9,9 +9,9 @@ import (
 	"testing"
 )
 
-// A test that calls a released helper directly would start its server or browser in the quick tier.
+// A test that bypasses the tiers would start its server or browser in the quick tier.
 func TestQuickTierHasOneRealTest(t *testing.T) {
-	ignoresTier := regexp.MustCompile(`\b(realtest\.Need|(ensembletest|redistest)\.(Start|Require)|testing\.Short)\(`)
+	ignoresTier := regexp.MustCompile(`\b(tier\.NeedInstalled|testserver\.(Start|Require)\w+|testing\.Short)\(`)
 	root := os.DirFS("../../..")
 	var got []string
 	err := fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {

@@ -1,4 +1,4 @@
-package cross
+package structure
 
 import (
 	"go/ast"

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/trace/story"
-	"lockstep/tui/pane"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/pane"
 )
 
 // Each scenario in testdata/cases was once explained wrongly. TestSweep audits it, and this test checks its wording.

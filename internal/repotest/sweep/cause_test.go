@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
-	"lockstep/trace/story"
 )
 
 // shownText returns the headline and narration of each step of a scenario in testdata/cases, one step on each line,

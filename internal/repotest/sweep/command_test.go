@@ -16,10 +16,10 @@ import (
 	"testing"
 	"time"
 
-	checker "lockstep/check"
+	checker "lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/parts"
-	"lockstep/internal/presentation/serviceorder"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -103,7 +103,7 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
 		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r),
-		serviceorder.ServiceOrder(rec)}
+		walkthrough.ServiceOrder(rec)}
 	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}

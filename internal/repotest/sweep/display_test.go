@@ -5,13 +5,13 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
 )
 
 // A display holds what the learner sees of an experiment.
@@ -79,7 +79,7 @@ func show(rec *scenarios.Recording, preview string) *display {
 		}
 	}
 	d.blocker = recap.Blocker(rec.Trace)
-	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
+	end := walkthrough.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
 	d.term = end.Card().Term
 	for _, part := range end.Summary(true) {
 		d.summary = append(d.summary, part.Text)

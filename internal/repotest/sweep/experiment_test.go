@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/randomrun"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // An experiment is one change that a learner can make to a lesson: a fault or a parameter value.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -7,14 +7,14 @@ import (
 	"testing"
 	"time"
 
-	checker "lockstep/check"
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
+	checker "lockstep/internal/check"
 	"lockstep/internal/presentation/keystep"
-	"lockstep/internal/protocol/traits"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // endingLaws checks the endings of the what-ifs of one run. Each what-if has one fault, and no wait.

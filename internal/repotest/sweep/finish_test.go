@@ -8,16 +8,16 @@ import (
 	"slices"
 	"testing"
 
-	checker "lockstep/check"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
+	checker "lockstep/internal/check"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 var logsEndings = flag.Bool("sweep.endings", false, "log the link and the ending of each run that TestFinish plays out")
@@ -61,8 +61,8 @@ func variantsOf(t *testing.T, lesson string) (variants []variant) {
 	if !slices.Contains(hostLessons, lesson) {
 		return variants
 	}
-	for _, name := range lock.Names() {
-		if r, _ := lock.Find(name); r.On != plan.Recipe.On || name == plan.Lock || name == needsReplica {
+	for _, name := range recipe.Names() {
+		if r, _ := recipe.Find(name); r.On != plan.Recipe.On || name == plan.Lock || name == needsReplica {
 			continue
 		}
 		variants = append(variants, variant{name: name, record: func(t *testing.T) *scenarios.Recording {

@@ -9,7 +9,7 @@ import (
 	"lockstep/trace"
 )
 
-// This file derives the truth about a run from its raw events. It must not use trace/view, trace/story, or the state
+// This file derives the truth about a run from its raw events. It must not use internal/analysis/view, internal/analysis/story, or the state
 // and summary that package trace computes, because the display is built on those.
 
 // A verb says what happened in an incident.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"testing"
 
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/randomrun"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -80,7 +80,7 @@ func TestGeneratedScenariosVary(t *testing.T) {
 	if stopped > count/10 {
 		t.Errorf("%d of %d scenarios stopped early", stopped, count)
 	}
-	for _, service := range []lock.Service{lock.ZooKeeper, lock.Redis, lock.RedisMasters, lock.Database} {
+	for _, service := range []recipe.Service{recipe.ZooKeeper, recipe.Redis, recipe.RedisMasters, recipe.Database} {
 		if !seen[service] {
 			t.Errorf("no scenario uses %v", service)
 		}

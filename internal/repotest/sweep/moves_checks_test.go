@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"slices"
 
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/record/usermove"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )

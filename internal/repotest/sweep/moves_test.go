@@ -11,12 +11,11 @@ import (
 	"sync"
 	"testing"
 
-	checker "lockstep/check"
+	checker "lockstep/internal/check"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/repotest/randomrun"
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 )
 
@@ -96,7 +95,7 @@ func TestMovesInOtherRuns(t *testing.T) {
 	defer r.print(t)
 	rng := rand.New(rand.NewPCG(*seed, 0))
 	runs := []*scenarios.Recording{counterexample(t, "persistent")}
-	for _, name := range sample.Sample(t, 2, scenarios.ChallengeNames(), "driven challenges") {
+	for _, name := range tier.Sample(t, 2, scenarios.ChallengeNames(), "driven challenges") {
 		challenge, err := scenarios.FindChallenge(name)
 		if err != nil {
 			t.Fatal(err)

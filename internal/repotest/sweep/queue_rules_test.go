@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/trace"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // A queueRow says which lock and client a line of the queue pane is about.

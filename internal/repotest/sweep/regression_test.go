@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
-	"lockstep/tui/uitest"
 )
 
 // A statementCase is an experiment with a text that it must display and one that it must not.

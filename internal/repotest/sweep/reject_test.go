@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/pane"
 )
 
 // The audit accepts a true display, and rejects it after any one statement has been made false.

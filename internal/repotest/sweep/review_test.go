@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
 	"lockstep/trace"
-	"lockstep/tui/pane"
 )
 
 var (

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
-	"lockstep/lock"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // correctLocks lists the mutexes that are swapped into lessons: built-in ones, and files in testdata/locks.
@@ -42,7 +42,7 @@ func swapsOf(t *testing.T, base *scenarios.Plan) map[string]*scenarios.Plan {
 	plans := map[string]*scenarios.Plan{}
 	for _, name := range correctLocks {
 		var code string
-		if builtin, ok := lock.Find(name); ok {
+		if builtin, ok := recipe.Find(name); ok {
 			code = builtin.Inlined()
 		} else {
 			text, err := os.ReadFile("testdata/locks/" + name)
@@ -147,7 +147,7 @@ func checkNotBlamed(t *testing.T, base, rec *scenarios.Recording) {
 	if len(rec.Result.Waiting) > 0 {
 		t.Errorf("%v never acquired the lock", rec.Result.Waiting)
 	}
-	end := told.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
+	end := walkthrough.End{Recording: rec, Look: &look.Look{Signs: look.Unicode}}
 	excused := len(base.Result.Violations) > 0 && len(rec.Result.Violations) > 0
 	if outcome := end.Outcome("end.other"); outcome.Role == look.Bad && !excused {
 		t.Errorf("the lock is blamed: %s", outcome.Text)

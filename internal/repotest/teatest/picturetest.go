@@ -1,5 +1,4 @@
-// Package picturetest finds flaws in the plain text of a picture. It is intended for Lockstep's tests.
-package picturetest
+package teatest
 
 import (
 	"fmt"
@@ -8,6 +7,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 )
+
+// This file finds flaws in the plain text of a picture.
 
 // PictureFlaws describes the boxes that are broken or that touch. Pass only the lines of the picture, because the panes below it
 // touch by design.

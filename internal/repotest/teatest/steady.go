@@ -1,4 +1,4 @@
-package picturetest
+package teatest
 
 import (
 	"fmt"

@@ -1,18 +1,19 @@
-// Package redistest starts real Redis servers for tests. It is intended for Lockstep's own use.
-package redistest
+package testserver
 
 import (
 	"errors"
 	"testing"
 
-	"lockstep/internal/realio/rediscluster"
-	"lockstep/realzk/realtest"
+	"lockstep/internal/redis/cluster"
+	"lockstep/internal/repotest/tier"
 )
+
+// This file starts real Redis servers for tests.
 
 // RedisServer is a temporary Redis server on a loopback port.
 type RedisServer struct {
 	Addr    string // host:port
-	cluster *rediscluster.Cluster
+	cluster *cluster.Cluster
 }
 
 // StartRedis starts a server that stops when the test ends. Options are lines of redis.conf, such as
@@ -20,7 +21,7 @@ type RedisServer struct {
 func StartRedis(t testing.TB, options ...string) *RedisServer {
 	t.Helper()
 	RequireRedis(t)
-	c, err := rediscluster.New(rediscluster.Config{Servers: 1, Options: options})
+	c, err := cluster.New(cluster.Config{Servers: 1, Options: options})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,10 +33,10 @@ func StartRedis(t testing.TB, options ...string) *RedisServer {
 	return s
 }
 
-// RequireRedis skips or fails the test if Redis is not installed. See [realtest.NeedInstalled].
+// RequireRedis skips or fails the test if Redis is not installed. See [tier.NeedInstalled].
 func RequireRedis(t testing.TB) {
 	t.Helper()
-	realtest.NeedInstalled(t, "a real Redis", rediscluster.CheckInstalled())
+	tier.NeedInstalled(t, "a real Redis", cluster.CheckInstalled())
 }
 
 // Stop shuts the server down, if it is still running, and removes its files.

@@ -1,12 +1,13 @@
-// Package ensembletest starts real ZooKeeper servers for tests. It is intended for Lockstep's own use.
-package ensembletest
+package testserver
 
 import (
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/realtest"
 )
+
+// This file starts real ZooKeeper servers for tests.
 
 // StartZooKeeper starts servers and stops them when the test ends. It calls [RequireZooKeeper] first, and fails the test if the servers
 // do not start.
@@ -25,9 +26,9 @@ func StartZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 	return e
 }
 
-// RequireZooKeeper skips or fails the test, as [realtest.NeedInstalled] does, if ZooKeeper or Java is not installed.
+// RequireZooKeeper skips or fails the test, as [tier.NeedInstalled] does, if ZooKeeper or Java is not installed.
 func RequireZooKeeper(t testing.TB) {
 	t.Helper()
 	_, err := ensemble.Find()
-	realtest.NeedInstalled(t, "a real ZooKeeper", err)
+	tier.NeedInstalled(t, "a real ZooKeeper", err)
 }

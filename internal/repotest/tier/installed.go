@@ -1,6 +1,4 @@
-// Package realtest skips tests whose external dependencies are not installed. With LOCKSTEP_REAL=require, those tests
-// fail instead. It is intended for Lockstep's own use.
-package realtest
+package tier
 
 import (
 	"os"

@@ -1,6 +1,4 @@
-// Package sample chooses the cases that a long test loop tries. The choice is the same in every run, unless the variable
-// LOCKSTEP_SAMPLE gives another seed, or is "all".
-package sample
+package tier
 
 import (
 	"cmp"
@@ -11,6 +9,9 @@ import (
 	"strconv"
 	"testing"
 )
+
+// This file chooses the cases that a long test loop tries. The choice is the same in every run, unless the variable
+// LOCKSTEP_SAMPLE gives another seed, or is "all".
 
 // Sample returns n of the cases in their original order, or all if there are no more than that. Different keys give
 // independent choices.

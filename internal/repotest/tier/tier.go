@@ -9,8 +9,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-
-	"lockstep/realzk/realtest"
 )
 
 // Slow leaves a test out of the quick tier. It is for a test that takes more than about a second of CPU time.
@@ -28,13 +26,13 @@ func IsQuick(t testing.TB) bool {
 }
 
 // Need leaves a test that needs more than Go out of the quick tier. In the full tier, a non-nil err means that the dependency is
-// missing; see [realtest.NeedInstalled].
+// missing; see [NeedInstalled].
 func Need(t testing.TB, dependency string, err error) {
 	t.Helper()
 	if !isFull(t) {
 		skip(t, "needs "+dependency)
 	}
-	realtest.NeedInstalled(t, dependency, err)
+	NeedInstalled(t, dependency, err)
 }
 
 func isFull(t testing.TB) bool {

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"lockstep/realzk/realtest"
 )
 
 // A probe records the first reason for which a test would have ended.
@@ -56,6 +54,6 @@ func TestSelection(t *testing.T) {
 		}
 		check("Slow", c.slow, Slow)
 		check("Need", c.need, func(t testing.TB) { Need(t, "a server", nil) })
-		check("the released helper", "", func(t testing.TB) { realtest.NeedInstalled(t, "a server", nil) })
+		check("the released helper", "", func(t testing.TB) { NeedInstalled(t, "a server", nil) })
 	}
 }

@@ -1,11 +1,12 @@
-// Package waittest bounds the waits in tests that run servers, browsers or other programs.
-package waittest
+package tier
 
 import (
 	"context"
 	"testing"
 	"time"
 )
+
+// This file bounds the waits in tests that run servers, browsers or other programs.
 
 // WaitTimeout limits a wait. It is far longer than a slow machine needs, so that it detects only hangs.
 const WaitTimeout = 5 * time.Minute

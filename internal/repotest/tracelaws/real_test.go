@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
-	"lockstep/internal/repotest/waittest"
+	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/zk/fourletter"
 )
 
 // A partition of the servers closes the connections of silent sessions without ending them. Some sessions may really expire,
@@ -78,7 +78,7 @@ func runWitnessed(t *testing.T, e *ensemble.Ensemble, file string) *trace.Trace 
 }
 
 func openWorld(t *testing.T, e *ensemble.Ensemble, plan *scenarios.Plan) *realzk.World {
-	if err := e.AwaitReady(waittest.WaitContext(t)); err != nil {
+	if err := e.AwaitReady(tier.WaitContext(t)); err != nil {
 		t.Fatal(err)
 	}
 	cfg := backend.ZooKeeperConfig(plan.Setup(1, true), e.Addrs())
@@ -97,8 +97,8 @@ func openWorld(t *testing.T, e *ensemble.Ensemble, plan *scenarios.Plan) *realzk
 
 // openSessions returns the sessions that the leader tracks. They include that of the run's observer.
 func openSessions(t *testing.T, e *ensemble.Ensemble) (sessions []int64) {
-	ctx := waittest.WaitContext(t)
-	waittest.Eventually(t, "the leader's sessions", func() bool {
+	ctx := tier.WaitContext(t)
+	tier.Eventually(t, "the leader's sessions", func() bool {
 		leader, err := e.Leader(ctx)
 		if err != nil {
 			return false

@@ -7,11 +7,11 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // PlainLook returns a look without colors.

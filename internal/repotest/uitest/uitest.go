@@ -1,5 +1,5 @@
 // Package uitest provides helpers for testing screens: recording lessons, simulating key presses and extracting plain
-// text. It is intended for Lockstep's own use.
+// text.
 package uitest
 
 import (
@@ -10,8 +10,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/repotest/teatest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/teatest"
 )
 
 // Record runs a lesson and returns the recording. The params alternate between parameter names and values.

@@ -1,4 +1,4 @@
-// Package untranslated finds English in text that should be Chinese. It is intended for Lockstep's tests.
+// Package untranslated finds English in text that should be Chinese.
 package untranslated
 
 import (

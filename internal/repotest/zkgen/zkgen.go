@@ -1,5 +1,4 @@
-// Package zkgen generates random ZooKeeper requests for property-based and differential tests. It is
-// intended for Lockstep's own use.
+// Package zkgen generates random ZooKeeper requests for property-based and differential tests.
 //
 // Paths, versions and identities are drawn from small sets so that requests often interact. Invalid
 // paths, modes and ACLs are generated occasionally.

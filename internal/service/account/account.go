@@ -1,10 +1,10 @@
-// Package resource implements the account that a lock protects. It is intended for Lockstep's own use.
+// Package account implements the account that a lock protects.
 //
 // A holder reads the balance and writes a new one, so an update is lost if two clients do this at once. No lock can
 // stop a paused or partitioned holder from writing late, but the account can: it rejects a fencing token that is lower
 // than one it has seen. Reads also carry the token, because otherwise a late write could arrive between the next
 // holder's read and write.
-package resource
+package account
 
 import (
 	"errors"

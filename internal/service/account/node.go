@@ -1,4 +1,4 @@
-package resource
+package account
 
 import (
 	"slices"

@@ -1,8 +1,8 @@
-package resource
+package account
 
 import (
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // This file gives pictures and boards an account to show at every moment of a run.

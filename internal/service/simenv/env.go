@@ -1,11 +1,12 @@
-// Package simenv implements [lockstep/lock.Env] on the simulator, for any service. It is intended for Lockstep's own use.
+// Package simenv implements [lockstep/lock.Env] on the simulator, for any service.
 package simenv
 
 import (
 	"time"
 
-	"lockstep/internal/protocol/simclock"
+	"lockstep/lock"
 	"lockstep/sim"
+	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -50,10 +51,10 @@ func (e Env) Pause(d time.Duration) zk.Source { return Source{e.Runtime.Pause(d)
 func (e Env) Stop(timer zk.Source) { e.Runtime.Stop(timer.(Source).Source) }
 
 // Mark implements [lockstep/lock.Env].
-func (e Env) Mark() simclock.Mark { return simclock.Mark(e.Runtime.Mark()) }
+func (e Env) Mark() lock.Mark { return lock.Mark(e.Runtime.Mark()) }
 
 // Passed implements [lockstep/lock.Env].
-func (e Env) Passed(since simclock.Mark, d time.Duration) bool {
+func (e Env) Passed(since lock.Mark, d time.Duration) bool {
 	return e.Runtime.Passed(int64(since), d)
 }
 
@@ -64,4 +65,4 @@ func (e Env) Now() time.Time { return Epoch.Add(e.Clock()) }
 func (e Env) Go(_ string, task func()) { e.Runtime.Go(task) }
 
 // Epoch is the date at which simulated runs begin.
-var Epoch = simclock.SimulatedEpoch
+var Epoch = trace.SimulatedEpoch

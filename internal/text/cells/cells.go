@@ -1,6 +1,6 @@
 // Package cells pads and wraps text by its width in terminal cells. Characters of ambiguous width, such as box-drawing
 // characters, take one cell in every locale. Control characters are measured and returned in the visible form that
-// package termtext gives them. The package is intended for Lockstep's own use.
+// package termtext gives them.
 package cells
 
 import (

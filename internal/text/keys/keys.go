@@ -1,4 +1,4 @@
-// Package keys holds the one table of keys, for the terminal and the browser. It is intended for Lockstep's own use.
+// Package keys holds the one table of keys, for the terminal and the browser.
 //
 // A [Screen] binds keys to actions. Its code asks [Screen.ActionOf] what a key means, and never compares a key's name.
 // The key bars, the help and the manual's tables are generated from the same bindings; see package keytext. A message

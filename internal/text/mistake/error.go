@@ -1,4 +1,4 @@
-// Package mistake reports errors in scenario and recipe files. It is intended for Lockstep's own use.
+// Package mistake reports errors in scenario and recipe files.
 //
 // An [Error] has a position, a message and an optional spelling suggestion, and prints the source line with a caret.
 // [Tidy] combines several errors, and [Nearest] finds suggestions.

@@ -1,4 +1,4 @@
-// Package reflow fits printed output to a terminal. It is intended for Lockstep's own use.
+// Package reflow fits printed output to a terminal.
 //
 // Commands print to [Stdout] and [Stderr]. On a terminal, these wrap each line that is too wide at its words, and indent
 // the rest under the column in which it breaks. In a pipe or a file, every line stays whole. A [Table] fits itself.

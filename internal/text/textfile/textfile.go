@@ -1,5 +1,5 @@
 // Package textfile decodes text files in the encodings that editors commonly use, and diagnoses stray characters. The
-// readers of scenarios, recipes and shell input share it. It is intended for Lockstep's own use.
+// readers of scenarios, recipes and shell input share it.
 package textfile
 
 import (

@@ -1,5 +1,4 @@
-// Package fourletter sends ZooKeeper's four-letter commands and parses their output. It is intended
-// for Lockstep's own use.
+// Package fourletter sends ZooKeeper's four-letter commands and parses their output.
 //
 // These commands need no session, but the server must allow them in 4lw.commands.whitelist. By
 // default, only "srvr" is allowed.

@@ -1,5 +1,5 @@
 // Package lockname recognizes locks by the naming conventions of ZooKeeper client libraries. ZooKeeper itself does not
-// distinguish a lock from other data. The package is intended for Lockstep's own use.
+// distinguish a lock from other data.
 //
 // Names are matched by whole words: "thread-lock-" is not a read lock, and "block-" is not a lock.
 package lockname

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 )
 
 // A wait leads from a session to the holders of a lock, or to the owner of another ephemeral znode that it watches.

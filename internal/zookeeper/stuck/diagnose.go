@@ -6,7 +6,7 @@ import (
 	"net"
 	"slices"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/zk"
 )
 

@@ -1,5 +1,5 @@
 // Package stuck inspects the locks on a running ZooKeeper ensemble. It reports holders, waiters
-// and likely problems, and never modifies a znode. It is intended for Lockstep's own use.
+// and likely problems, and never modifies a znode.
 //
 // ZooKeeper has no notion of a lock, so an inspection works from evidence. It reads znodes and the
 // output of the "dump", "wchp" and "cons" commands, recognizes locks by their names and watches, and then

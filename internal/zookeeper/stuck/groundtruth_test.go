@@ -11,14 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/sample"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/stuck"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/stuck"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
 )
 
 var seeds = flag.Int("seeds", 3, "number of seeds for each mix of TestGroundTruth")
@@ -87,9 +86,9 @@ func TestGroundTruth(t *testing.T) {
 // chooseTrials returns the seeds to try for each mix. The race detector, which runs the tests with -short, gets a sample
 // of the mixes and of their seeds.
 func chooseTrials(t *testing.T) map[string][]int {
-	names, all := slices.Sorted(maps.Keys(mixes)), sample.Range(0, *seeds-1)
+	names, all := slices.Sorted(maps.Keys(mixes)), tier.Range(0, *seeds-1)
 	if tier.IsQuick(t) {
-		names, all = sample.Sample(t, 6, names, "mixes"), sample.Sample(t, 1, all, "seeds")
+		names, all = tier.Sample(t, 6, names, "mixes"), tier.Sample(t, 1, all, "seeds")
 	}
 	trials := map[string][]int{}
 	for _, name := range names {

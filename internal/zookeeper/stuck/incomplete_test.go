@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/realzk/stuck"
+	"lockstep/internal/zookeeper/stuck"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 func inspect(t *testing.T, addr, path string, o stuck.Options) (*stuck.Report, string) {

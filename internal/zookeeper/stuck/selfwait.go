@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 )
 
 // This file finds the sessions that seem to wait for their own znodes, as a client does that has retried a create after

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/realzk/stuck"
+	"lockstep/internal/zookeeper/stuck"
 	"lockstep/zk"
 )
 

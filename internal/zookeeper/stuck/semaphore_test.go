@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/realzk/stuck"
+	"lockstep/internal/zookeeper/stuck"
 	"lockstep/zk"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/zk"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/realio/zkclient"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk"
-	"lockstep/zk/fourletter"
 )
 
 // commandTimeout limits each four-letter command.

@@ -15,15 +15,15 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/realio/zkserver"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/stuck"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/stuck"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
-	"lockstep/zk/wire"
 )
 
 // client sends raw frames, so that tests can create lock states that no library would.

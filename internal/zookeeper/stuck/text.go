@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/lockname"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/zk"
 )
 

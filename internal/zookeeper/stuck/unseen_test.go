@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/stuck"
 	"lockstep/realzk/ensemble"
-	"lockstep/realzk/stuck"
 	"lockstep/zk"
 )
 

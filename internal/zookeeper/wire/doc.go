@@ -1,5 +1,4 @@
-// Package wire encodes and decodes the ZooKeeper client protocol. It is intended for Lockstep's
-// own use.
+// Package wire encodes and decodes the ZooKeeper client protocol.
 //
 // A frame is a 4-byte length followed by a body. After the connect handshake, each request has a
 // header (xid, opcode) and a record, and each reply has a header (xid, zxid, error) and a record.

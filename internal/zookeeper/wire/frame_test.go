@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"lockstep/zk/wire"
+	"lockstep/internal/zookeeper/wire"
 )
 
 func TestReadFrame(t *testing.T) {

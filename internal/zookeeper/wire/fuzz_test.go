@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // The fuzz targets feed arbitrary bytes to each decoder. A decoded value must survive a round trip. Where lengths are

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // An exchange is one line of testdata/wire-3.8.0.jsonl: a frame sent to a fresh ZooKeeper 3.8.0 server and all frames

@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A rawRequest is an encoded request and the expected result of decoding it. Those with wantErr set are the ones that a

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/serverversion"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // A real server answers with MarshallingError if and only if the request fails to decode here, or is an operation list

@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 var allOps = slices.Concat(writeOps, readOps, otherOps)

@@ -1,12 +1,12 @@
-// Package zkchroot keeps a run on real servers inside one znode. It is intended for Lockstep's own use.
+// Package zkchroot keeps a run on real servers inside one znode.
 package zkchroot
 
 import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // Root is the znode under which a run keeps all its znodes. Clients see paths relative to it.

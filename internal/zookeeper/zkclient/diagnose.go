@@ -9,8 +9,8 @@ import (
 	"net"
 	"strings"
 
+	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
 )
 
 // This file explains why a server rejected a connection or a session.

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
-	"lockstep/zk/wire"
 )
 
 // tlsTimeout limits a TLS handshake. It is long because a server may have to perform one for every client of a run at

@@ -1,5 +1,4 @@
-// Package zkclient is a minimal synchronous ZooKeeper client that does not reconnect or retry. It is intended for
-// Lockstep's own use.
+// Package zkclient is a minimal synchronous ZooKeeper client that does not reconnect or retry.
 package zkclient
 
 import (
@@ -11,8 +10,8 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"net"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // slowWriter returns from Write only after the session has seen the connection close.

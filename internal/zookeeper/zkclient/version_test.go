@@ -5,13 +5,13 @@ import (
 	"net"
 	"testing"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/zk"
 )
 
 func TestServerVersion(t *testing.T) {
 	for answer, want := range map[string]string{
 		"Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC\n": "ZooKeeper 3.8.0",
-		"Zookeeper version: " + zkversion.Version(0).Banner() + "\n":                    "Lockstep's imitation of ZooKeeper 3.8.0",
+		"Zookeeper version: " + zk.Version(0).Banner() + "\n":                           "Lockstep's imitation of ZooKeeper 3.8.0",
 		"srvr is not executed because it is not in the whitelist.\n":                    "",
 	} {
 		l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -1,4 +1,4 @@
-// Package zkhome knows where ZooKeeper is installed. It is intended for Lockstep's own use.
+// Package zkhome knows where ZooKeeper is installed.
 package zkhome
 
 import (

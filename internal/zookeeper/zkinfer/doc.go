@@ -1,3 +1,3 @@
 // Package zkinfer infers a ZooKeeper server's znodes and watches from observed traffic. The result is partial, because
-// changes by other clients are visible only through replies and watch events. It is intended for Lockstep's own use.
+// changes by other clients are visible only through replies and watch events.
 package zkinfer

@@ -3,7 +3,6 @@ package zkinfer
 import (
 	"testing"
 
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -12,9 +11,9 @@ import (
 func TestRemoveWatchesByType(t *testing.T) {
 	all := []trace.WatchKind{trace.DataWatch, trace.ChildWatch, trace.PersistentWatch, trace.RecursiveWatch}
 	for watcher, removed := range map[zk.WatcherType]trace.WatchKind{
-		zk.WatcherChildren:                   trace.ChildWatch,
-		zkversion.WatcherPersistent:          trace.PersistentWatch,
-		zkversion.WatcherPersistentRecursive: trace.RecursiveWatch,
+		zk.WatcherChildren:            trace.ChildWatch,
+		zk.WatcherPersistent:          trace.PersistentWatch,
+		zk.WatcherPersistentRecursive: trace.RecursiveWatch,
 	} {
 		w := NewWatches(func(WatchKey, bool) {})
 		for _, request := range []zk.Request{

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/zktrace"
 )
 
 // A Tree holds the inferred state of the znodes. Replies arrive on several connections and may be out of transaction

@@ -1,7 +1,6 @@
 package zkinfer
 
 import (
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -52,9 +51,9 @@ func Removes(t zk.WatcherType, k trace.WatchKind) bool {
 		return true
 	case zk.WatcherChildren:
 		return k == trace.ChildWatch
-	case zkversion.WatcherPersistent:
+	case zk.WatcherPersistent:
 		return k == trace.PersistentWatch
-	case zkversion.WatcherPersistentRecursive:
+	case zk.WatcherPersistentRecursive:
 		return k == trace.RecursiveWatch
 	}
 	return k != trace.ChildWatch // as in ZooKeeper 3.8.0, because a connection does not reveal the server's version

@@ -9,11 +9,11 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/realio/netfault"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
-	"lockstep/zk/zktrace"
 )
 
 // A backend serves client requests, either from an in-memory core or by proxying to real servers. Callers must hold the

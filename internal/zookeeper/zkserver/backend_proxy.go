@@ -11,13 +11,13 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/realio/zkclient"
-	"lockstep/internal/realio/zkinfer"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkclient"
+	"lockstep/internal/zookeeper/zkinfer"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
-	"lockstep/zk/zktrace"
 )
 
 // ProxyConfig describes the real servers behind a proxy.

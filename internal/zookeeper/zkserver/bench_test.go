@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // BenchmarkStart measures the time from starting a server to the first session over TCP.

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
-	"lockstep/zk/wire"
+	"lockstep/zk"
 )
 
 const (
@@ -34,7 +34,7 @@ type conn struct {
 	overflowed    bool  // closed for exceeding maxBacklog
 	readDone      bool  // the read loop has finished
 
-	persistentWatches zkversion.PersistentWatches // tracked only by an in-memory server that can lose them
+	persistentWatches zk.PersistentWatches // tracked only by an in-memory server that can lose them
 
 	traced *tracedClient // nil unless recording
 	manual *ManualConn   // set if the caller delivers the output

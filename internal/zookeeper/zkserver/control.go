@@ -15,8 +15,8 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/trace/fault"
-	"lockstep/zk/fourletter"
 )
 
 // A proxy's sessions are real, and any user can reach its port. It therefore executes a control command only after the sender

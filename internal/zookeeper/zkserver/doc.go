@@ -1,11 +1,10 @@
 // Package zkserver serves real ZooKeeper clients, with fault injection and recording.
-// It is intended for Lockstep's own use.
 //
 // A server created by [New] answers requests from an in-memory [zkcore.Core]. A server created by
 // [NewProxy] is a proxy: it forwards bytes unchanged to real servers and infers their state from the
 // traffic. In both cases, [Server.Record] captures the activity as a trace.
 //
-// To check a user's program, package cmd/lockstep/internal/program steps one [Manual] for each schedule.
+// To check a user's program, package internal/program steps one [Manual] for each schedule.
 //
 // # Concurrency
 //

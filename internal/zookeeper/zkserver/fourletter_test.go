@@ -12,10 +12,10 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/fourletter"
-	"lockstep/zk/wire"
 )
 
 // startTCPServer starts a server on a local TCP port and returns it with its address and its log messages.

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // The server keeps serving other clients whatever one client sends, before or after its handshake.

@@ -1,9 +1,6 @@
 package zkserver
 
-import (
-	"lockstep/internal/protocol/zkversion"
-	"lockstep/zk"
-)
+import "lockstep/zk"
 
 // maxLostWatchPaths limits the number of paths for which a server logs a lost watch.
 const maxLostWatchPaths = 100
@@ -15,7 +12,7 @@ func (mb memoryBackend) logLostWatches(c *conn, r zk.Request, result zk.Error) {
 		return
 	}
 	if c.persistentWatches == nil {
-		c.persistentWatches = zkversion.PersistentWatches{}
+		c.persistentWatches = zk.PersistentWatches{}
 	}
 	for _, path := range c.persistentWatches.Update(r, result) {
 		if mb.lostWatchPaths[path] || len(mb.lostWatchPaths) >= maxLostWatchPaths {

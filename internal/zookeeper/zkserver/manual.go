@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -18,7 +17,7 @@ type Manual struct{ s *Server }
 
 // NewManual returns a server of the given version, whose trace begins with the given narration. It accepts TTL znodes only if
 // ttl is set.
-func NewManual(version zkversion.Version, ttl bool, narration string) *Manual {
+func NewManual(version zk.Version, ttl bool, narration string) *Manual {
 	timeouts := zk.TimeoutRange{Min: time.Hour, Max: time.Hour}
 	s := New(zkcore.Options{Version: version, TimeoutRange: timeouts, NoTTL: !ttl, Refuse: true}, func(string) {})
 	s.nextSweep = math.MaxInt64

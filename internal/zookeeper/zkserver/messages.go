@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
 )
 
 // msg is formatted in English, because replies go to other processes, and narration is stored. A command translates what it

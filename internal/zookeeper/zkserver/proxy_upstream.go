@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/realio/zkinfer"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zkinfer"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/zk"
-	"lockstep/zk/wire"
-	"lockstep/zk/zktrace"
 )
 
 // An upstreamConn is the proxy's connection to a real server on behalf of one client.

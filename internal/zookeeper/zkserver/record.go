@@ -5,13 +5,12 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/fakezk/coretrace"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/text/termtext"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/zktrace"
 )
 
 // RecordLimits bounds the size of a recording. Recording stops when a limit is reached.
@@ -308,7 +307,7 @@ func (r *recorder) ZnodeChanged(z *zkcore.Znode) {
 		escaped := *z
 		escaped.Path, z = path, &escaped
 	}
-	coretrace.Znode(r.trace, r.node, r.requester, z)
+	zktrace.Znode(r.trace, r.node, r.requester, z)
 	if z.Mode == zk.Ephemeral && r.requester != trace.NoNode {
 		r.inferLock(r.requester, z.Path)
 	}
@@ -319,11 +318,11 @@ func (r *recorder) ZnodeDeleted(path string) {
 }
 
 func (r *recorder) WatchArmed(session int64, path string, kind zkcore.WatchKind, mode zkcore.WatchMode) {
-	coretrace.AddWatch(r.trace, r.node, session, printable(path), kind, mode)
+	zktrace.AddWatch(r.trace, r.node, session, printable(path), kind, mode)
 }
 
 func (r *recorder) WatchGone(session int64, path string, kind zkcore.WatchKind) {
-	coretrace.RemoveWatch(r.trace, r.node, session, printable(path), kind)
+	zktrace.RemoveWatch(r.trace, r.node, session, printable(path), kind)
 }
 
 // WatchModeGone replaces WatchGone if a session can have watches of several modes on one path.

@@ -3,7 +3,7 @@ package zkserver
 import (
 	"maps"
 
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
 )

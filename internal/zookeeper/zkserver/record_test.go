@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/record/tracefile"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/story"
-	"lockstep/trace/tracefile"
-	"lockstep/trace/view"
 	"lockstep/zk"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/realio/netfault"
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
-	"lockstep/zk/wire"
-	"lockstep/zk/zktrace"
 )
 
 // A Server is a standalone in-memory ZooKeeper server, or a proxy for real servers.

@@ -8,14 +8,13 @@ import (
 	"testing/synctest"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/trace"
 	"lockstep/zk"
 )
 
 func TestBannerOfDefaultVersion(t *testing.T) {
 	const want = "3.8.0-lockstep, built on 02/25/2022 08:49 UTC"
-	if got := zkversion.V380.Banner(); got != want {
+	if got := zk.V380.Banner(); got != want {
 		t.Errorf("got %q, want the released %q", got, want)
 	}
 }
@@ -23,12 +22,12 @@ func TestBannerOfDefaultVersion(t *testing.T) {
 // A client with a persistent watch sets a one-time watch before the first two of four changes.
 func TestOneTimeWatchBesidePersistentWatch(t *testing.T) {
 	for _, c := range []struct {
-		version          zkversion.Version
+		version          zk.Version
 		events, warnings int
 		recordedWatches  string
 	}{
-		{version: zkversion.V380, events: 2, warnings: 1, recordedWatches: "[]"},
-		{version: zkversion.V39, events: 4, warnings: 0, recordedWatches: fmt.Sprint([]trace.WatchKind{trace.PersistentWatch})},
+		{version: zk.V380, events: 2, warnings: 1, recordedWatches: "[]"},
+		{version: zk.V39, events: 4, warnings: 0, recordedWatches: fmt.Sprint([]trace.WatchKind{trace.PersistentWatch})},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var lines []string

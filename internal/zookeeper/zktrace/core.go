@@ -1,17 +1,17 @@
-// Package coretrace records the state changes of a [zkcore.Core] in a trace. It is intended for Lockstep's own use.
-package coretrace
+package zktrace
 
 import (
 	"lockstep/fakezk/zkcore"
 	"lockstep/trace"
-	"lockstep/zk/zktrace"
 )
+
+// This file records the state changes of a [zkcore.Core] in a trace.
 
 // Znode records that a znode was created or changed. requester is the client whose request is being served, or
 // [trace.NoNode].
 func Znode(t *trace.Trace, server, requester trace.Node, z *zkcore.Znode) {
 	t.SetZnode(server, z.Path, trace.Znode{
-		Mode: zktrace.Mode(z.Mode), Owner: z.Stat.EphemeralOwner, Maker: creator(t, server, requester, z),
+		Mode: Mode(z.Mode), Owner: z.Stat.EphemeralOwner, Maker: creator(t, server, requester, z),
 		Czxid: z.Stat.Czxid, Mzxid: z.Stat.Mzxid, Pzxid: z.Stat.Pzxid,
 		Version: z.Stat.Version, Children: z.Stat.NumChildren, Size: z.Stat.DataLength,
 	})

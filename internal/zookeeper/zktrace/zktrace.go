@@ -1,5 +1,5 @@
 // Package zktrace converts ZooKeeper messages to trace messages. Simulated and real runs both use it, so their traces
-// and counts are comparable. It is intended for Lockstep's own use.
+// and counts are comparable.
 package zktrace
 
 import (

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/annotation/usermove"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/record/usermove"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // Abilities holds what only the runner knows about the clients, which are given by name.

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service"
 	"lockstep/sim"
 	"lockstep/trace"
-	"lockstep/trace/story"
-	"lockstep/trace/view"
 )
 
 // Messages holds the descriptions of nodes and pending events.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // Status describes what a node is doing.

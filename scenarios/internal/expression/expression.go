@@ -27,7 +27,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 	"github.com/expr-lang/expr/vm"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )

@@ -1,6 +1,4 @@
-// Package literal parses durations and booleans in the informal spellings that users write. It is intended for
-// Lockstep's own use.
-package literal
+package expression
 
 import (
 	"errors"
@@ -9,6 +7,8 @@ import (
 	"strings"
 	"time"
 )
+
+// This file parses durations and booleans in the informal spellings that users write.
 
 // ErrNoUnit is wrapped by the error for a duration that is only a number.
 var ErrNoUnit = errors.New("missing unit")

@@ -10,8 +10,6 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
-
-	"lockstep/scenarios/internal/literal"
 )
 
 // This file finds what the author of an invalid expression probably meant. It suggests only expressions that compile.
@@ -105,7 +103,7 @@ func (s Scope) explainDurations(text string, err *Error) *Error {
 }
 
 func durationWithUnit(word string) (time.Duration, bool) {
-	d, err := literal.ParseDuration(word)
+	d, err := ParseDuration(word)
 	return d, err == nil && word != "0"
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // An exprValidator walks an expression, collects the names that it uses, and rejects constructs that scenarios do not

@@ -3,11 +3,11 @@ package preview
 import (
 	"slices"
 
-	"lockstep/internal/analysis/idle"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/record/usermove"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // OfDriven returns the outcome of the move that follows the first at events of a driven run. The subject is the client of an
@@ -46,7 +46,7 @@ func (s *scan) addWatch(e *trace.Event, c *trace.Cursor) {
 
 // idleText describes the state in which a driven run becomes idle.
 func (o *Outcome) idleText() []string {
-	sentences := idle.PendingDrops(o.Trace)
+	sentences := usermove.PendingDrops(o.Trace)
 	sentences = append(sentences, msg.T("idle"))
 	add := func(key string, nodes []trace.Node) {
 		if len(nodes) > 0 {

@@ -1,5 +1,5 @@
 // Package preview summarizes what follows a fault in a recorded run. [Of] collects typed facts from the trace, and
-// [Outcome.Text] turns them into sentences. It is intended for Lockstep's own use.
+// [Outcome.Text] turns them into sentences.
 package preview
 
 import (
@@ -9,9 +9,9 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/trace/view"
 )
 
 // Kind is the type of a [Fact]. The subject is the fault's target or, if that is a server, a client that holds the lock.

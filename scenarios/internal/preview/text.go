@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/recap"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
-	"lockstep/trace/story"
 )
 
 var msg = i18n.Area("branch")

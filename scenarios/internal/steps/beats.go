@@ -3,7 +3,7 @@ package steps
 import (
 	"slices"
 
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 

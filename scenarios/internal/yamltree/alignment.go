@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 var (

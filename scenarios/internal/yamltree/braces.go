@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // bracedValue matches an unquoted {{expression}} at the start of a value, and the character that follows it.

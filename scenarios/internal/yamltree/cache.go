@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // A Cache parses each valid file once. It is for files whose content never changes. It is safe for concurrent use, and

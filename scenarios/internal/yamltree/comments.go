@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/mistake"
+	"lockstep/internal/text/mistake"
 )
 
 // hashInText matches a plain value up to a "#" that looks like a part of it, as in "client #1". A comment that is meant as

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/mistake"
 )
 
 // The YAML parser treats lookalike characters, such as a no-break space or a full-width colon, as text, and then

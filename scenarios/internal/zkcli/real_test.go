@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/internal/repotest/serverversion"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
+	"lockstep/zk"
 )
 
 func TestOnExistingEnsemble(t *testing.T) {
@@ -86,7 +86,7 @@ func TestOnExistingEnsemble(t *testing.T) {
 
 // compareWithSimulator checks the commands that go-zookeeper lacks. The transcript tests compare the simulator's output
 // for them with that of zkCli.
-func compareWithSimulator(t *testing.T, onServer *scenarios.Shell, version zkversion.Version) {
+func compareWithSimulator(t *testing.T, onServer *scenarios.Shell, version zk.Version) {
 	simulated, err := scenarios.NewShell(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -12,9 +12,8 @@ import (
 	"unicode"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/zkversion"
+	"lockstep/internal/text/mistake"
 	"lockstep/lock"
-	"lockstep/mistake"
 	"lockstep/zk"
 )
 
@@ -61,7 +60,7 @@ type Terminal struct {
 	hasConnected      bool // whether the first connection event, which is not printed, has occurred
 	authFailed        bool
 	watches           map[watch]bool
-	persistentWatches zkversion.PersistentWatches
+	persistentWatches zk.PersistentWatches
 	lostWatches       []string        // paths on which the current command has cost a persistent watch
 	watchMode         zk.AddWatchMode // zkCli reuses the last mode of addWatch as its default
 
@@ -74,7 +73,7 @@ func New(out Output) *Terminal {
 	return &Terminal{
 		out:               out,
 		watches:           map[watch]bool{},
-		persistentWatches: zkversion.PersistentWatches{},
+		persistentWatches: zk.PersistentWatches{},
 		watchMode:         zk.WatchPersistentRecursive,
 	}
 }

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/internal/repotest/serverversion"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
+	"lockstep/zk"
 	"lockstep/zktest"
 )
 
@@ -160,7 +160,7 @@ func TestAgreesWithRealZkCli(t *testing.T) {
 		commands = append(commands, randomCommands(*firstSeed+seed, fmt.Sprint("/s", seed))...)
 	}
 	want := runZkCli(t, addr, commands)
-	if version == zkversion.V39 {
+	if version == zk.V39 {
 		compareTranscripts(t, runZkCli(t, zktest.StartVersion(t, "3.9").Addr(), commands), want)
 		want = asZkCli38(runZkCli(t, zktest.Start(t).Addr(), commands))
 	}

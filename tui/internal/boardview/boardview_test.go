@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course/board"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 var plain = &look.Look{Signs: look.Unicode}

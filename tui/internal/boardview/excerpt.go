@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 // An excerpt is the part of a board's code and log that fits in a number of rows.

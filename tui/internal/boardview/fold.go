@@ -3,9 +3,9 @@ package boardview
 import (
 	"slices"
 
-	"lockstep/tui/internal/fold"
+	"lockstep/internal/presentation/look"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
 )
 
 // RenderFolded is like [View.Render] for a wide, low window. The code and the log, or else the picture, are at the left.
@@ -15,12 +15,12 @@ func (v *View) RenderFolded(l *look.Look, w, h int, text Text) []string {
 	var left []string
 	right := text.Verdict
 	if v.showsCode(h) {
-		left = v.codeAndLog(l, fold.LeftWidth(w), h)
+		left = v.codeAndLog(l, chrome.LeftWidth(w), h)
 	} else {
-		left = v.drawPicture(l, fold.LeftWidth(w), topology.SizeFor(h))
+		left = v.drawPicture(l, chrome.LeftWidth(w), topology.SizeFor(h))
 		if spare := room - len(right); spare > border {
-			right = slices.Concat(right, v.logAndLine(l, fold.RightWidth(w), spare))
+			right = slices.Concat(right, v.logAndLine(l, chrome.RightWidth(w), spare))
 		}
 	}
-	return fold.JoinColumns(l, left, append(l.FitAll(right, fold.RightWidth(w), room), text.Hint...), w, h)
+	return chrome.JoinColumns(l, left, append(l.FitAll(right, chrome.RightWidth(w), room), text.Hint...), w, h)
 }

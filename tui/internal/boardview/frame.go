@@ -5,9 +5,9 @@ import (
 
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
 )
 
 // codeBox frames the rows of the code. Its border says whose values they show, and which clients hold the lock.

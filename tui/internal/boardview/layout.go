@@ -3,10 +3,10 @@ package boardview
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
 )
 
 // Heights of the parts below the picture, with their frames.

@@ -2,9 +2,9 @@ package boardview
 
 import (
 	"lockstep/internal/course/board"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
 )
 
 // maxFormMoves limits the moves of each run that decide whether its znodes are boxes or bars.

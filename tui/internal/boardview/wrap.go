@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 // clauseEnds is the punctuation that ends a clause. It lacks the ASCII comma, which also separates arguments in code.

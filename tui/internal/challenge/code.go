@@ -7,11 +7,11 @@ import (
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
 )
 
 // code returns the listing after the latest move or, after a win, the selected one.

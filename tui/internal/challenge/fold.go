@@ -3,16 +3,16 @@ package challenge
 import (
 	"slices"
 
-	"lockstep/tui/internal/fold"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
-func (m *Model) isFolded() bool { return fold.Folds(m.w, m.h) }
+func (m *Model) isFolded() bool { return chrome.Folds(m.w, m.h) }
 
 // textWidth returns the width of the goal and of the texts that replace it. In a folded window they fit either column.
 func (m *Model) textWidth() int {
 	if m.isFolded() {
-		return fold.RightWidth(m.w)
+		return chrome.RightWidth(m.w)
 	}
 	return m.w
 }
@@ -24,7 +24,7 @@ func (m *Model) foldedLayout() layout {
 	return layout{
 		arrangement:  folded,
 		size:         topology.SizeFor(m.h - headerRows - storyRows),
-		menuWidth:    fold.RightWidth(m.w),
+		menuWidth:    chrome.RightWidth(m.w),
 		menuHeight:   m.gridRows() + frame,
 		narrowIndent: true,
 	}
@@ -33,7 +33,7 @@ func (m *Model) foldedLayout() layout {
 // foldedView renders the picture and the story at the left, and the code and the menu at the right. If the story does not
 // fit beneath the picture, it takes the place of the code.
 func (m *Model) foldedView(lay layout, h int) []string {
-	left := m.lockPicture(fold.LeftWidth(m.w), lay.size).Lines()
+	left := m.lockPicture(chrome.LeftWidth(m.w), lay.size).Lines()
 	codeHeight := h - lay.menuHeight
 	code, menu := m.framedCodeAndMenu(lay, codeHeight)
 	if story := m.story(h - len(left)); len(left)+len(story) <= h {
@@ -42,15 +42,15 @@ func (m *Model) foldedView(lay layout, h int) []string {
 		_, menu = m.framedCodeAndMenu(lay, 0)
 		code = m.look.FitAll(m.story(codeHeight), lay.menuWidth, codeHeight)
 	}
-	return fold.JoinColumns(m.look, left, append(code, menu...), m.w, h)
+	return chrome.JoinColumns(m.look, left, append(code, menu...), m.w, h)
 }
 
 // foldedDepositsView renders the picture at the left, and the story above the menu at the right.
 func (m *Model) foldedDepositsView(lay layout, h int) []string {
-	w := fold.RightWidth(m.w)
+	w := chrome.RightWidth(m.w)
 	storyHeight := h - lay.menuHeight
 	right := append(m.look.FitAll(m.story(storyHeight), w, storyHeight), m.menuList(w, lay.menuHeight)...)
-	return fold.JoinColumns(m.look, m.depositsPicture(fold.LeftWidth(m.w), h), right, m.w, h)
+	return chrome.JoinColumns(m.look, m.depositsPicture(chrome.LeftWidth(m.w), h), right, m.w, h)
 }
 
 // story renders the goal or the win, whatever its height, and then as much of the log as fits in h lines.

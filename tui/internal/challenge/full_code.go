@@ -3,7 +3,7 @@ package challenge
 import (
 	"slices"
 
-	"lockstep/tui/internal/fold"
+	"lockstep/tui/internal/chrome"
 )
 
 // fullCodeView renders the game in h lines, with all of the code in place of the picture.
@@ -23,7 +23,7 @@ func (m *Model) foldedFullCode(h int) []string {
 	_, menu := m.framedCodeAndMenu(lay, 0)
 	storyHeight := h - len(menu)
 	story := m.look.FitAll(m.story(storyHeight), lay.menuWidth, storyHeight)
-	return fold.JoinColumns(m.look, m.codeBox(lay, fold.LeftWidth(m.w), h), append(story, menu...), m.w, h)
+	return chrome.JoinColumns(m.look, m.codeBox(lay, chrome.LeftWidth(m.w), h), append(story, menu...), m.w, h)
 }
 
 // stackedFullCode renders the goal or the win, the code, the menu and the log. The frames go before the code has to scroll,

@@ -1,10 +1,10 @@
 package challenge
 
 import (
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/course/board"
+	"lockstep/internal/presentation/look"
 	"lockstep/tui/internal/boardview"
-	"lockstep/tui/look"
 )
 
 // logBox is like [Model.logPane], but draws a frame.

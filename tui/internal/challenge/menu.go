@@ -6,10 +6,9 @@ import (
 	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/look"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/list"
-	"lockstep/tui/look"
 )
 
 // menuRows is the ID that identifies the menu's options in mouse clicks.
@@ -21,7 +20,7 @@ func (m *Model) menuTitle(from, to int) string {
 	if m.hasWon() {
 		title = messages.T("onward")
 	}
-	return title + list.RangeLabel(m.look, from, to, len(m.options()))
+	return title + chrome.RangeLabel(m.look, from, to, len(m.options()))
 }
 
 // menuList renders the options one below the other. If they do not all fit, it shows those around the selected one.
@@ -38,7 +37,7 @@ func (m *Model) menuList(w, h int) []string {
 	for i, o := range m.options() {
 		options = append(options, m.optionRows(o, i, margin, inner))
 	}
-	from, to := list.VisibleRange(options, m.selected, h-frame-len(rows))
+	from, to := chrome.VisibleRange(options, m.selected, h-frame-len(rows))
 	rows = append(rows, slices.Concat(options[from:to]...)...)
 	return m.look.Box(m.menuTitle(from, to), rows, w, h, true)
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/look"
 )
 
 // gameView renders the picture and the panes beneath it in h lines.

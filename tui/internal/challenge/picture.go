@@ -3,11 +3,11 @@ package challenge
 import (
 	"strconv"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/scene"
-	"lockstep/lock/resource"
+	"lockstep/internal/service/account"
 	"lockstep/trace"
-	"lockstep/trace/view"
 	"lockstep/tui/internal/topology"
 )
 
@@ -16,7 +16,7 @@ func (m *Model) lockPicture(w int, size topology.Size) *topology.Picture {
 	s, cursor := m.scene()
 	picture := topology.Lock{Scene: s, Readout: m.damage()}
 	if m.hasAccount {
-		s.Account = resource.AccountAt(cursor.Trace(), cursor.N())
+		s.Account = account.AccountAt(cursor.Trace(), cursor.N())
 	} else if picture.Readout == nil {
 		picture.Readout = topology.Holders(len(cursor.State().Holders()))
 	}
@@ -26,7 +26,7 @@ func (m *Model) lockPicture(w int, size topology.Size) *topology.Picture {
 // depositsPicture renders a game without a lock in h lines of w cells.
 func (m *Model) depositsPicture(w, h int) []string {
 	s, cursor := m.scene()
-	return topology.Deposits{Scene: s, Account: resource.AccountAt(cursor.Trace(), cursor.N()), Damage: m.damage()}.Draw(m.look, w, h)
+	return topology.Deposits{Scene: s, Account: account.AccountAt(cursor.Trace(), cursor.N()), Damage: m.damage()}.Draw(m.look, w, h)
 }
 
 // scene describes the latest move or, after a win, the selected one. The cursor is at the end of that move.

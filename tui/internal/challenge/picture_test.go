@@ -10,14 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/check"
+	"lockstep/internal/check"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/uitest"
 )
 
 // forEachLock calls test for each challenge that has a lock, listed or not.
@@ -98,7 +97,7 @@ func TestClientsKeepTheirColumns(t *testing.T) {
 					if first[win] == nil {
 						first[win] = columns
 					}
-					faults := slices.Concat(picturetest.PictureFlaws(p.Lines()), seatingFaults(m, columns), labelFaults(p.Lines()))
+					faults := slices.Concat(teatest.PictureFlaws(p.Lines()), seatingFaults(m, columns), labelFaults(p.Lines()))
 					if !maps.EqualFunc(columns, first[win], slices.Equal) {
 						faults = append(faults, "the clients have moved")
 					}
@@ -152,7 +151,7 @@ func TestReadoutCountsTheHolders(t *testing.T) {
 			case holders > 1 && m.Position.Outlook != check.Won:
 				t.Fatalf("after %v, two holders have not won:\n%s", m.Position.Moves, picture)
 			}
-			for _, want := range append(bigtext.DrawBigText(m.look, figure, bigtext.SmallText), title) {
+			for _, want := range append(topology.DrawBigText(m.look, figure, topology.SmallText), title) {
 				if !strings.Contains(picture, want) {
 					t.Fatalf("after %v, want %q for %s in:\n%s", m.Position.Moves, want, figure, picture)
 				}

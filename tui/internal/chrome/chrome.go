@@ -1,4 +1,4 @@
-// Package chrome draws the parts that the screens share, so that they look alike.
+// Package chrome draws the parts that the screens share, such as lists, columns and a lesson's text, so that they look alike.
 package chrome
 
 import (
@@ -6,8 +6,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
 )
 
 // Header draws the first line of a screen: its title and, at the right edge, a status.

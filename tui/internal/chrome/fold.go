@@ -1,10 +1,11 @@
-// Package fold divides a wide, low window, such as an editor's bottom panel, into two columns.
+package chrome
+
+import "lockstep/internal/presentation/look"
+
+// This file divides a wide, low window, such as an editor's bottom panel, into two columns.
 //
 // Each screen decides what goes into which column, and draws it at that column's size, so nothing is cut between them.
 // The picture is usually at the left, and the text and the dialogs are at the right. The key bar spans both.
-package fold
-
-import "lockstep/tui/look"
 
 // MinFoldWidth and MinHeight are the dimensions of the smallest window that is folded.
 const MinFoldWidth, MinHeight = 120, 12

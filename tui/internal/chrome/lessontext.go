@@ -1,12 +1,13 @@
-// Package lessontext renders the background reading of a lesson, for the screens that can open it.
-package lessontext
+package chrome
 
 import (
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/prose"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/prose"
 )
+
+// This file renders the background reading of a lesson, for the screens that can open it.
 
 var lessonMessages = i18n.Area("player")
 

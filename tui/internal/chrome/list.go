@@ -1,13 +1,13 @@
-// Package list selects the visible part of a scrolling list and maps screen lines to its rows. It is intended for
-// Lockstep's own use.
-package list
+package chrome
 
 import (
 	"strconv"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
+
+// This file selects the visible part of a scrolling list and maps screen lines to its rows.
 
 var listMessages = i18n.Area("tui")
 

@@ -3,9 +3,8 @@ package chrome
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/list"
-	"lockstep/tui/look"
 )
 
 // This file draws the boxes of dialogs, and scrolls a text that is too long for one.
@@ -63,5 +62,5 @@ func (b *ScrollBox) View(l *look.Look, title string, lines []string, w, h int) [
 	if len(visible) > 0 {
 		visible[0] = l.Fit(visible[0], widest) // keep the width constant while scrolling
 	}
-	return Frame(l, title+list.RangeLabel(l, b.top, last, len(lines)), visible, w, h)
+	return Frame(l, title+RangeLabel(l, b.top, last, len(lines)), visible, w, h)
 }

@@ -10,8 +10,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/termtext"
-	"lockstep/tui/look"
 )
 
 // A Hit is the message for a click on text that [Item] has marked.

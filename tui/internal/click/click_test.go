@@ -5,7 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 func TestTargetsFollowTheirText(t *testing.T) {

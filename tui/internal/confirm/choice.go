@@ -3,10 +3,10 @@ package confirm
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // On the real clock, a fault cannot be placed between two particular messages. If a run has such a fault, the user chooses

@@ -6,13 +6,11 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/internal/bigtext"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/list"
-	"lockstep/tui/look"
 )
 
 const (
@@ -92,8 +90,8 @@ func (s *sheet) itemsBox(w, h int) []string {
 		text := s.mark(s.Finished(it)) + " " + kind + s.emphasize(it.Title(), it == s.item)
 		rows = append(rows, []string{s.listRow(itemRows, i, text, it == s.item, w-inset)})
 	}
-	from, to := list.VisibleRange(rows, s.row(), h-frame)
-	title := messages.T("course.items", "time", minutes(chapter)) + list.RangeLabel(s.look, from, to, len(rows))
+	from, to := chrome.VisibleRange(rows, s.row(), h-frame)
+	title := messages.T("course.items", "time", minutes(chapter)) + chrome.RangeLabel(s.look, from, to, len(rows))
 	return s.box(title, slices.Concat(rows[from:to]...), w, h, true)
 }
 
@@ -138,7 +136,7 @@ func (s *sheet) drawSummary() {
 		lines = append(lines, s.markdown("- "+line, s.width-inset)...)
 	}
 	needed := len(lines) + frame
-	showsChapters := needed+chaptersHeight()+int(bigtext.SmallText) <= s.room()
+	showsChapters := needed+chaptersHeight()+int(topology.SmallText) <= s.room()
 	if showsChapters {
 		needed += chaptersHeight()
 	}

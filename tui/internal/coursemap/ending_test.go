@@ -11,11 +11,11 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cmdline"
-	"lockstep/tui/look"
 	"lockstep/tui/player"
-	"lockstep/tui/progress"
 )
 
 // open returns the screen at 80×24 for a user at a position, who has finished all items but the given ones.

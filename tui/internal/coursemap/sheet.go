@@ -4,10 +4,10 @@ import (
 	"strconv"
 
 	"lockstep/internal/course"
-	"lockstep/tui/internal/bigtext"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/prose"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
-	"lockstep/tui/prose"
+	"lockstep/tui/internal/topology"
 )
 
 const (
@@ -50,7 +50,7 @@ func (s *sheet) box(title string, lines []string, w, h int, focused bool) []stri
 // only the text, or nothing.
 func (s *sheet) addHeading(role look.Role, figure, title, text string, needed int) {
 	const margins = 5
-	big := bigtext.SolidText(s.look, bigtext.DrawBigText(s.look, figure, bigtext.SmallText))
+	big := topology.SolidText(s.look, topology.DrawBigText(s.look, figure, topology.SmallText))
 	w := look.Width(big[0]) + margins
 	for i, line := range big {
 		big[i] = "  " + s.look.Paint(role, line)

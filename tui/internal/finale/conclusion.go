@@ -6,11 +6,10 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/parts"
-	"lockstep/internal/presentation/parts/partsview"
 	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/look"
 )
 
 // conclusion renders the complete table and what it means. If h lines do not hold it all, it drops the blank lines and the
@@ -20,19 +19,19 @@ func (m *Model) conclusion(w, h int) []string {
 	meaning, problem := m.meaning(w), m.problemLines(w)
 	button := []string{m.button(w)}
 	gap := []string{""}
-	table := m.framedTable(w, partsview.AllReasons)
+	table := m.framedTable(w, parts.AllReasons)
 	for _, lines := range [][]string{
 		slices.Concat(origin, table, meaning, gap, problem, gap[:min(1, len(problem))], button),
 		slices.Concat(origin, table, meaning, problem, button),
-		slices.Concat(origin, m.unframedTable(w, partsview.AllReasons), meaning, problem, button),
+		slices.Concat(origin, m.unframedTable(w, parts.AllReasons), meaning, problem, button),
 	} {
 		if len(lines) <= h {
 			return lines
 		}
 	}
-	lines := slices.Concat(origin, m.framedTable(w, partsview.ProblemReasons), meaning, problem)
+	lines := slices.Concat(origin, m.framedTable(w, parts.ProblemReasons), meaning, problem)
 	if overflowsBeforeProblem := len(lines)-len(problem) >= h; overflowsBeforeProblem { // the caveat must stay in view
-		lines = slices.Concat(m.unframedTable(w, partsview.ProblemReasons), meaning, problem)
+		lines = slices.Concat(m.unframedTable(w, parts.ProblemReasons), meaning, problem)
 	}
 	return append(lines[:min(len(lines), h-1)], button...)
 }
@@ -47,7 +46,7 @@ func (m *Model) meaning(w int) []string {
 	return slices.Concat(m.verdict(w), m.gradeLines(w), m.caveat(w))
 }
 
-func (m *Model) framedTable(w int, detail partsview.Detail) []string {
+func (m *Model) framedTable(w int, detail parts.Detail) []string {
 	if m.simulated == nil {
 		return nil
 	}
@@ -55,7 +54,7 @@ func (m *Model) framedTable(w int, detail partsview.Detail) []string {
 	return m.look.Box("", rows, w, len(rows)+frame, false)
 }
 
-func (m *Model) unframedTable(w int, detail partsview.Detail) []string {
+func (m *Model) unframedTable(w int, detail parts.Detail) []string {
 	if m.simulated == nil {
 		return nil
 	}

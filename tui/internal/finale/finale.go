@@ -11,11 +11,11 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/help"
-	"lockstep/tui/look"
 )
 
 var messages = i18n.Area("finale")

@@ -11,10 +11,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/workfile"
-	"lockstep/tui/look"
 )
 
 const band = "The lock survived these faults"
@@ -26,11 +26,11 @@ func ownLock(t *testing.T, file string) Lock {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	answers := workfile.AnswerDir(dir, course.FinaleExercise().Name)
+	answers := progress.AnswerDir(dir, course.FinaleExercise().Name)
 	if err := errors.Join(os.MkdirAll(answers, 0o777), os.WriteFile(filepath.Join(answers, "mine.star"), code, 0o666)); err != nil {
 		t.Fatal(err)
 	}
-	lock, err := ChooseLock(&workfile.CodeStore{}, dir)
+	lock, err := ChooseLock(&progress.CodeStore{}, dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func text(m *Model) string { return strings.Join(strings.Fields(m.View()), " ") 
 
 func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 	tier.Slow(t)
-	answers, _ := filepath.Glob("../../../check/testdata/exercises/harden.*.star")
+	answers, _ := filepath.Glob("../../../internal/check/testdata/exercises/harden.*.star")
 	if len(answers) < 30 {
 		t.Fatalf("only %d answers", len(answers))
 	}

@@ -5,13 +5,13 @@ import (
 	"path/filepath"
 	"strings"
 
-	"lockstep/check"
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 // OpenBoard is the message that asks to show the board of an answer's grade.
@@ -75,7 +75,7 @@ func (m *Model) counterexample() *scenarios.Recording {
 // describe words the grade of the exercise with the given title. The text is "" for an answer that passes without a note.
 func (g *grade) describe(title string) (look.Role, string) {
 	unknown := func(why string) (look.Role, string) {
-		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", shorten.FirstLine(why))
+		return look.Waiter, messages.T("grade.unknown", "exercise", title, "why", story.FirstLine(why))
 	}
 	switch {
 	case g == nil:

@@ -4,12 +4,12 @@ import (
 	"path/filepath"
 	"time"
 
-	"lockstep/internal/analysis/shorten"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/workfile"
 )
 
 // A Lock is the lock that the finale plays.
@@ -33,7 +33,7 @@ const (
 
 // ChooseLock returns the user's latest answer to any of [course.FinaleExercises] if it loads, and otherwise the bundled
 // solution. dir is the directory of the user's answers, or "".
-func ChooseLock(files *workfile.CodeStore, dir string) (Lock, error) {
+func ChooseLock(files *progress.CodeStore, dir string) (Lock, error) {
 	bundled, err := bind(course.Finale)
 	if err != nil {
 		return Lock{}, err
@@ -66,13 +66,13 @@ func bind(lesson string) (*scenarios.Plan, error) {
 
 // latestAnswer returns the answer that the user has run last and its exercise, or "" if there is none. Running an answer
 // writes its file, and unsaved text is in a draft, which the pattern excludes.
-func latestAnswer(files *workfile.CodeStore, dir string) (file string, answered *course.Item) {
+func latestAnswer(files *progress.CodeStore, dir string) (file string, answered *course.Item) {
 	if dir == "" {
 		return "", nil
 	}
 	var latest time.Time
 	for _, item := range course.FinaleExercises() {
-		answer, savedAt := files.Newest(workfile.AnswerDir(dir, item.Name), `.+\.star`)
+		answer, savedAt := files.Newest(progress.AnswerDir(dir, item.Name), `.+\.star`)
 		if savedAt.After(latest) {
 			file = answer
 			answered = item
@@ -86,7 +86,7 @@ func latestAnswer(files *workfile.CodeStore, dir string) (file string, answered 
 func (l Lock) String() string {
 	why := ""
 	if l.problem != nil {
-		why = shorten.FirstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
+		why = story.FirstLine(i18n.Diagnostic(exercise.ErrorMessage(l.problem)))
 	}
 	return messages.T(string(l.origin), "exercise", l.exercise.Title(), "why", why)
 }

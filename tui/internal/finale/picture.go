@@ -3,11 +3,11 @@ package finale
 import (
 	"strings"
 
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
 )
 
 // maxFormSteps limits the steps of the simulated run that decide whether znodes are boxes or bars.

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/progress"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/internal/workfile"
-	"lockstep/tui/look"
 )
 
 // A growingRun stands in for real servers. Each look shows more of a finished run, starting with no events.
@@ -46,7 +46,7 @@ func prefix(whole *trace.Trace, n int) *trace.Trace {
 }
 
 func TestPictureIsSteadyInBothRuns(t *testing.T) {
-	lock, err := ChooseLock(&workfile.CodeStore{}, "")
+	lock, err := ChooseLock(&progress.CodeStore{}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestPictureIsSteadyInBothRuns(t *testing.T) {
 		t.Cleanup(m.Close)
 		m.SetSize(size.w, size.h)
 		m.Update(m.record()())
-		steady := picturetest.SteadyPicture{Height: size.picture, Clients: m.lock.plan.Processes}
+		steady := teatest.SteadyPicture{Height: size.picture, Clients: m.lock.plan.Processes}
 		seen := map[stage]bool{}
 		for m.stage != ended {
 			seen[m.stage] = true

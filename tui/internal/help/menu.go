@@ -7,11 +7,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/list"
-	"lockstep/tui/look"
 )
 
 // An Action is something to do on a screen that takes printable keys as text. Its shortcut is a control or function key,
@@ -129,7 +128,7 @@ func (m *Menu) Over(l *look.Look, lines []string, w int, actions Actions) []stri
 		rows[i] = []string{click.Key(l, screen.Menu.Key(a.Action), row)}
 	}
 	const border = 2
-	from, to := list.VisibleRange(rows, m.position(visible), len(lines)-border)
-	title := messages.T("menu.title") + list.RangeLabel(l, from, to, len(rows))
+	from, to := chrome.VisibleRange(rows, m.position(visible), len(lines)-border)
+	title := messages.T("menu.title") + chrome.RangeLabel(l, from, to, len(rows))
 	return chrome.CoverMiddle(l, lines, chrome.Frame(l, title, slices.Concat(rows[from:to]...), w, len(lines)), w)
 }

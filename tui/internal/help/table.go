@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/look"
 )
 
 // A row is a line of the sheet's list of keys.

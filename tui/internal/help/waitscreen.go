@@ -4,9 +4,9 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
 )
 
 // This file draws the screen that is shown while the user waits for a run to start.

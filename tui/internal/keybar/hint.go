@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
 )
 
 // Hint draws a key and its label as a click target. In a list of keys such as "←/→", each is a target, and the label

@@ -13,9 +13,9 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/keytext"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/look"
 )
 
 // MaxHints is the number of entries that a bar may have. The help lists the other keys.

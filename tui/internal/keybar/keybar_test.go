@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestFitDropsTheLeastEssentialHints(t *testing.T) {

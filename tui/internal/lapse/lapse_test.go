@@ -7,9 +7,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/uitest"
 )
 
 func TestClockStops(t *testing.T) {

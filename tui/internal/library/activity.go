@@ -1,8 +1,8 @@
-package browser
+package library
 
 import (
 	"lockstep/internal/course"
-	"lockstep/tui/progress"
+	"lockstep/internal/course/progress"
 )
 
 // OpenShell is the message that asks the app to open the shell.

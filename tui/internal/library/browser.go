@@ -1,6 +1,6 @@
-// Package browser implements the lesson browser, which lists the lessons with their descriptions and the user's
-// progress. It runs the selected lesson and passes the recording to the player. It is intended for Lockstep's own use.
-package browser
+// Package library implements the lesson browser, which lists the lessons with their descriptions and the user's
+// progress. It runs the selected lesson and passes the recording to the player.
+package library
 
 import (
 	"cmp"
@@ -9,15 +9,15 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/prose"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/loading"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/loading"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
-	"lockstep/tui/prose"
 )
 
 // Options configures the browser.

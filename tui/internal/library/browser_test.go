@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"context"
@@ -13,13 +13,13 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"pgregory.net/rapid"
 
+	"lockstep/internal/course/claims"
+	"lockstep/internal/course/progress"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/scenarios/claims"
-	"lockstep/tui/loading"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
-	"lockstep/tui/uitest"
+	"lockstep/tui/internal/loading"
 )
 
 func newBrowser(t interface{ Fatal(...any) }, opts Options, w, h int) *Model {

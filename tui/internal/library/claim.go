@@ -1,11 +1,11 @@
-package browser
+package library
 
 import (
 	"slices"
 
+	"lockstep/internal/course/claims"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
-	"lockstep/scenarios/claims"
 )
 
 // claimEntries returns a list entry for each claim. A claim is a statement about locks that package claims tests by

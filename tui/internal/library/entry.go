@@ -1,15 +1,15 @@
-package browser
+package library
 
 import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/course/claims"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/search"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
-	"lockstep/scenarios/claims"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
 )
 
 // An entry is an item in the list: a lesson, a claim or a user's scenario file.

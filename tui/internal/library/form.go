@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"errors"
@@ -10,11 +10,11 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/look"
 )
 
 // paramForm is a dialog for editing a scenario's parameters before it starts. It has one field for each parameter.

@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"slices"
@@ -6,9 +6,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
 )
 
 // actions implements [keys.Library]. The filter and the dialogs handle their own keys.

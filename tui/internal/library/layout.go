@@ -1,19 +1,18 @@
-package browser
+package library
 
 import (
 	"slices"
 	"strconv"
 	"strings"
 
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/internal/fold"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
 )
 
 // MinWidth and MinHeight are the dimensions of the smallest supported window. A much wider one may be lower.
@@ -39,7 +38,7 @@ func (r rect) contains(x, y int) bool {
 // areas holds the position of each box. A hidden box has an empty rectangle.
 type areas struct{ list, text, params rect }
 
-func (m *Model) tooSmall() bool { return !fold.FitsFolded(m.w, m.h, MinWidth, MinHeight) }
+func (m *Model) tooSmall() bool { return !chrome.FitsFolded(m.w, m.h, MinWidth, MinHeight) }
 
 // areas lays out the boxes between the header and the notice or key bar.
 func (m *Model) areas() areas {

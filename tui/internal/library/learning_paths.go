@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"slices"
@@ -7,12 +7,12 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
 )
 
 // pathsDialog shows the user's progress and the terms learned in each chapter, and offers the learning paths.

@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"fmt"
@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/course/progress"
 	"lockstep/scenarios"
-	"lockstep/tui/progress"
 )
 
 // The overview shows the terms learned so far and selects a learning path, which persists across sessions.

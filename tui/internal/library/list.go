@@ -1,11 +1,11 @@
-package browser
+package library
 
 import (
 	"strconv"
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 // A row is one screen line of the list.

@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"os"
@@ -10,10 +10,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/look"
 )
 
 // openDialog asks for the path of a scenario file.

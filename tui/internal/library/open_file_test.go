@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"os"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/tui/progress"
+	"lockstep/internal/course/progress"
 )
 
 const userScenario = "title: My own\nchapter: Mine\nsummary: A file of mine\nlock: queue\nprocesses: 2\nscript:\n  - start: all\n  - until: settled\n"

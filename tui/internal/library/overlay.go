@@ -1,12 +1,12 @@
-package browser
+package library
 
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/look"
-	"lockstep/tui/progress"
 )
 
 // An overlay is a dialog that is drawn over the screen and receives key presses in its place.

@@ -1,4 +1,4 @@
-package browser
+package library
 
 import (
 	"slices"
@@ -6,9 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/repotest/sample"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // No text is truncated in the browser or its dialogs. Each entry is tried at 80×24, the smallest size and one more.
@@ -36,7 +35,7 @@ func TestNoTruncation(t *testing.T) {
 			}
 			d.showText = false
 			check("the lesson")
-			if !slices.Contains(sample.SampleSizes(t, sizes[0], 1, sizes[2:], strconv.Itoa(i)), size) {
+			if !slices.Contains(tier.SampleSizes(t, sizes[0], 1, sizes[2:], strconv.Itoa(i)), size) {
 				continue
 			}
 			if d.areas().text.h == 0 { // only the list or the text fits

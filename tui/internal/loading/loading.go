@@ -1,5 +1,4 @@
-// Package loading records a run in the background, reports its progress and lets the user cancel it. It is intended for
-// Lockstep's own use.
+// Package loading records a run in the background, reports its progress and lets the user cancel it.
 package loading
 
 import (
@@ -10,15 +9,14 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/caveat"
-	"lockstep/internal/presentation/largerun"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/keys"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 	"lockstep/tui/internal/help"
-	"lockstep/tui/look"
 )
 
 // Done is the message sent when recording finishes, fails or is canceled. Of is the model that sent it.
@@ -115,10 +113,10 @@ func (m *Model) Line() string {
 
 // Warning returns lines of at most w cells that name a cheaper command, once the run has turned out to be large. The first is blank.
 func (m *Model) Warning(w int) []string {
-	if m.events.Load() < largerun.LargeRunEvents {
+	if m.events.Load() < caveat.LargeRunEvents {
 		return nil
 	}
-	text, command := largerun.LargeRunWarning(m.plan, m.seed)
+	text, command := caveat.LargeRunWarning(m.plan, m.seed)
 	lines := append([]string{""}, look.Indent(m.look.Wrap(look.Voice, m.look.Transliterate(text), w-2))...)
 	if command == "" {
 		return lines

@@ -8,10 +8,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/internal/presentation/largerun"
+	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 func newHerdModel(t *testing.T, ctx context.Context, n string) *Model {
@@ -76,14 +76,14 @@ func TestView(t *testing.T) {
 func TestLargeRunNamesCheaperCommand(t *testing.T) {
 	m := newHerdModel(t, t.Context(), "20000")
 	m.SetSize(200, 24)
-	for events, want := range map[int64]bool{largerun.LargeRunEvents - 1: false, largerun.LargeRunEvents: true} {
+	for events, want := range map[int64]bool{caveat.LargeRunEvents - 1: false, caveat.LargeRunEvents: true} {
 		m.events.Store(events)
 		screen := uitest.Plain(m.View())
 		if got := strings.Contains(screen, "run herd --set n=20000 --seed 1 --quiet"); got != want {
 			t.Errorf("after %d events, the screen is\n%s", events, screen)
 		}
 	}
-	m.events.Store(largerun.LargeRunEvents)
+	m.events.Store(caveat.LargeRunEvents)
 	for _, size := range [][2]int{{60, 18}, {120, 12}, {3, 2}, {1, 1}, {0, 0}} {
 		m.SetSize(size[0], size[1])
 		uitest.CheckSize(t, m.View(), size[0], size[1])

@@ -6,9 +6,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
-	"lockstep/tui/look"
 )
 
 // A RealRecorder runs a plan to its end on real servers. It passes their progress to report while they start, and then "".

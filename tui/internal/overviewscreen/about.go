@@ -6,17 +6,16 @@ import (
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/internal/lessontext"
 )
 
 // An aboutBox shows the lesson's text over the overview.
 type aboutBox struct {
-	text *lessontext.LessonText
+	text *chrome.LessonText
 	box  chrome.ScrollBox
 }
 
 func (m *Model) openAbout() {
-	m.about = &aboutBox{text: lessontext.LessonTextOf(m.look, m.overview.Runs[0].Plan)}
+	m.about = &aboutBox{text: chrome.LessonTextOf(m.look, m.overview.Runs[0].Plan)}
 }
 
 // handleAboutKey scrolls or closes the text. The key that has opened it also closes it.
@@ -33,6 +32,6 @@ func (m *Model) handleAboutKey(key string) {
 func (m *Model) aboutLines(body []string) []string {
 	const maxWidth = 88
 	lines := m.about.text.Lines(min(m.w-4, maxWidth))
-	box := m.about.box.View(m.look, lessontext.LessonTextTitle(), lines[:len(lines)-1], m.w, len(body))
+	box := m.about.box.View(m.look, chrome.LessonTextTitle(), lines[:len(lines)-1], m.w, len(body))
 	return append(chrome.CoverMiddle(m.look, body, box, m.w), keybar.Draw(m.look, m.w, keybar.Of(keys.Pager)...))
 }

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/look"
 )
 
 const (

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/look"
 	"lockstep/tui/quiz"
 )
 

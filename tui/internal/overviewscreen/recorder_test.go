@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 func failoverRecorder(t *testing.T, sources ...Source) *Recorder {

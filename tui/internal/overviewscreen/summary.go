@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene/overview"
-	"lockstep/tui/internal/fold"
-	"lockstep/tui/look"
+	"lockstep/tui/internal/chrome"
 )
 
 // summary draws the table of outcomes and the text below it in at most h lines.
@@ -20,7 +20,7 @@ func (m *Model) summary(h int) []string {
 			table = m.table()
 			notes = append(notes, m.hang("", look.Faint, s.Footnote)...)
 		}
-		return fold.JoinColumns(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
+		return chrome.JoinColumns(m.look, look.Indent(table), m.box(title, h, means, notes), m.w, h)
 	}
 	needed := len(means) + len(notes) + frameHeight
 	if len(table)+needed > h { // the rule gives way before the text has to scroll

@@ -6,10 +6,10 @@ import (
 	"unicode"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/fold"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
+	"lockstep/tui/internal/chrome"
 )
 
 func failoverRuns(t *testing.T, params ...string) (runs []*scenarios.Recording) {
@@ -50,7 +50,7 @@ func TestNothingIsCut(t *testing.T) {
 			for _, size := range [][2]int{{60, 18}, {60, 24}, {80, 24}, {120, 36}, {140, 40}, {120, 12}, {180, 14}} {
 				for _, screen := range open(runs, look.Unicode, size[0], size[1]).allScreens() {
 					lines := strings.Split(screen, "\n")
-					isFullSize := size[0] >= 80 && size[1] > fold.MinHeight
+					isFullSize := size[0] >= 80 && size[1] > chrome.MinHeight
 					scrollsAtFullSize := isFullSize && strings.Contains(lines[len(lines)-2], "↑/↓")
 					if strings.Contains(screen, "…") || scrollsAtFullSize || len(lines) != size[1] || widest(lines) > size[0] {
 						t.Errorf("%v does not fit %v:\n%s", params, size, screen)

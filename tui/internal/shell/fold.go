@@ -1,7 +1,7 @@
 package shell
 
 import (
-	"lockstep/tui/internal/fold"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
@@ -13,11 +13,11 @@ func (m *Model) foldedBody(h int) []string {
 		m.reveal = m.introduced
 	}
 	m.isIntroductionNew = false
-	w := fold.RightWidth(m.w)
+	w := chrome.RightWidth(m.w)
 	step := m.stepLines(w, h/2)
 	right := append(step, m.console(w, h-len(step))...)
 	right = m.menu.Over(m.look, right, w, m.actions())
-	return fold.JoinColumns(m.look, m.znodesAndGoal(fold.LeftWidth(m.w), h), right, m.w, h)
+	return chrome.JoinColumns(m.look, m.znodesAndGoal(chrome.LeftWidth(m.w), h), right, m.w, h)
 }
 
 func (m *Model) znodesAndGoal(w, h int) []string {

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 )
 
 // minOutputRows holds the fields of a stat and the sentence about the command's effect, at 80 columns.

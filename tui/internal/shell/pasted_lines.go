@@ -7,7 +7,7 @@ import (
 )
 
 // promptPattern matches the prompts of zkCli and of Lockstep, but not a listing such as "[zk_test, zookeeper]". Its groups are a
-// client that the user has put before the line, and the prompt if it is zkCli's. page/js/prompt.js has the same pattern.
+// client that the user has put before the line, and the prompt if it is zkCli's. internal/page/js/prompt.js has the same pattern.
 var promptPattern = regexp.MustCompile(`^\s*(c\d+:\s*)?(?:(\[zk:.*?\([A-Z_]+\)\s*\d*\]|\[zk\w*:[^\]]*\])|(?:c\d+)?>)\s*`)
 
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")

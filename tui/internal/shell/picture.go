@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 const (
@@ -56,12 +56,12 @@ func playSolution(ctx context.Context, task *scenarios.ShellTask) ([]*scene.Scen
 		return nil, err
 	}
 	defer session.Close()
-	trees := []*scene.Scene{told.ShellScene(session)}
+	trees := []*scene.Scene{walkthrough.ShellScene(session)}
 	for _, line := range task.Solution {
 		if _, err := session.Execute(ctx, line); err != nil {
 			return nil, err
 		}
-		trees = append(trees, told.ShellScene(session))
+		trees = append(trees, walkthrough.ShellScene(session))
 	}
 	return trees, nil
 }

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/uitest"
 )
 
 func TestPictureIsSteadyInEveryTask(t *testing.T) {
@@ -23,7 +23,7 @@ func TestPictureIsSteadyInEveryTask(t *testing.T) {
 			for _, size := range []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 10}} {
 				d := open(t, name)
 				d.SetSize(size.w, size.h)
-				steady := picturetest.SteadyPicture{Height: size.picture, Clients: strings.Fields(clients[name])}
+				steady := teatest.SteadyPicture{Height: size.picture, Clients: strings.Fields(clients[name])}
 				steady.Check(t, d.View())
 				for _, line := range append(d.task.Solution, "undo", "reset", "create -s /stray-", "ls -w /", "expire c1") {
 					steady.Check(t, d.press(line, "enter").expect("> │").View())
@@ -35,7 +35,7 @@ func TestPictureIsSteadyInEveryTask(t *testing.T) {
 
 func TestPictureMakesRoomForANewClient(t *testing.T) {
 	d := open(t, "lock")
-	steady := picturetest.SteadyPicture{Height: 6, Clients: []string{"c1", "c2", "c9"}}
+	steady := teatest.SteadyPicture{Height: 6, Clients: []string{"c1", "c2", "c9"}}
 	for _, line := range []string{"c9: create -e /lock", "undo", "c2: create -e /lock", "reset"} {
 		steady.Check(t, d.press(line, "enter").View())
 	}
@@ -82,7 +82,7 @@ func TestOwnTaskGetsTheFormThatSuitsIt(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			d := openOwn(t, test.settings, test.solution)
-			steady := picturetest.SteadyPicture{Height: 6, Clients: strings.Fields(test.clients)}
+			steady := teatest.SteadyPicture{Height: 6, Clients: strings.Fields(test.clients)}
 			for _, line := range d.task.Solution {
 				if test.clients == "" {
 					d.expect("\n /", "-╭ ZooKeeper")

@@ -6,10 +6,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/told"
 )
 
 // maxInput is so large that a line that is cut off is still too long for the shell to execute.
@@ -155,7 +155,7 @@ func (m *Model) complete() {
 	}
 	before, after := m.input.Split()
 	m.mu.Lock()
-	completed, candidates := told.ShellCompletion(m.session, before)
+	completed, candidates := walkthrough.ShellCompletion(m.session, before)
 	m.mu.Unlock()
 	if candidates != nil {
 		m.print(look.Faint, strings.Join(candidates, "  "))

@@ -14,16 +14,15 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/appmsg"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/look"
 	"lockstep/tui/player"
-	"lockstep/tui/told"
 )
 
 var messages = i18n.Area("prompt")
@@ -65,7 +64,7 @@ type Model struct {
 	help    help.Sheet
 	menu    help.Menu
 
-	isLastScreen bool // see [appmsg.LastScreen]
+	isLastScreen bool // see [player.LastScreen]
 	leaving      bool // the user has been asked whether to leave, and the same key again closes the screen
 
 	output            []paragraph
@@ -129,7 +128,7 @@ func takeSnapshot(s *scenarios.Shell) snapshot {
 	if s.Task() != nil {
 		commands -= len(s.Task().Setup)
 	}
-	return snapshot{told.ShellScene(s), s.Progress(), commands}
+	return snapshot{walkthrough.ShellScene(s), s.Progress(), commands}
 }
 
 // Init starts loading the saved session and, on real servers, polling.
@@ -182,7 +181,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	switch msg := msg.(type) {
-	case appmsg.LastScreen:
+	case player.LastScreen:
 		m.isLastScreen = true
 	case tea.KeyMsg:
 		return m.handleKey(msg)
@@ -277,7 +276,7 @@ func (m *Model) finishJob(done jobDone) tea.Cmd {
 		if entry.Quit {
 			return send(Quit{})
 		}
-		if link := told.ShellLink(entry); link != "" {
+		if link := walkthrough.ShellLink(entry); link != "" {
 			copyLink = send(player.Link(link))
 		}
 	}

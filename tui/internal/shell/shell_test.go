@@ -8,9 +8,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/player"
-	"lockstep/tui/uitest"
 )
 
 // A driver presses keys and runs the resulting commands.

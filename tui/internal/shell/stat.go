@@ -3,7 +3,7 @@ package shell
 import (
 	"regexp"
 
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
 )
 
 // statField matches a line of a stat as zkCli prints it, which is the same in every language.

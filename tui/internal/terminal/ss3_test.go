@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/tui/internal/teatest"
+	"lockstep/internal/repotest/teatest"
 )
 
 // decodeKeys returns the names of the keys that result from some keys, which arrive at the given interval.

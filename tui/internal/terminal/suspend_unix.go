@@ -12,7 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"golang.org/x/sys/unix"
 
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 // catchStops makes the program restore the terminal before a SIGTSTP stops it, until release is called.

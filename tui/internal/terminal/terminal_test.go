@@ -20,8 +20,8 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
 
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
+	"lockstep/internal/repotest/teatest"
 )
 
 // faulty is a model whose keys make it misbehave. It shows its latest message.

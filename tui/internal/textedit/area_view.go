@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"lockstep/internal/text/cells"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/termtext"
-	"lockstep/mistake"
 )
 
 // A viewport is the part of an [Area] that is on the screen.

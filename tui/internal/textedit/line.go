@@ -6,8 +6,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"lockstep/mistake"
-	"lockstep/tui/look"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/text/mistake"
 )
 
 // A Line is a text field with one line.

@@ -10,9 +10,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
-	"lockstep/tui/internal/teatest"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // In these tests, a bar marks the cursor.

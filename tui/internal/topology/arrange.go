@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/look"
 )
 
 const (

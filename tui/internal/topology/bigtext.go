@@ -1,13 +1,14 @@
-// Package bigtext draws figures that are several lines high.
-package bigtext
+package topology
 
 import (
 	"regexp"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/termtext"
-	"lockstep/tui/look"
 )
+
+// This file draws figures that are several lines high.
 
 // A TextSize is the height of a text in lines.
 type TextSize int

@@ -3,11 +3,11 @@ package topology
 import (
 	"cmp"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/text/cells"
-	"lockstep/trace/story"
-	"lockstep/tui/look"
 )
 
 // Draw draws s in h lines of w cells: the picture of the lock, its headline, and the traffic or the legend. It highlights

@@ -9,9 +9,9 @@ import (
 
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // picturesOf returns the picture of each step of a run, as a terminal of 80 by 24 cells shows it, followed by its calls.
@@ -145,7 +145,7 @@ func TestReleaseCountsItsSubscribers(t *testing.T) {
 
 func TestLongRunSaysWhatItOmits(t *testing.T) {
 	const limit, note = 20_000, "event 20,000"
-	rec := runtest.Record(t, "lock: redis", "processes:", "  c1: [{repeat: 2000, do: [acquire, hold: 1ms, release]}]",
+	rec := fixture.Record(t, "lock: redis", "processes:", "  c1: [{repeat: 2000, do: [acquire, hold: 1ms, release]}]",
 		"script: [start: c1, until: ended]")
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for events, isLate := range map[int]bool{limit: false, limit + 1: true, rec.Trace.Len(): true} {

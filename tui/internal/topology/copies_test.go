@@ -6,8 +6,8 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 // The note under a crashed server stays in the past tense when it must be shortened, in every language.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestCrashedClientHasOneCountdown(t *testing.T) {

@@ -4,10 +4,9 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/view"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/trace/view"
-	"lockstep/tui/internal/bigtext"
-	"lockstep/tui/look"
 )
 
 // Deposits is the picture of a game without a lock. Each client is a card with the two steps of its deposit, above the
@@ -25,23 +24,23 @@ func (s Deposits) Draw(l *look.Look, w, h int) []string {
 	p := newPicture(s.Scene, l, max(0, w), max(0, h))
 	s.drawDeposits(p)
 	if s.Damage != nil {
-		return bigtext.SolidText(l, p.Lines())
+		return SolidText(l, p.Lines())
 	}
 	return p.Lines()
 }
 
 // damageSize returns the size of the figure for a box that should take at most w by h cells. It is never plain.
-func (s Deposits) damageSize(l *look.Look, w, h int) bigtext.TextSize {
-	large := bigtext.DrawBigText(l, s.Damage.Figure, bigtext.LargeText)
+func (s Deposits) damageSize(l *look.Look, w, h int) TextSize {
+	large := DrawBigText(l, s.Damage.Figure, LargeText)
 	if look.Width(large[0])+padding <= w && len(large)+frameHeight <= h {
-		return bigtext.LargeText
+		return LargeText
 	}
-	return bigtext.SmallText
+	return SmallText
 }
 
 // damageWidth returns the width that the damage needs for its longest caption and a figure of the given size.
-func (s Deposits) damageWidth(l *look.Look, size bigtext.TextSize) int {
-	figure := bigtext.DrawBigText(l, s.Damage.Figure, size)[0]
+func (s Deposits) damageWidth(l *look.Look, size TextSize) int {
+	figure := DrawBigText(l, s.Damage.Figure, size)[0]
 	return max(look.Width(figure), look.Width(s.Damage.Title), look.Width(s.Damage.Captions[0])) + 2*padding
 }
 
@@ -53,7 +52,7 @@ func (s Deposits) drawOnlyDamage(p *Picture) {
 }
 
 // drawReadout draws the account or the damage in the middle of a row, and the clients' accesses above it.
-func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.TextSize, clients []rect) {
+func (s Deposits) drawReadout(p *Picture, row rect, size TextSize, clients []rect) {
 	const overhang = 13 // leaves room for the labels of the outer wires
 	width := 0
 	if clients != nil {
@@ -66,7 +65,7 @@ func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.TextSize, clien
 		s.Damage.draw(p, row.narrow(max(width, s.damageWidth(p.canvas.Look, size))), size, look.Bad)
 		return
 	}
-	balance := bigtext.DrawBigText(p.canvas.Look, strconv.FormatInt(s.Account.Holds, 10), size)
+	balance := DrawBigText(p.canvas.Look, strconv.FormatInt(s.Account.Holds, 10), size)
 	box := row.narrow(max(width, look.Width(balance[0])+overhang))
 	p.box(box, thinBorder, look.Normal, slices.Concat([]string{msg.T("account")}, balance, []string{""})...)
 }
@@ -74,8 +73,8 @@ func (s Deposits) drawReadout(p *Picture, row rect, size bigtext.TextSize, clien
 func (s Deposits) drawDeposits(p *Picture) {
 	const cardHeight, cardWidth, columnWidth = 4, 31, 34
 	room := p.height - cardHeight - minWireHeight
-	fitsFigure := room >= frameHeight+int(bigtext.SmallText)
-	size := bigtext.PlainText
+	fitsFigure := room >= frameHeight+int(SmallText)
+	size := PlainText
 	switch {
 	case s.Damage != nil && !fitsFigure:
 		s.drawOnlyDamage(p)
@@ -83,7 +82,7 @@ func (s Deposits) drawDeposits(p *Picture) {
 	case s.Damage != nil:
 		size = s.damageSize(p.canvas.Look, p.width, room)
 	case fitsFigure:
-		size = bigtext.SmallText
+		size = SmallText
 	}
 	foot := frameHeight + int(size)
 	wire := max(minWireHeight, min(p.height-cardHeight-foot, maxWireHeight))

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/look"
 )
 
 // drawEntry draws the entry with the given index as a box or, if r has fewer lines, as a bar.

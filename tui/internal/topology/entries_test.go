@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // Beneath "notifies c2", a bare "and 19 more" would describe a herd.

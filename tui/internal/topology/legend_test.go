@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/uitest"
 )
 
 func TestLegendSuitsWires(t *testing.T) {

@@ -3,8 +3,8 @@ package topology
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/look"
 )
 
 // A Size is the height of the picture of a lock. Both sizes show the clients in the same columns.

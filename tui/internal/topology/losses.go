@@ -3,9 +3,9 @@ package topology
 import (
 	"slices"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // drawLosses draws the step's lost messages above their clients. It uses only the cells that the picture has left free.

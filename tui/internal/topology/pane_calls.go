@@ -1,10 +1,10 @@
 package topology
 
 import (
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
 )
 
 // A callsCache holds the calls of the latest moment, because one redraw asks for them several times.

@@ -2,8 +2,8 @@ package topology
 
 import (
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
-	"lockstep/tui/pane"
 )
 
 // StripHeight returns the lines that the lifelines of rec take if they may have room lines. It is the same in every step, and 0

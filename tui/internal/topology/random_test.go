@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
-	"lockstep/trace/view"
-	"lockstep/tui/uitest"
 )
 
 // randomScene returns a scene that no lesson has: any client may own or watch any entry.

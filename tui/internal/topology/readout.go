@@ -4,16 +4,15 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/internal/bigtext"
-	"lockstep/tui/look"
 )
 
 // A Readout is a box beside the picture that shows a large figure between a title and a caption. The figure is the account's
 // balance, the number of holders, or the damage that the winning move of a challenge has done.
 type Readout struct {
 	Title    string
-	Figure   string   // see [bigtext.DrawBigText]
+	Figure   string   // see [DrawBigText]
 	Captions []string // alternatives, the longest first
 	Broken   bool     // the figure shows a violation, so the box is highlighted
 }
@@ -21,7 +20,7 @@ type Readout struct {
 // Holders returns the readout of a run without an account: the number of clients that hold the lock.
 func Holders(n int) *Readout { return &Readout{Title: msg.T("holders"), Figure: strconv.Itoa(n)} }
 
-const readoutHeight = frameHeight + int(bigtext.SmallText)
+const readoutHeight = frameHeight + int(SmallText)
 
 // readoutWidth returns the width of the readout in a picture of w cells, or 0 if it has no room for one.
 func readoutWidth(w int) int {
@@ -64,7 +63,7 @@ func (p *Picture) drawReadout(readout *Readout, r rect) {
 	if server := p.scene.Resource(); server != nil {
 		role = p.beginTarget(Target{Node: server.Node}, role)
 	}
-	readout.draw(p, r, bigtext.SmallText, role)
+	readout.draw(p, r, SmallText, role)
 }
 
 func (s *Readout) role() look.Role {
@@ -75,12 +74,12 @@ func (s *Readout) role() look.Role {
 }
 
 // draw draws the readout in r, which must be as high as a figure of the given size in a box.
-func (s *Readout) draw(p *Picture, r rect, size bigtext.TextSize, role look.Role) {
+func (s *Readout) draw(p *Picture, r rect, size TextSize, role look.Role) {
 	frame, inside := thinBorder, r.w-2
 	if s.Broken {
 		frame = doubleBorder
 	}
-	figure := bigtext.DrawBigText(p.canvas.Look, s.Figure, size)
+	figure := DrawBigText(p.canvas.Look, s.Figure, size)
 	if look.Width(figure[0]) > inside {
 		figure = make([]string, size)
 		figure[size/2] = abbreviate(s.Figure, inside)

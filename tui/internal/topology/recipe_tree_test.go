@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/uitest"
 )
 
 func TestSomeStepShowsWhatDecides(t *testing.T) {

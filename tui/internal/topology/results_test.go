@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestPictureShowsResults(t *testing.T) {

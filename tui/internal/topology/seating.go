@@ -1,8 +1,8 @@
 package topology
 
 import (
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/look"
 )
 
 const (

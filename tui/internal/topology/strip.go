@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/lifeline"
+	"lockstep/internal/presentation/look"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // The sizes of the strip of lifelines.

@@ -13,13 +13,12 @@ import (
 	"unicode/utf8"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/canvas"
-	"lockstep/tui/internal/topology/picturetest"
-	"lockstep/tui/look"
-	"lockstep/tui/uitest"
 )
 
 func scenes(t *testing.T, lesson string, params ...string) []*scene.Scene {
@@ -43,7 +42,7 @@ func draw(t *testing.T, s *scene.Scene, l *look.Look, w, h int, run ...*scene.Sc
 	if p.canvas.Skipped > 0 || strings.Contains(text, uitest.TruncationMark) {
 		t.Fatalf("%d cells overlap or are clipped at %dx%d:\n%s", p.canvas.Skipped, w, h, text)
 	}
-	if faults := append(picturetest.PictureFlaws(p.Lines()), touchingLabels(p)...); len(faults) > 0 && !s.Tree {
+	if faults := append(teatest.PictureFlaws(p.Lines()), touchingLabels(p)...); len(faults) > 0 && !s.Tree {
 		t.Fatalf("at %dx%d, %s:\n%s", w, h, faults[0], text)
 	}
 	return p, text
@@ -51,7 +50,7 @@ func draw(t *testing.T, s *scene.Scene, l *look.Look, w, h int, run ...*scene.Sc
 
 // touchingLabels describes the places at which the text of one client, server or entry adjoins that of another.
 func touchingLabels(p *Picture) (faults []string) {
-	isText := func(c *canvas.Cell) bool {
+	isText := func(c *look.Cell) bool {
 		r, _ := utf8.DecodeRuneInString(c.Text)
 		isLine := r >= '─' && r <= '╿'
 		isSign := strings.ContainsRune("+-|=#.:^vX▲△▼!●✗◆○▸·", r) // of a wire, or a dot of a crowd

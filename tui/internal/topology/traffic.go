@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // drawTraffic draws the faulty links, the writes, the lost messages, the note on omitted details, and the messages in

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/trace"
-	"lockstep/tui/look"
 )
 
 // drawOutline fills the picture with a scene that is a tree: the headline, the servers and the counts, the znodes and the

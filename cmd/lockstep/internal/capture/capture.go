@@ -1,12 +1,11 @@
-// Package capture serves real ZooKeeper clients, records their activity and saves the recording as it grows. It is
-// intended for Lockstep's own use.
+// Package capture serves real ZooKeeper clients, records their activity and saves the recording as it grows.
 package capture
 
 import (
 	"fmt"
 	"time"
 
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/scenarios"
 )
 

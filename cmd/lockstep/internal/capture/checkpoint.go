@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"lockstep/cmd/lockstep/internal/export"
+	"lockstep/internal/realio/userio"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
 )
 
 // checkpointInterval is the minimum time between two periodic saves of a live recording.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"syscall"
 
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 // AddressVariables are the environment variables from which programs commonly read their ZooKeeper address.

@@ -11,9 +11,8 @@ import (
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/backend"
-	"lockstep/internal/protocol/zkversion"
 	"lockstep/internal/realio/supervise"
-	"lockstep/internal/realio/zkserver"
+	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/realzk"
 	"lockstep/zk"
 )
@@ -29,7 +28,7 @@ type Endpoint struct {
 
 // Settings configures an in-memory server.
 type Settings struct {
-	Version      zkversion.Version
+	Version      zk.Version
 	Tick         time.Duration
 	TimeoutRange zk.TimeoutRange
 	TTL          bool // accept TTL znodes

@@ -12,12 +12,12 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/trace/story"
 )
 
 // measure returns a table in which the first scenario has quadratic costs, and the given outcome from 10 clients on.

@@ -5,10 +5,10 @@ import (
 	"io"
 	"slices"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/scene/svg"
 	"lockstep/internal/text/termtext"
-	"lockstep/trace/story"
 )
 
 // WriteSVG writes a slide. It shows the messages as curves, or as bars if each scenario ran once. If the costs cannot be

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/termtext"
-	"lockstep/trace/story"
 )
 
 const (

@@ -13,10 +13,10 @@ import (
 	"github.com/muesli/termenv"
 
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
 	"lockstep/tui/player"
 )
 

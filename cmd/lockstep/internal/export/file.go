@@ -1,5 +1,4 @@
-// Package export writes runs as Mermaid diagrams, SVG pictures and asciicasts, and creates output files. It is intended
-// for Lockstep's own use.
+// Package export writes runs as Mermaid diagrams, SVG pictures and asciicasts, and creates output files.
 package export
 
 import (
@@ -9,7 +8,7 @@ import (
 	"io"
 	"io/fs"
 
-	"lockstep/tui/userio"
+	"lockstep/internal/realio/userio"
 )
 
 // File is an output file named by a command-line flag.

@@ -7,10 +7,10 @@ import (
 	"io"
 	"strings"
 
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
-	"lockstep/tui/look"
-	"lockstep/tui/pane"
-	"lockstep/tui/told"
 )
 
 // noteWidth is the column at which notes wrap. Mermaid does not wrap them itself.
@@ -20,7 +20,7 @@ const noteWidth = 60
 // means the first step, and an upper bound of 0 means the last. The bounds must pass [CheckRange].
 func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
 	to = cmp.Or(to, len(rec.Stops()))
-	run := told.New(rec, nil)
+	run := walkthrough.New(rec, nil)
 	w := bufio.NewWriter(out)
 	fmt.Fprintln(w, "sequenceDiagram")
 	columns := run.Columns()

@@ -1,5 +1,5 @@
 // Package linemode steps through a recording with one line of output per step, for "run --step". It only appends lines,
-// which suits screen readers. It is intended for Lockstep's own use.
+// which suits screen readers.
 package linemode
 
 import (
@@ -12,17 +12,17 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/trace/story"
 	"lockstep/tui/quiz"
-	"lockstep/tui/told"
 )
 
 var stepText = i18n.Area("step")
@@ -54,7 +54,7 @@ func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Record
 	s := &stepper{Options: o, out: out, rec: rec, steps: shownSteps(rec), cursor: rec.Trace.Cursor(), narrator: story.Of(rec.Trace)}
 	s.narrator.Detailed = o.Detail
 	if course.IsLesson(rec.Plan.Scenario) {
-		s.terms = told.Terms(rec)
+		s.terms = walkthrough.Terms(rec)
 	}
 	questions := rec.Questions
 	if o.NoQuiz {
@@ -203,7 +203,7 @@ func (s *stepper) printStep() {
 			text = i18n.JoinSentences(text, feedback(s.quiz.Questions[i], s.quiz.Replies[i].Given))
 		}
 	}
-	text = i18n.JoinSentences(told.Primer(s.rec, s.cursor), text)
+	text = i18n.JoinSentences(walkthrough.Primer(s.rec, s.cursor), text)
 	if s.quiz.openQuestion < 0 { // a question ends with its choices
 		text = i18n.JoinSentences(text, s.definition(step))
 	}

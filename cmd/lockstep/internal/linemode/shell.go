@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/realio/userio"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
-	"lockstep/mistake"
 	"lockstep/scenarios"
-	"lockstep/tui/userio"
 )
 
 var shellText = i18n.Area("shell")

@@ -13,8 +13,8 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/annotation/recipelog"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

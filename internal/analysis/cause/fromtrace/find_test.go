@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/check"
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/check"
 	"lockstep/scenarios"
 )
 

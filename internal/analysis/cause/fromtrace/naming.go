@@ -2,7 +2,7 @@ package fromtrace
 
 import (
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -75,7 +75,7 @@ func (r *run) mayLoseParent(z *znode) bool {
 
 // OwnZnodes returns the paths of the znodes with which a client has claimed the lock before an event.
 func OwnZnodes(t *trace.Trace, client trace.Node, event int) (paths []string) {
-	for _, a := range lockznode.LockHistoryOf(t).Attempts {
+	for _, a := range traceindex.LockHistoryOf(t).Attempts {
 		if a.Client != client || a.Start > event {
 			continue
 		}

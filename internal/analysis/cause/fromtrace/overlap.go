@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -174,7 +174,7 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 // hasTakeover reports whether clients both create a persistent znode to hold the lock and overwrite its data, as to take over
 // a lease. The data then names the holder, so the creator of the znode does not show whose turn it is.
 func (r *run) hasTakeover() bool {
-	return slices.ContainsFunc(r.znodes, func(z *znode) bool { return lockznode.IsSharedData(z.path, z.state) && r.isClaimed(z.path) })
+	return slices.ContainsFunc(r.znodes, func(z *znode) bool { return traceindex.IsSharedData(z.path, z.state) && r.isClaimed(z.path) })
 }
 
 // overlooksEarlierAcquire reports whether a cause would advise a client to create a znode although it has one from before.

@@ -6,8 +6,8 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/pairing"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -127,7 +127,7 @@ func (r *reader) readRequest(e *trace.Event) {
 // answer ends the request of client n that the message of e is or answers, unless the client has abandoned it.
 func (r *reader) answer(n trace.Node, e *trace.Event, outcome cause.Outcome) {
 	c := &r.clients[n]
-	sent := pairing.RequestOf(r.cursor, e).Sent
+	sent := traceindex.RequestOf(r.cursor, e).Sent
 	i := slices.IndexFunc(c.sent, func(s *step) bool { return s.start == sent })
 	if i < 0 {
 		return

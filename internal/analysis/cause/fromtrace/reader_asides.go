@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/annotation/recipelog"
+	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
 

@@ -6,14 +6,14 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/repotest/runtest"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
 )
 
 // record runs some steps while c1 holds the lock. c1 stays connected after its release, and c4 gives up after a second.
 func record(t *testing.T, lock, steps string) *scenarios.Recording {
 	t.Helper()
-	return runtest.Record(t, lock,
+	return fixture.Record(t, lock,
 		"processes:",
 		"  c1: [acquire, hold, release, wait]",
 		"  c2: [acquire, hold, release]",
@@ -35,21 +35,21 @@ func TestFindBlamesTheClientThatErred(t *testing.T) {
 		want              cause.Kind
 		culprit           string
 	}{
-		{"entry without a second listing", runtest.Lock(t, "queue", "wait(departure)", "wait(departure); return"),
+		{"entry without a second listing", fixture.Lock(t, "queue", "wait(departure)", "wait(departure); return"),
 			twoWaiters + ", crash: c2", findings.Exclusion, "", cause.NoRecheck, "c3"},
-		{"entry without a second create", runtest.Lock(t, "herd", "while not", "if not"),
+		{"entry without a second create", fixture.Lock(t, "herd", "while not", "if not"),
 			twoWaiters + ", release: c1", findings.Exclusion, "", cause.NoSecondCreate, "c3"},
-		{"deletion of the holder's znode", runtest.Lock(t, "herd", "wait(departure)", `delete("lock-node")`),
+		{"deletion of the holder's znode", fixture.Lock(t, "herd", "wait(departure)", `delete("lock-node")`),
 			oneWaiter, findings.Exclusion, "", cause.DeletesInAcquire, "c2"},
 		{"persistent znode of a crashed holder", "lock: persistent",
 			oneWaiter + ", crash: c1", findings.Progress, "c2", cause.Persistent, "c1"},
-		{"release without a delete", runtest.Lock(t, "herd", `not delete("lock-node")`, "False"),
+		{"release without a delete", fixture.Lock(t, "herd", `not delete("lock-node")`, "False"),
 			oneWaiter + ", release: c1", findings.Progress, "c2", cause.NotReleased, "c1"},
-		{"leak that blocks nobody", runtest.Lock(t, "herd", `not delete("lock-node")`, "False"),
+		{"leak that blocks nobody", fixture.Lock(t, "herd", `not delete("lock-node")`, "False"),
 			"release: c1", findings.Leak, "c1", cause.NotReleased, "c1"},
 		{"timeout without a cleanup", "lock: queue-short.star",
 			"start: c4, wait: 2s, start: c2, release: c1", findings.Progress, "c2", cause.NoCleanup, "c4"},
-		{"watch on the client's own znode", runtest.Lock(t, "queue", "at - 1", "at"),
+		{"watch on the client's own znode", fixture.Lock(t, "queue", "at - 1", "at"),
 			oneWaiter + ", release: c1", findings.Progress, "c2", cause.WaitsForItself, "c2"},
 		{"retry after a lost reply", "lock: queue-retrying.star",
 			"drop reply: {node: c2, operation: create}, start: c2, release: c1", findings.Progress, "c2", cause.Orphan, "c2"},
@@ -71,7 +71,7 @@ func TestFindBlamesTheClientThatErred(t *testing.T) {
 }
 
 func TestFindIgnoresEarlierOverlaps(t *testing.T) {
-	run := record(t, runtest.Lock(t, "queue", "at == 0", "at <= 1"), oneWaiter).Trace
+	run := record(t, fixture.Lock(t, "queue", "at == 0", "at <= 1"), oneWaiter).Trace
 	overlap := run.Summary().Violations[0].Event
 	for from, want := range map[int]bool{overlap: true, overlap + 1: false} {
 		if got := fromtrace.Find(run, nil, fromtrace.Failure{Kind: findings.Exclusion, From: from}); got.IsKnown() != want {

@@ -6,8 +6,8 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/lockznode"
-	"lockstep/internal/protocol/lockname"
+	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 
@@ -83,7 +83,7 @@ func (z *znode) isTransient() bool {
 func (r *run) mayBeClaim(z *znode) bool {
 	isDirectory := z.isParent || z.state.Mode == trace.ContainerZnode
 	isFromAcquire := z.request != nil && z.request.call.Call == cause.InAcquire
-	return isFromAcquire && !isDirectory && lockznode.MarkersOf(r.Trace).CanBeClaim(z.path, z.state)
+	return isFromAcquire && !isDirectory && traceindex.MarkersOf(r.Trace).CanBeClaim(z.path, z.state)
 }
 
 // findClaims returns the znodes with which clients hold the lock or queue for it, at any moment. If a lock has transient

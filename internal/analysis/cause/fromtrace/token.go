@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/protocol/traits"
+	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
-	"lockstep/internal/analysis/lockznode"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -47,7 +47,7 @@ func (z *znode) isReadBack() bool {
 // of tickets tells that lock from one whose holder reads back its own name, and may really leave its znode behind.
 func (r *run) unlessAboutTurnCounter(found cause.Cause) cause.Cause {
 	isTurnCounter := func(z *znode) bool { return z.path == found.Znode && z.isReadBack() }
-	isTicketCounter := func(z *znode) bool { return lockznode.IsSharedData(z.path, z.state) }
+	isTicketCounter := func(z *znode) bool { return traceindex.IsSharedData(z.path, z.state) }
 	if slices.ContainsFunc(r.claims, isTurnCounter) && slices.ContainsFunc(r.znodes, isTicketCounter) {
 		return cause.Cause{}
 	}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
-	"lockstep/internal/protocol/traits"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // waiterCell says how the waiters would have learned of a release just before the outage. A client that polls is not waiting while

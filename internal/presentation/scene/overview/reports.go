@@ -1,8 +1,8 @@
 package overview
 
 import (
+	"lockstep/internal/analysis/view"
 	"lockstep/trace"
-	"lockstep/trace/view"
 )
 
 // isCopyKnown reports whether there is evidence for what [owners] returns. A real ZooKeeper server must have listed the znodes

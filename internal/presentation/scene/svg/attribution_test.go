@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // checkAttribution verifies that the text of a shape is nearest to the given client, or names it.

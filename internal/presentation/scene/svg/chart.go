@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/trace/story"
+	"lockstep/internal/analysis/story"
 )
 
 // A Chart holds one or more series of counts, which are not negative.

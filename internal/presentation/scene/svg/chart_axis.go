@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"lockstep/trace/story"
+	"lockstep/internal/analysis/story"
 )
 
 // An axis is a linear scale. It starts at zero, so that lengths can be compared.

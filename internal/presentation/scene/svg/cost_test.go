@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/presentation/scene"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 // The summary of a page has one of these pictures beside the bars.

@@ -1,5 +1,5 @@
 // Package svg draws a scene as vector graphics. Pages build DOM nodes from a [Film], and [Write] produces a standalone
-// file, so both have the same layout and style. It is intended for Lockstep's own use.
+// file, so both have the same layout and style.
 //
 // Class names include the values of [scene.State] and [scene.EdgeKind]. Every part of a timer has the class "timed", so
 // that a page can hide them.

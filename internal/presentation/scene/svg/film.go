@@ -21,7 +21,7 @@ const (
 )
 
 // Film is a sequence of pictures for a web page. A shape that several frames share is stored once. The script that
-// displays a film is page/js/topology.js.
+// displays a film is internal/page/js/topology.js.
 type Film struct {
 	Width  int       `json:"width"`
 	Height int       `json:"height"` // height of the tallest frame

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/pane"
-	"lockstep/tui/uitest"
 )
 
 // checkTags verifies that the label of each message of a step is inside the picture, and covers no node and no entry.

@@ -7,8 +7,8 @@ import (
 
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func hasClass(e Element, name string) bool {

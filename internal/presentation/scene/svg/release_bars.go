@@ -3,8 +3,8 @@ package svg
 import (
 	"fmt"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/trace/story"
 )
 
 // ReleaseBars is a chart with one bar for each release of a run.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/releasecost"
-	"lockstep/tui/uitest"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestReleaseBarsShareTheirScale(t *testing.T) {

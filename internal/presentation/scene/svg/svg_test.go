@@ -12,9 +12,9 @@ import (
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/uitest"
 )
 
 func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/repotest/tier/testserver"
+	"lockstep/internal/repotest/testserver"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
