@@ -16,7 +16,7 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-// A builtinFamily is the built-ins that some files of package lock define, and the means to call them.
+// A builtinFamily is the built-ins that some files of package recipe define, and the means to call them.
 type builtinFamily struct {
 	files   string   // pattern of the files' names
 	header  string   // top-level statements of a recipe
@@ -39,12 +39,12 @@ var builtinFamilies = []builtinFamily{
 	{"builtins_database.go", "service = 'database'\ntable = 'locks (name TEXT PRIMARY KEY)'", []string{"result = CALL"}},
 }
 
-// signaturePattern matches a signature in the tables of package lock, such as "get(name, stat = …)".
+// signaturePattern matches a signature in the tables of package recipe, such as "get(name, stat = …)".
 var signaturePattern = regexp.MustCompile(`"(\w+)\(([^"()]*)\)"`)
 
 type signature struct{ name, parameters string }
 
-// signaturesIn reads the tables from the source of package lock, because they are private and some are built on demand.
+// signaturesIn reads the tables from the source of package recipe, because they are private and some are built on demand.
 func signaturesIn(t *testing.T, pattern string) (all []signature) {
 	files, _ := filepath.Glob(filepath.Join("../../internal/recipe", pattern)) // the pattern is valid
 	for _, file := range files {

@@ -11,7 +11,7 @@
 // A new service needs a client interface, a server node, a descriptor and its own messages. It also needs an entry in
 // three tables that the descriptor cannot import:
 //
-//   - the recipe built-ins in internal/recipe/builtins.go, because the simulated clients import package lock;
+//   - the recipe built-ins in internal/recipe/builtins.go, because the simulated clients import package recipe;
 //   - the models for the search in internal/check/services.go, which are private to the checker;
 //   - the real servers in internal/backend, which the browser build must not include.
 package service

@@ -13,7 +13,7 @@ type workbench struct {
 	height int         // of the screen
 
 	isTooSmall      bool // the window is below the minimum size, so no dialog is visible
-	hasFoldedWindow bool // the window has two columns; see package fold
+	hasFoldedWindow bool // the window has two columns; see chrome.Folds
 	awaitsGrade     bool // the answer to an exercise is being checked
 	showsAnswer     bool // the answer's code has taken the place of the run, behind the overlay
 }

@@ -18,7 +18,7 @@ import (
 const maxCauseDepth = 24
 
 // Origin follows the causes of e back to the arrival of a client's message or to an expiry, and returns that event. It
-// returns e if there is none. To find the request of a reply, use package pairing: another client may have caused the reply.
+// returns e if there is none. To find the request of a reply, use package traceindex: another client may have caused the reply.
 func Origin(c *trace.Cursor, e trace.Event) trace.Event {
 	for at, steps := e, 0; steps < maxCauseDepth; steps++ {
 		switch {

@@ -22,7 +22,7 @@ var errorFiles = []struct{ name, dirs string }{
 		internal/course/claims internal/course/exercise internal/course/matrix internal/course/survival`},
 	{"errors/servers.txt", `realzk zk internal/realio internal/backend internal/zookeeper internal/redis/cluster internal/redis/realredis
 		internal/redis/redisconn`},
-	{"errors/commands.txt", "."},
+	{"errors/commands.txt", ". internal/realio/userio"},
 }
 
 // untranslated lists the directories and files whose strings are not Lockstep's own errors, by reason. To exclude a single
