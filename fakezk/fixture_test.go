@@ -40,7 +40,7 @@ func newFixture(t *testing.T, timeout time.Duration, programs ...program) *fixtu
 	standalone := fakezk.NewServer(zkcore.Options{ServerID: 1, Tick: 2000})
 	s.Add("zk", trace.Server, standalone)
 	s.Start(server)
-	if err := standalone.Provide(s.Place(server), zk.Znode{Path: "/d"}); err != nil {
+	if err := standalone.Provide(s.Handle(server), zk.Znode{Path: "/d"}); err != nil {
 		t.Fatal(err)
 	}
 	for i := range programs {

@@ -136,7 +136,7 @@ func (m *Member) reset() {
 
 // beginStep binds the member to the current step. If the trace keeps events, it also registers an observer that records
 // the core's changes.
-func (m *Member) beginStep(p sim.Place) {
+func (m *Member) beginStep(p sim.Handle) {
 	m.place = p
 	if p.Trace().Kept() {
 		m.core.SetObserver(memberObserver{observer{&m.Server}, m})
@@ -144,7 +144,7 @@ func (m *Member) beginStep(p sim.Place) {
 }
 
 // Start starts the member. After a crash, it keeps what a real server has on disk and begins a new election.
-func (m *Member) Start(p sim.Place) {
+func (m *Member) Start(p sim.Handle) {
 	if declared := m.nodes[m.peer.ID()-1]; declared != p.Node() {
 		p.Halt(fmt.Errorf("fakezk: World.Add gave this member the ID %d, but NewEnsemble was given %d for it", p.Node(), declared))
 		return
@@ -160,14 +160,14 @@ func (m *Member) Start(p sim.Place) {
 		m.peer.Start()
 	}
 	m.started = true
-	p.Trace().SetDuty(p.Node(), trace.Duty{Kind: trace.Looking, Of: trace.NoNode})
+	p.Trace().SetServerRole(p.Node(), trace.ServerRole{Kind: trace.Looking, Of: trace.NoNode})
 	p.After(m.tickInterval, sim.Timer{Kind: timerTick}, true)
 	p.After(sweepInterval, sim.Timer{Kind: timerSweep}, true)
 	m.processReady(p)
 }
 
 // processReady performs the peer's effects and the pending operations until none are left.
-func (m *Member) processReady(p sim.Place) {
+func (m *Member) processReady(p sim.Handle) {
 	for {
 		for _, e := range m.peer.Ready() {
 			m.performEffect(p, &e)
@@ -183,7 +183,7 @@ func (m *Member) processReady(p sim.Place) {
 	m.scheduleExpiry(p)
 }
 
-func (m *Member) performEffect(p sim.Place, e *zab.Effect) {
+func (m *Member) performEffect(p sim.Handle, e *zab.Effect) {
 	switch e.Action {
 	case zab.Send:
 		if e.Msg.Kind == zab.Snap {
@@ -209,7 +209,7 @@ func (m *Member) performEffect(p sim.Place, e *zab.Effect) {
 
 // sendPeer sends a message to another server. If that server has crashed, the connection is refused instead, and
 // timerRefused reports the refusal 1 ms later.
-func (m *Member) sendPeer(p sim.Place, to zab.ID, msg sim.Message) {
+func (m *Member) sendPeer(p sim.Handle, to zab.ID, msg sim.Message) {
 	node := m.nodes[to-1]
 	if p.Trace().Head().Procs[node].Life == trace.Crashed {
 		p.After(time.Millisecond, sim.Timer{Kind: timerRefused, Arg: int64(to)}, true)
@@ -219,7 +219,7 @@ func (m *Member) sendPeer(p sim.Place, to zab.ID, msg sim.Message) {
 }
 
 // updateRole starts or stops serving and leading to match the peer's status.
-func (m *Member) updateRole(p sim.Place) {
+func (m *Member) updateRole(p sim.Handle) {
 	serving := m.peer.Status().Phase == zab.Broadcast
 	leads := serving && m.peer.Status().Role == zab.Leading
 	if serving == m.serving && leads == m.isLeader {
@@ -229,14 +229,14 @@ func (m *Member) updateRole(p sim.Place) {
 		m.stopServing(p)
 	}
 	m.serving, m.isLeader, m.roleChangedAt = serving, leads, p.Now()
-	duty := trace.Duty{Kind: trace.Looking, Of: trace.NoNode}
+	role := trace.ServerRole{Kind: trace.Looking, Of: trace.NoNode}
 	switch {
 	case leads:
-		duty.Kind = trace.Leading
+		role.Kind = trace.Leading
 	case serving:
-		duty = trace.Duty{Kind: trace.Following, Of: m.nodes[m.peer.Status().Leader-1]}
+		role = trace.ServerRole{Kind: trace.Following, Of: m.nodes[m.peer.Status().Leader-1]}
 	}
-	p.Trace().SetDuty(p.Node(), duty)
+	p.Trace().SetServerRole(p.Node(), role)
 	if leads {
 		m.core.Lead(now(p), int64(zab.MakeZxid(m.peer.Status().Epoch, 0)))
 	}
@@ -244,7 +244,7 @@ func (m *Member) updateRole(p sim.Place) {
 
 // stopServing closes all client connections and discards their pending requests. A server must not serve clients until
 // it belongs to a quorum with an established leader.
-func (m *Member) stopServing(p sim.Place) {
+func (m *Member) stopServing(p sim.Handle) {
 	for _, c := range m.Server.Connections() {
 		sess := m.conns[c.Peer]
 		m.core.Disconnect(sess.session)
@@ -283,7 +283,7 @@ func (m *Member) nodeOf(id zab.ID) trace.Node {
 func (m *Member) serverID(n trace.Node) zab.ID { return zab.ID(slices.Index(m.nodes, n) + 1) }
 
 // Recv handles a message from a client or another server.
-func (m *Member) Recv(p sim.Place, from trace.Node, msg sim.Message) {
+func (m *Member) Recv(p sim.Handle, from trace.Node, msg sim.Message) {
 	m.beginStep(p)
 	server := m.serverID(from)
 	switch msg := msg.(type) {
@@ -317,7 +317,7 @@ func (m *Member) Recv(p sim.Place, from trace.Node, msg sim.Message) {
 }
 
 // Fire handles a timer.
-func (m *Member) Fire(p sim.Place, t sim.Timer) {
+func (m *Member) Fire(p sim.Handle, t sim.Timer) {
 	m.beginStep(p)
 	switch t.Kind {
 	case timerTick:
@@ -340,7 +340,7 @@ func (m *Member) Fire(p sim.Place, t sim.Timer) {
 }
 
 // Can returns an error unless the fault is Expire, the member is the leader, and the target has an open session.
-func (m *Member) Can(p sim.Place, f fault.Fault) error {
+func (m *Member) Can(p sim.Handle, f fault.Fault) error {
 	switch client, ok := p.Trace().NodeNamed(f.Node); {
 	case f.Kind != fault.Expire:
 		return fmt.Errorf("%v: this fault does not apply to a server", f)
@@ -353,7 +353,7 @@ func (m *Member) Can(p sim.Place, f fault.Fault) error {
 }
 
 // Suffer expires the session of the target's running process or, if that has none, the target's newest session.
-func (m *Member) Suffer(p sim.Place, f fault.Fault) error {
+func (m *Member) Suffer(p sim.Handle, f fault.Fault) error {
 	client, _ := p.Trace().NodeNamed(f.Node)
 	m.beginStep(p)
 	m.pendingOps = append(m.pendingOps, operation{origin: m.peer.ID(), client: client, session: m.sessionOf(p, client),
@@ -364,7 +364,7 @@ func (m *Member) Suffer(p sim.Place, f fault.Fault) error {
 
 // sessionOf returns the open session that the client's process uses. If there is none, it returns the newest session
 // that the client has left behind, or 0.
-func (m *Member) sessionOf(p sim.Place, client trace.Node) int64 {
+func (m *Member) sessionOf(p sim.Handle, client trace.Node) int64 {
 	if id := p.Trace().Head().Procs[client].Session; m.core.SessionActive(id) {
 		return id
 	}

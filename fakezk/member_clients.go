@@ -16,7 +16,7 @@ import (
 
 // handleConnect handles a connect request. A new session requires a transaction, and a resumed session must be
 // revalidated by the leader.
-func (m *Member) handleConnect(p sim.Place, from trace.Node, msg *connectMsg) {
+func (m *Member) handleConnect(p sim.Handle, from trace.Node, msg *connectMsg) {
 	if !m.serving || msg.req.LastZxid > m.core.Zxid() {
 		p.Hangup(from, msg.conn) // refuse the connection without a reply
 		return
@@ -38,7 +38,7 @@ func (m *Member) handleConnect(p sim.Place, from trace.Node, msg *connectMsg) {
 }
 
 // finishRevalidation completes a connect request once the leader has reported whether its session is open.
-func (m *Member) finishRevalidation(p sim.Place, session int64, open bool) {
+func (m *Member) finishRevalidation(p sim.Handle, session int64, open bool) {
 	pending := m.pendingConnects[session]
 	if pending == nil {
 		return // the client has disconnected
@@ -61,7 +61,7 @@ func (m *Member) finishRevalidation(p sim.Place, session int64, open bool) {
 
 // sendConnectReply answers a connect request. It attaches the session to the connection, or closes the connection if
 // the session cannot be resumed.
-func (m *Member) sendConnectReply(p sim.Place, pending *pendingConnect, reply zk.ConnectReply) {
+func (m *Member) sendConnectReply(p sim.Handle, pending *pendingConnect, reply zk.ConnectReply) {
 	if reply.Session != 0 {
 		sess := &serverSession{session: reply.Session, client: pending.client, conn: pending.conn, timeout: reply.Timeout, lastEvent: p.Cause()}
 		m.sessions[reply.Session] = sess
@@ -89,7 +89,7 @@ func (m *Member) handleHangup(from trace.Node, conn int) {
 }
 
 // handleRequest queues a request behind the session's earlier requests.
-func (m *Member) handleRequest(p sim.Place, from trace.Node, r *requestMsg) {
+func (m *Member) handleRequest(p sim.Handle, from trace.Node, r *requestMsg) {
 	sess := m.connectedSession(from)
 	if sess == nil {
 		return // the connection is already closed
@@ -103,7 +103,7 @@ func (m *Member) handleRequest(p sim.Place, from trace.Node, r *requestMsg) {
 }
 
 // serve answers a session's queued requests until it reaches one that must go through the leader.
-func (m *Member) serve(p sim.Place, sess *serverSession) {
+func (m *Member) serve(p sim.Handle, sess *serverSession) {
 	for sess.connected && len(m.queues[sess.session]) > 0 {
 		r := m.queues[sess.session][0]
 		if !zkcore.Local(r.req) {
@@ -118,7 +118,7 @@ func (m *Member) serve(p sim.Place, sess *serverSession) {
 }
 
 // respond completes the first request in a session's queue.
-func (m *Member) respond(p sim.Place, sess *serverSession, r *requestMsg, hdr zk.Header, body zk.Reply, next zkcore.Next) {
+func (m *Member) respond(p sim.Handle, sess *serverSession, r *requestMsg, hdr zk.Header, body zk.Reply, next zkcore.Next) {
 	m.queues[sess.session] = m.queues[sess.session][1:]
 	if next != zkcore.Drop && next != zkcore.Silent {
 		p.Send(sess.client, &replyMsg{req: r.req, hdr: hdr, body: m.mirrorReply(sess, r, hdr, body)})
@@ -143,7 +143,7 @@ func (m *Member) currentRequest(session int64, xid int32) (*serverSession, *requ
 
 // finishSync answers a sync request, unless its connection has closed. Every transaction ordered before the sync must
 // have been applied.
-func (m *Member) finishSync(p sim.Place, session int64, xid int32) {
+func (m *Member) finishSync(p sim.Handle, session int64, xid int32) {
 	sess, r := m.currentRequest(session, xid)
 	if r == nil {
 		return
@@ -158,10 +158,10 @@ func (m *Member) finishSync(p sim.Place, session int64, xid int32) {
 }
 
 // apply applies a committed transaction, and replies to the client if this member received the request.
-func (m *Member) apply(p sim.Place, pr *proposal) {
+func (m *Member) apply(p sim.Handle, pr *proposal) {
 	op, t := &pr.op, pr.txn
 	if m.isLeader { // a follower attaches the changes to the trace event for receiving the commit
-		p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Commits, Number: t.Zxid}})
+		p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Commits, Number: t.Zxid}})
 	}
 	m.requester = op.client
 	m.mirrorCommit(op, t)
@@ -188,7 +188,7 @@ func (m *Member) apply(p sim.Place, pr *proposal) {
 }
 
 // applyClose applies the transaction that closes or expires a session.
-func (m *Member) applyClose(p sim.Place, op *operation, t *zkcore.Txn) {
+func (m *Member) applyClose(p sim.Handle, op *operation, t *zkcore.Txn) {
 	if !m.core.SessionExists(op.session) {
 		m.core.Apply(t, m, false)
 		return
@@ -229,11 +229,13 @@ func (m *Member) takeTouches() []touch {
 }
 
 // recordActivity records that a message has arrived from a session's client.
-func (m *Member) recordActivity(p sim.Place, session int64) { m.applyTouch(p, touch{session: session}) }
+func (m *Member) recordActivity(p sim.Handle, session int64) {
+	m.applyTouch(p, touch{session: session})
+}
 
 // applyTouch resets a session's timeout if the member is the leader. Otherwise it saves t for the member's next report
 // to the leader.
-func (m *Member) applyTouch(p sim.Place, t touch) {
+func (m *Member) applyTouch(p sim.Handle, t touch) {
 	if !m.isLeader {
 		if old, known := m.touches[t.session]; !known || old.isNew {
 			m.touches[t.session] = t

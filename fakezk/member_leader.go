@@ -12,7 +12,7 @@ import (
 
 // dispatch executes an operation if the member is the leader, and forwards it to the leader if the member is a
 // follower. A member that is not serving drops the operation, because it has closed its client connections.
-func (m *Member) dispatch(p sim.Place, op operation) {
+func (m *Member) dispatch(p sim.Handle, op operation) {
 	switch {
 	case !m.serving:
 	case !m.isLeader:
@@ -42,7 +42,7 @@ func (m *Member) dispatch(p sim.Place, op operation) {
 }
 
 // revalidate records that a client is resuming its session on a connection, and reports whether the session is open.
-func (m *Member) revalidate(p sim.Place, session int64, conn int) bool {
+func (m *Member) revalidate(p sim.Handle, session int64, conn int) bool {
 	m.recordActivity(p, session)
 	open := m.core.SessionActive(session)
 	if open {
@@ -59,7 +59,7 @@ func (m *Member) propose(t *zkcore.Txn, op operation) {
 }
 
 // answerSyncs answers the pending sync requests for which all earlier transactions have been applied.
-func (m *Member) answerSyncs(p sim.Place) {
+func (m *Member) answerSyncs(p sim.Handle) {
 	for len(m.syncs) > 0 && m.syncs[0].zxid <= m.core.Zxid() {
 		op := m.syncs[0].op
 		m.syncs = m.syncs[1:]
@@ -69,7 +69,7 @@ func (m *Member) answerSyncs(p sim.Place) {
 
 // answerSync completes a sync request on the leader. If a follower received the request, answerSync notifies it that
 // all earlier commits have been sent.
-func (m *Member) answerSync(p sim.Place, op operation) {
+func (m *Member) answerSync(p sim.Handle, op operation) {
 	if op.origin == m.peer.ID() {
 		m.finishSync(p, op.session, op.xid)
 	} else {
@@ -78,7 +78,7 @@ func (m *Member) answerSync(p sim.Place, op operation) {
 }
 
 // expire handles the expiry timer. On the leader, it queues a close operation for each session that has timed out.
-func (m *Member) expire(p sim.Place, t sim.Timer) {
+func (m *Member) expire(p sim.Handle, t sim.Timer) {
 	if t.Arg == m.expiryAt {
 		m.expiryAt = 0
 	}
@@ -92,7 +92,7 @@ func (m *Member) expire(p sim.Place, t sim.Timer) {
 }
 
 // scheduleExpiry sets the leader's timer for the earliest possible session expiry.
-func (m *Member) scheduleExpiry(p sim.Place) {
+func (m *Member) scheduleExpiry(p sim.Handle) {
 	next, ok := m.core.NextDue()
 	if !m.isLeader || !ok || m.expiryAt != 0 && m.expiryAt <= next {
 		return

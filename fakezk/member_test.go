@@ -43,7 +43,7 @@ func newEnsemble(t *testing.T, clients ...func(*ensemble, *fakezk.Process)) *ens
 	}
 	for i, m := range members {
 		e.Add(fmt.Sprint("zk", i+1), trace.Server, m)
-		if err := m.Provide(e.Place(nodes[i]), zk.Znode{Path: "/l"}); err != nil {
+		if err := m.Provide(e.Handle(nodes[i]), zk.Znode{Path: "/l"}); err != nil {
 			t.Fatal(err)
 		}
 		e.Start(nodes[i])

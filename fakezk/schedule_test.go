@@ -59,7 +59,7 @@ func newSchedule(seed uint64) (*schedule, error) {
 		s.w.Add(fmt.Sprint("zk", i+1), trace.Server, m)
 	}
 	for i, m := range members {
-		if err := m.Provide(s.w.Place(s.servers[i]), zk.Znode{Path: "/l"}); err != nil {
+		if err := m.Provide(s.w.Handle(s.servers[i]), zk.Znode{Path: "/l"}); err != nil {
 			return nil, err
 		}
 		s.w.Start(s.servers[i])

@@ -29,7 +29,7 @@ type Server struct {
 	sessions map[int64]*serverSession // open sessions, by session ID
 	conns    []*serverSession         // session on each client's connection, indexed by node; nil if it is not connected
 	expiryAt int64                    // due time of the expiry timer, in milliseconds; 0 if none is set
-	place    sim.Place                // handle for the current step
+	place    sim.Handle               // handle for the current step
 
 	// The other fields are bookkeeping, which a first reading can skip.
 	lastEventMsg  *eventMsg    // last watch event sent, reused when several sessions receive it
@@ -46,7 +46,7 @@ func NewServer(o zkcore.Options) *Server {
 }
 
 // Recv handles a message from a client.
-func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
+func (s *Server) Recv(p sim.Handle, from trace.Node, m sim.Message) {
 	s.beginStep(p)
 	switch m := m.(type) {
 	case *requestMsg:
@@ -63,7 +63,7 @@ func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
 
 // handleRequest executes a request in the core, and then replies or closes the connection as the core directs. Most
 // requests get [zkcore.Keep]: a reply on a connection that stays open.
-func (s *Server) handleRequest(p sim.Place, from trace.Node, m *requestMsg) {
+func (s *Server) handleRequest(p sim.Handle, from trace.Node, m *requestMsg) {
 	sess := s.connectedSession(from)
 	if sess == nil {
 		return // the connection is already closed
@@ -103,7 +103,7 @@ func (s *Server) Event(session int64, e zk.Event) {
 }
 
 // Fire handles the timers that expire sessions and sweep znodes.
-func (s *Server) Fire(p sim.Place, t sim.Timer) {
+func (s *Server) Fire(p sim.Handle, t sim.Timer) {
 	s.beginStep(p)
 	switch t.Kind {
 	case timerExpiry:
@@ -123,7 +123,7 @@ func (s *Server) Fire(p sim.Place, t sim.Timer) {
 
 // scheduleExpiry sets a timer for the earliest session deadline, unless one is already set for that time or earlier. It
 // need not be called after a request, because activity only postpones deadlines.
-func (s *Server) scheduleExpiry(p sim.Place) {
+func (s *Server) scheduleExpiry(p sim.Handle) {
 	next, ok := s.core.NextExpiry()
 	if !ok || s.expiryAt != 0 && s.expiryAt <= next {
 		return
@@ -133,7 +133,7 @@ func (s *Server) scheduleExpiry(p sim.Place) {
 }
 
 // expire ends the sessions that have timed out.
-func (s *Server) expire(p sim.Place) {
+func (s *Server) expire(p sim.Handle) {
 	for _, session := range s.core.Expire(now(p), s) {
 		s.removeSession(p, session)
 	}
@@ -154,7 +154,7 @@ func (s *Server) Expiring(session int64) {
 }
 
 // removeSession discards a session that has ended, and closes its connection.
-func (s *Server) removeSession(p sim.Place, session int64) {
+func (s *Server) removeSession(p sim.Handle, session int64) {
 	sess := s.sessions[session]
 	if sess.connected {
 		s.disconnect(sess)
@@ -165,7 +165,7 @@ func (s *Server) removeSession(p sim.Place, session int64) {
 
 // Start starts the server. After a crash, the znodes and sessions survive, as they would on disk, but connections are
 // lost and every session's timeout is reset.
-func (s *Server) Start(p sim.Place) {
+func (s *Server) Start(p sim.Handle) {
 	s.beginStep(p)
 	for _, session := range slices.Sorted(maps.Keys(s.sessions)) {
 		sess := s.sessions[session]
@@ -183,11 +183,11 @@ func (s *Server) Start(p sim.Place) {
 }
 
 // now returns the server's monotonic clock, in milliseconds.
-func now(p sim.Place) int64 { return p.Now().Milliseconds() }
+func now(p sim.Handle) int64 { return p.Now().Milliseconds() }
 
 // beginStep binds the server to the current step. If the trace keeps events, it also registers an observer that records
 // the core's changes.
-func (s *Server) beginStep(p sim.Place) {
+func (s *Server) beginStep(p sim.Handle) {
 	s.place = p
 	if p.Trace().Kept() {
 		s.core.SetObserver(observer{s})
@@ -198,8 +198,8 @@ func (s *Server) beginStep(p sim.Place) {
 func (s *Server) Leads() bool { return true }
 
 // recordSweep records in the trace that the server is deleting a container or TTL znode.
-func recordSweep(p sim.Place, path string) {
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.ZnodeReaped, Path: path}})
+func recordSweep(p sim.Handle, path string) {
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.ZnodeReaped, Path: path}})
 }
 
 // Core returns the server's state machine. The caller must not modify it.

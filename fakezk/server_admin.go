@@ -10,9 +10,9 @@ import (
 
 // Provide creates persistent znodes before a run begins, using a temporary session. It is not an error if a znode
 // already exists. The trace shows the setup as a single event, without messages.
-func (s *Server) Provide(p sim.Place, znodes ...zk.Znode) error {
+func (s *Server) Provide(p sim.Handle, znodes ...zk.Znode) error {
 	s.beginStep(p)
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.SetUp}})
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.SetUp}})
 	exec := s.adminSession(p)
 	for _, z := range znodes {
 		if err := exec(zk.NewCreate(z.Path, z.Data, zk.Persistent, nil, 0)); err != zk.OK && err != zk.ErrNodeExists {
@@ -29,7 +29,7 @@ func (s *Server) Provide(p sim.Place, znodes ...zk.Znode) error {
 }
 
 // Delete deletes a znode on behalf of a client outside the simulation, such as an operator. It ignores errors.
-func (s *Server) Delete(p sim.Place, path string) {
+func (s *Server) Delete(p sim.Handle, path string) {
 	s.beginStep(p)
 	exec := s.adminSession(p)
 	exec(&zk.DeleteRequest{Path: path, Version: -1})
@@ -37,7 +37,7 @@ func (s *Server) Delete(p sim.Place, path string) {
 }
 
 // adminSession opens a session that belongs to no node, and returns a function that executes requests in it.
-func (s *Server) adminSession(p sim.Place) (exec func(zk.Request) zk.Error) {
+func (s *Server) adminSession(p sim.Handle) (exec func(zk.Request) zk.Error) {
 	s.requester = trace.NoNode
 	reply, _ := s.core.Connect(now(p), &zk.ConnectRequest{})
 	return func(r zk.Request) zk.Error {

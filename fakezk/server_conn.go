@@ -19,7 +19,7 @@ type serverSession struct {
 
 // handleConnect opens a new session or resumes an existing one. A reply with session ID 0 means that the session cannot
 // be resumed.
-func (s *Server) handleConnect(p sim.Place, from trace.Node, m *connectMsg) {
+func (s *Server) handleConnect(p sim.Handle, from trace.Node, m *connectMsg) {
 	reply, verdict := s.core.Connect(now(p), &m.req)
 	if verdict.Kick {
 		s.closeOldConn(p, m.req.Session, from)
@@ -50,7 +50,7 @@ func (s *Server) handleConnect(p sim.Place, from trace.Node, m *connectMsg) {
 
 // closeOldConn closes a session's previous connection when the session is resumed by newClient. If that connection
 // belonged to the same client, the client has already abandoned it and needs no Hangup.
-func (s *Server) closeOldConn(p sim.Place, session int64, newClient trace.Node) {
+func (s *Server) closeOldConn(p sim.Handle, session int64, newClient trace.Node) {
 	sess := s.sessions[session]
 	if sess == nil || !sess.connected {
 		return

@@ -12,7 +12,7 @@ import (
 )
 
 // Can returns an error unless the fault is Expire and its target has an open session.
-func (s *Server) Can(p sim.Place, f fault.Fault) error {
+func (s *Server) Can(p sim.Handle, f fault.Fault) error {
 	if f.Kind != fault.Expire {
 		return fmt.Errorf("%v: this fault does not apply to a server", f)
 	}
@@ -24,7 +24,7 @@ func (s *Server) Can(p sim.Place, f fault.Fault) error {
 
 // Suffer expires the session of the target's running process or, if that has none, the target's newest session.
 // With Can, it implements [sim.FaultHandler].
-func (s *Server) Suffer(p sim.Place, f fault.Fault) error {
+func (s *Server) Suffer(p sim.Handle, f fault.Fault) error {
 	client, _ := p.Trace().NodeNamed(f.Node)
 	sess := cmp.Or(s.sessions[p.Trace().Head().Procs[client].Session], s.newestSession(client))
 	s.forceExpiry(p, sess.session)
@@ -32,7 +32,7 @@ func (s *Server) Suffer(p sim.Place, f fault.Fault) error {
 }
 
 // forceExpiry expires a session immediately, regardless of its deadline.
-func (s *Server) forceExpiry(p sim.Place, session int64) {
+func (s *Server) forceExpiry(p sim.Handle, session int64) {
 	s.beginStep(p)
 	s.forcingExpiry = true
 	s.core.End(now(p), session, s)
@@ -53,7 +53,7 @@ func (s *Server) newestSession(client trace.Node) *serverSession {
 }
 
 // ExpireFormer expires the oldest session that a client left behind when it restarted, and reports whether there was one.
-func (s *Server) ExpireFormer(p sim.Place, client trace.Node) bool {
+func (s *Server) ExpireFormer(p sim.Handle, client trace.Node) bool {
 	for _, session := range slices.Sorted(maps.Keys(s.sessions)) {
 		if s.sessions[session].client == client && session != p.Trace().Head().Procs[client].Session {
 			p.SetCause(-1)

@@ -17,15 +17,15 @@ type probe struct {
 	received []sim.Message
 }
 
-func (n *probe) Start(p sim.Place) {
+func (n *probe) Start(p sim.Handle) {
 	p.Send(n.server, &connectMsg{1, zk.ConnectRequest{Timeout: 6000}})
 }
-func (n *probe) Recv(p sim.Place, _ trace.Node, m sim.Message) {
+func (n *probe) Recv(p sim.Handle, _ trace.Node, m sim.Message) {
 	if n.received = append(n.received, m); len(n.received) == 1 {
 		p.Send(n.server, &requestMsg{xid: 1, req: n.req})
 	}
 }
-func (n *probe) Fire(sim.Place, sim.Timer) {}
+func (n *probe) Fire(sim.Handle, sim.Timer) {}
 
 // A createSession opcode sent as an ordinary request gets a connect reply, and the connection stays open.
 func TestCreateSessionAsRequest(t *testing.T) {

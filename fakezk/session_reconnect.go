@@ -16,7 +16,7 @@ func (s *Session) Reconnect() {
 }
 
 func (c *client) reconnect(p *sim.Proc) {
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Starts}})
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Starts}})
 	p.SetState(func(s *trace.Proc) { s.Session = 0 })
 	c.Start(p)
 }

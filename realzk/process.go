@@ -20,8 +20,8 @@ type env = live.Env
 // waits for it.
 func (p *Process) ZK() zk.Client { return p.client }
 
-// Place returns a recipe.Place that holds only the process's ZooKeeper session.
-func (p *Process) Place() recipe.Place { return recipe.Place{ZK: p.client} }
+// Target returns a recipe.Target that holds only the process's ZooKeeper session.
+func (p *Process) Target() recipe.Target { return recipe.Target{ZK: p.client} }
 
 // member is a client node. It persists across restarts.
 type member struct {

@@ -66,7 +66,7 @@ func (d driver) checkHandoffs(n int) {
 			d.t.Fatal(err)
 		}
 		if i == n-1 {
-			d.runUntil("no holder remains", func() bool { return len(d.Trace().Summary().Believers) == 0 })
+			d.runUntil("no holder remains", func() bool { return len(d.Trace().Summary().Holders) == 0 })
 		}
 	}
 	s := d.Trace().Summary()

@@ -143,7 +143,7 @@ func (w *World) createTree(sess *zkclient.Session) error {
 	w.rt.Epoch = time.Now()
 	// The mark tells views that the state of the servers is inferred throughout; see traits.BoundsDeadlines.
 	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Inferred: true,
-		Work: trace.WorkInfo{What: trace.SetUp}})
+		Work: trace.WorkInfo{Kind: trace.SetUp}})
 	for i, z := range znodes {
 		w.tree.AddExisting(z.Path, &stats[i], trace.NoNode)
 	}

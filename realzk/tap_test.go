@@ -39,7 +39,7 @@ func newTap(t *testing.T) *tapFixture {
 		Tick: time.Second, Keep: true, Program: func(*Process) {}})
 	w.chroot = "/top"
 	w.rt.Mu.Lock()
-	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.SetUp}})
+	w.rt.Add(trace.Event{Kind: trace.Work, Node: w.servers[0].ID, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.SetUp}})
 	w.tree.AddExisting("/lock", &zk.Stat{Czxid: 2, Mzxid: 2, Pzxid: 2}, trace.NoNode)
 	w.observer.dirs["/lock"] = &directory{}
 	w.rt.Mu.Unlock()
@@ -162,7 +162,7 @@ func (f *tapFixture) dump() string {
 			}
 		}
 		if e.Kind == trace.Work {
-			fmt.Fprintf(&b, " %v", e.Work.What)
+			fmt.Fprintf(&b, " %v", e.Work.Kind)
 		}
 		if e.Inferred {
 			b.WriteString(" (inferred)")

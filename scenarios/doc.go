@@ -50,7 +50,7 @@
 //
 // [Record] runs a plan to completion, so that a player can move through the trace in either
 // direction. It groups events into beats, each a stimulus and its immediate effects, and beats into
-// the steps that a learner sees ([Recording.Stops]). Beats that repeat what another client has
+// the steps that a learner sees ([Recording.Steps]). Beats that repeat what another client has
 // already done share a step.
 //
 // A [Move] injects a fault or chooses the next event. A simulated run is a function of its plan, seed

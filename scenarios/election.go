@@ -21,7 +21,7 @@ func (p *Plan) markElection(t *trace.Trace) {
 
 func hasOneMutex(t *trace.Trace) bool {
 	permits := 0
-	for _, n := range t.Places {
+	for _, n := range t.Permits {
 		permits += n
 	}
 	return permits == 1

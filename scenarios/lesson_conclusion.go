@@ -52,7 +52,7 @@ func (r *Recording) Conclusion() (event int, isLastText bool) {
 }
 
 // conclusions returns the texts of the "conclude" steps of a script.
-func conclusions(script []Step) (texts []string) {
+func conclusions(script []ScriptStep) (texts []string) {
 	for _, s := range script {
 		if s.Concludes {
 			texts = append(texts, s.Text)

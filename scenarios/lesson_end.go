@@ -15,7 +15,7 @@ import (
 // endKey is the key with which a "conclude" step ends the lesson.
 const endKey = "end"
 
-func (s Step) ends() bool { return s.endsLesson }
+func (s ScriptStep) ends() bool { return s.endsLesson }
 
 // reportMisplacedEnd reports the field "end" of a step that is no conclusion.
 func (b *binder) reportMisplacedEnd(step *yamltree.Node, end yamltree.Field) {
@@ -27,7 +27,7 @@ func (b *binder) reportMisplacedEnd(step *yamltree.Node, end yamltree.Field) {
 }
 
 // checkReachable reports a text that no learner would see, because an earlier step of its list always ends the lesson.
-func (b *binder) checkReachable(steps []Step, end *yamltree.Node) {
+func (b *binder) checkReachable(steps []ScriptStep, end *yamltree.Node) {
 	for _, s := range steps {
 		if s.Kind == Say || s.Kind == Predict {
 			found := fmt.Sprintf(`this text is never shown, because the lesson ends on line %d; remove the text or "end"`, end.Pos.Line)
@@ -54,9 +54,9 @@ func unconditionalEnd(step *yamltree.Node) (end *yamltree.Node) {
 // PlayedEvents returns the number of events that a learner can step through, and whether a conclusion ends the lesson there.
 // Without such a conclusion, it returns the length of the trace.
 func (r *Recording) PlayedEvents() (n int, concluded bool) {
-	if slices.ContainsFunc(r.Plan.Script, Step.ends) { // finding the steps of a long run is slow
-		if stops := r.Stops(); r.isConcluded {
-			return stops[len(stops)-1].N, true
+	if slices.ContainsFunc(r.Plan.Script, ScriptStep.ends) { // finding the steps of a long run is slow
+		if steps := r.Steps(); r.isConcluded {
+			return steps[len(steps)-1].N, true
 		}
 	}
 	return r.Trace.Len(), false
@@ -65,7 +65,7 @@ func (r *Recording) PlayedEvents() (n int, concluded bool) {
 // findEnd returns the number of events up to and including the first conclusion that has "end: true" and applies to the run.
 // It returns 0 if there is none.
 func (r *Recording) findEnd() int {
-	if !slices.ContainsFunc(r.Plan.Script, Step.ends) || r.Trace.Len() == 0 { // a live run starts without events
+	if !slices.ContainsFunc(r.Plan.Script, ScriptStep.ends) || r.Trace.Len() == 0 { // a live run starts without events
 		return 0
 	}
 	// A stored trace does not say which step added an event, and several steps can have the same text.
@@ -86,7 +86,7 @@ func (r *Recording) findEnd() int {
 }
 
 // noteEnds records, for each time that the script shows a text, whether the lesson ends there.
-func noteEnds(byText map[string][]bool, script []Step) {
+func noteEnds(byText map[string][]bool, script []ScriptStep) {
 	for _, s := range script {
 		switch {
 		case s.Kind == Say && !s.startsPart:

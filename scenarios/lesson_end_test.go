@@ -45,8 +45,8 @@ func recordEnding(t *testing.T, rest string) *Recording {
 // wantWholeRun fails unless the steps reach the last key event.
 func wantWholeRun(t *testing.T, name string, r *Recording) {
 	t.Helper()
-	stops, marks := r.Stops(), r.Trace.Summary().Landmarks
-	shown := stops[len(stops)-1].N
+	steps, marks := r.Steps(), r.Trace.Summary().Landmarks
+	shown := steps[len(steps)-1].N
 	if n, concluded := r.PlayedEvents(); concluded || n != r.Trace.Len() || shown <= marks[len(marks)-1].Event {
 		t.Errorf("%s: the steps end after %d of %d events", name, shown, r.Trace.Len())
 	}
@@ -87,7 +87,7 @@ func TestMovesContinueAfterTheEnd(t *testing.T) {
 	for _, move := range []Move{{At: end, Act: "release c1"}, r.FinishMove()} {
 		branch := mustBranch(t, r, move)
 		wantWholeRun(t, move.Act, branch)
-		if got, want := branch.Stops(), r.Stops(); len(got) <= len(want) || !reflect.DeepEqual(got[:len(want)], want) {
+		if got, want := branch.Steps(), r.Steps(); len(got) <= len(want) || !reflect.DeepEqual(got[:len(want)], want) {
 			t.Errorf("%s: steps = %v, want more after %v", move.Act, got, want)
 		}
 	}
@@ -103,8 +103,8 @@ func TestSavedTraceKeepsItsEnd(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !reflect.DeepEqual(opened.Stops(), r.Stops()) {
-		t.Errorf("steps = %v, want %v", opened.Stops(), r.Stops())
+	if !reflect.DeepEqual(opened.Steps(), r.Steps()) {
+		t.Errorf("steps = %v, want %v", opened.Steps(), r.Steps())
 	}
 }
 
@@ -140,10 +140,10 @@ func TestVerdictWaitsOnlyForItsEvidence(t *testing.T) {
 	} {
 		r := recordEnding(t, "  - predict: {ask: What, answer: = "+answer+"}\n  - release: c1\n  - until: c2 holds\n"+
 			"  - wait: 1s\n  - say: Later.\n  - delay: {node: c2, by: 1ms}\n")
-		stops := r.Stops()
-		verdict := slices.IndexFunc(stops, func(s Stop) bool { return len(s.Answers) > 0 })
-		if isEarly := verdict < len(stops)-1; isEarly != isDecidedByHandover || verdict <= r.StopOf(r.Questions[0].Event) {
-			t.Errorf("%s: the verdict is in step %d of %d", answer, verdict+1, len(stops))
+		steps := r.Steps()
+		verdict := slices.IndexFunc(steps, func(s Step) bool { return len(s.Answers) > 0 })
+		if isEarly := verdict < len(steps)-1; isEarly != isDecidedByHandover || verdict <= r.StepOf(r.Questions[0].Event) {
+			t.Errorf("%s: the verdict is in step %d of %d", answer, verdict+1, len(steps))
 		}
 	}
 }

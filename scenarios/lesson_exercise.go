@@ -101,19 +101,19 @@ func (b *binder) continueLesson(n *yamltree.Node, ex *Exercise) {
 	if err == nil {
 		earlier, err = s.Bind(nil)
 	}
-	if err != nil || earlier.Mend.Stages == nil || earlier.Recipe.On != b.plan.Recipe.On {
+	if err != nil || earlier.Exercise.Stages == nil || earlier.Recipe.On != b.plan.Recipe.On {
 		b.report(n, "cannot continue "+quote(n.Text), "a lesson on the same service whose exercise has stages, such as own-lock")
 		return
 	}
-	for i, t := range earlier.Trials()[:len(earlier.Mend.trials)] {
-		spec := earlier.Mend.trials[i]
+	for i, t := range earlier.Trials()[:len(earlier.Exercise.trials)] {
+		spec := earlier.Exercise.trials[i]
 		spec.processes, spec.jobs = t.Plan.Processes, t.Plan.Jobs
 		spec.tree = append([]zk.Znode{}, t.Plan.World.Tree...) // nil would select this scenario's znodes
-		spec.breaks = t.Plan.Mend.Breaks
+		spec.breaks = t.Plan.Exercise.Breaks
 		ex.trials = append(ex.trials, spec)
 	}
 	ex.Continues, ex.Blank = n.Text, true
-	ex.Stages, ex.starter = earlier.Mend.Stages, earlier.Mend.Solution.Inlined()
+	ex.Stages, ex.starter = earlier.Exercise.Stages, earlier.Exercise.Solution.Inlined()
 }
 
 // stage parses an entry of "stages" and adds it to ex.
@@ -207,7 +207,7 @@ func (b *binder) combined(n *yamltree.Node, ex *Exercise) *FaultMix {
 	case !ex.HasProperties():
 		b.report(n, `"combined" needs "properties" or "stages", whose faults it combines`, "")
 	case lock == nil: // its error has been reported
-	case !service.Of(lock.On).Tree, len(b.plan.Locks) > 1, lock.Places > 1, lock.Modes() != nil:
+	case !service.Of(lock.On).Tree, len(b.plan.Locks) > 1, lock.Permits > 1, lock.Modes() != nil:
 		b.report(n, `"combined" applies only to one exclusive ZooKeeper lock without modes`, "")
 	}
 	return rules

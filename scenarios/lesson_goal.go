@@ -38,7 +38,7 @@ var propertyNames = []string{string(Exclusion), string(Progress), string(FIFO), 
 // A Trial is a workload that tests one property of an exercise.
 type Trial struct {
 	Property Property
-	Plan     *Plan    // the clients, jobs and initial znodes; its Mend.Breaks holds the faults
+	Plan     *Plan    // the clients, jobs and initial znodes; its Exercise.Breaks holds the faults
 	Together []string // clients that must be able to hold the lock at once
 	Znode    string   // znode that each holder must have created, or ""
 	Stage    int      // index into Exercise.Stages, or 0 if there are none
@@ -62,20 +62,20 @@ func (ex *Exercise) HasProperties() bool { return len(ex.trials) > 0 }
 // Trials returns the trials of the plan's exercise in the order in which they are listed. If none of them uses the
 // scenario's own clients, a trial of mutual exclusion with those clients comes last.
 func (p *Plan) Trials() (all []Trial) {
-	specs := p.Mend.trials
+	specs := p.Exercise.trials
 	if !slices.ContainsFunc(specs, func(s trialSpec) bool { return s.processes == nil }) {
-		specs = append(slices.Clip(specs), trialSpec{property: Exclusion, stage: max(0, len(p.Mend.Stages)-1)})
+		specs = append(slices.Clip(specs), trialSpec{property: Exclusion, stage: max(0, len(p.Exercise.Stages)-1)})
 	}
 	for _, s := range specs {
 		c := *p
 		if s.processes != nil {
-			c.Processes, c.Jobs, c.Always, c.Mend.Breaks, c.Mend.Again = s.processes, s.jobs, nil, nil, 0
+			c.Processes, c.Jobs, c.Invariants, c.Exercise.Breaks, c.Exercise.Again = s.processes, s.jobs, nil, nil, 0
 		}
 		if s.tree != nil {
 			c.World.Tree = s.tree
 		}
 		if s.breaks != nil {
-			c.Mend.Breaks = s.breaks
+			c.Exercise.Breaks = s.breaks
 		}
 		all = append(all, Trial{s.property, &c, s.together, s.znode, s.stage})
 	}

@@ -57,8 +57,8 @@ func transcriptWithNames(t *testing.T, lesson string, names []string) string {
 	}
 	r := mustRecord(t, p)
 	var b strings.Builder
-	teller := story.Teller{}
-	story.Write(&b, r.Trace, teller, nil)
+	narrator := story.Narrator{}
+	story.Write(&b, r.Trace, narrator, nil)
 	c := r.Trace.Cursor()
 	for i, from := range r.Beats {
 		to := r.Trace.Len()
@@ -66,7 +66,7 @@ func transcriptWithNames(t *testing.T, lesson string, names []string) string {
 			to = r.Beats[i+1]
 		}
 		c.Seek(to)
-		b.WriteString(teller.Explain(c, from) + "\n")
+		b.WriteString(narrator.Explain(c, from) + "\n")
 	}
 	return b.String()
 }

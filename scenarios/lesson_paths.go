@@ -11,11 +11,11 @@ type LearningPath struct {
 	Activities []string
 }
 
-// Ways lists the built-in learning paths. The durations in their titles allow three minutes per lesson. Progress files
+// LearningPaths lists the built-in learning paths. The durations in their titles allow three minutes per lesson. Progress files
 // refer to a path by its position, so add new paths at the end.
 //
 //i18n:ignore stored text, which display.txt translates
-var Ways = []LearningPath{
+var LearningPaths = []LearningPath{
 	{Title: "One hour", For: "you are new to distributed locks", Lessons: []string{"herd", "queue", "crash-persistent", "crash-ephemeral", "session-expiry", "gc-pause",
 		"failure-detector", "missed-change", "election", "kinds", "predecessor-died", "read-write", "leader-failover", "minority",
 		"stale-read", "redis-lock", "redis-failover", "redlock", "table", "table-connection", "failover"}},

@@ -52,7 +52,7 @@ type forecast struct {
 
 // narrate adds the text of a "say", "conclude" or "predict" step to the trace, and withdraws it if its premise does not
 // hold. It also records the question of a "predict" step, and answers the open questions after a "conclude" step.
-func (r *runner) narrate(s *Step) {
+func (r *runner) narrate(s *ScriptStep) {
 	if r.observer != nil {
 		r.observer.beginNarration()
 		defer func() { r.observer.endNarration(r.questionsSoFar()) }()
@@ -75,7 +75,7 @@ func (r *runner) narrate(s *Step) {
 }
 
 // narration returns the text that a "say", "conclude" or "predict" step adds to the trace.
-func (s *Step) narration() string {
+func (s *ScriptStep) narration() string {
 	if s.Kind == Predict {
 		return label.Question.Add(s.Predict.Ask)
 	}

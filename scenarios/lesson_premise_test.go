@@ -57,9 +57,9 @@ func recordScenario(t *testing.T, s *Scenario, values map[string]string) *Record
 
 // shownNarration returns the narrator's lines in the transcript of a run.
 func shownNarration(rec *Recording) (lines []string) {
-	teller, c := story.Of(rec.Trace), rec.Trace.Cursor()
+	narrator, c := story.Of(rec.Trace), rec.Trace.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		if l, shown := teller.Tell(c, e); shown && e.Kind == trace.Say {
+		if l, shown := narrator.Tell(c, e); shown && e.Kind == trace.Say {
 			lines = append(lines, l.Text)
 		}
 	}
@@ -103,7 +103,7 @@ func TestPremises(t *testing.T) {
 				if got := shownNarration(rec); !slices.Equal(got, c.want) {
 					t.Errorf("narration = %q, want %q", got, c.want)
 				}
-				answered := slices.ContainsFunc(rec.Stops(), func(s Stop) bool { return len(s.Answers) > 0 })
+				answered := slices.ContainsFunc(rec.Steps(), func(s Step) bool { return len(s.Answers) > 0 })
 				asked, summarized := !rec.Questions[0].Withdrawn, rec.Plan.Card.Describes(rec.Result)
 				if asked != c.fits || answered != c.fits || summarized != c.fits {
 					t.Errorf("asked %v, answered %v, summarized %v; want %v", asked, answered, summarized, c.fits)

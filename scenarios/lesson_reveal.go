@@ -108,7 +108,7 @@ func (s settler) ofClient(in expression.Input) int {
 func (s settler) ofMaxHolders() int {
 	summary := s.trace.Summary()
 	for _, v := range summary.Violations {
-		if v.Event > s.asked && len(v.Believers) == summary.MaxHolders {
+		if v.Event > s.asked && len(v.Holders) == summary.MaxHolders {
 			return v.Event
 		}
 	}

@@ -18,7 +18,7 @@ const unfoldKey = "unfold"
 const unfinished = math.MaxInt
 
 // beginRound notes that a round of a "repeat" step begins now.
-func (r *runner) beginRound(repeat *Step) {
+func (r *runner) beginRound(repeat *ScriptStep) {
 	if !repeat.unfolds {
 		return
 	}

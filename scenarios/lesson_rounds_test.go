@@ -16,8 +16,8 @@ import (
 func releasesPerStep(r *Recording) string {
 	var counts []string
 	c, before := r.Trace.Cursor(), 0
-	for _, stop := range r.Stops() {
-		c.Seek(stop.N)
+	for _, step := range r.Steps() {
+		c.Seek(step.N)
 		if deletes := c.State().Counts.Requests[trace.Delete]; deletes > before {
 			counts = append(counts, strconv.Itoa(deletes-before))
 			before = deletes
@@ -67,7 +67,7 @@ func TestUnfoldedRounds(t *testing.T) {
 		"{repeat: 3, unfold: true, do: [until: settled]}":                                                   {"", 0},
 	} {
 		r := recordUnfolded(t, repeat)
-		if got, steps := releasesPerStep(r), len(r.Stops())-1; got != want.releases || steps != want.steps {
+		if got, steps := releasesPerStep(r), len(r.Steps())-1; got != want.releases || steps != want.steps {
 			t.Errorf("%s: got %d steps with %q releases, want %d with %q", repeat, steps, got, want.steps, want.releases)
 		}
 	}
@@ -76,12 +76,12 @@ func TestUnfoldedRounds(t *testing.T) {
 func TestRoundsSurviveMoveAndTraceFile(t *testing.T) {
 	base := recordLesson(t, "herd", nil)
 	const kept = 11 // steps, which include two rounds
-	move := Move{At: base.Stops()[kept-1].N, Fault: &fault.Fault{Kind: fault.Crash, Node: "c4"}, Drives: true}
+	move := Move{At: base.Steps()[kept-1].N, Fault: &fault.Fault{Kind: fault.Crash, Node: "c4"}, Drives: true}
 	branch, err := base.Branch(t.Context(), move, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := branch.Stops()[:kept], base.Stops()[:kept]; !reflect.DeepEqual(got, want) {
+	if got, want := branch.Steps()[:kept], base.Steps()[:kept]; !reflect.DeepEqual(got, want) {
 		t.Errorf("the steps before the move are %v, want %v", got, want)
 	}
 	for _, r := range []*Recording{base, branch} {
@@ -93,8 +93,8 @@ func TestRoundsSurviveMoveAndTraceFile(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !reflect.DeepEqual(opened.Stops(), r.Stops()) {
-			t.Errorf("the trace file has the steps %v, want %v", opened.Stops(), r.Stops())
+		if !reflect.DeepEqual(opened.Steps(), r.Steps()) {
+			t.Errorf("the trace file has the steps %v, want %v", opened.Steps(), r.Steps())
 		}
 	}
 }

@@ -16,16 +16,16 @@ import (
 // one starts from a comment, and any other without the notes that give away the bug of a built-in lock.
 func (p *Plan) Starter() string {
 	switch {
-	case p.Mend.Ask == "" || p.Scenario.editedLock != "" || p.LockFile() != "":
+	case p.Exercise.Ask == "" || p.Scenario.editedLock != "" || p.LockFile() != "":
 		return p.Recipe.Inlined()
 	case !p.Recipe.Faulty && p.Repair() != nil: // a parameter has fixed the lock
 		return p.Recipe.Inlined()
-	case p.Mend.starter != "":
-		return p.Mend.starter
-	case p.Mend.Blank:
+	case p.Exercise.starter != "":
+		return p.Exercise.starter
+	case p.Exercise.Blank:
 		return "# " + i18n.Area("grade").English().T("starter") + "\n"
 	case len(p.Recipe.Sources) > 0 && isBuiltinRecipe(p.Recipe.Sources[0]):
-		return withoutSpoilers(p.Recipe, p.Mend.Solution)
+		return withoutSpoilers(p.Recipe, p.Exercise.Solution)
 	}
 	return p.Recipe.Inlined()
 }

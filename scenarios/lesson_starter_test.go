@@ -15,10 +15,10 @@ func TestStartersKeepTheirSecret(t *testing.T) {
 	for _, name := range Names() {
 		p := lessonPlan(t, name, nil)
 		starter := p.Starter()
-		if p.Mend.Ask == "" && starter != p.Recipe.Inlined() {
+		if p.Exercise.Ask == "" && starter != p.Recipe.Inlined() {
 			t.Errorf("%s has no exercise, but its starter differs from its lock:\n%s", name, starter)
 		}
-		if p.Mend.Ask == "" || p.Mend.Blank {
+		if p.Exercise.Ask == "" || p.Exercise.Blank {
 			continue
 		}
 		if found := spoiler.FindString(starter); found != "" {
@@ -82,7 +82,7 @@ func TestContinuedExercise(t *testing.T) {
 		t.Fatal(err)
 	}
 	describe := func(tr Trial) string {
-		return fmt.Sprint(tr.Stage, tr.Property, tr.Plan.Processes, len(tr.Plan.Jobs), tr.Plan.World.Tree, tr.Plan.Mend.Breaks)
+		return fmt.Sprint(tr.Stage, tr.Property, tr.Plan.Processes, len(tr.Plan.Jobs), tr.Plan.World.Tree, tr.Plan.Exercise.Breaks)
 	}
 	earlier, trials := lessonPlan(t, "own-lock", nil).Trials(), p.Trials()
 	if len(trials) != len(earlier)+1 {
@@ -93,7 +93,7 @@ func TestContinuedExercise(t *testing.T) {
 			t.Errorf("trial %d is %s, want %s", i, describe(trials[i]), describe(want))
 		}
 	}
-	if last := trials[len(earlier)]; p.Mend.Stages[last.Stage].Name != "More" || last.Plan.Processes[0] != "a" {
+	if last := trials[len(earlier)]; p.Exercise.Stages[last.Stage].Name != "More" || last.Plan.Processes[0] != "a" {
 		t.Errorf("the last trial is %s, want the scenario's own", describe(last))
 	}
 	if !strings.Contains(p.Starter(), "def give_up(my):") {

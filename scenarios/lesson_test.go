@@ -85,8 +85,8 @@ func TestEveryLessonIntroducesItsTerm(t *testing.T) {
 		r := recordLesson(t, name, nil)
 		c := r.Trace.Cursor()
 		termStep := -1
-		for i, stop := range r.Stops() {
-			for n := stop.From; n < stop.N; n++ {
+		for i, step := range r.Steps() {
+			for n := step.From; n < step.N; n++ {
 				if e := c.At(n); termStep < 0 && e.Kind == trace.Say && strings.Contains(strings.ToLower(e.Text), strings.ToLower(r.Plan.Card.Term)) {
 					termStep = i + 1
 				}
@@ -134,8 +134,8 @@ func TestLessonTextsAreShort(t *testing.T) {
 		for _, param := range p.Scenario.Params {
 			checkLength(param.About)
 		}
-		var walk func(steps []Step)
-		walk = func(steps []Step) {
+		var walk func(steps []ScriptStep)
+		walk = func(steps []ScriptStep) {
 			for _, s := range steps {
 				checkLength(s.Text)
 				if q := s.Predict; q != nil {

@@ -53,7 +53,7 @@ func lessonWithTree(name string) *Plan {
 
 // isWrittenFor reports whether r is the lock of a lesson, its repair or its solution, or is derived from one of them.
 func isWrittenFor(r *recipe.Recipe, lesson *Plan) bool {
-	originals := []*recipe.Recipe{lesson.Recipe, lesson.Repair(), lesson.Mend.Solution}
+	originals := []*recipe.Recipe{lesson.Recipe, lesson.Repair(), lesson.Exercise.Solution}
 	return slices.ContainsFunc(originals, func(original *recipe.Recipe) bool { return original != nil && isDerived(r, original) })
 }
 

@@ -95,8 +95,8 @@ func stripExpectation(e *Expectation) *Expectation {
 	return &Expectation{Pos: e.Pos, Text: e.Text}
 }
 
-func stripSteps(steps []Step) []Step {
-	var list []Step
+func stripSteps(steps []ScriptStep) []ScriptStep {
+	var list []ScriptStep
 	for _, s := range steps {
 		s.Do = stripSteps(s.Do)
 		s.Check = stripExpectation(s.Check)

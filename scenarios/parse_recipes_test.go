@@ -91,7 +91,7 @@ func TestCustomRecipe(t *testing.T) {
 		if at, differ := trace.Difference(again.Trace, run.Trace); differ {
 			t.Errorf("%s: the saved scenario diverges at event %d\n%s", file, at, saved.String())
 		}
-		if file != "locks/block.yaml" && !slices.Equal(again.Trace.Head().Spots, run.Trace.Head().Spots) {
+		if file != "locks/block.yaml" && !slices.Equal(again.Trace.Head().SourcePositions, run.Trace.Head().SourcePositions) {
 			t.Errorf("%s: the clients' source positions differ", file)
 		}
 	}

@@ -122,7 +122,7 @@ func TestBind(t *testing.T) {
 	if want := "3 processes with 6s, broken."; p.Text != want {
 		t.Errorf("text %q, want %q", p.Text, want)
 	}
-	if want := (World{Servers: 3, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: 2 * time.Millisecond, Jitter: 500 * time.Microsecond,
+	if want := (WorldSettings{Servers: 3, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: 2 * time.Millisecond, Jitter: 500 * time.Microsecond,
 		Redis: defaultWorld(service.Of(recipe.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
 		t.Errorf("world %+v, want %+v", p.World, want)
 	}
@@ -163,14 +163,14 @@ func TestBind(t *testing.T) {
 }
 
 // checkScript compares the formatted steps with want.
-func checkScript(t *testing.T, steps []Step, want ...string) {
+func checkScript(t *testing.T, steps []ScriptStep, want ...string) {
 	t.Helper()
 	if got := formatSteps(steps, ""); !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }
 
-func formatSteps(steps []Step, indent string) []string {
+func formatSteps(steps []ScriptStep, indent string) []string {
 	var lines []string
 	for _, s := range steps {
 		line := indent + s.Kind.String() + " "
@@ -269,7 +269,7 @@ func minimalScenario(top, steps string) string {
 
 func TestBindDefaults(t *testing.T) {
 	p := mustBind(t, mustParse(t, minimalScenario("", "")), nil)
-	if want := (World{Servers: 1, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: time.Millisecond,
+	if want := (WorldSettings{Servers: 1, Tick: 2 * time.Second, Timeout: 6 * time.Second, Latency: time.Millisecond,
 		Redis: defaultWorld(service.Of(recipe.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
 		t.Errorf("world %+v, want %+v", p.World, want)
 	}

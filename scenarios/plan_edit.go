@@ -52,7 +52,7 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 	if on := p.Recipe.On; recipe.On != on {
 		return nil, fmt.Errorf("%s uses %v, but this run uses %v", name, recipe.On, on)
 	}
-	if p.Mend.Blank && !recipe.IsLock() {
+	if p.Exercise.Blank && !recipe.IsLock() {
 		return nil, fmt.Errorf("%s:1:1: missing function acquire(my); a lock must define both acquire and release", name)
 	}
 	if p.Scenario.otherLock != "" {

@@ -55,7 +55,7 @@ func (p *Plan) LockChoices() (choices []*recipe.Recipe) {
 		return nil
 	}
 	needsOwnFunction := p.hasTask(func(t *Task) bool { return t.Does == doRun })
-	if p.Mend.Blank || needsOwnFunction || p.ordersEvents() {
+	if p.Exercise.Blank || needsOwnFunction || p.ordersEvents() {
 		return nil
 	}
 	for _, name := range mainLocks {

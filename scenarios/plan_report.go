@@ -40,7 +40,7 @@ var releasedReport = regexp.MustCompile(`^(You have waited .* s|You tell .* to (
 
 // isReport reports whether a step of the plan's run is the report of a move. Wording counts only for an unmarked step of a
 // saved branch. [Recording.Save] marks every step for which it would.
-func (p *Plan) isReport(s *Step) bool {
+func (p *Plan) isReport(s *ScriptStep) bool {
 	switch {
 	case s.reportsAct:
 		return true
@@ -63,7 +63,7 @@ func (p *Plan) openingReports() map[string]int {
 }
 
 // countReports adds the reports among steps that run a number of times. It returns false if it stops at other narration.
-func (p *Plan) countReports(steps []Step, times int, reports map[string]int) bool {
+func (p *Plan) countReports(steps []ScriptStep, times int, reports map[string]int) bool {
 	for i := range steps {
 		switch s := &steps[i]; {
 		case p.isReport(s):

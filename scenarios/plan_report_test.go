@@ -34,7 +34,7 @@ func sayScenario(t *testing.T, say string) string {
 }
 
 func stepEnds(r *Recording) (ends []int) {
-	for _, s := range r.Stops() {
+	for _, s := range r.Steps() {
 		ends = append(ends, s.N)
 	}
 	return ends

@@ -34,7 +34,7 @@ func (b *binder) script(n *yamltree.Node) {
 }
 
 // expandedLen returns the number of steps that s executes. A result above maxExpandedSteps is only a lower bound.
-func expandedLen(s Step) int {
+func expandedLen(s ScriptStep) int {
 	if s.Kind != Repeat {
 		return 1
 	}
@@ -48,8 +48,8 @@ func expandedLen(s Step) int {
 	return max(1, s.Count*body)
 }
 
-func (b *binder) stepList(n *yamltree.Node) []Step {
-	var steps []Step
+func (b *binder) stepList(n *yamltree.Node) []ScriptStep {
+	var steps []ScriptStep
 	var end *yamltree.Node // of an earlier step that always ends the lesson
 	for _, item := range b.list(n, "steps") {
 		b.stepCount++
@@ -62,7 +62,7 @@ func (b *binder) stepList(n *yamltree.Node) []Step {
 		parsed := b.step(item)
 		if end != nil {
 			b.checkReachable(parsed, end)
-		} else if slices.ContainsFunc(parsed, Step.ends) {
+		} else if slices.ContainsFunc(parsed, ScriptStep.ends) {
 			end = unconditionalEnd(item)
 		}
 		steps = append(steps, parsed...)
@@ -72,9 +72,9 @@ func (b *binder) stepList(n *yamltree.Node) []Step {
 
 // step parses one step. It returns no steps if the action is missing or malformed, one for each target of a fault,
 // and the steps of the selected branch for an "if" step.
-func (b *binder) step(n *yamltree.Node) []Step {
+func (b *binder) step(n *yamltree.Node) []ScriptStep {
 	if n.Kind == yamltree.Scalar && n.Text == Finish.String() { // the only step that needs no value
-		return []Step{{Pos: Pos(n.Pos), Kind: Finish}}
+		return []ScriptStep{{Pos: Pos(n.Pos), Kind: Finish}}
 	}
 	if n.Kind != yamltree.Mapping {
 		b.report(n, n.String(), `a step such as "start: all"`)
@@ -85,7 +85,7 @@ func (b *binder) step(n *yamltree.Node) []Step {
 	if !ok {
 		return nil
 	}
-	s := Step{Pos: Pos(action.Pos)}
+	s := ScriptStep{Pos: Pos(action.Pos)}
 	value, firstError := action.Value, len(b.errs)
 	switch action.Key {
 	case "say", "conclude":
@@ -124,25 +124,25 @@ func (b *binder) step(n *yamltree.Node) []Step {
 		b.int(value, 0, maxExpandedSteps, &s.Count)
 		s.Do = b.block(n, action, blocks["do"])
 		b.optionalBool(blocks[unfoldKey], &s.unfolds)
-		if i := slices.IndexFunc(s.Do, func(inner Step) bool { return inner.startsPart }); i >= 0 {
+		if i := slices.IndexFunc(s.Do, func(inner ScriptStep) bool { return inner.startsPart }); i >= 0 {
 			b.reportAt(yamltree.Pos(s.Do[i].Pos), `"part" cannot be inside "repeat"`, "")
 		}
-		if i := slices.IndexFunc(s.Do, Step.ends); i >= 0 {
+		if i := slices.IndexFunc(s.Do, ScriptStep.ends); i >= 0 {
 			b.reportAt(yamltree.Pos(s.Do[i].Pos), `a conclusion with "end" cannot be inside "repeat"`, "")
 		}
 	case "if":
 		return b.ifStep(n, action, blocks)
 	default:
 		kind, _ := fault.Parse(action.Key)
-		var steps []Step
+		var steps []ScriptStep
 		for _, f := range b.faults(kind, value) {
-			steps = append(steps, Step{Pos: s.Pos, Kind: Inject, Fault: f})
+			steps = append(steps, ScriptStep{Pos: s.Pos, Kind: Inject, Fault: f})
 		}
 		b.suggestWaitingStep(action, firstError)
 		return steps
 	}
 	b.suggestWaitingStep(action, firstError)
-	return []Step{s}
+	return []ScriptStep{s}
 }
 
 // action returns the field that holds a step's action, and the values of its other keys. It records an error
@@ -223,7 +223,7 @@ func (b *binder) reportUnknownStep(n *yamltree.Node, f yamltree.Field) (meant st
 }
 
 // block parses the "do" list of a "repeat" or "if" step.
-func (b *binder) block(n *yamltree.Node, action yamltree.Field, steps *yamltree.Node) []Step {
+func (b *binder) block(n *yamltree.Node, action yamltree.Field, steps *yamltree.Node) []ScriptStep {
 	if steps == nil {
 		b.report(n, quote(action.Key)+` requires "do" with a list of steps`, "")
 		return nil
@@ -232,14 +232,14 @@ func (b *binder) block(n *yamltree.Node, action yamltree.Field, steps *yamltree.
 }
 
 // ifStep validates both branches of an "if" step and returns the steps of the selected one.
-func (b *binder) ifStep(n *yamltree.Node, action yamltree.Field, blocks map[string]*yamltree.Node) []Step {
+func (b *binder) ifStep(n *yamltree.Node, action yamltree.Field, blocks map[string]*yamltree.Node) []ScriptStep {
 	cond, ok := b.bool(action.Value)
 	outer := b.inUntakenBranch
 	defer func() { b.inUntakenBranch = outer }()
 
 	b.inUntakenBranch = outer || !ok || !cond
 	then := b.block(n, action, blocks["do"])
-	var otherwise []Step
+	var otherwise []ScriptStep
 	if blocks["else"] != nil {
 		b.inUntakenBranch = outer || !ok || cond
 		otherwise = b.stepList(blocks["else"])

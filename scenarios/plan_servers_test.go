@@ -14,7 +14,7 @@ func explainExpiry(t *testing.T, r *Recording) string {
 	t.Helper()
 	for _, l := range r.Trace.Summary().Landmarks {
 		if l.Mark == trace.ExpiryMark {
-			step, c := r.Stops()[r.StopOf(l.Event)], r.Trace.Cursor()
+			step, c := r.Steps()[r.StepOf(l.Event)], r.Trace.Cursor()
 			c.Seek(step.N)
 			return step.Explain(story.Of(r.Trace), c)
 		}

@@ -26,7 +26,7 @@ func eventDetail(e *trace.Event) string {
 	case trace.Fault:
 		return e.Fault.String()
 	case trace.Work:
-		return e.Work.What.String()
+		return e.Work.Kind.String()
 	}
 	return e.Msg.Text
 }
@@ -72,7 +72,7 @@ func TestRoutineRenewalsAreNotBeats(t *testing.T) {
 	var at []string
 	c := r.Trace.Cursor()
 	for _, n := range r.Beats {
-		if e := c.At(n); e.Kind == trace.Send && e.Msg.Class == trace.Request && e.Msg.Aim == trace.Renew {
+		if e := c.At(n); e.Kind == trace.Send && e.Msg.Class == trace.Request && e.Msg.Purpose == trace.Renew {
 			at = append(at, e.At.String())
 		}
 	}
@@ -103,8 +103,8 @@ func TestLastStepHasAllRequests(t *testing.T) {
 			}
 			r = recordWithoutEnding(t, *r.Plan)
 		}
-		stops, c := r.Stops(), r.Trace.Cursor()
-		c.Seek(stops[len(stops)-1].N)
+		steps, c := r.Steps(), r.Trace.Cursor()
+		c.Seek(steps[len(steps)-1].N)
 		if got, want := c.State().Counts.Requests, r.Trace.Head().Counts.Requests; got != want {
 			t.Errorf("%s: %d requests at the last step, %d in all", lesson, got, want)
 		}

@@ -36,10 +36,10 @@ func TestNarrationClaimsOnlyFactsWithTheirCauses(t *testing.T) {
 
 func TestTranscriptNamesProposedExpiry(t *testing.T) {
 	r := recordNarrationCase(t, "old-leader")
-	teller := story.Of(r.Trace)
-	teller.Detailed = true
+	narrator := story.Of(r.Trace)
+	narrator.Detailed = true
 	var b strings.Builder
-	if err := story.Write(&b, r.Trace, teller, nil); err != nil {
+	if err := story.Write(&b, r.Trace, narrator, nil); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"proposes 0x10000000b: open a session", "proposes 0x10000000d: expire a session"} {

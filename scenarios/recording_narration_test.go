@@ -13,9 +13,9 @@ import (
 func explanations(r *Recording) string {
 	var b strings.Builder
 	c := r.Trace.Cursor()
-	for _, stop := range r.Stops() {
-		c.Seek(stop.N)
-		fmt.Fprintln(&b, stop.Explain(story.Of(r.Trace), c))
+	for _, step := range r.Steps() {
+		c.Seek(step.N)
+		fmt.Fprintln(&b, step.Explain(story.Of(r.Trace), c))
 	}
 	return b.String()
 }
@@ -108,7 +108,7 @@ func TestSuccessfulRetryIsNotCountedAsFailed(t *testing.T) {
 	from, refused := 0, 0 // the start of c2's first attempt, and the last retry that r1 refuses
 	for n := range c.N() {
 		switch e := c.At(n); {
-		case e.Kind != trace.Recv || e.Msg.Aim != trace.Take || e.Msg.Err == "" || r.Trace.Name(e.Peer) != "r1":
+		case e.Kind != trace.Recv || e.Msg.Purpose != trace.Take || e.Msg.Err == "" || r.Trace.Name(e.Peer) != "r1":
 		case e.Msg.Again:
 			refused = n
 		default:

@@ -47,9 +47,9 @@ def release(my):
 			t.Fatalf("%s: %v", name, err)
 		}
 		got, cursor := "", r.Trace.Cursor()
-		for _, stop := range r.Stops() {
-			cursor.Seek(stop.N)
-			got += stop.Explain(story.Of(r.Trace), cursor) + "\n"
+		for _, step := range r.Steps() {
+			cursor.Seek(step.N)
+			got += step.Explain(story.Of(r.Trace), cursor) + "\n"
 		}
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.wrong) {
 			t.Errorf("%s: want %q and not %q in:\n%s", name, c.want, c.wrong, got)

@@ -62,8 +62,8 @@ func TestSaveAnyText(t *testing.T) {
 	herd := lessonPlan(t, "herd", nil)
 	rapid.Check(t, func(rt *rapid.T) {
 		p := *herd
-		say := Step{Kind: Say, Text: strings.TrimRight(strings.Map(dropInvalidRune, text.Draw(rt, "said")), "\n")}
-		p.Script = []Step{say}
+		say := ScriptStep{Kind: Say, Text: strings.TrimRight(strings.Map(dropInvalidRune, text.Draw(rt, "said")), "\n")}
+		p.Script = []ScriptStep{say}
 		p.Expect = nil
 		p.Text = strings.TrimRight(strings.Map(dropInvalidRune, text.Draw(rt, "text")), "\n")
 		p.Card = Card{Term: "Herd effect", Means: p.Text, Hint: say.Text}

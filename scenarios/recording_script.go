@@ -15,8 +15,8 @@ import (
 type scriptWriter struct {
 	file   *savedFile
 	params map[string]any
-	events int   // length of the trace after the last action
-	last   *Step // the last step, to which more targets may be added; nil if none
+	events int         // length of the trace after the last action
+	last   *ScriptStep // the last step, to which more targets may be added; nil if none
 }
 
 func (w *scriptWriter) writeStep(key string, value any) {
@@ -34,7 +34,7 @@ func (w *scriptWriter) add(a action) {
 		return
 	}
 	w.writeAction(a.step)
-	w.last = &Step{Kind: a.step.Kind, Targets: slices.Clone(a.step.Targets)}
+	w.last = &ScriptStep{Kind: a.step.Kind, Targets: slices.Clone(a.step.Targets)}
 }
 
 // markLast says whether the last step, a "say" step with the given text, reports a move. Other narration needs a mark only if it
@@ -69,7 +69,7 @@ func (w *scriptWriter) advanceTo(at runPosition) bool {
 
 // addTarget merges a "start" or "release" step into the previous step, which must be of the same kind. If that step
 // already names the client, addTarget writes a separate step.
-func (w *scriptWriter) addTarget(s *Step) {
+func (w *scriptWriter) addTarget(s *ScriptStep) {
 	if slices.Contains(w.last.Targets, s.Targets[0]) { // a list must not name a client twice
 		w.writeAction(s)
 		w.last.Targets = slices.Clone(s.Targets)
@@ -79,7 +79,7 @@ func (w *scriptWriter) addTarget(s *Step) {
 	w.file.Script[len(w.file.Script)-1][0].Value = w.last.Targets
 }
 
-func (w *scriptWriter) writeAction(s *Step) {
+func (w *scriptWriter) writeAction(s *ScriptStep) {
 	switch s.Kind {
 	case Say:
 		word := "say"

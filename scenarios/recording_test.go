@@ -161,7 +161,7 @@ func TestBranchAfterClockJump(t *testing.T) {
 			t.Fatal("the key never expires")
 		}
 		if e.Kind == trace.Expired {
-			narrator := story.Teller{}
+			narrator := story.Narrator{}
 			if why := narrator.Explain(c, e.N); !strings.Contains(why, "30 s lease has expired, although only 20") {
 				t.Error(why)
 			}
@@ -353,7 +353,7 @@ func TestBranchBetweenRetries(t *testing.T) {
 		if !ok {
 			t.Fatal("too few retries")
 		}
-		if e.Kind != trace.Send || e.Msg.Aim != trace.Take || !e.Msg.Again {
+		if e.Kind != trace.Send || e.Msg.Purpose != trace.Take || !e.Msg.Again {
 			continue
 		}
 		retries++

@@ -51,7 +51,7 @@ func checkSameRecording(t fataler, got, want *Recording) {
 		"summary":       {got.Trace.Summary(), want.Trace.Summary()},
 		"head":          {got.Trace.Head(), want.Trace.Head()},
 		"beats":         {got.Beats, want.Beats},
-		"stops":         {got.Stops(), want.Stops()},
+		"stops":         {got.Steps(), want.Steps()},
 		"skipped steps": {got.LeftOut, want.LeftOut},
 		"parameters":    {got.Plan.Params, want.Plan.Params},
 		"text":          {got.Plan.Text, want.Plan.Text},
@@ -358,7 +358,7 @@ func FuzzOpenTrace(f *testing.F) {
 		if err != nil {
 			return
 		}
-		opened.Stops()
+		opened.Steps()
 		for _, q := range opened.Questions {
 			q.IsCorrect(q.AnswerText())
 		}

@@ -61,7 +61,9 @@ func (c Condition) String() string {
 }
 
 // awaits reports whether s is an "until" step for the given state. s may be nil.
-func (s *Step) awaits(state State) bool { return s != nil && s.Kind == Until && s.Until.State == state }
+func (s *ScriptStep) awaits(state State) bool {
+	return s != nil && s.Kind == Until && s.Until.State == state
+}
 
 // findState looks up a state by name, among the states of the whole run if ofRun is set and among client states
 // otherwise.

@@ -31,15 +31,15 @@ func (s *Simulation) isFailingOver() bool {
 
 // willChangeRole reports whether a server's role does not match what it can reach, in an ensemble of the given size.
 func (s *Simulation) willChangeRole(server trace.Node, running []trace.Node, size int) bool {
-	duties := s.Trace().Head().Duties
-	leads := func(n trace.Node) bool { return duties[n].Kind == trace.Leading }
+	roles := s.Trace().Head().ServerRoles
+	leads := func(n trace.Node) bool { return roles[n].Kind == trace.Leading }
 	reached := slices.DeleteFunc(slices.Clone(running), func(n trace.Node) bool { return !s.world.Reachable(server, n) })
 	hasQuorum := len(reached) > size/2
-	switch duty := duties[server]; duty.Kind {
+	switch role := roles[server]; role.Kind {
 	case trace.Leading:
 		return !hasQuorum
 	case trace.Following:
-		return !slices.Contains(reached, duty.Of) || !leads(duty.Of)
+		return !slices.Contains(reached, role.Of) || !leads(role.Of)
 	}
 	canElect := hasQuorum && !slices.ContainsFunc(running, leads)
 	return canElect || slices.ContainsFunc(reached, leads)

@@ -16,7 +16,7 @@ func TestRunIsIdleOnlyAfterFailover(t *testing.T) {
 				values := map[string]string{"n": "3", "timeout": timeout}
 				r := driveLesson(t, "leader-failover", values, 1, move)
 				later := driveLesson(t, "leader-failover", values, 1, move, "wait 60s")
-				if whenIdle, final := r.Trace.Head().Duties, later.Trace.Head().Duties; !maps.Equal(whenIdle, final) {
+				if whenIdle, final := r.Trace.Head().ServerRoles, later.Trace.Head().ServerRoles; !maps.Equal(whenIdle, final) {
 					t.Errorf("the roles are %v when idle, and %v a minute later", whenIdle, final)
 				}
 				if !slices.Equal(r.Result.Acquired, later.Result.Acquired) || countExpiries(r) != countExpiries(later) {

@@ -15,7 +15,7 @@ import (
 func driveLesson(t *testing.T, lesson string, values map[string]string, step int, moves ...string) *Recording {
 	t.Helper()
 	r := recordLesson(t, lesson, values)
-	return driveFrom(t, r, r.Stops()[step-1].N, moves...)
+	return driveFrom(t, r, r.Steps()[step-1].N, moves...)
 }
 
 func countExpiries(r *Recording) (n int) {
@@ -66,18 +66,18 @@ func TestLeaseExpiresOnlyForAReason(t *testing.T) {
 }
 
 // stepEnd returns the time at the end of step i, which counts from 0.
-func stepEnd(r *Recording, i int) time.Duration { return r.timeAt(r.Stops()[i].N - 1).Sub(0) }
+func stepEnd(r *Recording, i int) time.Duration { return r.timeAt(r.Steps()[i].N - 1).Sub(0) }
 
 func TestIdlePointDoesNotSkipRetries(t *testing.T) {
 	r := driveLesson(t, "table", nil, 3, "wait 3s")
-	if end := stepEnd(r, len(r.Stops())-1); end > 4*time.Second {
+	if end := stepEnd(r, len(r.Steps())-1); end > 4*time.Second {
 		t.Errorf("the run is idle at %v after a wait of 3s", end)
 	}
 }
 
 func TestCrashStepEndsBeforeAnEnsembleProposesTheExpiry(t *testing.T) {
 	r := driveLesson(t, "queue", map[string]string{"servers": "3"}, 5, "crash c2")
-	if end := stepEnd(r, r.StopOf(r.Moves[0].At)); end > time.Second {
+	if end := stepEnd(r, r.StepOf(r.Moves[0].At)); end > time.Second {
 		t.Errorf("the step of the crash ends at %v", end)
 	}
 }

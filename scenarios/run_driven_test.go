@@ -25,7 +25,7 @@ func moveAt(t *testing.T, at int, text string) Move {
 }
 
 // restingAt returns the number of events that the last step of a run shows.
-func restingAt(r *Recording) int { return r.Stops()[len(r.Stops())-1].N }
+func restingAt(r *Recording) int { return r.Steps()[len(r.Steps())-1].N }
 
 // driveFrom makes the first move after the given number of events, and each later one once the run is idle.
 func driveFrom(t *testing.T, r *Recording, at int, moves ...string) *Recording {
@@ -43,7 +43,7 @@ func driveFrom(t *testing.T, r *Recording, at int, moves ...string) *Recording {
 func driveQueue(t *testing.T, moves ...string) *Recording {
 	t.Helper()
 	r := recordLesson(t, "queue", nil)
-	return driveFrom(t, r, r.Stops()[4].N, moves...)
+	return driveFrom(t, r, r.Steps()[4].N, moves...)
 }
 
 func TestImpossibleMoves(t *testing.T) {
@@ -96,9 +96,9 @@ func TestImpossibleMovesInTraceFiles(t *testing.T) {
 func TestMoveFollowsTheUsersStep(t *testing.T) {
 	for _, lesson := range []string{"queue", "herd"} {
 		r := recordLesson(t, lesson, nil)
-		for i, step := range r.Stops() {
+		for i, step := range r.Steps() {
 			driven := driveFrom(t, r, step.N, "jump clock c1 by 1s")
-			if got := driven.StopOf(driven.Moves[0].At); got != i+1 {
+			if got := driven.StepOf(driven.Moves[0].At); got != i+1 {
 				t.Errorf("%s: a move after step %d is in step %d", lesson, i+1, got+1)
 			}
 		}
@@ -109,7 +109,7 @@ func TestGivingUpIsNoErrorOrTimeout(t *testing.T) {
 	r := driveQueue(t, "wait 2s", "give up c3")
 	var text strings.Builder
 	text.WriteString(explanations(r))
-	story.Write(&text, r.Trace, story.Teller{}, nil)
+	story.Write(&text, r.Trace, story.Narrator{}, nil)
 	for _, want := range []string{"c3 is giving up, so it deletes its lock-2.", "c3 gives up waiting for the lock.", "  gives up waiting\n"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("%q is missing from:\n%s", want, &text)
@@ -124,7 +124,7 @@ func TestGivingUpIsNoErrorOrTimeout(t *testing.T) {
 
 func TestOrderWithoutEffectHasStep(t *testing.T) {
 	r := recordLesson(t, "minority", nil)
-	r = driveFrom(t, r, r.Stops()[6].N, "give up c2")
+	r = driveFrom(t, r, r.Steps()[6].N, "give up c2")
 	if text := explanations(r); !strings.Contains(text, "You tell c2 to give up, but it sends nothing yet.") {
 		t.Errorf("no step shows the move:\n%s", text)
 	}
@@ -152,7 +152,7 @@ func TestPreviewNamesImpairedHolder(t *testing.T) {
 
 func TestPreviewNamesANewWatch(t *testing.T) {
 	r := recordLesson(t, "queue", nil)
-	text, err := r.Preview(t.Context(), moveAt(t, r.Stops()[4].N, "crash c3"))
+	text, err := r.Preview(t.Context(), moveAt(t, r.Steps()[4].N, "crash c3"))
 	if want := "c4 watches c2's znode"; err != nil || !strings.Contains(text, want) {
 		t.Errorf("got %q and the error %v, want %q", text, err, want)
 	}
@@ -169,7 +169,7 @@ func TestSavedWaitKeepsEarlierSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	saved := mustRecord(t, mustBind(t, mustParse(t, file.String()), nil))
-	if got, want := len(saved.Stops()), len(r.Stops()); got != want || want < 4 {
+	if got, want := len(saved.Steps()), len(r.Steps()); got != want || want < 4 {
 		t.Errorf("the saved run has %d steps, want %d", got, want)
 	}
 }

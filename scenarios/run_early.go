@@ -14,18 +14,18 @@ import (
 // EarlySteps returns the steps that came directly after "start", and found a client that neither held the lock nor waited for
 // it yet. Each is a fault or "release: holder", and its Targets name only that client. A scenario that was saved from a run
 // has none, because it repeats that run on purpose.
-func (r *Result) EarlySteps() []Step { return slices.Clone(r.earlySteps) }
+func (r *Result) EarlySteps() []ScriptStep { return slices.Clone(r.earlySteps) }
 
 // interruptingFaults keep a client from requesting the lock. The other faults wait for a request or only slow it down.
 var interruptingFaults = []fault.Kind{fault.Crash, fault.Pause, fault.Cut, fault.Disconnect, fault.Expire, fault.Close}
 
 // advancesWorld reports whether clients can make progress during a step of this kind.
-func (k StepKind) advancesWorld() bool {
+func (k ScriptStepKind) advancesWorld() bool {
 	return k == Until || k == Wait || k == Take || k == Fire || k == Skip
 }
 
 // startingClient returns the client for which step s, which is about to be performed, comes too early.
-func (r *runner) startingClient(s *Step) (client string, ok bool) {
+func (r *runner) startingClient(s *ScriptStep) (client string, ok bool) {
 	var target string
 	switch {
 	case r.mode != 0: // the user's moves decide when the steps are performed
@@ -52,7 +52,7 @@ func (r *runner) startingClient(s *Step) (client string, ok bool) {
 
 // performNotingEarly calls perform with s, and records s if it comes too early. If such a step is impossible, the error
 // names the remedy.
-func (r *runner) performNotingEarly(s *Step, perform func(*Step) (bool, error)) (bool, error) {
+func (r *runner) performNotingEarly(s *ScriptStep, perform func(*ScriptStep) (bool, error)) (bool, error) {
 	client, isEarly := r.startingClient(s)
 	more, err := perform(s)
 	if !isEarly {
@@ -61,7 +61,7 @@ func (r *runner) performNotingEarly(s *Step, perform func(*Step) (bool, error)) 
 	if err != nil {
 		return more, fmt.Errorf(`%w; %s has only just started, so add "- until: settled" before this step`, err, client)
 	}
-	isRepeated := slices.ContainsFunc(r.earlySteps, func(early Step) bool { return early.Pos == s.Pos })
+	isRepeated := slices.ContainsFunc(r.earlySteps, func(early ScriptStep) bool { return early.Pos == s.Pos })
 	if !isRepeated {
 		early := *s
 		early.Targets = []string{client}

@@ -14,7 +14,7 @@ import (
 // positionError adds a source position to err. For an infinite loop, that is the line in the recipe. For any other
 // error, it is the position of step s, unless err already has a position, s is nil, or the scenario was generated for a
 // recipe file.
-func (p *Plan) positionError(s *Step, err error) error {
+func (p *Plan) positionError(s *ScriptStep, err error) error {
 	if loop, ok := errors.AsType[*sim.LoopError](err); ok {
 		for _, src := range p.Recipe.Sources {
 			if lines, n := strings.Split(src.Text, "\n"), int(loop.At.Line); src.File == loop.At.File && n >= 1 && n <= len(lines) {

@@ -35,7 +35,7 @@ func Feasible(p *Plan, b Backend) error {
 // checkServerCount returns an error if a step injects a fault into a named server and the backend has a different
 // number of servers than the plan. The step would change its meaning: stopping two of three servers loses the quorum,
 // but stopping two of five does not.
-func (p *Plan) checkServerCount(t *trace.Trace, s *Step) error {
+func (p *Plan) checkServerCount(t *trace.Trace, s *ScriptStep) error {
 	if s.Kind != Inject || !slices.Contains(p.Servers, s.Fault.Node) && !slices.Contains(p.Servers, s.Fault.Peer) {
 		return nil
 	}
@@ -67,7 +67,7 @@ func (p *Plan) BreaksServers() bool {
 }
 
 // checkSupported returns an error if the backend cannot execute the step.
-func checkSupported(b Backend, s *Step) error {
+func checkSupported(b Backend, s *ScriptStep) error {
 	if s.Kind == Inject {
 		f := s.Fault
 		if f.Node == TheLeader || f.Node == AllServers { // not resolved until the step runs, so check the fault against any server

@@ -5,13 +5,13 @@ package scenarios
 
 // An instruction is a script step, or the jump at the end of a "repeat" step.
 type instruction struct {
-	step   *Step
+	step   *ScriptStep
 	target int // index of the other end of a loop: the closing jump for a Repeat, and vice versa
 }
 
 // flatten appends the instructions for steps to code. At run time, a Repeat pushes its count, and the jump at its end
 // decrements the count and loops.
-func flatten(steps []Step, code []instruction) []instruction {
+func flatten(steps []ScriptStep, code []instruction) []instruction {
 	for i := range steps {
 		at := len(code)
 		code = append(code, instruction{step: &steps[i]})

@@ -9,15 +9,15 @@ import (
 	"lockstep/trace"
 )
 
-// Always is an invariant: an expression that must hold between any two steps of a run. A scenario lists its invariants under
+// Invariant is an invariant: an expression that must hold between any two steps of a run. A scenario lists its invariants under
 // the key "always".
-type Always struct {
+type Invariant struct {
 	Expectation
 	Who []string // the clients that the expression refers to
 }
 
-// ProcNow is the current state of a client, as exposed to expressions.
-type ProcNow struct {
+// ClientState is the current state of a client, as exposed to expressions.
+type ClientState struct {
 	Phase   string `expr:"phase"`
 	View    string `expr:"view"`
 	Holds   bool   `expr:"holds"`
@@ -25,13 +25,13 @@ type ProcNow struct {
 	Crashed bool   `expr:"crashed"`
 }
 
-// NowOf returns the state of p as exposed to expressions.
-func NowOf(p trace.Proc) ProcNow {
-	return ProcNow{p.Phase.String(), p.View.String(), p.IsHolder(), p.Waits(), p.Life == trace.Crashed}
+// ClientStateOf returns the state of p as exposed to expressions.
+func ClientStateOf(p trace.Proc) ClientState {
+	return ClientState{p.Phase.String(), p.View.String(), p.IsHolder(), p.Waits(), p.Life == trace.Crashed}
 }
 
 // Holds evaluates the invariant. The states correspond to the clients in Who, in order.
-func (inv *Always) Holds(states []ProcNow) (bool, error) {
+func (inv *Invariant) Holds(states []ClientState) (bool, error) {
 	env := map[string]any{}
 	for i, name := range inv.Who {
 		env[name] = states[i]
@@ -40,14 +40,14 @@ func (inv *Always) Holds(states []ProcNow) (bool, error) {
 	return ok, err
 }
 
-// Selects reports whether the invariant may depend on a field of [ProcNow], given by its name in expressions.
-func (inv *Always) Selects(field string) bool { return inv.formula.MayRead(field, inv.Who) }
+// Selects reports whether the invariant may depend on a field of [ClientState], given by its name in expressions.
+func (inv *Invariant) Selects(field string) bool { return inv.formula.MayRead(field, inv.Who) }
 
 // invariants compiles the "always" section.
 func (b *binder) invariants(n *yamltree.Node) {
 	samples := map[string]any{}
 	for _, name := range b.plan.Processes {
-		samples[name] = ProcNow{}
+		samples[name] = ClientState{}
 	}
 	in := expression.Scope{Values: samples, Fallback: b.plan.Params, Missing: b.missing, Incomplete: b.clientsUnknown,
 		Clients: b.plan.Processes, Results: resultNames, ResultHint: "a client's .phase, .view, .holds, .waits or .crashed"}
@@ -56,20 +56,20 @@ func (b *binder) invariants(n *yamltree.Node) {
 		if e == nil {
 			continue
 		}
-		inv := Always{Expectation: *e}
+		inv := Invariant{Expectation: *e}
 		for _, name := range e.formula.Names {
 			if slices.Contains(b.plan.Processes, name) {
 				inv.Who = append(inv.Who, name)
 			}
 		}
-		b.plan.Always = append(b.plan.Always, inv)
+		b.plan.Invariants = append(b.plan.Invariants, inv)
 	}
 }
 
-// An invariantMonitor tracks an [Always] during a run.
+// An invariantMonitor tracks an [Invariant] during a run.
 type invariantMonitor struct {
-	*Always
-	states     []ProcNow // client states at the last evaluation; nil before the first
+	*Invariant
+	states     []ClientState // client states at the last evaluation; nil before the first
 	violated   bool
 	falseAfter int // number of events when it became false; 0 if it has not, or could not be evaluated
 }
@@ -108,17 +108,17 @@ func (r *runner) checkInvariants() {
 func (m *invariantMonitor) refresh(t *trace.Trace) bool {
 	changed := m.states == nil
 	if changed {
-		m.states = make([]ProcNow, len(m.Who))
+		m.states = make([]ClientState, len(m.Who))
 	}
 	for i, name := range m.Who {
 		n, _ := t.NodeNamed(name)
-		if state := NowOf(t.Head().Procs[n]); state != m.states[i] {
+		if state := ClientStateOf(t.Head().Procs[n]); state != m.states[i] {
 			m.states[i], changed = state, true
 		}
 	}
 	return changed
 }
 
-func (inv *Always) result(ok bool, got any) ExpectationResult {
+func (inv *Invariant) result(ok bool, got any) ExpectationResult {
 	return ExpectationResult{invariantPrefix + inv.Text, ok, got, inv.Pos.Line}
 }

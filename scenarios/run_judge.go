@@ -47,7 +47,7 @@ func (r *runner) result() *Result {
 	return result
 }
 
-func (r *runner) fail(s *Step, text, got string) {
+func (r *runner) fail(s *ScriptStep, text, got string) {
 	r.failed = true
 	r.parts.stop = &partjudge.Stop{Step: text, Client: s.Until.Who}
 	r.addOutcome(s.Pos, ExpectationResult{text, false, got, s.Pos.Line})

@@ -124,10 +124,10 @@ func TestUnplannedHolderReleases(t *testing.T) {
 // The user's fault is narrated in a step of its own, even next to narration or a scripted fault.
 func TestLastingFaultIsNarrated(t *testing.T) {
 	r := recordLesson(t, "crash-persistent", nil)
-	for _, stop := range r.Stops()[1:] {
-		for _, option := range mustOptions(t, r, stop.N).Faults() {
+	for _, shown := range r.Steps()[1:] {
+		for _, option := range mustOptions(t, r, shown.N).Faults() {
 			b := mustBranch(t, r, option.Move)
-			step, c := b.Stops()[b.StopOf(option.Move.At)], b.Trace.Cursor()
+			step, c := b.Steps()[b.StepOf(option.Move.At)], b.Trace.Cursor()
 			c.Seek(step.N)
 			text := step.Explain(story.Of(b.Trace), c)
 			if step.From != option.Move.At || option.Move.Fault.Kind == fault.Close && !strings.Contains(text, "close") {

@@ -54,7 +54,7 @@ func (r *runner) canOrder(client string) bool {
 }
 
 // canPerform reports whether the step can be performed now.
-func (r *runner) canPerform(s *Step) bool {
+func (r *runner) canPerform(s *ScriptStep) bool {
 	switch s.Kind {
 	case Release:
 		for _, target := range s.Targets {
@@ -76,7 +76,7 @@ func (r *runner) canPerform(s *Step) bool {
 // alreadyOrdered reports whether s is a "release" step and all of its targets already have a pending order. [TheHolder]
 // is ignored if there is no holder, but at least one target must remain. The runner skips such a step. If it waited
 // instead, the step might release a later holder than the script intended.
-func (r *runner) alreadyOrdered(s *Step) bool {
+func (r *runner) alreadyOrdered(s *ScriptStep) bool {
 	if s.Kind != Release {
 		return false
 	}
@@ -102,7 +102,7 @@ func (r *runner) resolveTarget(target string) (client string, ok bool) {
 
 // skip records a step as skipped. For a "release" step with several targets, it still sends the order to the clients
 // that can release, and records only the others.
-func (r *runner) skip(s *Step) {
+func (r *runner) skip(s *ScriptStep) {
 	text := "until " + s.Until.String()
 	switch s.Kind {
 	case Release:

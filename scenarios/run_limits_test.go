@@ -40,7 +40,7 @@ func TestInfiniteLoopStopsRun(t *testing.T) {
 	}{
 		"sends requests": {func(proc Process) {
 			for {
-				proc.Place().ZK.Exists(Root)
+				proc.Target().ZK.Exists(Root)
 			}
 		}},
 		"polls the clock": {func(proc Process) {

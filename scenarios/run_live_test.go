@@ -137,8 +137,8 @@ script:
 		return len(rec.Questions) == 2
 	})
 	var answered []int
-	for _, stop := range rec.Stops() {
-		answered = append(answered, stop.Answers...)
+	for _, step := range rec.Steps() {
+		answered = append(answered, step.Answers...)
 	}
 	if rec.Questions[0].Answer != "c1" || rec.Questions[1].Withdrawn || !slices.Equal(answered, []int{0}) {
 		t.Errorf("the questions are %+v, and the steps answer %v", rec.Questions, answered)
@@ -208,7 +208,7 @@ func TestServerReportsInTrace(t *testing.T) {
 			}
 			continue
 		}
-		if event.Work.What == trace.Reports {
+		if event.Work.Kind == trace.Reports {
 			if mode := c.State().Reports[event.Node].Mode; mode != trace.StandaloneMode {
 				t.Errorf("got mode %v, want standalone", mode)
 			}

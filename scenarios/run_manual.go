@@ -20,7 +20,7 @@ import (
 // This file implements the manual steps: "fire", "skip", "expire former", "stop" and "order children". They work only in
 // the simulator, and saved counterexamples use them to reproduce an exact schedule.
 
-func (k StepKind) isManual() bool { return k >= Fire && k <= OrderChildren }
+func (k ScriptStepKind) isManual() bool { return k >= Fire && k <= OrderChildren }
 
 // namedTimers lists the timers that a "fire" step can select by name. Timers that a client's program has set are
 // selected by number instead, counting from 1 for the oldest.
@@ -30,8 +30,8 @@ var namedTimers = append([]string{label.RetryTimer, label.SweepTimer}, requestTi
 // the client that sent the request.
 var requestTimers = []string{label.BlockTimer, label.ResumeTimer, label.DeadlockTimer}
 
-func (b *binder) manualStep(s *Step, action string, value *yamltree.Node) {
-	switch s.Kind = StepKind(slices.Index(stepKindNames[:], action)); s.Kind {
+func (b *binder) manualStep(s *ScriptStep, action string, value *yamltree.Node) {
+	switch s.Kind = ScriptStepKind(slices.Index(stepKindNames[:], action)); s.Kind {
 	case Skip:
 		b.duration(value, 1, &s.For)
 	case Finish:
@@ -68,7 +68,7 @@ func (b *binder) manualStep(s *Step, action string, value *yamltree.Node) {
 }
 
 // manualValue returns the YAML value that represents a manual step in a saved scenario.
-func (s *Step) manualValue() any {
+func (s *ScriptStep) manualValue() any {
 	switch s.Kind {
 	case Skip:
 		return expression.Format(s.For)
@@ -88,7 +88,7 @@ func (s *Step) manualValue() any {
 
 // performManual performs a manual step and reports whether the script continues. It ignores the step after a move,
 // because the run has then departed from the saved schedule.
-func (r *runner) performManual(s *Step) (more bool, err error) {
+func (r *runner) performManual(s *ScriptStep) (more bool, err error) {
 	if r.mode.has(lenient) {
 		return true, nil
 	}
@@ -104,7 +104,7 @@ func (s *Simulation) World() *sim.World { return s.world }
 
 // Perform carries out a script step that acts on the world immediately. The step's targets must be node names rather
 // than selectors. Perform returns an error for "until", "wait", "repeat", "predict" and "expect" steps.
-func (s *Simulation) Perform(step *Step) error {
+func (s *Simulation) Perform(step *ScriptStep) error {
 	switch step.Kind {
 	case Say:
 		s.Say(step.Text)
@@ -127,7 +127,7 @@ func (s *Simulation) Perform(step *Step) error {
 		}
 		server.OrderChildren(step.Order)
 	case Start, Release, GiveUp, ExpireFormer:
-		act := map[StepKind]func(string) error{
+		act := map[ScriptStepKind]func(string) error{
 			Start: s.Start, Release: func(name string) error { return s.Order(name, GoOn) }, ExpireFormer: s.expireFormer,
 			GiveUp: func(name string) error { return s.Order(name, giveUpOrder) },
 		}[step.Kind]
@@ -142,7 +142,7 @@ func (s *Simulation) Perform(step *Step) error {
 	return nil
 }
 
-func (s *Simulation) fire(step *Step) error {
+func (s *Simulation) fire(step *ScriptStep) error {
 	n, err := s.node(step.Pick.Node)
 	if err != nil {
 		return err
@@ -169,7 +169,7 @@ func (s *Simulation) expireFormer(client string) error {
 	}
 	at := s.Trace().Server()
 	server, ok := s.world.Node(at).(*fakezk.Server)
-	if !ok || !server.ExpireFormer(s.world.Place(at), n) {
+	if !ok || !server.ExpireFormer(s.world.Handle(at), n) {
 		return fmt.Errorf("expire former: %s has no session from before a restart on a standalone ZooKeeper server", client)
 	}
 	return nil

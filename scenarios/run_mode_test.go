@@ -16,8 +16,8 @@ func TestModesNeedTheSimulator(t *testing.T) {
 			t.Errorf("Move(%+v) = %v, and entered mode %b; want %v", m, err, r.mode, errNeedsSimulator)
 		}
 	}
-	for _, kind := range []StepKind{Take, Fire, Skip} {
-		if more, err := r.perform(&Step{Kind: kind}); more || err == nil {
+	for _, kind := range []ScriptStepKind{Take, Fire, Skip} {
+		if more, err := r.perform(&ScriptStep{Kind: kind}); more || err == nil {
 			t.Errorf("%v: got %v and %v, want an error", kind, more, err)
 		}
 	}

@@ -96,7 +96,7 @@ func (w *holdWatch) updateHolds(hasActed bool) {
 			delete(w.holds, n)
 		}
 	}
-	for _, n := range t.Summary().Believers {
+	for _, n := range t.Summary().Holders {
 		if !isIdle(n) {
 			continue
 		}
@@ -152,11 +152,11 @@ func replacesData(e *trace.Event) bool {
 // that holder would have lost its lease anyway.
 func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 	t, r := w.play.Trace(), w.play.runner
-	if slices.ContainsFunc(t.Summary().Believers, w.isImpaired) || w.followsClockJump(e) {
+	if slices.ContainsFunc(t.Summary().Holders, w.isImpaired) || w.followsClockJump(e) {
 		return false
 	}
 	l := lapse{Overhold: findings.Overhold{IdleFrom: e.N, Event: e.N}, isDriven: r.mode.has(driven)}
-	for _, n := range t.Summary().Believers {
+	for _, n := range t.Summary().Holders {
 		h := w.holds[n]
 		if h == nil {
 			continue

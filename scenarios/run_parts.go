@@ -54,7 +54,7 @@ type partsState struct {
 
 // hasParts reports whether the script has a "part" step. Such a script is written for any lock.
 func (p *Plan) hasParts() bool {
-	return slices.ContainsFunc(p.Script, func(s Step) bool { return s.startsPart })
+	return slices.ContainsFunc(p.Script, func(s ScriptStep) bool { return s.startsPart })
 }
 
 // isInPart reports whether the first part has begun.
@@ -87,7 +87,7 @@ func whySkipped(b Backend, part []instruction) partjudge.Kind {
 }
 
 // beginPart ends the running part, and begins that of step s. If the backend cannot play that, it moves to its last step.
-func (r *runner) beginPart(s *Step) {
+func (r *runner) beginPart(s *ScriptStep) {
 	r.endPart()
 	start, end := r.pc, partEnd(r.code, r.pc)
 	part := Part{Title: s.Text, Outcome: string(partjudge.Running), Event: r.backend.Trace().Len()}

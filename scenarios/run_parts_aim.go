@@ -43,7 +43,7 @@ type deferringBackend interface {
 }
 
 // dropReplyToOwnCreate performs a step that drops the reply to the create of the lock's own znode.
-func (r *runner) dropReplyToOwnCreate(s *Step) (bool, error) {
+func (r *runner) dropReplyToOwnCreate(s *ScriptStep) (bool, error) {
 	r.cancelAim()
 	t, aim := r.backend.Trace(), &r.parts.aim
 	*aim = aimedDrop{fault: s.Fault, acquisitions: len(t.Summary().Acquired), seen: t.Len()}
@@ -93,7 +93,7 @@ func (r *runner) injectAimedDrop() error {
 	for c := t.Cursor(); aim.seen < t.Len(); aim.seen++ {
 		if e := c.At(aim.seen); aim.trigger.isDue(&e) {
 			aim.isHeldBack = false
-			_, err := r.inject(&Step{Kind: Inject, Fault: aim.fault})
+			_, err := r.inject(&ScriptStep{Kind: Inject, Fault: aim.fault})
 			return err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // intentOf returns what the instructions of a part mean to do to the lock.
 func (p *Plan) intentOf(code []instruction) partjudge.Intent {
-	var steps []*Step
+	var steps []*ScriptStep
 	var intent partjudge.Intent
 	for _, in := range code {
 		if in.step == nil {
@@ -31,18 +31,18 @@ func (p *Plan) intentOf(code []instruction) partjudge.Intent {
 }
 
 // awaitsClient reports whether s waits for a named client to reach a state.
-func (p *Plan) awaitsClient(s *Step, state State) bool {
+func (p *Plan) awaitsClient(s *ScriptStep, state State) bool {
 	return s.awaits(state) && slices.Contains(p.Processes, s.Until.Who)
 }
 
 // orders reports whether s can let a client go on with its job.
-func (s *Step) orders(client string) bool {
+func (s *ScriptStep) orders(client string) bool {
 	return s.Kind == Release && (slices.Contains(s.Targets, client) || slices.Contains(s.Targets, TheHolder))
 }
 
 // holderAtFault returns the client that the steps have seen acquire the lock, and have not released by their first fault. A
 // client whose job holds the lock for a set time may have released it by itself.
-func (p *Plan) holderAtFault(steps []*Step) (holder string) {
+func (p *Plan) holderAtFault(steps []*ScriptStep) (holder string) {
 	for _, s := range steps {
 		switch {
 		case s.isFault():
@@ -63,7 +63,7 @@ func (p *Plan) holdsUntilOrdered(client string) bool {
 }
 
 // lateWriter returns the client that the steps partition or pause, and order to go on once another holds the lock.
-func (p *Plan) lateWriter(steps []*Step) string {
+func (p *Plan) lateWriter(steps []*ScriptStep) string {
 	isWrite := func(t *Task) bool { return t.Does == doWrite }
 	for i, s := range steps {
 		client := s.Fault.Node
@@ -71,8 +71,8 @@ func (p *Plan) lateWriter(steps []*Step) string {
 		if !isolates || client != p.holderAtFault(steps) || !containsTask(p.Job(client), isWrite) {
 			continue
 		}
-		replaced := slices.IndexFunc(steps[i:], func(s *Step) bool { return p.awaitsClient(s, Holds) && s.Until.Who != client })
-		releasesIt := func(s *Step) bool { return s.Kind == Release && slices.Contains(s.Targets, client) }
+		replaced := slices.IndexFunc(steps[i:], func(s *ScriptStep) bool { return p.awaitsClient(s, Holds) && s.Until.Who != client })
+		releasesIt := func(s *ScriptStep) bool { return s.Kind == Release && slices.Contains(s.Targets, client) }
 		if replaced >= 0 && slices.ContainsFunc(steps[i+replaced:], releasesIt) {
 			return client
 		}
@@ -82,7 +82,7 @@ func (p *Plan) lateWriter(steps []*Step) string {
 
 // quitter returns the client that the steps see waiting for a holder and then finished, although they neither release that
 // holder nor inject a fault in between. Only a timeout can end such a wait, so it also returns the shortest one of its job.
-func (p *Plan) quitter(steps []*Step) (client string, patience time.Duration) {
+func (p *Plan) quitter(steps []*ScriptStep) (client string, patience time.Duration) {
 	holder, waiting := "", map[string]bool{}
 	for _, s := range steps {
 		switch who := s.Until.Who; {

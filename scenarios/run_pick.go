@@ -68,7 +68,7 @@ func (b *binder) pick(n *yamltree.Node) Pick {
 }
 
 // checkRealSupport returns an error if the step works only in the simulator.
-func checkRealSupport(s *Step) error {
+func checkRealSupport(s *ScriptStep) error {
 	switch {
 	case s.Kind.isManual():
 		return fmt.Errorf("%v: this step works only in the simulator", s.Kind)

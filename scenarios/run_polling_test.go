@@ -54,7 +54,7 @@ func TestScriptWithPollingLock(t *testing.T) {
 			if cutOff := last.Kind == trace.Say; cutOff != c.cutOff || cutOff && last.At.Sub(0) > 3*time.Minute {
 				t.Errorf("the run ends with %+v", last)
 			}
-			if n := len(r.Stops()); n < 3 {
+			if n := len(r.Steps()); n < 3 {
 				t.Errorf("the run has only %d steps", n)
 			}
 		})

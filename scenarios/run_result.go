@@ -57,7 +57,7 @@ type Result struct {
 	isLive         bool // the run is still going on
 	ending         findings.Ending
 	timing         zk.Timing
-	earlySteps     []Step
+	earlySteps     []ScriptStep
 	failedAt       []Pos
 	questions      []AskedQuestion // parallel to Predictions
 	rounds         []steps.Round   // see lesson_rounds.go
@@ -102,10 +102,10 @@ type SessionCounts struct {
 
 // A Violation is an interval in which more clients believed that they held the lock than it permits.
 type Violation struct {
-	FromMS    int64    `json:"from_ms"`
-	ToMS      int64    `json:"to_ms"`
-	Event     int      `json:"event"`
-	Believers []string `json:"believers"` // the clients that believed they held the lock
+	FromMS  int64    `json:"from_ms"`
+	ToMS    int64    `json:"to_ms"`
+	Event   int      `json:"event"`
+	Holders []string `json:"believers"` // the clients that believed they held the lock
 }
 
 // An ExpectationResult is the outcome of evaluating an expectation.
@@ -239,8 +239,8 @@ func computeResult(p *Plan, b traceSource, seed uint64) *Result {
 	for _, o := range s.Violations {
 		to := min(o.To, t.End()) // a violation that never ended is counted until the end of the trace
 		v := Violation{o.From.Milliseconds(), to.Milliseconds(), o.Event, []string{}}
-		for _, n := range o.Believers {
-			v.Believers = append(v.Believers, t.Name(n))
+		for _, n := range o.Holders {
+			v.Holders = append(v.Holders, t.Name(n))
 		}
 		r.Violations = append(r.Violations, v)
 		r.OverlapMS += to.Sub(o.From).Milliseconds()
@@ -263,7 +263,7 @@ func formatParams(params map[string]any) map[string]any {
 // procEnv is the state of a client and the times of its key events, as exposed to expectations. A time is -1 if the
 // event did not occur.
 type procEnv struct {
-	ProcNow
+	ClientState
 	Started        int `expr:"started_ms"`
 	Acquired       int `expr:"acquired_ms"`
 	Released       int `expr:"released_ms"`
@@ -302,7 +302,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 	}
 	if t != nil {
 		env["script_lines"] = p.Recipe.Lines()
-		env["holders"] = append([]string{}, t.Names(t.Summary().Believers)...)
+		env["holders"] = append([]string{}, t.Names(t.Summary().Holders)...)
 	}
 	for name := range p.Params { // a parameter shadows the result of the same name; see reservedResults
 		if !slices.Contains(worldResults, name) {
@@ -310,7 +310,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 		}
 	}
 	for _, name := range p.Processes {
-		e := procEnv{ProcNow: NowOf(trace.Proc{}), name: name}
+		e := procEnv{ClientState: ClientStateOf(trace.Proc{}), name: name}
 		if t != nil {
 			n, ok := t.NodeNamed(name)
 			if !ok {
@@ -318,7 +318,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 			}
 			proc := t.Head().Procs[n]
 			at := t.Summary().Proc(n)
-			e = procEnv{NowOf(proc), ms(at.Started), ms(at.Acquired), ms(at.Released),
+			e = procEnv{ClientStateOf(proc), ms(at.Started), ms(at.Acquired), ms(at.Released),
 				ms(at.LastHeard), ms(at.Disconnected), ms(at.ToldExpired), ms(at.Expired), ms(at.Crashed), name}
 		}
 		env[name] = e

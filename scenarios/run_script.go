@@ -20,10 +20,10 @@ type runner struct {
 	pc             int
 	loops          []int // remaining iterations of the enclosing "repeat" steps
 	rounds         []steps.Round
-	notStarted     []string // clients that have not started
-	justStarted    []string // clients that have started since the script last let the world advance
-	earlySteps     []Step   // see [Result.EarlySteps]
-	added          []string // clients that moves have added and started; see plan_acts.go
+	notStarted     []string     // clients that have not started
+	justStarted    []string     // clients that have started since the script last let the world advance
+	earlySteps     []ScriptStep // see [Result.EarlySteps]
+	added          []string     // clients that moves have added and started; see plan_acts.go
 	expectations   []ExpectationResult
 	failedAt       []Pos // see [Result.FailurePositions]
 	invariants     []invariantMonitor
@@ -43,12 +43,12 @@ type runner struct {
 	// observer, if not nil, receives the parts and the questions while the script runs.
 	observer *Live
 	// actionHook, if not nil, intercepts every action. It must call its second argument to perform the action.
-	actionHook func(*Step, func() error) error
+	actionHook func(*ScriptStep, func() error) error
 }
 
 // A waitSpec describes what the script is waiting for.
 type waitSpec struct {
-	step      *Step
+	step      *ScriptStep
 	until     func() bool   // the awaited condition; nil when waiting for a duration or for the run to end
 	duration  time.Duration // if positive, the time to wait
 	event     int           // if positive, the event count to wait for, even if only heartbeats remain
@@ -64,8 +64,8 @@ func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
 		r.polling.longestTask = max(r.polling.longestTask, t.For, t.StepBack)
 		return false
 	})
-	for i := range p.Always {
-		r.invariants = append(r.invariants, invariantMonitor{Always: &p.Always[i]})
+	for i := range p.Invariants {
+		r.invariants = append(r.invariants, invariantMonitor{Invariant: &p.Invariants[i]})
 	}
 	if p.OtherLock() != "" {
 		if err := r.enter(otherLockMode); err != nil {

@@ -29,7 +29,7 @@ const simBackendName = "sim"
 // Simulate creates a simulation for the setup.
 func Simulate(s Setup) (*Simulation, error) {
 	t := trace.New(s.Keep)
-	t.Places = s.Locks
+	t.Permits = s.Locks
 	w := sim.New(t, sim.Options{Seed: s.Seed, Latency: s.Latency, Jitter: s.Jitter})
 	d, c := service.Of(s.On), s.config()
 	if err := d.Populate(w, c); err != nil {
@@ -97,7 +97,7 @@ func (s *Simulation) Order(process, order string) error {
 		return err
 	}
 	if order == giveUpOrder { // no event causes it, which is how the trace tells it from a timeout
-		s.world.Place(n).SetCause(-1)
+		s.world.Handle(n).SetCause(-1)
 	}
 	return s.world.Order(n, order)
 }

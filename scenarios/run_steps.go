@@ -12,7 +12,7 @@ import (
 // This file implements the script steps that take effect immediately.
 
 // perform executes an immediate step and reports whether the script can continue.
-func (r *runner) perform(s *Step) (bool, error) {
+func (r *runner) perform(s *ScriptStep) (bool, error) {
 	switch s.Kind {
 	case Start:
 		return true, r.start(s)
@@ -45,14 +45,14 @@ func (r *runner) perform(s *Step) (bool, error) {
 var errExpectationFailed = errors.New("an expectation failed")
 
 // do calls fn to execute step s, through actionHook if one is set.
-func (r *runner) do(s *Step, fn func() error) error {
+func (r *runner) do(s *ScriptStep, fn func() error) error {
 	if r.actionHook == nil {
 		return fn()
 	}
 	return r.actionHook(s, fn)
 }
 
-func (r *runner) start(s *Step) error {
+func (r *runner) start(s *ScriptStep) error {
 	for _, target := range s.Targets {
 		names := []string{target}
 		switch target {
@@ -76,7 +76,7 @@ func (r *runner) start(s *Step) error {
 			if t := r.backend.Trace(); !r.mode.has(faulted) || r.mode.has(driven) { // a new client needs its own time to get the lock
 				r.polling.noteProgress(t, t.End())
 			}
-			step := &Step{Kind: Start, Targets: []string{name}}
+			step := &ScriptStep{Kind: Start, Targets: []string{name}}
 			if err := r.do(step, func() error { return r.backend.Start(name) }); err != nil {
 				return err
 			}
@@ -86,7 +86,7 @@ func (r *runner) start(s *Step) error {
 	return nil
 }
 
-func (r *runner) release(s *Step) (bool, error) {
+func (r *runner) release(s *ScriptStep) (bool, error) {
 	for _, target := range s.Targets {
 		name, ok := r.resolveTarget(target)
 		if !ok {
@@ -104,13 +104,13 @@ func (r *runner) release(s *Step) (bool, error) {
 }
 
 func (r *runner) order(name string) error {
-	step := &Step{Kind: Release, Targets: []string{name}}
+	step := &ScriptStep{Kind: Release, Targets: []string{name}}
 	return r.do(step, func() error { return r.backend.Order(name, GoOn) })
 }
 
 // giveUpAll performs a "give up" step, which fails for a client that is not acquiring a lock. The order would otherwise end
 // one of its later waits.
-func (r *runner) giveUpAll(s *Step) (bool, error) {
+func (r *runner) giveUpAll(s *ScriptStep) (bool, error) {
 	for _, client := range s.Targets {
 		if r.proc(client).Phase != trace.Acquiring {
 			r.fail(s, "give up "+client, client+" is not waiting for the lock")
@@ -124,7 +124,7 @@ func (r *runner) giveUpAll(s *Step) (bool, error) {
 }
 
 func (r *runner) giveUp(name string) error {
-	step := &Step{Kind: GiveUp, Targets: []string{name}}
+	step := &ScriptStep{Kind: GiveUp, Targets: []string{name}}
 	return r.do(step, func() error { return r.backend.Order(name, giveUpOrder) })
 }
 
@@ -137,7 +137,7 @@ func (r *runner) holder() (name string, ok bool) {
 // findHolder is like holder, but considers only the clients that match.
 func (r *runner) findHolder(match func(client string) bool) (name string, ok bool) {
 	t := r.backend.Trace()
-	for _, n := range t.Summary().Believers {
+	for _, n := range t.Summary().Holders {
 		if match(t.Name(n)) {
 			return t.Name(n), true
 		}
@@ -145,11 +145,11 @@ func (r *runner) findHolder(match func(client string) bool) (name string, ok boo
 	return "", false
 }
 
-func (r *runner) inject(s *Step) (bool, error) {
+func (r *runner) inject(s *ScriptStep) (bool, error) {
 	if s.Fault.Node == AllServers {
 		t := r.backend.Trace()
 		for n, info := range t.Nodes {
-			if info.Role != trace.Server || t.Head().Duties[trace.Node(n)].Kind == trace.Sentinel {
+			if info.Role != trace.Server || t.Head().ServerRoles[trace.Node(n)].Kind == trace.Sentinel {
 				continue
 			}
 			step := *s
@@ -168,7 +168,7 @@ func (r *runner) inject(s *Step) (bool, error) {
 	if s.Fault.Node == TheLeader {
 		r.lastLeader = f.Node
 	}
-	return true, r.do(&Step{Kind: Inject, Fault: f}, func() error { return r.applyFault(f) })
+	return true, r.do(&ScriptStep{Kind: Inject, Fault: f}, func() error { return r.applyFault(f) })
 }
 
 // applyFault injects a fault of the script or the user, whose target is a name.

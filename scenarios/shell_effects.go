@@ -131,7 +131,7 @@ func renewsSessions(t *trace.Trace, e *trace.Event) bool {
 		return e.Fault == fault.Restart && isOnlyServer(t, e.Node)
 	}
 	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
-		c, ok := change.(*trace.DutyChange)
+		c, ok := change.(*trace.ServerRoleChange)
 		return ok && c.New.Kind == trace.Leading && c.Old.Kind != trace.Leading && e.Kind.HasMsg() // setup needs no messages
 	})
 }

@@ -255,7 +255,7 @@ func (r *shellRun) open(ctx context.Context, name string) error {
 	case c.console.Exited:
 		console := newConsole(name)
 		c.console = console
-		return r.runJob(ctx, name, func(p Process) { console.Reconnect(p.Place().ZK) })
+		return r.runJob(ctx, name, func(p Process) { console.Reconnect(p.Target().ZK) })
 	}
 	return nil
 }
@@ -265,7 +265,7 @@ func (r *shellRun) runInTerminal(ctx context.Context, name, text string) error {
 		return err
 	}
 	console := r.clients[name].console
-	return r.runJob(ctx, name, func(p Process) { console.Run(p, p.Place().ZK, text) })
+	return r.runJob(ctx, name, func(p Process) { console.Run(p, p.Target().ZK, text) })
 }
 
 // runJob runs a function in a client's process, and waits for its effects.

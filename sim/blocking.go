@@ -55,7 +55,7 @@ func (w *World) working() bool {
 }
 
 // FiredManually reports whether the current step is a timer fired by [World.Fire].
-func (p Place) FiredManually() bool { return p.world.manualFire }
+func (p Handle) FiredManually() bool { return p.world.manualFire }
 
 // A Blocker is a server that can delay its reply to a request, and that ends such a wait with a timeout.
 type Blocker interface {

@@ -72,9 +72,9 @@ func (w *World) perform(it *item) {
 	case it.msg != nil:
 		w.finishHangup(it)
 		w.cause = w.record(trace.Recv, it.node, it.from, it)
-		n.node.Recv(Place{w, it.node}, it.from, it.msg)
+		n.node.Recv(Handle{w, it.node}, it.from, it.msg)
 	case n.life == trace.Alive && n.incarnation == it.incarnation:
-		n.node.Fire(Place{w, it.node}, it.timer)
+		n.node.Fire(Handle{w, it.node}, it.timer)
 	}
 }
 

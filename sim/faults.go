@@ -10,13 +10,13 @@ import (
 // A FaultHandler is a node that implements service-specific faults, such as session expiry.
 type FaultHandler interface {
 	// Can returns an error if the fault cannot be injected now.
-	Can(Place, fault.Fault) error
-	Suffer(Place, fault.Fault) error // applies a fault that Can has accepted
+	Can(Handle, fault.Fault) error
+	Suffer(Handle, fault.Fault) error // applies a fault that Can has accepted
 }
 
 // A ClockReader is a node whose visible state depends on its wall clock. ClockMoved is called after the clock jumps, so
 // that the node can update the trace. The simulated program itself does not notice the jump.
-type ClockReader interface{ ClockMoved(Place) }
+type ClockReader interface{ ClockMoved(Handle) }
 
 // Can returns an error if the fault cannot be injected now. [World.Inject] makes the same check.
 func (w *World) Can(f fault.Fault) error {
@@ -82,7 +82,7 @@ func (w *World) performFault(op fault.Capability, f fault.Fault, node trace.Node
 	case fault.ShiftClock:
 		w.nodes[node].clockOffset += trace.Time(f.By)
 		if n, ok := w.nodes[node].node.(ClockReader); ok && w.nodes[node].life != trace.Crashed {
-			n.ClockMoved(Place{w, node})
+			n.ClockMoved(Handle{w, node})
 		}
 	case fault.Block:
 		w.forEachLink(node, peers, w.cut)
@@ -154,14 +154,14 @@ func (w *World) peers(f fault.Fault, node trace.Node) ([]trace.Node, error) {
 
 // sessionHandler returns the node that implements a session fault. [fault.Close] is handled by the target itself, which
 // must be running, and [fault.Expire] by the first running server that accepts it.
-func (w *World) sessionHandler(f fault.Fault, node trace.Node) (FaultHandler, Place, error) {
+func (w *World) sessionHandler(f fault.Fault, node trace.Node) (FaultHandler, Handle, error) {
 	byServer := f.Kind == fault.Expire
 	if !byServer && w.nodes[node].life != trace.Alive {
-		return nil, Place{}, fmt.Errorf("%v: it is not running", f)
+		return nil, Handle{}, fmt.Errorf("%v: it is not running", f)
 	}
 	err := fmt.Errorf("%v: no running server supports this fault", f)
 	for i, info := range w.trace.Nodes {
-		at := Place{w, trace.Node(i)}
+		at := Handle{w, trace.Node(i)}
 		handler, ok := w.nodes[i].node.(FaultHandler)
 		eligible := trace.Node(i) == node
 		if byServer {
@@ -174,7 +174,7 @@ func (w *World) sessionHandler(f fault.Fault, node trace.Node) (FaultHandler, Pl
 			return handler, at, nil
 		}
 	}
-	return nil, Place{}, err
+	return nil, Handle{}, err
 }
 
 // A connLister is a node that can list its connections.
@@ -211,8 +211,8 @@ func (w *World) restart(node trace.Node) {
 	// Reset the node's state in the trace, including any lock that it believed it held. Keep only the Part field, which
 	// depends on the node's job and so survives a restart.
 	w.trace.SetProc(node, trace.Proc{Part: w.trace.Head().Procs[node].Part})
-	w.trace.SetDuty(node, trace.Duty{})
-	n.node.Start(Place{w, node})
+	w.trace.SetServerRole(node, trace.ServerRole{})
+	n.node.Start(Handle{w, node})
 }
 
 // resume ends a node's pause and reschedules the items that were parked during it. They keep their due times, and so

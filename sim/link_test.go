@@ -22,13 +22,13 @@ func (n intMsg) Describe() trace.Msg {
 	return trace.Msg{Class: trace.Request, Op: trace.Other, Text: fmt.Sprint(int(n))}
 }
 
-func (l *listener) Start(Place) {}
-func (l *listener) Recv(p Place, from trace.Node, m Message) {
+func (l *listener) Start(Handle) {}
+func (l *listener) Recv(p Handle, from trace.Node, m Message) {
 	if n, ok := m.(intMsg); ok {
 		l.received = append(l.received, int(n))
 	}
 }
-func (l *listener) Fire(Place, Timer) {}
+func (l *listener) Fire(Handle, Timer) {}
 
 // Messages on a link arrive in the order sent despite faults, and all of them arrive once the faults end.
 func TestLinkKeepsOrder(t *testing.T) {
@@ -42,7 +42,7 @@ func TestLinkKeepsOrder(t *testing.T) {
 			switch rapid.IntRange(0, 8).Draw(r, "operation") {
 			case 0, 1, 2:
 				sent++
-				w.Place(a).Send(b, intMsg(sent))
+				w.Handle(a).Send(b, intMsg(sent))
 			case 3, 4, 5:
 				w.Step()
 			case 6:
@@ -77,8 +77,8 @@ func TestCrashLosesInboundMessages(t *testing.T) {
 		t.Error("crashing a node that has not started succeeded")
 	}
 	w.Start(a)
-	w.Place(a).Send(b, intMsg(1))
-	w.Place(b).Send(a, intMsg(2))
+	w.Handle(a).Send(b, intMsg(1))
+	w.Handle(b).Send(a, intMsg(2))
 	if err := w.Inject(fault.Fault{Kind: fault.Crash, Node: "a"}); err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func TestCrashLosesInboundMessages(t *testing.T) {
 	if err := w.Inject(fault.Fault{Kind: fault.Restart, Node: "a"}); err != nil {
 		t.Fatal(err)
 	}
-	w.Place(b).Send(a, intMsg(3))
+	w.Handle(b).Send(a, intMsg(3))
 	for w.Step() {
 	}
 	if fmt.Sprint(la.received) != "[3]" {
@@ -103,10 +103,10 @@ func TestTakeOutOfOrder(t *testing.T) {
 	w := New(trace.New(true), Options{Latency: 5})
 	l := &listener{}
 	a, b, c := w.Add("a", trace.Process, &listener{}), w.Add("b", trace.Process, &listener{}), w.Add("c", trace.Server, l)
-	w.Place(a).Send(c, intMsg(1))
-	w.Place(a).Send(c, intMsg(2))
+	w.Handle(a).Send(c, intMsg(1))
+	w.Handle(a).Send(c, intMsg(2))
 	w.Advance(2)
-	w.Place(b).Send(c, intMsg(3))
+	w.Handle(b).Send(c, intMsg(3))
 	choices := w.Choices()
 	if len(choices) != 2 || choices[0].From != a || choices[1].From != b {
 		t.Fatalf("choices %+v", choices)
@@ -128,13 +128,13 @@ func TestHangup(t *testing.T) {
 	w := New(trace.New(true), Options{Latency: 5})
 	la, lb := &listener{}, &listener{}
 	a, b := w.Add("a", trace.Process, la), w.Add("b", trace.Server, lb)
-	w.Place(b).Send(a, intMsg(1)) // in flight when a hangs up
-	w.Place(a).Send(b, intMsg(2)) // sent before the hangup, so it arrives
-	w.Place(a).Hangup(b, 1)
-	w.Place(b).Send(a, intMsg(3)) // b has not noticed yet
+	w.Handle(b).Send(a, intMsg(1)) // in flight when a hangs up
+	w.Handle(a).Send(b, intMsg(2)) // sent before the hangup, so it arrives
+	w.Handle(a).Hangup(b, 1)
+	w.Handle(b).Send(a, intMsg(3)) // b has not noticed yet
 	for w.Step() {
 	}
-	w.Place(b).Send(a, intMsg(4))
+	w.Handle(b).Send(a, intMsg(4))
 	for w.Step() {
 	}
 	if fmt.Sprint(la.received) != "[4]" || fmt.Sprint(lb.received) != "[2]" {

@@ -32,17 +32,17 @@ const (
 type clientStats struct {
 	generation            int // value of loopStats.generation when the counts were last reset
 	calls                 int
-	totalCalls            int        // all calls, including those made while polling
-	pos                   trace.Spot // source position of the last call
-	lastActive, lastPause trace.Time // time of the run's last activity as of the latest pause, and time of that pause
-	tasks, znodes         additions  // background tasks started, and sequential znodes requested less those deleted
-	hasStartedTask        bool       // at any time, because a task outlives a change of phase
+	totalCalls            int             // all calls, including those made while polling
+	pos                   trace.SourcePos // source position of the last call
+	lastActive, lastPause trace.Time      // time of the run's last activity as of the latest pause, and time of that pause
+	tasks, znodes         additions       // background tasks started, and sequential znodes requested less those deleted
+	hasStartedTask        bool            // at any time, because a task outlives a change of phase
 }
 
 // additions counts the items of one kind that a client has added.
 type additions struct {
 	count int
-	pos   trace.Spot // source position of the call that added the last one, if it is known
+	pos   trace.SourcePos // source position of the call that added the last one, if it is known
 }
 
 // loopStats counts the calls of all clients, and the items that they have added, since any client last changed phase.
@@ -87,7 +87,7 @@ func (r *Runtime) NeedsLine() bool { return r.proc.needsLine() }
 
 // SetTaskOrigin records the source position of the next call of [Runtime.Go], for the error about a loop that keeps starting tasks.
 func (r *Runtime) SetTaskOrigin(file string, line int) {
-	r.proc.stats.tasks.pos = trace.Spot{File: file, Line: int32(line)}
+	r.proc.stats.tasks.pos = trace.SourcePos{File: file, Line: int32(line)}
 }
 
 func (p *Proc) needsLine() bool { return p.stats.totalCalls >= positionThreshold || p.Trace().Kept() }
@@ -240,14 +240,14 @@ func (w *World) unattributedGrowthError(detail string) error {
 	return first.loopError(first.stats.pos, first.stats.totalCalls, detail)
 }
 
-func (p *Proc) loopError(at trace.Spot, calls int, detail string) error {
+func (p *Proc) loopError(at trace.SourcePos, calls int, detail string) error {
 	return &LoopError{at, fmt.Sprintf("possible infinite loop: %s made %d calls while no client made progress%s",
 		p.world.trace.Name(p.node), calls, detail)}
 }
 
 // LoopError reports a client that appears to be in an infinite loop.
 type LoopError struct {
-	At      trace.Spot // position of a call in the loop; zero if that is not known, or not in a recipe
+	At      trace.SourcePos // position of a call in the loop; zero if that is not known, or not in a recipe
 	Message string
 }
 

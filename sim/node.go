@@ -7,15 +7,15 @@ import (
 	"lockstep/trace"
 )
 
-// A Node is a deterministic state machine in a [World]. It must act only through the [Place] passed to its methods.
+// A Node is a deterministic state machine in a [World]. It must act only through the [Handle] passed to its methods.
 type Node interface {
 	// Start is called when the node starts, and again when it restarts after a crash. It must discard any state that a
 	// crash would lose.
-	Start(Place)
+	Start(Handle)
 	// Recv handles a message. A [Hangup] signals that the connection to the sender is closed.
-	Recv(p Place, from trace.Node, m Message)
+	Recv(p Handle, from trace.Node, m Message)
 	// Fire handles a timer that the node set.
-	Fire(Place, Timer)
+	Fire(Handle, Timer)
 }
 
 // A Message is a value sent over a link. It must not be modified once sent, because the receiver gets the same value.
@@ -57,58 +57,58 @@ func (Hangup) Describe() trace.Msg { return trace.Msg{Class: trace.Hangup} }
 // Tag implements [Message].
 func (Hangup) Tag() trace.Tag { return trace.Tag{Class: trace.Hangup} }
 
-// A Place is a node's handle to the world, through which it reads the clock, sends messages and sets timers. It is
+// A Handle is a node's handle to the world, through which it reads the clock, sends messages and sets timers. It is
 // valid only during the call to which it is passed.
-type Place struct {
+type Handle struct {
 	world *World
 	node  trace.Node
 }
 
 // Node returns the node's ID.
-func (p Place) Node() trace.Node { return p.node }
+func (p Handle) Node() trace.Node { return p.node }
 
 // Now returns the virtual time.
-func (p Place) Now() trace.Time { return p.world.now }
+func (p Handle) Now() trace.Time { return p.world.now }
 
 // Clock returns the node's wall clock: the virtual time plus any injected clock jumps.
-func (p Place) Clock() trace.Time { return p.world.now + p.world.nodes[p.node].clockOffset }
+func (p Handle) Clock() trace.Time { return p.world.now + p.world.nodes[p.node].clockOffset }
 
 // Trace returns the trace in which the node records its changes.
-func (p Place) Trace() *trace.Trace { return p.world.trace }
+func (p Handle) Trace() *trace.Trace { return p.world.trace }
 
 // Halt stops the simulation, because the node was set up in a way that cannot work. [World.Err] then returns the error.
-func (p Place) Halt(err error) {
+func (p Handle) Halt(err error) {
 	if p.world.err == nil {
 		p.world.err = fmt.Errorf("%s: %w", p.Trace().Name(p.node), err)
 	}
 }
 
 // Event records an event at this node and makes it the cause of subsequent events. It fills in At, Node and Cause.
-func (p Place) Event(e trace.Event) { p.world.cause = p.EventWithCause(p.world.cause, e) }
+func (p Handle) Event(e trace.Event) { p.world.cause = p.EventWithCause(p.world.cause, e) }
 
-// EventWithCause records an event with an explicit cause and returns its number. Unlike [Place.Event], it does not
+// EventWithCause records an event with an explicit cause and returns its number. Unlike [Handle.Event], it does not
 // change the current cause.
-func (p Place) EventWithCause(cause int, e trace.Event) int {
+func (p Handle) EventWithCause(cause int, e trace.Event) int {
 	e.At, e.Node, e.Cause = p.world.now, p.node, cause
 	return p.world.trace.Add(&e)
 }
 
 // Cause returns the number of the event that will be recorded as the cause of the next one. That is the event that
-// began the current step, unless [Place.Event] or [Place.SetCause] has replaced it.
-func (p Place) Cause() int { return p.world.cause }
+// began the current step, unless [Handle.Event] or [Handle.SetCause] has replaced it.
+func (p Handle) Cause() int { return p.world.cause }
 
 // SetCause makes the earlier event with the given number the cause of subsequent events.
-func (p Place) SetCause(event int) { p.world.cause = event }
+func (p Handle) SetCause(event int) { p.world.cause = event }
 
 // Send sends a message to another node and returns the number of the Send event.
-func (p Place) Send(to trace.Node, m Message) int { return p.world.send(p.node, to, m) }
+func (p Handle) Send(to trace.Node, m Message) int { return p.world.send(p.node, to, m) }
 
 // Hangup closes the connection to peer. Inbound messages in flight are lost. Outbound messages still arrive, followed
 // by a [Hangup].
-func (p Place) Hangup(peer trace.Node, conn int) { p.world.hangup(p.node, Connection{peer, conn}) }
+func (p Handle) Hangup(peer trace.Node, conn int) { p.world.hangup(p.node, Connection{peer, conn}) }
 
 // After sets a timer that fires after d. A background timer, such as a heartbeat, does not keep a run from ending.
-func (p Place) After(d time.Duration, t Timer, background bool) {
+func (p Handle) After(d time.Duration, t Timer, background bool) {
 	p.world.setTimer(p.node, p.world.now.Add(d), t, background)
 }
 

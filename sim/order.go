@@ -30,7 +30,7 @@ func (w *World) Order(id trace.Node, name string) error {
 		n.orderPending = true
 		w.setTimer(id, w.now, Timer{timerWake, int64(orderID(name))}, false)
 	} else {
-		n.node.(*Proc).giveOrder(Place{w, id}, name)
+		n.node.(*Proc).giveOrder(Handle{w, id}, name)
 	}
 	return nil
 }

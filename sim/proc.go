@@ -33,7 +33,7 @@ type Proc struct {
 	// The fields that every step uses come first, for cache locality. Consecutive messages go to different processes,
 	// and thousands of processes do not fit in the CPU's inner caches.
 	lib          Library
-	Place                      // handle for the current step
+	Handle                     // handle for the current step
 	runtime      *Runtime      // nil unless the program has been started
 	conns        []rpcConn     // connections used by Runtime.Request; see rpc.go
 	ready        []taskAnswer  // answers whose tasks have not been resumed yet
@@ -81,11 +81,11 @@ func (p *Proc) Connections() []Connection {
 }
 
 // Start runs the program from the beginning, discarding any state from before a crash.
-func (p *Proc) Start(place Place) {
+func (p *Proc) Start(place Handle) {
 	p.close()
 	// Keep the connection counter, so that messages in flight to the previous incarnation are not mistaken for new
 	// ones.
-	*p = Proc{program: p.program, lib: p.lib, Place: place, lastConn: p.lastConn}
+	*p = Proc{program: p.program, lib: p.lib, Handle: place, lastConn: p.lastConn}
 	p.runtime = newRuntime(p)
 	p.tasks, p.ready = p.tasksBuf[:], p.readyBuf[:0]
 	p.lib.Start(p)
@@ -94,8 +94,8 @@ func (p *Proc) Start(place Place) {
 }
 
 // Recv passes a message to its RPC connection or to the library, and then runs the tasks that it unblocked.
-func (p *Proc) Recv(place Place, from trace.Node, m Message) {
-	p.Place = place
+func (p *Proc) Recv(place Handle, from trace.Node, m Message) {
+	p.Handle = place
 	if len(p.conns) == 0 || !p.handleRPC(from, m) {
 		p.lib.Recv(p, from, m)
 	}
@@ -103,8 +103,8 @@ func (p *Proc) Recv(place Place, from trace.Node, m Message) {
 }
 
 // Fire handles one of the process's own timers or passes it to the library, and then runs the tasks that it unblocked.
-func (p *Proc) Fire(place Place, t Timer) {
-	p.Place = place
+func (p *Proc) Fire(place Handle, t Timer) {
+	p.Handle = place
 	switch t.Kind {
 	case timerWake:
 		p.FireSource(uint32(t.Arg), nil)
@@ -140,8 +140,8 @@ type faultLibrary interface {
 }
 
 // Can implements [FaultHandler] by delegating to the library.
-func (p *Proc) Can(place Place, f fault.Fault) error {
-	p.Place = place
+func (p *Proc) Can(place Handle, f fault.Fault) error {
+	p.Handle = place
 	if s, ok := p.lib.(faultLibrary); ok {
 		return s.Can(p, f)
 	}
@@ -149,8 +149,8 @@ func (p *Proc) Can(place Place, f fault.Fault) error {
 }
 
 // Suffer implements [FaultHandler] by delegating to the library.
-func (p *Proc) Suffer(place Place, f fault.Fault) error {
-	p.Place = place
+func (p *Proc) Suffer(place Handle, f fault.Fault) error {
+	p.Handle = place
 	err := p.lib.(faultLibrary).Suffer(p, f)
 	p.run()
 	return err

@@ -93,7 +93,7 @@ func (p *Proc) handle(task int, r taskRequest) Answer {
 		p.SetState(func(s *trace.Proc) { *s = s.Enter(r.phase, r.hold, p.Now()) })
 		return emptyAnswer{}
 	case printRequest:
-		p.EventWithCause(p.Cause(), trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Prints, Path: r.text}})
+		p.EventWithCause(p.Cause(), trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Prints, Path: r.text}})
 		return emptyAnswer{}
 	case haltRequest:
 		p.halt(r.err)

@@ -13,7 +13,7 @@ import (
 // echo is a node that responds to each request with the request's own message.
 type echo struct{ listener }
 
-func (e *echo) Recv(p Place, from trace.Node, m Message) {
+func (e *echo) Recv(p Handle, from trace.Node, m Message) {
 	if q, ok := m.(*Request); ok {
 		p.Send(from, &Response{q.Conn, q.Message})
 	}
@@ -114,7 +114,7 @@ func TestListen(t *testing.T) {
 	w.Start(0)
 	for n := range intMsg(3) {
 		run(t, w, 10*time.Millisecond)
-		w.Place(1).Send(0, &Push{Conn: 1, Topic: "news", Message: n})
+		w.Handle(1).Send(0, &Push{Conn: 1, Topic: "news", Message: n})
 	}
 	run(t, w, 10*time.Millisecond)
 	if !slices.Equal(received, []Answer{intMsg(0)}) {

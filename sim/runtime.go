@@ -24,7 +24,7 @@ type Runtime struct {
 	noTask   coroutine // current while no task runs; see refuseCall
 
 	orders map[string]*Source // sources by order name; allocated on first use
-	pos    trace.Spot         // source position set by Stand
+	pos    trace.SourcePos    // source position set by Stand
 }
 
 // A coroutine runs one task. It yields each request and is resumed with the answer.
@@ -85,7 +85,9 @@ func (r *Runtime) close() {
 }
 
 // Stand records the file and line from which the program makes its next call.
-func (r *Runtime) Stand(file string, line int) { r.pos = trace.Spot{File: file, Line: int32(line)} }
+func (r *Runtime) Stand(file string, line int) {
+	r.pos = trace.SourcePos{File: file, Line: int32(line)}
+}
 
 // Print records a line of the program's output in the trace.
 func (r *Runtime) Print(text string) { r.Call(printRequest{text}) }
@@ -96,7 +98,7 @@ func (r *Runtime) Halt(err error) { r.Call(haltRequest{err}) }
 // Phase records that the process has entered a phase of its job, with an optional reason. It also records the share of
 // the lock that the process requests, has acquired or releases; see [trace.Proc.Enter].
 func (r *Runtime) Phase(phase trace.ProcPhase, hold trace.Hold, reason string) {
-	r.current.isRetry, r.pos = false, trace.Spot{}
+	r.current.isRetry, r.pos = false, trace.SourcePos{}
 	r.Call(phaseRequest{phase, hold, reason})
 }
 
@@ -218,8 +220,8 @@ func (r *Runtime) Wait(sources ...*Source) int {
 }
 
 // giveOrder fires the source of the named order and runs the tasks that it unblocks.
-func (p *Proc) giveOrder(place Place, name string) {
-	p.Place = place
+func (p *Proc) giveOrder(place Handle, name string) {
+	p.Handle = place
 	p.FireSource(orderID(name), nil)
 	p.run()
 }

@@ -113,7 +113,7 @@ func (p *Proc) syncTrace() {
 		p.Trace().SetWaiting(p.Node(), false, "")
 	}
 	if p.runtime != nil && p.Trace().Kept() {
-		p.Trace().SetSpot(p.Node(), p.runtime.pos)
+		p.Trace().SetSourcePos(p.Node(), p.runtime.pos)
 	}
 }
 

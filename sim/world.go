@@ -58,9 +58,9 @@ func (w *World) Add(name string, role trace.Role, n Node) trace.Node {
 
 // Start starts a node that was added with [World.Add], and records the start in the trace.
 func (w *World) Start(id trace.Node) {
-	w.cause = w.trace.Add(&trace.Event{At: w.now, Kind: trace.Work, Node: id, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Starts}})
+	w.cause = w.trace.Add(&trace.Event{At: w.now, Kind: trace.Work, Node: id, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Starts}})
 	w.nodes[id].started = true
-	w.nodes[id].node.Start(Place{w, id})
+	w.nodes[id].node.Start(Handle{w, id})
 }
 
 // Step delivers the message or fires the timer that is due first. Ties are broken by creation order. Step returns false
@@ -117,8 +117,8 @@ func (w *World) Now() trace.Time { return w.now }
 // Node returns the node with the given ID.
 func (w *World) Node(id trace.Node) Node { return w.nodes[id].node }
 
-// Place returns a handle with which the code that runs the world can act on behalf of a node.
-func (w *World) Place(id trace.Node) Place { return Place{w, id} }
+// Handle returns a handle with which the code that runs the world can act on behalf of a node.
+func (w *World) Handle(id trace.Node) Handle { return Handle{w, id} }
 
 // Life returns a node's state: running, paused or crashed.
 func (w *World) Life(id trace.Node) trace.Life { return w.nodes[id].life }

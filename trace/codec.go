@@ -114,7 +114,7 @@ func (e *encoder) event(ev *Event, last Time) {
 		flag(hasWatch, m.Watch)
 		flag(hasErr, m.Err != "")
 		flag(isRepeat, m.Again)
-		flag(hasPurpose, m.Aim != NoAim)
+		flag(hasPurpose, m.Purpose != NoPurpose)
 		flag(hasMode, m.Mode != NoZnode)
 		flag(isSequential, m.Append)
 		flag(isNew, m.New)
@@ -142,7 +142,7 @@ func (e *encoder) event(ev *Event, last Time) {
 			e.string(m.Err)
 		}
 		if flags&hasPurpose != 0 {
-			e.byte(byte(m.Aim))
+			e.byte(byte(m.Purpose))
 		}
 		if flags&hasMode != 0 {
 			e.byte(byte(m.Mode))
@@ -157,7 +157,7 @@ func (e *encoder) event(ev *Event, last Time) {
 		e.int(int64(ev.By))
 	case Work:
 		w := &ev.Work
-		e.byte(byte(w.What))
+		e.byte(byte(w.Kind))
 		for _, n := range [...]int64{int64(w.About), int64(w.Before), int64(w.Count), int64(w.Of), w.Number} {
 			e.int(n)
 		}
@@ -194,7 +194,7 @@ func (d *decoder) event(ev *Event, n int, last Time) {
 			m.Err = d.string()
 		}
 		if flags&hasPurpose != 0 {
-			m.Aim = Aim(d.byte())
+			m.Purpose = Purpose(d.byte())
 		}
 		if flags&hasMode != 0 {
 			m.Mode = ZnodeMode(d.byte())
@@ -207,7 +207,7 @@ func (d *decoder) event(ev *Event, n int, last Time) {
 	case Fault:
 		ev.Fault, ev.By = fault.Kind(d.byte()), time.Duration(d.int())
 	case Work:
-		ev.Work = WorkInfo{What: WorkKind(d.byte()), About: Node(d.int()), Before: Node(d.int()), Count: int32(d.int()),
+		ev.Work = WorkInfo{Kind: WorkKind(d.byte()), About: Node(d.int()), Before: Node(d.int()), Count: int32(d.int()),
 			Of: int32(d.int()), Number: d.int(), Path: d.string()}
 	}
 	if flags&hasText != 0 {
@@ -237,7 +237,7 @@ func (d *decoder) change() Change {
 	case tagProc:
 		return &ProcChange{Node(d.int()), d.proc(), d.proc()}
 	case tagPosition:
-		return &SpotChange{Node(d.int()), d.spot(), d.spot()}
+		return &SourcePosChange{Node(d.int()), d.spot(), d.spot()}
 	case tagZnode:
 		return &ZnodeChange{ZnodeKey{Node(d.int()), d.string()}, d.znode(), d.znode()}
 	case tagWatch:
@@ -249,7 +249,7 @@ func (d *decoder) change() Change {
 	case tagKey:
 		return &KeyChange{KeyKey{Node(d.int()), d.string()}, d.key(), d.key()}
 	case tagServerRole:
-		return &DutyChange{Node(d.int()), d.serverRole(), d.serverRole()}
+		return &ServerRoleChange{Node(d.int()), d.serverRole(), d.serverRole()}
 	case tagReport:
 		return &ReportChange{Node(d.int()), d.report(), d.report()}
 	}
@@ -289,16 +289,16 @@ func (d *decoder) proc() Proc {
 	return p
 }
 
-func (c *SpotChange) encode(e *encoder) {
+func (c *SourcePosChange) encode(e *encoder) {
 	e.byte(tagPosition)
 	e.int(int64(c.Node))
-	for _, s := range []Spot{c.Old, c.New} {
+	for _, s := range []SourcePos{c.Old, c.New} {
 		e.string(s.File)
 		e.int(int64(s.Line))
 	}
 }
 
-func (d *decoder) spot() Spot { return Spot{d.string(), int32(d.int())} }
+func (d *decoder) spot() SourcePos { return SourcePos{d.string(), int32(d.int())} }
 
 func (c *ZnodeChange) encode(e *encoder) {
 	e.byte(tagZnode)
@@ -404,16 +404,16 @@ func (d *decoder) key() Key {
 	return k
 }
 
-func (c *DutyChange) encode(e *encoder) {
+func (c *ServerRoleChange) encode(e *encoder) {
 	e.byte(tagServerRole)
 	e.int(int64(c.Server))
-	for _, d := range []Duty{c.Old, c.New} {
+	for _, d := range []ServerRole{c.Old, c.New} {
 		e.byte(byte(d.Kind))
 		e.int(int64(d.Of))
 	}
 }
 
-func (d *decoder) serverRole() Duty { return Duty{DutyKind(d.byte()), Node(d.int())} }
+func (d *decoder) serverRole() ServerRole { return ServerRole{ServerRoleKind(d.byte()), Node(d.int())} }
 
 func (c *ReportChange) encode(e *encoder) {
 	e.byte(tagReport)

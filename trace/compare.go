@@ -34,10 +34,10 @@ func (e *Event) behavior() *Event {
 	if mayBeCommand && hasIgnoredText {
 		b.Msg.Text = ""
 	}
-	if e.Work.What == Prints {
+	if e.Work.Kind == Prints {
 		b.Work.Path = ""
 	}
-	b.Cause, b.Msg.Aim = -1, NoAim
+	b.Cause, b.Msg.Purpose = -1, NoPurpose
 	b.Changes = slices.DeleteFunc(slices.Clone(e.Changes), func(c Change) bool {
 		_, isKey := c.(*KeyChange)
 		return isKey
@@ -54,7 +54,7 @@ func TimelineDifference(a, b *Trace) (event int, differ bool) {
 	return firstDifference(a, b, func(e, f *Event) bool {
 		m, n := &e.Msg, &f.Msg
 		sameMessage := m.Class == n.Class && m.Op == n.Op && m.Mode == n.Mode && m.Watch == n.Watch && m.Err == n.Err
-		return e.sameAction(f) && sameMessage && e.Work.What == f.Work.What && e.phase() == f.phase()
+		return e.sameAction(f) && sameMessage && e.Work.Kind == f.Work.Kind && e.phase() == f.phase()
 	})
 }
 
@@ -128,10 +128,10 @@ func withoutResources(c Change) Change {
 	return &plain
 }
 
-// withoutPositions returns a copy of changes that omits every [SpotChange].
+// withoutPositions returns a copy of changes that omits every [SourcePosChange].
 func withoutPositions(changes []Change) []Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool {
-		_, isPosition := c.(*SpotChange)
+		_, isPosition := c.(*SourcePosChange)
 		return isPosition
 	})
 }

@@ -58,7 +58,7 @@ func TestBehaviorDifference(t *testing.T) {
 		differ bool
 	}{
 		"cause":   {func(e *Event) { e.Cause = 0 }, false},
-		"purpose": {func(e *Event) { e.Msg.Aim = Take }, false},
+		"purpose": {func(e *Event) { e.Msg.Purpose = Take }, false},
 		"time":    {func(e *Event) { e.At++ }, true},
 		"result":  {func(e *Event) { e.Msg.Text = "2" }, true},
 		"error":   {func(e *Event) { e.Msg.Err = "error" }, true},

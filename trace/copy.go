@@ -11,12 +11,12 @@ func ApplyChange(t *Trace, change Change) {
 		t.SetWatch(c.Key, c.Armed)
 	case *SessionChange:
 		t.SetSession(c.ID, c.New)
-	case *SpotChange:
-		t.SetSpot(c.Node, c.New)
+	case *SourcePosChange:
+		t.SetSourcePos(c.Node, c.New)
 	case *LinkChange:
 		t.SetLink(c.Key, c.New)
-	case *DutyChange:
-		t.SetDuty(c.Server, c.New)
+	case *ServerRoleChange:
+		t.SetServerRole(c.Server, c.New)
 	case *KeyChange:
 		t.SetKey(c.Key.Server, c.Key.Name, c.New)
 	case *ReportChange:

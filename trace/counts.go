@@ -5,7 +5,7 @@ package trace
 type Counts struct {
 	Requests [numOps]int // number of requests, indexed by Op
 	// Failed is the number of unsuccessful replies, indexed by Op. It includes errors as well as Redis commands and SQL
-	// statements that were refused; see [Aim.RefusalReason].
+	// statements that were refused; see [Purpose.RefusalReason].
 	Failed   [numOps]int
 	Notices  int // watch events and Redis pub/sub messages
 	Messages int // requests, replies and notices

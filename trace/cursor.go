@@ -34,7 +34,7 @@ func (s snapshot) restore(t *Trace) *State {
 	state := s.state.Clone()
 	for len(state.Procs) < len(t.Nodes) {
 		state.Procs = append(state.Procs, Proc{})
-		state.Spots = append(state.Spots, Spot{})
+		state.SourcePositions = append(state.SourcePositions, SourcePos{})
 	}
 	return state
 }

@@ -5,22 +5,22 @@ import "lockstep/trace/fault"
 // Names lists the names of each enumerated type's constants, indexed by value. Exports and trace files use these names
 // because the numbers can differ between versions, so a released name must never change.
 type Names struct {
-	Role      []string `json:"role"`
-	Kind      []string `json:"kind"`
-	Class     []string `json:"class"`
-	Op        []string `json:"op"`
-	Phase     []string `json:"phase"`
-	View      []string `json:"view"`
-	Life      []string `json:"life"`
-	ZnodeMode []string `json:"znode_mode"`
-	WatchKind []string `json:"watch_kind"`
-	Session   []string `json:"session_state"`
-	KeyKind   []string `json:"key_kind,omitempty"`
-	Duty      []string `json:"duty,omitempty"`
-	Aim       []string `json:"aim,omitempty"`
-	Work      []string `json:"work,omitempty"`
-	Fault     []string `json:"fault,omitempty"`
-	Server    []string `json:"server_mode,omitempty"`
+	Role       []string `json:"role"`
+	Kind       []string `json:"kind"`
+	Class      []string `json:"class"`
+	Op         []string `json:"op"`
+	Phase      []string `json:"phase"`
+	View       []string `json:"view"`
+	Life       []string `json:"life"`
+	ZnodeMode  []string `json:"znode_mode"`
+	WatchKind  []string `json:"watch_kind"`
+	Session    []string `json:"session_state"`
+	KeyKind    []string `json:"key_kind,omitempty"`
+	ServerRole []string `json:"duty,omitempty"`
+	Purpose    []string `json:"aim,omitempty"`
+	Work       []string `json:"work,omitempty"`
+	Fault      []string `json:"fault,omitempty"`
+	Server     []string `json:"server_mode,omitempty"`
 }
 
 // AllNames returns the names of all enumerated values.
@@ -28,7 +28,7 @@ func AllNames() Names {
 	return Names{
 		Role: roleNames[:], Kind: kindNames[:], Class: classNames[:], Op: opNames[:], Phase: phaseNames[:],
 		View: viewNames[:], Life: lifeNames[:], ZnodeMode: znodeModeNames[:], WatchKind: watchKindNames[:],
-		Session: sessionStateNames[:], KeyKind: keyKindNames[:], Duty: serverRoleNames[:],
-		Aim: purposeNames[:], Work: workNames[:], Fault: fault.Words(), Server: serverModeNames[:],
+		Session: sessionStateNames[:], KeyKind: keyKindNames[:], ServerRole: serverRoleNames[:],
+		Purpose: purposeNames[:], Work: workNames[:], Fault: fault.Words(), Server: serverModeNames[:],
 	}
 }

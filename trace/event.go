@@ -206,28 +206,28 @@ func Command(name string) Op {
 // IsCommand reports whether the operation is a Redis command or a SQL statement.
 func (o Op) IsCommand() bool { return o >= firstCommand && o < numRequests }
 
-// Aim is the purpose of a Redis command or SQL statement in a locking protocol.
-type Aim uint8
+// Purpose is the purpose of a Redis command or SQL statement in a locking protocol.
+type Purpose uint8
 
 const (
-	NoAim           Aim = iota
-	Take                // acquire the lock if it is free
-	TakeReentrant       // acquire a reentrant lock
-	SetTTL              // set a key's TTL
-	Renew               // extend the lease if the caller owns the lock
-	Free                // release the lock if the caller owns it
-	FreeAndPublish      // like Free, and notify subscribers
-	ForceDelete         // delete the key regardless of its owner
-	Increment           // increment a counter
-	WaitForReplicas     // wait for replicas to acknowledge earlier writes
-	Subscribe           // subscribe to a channel
-	Unsubscribe         // unsubscribe from a channel
-	FindMaster          // ask a sentinel for the current master
-	Plain               // a command without an Op of its own, whose purpose is unknown
-	Block               // wait for an element of a list
-	Transact            // run commands between MULTI and EXEC
-	Defer               // a notice that the database will reply once the statement has its lock
-	Cancel              // cancel a statement that is waiting for a lock
+	NoPurpose       Purpose = iota
+	Take                    // acquire the lock if it is free
+	TakeReentrant           // acquire a reentrant lock
+	SetTTL                  // set a key's TTL
+	Renew                   // extend the lease if the caller owns the lock
+	Free                    // release the lock if the caller owns it
+	FreeAndPublish          // like Free, and notify subscribers
+	ForceDelete             // delete the key regardless of its owner
+	Increment               // increment a counter
+	WaitForReplicas         // wait for replicas to acknowledge earlier writes
+	Subscribe               // subscribe to a channel
+	Unsubscribe             // unsubscribe from a channel
+	FindMaster              // ask a sentinel for the current master
+	Plain                   // a command without an Op of its own, whose purpose is unknown
+	Block                   // wait for an element of a list
+	Transact                // run commands between MULTI and EXEC
+	Defer                   // a notice that the database will reply once the statement has its lock
+	Cancel                  // cancel a statement that is waiting for a lock
 	numPurposes
 )
 
@@ -236,9 +236,9 @@ var purposeNames = [numPurposes]string{"", "take", "enter", "limit", "renew", "f
 
 // AboutWait reports whether a is Defer or Cancel. Messages with these purposes concern a SQL statement that is waiting
 // for a lock.
-func (a Aim) AboutWait() bool { return a == Defer || a == Cancel }
+func (a Purpose) AboutWait() bool { return a == Defer || a == Cancel }
 
-func (a Aim) String() string { return purposeNames[a] }
+func (a Purpose) String() string { return purposeNames[a] }
 
 // Values of Msg.Err for a Redis command or SQL statement that ran without error but had no effect on the lock.
 const (
@@ -249,7 +249,7 @@ const (
 
 // RefusalReason returns the Msg.Err that is used when a command with this purpose has no effect, or "" if there is
 // none.
-func (a Aim) RefusalReason() string {
+func (a Purpose) RefusalReason() string {
 	switch a {
 	case Take, TakeReentrant:
 		return Taken
@@ -263,24 +263,24 @@ func (a Aim) RefusalReason() string {
 
 // Msg describes the content of a message, independently of its wire encoding.
 type Msg struct {
-	Class  Class
-	Op     Op
-	Aim    Aim
-	Mode   ZnodeMode // mode of the znode that the request creates
-	Append bool      // the created znode is sequential
-	Watch  bool      // the request sets a watch
-	Again  bool      // the message is a retry or renewal, or the reply to one
-	New    bool      // for Open and Opened, the session is new rather than resumed; for Access, see HasToken
-	About  Node      // the node that a server-to-server message refers to
-	Path   string    // the znode, key, channel, row or database lock
-	Err    string    // a reply's error or refusal reason (such as Taken), or "" on success
-	Text   string    // payload: a created name, a value or a command; see also Names
-	Zxid   int64     // transaction ID, or 0 if there is none
-	Number int64     // numeric payload, such as a TTL in ms, a result, an epoch or a child count
+	Class   Class
+	Op      Op
+	Purpose Purpose
+	Mode    ZnodeMode // mode of the znode that the request creates
+	Append  bool      // the created znode is sequential
+	Watch   bool      // the request sets a watch
+	Again   bool      // the message is a retry or renewal, or the reply to one
+	New     bool      // for Open and Opened, the session is new rather than resumed; for Access, see HasToken
+	About   Node      // the node that a server-to-server message refers to
+	Path    string    // the znode, key, channel, row or database lock
+	Err     string    // a reply's error or refusal reason (such as Taken), or "" on success
+	Text    string    // payload: a created name, a value or a command; see also Names
+	Zxid    int64     // transaction ID, or 0 if there is none
+	Number  int64     // numeric payload, such as a TTL in ms, a result, an epoch or a child count
 }
 
 // IsCommand reports whether the message is a Redis command, a SQL statement, or the reply to one.
-func (m *Msg) IsCommand() bool { return m.Op.IsCommand() || m.Aim != NoAim }
+func (m *Msg) IsCommand() bool { return m.Op.IsCommand() || m.Purpose != NoPurpose }
 
 // HasToken reports whether the message is an access that carries a fencing token. The token is m.Number, and m.New
 // distinguishes the token 0 from none.
@@ -342,7 +342,7 @@ func (w WorkKind) String() string { return workNames[w] }
 // WorkInfo holds the details of a [Work] event. The meaning of the other fields depends on What; see the [WorkKind]
 // constants.
 type WorkInfo struct {
-	What          WorkKind
+	Kind          WorkKind
 	About, Before Node
 	Count, Of     int32
 	Number        int64

@@ -92,11 +92,11 @@ func (t *Trace) jsonEvent(e *Event) jsonEvent {
 		j.Fault = &jsonFault{e.Fault.String(), int64(e.By), e.Text}
 	case e.Kind == Work:
 		w := e.Work
-		j.Work = &jsonWork{w.What.String(), "", "", w.Count, w.Of, w.Number, w.Path}
-		if w.What.hasSubject() {
+		j.Work = &jsonWork{w.Kind.String(), "", "", w.Count, w.Of, w.Number, w.Path}
+		if w.Kind.hasSubject() {
 			j.Work.Subject = t.Name(w.About)
 		}
-		if w.What == Replaces {
+		if w.Kind == Replaces {
 			j.Work.Previous = t.Name(w.Before)
 		}
 	}
@@ -110,7 +110,7 @@ func (t *Trace) jsonEvent(e *Event) jsonEvent {
 var opsWithAbout = []Op{Vote, AnnounceLeader, AskSession, SessionIsOpen, SessionIsOver, Follow, AskDown, IsDown, AskVote, GiveVote, NewMaster}
 
 func (t *Trace) jsonMsg(m *Msg) *jsonMsg {
-	j := &jsonMsg{Class: m.Class.String(), Op: m.Op.String(), Purpose: m.Aim.String(), Path: m.Path, Mode: m.Mode.String(),
+	j := &jsonMsg{Class: m.Class.String(), Op: m.Op.String(), Purpose: m.Purpose.String(), Path: m.Path, Mode: m.Mode.String(),
 		Sequential: m.Append, Watch: m.Watch, Repeat: m.Again, New: m.New, Text: t.messageText(m), Number: m.Number, Err: m.Err, Zxid: m.Zxid}
 	if slices.Contains(opsWithAbout, m.Op) {
 		j.Subject = t.Name(m.About)
@@ -156,8 +156,8 @@ func jsonProc(p Proc) any {
 		p.Reopening}
 }
 
-func (c *SpotChange) json(t *Trace) any {
-	convert := func(s Spot) any {
+func (c *SourcePosChange) json(t *Trace) any {
+	convert := func(s SourcePos) any {
 		if s.Line == 0 {
 			return nil
 		}
@@ -226,9 +226,9 @@ func (c *KeyChange) json(t *Trace) any {
 	return jsonChange{Register: "key", Node: t.Name(c.Key.Server), Path: c.Key.Name, Old: convert(c.Old), New: convert(c.New)}
 }
 
-func (c *DutyChange) json(t *Trace) any {
-	convert := func(d Duty) any {
-		if d.Kind == NoDuty {
+func (c *ServerRoleChange) json(t *Trace) any {
+	convert := func(d ServerRole) any {
+		if d.Kind == NoServerRole {
 			return nil
 		}
 		return struct {

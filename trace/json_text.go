@@ -48,7 +48,7 @@ func (t *Trace) eventText(e *Event) string {
 	case e.Kind == Work:
 		w := e.Work
 		return strings.NewReplacer("{about}", t.Name(w.About), "{before}", t.Name(w.Before), "{path}", w.Path, "{zxid}", fmt.Sprintf("%#x", w.Number),
-			"{count}", fmt.Sprint(w.Count), "{of}", fmt.Sprint(w.Of)).Replace(cmp.Or(workText[w.What], w.What.String()))
+			"{count}", fmt.Sprint(w.Count), "{of}", fmt.Sprint(w.Of)).Replace(cmp.Or(workText[w.Kind], w.Kind.String()))
 	}
 	return e.Key
 }

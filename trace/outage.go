@@ -21,7 +21,7 @@ func (s *Summary) endOutages(t *Trace, at Time, server Node, class Class) {
 	default:
 		return
 	}
-	if role := t.head.Duties[server].Kind; role == Looking || role == Replica || role == Sentinel || !t.acceptsWrites() {
+	if role := t.head.ServerRoles[server].Kind; role == Looking || role == Replica || role == Sentinel || !t.acceptsWrites() {
 		return
 	}
 	for i := range s.Outages {
@@ -45,8 +45,8 @@ func (t *Trace) acceptsWrites() bool {
 			continue
 		}
 		alive := t.head.Procs[n].Life == Alive
-		switch t.head.Duties[Node(n)].Kind {
-		case NoDuty, Master, Database:
+		switch t.head.ServerRoles[Node(n)].Kind {
+		case NoServerRole, Master, Database:
 			if alive {
 				return true
 			}
@@ -54,7 +54,7 @@ func (t *Trace) acceptsWrites() bool {
 			members++
 			if alive {
 				running++
-				hasLeader = hasLeader || t.head.Duties[Node(n)].Kind == Leading
+				hasLeader = hasLeader || t.head.ServerRoles[Node(n)].Kind == Leading
 			}
 		}
 	}

@@ -22,37 +22,37 @@ func TestOutageStartAndEnd(t *testing.T) {
 	const a, s1, s2, s3 = Node(0), Node(1), Node(2), Node(3)
 	for _, c := range []struct {
 		name   string
-		duties [3]DutyKind
+		duties [3]ServerRoleKind
 		do     func(t *Trace)
 		want   []Outage
 	}{
-		{"follower crashes", [3]DutyKind{Leading, Following, Following}, func(t *Trace) { t.crashServer(1, s2) }, nil},
-		{"leader crashes", [3]DutyKind{Leading, Following, Following}, func(t *Trace) {
+		{"follower crashes", [3]ServerRoleKind{Leading, Following, Following}, func(t *Trace) { t.crashServer(1, s2) }, nil},
+		{"leader crashes", [3]ServerRoleKind{Leading, Following, Following}, func(t *Trace) {
 			t.crashServer(1, s1)
 			t.deliver(2, s2, a, Reply)
-			t.SetDuty(s3, Duty{Leading, NoNode})
+			t.SetServerRole(s3, ServerRole{Leading, NoNode})
 			t.deliver(3, s2, a, Notice)
 			t.deliver(4, s2, a, Opened)
 			t.deliver(5, s2, a, Reply)
 		}, []Outage{{s1, 1, 4}}},
-		{"majority crashes", [3]DutyKind{Leading, Following, Following}, func(t *Trace) {
+		{"majority crashes", [3]ServerRoleKind{Leading, Following, Following}, func(t *Trace) {
 			t.crashServer(1, s2)
 			t.crashServer(2, s3)
 			t.deliver(3, s1, a, Reply)
 		}, []Outage{{s3, 2, Forever}}},
-		{"master crashes", [3]DutyKind{Master, Replica, Sentinel}, func(t *Trace) {
+		{"master crashes", [3]ServerRoleKind{Master, Replica, Sentinel}, func(t *Trace) {
 			t.crashServer(1, s1)
 			t.deliver(2, s3, a, Reply)
-			t.SetDuty(s2, Duty{Master, NoNode})
+			t.SetServerRole(s2, ServerRole{Master, NoNode})
 			t.deliver(3, s3, a, Reply)
 			t.deliver(4, s2, a, Reply)
 		}, []Outage{{s1, 1, 4}}},
-		{"one of several masters crashes", [3]DutyKind{Master, Master, Master}, func(t *Trace) { t.crashServer(1, s1) }, nil},
+		{"one of several masters crashes", [3]ServerRoleKind{Master, Master, Master}, func(t *Trace) { t.crashServer(1, s1) }, nil},
 	} {
 		tr := New(false)
 		tr.AddNode("a", Process)
 		for i, duty := range c.duties {
-			tr.SetDuty(tr.AddNode([]string{"s1", "s2", "s3"}[i], Server), Duty{duty, NoNode})
+			tr.SetServerRole(tr.AddNode([]string{"s1", "s2", "s3"}[i], Server), ServerRole{duty, NoNode})
 		}
 		c.do(tr)
 		if got := tr.Summary().Outages; !slices.Equal(got, c.want) {

@@ -74,8 +74,8 @@ type Proc struct {
 	resources heldResources // set by Trace.SetProc
 }
 
-// Spot is a source position in a recipe.
-type Spot struct {
+// SourcePos is a source position in a recipe.
+type SourcePos struct {
 	File string
 	Line int32
 }
@@ -188,11 +188,11 @@ type Key struct {
 	Expires Time   // expiry time if the server's clock does not jump, or Forever
 }
 
-// DutyKind is the role of a server in its cluster.
-type DutyKind uint8
+// ServerRoleKind is the role of a server in its cluster.
+type ServerRoleKind uint8
 
 const (
-	NoDuty DutyKind = iota
+	NoServerRole ServerRoleKind = iota
 	Looking
 	Following
 	Leading
@@ -204,11 +204,11 @@ const (
 
 var serverRoleNames = [...]string{"", "looking", "following", "leading", "master", "replica", "sentinel", "database"}
 
-func (k DutyKind) String() string { return serverRoleNames[k] }
+func (k ServerRoleKind) String() string { return serverRoleNames[k] }
 
-// Duty is a server's own view of its role in the cluster.
-type Duty struct {
-	Kind DutyKind
+// ServerRole is a server's own view of its role in the cluster.
+type ServerRole struct {
+	Kind ServerRoleKind
 	Of   Node // the server that it follows, replicates or monitors, or NoNode
 }
 

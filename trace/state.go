@@ -12,30 +12,30 @@ import (
 // State is the state of a run at one moment. It is a set of registers, and each [Change] sets one of them, so events
 // can be applied and undone. A State obtained from a cursor is valid only until the cursor moves.
 type State struct {
-	At       Time   // time of the last event applied
-	Procs    []Proc // indexed by node; for a server, only Life is meaningful
-	Spots    []Spot // each node's recipe position at its latest request or wait; cleared by a phase change
-	Counts   Counts
-	Znodes   map[ZnodeKey]Znode
-	Watches  map[WatchKey]bool
-	Sessions map[int64]Session
-	Links    map[LinkKey]Link
-	Keys     map[KeyKey]Key
-	Duties   map[Node]Duty
-	Reports  map[Node]Report
-	InFlight map[int]bool // indexes of the Send events whose messages are in flight
+	At              Time        // time of the last event applied
+	Procs           []Proc      // indexed by node; for a server, only Life is meaningful
+	SourcePositions []SourcePos // each node's recipe position at its latest request or wait; cleared by a phase change
+	Counts          Counts
+	Znodes          map[ZnodeKey]Znode
+	Watches         map[WatchKey]bool
+	Sessions        map[int64]Session
+	Links           map[LinkKey]Link
+	Keys            map[KeyKey]Key
+	ServerRoles     map[Node]ServerRole
+	Reports         map[Node]Report
+	InFlight        map[int]bool // indexes of the Send events whose messages are in flight
 }
 
 func newState() *State {
 	return &State{
-		Znodes:   map[ZnodeKey]Znode{},
-		Watches:  map[WatchKey]bool{},
-		Sessions: map[int64]Session{},
-		Links:    map[LinkKey]Link{},
-		Keys:     map[KeyKey]Key{},
-		Duties:   map[Node]Duty{},
-		Reports:  map[Node]Report{},
-		InFlight: map[int]bool{},
+		Znodes:      map[ZnodeKey]Znode{},
+		Watches:     map[WatchKey]bool{},
+		Sessions:    map[int64]Session{},
+		Links:       map[LinkKey]Link{},
+		Keys:        map[KeyKey]Key{},
+		ServerRoles: map[Node]ServerRole{},
+		Reports:     map[Node]Report{},
+		InFlight:    map[int]bool{},
 	}
 }
 
@@ -43,13 +43,13 @@ func newState() *State {
 func (s *State) Clone() *State {
 	c := *s
 	c.Procs = slices.Clone(s.Procs)
-	c.Spots = slices.Clone(s.Spots)
+	c.SourcePositions = slices.Clone(s.SourcePositions)
 	c.Znodes = maps.Clone(s.Znodes)
 	c.Watches = maps.Clone(s.Watches)
 	c.Sessions = maps.Clone(s.Sessions)
 	c.Links = maps.Clone(s.Links)
 	c.Keys = maps.Clone(s.Keys)
-	c.Duties = maps.Clone(s.Duties)
+	c.ServerRoles = maps.Clone(s.ServerRoles)
 	c.Reports = maps.Clone(s.Reports)
 	c.InFlight = maps.Clone(s.InFlight)
 	return &c
@@ -83,7 +83,7 @@ func (t *Trace) Conflicting(procs []Proc) []Node {
 
 // overPermits returns those of the holders that hold a lock whose permits they exceed.
 func (t *Trace) overPermits(procs []Proc, holders []Node) (all []Node) {
-	for lock, permits := range t.Places {
+	for lock, permits := range t.Permits {
 		taken := 0
 		for _, n := range holders {
 			taken += procs[n].Holds.Permits(lock, permits)
@@ -99,7 +99,7 @@ func (t *Trace) overPermits(procs []Proc, holders []Node) (all []Node) {
 // returns "" if there is none.
 func (t *Trace) EnclosingLock(name string) string {
 	for path := name; path != ""; path = Parent(path) {
-		if _, ok := t.Places[path]; ok {
+		if _, ok := t.Permits[path]; ok {
 			return path
 		}
 		if path == "/" {
@@ -115,8 +115,8 @@ func (t *Trace) LockOf(name string) string {
 	if lock := t.EnclosingLock(name); lock != "" {
 		return lock
 	}
-	for only := range t.Places {
-		if len(t.Places) == 1 {
+	for only := range t.Permits {
+		if len(t.Permits) == 1 {
 			return only
 		}
 	}
@@ -143,7 +143,7 @@ func (t *Trace) FaultOf(e *Event) fault.Fault {
 // there are none.
 func (t *Trace) Root() string {
 	root := ""
-	for lock := range t.Places {
+	for lock := range t.Permits {
 		if root == "" {
 			root = lock
 		}
@@ -169,7 +169,7 @@ func (s *State) Children(server Node, path string) []string {
 // footprint estimates the size of a copy of s in bytes. The estimate determines how often snapshots are taken.
 func (s *State) footprint() int {
 	return 72*len(s.Procs) + 120*len(s.Znodes) + 64*len(s.Watches) + 80*len(s.Sessions) +
-		40*len(s.Links) + 80*len(s.Keys) + 24*len(s.Duties) + 24*len(s.InFlight)
+		40*len(s.Links) + 80*len(s.Keys) + 24*len(s.ServerRoles) + 24*len(s.InFlight)
 }
 
 // Client returns the process that owns a session, or NoNode if the session is unknown.

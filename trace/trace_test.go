@@ -27,7 +27,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 			e.Msg = Msg{Class: Class(rapid.IntRange(0, int(numClasses)-1).Draw(r, "class")),
 				Op: Op(rapid.IntRange(0, int(numOps)-1).Draw(r, "op")), Path: rapid.SampledFrom([]string{"", "/a", "/b"}).Draw(r, "path"),
 				Err: rapid.SampledFrom([]string{"", "NoNode"}).Draw(r, "err"), Zxid: rapid.Int64Range(0, 9).Draw(r, "zxid"),
-				Again: rapid.Bool().Draw(r, "again"), Aim: Aim(rapid.IntRange(0, int(numPurposes)-1).Draw(r, "aim")), Number: rapid.Int64Range(-1, 1).Draw(r, "number"),
+				Again: rapid.Bool().Draw(r, "again"), Purpose: Purpose(rapid.IntRange(0, int(numPurposes)-1).Draw(r, "aim")), Number: rapid.Int64Range(-1, 1).Draw(r, "number"),
 				About: node("about"), Mode: ZnodeMode(rapid.IntRange(0, 2).Draw(r, "mode")), New: rapid.Bool().Draw(r, "new")}
 			sends = append(sends, t.Len())
 		case e.Kind.HasMsg():
@@ -39,7 +39,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 		case e.Kind == Fault:
 			e.Fault, e.By = fault.Kind(rapid.IntRange(0, 10).Draw(r, "fault")), time.Duration(rapid.Int64Range(0, 9).Draw(r, "by"))
 		case e.Kind == Work:
-			e.Work = WorkInfo{What: WorkKind(rapid.IntRange(0, int(numWorkKinds)-1).Draw(r, "work")), About: node("about"), Number: int64(node("number"))}
+			e.Work = WorkInfo{Kind: WorkKind(rapid.IntRange(0, int(numWorkKinds)-1).Draw(r, "work")), About: node("about"), Number: int64(node("number"))}
 		default:
 			e.Text = rapid.SampledFrom([]string{"", "text"}).Draw(r, "text")
 		}
@@ -63,7 +63,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 			case 7:
 				t.SetReport(node("server"), rapid.SampledFrom([]Report{{}, {Mode: Refuses, Why: "not now", At: at}, {Mode: LeaderMode, Clients: "0", Watches: 1, Listing: `{"/a":1}`}}).Draw(r, "report"))
 			case 6:
-				t.SetDuty(node("server"), rapid.SampledFrom([]Duty{{}, {Leading, NoNode}, {Replica, node("of")}}).Draw(r, "duty"))
+				t.SetServerRole(node("server"), rapid.SampledFrom([]ServerRole{{}, {Leading, NoNode}, {Replica, node("of")}}).Draw(r, "duty"))
 			}
 		}
 	}
@@ -167,7 +167,7 @@ func TestStorageIsCompact(t *testing.T) {
 
 func TestSummaryRecordsViolations(t *testing.T) {
 	tr := New(false)
-	tr.Places["/lock"] = 1
+	tr.Permits["/lock"] = 1
 	a, b := tr.AddNode("a", Process), tr.AddNode("b", Process)
 	set := func(at Time, n Node, p Proc) {
 		tr.Add(&Event{At: at, Kind: Phase, Node: n, Peer: NoNode, Cause: -1})
@@ -185,7 +185,7 @@ func TestSummaryRecordsViolations(t *testing.T) {
 	if s.MaxHolders != 2 || len(s.Violations) != 2 {
 		t.Fatalf("max holders %d, violations %v", s.MaxHolders, s.Violations)
 	}
-	if v := s.Violations[0]; v.From != 3 || v.To != 7 || v.Event != 2 || fmt.Sprint(v.Believers) != "[0 1]" {
+	if v := s.Violations[0]; v.From != 3 || v.To != 7 || v.Event != 2 || fmt.Sprint(v.Holders) != "[0 1]" {
 		t.Errorf("first violation %+v", v)
 	}
 	if v := s.Violations[1]; v.From != 10 || v.To != 11 {

@@ -65,7 +65,7 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compa
 	opts := compare.Options{Look: uitest.PlainLook(false), Names: runLabels(runs[0], runs[1]), Entrants: entrants}
 	opts.NoQuiz = answers == "none" || opts.Names[0] == opts.Names[1]
 	for i, rec := range runs {
-		opts.Quiz[i] = quiz.New(rec.Questions, rec.Stops())
+		opts.Quiz[i] = quiz.New(rec.Questions, rec.Steps())
 	}
 	m := compare.New(runs[0], runs[1], opts)
 	m.GoToStep(1)
@@ -139,7 +139,7 @@ func replaceAnswers(sheet *quiz.Sheet, right bool) {
 // narrationOf returns every sentence of a run, including its questions.
 func narrationOf(rec *scenarios.Recording) (texts []string) {
 	cursor := rec.Trace.Cursor()
-	for _, step := range rec.Stops() {
+	for _, step := range rec.Steps() {
 		cursor.Seek(step.N)
 		reasons := story.Of(rec.Trace).Step(cursor, step.From, step.Told, step.Alike)
 		for i := range reasons {
@@ -163,7 +163,7 @@ func quizTextsOf(rec *scenarios.Recording, sheet *quiz.Sheet) (texts []string) {
 		}
 	}
 	const unwrapped = 10_000
-	for _, step := range rec.Stops() {
+	for _, step := range rec.Steps() {
 		texts = append(texts, sheet.Verdicts(uitest.PlainLook(false), step.N, unwrapped)...)
 	}
 	return texts

@@ -248,7 +248,7 @@ func TestDifferingRunClaimsNoViolation(t *testing.T) {
 	d := startShow(t, roundTrip(t, real))
 	d.expectText("did not confirm this run")
 	seen := ""
-	for _, key := range append(rightKeys(len(real.Stops())+1), "w", "esc", "Z") {
+	for _, key := range append(rightKeys(len(real.Steps())+1), "w", "esc", "Z") {
 		d.press(key)
 		seen += d.text()
 	}

@@ -67,7 +67,7 @@ func TestFaultBetweenMessagesOffersASettledStep(t *testing.T) {
 
 func TestRepeatedWhatIfEndsInItsVerdict(t *testing.T) {
 	d, servers := openWhatIf(t, "lesson=queue,set=servers=3,move=254+do+crash+zk3")
-	steps := len(shownRun(d).Stops())
+	steps := len(shownRun(d).Steps())
 	d.expectAfter("real servers", "Z", "enter")
 	for range steps {
 		if d.press("right"); strings.Contains(d.text(), "make a move") {

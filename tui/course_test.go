@@ -90,7 +90,7 @@ func (d *driver) finish() (seen string) {
 // solve replaces the text in the editor with the solution, and saves it.
 func (d *driver) solve() {
 	plan := d.top().(*player.Model).Recording().Plan
-	solution := plan.Mend.Solution.Inlined()
+	solution := plan.Exercise.Solution.Inlined()
 	d.send(tea.KeyMsg{Type: tea.KeyCtrlEnd})
 	for range len(plan.Starter()) + len(solution) { // the text may be an earlier answer
 		d.send(tea.KeyMsg{Type: tea.KeyBackspace})

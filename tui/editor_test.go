@@ -167,7 +167,7 @@ func TestCourseWorksWithoutStorage(t *testing.T) {
 		open("write.own-lock")
 		d.send(teatest.Paste("# mine\n"))
 		d.expectAfter("A crash would lose your changes", "left")
-		d.send(teatest.Paste(lessonPlan(t, "own-lock").Mend.Solution.Inlined()))
+		d.send(teatest.Paste(lessonPlan(t, "own-lock").Exercise.Solution.Inlined()))
 		d.press("ctrl+s", "Cannot save your code", "✓", course.ContinueLabel())
 		if d.press("enter"); !d.course.Finished(course.Find("write.own-lock")) {
 			t.Errorf("the exercise is not finished:\n%s", d.screen())

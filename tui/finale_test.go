@@ -160,7 +160,7 @@ func TestPlayerExplainsAFailedPart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &driver{T: t, App: Show(t.Context(), rec, len(rec.Stops()), Options{NoQuiz: true})}
+	d := &driver{T: t, App: Show(t.Context(), rec, len(rec.Steps()), Options{NoQuiz: true})}
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.press("right")
 	d.press("esc") // the summary of an edited lock opens its check

@@ -85,7 +85,7 @@ func TestEveryStepInChinese(t *testing.T) {
 				for _, key := range strings.Fields(view.keys) {
 					m.Update(uitest.Key(key))
 				}
-				for range len(rec.Stops()) + 2*len(rec.Questions) {
+				for range len(rec.Steps()) + 2*len(rec.Questions) {
 					checkScreenOfWidth(t, m.View(), view.window[0])
 					if m.AtEnd() {
 						break
@@ -135,7 +135,7 @@ func TestLanguageSwitchKeepsState(t *testing.T) {
 			m.Update(uitest.Key(key))
 			return m.View()
 		}
-		for steps := range len(rec.Stops()) + 2 {
+		for steps := range len(rec.Steps()) + 2 {
 			switched := after("en", steps, "L")
 			if want := after(i18n.Languages()[1], steps, "ctrl+u"); switched != want {
 				t.Fatalf("%s: after switching:\n%s\nwant:\n%s", name, switched, want)

@@ -214,7 +214,7 @@ func (s *session) solution() []tea.Msg {
 	case *challengeScreen:
 		return slices.Concat(presses("r"), slices.Repeat(presses("h", "h", "enter"), top.Position.Par), presses("Z")[:s.random.IntN(2)])
 	case *player.Model:
-		if solution := top.Recording().Plan.Mend.Solution; s.isEditing() && solution != nil { // the old code becomes a string
+		if solution := top.Recording().Plan.Exercise.Solution; s.isEditing() && solution != nil { // the old code becomes a string
 			return []tea.Msg{teatest.Key("ctrl+home"), teatest.Paste(solution.Inlined() + "\nr'''"),
 				teatest.Key("ctrl+end"), teatest.Paste("\n'''"), teatest.Key("ctrl+s")}
 		}

@@ -36,7 +36,7 @@ func startShow(t *testing.T, rec *scenarios.Recording) *driver {
 func TestShowSavedRun(t *testing.T) {
 	run := uitest.Record(t, "queue")
 	d, before := startShow(t, roundTrip(t, run)), startShow(t, run)
-	for range run.Stops()[1:] {
+	for range run.Steps()[1:] {
 		d.press("right")
 		before.press("right")
 		if got, want := d.View(), before.View(); got != want {

@@ -33,7 +33,7 @@ func (b beginner) write(text string) {
 // replaceCode deletes the editor's text from its end, and types the solution.
 func (b beginner) replaceCode() {
 	plan := b.d.top().(*player.Model).Recording().Plan
-	solution := plan.Mend.Solution.Inlined()
+	solution := plan.Exercise.Solution.Inlined()
 	longest := plan.Starter() + solution // the text may be an earlier answer
 	for range strings.Count(longest, "\n") {
 		b.d.send(tea.KeyMsg{Type: tea.KeyDown})

@@ -94,7 +94,7 @@ func findExercise(lesson string) (scenarios.Exercise, bool) {
 	if err != nil {
 		return scenarios.Exercise{}, false
 	}
-	return p.Mend, p.Mend.Ask != ""
+	return p.Exercise, p.Exercise.Ask != ""
 }
 
 func completeExercises(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
@@ -114,7 +114,7 @@ func (c *checkCommand) loadExercise(cmd *cobra.Command) (*scenarios.Plan, error)
 		return nil, err
 	}
 	p, err := c.bind(s)
-	if err == nil && p.Mend.Ask == "" {
+	if err == nil && p.Exercise.Ask == "" {
 		err = fmt.Errorf(`%s has no exercise; give a scenario with a "mend" key, or one of %s`, c.exercise, strings.Join(exerciseNames(), ", "))
 	}
 	return p, err
@@ -245,7 +245,7 @@ func loadAnswer(task *scenarios.Plan, file string) (*scenarios.Plan, error) {
 	if p.Lock != name { // a parameter that selects the lock can override the edit
 		return nil, fmt.Errorf("the scenario does not use %s as its lock", file)
 	}
-	p.Mend = task.Mend // the answer may have the same file name as the solution
+	p.Exercise = task.Exercise // the answer may have the same file name as the solution
 	return p, nil
 }
 

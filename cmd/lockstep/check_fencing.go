@@ -13,7 +13,7 @@ const fencingLesson = "gc-pause"
 // the check that gave the verdict.
 func fencingAdvice(p *scenarios.Plan, recheck string) (advice, command string) {
 	lesson := invocation() + " play " + fencingLesson
-	isSemaphore := p.Recipe.Places > 1 && p.Recipe.Modes() == nil
+	isSemaphore := p.Recipe.Permits > 1 && p.Recipe.Modes() == nil
 	switch {
 	case isSemaphore:
 		return surveyText.T("fencing.semaphore"), lesson

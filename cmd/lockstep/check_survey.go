@@ -113,7 +113,7 @@ func (s *survey) shown() *caseResult {
 	var twoHolders, failure, fencing *caseResult
 	for _, row := range s.decisive() {
 		switch out := row.outcome; {
-		case out.Mistake != nil && out.Mistake.What == check.TooManyHolders:
+		case out.Mistake != nil && out.Mistake.Kind == check.TooManyHolders:
 			twoHolders = cmp.Or(twoHolders, row)
 		case out.Mistake != nil:
 			failure = cmp.Or(failure, row)

@@ -80,15 +80,15 @@ func (t *terminal) finish(it *course.Item) {
 		plan := uitest.Record(t.T, it.Name).Plan
 		t.wait("ctrl+f")
 		t.press(strings.Repeat(pageDown, 10) + end)
-		lines := strings.Count(plan.Starter()+plan.Mend.Solution.Inlined(), "\n") // the text may be a longer, earlier answer
+		lines := strings.Count(plan.Starter()+plan.Exercise.Solution.Inlined(), "\n") // the text may be a longer, earlier answer
 		// Bubble Tea reads 256 bytes at a time, and misses the start of a paste that spans two reads.
 		// So wait until it has read everything before the paste.
 		t.press(strings.Repeat(deleteLine, lines) + "#cleared\r")
 		t.wait("#cleared")
-		t.press("\x1b[200~" + plan.Mend.Solution.Inlined() + "\x1b[201~" + save)
+		t.press("\x1b[200~" + plan.Exercise.Solution.Inlined() + "\x1b[201~" + save)
 	default:
 		t.wait(it.PlaceInChapter() + " › " + it.Title()) // the chapter gives way to a long title
-		steps := len(uitest.Record(t.T, it.Name).Stops())
+		steps := len(uitest.Record(t.T, it.Name).Steps())
 		next := "\r"
 		if it.Kind == course.Compare { // it has fewer screens than its lesson, and Enter would leave the last one
 			next = "\x1b[C"

@@ -14,7 +14,7 @@ func newPainter() painter { return painter{look.Lines(lipgloss.DefaultRenderer()
 
 var lineRoles = map[story.Sort]look.Role{
 	story.Hold: look.Holder, story.Event: look.Note, story.Wait: look.Waiter, story.Bad: look.Bad,
-	story.Repair: look.Mend, story.Narrator: look.Voice, story.Plain: look.Faint,
+	story.Repair: look.Recovery, story.Commentary: look.Voice, story.Plain: look.Faint,
 }
 
 func (p painter) line(kind story.Sort, text string) string {

@@ -17,7 +17,7 @@ func TestEveryStepIsDrawn(t *testing.T) {
 	for _, name := range scenarios.Names() {
 		for edition := 1; edition <= scenarios.LatestEdition(name); edition++ {
 			rec := uitest.RecordEdition(t, name, edition)
-			for step := 1; step <= len(rec.Stops()); step++ {
+			for step := 1; step <= len(rec.Steps()); step++ {
 				var picture, diagram strings.Builder
 				if err := export.SVG(&picture, step, rec); err != nil || !strings.Contains(picture.String(), `class="client`) {
 					t.Errorf("%s, edition %d, step %d: got a picture without clients, and the error %v", name, edition, step, err)

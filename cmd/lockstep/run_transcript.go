@@ -17,7 +17,7 @@ import (
 // A transcript prints the events of a trace, which may still be growing. It uses color if the output is a terminal.
 type transcript struct {
 	out     io.Writer
-	script  []scenarios.Step
+	script  []scenarios.ScriptStep
 	detail  bool
 	printed int // the number of events so far
 
@@ -76,8 +76,8 @@ func (p *transcript) isQuestion(e *trace.Event) bool {
 	return hasMark && !says(p.script, e.Text)
 }
 
-func says(script []scenarios.Step, text string) bool {
-	return slices.ContainsFunc(script, func(s scenarios.Step) bool {
+func says(script []scenarios.ScriptStep, text string) bool {
+	return slices.ContainsFunc(script, func(s scenarios.ScriptStep) bool {
 		isThisStep := s.Kind == scenarios.Say && s.Text == text
 		return isThisStep || says(s.Do, text)
 	})

@@ -54,7 +54,7 @@ func BenchmarkSolutions(b *testing.B) {
 	var files []string
 	dir := b.TempDir()
 	for _, name := range scenarios.Names() {
-		solution := uitest.Record(b, name).Plan.Mend.Solution
+		solution := uitest.Record(b, name).Plan.Exercise.Solution
 		if solution == nil {
 			continue
 		}

@@ -66,9 +66,9 @@ func (p *poisoner) value(v reflect.Value, field string) {
 // trace returns a copy of a trace with every string poisoned.
 func (p *poisoner) trace(t *testing.T, from *trace.Trace) *trace.Trace {
 	to := trace.New(true)
-	to.Places = map[string]int{}
-	for name, permits := range from.Places {
-		to.Places[p.string(name)] = permits
+	to.Permits = map[string]int{}
+	for name, permits := range from.Permits {
+		to.Permits[p.string(name)] = permits
 	}
 	for _, node := range from.Nodes {
 		p.fields(&node)
@@ -93,8 +93,8 @@ func applyChange(t *testing.T, to *trace.Trace, change trace.Change) {
 	switch c := change.(type) {
 	case *trace.ProcChange:
 		to.SetProc(c.Node, c.New)
-	case *trace.SpotChange:
-		to.SetSpot(c.Node, c.New)
+	case *trace.SourcePosChange:
+		to.SetSourcePos(c.Node, c.New)
 	case *trace.ZnodeChange:
 		to.SetZnode(c.Key.Server, c.Key.Path, c.New)
 	case *trace.WatchChange:
@@ -105,8 +105,8 @@ func applyChange(t *testing.T, to *trace.Trace, change trace.Change) {
 		to.SetLink(c.Key, c.New)
 	case *trace.KeyChange:
 		to.SetKey(c.Key.Server, c.Key.Name, c.New)
-	case *trace.DutyChange:
-		to.SetDuty(c.Server, c.New)
+	case *trace.ServerRoleChange:
+		to.SetServerRole(c.Server, c.New)
 	case *trace.ReportChange:
 		to.SetReport(c.Server, c.New)
 	default:

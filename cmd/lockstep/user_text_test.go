@@ -181,7 +181,7 @@ func checkPlayer(t *testing.T, rec *scenarios.Recording) {
 	small, large := openWindow(t, rec, 80, 24), openWindow(t, rec, 140, 40)
 	small.press("i esc")
 	large.press("T s")
-	for range rec.Stops() {
+	for range rec.Steps() {
 		small.press("right w esc")
 		large.press("right")
 	}

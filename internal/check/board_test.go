@@ -25,7 +25,7 @@ func checkBoard(t *testing.T, f *Finding) {
 	b, tr := f.Board(), f.Run.Trace
 	var problems []string
 	report := func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) }
-	o := &logOracle{Cursor: tr.Cursor(), plan: f.Run.Plan, positions: map[int]trace.Spot{}}
+	o := &logOracle{Cursor: tr.Cursor(), plan: f.Run.Plan, positions: map[int]trace.SourcePos{}}
 	next, all, complete := 0, "", true
 	for i, entry := range b.Log {
 		if entry.From != next || entry.To < entry.From {
@@ -90,7 +90,7 @@ func hasTimedJob(p *scenarios.Plan, who string) bool {
 type logOracle struct {
 	*trace.Cursor
 	plan      *scenarios.Plan
-	positions map[int]trace.Spot // the client's position at each Send event
+	positions map[int]trace.SourcePos // the client's position at each Send event
 }
 
 // claims matches the sentences that only an event can justify.
@@ -102,7 +102,7 @@ func (o *logOracle) check(entry board.Entry) (problems []string) {
 	for o.N() < entry.To {
 		e, _ := o.Next()
 		if e.Kind == trace.Send {
-			o.positions[e.N] = o.State().Spots[e.Node]
+			o.positions[e.N] = o.State().SourcePositions[e.Node]
 		}
 		if phrase := o.phrase(e); phrase != "" {
 			phrases = append(phrases, phrase)
@@ -110,7 +110,7 @@ func (o *logOracle) check(entry board.Entry) (problems []string) {
 		if e.Kind == trace.Recv && e.Msg.Class == trace.Request && entry.Omitted == 0 {
 			at, recipe := o.positions[e.Cause], o.plan.Recipe
 			_, hasTasks := recipe.Uses("background") // a position follows only the main task
-			hasLine := at.File == recipe.Sources[0].File && !hasTasks && e.Msg.Aim != trace.Unsubscribe
+			hasLine := at.File == recipe.Sources[0].File && !hasTasks && e.Msg.Purpose != trace.Unsubscribe
 			if o.Trace().Name(e.Peer) != entry.Client || hasLine && int(at.Line) != entry.Line {
 				problems = append(problems, fmt.Sprintf("%s sent the request from line %d, but the entry has %s and %d", o.Trace().Name(e.Peer), at.Line, entry.Client, entry.Line))
 			}
@@ -164,7 +164,7 @@ func (o *logOracle) phrase(e *trace.Event) string {
 		return "notification to " + who + " is lost"
 	case e.Kind == trace.Expired && e.Key == "":
 		return peer + "'s (former )?session expires"
-	case e.Kind == trace.Expired, e.Kind == trace.Work && e.Work.What == trace.KeyExpires:
+	case e.Kind == trace.Expired, e.Kind == trace.Work && e.Work.Kind == trace.KeyExpires:
 		return "runs out"
 	case e.Kind == trace.Fault && e.Fault != fault.Expire: // the expiry is an event of its own
 		return "(" + who + " " + map[fault.Kind]string{fault.Crash: "crashes", fault.Restart: "restarts", fault.Disconnect: "loses"}[e.Fault] + "\\b|Fault: " + e.Fault.String() + " " + who + ")"

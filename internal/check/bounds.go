@@ -141,7 +141,7 @@ func (m *monitor) isHolding(i int) bool {
 
 // measureDelays must be called before a script step. If the step advances the clock past overdue messages and timers,
 // it makes the next call of measureHolds count the delay.
-func (m *monitor) measureDelays(step *scenarios.Step) {
+func (m *monitor) measureDelays(step *scenarios.ScriptStep) {
 	if step.Kind != scenarios.Skip && step.Kind != scenarios.Fire {
 		return
 	}
@@ -170,7 +170,7 @@ func (m *monitor) measureDelays(step *scenarios.Step) {
 
 // measureSleep returns the time until the sleep or blocking request that a Fire step ends for client i is due. It
 // records whether the client's acquire times out before then.
-func (m *monitor) measureSleep(i int, step *scenarios.Step) time.Duration {
+func (m *monitor) measureSleep(i int, step *scenarios.ScriptStep) time.Duration {
 	node := m.nodes.clients[i]
 	timers := m.world.Timers(node, label.WakeTimer)
 	var due time.Duration

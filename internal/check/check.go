@@ -216,7 +216,7 @@ func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *
 	}
 	if out.Uncontended() && o.goal.together == 0 { // a test of sharing need not exhaust the permits
 		out.Certain = 0
-		out.addDoubt(msg.T("doubt.uncontended", "n", len(out.Plan.Processes), "places", out.Plan.Recipe.Places))
+		out.addDoubt(msg.T("doubt.uncontended", "n", len(out.Plan.Processes), "places", out.Plan.Recipe.Permits))
 	}
 	for f, n := range out.faults {
 		if out.randomOnly && n > 0 && !out.firedInRandomRuns[f] {
@@ -233,15 +233,15 @@ func (out *Outcome) Uncontended() bool {
 	if !searchPassed || len(out.Plan.Processes) < 2 {
 		return false
 	}
-	return out.Plan.Recipe.Places > 1 && out.totalPermits <= out.Plan.Recipe.Places
+	return out.Plan.Recipe.Permits > 1 && out.totalPermits <= out.Plan.Recipe.Permits
 }
 
 // ContendingClients returns the number of clients needed to exceed the lock's permits. It returns 0 if the lock has
 // modes or more than five permits.
 func ContendingClients(p *scenarios.Plan) int {
 	const maxPermits = 5
-	if p.Recipe.Places > maxPermits || p.Recipe.Modes() != nil {
+	if p.Recipe.Permits > maxPermits || p.Recipe.Modes() != nil {
 		return 0
 	}
-	return p.Recipe.Places + 1
+	return p.Recipe.Permits + 1
 }

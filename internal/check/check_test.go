@@ -53,11 +53,11 @@ func mustSearch(t *testing.T, p *scenarios.Plan, o Options) *Result {
 func shortVerdict(r *Result) string {
 	switch {
 	case r.Mistake != nil:
-		return r.Mistake.What.shortName()
+		return r.Mistake.Kind.shortName()
 	case !r.Complete || len(r.Doubts) > 0:
 		return "unknown"
 	case r.Fencing != nil:
-		return r.Fencing.What.shortName()
+		return r.Fencing.Kind.shortName()
 	}
 	return "holds"
 }
@@ -407,7 +407,7 @@ func TestRequestLimit(t *testing.T) {
 	} {
 		p := lockPlan(t, test.lock, 3, 0)
 		withLimit := *p
-		withLimit.Mend.Requests = test.maxRequests
+		withLimit.Exercise.Requests = test.maxRequests
 		for variant, r := range map[string]*Result{
 			"option":   mustSearch(t, p, Options{Budget: test.Budget, Requests: test.maxRequests}),
 			"scenario": mustSearch(t, &withLimit, Options{Budget: test.Budget}),

@@ -63,7 +63,7 @@ func (r *replay) orderChildren(mv move) {
 
 func (m *monitor) setChildOrder(order []int) {
 	m.childOrder = order
-	m.perform(scenarios.Step{Kind: scenarios.OrderChildren, Order: order})
+	m.perform(scenarios.ScriptStep{Kind: scenarios.OrderChildren, Order: order})
 }
 
 // randomChildOrder returns the order in which the server lists children during the random run with the given seed.

@@ -9,7 +9,7 @@ func TestCountedTriesBehindAForgottenZnode(t *testing.T) {
 	for _, loop := range []string{"for _ in range(100):", "n = 0\n    while n < 60:\n        n += 1"} {
 		p := mustPlan(t, strings.Replace(readBase(t, "search/counted-tries").Inlined(), "for _ in range(100):", loop, 1), 1)
 		r := mustSearch(t, p, Options{Budget: oneLostReply})
-		if r.Mistake == nil || r.Mistake.What != Stuck {
+		if r.Mistake == nil || r.Mistake.Kind != Stuck {
 			t.Fatalf("%q: %s", loop, r.Verdict(p))
 		}
 		checkSavedCounterexample(t, r.Mistake)

@@ -29,7 +29,7 @@ func TestEnvironmentDependentBugs(t *testing.T) {
 			for engine, r := range map[string]*Result{
 				"search": mustSearch(t, p, Options{}), "random runs": checkWithRandomRuns(t, p, Workload{}, Options{}, 60),
 			} {
-				if r.Mistake == nil || r.Mistake.What != want {
+				if r.Mistake == nil || r.Mistake.Kind != want {
 					t.Fatalf("%s: %s", engine, r.Verdict(p))
 				}
 				checkSavedCounterexample(t, r.Mistake)

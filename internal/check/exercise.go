@@ -27,7 +27,7 @@ const (
 // AddExerciseFaults sets o.Budget to the number of faults of each kind that the plan's exercise specifies. It ignores
 // the kinds that have no equivalent [Fault].
 func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
-	for kind, n := range p.Mend.Breaks {
+	for kind, n := range p.Exercise.Breaks {
 		if f, ok := faultOfKind(kind); ok {
 			o.Budget[f] = n
 		}
@@ -67,10 +67,10 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 		}
 	}
 	passedStages := err == nil && out.Holds() && out.Stages != nil
-	if err == nil && out.Holds() && p.Mend.Combined != nil {
+	if err == nil && out.Holds() && p.Exercise.Combined != nil {
 		out, err = out.tryCombined(ctx, p, o)
 	}
-	if err == nil && out.Holds() && p.Mend.Combined != nil {
+	if err == nil && out.Holds() && p.Exercise.Combined != nil {
 		out, err = out.tryEnsemble(ctx, p)
 	}
 	if passedStages && out.hasMistake() {
@@ -99,10 +99,10 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 
 // isExercise reports whether the plan has an exercise. An answer must keep its grade in every release, so a refinement of the
 // search's rules does not apply to such a plan.
-func isExercise(p *scenarios.Plan) bool { return p.Mend.Ask != "" }
+func isExercise(p *scenarios.Plan) bool { return p.Exercise.Ask != "" }
 
 func runPlan(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
-	p, err := Plan(p, p.Mend.Again)
+	p, err := Plan(p, p.Exercise.Again)
 	if err != nil {
 		return nil, err
 	}
@@ -112,19 +112,19 @@ func runPlan(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error
 // answerPlan returns a copy of p with few clients, in which the exercise rather than the answer says which clients may
 // hold the lock together and whether their order matters.
 func answerPlan(p *scenarios.Plan) (*scenarios.Plan, error) {
-	recipe, err := p.Recipe.WithSharingOf(cmp.Or(p.Mend.Solution, p.Recipe))
+	recipe, err := p.Recipe.WithSharingOf(cmp.Or(p.Exercise.Solution, p.Recipe))
 	if err != nil {
 		return nil, err
 	}
-	if p.Mend.HasProperties() {
+	if p.Exercise.HasProperties() {
 		recipe.InOrder = hasTrial(p, scenarios.FIFO)
 	}
 	c := *p
 	c.Recipe = recipe
 	c = *c.LimitClients(max(exerciseClients, ContendingClients(&c)))
 	c.Recipe = recipe
-	c.Mend = p.Mend
-	c.Promises.PermitsOf = permitsSource(p.Recipe, p.Mend.Solution)
+	c.Exercise = p.Exercise
+	c.Promises.PermitsOf = permitsSource(p.Recipe, p.Exercise.Solution)
 	return &c, nil
 }
 
@@ -178,7 +178,7 @@ func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcom
 	if rescue != nil {
 		worst.Rescue = rescue.Rescue
 	}
-	if p.Mend.Stages != nil {
+	if p.Exercise.Stages != nil {
 		worst.Stages = stages
 	}
 	return worst, nil
@@ -204,7 +204,7 @@ func (out *Outcome) grade() Status {
 // there is none. For an exercise without properties, prober.laterSequence does the same.
 func laterSequenceTrial(p *scenarios.Plan) []scenarios.Trial {
 	for _, t := range p.Trials() {
-		if !p.Mend.HasProperties() || len(t.Plan.Mend.Breaks) > 0 || len(t.Plan.Processes) < 2 {
+		if !p.Exercise.HasProperties() || len(t.Plan.Exercise.Breaks) > 0 || len(t.Plan.Processes) < 2 {
 			continue
 		}
 		t.Plan = withLaterSequence(t.Plan)
@@ -223,7 +223,7 @@ func runTrialWithPlainNames(ctx context.Context, t scenarios.Trial, o Options) (
 		return out, err
 	}
 	hasRunToShow := out.Mistake != nil || out.Rescue != nil
-	needsOwnNames := len(t.Plan.Always) > 0 // invariants name their clients
+	needsOwnNames := len(t.Plan.Invariants) > 0 // invariants name their clients
 	if !hasRunToShow || needsOwnNames {
 		return out, nil
 	}
@@ -259,7 +259,7 @@ func runTrialWithPlainNames(ctx context.Context, t scenarios.Trial, o Options) (
 
 // failsLike reports whether out has the same kind of violation of the same property as a failed outcome.
 func (out *Outcome) failsLike(failed *Outcome) bool {
-	return out.Mistake != nil && out.Property == failed.Property && out.Mistake.What == failed.Mistake.What
+	return out.Mistake != nil && out.Property == failed.Property && out.Mistake.Kind == failed.Mistake.Kind
 }
 
 func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, error) {
@@ -284,7 +284,7 @@ func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, erro
 		}
 	}
 	faultCanTakeLock := o.Budget[Expiry] > 0 || operatorSet(t.Plan) != 0
-	if out.Mistake == nil && t.Plan.Mend.HasProperties() && !faultCanTakeLock {
+	if out.Mistake == nil && t.Plan.Exercise.HasProperties() && !faultCanTakeLock {
 		out.Mistake = out.Fencing // no fault took the lock away, so the answer let it expire under its holder
 	}
 	if out.Mistake != nil {
@@ -301,7 +301,7 @@ func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, erro
 // noteUnshared refines the symptom of a failed trial of sharing, if the client is stuck while another holds the lock.
 func (f *Finding) noteUnshared() {
 	switch {
-	case f.What != Stuck || len(f.Run.Trace.Summary().Believers) == 0:
+	case f.Kind != Stuck || len(f.Run.Trace.Summary().Holders) == 0:
 	case f.symptom == livelock:
 		f.symptom = unsharedLivelock
 	default:
@@ -314,15 +314,15 @@ const noErrors, requestLimit, invariants, scriptedRun scenarios.Property = "erro
 
 // violatedProperty returns the property that best describes the violation that a trial of the tested property found.
 func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Property {
-	isViolated := func(a scenarios.Always) bool { return a.Text == out.Mistake.Says }
-	switch what := out.Mistake.What; {
+	isViolated := func(a scenarios.Invariant) bool { return a.Text == out.Mistake.Invariant }
+	switch what := out.Mistake.Kind; {
 	case what == Overtaken:
 		return scenarios.FIFO
 	case what == RuntimeError:
 		return noErrors
 	case what == TooManyRequests:
 		return requestLimit
-	case what == InvariantViolated && slices.ContainsFunc(out.Plan.Always, isViolated):
+	case what == InvariantViolated && slices.ContainsFunc(out.Plan.Invariants, isViolated):
 		return invariants
 	case what == LostUpdate, out.Mistake.symptom == fencedOut:
 		return scenarios.Fencing
@@ -334,7 +334,7 @@ func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Propert
 	switch {
 	case testsSpecialCase(tested, out.Budget):
 		return tested
-	case out.Mistake.What == Stuck:
+	case out.Mistake.Kind == Stuck:
 		return scenarios.Progress
 	}
 	return noErrors

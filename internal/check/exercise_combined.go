@@ -70,8 +70,8 @@ func (out *Outcome) hasMistake() bool { return out != nil && out.Mistake != nil 
 // blamedStage returns the latest stage that introduces one of the faults of a run. Its hints suit the failure best.
 // A block that the continued exercise excuses belongs to the first stage after that exercise's own.
 func blamedStage(p *scenarios.Plan, f *Finding) (stage int) {
-	if earlier := continuedPlan(p); earlier != nil && earlier.Mend.Combined != nil && isExcusedBlock(earlier, f) {
-		stage = min(len(earlier.Mend.Stages), len(p.Mend.Stages)-1)
+	if earlier := continuedPlan(p); earlier != nil && earlier.Exercise.Combined != nil && isExcusedBlock(earlier, f) {
+		stage = min(len(earlier.Exercise.Stages), len(p.Exercise.Stages)-1)
 	}
 	unseen := f.suffered
 	for _, t := range p.Trials() {
@@ -84,7 +84,7 @@ func blamedStage(p *scenarios.Plan, f *Finding) (stage int) {
 
 // continuedPlan returns the built-in lesson whose exercise p's continues, or nil if there is none.
 func continuedPlan(p *scenarios.Plan) *scenarios.Plan {
-	s, err := scenarios.Lesson(p.Mend.Continues)
+	s, err := scenarios.Lesson(p.Exercise.Continues)
 	if err != nil {
 		return nil
 	}
@@ -95,7 +95,7 @@ func continuedPlan(p *scenarios.Plan) *scenarios.Plan {
 // mixOf returns one of each fault that a trial has.
 func mixOf(t scenarios.Trial) faultMix {
 	mix := faultMix{timeout: t.Property == scenarios.Timeouts}
-	for kind := range t.Plan.Mend.Breaks {
+	for kind := range t.Plan.Exercise.Breaks {
 		mix = mix.with(mixOfKinds(kind))
 	}
 	return mix
@@ -130,7 +130,7 @@ func (mix faultMix) without(other faultMix) faultMix {
 
 // allFaults returns one of each fault that the exercise expects an answer to survive.
 func allFaults(p *scenarios.Plan) faultMix {
-	all := mixOfKinds(p.Mend.Combined.Also...)
+	all := mixOfKinds(p.Exercise.Combined.Also...)
 	for _, t := range p.Trials() {
 		all = all.with(mixOf(t))
 	}
@@ -139,12 +139,12 @@ func allFaults(p *scenarios.Plan) faultMix {
 
 // combinedFaults returns those of allFaults that the exercise lets the checks after its trials use.
 func combinedFaults(p *scenarios.Plan) faultMix {
-	return allFaults(p).without(mixOfKinds(p.Mend.Combined.Except...))
+	return allFaults(p).without(mixOfKinds(p.Exercise.Combined.Except...))
 }
 
 // combinedMixes returns the largest sets of faults that the exercise allows in one run.
 func combinedMixes(p *scenarios.Plan) (mixes []faultMix) {
-	all, apart := combinedFaults(p), p.Mend.Combined.Apart
+	all, apart := combinedFaults(p), p.Exercise.Combined.Apart
 	if len(apart) == 0 {
 		return all.splitLostConnection()
 	}
@@ -197,7 +197,7 @@ func withFewestFaults(mix faultMix, search func(faultMix) (*Outcome, error)) (*O
 		if err != nil {
 			return nil, err
 		}
-		if simpler.hasMistake() && simpler.Mistake.What == broken.Mistake.What {
+		if simpler.hasMistake() && simpler.Mistake.Kind == broken.Mistake.Kind {
 			broken = simpler
 		}
 	}
@@ -240,20 +240,20 @@ func withNestedNames(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Pla
 		c.Processes[i] = "c1" + strings.Repeat("1", i)
 	}
 	c = c.WithJobs(jobs)
-	c.Mend.Breaks = nil
-	c.Mend.Again = 0
+	c.Exercise.Breaks = nil
+	c.Exercise.Again = 0
 	return c
 }
 
 // isExcusedBlock reports whether a finding is one that the exercise's key "lenient" reduces to a note.
 func isExcusedBlock(p *scenarios.Plan, f *Finding) bool {
-	hasLenientFault := f.suffered.without(mixOfKinds(p.Mend.Combined.Lenient...)) != f.suffered
-	return f.What == Stuck && f.suffered.timeout && hasLenientFault
+	hasLenientFault := f.suffered.without(mixOfKinds(p.Exercise.Combined.Lenient...)) != f.suffered
+	return f.Kind == Stuck && f.suffered.timeout && hasLenientFault
 }
 
 // searchPastExcusedBlocks looks for the bugs that an excused block may have hidden, because a search stops at its first.
 func searchPastExcusedBlocks(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
-	for _, fewer := range []faultMix{mix.without(faultMix{timeout: true}), mix.without(mixOfKinds(p.Mend.Combined.Lenient...))} {
+	for _, fewer := range []faultMix{mix.without(faultMix{timeout: true}), mix.without(mixOfKinds(p.Exercise.Combined.Lenient...))} {
 		if broken, err := searchPair(ctx, p, o, fewer); err != nil || broken != nil {
 			return broken, err
 		}

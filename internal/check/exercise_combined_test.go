@@ -33,7 +33,7 @@ func courseExercises() (lessons []string) {
 
 func TestOnlyCourseExercisesCombineFaults(t *testing.T) {
 	for _, name := range scenarios.Names() {
-		ex := fixture.LessonPlan(t, name).Mend
+		ex := fixture.LessonPlan(t, name).Exercise
 		inCourse := slices.Contains(courseExercises(), name)
 		if combines, saysSo := ex.Combined != nil, strings.Contains(ex.Ask, "can coincide"); combines != inCourse || saysSo != inCourse {
 			t.Errorf("%s: in the course: %v; combines its faults: %v; its task says so: %v", name, inCourse, combines, saysSo)
@@ -50,7 +50,7 @@ func TestFaultsStayApartWithoutTheKey(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		p.Mend.Combined = nil
+		p.Exercise.Combined = nil
 		if out, err := Exercise(t.Context(), p, Options{}); err != nil || !out.Holds() {
 			t.Errorf("%s does not pass the properties alone; %v", answer, err)
 		}
@@ -67,9 +67,9 @@ func TestLongQueueLeavesOutExceptedFaults(t *testing.T) {
 	if err != nil || broken == nil || broken.Mistake.suffered.Budget[Crash] == 0 {
 		t.Fatalf("crashes in the long queue do not break the answer; %v", err)
 	}
-	rules := *p.Mend.Combined
+	rules := *p.Exercise.Combined
 	rules.Except = []fault.Kind{fault.Crash}
-	p.Mend.Combined = &rules
+	p.Exercise.Combined = &rules
 	if broken, err = runLongQueue(t.Context(), p, Options{}); err != nil {
 		t.Fatal(err)
 	}
@@ -85,8 +85,8 @@ func TestExcusedBlockHasItsRun(t *testing.T) {
 	if !out.Holds() || f == nil || out.Notes[0] != gradeText.T("note.blocked") {
 		t.Fatalf("got %s, want a pass whose first note is on the block, with a run", out.Verdict(out.Plan))
 	}
-	if want := (faultMix{Budget: Budget{LostReply: 1}, timeout: true}); f.What != Stuck || f.suffered != want {
-		t.Errorf("got a run with the violation %v and the faults %+v, want a block with %+v", f.What, f.suffered, want)
+	if want := (faultMix{Budget: Budget{LostReply: 1}, timeout: true}); f.Kind != Stuck || f.suffered != want {
+		t.Errorf("got a run with the violation %v and the faults %+v, want a block with %+v", f.Kind, f.suffered, want)
 	}
 	checkBoard(t, f)
 	if !replays(t, f) {
@@ -97,7 +97,7 @@ func TestExcusedBlockHasItsRun(t *testing.T) {
 func TestSurveyTestsTheTokenUnderExpiry(t *testing.T) {
 	for lesson, wantWrites := range map[string]bool{"harden": true, "own-lock": false} {
 		p := fixture.LessonPlan(t, lesson)
-		p.Recipe = p.Mend.Solution
+		p.Recipe = p.Exercise.Solution
 		cases := Survey(p)
 		expiry := cases[slices.IndexFunc(cases, func(c Case) bool { return c.Name == Expiry.String() })]
 		if expiry.Workload.Writes != wantWrites || strings.Contains(expiry.Flags, "--writes") != wantWrites {

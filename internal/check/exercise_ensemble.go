@@ -37,7 +37,7 @@ func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcom
 	if err != nil {
 		return nil, err
 	}
-	if election != nil && election.ensembleCause == tokenFell && p.Mend.Combined.Election {
+	if election != nil && election.ensembleCause == tokenFell && p.Exercise.Combined.Election {
 		broken := &Outcome{Result: &Result{Mistake: election}, Plan: election.Run.Plan, Property: scenarios.Fencing}
 		broken.randomOnly = true // the assumptions of the search do not apply
 		return out.refutedBy(p, broken), nil

@@ -23,7 +23,7 @@ const (
 func (out *Outcome) findHerd(ctx context.Context, p *scenarios.Plan) error {
 	p = queueingPlan(p)
 	arrivals := slices.Clip(p.Script)
-	p.Script = append(arrivals, scenarios.Step{Kind: scenarios.Wait, For: time.Minute})
+	p.Script = append(arrivals, scenarios.ScriptStep{Kind: scenarios.Wait, For: time.Minute})
 	run, err := scenarios.Record(ctx, p, 0, nil, nil)
 	if err != nil {
 		return err
@@ -37,7 +37,7 @@ func (out *Outcome) findHerd(ctx context.Context, p *scenarios.Plan) error {
 	}
 	// End the counterexample once the woken clients have reacted.
 	rest := time.Duration(run.Trace.Cursor().At(found.Event).At) + arrivalInterval - time.Duration(len(p.Processes))*arrivalInterval
-	script := append(arrivals, scenarios.Step{Kind: scenarios.Wait, For: max(rest, arrivalInterval)})
+	script := append(arrivals, scenarios.ScriptStep{Kind: scenarios.Wait, For: max(rest, arrivalInterval)})
 	f := wakeupFinding(found)
 	f.steps = len(script)
 	p.Promises.NoHerd = true
@@ -63,8 +63,8 @@ func queueingPlan(p *scenarios.Plan) *scenarios.Plan {
 	p = unscripted(standalonePlan(p), append(holders, slices.Repeat(job(shortHold), 3)...)...)
 	p.Script = nil
 	for _, name := range p.Processes {
-		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Start, Targets: []string{name}},
-			scenarios.Step{Kind: scenarios.Wait, For: arrivalInterval})
+		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Start, Targets: []string{name}},
+			scenarios.ScriptStep{Kind: scenarios.Wait, For: arrivalInterval})
 	}
 	return p
 }
@@ -73,9 +73,9 @@ func queueingPlan(p *scenarios.Plan) *scenarios.Plan {
 func wakeupFinding(found findings.Finding) *Finding {
 	if found.Kind == findings.Polling {
 		cause := gradeText.T("polling", "who", found.Client(), "request", story.Operation(found.Text))
-		return &Finding{What: TooManyRequests, symptom: polling, client: found.Client(), interference: cause}
+		return &Finding{Kind: TooManyRequests, symptom: polling, client: found.Client(), interference: cause}
 	}
 	waiters := found.Clients[1:]
 	cause := gradeText.T("herd", "holder", found.Client(), "waiters", story.List(waiters))
-	return &Finding{What: TooManyRequests, symptom: herd, client: waiters[1], interference: cause}
+	return &Finding{Kind: TooManyRequests, symptom: herd, client: waiters[1], interference: cause}
 }

@@ -63,10 +63,10 @@ const deepStates = 20 * pairStates
 // deepChecks returns the checks for an exercise, cheapest first. They combine all of its faults, including those that the
 // grader leaves out to save time, and also try two of a kind, more clients and a second round.
 func deepChecks(p *scenarios.Plan) []deepCheck {
-	all, apart := allFaults(p), mixOfKinds(p.Mend.Combined.Apart...)
+	all, apart := allFaults(p), mixOfKinds(p.Exercise.Combined.Apart...)
 	checks := []deepCheck{{clients: 3}, {clients: 2, rounds: 2}}
 	mixes := all.splitLostConnection()
-	if len(p.Mend.Combined.Apart) > 0 {
+	if len(p.Exercise.Combined.Apart) > 0 {
 		mixes = combinedMixes(p)
 	}
 	for _, mix := range mixes {
@@ -123,7 +123,7 @@ func TestExerciseMutants(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				j := newGradeJudge(t, name)
-				mutants := solutionMutants(j.lesson.Mend.Solution.Inlined())
+				mutants := solutionMutants(j.lesson.Exercise.Solution.Inlined())
 				for _, key := range slices.Sorted(maps.Keys(mutants)) {
 					if isSampled(name + " | " + key) {
 						class := j.classify(key, mutants[key])
@@ -181,7 +181,7 @@ func (j *gradeJudge) deepBug(answer *scenarios.Plan) (*Finding, deepCheck) {
 		}
 		if _, known := j.isFair[d]; !known {
 			solution := *j.lesson
-			solution.Recipe = j.lesson.Mend.Solution
+			solution.Recipe = j.lesson.Exercise.Solution
 			if j.isFair[d] = d.run(j.t, &solution) == nil; !j.isFair[d] {
 				j.t.Logf("the solution fails %+v, which therefore does not count", d)
 			}
@@ -213,7 +213,7 @@ func (j *gradeJudge) classify(key, code string) string {
 		return soundRejected
 	case !grade.Holds():
 		return brokenRejected
-	case grade.excusedBlock != nil && grade.excusedBlock.What == bug.What:
+	case grade.excusedBlock != nil && grade.excusedBlock.Kind == bug.Kind:
 		return brokenNoted
 	default:
 		j.t.Logf("FALSE PASS %s: %+v: %s", key, d, bug.Board().Headline)

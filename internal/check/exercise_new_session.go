@@ -30,7 +30,7 @@ func (out *Outcome) tryNewSession(ctx context.Context, p *scenarios.Plan, o Opti
 		return nil, err
 	}
 	out.newSessionFailure = f
-	if f.What == TooManyHolders {
+	if f.Kind == TooManyHolders {
 		return []string{gradeText.T("note.new-session.holders")}, nil
 	}
 	return []string{gradeText.T("note.new-session.lock")}, nil
@@ -39,8 +39,8 @@ func (out *Outcome) tryNewSession(ctx context.Context, p *scenarios.Plan, o Opti
 // needsNewSessionSearch reports whether the exercise builds a whole lock in stages, and asks it to survive an expiry but not a
 // new session. An exercise without stages repairs one bug in a given lock, whose other limits are not the learner's doing.
 func needsNewSessionSearch(p *scenarios.Plan) bool {
-	if p.Mend.Combined == nil || p.Mend.Stages == nil || !serviceOf(p).Sessions || p.World.NewSession {
+	if p.Exercise.Combined == nil || p.Exercise.Stages == nil || !serviceOf(p).Sessions || p.World.NewSession {
 		return false
 	}
-	return slices.ContainsFunc(p.Trials(), func(t scenarios.Trial) bool { return t.Plan.Mend.Breaks[fault.Expire] > 0 })
+	return slices.ContainsFunc(p.Trials(), func(t scenarios.Trial) bool { return t.Plan.Exercise.Breaks[fault.Expire] > 0 })
 }

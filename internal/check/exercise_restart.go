@@ -39,8 +39,8 @@ func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clien
 	acquire, release := firstRound(p)
 	job := []scenarios.Task{acquire, {Does: "hold"}, release}
 	plan := unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...)
-	plan.Mend.Breaks = nil
-	plan.Mend.Again = 0
+	plan.Exercise.Breaks = nil
+	plan.Exercise.Again = 0
 	trial, err := runTrial(ctx, scenarios.Trial{Property: scenarios.Exclusion, Plan: plan}, o)
 	if err != nil || !trial.hasMistake() || trial.Mistake.suffered.Budget[fault] == 0 {
 		return nil, err
@@ -50,7 +50,7 @@ func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clien
 
 // restartNote claims two holders only if the run has them. The search stops at its first failure, which may be another.
 func restartNote(f *Finding) string {
-	if f.What == TooManyHolders {
+	if f.Kind == TooManyHolders {
 		return gradeText.T("note.restart.holders")
 	}
 	return gradeText.T("note.restart.lock")
@@ -58,7 +58,7 @@ func restartNote(f *Finding) string {
 
 // needsRestartSearch reports whether the exercise asks a lock with sessions to survive a crash, but not a restart.
 func needsRestartSearch(p *scenarios.Plan) bool {
-	if p.Mend.Combined == nil || !serviceOf(p).Sessions {
+	if p.Exercise.Combined == nil || !serviceOf(p).Sessions {
 		return false
 	}
 	faults := allFaults(p).Budget

@@ -56,7 +56,7 @@ func TestRestartGetsANote(t *testing.T) {
 				t.Errorf("want a run with a restart and %d holders; got %+v", test.holders, f.Run.Result)
 			}
 			checkBoard(t, f)
-			if f.What != RuntimeError { // a run that halts has no link
+			if f.Kind != RuntimeError { // a run that halts has no link
 				checkLinkReplays(t, f.Run)
 			}
 		})

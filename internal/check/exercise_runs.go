@@ -17,7 +17,7 @@ import (
 // the goal includes reuse, the lock must not rely on its lease to become available after a release, not even
 // if that release follows a contested takeover from a crashed holder.
 func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
-	if !p.Mend.HasProperties() {
+	if !p.Exercise.HasProperties() {
 		f, err := scriptFailure(ctx, p, unavoidableIn(ctx, p))
 		out.setScriptFailure(f, p, scriptedRun)
 		return err
@@ -31,12 +31,12 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	if err == nil && f == nil && slices.ContainsFunc(p.Trials(), allowsCrash) {
 		timed = contestedTakeover(p)
 		f, err = scriptFailure(ctx, timed, pardonNothing)
-		if f != nil && f.What == Stuck {
+		if f != nil && f.Kind == Stuck {
 			return nil // the run may have ended before a long lease did, and the trials have covered recovery
 		}
 	}
 	latecomer := timed.Processes[len(timed.Processes)-1]
-	latecomerFailed := f != nil && f.What == UnexpectedError && f.client == latecomer
+	latecomerFailed := f != nil && f.Kind == UnexpectedError && f.client == latecomer
 	if latecomerFailed && !slices.Contains(f.Run.Result.Acquired, latecomer) {
 		f.symptom = stillTaken
 		timed.Promises.Progress = true // so that the latecomer's timeout counts when the run is judged
@@ -45,7 +45,7 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	return err
 }
 
-func allowsCrash(t scenarios.Trial) bool { return t.Plan.Mend.Breaks[fault.Crash] > 0 }
+func allowsCrash(t scenarios.Trial) bool { return t.Plan.Exercise.Breaks[fault.Crash] > 0 }
 
 // latecomerJob returns a job that starts just after a release, and fails if the lock stays taken until a lease expires.
 func latecomerJob(p *scenarios.Plan) []scenarios.Task {
@@ -61,7 +61,7 @@ func contestedTakeover(p *scenarios.Plan) *scenarios.Plan {
 	job := []scenarios.Task{acquire, {Does: "hold", For: p.World.Redis.Lease / 10}, release}
 	p = unscripted(p, job, job, job, latecomerJob(p))
 	holder, rivals, latecomer := p.Processes[0], p.Processes[1:3], p.Processes[3]
-	p.Script = []scenarios.Step{
+	p.Script = []scenarios.ScriptStep{
 		{Kind: scenarios.Start, Targets: []string{holder}},
 		{Kind: scenarios.Until, Until: scenarios.Condition{Who: holder, State: scenarios.Holds}},
 		{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Crash, Node: holder}},
@@ -109,23 +109,23 @@ func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
 func unscripted(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Plan {
 	c := *p.Untimed(0) // marks the plan as different from its scenario
 	c.Processes = nil
-	c.Always = nil
+	c.Invariants = nil
 	c.Expect = nil
 	c.Card = scenarios.Card{}
 	for i := range jobs {
 		c.Processes = append(c.Processes, "c"+strconv.Itoa(i+1))
 	}
-	c.Script = []scenarios.Step{{Kind: scenarios.Start, Targets: []string{scenarios.AllProcesses}}}
+	c.Script = []scenarios.ScriptStep{{Kind: scenarios.Start, Targets: []string{scenarios.AllProcesses}}}
 	return c.WithJobs(jobs)
 }
 
 // wasteNotes describes how a right answer is more wasteful than the exercise's solution, if there is one.
 func wasteNotes(ctx context.Context, p *scenarios.Plan) []string {
-	if p.Mend.Solution == nil {
+	if p.Exercise.Solution == nil {
 		return nil
 	}
 	reference := *p
-	reference.Recipe = p.Mend.Solution
+	reference.Recipe = p.Exercise.Solution
 	answer, ok := measureCost(ctx, p)
 	solution, solutionOK := measureCost(ctx, &reference)
 	switch {

@@ -18,11 +18,11 @@ func pardonNothing(findings.Finding) bool { return false }
 // unavoidableIn returns the pardon for an exercise's script, which accepts what also happens to the solution. If no solution
 // runs, nothing shows that a finding is unavoidable.
 func unavoidableIn(ctx context.Context, p *scenarios.Plan) pardon {
-	if p.Mend.Solution == nil {
+	if p.Exercise.Solution == nil {
 		return pardonNothing
 	}
 	reference := *p
-	reference.Recipe = p.Mend.Solution
+	reference.Recipe = p.Exercise.Solution
 	run, err := runToCompletion(ctx, &reference)
 	if err != nil {
 		return pardonNothing
@@ -68,19 +68,19 @@ func scriptFailure(ctx context.Context, p *scenarios.Plan, accepts pardon) (*Fin
 	failed := accepts.firstBlamed(failedClients(run.Trace), report.All(findings.Error))
 	switch {
 	case run.Stopped != nil:
-		f.What = RuntimeError
+		f.Kind = RuntimeError
 	case len(r.Violations) > 0 && !accepts.coversOverlaps(run):
-		f.What = TooManyHolders
+		f.Kind = TooManyHolders
 	case waiter != "":
-		f.What = Stuck
+		f.Kind = Stuck
 		f.client = waiter
 		f.function = "acquire"
 		f.symptom = leftWaiting
 	case failed != "":
-		f.What = UnexpectedError
+		f.Kind = UnexpectedError
 		f.client = failed
 	case r.AcquireError != "":
-		f.What = UnexpectedError
+		f.Kind = UnexpectedError
 	default:
 		return nil, nil
 	}

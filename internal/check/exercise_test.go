@@ -35,7 +35,7 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 	exercises := 0
 	for _, name := range scenarios.Names() {
 		p := fixture.LessonPlan(t, name)
-		if p.Mend.Ask == "" {
+		if p.Exercise.Ask == "" {
 			continue
 		}
 		exercises++
@@ -46,13 +46,13 @@ func TestExercisesFailUntilFixed(t *testing.T) {
 					t.Errorf("found %d %s answers, want at least %d; add testdata/exercises/%s.%s-IDEA.star", len(files), grade, least, name, grade)
 				}
 			}
-			if !p.Mend.HasProperties() || p.Mend.Solution == nil {
+			if !p.Exercise.HasProperties() || p.Exercise.Solution == nil {
 				t.Fatal("the exercise lacks properties or a solution")
 			}
 			if out, err := Exercise(t.Context(), p, Options{}); err != nil || out.Mistake == nil {
 				t.Errorf("no violation found in the original lock; %v", err)
 			}
-			if out := gradeAnswer(t, name, p.Mend.Solution.Inlined()); out.Status() != Pass || out.Notes != nil {
+			if out := gradeAnswer(t, name, p.Exercise.Solution.Inlined()); out.Status() != Pass || out.Notes != nil {
 				t.Errorf("the solution does not pass: %s", out.Verdict(out.Plan))
 			}
 		})
@@ -124,7 +124,7 @@ func TestAnswers(t *testing.T) {
 			}
 			if want == Fail {
 				// A run that halts at a runtime error cannot be saved, so it has no link.
-				if _, err := out.Mistake.Run.Link(0); err != nil && out.Mistake.What != RuntimeError || out.Property == "" {
+				if _, err := out.Mistake.Run.Link(0); err != nil && out.Mistake.Kind != RuntimeError || out.Property == "" {
 					t.Errorf("want a property and a link to the counterexample; got %q, %v", out.Property, err)
 				}
 				checkAnswerBoard(t, out.Mistake, string(code))

@@ -12,7 +12,7 @@ func TestExpiryDoesNotExcuseErrorsOfOtherClients(t *testing.T) {
 		p := w.Apply(mustPlan(t, recipe, 2))
 		o := Options{Budget: oneExpiry}
 		for engine, r := range map[string]*Result{"search": mustSearch(t, p, o), "random runs": checkWithRandomRuns(t, p, w, o, 200)} {
-			if r.Mistake == nil || r.Mistake.What != UnexpectedError {
+			if r.Mistake == nil || r.Mistake.Kind != UnexpectedError {
 				t.Fatalf("%s, %+v: %s", engine, w, r.Verdict(p))
 			}
 			checkSavedCounterexample(t, r.Mistake)
@@ -29,7 +29,7 @@ func TestExpiryDoesNotExcuseErrorsOfOtherClients(t *testing.T) {
 func TestErrorsThatAnExpiryExplains(t *testing.T) {
 	leavesMarker := readBase(t, "search/expiry-excuses-others").Inlined()
 	exercise := mustPlan(t, leavesMarker, 2)
-	exercise.Mend.Ask = "Fix it."
+	exercise.Exercise.Ask = "Fix it."
 	ephemeralMarker := strings.Replace(leavesMarker, `"/owner", value`, `"/owner", EPHEMERAL, value`, 1)
 	const checksLease = `def acquire(my):
     while not create("owner", ttl = 9000):
@@ -51,7 +51,7 @@ def release(my):
 
 func TestErrorAfterALateReleaseDoesNotHideTwoHolders(t *testing.T) {
 	out := mustCheck(t, builtInPlan(t, "herd", 3), Workload{NewSession: true}, Options{Budget: oneExpiry})
-	if out.Mistake == nil || out.Mistake.What != TooManyHolders {
+	if out.Mistake == nil || out.Mistake.Kind != TooManyHolders {
 		t.Errorf("got %s\nwant two holders", out.Verdict(out.Plan))
 	}
 }

@@ -135,7 +135,7 @@ func (trial *explorerTrial) compare(t *testing.T) explorerResult {
 // canBeContradicted reports whether any exploration could disagree with the search. None can refute a failure of
 // progress, because the explorer finds no livelocks.
 func canBeContradicted(out *Outcome) bool {
-	isStuck := out.Mistake != nil && out.Mistake.What == Stuck
+	isStuck := out.Mistake != nil && out.Mistake.Kind == Stuck
 	return out.Status() != Inconclusive && !isStuck
 }
 
@@ -165,10 +165,10 @@ func (e *exploration) missedBy(out *Outcome) *exploredViolation {
 // contradicts reports whether the search has found a violation of safety that the explorer should have found too.
 func (e *exploration) contradicts(out *Outcome) bool {
 	f := out.Found()
-	if f == nil || f.What == Stuck {
+	if f == nil || f.Kind == Stuck {
 		return false
 	}
-	if f.What == NeedsFencing && e.fencing != nil {
+	if f.Kind == NeedsFencing && e.fencing != nil {
 		return false
 	}
 	switch e.result() {

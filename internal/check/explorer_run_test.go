@@ -273,11 +273,11 @@ func (r *exploredRun) take(b branch) {
 		r.deliverNext(node, server)
 		c.log.add(b)
 	case wakeClient:
-		r.fireTimer(node, scenarios.Step{Count: b.arg})
+		r.fireTimer(node, scenarios.ScriptStep{Count: b.arg})
 		c.wakeups++
 		c.log.add(b)
 	case redial:
-		r.fireTimer(node, scenarios.Step{Text: label.RetryTimer})
+		r.fireTimer(node, scenarios.ScriptStep{Text: label.RetryTimer})
 		c.log.add(b)
 	case endHold:
 		r.performAt(scenarios.Release, node)
@@ -354,7 +354,7 @@ func (r *exploredRun) endCrashedSession(i int) {
 	r.clients[i].sessionLeft = false
 	expiry := fault.Fault{Kind: fault.Expire, Node: r.clientNames[i]}
 	if r.sim.Can(expiry) == nil { // the client may have closed the session
-		r.perform(scenarios.Step{Kind: scenarios.Inject, Fault: expiry})
+		r.perform(scenarios.ScriptStep{Kind: scenarios.Inject, Fault: expiry})
 		r.inspectServers()
 	}
 }

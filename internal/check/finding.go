@@ -19,9 +19,9 @@ import (
 
 // Finding is a violation together with a simulator run that demonstrates it.
 type Finding struct {
-	What ViolationKind        // violated property
-	Says string               // text of the invariant, if What is InvariantViolated
-	Run  *scenarios.Recording // recording of the counterexample
+	Kind      ViolationKind        // violated property
+	Invariant string               // text of the invariant, if What is InvariantViolated
+	Run       *scenarios.Recording // recording of the counterexample
 
 	client       string
 	function     string // recipe entry point that the client is executing, or ""
@@ -97,8 +97,8 @@ func (f *Finding) Steps() int { return f.steps }
 // be recorded or does not end as expected.
 func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, seed uint64) *Finding {
 	v := m.violation
-	f.What = v.kind
-	f.Says = v.invariant
+	f.Kind = v.kind
+	f.Invariant = v.invariant
 	f.symptom = cmp.Or(f.symptom, v.symptom)
 	f.failure = v.failure
 	f.client = plan.Processes[v.client]
@@ -120,12 +120,12 @@ func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, 
 }
 
 // recordScript is like record for a finding that lacks only its run.
-func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script []scenarios.Step, seed uint64) *Finding {
+func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script []scenarios.ScriptStep, seed uint64) *Finding {
 	p := *plan
 	s := *plan.Scenario
 	// The player opens at the first narration, so the script must start with one.
 	found := msg.English().T("run.found", "violation", f.describe(storedMessages(plan)))
-	p.Script = append([]scenarios.Step{{Kind: scenarios.Say, Text: found}}, script...)
+	p.Script = append([]scenarios.ScriptStep{{Kind: scenarios.Say, Text: found}}, script...)
 	p.Scenario = &s
 	p.Expect = nil
 	p.Card = scenarios.Card{Term: msg.English().T("run.chapter"), Means: found}
@@ -136,8 +136,8 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 	s.Tags = nil
 	s.Questions = nil
 	s.Beside = ""
-	if f.What != RuntimeError {
-		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish, Text: f.closingText()})
+	if f.Kind != RuntimeError {
+		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Finish, Text: f.closingText()})
 	}
 	var err error
 	f.Run, err = scenarios.Record(ctx, &p, seed, nil, nil)
@@ -145,7 +145,7 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 		return nil
 	}
 	halted := f.Run.Stopped != nil
-	shouldHalt := f.What == RuntimeError
+	shouldHalt := f.Kind == RuntimeError
 	if halted != shouldHalt {
 		return nil
 	}
@@ -166,7 +166,7 @@ func (f *Finding) closingText() string {
 		return msg.English().T("run.end.gives-up", "who", f.client)
 	case f.symptom == cannotFinish:
 		return msg.English().T("run.end.cannot-finish", "who", f.client)
-	case f.What == Stuck && f.symptom != rescued:
+	case f.Kind == Stuck && f.symptom != rescued:
 		return msg.English().T("run.end.deadlock")
 	}
 	return msg.English().T("run.end")
@@ -195,18 +195,18 @@ func (k ViolationKind) describe(p *scenarios.Plan) string {
 // String returns a description of the violation.
 func (f *Finding) String() string {
 	if f.Run == nil {
-		return f.What.String()
+		return f.Kind.String()
 	}
 	return f.describe(messagesFor(f.Run.Plan))
 }
 
 func (f *Finding) describe(text i18n.Messages) string {
 	switch {
-	case f.What == InvariantViolated:
-		return text.T("violation.named-invariant", "invariant", f.Says)
+	case f.Kind == InvariantViolated:
+		return text.T("violation.named-invariant", "invariant", f.Invariant)
 	case f.symptom == fencedOut:
 		return text.T("violation.token-order")
-	case f.What == UnexpectedError && f.failure.Function == "background":
+	case f.Kind == UnexpectedError && f.failure.Function == "background":
 		return text.T("violation.background")
 	case f.symptom == livelock, f.symptom == unsharedLivelock:
 		return text.T("violation.livelock")
@@ -231,7 +231,7 @@ func (f *Finding) describe(text i18n.Messages) string {
 	case f.symptom == cannotFinish:
 		return text.T("violation.cannot-finish")
 	}
-	return text.T("violation." + violationKeys[f.What])
+	return text.T("violation." + violationKeys[f.Kind])
 }
 
 // Explanation explains how the counterexample ends, with a hint for common mistakes. It returns "" if there is nothing
@@ -242,8 +242,8 @@ func (f *Finding) Explanation() string {
 
 // remarks returns what [Finding.Explanation] adds to a known cause: an error with its position, and the hints.
 func (f *Finding) remarks() string {
-	isLocksError := f.What == UnexpectedError && f.symptom != fencedOut
-	if isLocksError || f.What == RuntimeError {
+	isLocksError := f.Kind == UnexpectedError && f.symptom != fencedOut
+	if isLocksError || f.Kind == RuntimeError {
 		return f.Explanation()
 	}
 	return strings.Join(f.advice(), "\n")
@@ -261,36 +261,36 @@ func (f *Finding) advice() []string {
 // ending says how the violation shows at the end of the run.
 func (f *Finding) ending() string {
 	switch {
-	case f.What == RuntimeError:
+	case f.Kind == RuntimeError:
 		return i18n.ErrorText(f.Run.Stopped)
-	case f.What == UnexpectedError && f.failure.At.Line > 0:
+	case f.Kind == UnexpectedError && f.failure.At.Line > 0:
 		at := position(f.Run.Plan.Recipe, f.failure.At)
 		reason := i18n.Reason(fmt.Sprint(f.failure.Err))
 		return msg.T("because.error", "at", at, "function", f.failure.Function, "who", f.client, "error", reason)
 	case f.symptom == fencedOut:
 		return recap.Of(f.Run.Trace).Last(fact.AccessRejected)
-	case f.What == UnexpectedError && f.failure.Err != nil && f.function == "": // outside the recipe, as during the hold
+	case f.Kind == UnexpectedError && f.failure.Err != nil && f.function == "": // outside the recipe, as during the hold
 		return msg.T("because.error.job", "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
-	case f.What == UnexpectedError && f.failure.Err != nil:
+	case f.Kind == UnexpectedError && f.failure.Err != nil:
 		return msg.T("because.error.unplaced", "function", f.function, "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
 	case f.symptom == unshared, f.symptom == unsharedLivelock, f.symptom == stillTaken, f.symptom == rescued:
 		return boardText.T("headline."+stuckKeys[f.symptom], "who", f.client)
 	case f.symptom == herd, f.symptom == polling:
 		return f.interference
-	case f.What == Overtaken:
+	case f.Kind == Overtaken:
 		return msg.T("because.overtaken", "who", f.client)
-	case f.What == TooManyHolders && f.resources != nil:
+	case f.Kind == TooManyHolders && f.resources != nil:
 		return msg.T("because.resources", "who", f.client, "resources", story.List(f.resources))
-	case f.What == TooManyHolders, f.What == NeedsFencing:
+	case f.Kind == TooManyHolders, f.Kind == NeedsFencing:
 		if d := f.deletion; d.isOfSubject() {
 			return messagesFor(f.Run.Plan).T("because.deleted", "time", d.at, "who", d.client, "name", d.name, "owner", d.owner)
 		}
 		return recap.Of(f.Run.Trace).Last(fact.Violation, fact.TooManyHolders)
-	case f.What == LostUpdate:
+	case f.Kind == LostUpdate:
 		return recap.Of(f.Run.Trace).Last(fact.UpdateLost)
-	case f.What == TooManyRequests:
+	case f.Kind == TooManyRequests:
 		return msg.T("because.requests", "who", f.client)
-	case f.What == InvariantViolated:
+	case f.Kind == InvariantViolated:
 		return f.describeInvariant()
 	case f.symptom == notReleased:
 		return msg.T("because.not-released", "who", f.client)
@@ -307,7 +307,7 @@ func (f *Finding) ending() string {
 		return msg.T("because.cannot-finish", "who", f.client, "function", f.function)
 	case f.symptom == pilesUp:
 		return msg.T("because.piles-up", "who", f.client, "function", f.function, "times", f.pile.height)
-	case f.What == Stuck:
+	case f.Kind == Stuck:
 		return cmp.Or(recap.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
 	}
 	return ""
@@ -320,18 +320,18 @@ func (f *Finding) describeInvariant() string {
 	for n := t.Len() - 1; n >= 0; n-- {
 		e := c.At(n)
 		if fact.IsAcquisition(&e) {
-			return msg.T("because.invariant.acquired", "invariant", f.Says, "who", t.Name(e.Node), "time", e.At)
+			return msg.T("because.invariant.acquired", "invariant", f.Invariant, "who", t.Name(e.Node), "time", e.At)
 		}
 		if request := fact.Origin(c, e); fact.ChangesData(&e) && request.Kind == trace.Recv {
 			what := story.Of(t).Message(c, &request)
-			return msg.T("because.invariant.request", "invariant", f.Says, "who", t.Name(request.Peer), "what", what, "time", e.At)
+			return msg.T("because.invariant.request", "invariant", f.Invariant, "who", t.Name(request.Peer), "what", what, "time", e.At)
 		}
 	}
-	return msg.T("because.invariant", "invariant", f.Says, "time", t.Head().At)
+	return msg.T("because.invariant", "invariant", f.Invariant, "time", t.Head().At)
 }
 
 // position formats a source position in a recipe as "file:line". If the line is unknown, it returns only the file name.
-func position(r *recipe.Recipe, at trace.Spot) string {
+func position(r *recipe.Recipe, at trace.SourcePos) string {
 	if at.Line == 0 {
 		return r.Sources[0].File
 	}
@@ -343,7 +343,7 @@ func position(r *recipe.Recipe, at trace.Spot) string {
 func (f *Finding) endsWithOwnLease() bool {
 	t := f.Run.Trace
 	for at, key := range t.Head().Keys {
-		_, isLock := t.Places[at.Name]
+		_, isLock := t.Permits[at.Name]
 		if isLock && key.Expires != trace.Forever && slices.Contains(t.Names(t.Owners(key)), f.client) {
 			return true
 		}

@@ -27,7 +27,7 @@ func (f *Finding) Board() *board.Run {
 	b := board.NewRun(f.Run, v.event, f.locateCycle())
 	b.Headline = v.headline
 	b.Cause = v.cause
-	b.HeadlineIsError = f.What == UnexpectedError || f.What == RuntimeError
+	b.HeadlineIsError = f.Kind == UnexpectedError || f.Kind == RuntimeError
 	b.ErrorAt = v.errorAt
 	b.StageNote = f.stageNote()
 	switch found := f.findCause(b.Asides); {
@@ -122,9 +122,9 @@ func (f *Finding) locate() breach {
 		return boardText.T("headline."+key, append(args, "who", f.client)...)
 	}
 	switch {
-	case f.What == TooManyHolders, f.What == NeedsFencing:
+	case f.Kind == TooManyHolders, f.Kind == NeedsFencing:
 		b = f.locateOverlap()
-	case f.What == Overtaken:
+	case f.Kind == Overtaken:
 		b = f.locateOvertaking()
 	case f.symptom == herd, f.symptom == polling:
 		b.event = f.locateWakeup()
@@ -138,18 +138,18 @@ func (f *Finding) locate() breach {
 	case f.symptom == fencedOut:
 		b.event = lastEvent(t, func(_ *trace.Cursor, e *trace.Event) bool { return fact.IsRejectedAccess(e) })
 		b.headline = say("fenced-out")
-	case f.What == Stuck:
+	case f.Kind == Stuck:
 		b = f.locateStuckClient()
-	case f.What == UnexpectedError, f.What == RuntimeError:
+	case f.Kind == UnexpectedError, f.Kind == RuntimeError:
 		b = f.locateError()
-	case f.What == LostUpdate:
+	case f.Kind == LostUpdate:
 		b = f.locateLostUpdate()
-	case f.What == TooManyRequests:
+	case f.Kind == TooManyRequests:
 		b.headline = say("requests")
-	case f.What == InvariantViolated && f.symptom != plainViolation:
+	case f.Kind == InvariantViolated && f.symptom != plainViolation:
 		b.headline = say(goalKeys[f.symptom], "znode", story.ShortBaseName(f.znode))
-	case f.What == InvariantViolated:
-		b.headline = say("invariant", "invariant", story.ShortText(f.Says))
+	case f.Kind == InvariantViolated:
+		b.headline = say("invariant", "invariant", story.ShortText(f.Invariant))
 	}
 	b.headline = cmp.Or(b.headline, boardText.T("headline.other", "violation", f))
 	if b.clients == nil && f.client != "" {
@@ -279,7 +279,7 @@ func (f *Finding) locateOverlap() (b breach) {
 			continue
 		}
 		holders = append(holders, t.Name(n))
-		if f.What == NeedsFencing && view.At(c).Stale(n) {
+		if f.Kind == NeedsFencing && view.At(c).Stale(n) {
 			stale = append(stale, t.Name(n))
 		}
 	}
@@ -289,11 +289,11 @@ func (f *Finding) locateOverlap() (b breach) {
 		return b
 	case f.resources != nil:
 		key = "headline.resources"
-	case t.Places[lockName] > 1:
+	case t.Permits[lockName] > 1:
 		key += ".permits"
 	case len(holders) > 2:
 		key += ".all"
-	case f.What == NeedsFencing:
+	case f.Kind == NeedsFencing:
 		key += ".think"
 	}
 	b.headline = boardText.T(key, "holders", i18n.List(holders), "who", f.client)
@@ -331,8 +331,8 @@ func (f *Finding) locateError() breach {
 	t := f.Run.Trace
 	for _, a := range slices.Backward(t.Asides) {
 		who := t.Name(trace.Node(a.Node))
-		haltsRun := f.What == RuntimeError && a.Before >= t.Len()-1
-		isFailure := f.What == UnexpectedError && who == f.client && a.Function == f.failure.Function
+		haltsRun := f.Kind == RuntimeError && a.Before >= t.Len()-1
+		isFailure := f.Kind == UnexpectedError && who == f.client && a.Function == f.failure.Function
 		returnsError := a.Kind == recipelog.Return && a.Text != ""
 		causesFinding := haltsRun || isFailure
 		if returnsError && causesFinding {
@@ -347,7 +347,7 @@ func (f *Finding) locateError() breach {
 		if !jobFails {
 			return false
 		}
-		return f.What == RuntimeError || t.Name(e.Node) == f.client
+		return f.Kind == RuntimeError || t.Name(e.Node) == f.client
 	})
 	if failed < t.Len() {
 		failure := c.At(failed)

@@ -43,14 +43,14 @@ func quote(r *recipe.Recipe, number int) cause.Source {
 	if number == 0 {
 		return cause.Source{}
 	}
-	return quoteSpot(r, trace.Spot{File: r.Sources[0].File, Line: int32(number)})
+	return quoteSource(r, trace.SourcePos{File: r.Sources[0].File, Line: int32(number)})
 }
 
-// quoteSpot is like quote, for a line of any of the recipe's files.
-func quoteSpot(r *recipe.Recipe, spot trace.Spot) cause.Source {
+// quoteSource is like quote, for a line of any of the recipe's files.
+func quoteSource(r *recipe.Recipe, pos trace.SourcePos) cause.Source {
 	for _, line := range r.Listing() {
-		if spot.Line > 0 && line.Number == int(spot.Line) && line.File == spot.File {
-			at := r.Locate(spot)
+		if pos.Line > 0 && line.Number == int(pos.Line) && line.File == pos.File {
+			at := r.Locate(pos)
 			return cause.Source{File: at.File, Line: int(at.Line), Code: strings.TrimSpace(line.Code)}
 		}
 	}
@@ -101,10 +101,10 @@ var (
 func (f *Finding) tracedFailure() (fromtrace.Failure, bool) {
 	kind, ok := kindOfSymptom[f.symptom]
 	if !ok {
-		kind = kindOfViolation[f.What]
+		kind = kindOfViolation[f.Kind]
 	}
 	failure := fromtrace.Failure{Kind: kind, Client: f.client}
-	if f.What == RuntimeError { // it halts the run, whichever client has it
+	if f.Kind == RuntimeError { // it halts the run, whichever client has it
 		failure.Client = ""
 	}
 	return failure, kind != ""
@@ -113,14 +113,14 @@ func (f *Finding) tracedFailure() (fromtrace.Failure, bool) {
 // followsStaleRead reports whether a lagging server has misled the client, so that the rules would blame what the client did next.
 // A violation at the account still gets its cause.
 func (f *Finding) followsStaleRead() bool {
-	isAboutAccount := f.What == LostUpdate || f.symptom == fencedOut
+	isAboutAccount := f.Kind == LostUpdate || f.symptom == fencedOut
 	return f.ensembleCause != "" && !isAboutAccount
 }
 
 // isSolvedWithoutToken reports whether the recipe answers an exercise whose solution needs no fencing token. A missing token
 // is not the learner's mistake then.
 func (f *Finding) isSolvedWithoutToken() bool {
-	return f.Run.Plan.Mend.Solution != nil && !f.isAboutFencing()
+	return f.Run.Plan.Exercise.Solution != nil && !f.isAboutFencing()
 }
 
 // mayTakeOverLease reports whether the lock may keep a lease of its own in a persistent znode. Such a lock has to delete the znodes
@@ -134,15 +134,15 @@ func (f *Finding) mayTakeOverLease() bool {
 // or has modes but no permits for them to share. Its code may then be right.
 func (f *Finding) hasWrongSettings() bool {
 	r := f.Run.Plan.Recipe
-	hasPermits := r.Places > 1
+	hasPermits := r.Permits > 1
 	lacksPermits := !hasPermits && len(r.Modes()) > 0
-	return f.What == TooManyHolders && (hasPermits != r.Defines("share") || lacksPermits)
+	return f.Kind == TooManyHolders && (hasPermits != r.Defines("share") || lacksPermits)
 }
 
 // isAboutFencing reports whether the recipe, or the solution of its exercise, stores a fencing token.
 func (f *Finding) isAboutFencing() bool {
 	storesToken := func(r *recipe.Recipe) bool { return r != nil && r.Mentions(".fence") }
-	return storesToken(f.Run.Plan.Recipe) || storesToken(f.Run.Plan.Mend.Solution)
+	return storesToken(f.Run.Plan.Recipe) || storesToken(f.Run.Plan.Exercise.Solution)
 }
 
 // explainToken words a mistake with a token for the board of a Redis or SQL lock.

@@ -49,16 +49,16 @@ func (f *Finding) learnerLine(c cause.Cause, asides []recipelog.Aside) int {
 // and then its caller has passed the wrong mark.
 func (f *Finding) isGivenHelper(answer outline, name string, kind cause.Kind) bool {
 	p := f.Run.Plan
-	starter := outlineOf(p.Mend.StarterText())
+	starter := outlineOf(p.Exercise.StarterText())
 	switch {
 	case name == "", slices.Contains(recipelog.EntryPoints, name):
 		return false
 	case starter.code[name] == answer.code[name] && len(starter.uses[name]) == 0:
 		return true
-	case kind != cause.UnrecognizedOrphan, p.Mend.Solution == nil:
+	case kind != cause.UnrecognizedOrphan, p.Exercise.Solution == nil:
 		return false
 	}
-	return outlineOf(p.Mend.Solution.Inlined()).code[name] == answer.code[name]
+	return outlineOf(p.Exercise.Solution.Inlined()).code[name] == answer.code[name]
 }
 
 // creationOf returns the last event that creates a znode, or the length of the trace if there is none.

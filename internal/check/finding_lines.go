@@ -23,7 +23,7 @@ const maxLeftZnodes = 3
 // that ends a hold is of that kind. A lease can also end because it was not renewed, and a key be lost in a failover that another
 // lock survives.
 func (f *Finding) isUnavoidable() bool {
-	if f.What != NeedsFencing {
+	if f.Kind != NeedsFencing {
 		return false
 	}
 	isPause := func(_ *trace.Cursor, e *trace.Event) bool { return e.Kind == trace.Fault && e.Fault == fault.Pause }
@@ -34,7 +34,7 @@ func (f *Finding) isUnavoidable() bool {
 // and the requests that have taken the lock from a holder.
 // It returns nil if the violation needs no such lines, because it states its own line or no line could prevent it.
 func (f *Finding) lastLines() (lines []cause.Whereabouts) {
-	if f.What == RuntimeError || f.isUnavoidable() {
+	if f.Kind == RuntimeError || f.isUnavoidable() {
 		return nil
 	}
 	t := f.Run.Trace
@@ -50,7 +50,7 @@ func (f *Finding) lastLines() (lines []cause.Whereabouts) {
 		}
 		lines = append(lines, cause.Whereabouts{Client: t.Name(n), Did: did, Source: f.sourceOf(a)})
 	}
-	if f.What == Stuck {
+	if f.Kind == Stuck {
 		lines = append(lines, f.leftZnodes()...)
 	} else if event < t.Len() { // holders have overlapped
 		lines = append(f.intrusionLines(clients, event), lines...)
@@ -62,10 +62,10 @@ func (f *Finding) lastLines() (lines []cause.Whereabouts) {
 // last began to. Otherwise they are all clients that have done something, at the end of the run.
 func (f *Finding) involvedClients() (clients []trace.Node, event int) {
 	t := f.Run.Trace
-	isAboutHolders := f.What == TooManyHolders || f.What == NeedsFencing || f.What == LostUpdate
+	isAboutHolders := f.Kind == TooManyHolders || f.Kind == NeedsFencing || f.Kind == LostUpdate
 	if overlaps := t.Summary().Violations; isAboutHolders && len(overlaps) > 0 {
 		last := overlaps[len(overlaps)-1]
-		return last.Believers, last.Event
+		return last.Holders, last.Event
 	}
 	for _, name := range f.Run.Plan.Processes {
 		if n, ok := t.NodeNamed(name); ok {
@@ -94,7 +94,7 @@ func (f *Finding) sourceOf(a recipelog.Aside) cause.Source {
 	}
 	c := f.Run.Trace.Cursor()
 	c.Seek(min(a.Before+1, f.Run.Trace.Len()))
-	return quoteSpot(f.Run.Plan.Recipe, c.State().Spots[a.Node])
+	return quoteSource(f.Run.Plan.Recipe, c.State().SourcePositions[a.Node])
 }
 
 // leftZnodes returns the creation of each znode that outlives the acquire which has created it, although its client does not hold

@@ -29,7 +29,7 @@ func (f *Finding) lockRecords(holder trace.Node, event int, written []string) (n
 
 // namedAsLock returns those of some keys or rows that are named my.lock.
 func namedAsLock(t *trace.Trace, names []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return t.Places[name] == 0 })
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return t.Permits[name] == 0 })
 }
 
 // latestAcquire returns the asides of a client's main task in its latest acquire before an event.
@@ -68,7 +68,7 @@ func lastTested(t *trace.Trace, asides []recipelog.Aside) (name string, ok bool)
 
 // isSentForItsReply reports whether a request is of no use unless its reply is tested, so that the next test is about it.
 func isSentForItsReply(m trace.Msg) bool {
-	return m.Op == trace.Get || m.Op == trace.Command("GET") || m.Aim == trace.Take
+	return m.Op == trace.Get || m.Op == trace.Command("GET") || m.Purpose == trace.Take
 }
 
 // requestSent returns the first request that follows the aside of a built-in, or the zero value.

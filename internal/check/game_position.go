@@ -92,7 +92,7 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
 	p.Outlook = Won
 	p.Run = win.Run
 	explanation := i18n.Text(c.Conclusion)
-	if win.What == Stuck { // any other cause repeats the log with times, and a game has no clock
+	if win.Kind == Stuck { // any other cause repeats the log with times, and a game has no clock
 		explanation = i18n.JoinSentences(win.ending(), explanation)
 	}
 	v := win.locate()
@@ -100,7 +100,7 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
 	p.Board.Headline = v.headline
 	p.Board.Cause = i18n.Text(c.Conclusion)
 	p.Verdict = []string{gameText.T("won", "n", len(p.Moves), "par", p.Par, "violation", win), explanation}
-	if win.What == LostUpdate {
+	if win.Kind == LostUpdate {
 		account := view.AccountAt(p.Trace, p.Trace.Len())
 		p.Verdict[0] = gameText.T("won.account", "n", len(p.Moves), "par", p.Par, "balance", account.Holds, "due", account.Due)
 	}
@@ -118,7 +118,7 @@ func lessonLabel(c *scenarios.Challenge) (string, error) {
 		return "", err
 	}
 	key := "lesson"
-	if lesson.Mend.Ask != "" {
+	if lesson.Exercise.Ask != "" {
 		key = "exercise"
 	}
 	return gameText.T(key, "title", i18n.Text(lesson.Scenario.Title)), nil

@@ -45,7 +45,7 @@ func (g *Game) violationAfter(t *testing.T, moves []string) ViolationKind {
 	if err != nil || win == nil {
 		t.Fatalf("%s: %v does not win: %v", g.challenge.Name, moves, err)
 	}
-	return win.What
+	return win.Kind
 }
 
 func TestAccountIsShown(t *testing.T) {

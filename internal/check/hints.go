@@ -80,8 +80,8 @@ func settingsHint(r *recipe.Recipe, t *trace.Trace) string {
 		return ""
 	case len(r.Modes()) > 0 && !fact.HasFault(t): // a fault can give any lock two holders
 		return msg.T("hint.modes")
-	case len(r.Modes()) == 0 && r.Places > 1:
-		return msg.T("hint.share", "places", r.Places)
+	case len(r.Modes()) == 0 && r.Permits > 1:
+		return msg.T("hint.share", "places", r.Permits)
 	}
 	return ""
 }
@@ -92,7 +92,7 @@ func (f *Finding) reusedNameHint() string {
 	switch {
 	case f.NeedsQueue():
 		return msg.T("hint.one-znode")
-	case f.What != TooManyHolders, !serviceOf(f.Run.Plan).Tree, !fromtrace.DeletesReusedName(f.Run.Trace):
+	case f.Kind != TooManyHolders, !serviceOf(f.Run.Plan).Tree, !fromtrace.DeletesReusedName(f.Run.Trace):
 		return ""
 	case f.lockKinds() == cause.OneZnode:
 		return msg.T("hint.one-znode")
@@ -103,7 +103,7 @@ func (f *Finding) reusedNameHint() string {
 // NeedsQueue reports whether an operator's delete has broken a lock in one znode. No repair within that design helps, so the
 // user should learn of it before fixing anything else.
 func (f *Finding) NeedsQueue() bool {
-	return f.suffered.Budget[Deletion] > 0 && f.What == TooManyHolders && f.lockKinds() == cause.OneZnode
+	return f.suffered.Budget[Deletion] > 0 && f.Kind == TooManyHolders && f.lockKinds() == cause.OneZnode
 }
 
 // isRefusal reports whether the error of an acquire is the recipe's way to say that another client has the lock.

@@ -59,7 +59,7 @@ func runLagInEachMode(ctx context.Context, p *scenarios.Plan) (*Outcome, error) 
 		if err != nil {
 			return nil, err
 		}
-		if f != nil && f.What != NeedsFencing {
+		if f != nil && f.Kind != NeedsFencing {
 			return lagFailure(f), nil
 		}
 		out := &Outcome{Plan: p, Result: &Result{Complete: isComplete, Fencing: f}}

@@ -21,7 +21,7 @@ func (f *Finding) lockKinds() cause.Locks {
 	switch {
 	case len(r.Modes()) > 0 && !declaresSharing(r): // its settings may be missing
 		return mutex | cause.ReadWrite
-	case r.Places <= 1:
+	case r.Permits <= 1:
 		return mutex
 	case !declaresSharing(r):
 		return cause.Semaphore
@@ -37,13 +37,13 @@ func (f *Finding) lockKinds() cause.Locks {
 }
 
 // declaresSharing reports whether a recipe has both settings that let several clients hold the lock.
-func declaresSharing(r *recipe.Recipe) bool { return r.Places > 1 && r.Defines("share") }
+func declaresSharing(r *recipe.Recipe) bool { return r.Permits > 1 && r.Defines("share") }
 
 // sharingKinds returns the kinds that the permits of a lock's modes fit. It returns none if each mode excludes its like, as in
 // a multi-lock.
 func sharingKinds(p *scenarios.Plan) cause.Locks {
 	const either = cause.Semaphore | cause.ReadWrite
-	places := p.Recipe.Places
+	places := p.Recipe.Permits
 	modes := p.Recipe.Modes()
 	hasModes := len(modes) > 0
 	if len(p.Recipe.DeclaredModes()) == 0 {

@@ -36,14 +36,14 @@ type lockOutFinder struct {
 	timeouts  *reachability // decides whether a client can give up; nil until a state is not solvable
 	postponed []uint32      // suspects that can be decided only once the graph is complete
 
-	endlessWaits  int                  // number of replays by examineEndlessWait
-	routinePauses map[int][]trace.Spot // results of searcher.routinePauses, by client
+	endlessWaits  int                       // number of replays by examineEndlessWait
+	routinePauses map[int][]trace.SourcePos // results of searcher.routinePauses, by client
 }
 
 func (s *searcher) newLockOutFinder() lockOutFinder {
 	return lockOutFinder{
 		solutions:     s.newReachability((*world).isOrdinary, avoidGivingUp),
-		routinePauses: map[int][]trace.Spot{},
+		routinePauses: map[int][]trace.SourcePos{},
 	}
 }
 

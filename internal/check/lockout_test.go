@@ -38,7 +38,7 @@ func TestGivingUpIsNotProgress(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := mustPlan(t, ownerLock(acquire, "pass"), 2)
 			r := mustSearch(t, p, Options{})
-			if r.Mistake == nil || r.Mistake.What != Stuck {
+			if r.Mistake == nil || r.Mistake.Kind != Stuck {
 				t.Fatalf("empty release: %s", r.Verdict(p))
 			}
 			checkSavedCounterexample(t, r.Mistake)
@@ -292,7 +292,7 @@ func TestRandomRunsOverruleTheSearch(t *testing.T) {
 func TestRuntimeErrorCanBeSaved(t *testing.T) {
 	p := mustPlan(t, readBase(t, "cases/error-in-print").Inlined(), 2)
 	r := mustSearch(t, p, Options{})
-	if r.Mistake == nil || r.Mistake.What != RuntimeError {
+	if r.Mistake == nil || r.Mistake.Kind != RuntimeError {
 		t.Fatal(r.Verdict(p))
 	}
 	checkSavedCounterexample(t, r.Mistake)

@@ -102,7 +102,7 @@ func TestMissedWakeupHidesNoOtherViolation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if out := mustCheck(t, p, Workload{}, Options{Budget: oneCrash}); out.Mistake == nil || out.Mistake.What != TooManyHolders {
+	if out := mustCheck(t, p, Workload{}, Options{Budget: oneCrash}); out.Mistake == nil || out.Mistake.Kind != TooManyHolders {
 		t.Errorf("want two holders, got %s", out.Verdict(p))
 	}
 }

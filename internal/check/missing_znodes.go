@@ -17,7 +17,7 @@ import (
 
 // A missingZnodeCall is a call that has found its znode missing in some run.
 type missingZnodeCall struct {
-	at       trace.Spot
+	at       trace.SourcePos
 	function string // as kazoo names it
 }
 

@@ -50,11 +50,11 @@ type modelInputs struct {
 	sortsByNumber  bool // the recipe uses by_number()
 
 	// Each of these controls a reduction, which the named function justifies.
-	delayedDelivery   bool                // replies and notifications arrive in separate moves; see serve
-	alwaysPrompt      bool                // no fault delays a message; see mayLoseReplyLater and closeConnection
-	instantTimestamps bool                // a fresh clock reading in a request stops the clock; see blocksClockAdvance
-	tokenTwins        [MaxClients]bool    // the client differs from the previous one only in its tokens; see hasTwin
-	unorderedListings map[trace.Spot]bool // listings whose order the recipe cannot observe; see childOrders
+	delayedDelivery   bool                     // replies and notifications arrive in separate moves; see serve
+	alwaysPrompt      bool                     // no fault delays a message; see mayLoseReplyLater and closeConnection
+	instantTimestamps bool                     // a fresh clock reading in a request stops the clock; see blocksClockAdvance
+	tokenTwins        [MaxClients]bool         // the client differs from the previous one only in its tokens; see hasTwin
+	unorderedListings map[trace.SourcePos]bool // listings whose order the recipe cannot observe; see childOrders
 }
 
 // world is one state of the model, unpacked so that moves can modify it.
@@ -94,7 +94,7 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a recipe.Abstr
 			bounds:          newTimeBounds(p, o),
 			budget:          o.Budget,
 			alwaysPrompt:    o.alwaysPrompt,
-			delayedDelivery: o.Late || len(p.Always) > 0,
+			delayedDelivery: o.Late || len(p.Invariants) > 0,
 		},
 		ctx:         ctx,
 		timingCache: map[timingQuery]time.Duration{},

@@ -62,7 +62,7 @@ func checkDefaultMode(p *scenarios.Plan) error {
 	if err != nil || r.Mistake == nil {
 		return nil
 	}
-	if isError := r.Mistake.What == RuntimeError || r.Mistake.What == UnexpectedError; !isError {
+	if isError := r.Mistake.Kind == RuntimeError || r.Mistake.Kind == UnexpectedError; !isError {
 		return nil
 	}
 	for _, job := range jobs[1:] {

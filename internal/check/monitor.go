@@ -24,7 +24,7 @@ type monitor struct {
 	operator        operatorJob
 	sim             *scenarios.Simulation
 	world           *sim.World
-	script          []scenarios.Step
+	script          []scenarios.ScriptStep
 	err             error
 	trackers        []*client.Tracker // indexed by client; nil until the client starts
 	records         [][]store.Record  // indexed by server
@@ -126,7 +126,7 @@ func (m *monitor) handleClientEvent(i int, e *client.Event) {
 }
 
 // perform executes a step and appends it to the script.
-func (m *monitor) perform(s scenarios.Step) {
+func (m *monitor) perform(s scenarios.ScriptStep) {
 	if m.err == nil && m.world.Err() == nil {
 		m.measureDelays(&s)
 		m.script = append(m.script, s)
@@ -135,8 +135,8 @@ func (m *monitor) perform(s scenarios.Step) {
 	}
 }
 
-func (m *monitor) performAt(kind scenarios.StepKind, node trace.Node) {
-	m.perform(scenarios.Step{Kind: kind, Targets: []string{m.sim.Trace().Name(node)}})
+func (m *monitor) performAt(kind scenarios.ScriptStepKind, node trace.Node) {
+	m.perform(scenarios.ScriptStep{Kind: kind, Targets: []string{m.sim.Trace().Name(node)}})
 }
 
 func (m *monitor) inject(f fault.Fault) {
@@ -153,7 +153,7 @@ func (m *monitor) inject(f fault.Fault) {
 		kind, known := faultOfKind(f.Kind)
 		m.noteFault(i, known && m.isLocal(kind))
 	}
-	m.perform(scenarios.Step{Kind: scenarios.Inject, Fault: f})
+	m.perform(scenarios.ScriptStep{Kind: scenarios.Inject, Fault: f})
 	m.inspectServers()
 }
 
@@ -264,8 +264,8 @@ func (m *monitor) inspectServers() {
 
 // serverTime returns a server's wall clock in Unix milliseconds.
 func (m *monitor) serverTime(k int) int64 {
-	at := m.world.Place(m.nodes.servers[k])
-	if s, ok := m.world.Node(at.Node()).(interface{ Now(sim.Place) int64 }); ok {
+	at := m.world.Handle(m.nodes.servers[k])
+	if s, ok := m.world.Node(at.Node()).(interface{ Now(sim.Handle) int64 }); ok {
 		return s.Now(at)
 	}
 	return simenv.Epoch.UnixMilli() + at.Clock().Milliseconds()

@@ -105,7 +105,7 @@ func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
 		modes = append(r.Modes(), "")
 	}
 	for _, mode := range modes {
-		if r.Places > 1 {
+		if r.Permits > 1 {
 			all = append(all, mutantTrial{Case: Case{Flags: "sharing " + mode}, clients: 2, first: locked(mode, hold), uniform: true, together: true})
 		}
 		nested := locked(mode, hold, locked(mode, hold), hold)

@@ -36,7 +36,7 @@ func grantAlone(ctx context.Context, p *scenarios.Plan, acquires ...scenarios.Ta
 		job = append(job, acquire, scenarios.Task{Does: "hold", For: briefHold})
 	}
 	p = alone(p, job)
-	p.Always = nil // invariants may name any client
+	p.Invariants = nil // invariants may name any client
 	m, err := newModel(ctx, p, &Options{}, recipe.Abstraction{})
 	if err != nil {
 		return soloGrant{} // the main search reports the error
@@ -69,7 +69,7 @@ func grantAlone(ctx context.Context, p *scenarios.Plan, acquires ...scenarios.Ta
 // capacityOf returns the number of clients that can hold the lock together if all make the given acquire, or 0 if that is
 // unknown.
 func capacityOf(ctx context.Context, p *scenarios.Plan, acquire scenarios.Task) int {
-	places := p.Recipe.Places
+	places := p.Recipe.Permits
 	if places <= 1 {
 		return 1
 	}
@@ -116,7 +116,7 @@ func nestingOf(ctx context.Context, p *scenarios.Plan, outer, inner scenarios.Ta
 	if g.holds == nil {
 		return notNested
 	}
-	places := p.Recipe.Places
+	places := p.Recipe.Permits
 	outerShare, innerShare := g.holds[0].Permits(places), g.holds[1].Permits(places)
 	conflicts := outerShare+innerShare > places || sharesResource(g.holds[0], g.holds[1])
 	switch {

@@ -17,7 +17,7 @@ var countsAhead = strings.NewReplacer(
 
 func TestNewSessionGetsANote(t *testing.T) {
 	tier.Slow(t)
-	solution := fixture.LessonPlan(t, "harden").Mend.Solution.Inlined()
+	solution := fixture.LessonPlan(t, "harden").Exercise.Solution.Inlined()
 	for note, code := range map[string]string{
 		"holders": countsAhead.Replace(solution),
 		"lock":    strings.Replace(solution, "if not znode:", "if False:", 1),
@@ -36,7 +36,7 @@ func TestNewSessionGetsANote(t *testing.T) {
 			if !slices.ContainsFunc(log, func(text string) bool { return strings.Contains(text, "opens a new session") }) {
 				t.Errorf("the log does not show the new session: %q", log)
 			}
-			if f.What != RuntimeError { // a run that halts has no link
+			if f.Kind != RuntimeError { // a run that halts has no link
 				checkLinkReplays(t, f.Run)
 			}
 		})
@@ -45,7 +45,7 @@ func TestNewSessionGetsANote(t *testing.T) {
 
 func TestExplorerFindsAnEntryInANewSession(t *testing.T) {
 	tier.Slow(t)
-	code := countsAhead.Replace(fixture.LessonPlan(t, "harden").Mend.Solution.Inlined())
+	code := countsAhead.Replace(fixture.LessonPlan(t, "harden").Exercise.Solution.Inlined())
 	p := Workload{NewSession: true}.Apply(mustPlan(t, code, explorerClients))
 	if e := explore(t, p, oneExpiry, 20_000); e.bug == nil || e.bug.kind != TooManyHolders {
 		t.Errorf("after %d states, the explorer has found %v, want two holders", e.states, e.bug)

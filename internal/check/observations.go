@@ -79,11 +79,11 @@ type modelObservations struct {
 	longestLease time.Duration // of any record that can expire; see searcher.recoveryTime
 
 	// These tell whether an abstraction may have affected the result; see attempt.run and model.clockFrozen.
-	sleptWithLease    bool        // a client with a lease slept while holding the lock or before a non-crash fault
-	sawWidenedLoop    bool        // a widened loop's deadline was pending; see recipe.Abstraction.WidenLoops
-	temporaryZnodes   nameSet     // see model.noteTemporaryZnodes
-	sawTimestamps     bool        // the server had a stored timestamp
-	clockRead         *trace.Spot // position of the first reading of a clock, or nil
-	keepsClockReading bool        // a client's variables depend on a clock reading; see noteWallClock
-	storesTimeInZnode bool        // see noteStoredTimestamp
+	sleptWithLease    bool             // a client with a lease slept while holding the lock or before a non-crash fault
+	sawWidenedLoop    bool             // a widened loop's deadline was pending; see recipe.Abstraction.WidenLoops
+	temporaryZnodes   nameSet          // see model.noteTemporaryZnodes
+	sawTimestamps     bool             // the server had a stored timestamp
+	clockRead         *trace.SourcePos // position of the first reading of a clock, or nil
+	keepsClockReading bool             // a client's variables depend on a clock reading; see noteWallClock
+	storesTimeInZnode bool             // see noteStoredTimestamp
 }

@@ -78,7 +78,7 @@ func (pr *prober) largestPlans() []*scenarios.Plan { return pr.sizes[len(pr.size
 // mayVaryPlans reports whether the check may go beyond the plans that it was given. An exercise specifies its own
 // trials.
 func (pr *prober) mayVaryPlans() bool {
-	return !pr.options.skipVariants && !pr.out.Plan.Mend.HasProperties()
+	return !pr.options.skipVariants && !pr.out.Plan.Exercise.HasProperties()
 }
 
 // contendedPlans returns the smallest plans whose clients can exhaust the lock, or else the largest, and how many clients

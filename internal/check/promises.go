@@ -15,7 +15,7 @@ import (
 func (r *rules) promisesOf(f *Finding, p *scenarios.Plan) findings.Promises {
 	promises := findings.Promises{
 		FIFO:     r.inOrder,
-		Progress: f.What == Stuck && f.symptom != rescued, // only then does the run end where no progress is possible
+		Progress: f.Kind == Stuck && f.symptom != rescued, // only then does the run end where no progress is possible
 		Wakeup:   f.symptom == rescued,
 		Recovery: r.goal.mustAcquire,
 		Requests: r.maxRequests,
@@ -44,7 +44,7 @@ func permitsSource(answer, solution *recipe.Recipe) string {
 	}
 	hasShares := answer.Defines("share") || solution.Defines("share")
 	switch {
-	case answer.Places == solution.Places && !hasShares:
+	case answer.Permits == solution.Permits && !hasShares:
 		return ""
 	case slices.Contains(recipe.Names(), solution.Name):
 		return solution.Name

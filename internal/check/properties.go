@@ -172,14 +172,14 @@ type rules struct {
 
 func newRules(p *scenarios.Plan, o *Options) *rules {
 	return &rules{
-		maxPermits:      p.Recipe.Places,
+		maxPermits:      p.Recipe.Permits,
 		inOrder:         InOrder(p),
 		usesAccount:     p.UsesAccount(),
 		maxRequests:     o.requestLimit(p),
 		strictErrors:    o.strictErrors,
 		localExpiry:     isExpiryLocal(p, o),
 		operatorSet:     operatorSet(p),
-		checkTokenOrder: p.Recipe.Places == 1 && len(p.Locks) == 1 && o.Budget[Takeover] == 0, // a takeover may reset any counter
+		checkTokenOrder: p.Recipe.Permits == 1 && len(p.Locks) == 1 && o.Budget[Takeover] == 0, // a takeover may reset any counter
 		replaceParent:   o.replaceParent,
 		goal:            o.goal,
 	}
@@ -501,13 +501,13 @@ func (pc *propertyChecker) applyAccess(i int, a account.Access) (refused bool) {
 // checkInvariants evaluates the scenario's invariants (its "always" expressions) and reports a violation if one is
 // false.
 func (pc *propertyChecker) checkInvariants(p *scenarios.Plan, proc func(client int) *trace.Proc) {
-	for i := range p.Always {
-		var clients []scenarios.ProcNow
-		for _, name := range p.Always[i].Who {
-			clients = append(clients, scenarios.NowOf(*proc(slices.Index(p.Processes, name))))
+	for i := range p.Invariants {
+		var clients []scenarios.ClientState
+		for _, name := range p.Invariants[i].Who {
+			clients = append(clients, scenarios.ClientStateOf(*proc(slices.Index(p.Processes, name))))
 		}
-		if ok, _ := p.Always[i].Holds(clients); !ok { // an evaluation error is reported when the run is recorded
-			pc.report(violation{kind: InvariantViolated, invariant: p.Always[i].Text})
+		if ok, _ := p.Invariants[i].Holds(clients); !ok { // an evaluation error is reported when the run is recorded
+			pc.report(violation{kind: InvariantViolated, invariant: p.Invariants[i].Text})
 		}
 	}
 }

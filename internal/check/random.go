@@ -191,7 +191,7 @@ func (r *timedRun) runAfter(d time.Duration, run func()) {
 
 func (r *timedRun) waitUntil(t time.Duration) {
 	if t > r.scriptTime {
-		r.script = append(r.script, scenarios.Step{Kind: scenarios.Wait, For: t - r.scriptTime})
+		r.script = append(r.script, scenarios.ScriptStep{Kind: scenarios.Wait, For: t - r.scriptTime})
 		r.scriptTime = t
 	}
 }

@@ -77,7 +77,7 @@ func (r *timedRun) injectOutage(f fault.Fault, d time.Duration) bool {
 }
 
 func (r *timedRun) deleteRandomZnode(choice int) bool {
-	deletable := lockZnodes{paths: r.sim.Trace().Places}
+	deletable := lockZnodes{paths: r.sim.Trace().Permits}
 	znodes := slices.DeleteFunc(slices.Clone(r.records[0]), func(z store.Record) bool { return !deletable.has(&z) })
 	possible := len(znodes) > 0 && r.world.AwaitsOrder(r.nodes.operator, scenarios.GoOn)
 	if possible {

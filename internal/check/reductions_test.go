@@ -39,7 +39,7 @@ func mustModel(t *testing.T, p *scenarios.Plan, o Options) *model {
 func wantViolation(t *testing.T, p *scenarios.Plan, o Options, want ViolationKind) {
 	t.Helper()
 	o.MostStates = 20_000
-	if r := mustSearch(t, p, o); r.Mistake == nil || r.Mistake.What != want {
+	if r := mustSearch(t, p, o); r.Mistake == nil || r.Mistake.Kind != want {
 		t.Errorf("got %s\nwant the violation %q", r.Verdict(p), want.shortName())
 	}
 }
@@ -195,7 +195,7 @@ func TestClientsThatDifferTryEveryOrderOfModes(t *testing.T) {
 	if got, want := modesOf(Mixes(p)), []string{"rr", "rw", "ww", "wr"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if out := mustCheck(t, p, Workload{}, Options{Runs: -1}); out.Mistake == nil || out.Mistake.What != TooManyHolders {
+	if out := mustCheck(t, p, Workload{}, Options{Runs: -1}); out.Mistake == nil || out.Mistake.Kind != TooManyHolders {
 		t.Errorf("got %s\nwant too many holders", out.Verdict(p))
 	}
 }
@@ -245,7 +245,7 @@ def release(my):
 	} {
 		p := mustPlan(t, c.recipe, 2)
 		r := mustSearch(t, p, Options{Budget: oneLostReply, ignoreStuck: true})
-		if f := r.Found(); f == nil || f.What != c.want {
+		if f := r.Found(); f == nil || f.Kind != c.want {
 			t.Errorf("%s: got %s\nwant the violation %q", name, r.Verdict(p), c.want.shortName())
 		}
 	}
@@ -514,7 +514,7 @@ func TestLivelocksOnAFastNetworkFail(t *testing.T) {
 func TestSmallerPlansAreChecked(t *testing.T) {
 	recipe := mutexAfter("create('here-', PERSISTENT_SEQUENTIAL)\nwhile len(children()) < 2: pause(100)")
 	out := mustCheck(t, mustPlan(t, recipe, 2), Workload{Rounds: 1}, Options{Runs: -1})
-	if out.Mistake == nil || out.Mistake.What != Stuck || len(out.Plan.Processes) != 1 {
+	if out.Mistake == nil || out.Mistake.Kind != Stuck || len(out.Plan.Processes) != 1 {
 		t.Errorf("got %s\nwant a single client that is stuck", out.Verdict(out.Plan))
 	}
 }

@@ -95,7 +95,7 @@ func (h handover) check(ctx context.Context) *Outcome {
 	}
 	h.timeout = afterExpiry.Truncate(briefHold) + handoverSlack // keeps the counterexample short
 	p := h.scenario()
-	f := &Finding{What: Stuck, client: p.Processes[len(p.Processes)-1], symptom: notReleased, steps: len(p.Script)}
+	f := &Finding{Kind: Stuck, client: p.Processes[len(p.Processes)-1], symptom: notReleased, steps: len(p.Script)}
 	if f.recordScript(ctx, p, p.Script, 0) == nil {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (h handover) check(ctx context.Context) *Outcome {
 // the run does not complete, as when the lock needs its scenario's own jobs.
 func (h handover) wait(ctx context.Context) (time.Duration, bool) {
 	p := h.scenario()
-	p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Finish})
+	p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Finish})
 	world, err := scenarios.Simulate(p.Setup(0, false))
 	if err != nil {
 		return 0, false
@@ -135,22 +135,22 @@ func (h handover) scenario() *scenarios.Plan {
 	p := unscripted(h.plan, append(jobs, []scenarios.Task{{Does: "try", Do: use(h.late)}})...)
 	p.Script = nil
 	startUntil := func(name string, state scenarios.State) {
-		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Start, Targets: []string{name}},
-			scenarios.Step{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: state}})
+		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Start, Targets: []string{name}},
+			scenarios.ScriptStep{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: state}})
 	}
 	for _, name := range p.Processes[:h.earlier] {
 		startUntil(name, scenarios.Holds)
 		if h.crash {
-			p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Crash, Node: name}})
+			p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Crash, Node: name}})
 		}
 	}
-	p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Wait, For: 2 * briefHold})
+	p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Wait, For: 2 * briefHold})
 	if h.muchLater {
-		p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Skip, For: store.ClockJump})
+		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Skip, For: store.ClockJump})
 	}
 	for _, name := range p.Processes[:h.earlier] {
 		if !h.crash { // a latecomer that arrives during a slow release may rightly sleep until the lease expires
-			p.Script = append(p.Script, scenarios.Step{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: scenarios.Idle}})
+			p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: scenarios.Idle}})
 		}
 	}
 	startUntil(p.Processes[h.earlier], scenarios.Done)

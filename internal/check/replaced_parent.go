@@ -42,7 +42,7 @@ func testsZooKeeperToken(t scenarios.Trial) bool {
 	if !serviceOf(t.Plan).Tree {
 		return false
 	}
-	if t.Plan.Mend.HasProperties() {
+	if t.Plan.Exercise.HasProperties() {
 		return t.Property == scenarios.Fencing
 	}
 	return t.Plan.UsesAccount()
@@ -50,7 +50,7 @@ func testsZooKeeperToken(t scenarios.Trial) bool {
 
 // replacedParentNote blames the token only if the account misjudged it in the failed trial.
 func replacedParentNote(trial *Outcome) string {
-	if f := trial.Mistake; f.What == LostUpdate || f.symptom == fencedOut {
+	if f := trial.Mistake; f.Kind == LostUpdate || f.symptom == fencedOut {
 		return gradeText.T("note.parent.token")
 	}
 	return gradeText.T("note.parent.lock")

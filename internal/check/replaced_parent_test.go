@@ -78,7 +78,7 @@ func TestReplacedParentOutranksRescue(t *testing.T) {
 
 // An answer can depend on its parent for more than its token. The note must not blame the token then.
 func TestReplacedParentBreaksTheLockItself(t *testing.T) {
-	code := strings.Replace(fixture.LessonPlan(t, "last-check").Mend.Solution.Inlined(), "    znode = exists(my.place)\n", `
+	code := strings.Replace(fixture.LessonPlan(t, "last-check").Exercise.Solution.Inlined(), "    znode = exists(my.place)\n", `
     parent = exists(my.lock).czxid
     if my.parent and my.parent != parent:
         fail("the parent has changed")
@@ -94,7 +94,7 @@ func TestReplacedParentBreaksTheLockItself(t *testing.T) {
 // A search that reaches its limit proves nothing, so silence would be a wrong answer.
 func TestReplacedParentUndecided(t *testing.T) {
 	p := fixture.LessonPlan(t, "last-check")
-	p, err := p.WithScript("answer.star", p.Mend.Solution.Inlined())
+	p, err := p.WithScript("answer.star", p.Exercise.Solution.Inlined())
 	if err != nil {
 		t.Fatal(err)
 	}

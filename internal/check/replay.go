@@ -146,7 +146,7 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 	defer r.close()
 	r.pacing = pace
 	// The model starts every client at once. Do the same if invariants or session IDs could reveal the difference.
-	if len(p.Always) > 0 || m.server.SessionID(0) != 0 {
+	if len(p.Invariants) > 0 || m.server.SessionID(0) != 0 {
 		r.startAll(func() bool { return false })
 	}
 	kind := c.kind

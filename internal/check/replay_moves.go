@@ -38,7 +38,7 @@ func (r *replay) simulate(mv move) {
 			r.deliverNext(node, server)
 		}
 	case reconnect:
-		r.fireTimer(node, scenarios.Step{Text: label.RetryTimer})
+		r.fireTimer(node, scenarios.ScriptStep{Text: label.RetryTimer})
 		r.handshake(node)
 	case fire:
 		r.fireClientTimer(i, int(mv.arg))
@@ -101,7 +101,7 @@ func (r *replay) simulateFault(mv move) {
 	case f == Crash && serviceOf(r.plan).Sessions:
 		r.injectAt(fault.Crash, node)
 		if r.state.hasSession(i) {
-			r.perform(scenarios.Step{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Expire, Node: r.plan.Processes[i]}})
+			r.perform(scenarios.ScriptStep{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Expire, Node: r.plan.Processes[i]}})
 			r.inspectServers()
 		}
 	default:
@@ -126,7 +126,7 @@ func (r *replay) simulateFault(mv move) {
 func (r *replay) crash(i int, restart bool) {
 	node, server := r.nodes.clients[i], r.nodes.standalone()
 	if _, sent := r.inFlight(server, node); sent {
-		r.perform(scenarios.Step{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Disconnect, Node: r.plan.Processes[i]}})
+		r.perform(scenarios.ScriptStep{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Disconnect, Node: r.plan.Processes[i]}})
 	}
 	r.injectAt(fault.Crash, node)
 	r.drain(server, node)
@@ -193,7 +193,7 @@ func (r *replay) fireClientTimer(i, index int) {
 	case timers[index].After == recipe.LoopDeadline:
 		r.err = errDiverged
 	case timers[index].OnServer:
-		r.fireTimer(r.nodes.clients[i], scenarios.Step{Text: label.BlockTimer})
+		r.fireTimer(r.nodes.clients[i], scenarios.ScriptStep{Text: label.BlockTimer})
 	case timers[index].Deadline:
 		r.skipTime(r.due[i][index] - r.now() + r.plan.World.Latency)
 		r.narrate(msg.English().T("run.deadline", "who", r.plan.Processes[i], "after", timers[index].After))
@@ -204,21 +204,23 @@ func (r *replay) fireClientTimer(i, index int) {
 				number++
 			}
 		}
-		r.fireTimer(r.nodes.clients[i], scenarios.Step{Count: number})
+		r.fireTimer(r.nodes.clients[i], scenarios.ScriptStep{Count: number})
 	}
 }
 
-func (r *replay) fireTimer(node trace.Node, s scenarios.Step) {
+func (r *replay) fireTimer(node trace.Node, s scenarios.ScriptStep) {
 	s.Kind = scenarios.Fire
 	s.Pick.Node = r.sim.Trace().Name(node)
 	r.perform(s)
 }
 
-func (r *replay) narrate(text string) { r.perform(scenarios.Step{Kind: scenarios.Say, Text: text}) }
+func (r *replay) narrate(text string) {
+	r.perform(scenarios.ScriptStep{Kind: scenarios.Say, Text: text})
+}
 
 func (r *replay) skipTime(d time.Duration) {
 	if d > 0 {
-		r.perform(scenarios.Step{Kind: scenarios.Skip, For: d})
+		r.perform(scenarios.ScriptStep{Kind: scenarios.Skip, For: d})
 	}
 }
 
@@ -252,7 +254,7 @@ func (r *replay) expire(rec store.Record) {
 		r.narrate(storedMessages(r.plan).T("run.expiry", "name", rec.Subject))
 	}
 	if serviceOf(r.plan).Tree {
-		r.fireTimer(server, scenarios.Step{Text: label.SweepTimer})
+		r.fireTimer(server, scenarios.ScriptStep{Text: label.SweepTimer})
 	} else if next, pending := r.inFlight(server, trace.NoNode); pending && !r.isBlockTimer(next) {
 		r.deliverNext(server, trace.NoNode)
 	}
@@ -299,7 +301,7 @@ func (r *replay) deliverNext(to, from trace.Node) {
 	}
 	name := r.sim.Trace().Name
 	r.observe(c, func() {
-		r.perform(scenarios.Step{Kind: scenarios.Take, Pick: scenarios.Pick{Node: name(to), From: name(from)}})
+		r.perform(scenarios.ScriptStep{Kind: scenarios.Take, Pick: scenarios.Pick{Node: name(to), From: name(from)}})
 	})
 }
 

@@ -68,7 +68,7 @@ func NewReport(r *Outcome, retries int) Report {
 	if f := r.Found(); f != nil {
 		report.Found = f.String()
 		report.Steps = f.Steps()
-		report.Property = violationKeys[f.What]
+		report.Property = violationKeys[f.Kind]
 		report.Cause = f.Diagnosis().Report()
 		if report.Cause == nil {
 			report.LastLines = f.lastLines()

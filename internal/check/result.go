@@ -65,7 +65,7 @@ type Options struct {
 }
 
 func (o *Options) requestLimit(p *scenarios.Plan) int {
-	return cmp.Or(o.Requests, p.Mend.Requests, p.Promises.Requests)
+	return cmp.Or(o.Requests, p.Exercise.Requests, p.Promises.Requests)
 }
 
 // Size describes how much of the state space a search has explored.

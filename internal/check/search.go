@@ -315,7 +315,7 @@ func (s *searcher) adviseOnSize() {
 
 // canHaveFewerClients reports whether a check with one client fewer would still make a client wait. An exercise has fixed bounds.
 func canHaveFewerClients(p *scenarios.Plan) bool {
-	return !p.Mend.HasProperties() && len(p.Processes) > max(2, ContendingClients(p))
+	return !p.Exercise.HasProperties() && len(p.Processes) > max(2, ContendingClients(p))
 }
 
 // finishResult completes the result. Unless a bug was found, it adds any reasons why the search is inconclusive and, if

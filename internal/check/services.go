@@ -20,7 +20,7 @@ type serviceModel struct {
 	// records returns the records that a simulated server holds.
 	records func(server sim.Node, crashed bool) []store.Record
 	// connect returns the service clients that a recipe uses during the search.
-	connect func(client.Factory) recipe.Place
+	connect func(client.Factory) recipe.Target
 }
 
 var serviceModels = [...]serviceModel{

@@ -98,8 +98,8 @@ func TestSearchWithoutRandomRuns(t *testing.T) {
 // checkSavedCounterexample saves a counterexample and checks that running the file reproduces it.
 func checkSavedCounterexample(t *testing.T, f *Finding) {
 	t.Helper()
-	if stops := f.Run.Stops(); len(stops) < 3 || f.Run.Trace.Cursor().At(stops[0].N-1).At != 0 {
-		t.Errorf("the player cannot step through the counterexample from its start: %v", stops)
+	if steps := f.Run.Steps(); len(steps) < 3 || f.Run.Trace.Cursor().At(steps[0].N-1).At != 0 {
+		t.Errorf("the player cannot step through the counterexample from its start: %v", steps)
 	}
 	var file bytes.Buffer
 	if err := f.Run.Save(&file); err != nil {
@@ -118,7 +118,7 @@ func checkSavedCounterexample(t *testing.T, f *Finding) {
 		t.Fatalf("the saved counterexample does not run: %v\n%s", err, &file)
 	}
 	endsAlike := run.Stopped == nil && run.Result.OK()
-	if f.What == RuntimeError {
+	if f.Kind == RuntimeError {
 		endsAlike = run.Stopped != nil
 	}
 	if !endsAlike || run.Trace.Len() != f.Run.Trace.Len() {
@@ -156,7 +156,7 @@ func TestMultiIsCheckedForExclusion(t *testing.T) {
 		to   string
 		want ViolationKind
 	}{"        wait_for_turn(name, place)": {"", TooManyHolders}, "sorted(": {"list(", Stuck}} {
-		if out := checkText(t, strings.Replace(multi.Inlined(), from, c.to, 1), Workload{}, Options{Runs: -1}); out.Mistake == nil || out.Mistake.What != c.want {
+		if out := checkText(t, strings.Replace(multi.Inlined(), from, c.to, 1), Workload{}, Options{Runs: -1}); out.Mistake == nil || out.Mistake.Kind != c.want {
 			t.Errorf("without %s: %s", from, out.Verdict(out.Plan))
 		}
 	}
@@ -183,7 +183,7 @@ func TestRandomRunsFindAndShrinkViolations(t *testing.T) {
 		"clock":     redisRecipe("began = clock()\nwhile not take(my) and clock() - began < 2000:\n    pause(100)"),
 	} {
 		out := checkText(t, recipe, Workload{}, Options{Budget: oneCrash})
-		if out.Mistake == nil || out.Mistake.What != TooManyHolders || out.Mistake.Run.Result.MaxHolders != 2 {
+		if out.Mistake == nil || out.Mistake.Kind != TooManyHolders || out.Mistake.Run.Result.MaxHolders != 2 {
 			t.Fatalf("%s: %s", name, out.Verdict(out.Plan))
 		}
 		checkSavedCounterexample(t, out.Mistake)

@@ -36,7 +36,7 @@ func (w *world) cancelsStatement(i int) bool {
 // noteWait checks whether client i's SQL statement is waiting for a lock and, if so, records that the client is
 // blocked. The model omits some details of such a wait. If FIFO order or an invariant depends on them, noteWait makes
 // the check inconclusive.
-func (m *model) noteWait(w *world, i int, at trace.Spot) {
+func (m *model) noteWait(w *world, i int, at trace.SourcePos) {
 	wait := w.server.Wait(w.session(i))
 	if wait == nil {
 		return
@@ -45,7 +45,7 @@ func (m *model) noteWait(w *world, i int, at trace.Spot) {
 	if w.inOrder && !wait.Ordered {
 		m.noteUnmodelled(msg.T("unmodelled.row-order", "at", position(m.recipe, at)))
 	}
-	for _, invariant := range m.plan.Always {
+	for _, invariant := range m.plan.Invariants {
 		if invariant.Selects("waits") {
 			m.noteUnmodelled(msg.T("unmodelled.waiting", "at", position(m.recipe, at)))
 		}
@@ -74,7 +74,7 @@ func (r *replay) fireOnServer(i int, meaning string) {
 		r.err = errDiverged
 		return
 	}
-	r.observe(timers[k], func() { r.fireTimer(r.nodes.clients[i], scenarios.Step{Text: meaning}) })
+	r.observe(timers[k], func() { r.fireTimer(r.nodes.clients[i], scenarios.ScriptStep{Text: meaning}) })
 }
 
 // exchangeNotices delivers the messages that defer or cancel client i's SQL statement. The model has no moves for these
@@ -82,7 +82,7 @@ func (r *replay) fireOnServer(i int, meaning string) {
 func (r *replay) exchangeNotices(i int) {
 	deliver := func(to, from trace.Node) bool {
 		c, sent := r.inFlight(to, from)
-		isNotice := sent && c.Message.Describe().Aim.AboutWait()
+		isNotice := sent && c.Message.Describe().Purpose.AboutWait()
 		if isNotice {
 			r.deliverNext(to, from)
 		}

@@ -46,8 +46,8 @@ func (m *model) compareLeases(w *world, waiter, holder int) {
 // writtenLease describes a TTL or timestamp at the moment at which a request wrote it.
 type writtenLease struct {
 	name      string
-	at        trace.Spot // position of the request
-	remaining int64      // milliseconds until the stored time; negative for a time in the past
+	at        trace.SourcePos // position of the request
+	remaining int64           // milliseconds until the stored time; negative for a time in the past
 }
 
 // leasesAfterWait advances the clock by wait, lets the waiter retry and fail, and has the holder release the lock. It

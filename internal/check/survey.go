@@ -44,7 +44,7 @@ func (c *Case) Quicken(p *scenarios.Plan, o Options) (*scenarios.Plan, Options) 
 	o.AmpleStates = quickStates
 	clients := quickClients
 	if p.Recipe.Modes() == nil { // with modes, the permits only stand for "any number of readers"
-		clients = max(clients, p.Recipe.Places+1)
+		clients = max(clients, p.Recipe.Permits+1)
 	}
 	if fewer := p.LimitClients(clients); len(fewer.Processes) == clients { // otherwise --clients could not select that plan
 		return fewer, o
@@ -142,7 +142,7 @@ func Survey(p *scenarios.Plan) []Case {
 			cases = append(cases, c)
 		}
 	}
-	if p.Mend.Default {
+	if p.Exercise.Default {
 		cases = append(cases, newCombinedCase(p))
 	}
 	cases = append(cases, newTimeoutCase(surveyTimeout))

@@ -257,7 +257,7 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 		flags += fmt.Sprintf(" --give-up %v", w.Timeout)
 	}
 	flags += fmt.Sprintf(" --again %d", retries)
-	if found.What == LostUpdate || found.symptom == fencedOut {
+	if found.Kind == LostUpdate || found.symptom == fencedOut {
 		w.Writes = true
 		flags += " --writes"
 	}

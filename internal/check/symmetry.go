@@ -41,7 +41,7 @@ import (
 // allowsSymmetry reports whether neither the recipe nor the properties can tell apart two clients with the same job by
 // their names. Session IDs are part of the clients' states, so hasTwin sees those.
 func allowsSymmetry(p *scenarios.Plan, r *recipe.Recipe, o *Options) bool {
-	invariantsNameClients := len(p.Always) > 0
+	invariantsNameClients := len(p.Invariants) > 0
 	return !o.Apart && !invariantsNameClients && !observesClientName(r)
 }
 

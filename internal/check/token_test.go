@@ -82,7 +82,7 @@ func TestRejectedHolderIsLocatedAtItsRead(t *testing.T) {
 
 func TestHardenRunShowsTheLateWrite(t *testing.T) {
 	starter := fixture.LessonPlan(t, "harden")
-	solved, err := starter.WithScript("answer.star", starter.Mend.Solution.Inlined())
+	solved, err := starter.WithScript("answer.star", starter.Exercise.Solution.Inlined())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ type tolerance struct {
 	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.findTimedCycle
 	slowHandover  time.Duration // see Outcome.measureHandover
 
-	outOfTries    []trace.Spot      // positions of the errors that followed only pauses, and so counted as giving up
+	outOfTries    []trace.SourcePos // positions of the errors that followed only pauses, and so counted as giving up
 	missingZnodes missingZnodeCalls // calls that returned None or False for a missing znode
 }
 
@@ -32,7 +32,7 @@ func (t *tolerance) add(other tolerance) {
 	}
 }
 
-func (t *tolerance) noteOutOfTries(at trace.Spot) {
+func (t *tolerance) noteOutOfTries(at trace.SourcePos) {
 	if !slices.Contains(t.outOfTries, at) {
 		t.outOfTries = append(slices.Clip(t.outOfTries), at)
 	}

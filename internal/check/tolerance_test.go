@@ -25,7 +25,7 @@ func TestLostReplyDoesNotExcuseErrorsOfOtherClients(t *testing.T) {
 	}
 	o := Options{Budget: Budget{LostReply: 1}}
 	for engine, r := range map[string]*Result{"search": mustSearch(t, p, o), "random runs": checkWithRandomRuns(t, p, Workload{}, o, 200)} {
-		if r.Mistake == nil || r.Mistake.What != UnexpectedError {
+		if r.Mistake == nil || r.Mistake.Kind != UnexpectedError {
 			t.Fatalf("%s: %s", engine, r.Verdict(p))
 		}
 		checkSavedCounterexample(t, r.Mistake)

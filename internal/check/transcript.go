@@ -26,13 +26,13 @@ func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 		c.Seek(from)
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
 			event := *e
-			event.Msg.Aim = trace.NoAim // show the raw reply, not its meaning in a correct lock
-			if e.Msg.Aim.AboutWait() {
-				event.Msg.Aim = e.Msg.Aim
+			event.Msg.Purpose = trace.NoPurpose // show the raw reply, not its meaning in a correct lock
+			if e.Msg.Purpose.AboutWait() {
+				event.Msg.Purpose = e.Msg.Purpose
 			} else if e.Msg.IsCommand() && !event.Msg.IsCommand() {
-				event.Msg.Aim = trace.Plain
+				event.Msg.Purpose = trace.Plain
 			}
-			if event.Msg.Err == e.Msg.Aim.RefusalReason() {
+			if event.Msg.Err == e.Msg.Purpose.RefusalReason() {
 				event.Msg.Err = ""
 			}
 			event.Msg.Again = false

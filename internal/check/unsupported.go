@@ -42,7 +42,7 @@ var timeFields = []string{".ctime", ".mtime"}
 // Tests: TestUnmodelledOperationsNameAnAlternative.
 
 // noteOperation records that the recipe uses an operation that the simulator runs but the search does not model.
-func (m *model) noteOperation(operation string, at trace.Spot) {
+func (m *model) noteOperation(operation string, at trace.SourcePos) {
 	if operation == store.StatTimes && m.noteTimeFields() {
 		return
 	}

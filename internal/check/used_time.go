@@ -21,8 +21,8 @@ func (w *world) hasUsedTime() bool {
 
 // callHistory describes the time that has passed for a client during its current call.
 type callHistory struct {
-	pauses    []trace.Spot // positions of the main task's pauses that have ended, in order
-	usedOther bool         // any other timer has fired, or a clock that the client can read has advanced
+	pauses    []trace.SourcePos // positions of the main task's pauses that have ended, in order
+	usedOther bool              // any other timer has fired, or a clock that the client can read has advanced
 }
 
 // isOutOfTime reports whether a busy client in the given state may give up merely because of time that it has used.
@@ -44,7 +44,7 @@ func (s *searcher) isOutOfTime(state int) bool {
 	return false
 }
 
-func isPrefix(prefix, list []trace.Spot) bool {
+func isPrefix(prefix, list []trace.SourcePos) bool {
 	return len(prefix) <= len(list) && slices.Equal(prefix, list[:len(prefix)])
 }
 
@@ -82,11 +82,11 @@ func (w *world) endsPause(mv move) bool {
 
 // routinePauses returns the pauses that client i makes even if it acquires a free lock. They are not spent waiting for
 // the lock, so they use none of the client's tries.
-func (s *searcher) routinePauses(i int) []trace.Spot {
+func (s *searcher) routinePauses(i int) []trace.SourcePos {
 	if pauses, known := s.lockOuts.routinePauses[i]; known {
 		return pauses
 	}
-	var pauses []trace.Spot
+	var pauses []trace.SourcePos
 	run := s.newSoloRun(s.initialState(Budget{}), i)
 	c := &run.state.clients[i]
 	for c.Proc.Phase == trace.Acquiring && !run.acquireFailed {

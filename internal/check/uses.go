@@ -142,7 +142,7 @@ func (s *subject) mayWastePermits() bool {
 // only stand for "any number of readers", so it is no semaphore.
 func (out *Outcome) isAlwaysShared() bool {
 	for _, permits := range out.peakPermits {
-		if permits >= out.Plan.Recipe.Places {
+		if permits >= out.Plan.Recipe.Permits {
 			return false
 		}
 	}

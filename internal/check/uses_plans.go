@@ -257,7 +257,7 @@ func (s *subject) laterSequence() []*scenarios.Plan { return s.vary(withLaterSeq
 func (s *subject) vary(change func(*scenarios.Plan) *scenarios.Plan) (plans []*scenarios.Plan) {
 	originals, clients := s.contendedPlans()
 	for _, p := range originals {
-		if len(p.Always) > 0 { // invariants may name any client, and describe only the scenario's own jobs
+		if len(p.Invariants) > 0 { // invariants may name any client, and describe only the scenario's own jobs
 			continue
 		}
 		if changed := change(firstClients(p, clients)); changed != nil {
@@ -270,7 +270,7 @@ func (s *subject) vary(change func(*scenarios.Plan) *scenarios.Plan) (plans []*s
 // firstClients returns a copy of p with at most n clients and no limit on requests.
 func firstClients(p *scenarios.Plan, n int) *scenarios.Plan {
 	c := *p
-	c.Mend.Requests = 0
+	c.Exercise.Requests = 0
 	if len(p.Processes) <= n {
 		return &c
 	}

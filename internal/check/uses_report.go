@@ -33,7 +33,7 @@ func (out *Outcome) useFindings(s severity) (all []string) {
 			continue
 		}
 		key := "found." + t.name
-		if t.finding.What == NeedsFencing {
+		if t.finding.Kind == NeedsFencing {
 			key = "found.overlap"
 		}
 		all = append(all, envMsg.T(key, "use", useName(t.name), "bounds", t.bounds(out.Plan), "who", t.finding.client,
@@ -76,7 +76,7 @@ func (out *Outcome) adviceOnClients() []string {
 	if out.Mistake == nil || !out.choseClients || n <= 2 { // no lock is written for one client
 		return nil
 	}
-	isError := out.Mistake.What == RuntimeError || out.Mistake.What == UnexpectedError
+	isError := out.Mistake.Kind == RuntimeError || out.Mistake.Kind == UnexpectedError
 	if !isError || !out.Plan.Recipe.Mentions(".name") {
 		return nil
 	}

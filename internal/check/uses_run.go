@@ -88,7 +88,7 @@ func (pr *prober) mainStates() int {
 // allows reports whether the state of the check permits a use, whatever the kind of lock.
 func (pr *prober) allows(u use) bool {
 	switch {
-	case pr.out.Plan.Mend.HasProperties():
+	case pr.out.Plan.Exercise.HasProperties():
 		return false // an exercise specifies its own trials
 	case u.faults == withoutFaults && pr.options.skipVariants:
 		return false

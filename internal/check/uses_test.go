@@ -58,7 +58,7 @@ func TestUsesFindBugs(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			out := checkUses(t, c.recipe, c.workload, Options{Budget: c.budget, Open: allOpen}, c.edits...)
-			if out.Mistake == nil || out.Mistake.What != c.want {
+			if out.Mistake == nil || out.Mistake.Kind != c.want {
 				t.Fatalf("got %s, want %v", out.Verdict(out.Plan), c.want)
 			}
 			if use, bounds := NewReport(out, 0).Use, out.describeBounds(0); use != c.use || bounds != c.bounds {
@@ -173,7 +173,7 @@ func TestReadersDoNotWrite(t *testing.T) {
 			t.Errorf("with a token: got %s %q", out.Verdict(out.Plan), out.assumptions())
 		}
 	}
-	if out := checkUses(t, "rw-no-token", Workload{Writes: true}, o); out.Mistake == nil || out.Mistake.What != LostUpdate {
+	if out := checkUses(t, "rw-no-token", Workload{Writes: true}, o); out.Mistake == nil || out.Mistake.Kind != LostUpdate {
 		t.Errorf("without a token: got %s", out.Verdict(out.Plan))
 	}
 	bundled := mustPlan(t, editedRecipe(t, "readwrite", "", ""), 2)

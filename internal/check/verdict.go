@@ -203,7 +203,7 @@ func (out *Outcome) properties() []string {
 	if out.ChecksWrites() {
 		all = append(all, msg.T("property.account"))
 	}
-	if len(out.Plan.Always) > 0 {
+	if len(out.Plan.Invariants) > 0 {
 		all = append(all, msg.T("property.invariants"))
 	}
 	if out.Requests > 0 {

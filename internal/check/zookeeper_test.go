@@ -78,7 +78,7 @@ write = set
 			t.Fatal(err)
 		}
 		out := mustCheck(t, p, Workload{}, Options{Runs: -1, Budget: c.faults})
-		if out.Status() != c.want || c.want == Fail && out.Mistake.What != TooManyHolders {
+		if out.Status() != c.want || c.want == Fail && out.Mistake.Kind != TooManyHolders {
 			t.Errorf("%s, %s: want %s, got %s", c.condition, c.holding, c.want, out.Verdict(p))
 		}
 	}

@@ -45,11 +45,11 @@ func shownText(t *testing.T, it *course.Item) []string {
 	case course.Break:
 		texts = append(texts, challengeText(t, it.Name)...)
 	case course.Fix, course.Write:
-		exercise := uitest.Record(t, it.Name).Plan.Mend
+		exercise := uitest.Record(t, it.Name).Plan.Exercise
 		texts = append(append(texts, exercise.Ask), exercise.Hints...)
 	default:
 		w := walkthrough.New(uitest.Record(t, it.Name), nil)
-		for _, step := range w.Steps() {
+		for _, step := range w.All() {
 			texts = append(texts, step.Why)
 		}
 		for _, q := range w.Questions {

@@ -12,7 +12,7 @@ func TestEveryStageBuildsOnAnEarlierItem(t *testing.T) {
 		if it.Kind != course.Write {
 			continue
 		}
-		for i, stage := range uitest.Record(t, it.Name).Plan.Mend.Stages {
+		for i, stage := range uitest.Record(t, it.Name).Plan.Exercise.Stages {
 			if course.Preparation(it.Name, i+1) == "" {
 				t.Errorf("no item prepares for the stage %q of %s", stage.Name, it.Name)
 			}

@@ -194,7 +194,7 @@ func TestFixesContinueTheirChallenges(t *testing.T) {
 		e := all[0]
 		all = all[1:]
 		starter := e.plan.Starter()
-		if solution := e.plan.Mend.Solution.Sources[0].Text; anyComment.ReplaceAllString(solution, "") != anyComment.ReplaceAllString(e.fix.apply(t, starter), "") {
+		if solution := e.plan.Exercise.Solution.Sources[0].Text; anyComment.ReplaceAllString(solution, "") != anyComment.ReplaceAllString(e.fix.apply(t, starter), "") {
 			t.Errorf("the solution of %s is not its starter with the fix:\n%s", e.name, solution)
 		}
 		if challenge == "" {

@@ -20,8 +20,8 @@ func TestAnswerFollowsItsQuestion(t *testing.T) {
 		rec := uitest.Record(t, lesson)
 		b.open(rec)
 		answers := 0
-		for i, stop := range rec.Stops() {
-			for _, q := range stop.Answers {
+		for i, step := range rec.Steps() {
+			for _, q := range step.Answers {
 				answers++
 				run(b, chromedp.Evaluate[bool](fmt.Sprintf(`go(%d), true`, i)))
 				if got, want := b.text("#why"), rec.Questions[q].Ask+" ? The answer is"; !strings.Contains(got, want) {
@@ -40,8 +40,8 @@ func TestAnswerIsShownUntilItsResult(t *testing.T) {
 	b := startBrowser(t)
 	rec := uitest.Record(t, "session-expiry")
 	b.open(rec)
-	asked := rec.StopOf(rec.Questions[0].Event)
-	revealed := slices.IndexFunc(rec.Stops(), func(s scenarios.Stop) bool { return slices.Contains(s.Answers, 0) })
+	asked := rec.StepOf(rec.Questions[0].Event)
+	revealed := slices.IndexFunc(rec.Steps(), func(s scenarios.Step) bool { return slices.Contains(s.Answers, 0) })
 	if revealed <= asked+1 {
 		t.Fatalf("step %d asks, and step %d already answers", asked+1, revealed+1)
 	}

@@ -174,7 +174,7 @@ func TestVerdictSurvivesLeaving(t *testing.T) {
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "own-lock.html?exercise")
-	herd := strings.Replace(uitest.Record(t, "own-lock").Plan.Mend.Solution.Inlined(), "queue[at - 1]", "queue[0]", 1)
+	herd := strings.Replace(uitest.Record(t, "own-lock").Plan.Exercise.Solution.Inlined(), "queue[at - 1]", "queue[0]", 1)
 	b.submit(herd, "failed")
 	expect(b, stageSigns, "✓✓✗○○")
 

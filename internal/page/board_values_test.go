@@ -165,7 +165,7 @@ func BenchmarkVerdict(t *testing.B) {
 	}
 	for _, lesson := range []string{"own-lock", "harden"} {
 		t.Run(lesson, func(t *testing.B) {
-			solution := uitest.Record(t, lesson).Plan.Mend.Solution.Inlined()
+			solution := uitest.Record(t, lesson).Plan.Exercise.Solution.Inlined()
 			measure := func(dir string) time.Duration {
 				b := startLearnersBrowser(t)
 				defer b.navigate("about:blank")

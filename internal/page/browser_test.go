@@ -149,9 +149,9 @@ func normalizeSpace(text string) string { return strings.Join(strings.Fields(tex
 
 // momentAt returns the moment that the terminal player shows at a step.
 func momentAt(rec *scenarios.Recording, step int) *pane.Moment {
-	m, stop := uitest.At(rec, 0), rec.Stops()[step]
-	m.Cursor.Seek(stop.N)
-	m.From, m.Told, m.Alike = stop.From, stop.Told, stop.Alike
+	m, shown := uitest.At(rec, 0), rec.Steps()[step]
+	m.Cursor.Seek(shown.N)
+	m.From, m.Told, m.Alike = shown.From, shown.Told, shown.Alike
 	return m
 }
 
@@ -167,7 +167,7 @@ func TestLessonPageInBrowser(t *testing.T) {
 		rec := uitest.Record(t, c.lesson, "n", c.n)
 		b.open(rec)
 		question := ""
-		for step, stop := range rec.Stops() {
+		for step, shown := range rec.Steps() {
 			m := momentAt(rec, step)
 			if question != "" {
 				b.press(c.key+kb.Enter, step) // answer the question
@@ -176,11 +176,11 @@ func TestLessonPageInBrowser(t *testing.T) {
 				b.press(kb.ArrowRight, step)
 			}
 			question = b.compare(m)
-			if verdict := b.text("#why"); len(stop.Answers) > 0 && !strings.Contains(verdict, c.verdict) {
+			if verdict := b.text("#why"); len(shown.Answers) > 0 && !strings.Contains(verdict, c.verdict) {
 				t.Errorf("%s: the verdict is %q, want %q", c.lesson, verdict, c.verdict)
 			}
 		}
-		end := len(rec.Stops())
+		end := len(rec.Steps())
 		b.press(kb.ArrowRight, end)
 		for _, want := range []string{rec.Plan.Card.Term, rec.Plan.Card.Means, c.score} {
 			if summary := b.text("#why"); !strings.Contains(summary, want) {
@@ -262,7 +262,7 @@ card: {term: 'HARM', means: 'HARM'}
 	}
 	b.press("i", 0)
 	b.do(chromedp.KeyEvent(kb.Escape))
-	b.press(kb.End, len(rec.Stops()))
+	b.press(kb.End, len(rec.Steps()))
 	if n := run(b, chromedp.Evaluate[int](`document.querySelectorAll("img, a, script:not([type]) ~ *").length`)); n > 0 {
 		t.Errorf("%d elements were created from the scenario's text", n)
 	}

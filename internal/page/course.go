@@ -201,7 +201,7 @@ func definingSteps(rec *scenarios.Recording) map[string]int {
 	}
 	for _, term := range walkthrough.Terms(rec) {
 		if term.First != walkthrough.Never && term.Name != i18n.Text(rec.Plan.Card.Term) {
-			steps[term.Name] = rec.StopOf(term.First) + 1
+			steps[term.Name] = rec.StepOf(term.First) + 1
 		}
 	}
 	return steps

@@ -175,7 +175,7 @@ func TestFinalePlaysOwnLock(t *testing.T) {
 }
 
 func solution(t testing.TB, exercise *course.Item) string {
-	return uitest.Record(t, exercise.Name).Plan.Mend.Solution.Inlined()
+	return uitest.Record(t, exercise.Name).Plan.Exercise.Solution.Inlined()
 }
 
 // expectDownload checks that the ending offers code as the file that its command runs.
@@ -324,7 +324,7 @@ func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 			if i < 0 || terms[i].First == walkthrough.Never {
 				t.Fatalf("%s never introduces %q", item.Name, d.Name)
 			}
-			want[d.Name] = []int{rec.StopOf(terms[i].First)}
+			want[d.Name] = []int{rec.StepOf(terms[i].First)}
 		}
 		b.openItem(site, item)
 		got := run(b, chromedp.Evaluate[map[string][]int](`(defined => {

@@ -26,7 +26,7 @@ func TestSiteOpensEveryEdition(t *testing.T) {
 	b := startBrowser(t)
 	b.navigate(site + "orphan.html#lesson=orphan,step=3")
 	b.awaitPlace("lesson=orphan", 3)
-	expect(b, "card", len(uitest.RecordEdition(t, "orphan", 1).Stops()))
+	expect(b, "card", len(uitest.RecordEdition(t, "orphan", 1).Steps()))
 	b.awaitText("#edition", "This is edition 1")
 	expect(b, `$("changed").textContent`, "")
 	b.click("#edition a", "latest")

@@ -72,7 +72,7 @@ func TestFinishedExerciseSurvivesStricterGrade(t *testing.T) {
 	}
 	site, b := serveSite(t, nil), startBrowser(t)
 	b.navigate(site + "given-up.html?exercise")
-	b.submit(uitest.Record(t, "given-up").Plan.Mend.Solution.Inlined(), "passed")
+	b.submit(uitest.Record(t, "given-up").Plan.Exercise.Solution.Inlined(), "passed")
 	b.navigate(site + "index.html")
 	earned := run(b, chromedp.Evaluate[string](marksExpr+".join()"))
 	if !strings.Contains(earned, "given-up") {

@@ -84,7 +84,7 @@ func TestOwnLockStages(t *testing.T) {
 	expect(b, `document.querySelector("#actions pre")`+" === null", true)
 	const isSolved = `lessonUI.isCompleted("solved:own-lock")`
 
-	b.edit(rec.Plan.Starter(), strings.Replace(rec.Plan.Mend.Solution.Inlined(), "queue[at - 1]", "queue[0]", 1))
+	b.edit(rec.Plan.Starter(), strings.Replace(rec.Plan.Exercise.Solution.Inlined(), "queue[at - 1]", "queue[0]", 1))
 	b.awaitText(".stages .bad", "✗ 3 No herd or missed wakeup")
 	b.click("#guide button", "Hint")
 	b.awaitText("#guide", "Hint 1 of 3: A release should wake")

@@ -165,7 +165,7 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
 			b.load(func(w io.Writer) error { _, err := w.Write(html.Bytes()); return err })
 			shown := 0
-			for step, stop := range rec.Stops() {
+			for step, stop := range rec.Steps() {
 				if step > 0 {
 					b.passOpening()
 					b.press(kb.ArrowRight, step)
@@ -195,7 +195,7 @@ func TestPageKeepsPaceWithPicture(t *testing.T) {
 	b.open(rec)
 	b.beats()
 	var steps [][]beat
-	for step := 1; step < len(rec.Stops()); step++ {
+	for step := 1; step < len(rec.Steps()); step++ {
 		b.press(kb.ArrowRight, step)
 		steps = append(steps, b.beats())
 		final := normalizeSpace(uitest.Text(pane.NewQueue().View(momentAt(rec, step), 200, 12)))
@@ -230,8 +230,8 @@ func TestSteppingByMessage(t *testing.T) {
 	b.open(rec)
 	const shown = `(f => place + " " + (f ? f.dataset.hops + " " + f.classList[1] : ""))(document.querySelector(".flight"))`
 	var want []string
-	for step, stops := 1, rec.Stops(); step < len(stops)-1; step++ {
-		messages := messagesOf(rec.Trace, stops[step-1].N, stops[step].N)
+	for step, steps := 1, rec.Steps(); step < len(steps)-1; step++ {
+		messages := messagesOf(rec.Trace, steps[step-1].N, steps[step].N)
 		if len(messages) == 0 {
 			want = append(want, fmt.Sprint(step, " "))
 		}

@@ -57,7 +57,7 @@ func TestLabelsDoNotOverlap(t *testing.T) {
 		for _, screen := range tried {
 			b.do(chromedp.EmulateViewport(screen.width, screen.height))
 			b.await(fmt.Sprintf(`go(0), (document.querySelector("#topology .scene").viewBox.baseVal.width >= %d) === %t`, svg.Wide, screen.picture == svg.Wide))
-			for _, overlap := range run(b, chromedp.Evaluate[[]string](fmt.Sprintf("(%s)(%d)", findOverlaps, len(rec.Stops())))) {
+			for _, overlap := range run(b, chromedp.Evaluate[[]string](fmt.Sprintf("(%s)(%d)", findOverlaps, len(rec.Steps())))) {
 				t.Errorf("%s at %d×%d, %s", lesson, screen.width, screen.height, overlap)
 			}
 		}

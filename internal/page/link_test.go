@@ -30,7 +30,7 @@ func TestDamagedLinks(t *testing.T) {
 		{"lesson=queue%2cset=n%3D3%2cstep=5%22", 5, ""},
 		{"step=5,lesson=queue,set=n=3", 5, ""},
 		{"step=5", 5, ""},
-		{"step=999", len(rec.Stops()) + 1, "step 999"},
+		{"step=999", len(rec.Steps()) + 1, "step 999"},
 		{"step=0", 1, "invalid step"},
 		{"step=5x", 1, "invalid step"},
 		{"step=5%", 1, "invalid step"},

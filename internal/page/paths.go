@@ -15,7 +15,7 @@ import (
 // no entry, and a path that has no other.
 func pathsHTML(entries []indexEntry) string {
 	var b strings.Builder
-	for n, path := range scenarios.Ways {
+	for n, path := range scenarios.LearningPaths {
 		var items []string
 		for _, key := range path.Items() {
 			if i := slices.IndexFunc(entries, func(e indexEntry) bool { return cmp.Or(e.Key, e.Name) == key }); i >= 0 {
@@ -34,7 +34,7 @@ func pathsHTML(entries []indexEntry) string {
 // The paths are numbered from 1.
 func nextOnPaths(lesson string) (map[int][2]string, error) {
 	next := map[int][2]string{}
-	for n, path := range scenarios.Ways {
+	for n, path := range scenarios.LearningPaths {
 		if name := path.After(lesson); name != "" {
 			s, err := scenarios.Lesson(name)
 			if err != nil {

@@ -15,7 +15,7 @@ func TestIndexListsLearningPaths(t *testing.T) {
 		lessons = append(lessons, indexEntry{Name: name, File: name + ".html", Scenario: &scenarios.Scenario{Title: name}})
 	}
 	var got, want []string
-	for _, path := range scenarios.Ways {
+	for _, path := range scenarios.LearningPaths {
 		want = append(want, path.Lessons...)
 	}
 	text := pathsHTML(lessons)

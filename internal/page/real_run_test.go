@@ -38,7 +38,7 @@ func TestPageTellsARealRaceOnOneScreen(t *testing.T) {
 	rec := fixture.OpenRealTrace(t, "crash-ephemeral-early-winner")
 	rec.Questions = nil // they would halt the arrow key
 	marks := rec.Trace.Summary().Landmarks
-	expiry := rec.StopOf(marks[slices.IndexFunc(marks, func(l trace.Landmark) bool { return l.Mark == trace.ExpiryMark })].Event)
+	expiry := rec.StepOf(marks[slices.IndexFunc(marks, func(l trace.Landmark) bool { return l.Mark == trace.ExpiryMark })].Event)
 	race := playback.NextShown(rec, expiry+1, 1)
 	b := startBrowser(t)
 	b.open(rec)
@@ -47,6 +47,6 @@ func TestPageTellsARealRaceOnOneScreen(t *testing.T) {
 	}
 	b.press(kb.ArrowRight, race)
 	b.awaitText("body", "c2, c3 and c4 wake up and race to create lock-node. c4 creates")
-	b.awaitText("#count", fmt.Sprintf("%d–%d / %d", expiry+2, race+1, len(rec.Stops())))
+	b.awaitText("#count", fmt.Sprintf("%d–%d / %d", expiry+2, race+1, len(rec.Steps())))
 	b.press(kb.ArrowLeft, expiry)
 }

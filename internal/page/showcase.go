@@ -101,16 +101,16 @@ func (s *showcase) addBars(size int) {
 // state before the release, once the notifications have been sent, and once the clients have reacted. Each has
 // the narration that the terminal gives for the events that lead to it.
 func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string, err error) {
-	answered := slices.IndexFunc(rec.Stops(), func(s scenarios.Stop) bool { return len(s.Answers) > 0 })
+	answered := slices.IndexFunc(rec.Steps(), func(s scenarios.Step) bool { return len(s.Answers) > 0 })
 	if answered < 0 {
 		return nil, nil, fmt.Errorf("lesson %s has no quiz question to illustrate", rec.Plan.Scenario.Name())
 	}
-	before, after := rec.Questions[0].Event, rec.Stops()[answered].N
+	before, after := rec.Questions[0].Event, rec.Steps()[answered].N
 	cursor := rec.Trace.Cursor()
 	notified := scene.AllNotified(rec.Trace, before, after)
 	layout, film := scene.NewLayout(rec.Trace).WithCost(), svg.NewFilm(svg.Half)
-	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: pagedata.Look, Teller: story.Of(rec.Trace), Follow: trace.NoNode,
-		From: rec.Stops()[rec.StopOf(before-1)].From}
+	moment := &pane.Moment{Rec: rec, Cursor: cursor, Look: pagedata.Look, Narrator: story.Of(rec.Trace), Follow: trace.NoNode,
+		From: rec.Steps()[rec.StepOf(before-1)].From}
 	shown, label := before, pane.MessageLabeler(rec.Trace)
 	for _, n := range []int{before, notified, after} {
 		cursor.Seek(n)

@@ -34,7 +34,7 @@ func TestTopologyPlayback(t *testing.T) {
 	b := startBrowser(t)
 	rec := uitest.Record(t, "herd")
 	b.open(rec)
-	question := rec.StopOf(rec.Questions[0].Event)
+	question := rec.StepOf(rec.Questions[0].Event)
 
 	b.do(chromedp.SendKeys(chromedp.CSS("#speed"), "4"))
 	b.tap("#play")
@@ -84,7 +84,7 @@ func (b *browser) checkFailoverComparison() {
 		results = append(results, rec.Result)
 		b.awaitText("#variants [aria-current=true]", service)
 		b.compare(momentAt(rec, 0))
-		b.press(kb.End, len(rec.Stops()))
+		b.press(kb.End, len(rec.Steps()))
 		b.do(chromedp.KeyEvent(kb.ArrowRight))
 	}
 	table := b.text(".comparison")

@@ -12,7 +12,7 @@ import (
 // only sort, count or search the names. For by_number, that assumes that no two names have the same number. It returns
 // no lines if the recipe has background tasks, whose requests are not always attributed to their own line. The second
 // result reports whether any other listing exists.
-func (r *Recipe) UnorderedListings() (lines map[trace.Spot]bool, others bool) {
+func (r *Recipe) UnorderedListings() (lines map[trace.SourcePos]bool, others bool) {
 	var listings []*syntax.Ident
 	blind := map[syntax.Expr]bool{}            // expressions whose order does not matter to the enclosing node
 	calls := map[syntax.Expr]syntax.Expr{}     // by callee
@@ -37,9 +37,9 @@ func (r *Recipe) UnorderedListings() (lines map[trace.Spot]bool, others bool) {
 		}
 	})
 	_, background := r.Uses("background")
-	lines = map[trace.Spot]bool{}
+	lines = map[trace.SourcePos]bool{}
 	for _, id := range listings {
-		call, at := calls[id], trace.Spot{File: id.NamePos.Filename(), Line: id.NamePos.Line}
+		call, at := calls[id], trace.SourcePos{File: id.NamePos.Filename(), Line: id.NamePos.Line}
 		unordered := blind[call]
 		if target := targets[call]; target != nil {
 			unordered = !slices.ContainsFunc(uses[bindingKey(target)], func(use *syntax.Ident) bool { return !blind[use] })

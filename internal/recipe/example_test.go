@@ -24,7 +24,7 @@ func Example() {
 		if _, err := p.ZK().Create(parent, nil, zk.Persistent); err != nil && !errors.Is(err, zk.ErrNodeExists) {
 			log.Fatal(err)
 		}
-		l := lockRecipe.New(p, recipe.Place{Name: parent, ZK: p.ZK()})
+		l := lockRecipe.New(p, recipe.Target{Name: parent, ZK: p.ZK()})
 
 		// The phases tell the trace who holds the lock. Without them, MaxHolders would stay 0.
 		hold := trace.Hold{Lock: parent}
@@ -42,7 +42,7 @@ func Example() {
 	}
 
 	t := trace.New(true)
-	t.Places = map[string]int{parent: 1} // the lock has one permit
+	t.Permits = map[string]int{parent: 1} // the lock has one permit
 	w := sim.New(t, sim.Options{Latency: time.Millisecond})
 	defer w.Close()
 	server := w.Add("zk", trace.Server, fakezk.NewServer(zkcore.Options{}))

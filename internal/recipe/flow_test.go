@@ -56,7 +56,7 @@ func TestUnorderedListings(t *testing.T) {
 		"my.names = children()":                                     false,
 	} {
 		lines, others := parseAcquire(t, body, "").UnorderedListings()
-		if got := lines[trace.Spot{File: "mine.star", Line: 2}]; got != want || others == want {
+		if got := lines[trace.SourcePos{File: "mine.star", Line: 2}]; got != want || others == want {
 			t.Errorf("%s: unordered = %v, others = %v", body, got, others)
 		}
 	}

@@ -67,14 +67,14 @@ func (r *Recipe) Mentions(names ...string) bool {
 
 // Uses returns the first position at which the recipe refers to the named built-in, and reports whether there is one. A
 // variable or field of the same name does not count. A name such as ".ctime" stands for that field of any value.
-func (r *Recipe) Uses(builtin string) (at trace.Spot, found bool) {
+func (r *Recipe) Uses(builtin string) (at trace.SourcePos, found bool) {
 	r.walk(func(n syntax.Node) {
 		if dot, ok := n.(*syntax.DotExpr); ok && "."+dot.Name.Name == builtin && !found {
-			at, found = trace.Spot{File: dot.Dot.Filename(), Line: dot.Dot.Line}, true
+			at, found = trace.SourcePos{File: dot.Dot.Filename(), Line: dot.Dot.Line}, true
 		}
 		if id, ok := n.(*syntax.Ident); ok && id.Name == builtin && !found {
 			if b, ok := id.Binding.(*resolve.Binding); ok && b.Scope == resolve.Predeclared {
-				at, found = trace.Spot{File: id.NamePos.Filename(), Line: id.NamePos.Line}, true
+				at, found = trace.SourcePos{File: id.NamePos.Filename(), Line: id.NamePos.Line}, true
 			}
 		}
 	})

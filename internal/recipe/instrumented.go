@@ -48,7 +48,7 @@ func (r *Recipe) Unreached() (lines []int) {
 
 // Locate converts a position in the recipe's source to a position in the file that contains it. The two differ if the
 // recipe is embedded in a scenario.
-func (r *Recipe) Locate(at trace.Spot) trace.Spot {
+func (r *Recipe) Locate(at trace.SourcePos) trace.SourcePos {
 	if at.File == r.Sources[0].File {
 		at.Line += int32(r.Sources[0].Line)
 	}

@@ -198,7 +198,7 @@ func TestEditableRecipesHaveNoNotes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p.Mend.Ask != "" && !p.Mend.Blank {
+		if p.Exercise.Ask != "" && !p.Exercise.Blank {
 			texts["the starter of "+name] = p.Starter()
 		}
 		if warnings := p.Warnings(); len(warnings) > 0 {

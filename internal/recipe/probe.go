@@ -48,9 +48,9 @@ type Return struct {
 	// Result describes the value that the function returned, as its type followed by its truth value. It is set only
 	// for "holds", and for "acquire" if the value is invalid.
 	Result   string
-	Err      error      // nil on success
-	At       trace.Spot // position at which Err occurred
-	Explicit bool       // Err comes from fail("reason")
+	Err      error           // nil on success
+	At       trace.SourcePos // position at which Err occurred
+	Explicit bool            // Err comes from fail("reason")
 	// TimedOut is set if the client gave up waiting, a SQL statement in "acquire" timed out, or the recipe called
 	// fail("reason") after a timeout, after reading the clock, or after a pause that followed a request.
 	TimedOut bool
@@ -69,13 +69,13 @@ func (l *Lock) describeReturn(function string, v starlark.Value, err error) Retu
 	if eval, ok := errors.AsType[*starlark.EvalError](err); ok {
 		for _, f := range eval.CallStack {
 			if f.Pos.Line > 0 {
-				r.At = trace.Spot{File: f.Pos.Filename(), Line: f.Pos.Line}
+				r.At = trace.SourcePos{File: f.Pos.Filename(), Line: f.Pos.Line}
 			}
 		}
 	}
 	if r.Err == errReturnedFalse && r.At.Line == 0 {
 		at := l.recipe.globals[function].(*starlark.Function).Position()
-		r.At = trace.Spot{File: at.Filename(), Line: at.Line}
+		r.At = trace.SourcePos{File: at.Filename(), Line: at.Line}
 	}
 	_, r.Explicit = r.Err.(failError)
 	statementTimedOut := function == "acquire" && database.TimedOut(r.Err)

@@ -19,7 +19,7 @@ type Recipe struct {
 	Name    string // name of a built-in recipe, or else the file name
 	Title   string
 	On      Service
-	Places  int      // number of permits; see Lock.SetMode
+	Permits int      // number of permits; see Lock.SetMode
 	InOrder bool     // the recipe claims FIFO fairness
 	Faulty  bool     // the recipe is deliberately incorrect, for teaching
 	Table   string   // database table definition, as it follows CREATE TABLE
@@ -35,7 +35,7 @@ type Recipe struct {
 	inlineOnce  sync.Once
 	inlined     string  // cached result of Inlined
 	overrides   string  // overridden constants; see Read
-	sharingFrom *Recipe // source of Places and "share", or nil; see WithSharingOf
+	sharingFrom *Recipe // source of Permits and "share", or nil; see WithSharingOf
 
 	features
 

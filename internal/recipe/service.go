@@ -27,12 +27,12 @@ func (s Service) String() string { return serviceNames[s] }
 // serviceKeywords lists the values of a recipe's "service" constant, indexed by Service.
 var serviceKeywords = []string{"zookeeper", "redis", "redis masters", "database"}
 
-// Place identifies a lock and holds the clients of the servers that store it. Only the client of the recipe's service
+// Target identifies a lock and holds the clients of the servers that store it. Only the client of the recipe's service
 // is needed.
 //
 // On ZooKeeper, Name is the parent of the lock's znodes, and must exist unless the recipe creates it. A scenario sets it up,
 // but [Recipe.New] does not, so a Go program creates it before the first [Lock.Acquire].
-type Place struct {
+type Target struct {
 	Name     string // the lock's ZooKeeper directory, Redis key or database row name
 	ZK       zk.Client
 	Redis    []redis.Client // one client for each master

@@ -19,18 +19,18 @@ type setting struct {
 }
 
 var settings = []setting{
-	{"places", applyPlaces},
+	{"places", applyPermits},
 	{"in_order", func(r *Recipe, v starlark.Value) string { return applyFlag(&r.InOrder, v) }},
 	{"faulty", func(r *Recipe, v starlark.Value) string { return applyFlag(&r.Faulty, v) }},
 	{"table", applyTable},
 }
 
-func applyPlaces(r *Recipe, v starlark.Value) (expected string) {
+func applyPermits(r *Recipe, v starlark.Value) (expected string) {
 	n, err := starlark.AsInt32(v)
 	if err != nil || n <= 0 {
 		return "a positive integer"
 	}
-	r.Places = n
+	r.Permits = n
 	r.setsPlaces = true
 	return ""
 }

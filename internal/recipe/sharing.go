@@ -14,7 +14,7 @@ func (r *Recipe) WithSharingOf(other *Recipe) (*Recipe, error) {
 }
 
 func (r *Recipe) adoptSharing(from *Recipe) {
-	r.sharingFrom, r.Places, r.globals = from, from.Places, maps.Clone(r.globals)
+	r.sharingFrom, r.Permits, r.globals = from, from.Permits, maps.Clone(r.globals)
 	r.globals["share"] = from.globals["share"]
 	if !from.Defines("share") {
 		delete(r.globals, "share")

@@ -37,7 +37,7 @@ type Snapshot struct {
 // Variable is a live variable and its encoded value.
 type Variable struct {
 	Name  string
-	At    trace.Spot // position of its definition; zero for a field of "my" or a loop counter
+	At    trace.SourcePos // position of its definition; zero for a field of "my" or a loop counter
 	Value string
 }
 
@@ -53,7 +53,7 @@ func (s *Snapshot) Add(l *Lock) {
 	}
 	for _, f := range slices.SortedFunc(slices.Values(l.vars.fields), func(a, b field) int { return strings.Compare(a.name, b.name) }) {
 		if f.value != starlark.None && (f.name == fenceField || l.recipe.analysis.Fields[f.name]) {
-			s.writeVariable("my."+f.name, trace.Spot{}, f.value, s.relevance.Field(f.name))
+			s.writeVariable("my."+f.name, trace.SourcePos{}, f.value, s.relevance.Field(f.name))
 		}
 	}
 	for _, n := range l.subscriptions {
@@ -104,7 +104,7 @@ func (s *Snapshot) writeThread(h *hiddenState) {
 		case l.items != nil:
 			s.writeValue(l.items[l.consumed:])
 		default:
-			s.writeVariable(l.String(), trace.Spot{}, starlark.MakeInt(l.consumed), instrument.Whole)
+			s.writeVariable(l.String(), trace.SourcePos{}, starlark.MakeInt(l.consumed), instrument.Whole)
 		}
 	}
 }
@@ -120,7 +120,7 @@ func (s *Snapshot) writeFrame(f starlark.DebugFrame, a *instrument.Analysis) {
 			v = cellContent(v)
 		}
 		if captured || !analyzed || live[b.Name] {
-			s.writeVariable(b.Name, trace.Spot{File: at.File, Line: b.Pos.Line}, v, s.relevance.Variable(instrument.SiteOf(b.Pos)))
+			s.writeVariable(b.Name, trace.SourcePos{File: at.File, Line: b.Pos.Line}, v, s.relevance.Variable(instrument.SiteOf(b.Pos)))
 		}
 	}
 }
@@ -157,7 +157,7 @@ func cellContent(cell starlark.Value) starlark.Value {
 	return *reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Interface().(*starlark.Value)
 }
 
-func (s *Snapshot) writeVariable(name string, at trace.Spot, v starlark.Value, use instrument.Use) {
+func (s *Snapshot) writeVariable(name string, at trace.SourcePos, v starlark.Value, use instrument.Use) {
 	s.printf("%s=", name)
 	from := len(s.Key)
 	s.writeUsed(v, use)

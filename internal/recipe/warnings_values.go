@@ -119,7 +119,7 @@ func (r *Recipe) checkShare(permits int) {
 		return
 	case permits > 0 && !r.setsPlaces:
 		key = "warning.share.default"
-	case permits > r.Places:
+	case permits > r.Permits:
 		key = "warning.share.places"
 	default:
 		return

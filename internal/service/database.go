@@ -18,7 +18,9 @@ var database = &Descriptor{
 	Topology:    Standalone, Servers: 1, RequestTimeout: defaultRequestTimeout,
 	ReservedNames: regexp.MustCompile(`^db$`), standaloneName: "db",
 	NewClient: func(c *Config, servers []trace.Node, resourceNode trace.Node) *sim.Proc {
-		run := func(p *fakedb.Process) { c.Program(&Client{p.Env, recipe.Place{Database: p.Database()}, resourceNode}) }
+		run := func(p *fakedb.Process) {
+			c.Program(&Client{p.Env, recipe.Target{Database: p.Database()}, resourceNode})
+		}
 		return fakedb.NewProcess(run, servers[0], c.RequestTimeout)
 	},
 	Timing: leaseTiming, populate: populateDatabase,

@@ -121,7 +121,7 @@ func TestSkippedQuestionCanBeAnsweredLater(t *testing.T) {
 // An answer given in the player is kept, and only the other run's question is asked.
 func TestPlayerAnswersAreKept(t *testing.T) {
 	rec := uitest.Record(t, "failover")
-	sheet := quiz.New(rec.Questions, rec.Stops())
+	sheet := quiz.New(rec.Questions, rec.Steps())
 	sheet.Replies[0] = quiz.Reply{Asked: true, Given: "3"}
 	d := openFailover(t, Options{Quiz: [2]*quiz.Sheet{sheet}}).stepToQuestion()
 	d.wantText("Your prediction for service=zookeeper:").press("1", "enter").wantNoText("what do you think?")

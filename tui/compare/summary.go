@@ -138,7 +138,7 @@ func (m *Model) describeOutcome(s *side, w int) []string {
 	case s.tally.outcome.IsFlawed():
 		return m.look.Wrap(look.Bad, m.look.Signs.Fault+" "+text, w)
 	case s.tally.outcome.IsCompleted():
-		return m.look.Wrap(look.Holder, m.look.Signs.Mend+" "+text, w)
+		return m.look.Wrap(look.Holder, m.look.Signs.Recovery+" "+text, w)
 	}
 	return look.Wrap(text, w)
 }

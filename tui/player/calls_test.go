@@ -63,8 +63,8 @@ func TestEveryStepIsReachedWithItsCalls(t *testing.T) {
 		t.Run(lesson, func(t *testing.T) {
 			rec := uitest.Record(t, lesson)
 			for _, window := range [][2]int{tier.SmallWindow, tier.LargeWindow} {
-				if _, steps := openAsNewUser(t, rec, Options{}).in(window).addUpCalls(); len(steps) != len(rec.Stops()) {
-					t.Errorf("→ reaches %d of %d steps", len(steps), len(rec.Stops()))
+				if _, steps := openAsNewUser(t, rec, Options{}).in(window).addUpCalls(); len(steps) != len(rec.Steps()) {
+					t.Errorf("→ reaches %d of %d steps", len(steps), len(rec.Steps()))
 				}
 			}
 		})

@@ -60,12 +60,12 @@ func (c *checker) start(ctx context.Context, tree *branchTree) tea.Cmd {
 	c.cancel = cancel
 	c.run = rec
 	var limits check.Options
-	if first := tree.original(); first.isCounterexample && rec.Plan.Mend.Ask == "" { // an edit must face the same faults
+	if first := tree.original(); first.isCounterexample && rec.Plan.Exercise.Ask == "" { // an edit must face the same faults
 		limits.Budget = first.verdict.Budget
 	}
 	return func() tea.Msg {
 		defer cancel()
-		if rec.Plan.Mend.Ask == "" { // a grade has its own limits, and must not depend on the machine's speed
+		if rec.Plan.Exercise.Ask == "" { // a grade has its own limits, and must not depend on the machine's speed
 			limits.MostStates = maxStates
 			var stop context.CancelFunc
 			ctx, stop = context.WithTimeout(ctx, checkTimeout)

@@ -74,14 +74,14 @@ func find(simulated *scenarios.Recording, want position, events int) Counterpart
 	want.advance(events)
 	var match CounterpartMatch
 	var least []int64
-	for i, step := range simulated.Stops() {
+	for i, step := range simulated.Steps() {
 		have.advance(step.N)
 		if d := have.distance(&want); least == nil || slices.Compare(d, least) < 0 {
 			match.Step = i
 			least = d
 		}
 	}
-	have.cursor.Seek(simulated.Stops()[match.Step].N)
+	have.cursor.Seek(simulated.Steps()[match.Step].N)
 	match.ClientsDiffer = !sameClients(want.cursor, have.cursor)
 	if elected := leader(want.cursor); elected != "" && elected != leader(have.cursor) {
 		match.OtherLeader = leader(have.cursor)
@@ -110,7 +110,7 @@ func sameClients(a, b *trace.Cursor) bool {
 func leader(c *trace.Cursor) string {
 	state := c.State()
 	for _, n := range view.ServersAt(c).Nodes {
-		leads := state.Duties[n].Kind == trace.Leading || state.Reports[n].Mode == trace.LeaderMode
+		leads := state.ServerRoles[n].Kind == trace.Leading || state.Reports[n].Mode == trace.LeaderMode
 		if leads && state.Procs[n].Life == trace.Alive {
 			return c.Trace().Name(n)
 		}

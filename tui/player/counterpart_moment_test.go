@@ -10,7 +10,7 @@ import (
 func TestEveryStepFindsItself(t *testing.T) {
 	for _, lesson := range []string{"queue", "herd", "crash-ephemeral", "redis-failover"} {
 		rec := uitest.Record(t, lesson)
-		for i, step := range rec.Stops() {
+		for i, step := range rec.Steps() {
 			if got := FindCounterpart(rec, rec.Trace, step.N); got != (CounterpartMatch{Step: i}) {
 				t.Errorf("%s: step %d matches %+v", lesson, i, got)
 			}
@@ -32,8 +32,8 @@ func TestKeyEventsMatchAcrossBackends(t *testing.T) {
 		return 0
 	}
 	for _, kind := range []trace.Kind{trace.Fault, trace.Expired} {
-		step := ensemble.Stops()[ensemble.StopOf(first(ensemble.Trace, kind))]
-		want := single.StopOf(first(single.Trace, kind))
+		step := ensemble.Steps()[ensemble.StepOf(first(ensemble.Trace, kind))]
+		want := single.StepOf(first(single.Trace, kind))
 		if got := FindCounterpart(single, ensemble.Trace, step.N); got.Step != want || got.ClientsDiffer {
 			t.Errorf("%v: got %+v, want step %d", kind, got, want)
 		}
@@ -67,7 +67,7 @@ func TestOtherLeaderIsReported(t *testing.T) {
 			real.AddNode(node.Name, node.Role)
 		}
 		server, _ := real.NodeNamed(elected)
-		real.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
+		real.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Reports}})
 		real.SetReport(server, trace.Report{Mode: trace.LeaderMode})
 		if got := FindCounterpart(simulated, real, real.Len()).OtherLeader; got != want {
 			t.Errorf("with %s as the real leader, got %q, want %q", elected, got, want)

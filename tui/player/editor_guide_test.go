@@ -28,7 +28,7 @@ func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 		}
 		d, _ := openEditable(t, a.Lesson)
 		d.m.SetSize(80, 24)
-		exercise := d.m.Recording().Plan.Mend
+		exercise := d.m.Recording().Plan.Exercise
 		if exercise.Stages != nil {
 			exercise.Hints = exercise.Stages[0].Hints
 		}

@@ -61,7 +61,7 @@ func TestMessagesBetweenServers(t *testing.T) {
 		{trace.Ack, "zk3 receives a message from zk2 (ack 0x100000002)."},
 		{trace.Commit, "zk1 receives a message from zk3 (commit 0x100000002)."},
 	}
-	d.m.currentBranch().seek(scenarios.Stop{})
+	d.m.currentBranch().seek(scenarios.Step{})
 	for range 200 {
 		if e := d.m.currentBranch().cursor.At(max(0, d.m.currentBranch().eventCount()-1)); e.Msg.Op == trace.Forward && e.Msg.Path != "" {
 			break
@@ -73,7 +73,7 @@ func TestMessagesBetweenServers(t *testing.T) {
 		if e.Msg.Op != w.op {
 			t.Fatalf("message %d is %v, want %v", i, e.Msg.Op, w.op)
 		}
-		if got := d.m.moment().Teller.Explain(d.m.currentBranch().cursor, d.m.currentBranch().step.From); !strings.Contains(got, w.text) {
+		if got := d.m.moment().Narrator.Explain(d.m.currentBranch().cursor, d.m.currentBranch().step.From); !strings.Contains(got, w.text) {
 			t.Errorf("message %d, %q, is explained by\n%s\nwant\n%s", i, w.op, got, w.text)
 		}
 		d.press(">")

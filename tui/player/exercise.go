@@ -75,7 +75,7 @@ func (m *Model) awaitsGrade() bool { return m.task().isExercise() && m.checker.r
 // showExercise shows the instructions for the lesson's exercise, and the hints revealed so far.
 func (m *Model) showExercise() *feedback {
 	f := &feedback{showsHints: true, text: func() []paragraph {
-		return []paragraph{{Text: i18n.Text(m.Recording().Plan.Mend.Ask)}, {Role: look.Faint, Text: m.format("mend.how")}}
+		return []paragraph{{Text: i18n.Text(m.Recording().Plan.Exercise.Ask)}, {Role: look.Faint, Text: m.format("mend.how")}}
 	}}
 	m.overlay = f
 	return f

@@ -36,7 +36,7 @@ func TestOwnLockFromEmptyFile(t *testing.T) {
 		t.Errorf("typing does not continue below the comment: %q", text)
 	}
 
-	solution := d.m.Recording().Plan.Mend.Solution.Inlined()
+	solution := d.m.Recording().Plan.Exercise.Solution.Inlined()
 	d.press("ctrl+g").expect("Hint 1 of 3: Keep a queue")
 	d.answer(strings.Replace(solution, "queue[at - 1]", "queue[0]", 1))
 	const stages = "1 ✓  2 ✓  3 ✗  4 -  5 -   Stage 3: No herd or missed wakeup"
@@ -86,7 +86,7 @@ func TestExercisesOpenAtTheirBug(t *testing.T) {
 
 // The cleanup that the solution of second-try shows must do for the last chapter, even after a plain create.
 func TestCleanupOfSecondTrySolvesOwnLock(t *testing.T) {
-	solution := uitest.Record(t, "second-try").Plan.Mend.Solution.Inlined()
+	solution := uitest.Record(t, "second-try").Plan.Exercise.Solution.Inlined()
 	plain := regexp.MustCompile(`attempt\(create, (.*), parents = True\)`).ReplaceAllString(solution, "create($1)")
 	if plain == solution {
 		t.Fatalf("no create to replace in:\n%s", solution)

@@ -77,7 +77,7 @@ func (f *feedback) handleKey(from host, k tea.KeyMsg) request {
 		return nil
 	case action == keys.Proceed && wb.isCourseExercise():
 		return inOrder{dismiss{}, playerAction(keys.Edit)}
-	case action == keys.Hint && wb.branch.rec.Plan.Mend.Ask != "":
+	case action == keys.Hint && wb.branch.rec.Plan.Exercise.Ask != "":
 		if wb.revealHint() != "" {
 			f.showsHints = true
 			f.endsWithHint = true

@@ -26,7 +26,7 @@ func (m *Model) playOut() tea.Cmd {
 			return nil, err
 		}
 		// Both results are cached. For a long run, they would otherwise block the screen.
-		rec.Stops()
+		rec.Steps()
 		rec.Findings()
 		return rec, nil
 	}, func(m *Model, rec *scenarios.Recording, err error) tea.Cmd {

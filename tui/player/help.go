@@ -18,7 +18,7 @@ func (m *Model) helpNotes() func(w int) []string {
 		about = append(about, look.Wrap(m.look.Transliterate(p.Help()), w)...)
 		mouse := m.look.Wrap(look.Faint, m.format("help.mouse"), w)
 		s := m.look.Signs
-		timeline := look.Wrap(m.format("help.timeline", "position", s.Position, "holds", s.Holds, "fault", s.Fault, "repair", s.Mend,
+		timeline := look.Wrap(m.format("help.timeline", "position", s.Position, "holds", s.Holds, "fault", s.Fault, "repair", s.Recovery,
 			"expiry", s.Expiry, "violation", s.Violation), w)
 		gap := []string{""}
 		return slices.Concat(about, gap, timeline, gap, mouse)

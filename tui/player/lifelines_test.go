@@ -31,7 +31,7 @@ func TestScreensHaveOneDeadline(t *testing.T) {
 		d := openAsNewUser(t, rec, Options{NoQuiz: true})
 		for _, size := range [][2]int{{80, 24}, {140, 40}} {
 			d.m.SetSize(size[0], size[1])
-			for i := range rec.Stops() {
+			for i := range rec.Steps() {
 				d.m.currentBranch().seekStep(i)
 				if screen := uitest.Plain(d.m.View()); otherDeadline.MatchString(screen) {
 					t.Errorf("%s has %q in step %d:\n%s", lesson, otherDeadline.FindString(screen), i+1, screen)
@@ -68,7 +68,7 @@ script: [start: billing-1, until: settled, start: billing-2, until: settled, cra
 	d := openAsNewUser(t, rec, Options{NoQuiz: true})
 	for _, size := range [][2]int{{80, 24}, {140, 40}} {
 		d.m.SetSize(size[0], size[1])
-		d.m.currentBranch().seekStep(len(rec.Stops()) - 1)
+		d.m.currentBranch().seekStep(len(rec.Steps()) - 1)
 		d.expect("billing-2 old", "billing-2 new")
 	}
 }
@@ -126,7 +126,7 @@ func TestFeedbackKeepsTheTimeAxis(t *testing.T) {
 			d := openAsNewUser(t, rec, Options{})
 			b := d.m.currentBranch()
 			b.quiz = d.m.predictions().longestAnswers()
-			for i, step := range rec.Stops() {
+			for i, step := range rec.Steps() {
 				b.seekStep(i)
 				hasRows := len(lifelines.At(b.cursor, lifeline.Options{Rows: 1}).Rows) > 0
 				if step.Answers == nil || !hasRows {

@@ -15,9 +15,9 @@ import (
 func TestSeekLatest(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true}, "n", "2")
 	d.expect("step 1/")
-	stops := d.m.currentBranch().rec.Stops()
+	steps := d.m.currentBranch().rec.Steps()
 	d.m.SeekLatest()
-	d.expect(fmt.Sprintf("step %d/%d", len(stops), len(stops))).press("right").expect(summaryHeader)
+	d.expect(fmt.Sprintf("step %d/%d", len(steps), len(steps))).press("right").expect(summaryHeader)
 }
 
 func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {
@@ -37,7 +37,7 @@ func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {
 
 func TestPlaybackWaitsForALiveRun(t *testing.T) {
 	whole := uitest.Record(t, "crash-ephemeral")
-	untilCrash := asReal(t, whole, whole.Stops()[1].N)
+	untilCrash := asReal(t, whole, whole.Steps()[1].N)
 	d := openRecording(t, untilCrash, Options{NoQuiz: true})
 	d.run(d.m.Grow(untilCrash, true))
 	d.press("right").expect("step 2/2")
@@ -60,7 +60,7 @@ func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {
 
 func TestHeaderSaysThatALiveRunIsAhead(t *testing.T) {
 	whole := uitest.Record(t, "crash-ephemeral")
-	untilCrash := asReal(t, whole, whole.Stops()[1].N)
+	untilCrash := asReal(t, whole, whole.Steps()[1].N)
 	for _, width := range []int{60, 80, 140} {
 		d := openRecording(t, untilCrash, Options{NoQuiz: true})
 		d.m.SetSize(width, 24)

@@ -79,7 +79,7 @@ func (lf lockFiles) startingCode() (code, note string) { return lf.startingCodeF
 // startingCodeFor is like startingCode, but for rec. If rec's exercise continues a lesson, the code may be the user's latest
 // answer to that lesson; see [exercise.Start].
 func (lf lockFiles) startingCodeFor(rec *scenarios.Recording) (code, note string) {
-	file, _ := lf.store.Newest(progress.AnswerDir(lf.dir, rec.Plan.Mend.Continues), `.*\.star`)
+	file, _ := lf.store.Newest(progress.AnswerDir(lf.dir, rec.Plan.Exercise.Continues), `.*\.star`)
 	earlier, problem := lf.readSavedCode(file)
 	code, note = exercise.Start(rec, earlier)
 	if note != "" && problem != "" { // only an exercise that continues another has a note

@@ -51,7 +51,7 @@ func (h *bareHost) task() task {
 
 func (h *bareHost) moment() *pane.Moment {
 	b := h.tree.shown()
-	return &pane.Moment{Rec: b.rec, Cursor: b.cursor, From: b.step.From, Look: h.look, Teller: story.Of(b.rec.Trace), Follow: b.follow}
+	return &pane.Moment{Rec: b.rec, Cursor: b.cursor, From: b.step.From, Look: h.look, Narrator: story.Of(b.rec.Trace), Follow: b.follow}
 }
 
 func (h *bareHost) moveSource() moveSource {

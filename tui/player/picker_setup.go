@@ -103,7 +103,7 @@ func (src moveSource) lockEntries() (entries []pickerEntry) {
 // course offers only those of the presets, because another one may select the fix that an exercise asks for.
 func (src moveSource) changeableParams() []scenarios.Param {
 	plan := src.branch.rec.Plan
-	if isScheduled(plan) || isExerciseItem(src.item) || plan.Mend.Blank || src.branch.rec.IsShell() {
+	if isScheduled(plan) || isExerciseItem(src.item) || plan.Exercise.Blank || src.branch.rec.IsShell() {
 		return nil
 	}
 	if src.item == nil {

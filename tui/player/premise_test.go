@@ -23,7 +23,7 @@ func TestQuestionIsNotGivenAway(t *testing.T) {
 
 func TestWithdrawnQuestionIsNotAsked(t *testing.T) {
 	d := openLesson(t, "semaphore", Options{}, "places", "5")
-	for range d.m.currentBranch().rec.Stops() {
+	for range d.m.currentBranch().rec.Steps() {
 		d.expectAbsent("what do you think?", "The answer is", "woke every waiter").press("right")
 	}
 }

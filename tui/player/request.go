@@ -205,6 +205,6 @@ func (leaveRun) perform(m *Model) tea.Cmd    { return goBack(m) }
 
 func (r showRun) perform(m *Model) tea.Cmd {
 	m.tree.enterCounterexample(r.run)
-	m.GoToStep(r.run.StopOf(r.events-1) + 1)
+	m.GoToStep(r.run.StepOf(r.events-1) + 1)
 	return nil
 }

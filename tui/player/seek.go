@@ -55,7 +55,7 @@ func (m *Model) seekTo(text string) tea.Cmd {
 // previous step, provided that the previous step ends at the time of the event.
 func (b *branch) seekTime(at trace.Time) {
 	n := sort.Search(b.playedEvents(), func(n int) bool { return b.cursor.At(n).At > at })
-	i := b.rec.StopOf(n - 1)
+	i := b.rec.StepOf(n - 1)
 	if i > 0 && b.timeAt(b.steps.at(i).N) > at && b.timeAt(b.steps.at(i-1).N) == b.timeAt(n) {
 		i--
 	}

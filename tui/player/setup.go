@@ -87,7 +87,7 @@ func readyStep(rec *scenarios.Recording) int {
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		releases := e.Kind == trace.Phase && c.State().Procs[e.Node].Phase == trace.Releasing
 		if releases || e.Kind == trace.Fault {
-			return max(0, rec.StopOf(e.N)-1)
+			return max(0, rec.StepOf(e.N)-1)
 		}
 	}
 	return 0

@@ -64,10 +64,10 @@ func (f stepFilter) search(n, dir int) (int, bool) {
 		return f.searchBackward(n)
 	}
 	t := f.branch.rec.Trace
-	c, teller := t.Cursor(), story.Of(t)
+	c, narrator := t.Cursor(), story.Of(t)
 	c.Seek(n)
 	for c.N() < min(f.branch.playedEvents(), n+walkthrough.MaxScannedEvents) {
-		if f.nextMatches(c, teller) {
+		if f.nextMatches(c, narrator) {
 			return c.N(), true
 		}
 	}
@@ -79,12 +79,12 @@ func (f stepFilter) search(n, dir int) (int, bool) {
 func (f stepFilter) searchBackward(n int) (int, bool) {
 	const chunkSize = 512
 	t, start := f.branch.rec.Trace, f.branch.steps.start()
-	c, teller := t.Cursor(), story.Of(t)
+	c, narrator := t.Cursor(), story.Of(t)
 	for end := n; end > start && n-end < walkthrough.MaxScannedEvents; end -= chunkSize {
 		c.Seek(max(start, end-chunkSize))
 		found := -1
 		for c.N() < end {
-			if f.nextMatches(c, teller) {
+			if f.nextMatches(c, narrator) {
 				found = c.N()
 			}
 		}
@@ -96,12 +96,12 @@ func (f stepFilter) searchBackward(n int) (int, bool) {
 }
 
 // nextMatches advances c by one event and reports whether that event matches the filters.
-func (f stepFilter) nextMatches(c *trace.Cursor, teller story.Teller) bool {
+func (f stepFilter) nextMatches(c *trace.Cursor, narrator story.Narrator) bool {
 	e, ok := c.Next()
 	if !ok || !f.passesFollow(e) {
 		return false
 	}
-	line, ok := teller.Tell(c, e)
+	line, ok := narrator.Tell(c, e)
 	return ok && matchesFilter(line, f.text)
 }
 
@@ -120,7 +120,7 @@ func matchesFilter(l story.Line, filter string) bool {
 func isVisible(e *trace.Event) bool {
 	switch {
 	case e.Kind == trace.Work:
-		return e.Work.What == trace.ZnodeReaped
+		return e.Work.Kind == trace.ZnodeReaped
 	case !e.Kind.HasMsg():
 		return true
 	case e.Msg.Class.ManagesConnection():

@@ -6,14 +6,14 @@ import (
 	"lockstep/scenarios"
 )
 
-// stepList holds the steps of a run, at which the arrow keys stop. See [scenarios.Recording.Stops].
-type stepList []scenarios.Stop
+// stepList holds the steps of a run, at which the arrow keys stop. See [scenarios.Recording.Steps].
+type stepList []scenarios.Step
 
 // count returns the number of steps.
 func (s stepList) count() int { return len(s) }
 
 // at returns step i, clamping i to the valid range.
-func (s stepList) at(i int) scenarios.Stop { return s[max(0, min(i, len(s)-1))] }
+func (s stepList) at(i int) scenarios.Step { return s[max(0, min(i, len(s)-1))] }
 
 // start returns the number of events up to the end of the first step.
 func (s stepList) start() int { return s[0].N }

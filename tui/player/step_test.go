@@ -89,7 +89,7 @@ func TestStepRenderingIgnoresNavigationPath(t *testing.T) {
 		}
 		marked := map[int]bool{}
 		for _, l := range rec.Trace.Summary().Landmarks {
-			marked[d.m.currentBranch().rec.StopOf(l.Event)] = true
+			marked[d.m.currentBranch().rec.StepOf(l.Event)] = true
 		}
 		delete(marked, 0)
 		for _, c := range []struct{ from, key string }{{"g", "n"}, {"G", "N"}} {

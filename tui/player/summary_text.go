@@ -92,7 +92,7 @@ func (s summaryText) details(w int) []string {
 	}
 	for _, e := range rec.Result.Expectations {
 		if e.OK && showsExpectations {
-			lines = append(lines, s.look.Wrap(look.Faint, "  "+s.look.Signs.Mend+" "+e.Text, w)...)
+			lines = append(lines, s.look.Wrap(look.Faint, "  "+s.look.Signs.Recovery+" "+e.Text, w)...)
 		}
 	}
 	return lines

@@ -125,7 +125,7 @@ func (t task) showSolution(code string) request {
 				lines = append(lines, t.look.Paint(line.Role, row))
 			}
 		}
-		if limits := locklimits.OfRecipe(t.branch.rec.Plan.Mend.Solution); limits != nil {
+		if limits := locklimits.OfRecipe(t.branch.rec.Plan.Exercise.Solution); limits != nil {
 			lines = slices.Concat(lines, []string{"", t.look.Paint(look.Title, format(t.look, "title.limits.solution"))}, limitLines(t.look, limits, w))
 		}
 		return lines

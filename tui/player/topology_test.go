@@ -127,7 +127,7 @@ func TestEveryFaultHasKeyAndDescription(t *testing.T) {
 func BenchmarkTopology(b *testing.B) {
 	for _, lesson := range []string{"herd", "queue"} {
 		rec := uitest.Record(b, lesson, "n", "100")
-		steps := len(rec.Stops()) - 1
+		steps := len(rec.Steps()) - 1
 		keys := strings.Fields(strings.Repeat("right ", steps) + strings.Repeat("left ", steps))
 		b.Run(lesson, func(b *testing.B) {
 			m := New(rec, Options{NoQuiz: true, Look: look.New(uitest.ColourRenderer(true), false)})
@@ -164,7 +164,7 @@ func TestOnlyCounterexamplesOpenOnTheSequenceDiagram(t *testing.T) {
 	if !New(&own, Options{}).panes.topologyVisible() {
 		t.Error("a user's scenario opens on the sequence diagram")
 	}
-	plan.Script = append(slices.Clip(plan.Script), scenarios.Step{Kind: scenarios.Take})
+	plan.Script = append(slices.Clip(plan.Script), scenarios.ScriptStep{Kind: scenarios.Take})
 	if New(&own, Options{}).panes.topologyVisible() {
 		t.Error("a scenario that orders its messages opens on the topology")
 	}

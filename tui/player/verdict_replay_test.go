@@ -31,7 +31,7 @@ func passExercise(t *testing.T, item string) *driver {
 	d.m.opts.Item = it
 	d.m.SetSize(80, 24)
 	d.run(d.m.Init())
-	return d.answer(d.m.Recording().Plan.Mend.Solution.Inlined()).expectResult(exercise.Passed)
+	return d.answer(d.m.Recording().Plan.Exercise.Solution.Inlined()).expectResult(exercise.Passed)
 }
 
 func TestPassPlaysTheLessonWithTheAnswer(t *testing.T) {

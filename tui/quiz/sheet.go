@@ -25,10 +25,10 @@ type Reply struct {
 }
 
 // New returns an empty sheet for a run with the given questions and steps.
-func New(questions []scenarios.AskedQuestion, steps []scenarios.Stop) *Sheet {
+func New(questions []scenarios.AskedQuestion, steps []scenarios.Step) *Sheet {
 	s := &Sheet{questions, make([]Reply, len(questions)), make([]int, len(questions))}
 	for i := range questions {
-		answers := slices.IndexFunc(steps, func(step scenarios.Stop) bool { return slices.Contains(step.Answers, i) })
+		answers := slices.IndexFunc(steps, func(step scenarios.Step) bool { return slices.Contains(step.Answers, i) })
 		if answers < 0 {
 			answers = len(steps) - 1
 		}

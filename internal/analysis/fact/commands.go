@@ -32,13 +32,13 @@ type result struct {
 func (r *result) failed() bool { return r.reply.Err != "" }
 
 // isAcquire reports whether a command with the given purpose tries to acquire a lock of any kind.
-func isAcquire(purpose trace.Aim) bool {
+func isAcquire(purpose trace.Purpose) bool {
 	return purpose == trace.Take || purpose == trace.TakeReentrant
 }
 
 // isRelease reports whether a command with the given purpose releases a lock. An unconditional deletion of a Redis key
 // does not count.
-func isRelease(purpose trace.Aim) bool {
+func isRelease(purpose trace.Purpose) bool {
 	return purpose == trace.Free || purpose == trace.FreeAndPublish
 }
 
@@ -54,7 +54,7 @@ func (k *keyScanner) endpoints(e *trace.Event) (client, server trace.Node) {
 // from sentinels, abandoned requests and most messages in single-event steps are facts of their own.
 func (k *keyScanner) recordCommand(e *trace.Event) {
 	client, server := k.endpoints(e)
-	if e.Msg.Aim == trace.Block {
+	if e.Msg.Purpose == trace.Block {
 		k.blockingPop(e, client, server)
 		return
 	}
@@ -80,7 +80,7 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 			k.add(e, FindsMaster, client, Fact{Peer: server, Text: strings.Trim(e.Msg.Text, `"`)})
 		}
 	case e.Msg.Class == trace.Upkeep:
-	case request.Msg.Aim == trace.Renew && len(k.masters) > 1:
+	case request.Msg.Purpose == trace.Renew && len(k.masters) > 1:
 		if finished {
 			k.recordRenewal(e, client, server)
 		}
@@ -94,7 +94,7 @@ func (k *keyScanner) recordCommand(e *trace.Event) {
 		if cmd.decisive == nil || !isReceived(e, trace.Reply) { // other clients can react before the reply arrives
 			cmd.decisive = e
 		}
-		if cmd.Aim == trace.Renew && finished && e.N >= k.detailFrom {
+		if cmd.Purpose == trace.Renew && finished && e.N >= k.detailFrom {
 			k.firstRepeater = trace.NoNode // later renewals are repetitions of this one
 		}
 	}
@@ -106,7 +106,7 @@ func isDecisive(reply *trace.Msg) bool {
 	if reply.Err != "" {
 		return reply.Err == trace.TooLate
 	}
-	return isAcquire(reply.Aim) || isRelease(reply.Aim)
+	return isAcquire(reply.Purpose) || isRelease(reply.Purpose)
 }
 
 // abandoned reports e if it is the arrival of a request that changes a key, although the client has closed its connection.
@@ -127,9 +127,9 @@ func (k *keyScanner) abandoned(e *trace.Event, client trace.Node) {
 // recordRepeat records a repeated write or a failed retry. The event e is the arrival of the reply, or the loss of a message.
 func (k *keyScanner) recordRepeat(e, request *trace.Event, client, server trace.Node) {
 	switch replied := e.Kind == trace.Recv; {
-	case request.Msg.Aim == trace.Renew && replied && e.Msg.Err == "":
+	case request.Msg.Purpose == trace.Renew && replied && e.Msg.Err == "":
 		k.add(e, KeepsRenewing, client, Fact{})
-	case !isAcquire(request.Msg.Aim):
+	case !isAcquire(request.Msg.Purpose):
 		if replied && ChangesData(request) {
 			k.add(e, KeepsChanging, client, Fact{Text: strings.SplitN(request.Msg.Text, " ", 2)[0], Path: request.Msg.Path})
 		}
@@ -232,7 +232,7 @@ func (cmd *command) record(e *trace.Event, server trace.Node, request int) {
 			received:    e.Kind == trace.Recv,
 			reply:       e.Msg,
 		}
-		hasTTL := isAcquire(cmd.Aim) || cmd.Aim == trace.Renew
+		hasTTL := isAcquire(cmd.Purpose) || cmd.Purpose == trace.Renew
 		if hasTTL && cmd.Number == 0 { // for a script or SQL statement, only the reply contains the TTL
 			cmd.Number = e.Msg.Number
 		}

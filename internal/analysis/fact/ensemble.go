@@ -30,12 +30,12 @@ func (s *scanner) reachesQuorum(state *trace.State, n trace.Node) bool {
 func (s *scanner) roleFaultKind(e *trace.Event) *Kind {
 	before := s.before(e.N)
 	switch role := before.Servers().Role(e.Node); {
-	case before.State().Duties[e.Node].Kind == trace.Leading:
+	case before.State().ServerRoles[e.Node].Kind == trace.Leading:
 		return LeaderFault
 	case s.servers.RolesKnown():
 	case role == trace.Leading:
 		return LeaderFault
-	case role == trace.NoDuty:
+	case role == trace.NoServerRole:
 		return UnknownRoleFault
 	}
 	return FollowerFault
@@ -111,7 +111,7 @@ func (s *scanner) election(e *trace.Event) {
 
 // Elected returns the server that becomes the leader in e after an election, or NoNode.
 func Elected(e *trace.Event) trace.Node {
-	for d := range changesOf[*trace.DutyChange](e) {
+	for d := range changesOf[*trace.ServerRoleChange](e) {
 		if d.New.Kind == trace.Leading && e.Kind.HasMsg() { // the first leader is chosen at setup, without messages
 			return d.Server
 		}

@@ -161,7 +161,7 @@ func committedZxid(e *trace.Event) int64 {
 	switch {
 	case e.Kind == trace.Recv && e.Msg.Op == trace.Commit:
 		return e.Msg.Zxid
-	case e.Kind == trace.Work && e.Work.What == trace.Commits:
+	case e.Kind == trace.Work && e.Work.Kind == trace.Commits:
 		return e.Work.Number
 	}
 	return 0
@@ -210,7 +210,7 @@ type pattern struct {
 func patternOf(t *trace.Trace, e *trace.Event) pattern {
 	m := &e.Msg
 	p := pattern{role: t.Nodes[max(0, e.Node)].Role, fault: e.Fault}
-	p.msg = trace.Msg{Class: m.Class, Op: m.Op, Aim: m.Aim, Append: m.Append, Again: m.Again, Err: m.Err}
+	p.msg = trace.Msg{Class: m.Class, Op: m.Op, Purpose: m.Purpose, Append: m.Append, Again: m.Again, Err: m.Err}
 	if change, ok := LastProcChange(e); ok && e.Kind == trace.SessionUpdate {
 		p.view = change.New.View
 	}

@@ -81,7 +81,7 @@ func (s *scanner) ensembleTimeoutKind(e, last *trace.Event, f *Fact) *Kind {
 			return TimesOutAfterVote
 		}
 	}
-	if s.before(e.N).State().Duties[e.Node].Kind != trace.Leading { // a new leader completes an earlier expiry
+	if s.before(e.N).State().ServerRoles[e.Node].Kind != trace.Leading { // a new leader completes an earlier expiry
 		return SessionEnded
 	}
 	return TimesOutAtLeader

@@ -58,7 +58,7 @@ func (k *keyScanner) scan(e *trace.Event) {
 		if k.state.Procs[e.Node].Waits() {
 			k.add(e, WaitsForKey, e.Node, Fact{})
 		}
-	case m.Aim.AboutWait():
+	case m.Purpose.AboutWait():
 		k.statementWait(e)
 	case m.Class == trace.Peer:
 		k.peerMessage(e)

@@ -77,13 +77,13 @@ func (k *keyScanner) requestedTTL(request *trace.Event) time.Duration {
 // requestedTTL is like the method, and looks for the reply before the event numbered end.
 func requestedTTL(c *trace.Cursor, request *trace.Event, end int) time.Duration {
 	m := &request.Msg
-	setsTTL := isAcquire(m.Aim) || m.Aim == trace.Renew || m.Aim == trace.SetTTL
+	setsTTL := isAcquire(m.Purpose) || m.Purpose == trace.Renew || m.Purpose == trace.SetTTL
 	if !isReceived(request, trace.Request) || !setsTTL {
 		return 0
 	}
 	millis := m.Number
 	// For a script, only the reply contains the TTL.
-	for n := request.N + 1; millis == 0 && m.Aim != trace.SetTTL && n < min(end, request.N+maxShortStep); n++ {
+	for n := request.N + 1; millis == 0 && m.Purpose != trace.SetTTL && n < min(end, request.N+maxShortStep); n++ {
 		if e := c.At(n); isSent(&e, trace.Reply) && e.Cause == request.N {
 			millis = e.Msg.Number
 		}

@@ -10,7 +10,7 @@ import (
 // is named only if the run has several, and then by the last part of its path or key.
 func LockPhrase(t *trace.Trace, lock string) (key, name string) {
 	name = lock[strings.LastIndexAny(lock, "/:")+1:]
-	if len(t.Places) < 2 || name == "" {
+	if len(t.Permits) < 2 || name == "" {
 		return "lock", ""
 	}
 	return "lock.named", name

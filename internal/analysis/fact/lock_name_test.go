@@ -19,7 +19,7 @@ func TestLockPhrase(t *testing.T) {
 		{two, "lock:", "lock", ""},
 	} {
 		tr := trace.New(true)
-		tr.Places = test.locks
+		tr.Permits = test.locks
 		if key, name := LockPhrase(tr, test.lock); key != test.key || name != test.name {
 			t.Errorf("%+v: got %q, %q", test, key, name)
 		}

@@ -10,8 +10,8 @@ import (
 // This file finds the facts of Redis replication and failover, and of faults on Redis servers and databases.
 
 // serversWithRole returns the servers that have the given role at the end of the step.
-func (k *keyScanner) serversWithRole(role trace.DutyKind) []trace.Node {
-	return slices.DeleteFunc(slices.Clone(k.servers.Nodes), func(n trace.Node) bool { return k.state.Duties[n].Kind != role })
+func (k *keyScanner) serversWithRole(role trace.ServerRoleKind) []trace.Node {
+	return slices.DeleteFunc(slices.Clone(k.servers.Nodes), func(n trace.Node) bool { return k.state.ServerRoles[n].Kind != role })
 }
 
 // decisionKinds holds the decisions that a sentinel makes once it has started a failover.
@@ -25,9 +25,9 @@ var decisionKinds = map[trace.WorkKind]*Kind{
 func (k *keyScanner) work(e *trace.Event) {
 	w := &e.Work
 	f := Fact{Other: w.About}
-	switch w.What {
+	switch w.Kind {
 	case trace.Starts:
-		if k.isServer(e.Node) && len(k.state.Duties) == len(k.servers.Nodes) {
+		if k.isServer(e.Node) && len(k.state.ServerRoles) == len(k.servers.Nodes) {
 			k.topology(e)
 		} else if k.single {
 			k.add(e, NodeStarts, e.Node, Fact{})
@@ -44,7 +44,7 @@ func (k *keyScanner) work(e *trace.Event) {
 		}
 	case trace.Campaigns, trace.Chooses, trace.FindsNoReplica:
 		k.failingOver = true
-		k.add(e, decisionKinds[w.What], e.Node, f)
+		k.add(e, decisionKinds[w.Kind], e.Node, f)
 	case trace.Replaces:
 		k.add(e, Promoted, w.About, Fact{})
 		k.failover(e, w.About, w.Before)
@@ -112,7 +112,7 @@ func (k *keyScanner) serverFaultKind(e *trace.Event, f *Fact) *Kind {
 	f.Count = countRunning(after, k.masters)
 	f.Total = len(k.masters)
 	switch {
-	case k.before(e.N).State().Duties[e.Node].Kind == trace.Sentinel && e.Fault == fault.JumpClock:
+	case k.before(e.N).State().ServerRoles[e.Node].Kind == trace.Sentinel && e.Fault == fault.JumpClock:
 		return SentinelFault
 	case e.Fault != fault.Crash:
 	case f.Total > 1 && f.Count < Quorum(f.Total):
@@ -160,7 +160,7 @@ func (k *keyScanner) replicas(e *trace.Event) {
 		state = k.before(e.N).State()
 	}
 	for _, r := range k.serversWithRole(trace.Replica) {
-		if state.Duties[r].Of == e.Node {
+		if state.ServerRoles[r].Of == e.Node {
 			for _, f := range k.unreplicated(state, e.Node, r) {
 				k.add(e, KeyNotReplicated, r, f)
 			}
@@ -175,14 +175,14 @@ func (k *keyScanner) restart(e *trace.Event) {
 			k.add(e, RestartLosesKey, e.Node, Fact{Other: c.Old.Owner})
 		}
 	}
-	if k.state.Duties[e.Node].Kind == trace.Master && len(k.masters) == 1 && k.masters[0] != e.Node {
+	if k.state.ServerRoles[e.Node].Kind == trace.Master && len(k.masters) == 1 && k.masters[0] != e.Node {
 		k.add(e, RestartsAsMaster, e.Node, Fact{Other: k.masters[0]})
 	}
 }
 
 // peerMessage reports a message between servers that promotes or demotes a master or erases a holder's key, or that is a step of its own.
 func (k *keyScanner) peerMessage(e *trace.Event) {
-	for d := range changesOf[*trace.DutyChange](e) {
+	for d := range changesOf[*trace.ServerRoleChange](e) {
 		if e.Kind == trace.Recv && d.New.Kind == trace.Replica && d.Old.Kind == trace.Master {
 			k.add(e, Demoted, e.Node, Fact{Peer: e.Peer, Other: d.New.Of})
 		}
@@ -210,9 +210,9 @@ func (k *keyScanner) hasChosenReplica(e *trace.Event) bool {
 	for n := e.N - 1; n >= max(0, e.N-maxLookback); n-- {
 		past := k.cursor.At(n)
 		switch {
-		case past.Kind == trace.Fault, past.Kind == trace.Work && past.Work.What == trace.Abandons:
+		case past.Kind == trace.Fault, past.Kind == trace.Work && past.Work.Kind == trace.Abandons:
 			return false
-		case past.Kind == trace.Work && past.Work.What == trace.Chooses:
+		case past.Kind == trace.Work && past.Work.Kind == trace.Chooses:
 			return past.Work.About != e.Work.About
 		}
 	}

@@ -12,22 +12,22 @@ func (o *outcome) isGeneric() bool {
 	if o.service.Statements {
 		return false
 	}
-	unexpected := o.res.failed() && o.res.reply.Err != o.cmd.Aim.RefusalReason()
+	unexpected := o.res.failed() && o.res.reply.Err != o.cmd.Purpose.RefusalReason()
 	if unexpected {
 		return true
 	}
 	outsideLocking := o.phase() == trace.Running
-	if outsideLocking && o.cmd.Aim != trace.Subscribe {
+	if outsideLocking && o.cmd.Purpose != trace.Subscribe {
 		return true
 	}
-	switch o.cmd.Aim {
-	case trace.NoAim, trace.Plain, trace.Transact:
+	switch o.cmd.Purpose {
+	case trace.NoPurpose, trace.Plain, trace.Transact:
 		return true
 	case trace.Take: // a write that overwrites an unexpired value is not an acquisition
 		unexpired := o.old.Kind == trace.StringKey && o.old.Expires > o.cursor.At(o.res.handleEvent).At
 		return !o.res.failed() && unexpired && o.keyAfter().Kind != trace.NoKey
 	case trace.ForceDelete:
-		_, isLock := o.trace.Places[o.cmd.Path]
+		_, isLock := o.trace.Permits[o.cmd.Path]
 		missesOtherKey := o.old.Kind == trace.NoKey && !isLock
 		return o.old.Owner == trace.NoNode || missesOtherKey
 	case trace.Increment: // without a protected resource, the counter is not a fencing token
@@ -61,7 +61,7 @@ func (o *outcome) removesExpiredKey(c *trace.KeyChange) bool {
 func (o *outcome) genericKind() *Kind {
 	cmd := o.cmd
 	f := &o.fact
-	if cmd.Aim == trace.Transact && o.res.reply.Number == 0 {
+	if cmd.Purpose == trace.Transact && o.res.reply.Number == 0 {
 		return TransactionAborted
 	}
 	shown := o.mainChange()
@@ -73,7 +73,7 @@ func (o *outcome) genericKind() *Kind {
 	switch {
 	case shown.New.Kind == trace.NoKey:
 		return CommandDeletes
-	case cmd.Aim == trace.Increment:
+	case cmd.Purpose == trace.Increment:
 		return CommandCounts
 	}
 	return CommandWrites

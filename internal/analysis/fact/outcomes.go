@@ -46,7 +46,7 @@ func (k *keyScanner) outcome(cmd *command) {
 		k.add(cmd.decisive, Released, cmd.client, Fact{})
 	}
 	k.add(cmd.decisive, kind, cmd.client, o.fact)
-	if len(k.masters) == 1 && isAcquire(cmd.Aim) && res.received && !res.failed() {
+	if len(k.masters) == 1 && isAcquire(cmd.Purpose) && res.received && !res.failed() {
 		k.durability(cmd.decisive, cmd.client, res.server, cmd.Path)
 	}
 }
@@ -65,14 +65,14 @@ func (o *outcome) commandKind() *Kind {
 	res := o.res
 	o.old = o.keyBefore(res.server, cmd.Path, res.handleEvent)
 	o.fact.Other = ownerOf(o.old)
-	if !isAcquire(cmd.Aim) || res.reply.Err != trace.Taken {
+	if !isAcquire(cmd.Purpose) || res.reply.Err != trace.Taken {
 		o.fact.Reply = res.reply.Text
 		o.fact.Number = res.reply.Number
 	}
 	abandoned := !res.received && res.sendEvent > 0 && o.hungUpAfter(cmd.client, res.server, res.sendEvent)
 	unanswered := res.lost || abandoned
 	switch {
-	case unanswered && cmd.Aim == trace.Renew:
+	case unanswered && cmd.Purpose == trace.Renew:
 		return RenewalUnanswered
 	case res.lost && res.handleEvent >= 0:
 		return ReplyLost
@@ -80,7 +80,7 @@ func (o *outcome) commandKind() *Kind {
 		return CommandUnanswered
 	case res.handleEvent < 0:
 		return CommandSent
-	case res.failed() && cmd.Aim.RefusalReason() == "":
+	case res.failed() && cmd.Purpose.RefusalReason() == "":
 		return CommandRejected
 	case !res.received:
 		return o.pendingKind()
@@ -97,7 +97,7 @@ func (o *outcome) commandKind() *Kind {
 		return CommandReplyLate
 	case onlyConfirms && o.deletesOthersKey():
 		return CommandAnswered
-	case onlyConfirms && isRelease(cmd.Aim) && !res.failed() && o.hadLock():
+	case onlyConfirms && isRelease(cmd.Purpose) && !res.failed() && o.hadLock():
 		return ReleaseConfirmed
 	case o.isGeneric():
 		return o.genericKind()
@@ -119,8 +119,8 @@ func (o *outcome) endsHold() bool {
 
 // deletesOthersKey reports whether the command deletes a key of another client.
 func (o *outcome) deletesOthersKey() bool {
-	releases := isRelease(o.cmd.Aim) && !o.res.failed()
-	deletes := o.cmd.Aim == trace.ForceDelete || releases
+	releases := isRelease(o.cmd.Purpose) && !o.res.failed()
+	deletes := o.cmd.Purpose == trace.ForceDelete || releases
 	return deletes && ownerOf(o.old) != trace.NoNode && !slices.Contains(o.trace.Owners(o.old), o.cmd.client)
 }
 
@@ -182,7 +182,7 @@ func (o *outcome) ifGone(gone, otherwise *Kind) *Kind {
 
 // purposeKind classifies an answered command by its purpose.
 func (o *outcome) purposeKind() *Kind {
-	switch aim := o.cmd.Aim; {
+	switch aim := o.cmd.Purpose; {
 	case isAcquire(aim) && o.res.failed():
 		return o.refusalKind()
 	case isAcquire(aim):
@@ -236,7 +236,7 @@ func (o *outcome) releaseKind() *Kind {
 		return ReleasesShare
 	case o.notifiesSubscribers():
 		return ReleasesAndNotifies
-	case o.cmd.Aim != trace.FreeAndPublish:
+	case o.cmd.Purpose != trace.FreeAndPublish:
 		return ReleasesKey
 	}
 	return ReleasesAndPublishes
@@ -259,7 +259,7 @@ func (o *outcome) notifiesSubscribers() bool {
 func (o *outcome) pendingKind() *Kind {
 	cmd := o.cmd
 	current := o.keyAfter()
-	deletes := isRelease(cmd.Aim) || cmd.Aim == trace.ForceDelete
+	deletes := isRelease(cmd.Purpose) || cmd.Purpose == trace.ForceDelete
 	releases := deletes && o.hadLock()
 	switch {
 	case o.res.failed(): // refused, so the command did not cause the key's state
@@ -270,7 +270,7 @@ func (o *outcome) pendingKind() *Kind {
 			return ReleasesAndNotifies
 		}
 		return ReleasesUnconfirmed
-	case !isAcquire(cmd.Aim) || ownerOf(current) != cmd.client:
+	case !isAcquire(cmd.Purpose) || ownerOf(current) != cmd.client:
 	case current.Expires == trace.Forever:
 		return SetsBareUnconfirmed
 	default:
@@ -295,11 +295,11 @@ func (o *outcome) grantKind() *Kind {
 		return ClaimsRow
 	case o.old.Kind == trace.HashKey && o.old.Owner != cmd.client:
 		return JoinsReaders
-	case o.old.Kind != trace.NoKey && cmd.Aim != trace.TakeReentrant:
+	case o.old.Kind != trace.NoKey && cmd.Purpose != trace.TakeReentrant:
 		return o.genericKind()
 	case cmd.Number <= 0:
 		return SetsKeyWithoutTTL
-	case cmd.Aim == trace.TakeReentrant:
+	case cmd.Purpose == trace.TakeReentrant:
 		return o.ifGone(CreatesHoldCount, IncrementsHoldCount)
 	}
 	return SetsKey
@@ -349,9 +349,9 @@ func (o *outcome) quorumKind() *Kind {
 	f.Total = len(o.masters)
 	f.Span = cmd.end.Sub(cmd.start)
 	switch {
-	case isRelease(cmd.Aim):
+	case isRelease(cmd.Purpose):
 		return o.quorumReleaseKind(pending, answered)
-	case isAcquire(cmd.Aim):
+	case isAcquire(cmd.Purpose):
 		return o.quorumAcquireKind(pending)
 	}
 	return CommandAnswered

@@ -40,7 +40,7 @@ func Outline(c *trace.Cursor, from, to int) []Fact {
 	inRange := func(event int) bool { return from <= event && event < to }
 	for _, v := range t.Summary().Violations {
 		if inRange(v.Event) {
-			facts = append(facts, violation(c, v.Event, v.Believers))
+			facts = append(facts, violation(c, v.Event, v.Holders))
 		}
 	}
 	for _, entry := range t.Summary().Entries {

@@ -175,7 +175,7 @@ func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 		persists := v.To == trace.Forever || v.To >= e.At
 		switch {
 		case v.Event == e.N:
-			return v.Believers
+			return v.Holders
 		case v.Event < e.N && persists: // the client may be joining an overlap
 			then := s.after(e.N)
 			procs := then.Only(then.State().Procs[n].Part.Lock).State().Procs
@@ -198,7 +198,7 @@ func (s *scanner) violations() {
 			continue
 		}
 		e := s.cursor.At(v.Event)
-		for _, n := range v.Believers {
+		for _, n := range v.Holders {
 			then := s.after(e.N)
 			switch {
 			case then.HasLock(n), s.trace.Anonymous(): // without tokens, the run does not show whose key it is
@@ -211,14 +211,14 @@ func (s *scanner) violations() {
 				s.add(&e, UnawareOfExpiry, n, Fact{})
 			}
 		}
-		s.facts = append(s.facts, violation(s.cursor, e.N, v.Believers))
+		s.facts = append(s.facts, violation(s.cursor, e.N, v.Holders))
 	}
 }
 
 // continues reports whether an overlap only adds a later holder to the hold that began the previous one.
 func (s *scanner) continues(previous, v trace.Overlap) bool {
-	reacquires := func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Node == v.Believers[0] }
-	return previous.Believers[0] == v.Believers[0] && !slices.ContainsFunc(landmarksIn(s.trace, previous.Event, v.Event+1), reacquires)
+	reacquires := func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Node == v.Holders[0] }
+	return previous.Holders[0] == v.Holders[0] && !slices.ContainsFunc(landmarksIn(s.trace, previous.Event, v.Event+1), reacquires)
 }
 
 // wasGranted reports whether the servers granted process n the lock at its latest acquisition up to the given event.
@@ -238,7 +238,7 @@ func violation(c *trace.Cursor, event int, holders []trace.Node) Fact {
 	f := Fact{Nodes: holders}
 	for p := range changesOf[*trace.ProcChange](&e) {
 		f.Path = p.New.Part.Lock
-		f.Total = c.Trace().Places[p.New.Part.Lock]
+		f.Total = c.Trace().Permits[p.New.Part.Lock]
 	}
 	if f.Total > 1 && len(holders) > f.Total {
 		kind = TooManyHolders

@@ -64,7 +64,7 @@ func (s *scanner) revealsCreate(list *trace.Event, znode string) bool {
 
 // position reports a client's position in the queue, given the znodes ahead of its own.
 func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool, f Fact) {
-	permits := s.trace.Places[trace.Parent(f.Own)]
+	permits := s.trace.Permits[trace.Parent(f.Own)]
 	switch {
 	case len(ahead) == 0 && lockname.IsSequential(f.Own):
 		s.add(e, IsFirst, e.Node, f)
@@ -112,7 +112,7 @@ func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim 
 		isTruncated := len(names) < int(list.Msg.Number)
 		return isTruncated || slices.Contains(names, path.Base(claim.Name))
 	}
-	return claim != nil || v.ClaimOf(list.Node) == nil || s.trace.Places[dir] > 0
+	return claim != nil || v.ClaimOf(list.Node) == nil || s.trace.Permits[dir] > 0
 }
 
 // predecessors returns the znodes that precede claim in a getChildren reply, in queue order. If the trace truncated
@@ -263,5 +263,5 @@ func (s *scanner) isReaderBehindWriter(n trace.Node, c *view.Claim) bool {
 	if reader.Lock != writer.Lock || slices.ContainsFunc(s.end.Claims(), isAnotherOfOwner) {
 		return false
 	}
-	return s.trace.Places[reader.Lock] > 1 && reader.Share > 0 && writer.Share == 0
+	return s.trace.Permits[reader.Lock] > 1 && reader.Share > 0 && writer.Share == 0
 }

@@ -11,7 +11,7 @@ import (
 // This file finds what becomes of the renewals of a lease, and of the background task that sends them.
 
 // mayRenew reports whether a message belongs to a script that the trace classifies as an acquisition because it contains SET.
-func mayRenew(m *trace.Msg) bool { return m.Aim == trace.Take && m.Op == trace.Command("EVAL") }
+func mayRenew(m *trace.Msg) bool { return m.Purpose == trace.Take && m.Op == trace.Command("EVAL") }
 
 // MarkRenewal corrects the purpose of the message in e if it belongs to a script with which a holder sets its lock's key again.
 // That is a renewal. The client's state is the one at e.
@@ -23,7 +23,7 @@ func MarkRenewal(c *trace.Cursor, e *trace.Event, client trace.Proc) {
 	if !ok || sent.At <= client.Since { // a slow master is still answering the acquisition
 		return
 	}
-	e.Msg.Aim = trace.Renew
+	e.Msg.Purpose = trace.Renew
 	if e.Msg.Err == trace.Taken {
 		e.Msg.Err = trace.TooLate
 	}
@@ -33,7 +33,7 @@ func MarkRenewal(c *trace.Cursor, e *trace.Event, client trace.Proc) {
 func (k *keyScanner) markRenewal(e, request *trace.Event, client trace.Node) {
 	if mayRenew(&e.Msg) {
 		MarkRenewal(k.cursor, e, k.before(e.N).State().Procs[client])
-		request.Msg.Aim = e.Msg.Aim
+		request.Msg.Purpose = e.Msg.Purpose
 	}
 }
 

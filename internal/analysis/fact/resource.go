@@ -69,7 +69,7 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 // successor returns the process that was the next to acquire a lock after the client's latest acquisition before the
 // given event, or NoNode if there is none. A later holder need not replace the client if there are several locks or permits.
 func successor(t *trace.Trace, client trace.Node, event int) trace.Node {
-	if len(t.Places) > 1 || t.Places[t.Head().Procs[client].Part.Lock] > 1 {
+	if len(t.Permits) > 1 || t.Permits[t.Head().Procs[client].Part.Lock] > 1 {
 		return trace.NoNode
 	}
 	next := trace.NoNode

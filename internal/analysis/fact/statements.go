@@ -16,7 +16,7 @@ func (k *keyScanner) statementWait(e *trace.Event) {
 	switch {
 	case isSent(e, trace.Upkeep):
 		k.add(e, CancelsStatement, client, Fact{})
-	case m.Aim == trace.Defer && isNews:
+	case m.Purpose == trace.Defer && isNews:
 		// The wait takes the place of the unanswered statement.
 		k.commands = slices.DeleteFunc(k.commands, func(cmd *command) bool {
 			return cmd.client == client && cmd.results[len(cmd.results)-1].replyEvent == 0

@@ -27,4 +27,4 @@ func Successions(t *trace.Trace) (all []Fact) {
 }
 
 // isPromotion reports whether a sentinel announces a new master in e.
-func isPromotion(e *trace.Event) bool { return e.Kind == trace.Work && e.Work.What == trace.Replaces }
+func isPromotion(e *trace.Event) bool { return e.Kind == trace.Work && e.Work.Kind == trace.Replaces }

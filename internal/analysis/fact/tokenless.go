@@ -12,10 +12,10 @@ import (
 // IsTokenlessExpiry reports whether e is the expiry of a key that has no owner, but may be a lock. In a run without any
 // token, that is every key.
 func IsTokenlessExpiry(t *trace.Trace, e *trace.Event) bool {
-	if e.Kind != trace.Work || e.Work.What != trace.KeyExpires {
+	if e.Kind != trace.Work || e.Work.Kind != trace.KeyExpires {
 		return false
 	}
-	_, isLock := t.Places[e.Work.Path]
+	_, isLock := t.Permits[e.Work.Path]
 	return isLock || t.Anonymous()
 }
 

@@ -32,7 +32,7 @@ func (j *judge) hasRejection() bool {
 // rejectedHolder finds an access that the account rejects, although its client holds the lock and has not lost it. A job
 // can catch that error, but the lock is useless to that client. Tokens have an order only if there is one exclusive lock.
 func (j *judge) rejectedHolder() []Finding {
-	isOneMutex := slices.Equal(slices.Collect(maps.Values(j.Trace.Places)), []int{1})
+	isOneMutex := slices.Equal(slices.Collect(maps.Values(j.Trace.Permits)), []int{1})
 	if !isOneMutex || !j.hasRejection() {
 		return nil
 	}
@@ -62,9 +62,9 @@ func (j *judge) isValidHolder(x history.Access) bool {
 
 // hasFailover reports whether a replica has become a master by an event.
 func (j *judge) hasFailover(event int) bool {
-	before := j.history().StateAfter(j.history().Acquisitions[0].Start).Clone().Duties
-	for server, duty := range j.history().StateAfter(event).Duties {
-		if duty.Kind == trace.Master && before[server].Kind == trace.Replica {
+	before := j.history().StateAfter(j.history().Acquisitions[0].Start).Clone().ServerRoles
+	for server, role := range j.history().StateAfter(event).ServerRoles {
+		if role.Kind == trace.Master && before[server].Kind == trace.Replica {
 			return true
 		}
 	}

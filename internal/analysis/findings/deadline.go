@@ -13,7 +13,7 @@ import (
 // client wants the lock.
 func (j *judge) unshared(waits []Wait) []Finding {
 	mustShare := func(n trace.Node) bool { return slices.Contains(j.Together, j.Trace.Name(n)) }
-	holders := j.summary.Believers
+	holders := j.summary.Holders
 	if len(holders) == 0 || len(waits) == 0 {
 		return nil
 	}

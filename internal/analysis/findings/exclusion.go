@@ -33,7 +33,7 @@ func (j *judge) overlaps() (all []Finding) {
 
 // unexaminedOverlap judges an overlap without the events. Only a fault or an expiry could excuse it.
 func (j *judge) unexaminedOverlap(o trace.Overlap) Finding {
-	f := j.violation(Exclusion, o.Event, o.Believers...)
+	f := j.violation(Exclusion, o.Event, o.Holders...)
 	f.Resource = o.Resource
 	if j.mayHaveExcuse(o.Event) {
 		f.Status = Undecided

@@ -30,11 +30,11 @@ type queue struct {
 // overtaking detects a client that acquires the lock ahead of an earlier one. That shows only when the earlier one acquires
 // it too, because until then it may be giving up.
 func (j *judge) overtaking() []Finding {
-	if !j.FIFO || len(j.Trace.Places) != 1 {
+	if !j.FIFO || len(j.Trace.Permits) != 1 {
 		return nil
 	}
 	q := &queue{places: make([]place, len(j.Trace.Nodes))}
-	for _, permits := range j.Trace.Places {
+	for _, permits := range j.Trace.Permits {
 		q.permits = permits
 	}
 	c := j.Trace.Cursor()
@@ -80,7 +80,7 @@ func (j *judge) orderZnode(q *queue, e *trace.Event, c *trace.ZnodeChange) {
 }
 
 func (j *judge) isOperatorDeletion(e *trace.Event) bool {
-	if e.Kind == trace.Work && e.Work.What == trace.ZnodeDeleted {
+	if e.Kind == trace.Work && e.Work.Kind == trace.ZnodeDeleted {
 		return true
 	}
 	return j.Operators != nil && slices.Contains(j.Operators, j.Trace.Name(j.history().Requester(e)))

@@ -38,7 +38,7 @@ func (j *judge) staleHolders() *StaleHolders {
 			}
 		}
 	}
-	for _, holder := range j.summary.Believers {
+	for _, holder := range j.summary.Holders {
 		check(holder, j.last)
 	}
 	if stale.Clients == nil {

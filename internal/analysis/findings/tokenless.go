@@ -27,11 +27,11 @@ func (j *judge) tokenlessClaims() (claims []view.Claim) {
 			continue
 		}
 		lock := at.Name
-		hasOtherName := j.Trace.Places[lock] == 0 && creation.Msg.Aim == trace.Take
-		if hasOtherName && len(j.Trace.Places) == 1 { // the recipe has named the key itself, but it can only be the one lock
+		hasOtherName := j.Trace.Permits[lock] == 0 && creation.Msg.Purpose == trace.Take
+		if hasOtherName && len(j.Trace.Permits) == 1 { // the recipe has named the key itself, but it can only be the one lock
 			lock = state.Procs[creator].Part.Lock
 		}
-		if j.Trace.Places[lock] == 1 {
+		if j.Trace.Permits[lock] == 1 {
 			copies[view.Claim{Lock: lock, Name: at.Name, Owner: creator, First: true, Leased: true, Ends: trace.Forever}]++
 		}
 	}

@@ -90,7 +90,7 @@ func (j *judge) needlessWakeup() []Finding {
 func canAllEnter(c *trace.Cursor, releaser trace.Node, waiters []trace.Node) bool {
 	permitsOf := func(n trace.Node) int {
 		part := c.State().Procs[n].Part
-		return part.Permits(c.Trace().Places[part.Lock])
+		return part.Permits(c.Trace().Permits[part.Lock])
 	}
 	needed := 0
 	for _, n := range waiters {

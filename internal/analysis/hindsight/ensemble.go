@@ -66,9 +66,9 @@ func (en *ensemble) reachesQuorum(state *trace.State, server trace.Node) bool {
 
 // Roles returns the role of each running server at the cursor, as far as the trace proves it: [trace.Leading], [trace.Following],
 // or [trace.Looking] for one that has no leader. No server is a follower unless the leader is known.
-func Roles(c *trace.Cursor) map[trace.Node]trace.DutyKind {
+func Roles(c *trace.Cursor) map[trace.Node]trace.ServerRoleKind {
 	en := &indexOf(c.Trace()).ensemble
-	roles := map[trace.Node]trace.DutyKind{}
+	roles := map[trace.Node]trace.ServerRoleKind{}
 	current, ok := latestBefore(en.terms, c.N(), func(t term) int { return t.start })
 	if !ok {
 		return roles
@@ -81,7 +81,7 @@ func Roles(c *trace.Cursor) map[trace.Node]trace.DutyKind {
 	return roles
 }
 
-func (en *ensemble) roleAt(c *trace.Cursor, current term, server trace.Node) trace.DutyKind {
+func (en *ensemble) roleAt(c *trace.Cursor, current term, server trace.Node) trace.ServerRoleKind {
 	latest := en.signAt(server, c.N())
 	isCurrent := latest.event >= current.start // an earlier sign is about another leader
 	switch {
@@ -90,7 +90,7 @@ func (en *ensemble) roleAt(c *trace.Cursor, current term, server trace.Node) tra
 	case isCurrent && latest.mode == trace.Refuses && server != current.leader:
 		return trace.Looking
 	case current.leader == trace.NoNode, en.signAt(current.leader, c.N()).mode == trace.Silent:
-		return trace.NoDuty
+		return trace.NoServerRole
 	case server == current.leader:
 		return trace.Leading
 	case isCurrent && latest.mode == trace.FollowerMode:
@@ -98,7 +98,7 @@ func (en *ensemble) roleAt(c *trace.Cursor, current term, server trace.Node) tra
 	case !isCurrent && en.isNeededForQuorum(c.State(), current.leader, server):
 		return trace.Following
 	}
-	return trace.NoDuty
+	return trace.NoServerRole
 }
 
 // isNeededForQuorum reports whether a leader would have no quorum without a server, which must therefore follow it.

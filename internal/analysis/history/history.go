@@ -113,7 +113,7 @@ func (r *Run) readChanges(e *trace.Event) {
 
 func (r *Run) readDeletion(e *trace.Event, c *trace.ZnodeChange) {
 	d := Deletion{Event: e.N, Path: c.Key.Path, Owner: c.Old.Maker, By: r.Requester(e)}
-	isByOutsider := e.Kind == trace.Work && e.Work.What == trace.ZnodeDeleted
+	isByOutsider := e.Kind == trace.Work && e.Work.Kind == trace.ZnodeDeleted
 	isByOtherClient := d.By != trace.NoNode && d.By != d.Owner
 	if isByOutsider || isByOtherClient {
 		r.Deletions = append(r.Deletions, d)

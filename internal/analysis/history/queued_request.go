@@ -19,7 +19,7 @@ func FindQueuedRequest(t *trace.Trace, servers int) *QueuedRequest {
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		for _, change := range e.Changes {
-			if line, ok := change.(*trace.SpotChange); ok { // a queued request has no event until it is sent
+			if line, ok := change.(*trace.SourcePosChange); ok { // a queued request has no event until it is sent
 				delete(attempts, line.Node)
 			}
 		}

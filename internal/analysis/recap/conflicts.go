@@ -37,7 +37,7 @@ func conflictsOf(t *trace.Trace) (all conflicts) {
 	if len(overlaps) == 0 || !t.Kept() {
 		return nil
 	}
-	locks := slices.Sorted(maps.Keys(t.Places))
+	locks := slices.Sorted(maps.Keys(t.Permits))
 	current := map[string]*conflict{}
 	c := t.Cursor()
 	c.Seek(overlaps[0].Event)

@@ -62,7 +62,7 @@ func worstOverlap(t *trace.Trace, named []findings.Finding) string {
 
 // permits returns the number of permits of the run's locks, which share one recipe.
 func permits(t *trace.Trace) (n int) {
-	for _, places := range t.Places {
+	for _, places := range t.Permits {
 		n = max(n, places)
 	}
 	return n

@@ -164,7 +164,7 @@ func (r Run) fateOf(n trace.Node, event int) fate {
 	r.cursor.Seek(end)
 	v := view.At(r.cursor)
 	overlaps := func(violation trace.Overlap) bool {
-		return violation.Event < end && slices.Contains(violation.Believers, n)
+		return violation.Event < end && slices.Contains(violation.Holders, n)
 	}
 	switch {
 	case v.Stale(n):

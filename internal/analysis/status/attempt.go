@@ -44,7 +44,7 @@ func (m moment) lacksAcknowledgement(n trace.Node) bool {
 	acknowledged := int64(-1)
 	for e := range m.callEvents(n) {
 		switch {
-		case e.Node != n || e.Msg.Aim != trace.WaitForReplicas:
+		case e.Node != n || e.Msg.Purpose != trace.WaitForReplicas:
 		case e.Kind == trace.Recv:
 			acknowledged = e.Msg.Number
 		case e.Kind == trace.Send:
@@ -66,8 +66,8 @@ func replicasWanted(command string) int64 {
 
 // hasReplica reports whether any server replicates a master, even if it is down.
 func hasReplica(state *trace.State) bool {
-	for _, duty := range state.Duties {
-		if duty.Kind == trace.Replica {
+	for _, role := range state.ServerRoles {
+		if role.Kind == trace.Replica {
 			return true
 		}
 	}
@@ -80,7 +80,7 @@ func (m moment) pollsForOwnZnode(n trace.Node) bool {
 	p := m.state.Procs[n]
 	own := m.view.ClaimOf(n)
 	polls := p.Waits() && p.WaitOn == ""
-	isMutex := m.cursor.Trace().Places[p.Part.Lock] == 1
+	isMutex := m.cursor.Trace().Permits[p.Part.Lock] == 1
 	if !polls || !isMutex || !m.view.HasLock(n) || !view.IsZnode(own.Name) {
 		return false
 	}

@@ -95,7 +95,7 @@ func leadsMajority(state *trace.State, leader trace.Node, servers []trace.Node) 
 	reached := slices.DeleteFunc(slices.Clone(servers), func(n trace.Node) bool {
 		return state.Procs[n].Life != trace.Alive || state.Links[trace.NewLinkKey(leader, n)].Cut
 	})
-	return state.Duties[leader].Kind == trace.Leading && slices.Contains(reached, leader) && 2*len(reached) > len(servers)
+	return state.ServerRoles[leader].Kind == trace.Leading && slices.Contains(reached, leader) && 2*len(reached) > len(servers)
 }
 
 // Obstacles returns the reason why each client waits, indexed by node. The clients are the result of [All] for v.
@@ -214,7 +214,7 @@ func (q *queues) isAboutToEnter(n trace.Node) bool {
 // blocks n. A request that has neither blocked nor left a claim might yet succeed.
 func (q *queues) isExcluded(n trace.Node, lock string) bool {
 	c := q.clients[n]
-	wantsMutex := c.Requests && !c.Granted && q.trace.Places[lock] == 1
+	wantsMutex := c.Requests && !c.Granted && q.trace.Permits[lock] == 1
 	if !wantsMutex {
 		return false
 	}
@@ -264,15 +264,15 @@ func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
 func (q *queues) permits(n trace.Node, lock string) int {
 	p := q.view.State().Procs[n]
 	for hold := range p.Holds.Of(lock).All() {
-		return hold.Permits(q.trace.Places[lock])
+		return hold.Permits(q.trace.Permits[lock])
 	}
-	return p.Part.Permits(q.trace.Places[lock])
+	return p.Part.Permits(q.trace.Permits[lock])
 }
 
 // fitsBesideHolders reports whether the granted claims leave enough permits for client n, as readers do for a reader.
 func (q *queues) fitsBesideHolders(n trace.Node) bool {
 	part := q.view.State().Procs[n].Part
-	places := q.trace.Places[part.Lock]
+	places := q.trace.Permits[part.Lock]
 	taken := part.Permits(places)
 	for _, claim := range q.granted {
 		if q.trace.LockOf(claim.Lock) == part.Lock {
@@ -290,7 +290,7 @@ func (q *queues) queuedObstacle(n trace.Node) (o Obstacle) {
 	if own == nil || own.First {
 		return o
 	}
-	places := q.trace.Places[part.Lock]
+	places := q.trace.Permits[part.Lock]
 	for _, claim := range q.view.Claims() {
 		if claim == *own {
 			break

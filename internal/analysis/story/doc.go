@@ -1,7 +1,7 @@
 // Package story describes a trace in prose.
 //
-// [Of] returns a [Teller] for a trace. [Teller.Tell] and [Write] produce the transcript, with at most one line per event.
-// [Teller.Step] explains a range of events: what happened, what caused it and what follows from it.
+// [Of] returns a [Commentary] for a trace. [Commentary.Tell] and [Write] produce the transcript, with at most one line per event.
+// [Commentary.Step] explains a range of events: what happened, what caused it and what follows from it.
 //
 // Explanations are made in three stages. Package fact finds a step's facts and selects among them by kind. This package
 // then words each fact with the message that its kind names. [Reasons.Text] fits the sentences to the available room.

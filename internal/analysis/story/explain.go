@@ -7,15 +7,15 @@ import (
 	"lockstep/trace"
 )
 
-// Explain returns a few sentences that explain the events in the range [from, c.N()); see [Teller.Reasons].
-func (t Teller) Explain(c *trace.Cursor, from int, repeaters ...trace.Node) string {
+// Explain returns a few sentences that explain the events in the range [from, c.N()); see [Commentary.Reasons].
+func (t Narrator) Explain(c *trace.Cursor, from int, repeaters ...trace.Node) string {
 	return t.Reasons(c, from, repeaters...).String()
 }
 
 // Reasons explains the events in the range [from, c.N()). If repeaters is not empty, the first sentence states that
-// those clients repeated earlier actions before these events. [Teller.Step] also describes the outcome of such
+// those clients repeated earlier actions before these events. [Commentary.Step] also describes the outcome of such
 // repetitions.
-func (t Teller) Reasons(c *trace.Cursor, from int, repeaters ...trace.Node) Reasons {
+func (t Narrator) Reasons(c *trace.Cursor, from int, repeaters ...trace.Node) Reasons {
 	facts := fact.Select(fact.Step(c, from, from, nil))
 	if len(repeaters) > 0 {
 		facts = slices.Insert(facts, 0, fact.Fact{Kind: fact.RepeatsActions, Who: repeaters})
@@ -26,6 +26,6 @@ func (t Teller) Reasons(c *trace.Cursor, from int, repeaters ...trace.Node) Reas
 // Step explains the step that consists of the events in the range [from, c.N()). Events at index detailFrom or later
 // are explained in full. In the earlier events, the clients in repeaters repeated actions from previous steps, and only
 // the outcome for each client is described. Writes by other clients are explained wherever they occur.
-func (t Teller) Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) Reasons {
+func (t Narrator) Step(c *trace.Cursor, from, detailFrom int, repeaters []trace.Node) Reasons {
 	return wording{t, c}.reasons(fact.Select(fact.Step(c, from, detailFrom, repeaters)))
 }

@@ -19,7 +19,7 @@ func TestExplainRealEnsemble(t *testing.T) {
 	explain := func(from int) string {
 		c := tr.Cursor()
 		c.Seek(tr.Len())
-		return Teller{}.Explain(c, from)
+		return Narrator{}.Explain(c, from)
 	}
 	wantContains := func(text string, want ...string) {
 		t.Helper()
@@ -53,7 +53,7 @@ func TestExplainRealEnsemble(t *testing.T) {
 		t.Error("a running majority should expire sessions")
 	}
 	tr.injectFault(zk3, fault.Restart, trace.Alive)
-	tr.Add(&trace.Event{At: tr.at, Kind: trace.Work, Node: zk3, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
+	tr.Add(&trace.Event{At: tr.at, Kind: trace.Work, Node: zk3, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Reports}})
 	tr.SetReport(zk3, trace.Report{Mode: trace.LeaderMode})
 	begin = tr.Len()
 	tr.injectFault(zk3, fault.Crash, trace.Crashed)

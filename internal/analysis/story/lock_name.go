@@ -11,7 +11,7 @@ import (
 
 // lockName returns a phrase for what a process requests, acquires or releases in e: a lock, a share of one, or the
 // resources that a multi-lock names. It includes a lock's name only if the run has several locks.
-func (t Teller) lockName(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) lockName(c *trace.Cursor, e *trace.Event) string {
 	change, changed := fact.LastProcChange(e)
 	if !changed {
 		change.New = c.State().Procs[e.Node]

@@ -41,16 +41,16 @@ var electionMessages = i18n.Cached(func() i18n.Messages {
 	return serviceMessages[traits.ZooKeeper]().For("election")
 })
 
-// Of returns a Teller that uses the display language and the terms of the trace's service.
-func Of(t *trace.Trace) Teller {
+// Of returns a Narrator that uses the display language and the terms of the trace's service.
+func Of(t *trace.Trace) Narrator {
 	service := traits.Of(t)
 	if t.Election && service.Tree {
-		return Teller{Messages: electionMessages()}
+		return Narrator{Messages: electionMessages()}
 	}
-	return Teller{Messages: serviceMessages[service](), Rows: service.Rows}
+	return Narrator{Messages: serviceMessages[service](), Rows: service.Rows}
 }
 
-func (t Teller) messages() i18n.Messages {
+func (t Narrator) messages() i18n.Messages {
 	if t.Messages == nil {
 		return english
 	}
@@ -58,7 +58,7 @@ func (t Teller) messages() i18n.Messages {
 }
 
 // Say formats a message from alternating placeholder names and values. A placeholder without a value stays in the text.
-func (t Teller) Say(key string, pairs ...string) string {
+func (t Narrator) Say(key string, pairs ...string) string {
 	text, _ := i18n.FormatPartial(t.messages(), key, pairs...)
 	return text
 }

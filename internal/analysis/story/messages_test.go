@@ -15,7 +15,7 @@ func TestSayPanicsOnMissingMessageInTests(t *testing.T) {
 			t.Error("no panic")
 		}
 	}()
-	Teller{}.Say("no.such.key", "who", "c1")
+	Narrator{}.Say("no.such.key", "who", "c1")
 }
 
 func TestTranscriptUsesTellersMessages(t *testing.T) {
@@ -30,7 +30,7 @@ func TestTranscriptUsesTellersMessages(t *testing.T) {
 		"duration.seconds": "{n} Sekunden",
 	})
 	var b bytes.Buffer
-	if err := Write(&b, tr, Teller{Messages: german}, nil); err != nil {
+	if err := Write(&b, tr, Narrator{Messages: german}, nil); err != nil {
 		t.Fatal(err)
 	}
 	want := "    8.000  zk       beendet die Sitzung von c1: nichts gehört seit 1.001, das sind 6.999 Sekunden\n"

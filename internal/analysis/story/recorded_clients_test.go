@@ -72,7 +72,7 @@ func TestStatusOfRecordedClients(t *testing.T) {
 	zk := tr.AddNode("zk", trace.Server)
 	clients := []trace.Node{tr.AddNode("a", trace.Process), tr.AddNode("b", trace.Process)}
 	paths := []string{"/lock/n-0000000000", "/lock/n-0000000001"}
-	tr.Places = map[string]int{"/lock": 1}
+	tr.Permits = map[string]int{"/lock": 1}
 	tr.Add(&trace.Event{Kind: trace.Work, Node: zk, Peer: trace.NoNode, Cause: -1})
 	for i, n := range clients {
 		id := int64(i + 1)
@@ -104,7 +104,7 @@ func TestEveryFaultIsExplained(t *testing.T) {
 func severalLocks() (tr *ensemble, server, a, b trace.Node) {
 	tr = &ensemble{Trace: trace.New(true)}
 	server, a, b = tr.AddNode("zk", trace.Server), tr.AddNode("a", trace.Process), tr.AddNode("b", trace.Process)
-	tr.Places = map[string]int{"/mutex": 1, "/rw": trace.Unlimited, "/unused": 1}
+	tr.Permits = map[string]int{"/mutex": 1, "/rw": trace.Unlimited, "/unused": 1}
 	tr.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1})
 	for _, n := range []trace.Node{a, b} {
 		tr.SetSession(int64(n), trace.Session{State: trace.SessionOpen, Client: n})
@@ -151,7 +151,7 @@ func TestListingConcernsTheListedZnode(t *testing.T) {
 
 func TestTruncatedListingCountsOnlyItsOwnQueue(t *testing.T) {
 	tr, server, a, b := severalLocks()
-	tr.Places["/big"] = 1
+	tr.Permits["/big"] = 1
 	for i, path := range []string{"/big/n-0000000000", "/mutex/n-0000000002"} {
 		tr.SetZnode(server, path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(a), Maker: a, Czxid: int64(i + 5)})
 	}

@@ -27,7 +27,7 @@ func newEnsemble() *ensemble {
 	t.AddNode("c1", trace.Process)
 	for _, name := range []string{"zk1", "zk2", "zk3"} {
 		n := t.AddNode(name, trace.Server)
-		t.Add(&trace.Event{Kind: trace.Work, Node: n, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.SetUp}})
+		t.Add(&trace.Event{Kind: trace.Work, Node: n, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.SetUp}})
 		t.SetZnode(n, "/lock", trace.Znode{Mode: trace.PersistentZnode, Czxid: 1, Mzxid: 1, Pzxid: 1})
 	}
 	return t
@@ -52,9 +52,9 @@ func (t *ensemble) injectFault(n trace.Node, kind fault.Kind, life trace.Life) {
 }
 
 // setRole records the role of server n.
-func (t *ensemble) setRole(n trace.Node, role trace.DutyKind, of trace.Node) {
+func (t *ensemble) setRole(n trace.Node, role trace.ServerRoleKind, of trace.Node) {
 	t.Add(&trace.Event{At: t.at, Kind: trace.Work, Node: n, Peer: trace.NoNode, Cause: -1})
-	t.SetDuty(n, trace.Duty{Kind: role, Of: of})
+	t.SetServerRole(n, trace.ServerRole{Kind: role, Of: of})
 }
 
 func TestServersRolesAndLeader(t *testing.T) {
@@ -67,33 +67,33 @@ func TestServersRolesAndLeader(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		do     func(*ensemble)
-		roles  [3]trace.DutyKind
+		roles  [3]trace.ServerRoleKind
 		leader trace.Node
 		shown  trace.Node
 	}{
-		{"roles unknown", func(*ensemble) {}, [3]trace.DutyKind{}, trace.NoNode, zk1},
+		{"roles unknown", func(*ensemble) {}, [3]trace.ServerRoleKind{}, trace.NoNode, zk1},
 		{"one leader", func(t *ensemble) { elect(t, zk3, zk1, zk2) },
-			[3]trace.DutyKind{trace.Following, trace.Following, trace.Leading}, zk3, zk3},
+			[3]trace.ServerRoleKind{trace.Following, trace.Following, trace.Leading}, zk3, zk3},
 		{"newest tree is shown", func(t *ensemble) {
 			elect(t, zk3, zk1, zk2)
 			t.addZnode(zk2, "/lock/a", 5)
-		}, [3]trace.DutyKind{trace.Following, trace.Following, trace.Leading}, zk3, zk2},
+		}, [3]trace.ServerRoleKind{trace.Following, trace.Following, trace.Leading}, zk3, zk2},
 		{"newest tree among running servers", func(t *ensemble) {
 			elect(t, zk3, zk1, zk2)
 			t.addZnode(zk3, "/lock/a", 5)
 			t.injectFault(zk3, fault.Crash, trace.Crashed)
-		}, [3]trace.DutyKind{trace.Looking, trace.Looking, trace.NoDuty}, trace.NoNode, zk1},
+		}, [3]trace.ServerRoleKind{trace.Looking, trace.Looking, trace.NoServerRole}, trace.NoNode, zk1},
 		{"two leaders", func(t *ensemble) {
 			elect(t, zk1)
 			elect(t, zk3, zk2)
-		}, [3]trace.DutyKind{trace.Leading, trace.Following, trace.Leading}, zk3, zk3},
+		}, [3]trace.ServerRoleKind{trace.Leading, trace.Following, trace.Leading}, zk3, zk3},
 	} {
 		tr := newEnsemble()
 		c.do(tr)
 		cursor := tr.Cursor()
 		cursor.Seek(tr.Len())
 		s := view.ServersAt(cursor)
-		if got := [3]trace.DutyKind{s.Role(zk1), s.Role(zk2), s.Role(zk3)}; got != c.roles {
+		if got := [3]trace.ServerRoleKind{s.Role(zk1), s.Role(zk2), s.Role(zk3)}; got != c.roles {
 			t.Errorf("%s: roles %v, want %v", c.name, got, c.roles)
 		}
 		if s.Leader != c.leader || s.Shown != c.shown {
@@ -112,7 +112,7 @@ func TestRealEnsembleHasOneTree(t *testing.T) {
 	tr.SetProc(a, trace.Proc{Life: trace.Crashed})
 	c := tr.Cursor()
 	c.Seek(tr.Len())
-	if s := view.ServersAt(c); s.Shown != a || s.Replicated() || s.Role(b) != trace.NoDuty {
+	if s := view.ServersAt(c); s.Shown != a || s.Replicated() || s.Role(b) != trace.NoServerRole {
 		t.Errorf("Shown = %s, Replicated() = %v, Role(zk2) = %v", tr.Name(s.Shown), s.Replicated(), s.Role(b))
 	}
 }
@@ -165,7 +165,7 @@ func TestPeerMessageTranscript(t *testing.T) {
 	tr.deliver(zk2, zk3, -1, trace.Msg{Class: trace.Peer, Op: trace.AskSession, About: c1})
 	tr.deliver(zk3, zk2, -1, trace.Msg{Class: trace.PeerPing})
 	var b strings.Builder
-	if err := Write(&b, tr.Trace, Teller{Detailed: true}, nil); err != nil {
+	if err := Write(&b, tr.Trace, Narrator{Detailed: true}, nil); err != nil {
 		t.Fatal(err)
 	}
 	_, got, _ := strings.Cut(b.String(), "0.001  zk1 ← c1   create lock- ephemeral sequential\n")

@@ -33,7 +33,7 @@ func situation(c *trace.Cursor) string {
 		}
 	}
 	lock := situationText.T("lock")
-	if len(c.Trace().Places) > 1 {
+	if len(c.Trace().Permits) > 1 {
 		lock = situationText.T("lock.any")
 	}
 	var sentences []string

@@ -20,10 +20,10 @@ const (
 
 // Status returns one line that lists the clients that hold the lock, or think they do, and those that are waiting.
 // If the trace has several locks, it describes each one that is in use.
-func (t Teller) Status(c *trace.Cursor) string {
+func (t Narrator) Status(c *trace.Cursor) string {
 	v := view.At(c)
 	locks := locksInUse(c.Trace(), v)
-	if len(c.Trace().Places) < 2 || len(locks) == 0 {
+	if len(c.Trace().Permits) < 2 || len(locks) == 0 {
 		return t.lockStatus(c, v)
 	}
 	var parts []string
@@ -55,7 +55,7 @@ func locksInUse(tr *trace.Trace, v *view.View) []string {
 }
 
 // lockStatus lists the holders and waiters in a view.
-func (t Teller) lockStatus(c *trace.Cursor, v *view.View) string {
+func (t Narrator) lockStatus(c *trace.Cursor, v *view.View) string {
 	clients := status.All(c, v)
 	parts, waiting := t.holders(c, v, clients), 0
 	for i, client := range clients {
@@ -92,7 +92,7 @@ var holderKeys = map[status.Kind]string{
 
 // holders names the clients that hold the lock or think they do. It includes the recorded clients that are first in the
 // queue, because recorded clients do not report when they acquire a lock.
-func (t Teller) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
+func (t Narrator) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
 	if names := c.Trace().Names(c.Trace().Conflicting(v.State().Procs)); len(names) > 1 {
 		return []string{t.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
 	}

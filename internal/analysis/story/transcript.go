@@ -14,12 +14,12 @@ import (
 
 // Write writes the transcript of a trace to w, with one line for each event that the teller does not omit. If paint is
 // not nil, it is applied to each line, for example to add color.
-func Write(w io.Writer, t *trace.Trace, teller Teller, paint func(Sort, string) string) error {
+func Write(w io.Writer, t *trace.Trace, narrator Narrator, paint func(Sort, string) string) error {
 	b := bufio.NewWriterSize(w, 1<<16)
 	width := Width(t)
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		l, shown := teller.Tell(c, e)
+		l, shown := narrator.Tell(c, e)
 		if !shown {
 			continue
 		}

@@ -14,15 +14,15 @@ import (
 // This file describes Redis and SQL messages, and waits for keys, for the transcript.
 
 // Command describes a Redis command or SQL statement, or the reply to one.
-func (t Teller) Command(m *trace.Msg) string {
+func (t Narrator) Command(m *trace.Msg) string {
 	ttl := redis.TTL(m.Number).String()
 	args := []string{"text", m.Text, "key", m.Path, "master", strings.Trim(m.Text, `"`), "n", strconv.FormatInt(m.Number, 10), "lasts", ttl}
 	key, action := "request.command", m.Op.String()
 	if m.Class == trace.Reply || m.Class == trace.UpkeepDone {
 		key = "reply.command"
 	}
-	if m.Aim.AboutWait() || m.Aim != trace.NoAim && (m.Op == trace.Command("EVAL") || m.Op == trace.Other) {
-		action = m.Aim.String()
+	if m.Purpose.AboutWait() || m.Purpose != trace.NoPurpose && (m.Op == trace.Command("EVAL") || m.Op == trace.Other) {
+		action = m.Purpose.String()
 	}
 	candidates := []string{fmt.Sprintf("%s.%s.%d", key, action, m.Number), key + "." + action, key}
 	switch m.Err {
@@ -44,7 +44,7 @@ func (t Teller) Command(m *trace.Msg) string {
 // demotesMaster reports whether e delivers a message that turns a master into a replica.
 func demotesMaster(e *trace.Event) bool {
 	return e.Kind == trace.Recv && slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
-		d, ok := change.(*trace.DutyChange)
+		d, ok := change.(*trace.ServerRoleChange)
 		return ok && d.Old.Kind == trace.Master && d.New.Kind == trace.Replica
 	})
 }
@@ -70,7 +70,7 @@ func isFailedRenewal(c *trace.Cursor, e *trace.Event) bool {
 
 // describeKeyWait describes what process n waits for: a notification that the lock is available, a blocked command, or
 // its next retry.
-func (t Teller) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, target string) string {
+func (t Narrator) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, target string) string {
 	s, owner := c.State(), v.Owner()
 	if blockers := v.Blockers(n, target); blockers != nil {
 		return t.Say("wait.statement", "owner", c.Trace().Name(blockers[0].Owner), "name", target)

@@ -17,15 +17,15 @@ import (
 type Sort uint8
 
 const (
-	Traffic  Sort = iota // a request or its reply
-	Event                // a watch event or a published message
-	Hold                 // a process acquires a lock
-	Wait                 // a process starts waiting
-	Other                // progress or a decision that fits no other category
-	Bad                  // a fault, or a failure or violation
-	Repair               // the repair of a fault
-	Narrator             // narration from the script
-	Plain                // a low-level detail, mostly limited to detailed transcripts
+	Traffic    Sort = iota // a request or its reply
+	Event                  // a watch event or a published message
+	Hold                   // a process acquires a lock
+	Wait                   // a process starts waiting
+	Other                  // progress or a decision that fits no other category
+	Bad                    // a fault, or a failure or violation
+	Repair                 // the repair of a fault
+	Commentary             // narration from the script
+	Plain                  // a low-level detail, mostly limited to detailed transcripts
 )
 
 // Line is the transcript line for one event.
@@ -41,7 +41,7 @@ type Line struct {
 // Format returns the line as it is printed. The node column is padded to width, so that the texts of consecutive lines
 // are aligned.
 func (l Line) Format(width int) string {
-	if l.Sort == Narrator {
+	if l.Sort == Commentary {
 		return fmt.Sprintf("%9s  ── %s", l.At, l.Text)
 	}
 	nodes := l.Node
@@ -68,9 +68,9 @@ func Width(t *trace.Trace) int {
 	return process + len(" → ") - 2 + server
 }
 
-// A Teller turns events into transcript lines and explanations. Unless Detailed is set, the transcript omits
+// A Narrator turns events into transcript lines and explanations. Unless Detailed is set, the transcript omits
 // server-internal events, heartbeats and redundant lines.
-type Teller struct {
+type Narrator struct {
 	Messages i18n.Messages // nil for English, in the terms of ZooKeeper
 	Detailed bool
 	Rows     bool // the trace's service is a database, whose locks are rows
@@ -78,7 +78,7 @@ type Teller struct {
 
 // Tell returns the transcript line for e, which must be the event that the cursor has just passed. It returns false if
 // the transcript omits the event.
-func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
+func (t Narrator) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 	l := Line{At: e.At, Node: c.Trace().Name(e.Node)}
 	ok := false
 	switch e.Kind {
@@ -103,7 +103,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		}
 		l.Text = sign + t.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
 	case trace.Say:
-		l.Sort = Narrator
+		l.Sort = Commentary
 		l.Text, ok = narrationLine(c, e)
 	case trace.Work:
 		if fact.IsTokenlessExpiry(c.Trace(), e) {
@@ -113,7 +113,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 		}
 		l.Text = t.describeWork(c, e)
 		l.Sort, ok = Plain, t.Detailed
-		switch e.Work.What {
+		switch e.Work.Kind {
 		case trace.Suspects, trace.Answers, trace.Chooses, trace.FindsNoReplica, trace.Replaces, trace.ZnodeReaped, trace.Prints:
 			l.Sort, ok = Other, true
 		case trace.Agrees, trace.Campaigns, trace.Abandons: // the details of a failover
@@ -128,7 +128,7 @@ func (t Teller) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
 
 // electionLine adds the result of an election to l, if the message in e decides one. The result takes the place of a
 // message that is not shown. It reports whether to show the line.
-func (t Teller) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMessage bool) bool {
+func (t Narrator) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMessage bool) bool {
 	if e.Msg.Class != trace.Peer {
 		return showsMessage
 	}
@@ -162,7 +162,7 @@ func IsRepair(e *trace.Event) bool {
 
 // messageLine fills in l for a message event and reports whether to show it. By default, messages are shown from the
 // client's side: requests when they are sent, and other messages when they arrive.
-func (t Teller) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+func (t Narrator) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	tr := c.Trace()
 	fromProcess := tr.Nodes[sender(e)].Role == trace.Process
 	l.Peer = tr.Name(e.Peer)
@@ -192,7 +192,7 @@ func (t Teller) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		show = false
 	}
 	isRoutine := isRepeat(&e.Msg) && !isFailedRenewal(c, e)
-	answersWait := e.Msg.Aim.AboutWait() && !fromProcess
+	answersWait := e.Msg.Purpose.AboutWait() && !fromProcess
 	if !show || isRoutine || answersWait {
 		if !t.Detailed && !demotesMaster(e) {
 			return false
@@ -214,7 +214,7 @@ func sender(e *trace.Event) trace.Node {
 }
 
 // Message describes the message in e. The cursor must read the trace that contains e, but its position does not matter.
-func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) Message(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
 	args := []string{"path", m.Path, "base", ShortName(m.Path), "text", m.Text, "name", ShortName(fact.CreatedPath(m)),
 		"op", Operation(m.Op.String()), "err", m.Err, "mode", t.createMode(m), "list", t.childList(m),
@@ -284,7 +284,7 @@ func (t Teller) Message(c *trace.Cursor, e *trace.Event) string {
 }
 
 // describeReply describes a ZooKeeper reply. It calls format to fill in the message with a given key.
-func (t Teller) describeReply(m *trace.Msg, format func(key string) string) string {
+func (t Narrator) describeReply(m *trace.Msg, format func(key string) string) string {
 	switch key := "reply." + m.Op.String(); {
 	case m.Op == trace.Exists && m.Err == "NoNode":
 		return format("reply.exists.no")
@@ -303,7 +303,7 @@ func (t Teller) describeReply(m *trace.Msg, format func(key string) string) stri
 }
 
 // createMode describes the kind of znode that a request creates.
-func (t Teller) createMode(m *trace.Msg) string {
+func (t Narrator) createMode(m *trace.Msg) string {
 	var flags []string
 	if m.Mode != trace.NoZnode {
 		flags = append(flags, t.Say("mode."+m.Mode.String()))
@@ -315,7 +315,7 @@ func (t Teller) createMode(m *trace.Msg) string {
 }
 
 // childList formats the children in a reply. A truncated list also shows the total.
-func (t Teller) childList(m *trace.Msg) string {
+func (t Narrator) childList(m *trace.Msg) string {
 	names := m.Names()
 	for i, name := range names {
 		names[i] = ShortName(name)
@@ -336,18 +336,18 @@ func Token(n int64) string {
 }
 
 // describeWork describes an internal action or decision of a node.
-func (t Teller) describeWork(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) describeWork(c *trace.Cursor, e *trace.Event) string {
 	w, tr := &e.Work, c.Trace()
 	mode := ""
 	if m := c.State().Reports[e.Node].Mode; m != trace.NoMode {
 		mode = t.Say("server." + m.String())
 	}
-	return t.Say("work."+w.What.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
+	return t.Say("work."+w.Kind.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
 		"count", fmt.Sprint(w.Count), "n", fmt.Sprint(w.Of), "zxid", Zxid(w.Number), "mode", mode)
 }
 
 // describeTokenlessExpiry describes the expiry of a key that has no owner, and names the client that set it if it can.
-func (t Teller) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string {
 	setter := fact.KeySetter(c, e)
 	if setter == trace.NoNode {
 		return t.describeWork(c, e)
@@ -357,7 +357,7 @@ func (t Teller) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string 
 
 // describeNotice describes a watch event and, if the trace records it, the request or session expiry that triggered the
 // watch.
-func (t Teller) describeNotice(c *trace.Cursor, e *trace.Event, args []string) string {
+func (t Narrator) describeNotice(c *trace.Cursor, e *trace.Event, args []string) string {
 	tr := c.Trace()
 	key := "notice"
 	args = append(args, "event", t.Say("event."+e.Msg.Op.String()))
@@ -390,7 +390,7 @@ func (t Teller) describeNotice(c *trace.Cursor, e *trace.Event, args []string) s
 	return t.Say(key, args...)
 }
 
-func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+func (t Narrator) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	state := c.State()
 	p := state.Procs[e.Node]
 	l.Sort = Other
@@ -406,7 +406,7 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 		l.Sort = Hold
 		l.Text = t.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text))
-		if len(c.Trace().Places) > 1 {
+		if len(c.Trace().Permits) > 1 {
 			state = view.At(c).Only(p.Part.Lock).State()
 		}
 		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
@@ -433,7 +433,7 @@ func (t Teller) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 }
 
 // recoveryLine fills in l if a process has given up its wait or recovered from an error, and reports whether it has.
-func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
+func (t Narrator) recoveryLine(e *trace.Event, l *Line) bool {
 	switch {
 	case fact.EndsInGivingUp(e):
 		l.Text = t.Say("phase.gives.up")
@@ -445,7 +445,7 @@ func (t Teller) recoveryLine(e *trace.Event, l *Line) bool {
 
 // describeWait describes what process n waits for, such as the owner of the znode that it watches or the key that it
 // needs.
-func (t Teller) describeWait(c *trace.Cursor, n trace.Node) string {
+func (t Narrator) describeWait(c *trace.Cursor, n trace.Node) string {
 	v := view.At(c)
 	switch w := v.Wait(n); {
 	case w.Way == view.WatchesData:
@@ -463,7 +463,7 @@ func (t Teller) describeWait(c *trace.Cursor, n trace.Node) string {
 }
 
 // sessionLine fills in l for a change in a client's view of its session, and reports whether to show it.
-func (t Teller) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	change, changed := fact.LastProcChange(e)
 	if !changed { // for example, a recorded client resumed its session before its old connection was seen to end
 		change.Old, change.New = c.State().Procs[e.Node], c.State().Procs[e.Node]
@@ -509,7 +509,7 @@ func ClosedByClient(c *trace.Cursor, e *trace.Event) bool { return fact.ClosedBy
 
 // describeExpiry describes the expiry of a session, key or row. For a session, it also gives the reason and lists the
 // deleted znodes.
-func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	who := c.Trace().Name(e.Peer)
 	if e.Key != "" {
 		since := c.At(max(0, e.Cause)).At
@@ -538,7 +538,7 @@ func (t Teller) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 }
 
 // Seconds formats a duration in seconds, with up to three decimals and no trailing zeros.
-func (t Teller) Seconds(d time.Duration) string {
+func (t Narrator) Seconds(d time.Duration) string {
 	s := strings.TrimRight(strings.TrimRight(fmt.Sprintf("%.3f", d.Seconds()), "0"), ".")
 	return t.Say("duration.seconds", "n", s)
 }

@@ -17,7 +17,7 @@ func Zxid(zxid int64) string { return "0x" + strconv.FormatInt(zxid, 16) }
 func Epoch(zxid int64) string { return strconv.FormatInt(zxid>>32, 10) }
 
 // describeProposal describes a transaction based on the request that caused it, as in "create lock-0".
-func (t Teller) describeProposal(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) describeProposal(c *trace.Cursor, e *trace.Event) string {
 	var what string
 	switch from := fact.Origin(c, *e); {
 	case fact.ProposesExpiry(c, e):
@@ -37,7 +37,7 @@ func (t Teller) describeProposal(c *trace.Cursor, e *trace.Event) string {
 }
 
 // describePeerMessage describes a server-to-server message.
-func (t Teller) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
 	if m.Class == trace.PeerPing {
 		return t.Say("peer.ping")

@@ -9,7 +9,7 @@ import (
 )
 
 // describeAccessReply describes the resource's reply to an access, including any deposits that the access overwrote.
-func (t Teller) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
+func (t Narrator) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 	m, key := &e.Msg, "reply.access"
 	lost := t.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), replySendIndex(e)))
 	switch {
@@ -42,7 +42,7 @@ func replySendIndex(e *trace.Event) int {
 }
 
 // describeLostDeposits lists overwritten deposits, as in "c2's deposit of 20". It returns "" if there are none.
-func (t Teller) describeLostDeposits(tr *trace.Trace, shares []view.Share) string {
+func (t Narrator) describeLostDeposits(tr *trace.Trace, shares []view.Share) string {
 	var deposits []string
 	for _, s := range shares {
 		deposits = append(deposits, t.Say("account.share", "who", tr.Name(s.Node), "sum", fmt.Sprint(s.Lost)))

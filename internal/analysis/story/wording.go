@@ -13,7 +13,7 @@ import (
 
 // A wording turns the facts of the step that ends at the cursor into sentences.
 type wording struct {
-	Teller
+	Narrator
 	cursor *trace.Cursor
 }
 
@@ -128,7 +128,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 		e := w.cursor.At(f.Event)
 		return w.lockName(w.cursor, &e)
 	case "some_lock":
-		if len(w.cursor.Trace().Places) > 1 {
+		if len(w.cursor.Trace().Permits) > 1 {
 			return w.Say("lock.any")
 		}
 		return w.Say("lock")

@@ -29,7 +29,7 @@ func TestKindsAndMessagesCorrespond(t *testing.T) {
 	tr := trace.New(true)
 	c1 := tr.AddNode("c1", trace.Process)
 	tr.Add(&trace.Event{Kind: trace.Wait, Node: c1, Peer: trace.NoNode, Cause: -1})
-	w, sample := wording{Teller{}, cursorAtEnd(tr)}, &fact.Fact{Who: []trace.Node{c1}, Deposit: &fact.Deposit{}}
+	w, sample := wording{Narrator{}, cursorAtEnd(tr)}, &fact.Fact{Who: []trace.Node{c1}, Deposit: &fact.Deposit{}}
 	for key, template := range i18n.Area("narration").English() {
 		key = strings.TrimPrefix(key, "why.")
 		if strings.HasPrefix(key, "fragment.") {

@@ -30,7 +30,7 @@ var (
 // Of returns the traits of a trace's service, which it identifies by the roles of the servers. It returns ZooKeeper if
 // no server has a Redis or database role.
 func Of(t *trace.Trace) *Traits {
-	for _, d := range t.Head().Duties {
+	for _, d := range t.Head().ServerRoles {
 		switch d.Kind {
 		case trace.Master, trace.Replica:
 			return Redis
@@ -48,5 +48,5 @@ func BoundsDeadlines(t *trace.Trace) bool {
 		return false
 	}
 	first := t.Cursor().At(0)
-	return first.Inferred && first.Work.What == trace.SetUp
+	return first.Inferred && first.Work.Kind == trace.SetUp
 }

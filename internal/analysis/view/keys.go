@@ -13,7 +13,7 @@ import (
 func Masters(s *trace.State) []trace.Node {
 	watched := map[trace.Node]int{}
 	var masters []trace.Node
-	for n, d := range s.Duties {
+	for n, d := range s.ServerRoles {
 		switch d.Kind {
 		case trace.Sentinel:
 			watched[d.Of]++
@@ -46,7 +46,7 @@ func hasTakenOver(s *trace.State, successor, old trace.Node) bool {
 	if s.Procs[old].Life != trace.Crashed || s.Procs[successor].Life != trace.Alive {
 		return false
 	}
-	for sentinel, d := range s.Duties {
+	for sentinel, d := range s.ServerRoles {
 		if d.Kind == trace.Sentinel && d.Of == old && !s.Links[trace.NewLinkKey(sentinel, successor)].Cut {
 			return true
 		}

@@ -17,7 +17,7 @@ func TestLeaseRequiresMajority(t *testing.T) {
 	}
 	tr.Add(&trace.Event{Kind: trace.Work, Node: masters[0], Peer: trace.NoNode, Cause: -1})
 	setKey := func(at int, owner trace.Node, until trace.Time) {
-		tr.SetDuty(masters[at], trace.Duty{Kind: trace.Master, Of: trace.NoNode})
+		tr.SetServerRole(masters[at], trace.ServerRole{Kind: trace.Master, Of: trace.NoNode})
 		tr.SetKey(masters[at], "lock", trace.Key{Kind: trace.StringKey, Text: "x", Owner: owner, Expires: until})
 	}
 	wantOwner := func(owner trace.Node, until trace.Time) {
@@ -61,7 +61,7 @@ func TestFirstSentinelNamesTheSuccessor(t *testing.T) {
 	} {
 		s := &trace.State{
 			Procs: []trace.Proc{old: {Life: c.life}, successor: {Life: trace.Alive}},
-			Duties: map[trace.Node]trace.Duty{
+			ServerRoles: map[trace.Node]trace.ServerRole{
 				first:  {Kind: trace.Sentinel, Of: successor},
 				second: {Kind: trace.Sentinel, Of: old},
 				third:  {Kind: trace.Sentinel, Of: old},

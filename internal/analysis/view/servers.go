@@ -18,13 +18,13 @@ type Servers struct {
 	Shown      trace.Node
 	rolesKnown bool
 	inferred   bool
-	roles      map[trace.Node]trace.DutyKind
+	roles      map[trace.Node]trace.ServerRoleKind
 	zxids      map[trace.Node]int64
 }
 
-// Role returns the role of server n in the ensemble. It returns trace.NoDuty if the server is not running, if
+// Role returns the role of server n in the ensemble. It returns trace.NoServerRole if the server is not running, if
 // [Servers.Replicated] is false, or if the server is real and the trace does not show its role.
-func (s *Servers) Role(n trace.Node) trace.DutyKind { return s.roles[n] }
+func (s *Servers) Role(n trace.Node) trace.ServerRoleKind { return s.roles[n] }
 
 // Zxid returns the latest transaction visible in a server's tree. It returns 0 if the tree is unknown or the run has
 // only one server.
@@ -70,7 +70,7 @@ func (s *Servers) ExpiresSessions(state *trace.State) bool {
 
 // ServersAt returns the state of the servers at the cursor's position.
 func ServersAt(c *trace.Cursor) *Servers {
-	s := &Servers{Leader: trace.NoNode, Shown: c.Trace().Server(), roles: map[trace.Node]trace.DutyKind{}, zxids: map[trace.Node]int64{}}
+	s := &Servers{Leader: trace.NoNode, Shown: c.Trace().Server(), roles: map[trace.Node]trace.ServerRoleKind{}, zxids: map[trace.Node]int64{}}
 	for n, info := range c.Trace().Nodes {
 		if info.Role == trace.Server {
 			s.Nodes = append(s.Nodes, trace.Node(n))
@@ -80,7 +80,7 @@ func ServersAt(c *trace.Cursor) *Servers {
 		return s
 	}
 	head := c.Trace().Head()
-	s.inferred = len(head.Znodes) > 0 && len(head.Duties) == 0 // a simulated member always has a duty
+	s.inferred = len(head.Znodes) > 0 && len(head.ServerRoles) == 0 // a simulated member always has a duty
 	for key, z := range c.State().Znodes {
 		s.zxids[key.Server] = max(s.zxids[key.Server], z.Czxid, z.Mzxid, z.Pzxid)
 	}
@@ -116,7 +116,7 @@ func (s *Servers) isPreferred(state *trace.State, n trace.Node, zxid int64, best
 }
 
 // adoptRoles records the roles of real servers.
-func (s *Servers) adoptRoles(roles map[trace.Node]trace.DutyKind) {
+func (s *Servers) adoptRoles(roles map[trace.Node]trace.ServerRoleKind) {
 	s.roles = roles
 	for _, n := range s.Nodes {
 		if roles[n] == trace.Leading {
@@ -129,8 +129,8 @@ func (s *Servers) adoptRoles(roles map[trace.Node]trace.DutyKind) {
 func (s *Servers) findRoles(state *trace.State) {
 	followers := map[trace.Node]int{}
 	for _, n := range s.Nodes {
-		role := state.Duties[n]
-		s.rolesKnown = s.rolesKnown || role.Kind != trace.NoDuty
+		role := state.ServerRoles[n]
+		s.rolesKnown = s.rolesKnown || role.Kind != trace.NoServerRole
 		if state.Procs[n].Life != trace.Alive {
 			continue
 		}

@@ -102,11 +102,11 @@ func (v *View) Claims() []Claim {
 			clear(nth)
 		}
 		// taken also counts the permits of blocked claims, so that a blocked claim blocks every claim after it.
-		permits := max(v.trace.Places[v.trace.LockOf(c.Lock)], 1)
+		permits := max(v.trace.Permits[v.trace.LockOf(c.Lock)], 1)
 		taken += v.holdFor(c, nth[c.Owner]).Permits(permits)
 		nth[c.Owner]++
 		// A directory inside a lock, such as a part of a multi-lock, may admit fewer clients than the lock has permits.
-		isInside := c.Lock != c.Name && v.trace.Places[c.Lock] == 0
+		isInside := c.Lock != c.Name && v.trace.Permits[c.Lock] == 0
 		isAdmitted := leads || !isInside || v.state.Procs[c.Owner].Holds != ""
 		c.First = isAdmitted && taken <= permits && 2*c.Has > c.Of
 		if other, has := v.mainClaim[c.Owner]; !has || v.supersedes(c, &v.claims[other]) {
@@ -121,7 +121,7 @@ func (v *View) Claims() []Claim {
 func (v *View) holdFor(c *Claim, nth int) trace.Hold {
 	p := &v.state.Procs[c.Owner]
 	hold := p.Part
-	if p.Phase == trace.NotStarted && v.trace.Places[c.Lock] == trace.Unlimited {
+	if p.Phase == trace.NotStarted && v.trace.Permits[c.Lock] == trace.Unlimited {
 		// For a recorded client, Proc.Part describes only the latest claim, so take the mode from the znode's name.
 		hold = trace.Hold{Lock: c.Lock}
 		if _, shared := lockname.Classify(path.Base(c.Name)); shared {
@@ -311,7 +311,7 @@ func (v *View) waitOn(n trace.Node, target string) Wait {
 		return Wait{Watches, target, c}
 	}
 	if z := v.znode(target); z.Mode != trace.NoZnode {
-		_, isLock := v.trace.Places[target]
+		_, isLock := v.trace.Permits[target]
 		if (isLock || z.Children > 0 || z.Pzxid > z.Czxid) && !slices.Contains(v.Watchers(target, false), n) {
 			return Wait{Way: WatchesChildren, On: target}
 		}

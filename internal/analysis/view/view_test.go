@@ -20,7 +20,7 @@ const baseSessionID = 0x100
 
 func newLockBuilder(permits int, names ...string) *lockBuilder {
 	l := &lockBuilder{Trace: trace.New(true), zxid: 1}
-	l.Places["/lock"] = permits
+	l.Permits["/lock"] = permits
 	for _, name := range names {
 		l.AddNode(name, trace.Process)
 	}

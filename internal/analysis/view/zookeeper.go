@@ -139,9 +139,9 @@ func (v *View) lockOfZnode(path string, z trace.Znode) string {
 	parent, maker := trace.Parent(path), &v.state.Procs[z.Maker]
 	recorded := maker.Phase == trace.NotStarted && maker.Session != 0
 	switch {
-	case recorded && z.Mode == trace.EphemeralZnode && v.trace.Places[path] > 0:
+	case recorded && z.Mode == trace.EphemeralZnode && v.trace.Permits[path] > 0:
 		return path
-	case recorded && v.trace.Places[parent] > 0 && looksLikeEntry(path, z):
+	case recorded && v.trace.Permits[parent] > 0 && looksLikeEntry(path, z):
 		return parent
 	case !recorded && v.trace.EnclosingLock(parent) != "":
 		return parent

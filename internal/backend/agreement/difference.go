@@ -112,7 +112,7 @@ var wordPattern = regexp.MustCompile(`\w+`)
 func transcripts(t *trace.Trace, names map[string]string) map[string][]message {
 	rename := func(w string) string { return cmp.Or(names[w], w) }
 	all := map[string][]message{}
-	narrator := story.Teller{}
+	narrator := story.Narrator{}
 	for c := t.Cursor(); ; {
 		e, ok := c.Next()
 		if !ok {

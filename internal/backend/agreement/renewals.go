@@ -20,7 +20,7 @@ type renewals struct {
 // isRenewal reports whether a message that a client sends or receives is a renewal or the reply to one. A script whose
 // purpose Lockstep does not recognize counts if the holder repeats it.
 func isRenewal(m *trace.Msg, client trace.ProcPhase) bool {
-	if m.Aim == trace.Renew {
+	if m.Purpose == trace.Renew {
 		return true
 	}
 	return m.Again && client == trace.Holding

@@ -66,7 +66,7 @@ func (c *eventComparer) match(simulated, real *trace.Event) bool {
 	if shapeOf(simulated) != shapeOf(real) || !c.matchName(simulated.Msg.Path, real.Msg.Path) {
 		return false
 	}
-	if simulated.Kind == trace.Work && simulated.Work.What == trace.SetUp {
+	if simulated.Kind == trace.Work && simulated.Work.Kind == trace.SetUp {
 		for _, change := range simulated.Changes {
 			if z, ok := change.(*trace.ZnodeChange); ok {
 				c.matchName(z.Key.Path, z.Key.Path)

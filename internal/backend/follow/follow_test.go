@@ -238,7 +238,7 @@ def release(my):
 	printed := func(rec *scenarios.Recording) (line string) {
 		c := rec.Trace.Cursor()
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
-			if e.Kind == trace.Work && e.Work.What == trace.Prints {
+			if e.Kind == trace.Work && e.Work.Kind == trace.Prints {
 				line = e.Work.Path
 			}
 		}

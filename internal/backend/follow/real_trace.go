@@ -6,7 +6,7 @@ import "lockstep/trace"
 // servers recorded.
 func (r *Run) realTrace(mirrored *trace.Trace, events int) *trace.Trace {
 	t := trace.New(true)
-	t.Places = mirrored.Places
+	t.Permits = mirrored.Permits
 	for _, n := range mirrored.Nodes {
 		t.AddNode(n.Name, n.Role)
 	}
@@ -21,7 +21,7 @@ func (r *Run) realTrace(mirrored *trace.Trace, events int) *trace.Trace {
 		changes := e.Changes
 		e.Changes = nil
 		e.Msg.Zxid = r.zxids.real(e.Msg.Zxid)
-		if e.Kind == trace.Work && e.Work.What == trace.Commits {
+		if e.Kind == trace.Work && e.Work.Kind == trace.Commits {
 			e.Work.Number = r.zxids.real(e.Work.Number)
 		}
 		t.Add(&e)

@@ -109,8 +109,8 @@ func (r *Run) compareWatch(w watch, isExpected bool) {
 // leaderZnodes returns the znodes of the leader or the only server, by path, without the root.
 func leaderZnodes(t *trace.Trace, state *trace.State) map[string]trace.Znode {
 	server := t.Server()
-	for n, duty := range state.Duties {
-		if duty.Kind == trace.Leading {
+	for n, role := range state.ServerRoles {
+		if role.Kind == trace.Leading {
 			server = n
 		}
 	}

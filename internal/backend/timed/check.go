@@ -58,7 +58,7 @@ func choosesOrder(rec *scenarios.Recording) bool {
 	return slices.ContainsFunc(rec.Moves, picks) || slices.ContainsFunc(rec.Plan.Script, reorders)
 }
 
-func reorders(s scenarios.Step) bool {
+func reorders(s scenarios.ScriptStep) bool {
 	switch s.Kind {
 	case scenarios.Take:
 		return s.Pick.Node != scenarios.NextStep
@@ -81,7 +81,7 @@ func Check(rec *scenarios.Recording) error {
 	c := rec.Trace.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		switch {
-		case e.Kind == trace.Work && e.Work.What == trace.ZnodeReaped:
+		case e.Kind == trace.Work && e.Work.Kind == trace.ZnodeReaped:
 			return ordered.Refuse(ordered.Sweep, "path", e.Work.Path)
 		case e.Kind != trace.Fault:
 		case !isSupported(rec, e):

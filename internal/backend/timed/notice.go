@@ -79,7 +79,7 @@ func affectsLock(state *trace.State, send *trace.Event) bool {
 }
 
 func replicates(state *trace.State, server trace.Node) bool {
-	return slices.Contains([]trace.DutyKind{trace.Leading, trace.Following, trace.Master, trace.Replica}, state.Duties[server].Kind)
+	return slices.Contains([]trace.ServerRoleKind{trace.Leading, trace.Following, trace.Master, trace.Replica}, state.ServerRoles[server].Kind)
 }
 
 // isFast reports whether a message would arrive too soon on real servers for an action to come first. The Redis backend adds the
@@ -177,13 +177,13 @@ func (r *Replay) scriptedMove(i int) []scenarios.Move {
 // settledSteps returns the indexes of the settled steps that end between two events, the nearest to the given event first.
 func settledSteps(rec *scenarios.Recording, event, earliest, latest int) (steps []int) {
 	c := rec.Trace.Cursor()
-	for i, stop := range rec.Stops() {
-		c.Seek(rec.Boundary(stop.N))
+	for i, shown := range rec.Steps() {
+		c.Seek(rec.Boundary(shown.N))
 		if earliest <= c.N() && c.N() <= latest && !isBetweenMessages(rec.Plan, c) {
 			steps = append(steps, i)
 		}
 	}
-	own := rec.StopOf(event - 1)
+	own := rec.StepOf(event - 1)
 	distance := func(step int) int { return max(step-own, own-step) }
 	slices.SortStableFunc(steps, func(a, b int) int { return cmp.Compare(distance(a), distance(b)) })
 	return steps[:min(len(steps), maxCandidates)]
@@ -193,7 +193,7 @@ func settledSteps(rec *scenarios.Recording, event, earliest, latest int) (steps 
 // there, or real servers could not repeat the result exactly.
 func branchAt(ctx context.Context, rec *scenarios.Recording, step int, moves []scenarios.Move) *scenarios.Recording {
 	for _, m := range moves {
-		m.At = rec.Stops()[step].N
+		m.At = rec.Steps()[step].N
 		if rec.Driven() { // the last step may come after an idle holder has lost its lease
 			m.At = min(m.At, rec.FinishMove().At)
 		}
@@ -201,7 +201,7 @@ func branchAt(ctx context.Context, rec *scenarios.Recording, step int, moves []s
 		if rec, err = rec.Branch(ctx, m, nil); err != nil {
 			return nil
 		}
-		step = len(rec.Stops()) - 1
+		step = len(rec.Steps()) - 1
 	}
 	if r, err := Prepare(ctx, rec); err != nil || r.firstImprecise() >= 0 {
 		return nil

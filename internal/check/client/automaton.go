@@ -67,7 +67,7 @@ func (t Timer) OfMain() bool { return !t.Deadline && !t.OfJob && !t.OfTask }
 // Call is a request that the server has not executed yet.
 type Call struct {
 	*store.Request
-	At       trace.Spot
+	At       trace.SourcePos
 	Canceled bool // the client has requested cancellation of the SQL statement
 }
 
@@ -75,8 +75,8 @@ type Call struct {
 type State struct {
 	ID        uint32
 	Key       string
-	Proc      trace.Proc // fully populated only with Config.DelayedDelivery
-	At        trace.Spot // position of the main task
+	Proc      trace.Proc      // fully populated only with Config.DelayedDelivery
+	At        trace.SourcePos // position of the main task
 	Holds     []Hold
 	Calls     []Call
 	Access    *account.Access // request in flight to the account, or nil
@@ -115,7 +115,7 @@ type Transition struct {
 	Events     []Event
 	KeptTimers uint64 // bit set of the earlier timers that are still pending; new timers follow them
 
-	ClockRead *trace.Spot // position of the wall_clock() call, or nil if there was none
+	ClockRead *trace.SourcePos // position of the wall_clock() call, or nil if there was none
 
 	noticed []timerID
 }
@@ -125,13 +125,13 @@ type Config struct {
 	Name            string
 	Program         func(scenarios.Process) // runs the client's job, which must use an instrumented recipe
 	Service         *service.Descriptor
-	Connect         func(Factory) recipe.Place
+	Connect         func(Factory) recipe.Target
 	DelayedDelivery bool // messages from the server arrive in separate transitions
 	IgnoresDelays   bool // the states omit a variable that affects the length of a pause
 	NewSession      bool // after an expiry, a client continues in a new session
 	Visible         Visibility
 	// OnUnmodelled is called for an operation that the automaton does not represent faithfully.
-	OnUnmodelled func(operation string, at trace.Spot)
+	OnUnmodelled func(operation string, at trace.SourcePos)
 }
 
 // Automaton holds the client states found so far. States[0] is the state before the client starts.
@@ -249,7 +249,7 @@ func (a *Automaton) finishedState(proc trace.Proc) *State {
 	if !a.DelayedDelivery {
 		proc = trace.Proc{Phase: trace.Done}
 	}
-	return &State{Key: fmt.Sprint("finished ", scenarios.NowOf(proc)), Proc: proc, Finished: true}
+	return &State{Key: fmt.Sprint("finished ", scenarios.ClientStateOf(proc)), Proc: proc, Finished: true}
 }
 
 func (a *Automaton) intern(s, parent *State, in Input) *State {

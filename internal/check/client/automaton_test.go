@@ -49,7 +49,7 @@ func newHerdClient(t *testing.T, edits ...string) *Automaton {
 		Program:      plan.Setup(0, false).Program,
 		Service:      service.Of(recipe.ZooKeeper),
 		Connect:      Factory.ZooKeeper,
-		OnUnmodelled: func(operation string, _ trace.Spot) { t.Errorf("%s is not modelled", operation) },
+		OnUnmodelled: func(operation string, _ trace.SourcePos) { t.Errorf("%s is not modelled", operation) },
 	})
 	t.Cleanup(a.Close)
 	return a

@@ -164,7 +164,9 @@ func (e env) Go(_ string, fn func()) {
 	e.spawn(fn).pos = e.current.pos
 }
 
-func (e env) Stand(file string, line int) { e.current.pos = trace.Spot{File: file, Line: int32(line)} }
+func (e env) Stand(file string, line int) {
+	e.current.pos = trace.SourcePos{File: file, Line: int32(line)}
+}
 
 func (e env) Halt(err error) {
 	e.haltErr = err
@@ -194,19 +196,19 @@ func (e env) Use(a account.Access) (int64, error) {
 	return 0, account.Verdict{Refused: e.accessRefused}.Err()
 }
 
-func (e env) Place() recipe.Place { return e.Connect(Factory{e.process}) }
+func (e env) Target() recipe.Target { return e.Connect(Factory{e.process}) }
 
 // Factory creates a process's client for each service.
 type Factory struct{ process *process }
 
-func (f Factory) ZooKeeper() recipe.Place { return recipe.Place{ZK: zkClient{process: f.process}} }
+func (f Factory) ZooKeeper() recipe.Target { return recipe.Target{ZK: zkClient{process: f.process}} }
 
-func (f Factory) Database() recipe.Place { return recipe.Place{Database: sqlClient(f)} }
+func (f Factory) Database() recipe.Target { return recipe.Target{Database: sqlClient(f)} }
 
-func (f Factory) Redis() recipe.Place {
+func (f Factory) Redis() recipe.Target {
 	c := &redisClient{process: f.process}
 	c.Commands = redis.Commands{Doer: c}
-	return recipe.Place{Redis: []redis.Client{c}}
+	return recipe.Target{Redis: []redis.Client{c}}
 }
 
 func (e env) Enter(l *recipe.Lock, _ string) {

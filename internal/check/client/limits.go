@@ -10,7 +10,7 @@ import (
 // A timerID identifies a kind of timer across states: a deadline by its duration, and a wait by its position.
 type timerID struct {
 	deadline time.Duration
-	wait     trace.Spot
+	wait     trace.SourcePos
 }
 
 // Limits tells the time limits of a recipe from its other timers. A limit only ever makes a call give up: it is the

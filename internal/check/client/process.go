@@ -43,7 +43,7 @@ type process struct {
 	stopped bool
 
 	now       int64 // wall clock in Unix milliseconds; see Input.Now
-	clockRead *trace.Spot
+	clockRead *trace.SourcePos
 }
 
 type task struct {
@@ -54,7 +54,7 @@ type task struct {
 	waits   []*source
 	wokenBy *source
 	cancels []*source // sources that cancel the task's SQL statement
-	pos     trace.Spot
+	pos     trace.SourcePos
 }
 
 // unwind is the panic value that ends the coroutine of a stopped process.

@@ -79,7 +79,7 @@ func listingAt(p *scenarios.Plan, end *trace.Cursor, reveal bool) []Line {
 		case source.Number == 0 && lines != nil: // the heading of a loaded file
 			lines = append(lines, Line{Spans: []Span{{Text: "# " + source.File}}})
 		case strings.HasPrefix(code, "load("), strings.HasPrefix(code, "def "), strings.HasPrefix(code, " "):
-			line := Line{Spans: highlight(code), Clients: clientsAt[trace.Spot{File: source.File, Line: int32(source.Number)}]}
+			line := Line{Spans: highlight(code), Clients: clientsAt[trace.SourcePos{File: source.File, Line: int32(source.Number)}]}
 			line.Comment = translate(source.Comment)
 			line.judge(source, t, reveal)
 			lines = append(lines, line)
@@ -140,9 +140,9 @@ func translate(comment string) string {
 }
 
 // positions returns the running clients by their place in the recipe, and the idle ones that think that they hold the lock.
-func positions(c *trace.Cursor) (clientsAt map[trace.Spot][]string, holders []string) {
+func positions(c *trace.Cursor) (clientsAt map[trace.SourcePos][]string, holders []string) {
 	state := c.State()
-	clientsAt = map[trace.Spot][]string{}
+	clientsAt = map[trace.SourcePos][]string{}
 	for i, proc := range state.Procs {
 		n := trace.Node(i)
 		name := c.Trace().Name(n)
@@ -151,7 +151,7 @@ func positions(c *trace.Cursor) (clientsAt map[trace.Spot][]string, holders []st
 		case proc.Phase == trace.Holding && !awaitsServer(c, n):
 			holders = append(holders, name)
 		case proc.Phase == trace.Acquiring || proc.Phase == trace.Holding || proc.Phase == trace.Releasing:
-			clientsAt[state.Spots[i]] = append(clientsAt[state.Spots[i]], name)
+			clientsAt[state.SourcePositions[i]] = append(clientsAt[state.SourcePositions[i]], name)
 		}
 	}
 	return clientsAt, holders

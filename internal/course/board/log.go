@@ -279,10 +279,10 @@ func (l *logger) addEvent(e *trace.Event) {
 			l.begin(n, 0, l.say("reconnects.new", n))
 		}
 	case trace.Work:
-		if e.Work.What == trace.KeyExpires {
+		if e.Work.Kind == trace.KeyExpires {
 			l.addKeyExpiry(n, e.Work.Path)
 		} else if line, told := story.Of(l.Trace()).Tell(l.Cursor, e); told {
-			l.effect(n, 0, l.say("work", n, "what", story.ShortText(line.Text)).about(e.Work.What.String(), story.ShortBaseName(e.Work.Path)))
+			l.effect(n, 0, l.say("work", n, "what", story.ShortText(line.Text)).about(e.Work.Kind.String(), story.ShortBaseName(e.Work.Path)))
 		}
 	}
 }

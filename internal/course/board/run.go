@@ -121,9 +121,9 @@ func (r *Run) Code(move int) (lines []Line) {
 	}
 	clientsAt, _ := positions(r.cursorAfter(move))
 	for _, source := range r.recipe.Listing() {
-		spot := trace.Spot{File: source.File, Line: int32(source.Number)}
+		pos := trace.SourcePos{File: source.File, Line: int32(source.Number)}
 		isMain := source.File == r.recipe.Sources[0].File
-		line := Line{Spans: highlight(source.Code), Comment: translate(source.Comment), Clients: clientsAt[spot]}
+		line := Line{Spans: highlight(source.Code), Comment: translate(source.Comment), Clients: clientsAt[pos]}
 		if r.challenge != nil {
 			line.judge(source, r.Trace, true)
 		}

@@ -16,7 +16,7 @@ import (
 
 var logText = i18n.Area("board")
 
-func seconds(d time.Duration) string { return story.Teller{}.Seconds(d) }
+func seconds(d time.Duration) string { return story.Narrator{}.Seconds(d) }
 
 // describeRequest returns a phrase for a request to the given server.
 func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
@@ -43,7 +43,7 @@ func (l *logger) hasSeveralServers() bool {
 
 // literal returns a command or its reply as it was sent, rather than what it would mean in a correct lock.
 func (l *logger) literal(m *trace.Msg) string {
-	raw := trace.Msg{Class: m.Class, Op: trace.Other, Aim: trace.Plain, Text: m.Text}
+	raw := trace.Msg{Class: m.Class, Op: trace.Other, Purpose: trace.Plain, Text: m.Text}
 	if m.Class == trace.Reply && m.Text == "done" && slices.Contains([]string{"INSERT", "UPDATE", "DELETE"}, m.Op.String()) {
 		raw.Text = "0 rows" // traces store no count for a write that changed nothing
 	}

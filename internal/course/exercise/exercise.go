@@ -40,7 +40,7 @@ func (s Stage) String() string {
 
 // Stages returns the stages of the plan's exercise, if it has any. grade is nil if no answer has been graded.
 func Stages(p *scenarios.Plan, grade *check.Outcome) (all []Stage) {
-	for i, s := range p.Mend.Stages {
+	for i, s := range p.Exercise.Stages {
 		result := NotReached
 		if grade != nil && i < len(grade.Stages) {
 			result = results[grade.Stages[i]]
@@ -75,9 +75,9 @@ func Preparation(p *scenarios.Plan, stages []Stage) string {
 // Hints returns the hints of the current stage, or else those of the whole exercise, numbered and in Markdown.
 // If the answer fails on a lost reply in release or give_up, it returns hints on that function instead.
 func Hints(p *scenarios.Plan, grade *check.Outcome) (all []string) {
-	hints := p.Mend.Hints
-	if i := Current(p, grade); i < len(p.Mend.Stages) && p.Mend.Stages[i].Hints != nil {
-		hints = p.Mend.Stages[i].Hints
+	hints := p.Exercise.Hints
+	if i := Current(p, grade); i < len(p.Exercise.Stages) && p.Exercise.Stages[i].Hints != nil {
+		hints = p.Exercise.Stages[i].Hints
 	}
 	if forCleanup := cleanupHints(p, grade); forCleanup != nil {
 		hints = forCleanup
@@ -91,7 +91,7 @@ func Hints(p *scenarios.Plan, grade *check.Outcome) (all []string) {
 // Start returns the code on which the editor first opens. If the exercise continues a lesson, earlier is the learner's
 // answer to that lesson or "", and note says which code was chosen. An answer is kept unless it is not a valid lock.
 func Start(rec *scenarios.Recording, earlier string) (code, note string) {
-	if rec.Plan.Mend.Continues == "" || rec.Edited() || rec.Plan.LockFile() != "" {
+	if rec.Plan.Exercise.Continues == "" || rec.Edited() || rec.Plan.LockFile() != "" {
 		return rec.Plan.Starter(), ""
 	}
 	if _, err := rec.Plan.WithScript("earlier.star", earlier); err != nil {
@@ -103,7 +103,7 @@ func Start(rec *scenarios.Recording, earlier string) (code, note string) {
 // FileStem returns the name, without an extension, of a file in which the learner edits the plan's lock.
 func FileStem(p *scenarios.Plan) string {
 	name := p.Recipe.Name
-	if p.Mend.Blank {
+	if p.Exercise.Blank {
 		name = p.Scenario.Name()
 	}
 	stem, _, _ := strings.Cut(path.Base(strings.ReplaceAll(name, `\`, "/")), ".")

@@ -13,7 +13,7 @@ import (
 func faultNames(p *scenarios.Plan) string {
 	trials := p.Trials()
 	injects := func(kind fault.Kind) bool {
-		return slices.ContainsFunc(trials, func(t scenarios.Trial) bool { return t.Plan.Mend.Breaks[kind] > 0 })
+		return slices.ContainsFunc(trials, func(t scenarios.Trial) bool { return t.Plan.Exercise.Breaks[kind] > 0 })
 	}
 	var names []string
 	add := func(isTried bool, key string) {

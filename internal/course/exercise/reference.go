@@ -89,16 +89,16 @@ var outlineReference = []referenceEntry{
 // functions that the learner is unlikely to need are returned separately. A small fix needs only those of its starter and
 // its solution.
 func Reference(rec *scenarios.Recording) (needed, others []string) {
-	mend := rec.Plan.Mend
+	exercise := rec.Plan.Exercise
 	service := traits.Of(rec.Trace).Messages
 	functions := slices.Concat(serviceReference[service], commonReference)
-	if mend.Blank {
+	if exercise.Blank {
 		functions = slices.Concat(outlineReference, functions)
 	}
 	var used []string
-	isSmallFix := mend.Solution != nil && !mend.Blank && mend.Stages == nil
+	isSmallFix := exercise.Solution != nil && !exercise.Blank && exercise.Stages == nil
 	if isSmallFix {
-		used = words.FindAllString(comments.ReplaceAllString(rec.Plan.Starter()+"\n"+mend.Solution.Inlined(), ""), -1)
+		used = words.FindAllString(comments.ReplaceAllString(rec.Plan.Starter()+"\n"+exercise.Solution.Inlined(), ""), -1)
 	}
 	for _, f := range functions {
 		if !isSmallFix || slices.Contains(used, f.function()) {

@@ -22,7 +22,7 @@ type Verdict struct {
 // Scope returns the limit that a pass of the plan's exercise must state beside its result, or "" if there is none. To
 // pass every stage reads as if the lock were finished, although the search cannot show what replication does to it.
 func Scope(p *scenarios.Plan) string {
-	if p.Mend.Stages == nil {
+	if p.Exercise.Stages == nil {
 		return ""
 	}
 	return gradeText.T("scope")
@@ -31,7 +31,7 @@ func Scope(p *scenarios.Plan) string {
 // PassHeadline returns the headline for a right answer to the plan's exercise. It names the faults that were tried.
 func PassHeadline(p *scenarios.Plan) string {
 	faults := faultNames(p)
-	switch stages := len(p.Mend.Stages); {
+	switch stages := len(p.Exercise.Stages); {
 	case stages > 0 && faults != "":
 		return gradeText.N("headline.stages", stages, "faults", faults)
 	case stages > 0:

@@ -63,7 +63,7 @@ func presentedLocks(t *testing.T) (all []presented) {
 	for _, name := range scenarios.Names() {
 		for _, p := range lessonPlans(t, name) {
 			add(p.Recipe, p)
-			add(p.Mend.Solution, p)
+			add(p.Exercise.Solution, p)
 		}
 	}
 	for _, name := range formerSolutions {
@@ -189,7 +189,7 @@ func (l presented) survey(t *testing.T, observed results) {
 		}
 		if c.Name == check.Crash.String() && check.ContendingClients(p) > 2 { // a semaphore can hide one leaked permit
 			var o check.Options
-			o.Budget[check.Crash] = p.Recipe.Places
+			o.Budget[check.Crash] = p.Recipe.Permits
 			if out, err = check.Run(t.Context(), sizes, o); err != nil {
 				t.Fatal(err)
 			}
@@ -209,7 +209,7 @@ func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) outcome {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if out.Mistake != nil && out.Mistake.What == check.TooManyHolders {
+	if out.Mistake != nil && out.Mistake.Kind == check.TooManyHolders {
 		return secondHolder
 	}
 	return outcomeOf(t, "new-session", out)
@@ -218,7 +218,7 @@ func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) outcome {
 // warnsOfPermit reports whether a semaphore's verdict warns of a client that keeps waiting.
 func warnsOfPermit(out *check.Outcome) bool {
 	warned := out.Warned()
-	return warned != nil && warned.What == check.Stuck && check.ContendingClients(out.Plan) > 2
+	return warned != nil && warned.Kind == check.Stuck && check.ContendingClients(out.Plan) > 2
 }
 
 func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
@@ -234,11 +234,11 @@ func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 		}
 		t.Logf("%s is inconclusive: %v", name, out.Doubts)
 		return sampled
-	case f.What == check.UnexpectedError && recap.Of(f.Run.Trace).Last(fact.AccessRejected) != "": // a read or a write
+	case f.Kind == check.UnexpectedError && recap.Of(f.Run.Trace).Last(fact.AccessRejected) != "": // a read or a write
 		return fencedOut
 	}
 	o, known := map[check.ViolationKind]outcome{check.TooManyHolders: twoHolders, check.NeedsFencing: twoHolders, check.LostUpdate: lostUpdate,
-		check.Stuck: stuck, check.Overtaken: overtaken, check.UnexpectedError: failed, check.RuntimeError: failed}[f.What]
+		check.Stuck: stuck, check.Overtaken: overtaken, check.UnexpectedError: failed, check.RuntimeError: failed}[f.Kind]
 	if !known {
 		t.Fatalf("%s: no outcome describes the violation %q", name, f)
 	}

@@ -60,7 +60,7 @@ func describeFaults(names ...string) []Fault {
 func Locks() []string {
 	var names []string
 	for _, r := range recipe.Recipes() {
-		if !r.Faulty && r.Places == 1 {
+		if !r.Faulty && r.Permits == 1 {
 			names = append(names, r.Name)
 		}
 	}

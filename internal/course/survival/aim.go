@@ -61,7 +61,7 @@ func recordAimed(ctx context.Context, p *scenarios.Plan) (*run, error) {
 }
 
 // needsAim reports whether a step drops a message without saying which. Even "create" does not, as a lock may send several.
-func needsAim(s scenarios.Step) bool {
+func needsAim(s scenarios.ScriptStep) bool {
 	isOpen := s.Fault.Operation == "" || s.Fault.Operation == trace.Create.String()
 	return s.Kind == scenarios.Inject && s.Fault.Kind.IsDrop() && isOpen
 }

@@ -102,11 +102,11 @@ func TestRightAnswers(t *testing.T) {
 	tier.Slow(t)
 	for _, name := range scenarios.Names() {
 		p := bindLesson(t, name)
-		if p.Mend.Solution == nil {
+		if p.Exercise.Solution == nil {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
-			checkAnswer(t, name, must(t)(p.WithScript("solution.star", p.Mend.Solution.Inlined())))
+			checkAnswer(t, name, must(t)(p.WithScript("solution.star", p.Exercise.Solution.Inlined())))
 		})
 		files, _ := filepath.Glob("../../check/testdata/exercises/" + name + ".right-*.star")
 		if len(files) < 2 {
@@ -153,10 +153,10 @@ func copyOf(t *testing.T, lesson, code string) *scenarios.Plan {
 func TestCopiedLessonsKeepTheirSentences(t *testing.T) {
 	for _, name := range scenarios.Names() {
 		p := bindLesson(t, name)
-		if p.Mend.Solution == nil {
+		if p.Exercise.Solution == nil {
 			continue
 		}
-		code := p.Mend.Solution.Inlined()
+		code := p.Exercise.Solution.Inlined()
 		want := sentences(replaysOf(t, must(t)(p.WithScript("solution.star", code))))
 		if got := sentences(replaysOf(t, copyOf(t, name, code))); got == nil || !slices.Equal(got, want) {
 			t.Errorf("the copy of %s says %q, want %q", name, got, want)
@@ -248,14 +248,14 @@ func TestOtherScenarios(t *testing.T) {
 func TestNoSentenceForABrokenLock(t *testing.T) {
 	for name := range faults {
 		p := bindLesson(t, name)
-		if p.Mend.Stages != nil {
+		if p.Exercise.Stages != nil {
 			continue
 		}
 		if got := sentences(replaysOf(t, must(t)(p.WithScript("starter.star", p.Starter())))); got != nil {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	unfenced := replaysOf(t, must(t)(bindLesson(t, "harden").WithScript("own.star", bindLesson(t, "own-lock").Mend.Solution.Inlined())))
+	unfenced := replaysOf(t, must(t)(bindLesson(t, "harden").WithScript("own.star", bindLesson(t, "own-lock").Exercise.Solution.Inlined())))
 	if slices.ContainsFunc(unfenced, func(r Replay) bool { return r.Stage == "A fencing token" }) {
 		t.Error("a lock without a token has a replay for the last stage")
 	}

@@ -23,7 +23,7 @@ type script struct {
 // scriptsFor returns a short script for each stage that has a fault, or else the lesson's own.
 func scriptsFor(answer *scenarios.Plan) (all []script) {
 	trials := answer.Trials()
-	for i, stage := range answer.Mend.Stages {
+	for i, stage := range answer.Exercise.Stages {
 		t := slices.IndexFunc(trials, func(t scenarios.Trial) bool { return t.Stage == i && scriptName(t) != "" })
 		if t >= 0 && hasZnodes(answer) {
 			all = append(all, script{stage.Name, scriptName(trials[t])})
@@ -39,7 +39,7 @@ func hasZnodes(p *scenarios.Plan) bool { return service.Of(p.Recipe.On).Tree }
 
 // scriptName returns the name of the embedded script that has the fault of a trial, or "".
 func scriptName(t scenarios.Trial) string {
-	switch breaks := t.Plan.Mend.Breaks; {
+	switch breaks := t.Plan.Exercise.Breaks; {
 	case t.Property == "fencing" && breaks[fault.Expire] > 0:
 		return "late-write"
 	case t.Property == "timeouts":

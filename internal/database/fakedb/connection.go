@@ -64,7 +64,7 @@ func (s *Server) Connections() (all []sim.Connection) {
 }
 
 // Recv handles a message from a client.
-func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
+func (s *Server) Recv(p sim.Handle, from trace.Node, m sim.Message) {
 	switch m := m.(type) {
 	case *sim.Request:
 		c := s.accept(sim.Connection{Peer: from, Conn: m.Conn})
@@ -93,7 +93,7 @@ func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
 
 // step starts or resumes the first pending statement of a connection. If the statement is blocked, step ends it with
 // ErrCanceled, because step is called for a blocked statement only after the client has canceled it.
-func (s *Server) step(p sim.Place, c *connection) database.Step {
+func (s *Server) step(p sim.Handle, c *connection) database.Step {
 	switch client := int64(c.Peer); {
 	case !s.engine.Running(client):
 		return s.engine.Start(client, now(p), c.pending[0].Statement)
@@ -106,7 +106,7 @@ func (s *Server) step(p sim.Place, c *connection) database.Step {
 
 // reportStep records the outcome of a step in the trace, and notifies the client if the statement is done or blocked.
 // For a blocked statement it also sets the deadlock and timeout timers.
-func (s *Server) reportStep(p sim.Place, c *connection, step database.Step) {
+func (s *Server) reportStep(p sim.Handle, c *connection, step database.Step) {
 	first := c.pending[0]
 	c.timerID, c.scheduled, s.statementClock = 0, false, step.Clock
 	s.updateTrace(p, true)
@@ -137,7 +137,7 @@ func (s *Server) reportStep(p sim.Place, c *connection, step database.Step) {
 
 // deferReplies tells the client that the replies to its pending statements will be delayed. It sends at most one
 // deferral message for each statement.
-func (s *Server) deferReplies(p sim.Place, c *connection) {
+func (s *Server) deferReplies(p sim.Handle, c *connection) {
 	for i, st := range c.pending {
 		if st.deferred {
 			continue
@@ -153,7 +153,7 @@ func (s *Server) deferReplies(p sim.Place, c *connection) {
 
 // schedule sets a timer for each connection whose first pending statement can continue or has been canceled, unless the
 // connection already has one.
-func (s *Server) schedule(p sim.Place) {
+func (s *Server) schedule(p sim.Handle) {
 	for i := range s.connections {
 		if c := &s.connections[i]; len(c.pending) > 0 && !c.scheduled && (c.pending[0].canceled || !s.Blocks(c.Peer)) {
 			s.lastTimerID++
@@ -163,13 +163,13 @@ func (s *Server) schedule(p sim.Place) {
 	}
 }
 
-func (s *Server) fireStatementTimer(p sim.Place, c *connection, kind int32) {
+func (s *Server) fireStatementTimer(p sim.Handle, c *connection, kind int32) {
 	client := int64(c.Peer)
 	w := s.engine.Wait(client, now(p))
 	if kind != timerResume && w == nil || kind == timerDeadlock && !w.Deadlock {
 		return
 	}
-	p.SetCause(p.EventWithCause(c.pending[0].arrival, trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Resumes, About: c.Peer}}))
+	p.SetCause(p.EventWithCause(c.pending[0].arrival, trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Resumes, About: c.Peer}}))
 	switch kind {
 	case timerResume:
 		s.reportStep(p, c, s.step(p, c))

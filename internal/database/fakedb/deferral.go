@@ -24,7 +24,7 @@ func (m *deferral) Tag() trace.Tag {
 
 func (m *deferral) Describe() trace.Msg {
 	t := m.Tag()
-	return trace.Msg{Class: t.Class, Op: t.Op, Aim: trace.Defer, Again: t.Again, Path: m.lockName}
+	return trace.Msg{Class: t.Class, Op: t.Op, Purpose: trace.Defer, Again: t.Again, Path: m.lockName}
 }
 
 // cancellation is a request to cancel a statement, or its acknowledgement.
@@ -36,5 +36,5 @@ type cancellation struct {
 func (m *cancellation) Tag() trace.Tag { return trace.Tag{Class: m.class, Op: m.request.Tag().Op} }
 
 func (m *cancellation) Describe() trace.Msg {
-	return trace.Msg{Class: m.class, Op: m.Tag().Op, Aim: trace.Cancel, Path: m.request.row}
+	return trace.Msg{Class: m.class, Op: m.Tag().Op, Purpose: trace.Cancel, Path: m.request.row}
 }

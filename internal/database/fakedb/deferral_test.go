@@ -95,9 +95,9 @@ func narrate(t *testing.T, s *scenarios.Scenario, err error) (text string) {
 		}
 	}
 	c, from := r.Trace.Cursor(), 0
-	for _, stop := range r.Stops() {
-		c.Seek(stop.N)
-		text, from = text+fmt.Sprintln(story.Of(r.Trace).Explain(c, from)), stop.N
+	for _, step := range r.Steps() {
+		c.Seek(step.N)
+		text, from = text+fmt.Sprintln(story.Of(r.Trace).Explain(c, from)), step.N
 	}
 	t.Log(text)
 	return text

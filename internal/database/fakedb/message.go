@@ -20,7 +20,7 @@ type statement struct {
 	verb     string
 	repeated bool   // the statement is a retry or a periodic repeat of an earlier one
 	row      string // name of the row that the statement concerns
-	purpose  trace.Aim
+	purpose  trace.Purpose
 }
 
 // isToken reports whether v looks like an owner token returned by a recipe's unique() function.
@@ -71,7 +71,7 @@ func (m *statement) Tag() trace.Tag {
 
 func (m *statement) Describe() trace.Msg {
 	t := m.Tag()
-	return trace.Msg{Class: t.Class, Op: t.Op, Aim: m.purpose, Again: t.Again, Path: m.row, Text: m.String()}
+	return trace.Msg{Class: t.Class, Op: t.Op, Purpose: m.purpose, Again: t.Again, Path: m.row, Text: m.String()}
 }
 
 // String returns the statement with its values inlined. If the statement begins with a comment, String instead returns
@@ -121,7 +121,7 @@ func (m *response) failure() string {
 
 func (m *response) Describe() trace.Msg {
 	t := m.Tag()
-	return trace.Msg{Class: t.Class, Op: t.Op, Aim: m.request.purpose, Again: t.Again, Path: m.request.row, Text: m.String(), Number: m.ttl, Err: m.failure()}
+	return trace.Msg{Class: t.Class, Op: t.Op, Purpose: m.request.purpose, Again: t.Again, Path: m.request.row, Text: m.String(), Number: m.ttl, Err: m.failure()}
 }
 
 func (m *response) String() string {

@@ -36,17 +36,17 @@ func NewServer(table string) (*Server, error) {
 }
 
 // Start starts or restarts the server. Committed data is kept.
-func (s *Server) Start(p sim.Place) {
+func (s *Server) Start(p sim.Handle) {
 	s.engine.Restart()
 	s.connections, s.nextExpiry = nil, 0
-	p.Trace().SetDuty(p.Node(), trace.Duty{Kind: trace.Database, Of: trace.NoNode})
+	p.Trace().SetServerRole(p.Node(), trace.ServerRole{Kind: trace.Database, Of: trace.NoNode})
 	s.updateTrace(p, true)
 }
 
 // ExpiryColumn is the name of the column that holds a row's expiry time, in milliseconds on the server's clock.
 const ExpiryColumn = "ends"
 
-func now(p sim.Place) int64 { return simenv.Epoch.UnixMilli() + p.Clock().Milliseconds() }
+func now(p sim.Handle) int64 { return simenv.Epoch.UnixMilli() + p.Clock().Milliseconds() }
 
 const (
 	timerExpire int32 = iota // a row's lease expires; only the trace changes
@@ -63,7 +63,7 @@ var timerPurposes = [...]string{
 }
 
 // Fire handles a timer that continues or ends a statement, or that marks the expiry of a row.
-func (s *Server) Fire(p sim.Place, t sim.Timer) {
+func (s *Server) Fire(p sim.Handle, t sim.Timer) {
 	if c := s.connection(s.BlockedClient(t)); c != nil {
 		s.fireStatementTimer(p, c, t.Kind)
 	} else if s.Meaning(t) != sim.Stale {
@@ -83,7 +83,7 @@ func (s *Server) Meaning(t sim.Timer) string {
 func (s *Server) EntryCount() int { return s.engine.RowCount() }
 
 // ClockMoved updates the expiry times of the rows in the trace after the server's clock has changed.
-func (s *Server) ClockMoved(p sim.Place) {
+func (s *Server) ClockMoved(p sim.Handle) {
 	s.nextExpiry = 0
 	s.updateTrace(p, false)
 }
@@ -99,7 +99,7 @@ const maxLeaseMillis = 10 * 366 * 24 * 3600 * 1000
 
 // updateTrace brings the rows and locks in the trace up to date, and sets a timer for the next expiry. If isWrite is
 // false, only time has passed, and s.writeEvents is left unchanged.
-func (s *Server) updateTrace(p sim.Place, isWrite bool) {
+func (s *Server) updateTrace(p sim.Handle, isWrite bool) {
 	t, rows, earliest := p.Trace(), map[string]trace.Key{}, int64(0)
 	table, err := s.engine.Rows()
 	if err != nil {

@@ -20,7 +20,7 @@ func NewExercise(run *walkthrough.End) *Exercise {
 	if !run.NeedsFix() {
 		return nil
 	}
-	return &Exercise{i18n.Text(run.Plan.Mend.Ask), run.Hints(), run.HasSolution(), run.Plan.Mend.Blank}
+	return &Exercise{i18n.Text(run.Plan.Exercise.Ask), run.Hints(), run.HasSolution(), run.Plan.Exercise.Blank}
 }
 
 // A FinaleExercise names an exercise whose answer the finale can play.

@@ -76,7 +76,7 @@ func (enc *momentEncoder) encodeEvents(s walkthrough.Step, events ...int) map[in
 	moments := map[int]moment{}
 	for _, event := range slices.Compact(events) {
 		enc.cursor.Seek(event)
-		m := &pane.Moment{Rec: s.Moment.Rec, Cursor: enc.cursor, Look: s.Moment.Look, Teller: s.Moment.Teller,
+		m := &pane.Moment{Rec: s.Moment.Rec, Cursor: enc.cursor, Look: s.Moment.Look, Narrator: s.Moment.Narrator,
 			Follow: trace.NoNode, From: min(s.From, event)}
 		out := moment{Told: toldBefore(s.Moment, event), Panes: map[string][]int{}}
 		for i, lines := range paneLines(s.Panes, m) {
@@ -93,10 +93,10 @@ func (enc *momentEncoder) encodeEvents(s walkthrough.Step, events ...int) map[in
 }
 
 // paneLines returns the lines of each pane at m.
-func paneLines(panes []pane.Sayer, m *pane.Moment) [][]Line {
+func paneLines(panes []pane.TextPane, m *pane.Moment) [][]Line {
 	all := make([][]Line, len(panes))
 	for i, p := range panes {
-		for _, parts := range p.Says(m) {
+		for _, parts := range p.Lines(m) {
 			all[i] = append(all[i], Parts(parts))
 		}
 	}

@@ -173,7 +173,7 @@ const maxSteps = 5000
 
 // NewRun converts a recording into page data. It returns an error if the run has too many steps.
 func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
-	steps, plan := rec.Stops(), rec.Plan
+	steps, plan := rec.Steps(), rec.Plan
 	if len(steps) > maxSteps {
 		return nil, fmt.Errorf("the run has %d steps, but a page is limited to %d; use smaller parameter values", len(steps), maxSteps)
 	}
@@ -244,7 +244,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	r.Topology.Key = key
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	enc, shown := stepEncoder{panes: map[string][]Line{}}, 0
-	for i, at := range t.Steps() {
+	for i, at := range t.All() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -279,7 +279,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 			shown.Choices = append(shown.Choices, i18n.Choice(q.Ask, choice))
 		}
 		r.Asks = append(r.Asks, shown)
-		at := &r.Steps[rec.StopOf(q.Event)]
+		at := &r.Steps[rec.StepOf(q.Event)]
 		at.Asks = append(at.Asks, i)
 	}
 	return r, nil
@@ -287,7 +287,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 
 // asksFrom reports whether a question is asked at the given step or later.
 func asksFrom(rec *scenarios.Recording, step int) bool {
-	return slices.ContainsFunc(rec.Questions, func(q scenarios.AskedQuestion) bool { return !q.Withdrawn && rec.StopOf(q.Event) >= step })
+	return slices.ContainsFunc(rec.Questions, func(q scenarios.AskedQuestion) bool { return !q.Withdrawn && rec.StepOf(q.Event) >= step })
 }
 
 // nextRuns returns the URLs and titles of the runs to suggest after plan: the same lesson with other parameter values,
@@ -316,7 +316,7 @@ func nextRuns(plan *scenarios.Plan) (all [][2]string, err error) {
 }
 
 // markKeyEvents sets the Mark of each step that contains a key event.
-func (r *Run) markKeyEvents(m *pane.Moment, steps []scenarios.Stop) {
+func (r *Run) markKeyEvents(m *pane.Moment, steps []scenarios.Step) {
 	ends := make([]int, len(steps))
 	for i, s := range steps {
 		ends[i] = s.N
@@ -330,7 +330,7 @@ func (r *Run) markKeyEvents(m *pane.Moment, steps []scenarios.Stop) {
 
 func primerOf(rec *scenarios.Recording) string {
 	c := rec.Trace.Cursor()
-	c.Seek(rec.Stops()[0].N)
+	c.Seek(rec.Steps()[0].N)
 	return walkthrough.Primer(rec, c)
 }
 

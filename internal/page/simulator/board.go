@@ -61,7 +61,7 @@ func (s *Simulator) grade(ctx context.Context, e editor, plan *scenarios.Plan) (
 // search model-checks the plan's lock.
 func (s *Simulator) search(ctx context.Context, plan *scenarios.Plan) (*check.Outcome, error) {
 	limits := check.Options{StagesPassed: s.StagesPassed}
-	if plan.Mend.Ask == "" { // a grade has its own limits
+	if plan.Exercise.Ask == "" { // a grade has its own limits
 		limits.MostStates = maxStates
 	}
 	return check.Exercise(ctx, plan, limits)
@@ -175,7 +175,7 @@ func newBoardView(run *board.Run, rec *scenarios.Recording, newLayout func(*trac
 			}
 		}
 		if rec != nil {
-			m.Step = 1 + rec.StopOf(max(0, entry.To-1))
+			m.Step = 1 + rec.StepOf(max(0, entry.To-1))
 		}
 		view.Moves = append(view.Moves, m)
 		cursor.Seek(entry.To)

@@ -129,7 +129,7 @@ func TestBrokenLockIsNotRunForItsEditorOrGrade(t *testing.T) {
 	const lesson = "lesson=crash-persistent"
 	const spin = "def acquire(my):\n    while not create('lock-node', EPHEMERAL):\n        pass\ndef release(my):\n    delete('lock-node')\n"
 	link := send(t, new(Simulator), Request{Ask: "lock", Link: lesson, Text: spin}).Link
-	right := uitest.Record(t, "crash-persistent").Plan.Mend.Solution.Inlined()
+	right := uitest.Record(t, "crash-persistent").Plan.Exercise.Solution.Inlined()
 	var s Simulator
 	if got := send(t, &s, Request{Ask: "editor", Link: link}); got.Edited != spin || got.OriginalLink != lesson {
 		t.Errorf("the editor has %q and the link %q: %s", got.Edited, got.OriginalLink, got.Error)

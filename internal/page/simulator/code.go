@@ -55,7 +55,7 @@ func (r *run) withScript(script string) (*scenarios.Plan, error) {
 func (r *run) planWith(script string) (*scenarios.Plan, error) {
 	origin := r.Origin().Plan
 	sources := []string{r.Plan.Recipe.Inlined(), origin.Recipe.Inlined(), origin.Starter()} // where translated text can come from
-	if solution := r.Plan.Mend.Solution; solution != nil {
+	if solution := r.Plan.Exercise.Solution; solution != nil {
 		sources = append(sources, solution.Inlined())
 	}
 	for _, source := range sources {

@@ -136,7 +136,7 @@ func (r *run) guide(grade *check.Outcome) guide {
 // source answers an "editor" request. earlier is the learner's answer to the lesson that the exercise continues, or "".
 func (e editor) source(earlier string) (resp editorResponse, err error) {
 	origin := e.Origin()
-	resp = editorResponse{guide: e.guide(nil), Continues: origin.Plan.Mend.Continues}
+	resp = editorResponse{guide: e.guide(nil), Continues: origin.Plan.Exercise.Continues}
 	resp.Name, resp.Former = draftNames(origin.Plan)
 	resp.Original, _ = i18n.TranslateRecipe(origin.Plan.Starter())
 	start, note := exercise.Start(origin, earlier)
@@ -170,7 +170,7 @@ func (r *run) solution(code string) (any, error) {
 	}
 	legend, diff := summary.SolutionDiff(code)
 	resp := solutionResponse{Legend: legend, Diff: pagedata.Parts(diff)}
-	if l := locklimits.OfRecipe(r.Plan.Mend.Solution); l != nil {
+	if l := locklimits.OfRecipe(r.Plan.Exercise.Solution); l != nil {
 		resp.Limits = l.Report()
 	}
 	return resp, nil

@@ -17,5 +17,5 @@ func (s *Simulator) finish(ctx context.Context, r *run) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.cache(&run{link, rec, len(rec.Stops()) + 1}).open(ctx, s.progress)
+	return s.cache(&run{link, rec, len(rec.Steps()) + 1}).open(ctx, s.progress)
 }

@@ -220,14 +220,14 @@ func (s *Simulator) applyRecipe(ctx context.Context, rec *scenarios.Recording, p
 	if err != nil {
 		return nil, err
 	}
-	s.cache(&run{link, rec, 1 + rec.StopOf(max(0, at))})
+	s.cache(&run{link, rec, 1 + rec.StepOf(max(0, at))})
 	return changeResponse{Link: link}, nil
 }
 
 // rerun is like [scenarios.Recording.WithPlan]. An answer that was written from an empty file is not a variant of the
 // lesson's lock, so its run has none of the narration about that lock.
 func (s *Simulator) rerun(ctx context.Context, rec *scenarios.Recording, plan *scenarios.Plan) (*scenarios.Recording, int, error) {
-	if !plan.Mend.Blank {
+	if !plan.Exercise.Blank {
 		return rec.WithPlan(ctx, plan, s.progress)
 	}
 	next, err := scenarios.Record(ctx, plan, rec.Seed, []scenarios.Move{{Complete: true, Lasting: true}}, s.progress)

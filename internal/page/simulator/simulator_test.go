@@ -110,7 +110,7 @@ func TestEveryRecipeIsEditable(t *testing.T) {
 		var s Simulator
 		link := fmt.Sprintf("lesson=%s,edition=%d", lesson, scenarios.LatestEdition(lesson))
 		code, want := send(t, &s, Request{Ask: "editor", Link: link}).Original+"\n# mine\n", false
-		if exercise := uitest.Record(t, lesson).Plan.Mend; exercise.Blank { // its editor may start without a lock
+		if exercise := uitest.Record(t, lesson).Plan.Exercise; exercise.Blank { // its editor may start without a lock
 			code, want = exercise.Solution.Inlined()+"# mine\n", true
 		}
 		a := send(t, &s, Request{Ask: "lock", Link: link, Text: code})

@@ -74,12 +74,12 @@ func Of(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) (all []stri
 	return all
 }
 
-func describeEarlyStep(s *scenarios.Scenario, step scenarios.Step) string {
+func describeEarlyStep(s *scenarios.Scenario, step scenarios.ScriptStep) string {
 	return messages.T("early", "action", actionOf(step), "file", s.Location(), "line", step.Pos.Line, "client", step.Targets[0])
 }
 
 // actionOf returns the key with which a script writes a step.
-func actionOf(step scenarios.Step) string {
+func actionOf(step scenarios.ScriptStep) string {
 	if step.Kind == scenarios.Inject {
 		return step.Fault.Kind.String()
 	}
@@ -126,7 +126,7 @@ func describeOmission(s *scenarios.Scenario, q scenarios.AskedQuestion) string {
 	return text
 }
 
-func questionsIn(script []scenarios.Step) (all []*scenarios.Question) {
+func questionsIn(script []scenarios.ScriptStep) (all []*scenarios.Question) {
 	for _, step := range script {
 		if step.Predict != nil {
 			all = append(all, step.Predict)

@@ -37,9 +37,9 @@ func describePrematureSteps(ctx context.Context, p *scenarios.Plan, r *scenarios
 }
 
 // failedSteps returns the steps of a script that have failed, apart from those that have a caveat as early steps.
-func failedSteps(script []scenarios.Step, r *scenarios.Result) (failed []scenarios.Step) {
+func failedSteps(script []scenarios.ScriptStep, r *scenarios.Result) (failed []scenarios.ScriptStep) {
 	for _, step := range script {
-		isReported := slices.ContainsFunc(r.EarlySteps(), func(early scenarios.Step) bool { return early.Pos == step.Pos })
+		isReported := slices.ContainsFunc(r.EarlySteps(), func(early scenarios.ScriptStep) bool { return early.Pos == step.Pos })
 		if hasFailed(step, r) && !isReported {
 			failed = append(failed, step)
 		}
@@ -49,7 +49,7 @@ func failedSteps(script []scenarios.Step, r *scenarios.Result) (failed []scenari
 }
 
 // hasFailed reports whether a result has a failure of a step that takes no time.
-func hasFailed(step scenarios.Step, r *scenarios.Result) bool {
+func hasFailed(step scenarios.ScriptStep, r *scenarios.Result) bool {
 	switch step.Kind {
 	case scenarios.Check:
 		return slices.Contains(r.FailurePositions(), step.Check.Pos)
@@ -61,8 +61,8 @@ func hasFailed(step scenarios.Step, r *scenarios.Result) bool {
 
 // succeedsAfter reports whether waiting for a state repairs a step that has failed in r. A wait that is never over, or that makes
 // something else fail, is no repair.
-func succeedsAfter(ctx context.Context, p *scenarios.Plan, r *scenarios.Result, step scenarios.Step, state scenarios.State) bool {
-	wait := scenarios.Step{Pos: step.Pos, Kind: scenarios.Until, Until: scenarios.Condition{State: state}}
+func succeedsAfter(ctx context.Context, p *scenarios.Plan, r *scenarios.Result, step scenarios.ScriptStep, state scenarios.State) bool {
+	wait := scenarios.ScriptStep{Pos: step.Pos, Kind: scenarios.Until, Until: scenarios.Condition{State: state}}
 	repaired := *p
 	repaired.Script = withWait(p.Script, wait)
 	trial, err := scenarios.Count(ctx, &repaired, r.Seed)
@@ -75,7 +75,7 @@ func succeedsAfter(ctx context.Context, p *scenarios.Plan, r *scenarios.Result, 
 }
 
 // withWait returns a copy of a script that has wait before the step with the same position.
-func withWait(script []scenarios.Step, wait scenarios.Step) (edited []scenarios.Step) {
+func withWait(script []scenarios.ScriptStep, wait scenarios.ScriptStep) (edited []scenarios.ScriptStep) {
 	for _, step := range script {
 		if step.Pos == wait.Pos {
 			edited = append(edited, wait)

@@ -94,7 +94,7 @@ func requesting(p *scenarios.Plan, timeout time.Duration) *scenarios.Plan {
 }
 
 // firstChangedWait returns the lengths of the first wait that differs between two versions of a script, or zeros.
-func firstChangedWait(script, other []scenarios.Step) (wait, otherWait time.Duration) {
+func firstChangedWait(script, other []scenarios.ScriptStep) (wait, otherWait time.Duration) {
 	if len(script) != len(other) {
 		return 0, 0
 	}

@@ -9,10 +9,10 @@ import (
 // remove the evidence.
 func ofFinish(rec *scenarios.Recording, f *findings.Finish) Step {
 	upTo := func(event int, reason string) Step {
-		index := min(rec.StopOf(event), len(rec.Stops())-1)
-		events := rec.Stops()[index]
+		index := min(rec.StepOf(event), len(rec.Steps())-1)
+		events := rec.Steps()[index]
 		if event+1 < events.N {
-			events = scenarios.Stop{From: min(events.From, event), N: event + 1}
+			events = scenarios.Step{From: min(events.From, event), N: event + 1}
 		}
 		return Step{Index: index, Events: events, reason: reason}
 	}

@@ -18,8 +18,8 @@ var msg = i18n.Area("keystep")
 
 // A Step is a step of a run, and the reason for showing it.
 type Step struct {
-	Index  int            // in the run's Stops
-	Events scenarios.Stop // the step, or the part of it that the picture shows
+	Index  int            // in the run's Steps
+	Events scenarios.Step // the step, or the part of it that the picture shows
 	reason string         // key of the message that says what the step shows
 	count  int            // of the clients that the message is about
 	who    string         // the node that the message names, if any
@@ -49,12 +49,12 @@ func ofRun(rec *scenarios.Recording) Step {
 		return ofFinish(rec, ending)
 	}
 	if n, concluded := rec.PlayedEvents(); concluded && !isViolationOver(rec, n) {
-		last := len(rec.Stops()) - 1
-		return Step{Index: last, Events: rec.Stops()[last], reason: "conclusion"}
+		last := len(rec.Steps()) - 1
+		return Step{Index: last, Events: rec.Steps()[last], reason: "conclusion"}
 	}
 	if card := rec.Plan.Card; card.ShowsConclusion && card.Describes(rec.Result) {
 		if event, _ := rec.Conclusion(); event >= 0 { // the evidence may be gone by the end of its step
-			return Step{Index: rec.StopOf(event), Events: scenarios.Stop{From: event, N: event + 1}, reason: "conclusion"}
+			return Step{Index: rec.StepOf(event), Events: scenarios.Step{From: event, N: event + 1}, reason: "conclusion"}
 		}
 	}
 	step := mostSerious(rec)
@@ -87,7 +87,7 @@ func mostSerious(rec *scenarios.Recording) Step {
 			return Step{Index: best.index, reason: r.reason, count: most}.withSubject(rec.Trace, best)
 		}
 	}
-	return Step{Index: len(rec.Stops()) - 1, reason: "end"}
+	return Step{Index: len(rec.Steps()) - 1, reason: "end"}
 }
 
 // A moment is the end of a step.
@@ -110,13 +110,13 @@ const maxLeadingSteps = 100
 // candidates returns the moments to choose from, in order: the first steps, the last one, and those that decide a long run's
 // verdict.
 func candidates(rec *scenarios.Recording) (all []moment) {
-	steps, summary := rec.Stops(), rec.Trace.Summary()
+	steps, summary := rec.Steps(), rec.Trace.Summary()
 	indexes := []int{len(steps) - 1}
 	for i := range min(len(steps), maxLeadingSteps) {
 		indexes = append(indexes, i)
 	}
 	if len(summary.Violations) > 0 {
-		indexes = append(indexes, rec.StopOf(summary.Violations[0].Event))
+		indexes = append(indexes, rec.StepOf(summary.Violations[0].Event))
 	}
 	slices.Sort(indexes)
 	layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
@@ -154,7 +154,7 @@ func isWhatIf(m scenarios.Move) bool { return m.Drives || m.Act != "" }
 // countSharers returns the largest number of clients that hold the same lock.
 func countSharers(t *trace.Trace, state *trace.State) (most int) {
 	holders := state.Holders()
-	for lock := range t.Places {
+	for lock := range t.Permits {
 		most = max(most, count(holders, func(n trace.Node) bool { return state.Procs[n].Holds.Contains(lock) }))
 	}
 	return most
@@ -162,7 +162,7 @@ func countSharers(t *trace.Trace, state *trace.State) (most int) {
 
 // namesTerm reports whether a step begins with a statement that has the term of the lesson's summary. After a move, the
 // summary is about that move instead.
-func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Stop) bool {
+func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Step) bool {
 	term := rec.Plan.Card.Term
 	if term == "" || len(rec.Moves) > 0 || step.From == step.N {
 		return false

@@ -13,7 +13,7 @@ import (
 func ofVerdict(rec *scenarios.Recording) Step {
 	if isJudgedAtEnd(rec) {
 		end := rec.Trace.Len()
-		return Step{Index: len(rec.Stops()) - 1, Events: scenarios.Stop{From: end, N: end}, reason: "end"}
+		return Step{Index: len(rec.Steps()) - 1, Events: scenarios.Step{From: end, N: end}, reason: "end"}
 	}
 	step := ofRun(rec)
 	successions := fact.Successions(rec.Trace)
@@ -24,8 +24,8 @@ func ofVerdict(rec *scenarios.Recording) Step {
 	if hasServerFaultAfter(rec.Trace, last.Event) {
 		return step
 	}
-	index := rec.StopOf(last.Event)
-	step = Step{Index: index, Events: rec.Stops()[index], reason: "leader", who: rec.Trace.Name(last.Who[0])}
+	index := rec.StepOf(last.Event)
+	step = Step{Index: index, Events: rec.Steps()[index], reason: "leader", who: rec.Trace.Name(last.Who[0])}
 	if last.Kind == fact.Promoted {
 		step.reason = "master"
 	}
@@ -68,5 +68,5 @@ func BeforeFirstFault(rec *scenarios.Recording) int {
 	if !ok {
 		return 0
 	}
-	return max(0, rec.StopOf(event)-1)
+	return max(0, rec.StepOf(event)-1)
 }

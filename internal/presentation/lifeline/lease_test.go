@@ -13,8 +13,8 @@ func TestLeaseExpiresAtItsDeadline(t *testing.T) {
 	rec := uitest.Record(t, "redis-delete")
 	run, c := lifeline.Of(rec), rec.Trace.Cursor()
 	var rows []string
-	for _, stop := range rec.Stops() {
-		c.Seek(stop.N)
+	for _, step := range rec.Steps() {
+		c.Seek(step.N)
 		if strip := run.At(c, lifeline.Options{Rows: 2}); strip != nil {
 			rows = append(rows, describe(strip)...)
 		}

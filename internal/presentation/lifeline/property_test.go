@@ -91,7 +91,7 @@ func noteFacts(t *trace.Trace, e *trace.Event, facts map[fact]bool) {
 	if e.Kind == trace.Recv && e.Msg.Class == trace.Ping {
 		facts[fact{lifeline.KeepAlive, e.Peer, e.At}] = true
 	}
-	expires := e.Kind == trace.Expired || e.Work.What == trace.KeyExpires
+	expires := e.Kind == trace.Expired || e.Work.Kind == trace.KeyExpires
 	if expires {
 		facts[fact{lifeline.Expiry, e.Peer, expiryTime(e)}] = true
 	}

@@ -15,19 +15,19 @@ import (
 type Role uint8
 
 const (
-	Normal Role = iota
-	Faint       // secondary information
-	Holder      // a lock holder, or a success
-	Waiter      // a waiting client
-	Note        // a watch notification
-	Bad         // a fault, a violation or a resulting failure
-	Mend        // recovery from a fault
-	Voice       // the accent: the narrator's text, hints, calls and buttons
-	Fresh       // a change made by the current step
-	Title       // the title of a pane
-	Focus       // the frame of the focused pane
-	Key         // a key to press
-	Select      // the selected line of a list
+	Normal   Role = iota
+	Faint         // secondary information
+	Holder        // a lock holder, or a success
+	Waiter        // a waiting client
+	Note          // a watch notification
+	Bad           // a fault, a violation or a resulting failure
+	Recovery      // recovery from a fault
+	Voice         // the accent: the narrator's text, hints, calls and buttons
+	Fresh         // a change made by the current step
+	Title         // the title of a pane
+	Focus         // the frame of the focused pane
+	Key           // a key to press
+	Select        // the selected line of a list
 	numRoles
 )
 
@@ -52,11 +52,11 @@ type Look struct {
 
 // Signs holds the characters used for lines, bars and marks. Each is one cell wide.
 type Signs struct {
-	Horizontal, Vertical, TopLeft, TopRight, BottomLeft, BottomRight string
-	LaneTick, ToRight, ToLeft, FromLeft, FromRight                   string // ├ ▶ ◀ ├ ┤
-	Holds, Waits, Lost, Fault, Mend, Point, Ellipsis, Bar, Branch    string
-	Folded, Expiry, Position, Dotted, Violation                      string
-	Cut                                                              string // marks text truncated for lack of space
+	Horizontal, Vertical, TopLeft, TopRight, BottomLeft, BottomRight  string
+	LaneTick, ToRight, ToLeft, FromLeft, FromRight                    string // ├ ▶ ◀ ├ ┤
+	Holds, Waits, Lost, Fault, Recovery, Point, Ellipsis, Bar, Branch string
+	Folded, Expiry, Position, Dotted, Violation                       string
+	Cut                                                               string // marks text truncated for lack of space
 }
 
 // Unicode and ASCII are the two sets of signs.

@@ -38,23 +38,23 @@ const (
 
 // themeOnly is the palette of a dark terminal that has only 16 colors.
 var themeOnly = palette{Holder: themeGreen, Waiter: themeYellow, Note: themeBrightMagenta, Bad: themeBrightRed,
-	Mend: themeCyan, Voice: themeCyan, Focus: themeCyan}
+	Recovery: themeCyan, Voice: themeCyan, Focus: themeCyan}
 
-var darkInks = palette{Faint: 241, Holder: 28, Waiter: 94, Note: 127, Bad: 160, Mend: 24, Voice: 26, Focus: 26}
+var darkInks = palette{Faint: 241, Holder: 28, Waiter: 94, Note: 127, Bad: 160, Recovery: 24, Voice: 26, Focus: 26}
 
 var rolePalettes = [numBackgrounds]palette{
 	// These have a contrast ratio of at least 4.5 with their background or, for lines, with both black and white.
-	lineBackground:  {Faint: 243, Holder: 29, Note: 98, Bad: 163, Mend: 29, Voice: 63, Focus: 63},
-	blackBackground: {Faint: 248, Holder: 120, Waiter: 221, Note: 213, Bad: 210, Mend: 87, Voice: 117, Focus: 117},
+	lineBackground:  {Faint: 243, Holder: 29, Note: 98, Bad: 163, Recovery: 29, Voice: 63, Focus: 63},
+	blackBackground: {Faint: 248, Holder: 120, Waiter: 221, Note: 213, Bad: 210, Recovery: 87, Voice: 117, Focus: 117},
 	whiteBackground: darkInks,
 
 	// Mid-tones, which have a ratio of about 3 with the usual backgrounds.
-	unknownBackground: {Faint: 244, Holder: 28, Waiter: 136, Note: 133, Bad: 167, Mend: 31, Voice: 32, Focus: 32},
+	unknownBackground: {Faint: 244, Holder: 28, Waiter: 136, Note: 133, Bad: 167, Recovery: 31, Voice: 32, Focus: 32},
 	// A light theme often keeps a yellow and a green that were made for black.
 	lightBackground: darkInks,
 	// Three of a theme's colors are unreliable here. The red and magenta of xterm and GNOME Terminal are too dark, and
 	// Solarized's grey is its background.
-	darkBackground: {Faint: 245, Holder: themeGreen, Waiter: themeYellow, Note: 176, Bad: 203, Mend: themeCyan, Voice: themeCyan, Focus: themeCyan},
+	darkBackground: {Faint: 245, Holder: themeGreen, Waiter: themeYellow, Note: 176, Bad: 203, Recovery: themeCyan, Voice: themeCyan, Focus: themeCyan},
 }
 
 const (

@@ -55,7 +55,7 @@ type Hold struct {
 func HoldOf(p *scenarios.Plan, t *trace.Trace) Hold {
 	s := t.Summary()
 	holds := holdsUntil(s, trace.ReleasedMark, trace.CrashMark, trace.LostMark, trace.FailedMark)
-	for _, holder := range s.Believers {
+	for _, holder := range s.Holders {
 		soFar := t.End().Sub(s.Proc(holder).Acquired)
 		if holds == nil || soFar > slices.Max(holds) { // a shorter one may only have been cut off by the end of the run
 			holds = append(holds, soFar)

@@ -56,8 +56,8 @@ func SettingOf(p *scenarios.Plan, t *trace.Trace) Setting {
 }
 
 func permittedHoldersOf(t *trace.Trace) permittedHolders {
-	h := permittedHolders{locks: len(t.Places)}
-	for _, permits := range t.Places {
+	h := permittedHolders{locks: len(t.Permits)}
+	for _, permits := range t.Permits {
 		h.permits += permits
 	}
 	if h.permits == h.locks {
@@ -67,7 +67,7 @@ func permittedHoldersOf(t *trace.Trace) permittedHolders {
 	for _, proc := range t.Head().Procs {
 		switch part := proc.Part; {
 		case part.Lock == "":
-		case part.Permits(t.Places[part.Lock]) == t.Places[part.Lock]:
+		case part.Permits(t.Permits[part.Lock]) == t.Permits[part.Lock]:
 			h.writers++
 		default:
 			isShared = true

@@ -46,8 +46,8 @@ func (*Account) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(lines, w, h)
 }
 
-// Says implements [Sayer]. It returns the balance, followed by the clients that have accessed the account.
-func (*Account) Says(m *Moment) []Line {
+// Lines implements [TextPane]. It returns the balance, followed by the clients that have accessed the account.
+func (*Account) Lines(m *Moment) []Line {
 	a := view.AccountAt(m.Trace(), m.N())
 	if a == nil {
 		return []Line{{{look.Faint, m.label("account.none")}}}

@@ -43,9 +43,9 @@ func (*Counts) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(m.drawCounts(m.countRows(h), w), w, h)
 }
 
-// Says implements [Sayer]. It returns the counters, one per line, in at most maxTextRows lines. If they do not all fit,
+// Lines implements [TextPane]. It returns the counters, one per line, in at most maxTextRows lines. If they do not all fit,
 // it omits minor counters and combines the least frequent request types.
-func (*Counts) Says(m *Moment) (lines []Line) {
+func (*Counts) Lines(m *Moment) (lines []Line) {
 	for i, r := range m.countRows(maxTextRows) {
 		role := r.role(i)
 		line := Line{{role, r.label}, {role, strconv.Itoa(r.total)}}

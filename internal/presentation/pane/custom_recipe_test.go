@@ -53,7 +53,7 @@ def predecessor(my, queue, at):
 	}
 	m := firstBeat(t, r, func(m *pane.Moment) bool { return m.State().Procs[2].Waits() })
 	checkContains(t, pane.NewQueue(), m, 70, 6, "● c1  c1-0  holder", "● c2  c2-1  holder", "○ c3  c3-2  waits for c1")
-	for _, text := range []string{uitest.Text(pane.NewQueue().View(m, 70, 6)), uitest.Text(pane.NewLanes().View(m, 80, 20)), m.Teller.Explain(m.Cursor, 0)} {
+	for _, text := range []string{uitest.Text(pane.NewQueue().View(m, 70, 6)), uitest.Text(pane.NewLanes().View(m, 80, 20)), m.Narrator.Explain(m.Cursor, 0)} {
 		if strings.Contains(text, "!") || strings.Contains(text, "mutual exclusion") {
 			t.Errorf("two holders of two permits are reported as a violation:\n%s", text)
 		}
@@ -91,13 +91,13 @@ def predecessor(my, queue, at):
 	}
 	m := uitest.At(r, len(r.Beats))
 	checkContains(t, pane.NewQueue(), m, 60, 4, "c2  c2-1  watches a znode that does not exist")
-	if why := m.Teller.Explain(m.Cursor, r.Beats[len(r.Beats)-1]); !strings.Contains(why, "a znode that does not exist") {
+	if why := m.Narrator.Explain(m.Cursor, r.Beats[len(r.Beats)-1]); !strings.Contains(why, "a znode that does not exist") {
 		t.Errorf("explanation of the stuck waiter: %s", why)
 	}
 	answered := afterEvent(t, r, func(e *trace.Event) bool {
 		return e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Op == trace.Exists
 	})
-	why := answered.Teller.Explain(answered.Cursor, answered.N()-1)
+	why := answered.Narrator.Explain(answered.Cursor, answered.N()-1)
 	if !strings.Contains(why, "waits anyway") || strings.Contains(why, "getChildren again") {
 		t.Errorf("unexpected explanation: %s", why)
 	}

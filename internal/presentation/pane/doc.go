@@ -2,7 +2,7 @@
 //
 // A [Pane] draws a [Moment] into a rectangle of terminal cells. It reads only the recording and keeps no state except
 // the user's choices, so a moment looks the same however the user reached it. Panes limit most searches through past
-// events, and a Moment caches expensive results, which keeps long runs responsive. [Sayer] and [Diagram] provide the
+// events, and a Moment caches expensive results, which keeps long runs responsive. [TextPane] and [Diagram] provide the
 // same content without a layout, for web pages.
 //
 // [Relevant] decides from a step's events whether a pane should be shown. In user-written scenarios, the narrator can
@@ -15,7 +15,7 @@
 // # Adding a pane
 //
 //  1. Implement [Pane] in a new file. Draw only from the Moment that you are given.
-//  2. Implement [Sayer] if the pane should also appear on web pages.
+//  2. Implement [TextPane] if the pane should also appear on web pages.
 //  3. Register it in internal/presentation/walkthrough/panes.go.
 //  4. Add its labels to internal/i18n/messages/en, then run "make generate".
 package pane

@@ -36,7 +36,7 @@ func TestZnodesPaneShowsLaggingServers(t *testing.T) {
 		})
 	}
 	commits := func(e *trace.Event) bool {
-		return e.Work.What == trace.Commits && changes(e)
+		return e.Work.Kind == trace.Commits && changes(e)
 	}
 	m := afterEvent(t, rec, commits)
 	checkContains(t, pane.NewZnodes(), m, 60, 8, "lock-0  ephemeral c1", "new", "zk1 and zk2 have not seen lock-0 yet")
@@ -111,7 +111,7 @@ func TestRepeatedPeerMessagesShareRow(t *testing.T) {
 func TestZnodesPaneListsWatchesOfRunningServers(t *testing.T) {
 	rec := uitest.Record(t, "leader-failover")
 	var counts []int
-	for _, step := range rec.Stops() {
+	for _, step := range rec.Steps() {
 		m := uitest.At(rec, 0)
 		m.Cursor.Seek(step.N)
 		m.From = step.From

@@ -90,9 +90,9 @@ func (*Keys) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(lines, w, h)
 }
 
-// Says implements [Sayer]. It returns a line for each key, and a note for each server that has crashed or has no keys.
+// Lines implements [TextPane]. It returns a line for each key, and a note for each server that has crashed or has no keys.
 // Sentinels are included only if they have crashed. Lines after the first maxTextRows are replaced by a count.
-func (*Keys) Says(m *Moment) []Line {
+func (*Keys) Lines(m *Moment) []Line {
 	return formatRows(m, m.keyRows(), func(r *keyRow) Line {
 		server := Part{look.Normal, m.nodeName(r.server)}
 		if r.note != "" {
@@ -166,7 +166,7 @@ func (m *Moment) keyRows() []keyRow {
 		rows = append(rows, keyRow{server: at.Server, name: at.Name, key: key, change: marks[at]})
 	}
 	for _, n := range m.Servers().Nodes {
-		role, note := state.Duties[n], "keys.none"
+		role, note := state.ServerRoles[n], "keys.none"
 		hasKeys := slices.ContainsFunc(rows, func(r keyRow) bool { return r.server == n })
 		_, masterHasKey := state.Keys[trace.KeyKey{Server: role.Of, Name: scenarios.Key}]
 		switch {

@@ -54,8 +54,8 @@ func (*Leases) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(m.countGaps(lines, visible, len(rows), w), w, h)
 }
 
-// Says implements [Sayer]. It lists the clients that own a key or think they hold the lock.
-func (*Leases) Says(m *Moment) []Line {
+// Lines implements [TextPane]. It lists the clients that own a key or think they hold the lock.
+func (*Leases) Lines(m *Moment) []Line {
 	rows := m.leaseRows()
 	if len(rows) == 0 {
 		return []Line{{{look.Faint, m.label("leases.none")}}}

@@ -2,12 +2,12 @@ package pane
 
 import "lockstep/internal/presentation/look"
 
-// Sayer is a pane that can provide its content as structured text, without a terminal layout.
-type Sayer interface {
+// TextPane is a pane that can provide its content as structured text, without a terminal layout.
+type TextPane interface {
 	Pane
-	// Says returns the pane's content at m, line by line. A long list is cut short and ends with a count of the omitted
+	// Lines returns the pane's content at m, line by line. A long list is cut short and ends with a count of the omitted
 	// rows.
-	Says(m *Moment) []Line
+	Lines(m *Moment) []Line
 }
 
 // A Line is one row of a pane's content. It usually names a client, server or znode and then describes its state.
@@ -19,7 +19,7 @@ type Part struct {
 	Text string
 }
 
-// maxTextRows is the maximum length of a list in the output of [Sayer.Says].
+// maxTextRows is the maximum length of a list in the output of [TextPane.Says].
 const maxTextRows = 12
 
 // formatRows formats up to maxTextRows rows. If there are more, it adds a line that counts them.

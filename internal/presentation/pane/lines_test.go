@@ -11,7 +11,7 @@ import (
 
 // TestStructuredTextMatchesView checks that every word returned by Says also appears in a large enough View.
 func TestStructuredTextMatchesView(t *testing.T) {
-	panes := []pane.Sayer{pane.NewQueue(), pane.NewZnodes(), pane.NewKeys(), pane.NewSessions(), pane.NewLeases(), pane.NewServers(),
+	panes := []pane.TextPane{pane.NewQueue(), pane.NewZnodes(), pane.NewKeys(), pane.NewSessions(), pane.NewLeases(), pane.NewServers(),
 		pane.NewAccount(), pane.NewCounts()}
 	abbreviated := []string{"ephemeral", "persistent"} // View abbreviates these to one letter
 	for _, lesson := range []string{"queue", "two-locks", "session-expiry", "crash-persistent", "gc-pause", "stale-read", "redis-failover", "redlock-error"} {
@@ -20,7 +20,7 @@ func TestStructuredTextMatchesView(t *testing.T) {
 			m := uitest.At(rec, beat+1)
 			for _, p := range panes {
 				drawn := strings.Fields(uitest.Text(p.View(m, 250, 60)))
-				for _, line := range p.Says(m) {
+				for _, line := range p.Lines(m) {
 					for _, part := range line {
 						for _, word := range strings.Fields(part.Text) {
 							if !slices.Contains(drawn, word) && !slices.Contains(abbreviated, word) {

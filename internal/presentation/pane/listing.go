@@ -12,7 +12,7 @@ import (
 // A listing is a recipe's source code as shown in the source pane.
 type listing struct {
 	lines     []recipe.Line
-	lineIndex map[trace.Spot]int // index in lines of each source position
+	lineIndex map[trace.SourcePos]int // index in lines of each source position
 }
 
 var listings = i18n.Cached(func() *sync.Map { return new(sync.Map) }) // cache keyed by *recipe.Recipe
@@ -39,9 +39,9 @@ func cachedListing(r *recipe.Recipe) *listing {
 	if l, ok := listings().Load(r); ok {
 		return l.(*listing)
 	}
-	l := &listing{Listing(r), map[trace.Spot]int{}}
+	l := &listing{Listing(r), map[trace.SourcePos]int{}}
 	for i, line := range l.lines {
-		l.lineIndex[trace.Spot{File: line.File, Line: int32(line.Number)}] = i
+		l.lineIndex[trace.SourcePos{File: line.File, Line: int32(line.Number)}] = i
 	}
 	listings().Store(r, l)
 	return l
@@ -56,8 +56,8 @@ func (m *Moment) positions(code *listing) map[trace.Node]int {
 		return at
 	}
 	state := m.State()
-	for n, spot := range state.Spots {
-		if line, ok := code.lineIndex[spot]; ok && spot.Line > 0 && state.Procs[n].Life != trace.Crashed {
+	for n, pos := range state.SourcePositions {
+		if line, ok := code.lineIndex[pos]; ok && pos.Line > 0 && state.Procs[n].Life != trace.Crashed {
 			at[trace.Node(n)] = line
 		}
 	}

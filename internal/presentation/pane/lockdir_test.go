@@ -35,7 +35,7 @@ func TestRecordedSingleZnodeLock(t *testing.T) {
 	for name, text := range map[string]string{
 		"queue":  uitest.Text(pane.NewQueue().View(m, 80, 4)),
 		"znodes": uitest.Text(pane.NewZnodes().View(m, 80, 4)),
-		"--step": m.Teller.Status(m.Cursor),
+		"--step": m.Narrator.Status(m.Cursor),
 	} {
 		if holder := strings.Index(text, "c1"); holder < 0 || strings.Index(text, "c2") < holder {
 			t.Errorf("%s does not show holder c1 and then waiter c2:\n%s", name, text)

@@ -168,7 +168,7 @@ func TestExplanationCoversViolation(t *testing.T) {
 	want := "c2's session expires. The server deletes c2's lock-1 and notifies c3. " +
 		"c3 assumes that it now holds the lock without checking, but c1 has not released it. " +
 		"c1 and c3 now think they hold the lock, which violates mutual exclusion."
-	if got := m.Teller.Reasons(m.Cursor, m.From).Text(2); got != want {
+	if got := m.Narrator.Reasons(m.Cursor, m.From).Text(2); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
@@ -198,12 +198,12 @@ func TestExplanationReportsSessionCloseOnce(t *testing.T) {
 	m := uitest.At(branch, 0)
 	m.Cursor.Seek(at)
 	m.From = at
-	for !strings.Contains(m.Teller.Explain(m.Cursor, m.From), "which immediately deletes") {
+	for !strings.Contains(m.Narrator.Explain(m.Cursor, m.From), "which immediately deletes") {
 		if _, ok := m.Cursor.Next(); !ok {
 			t.Fatal("the close is not explained")
 		}
 	}
-	if text := m.Teller.Explain(m.Cursor, m.From); strings.Count(text, "closes its session") != 1 {
+	if text := m.Narrator.Explain(m.Cursor, m.From); strings.Count(text, "closes its session") != 1 {
 		t.Errorf("the close is explained more than once: %s", text)
 	}
 }

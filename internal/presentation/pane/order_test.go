@@ -13,7 +13,7 @@ import (
 	"lockstep/scenarios"
 )
 
-func momentAtStep(rec *scenarios.Recording, step scenarios.Stop) *pane.Moment {
+func momentAtStep(rec *scenarios.Recording, step scenarios.Step) *pane.Moment {
 	c := rec.Trace.Cursor()
 	c.Seek(step.N)
 	return &pane.Moment{Rec: rec, Cursor: c, From: step.From, Look: uitest.TruncationLook()}
@@ -21,7 +21,7 @@ func momentAtStep(rec *scenarios.Recording, step scenarios.Stop) *pane.Moment {
 
 func TestZnodesAreInSequenceOrder(t *testing.T) {
 	rec := uitest.Record(t, "downgrade")
-	text := fmt.Sprint(pane.NewZnodes().Says(momentAtStep(rec, rec.Stops()[2])))
+	text := fmt.Sprint(pane.NewZnodes().Lines(momentAtStep(rec, rec.Steps()[2])))
 	if !regexp.MustCompile(`write-0.*write-1.*read-2`).MatchString(text) {
 		t.Errorf("the znodes are out of order: %s", text)
 	}
@@ -30,11 +30,11 @@ func TestZnodesAreInSequenceOrder(t *testing.T) {
 func TestQuestionIsMarkedAtItsStep(t *testing.T) {
 	rec := uitest.Record(t, "queue")
 	var ends []int
-	for _, step := range rec.Stops() {
+	for _, step := range rec.Steps() {
 		ends = append(ends, step.N)
 	}
-	marks := pane.Timeline{}.Marks(momentAtStep(rec, rec.Stops()[0]), ends)
-	if got, want := slices.IndexFunc(marks, func(p pane.Part) bool { return p.Text == "?" }), rec.StopOf(rec.Questions[0].Event); got != want {
+	marks := pane.Timeline{}.Marks(momentAtStep(rec, rec.Steps()[0]), ends)
+	if got, want := slices.IndexFunc(marks, func(p pane.Part) bool { return p.Text == "?" }), rec.StepOf(rec.Questions[0].Event); got != want {
 		t.Errorf("the mark is at step %d, want %d", got, want)
 	}
 }
@@ -43,7 +43,7 @@ func TestIssueOfFencingTokenIsNarrated(t *testing.T) {
 	for service, want := range map[string]string{"zookeeper": "fencing token is 7", "redis": "fencing token 2", "database": "fencing token is 2"} {
 		rec := uitest.Record(t, "gc-pause", "fenced", "true", "service", service)
 		var text string
-		for _, step := range rec.Stops() {
+		for _, step := range rec.Steps() {
 			text += story.Of(rec.Trace).Explain(momentAtStep(rec, step).Cursor, step.From) + "\n"
 		}
 		if !strings.Contains(text, want) {

@@ -15,13 +15,13 @@ import (
 
 // A Moment is the user's position in a run, together with the display options.
 type Moment struct {
-	Rec    *scenarios.Recording
-	Cursor *trace.Cursor // positioned after N events
-	From   int           // the current step is the events [From, N)
-	Told   int           // if greater than From, the first event to narrate
-	Alike  []trace.Node  // clients that act in a repeated step; see scenarios.Stop
-	Look   *look.Look
-	Teller story.Teller
+	Rec      *scenarios.Recording
+	Cursor   *trace.Cursor // positioned after N events
+	From     int           // the current step is the events [From, N)
+	Told     int           // if greater than From, the first event to narrate
+	Alike    []trace.Node  // clients that act in a repeated step; see scenarios.Step
+	Look     *look.Look
+	Narrator story.Narrator
 
 	Follow trace.Node // client that the user follows, or NoNode
 	Filter string     // if set, show only diagram rows that match this text
@@ -51,7 +51,7 @@ func (m *Moment) beforeStep() *Moment {
 		m.previous = &Moment{Rec: m.Rec, Cursor: m.Trace().Cursor()}
 	}
 	b := m.previous
-	b.Look, b.Teller, b.Follow, b.Filter = m.Look, m.Teller, m.Follow, m.Filter
+	b.Look, b.Narrator, b.Follow, b.Filter = m.Look, m.Narrator, m.Follow, m.Filter
 	b.Cursor.Seek(m.From)
 	return b
 }
@@ -91,11 +91,11 @@ func (m *Moment) status(n trace.Node) status.Client {
 // perLock returns a copy of m restricted to each lock, sorted by lock name. If the run has at most one lock, it returns
 // only m.
 func (m *Moment) perLock() []*Moment {
-	if len(m.Trace().Places) < 2 {
+	if len(m.Trace().Permits) < 2 {
 		return []*Moment{m}
 	}
 	var all []*Moment
-	for _, name := range slices.Sorted(maps.Keys(m.Trace().Places)) {
+	for _, name := range slices.Sorted(maps.Keys(m.Trace().Permits)) {
 		single := *m
 		single.lockName, single.view = name, m.View().Only(name)
 		all = append(all, &single)
@@ -109,7 +109,7 @@ func (m *Moment) Servers() *view.Servers { return m.View().Servers() }
 // Reasons returns the explanation of the current step. The result is cached.
 func (m *Moment) Reasons() story.Reasons {
 	if at := [3]int{m.From, m.Told, m.N()}; m.reasons == nil || m.reasonsAt != at {
-		m.reasons, m.reasonsAt = m.Teller.Step(m.Cursor, m.From, m.Told, m.Alike), at
+		m.reasons, m.reasonsAt = m.Narrator.Step(m.Cursor, m.From, m.Told, m.Alike), at
 		if m.NoQuestions {
 			m.reasons = m.withoutQuestions(m.reasons)
 		}

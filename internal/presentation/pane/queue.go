@@ -101,8 +101,8 @@ func (m *Moment) queueLines(w, h int) []string {
 	return lines
 }
 
-// Says implements [Sayer]. It lists the holders and waiters, grouped by lock.
-func (*Queue) Says(m *Moment) (lines []Line) {
+// Lines implements [TextPane]. It lists the holders and waiters, grouped by lock.
+func (*Queue) Lines(m *Moment) (lines []Line) {
 	for _, lock := range m.perLock() {
 		if lock.lockName != "" {
 			lines = append(lines, Line{{look.Title, story.ShortName(lock.lockName)}})
@@ -497,7 +497,7 @@ func (m *Moment) waitKey(n trace.Node) string {
 // since returns when client n entered its phase. For the holder of a run's only lock, it returns the time of the
 // outermost acquisition, because nested calls do not interrupt a hold.
 func (m *Moment) since(n trace.Node, p trace.Proc) trace.Time {
-	if !p.IsHolder() || len(m.Trace().Places) > 1 {
+	if !p.IsHolder() || len(m.Trace().Permits) > 1 {
 		return p.Since
 	}
 	depth := len(slices.Collect(p.Holds.All()))

@@ -59,7 +59,7 @@ func TestKeysPerServer(t *testing.T) {
 	holds := firstBeat(t, r, func(m *pane.Moment) bool { return len(m.State().Holders()) == 1 })
 	checkContains(t, pane.NewKeys(), holds, 40, 5, "r1 lock A#1  120 s left  ◀ new", "r2 key not replicated yet")
 	checkContains(t, pane.NewServers(), holds, 46, 6, "r1 master    has A's key", "r2 replica   does not have A's key yet", "s1 sentinel  considers r1 the master")
-	replaced := firstBeat(t, r, func(m *pane.Moment) bool { return m.State().Duties[3].Kind == trace.Master })
+	replaced := firstBeat(t, r, func(m *pane.Moment) bool { return m.State().ServerRoles[3].Kind == trace.Master })
 	checkContains(t, pane.NewKeys(), replaced, 40, 5, "r1 down", "r2 no key")
 	checkContains(t, pane.NewServers(), replaced, 46, 6, "r1 down", "r2 master    has no key", "s3 sentinel  considers r2 the master")
 	two := firstBeat(t, uitest.Record(t, "redlock-restart"), func(m *pane.Moment) bool { return len(m.State().Holders()) > 1 })
@@ -104,7 +104,7 @@ func TestRetriesShareRow(t *testing.T) {
 func TestPromotedReplicaIsShownAsMaster(t *testing.T) {
 	m := uitest.At(uitest.Record(t, "redis-failover"), 1)
 	r2, _ := m.Cursor.Trace().NodeNamed("r2")
-	for m.Cursor.State().Duties[r2].Kind != trace.Master {
+	for m.Cursor.State().ServerRoles[r2].Kind != trace.Master {
 		if _, ok := m.Cursor.Next(); !ok {
 			t.Fatal("r2 was not promoted")
 		}

@@ -80,7 +80,7 @@ func (m *Moment) findTopics() topics {
 	if from >= m.N() || m.Cursor.At(from).Kind != trace.Say || !course.IsLesson(m.Rec.Plan.Scenario) {
 		return found
 	}
-	stops, at := m.Rec.Stops(), m.Rec.StopOf(from)
+	steps, at := m.Rec.Steps(), m.Rec.StepOf(from)
 	if at == 0 { // the first step takes its neighbors' topics only if it asks a question
 		found |= serversTopic
 		if !traits.Of(m.Trace()).Tree || len(m.lockEntries()) > 0 {
@@ -96,8 +96,8 @@ func (m *Moment) findTopics() topics {
 	}
 	for _, direction := range []int{-1, 1} {
 		var near topics
-		for i := at + direction; near == 0 && i >= max(0, at-maxNeighbours) && i < min(len(stops), at+maxNeighbours+1); i += direction {
-			near = m.topicsInRange(stops[i].From, stops[i].N)
+		for i := at + direction; near == 0 && i >= max(0, at-maxNeighbours) && i < min(len(steps), at+maxNeighbours+1); i += direction {
+			near = m.topicsInRange(steps[i].From, steps[i].N)
 		}
 		found |= near
 	}
@@ -132,7 +132,7 @@ func (m *Moment) eventTopics(e *trace.Event) topics {
 		return serversTopic
 	case e.Kind == trace.Fault, e.Kind == trace.Expired:
 		return dataTopic | lifetimeTopic | serversTopic
-	case e.Kind == trace.Work && slices.Contains(serverDecisions, e.Work.What):
+	case e.Kind == trace.Work && slices.Contains(serverDecisions, e.Work.Kind):
 		return dataTopic | serversTopic
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Close && slices.ContainsFunc(e.Changes, isZnodeChange):
 		return lifetimeTopic
@@ -155,7 +155,7 @@ func (m *Moment) changeTopics(change trace.Change) topics {
 			return dataTopic | lifetimeTopic
 		}
 		return dataTopic
-	case *trace.DutyChange:
+	case *trace.ServerRoleChange:
 		return serversTopic
 	case *trace.ProcChange:
 		return m.clientTopics(c)

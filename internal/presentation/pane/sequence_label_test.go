@@ -40,7 +40,7 @@ func TestFitOrTruncate(t *testing.T) {
 
 // TestEveryMessageHasLabel checks that every combination of message class and operation has a complete label.
 func TestEveryMessageHasLabel(t *testing.T) {
-	m := &Moment{Look: &look.Look{Signs: look.Unicode}, Teller: story.Teller{}}
+	m := &Moment{Look: &look.Look{Signs: look.Unicode}, Narrator: story.Narrator{}}
 	for class := trace.Request; class <= trace.Hangup; class++ {
 		for _, op := range append(trace.Ops(), trace.NoOp) {
 			if class == trace.Notice && op != trace.NoOp && !i18n.Area("story").Has("event."+op.String()) {
@@ -84,7 +84,7 @@ func TestShortLabelsKeepTheNameOfTheRequest(t *testing.T) {
 	}
 	for _, language := range i18n.Languages() {
 		restore := i18n.Use(language)
-		m := &Moment{Look: &look.Look{Signs: look.Unicode}, Teller: story.Teller{Messages: story.Of(trace.New(false)).Messages}}
+		m := &Moment{Look: &look.Look{Signs: look.Unicode}, Narrator: story.Narrator{Messages: story.Of(trace.New(false)).Messages}}
 		var labels [][]string
 		for _, request := range requests {
 			labels = append(labels, m.messageLabel(&request).all())

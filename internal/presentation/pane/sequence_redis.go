@@ -12,13 +12,13 @@ import (
 // commandLabel returns the label of a Redis or database command, or of its reply.
 func (m *Moment) commandLabel(msg *trace.Msg) textForms {
 	name := msg.Op.String()
-	if msg.Aim.AboutWait() || msg.Aim != trace.NoAim && msg.Op == trace.Command("EVAL") {
-		name = msg.Aim.String()
+	if msg.Purpose.AboutWait() || msg.Purpose != trace.NoPurpose && msg.Op == trace.Command("EVAL") {
+		name = msg.Purpose.String()
 	}
 	if msg.Op == trace.Other && msg.Class == trace.Request {
 		name, _, _ = strings.Cut(msg.Text, " ")
 	} else if msg.Op == trace.Other {
-		name = msg.Aim.String()
+		name = msg.Purpose.String()
 	}
 	key := "lane.command." + name
 	if msg.Class == trace.Reply || msg.Class == trace.UpkeepDone {
@@ -28,7 +28,7 @@ func (m *Moment) commandLabel(msg *trace.Msg) textForms {
 			key = "lane.answer.refused"
 		case msg.Err != "":
 			key = "lane.answer.error"
-		case (msg.Aim == trace.ForceDelete || msg.Aim == trace.Block || msg.Aim == trace.Transact) && msg.Number == 0:
+		case (msg.Purpose == trace.ForceDelete || msg.Purpose == trace.Block || msg.Purpose == trace.Transact) && msg.Number == 0:
 			key += ".0"
 		}
 	}
@@ -38,7 +38,7 @@ func (m *Moment) commandLabel(msg *trace.Msg) textForms {
 			key = "lane.command"
 		}
 	}
-	command := m.Teller.Command(msg)
+	command := m.Narrator.Command(msg)
 	return m.forms(key, "text", command, "key", msg.Path, "name", name, "err", msg.Err)
 }
 

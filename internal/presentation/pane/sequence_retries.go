@@ -25,7 +25,7 @@ func (g *rowGrouper) addRetry(r row) {
 	}
 	isRequest, count := r.msg.Class == trace.Request, 0
 	kind, key := rowRetries, "lane.vain"
-	isRenewal, isAcquire := r.msg.Aim == trace.Renew, isRequest && (r.msg.Aim == trace.Take || r.msg.Aim == trace.TakeReentrant)
+	isRenewal, isAcquire := r.msg.Purpose == trace.Renew, isRequest && (r.msg.Purpose == trace.Take || r.msg.Purpose == trace.TakeReentrant)
 	if isRenewal {
 		kind, key = rowRenewals, "lane.renews"
 	}

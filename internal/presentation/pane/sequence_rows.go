@@ -177,7 +177,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 	case trace.Fault:
 		shape, sign, role := shapeLocal, s.Fault, look.Bad
 		if story.IsRepair(e) {
-			sign, role = s.Mend, look.Mend
+			sign, role = s.Recovery, look.Recovery
 		}
 		if e.Peer != trace.NoNode {
 			shape = shapeLinkFault
@@ -193,7 +193,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 		r.kind = rowFault
 		return newRow(shape, sign, role, "lane.fault", "text", text, "brief", brief, "kind", kind, "word", word)
 	case trace.Work:
-		if e.Work.What == trace.ZnodeReaped {
+		if e.Work.Kind == trace.ZnodeReaped {
 			return newRow(shapeLocal, s.Expiry, look.Note, "lane.clears", "name", znodeName(e.Work.Path))
 		}
 	case trace.Say:
@@ -312,7 +312,7 @@ func (w *walker) sessionRow(e *trace.Event, newRow rowFunc) (row, bool) {
 	switch c := procChange(e); c.New.View {
 	case trace.Connected:
 		if c.Old.Session != 0 {
-			return newRow(shapeLocal, s.Mend, look.Mend, "lane.again")
+			return newRow(shapeLocal, s.Recovery, look.Recovery, "lane.again")
 		}
 		return newRow(shapeLocal, sessionStartSign(s), look.Normal, "lane.session")
 	case trace.Disconnected:

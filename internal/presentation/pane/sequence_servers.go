@@ -22,11 +22,11 @@ func (m *Moment) groupServers(servers []trace.Node, room int) [][]trace.Node {
 	if last := len(groups) - 1; last > 0 && m.Trace().Nodes[groups[last][0]].Role == trace.Resource && !fits() {
 		groups = groups[:last]
 	}
-	for _, roles := range [][]trace.DutyKind{{trace.Sentinel}, {trace.Master, trace.Replica}} {
+	for _, roles := range [][]trace.ServerRoleKind{{trace.Sentinel}, {trace.Master, trace.Replica}} {
 		if fits() {
 			break
 		}
-		mergeable := func(g []trace.Node) bool { return slices.Contains(roles, m.State().Duties[g[0]].Kind) }
+		mergeable := func(g []trace.Node) bool { return slices.Contains(roles, m.State().ServerRoles[g[0]].Kind) }
 		first := slices.IndexFunc(groups, mergeable)
 		for i := len(groups) - 1; i > first && first >= 0; i-- {
 			if mergeable(groups[i]) {

@@ -80,8 +80,8 @@ func (*Servers) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(lines, w, h)
 }
 
-// Says implements [Sayer]. It lists the servers.
-func (*Servers) Says(m *Moment) []Line {
+// Lines implements [TextPane]. It lists the servers.
+func (*Servers) Lines(m *Moment) []Line {
 	return formatRows(m, m.serverRows(), func(r *serverRow) Line {
 		line := Line{{look.Normal, r.name}, {r.role, r.mode}, {look.Faint, r.zxid}}
 		switch {
@@ -132,7 +132,7 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 			r.load = load
 		}
 	}
-	if k := m.State().Duties[n].Kind; k == trace.Master || k == trace.Replica || k == trace.Sentinel {
+	if k := m.State().ServerRoles[n].Kind; k == trace.Master || k == trace.Replica || k == trace.Sentinel {
 		r.lockStatus = m.redisStatus(n)
 	}
 	life := m.State().Procs[n].Life
@@ -142,20 +142,20 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 		r.mode, r.role = m.label("servers.crashed"), look.Bad
 	case life == trace.Paused:
 		r.mode, r.role = m.label("servers.paused"), look.Bad
-	case m.Servers().Inferred() && m.Servers().Role(n) != trace.NoDuty: // the report may be older than an election
+	case m.Servers().Inferred() && m.Servers().Role(n) != trace.NoServerRole: // the report may be older than an election
 		m.showRole(&r, m.Servers().Role(n))
 	case report.Mode == trace.LeaderMode, report.Mode == trace.FollowerMode: // it no longer proves that role
 	case report.Mode != trace.NoMode:
 		r.mode = m.label("servers."+report.Mode.String(), "why", report.Why)
-	case load == nil && m.State().Duties[n].Kind == trace.NoDuty:
+	case load == nil && m.State().ServerRoles[n].Kind == trace.NoServerRole:
 	case m.isPartitioned(n):
 		r.mode, r.role = m.label("servers.cut"), look.Bad
 	default:
-		switch m.State().Duties[n].Kind {
+		switch m.State().ServerRoles[n].Kind {
 		case trace.Sentinel:
 			r.mode = m.label("servers.redis.sentinel")
 		case trace.Replica:
-			r.mode = m.label("servers.redis.replica", "master", m.nodeName(m.State().Duties[n].Of))
+			r.mode = m.label("servers.redis.replica", "master", m.nodeName(m.State().ServerRoles[n].Of))
 		case trace.Master:
 			r.mode, r.role = m.label("servers.redis.master"), look.Holder
 		case trace.Database:
@@ -167,7 +167,7 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 }
 
 // showRole makes a row state the role of a server in an ensemble, if it has one.
-func (m *Moment) showRole(r *serverRow, role trace.DutyKind) {
+func (m *Moment) showRole(r *serverRow, role trace.ServerRoleKind) {
 	switch role {
 	case trace.Leading:
 		r.mode, r.role = m.label("servers.leads"), look.Holder

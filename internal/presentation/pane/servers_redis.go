@@ -11,7 +11,7 @@ import (
 // redisStatus describes the lock key on server n or, for a sentinel, its view of the master.
 func (m *Moment) redisStatus(n trace.Node) textForms {
 	s := m.State()
-	d := s.Duties[n]
+	d := s.ServerRoles[n]
 	key, hasKey := s.Keys[trace.KeyKey{Server: n, Name: scenarios.Key}]
 	masterKey, masterHasKey := s.Keys[trace.KeyKey{Server: d.Of, Name: scenarios.Key}]
 	args := []string{"master", m.nodeName(d.Of), "owner", m.nodeName(key.Owner), "other", m.nodeName(masterKey.Owner)}
@@ -49,14 +49,14 @@ func (m *Moment) sentinelOpinion(n trace.Node) string {
 			continue
 		}
 		for _, change := range e.Changes {
-			if _, ok := change.(*trace.DutyChange); ok {
+			if _, ok := change.(*trace.ServerRoleChange); ok {
 				return "trusts"
 			}
 		}
 		if e.Kind != trace.Work {
 			continue
 		}
-		switch e.Work.What {
+		switch e.Work.Kind {
 		case trace.Suspects, trace.Agrees, trace.Campaigns, trace.Chooses, trace.FindsNoReplica, trace.Abandons:
 			return "suspects"
 		case trace.Answers, trace.Replaces:

@@ -29,9 +29,9 @@ func momentAfterReport(t *testing.T, report trace.Report) *pane.Moment {
 	}
 	report.Mode = trace.StandaloneMode
 	report.At = 2_500_000_000
-	queued.Add(&trace.Event{At: report.At, Kind: trace.Work, Node: queued.Server(), Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Reports}})
+	queued.Add(&trace.Event{At: report.At, Kind: trace.Work, Node: queued.Server(), Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Reports}})
 	queued.SetReport(queued.Server(), report)
-	return afterEvent(t, scenarios.NewRecording(rec.Plan, rec.Result, queued), func(e *trace.Event) bool { return e.Work.What == trace.Reports })
+	return afterEvent(t, scenarios.NewRecording(rec.Plan, rec.Result, queued), func(e *trace.Event) bool { return e.Work.Kind == trace.Reports })
 }
 
 func TestServersShowCurrentReportWithItsTime(t *testing.T) {

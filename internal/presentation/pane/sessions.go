@@ -66,8 +66,8 @@ func (*Sessions) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(lines, w, h)
 }
 
-// Says implements [Sayer]. It lists the sessions, with ended ones last.
-func (*Sessions) Says(m *Moment) []Line {
+// Lines implements [TextPane]. It lists the sessions, with ended ones last.
+func (*Sessions) Lines(m *Moment) []Line {
 	rows := m.sessionRows()
 	if len(rows) == 0 {
 		return []Line{{{look.Faint, m.label("sessions.none")}}}

@@ -34,7 +34,7 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 		case LineRemoved:
 			rows = append(rows, m.diffRows(l.Sign, from[l.From], look.Bad, w)...)
 		case LineAdded:
-			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Mend, w)...)
+			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Recovery, w)...)
 		case LineUnchanged:
 			rows = append(rows, m.diffRows(l.Sign, to[l.To], look.Normal, w)...)
 		}

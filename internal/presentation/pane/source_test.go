@@ -125,7 +125,7 @@ func TestSourceKeepsAcquireInView(t *testing.T) {
 			restore := i18n.Use(language)
 			for h := 13; h <= 16; h++ {
 				p := pane.NewSource()
-				for step := range rec.Stops() {
+				for step := range rec.Steps() {
 					m := uitest.At(rec, step)
 					view := uitest.Text(p.View(m, 78, h))
 					isReleasing := slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Phase == trace.Releasing })

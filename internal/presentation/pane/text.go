@@ -15,7 +15,7 @@ var paneText = i18n.Area("pane")
 
 // messages returns the panes' messages, using the database variants if the run uses a database.
 func (m *Moment) messages() i18n.Messages {
-	if m.Teller.Rows {
+	if m.Narrator.Rows {
 		return paneText.For(traits.Database.Messages)
 	}
 	return paneText.All()
@@ -25,7 +25,7 @@ func (m *Moment) messages() i18n.Messages {
 func (m *Moment) label(key string, pairs ...string) string {
 	messages := m.messages()
 	if !messages.Has(key) {
-		return m.Teller.Say(key, pairs...)
+		return m.Narrator.Say(key, pairs...)
 	}
 	text, _ := i18n.FormatPartial(messages, key, pairs...)
 	return text

@@ -185,7 +185,7 @@ func (m *Moment) ticks(ends []int) []tick {
 		}
 		decoded++
 		if e := m.Cursor.At(ticks[x].event); story.IsRepair(&e) {
-			ticks[x].sign, ticks[x].role = m.Look.Signs.Mend, look.Mend
+			ticks[x].sign, ticks[x].role = m.Look.Signs.Recovery, look.Recovery
 		}
 	}
 	return ticks

@@ -19,8 +19,8 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 	for _, lesson := range scenarios.Names() {
 		r := uitest.Record(t, lesson)
 		visit(lesson, r, false)
-		stops := r.Stops()
-		o, err := r.OptionsAt(t.Context(), stops[len(stops)/2].N)
+		steps := r.Steps()
+		o, err := r.OptionsAt(t.Context(), steps[len(steps)/2].N)
 		if err != nil {
 			t.Fatal(err)
 		}

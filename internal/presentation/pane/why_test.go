@@ -29,7 +29,7 @@ func TestExplanationTranscripts(t *testing.T) {
 			var got bytes.Buffer
 			for beat := 0; beat <= len(r.Beats); beat++ {
 				m := uitest.At(r, beat)
-				fmt.Fprintf(&got, "%2d  %7s  %s\n", beat, m.Now(), m.Teller.Explain(m.Cursor, m.From))
+				fmt.Fprintf(&got, "%2d  %7s  %s\n", beat, m.Now(), m.Narrator.Explain(m.Cursor, m.From))
 			}
 			if strings.ContainsAny(got.String(), "{}") || strings.Contains(got.String(), "why.") {
 				t.Errorf("a sentence has an unfilled placeholder:\n%s", got.String())
@@ -65,7 +65,7 @@ func TestEveryEventHasExplanation(t *testing.T) {
 			if _, ok := m.Cursor.Next(); !ok {
 				break
 			}
-			text := m.Teller.Explain(m.Cursor, m.From)
+			text := m.Narrator.Explain(m.Cursor, m.From)
 			if text == "" || strings.ContainsAny(text, "{}") || strings.Contains(text, "why.") {
 				t.Errorf("%s, event %d: %q", lesson, m.From, text)
 			}
@@ -132,7 +132,7 @@ func TestExplanationForFaultMatrix(t *testing.T) {
 		got := ""
 		for beat := 2; beat <= len(r.Beats); beat++ {
 			m := uitest.At(r, beat)
-			got += m.Teller.Explain(m.Cursor, m.From) + "\n"
+			got += m.Narrator.Explain(m.Cursor, m.From) + "\n"
 		}
 		for _, sentence := range c.want {
 			if !strings.Contains(got, sentence) {
@@ -178,7 +178,7 @@ func TestPanesAfterEveryFault(t *testing.T) {
 				if _, ok := m.Cursor.Next(); !ok {
 					break
 				}
-				text := m.Teller.Explain(m.Cursor, m.From)
+				text := m.Narrator.Explain(m.Cursor, m.From)
 				if text == "" || strings.ContainsAny(text, "{}") || strings.Contains(text, "why.") {
 					t.Errorf("%s: %s, event %d: %q", lesson, o.Text, m.From, text)
 				}

@@ -50,8 +50,8 @@ func (*Znodes) View(m *Moment, w, h int) []string {
 	return m.Look.FitAll(lines, w, h)
 }
 
-// Says implements [Sayer]. It lists the lock's directory, the znodes under it and any lagging servers.
-func (*Znodes) Says(m *Moment) []Line {
+// Lines implements [TextPane]. It lists the lock's directory, the znodes under it and any lagging servers.
+func (*Znodes) Lines(m *Moment) []Line {
 	root, absent := m.directory()
 	if absent != nil {
 		return []Line{{{look.Faint, absent.preferred[0]}}}

@@ -74,7 +74,7 @@ func injects(kind fault.Kind) func(moment) bool {
 func znodesOf(state *trace.State, client trace.Node) (paths []string) {
 	for key, z := range state.Znodes {
 		isOwn := z.Owner != 0 && z.Owner == state.Procs[client].Session && strings.HasPrefix(key.Path, scenarios.Root+"/")
-		if isOwn && state.Duties[key.Server].Kind == trace.Leading && state.Procs[key.Server].Life == trace.Alive {
+		if isOwn && state.ServerRoles[key.Server].Kind == trace.Leading && state.Procs[key.Server].Life == trace.Alive {
 			paths = append(paths, key.Path)
 		}
 	}
@@ -138,9 +138,9 @@ var evidence = []func(s stretch) bool{
 		if crash == nil || released == nil {
 			return false
 		}
-		isLeader := crash.before.Duties[crash.Node].Kind == trace.Leading
+		isLeader := crash.before.ServerRoles[crash.Node].Kind == trace.Leading
 		hasLeader := slices.ContainsFunc(s.trace.Nodes, func(n trace.NodeInfo) bool {
-			return s.node(n.Name) != crash.Node && released.before.Duties[s.node(n.Name)].Kind == trace.Leading
+			return s.node(n.Name) != crash.Node && released.before.ServerRoles[s.node(n.Name)].Kind == trace.Leading
 		})
 		older := len(znodesOf(s.moments[0].before, c2)) // such as a marker
 		isClean := hasLeader && len(znodesOf(released.before, c2)) == older

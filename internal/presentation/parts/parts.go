@@ -103,7 +103,7 @@ func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.Expectation
 	if len(r.Parts) == 0 || isUnreached(r.Parts[0]) {
 		return false
 	}
-	return slices.ContainsFunc(p.Script, func(s scenarios.Step) bool {
+	return slices.ContainsFunc(p.Script, func(s scenarios.ScriptStep) bool {
 		return s.Kind == scenarios.Until && s.Pos.Line == failed.Line && failed.Text == label.Until.Add(s.Until.String())
 	})
 }

@@ -25,7 +25,7 @@ func Role(s Status) look.Role {
 // Sign returns the mark of a status.
 func Sign(l *look.Look, s Status) string {
 	return map[Status]string{
-		Held:     l.Signs.Mend,
+		Held:     l.Signs.Recovery,
 		Broken:   l.Signs.Fault,
 		Untested: "?",
 		Running:  l.Signs.Point,

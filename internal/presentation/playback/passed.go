@@ -14,11 +14,11 @@ import (
 
 // IsPassedOver reports whether stepping skips the step with an index, because the next one describes it too.
 func IsPassedOver(rec *scenarios.Recording, index int) bool {
-	stops := rec.Stops()
-	if index < 0 || index+1 >= len(stops) || !hindsight.Applies(rec.Trace) {
+	steps := rec.Steps()
+	if index < 0 || index+1 >= len(steps) || !hindsight.Applies(rec.Trace) {
 		return false
 	}
-	step, next := stops[index], stops[index+1]
+	step, next := steps[index], steps[index+1]
 	if onlyLosesConnections(rec.Trace, step) && onlyLosesConnections(rec.Trace, next) {
 		return true
 	}
@@ -36,13 +36,13 @@ func NextShown(rec *scenarios.Recording, index, direction int) int {
 
 // Shown returns the events to show for the step with an index. They include those of the steps that were passed over before it,
 // whose answers wait for the step at which stepping stops.
-func Shown(rec *scenarios.Recording, index int) scenarios.Stop {
-	stops := rec.Stops()
+func Shown(rec *scenarios.Recording, index int) scenarios.Step {
+	steps := rec.Steps()
 	first := NextShown(rec, index-1, -1) + 1
-	shown := stops[index]
+	shown := steps[index]
 	if first < index {
-		shown = scenarios.Stop{From: stops[first].From, N: stops[index].N}
-		for _, step := range stops[first : index+1] {
+		shown = scenarios.Step{From: steps[first].From, N: steps[index].N}
+		for _, step := range steps[first : index+1] {
 			shown.Answers = append(shown.Answers, step.Answers...)
 		}
 	}
@@ -53,11 +53,11 @@ func Shown(rec *scenarios.Recording, index int) scenarios.Stop {
 }
 
 // Steps returns the steps of a run, each with the answers that [Shown] gives it.
-func Steps(rec *scenarios.Recording) []scenarios.Stop {
+func Steps(rec *scenarios.Recording) []scenarios.Step {
 	if len(rec.Questions) == 0 || !hindsight.Applies(rec.Trace) {
-		return rec.Stops()
+		return rec.Steps()
 	}
-	steps := slices.Clone(rec.Stops())
+	steps := slices.Clone(rec.Steps())
 	for i := range steps {
 		steps[i].Answers = Shown(rec, i).Answers
 	}
@@ -65,7 +65,7 @@ func Steps(rec *scenarios.Recording) []scenarios.Stop {
 }
 
 // onlyRace returns the race that a step continues, or nil if there is none or the step has something else to tell.
-func onlyRace(t *trace.Trace, step scenarios.Stop) (race *fact.Race) {
+func onlyRace(t *trace.Trace, step scenarios.Step) (race *fact.Race) {
 	races, c := fact.RealRaces(t), t.Cursor()
 	for n := step.From; n < step.N; n++ {
 		switch e := c.At(n); {
@@ -101,7 +101,7 @@ func isNews(e *trace.Event) bool {
 var connectionLosses = []*fact.Kind{fact.ConnectionBreaks, fact.DroppedWithNoLeader, fact.ConnectionTimesOut, fact.HoldsDisconnected}
 
 // onlyLosesConnections reports whether a step tells nothing but lost connections.
-func onlyLosesConnections(t *trace.Trace, step scenarios.Stop) bool {
+func onlyLosesConnections(t *trace.Trace, step scenarios.Step) bool {
 	c := t.Cursor()
 	if len(step.Answers) > 0 || !hasSessionUpdate(c, step) {
 		return false
@@ -113,6 +113,6 @@ func onlyLosesConnections(t *trace.Trace, step scenarios.Stop) bool {
 }
 
 // hasSessionUpdate is a cheap test that rules out most steps.
-func hasSessionUpdate(c *trace.Cursor, step scenarios.Stop) bool {
+func hasSessionUpdate(c *trace.Cursor, step scenarios.Step) bool {
 	return step.From < step.N && c.At(step.From).Kind == trace.SessionUpdate
 }

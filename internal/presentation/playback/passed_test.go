@@ -11,14 +11,14 @@ import (
 )
 
 // shownSteps returns the steps at which stepping stops.
-func shownSteps(rec *scenarios.Recording) (steps []scenarios.Stop) {
-	for i := NextShown(rec, 0, 1); i < len(rec.Stops()); i = NextShown(rec, i+1, 1) {
+func shownSteps(rec *scenarios.Recording) (steps []scenarios.Step) {
+	for i := NextShown(rec, 0, 1); i < len(rec.Steps()); i = NextShown(rec, i+1, 1) {
 		steps = append(steps, Shown(rec, i))
 	}
 	return steps
 }
 
-func factsOf(rec *scenarios.Recording, step scenarios.Stop) []fact.Fact {
+func factsOf(rec *scenarios.Recording, step scenarios.Step) []fact.Fact {
 	c := rec.Trace.Cursor()
 	c.Seek(step.N)
 	return fact.Select(fact.Step(c, step.From, step.Told, step.Alike))
@@ -29,9 +29,9 @@ func TestPassingOverLosesNoEventOrAnswer(t *testing.T) {
 		rec := fixture.OpenRealTrace(t, name)
 		shown := shownSteps(rec)
 		var answers, shownAnswers []int
-		for i, step := range rec.Stops() {
+		for i, step := range rec.Steps() {
 			answers = append(answers, step.Answers...)
-			covers := func(s scenarios.Stop) bool { return s.From <= step.From && step.N <= s.N }
+			covers := func(s scenarios.Step) bool { return s.From <= step.From && step.N <= s.N }
 			if !slices.ContainsFunc(shown, covers) {
 				t.Errorf("%s: no screen has step %d", name, i+1)
 			}

@@ -16,7 +16,7 @@ import (
 
 // callsOfSteps returns the calls of each step that has any, in a room of some lines of 76 cells. " / " separates the lines.
 func callsOfSteps(rec *scenarios.Recording, rows int) (steps []string) {
-	eachStep(rec, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+	eachStep(rec, func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 		if lines := scene.CallsOf(s).Lines(rows, func(line string) bool { return cells.Width(line) <= 76 }); lines != nil {
 			steps = append(steps, strings.Join(lines, " / "))
 		}
@@ -105,12 +105,12 @@ func TestCallsFitTheirRoom(t *testing.T) {
 func TestWinnerOfRealRaceComesFirst(t *testing.T) {
 	for _, name := range []string{"herd", "herd-20", "crash-ephemeral"} {
 		rec := fixture.OpenRealTrace(t, name)
-		stops := rec.Stops()
-		release := rec.StopOf(rec.Questions[0].Event)
+		steps := rec.Steps()
+		release := rec.StepOf(rec.Questions[0].Event)
 		conclusion, _ := rec.Conclusion()
 		c := rec.Trace.Cursor()
 		c.Seek(conclusion)
-		calls := scene.NewLayout(rec.Trace).Calls(c, stops[release].N).Listed
+		calls := scene.NewLayout(rec.Trace).Calls(c, steps[release].N).Listed
 		first := slices.IndexFunc(calls, func(c scene.Command) bool { return c.Brief == "create" })
 		if first < 0 || calls[first].Outcome != "done" {
 			t.Errorf("%s: the first create does not win: %v", name, calls)

@@ -16,7 +16,7 @@ import (
 )
 
 func stepScenes(rec *scenarios.Recording) (all []*scene.Scene) {
-	eachStep(rec, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { all = append(all, s) })
+	eachStep(rec, func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) { all = append(all, s) })
 	return all
 }
 
@@ -51,7 +51,7 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 
 func TestEntriesAgreeWithMasters(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
-		eachStep(uitest.Record(t, lesson), func(stop scenarios.Stop, c *trace.Cursor, s *scene.Scene) {
+		eachStep(uitest.Record(t, lesson), func(step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
 			masters := view.Masters(c.State())
 			for _, edge := range s.Edges {
 				if edge.Kind != scene.Owns || len(masters) == 0 {
@@ -68,7 +68,7 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 						}
 					}
 					if members, _ := e.Contents(); key.Kind.HasMembers() && members != key.Text {
-						t.Errorf("%s, event %d: %s shows %q, want %q", lesson, stop.N, e.Name, members, key.Text)
+						t.Errorf("%s, event %d: %s shows %q, want %q", lesson, step.N, e.Name, members, key.Text)
 					}
 				}
 				want := fmt.Sprintf("%s on %d/%d masters", owner.Name, copies, len(masters))
@@ -78,7 +78,7 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 					want = fmt.Sprintf("orphaned on %d/%d", copies, len(masters))
 				}
 				if copies == 0 || len(masters) > 1 && e.Label != want {
-					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, stop.N, owner.Name, e.Name, e.Label, want)
+					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, step.N, owner.Name, e.Name, e.Label, want)
 				}
 			}
 		})
@@ -148,15 +148,15 @@ func TestMoveKeepsWhatServersStore(t *testing.T) {
 	for lesson, first := range map[string]string{"write": `setting = "old"`, "stale-read": "has lock-0,1"} {
 		rec := uitest.Record(t, lesson)
 		layout := scene.NewLayout(rec.Trace)
-		for _, stop := range rec.Stops()[:3] {
+		for _, shown := range rec.Steps()[:3] {
 			for _, node := range []string{"c2", "zk1", "zk3"} {
-				move := scenarios.Move{At: stop.N, Fault: &fault.Fault{Kind: fault.Crash, Node: node}, Drives: true}
+				move := scenarios.Move{At: shown.N, Fault: &fault.Fault{Kind: fault.Crash, Node: node}, Drives: true}
 				branch, err := rec.Branch(t.Context(), move, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
 				next, c := layout.Next(branch.Trace), branch.Trace.Cursor()
-				for i, step := range branch.Stops() {
+				for i, step := range branch.Steps() {
 					c.Seek(step.N)
 					s := next.At(c, step.From)
 					note := s.Servers[1].Note

@@ -69,7 +69,7 @@ func (b *builder) versions(server trace.Node) map[string]int64 {
 
 // hasShownKeys reports whether a server stores the keys of the scene, for the same owners, and no other key that a client owns.
 func (b *builder) hasShownKeys(server trace.Node) bool {
-	if b.state.Duties[server].Kind == trace.Sentinel {
+	if b.state.ServerRoles[server].Kind == trace.Sentinel {
 		return false // it stores no keys, and so would agree with every empty scene
 	}
 	for _, c := range b.view.Claims() {

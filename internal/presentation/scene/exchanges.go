@@ -80,7 +80,7 @@ func (x *exchange) isLateIn(since int) bool { return x.isLate && x.answered < si
 // isIdleRetry reports whether the exchange is a retry that has changed nothing before event n. A renewal is no retry.
 func (x *exchange) isIdleRetry(n int) bool {
 	hasModified := x.modifies && x.arrived < n
-	return x.request.Again && x.request.Aim != trace.Renew && !hasModified
+	return x.request.Again && x.request.Purpose != trace.Renew && !hasModified
 }
 
 // changesLock reports whether the server has run the request before event n, and it writes a znode, key or row. A renewal leaves the
@@ -93,7 +93,7 @@ func (x *exchange) changesLock(n int) bool {
 	case trace.Create, trace.Delete, trace.Set, trace.Multi:
 		return x.reply.Err == ""
 	}
-	return x.modifies && x.request.Aim != trace.Renew
+	return x.modifies && x.request.Purpose != trace.Renew
 }
 
 // exchangeLog collects the exchanges of a run.
@@ -122,7 +122,7 @@ func (l *exchangeLog) note(c *trace.Cursor, e *trace.Event) {
 	if x := l.running; x != nil && e.Kind == trace.Expired && e.Node == x.server && e.At == x.handledAt {
 		x.modifies = true // the command has found its key expired, and this event holds its changes
 	}
-	if !e.Kind.HasMsg() || !m.Class.IsLockTraffic() || m.Aim.AboutWait() {
+	if !e.Kind.HasMsg() || !m.Class.IsLockTraffic() || m.Purpose.AboutWait() {
 		return
 	}
 	switch x := l.byEvent[traceindex.RequestOf(c, e).Sent]; {
@@ -173,7 +173,7 @@ func (l *exchangeLog) noteEffects(x *exchange, e *trace.Event) {
 			continue
 		}
 		x.modifies = true
-		if x.request.Aim == trace.FreeAndPublish && key.New.Kind == trace.NoKey {
+		if x.request.Purpose == trace.FreeAndPublish && key.New.Kind == trace.NoKey {
 			x.publishes = true
 			l.publishers[x.server] = x
 		}

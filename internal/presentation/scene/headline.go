@@ -157,7 +157,7 @@ func (b *builder) isUncommittedRow(c view.Claim) bool {
 func (b *builder) describeHolders(names []string) string {
 	holders := b.state.Holders()
 	lock := b.state.Procs[holders[0]].Part.Lock
-	permits := b.trace.Places[lock]
+	permits := b.trace.Permits[lock]
 	taken := 0
 	for _, n := range holders {
 		taken += b.state.Procs[n].Holds.Permits(lock, permits)
@@ -189,5 +189,5 @@ func (b *builder) countLocks(n trace.Node) int {
 func (b *builder) hasSeveralLocks() bool {
 	claims := b.view.Claims()
 	hasSeveralQueues := len(claims) > 0 && claims[0].Lock != claims[len(claims)-1].Lock // claims are sorted by lock
-	return len(b.trace.Places) > 1 || hasSeveralQueues
+	return len(b.trace.Permits) > 1 || hasSeveralQueues
 }

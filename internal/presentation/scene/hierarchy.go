@@ -19,7 +19,7 @@ func (l *Layout) findHierarchy(previous *Layout) {
 	}
 	parents := map[string]bool{}
 	var paths []string
-	for lock := range l.run.trace.Places {
+	for lock := range l.run.trace.Permits {
 		paths = append(paths, lock)
 	}
 	for _, u := range l.run.paths {
@@ -31,7 +31,7 @@ func (l *Layout) findHierarchy(previous *Layout) {
 			paths = append(paths, u.path)
 		}
 	}
-	hasSeveralParents := len(parents) > 1 || len(l.run.trace.Places) > 1
+	hasSeveralParents := len(parents) > 1 || len(l.run.trace.Permits) > 1
 	wasTree := previous != nil && previous.treeRoot != ""
 	if !hasSeveralParents && !l.run.mixesHolds && !wasTree {
 		return

@@ -41,7 +41,7 @@ func (b *builder) clientLabels(n trace.Node) (label, brief string) {
 	switch mode := b.holdMode(n); {
 	case c.Kind == status.Split:
 		return msg.T("client.split", "server", b.trace.Name(c.OldMaster)), brief
-	case c.Kind == status.Holding && len(b.trace.Places) > 1:
+	case c.Kind == status.Holding && len(b.trace.Permits) > 1:
 		return b.describeHolds(n), brief
 	case c.Kind == status.Holding && c.Blocked:
 		return b.words().T("client.blocked"), brief

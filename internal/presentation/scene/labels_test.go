@@ -45,7 +45,7 @@ func checkLabels(t *testing.T, rec *scenarios.Recording, wanted, unwanted string
 	t.Helper()
 	var seen []string
 	found := false
-	eachStep(rec, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+	eachStep(rec, func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 		labels := labelsOf(s)
 		seen = append(seen, labels...)
 		if slices.ContainsFunc(strings.Split(wanted, "|"), func(want string) bool { return !slices.Contains(labels, want) }) {
@@ -187,7 +187,7 @@ lock: |
       for name in ["d", "d/1", "e"]:
           create(name, PERSISTENT)
       set("d", "seven")
-`), func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+`), func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 		found = slices.ContainsFunc(s.Entries, func(e scene.Entry) bool {
 			return e.Path == "/lock/d" && strings.Contains(e.Data+e.Value, "seven")
 		})
@@ -206,7 +206,7 @@ lock: |
   service = "redis"
   def write(my):
       set("note", "nx is an option", px = 9000)
-`), func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+`), func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 		for _, c := range s.Commands {
 			briefs = append(briefs, c.Brief)
 		}

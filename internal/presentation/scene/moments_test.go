@@ -13,7 +13,7 @@ import (
 )
 
 func scenesOf(rec *scenarios.Recording) (all []*scene.Scene) {
-	eachStep(rec, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { all = append(all, s) })
+	eachStep(rec, func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) { all = append(all, s) })
 	return all
 }
 

@@ -32,7 +32,7 @@ func (b *builder) addConnections() {
 		}
 	}
 	for _, n := range b.view.Servers().Nodes {
-		d := b.state.Duties[n]
+		d := b.state.ServerRoles[n]
 		replicates := d.Kind == trace.Replica || d.Kind == trace.Following
 		if replicates && d.Of != trace.NoNode {
 			bothRun := b.state.Procs[n].Life == trace.Alive && b.state.Procs[d.Of].Life == trace.Alive
@@ -62,7 +62,7 @@ func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
 		return nil
 	}
 	for _, c := range slices.Backward(b.contacts[n]) {
-		if c.event >= b.cursor.N() || b.state.Duties[c.server].Kind == trace.Sentinel {
+		if c.event >= b.cursor.N() || b.state.ServerRoles[c.server].Kind == trace.Sentinel {
 			continue
 		}
 		if masters := view.Masters(b.state); len(masters) > 1 {

@@ -38,7 +38,7 @@ func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 			t.Fatal(err)
 		}
 		var captions []string
-		eachStep(branch, func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+		eachStep(branch, func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 			captions = append(captions, s.Headline, s.Outlook)
 		})
 		if !slices.Contains(captions, c.want) {

@@ -34,7 +34,7 @@ func withPayload(label string, m *trace.Msg) string {
 // payload describes what a request asks for or what a reply says, or returns "".
 func payload(m *trace.Msg) string {
 	switch {
-	case m.Aim.AboutWait():
+	case m.Purpose.AboutWait():
 		return ""
 	case m.Class == trace.Request:
 		return operationName(m)
@@ -75,8 +75,8 @@ func listChildren(reply *trace.Msg) string {
 
 // commandResult describes the reply to a Redis command or SQL statement.
 func commandResult(reply *trace.Msg) string {
-	isLockScript := reply.Op == trace.Command("EVAL") && reply.Aim != trace.NoAim // its return value is a private convention
-	changesSubscription := reply.Aim == trace.Subscribe || reply.Aim == trace.Unsubscribe
+	isLockScript := reply.Op == trace.Command("EVAL") && reply.Purpose != trace.NoPurpose // its return value is a private convention
+	changesSubscription := reply.Purpose == trace.Subscribe || reply.Purpose == trace.Unsubscribe
 	switch {
 	case fact.DeclinesToWait(reply):
 		return payloadText.T("outcome.would-block")

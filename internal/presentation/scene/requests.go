@@ -50,12 +50,12 @@ func (b *builder) hasGivenUp(n trace.Node) bool {
 
 // isReadWrite reports whether the run requests a lock in both shared and exclusive mode.
 func (x *runIndex) isReadWrite(lock string) bool {
-	return x.trace.Places[lock] > 1 && x.lockRequests.exclusive[lock] && x.lockRequests.shared[lock]
+	return x.trace.Permits[lock] > 1 && x.lockRequests.exclusive[lock] && x.lockRequests.shared[lock]
 }
 
 // isSemaphore reports whether the clients share a lock, and are enough to take all its permits. That rules out the arbitrary
 // limit of a read/write lock.
 func (b *builder) isSemaphore(lock string) bool {
-	permits := b.trace.Places[lock]
+	permits := b.trace.Permits[lock]
 	return 1 < permits && permits <= len(b.clients) && !b.lockRequests.exclusive[lock]
 }

@@ -119,7 +119,7 @@ func (x *runIndex) scan() {
 		cursor:   x.trace.Cursor(),
 		usage:    map[string]*pathUsage{},
 		sessions: map[trace.Node]int64{},
-		roles:    trace.State{Duties: map[trace.Node]trace.Duty{}},
+		roles:    trace.State{ServerRoles: map[trace.Node]trace.ServerRole{}},
 	}
 	for range min(x.trace.Len(), maxIndexedEvents) {
 		e, _ := s.cursor.Next()
@@ -162,8 +162,8 @@ func (s *scanner) noteChange(e *trace.Event, change trace.Change) {
 	case *trace.KeyChange:
 		s.noteRestartLoss(e, change)
 		s.noteKey(e, change)
-	case *trace.DutyChange:
-		s.roles.Duties[change.Server] = change.New
+	case *trace.ServerRoleChange:
+		s.roles.ServerRoles[change.Server] = change.New
 	}
 }
 

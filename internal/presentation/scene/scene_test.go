@@ -16,11 +16,11 @@ import (
 	"lockstep/zk"
 )
 
-func eachStep(rec *scenarios.Recording, visit func(scenarios.Stop, *trace.Cursor, *scene.Scene)) {
+func eachStep(rec *scenarios.Recording, visit func(scenarios.Step, *trace.Cursor, *scene.Scene)) {
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
-	for _, stop := range rec.Stops() {
-		c.Seek(stop.N)
-		visit(stop, c, layout.WithCalls(c, stop.From, playback.CountedBefore(rec, stop.From)))
+	for _, step := range rec.Steps() {
+		c.Seek(step.N)
+		visit(step, c, layout.WithCalls(c, step.From, playback.CountedBefore(rec, step.From)))
 	}
 }
 
@@ -43,14 +43,14 @@ func TestEveryStepMatchesTrace(t *testing.T) {
 	for _, name := range scenarios.Names() {
 		t.Run(name, func(t *testing.T) {
 			positions := map[string]string{}
-			eachStep(uitest.Record(t, name), func(stop scenarios.Stop, c *trace.Cursor, s *scene.Scene) {
+			eachStep(uitest.Record(t, name), func(step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
 				checkOwners(t, c, s)
 				checkWatches(t, c, s)
-				checkRecipients(t, stop, c, s)
+				checkRecipients(t, step, c, s)
 				checkHolders(t, c, s)
 				checkPositions(t, s.AsRow(), positions)
 				if text := s.Text(); t.Failed() {
-					t.Fatalf("after event %d: %s", stop.N, text)
+					t.Fatalf("after event %d: %s", step.N, text)
 				}
 			})
 		})
@@ -117,9 +117,9 @@ func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 	}
 }
 
-func checkRecipients(t *testing.T, stop scenarios.Stop, c *trace.Cursor, s *scene.Scene) {
+func checkRecipients(t *testing.T, step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
 	notified, awaited := map[trace.Node]bool{}, map[trace.Node]bool{}
-	for n := stop.From; n < stop.N; n++ {
+	for n := step.From; n < step.N; n++ {
 		e := c.At(n)
 		if slices.Contains(c.Trace().Summary().Landmarks, trace.Landmark{Event: n, At: e.At, Mark: trace.ReleasedMark, Node: e.Node}) {
 			clear(notified)
@@ -204,7 +204,7 @@ func checkPositions(t *testing.T, s *scene.Scene, earlier map[string]string) {
 func TestNotificationsPerRelease(t *testing.T) {
 	for lesson, want := range map[string]int{"herd": 99, "queue": 1} {
 		maxNotified := 0
-		eachStep(uitest.Record(t, lesson, "n", "100"), func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+		eachStep(uitest.Record(t, lesson, "n", "100"), func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 			maxNotified = max(maxNotified, len(edges(s, scene.Notifies)))
 		})
 		if maxNotified != want {
@@ -224,7 +224,7 @@ func TestTextAlternative(t *testing.T) {
 		"two-locks":        "DEADLOCK",
 	} {
 		var all strings.Builder
-		eachStep(uitest.Record(t, lesson), func(_ scenarios.Stop, _ *trace.Cursor, s *scene.Scene) { fmt.Fprintln(&all, s.Text()) })
+		eachStep(uitest.Record(t, lesson), func(_ scenarios.Step, _ *trace.Cursor, s *scene.Scene) { fmt.Fprintln(&all, s.Text()) })
 		if !strings.Contains(all.String(), want) {
 			t.Errorf("%s: no step contains %q:\n%s", lesson, want, &all)
 		}

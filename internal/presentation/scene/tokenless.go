@@ -7,7 +7,7 @@ import (
 
 // isTokenlessLock reports whether a key is a mutex whose value names no client, so that no claim stands for it.
 func (x *runIndex) isTokenlessLock(name string, key trace.Key) bool {
-	return key.Kind == trace.StringKey && key.Owner == trace.NoNode && x.trace.Places[name] == 1 && !x.values.isCounter(name)
+	return key.Kind == trace.StringKey && key.Owner == trace.NoNode && x.trace.Permits[name] == 1 && !x.values.isCounter(name)
 }
 
 // addTokenlessLocks adds an entry for each such key on a single master. It has no edge, because the server does not know

@@ -15,7 +15,7 @@ func TestOutline(t *testing.T) {
 	rec := uitest.RecordShell(t, "create /app", "create /app/b", "create /app/b/deep", "create /app-2", "create -e -s /app/write-",
 		"c2: create -e -s /app/read-", "c2: ls -w /app", "stat -w /none/yet", "create /new")
 	var s *scene.Scene
-	eachStep(rec, func(_ scenarios.Stop, _ *trace.Cursor, latest *scene.Scene) { s = latest })
+	eachStep(rec, func(_ scenarios.Step, _ *trace.Cursor, latest *scene.Scene) { s = latest })
 	for limit, want := range map[int]string{
 		20: `
 /

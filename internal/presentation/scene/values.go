@@ -48,7 +48,7 @@ func answersRead(e *trace.Event) bool {
 
 // note records what e, the latest event of c, reveals.
 func (v *values) note(c *trace.Cursor, e *trace.Event) {
-	if e.Msg.Aim == trace.Increment {
+	if e.Msg.Purpose == trace.Increment {
 		v.incremented[e.Msg.Path] = true
 	}
 	if m := &e.Msg; answersRead(e) && v.has(m.Path) {

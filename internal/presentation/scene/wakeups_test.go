@@ -17,12 +17,12 @@ import (
 func queueAfter(t *testing.T, f fault.Fault) (scenes []*scene.Scene) {
 	t.Helper()
 	base := uitest.Record(t, "queue")
-	at := base.Stops()[4].N
+	at := base.Steps()[4].N
 	rec, err := base.Branch(t.Context(), playback.Fault(base, at, f), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	eachStep(rec, func(step scenarios.Stop, _ *trace.Cursor, s *scene.Scene) {
+	eachStep(rec, func(step scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
 		if step.N > at {
 			scenes = append(scenes, s)
 		}
@@ -82,7 +82,7 @@ func TestNextToWakeComesTrue(t *testing.T) {
 	checked := 0
 	for _, rec := range runs {
 		var predicted *scene.Scene
-		eachStep(rec, func(step scenarios.Stop, c *trace.Cursor, s *scene.Scene) {
+		eachStep(rec, func(step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
 			for n := step.From; n < step.N && predicted != nil; n++ {
 				e := c.At(n)
 				wakes := func(c scene.Client) bool {

@@ -164,7 +164,7 @@ type likeness struct {
 	// The operation.
 	class trace.Class
 	op    trace.Op
-	aim   trace.Aim
+	aim   trace.Purpose
 	watch bool
 
 	// The outcome.
@@ -178,7 +178,7 @@ func (h *Hop) likeness() likeness {
 		return likeness{isBackground: true}
 	}
 	m := &h.Msg
-	return likeness{class: m.Class, op: m.Op, aim: m.Aim, watch: m.Watch, err: m.Err, fails: h.Fails(), arrives: h.Arrives()}
+	return likeness{class: m.Class, op: m.Op, aim: m.Purpose, watch: m.Watch, err: m.Err, fails: h.Fails(), arrives: h.Arrives()}
 }
 
 // travelsWith reports whether h is played in the wave that an earlier, alike hop leads. Failures and background

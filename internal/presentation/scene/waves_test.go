@@ -16,9 +16,9 @@ import (
 // stepHops returns the hops of each step of a run.
 func stepHops(rec *scenarios.Recording) (steps [][]scene.Hop) {
 	c, shown := rec.Trace.Cursor(), 0
-	for _, stop := range rec.Stops() {
-		c.Seek(stop.N)
-		steps, shown = append(steps, scene.Hops(c, shown)), stop.N
+	for _, step := range rec.Steps() {
+		c.Seek(step.N)
+		steps, shown = append(steps, scene.Hops(c, shown)), step.N
 	}
 	return steps
 }
@@ -101,7 +101,7 @@ func TestWavesOfEveryLesson(t *testing.T) {
 
 func TestDeletedZnodeIsNeverAbsent(t *testing.T) {
 	rec := uitest.Record(t, "herd")
-	release, c := rec.Stops()[5], rec.Trace.Cursor()
+	release, c := rec.Steps()[5], rec.Trace.Cursor()
 	layout, missing := scene.NewLayout(rec.Trace), 0
 	for n := release.From; n <= release.N; n++ {
 		c.Seek(n)

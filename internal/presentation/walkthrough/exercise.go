@@ -18,8 +18,8 @@ func (e *End) Hints() []string { return exercise.Hints(e.Plan, nil) }
 // solution returns the reference answer to the run's exercise. If the scenario names none, it returns the correct lock
 // that one of its parameters selects, or nil.
 func (e *End) solution() *recipe.Recipe {
-	if e.Plan.Mend.Solution != nil {
-		return e.Plan.Mend.Solution
+	if e.Plan.Exercise.Solution != nil {
+		return e.Plan.Exercise.Solution
 	}
 	if repair := e.Origin().Plan.Repair(); repair != nil && !repair.Faulty {
 		return repair
@@ -52,7 +52,7 @@ func (e *End) SolutionDiff(code string) (legend string, lines []pane.Part) {
 			case pane.LineRemoved:
 				lines = append(lines, pane.Part{Role: look.Bad, Text: "- " + from[l.From]})
 			case pane.LineAdded:
-				lines = append(lines, pane.Part{Role: look.Mend, Text: "+ " + to[l.To]})
+				lines = append(lines, pane.Part{Role: look.Recovery, Text: "+ " + to[l.To]})
 			case pane.LineUnchanged:
 				lines = append(lines, pane.Part{Text: "  " + to[l.To]})
 			}

@@ -37,7 +37,7 @@ var glossary = []glossaryEntry{
 	{"disconnected", matchChange(func(c *trace.ProcChange) bool { return c.New.View == trace.Disconnected })},
 	{"expiry", func(e, _ *trace.Event) bool { return e.Kind == trace.Expired && e.Key == "" }},
 	{"tick", matchChange(func(c *trace.SessionChange) bool { return c.New.State == trace.SessionTimeout })},
-	{"leader", matchChange(func(c *trace.DutyChange) bool { return c.New.Kind == trace.Leading })},
+	{"leader", matchChange(func(c *trace.ServerRoleChange) bool { return c.New.Kind == trace.Leading })},
 	{"proposal", matchSend(func(m *trace.Msg) bool { return m.Op == trace.Propose })},
 	{"forward", matchSend(func(m *trace.Msg) bool { return m.Op == trace.Forward })},
 	{"quorum", matchSend(func(m *trace.Msg) bool { return m.Op == trace.Propose })},
@@ -45,11 +45,11 @@ var glossary = []glossaryEntry{
 	{"zxid", matchSend(func(m *trace.Msg) bool { return m.Op == trace.NewEpoch })},
 	{"key", matchChange(func(c *trace.KeyChange) bool { return isKey(c.New) })},
 	{"row", matchChange(func(c *trace.KeyChange) bool { return c.New.Kind == trace.Row || c.New.Kind == trace.OpenRow })},
-	{"token", matchAim(trace.Take, trace.TakeReentrant)},
+	{"token", matchPurpose(trace.Take, trace.TakeReentrant)},
 	{"live", matchChange(func(c *trace.KeyChange) bool { return isKey(c.New) && c.New.Expires != trace.Forever })},
-	{"publish", matchAim(trace.Subscribe)},
-	{"replica", matchChange(func(c *trace.DutyChange) bool { return c.New.Kind == trace.Replica })},
-	{"sentinel", matchChange(func(c *trace.DutyChange) bool { return c.New.Kind == trace.Sentinel })},
+	{"publish", matchPurpose(trace.Subscribe)},
+	{"replica", matchChange(func(c *trace.ServerRoleChange) bool { return c.New.Kind == trace.Replica })},
+	{"sentinel", matchChange(func(c *trace.ServerRoleChange) bool { return c.New.Kind == trace.Sentinel })},
 	{"account", matchSend(func(m *trace.Msg) bool { return m.Class == trace.Access })},
 	{"fencing", matchSend((*trace.Msg).HasToken)},
 }
@@ -77,8 +77,8 @@ func matchCreate(pred func(*trace.Msg) bool) func(e, _ *trace.Event) bool {
 	return matchSend(func(m *trace.Msg) bool { return m.Class == trace.Request && m.Op == trace.Create && pred(m) })
 }
 
-func matchAim(wanted ...trace.Aim) func(e, _ *trace.Event) bool {
-	return matchSend(func(m *trace.Msg) bool { return slices.Contains(wanted, m.Aim) })
+func matchPurpose(wanted ...trace.Purpose) func(e, _ *trace.Event) bool {
+	return matchSend(func(m *trace.Msg) bool { return slices.Contains(wanted, m.Purpose) })
 }
 
 func isNotification(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg.Class == trace.Notice }

@@ -139,10 +139,10 @@ func (b *textBox) uses(form string) bool {
 // textBoxes returns the boxes of the steps that can introduce a term. A step that repeats earlier ones has nothing new, and a
 // question takes the place of its step's box.
 func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
-	cursor, teller := rec.Trace.Cursor(), story.Of(rec.Trace)
+	cursor, narrator := rec.Trace.Cursor(), story.Of(rec.Trace)
 	hasStrip := lifeline.Of(rec) != nil
 	layout := scene.NewLayout(rec.Trace)
-	for i := range rec.Stops() {
+	for i := range rec.Steps() {
 		if playback.IsPassedOver(rec, i) {
 			continue
 		}
@@ -157,7 +157,7 @@ func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 			box.text = i18n.JoinSentences(Opening(rec), i18n.Text(q.Ask))
 			box.spare = boxHeight - height(Opening(rec))
 		case !asks && step.Alike == nil:
-			box.text = i18n.JoinSentences(Primer(rec, cursor), step.Explain(teller, cursor))
+			box.text = i18n.JoinSentences(Primer(rec, cursor), step.Explain(narrator, cursor))
 			box.spare = boxHeight - height(box.text) - feedbackHeight(rec, step)
 		}
 		if box.spare > 0 && !layout.Calls(cursor, playback.CountedBefore(rec, step.From)).IsEmpty() {
@@ -169,7 +169,7 @@ func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 }
 
 // feedbackHeight returns the most lines that the answers of a step can take.
-func feedbackHeight(rec *scenarios.Recording, step scenarios.Stop) (sum int) {
+func feedbackHeight(rec *scenarios.Recording, step scenarios.Step) (sum int) {
 	plain := &look.Look{Signs: look.Unicode}
 	for _, i := range step.Answers {
 		q := rec.Questions[i]

@@ -23,7 +23,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	outcome := e.outcome()
 	editFailed := outcome.IsFailure && e.Edited()
 	failed := editFailed || e.Stopped != nil
-	scriptDecides := !e.Plan.Mend.HasProperties()
+	scriptDecides := !e.Plan.Exercise.HasProperties()
 	failsExercise := failed && e.isExercise() && scriptDecides
 	runRefutesLock := failsExercise || e.Result.AcquireError != ""
 	switch {
@@ -32,7 +32,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	case err == nil && v.Mistake != nil:
 		j.Result = exercise.Failed
 		show(&j, v.Mistake)
-		if e.Plan.Mend.Ask == "" { // the fix of an exercise is a hint that the learner asks for
+		if e.Plan.Exercise.Ask == "" { // the fix of an exercise is a hint that the learner asks for
 			j.Board.AddFix()
 		}
 		j.Headline = j.Board.Headline
@@ -76,7 +76,7 @@ func show(j *exercise.Verdict, f *check.Finding) {
 
 func (e *End) pass(j *exercise.Verdict, v *check.Outcome) {
 	j.Result, j.Notes = exercise.Passed, slices.Clone(v.Notes)
-	if e.Plan.Mend.Ask != "" {
+	if e.Plan.Exercise.Ask != "" {
 		j.Headline = exercise.PassHeadline(e.Plan)
 	} else {
 		j.Headline = gradeText.T("headline.check", "bounds", check.Bounds(v.Plan, v.Budget, 0))
@@ -94,17 +94,17 @@ func (e *End) details(v *check.Outcome, result exercise.Result) []string {
 	if v.Mistake != nil {
 		lines = strings.Split(v.Verdict(v.Plan)+"\n"+v.Mistake.Explanation(), "\n")
 	}
-	for _, d := range v.Details(e.Plan.Mend.Again, false) {
+	for _, d := range v.Details(e.Plan.Exercise.Again, false) {
 		lines = append(lines, i18n.WithLabel(d.Label, i18n.JoinSentences(d.Lines...)))
 	}
 	switch {
 	case result != exercise.Passed:
-	case e.Plan.Mend.Stages != nil: // each stage has bounds of its own
+	case e.Plan.Exercise.Stages != nil: // each stage has bounds of its own
 		lines = []string{lines[0], gradeText.T("staged")}
 	default:
 		lines = slices.Insert(lines, 1, e.otherTrials())
 	}
-	if result == exercise.Passed && e.Plan.Mend.Combined != nil {
+	if result == exercise.Passed && e.Plan.Exercise.Combined != nil {
 		lines = slices.Insert(lines, 2, gradeText.T("combined"))
 	}
 	if result == exercise.Passed && v.Noted() != nil { // the details can be read beside that failing run

@@ -61,7 +61,7 @@ func NewPaneSchedule(rec *scenarios.Recording) PaneSchedule {
 	if accesses := rec.Trace.Summary().Entries; len(accesses) > 0 {
 		at[Account] = accesses[0].Event + 1
 	}
-	at[Servers] = eventsUntil(rec.Trace, func(e *trace.Event) bool { return e.Work.What == trace.Reports })
+	at[Servers] = eventsUntil(rec.Trace, func(e *trace.Event) bool { return e.Work.Kind == trace.Reports })
 	return at
 }
 

@@ -21,7 +21,7 @@ func Opening(rec *scenarios.Recording) string {
 // questionAt returns the first question of the step with the given index.
 func questionAt(rec *scenarios.Recording, step int) (scenarios.AskedQuestion, bool) {
 	for _, q := range rec.Questions {
-		if !q.Withdrawn && rec.StopOf(q.Event) == step {
+		if !q.Withdrawn && rec.StepOf(q.Event) == step {
 			return q, true
 		}
 	}
@@ -34,7 +34,7 @@ func Feedback(l *look.Look, q scenarios.AskedQuestion, given, reason string) pan
 	switch {
 	case given == "":
 	case q.IsCorrect(given):
-		role, sign, key = look.Holder, l.Signs.Mend, "right"
+		role, sign, key = look.Holder, l.Signs.Recovery, "right"
 	default:
 		role, sign, key = look.Bad, l.Signs.Fault, "wrong"
 	}

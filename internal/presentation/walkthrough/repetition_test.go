@@ -43,7 +43,7 @@ func TestNoStepSaysAnythingTwice(t *testing.T) {
 }
 
 func checkRepetitions(t *testing.T, name string, params ...string) {
-	for i, step := range walkthrough.New(uitest.Record(t, name, params...), nil).Steps() {
+	for i, step := range walkthrough.New(uitest.Record(t, name, params...), nil).All() {
 		if sentence := repeatedSentence(step.Why); sentence != "" {
 			t.Errorf("%s %v, step %d says %q twice: %s", name, params, i+1, sentence, step.Why)
 		}

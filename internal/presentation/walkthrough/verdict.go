@@ -99,7 +99,7 @@ func (e *End) outcomePart(introduction string) pane.Part {
 }
 
 // isExercise reports whether the run's lock is the user's answer to an exercise.
-func (e *End) isExercise() bool { return e.Edited() && e.Plan.Mend.Ask != "" }
+func (e *End) isExercise() bool { return e.Edited() && e.Plan.Exercise.Ask != "" }
 
 // hasInjectedFaults reports whether the user has injected any faults into the run, or made another move that can do harm.
 func (e *End) hasInjectedFaults() bool {
@@ -125,7 +125,7 @@ var gradeText = i18n.Area("grade")
 
 // NeedsFix reports whether the scenario asks the user to fix this run's lock.
 func (e *End) NeedsFix() bool {
-	return e.Plan.Mend.Ask != "" && (e.Edited() || e.Plan.Recipe.Faulty || e.Plan.Repair() == nil)
+	return e.Plan.Exercise.Ask != "" && (e.Edited() || e.Plan.Recipe.Faulty || e.Plan.Repair() == nil)
 }
 
 // Solved reports whether the user's edit solves the exercise, given the result v of the check. It reports false if the

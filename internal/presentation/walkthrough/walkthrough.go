@@ -25,13 +25,13 @@ type Walkthrough struct {
 
 // A Step is the content displayed at one step of a run.
 type Step struct {
-	scenarios.Stop
-	Moment *pane.Moment // valid until the next step
-	Why    string       // explanation of the step
-	Panes  []pane.Sayer // the panes opened so far
-	Signs  []pane.Part  // status symbol of each column's node
-	Rows   []pane.Row   // diagram rows added since the previous step
-	Words  []int        // indexes in Walkthrough.Words of the new terms
+	scenarios.Step
+	Moment *pane.Moment    // valid until the next step
+	Why    string          // explanation of the step
+	Panes  []pane.TextPane // the panes opened so far
+	Signs  []pane.Part     // status symbol of each column's node
+	Rows   []pane.Row      // diagram rows added since the previous step
+	Words  []int           // indexes in Walkthrough.Words of the new terms
 }
 
 // New returns a walkthrough of rec. If l is nil, it uses plain text with Unicode signs.
@@ -40,8 +40,8 @@ func New(rec *scenarios.Recording, l *look.Look) *Walkthrough {
 		l = &look.Look{Signs: look.Unicode}
 	}
 	w := &Walkthrough{End: End{Recording: rec, Look: l, Changed: rec.Parent != nil}, Words: Terms(rec)}
-	w.moment = &pane.Moment{Rec: rec, Cursor: rec.Trace.Cursor(), Look: l, Teller: story.Of(rec.Trace), Follow: trace.NoNode}
-	w.seek(rec.Stops()[0])
+	w.moment = &pane.Moment{Rec: rec, Cursor: rec.Trace.Cursor(), Look: l, Narrator: story.Of(rec.Trace), Follow: trace.NoNode}
+	w.seek(rec.Steps()[0])
 	w.diagram = pane.NewDiagram(w.moment)
 	return w
 }
@@ -54,26 +54,26 @@ func (w *Walkthrough) Try(ctx context.Context) {
 	}
 }
 
-func (w *Walkthrough) seek(to scenarios.Stop) {
+func (w *Walkthrough) seek(to scenarios.Step) {
 	w.moment.Cursor.Seek(to.N)
 	w.moment.From, w.moment.Told, w.moment.Alike = to.From, to.Told, to.Alike
 }
 
-// Steps returns an iterator over the run's steps and their indexes.
-func (w *Walkthrough) Steps() iter.Seq2[int, Step] {
+// All returns an iterator over the run's steps and their indexes.
+func (w *Walkthrough) All() iter.Seq2[int, Step] {
 	return func(yield func(int, Step) bool) {
 		why, before, schedule := pane.NewWhy(), 0, NewPaneSchedule(w.Recording)
 		panes, opened := Panes(w.Recording)
-		for index := range w.Stops() {
+		for index := range w.Steps() {
 			stop := playback.Shown(w.Recording, index)
 			w.seek(stop)
-			step := Step{Stop: stop, Moment: w.moment, Why: why.Text(w.moment)}
+			step := Step{Step: stop, Moment: w.moment, Why: why.Text(w.moment)}
 			since := *w.moment
-			since.From, before = min(before, w.Stops()[index].From), step.N // include the idle events between the two steps
+			since.From, before = min(before, w.Steps()[index].From), step.N // include the idle events between the two steps
 			step.Signs, step.Rows = w.diagram.Signs(w.moment), w.diagram.Rows(&since)
 			for p, shown := range panes {
 				schedule.Observe(p, shown, w.moment)
-				if sayer, ok := shown.(pane.Sayer); ok && (opened[p] || schedule[p] <= step.N) {
+				if sayer, ok := shown.(pane.TextPane); ok && (opened[p] || schedule[p] <= step.N) {
 					step.Panes = append(step.Panes, sayer)
 				}
 			}

@@ -31,9 +31,9 @@ func TestStepExplanations(t *testing.T) {
 		{"minority", 4, "With zk2 and zk3 down", "With zk3 down"},
 	} {
 		rec := uitest.RecordEdition(t, c.lesson, 1)
-		stop, cursor := rec.Stops()[c.step-1], rec.Trace.Cursor()
-		cursor.Seek(stop.N)
-		if got := stop.Explain(story.Of(rec.Trace), cursor); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
+		step, cursor := rec.Steps()[c.step-1], rec.Trace.Cursor()
+		cursor.Seek(step.N)
+		if got := step.Explain(story.Of(rec.Trace), cursor); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
 			t.Errorf("%s step %d: got %q, want %q and not %q", c.lesson, c.step, got, c.want, c.unwanted)
 		}
 	}
@@ -47,7 +47,7 @@ func TestTermsAreIntroducedGradually(t *testing.T) {
 	used := map[string]bool{}
 	for _, rec := range runs {
 		run := walkthrough.New(rec, nil)
-		for i, step := range run.Steps() {
+		for i, step := range run.All() {
 			if len(step.Words) > 1 {
 				t.Errorf("%s step %d introduces %d terms", rec.Plan.Scenario.Name(), i+1, len(step.Words))
 			}
@@ -86,8 +86,8 @@ func TestPanesDoNotDependOnBuiltInText(t *testing.T) {
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
 		panes, _ := walkthrough.Panes(rec)
-		for i, step := range walkthrough.New(rec, nil).Steps() {
-			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Teller: story.Teller{Messages: keywords}}
+		for i, step := range walkthrough.New(rec, nil).All() {
+			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Narrator: story.Narrator{Messages: keywords}}
 			for _, p := range panes {
 				if walkthrough.Needs(p, reworded) != pane.Relevant(p, step.Moment) {
 					t.Errorf("%s step %d: the %s pane depends on wording", lesson, i+1, p.Name())
@@ -104,8 +104,8 @@ func TestUserNarrationOpensPanes(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := false
-		for _, step := range walkthrough.New(uitest.RecordScenario(t, s), nil).Steps() {
-			got = got || slices.ContainsFunc(step.Panes, func(p pane.Sayer) bool { _, ok := p.(*pane.Sessions); return ok })
+		for _, step := range walkthrough.New(uitest.RecordScenario(t, s), nil).All() {
+			got = got || slices.ContainsFunc(step.Panes, func(p pane.TextPane) bool { _, ok := p.(*pane.Sessions); return ok })
 		}
 		if got != want {
 			t.Errorf("%q: sessions pane shown: %v, want %v", say, got, want)
@@ -142,7 +142,7 @@ func TestDatabaseRunsUseDatabaseTerms(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, step := range walkthrough.New(branch, nil).Steps() {
+			for _, step := range walkthrough.New(branch, nil).All() {
 				check(step.Why)
 				for _, p := range step.Panes {
 					check(p.Help())

@@ -91,7 +91,7 @@ func (e Env) Go(_ string, task func()) {
 func (e Env) Stand(file string, line int) {
 	e.process.Enter()
 	defer e.process.Leave()
-	e.process.Node.pos = trace.Spot{File: file, Line: int32(line)}
+	e.process.Node.pos = trace.SourcePos{File: file, Line: int32(line)}
 }
 
 // Print records a line of the recipe's output in the trace.
@@ -99,7 +99,7 @@ func (e Env) Print(text string) {
 	e.process.Enter()
 	defer e.process.Leave()
 	e.process.world.Add(trace.Event{Kind: trace.Work, Node: e.process.Node.ID, Peer: trace.NoNode, Cause: e.process.Cause,
-		Work: trace.WorkInfo{What: trace.Prints, Path: text}})
+		Work: trace.WorkInfo{Kind: trace.Prints, Path: text}})
 }
 
 func (e Env) Halt(reason error) {
@@ -113,7 +113,7 @@ func (e Env) Halt(reason error) {
 func (e Env) Phase(phase trace.ProcPhase, hold trace.Hold, reason string) {
 	e.process.Enter().Repeating = false
 	defer e.process.Leave()
-	e.process.Node.pos = trace.Spot{}
+	e.process.Node.pos = trace.SourcePos{}
 	e.process.setPhase(phase, hold, reason)
 }
 

@@ -22,8 +22,8 @@ type Node struct {
 
 	world            *World
 	state            trace.Proc
-	pos, recordedPos trace.Spot // current and last recorded position in the recipe
-	wakePending      bool       // the main task has stopped waiting, but the trace does not show it yet
+	pos, recordedPos trace.SourcePos // current and last recorded position in the recipe
+	wakePending      bool            // the main task has stopped waiting, but the trace does not show it yet
 	clockSkew        time.Duration
 	uniqueCount      int // number of calls to Env.Unique
 }
@@ -102,7 +102,7 @@ func (n *Node) recordPending(e *trace.Event) {
 func (n *Node) recordPos() {
 	if now := n.pos; now != n.recordedPos {
 		n.recordedPos = now
-		n.world.Change(func(t *trace.Trace) { t.SetSpot(n.ID, now) })
+		n.world.Change(func(t *trace.Trace) { t.SetSourcePos(n.ID, now) })
 	}
 }
 

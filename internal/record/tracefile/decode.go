@@ -248,7 +248,7 @@ func (d *decoder) event() trace.Event {
 	case ev.Kind == trace.Fault:
 		ev.Fault, ev.By = fault.Kind(d.enum(d.names.fault)), time.Duration(d.int())
 	case ev.Kind == trace.Work:
-		ev.Work = trace.WorkInfo{What: trace.WorkKind(d.enum(d.names.work)), About: d.optionalNode("node"), Before: d.optionalNode("node"),
+		ev.Work = trace.WorkInfo{Kind: trace.WorkKind(d.enum(d.names.work)), About: d.optionalNode("node"), Before: d.optionalNode("node"),
 			Count: d.int32("count"), Of: d.int32("count"), Number: d.int(), Path: d.text()}
 	}
 	if fields&hasText != 0 {
@@ -279,7 +279,7 @@ func (d *decoder) message(m *trace.Msg, fields int) {
 		m.Number = d.int()
 	}
 	if fields&hasPurpose != 0 {
-		m.Aim = trace.Aim(d.enum(d.names.purpose))
+		m.Purpose = trace.Purpose(d.enum(d.names.purpose))
 	}
 	if fields&hasMode != 0 {
 		m.Mode = trace.ZnodeMode(d.enum(d.names.znodeMode))
@@ -321,8 +321,8 @@ func (d *decoder) change() {
 		d.procChange()
 	case positionRegister:
 		n := d.node("process")
-		if s := (trace.Spot{File: d.text(), Line: d.int32("line")}); d.err == nil {
-			d.trace.SetSpot(n, s)
+		if s := (trace.SourcePos{File: d.text(), Line: d.int32("line")}); d.err == nil {
+			d.trace.SetSourcePos(n, s)
 		}
 	case znodeRegister:
 		d.znodeChange()
@@ -357,7 +357,7 @@ func (d *decoder) change() {
 		}
 	case serverRoleRegister:
 		server := d.node("server")
-		role := trace.Duty{Kind: trace.DutyKind(d.enum(d.names.serverRole)), Of: d.optionalNode("server")}
+		role := trace.ServerRole{Kind: trace.ServerRoleKind(d.enum(d.names.serverRole)), Of: d.optionalNode("server")}
 		switch role.Kind {
 		case trace.Following, trace.Replica, trace.Sentinel:
 			if role.Of == trace.NoNode {
@@ -365,7 +365,7 @@ func (d *decoder) change() {
 			}
 		}
 		if d.err == nil {
-			d.trace.SetDuty(server, role)
+			d.trace.SetServerRole(server, role)
 		}
 	case reportRegister, listingRegister:
 		server := d.node("server")

@@ -101,7 +101,7 @@ func (e *encoder) event(ev *trace.Event) {
 	fields := 0
 	for field, has := range [...]bool{ev.Peer != trace.NoNode, ev.Cause >= 0, ev.Text != "", ev.Inferred,
 		m.Op != trace.NoOp, m.Path != "", m.Text != "", m.Err != "", m.Zxid != 0, m.Watch, m.Again, m.Number != 0,
-		m.Aim != trace.NoAim, m.Mode != trace.NoZnode, m.Append, m.New, m.About != 0} {
+		m.Purpose != trace.NoPurpose, m.Mode != trace.NoZnode, m.Append, m.New, m.About != 0} {
 		if has {
 			fields |= 1 << field
 		}
@@ -126,13 +126,13 @@ func (e *encoder) event(ev *trace.Event) {
 		e.int(int64(ev.By))
 	case trace.Work:
 		w := &ev.Work
-		e.uint(uint64(w.What))
+		e.uint(uint64(w.Kind))
 		e.optionalNode(w.About)
 		e.optionalNode(w.Before)
 		e.int(int64(w.Count))
 		e.int(int64(w.Of))
 		e.int(w.Number)
-		if w.What == trace.Prints { // the line is only for display, so it need not keep the run from being saved
+		if w.Kind == trace.Prints { // the line is only for display, so it need not keep the run from being saved
 			e.text(termtext.Escape(w.Path))
 		} else {
 			e.text(w.Path)
@@ -164,7 +164,7 @@ func (e *encoder) message(m *trace.Msg, fields int) {
 		e.int(m.Number)
 	}
 	if fields&hasPurpose != 0 {
-		e.uint(uint64(m.Aim))
+		e.uint(uint64(m.Purpose))
 	}
 	if fields&hasMode != 0 {
 		e.uint(uint64(m.Mode))
@@ -190,7 +190,7 @@ func (e *encoder) change(c trace.Change) {
 		e.text(p.Part.Lock)
 		e.int(int64(p.Part.Share))
 		e.text(string(p.Holds))
-	case *trace.SpotChange:
+	case *trace.SourcePosChange:
 		e.uint(positionRegister)
 		e.node(c.Node)
 		e.text(c.New.File)
@@ -247,7 +247,7 @@ func (e *encoder) change(c trace.Change) {
 		if k.Expires != trace.Forever {
 			e.relativeTime(k.Expires)
 		}
-	case *trace.DutyChange:
+	case *trace.ServerRoleChange:
 		e.uint(serverRoleRegister)
 		e.node(c.Server)
 		e.uint(uint64(c.New.Kind))

@@ -41,7 +41,7 @@ func newHeader(t *trace.Trace, about any) (*header, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &header{Events: t.Len(), Locks: t.Places, Nodes: []node{}, Names: trace.AllNames(), Metadata: raw}
+	h := &header{Events: t.Len(), Locks: t.Permits, Nodes: []node{}, Names: trace.AllNames(), Metadata: raw}
 	for _, n := range t.Nodes {
 		h.Nodes = append(h.Nodes, node{n.Name, n.Role.String()})
 	}
@@ -108,7 +108,7 @@ func checkStrings(line []byte) error {
 func (h *header) newTrace() (*trace.Trace, error) {
 	t := trace.New(true)
 	if h.Locks != nil {
-		t.Places = h.Locks
+		t.Permits = h.Locks
 	}
 	for _, n := range h.Nodes {
 		role := slices.Index(trace.AllNames().Role, n.Role)

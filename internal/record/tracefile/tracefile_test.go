@@ -28,7 +28,7 @@ var update = flag.Bool("update", false, "rewrite the golden transcripts and the 
 // sampleTrace returns a ZooKeeper trace with an event of every kind.
 func sampleTrace() *trace.Trace {
 	t := trace.New(true)
-	t.Places = map[string]int{"/lock": 2}
+	t.Permits = map[string]int{"/lock": 2}
 	c1, c2 := t.AddNode("c1", trace.Process), t.AddNode("c2", trace.Process)
 	zk := t.AddNode("zk", trace.Server)
 	const session = 0x19b76daa8000001
@@ -37,7 +37,7 @@ func sampleTrace() *trace.Trace {
 	reply := trace.Msg{Class: trace.Reply, Op: trace.Create, Path: "/lock/lock-", Text: "lock-0000000000", Zxid: 1<<32 + 7}
 	failed := trace.Msg{Class: trace.Reply, Op: trace.Exists, Watch: true, Path: "/lock", Err: "no node", Zxid: 1<<32 + 6}
 
-	t.Add(&trace.Event{Kind: trace.Work, Node: zk, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{What: trace.Starts}})
+	t.Add(&trace.Event{Kind: trace.Work, Node: zk, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Starts}})
 	t.SetZnode(zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Maker: trace.NoNode, Czxid: 1<<32 + 1, Mzxid: 1<<32 + 1, Pzxid: 1<<32 + 1})
 	t.Add(&trace.Event{Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: "Two come “for” the lock.\nOne waits."})
 	n := t.Add(&trace.Event{At: 1e6, Kind: trace.SessionUpdate, Node: c1, Peer: zk, Cause: -1})
@@ -52,7 +52,7 @@ func sampleTrace() *trace.Trace {
 	t.SetZnode(zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Maker: trace.NoNode, Czxid: 1<<32 + 1, Mzxid: 1<<32 + 1, Pzxid: 1<<32 + 7, Version: 1, Children: 1})
 	t.SetWatch(trace.WatchKey{Server: zk, Session: session, Path: "/lock", Kind: trace.ChildWatch}, true)
 	t.SetSession(session, trace.Session{State: trace.SessionOpen, Client: c1, Timeout: 6000, Deadline: 10e9})
-	t.SetSpot(c1, trace.Spot{File: "queue.star", Line: 6})
+	t.SetSourcePos(c1, trace.SourcePos{File: "queue.star", Line: 6})
 	n = t.Add(&trace.Event{At: 2e6, Kind: trace.Send, Node: zk, Peer: c1, Cause: n, Msg: reply})
 	t.Add(&trace.Event{At: 3e6, Kind: trace.Recv, Node: c1, Peer: zk, Cause: n, Msg: reply})
 	t.SetProc(c1, trace.Proc{Phase: trace.Holding, View: trace.Connected, Session: session, Since: 3e6, Part: hold, Holds: "/lock"})
@@ -143,8 +143,8 @@ func TestGoldenFiles(t *testing.T) {
 		if at, differ := trace.Difference(got, sampleTrace()); differ {
 			t.Errorf("%s: event %d differs", name, at)
 		}
-		if string(metadata) != `{"scenario":"sample"}` || got.Places["/lock"] != 2 {
-			t.Errorf("%s: about %s, locks %v", name, metadata, got.Places)
+		if string(metadata) != `{"scenario":"sample"}` || got.Permits["/lock"] != 2 {
+			t.Errorf("%s: about %s, locks %v", name, metadata, got.Permits)
 		}
 		if name != golden {
 			continue
@@ -240,7 +240,7 @@ func TestLegacyTranscripts(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		var got bytes.Buffer
-		story.Write(&got, tr, story.Teller{}, nil)
+		story.Write(&got, tr, story.Narrator{}, nil)
 		golden := strings.TrimSuffix(name, ".trace") + ".txt"
 		if *update {
 			if err := os.WriteFile(golden, got.Bytes(), 0o666); err != nil {
@@ -308,7 +308,7 @@ func TestReadInvalidFiles(t *testing.T) {
 // Readers of a trace assume that every follower has a leader.
 func TestReadRejectsFollowerWithoutLeader(t *testing.T) {
 	tr := sampleTrace()
-	tr.SetDuty(tr.Server(), trace.Duty{Kind: trace.Following, Of: trace.NoNode})
+	tr.SetServerRole(tr.Server(), trace.ServerRole{Kind: trace.Following, Of: trace.NoNode})
 	if _, _, err := Read(bytes.NewReader(encodeFile(t, tr))); err == nil || !strings.Contains(err.Error(), "server role following without a server") {
 		t.Errorf("got %v", err)
 	}
@@ -474,7 +474,7 @@ func randomTrace(r *rapid.T) *trace.Trace {
 				}
 				t.SetKey(node(), text(), k)
 			case 6:
-				t.SetDuty(node(), trace.Duty{Kind: trace.DutyKind(pick(names.Duty)), Of: node()})
+				t.SetServerRole(node(), trace.ServerRole{Kind: trace.ServerRoleKind(pick(names.ServerRole)), Of: node()})
 			}
 		}
 	}
@@ -545,14 +545,14 @@ func checkFile(t *testing.T, file []byte) {
 	if err := trace.WriteJSON(io.Discard, got); err != nil {
 		t.Fatal(err)
 	}
-	teller := story.Teller{Detailed: true}
-	if err := story.Write(io.Discard, got, teller, func(_ story.Sort, line string) string { return line }); err != nil {
+	narrator := story.Narrator{Detailed: true}
+	if err := story.Write(io.Discard, got, narrator, func(_ story.Sort, line string) string { return line }); err != nil {
 		t.Fatal(err)
 	}
 	for more := true; more; {
 		begin := c.N()
 		if _, more = c.Next(); more {
-			teller.Reasons(c, begin)
+			narrator.Reasons(c, begin)
 		}
 	}
 	var rewritten bytes.Buffer

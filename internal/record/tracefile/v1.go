@@ -17,7 +17,7 @@ type v1Converter struct {
 	// requesters and purposes are indexed by event number. For an event that a request caused, they hold the client
 	// that sent the request and the request's purpose.
 	requesters []trace.Node
-	purposes   []trace.Aim
+	purposes   []trace.Purpose
 	// report is the server status contained in the latest event, if any.
 	report trace.Report
 }
@@ -42,7 +42,7 @@ func (c *v1Converter) convert(e *trace.Event) {
 
 // recordOrigin records the client and the purpose of the request that caused e.
 func (c *v1Converter) recordOrigin(e *trace.Event) {
-	requester, purpose := trace.NoNode, trace.NoAim
+	requester, purpose := trace.NoNode, trace.NoPurpose
 	if e.Cause >= 0 {
 		requester, purpose = c.requesters[e.Cause], c.purposes[e.Cause]
 	}
@@ -88,7 +88,7 @@ func (c *v1Converter) server(id string) trace.Node {
 // commands maps each Redis command or script title to its purpose and to the index of its TTL argument. The key has
 // index 0, so an index of 0 means that there is no fixed TTL argument.
 var commands = map[string]struct {
-	purpose trace.Aim
+	purpose trace.Purpose
 	ttlArg  int
 }{
 	"SET": {trace.Take, 0}, "take or re-enter": {trace.TakeReentrant, 1}, "PEXPIRE": {trace.SetTTL, 1}, "renew": {trace.Renew, 1},
@@ -97,7 +97,7 @@ var commands = map[string]struct {
 	"UNSUBSCRIBE": {trace.Unsubscribe, 0}, "SENTINEL": {trace.FindMaster, 0},
 }
 
-func parseCommand(text string) (purpose trace.Aim, ttl int64) {
+func parseCommand(text string) (purpose trace.Purpose, ttl int64) {
 	name, rest, _ := strings.Cut(text, " ")
 	if script, ok := strings.CutPrefix(rest, `"`); ok && name == "EVAL" {
 		name, rest, _ = strings.Cut(script, `" `)
@@ -124,7 +124,7 @@ var (
 	replyValues     = map[string]int64{"deleted": 1, "renewed": 1, "it is free": 1}
 )
 
-func (c *v1Converter) parseMessage(m *trace.Msg, purpose trace.Aim) {
+func (c *v1Converter) parseMessage(m *trace.Msg, purpose trace.Purpose) {
 	text := m.Text
 	switch {
 	case m.Class == trace.Open || m.Class == trace.Opened:
@@ -137,7 +137,7 @@ func (c *v1Converter) parseMessage(m *trace.Msg, purpose trace.Aim) {
 		}
 		m.Text = ""
 	case m.Op.IsCommand():
-		m.Aim = purpose
+		m.Purpose = purpose
 		if m.Class == trace.Reply || m.Class == trace.UpkeepDone {
 			m.Number = replyValues[text]
 			if n, ok := strings.CutPrefix(text, "(integer) "); ok {
@@ -288,7 +288,7 @@ func (c *v1Converter) parsePeerMessage(m *trace.Msg) {
 
 func (c *v1Converter) parseWork(text string) trace.WorkInfo {
 	f, g := matchFormat(text, workFormats)
-	w := trace.WorkInfo{What: f.workKind, Count: int32(parseNumber(g["c"], 10)), Of: int32(parseNumber(g["o"], 10)), Number: parseNumber(g["z"], 16), Path: g["p"]}
+	w := trace.WorkInfo{Kind: f.workKind, Count: int32(parseNumber(g["c"], 10)), Of: int32(parseNumber(g["o"], 10)), Number: parseNumber(g["z"], 16), Path: g["p"]}
 	if g["n"] != "" {
 		w.About = c.node(g["n"])
 	}

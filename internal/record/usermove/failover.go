@@ -36,9 +36,9 @@ func IsReplacingMaster(t *trace.Trace) bool {
 }
 
 // serversWithDuty returns the servers of a kind, in any order.
-func serversWithDuty(state *trace.State, kind trace.DutyKind) (servers []trace.Node) {
-	for n, duty := range state.Duties {
-		if duty.Kind == kind {
+func serversWithDuty(state *trace.State, kind trace.ServerRoleKind) (servers []trace.Node) {
+	for n, role := range state.ServerRoles {
+		if role.Kind == kind {
 			servers = append(servers, n)
 		}
 	}

@@ -14,7 +14,7 @@ type blockedPop struct {
 	command *command
 }
 
-func (s *Server) block(p sim.Place, cc *clientConn, c *command) {
+func (s *Server) block(p sim.Handle, cc *clientConn, c *command) {
 	s.lastWaitID++
 	cc.pop = &blockedPop{s.lastWaitID, c}
 	p.Trace().Block(p.Now(), cc.client, c.key(), p.Cause())
@@ -24,7 +24,7 @@ func (s *Server) block(p sim.Place, cc *clientConn, c *command) {
 }
 
 // sendWakeups replies to the blocked clients that the latest command has unblocked.
-func (s *Server) sendWakeups(p sim.Place, wakeups []rdcore.Wakeup) {
+func (s *Server) sendWakeups(p sim.Handle, wakeups []rdcore.Wakeup) {
 	for _, w := range wakeups {
 		for _, cc := range s.conns {
 			if int64(cc.client) == w.To {
@@ -36,7 +36,7 @@ func (s *Server) sendWakeups(p sim.Place, wakeups []rdcore.Wakeup) {
 	}
 }
 
-func (s *Server) handlePopTimeout(p sim.Place, t sim.Timer) {
+func (s *Server) handlePopTimeout(p sim.Handle, t sim.Timer) {
 	client := s.BlockedClient(t)
 	for _, cc := range s.conns {
 		if cc.client == client {

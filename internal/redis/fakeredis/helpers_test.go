@@ -102,6 +102,6 @@ func (tc *testCluster) key(server, name string) string {
 // role returns a server's role and master, according to the trace.
 func (tc *testCluster) role(server string) string {
 	n, _ := tc.w.Trace().NodeNamed(server)
-	d := tc.w.Trace().Head().Duties[n]
+	d := tc.w.Trace().Head().ServerRoles[n]
 	return fmt.Sprint(d.Kind, " ", tc.w.Trace().Name(d.Of))
 }

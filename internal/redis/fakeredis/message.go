@@ -15,9 +15,9 @@ import (
 // A command is a client's request to a server.
 type command struct {
 	args     []string
-	isRepeat bool        // a retry or renewal of an earlier command
-	script   *lua.Script // nil unless the command runs a known script
-	purpose  trace.Aim   // what the command does in a lock protocol
+	isRepeat bool          // a retry or renewal of an earlier command
+	script   *lua.Script   // nil unless the command runs a known script
+	purpose  trace.Purpose // what the command does in a lock protocol
 	op       trace.Op
 }
 
@@ -31,14 +31,14 @@ func newCommand(args []string, isRepeat bool) *command {
 		c.script = lua.Find(args[1])
 		c.purpose, c.op = scriptPurpose(c.script), trace.Command("EVAL")
 	case name == "SET" && len(args) > 3 && (slices.Contains(args[3:], "XX") || slices.Contains(args[3:], "GET")):
-		c.purpose = trace.NoAim
+		c.purpose = trace.NoPurpose
 	case redis.IsBlockingPop(name):
 		c.purpose = trace.Block
-	case c.op == trace.Other && c.purpose == trace.NoAim:
+	case c.op == trace.Other && c.purpose == trace.NoPurpose:
 		c.purpose = trace.Plain
 	}
 	if c.script != nil && c.key() == "" { // the outcome is inferred from writes to KEYS[1], but this script has no keys
-		c.purpose = trace.NoAim
+		c.purpose = trace.NoPurpose
 	}
 	return c
 }
@@ -71,11 +71,11 @@ func (c *command) Tag() trace.Tag {
 
 func (c *command) Describe() trace.Msg {
 	t := c.Tag()
-	return trace.Msg{Class: t.Class, Op: t.Op, Aim: c.purpose, Again: t.Again, Path: c.key(), Text: c.String(), Number: c.ttlMillis()}
+	return trace.Msg{Class: t.Class, Op: t.Op, Purpose: c.purpose, Again: t.Again, Path: c.key(), Text: c.String(), Number: c.ttlMillis()}
 }
 
 // commandPurposes maps command names to their purposes in a lock protocol.
-var commandPurposes = map[string]trace.Aim{"SET": trace.Take, "PEXPIRE": trace.SetTTL, "DEL": trace.ForceDelete, "INCR": trace.Increment, "WAIT": trace.WaitForReplicas,
+var commandPurposes = map[string]trace.Purpose{"SET": trace.Take, "PEXPIRE": trace.SetTTL, "DEL": trace.ForceDelete, "INCR": trace.Increment, "WAIT": trace.WaitForReplicas,
 	"SUBSCRIBE": trace.Subscribe, "UNSUBSCRIBE": trace.Unsubscribe, sentinelCommand: trace.FindMaster,
 	"SETNX": trace.Take, "UNLINK": trace.ForceDelete, "MULTI": trace.Transact}
 
@@ -84,7 +84,7 @@ var commandPurposes = map[string]trace.Aim{"SET": trace.Take, "PEXPIRE": trace.S
 // lock's owner first.
 var scriptPurposes = []struct {
 	commands []string
-	purpose  trace.Aim
+	purpose  trace.Purpose
 }{
 	{[]string{"HDEL"}, trace.Free}, {[]string{"SET"}, trace.Take}, {[]string{"SETNX"}, trace.Take}, {[]string{"HSET"}, trace.Take},
 	{[]string{"DEL", "PUBLISH"}, trace.FreeAndPublish}, {[]string{"DEL"}, trace.Free}, {[]string{"HINCRBY"}, trace.TakeReentrant},
@@ -99,14 +99,14 @@ var (
 
 // scriptPurpose returns the purpose of a script in a lock protocol. It returns NoAim if s is nil or cannot be
 // classified.
-func scriptPurpose(s *lua.Script) trace.Aim {
+func scriptPurpose(s *lua.Script) trace.Purpose {
 	if s == nil {
-		return trace.NoAim
+		return trace.NoPurpose
 	}
 	var commands []string
 	for _, name := range s.Commands {
 		if collectionWriteRE.MatchString(name) { // such a script may acquire the lock, join a queue or wake a waiter
-			return trace.NoAim
+			return trace.NoPurpose
 		}
 		commands = append(commands, cmp.Or(commandAliases[name], name))
 	}
@@ -115,7 +115,7 @@ func scriptPurpose(s *lua.Script) trace.Aim {
 			return a.purpose
 		}
 	}
-	return trace.NoAim
+	return trace.NoPurpose
 }
 
 // ttlMillis returns the TTL, in milliseconds, of a PEXPIRE or of a SET with PX or EX. It returns 0 for any other
@@ -193,7 +193,7 @@ func (r *commandReply) Tag() trace.Tag {
 
 func (r *commandReply) Describe() trace.Msg {
 	t := r.Tag()
-	msg := trace.Msg{Class: t.Class, Op: t.Op, Aim: r.cmd.purpose, Again: t.Again, Path: r.cmd.key(), Text: r.reply.String(), Number: r.reply.Int,
+	msg := trace.Msg{Class: t.Class, Op: t.Op, Purpose: r.cmd.purpose, Again: t.Again, Path: r.cmd.key(), Text: r.reply.String(), Number: r.reply.Int,
 		Err: r.refusalReason()}
 	switch {
 	case r.reply.Kind == redis.Failure:

@@ -45,7 +45,7 @@ func (o traceObserver) KeyDeleted(key string, expired bool) {
 	p := o.server.place
 	o.server.keyWritten = o.server.keyWritten || key == o.server.currentKey && !expired
 	if expired {
-		e := trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.KeyExpires, Path: key}}
+		e := trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.KeyExpires, Path: key}}
 		info := o.server.keyInfo[key]
 		if info.owner != trace.NoNode {
 			e.Kind, e.Peer, e.Key, e.Work = trace.Expired, info.owner, key, trace.WorkInfo{}
@@ -64,7 +64,7 @@ var keyKinds = [...]trace.KeyKind{rdcore.StringKind: trace.StringKey, rdcore.Has
 // collections usually hold the tokens of waiting clients.
 func traceKey(t *trace.Trace, name string, k rdcore.Key) trace.Key {
 	key := trace.Key{Kind: keyKinds[k.Kind], Text: k.Text, Owner: trace.NoNode, Expires: trace.Forever}
-	if _, isLock := t.Places[name]; isLock || !key.Kind.HasMembers() {
+	if _, isLock := t.Permits[name]; isLock || !key.Kind.HasMembers() {
 		if owners := t.Tokens(k.Text); len(owners) > 0 {
 			key.Owner = owners[0]
 		}

@@ -47,19 +47,19 @@ func (r *replication) reset() {
 }
 
 // assumeRole starts acting as a master or a replica, according to s.master.
-func (s *Server) assumeRole(p sim.Place) {
+func (s *Server) assumeRole(p sim.Handle) {
 	s.core.SetReplica(s.master != trace.NoNode)
 	if s.master == trace.NoNode {
-		p.Trace().SetDuty(p.Node(), trace.Duty{Kind: trace.Master, Of: trace.NoNode})
+		p.Trace().SetServerRole(p.Node(), trace.ServerRole{Kind: trace.Master, Of: trace.NoNode})
 		return
 	}
-	p.Trace().SetDuty(p.Node(), trace.Duty{Kind: trace.Replica, Of: s.master})
+	p.Trace().SetServerRole(p.Node(), trace.ServerRole{Kind: trace.Replica, Of: s.master})
 	s.requestSync(p)
 }
 
 // requestSync asks the master for a full copy of its keys, and retries until one arrives. It does nothing on a master
 // or on a replica that has synced.
-func (s *Server) requestSync(p sim.Place) {
+func (s *Server) requestSync(p sim.Handle) {
 	if !s.needsSync() {
 		return
 	}
@@ -87,7 +87,7 @@ func (s *Server) peerConns() []sim.Connection {
 
 // handlePeerLoss handles a closed connection. A master forgets a replica that has disconnected, and a replica that has
 // lost its master requests a new sync.
-func (s *Server) handlePeerLoss(p sim.Place, from trace.Node) {
+func (s *Server) handlePeerLoss(p sim.Handle, from trace.Node) {
 	s.replicas = slices.DeleteFunc(s.replicas, func(c replicaInfo) bool { return c.node == from })
 	if from == s.master && s.synced {
 		s.synced = false
@@ -95,7 +95,7 @@ func (s *Server) handlePeerLoss(p sim.Place, from trace.Node) {
 	}
 }
 
-func (s *Server) handlePeerMessage(p sim.Place, from trace.Node, m *peerMessage) {
+func (s *Server) handlePeerMessage(p sim.Handle, from trace.Node, m *peerMessage) {
 	switch m.kind {
 	case msgSyncRequest:
 		if s.master == trace.NoNode {
@@ -133,14 +133,14 @@ func (s *Server) handlePeerMessage(p sim.Place, from trace.Node, m *peerMessage)
 
 // replicate advances the replication offset, saves the keys if the disk policy is Always, and sends a write's effects
 // to the replicas.
-func (s *Server) replicate(p sim.Place, effects [][]string) {
+func (s *Server) replicate(p sim.Handle, effects [][]string) {
 	s.offset++
 	s.saveAfterWrite()
 	s.sendToReplicas(p, &peerMessage{kind: msgWrites, number: s.offset, effects: effects})
 }
 
 // sendToReplicas sends m to all replicas after a delay of Options.Lag.
-func (s *Server) sendToReplicas(p sim.Place, m *peerMessage) {
+func (s *Server) sendToReplicas(p sim.Handle, m *peerMessage) {
 	if len(s.replicas) == 0 {
 		return
 	}
@@ -153,7 +153,7 @@ func (s *Server) sendToReplicas(p sim.Place, m *peerMessage) {
 }
 
 // flushOldest sends the oldest delayed message to the replicas.
-func (s *Server) flushOldest(p sim.Place) {
+func (s *Server) flushOldest(p sim.Handle) {
 	if len(s.delayedMsgs) == 0 {
 		return // the queue was cleared by a change of master
 	}
@@ -165,7 +165,7 @@ func (s *Server) flushOldest(p sim.Place) {
 }
 
 // sendAck reports a synced replica's offset to its master. It does nothing on any other server.
-func (s *Server) sendAck(p sim.Place) {
+func (s *Server) sendAck(p sim.Handle) {
 	if s.master == trace.NoNode || !s.synced {
 		return
 	}
@@ -174,7 +174,7 @@ func (s *Server) sendAck(p sim.Place) {
 
 // replicaOf makes the server a replica of master, or promotes it if master is NoNode. It closes all connections, so
 // that clients look up the current master again. It does nothing if master is unchanged or is the server itself.
-func (s *Server) replicaOf(p sim.Place, master trace.Node) {
+func (s *Server) replicaOf(p sim.Handle, master trace.Node) {
 	if master == s.master || master == p.Node() {
 		return
 	}
@@ -189,7 +189,7 @@ func (s *Server) replicaOf(p sim.Place, master trace.Node) {
 }
 
 // wait implements "WAIT numreplicas timeout".
-func (s *Server) wait(p sim.Place, cc *clientConn, c *command) {
+func (s *Server) wait(p sim.Handle, cc *clientConn, c *command) {
 	if s.master != trace.NoNode {
 		s.sendReply(p, cc, c, redis.Fail("ERR WAIT cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated."))
 		return
@@ -228,7 +228,7 @@ func (s *Server) countAcks(offset int64) int {
 }
 
 // finishSatisfiedWaits answers each pending WAIT once enough replicas have acknowledged the client's writes.
-func (s *Server) finishSatisfiedWaits(p sim.Place) {
+func (s *Server) finishSatisfiedWaits(p sim.Handle) {
 	for _, cc := range slices.Clone(s.conns) {
 		if cc.wait != nil && s.countAcks(cc.wait.offset) >= cc.wait.numReplicas {
 			s.finishWait(p, cc)
@@ -237,7 +237,7 @@ func (s *Server) finishSatisfiedWaits(p sim.Place) {
 }
 
 // handleWaitTimeout answers the WAIT with the given id, unless it has already been answered.
-func (s *Server) handleWaitTimeout(p sim.Place, id int64) {
+func (s *Server) handleWaitTimeout(p sim.Handle, id int64) {
 	if cc := s.findWait(id); cc != nil {
 		s.finishWait(p, cc)
 	}
@@ -254,7 +254,7 @@ func (s *Server) findWait(id int64) *clientConn {
 }
 
 // finishWait answers a client's WAIT and executes the commands queued behind it.
-func (s *Server) finishWait(p sim.Place, cc *clientConn) {
+func (s *Server) finishWait(p sim.Handle, cc *clientConn) {
 	w, queued := cc.wait, cc.queuedCommands
 	cc.wait, cc.queuedCommands = nil, nil
 	s.sendReply(p, cc, w.cmd, redis.Number(int64(s.countAcks(w.offset))))

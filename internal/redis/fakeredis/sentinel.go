@@ -84,7 +84,7 @@ func NewSentinel(w Watch) *Sentinel {
 }
 
 // Start begins monitoring. The current master and the epochs survive a restart.
-func (s *Sentinel) Start(p sim.Place) {
+func (s *Sentinel) Start(p sim.Handle) {
 	s.self = p.Node()
 	s.rand = sim.NewRand(s.Seed + uint64(s.self) + uint64(s.epoch)<<32)
 	s.conns = nil
@@ -105,8 +105,8 @@ func (s *Sentinel) resetFailover() {
 	s.election.campaignPending, s.election.votes, s.election.chosenReplica = false, 0, trace.NoNode
 }
 
-func (s *Sentinel) traceRole(p sim.Place) {
-	p.Trace().SetDuty(p.Node(), trace.Duty{Kind: trace.Sentinel, Of: s.master})
+func (s *Sentinel) traceRole(p sim.Handle) {
+	p.Trace().SetServerRole(p.Node(), trace.ServerRole{Kind: trace.Sentinel, Of: s.master})
 }
 
 // statusOf returns the record of a server.
@@ -119,7 +119,7 @@ func (s *Sentinel) newMessage(kind peerKind, n int64, server trace.Node) *peerMe
 }
 
 // broadcast sends m to all other sentinels.
-func (s *Sentinel) broadcast(p sim.Place, m *peerMessage) {
+func (s *Sentinel) broadcast(p sim.Handle, m *peerMessage) {
 	for _, n := range s.Sentinels {
 		if n != s.self {
 			p.Send(n, m)
@@ -128,7 +128,7 @@ func (s *Sentinel) broadcast(p sim.Place, m *peerMessage) {
 }
 
 // Fire implements [sim.Node].
-func (s *Sentinel) Fire(p sim.Place, t sim.Timer) {
+func (s *Sentinel) Fire(p sim.Handle, t sim.Timer) {
 	switch t.Kind {
 	case timerTick:
 		s.tick(p)
@@ -147,12 +147,12 @@ func (s *Sentinel) Fire(p sim.Place, t sim.Timer) {
 }
 
 // traceDecision records a decision about a server in the trace, as the cause of the events that follow.
-func (s *Sentinel) traceDecision(p sim.Place, what trace.WorkKind, server trace.Node) {
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: what, About: server}})
+func (s *Sentinel) traceDecision(p sim.Handle, what trace.WorkKind, server trace.Node) {
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: what, About: server}})
 }
 
 // tick runs the periodic checks: it updates the master's down state, and starts or abandons a failover.
-func (s *Sentinel) tick(p sim.Place) {
+func (s *Sentinel) tick(p sim.Handle) {
 	unresponsive := p.Now().Sub(s.statusOf(s.master).lastPong) > s.DownAfter
 	e := &s.election
 	if e.chosenReplica != trace.NoNode && p.Now().Sub(e.startTime) > failoverTimeout {
@@ -177,7 +177,7 @@ func (s *Sentinel) tick(p sim.Place) {
 
 // campaign requests votes from the other sentinels. It does nothing if the master has recovered, or if this sentinel
 // has voted for another since the campaign was scheduled.
-func (s *Sentinel) campaign(p sim.Place) {
+func (s *Sentinel) campaign(p sim.Handle) {
 	e := &s.election
 	if !s.objectivelyDown || !e.campaignPending {
 		return
@@ -191,16 +191,16 @@ func (s *Sentinel) campaign(p sim.Place) {
 }
 
 // checkQuorum marks the master as objectively down once a quorum agrees.
-func (s *Sentinel) checkQuorum(p sim.Place) {
+func (s *Sentinel) checkQuorum(p sim.Handle) {
 	if s.subjectivelyDown && !s.objectivelyDown && len(s.downVoters) >= s.Quorum {
 		s.objectivelyDown = true
-		p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Agrees, About: s.master,
+		p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Agrees, About: s.master,
 			Count: int32(len(s.downVoters)), Of: int32(len(s.Sentinels))}})
 	}
 }
 
 // promoteIfElected promotes the eligible replica with the highest offset, if this sentinel has enough votes.
-func (s *Sentinel) promoteIfElected(p sim.Place) {
+func (s *Sentinel) promoteIfElected(p sim.Handle) {
 	e := &s.election
 	if e.chosenReplica != trace.NoNode || e.votes < max(s.Quorum, len(s.Sentinels)/2+1) {
 		return
@@ -224,7 +224,7 @@ func (s *Sentinel) promoteIfElected(p sim.Place) {
 // reconfigureStrays tells misconfigured servers to replicate the current master. It waits for demotionDelay if a server
 // claims to be a master, and for failoverTimeout if it follows the wrong master. It does nothing while the master is
 // down or a promotion is in progress.
-func (s *Sentinel) reconfigureStrays(p sim.Place) {
+func (s *Sentinel) reconfigureStrays(p sim.Handle) {
 	if s.subjectivelyDown || s.election.chosenReplica != trace.NoNode {
 		return
 	}
@@ -241,7 +241,7 @@ func (s *Sentinel) reconfigureStrays(p sim.Place) {
 }
 
 // switchMaster adopts the master that was promoted in the given epoch, and ends any failover in progress.
-func (s *Sentinel) switchMaster(p sim.Place, master trace.Node, epoch int64) {
+func (s *Sentinel) switchMaster(p sim.Handle, master trace.Node, epoch int64) {
 	s.master, s.epoch = master, epoch
 	s.election.epoch = max(s.election.epoch, epoch)
 	s.election.startTime = 0 // only an incomplete failover delays the next one
@@ -251,7 +251,7 @@ func (s *Sentinel) switchMaster(p sim.Place, master trace.Node, epoch int64) {
 }
 
 // Recv implements [sim.Node].
-func (s *Sentinel) Recv(p sim.Place, from trace.Node, m sim.Message) {
+func (s *Sentinel) Recv(p sim.Handle, from trace.Node, m sim.Message) {
 	switch m := m.(type) {
 	case *sim.Request:
 		s.conns = append(slices.DeleteFunc(s.conns, func(c sim.Connection) bool { return c.Peer == from }), sim.Connection{Peer: from, Conn: m.Conn})
@@ -264,7 +264,7 @@ func (s *Sentinel) Recv(p sim.Place, from trace.Node, m sim.Message) {
 	}
 }
 
-func (s *Sentinel) handlePeerMessage(p sim.Place, from trace.Node, m *peerMessage) {
+func (s *Sentinel) handlePeerMessage(p sim.Handle, from trace.Node, m *peerMessage) {
 	e := &s.election
 	switch m.kind {
 	case msgPong:
@@ -306,10 +306,10 @@ func (s *Sentinel) handlePeerMessage(p sim.Place, from trace.Node, m *peerMessag
 }
 
 // finishFailover completes a failover once the chosen replica reports that it is a master.
-func (s *Sentinel) finishFailover(p sim.Place) {
+func (s *Sentinel) finishFailover(p sim.Handle) {
 	next, old := s.election.chosenReplica, s.master
 	s.switchMaster(p, next, s.election.epoch)
-	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{What: trace.Replaces, About: next, Before: old}})
+	p.Event(trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Replaces, About: next, Before: old}})
 	for _, n := range s.Servers {
 		if n != next && n != old {
 			p.Send(n, s.newMessage(msgReplicaOf, 0, next))

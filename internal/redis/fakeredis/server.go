@@ -29,7 +29,7 @@ type Server struct {
 	opts          Options
 	core          *rdcore.Core
 	conns         []*clientConn // client connections, oldest first
-	place         sim.Place
+	place         sim.Handle
 	started       bool
 	expiryPending bool               // the expiry timer is pending
 	keyInfo       map[string]keyInfo // by key name
@@ -72,7 +72,7 @@ func NewServer(o Options) *Server {
 }
 
 // Start starts the server. After a crash, it restores the keys from disk.
-func (s *Server) Start(p sim.Place) {
+func (s *Server) Start(p sim.Handle) {
 	s.attach(p)
 	if s.started {
 		for len(s.conns) > 0 {
@@ -91,19 +91,19 @@ func (s *Server) Start(p sim.Place) {
 	s.scheduleExpiry(p)
 }
 
-func (s *Server) attach(p sim.Place) {
+func (s *Server) attach(p sim.Handle) {
 	s.place = p
 	s.core.SetObserver(traceObserver{s})
 }
 
 // now returns the server's wall clock in Unix milliseconds.
-func (s *Server) now(p sim.Place) int64 {
+func (s *Server) now(p sim.Handle) int64 {
 	elapsed := p.Clock()
 	return simenv.Epoch.UnixMilli() + (elapsed + elapsed/100*trace.Time(s.opts.Drift)).Milliseconds()
 }
 
 // simTimeOf converts a time on the server's wall clock to simulation time, assuming that the clock does not jump.
-func (s *Server) simTimeOf(p sim.Place, unixMilli int64) trace.Time {
+func (s *Server) simTimeOf(p sim.Handle, unixMilli int64) trace.Time {
 	clock := trace.Time(unixMilli-simenv.Epoch.UnixMilli()) * 1e6
 	return clock/trace.Time(100+s.opts.Drift)*100 - (p.Clock() - p.Now())
 }
@@ -138,7 +138,7 @@ func (s *Server) Connections() []sim.Connection {
 }
 
 // Recv implements [sim.Node].
-func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
+func (s *Server) Recv(p sim.Handle, from trace.Node, m sim.Message) {
 	s.attach(p)
 	switch m := m.(type) {
 	case *sim.Request:
@@ -157,7 +157,7 @@ func (s *Server) Recv(p sim.Place, from trace.Node, m sim.Message) {
 }
 
 // handleCommand executes a client's command, or queues it if the client is blocked in WAIT.
-func (s *Server) handleCommand(p sim.Place, cc *clientConn, c *command) {
+func (s *Server) handleCommand(p sim.Handle, cc *clientConn, c *command) {
 	if cc.wait != nil {
 		cc.queuedCommands = append(cc.queuedCommands, c)
 		return
@@ -197,13 +197,13 @@ func (s *Server) changeSubscription(cc *clientConn, c *command) redis.Reply {
 	return redis.Number(0)
 }
 
-func (s *Server) sendReply(p sim.Place, cc *clientConn, c *command, r redis.Reply) {
+func (s *Server) sendReply(p sim.Handle, cc *clientConn, c *command, r redis.Reply) {
 	onlyRenewed := c.purpose == trace.Take && !s.valueChanged && r.Kind == redis.Integer && r.Int == 0
 	p.Send(cc.client, &sim.Response{Conn: cc.conn, Message: &commandReply{cmd: c, reply: r, keyWritten: s.keyWritten && !onlyRenewed, ttl: s.core.RemainingTTL(s.now(p), c.key())}})
 }
 
 // sendPushes delivers published messages to this server's subscribers.
-func (s *Server) sendPushes(p sim.Place, pushes []rdcore.Push) {
+func (s *Server) sendPushes(p sim.Handle, pushes []rdcore.Push) {
 	for _, push := range pushes {
 		for _, cc := range s.conns {
 			if int64(cc.client) == push.To {
@@ -214,7 +214,7 @@ func (s *Server) sendPushes(p sim.Place, pushes []rdcore.Push) {
 }
 
 // Fire implements [sim.Node].
-func (s *Server) Fire(p sim.Place, t sim.Timer) {
+func (s *Server) Fire(p sim.Handle, t sim.Timer) {
 	s.attach(p)
 	switch t.Kind {
 	case timerExpiry:
@@ -240,7 +240,7 @@ func (s *Server) Fire(p sim.Place, t sim.Timer) {
 
 // ClockMoved implements [sim.ClockReader]. It recomputes the keys' expiry times in the trace after a clock jump. Each
 // key stays linked to the event that set its TTL.
-func (s *Server) ClockMoved(p sim.Place) {
+func (s *Server) ClockMoved(p sim.Handle) {
 	if !p.Trace().Kept() {
 		return
 	}
@@ -250,7 +250,7 @@ func (s *Server) ClockMoved(p sim.Place) {
 
 // scheduleExpiry starts the active expiry timer if the server is a master, some key has a TTL, and the timer is not
 // already pending.
-func (s *Server) scheduleExpiry(p sim.Place) {
+func (s *Server) scheduleExpiry(p sim.Handle) {
 	if !s.expiryPending && s.master == trace.NoNode && s.core.Volatile() {
 		s.expiryPending = true
 		p.After(expiryInterval, sim.Timer{Kind: timerExpiry}, true)
@@ -261,7 +261,7 @@ func (s *Server) scheduleExpiry(p sim.Place) {
 func (s *Server) Core() *rdcore.Core { return s.core }
 
 // Now returns the server's wall clock in Unix milliseconds.
-func (s *Server) Now(p sim.Place) int64 { return s.now(p) }
+func (s *Server) Now(p sim.Handle) int64 { return s.now(p) }
 
 // Leads reports whether the server is a master.
 func (s *Server) Leads() bool { return s.master == trace.NoNode }

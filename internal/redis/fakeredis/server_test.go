@@ -259,7 +259,7 @@ func TestCauseOfExpiry(t *testing.T) {
 		var age time.Duration
 		c := tc.w.Trace().Cursor()
 		for n := range tc.w.Trace().Len() {
-			if e := c.At(n); e.Kind == trace.Work && e.Work.What == trace.KeyExpires {
+			if e := c.At(n); e.Kind == trace.Work && e.Work.Kind == trace.KeyExpires {
 				age = e.At.Sub(c.At(e.Cause).At)
 			}
 		}

@@ -16,14 +16,14 @@ type process struct {
 	clients []redis.Client
 }
 
-func (p process) Place() recipe.Place { return recipe.Place{Redis: p.clients} }
+func (p process) Target() recipe.Target { return recipe.Target{Redis: p.clients} }
 
 // Connect creates a Redis client for each independent master, and starts the process's program. The clients connect on
 // first use.
 func (svc service) Connect(p *live.Process) error {
 	p.Cause = p.Node.LastFault
 	if p.Node.Process == nil {
-		p.Cause = svc.recordWork(p.Node, -1, trace.WorkInfo{What: trace.Starts})
+		p.Cause = svc.recordWork(p.Node, -1, trace.WorkInfo{Kind: trace.Starts})
 	}
 	masters, env := svc.servers[:svc.setup.Servers], process{Env: p.Env()}
 	if svc.setup.On == recipe.Redis {

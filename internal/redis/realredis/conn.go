@@ -46,7 +46,7 @@ type request struct {
 }
 
 // isBlockingPop reports whether the request is a blocking pop, such as BLPOP.
-func (r *request) isBlockingPop() bool { return r.msg.Aim == trace.Block }
+func (r *request) isBlockingPop() bool { return r.msg.Purpose == trace.Block }
 
 var hangupMsg = &trace.Msg{Class: trace.Hangup}
 

@@ -80,7 +80,7 @@ func (s *server) perform(op fault.Capability) error {
 		if err := cluster.Restart(s.world.rt.Ctx, s.Index); err != nil {
 			return err
 		}
-		s.role, s.cause = trace.Duty{}, -1
+		s.role, s.cause = trace.ServerRole{}, -1
 		return s.attach(s.LastFault)
 	case fault.Suspend:
 		return cluster.Pause(s.Index)

@@ -74,7 +74,7 @@ func (s *server) handleKeyEvents(events []publication, cause int) error {
 func (s *server) expire(name string, inferred bool) {
 	k := s.keys[name]
 	e := trace.Event{Kind: trace.Work, Node: s.ID, Peer: trace.NoNode, Cause: k.ttlEvent, Inferred: inferred,
-		Work: trace.WorkInfo{What: trace.KeyExpires, Path: name}}
+		Work: trace.WorkInfo{Kind: trace.KeyExpires, Path: name}}
 	switch {
 	case k.expired:
 		return

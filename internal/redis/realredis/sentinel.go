@@ -24,8 +24,8 @@ var sentinelActions = map[[2]string]trace.WorkKind{
 // port.
 func (s *server) recordSentinelEvent(channel string, fields []string) {
 	w := s.world
-	action := trace.WorkInfo{What: sentinelActions[[2]string{channel, field(fields, 0)}], About: w.nodeAt(field(fields, 3))}
-	switch action.What {
+	action := trace.WorkInfo{Kind: sentinelActions[[2]string{channel, field(fields, 0)}], About: w.nodeAt(field(fields, 3))}
+	switch action.Kind {
 	case trace.NoWork:
 		if channel == "+switch-master" { // fields: name, old host and port, new host and port
 			s.setRole(trace.Sentinel, w.nodeAt(field(fields, 4)))
@@ -44,7 +44,7 @@ func (s *server) recordSentinelEvent(channel string, fields []string) {
 		action.Before = s.role.Of
 	}
 	s.cause = w.recordWork(s.Node, s.cause, action)
-	if action.What == trace.Replaces {
+	if action.Kind == trace.Replaces {
 		s.setRole(trace.Sentinel, action.About) // the sentinel reports the new master from now on
 	}
 }

@@ -23,7 +23,7 @@ type server struct {
 	crashCount int
 
 	admin, events   *socket // connections for queries and for notifications; nil while the server is down
-	role            trace.Duty
+	role            trace.ServerRole
 	keys            map[string]key
 	selectedReplica trace.Node // the replica that a sentinel last selected
 	cause           int        // number of the trace event that causes the next message to a peer, or -1
@@ -153,10 +153,10 @@ func (s *server) readRole() error {
 	return nil
 }
 
-func (s *server) setRole(kind trace.DutyKind, master trace.Node) {
-	if role := (trace.Duty{Kind: kind, Of: master}); role != s.role {
+func (s *server) setRole(kind trace.ServerRoleKind, master trace.Node) {
+	if role := (trace.ServerRole{Kind: kind, Of: master}); role != s.role {
 		s.role = role
-		s.world.rt.Change(func(t *trace.Trace) { t.SetDuty(s.ID, role) })
+		s.world.rt.Change(func(t *trace.Trace) { t.SetServerRole(s.ID, role) })
 	}
 }
 

@@ -36,7 +36,7 @@ func newWorld(s scenarios.Setup) (*world, error) {
 		return nil, errors.New(msg.English().T("drift"))
 	}
 	w := &world{setup: s}
-	names := scenarios.ServerNames(s.On, scenarios.World{Servers: s.Servers, Redis: s.Redis})
+	names := scenarios.ServerNames(s.On, scenarios.WorldSettings{Servers: s.Servers, Redis: s.Redis})
 	w.rt = live.New(live.Config{Clients: s.Processes, Servers: names, Locks: s.Locks, KeepEvents: s.Keep, Resource: s.Resource}, service{w})
 	w.Driver, w.net = w.rt.Driver(), newNetwork(w.rt, s.Seed)
 	for i, n := range w.rt.Servers {
@@ -104,7 +104,7 @@ func (w *world) startRecording() error {
 	w.started, w.rt.Epoch = true, time.Now()
 	w.net.latency, w.net.jitter, w.net.maxLateness = w.setup.Latency, w.setup.Jitter, 0
 	for _, s := range w.servers {
-		if err := s.attach(w.recordWork(s.Node, -1, trace.WorkInfo{What: trace.Starts})); err != nil {
+		if err := s.attach(w.recordWork(s.Node, -1, trace.WorkInfo{Kind: trace.Starts})); err != nil {
 			return fmt.Errorf("%s: %w", s.Name, err)
 		}
 	}

@@ -55,16 +55,16 @@ func history(tr *trace.Trace) string {
 	var b strings.Builder
 	c := tr.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		event := fmt.Sprint(tr.Name(e.Node), " ", e.Kind, " ", e.Msg.Op, e.Work.What)
+		event := fmt.Sprint(tr.Name(e.Node), " ", e.Kind, " ", e.Msg.Op, e.Work.Kind)
 		event = strings.Join(strings.Fields(event), " ")
-		if e.Work.What >= trace.Suspects {
+		if e.Work.Kind >= trace.Suspects {
 			fmt.Fprintf(&b, "%s %s\n", event, tr.Name(e.Work.About))
 		}
 		for _, change := range e.Changes {
 			switch v := change.(type) {
 			case *trace.KeyChange:
 				fmt.Fprintf(&b, "%s: %s=%q\n", event, v.Key.Name, v.New.Text)
-			case *trace.DutyChange:
+			case *trace.ServerRoleChange:
 				fmt.Fprintf(&b, "%s: %v %s\n", event, v.New.Kind, tr.Name(v.New.Of))
 			}
 		}
@@ -135,7 +135,7 @@ func runProgram(t *testing.T, program func(*world, *client)) (*world, error) {
 	var w *world
 	s := loadPlan(t, "redis-lock", nil).Setup(0, true)
 	s.Program = func(p scenarios.Process) {
-		program(w, p.Place().Redis[0].(*client))
+		program(w, p.Target().Redis[0].(*client))
 		p.Phase(trace.Done, trace.Hold{}, "")
 	}
 	w = openWorld(t, s)

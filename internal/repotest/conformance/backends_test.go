@@ -78,7 +78,7 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 			setup.Program = func(process scenarios.Process) {
 				for {
 					start := process.Now()
-					err := write(process.Place())
+					err := write(process.Target())
 					p.record(start, process.Now(), err)
 					process.Wait(process.After(time.Millisecond))
 				}
@@ -107,7 +107,7 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 				s.skew = func(server string) time.Duration {
 					w := simulation.World()
 					node, _ := w.Trace().NodeNamed(server)
-					return w.Place(node).Clock().Sub(w.Now())
+					return w.Handle(node).Clock().Sub(w.Now())
 				}
 			}
 			if err := b.Start(s.client); err != nil {
@@ -119,7 +119,7 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 }
 
 // write makes a change that succeeds only if the servers can replicate it.
-func write(place recipe.Place) (err error) {
+func write(place recipe.Target) (err error) {
 	switch {
 	case place.ZK != nil:
 		_, err = place.ZK.Set(scenarios.Root, nil, zk.AnyVersion)

@@ -109,7 +109,7 @@ func (r *reader) handleEvent(e *trace.Event, after *trace.State) {
 				r.handleProcChange(e, c)
 			}
 		case *trace.ZnodeChange:
-			if _, seen := r.znodeLost[c.Old.Owner]; !seen && e.Inferred && e.Work.What == trace.ZnodeDeleted {
+			if _, seen := r.znodeLost[c.Old.Owner]; !seen && e.Inferred && e.Work.Kind == trace.ZnodeDeleted {
 				r.znodeLost[c.Old.Owner] = e.N
 			}
 		case *trace.SessionChange:

@@ -142,7 +142,7 @@ func (d *driver) resolveTarget(f *fault.Fault) bool {
 func (d *driver) awaitHolder() string {
 	const tries = 20
 	for range tries {
-		for _, n := range slices.Backward(d.Trace().Summary().Believers) {
+		for _, n := range slices.Backward(d.Trace().Summary().Holders) {
 			if d.Trace().Head().Procs[n].Life == trace.Alive {
 				return d.Trace().Name(n)
 			}

@@ -102,7 +102,7 @@ func (b traceBuilder) loseZnode(c trace.Node) {
 	const path = "/lock/lock-0000000000"
 	b.SetZnode(server, path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(c) + 1})
 	b.event(trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Inferred: true,
-		Work: trace.WorkInfo{What: trace.ZnodeDeleted, Path: path}}, nil)
+		Work: trace.WorkInfo{Kind: trace.ZnodeDeleted, Path: path}}, nil)
 	b.SetZnode(server, path, trace.Znode{})
 }
 

@@ -76,7 +76,7 @@ type worker struct {
 // Program is the program that each process runs. It closes the session when no rounds remain, or after any error, which
 // releases the lock.
 func (w *Workload) Program(proc scenarios.Process) {
-	worker{w, proc, w.newRand(), w.Recipe.New(proc, recipe.Place{Name: scenarios.Root, ZK: proc.Place().ZK})}.run()
+	worker{w, proc, w.newRand(), w.Recipe.New(proc, recipe.Target{Name: scenarios.Root, ZK: proc.Target().ZK})}.run()
 }
 
 func (w worker) run() {
@@ -84,12 +84,12 @@ func (w worker) run() {
 	for w.claimRound() {
 		if err := w.round(); err != nil {
 			w.proc.Phase(trace.Failed, trace.Hold{}, err.Error())
-			w.proc.Place().ZK.Close()
+			w.proc.Target().ZK.Close()
 			return
 		}
 		w.proc.Phase(trace.Idle, trace.Hold{}, "")
 	}
-	w.proc.Place().ZK.Close()
+	w.proc.Target().ZK.Close()
 	w.proc.Phase(trace.Done, trace.Hold{}, "")
 }
 
@@ -137,7 +137,7 @@ func (w worker) increment() error {
 		return err
 	}
 	work := w.proc.After(w.randDuration(w.Unit / 3))
-	if w.proc.Wait(work, w.proc.Place().ZK.Lost()) != work {
+	if w.proc.Wait(work, w.proc.Target().ZK.Lost()) != work {
 		w.proc.Stop(work)
 		return errSessionEnded
 	}
@@ -149,7 +149,7 @@ var errNotOwner = errors.New("the lock's znode belongs to another session")
 // token returns the zxid that created the lock's first znode. It returns errNotOwner if that znode is gone or belongs
 // to another session.
 func (w worker) token() (int64, error) {
-	c := w.proc.Place().ZK
+	c := w.proc.Target().ZK
 	children, err := c.Children(scenarios.Root)
 	if err != nil {
 		return 0, err

@@ -279,7 +279,7 @@ func (r *trial) add(e *trace.Event) {
 	}
 }
 
-var narrator = story.Teller{}
+var narrator = story.Narrator{}
 
 // lines returns the transcript without timestamps, which would depend on the machine's speed.
 func (r *trial) lines() (lines []string) {
@@ -290,7 +290,7 @@ func (r *trial) lines() (lines []string) {
 		}
 		if l, ok := narrator.Tell(c, e); !ok {
 			continue
-		} else if l.Sort == story.Narrator {
+		} else if l.Sort == story.Commentary {
 			lines = append(lines, "── "+l.Text)
 		} else {
 			lines = append(lines, l.Node+" "+l.Arrow+" "+l.Peer+"  "+l.Text)

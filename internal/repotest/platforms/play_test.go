@@ -107,7 +107,7 @@ func (b *browser) winChallenge() {
 }
 
 func (b *browser) solution(exercise *course.Item) string {
-	return uitest.Record(b.T, exercise.Name).Plan.Mend.Solution.Inlined()
+	return uitest.Record(b.T, exercise.Name).Plan.Exercise.Solution.Inlined()
 }
 
 // submit replaces the editor's text with a right answer, and runs it.

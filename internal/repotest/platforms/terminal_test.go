@@ -142,7 +142,7 @@ func task(u *user) {
 func lesson(u *user) {
 	t, it := u.startItem(course.Watch)
 	t.await(it.Heading())
-	steps := len(uitest.Record(u.T, it.Name).Stops())
+	steps := len(uitest.Record(u.T, it.Name).Steps())
 	t.press(strings.Repeat("\r", steps-1) + "G")
 	t.finishItem(it, progress.Done)
 }
@@ -155,7 +155,7 @@ func editor(u *user) {
 	t.await("ctrl+s")
 	t.press(strings.Repeat(pageDown, 10) + end + strings.Repeat(backspace, len(p.Starter())))
 	// Whether a new line is indented depends on how fast the keys arrive, so each is cleared.
-	t.press(strings.ReplaceAll(p.Mend.Solution.Inlined(), "\n", "\r"+clearLine) + save)
+	t.press(strings.ReplaceAll(p.Exercise.Solution.Inlined(), "\n", "\r"+clearLine) + save)
 	t.finishItem(it, progress.Solved)
 }
 
@@ -177,7 +177,7 @@ func ending(u *user) {
 		}
 	}
 	answer := filepath.Join("lockstep", "locks", "exercise-"+last.Name, "mine.star")
-	u.write(answer, exercise(u.T, last.Name).Mend.Solution.Inlined())
+	u.write(answer, exercise(u.T, last.Name).Exercise.Solution.Inlined())
 	store := u.progress()
 	check(u.T, errors.Join(store.Reach(last.Key(), progress.Solved), store.SetPosition(course.End)))
 

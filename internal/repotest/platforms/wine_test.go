@@ -59,9 +59,9 @@ func exercise(t *testing.T, lesson string) *scenarios.Plan {
 
 func patterns(u *user) {
 	p := exercise(u.T, "sorted-by-name")
-	u.write("ann.star", strings.ReplaceAll(p.Mend.Solution.Inlined(), "\n", "\r\n"))
+	u.write("ann.star", strings.ReplaceAll(p.Exercise.Solution.Inlined(), "\n", "\r\n"))
 	u.write("Bo Li.STAR", p.Starter())
-	u.write("class [1]/cy/lock.star", p.Mend.Solution.Inlined())
+	u.write("class [1]/cy/lock.star", p.Exercise.Solution.Inlined())
 	u.expect(u.typed("%LOCKSTEP% check --exercise sorted-by-name *.star"), 1, "RIGHT        ann.star", "WRONG        Bo Li.STAR")
 	u.expect(u.typed(`%LOCKSTEP% check --exercise sorted-by-name "class [1]\*\lock.star"`), 0, `RIGHT        class [1]\cy\lock.star`)
 	u.expect(u.typed(`%LOCKSTEP% check --exercise sorted-by-name answers\*.star`), 2, `no file matches answers\*.star`)

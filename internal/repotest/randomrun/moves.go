@@ -39,7 +39,7 @@ func MovesAt(t testing.TB, rec *scenarios.Recording, at int) (acts, faults []sce
 }
 
 // DrawMove returns one of the moves after a step. Half of the draws are acts, although there are far more faults.
-func DrawMove(t testing.TB, rng *rand.Rand, rec *scenarios.Recording, step scenarios.Stop) scenarios.Move {
+func DrawMove(t testing.TB, rng *rand.Rand, rec *scenarios.Recording, step scenarios.Step) scenarios.Move {
 	t.Helper()
 	acts, faults := MovesAt(t, rec, step.N)
 	if len(faults) == 0 || rng.IntN(2) == 0 {
@@ -66,9 +66,9 @@ func WithThreeServers(t testing.TB, base *scenarios.Recording) []*scenarios.Reco
 
 // DrawNextMove returns a move that follows those of rec. It is made when the run is idle, or while the previous move takes effect.
 func DrawNextMove(t testing.TB, rng *rand.Rand, rec *scenarios.Recording) scenarios.Move {
-	steps := rec.Stops()
+	steps := rec.Steps()
 	if rec.Driven() {
-		steps = steps[rec.StopOf(rec.Moves[len(rec.Moves)-1].At):]
+		steps = steps[rec.StepOf(rec.Moves[len(rec.Moves)-1].At):]
 		if rng.IntN(2) == 0 {
 			steps = steps[len(steps)-1:]
 		}

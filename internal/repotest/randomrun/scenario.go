@@ -85,7 +85,7 @@ func (g *generator) world() {
 		settings = append(settings, "new_session: true")
 	}
 	g.line("world: {%s}", strings.Join(settings, ", "))
-	g.servers = scenarios.ServerNames(g.recipe.On, scenarios.World{Servers: count})
+	g.servers = scenarios.ServerNames(g.recipe.On, scenarios.WorldSettings{Servers: count})
 }
 
 var clientNames = [][]string{

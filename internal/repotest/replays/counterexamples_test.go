@@ -202,7 +202,7 @@ func counterexample(t testing.TB, f *check.Finding) *subject {
 	if err := f.Run.Save(&file); err != nil {
 		t.Fatal(err)
 	}
-	return &subject{run: recordSource(t, file.Bytes()), violation: f.What, description: f.String(), file: file.Bytes()}
+	return &subject{run: recordSource(t, file.Bytes()), violation: f.Kind, description: f.String(), file: file.Bytes()}
 }
 
 // challengeCases wins every challenge, including the one that only released links open.

@@ -12,7 +12,7 @@ import (
 // recorded. It returns the first violation.
 func ErrWhileRecording(rec *scenarios.Recording) error {
 	growing := trace.New(true)
-	growing.Places = rec.Trace.Places
+	growing.Permits = rec.Trace.Permits
 	for _, n := range rec.Trace.Nodes {
 		growing.AddNode(n.Name, n.Role)
 	}
@@ -29,7 +29,7 @@ func ErrWhileRecording(rec *scenarios.Recording) error {
 		}
 		soFar := scenarios.NewRecording(rec.Plan, rec.Result, growing.Snapshot())
 		soFar.Questions = slices.DeleteFunc(slices.Clone(rec.Questions), func(q scenarios.AskedQuestion) bool { return q.Event > e.N })
-		if err := errFrom(soFar, len(soFar.Stops())-1); err != nil {
+		if err := errFrom(soFar, len(soFar.Steps())-1); err != nil {
 			return fmt.Errorf("after %d events: %w", growing.Len(), err)
 		}
 	}
@@ -47,7 +47,7 @@ func mayOutrunEvidence(e *trace.Event) bool {
 	}
 	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
 		switch change.(type) {
-		case *trace.ZnodeChange, *trace.ReportChange, *trace.DutyChange:
+		case *trace.ZnodeChange, *trace.ReportChange, *trace.ServerRoleChange:
 			return true
 		}
 		return false

@@ -72,7 +72,7 @@ func errFrom(rec *scenarios.Recording, first int) error {
 func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *screen)) {
 	layout := scene.NewLayout(rec.Trace).WithCost()
 	s := screen{cursor: rec.Trace.Cursor(), leader: trace.NoNode}
-	for i := max(0, first-1); i < len(rec.Stops()); i++ {
+	for i := max(0, first-1); i < len(rec.Steps()); i++ {
 		step := playback.Shown(rec, i)
 		s.cursor.Seek(step.N)
 		s.from = step.From
@@ -96,7 +96,7 @@ func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *
 func eventsBefore(rec *scenarios.Recording, index int) int {
 	for i := index - 1; i >= 0; i-- {
 		if !playback.IsPassedOver(rec, i) {
-			return rec.Stops()[i].N
+			return rec.Steps()[i].N
 		}
 	}
 	return 0

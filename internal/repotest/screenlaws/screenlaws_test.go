@@ -88,7 +88,7 @@ func changeServers(change func(*scene.Server)) func(*screen) {
 	}
 }
 
-func replaceRole(old, new trace.DutyKind) func(*screen) {
+func replaceRole(old, new trace.ServerRoleKind) func(*screen) {
 	return changeServers(func(s *scene.Server) {
 		if s.Role == old {
 			s.Role = new
@@ -120,7 +120,7 @@ func TestLawsRejectFalseScreens(t *testing.T) {
 		{"crash-leader", omitFacts(fact.WinsElection), "takes over in the picture"},
 		{"redis-failover", omitFacts(fact.Promoted), "takes over in the picture"},
 		{"redis-failover", func(s *screen) { s.picture.Clients[0].State = scene.Holding }, "loses its key in the text"},
-		{"crash-leader", replaceRole(trace.Leading, trace.NoDuty), "becomes the leader in the text"},
+		{"crash-leader", replaceRole(trace.Leading, trace.NoServerRole), "becomes the leader in the text"},
 		{"crash-leader", func(s *screen) { s.picture.Servers[0].Note = "" }, "has no note"},
 	} {
 		var violations []string

@@ -9,7 +9,7 @@ import (
 )
 
 // serversIn returns the servers that the picture shows in a role.
-func (s *screen) serversIn(role trace.DutyKind) (servers []trace.Node) {
+func (s *screen) serversIn(role trace.ServerRoleKind) (servers []trace.Node) {
 	for _, server := range s.picture.Servers {
 		if server.Role == role {
 			servers = append(servers, server.Node)

@@ -103,8 +103,8 @@ func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
 		}
 		rng := rand.New(rand.NewPCG(3, uint64(i)))
 		r, _ := openLink(t, latest)
-		stops := r.Stops()
-		at := stops[rng.IntN(len(stops))].N
+		steps := r.Steps()
+		at := steps[rng.IntN(len(steps))].N
 		for range 4 {
 			moves := drivingMoves(must(r.OptionsAt(t.Context(), at))(t))
 			if len(moves) == 0 {
@@ -114,7 +114,7 @@ func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
 			at = r.Trace.Len()
 		}
 		if r.Driven() {
-			links = append(links, must(r.Link(rng.IntN(len(r.Stops()))))(t))
+			links = append(links, must(r.Link(rng.IntN(len(r.Steps()))))(t))
 		}
 	}
 	return links

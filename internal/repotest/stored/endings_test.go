@@ -65,7 +65,7 @@ func drawFinishedLinks(t *testing.T, recorded []string) (links []string) {
 			}
 		}
 		for _, r := range runs {
-			links = append(links, must(r.Link(rng.IntN(len(r.Stops()))))(t))
+			links = append(links, must(r.Link(rng.IntN(len(r.Steps()))))(t))
 		}
 	}
 	return links
@@ -74,8 +74,8 @@ func drawFinishedLinks(t *testing.T, recorded []string) (links []string) {
 // drawFinishedRun makes a move of the least used kind at a random step, and plays the run out. It returns no run if that step
 // offers no move, or if the move stops the run.
 func drawFinishedRun(t *testing.T, rng *rand.Rand, r *scenarios.Recording, uses map[string]int) []*scenarios.Recording {
-	stops := r.Stops()
-	moves := drivingMoves(must(r.OptionsAt(t.Context(), stops[rng.IntN(len(stops))].N))(t))
+	steps := r.Steps()
+	moves := drivingMoves(must(r.OptionsAt(t.Context(), steps[rng.IntN(len(steps))].N))(t))
 	if len(moves) == 0 {
 		return nil
 	}

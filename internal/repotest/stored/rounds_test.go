@@ -17,7 +17,7 @@ func TestReleasedRounds(t *testing.T) {
 	list := func(dir string) (inputs []string) {
 		for _, name := range must(fs.Glob(os.DirFS(dir), "saved/unfold*.yaml"))(t) {
 			r := openStored(t, dir, name)
-			inputs = append(inputs, name, must(r.Link(len(r.Stops())-2))(t))
+			inputs = append(inputs, name, must(r.Link(len(r.Steps())-2))(t))
 		}
 		return append(inputs, must(fs.Glob(openArchive(t, filepath.Base(dir)+"/traces"), "unfold*.trace"))(t)...)
 	}

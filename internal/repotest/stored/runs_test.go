@@ -48,7 +48,7 @@ func stableFields(t *testing.T, r *scenarios.Recording) map[string]any {
 	for _, q := range r.Questions {
 		questions = append(questions, q.Event)
 	}
-	for _, s := range r.Stops() {
+	for _, s := range r.Steps() {
 		steps = append(steps, s.N)
 	}
 	all["expectations"], all["predictions"], all["steps"] = fmt.Sprint(passed), fmt.Sprint(questions), fmt.Sprint(steps)
@@ -133,12 +133,12 @@ func checkBranch(t *testing.T, r *scenarios.Recording) {
 	if r.Real() {
 		return
 	}
-	stops := r.Stops()
+	steps := r.Steps()
 	if r.Trace.Legacy { // in legacy traces a failed release also closes the session, so the last steps can differ
-		stops = stops[:len(stops)/2]
+		steps = steps[:len(steps)/2]
 	}
-	for _, stop := range slices.Backward(stops) {
-		for _, option := range must(r.OptionsAt(t.Context(), stop.N))(t).Faults() {
+	for _, step := range slices.Backward(steps) {
+		for _, option := range must(r.OptionsAt(t.Context(), step.N))(t).Faults() {
 			if option.Move.Fault.Kind != fault.Crash {
 				continue
 			}

@@ -97,7 +97,7 @@ func describeEvents(tr *trace.Trace) string {
 
 // stepEnds returns the number of events at the end of each step.
 func stepEnds(r *scenarios.Recording) (ends []int) {
-	for _, s := range r.Stops() {
+	for _, s := range r.Steps() {
 		ends = append(ends, s.N)
 	}
 	return ends
@@ -170,7 +170,7 @@ func drawLinks(t *testing.T) (links []string) {
 	for i, name := range scenarios.Names() {
 		rng := rand.New(rand.NewPCG(1, uint64(i)))
 		add := func(r *scenarios.Recording) {
-			link := must(r.Link(rng.IntN(len(r.Stops()))))(t)
+			link := must(r.Link(rng.IntN(len(r.Steps()))))(t)
 			if rng.IntN(2) == 0 {
 				link, _, _ = strings.Cut(link, ",step=") // opens at the last move
 			}
@@ -228,8 +228,8 @@ func paramVariants(t *testing.T, s *scenarios.Scenario) (runs []*scenarios.Recor
 // drawFaults returns one move for each kind of fault that the menu offers at any step of r.
 func drawFaults(t *testing.T, rng *rand.Rand, r *scenarios.Recording) (moves []scenarios.Move) {
 	offered := map[fault.Kind][]scenarios.Move{}
-	for _, stop := range r.Stops() {
-		for _, o := range must(r.OptionsAt(t.Context(), stop.N))(t).Faults() {
+	for _, step := range r.Steps() {
+		for _, o := range must(r.OptionsAt(t.Context(), step.N))(t).Faults() {
 			offered[o.Move.Fault.Kind] = append(offered[o.Move.Fault.Kind], o.Move)
 		}
 	}
@@ -241,11 +241,11 @@ func drawFaults(t *testing.T, rng *rand.Rand, r *scenarios.Recording) (moves []s
 
 // drawBranch adds a fault or a reordering after the last move of r.
 func drawBranch(t *testing.T, rng *rand.Rand, r *scenarios.Recording) *scenarios.Recording {
-	stops := r.Stops()
+	steps := r.Steps()
 	if len(r.Moves) > 0 {
-		stops = stops[r.StopOf(r.Moves[len(r.Moves)-1].At):]
+		steps = steps[r.StepOf(r.Moves[len(r.Moves)-1].At):]
 	}
-	options := must(r.OptionsAt(t.Context(), stops[rng.IntN(len(stops))].N))(t)
+	options := must(r.OptionsAt(t.Context(), steps[rng.IntN(len(steps))].N))(t)
 	offered := options.Faults()
 	if len(options.Picks) > 0 && rng.IntN(4) == 0 {
 		offered = options.Picks

@@ -20,7 +20,7 @@ func TestTeachingGuidesListEveryExercise(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if plan.Mend.Ask != "" {
+		if plan.Exercise.Ask != "" {
 			want = append(want, name)
 		}
 	}

@@ -152,7 +152,7 @@ var proseRules = []struct {
 func stopsRenewing(c claim) bool {
 	who := c.node("who")
 	return !slices.ContainsFunc(c.m.requests[who], func(x *exchange) bool {
-		return x.request.Aim == trace.Renew && x.sent >= c.m.n && !c.m.did(who, c.m.n, x.sent, requests)
+		return x.request.Purpose == trace.Renew && x.sent >= c.m.n && !c.m.did(who, c.m.n, x.sent, requests)
 	})
 }
 

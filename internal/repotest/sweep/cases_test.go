@@ -126,7 +126,7 @@ func TestSlowConnectionIsExplainedOnce(t *testing.T) {
 func TestPanesClaimOnlyWhatTheyKnow(t *testing.T) {
 	for _, test := range []struct {
 		file        string
-		pane        pane.Sayer
+		pane        pane.TextPane
 		want, wrong string
 	}{
 		{"tokenless/constant-value", pane.NewLeases(), `slow thinks it holds the lock.*\nslow holder owner unknown`, `no longer exists|slow holds`},

@@ -21,10 +21,10 @@ func shownText(t *testing.T, name string) string {
 		lines = append(lines, "["+s.picture.Headline+"] "+s.narration)
 	}
 	lines = append(lines, d.summary...)
-	teller := story.Of(d.rec.Trace)
+	narrator := story.Of(d.rec.Trace)
 	for c := d.rec.Trace.Cursor(); c.N() < d.rec.Trace.Len(); {
 		e, _ := c.Next()
-		if line, shown := teller.Tell(c, e); shown {
+		if line, shown := narrator.Tell(c, e); shown {
 			lines = append(lines, line.Text)
 		}
 	}

@@ -274,7 +274,7 @@ func (m moment) acceptsWrites(server trace.Node) bool {
 	switch m.duty(server).Kind {
 	case trace.Leading, trace.Following:
 		return !m.isLeaderless()
-	case trace.NoDuty, trace.Master, trace.Database:
+	case trace.NoServerRole, trace.Master, trace.Database:
 		return m.runs(server)
 	}
 	return false

@@ -28,7 +28,7 @@ type display struct {
 
 // A step holds what is displayed for the events in [From, N).
 type step struct {
-	scenarios.Stop
+	scenarios.Step
 	number    int
 	facts     []fact.Fact
 	selected  []fact.Fact
@@ -39,8 +39,8 @@ type step struct {
 }
 
 // narrate returns a step with its facts and their wording. The cursor must be at the end of the step.
-func narrate(teller story.Teller, c *trace.Cursor, stop scenarios.Stop) step {
-	s := step{Stop: stop, facts: fact.Step(c, stop.From, stop.Told, stop.Alike), reasons: teller.Step(c, stop.From, stop.Told, stop.Alike)}
+func narrate(narrator story.Narrator, c *trace.Cursor, shown scenarios.Step) step {
+	s := step{Step: shown, facts: fact.Step(c, shown.From, shown.Told, shown.Alike), reasons: narrator.Step(c, shown.From, shown.Told, shown.Alike)}
 	s.selected = fact.Select(cloneFacts(s.facts))
 	s.narration = s.reasons.String()
 	return s
@@ -67,14 +67,14 @@ func show(rec *scenarios.Recording, preview string) *display {
 	if n := len(rec.Moves); n > 0 {
 		d.branch = rec.Moves[n-1].At
 	}
-	c, teller, layout := rec.Trace.Cursor(), story.Of(rec.Trace), scene.NewLayout(rec.Trace)
-	for i, s := range rec.Stops() {
+	c, narrator, layout := rec.Trace.Cursor(), story.Of(rec.Trace), scene.NewLayout(rec.Trace)
+	for i, s := range rec.Steps() {
 		if s.N > d.branch {
 			c.Seek(s.N)
-			shown := narrate(teller, c, s)
+			shown := narrate(narrator, c, s)
 			shown.number = i + 1
 			shown.picture = layout.At(c, s.From)
-			shown.queue = showPane(pane.NewQueue(), rec, teller, c, s.From)
+			shown.queue = showPane(pane.NewQueue(), rec, narrator, c, s.From)
 			d.steps = append(d.steps, shown)
 		}
 	}
@@ -88,6 +88,6 @@ func show(rec *scenarios.Recording, preview string) *display {
 }
 
 // showPane returns the lines of a pane at the cursor.
-func showPane(p pane.Sayer, rec *scenarios.Recording, teller story.Teller, c *trace.Cursor, from int) []pane.Line {
-	return p.Says(&pane.Moment{Rec: rec, Cursor: c, From: from, Look: &look.Look{Signs: look.Unicode}, Teller: teller, Follow: trace.NoNode})
+func showPane(p pane.TextPane, rec *scenarios.Recording, narrator story.Narrator, c *trace.Cursor, from int) []pane.Line {
+	return p.Lines(&pane.Moment{Rec: rec, Cursor: c, From: from, Look: &look.Look{Signs: look.Unicode}, Narrator: narrator, Follow: trace.NoNode})
 }

@@ -111,7 +111,7 @@ func recordFirstEdition(t *testing.T, name string) *scenarios.Recording {
 // faultsAt returns an experiment for each fault that the menu offers at a step of a lesson.
 func faultsAt(t *testing.T, base *scenarios.Recording, step int) (all []experiment) {
 	t.Helper()
-	options, err := base.OptionsAt(t.Context(), base.Stops()[step].N)
+	options, err := base.OptionsAt(t.Context(), base.Steps()[step].N)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +150,7 @@ func drawExperiment(t *testing.T, rng *rand.Rand, maxClients int) experiment {
 		lesson := randomrun.Pick(rng, scenarios.Names())
 		if rng.IntN(4) > 0 {
 			base := recordLesson(t, lesson)
-			if faults := faultsAt(t, base, rng.IntN(len(base.Stops()))); len(faults) > 0 {
+			if faults := faultsAt(t, base, rng.IntN(len(base.Steps()))); len(faults) > 0 {
 				return randomrun.Pick(rng, faults)
 			}
 		} else if bounds := paramBounds(t, lesson, maxClients); len(bounds) > 0 {

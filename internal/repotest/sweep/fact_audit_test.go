@@ -64,7 +64,7 @@ func auditEvents(t *trace.Trace) *audit {
 		}
 		c.Seek(n + 1)
 		facts := fact.Step(c, n, n, nil)
-		a.checkTruth(h, step{Stop: scenarios.Stop{From: n, Told: n, N: n + 1}, facts: facts, selected: fact.Select(cloneFacts(facts))})
+		a.checkTruth(h, step{Step: scenarios.Step{From: n, Told: n, N: n + 1}, facts: facts, selected: fact.Select(cloneFacts(facts))})
 	}
 	return a
 }

@@ -16,7 +16,7 @@ var causeRules = factRules{
 	fact.LateHeartbeat:        {renewedByLateHeartbeat},
 	fact.ExpiresWithoutQuorum: {bySubject, isNow(onDuty(trace.Leading)), lacksQuorum, not(wasPrompted)},
 	fact.HasPermits: {func(c *evidence) bool {
-		return c.Total > 1 && c.Total == c.trace.Places[c.Path] && c.parent.Count >= c.Total
+		return c.Total > 1 && c.Total == c.trace.Permits[c.Path] && c.parent.Count >= c.Total
 	}},
 	fact.Likewise: {func(c *evidence) bool { // each of those facts is checked by the rule of its own kind
 		return len(c.Nodes) > 0 && every(c.Nodes, func(n trace.Node) bool {

@@ -103,7 +103,7 @@ func inSession(states ...trace.SessionState) func(moment, trace.Node) bool {
 	return func(m moment, n trace.Node) bool { return slices.Contains(states, m.session(n).State) }
 }
 
-func onDuty(kinds ...trace.DutyKind) func(moment, trace.Node) bool {
+func onDuty(kinds ...trace.ServerRoleKind) func(moment, trace.Node) bool {
 	return func(m moment, n trace.Node) bool { return slices.Contains(kinds, m.duty(n).Kind) }
 }
 
@@ -126,7 +126,7 @@ func message(k trace.Kind, classes ...trace.Class) check {
 }
 
 func work(what trace.WorkKind) check {
-	return func(c *evidence) bool { return c.e.Kind == trace.Work && c.e.Work.What == what }
+	return func(c *evidence) bool { return c.e.Kind == trace.Work && c.e.Work.Kind == what }
 }
 
 func bySubject(c *evidence) bool      { return c.e.Node == c.who }

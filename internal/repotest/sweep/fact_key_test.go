@@ -81,7 +81,7 @@ var commandRules = factRules{
 	fact.AbandonedTakesEffect: {asked(), askedPeer, quotesRequest, wasAbandoned, anyKeyChange(func(k *trace.KeyChange) bool { return k.Old != k.New })},
 	fact.CommandProcessed:     {asked(), askedPeer, quotesRequest, replyInFlight},
 	fact.CommandAnswered:      {asked(), quotesRequest, isReceived},
-	fact.RenewalUnanswered:    {asked(), func(c *evidence) bool { return c.x.request.Aim == trace.Renew }, askedPeer, not(isReceived)},
+	fact.RenewalUnanswered:    {asked(), func(c *evidence) bool { return c.x.request.Purpose == trace.Renew }, askedPeer, not(isReceived)},
 	fact.CommandUnanswered:    {asked(), askedPeer, not(isReceived)},
 	fact.ReplyLost:            {asked(), askedPeer, isReplied, not(isReceived), not(replyInFlight)},
 	fact.CommandRejected:      {asked(), askedPeer, quotesRequest, isRejected},
@@ -175,10 +175,10 @@ func removesOwnKey(c *evidence) bool {
 	return c.x.client == c.who && isServed(c) && hasToken(c.keyBefore()) && !hasToken(c.keyAfter())
 }
 func isRefusedKey(c *evidence) bool { return c.x.client == c.who && isRejected(c) }
-func renews(c *evidence) bool       { return takesKey(c) && c.x.request.Aim == trace.Renew }
+func renews(c *evidence) bool       { return takesKey(c) && c.x.request.Purpose == trace.Renew }
 func keepsOthers(c *evidence) bool  { return c.owns(c.keyBefore().Owner, c.keyAfter()) }
 func repliesNil(c *evidence) bool   { return isReplied(c) && strings.Contains(c.x.reply.Text, "nil") }
-func cancels(c *evidence) bool      { return c.e.Msg.Aim == trace.Cancel }
+func cancels(c *evidence) bool      { return c.e.Msg.Purpose == trace.Cancel }
 func hasCrashed(c *evidence) bool   { return c.at.crashed(c.who) || c.end.crashed(c.who) }
 
 func foundNoLease(c *evidence) bool { return foundNoKey(c) || c.keyBefore().Owner == trace.NoNode }
@@ -195,8 +195,8 @@ func leavesKind(k trace.KeyKind) check {
 	return func(c *evidence) bool { return c.keyAfter().Kind == k }
 }
 
-func aims(aims ...trace.Aim) check {
-	return func(c *evidence) bool { return slices.Contains(aims, c.x.request.Aim) }
+func aims(aims ...trace.Purpose) check {
+	return func(c *evidence) bool { return slices.Contains(aims, c.x.request.Purpose) }
 }
 
 func sends(commands ...string) check {
@@ -238,7 +238,7 @@ func isRetry(c *evidence) bool {
 		sent = max(sent, own.sent)
 	}
 	return c.x.request.Again || slices.ContainsFunc(c.requests[c.who], func(x *exchange) bool {
-		return called < x.sent && x.sent < sent && x.request.Aim == c.x.request.Aim
+		return called < x.sent && x.sent < sent && x.request.Purpose == c.x.request.Purpose
 	})
 }
 
@@ -283,7 +283,7 @@ func lacksMajorityOfKeys(c *evidence) bool {
 
 func acquiresNext(c *evidence) bool {
 	next := c.first(c.e.N, never, func(e *trace.Event) bool {
-		return e.Node == c.who && (e.Kind == trace.Phase || e.Kind == trace.Send && e.Msg.Aim == trace.Free)
+		return e.Node == c.who && (e.Kind == trace.Phase || e.Kind == trace.Send && e.Msg.Purpose == trace.Free)
 	})
 	return next != nil && c.did(c.who, next.N, next.N+1, acquires)
 }
@@ -328,7 +328,7 @@ func (c *evidence) round() []*exchange {
 		}
 	}
 	first := max(last, 0)
-	for first > 0 && sent[first-1].request.Aim == sent[last].request.Aim && sent[first-1].server < sent[first].server {
+	for first > 0 && sent[first-1].request.Purpose == sent[last].request.Purpose && sent[first-1].server < sent[first].server {
 		first--
 	}
 	return sent[first : last+1]
@@ -409,7 +409,9 @@ func followsError(c *evidence) bool {
 }
 
 // isBlocked checks that the database has told the subject that its statement waits for a lock.
-func isBlocked(c *evidence) bool { return c.e.Msg.Aim == trace.Defer && (toSubject(c) || bySubject(c)) }
+func isBlocked(c *evidence) bool {
+	return c.e.Msg.Purpose == trace.Defer && (toSubject(c) || bySubject(c))
+}
 
 func followsHangup(c *evidence) bool { return message(trace.Recv, trace.Hangup)(c) && toSubject(c) }
 
@@ -443,7 +445,7 @@ var leaseRules = factRules{
 	fact.CrashFreesLocks:  {crashesDatabase, hadKey(func(k trace.Key) bool { return k.Kind.Transient() })},
 	fact.RestartLosesKey:  {restarts, func(c *evidence) bool { return c.beforeCrash().hasKeyOn(c.Other, c.who) }, not(hasOthersKey)},
 	fact.RestartsAsMaster: {restarts, isNow(moment.isMaster), not(otherIsSelf), ofOther(wasPromoted)},
-	fact.Demoted:          {occurs(trace.Recv), withPeer, func(c *evidence) bool { return c.at.duty(c.who) == trace.Duty{Kind: trace.Replica, Of: c.Other} }},
+	fact.Demoted:          {occurs(trace.Recv), withPeer, func(c *evidence) bool { return c.at.duty(c.who) == trace.ServerRole{Kind: trace.Replica, Of: c.Other} }},
 
 	fact.Suspects:         {work(trace.Suspects), bySubject, aboutOther},
 	fact.SentinelsAgree:   {work(trace.Agrees), aboutOther, func(c *evidence) bool { return c.Count == int(c.e.Work.Count) && c.Total == len(c.sentinels()) }},

@@ -15,7 +15,7 @@ var lockRules = factRules{
 	fact.Situation: {isSaid, isWithdrawn},
 
 	fact.Violation:      {namesOverlap},
-	fact.TooManyHolders: {namesOverlap, func(c *evidence) bool { return c.Total > 1 && c.Total == c.trace.Places[c.Path] }},
+	fact.TooManyHolders: {namesOverlap, func(c *evidence) bool { return c.Total > 1 && c.Total == c.trace.Permits[c.Path] }},
 
 	fact.AcquiredAndReleased: {either(inOrder(acquires, releases, finishesRelease), inOrder(acquires, releases, losesZnode))},
 	fact.Reacquired:          {either(inOrder(releases, acquires), inOrder(finishesRelease, acquires))},
@@ -97,7 +97,7 @@ func isSoleOwner(m moment, client trace.Node) bool {
 // hasValidKey reports whether a client has a key on most of the masters that have not been replaced.
 func hasValidKey(m moment, client trace.Node) bool {
 	masters := m.nodes(m.isMaster)
-	if e := m.last(0, m.n, func(e *trace.Event) bool { return e.Kind == trace.Work && e.Work.What == trace.Replaces }); e != nil {
+	if e := m.last(0, m.n, func(e *trace.Event) bool { return e.Kind == trace.Work && e.Work.Kind == trace.Replaces }); e != nil {
 		masters = []trace.Node{e.Work.About}
 	}
 	total := len(masters)
@@ -108,7 +108,7 @@ func hasValidKey(m moment, client trace.Node) bool {
 func isOutranked(c *evidence) bool {
 	return slices.ContainsFunc(c.at.keysOf(c.who, c.at.isMaster), func(k trace.Key) bool {
 		rank := slices.IndexFunc(strings.Fields(k.Text), func(member string) bool { return strings.HasPrefix(member, c.trace.Name(c.who)+"#") })
-		return k.Kind == trace.SortedSetKey && rank >= c.trace.Places[c.at.proc(c.who).Part.Lock]
+		return k.Kind == trace.SortedSetKey && rank >= c.trace.Permits[c.at.proc(c.who).Part.Lock]
 	})
 }
 
@@ -207,7 +207,7 @@ var faultRules = factRules{
 	fact.LeaderFault:       {suffersFault, whenFault("crash pause cut", was(onDuty(trace.Leading))), whenFault("cut", isIsolated)},
 	fact.FollowerFault: {suffersFault, isServer, whenFault("cut", isIsolated),
 		whenFault("crash", not(was(onDuty(trace.Leading))), countsRunning, hasQuorum)},
-	fact.UnknownRoleFault: {suffersFault, was(onDuty(trace.NoDuty)), whenFault("crash", countsRunning, hasQuorum)},
+	fact.UnknownRoleFault: {suffersFault, was(onDuty(trace.NoServerRole)), whenFault("crash", countsRunning, hasQuorum)},
 	fact.RestoresQuorum:   {suffersFault, countsRunning, hasQuorum},
 	fact.LeavesMinority:   {suffersFault, whenFault("crash pause restart", countsRunning, not(countIsMajority))},
 	fact.LeavesSplit:      {suffersFault, whenFault("crash restart", countsRunning, countIsMajority, not(hasQuorum))},

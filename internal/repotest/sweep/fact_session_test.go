@@ -255,7 +255,7 @@ func statesEpoch(c *evidence) bool {
 }
 
 func followsOther(c *evidence) bool {
-	return occurs(trace.Recv)(c) && c.e.Msg.Op == trace.UpToDate && c.at.duty(c.who) == trace.Duty{Kind: trace.Following, Of: c.Other}
+	return occurs(trace.Recv)(c) && c.e.Msg.Op == trace.UpToDate && c.at.duty(c.who) == trace.ServerRole{Kind: trace.Following, Of: c.Other}
 }
 
 func looksInStep(c *evidence) bool {

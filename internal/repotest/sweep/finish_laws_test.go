@@ -51,7 +51,7 @@ func idleThroughLease(rec *scenarios.Recording) (holder string) {
 		}
 	}
 	const requestTime = 100 * time.Millisecond // the lease starts before the reply arrives
-	for _, n := range overlap.Believers {
+	for _, n := range overlap.Holders {
 		if c.State().Procs[n].Life == trace.Paused || view.ServersAt(c).CutOff(c.State(), n) {
 			return ""
 		}

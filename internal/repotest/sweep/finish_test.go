@@ -94,7 +94,7 @@ func playOutEach(t *testing.T, base *scenarios.Recording, rng *rand.Rand, checks
 }
 
 func faultsAtTwoMoments(t *testing.T, base *scenarios.Recording) (moves []scenarios.Move) {
-	steps := base.Stops()
+	steps := base.Steps()
 	for _, i := range slices.Compact([]int{len(steps) / 4, len(steps) * 2 / 3}) {
 		_, faults := randomrun.MovesAt(t, base, steps[i].N)
 		moves = append(moves, faults...)
@@ -137,7 +137,7 @@ func playOutAfter(t *testing.T, laws *endingLaws, m scenarios.Move, checksStorag
 
 // playOutLate plays a run out from its last step, as links of earlier releases do. That is inTime, unless the run has an overhold.
 func playOutLate(t *testing.T, idle, inTime *scenarios.Recording) (*scenarios.Recording, error) {
-	move, steps := idle.FinishMove(), idle.Stops()
+	move, steps := idle.FinishMove(), idle.Steps()
 	last := steps[len(steps)-1].N
 	if move.At == last {
 		return inTime, nil

@@ -66,7 +66,7 @@ type fold struct {
 	now       trace.Time
 	incidents []incident
 	procs     map[string]trace.Proc
-	duties    map[string]trace.Duty
+	duties    map[string]trace.ServerRole
 	sessions  map[int64]trace.Session
 	watches   map[trace.WatchKey]bool
 	keys      map[trace.KeyKey]trace.Key
@@ -89,7 +89,7 @@ type znodeID struct {
 
 func newFold(t *trace.Trace) *fold {
 	f := &fold{requested: map[string]string{}, resources: map[string][]string{},
-		permits: t.Places, procs: map[string]trace.Proc{}, duties: map[string]trace.Duty{}, sessions: map[int64]trace.Session{},
+		permits: t.Permits, procs: map[string]trace.Proc{}, duties: map[string]trace.ServerRole{}, sessions: map[int64]trace.Session{},
 		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
 		master: trace.NoNode, unheard: map[trace.Node]bool{}, writers: map[string]string{}}
 	for _, n := range t.Nodes {
@@ -141,7 +141,7 @@ func (f *fold) applyEvent(e *trace.Event) {
 			f.note(e.Node, asksServer, "")
 		}
 		f.applySend(e.Peer, m)
-	case e.Kind == trace.Work && e.Work.What == trace.Replaces:
+	case e.Kind == trace.Work && e.Work.Kind == trace.Replaces:
 		if f.master != e.Work.About {
 			f.note(e.Work.About, replacesMaster, "")
 		}
@@ -210,7 +210,7 @@ func (f *fold) applyChange(change trace.Change) {
 				f.note(trace.Node(n), losesKey, f.name(c.Key.Server))
 			}
 		}
-	case *trace.DutyChange:
+	case *trace.ServerRoleChange:
 		f.duties[f.name(c.Server)] = c.New
 		if c.New.Kind == trace.Leading {
 			f.note(c.Server, leads, "")

@@ -71,7 +71,7 @@ type history struct {
 	incidents []incident
 
 	procs    timeline[trace.Node, trace.Proc]
-	duties   timeline[trace.Node, trace.Duty]
+	duties   timeline[trace.Node, trace.ServerRole]
 	sessions timeline[int64, trace.Session]
 	links    timeline[trace.LinkKey, trace.Link]
 	keys     timeline[trace.KeyKey, trace.Key]
@@ -88,7 +88,7 @@ type history struct {
 
 func newHistory(t *trace.Trace, events []trace.Event, final *fold) *history {
 	h := &history{trace: t, events: events, incidents: final.incidents,
-		procs: timeline[trace.Node, trace.Proc]{}, duties: timeline[trace.Node, trace.Duty]{}, sessions: timeline[int64, trace.Session]{},
+		procs: timeline[trace.Node, trace.Proc]{}, duties: timeline[trace.Node, trace.ServerRole]{}, sessions: timeline[int64, trace.Session]{},
 		links: timeline[trace.LinkKey, trace.Link]{}, keys: timeline[trace.KeyKey, trace.Key]{}, copies: timeline[trace.ZnodeKey, trace.Znode]{},
 		watches: map[string]timeline[trace.WatchKey, bool]{}, arrivals: map[int]int{}, exchanges: map[int]*exchange{},
 		requests: map[trace.Node][]*exchange{}, deposits: map[int]*deposit{}, parents: map[string]bool{}}
@@ -107,7 +107,7 @@ func (h *history) addChange(n int, change trace.Change, lives map[znodeID]*znode
 	switch c := change.(type) {
 	case *trace.ProcChange:
 		h.procs.set(c.Node, n, c.New)
-	case *trace.DutyChange:
+	case *trace.ServerRoleChange:
 		h.duties.set(c.Server, n, c.New)
 	case *trace.SessionChange:
 		h.sessions.set(c.ID, n, c.New)
@@ -271,7 +271,7 @@ func (h *history) after(n int) moment { return moment{h, min(n, len(h.events))} 
 
 func (m moment) now() trace.Time                    { return m.events[max(0, m.n-1)].At }
 func (m moment) proc(n trace.Node) trace.Proc       { return m.procs.at(n, m.n) }
-func (m moment) duty(n trace.Node) trace.Duty       { return m.duties.at(n, m.n) }
+func (m moment) duty(n trace.Node) trace.ServerRole { return m.duties.at(n, m.n) }
 func (m moment) link(a, b trace.Node) trace.Link    { return m.links.at(trace.NewLinkKey(a, b), m.n) }
 func (m moment) session(n trace.Node) trace.Session { return m.sessions.at(m.proc(n).Session, m.n) }
 func (m moment) runs(n trace.Node) bool             { return m.proc(n).Life == trace.Alive }

@@ -66,7 +66,7 @@ func (r drivenRun) checkEarlierEvents() error {
 // stepEnds returns the end of each step after which a move would take effect before an event. A step can end within a simulator
 // step, and a move waits for the end of that. The trace does not always show whether the events in between had a step of their own.
 func stepEnds(rec *scenarios.Recording, event int) (ends []int) {
-	for _, s := range rec.Stops() {
+	for _, s := range rec.Steps() {
 		if rec.Boundary(s.N) < event {
 			ends = append(ends, s.N)
 		}
@@ -83,7 +83,7 @@ func (r drivenRun) checkEarlierSteps() error {
 
 // checkStepOfMove verifies that one step contains the move, and narrates it.
 func (r drivenRun) checkStepOfMove() error {
-	if s := r.Stops()[r.StopOf(r.move.At)]; s.N <= r.move.At || s.Told > r.move.At {
+	if s := r.Steps()[r.StepOf(r.move.At)]; s.N <= r.move.At || s.Told > r.move.At {
 		return fmt.Errorf("the move at event %d belongs to the step %+v", r.move.At, s)
 	}
 	return nil
@@ -142,7 +142,7 @@ func hasStarted(t *trace.Trace, client trace.Node) bool {
 }
 
 func (r drivenRun) checkOptionsWhenIdle() error {
-	options, err := r.OptionsAt(r.ctx, r.Stops()[len(r.Stops())-1].N)
+	options, err := r.OptionsAt(r.ctx, r.Steps()[len(r.Steps())-1].N)
 	if err == nil && len(options.Acts) == 0 {
 		return errors.New("there is no act")
 	}
@@ -150,7 +150,7 @@ func (r drivenRun) checkOptionsWhenIdle() error {
 }
 
 func (r drivenRun) checkLink() error {
-	step := len(r.Stops())
+	step := len(r.Steps())
 	link, err := r.Link(step)
 	if err != nil {
 		return err
@@ -185,8 +185,8 @@ func (r drivenRun) compare(other *scenarios.Recording) error {
 	switch at, differ := trace.Difference(r.Trace, other.Trace); {
 	case differ:
 		return fmt.Errorf("event %d differs", at)
-	case !reflect.DeepEqual(other.Stops(), r.Stops()):
-		return fmt.Errorf("got the steps %v, want %v", other.Stops(), r.Stops())
+	case !reflect.DeepEqual(other.Steps(), r.Steps()):
+		return fmt.Errorf("got the steps %v, want %v", other.Steps(), r.Steps())
 	case !reflect.DeepEqual(other.Moves, r.Moves):
 		return fmt.Errorf("got the moves %v, want %v", other.Moves, r.Moves)
 	case r.PlayedOut() && !reflect.DeepEqual(other.Findings().Finish, r.Findings().Finish):
@@ -228,7 +228,7 @@ func (r drivenRun) checkScenario() error {
 }
 
 // checkOrders returns an error if the saved script releases a client after the move's own event.
-func (r drivenRun) checkOrders(script []scenarios.Step) error {
+func (r drivenRun) checkOrders(script []scenarios.ScriptStep) error {
 	a, _ := usermove.Parse(r.move.Act)
 	isAfterMove := false
 	for _, s := range script {

@@ -149,11 +149,11 @@ func counterexample(t *testing.T, lock string) *scenarios.Recording {
 func firstMoves(t *testing.T, rng *rand.Rand, base *scenarios.Recording) (moves []scenarios.Move) {
 	if !*all {
 		for range *moveSamples {
-			moves = append(moves, randomrun.DrawMove(t, rng, base, randomrun.Pick(rng, base.Stops())))
+			moves = append(moves, randomrun.DrawMove(t, rng, base, randomrun.Pick(rng, base.Steps())))
 		}
 		return moves
 	}
-	for _, step := range base.Stops() {
+	for _, step := range base.Steps() {
 		acts, faults := randomrun.MovesAt(t, base, step.N)
 		moves = slices.Concat(moves, acts, faults)
 	}
@@ -185,7 +185,7 @@ func isFaultyRecipesError(rec *scenarios.Recording, err error) bool {
 func chooseFirstEntries(t *testing.T, rec *scenarios.Recording) error {
 	const maxEntries = 100 // more than any lesson has holds
 	for range maxEntries {
-		options, err := rec.OptionsAt(t.Context(), rec.Stops()[len(rec.Stops())-1].N)
+		options, err := rec.OptionsAt(t.Context(), rec.Steps()[len(rec.Steps())-1].N)
 		if err != nil || playback.FinishIndex(options.Acts) == 0 {
 			return err
 		}

@@ -44,7 +44,7 @@ func holdsForWholeLease(c claim, client string) bool {
 		switch {
 		case i.verb == overlaps && acquisition != nil:
 			request := c.m.last(0, acquisition.event, func(e *trace.Event) bool {
-				return e.Kind == trace.Send && e.Msg.Class == trace.Request && e.Msg.Aim == trace.Take && c.name(e.Node) == client
+				return e.Kind == trace.Send && e.Msg.Class == trace.Request && e.Msg.Purpose == trace.Take && c.name(e.Node) == client
 			})
 			hasTTL := request != nil && request.Msg.Number > 0
 			return hasTTL && i.at.Sub(acquisition.at) >= time.Duration(request.Msg.Number)*time.Millisecond

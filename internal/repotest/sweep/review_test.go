@@ -67,7 +67,7 @@ func reviewText(x experiment, d *display) string {
 		}
 	}
 	link, _ := d.rec.Link(0)
-	fmt.Fprintf(&b, "%v\nlink: %s\nparameters: %v\npermits of each lock: %v\n\n%s", x, link, d.rec.Plan.Values(), d.rec.Trace.Places, reviewLegend)
+	fmt.Fprintf(&b, "%v\nlink: %s\nparameters: %v\npermits of each lock: %v\n\n%s", x, link, d.rec.Plan.Values(), d.rec.Trace.Permits, reviewLegend)
 	if d.branch > 0 {
 		b.WriteString("\n--- Before the fault\n")
 		writeEvents(&b, d.rec.Trace, 0, d.branch)
@@ -153,7 +153,7 @@ func describeEvent(t *trace.Trace, e *trace.Event) string {
 	case trace.Expired:
 		details = []any{labeled("key", e.Key), labeled("owner", t.Name(e.Peer))}
 	case trace.Work:
-		details = []any{e.Work.What, e.Work.Path}
+		details = []any{e.Work.Kind, e.Work.Path}
 	default:
 		details = []any{e.Text}
 	}
@@ -199,7 +199,7 @@ func describeChange(t *trace.Trace, change trace.Change) string {
 		return fmt.Sprintf("%s = %q, expires at %v", where, c.New.Text, c.New.Expires)
 	case *trace.LinkChange:
 		return fmt.Sprintf("link %s-%s %+v", t.Name(c.Key.A), t.Name(c.Key.B), c.New)
-	case *trace.DutyChange:
+	case *trace.ServerRoleChange:
 		return fmt.Sprintf("%s is %v %s", t.Name(c.Server), c.New.Kind, t.Name(c.New.Of))
 	}
 	return ""

@@ -24,7 +24,7 @@ func ownText(rec *scenarios.Recording) []string {
 		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
 	}
 	lines = append(lines, endingText(rec)...)
-	if stops := rec.Stops(); stops[len(stops)-1].N < rec.Trace.Len() {
+	if steps := rec.Steps(); steps[len(steps)-1].N < rec.Trace.Len() {
 		lines = append(lines, i18n.Area("caveat").T("unseen-rest"))
 	}
 	total, passed := len(r.Expectations), countPassed(r)
@@ -103,7 +103,7 @@ var summaryRules = slices.Concat(waitRules, []rule{
 	{failing, "past.violation.lease", happenedAt("names", "expired", losesLease)},
 	{failing, "past.violation.key", func(c claim) bool {
 		return c.time("expired") <= c.time("at") && nil != c.m.first(0, never, func(e *trace.Event) bool {
-			return e.Kind == trace.Work && e.Work.What == trace.KeyExpires && e.At.String() == c.arg("expired")
+			return e.Kind == trace.Work && e.Work.Kind == trace.KeyExpires && e.At.String() == c.arg("expired")
 		})
 	}},
 	{holding, "past.overwritten", func(c claim) bool {

@@ -98,7 +98,7 @@ func checkSwap(t *testing.T, base *scenarios.Recording, p *scenarios.Plan) {
 	if rec.Stopped != nil {
 		t.Fatalf("the run was stopped: %v", rec.Stopped)
 	}
-	if n := len(rec.Stops()); n < 3 {
+	if n := len(rec.Steps()); n < 3 {
 		t.Errorf("the run has only %d steps", n)
 	}
 	if at >= 0 {

@@ -55,13 +55,13 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 	var faults []experiment
 	if *all {
 		maxClients = 100
-		for step := range base.Stops() {
+		for step := range base.Steps() {
 			faults = append(faults, faultsAt(t, base, step)...)
 		}
 	} else {
 		rng := rand.New(rand.NewPCG(*seed, uint64(slices.Index(scenarios.Names(), lesson))))
 		for range *samples {
-			if offered := faultsAt(t, base, rng.IntN(len(base.Stops()))); len(offered) > 0 {
+			if offered := faultsAt(t, base, rng.IntN(len(base.Steps()))); len(offered) > 0 {
 				faults = append(faults, randomrun.Pick(rng, offered))
 			}
 		}

@@ -157,7 +157,7 @@ func outlastsTimeout(match func(trace.Proc) bool) func(claim) bool {
 // writer. Permits alone do not decide this, because the holders of a multi-lock share them but exclude each other.
 func holdersExclude(c claim) bool {
 	part := c.m.proc(c.node("who")).Part
-	total := c.m.trace.Places[part.Lock]
+	total := c.m.trace.Permits[part.Lock]
 	taken := part.Permits(total)
 	holders, _ := c.list("clients")
 	for _, name := range holders {

@@ -29,7 +29,7 @@ func (w whatIf) record(t *testing.T) *scenarios.Recording {
 	}
 	at := rec.FinishMove().At
 	if w.step > 0 {
-		at = rec.Stops()[w.step-1].N
+		at = rec.Steps()[w.step-1].N
 	}
 	for text := range strings.SplitSeq(w.faults, ", ") {
 		f, err := fault.Read(text)
@@ -37,7 +37,7 @@ func (w whatIf) record(t *testing.T) *scenarios.Recording {
 			t.Fatal(err)
 		}
 		branch(scenarios.Move{At: at, Fault: &f, Drives: true})
-		at = rec.Stops()[rec.StopOf(at)].N
+		at = rec.Steps()[rec.StepOf(at)].N
 	}
 	if w.finishes {
 		branch(rec.FinishMove())

@@ -96,9 +96,9 @@ func (b *builder) expire(servers ...trace.Node) {
 }
 
 // setRoles makes zk1 the leader and gives zk2 a role, as in a simulated ensemble.
-func (b *builder) setRoles(second trace.Duty) {
-	b.SetDuty(zk1, trace.Duty{Kind: trace.Leading, Of: trace.NoNode})
-	b.SetDuty(zk2, second)
+func (b *builder) setRoles(second trace.ServerRole) {
+	b.SetServerRole(zk1, trace.ServerRole{Kind: trace.Leading, Of: trace.NoNode})
+	b.SetServerRole(zk2, second)
 }
 
 func (b *builder) setWatch(client trace.Node, path string, kind trace.WatchKind, armed bool) {

@@ -53,7 +53,7 @@ func (r *deletionRule) checkEvent(s *step) error {
 }
 
 func isDeletionWithoutRequest(s *step) bool {
-	return s.Kind == trace.Work && (s.Work.What == trace.ZnodeDeleted || s.Work.What == trace.ZnodeReaped)
+	return s.Kind == trace.Work && (s.Work.Kind == trace.ZnodeDeleted || s.Work.Kind == trace.ZnodeReaped)
 }
 
 // existingZnodes returns the znodes that existed according to the reply in s.

@@ -109,7 +109,7 @@ func (r *noticeRule) recordRequests(s *step) {
 		r.restoring[peers] = true
 	case s.Msg.Op == trace.SetWatches && s.request != nil:
 		delete(r.restoring, peers)
-	case s.Kind == trace.Recv && s.Msg.Aim == trace.Subscribe:
+	case s.Kind == trace.Recv && s.Msg.Purpose == trace.Subscribe:
 		r.subscribed[subscription{peers, s.Msg.Path}] = true
 	}
 }

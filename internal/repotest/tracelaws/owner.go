@@ -97,10 +97,10 @@ func (r *ownerRule) checkOrphans(s *step) error {
 
 // lags reports whether a server may not have applied the end of a session yet.
 func (r *ownerRule) lags(s *step, server trace.Node, end *endTransaction) bool {
-	if len(s.state.Duties) == 0 && s.state.Procs[server].Life == trace.Crashed {
+	if len(s.state.ServerRoles) == 0 && s.state.Procs[server].Life == trace.Crashed {
 		return true // the inferred tree of a real server stays as it was at the crash
 	}
-	hasOwnTree := len(s.state.Duties) > 0
+	hasOwnTree := len(s.state.ServerRoles) > 0
 	return hasOwnTree && r.applied[server] < end.zxid
 }
 

@@ -29,7 +29,7 @@ func newSessionRule() *sessionRule {
 }
 
 func (r *sessionRule) check(s *step) error {
-	for c := range changes[*trace.DutyChange](s) {
+	for c := range changes[*trace.ServerRoleChange](s) {
 		r.roleChanges[c.Server] = s.N
 	}
 	for c := range changes[*trace.SessionChange](s) {
@@ -57,7 +57,7 @@ func (r *sessionRule) check(s *step) error {
 
 // obeysDeposedLeader reports whether the server of s is, or follows, a leader from before the one that ended a session.
 func (r *sessionRule) obeysDeposedLeader(s *step, end sessionEnd) bool {
-	role, isKnown := s.state.Duties[s.Node]
+	role, isKnown := s.state.ServerRoles[s.Node]
 	leader := s.Node
 	if role.Kind == trace.Following {
 		leader = role.Of

@@ -78,7 +78,7 @@ func (s *step) sharesTree() bool {
 			servers++
 		}
 	}
-	return servers > 1 && len(s.state.Duties) == 0
+	return servers > 1 && len(s.state.ServerRoles) == 0
 }
 
 // A link is the connection of a client to a server.

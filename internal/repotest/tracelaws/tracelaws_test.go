@@ -11,7 +11,7 @@ var (
 	ping     = trace.Msg{Class: trace.Ping}
 	mutex    = trace.Hold{Lock: "/lock"}
 	shared   = trace.Hold{Lock: "/lock", Share: 1}
-	follower = trace.Duty{Kind: trace.Following, Of: zk1}
+	follower = trace.ServerRole{Kind: trace.Following, Of: zk1}
 )
 
 type story struct {
@@ -86,7 +86,7 @@ var contradictions = map[tracelaws.Law][]story{
 		}},
 		{"deleted without a request", 1, func(b *builder) {
 			b.expire(zk1)
-			b.add(trace.Event{Kind: trace.Work, Node: zk1, Work: trace.WorkInfo{What: trace.ZnodeDeleted, Path: znode}})
+			b.add(trace.Event{Kind: trace.Work, Node: zk1, Work: trace.WorkInfo{Kind: trace.ZnodeDeleted, Path: znode}})
 		}},
 	},
 	tracelaws.EphemeralHasOwner: {
@@ -173,7 +173,7 @@ var exemptions = []story{
 		reply(1)
 	}},
 	{"a deposed leader resumes an expired session", 2, func(b *builder) {
-		b.setRoles(trace.Duty{Kind: trace.Leading, Of: trace.NoNode})
+		b.setRoles(trace.ServerRole{Kind: trace.Leading, Of: trace.NoNode})
 		b.expire(zk1)
 		b.resume(c1, zk2)
 	}},

@@ -40,7 +40,7 @@ func TruncationLook() *look.Look {
 // that is the start of the run.
 func At(r *scenarios.Recording, beat int) *pane.Moment {
 	m := &pane.Moment{Rec: r, Cursor: r.Trace.Cursor(), Look: PlainLook(false),
-		Teller: story.Of(r.Trace), Follow: trace.NoNode}
+		Narrator: story.Of(r.Trace), Follow: trace.NoNode}
 	end := func(beat int) int {
 		if beat < len(r.Beats) {
 			return r.Beats[beat]

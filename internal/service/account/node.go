@@ -17,10 +17,10 @@ type Node struct {
 func NewNode() *Node { return &Node{account: Open()} }
 
 // Start drops all connections. The account survives a restart.
-func (n *Node) Start(sim.Place) { n.conns = nil }
+func (n *Node) Start(sim.Handle) { n.conns = nil }
 
 // Recv applies an [Access] from a client and replies with the result.
-func (n *Node) Recv(p sim.Place, from trace.Node, m sim.Message) {
+func (n *Node) Recv(p sim.Handle, from trace.Node, m sim.Message) {
 	n.conns = slices.DeleteFunc(n.conns, func(c sim.Connection) bool { return c.Peer == from })
 	if q, ok := m.(*sim.Request); ok {
 		n.conns = append(n.conns, sim.Connection{Peer: from, Conn: q.Conn})
@@ -29,7 +29,7 @@ func (n *Node) Recv(p sim.Place, from trace.Node, m sim.Message) {
 }
 
 // Fire does nothing, because the node sets no timers.
-func (n *Node) Fire(sim.Place, sim.Timer) {}
+func (n *Node) Fire(sim.Handle, sim.Timer) {}
 
 // Connections returns the connections to clients.
 func (n *Node) Connections() []sim.Connection { return n.conns }

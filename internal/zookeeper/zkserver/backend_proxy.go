@@ -423,7 +423,7 @@ func (p *proxyBackend) handleMissingZnode(path string) int {
 	at := -1
 	if p.recorder != nil {
 		at = p.recorder.add(trace.Event{Kind: trace.Work, Node: p.recorder.node, Peer: trace.NoNode, Cause: -1, Inferred: true,
-			Work: trace.WorkInfo{What: trace.ZnodeDeleted, Path: path}})
+			Work: trace.WorkInfo{Kind: trace.ZnodeDeleted, Path: path}})
 	}
 	p.tree.Delete(path, 0, at)
 	return at

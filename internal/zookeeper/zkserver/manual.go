@@ -47,7 +47,7 @@ func (m *Manual) Record(e trace.Event) {
 func (m *Manual) SetPhase(client trace.Node, phase trace.ProcPhase, lock, reason string) {
 	t, hold := m.Trace(), trace.Hold{Lock: printable(lock)}
 	m.Record(trace.Event{Kind: trace.Phase, Node: client, Text: reason})
-	if lock != "" && t.Places[hold.Lock] == 0 {
+	if lock != "" && t.Permits[hold.Lock] == 0 {
 		m.s.recorder.addContender(client, hold, 1)
 	}
 	t.SetProc(client, t.Head().Procs[client].Enter(phase, hold, t.End()))
@@ -121,7 +121,7 @@ func (m *Manual) Sweep() (paths []string) {
 	s := m.s
 	s.do(func() {
 		for _, txn := range s.core.Sweep(0) { // at time 0, no TTL has run out
-			work := trace.WorkInfo{What: trace.ZnodeReaped, Path: txn.Path}
+			work := trace.WorkInfo{Kind: trace.ZnodeReaped, Path: txn.Path}
 			m.Record(trace.Event{Kind: trace.Work, Node: m.Trace().Server(), Work: work})
 			paths = append(paths, txn.Path)
 			s.core.Apply(txn, s, false)

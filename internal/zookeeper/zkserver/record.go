@@ -124,7 +124,7 @@ func (r *recorder) flush() {
 		r.narrate(r.narration)
 		r.narration = ""
 	}
-	if r.trace.Len() >= r.limits.Events || len(r.trace.Nodes) > r.limits.Clients || len(r.trace.Places) >= r.limits.Locks {
+	if r.trace.Len() >= r.limits.Events || len(r.trace.Nodes) > r.limits.Clients || len(r.trace.Permits) >= r.limits.Locks {
 		r.server.recorder = nil
 		r.server.backend.observe(nil)
 	}

@@ -45,7 +45,7 @@ func (r *recorder) detectContention(c *tracedClient, m trace.Msg) {
 // for that lock.
 func (r *recorder) inferLock(client trace.Node, path string) {
 	if !lockname.IsSequential(path) || r.nonSequential[path] {
-		if r.trace.Places[path] > 0 || lockname.IsLockPath(path) {
+		if r.trace.Permits[path] > 0 || lockname.IsLockPath(path) {
 			r.addContender(client, trace.Hold{Lock: path}, 1)
 		}
 		return
@@ -58,14 +58,14 @@ func (r *recorder) inferLock(client trace.Node, path string) {
 }
 
 func (r *recorder) addContender(client trace.Node, hold trace.Hold, permits int) {
-	known := r.trace.Places[hold.Lock]
+	known := r.trace.Permits[hold.Lock]
 	// Enforce the limit here too, because one multi request can add many locks before flush checks it.
-	if known == 0 && len(r.trace.Places) >= r.limits.Locks {
+	if known == 0 && len(r.trace.Permits) >= r.limits.Locks {
 		return
 	}
 	if known < permits {
-		r.trace.Places = maps.Clone(r.trace.Places) // snapshots share the map
-		r.trace.Places[hold.Lock] = permits
+		r.trace.Permits = maps.Clone(r.trace.Permits) // snapshots share the map
+		r.trace.Permits[hold.Lock] = permits
 	}
 	p := r.trace.Head().Procs[client]
 	p.Part = hold

@@ -214,7 +214,7 @@ func transcriptOf(tr *trace.Trace) string {
 	var transcript strings.Builder
 	c := tr.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		if l, ok := (story.Teller{}).Tell(c, e); ok {
+		if l, ok := (story.Narrator{}).Tell(c, e); ok {
 			transcript.WriteString(l.Format(0) + "\n")
 		}
 	}

@@ -143,7 +143,7 @@ func (m *Moment) Events(choices []sim.Choice, who []trace.Node) (picks []Event) 
 			if c.Cause < m.at { // the recording knows its cause
 				e = m.cursor.At(c.Cause)
 			}
-			p.Text = m.say("pick.message", "from", m.name(c.From), "at", m.name(c.Node), "what", m.teller.Message(m.cursor, &e))
+			p.Text = m.say("pick.message", "from", m.name(c.From), "at", m.name(c.Node), "what", m.narrator.Message(m.cursor, &e))
 		}
 		picks = append(picks, p)
 	}

@@ -27,7 +27,7 @@ type Moment struct {
 	latency  time.Duration // the longest one-way latency of a link without faults
 	cursor   *trace.Cursor
 	state    *trace.State
-	teller   story.Teller
+	narrator story.Narrator
 	view     *view.View
 	clients  []status.Client // indexed by node
 	queue    []trace.Node    // the waiting clients, in order
@@ -38,7 +38,7 @@ type Moment struct {
 // At returns the moment after the first at events of a trace. The world must have been replayed to that point.
 func At(t *trace.Trace, at int, w *sim.World, on *service.Descriptor, c *service.Config, latency time.Duration) *Moment {
 	m := &Moment{at: at, world: w, service: on, config: c, latency: latency, cursor: t.Cursor(),
-		teller: story.Of(t), messages: Messages.For(on.Messages)}
+		narrator: story.Of(t), messages: Messages.For(on.Messages)}
 	m.cursor.Seek(at)
 	m.state, m.view = m.cursor.State(), view.At(m.cursor)
 	m.servers = m.view.Servers()

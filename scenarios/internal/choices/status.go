@@ -78,7 +78,7 @@ func (m *Moment) quorumStatus(n trace.Node) string {
 // storeStatus describes a running server.
 func (m *Moment) storeStatus(n trace.Node) string {
 	words := []string{"who", m.name(n), "n", strconv.Itoa(len(view.Masters(m.state)))}
-	if of := m.state.Duties[n].Of; of != trace.NoNode {
+	if of := m.state.ServerRoles[n].Of; of != trace.NoNode {
 		words = append(words, "owner", m.name(of))
 	}
 	return m.say("about."+m.storeRole(n), words...)
@@ -87,7 +87,7 @@ func (m *Moment) storeStatus(n trace.Node) string {
 // storeRole returns the message key for the role of a master, replica, sentinel or database.
 func (m *Moment) storeRole(n trace.Node) string {
 	masters := view.Masters(m.state)
-	switch d := m.state.Duties[n].Kind; {
+	switch d := m.state.ServerRoles[n].Kind; {
 	case d == trace.Sentinel:
 		return "sentinel"
 	case d == trace.Replica:

@@ -253,7 +253,7 @@ func (s *scan) addChange(e *trace.Event, change trace.Change) {
 		if sessionEnded && !replicated && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Maker == s.subject {
 			s.addDeletion(e, c.Key.Path)
 		}
-	case *trace.DutyChange:
+	case *trace.ServerRoleChange:
 		if c.New.Kind == trace.Leading && c.Old.Kind != trace.Leading {
 			s.add(e, Fact{Kind: Leads, Node: c.Server})
 		} else if c.New.Kind == trace.Master && c.Old.Kind == trace.Replica {
@@ -293,7 +293,7 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 		violations := s.Trace.Summary().Violations
 		if i := slices.IndexFunc(violations, func(v trace.Overlap) bool { return v.Event == e.N }); i >= 0 {
 			f.Kind = Overlaps
-			f.Holders = slices.DeleteFunc(slices.Clone(violations[i].Believers), func(n trace.Node) bool { return n == c.Node })
+			f.Holders = slices.DeleteFunc(slices.Clone(violations[i].Holders), func(n trace.Node) bool { return n == c.Node })
 		}
 		if s.count(Overlaps) == 0 { // later acquisitions add nothing to an overlap
 			s.add(e, f)

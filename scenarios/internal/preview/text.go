@@ -86,7 +86,7 @@ func TooLarge() string { return msg.T("toolarge") }
 
 func (o *Outcome) clause(f Fact) string {
 	who, lock := o.Trace.Name(f.Node), msg.T("lock")
-	if len(o.Trace.Places) > 1 {
+	if len(o.Trace.Permits) > 1 {
 		lock = f.Name
 	}
 	switch f.Kind {

@@ -83,7 +83,7 @@ func (f *beatFinder) firstEvent(e *trace.Event) int {
 // acted since. Otherwise it returns that of the expiry. The previous beat would last until the proposal, and so skip the timeout.
 func (f *beatFinder) proposalOf(expiry *trace.Event) int {
 	first := expiry.N
-	if f.prev.Kind != trace.Work || f.prev.Work.What != trace.Commits {
+	if f.prev.Kind != trace.Work || f.prev.Work.Kind != trace.Commits {
 		return first
 	}
 	c := f.trace.Cursor()
@@ -107,7 +107,7 @@ func (f *beatFinder) beginsBeat(e *trace.Event, s *trace.State) bool {
 		switch {
 		case e.Msg.Class == trace.Access:
 			return e.Msg.Op == trace.Set // the read that precedes the write does not begin a beat
-		case e.Msg.Aim == trace.Cancel:
+		case e.Msg.Purpose == trace.Cancel:
 			return e.Msg.Class == trace.Upkeep
 		case e.Msg.Class != trace.Request || e.Msg.Again:
 			return false
@@ -137,7 +137,7 @@ func (f *beatFinder) beginsBeat(e *trace.Event, s *trace.State) bool {
 			return f.latestStart.At != e.At || !f.repeatsOtherServer(e)
 		}
 		// A sentinel begins a beat when it suspects the master or starts an election.
-		return (e.Work.What == trace.Suspects || e.Work.What == trace.Campaigns) && !f.repeatsOtherServer(e)
+		return (e.Work.Kind == trace.Suspects || e.Work.Kind == trace.Campaigns) && !f.repeatsOtherServer(e)
 	case trace.Fault, trace.Say:
 		return true
 	}
@@ -147,7 +147,7 @@ func (f *beatFinder) beginsBeat(e *trace.Event, s *trace.State) bool {
 // noteStart records the client in f.starting if e starts a client that has no session, and reports whether it did so.
 // The client's first attempt to acquire the lock then joins the beat of its start.
 func (f *beatFinder) noteStart(e *trace.Event, s *trace.State) bool {
-	if e.Work.What != trace.Starts || f.trace.Nodes[e.Node].Role != trace.Process || s.Procs[e.Node].View != trace.NoSession {
+	if e.Work.Kind != trace.Starts || f.trace.Nodes[e.Node].Role != trace.Process || s.Procs[e.Node].View != trace.NoSession {
 		return false
 	}
 	f.starting[e.Node] = true
@@ -163,7 +163,7 @@ func (f *beatFinder) simultaneousRelease(e *trace.Event, s *trace.State) bool {
 // commandBeginsBeat reports whether the Redis or database command that e sends begins a beat. Every command does,
 // except UNSUBSCRIBE, the first command of a phase, and a command that is repeated on a different server.
 func (f *beatFinder) commandBeginsBeat(e *trace.Event) bool {
-	if e.Msg.Aim == trace.Unsubscribe {
+	if e.Msg.Purpose == trace.Unsubscribe {
 		return false
 	}
 	last, known := f.commands[e.Node]
@@ -198,7 +198,7 @@ func (f *beatFinder) earlierStart(e *trace.Event, c *trace.Cursor) (first int, o
 		return e.Cause, phase == trace.Holding && f.latestStart.Node != e.Node && f.prev.N == e.Cause && f.prev.Msg.IsCommand()
 	}
 	for _, change := range e.Changes { // a sentinel demotes a former master
-		if d, ok := change.(*trace.DutyChange); ok && d.Old.Kind == trace.Master && d.New.Kind == trace.Replica && e.Cause >= 0 {
+		if d, ok := change.(*trace.ServerRoleChange); ok && d.Old.Kind == trace.Master && d.New.Kind == trace.Replica && e.Cause >= 0 {
 			return e.Cause, true
 		}
 	}

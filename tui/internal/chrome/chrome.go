@@ -53,7 +53,7 @@ func BandWithButton(l *look.Look, text, button string, w int) []string {
 
 // bandText returns the lines of a band without colour or padding.
 func bandText(l *look.Look, text string, w int) (lines []string) {
-	lead := " " + l.Signs.Mend + " "
+	lead := " " + l.Signs.Recovery + " "
 	for _, line := range look.Wrap(l.Transliterate(text), w-look.Width(lead)) {
 		lines = append(lines, lead+line)
 		lead = "   "

@@ -54,11 +54,11 @@ func firstRelease(lesson string) *release {
 	if rec == nil {
 		return nil
 	}
-	answered := slices.IndexFunc(rec.Stops(), func(s scenarios.Stop) bool { return len(s.Answers) > 0 })
+	answered := slices.IndexFunc(rec.Steps(), func(s scenarios.Step) bool { return len(s.Answers) > 0 })
 	if answered < 0 {
 		return nil
 	}
-	before, after := rec.Questions[0].Event, rec.Stops()[answered].N
+	before, after := rec.Questions[0].Event, rec.Steps()[answered].N
 	cursor := rec.Trace.Cursor()
 	cursor.Seek(after)
 	cost := scene.ReleaseCost(cursor)

@@ -221,7 +221,7 @@ func (m *Model) follow(run Run, err error) tea.Cmd {
 func (m *Model) advance() tea.Cmd {
 	switch m.stage {
 	case replaying:
-		if m.step >= len(m.simulated.Stops())-1 {
+		if m.step >= len(m.simulated.Steps())-1 {
 			return m.startServers()
 		}
 		m.step++
@@ -241,7 +241,7 @@ func (m *Model) schedule() tea.Cmd {
 	const replayTime, refresh = 20 * time.Second, 150 * time.Millisecond
 	delay := refresh
 	if m.stage == replaying {
-		delay = min(time.Second/2, replayTime/time.Duration(max(1, len(m.simulated.Stops()))))
+		delay = min(time.Second/2, replayTime/time.Duration(max(1, len(m.simulated.Steps()))))
 	}
 	m.tick++
 	tick := tickMsg{m, m.tick}

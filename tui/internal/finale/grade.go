@@ -38,7 +38,7 @@ func (l Lock) grade(ctx context.Context) *grade {
 	if err != nil {
 		return &grade{err: err}
 	}
-	answer.Mend = task.Mend // the answer may have the same file name as the solution
+	answer.Exercise = task.Exercise // the answer may have the same file name as the solution
 	outcome, err := check.Exercise(ctx, answer, check.Options{})
 	if err != nil {
 		return &grade{err: err}

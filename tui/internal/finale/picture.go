@@ -21,10 +21,10 @@ type form struct {
 
 func (m *Model) newForm() form {
 	f := form{simulated: scene.NewLayout(m.simulated.Trace)}
-	cursor, stops := m.simulated.Trace.Cursor(), m.simulated.Stops()
-	for _, stop := range stops[:min(len(stops), maxFormSteps)] {
-		cursor.Seek(stop.N)
-		f.scenes = append(f.scenes, f.simulated.At(cursor, stop.From))
+	cursor, steps := m.simulated.Trace.Cursor(), m.simulated.Steps()
+	for _, step := range steps[:min(len(steps), maxFormSteps)] {
+		cursor.Seek(step.N)
+		f.scenes = append(f.scenes, f.simulated.At(cursor, step.From))
 	}
 	return f
 }
@@ -69,11 +69,11 @@ func (m *Model) eventLine() string {
 // latestEvent returns the last line of the transcript of the first n events, or "" if there is none nearby.
 func latestEvent(t *trace.Trace, n int) (text string) {
 	const window = 200 // heartbeats have no lines
-	c, teller := t.Cursor(), story.Of(t)
+	c, narrator := t.Cursor(), story.Of(t)
 	c.Seek(max(0, n-window))
 	for c.N() < n {
 		e, _ := c.Next()
-		if line, isTold := teller.Tell(c, e); isTold {
+		if line, isTold := narrator.Tell(c, e); isTold {
 			text = strings.Join(strings.Fields(line.Format(0)), " ")
 		}
 	}

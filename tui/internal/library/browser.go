@@ -94,7 +94,7 @@ func New(opts Options) (*Model, error) {
 	m.entries = append(m.entries, claimList...)
 	m.text = prose.New(m.look)
 	m.loadRecentFiles()
-	if m.learningPath = m.progress.LearningPath(); m.learningPath > len(scenarios.Ways) {
+	if m.learningPath = m.progress.LearningPath(); m.learningPath > len(scenarios.LearningPaths) {
 		m.learningPath = 0
 	}
 	m.applyFilter()

@@ -29,7 +29,7 @@ func (pathsDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	case keys.Lessons:
 		m.selectPath(0)
 	case keys.Choose:
-		if n := int(key[0] - '0'); n <= len(scenarios.Ways) {
+		if n := int(key[0] - '0'); n <= len(scenarios.LearningPaths) {
 			m.selectPath(n)
 		}
 	}
@@ -49,7 +49,7 @@ func (m *Model) LearningPath() *scenarios.LearningPath {
 	if m.learningPath == 0 {
 		return nil
 	}
-	return &scenarios.Ways[m.learningPath-1]
+	return &scenarios.LearningPaths[m.learningPath-1]
 }
 
 // countFinished returns the number of the given lessons that the user has finished.
@@ -97,7 +97,7 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 	}
 	lines = append(lines, "")
 	firstPath := len(lines)
-	for i, lp := range scenarios.Ways {
+	for i, lp := range scenarios.LearningPaths {
 		text := messages.T("map.way", "title", i18n.Text(lp.Title), "for", i18n.Text(lp.For), "seen", strconv.Itoa(m.countFinished(lp.Items())), "of", strconv.Itoa(len(lp.Items())))
 		lines = append(lines, m.pathRow(i+1, text))
 	}

@@ -65,7 +65,7 @@ func (m *Model) record() tea.Msg {
 		err = context.Cause(m.ctx)
 	}
 	if err == nil {
-		rec.Stops() // precompute the steps, which is slow for a long run
+		rec.Steps() // precompute the steps, which is slow for a long run
 	}
 	return Done{m, rec, err}
 }

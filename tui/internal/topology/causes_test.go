@@ -18,9 +18,9 @@ import (
 func picturesOf(t *testing.T, rec *scenarios.Recording) (pictures []string) {
 	const width = 80
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
-	for _, stop := range rec.Stops() {
-		c.Seek(stop.N)
-		s := layout.WithCalls(c, stop.From, playback.CountedBefore(rec, stop.From))
+	for _, step := range rec.Steps() {
+		c.Seek(step.N)
+		s := layout.WithCalls(c, step.From, playback.CountedBefore(rec, step.From))
 		draw(t, s, uitest.PlainLook(true), width, PaneHeight(width, Boxed)) // ASCII arrows are wider
 		_, text := draw(t, s, uitest.PlainLook(false), width, PaneHeight(width, Boxed))
 		pictures = append(pictures, text+"\n"+scene.CallsOf(s).Text())

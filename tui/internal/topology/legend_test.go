@@ -16,9 +16,9 @@ func TestLegendSuitsWires(t *testing.T) {
 		rec := uitest.Record(t, lesson)
 		layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 		var scenes []*scene.Scene
-		for _, stop := range rec.Stops() {
-			cursor.Seek(stop.N)
-			scenes = append(scenes, layout.At(cursor, stop.From))
+		for _, step := range rec.Steps() {
+			cursor.Seek(step.N)
+			scenes = append(scenes, layout.At(cursor, step.From))
 		}
 		if got := topology.Legend(scenes...)[0]; got != want {
 			t.Errorf("%s: legend = %q, want %q", lesson, got, want)

@@ -42,7 +42,7 @@ var markStrokes = map[lifeline.MarkKind]stroke{
 	lifeline.Crash:     {"✗", look.Bad},
 	lifeline.Pause:     {"‖", look.Bad},
 	lifeline.Partition: {"╱", look.Bad},
-	lifeline.Recovery:  {"✓", look.Mend},
+	lifeline.Recovery:  {"✓", look.Recovery},
 	lifeline.Timeout:   {"┫", look.Bad},
 	lifeline.Expiry:    {"◷", look.Bad},
 }

@@ -27,9 +27,9 @@ func scenes(t *testing.T, lesson string, params ...string) []*scene.Scene {
 
 func scenesOf(rec *scenarios.Recording) (all []*scene.Scene) {
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
-	for _, stop := range rec.Stops() {
-		c.Seek(stop.N)
-		all = append(all, layout.At(c, stop.From))
+	for _, step := range rec.Steps() {
+		c.Seek(step.N)
+		all = append(all, layout.At(c, step.From))
 	}
 	return all
 }

@@ -25,7 +25,7 @@ const (
 )
 
 // barColors holds the color of each scenario's bars. It has no red or green, which would judge the scenario.
-var barColors = []story.Sort{story.Narrator, story.Wait, story.Event, story.Repair}
+var barColors = []story.Sort{story.Commentary, story.Wait, story.Event, story.Repair}
 
 // A Terminal describes where text is shown.
 type Terminal struct {

@@ -55,7 +55,7 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 	l := look.New(r, false)
 	p := player.New(rec, player.Options{Look: l, NoQuiz: true})
 	p.SetSize(castWidth, castHeight)
-	for i := range rec.Stops() {
+	for i := range rec.Steps() {
 		if playback.IsPassedOver(rec, i) {
 			continue
 		}

@@ -19,7 +19,7 @@ const noteWidth = 60
 // Mermaid writes a sequence diagram of the steps in the range [from, to]. Steps are numbered from 1. A lower bound of 0
 // means the first step, and an upper bound of 0 means the last. The bounds must pass [CheckRange].
 func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
-	to = cmp.Or(to, len(rec.Stops()))
+	to = cmp.Or(to, len(rec.Steps()))
 	run := walkthrough.New(rec, nil)
 	w := bufio.NewWriter(out)
 	fmt.Fprintln(w, "sequenceDiagram")
@@ -27,7 +27,7 @@ func Mermaid(out io.Writer, rec *scenarios.Recording, from, to int) error {
 	for i, c := range columns {
 		fmt.Fprintf(w, "  participant n%d as %s\n", i, escape(c.Name))
 	}
-	for i, step := range run.Steps() {
+	for i, step := range run.All() {
 		for _, r := range step.Rows {
 			if i+1 >= from && i < to && (r.Way != pane.InFlight || i+1 == to) {
 				writeMermaidRow(w, &r, len(columns)-1)

@@ -8,7 +8,7 @@ import (
 
 // CheckStep returns an error unless a run has the step that [SVG] is to draw.
 func CheckStep(rec *scenarios.Recording, step int) error {
-	last := len(rec.Stops())
+	last := len(rec.Steps())
 	if step >= 0 && step <= last {
 		return nil
 	}
@@ -17,7 +17,7 @@ func CheckStep(rec *scenarios.Recording, step int) error {
 
 // CheckRange returns an error unless a run has the steps that [Mermaid] is to draw. A bound of 0 was not given.
 func CheckRange(rec *scenarios.Recording, from, to int) error {
-	last := len(rec.Stops())
+	last := len(rec.Steps())
 	switch {
 	case to > 0 && from > to: // no run has such a range
 		return fmt.Errorf("--from %d --to %d: steps must be between 1 and %d, and --from must not exceed --to", from, to, last)

@@ -38,10 +38,10 @@ type stepper struct {
 	Options
 	out      io.Writer
 	rec      *scenarios.Recording
-	narrator story.Teller
+	narrator story.Narrator
 	terms    []course.Term // nil unless the run is a lesson
 
-	steps    []scenarios.Stop
+	steps    []scenarios.Step
 	current  int // the current step, counted from 1
 	cursor   *trace.Cursor
 	quiz     quizState
@@ -66,8 +66,8 @@ func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Record
 }
 
 // shownSteps returns the steps at which stepping stops.
-func shownSteps(rec *scenarios.Recording) (steps []scenarios.Stop) {
-	for i := range rec.Stops() {
+func shownSteps(rec *scenarios.Recording) (steps []scenarios.Step) {
+	for i := range rec.Steps() {
 		if !playback.IsPassedOver(rec, i) {
 			steps = append(steps, playback.Shown(rec, i))
 		}
@@ -214,7 +214,7 @@ func (s *stepper) printStep() {
 }
 
 // definition defines the term that a step of a lesson introduces, or returns "".
-func (s *stepper) definition(step scenarios.Stop) string {
+func (s *stepper) definition(step scenarios.Step) string {
 	if t, ok := course.NewTerm(s.terms, step.From, step.N); ok {
 		return i18n.WithLabel(t.Name, t.Means)
 	}

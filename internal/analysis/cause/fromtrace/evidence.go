@@ -92,7 +92,7 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 		Client:   r.name(c.client),
 		Start:    c.opening,
 		Steps:    only(c.stepsAt(event), r.concernsLock),
-		IsShared: r.Trace.Places[r.shareOf(c).Lock] > 1,
+		IsShared: r.Trace.Permits[r.shareOf(c).Lock] > 1,
 		Own:      r.describeAll(r.claimsOf(c.client), event),
 		Rivals:   r.describeAll(rivals, event),
 		Expired:  len(r.expiredClaims(c, event)) > 0,
@@ -164,7 +164,7 @@ func (r *run) isExcused(c *call, event int) bool {
 // isRemovedFromOutside reports whether an operator has deleted a znode, or the server has at the end of its TTL.
 func (r *run) isRemovedFromOutside(z *znode) bool {
 	if z.deleter == trace.NoNode {
-		return z.state.Mode == trace.TTLZnode || r.Event(z.deleted).Work.What == trace.ZnodeDeleted
+		return z.state.Mode == trace.TTLZnode || r.Event(z.deleted).Work.Kind == trace.ZnodeDeleted
 	}
 	return !slices.ContainsFunc(r.calls, func(c *call) bool { return c.client == z.deleter })
 }

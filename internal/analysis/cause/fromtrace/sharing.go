@@ -15,7 +15,7 @@ func (r *run) shareOf(c *call) trace.Hold { return r.StateAfter(c.start).Procs[c
 
 // mayHoldTogether reports whether the lock has enough permits for two acquires.
 func (r *run) mayHoldTogether(a, b *call) bool {
-	permits := r.Trace.Places[r.shareOf(a).Lock]
+	permits := r.Trace.Permits[r.shareOf(a).Lock]
 	return permits > 1 && r.shareOf(a).Permits(permits)+r.shareOf(b).Permits(permits) <= permits
 }
 

@@ -40,9 +40,9 @@ func TestLabelsCoverNothing(t *testing.T) {
 			args := strings.Fields(run)
 			rec := uitest.Record(t, args[0], args[1:]...)
 			layout, c, name := scene.NewLayout(rec.Trace), rec.Trace.Cursor(), pane.MessageLabeler(rec.Trace)
-			for _, stop := range rec.Stops() {
-				c.Seek(stop.N)
-				checkTags(t, layout.At(c, stop.From), scene.Hops(c, stop.From), name)
+			for _, step := range rec.Steps() {
+				c.Seek(step.N)
+				checkTags(t, layout.At(c, step.From), scene.Hops(c, step.From), name)
 			}
 		})
 	}

@@ -21,9 +21,9 @@ func filmWithLifelines(t *testing.T, lesson string, width int) *Film {
 	rec := uitest.Record(t, lesson)
 	film, layout, c := NewFilm(width), scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	lifelines := Lifelines{Run: lifeline.Of(rec), MayBeAsking: true}
-	for _, stop := range rec.Stops() {
-		c.Seek(stop.N)
-		AddStep(Step{Scene: layout.At(c, stop.From), Lead: trace.NoNode, Lifelines: lifelines}, c, film)
+	for _, step := range rec.Steps() {
+		c.Seek(step.N)
+		AddStep(Step{Scene: layout.At(c, step.From), Lead: trace.NoNode, Lifelines: lifelines}, c, film)
 	}
 	return film
 }

@@ -124,13 +124,13 @@ func TestEveryEventStandsStill(t *testing.T) {
 			rec := uitest.Record(t, lesson)
 			positions, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 			first := positions.At(c, 0)
-			for _, stop := range rec.Stops() {
-				for n := stop.From; n <= stop.N; n++ {
-					if n < stop.N && len(c.At(n).Changes) == 0 && c.At(n).Msg.Class != trace.Request {
+			for _, step := range rec.Steps() {
+				for n := step.From; n <= step.N; n++ {
+					if n < step.N && len(c.At(n).Changes) == 0 && c.At(n).Msg.Class != trace.Request {
 						continue
 					}
 					c.Seek(n)
-					s := positions.At(c, stop.From)
+					s := positions.At(c, step.From)
 					for _, width := range widths {
 						checkStill(t, newLayout(first, float64(width), 0), newLayout(s, float64(width), 0))
 					}

@@ -20,9 +20,9 @@ import (
 func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) {
 	rec := uitest.Record(t, lesson, params...)
 	layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
-	for _, stop := range rec.Stops() {
-		cursor.Seek(stop.N)
-		all = append(all, layout.WithCalls(cursor, stop.From, playback.CountedBefore(rec, stop.From)))
+	for _, step := range rec.Steps() {
+		cursor.Seek(step.N)
+		all = append(all, layout.WithCalls(cursor, step.From, playback.CountedBefore(rec, step.From)))
 	}
 	return all
 }

@@ -11,21 +11,21 @@ import (
 	"lockstep/trace"
 )
 
-// Stops are in order, and each ends with its last significant event rather than with trailing heartbeats.
-func TestStopBoundaries(t *testing.T) {
+// Steps are in order, and each ends with its last significant event rather than with trailing heartbeats.
+func TestStepBoundaries(t *testing.T) {
 	for _, name := range Names() {
 		r := recordLesson(t, name, nil)
 		c := r.Trace.Cursor()
-		stops := r.Stops()
-		if e := c.At(stops[0].N - 1); e.Kind != trace.Say {
+		steps := r.Steps()
+		if e := c.At(steps[0].N - 1); e.Kind != trace.Say {
 			t.Errorf("%s: the first stop comes after %v, want narration; put a say or predict step before the first wait", name, e.Kind)
 		}
-		for i, stop := range stops[1:] {
-			if stop.From < stops[i].N || stop.N <= stop.From {
-				t.Fatalf("%s: stops are out of order: %v", name, stops)
+		for i, step := range steps[1:] {
+			if step.From < steps[i].N || step.N <= step.From {
+				t.Fatalf("%s: stops are out of order: %v", name, steps)
 			}
-			if e := c.At(stop.N - 1); e.Kind.HasMsg() && e.Msg.Class.Heartbeat() {
-				t.Errorf("%s: step %d, from %v, is shown only after the heartbeat of %v", name, i+2, c.At(stop.From).At, e.At)
+			if e := c.At(step.N - 1); e.Kind.HasMsg() && e.Msg.Class.Heartbeat() {
+				t.Errorf("%s: step %d, from %v, is shown only after the heartbeat of %v", name, i+2, c.At(step.From).At, e.At)
 			}
 		}
 	}
@@ -45,12 +45,12 @@ func TestRepeatedBeatsShareAStep(t *testing.T) {
 		r := recordLesson(t, name, nil)
 		c := r.Trace.Cursor()
 		var steps []string
-		for _, stop := range r.Stops() {
-			e := c.At(max(stop.From, stop.Told))
+		for _, step := range r.Steps() {
+			e := c.At(max(step.From, step.Told))
 			switch {
-			case stop.Alike != nil:
+			case step.Alike != nil:
 				text := "same"
-				for _, n := range stop.Alike {
+				for _, n := range step.Alike {
 					text += " " + r.Trace.Name(n)
 				}
 				steps = append(steps, text)
@@ -79,12 +79,12 @@ func TestConsecutiveStepsDiffer(t *testing.T) {
 		}
 		anonymize, digits := strings.NewReplacer(names...), regexp.MustCompile(`\d+`)
 		c, previous := r.Trace.Cursor(), ""
-		for _, stop := range r.Stops() {
-			c.Seek(stop.N)
-			text := stop.Explain(story.Of(r.Trace), c)
+		for _, step := range r.Steps() {
+			c.Seek(step.N)
+			text := step.Explain(story.Of(r.Trace), c)
 			pattern := func(text string) string { return digits.ReplaceAllString(anonymize.Replace(text), "0") }
-			isRound := slices.ContainsFunc(r.Result.rounds, func(round steps.Round) bool { return round.From <= stop.From && stop.From < round.To })
-			mayRepeat := len(stop.Alike) == 1 || isRound
+			isRound := slices.ContainsFunc(r.Result.rounds, func(round steps.Round) bool { return round.From <= step.From && step.From < round.To })
+			mayRepeat := len(step.Alike) == 1 || isRound
 			if text == previous || !mayRepeat && pattern(text) == pattern(previous) {
 				t.Errorf("%s: two consecutive steps have the same explanation: %s", name, text)
 			}
@@ -140,8 +140,8 @@ func TestVerdictsAppearWhenSettled(t *testing.T) {
 		r := recordLesson(t, name, nil)
 		landmarks := r.Trace.Summary().Landmarks
 		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == mark && l.Event > r.Questions[0].Event })
-		got := slices.IndexFunc(r.Stops(), func(s Stop) bool { return len(s.Answers) > 0 })
-		if want := r.StopOf(landmarks[next].Event); got != want {
+		got := slices.IndexFunc(r.Steps(), func(s Step) bool { return len(s.Answers) > 0 })
+		if want := r.StepOf(landmarks[next].Event); got != want {
 			t.Errorf("%s: the verdict is in step %d, and the %s landmark in step %d", name, got+1, mark, want+1)
 		}
 	}

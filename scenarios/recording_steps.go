@@ -9,9 +9,9 @@ import (
 	"lockstep/trace"
 )
 
-// A Stop is one step of a run as the learner sees it. It covers the events in [From, N) and shows the state after N
+// A Step is one step of a run as the learner sees it. It covers the events in [From, N) and shows the state after N
 // events.
-type Stop struct {
+type Step struct {
 	From, N int
 	// Told, if greater than From, is the number of the first event to narrate. The events before that one only repeat
 	// an earlier step.
@@ -24,30 +24,30 @@ type Stop struct {
 }
 
 // Explain returns the full explanation of the step. The cursor must be at s.N.
-func (s Stop) Explain(t story.Teller, c *trace.Cursor) string {
+func (s Step) Explain(t story.Narrator, c *trace.Cursor) string {
 	return t.Step(c, s.From, s.Told, s.Alike).String()
 }
 
-// Stops returns the steps of the run. The first step ends with the opening narration. Each later step is either one
+// Steps returns the steps of the run. The first step ends with the opening narration. Each later step is either one
 // beat that shows something new, or a series of beats that only repeat earlier ones. (The package documentation defines
 // beats.) If several clients take the same action at the same time, their actions form one step. A conclusion can end the
 // steps before the run ends; see [Recording.PlayedEvents]. The result is cached.
-func (r *Recording) Stops() []Stop {
-	if r.stops == nil {
-		r.stops = r.findStops()
+func (r *Recording) Steps() []Step {
+	if r.steps == nil {
+		r.steps = r.findSteps()
 	}
-	return r.stops
+	return r.steps
 }
 
-// StopOf returns the index in [Recording.Stops] of the step that contains the event. For an event between two steps, it
+// StepOf returns the index in [Recording.Steps] of the step that contains the event. For an event between two steps, it
 // returns the earlier step.
-func (r *Recording) StopOf(event int) int { return stopOf(r.Stops(), event) }
+func (r *Recording) StepOf(event int) int { return stepOf(r.Steps(), event) }
 
-func stopOf(stops []Stop, event int) int {
-	return max(0, sort.Search(len(stops), func(i int) bool { return stops[i].From > event })-1)
+func stepOf(steps []Step, event int) int {
+	return max(0, sort.Search(len(steps), func(i int) bool { return steps[i].From > event })-1)
 }
 
-func (r *Recording) findStops() (stops []Stop) {
+func (r *Recording) findSteps() (allSteps []Step) {
 	var script steps.Script
 	for _, q := range r.Questions {
 		script.Questions = append(script.Questions, q.Event)
@@ -67,27 +67,27 @@ func (r *Recording) findStops() (stops []Stop) {
 	script.OmitsRest = script.End > 0 && r.mayEndAfter(script.End)
 	r.isConcluded = script.OmitsRest
 	for _, s := range steps.Group(r.Trace, r.Beats, r.retries, script, moves) {
-		stops = append(stops, Stop{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
+		allSteps = append(allSteps, Step{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
 	}
 	for i, q := range r.Questions {
 		isOpen := q.Told == 0 && r.Result != nil && r.Result.isLive
 		if q.Withdrawn || isOpen {
 			continue
 		}
-		revealing := slices.IndexFunc(stops, func(s Stop) bool { return q.Told > 0 && s.N > q.Told })
+		revealing := slices.IndexFunc(allSteps, func(s Step) bool { return q.Told > 0 && s.N > q.Told })
 		if revealing < 0 {
-			revealing = len(stops) - 1
+			revealing = len(allSteps) - 1
 		}
-		for revealing-1 > stopOf(stops, q.Event) && r.onlyNarrates(stops[revealing]) {
+		for revealing-1 > stepOf(allSteps, q.Event) && r.onlyNarrates(allSteps[revealing]) {
 			revealing-- // the previous step already shows the answer
 		}
-		stops[revealing].Answers = append(stops[revealing].Answers, i)
+		allSteps[revealing].Answers = append(allSteps[revealing].Answers, i)
 	}
-	return stops
+	return allSteps
 }
 
 // onlyNarrates reports whether a step consists of the lesson's text alone.
-func (r *Recording) onlyNarrates(s Stop) bool {
+func (r *Recording) onlyNarrates(s Step) bool {
 	c := r.Trace.Cursor()
 	for n := s.From; n < s.N; n++ {
 		if c.At(n).Kind != trace.Say {
