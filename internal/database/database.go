@@ -10,22 +10,6 @@ import (
 	"lockstep/internal/database/sqlplan"
 )
 
-// Client is a connection to a database. If the connection breaks, the server rolls back its open transaction. The next
-// statement then fails, and the one after that reconnects.
-type Client interface {
-	// Do executes one statement. The values, each a string, int64, float64 or nil, are bound to its placeholders.
-	Do(statement string, values ...any) (Result, error)
-}
-
-// Result holds the rows that a statement returned and the number of rows that it changed.
-type Result struct {
-	Columns []string // column names; nil if the statement returns no result set
-	Rows    [][]any
-	Changed int64 // number of rows inserted, updated or deleted
-
-	RolledBack bool // the statement was a COMMIT of an aborted transaction
-}
-
 // Statement holds the text of a SQL statement, the values for its placeholders, and the options for running it.
 type Statement struct {
 	Text   string

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -32,7 +33,7 @@ const (
 // sqliteOutcome is the outcome of running a statement on SQLite. A statement that fails may keep some of its changes,
 // as "INSERT OR FAIL" does.
 type sqliteOutcome struct {
-	Result
+	sqlclient.Result
 	err        error
 	contents   [][]any // rows of the table after the statement
 	sequence   int64   // highest AUTOINCREMENT value after the statement

@@ -1,5 +1,5 @@
-// Package database defines the client interface for SQL locks, and an [Engine] that models PostgreSQL's locking at READ
-// COMMITTED.
+// Package database has an [Engine] that models PostgreSQL's locking at READ COMMITTED. The client interface is in
+// package internal/database/sqlclient.
 //
 // The engine keeps rows, transactions and locks in plain Go values, so a clone is cheap. SQLite holds no state: it
 // evaluates each step of a statement on the rows that the engine passes to it. With [Options.SQLiteOnly], the engine

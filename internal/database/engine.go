@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -32,13 +33,13 @@ type evaluator interface {
 	// evaluate loads the copies of the table and then runs the query q. The contents map holds the rows to load, keyed
 	// by schema; see [sqlplan.Snapshot]. The result argument is the name of a schema, or "". If it is set and the query
 	// changes rows, evaluate returns all rows of the table in that schema, with their IDs in the last column.
-	evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (Result, error)
+	evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (sqlclient.Result, error)
 	// planVerbatim returns a plan that runs the statement unchanged on SQLite. It returns nil if SQLite rejects the
 	// table or the statement.
 	planVerbatim(statement string, values int) *sqlplan.Plan
 	// evaluateVerbatim runs a plan from planVerbatim on the given rows. It also returns the table's contents
 	// afterwards.
-	evaluateVerbatim(x *execution, rows rowSet) (Result, [][]any, error)
+	evaluateVerbatim(x *execution, rows rowSet) (sqlclient.Result, [][]any, error)
 	// planSQLite returns the plan for a statement that has [Options.SQLiteOnly] set.
 	planSQLite(statement string, values int) (*sqlplan.Plan, error)
 	// evaluateSQLite runs a query or write that planSQLite has planned, given the table's rows and its highest
@@ -86,7 +87,7 @@ func (e *Engine) Clone() *Engine {
 // Step is the outcome of one step of a statement.
 type Step struct {
 	Done bool // if false, call [Engine.Resume] once the statement is not blocked
-	Result
+	sqlclient.Result
 	Err error
 
 	// Written identifies the rows that this step inserted or updated, by their [Row.Subject].
@@ -206,7 +207,7 @@ func (e *Engine) finish(s *session, step Step) Step {
 
 // Do runs a statement to completion; now is the current time in milliseconds. Do returns [ErrBusy] instead of waiting
 // for a lock.
-func (e *Engine) Do(client, now int64, statement string, values ...any) (Result, error) {
+func (e *Engine) Do(client, now int64, statement string, values ...any) (sqlclient.Result, error) {
 	step := e.Start(client, now, Statement{statement, values, Options{NoWait: true, SQLite: true}})
 	for !step.Done {
 		step = e.Resume(client, now)

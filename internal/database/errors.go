@@ -4,6 +4,7 @@ import (
 	"errors"
 	"strings"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -14,7 +15,7 @@ func (e Error) Error() string { return string(e) }
 
 const (
 	// ErrBusy means that a statement was not carried out because it would have had to wait. See [Options].
-	ErrBusy Error = "database is locked"
+	ErrBusy Error = sqlclient.BusyText
 	// ErrUnavailable is returned by builds for the browser that do not include SQLite. See [Available].
 	ErrUnavailable Error = "this page does not include the SQL engine; open a database lesson such as table.html"
 )

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -111,7 +112,7 @@ func (x *execution) runVerbatim() error {
 
 // applyVerbatim records the result of a statement that ran verbatim, and writes the rows that it changed. It finds
 // those rows by comparing the table's old rows (before) with its new rows (contents).
-func (x *execution) applyVerbatim(before rowSet, result Result, contents [][]any) (err error) {
+func (x *execution) applyVerbatim(before rowSet, result sqlclient.Result, contents [][]any) (err error) {
 	writes := x.writes
 	switch {
 	case len(result.Rows) > maxResultRows:

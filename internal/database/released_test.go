@@ -6,11 +6,13 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"lockstep/internal/database/sqlclient"
 )
 
-type doFunc func(e *Engine, client, now int64, statement string, values ...any) (Result, error)
+type doFunc func(e *Engine, client, now int64, statement string, values ...any) (sqlclient.Result, error)
 
-func doSQLite(e *Engine, client, now int64, statement string, values ...any) (Result, error) {
+func doSQLite(e *Engine, client, now int64, statement string, values ...any) (sqlclient.Result, error) {
 	step := e.Start(client, now, Statement{statement, values, Options{SQLiteOnly: true}})
 	return step.Result, step.Err
 }

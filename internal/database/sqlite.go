@@ -12,6 +12,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -199,7 +200,7 @@ func valueCountError(p *sqlplan.Plan, values int) error {
 	return &sqlplan.Error{Message: fmt.Sprintf("wrong number of values: want %d, got %d", p.NumValues, values), Invalid: true}
 }
 
-func (ev *sqliteEvaluator) evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (Result, error) {
+func (ev *sqliteEvaluator) evaluate(x *execution, q sqlplan.Query, contents map[string]rowSet, result string) (sqlclient.Result, error) {
 	ev.mu.Lock()
 	defer ev.mu.Unlock()
 	ev.current, ev.funcErr = x, nil
@@ -211,7 +212,7 @@ func (ev *sqliteEvaluator) evaluate(x *execution, q sqlplan.Query, contents map[
 			continue
 		}
 		if err := ev.load(schema, rows); err != nil {
-			return Result{}, ev.translateError(err, nil)
+			return sqlclient.Result{}, ev.translateError(err, nil)
 		}
 	}
 	r, err := ev.run(budgetContext{context.Background(), &x.budget}, query, x.Values...)
@@ -276,7 +277,7 @@ func (b budgetContext) Err() error {
 	return nil
 }
 
-func (c *connection) run(ctx context.Context, query string, values ...any) (r Result, err error) {
+func (c *connection) run(ctx context.Context, query string, values ...any) (r sqlclient.Result, err error) {
 	s, err := c.prepare(query)
 	if err != nil {
 		return r, err

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -50,7 +51,7 @@ type statement struct {
 	locked          rowSet // locked rows, numbered in locking order
 	writtenIDs      []int64
 	advisoryResults []any // results of the advisory lock calls so far
-	result          Result
+	result          sqlclient.Result
 
 	awaited lockRequest
 	granted bool
@@ -158,7 +159,7 @@ func (x *execution) contents(target, proposed rowSet) map[string]rowSet {
 	return map[string]rowSet{sqlplan.Snapshot: x.snapshot, sqlplan.Locked: x.locked, sqlplan.Target: target, sqlplan.Proposed: proposed}
 }
 
-func (x *execution) query(q sqlplan.Query, target ...*row) (Result, error) {
+func (x *execution) query(q sqlplan.Query, target ...*row) (sqlclient.Result, error) {
 	return x.sql.evaluate(x, q, x.contents(target, nil), "")
 }
 

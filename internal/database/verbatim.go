@@ -11,6 +11,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/database/sqlplan"
 )
 
@@ -136,7 +137,7 @@ func (ev *sqliteEvaluator) planVerbatim(statement string, values int) *sqlplan.P
 	return p
 }
 
-func (ev *sqliteEvaluator) evaluateVerbatim(x *execution, rows rowSet) (result Result, contents [][]any, err error) {
+func (ev *sqliteEvaluator) evaluateVerbatim(x *execution, rows rowSet) (result sqlclient.Result, contents [][]any, err error) {
 	ev.mu.Lock()
 	defer ev.mu.Unlock()
 	v := ev.verbatim
@@ -186,7 +187,7 @@ func (v *verbatimConn) reload(rows rowSet, sequence int64) error {
 }
 
 // runUntrusted runs a recipe's statement within the execution's budget.
-func (v *verbatimConn) runUntrusted(x *execution, statement string) (Result, error) {
+func (v *verbatimConn) runUntrusted(x *execution, statement string) (sqlclient.Result, error) {
 	before := v.TotalChanges()
 	v.trusted = false
 	result, err := v.run(budgetContext{context.Background(), &x.budget}, statement, x.Values...)

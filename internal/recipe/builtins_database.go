@@ -10,6 +10,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/database"
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/record/recipelog"
 	"lockstep/zk"
 )
@@ -22,10 +23,10 @@ func defineDatabaseBuiltins(table map[string]starlark.Value) {
 	defineBuiltins(table, map[string]builtinFunc{"sql(statement, parameter …, wait = …)": execSQL})
 }
 
-// statementRunner is an optional interface of a [database.Client]. Run executes a statement with options. If the
+// statementRunner is an optional interface of a [sqlclient.Client]. Run executes a statement with options. If the
 // statement waits for a lock, Run cancels it once one of the cancel sources has fired.
 type statementRunner interface {
-	Run(s database.Statement, cancel ...zk.Source) (database.Result, error)
+	Run(s database.Statement, cancel ...zk.Source) (sqlclient.Result, error)
 }
 
 // execSQL implements the "sql" built-in. It returns the rows if the statement has a result set, the number of changed
@@ -96,7 +97,7 @@ func (l *Lock) probesLocks() bool {
 	return r.probesLocks
 }
 
-func (l *Lock) runStatement(t *starlark.Thread, s database.Statement) (database.Result, error) {
+func (l *Lock) runStatement(t *starlark.Thread, s database.Statement) (sqlclient.Result, error) {
 	switch runner, ok := l.place.Database.(statementRunner); {
 	case !ok:
 		return l.place.Database.Do(s.Text, s.Values...)

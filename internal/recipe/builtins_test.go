@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/recipe/wiring"
 	"lockstep/lock"
 	"lockstep/zk"
 )
@@ -56,7 +57,7 @@ func TestRecipesMayShadowBuiltins(t *testing.T) {
 				if err != nil {
 					t.Fatalf("%s: %v", expand(c.text), err)
 				}
-				l := r.New(&haltEnv{}, Target{})
+				l := r.New(&haltEnv{}, wiring.Target{})
 				if err := l.Acquire(); err != nil || l.Reason() != "own" {
 					t.Errorf("%s: got %q, %v", expand(c.text), l.Reason(), err)
 				}
@@ -82,7 +83,7 @@ func TestUnsupportedErrorCannotBeCaught(t *testing.T) {
 			t.Fatal(err)
 		}
 		env := &haltEnv{}
-		r.New(env, Target{ZK: clientWithoutSync{}}).Acquire()
+		r.New(env, wiring.Target{ZK: clientWithoutSync{}}).Acquire()
 		if got := fmt.Sprint(env.halted); !strings.Contains(got, "a.star:2:") || !strings.Contains(got, "sync is unsupported in Lockstep; use get") {
 			t.Errorf("%s: %s", call, got)
 		}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/view"
-	"lockstep/internal/database"
+	"lockstep/internal/database/sqlclient"
 	"lockstep/trace"
 )
 
@@ -327,7 +327,7 @@ func (o *outcome) refusalKind() *Kind {
 
 // DeclinesToWait reports whether a database has refused a statement only because it would have had to wait for a lock.
 func DeclinesToWait(reply *trace.Msg) bool {
-	return reply.Err == trace.Taken && reply.Text == database.ErrBusy.Error()
+	return reply.Err == trace.Taken && reply.Text == sqlclient.BusyText
 }
 
 // quorumKind classifies a command that is sent to several masters.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/recipe"
+	"lockstep/internal/recipe/wiring"
 	"lockstep/internal/redis"
 	"lockstep/internal/service/account"
 	"lockstep/internal/service/simenv"
@@ -196,19 +197,19 @@ func (e env) Use(a account.Access) (int64, error) {
 	return 0, account.Verdict{Refused: e.accessRefused}.Err()
 }
 
-func (e env) Target() recipe.Target { return e.Connect(Factory{e.process}) }
+func (e env) Target() wiring.Target { return e.Connect(Factory{e.process}) }
 
 // Factory creates a process's client for each service.
 type Factory struct{ process *process }
 
-func (f Factory) ZooKeeper() recipe.Target { return recipe.Target{ZK: zkClient{process: f.process}} }
+func (f Factory) ZooKeeper() wiring.Target { return wiring.Target{ZK: zkClient{process: f.process}} }
 
-func (f Factory) Database() recipe.Target { return recipe.Target{Database: sqlClient(f)} }
+func (f Factory) Database() wiring.Target { return wiring.Target{Database: sqlClient(f)} }
 
-func (f Factory) Redis() recipe.Target {
+func (f Factory) Redis() wiring.Target {
 	c := &redisClient{process: f.process}
 	c.Commands = redis.Commands{Doer: c}
-	return recipe.Target{Redis: []redis.Client{c}}
+	return wiring.Target{Redis: []redis.Client{c}}
 }
 
 func (e env) Enter(l *recipe.Lock, _ string) {

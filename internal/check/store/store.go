@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/database"
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/redis"
 	"lockstep/internal/service/simenv"
 	"lockstep/zk"
@@ -29,7 +30,7 @@ type Message struct {
 	Err   error
 	ZK    zk.Reply
 	Redis redis.Reply
-	SQL   database.Result
+	SQL   sqlclient.Result
 
 	Event zk.EventType // type of a znode notification
 	Topic string       // znode or channel that a notification refers to, or Wakeup

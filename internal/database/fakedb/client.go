@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/database"
+	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/service/simenv"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -14,11 +15,11 @@ import (
 // Process provides a simulated client's program with its environment and its database connection.
 type Process struct {
 	simenv.Env
-	connection database.Client
+	connection sqlclient.Client
 }
 
 // Database returns the connection to the server.
-func (p *Process) Database() database.Client { return p.connection }
+func (p *Process) Database() sqlclient.Client { return p.connection }
 
 // NewProcess returns a node that runs program as a client of server. A request times out after requestTimeout, or never
 // if that is 0.
@@ -28,7 +29,7 @@ func NewProcess(program func(*Process), server trace.Node, requestTimeout time.D
 	})
 }
 
-// client implements [database.Client]. It runs on the coroutine of its process.
+// client implements [sqlclient.Client]. It runs on the coroutine of its process.
 type client struct {
 	rt             *sim.Runtime
 	server         trace.Node
@@ -38,16 +39,16 @@ type client struct {
 	lastID         int    // ID of the latest statement; IDs count from 1
 }
 
-func (c *client) Do(text string, values ...any) (database.Result, error) {
+func (c *client) Do(text string, values ...any) (sqlclient.Result, error) {
 	return c.Run(database.Statement{Text: text, Values: values})
 }
 
 // Run sends a statement and returns its result. If the statement waits for a lock, it is canceled once one of the
 // cancel sources has fired.
-func (c *client) Run(st database.Statement, cancel ...zk.Source) (database.Result, error) {
+func (c *client) Run(st database.Statement, cancel ...zk.Source) (sqlclient.Result, error) {
 	if c.connected && !c.rt.Connected(c.server) {
 		c.connected = false
-		return database.Result{}, database.ErrConnectionLost
+		return sqlclient.Result{}, database.ErrConnectionLost
 	}
 	c.lastID++
 	s := newStatement(st, c.lastID, c.rt.Again(), c.lastRow)
@@ -59,9 +60,9 @@ func (c *client) Run(st database.Statement, cancel ...zk.Source) (database.Resul
 	c.connected = err == nil
 	switch {
 	case errors.Is(err, sim.ErrTimeout):
-		return database.Result{}, database.ErrTimeout
+		return sqlclient.Result{}, database.ErrTimeout
 	case err != nil:
-		return database.Result{}, database.ErrConnectionLost
+		return sqlclient.Result{}, database.ErrConnectionLost
 	}
 	a := m.(*response)
 	return a.result, a.err

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/database"
+	"lockstep/internal/database/sqlclient"
 	"lockstep/trace"
 )
 
@@ -92,7 +93,7 @@ func (m *statement) String() string {
 // response is the server's reply to a statement.
 type response struct {
 	request  *statement
-	result   database.Result
+	result   sqlclient.Result
 	err      error
 	ttl      int64 // the row's remaining lease in milliseconds, or -1 if it has none
 	timedOut bool  // a timeout ended the wait, so another attempt is a routine retry

@@ -15,6 +15,7 @@ const deterministicPackages = `lock sim fakezk internal/recipe internal/check in
 
 // allowedModulePackages lists the other packages of this module that may be imported.
 const allowedModulePackages = `scenarios trace trace/fault zk internal/course/board internal/database internal/i18n internal/redis internal/redis/lua
+	internal/database/sqlclient
 	internal/analysis/cause internal/analysis/cause/fromtrace internal/analysis/fact internal/analysis/findings internal/analysis/recap
 	internal/analysis/status internal/analysis/story internal/analysis/traceindex internal/analysis/view
 	internal/record/label internal/record/recipelog internal/text/mistake internal/text/textfile
