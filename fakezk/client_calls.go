@@ -1,6 +1,9 @@
 package fakezk
 
-import "lockstep/zk"
+import (
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/zk"
+)
 
 // Calls from a process's tasks to its client library.
 
@@ -25,4 +28,4 @@ type (
 )
 
 // errorReply returns a reply for a request that the library completes locally, without a response from the server.
-func errorReply(err zk.Error) *replyMsg { return &replyMsg{hdr: zk.Header{Err: err}} }
+func errorReply(err zk.Error) *replyMsg { return &replyMsg{hdr: wire.Header{Err: err}} }

@@ -3,6 +3,7 @@ package fakezk
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/zk"
 )
@@ -17,11 +18,11 @@ type persistentWatch struct {
 
 // setWatches returns the request that restores the client's watches on a new connection, or nil if it has none. Real
 // clients split the request at 128 kB, but a simulated client has too few watches to need that.
-func (c *client) setWatches() *zk.SetWatchesRequest {
+func (c *client) setWatches() *wire.SetWatchesRequest {
 	if len(c.dataWatches)+len(c.existWatches)+len(c.childWatches)+len(c.persistentWatches) == 0 {
 		return nil
 	}
-	r := &zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: c.lastZxid,
+	r := &wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: c.lastZxid,
 		Data: c.dataWatches.paths(), Exist: c.existWatches.paths(), Child: c.childWatches.paths()}
 	for _, w := range c.persistentWatches {
 		r.Code = zk.OpSetWatches2
@@ -39,22 +40,22 @@ func (c *client) setWatches() *zk.SetWatchesRequest {
 // creation.
 func (c *client) registerWatch(q call, err zk.Error) {
 	switch r := q.msg.req.(type) {
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		switch err {
 		case zk.OK:
 			c.dataWatches.add(r.Path, q.watch)
 		case zk.ErrNoNode:
 			c.existWatches.add(r.Path, q.watch)
 		}
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		if err == zk.OK {
 			c.dataWatches.add(r.Path, q.watch)
 		}
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		if err == zk.OK {
 			c.childWatches.add(r.Path, q.watch)
 		}
-	case *zk.AddWatchRequest:
+	case *wire.AddWatchRequest:
 		if err == zk.OK {
 			c.persistentWatches = append(c.persistentWatches, persistentWatch{r.Path, r.Mode, q.watch})
 		}

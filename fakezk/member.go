@@ -9,10 +9,10 @@ import (
 
 	"lockstep/fakezk/internal/zab"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/zk"
 )
 
 // Timer kinds that a Member uses in addition to those of a Server.
@@ -352,12 +352,12 @@ func (m *Member) Can(p sim.Handle, f fault.Fault) error {
 	return nil
 }
 
-// Suffer expires the session of the target's running process or, if that has none, the target's newest session.
-func (m *Member) Suffer(p sim.Handle, f fault.Fault) error {
+// Inject expires the session of the target's running process or, if that has none, the target's newest session.
+func (m *Member) Inject(p sim.Handle, f fault.Fault) error {
 	client, _ := p.Trace().NodeNamed(f.Node)
 	m.beginStep(p)
 	m.pendingOps = append(m.pendingOps, operation{origin: m.peer.ID(), client: client, session: m.sessionOf(p, client),
-		req: &zk.CloseRequest{}, expired: true, forced: true})
+		req: &wire.CloseRequest{}, expired: true, forced: true})
 	m.processReady(p)
 	return nil
 }

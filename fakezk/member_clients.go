@@ -7,6 +7,7 @@ import (
 
 	"lockstep/fakezk/internal/zab"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -61,7 +62,7 @@ func (m *Member) finishRevalidation(p sim.Handle, session int64, open bool) {
 
 // sendConnectReply answers a connect request. It attaches the session to the connection, or closes the connection if
 // the session cannot be resumed.
-func (m *Member) sendConnectReply(p sim.Handle, pending *pendingConnect, reply zk.ConnectReply) {
+func (m *Member) sendConnectReply(p sim.Handle, pending *pendingConnect, reply wire.ConnectReply) {
 	if reply.Session != 0 {
 		sess := &serverSession{session: reply.Session, client: pending.client, conn: pending.conn, timeout: reply.Timeout, lastEvent: p.Cause()}
 		m.sessions[reply.Session] = sess
@@ -118,7 +119,7 @@ func (m *Member) serve(p sim.Handle, sess *serverSession) {
 }
 
 // respond completes the first request in a session's queue.
-func (m *Member) respond(p sim.Handle, sess *serverSession, r *requestMsg, hdr zk.Header, body zk.Reply, next zkcore.Next) {
+func (m *Member) respond(p sim.Handle, sess *serverSession, r *requestMsg, hdr wire.Header, body zk.Reply, next zkcore.Next) {
 	m.queues[sess.session] = m.queues[sess.session][1:]
 	if next != zkcore.Drop && next != zkcore.Silent {
 		p.Send(sess.client, &replyMsg{req: r.req, hdr: hdr, body: m.mirrorReply(sess, r, hdr, body)})
@@ -148,12 +149,12 @@ func (m *Member) finishSync(p sim.Handle, session int64, xid int32) {
 	if r == nil {
 		return
 	}
-	body := &zk.SyncReply{}
-	if s, ok := r.req.(*zk.SyncRequest); ok {
+	body := &wire.SyncReply{}
+	if s, ok := r.req.(*wire.SyncRequest); ok {
 		body.Path = s.Path
 	}
 	m.mirrorRequest(sess, r)
-	m.respond(p, sess, r, zk.Header{Xid: xid, Zxid: m.core.Zxid()}, body, zkcore.Keep)
+	m.respond(p, sess, r, wire.Header{Xid: xid, Zxid: m.core.Zxid()}, body, zkcore.Keep)
 	m.serve(p, sess)
 }
 
@@ -180,7 +181,7 @@ func (m *Member) apply(p sim.Handle, pr *proposal) {
 		local := op.origin == m.peer.ID()
 		body := m.core.Apply(t, m, local)
 		if sess, r := m.currentRequest(op.session, op.xid); local && r != nil {
-			m.respond(p, sess, r, zk.Header{Xid: op.xid, Zxid: t.Zxid, Err: t.Err}, body, zkcore.Keep)
+			m.respond(p, sess, r, wire.Header{Xid: op.xid, Zxid: t.Zxid, Err: t.Err}, body, zkcore.Keep)
 			m.serve(p, sess)
 		}
 	}
@@ -211,7 +212,7 @@ func (m *Member) applyClose(p sim.Handle, op *operation, t *zkcore.Txn) {
 		return
 	}
 	if _, r := m.currentRequest(op.session, op.xid); r != nil && !op.expired && op.origin == m.peer.ID() {
-		hdr := zk.Header{Xid: op.xid, Zxid: t.Zxid}
+		hdr := wire.Header{Xid: op.xid, Zxid: t.Zxid}
 		p.Send(sess.client, &replyMsg{req: r.req, hdr: hdr, body: m.mirrorReply(sess, r, hdr, nil)})
 	}
 	delete(m.queues, op.session)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/zk"
 )
@@ -33,7 +34,7 @@ func (m *Member) dispatch(p sim.Handle, op operation) {
 		// session last. A server's messages reach the leader in order, so the two rules differ only if an abandoned
 		// attempt to connect is revalidated after a newer one. ZooKeeper then rejects the live connection. That is not
 		// modelled, because links to released runs count their events.
-		t := m.core.Prepare(now(p), op.session, nil, &zk.UnknownRequest{})
+		t := m.core.Prepare(now(p), op.session, nil, &wire.UnknownRequest{})
 		t.Err = zk.ErrSessionMoved
 		m.propose(t, op)
 	default:
@@ -87,7 +88,7 @@ func (m *Member) expire(p sim.Handle, t sim.Timer) {
 	}
 	for _, session := range m.core.Due(now(p)) {
 		m.pendingOps = append(m.pendingOps, operation{origin: m.peer.ID(), client: m.owners[session].client, session: session,
-			req: &zk.CloseRequest{}, expired: true})
+			req: &wire.CloseRequest{}, expired: true})
 	}
 }
 

@@ -2,6 +2,7 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -14,14 +15,14 @@ import (
 // A connectMsg opens a connection and requests a new or existing session.
 type connectMsg struct {
 	conn int
-	req  zk.ConnectRequest
+	req  wire.ConnectRequest
 }
 
 // A connectReplyMsg answers a connectMsg.
 type connectReplyMsg struct {
 	conn             int
 	requestedSession int64
-	reply            zk.ConnectReply
+	reply            wire.ConnectReply
 	realSession      int64 // the ID of the session on the server's mirror, or 0
 }
 
@@ -33,7 +34,7 @@ type requestMsg struct {
 
 type replyMsg struct {
 	req  zk.Request // request being answered
-	hdr  zk.Header
+	hdr  wire.Header
 	body zk.Reply
 
 	listing *zkcore.Listing // pooled storage of the children in body, or nil

@@ -1,6 +1,9 @@
 package fakezk
 
-import "lockstep/zk"
+import (
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/zk"
+)
 
 // This file connects a simulated ZooKeeper to a real one.
 //
@@ -35,7 +38,7 @@ type MirrorServer interface {
 	// Execute is called just before a request takes effect.
 	Execute(c MirrorConn, xid int32, req zk.Request, zxid int64)
 	// Reply is called with the simulated reply to an executed request, and returns the body that the client receives.
-	Reply(c MirrorConn, hdr zk.Header, body zk.Reply) zk.Reply
+	Reply(c MirrorConn, hdr wire.Header, body zk.Reply) zk.Reply
 	// Notify is called when a server sends a watch event.
 	Notify(c MirrorConn, e zk.Event)
 }

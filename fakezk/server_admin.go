@@ -3,6 +3,7 @@ package fakezk
 import (
 	"fmt"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -24,7 +25,7 @@ func (s *Server) Provide(p sim.Handle, znodes ...zk.Znode) error {
 			s.core.SetNextSequence(z.Path, z.Next)
 		}
 	}
-	exec(&zk.CloseRequest{})
+	exec(&wire.CloseRequest{})
 	return nil
 }
 
@@ -33,13 +34,13 @@ func (s *Server) Delete(p sim.Handle, path string) {
 	s.beginStep(p)
 	exec := s.adminSession(p)
 	exec(&zk.DeleteRequest{Path: path, Version: -1})
-	exec(&zk.CloseRequest{})
+	exec(&wire.CloseRequest{})
 }
 
 // adminSession opens a session that belongs to no node, and returns a function that executes requests in it.
 func (s *Server) adminSession(p sim.Handle) (exec func(zk.Request) zk.Error) {
 	s.requester = trace.NoNode
-	reply, _ := s.core.Connect(now(p), &zk.ConnectRequest{})
+	reply, _ := s.core.Connect(now(p), &wire.ConnectRequest{})
 	return func(r zk.Request) zk.Error {
 		h, _, _ := s.core.Request(now(p), reply.Session, 1, r, s)
 		return h.Err

@@ -2,6 +2,7 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -102,14 +103,14 @@ func (s *Server) disconnect(sess *serverSession) {
 }
 
 // makeReply returns the reply message for a request, reusing storage where possible.
-func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMsg {
+func (s *Server) makeReply(m *requestMsg, hdr wire.Header, body zk.Reply) *replyMsg {
 	if m == ping {
 		if s.lastPong == nil || s.lastPong.hdr != hdr {
 			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
 		}
 		return s.lastPong
 	}
-	if children, ok := body.(*zk.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
+	if children, ok := body.(*wire.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
 		body = s.reorder(*children)
 	}
 	reply := m.reply
@@ -117,7 +118,7 @@ func (s *Server) makeReply(m *requestMsg, hdr zk.Header, body zk.Reply) *replyMs
 		return &replyMsg{req: m.req, hdr: hdr, body: body}
 	}
 	reply.req, reply.hdr, reply.body = m.req, hdr, body
-	if _, ok := body.(*zk.ChildrenReply); ok {
+	if _, ok := body.(*wire.ChildrenReply); ok {
 		reply.listing = s.core.Listing()
 	}
 	return reply

@@ -22,9 +22,9 @@ func (s *Server) Can(p sim.Handle, f fault.Fault) error {
 	return nil
 }
 
-// Suffer expires the session of the target's running process or, if that has none, the target's newest session.
+// Inject expires the session of the target's running process or, if that has none, the target's newest session.
 // With Can, it implements [sim.FaultHandler].
-func (s *Server) Suffer(p sim.Handle, f fault.Fault) error {
+func (s *Server) Inject(p sim.Handle, f fault.Fault) error {
 	client, _ := p.Trace().NodeNamed(f.Node)
 	sess := cmp.Or(s.sessions[p.Trace().Head().Procs[client].Session], s.newestSession(client))
 	s.forceExpiry(p, sess.session)

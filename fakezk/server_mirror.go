@@ -2,6 +2,7 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -48,7 +49,7 @@ func (s *Server) mirrorRequest(sess *serverSession, r *requestMsg) {
 }
 
 // mirrorReply returns the body of the reply that the client receives.
-func (s *Server) mirrorReply(sess *serverSession, r *requestMsg, hdr zk.Header, body zk.Reply) zk.Reply {
+func (s *Server) mirrorReply(sess *serverSession, r *requestMsg, hdr wire.Header, body zk.Reply) zk.Reply {
 	if s.mirror == nil || r == ping {
 		return body
 	}

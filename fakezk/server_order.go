@@ -3,7 +3,7 @@ package fakezk
 import (
 	"slices"
 
-	"lockstep/zk"
+	"lockstep/internal/zookeeper/wire"
 )
 
 // OrderChildren sets the order in which the server lists children from now on. The names are ranked in sorted order,
@@ -12,7 +12,7 @@ import (
 func (s *Server) OrderChildren(ranks []int) { s.childOrder = ranks }
 
 // reorder returns a copy of a reply with its names in the order that OrderChildren has set.
-func (s *Server) reorder(reply zk.ChildrenReply) *zk.ChildrenReply {
+func (s *Server) reorder(reply wire.ChildrenReply) *wire.ChildrenReply {
 	sorted := slices.Sorted(slices.Values(reply.Children))
 	reply.Children = make([]string, 0, len(sorted))
 	for _, rank := range s.childOrder {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -18,7 +19,7 @@ type probe struct {
 }
 
 func (n *probe) Start(p sim.Handle) {
-	p.Send(n.server, &connectMsg{1, zk.ConnectRequest{Timeout: 6000}})
+	p.Send(n.server, &connectMsg{1, wire.ConnectRequest{Timeout: 6000}})
 }
 func (n *probe) Recv(p sim.Handle, _ trace.Node, m sim.Message) {
 	if n.received = append(n.received, m); len(n.received) == 1 {
@@ -30,7 +31,7 @@ func (n *probe) Fire(sim.Handle, sim.Timer) {}
 // A createSession opcode sent as an ordinary request gets a connect reply, and the connection stays open.
 func TestCreateSessionAsRequest(t *testing.T) {
 	w := sim.New(trace.New(true), sim.Options{Latency: time.Millisecond})
-	n := &probe{server: 1, req: &zk.UnknownRequest{Code: zk.OpCreateSession, Body: []byte{0, 0, 0x17, 0x70}}}
+	n := &probe{server: 1, req: &wire.UnknownRequest{Code: zk.OpCreateSession, Body: []byte{0, 0, 0x17, 0x70}}}
 	w.Add("probe", trace.Process, n)
 	w.Add("zk", trace.Server, NewServer(zkcore.Options{}))
 	w.Start(1)

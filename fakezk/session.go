@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/service/simenv"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/zk"
 )
@@ -18,9 +19,9 @@ type Session struct {
 	reply      replyMsg // storage for the reply to one request at a time
 
 	createSlot   slot[zk.CreateRequest]
-	existsSlot   slot[zk.ExistsRequest]
+	existsSlot   slot[wire.ExistsRequest]
 	deleteSlot   slot[zk.DeleteRequest]
-	childrenSlot slot[zk.GetChildrenRequest]
+	childrenSlot slot[wire.GetChildrenRequest]
 
 	lost, disconnected simenv.Source
 }
@@ -65,7 +66,7 @@ func (s *Session) ExistsW(path string) (stat zk.Stat, found bool, _ zk.Watch, er
 // readStat sends an exists request, which sets a watch unless watch is 0.
 func (s *Session) readStat(path string, watch uint32, stat *zk.Stat) (found bool, err error) {
 	r := s.existsSlot.take()
-	r.body = zk.ExistsRequest{Path: path, Watch: watch != 0}
+	r.body = wire.ExistsRequest{Path: path, Watch: watch != 0}
 	b, err := s.send(&r.serverRequest, &r.body, watch)
 	switch err {
 	case nil:
@@ -79,13 +80,13 @@ func (s *Session) readStat(path string, watch uint32, stat *zk.Stat) (found bool
 
 // Get implements [zk.Client].
 func (s *Session) Get(path string) ([]byte, zk.Stat, error) {
-	return dataResult(s.sendWithoutSlot(&zk.GetDataRequest{Path: path}, 0))
+	return dataResult(s.sendWithoutSlot(&wire.GetDataRequest{Path: path}, 0))
 }
 
 // GetW implements [zk.Client].
 func (s *Session) GetW(path string) ([]byte, zk.Stat, zk.Watch, error) {
 	w := s.newWatch(path)
-	b, stat, err := dataResult(s.sendWithoutSlot(&zk.GetDataRequest{Path: path, Watch: true}, w.ID()))
+	b, stat, err := dataResult(s.sendWithoutSlot(&wire.GetDataRequest{Path: path, Watch: true}, w.ID()))
 	return b, stat, w, err
 }
 
@@ -93,7 +94,7 @@ func dataResult(b zk.Reply, err error) ([]byte, zk.Stat, error) {
 	if err != nil {
 		return nil, zk.Stat{}, err
 	}
-	r := b.(*zk.DataReply)
+	r := b.(*wire.DataReply)
 	return bytes.Clone(r.Data), r.Stat, nil
 }
 
@@ -123,7 +124,7 @@ func (s *Session) ChildrenW(path string) ([]string, zk.Watch, error) {
 
 func (s *Session) children(path string, watch uint32) ([]string, error) {
 	r := s.childrenSlot.take()
-	r.body = zk.GetChildrenRequest{Path: path, Watch: watch != 0}
+	r.body = wire.GetChildrenRequest{Path: path, Watch: watch != 0}
 	b, err := s.send(&r.serverRequest, &r.body, watch)
 	if err != nil {
 		return nil, err
@@ -132,55 +133,55 @@ func (s *Session) children(path string, watch uint32) ([]string, error) {
 	if used, ok := childrenPool.Get().(*[]string); ok {
 		list = (*used)[:0]
 	}
-	return append(list, b.(*zk.ChildrenReply).Children...), nil
+	return append(list, b.(*wire.ChildrenReply).Children...), nil
 }
 
 // GetACL implements [zk.Client].
 func (s *Session) GetACL(path string) ([]zk.ACL, zk.Stat, error) {
-	b, err := s.sendWithoutSlot(&zk.GetACLRequest{Path: path}, 0)
+	b, err := s.sendWithoutSlot(&wire.GetACLRequest{Path: path}, 0)
 	if err != nil {
 		return nil, zk.Stat{}, err
 	}
-	r := b.(*zk.ACLReply)
+	r := b.(*wire.ACLReply)
 	return slices.Clone(r.ACL), r.Stat, nil
 }
 
 // SetACL implements [zk.Client].
 func (s *Session) SetACL(path string, acl []zk.ACL, version int32) (zk.Stat, error) {
-	return statResult(s.sendWithoutSlot(&zk.SetACLRequest{Path: path, ACL: acl, Version: version}, 0))
+	return statResult(s.sendWithoutSlot(&wire.SetACLRequest{Path: path, ACL: acl, Version: version}, 0))
 }
 
 // AddAuth implements [zk.Client].
 func (s *Session) AddAuth(scheme string, auth []byte) error {
-	_, err := s.sendWithoutSlot(&zk.AuthRequest{Scheme: scheme, Auth: auth}, 0)
+	_, err := s.sendWithoutSlot(&wire.AuthRequest{Scheme: scheme, Auth: auth}, 0)
 	return err
 }
 
 // Multi implements [zk.Client].
 func (s *Session) Multi(ops ...zk.Request) ([]zk.Result, error) {
-	b, err := s.sendWithoutSlot(&zk.MultiRequest{Ops: ops}, 0)
+	b, err := s.sendWithoutSlot(&wire.MultiRequest{Ops: ops}, 0)
 	if err != nil {
 		return nil, err
 	}
-	return zk.MultiOutcome(b.(*zk.MultiReply))
+	return wire.MultiOutcome(b.(*wire.MultiReply))
 }
 
 // Sync implements [zk.Client].
 func (s *Session) Sync(path string) error {
-	_, err := s.sendWithoutSlot(&zk.SyncRequest{Path: path}, 0)
+	_, err := s.sendWithoutSlot(&wire.SyncRequest{Path: path}, 0)
 	return err
 }
 
 // AddWatch implements [zk.PersistentWatcher].
 func (s *Session) AddWatch(path string, mode zk.AddWatchMode) (zk.Watch, error) {
 	w := watch{simenv.Source{Source: s.rt.NewSource(sim.Token, path)}}
-	_, err := s.sendWithoutSlot(&zk.AddWatchRequest{Path: path, Mode: mode}, w.ID())
+	_, err := s.sendWithoutSlot(&wire.AddWatchRequest{Path: path, Mode: mode}, w.ID())
 	return w, err
 }
 
 // RemoveWatches implements [zk.PersistentWatcher].
 func (s *Session) RemoveWatches(path string, kind zk.WatcherType) error {
-	_, err := s.sendWithoutSlot(&zk.RemoveWatchesRequest{Path: path, Type: kind}, 0)
+	_, err := s.sendWithoutSlot(&wire.RemoveWatchesRequest{Path: path, Type: kind}, 0)
 	return err
 }
 
@@ -198,6 +199,6 @@ func (s *Session) Disconnected() zk.Source { return s.disconnected }
 
 // Close implements [zk.Client].
 func (s *Session) Close() error {
-	_, err := s.sendWithoutSlot(&zk.CloseRequest{}, 0)
+	_, err := s.sendWithoutSlot(&wire.CloseRequest{}, 0)
 	return err
 }

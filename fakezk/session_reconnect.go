@@ -1,6 +1,7 @@
 package fakezk
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -24,7 +25,7 @@ func (c *client) reconnect(p *sim.Proc) {
 // Do sends a request that [zk.Client] has no method for, such as whoAmI. The request must not set a one-time watch,
 // and the events of a persistent one appear only in the trace.
 func (s *Session) Do(r zk.Request) (zk.Reply, error) {
-	if r, ok := r.(*zk.AddWatchRequest); ok {
+	if r, ok := r.(*wire.AddWatchRequest); ok {
 		_, err := s.AddWatch(r.Path, r.Mode)
 		return nil, err
 	}

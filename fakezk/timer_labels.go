@@ -6,8 +6,8 @@ import (
 	"lockstep/zk"
 )
 
-// Meaning returns the label of a client timer, or [sim.Stale] if the timer will have no effect.
-func (c *client) Meaning(t sim.Timer) string {
+// TimerLabel returns the label of a client timer, or [sim.Stale] if the timer will have no effect.
+func (c *client) TimerLabel(t sim.Timer) string {
 	current, connected := t.Arg == int64(c.conn) && !c.sessionEnded(), c.state == zk.StateConnected
 	switch {
 	case current && connected && t.Kind == timerPing:
@@ -22,7 +22,7 @@ func (c *client) Meaning(t sim.Timer) string {
 	return sim.Stale
 }
 
-// Meaning implements [sim.TimerLabeler].
-func (s *Server) Meaning(t sim.Timer) string {
+// TimerLabel implements [sim.TimerLabeler].
+func (s *Server) TimerLabel(t sim.Timer) string {
 	return [...]string{timerExpiry: "expiry", timerSweep: label.SweepTimer, timerTick: "tick", timerRefused: "refused"}[t.Kind]
 }

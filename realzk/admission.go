@@ -6,6 +6,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/realio/netfault"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -30,7 +31,7 @@ func (c *client) admit(req zk.Request) error {
 	}
 	if w.cfg.Machines == nil && w.locksCleanupOut(req) {
 		return refusedError{fmt.Errorf("this ACL could keep Lockstep from deleting the children of %s afterwards; "+
-			"grant a, or both r and d, to world:anyone or to a user from addauth, or try it with --on real", *zk.PathOf(req))}
+			"grant a, or both r and d, to world:anyone or to a user from addauth, or try it with --on real", *wire.PathOf(req))}
 	}
 	return nil
 }
@@ -41,7 +42,7 @@ func (w *World) locksCleanupOut(req zk.Request) bool {
 	switch r := req.(type) {
 	case *zk.CreateRequest:
 		return !r.Mode.IsEphemeral() && allowsChildren(r.ACL) && !w.admitsCleanup(r.ACL)
-	case *zk.SetACLRequest:
+	case *wire.SetACLRequest:
 		if len(r.ACL) == 0 || w.tree.Exists(r.Path) && w.tree.Owner(r.Path) != 0 {
 			return false // the server rejects an empty ACL, and children of an ephemeral znode
 		}

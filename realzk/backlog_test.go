@@ -74,7 +74,7 @@ func playBacklog(t *testing.T, items []string, libraryDelay time.Duration) []str
 	f.w.cfg.Program = func(p *Process) {
 		p.Wait(p.Order("begin"))
 		p.Go("request", func() {
-			if _, err := c.Do(&zk.SyncRequest{Path: "/"}); err == nil {
+			if _, err := c.Do(&wire.SyncRequest{Path: "/"}); err == nil {
 				react("reply")
 			}
 		})
@@ -103,7 +103,7 @@ func playBacklog(t *testing.T, items []string, libraryDelay time.Duration) []str
 		case "order":
 			must(f.w.Order("c1", "go"))
 		case "reply":
-			f.send(wire.AppendReply(nil, zk.Header{Xid: xid}, &zk.SyncReply{Path: "/top"}))
+			f.send(wire.AppendReply(nil, wire.Header{Xid: xid}, &wire.SyncReply{Path: "/top"}))
 		case "hangup":
 			must(f.server.Close())
 		}

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
@@ -78,7 +79,7 @@ func openTree(ctx context.Context, sess *zkclient.Session, path string) {
 	if ctx.Err() != nil {
 		return
 	}
-	sess.Do(&zk.SetACLRequest{Path: path, ACL: zk.OpenACL, Version: zk.AnyVersion})
+	sess.Do(&wire.SetACLRequest{Path: path, ACL: zk.OpenACL, Version: zk.AnyVersion})
 	children, _ := listChildren(sess, path)
 	for _, child := range children {
 		openTree(ctx, sess, zk.Join(path, child))
@@ -86,11 +87,11 @@ func openTree(ctx context.Context, sess *zkclient.Session, path string) {
 }
 
 func listChildren(sess *zkclient.Session, path string) ([]string, error) {
-	_, reply, err := sess.Do(&zk.GetChildrenRequest{Path: path})
+	_, reply, err := sess.Do(&wire.GetChildrenRequest{Path: path})
 	if err != nil {
 		return nil, fmt.Errorf("listing %s: %w", path, err)
 	}
-	return reply.(*zk.ChildrenReply).Children, nil
+	return reply.(*wire.ChildrenReply).Children, nil
 }
 
 // removeTree deletes a znode and all its descendants. It retries if the znode is not empty, because a request that was

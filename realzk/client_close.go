@@ -1,6 +1,9 @@
 package realzk
 
-import "lockstep/zk"
+import (
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/zk"
+)
 
 func (c *client) Close() error {
 	t := c.process.Enter()
@@ -67,7 +70,7 @@ func (c *client) requestClose(k *call) {
 		return
 	}
 	c.unsent = append(c.unsent, k)
-	cn.handleClientFrame(c.encodeRaw(&zk.CloseRequest{}))
+	cn.handleClientFrame(c.encodeRaw(&wire.CloseRequest{}))
 	cn.closeSent = true
 	c.closeLibrary()
 	awaitsReply := func() bool { return !k.answered() && cn.clientOpen }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -111,7 +112,7 @@ func testClient(t *testing.T, addrs []string) {
 				errs = append(errs, r.Err)
 			}
 			t.equal("results", slices.Equal(errs, []zk.Error{zk.OK, zk.ErrNoNode, zk.ErrRuntimeInconsistency}), true)
-			_, err = c.Multi(&zk.GetDataRequest{Path: "/lock"})
+			_, err = c.Multi(&wire.GetDataRequest{Path: "/lock"})
 			t.equal("a read in a multi", err, zk.ErrUnimplemented)
 		},
 		"watches": func(t checker, p *realzk.Process) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/netfault"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -190,9 +191,9 @@ func (c *client) deliverReply(m message, n int) {
 		return
 	}
 	switch req := m.request.Req.(type) {
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		c.pendingWatches.subtract(req)
-	case *zk.AuthRequest:
+	case *wire.AuthRequest:
 		c.pendingAuths--
 	}
 	c.maybeReady(n)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
@@ -184,7 +185,7 @@ func (s *session) probe() error {
 	if !w.canServe(server) {
 		return errNoQuorum
 	}
-	req := zk.ConnectRequest{Timeout: int32(s.timeout.Milliseconds()), Session: s.id, Password: s.password}
+	req := wire.ConnectRequest{Timeout: int32(s.timeout.Milliseconds()), Session: s.id, Password: s.password}
 	w.rt.Mu.Unlock()
 	resumed, err := w.cfg.Dialer.Dial(w.rt.Ctx, w.servers[server].addr, req, nil)
 	if err == nil {

@@ -105,9 +105,9 @@ func TestLostDeleteIsForgottenOnceListed(t *testing.T) {
 // refuseResume makes the client ask for its session on a new connection, and the server refuse.
 func (f *tapFixture) refuseResume() {
 	next := connectTap(f.t, f.w, f.m)
-	next.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 3000, Session: sessionID}))
+	next.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000, Session: sessionID}))
 	next.receive()
-	next.send(wire.AppendConnectReply(nil, &zk.ConnectReply{}))
+	next.send(wire.AppendConnectReply(nil, &wire.ConnectReply{}))
 	next.read()
 }
 
@@ -136,7 +136,7 @@ func TestRefusalAfterServerFaultAwaitsDeletion(t *testing.T) {
 func TestLostCloseIsNoExpiry(t *testing.T) {
 	f := newTap(t)
 	f.createZnode()
-	f.request(&zk.CloseRequest{})
+	f.request(&wire.CloseRequest{})
 	f.hangUp()
 	f.refuseResume()
 	f.wantState(trace.SessionEnded, false)
@@ -148,15 +148,15 @@ func TestExpiryPrecedesReplyThatRevealsIt(t *testing.T) {
 	f.createZnode()
 	f.outlastTimeout()
 	other := connectTap(t, f.w, f.w.members[1])
-	other.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 3000}))
+	other.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
 	other.receive()
-	other.send(wire.AppendConnectReply(nil, &zk.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
+	other.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
 	other.read()
 	f.Lock()
 	f.w.serverFaulted = true
 	f.Unlock()
-	other.request(&zk.GetChildrenRequest{Path: "/top/lock"})
-	other.reply(6, zk.OK, &zk.ChildrenReply{})
+	other.request(&wire.GetChildrenRequest{Path: "/top/lock"})
+	other.reply(6, zk.OK, &wire.ChildrenReply{})
 	other.read()
 	if dump := f.dump(); !strings.Contains(dump, "15 expired zk c1 (inferred) because of 6\n16 send zk c2 reply get_children") {
 		t.Errorf("the trace is\n%s", dump)

@@ -461,13 +461,13 @@ func rootChildren(t *testing.T, addr string) []string {
 		}
 		return reply
 	}
-	roundTrip(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 1000}))
-	_, reply, err := wire.DecodeReply(roundTrip(wire.AppendRequest(nil, 1, &zk.GetChildrenRequest{Path: "/"})), zk.OpGetChildren)
+	roundTrip(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 1000}))
+	_, reply, err := wire.DecodeReply(roundTrip(wire.AppendRequest(nil, 1, &wire.GetChildrenRequest{Path: "/"})), zk.OpGetChildren)
 	if err != nil {
 		t.Fatal(err)
 	}
-	roundTrip(wire.AppendRequest(nil, 2, &zk.CloseRequest{}))
-	return reply.(*zk.ChildrenReply).Children
+	roundTrip(wire.AppendRequest(nil, 2, &wire.CloseRequest{}))
+	return reply.(*wire.ChildrenReply).Children
 }
 
 // checkNoLeftovers checks that the server has no top-level znode other than /zookeeper.

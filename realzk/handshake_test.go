@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace/fault"
-	"lockstep/zk"
 )
 
 // pausableMachines accepts a server's pause. The test itself withholds the server's reply.
@@ -54,7 +53,7 @@ func TestHandshakeDeadline(t *testing.T) {
 					inject(fault.Fault{Kind: fault.Delay, Node: "c1", By: test.delay})
 				}
 				start := time.Now()
-				f.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Session: test.session, Timeout: 3000}))
+				f.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Session: test.session, Timeout: 3000}))
 				read := make(chan error, 1)
 				go func() {
 					_, err := wire.ReadFrame(f.conn, zkclient.MaxReply)
@@ -67,7 +66,7 @@ func TestHandshakeDeadline(t *testing.T) {
 				}
 				if test.work != never {
 					time.Sleep(test.work)
-					f.send(wire.AppendConnectReply(nil, &zk.ConnectReply{Session: sessionID, Timeout: 3000}))
+					f.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Session: sessionID, Timeout: 3000}))
 				}
 				err := <-read
 				if after := time.Since(start); !errors.Is(err, test.wantErr) || after != test.wantAfter {

@@ -13,15 +13,15 @@ import (
 // connectWatcher returns a connection of c2, which watches ownedZnode and the children of its parent.
 func (f *tapFixture) connectWatcher() *tapFixture {
 	w := connectTap(f.t, f.w, f.w.members[1])
-	w.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 3000}))
+	w.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
 	w.receive()
-	w.send(wire.AppendConnectReply(nil, &zk.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
+	w.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
 	w.read()
-	w.request(&zk.ExistsRequest{Path: "/top" + ownedZnode, Watch: true})
+	w.request(&wire.ExistsRequest{Path: "/top" + ownedZnode, Watch: true})
 	w.reply(5, zk.OK, &zk.StatReply{})
 	w.read()
-	w.request(&zk.GetChildrenRequest{Path: "/top/lock", Watch: true})
-	w.reply(5, zk.OK, &zk.ChildrenReply{Children: []string{"a"}})
+	w.request(&wire.GetChildrenRequest{Path: "/top/lock", Watch: true})
+	w.reply(5, zk.OK, &wire.ChildrenReply{Children: []string{"a"}})
 	w.read()
 	return w
 }
@@ -45,8 +45,8 @@ func TestNotificationOvertakesReply(t *testing.T) {
 		remains   bool
 	}{
 		{name: "delete", request: remove, event: deleted},
-		{name: "close", request: &zk.CloseRequest{}, event: deleted},
-		{name: "multi", request: &zk.MultiRequest{Ops: []zk.Request{remove}}, event: deleted},
+		{name: "close", request: &wire.CloseRequest{}, event: deleted},
+		{name: "multi", request: &wire.MultiRequest{Ops: []zk.Request{remove}}, event: deleted},
 		{name: "children", request: remove, event: childrenChanged},
 		{name: "delete that may fail", request: &zk.DeleteRequest{Path: path, Version: 3}, event: childrenChanged, remains: true},
 		{name: "two possible causes", request: remove, meanwhile: create, event: childrenChanged, remains: true},

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/live"
-	"lockstep/zk"
+	"lockstep/internal/zookeeper/wire"
 )
 
 // On a busy machine, the servers, the library and the processes are all scheduled late, which shifts every time in a
@@ -32,7 +32,7 @@ func (w *World) measureJitter() {
 			return
 		case <-time.After(jitterInterval):
 		}
-		_, _, err := sess.Do(&zk.SyncRequest{Path: "/"})
+		_, _, err := sess.Do(&wire.SyncRequest{Path: "/"})
 		w.rt.Mu.Lock()
 		stop := err != nil || w.serverFaulted
 		if !w.serverFaulted && w.rt.Ctx.Err() == nil { // a request that timed out also counts

@@ -12,8 +12,8 @@ import (
 func newWatchingTap(t *testing.T) *tapFixture {
 	f := newTap(t)
 	f.open()
-	f.request(&zk.GetChildrenRequest{Path: "/top/lock", Watch: true})
-	f.reply(2, zk.OK, &zk.ChildrenReply{})
+	f.request(&wire.GetChildrenRequest{Path: "/top/lock", Watch: true})
+	f.reply(2, zk.OK, &wire.ChildrenReply{})
 	f.read()
 	return f
 }
@@ -22,7 +22,7 @@ func newWatchingTap(t *testing.T) *tapFixture {
 func TestFrameAfterCloseIsNotRecorded(t *testing.T) {
 	for name, frame := range map[string][]byte{
 		"notification": eventFrame(zk.EventDeleted, "/top/lock"),
-		"ping reply":   wire.AppendReply(nil, zk.Header{Xid: zk.XidPing, Zxid: 2}, nil),
+		"ping reply":   wire.AppendReply(nil, wire.Header{Xid: wire.XidPing, Zxid: 2}, nil),
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newWatchingTap(t)

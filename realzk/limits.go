@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
@@ -99,7 +100,7 @@ func (w *World) explainDropped(addr string, err error) error {
 }
 
 // haltIfUnsupported ends the run if a reply shows that the server lacks a feature that the request needs.
-func (cn *conn) haltIfUnsupported(req zk.Request, hdr zk.Header) {
+func (cn *conn) haltIfUnsupported(req zk.Request, hdr wire.Header) {
 	if err := zkclient.CheckReply(cn.world.servers[cn.server].addr, req, hdr); err != nil && !cn.world.cfg.AllowNoTTL {
 		cn.world.rt.Halt(err)
 	}

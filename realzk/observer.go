@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/netfault"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -178,7 +179,7 @@ func (o *observer) serve(ctx context.Context, sess *zkclient.Session) {
 		if ctx.Err() != nil || o.catchUp(sess) != nil {
 			return
 		}
-		hdr, reply, err := sess.Do(&zk.GetChildrenRequest{Path: o.world.chroot.Resolve(dir), Watch: true, WantStat: true})
+		hdr, reply, err := sess.Do(&wire.GetChildrenRequest{Path: o.world.chroot.Resolve(dir), Watch: true, WantStat: true})
 		o.world.rt.Mu.Lock()
 		switch {
 		case errors.Is(err, zk.ErrNoNode), errors.Is(err, zk.ErrNoAuth):
@@ -187,7 +188,7 @@ func (o *observer) serve(ctx context.Context, sess *zkclient.Session) {
 			o.world.rt.Mu.Unlock()
 			return
 		default:
-			list := reply.(*zk.ChildrenReply)
+			list := reply.(*wire.ChildrenReply)
 			d := o.dirs[dir]
 			d.completed, requested = requested, d.requested
 			o.world.tree.Compare(dir, list.Children, list.Stat.Pzxid, hdr.Zxid, func(path string) { o.world.explainDeletion(path) })
@@ -211,6 +212,6 @@ func (o *observer) catchUp(sess *zkclient.Session) error {
 	if !hasLostWrites {
 		return nil
 	}
-	_, _, err := sess.Do(&zk.SyncRequest{Path: o.world.chroot.Resolve("/")})
+	_, _, err := sess.Do(&wire.SyncRequest{Path: o.world.chroot.Resolve("/")})
 	return err
 }

@@ -1,8 +1,8 @@
 package realzk
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // Quiet reports whether the run has settled: no request, reply or watch event is in flight, every process is blocked or
@@ -64,7 +64,7 @@ func (m *member) quiet() bool {
 func (cn *conn) awaitsReply() bool {
 	if !cn.link().Cut {
 		for _, m := range cn.up {
-			if m.Value.request != nil && m.Value.request.Xid != zk.XidPing {
+			if m.Value.request != nil && m.Value.request.Xid != wire.XidPing {
 				return true
 			}
 		}

@@ -16,7 +16,7 @@ import (
 // The request is written to the library's connection, so it is recorded and subject to faults like any other. The
 // library ignores the reply, because it does not know the xid.
 func (c *client) Do(req zk.Request) (zk.Reply, error) {
-	if path := zk.PathOf(req); path != nil && !zk.ValidPath(*path) {
+	if path := wire.PathOf(req); path != nil && !zk.ValidPath(*path) {
 		return nil, zk.ErrBadArguments
 	}
 	if err := c.admit(req); err != nil {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
@@ -41,15 +42,15 @@ func (r *Reader) Children(path string) ([]string, error) {
 
 // Znode returns a znode's stat and data. The data is nil if the session lacks permission to read it.
 func (r *Reader) Znode(path string) (zk.Stat, []byte, error) {
-	_, reply, err := r.session.Do(&zk.GetDataRequest{Path: path})
+	_, reply, err := r.session.Do(&wire.GetDataRequest{Path: path})
 	if err == nil {
-		got := reply.(*zk.DataReply)
+		got := reply.(*wire.DataReply)
 		return got.Stat, got.Data, nil
 	}
 	if !errors.Is(err, zk.ErrNoAuth) {
 		return zk.Stat{}, nil, err
 	}
-	if _, reply, err = r.session.Do(&zk.ExistsRequest{Path: path}); err != nil {
+	if _, reply, err = r.session.Do(&wire.ExistsRequest{Path: path}); err != nil {
 		return zk.Stat{}, nil, err
 	}
 	return reply.(*zk.StatReply).Stat, nil, nil
@@ -64,17 +65,17 @@ func (r *Reader) EnsembleSize() int {
 
 // List returns a znode's children and stat in one request.
 func (r *Reader) List(path string) ([]string, zk.Stat, error) {
-	_, reply, err := r.session.Do(&zk.GetChildrenRequest{Path: path, WantStat: true})
+	_, reply, err := r.session.Do(&wire.GetChildrenRequest{Path: path, WantStat: true})
 	if err != nil {
 		return nil, zk.Stat{}, err
 	}
-	got := reply.(*zk.ChildrenReply)
+	got := reply.(*wire.ChildrenReply)
 	return got.Children, got.Stat, nil
 }
 
 // Authenticate adds digest credentials of the form user:password to the session.
 func (r *Reader) Authenticate(digest string) error {
-	if _, _, err := r.session.Do(&zk.AuthRequest{Scheme: "digest", Auth: []byte(digest)}); err != nil {
+	if _, _, err := r.session.Do(&wire.AuthRequest{Scheme: "digest", Auth: []byte(digest)}); err != nil {
 		return fmt.Errorf("digest authentication failed: %w", err)
 	}
 	return nil
@@ -86,7 +87,7 @@ func (r *Reader) CheckCredentials(path string) error {
 	if !r.dialer.HasDigests() {
 		return nil
 	}
-	if _, _, err := r.session.Do(&zk.GetDataRequest{Path: path}); errors.Is(err, zk.ErrNoAuth) {
+	if _, _, err := r.session.Do(&wire.GetDataRequest{Path: path}); errors.Is(err, zk.ErrNoAuth) {
 		return r.dialer.Denied(path)
 	}
 	return nil

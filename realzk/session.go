@@ -3,6 +3,7 @@ package realzk
 import (
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -31,7 +32,7 @@ type session struct {
 }
 
 // attachSession records that a server has opened or resumed a session on a connection.
-func (w *World) attachSession(cn *conn, r *zk.ConnectReply) *session {
+func (w *World) attachSession(cn *conn, r *wire.ConnectReply) *session {
 	s := w.sessions[r.Session]
 	if s == nil {
 		s = &session{world: w, id: r.Session, ordinal: len(w.sessions), member: cn.member, expiryEvent: -1}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkchroot"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/trace"
@@ -53,7 +54,7 @@ func (c Cluster) dialAny(ctx context.Context, op string, events func(zk.Event)) 
 	unusable := &UnusableError{Doing: op}
 	for _, s := range c.Servers {
 		addr := WithPort(s)
-		r, err := c.Dialer.Dial(ctx, addr, zk.ConnectRequest{Timeout: int32(internalSessionTimeout.Milliseconds())}, events)
+		r, err := c.Dialer.Dial(ctx, addr, wire.ConnectRequest{Timeout: int32(internalSessionTimeout.Milliseconds())}, events)
 		if err == nil {
 			return r, nil
 		}
@@ -88,7 +89,7 @@ func (w *World) detectTiming(ctx context.Context, sess *zkclient.Session) error 
 
 // negotiateTimeout requests a session timeout and returns the one that the server grants.
 func (c Cluster) negotiateTimeout(ctx context.Context, addr string, requested time.Duration) (time.Duration, error) {
-	r, err := c.Dialer.Dial(ctx, addr, zk.ConnectRequest{Timeout: int32(requested.Milliseconds())}, nil)
+	r, err := c.Dialer.Dial(ctx, addr, wire.ConnectRequest{Timeout: int32(requested.Milliseconds())}, nil)
 	switch {
 	case ctx.Err() != nil:
 		return 0, ctx.Err()
@@ -132,7 +133,7 @@ func (w *World) createTree(sess *zkclient.Session) error {
 	znodes := append([]zk.Znode{{Path: "/"}}, tree...)
 	stats := make([]zk.Stat, len(znodes))
 	for i, z := range znodes {
-		_, reply, err := sess.Do(&zk.ExistsRequest{Path: w.chroot.Resolve(z.Path)})
+		_, reply, err := sess.Do(&wire.ExistsRequest{Path: w.chroot.Resolve(z.Path)})
 		if err != nil {
 			return fail(w.chroot.Resolve(z.Path), err)
 		}
@@ -159,6 +160,6 @@ const configNode = "/zookeeper/config"
 
 // inEnsemble reports whether the server's published configuration shows that it belongs to an ensemble.
 func inEnsemble(sess *zkclient.Session) bool {
-	_, reply, err := sess.Do(&zk.GetDataRequest{Path: configNode})
-	return err == nil && len(reply.(*zk.DataReply).Data) > 0
+	_, reply, err := sess.Do(&wire.GetDataRequest{Path: configNode})
+	return err == nil && len(reply.(*wire.DataReply).Data) > 0
 }

@@ -93,7 +93,7 @@ func (f *tapFixture) request(req zk.Request) {
 	f.xid++
 	xid := f.xid
 	if req.Op() == zk.OpPing {
-		xid = zk.XidPing
+		xid = wire.XidPing
 	}
 	body := wire.AppendRequest(nil, xid, req)
 	f.write(body)
@@ -113,7 +113,7 @@ func (f *tapFixture) send(body []byte) {
 
 func (f *tapFixture) reply(zxid int64, err zk.Error, r zk.Reply) {
 	f.t.Helper()
-	f.send(wire.AppendReply(nil, zk.Header{Xid: f.xid, Zxid: zxid, Err: err}, r))
+	f.send(wire.AppendReply(nil, wire.Header{Xid: f.xid, Zxid: zxid, Err: err}, r))
 }
 
 // read reads a frame as the library.
@@ -129,9 +129,9 @@ func (f *tapFixture) read() []byte {
 
 func (f *tapFixture) open() {
 	f.t.Helper()
-	f.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 3000}))
+	f.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
 	f.receive()
-	f.send(wire.AppendConnectReply(nil, &zk.ConnectReply{Timeout: 3000, Session: sessionID}))
+	f.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID}))
 	f.read()
 }
 
@@ -193,21 +193,21 @@ func TestTapRecordsFrames(t *testing.T) {
 	f.request(zk.NewCreate("/top/lock/lock-", nil, zk.EphemeralSequential, nil, 0))
 	f.reply(5, zk.OK, &zk.CreateReply{Path: "/top/lock/lock-0000000000"})
 	f.read()
-	f.request(&zk.GetChildrenRequest{Path: "/top/lock", Watch: true, WantStat: true})
-	f.reply(5, zk.OK, &zk.ChildrenReply{Children: []string{"lock-0000000000"}, HasStat: true})
+	f.request(&wire.GetChildrenRequest{Path: "/top/lock", Watch: true, WantStat: true})
+	f.reply(5, zk.OK, &wire.ChildrenReply{Children: []string{"lock-0000000000"}, HasStat: true})
 	f.read()
-	f.request(&zk.ExistsRequest{Path: "/top/lock/none", Watch: true})
+	f.request(&wire.ExistsRequest{Path: "/top/lock/none", Watch: true})
 	f.reply(5, zk.ErrNoNode, nil)
 	f.read()
-	f.request(&zk.PingRequest{})
-	f.send(wire.AppendReply(nil, zk.Header{Xid: zk.XidPing, Zxid: 5}, nil))
+	f.request(&wire.PingRequest{})
+	f.send(wire.AppendReply(nil, wire.Header{Xid: wire.XidPing, Zxid: 5}, nil))
 	f.read()
 	f.request(&zk.DeleteRequest{Path: "/top/lock/lock-0000000000", Version: -1})
 	f.send(eventFrame(zk.EventChildrenChanged, "/top/lock"))
 	f.read()
 	f.reply(6, zk.OK, nil)
 	f.read()
-	f.request(&zk.CloseRequest{})
+	f.request(&wire.CloseRequest{})
 	f.reply(7, zk.OK, nil)
 	f.read()
 	f.server.Close()
@@ -285,7 +285,7 @@ func TestPartitionHoldsMessages(t *testing.T) {
 	f.Lock()
 	f.m.Link(f.w.servers[0].Node).Cut = true
 	f.Unlock()
-	f.write(wire.AppendRequest(nil, zk.XidPing, &zk.PingRequest{}))
+	f.write(wire.AppendRequest(nil, wire.XidPing, &wire.PingRequest{}))
 	f.send(eventFrame(zk.EventDeleted, "/top/lock/a"))
 	f.Lock()
 	for deadline := time.Now().Add(tier.WaitTimeout); len(f.conn.down) == 0 && time.Now().Before(deadline); {
@@ -309,7 +309,7 @@ func TestPartitionHoldsMessages(t *testing.T) {
 	f.Lock()
 	other.m.Link(f.w.servers[0].Node).Cut = true
 	f.Unlock()
-	other.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{}))
+	other.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{}))
 	f.Lock()
 	f.m.Link(f.w.servers[0].Node).Cut = false
 	f.m.Cond.Broadcast()
@@ -338,8 +338,8 @@ func TestDroppedReply(t *testing.T) {
 	if err := f.w.Inject(fault.Fault{Kind: fault.DropReply, Node: "c1"}); err != nil {
 		t.Fatal(err)
 	}
-	f.request(&zk.PingRequest{}) // a pong does not count as a reply
-	f.send(wire.AppendReply(nil, zk.Header{Xid: zk.XidPing, Zxid: 4}, nil))
+	f.request(&wire.PingRequest{}) // a pong does not count as a reply
+	f.send(wire.AppendReply(nil, wire.Header{Xid: wire.XidPing, Zxid: 4}, nil))
 	f.read()
 	f.request(zk.NewCreate("/top/lock/a", []byte("data"), zk.Persistent, nil, 0))
 	f.reply(5, zk.OK, &zk.CreateReply{Path: "/top/lock/a"})
@@ -426,7 +426,7 @@ func TestExpiryInferredAfterLateRequest(t *testing.T) {
 			f.conn.session.lastActive = time.Now().Add(-time.Hour)
 		}
 		f.Unlock()
-		f.request(&zk.ExistsRequest{Path: "/top/lock"})
+		f.request(&wire.ExistsRequest{Path: "/top/lock"})
 		f.reply(5, zk.ErrNoNode, nil)
 		f.read()
 		f.Lock()
@@ -442,10 +442,10 @@ func TestExpiryInferredAfterLateRequest(t *testing.T) {
 func TestEventAfterCloseIgnored(t *testing.T) {
 	f := newTap(t)
 	f.open()
-	f.request(&zk.ExistsRequest{Path: "/top/lock", Watch: true})
+	f.request(&wire.ExistsRequest{Path: "/top/lock", Watch: true})
 	f.reply(3, zk.OK, &zk.StatReply{})
 	f.read()
-	f.request(&zk.CloseRequest{})
+	f.request(&wire.CloseRequest{})
 	f.reply(4, zk.OK, nil)
 	f.send(eventFrame(zk.EventDeleted, "/top/lock"))
 	f.server.Close()
@@ -462,14 +462,14 @@ func TestEventAfterCloseIgnored(t *testing.T) {
 func TestMalformedReply(t *testing.T) {
 	for name, body := range map[string][]byte{
 		"truncated":   {0, 0},
-		"unsolicited": wire.AppendReply(nil, zk.Header{Xid: 77}, nil),
-		"event":       wire.AppendReply(nil, zk.Header{Xid: zk.XidEvent}, nil),
-		"wrong shape": wire.AppendReply(nil, zk.Header{Xid: 1}, nil),
+		"unsolicited": wire.AppendReply(nil, wire.Header{Xid: 77}, nil),
+		"event":       wire.AppendReply(nil, wire.Header{Xid: wire.XidEvent}, nil),
+		"wrong shape": wire.AppendReply(nil, wire.Header{Xid: 1}, nil),
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newTap(t)
 			f.open()
-			f.request(&zk.ExistsRequest{Path: "/top/lock"})
+			f.request(&wire.ExistsRequest{Path: "/top/lock"})
 			f.send(body)
 			if _, err := f.conn.Read(make([]byte, 4)); err != io.EOF {
 				t.Errorf("the library reads %v, want EOF", err)
@@ -480,13 +480,13 @@ func TestMalformedReply(t *testing.T) {
 
 // The tap must not panic or hang on any input from either end.
 func FuzzTap(f *testing.F) {
-	f.Add(wire.AppendRequest(nil, 1, &zk.ExistsRequest{Path: "/top/lock", Watch: true}),
-		wire.AppendReply(nil, zk.Header{Xid: 1, Zxid: 5}, &zk.StatReply{}))
-	f.Add(wire.AppendRequest(nil, 1, &zk.MultiRequest{Ops: []zk.Request{&zk.DeleteRequest{Path: "/top/lock"}}}),
-		wire.AppendReply(nil, zk.Header{Xid: 1, Zxid: 5}, &zk.MultiReply{Results: []zk.Result{{Op: zk.OpDelete}}}))
-	f.Add(wire.AppendRequest(nil, 1, &zk.CloseRequest{}), wire.AppendReply(nil, zk.Header{Xid: 1, Zxid: 5}, nil))
+	f.Add(wire.AppendRequest(nil, 1, &wire.ExistsRequest{Path: "/top/lock", Watch: true}),
+		wire.AppendReply(nil, wire.Header{Xid: 1, Zxid: 5}, &zk.StatReply{}))
+	f.Add(wire.AppendRequest(nil, 1, &wire.MultiRequest{Ops: []zk.Request{&zk.DeleteRequest{Path: "/top/lock"}}}),
+		wire.AppendReply(nil, wire.Header{Xid: 1, Zxid: 5}, &wire.MultiReply{Results: []zk.Result{{Op: zk.OpDelete}}}))
+	f.Add(wire.AppendRequest(nil, 1, &wire.CloseRequest{}), wire.AppendReply(nil, wire.Header{Xid: 1, Zxid: 5}, nil))
 	f.Add(wire.AppendRequest(nil, 1, &zk.DeleteRequest{Path: "/top"}), eventFrame(zk.EventChildrenChanged, "/top/lock"))
-	f.Add(wire.AppendRequest(nil, 1, &zk.SetWatchesRequest{Code: zk.OpSetWatches, Data: []string{"/top/lock"}}), eventFrame(zk.EventDeleted, "/top/lock"))
+	f.Add(wire.AppendRequest(nil, 1, &wire.SetWatchesRequest{Code: zk.OpSetWatches, Data: []string{"/top/lock"}}), eventFrame(zk.EventDeleted, "/top/lock"))
 	f.Fuzz(func(t *testing.T, up, down []byte) {
 		tap := newTap(t)
 		tap.open()
@@ -511,7 +511,7 @@ func TestLastSessionIgnoresServerID(t *testing.T) {
 	f.Lock()
 	defer f.Unlock()
 	for _, id := range []int64{fromServer3, fromServer1} {
-		f.w.attachSession(f.conn, &zk.ConnectReply{Session: id, Timeout: 3000})
+		f.w.attachSession(f.conn, &wire.ConnectReply{Session: id, Timeout: 3000})
 	}
 	if got := f.m.lastSession().id; got != fromServer1 {
 		t.Errorf("lastSession() = %#x, want %#x", got, fromServer1)

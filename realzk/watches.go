@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/realio/live"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkinfer"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -19,13 +20,13 @@ type watchSet map[zkinfer.WatchKey]bool
 // noteWatchRequest updates the client's watches after a successful request.
 func (c *client) noteWatchRequest(req zk.Request) {
 	switch r := req.(type) {
-	case *zk.AddWatchRequest:
+	case *wire.AddWatchRequest:
 		kind := trace.PersistentWatch
 		if r.Mode == zk.WatchPersistentRecursive {
 			kind = trace.RecursiveWatch
 		}
 		c.persistent[zkinfer.WatchKey{Path: r.Path, Kind: kind}] = true // the Java client also keeps both kinds for a path
-	case *zk.RemoveWatchesRequest:
+	case *wire.RemoveWatchesRequest:
 		maps.DeleteFunc(c.persistent, func(key zkinfer.WatchKey, _ bool) bool { return key.Path == r.Path && r.Type == zk.WatcherAny })
 		c.watches = slices.DeleteFunc(c.watches, func(w *watch) bool {
 			return w.Path == r.Path && zkinfer.Removes(r.Type, w.kind)
@@ -49,14 +50,14 @@ func (c *client) allWatches() watchSet {
 }
 
 // watchLists returns the path lists of a setWatches request by kind.
-func watchLists(r *zk.SetWatchesRequest) map[trace.WatchKind]*[]string {
+func watchLists(r *wire.SetWatchesRequest) map[trace.WatchKind]*[]string {
 	return map[trace.WatchKind]*[]string{trace.DataWatch: &r.Data, trace.ExistWatch: &r.Exist, trace.ChildWatch: &r.Child,
 		trace.PersistentWatch: &r.Persistent, trace.RecursiveWatch: &r.Recursed}
 }
 
 // amend corrects one of the library's setWatches requests. It deletes the watches that are not in s, and adds the
 // persistent watches of s. As with the Java client, they take precedence over one-time watches on the same path.
-func (s watchSet) amend(r *zk.SetWatchesRequest) {
+func (s watchSet) amend(r *wire.SetWatchesRequest) {
 	lists := watchLists(r)
 	for kind, paths := range lists {
 		*paths = slices.DeleteFunc(*paths, func(path string) bool { return !s[zkinfer.WatchKey{Path: path, Kind: kind}] })
@@ -69,7 +70,7 @@ func (s watchSet) amend(r *zk.SetWatchesRequest) {
 }
 
 // subtract deletes from s the watches that r lists.
-func (s watchSet) subtract(r *zk.SetWatchesRequest) {
+func (s watchSet) subtract(r *wire.SetWatchesRequest) {
 	for kind, paths := range watchLists(r) {
 		for _, path := range *paths {
 			delete(s, zkinfer.WatchKey{Path: path, Kind: kind})
@@ -80,7 +81,7 @@ func (s watchSet) subtract(r *zk.SetWatchesRequest) {
 // restorePersistent sends a setWatches request for amend to fill in, if one is needed and the library may send none.
 func (c *client) restorePersistent() {
 	if len(c.persistent) > 0 && len(c.watches) == 0 {
-		c.conn.handleClientFrame(c.world.chroot.Encode(zk.XidSetWatches, &zk.SetWatchesRequest{Code: zk.OpSetWatches}))
+		c.conn.handleClientFrame(c.world.chroot.Encode(wire.XidSetWatches, &wire.SetWatchesRequest{Code: zk.OpSetWatches}))
 	}
 }
 
@@ -91,7 +92,7 @@ func (w *World) flushEvents(zxid int64) {
 	for _, cn := range w.conns {
 		if len(cn.client.persistent) > 0 && cn.responsive() && max(cn.lastZxid, cn.awaitedZxid) < zxid {
 			cn.awaitedZxid = zxid
-			cn.handleClientFrame(w.chroot.Encode(zk.XidPing, &zk.PingRequest{}))
+			cn.handleClientFrame(w.chroot.Encode(wire.XidPing, &wire.PingRequest{}))
 		}
 	}
 }

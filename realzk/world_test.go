@@ -79,14 +79,14 @@ func TestNewCanceled(t *testing.T) {
 			return nil
 		}
 		wire.ReadFrame(c, wire.MaxFrame)
-		c.Write(wire.AppendFrame(nil, wire.AppendConnectReply(nil, &zk.ConnectReply{Timeout: 10000, Session: 1})))
+		c.Write(wire.AppendFrame(nil, wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 10000, Session: 1})))
 		return c
 	}
 	ctx, interrupt := context.WithCancel(t.Context())
 	go func() {
 		sess := handshake()
 		wire.ReadFrame(sess, wire.MaxFrame) // the read that checks whether the server accepts the session
-		sess.Write(wire.AppendFrame(nil, wire.AppendReply(nil, zk.Header{Xid: 1, Err: zk.ErrNoAuth}, nil)))
+		sess.Write(wire.AppendFrame(nil, wire.AppendReply(nil, wire.Header{Xid: 1, Err: zk.ErrNoAuth}, nil)))
 		handshake().Close()                 // the connection that negotiates the session timeout
 		wire.ReadFrame(sess, wire.MaxFrame) // the request that creates the root znode
 		l.Close()

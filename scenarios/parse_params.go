@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"lockstep/internal/text/mistake"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/guess"
 	"lockstep/scenarios/internal/yamltree"
-	"lockstep/trace"
 )
 
 const (
@@ -199,7 +199,7 @@ func (t Type) parse(text string) (any, error) {
 		if len(text) > maxStringParamLen {
 			return nil, fmt.Errorf("a string of at most %d bytes", maxStringParamLen)
 		}
-		if what, _ := trace.FindUnprintable(text); what != "" {
+		if what, _ := termtext.FindUnprintable(text); what != "" {
 			return nil, fmt.Errorf("a string without %s", what)
 		}
 	}

@@ -153,7 +153,7 @@ func (s *Simulation) fire(step *ScriptStep) error {
 	}
 	timers := s.world.Timers(n, meaning)
 	if slices.Contains(requestTimers, meaning) {
-		timers = slices.DeleteFunc(s.world.BlockTimers(n), func(c sim.Choice) bool { return s.world.Meaning(c) != meaning })
+		timers = slices.DeleteFunc(s.world.BlockTimers(n), func(c sim.Choice) bool { return s.world.TimerLabel(c) != meaning })
 	}
 	if index >= len(timers) {
 		return fmt.Errorf("fire: %s has no such timer pending", step.Pick.Node)

@@ -217,7 +217,7 @@ func (r *operationReader) noteWrite(z trace.Znode) {
 // on its own.
 func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Znode, requested bool) operation {
 	t := r.cursor.Trace()
-	op := operation{Op: kind.String(), Automatic: !requested, Expected: -1, Path: key.Path, Parent: trace.Parent(key.Path),
+	op := operation{Op: kind.String(), Automatic: !requested, Expected: -1, Path: key.Path, Parent: zk.Parent(key.Path),
 		Czxid: int(z.Czxid), Version: int(z.Version), Size: int(z.Size),
 		Ephemeral: z.Mode == trace.EphemeralZnode, Sequential: r.sequential[z.Czxid], Depth: strings.Count(strings.TrimSuffix(key.Path, "/"), "/")}
 	if z.Mode != trace.NoZnode {

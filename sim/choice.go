@@ -34,9 +34,9 @@ func (w *World) Choices() []Choice {
 	return choices
 }
 
-// Meaning returns a one-word label for the choice's timer. It returns "" for a message, or if the node is not a
+// TimerLabel returns a one-word label for the choice's timer. It returns "" for a message, or if the node is not a
 // [TimerLabeler].
-func (w *World) Meaning(c Choice) string {
+func (w *World) TimerLabel(c Choice) string {
 	if c.Message != nil {
 		return ""
 	}
@@ -45,15 +45,15 @@ func (w *World) Meaning(c Choice) string {
 
 func (w *World) timerLabel(n trace.Node, t Timer) string {
 	if labeler, ok := w.nodes[n].node.(TimerLabeler); ok {
-		return labeler.Meaning(t)
+		return labeler.TimerLabel(t)
 	}
 	return ""
 }
 
-// A TimerLabeler is a [Node] or [Library] that can describe its timers. Meaning returns a one-word label for the
+// A TimerLabeler is a [Node] or [Library] that can describe its timers. TimerLabel returns a one-word label for the
 // timer's purpose, or [Stale].
 type TimerLabeler interface {
-	Meaning(Timer) string
+	TimerLabel(Timer) string
 }
 
 // Stale is the label of a timer that will have no effect when it fires.

@@ -11,7 +11,7 @@ import (
 type FaultHandler interface {
 	// Can returns an error if the fault cannot be injected now.
 	Can(Handle, fault.Fault) error
-	Suffer(Handle, fault.Fault) error // applies a fault that Can has accepted
+	Inject(Handle, fault.Fault) error // applies a fault that Can has accepted
 }
 
 // A ClockReader is a node whose visible state depends on its wall clock. ClockMoved is called after the clock jumps, so
@@ -113,7 +113,7 @@ func (w *World) performFault(op fault.Capability, f fault.Fault, node trace.Node
 		if err != nil {
 			return err
 		}
-		return handler.Suffer(at, f)
+		return handler.Inject(at, f)
 	}
 	return nil
 }

@@ -116,8 +116,8 @@ func (p *Proc) Fire(place Handle, t Timer) {
 	p.run()
 }
 
-// Meaning implements [TimerLabeler].
-func (p *Proc) Meaning(t Timer) string {
+// TimerLabel implements [TimerLabeler].
+func (p *Proc) TimerLabel(t Timer) string {
 	switch t.Kind {
 	case timerWake:
 		return label.WakeTimer
@@ -128,7 +128,7 @@ func (p *Proc) Meaning(t Timer) string {
 		return "patience"
 	}
 	if lib, ok := p.lib.(TimerLabeler); ok {
-		return lib.Meaning(t)
+		return lib.TimerLabel(t)
 	}
 	return ""
 }
@@ -136,7 +136,7 @@ func (p *Proc) Meaning(t Timer) string {
 // A faultLibrary is a library that implements service-specific faults.
 type faultLibrary interface {
 	Can(*Proc, fault.Fault) error
-	Suffer(*Proc, fault.Fault) error
+	Inject(*Proc, fault.Fault) error
 }
 
 // Can implements [FaultHandler] by delegating to the library.
@@ -148,10 +148,10 @@ func (p *Proc) Can(place Handle, f fault.Fault) error {
 	return fmt.Errorf("%v: this client does not support the fault", f)
 }
 
-// Suffer implements [FaultHandler] by delegating to the library.
-func (p *Proc) Suffer(place Handle, f fault.Fault) error {
+// Inject implements [FaultHandler] by delegating to the library.
+func (p *Proc) Inject(place Handle, f fault.Fault) error {
 	p.Handle = place
-	err := p.lib.(faultLibrary).Suffer(p, f)
+	err := p.lib.(faultLibrary).Inject(p, f)
 	p.run()
 	return err
 }

@@ -87,7 +87,7 @@ func TestAnsweredRequestTimeoutIsStale(t *testing.T) {
 	labels := func() []string {
 		var all []string
 		for _, c := range w.Choices() {
-			all = append(all, w.Meaning(c))
+			all = append(all, w.TimerLabel(c))
 		}
 		return all
 	}

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"time"
 
+	"lockstep/internal/splitmix"
 	"lockstep/trace"
 )
 
@@ -240,7 +241,7 @@ func isPause(id uint32) bool { return id&(orderBit|pauseBit) == pauseBit }
 func orderID(name string) uint32 {
 	var sum uint64
 	for i := range len(name) {
-		sum = mix(sum ^ uint64(name[i]))
+		sum = splitmix.Mix(sum ^ uint64(name[i]))
 	}
 	return uint32(sum)&(orderBit-1) | orderBit | tokenBit
 }

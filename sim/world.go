@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/slab"
+	"lockstep/internal/splitmix"
 	"lockstep/trace"
 )
 
@@ -18,7 +19,7 @@ type World struct {
 	opts  Options
 	now   trace.Time
 	seq   uint64
-	rand  Rand
+	rand  splitmix.Rand
 	trace *trace.Trace
 	nodes []nodeState
 	agenda
@@ -46,7 +47,7 @@ type Options struct {
 
 // New returns an empty world that records its events in t.
 func New(t *trace.Trace, o Options) *World {
-	return &World{opts: o, rand: NewRand(o.Seed), trace: t, links: map[trace.LinkKey]*link{}, pendingHangups: map[direction]int{},
+	return &World{opts: o, rand: splitmix.New(o.Seed), trace: t, links: map[trace.LinkKey]*link{}, pendingHangups: map[direction]int{},
 		fifo: o.Jitter == 0, cause: -1}
 }
 

@@ -1,23 +1,23 @@
 package trace
 
-import "strings"
+import (
+	"strings"
 
-// listPrefix marks a [Proc.WaitOn] value as the name of a Redis list rather than a channel.
-const listPrefix = "list "
-
-// ListWait returns the value of [Proc.WaitOn] for a client that is blocked on the given Redis list.
-func ListWait(list string) string { return listPrefix + list }
+	"lockstep/internal/record/label"
+)
 
 // BlockedOn returns the list for which the process waits in a blocking pop, and whether it is in one.
-func (p Proc) BlockedOn() (list string, blocked bool) { return strings.CutPrefix(p.WaitOn, listPrefix) }
+func (p Proc) BlockedOn() (list string, blocked bool) {
+	return strings.CutPrefix(p.WaitOn, label.ListPrefix)
+}
 
 // Block records that a server is withholding its reply to a client until a list has an element. It does nothing if the
 // client has crashed, is not in a phase in which it can wait, or is already blocked on the list.
 func (t *Trace) Block(at Time, client Node, list string, cause int) {
 	p := t.head.Procs[client]
-	if p.CanWait() && p.Life != Crashed && p.WaitOn != ListWait(list) {
+	if p.CanWait() && p.Life != Crashed && p.WaitOn != label.ListWait(list) {
 		t.Add(&Event{At: at, Kind: Wait, Node: client, Peer: NoNode, Cause: cause})
-		t.SetWaiting(client, true, ListWait(list))
+		t.SetWaiting(client, true, label.ListWait(list))
 	}
 }
 

@@ -1,7 +1,7 @@
 package trace
 
-// ApplyChange records a change of another trace as one of the latest event of t.
-func ApplyChange(t *Trace, change Change) {
+// Apply records a change of another trace as one of the latest event of t.
+func (t *Trace) Apply(change Change) {
 	switch c := change.(type) {
 	case *ProcChange:
 		t.SetProc(c.Node, c.New)

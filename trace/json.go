@@ -7,7 +7,8 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"strconv"
+
+	"lockstep/internal/record/label"
 )
 
 // jsonEvent is the JSON representation of an [Event].
@@ -133,9 +134,6 @@ type jsonChange struct {
 	New      any    `json:"new"`
 }
 
-// SessionID formats a session ID as ZooKeeper does in its logs.
-func SessionID(id int64) string { return "0x" + strconv.FormatUint(uint64(id), 16) }
-
 func (c *ProcChange) json(t *Trace) any {
 	return jsonChange{Register: "process", Node: t.Name(c.Node), Old: jsonProc(c.Old), New: jsonProc(c.New)}
 }
@@ -152,7 +150,7 @@ func jsonProc(p Proc) any {
 		Holds   string `json:"holds,omitempty"`
 
 		Reopening bool `json:"reopening,omitempty"`
-	}{p.Phase.String(), p.View.String(), p.Life.String(), p.Waiting, p.WaitOn, SessionID(p.Session), p.Part.String(), string(p.Holds),
+	}{p.Phase.String(), p.View.String(), p.Life.String(), p.Waiting, p.WaitOn, label.SessionID(p.Session), p.Part.String(), string(p.Holds),
 		p.Reopening}
 }
 
@@ -184,12 +182,12 @@ func (t *Trace) jsonZnode(z Znode) any {
 		Version  int32  `json:"version"`
 		Children int32  `json:"children"`
 		Size     int32  `json:"size"`
-	}{z.Mode.String(), SessionID(z.Owner), t.Name(z.Maker), z.Czxid, z.Mzxid, z.Pzxid, z.Version, z.Children, z.Size}
+	}{z.Mode.String(), label.SessionID(z.Owner), t.Name(z.Maker), z.Czxid, z.Mzxid, z.Pzxid, z.Version, z.Children, z.Size}
 }
 
 func (c *WatchChange) json(t *Trace) any {
 	return jsonChange{Register: "watch", Node: t.Name(c.Key.Server), Path: c.Key.Path, Kind: c.Key.Kind.String(),
-		Session: SessionID(c.Key.Session), Old: !c.Armed, New: c.Armed}
+		Session: label.SessionID(c.Key.Session), Old: !c.Armed, New: c.Armed}
 }
 
 func (c *SessionChange) json(t *Trace) any {
@@ -204,7 +202,7 @@ func (c *SessionChange) json(t *Trace) any {
 			DeadlineNS int64  `json:"deadline_ns"`
 		}{s.State.String(), t.Name(s.Client), s.Timeout, int64(s.Deadline)}
 	}
-	return jsonChange{Register: "session", Session: SessionID(c.ID), Old: convert(c.Old), New: convert(c.New)}
+	return jsonChange{Register: "session", Session: label.SessionID(c.ID), Old: convert(c.Old), New: convert(c.New)}
 }
 
 func (c *KeyChange) json(t *Trace) any {

@@ -172,9 +172,6 @@ var keyKindNames = [...]string{"", "string", "hash", "row", "open row", "list", 
 // Transient reports whether a key of this kind lasts only as long as its owner's connection.
 func (k KeyKind) Transient() bool { return k == OpenRow || k == HeldLock }
 
-// RowLock returns the name of the [HeldLock] on a row.
-func RowLock(row string) string { return "row(" + row + ")" }
-
 func (k KeyKind) String() string { return keyKindNames[k] }
 
 // HasMembers reports whether the value is a list, set or sorted set.

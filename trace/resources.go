@@ -3,6 +3,8 @@ package trace
 import (
 	"slices"
 	"strings"
+
+	"lockstep/internal/record/label"
 )
 
 // A hold on a multi-lock covers named resources, and only one process at a time may hold each. The events that request
@@ -75,7 +77,7 @@ func contests(procs []Proc, candidates []Node) (all []contest) {
 			if !p.Holds.Contains(lock) { // procs is restricted to another lock
 				continue
 			}
-			for _, name := range splitResources(list) {
+			for _, name := range label.SplitResources(list) {
 				if other, isHeld := holderOf[resource{lock, name}]; isHeld && other != n {
 					all = append(all, contest{name, []Node{other, n}})
 				}

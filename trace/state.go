@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/trace/fault"
+	"lockstep/zk"
 )
 
 // State is the state of a run at one moment. It is a set of registers, and each [Change] sets one of them, so events
@@ -98,7 +99,7 @@ func (t *Trace) overPermits(procs []Proc, holders []Node) (all []Node) {
 // EnclosingLock returns name if it is one of the run's locks, or else the nearest ancestor of name that is a lock. It
 // returns "" if there is none.
 func (t *Trace) EnclosingLock(name string) string {
-	for path := name; path != ""; path = Parent(path) {
+	for path := name; path != ""; path = zk.Parent(path) {
 		if _, ok := t.Permits[path]; ok {
 			return path
 		}
@@ -148,7 +149,7 @@ func (t *Trace) Root() string {
 			root = lock
 		}
 		for root != lock && root != "/" && !strings.HasPrefix(lock, root+"/") {
-			root = Parent(root)
+			root = zk.Parent(root)
 		}
 	}
 	return cmp.Or(root, "/")
@@ -158,7 +159,7 @@ func (t *Trace) Root() string {
 func (s *State) Children(server Node, path string) []string {
 	var children []string
 	for k := range s.Znodes {
-		if k.Server == server && k.Path != path && Parent(k.Path) == path {
+		if k.Server == server && k.Path != path && zk.Parent(k.Path) == path {
 			children = append(children, k.Path)
 		}
 	}

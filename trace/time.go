@@ -12,6 +12,9 @@ type Time int64
 // Forever is later than any other Time.
 const Forever = Time(1<<63 - 1)
 
+// SimulatedEpoch is the date at which simulated runs begin.
+var SimulatedEpoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+
 // Add returns t+d, or Forever if adding a positive d overflows.
 func (t Time) Add(d time.Duration) Time {
 	if sum := t + Time(d); d < 0 || sum >= t {

@@ -10,14 +10,14 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/scenarios"
-	"lockstep/zk"
 )
 
 func openSession(t *testing.T, addr string) {
 	t.Helper()
-	s, err := new(zkclient.Dialer).Dial(t.Context(), addr, zk.ConnectRequest{Timeout: 40_000}, nil)
+	s, err := new(zkclient.Dialer).Dial(t.Context(), addr, wire.ConnectRequest{Timeout: 40_000}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,6 +23,7 @@ import (
 
 	"lockstep/internal/realio/supervise"
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
@@ -175,7 +176,7 @@ func digestHash(credentials string) string {
 
 // holdProtectedLock creates the chroot /app and a held lock in it, which only alice may access.
 func holdProtectedLock(t *testing.T, d *zkclient.Dialer, addr string) *zkclient.Session {
-	s, err := d.Dial(t.Context(), addr, zk.ConnectRequest{Timeout: 600_000}, nil)
+	s, err := d.Dial(t.Context(), addr, wire.ConnectRequest{Timeout: 600_000}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,8 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
-	"lockstep/zk"
 )
 
 // secretsIn returns the names of the secrets that data contains, in plain text or in a common encoding.
@@ -177,11 +177,11 @@ func (c *credentials) checkShell(t *testing.T, target string) {
 // checkSweeper kills a run, and checks that its sweeper can delete the znodes without a secret on its command line.
 func (c *credentials) checkSweeper(t *testing.T, admin *zkclient.Session, target string) {
 	runs := func() int {
-		_, reply, err := admin.Do(&zk.GetChildrenRequest{Path: "/app"})
+		_, reply, err := admin.Do(&wire.GetChildrenRequest{Path: "/app"})
 		if err != nil {
 			t.Fatal(err)
 		}
-		return len(reply.(*zk.ChildrenReply).Children) - 1 // all but the held lock
+		return len(reply.(*wire.ChildrenReply).Children) - 1 // all but the held lock
 	}
 	if n := runs(); n != 0 {
 		t.Fatalf("%d earlier runs left their znodes behind", n)

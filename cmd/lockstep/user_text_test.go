@@ -47,7 +47,7 @@ var ownStyle = regexp.MustCompile(`\x1b\[((0|1|3|4|7|27|38;5;\d+);?)+m`)
 func checkInert(t *testing.T, what, output string) {
 	t.Helper()
 	plain := ownStyle.ReplaceAllString(output, "")
-	if problem, at := trace.FindUnprintable(plain); problem != "" {
+	if problem, at := termtext.FindUnprintable(plain); problem != "" {
 		t.Fatalf("%s shows %s in %+q", what, problem, plain[max(0, at-60):min(len(plain), at+60)])
 	}
 	if seal := strings.TrimSuffix(termtext.Sequence("")[2:], ";"); strings.Contains(output, seal) {

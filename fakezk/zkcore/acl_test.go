@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -21,16 +22,16 @@ func TestRequiredPermissions(t *testing.T) {
 	}{
 		{"create", create("/p/c/new", zk.Persistent), "/p/c", zk.PermCreate},
 		{"delete", &zk.DeleteRequest{Path: "/p/c/d", Version: -1}, "/p/c", zk.PermDelete},
-		{"getData", &zk.GetDataRequest{Path: "/p/c"}, "/p/c", zk.PermRead},
-		{"getChildren", &zk.GetChildrenRequest{Path: "/p/c"}, "/p/c", zk.PermRead},
-		{"getChildren2", &zk.GetChildrenRequest{Path: "/p/c", WantStat: true}, "/p/c", zk.PermRead},
-		{"getAllChildrenNumber", &zk.ChildrenNumberRequest{Path: "/p/c"}, "/p/c", zk.PermRead},
+		{"getData", &wire.GetDataRequest{Path: "/p/c"}, "/p/c", zk.PermRead},
+		{"getChildren", &wire.GetChildrenRequest{Path: "/p/c"}, "/p/c", zk.PermRead},
+		{"getChildren2", &wire.GetChildrenRequest{Path: "/p/c", WantStat: true}, "/p/c", zk.PermRead},
+		{"getAllChildrenNumber", &wire.ChildrenNumberRequest{Path: "/p/c"}, "/p/c", zk.PermRead},
 		{"check", &zk.CheckRequest{Path: "/p/c", Version: -1}, "/p/c", zk.PermRead},
 		{"setData", &zk.SetDataRequest{Path: "/p/c", Version: -1}, "/p/c", zk.PermWrite},
-		{"setACL", &zk.SetACLRequest{Path: "/p/c", ACL: zk.OpenACL, Version: -1}, "/p/c", zk.PermAdmin},
-		{"getACL", &zk.GetACLRequest{Path: "/p/c"}, "/p/c", zk.PermRead | zk.PermAdmin},
-		{"exists", &zk.ExistsRequest{Path: "/p/c"}, "/p/c", none},
-		{"sync", &zk.SyncRequest{Path: "/p/c"}, "/p/c", none},
+		{"setACL", &wire.SetACLRequest{Path: "/p/c", ACL: zk.OpenACL, Version: -1}, "/p/c", zk.PermAdmin},
+		{"getACL", &wire.GetACLRequest{Path: "/p/c"}, "/p/c", zk.PermRead | zk.PermAdmin},
+		{"exists", &wire.ExistsRequest{Path: "/p/c"}, "/p/c", none},
+		{"sync", &wire.SyncRequest{Path: "/p/c"}, "/p/c", none},
 	} {
 		for perm := none; perm <= zk.PermAll; perm++ {
 			b := newTestbed(t, Options{}, "A")
@@ -39,9 +40,9 @@ func TestRequiredPermissions(t *testing.T) {
 			}
 			// ACLs are not inherited: denying everything on the parent and the child has no effect.
 			for _, path := range []string{"/p", "/p/c/d"} {
-				b.must("A", &zk.SetACLRequest{Path: path, ACL: []zk.ACL{{Scheme: "world", ID: "anyone"}}, Version: -1})
+				b.must("A", &wire.SetACLRequest{Path: path, ACL: []zk.ACL{{Scheme: "world", ID: "anyone"}}, Version: -1})
 			}
-			b.must("A", &zk.SetACLRequest{Path: c.on, ACL: []zk.ACL{{Perms: perm, Scheme: "world", ID: "anyone"}}, Version: -1})
+			b.must("A", &wire.SetACLRequest{Path: c.on, ACL: []zk.ACL{{Perms: perm, Scheme: "world", ID: "anyone"}}, Version: -1})
 			want := zk.OK
 			if c.need != none && perm&c.need == 0 {
 				want = zk.ErrNoAuth
@@ -55,8 +56,8 @@ func TestRequiredPermissions(t *testing.T) {
 
 func TestACLMatchesIdentities(t *testing.T) {
 	u, v := Digest("u:p"), Digest("v:q")
-	auth := func(s string) zk.Request { return &zk.AuthRequest{Scheme: "digest", Auth: []byte(s)} }
-	get := &zk.GetDataRequest{Path: "/x"}
+	auth := func(s string) zk.Request { return &wire.AuthRequest{Scheme: "digest", Auth: []byte(s)} }
+	get := &wire.GetDataRequest{Path: "/x"}
 	for _, c := range []struct {
 		name string
 		acl  zk.ACL
@@ -153,10 +154,10 @@ func TestFixACL(t *testing.T) {
 func TestGetACL(t *testing.T) {
 	b := newTestbed(t, Options{}, "A", "B")
 	u := Digest("u:p")
-	b.must("A", &zk.AuthRequest{Scheme: "digest", Auth: []byte("u:p")})
+	b.must("A", &wire.AuthRequest{Scheme: "digest", Auth: []byte("u:p")})
 	b.must("A", zk.NewCreate("/x", nil, zk.Persistent, []zk.ACL{acl(zk.PermAll, "auth", ""), acl(zk.PermRead, "world", "anyone")}, 0))
 	for name, want := range map[string]string{"A": u, "B": "u:x"} { // hashes are masked without admin permission
-		reply := b.must(name, &zk.GetACLRequest{Path: "/x"}).(*zk.ACLReply)
+		reply := b.must(name, &wire.GetACLRequest{Path: "/x"}).(*wire.ACLReply)
 		if !reflect.DeepEqual(reply.ACL, []zk.ACL{acl(zk.PermAll, "digest", want), acl(zk.PermRead, "world", "anyone")}) {
 			t.Errorf("%s sees %v", name, reply.ACL)
 		}
@@ -164,7 +165,7 @@ func TestGetACL(t *testing.T) {
 			t.Errorf("%+v", reply.Stat)
 		}
 	}
-	if got := b.must("A", &zk.GetACLRequest{Path: "/zookeeper/config"}).(*zk.ACLReply); !reflect.DeepEqual(got.ACL, zk.ReadOnlyACL) {
+	if got := b.must("A", &wire.GetACLRequest{Path: "/zookeeper/config"}).(*wire.ACLReply); !reflect.DeepEqual(got.ACL, zk.ReadOnlyACL) {
 		t.Errorf("config has %v", got.ACL)
 	}
 }
@@ -173,16 +174,16 @@ func TestWhoAmI(t *testing.T) {
 	b := newTestbed(t, Options{}, "A")
 	check := func(want ...zk.ACL) {
 		t.Helper()
-		if got := b.must("A", &zk.WhoAmIRequest{}).(*zk.WhoAmIReply).IDs; !reflect.DeepEqual(got, want) {
+		if got := b.must("A", &wire.WhoAmIRequest{}).(*wire.WhoAmIReply).IDs; !reflect.DeepEqual(got, want) {
 			t.Errorf("%v, want %v", got, want)
 		}
 	}
 	check(zk.ACL{Scheme: "ip", ID: "127.0.0.1"})
-	b.must("A", &zk.AuthRequest{Scheme: "digest", Auth: []byte("u:p")})
-	b.must("A", &zk.AuthRequest{Scheme: "digest", Auth: []byte("u:p")}) // duplicates are ignored
-	b.must("A", &zk.AuthRequest{Scheme: "ip"})
+	b.must("A", &wire.AuthRequest{Scheme: "digest", Auth: []byte("u:p")})
+	b.must("A", &wire.AuthRequest{Scheme: "digest", Auth: []byte("u:p")}) // duplicates are ignored
+	b.must("A", &wire.AuthRequest{Scheme: "ip"})
 	check(zk.ACL{Scheme: "ip", ID: "127.0.0.1"}, zk.ACL{Scheme: "digest", ID: "u"})
-	b.wantError("A", &zk.AuthRequest{Scheme: "kerberos"}, zk.ErrAuthFailed)
+	b.wantError("A", &wire.AuthRequest{Scheme: "kerberos"}, zk.ErrAuthFailed)
 }
 
 // Closing a session deletes its ephemeral znodes regardless of their parents' ACLs.
@@ -190,9 +191,9 @@ func TestCloseSessionIgnoresACLs(t *testing.T) {
 	b := newTestbed(t, Options{}, "A")
 	b.create("A", "/p", zk.Persistent)
 	b.create("A", "/p/e", zk.Ephemeral)
-	b.must("A", &zk.SetACLRequest{Path: "/p", ACL: []zk.ACL{acl(zk.PermRead, "world", "anyone")}, Version: -1})
+	b.must("A", &wire.SetACLRequest{Path: "/p", ACL: []zk.ACL{acl(zk.PermRead, "world", "anyone")}, Version: -1})
 	b.wantError("A", &zk.DeleteRequest{Path: "/p/e", Version: -1}, zk.ErrNoAuth)
-	b.must("A", &zk.CloseRequest{})
+	b.must("A", &wire.CloseRequest{})
 	if b.exists("/p/e") {
 		t.Error("the ephemeral znode still exists")
 	}

@@ -3,6 +3,7 @@ package zkcore
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -12,16 +13,16 @@ func TestAllocations(t *testing.T) {
 	c.Request(0, ids[0], 1, zk.NewCreate("/e", nil, zk.Ephemeral, nil, 0), nil)
 	out := &countingSink{}
 	now := int64(0)
-	exists := &zk.ExistsRequest{Path: "/no", Watch: true}
+	exists := &wire.ExistsRequest{Path: "/no", Watch: true}
 	for _, r := range []struct {
 		name string
 		want float64
 		do   func() zk.Error
 	}{
-		{"ping", 0, func() zk.Error { return request(c, now, ids[0], &zk.PingRequest{}, out) }},
+		{"ping", 0, func() zk.Error { return request(c, now, ids[0], &wire.PingRequest{}, out) }},
 		{"ping in a new bucket", 0, func() zk.Error {
 			now += 2000
-			return request(c, now, ids[0], &zk.PingRequest{}, out)
+			return request(c, now, ids[0], &wire.PingRequest{}, out)
 		}},
 		{"failed create", 0, func() zk.Error { return request(c, now, ids[1], createExisting, out) }},
 		{"failed create below an ephemeral", 0, func() zk.Error { return request(c, now, ids[1], createUnderEphemeral, out) }},
@@ -57,12 +58,12 @@ var (
 	deleteMissing        = &zk.DeleteRequest{Path: "/no", Version: -1}
 	setBadVersion        = &zk.SetDataRequest{Path: "/l", Version: 1 << 30}
 	setAnyVersion        = &zk.SetDataRequest{Path: "/l", Version: -1}
-	getMissing           = &zk.GetDataRequest{Path: "/no"}
-	getLock              = &zk.GetDataRequest{Path: "/l"}
-	getWithWatch         = &zk.GetDataRequest{Path: "/l", Watch: true}
-	syncRoot             = &zk.SyncRequest{Path: "/"}
-	existsLock           = &zk.ExistsRequest{Path: "/l"}
-	listLock             = &zk.GetChildrenRequest{Path: "/l"}
+	getMissing           = &wire.GetDataRequest{Path: "/no"}
+	getLock              = &wire.GetDataRequest{Path: "/l"}
+	getWithWatch         = &wire.GetDataRequest{Path: "/l", Watch: true}
+	syncRoot             = &wire.SyncRequest{Path: "/"}
+	existsLock           = &wire.ExistsRequest{Path: "/l"}
+	listLock             = &wire.GetChildrenRequest{Path: "/l"}
 )
 
 func request(c *Core, now, session int64, r zk.Request, out Sink) zk.Error {
@@ -75,11 +76,11 @@ func TestMemoryIsReused(t *testing.T) {
 	c := New(Options{ServerID: 1})
 	for i := range int64(2000) {
 		now := i * 1000
-		s, _ := c.Connect(now, &zk.ConnectRequest{Timeout: 4000})
+		s, _ := c.Connect(now, &wire.ConnectRequest{Timeout: 4000})
 		request(c, now, s.Session, zk.NewCreate("/e-", nil, zk.EphemeralSequential, nil, 0), nil)
-		request(c, now, s.Session, &zk.ExistsRequest{Path: "/no", Watch: true}, nil)
-		request(c, now, s.Session, &zk.GetChildrenRequest{Path: "/", Watch: true}, nil)
-		request(c, now, s.Session, &zk.MultiRequest{Ops: []zk.Request{createChild, deleteChild}}, nil)
+		request(c, now, s.Session, &wire.ExistsRequest{Path: "/no", Watch: true}, nil)
+		request(c, now, s.Session, &wire.GetChildrenRequest{Path: "/", Watch: true}, nil)
+		request(c, now, s.Session, &wire.MultiRequest{Ops: []zk.Request{createChild, deleteChild}}, nil)
 		c.Expire(now, nil)
 	}
 	for name, n := range map[string]int{

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -26,7 +27,7 @@ func (c *Core) SetAddress(session int64, ip string) {
 
 // authenticate adds an identity to a session's connection. If authentication fails, the caller must close the
 // connection.
-func (c *Core) authenticate(s *session, r *zk.AuthRequest) zk.Error {
+func (c *Core) authenticate(s *session, r *wire.AuthRequest) zk.Error {
 	switch r.Scheme {
 	case "ip": // every connection already has its address as an identity
 	case "digest":
@@ -71,8 +72,8 @@ func (id Identity) hash() uint32 {
 }
 
 // whoAmI returns a reply that lists ids without their password hashes.
-func whoAmI(ids []Identity) *zk.WhoAmIReply {
-	reply := &zk.WhoAmIReply{IDs: make([]zk.ACL, len(ids))}
+func whoAmI(ids []Identity) *wire.WhoAmIReply {
+	reply := &wire.WhoAmIReply{IDs: make([]zk.ACL, len(ids))}
 	for i, id := range ids {
 		user := id.ID
 		if id.Scheme == "digest" {

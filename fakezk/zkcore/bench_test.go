@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -19,7 +20,7 @@ func newCoreWithSessions(tb testing.TB, sessions int) (*Core, []int64) {
 	c := New(Options{ServerID: 1})
 	ids := make([]int64, sessions)
 	for i := range ids {
-		reply, _ := c.Connect(0, &zk.ConnectRequest{Timeout: 30000})
+		reply, _ := c.Connect(0, &wire.ConnectRequest{Timeout: 30000})
 		ids[i] = reply.Session
 	}
 	if h, _, _ := c.Request(0, ids[0], 1, zk.NewCreate("/l", nil, zk.Persistent, nil, 0), nil); h.Err != zk.OK {
@@ -58,7 +59,7 @@ func BenchmarkCreateFails(b *testing.B) {
 
 func BenchmarkExists(b *testing.B) {
 	c, ids := newCoreWithSessions(b, 10_000)
-	exists := &zk.ExistsRequest{Path: "/l"}
+	exists := &wire.ExistsRequest{Path: "/l"}
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
 		c.Request(0, ids[i%len(ids)], 1, exists, nil)
@@ -67,9 +68,9 @@ func BenchmarkExists(b *testing.B) {
 
 func BenchmarkExistsWatched(b *testing.B) {
 	c, ids := newCoreWithSessions(b, 10_000)
-	exists := make([]*zk.ExistsRequest, 100)
+	exists := make([]*wire.ExistsRequest, 100)
 	for i := range exists {
-		exists[i] = &zk.ExistsRequest{Path: fmt.Sprintf("/l/a-%010d", i), Watch: true}
+		exists[i] = &wire.ExistsRequest{Path: fmt.Sprintf("/l/a-%010d", i), Watch: true}
 	}
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
@@ -77,7 +78,7 @@ func BenchmarkExistsWatched(b *testing.B) {
 		if i%1_000_000 == 999_999 {
 			b.StopTimer()
 			for _, id := range ids {
-				c.Connect(0, &zk.ConnectRequest{Timeout: 30000, Session: id, Password: c.password(id)}) // reconnecting clears the watches
+				c.Connect(0, &wire.ConnectRequest{Timeout: 30000, Session: id, Password: c.password(id)}) // reconnecting clears the watches
 			}
 			b.StartTimer()
 		}
@@ -88,7 +89,7 @@ func BenchmarkPing(b *testing.B) {
 	c, ids := newCoreWithSessions(b, 10_000)
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
-		c.Request(int64(i/1000), ids[i%len(ids)], zk.XidPing, &zk.PingRequest{}, nil)
+		c.Request(int64(i/1000), ids[i%len(ids)], wire.XidPing, &wire.PingRequest{}, nil)
 	}
 }
 
@@ -97,7 +98,7 @@ func BenchmarkPing(b *testing.B) {
 func BenchmarkFireWatches(b *testing.B) {
 	b.Run("100000 on one", func(b *testing.B) {
 		c, ids := newCoreWithSessions(b, 100_000)
-		watch := &zk.GetDataRequest{Path: "/l", Watch: true}
+		watch := &wire.GetDataRequest{Path: "/l", Watch: true}
 		out := &countingSink{}
 		for b.Loop() {
 			b.StopTimer()
@@ -123,7 +124,7 @@ func BenchmarkFireWatches(b *testing.B) {
 		for b.Loop() {
 			b.StopTimer()
 			for i, path := range paths {
-				c.Request(0, ids[i%len(ids)], 1, &zk.ExistsRequest{Path: path, Watch: true}, nil)
+				c.Request(0, ids[i%len(ids)], 1, &wire.ExistsRequest{Path: path, Watch: true}, nil)
 			}
 			out.events = 0
 			b.StartTimer()
@@ -142,7 +143,7 @@ func newCoreWithQueue(tb testing.TB, n int, sorted bool) (*Core, []int64) {
 	if sorted {
 		c = New(Options{ServerID: 1, Sorted: true})
 		for i := range ids {
-			reply, _ := c.Connect(0, &zk.ConnectRequest{Timeout: 30000})
+			reply, _ := c.Connect(0, &wire.ConnectRequest{Timeout: 30000})
 			ids[i] = reply.Session
 		}
 		c.Request(0, ids[0], 1, zk.NewCreate("/l", nil, zk.Persistent, nil, 0), nil)
@@ -151,7 +152,7 @@ func newCoreWithQueue(tb testing.TB, n int, sorted bool) (*Core, []int64) {
 	for i, id := range ids {
 		c.Request(0, id, 1, create, nil)
 		if i > 0 {
-			c.Request(0, id, 2, &zk.ExistsRequest{Path: fmt.Sprintf("/l/lock-%010d", i-1), Watch: true}, nil)
+			c.Request(0, id, 2, &wire.ExistsRequest{Path: fmt.Sprintf("/l/lock-%010d", i-1), Watch: true}, nil)
 		}
 	}
 	return c, ids
@@ -170,7 +171,7 @@ func benchmarkChildrenAfterChange(b *testing.B, n int, release bool) {
 	c, ids := newCoreWithQueue(b, n, false)
 	create := zk.NewCreate("/l/x", nil, zk.Ephemeral, nil, 0)
 	del := &zk.DeleteRequest{Path: "/l/x", Version: -1}
-	list := &zk.GetChildrenRequest{Path: "/l"}
+	list := &wire.GetChildrenRequest{Path: "/l"}
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
 		if i%2 == 0 {

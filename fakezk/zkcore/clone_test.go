@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -84,8 +85,8 @@ func TestCloneDoesNotReuseSharedListing(t *testing.T) {
 	c, ids := newCoreWithSessions(t, 1)
 	c.Request(0, ids[0], 1, zk.NewCreate("/l/x", nil, zk.Persistent, nil, 0), nil)
 	list := func(c *Core) []string {
-		_, reply, _ := c.Request(0, ids[0], 1, &zk.GetChildrenRequest{Path: "/l"}, nil)
-		return reply.(*zk.ChildrenReply).Children
+		_, reply, _ := c.Request(0, ids[0], 1, &wire.GetChildrenRequest{Path: "/l"}, nil)
+		return reply.(*wire.ChildrenReply).Children
 	}
 	first := list(c)
 	clone := c.Clone()

@@ -3,7 +3,7 @@ package zkcore
 import (
 	"time"
 
-	"lockstep/zk"
+	"lockstep/internal/zookeeper/wire"
 )
 
 // Outcome is the result of a connect request.
@@ -31,8 +31,8 @@ type Verdict struct {
 }
 
 // Connect opens a session or moves an existing one to a new connection (ZooKeeperServer.processConnectRequest).
-func (c *Core) Connect(now int64, r *zk.ConnectRequest) (zk.ConnectReply, Verdict) {
-	reply := zk.ConnectReply{NoReadOnly: r.NoReadOnly}
+func (c *Core) Connect(now int64, r *wire.ConnectRequest) (wire.ConnectReply, Verdict) {
+	reply := wire.ConnectReply{NoReadOnly: r.NoReadOnly}
 	if r.LastZxid > c.lastApplied {
 		return reply, Verdict{Outcome: Refused}
 	}

@@ -1,6 +1,7 @@
 package zkcore
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -12,10 +13,10 @@ import (
 // the session's earlier requests to complete.
 func Local(r zk.Request) bool {
 	switch r := r.(type) {
-	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *zk.SetACLRequest, *zk.CheckRequest,
-		*zk.MultiRequest, *zk.CloseRequest, *zk.SyncRequest:
+	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *wire.SetACLRequest, *zk.CheckRequest,
+		*wire.MultiRequest, *wire.CloseRequest, *wire.SyncRequest:
 		return false
-	case *zk.UnknownRequest:
+	case *wire.UnknownRequest:
 		switch r.Code {
 		case zk.OpCreate, zk.OpCreate2, zk.OpCreateContainer, zk.OpCreateTTL, zk.OpDelete, zk.OpDeleteContainer,
 			zk.OpSetData, zk.OpSetACL, zk.OpCheck, zk.OpMulti, zk.OpSync:
@@ -49,7 +50,7 @@ func (c *Core) PrepareOpen(now, session int64, timeout int32) *Txn {
 
 // Admit marks a newly created session as connected to this server and returns its connect reply. It returns the zero
 // reply if there is no such session.
-func (c *Core) Admit(session int64) zk.ConnectReply {
+func (c *Core) Admit(session int64) wire.ConnectReply {
 	if pos := c.sessions.find(session); pos != none {
 		s := &c.sessions.all[pos]
 		s.connected = true

@@ -3,6 +3,7 @@ package zkcore
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -17,7 +18,7 @@ func newErrorTestbed(t *testing.T) *testbed {
 	b.create("A", "/closed", zk.Persistent)
 	b.create("A", "/closed/c", zk.Persistent)
 	for _, path := range []string{"/closed", "/closed/c"} {
-		b.must("A", &zk.SetACLRequest{Path: path, ACL: []zk.ACL{{Perms: 0, Scheme: "world", ID: "anyone"}}, Version: -1})
+		b.must("A", &wire.SetACLRequest{Path: path, ACL: []zk.ACL{{Perms: 0, Scheme: "world", ID: "anyone"}}, Version: -1})
 	}
 	return b
 }
@@ -136,45 +137,45 @@ func TestRequestErrors(t *testing.T) {
 		{"set of config", &zk.SetDataRequest{Path: "/zookeeper/config", Version: -1}, zk.ErrNoAuth},
 		{"set of the root", &zk.SetDataRequest{Path: "/", Version: -1}, zk.OK},
 
-		{"setACL of a missing znode", &zk.SetACLRequest{Path: "/no", ACL: zk.OpenACL, Version: -1}, zk.ErrNoNode},
-		{"setACL of another version", &zk.SetACLRequest{Path: "/p", ACL: zk.OpenACL, Version: 1}, zk.ErrBadVersion},
-		{"setACL with a null ACL", &zk.SetACLRequest{Path: "/no", Version: -1}, zk.ErrInvalidACL},
-		{"setACL with an invalid ACL", &zk.SetACLRequest{Path: "/p", ACL: invalid, Version: -1}, zk.ErrInvalidACL},
-		{"setACL of a bad path", &zk.SetACLRequest{Path: "/no/", ACL: invalid, Version: -1}, zk.ErrBadArguments},
-		{"setACL without permission", &zk.SetACLRequest{Path: "/closed", ACL: zk.OpenACL, Version: 9}, zk.ErrNoAuth},
+		{"setACL of a missing znode", &wire.SetACLRequest{Path: "/no", ACL: zk.OpenACL, Version: -1}, zk.ErrNoNode},
+		{"setACL of another version", &wire.SetACLRequest{Path: "/p", ACL: zk.OpenACL, Version: 1}, zk.ErrBadVersion},
+		{"setACL with a null ACL", &wire.SetACLRequest{Path: "/no", Version: -1}, zk.ErrInvalidACL},
+		{"setACL with an invalid ACL", &wire.SetACLRequest{Path: "/p", ACL: invalid, Version: -1}, zk.ErrInvalidACL},
+		{"setACL of a bad path", &wire.SetACLRequest{Path: "/no/", ACL: invalid, Version: -1}, zk.ErrBadArguments},
+		{"setACL without permission", &wire.SetACLRequest{Path: "/closed", ACL: zk.OpenACL, Version: 9}, zk.ErrNoAuth},
 
-		{"exists of a missing znode", &zk.ExistsRequest{Path: "/no"}, zk.ErrNoNode},
-		{"exists of a bad path", &zk.ExistsRequest{Path: "/p/"}, zk.ErrNoNode},
-		{"exists with NUL", &zk.ExistsRequest{Path: "/\x00"}, zk.ErrBadArguments},
-		{"exists without permission", &zk.ExistsRequest{Path: "/closed"}, zk.OK},
-		{"sync without permission", &zk.SyncRequest{Path: "/closed"}, zk.OK},
-		{"sync of a bad path", &zk.SyncRequest{Path: ""}, zk.OK},
-		{"get of a missing znode", &zk.GetDataRequest{Path: "/no"}, zk.ErrNoNode},
-		{"get of a bad path", &zk.GetDataRequest{Path: "//"}, zk.ErrNoNode},
-		{"get of the empty path reads the root", &zk.GetDataRequest{Path: ""}, zk.OK},
-		{"get without permission", &zk.GetDataRequest{Path: "/closed"}, zk.ErrNoAuth},
-		{"children without permission", &zk.GetChildrenRequest{Path: "/closed"}, zk.ErrNoAuth},
-		{"getAllChildrenNumber without permission", &zk.ChildrenNumberRequest{Path: "/closed"}, zk.ErrNoAuth},
-		{"getACL without permission", &zk.GetACLRequest{Path: "/closed"}, zk.ErrNoAuth},
-		{"getACL of a missing znode", &zk.GetACLRequest{Path: "/no"}, zk.ErrNoNode},
+		{"exists of a missing znode", &wire.ExistsRequest{Path: "/no"}, zk.ErrNoNode},
+		{"exists of a bad path", &wire.ExistsRequest{Path: "/p/"}, zk.ErrNoNode},
+		{"exists with NUL", &wire.ExistsRequest{Path: "/\x00"}, zk.ErrBadArguments},
+		{"exists without permission", &wire.ExistsRequest{Path: "/closed"}, zk.OK},
+		{"sync without permission", &wire.SyncRequest{Path: "/closed"}, zk.OK},
+		{"sync of a bad path", &wire.SyncRequest{Path: ""}, zk.OK},
+		{"get of a missing znode", &wire.GetDataRequest{Path: "/no"}, zk.ErrNoNode},
+		{"get of a bad path", &wire.GetDataRequest{Path: "//"}, zk.ErrNoNode},
+		{"get of the empty path reads the root", &wire.GetDataRequest{Path: ""}, zk.OK},
+		{"get without permission", &wire.GetDataRequest{Path: "/closed"}, zk.ErrNoAuth},
+		{"children without permission", &wire.GetChildrenRequest{Path: "/closed"}, zk.ErrNoAuth},
+		{"getAllChildrenNumber without permission", &wire.ChildrenNumberRequest{Path: "/closed"}, zk.ErrNoAuth},
+		{"getACL without permission", &wire.GetACLRequest{Path: "/closed"}, zk.ErrNoAuth},
+		{"getACL of a missing znode", &wire.GetACLRequest{Path: "/no"}, zk.ErrNoNode},
 
-		{"addWatch mode 7", &zk.AddWatchRequest{Path: "/p", Mode: 7}, zk.ErrMarshalling},
-		{"addWatch mode −1", &zk.AddWatchRequest{Path: "/p", Mode: -1}, zk.ErrMarshalling},
-		{"removeWatches type 4", &zk.RemoveWatchesRequest{Path: "/p", Type: 4}, zk.ErrMarshalling},
-		{"checkWatches type 0", &zk.CheckWatchesRequest{Path: "/p"}, zk.ErrMarshalling},
-		{"removeWatches without a watch", &zk.RemoveWatchesRequest{Path: "/p", Type: zk.WatcherAny}, zk.ErrNoWatcher},
-		{"checkWatches without a watch", &zk.CheckWatchesRequest{Path: "/p", Type: zk.WatcherAny}, zk.ErrNoWatcher},
-		{"checkWatches of a relative path", &zk.CheckWatchesRequest{Path: "p", Type: zk.WatcherAny}, zk.ErrMarshalling},
+		{"addWatch mode 7", &wire.AddWatchRequest{Path: "/p", Mode: 7}, zk.ErrMarshalling},
+		{"addWatch mode −1", &wire.AddWatchRequest{Path: "/p", Mode: -1}, zk.ErrMarshalling},
+		{"removeWatches type 4", &wire.RemoveWatchesRequest{Path: "/p", Type: 4}, zk.ErrMarshalling},
+		{"checkWatches type 0", &wire.CheckWatchesRequest{Path: "/p"}, zk.ErrMarshalling},
+		{"removeWatches without a watch", &wire.RemoveWatchesRequest{Path: "/p", Type: zk.WatcherAny}, zk.ErrNoWatcher},
+		{"checkWatches without a watch", &wire.CheckWatchesRequest{Path: "/p", Type: zk.WatcherAny}, zk.ErrNoWatcher},
+		{"checkWatches of a relative path", &wire.CheckWatchesRequest{Path: "p", Type: zk.WatcherAny}, zk.ErrMarshalling},
 
-		{"truncated getData", &zk.UnknownRequest{Code: zk.OpGetData}, zk.ErrMarshalling},
-		{"truncated delete", &zk.UnknownRequest{Code: zk.OpDelete}, zk.ErrMarshalling},
-		{"deleteContainer", &zk.UnknownRequest{Code: zk.OpDeleteContainer, Body: []byte("/p")}, zk.ErrBadArguments},
-		{"reconfig", &zk.UnknownRequest{Code: zk.OpReconfig, Body: make([]byte, 20)}, errReconfigDisabled},
-		{"truncated reconfig", &zk.UnknownRequest{Code: zk.OpReconfig}, zk.ErrMarshalling},
-		{"createSession", &zk.UnknownRequest{Code: zk.OpCreateSession, Body: make([]byte, 4)}, zk.OK},
-		{"truncated createSession", &zk.UnknownRequest{Code: zk.OpCreateSession, Body: make([]byte, 3)}, zk.ErrMarshalling},
-		{"sync of null", &zk.UnknownRequest{Code: zk.OpSync, Body: nullString}, zk.OK},
-		{"truncated sync", &zk.UnknownRequest{Code: zk.OpSync}, zk.ErrMarshalling},
+		{"truncated getData", &wire.UnknownRequest{Code: zk.OpGetData}, zk.ErrMarshalling},
+		{"truncated delete", &wire.UnknownRequest{Code: zk.OpDelete}, zk.ErrMarshalling},
+		{"deleteContainer", &wire.UnknownRequest{Code: zk.OpDeleteContainer, Body: []byte("/p")}, zk.ErrBadArguments},
+		{"reconfig", &wire.UnknownRequest{Code: zk.OpReconfig, Body: make([]byte, 20)}, errReconfigDisabled},
+		{"truncated reconfig", &wire.UnknownRequest{Code: zk.OpReconfig}, zk.ErrMarshalling},
+		{"createSession", &wire.UnknownRequest{Code: zk.OpCreateSession, Body: make([]byte, 4)}, zk.OK},
+		{"truncated createSession", &wire.UnknownRequest{Code: zk.OpCreateSession, Body: make([]byte, 3)}, zk.ErrMarshalling},
+		{"sync of null", &wire.UnknownRequest{Code: zk.OpSync, Body: nullString}, zk.OK},
+		{"truncated sync", &wire.UnknownRequest{Code: zk.OpSync}, zk.ErrMarshalling},
 		{"check of null", &zk.CheckRequest{}, zk.ErrBadArguments},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -192,19 +193,19 @@ func TestConnectionActionAfterRequest(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		r    zk.Request
-		hdr  zk.Header
+		hdr  wire.Header
 		next Next
 	}{
-		{"unknown opcode", &zk.UnknownRequest{Code: 999}, zk.Header{Xid: 1, Zxid: -1, Err: zk.ErrUnimplemented}, Close},
-		{"notify", &zk.UnknownRequest{Code: zk.OpNotify}, zk.Header{Xid: 1, Zxid: -1, Err: zk.ErrUnimplemented}, Close},
-		{"unknown scheme", &zk.AuthRequest{Scheme: "nobody"}, zk.Header{Xid: 1, Err: zk.ErrAuthFailed}, Close},
-		{"null auth", &zk.AuthRequest{Scheme: "digest"}, zk.Header{Xid: 1, Err: zk.ErrAuthFailed}, Close},
-		{"truncated auth", &zk.UnknownRequest{Code: zk.OpAuth}, zk.Header{Xid: 1}, Drop},
-		{"truncated sasl", &zk.UnknownRequest{Code: zk.OpSASL}, zk.Header{Xid: 1}, Drop},
-		{"sasl", &zk.UnknownRequest{Code: zk.OpSASL, Body: make([]byte, 4)}, zk.Header{Xid: 1}, Keep},
-		{"createSession", &zk.UnknownRequest{Code: zk.OpCreateSession, Body: make([]byte, 4)}, zk.Header{Xid: 1, Zxid: 2}, Greet},
-		{"check on its own", &zk.CheckRequest{Path: "/", Version: -1}, zk.Header{Xid: 1, Zxid: 2}, Silent},
-		{"closeSession", &zk.CloseRequest{}, zk.Header{Xid: 1, Zxid: 2}, Close},
+		{"unknown opcode", &wire.UnknownRequest{Code: 999}, wire.Header{Xid: 1, Zxid: -1, Err: zk.ErrUnimplemented}, Close},
+		{"notify", &wire.UnknownRequest{Code: zk.OpNotify}, wire.Header{Xid: 1, Zxid: -1, Err: zk.ErrUnimplemented}, Close},
+		{"unknown scheme", &wire.AuthRequest{Scheme: "nobody"}, wire.Header{Xid: 1, Err: zk.ErrAuthFailed}, Close},
+		{"null auth", &wire.AuthRequest{Scheme: "digest"}, wire.Header{Xid: 1, Err: zk.ErrAuthFailed}, Close},
+		{"truncated auth", &wire.UnknownRequest{Code: zk.OpAuth}, wire.Header{Xid: 1}, Drop},
+		{"truncated sasl", &wire.UnknownRequest{Code: zk.OpSASL}, wire.Header{Xid: 1}, Drop},
+		{"sasl", &wire.UnknownRequest{Code: zk.OpSASL, Body: make([]byte, 4)}, wire.Header{Xid: 1}, Keep},
+		{"createSession", &wire.UnknownRequest{Code: zk.OpCreateSession, Body: make([]byte, 4)}, wire.Header{Xid: 1, Zxid: 2}, Greet},
+		{"check on its own", &zk.CheckRequest{Path: "/", Version: -1}, wire.Header{Xid: 1, Zxid: 2}, Silent},
+		{"closeSession", &wire.CloseRequest{}, wire.Header{Xid: 1, Zxid: 2}, Close},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := newTestbed(t, Options{}, "A")

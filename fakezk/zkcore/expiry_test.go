@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -55,17 +56,17 @@ func TestRequestsExtendDeadline(t *testing.T) {
 		do      func(b *testbed)
 		touches bool
 	}{
-		{"ping", func(b *testbed) { b.request("A", &zk.PingRequest{}) }, true},
-		{"read", func(b *testbed) { b.request("A", &zk.ExistsRequest{Path: "/"}) }, true},
-		{"failed read", func(b *testbed) { b.request("A", &zk.ExistsRequest{Path: "/no"}) }, true},
+		{"ping", func(b *testbed) { b.request("A", &wire.PingRequest{}) }, true},
+		{"read", func(b *testbed) { b.request("A", &wire.ExistsRequest{Path: "/"}) }, true},
+		{"failed read", func(b *testbed) { b.request("A", &wire.ExistsRequest{Path: "/no"}) }, true},
 		{"failed write", func(b *testbed) { b.request("A", &zk.DeleteRequest{Path: "/no", Version: -1}) }, true},
-		{"unreadable", func(b *testbed) { b.request("A", &zk.UnknownRequest{Code: zk.OpExists}) }, true},
+		{"unreadable", func(b *testbed) { b.request("A", &wire.UnknownRequest{Code: zk.OpExists}) }, true},
 		{"reconnect", func(b *testbed) { b.reconnect("A") }, true},
-		{"auth", func(b *testbed) { b.request("A", &zk.AuthRequest{Scheme: "ip"}) }, false},
+		{"auth", func(b *testbed) { b.request("A", &wire.AuthRequest{Scheme: "ip"}) }, false},
 		{"disconnect", func(b *testbed) { b.core.Disconnect(b.id("A")) }, false},
-		{"another session", func(b *testbed) { b.request("B", &zk.PingRequest{}) }, false},
+		{"another session", func(b *testbed) { b.request("B", &wire.PingRequest{}) }, false},
 		{"reconnect with a wrong password", func(b *testbed) {
-			b.core.Connect(b.now, &zk.ConnectRequest{Session: b.id("A")})
+			b.core.Connect(b.now, &wire.ConnectRequest{Session: b.id("A")})
 		}, false},
 	} {
 		b := newTestbed(t, Options{}, "A", "B")
@@ -84,7 +85,7 @@ func TestRequestsExtendDeadline(t *testing.T) {
 // A reconnect renegotiates the timeout.
 func TestReconnectRenegotiatesTimeout(t *testing.T) {
 	b := newTestbed(t, Options{}, "A")
-	b.core.Connect(1000, &zk.ConnectRequest{Timeout: 5000, Session: b.id("A"), Password: b.sessions["A"].Password})
+	b.core.Connect(1000, &wire.ConnectRequest{Timeout: 5000, Session: b.id("A"), Password: b.sessions["A"].Password})
 	if got := b.core.Deadline(b.id("A")); got != 8000 {
 		t.Errorf("deadline %d, want 8000", got)
 	}
@@ -146,7 +147,7 @@ func TestExpiryAgainstModel(t *testing.T) {
 		t.Repeat(map[string]func(*rapid.T){
 			"wait": func(t *rapid.T) { now += rapid.Int64Range(0, 5*tick).Draw(t, "ms") },
 			"open": func(t *rapid.T) {
-				r, _ := c.Connect(now, &zk.ConnectRequest{Timeout: int32(rapid.Int64Range(0, 25*tick).Draw(t, "timeout"))})
+				r, _ := c.Connect(now, &wire.ConnectRequest{Timeout: int32(rapid.Int64Range(0, 25*tick).Draw(t, "timeout"))})
 				model[r.Session] = &expected{int64(r.Timeout), now}
 			},
 			"touch": func(t *rapid.T) {
@@ -156,7 +157,7 @@ func TestExpiryAgainstModel(t *testing.T) {
 			},
 			"close": func(t *rapid.T) {
 				s := session(t)
-				c.Request(now, s, 1, &zk.CloseRequest{}, nil)
+				c.Request(now, s, 1, &wire.CloseRequest{}, nil)
 				delete(model, s)
 			},
 			"expire": func(t *rapid.T) {

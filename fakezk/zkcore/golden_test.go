@@ -81,7 +81,7 @@ func TestGoldenExchanges(t *testing.T) {
 
 		xid, req, err := wire.DecodeRequest(frameBody(t, x.Send))
 		if bad := (*wire.RequestError)(nil); errors.As(err, &bad) {
-			req = &zk.UnknownRequest{Code: bad.Op}
+			req = &wire.UnknownRequest{Code: bad.Op}
 		} else if err != nil {
 			t.Fatal(name, err)
 		}
@@ -125,7 +125,7 @@ func TestGoldenExchanges(t *testing.T) {
 // stripTimes returns a recorded reply with its timestamps set to zero.
 func stripTimes(t *testing.T, body []byte, op zk.Op) []byte {
 	t.Helper()
-	if hdr, err := wire.DecodeHeader(body); err != nil || hdr.Xid == zk.XidEvent {
+	if hdr, err := wire.DecodeHeader(body); err != nil || hdr.Xid == wire.XidEvent {
 		return body
 	}
 	hdr, reply, err := wire.DecodeReply(body, op)
@@ -156,13 +156,13 @@ func eachStat(reply zk.Reply, f func(*zk.Stat)) {
 		f(&r.Stat)
 	case *zk.StatReply:
 		f(&r.Stat)
-	case *zk.DataReply:
+	case *wire.DataReply:
 		f(&r.Stat)
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		f(&r.Stat)
-	case *zk.ACLReply:
+	case *wire.ACLReply:
 		f(&r.Stat)
-	case *zk.MultiReply:
+	case *wire.MultiReply:
 		for _, result := range r.Results {
 			eachStat(result.Reply, f)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -25,10 +26,10 @@ type testbed struct {
 	t        *testing.T
 	core     *Core
 	now      int64
-	sessions map[string]zk.ConnectReply
+	sessions map[string]wire.ConnectReply
 	events   eventRecorder // events since the last call of wantEvents
 	next     Next          // action returned by the last request
-	hdr      zk.Header
+	hdr      wire.Header
 }
 
 // newTestbed returns a testbed with the named sessions, each with a 30 s timeout.
@@ -36,16 +37,16 @@ func newTestbed(t *testing.T, o Options, sessions ...string) *testbed {
 	if o.ServerID == 0 {
 		o.ServerID = 1
 	}
-	b := &testbed{t: t, core: New(o), sessions: map[string]zk.ConnectReply{}}
+	b := &testbed{t: t, core: New(o), sessions: map[string]wire.ConnectReply{}}
 	for _, name := range sessions {
 		b.open(name, 30000)
 	}
 	return b
 }
 
-func (b *testbed) open(name string, timeout int32) zk.ConnectReply {
+func (b *testbed) open(name string, timeout int32) wire.ConnectReply {
 	b.t.Helper()
-	reply, v := b.core.Connect(b.now, &zk.ConnectRequest{Timeout: timeout})
+	reply, v := b.core.Connect(b.now, &wire.ConnectRequest{Timeout: timeout})
 	if v != (Verdict{Outcome: Opened}) {
 		b.t.Fatalf("opening %s: %+v", name, v)
 	}
@@ -55,7 +56,7 @@ func (b *testbed) open(name string, timeout int32) zk.ConnectReply {
 
 // reconnect moves a session to a new connection.
 func (b *testbed) reconnect(name string) Verdict {
-	_, v := b.core.Connect(b.now, &zk.ConnectRequest{Timeout: 30000, Session: b.id(name), Password: b.sessions[name].Password})
+	_, v := b.core.Connect(b.now, &wire.ConnectRequest{Timeout: 30000, Session: b.id(name), Password: b.sessions[name].Password})
 	return v
 }
 
@@ -131,13 +132,13 @@ func (b *testbed) children(path string) string {
 
 // watchExists sets a watch with an exists request.
 func (b *testbed) watchExists(name, path string) {
-	b.request(name, &zk.ExistsRequest{Path: path, Watch: true})
+	b.request(name, &wire.ExistsRequest{Path: path, Watch: true})
 }
 func (b *testbed) watchData(name, path string) {
-	b.request(name, &zk.GetDataRequest{Path: path, Watch: true})
+	b.request(name, &wire.GetDataRequest{Path: path, Watch: true})
 }
 func (b *testbed) watchChildren(name, path string) {
-	b.request(name, &zk.GetChildrenRequest{Path: path, Watch: true})
+	b.request(name, &wire.GetChildrenRequest{Path: path, Watch: true})
 }
 
 // wantEvents checks the events since the last call against a list such as "A Deleted /x, B ChildrenChanged /".

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -16,8 +17,8 @@ func TestInspectionIsReadOnly(t *testing.T) {
 	b.request("a", zk.NewCreate("/e", []byte("x"), zk.Ephemeral, nil, 0))
 	b.request("a", zk.NewCreate("/gone", nil, zk.Persistent, nil, 0))
 	b.request("a", &zk.DeleteRequest{Path: "/gone", Version: -1})
-	b.request("b", &zk.GetDataRequest{Path: "/e", Watch: true})
-	b.request("b", &zk.AddWatchRequest{Path: "/", Mode: zk.WatchPersistentRecursive})
+	b.request("b", &wire.GetDataRequest{Path: "/e", Watch: true})
+	b.request("b", &wire.AddWatchRequest{Path: "/", Mode: zk.WatchPersistentRecursive})
 
 	before, zxid := b.core.Deadline(b.id("a")), b.core.Zxid()
 	b.now += 10_000
@@ -52,8 +53,8 @@ func TestInspectionIsReadOnly(t *testing.T) {
 // With Options.Refuse, unsupported features fail with errors that all clients understand.
 func TestRefuseUnsupportedFeatures(t *testing.T) {
 	b := newTestbed(t, Options{Refuse: true}, "a")
-	b.wantError("a", &zk.UnknownRequest{Code: zk.OpReconfig, Body: []byte{1}}, zk.ErrUnimplemented)
-	b.wantError("a", &zk.UnknownRequest{Code: zk.OpSASL, Body: []byte{0, 0, 0, 0}}, zk.ErrAuthFailed)
+	b.wantError("a", &wire.UnknownRequest{Code: zk.OpReconfig, Body: []byte{1}}, zk.ErrUnimplemented)
+	b.wantError("a", &wire.UnknownRequest{Code: zk.OpSASL, Body: []byte{0, 0, 0, 0}}, zk.ErrAuthFailed)
 	if b.next != Close {
 		t.Error("the connection stays open without authentication")
 	}

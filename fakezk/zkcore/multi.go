@@ -3,12 +3,13 @@ package zkcore
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
 // prepareMulti prepares the operations of a multi under one zxid. Each sees the effects of the earlier ones. If one
 // fails, all are rolled back and the rest are not examined.
-func (c *Core) prepareMulti(t *Txn, ids []Identity, r *zk.MultiRequest) {
+func (c *Core) prepareMulti(t *Txn, ids []Identity, r *wire.MultiRequest) {
 	for _, op := range r.Ops {
 		if !allowedInMulti(op) {
 			t.fail(zk.ErrMarshalling)
@@ -63,7 +64,7 @@ func isRead(op zk.Request) bool { return op.Op() == zk.OpGetData || op.Op() == z
 // isMalformed reports whether op is an UnknownRequest, which is how the decoder represents an operation with a null in
 // a required field. A multi that contains such an operation fails as a whole.
 func isMalformed(op zk.Request) bool {
-	_, ok := op.(*zk.UnknownRequest)
+	_, ok := op.(*wire.UnknownRequest)
 	return ok
 }
 
@@ -80,7 +81,7 @@ func (c *Core) normalizeMultiOp(op zk.Request) zk.Request {
 	case r.Mode == zk.Container:
 		code = zk.OpCreateContainer
 	case r.Mode.IsTTL() && r.Code != zk.OpCreateTTL:
-		return &zk.UnknownRequest{Code: r.Code}
+		return &wire.UnknownRequest{Code: r.Code}
 	case r.Mode.IsTTL():
 		code = zk.OpCreateTTL
 	case r.Code != zk.OpCreateTTL && c.options.Version.MultiKeepsCreateOpcode():
@@ -114,11 +115,11 @@ func (c *Core) applyMulti(t *Txn, out Sink, wantReply bool) zk.Reply {
 	if !wantReply {
 		return nil
 	}
-	return &zk.MultiReply{Results: results}
+	return &wire.MultiReply{Results: results}
 }
 
 // multiRead answers each read independently. It ignores watch flags.
-func (c *Core) multiRead(pos int32, r *zk.MultiReadRequest) (zk.Reply, zk.Error) {
+func (c *Core) multiRead(pos int32, r *wire.MultiReadRequest) (zk.Reply, zk.Error) {
 	if c.firstDefect(r.Ops) != noDefect {
 		return nil, zk.ErrMarshalling
 	}
@@ -128,22 +129,22 @@ func (c *Core) multiRead(pos int32, r *zk.MultiReadRequest) (zk.Reply, zk.Error)
 		var err zk.Error
 		kind := zk.OpGetData
 		switch op := op.(type) {
-		case *zk.GetDataRequest:
-			body, err = c.getData(pos, &zk.GetDataRequest{Path: op.Path})
-		case *zk.GetChildrenRequest:
+		case *wire.GetDataRequest:
+			body, err = c.getData(pos, &wire.GetDataRequest{Path: op.Path})
+		case *wire.GetChildrenRequest:
 			kind = zk.OpGetChildren
-			body, err = c.getChildren(pos, &zk.GetChildrenRequest{Path: op.Path})
+			body, err = c.getChildren(pos, &wire.GetChildrenRequest{Path: op.Path})
 		default:
 			if slices.ContainsFunc(r.Ops, isRead) && !isRead(op) {
 				return nil, zk.ErrMarshalling // a mix of reads and writes cannot be decoded
 			}
 			// For a write or a null path, a real server fails after it has started the reply.
-			return &zk.MultiReply{Results: results[:i:i]}, zk.ErrMarshalling
+			return &wire.MultiReply{Results: results[:i:i]}, zk.ErrMarshalling
 		}
 		results[i] = zk.Result{Op: kind, Reply: body}
 		if err != zk.OK {
 			results[i] = zk.Result{Op: zk.OpError, Err: err}
 		}
 	}
-	return &zk.MultiReply{Results: results}, zk.OK
+	return &wire.MultiReply{Results: results}, zk.OK
 }

@@ -3,6 +3,7 @@ package zkcore
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -26,7 +27,7 @@ func (c *Core) firstDefect(ops []zk.Request) listDefect {
 }
 
 func (c *Core) defectOf(op zk.Request) listDefect {
-	if r, ok := op.(*zk.UnknownRequest); ok && r.Code == zk.OpError {
+	if r, ok := op.(*wire.UnknownRequest); ok && r.Code == zk.OpError {
 		return invalidRecord // the decoder's mark for the point at which it failed
 	}
 	r, ok := op.(*zk.CreateRequest)
@@ -46,17 +47,17 @@ func (c *Core) defectOf(op zk.Request) listDefect {
 }
 
 // multi processes a multi request of the session at position pos.
-func (c *Core) multi(now int64, pos int32, r *zk.MultiRequest, out Sink) (zk.Reply, zk.Error) {
+func (c *Core) multi(now int64, pos int32, r *wire.MultiRequest, out Sink) (zk.Reply, zk.Error) {
 	switch c.firstDefect(r.Ops) {
 	case invalidRecord:
-		return c.write(now, pos, &zk.UnknownRequest{Code: zk.OpMulti}, out)
+		return c.write(now, pos, &wire.UnknownRequest{Code: zk.OpMulti}, out)
 	case nullACL:
 		return nil, zk.ErrMarshalling
 	}
 	if slices.ContainsFunc(r.Ops, isMalformed) && !c.options.Version.FailedMultiIsTransaction() {
 		// The server allocates a zxid, and then fails before it builds the transaction.
 		c.lastPrepared++
-		return &zk.MultiReply{}, zk.ErrMarshalling
+		return &wire.MultiReply{}, zk.ErrMarshalling
 	}
 	return c.write(now, pos, r, out)
 }

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -24,7 +25,7 @@ func TestMulti(t *testing.T) {
 	}
 	multi := func(want []zk.Result, ops ...zk.Request) {
 		t.Helper()
-		got := b.must("A", &zk.MultiRequest{Ops: ops}).(*zk.MultiReply).Results
+		got := b.must("A", &wire.MultiRequest{Ops: ops}).(*wire.MultiReply).Results
 		if len(got) != len(want) {
 			t.Fatalf("%d results, want %d", len(got), len(want))
 		}
@@ -84,7 +85,7 @@ func TestMulti(t *testing.T) {
 }
 
 // nullPathOp returns an operation with a null path, as the decoder represents it.
-func nullPathOp(op zk.Op) zk.Request { return &zk.UnknownRequest{Code: op, Body: nullString} }
+func nullPathOp(op zk.Op) zk.Request { return &wire.UnknownRequest{Code: op, Body: nullString} }
 
 // A multi with disallowed or malformed operations has no effect.
 func TestMalformedMulti(t *testing.T) {
@@ -94,19 +95,19 @@ func TestMalformedMulti(t *testing.T) {
 		want zk.Error
 		body zk.Reply
 	}{
-		{"reads", &zk.MultiRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: "/"}}}, zk.ErrMarshalling, nil},
-		{"a read after a write", &zk.MultiRequest{Ops: []zk.Request{create("/x", zk.Persistent), &zk.GetDataRequest{Path: "/"}}}, zk.ErrMarshalling, nil},
-		{"a TTL mode without TTL", &zk.MultiRequest{Ops: []zk.Request{create("/x", zk.Persistent),
+		{"reads", &wire.MultiRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: "/"}}}, zk.ErrMarshalling, nil},
+		{"a read after a write", &wire.MultiRequest{Ops: []zk.Request{create("/x", zk.Persistent), &wire.GetDataRequest{Path: "/"}}}, zk.ErrMarshalling, nil},
+		{"a TTL mode without TTL", &wire.MultiRequest{Ops: []zk.Request{create("/x", zk.Persistent),
 			&zk.CreateRequest{Code: zk.OpCreate, Path: "/y", ACL: zk.OpenACL, Mode: zk.PersistentTTL}}}, zk.ErrMarshalling, nil},
-		{"a TTL mode without TTL after a failure", &zk.MultiRequest{Ops: []zk.Request{create("/", zk.Persistent),
+		{"a TTL mode without TTL after a failure", &wire.MultiRequest{Ops: []zk.Request{create("/", zk.Persistent),
 			&zk.CreateRequest{Code: zk.OpCreate, Path: "/y", ACL: zk.OpenACL, Mode: zk.PersistentTTL}}}, zk.OK,
-			&zk.MultiReply{Results: []zk.Result{{Op: zk.OpError, Err: zk.ErrNodeExists}, {Op: zk.OpError, Err: zk.ErrRuntimeInconsistency}}}},
-		{"multiRead of writes", &zk.MultiReadRequest{Ops: []zk.Request{create("/x", zk.Persistent)}}, zk.ErrMarshalling, &zk.MultiReply{Results: []zk.Result{}}},
-		{"a path that is null", &zk.MultiRequest{Ops: []zk.Request{create("/x", zk.Persistent), nullPathOp(zk.OpDelete)}}, zk.ErrMarshalling, &zk.MultiReply{}},
-		{"a null path after a failure", &zk.MultiRequest{Ops: []zk.Request{create("/", zk.Persistent), nullPathOp(zk.OpSetData)}}, zk.ErrMarshalling, &zk.MultiReply{}},
-		{"multiRead of null", &zk.MultiReadRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: "/no"}, nullPathOp(zk.OpGetData), &zk.GetDataRequest{Path: "/"}}},
-			zk.ErrMarshalling, &zk.MultiReply{Results: []zk.Result{{Op: zk.OpError, Err: zk.ErrNoNode}}}},
-		{"multiRead with a write", &zk.MultiReadRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: "/"}, create("/x", zk.Persistent)}}, zk.ErrMarshalling, nil},
+			&wire.MultiReply{Results: []zk.Result{{Op: zk.OpError, Err: zk.ErrNodeExists}, {Op: zk.OpError, Err: zk.ErrRuntimeInconsistency}}}},
+		{"multiRead of writes", &wire.MultiReadRequest{Ops: []zk.Request{create("/x", zk.Persistent)}}, zk.ErrMarshalling, &wire.MultiReply{Results: []zk.Result{}}},
+		{"a path that is null", &wire.MultiRequest{Ops: []zk.Request{create("/x", zk.Persistent), nullPathOp(zk.OpDelete)}}, zk.ErrMarshalling, &wire.MultiReply{}},
+		{"a null path after a failure", &wire.MultiRequest{Ops: []zk.Request{create("/", zk.Persistent), nullPathOp(zk.OpSetData)}}, zk.ErrMarshalling, &wire.MultiReply{}},
+		{"multiRead of null", &wire.MultiReadRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: "/no"}, nullPathOp(zk.OpGetData), &wire.GetDataRequest{Path: "/"}}},
+			zk.ErrMarshalling, &wire.MultiReply{Results: []zk.Result{{Op: zk.OpError, Err: zk.ErrNoNode}}}},
+		{"multiRead with a write", &wire.MultiReadRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: "/"}, create("/x", zk.Persistent)}}, zk.ErrMarshalling, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := newTestbed(t, Options{}, "A")
@@ -126,15 +127,15 @@ func TestMultiRead(t *testing.T) {
 	b.must("A", zk.NewCreate("/p", []byte("d"), zk.Persistent, nil, 0))
 	b.create("A", "/p/c", zk.Persistent)
 	b.must("A", zk.NewCreate("/closed", nil, zk.Persistent, []zk.ACL{{Perms: zk.PermAdmin, Scheme: "world", ID: "anyone"}}, 0))
-	got := b.must("A", &zk.MultiReadRequest{Ops: []zk.Request{
-		&zk.GetDataRequest{Path: "/p", Watch: true},
-		&zk.GetChildrenRequest{Path: "/p", Watch: true, WantStat: true},
-		&zk.GetDataRequest{Path: "/no"},
-		&zk.GetChildrenRequest{Path: "/closed"},
-	}}).(*zk.MultiReply).Results
+	got := b.must("A", &wire.MultiReadRequest{Ops: []zk.Request{
+		&wire.GetDataRequest{Path: "/p", Watch: true},
+		&wire.GetChildrenRequest{Path: "/p", Watch: true, WantStat: true},
+		&wire.GetDataRequest{Path: "/no"},
+		&wire.GetChildrenRequest{Path: "/closed"},
+	}}).(*wire.MultiReply).Results
 	want := []zk.Result{
-		{Op: zk.OpGetData, Reply: &zk.DataReply{Data: []byte("d"), Stat: b.stat("/p")}},
-		{Op: zk.OpGetChildren, Reply: &zk.ChildrenReply{Children: []string{"c"}}},
+		{Op: zk.OpGetData, Reply: &wire.DataReply{Data: []byte("d"), Stat: b.stat("/p")}},
+		{Op: zk.OpGetChildren, Reply: &wire.ChildrenReply{Children: []string{"c"}}},
 		{Op: zk.OpError, Err: zk.ErrNoNode},
 		{Op: zk.OpError, Err: zk.ErrNoAuth},
 	}

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -96,7 +97,7 @@ func TestObserver(t *testing.T) {
 		t.Errorf("the root has %d children", got)
 	}
 	b.core.End(0, b.id("B"), nil)
-	b.must("A", &zk.CloseRequest{})
+	b.must("A", &wire.CloseRequest{})
 	if !reflect.DeepEqual(observed.expired, []bool{true, false}) {
 		t.Errorf("ended by expiry: %v", observed.expired)
 	}

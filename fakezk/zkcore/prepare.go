@@ -3,6 +3,7 @@ package zkcore
 import (
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -13,7 +14,7 @@ import (
 // Prepare is for the leader of an ensemble. [Core.Request] performs both phases for a standalone server.
 func (c *Core) Prepare(now, session int64, ids []Identity, r zk.Request) *Txn {
 	t := new(Txn)
-	_, isClose := r.(*zk.CloseRequest) // a session may be closed twice: by its client and by expiry
+	_, isClose := r.(*wire.CloseRequest) // a session may be closed twice: by its client and by expiry
 	if s := c.sessions.find(session); !isClose && (s == none || c.sessions.all[s].closing) {
 		c.begin(t, now, session)
 		t.fail(zk.ErrSessionExpired)
@@ -36,11 +37,11 @@ func (c *Core) begin(t *Txn, now, session int64) {
 func (c *Core) prepare(t *Txn, now, session int64, ids []Identity, r zk.Request) {
 	c.begin(t, now, session)
 	switch r := r.(type) {
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		c.prepareMulti(t, ids, r)
-	case *zk.CloseRequest:
+	case *wire.CloseRequest:
 		c.prepareClose(t)
-	case *zk.UnknownRequest:
+	case *wire.UnknownRequest:
 		if r.Code == zk.OpDeleteContainer && c.options.Version.DecodesDeleteContainer() {
 			c.prepareDeleteContainer(t, r)
 		} else {
@@ -63,7 +64,7 @@ func (c *Core) prepareOne(t *Txn, ids []Identity, r zk.Request) zk.Error {
 		return c.prepareDelete(t, ids, r)
 	case *zk.SetDataRequest:
 		return c.prepareSetData(t, ids, r)
-	case *zk.SetACLRequest:
+	case *wire.SetACLRequest:
 		return c.prepareSetACL(t, ids, r)
 	case *zk.CheckRequest:
 		return c.prepareCheck(t, ids, r)
@@ -72,7 +73,7 @@ func (c *Core) prepareOne(t *Txn, ids []Identity, r zk.Request) zk.Error {
 }
 
 // unknownWriteResult returns the error code for a write that is represented as an UnknownRequest.
-func (c *Core) unknownWriteResult(r *zk.UnknownRequest) zk.Error {
+func (c *Core) unknownWriteResult(r *wire.UnknownRequest) zk.Error {
 	switch r.Code {
 	case zk.OpReconfig:
 		switch {
@@ -161,7 +162,7 @@ func (c *Core) prepareSetData(t *Txn, ids []Identity, r *zk.SetDataRequest) zk.E
 	return zk.OK
 }
 
-func (c *Core) prepareSetACL(t *Txn, ids []Identity, r *zk.SetACLRequest) zk.Error {
+func (c *Core) prepareSetACL(t *Txn, ids []Identity, r *wire.SetACLRequest) zk.Error {
 	if !zk.ValidPath(r.Path) {
 		return zk.ErrBadArguments
 	}

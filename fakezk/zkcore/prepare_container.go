@@ -3,12 +3,13 @@ package zkcore
 import (
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
 // prepareDeleteContainer fills t with the outcome of a deleteContainer request. The opcode is meant for the server's
 // own sweep, so it checks no permission, and deletes any childless znode that is not ephemeral.
-func (c *Core) prepareDeleteContainer(t *Txn, r *zk.UnknownRequest) {
+func (c *Core) prepareDeleteContainer(t *Txn, r *wire.UnknownRequest) {
 	path, _, _ := cutString(r.Body)
 	slash := strings.LastIndexByte(path, '/')
 	if slash < 0 || strings.IndexByte(path, 0) >= 0 || isSystemPath(path) {

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/repotest/zkgen"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -15,7 +16,7 @@ import (
 type randomDriver struct {
 	core     *Core
 	now      int64
-	sessions []zk.ConnectReply
+	sessions []wire.ConnectReply
 }
 
 func newRandomDriver(o Options) *randomDriver {
@@ -27,7 +28,7 @@ func newRandomDriver(o Options) *randomDriver {
 }
 
 func (d *randomDriver) open() {
-	reply, _ := d.core.Connect(d.now, &zk.ConnectRequest{Timeout: 10_000})
+	reply, _ := d.core.Connect(d.now, &wire.ConnectRequest{Timeout: 10_000})
 	d.sessions = append(d.sessions, reply)
 }
 
@@ -51,17 +52,17 @@ func (d *randomDriver) step(r zkgen.Source) string {
 	case 3:
 		password := s.Password
 		password[0] ^= byte(r.IntN(2))
-		reply, v := d.core.Connect(d.now, &zk.ConnectRequest{Session: s.Session, Password: password, Timeout: 10_000, LastZxid: d.core.Zxid() + int64(r.IntN(5)) - 3})
+		reply, v := d.core.Connect(d.now, &wire.ConnectRequest{Session: s.Session, Password: password, Timeout: 10_000, LastZxid: d.core.Zxid() + int64(r.IntN(5)) - 3})
 		return fmt.Sprint("connect: ", reply, v)
 	case 4:
 		d.sessions = append(d.sessions[:i:i], d.sessions[i+1:]...)
 		d.open()
-		hdr, _, next := d.core.Request(d.now, s.Session, 1, &zk.CloseRequest{}, &events)
+		hdr, _, next := d.core.Request(d.now, s.Session, 1, &wire.CloseRequest{}, &events)
 		return fmt.Sprint("close: ", hdr, next, events)
 	}
 	req := zkgen.Gen{Source: r}.Request(d.core.Zxid())
 	hdr, reply, next := d.core.Request(d.now, s.Session, 1, req, &events)
-	if multi, ok := reply.(*zk.MultiReply); ok {
+	if multi, ok := reply.(*wire.MultiReply); ok {
 		text := ""
 		for _, result := range multi.Results {
 			text += fmt.Sprintf("{%v %v %+v}", result.Op, result.Err, result.Reply)
@@ -126,9 +127,9 @@ func (b *byteSource) IntN(n int) int {
 func describeRequest(r zk.Request) string {
 	var ops []zk.Request
 	switch r := r.(type) {
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		ops = r.Ops
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		ops = r.Ops
 	default:
 		return fmt.Sprintf("%+v", r)

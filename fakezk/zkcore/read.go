@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -11,7 +12,7 @@ import (
 // applied. In this file, pos is the position of the requesting session.
 
 // exists answers an exists request with the znode's Stat. It sets the requested watch even if the znode does not exist.
-func (c *Core) exists(pos int32, r *zk.ExistsRequest) (zk.Reply, zk.Error) {
+func (c *Core) exists(pos int32, r *wire.ExistsRequest) (zk.Reply, zk.Error) {
 	if strings.IndexByte(r.Path, 0) >= 0 {
 		return nil, zk.ErrBadArguments
 	}
@@ -41,7 +42,7 @@ func (c *Core) findReadable(pos int32, path string, perm zk.Perm) (int32, zk.Err
 	return at, zk.OK
 }
 
-func (c *Core) getData(pos int32, r *zk.GetDataRequest) (zk.Reply, zk.Error) {
+func (c *Core) getData(pos int32, r *wire.GetDataRequest) (zk.Reply, zk.Error) {
 	at, err := c.findReadable(pos, r.Path, zk.PermRead)
 	if err != zk.OK {
 		return nil, err
@@ -50,12 +51,12 @@ func (c *Core) getData(pos int32, r *zk.GetDataRequest) (zk.Reply, zk.Error) {
 		c.setWatch(pos, r.Path, DataWatch, OneShot)
 	}
 	n := &c.tree.nodes[at]
-	reply := &zk.DataReply{Data: n.data}
+	reply := &wire.DataReply{Data: n.data}
 	n.fillStat(&reply.Stat)
 	return reply, zk.OK
 }
 
-func (c *Core) getChildren(pos int32, r *zk.GetChildrenRequest) (zk.Reply, zk.Error) {
+func (c *Core) getChildren(pos int32, r *wire.GetChildrenRequest) (zk.Reply, zk.Error) {
 	at, err := c.findReadable(pos, r.Path, zk.PermRead)
 	if err != zk.OK {
 		return nil, err
@@ -64,20 +65,20 @@ func (c *Core) getChildren(pos int32, r *zk.GetChildrenRequest) (zk.Reply, zk.Er
 		c.setWatch(pos, r.Path, ChildWatch, OneShot)
 	}
 	c.listing = c.tree.list(at)
-	reply := &zk.ChildrenReply{Children: c.listing.Names(), HasStat: r.WantStat}
+	reply := &wire.ChildrenReply{Children: c.listing.Names(), HasStat: r.WantStat}
 	if r.WantStat {
 		c.tree.nodes[at].fillStat(&reply.Stat)
 	}
 	return reply, zk.OK
 }
 
-func (c *Core) getACL(pos int32, r *zk.GetACLRequest) (zk.Reply, zk.Error) {
+func (c *Core) getACL(pos int32, r *wire.GetACLRequest) (zk.Reply, zk.Error) {
 	at, err := c.findReadable(pos, r.Path, zk.PermRead|zk.PermAdmin)
 	if err != zk.OK {
 		return nil, err
 	}
 	n := &c.tree.nodes[at]
-	reply := &zk.ACLReply{ACL: n.acl}
+	reply := &wire.ACLReply{ACL: n.acl}
 	if !permitted(n.acl, zk.PermAdmin, c.sessions.all[pos].ids) {
 		reply.ACL = maskDigests(n.acl)
 	}
@@ -85,7 +86,7 @@ func (c *Core) getACL(pos int32, r *zk.GetACLRequest) (zk.Reply, zk.Error) {
 	return reply, zk.OK
 }
 
-func (c *Core) getAllChildrenNumber(pos int32, r *zk.ChildrenNumberRequest) (zk.Reply, zk.Error) {
+func (c *Core) getAllChildrenNumber(pos int32, r *wire.ChildrenNumberRequest) (zk.Reply, zk.Error) {
 	at, err := c.findReadable(pos, r.Path, zk.PermRead)
 	if err != zk.OK {
 		return nil, err
@@ -94,12 +95,12 @@ func (c *Core) getAllChildrenNumber(pos int32, r *zk.ChildrenNumberRequest) (zk.
 	if r.Path == "" {
 		number++ // ZooKeeper counts paths with the prefix r.Path+"/", which here matches the root too
 	}
-	return &zk.ChildrenNumberReply{Number: number}, zk.OK
+	return &wire.ChildrenNumberReply{Number: number}, zk.OK
 }
 
 // getEphemerals returns the session's ephemeral znodes whose paths start with r.Prefix, which need not be a valid path.
 // If the prefix is "" or "/" after trimming white space, all of them match.
-func (c *Core) getEphemerals(pos int32, r *zk.GetEphemeralsRequest) zk.Reply {
+func (c *Core) getEphemerals(pos int32, r *wire.GetEphemeralsRequest) zk.Reply {
 	paths := c.sessions.all[pos].ephemeralPaths(c.options.Version)
 	if paths == nil {
 		paths = []string{} // an empty list, not null
@@ -107,7 +108,7 @@ func (c *Core) getEphemerals(pos int32, r *zk.GetEphemeralsRequest) zk.Reply {
 	if trimmed := strings.Trim(r.Prefix, javaWhitespace); trimmed != "" && trimmed != "/" {
 		paths = slices.DeleteFunc(paths, func(path string) bool { return !strings.HasPrefix(path, r.Prefix) })
 	}
-	return &zk.EphemeralsReply{Paths: paths}
+	return &wire.EphemeralsReply{Paths: paths}
 }
 
 // javaWhitespace holds the characters that java.lang.String.trim removes.

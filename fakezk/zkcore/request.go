@@ -1,6 +1,9 @@
 package zkcore
 
-import "lockstep/zk"
+import (
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/zk"
+)
 
 // A Sink receives watch events, in the order in which they must be sent to clients. Its methods must not call the Core.
 type Sink interface {
@@ -25,20 +28,20 @@ const (
 // connection. Watch events are passed to out before Request returns, so they precede the reply.
 //
 // Connect requests are handled by [Core.Connect]. A request whose body could not be decoded must be passed as the part
-// that [lockstep/internal/zookeeper/wire.DecodeRequest] returns, or else as a [zk.UnknownRequest] with its opcode and no body. Requests
+// that [lockstep/internal/zookeeper/wire.DecodeRequest] returns, or else as a [wire.UnknownRequest] with its opcode and no body. Requests
 // for a session that is closed, closing or unknown are dropped.
 //
 // The reply shares memory with the Core and must not be modified.
-func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (zk.Header, zk.Reply, Next) {
+func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (wire.Header, zk.Reply, Next) {
 	pos := c.sessions.find(session)
 	if pos == none || c.sessions.all[pos].closing {
-		return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: zk.ErrSessionExpired}, nil, Drop
+		return wire.Header{Xid: xid, Zxid: c.lastApplied, Err: zk.ErrSessionExpired}, nil, Drop
 	}
-	if r, ok := r.(*zk.AuthRequest); ok {
+	if r, ok := r.(*wire.AuthRequest); ok {
 		if err := c.authenticate(&c.sessions.all[pos], r); err != zk.OK {
-			return zk.Header{Xid: xid, Err: err}, nil, Close
+			return wire.Header{Xid: xid, Err: err}, nil, Close
 		}
-		return zk.Header{Xid: xid}, nil, Keep
+		return wire.Header{Xid: xid}, nil, Keep
 	}
 	c.touch(now, pos) // every other request keeps the session alive
 
@@ -46,15 +49,15 @@ func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (z
 	var err zk.Error
 	next := Keep
 	switch r := r.(type) {
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		reply, err = c.exists(pos, r)
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		reply, err = c.getData(pos, r)
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		reply, err = c.getChildren(pos, r)
-	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *zk.SetACLRequest:
+	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *wire.SetACLRequest:
 		reply, err = c.write(now, pos, r, out)
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		reply, err = c.multi(now, pos, r, out)
 	case *zk.CheckRequest: // normally valid only inside a multi
 		if c.options.Version.ForbidsStandaloneCheck() {
@@ -63,42 +66,42 @@ func (c *Core) Request(now, session int64, xid int32, r zk.Request, out Sink) (z
 		if reply, err = c.write(now, pos, r, out); err == zk.OK {
 			next = Silent
 		}
-	case *zk.CloseRequest:
+	case *wire.CloseRequest:
 		reply, err = c.write(now, pos, r, out)
 		next = Close
 		if c.observer != nil {
 			c.observer.SessionEnded(session, false)
 		}
-	case *zk.PingRequest:
-		xid = zk.XidPing
-	case *zk.SyncRequest:
-		reply = &zk.SyncReply{Path: r.Path}
-	case *zk.GetACLRequest:
+	case *wire.PingRequest:
+		xid = wire.XidPing
+	case *wire.SyncRequest:
+		reply = &wire.SyncReply{Path: r.Path}
+	case *wire.GetACLRequest:
 		reply, err = c.getACL(pos, r)
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		reply, err = c.multiRead(pos, r)
-	case *zk.ChildrenNumberRequest:
+	case *wire.ChildrenNumberRequest:
 		reply, err = c.getAllChildrenNumber(pos, r)
-	case *zk.GetEphemeralsRequest:
+	case *wire.GetEphemeralsRequest:
 		reply = c.getEphemerals(pos, r)
-	case *zk.WhoAmIRequest:
+	case *wire.WhoAmIRequest:
 		reply = whoAmI(c.sessions.all[pos].ids)
-	case *zk.AddWatchRequest:
+	case *wire.AddWatchRequest:
 		if err = c.addWatch(pos, r); err == zk.OK {
-			reply = &zk.AddWatchReply{}
+			reply = &wire.AddWatchReply{}
 		}
-	case *zk.RemoveWatchesRequest:
+	case *wire.RemoveWatchesRequest:
 		err = c.removeWatches(pos, r)
-	case *zk.CheckWatchesRequest:
+	case *wire.CheckWatchesRequest:
 		err = c.checkWatches(pos, r)
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		c.setWatches(pos, r, out)
-	case *zk.UnknownRequest:
+	case *wire.UnknownRequest:
 		return c.handleUnknown(now, pos, xid, r, out)
 	default:
-		return c.handleUnknown(now, pos, xid, &zk.UnknownRequest{Code: r.Op()}, out)
+		return c.handleUnknown(now, pos, xid, &wire.UnknownRequest{Code: r.Op()}, out)
 	}
-	return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: err}, reply, next
+	return wire.Header{Xid: xid, Zxid: c.lastApplied, Err: err}, reply, next
 }
 
 // write prepares a write for the session at position pos and applies it immediately. A standalone server has no quorum
@@ -111,10 +114,10 @@ func (c *Core) write(now int64, pos int32, r zk.Request, out Sink) (zk.Reply, zk
 }
 
 // Greeting returns the connect reply for an existing session, or the zero reply if there is no such session.
-func (c *Core) Greeting(session int64) zk.ConnectReply {
+func (c *Core) Greeting(session int64) wire.ConnectReply {
 	pos := c.sessions.find(session)
 	if pos == none {
-		return zk.ConnectReply{}
+		return wire.ConnectReply{}
 	}
-	return zk.ConnectReply{Timeout: c.sessions.all[pos].timeout, Session: session, Password: c.password(session)}
+	return wire.ConnectReply{Timeout: c.sessions.all[pos].timeout, Session: session, Password: c.password(session)}
 }

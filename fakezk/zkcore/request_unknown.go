@@ -4,13 +4,14 @@ import (
 	"bytes"
 	"encoding/binary"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
 // handleUnknown processes an UnknownRequest, which usually stands for a request that could not be decoded. If the
 // opcode is known, the request generally fails with ErrMarshalling, and may consume a zxid if it is a write. If the
 // opcode is unknown, the connection is closed.
-func (c *Core) handleUnknown(now int64, pos int32, xid int32, r *zk.UnknownRequest, out Sink) (zk.Header, zk.Reply, Next) {
+func (c *Core) handleUnknown(now int64, pos int32, xid int32, r *wire.UnknownRequest, out Sink) (wire.Header, zk.Reply, Next) {
 	switch r.Code {
 	case zk.OpCheck:
 		if c.options.Version.ForbidsStandaloneCheck() {
@@ -24,26 +25,26 @@ func (c *Core) handleUnknown(now int64, pos int32, xid int32, r *zk.UnknownReque
 		}
 		_, err := c.write(now, pos, r, out)
 		if err == zk.OK && r.Code == zk.OpCreateSession {
-			return zk.Header{Xid: xid, Zxid: c.lastApplied}, nil, Greet
+			return wire.Header{Xid: xid, Zxid: c.lastApplied}, nil, Greet
 		}
-		return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: err}, nil, Keep
+		return wire.Header{Xid: xid, Zxid: c.lastApplied, Err: err}, nil, Keep
 	case zk.OpSASL:
 		if r.Body == nil || bytes.HasPrefix(r.Body, nullString) {
-			return zk.Header{Xid: xid}, nil, Drop
+			return wire.Header{Xid: xid}, nil, Drop
 		}
 		if c.options.Refuse {
-			return zk.Header{Xid: xid, Err: zk.ErrAuthFailed}, nil, Close
+			return wire.Header{Xid: xid, Err: zk.ErrAuthFailed}, nil, Close
 		}
-		return zk.Header{Xid: xid}, &zk.UnknownReply{Body: nullString}, Keep
+		return wire.Header{Xid: xid}, &wire.UnknownReply{Body: nullString}, Keep
 	case zk.OpAuth:
-		return zk.Header{Xid: xid}, nil, Drop
+		return wire.Header{Xid: xid}, nil, Drop
 	case zk.OpSync:
 		if r.Body == nil {
 			break
 		}
-		return zk.Header{Xid: xid, Zxid: c.lastApplied}, &zk.UnknownReply{Body: nullString}, Keep // echo the null path
+		return wire.Header{Xid: xid, Zxid: c.lastApplied}, &wire.UnknownReply{Body: nullString}, Keep // echo the null path
 	case zk.OpCheckWatches:
-		return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: c.checkNullPath(r.Body)}, nil, Keep
+		return wire.Header{Xid: xid, Zxid: c.lastApplied, Err: c.checkNullPath(r.Body)}, nil, Keep
 	case zk.OpSetWatches, zk.OpSetWatches2:
 		c.setWatches(pos, watchesBeforeNull(r), out) // a real server fails only when it reaches the null
 	case zk.OpExists, zk.OpGetData, zk.OpGetACL, zk.OpGetChildren, zk.OpGetChildren2, zk.OpRemoveWatches,
@@ -52,17 +53,17 @@ func (c *Core) handleUnknown(now int64, pos int32, xid int32, r *zk.UnknownReque
 	default:
 		return rejectOpcode(xid)
 	}
-	return zk.Header{Xid: xid, Zxid: c.lastApplied, Err: zk.ErrMarshalling}, nil, Keep
+	return wire.Header{Xid: xid, Zxid: c.lastApplied, Err: zk.ErrMarshalling}, nil, Keep
 }
 
 // rejectOpcode answers a request whose opcode the server does not accept.
-func rejectOpcode(xid int32) (zk.Header, zk.Reply, Next) {
-	return zk.Header{Xid: xid, Zxid: -1, Err: zk.ErrUnimplemented}, nil, Close
+func rejectOpcode(xid int32) (wire.Header, zk.Reply, Next) {
+	return wire.Header{Xid: xid, Zxid: -1, Err: zk.ErrUnimplemented}, nil, Close
 }
 
 // getsZxid reports whether a real server allocates a zxid for the write r. It does not if decoding comes first and
 // fails.
-func (c *Core) getsZxid(r *zk.UnknownRequest) bool {
+func (c *Core) getsZxid(r *wire.UnknownRequest) bool {
 	switch r.Code {
 	case zk.OpMulti, zk.OpCreateSession:
 		return true
@@ -76,8 +77,8 @@ func (c *Core) getsZxid(r *zk.UnknownRequest) bool {
 }
 
 // watchesBeforeNull decodes a setWatches record up to its first null list or path. Without a body, it has no watches.
-func watchesBeforeNull(r *zk.UnknownRequest) *zk.SetWatchesRequest {
-	watches := &zk.SetWatchesRequest{Code: r.Code}
+func watchesBeforeNull(r *wire.UnknownRequest) *wire.SetWatchesRequest {
+	watches := &wire.SetWatchesRequest{Code: r.Code}
 	if len(r.Body) < 8 {
 		return watches
 	}

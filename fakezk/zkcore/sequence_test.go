@@ -3,6 +3,7 @@ package zkcore
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -66,12 +67,12 @@ func TestFailedCreateKeepsSequence(t *testing.T) {
 	b.delete("A", "/p/a-0000000000")
 	b.delete("A", "/p/b-0000000002")
 	seq("/p/a-", "/p/a-0000000003")
-	reply := b.must("A", &zk.MultiRequest{Ops: []zk.Request{
+	reply := b.must("A", &wire.MultiRequest{Ops: []zk.Request{
 		zk.NewCreate("/p/m-", nil, zk.PersistentSequential, nil, 0),
 		zk.NewCreate("/p/m-", nil, zk.PersistentSequential, nil, 0),
 		&zk.DeleteRequest{Path: "/p/missing", Version: -1},
 	}})
-	if got := reply.(*zk.MultiReply).Results[2].Err; got != zk.ErrNoNode {
+	if got := reply.(*wire.MultiReply).Results[2].Err; got != zk.ErrNoNode {
 		t.Errorf("the multi fails with %v", got)
 	}
 	seq("/p/a-", "/p/a-0000000004")
@@ -132,7 +133,7 @@ func TestSequenceOverflow(t *testing.T) {
 	})
 	t.Run("stuck in a multi", func(t *testing.T) { // within a multi, the pending counter wraps
 		b := counter(OverflowStuck)
-		results := b.must("A", &zk.MultiRequest{Ops: []zk.Request{create, create, create}}).(*zk.MultiReply).Results
+		results := b.must("A", &wire.MultiRequest{Ops: []zk.Request{create, create, create}}).(*wire.MultiReply).Results
 		for i, want := range []string{"/p/s-2147483646", "/p/s-2147483647", "/p/s--2147483648"} {
 			expect(t, results[i].Reply.(*zk.CreateReply).Path, want)
 		}

@@ -3,6 +3,7 @@ package zkcore
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -26,7 +27,7 @@ func TestUnknownSession(t *testing.T) {
 	if _, ok := c.NextExpiry(); ok || c.Deadline(5) != 0 || c.Expire(1_000_000, nil) != nil || c.End(0, 5, nil) {
 		t.Error("a new core reports a session")
 	}
-	if hdr, _, next := c.Request(0, 5, 1, &zk.PingRequest{}, nil); next != Drop || hdr.Err != zk.ErrSessionExpired {
+	if hdr, _, next := c.Request(0, 5, 1, &wire.PingRequest{}, nil); next != Drop || hdr.Err != zk.ErrSessionExpired {
 		t.Errorf("%+v, next %d", hdr, next)
 	}
 	c.SetAddress(5, "10.0.0.1")
@@ -50,41 +51,41 @@ func TestConnect(t *testing.T) {
 	wrong := [16]byte{1}
 	for _, c := range []struct {
 		name string
-		do   func(b *testbed) *zk.ConnectRequest
+		do   func(b *testbed) *wire.ConnectRequest
 		want Verdict
 		left bool // whether A's session still exists afterwards
 	}{
-		{"right password, live connection", func(b *testbed) *zk.ConnectRequest {
-			return &zk.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
+		{"right password, live connection", func(b *testbed) *wire.ConnectRequest {
+			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
 		}, Verdict{Renewed, true}, true},
-		{"right password, no connection", func(b *testbed) *zk.ConnectRequest {
+		{"right password, no connection", func(b *testbed) *wire.ConnectRequest {
 			b.core.Disconnect(b.id("A"))
-			return &zk.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
+			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
 		}, Verdict{Renewed, false}, true},
-		{"wrong password, live connection", func(b *testbed) *zk.ConnectRequest {
-			return &zk.ConnectRequest{Session: b.id("A"), Password: wrong}
+		{"wrong password, live connection", func(b *testbed) *wire.ConnectRequest {
+			return &wire.ConnectRequest{Session: b.id("A"), Password: wrong}
 		}, Verdict{Unknown, true}, true},
-		{"wrong password, no connection", func(b *testbed) *zk.ConnectRequest {
+		{"wrong password, no connection", func(b *testbed) *wire.ConnectRequest {
 			b.core.Disconnect(b.id("A"))
-			return &zk.ConnectRequest{Session: b.id("A"), Password: wrong}
+			return &wire.ConnectRequest{Session: b.id("A"), Password: wrong}
 		}, Verdict{Unknown, false}, true},
-		{"unknown", func(b *testbed) *zk.ConnectRequest { return &zk.ConnectRequest{Session: 77} }, Verdict{Unknown, false}, true},
-		{"closed", func(b *testbed) *zk.ConnectRequest {
-			b.must("A", &zk.CloseRequest{})
-			return &zk.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
+		{"unknown", func(b *testbed) *wire.ConnectRequest { return &wire.ConnectRequest{Session: 77} }, Verdict{Unknown, false}, true},
+		{"closed", func(b *testbed) *wire.ConnectRequest {
+			b.must("A", &wire.CloseRequest{})
+			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
 		}, Verdict{Unknown, false}, false},
-		{"expired", func(b *testbed) *zk.ConnectRequest {
+		{"expired", func(b *testbed) *wire.ConnectRequest {
 			b.core.Expire(100_000, nil)
-			return &zk.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
+			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
 		}, Verdict{Unknown, false}, false},
-		{"client zxid ahead", func(b *testbed) *zk.ConnectRequest {
-			return &zk.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password, LastZxid: b.core.Zxid() + 1}
+		{"client zxid ahead", func(b *testbed) *wire.ConnectRequest {
+			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password, LastZxid: b.core.Zxid() + 1}
 		}, Verdict{Refused, false}, true},
-		{"new session, client zxid ahead", func(b *testbed) *zk.ConnectRequest {
-			return &zk.ConnectRequest{LastZxid: b.core.Zxid() + 1}
+		{"new session, client zxid ahead", func(b *testbed) *wire.ConnectRequest {
+			return &wire.ConnectRequest{LastZxid: b.core.Zxid() + 1}
 		}, Verdict{Refused, false}, true},
-		{"client zxid equal", func(b *testbed) *zk.ConnectRequest {
-			return &zk.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password, LastZxid: b.core.Zxid()}
+		{"client zxid equal", func(b *testbed) *wire.ConnectRequest {
+			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password, LastZxid: b.core.Zxid()}
 		}, Verdict{Renewed, true}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -98,9 +99,9 @@ func TestConnect(t *testing.T) {
 			if v != c.want {
 				t.Errorf("%v, want %v", v, c.want)
 			}
-			want := zk.ConnectReply{}
+			want := wire.ConnectReply{}
 			if v.Outcome == Renewed {
-				want = zk.ConnectReply{Timeout: 7000, Session: b.id("A"), Password: b.sessions["A"].Password}
+				want = wire.ConnectReply{Timeout: 7000, Session: b.id("A"), Password: b.sessions["A"].Password}
 			}
 			if reply != want {
 				t.Errorf("%+v, want %+v", reply, want)
@@ -121,7 +122,7 @@ func TestConnect(t *testing.T) {
 // The reply to a client older than 3.4 omits the read-only byte.
 func TestConnectWithoutReadOnlyByte(t *testing.T) {
 	c := New(Options{})
-	for _, r := range []*zk.ConnectRequest{{NoReadOnly: true}, {Session: 5, NoReadOnly: true}} {
+	for _, r := range []*wire.ConnectRequest{{NoReadOnly: true}, {Session: 5, NoReadOnly: true}} {
 		if reply, _ := c.Connect(0, r); !reply.NoReadOnly {
 			t.Errorf("%+v", reply)
 		}
@@ -138,7 +139,7 @@ func TestCloseSession(t *testing.T) {
 	}
 	b.create("A", "/p", zk.Persistent) // zxid 5
 	b.watchChildren("B", "/")
-	b.must("A", &zk.CloseRequest{}) // zxid 6
+	b.must("A", &wire.CloseRequest{}) // zxid 6
 	if b.hdr.Zxid != 6 || b.next != Close {
 		t.Errorf("%+v, next %d", b.hdr, b.next)
 	}
@@ -149,7 +150,7 @@ func TestCloseSession(t *testing.T) {
 	if got := b.stat("/").Pzxid; got != 6 {
 		t.Errorf("pzxid %d, want 6", got)
 	}
-	for _, r := range []zk.Request{create("/late", zk.Persistent), &zk.ExistsRequest{Path: "/"}, &zk.PingRequest{}, &zk.CloseRequest{}} {
+	for _, r := range []zk.Request{create("/late", zk.Persistent), &wire.ExistsRequest{Path: "/"}, &wire.PingRequest{}, &wire.CloseRequest{}} {
 		b.request("A", r)
 		if b.next != Drop {
 			t.Errorf("%v: next is %d, want Drop", r.Op(), b.next)
@@ -175,7 +176,7 @@ func TestGetEphemerals(t *testing.T) {
 	}
 	b.delete("A", "/b/f")
 	for prefix, want := range map[string]int{"": 3, "/": 3, " / ": 3, "/a": 2, "/a/": 2, "/a/e": 1, "/b": 1, "a": 0, "/c": 0} {
-		got := b.must("A", &zk.GetEphemeralsRequest{Prefix: prefix}).(*zk.EphemeralsReply).Paths
+		got := b.must("A", &wire.GetEphemeralsRequest{Prefix: prefix}).(*wire.EphemeralsReply).Paths
 		if len(got) != want || got == nil {
 			t.Errorf("%q: %q, want %d", prefix, got, want)
 		}

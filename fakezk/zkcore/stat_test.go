@@ -3,6 +3,7 @@ package zkcore
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -59,7 +60,7 @@ func TestStatUpdates(t *testing.T) {
 	check("/p", p) // setting a child's data does not affect the parent
 
 	at(40)
-	b.must("A", &zk.SetACLRequest{Path: "/p", ACL: zk.OpenACL, Version: 0}) // zxid 5
+	b.must("A", &wire.SetACLRequest{Path: "/p", ACL: zk.OpenACL, Version: 0}) // zxid 5
 	p.Aversion = 1
 	check("/p", p) // mzxid, mtime and pzxid are unchanged
 
@@ -88,13 +89,13 @@ func TestNullData(t *testing.T) {
 	b := newTestbed(t, Options{}, "A")
 	for path, data := range map[string][]byte{"/null": nil, "/empty": {}} {
 		b.must("A", zk.NewCreate(path, data, zk.Persistent, nil, 0))
-		got := b.must("A", &zk.GetDataRequest{Path: path}).(*zk.DataReply)
+		got := b.must("A", &wire.GetDataRequest{Path: path}).(*wire.DataReply)
 		if (got.Data == nil) != (data == nil) || len(got.Data) != 0 || got.Stat.DataLength != 0 {
 			t.Errorf("%s: %#v of length %d", path, got.Data, got.Stat.DataLength)
 		}
 	}
 	b.must("A", &zk.SetDataRequest{Path: "/empty", Version: -1})
-	if got := b.must("A", &zk.GetDataRequest{Path: "/empty"}).(*zk.DataReply); got.Data != nil {
+	if got := b.must("A", &wire.GetDataRequest{Path: "/empty"}).(*wire.DataReply); got.Data != nil {
 		t.Errorf("data after setting null = %#v, want nil", got.Data)
 	}
 }
@@ -105,9 +106,9 @@ func TestGetAllChildrenNumber(t *testing.T) {
 		b.create("A", path, zk.Persistent)
 	}
 	for path, want := range map[string]int32{"/p": 3, "/p/a": 2, "/p/a/b": 0, "/pq": 0, "/": 8, "": 9} {
-		if got := b.must("A", &zk.ChildrenNumberRequest{Path: path}).(*zk.ChildrenNumberReply).Number; got != want {
+		if got := b.must("A", &wire.ChildrenNumberRequest{Path: path}).(*wire.ChildrenNumberReply).Number; got != want {
 			t.Errorf("%q: %d, want %d", path, got, want)
 		}
 	}
-	b.wantError("A", &zk.ChildrenNumberRequest{Path: "/x"}, zk.ErrNoNode)
+	b.wantError("A", &wire.ChildrenNumberRequest{Path: "/x"}, zk.ErrNoNode)
 }

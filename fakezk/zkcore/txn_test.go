@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/repotest/zkgen"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -38,7 +39,7 @@ func (gen *txnGenerator) next(now int64) *Txn {
 	ids := []Identity{{"ip", "127.0.0.1"}, {"digest", Digest("u:p")}}
 	switch gen.r.IntN(30) {
 	case 0:
-		return gen.leader.Prepare(now, session, ids, &zk.CloseRequest{}) // the session's later requests fail
+		return gen.leader.Prepare(now, session, ids, &wire.CloseRequest{}) // the session's later requests fail
 	case 1, 2, 3, 4:
 		return gen.leader.Prepare(now, session, ids, g.Multi())
 	case 5:
@@ -126,7 +127,7 @@ func TestCloseWithPendingChanges(t *testing.T) {
 		prepare(create("/brief", zk.Ephemeral)),
 		prepare(&zk.DeleteRequest{Path: "/brief", Version: -1}),
 		prepare(create("/stays", zk.Persistent)),
-		prepare(&zk.CloseRequest{}),
+		prepare(&wire.CloseRequest{}),
 		prepare(create("/late", zk.Ephemeral)),
 	}
 	if got := txns[5].Paths; len(got) != 1 || got[0] != "/new" {
@@ -135,14 +136,14 @@ func TestCloseWithPendingChanges(t *testing.T) {
 	if txns[6].Err != zk.ErrSessionExpired {
 		t.Errorf("create after the close: got %v, want SessionExpired", txns[6].Err)
 	}
-	again := prepare(&zk.CloseRequest{})
+	again := prepare(&wire.CloseRequest{})
 	if again.Op != zk.OpCloseSession || again.Paths != nil {
 		t.Errorf("closed again: %+v", again)
 	}
 	for _, txn := range append(txns, again) {
 		c.Apply(txn, nil, false)
 	}
-	if again = prepare(&zk.CloseRequest{}); again.Op != zk.OpCloseSession || again.Zxid != 11 {
+	if again = prepare(&wire.CloseRequest{}); again.Op != zk.OpCloseSession || again.Zxid != 11 {
 		t.Errorf("close of a removed session: %+v", again)
 	}
 	c.Apply(again, nil, false)

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -123,7 +124,7 @@ func TestWatchesAgainstModel(t *testing.T) {
 					}
 				case 3, 4:
 					mode := rapid.SampledFrom([]zk.AddWatchMode{zk.WatchPersistent, zk.WatchPersistentRecursive}).Draw(t, "mode")
-					b.must(s, &zk.AddWatchRequest{Path: p, Mode: mode})
+					b.must(s, &wire.AddWatchRequest{Path: p, Mode: mode})
 					m.setWatch(s, DataWatch, p, WatchMode(mode)+Persistent)
 					m.setWatch(s, ChildWatch, p, WatchMode(mode)+Persistent)
 				}
@@ -132,7 +133,7 @@ func TestWatchesAgainstModel(t *testing.T) {
 				s, p := session.Draw(t, "session"), path.Draw(t, "path")
 				kind := WatchKind(rapid.IntRange(0, 1).Draw(t, "kind"))
 				_, has := m.modes[s][kind][p]
-				_, err := b.request(s, &zk.RemoveWatchesRequest{Path: p, Type: zk.WatcherType(2 - kind)})
+				_, err := b.request(s, &wire.RemoveWatchesRequest{Path: p, Type: zk.WatcherType(2 - kind)})
 				if (err == zk.OK) != has {
 					t.Fatalf("removeWatches with watch present = %v: got %v", has, err)
 				}

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -53,7 +54,7 @@ func (c *Core) selectedBy(t zk.WatcherType) ([]WatchKind, WatchMode) {
 	return nil, anyMode
 }
 
-func (c *Core) addWatch(session int32, r *zk.AddWatchRequest) zk.Error {
+func (c *Core) addWatch(session int32, r *wire.AddWatchRequest) zk.Error {
 	switch r.Mode {
 	case zk.WatchPersistent:
 		c.setPersistentWatch(session, r.Path, Persistent)
@@ -65,7 +66,7 @@ func (c *Core) addWatch(session int32, r *zk.AddWatchRequest) zk.Error {
 	return zk.OK
 }
 
-func (c *Core) removeWatches(session int32, r *zk.RemoveWatchesRequest) zk.Error {
+func (c *Core) removeWatches(session int32, r *wire.RemoveWatchesRequest) zk.Error {
 	kinds, mode := c.selectedBy(r.Type)
 	if kinds == nil {
 		return zk.ErrMarshalling
@@ -85,7 +86,7 @@ func (c *Core) removeWatches(session int32, r *zk.RemoveWatchesRequest) zk.Error
 }
 
 // checkWatches succeeds if there is a watch of the given type on the path.
-func (c *Core) checkWatches(session int32, r *zk.CheckWatchesRequest) zk.Error {
+func (c *Core) checkWatches(session int32, r *wire.CheckWatchesRequest) zk.Error {
 	kinds, mode := c.selectedBy(r.Type)
 	if kinds == nil {
 		return zk.ErrMarshalling
@@ -143,7 +144,7 @@ func parentIteratorFails(path string, stopsAtPath bool) bool {
 // setWatches restores a client's watches after a reconnect (DataTree.setWatches). A data or child watch fires
 // immediately if its znode is missing or has changed since the last zxid that the client saw. A watch in r.Exist fires
 // if its znode exists.
-func (c *Core) setWatches(session int32, r *zk.SetWatchesRequest, out Sink) {
+func (c *Core) setWatches(session int32, r *wire.SetWatchesRequest, out Sink) {
 	fire := func(eventType zk.EventType, path string) {
 		c.notify(session, zk.Event{Type: eventType, State: zk.StateConnected, Path: path}, nil, c.nextTrigger(), out)
 	}

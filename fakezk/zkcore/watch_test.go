@@ -3,6 +3,7 @@ package zkcore
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -17,13 +18,13 @@ func TestWatchEvents(t *testing.T) {
 		removed  change = func(b *testbed) { b.delete("A", "/p/x/c") }
 		setChild change = func(b *testbed) { b.set("A", "/p/x/c") }
 		setACL   change = func(b *testbed) {
-			b.must("A", &zk.SetACLRequest{Path: "/p/x", ACL: zk.OpenACL, Version: -1})
+			b.must("A", &wire.SetACLRequest{Path: "/p/x", ACL: zk.OpenACL, Version: -1})
 		}
 		failed change = func(b *testbed) {
 			b.wantError("A", &zk.SetDataRequest{Path: "/p/x", Version: 77}, zk.ErrBadVersion)
 			b.wantError("A", &zk.DeleteRequest{Path: "/p/x", Version: 77}, zk.ErrBadVersion)
 			b.wantError("A", create("/p/x", zk.Persistent), zk.ErrNodeExists)
-			b.must("A", &zk.MultiRequest{Ops: []zk.Request{
+			b.must("A", &wire.MultiRequest{Ops: []zk.Request{
 				&zk.SetDataRequest{Path: "/p/x", Version: -1}, &zk.DeleteRequest{Path: "/no", Version: -1}}})
 		}
 	)
@@ -122,7 +123,7 @@ func TestEventOrder(t *testing.T) {
 
 func TestPersistentWatch(t *testing.T) {
 	b := newTestbed(t, Options{}, "A", "B")
-	b.must("B", &zk.AddWatchRequest{Path: "/x", Mode: zk.WatchPersistent})
+	b.must("B", &wire.AddWatchRequest{Path: "/x", Mode: zk.WatchPersistent})
 	for range 2 {
 		b.create("A", "/x", zk.Persistent)
 		b.wantEvents("B Created /x")
@@ -145,7 +146,7 @@ func TestPersistentWatch(t *testing.T) {
 
 func TestRecursiveWatch(t *testing.T) {
 	b := newTestbed(t, Options{}, "A", "B")
-	b.must("B", &zk.AddWatchRequest{Path: "/x", Mode: zk.WatchPersistentRecursive})
+	b.must("B", &wire.AddWatchRequest{Path: "/x", Mode: zk.WatchPersistentRecursive})
 	b.create("A", "/x", zk.Persistent)
 	b.create("A", "/x/c", zk.Persistent)
 	b.create("A", "/x/c/d", zk.Persistent)
@@ -155,8 +156,8 @@ func TestRecursiveWatch(t *testing.T) {
 	b.create("A", "/xy", zk.Persistent) // not a descendant of /x
 	b.wantEvents("B DataChanged /x/c/d, B DataChanged /x")
 	// Overlapping watches produce one event.
-	b.must("B", &zk.AddWatchRequest{Path: "/", Mode: zk.WatchPersistentRecursive})
-	b.must("B", &zk.AddWatchRequest{Path: "/x/c/d", Mode: zk.WatchPersistent})
+	b.must("B", &wire.AddWatchRequest{Path: "/", Mode: zk.WatchPersistentRecursive})
+	b.must("B", &wire.AddWatchRequest{Path: "/x/c/d", Mode: zk.WatchPersistent})
 	b.watchChildren("B", "/x/c")
 	b.delete("A", "/x/c/d")
 	b.wantEvents("B Deleted /x/c/d, B ChildrenChanged /x/c")
@@ -166,7 +167,7 @@ func TestRecursiveWatch(t *testing.T) {
 func TestWatchModes(t *testing.T) {
 	b := newTestbed(t, Options{}, "A", "B")
 	b.create("A", "/x", zk.Persistent)
-	add := func(mode zk.AddWatchMode) { b.must("B", &zk.AddWatchRequest{Path: "/x", Mode: mode}) }
+	add := func(mode zk.AddWatchMode) { b.must("B", &wire.AddWatchRequest{Path: "/x", Mode: mode}) }
 	for _, c := range []struct {
 		do   func()
 		want string
@@ -201,12 +202,12 @@ func TestRemoveWatches(t *testing.T) {
 		b.create("A", "/x", zk.Persistent)
 		b.watchExists("B", "/x")
 		b.watchChildren("B", "/x")
-		b.wantError("A", &zk.RemoveWatchesRequest{Path: "/x", Type: c.remove}, zk.ErrNoWatcher) // A cannot remove B's watch
-		b.must("B", &zk.CheckWatchesRequest{Path: "/x", Type: c.remove})
-		b.must("A", &zk.CheckWatchesRequest{Path: "/x", Type: c.remove}) // 3.8.0 accepts any session's watch
-		b.must("B", &zk.RemoveWatchesRequest{Path: "/x", Type: c.remove})
-		b.wantError("B", &zk.RemoveWatchesRequest{Path: "/x", Type: c.remove}, zk.ErrNoWatcher)
-		b.wantError("B", &zk.CheckWatchesRequest{Path: "/x", Type: c.remove}, zk.ErrNoWatcher)
+		b.wantError("A", &wire.RemoveWatchesRequest{Path: "/x", Type: c.remove}, zk.ErrNoWatcher) // A cannot remove B's watch
+		b.must("B", &wire.CheckWatchesRequest{Path: "/x", Type: c.remove})
+		b.must("A", &wire.CheckWatchesRequest{Path: "/x", Type: c.remove}) // 3.8.0 accepts any session's watch
+		b.must("B", &wire.RemoveWatchesRequest{Path: "/x", Type: c.remove})
+		b.wantError("B", &wire.RemoveWatchesRequest{Path: "/x", Type: c.remove}, zk.ErrNoWatcher)
+		b.wantError("B", &wire.CheckWatchesRequest{Path: "/x", Type: c.remove}, zk.ErrNoWatcher)
 		if got := b.watches("B"); got != c.left {
 			t.Errorf("after removing type %d: watches %s, want %s", c.remove, got, c.left)
 		}
@@ -217,7 +218,7 @@ func TestRemoveWatches(t *testing.T) {
 // A session without read permission is not notified, but still loses its one-shot watch.
 func TestEventsNeedPermission(t *testing.T) {
 	b := newTestbed(t, Options{}, "A", "B")
-	b.must("A", &zk.AuthRequest{Scheme: "digest", Auth: []byte("u:p")})
+	b.must("A", &wire.AuthRequest{Scheme: "digest", Auth: []byte("u:p")})
 	b.watchExists("B", "/x")
 	b.watchExists("A", "/x")
 	b.watchChildren("B", "/")
@@ -236,7 +237,7 @@ func TestWatchOnInvalidPath(t *testing.T) {
 	b := newTestbed(t, Options{}, "A")
 	for _, path := range []string{"", "a", "/a/", "//"} {
 		b.watchExists("A", path)
-		b.must("A", &zk.AddWatchRequest{Path: path, Mode: zk.WatchPersistentRecursive})
+		b.must("A", &wire.AddWatchRequest{Path: path, Mode: zk.WatchPersistentRecursive})
 	}
 	b.create("A", "/a", zk.Persistent)
 	b.set("A", "/")
@@ -260,7 +261,7 @@ func TestSetWatches(t *testing.T) {
 		{"data, recreated", "data", func(b *testbed) { b.delete("A", "/x"); b.create("A", "/x", zk.Persistent) }, "B DataChanged /x", ""},
 		{"data, child added", "data", func(b *testbed) { b.create("A", "/x/c", zk.Persistent) }, "", "data /x"},
 		{"data, ACL set", "data", func(b *testbed) {
-			b.must("A", &zk.SetACLRequest{Path: "/x", ACL: zk.OpenACL, Version: -1})
+			b.must("A", &wire.SetACLRequest{Path: "/x", ACL: zk.OpenACL, Version: -1})
 		}, "", "data /x"},
 		{"exist, nothing", "exist", func(b *testbed) {}, "", "data /y"},
 		{"exist, created", "exist", func(b *testbed) { b.create("A", "/y", zk.Persistent) }, "B Created /y", ""},
@@ -288,7 +289,7 @@ func TestSetWatches(t *testing.T) {
 			if v := b.reconnect("B"); v != (Verdict{Outcome: Renewed}) {
 				t.Fatalf("%+v", v)
 			}
-			r := &zk.SetWatchesRequest{Code: zk.OpSetWatches2, RelativeZxid: lastZxid}
+			r := &wire.SetWatchesRequest{Code: zk.OpSetWatches2, RelativeZxid: lastZxid}
 			*map[string]*[]string{"data": &r.Data, "child": &r.Child, "persistent": &r.Persistent, "recursive": &r.Recursed, "exist": &r.Exist}[c.list] = []string{"/x"}
 			if c.list == "exist" {
 				r.Exist = []string{"/y"}
@@ -315,7 +316,7 @@ func TestWatchesAfterReconnect(t *testing.T) {
 		b.watchExists("B", "/l")
 		lastZxid := b.hdr.Zxid
 		whileDisconnected(b, func() { b.delete("A", "/l") })
-		b.must("B", &zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid, Data: []string{"/l"}})
+		b.must("B", &wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid, Data: []string{"/l"}})
 		b.wantEvents("B Deleted /l")
 	})
 	t.Run("absent, created and deleted: still armed", func(t *testing.T) {
@@ -323,7 +324,7 @@ func TestWatchesAfterReconnect(t *testing.T) {
 		b.watchExists("B", "/l")
 		lastZxid := b.hdr.Zxid
 		whileDisconnected(b, func() { b.create("A", "/l", zk.Ephemeral); b.delete("A", "/l") })
-		b.must("B", &zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid, Exist: []string{"/l"}})
+		b.must("B", &wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid, Exist: []string{"/l"}})
 		b.wantEvents("")
 		b.create("A", "/l", zk.Ephemeral)
 		b.wantEvents("B Created /l")
@@ -341,7 +342,7 @@ func TestWatchesAfterReconnect(t *testing.T) {
 			b.create("A", "/l/c", zk.Persistent)
 			b.delete("A", "/l/c")
 		})
-		b.must("B", &zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid, Data: []string{"/l"}, Child: []string{"/l"}})
+		b.must("B", &wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid, Data: []string{"/l"}, Child: []string{"/l"}})
 		b.wantEvents("B DataChanged /l, B ChildrenChanged /l")
 	})
 }

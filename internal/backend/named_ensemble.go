@@ -58,7 +58,7 @@ func (n NamedEnsemble) Run(ctx context.Context, report func(Startup) error) erro
 	}
 	proxy, addrs, err := startProxy(e, n.Tick)
 	if err == nil {
-		owner.Started(e, n.Tick, addrs, proxy.Suffer)
+		owner.Started(e, n.Tick, addrs, proxy.InjectFault)
 		err = report(Startup{Address: &Address{owner.Name(), remote.ConnectString(addrs), e.Dir()}})
 	}
 	if err == nil {

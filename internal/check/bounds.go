@@ -178,7 +178,7 @@ func (m *monitor) measureSleep(i int, step *scenarios.ScriptStep) time.Duration 
 		due = time.Duration(timers[step.Count-1].Due)
 	}
 	for _, t := range m.world.BlockTimers(node) {
-		if m.world.Meaning(t) == step.Text {
+		if m.world.TimerLabel(t) == step.Text {
 			due = time.Duration(t.Due)
 		}
 	}
@@ -214,7 +214,7 @@ func (m *monitor) nextDue(i int) time.Duration {
 		}
 	}
 	for _, c := range m.world.BlockTimers(node) {
-		if m.world.Meaning(c) == label.ResumeTimer {
+		if m.world.TimerLabel(c) == label.ResumeTimer {
 			pending = append(pending, c)
 		}
 	}

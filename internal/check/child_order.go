@@ -6,8 +6,8 @@ import (
 
 	"lockstep/internal/check/client"
 	"lockstep/internal/check/store"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/scenarios"
-	"lockstep/zk"
 )
 
 // ZooKeeper lists children in no particular order. If a recipe can observe the order of a listing, the search has one
@@ -29,14 +29,14 @@ import (
 // the request is a listing of several children whose order the recipe can observe.
 func (m *model) childOrders(w *world, i int) [][]int {
 	call := w.clients[i].Calls[0]
-	if _, lists := call.ZK.(*zk.GetChildrenRequest); !lists {
+	if _, lists := call.ZK.(*wire.GetChildrenRequest); !lists {
 		return nil
 	}
 	orderBreaksTies := m.sortsByNumber && w.server.HasTiedNumbers
 	if !orderBreaksTies && m.unorderedListings[call.At] {
 		return nil
 	}
-	reply, ok := m.preview(w, i).Reply.ZK.(*zk.ChildrenReply)
+	reply, ok := m.preview(w, i).Reply.ZK.(*wire.ChildrenReply)
 	if !ok || len(reply.Children) < 2 {
 		return nil
 	}

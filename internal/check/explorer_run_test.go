@@ -132,7 +132,7 @@ func (r *exploredRun) networkBranches(i int) (all []branch) {
 		all = append(all, branch{kind: toClient, client: i})
 	}
 	for _, timer := range r.world.BlockTimers(node) {
-		all = append(all, branch{kind: serverTimer, client: i, name: r.world.Meaning(timer)})
+		all = append(all, branch{kind: serverTimer, client: i, name: r.world.TimerLabel(timer)})
 	}
 	if r.clients[i].sessionLeft {
 		all = append(all, branch{kind: endSession, client: i})

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/check/store"
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -45,7 +46,7 @@ func (m *model) noteMissingZnode(call client.Call, reply *store.Message) {
 	}
 	var function string
 	switch call.ZK.(type) {
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		function = "get"
 	case *zk.SetDataRequest:
 		function = "set"

@@ -9,10 +9,10 @@ import (
 	"lockstep/internal/check/store"
 	"lockstep/internal/recipe"
 	"lockstep/internal/service/account"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // model is the transition system that the exhaustive search explores. The moves that are enabled in a state, and their
@@ -318,7 +318,7 @@ func (m *model) preview(w *world, i int) *store.Effect {
 }
 
 func isCloseRequest(call client.Call) bool {
-	_, ok := call.ZK.(*zk.CloseRequest)
+	_, ok := call.ZK.(*wire.CloseRequest)
 	return ok
 }
 

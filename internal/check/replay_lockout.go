@@ -138,8 +138,8 @@ func (r *replay) take(c sim.Choice) {
 		r.deliverNext(c.Node, c.From)
 	case role == serverRole:
 		blocked := r.world.Node(c.Node).(sim.Blocker).BlockedClient(c.Timer)
-		r.fireOnServer(slices.Index(r.nodes.clients, blocked), r.world.Meaning(c))
-	case r.world.Meaning(c) == label.RetryTimer:
+		r.fireOnServer(slices.Index(r.nodes.clients, blocked), r.world.TimerLabel(c))
+	case r.world.TimerLabel(c) == label.RetryTimer:
 		r.fireTimer(c.Node, scenarios.ScriptStep{Text: label.RetryTimer})
 	default:
 		r.fireTimer(c.Node, scenarios.ScriptStep{Count: 1 + slices.Index(r.world.Timers(c.Node, label.WakeTimer), c)})

@@ -69,7 +69,7 @@ func (r *replay) simulateServe(i int) {
 // timer, such as "resume" or "deadlock".
 func (r *replay) fireOnServer(i int, meaning string) {
 	timers := r.world.BlockTimers(r.nodes.clients[i])
-	k := slices.IndexFunc(timers, func(t sim.Choice) bool { return r.world.Meaning(t) == meaning })
+	k := slices.IndexFunc(timers, func(t sim.Choice) bool { return r.world.TimerLabel(t) == meaning })
 	if k < 0 {
 		r.err = errDiverged
 		return

@@ -12,7 +12,6 @@ import (
 	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // A client is one user of the lock in one run.
@@ -152,7 +151,7 @@ func (l *link) readRequest(in *bufio.Reader) request {
 		if m := zktrace.Request(decoded); m.Class != trace.Ping {
 			return request{link: l, frame: frame, msg: m}
 		}
-		pong := wire.AppendReply(nil, zk.Header{Xid: xid}, nil)
+		pong := wire.AppendReply(nil, wire.Header{Xid: xid}, nil)
 		l.nc.Write(wire.AppendFrame(nil, pong)) // the next read reports any failure
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )
@@ -101,7 +102,7 @@ func TestStandaloneLifecycle(t *testing.T) {
 	must(t, e.Restart(t.Context(), 0))
 	awaitReady(t, e)
 	c = dial(t, e.Addrs()[0])
-	if got := c.call(&zk.GetDataRequest{Path: "/kept"}).(*zk.DataReply); string(got.Data) != "hello" {
+	if got := c.call(&wire.GetDataRequest{Path: "/kept"}).(*wire.DataReply); string(got.Data) != "hello" {
 		t.Errorf("after a restart the data is %q, want %q", got.Data, "hello")
 	}
 	log, err := os.ReadFile(e.Dir() + "/server1/server.log")

@@ -30,7 +30,7 @@ type conn struct {
 	t       *testing.T
 	net     net.Conn
 	xid     int32
-	session zk.ConnectReply
+	session wire.ConnectReply
 }
 
 func dial(t *testing.T, addr string) *conn {
@@ -41,7 +41,7 @@ func dial(t *testing.T, addr string) *conn {
 // dialWithTimeout opens a session and checks that the server grants the requested timeout.
 func dialWithTimeout(t *testing.T, addr string, timeout time.Duration) *conn {
 	t.Helper()
-	c := sendConnect(t, addr, &zk.ConnectRequest{Timeout: int32(timeout.Milliseconds())})
+	c := sendConnect(t, addr, &wire.ConnectRequest{Timeout: int32(timeout.Milliseconds())})
 	c.awaitSession()
 	if c.session.Timeout != int32(timeout.Milliseconds()) {
 		t.Fatalf("connecting to %s returned %+v, want a session with timeout %v", addr, c.session, timeout)
@@ -50,7 +50,7 @@ func dialWithTimeout(t *testing.T, addr string, timeout time.Duration) *conn {
 }
 
 // sendConnect opens a connection and sends a connect request, without waiting for the reply.
-func sendConnect(t *testing.T, addr string, req *zk.ConnectRequest) *conn {
+func sendConnect(t *testing.T, addr string, req *wire.ConnectRequest) *conn {
 	t.Helper()
 	nc, err := net.Dial("tcp", addr)
 	if err != nil {
@@ -120,7 +120,7 @@ func TestStartStandalone(t *testing.T) {
 	if got := c.call(zk.NewCreate("/ttl", nil, zk.PersistentTTL, nil, 1000)).(*zk.CreateReply); got.Path != "/ttl" || !got.HasStat {
 		t.Errorf("the TTL create returned %+v, want the path /ttl and a Stat", got)
 	}
-	c.call(&zk.CloseRequest{})
+	c.call(&wire.CloseRequest{})
 
 	checkStop(t, e)
 }
@@ -143,8 +143,8 @@ func TestStartQuorum(t *testing.T) {
 	}
 	writer, reader := dial(t, e.Addrs()[0]), dial(t, e.Addrs()[2])
 	writer.call(zk.NewCreate("/a", []byte("hello"), zk.Persistent, nil, 0))
-	reader.call(&zk.SyncRequest{Path: "/"})
-	if got := reader.call(&zk.GetDataRequest{Path: "/a"}).(*zk.DataReply); string(got.Data) != "hello" {
+	reader.call(&wire.SyncRequest{Path: "/"})
+	if got := reader.call(&wire.GetDataRequest{Path: "/a"}).(*wire.DataReply); string(got.Data) != "hello" {
 		t.Errorf("another server has %q, want %q", got.Data, "hello")
 	}
 
@@ -182,7 +182,7 @@ func TestStopKeepsConfiguredDir(t *testing.T) {
 
 	e = testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 	c = dial(t, e.Addrs()[0])
-	if got := c.call(&zk.GetDataRequest{Path: "/kept"}).(*zk.DataReply); string(got.Data) != "hello" {
+	if got := c.call(&wire.GetDataRequest{Path: "/kept"}).(*wire.DataReply); string(got.Data) != "hello" {
 		t.Errorf("after a restart the data is %q, want %q", got.Data, "hello")
 	}
 }
@@ -216,7 +216,7 @@ func TestStartRejectsDirInUse(t *testing.T) {
 	} else if !strings.Contains(err.Error(), dir+" is in use by another ensemble") {
 		t.Error(err)
 	}
-	dial(t, e.Addrs()[0]).call(&zk.SyncRequest{Path: "/"})
+	dial(t, e.Addrs()[0]).call(&wire.SyncRequest{Path: "/"})
 	if err := e.Stop(); err != nil {
 		t.Fatal(err)
 	}
@@ -278,7 +278,7 @@ func TestCleanupAfterParentKilled(t *testing.T) {
 		t.Fatalf("the child printed %q and exited", output)
 	}
 	dir, addr := output[0], output[1]
-	dial(t, addr).call(&zk.SyncRequest{Path: "/"})
+	dial(t, addr).call(&wire.SyncRequest{Path: "/"})
 
 	child.Process.Kill()
 	child.Wait()

@@ -34,7 +34,7 @@ func TestSessionExpiryTiming(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, addr := range e.Addrs() { // warm up: the first session close is slow while Java loads classes
-		dial(t, addr).call(&zk.CloseRequest{})
+		dial(t, addr).call(&wire.CloseRequest{})
 	}
 	timeout := 2 * *expiryTick
 	lifetimes := map[bool][]time.Duration{} // keyed by whether the server is a follower
@@ -70,7 +70,7 @@ func timeToExpiry(t *testing.T, addr string, timeout time.Duration) time.Duratio
 	// Wait until a follower has reported the new session to the leader, because that report also renews the session.
 	time.Sleep(*expiryTick*3/4 + rand.N(*expiryTick))
 	last := time.Now()
-	c.call(&zk.ExistsRequest{Path: "/"})
+	c.call(&wire.ExistsRequest{Path: "/"})
 	if _, err := wire.ReadFrame(c.net, wire.MaxFrame); err != io.EOF {
 		t.Errorf("a silent session got %v, want EOF", err)
 	}

@@ -47,7 +47,7 @@ func TestMovedSession(t *testing.T) {
 // resumeAt asks the server at addr to resume the session of c.
 func (c *conn) resumeAt(addr string) *conn {
 	c.t.Helper()
-	return sendConnect(c.t, addr, &zk.ConnectRequest{Timeout: c.session.Timeout, Session: c.session.Session, Password: c.session.Password})
+	return sendConnect(c.t, addr, &wire.ConnectRequest{Timeout: c.session.Timeout, Session: c.session.Session, Password: c.session.Password})
 }
 
 // wantRejectedCreate checks that a create closes the connection without a reply, and that the witness does not find the znode.
@@ -59,8 +59,8 @@ func (c *conn) wantRejectedCreate(name string, witness *conn) {
 	if frame, err := wire.ReadFrame(c.net, wire.MaxFrame); !errors.Is(err, io.EOF) {
 		c.t.Errorf("the create of %s returned %x, %v; want the connection closed", name, frame, err)
 	}
-	witness.call(&zk.SyncRequest{Path: "/"})
-	children := witness.call(&zk.GetChildrenRequest{Path: "/"}).(*zk.ChildrenReply).Children
+	witness.call(&wire.SyncRequest{Path: "/"})
+	children := witness.call(&wire.GetChildrenRequest{Path: "/"}).(*wire.ChildrenReply).Children
 	if slices.Contains(children, name[1:]) {
 		c.t.Errorf("%s was created", name)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
 )
@@ -37,8 +38,8 @@ func TestPartition(t *testing.T) {
 		t.Errorf("after healing, leader = %d, want %d", got, leader)
 	}
 	c := dial(t, e.Addrs()[old])
-	c.call(&zk.SyncRequest{Path: "/"})
-	if got := c.call(&zk.GetDataRequest{Path: "/meanwhile"}).(*zk.DataReply); string(got.Data) != "hello" {
+	c.call(&wire.SyncRequest{Path: "/"})
+	if got := c.call(&wire.GetDataRequest{Path: "/meanwhile"}).(*wire.DataReply); string(got.Data) != "hello" {
 		t.Errorf("the previously partitioned server has %q, want %q", got.Data, "hello")
 	}
 

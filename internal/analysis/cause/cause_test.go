@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/record/label"
 	"lockstep/trace"
 )
 
@@ -173,7 +174,7 @@ func (s Step) then(c Code) Step {
 func sortsByKey(paths ...string) Code {
 	order := Order{Line: 2}
 	for _, path := range paths {
-		order.Names = append(order.Names, trace.Base(path))
+		order.Names = append(order.Names, label.ZnodeName(path))
 	}
 	return Code{Orders: []Order{order}, Last: 2}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // OfEntry explains why a client entered the critical section out of turn, that is, why its acquire returned too early.
@@ -261,7 +262,7 @@ func (a *Acquire) afterNodeExists() Cause {
 // foundFree reports whether the reply to s has shown that there is no znode at a path.
 func (s Step) foundFree(path string) bool {
 	if isListing(s) {
-		return s.Path == trace.Parent(path) && s.Children != nil && !s.Lists(path)
+		return s.Path == zk.Parent(path) && s.Children != nil && !s.Lists(path)
 	}
 	return isRead(s) && s.Path == path && s.Outcome == Missing
 }

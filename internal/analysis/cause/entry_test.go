@@ -1,6 +1,9 @@
 package cause
 
-import "lockstep/trace"
+import (
+	"lockstep/internal/record/label"
+	"lockstep/trace"
+)
 
 func entryCases() []ruleCase {
 	ofPart := func(a Acquire) Cause { return OfPartialExpiry(a, Znode{Path: shared}) }
@@ -39,7 +42,9 @@ func entryCases() []ruleCase {
 }
 
 // strayRead asks for the first znode of the queue under another parent.
-func strayRead() Step { return Step{Op: trace.Exists, Path: "/" + trace.Base(first), Outcome: Missing} }
+func strayRead() Step {
+	return Step{Op: trace.Exists, Path: "/" + label.ZnodeName(first), Outcome: Missing}
+}
 
 func queueingCases() []ruleCase {
 	adoption := list(first).then(stores(first))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A Failure is a call that has ended with an error.
@@ -43,11 +44,11 @@ func (f *Failure) afterMissing(last Step, c Cause) Cause {
 	switch {
 	case isCreate(last) && last.ParentDeleter != "":
 		c.Kind = DeletedParent
-		c.Znode = trace.Parent(last.Path + "0") // the name of a sequential znode may be only its number
+		c.Znode = zk.Parent(last.Path + "0") // the name of a sequential znode may be only its number
 		c.Other = last.ParentDeleter
-	case isCreate(last) && !last.ParentExisted && trace.Parent(last.Path+"0") != f.Root:
+	case isCreate(last) && !last.ParentExisted && zk.Parent(last.Path+"0") != f.Root:
 		c.Kind = NoParent
-		c.Znode = trace.Parent(last.Path + "0")
+		c.Znode = zk.Parent(last.Path + "0")
 	case last.Op == trace.GetChildren && !last.Existed:
 		c.Kind = NoDirectory
 	case isRead(last) && wasListed && !isOwnZnode:

@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -117,7 +118,7 @@ func (z Znode) IsSequential() bool { return lockname.IsSequential(z.Path) }
 
 // sharesQueue reports whether two znodes are sequential children of one parent.
 func (z Znode) sharesQueue(other Znode) bool {
-	return z.IsSequential() && other.IsSequential() && trace.Parent(z.Path) == trace.Parent(other.Path)
+	return z.IsSequential() && other.IsSequential() && zk.Parent(z.Path) == zk.Parent(other.Path)
 }
 
 // Precedes reports whether z is ahead of another znode in one queue.
@@ -235,7 +236,7 @@ func (s Step) Lists(path string) bool { return slices.Contains(s.Children, path)
 // stored returns the assignment that stored the name of a znode after s, and reports whether there is one.
 func (s Step) stored(path string) (Stored, bool) {
 	for _, v := range s.Then.Stored {
-		if trace.Base(v.Text) == trace.Base(path) {
+		if label.ZnodeName(v.Text) == label.ZnodeName(path) {
 			return v, true
 		}
 	}

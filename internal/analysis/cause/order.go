@@ -5,7 +5,7 @@ import (
 	"path"
 	"slices"
 
-	"lockstep/trace"
+	"lockstep/internal/record/label"
 	"lockstep/zk"
 )
 
@@ -68,7 +68,7 @@ func (a *Acquire) lastOrder() (Order, bool) {
 	return Order{}, false
 }
 
-func (o Order) index(z Znode) int { return slices.Index(o.Names, trace.Base(z.Path)) }
+func (o Order) index(z Znode) int { return slices.Index(o.Names, label.ZnodeName(z.Path)) }
 
 func (o Order) has(z Znode) bool { return o.index(z) >= 0 }
 
@@ -80,7 +80,7 @@ func (a *Acquire) withoutListing() Cause {
 	}
 	listing, i := a.last(isListing)
 	_, created := a.last(isCreate)
-	listsQueue := func(s Step) bool { return isListing(s) && s.Path == trace.Parent(own.Path) }
+	listsQueue := func(s Step) bool { return isListing(s) && s.Path == zk.Parent(own.Path) }
 	looksAtRivals := slices.ContainsFunc(a.Steps, isRead)
 	var c Cause
 	switch {
@@ -99,7 +99,7 @@ func (a *Acquire) withoutListing() Cause {
 // despiteListing detects a client that has entered although its last listing had the rival's znode.
 func (a *Acquire) despiteListing() Cause {
 	own, rival, isBehind := a.rivalAhead()
-	listing, i := a.last(func(s Step) bool { return isListing(s) && s.Path == trace.Parent(own.Path) })
+	listing, i := a.last(func(s Step) bool { return isListing(s) && s.Path == zk.Parent(own.Path) })
 	if !isBehind || i < 0 || !listing.Lists(rival.Path) {
 		return Cause{}
 	}

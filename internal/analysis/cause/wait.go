@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/trace"
+	"lockstep/internal/record/label"
+	"lockstep/zk"
 )
 
 // OfWait explains why an acquire does not return although the lock is free. It is for a client that no leftover znode
@@ -64,7 +65,7 @@ func (a *Acquire) missesTurn() Cause {
 	}
 	own, isFirst := a.firstIn(listing)
 	isElsewhere := func(s Step) bool {
-		return IsRequest(s) && s.Path != listing.Path && trace.Parent(s.Path) != listing.Path
+		return IsRequest(s) && s.Path != listing.Path && zk.Parent(s.Path) != listing.Path
 	}
 	if !isFirst || slices.ContainsFunc(a.Steps[i+1:], isElsewhere) {
 		return Cause{} // a lock may have a second stage
@@ -145,7 +146,7 @@ func (a *Acquire) hasWrongPath(request Step) bool {
 	}
 	listing, _ := a.LastListing()
 	return slices.ContainsFunc(listing.Children, func(path string) bool {
-		return path != request.Path && trace.Base(path) == trace.Base(request.Path)
+		return path != request.Path && label.ZnodeName(path) == label.ZnodeName(request.Path)
 	})
 }
 
@@ -212,7 +213,7 @@ func (a *Acquire) keepsRejoining() Cause {
 	deletion, i := a.last(func(s Step) bool { return IsDelete(s) && s.Creator == a.Client && s.Outcome == Succeeded })
 	place := Znode{Path: deletion.Path}
 	_, created := a.last(func(s Step) bool {
-		return s.Sequential && place.IsSequential() && trace.Parent(s.Path+"0") == trace.Parent(place.Path)
+		return s.Sequential && place.IsSequential() && zk.Parent(s.Path+"0") == zk.Parent(place.Path)
 	})
 	if i < 0 || created < i || slices.ContainsFunc(a.Steps, func(s Step) bool { return s.Outcome == TimedOut }) {
 		return Cause{}
@@ -232,7 +233,7 @@ func (a *Acquire) ignoresNotification() Cause {
 func OfDeadlock(a, b Acquire) Cause {
 	awaited, ok := a.behind(b)
 	kept, isMutual := b.behind(a)
-	if !ok || !isMutual || trace.Parent(awaited.Path) == trace.Parent(kept.Path) && awaited.IsSequential() {
+	if !ok || !isMutual || zk.Parent(awaited.Path) == zk.Parent(kept.Path) && awaited.IsSequential() {
 		return Cause{}
 	}
 	second, _ := a.last(isCreate)

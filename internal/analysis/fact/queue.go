@@ -64,7 +64,7 @@ func (s *scanner) revealsCreate(list *trace.Event, znode string) bool {
 
 // position reports a client's position in the queue, given the znodes ahead of its own.
 func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool, f Fact) {
-	permits := s.trace.Permits[trace.Parent(f.Own)]
+	permits := s.trace.Permits[zk.Parent(f.Own)]
 	switch {
 	case len(ahead) == 0 && lockname.IsSequential(f.Own):
 		s.add(e, IsFirst, e.Node, f)
@@ -77,7 +77,7 @@ func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool,
 	default:
 		f.Count = len(ahead)
 		if permits > 1 && len(ahead) >= permits {
-			f.Then = []Fact{{Kind: HasPermits, Path: trace.Parent(f.Own), Total: permits}}
+			f.Then = []Fact{{Kind: HasPermits, Path: zk.Parent(f.Own), Total: permits}}
 		}
 		s.add(e, IsBehind, e.Node, f)
 	}
@@ -85,12 +85,12 @@ func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool,
 
 // claimIn returns process n's claim among the children of dir, or nil if it has none.
 func claimIn(v *view.View, dir string, n trace.Node) (found *view.Claim) {
-	if main := v.ClaimOf(n); main == nil || trace.Parent(main.Name) == dir {
+	if main := v.ClaimOf(n); main == nil || zk.Parent(main.Name) == dir {
 		return main
 	}
 	for _, c := range v.Claims() {
 		hasCurrent := found != nil && !found.Former // a claim of the current session is preferred
-		if c.Owner == n && trace.Parent(c.Name) == dir && !hasCurrent {
+		if c.Owner == n && zk.Parent(c.Name) == dir && !hasCurrent {
 			found = &c
 		}
 	}
@@ -131,7 +131,7 @@ func predecessors(v *view.View, list *trace.Event, claim *view.Claim) (ahead []s
 		if c.Name == claim.Name {
 			break
 		}
-		if trace.Parent(c.Name) == trace.Parent(claim.Name) {
+		if zk.Parent(c.Name) == zk.Parent(claim.Name) {
 			ahead = append(ahead, c.Name)
 		}
 	}
@@ -225,7 +225,7 @@ type watch struct {
 // watchKind classifies the wait of process n for a claim that has f.Total watchers. For a deadlock, it sets f.Nodes.
 func (s *scanner) watchKind(n trace.Node, c *view.Claim, f *Fact) *Kind {
 	cycle := s.end.Deadlock(n)
-	alone := f.Total == 1 && len(s.watchers(trace.Parent(c.Name), true)) == 0
+	alone := f.Total == 1 && len(s.watchers(zk.Parent(c.Name), true)) == 0
 	waitsLater := func(other trace.Node) bool { return s.lastWait[other] > s.lastWait[n] }
 	closesCycle := len(cycle) > 1 && !slices.ContainsFunc(cycle, waitsLater) // so that a deadlock is told once
 	switch {

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/view"
+	"lockstep/internal/record/label"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // This file finds what a ZooKeeper client learns from a reply.
@@ -83,7 +85,7 @@ func (s *scanner) writeReply(e, request *trace.Event) {
 }
 
 // CreatedPath returns the path of the znode in a create reply, which may contain only the base name.
-func CreatedPath(m *trace.Msg) string { return path.Join(trace.Parent(m.Path), trace.Base(m.Text)) }
+func CreatedPath(m *trace.Msg) string { return path.Join(zk.Parent(m.Path), label.ZnodeName(m.Text)) }
 
 // created reports a new znode.
 func (s *scanner) created(e, request *trace.Event) {
@@ -111,7 +113,7 @@ func (s *scanner) nodeExists(e, request *trace.Event) {
 		if s.creator(path+lastSequenceNumber, e) != trace.NoNode {
 			kind = CounterExhausted
 		}
-		s.add(e, kind, e.Node, Fact{Path: trace.Parent(path), Own: path + lastSequenceNumber})
+		s.add(e, kind, e.Node, Fact{Path: zk.Parent(path), Own: path + lastSequenceNumber})
 	case f.Other == e.Node && s.isLeftOver(path, e):
 		s.add(e, FormerNameTaken, e.Node, f)
 	case f.Other == e.Node:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // This file finds changes to the znode tree, and the watches that they fire.
@@ -122,7 +123,7 @@ func (s *scanner) deletionKind(request *trace.Event) *Kind {
 		return DeletesZnode
 	}
 	for _, c := range then.Claims() {
-		remains := c.Owner == request.Peer && !c.Former && c.Name != path && trace.Parent(c.Name) == trace.Parent(path)
+		remains := c.Owner == request.Peer && !c.Former && c.Name != path && zk.Parent(c.Name) == zk.Parent(path)
 		deletesOthers := c.Name == path && c.Owner != request.Peer
 		if remains || deletesOthers {
 			return DeletesZnode
@@ -145,9 +146,9 @@ func (s *scanner) nobodyNotified(e *trace.Event, deleted []string) []Fact {
 			continue
 		}
 		watched = watched || slices.ContainsFunc(deleted, func(path string) bool {
-			return slices.Contains(then.Watchers(path, false), n) || slices.Contains(then.Watchers(trace.Parent(path), true), n)
+			return slices.Contains(then.Watchers(path, false), n) || slices.Contains(then.Watchers(zk.Parent(path), true), n)
 		})
-		awaited := slices.ContainsFunc(deleted, func(path string) bool { return p.WaitOn == path || p.WaitOn == trace.Parent(path) })
+		awaited := slices.ContainsFunc(deleted, func(path string) bool { return p.WaitOn == path || p.WaitOn == zk.Parent(path) })
 		stillWaits := p.Waits() && s.state.Procs[n].Waits() && s.lastWait[n] < e.N
 		mayBeUnrecorded := s.isReal && s.watches(n, p.WaitOn) // a live run may have yet to read the notification
 		if awaited && stillWaits && !s.awaitsNotification(n) && !mayBeUnrecorded {
@@ -251,7 +252,7 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 		for w := range s.state.Watches {
 			watched := z.Key.Path
 			if w.Kind == trace.ChildWatch {
-				watched = trace.Parent(watched)
+				watched = zk.Parent(watched)
 			}
 			n := s.state.Client(w.Session)
 			if w.Path == watched && n != trace.NoNode && s.state.Procs[n].Life != trace.Crashed && slices.Contains(pending, w.Server) {

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/analysis/traits"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // overlaps finds the acquisitions after which too many clients think that they hold a lock. The trace's summary tells when
@@ -139,7 +140,7 @@ func (j *judge) couldNotice(a *traceindex.Attempt, d history.Deletion) bool {
 		if e.Kind != trace.Recv || e.Msg.Class != trace.Request || e.Peer != a.Client {
 			continue
 		}
-		listsParent := e.Msg.Op == trace.GetChildren && e.Msg.Path == trace.Parent(d.Path)
+		listsParent := e.Msg.Op == trace.GetChildren && e.Msg.Path == zk.Parent(d.Path)
 		namesZnode := e.Msg.Op != trace.Sync && e.Msg.Path == d.Path
 		if listsParent || namesZnode {
 			return true

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/trace"
+	"lockstep/internal/record/label"
 	"lockstep/zk"
 )
 
@@ -18,12 +18,12 @@ func ShortName(path string) string {
 	if strings.LastIndexByte(path, '/') == 0 || strings.HasSuffix(path, "/") { // a sequential znode may have no prefix
 		return path
 	}
-	name := trace.Base(path)
+	name := label.ZnodeName(path)
 	if len(name) > idLength {
 		name = randomID.ReplaceAllString(name, "$1…")
 	}
 	if strings.Count(path, "/") > 2 { // another directory may contain the same name
-		name = trace.Base(trace.Parent(path)) + "/" + name
+		name = label.ZnodeName(zk.Parent(path)) + "/" + name
 	}
 	if prefix := strings.TrimSuffix(name, zk.SequenceNumber(name)); prefix != name && prefix != "" {
 		return prefix + shortSequenceNumber(name)

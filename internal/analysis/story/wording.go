@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -59,7 +60,7 @@ func (w wording) format(f *fact.Fact, key string) string {
 	for _, name := range placeholders {
 		value := w.value(f, name)
 		if quotesMessage(f, name) {
-			value = trace.RelativeTimestamps(value) // as in the picture
+			value = view.RelativeTimestamps(value) // as in the picture
 		}
 		args = append(args, name, value)
 	}

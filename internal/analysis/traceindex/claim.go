@@ -4,8 +4,10 @@ import (
 	"strings"
 	"unicode"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // IsSharedData reports whether a znode holds a value that any client may have written, such as a counter or the holder of a
@@ -37,7 +39,7 @@ type kind struct {
 }
 
 func kindOf(path string, z trace.Znode) kind {
-	words := strings.FieldsFunc(trace.Base(path), func(r rune) bool { return !unicode.IsLetter(r) })
+	words := strings.FieldsFunc(label.ZnodeName(path), func(r rune) bool { return !unicode.IsLetter(r) })
 	return kind{strings.Join(words, ""), z.Mode, lockname.IsSequential(path)}
 }
 
@@ -95,7 +97,7 @@ func (r *attemptReader) excludingKinds() map[kind]bool {
 func (a *Attempt) doesWithout(z *LockZnode) bool {
 	own := a.Own[0]
 	isQueue := isSequential(own)
-	isSibling := trace.Parent(z.Path) == trace.Parent(own.Path)
+	isSibling := zk.Parent(z.Path) == zk.Parent(own.Path)
 	outlivesRelease := a.ReleaseEnd != Never && z.ExistsAfter(a.ReleaseEnd)
 	switch {
 	case outlivesRelease:

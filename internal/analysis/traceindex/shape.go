@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A Shape is what the own znodes of a lock have in common. It lets a run recognize the request for the next one before
@@ -28,7 +29,7 @@ type form struct {
 }
 
 func formOf(z *LockZnode) form {
-	return form{Op: z.Request.Op, Sequential: isSequential(z), parent: trace.Parent(z.Path), mode: z.state.Mode}
+	return form{Op: z.Request.Op, Sequential: isSequential(z), parent: zk.Parent(z.Path), mode: z.state.Mode}
 }
 
 func isSequential(z *LockZnode) bool {
@@ -50,7 +51,7 @@ func (s Shape) Requests(m *trace.Msg) bool {
 	if m.Op == trace.Multi {
 		return true
 	}
-	parent := trace.Parent(m.Path + "0") // the name of a sequential znode may be only its number
+	parent := zk.Parent(m.Path + "0") // the name of a sequential znode may be only its number
 	return s.form == form{m.Op, m.Append, parent, m.Mode} && !slices.Contains(s.markers, stem(m.Path))
 }
 

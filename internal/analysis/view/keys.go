@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/record/label"
 	"lockstep/trace"
 )
 
@@ -167,5 +168,5 @@ func (v *View) Blockers(n trace.Node, name string) (claims []Claim) {
 
 // isDatabaseLock reports whether c is the named database lock, or a lock on the named row.
 func (c *Claim) isDatabaseLock(name string) bool {
-	return c.Open && (c.Name == name || c.Name == trace.RowLock(name))
+	return c.Open && (c.Name == name || c.Name == label.RowLock(name))
 }

@@ -29,6 +29,7 @@ import (
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A Claim is a process's server-side state for a lock: a znode, a key, a row, or a database lock on a row, a table or
@@ -290,7 +291,7 @@ func (v *View) ClaimWait(i int) Wait {
 		return Wait{Way: WatchesChildren, On: c.Lock}
 	}
 	for _, path := range v.watchedBy(c.Owner) {
-		if trace.Parent(path) == c.Lock {
+		if zk.Parent(path) == c.Lock {
 			if w := v.waitOn(c.Owner, path); w.Way == AwaitsCreation {
 				return w
 			}

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // lockBuilder builds a trace with several processes and one ZooKeeper server.
@@ -47,9 +48,9 @@ func (l *lockBuilder) addClaim(n trace.Node, name string) *lockBuilder {
 func (l *lockBuilder) deleteZnode(path string) *lockBuilder {
 	l.zxid++
 	l.SetZnode(l.zk, path, trace.Znode{})
-	parent := l.Head().Znodes[trace.ZnodeKey{Server: l.zk, Path: trace.Parent(path)}]
+	parent := l.Head().Znodes[trace.ZnodeKey{Server: l.zk, Path: zk.Parent(path)}]
 	parent.Pzxid = l.zxid
-	l.SetZnode(l.zk, trace.Parent(path), parent)
+	l.SetZnode(l.zk, zk.Parent(path), parent)
 	return l
 }
 

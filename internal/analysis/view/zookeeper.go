@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // IsZnode reports whether name is a znode path rather than, for example, a Redis channel or a database row.
@@ -99,7 +100,7 @@ func (v *View) endsWithDeletion(lock string) bool {
 		return false
 	}
 	for at, z := range v.state.Znodes {
-		if trace.Parent(at.Path) == lock && z.Czxid == parent.Pzxid {
+		if zk.Parent(at.Path) == lock && z.Czxid == parent.Pzxid {
 			return false
 		}
 	}
@@ -118,7 +119,7 @@ func (v *View) lostQueueEntry(holder trace.Node, lock string) bool {
 		if !ok || z.New.Mode != trace.NoZnode || z.Old.Maker != holder {
 			return false
 		}
-		return trace.Parent(z.Key.Path) == lock && looksLikeEntry(z.Key.Path, z.Old)
+		return zk.Parent(z.Key.Path) == lock && looksLikeEntry(z.Key.Path, z.Old)
 	}
 	for n := v.cursor.N() - 1; n >= 0; n-- {
 		e := v.cursor.At(n)
@@ -136,7 +137,7 @@ func (v *View) lostQueueEntry(holder trace.Node, lock string) bool {
 // application, only single-znode locks and queue entries count, because the application may store other data next to
 // its locks.
 func (v *View) lockOfZnode(path string, z trace.Znode) string {
-	parent, maker := trace.Parent(path), &v.state.Procs[z.Maker]
+	parent, maker := zk.Parent(path), &v.state.Procs[z.Maker]
 	recorded := maker.Phase == trace.NotStarted && maker.Session != 0
 	switch {
 	case recorded && z.Mode == trace.EphemeralZnode && v.trace.Permits[path] > 0:
@@ -164,7 +165,7 @@ func (v *View) waitsForZnode(n trace.Node, c *Claim) bool {
 		return false
 	}
 	return slices.Contains(v.Watchers(c.Name, false), n) ||
-		v.state.Procs[n].Part.Lock == c.Lock && slices.Contains(v.Watchers(trace.Parent(c.Name), true), n)
+		v.state.Procs[n].Part.Lock == c.Lock && slices.Contains(v.Watchers(zk.Parent(c.Name), true), n)
 }
 
 // watchedBy returns the sorted paths that process n watches.

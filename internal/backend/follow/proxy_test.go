@@ -19,7 +19,7 @@ import (
 // A frame is a reply or a watch event on its way from the server.
 type frame struct {
 	request zk.Request // nil for a watch event
-	hdr     zk.Header
+	hdr     wire.Header
 	body    zk.Reply
 	event   zk.Event
 	copies  int  // how often it is delivered
@@ -120,7 +120,7 @@ func forwardFrame(client io.Writer, body []byte, requests *sync.Map, change func
 
 // answers reports whether the frame is the reply to an operation on a path with the given ending.
 func (f *frame) answers(op zk.Op, suffix string) bool {
-	return f.request != nil && f.request.Op() == op && strings.HasSuffix(*zk.PathOf(f.request), suffix)
+	return f.request != nil && f.request.Op() == op && strings.HasSuffix(*wire.PathOf(f.request), suffix)
 }
 
 func (f *frame) isEvent() bool { return f.request == nil }
@@ -160,7 +160,7 @@ func (s server) testChangedFrames(t *testing.T) {
 	}{
 		{isCreate, func(f *frame) { f.body.(*zk.CreateReply).Path += "7" }, 0,
 			"The reply to c1's create /lock/lock- was /lock/lock-00000000007 from ZooKeeper, but /lock/lock-0000000000 from the simulator."},
-		{isListing, func(f *frame) { f.body.(*zk.ChildrenReply).Children = []string{"other"} }, 1, "was [other] from ZooKeeper, but [lock-0000000000] from"},
+		{isListing, func(f *frame) { f.body.(*wire.ChildrenReply).Children = []string{"other"} }, 1, "was [other] from ZooKeeper, but [lock-0000000000] from"},
 		{isWatch, func(f *frame) { f.hdr.Err, f.body = zk.ErrNoNode, nil }, 7, "c3's exists /lock/lock-0000000001 was \"" + zk.ErrNoNode.Error()},
 		{isWatch, func(f *frame) { f.stat().Version++ }, 7, "was version=1 from ZooKeeper, but version=0"},
 		{isWatch, func(f *frame) { f.stat().EphemeralOwner = 0 }, 7, "was ephemeralOwner=0x0 from"},
@@ -186,7 +186,7 @@ func (s server) testChangedState(t *testing.T) {
 	rec := lesson(t, "crash-persistent")
 	lacksWatch := once(func(f *frame) bool { return f.answers(zk.OpRemoveWatches, "") }, func(f *frame) { f.hdr.Err = zk.ErrNoWatcher })
 	lacksZnode := func(f *frame) {
-		if f.answers(zk.OpExists, "/lock-node") && !f.request.(*zk.ExistsRequest).Watch {
+		if f.answers(zk.OpExists, "/lock-node") && !f.request.(*wire.ExistsRequest).Watch {
 			f.hdr.Err, f.body = zk.ErrNoNode, nil
 		}
 	}

@@ -50,6 +50,6 @@ func (r *Run) applyChange(t *trace.Trace, change trace.Change) {
 	case *trace.SessionChange:
 		t.SetSession(r.realSession(c.ID), c.New)
 	default:
-		trace.ApplyChange(t, change)
+		t.Apply(change)
 	}
 }

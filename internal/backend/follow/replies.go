@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -46,22 +47,22 @@ func (c *comparison) compareReply(simulatedErr, realErr zk.Error, simulated, rea
 		}
 	case *zk.StatReply:
 		c.compareStat(&s.Stat, &real.(*zk.StatReply).Stat)
-	case *zk.DataReply:
-		r := real.(*zk.DataReply)
+	case *wire.DataReply:
+		r := real.(*wire.DataReply)
 		c.expect(slices.Equal(s.Data, r.Data), "%.60q", s.Data, r.Data)
 		c.compareStat(&s.Stat, &r.Stat)
-	case *zk.ChildrenReply:
-		r := real.(*zk.ChildrenReply)
+	case *wire.ChildrenReply:
+		r := real.(*wire.ChildrenReply)
 		c.compareChildren(s.Children, r.Children)
 		if s.HasStat {
 			c.compareStat(&s.Stat, &r.Stat)
 		}
-	case *zk.ACLReply:
-		r := real.(*zk.ACLReply)
+	case *wire.ACLReply:
+		r := real.(*wire.ACLReply)
 		c.expect(slices.Equal(s.ACL, r.ACL), "%v", s.ACL, r.ACL)
 		c.compareStat(&s.Stat, &r.Stat)
-	case *zk.MultiReply:
-		r := real.(*zk.MultiReply)
+	case *wire.MultiReply:
+		r := real.(*wire.MultiReply)
 		c.expect(len(s.Results) == len(r.Results), "%d results", len(s.Results), len(r.Results))
 		for i := 0; i < len(s.Results) && !c.differs; i++ {
 			c.compareReply(s.Results[i].Err, r.Results[i].Err, s.Results[i].Reply, r.Results[i].Reply)

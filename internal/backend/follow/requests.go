@@ -8,6 +8,7 @@ import (
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
@@ -16,7 +17,7 @@ import (
 type realReply struct {
 	op   zk.Op
 	path string // of the request
-	hdr  zk.Header
+	hdr  wire.Header
 	body zk.Reply // nil if the request failed
 }
 
@@ -24,7 +25,7 @@ type realReply struct {
 // feature that the server lacks.
 func (r *Run) do(s *session, req zk.Request) realReply {
 	reply := realReply{op: req.Op()}
-	if path := zk.PathOf(req); path != nil {
+	if path := wire.PathOf(req); path != nil {
 		reply.path = *path
 	}
 	if r.fail(zkclient.Release{Addr: r.addr, Version: r.server}.Check(req)) {
@@ -53,11 +54,11 @@ func (r *Run) Execute(c fakezk.MirrorConn, xid int32, req zk.Request, zxid int64
 		return
 	}
 	switch typed := req.(type) {
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		translated := *typed
 		translated.RelativeZxid = r.zxids.real(typed.RelativeZxid)
 		req = &translated
-	case *zk.AuthRequest:
+	case *wire.AuthRequest:
 		if typed.Scheme == "digest" {
 			r.digests = append(r.digests, slices.Clone(typed.Auth))
 		}
@@ -79,7 +80,7 @@ func (r *Run) Execute(c fakezk.MirrorConn, xid int32, req zk.Request, zxid int64
 }
 
 // Reply implements [fakezk.MirrorServer].
-func (r *Run) Reply(c fakezk.MirrorConn, hdr zk.Header, body zk.Reply) zk.Reply {
+func (r *Run) Reply(c fakezk.MirrorConn, hdr wire.Header, body zk.Reply) zk.Reply {
 	s := r.current(c)
 	if s == nil {
 		return body

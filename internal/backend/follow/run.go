@@ -10,13 +10,13 @@ import (
 	"lockstep/fakezk"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/ordered"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkchroot"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk"
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 const (
@@ -94,14 +94,14 @@ func (r *Run) Prepare() error {
 	if err != nil {
 		return err
 	}
-	if r.admin, err = r.dial(zk.ConnectRequest{}, nil); err != nil {
+	if r.admin, err = r.dial(wire.ConnectRequest{}, nil); err != nil {
 		return &realzk.UnusableError{Doing: "connecting", Tried: []realzk.Attempt{{Addr: r.addr, Err: err}}}
 	}
 	r.mayHaveZnodes, err = r.root.Create(r.admin, ordered.InitialTree(r.simulated))
 	if failure, ok := errors.AsType[*zkchroot.CreateError](err); ok {
 		return &realzk.UnusableError{Doing: "creating " + failure.Path, Tried: []realzk.Attempt{{Addr: r.addr, Err: r.dialer.ExplainCreate(failure.Path, failure.Err)}}}
 	}
-	hdr, _, err := r.admin.Do(&zk.ExistsRequest{Path: string(r.root)})
+	hdr, _, err := r.admin.Do(&wire.ExistsRequest{Path: string(r.root)})
 	r.zxids.realSetup = hdr.Zxid
 	r.server = r.askVersion()
 	return err

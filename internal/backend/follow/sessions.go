@@ -9,6 +9,7 @@ import (
 
 	"lockstep/fakezk"
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/zk"
 )
@@ -52,7 +53,7 @@ func (q *eventQueue) pop() (e zk.Event, ok bool) {
 }
 
 // dial opens or resumes a real session, with the longest timeout that the server grants.
-func (r *Run) dial(req zk.ConnectRequest, onEvent func(zk.Event)) (*zkclient.Session, error) {
+func (r *Run) dial(req wire.ConnectRequest, onEvent func(zk.Event)) (*zkclient.Session, error) {
 	req.Timeout = math.MaxInt32
 	conn, err := r.dialer.Dial(r.connections, r.addr, req, onEvent)
 	if r.isConnectionLimit(err) {
@@ -70,7 +71,7 @@ func (r *Run) isConnectionLimit(dialErr error) bool {
 	if !r.cfg.Existing || r.admin == nil || !zkclient.Dropped(dialErr) {
 		return false
 	}
-	_, _, err := r.admin.Do(&zk.ExistsRequest{Path: string(r.root)})
+	_, _, err := r.admin.Do(&wire.ExistsRequest{Path: string(r.root)})
 	return err == nil
 }
 
@@ -111,7 +112,7 @@ func (r *Run) Open(id, zxid int64) {
 	}
 	r.zxids.begin(zxid)
 	s := &session{events: &eventQueue{}, replies: map[int32]realReply{}}
-	conn, err := r.dial(zk.ConnectRequest{}, s.events.push)
+	conn, err := r.dial(wire.ConnectRequest{}, s.events.push)
 	if !r.fail(err) {
 		s.conn = conn
 		r.sessions[id] = s
@@ -215,7 +216,7 @@ func (r *Run) Notify(c fakezk.MirrorConn, simulated zk.Event) {
 // reply, so no timeout has to decide that an event is missing.
 func (r *Run) awaitEvents(s *session) {
 	if !s.ended && !r.isOver() {
-		r.do(s, &zk.ExistsRequest{Path: "/"})
+		r.do(s, &wire.ExistsRequest{Path: "/"})
 	}
 }
 

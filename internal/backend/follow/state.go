@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/realverdict"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -97,7 +98,7 @@ func (r *Run) compareWatch(w watch, isExpected bool) {
 		}
 		return "not watched by " + r.clientOf(w.session)
 	}
-	code := r.do(r.sessions[w.session], &zk.RemoveWatchesRequest{Path: w.path, Type: w.kind}).hdr.Err
+	code := r.do(r.sessions[w.session], &wire.RemoveWatchesRequest{Path: w.path, Type: w.kind}).hdr.Err
 	switch {
 	case code != zk.OK && code != zk.ErrNoWatcher:
 		r.fail(fmt.Errorf("checking the watch on %s: %w", w.path, code))
@@ -142,7 +143,7 @@ func (r *Run) compareTree(znodes map[string]trace.Znode) {
 }
 
 func (r *Run) stat(path string) (zk.Stat, error) {
-	_, reply, err := r.admin.Do(&zk.ExistsRequest{Path: r.root.Resolve(path)})
+	_, reply, err := r.admin.Do(&wire.ExistsRequest{Path: r.root.Resolve(path)})
 	if err != nil {
 		return zk.Stat{}, err
 	}

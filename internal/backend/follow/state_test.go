@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/zk"
@@ -47,7 +48,7 @@ func TestWatchesAreComparedBySession(t *testing.T) {
 func (s server) withoutFirstWatch(t *testing.T) server {
 	isDone := false
 	return s.proxyBoth(t, func(req zk.Request) {
-		if exists, ok := req.(*zk.ExistsRequest); ok && exists.Watch && !isDone {
+		if exists, ok := req.(*wire.ExistsRequest); ok && exists.Watch && !isDone {
 			exists.Watch = false
 			isDone = true
 		}

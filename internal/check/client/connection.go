@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/check/store"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -61,7 +62,7 @@ func (p *process) receive() {
 		}
 		p.watches = append(p.watches, w)
 	}
-	if _, closes := c.request.ZK.(*zk.CloseRequest); closes {
+	if _, closes := c.request.ZK.(*wire.CloseRequest); closes {
 		p.endSession(trace.SessionClosed)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"lockstep/internal/check/store"
 	"lockstep/internal/recipe"
 	"lockstep/internal/service/account"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // process runs a client's tasks as coroutines. It schedules them in the same order as the simulator.
@@ -164,7 +164,7 @@ func (p *process) appendJournal(values ...any) { p.journal = fmt.Appendln(p.jour
 
 // call sends a request and blocks until the reply arrives. It returns nil if the connection breaks first.
 func (p *process) call(r store.Request, watch *source) *store.Message {
-	if _, closes := r.ZK.(*zk.CloseRequest); closes {
+	if _, closes := r.ZK.(*wire.CloseRequest); closes {
 		p.renews = false
 	}
 	sent := p.requests.intern(r)

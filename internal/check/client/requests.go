@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/check/store"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -61,11 +62,11 @@ func comparableValue(r zk.Request) any {
 	switch r := r.(type) {
 	case *zk.DeleteRequest:
 		return *r
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		return *r
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		return *r
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		return *r
 	case *zk.CreateRequest:
 		if slices.Equal(r.ACL, zk.OpenACL) {

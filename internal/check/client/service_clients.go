@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/check/store"
 	"lockstep/internal/redis"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -59,7 +60,7 @@ func (c zkClient) ExistsW(path string) (zk.Stat, bool, zk.Watch, error) {
 }
 
 func (c zkClient) exists(path string, w *source) (zk.Stat, bool, error) {
-	reply, err := roundTrip[zk.StatReply](c.process, &zk.ExistsRequest{Path: path}, w)
+	reply, err := roundTrip[zk.StatReply](c.process, &wire.ExistsRequest{Path: path}, w)
 	if err == zk.ErrNoNode {
 		return zk.Stat{}, false, nil
 	}
@@ -67,7 +68,7 @@ func (c zkClient) exists(path string, w *source) (zk.Stat, bool, error) {
 }
 
 func (c zkClient) Get(path string) ([]byte, zk.Stat, error) {
-	reply, err := roundTrip[zk.DataReply](c.process, &zk.GetDataRequest{Path: path}, nil)
+	reply, err := roundTrip[wire.DataReply](c.process, &wire.GetDataRequest{Path: path}, nil)
 	return reply.Data, reply.Stat, err
 }
 
@@ -77,18 +78,18 @@ func (c zkClient) Set(path string, data []byte, version int32) (zk.Stat, error) 
 }
 
 func (c zkClient) Children(path string) ([]string, error) {
-	reply, err := roundTrip[zk.ChildrenReply](c.process, &zk.GetChildrenRequest{Path: path}, nil)
+	reply, err := roundTrip[wire.ChildrenReply](c.process, &wire.GetChildrenRequest{Path: path}, nil)
 	return reply.Children, err
 }
 
 func (c zkClient) ChildrenW(path string) ([]string, zk.Watch, error) {
 	w := &source{kind: childWatch, name: path}
-	reply, err := roundTrip[zk.ChildrenReply](c.process, &zk.GetChildrenRequest{Path: path}, w)
+	reply, err := roundTrip[wire.ChildrenReply](c.process, &wire.GetChildrenRequest{Path: path}, w)
 	return reply.Children, w, err
 }
 
 func (c zkClient) Sync(path string) error {
-	_, err := roundTrip[struct{}](c.process, &zk.SyncRequest{Path: path}, nil)
+	_, err := roundTrip[struct{}](c.process, &wire.SyncRequest{Path: path}, nil)
 	return err
 }
 
@@ -100,7 +101,7 @@ func (c zkClient) Close() error {
 		c.process.endSession(trace.SessionClosed)
 		return nil
 	}
-	_, err := roundTrip[struct{}](c.process, &zk.CloseRequest{}, nil)
+	_, err := roundTrip[struct{}](c.process, &wire.CloseRequest{}, nil)
 	return err
 }
 

@@ -3,6 +3,7 @@ package client
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -15,12 +16,12 @@ type Visibility struct{ EventTypes, Reconnection bool }
 
 func (c zkClient) GetW(path string) ([]byte, zk.Stat, zk.Watch, error) {
 	w := &source{kind: dataWatch, name: path}
-	reply, err := roundTrip[zk.DataReply](c.process, &zk.GetDataRequest{Path: path}, w)
+	reply, err := roundTrip[wire.DataReply](c.process, &wire.GetDataRequest{Path: path}, w)
 	return reply.Data, reply.Stat, w, err
 }
 
 func (c zkClient) Multi(ops ...zk.Request) ([]zk.Result, error) {
-	reply, err := roundTrip[zk.MultiReply](c.process, &zk.MultiRequest{Ops: ops}, nil)
+	reply, err := roundTrip[wire.MultiReply](c.process, &wire.MultiRequest{Ops: ops}, nil)
 	return reply.Results, err
 }
 

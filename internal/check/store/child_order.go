@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -54,7 +55,7 @@ func (m *Model) Reorder(reply *Message, order int) *Message {
 	if known := m.reordered[reply]; known != nil && known[order] != nil {
 		return known[order]
 	}
-	sorted := slices.Sorted(slices.Values(reply.ZK.(*zk.ChildrenReply).Children))
+	sorted := slices.Sorted(slices.Values(reply.ZK.(*wire.ChildrenReply).Children))
 	orders := ChildOrders(len(sorted))
 	if m.reordered[reply] == nil {
 		m.reordered[reply] = make([]*Message, len(orders)) // filled on demand, because a solo run needs only one
@@ -63,7 +64,7 @@ func (m *Model) Reorder(reply *Message, order int) *Message {
 	for i, rank := range orders[order] {
 		names[i] = sorted[rank-1]
 	}
-	m.reordered[reply][order] = m.internMessage(&Message{ZK: &zk.ChildrenReply{Children: names}})
+	m.reordered[reply][order] = m.internMessage(&Message{ZK: &wire.ChildrenReply{Children: names}})
 	return m.reordered[reply][order]
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -122,8 +123,8 @@ func (s *zkServer) removeOffset(r zk.Request) zk.Request {
 		return &zk.DeleteRequest{Path: r.Path, Version: actual(r.Version)}
 	case *zk.CheckRequest:
 		return &zk.CheckRequest{Path: r.Path, Version: actual(r.Version)}
-	case *zk.MultiRequest:
-		multi := &zk.MultiRequest{}
+	case *wire.MultiRequest:
+		multi := &wire.MultiRequest{}
 		for _, op := range r.Ops {
 			multi.Ops = append(multi.Ops, s.removeOffset(op))
 		}

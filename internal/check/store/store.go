@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/database/sqlclient"
 	"lockstep/internal/redis"
 	"lockstep/internal/service/simenv"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -56,7 +57,7 @@ func (m *Message) key() messageKey {
 		return messageKey{text: "stat", stat: r.Stat}
 	case *zk.CreateReply:
 		return messageKey{text: fmt.Sprintf("create %t %s", r.HasStat, r.Path), stat: r.Stat}
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		return messageKey{text: fmt.Sprintf("children %t %t %q", r.HasStat, r.Children == nil, r.Children), stat: r.Stat}
 	default:
 		return messageKey{text: fmt.Sprintf("%v %#v", m.Err, r)}

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/service/simenv"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -43,7 +44,7 @@ type zkServer struct {
 func NewZooKeeper(tree []zk.Znode, sessions int, visible VisibleStat) (*Model, error) {
 	s := &zkServer{core: zkcore.New(zkcore.Options{ServerID: 1, Epoch: simenv.Epoch.UnixMilli()}), visible: visible}
 	for range sessions {
-		reply, _ := s.core.Connect(0, &zk.ConnectRequest{})
+		reply, _ := s.core.Connect(0, &wire.ConnectRequest{})
 		s.sessions = append(s.sessions, reply.Session)
 	}
 	for _, z := range tree {
@@ -98,14 +99,14 @@ func (s *zkServer) serve(session int32, r zk.Request, e *Effect) *Message {
 	if header.Err != zk.OK {
 		return &Message{Err: header.Err}
 	}
-	multi, ok := r.(*zk.MultiRequest)
+	multi, ok := r.(*wire.MultiRequest)
 	if !ok {
 		return &Message{ZK: s.completeOp(r, reply, e)}
 	}
 	for _, op := range multi.Ops {
 		s.checkModelled(op, e)
 	}
-	results, err := zk.MultiOutcome(reply.(*zk.MultiReply))
+	results, err := wire.MultiOutcome(reply.(*wire.MultiReply))
 	if err != nil {
 		return &Message{Err: err}
 	}
@@ -123,7 +124,7 @@ const StatTimes = "the ctime or mtime of a znode"
 func (s *zkServer) checkModelled(r zk.Request, e *Effect) {
 	create, _ := r.(*zk.CreateRequest)
 	switch {
-	case !s.visible.Version && zk.VersionOf(r) != zk.AnyVersion:
+	case !s.visible.Version && wire.VersionOf(r) != zk.AnyVersion:
 		e.Unmodelled = `a version passed without "version ="`
 	case !s.visible.Sequence && create != nil && create.Mode.IsSequential():
 		e.Unmodelled = `a sequence flag passed without "sequence ="`
@@ -155,10 +156,10 @@ func (s *zkServer) completeOp(r zk.Request, reply zk.Reply, e *Effect) zk.Reply 
 		reply = &zk.CreateReply{Path: r.Path}
 	case *zk.StatReply:
 		reply = &zk.StatReply{Stat: s.maskStat(r.Stat)}
-	case *zk.DataReply:
-		reply = &zk.DataReply{Data: r.Data, Stat: s.maskStat(r.Stat)}
-	case *zk.ChildrenReply:
-		reply = &zk.ChildrenReply{Children: slices.Clone(r.Children)}
+	case *wire.DataReply:
+		reply = &wire.DataReply{Data: r.Data, Stat: s.maskStat(r.Stat)}
+	case *wire.ChildrenReply:
+		reply = &wire.ChildrenReply{Children: slices.Clone(r.Children)}
 	}
 	return reply
 }

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/service/account"
 	"lockstep/scenarios"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 var messages = i18n.Area("challenge")
@@ -48,7 +49,7 @@ func describeZnodes(t *trace.Trace) string {
 	znodes := t.Head().Znodes
 	var keys []trace.ZnodeKey
 	for key := range znodes {
-		if key.Path != "/" && trace.Parent(key.Path) != "/" {
+		if key.Path != "/" && zk.Parent(key.Path) != "/" {
 			keys = append(keys, key)
 		}
 	}

@@ -8,9 +8,11 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/traceindex"
+	"lockstep/internal/record/label"
 	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 	"lockstep/trace/fault"
+	"lockstep/zk"
 )
 
 // An Entry is one move of the log. It reports, and does not interpret.
@@ -344,8 +346,8 @@ func (l *logger) isOperator(client trace.Node) bool {
 // itself. It returns "" if there is none.
 func (l *logger) fullName(path string) (name string) {
 	for key := range l.State().Znodes {
-		if key.Path != path && trace.Parent(key.Path) == trace.Parent(path) && story.ShortName(key.Path) == trace.Base(path) {
-			name = max(name, trace.Base(key.Path))
+		if key.Path != path && zk.Parent(key.Path) == zk.Parent(path) && story.ShortName(key.Path) == label.ZnodeName(path) {
+			name = max(name, label.ZnodeName(key.Path))
 		}
 	}
 	return name

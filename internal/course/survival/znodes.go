@@ -42,7 +42,7 @@ func (r *run) obstacle(owner, waiter trace.Node, e trace.Event) (path string, ok
 	path, ok = r.ownZnode(owner, e)
 	place, isQueued := r.ownZnode(waiter, e)
 	if ok && isQueued {
-		ok = trace.Parent(place) == trace.Parent(path) && znodeIn(state, place).Czxid > znodeIn(state, path).Czxid
+		ok = zk.Parent(place) == zk.Parent(path) && znodeIn(state, place).Czxid > znodeIn(state, path).Czxid
 	}
 	return path, ok
 }
@@ -78,7 +78,7 @@ func (r *run) hasQueuedAgain(client trace.Node, path string, e trace.Event) bool
 	state := r.after(e)
 	first := znodeIn(state, path)
 	for key, z := range state.Znodes {
-		sharesQueue := lockname.IsSequential(path) && lockname.IsSequential(key.Path) && trace.Parent(key.Path) == trace.Parent(path)
+		sharesQueue := lockname.IsSequential(path) && lockname.IsSequential(key.Path) && zk.Parent(key.Path) == zk.Parent(path)
 		if sharesQueue && z.Maker == client && z.Czxid > first.Czxid {
 			return true
 		}

@@ -66,13 +66,13 @@ var timerPurposes = [...]string{
 func (s *Server) Fire(p sim.Handle, t sim.Timer) {
 	if c := s.connection(s.BlockedClient(t)); c != nil {
 		s.fireStatementTimer(p, c, t.Kind)
-	} else if s.Meaning(t) != sim.Stale {
+	} else if s.TimerLabel(t) != sim.Stale {
 		s.ClockMoved(p)
 	}
 }
 
-// Meaning returns the purpose of a timer, or [sim.Stale] if the timer is obsolete.
-func (s *Server) Meaning(t sim.Timer) string {
+// TimerLabel returns the purpose of a timer, or [sim.Stale] if the timer is obsolete.
+func (s *Server) TimerLabel(t sim.Timer) string {
 	if t.Kind == timerExpire && t.Arg == s.nextExpiry || s.BlockedClient(t) != trace.NoNode {
 		return timerPurposes[t.Kind]
 	}
@@ -127,7 +127,7 @@ func (s *Server) updateTrace(p sim.Handle, isWrite bool) {
 		}
 		rows[name] = key
 		if !row.Open && row.Holders != nil {
-			rows[trace.RowLock(name)] = heldLock(t, row.Holders)
+			rows[label.RowLock(name)] = heldLock(t, row.Holders)
 		}
 	}
 	for name, holders := range s.engine.Locks() {

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // root returns the path of the lock's directory, whose contents the panes list. In a run recorded from a real
@@ -16,7 +17,7 @@ func (m *Moment) root() string {
 	z := m.State().Znodes[trace.ZnodeKey{Server: m.Server(), Path: root}]
 	recorded := m.Rec != nil && m.Rec.Result != nil && m.Rec.Result.Backend == "serve"
 	if recorded && root != "/" && (z.Mode == trace.EphemeralZnode || z.Mode == trace.NoZnode) {
-		return trace.Parent(root)
+		return zk.Parent(root)
 	}
 	return root
 }

@@ -8,6 +8,7 @@ import (
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/uitest"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/scenarios"
@@ -19,8 +20,8 @@ func TestRecordedSingleZnodeLock(t *testing.T) {
 	server := zkserver.New(zkcore.Options{ServerID: 1}, func(string) {})
 	defer server.Close()
 	server.Record(zkserver.RecordLimits{Events: 1000, Clients: 10, Locks: 10}, "ready")
-	for _, req := range []zk.Request{zk.NewCreate("/leader", nil, zk.Ephemeral, nil, 0), &zk.ExistsRequest{Path: "/leader", Watch: true}} {
-		client, err := new(zkclient.Dialer).Open(t.Context(), server.Dial(), zk.ConnectRequest{Timeout: 40_000}, nil)
+	for _, req := range []zk.Request{zk.NewCreate("/leader", nil, zk.Ephemeral, nil, 0), &wire.ExistsRequest{Path: "/leader", Watch: true}} {
+		client, err := new(zkclient.Dialer).Open(t.Context(), server.Dial(), wire.ConnectRequest{Timeout: 40_000}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

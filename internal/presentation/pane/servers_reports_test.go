@@ -24,7 +24,7 @@ func momentAfterReport(t *testing.T, report trace.Report) *pane.Moment {
 		copied.Changes = nil
 		queued.Add(&copied)
 		for _, change := range e.Changes {
-			trace.ApplyChange(queued, change)
+			queued.Apply(change)
 		}
 	}
 	report.Mode = trace.StandaloneMode

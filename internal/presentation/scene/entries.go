@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 var znodeLabels = map[trace.ZnodeMode]string{
@@ -84,7 +85,7 @@ func (b *builder) changesOnRelease(path string) bool {
 		return true
 	}
 	hasChildWatch := len(b.view.Watchers(path, true)) > 0
-	isHoldersChild := func(c view.Claim) bool { return b.grantsLock(c) && trace.Parent(c.Name) == path }
+	isHoldersChild := func(c view.Claim) bool { return b.grantsLock(c) && zk.Parent(c.Name) == path }
 	return hasChildWatch && slices.ContainsFunc(b.view.Claims(), isHoldersChild)
 }
 

@@ -5,9 +5,10 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/story"
+	"lockstep/internal/record/label"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/zookeeper/lockname"
-	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // maxDirectoryWidth keeps a directory from crowding out the rest of the frame's title.
@@ -62,7 +63,7 @@ func (s *Scene) queueDirectory() string {
 		if !isSequential(e.Path) || e.Missing {
 			continue
 		}
-		if parent := trace.Parent(e.Path); parent != "/" && cells.Width(parent) <= maxDirectoryWidth {
+		if parent := zk.Parent(e.Path); parent != "/" && cells.Width(parent) <= maxDirectoryWidth {
 			return parent
 		}
 	}
@@ -73,7 +74,7 @@ func (s *Scene) queueDirectory() string {
 // neither ephemeral nor in a queue.
 func (s *Scene) HasHierarchy() bool {
 	return slices.ContainsFunc(s.Entries, func(e Entry) bool {
-		isNested := e.Path != "/" && trace.Parent(e.Path) != "/"
+		isNested := e.Path != "/" && zk.Parent(e.Path) != "/"
 		return isNested && !e.Missing && !e.Tied && !isSequential(e.Path)
 	})
 }
@@ -190,8 +191,8 @@ func (f *flattener) addEntry(i int) {
 	e := f.tree.Entries[i]
 	e.Name = e.Path
 	e.Shared = !isSequential(e.Path)
-	if !e.Shared && trace.Parent(e.Path) == f.flat.Directory {
-		e.Name = trace.Base(story.ShortName(e.Path))
+	if !e.Shared && zk.Parent(e.Path) == f.flat.Directory {
+		e.Name = label.ZnodeName(story.ShortName(e.Path))
 	}
 	for _, edge := range f.edges[i] {
 		f.labelScope(edge)

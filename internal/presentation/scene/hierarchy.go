@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 var treeText = i18n.Area("tree")
@@ -25,7 +26,7 @@ func (l *Layout) findHierarchy(previous *Layout) {
 	for _, u := range l.run.paths {
 		_, createdByClient := l.column[u.creator]
 		if createdByClient && !u.directory {
-			parents[trace.Parent(u.path)] = true
+			parents[zk.Parent(u.path)] = true
 		}
 		if createdByClient || u.watched || l.run.values.has(u.path) {
 			paths = append(paths, u.path)
@@ -65,7 +66,7 @@ func commonAncestor(paths []string) string {
 	for _, path := range paths {
 		root = cmp.Or(root, path)
 		for !isWithin(path, root) {
-			root = cmp.Or(trace.Parent(root), "/")
+			root = cmp.Or(zk.Parent(root), "/")
 		}
 	}
 	return cmp.Or(root, "/")

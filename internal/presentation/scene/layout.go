@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/view"
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
@@ -140,7 +141,7 @@ func (l *Layout) isPrivate(u *pathUsage) bool {
 		return false
 	}
 	creator := l.run.trace.Name(u.creator)
-	host, _, _ := strings.Cut(trace.Base(u.path), ":") // a member of a group often registers its address
+	host, _, _ := strings.Cut(label.ZnodeName(u.path), ":") // a member of a group often registers its address
 	namedAfterCreator := strings.HasSuffix(u.path, creator) || host == creator
 	sharedBandIsFull := len(l.shared) == maxSharedSlots
 	return isSequential(u.path) || namedAfterCreator || sharedBandIsFull

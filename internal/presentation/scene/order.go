@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // orderClients reorders the clients that create sequential znodes, so that their columns follow the order in which they
@@ -88,7 +89,7 @@ func (s *Scene) InQueueOrder(entries []int) []int {
 	queues := map[string][]int{} // places in the list, by parent
 	for at, i := range entries {
 		if path := s.Entries[i].Path; isSequential(path) {
-			queues[trace.Parent(path)] = append(queues[trace.Parent(path)], at)
+			queues[zk.Parent(path)] = append(queues[zk.Parent(path)], at)
 		}
 	}
 	ordered := slices.Clone(entries)

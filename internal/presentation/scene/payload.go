@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/story"
+	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -109,5 +110,5 @@ func readable(text string) string {
 		}
 		return ' '
 	}
-	return trace.RelativeTimestamps(strings.Map(printable, text))
+	return view.RelativeTimestamps(strings.Map(printable, text))
 }

@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A replication follows one znode across the servers of an ensemble, in a run that is about their copies of it.
@@ -96,7 +97,7 @@ func isOutdated(state *trace.State, server trace.Node, path string, servers []tr
 		return state.Znodes[trace.ZnodeKey{Server: n, Path: path}]
 	}
 	// A creation or deletion is recorded in the parent.
-	lastChange := func(n trace.Node) int64 { return max(copyOn(n, path).Mzxid, copyOn(n, trace.Parent(path)).Pzxid) }
+	lastChange := func(n trace.Node) int64 { return max(copyOn(n, path).Mzxid, copyOn(n, zk.Parent(path)).Pzxid) }
 	return slices.ContainsFunc(servers, func(other trace.Node) bool {
 		differs := copyOn(other, path).Mzxid != copyOn(server, path).Mzxid
 		return hasFaultyLink(state, server, other) && differs && lastChange(other) > lastChange(server)

@@ -66,7 +66,7 @@ func checkOwners(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 		case z.Owner != 0:
 			want[relation{state.Client(z.Owner), at.Path}] = true
 		case z.Maker == trace.NoNode || state.Procs[z.Maker].Part.Lock == "": // its creator has requested no lock
-		case z.Children == 0 && z.Pzxid <= z.Czxid && c.Trace().EnclosingLock(trace.Parent(at.Path)) != "":
+		case z.Children == 0 && z.Pzxid <= z.Czxid && c.Trace().EnclosingLock(zk.Parent(at.Path)) != "":
 			want[relation{z.Maker, at.Path}] = true
 		}
 	}
@@ -183,18 +183,18 @@ func checkPositions(t *testing.T, s *scene.Scene, earlier map[string]string) {
 	displaced := map[string]bool{} // directories in which a znode has left its owner's column to keep the queue in order
 	for _, edge := range s.Edges {
 		if e := s.Entries[edge.Entry]; edge.Kind == scene.Owns && !e.Shared && e.Slot != edge.Client {
-			displaced[trace.Parent(e.Path)] = true
+			displaced[zk.Parent(e.Path)] = true
 		}
 	}
 	for _, e := range s.Entries {
 		for _, other := range s.Entries {
-			if a, b := zk.SequenceNumber(e.Path), zk.SequenceNumber(other.Path); a != "" && a < b && trace.Parent(e.Path) == trace.Parent(other.Path) &&
+			if a, b := zk.SequenceNumber(e.Path), zk.SequenceNumber(other.Path); a != "" && a < b && zk.Parent(e.Path) == zk.Parent(other.Path) &&
 				slices.Compare([]int{e.Slot, e.Row}, []int{other.Slot, other.Row}) >= 0 {
 				t.Errorf("%s is not to the left of %s", e.Path, other.Path)
 			}
 		}
 		at := fmt.Sprint(e.Shared, e.Slot, e.Row, s.SharedSlots, s.PrivateRows)
-		if was, seen := earlier[e.Path]; taken[at] || seen && was != at && !displaced[trace.Parent(e.Path)] {
+		if was, seen := earlier[e.Path]; taken[at] || seen && was != at && !displaced[zk.Parent(e.Path)] {
 			t.Errorf("%s is at %s (taken: %v), and was at %s", e.Path, at, taken[at], was)
 		}
 		taken[at], earlier[e.Path] = true, at

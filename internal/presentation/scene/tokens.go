@@ -3,6 +3,7 @@ package scene
 import (
 	"lockstep/internal/analysis/story"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A creation identifies a znode by its creator and its czxid.
@@ -26,7 +27,7 @@ func newTokenSource() tokenSource {
 func (t *tokenSource) note(e *trace.Event) {
 	for _, change := range e.Changes {
 		if z, ok := change.(*trace.ZnodeChange); ok && z.New.Mode == trace.EphemeralZnode {
-			t.created[creation{z.New.Maker, z.New.Czxid}] = trace.Parent(z.Key.Path)
+			t.created[creation{z.New.Maker, z.New.Czxid}] = zk.Parent(z.Key.Path)
 		}
 	}
 	if e.Kind != trace.Send || !e.Msg.HasToken() {
@@ -46,7 +47,7 @@ func (b *builder) addZnodeTokens() {
 	}
 	for i := range b.Entries {
 		e := &b.Entries[i]
-		if z := b.znode(e.Path); z.Mode == trace.EphemeralZnode && b.tokens.parents[trace.Parent(e.Path)] {
+		if z := b.znode(e.Path); z.Mode == trace.EphemeralZnode && b.tokens.parents[zk.Parent(e.Path)] {
 			e.Value = describeToken(z.Czxid)
 			e.briefValue = e.Value
 		}

@@ -8,8 +8,10 @@ import (
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // A Row is one line of the outline of a znode tree.
@@ -69,7 +71,7 @@ func (b *builder) addAncestors() {
 	}
 	for _, e := range b.Entries {
 		for path := e.Path; path != b.top(); {
-			path = trace.Parent(path)
+			path = zk.Parent(path)
 			if parent := b.editEntry(path); parent.Missing && !e.Missing {
 				parent.Missing, parent.Label = false, ""
 			}
@@ -99,10 +101,10 @@ func (s *Scene) Outline(limit int) []Row {
 		}
 		row := Row{Entry: i, Name: path, Parent: -1, Last: true, Watchers: s.describeWatchers(edges[i])}
 		if path != s.top() {
-			row.Parent = rowOf[trace.Parent(path)]
-			row.Name = trace.Base(path)
+			row.Parent = rowOf[zk.Parent(path)]
+			row.Name = label.ZnodeName(path)
 			if s.ShortNames {
-				row.Name = trace.Base(story.ShortName(path))
+				row.Name = label.ZnodeName(story.ShortName(path))
 			}
 			row.Depth = rows[row.Parent].Depth + 1
 			if sibling, ok := lastChild[row.Parent]; ok {
@@ -166,7 +168,7 @@ func outlineRank(e Entry, edges []Edge) int {
 func lineage(path string) []string {
 	paths := []string{path}
 	for path != "/" {
-		path = trace.Parent(path)
+		path = zk.Parent(path)
 		paths = append(paths, path)
 	}
 	return paths

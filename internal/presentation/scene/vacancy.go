@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // vacancy returns the headline for a moment at which no client holds a lock. It explains why the lock is not simply free.
@@ -133,7 +134,7 @@ func (b *builder) missedWakeup() string {
 // hasForeignSibling reports whether the queue of a claim has a child that is not sequential, which a recipe may sort first.
 func (b *builder) hasForeignSibling(c view.Claim) bool {
 	for path := range b.state.ZnodesOn(b.view.Servers().Shown) {
-		if path != c.Lock && trace.Parent(path) == c.Lock && !isSequential(path) {
+		if path != c.Lock && zk.Parent(path) == c.Lock && !isSequential(path) {
 			return true
 		}
 	}

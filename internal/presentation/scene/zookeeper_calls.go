@@ -58,7 +58,7 @@ func (x *exchange) directory() string {
 	if x.request.Op == trace.GetChildren || !strings.HasPrefix(x.request.Path, "/") {
 		return x.request.Path
 	}
-	return trace.Parent(x.request.Path)
+	return zk.Parent(x.request.Path)
 }
 
 func withWatch(text string, request *trace.Msg) string {

@@ -2,7 +2,7 @@ package label
 
 // This file names the timers that the checker and the scenario runner look up in a simulated world.
 //
-// A node returns a label from its Meaning method; see sim.TimerLabeler. A label is also the end of the key of a "timer."
+// A node returns a label from its TimerLabel method; see sim.TimerLabeler. A label is also the end of the key of a "timer."
 // message. Saved scenarios contain every label here except Wake, so the values must not change.
 
 // Timers of a client.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"lockstep/trace"
+	"lockstep/internal/text/termtext"
 )
 
 // Error describes invalid data in a trace file.
@@ -39,6 +39,6 @@ func quote(text string) string {
 
 // hasUnprintable reports whether text contains characters that are not allowed in a trace file.
 func hasUnprintable(text string) bool {
-	description, _ := trace.FindUnprintable(text)
+	description, _ := termtext.FindUnprintable(text)
 	return description != ""
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/redis"
+	"lockstep/internal/splitmix"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -28,7 +29,7 @@ type Sentinel struct {
 	master           trace.Node
 	epoch            int64 // epoch in which the current master was promoted
 	statuses         []serverStatus
-	rand             sim.Rand
+	rand             splitmix.Rand
 	subjectivelyDown bool // this sentinel considers the master down
 	objectivelyDown  bool // a quorum considers the master down
 	downVoters       []trace.Node
@@ -86,7 +87,7 @@ func NewSentinel(w Watch) *Sentinel {
 // Start begins monitoring. The current master and the epochs survive a restart.
 func (s *Sentinel) Start(p sim.Handle) {
 	s.self = p.Node()
-	s.rand = sim.NewRand(s.Seed + uint64(s.self) + uint64(s.epoch)<<32)
+	s.rand = splitmix.New(s.Seed + uint64(s.self) + uint64(s.epoch)<<32)
 	s.conns = nil
 	s.statuses = make([]serverStatus, len(s.Servers))
 	for i := range s.statuses {

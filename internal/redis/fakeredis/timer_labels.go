@@ -6,8 +6,8 @@ import (
 	"lockstep/trace"
 )
 
-// Meaning returns a one-word label for a server's timer, or [sim.Stale] if the timer will have no effect.
-func (s *Server) Meaning(t sim.Timer) string {
+// TimerLabel returns a one-word label for a server's timer, or [sim.Stale] if the timer will have no effect.
+func (s *Server) TimerLabel(t sim.Timer) string {
 	if t.Kind == timerSync && !s.needsSync() || t.Kind == timerWait && s.findWait(t.Arg) == nil ||
 		t.Kind == timerPop && s.BlockedClient(t) == trace.NoNode {
 		return sim.Stale
@@ -16,7 +16,7 @@ func (s *Server) Meaning(t sim.Timer) string {
 		timerPop: label.BlockTimer}[t.Kind]
 }
 
-// Meaning returns a one-word label for a sentinel's timer.
-func (s *Sentinel) Meaning(t sim.Timer) string {
+// TimerLabel returns a one-word label for a sentinel's timer.
+func (s *Sentinel) TimerLabel(t sim.Timer) string {
 	return [...]string{timerTick: "look", timerPing: "ask", timerElect: "elect"}[t.Kind]
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/redis"
 	"lockstep/internal/redis/cluster"
 	"lockstep/internal/redis/fakeredis"
@@ -40,7 +41,7 @@ func (c *conn) executeQueued() {
 		}
 		c.server.observe(r.recvEvent)
 		if c.running == r && r.isBlockingPop() && !c.down.closed {
-			c.client.MarkWaiting(trace.ListWait(r.msg.Path), r.recvEvent)
+			c.client.MarkWaiting(label.ListWait(r.msg.Path), r.recvEvent)
 		}
 	}
 }

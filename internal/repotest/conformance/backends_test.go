@@ -149,7 +149,7 @@ func backendServer(proxy bool) func(*testing.T) starter {
 			}
 			runRealClient(t, s, p)
 			return system{client: "all", servers: []string{"server"}, advance: time.Sleep, inject: func(f fault.Fault) error {
-				_, err := s.Suffer(f)
+				_, err := s.InjectFault(f)
 				return err
 			}}
 		}

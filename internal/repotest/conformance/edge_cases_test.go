@@ -23,7 +23,7 @@ func rawRequest(op zk.Op, body string) zk.Request {
 	if err != nil {
 		panic(err)
 	}
-	return &zk.UnknownRequest{Code: op, Body: data}
+	return &wire.UnknownRequest{Code: op, Body: data}
 }
 
 func create(path string, mode zk.Mode) *zk.CreateRequest {
@@ -50,22 +50,22 @@ var edgeCases = []edgeCase{
 
 	{"a multi of a read", []zk.Request{rawRequest(zk.OpMulti, "00000004 00 ffffffff"+hexSlash+"00"+hexEndOfMulti), zxidProbe}, "3 MarshallingError; 4 ok ~/after"},
 	{"a multi of an exists", []zk.Request{rawRequest(zk.OpMulti, "00000003 00 ffffffff"+hexSlash+"00"+hexEndOfMulti), zxidProbe}, "3 MarshallingError; 4 ok ~/after"},
-	{"a multi of a write and a read", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0), &zk.GetDataRequest{Path: "/"}}}, zxidProbe},
+	{"a multi of a write and a read", []zk.Request{&wire.MultiRequest{Ops: []zk.Request{create("/a", 0), &wire.GetDataRequest{Path: "/"}}}, zxidProbe},
 		"3 MarshallingError; 4 ok ~/after"},
-	{"a multi in a multi", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{&zk.MultiRequest{}}}}, "3 MarshallingError"},
-	{"a multiRead of a read and a write", []zk.Request{&zk.MultiReadRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: "/"}, create("/a", 0)}}, zxidProbe},
+	{"a multi in a multi", []zk.Request{&wire.MultiRequest{Ops: []zk.Request{&wire.MultiRequest{}}}}, "3 MarshallingError"},
+	{"a multiRead of a read and a write", []zk.Request{&wire.MultiReadRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: "/"}, create("/a", 0)}}, zxidProbe},
 		"2 MarshallingError; 3 ok ~/after"},
-	{"a multiRead of a check", []zk.Request{&zk.MultiReadRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1}}}, zxidProbe},
+	{"a multiRead of a check", []zk.Request{&wire.MultiReadRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1}}}, zxidProbe},
 		"2 MarshallingError 0 results; 3 ok ~/after"},
-	{"a multiRead with a null path", []zk.Request{&zk.MultiReadRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: rootPath + "/no"}, nullPathRequest(zk.OpGetData)}}},
+	{"a multiRead with a null path", []zk.Request{&wire.MultiReadRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: rootPath + "/no"}, nullPathRequest(zk.OpGetData)}}},
 		"2 MarshallingError 1 results;   error NoNode"},
-	{"a create with a TTL mode in a multi", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0),
-		&zk.CreateRequest{Code: zk.OpCreate, Path: rootPath + "/b", ACL: zk.OpenACL, Mode: zk.PersistentTTL}}}, &zk.ExistsRequest{Path: rootPath + "/a"}},
+	{"a create with a TTL mode in a multi", []zk.Request{&wire.MultiRequest{Ops: []zk.Request{create("/a", 0),
+		&zk.CreateRequest{Code: zk.OpCreate, Path: rootPath + "/b", ACL: zk.OpenACL, Mode: zk.PersistentTTL}}}, &wire.ExistsRequest{Path: rootPath + "/a"}},
 		"3 MarshallingError; 3 NoNode"},
 
-	{"a failed multi", []zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0), &zk.DeleteRequest{Path: rootPath + "/no"}, create("/b", 0)}}, zxidProbe},
+	{"a failed multi", []zk.Request{&wire.MultiRequest{Ops: []zk.Request{create("/a", 0), &zk.DeleteRequest{Path: rootPath + "/no"}, create("/b", 0)}}, zxidProbe},
 		"3 ok 3 results;   error ok;   error NoNode;   error RuntimeInconsistency; 4 ok ~/after"},
-	{"an empty multi", []zk.Request{&zk.MultiRequest{}, zxidProbe}, "3 ok 0 results; 4 ok ~/after"},
+	{"an empty multi", []zk.Request{&wire.MultiRequest{}, zxidProbe}, "3 ok 0 results; 4 ok ~/after"},
 
 	{"an ACL entry with a null id", []zk.Request{rawRequest(zk.OpSetACL, hexSlash+"00000001 0000001f 00000005 776f726c64 "+hexNull+hexMinusOne)}, "3 MarshallingError"},
 	{"an ACL entry with a null scheme", []zk.Request{rawRequest(zk.OpSetACL, hexSlash+"00000001 0000001f "+hexNull+"00000000"+hexMinusOne)}, "3 InvalidACL"},
@@ -75,19 +75,19 @@ var edgeCases = []edgeCase{
 	{"auth of a null scheme", []zk.Request{rawRequest(zk.OpAuth, hexZero+hexNull+hexNull)}, "0 AuthFailed; closed"},
 	{"auth of null data", []zk.Request{rawRequest(zk.OpAuth, hexZero+hexDigest+hexNull)}, "0 AuthFailed; closed"},
 	{"auth of empty data", []zk.Request{rawRequest(zk.OpAuth, hexZero+hexDigest+hexZero)}, "0 ok"},
-	{"auth of the address", []zk.Request{&zk.AuthRequest{Scheme: "ip"}}, "0 ok"},
-	{"auth of an unknown scheme", []zk.Request{&zk.AuthRequest{Scheme: "nobody"}}, "0 AuthFailed; closed"},
+	{"auth of the address", []zk.Request{&wire.AuthRequest{Scheme: "ip"}}, "0 ok"},
+	{"auth of an unknown scheme", []zk.Request{&wire.AuthRequest{Scheme: "nobody"}}, "0 AuthFailed; closed"},
 	{"malformed auth", []zk.Request{rawRequest(zk.OpAuth, "")}, "closed"},
 
-	{"sync of the empty path", []zk.Request{&zk.SyncRequest{}}, "2 ok {Path:}"},
+	{"sync of the empty path", []zk.Request{&wire.SyncRequest{}}, "2 ok {Path:}"},
 	{"sync of null", []zk.Request{rawRequest(zk.OpSync, hexNull)}, "2 ok {Body:[255 255 255 255]}"},
 	{"setData of the empty path", []zk.Request{&zk.SetDataRequest{}}, "3 BadArguments"},
 	{"setData of null", []zk.Request{rawRequest(zk.OpSetData, hexNull+hexNull+hexMinusOne)}, "3 BadArguments"},
-	{"setACL of the empty path", []zk.Request{&zk.SetACLRequest{ACL: zk.OpenACL}}, "3 BadArguments"},
+	{"setACL of the empty path", []zk.Request{&wire.SetACLRequest{ACL: zk.OpenACL}}, "3 BadArguments"},
 	{"setACL of null", []zk.Request{rawRequest(zk.OpSetACL, hexNull+"00000001"+hexOpenACL+hexMinusOne)}, "3 BadArguments"},
 	{"delete of the empty path", []zk.Request{&zk.DeleteRequest{}}, "3 BadArguments"},
 	{"delete of null", []zk.Request{rawRequest(zk.OpDelete, hexNull+hexMinusOne)}, "3 MarshallingError"},
-	{"addWatch of the empty path", []zk.Request{&zk.AddWatchRequest{}}, "2 ok {Err:ok}"},
+	{"addWatch of the empty path", []zk.Request{&wire.AddWatchRequest{}}, "2 ok {Err:ok}"},
 	{"removeWatches of null", []zk.Request{rawRequest(zk.OpRemoveWatches, hexNull+"00000001")}, "2 NoWatcher"},
 	{"getEphemerals of null", []zk.Request{rawRequest(zk.OpGetEphemerals, hexNull)}, "2 ok {Paths:[]}"},
 	{"setWatches acts on the paths before a null list", []zk.Request{rawRequest(zk.OpSetWatches, hexZero+hexZero+"00000001 00000001 61"+hexZero+hexNull)},
@@ -106,7 +106,7 @@ var edgeCases = []edgeCase{
 	{"malformed sasl", []zk.Request{rawRequest(zk.OpSASL, "")}, "closed"},
 
 	{"characters above U+FFFF are invalid in paths", []zk.Request{create("/😀", 0), create("/x😀", zk.PersistentSequential)}, "3 BadArguments; 4 BadArguments"},
-	{"closeSession with requests before it", []zk.Request{&zk.ExistsRequest{Path: rootPath}, &zk.CloseRequest{}}, "2 ok c1 m1 p1; 3 ok; closed"},
+	{"closeSession with requests before it", []zk.Request{&wire.ExistsRequest{Path: rootPath}, &wire.CloseRequest{}}, "2 ok c1 m1 p1; 3 ok; closed"},
 }
 
 func TestRequestEdgeCases(t *testing.T) {
@@ -168,7 +168,7 @@ var handshakeCases = []struct {
 	{"no password", []testStep{openStep{}, reconnectStep{Password: passwordNull}}, "session unknown; closed"},
 	{"a password of three bytes", []testStep{openStep{}, reconnectStep{Password: passwordShort}}, "session unknown; closed"},
 	{"all-zero password", []testStep{openStep{}, reconnectStep{Password: passwordZeros}}, "session unknown; closed"},
-	{"closed session", []testStep{openStep{}, sendAll(0, &zk.CloseRequest{}), reconnectStep{}}, "session unknown; closed"},
+	{"closed session", []testStep{openStep{}, sendAll(0, &wire.CloseRequest{}), reconnectStep{}}, "session unknown; closed"},
 	{"expired session", []testStep{openStep{}, expireStep{}, reconnectStep{}}, "session unknown; closed"},
 	{"expired while disconnected", []testStep{openStep{}, expireStep{Disconnect: true}, reconnectStep{}}, "session unknown; closed"},
 	{"future zxid", []testStep{openStep{}, reconnectStep{LastZxid: zxidFuture}}, "closed"},
@@ -201,7 +201,7 @@ func TestHandshakeEdgeCases(t *testing.T) {
 
 // rawConnect returns a step that sends a connect request with a password of arbitrary length.
 func rawConnect(session int64, password string, readOnly string) testStep {
-	body := wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 1000, Session: session})[:24]
+	body := wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 1000, Session: session})[:24]
 	return rawConnectStep{append(append(append(body, bigEndian(int32(len(password)))...), password...), readOnly...)}
 }
 
@@ -229,5 +229,5 @@ func TestLargestFrame(t *testing.T) {
 }
 
 func truncatedConnect(n int) testStep {
-	return rawConnectStep{wire.AppendConnectRequest(nil, &zk.ConnectRequest{})[:n]}
+	return rawConnectStep{wire.AppendConnectRequest(nil, &wire.ConnectRequest{})[:n]}
 }

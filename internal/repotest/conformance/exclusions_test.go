@@ -28,7 +28,7 @@ func safeToSend(r request) bool {
 	if malformed := (*wire.RequestError)(nil); errors.As(err, &malformed) && malformed.Err.Field == "ACL" && strings.HasPrefix(malformed.Err.Problem, "null") {
 		return false // a real server may report another defect of the ACL first
 	}
-	if auth, ok := req.(*zk.AuthRequest); ok && !utf8.Valid(auth.Auth) {
+	if auth, ok := req.(*wire.AuthRequest); ok && !utf8.Valid(auth.Auth) {
 		return false // the identity would not be reported back unchanged
 	}
 	return err != nil || staysUnderRoot(req)
@@ -49,11 +49,11 @@ func staysUnderRoot(r zk.Request) bool {
 		path = r.Path
 	case *zk.SetDataRequest:
 		path = r.Path
-	case *zk.SetACLRequest:
+	case *wire.SetACLRequest:
 		path = r.Path
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		for _, op := range r.Ops {
-			if u, ok := op.(*zk.UnknownRequest); ok && !bytes.HasPrefix(u.Body, bigEndian(-1)) {
+			if u, ok := op.(*wire.UnknownRequest); ok && !bytes.HasPrefix(u.Body, bigEndian(-1)) {
 				return false // an ACL with a null id; see racesWithNext
 			}
 			if !staysUnderRoot(op) {
@@ -76,10 +76,10 @@ func mayOvertake(r zk.Request, version zk.Version) bool {
 // that request may see the old ACL. After a multi that fails on a TTL mode without a TTL, it may see the multi's
 // earlier operations.
 func racesWithNext(r zk.Request) bool {
-	if _, ok := r.(*zk.SetACLRequest); ok {
+	if _, ok := r.(*wire.SetACLRequest); ok {
 		return true
 	}
-	m, ok := r.(*zk.MultiRequest)
+	m, ok := r.(*wire.MultiRequest)
 	return ok && slices.ContainsFunc(m.Ops, func(op zk.Request) bool {
 		c, ok := op.(*zk.CreateRequest)
 		return ok && c.Mode.IsTTL() && c.Code != zk.OpCreateTTL
@@ -88,7 +88,7 @@ func racesWithNext(r zk.Request) bool {
 
 func isWrite(r request) bool {
 	switch r.req.(type) {
-	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *zk.SetACLRequest, *zk.CheckRequest, *zk.MultiRequest:
+	case *zk.CreateRequest, *zk.DeleteRequest, *zk.SetDataRequest, *wire.SetACLRequest, *zk.CheckRequest, *wire.MultiRequest:
 		return true
 	}
 	return false

@@ -26,7 +26,7 @@ type fakeConn struct {
 
 func newFake(version zk.Version) *fakeServer {
 	f := &fakeServer{core: zkcore.New(zkcore.Options{Version: version, ServerID: 1, Tick: tick}), sessionConns: map[int64]*fakeConn{}}
-	setUp, _ := f.core.Connect(0, &zk.ConnectRequest{})
+	setUp, _ := f.core.Connect(0, &wire.ConnectRequest{})
 	h, _, _ := f.core.Request(0, setUp.Session, 1, zk.NewCreate(rootPath, nil, zk.Persistent, nil, 0), f)
 	f.baseZxid = h.Zxid
 	return f

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -26,27 +27,27 @@ func requestText(r zk.Request) string {
 		return text + aclSuffix(r.ACL)
 	case *zk.SetDataRequest:
 		return fmt.Sprintf("%s %s %s version %d", name, quotePath(r.Path), dataText(r.Data), r.Version)
-	case *zk.SetACLRequest:
+	case *wire.SetACLRequest:
 		return fmt.Sprintf("%s %s %s version %d", name, quotePath(r.Path), aclText(r.ACL), r.Version)
 	case *zk.DeleteRequest:
 		return fmt.Sprintf("%s %s version %d", name, quotePath(r.Path), r.Version)
 	case *zk.CheckRequest:
 		return fmt.Sprintf("%s %s version %d", name, quotePath(r.Path), r.Version)
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		return name + " " + quotePath(r.Path) + watchSuffix(r.Watch)
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		return name + " " + quotePath(r.Path) + watchSuffix(r.Watch)
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		return name + " " + quotePath(r.Path) + watchSuffix(r.Watch)
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		return name + opsText(r.Ops)
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		return name + opsText(r.Ops)
-	case *zk.AuthRequest:
+	case *wire.AuthRequest:
 		return fmt.Sprintf("%s %s %q", name, r.Scheme, r.Auth)
-	case *zk.UnknownRequest:
+	case *wire.UnknownRequest:
 		return fmt.Sprintf("%s %x", name, r.Body)
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		text := fmt.Sprintf("%s since %d", name, r.RelativeZxid)
 		for _, l := range []struct {
 			name  string
@@ -109,17 +110,17 @@ func replyText(r zk.Reply) string {
 		return r.Path
 	case *zk.StatReply:
 		return statText(&r.Stat)
-	case *zk.DataReply:
+	case *wire.DataReply:
 		return dataText(r.Data) + " " + statText(&r.Stat)
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		text := "[" + strings.Join(r.Children, " ") + "]"
 		if r.HasStat {
 			text += " " + statText(&r.Stat)
 		}
 		return text
-	case *zk.ACLReply:
+	case *wire.ACLReply:
 		return aclText(r.ACL) + " " + statText(&r.Stat)
-	case *zk.MultiReply:
+	case *wire.MultiReply:
 		var b strings.Builder
 		for _, result := range r.Results {
 			fmt.Fprintf(&b, "\n  %v", result.Op)

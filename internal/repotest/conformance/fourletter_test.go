@@ -31,11 +31,11 @@ func TestFourLetterCommands(t *testing.T) {
 		}
 		for _, r := range []zk.Request{
 			create("/mine", zk.Ephemeral),
-			&zk.ExistsRequest{Path: rootPath + "/mine", Watch: true},
-			&zk.ExistsRequest{Path: rootPath + "/none", Watch: true},
-			&zk.GetChildrenRequest{Path: rootPath, Watch: true},
-			&zk.AddWatchRequest{Path: rootPath + "/none", Mode: zk.WatchPersistent},
-			&zk.AddWatchRequest{Path: rootPath + "/mine", Mode: zk.WatchPersistentRecursive},
+			&wire.ExistsRequest{Path: rootPath + "/mine", Watch: true},
+			&wire.ExistsRequest{Path: rootPath + "/none", Watch: true},
+			&wire.GetChildrenRequest{Path: rootPath, Watch: true},
+			&wire.AddWatchRequest{Path: rootPath + "/none", Mode: zk.WatchPersistent},
+			&wire.AddWatchRequest{Path: rootPath + "/mine", Mode: zk.WatchPersistentRecursive},
 		} {
 			if _, err := s.exchange(s.observer, wire.AppendRequest(nil, 1, r)); err != nil {
 				t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/repotest/zkgen"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -30,7 +31,7 @@ func randomStep(source zkgen.Source, version zk.Version) testStep {
 	case n < 397:
 		return expireStep{g.IntN(numClients), g.IntN(2) == 1, g.afterConnect()}
 	}
-	return sendStep{g.IntN(numClients), []request{{req: &zk.CloseRequest{}}}}
+	return sendStep{g.IntN(numClients), []request{{req: &wire.CloseRequest{}}}}
 }
 
 // A generator produces random steps and requests.
@@ -58,7 +59,7 @@ func (g generator) request() request {
 
 func (g generator) xid() int32 {
 	if g.IntN(40) == 39 {
-		return choose[int32](g, 0, zk.XidPing, zk.XidAuth, zk.XidSetWatches, 1<<31-1, -1<<31)
+		return choose[int32](g, 0, wire.XidPing, wire.XidAuth, wire.XidSetWatches, 1<<31-1, -1<<31)
 	}
 	return 1
 }
@@ -84,7 +85,7 @@ func (g generator) pipeline() []request {
 	// A closeSession must be last, because a real server may or may not answer later requests. It must not follow
 	// writes, which may or may not be applied when the server lists the ephemeral znodes.
 	if g.IntN(6) == 5 && !slices.ContainsFunc(requests, isWrite) {
-		requests = append(requests, request{xid: 9, req: &zk.CloseRequest{}})
+		requests = append(requests, request{xid: 9, req: &wire.CloseRequest{}})
 	}
 	return requests
 }

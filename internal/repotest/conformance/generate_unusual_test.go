@@ -9,7 +9,7 @@ import (
 func (g generator) unusualRequest() zk.Request {
 	switch g.IntN(6) {
 	case 0, 1:
-		r := &zk.UnknownRequest{
+		r := &wire.UnknownRequest{
 			Body: choose(g, nil, []byte{}, bigEndian(0), bigEndian(-1), []byte("\x00\x00\x00\x02/a\x00\x00\x00\x00"), make([]byte, 24)),
 			Code: choose(g, zk.OpReconfig, zk.OpDeleteContainer, zk.OpSASL, 999, zk.OpNotify, zk.OpError, 10, 23, -12, zk.OpCreateSession),
 		}
@@ -18,16 +18,16 @@ func (g generator) unusualRequest() zk.Request {
 		}
 		return r
 	case 2:
-		return &zk.AuthRequest{Scheme: choose(g, "nobody", "", "world", "auth", "digest", "x509", "sasl"), Auth: g.Data()}
+		return &wire.AuthRequest{Scheme: choose(g, "nobody", "", "world", "auth", "digest", "x509", "sasl"), Auth: g.Data()}
 	case 3:
 		return nullPathRequest(choose(g, zk.OpCreate, zk.OpDelete, zk.OpExists, zk.OpGetData, zk.OpSetData, zk.OpGetACL, zk.OpSetACL,
 			zk.OpGetChildren, zk.OpSync, zk.OpGetChildren2, zk.OpCheck, zk.OpMulti, zk.OpCreate2, zk.OpCheckWatches, zk.OpRemoveWatches,
 			zk.OpCreateContainer, zk.OpCreateTTL, zk.OpMultiRead, zk.OpSetWatches, zk.OpGetEphemerals, zk.OpChildrenNumber,
 			zk.OpSetWatches2)) // not addWatch, after which the real server cannot close the connection
 	case 4:
-		return &zk.MultiRequest{Ops: g.unusualOps()}
+		return &wire.MultiRequest{Ops: g.unusualOps()}
 	}
-	return &zk.MultiReadRequest{Ops: g.unusualOps()}
+	return &wire.MultiReadRequest{Ops: g.unusualOps()}
 }
 
 // nullPathRequest returns a request with a null path. Its layout suits most opcodes.
@@ -39,7 +39,7 @@ func nullPathRequest(op zk.Op) zk.Request {
 	case zk.OpGetData, zk.OpGetChildren:
 		body = body[:5]
 	}
-	return &zk.UnknownRequest{Code: op, Body: body}
+	return &wire.UnknownRequest{Code: op, Body: body}
 }
 
 // unusualOps returns operations that may be incompatible with each other or not allowed in a multi.
@@ -50,12 +50,12 @@ func (g generator) unusualOps() []zk.Request {
 		case 0:
 			ops = append(ops, g.Write())
 		case 1:
-			ops = append(ops, choose[zk.Request](g, &zk.GetDataRequest{Path: g.AnyPath()}, &zk.GetChildrenRequest{Path: g.AnyPath()}))
+			ops = append(ops, choose[zk.Request](g, &wire.GetDataRequest{Path: g.AnyPath()}, &wire.GetChildrenRequest{Path: g.AnyPath()}))
 		case 2, 3:
 			ops = append(ops, nullPathRequest(choose(g, zk.OpDelete, zk.OpCheck, zk.OpSetData, zk.OpGetData, zk.OpGetChildren)))
 		case 4:
-			ops = append(ops, choose[zk.Request](g, &zk.ExistsRequest{Path: rootPath}, &zk.GetChildrenRequest{Path: rootPath, WantStat: true}, g.SetACL(),
-				&zk.SyncRequest{Path: rootPath}, g.Multi(), &zk.MultiReadRequest{}))
+			ops = append(ops, choose[zk.Request](g, &wire.ExistsRequest{Path: rootPath}, &wire.GetChildrenRequest{Path: rootPath, WantStat: true}, g.SetACL(),
+				&wire.SyncRequest{Path: rootPath}, g.Multi(), &wire.MultiReadRequest{}))
 		}
 	}
 	return ops
@@ -69,7 +69,7 @@ func (g generator) rawStep() rawStep {
 
 // rawConnectStep returns a step whose connect request is truncated or names an unknown session.
 func (g generator) rawConnectStep() rawConnectStep {
-	body := wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 1000, Session: choose[int64](g, 77, -1, 1<<62), NoReadOnly: g.IntN(2) == 1})
+	body := wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 1000, Session: choose[int64](g, 77, -1, 1<<62), NoReadOnly: g.IntN(2) == 1})
 	if g.IntN(2) == 1 {
 		body = body[:g.IntN(len(body))]
 	}

@@ -59,14 +59,14 @@ func TestMismatchIsMinimized(t *testing.T) {
 	}
 	steps := []testStep{
 		rawConnectStep{Body: []byte{0}},
-		sendAll(2, &zk.ExistsRequest{Path: rootPath}, create("/b", zk.Ephemeral)),
-		openStep{Requests: sendAll(0, &zk.WhoAmIRequest{}).Requests},
+		sendAll(2, &wire.ExistsRequest{Path: rootPath}, create("/b", zk.Ephemeral)),
+		openStep{Requests: sendAll(0, &wire.WhoAmIRequest{}).Requests},
 		sendAll(1, zk.NewCreate(rootPath+"/a", []byte("x"), zk.Container, zk.ReadOnlyACL, 0)),
 		disconnectStep{Client: 1},
 		reconnectStep{Client: 1, Password: passwordWrong},
-		sendAll(0, &zk.MultiRequest{Ops: []zk.Request{create("/c", zk.Persistent), create("/d", zk.Persistent)}}),
-		reconnectStep{Client: 1, Requests: sendAll(0, &zk.SyncRequest{}).Requests},
-		sendAll(0, &zk.ExistsRequest{Path: rootPath}, zk.NewCreate(rootPath+"/a", []byte("y"), zk.Ephemeral, nil, 0), &zk.SyncRequest{}),
+		sendAll(0, &wire.MultiRequest{Ops: []zk.Request{create("/c", zk.Persistent), create("/d", zk.Persistent)}}),
+		reconnectStep{Client: 1, Requests: sendAll(0, &wire.SyncRequest{}).Requests},
+		sendAll(0, &wire.ExistsRequest{Path: rootPath}, zk.NewCreate(rootPath+"/a", []byte("y"), zk.Ephemeral, nil, 0), &wire.SyncRequest{}),
 		expireStep{Client: 0},
 	}
 	fails := func(steps []testStep) bool { return applyAll(steps) != nil }
@@ -167,9 +167,9 @@ func TestNormalizeResponses(t *testing.T) {
 		return zk.Stat{Czxid: zxid, Mzxid: zxid, Pzxid: zxid, Ctime: time, Mtime: time, EphemeralOwner: owner}
 	}
 	reply := func(zxid int64, s zk.Stat) []byte {
-		return wire.AppendReply(nil, zk.Header{Xid: 1, Zxid: zxid}, &zk.StatReply{Stat: s})
+		return wire.AppendReply(nil, wire.Header{Xid: 1, Zxid: zxid}, &zk.StatReply{Stat: s})
 	}
-	exists := &zk.ExistsRequest{Path: rootPath}
+	exists := &wire.ExistsRequest{Path: rootPath}
 	read := func(frame []byte, r zk.Request, base int64) response {
 		l := normalizer{base, map[int64]int64{}}
 		l.session(77)
@@ -195,7 +195,7 @@ func TestNormalizeResponses(t *testing.T) {
 		}
 	}
 	// The tree's root is shared by all sequences, so its Stat is ignored.
-	if all := (&zk.ExistsRequest{Path: "/"}); !read(reply(110, stat(5, 0, 5)), all, 100).equal(read(reply(1010, stat(1005, 0, 9)), all, 1000)) {
+	if all := (&wire.ExistsRequest{Path: "/"}); !read(reply(110, stat(5, 0, 5)), all, 100).equal(read(reply(1010, stat(1005, 0, 9)), all, 1000)) {
 		t.Error("the root of the tree is compared")
 	}
 }

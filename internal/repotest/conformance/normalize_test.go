@@ -47,10 +47,10 @@ func (nz *normalizer) stat(s *zk.Stat) {
 }
 
 // connectReply decodes a connect reply and returns it in normalized and original form.
-func (nz *normalizer) connectReply(frame []byte) (response, *zk.ConnectReply) {
+func (nz *normalizer) connectReply(frame []byte) (response, *wire.ConnectReply) {
 	r, err := wire.DecodeConnectReply(frame)
 	if err != nil || !bytes.Equal(wire.AppendConnectReply(nil, r), frame) {
-		return response{body: frame}, &zk.ConnectReply{}
+		return response{body: frame}, &wire.ConnectReply{}
 	}
 	normalized := *r
 	normalized.Session = nz.session(r.Session)
@@ -72,7 +72,7 @@ func (nz *normalizer) frame(frame []byte, pending *[]request) response {
 	if err != nil {
 		return response{body: frame}
 	}
-	if hdr.Xid == zk.XidEvent {
+	if hdr.Xid == wire.XidEvent {
 		return nz.event(frame, hdr)
 	}
 	r, ok := takePending(pending, hdr.Xid)
@@ -82,7 +82,7 @@ func (nz *normalizer) frame(frame []byte, pending *[]request) response {
 	return nz.reply(frame, r)
 }
 
-func (nz *normalizer) event(frame []byte, hdr zk.Header) response {
+func (nz *normalizer) event(frame []byte, hdr wire.Header) response {
 	e, err := wire.DecodeEvent(frame)
 	e.Zxid = hdr.Zxid
 	if err != nil || !bytes.Equal(wire.AppendEvent(nil, e), frame) {
@@ -95,7 +95,7 @@ func (nz *normalizer) event(frame []byte, hdr zk.Header) response {
 // takePending removes and returns the pending request that a reply with the given xid answers.
 func takePending(pending *[]request, xid int32) (request, bool) {
 	for i, r := range *pending {
-		if r.xid == xid || r.isPing() && xid == zk.XidPing {
+		if r.xid == xid || r.isPing() && xid == wire.XidPing {
 			*pending = append((*pending)[:i:i], (*pending)[i+1:]...)
 			return r, true
 		}
@@ -123,15 +123,15 @@ func (nz *normalizer) replyBody(r zk.Reply, req zk.Request) {
 		}
 	case *zk.StatReply:
 		nz.stat(&r.Stat)
-	case *zk.DataReply:
+	case *wire.DataReply:
 		nz.stat(&r.Stat)
-	case *zk.ACLReply:
+	case *wire.ACLReply:
 		nz.stat(&r.Stat)
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		if r.HasStat {
 			nz.stat(&r.Stat)
 		}
-	case *zk.MultiReply:
+	case *wire.MultiReply:
 		for i, result := range r.Results {
 			if req, ok := multiOp(req, i); ok {
 				nz.replyBody(result.Reply, req)
@@ -148,9 +148,9 @@ func (nz *normalizer) replyBody(r zk.Reply, req zk.Request) {
 func multiOp(r zk.Request, i int) (zk.Request, bool) {
 	var ops []zk.Request
 	switch r := r.(type) {
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		ops = r.Ops
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		ops = r.Ops
 	}
 	if i >= len(ops) {
@@ -163,15 +163,15 @@ func multiOp(r zk.Request, i int) (zk.Request, bool) {
 func readsTreeRoot(r zk.Request) bool {
 	path := "none"
 	switch r := r.(type) {
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		path = r.Path
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		path = r.Path
-	case *zk.GetACLRequest:
+	case *wire.GetACLRequest:
 		path = r.Path
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		path = r.Path
-	case *zk.ChildrenNumberRequest:
+	case *wire.ChildrenNumberRequest:
 		path = r.Path
 	}
 	return path == "" || path == "/"
@@ -182,13 +182,13 @@ func clearSharedState(r zk.Reply) {
 	switch r := r.(type) {
 	case *zk.StatReply:
 		r.Stat = zk.Stat{}
-	case *zk.DataReply:
+	case *wire.DataReply:
 		r.Stat = zk.Stat{}
-	case *zk.ACLReply:
+	case *wire.ACLReply:
 		r.Stat = zk.Stat{}
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		r.Stat, r.Children = zk.Stat{}, nil
-	case *zk.ChildrenNumberReply:
+	case *wire.ChildrenNumberReply:
 		r.Number = 0
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -52,7 +53,7 @@ func TestOrderOfChildren(t *testing.T) {
 			paths = append(paths, path)
 		}
 		if step < 200 || step%25 == 0 {
-			mustApply(t, run, sendAll(0, &zk.GetChildrenRequest{Path: rootPath}))
+			mustApply(t, run, sendAll(0, &wire.GetChildrenRequest{Path: rootPath}))
 		}
 	}
 }
@@ -64,17 +65,17 @@ func TestOrderOfEphemerals(t *testing.T) {
 	run := l.startRun()
 	defer run.Close()
 	mustApply(t, run, openStep{}) // client 0 watches the deletions
-	mustApply(t, run, sendAll(0, &zk.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistentRecursive}))
+	mustApply(t, run, sendAll(0, &wire.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistentRecursive}))
 	for _, n := range []int{1, 2, 3, 5, 6, 7, 11, 12, 13, 23, 24, 25, 96, 97, 300} {
 		mustApply(t, run, openStep{})
 		for i := range n {
 			mustApply(t, run, sendAll(1, create(fmt.Sprintf("/%d-%d-", n, i), zk.EphemeralSequential)))
 		}
-		mustApply(t, run, sendAll(1, &zk.GetEphemeralsRequest{Prefix: rootPath}))
+		mustApply(t, run, sendAll(1, &wire.GetEphemeralsRequest{Prefix: rootPath}))
 		if n%2 == 0 {
 			mustApply(t, run, expireStep{Client: 1})
 		} else {
-			mustApply(t, run, sendAll(1, &zk.CloseRequest{}))
+			mustApply(t, run, sendAll(1, &wire.CloseRequest{}))
 		}
 	}
 }
@@ -86,7 +87,7 @@ func TestOrderOfIdentities(t *testing.T) {
 	defer run.Close()
 	mustApply(t, run, openStep{})
 	for i := range 20 {
-		mustApply(t, run, sendAll(0, &zk.AuthRequest{Scheme: "digest", Auth: fmt.Appendf(nil, "user%d:x", i)}))
-		mustApply(t, run, sendAll(0, &zk.WhoAmIRequest{}))
+		mustApply(t, run, sendAll(0, &wire.AuthRequest{Scheme: "digest", Auth: fmt.Appendf(nil, "user%d:x", i)}))
+		mustApply(t, run, sendAll(0, &wire.WhoAmIRequest{}))
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/zk"
 )
 
 // A realSession holds what is needed to keep a session alive while it is disconnected.
@@ -59,7 +58,7 @@ func (s *realServer) keepAlive() error {
 
 // sendOnNewConn connects as a session, sends frames and disconnects.
 func (s *realServer) sendOnNewConn(session *realSession, frames []byte) error {
-	connectFrame := wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &zk.ConnectRequest{
+	connectFrame := wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &wire.ConnectRequest{
 		Session: session.id, Password: session.password, Timeout: int32(session.timeout.Milliseconds())}))
 	conn, _, err := s.dial(append(append(connectFrame, frames...), barrier...), neverFinal)
 	if err != nil {
@@ -131,7 +130,7 @@ func (s *realServer) expire(session int64, conn int) (readResult, error) {
 
 // close closes all sessions, so that none expires during the next sequence.
 func (s *realServer) close() error {
-	closeFrame := wire.AppendFrame(nil, wire.AppendRequest(nil, 1, &zk.CloseRequest{}))
+	closeFrame := wire.AppendFrame(nil, wire.AppendRequest(nil, 1, &wire.CloseRequest{}))
 	var firstErr error
 	for _, session := range s.sessions {
 		var err error

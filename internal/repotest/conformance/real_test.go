@@ -55,7 +55,7 @@ type realConn struct {
 func (tg *target) newServer() (*realServer, error) {
 	tg.sequences++
 	s := &realServer{addr: tg.addr, rootName: nthRootName(tg.sequences), sessions: map[int64]*realSession{}}
-	connectFrame := wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: longTimeout}))
+	connectFrame := wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: longTimeout}))
 	id, _, err := s.dial(append(connectFrame, barrier...), neverFinal)
 	if err != nil {
 		return nil, err

@@ -56,7 +56,7 @@ const requestHeaderSize = 8
 func (r request) encode(lastZxid, rootZxid int64) []byte {
 	req := r.req
 	from := requestHeaderSize // first byte that may be corrupted
-	if w, ok := req.(*zk.SetWatchesRequest); ok {
+	if w, ok := req.(*wire.SetWatchesRequest); ok {
 		absolute := *w
 		absolute.RelativeZxid = max(absolute.RelativeZxid+lastZxid, rootZxid-1)
 		req = &absolute

@@ -31,13 +31,13 @@ func (resp response) equal(other response) bool {
 }
 
 // decodeReply decodes a reply. Unlike a client, it also decodes any body that follows an error code.
-func decodeReply(frame []byte, op zk.Op) (zk.Header, zk.Reply, error) {
+func decodeReply(frame []byte, op zk.Op) (wire.Header, zk.Reply, error) {
 	hdr, r, err := wire.DecodeReply(frame, op)
 	const headerSize = 16
 	if err != nil || hdr.Err == zk.OK || len(frame) == headerSize {
 		return hdr, r, err
 	}
-	ok := wire.AppendReply(nil, zk.Header{Xid: hdr.Xid, Zxid: hdr.Zxid}, nil)
+	ok := wire.AppendReply(nil, wire.Header{Xid: hdr.Xid, Zxid: hdr.Zxid}, nil)
 	_, r, err = wire.DecodeReply(append(ok, frame[headerSize:]...), op)
 	return hdr, r, err
 }

@@ -17,7 +17,7 @@ type row struct {
 	mismatch   bool
 	err        error // error that prevented the step from running
 
-	connectReplies [2]zk.ConnectReply
+	connectReplies [2]wire.ConnectReply
 	closed         bool // both servers closed the connection
 	sessionEnded   bool // the client closed its session
 }

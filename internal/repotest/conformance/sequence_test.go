@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"lockstep/zk"
+	"lockstep/internal/zookeeper/wire"
 )
 
 // A sequence applies steps to two servers and compares their responses.
@@ -26,10 +26,10 @@ type side struct {
 
 // A client is one logical client, with a session on each server.
 type client struct {
-	sessions   [2]zk.ConnectReply // credentials for reconnecting; the session may have ended
-	hadSession bool               // the client has had a session at some point
-	alive      bool               // the session is open
-	conn       int                // connection number, or noConn
+	sessions   [2]wire.ConnectReply // credentials for reconnecting; the session may have ended
+	hadSession bool                 // the client has had a session at some point
+	alive      bool                 // the session is open
+	conn       int                  // connection number, or noConn
 }
 
 // errMismatch means that the servers responded differently to the last step.

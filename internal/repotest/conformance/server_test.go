@@ -2,7 +2,6 @@ package conformance
 
 import (
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/zk"
 )
 
 // A server is the real or fake server during one sequence. Connections are numbered from 0 in dial order. Frames in
@@ -48,9 +47,9 @@ const tick = 100
 // and lists the connection's identities.
 const barrierXid int32 = 0x7fffff00
 
-var barrier = wire.AppendFrame(nil, wire.AppendRequest(nil, barrierXid, &zk.WhoAmIRequest{}))
+var barrier = wire.AppendFrame(nil, wire.AppendRequest(nil, barrierXid, &wire.WhoAmIRequest{}))
 
-func barrierReply(frame []byte) (zk.Header, bool) {
+func barrierReply(frame []byte) (wire.Header, bool) {
 	hdr, err := wire.DecodeHeader(frame)
 	return hdr, err == nil && hdr.Xid == barrierXid
 }

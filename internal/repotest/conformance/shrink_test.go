@@ -3,6 +3,7 @@ package conformance
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -107,9 +108,9 @@ func simplerRequestLists(requests []request) [][]request {
 func simplerRequests(r zk.Request) []zk.Request {
 	var all []zk.Request
 	switch r := r.(type) {
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		for i := range r.Ops {
-			all = append(all, &zk.MultiRequest{Ops: slices.Delete(slices.Clone(r.Ops), i, i+1)})
+			all = append(all, &wire.MultiRequest{Ops: slices.Delete(slices.Clone(r.Ops), i, i+1)})
 		}
 	case *zk.CreateRequest:
 		for _, simpler := range []*zk.CreateRequest{
@@ -121,17 +122,17 @@ func simplerRequests(r zk.Request) []zk.Request {
 				all = append(all, simpler)
 			}
 		}
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		for i := range r.Ops {
-			all = append(all, &zk.MultiReadRequest{Ops: slices.Delete(slices.Clone(r.Ops), i, i+1)})
+			all = append(all, &wire.MultiReadRequest{Ops: slices.Delete(slices.Clone(r.Ops), i, i+1)})
 		}
-	case *zk.SetWatchesRequest:
-		for _, list := range []func(*zk.SetWatchesRequest) *[]string{
-			func(r *zk.SetWatchesRequest) *[]string { return &r.Data },
-			func(r *zk.SetWatchesRequest) *[]string { return &r.Exist },
-			func(r *zk.SetWatchesRequest) *[]string { return &r.Child },
-			func(r *zk.SetWatchesRequest) *[]string { return &r.Persistent },
-			func(r *zk.SetWatchesRequest) *[]string { return &r.Recursed },
+	case *wire.SetWatchesRequest:
+		for _, list := range []func(*wire.SetWatchesRequest) *[]string{
+			func(r *wire.SetWatchesRequest) *[]string { return &r.Data },
+			func(r *wire.SetWatchesRequest) *[]string { return &r.Exist },
+			func(r *wire.SetWatchesRequest) *[]string { return &r.Child },
+			func(r *wire.SetWatchesRequest) *[]string { return &r.Persistent },
+			func(r *wire.SetWatchesRequest) *[]string { return &r.Recursed },
 		} {
 			for i := range *list(r) {
 				smaller := *r

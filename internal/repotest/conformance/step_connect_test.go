@@ -2,7 +2,6 @@ package conformance
 
 import (
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/zk"
 )
 
 func (o openStep) run(s *sequence) error {
@@ -109,7 +108,7 @@ func (s *sequence) checkOldConn(k, old int) error {
 
 // connectFrame returns the client's connect request for side i.
 func (c *client) connectFrame(i int, timeout int32, p passwordKind, z lastZxidKind, zxid int64) []byte {
-	r := &zk.ConnectRequest{Timeout: timeout, Session: c.sessions[i].Session, Password: c.sessions[i].Password}
+	r := &wire.ConnectRequest{Timeout: timeout, Session: c.sessions[i].Session, Password: c.sessions[i].Password}
 	switch z {
 	case zxidCurrent:
 		r.LastZxid = zxid

@@ -66,14 +66,14 @@ func encodeFrames(requests []request, side *side) []byte {
 	return stream
 }
 
-var barrierRequest = request{xid: barrierXid, req: &zk.WhoAmIRequest{}}
+var barrierRequest = request{xid: barrierXid, req: &wire.WhoAmIRequest{}}
 
 // closesAfter returns a function that recognizes the replies after which a server closes the connection: those to
 // closeSession, an unknown opcode and failed authentication.
 func closesAfter(requests []request) finalFrameFunc {
 	return func(frame []byte) bool {
 		hdr, err := wire.DecodeHeader(frame)
-		if err != nil || hdr.Xid == zk.XidEvent {
+		if err != nil || hdr.Xid == wire.XidEvent {
 			return false
 		}
 		for _, r := range requests {

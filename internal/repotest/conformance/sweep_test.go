@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -35,7 +36,7 @@ func TestSweepMatchesRealServer(t *testing.T) {
 func createSweepCandidates(run *retryingRun) (deletes []zk.Request, err error) {
 	steps := []testStep{
 		openStep{},
-		sendAll(0, &zk.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistentRecursive}),
+		sendAll(0, &wire.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistentRecursive}),
 	}
 	for i := range 12 {
 		path := fmt.Sprintf("%s/%d-", rootPath, i)
@@ -46,7 +47,7 @@ func createSweepCandidates(run *retryingRun) (deletes []zk.Request, err error) {
 			zk.NewCreate(path+"plain", nil, zk.Persistent, nil, 0),
 		} {
 			child := zk.NewCreate(r.Path+"/child", nil, zk.Persistent, nil, 0)
-			steps = append(steps, sendAll(0, &zk.MultiRequest{Ops: []zk.Request{r, child}}))
+			steps = append(steps, sendAll(0, &wire.MultiRequest{Ops: []zk.Request{r, child}}))
 			if i > 0 { // the first znode of each kind keeps its child
 				deletes = append(deletes, &zk.DeleteRequest{Path: child.Path, Version: -1})
 			}
@@ -68,7 +69,7 @@ func compareSweep(t *testing.T, run *retryingRun) error {
 		return err
 	}
 	time.Sleep(2 * time.Millisecond) // longer than the 1 ms TTL
-	if err := run.apply(sendAll(0, &zk.MultiRequest{Ops: deletes})); err != nil {
+	if err := run.apply(sendAll(0, &wire.MultiRequest{Ops: deletes})); err != nil {
 		return err
 	}
 
@@ -90,5 +91,5 @@ func compareSweep(t *testing.T, run *retryingRun) error {
 			return fmt.Errorf("the real server has not swept within %v", replyTimeout)
 		}
 	}
-	return run.apply(sendAll(0, &zk.GetChildrenRequest{Path: rootPath, WantStat: true}))
+	return run.apply(sendAll(0, &wire.GetChildrenRequest{Path: rootPath, WantStat: true}))
 }

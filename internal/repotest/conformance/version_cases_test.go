@@ -3,11 +3,12 @@ package conformance
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
 var (
-	watchRoot = &zk.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistent}
+	watchRoot = &wire.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistent}
 	setRoot   = &zk.SetDataRequest{Path: rootPath, Version: zk.AnyVersion}
 
 	createWithoutACL = &zk.CreateRequest{Code: zk.OpCreate, Path: rootPath + "/a"}
@@ -15,7 +16,7 @@ var (
 
 func deleteContainer(path string) zk.Request {
 	path = rootPath + path
-	return &zk.UnknownRequest{Code: zk.OpDeleteContainer, Body: append(bigEndian(int32(len(path))), path...)}
+	return &wire.UnknownRequest{Code: zk.OpDeleteContainer, Body: append(bigEndian(int32(len(path))), path...)}
 }
 
 // versionCases are the edge cases in which the versions differ.
@@ -33,25 +34,25 @@ var versionCases = []struct {
 	},
 	{
 		"a multi with a null path",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 0), nullPathRequest(zk.OpDelete)}}, zxidProbe},
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{create("/a", 0), nullPathRequest(zk.OpDelete)}}, zxidProbe},
 		"2 MarshallingError 0 results; 4 ok ~/after",
 		"3 MarshallingError; 4 ok ~/after",
 	},
 	{
 		"a multi with a null path after a failed operation",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("", 0), nullPathRequest(zk.OpCheck)}}, zxidProbe},
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{create("", 0), nullPathRequest(zk.OpCheck)}}, zxidProbe},
 		"2 MarshallingError 0 results; 4 ok ~/after",
 		"3 MarshallingError; 4 ok ~/after",
 	},
 	{
 		"a multi with a setData of a null path",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{nullPathRequest(zk.OpSetData)}}},
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{nullPathRequest(zk.OpSetData)}}},
 		"2 MarshallingError 0 results",
 		"3 MarshallingError",
 	},
 	{
 		"create2 in a multi",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{
 			&zk.CreateRequest{Code: zk.OpCreate2, Path: rootPath + "/a", ACL: zk.OpenACL}, create("/b", zk.Container), create("/c", zk.PersistentTTL)}}},
 		"3 ok 3 results;   create ~/a;   create2 ~/b c3 m3 p3;   create2 ~/c c3 m3 p3",
 		"3 ok 3 results;   create2 ~/a c3 m3 p3;   create2 ~/b c3 m3 p3;   create2 ~/c c3 m3 p3",
@@ -88,25 +89,25 @@ var versionCases = []struct {
 	},
 	{
 		"a watch event precedes the reply",
-		[]zk.Request{&zk.AddWatchRequest{Path: rootPath}, create("/a", zk.Ephemeral), &zk.CloseRequest{}},
+		[]zk.Request{&wire.AddWatchRequest{Path: rootPath}, create("/a", zk.Ephemeral), &wire.CloseRequest{}},
 		"2 ok {Err:ok}; event ChildrenChanged ~; 3 ok ~/a; event ChildrenChanged ~; 4 ok; closed",
 		"2 ok {Err:ok}; event ChildrenChanged ~ at 3; 3 ok ~/a; event ChildrenChanged ~ at 4; 4 ok; closed",
 	},
 	{
 		"a null ACL in a multi",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{createWithoutACL}}},
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{createWithoutACL}}},
 		"3 ok 1 results;   error InvalidACL",
 		"2 MarshallingError",
 	},
 	{
 		"a null ACL in a multi that starts with a read",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: "/"}, createWithoutACL}}},
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: "/"}, createWithoutACL}}},
 		"3 MarshallingError",
 		"2 MarshallingError",
 	},
 	{
 		"an unknown mode in a multi",
-		[]zk.Request{&zk.MultiRequest{Ops: []zk.Request{create("/a", 7)}}},
+		[]zk.Request{&wire.MultiRequest{Ops: []zk.Request{create("/a", 7)}}},
 		"3 ok 1 results;   error BadArguments",
 		"3 MarshallingError",
 	},
@@ -123,20 +124,20 @@ var versionCases = []struct {
 		"exists without READ permission",
 		[]zk.Request{
 			zk.NewCreate(rootPath+"/a", nil, zk.Persistent, []zk.ACL{{Perms: zk.PermWrite, Scheme: "world", ID: "anyone"}}, 0),
-			&zk.ExistsRequest{Path: rootPath + "/a"},
+			&wire.ExistsRequest{Path: rootPath + "/a"},
 		},
 		"3 ok ~/a; 3 ok c3 m3 p3",
 		"3 ok ~/a; 3 NoAuth",
 	},
 	{
 		"a one-time watch beside a persistent one",
-		[]zk.Request{watchRoot, &zk.ExistsRequest{Path: rootPath, Watch: true}, setRoot, setRoot},
+		[]zk.Request{watchRoot, &wire.ExistsRequest{Path: rootPath, Watch: true}, setRoot, setRoot},
 		"2 ok {Err:ok}; 2 ok c1 m1 p1; event DataChanged ~; 3 ok c1 m3 p1 v1; 4 ok c1 m4 p1 v2",
 		"2 ok {Err:ok}; 2 ok c1 m1 p1; event DataChanged ~ at 3; 3 ok c1 m3 p1 v1; event DataChanged ~ at 4; 4 ok c1 m4 p1 v2",
 	},
 	{
 		"removing data watches beside a persistent one",
-		[]zk.Request{watchRoot, &zk.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherData}, setRoot},
+		[]zk.Request{watchRoot, &wire.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherData}, setRoot},
 		"2 ok {Err:ok}; 2 ok; 3 ok c1 m3 p1 v1",
 		"2 ok {Err:ok}; 2 NoWatcher; event DataChanged ~ at 3; 3 ok c1 m3 p1 v1",
 	},
@@ -144,8 +145,8 @@ var versionCases = []struct {
 		"removing a persistent watch by type",
 		[]zk.Request{
 			watchRoot,
-			&zk.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherPersistentRecursive},
-			&zk.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherPersistent},
+			&wire.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherPersistentRecursive},
+			&wire.RemoveWatchesRequest{Path: rootPath, Type: zk.WatcherPersistent},
 			setRoot,
 		},
 		"2 ok {Err:ok}; 2 MarshallingError; 2 MarshallingError; event DataChanged ~; 3 ok c1 m3 p1 v1",
@@ -154,8 +155,8 @@ var versionCases = []struct {
 	{
 		"a recursive watch as a child watch",
 		[]zk.Request{
-			&zk.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistentRecursive},
-			&zk.CheckWatchesRequest{Path: rootPath, Type: zk.WatcherChildren},
+			&wire.AddWatchRequest{Path: rootPath, Mode: zk.WatchPersistentRecursive},
+			&wire.CheckWatchesRequest{Path: rootPath, Type: zk.WatcherChildren},
 		},
 		"2 ok {Err:ok}; 2 ok",
 		"2 ok {Err:ok}; 2 NoWatcher",

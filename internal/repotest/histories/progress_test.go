@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/view"
+	"lockstep/internal/record/label"
 	"lockstep/trace"
 )
 
@@ -28,7 +29,7 @@ func explainStuck(t *trace.Trace) Finding {
 	f.Text = strings.Join(waiting, ", ") + " waiting forever"
 	if claims := v.Claims(); len(claims) > 0 && claims[0].First {
 		first := claims[0]
-		f.Text += fmt.Sprintf(": the lock belongs to %s", trace.Base(first.Name))
+		f.Text += fmt.Sprintf(": the lock belongs to %s", label.ZnodeName(first.Name))
 		if !c.State().Procs[first.Owner].IsHolder() {
 			f.Text += fmt.Sprintf(", a znode of %s, which does not know that it holds the lock", t.Name(first.Owner))
 		}

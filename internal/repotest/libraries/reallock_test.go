@@ -18,7 +18,6 @@ import (
 
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
-	"lockstep/zk"
 )
 
 // longTimeout is the timeout of every session, so that none expires merely because the machine is slow.
@@ -177,7 +176,7 @@ func (c realClient) enqueue() (awaitLock func()) {
 func (c realClient) expire() {
 	l := c.lock
 	znode := l.path + "/" + filepath.Base(c.do("znode"))
-	resume := zk.ConnectRequest{Timeout: 1}
+	resume := wire.ConnectRequest{Timeout: 1}
 	var password []byte
 	_, err := fmt.Sscanf(c.do("session"), "%d %x", &resume.Session, &password)
 	l.check(err)

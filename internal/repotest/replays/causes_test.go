@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/check"
 	"lockstep/internal/recipe"
+	"lockstep/internal/record/label"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -112,7 +113,7 @@ func ignoresListing(found *check.Finding, d *cause.Diagnosis) bool {
 		switch {
 		case e.Node != client:
 		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Op == trace.GetChildren:
-			isMissing = !slices.Contains(e.Msg.Names(), trace.Base(d.Znode))
+			isMissing = !slices.Contains(e.Msg.Names(), label.ZnodeName(d.Znode))
 		case fact.IsAcquisition(e) && isMissing:
 			return true
 		}

@@ -22,7 +22,7 @@ func ErrWhileRecording(rec *scenarios.Recording) error {
 		copied.Changes = nil
 		growing.Add(&copied)
 		for _, change := range e.Changes {
-			trace.ApplyChange(growing, change)
+			growing.Apply(change)
 		}
 		if !mayOutrunEvidence(e) {
 			continue

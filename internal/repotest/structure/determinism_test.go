@@ -11,7 +11,7 @@ import (
 // The packages in deterministicPackages must not read the wall clock, start goroutines, do I/O or use global randomness.
 // They may use only each other and what this file lists.
 const deterministicPackages = `lock sim fakezk internal/recipe internal/check internal/service internal/slab internal/analysis/traits
-	internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb`
+	internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb internal/splitmix`
 
 // allowedModulePackages lists the other packages of this module that may be imported.
 const allowedModulePackages = `scenarios trace trace/fault zk internal/course/board internal/database internal/i18n internal/redis internal/redis/lua

@@ -17,7 +17,7 @@ import (
 // entry covers its subdirectories, unless a longer entry matches.
 var layers = []struct{ name, packages string }{
 	{"shared types", `trace zk lock internal/redis internal/database internal/zookeeper internal/record internal/analysis internal/i18n
-		internal/text internal/slab`},
+		internal/text internal/slab internal/splitmix`},
 	{"runtimes", "sim internal/recipe internal/service/account internal/service/simenv"},
 	{"services", `fakezk realzk internal/realio internal/database/fakedb internal/backend/remote
 		internal/redis/cluster internal/redis/fakeredis internal/redis/rdcore internal/redis/redisconn

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // noticeRule checks [NoticeMatchesWatch]. A ZooKeeper server notifies a client only through a watch that the client has
@@ -87,7 +88,7 @@ func watchesFor(to link, notice trace.Msg) (all []watch) {
 		all = append(all, watch{to, notice.Path, kind})
 	}
 	for ancestor := notice.Path; len(ancestor) > len("/"); {
-		ancestor = trace.Parent(ancestor)
+		ancestor = zk.Parent(ancestor)
 		all = append(all, watch{to, ancestor, trace.RecursiveWatch})
 	}
 	return all

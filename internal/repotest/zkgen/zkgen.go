@@ -7,6 +7,7 @@ package zkgen
 import (
 	"strconv"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -174,24 +175,24 @@ func (g Gen) Write() zk.Request {
 }
 
 // SetACL returns a setACL request.
-func (g Gen) SetACL() *zk.SetACLRequest {
-	return &zk.SetACLRequest{Path: g.setPath(), ACL: g.ACL(), Version: g.Version()}
+func (g Gen) SetACL() *wire.SetACLRequest {
+	return &wire.SetACLRequest{Path: g.setPath(), ACL: g.ACL(), Version: g.Version()}
 }
 
 // Multi returns a multi request. It keeps the number of operations small, because one failure rolls back all of them.
-func (g Gen) Multi() *zk.MultiRequest {
-	m := &zk.MultiRequest{Ops: []zk.Request{}}
+func (g Gen) Multi() *wire.MultiRequest {
+	m := &wire.MultiRequest{Ops: []zk.Request{}}
 	for range g.IntN(5) {
 		m.Ops = append(m.Ops, g.Write())
 	}
 	return m
 }
 
-func (g Gen) multiRead() *zk.MultiReadRequest {
-	m := &zk.MultiReadRequest{Ops: []zk.Request{}}
+func (g Gen) multiRead() *wire.MultiReadRequest {
+	m := &wire.MultiReadRequest{Ops: []zk.Request{}}
 	for range g.IntN(4) {
 		path, watch := g.AnyPath(), g.oneIn(4)
-		m.Ops = append(m.Ops, pick[zk.Request](g, &zk.GetDataRequest{Path: path, Watch: watch}, &zk.GetChildrenRequest{Path: path, Watch: watch}))
+		m.Ops = append(m.Ops, pick[zk.Request](g, &wire.GetDataRequest{Path: path, Watch: watch}, &wire.GetChildrenRequest{Path: path, Watch: watch}))
 	}
 	return m
 }
@@ -205,8 +206,8 @@ func (g Gen) paths() []string {
 }
 
 // SetWatches returns a setWatches request whose RelativeZxid is lastZxid or up to 19 less.
-func (g Gen) SetWatches(lastZxid int64) *zk.SetWatchesRequest {
-	s := &zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid - int64(g.IntN(20)), Data: g.paths(), Exist: g.paths(), Child: g.paths()}
+func (g Gen) SetWatches(lastZxid int64) *wire.SetWatchesRequest {
+	s := &wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: lastZxid - int64(g.IntN(20)), Data: g.paths(), Exist: g.paths(), Child: g.paths()}
 	if g.IntN(2) == 1 {
 		s.Code, s.Persistent, s.Recursed = zk.OpSetWatches2, g.paths(), g.paths()
 	}
@@ -227,32 +228,32 @@ func (g Gen) Request(lastZxid int64) zk.Request {
 	case n < 92:
 		return g.watchRequest(lastZxid)
 	case n < 95:
-		return &zk.AuthRequest{Scheme: pick(g, "digest", "digest", "ip"), Auth: []byte(pick(g, credentials...))}
+		return &wire.AuthRequest{Scheme: pick(g, "digest", "digest", "ip"), Auth: []byte(pick(g, credentials...))}
 	case n < 97:
-		return &zk.SyncRequest{Path: g.AnyPath()}
+		return &wire.SyncRequest{Path: g.AnyPath()}
 	case n < 98:
 		return g.multiRead()
 	}
-	return pick[zk.Request](g, &zk.PingRequest{}, &zk.WhoAmIRequest{}, &zk.GetEphemeralsRequest{Prefix: g.prefix()},
-		&zk.ChildrenNumberRequest{Path: g.AnyPath()})
+	return pick[zk.Request](g, &wire.PingRequest{}, &wire.WhoAmIRequest{}, &wire.GetEphemeralsRequest{Prefix: g.prefix()},
+		&wire.ChildrenNumberRequest{Path: g.AnyPath()})
 }
 
 func (g Gen) read() zk.Request {
 	path, watch := g.AnyPath(), g.oneIn(3)
-	return pick[zk.Request](g, &zk.ExistsRequest{Path: path, Watch: watch}, &zk.GetDataRequest{Path: path, Watch: watch},
-		&zk.GetChildrenRequest{Path: path, Watch: watch}, &zk.GetChildrenRequest{Path: path, Watch: watch, WantStat: true},
-		&zk.GetACLRequest{Path: path})
+	return pick[zk.Request](g, &wire.ExistsRequest{Path: path, Watch: watch}, &wire.GetDataRequest{Path: path, Watch: watch},
+		&wire.GetChildrenRequest{Path: path, Watch: watch}, &wire.GetChildrenRequest{Path: path, Watch: watch, WantStat: true},
+		&wire.GetACLRequest{Path: path})
 }
 
 func (g Gen) watchRequest(lastZxid int64) zk.Request {
 	path := g.AnyPath()
 	switch g.IntN(8) {
 	case 0, 1, 2:
-		return &zk.AddWatchRequest{Path: path, Mode: pick[zk.AddWatchMode](g, 0, 1, 0, 1, 0, 1, 7, -1)}
+		return &wire.AddWatchRequest{Path: path, Mode: pick[zk.AddWatchMode](g, 0, 1, 0, 1, 0, 1, 7, -1)}
 	case 3:
-		return &zk.RemoveWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 5, 0, 6)}
+		return &wire.RemoveWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 5, 0, 6)}
 	case 4:
-		return &zk.CheckWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 5, 0, 6)}
+		return &wire.CheckWatchesRequest{Path: path, Type: pick[zk.WatcherType](g, 1, 2, 3, 3, 4, 5, 0, 6)}
 	}
 	return g.SetWatches(lastZxid)
 }

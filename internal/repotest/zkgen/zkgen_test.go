@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -16,7 +17,7 @@ func TestWritesStayUnderRoot(t *testing.T) {
 	for range 100_000 {
 		r := g.Request(1000)
 		ops := []zk.Request{r}
-		if m, ok := r.(*zk.MultiRequest); ok {
+		if m, ok := r.(*wire.MultiRequest); ok {
 			ops = m.Ops
 		}
 		for _, op := range ops {
@@ -37,7 +38,7 @@ func staysUnderRoot(r zk.Request) bool {
 		return below(r.Path) || !zk.ValidPath(r.Path) || r.Path == "/" || strings.HasPrefix(r.Path, "/zookeeper") || strings.HasPrefix(r.Path, "/no/")
 	case *zk.SetDataRequest:
 		return below(r.Path) || !zk.ValidPath(r.Path) || r.Path == "/zookeeper/config" || strings.HasPrefix(r.Path, "/no/")
-	case *zk.SetACLRequest:
+	case *wire.SetACLRequest:
 		return below(r.Path) || !zk.ValidPath(r.Path) || r.Path == "/zookeeper/config" || strings.HasPrefix(r.Path, "/no/")
 	case *zk.DeleteRequest:
 		return below(r.Path) || !zk.ValidPath(r.Path) || r.Path == "/" || strings.HasPrefix(r.Path, "/zookeeper") || strings.HasPrefix(r.Path, "/no/")

@@ -61,7 +61,7 @@ func indexControl(text string) int {
 }
 
 // isControl reports whether a terminal would act on r instead of showing it. These are the characters that
-// trace.FindUnprintable finds. They are listed here because its Unicode tables are too slow for every frame.
+// FindUnprintable finds. They are listed here because its Unicode tables are too slow for every frame.
 func isControl(r rune) bool {
 	switch {
 	case r == '\n', r == '\t':

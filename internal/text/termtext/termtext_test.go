@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 	"unicode"
-
-	"lockstep/trace"
 )
 
 func TestEscape(t *testing.T) {
@@ -29,7 +27,7 @@ func TestEscape(t *testing.T) {
 
 func TestControlsAreThoseThatFilesReject(t *testing.T) {
 	for r := range unicode.MaxRune + 1 {
-		if problem, _ := trace.FindUnprintable(string(r)); isControl(r) != (problem != "") {
+		if problem, _ := FindUnprintable(string(r)); isControl(r) != (problem != "") {
 			t.Errorf("isControl(%U) = %v, but FindUnprintable finds %q", r, isControl(r), problem)
 		}
 	}
@@ -84,7 +82,7 @@ func FuzzWriter(f *testing.F) {
 	f.Add("\xc2\x1b\x9b\xe2\x80", uint8(1))
 	f.Fuzz(func(t *testing.T, text string, size uint8) {
 		got := written(t, text, int(size)+1)
-		if problem, _ := trace.FindUnprintable(got); problem != "" {
+		if problem, _ := FindUnprintable(got); problem != "" {
 			t.Errorf("%q contains %s", got, problem)
 		}
 		if want := Escape(text); got != want || Escape(got) != got {

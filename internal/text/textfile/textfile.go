@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"lockstep/trace"
+	"lockstep/internal/text/termtext"
 )
 
 // newDecoder returns the decoder of files and streams. It passes invalid UTF-8 through, so that [CheckEncoding] can
@@ -45,7 +45,7 @@ func Check(text string) *Problem {
 	if rest := strings.TrimLeft(text, " \t\n"); strings.HasPrefix(rest, "```") {
 		return problemAt(text, len(text)-len(rest), "the file starts with a Markdown code fence; delete the ``` lines")
 	}
-	if what, i := trace.FindUnprintable(text); what != "" {
+	if what, i := termtext.FindUnprintable(text); what != "" {
 		r, _ := utf8.DecodeRuneInString(text[i:])
 		return problemAt(text, i, fmt.Sprintf("control character %U is not allowed; delete it", r))
 	}

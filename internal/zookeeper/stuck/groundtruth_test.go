@@ -11,12 +11,12 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/internal/zookeeper/stuck"
 	"lockstep/realzk/ensemble"
-	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -125,7 +125,7 @@ func (tr *trial) step(random *rand.Rand) {
 		} else if a.recipes = a.recipes[1:]; len(a.recipes) == 0 {
 			tr.actors = slices.DeleteFunc(tr.actors, func(other *actor) bool { return other == a })
 		}
-		tr.history = append(tr.history, trace.SessionID(a.id)+" "+operation)
+		tr.history = append(tr.history, label.SessionID(a.id)+" "+operation)
 		select {
 		case err := <-a.start(tr.path, operation):
 			if err != nil {
@@ -140,7 +140,7 @@ func (tr *trial) step(random *rand.Rand) {
 	library, operation, _ := strings.Cut(recipe, " ")
 	for _, s := range tr.sessions[library] {
 		if !slices.ContainsFunc(tr.actors, func(a *actor) bool { return a.id == s.id }) {
-			tr.history = append(tr.history, trace.SessionID(s.id)+" "+recipe)
+			tr.history = append(tr.history, label.SessionID(s.id)+" "+recipe)
 			tr.actors = append(tr.actors, &actor{s, []string{recipe}, s.start(tr.path, operation)})
 			return
 		}
@@ -239,7 +239,7 @@ func (tr *trial) compare(addr string, watches bool) {
 	for _, a := range tr.actors {
 		l, entries := r.Locks[0], 0
 		for _, e := range l.Line {
-			if e.Session != trace.SessionID(a.id) {
+			if e.Session != label.SessionID(a.id) {
 				continue
 			}
 			switch entries++; {
@@ -252,7 +252,7 @@ func (tr *trial) compare(addr string, watches bool) {
 			}
 		}
 		if entries != len(a.recipes) {
-			fail("%s has %d entries, want %d", trace.SessionID(a.id), entries, len(a.recipes))
+			fail("%s has %d entries, want %d", label.SessionID(a.id), entries, len(a.recipes))
 		}
 	}
 	if tr.broken() && watches && !r.HasProblems() {

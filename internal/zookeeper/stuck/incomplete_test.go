@@ -46,7 +46,7 @@ func TestProtectedZnodes(t *testing.T) {
 	a.enqueue("/open/lock-", "")
 	acl := []zk.ACL{{Perms: zk.PermAll, Scheme: "auth"}}
 	for _, req := range []zk.Request{
-		&zk.AuthRequest{Scheme: "digest", Auth: []byte("u:p")},
+		&wire.AuthRequest{Scheme: "digest", Auth: []byte("u:p")},
 		zk.NewCreate("/secret", nil, zk.Persistent, acl, 0),
 		zk.NewCreate("/secret/lock-", nil, zk.EphemeralSequential, acl, 0),
 	} {
@@ -84,7 +84,7 @@ func strictExistsProxy(t *testing.T, addr string) string {
 				return
 			}
 			if xid, req, err := wire.DecodeRequest(frame); n > 0 && err == nil && req.Op() == zk.OpExists {
-				client.Write(wire.AppendFrame(nil, wire.AppendReply(nil, zk.Header{Xid: xid, Err: zk.ErrNoAuth}, nil)))
+				client.Write(wire.AppendFrame(nil, wire.AppendReply(nil, wire.Header{Xid: xid, Err: zk.ErrNoAuth}, nil)))
 			} else {
 				server.Write(wire.AppendFrame(nil, frame))
 			}
@@ -105,9 +105,9 @@ func TestAdviceToListEveryServer(t *testing.T) {
 				return
 			}
 			xid, req, _ := wire.DecodeRequest(frame)
-			if get, ok := req.(*zk.GetDataRequest); n > 0 && ok && get.Path == "/zookeeper/config" {
-				config := &zk.DataReply{Data: []byte("server.1=a\nserver.2=b\n")}
-				client.Write(wire.AppendFrame(nil, wire.AppendReply(nil, zk.Header{Xid: xid}, config)))
+			if get, ok := req.(*wire.GetDataRequest); n > 0 && ok && get.Path == "/zookeeper/config" {
+				config := &wire.DataReply{Data: []byte("server.1=a\nserver.2=b\n")}
+				client.Write(wire.AppendFrame(nil, wire.AppendReply(nil, wire.Header{Xid: xid}, config)))
 			} else {
 				server.Write(wire.AppendFrame(nil, frame))
 			}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/lockname"
-	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -149,7 +149,7 @@ func (s *snapshot) entry(z *znode) Entry {
 }
 
 func (s *snapshot) client(id int64) Client {
-	c := Client{Session: trace.SessionID(id), Link: Unknown, From: s.clientAddrs[id]}
+	c := Client{Session: label.SessionID(id), Link: Unknown, From: s.clientAddrs[id]}
 	switch {
 	case c.From != "":
 		c.Link = Open

@@ -16,13 +16,13 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/text/termtext"
 	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/internal/zookeeper/stuck"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/realzk"
 	"lockstep/realzk/ensemble"
-	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -43,7 +43,7 @@ func connect(t *testing.T, addr string) *client {
 	t.Cleanup(func() { nc.Close() })
 	nc.SetDeadline(time.Now().Add(time.Minute))
 	c := &client{t: t, nc: nc}
-	c.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 40_000}))
+	c.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 40_000}))
 	hello, err := wire.DecodeConnectReply(c.read())
 	if err != nil {
 		t.Fatal(err)
@@ -111,7 +111,7 @@ func (c *client) enqueue(prefix, predecessor string) string {
 
 func (c *client) watch(path string) {
 	c.t.Helper()
-	if _, err := c.call(&zk.ExistsRequest{Path: path, Watch: true}); err != nil && !errors.Is(err, zk.ErrNoNode) {
+	if _, err := c.call(&wire.ExistsRequest{Path: path, Watch: true}); err != nil && !errors.Is(err, zk.ErrNoNode) {
 		c.t.Fatal(err)
 	}
 }
@@ -223,7 +223,7 @@ var lockStates = map[string]struct {
 	"a child watch": {func(dir string, a, b, c *client) {
 		a.enqueue(dir+"/lock-", "")
 		b.enqueue(dir+"/lock-", "")
-		b.call(&zk.GetChildrenRequest{Path: dir, Watch: true})
+		b.call(&wire.GetChildrenRequest{Path: dir, Watch: true})
 	}, ": a first, b waits"},
 	"two replicated tables": {func(dir string, a, b, c *client) {
 		a.mkdirs(dir, "l", "r")
@@ -457,7 +457,7 @@ func TestTextEscapesNames(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := r.Text(time.Now(), func(_ bool, text string) string { return text })
-	if what, at := trace.FindUnprintable(text); what != "" {
+	if what, at := termtext.FindUnprintable(text); what != "" {
 		t.Errorf("%s in %q", what, text[at:])
 	}
 	for _, want := range []string{`delete '/it'\''s a lock/lock-0000000000'`, `delete $'/\u202e/lock-0000000000'`} {

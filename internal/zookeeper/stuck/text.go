@@ -13,7 +13,6 @@ import (
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/internal/zookeeper/lockname"
-	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -254,7 +253,7 @@ func (e Entry) mode() string {
 
 // shellQuote quotes a path for a shell, if necessary.
 func shellQuote(path string) string {
-	if unsafeChar, _ := trace.FindUnprintable(path); unsafeChar != "" {
+	if unsafeChar, _ := termtext.FindUnprintable(path); unsafeChar != "" {
 		return "$'" + strings.ReplaceAll(strings.Trim(strconv.QuoteToASCII(path), `"`), "'", `\'`) + "'"
 	}
 	if strings.Trim(path, "/-_.:@%+=,0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" {
@@ -267,7 +266,7 @@ func shellQuote(path string) string {
 func printableData(data []byte) string {
 	const maxLen = 40
 	text := string(data)
-	if unsafeChar, _ := trace.FindUnprintable(text); unsafeChar != "" || len(text) > maxLen || strings.ContainsAny(text, "\n\t") {
+	if unsafeChar, _ := termtext.FindUnprintable(text); unsafeChar != "" || len(text) > maxLen || strings.ContainsAny(text, "\n\t") {
 		return ""
 	}
 	return text

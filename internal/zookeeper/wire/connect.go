@@ -1,18 +1,16 @@
 package wire
 
-import "lockstep/zk"
-
 // AppendConnectRequest appends the encoding of a connect request, which is the body of a client's first frame.
-func AppendConnectRequest(dst []byte, r *zk.ConnectRequest) []byte {
+func AppendConnectRequest(dst []byte, r *ConnectRequest) []byte {
 	dst = appendInt32(dst, r.Protocol)
 	dst = appendInt64(dst, r.LastZxid)
 	return appendSession(dst, r.Timeout, r.Session, r.Password[:], r.ReadOnly, r.NoReadOnly)
 }
 
 // DecodeConnectRequest decodes a connect request, which is the body of a client's first frame.
-func DecodeConnectRequest(body []byte) (*zk.ConnectRequest, error) {
+func DecodeConnectRequest(body []byte) (*ConnectRequest, error) {
 	d := decoder{record: "connect request", body: body}
-	r := &zk.ConnectRequest{
+	r := &ConnectRequest{
 		Protocol: d.int32("protocol version"),
 		LastZxid: d.int64("last zxid seen"),
 		Timeout:  d.int32("timeout"),
@@ -24,15 +22,15 @@ func DecodeConnectRequest(body []byte) (*zk.ConnectRequest, error) {
 }
 
 // AppendConnectReply appends the encoding of a connect reply, which is the body of a server's first frame.
-func AppendConnectReply(dst []byte, r *zk.ConnectReply) []byte {
+func AppendConnectReply(dst []byte, r *ConnectReply) []byte {
 	dst = appendInt32(dst, r.Protocol)
 	return appendSession(dst, r.Timeout, r.Session, r.Password[:], r.ReadOnly, r.NoReadOnly)
 }
 
 // DecodeConnectReply decodes a connect reply, which is the body of a server's first frame.
-func DecodeConnectReply(body []byte) (*zk.ConnectReply, error) {
+func DecodeConnectReply(body []byte) (*ConnectReply, error) {
 	d := decoder{record: "connect reply", body: body}
-	r := &zk.ConnectReply{
+	r := &ConnectReply{
 		Protocol: d.int32("protocol version"),
 		Timeout:  d.int32("timeout"),
 		Session:  d.int64("session id"),

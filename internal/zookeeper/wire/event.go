@@ -8,7 +8,7 @@ import (
 
 // AppendEvent appends a watch event, whose header has xid -1. If e has no zxid, the header's is -1, as before 3.9.
 func AppendEvent(dst []byte, e zk.Event) []byte {
-	dst = AppendReply(dst, zk.Header{Xid: zk.XidEvent, Zxid: cmp.Or(e.Zxid, -1)}, nil)
+	dst = AppendReply(dst, Header{Xid: XidEvent, Zxid: cmp.Or(e.Zxid, -1)}, nil)
 	dst = appendInt32(dst, int32(e.Type))
 	dst = appendInt32(dst, int32(e.State))
 	return appendString(dst, e.Path)
@@ -18,8 +18,8 @@ func AppendEvent(dst []byte, e zk.Event) []byte {
 // transaction that fired the watch; use [DecodeHeader] to read it.
 func DecodeEvent(body []byte) (zk.Event, error) {
 	d := decoder{record: "watch event", body: body}
-	if hdr := d.header(); d.err == nil && hdr.Xid != zk.XidEvent {
-		d.fail("xid", 0, "%d, expected %d", hdr.Xid, zk.XidEvent)
+	if hdr := d.header(); d.err == nil && hdr.Xid != XidEvent {
+		d.fail("xid", 0, "%d, expected %d", hdr.Xid, XidEvent)
 	}
 	e := zk.Event{
 		Type:  zk.EventType(d.int32("type")),

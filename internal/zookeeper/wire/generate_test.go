@@ -5,6 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -80,54 +81,54 @@ func drawRequest(t *rapid.T, op zk.Op) zk.Request {
 	case zk.OpDelete:
 		return &zk.DeleteRequest{Path: path(), Version: version()}
 	case zk.OpExists:
-		return &zk.ExistsRequest{Path: path(), Watch: watch()}
+		return &wire.ExistsRequest{Path: path(), Watch: watch()}
 	case zk.OpGetData:
-		return &zk.GetDataRequest{Path: path(), Watch: watch()}
+		return &wire.GetDataRequest{Path: path(), Watch: watch()}
 	case zk.OpSetData:
 		return &zk.SetDataRequest{Path: path(), Data: anyData.Draw(t, "data"), Version: version()}
 	case zk.OpGetACL:
-		return &zk.GetACLRequest{Path: path()}
+		return &wire.GetACLRequest{Path: path()}
 	case zk.OpSetACL:
-		return &zk.SetACLRequest{Path: path(), ACL: anyACL.Draw(t, "ACL"), Version: version()}
+		return &wire.SetACLRequest{Path: path(), ACL: anyACL.Draw(t, "ACL"), Version: version()}
 	case zk.OpGetChildren, zk.OpGetChildren2:
-		return &zk.GetChildrenRequest{Path: path(), Watch: watch(), WantStat: op == zk.OpGetChildren2}
+		return &wire.GetChildrenRequest{Path: path(), Watch: watch(), WantStat: op == zk.OpGetChildren2}
 	case zk.OpSync:
-		return &zk.SyncRequest{Path: path()}
+		return &wire.SyncRequest{Path: path()}
 	case zk.OpPing:
-		return &zk.PingRequest{}
+		return &wire.PingRequest{}
 	case zk.OpCheck:
 		return &zk.CheckRequest{Path: path(), Version: version()}
 	case zk.OpMulti:
-		return &zk.MultiRequest{Ops: drawOps(t, writeOps)}
+		return &wire.MultiRequest{Ops: drawOps(t, writeOps)}
 	case zk.OpMultiRead:
-		return &zk.MultiReadRequest{Ops: drawOps(t, readOps)}
+		return &wire.MultiReadRequest{Ops: drawOps(t, readOps)}
 	case zk.OpCheckWatches:
-		return &zk.CheckWatchesRequest{Path: path(), Type: zk.WatcherType(anyInt.Draw(t, "type"))}
+		return &wire.CheckWatchesRequest{Path: path(), Type: zk.WatcherType(anyInt.Draw(t, "type"))}
 	case zk.OpRemoveWatches:
-		return &zk.RemoveWatchesRequest{Path: path(), Type: zk.WatcherType(anyInt.Draw(t, "type"))}
+		return &wire.RemoveWatchesRequest{Path: path(), Type: zk.WatcherType(anyInt.Draw(t, "type"))}
 	case zk.OpAddWatch:
-		return &zk.AddWatchRequest{Path: path(), Mode: zk.AddWatchMode(anyInt.Draw(t, "mode"))}
+		return &wire.AddWatchRequest{Path: path(), Mode: zk.AddWatchMode(anyInt.Draw(t, "mode"))}
 	case zk.OpAuth:
-		return &zk.AuthRequest{Type: anyInt.Draw(t, "type"), Scheme: anyText.Draw(t, "scheme"), Auth: anyData.Draw(t, "auth")}
+		return &wire.AuthRequest{Type: anyInt.Draw(t, "type"), Scheme: anyText.Draw(t, "scheme"), Auth: anyData.Draw(t, "auth")}
 	case zk.OpSetWatches, zk.OpSetWatches2:
-		r := &zk.SetWatchesRequest{Code: op, RelativeZxid: anyLong.Draw(t, "zxid"),
+		r := &wire.SetWatchesRequest{Code: op, RelativeZxid: anyLong.Draw(t, "zxid"),
 			Data: anyList.Draw(t, "data"), Exist: anyList.Draw(t, "exist"), Child: anyList.Draw(t, "child")}
 		if op == zk.OpSetWatches2 {
 			r.Persistent, r.Recursed = anyList.Draw(t, "persistent"), anyList.Draw(t, "recursive")
 		}
 		return r
 	case zk.OpGetEphemerals:
-		return &zk.GetEphemeralsRequest{Prefix: path()}
+		return &wire.GetEphemeralsRequest{Prefix: path()}
 	case zk.OpChildrenNumber:
-		return &zk.ChildrenNumberRequest{Path: path()}
+		return &wire.ChildrenNumberRequest{Path: path()}
 	case zk.OpWhoAmI:
-		return &zk.WhoAmIRequest{}
+		return &wire.WhoAmIRequest{}
 	case zk.OpCloseSession:
-		return &zk.CloseRequest{}
+		return &wire.CloseRequest{}
 	case zk.OpReconfig:
-		return &zk.UnknownRequest{Code: op, Body: append(bytes.Repeat([]byte{0xff}, 12), rapid.SliceOfN(rapid.Byte(), 8, 8).Draw(t, "id")...)}
+		return &wire.UnknownRequest{Code: op, Body: append(bytes.Repeat([]byte{0xff}, 12), rapid.SliceOfN(rapid.Byte(), 8, 8).Draw(t, "id")...)}
 	default:
-		return &zk.UnknownRequest{Code: op, Body: rapid.SliceOfN(rapid.Byte(), 1, 20).Draw(t, "body")}
+		return &wire.UnknownRequest{Code: op, Body: rapid.SliceOfN(rapid.Byte(), 1, 20).Draw(t, "body")}
 	}
 }
 
@@ -150,35 +151,35 @@ func drawReply(t *rapid.T, op zk.Op) zk.Reply {
 	case zk.OpExists, zk.OpSetData, zk.OpSetACL:
 		return &zk.StatReply{Stat: stat()}
 	case zk.OpGetData:
-		return &zk.DataReply{Data: anyData.Draw(t, "data"), Stat: stat()}
+		return &wire.DataReply{Data: anyData.Draw(t, "data"), Stat: stat()}
 	case zk.OpGetChildren:
-		return &zk.ChildrenReply{Children: anyList.Draw(t, "children")}
+		return &wire.ChildrenReply{Children: anyList.Draw(t, "children")}
 	case zk.OpGetChildren2:
-		return &zk.ChildrenReply{Children: anyList.Draw(t, "children"), Stat: stat(), HasStat: true}
+		return &wire.ChildrenReply{Children: anyList.Draw(t, "children"), Stat: stat(), HasStat: true}
 	case zk.OpGetACL:
-		return &zk.ACLReply{ACL: anyACL.Draw(t, "ACL"), Stat: stat()}
+		return &wire.ACLReply{ACL: anyACL.Draw(t, "ACL"), Stat: stat()}
 	case zk.OpSync:
-		return &zk.SyncReply{Path: anyText.Draw(t, "path")}
+		return &wire.SyncReply{Path: anyText.Draw(t, "path")}
 	case zk.OpMulti, zk.OpMultiRead:
-		r := &zk.MultiReply{Results: []zk.Result{}}
+		r := &wire.MultiReply{Results: []zk.Result{}}
 		for range rapid.IntRange(0, 4).Draw(t, "results") {
 			r.Results = append(r.Results, drawResult(t))
 		}
 		return r
 	case zk.OpGetEphemerals:
-		return &zk.EphemeralsReply{Paths: anyList.Draw(t, "paths")}
+		return &wire.EphemeralsReply{Paths: anyList.Draw(t, "paths")}
 	case zk.OpChildrenNumber:
-		return &zk.ChildrenNumberReply{Number: anyInt.Draw(t, "number")}
+		return &wire.ChildrenNumberReply{Number: anyInt.Draw(t, "number")}
 	case zk.OpWhoAmI:
 		ids := rapid.SliceOfN(anyACLEntry, 0, 3).Draw(t, "ids")
 		for i := range ids {
 			ids[i].Perms = 0
 		}
-		return &zk.WhoAmIReply{IDs: ids}
+		return &wire.WhoAmIReply{IDs: ids}
 	case zk.OpAddWatch:
-		return &zk.AddWatchReply{Err: zk.Error(anyInt.Draw(t, "error"))}
+		return &wire.AddWatchReply{Err: zk.Error(anyInt.Draw(t, "error"))}
 	case zk.OpReconfig, 999:
-		return &zk.UnknownReply{Body: rapid.SliceOfN(rapid.Byte(), 1, 20).Draw(t, "body")}
+		return &wire.UnknownReply{Body: rapid.SliceOfN(rapid.Byte(), 1, 20).Draw(t, "body")}
 	default:
 		return nil
 	}

@@ -130,7 +130,7 @@ func checkGoldenReply(t *testing.T, frame string, op zk.Op) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if hdr.Xid == zk.XidEvent {
+	if hdr.Xid == wire.XidEvent {
 		event, err := wire.DecodeEvent(body)
 		if err != nil {
 			t.Fatal(err)
@@ -154,36 +154,36 @@ func TestGoldenValues(t *testing.T) {
 		"bad flags create":  &zk.CreateRequest{Code: zk.OpCreate, Path: "/g/f", Data: []byte{}, ACL: zk.OpenACL, Mode: 9},
 		"empty acl create":  &zk.CreateRequest{Code: zk.OpCreate, Path: "/g/f", Data: []byte{}, ACL: []zk.ACL{}},
 		"null data setData": &zk.SetDataRequest{Path: "/g", Version: -1},
-		"fail multi": &zk.MultiRequest{Ops: []zk.Request{
+		"fail multi": &wire.MultiRequest{Ops: []zk.Request{
 			&zk.CreateRequest{Code: zk.OpCreate, Path: "/g/m1", Data: []byte{}, ACL: zk.OpenACL},
 			&zk.DeleteRequest{Path: "/g/none", Version: -1},
 			&zk.CreateRequest{Code: zk.OpCreate, Path: "/g/m2", Data: []byte{}, ACL: zk.OpenACL},
 		}},
-		"empty multi": &zk.MultiRequest{Ops: []zk.Request{}},
-		" multiRead": &zk.MultiReadRequest{Ops: []zk.Request{
-			&zk.GetDataRequest{Path: "/g"}, &zk.GetChildrenRequest{Path: "/g"}, &zk.GetDataRequest{Path: "/zz"},
+		"empty multi": &wire.MultiRequest{Ops: []zk.Request{}},
+		" multiRead": &wire.MultiReadRequest{Ops: []zk.Request{
+			&wire.GetDataRequest{Path: "/g"}, &wire.GetChildrenRequest{Path: "/g"}, &wire.GetDataRequest{Path: "/zz"},
 		}},
-		"recursive addWatch": &zk.AddWatchRequest{Path: "/g", Mode: zk.WatchPersistentRecursive},
-		" removeWatches":     &zk.RemoveWatchesRequest{Path: "/g", Type: zk.WatcherAny},
-		" auth":              &zk.AuthRequest{Scheme: "digest", Auth: []byte("u:p")},
-		"relZxid=1 setWatches": &zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: 1,
+		"recursive addWatch": &wire.AddWatchRequest{Path: "/g", Mode: zk.WatchPersistentRecursive},
+		" removeWatches":     &wire.RemoveWatchesRequest{Path: "/g", Type: zk.WatcherAny},
+		" auth":              &wire.AuthRequest{Scheme: "digest", Auth: []byte("u:p")},
+		"relZxid=1 setWatches": &wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: 1,
 			Data: []string{"/g"}, Exist: []string{"/g/zz"}, Child: []string{"/g"}},
-		"unknown opcode 999": &zk.UnknownRequest{Code: 999},
+		"unknown opcode 999": &wire.UnknownRequest{Code: 999},
 	}
 	replies := map[string]zk.Reply{
 		"persistent create": &zk.CreateReply{Path: "/g"},
 		"exists err create": nil,
-		"null data getData": &zk.DataReply{Stat: zk.Stat{Czxid: 3, Mzxid: 0x10, Ctime: 0x1a22d858117, Mtime: 0x1a22d8583b9,
+		"null data getData": &wire.DataReply{Stat: zk.Stat{Czxid: 3, Mzxid: 0x10, Ctime: 0x1a22d858117, Mtime: 0x1a22d8583b9,
 			Version: 2, Cversion: 4, NumChildren: 4, Pzxid: 7}},
-		"fail multi": &zk.MultiReply{Results: []zk.Result{
+		"fail multi": &wire.MultiReply{Results: []zk.Result{
 			{Op: zk.OpError, Err: zk.OK}, {Op: zk.OpError, Err: zk.ErrNoNode}, {Op: zk.OpError, Err: zk.ErrRuntimeInconsistency},
 		}},
-		"empty multi":           &zk.MultiReply{Results: []zk.Result{}},
-		"recursive addWatch":    &zk.AddWatchReply{},
-		" getEphemerals":        &zk.EphemeralsReply{Paths: []string{"/g/s-0000000003", "/g/e"}},
-		" getAllChildrenNumber": &zk.ChildrenNumberReply{Number: 6},
-		" whoAmI":               &zk.WhoAmIReply{IDs: []zk.ACL{{Scheme: "ip", ID: "127.0.0.1"}, {Scheme: "digest", ID: "u"}}},
-		" sync":                 &zk.SyncReply{Path: "/g"},
+		"empty multi":           &wire.MultiReply{Results: []zk.Result{}},
+		"recursive addWatch":    &wire.AddWatchReply{},
+		" getEphemerals":        &wire.EphemeralsReply{Paths: []string{"/g/s-0000000003", "/g/e"}},
+		" getAllChildrenNumber": &wire.ChildrenNumberReply{Number: 6},
+		" whoAmI":               &wire.WhoAmIReply{IDs: []zk.ACL{{Scheme: "ip", ID: "127.0.0.1"}, {Scheme: "digest", ID: "u"}}},
+		" sync":                 &wire.SyncReply{Path: "/g"},
 		"empty setWatches2":     nil,
 		"unknown opcode 999":    nil,
 	}

@@ -29,10 +29,10 @@ var rawRequests = []rawRequest{
 	{"path truncated", rawXid1 + "00000003 00000005 2f61", nil, "exists request: path at byte 12: 2 bytes left, expected 5"},
 	{"path of length -2", rawXid1 + "00000003 fffffffe 00", nil, "exists request: path at byte 8: length -2, expected -1 or more"},
 	{"null path", rawXid1 + "00000003 ffffffff 00", nil, "exists request: path at byte 8: null, expected a string"},
-	{"empty path", rawXid1 + "00000003 00000000 00", &zk.ExistsRequest{}, ""},
+	{"empty path", rawXid1 + "00000003 00000000 00", &wire.ExistsRequest{}, ""},
 	{"nonzero bool and trailing bytes", rawXid1 + "00000003 00000001 2f 07 ffff",
-		&zk.ExistsRequest{Path: "/", Watch: true}, ""},
-	{"null path of a sync", rawXid1 + "00000009 ffffffff", &zk.UnknownRequest{Code: zk.OpSync, Body: []byte{0xff, 0xff, 0xff, 0xff}}, ""},
+		&wire.ExistsRequest{Path: "/", Watch: true}, ""},
+	{"null path of a sync", rawXid1 + "00000009 ffffffff", &wire.UnknownRequest{Code: zk.OpSync, Body: []byte{0xff, 0xff, 0xff, 0xff}}, ""},
 	{"null path of a check", rawXid1 + "0000000d ffffffff ffffffff", &zk.CheckRequest{Version: -1}, ""},
 	{"null path of a setData", rawXid1 + "00000005 ffffffff 00000000 ffffffff", &zk.SetDataRequest{Data: []byte{}, Version: -1}, ""},
 	{"null ACL", rawXid1 + "00000001 00000002 2f71 00000000 ffffffff 00000000",
@@ -60,17 +60,17 @@ var rawRequests = []rawRequest{
 	{"multi without an end", rawXid1 + "0000000e 0000000d 00 ffffffff 00000001 2f ffffffff", nil,
 		"multi request: multi header type at byte 26: 0 bytes left, expected 4"},
 	{"multi of a read", rawXid1 + "0000000e 00000004 00 ffffffff 00000001 2f 00" + endOps,
-		&zk.MultiRequest{Ops: []zk.Request{&zk.GetDataRequest{Path: "/"}}}, ""},
+		&wire.MultiRequest{Ops: []zk.Request{&wire.GetDataRequest{Path: "/"}}}, ""},
 	{"multi with a null path", rawXid1 + "0000000e 0000000d 00 ffffffff 00000001 2f ffffffff 00000002 00 ffffffff ffffffff 00000007" + endOps,
-		&zk.MultiRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1},
-			&zk.UnknownRequest{Code: zk.OpDelete, Body: []byte{0xff, 0xff, 0xff, 0xff, 0, 0, 0, 7}}}}, ""},
+		&wire.MultiRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1},
+			&wire.UnknownRequest{Code: zk.OpDelete, Body: []byte{0xff, 0xff, 0xff, 0xff, 0, 0, 0, 7}}}}, ""},
 	{"multi with a null path of a setData", rawXid1 + "0000000e 00000005 00 ffffffff ffffffff ffffffff 00000007" + endOps,
-		&zk.MultiRequest{Ops: []zk.Request{&zk.UnknownRequest{Code: zk.OpSetData,
+		&wire.MultiRequest{Ops: []zk.Request{&wire.UnknownRequest{Code: zk.OpSetData,
 			Body: []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0, 0, 0, 7}}}}, ""},
 	{"multi with a null path, truncated", rawXid1 + "0000000e 00000002 00 ffffffff ffffffff 0000", nil,
 		"multi request: version at byte 21: 2 bytes left, expected 4"},
 	{"multiRead with a null path", rawXid1 + "00000016 00000004 00 ffffffff ffffffff 00" + endOps,
-		&zk.MultiReadRequest{Ops: []zk.Request{&zk.UnknownRequest{Code: zk.OpGetData, Body: []byte{0xff, 0xff, 0xff, 0xff, 0}}}}, ""},
+		&wire.MultiReadRequest{Ops: []zk.Request{&wire.UnknownRequest{Code: zk.OpGetData, Body: []byte{0xff, 0xff, 0xff, 0xff, 0}}}}, ""},
 	{"multi of an exists", rawXid1 + "0000000e 00000003 00 ffffffff 00000001 2f 00" + endOps, nil,
 		"multi request: operation at byte 8: exists is not allowed in a multi request"},
 	{"multi in a multi", rawXid1 + "0000000e 0000000e 00 ffffffff" + endOps + endOps, nil,
@@ -78,24 +78,24 @@ var rawRequests = []rawRequest{
 	{"multi of a check and a read", rawXid1 + "0000000e 0000000d 00 ffffffff 00000001 2f ffffffff 00000004 00 ffffffff 00000001 2f 00" + endOps, nil,
 		"multi request: operation at byte 26: getData is not allowed in a multi request"},
 	{"multiRead of a check", rawXid1 + "00000016 0000000d 00 ffffffff 00000001 2f ffffffff" + endOps,
-		&zk.MultiReadRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1}}}, ""},
+		&wire.MultiReadRequest{Ops: []zk.Request{&zk.CheckRequest{Path: "/", Version: -1}}}, ""},
 	{"multiRead of a read and a check", rawXid1 + "00000016 00000004 00 ffffffff 00000001 2f 00 0000000d 00 ffffffff 00000001 2f ffffffff" + endOps, nil,
 		"multiRead request: operation at byte 23: check is not allowed in a multi request"},
 	{"reconfig", rawXid1 + "00000010 ffffffff 00000000 ffffffff 0000000000000005",
-		&zk.UnknownRequest{Code: zk.OpReconfig, Body: []byte("\xff\xff\xff\xff\x00\x00\x00\x00\xff\xff\xff\xff\x00\x00\x00\x00\x00\x00\x00\x05")}, ""},
-	{"sasl", rawXid1 + "00000066 00000000", &zk.UnknownRequest{Code: zk.OpSASL, Body: []byte{0, 0, 0, 0}}, ""},
+		&wire.UnknownRequest{Code: zk.OpReconfig, Body: []byte("\xff\xff\xff\xff\x00\x00\x00\x00\xff\xff\xff\xff\x00\x00\x00\x00\x00\x00\x00\x05")}, ""},
+	{"sasl", rawXid1 + "00000066 00000000", &wire.UnknownRequest{Code: zk.OpSASL, Body: []byte{0, 0, 0, 0}}, ""},
 	{"sasl with a null token", rawXid1 + "00000066 ffffffff", nil, "sasl request: token at byte 8: null, expected a string"},
 	{"reconfig truncated", rawXid1 + "00000010 ffffffff 00000000 ffffffff 00000000000000", nil,
 		"reconfig request: configuration id at byte 20: 7 bytes left, expected 8"},
-	{"multi whose end header has another type", rawXid1 + "0000000e 00000005 01 00000000", &zk.MultiRequest{Ops: []zk.Request{}}, ""},
+	{"multi whose end header has another type", rawXid1 + "0000000e 00000005 01 00000000", &wire.MultiRequest{Ops: []zk.Request{}}, ""},
 	{"setWatches with null lists", "fffffff8 00000065 0000000000000001 ffffffff ffffffff ffffffff", nil,
 		"setWatches request: data watches at byte 16: null, expected a list"},
 	{"setWatches with a null path", "fffffff8 00000065 0000000000000001 00000001 ffffffff 00000000 00000000", nil,
 		"setWatches request: data watches at byte 20: null, expected a string"},
 	{"setWatches with a list of -5", "fffffff8 00000065 0000000000000001 fffffffb 00000000 00000000",
-		&zk.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: 1, Data: []string{}, Exist: []string{}, Child: []string{}}, ""},
+		&wire.SetWatchesRequest{Code: zk.OpSetWatches, RelativeZxid: 1, Data: []string{}, Exist: []string{}, Child: []string{}}, ""},
 	{"createContainer in a multi", rawXid1 + "0000000e 00000013 00 ffffffff 00000002 2f63 ffffffff" + openACLHex + "00000004" + endOps,
-		&zk.MultiRequest{Ops: []zk.Request{&zk.CreateRequest{Code: zk.OpCreateContainer, Path: "/c", ACL: zk.OpenACL, Mode: zk.Container}}}, ""},
+		&wire.MultiRequest{Ops: []zk.Request{&zk.CreateRequest{Code: zk.OpCreateContainer, Path: "/c", ACL: zk.OpenACL, Mode: zk.Container}}}, ""},
 }
 
 func TestMalformedRequests(t *testing.T) {
@@ -118,7 +118,7 @@ func TestMalformedRequests(t *testing.T) {
 			}
 			wantXid, wantOp := int32(1), zk.Op(body[7])
 			if body[0] == 0xff {
-				wantXid = zk.XidSetWatches
+				wantXid = wire.XidSetWatches
 			}
 			if xid != wantXid || decodeErr.Xid != wantXid || decodeErr.Op != wantOp {
 				t.Errorf("xid %d, error's xid %d and op %v, want %d, %d, %v", xid, decodeErr.Xid, decodeErr.Op, wantXid, wantXid, wantOp)
@@ -171,12 +171,12 @@ func TestMalformedReplies(t *testing.T) {
 // The record after an error header is ignored. Servers send one for a multi that they cannot process.
 func TestReplyWithErrorAndRecord(t *testing.T) {
 	body := unhex(t, "00000001 0000000000000018 fffffffb"+endOps)
-	wantHdr := zk.Header{Xid: 1, Zxid: 0x18, Err: zk.ErrMarshalling}
+	wantHdr := wire.Header{Xid: 1, Zxid: 0x18, Err: zk.ErrMarshalling}
 	hdr, reply, err := wire.DecodeReply(body, zk.OpMultiRead)
 	if hdr != wantHdr || reply != nil || err != nil {
 		t.Errorf("decoded to %+v, %v, %v, want only the header %+v", hdr, reply, err, wantHdr)
 	}
-	if got := wire.AppendReply(nil, wantHdr, &zk.MultiReply{}); !reflect.DeepEqual(got, body) {
+	if got := wire.AppendReply(nil, wantHdr, &wire.MultiReply{}); !reflect.DeepEqual(got, body) {
 		t.Errorf("encoded to %x, want %x", got, body)
 	}
 }
@@ -194,13 +194,13 @@ func TestConnectPasswords(t *testing.T) {
 	sixteen := "00000010 000102030405060708090a0b0c0d0e0f"
 	for _, c := range []struct {
 		name, body string
-		want       zk.ConnectRequest
+		want       wire.ConnectRequest
 	}{
 		{"16 bytes", head + sixteen + "01",
-			zk.ConnectRequest{Timeout: 10000, Password: [16]byte{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15}, ReadOnly: true}},
-		{"no read-only byte", head + "00000000", zk.ConnectRequest{Timeout: 10000, NoReadOnly: true}},
-		{"null", head + "ffffffff 00", zk.ConnectRequest{Timeout: 10000}},
-		{"wrong length", head + "00000003 414243 00", zk.ConnectRequest{Timeout: 10000}},
+			wire.ConnectRequest{Timeout: 10000, Password: [16]byte{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15}, ReadOnly: true}},
+		{"no read-only byte", head + "00000000", wire.ConnectRequest{Timeout: 10000, NoReadOnly: true}},
+		{"null", head + "ffffffff 00", wire.ConnectRequest{Timeout: 10000}},
+		{"wrong length", head + "00000003 414243 00", wire.ConnectRequest{Timeout: 10000}},
 	} {
 		if got, err := wire.DecodeConnectRequest(unhex(t, c.body)); err != nil || *got != c.want {
 			t.Errorf("%s: %+v, %v, want %+v", c.name, got, err, c.want)

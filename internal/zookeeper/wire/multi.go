@@ -1,6 +1,10 @@
 package wire
 
-import "lockstep/zk"
+import (
+	"fmt"
+
+	"lockstep/zk"
+)
 
 // A multi is a list of records, each preceded by a multi header (type, done, error). A header with done set ends the
 // list.
@@ -81,7 +85,7 @@ func (d *decoder) operation(op zk.Op) zk.Request {
 	r := d.request(op)
 	d.allowNull = false
 	if d.sawNull && d.err == nil {
-		return &zk.UnknownRequest{Code: op, Body: append([]byte(nil), d.body[offset:d.off]...)}
+		return &UnknownRequest{Code: op, Body: append([]byte(nil), d.body[offset:d.off]...)}
 	}
 	return r
 }
@@ -125,4 +129,34 @@ func (d *decoder) results() []zk.Result {
 		}
 		results = append(results, r)
 	}
+}
+
+// GoString formats the request in Go syntax. It includes the operations instead of their addresses, so that equal
+// requests format alike.
+func (r *MultiRequest) GoString() string {
+	var ops []byte
+	for _, op := range r.Ops {
+		ops = fmt.Appendf(ops, "%#v,", op)
+	}
+	return fmt.Sprintf("&wire.MultiRequest{Ops:[]zk.Request{%s}}", ops)
+}
+
+// GoString formats the reply in Go syntax. It includes the results instead of their addresses, so that equal replies
+// format alike.
+func (r *MultiReply) GoString() string {
+	var results []byte
+	for _, result := range r.Results {
+		results = fmt.Appendf(results, "{Op:%d, Err:%d, Reply:%#v},", result.Op, result.Err, result.Reply)
+	}
+	return fmt.Sprintf("&wire.MultiReply{Results:[]zk.Result{%s}}", results)
+}
+
+// MultiOutcome returns a multi's results and, if it failed, the error of the operation responsible.
+func MultiOutcome(r *MultiReply) ([]zk.Result, error) {
+	for _, result := range r.Results {
+		if result.Err != zk.OK && result.Err != zk.ErrRuntimeInconsistency {
+			return r.Results, result.Err
+		}
+	}
+	return r.Results, nil
 }

@@ -46,7 +46,7 @@ func askServer(t *testing.T, addr string, request []byte) (reply []byte) {
 	}
 	defer conn.Close()
 	conn.SetDeadline(time.Now().Add(30 * time.Second))
-	for _, body := range [][]byte{wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 10000}), request} {
+	for _, body := range [][]byte{wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 10000}), request} {
 		if _, err := conn.Write(wire.AppendFrame(nil, body)); err != nil {
 			t.Fatal(err)
 		}
@@ -60,16 +60,16 @@ func askServer(t *testing.T, addr string, request []byte) (reply []byte) {
 // isInvalidMulti reports whether r is an operation list that servers cannot execute.
 func isInvalidMulti(r zk.Request) bool {
 	switch r := r.(type) {
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		return slices.ContainsFunc(r.Ops, func(op zk.Request) bool { return !slices.Contains(writeOps, op.Op()) || isUnknown(op) })
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		return slices.ContainsFunc(r.Ops, func(op zk.Request) bool { return !slices.Contains(readOps, op.Op()) || isUnknown(op) })
 	}
 	return false
 }
 
 func isUnknown(r zk.Request) bool {
-	_, ok := r.(*zk.UnknownRequest)
+	_, ok := r.(*wire.UnknownRequest)
 	return ok
 }
 
@@ -81,7 +81,7 @@ func TestServerAnswersCreatesInMulti(t *testing.T) {
 	if serverversion.ZooKeeper(t, addr).MultiKeepsCreateOpcode() {
 		wantFirst = zk.OpCreate2
 	}
-	body := askServer(t, addr, wire.AppendRequest(nil, 1, &zk.MultiRequest{Ops: []zk.Request{
+	body := askServer(t, addr, wire.AppendRequest(nil, 1, &wire.MultiRequest{Ops: []zk.Request{
 		&zk.CreateRequest{Code: zk.OpCreate2, Path: "/a", ACL: zk.OpenACL},
 		&zk.CreateRequest{Code: zk.OpCreateContainer, Path: "/b", ACL: zk.OpenACL, Mode: zk.Container},
 	}}))
@@ -89,7 +89,7 @@ func TestServerAnswersCreatesInMulti(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	results := reply.(*zk.MultiReply).Results
+	results := reply.(*wire.MultiReply).Results
 	if len(results) != 2 || results[0].Op != wantFirst || results[1].Op != zk.OpCreate2 {
 		t.Fatalf("results %+v, want a %v and a create2", results, wantFirst)
 	}

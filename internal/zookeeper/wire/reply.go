@@ -4,8 +4,8 @@ import "lockstep/zk"
 
 // AppendReply appends a reply header and, unless reply is nil, the record. Servers normally send no record with an
 // error. The exception is a multi or multiRead that they cannot process, which gets ErrMarshalling and a
-// [zk.MultiReply].
-func AppendReply(dst []byte, hdr zk.Header, reply zk.Reply) []byte {
+// [MultiReply].
+func AppendReply(dst []byte, hdr Header, reply zk.Reply) []byte {
 	dst = appendInt32(dst, hdr.Xid)
 	dst = appendInt64(dst, hdr.Zxid)
 	dst = appendInt32(dst, int32(hdr.Err))
@@ -13,7 +13,7 @@ func AppendReply(dst []byte, hdr zk.Header, reply zk.Reply) []byte {
 }
 
 // DecodeHeader decodes the header of a reply or an event, so that the caller can find the request by its xid.
-func DecodeHeader(body []byte) (zk.Header, error) {
+func DecodeHeader(body []byte) (Header, error) {
 	d := decoder{record: "reply", body: body}
 	hdr := d.header()
 	return finish(&d, hdr)
@@ -21,14 +21,14 @@ func DecodeHeader(body []byte) (zk.Header, error) {
 
 // DecodeReply decodes the reply to a request with opcode op. The reply is nil if the operation has no reply record, or
 // if the header has an error, since clients then ignore the rest. An unsupported opcode, or a sync of a null path,
-// yields a *[zk.UnknownReply]. If the record is malformed, the header is returned with the error.
-func DecodeReply(body []byte, op zk.Op) (zk.Header, zk.Reply, error) {
+// yields a *[UnknownReply]. If the record is malformed, the header is returned with the error.
+func DecodeReply(body []byte, op zk.Op) (Header, zk.Reply, error) {
 	d := decoder{record: op.String() + " reply", body: body}
 	hdr := d.header()
 	if d.err != nil {
-		return zk.Header{}, nil, d.err
+		return Header{}, nil, d.err
 	}
-	if hdr.Xid == zk.XidEvent {
+	if hdr.Xid == XidEvent {
 		d.fail("xid", 0, "%d, a watch event, expected a reply", hdr.Xid)
 		return hdr, nil, d.err
 	}
@@ -42,8 +42,8 @@ func DecodeReply(body []byte, op zk.Op) (zk.Header, zk.Reply, error) {
 	return hdr, reply, nil
 }
 
-func (d *decoder) header() zk.Header {
-	return zk.Header{Xid: d.int32("xid"), Zxid: d.int64("zxid"), Err: zk.Error(d.int32("error"))}
+func (d *decoder) header() Header {
+	return Header{Xid: d.int32("xid"), Zxid: d.int64("zxid"), Err: zk.Error(d.int32("error"))}
 }
 
 func appendReplyRecord(dst []byte, reply zk.Reply) []byte {
@@ -55,31 +55,31 @@ func appendReplyRecord(dst []byte, reply zk.Reply) []byte {
 		}
 	case *zk.StatReply:
 		dst = appendStat(dst, &r.Stat)
-	case *zk.DataReply:
+	case *DataReply:
 		dst = appendStat(appendBuffer(dst, r.Data), &r.Stat)
-	case *zk.ChildrenReply:
+	case *ChildrenReply:
 		dst = appendStrings(dst, r.Children)
 		if r.HasStat {
 			dst = appendStat(dst, &r.Stat)
 		}
-	case *zk.ACLReply:
+	case *ACLReply:
 		dst = appendStat(appendACL(dst, r.ACL), &r.Stat)
-	case *zk.SyncReply:
+	case *SyncReply:
 		dst = appendString(dst, r.Path)
-	case *zk.MultiReply:
+	case *MultiReply:
 		for i := range r.Results {
 			dst = appendResult(dst, &r.Results[i])
 		}
 		dst = appendMultiEnd(dst)
-	case *zk.EphemeralsReply:
+	case *EphemeralsReply:
 		dst = appendStrings(dst, r.Paths)
-	case *zk.ChildrenNumberReply:
+	case *ChildrenNumberReply:
 		dst = appendInt32(dst, r.Number)
-	case *zk.WhoAmIReply:
+	case *WhoAmIReply:
 		dst = appendIdentities(dst, r.IDs)
-	case *zk.AddWatchReply:
+	case *AddWatchReply:
 		dst = appendInt32(dst, int32(r.Err))
-	case *zk.UnknownReply:
+	case *UnknownReply:
 		dst = append(dst, r.Body...)
 	}
 	return dst
@@ -95,33 +95,33 @@ func (d *decoder) reply(op zk.Op) zk.Reply {
 	case zk.OpExists, zk.OpSetData, zk.OpSetACL:
 		return &zk.StatReply{Stat: d.stat()}
 	case zk.OpGetData:
-		return &zk.DataReply{Data: d.bytes("data"), Stat: d.stat()}
+		return &DataReply{Data: d.bytes("data"), Stat: d.stat()}
 	case zk.OpGetChildren:
-		return &zk.ChildrenReply{Children: d.strings("children")}
+		return &ChildrenReply{Children: d.strings("children")}
 	case zk.OpGetChildren2:
-		return &zk.ChildrenReply{Children: d.strings("children"), Stat: d.stat(), HasStat: true}
+		return &ChildrenReply{Children: d.strings("children"), Stat: d.stat(), HasStat: true}
 	case zk.OpGetACL:
-		return &zk.ACLReply{ACL: d.acl("ACL"), Stat: d.stat()}
+		return &ACLReply{ACL: d.acl("ACL"), Stat: d.stat()}
 	case zk.OpSync:
 		if d.nullAhead() {
-			return &zk.UnknownReply{Body: append([]byte(nil), d.take("path", 4)...)}
+			return &UnknownReply{Body: append([]byte(nil), d.take("path", 4)...)}
 		}
-		return &zk.SyncReply{Path: d.string("path")}
+		return &SyncReply{Path: d.string("path")}
 	case zk.OpMulti, zk.OpMultiRead:
-		return &zk.MultiReply{Results: d.results()}
+		return &MultiReply{Results: d.results()}
 	case zk.OpGetEphemerals:
-		return &zk.EphemeralsReply{Paths: d.strings("ephemerals")}
+		return &EphemeralsReply{Paths: d.strings("ephemerals")}
 	case zk.OpChildrenNumber:
-		return &zk.ChildrenNumberReply{Number: d.int32("number")}
+		return &ChildrenNumberReply{Number: d.int32("number")}
 	case zk.OpWhoAmI:
-		return &zk.WhoAmIReply{IDs: d.identities("identities")}
+		return &WhoAmIReply{IDs: d.identities("identities")}
 	case zk.OpAddWatch:
-		return &zk.AddWatchReply{Err: zk.Error(d.int32("error"))}
+		return &AddWatchReply{Err: zk.Error(d.int32("error"))}
 	case zk.OpDelete, zk.OpCheck, zk.OpPing, zk.OpCheckWatches, zk.OpRemoveWatches,
 		zk.OpAuth, zk.OpSetWatches, zk.OpSetWatches2, zk.OpCloseSession:
 		return nil
 	default:
 		rest := d.take("body", d.remaining())
-		return &zk.UnknownReply{Body: append([]byte(nil), rest...)}
+		return &UnknownReply{Body: append([]byte(nil), rest...)}
 	}
 }

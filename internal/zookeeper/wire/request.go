@@ -13,14 +13,14 @@ func AppendRequest(dst []byte, xid int32, req zk.Request) []byte {
 	return appendRecord(dst, req)
 }
 
-// DecodeRequest decodes a request. An unsupported opcode yields a *[zk.UnknownRequest]. So does input that a server can
+// DecodeRequest decodes a request. An unsupported opcode yields a *[UnknownRequest]. So does input that a server can
 // read but package zk cannot represent: a null path in a sync or in an operation of a multi.
 //
 // If the header is valid but the record is malformed, DecodeRequest returns the xid and a *[RequestError]. If the
 // header is truncated, no reply is possible, and the error is an *[Error].
 //
 // A server's reply can depend on how far it gets in a malformed record, so two kinds are returned with the error. A
-// record whose only defect is a null in a required field yields a *[zk.UnknownRequest] with its bytes. A multi yields
+// record whose only defect is a null in a required field yields a *[UnknownRequest] with its bytes. A multi yields
 // the operations that a server reads before it fails, followed by an UnknownRequest with the code [zk.OpError].
 func DecodeRequest(body []byte) (xid int32, req zk.Request, err error) {
 	d := decoder{record: "request", body: body}
@@ -34,8 +34,8 @@ func DecodeRequest(body []byte) (xid int32, req zk.Request, err error) {
 	if d.err == nil {
 		return xid, req, nil
 	}
-	if multi, ok := req.(*zk.MultiRequest); ok {
-		multi.Ops = append(multi.Ops, &zk.UnknownRequest{Code: zk.OpError})
+	if multi, ok := req.(*MultiRequest); ok {
+		multi.Ops = append(multi.Ops, &UnknownRequest{Code: zk.OpError})
 	} else {
 		req = readableRecord(op, record)
 	}
@@ -65,41 +65,41 @@ func appendRecord(dst []byte, req zk.Request) []byte {
 		return dst
 	case *zk.DeleteRequest:
 		return appendInt32(appendString(dst, r.Path), r.Version)
-	case *zk.ExistsRequest:
+	case *ExistsRequest:
 		return appendBool(appendString(dst, r.Path), r.Watch)
-	case *zk.GetDataRequest:
+	case *GetDataRequest:
 		return appendBool(appendString(dst, r.Path), r.Watch)
 	case *zk.SetDataRequest:
 		dst = appendString(dst, r.Path)
 		dst = appendBuffer(dst, r.Data)
 		return appendInt32(dst, r.Version)
-	case *zk.GetACLRequest:
+	case *GetACLRequest:
 		return appendString(dst, r.Path)
-	case *zk.SetACLRequest:
+	case *SetACLRequest:
 		dst = appendString(dst, r.Path)
 		dst = appendACL(dst, r.ACL)
 		return appendInt32(dst, r.Version)
-	case *zk.GetChildrenRequest:
+	case *GetChildrenRequest:
 		return appendBool(appendString(dst, r.Path), r.Watch)
-	case *zk.SyncRequest:
+	case *SyncRequest:
 		return appendString(dst, r.Path)
 	case *zk.CheckRequest:
 		return appendInt32(appendString(dst, r.Path), r.Version)
-	case *zk.MultiRequest:
+	case *MultiRequest:
 		return appendOps(dst, r.Ops)
-	case *zk.MultiReadRequest:
+	case *MultiReadRequest:
 		return appendOps(dst, r.Ops)
-	case *zk.CheckWatchesRequest:
+	case *CheckWatchesRequest:
 		return appendInt32(appendString(dst, r.Path), int32(r.Type))
-	case *zk.RemoveWatchesRequest:
+	case *RemoveWatchesRequest:
 		return appendInt32(appendString(dst, r.Path), int32(r.Type))
-	case *zk.AddWatchRequest:
+	case *AddWatchRequest:
 		return appendInt32(appendString(dst, r.Path), int32(r.Mode))
-	case *zk.AuthRequest:
+	case *AuthRequest:
 		dst = appendInt32(dst, r.Type)
 		dst = appendString(dst, r.Scheme)
 		return appendBuffer(dst, r.Auth)
-	case *zk.SetWatchesRequest:
+	case *SetWatchesRequest:
 		dst = appendInt64(dst, r.RelativeZxid)
 		dst = appendStrings(dst, r.Data)
 		dst = appendStrings(dst, r.Exist)
@@ -109,13 +109,13 @@ func appendRecord(dst []byte, req zk.Request) []byte {
 			dst = appendStrings(dst, r.Recursed)
 		}
 		return dst
-	case *zk.GetEphemeralsRequest:
+	case *GetEphemeralsRequest:
 		return appendString(dst, r.Prefix)
-	case *zk.ChildrenNumberRequest:
+	case *ChildrenNumberRequest:
 		return appendString(dst, r.Path)
-	case *zk.PingRequest, *zk.CloseRequest, *zk.WhoAmIRequest:
+	case *PingRequest, *CloseRequest, *WhoAmIRequest:
 		return dst
-	case *zk.UnknownRequest:
+	case *UnknownRequest:
 		return append(dst, r.Body...)
 	default:
 		panic(fmt.Sprintf("wire: %T is not a request of package zk", req))
@@ -142,40 +142,40 @@ func (d *decoder) request(op zk.Op) zk.Request {
 	case zk.OpDelete:
 		return &zk.DeleteRequest{Path: d.nonNullString("path"), Version: d.int32("version")}
 	case zk.OpExists:
-		return &zk.ExistsRequest{Path: d.nonNullString("path"), Watch: d.bool("watch")}
+		return &ExistsRequest{Path: d.nonNullString("path"), Watch: d.bool("watch")}
 	case zk.OpGetData:
-		return &zk.GetDataRequest{Path: d.nonNullString("path"), Watch: d.bool("watch")}
+		return &GetDataRequest{Path: d.nonNullString("path"), Watch: d.bool("watch")}
 	case zk.OpSetData:
 		return &zk.SetDataRequest{Path: d.string("path"), Data: d.bytes("data"), Version: d.int32("version")}
 	case zk.OpGetACL:
-		return &zk.GetACLRequest{Path: d.nonNullString("path")}
+		return &GetACLRequest{Path: d.nonNullString("path")}
 	case zk.OpSetACL:
-		return &zk.SetACLRequest{Path: d.string("path"), ACL: d.acl("ACL"), Version: d.int32("version")}
+		return &SetACLRequest{Path: d.string("path"), ACL: d.acl("ACL"), Version: d.int32("version")}
 	case zk.OpGetChildren, zk.OpGetChildren2:
-		return &zk.GetChildrenRequest{Path: d.nonNullString("path"), Watch: d.bool("watch"), WantStat: op == zk.OpGetChildren2}
+		return &GetChildrenRequest{Path: d.nonNullString("path"), Watch: d.bool("watch"), WantStat: op == zk.OpGetChildren2}
 	case zk.OpSync:
 		if d.nullAhead() {
 			return d.unknown(op, func() { d.string("path") })
 		}
-		return &zk.SyncRequest{Path: d.string("path")}
+		return &SyncRequest{Path: d.string("path")}
 	case zk.OpPing:
-		return &zk.PingRequest{}
+		return &PingRequest{}
 	case zk.OpCheck:
 		return &zk.CheckRequest{Path: d.string("path"), Version: d.int32("version")}
 	case zk.OpMulti:
-		return &zk.MultiRequest{Ops: d.ops()}
+		return &MultiRequest{Ops: d.ops()}
 	case zk.OpMultiRead:
-		return &zk.MultiReadRequest{Ops: d.ops()}
+		return &MultiReadRequest{Ops: d.ops()}
 	case zk.OpCheckWatches:
-		return &zk.CheckWatchesRequest{Path: d.nonNullString("path"), Type: zk.WatcherType(d.int32("type"))}
+		return &CheckWatchesRequest{Path: d.nonNullString("path"), Type: zk.WatcherType(d.int32("type"))}
 	case zk.OpRemoveWatches:
-		return &zk.RemoveWatchesRequest{Path: d.string("path"), Type: zk.WatcherType(d.int32("type"))}
+		return &RemoveWatchesRequest{Path: d.string("path"), Type: zk.WatcherType(d.int32("type"))}
 	case zk.OpAddWatch:
-		return &zk.AddWatchRequest{Path: d.string("path"), Mode: zk.AddWatchMode(d.int32("mode"))}
+		return &AddWatchRequest{Path: d.string("path"), Mode: zk.AddWatchMode(d.int32("mode"))}
 	case zk.OpAuth:
-		return &zk.AuthRequest{Type: d.int32("type"), Scheme: d.string("scheme"), Auth: d.bytes("auth")}
+		return &AuthRequest{Type: d.int32("type"), Scheme: d.string("scheme"), Auth: d.bytes("auth")}
 	case zk.OpSetWatches, zk.OpSetWatches2:
-		r := &zk.SetWatchesRequest{
+		r := &SetWatchesRequest{
 			Code:         op,
 			RelativeZxid: d.int64("relative zxid"),
 			Data:         d.strings("data watches"),
@@ -188,13 +188,13 @@ func (d *decoder) request(op zk.Op) zk.Request {
 		}
 		return r
 	case zk.OpGetEphemerals:
-		return &zk.GetEphemeralsRequest{Prefix: d.string("prefix")}
+		return &GetEphemeralsRequest{Prefix: d.string("prefix")}
 	case zk.OpChildrenNumber:
-		return &zk.ChildrenNumberRequest{Path: d.nonNullString("path")}
+		return &ChildrenNumberRequest{Path: d.nonNullString("path")}
 	case zk.OpWhoAmI:
-		return &zk.WhoAmIRequest{}
+		return &WhoAmIRequest{}
 	case zk.OpCloseSession:
-		return &zk.CloseRequest{}
+		return &CloseRequest{}
 	case zk.OpReconfig:
 		return d.unknown(op, func() {
 			d.string("joining servers")
@@ -213,5 +213,5 @@ func (d *decoder) request(op zk.Op) zk.Request {
 func (d *decoder) unknown(op zk.Op, read func()) zk.Request {
 	offset := d.off
 	read()
-	return &zk.UnknownRequest{Code: op, Body: append([]byte(nil), d.body[offset:d.off]...)}
+	return &UnknownRequest{Code: op, Body: append([]byte(nil), d.body[offset:d.off]...)}
 }

@@ -28,7 +28,7 @@ func TestRequestRoundTrip(t *testing.T) {
 func TestReplyRoundTrip(t *testing.T) {
 	for _, op := range allOps {
 		t.Run(op.String(), rapid.MakeCheck(func(t *rapid.T) {
-			hdr := zk.Header{Xid: rapid.Int32Range(0, 1<<31-1).Draw(t, "xid"), Zxid: anyLong.Draw(t, "zxid")}
+			hdr := wire.Header{Xid: rapid.Int32Range(0, 1<<31-1).Draw(t, "xid"), Zxid: anyLong.Draw(t, "zxid")}
 			reply := drawReply(t, op)
 			gotHdr, got, err := wire.DecodeReply(wire.AppendReply(nil, hdr, reply), op)
 			if err != nil || gotHdr != hdr || !reflect.DeepEqual(got, reply) {
@@ -40,7 +40,7 @@ func TestReplyRoundTrip(t *testing.T) {
 
 func TestErrorReplyRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		hdr := zk.Header{Xid: -2, Zxid: anyLong.Draw(t, "zxid"), Err: zk.Error(rapid.Int32Range(-1000, -1).Draw(t, "error"))}
+		hdr := wire.Header{Xid: -2, Zxid: anyLong.Draw(t, "zxid"), Err: zk.Error(rapid.Int32Range(-1000, -1).Draw(t, "error"))}
 		op := rapid.SampledFrom(allOps).Draw(t, "op")
 		got, reply, err := wire.DecodeReply(wire.AppendReply(nil, hdr, nil), op)
 		if err != nil || got != hdr || reply != nil {
@@ -60,14 +60,14 @@ func TestEventRoundTrip(t *testing.T) {
 
 func TestConnectRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		req := zk.ConnectRequest{Protocol: anyInt.Draw(t, "protocol"), LastZxid: anyLong.Draw(t, "zxid"),
+		req := wire.ConnectRequest{Protocol: anyInt.Draw(t, "protocol"), LastZxid: anyLong.Draw(t, "zxid"),
 			Timeout: anyInt.Draw(t, "timeout"), Session: anyLong.Draw(t, "session"), Password: anyPassword.Draw(t, "password"),
 			NoReadOnly: anyBool.Draw(t, "old")}
 		req.ReadOnly = !req.NoReadOnly && anyBool.Draw(t, "read-only")
 		if got, err := wire.DecodeConnectRequest(wire.AppendConnectRequest(nil, &req)); err != nil || *got != req {
 			t.Fatalf("got %+v, %v; want %+v", got, err, req)
 		}
-		reply := zk.ConnectReply{Protocol: req.Protocol, Timeout: req.Timeout, Session: req.Session, Password: req.Password,
+		reply := wire.ConnectReply{Protocol: req.Protocol, Timeout: req.Timeout, Session: req.Session, Password: req.Password,
 			ReadOnly: req.ReadOnly, NoReadOnly: req.NoReadOnly}
 		if got, err := wire.DecodeConnectReply(wire.AppendConnectReply(nil, &reply)); err != nil || *got != reply {
 			t.Fatalf("got %+v, %v; want %+v", got, err, reply)
@@ -88,9 +88,9 @@ func TestTruncatedRequestFails(t *testing.T) {
 }
 
 func TestNilListsEncodeAsEmpty(t *testing.T) {
-	_, got, err := wire.DecodeRequest(wire.AppendRequest(nil, 1, &zk.SetWatchesRequest{Code: zk.OpSetWatches2}))
+	_, got, err := wire.DecodeRequest(wire.AppendRequest(nil, 1, &wire.SetWatchesRequest{Code: zk.OpSetWatches2}))
 	none := []string{}
-	want := &zk.SetWatchesRequest{Code: zk.OpSetWatches2, Data: none, Exist: none, Child: none, Persistent: none, Recursed: none}
+	want := &wire.SetWatchesRequest{Code: zk.OpSetWatches2, Data: none, Exist: none, Child: none, Persistent: none, Recursed: none}
 	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("got %#v, %v; want %#v", got, err, want)
 	}
@@ -112,15 +112,15 @@ func TestDecodedValuesDoNotAliasFrame(t *testing.T) {
 func TestAppendingDoesNotAllocate(t *testing.T) {
 	buf := make([]byte, 0, 4096)
 	create := zk.NewCreate("/lock/lock-", []byte("host"), zk.EphemeralSequential, nil, 0)
-	multi := &zk.MultiRequest{Ops: []zk.Request{create, &zk.DeleteRequest{Path: "/a", Version: -1}}}
-	results := &zk.MultiReply{Results: []zk.Result{{Op: zk.OpCreate, Reply: &zk.CreateReply{Path: "/a"}}, {Op: zk.OpDelete}}}
-	children := &zk.ChildrenReply{Children: []string{"a", "b"}, HasStat: true}
+	multi := &wire.MultiRequest{Ops: []zk.Request{create, &zk.DeleteRequest{Path: "/a", Version: -1}}}
+	results := &wire.MultiReply{Results: []zk.Result{{Op: zk.OpCreate, Reply: &zk.CreateReply{Path: "/a"}}, {Op: zk.OpDelete}}}
+	children := &wire.ChildrenReply{Children: []string{"a", "b"}, HasStat: true}
 	event := zk.Event{Type: zk.EventDeleted, State: zk.StateConnected, Path: "/lock/lock-0000000003"}
 	for name, appendOne := range map[string]func(){
 		"create":       func() { wire.AppendRequest(buf, 1, create) },
 		"multi":        func() { wire.AppendRequest(buf, 1, multi) },
-		"multi reply":  func() { wire.AppendReply(buf, zk.Header{Xid: 1}, results) },
-		"getChildren2": func() { wire.AppendReply(buf, zk.Header{Xid: 1}, children) },
+		"multi reply":  func() { wire.AppendReply(buf, wire.Header{Xid: 1}, results) },
+		"getChildren2": func() { wire.AppendReply(buf, wire.Header{Xid: 1}, children) },
 		"event":        func() { wire.AppendEvent(buf, event) },
 	} {
 		if n := testing.AllocsPerRun(100, appendOne); n != 0 {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -18,7 +19,7 @@ const (
 
 // A Session sends requests to a server. It returns an error of the server as a [zk.Error].
 type Session interface {
-	Do(zk.Request) (zk.Header, zk.Reply, error)
+	Do(zk.Request) (wire.Header, zk.Reply, error)
 }
 
 // A CreateError reports the znode that [Root.Create] could not create.
@@ -77,9 +78,9 @@ func (c Root) Create(s Session, tree []zk.Znode) (mayExist bool, err error) {
 func createAndDelete(s Session, path string, times int) error {
 	pair := []zk.Request{zk.NewCreate(path, nil, zk.Persistent, nil, 0), &zk.DeleteRequest{Path: path, Version: zk.AnyVersion}}
 	for ; times > 0; times -= stepsPerRequest {
-		_, reply, err := s.Do(&zk.MultiRequest{Ops: slices.Repeat(pair, min(times, stepsPerRequest))})
+		_, reply, err := s.Do(&wire.MultiRequest{Ops: slices.Repeat(pair, min(times, stepsPerRequest))})
 		if err == nil {
-			_, err = zk.MultiOutcome(reply.(*zk.MultiReply))
+			_, err = wire.MultiOutcome(reply.(*wire.MultiReply))
 		}
 		if err != nil {
 			return err

@@ -91,18 +91,18 @@ type pathField struct {
 }
 
 func pathsOf(r zk.Request) (fields []pathField) {
-	if path := zk.PathOf(r); path != nil {
+	if path := wire.PathOf(r); path != nil {
 		create, isCreate := r.(*zk.CreateRequest)
 		fields = append(fields, pathField{path, isCreate && create.Mode.IsSequential()})
 	}
 	switch r := r.(type) {
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		for _, op := range r.Ops {
 			fields = slices.Concat(fields, pathsOf(op))
 		}
-	case *zk.GetEphemeralsRequest:
+	case *wire.GetEphemeralsRequest:
 		fields = append(fields, pathField{path: &r.Prefix})
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		for _, paths := range [][]string{r.Data, r.Exist, r.Child, r.Persistent, r.Recursed} {
 			for i := range paths {
 				fields = append(fields, pathField{path: &paths[i]})
@@ -117,13 +117,13 @@ func (c Root) StripReply(r zk.Reply) (removed int) {
 	switch r := r.(type) {
 	case *zk.CreateReply:
 		removed = c.StripField(&r.Path)
-	case *zk.SyncReply:
+	case *wire.SyncReply:
 		removed = c.StripField(&r.Path)
-	case *zk.EphemeralsReply:
+	case *wire.EphemeralsReply:
 		for i := range r.Paths {
 			removed += c.StripField(&r.Paths[i])
 		}
-	case *zk.MultiReply:
+	case *wire.MultiReply:
 		for i := range r.Results {
 			removed += c.StripReply(r.Results[i].Reply)
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -13,7 +14,7 @@ func TestRequestsStayInsideTheRoot(t *testing.T) {
 	for _, path := range []string{"/", "", "/a", "/a/", "a", "-x/a", "/../a", "//a", "/run"} {
 		for _, mode := range []zk.Mode{zk.Persistent, zk.EphemeralSequential} {
 			create := zk.NewCreate(path, nil, mode, nil, 0)
-			restore := root.ResolveRequest(&zk.MultiRequest{Ops: []zk.Request{create}})
+			restore := root.ResolveRequest(&wire.MultiRequest{Ops: []zk.Request{create}})
 			created := create.Path
 			if mode.IsSequential() {
 				created += "0000000000"

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/zookeeper/fourletter"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -109,7 +110,7 @@ const errAuthRequired zk.Error = -124
 // CheckAccepted sends a read request and returns an error if it fails, as it does when the server requires an
 // authentication scheme that the session has not used. A request that an ACL denies counts as accepted.
 func (s *Session) CheckAccepted() error {
-	_, _, err := s.Do(&zk.ExistsRequest{Path: "/"})
+	_, _, err := s.Do(&wire.ExistsRequest{Path: "/"})
 	switch {
 	case errors.Is(err, errAuthRequired):
 		return errors.New("the server requires SASL (sessionRequireClientSASLAuth), which Lockstep does not support, " +

@@ -134,7 +134,7 @@ func (c tlsConn) CloseWrite() error { return c.NetConn().(*net.TCPConn).CloseWri
 
 // Dial connects to a server, opens a session and sends the dialer's credentials. If req names an existing session, that
 // session is moved to the new connection. If onEvent is not nil, it is called for each watch event.
-func (d *Dialer) Dial(ctx context.Context, addr string, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
+func (d *Dialer) Dial(ctx context.Context, addr string, req wire.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
 	nc, err := d.Connect(ctx, addr, d.timeout())
 	if err != nil {
 		return nil, err
@@ -166,7 +166,7 @@ func (d *Dialer) Handshake(r io.Reader, w io.Writer) ([]byte, error) {
 }
 
 func authenticate(r io.Reader, w io.Writer, digest []byte) error {
-	if _, err := w.Write(wire.AppendFrame(nil, wire.AppendRequest(nil, zk.XidAuth, &zk.AuthRequest{Scheme: "digest", Auth: digest}))); err != nil {
+	if _, err := w.Write(wire.AppendFrame(nil, wire.AppendRequest(nil, wire.XidAuth, &wire.AuthRequest{Scheme: "digest", Auth: digest}))); err != nil {
 		return err
 	}
 	body, err := wire.ReadFrame(r, wire.MaxFrame)
@@ -178,7 +178,7 @@ func authenticate(r io.Reader, w io.Writer, digest []byte) error {
 		return err
 	case hdr.Err != zk.OK:
 		return hdr.Err
-	case hdr.Xid != zk.XidAuth:
+	case hdr.Xid != wire.XidAuth:
 		return errors.New("unsolicited reply")
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -32,7 +33,7 @@ type Release struct{ Addr, Version string }
 
 // Check returns a [*LimitError] if the server is known to be too old for a request.
 func (r Release) Check(req zk.Request) error {
-	if multi, ok := req.(*zk.MultiRequest); ok {
+	if multi, ok := req.(*wire.MultiRequest); ok {
 		for _, op := range multi.Ops {
 			if err := r.Check(op); err != nil {
 				return err
@@ -53,7 +54,7 @@ func (r Release) Check(req zk.Request) error {
 
 // CheckReply returns a [*LimitError] if a reply shows that the server at addr lacks a feature that the request needs. It
 // covers the servers that do not tell their version.
-func CheckReply(addr string, req zk.Request, hdr zk.Header) error {
+func CheckReply(addr string, req zk.Request, hdr wire.Header) error {
 	needed, isRecent := introducedIn[req.Op()]
 	isUnknownOp := hdr.Zxid == -1 // a server gives a zxid to each write that it knows, even if it fails
 	switch {

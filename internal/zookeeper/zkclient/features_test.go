@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -28,10 +29,10 @@ func TestReleaseCheck(t *testing.T) {
 	}{
 		{"ZooKeeper 3.4.13", createPersistent, ""},
 		{"ZooKeeper 3.4.13", createContainer, "zk:1 runs ZooKeeper 3.4.13, but the request createContainer needs ZooKeeper 3.5.1 or later"},
-		{"ZooKeeper 3.4.13", &zk.MultiRequest{Ops: []zk.Request{createPersistent, createContainer}}, "createContainer"},
+		{"ZooKeeper 3.4.13", &wire.MultiRequest{Ops: []zk.Request{createPersistent, createContainer}}, "createContainer"},
 		{"ZooKeeper 3.5.3", createTTL, ""},
 		{"ZooKeeper 3.5.10", createTTL, ""},
-		{"ZooKeeper 3.5.10", &zk.AddWatchRequest{Path: "/a"}, "needs ZooKeeper 3.6.0"},
+		{"ZooKeeper 3.5.10", &wire.AddWatchRequest{Path: "/a"}, "needs ZooKeeper 3.6.0"},
 		{"", createContainer, ""},
 	} {
 		checkLimit(t, Release{"zk:1", c.version}.Check(c.req), c.want)
@@ -39,9 +40,9 @@ func TestReleaseCheck(t *testing.T) {
 }
 
 func TestCheckReply(t *testing.T) {
-	unknown, disabled := zk.Header{Zxid: -1, Err: zk.ErrUnimplemented}, zk.Header{Zxid: 7, Err: zk.ErrUnimplemented}
+	unknown, disabled := wire.Header{Zxid: -1, Err: zk.ErrUnimplemented}, wire.Header{Zxid: 7, Err: zk.ErrUnimplemented}
 	checkLimit(t, CheckReply("zk:1", createContainer, unknown), "needs ZooKeeper 3.5.1")
 	checkLimit(t, CheckReply("zk:1", createTTL, unknown), "needs ZooKeeper 3.5.3")
 	checkLimit(t, CheckReply("zk:1", createTTL, disabled), "extendedTypesEnabled=true")
-	checkLimit(t, CheckReply("zk:1", createTTL, zk.Header{Zxid: 7, Err: zk.ErrNodeExists}), "")
+	checkLimit(t, CheckReply("zk:1", createTTL, wire.Header{Zxid: 7, Err: zk.ErrNodeExists}), "")
 }

@@ -51,7 +51,7 @@ type Session struct {
 }
 
 // Open is like [Dialer.Dial] but uses an existing connection, which it closes if the handshake fails.
-func (d *Dialer) Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
+func (d *Dialer) Open(ctx context.Context, nc net.Conn, req wire.ConnectRequest, onEvent func(zk.Event)) (*Session, error) {
 	stop := context.AfterFunc(ctx, func() { nc.SetDeadline(time.Unix(1, 0)) })
 	defer stop()
 	nc.SetDeadline(time.Now().Add(d.timeout()))
@@ -76,7 +76,7 @@ func (d *Dialer) Open(ctx context.Context, nc net.Conn, req zk.ConnectRequest, o
 	return s, nil
 }
 
-func (d *Dialer) requestSession(nc net.Conn, req *zk.ConnectRequest) (*zk.ConnectReply, error) {
+func (d *Dialer) requestSession(nc net.Conn, req *wire.ConnectRequest) (*wire.ConnectReply, error) {
 	if _, err := nc.Write(wire.AppendFrame(nil, wire.AppendConnectRequest(nil, req))); err != nil {
 		return nil, err
 	}
@@ -109,11 +109,11 @@ func (s *Session) readLoop() {
 		switch {
 		case err != nil:
 			return
-		case hdr.Xid == zk.XidEvent:
+		case hdr.Xid == wire.XidEvent:
 			if e, err := wire.DecodeEvent(body); err == nil && s.onEvent != nil {
 				s.onEvent(e)
 			}
-		case hdr.Xid != zk.XidPing:
+		case hdr.Xid != wire.XidPing:
 			select {
 			case s.replies <- body:
 			default:
@@ -129,7 +129,7 @@ func (s *Session) pingLoop(interval time.Duration) {
 	for {
 		select {
 		case <-tick.C:
-			if s.write(zk.XidPing, &zk.PingRequest{}) != nil {
+			if s.write(wire.XidPing, &wire.PingRequest{}) != nil {
 				s.nc.Close()
 			}
 		case <-s.Ended:
@@ -148,22 +148,22 @@ func (s *Session) write(xid int32, req zk.Request) error {
 
 // Do sends a request and waits for its reply. An error from the server is returned as a [zk.Error]. After any other
 // error, the connection is closed.
-func (s *Session) Do(req zk.Request) (zk.Header, zk.Reply, error) {
+func (s *Session) Do(req zk.Request) (wire.Header, zk.Reply, error) {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
 	s.xid++
 	xid := s.xid
 	if req.Op() == zk.OpAuth {
-		xid = zk.XidAuth
+		xid = wire.XidAuth
 	}
 	if err := s.write(xid, req); err != nil {
 		s.nc.Close()
-		return zk.Header{}, nil, err
+		return wire.Header{}, nil, err
 	}
 	select {
 	case body, open := <-s.replies:
 		if !open {
-			return zk.Header{}, nil, errors.New("the server closed the connection")
+			return wire.Header{}, nil, errors.New("the server closed the connection")
 		}
 		hdr, reply, err := wire.DecodeReply(body, req.Op())
 		if err == nil && hdr.Xid != xid {
@@ -179,14 +179,14 @@ func (s *Session) Do(req zk.Request) (zk.Header, zk.Reply, error) {
 		return hdr, reply, nil
 	case <-time.After(s.timeout):
 		s.nc.Close()
-		return zk.Header{}, nil, timeoutError(s.timeout)
+		return wire.Header{}, nil, timeoutError(s.timeout)
 	}
 }
 
 // Close asks the server to close the session, and then closes the connection. It returns the zxid of the closing
 // transaction.
 func (s *Session) Close() (int64, error) {
-	hdr, _, err := s.Do(&zk.CloseRequest{})
+	hdr, _, err := s.Do(&wire.CloseRequest{})
 	s.Disconnect()
 	return hdr.Zxid, err
 }
@@ -206,6 +206,6 @@ func (s *Session) Addr() string { return s.nc.RemoteAddr().String() }
 func (s *Session) DialedAddr() string { return s.dialedAddr }
 
 // ResumeRequest returns the request that moves a session to a new connection.
-func ResumeRequest(s *Session) zk.ConnectRequest {
-	return zk.ConnectRequest{Session: s.ID, Password: s.password}
+func ResumeRequest(s *Session) wire.ConnectRequest {
+	return wire.ConnectRequest{Session: s.ID, Password: s.password}
 }

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/zk"
 )
 
 // slowWriter returns from Write only after the session has seen the connection close.
@@ -28,15 +27,15 @@ func TestReplyBeforeDisconnectIsDelivered(t *testing.T) {
 		go func() {
 			defer server.Close()
 			for _, reply := range [][]byte{
-				wire.AppendConnectReply(nil, &zk.ConnectReply{Session: 1, Timeout: 600_000}),
-				wire.AppendReply(nil, zk.Header{Xid: 1, Zxid: 7}, nil),
+				wire.AppendConnectReply(nil, &wire.ConnectReply{Session: 1, Timeout: 600_000}),
+				wire.AppendReply(nil, wire.Header{Xid: 1, Zxid: 7}, nil),
 			} {
 				wire.ReadFrame(server, wire.MaxFrame)
 				server.Write(wire.AppendFrame(nil, reply))
 			}
 		}()
 		conn := &slowWriter{Conn: client}
-		s, err := new(Dialer).Open(t.Context(), conn, zk.ConnectRequest{}, nil)
+		s, err := new(Dialer).Open(t.Context(), conn, wire.ConnectRequest{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

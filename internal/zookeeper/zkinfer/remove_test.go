@@ -3,6 +3,7 @@ package zkinfer
 import (
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -17,13 +18,13 @@ func TestRemoveWatchesByType(t *testing.T) {
 	} {
 		w := NewWatches(func(WatchKey, bool) {})
 		for _, request := range []zk.Request{
-			&zk.GetDataRequest{Path: "/a", Watch: true},
-			&zk.GetChildrenRequest{Path: "/a", Watch: true},
-			&zk.AddWatchRequest{Path: "/a", Mode: zk.WatchPersistent},
-			&zk.AddWatchRequest{Path: "/a", Mode: zk.WatchPersistentRecursive},
-			&zk.RemoveWatchesRequest{Path: "/a", Type: watcher},
+			&wire.GetDataRequest{Path: "/a", Watch: true},
+			&wire.GetChildrenRequest{Path: "/a", Watch: true},
+			&wire.AddWatchRequest{Path: "/a", Mode: zk.WatchPersistent},
+			&wire.AddWatchRequest{Path: "/a", Mode: zk.WatchPersistentRecursive},
+			&wire.RemoveWatchesRequest{Path: "/a", Type: watcher},
 		} {
-			w.HandleReply(request, zk.Header{Err: zk.OK})
+			w.HandleReply(request, wire.Header{Err: zk.OK})
 		}
 		for _, kind := range all {
 			_, got := w.Active()[WatchKey{"/a", kind}]

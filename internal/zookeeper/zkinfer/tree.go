@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -231,17 +232,17 @@ func (t *Tree) ExistedAt(path string, zxid int64) bool {
 
 // Apply updates the tree from the reply to a successful create, delete, setData or multi request. It ignores other
 // replies, including that to closeSession, so the caller must delete the ephemeral znodes of a session that ends.
-func (t *Tree) Apply(req Request, hdr zk.Header, reply zk.Reply) {
+func (t *Tree) Apply(req Request, hdr wire.Header, reply zk.Reply) {
 	if hdr.Err != zk.OK {
 		return
 	}
 	switch r := req.Req.(type) {
-	case *zk.MultiRequest:
-		multi, ok := reply.(*zk.MultiReply)
+	case *wire.MultiRequest:
+		multi, ok := reply.(*wire.MultiReply)
 		if !ok {
 			return
 		}
-		if _, err := zk.MultiOutcome(multi); err == nil && len(multi.Results) == len(r.Ops) {
+		if _, err := wire.MultiOutcome(multi); err == nil && len(multi.Results) == len(r.Ops) {
 			for i, op := range r.Ops {
 				t.Apply(Request{By: req.By, Req: op, At: req.At}, hdr, multi.Results[i].Reply)
 			}
@@ -357,9 +358,9 @@ func (t *Tree) causes(client Client, req zk.Request, event zk.EventType, path st
 		return deletionCauses(r.Path)
 	case *zk.SetDataRequest:
 		return event == zk.EventDataChanged && r.Path == path
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		return slices.ContainsFunc(r.Ops, func(op zk.Request) bool { return t.causes(client, op, event, path) })
-	case *zk.CloseRequest:
+	case *wire.CloseRequest:
 		return slices.ContainsFunc(t.OwnedBy(client.Session), deletionCauses)
 	}
 	return false

@@ -1,6 +1,7 @@
 package zkinfer
 
 import (
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -60,42 +61,42 @@ func Removes(t zk.WatcherType, k trace.WatchKind) bool {
 }
 
 // HandleReply records the watches that a request set or removed. A new watch covers the changes after hdr.Zxid.
-func (w *Watches) HandleReply(req zk.Request, hdr zk.Header) {
+func (w *Watches) HandleReply(req zk.Request, hdr wire.Header) {
 	set := func(path string, kind trace.WatchKind) {
 		key := WatchKey{path, kind}
 		w.active[key] = hdr.Zxid
 		w.onChange(key, true)
 	}
 	switch r := req.(type) {
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		switch {
 		case r.Watch && hdr.Err == zk.OK:
 			set(r.Path, trace.DataWatch)
 		case r.Watch && hdr.Err == zk.ErrNoNode:
 			set(r.Path, trace.ExistWatch)
 		}
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		if r.Watch && hdr.Err == zk.OK {
 			set(r.Path, trace.DataWatch)
 		}
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		if r.Watch && hdr.Err == zk.OK {
 			set(r.Path, trace.ChildWatch)
 		}
-	case *zk.AddWatchRequest:
+	case *wire.AddWatchRequest:
 		switch {
 		case hdr.Err == zk.OK && r.Mode == zk.WatchPersistentRecursive:
 			set(r.Path, trace.RecursiveWatch)
 		case hdr.Err == zk.OK:
 			set(r.Path, trace.PersistentWatch)
 		}
-	case *zk.RemoveWatchesRequest:
+	case *wire.RemoveWatchesRequest:
 		for key := range w.active {
 			if hdr.Err == zk.OK && key.Path == r.Path && Removes(r.Type, key.Kind) {
 				w.remove(key)
 			}
 		}
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		for i, paths := range [][]string{r.Data, r.Exist, r.Child, r.Persistent, r.Recursed} {
 			kind := [...]trace.WatchKind{trace.DataWatch, trace.ExistWatch, trace.ChildWatch, trace.PersistentWatch, trace.RecursiveWatch}[i]
 			for _, path := range paths {

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/realio/netfault"
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
@@ -69,7 +70,7 @@ func DecodeRequest(frame []byte) (int32, zk.Request, error) {
 		return xid, r, err
 	}
 	if r == nil {
-		r = &zk.UnknownRequest{Code: malformed.Op}
+		r = &wire.UnknownRequest{Code: malformed.Op}
 	}
 	return xid, r, nil
 }
@@ -127,7 +128,7 @@ func (mb memoryBackend) expire(session int64) error {
 	for _, id := range mb.targetSessions(session) {
 		mb.recorder.recordFault(fault.Expire, id, 0)
 		if !mb.core.End(mb.now(), id, mb) {
-			return errors.New(mb.unknownTargetMsg(trace.SessionID(id)))
+			return errors.New(mb.unknownTargetMsg(label.SessionID(id)))
 		}
 		mb.notify()
 		if c := mb.sessionConns[id]; c != nil {
@@ -139,7 +140,7 @@ func (mb memoryBackend) expire(session int64) error {
 
 // handshake opens or resumes the session that a connect request asks for, or closes the connection if the request is
 // refused.
-func (mb memoryBackend) handshake(c *conn, r *zk.ConnectRequest) {
+func (mb memoryBackend) handshake(c *conn, r *wire.ConnectRequest) {
 	if mb.link(r.Session).Cut || mb.down {
 		mb.closeConn(c) // refuse while partitioned or down; the client will retry
 		return
@@ -182,7 +183,7 @@ type refusal struct{ session, zxid int64 }
 
 // logLaterZxid logs that a client was refused because it has seen a later zxid than the server. Such clients retry
 // forever, so repeated refusals are not logged.
-func (mb memoryBackend) logLaterZxid(c *conn, r *zk.ConnectRequest) {
+func (mb memoryBackend) logLaterZxid(c *conn, r *wire.ConnectRequest) {
 	key := refusal{r.Session, r.LastZxid}
 	if mb.refusals[key] {
 		return
@@ -227,7 +228,7 @@ func (mb memoryBackend) handleRequest(c *conn, xid int32, r zk.Request) {
 	case zkcore.Keep, zkcore.Close:
 		// The reply shares memory with the core, so it is encoded immediately.
 		c.sendFrame(describeReply, func(b []byte) []byte { return wire.AppendReply(b, header, reply) })
-		if _, ok := reply.(*zk.ChildrenReply); ok {
+		if _, ok := reply.(*wire.ChildrenReply); ok {
 			mb.core.Listing().Release()
 		}
 	case zkcore.Greet:

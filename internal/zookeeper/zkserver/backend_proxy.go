@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/internal/zookeeper/zkinfer"
@@ -51,7 +52,7 @@ type proxyBackend struct {
 
 // A proxySession is a session that the proxy believes to be open.
 type proxySession struct {
-	zk.ConnectReply
+	wire.ConnectReply
 	timing       zk.Timing
 	lastContact  time.Time   // when the session's last frame was forwarded
 	expiryTimer  *time.Timer // fires when the session should have expired
@@ -278,7 +279,7 @@ func (p *proxyBackend) recordZnode(path string, z trace.Znode) {
 }
 
 // handleConnectReply updates the session state from a server's reply to a connect request.
-func (p *proxyBackend) handleConnectReply(u *upstreamConn, reply *zk.ConnectReply) {
+func (p *proxyBackend) handleConnectReply(u *upstreamConn, reply *wire.ConnectReply) {
 	if reply.Session == 0 {
 		if sess := p.openSessions[u.requestedSession]; sess != nil {
 			p.inferExpiry(sess)
@@ -360,20 +361,20 @@ func (p *proxyBackend) removeSession(sess *proxySession, zxid int64, cause int) 
 }
 
 // inferFromReply updates the inferred state from a server's reply.
-func (p *proxyBackend) inferFromReply(u *upstreamConn, req zkinfer.Request, hdr zk.Header, reply zk.Reply) {
+func (p *proxyBackend) inferFromReply(u *upstreamConn, req zkinfer.Request, hdr wire.Header, reply zk.Reply) {
 	u.watches.HandleReply(req.Req, hdr)
 	p.tree.Apply(req, hdr, reply)
-	path := zk.PathOf(req.Req)
+	path := wire.PathOf(req.Req)
 	switch got := reply.(type) {
 	case *zk.StatReply:
 		p.handleFoundZnode(*path, &got.Stat)
-	case *zk.DataReply:
+	case *wire.DataReply:
 		p.handleFoundZnode(*path, &got.Stat)
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		p.handleFoundZnode(*path, &got.Stat)
 		p.tree.Compare(*path, got.Children, got.Stat.Pzxid, hdr.Zxid, func(path string) { p.handleMissingZnode(path) })
 	}
-	if _, isExists := req.Req.(*zk.ExistsRequest); isExists && hdr.Err == zk.ErrNoNode && p.tree.ExistedAt(*path, hdr.Zxid) {
+	if _, isExists := req.Req.(*wire.ExistsRequest); isExists && hdr.Err == zk.ErrNoNode && p.tree.ExistedAt(*path, hdr.Zxid) {
 		p.handleMissingZnode(*path)
 	}
 	if sess := p.openSessions[req.By.Session]; req.Req.Op() == zk.OpCloseSession && sess != nil {
@@ -400,7 +401,7 @@ func (p *proxyBackend) addExternalOwner(reply zk.Reply) {
 	switch got := reply.(type) {
 	case *zk.StatReply:
 		owner = got.Stat.EphemeralOwner
-	case *zk.DataReply:
+	case *wire.DataReply:
 		owner = got.Stat.EphemeralOwner
 	}
 	if owner != 0 && p.recorder != nil && p.recorder.bySession[owner] == nil {
@@ -438,7 +439,7 @@ func (p *proxyBackend) perform(_ fault.Capability, session int64) error {
 	for _, id := range p.targetSessions(session) {
 		sess := p.openSessions[id]
 		if sess == nil {
-			return errors.New(p.unknownTargetMsg(trace.SessionID(id)))
+			return errors.New(p.unknownTargetMsg(label.SessionID(id)))
 		}
 		p.recorder.recordFault(fault.Expire, id, 0)
 		sess.forcedExpiry = true
@@ -459,7 +460,7 @@ func (p *proxyBackend) perform(_ fault.Capability, session int64) error {
 			delete(p.expiring, id)
 		}
 		if err != nil {
-			return fmt.Errorf("cannot expire session %s: %w", trace.SessionID(id), err)
+			return fmt.Errorf("cannot expire session %s: %w", label.SessionID(id), err)
 		}
 	}
 	return nil
@@ -467,12 +468,12 @@ func (p *proxyBackend) perform(_ fault.Capability, session int64) error {
 
 // forceClose takes over a session on a new connection, using its password, and closes it. To all clients this looks
 // like an expiry.
-func (p *proxyBackend) forceClose(sess zk.ConnectReply) error {
+func (p *proxyBackend) forceClose(sess wire.ConnectReply) error {
 	nc, err := p.dialUpstream(nil)
 	if err != nil {
 		return err
 	}
-	s, err := p.config.Dialer.Open(p.ctx, nc, zk.ConnectRequest{Timeout: sess.Timeout, Session: sess.Session, Password: sess.Password}, nil)
+	s, err := p.config.Dialer.Open(p.ctx, nc, wire.ConnectRequest{Timeout: sess.Timeout, Session: sess.Session, Password: sess.Password}, nil)
 	if errors.Is(err, zkclient.ErrUnknownSession) {
 		return nil // the session has already ended
 	}

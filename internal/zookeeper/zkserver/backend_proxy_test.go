@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/realzk/ensemble"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -54,10 +55,10 @@ func TestProxyDetectsExternalHolder(t *testing.T) {
 		s := NewProxy(ProxyConfig{Servers: []string{"real"}, Dial: func(context.Context, string) (net.Conn, error) { return real.Dial(), nil }}, func(string) {})
 		defer s.Close()
 		s.Record(testLimits, "ready")
-		external, c := connect(t, real.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+		external, c := connect(t, real.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 		external.enqueue("/lock")
 		c.enqueue("/lock")
-		c.want("a watch", c.roundTrip(&zk.GetDataRequest{Path: "/lock/lock-0000000000", Watch: true}), "ok")
+		c.want("a watch", c.roundTrip(&wire.GetDataRequest{Path: "/lock/lock-0000000000", Watch: true}), "ok")
 		if v := latestView(s); v.Owner() != 2 || v.Wait(1).Claim.Owner != 2 {
 			t.Errorf("holder is %v, and c1 waits for %+v", v.Owner(), v.Wait(1))
 		}
@@ -85,12 +86,12 @@ func TestProxyUnreachableServers(t *testing.T) {
 				return real.Dial(), nil
 			}}, func(text string) { logged = text })
 		defer s.Close()
-		if connect(t, s.Dial(), zk.ConnectReply{}) != nil || !strings.Contains(logged, "zk1 does not answer; zk2 does not answer; zk3 does not answer") {
+		if connect(t, s.Dial(), wire.ConnectReply{}) != nil || !strings.Contains(logged, "zk1 does not answer; zk2 does not answer; zk3 does not answer") {
 			t.Errorf("without servers, a client gets a session, or the reason is not logged: %q", logged)
 		}
 		down = false
 		for range 3 {
-			if connect(t, s.Dial(), zk.ConnectReply{}) == nil {
+			if connect(t, s.Dial(), wire.ConnectReply{}) == nil {
 				t.Error("the proxy did not find the reachable server")
 			}
 		}
@@ -103,10 +104,10 @@ func TestProxyWithRealServer(t *testing.T) {
 	s := NewProxy(ProxyConfig{Servers: e.Addrs(), Timing: zk.Timing{Tick: 500 * time.Millisecond}}, func(text string) { t.Log("proxy:", text) })
 	defer s.Close()
 	s.Record(testLimits, "ready")
-	first, second := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+	first, second := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 	first.enqueue("/lock")
 	second.enqueue("/lock")
-	second.want("a watch", second.roundTrip(&zk.GetDataRequest{Path: "/lock/lock-0000000000", Watch: true}), "ok")
+	second.want("a watch", second.roundTrip(&wire.GetDataRequest{Path: "/lock/lock-0000000000", Watch: true}), "ok")
 	if v := latestView(s); v.Owner() != 1 || v.Wait(2).Claim.Owner != 1 {
 		t.Errorf("holder is %v, and c2 waits for %+v", v.Owner(), v.Wait(2))
 	}

@@ -50,7 +50,7 @@ func startWithSession(b *testing.B) (*Server, net.Conn) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	nc.Write(wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &zk.ConnectRequest{})))
+	nc.Write(wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &wire.ConnectRequest{})))
 	if _, err := wire.ReadFrame(nc, wire.MaxFrame); err != nil {
 		b.Fatal(err)
 	}

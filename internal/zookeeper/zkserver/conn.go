@@ -10,7 +10,6 @@ import (
 
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 const (
@@ -34,7 +33,7 @@ type conn struct {
 	overflowed    bool  // closed for exceeding maxBacklog
 	readDone      bool  // the read loop has finished
 
-	persistentWatches zk.PersistentWatches // tracked only by an in-memory server that can lose them
+	persistentWatches wire.PersistentWatches // tracked only by an in-memory server that can lose them
 
 	traced *tracedClient // nil unless recording
 	manual *ManualConn   // set if the caller delivers the output

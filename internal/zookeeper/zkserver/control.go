@@ -60,7 +60,7 @@ func (s *Server) control(line string) string {
 	f, err := fault.Read(line)
 	var result string
 	if err == nil {
-		result, err = s.Suffer(f)
+		result, err = s.InjectFault(f)
 	}
 	if err != nil {
 		return ErrorPrefix + err.Error()

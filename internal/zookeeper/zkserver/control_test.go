@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace/fault"
-	"lockstep/zk"
 )
 
 // useTempDir sets the directory for temporary files.
@@ -26,7 +26,7 @@ func TestProxyTakesFaultsOnlyFromItsUser(t *testing.T) {
 	dir := t.TempDir()
 	useTempDir(t, dir)
 	withProxy(t, func(t *testing.T, s *Server) {
-		c := connect(t, s.Dial(), zk.ConnectReply{})
+		c := connect(t, s.Dial(), wire.ConnectReply{})
 		c.want("create", c.roundTrip(ephemeral("/lock")), "ok")
 		denied := deniedPrefix + msg.English().T("control.denied") + "\n"
 		c.want("a bare command", sendText(t, s.Dial(), "ctl expire /lock\n"), denied)

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -46,8 +47,8 @@ type crowdClient struct {
 	*rand.Rand
 	t           *testing.T
 	s           *Server
-	session     zk.ConnectReply // current session, if any
-	lastContact time.Time       // when the server last received a packet for the session
+	session     wire.ConnectReply // current session, if any
+	lastContact time.Time         // when the server last received a packet for the session
 }
 
 // checkLiveness checks that alive is consistent with the session's idle time, and returns alive.
@@ -65,15 +66,15 @@ func (cc *crowdClient) connectOnce() {
 	c := connect(cc.t, newAsyncConn(cc.s.Dial()), cc.session)
 	defer c.nc.Close()
 	if cc.session.Session != 0 && !cc.checkLiveness(c.session != 0) {
-		cc.session = zk.ConnectReply{}
+		cc.session = wire.ConnectReply{}
 		return
 	}
 	cc.session, cc.lastContact = c.connectReply, time.Now()
 	for range cc.IntN(6) {
 		cc.idleRandomly()
-		requests := []zk.Request{ping, ephemeral("/a"), &zk.ExistsRequest{Path: "/a", Watch: true}, &zk.DeleteRequest{Path: "/a", Version: -1}}
+		requests := []zk.Request{ping, ephemeral("/a"), &wire.ExistsRequest{Path: "/a", Watch: true}, &zk.DeleteRequest{Path: "/a", Version: -1}}
 		if !cc.checkLiveness(c.roundTrip(requests[cc.IntN(len(requests))]) != "ended") {
-			cc.session = zk.ConnectReply{}
+			cc.session = wire.ConnectReply{}
 			return
 		}
 	}
@@ -83,8 +84,8 @@ func (cc *crowdClient) connectOnce() {
 		c.next()
 		cc.lastContact = time.Now()
 	case 1:
-		c.roundTrip(&zk.CloseRequest{})
-		cc.session = zk.ConnectReply{}
+		c.roundTrip(&wire.CloseRequest{})
+		cc.session = wire.ConnectReply{}
 	case 2:
 		cc.s.Inject(fault.Cut, c.session, 0)
 		c.send(ping)
@@ -104,7 +105,7 @@ func (cc *crowdClient) connectOnce() {
 		}
 		if c.roundTrip(ping) == "ended" {
 			cc.checkLiveness(false)
-			cc.session = zk.ConnectReply{}
+			cc.session = wire.ConnectReply{}
 		}
 		cc.lastContact = time.Now()
 	}

@@ -170,8 +170,8 @@ func (s *Server) Watches() map[string][]int64 {
 	return watches
 }
 
-// Suffer applies f to the target that it names and returns a description of the result.
-func (s *Server) Suffer(f fault.Fault) (result string, err error) {
+// InjectFault applies f to the target that it names and returns a description of the result.
+func (s *Server) InjectFault(f fault.Fault) (result string, err error) {
 	switch {
 	case s.core == nil && f.Kind.OnMachine():
 		return "", errors.New(proxyFaultMsg(f.Kind))

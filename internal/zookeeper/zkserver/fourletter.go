@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/trace"
+	"lockstep/internal/record/label"
 )
 
 // isText reports whether the first bytes of a connection are lower-case letters or spaces. As a frame length, such
@@ -66,14 +66,14 @@ func (mb memoryBackend) fourLetterReply(cmd string) string {
 	case "dump":
 		return mb.dump()
 	case "wchs":
-		paths, total := mb.groupWatches(func(w zkcore.Watch) (string, string) { return w.Path, trace.SessionID(w.Session) })
-		sessions, _ := mb.groupWatches(func(w zkcore.Watch) (string, string) { return trace.SessionID(w.Session), w.Path })
+		paths, total := mb.groupWatches(func(w zkcore.Watch) (string, string) { return w.Path, label.SessionID(w.Session) })
+		sessions, _ := mb.groupWatches(func(w zkcore.Watch) (string, string) { return label.SessionID(w.Session), w.Path })
 		return fmt.Sprintf("%d connections watching %d paths\nTotal watches:%d\n", len(sessions), len(paths), total)
 	case "wchp":
-		paths, _ := mb.groupWatches(func(w zkcore.Watch) (string, string) { return w.Path, trace.SessionID(w.Session) })
+		paths, _ := mb.groupWatches(func(w zkcore.Watch) (string, string) { return w.Path, label.SessionID(w.Session) })
 		return formatGroups(paths) + "\n"
 	case "wchc":
-		sessions, _ := mb.groupWatches(func(w zkcore.Watch) (string, string) { return trace.SessionID(w.Session), w.Path })
+		sessions, _ := mb.groupWatches(func(w zkcore.Watch) (string, string) { return label.SessionID(w.Session), w.Path })
 		return formatGroups(sessions) + "\n"
 	}
 	return cmd + " is not executed because it is not in the whitelist.\n"
@@ -92,7 +92,7 @@ func (mb memoryBackend) formatConns(withSessions bool) string {
 	for _, c := range mb.activeConns() {
 		fmt.Fprintf(&b, " /%s[%d](queued=0,recved=%d,sent=%d", c.nc.RemoteAddr(), min(uint64(c.session), 1), c.numReceived, c.numSent)
 		if withSessions && c.session != 0 {
-			fmt.Fprintf(&b, ",sid=%s,est=%d,to=%d", trace.SessionID(c.session), c.acceptedAt.UnixMilli(), mb.core.Timeout(c.session))
+			fmt.Fprintf(&b, ",sid=%s,est=%d,to=%d", label.SessionID(c.session), c.acceptedAt.UnixMilli(), mb.core.Timeout(c.session))
 		}
 		b.WriteString(")\n")
 	}
@@ -133,7 +133,7 @@ func (mb memoryBackend) dump() string {
 	for _, id := range sessions {
 		byDeadline[mb.core.Deadline(id)] = append(byDeadline[mb.core.Deadline(id)], id)
 		if paths := mb.core.Ephemerals(id); len(paths) > 0 {
-			owners[trace.SessionID(id)+":"] = paths
+			owners[label.SessionID(id)+":"] = paths
 		}
 	}
 	var b strings.Builder
@@ -142,13 +142,13 @@ func (mb memoryBackend) dump() string {
 		when := mb.startTime.Add(time.Duration(at) * time.Millisecond).UTC().Format("Mon Jan 02 15:04:05 MST 2006")
 		fmt.Fprintf(&b, "%d expire at %s:\n", len(byDeadline[at]), when)
 		for _, id := range byDeadline[at] {
-			fmt.Fprintf(&b, "\t%s\n", trace.SessionID(id))
+			fmt.Fprintf(&b, "\t%s\n", label.SessionID(id))
 		}
 	}
 	fmt.Fprintf(&b, "ephemeral nodes dump:\nSessions with Ephemerals (%d):\n%s", len(owners), formatGroups(owners))
 	fmt.Fprintf(&b, "Connections dump:\nConnections Sets (1)/(%d):\n", len(mb.activeConns()))
 	for _, c := range mb.activeConns() {
-		fmt.Fprintf(&b, "\tip: /%s sessionId: %s\n", c.nc.RemoteAddr(), trace.SessionID(c.session))
+		fmt.Fprintf(&b, "\tip: /%s sessionId: %s\n", c.nc.RemoteAddr(), label.SessionID(c.session))
 	}
 	return b.String()
 }

@@ -12,9 +12,9 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/trace"
 	"lockstep/zk"
 )
 
@@ -42,18 +42,18 @@ func dial(t *testing.T, addr string) net.Conn {
 
 func TestFourLetterCommands(t *testing.T) {
 	_, addr, _ := startTCPServer(t)
-	a := connect(t, dial(t, addr), zk.ConnectReply{})
+	a := connect(t, dial(t, addr), wire.ConnectReply{})
 	a.want("create", a.roundTrip(ephemeral("/a")), "ok")
-	a.want("watch", a.roundTrip(&zk.ExistsRequest{Path: "/a", Watch: true}), "ok")
+	a.want("watch", a.roundTrip(&wire.ExistsRequest{Path: "/a", Watch: true}), "ok")
 	ask := func(word string) string { return sendText(t, dial(t, addr), word) }
 
 	if got := ask("ruok"); got != "imok" {
 		t.Errorf("ruok: %q", got)
 	}
-	if got := ask("wchp\n"); got != fmt.Sprintf("/a\n\t%s\n\n", trace.SessionID(a.session)) {
+	if got := ask("wchp\n"); got != fmt.Sprintf("/a\n\t%s\n\n", label.SessionID(a.session)) {
 		t.Errorf("wchp: %q", got)
 	}
-	if got := ask("wchc"); got != fmt.Sprintf("%s\n\t/a\n\n", trace.SessionID(a.session)) {
+	if got := ask("wchc"); got != fmt.Sprintf("%s\n\t/a\n\n", label.SessionID(a.session)) {
 		t.Errorf("wchc: %q", got)
 	}
 	if n, err := fourletter.Watches(ask("wchs")); n != 1 || err != nil {
@@ -91,8 +91,8 @@ func TestFourLetterCommands(t *testing.T) {
 // Control commands produce the expected replies.
 func TestControlCommands(t *testing.T) {
 	_, addr, _ := startTCPServer(t)
-	connect(t, dial(t, addr), zk.ConnectReply{}).roundTrip(zk.NewCreate("/queue", nil, zk.Persistent, nil, 0))
-	a, b := connect(t, dial(t, addr), zk.ConnectReply{}), connect(t, dial(t, addr), zk.ConnectReply{})
+	connect(t, dial(t, addr), wire.ConnectReply{}).roundTrip(zk.NewCreate("/queue", nil, zk.Persistent, nil, 0))
+	a, b := connect(t, dial(t, addr), wire.ConnectReply{}), connect(t, dial(t, addr), wire.ConnectReply{})
 	a.roundTrip(ephemeral("/queue/z-1"))
 	b.roundTrip(ephemeral("/queue/a-2"))
 	client := b.nc.LocalAddr().String()
@@ -116,7 +116,7 @@ func TestControlCommands(t *testing.T) {
 		{"delay all", "error: delay all: missing or invalid duration \\(example: delay all by 50ms\\)"},
 		{"hurt all", `error: "hurt all": expected a fault and a target, such as "cut c1"; available faults: crash, .*`},
 	} {
-		names := strings.NewReplacer("#B", fmt.Sprint(b.session), " A", " "+trace.SessionID(a.session), " B", " "+trace.SessionID(b.session))
+		names := strings.NewReplacer("#B", fmt.Sprint(b.session), " A", " "+label.SessionID(a.session), " B", " "+label.SessionID(b.session))
 		got := sendText(t, dial(t, addr), "ctl "+names.Replace(c.line)+"\n")
 		if !regexp.MustCompile("^" + names.Replace(c.want) + "\n$").MatchString(got) {
 			t.Errorf("%s: %q, want %q", c.line, got, c.want)
@@ -127,7 +127,7 @@ func TestControlCommands(t *testing.T) {
 // A client that sends garbage or does not read affects only its own connection.
 func TestMisbehavingClientIsIsolated(t *testing.T) {
 	s, addr, logs := startTCPServer(t)
-	good := connect(t, dial(t, addr), zk.ConnectReply{})
+	good := connect(t, dial(t, addr), wire.ConnectReply{})
 	for _, c := range []struct{ sent, want string }{
 		{"\x16\x03\x01\x02\x00\x01", "uses TLS, which this server does not"},
 		{"\xff\xff\xff\xff", "a frame of -1 bytes, but the limit is 1048575"},
@@ -158,11 +158,11 @@ func TestMisbehavingClientIsIsolated(t *testing.T) {
 	// queued.
 	path := "/" + strings.Repeat("x", 1<<19)
 	good.want("create", good.roundTrip(zk.NewCreate(path, nil, zk.Persistent, nil, 0)), "ok")
-	lazy := connect(t, dial(t, addr), zk.ConnectReply{})
-	lazy.want("watch", lazy.roundTrip(&zk.AddWatchRequest{Path: path, Mode: zk.WatchPersistent}), "ok")
+	lazy := connect(t, dial(t, addr), wire.ConnectReply{})
+	lazy.want("watch", lazy.roundTrip(&wire.AddWatchRequest{Path: path, Mode: zk.WatchPersistent}), "ok")
 	var many []byte
 	for range 1000 {
-		many = wire.AppendFrame(many, wire.AppendRequest(nil, 1, &zk.GetChildrenRequest{Path: "/"}))
+		many = wire.AppendFrame(many, wire.AppendRequest(nil, 1, &wire.GetChildrenRequest{Path: "/"}))
 	}
 	lazy.nc.Write(many)
 	const maxEvents = 1000 // 500 MB, far more than the limit and the sockets' buffers

@@ -13,8 +13,8 @@ func FuzzConnection(f *testing.F) {
 	frame := func(xid int32, r zk.Request) []byte { return wire.AppendFrame(nil, wire.AppendRequest(nil, xid, r)) }
 	for _, sent := range [][]byte{
 		nil, []byte("ruok"), []byte("ctl delay all by 1ms\n"), []byte("ctl cut all\n"), []byte("ctl crash server\n"), []byte("ctl expire 0x1\n"),
-		frame(1, ephemeral("/a")), frame(2, &zk.CloseRequest{}), frame(3, &zk.MultiRequest{Ops: []zk.Request{ephemeral("/a")}}),
-		frame(4, &zk.UnknownRequest{Code: zk.OpSASL, Body: []byte{0, 0, 0, 0}}), wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &zk.ConnectRequest{})),
+		frame(1, ephemeral("/a")), frame(2, &wire.CloseRequest{}), frame(3, &wire.MultiRequest{Ops: []zk.Request{ephemeral("/a")}}),
+		frame(4, &wire.UnknownRequest{Code: zk.OpSASL, Body: []byte{0, 0, 0, 0}}), wire.AppendFrame(nil, wire.AppendConnectRequest(nil, &wire.ConnectRequest{})),
 	} {
 		f.Add(sent, true)
 		f.Add(sent, false)
@@ -23,7 +23,7 @@ func FuzzConnection(f *testing.F) {
 		withEachBackend(t, func(t *testing.T, s *Server) {
 			nc := s.Dial()
 			if handshake {
-				connect(t, nc, zk.ConnectReply{})
+				connect(t, nc, wire.ConnectReply{})
 			}
 			go func() {
 				nc.Write(sent)
@@ -38,7 +38,7 @@ func FuzzConnection(f *testing.F) {
 			for _, cmd := range []string{"restart server", "heal all", "delay all by 0s"} {
 				ctl(t, s, cmd)
 			}
-			if c := connect(t, s.Dial(), zk.ConnectReply{}); c == nil || c.roundTrip(ping) != "ok" {
+			if c := connect(t, s.Dial(), wire.ConnectReply{}); c == nil || c.roundTrip(ping) != "ok" {
 				t.Error("the server no longer serves new clients")
 			}
 		})

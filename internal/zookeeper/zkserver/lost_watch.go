@@ -1,6 +1,9 @@
 package zkserver
 
-import "lockstep/zk"
+import (
+	"lockstep/internal/zookeeper/wire"
+	"lockstep/zk"
+)
 
 // maxLostWatchPaths limits the number of paths for which a server logs a lost watch.
 const maxLostWatchPaths = 100
@@ -12,7 +15,7 @@ func (mb memoryBackend) logLostWatches(c *conn, r zk.Request, result zk.Error) {
 		return
 	}
 	if c.persistentWatches == nil {
-		c.persistentWatches = zk.PersistentWatches{}
+		c.persistentWatches = wire.PersistentWatches{}
 	}
 	for _, path := range c.persistentWatches.Update(r, result) {
 		if mb.lostWatchPaths[path] || len(mb.lostWatchPaths) >= maxLostWatchPaths {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -61,7 +62,7 @@ func (m *Manual) Mkdir(path string) {
 	m.Mkdir(zk.Parent(path))
 	s := m.s
 	s.do(func() {
-		reply, _ := s.core.Connect(s.now(), &zk.ConnectRequest{})
+		reply, _ := s.core.Connect(s.now(), &wire.ConnectRequest{})
 		s.core.Request(s.now(), reply.Session, 1, &zk.CreateRequest{Code: zk.OpCreate, Path: path, ACL: zk.OpenACL}, s)
 		s.core.End(s.now(), reply.Session, s)
 	})

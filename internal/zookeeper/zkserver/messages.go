@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/record/label"
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
@@ -30,7 +30,7 @@ func faultAppliedMsg(f fault.Fault, session int64) string {
 	if !msg.Has(key) {
 		return f.String()
 	}
-	return msg.English().T(key, "session", trace.SessionID(session), "delay", fault.Duration(f.By))
+	return msg.English().T(key, "session", label.SessionID(session), "delay", fault.Duration(f.By))
 }
 
 // noPeerMsg explains that a fault cannot name a peer, because a client has only one link.
@@ -41,14 +41,14 @@ func noPeerMsg(f fault.Fault) string {
 // unknownTargetMsg explains why name matches no session, and lists some of the open sessions.
 func (s *Server) unknownTargetMsg(name string) string {
 	if first := s.lockHolder(name); first != 0 {
-		return msg.English().T("target.bypasses", "session", trace.SessionID(first), "name", name)
+		return msg.English().T("target.bypasses", "session", label.SessionID(first), "name", name)
 	}
 	if strings.HasPrefix(name, "/") {
 		return msg.English().T("target.unheld", "name", name)
 	}
 	var examples []string
 	for _, id := range s.backend.sessions() {
-		desc := trace.SessionID(id)
+		desc := label.SessionID(id)
 		if c := s.sessionConns[id]; c != nil {
 			desc += " from " + c.nc.RemoteAddr().String()
 		}
@@ -69,7 +69,7 @@ func clientConnectedMsg(name string, from net.Addr) string {
 
 // externalClientMsg announces a client that bypasses the proxy and is known only from its znodes.
 func externalClientMsg(name string, session int64) string {
-	return msg.English().T("client.bypasses", "name", name, "session", trace.SessionID(session))
+	return msg.English().T("client.bypasses", "name", name, "session", label.SessionID(session))
 }
 
 func tooManyConnsMsg(client net.Addr) string {
@@ -115,5 +115,5 @@ func noSASLMsg(client net.Addr) string {
 }
 
 func lostWatchMsg(session int64, path string, op zk.Op) string {
-	return msg.English().T("log.lost_watch", "session", trace.SessionID(session), "path", printable(path), "request", op)
+	return msg.English().T("log.lost_watch", "session", label.SessionID(session), "path", printable(path), "request", op)
 }

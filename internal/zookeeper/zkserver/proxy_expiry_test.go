@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"lockstep/zk"
+	"lockstep/internal/zookeeper/wire"
 )
 
 // A gatedConn reads nothing until its gate is closed.
@@ -36,7 +36,7 @@ func TestProxyExpiresClientThatReconnectsAtOnce(t *testing.T) {
 		}
 		s := NewProxy(ProxyConfig{Servers: []string{"real"}, Dial: dial}, func(string) {})
 		defer s.Close()
-		c := connect(t, s.Dial(), zk.ConnectReply{})
+		c := connect(t, s.Dial(), wire.ConnectReply{})
 
 		gateNext.Store(true)
 		answer := make(chan string, 1)

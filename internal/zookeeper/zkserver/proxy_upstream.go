@@ -101,7 +101,7 @@ func (u *upstreamConn) handleServerChunk(chunk []byte) {
 		return
 	}
 	hdr, err := wire.DecodeHeader(frame)
-	if err == nil && hdr.Xid == zk.XidEvent {
+	if err == nil && hdr.Xid == wire.XidEvent {
 		if e, err := wire.DecodeEvent(frame); err == nil {
 			p.setCause(u.watchCause(e))
 			send(func() trace.Msg { return zktrace.Notice(e) })

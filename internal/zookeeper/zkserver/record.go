@@ -7,6 +7,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/text/termtext"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -220,7 +221,7 @@ func (r *recorder) recordView(client trace.Node, cause int, v trace.View) {
 }
 
 // recordConnect records a client's request to open or resume a session.
-func (r *recorder) recordConnect(from net.Addr, req *zk.ConnectRequest) *tracedClient {
+func (r *recorder) recordConnect(from net.Addr, req *wire.ConnectRequest) *tracedClient {
 	c := r.bySession[req.Session]
 	if c == nil {
 		c = r.addClient(req.Session)
@@ -242,7 +243,7 @@ func (r *recorder) addClient(session int64) *tracedClient {
 }
 
 // recordSessionOpen records that a session was opened or resumed.
-func (r *recorder) recordSessionOpen(c *tracedClient, reply *zk.ConnectReply, deadline int64) {
+func (r *recorder) recordSessionOpen(c *tracedClient, reply *wire.ConnectReply, deadline int64) {
 	if c != nil {
 		r.bySession[reply.Session] = c
 		c.session, c.timeout = reply.Session, reply.Timeout

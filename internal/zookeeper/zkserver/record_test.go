@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/record/tracefile"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
@@ -36,10 +37,10 @@ func latestView(s *Server) *view.View {
 func TestRecordInfersLockQueue(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
 		s.Record(testLimits, "ready")
-		first, second := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+		first, second := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 		first.enqueue("/lock")
 		second.enqueue("/lock")
-		second.send(&zk.GetDataRequest{Path: "/lock/lock-0000000000", Watch: true})
+		second.send(&wire.GetDataRequest{Path: "/lock/lock-0000000000", Watch: true})
 		second.next()
 		c1, c2 := trace.Node(1), trace.Node(2)
 		if v := latestView(s); v.Owner() != c1 || v.Wait(c2).Claim.Owner != c1 {
@@ -71,7 +72,7 @@ func TestRecordInfersLockQueue(t *testing.T) {
 func TestRecordFaults(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
 		s.Record(testLimits, "ready")
-		c := connect(t, s.Dial(), zk.ConnectReply{})
+		c := connect(t, s.Dial(), wire.ConnectReply{})
 		s.Inject(fault.DropReply, c.session, 0)
 		c.send(zk.NewCreate("/order", nil, zk.Persistent, nil, 0))
 		if got := c.next(); got != "ended" {
@@ -79,7 +80,7 @@ func TestRecordFaults(t *testing.T) {
 		}
 		c = connect(t, s.Dial(), c.connectReply)
 		c.want("control", ctl(t, s, "expire c1"), faultAppliedMsg(fault.Fault{Kind: fault.Expire}, c.session)+"\n")
-		c = connect(t, s.Dial(), zk.ConnectReply{})
+		c = connect(t, s.Dial(), wire.ConnectReply{})
 		s.Inject(fault.Cut, c.session, 0)
 		c.nc.Close()
 		time.Sleep(time.Minute) // the session expires while partitioned
@@ -111,9 +112,9 @@ func TestRecordFaults(t *testing.T) {
 func TestRecordStopsAtLimit(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
 		s.Record(RecordLimits{Events: 20, Clients: 100, Locks: 10}, "ready")
-		c := connect(t, s.Dial(), zk.ConnectReply{})
+		c := connect(t, s.Dial(), wire.ConnectReply{})
 		for range 100 {
-			c.send(&zk.ExistsRequest{Path: "/"})
+			c.send(&wire.ExistsRequest{Path: "/"})
 			if got := c.next(); got != zk.OK.Error() {
 				t.Fatal(got)
 			}
@@ -134,15 +135,15 @@ func TestRecordSingleZnodeLock(t *testing.T) {
 	for _, path := range []string{"/leader", "/nightly-job", "/1234567890"} {
 		withEachBackend(t, func(t *testing.T, s *Server) {
 			s.Record(testLimits, "ready")
-			a, b := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+			a, b := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 			b.call(zk.NewCreate("/config", nil, zk.Persistent, nil, 0))
 			b.call(zk.NewCreate("/member-b", nil, zk.Ephemeral, nil, 0))
-			a.call(&zk.ExistsRequest{Path: "/member-b", Watch: true})
+			a.call(&wire.ExistsRequest{Path: "/member-b", Watch: true})
 			a.call(zk.NewCreate(path, nil, zk.Ephemeral, nil, 0))
 			if path != "/leader" { // /leader is recognized as a lock by its name alone
 				b.call(zk.NewCreate(path, nil, zk.Ephemeral, nil, 0))
 			}
-			b.call(&zk.ExistsRequest{Path: path, Watch: true})
+			b.call(&wire.ExistsRequest{Path: path, Watch: true})
 			if v := latestView(s); len(v.Claims()) != 1 || v.Owner() != 1 || v.Wait(2).Claim.Lock != path || v.Wait(1).Way != view.NotWaiting {
 				t.Errorf("%s: claims %+v, c2 waits for %+v", path, v.Claims(), v.Wait(2))
 			}
@@ -153,10 +154,10 @@ func TestRecordSingleZnodeLock(t *testing.T) {
 func TestRecordExpiryDeletesAllZnodes(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
 		s.Record(testLimits, "ready")
-		a, b := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+		a, b := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 		for _, lock := range []string{"/x", "/y", "/z"} {
 			a.enqueue(lock)
-			b.call(&zk.ExistsRequest{Path: lock + "/lock-0000000000", Watch: true})
+			b.call(&wire.ExistsRequest{Path: lock + "/lock-0000000000", Watch: true})
 		}
 		if err := s.Inject(fault.Expire, a.session, 0); err != nil {
 			t.Fatal(err)
@@ -180,11 +181,11 @@ func TestRecordExpiryDeletesAllZnodes(t *testing.T) {
 func TestRecordUnusualPaths(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
 		s.Record(testLimits, "ready")
-		c := connect(t, s.Dial(), zk.ConnectReply{})
+		c := connect(t, s.Dial(), wire.ConnectReply{})
 		for _, path := range []string{"/\ufeffbom", "/crlf\r", "/\xff", "/my lock", "/订单"} {
 			c.enqueue(path)
-			c.call(&zk.ExistsRequest{Path: path, Watch: true})
-			c.call(&zk.GetChildrenRequest{Path: "/"})
+			c.call(&wire.ExistsRequest{Path: path, Watch: true})
+			c.call(&wire.GetChildrenRequest{Path: "/"})
 		}
 		tr, _ := s.Recorded()
 		var file bytes.Buffer
@@ -201,7 +202,7 @@ func TestRecordUnusualPaths(t *testing.T) {
 func TestRecordResumeWhileConnected(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
 		s.Record(testLimits, "ready")
-		old := connect(t, s.Dial(), zk.ConnectReply{})
+		old := connect(t, s.Dial(), wire.ConnectReply{})
 		connect(t, s.Dial(), old.connectReply).enqueue("/lock")
 		tr, _ := s.Recorded()
 		if text := transcriptOf(tr); !strings.Contains(text, "reconnects and keeps its session") {
@@ -229,10 +230,10 @@ func TestRecordingOmitsSecrets(t *testing.T) {
 				s.RecordData()
 			}
 			s.Record(testLimits, "ready")
-			c := connect(t, s.Dial(), zk.ConnectReply{})
+			c := connect(t, s.Dial(), wire.ConnectReply{})
 			for _, r := range []zk.Request{
-				&zk.AuthRequest{Scheme: "digest", Auth: []byte("user:credential")}, zk.NewCreate("/a", []byte("secret"), zk.Ephemeral, nil, 0),
-				&zk.SetDataRequest{Path: "/a", Data: []byte("secret"), Version: -1}, &zk.GetDataRequest{Path: "/a"}, &zk.CloseRequest{},
+				&wire.AuthRequest{Scheme: "digest", Auth: []byte("user:credential")}, zk.NewCreate("/a", []byte("secret"), zk.Ephemeral, nil, 0),
+				&zk.SetDataRequest{Path: "/a", Data: []byte("secret"), Version: -1}, &wire.GetDataRequest{Path: "/a"}, &wire.CloseRequest{},
 			} {
 				c.want("reply", c.roundTrip(r), "ok")
 			}

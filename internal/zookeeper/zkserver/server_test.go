@@ -20,7 +20,7 @@ type testClient struct {
 	t            *testing.T
 	nc           net.Conn
 	session      int64
-	connectReply zk.ConnectReply
+	connectReply wire.ConnectReply
 	xid          int32
 	events       []string
 }
@@ -56,11 +56,11 @@ func withEachBackend(t *testing.T, test func(t *testing.T, s *Server)) {
 
 // connect resumes the session prev, or opens a new one if prev is zero. It returns nil if the server closes the
 // connection without a reply.
-func connect(t *testing.T, nc net.Conn, prev zk.ConnectReply) *testClient {
+func connect(t *testing.T, nc net.Conn, prev wire.ConnectReply) *testClient {
 	t.Helper()
 	c := &testClient{t: t, nc: nc}
 	t.Cleanup(func() { nc.Close() })
-	c.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 10_000, Session: prev.Session, Password: prev.Password}))
+	c.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 10_000, Session: prev.Session, Password: prev.Password}))
 	body, err := wire.ReadFrame(nc, wire.MaxFrame)
 	if err != nil {
 		return nil
@@ -95,7 +95,7 @@ func (c *testClient) next() string {
 		if err != nil {
 			return "ended"
 		}
-		if header, _ := wire.DecodeHeader(body); header.Xid != zk.XidEvent {
+		if header, _ := wire.DecodeHeader(body); header.Xid != wire.XidEvent {
 			return header.Err.Error()
 		}
 		e, _ := wire.DecodeEvent(body)
@@ -110,7 +110,7 @@ func (c *testClient) roundTrip(r zk.Request) string {
 
 func ephemeral(path string) zk.Request { return zk.NewCreate(path, nil, zk.Ephemeral, nil, 0) }
 
-var ping = &zk.PingRequest{}
+var ping = &wire.PingRequest{}
 
 func (c *testClient) want(what, got, want string) {
 	c.t.Helper()
@@ -122,9 +122,9 @@ func (c *testClient) want(what, got, want string) {
 // An idle session expires within one tick after its timeout, and watchers are notified immediately.
 func TestSessionExpiry(t *testing.T) {
 	withEachBackend(t, func(t *testing.T, s *Server) {
-		a, b := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+		a, b := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 		a.want("create", a.roundTrip(ephemeral("/lock")), "ok")
-		b.want("exists", b.roundTrip(&zk.ExistsRequest{Path: "/lock", Watch: true}), "ok")
+		b.want("exists", b.roundTrip(&wire.ExistsRequest{Path: "/lock", Watch: true}), "ok")
 		go func() {
 			for range 20 {
 				time.Sleep(3 * time.Second)
@@ -159,10 +159,10 @@ func TestLinkFaults(t *testing.T) {
 			t.Error(kind, err)
 		}
 	}
-	exists := func(path string) zk.Request { return &zk.ExistsRequest{Path: path} }
+	exists := func(path string) zk.Request { return &wire.ExistsRequest{Path: path} }
 	t.Run("delay", func(t *testing.T) {
 		withEachBackend(t, func(t *testing.T, s *Server) {
-			a, b := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
+			a, b := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
 			inject(s, fault.Delay, a.session, 50*time.Millisecond)
 			start := time.Now()
 			for _, path := range []string{"/1", "/2", "/3"} { // pipelined, so the delays overlap
@@ -188,8 +188,8 @@ func TestLinkFaults(t *testing.T) {
 	})
 	t.Run("cut", func(t *testing.T) {
 		withEachBackend(t, func(t *testing.T, s *Server) {
-			a, b := connect(t, s.Dial(), zk.ConnectReply{}), connect(t, s.Dial(), zk.ConnectReply{})
-			a.want("watch", a.roundTrip(&zk.ExistsRequest{Path: "/b", Watch: true}), "NoNode")
+			a, b := connect(t, s.Dial(), wire.ConnectReply{}), connect(t, s.Dial(), wire.ConnectReply{})
+			a.want("watch", a.roundTrip(&wire.ExistsRequest{Path: "/b", Watch: true}), "NoNode")
 			inject(s, fault.Cut, a.session, 0)
 			a.send(ephemeral("/a"))
 			b.want("the other client's create", b.roundTrip(ephemeral("/b")), "ok")
@@ -203,20 +203,20 @@ func TestLinkFaults(t *testing.T) {
 			a.want("the delayed event", strings.Join(a.events, ","), "Created /b")
 
 			inject(s, fault.Cut, allSessions, 0)
-			if connect(t, s.Dial(), zk.ConnectReply{}) != nil {
+			if connect(t, s.Dial(), wire.ConnectReply{}) != nil {
 				t.Error("a new client connected while all clients were partitioned")
 			}
 			time.Sleep(20 * time.Second) // both sessions expire during the partition
 			inject(s, fault.Heal, allSessions, 0)
 			a.want("connection after the expiry", a.next(), "ended")
-			if c := connect(t, s.Dial(), zk.ConnectReply{}); c == nil || c.roundTrip(exists("/a")) != "NoNode" {
+			if c := connect(t, s.Dial(), wire.ConnectReply{}); c == nil || c.roundTrip(exists("/a")) != "NoNode" {
 				t.Error("after healing, cannot connect or /a still exists")
 			}
 		})
 	})
 	t.Run("drop", func(t *testing.T) {
 		withEachBackend(t, func(t *testing.T, s *Server) {
-			a := connect(t, s.Dial(), zk.ConnectReply{})
+			a := connect(t, s.Dial(), wire.ConnectReply{})
 			for _, c := range []struct {
 				kind fault.Kind
 				want string
@@ -234,7 +234,7 @@ func TestLinkFaults(t *testing.T) {
 // A restarted server keeps its sessions and restarts their timeouts.
 func TestRestartKeepsSessions(t *testing.T) {
 	withMemoryServer(t, func(t *testing.T, s *Server) {
-		a := connect(t, s.Dial(), zk.ConnectReply{})
+		a := connect(t, s.Dial(), wire.ConnectReply{})
 		a.want("create", a.roundTrip(ephemeral("/a")), "ok")
 		a.want("control", ctl(t, s, "crash server"), "the server is down; its sessions are preserved\n")
 		a.want("the connection", a.next(), "ended")
@@ -278,7 +278,7 @@ func TestLaterZxidIsLoggedOnce(t *testing.T) {
 		s := New(zkcore.Options{}, func(text string) { lines = append(lines, text) })
 		for _, session := range []int64{7, 7, 8, 7} {
 			c := &testClient{t: t, nc: s.Dial()}
-			c.write(wire.AppendConnectRequest(nil, &zk.ConnectRequest{Timeout: 10_000, Session: session, LastZxid: 0x2a}))
+			c.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 10_000, Session: session, LastZxid: 0x2a}))
 			c.want("connect", c.next(), "ended")
 			c.nc.Close()
 		}
@@ -294,7 +294,7 @@ func TestNoTTL(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s := New(zkcore.Options{NoTTL: noTTL}, func(string) {})
 			defer s.Close()
-			c := connect(t, s.Dial(), zk.ConnectReply{})
+			c := connect(t, s.Dial(), wire.ConnectReply{})
 			c.want("TTL znode", c.roundTrip(zk.NewCreate("/ttl", nil, zk.PersistentTTL, nil, 1000)), want.Error())
 			c.want("container", c.roundTrip(zk.NewCreate("/container", nil, zk.Container, nil, 0)), zk.Error(0).Error())
 		})

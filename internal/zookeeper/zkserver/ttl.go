@@ -3,6 +3,7 @@ package zkserver
 import (
 	"slices"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -19,7 +20,7 @@ func createsTTLZnode(r zk.Request) bool {
 	switch r := r.(type) {
 	case *zk.CreateRequest:
 		return r.Mode.IsTTL()
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		return slices.ContainsFunc(r.Ops, createsTTLZnode)
 	}
 	return false

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -34,9 +35,9 @@ func TestOneTimeWatchBesidePersistentWatch(t *testing.T) {
 			s := New(zkcore.Options{Version: c.version}, func(text string) { lines = append(lines, text) })
 			defer s.Close()
 			s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, "")
-			client := connect(t, s.Dial(), zk.ConnectReply{})
-			get, set := &zk.GetDataRequest{Path: "/w", Watch: true}, &zk.SetDataRequest{Path: "/w", Version: zk.AnyVersion}
-			for _, r := range []zk.Request{ephemeral("/w"), &zk.AddWatchRequest{Path: "/w"}, get, set, get, set, set, set} {
+			client := connect(t, s.Dial(), wire.ConnectReply{})
+			get, set := &wire.GetDataRequest{Path: "/w", Watch: true}, &zk.SetDataRequest{Path: "/w", Version: zk.AnyVersion}
+			for _, r := range []zk.Request{ephemeral("/w"), &wire.AddWatchRequest{Path: "/w"}, get, set, get, set, set, set} {
 				client.want(r.Op().String(), client.roundTrip(r), "ok")
 			}
 			if len(client.events) != c.events {

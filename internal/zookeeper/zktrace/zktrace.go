@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -81,7 +82,7 @@ func countedOp(op zk.Op) trace.Op {
 func Request(r zk.Request) trace.Msg {
 	tag := RequestTag(r)
 	m := trace.Msg{Class: tag.Class, Op: tag.Op, Path: path(r)}
-	m.SetVersion(zk.VersionOf(r))
+	m.SetVersion(wire.VersionOf(r))
 	switch r := r.(type) {
 	case *zk.CreateRequest:
 		m.Mode, m.Append = Mode(r.Mode), r.Mode.IsSequential()
@@ -91,23 +92,23 @@ func Request(r zk.Request) trace.Msg {
 		if len(r.Data) > 0 {
 			m.Text = preview(r.Data)
 		}
-	case *zk.ExistsRequest:
+	case *wire.ExistsRequest:
 		m.Watch = r.Watch
-	case *zk.GetDataRequest:
+	case *wire.GetDataRequest:
 		m.Watch = r.Watch
-	case *zk.GetChildrenRequest:
+	case *wire.GetChildrenRequest:
 		m.Watch = r.Watch
-	case *zk.AddWatchRequest:
+	case *wire.AddWatchRequest:
 		m.Watch = true
 	case *zk.SetDataRequest:
 		m.Text = preview(r.Data)
-	case *zk.MultiRequest:
+	case *wire.MultiRequest:
 		m.Text = formatOps(r.Ops)
-	case *zk.MultiReadRequest:
+	case *wire.MultiReadRequest:
 		m.Text = formatOps(r.Ops)
-	case *zk.SetWatchesRequest:
+	case *wire.SetWatchesRequest:
 		m.Number = int64(len(r.Data) + len(r.Exist) + len(r.Child))
-	case *zk.UnknownRequest:
+	case *wire.UnknownRequest:
 		m.Text = r.Code.String()
 	}
 	return m
@@ -115,21 +116,21 @@ func Request(r zk.Request) trace.Msg {
 
 // path returns the request's path, or "" if it has none.
 func path(r zk.Request) string {
-	if path := zk.PathOf(r); path != nil {
+	if path := wire.PathOf(r); path != nil {
 		return *path
 	}
 	return ""
 }
 
 // ReplyTag returns the tag under which the reply to a request is counted.
-func ReplyTag(r zk.Request, h zk.Header, body zk.Reply) trace.Tag {
+func ReplyTag(r zk.Request, h wire.Header, body zk.Reply) trace.Tag {
 	op := r.Op()
 	_, reply := class(op)
 	return trace.Tag{Class: reply, Op: countedOp(op), Failed: replyError(op, h, body) != zk.OK}
 }
 
 // Reply returns the trace message for the reply to a request.
-func Reply(r zk.Request, h zk.Header, body zk.Reply) trace.Msg {
+func Reply(r zk.Request, h wire.Header, body zk.Reply) trace.Msg {
 	tag := ReplyTag(r, h, body)
 	m := trace.Msg{Class: tag.Class, Op: tag.Op, Path: path(r), Zxid: h.Zxid}
 	if tag.Failed {
@@ -138,12 +139,12 @@ func Reply(r zk.Request, h zk.Header, body zk.Reply) trace.Msg {
 	switch b := body.(type) {
 	case *zk.CreateReply:
 		m.Text = b.Path
-	case *zk.ChildrenReply:
+	case *wire.ChildrenReply:
 		m.SetNames(b.Children)
-	case *zk.DataReply:
+	case *wire.DataReply:
 		m.Text = preview(b.Data)
-	case *zk.MultiReply:
-		if multi, ok := r.(*zk.MultiRequest); ok {
+	case *wire.MultiReply:
+		if multi, ok := r.(*wire.MultiRequest); ok {
 			if i := slices.IndexFunc(b.Results, func(r zk.Result) bool { return r.Err != zk.OK }); i >= 0 && i < len(multi.Ops) {
 				m.Text = formatOps(multi.Ops[i : i+1]) // the operation that failed
 			}
@@ -171,11 +172,11 @@ func Notice(e zk.Event) trace.Msg {
 }
 
 // Open returns the trace message for a connect request.
-func Open(r *zk.ConnectRequest) trace.Msg { return trace.Msg{Class: trace.Open, New: r.Session == 0} }
+func Open(r *wire.ConnectRequest) trace.Msg { return trace.Msg{Class: trace.Open, New: r.Session == 0} }
 
 // Opened returns the trace message for a connect reply. requested is the ID of the session to resume, or 0 for a new
 // session.
-func Opened(requested int64, r *zk.ConnectReply) trace.Msg {
+func Opened(requested int64, r *wire.ConnectReply) trace.Msg {
 	m := trace.Msg{Class: trace.Opened, New: requested == 0}
 	if r.Session == 0 {
 		m.Err = zk.ErrSessionExpired.Error()
@@ -210,8 +211,8 @@ func Mode(m zk.Mode) trace.ZnodeMode {
 }
 
 // replyError returns the error in a reply. For a multi, that is the error of the operation that failed.
-func replyError(op zk.Op, h zk.Header, body zk.Reply) zk.Error {
-	multi, ok := body.(*zk.MultiReply)
+func replyError(op zk.Op, h wire.Header, body zk.Reply) zk.Error {
+	multi, ok := body.(*wire.MultiReply)
 	if !ok || op != zk.OpMulti {
 		return h.Err
 	}
@@ -227,7 +228,7 @@ func formatOps(ops []zk.Request) string {
 	texts := make([]string, len(ops))
 	for i, op := range ops {
 		texts[i] = op.Op().String() + " " + path(op)
-		if version := zk.VersionOf(op); version != zk.AnyVersion {
+		if version := wire.VersionOf(op); version != zk.AnyVersion {
 			texts[i] += fmt.Sprintf(" version=%d", version)
 		}
 	}

@@ -134,7 +134,7 @@ func (m *Moment) Events(choices []sim.Choice, who []trace.Node) (picks []Event) 
 		switch {
 		case c.Message == nil:
 			p.rank = 2
-			p.Text = m.say("timer."+m.world.Meaning(c), "at", m.name(c.Node))
+			p.Text = m.say("timer."+m.world.TimerLabel(c), "at", m.name(c.Node))
 		case !c.Message.Tag().Class.IsLockTraffic():
 			p.rank = 1
 			fallthrough

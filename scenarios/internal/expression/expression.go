@@ -28,7 +28,7 @@ import (
 	"github.com/expr-lang/expr/vm"
 
 	"lockstep/internal/text/mistake"
-	"lockstep/trace"
+	"lockstep/internal/text/termtext"
 	"lockstep/trace/fault"
 )
 
@@ -260,7 +260,7 @@ func (f *Formula) run(program *vm.Program, env, params map[string]any) (any, err
 	if err != nil {
 		return nil, errors.New(mistake.Visible(strings.TrimPrefix(toExprError(err).Found, "runtime error: ")))
 	}
-	if what, _ := trace.FindUnprintable(fmt.Sprint(v)); what != "" { // the result may be shown on a terminal
+	if what, _ := termtext.FindUnprintable(fmt.Sprint(v)); what != "" { // the result may be shown on a terminal
 		return nil, fmt.Errorf("the result contains %s", what)
 	}
 	return v, nil

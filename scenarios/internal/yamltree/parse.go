@@ -16,8 +16,8 @@ import (
 	"github.com/goccy/go-yaml/token"
 
 	"lockstep/internal/text/mistake"
+	"lockstep/internal/text/termtext"
 	"lockstep/internal/text/textfile"
-	"lockstep/trace"
 )
 
 // Limits on a file. The YAML parser is recursive, and its running time is quadratic in the length of a list, so size
@@ -304,7 +304,7 @@ func (c *converter) convert(from ast.Node, depth int) *Node {
 // text returns the value of a scalar or key. It records an error if the value has an unprintable character, which an
 // escape sequence can introduce even if the file contains none.
 func (c *converter) text(t *token.Token) string {
-	if what, _ := trace.FindUnprintable(t.Value); what != "" {
+	if what, _ := termtext.FindUnprintable(t.Value); what != "" {
 		c.errs = append(c.errs, c.ErrorAt(tokenPos(t), "the string contains "+what, "printable text"))
 	}
 	return t.Value

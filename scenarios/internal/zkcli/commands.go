@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -163,12 +164,12 @@ func (t *Terminal) whoAmI(arguments) error {
 	if err := t.checkConnected(""); err != nil {
 		return err
 	}
-	reply, err := t.do(&zk.WhoAmIRequest{})
+	reply, err := t.do(&wire.WhoAmIRequest{})
 	if err != nil {
 		return withPath(err, "")
 	}
 	t.print("Auth scheme: User")
-	for _, id := range reply.(*zk.WhoAmIReply).IDs {
+	for _, id := range reply.(*wire.WhoAmIReply).IDs {
 		t.print("%s: %s", id.Scheme, id.ID)
 	}
 	return nil

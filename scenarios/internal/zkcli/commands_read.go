@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -25,7 +26,7 @@ func (t *Terminal) read(path string, watched bool) (data []byte, stat zk.Stat, e
 	if !watched {
 		data, stat, err = t.client.Get(path)
 	} else if data, stat, _, err = t.client.GetW(path); err == nil {
-		t.noteWatchRequest(&zk.GetDataRequest{Path: path, Watch: true})
+		t.noteWatchRequest(&wire.GetDataRequest{Path: path, Watch: true})
 		t.watches[watch{path, zk.EventDataWatchRemoved}] = true
 	}
 	return data, stat, withPath(err, path)
@@ -39,7 +40,7 @@ func (t *Terminal) children(path string, watched bool) (names []string, err erro
 	if !watched {
 		names, err = t.client.Children(path)
 	} else if names, _, err = t.client.ChildrenW(path); err == nil {
-		t.noteWatchRequest(&zk.GetChildrenRequest{Path: path, Watch: true})
+		t.noteWatchRequest(&wire.GetChildrenRequest{Path: path, Watch: true})
 		t.watches[watch{path, zk.EventChildWatchRemoved}] = true
 	}
 	return names, withPath(err, path)
@@ -77,7 +78,7 @@ func (t *Terminal) stat(a arguments) (err error) {
 	if !a.has('w') {
 		stat, exists, err = t.client.Exists(path)
 	} else if stat, exists, _, err = t.client.ExistsW(path); err == nil {
-		t.noteWatchRequest(&zk.ExistsRequest{Path: path, Watch: true})
+		t.noteWatchRequest(&wire.ExistsRequest{Path: path, Watch: true})
 		t.watches[watch{path, zk.EventDataWatchRemoved}] = true
 	}
 	switch {
@@ -151,9 +152,9 @@ func (t *Terminal) countDescendants(a arguments) error {
 	if err := t.checkRequest(path); err != nil {
 		return err
 	}
-	reply, err := t.do(&zk.ChildrenNumberRequest{Path: path})
+	reply, err := t.do(&wire.ChildrenNumberRequest{Path: path})
 	if err == nil {
-		t.print("%d", reply.(*zk.ChildrenNumberReply).Number)
+		t.print("%d", reply.(*wire.ChildrenNumberReply).Number)
 	}
 	return withPath(err, path)
 }
@@ -166,9 +167,9 @@ func (t *Terminal) listEphemerals(a arguments) error {
 	if err := t.checkRequest(prefix); err != nil {
 		return err
 	}
-	reply, err := t.do(&zk.GetEphemeralsRequest{Prefix: prefix})
+	reply, err := t.do(&wire.GetEphemeralsRequest{Prefix: prefix})
 	if err == nil {
-		t.printList(reply.(*zk.EphemeralsReply).Paths)
+		t.printList(reply.(*wire.EphemeralsReply).Paths)
 	}
 	return withPath(err, "")
 }

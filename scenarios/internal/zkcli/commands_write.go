@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -149,7 +150,7 @@ func (t *Terminal) deleteAll(a arguments) error {
 		size = int32(len(deletes))
 	}
 	for batch := range slices.Chunk(deletes, int(size)) {
-		if *zk.PathOf(batch[len(batch)-1]) == "/" { // see delete
+		if *wire.PathOf(batch[len(batch)-1]) == "/" { // see delete
 			return errPartialDelete
 		}
 		if _, err := t.client.Multi(batch...); err != nil {

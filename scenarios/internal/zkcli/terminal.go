@@ -13,6 +13,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/mistake"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/lock"
 	"lockstep/zk"
 )
@@ -60,7 +61,7 @@ type Terminal struct {
 	hasConnected      bool // whether the first connection event, which is not printed, has occurred
 	authFailed        bool
 	watches           map[watch]bool
-	persistentWatches zk.PersistentWatches
+	persistentWatches wire.PersistentWatches
 	lostWatches       []string        // paths on which the current command has cost a persistent watch
 	watchMode         zk.AddWatchMode // zkCli reuses the last mode of addWatch as its default
 
@@ -73,7 +74,7 @@ func New(out Output) *Terminal {
 	return &Terminal{
 		out:               out,
 		watches:           map[watch]bool{},
-		persistentWatches: zk.PersistentWatches{},
+		persistentWatches: wire.PersistentWatches{},
 		watchMode:         zk.WatchPersistentRecursive,
 	}
 }

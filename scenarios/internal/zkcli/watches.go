@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -99,7 +100,7 @@ func (t *Terminal) addWatch(a arguments) error {
 	if err := t.checkRequest(path); err != nil {
 		return err
 	}
-	request := &zk.AddWatchRequest{Path: path, Mode: t.watchMode}
+	request := &wire.AddWatchRequest{Path: path, Mode: t.watchMode}
 	if _, err := t.do(request); err != nil {
 		return withPath(err, path)
 	}
@@ -121,7 +122,7 @@ func (t *Terminal) removeWatches(a arguments) error {
 	}
 	err := t.checkConnected(path)
 	if err == nil {
-		request := &zk.RemoveWatchesRequest{Path: path, Type: kind}
+		request := &wire.RemoveWatchesRequest{Path: path, Type: kind}
 		_, err = t.do(request)
 		if a.has('l') && err == zk.ErrNoWatcher {
 			err = nil

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/record/label"
 	"lockstep/trace"
 )
 
@@ -131,7 +132,7 @@ func (r *run) deletedPlace(c *call) string {
 func (r *run) ownFields() (fields []string) {
 	for _, z := range r.claims {
 		for _, v := range z.request.Then.Stored {
-			if trace.Base(v.Text) == trace.Base(z.path) {
+			if label.ZnodeName(v.Text) == label.ZnodeName(z.path) {
 				fields = append(fields, v.Field)
 			}
 		}

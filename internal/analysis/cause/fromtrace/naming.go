@@ -4,6 +4,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // NamingOf returns the naming of the znode that a cause concerns.
@@ -31,13 +32,13 @@ func CountQueues(t *trace.Trace) int {
 	for _, c := range r.calls {
 		for _, s := range c.steps {
 			if s.Op == trace.Create && s.Sequential {
-				parents[trace.Parent(s.Path+"0")] = true // the name may be only a number
+				parents[zk.Parent(s.Path+"0")] = true // the name may be only a number
 			}
 		}
 	}
 	for _, z := range r.claims { // those of a multi
 		if z.isSequential() {
-			parents[trace.Parent(z.path)] = true
+			parents[zk.Parent(z.path)] = true
 		}
 	}
 	return len(parents)
@@ -65,7 +66,7 @@ func sharedNaming(mode trace.ZnodeMode) cause.Naming {
 // mayLoseParent reports whether the parent of a znode may be deleted once it is empty. A lock that creates a parent may also
 // delete it, in code that a failing run does not reach.
 func (r *run) mayLoseParent(z *znode) bool {
-	parent := r.znodeAt(trace.Parent(z.path), z.created)
+	parent := r.znodeAt(zk.Parent(z.path), z.created)
 	if parent == nil {
 		return false
 	}

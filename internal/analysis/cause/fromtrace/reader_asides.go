@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/record/label"
 	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
@@ -99,7 +100,7 @@ func (c *client) readValue(a *recipelog.Aside) {
 	case a.Kind == recipelog.SortedByName, a.Kind == recipelog.SortedByKey:
 		order := cause.Order{Line: line, ByName: a.Kind == recipelog.SortedByName}
 		for name := range strings.Lines(a.Text) {
-			order.Names = append(order.Names, trace.Base(strings.TrimSuffix(name, "\n")))
+			order.Names = append(order.Names, label.ZnodeName(strings.TrimSuffix(name, "\n")))
 		}
 		code.Orders = append(code.Orders, order)
 	}

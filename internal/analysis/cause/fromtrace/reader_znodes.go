@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
+	"lockstep/zk"
 )
 
 // This file follows the znodes, and links them to the requests that change them.
@@ -62,7 +63,7 @@ func (r *reader) describeTarget(s *step) {
 	if s.Action != cause.Request {
 		return
 	}
-	if parent := r.znodeAt(trace.Parent(s.Path+"0"), s.end); parent != nil && parent.deleted <= s.end {
+	if parent := r.znodeAt(zk.Parent(s.Path+"0"), s.end); parent != nil && parent.deleted <= s.end {
 		s.ParentExisted = true
 		s.ParentDeleter = r.name(parent.deleter)
 	}

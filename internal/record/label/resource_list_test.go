@@ -1,4 +1,4 @@
-package trace
+package label
 
 import (
 	"slices"
@@ -16,9 +16,9 @@ func FuzzSplit(f *testing.F) {
 	f.Add("a, b", "")
 	f.Add(`"quoted"`, "'c'\n")
 	f.Fuzz(func(t *testing.T, first, second string) {
-		splitResources(first) // any text is valid
+		SplitResources(first) // any text is valid
 		names := []string{first, second}
-		if got := splitResources(JoinResources(names)); !slices.Equal(got, names) {
+		if got := SplitResources(JoinResources(names)); !slices.Equal(got, names) {
 			t.Errorf("%q became %q", names, got)
 		}
 	})

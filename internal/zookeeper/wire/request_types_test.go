@@ -1,15 +1,17 @@
-package zk
+package wire
 
 import (
 	"reflect"
 	"testing"
+
+	"lockstep/zk"
 )
 
 // PathOf returns a pointer to the Path field of every request type that has one.
 func TestPathOf(t *testing.T) {
-	for _, r := range []Request{
-		&CreateRequest{}, &DeleteRequest{}, &ExistsRequest{}, &GetDataRequest{}, &GetChildrenRequest{}, &SetDataRequest{},
-		&GetACLRequest{}, &SetACLRequest{}, &SyncRequest{}, &CheckRequest{}, &MultiRequest{}, &MultiReadRequest{},
+	for _, r := range []zk.Request{
+		&zk.CreateRequest{}, &zk.DeleteRequest{}, &ExistsRequest{}, &GetDataRequest{}, &GetChildrenRequest{}, &zk.SetDataRequest{},
+		&GetACLRequest{}, &SetACLRequest{}, &SyncRequest{}, &zk.CheckRequest{}, &MultiRequest{}, &MultiReadRequest{},
 		&AddWatchRequest{}, &RemoveWatchesRequest{}, &CheckWatchesRequest{}, &SetWatchesRequest{}, &AuthRequest{},
 		&PingRequest{}, &CloseRequest{}, &GetEphemeralsRequest{}, &ChildrenNumberRequest{}, &WhoAmIRequest{}, &UnknownRequest{},
 	} {

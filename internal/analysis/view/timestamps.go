@@ -1,13 +1,12 @@
-package trace
+package view
 
 import (
 	"regexp"
 	"strconv"
 	"time"
-)
 
-// SimulatedEpoch is the date at which simulated runs begin.
-var SimulatedEpoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	"lockstep/trace"
+)
 
 // unixTimeRE matches a Unix time in seconds or milliseconds.
 var unixTimeRE = regexp.MustCompile(`\b\d{10}(\d{3}|\.\d+)?\b`)
@@ -19,7 +18,7 @@ func RelativeTimestamps(text string) string { return unixTimeRE.ReplaceAllString
 func runTime(number string) string {
 	for _, unit := range []string{"s", "ms"} {
 		unix, err := time.ParseDuration(number + unit)
-		elapsed := time.Unix(0, 0).Add(unix).Sub(SimulatedEpoch)
+		elapsed := time.Unix(0, 0).Add(unix).Sub(trace.SimulatedEpoch)
 		if err == nil && elapsed >= 0 && elapsed < 24*time.Hour {
 			return "t=" + strconv.FormatFloat(float64(elapsed.Milliseconds())/1000, 'f', -1, 64) + "s"
 		}

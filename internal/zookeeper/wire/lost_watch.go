@@ -1,23 +1,25 @@
-package zk
+package wire
+
+import "lockstep/zk"
 
 // PersistentWatches tracks the persistent watches that a client has asked for, to tell when ZooKeeper 3.8.0 loses one.
 // It does so if a request on the same path overwrites or removes the entry that the watch is stored in; see
-// [Version.KeepsWatchModes] and [Version.WatcherTypesSelectOneTime]. ZooKeeper 3.9 loses none.
+// [zk.Version.KeepsWatchModes] and [zk.Version.WatcherTypesSelectOneTime]. ZooKeeper 3.9 loses none.
 //
 // A lost watch stays in the set, because the client does not know of the loss and restores it when it reconnects.
 type PersistentWatches map[persistentWatch]bool
 
 type persistentWatch struct {
 	path string
-	mode AddWatchMode
+	mode zk.AddWatchMode
 }
 
 // Update records a request and its result. It returns the paths on which the request makes ZooKeeper 3.8.0 lose all or
 // part of a persistent watch.
-func (w PersistentWatches) Update(r Request, result Error) (lost []string) {
+func (w PersistentWatches) Update(r zk.Request, result zk.Error) (lost []string) {
 	_, isExists := r.(*ExistsRequest)
-	watchesMissingZnode := isExists && result == ErrNoNode
-	if result != OK && !watchesMissingZnode {
+	watchesMissingZnode := isExists && result == zk.ErrNoNode
+	if result != zk.OK && !watchesMissingZnode {
 		return nil
 	}
 	switch r := r.(type) {
@@ -40,10 +42,10 @@ func (w PersistentWatches) Update(r Request, result Error) (lost []string) {
 	case *SetWatchesRequest:
 		// The server restores these after the one-time watches, so they lose only to each other.
 		for _, path := range r.Persistent {
-			lost = append(lost, w.add(path, WatchPersistent)...)
+			lost = append(lost, w.add(path, zk.WatchPersistent)...)
 		}
 		for _, path := range r.Recursed {
-			lost = append(lost, w.add(path, WatchPersistentRecursive)...)
+			lost = append(lost, w.add(path, zk.WatchPersistentRecursive)...)
 		}
 	}
 	return lost
@@ -51,17 +53,17 @@ func (w PersistentWatches) Update(r Request, result Error) (lost []string) {
 
 // needingData returns path if a persistent watch depends on its data entry, as those of both modes do.
 func (w PersistentWatches) needingData(path string) []string {
-	return w.having(path, WatchPersistent, WatchPersistentRecursive)
+	return w.having(path, zk.WatchPersistent, zk.WatchPersistentRecursive)
 }
 
 // needingChildren returns path if a persistent watch depends on its child entry. A recursive watch does not, because it
 // reports the events of the children themselves.
 func (w PersistentWatches) needingChildren(path string) []string {
-	return w.having(path, WatchPersistent)
+	return w.having(path, zk.WatchPersistent)
 }
 
 // having returns path if it has a watch of one of the modes, and nil otherwise.
-func (w PersistentWatches) having(path string, modes ...AddWatchMode) []string {
+func (w PersistentWatches) having(path string, modes ...zk.AddWatchMode) []string {
 	for _, mode := range modes {
 		if w[persistentWatch{path, mode}] {
 			return []string{path}
@@ -70,23 +72,23 @@ func (w PersistentWatches) having(path string, modes ...AddWatchMode) []string {
 	return nil
 }
 
-func (w PersistentWatches) add(path string, mode AddWatchMode) (lost []string) {
+func (w PersistentWatches) add(path string, mode zk.AddWatchMode) (lost []string) {
 	w[persistentWatch{path, mode}] = true
-	if mode == WatchPersistent {
-		return w.having(path, WatchPersistentRecursive)
+	if mode == zk.WatchPersistent {
+		return w.having(path, zk.WatchPersistentRecursive)
 	}
-	return w.having(path, WatchPersistent)
+	return w.having(path, zk.WatchPersistent)
 }
 
-func (w PersistentWatches) remove(path string, t WatcherType) (lost []string) {
+func (w PersistentWatches) remove(path string, t zk.WatcherType) (lost []string) {
 	switch t {
-	case WatcherData:
+	case zk.WatcherData:
 		return w.needingData(path)
-	case WatcherChildren:
+	case zk.WatcherChildren:
 		return w.needingChildren(path)
-	case WatcherAny:
-		delete(w, persistentWatch{path, WatchPersistent})
-		delete(w, persistentWatch{path, WatchPersistentRecursive})
+	case zk.WatcherAny:
+		delete(w, persistentWatch{path, zk.WatchPersistent})
+		delete(w, persistentWatch{path, zk.WatchPersistentRecursive})
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-package trace
+package label
 
 import (
 	"strconv"
@@ -22,8 +22,8 @@ func JoinResources(names []string) string {
 	return strings.Join(items, separator)
 }
 
-// splitResources is the inverse of [JoinResources]. It accepts any text.
-func splitResources(text string) (names []string) {
+// SplitResources is the inverse of [JoinResources]. It accepts any text.
+func SplitResources(text string) (names []string) {
 	for text != "" {
 		var name string
 		name, text = cutName(text)

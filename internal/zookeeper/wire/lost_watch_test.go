@@ -1,4 +1,4 @@
-package zk_test
+package wire_test
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
 
@@ -19,13 +20,13 @@ func (l *eventLog) Expiring(int64)            {}
 // up any one-time watches, and returns the events of further changes at and below /w.
 func eventsAfter(v zk.Version, requests ...zk.Request) (events eventLog, lost []string) {
 	core := zkcore.New(zkcore.Options{Version: v})
-	session, _ := core.Connect(0, &zk.ConnectRequest{})
+	session, _ := core.Connect(0, &wire.ConnectRequest{})
 	send := func(r zk.Request) zk.Error {
 		header, _, _ := core.Request(0, session.Session, 1, r, &events)
 		return header.Err
 	}
 	send(zk.NewCreate("/w", nil, zk.Persistent, nil, 0))
-	watches := zk.PersistentWatches{}
+	watches := wire.PersistentWatches{}
 	for _, r := range requests {
 		lost = append(lost, watches.Update(r, send(r))...)
 	}
@@ -41,24 +42,24 @@ func eventsAfter(v zk.Version, requests ...zk.Request) (events eventLog, lost []
 // A loss is reported exactly if 3.8.0 delivers other events than 3.9, which keeps every watch.
 func TestLossMatchesCore(t *testing.T) {
 	requests := []zk.Request{
-		&zk.ExistsRequest{Path: "/w"},
-		&zk.ExistsRequest{Path: "/w", Watch: true},
-		&zk.ExistsRequest{Path: "/w/a", Watch: true},
-		&zk.GetDataRequest{Path: "/w"},
-		&zk.GetDataRequest{Path: "/w", Watch: true},
-		&zk.GetChildrenRequest{Path: "/w"},
-		&zk.GetChildrenRequest{Path: "/w", Watch: true},
-		&zk.AddWatchRequest{Path: "/w", Mode: zk.WatchPersistent},
-		&zk.AddWatchRequest{Path: "/w", Mode: zk.WatchPersistentRecursive},
-		&zk.AddWatchRequest{Path: "/w", Mode: 7},
-		&zk.RemoveWatchesRequest{Path: "/w", Type: zk.WatcherData},
-		&zk.RemoveWatchesRequest{Path: "/w", Type: zk.WatcherChildren},
-		&zk.RemoveWatchesRequest{Path: "/w", Type: zk.WatcherAny},
-		&zk.SetWatchesRequest{Code: zk.OpSetWatches2, Persistent: []string{"/w"}},
-		&zk.SetWatchesRequest{Code: zk.OpSetWatches2, Recursed: []string{"/w"}},
+		&wire.ExistsRequest{Path: "/w"},
+		&wire.ExistsRequest{Path: "/w", Watch: true},
+		&wire.ExistsRequest{Path: "/w/a", Watch: true},
+		&wire.GetDataRequest{Path: "/w"},
+		&wire.GetDataRequest{Path: "/w", Watch: true},
+		&wire.GetChildrenRequest{Path: "/w"},
+		&wire.GetChildrenRequest{Path: "/w", Watch: true},
+		&wire.AddWatchRequest{Path: "/w", Mode: zk.WatchPersistent},
+		&wire.AddWatchRequest{Path: "/w", Mode: zk.WatchPersistentRecursive},
+		&wire.AddWatchRequest{Path: "/w", Mode: 7},
+		&wire.RemoveWatchesRequest{Path: "/w", Type: zk.WatcherData},
+		&wire.RemoveWatchesRequest{Path: "/w", Type: zk.WatcherChildren},
+		&wire.RemoveWatchesRequest{Path: "/w", Type: zk.WatcherAny},
+		&wire.SetWatchesRequest{Code: zk.OpSetWatches2, Persistent: []string{"/w"}},
+		&wire.SetWatchesRequest{Code: zk.OpSetWatches2, Recursed: []string{"/w"}},
 	}
 	for _, mode := range []zk.AddWatchMode{zk.WatchPersistent, zk.WatchPersistentRecursive} {
-		add := &zk.AddWatchRequest{Path: "/w", Mode: mode}
+		add := &wire.AddWatchRequest{Path: "/w", Mode: mode}
 		for _, r := range requests {
 			for _, order := range [][]zk.Request{{add, r}, {r, add}} {
 				old, lost := eventsAfter(zk.V380, order...)
