@@ -72,7 +72,7 @@ func (s *fixture) expect(want ...string) {
 	}
 }
 
-func (s *fixture) view(node int) trace.View { return s.Trace().Head().Procs[node].View }
+func (s *fixture) view(node int) trace.ConnState { return s.Trace().Head().Procs[node].ConnState }
 
 func must[T any](v T, err error) T {
 	if err != nil {

@@ -211,7 +211,7 @@ func (m *Member) performEffect(p sim.Handle, e *zab.Effect) {
 // timerRefused reports the refusal 1 ms later.
 func (m *Member) sendPeer(p sim.Handle, to zab.ID, msg sim.Message) {
 	node := m.nodes[to-1]
-	if p.Trace().Head().Procs[node].Life == trace.Crashed {
+	if p.Trace().Head().Procs[node].Health == trace.Crashed {
 		p.After(time.Millisecond, sim.Timer{Kind: timerRefused, Arg: int64(to)}, true)
 		return
 	}

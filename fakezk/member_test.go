@@ -277,7 +277,7 @@ func TestConnectionRefused(t *testing.T) {
 	e.inject(fault.Fault{Kind: fault.Crash, Node: "zk3"})
 	e.run(1100 * time.Millisecond)
 	for client := range trace.Node(3) {
-		if view := e.Trace().Head().Procs[client].View; view != trace.Connected {
+		if view := e.Trace().Head().Procs[client].ConnState; view != trace.Connected {
 			t.Errorf("%s is %v 1.1 s after the leader's crash", e.Trace().Name(client), view)
 		}
 	}

@@ -50,7 +50,7 @@ func testLostClose(t testing.TB, addrs []string) {
 	var err error
 	d := closeBehindRequest(t, addrs, &err)
 	d.runUntil("c1 is done", func() bool { return d.proc("c1").Phase == trace.Done })
-	if view := d.proc("c1").View; err != zk.ErrConnectionLoss || view != trace.SessionClosed {
+	if view := d.proc("c1").ConnState; err != zk.ErrConnectionLoss || view != trace.SessionClosed {
 		t.Errorf("the create returned %v and the client is %v, want a connection loss and a closed session", err, view)
 	}
 	d.runUntil("the session expires", func() bool { return d.Trace().Head().Counts.Expired == 1 })

@@ -36,8 +36,8 @@ func (d driver) holds(name string) func() bool {
 	return func() bool { return d.proc(name).IsHolder() }
 }
 
-func (d driver) hasView(name string, view trace.View) func() bool {
-	return func() bool { return d.proc(name).View == view }
+func (d driver) hasView(name string, view trace.ConnState) func() bool {
+	return func() bool { return d.proc(name).ConnState == view }
 }
 
 // find returns the first event that matches.
@@ -117,7 +117,7 @@ func testPartitionUntilExpiry(t testing.TB, addrs []string) {
 	notified := d.mustFind("disconnect notification", func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
 			p, ok := change.(*trace.ProcChange)
-			return ok && e.Kind == trace.SessionUpdate && p.New.View == trace.Disconnected
+			return ok && e.Kind == trace.SessionUpdate && p.New.ConnState == trace.Disconnected
 		})
 	})
 	if after := notified.At.Sub(cut.At); after <= timeout/3-d.slack() || after > timeout*2/3+d.slack() {
@@ -131,7 +131,7 @@ func testPartitionUntilExpiry(t testing.TB, addrs []string) {
 	if err := d.RunFor(t.Context(), 2*timeout); err != nil {
 		t.Fatal(err)
 	}
-	if view := d.proc("c1").View; view != trace.Disconnected {
+	if view := d.proc("c1").ConnState; view != trace.Disconnected {
 		t.Errorf("while partitioned, c1's session is %v, want disconnected: a partitioned client cannot learn of its expiry", view)
 	}
 	d.inject(fault.Heal, "c1")
@@ -164,8 +164,8 @@ func testPartitionHealedBeforeExpiry(t testing.TB, addrs []string) {
 	d.runUntil("c1 is done", func() bool { return d.proc("c1").Phase == trace.Done })
 	d.inject(fault.Heal, "c2")
 	d.runUntil("c2 holds", d.holds("c2"))
-	if p := d.proc("c2"); p.Session != session || p.View != trace.Connected {
-		t.Errorf("c2 is %v with session %x, want connected with session %x", p.View, p.Session, session)
+	if p := d.proc("c2"); p.Session != session || p.ConnState != trace.Connected {
+		t.Errorf("c2 is %v with session %x, want connected with session %x", p.ConnState, p.Session, session)
 	}
 	setWatches := d.mustFind("setWatches", func(e *trace.Event) bool { return e.Kind == trace.Recv && e.Msg.Class == trace.Upkeep })
 	event := d.mustFind("the event", func(e *trace.Event) bool {
@@ -191,12 +191,12 @@ func testSettledWaitsForReconnect(t testing.TB, addrs []string) {
 	d.inject(fault.Cut, "c1")
 	d.runUntil("c1 is disconnected", d.hasView("c1", trace.Disconnected))
 	d.settle() // does not wait for a client that can reach no server
-	if view := d.proc("c1").View; view != trace.Disconnected {
+	if view := d.proc("c1").ConnState; view != trace.Disconnected {
 		t.Errorf("while partitioned, c1 is %v", view)
 	}
 	d.inject(fault.Heal, "c1")
 	d.settle()
-	if view := d.proc("c1").View; view != trace.Connected {
+	if view := d.proc("c1").ConnState; view != trace.Connected {
 		t.Errorf("after settling, c1 is %v, want connected", view)
 	}
 }
@@ -320,7 +320,7 @@ func testPause(t testing.TB, addrs []string) {
 	if err := d.RunFor(t.Context(), 2*time.Second); err != nil {
 		t.Fatal(err)
 	}
-	if p := d.proc("c1"); !p.Waiting || p.Life != trace.Paused || p.View != trace.Connected {
+	if p := d.proc("c1"); !p.Waiting || p.Health != trace.Paused || p.ConnState != trace.Connected {
 		t.Errorf("during the pause c1 is %+v", p)
 	}
 	if _, ok := d.find(func(e *trace.Event) bool {
@@ -333,7 +333,7 @@ func testPause(t testing.TB, addrs []string) {
 	if first != "event" || second != "timer" {
 		t.Errorf("got order %q, %q; want event, timer", first, second)
 	}
-	if d.proc("c1").View != trace.Connected {
+	if d.proc("c1").ConnState != trace.Connected {
 		t.Error("c1 lost its connection, though the event was waiting for it")
 	}
 }

@@ -27,10 +27,10 @@ func TestServersReportStats(t *testing.T) {
 				d.start(name)
 				d.settle()
 			}
-			var got trace.Report
-			want := trace.Report{Mode: trace.StandaloneMode, Clients: "0 1 2", Watches: 2, Sessions: 3, Owners: 3}
+			var got trace.ServerStatus
+			want := trace.ServerStatus{Mode: trace.StandaloneMode, Clients: "0 1 2", Watches: 2, Sessions: 3, Owners: 3}
 			for range 50 {
-				got = d.Trace().Head().Reports[d.Trace().Server()]
+				got = d.Trace().Head().ServerStatuses[d.Trace().Server()]
 				got.At = 0
 				if got == want {
 					return

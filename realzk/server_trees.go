@@ -11,7 +11,7 @@ import (
 // are not the one that is restarting. If there are none, it returns the last to crash, whose replies may still be on their way.
 func currentServers(t *trace.Trace, restarting trace.Node) (servers []trace.Node) {
 	for i, info := range t.Nodes {
-		if n := trace.Node(i); info.Role == trace.Server && n != restarting && t.Head().Procs[n].Life != trace.Crashed {
+		if n := trace.Node(i); info.Role == trace.Server && n != restarting && t.Head().Procs[n].Health != trace.Crashed {
 			servers = append(servers, n)
 		}
 	}
@@ -20,7 +20,7 @@ func currentServers(t *trace.Trace, restarting trace.Node) (servers []trace.Node
 	}
 	last := t.Server()
 	for _, mark := range t.Summary().Landmarks {
-		if mark.Mark == trace.CrashMark && t.Nodes[mark.Node].Role == trace.Server {
+		if mark.Kind == trace.CrashMark && t.Nodes[mark.Node].Role == trace.Server {
 			last = mark.Node
 		}
 	}
@@ -31,9 +31,9 @@ func currentServers(t *trace.Trace, restarting trace.Node) (servers []trace.Node
 // before it serves a client.
 func (w *World) recordRestart(i int) {
 	server := w.servers[i].ID
-	w.reports[i] = trace.Report{}
+	w.reports[i] = trace.ServerStatus{}
 	w.rt.Change(func(t *trace.Trace) {
-		t.SetReport(server, trace.Report{})
+		t.SetServerStatus(server, trace.ServerStatus{})
 		current := t.Head().ZnodesOn(currentServers(t, server)[0])
 		oldAndCurrent := t.Head().ZnodesOn(server)
 		maps.Copy(oldAndCurrent, current)

@@ -26,8 +26,8 @@ func TestCrashedServerKeepsItsTreeUntilRestart(t *testing.T) {
 	record(func() {
 		w.recordZnode("/old", trace.Znode{Mode: trace.PersistentZnode})
 		w.rt.Change(func(t *trace.Trace) {
-			t.SetReport(crashed, trace.Report{Mode: trace.LeaderMode})
-			t.SetProc(crashed, trace.Proc{Life: trace.Crashed})
+			t.SetServerStatus(crashed, trace.ServerStatus{Mode: trace.LeaderMode})
+			t.SetProc(crashed, trace.Proc{Health: trace.Crashed})
 		})
 		w.recordZnode("/old", trace.Znode{})
 		w.recordZnode("/new", trace.Znode{Mode: trace.PersistentZnode})
@@ -37,7 +37,7 @@ func TestCrashedServerKeepsItsTreeUntilRestart(t *testing.T) {
 
 	record(func() { w.recordRestart(0) })
 	wantOnly(crashed, "/new")
-	if mode := w.Trace().Head().Reports[crashed].Mode; mode != trace.NoMode {
+	if mode := w.Trace().Head().ServerStatuses[crashed].Mode; mode != trace.NoMode {
 		t.Errorf("the restarted server is still reported as %v", mode)
 	}
 }

@@ -82,7 +82,7 @@ func testLeaderKilled(t *testing.T, e *ensemble.Ensemble) {
 	d := startQueue(t, e, 3)
 	leader := d.leader()
 	d.inject(fault.Crash, leader)
-	if life := d.proc(leader).Life; life != trace.Crashed {
+	if life := d.proc(leader).Health; life != trace.Crashed {
 		t.Errorf("%s is shown as %v", leader, life)
 	}
 	d.runUntil("c1 is disconnected", d.hasView("c1", trace.Disconnected))
@@ -152,7 +152,7 @@ func testQuorumLoss(t *testing.T, e *ensemble.Ensemble) {
 	if err := d.RunFor(t.Context(), time.Second); err != nil {
 		t.Fatal(err)
 	}
-	if d.proc("c1").View != trace.Disconnected || len(d.Trace().Summary().Acquired) != 1 {
+	if d.proc("c1").ConnState != trace.Disconnected || len(d.Trace().Summary().Acquired) != 1 {
 		t.Errorf("the ensemble served a client without a quorum\n%s", d.dump())
 	}
 	d.inject(fault.Restart, "zk1")

@@ -187,7 +187,7 @@ func testPanic(t testing.TB, addrs []string) {
 	wantErrorContains(t, d.RunFor(t.Context(), 100*time.Millisecond), "c1, at ")
 	_, err := d.RunUntil(t.Context(), func() bool { return true })
 	wantErrorContains(t, err, "panic: out of luck")
-	if p := d.proc("c2"); p.Phase != trace.Idle || p.Life != trace.Crashed {
+	if p := d.proc("c2"); p.Phase != trace.Idle || p.Health != trace.Crashed {
 		t.Errorf("c2 is %+v", p)
 	}
 	if p := d.proc("c3"); p.Phase != trace.Idle {

@@ -101,7 +101,7 @@ func noteEnds(byText map[string][]bool, script []ScriptStep) {
 
 // mayEndAfter reports whether the lesson may omit everything after its first n events.
 func (r *Recording) mayEndAfter(n int) bool {
-	violatesLater := slices.ContainsFunc(r.Trace.Summary().Violations, func(v trace.Overlap) bool { return v.Event >= n })
+	violatesLater := slices.ContainsFunc(r.Trace.Summary().Violations, func(v trace.Violation) bool { return v.Event >= n })
 	asksLater := slices.ContainsFunc(r.Questions, func(q AskedQuestion) bool { return !q.Withdrawn && q.Event >= n })
 	return r.ranAsWritten() && !violatesLater && !asksLater && !r.losesMoneyAfter(n)
 }

@@ -75,7 +75,7 @@ func (s settler) ofResult(in expression.Input) int {
 }
 
 // milestoneMarks maps each time of a client to the landmark whose first occurrence fixes it.
-var milestoneMarks = map[string]trace.Mark{
+var milestoneMarks = map[string]trace.LandmarkKind{
 	"acquired_ms":     trace.AcquiredMark,
 	"released_ms":     trace.ReleasedMark,
 	"crashed_ms":      trace.CrashMark,
@@ -87,8 +87,8 @@ var milestoneMarks = map[string]trace.Mark{
 // ofClient handles the fields of a client.
 func (s settler) ofClient(in expression.Input) int {
 	client, _ := s.trace.NodeNamed(in.Name)
-	own := func(mark trace.Mark) []int {
-		return s.landmarks(func(l trace.Landmark) bool { return l.Mark == mark && l.Node == client })
+	own := func(mark trace.LandmarkKind) []int {
+		return s.landmarks(func(l trace.Landmark) bool { return l.Kind == mark && l.Node == client })
 	}
 	if mark, ok := milestoneMarks[in.Field]; ok {
 		return firstOf(own(mark))
@@ -118,7 +118,7 @@ func (s settler) ofMaxHolders() int {
 // ofWrites returns the last write that the field counts. If there is none, every write could have changed the field.
 func (s settler) ofWrites(field string) int {
 	var all, counted []int
-	for _, e := range s.trace.Summary().Entries {
+	for _, e := range s.trace.Summary().Accesses {
 		if !e.Write || e.Event <= s.asked {
 			continue
 		}
@@ -148,8 +148,8 @@ func (s settler) lastSent(matches func(*trace.Msg) bool) int {
 }
 
 // marks returns the events of the landmarks of one kind after the question.
-func (s settler) marks(mark trace.Mark) []int {
-	return s.landmarks(func(l trace.Landmark) bool { return l.Mark == mark && l.Event > s.asked })
+func (s settler) marks(mark trace.LandmarkKind) []int {
+	return s.landmarks(func(l trace.Landmark) bool { return l.Kind == mark && l.Event > s.asked })
 }
 
 func (s settler) landmarks(matches func(trace.Landmark) bool) (events []int) {

@@ -171,7 +171,7 @@ func TestElectionAnswersBeforeOldLeaderResumes(t *testing.T) {
 	q := r.Questions[0]
 	c := r.Trace.Cursor()
 	c.Seek(q.Told + 1)
-	if c1 := c.State().Procs[0]; q.AnswerText() != "2" || c1.Life != trace.Paused || len(c.State().Holders()) != 2 {
+	if c1 := c.State().Procs[0]; q.AnswerText() != "2" || c1.Health != trace.Paused || len(c.State().Holders()) != 2 {
 		t.Errorf("the answer %s is revealed with the holders %v, want 2 before c1 resumes", q.AnswerText(), c.State().Holders())
 	}
 }

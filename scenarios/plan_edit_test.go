@@ -147,7 +147,7 @@ func TestEditedLockKeepsMoves(t *testing.T) {
 		next, _ := mustRerun(t, changed, edited)
 		crashed := 0
 		for _, proc := range next.Trace.Head().Procs {
-			if proc.Life == trace.Crashed {
+			if proc.Health == trace.Crashed {
 				crashed++
 			}
 		}

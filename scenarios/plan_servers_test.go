@@ -13,7 +13,7 @@ import (
 func explainExpiry(t *testing.T, r *Recording) string {
 	t.Helper()
 	for _, l := range r.Trace.Summary().Landmarks {
-		if l.Mark == trace.ExpiryMark {
+		if l.Kind == trace.ExpiryMark {
 			step, c := r.Steps()[r.StepOf(l.Event)], r.Trace.Cursor()
 			c.Seek(step.N)
 			return step.Explain(story.Of(r.Trace), c)

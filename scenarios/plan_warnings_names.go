@@ -64,7 +64,7 @@ func (b *binder) mayGenerateClient(name string) bool {
 }
 
 // namesUpTo returns the names of an enumeration's values, given the last one.
-func namesUpTo[T trace.ProcPhase | trace.View](last T) (names []string) {
+func namesUpTo[T trace.ProcPhase | trace.ConnState](last T) (names []string) {
 	for value := T(0); value <= last; value++ {
 		names = append(names, fmt.Sprint(value))
 	}

@@ -111,7 +111,7 @@ func TestServerStatus(t *testing.T) {
 	r := recordLesson(t, "minority", nil)
 	crashes := func(n int) int { // returns the event count after the nth crash
 		for _, l := range r.Trace.Summary().Landmarks {
-			if l.Mark == trace.FaultMark {
+			if l.Kind == trace.FaultMark {
 				n--
 				if n == 0 {
 					return l.Event + 1

@@ -41,7 +41,7 @@ func TestPreviewMatchesBranch(t *testing.T) {
 	for _, name := range []string{"queue", "children", "crash-ephemeral", "session-expiry", "herd", "redis-lock"} {
 		runs = append(runs, recordLesson(t, name, nil))
 	}
-	marks := map[preview.Kind]trace.Mark{preview.SessionExpires: trace.ExpiryMark, preview.LeaseExpires: trace.ExpiryMark,
+	marks := map[preview.Kind]trace.LandmarkKind{preview.SessionExpires: trace.ExpiryMark, preview.LeaseExpires: trace.ExpiryMark,
 		preview.Acquires: trace.AcquiredMark, preview.Overlaps: trace.ViolationMark, preview.Fails: trace.FailedMark}
 	rapid.Check(t, func(rt *rapid.T) {
 		r := runs[rapid.IntRange(0, len(runs)-1).Draw(rt, "run")]
@@ -56,12 +56,12 @@ func TestPreviewMatchesBranch(t *testing.T) {
 		b := mustBranch(t, r, *m)
 		start, landmarks := b.timeAt(m.At), b.Trace.Summary().Landmarks
 		for _, f := range outcome.Facts {
-			if mark, ok := marks[f.Kind]; ok && !slices.Contains(landmarks, trace.Landmark{Event: f.Event, At: start.Add(f.After), Mark: mark, Node: f.Node}) {
+			if mark, ok := marks[f.Kind]; ok && !slices.Contains(landmarks, trace.Landmark{Event: f.Event, At: start.Add(f.After), Kind: mark, Node: f.Node}) {
 				rt.Fatalf("%v at %d: the branch has no event for %+v", m, m.At, f)
 			}
 		}
-		for _, mark := range []trace.Mark{trace.AcquiredMark, trace.ViolationMark} {
-			i := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == mark && l.Event > m.At })
+		for _, mark := range []trace.LandmarkKind{trace.AcquiredMark, trace.ViolationMark} {
+			i := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Kind == mark && l.Event > m.At })
 			if i >= 0 && !slices.ContainsFunc(outcome.Facts, func(f preview.Fact) bool { return f.Event == landmarks[i].Event }) {
 				rt.Fatalf("%v at %d: the preview omits %+v", m, m.At, landmarks[i])
 			}
@@ -78,7 +78,7 @@ processes: 2
 script: [start: c1, until: c1 holds, start: c2, until: settled, cut: c1, crash: c1, wait: 1s, say: Here., wait: 20s]
 `
 	r := mustRecord(t, mustBind(t, mustParse(t, script), nil))
-	isCrash := func(l trace.Landmark) bool { return l.Mark == trace.CrashMark }
+	isCrash := func(l trace.Landmark) bool { return l.Kind == trace.CrashMark }
 	landmarks := r.Trace.Summary().Landmarks
 	move := lastingMove(t, landmarks[slices.IndexFunc(landmarks, isCrash)].Event+1, "restart c1")
 	if got, err := r.Preview(t.Context(), move); err != nil || !strings.Contains(got, "c1's previous session expires") {
@@ -89,7 +89,7 @@ script: [start: c1, until: c1 holds, start: c2, until: settled, cut: c1, crash: 
 func TestPreviewOfScriptedFault(t *testing.T) {
 	r := recordLesson(t, "session-expiry", nil)
 	landmarks := r.Trace.Summary().Landmarks
-	cut := landmarks[slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == trace.FaultMark })].Event
+	cut := landmarks[slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Kind == trace.FaultMark })].Event
 	if got, err := r.Preview(t.Context(), Move{At: cut}); err != nil || !strings.Contains(got, "the script injects “heal c1”") {
 		t.Errorf("got %q, %v", got, err)
 	}

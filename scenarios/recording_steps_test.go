@@ -135,11 +135,11 @@ func TestAnswerMatchingIsLenient(t *testing.T) {
 
 // A verdict appears in the step that settles it, however late the conclusion comes.
 func TestVerdictsAppearWhenSettled(t *testing.T) {
-	for name, mark := range map[string]trace.Mark{"crash-ephemeral": trace.ExpiryMark, "queue": trace.AcquiredMark,
+	for name, mark := range map[string]trace.LandmarkKind{"crash-ephemeral": trace.ExpiryMark, "queue": trace.AcquiredMark,
 		"session-expiry": trace.AcquiredMark, "minority": trace.AcquiredMark, "redis-failover": trace.AcquiredMark} {
 		r := recordLesson(t, name, nil)
 		landmarks := r.Trace.Summary().Landmarks
-		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Mark == mark && l.Event > r.Questions[0].Event })
+		next := slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Kind == mark && l.Event > r.Questions[0].Event })
 		got := slices.IndexFunc(r.Steps(), func(s Step) bool { return len(s.Answers) > 0 })
 		if want := r.StepOf(landmarks[next].Event); got != want {
 			t.Errorf("%s: the verdict is in step %d, and the %s landmark in step %d", name, got+1, mark, want+1)

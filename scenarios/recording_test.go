@@ -46,10 +46,10 @@ func eventLines(t testing.TB, tr *trace.Trace) []string {
 }
 
 // eventAfter returns the number of the event that follows the first key event of kind m.
-func eventAfter(t testing.TB, r *Recording, m trace.Mark) int {
+func eventAfter(t testing.TB, r *Recording, m trace.LandmarkKind) int {
 	t.Helper()
 	for _, l := range r.Trace.Summary().Landmarks {
-		if l.Mark == m {
+		if l.Kind == m {
 			return l.Event + 1
 		}
 	}
@@ -224,7 +224,7 @@ func TestBranchPreservesEarlierEvents(t *testing.T) {
 	run := recordLesson(t, "given-up", nil)
 	past := eventLines(t, run.Trace)
 	keyEvents := run.Trace.Summary().Landmarks // from the first acquisition to the first release
-	last := slices.IndexFunc(keyEvents, func(l trace.Landmark) bool { return l.Mark == trace.ReleasedMark })
+	last := slices.IndexFunc(keyEvents, func(l trace.Landmark) bool { return l.Kind == trace.ReleasedMark })
 	for at := run.Boundary(keyEvents[0].Event); at < keyEvents[last].Event; at = run.Boundary(at + 1) {
 		branch, err := run.Branch(t.Context(), Move{At: at, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}, nil)
 		if err != nil {

@@ -120,15 +120,15 @@ func inState(s State, p trace.Proc) bool {
 	case Failed:
 		return p.Phase == trace.Failed
 	case Connected:
-		return p.View == trace.Connected
+		return p.ConnState == trace.Connected
 	case Disconnected:
-		return p.View == trace.Disconnected
+		return p.ConnState == trace.Disconnected
 	case Expired:
-		return p.View == trace.SessionExpired
+		return p.ConnState == trace.SessionExpired
 	case Closed:
-		return p.View == trace.SessionClosed
+		return p.ConnState == trace.SessionClosed
 	case Crashed:
-		return p.Life == trace.Crashed
+		return p.Health == trace.Crashed
 	}
 	return false
 }
@@ -154,15 +154,15 @@ func (r *runner) obstacle(client string, s State) string {
 	switch {
 	case inState(s, p), s == Crashed:
 		return ""
-	case p.Life == trace.Crashed && s == Expired && r.plan.service().Sessions:
+	case p.Health == trace.Crashed && s == Expired && r.plan.service().Sessions:
 		return fmt.Sprintf(`%s has crashed, so it never learns of an expiry; to wait until the server expires its session, write "until: ended"`, client)
 	case s == Expired && !r.plan.service().Sessions:
 		return `only ZooKeeper has sessions; to let a lease expire, use "wait" with a duration`
-	case p.Life == trace.Crashed:
+	case p.Health == trace.Crashed:
 		return fmt.Sprintf(`%s has crashed; wait for another client, or add "restart: %s" before this step`, client, client)
-	case p.Life == trace.Paused:
+	case p.Health == trace.Paused:
 		return fmt.Sprintf(`%s is paused and notices nothing; let time pass with "wait", and add "resume: %s" before this step`, client, client)
-	case s == Expired && p.View == trace.Disconnected:
+	case s == Expired && p.ConnState == trace.Disconnected:
 		return fmt.Sprintf(`%s learns of an expiry only when it reconnects; let time pass with "wait", and end the fault before this step`, client)
 	case slices.Contains(r.notStarted, client):
 		return fmt.Sprintf(`%s has not started; add "start: %s" before this step`, client, client)

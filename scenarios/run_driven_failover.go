@@ -22,7 +22,7 @@ func (s *Simulation) isFailingOver() bool {
 			continue
 		}
 		total++
-		if s.world.Life(trace.Node(n)) == trace.Alive {
+		if s.world.Health(trace.Node(n)) == trace.Alive {
 			running = append(running, trace.Node(n))
 		}
 	}

@@ -20,7 +20,7 @@ func driveLesson(t *testing.T, lesson string, values map[string]string, step int
 
 func countExpiries(r *Recording) (n int) {
 	for _, l := range r.Trace.Summary().Landmarks {
-		if l.Mark == trace.ExpiryMark {
+		if l.Kind == trace.ExpiryMark {
 			n++
 		}
 	}

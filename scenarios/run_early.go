@@ -43,7 +43,7 @@ func (r *runner) startingClient(s *ScriptStep) (client string, ok bool) {
 		if name != target && !concernsAll {
 			continue
 		}
-		if p := r.proc(name); p.Phase == trace.Acquiring && p.Life == trace.Alive && !p.Waits() {
+		if p := r.proc(name); p.Phase == trace.Acquiring && p.Health == trace.Alive && !p.Waits() {
 			return name, true
 		}
 	}

@@ -27,7 +27,7 @@ type ClientState struct {
 
 // ClientStateOf returns the state of p as exposed to expressions.
 func ClientStateOf(p trace.Proc) ClientState {
-	return ClientState{p.Phase.String(), p.View.String(), p.IsHolder(), p.Waits(), p.Life == trace.Crashed}
+	return ClientState{p.Phase.String(), p.ConnState.String(), p.IsHolder(), p.Waits(), p.Health == trace.Crashed}
 }
 
 // Holds evaluates the invariant. The states correspond to the clients in Who, in order.

@@ -28,7 +28,7 @@ func faultsOf(r *Recording) string {
 	var all []string
 	c := r.Trace.Cursor()
 	for _, l := range r.Trace.Summary().Landmarks {
-		if e := c.At(l.Event); l.Mark == trace.FaultMark {
+		if e := c.At(l.Event); l.Kind == trace.FaultMark {
 			text := r.Trace.FaultOf(&e).String()
 			if c.At(l.Event-1).Text == branchText.English().T("scripted") {
 				text = "[" + text + "]"
@@ -85,9 +85,9 @@ func TestNewHolderWaitsForTheOthers(t *testing.T) {
 			races, c, acquired := 0, b.Trace.Cursor(), trace.Time(-1)
 			for _, l := range b.Trace.Summary().Landmarks {
 				c.Seek(l.Event)
-				if l.Mark == trace.AcquiredMark {
+				if l.Kind == trace.AcquiredMark {
 					acquired = l.At
-				} else if l.Mark == trace.ReleasedMark && l.At == acquired && len(c.State().InFlight) > 0 {
+				} else if l.Kind == trace.ReleasedMark && l.At == acquired && len(c.State().InFlight) > 0 {
 					races++
 				}
 			}

@@ -209,7 +209,7 @@ func TestServerReportsInTrace(t *testing.T) {
 			continue
 		}
 		if event.Work.Kind == trace.Reports {
-			if mode := c.State().Reports[event.Node].Mode; mode != trace.StandaloneMode {
+			if mode := c.State().ServerStatuses[event.Node].Mode; mode != trace.StandaloneMode {
 				t.Errorf("got mode %v, want standalone", mode)
 			}
 			return

@@ -188,7 +188,7 @@ func (w *holdWatch) isImpaired(client trace.Node) bool {
 	masters := view.Masters(t.Head())
 	cut := 0
 	for _, master := range masters {
-		if t.Head().Links[trace.NewLinkKey(client, master)].Cut {
+		if t.Head().Links[trace.NewLinkKey(client, master)].Partitioned {
 			cut++
 		}
 	}
@@ -251,7 +251,7 @@ func (w *holdWatch) needsLongHold(holder, taker trace.Node, e *trace.Event) bool
 
 func (w *holdWatch) clockJumps(node trace.Node) (jumps []trace.Event) {
 	for _, l := range w.play.Trace().Summary().Landmarks {
-		if l.Mark != trace.FaultMark || l.Node != node {
+		if l.Kind != trace.FaultMark || l.Node != node {
 			continue
 		}
 		if e := w.cursor.At(l.Event); e.Fault == fault.JumpClock {

@@ -143,12 +143,12 @@ func serverCrashes(t *trace.Trace) []ServerCrash {
 	var all []ServerCrash
 	keyEvents := t.Summary().Landmarks
 	for i, l := range keyEvents {
-		if l.Mark != trace.CrashMark || t.Nodes[l.Node].Role != trace.Server {
+		if l.Kind != trace.CrashMark || t.Nodes[l.Node].Role != trace.Server {
 			continue
 		}
 		crash := ServerCrash{t.Name(l.Node), l.At.Milliseconds(), -1, servedAfter(t, l)}
 		for _, next := range keyEvents[i+1:] {
-			if next.Mark == trace.AcquiredMark {
+			if next.Kind == trace.AcquiredMark {
 				crash.AcquiredAfterMS = next.At.Sub(l.At).Milliseconds()
 				break
 			}
@@ -229,7 +229,7 @@ func computeResult(p *Plan, b traceSource, seed uint64) *Result {
 		r.Acquired = append(r.Acquired, t.Name(n))
 	}
 	for n, proc := range t.Head().Procs {
-		if proc.Phase == trace.Acquiring && proc.Life != trace.Crashed {
+		if proc.Phase == trace.Acquiring && proc.Health != trace.Crashed {
 			r.Waiting = append(r.Waiting, t.Name(trace.Node(n)))
 		}
 	}
@@ -319,7 +319,7 @@ func resultEnv(p *Plan, r *Result, t *trace.Trace) map[string]any {
 			proc := t.Head().Procs[n]
 			at := t.Summary().Proc(n)
 			e = procEnv{ClientStateOf(proc), ms(at.Started), ms(at.Acquired), ms(at.Released),
-				ms(at.LastHeard), ms(at.Disconnected), ms(at.ToldExpired), ms(at.Expired), ms(at.Crashed), name}
+				ms(at.LastHeard), ms(at.Disconnected), ms(at.NotifiedOfExpiry), ms(at.Expired), ms(at.Crashed), name}
 		}
 		env[name] = e
 	}

@@ -105,10 +105,10 @@ func TestReplacedRunEndsWithItsFaults(t *testing.T) {
 		}
 		faults := 0
 		for _, l := range got.Parent.Trace.Summary().Landmarks {
-			if l.Mark == trace.FaultMark {
+			if l.Kind == trace.FaultMark {
 				faults++
 			}
-			if l.Mark == trace.ReleasedMark {
+			if l.Kind == trace.ReleasedMark {
 				t.Errorf("%s: the replaced run goes on to a release", lesson)
 			}
 		}

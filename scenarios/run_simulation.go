@@ -108,7 +108,7 @@ func (s *Simulation) Inject(f fault.Fault) error { return s.world.Inject(f) }
 // Leader returns the name of the current leader, or of the only server if it is running.
 func (s *Simulation) Leader() (string, error) {
 	for n, info := range s.Trace().Nodes {
-		if info.Role == trace.Server && s.Trace().Head().Procs[n].Life == trace.Alive {
+		if info.Role == trace.Server && s.Trace().Head().Procs[n].Health == trace.Alive {
 			if l, ok := s.world.Node(trace.Node(n)).(interface{ Leads() bool }); ok && l.Leads() {
 				return info.Name, nil
 			}
@@ -179,7 +179,7 @@ func (s *Simulation) electionDone() (since trace.Time, done bool) {
 			continue
 		}
 		servers++
-		if s.world.Life(trace.Node(n)) == trace.Alive {
+		if s.world.Health(trace.Node(n)) == trace.Alive {
 			running++
 			if m := s.world.Node(trace.Node(n)).(*fakezk.Member); m.Leads() {
 				return m.Since(), true

@@ -59,7 +59,7 @@ func TestGoldenTranscripts(t *testing.T) {
 			c := world.Trace().Cursor()
 			for n := range world.Trace().Head().InFlight {
 				e := c.At(n)
-				partitioned := world.Trace().Head().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut // delivered when the partition heals
+				partitioned := world.Trace().Head().Links[trace.NewLinkKey(e.Node, e.Peer)].Partitioned // delivered when the partition heals
 				if !partitioned && !e.Msg.Class.Heartbeat() {
 					t.Errorf("event %d never arrives: %+v", n, e)
 				}

@@ -227,11 +227,11 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 		case c.New.Mode == trace.NoZnode:
 			f.noteOutcome("effect.deleted", "", c.Key.Path, "")
 		case c.Old.Mode == trace.NoZnode && c.Key.Path != "/" && c.Key.Path != "/zookeeper" && zk.Parent(c.Key.Path) != "/zookeeper":
-			f.noteOutcome(creationEffects[c.New.Mode], t.Name(c.New.Maker), c.Key.Path, "")
+			f.noteOutcome(creationEffects[c.New.Mode], t.Name(c.New.Creator), c.Key.Path, "")
 		case c.Old.Version != c.New.Version:
 			f.noteOutcome("effect.changed", "", c.Key.Path, int(c.New.Version))
 			if belongsToFormerSession(t, c.New) {
-				f.note("effect.keeps_owner", t.Name(c.New.Maker), c.Key.Path, "")
+				f.note("effect.keeps_owner", t.Name(c.New.Creator), c.Key.Path, "")
 			}
 		}
 	case *trace.WatchChange:
@@ -242,12 +242,12 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 		}
 	case *trace.ProcChange:
 		switch {
-		case c.Old.View == c.New.View:
-		case c.New.View == trace.SessionExpired:
+		case c.Old.ConnState == c.New.ConnState:
+		case c.New.ConnState == trace.SessionExpired:
 			f.note("effect.learned", t.Name(c.Node), "", "")
-		case c.New.View == trace.Disconnected && t.Head().Procs[c.Node].View == trace.Disconnected:
+		case c.New.ConnState == trace.Disconnected && t.Head().Procs[c.Node].ConnState == trace.Disconnected:
 			f.note("effect.disconnected", t.Name(c.Node), "", "")
-		case c.Old.View == trace.Disconnected && c.New.View == trace.Connected:
+		case c.Old.ConnState == trace.Disconnected && c.New.ConnState == trace.Connected:
 			f.note("effect.reconnected", t.Name(c.Node), "", "")
 		}
 	}
@@ -255,10 +255,10 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 
 // belongsToFormerSession reports whether a znode is ephemeral, and its creator has left the session that owns it.
 func belongsToFormerSession(t *trace.Trace, z trace.Znode) bool {
-	if z.Mode != trace.EphemeralZnode || z.Maker == trace.NoNode {
+	if z.Mode != trace.EphemeralZnode || z.Creator == trace.NoNode {
 		return false
 	}
-	return fact.IsFormerSession(t, t.Head().Procs[z.Maker], z.Owner, t.Len())
+	return fact.IsFormerSession(t, t.Head().Procs[z.Creator], z.Owner, t.Len())
 }
 
 // sentence returns the explanation in the display language.

@@ -202,7 +202,7 @@ func (r *shellRun) check(c shellCommand) error {
 	}
 	node, _ := t.NodeNamed(c.client)
 	words := zkcli.Split(c.text)
-	switch life := t.Head().Procs[node].Life; {
+	switch life := t.Head().Procs[node].Health; {
 	case life == trace.Crashed:
 		return shellError("error.crashed", "who", c.client)
 	case life == trace.Paused:
@@ -379,7 +379,7 @@ var (
 	notificationTypes = map[trace.Op]zk.EventType{
 		trace.Create: zk.EventCreated, trace.Delete: zk.EventDeleted, trace.Set: zk.EventDataChanged, trace.GetChildren: zk.EventChildrenChanged,
 	}
-	connectionStates = map[trace.View]zk.State{
+	connectionStates = map[trace.ConnState]zk.State{
 		trace.Connected: zk.StateConnected, trace.Disconnected: zk.StateDisconnected,
 		trace.SessionExpired: zk.StateExpired, trace.SessionClosed: zk.StateClosed,
 	}
@@ -392,8 +392,8 @@ func watcherEvent(e *trace.Event) (zk.Event, bool) {
 		return zk.Event{Type: kind, State: zk.StateConnected, Path: e.Msg.Path}, ok
 	}
 	for _, change := range e.Changes {
-		if c, ok := change.(*trace.ProcChange); ok && e.Kind == trace.SessionUpdate && c.Old.View != c.New.View {
-			state, ok := connectionStates[c.New.View]
+		if c, ok := change.(*trace.ProcChange); ok && e.Kind == trace.SessionUpdate && c.Old.ConnState != c.New.ConnState {
+			state, ok := connectionStates[c.New.ConnState]
 			return zk.Event{Type: zk.EventSession, State: state}, ok
 		}
 	}

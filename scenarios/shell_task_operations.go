@@ -151,7 +151,7 @@ func (r *operationReader) silentClients() (names []string) {
 		if session.State != trace.SessionOpen || session.Client == trace.NoNode {
 			continue
 		}
-		if p := state.Procs[session.Client]; p.Life != trace.Alive || p.Session != id || r.isCut(session.Client) {
+		if p := state.Procs[session.Client]; p.Health != trace.Alive || p.Session != id || r.isCut(session.Client) {
 			names = append(names, r.cursor.Trace().Name(session.Client))
 		}
 	}
@@ -161,7 +161,7 @@ func (r *operationReader) silentClients() (names []string) {
 
 // isCut reports whether a client is partitioned from the server.
 func (r *operationReader) isCut(client trace.Node) bool {
-	return r.cursor.State().Links[trace.NewLinkKey(client, r.server())].Cut
+	return r.cursor.State().Links[trace.NewLinkKey(client, r.server())].Partitioned
 }
 
 func (r *operationReader) server() trace.Node {
@@ -171,7 +171,7 @@ func (r *operationReader) server() trace.Node {
 // idleSleep returns the operation for a sleep in which nothing happened, or none if the server was not running. Only
 // mistakes can match it.
 func (r *operationReader) idleSleep() []operation {
-	if r.cursor.State().Procs[r.server()].Life != trace.Alive {
+	if r.cursor.State().Procs[r.server()].Health != trace.Alive {
 		return nil
 	}
 	return []operation{{Op: "sleep", Expected: -1, Silent: r.silentClients()}}
@@ -221,7 +221,7 @@ func (r *operationReader) describe(kind trace.Op, key trace.ZnodeKey, z trace.Zn
 		Czxid: int(z.Czxid), Version: int(z.Version), Size: int(z.Size),
 		Ephemeral: z.Mode == trace.EphemeralZnode, Sequential: r.sequential[z.Czxid], Depth: strings.Count(strings.TrimSuffix(key.Path, "/"), "/")}
 	if z.Mode != trace.NoZnode {
-		op.Creator, op.Data = t.Name(z.Maker), r.data[z.Mzxid]
+		op.Creator, op.Data = t.Name(z.Creator), r.data[z.Mzxid]
 		for version := range op.Version + 1 {
 			op.Writers = append(op.Writers, r.writers[znodeVersion{z.Czxid, version}])
 		}
@@ -268,7 +268,7 @@ func (r *operationReader) addSiblings(op *operation, key trace.ZnodeKey) {
 	}
 	queue = slices.DeleteFunc(queue, isPersistent)
 	for _, other := range queue {
-		op.Queue = append(op.Queue, r.cursor.Trace().Name(other.Maker))
+		op.Queue = append(op.Queue, r.cursor.Trace().Name(other.Creator))
 		if int(other.Czxid) < op.Czxid {
 			op.Ahead++
 		}
@@ -282,7 +282,7 @@ func (r *operationReader) addSiblings(op *operation, key trace.ZnodeKey) {
 // createdBy returns the sorted paths of the existing znodes that a client created.
 func (r *operationReader) createdBy(client string) (paths []string) {
 	for key, z := range r.cursor.State().Znodes {
-		if z.Mode != trace.NoZnode && r.cursor.Trace().Name(z.Maker) == client {
+		if z.Mode != trace.NoZnode && r.cursor.Trace().Name(z.Creator) == client {
 			paths = append(paths, key.Path)
 		}
 	}

@@ -38,8 +38,8 @@ func (r *Runtime) ListenForReply(from trace.Node, topic, resource string) *Sourc
 	return s
 }
 
-// A Worker is a server that takes several steps to execute a request.
-type Worker interface {
+// A worker is a server that takes several steps to execute a request.
+type worker interface {
 	// Working reports whether the server is partway through a request, other than a routine retry.
 	Working() bool
 }
@@ -47,7 +47,7 @@ type Worker interface {
 // working reports whether a running server is in the middle of a request other than a routine retry.
 func (w *World) working() bool {
 	for i := len(w.nodes) - 1; i >= 0 && w.trace.Nodes[i].Serves(); i-- {
-		if s, ok := w.nodes[i].node.(Worker); ok && w.nodes[i].life == trace.Alive && s.Working() {
+		if s, ok := w.nodes[i].node.(worker); ok && w.nodes[i].health == trace.Alive && s.Working() {
 			return true
 		}
 	}

@@ -22,7 +22,7 @@ func (w *World) Choices() []Choice {
 	var choices []Choice
 	for _, it := range w.all() {
 		from := source{it.node, it.from}
-		if seen[from] || w.nodes[it.node].life == trace.Paused {
+		if seen[from] || w.nodes[it.node].health == trace.Paused {
 			continue
 		}
 		if it.msg == nil && (it.incarnation != w.nodes[it.node].incarnation || w.timerLabel(it.node, it.timer) == Stale) {

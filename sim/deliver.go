@@ -60,20 +60,20 @@ func (w *World) perform(it *item) {
 	w.now = max(w.now, it.due)
 	w.updateCounts(it, -1)
 	n := &w.nodes[it.node]
-	if n.life == trace.Paused {
+	if n.health == trace.Paused {
 		n.parkedItems = append(n.parkedItems, *it)
 		return
 	}
 	w.cause, w.stepStart = it.cause, w.trace.Len()
 	switch {
-	case it.msg != nil && (n.life == trace.Crashed || it.connClosed):
+	case it.msg != nil && (n.health == trace.Crashed || it.connClosed):
 		w.recordLoss(it)
 		w.refuse(it)
 	case it.msg != nil:
 		w.finishHangup(it)
 		w.cause = w.record(trace.Recv, it.node, it.from, it)
 		n.node.Recv(Handle{w, it.node}, it.from, it.msg)
-	case n.life == trace.Alive && n.incarnation == it.incarnation:
+	case n.health == trace.Alive && n.incarnation == it.incarnation:
 		n.node.Fire(Handle{w, it.node}, it.timer)
 	}
 }
@@ -120,7 +120,7 @@ func (w *World) trackClose(it *item) bool {
 }
 
 // record adds a Send, Recv or Lost event for a message to the trace, and returns the event's number.
-func (w *World) record(kind trace.Kind, node, peer trace.Node, it *item) int {
+func (w *World) record(kind trace.EventKind, node, peer trace.Node, it *item) int {
 	if !w.trace.Kept() && it.tag.Class != trace.Accessed {
 		return w.trace.Message(kind, w.now, node, peer, it.tag)
 	}

@@ -14,9 +14,9 @@ type FaultHandler interface {
 	Inject(Handle, fault.Fault) error // applies a fault that Can has accepted
 }
 
-// A ClockReader is a node whose visible state depends on its wall clock. ClockMoved is called after the clock jumps, so
+// A clockReader is a node whose visible state depends on its wall clock. ClockMoved is called after the clock jumps, so
 // that the node can update the trace. The simulated program itself does not notice the jump.
-type ClockReader interface{ ClockMoved(Handle) }
+type clockReader interface{ ClockMoved(Handle) }
 
 // Can returns an error if the fault cannot be injected now. [World.Inject] makes the same check.
 func (w *World) Can(f fault.Fault) error {
@@ -36,10 +36,10 @@ func (w *World) resolveFault(f fault.Fault) (node trace.Node, peers []trace.Node
 		return node, nil, err
 	}
 	n := &w.nodes[node]
-	state := fault.State{Started: n.started, Crashed: n.life == trace.Crashed, Paused: n.life == trace.Paused}
+	state := fault.State{Started: n.started, Crashed: n.health == trace.Crashed, Paused: n.health == trace.Paused}
 	for _, peer := range peers {
 		l := w.links[trace.NewLinkKey(node, peer)]
-		state.AddLink(l != nil && l.state.Cut)
+		state.AddLink(l != nil && l.state.Partitioned)
 	}
 	if err := f.Kind.Check(state); err != nil {
 		return node, nil, fmt.Errorf("%v: %w", f, err)
@@ -75,13 +75,13 @@ func (w *World) performFault(op fault.Capability, f fault.Fault, node trace.Node
 	case fault.Boot:
 		w.restart(node)
 	case fault.Suspend:
-		w.nodes[node].life = trace.Paused
+		w.nodes[node].health = trace.Paused
 		w.traceLife(node)
 	case fault.Continue:
 		w.resume(node)
 	case fault.ShiftClock:
 		w.nodes[node].clockOffset += trace.Time(f.By)
-		if n, ok := w.nodes[node].node.(ClockReader); ok && w.nodes[node].life != trace.Crashed {
+		if n, ok := w.nodes[node].node.(clockReader); ok && w.nodes[node].health != trace.Crashed {
 			n.ClockMoved(Handle{w, node})
 		}
 	case fault.Block:
@@ -156,7 +156,7 @@ func (w *World) peers(f fault.Fault, node trace.Node) ([]trace.Node, error) {
 // must be running, and [fault.Expire] by the first running server that accepts it.
 func (w *World) sessionHandler(f fault.Fault, node trace.Node) (FaultHandler, Handle, error) {
 	byServer := f.Kind == fault.Expire
-	if !byServer && w.nodes[node].life != trace.Alive {
+	if !byServer && w.nodes[node].health != trace.Alive {
 		return nil, Handle{}, fmt.Errorf("%v: it is not running", f)
 	}
 	err := fmt.Errorf("%v: no running server supports this fault", f)
@@ -165,7 +165,7 @@ func (w *World) sessionHandler(f fault.Fault, node trace.Node) (FaultHandler, Ha
 		handler, ok := w.nodes[i].node.(FaultHandler)
 		eligible := trace.Node(i) == node
 		if byServer {
-			eligible = info.Role == trace.Server && w.nodes[i].life == trace.Alive
+			eligible = info.Role == trace.Server && w.nodes[i].health == trace.Alive
 		}
 		if !ok || !eligible {
 			continue
@@ -184,7 +184,7 @@ type connLister interface{ Connections() []Connection }
 // already sent and then a [Hangup].
 func (w *World) crash(node trace.Node) {
 	n := &w.nodes[node]
-	n.life = trace.Crashed
+	n.health = trace.Crashed
 	n.orderPending = false
 	n.incarnation++
 	for _, it := range n.parkedItems {
@@ -207,10 +207,10 @@ func (w *World) crash(node trace.Node) {
 
 func (w *World) restart(node trace.Node) {
 	n := &w.nodes[node]
-	n.life = trace.Alive
+	n.health = trace.Alive
 	// Reset the node's state in the trace, including any lock that it believed it held. Keep only the Part field, which
 	// depends on the node's job and so survives a restart.
-	w.trace.SetProc(node, trace.Proc{Part: w.trace.Head().Procs[node].Part})
+	w.trace.SetProc(node, trace.Proc{LatestHold: w.trace.Head().Procs[node].LatestHold})
 	w.trace.SetServerRole(node, trace.ServerRole{})
 	n.node.Start(Handle{w, node})
 }
@@ -219,7 +219,7 @@ func (w *World) restart(node trace.Node) {
 // run before anything that is due later.
 func (w *World) resume(node trace.Node) {
 	n := &w.nodes[node]
-	n.life = trace.Alive
+	n.health = trace.Alive
 	n.orderPending = false
 	w.traceLife(node)
 	parked := n.parkedItems
@@ -232,7 +232,7 @@ func (w *World) resume(node trace.Node) {
 // traceLife records in the trace whether a node is running, paused or crashed.
 func (w *World) traceLife(node trace.Node) {
 	p := w.trace.Head().Procs[node]
-	if p.Life = w.nodes[node].life; p.Life == trace.Crashed {
+	if p.Health = w.nodes[node].health; p.Health == trace.Crashed {
 		p.Waiting, p.WaitOn = false, ""
 	}
 	w.trace.SetProc(node, p)

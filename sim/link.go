@@ -72,7 +72,7 @@ func (l *link) preserveOrder(it *item) {
 // route schedules a message, applying jitter and any faults on its link.
 func (w *World) route(it *item) {
 	l := w.link(it.node, it.from)
-	if l.state.Cut {
+	if l.state.Partitioned {
 		if _, opens := it.opensConn(); opens { // a connection cannot be opened across a partition
 			w.recordLoss(it)
 			return
@@ -145,10 +145,10 @@ func (w *World) drop(receiver, sender trace.Node) {
 // cut partitions two nodes. Messages in flight are held, except connection attempts, which are lost.
 func (w *World) cut(a, b trace.Node) {
 	l := w.link(a, b)
-	if l.state.Cut {
+	if l.state.Partitioned {
 		return
 	}
-	l.state.Cut = true
+	l.state.Partitioned = true
 	key := trace.NewLinkKey(a, b)
 	for _, it := range w.take(func(it *item) bool { return it.msg != nil && trace.NewLinkKey(it.node, it.from) == key }) {
 		w.updateCounts(&it, -1)
@@ -164,10 +164,10 @@ func (w *World) cut(a, b trace.Node) {
 // heal ends a partition and resends the held messages in order.
 func (w *World) heal(a, b trace.Node) {
 	l := w.link(a, b)
-	if !l.state.Cut {
+	if !l.state.Partitioned {
 		return
 	}
-	l.state.Cut = false
+	l.state.Partitioned = false
 	w.trace.SetLink(trace.NewLinkKey(a, b), l.state)
 	held := l.heldItems
 	l.heldItems = nil

@@ -117,7 +117,7 @@ type nodeState struct {
 	node              Node
 	inbound, outbound int32  // numbers of messages on the agenda to and from the node
 	incarnation       uint32 // incremented by each crash, which invalidates earlier timers
-	life              trace.Life
+	health            trace.Health
 	started           bool
 	orderPending      bool // an order will be delivered when the node resumes
 	clockOffset       trace.Time

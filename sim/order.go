@@ -13,7 +13,7 @@ func (w *World) CanOrder(id trace.Node) error {
 	switch _, ok := n.node.(*Proc); {
 	case !ok || !n.started:
 		return fmt.Errorf("%s has not been started", w.trace.Name(id))
-	case n.life == trace.Crashed:
+	case n.health == trace.Crashed:
 		return fmt.Errorf("%s has crashed", w.trace.Name(id))
 	}
 	return nil
@@ -26,7 +26,7 @@ func (w *World) Order(id trace.Node, name string) error {
 		return err
 	}
 	w.stepStart = w.trace.Len()
-	if n := &w.nodes[id]; n.life == trace.Paused {
+	if n := &w.nodes[id]; n.health == trace.Paused {
 		n.orderPending = true
 		w.setTimer(id, w.now, Timer{timerWake, int64(orderID(name))}, false)
 	} else {
@@ -41,7 +41,7 @@ func (w *World) HasPendingOrder(id trace.Node) bool { return w.nodes[id].orderPe
 // AwaitsOrder reports whether a running process has a task that is waiting for the named order. See [World.Order].
 func (w *World) AwaitsOrder(id trace.Node, name string) bool {
 	p, ok := w.nodes[id].node.(*Proc)
-	if !ok || w.nodes[id].life != trace.Alive {
+	if !ok || w.nodes[id].health != trace.Alive {
 		return false
 	}
 	order := orderID(name)

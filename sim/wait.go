@@ -27,7 +27,7 @@ type pause struct {
 func (w *World) RetryPending(before trace.Time, window time.Duration) bool {
 	for i := range w.nodes {
 		p, ok := w.nodes[i].node.(*Proc)
-		if !ok || w.nodes[i].life != trace.Alive {
+		if !ok || w.nodes[i].health != trace.Alive {
 			continue
 		}
 		for j := range p.tasks {

@@ -121,13 +121,13 @@ func (w *World) Node(id trace.Node) Node { return w.nodes[id].node }
 // Handle returns a handle with which the code that runs the world can act on behalf of a node.
 func (w *World) Handle(id trace.Node) Handle { return Handle{w, id} }
 
-// Life returns a node's state: running, paused or crashed.
-func (w *World) Life(id trace.Node) trace.Life { return w.nodes[id].life }
+// Health returns a node's state: running, paused or crashed.
+func (w *World) Health(id trace.Node) trace.Health { return w.nodes[id].health }
 
 // Reachable reports whether peer is running and is not partitioned from node.
 func (w *World) Reachable(node, peer trace.Node) bool {
 	l := w.links[trace.NewLinkKey(node, peer)]
-	return w.nodes[peer].life == trace.Alive && (l == nil || !l.state.Cut)
+	return w.nodes[peer].health == trace.Alive && (l == nil || !l.state.Partitioned)
 }
 
 // Say adds a line of narration to the trace.

@@ -24,7 +24,7 @@ func largeTrace() *Trace {
 		t.SetZnode(zk, path, Znode{Mode: EphemeralZnode, Owner: int64(c) + 1, Czxid: int64(i + 1)})
 		n = t.Add(&Event{At: at + 100, Kind: Send, Node: zk, Peer: c, Cause: n, Msg: reply})
 		t.Add(&Event{At: at + 200, Kind: Recv, Node: c, Peer: zk, Cause: n, Msg: reply})
-		t.SetProc(c, Proc{Phase: Holding, View: Connected, Since: at})
+		t.SetProc(c, Proc{Phase: Holding, ConnState: Connected, Since: at})
 	}
 	return t
 }

@@ -15,7 +15,7 @@ func (p Proc) BlockedOn() (list string, blocked bool) {
 // client has crashed, is not in a phase in which it can wait, or is already blocked on the list.
 func (t *Trace) Block(at Time, client Node, list string, cause int) {
 	p := t.head.Procs[client]
-	if p.CanWait() && p.Life != Crashed && p.WaitOn != label.ListWait(list) {
+	if p.CanWait() && p.Health != Crashed && p.WaitOn != label.ListWait(list) {
 		t.Add(&Event{At: at, Kind: Wait, Node: client, Peer: NoNode, Cause: cause})
 		t.SetWaiting(client, true, label.ListWait(list))
 	}

@@ -42,7 +42,7 @@ type (
 	}
 	// KeyChange records a change to a Redis key or a database row.
 	KeyChange struct {
-		Key      KeyKey
+		Key      KeyID
 		Old, New Key
 	}
 	// ServerRoleChange records a change to a server's role in its cluster.
@@ -50,10 +50,10 @@ type (
 		Server   Node
 		Old, New ServerRole
 	}
-	// ReportChange records a new status report from a real server.
-	ReportChange struct {
+	// ServerStatusChange records a new status report from a real server.
+	ServerStatusChange struct {
 		Server   Node
-		Old, New Report
+		Old, New ServerStatus
 	}
 )
 
@@ -68,24 +68,24 @@ func put[K, V comparable](registers map[K]V, key K, value V) {
 	}
 }
 
-func (c *ProcChange) apply(s *State)        { s.Procs[c.Node] = c.New }
-func (c *ProcChange) revert(s *State)       { s.Procs[c.Node] = c.Old }
-func (c *SourcePosChange) apply(s *State)   { s.SourcePositions[c.Node] = c.New }
-func (c *SourcePosChange) revert(s *State)  { s.SourcePositions[c.Node] = c.Old }
-func (c *ZnodeChange) apply(s *State)       { put(s.Znodes, c.Key, c.New) }
-func (c *ZnodeChange) revert(s *State)      { put(s.Znodes, c.Key, c.Old) }
-func (c *WatchChange) apply(s *State)       { put(s.Watches, c.Key, c.Armed) }
-func (c *WatchChange) revert(s *State)      { put(s.Watches, c.Key, !c.Armed) }
-func (c *SessionChange) apply(s *State)     { put(s.Sessions, c.ID, c.New) }
-func (c *SessionChange) revert(s *State)    { put(s.Sessions, c.ID, c.Old) }
-func (c *LinkChange) apply(s *State)        { put(s.Links, c.Key, c.New) }
-func (c *LinkChange) revert(s *State)       { put(s.Links, c.Key, c.Old) }
-func (c *KeyChange) apply(s *State)         { put(s.Keys, c.Key, c.New) }
-func (c *KeyChange) revert(s *State)        { put(s.Keys, c.Key, c.Old) }
-func (c *ServerRoleChange) apply(s *State)  { put(s.ServerRoles, c.Server, c.New) }
-func (c *ServerRoleChange) revert(s *State) { put(s.ServerRoles, c.Server, c.Old) }
-func (c *ReportChange) apply(s *State)      { put(s.Reports, c.Server, c.New) }
-func (c *ReportChange) revert(s *State)     { put(s.Reports, c.Server, c.Old) }
+func (c *ProcChange) apply(s *State)          { s.Procs[c.Node] = c.New }
+func (c *ProcChange) revert(s *State)         { s.Procs[c.Node] = c.Old }
+func (c *SourcePosChange) apply(s *State)     { s.SourcePositions[c.Node] = c.New }
+func (c *SourcePosChange) revert(s *State)    { s.SourcePositions[c.Node] = c.Old }
+func (c *ZnodeChange) apply(s *State)         { put(s.Znodes, c.Key, c.New) }
+func (c *ZnodeChange) revert(s *State)        { put(s.Znodes, c.Key, c.Old) }
+func (c *WatchChange) apply(s *State)         { put(s.Watches, c.Key, c.Armed) }
+func (c *WatchChange) revert(s *State)        { put(s.Watches, c.Key, !c.Armed) }
+func (c *SessionChange) apply(s *State)       { put(s.Sessions, c.ID, c.New) }
+func (c *SessionChange) revert(s *State)      { put(s.Sessions, c.ID, c.Old) }
+func (c *LinkChange) apply(s *State)          { put(s.Links, c.Key, c.New) }
+func (c *LinkChange) revert(s *State)         { put(s.Links, c.Key, c.Old) }
+func (c *KeyChange) apply(s *State)           { put(s.Keys, c.Key, c.New) }
+func (c *KeyChange) revert(s *State)          { put(s.Keys, c.Key, c.Old) }
+func (c *ServerRoleChange) apply(s *State)    { put(s.ServerRoles, c.Server, c.New) }
+func (c *ServerRoleChange) revert(s *State)   { put(s.ServerRoles, c.Server, c.Old) }
+func (c *ServerStatusChange) apply(s *State)  { put(s.ServerStatuses, c.Server, c.New) }
+func (c *ServerStatusChange) revert(s *State) { put(s.ServerStatuses, c.Server, c.Old) }
 
 // applyEvent updates the counts and the set of in-flight messages for e. It does not apply e.Changes. delta is 1 when
 // moving forwards and -1 when moving backwards.

@@ -169,7 +169,7 @@ func (e *encoder) event(ev *Event, last Time) {
 }
 
 func (d *decoder) event(ev *Event, n int, last Time) {
-	ev.N, ev.Kind = n, Kind(d.byte())
+	ev.N, ev.Kind = n, EventKind(d.byte())
 	flags := d.uint()
 	ev.At = last + Time(d.int())
 	ev.Cause = n - int(d.int())
@@ -237,7 +237,7 @@ func (d *decoder) change() Change {
 	case tagProc:
 		return &ProcChange{Node(d.int()), d.proc(), d.proc()}
 	case tagPosition:
-		return &SourcePosChange{Node(d.int()), d.spot(), d.spot()}
+		return &SourcePosChange{Node(d.int()), d.sourcePos(), d.sourcePos()}
 	case tagZnode:
 		return &ZnodeChange{ZnodeKey{Node(d.int()), d.string()}, d.znode(), d.znode()}
 	case tagWatch:
@@ -247,11 +247,11 @@ func (d *decoder) change() Change {
 	case tagLink:
 		return &LinkChange{LinkKey{Node(d.int()), Node(d.int())}, d.link(), d.link()}
 	case tagKey:
-		return &KeyChange{KeyKey{Node(d.int()), d.string()}, d.key(), d.key()}
+		return &KeyChange{KeyID{Node(d.int()), d.string()}, d.key(), d.key()}
 	case tagServerRole:
 		return &ServerRoleChange{Node(d.int()), d.serverRole(), d.serverRole()}
 	case tagReport:
-		return &ReportChange{Node(d.int()), d.report(), d.report()}
+		return &ServerStatusChange{Node(d.int()), d.report(), d.report()}
 	}
 	return nil
 }
@@ -265,12 +265,12 @@ func (c *ProcChange) encode(e *encoder) {
 
 func (e *encoder) proc(p *Proc) {
 	e.byte(byte(p.Phase))
-	e.byte(byte(p.View)<<4 | b2i(p.Reopening)<<3 | byte(p.Life)<<1 | b2i(p.Waiting))
+	e.byte(byte(p.ConnState)<<4 | b2i(p.Reopening)<<3 | byte(p.Health)<<1 | b2i(p.Waiting))
 	e.string(p.WaitOn)
 	e.session(p.Session)
 	e.int(int64(p.Since))
-	e.string(p.Part.Lock)
-	e.int(int64(p.Part.Share))
+	e.string(p.LatestHold.Lock)
+	e.int(int64(p.LatestHold.Share))
 	e.string(string(p.Holds))
 	e.string(string(p.resources))
 }
@@ -278,12 +278,12 @@ func (e *encoder) proc(p *Proc) {
 func (d *decoder) proc() Proc {
 	p := Proc{Phase: ProcPhase(d.byte())}
 	bits := d.byte()
-	p.View, p.Life, p.Waiting = View(bits>>4), Life(bits>>1&3), bits&1 == 1
+	p.ConnState, p.Health, p.Waiting = ConnState(bits>>4), Health(bits>>1&3), bits&1 == 1
 	p.Reopening = bits>>3&1 == 1
 	p.WaitOn = d.string()
 	p.Session = d.session()
 	p.Since = Time(d.int())
-	p.Part = Hold{d.string(), int32(d.int())}
+	p.LatestHold = Hold{d.string(), int32(d.int())}
 	p.Holds = Holds(d.string())
 	p.resources = heldResources(d.string())
 	return p
@@ -298,7 +298,7 @@ func (c *SourcePosChange) encode(e *encoder) {
 	}
 }
 
-func (d *decoder) spot() SourcePos { return SourcePos{d.string(), int32(d.int())} }
+func (d *decoder) sourcePos() SourcePos { return SourcePos{d.string(), int32(d.int())} }
 
 func (c *ZnodeChange) encode(e *encoder) {
 	e.byte(tagZnode)
@@ -314,7 +314,7 @@ func (e *encoder) znode(z *Znode) {
 		return
 	}
 	e.session(z.Owner)
-	e.int(int64(z.Maker))
+	e.int(int64(z.Creator))
 	e.int(z.Czxid)
 	e.int(z.Mzxid - z.Czxid)
 	e.int(z.Pzxid - z.Czxid)
@@ -329,7 +329,7 @@ func (d *decoder) znode() Znode {
 		return z
 	}
 	z.Owner = d.session()
-	z.Maker = Node(d.int())
+	z.Creator = Node(d.int())
 	z.Czxid = d.int()
 	z.Mzxid = z.Czxid + d.int()
 	z.Pzxid = z.Czxid + d.int()
@@ -370,9 +370,9 @@ func (c *LinkChange) encode(e *encoder) {
 	e.byte(tagLink)
 	e.int(int64(c.Key.A))
 	e.int(int64(c.Key.B))
-	e.bool(c.Old.Cut)
+	e.bool(c.Old.Partitioned)
 	e.int(int64(c.Old.Delay))
-	e.bool(c.New.Cut)
+	e.bool(c.New.Partitioned)
 	e.int(int64(c.New.Delay))
 }
 
@@ -415,12 +415,12 @@ func (c *ServerRoleChange) encode(e *encoder) {
 
 func (d *decoder) serverRole() ServerRole { return ServerRole{ServerRoleKind(d.byte()), Node(d.int())} }
 
-func (c *ReportChange) encode(e *encoder) {
+func (c *ServerStatusChange) encode(e *encoder) {
 	e.byte(tagReport)
 	e.int(int64(c.Server))
-	for _, r := range []Report{c.Old, c.New} {
+	for _, r := range []ServerStatus{c.Old, c.New} {
 		e.byte(byte(r.Mode))
-		e.string(r.Why)
+		e.string(r.Reason)
 		e.string(r.Clients)
 		for _, n := range [...]int64{int64(r.Watches), int64(r.Sessions), int64(r.Owners), int64(r.At)} {
 			e.int(n)
@@ -429,8 +429,8 @@ func (c *ReportChange) encode(e *encoder) {
 	}
 }
 
-func (d *decoder) report() Report {
-	return Report{Mode: ServerMode(d.byte()), Why: d.string(), Clients: d.string(), Watches: int32(d.int()), Sessions: int32(d.int()),
+func (d *decoder) report() ServerStatus {
+	return ServerStatus{Mode: ServerMode(d.byte()), Reason: d.string(), Clients: d.string(), Watches: int32(d.int()), Sessions: int32(d.int()),
 		Owners: int32(d.int()), At: Time(d.int()), Listing: d.string()}
 }
 

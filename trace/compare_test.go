@@ -73,9 +73,9 @@ func TestBehaviorDifference(t *testing.T) {
 
 // Names must be unique, because exports and trace files identify values by name.
 func TestEnumNamesAreUnique(t *testing.T) {
-	n := AllNames()
+	n := AllEnumNames()
 	for what, names := range map[string][]string{"role": n.Role, "kind": n.Kind, "class": n.Class, "op": n.Op, "phase": n.Phase,
-		"view": n.View, "life": n.Life, "mode": n.ZnodeMode, "watch": n.WatchKind, "session": n.Session} {
+		"view": n.ConnState, "life": n.Health, "mode": n.ZnodeMode, "watch": n.WatchKind, "session": n.Session} {
 		seen := map[string]bool{}
 		for _, name := range names {
 			if seen[name] {

@@ -19,7 +19,7 @@ func (t *Trace) Apply(change Change) {
 		t.SetServerRole(c.Server, c.New)
 	case *KeyChange:
 		t.SetKey(c.Key.Server, c.Key.Name, c.New)
-	case *ReportChange:
-		t.SetReport(c.Server, c.New)
+	case *ServerStatusChange:
+		t.SetServerStatus(c.Server, c.New)
 	}
 }

@@ -2,16 +2,16 @@ package trace
 
 import "lockstep/trace/fault"
 
-// Names lists the names of each enumerated type's constants, indexed by value. Exports and trace files use these names
+// EnumNames lists the names of each enumerated type's constants, indexed by value. Exports and trace files use these names
 // because the numbers can differ between versions, so a released name must never change.
-type Names struct {
+type EnumNames struct {
 	Role       []string `json:"role"`
 	Kind       []string `json:"kind"`
 	Class      []string `json:"class"`
 	Op         []string `json:"op"`
 	Phase      []string `json:"phase"`
-	View       []string `json:"view"`
-	Life       []string `json:"life"`
+	ConnState  []string `json:"view"`
+	Health     []string `json:"life"`
 	ZnodeMode  []string `json:"znode_mode"`
 	WatchKind  []string `json:"watch_kind"`
 	Session    []string `json:"session_state"`
@@ -23,11 +23,11 @@ type Names struct {
 	Server     []string `json:"server_mode,omitempty"`
 }
 
-// AllNames returns the names of all enumerated values.
-func AllNames() Names {
-	return Names{
+// AllEnumNames returns the names of all enumerated values.
+func AllEnumNames() EnumNames {
+	return EnumNames{
 		Role: roleNames[:], Kind: kindNames[:], Class: classNames[:], Op: opNames[:], Phase: phaseNames[:],
-		View: viewNames[:], Life: lifeNames[:], ZnodeMode: znodeModeNames[:], WatchKind: watchKindNames[:],
+		ConnState: connStateNames[:], Health: healthNames[:], ZnodeMode: znodeModeNames[:], WatchKind: watchKindNames[:],
 		Session: sessionStateNames[:], KeyKind: keyKindNames[:], ServerRole: serverRoleNames[:],
 		Purpose: purposeNames[:], Work: workNames[:], Fault: fault.Words(), Server: serverModeNames[:],
 	}

@@ -36,12 +36,12 @@ type NodeInfo struct {
 // Serves reports whether the node handles requests from processes.
 func (n NodeInfo) Serves() bool { return n.Role != Process }
 
-// Kind is the type of an event.
-type Kind uint8
+// EventKind is the type of an event.
+type EventKind uint8
 
 const (
 	// Send records that Node sends Msg to Peer.
-	Send Kind = iota
+	Send EventKind = iota
 	// Recv records that Node receives and handles a message from Peer. Cause is the Send event.
 	Recv
 	// Lost records that a message will never reach Node. Cause is the Send event.
@@ -66,10 +66,10 @@ const (
 
 var kindNames = [numKinds]string{"send", "recv", "lost", "phase", "wait", "told", "expired", "fault", "say", "work"}
 
-func (k Kind) String() string { return kindNames[k] }
+func (k EventKind) String() string { return kindNames[k] }
 
 // HasMsg reports whether events of this kind carry a message.
-func (k Kind) HasMsg() bool { return k <= Lost }
+func (k EventKind) HasMsg() bool { return k <= Lost }
 
 // Class is the role of a message in the protocol.
 type Class uint8
@@ -290,9 +290,9 @@ func (m *Msg) HasToken() bool { return m.Class == Access && (m.Number != 0 || m.
 // and are sent often.
 const maxNames, truncatedNames = 6, 3
 
-// SetNames stores the names of a znode's children in a reply, truncating a long list. It sets m.Number to the full
+// SetChildren stores the names of a znode's children in a reply, truncating a long list. It sets m.Number to the full
 // count. The names must not contain slashes.
-func (m *Msg) SetNames(names []string) {
+func (m *Msg) SetChildren(names []string) {
 	m.Number = int64(len(names))
 	if len(names) > maxNames {
 		names = names[:truncatedNames]
@@ -300,8 +300,8 @@ func (m *Msg) SetNames(names []string) {
 	m.Text = strings.Join(names, "/")
 }
 
-// Names returns the children stored in a reply. The list is complete if its length equals m.Number.
-func (m *Msg) Names() []string {
+// Children returns the children stored in a reply. The list is complete if its length equals m.Number.
+func (m *Msg) Children() []string {
 	if m.Text == "" {
 		return nil
 	}
@@ -355,7 +355,7 @@ type WorkInfo struct {
 type Event struct {
 	N        int // index in the trace
 	At       Time
-	Kind     Kind
+	Kind     EventKind
 	Node     Node
 	Peer     Node          // the other end of a message or link, or NoNode
 	Cause    int           // index of the event that caused this one, or -1

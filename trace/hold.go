@@ -104,7 +104,7 @@ func (c *ProcChange) Acquires() bool { return len(c.New.Holds) > len(c.Old.Holds
 func (p Proc) Enter(phase ProcPhase, hold Hold, now Time) Proc {
 	p.Phase, p.Since, p.Waiting, p.WaitOn = phase, now, false, ""
 	if hold.Lock != "" {
-		p.Part = hold
+		p.LatestHold = hold
 	}
 	switch {
 	case phase == Holding && hold.Lock != "":

@@ -117,7 +117,7 @@ func (t *Trace) jsonMsg(m *Msg) *jsonMsg {
 		j.Subject = t.Name(m.About)
 	}
 	if m.Class == Reply && m.Op == GetChildren {
-		j.Names = m.Names()
+		j.Names = m.Children()
 	}
 	return j
 }
@@ -150,7 +150,7 @@ func jsonProc(p Proc) any {
 		Holds   string `json:"holds,omitempty"`
 
 		Reopening bool `json:"reopening,omitempty"`
-	}{p.Phase.String(), p.View.String(), p.Life.String(), p.Waiting, p.WaitOn, label.SessionID(p.Session), p.Part.String(), string(p.Holds),
+	}{p.Phase.String(), p.ConnState.String(), p.Health.String(), p.Waiting, p.WaitOn, label.SessionID(p.Session), p.LatestHold.String(), string(p.Holds),
 		p.Reopening}
 }
 
@@ -182,7 +182,7 @@ func (t *Trace) jsonZnode(z Znode) any {
 		Version  int32  `json:"version"`
 		Children int32  `json:"children"`
 		Size     int32  `json:"size"`
-	}{z.Mode.String(), label.SessionID(z.Owner), t.Name(z.Maker), z.Czxid, z.Mzxid, z.Pzxid, z.Version, z.Children, z.Size}
+	}{z.Mode.String(), label.SessionID(z.Owner), t.Name(z.Creator), z.Czxid, z.Mzxid, z.Pzxid, z.Version, z.Children, z.Size}
 }
 
 func (c *WatchChange) json(t *Trace) any {
@@ -192,7 +192,7 @@ func (c *WatchChange) json(t *Trace) any {
 
 func (c *SessionChange) json(t *Trace) any {
 	convert := func(s Session) any {
-		if s.State == Unknown {
+		if s.State == UnknownSession {
 			return nil
 		}
 		return struct {
@@ -237,8 +237,8 @@ func (c *ServerRoleChange) json(t *Trace) any {
 	return jsonChange{Register: "duty", Node: t.Name(c.Server), Old: convert(c.Old), New: convert(c.New)}
 }
 
-func (c *ReportChange) json(t *Trace) any {
-	convert := func(r Report) any {
+func (c *ServerStatusChange) json(t *Trace) any {
+	convert := func(r ServerStatus) any {
 		if r.Mode == NoMode {
 			return nil
 		}
@@ -255,7 +255,7 @@ func (c *ReportChange) json(t *Trace) any {
 			Sessions   int32    `json:"sessions"`
 			Owners     int32    `json:"owners"`
 			Ephemerals []string `json:"ephemerals,omitzero"`
-		}{r.Mode.String(), r.Why, clients, r.Watches, r.Sessions, r.Owners, ephemerals}
+		}{r.Mode.String(), r.Reason, clients, r.Watches, r.Sessions, r.Owners, ephemerals}
 	}
 	return jsonChange{Register: "report", Node: t.Name(c.Server), Old: convert(c.Old), New: convert(c.New)}
 }
@@ -265,7 +265,7 @@ func (c *LinkChange) json(t *Trace) any {
 		return struct {
 			Cut     bool  `json:"cut"`
 			DelayNS int64 `json:"delay_ns"`
-		}{l.Cut, int64(l.Delay)}
+		}{l.Partitioned, int64(l.Delay)}
 	}
 	return jsonChange{Register: "link", Node: t.Name(c.Key.A), Peer: t.Name(c.Key.B), Old: convert(c.Old), New: convert(c.New)}
 }

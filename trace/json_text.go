@@ -38,7 +38,7 @@ func (t *Trace) eventText(e *Event) string {
 	case e.Text != "" && e.Kind != Fault:
 		return e.Text
 	case e.Kind == SessionUpdate:
-		return e.proc().View.String()
+		return e.proc().ConnState.String()
 	case e.Kind == Fault:
 		f := fault.Fault{Kind: e.Fault, Node: t.Name(e.Node), By: e.By, Operation: e.Text}
 		if !t.isOnlyServer(e.Peer) {
@@ -60,7 +60,7 @@ func (t *Trace) isOnlyServer(n Node) bool {
 func (t *Trace) messageText(m *Msg) string {
 	switch {
 	case m.Class == Reply && m.Op == GetChildren && m.Err == "":
-		names := m.Names()
+		names := m.Children()
 		if int64(len(names)) < m.Number {
 			return fmt.Sprintf("[%s …] %d in all", strings.Join(names, " "), m.Number)
 		}

@@ -44,7 +44,7 @@ func (t *Trace) acceptsWrites() bool {
 		if info.Role != Server {
 			continue
 		}
-		alive := t.head.Procs[n].Life == Alive
+		alive := t.head.Procs[n].Health == Alive
 		switch t.head.ServerRoles[Node(n)].Kind {
 		case NoServerRole, Master, Database:
 			if alive {

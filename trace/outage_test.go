@@ -9,7 +9,7 @@ import (
 // crashServer adds an event in which a server crashes.
 func (t *Trace) crashServer(at Time, server Node) {
 	t.Add(&Event{At: at, Kind: Fault, Node: server, Peer: NoNode, Cause: -1})
-	t.SetProc(server, Proc{Life: Crashed})
+	t.SetProc(server, Proc{Health: Crashed})
 }
 
 func (t *Trace) deliver(at Time, from, to Node, class Class) {
@@ -69,14 +69,14 @@ func TestLongestUnheldPeriod(t *testing.T) {
 		at    time.Duration
 		node  Node
 		phase ProcPhase
-		life  Life
+		life  Health
 	}{
 		{1, a, Acquiring, Alive}, {3, a, Holding, Alive}, {4, b, Acquiring, Alive}, {10, a, Idle, Crashed},
 		{17, b, Holding, Alive}, {20, b, Done, Alive}, {100, a, Idle, Alive},
 	} {
 		tr.Add(&Event{At: Time(step.at), Kind: Phase, Node: step.node, Peer: NoNode, Cause: -1})
 		p := tr.Head().Procs[step.node].Enter(step.phase, Hold{Lock: "/lock"}, Time(step.at))
-		p.Life = step.life
+		p.Health = step.life
 		tr.SetProc(step.node, p)
 	}
 	if got := tr.Summary().Unheld; got != 7 {

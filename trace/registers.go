@@ -26,11 +26,11 @@ var phaseNames = [...]string{"not started", "idle", "acquiring", "holding", "rel
 
 func (p ProcPhase) String() string { return phaseNames[p] }
 
-// View is the state of a session as its client sees it.
-type View uint8
+// ConnState is the state of a session as its client sees it.
+type ConnState uint8
 
 const (
-	NoSession View = iota
+	NoSession ConnState = iota
 	Connecting
 	Connected
 	Disconnected
@@ -38,38 +38,38 @@ const (
 	SessionClosed
 )
 
-var viewNames = [...]string{"none", "connecting", "connected", "disconnected", "expired", "closed"}
+var connStateNames = [...]string{"none", "connecting", "connected", "disconnected", "expired", "closed"}
 
-func (v View) String() string { return viewNames[v] }
+func (v ConnState) String() string { return connStateNames[v] }
 
-// Life indicates whether a node is running, paused or crashed.
-type Life uint8
+// Health indicates whether a node is running, paused or crashed.
+type Health uint8
 
 const (
-	Alive Life = iota
+	Alive Health = iota
 	Paused
 	Crashed
 )
 
-var lifeNames = [...]string{"alive", "paused", "crashed"}
+var healthNames = [...]string{"alive", "paused", "crashed"}
 
-func (l Life) String() string { return lifeNames[l] }
+func (l Health) String() string { return healthNames[l] }
 
 // Proc is the state of a process. For a server, only Life is meaningful.
 type Proc struct {
-	Phase   ProcPhase
-	View    View
-	Life    Life
-	Waiting bool
+	Phase     ProcPhase
+	ConnState ConnState
+	Health    Health
+	Waiting   bool
 	// Reopening is set while View is SessionExpired, if the client library is opening a new session. The process's code
 	// carries on meanwhile, and Session is still the expired one.
 	Reopening bool
 
-	WaitOn  string // the awaited znode, channel, database lock or ListWait result, or ""
-	Session int64
-	Since   Time // when the current phase began
-	Part    Hold // the latest hold that was requested, acquired or released
-	Holds   Holds
+	WaitOn     string // the awaited znode, channel, database lock or ListWait result, or ""
+	Session    int64
+	Since      Time // when the current phase began
+	LatestHold Hold // the latest hold that was requested, acquired or released
+	Holds      Holds
 
 	resources heldResources // set by Trace.SetProc
 }
@@ -84,12 +84,12 @@ type SourcePos struct {
 // started to release, crashed, or been interrupted by the end of its session. A library that opens a new session does not
 // interrupt a holder.
 func (p Proc) IsHolder() bool {
-	stoppedByExpiry := p.View == SessionExpired && !p.Reopening
-	return p.Holds != "" && p.Life != Crashed && !stoppedByExpiry && p.View != SessionClosed
+	stoppedByExpiry := p.ConnState == SessionExpired && !p.Reopening
+	return p.Holds != "" && p.Health != Crashed && !stoppedByExpiry && p.ConnState != SessionClosed
 }
 
 // WantsLock reports whether the process is acquiring a lock and is neither paused nor crashed.
-func (p Proc) WantsLock() bool { return p.Phase == Acquiring && p.Life == Alive }
+func (p Proc) WantsLock() bool { return p.Phase == Acquiring && p.Health == Alive }
 
 // isQueued reports whether the process wants a lock, and is blocked until a server notifies or answers it.
 func (p *Proc) isQueued() bool { return p.Waiting && p.WaitOn != "" && p.WantsLock() }
@@ -99,14 +99,14 @@ func (p *Proc) polls() bool { return p.Waiting && p.WaitOn == "" && p.WantsLock(
 
 // Waits reports whether the process is blocked, waiting for a lock or for another event. It is false if the process has
 // crashed or [Proc.CanWait] is false.
-func (p Proc) Waits() bool { return p.CanWait() && p.Waiting && p.Life != Crashed }
+func (p Proc) Waits() bool { return p.CanWait() && p.Waiting && p.Health != Crashed }
 
 // CanWait reports whether the process is in a phase in which it may have to wait: Acquiring or Running.
 func (p Proc) CanWait() bool { return p.Phase == Acquiring || p.Phase == Running }
 
 // SeeksServer reports whether the process is trying to connect to a server and is neither paused nor crashed.
 func (p Proc) SeeksServer() bool {
-	return p.Life == Alive && (p.View == Connecting || p.View == Disconnected || p.Reopening)
+	return p.Health == Alive && (p.ConnState == Connecting || p.ConnState == Disconnected || p.Reopening)
 }
 
 // ZnodeKey identifies a znode in one server's tree.
@@ -137,7 +137,7 @@ func (m ZnodeMode) CanBeSwept() bool { return m == ContainerZnode || m == TTLZno
 type Znode struct {
 	Mode     ZnodeMode
 	Owner    int64 // session ID of an ephemeral znode's owner
-	Maker    Node  // the process that created the znode, or NoNode
+	Creator  Node  // the process that created the znode, or NoNode
 	Czxid    int64
 	Mzxid    int64
 	Pzxid    int64
@@ -146,8 +146,8 @@ type Znode struct {
 	Size     int32 // data length in bytes
 }
 
-// KeyKey identifies a key on one Redis server, or a row or lock in a database.
-type KeyKey struct {
+// KeyID identifies a key on one Redis server, or a row or lock in a database.
+type KeyID struct {
 	Server Node
 	Name   string
 }
@@ -236,7 +236,7 @@ type WatchKey struct {
 type SessionState uint8
 
 const (
-	Unknown SessionState = iota
+	UnknownSession SessionState = iota
 	SessionOpen
 	SessionEnded   // closed by its client
 	SessionTimeout // expired by the server
@@ -267,8 +267,8 @@ func NewLinkKey(a, b Node) LinkKey {
 
 // Link describes the faults on a network link. The zero value is a healthy link.
 type Link struct {
-	Cut   bool
-	Delay Time // extra latency in each direction
+	Partitioned bool
+	Delay       Time // extra latency in each direction
 }
 
 // ServerMode is the mode that a real server reports.
@@ -288,10 +288,10 @@ var serverModeNames = [...]string{"", "leader", "follower", "standalone", "obser
 
 func (m ServerMode) String() string { return serverModeNames[m] }
 
-// Report is the status that a real server returned when it was last polled.
-type Report struct {
+// ServerStatus is the status that a real server returned when it was last polled.
+type ServerStatus struct {
 	Mode     ServerMode
-	Why      string // the server's own explanation of why it is not serving
+	Reason   string // the server's own explanation of why it is not serving
 	Clients  string // the connected processes in encoded form; see Report.Connected
 	Watches  int32
 	Sessions int32 // number of the run's sessions that the server knows of
@@ -300,8 +300,8 @@ type Report struct {
 	Listing  string // the ephemeral znodes in encoded form, or "" if the server did not list them; see Report.Ephemerals
 }
 
-// Connect records the processes that are connected to the server. Call it once per report.
-func (r *Report) Connect(clients []Node) {
+// SetConnected records the processes that are connected to the server. Call it once per report.
+func (r *ServerStatus) SetConnected(clients []Node) {
 	for i, n := range clients {
 		if i > 0 {
 			r.Clients += " "
@@ -311,7 +311,7 @@ func (r *Report) Connect(clients []Node) {
 }
 
 // Connected returns the processes that are connected to the server.
-func (r *Report) Connected() []Node {
+func (r *ServerStatus) Connected() []Node {
 	var clients []Node
 	for field := range strings.FieldsSeq(r.Clients) {
 		n, _ := strconv.Atoi(field)

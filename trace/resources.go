@@ -43,15 +43,15 @@ func (t *Trace) resourcesAfter(n Node, old, cur *Proc) heldResources {
 	case cur.Holds == "":
 		return ""
 	case len(cur.Holds) < len(old.Holds):
-		return old.resources.withoutReleased(cur.Part.Lock, text)
+		return old.resources.withoutReleased(cur.LatestHold.Lock, text)
 	case len(cur.Holds) == len(old.Holds):
 		return old.resources
 	}
 	list := t.summary.Proc(n).requestedResources
-	if list == "" || cur.Part.Share == 0 { // a hold that takes all permits needs no resources to exclude others
+	if list == "" || cur.LatestHold.Share == 0 { // a hold that takes all permits needs no resources to exclude others
 		return old.resources
 	}
-	return old.resources + heldResources(resourceLine(cur.Part.Lock, list))
+	return old.resources + heldResources(resourceLine(cur.LatestHold.Lock, list))
 }
 
 // A contest is a resource that two processes hold at once.

@@ -21,22 +21,22 @@ type State struct {
 	Watches         map[WatchKey]bool
 	Sessions        map[int64]Session
 	Links           map[LinkKey]Link
-	Keys            map[KeyKey]Key
+	Keys            map[KeyID]Key
 	ServerRoles     map[Node]ServerRole
-	Reports         map[Node]Report
+	ServerStatuses  map[Node]ServerStatus
 	InFlight        map[int]bool // indexes of the Send events whose messages are in flight
 }
 
 func newState() *State {
 	return &State{
-		Znodes:      map[ZnodeKey]Znode{},
-		Watches:     map[WatchKey]bool{},
-		Sessions:    map[int64]Session{},
-		Links:       map[LinkKey]Link{},
-		Keys:        map[KeyKey]Key{},
-		ServerRoles: map[Node]ServerRole{},
-		Reports:     map[Node]Report{},
-		InFlight:    map[int]bool{},
+		Znodes:         map[ZnodeKey]Znode{},
+		Watches:        map[WatchKey]bool{},
+		Sessions:       map[int64]Session{},
+		Links:          map[LinkKey]Link{},
+		Keys:           map[KeyID]Key{},
+		ServerRoles:    map[Node]ServerRole{},
+		ServerStatuses: map[Node]ServerStatus{},
+		InFlight:       map[int]bool{},
 	}
 }
 
@@ -51,7 +51,7 @@ func (s *State) Clone() *State {
 	c.Links = maps.Clone(s.Links)
 	c.Keys = maps.Clone(s.Keys)
 	c.ServerRoles = maps.Clone(s.ServerRoles)
-	c.Reports = maps.Clone(s.Reports)
+	c.ServerStatuses = maps.Clone(s.ServerStatuses)
 	c.InFlight = maps.Clone(s.InFlight)
 	return &c
 }

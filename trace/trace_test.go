@@ -20,7 +20,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 	at := t.End()
 	for range events {
 		at += Time(rapid.Int64Range(0, 1e9).Draw(r, "after"))
-		e := Event{At: at, Kind: Kind(rapid.IntRange(0, int(numKinds)-1).Draw(r, "kind")), Node: node("node"), Peer: node("peer"),
+		e := Event{At: at, Kind: EventKind(rapid.IntRange(0, int(numKinds)-1).Draw(r, "kind")), Node: node("node"), Peer: node("peer"),
 			Cause: rapid.IntRange(-1, t.Len()-1).Draw(r, "cause")}
 		switch {
 		case e.Kind == Send:
@@ -49,19 +49,19 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 			n := rapid.Int64Range(0, 2).Draw(r, "value")
 			switch rapid.IntRange(0, 7).Draw(r, "register") {
 			case 0:
-				t.SetProc(node("proc"), Proc{Phase: ProcPhase(n), Life: Life(n), WaitOn: path, Session: n, Since: at})
+				t.SetProc(node("proc"), Proc{Phase: ProcPhase(n), Health: Health(n), WaitOn: path, Session: n, Since: at})
 			case 1:
-				t.SetZnode(node("server"), path, Znode{Mode: ZnodeMode(n), Owner: n << 40, Maker: Node(n), Czxid: n, Mzxid: 2 * n, Pzxid: 3 * n})
+				t.SetZnode(node("server"), path, Znode{Mode: ZnodeMode(n), Owner: n << 40, Creator: Node(n), Czxid: n, Mzxid: 2 * n, Pzxid: 3 * n})
 			case 2:
 				t.SetWatch(WatchKey{node("server"), n, path, DataWatch}, rapid.Bool().Draw(r, "armed"))
 			case 3:
 				t.SetSession(n, Session{State: SessionState(n), Deadline: at})
 			case 4:
-				t.SetLink(NewLinkKey(node("a"), node("b")), Link{Cut: n == 1, Delay: Time(n)})
+				t.SetLink(NewLinkKey(node("a"), node("b")), Link{Partitioned: n == 1, Delay: Time(n)})
 			case 5:
 				t.SetKey(node("server"), path, rapid.SampledFrom([]Key{{}, {StringKey, "t", node("owner"), at}, {HashKey, "f=1", NoNode, Forever}}).Draw(r, "key"))
 			case 7:
-				t.SetReport(node("server"), rapid.SampledFrom([]Report{{}, {Mode: Refuses, Why: "not now", At: at}, {Mode: LeaderMode, Clients: "0", Watches: 1, Listing: `{"/a":1}`}}).Draw(r, "report"))
+				t.SetServerStatus(node("server"), rapid.SampledFrom([]ServerStatus{{}, {Mode: Refuses, Reason: "not now", At: at}, {Mode: LeaderMode, Clients: "0", Watches: 1, Listing: `{"/a":1}`}}).Draw(r, "report"))
 			case 6:
 				t.SetServerRole(node("server"), rapid.SampledFrom([]ServerRole{{}, {Leading, NoNode}, {Replica, node("of")}}).Draw(r, "duty"))
 			}
@@ -173,14 +173,14 @@ func TestSummaryRecordsViolations(t *testing.T) {
 		tr.Add(&Event{At: at, Kind: Phase, Node: n, Peer: NoNode, Cause: -1})
 		tr.SetProc(n, p)
 	}
-	set(1, a, Proc{Holds: "/lock", View: Connected})
-	set(2, a, Proc{Holds: "/lock", View: Disconnected}) // a disconnected client is still a holder
-	set(3, b, Proc{Holds: "/lock", View: Connected})
-	set(7, a, Proc{Holds: "/lock", View: SessionExpired}) // a learns of the expiry
-	set(8, b, Proc{View: Connected})                      // b releases the lock
-	set(9, a, Proc{Holds: "/lock", View: Connected, Life: Paused})
-	set(10, b, Proc{Holds: "/lock", View: Connected})
-	set(11, b, Proc{Holds: "/lock", View: Connected, Life: Crashed})
+	set(1, a, Proc{Holds: "/lock", ConnState: Connected})
+	set(2, a, Proc{Holds: "/lock", ConnState: Disconnected}) // a disconnected client is still a holder
+	set(3, b, Proc{Holds: "/lock", ConnState: Connected})
+	set(7, a, Proc{Holds: "/lock", ConnState: SessionExpired}) // a learns of the expiry
+	set(8, b, Proc{ConnState: Connected})                      // b releases the lock
+	set(9, a, Proc{Holds: "/lock", ConnState: Connected, Health: Paused})
+	set(10, b, Proc{Holds: "/lock", ConnState: Connected})
+	set(11, b, Proc{Holds: "/lock", ConnState: Connected, Health: Crashed})
 	s := tr.Summary()
 	if s.MaxHolders != 2 || len(s.Violations) != 2 {
 		t.Fatalf("max holders %d, violations %v", s.MaxHolders, s.Violations)
@@ -195,12 +195,12 @@ func TestSummaryRecordsViolations(t *testing.T) {
 
 func TestProcWaits(t *testing.T) {
 	for p, want := range map[Proc]bool{
-		{Phase: Acquiring, Waiting: true}:                     true,
-		{Phase: Acquiring, Waiting: true, Life: Paused}:       true,
-		{Phase: Acquiring, Waiting: true, View: Disconnected}: true,
-		{Phase: Acquiring, Waiting: true, Life: Crashed}:      false,
-		{Phase: Acquiring}:                                    false,
-		{Phase: Holding, Waiting: true}:                       false, // a holder's wait does not count
+		{Phase: Acquiring, Waiting: true}:                          true,
+		{Phase: Acquiring, Waiting: true, Health: Paused}:          true,
+		{Phase: Acquiring, Waiting: true, ConnState: Disconnected}: true,
+		{Phase: Acquiring, Waiting: true, Health: Crashed}:         false,
+		{Phase: Acquiring}:              false,
+		{Phase: Holding, Waiting: true}: false, // a holder's wait does not count
 	} {
 		if p.Waits() != want {
 			t.Errorf("%+v: %v, want %v", p, !want, want)

@@ -107,8 +107,8 @@ func applyChange(t *testing.T, to *trace.Trace, change trace.Change) {
 		to.SetKey(c.Key.Server, c.Key.Name, c.New)
 	case *trace.ServerRoleChange:
 		to.SetServerRole(c.Server, c.New)
-	case *trace.ReportChange:
-		to.SetReport(c.Server, c.New)
+	case *trace.ServerStatusChange:
+		to.SetServerStatus(c.Server, c.New)
 	default:
 		t.Fatalf("add a case for %T", change)
 	}

@@ -137,7 +137,7 @@ func (o *logOracle) check(entry board.Entry) (problems []string) {
 
 // hasCrashed reports whether a node is a client that has crashed.
 func (o *logOracle) hasCrashed(n trace.Node) bool {
-	return o.Trace().Nodes[n].Role == trace.Process && o.State().Procs[n].Life == trace.Crashed
+	return o.Trace().Nodes[n].Role == trace.Process && o.State().Procs[n].Health == trace.Crashed
 }
 
 // phrase returns a pattern for the words that must report an event, or "".
@@ -213,7 +213,7 @@ func (o *logOracle) replyPhrase(who string, e *trace.Event) string {
 		return who + " deletes " + znode + `\.`
 	case m.Op == trace.GetChildren:
 		var names []string
-		for _, name := range m.Names() {
+		for _, name := range m.Children() {
 			names = append(names, namePattern(name))
 		}
 		return who + " lists" + map[bool]string{true: " and watches"}[watches] + " the children[^:]*: " + strings.Join(names, ", ")

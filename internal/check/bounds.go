@@ -162,7 +162,7 @@ func (m *monitor) measureDelays(step *scenarios.ScriptStep) {
 		usesLock := len(m.holds[i]) > 0 || p.Phase == trace.Releasing
 		blocksAsWaiter := waitersMatter && m.history[i].writtenRecords != ""
 		blocksOthers := usesLock || blocksAsWaiter
-		if p.Life == trace.Alive && blocksOthers {
+		if p.Health == trace.Alive && blocksOthers {
 			c.countFrom = min(c.countFrom, m.nextDue(i))
 		}
 	}

@@ -149,7 +149,7 @@ func (r *exploredRun) clientBranches(i int) (all []branch) {
 		}
 		return all
 	}
-	if r.proc(i).Life != trace.Alive {
+	if r.proc(i).Health != trace.Alive {
 		return nil
 	}
 	for k := range r.world.Timers(node, label.WakeTimer) {
@@ -309,7 +309,7 @@ func (r *exploredRun) take(b branch) {
 		r.serverLog.add(b)
 	}
 	for i := range r.clients {
-		if r.proc(i).Life == trace.Crashed {
+		if r.proc(i).Health == trace.Crashed {
 			r.deliver(i) // these messages are lost, so their time of arrival does not matter
 		}
 	}

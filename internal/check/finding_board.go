@@ -272,7 +272,7 @@ func (f *Finding) locateOverlap() (b breach) {
 	b.event = found.Event
 	c := t.Cursor()
 	c.Seek(b.event + 1)
-	lockName := c.State().Procs[c.At(b.event).Node].Part.Lock
+	lockName := c.State().Procs[c.At(b.event).Node].LatestHold.Lock
 	var holders, stale []string
 	for _, n := range c.State().Holders() {
 		if !slices.Contains(found.Clients, t.Name(n)) {

@@ -45,8 +45,8 @@ func requestAside(t *trace.Trace, arrival trace.Event) (recipelog.Aside, bool) {
 // intrusionsOn returns the writes by which other clients have taken the lock from a client that holds it at an event.
 func (f *Finding) intrusionsOn(holder trace.Node, event int) (found []recordWrite) {
 	t := f.Run.Trace
-	var names []string                        // of the records that the holder's latest acquire has written
-	written := map[trace.KeyKey]recordWrite{} // its last write to each of those, while the holder still has the record
+	var names []string                       // of the records that the holder's latest acquire has written
+	written := map[trace.KeyID]recordWrite{} // its last write to each of those, while the holder still has the record
 	states := t.Cursor()
 	for n := range event {
 		states.Seek(n)

@@ -107,17 +107,17 @@ func (f *Finding) leftZnodes() (lines []cause.Whereabouts) {
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(end.Znodes), byPath) {
 		z := end.Znodes[key]
-		if z.Maker == trace.NoNode || !mayBlock(end, key.Path, z) {
+		if z.Creator == trace.NoNode || !mayBlock(end, key.Path, z) {
 			continue
 		}
-		if maker := end.Procs[z.Maker]; maker.IsHolder() || maker.Phase == trace.Releasing {
+		if maker := end.Procs[z.Creator]; maker.IsHolder() || maker.Phase == trace.Releasing {
 			continue
 		}
 		created := creationOf(t, key.Path)
-		request, ok := lastAside(t, z.Maker, created, recipelog.Request)
-		if ok && hasReturnedSince(t, z.Maker, created) {
+		request, ok := lastAside(t, z.Creator, created, recipelog.Request)
+		if ok && hasReturnedSince(t, z.Creator, created) {
 			source := f.sourceOf(request)
-			lines = append(lines, cause.Whereabouts{Client: t.Name(z.Maker), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
+			lines = append(lines, cause.Whereabouts{Client: t.Name(z.Creator), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
 		}
 	}
 	lines = slices.Compact(lines) // each server of an ensemble has a copy

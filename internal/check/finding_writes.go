@@ -15,7 +15,7 @@ import (
 
 // A recordWrite is a change to the existence, the value or the lease of a znode, key or row.
 type recordWrite struct {
-	record  trace.KeyKey
+	record  trace.KeyID
 	writer  trace.Node   // NoNode if the record has expired, or the request is not known
 	request trace.Event  // the arrival of the writer's request at the server
 	did     cause.Deed   // Deleted, Overwrote or Shortened; "" if the record is new
@@ -42,7 +42,7 @@ func recordWrites(t *trace.Trace, n int) (writes []recordWrite) {
 }
 
 func znodeWrite(t *trace.Trace, e trace.Event, c *trace.ZnodeChange) (recordWrite, bool) {
-	w := recordWrite{record: trace.KeyKey{Server: c.Key.Server, Name: c.Key.Path}, writer: trace.NoNode}
+	w := recordWrite{record: trace.KeyID{Server: c.Key.Server, Name: c.Key.Path}, writer: trace.NoNode}
 	var op trace.Op
 	switch {
 	case c.Old.Mode == trace.NoZnode:

@@ -62,5 +62,5 @@ func (r *timedRun) staysIdle(i int) bool {
 
 // sessionAbandoned reports whether client i has stopped using its current session, which the server may still keep.
 func (w *world) sessionAbandoned(i int) bool {
-	return w.clients[i].Finished || w.clients[i].Proc.View == trace.SessionClosed
+	return w.clients[i].Finished || w.clients[i].Proc.ConnState == trace.SessionClosed
 }

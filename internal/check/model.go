@@ -209,7 +209,7 @@ func (w *world) session(i int) int32 {
 
 // hasSession reports whether the server has an open session for client i.
 func (w *world) hasSession(i int) bool {
-	return !w.history[i].sessionExpired && w.clients[i].Proc.View != trace.SessionExpired
+	return !w.history[i].sessionExpired && w.clients[i].Proc.ConnState != trace.SessionExpired
 }
 
 // ownsRecords reports whether the server has a record that is tied to client i's session or connection.

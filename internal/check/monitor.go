@@ -95,7 +95,7 @@ func (m *monitor) procAt(node trace.Node) *trace.Proc { return &m.sim.Trace().He
 
 func (m *monitor) busyClient() int {
 	for i, t := range m.trackers {
-		if t != nil && t.Busy() && m.proc(i).Life != trace.Crashed {
+		if t != nil && t.Busy() && m.proc(i).Health != trace.Crashed {
 			return i
 		}
 	}
@@ -181,7 +181,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	if m.operator.hasActed() && c.Message != nil {
 		request = c.Message.Describe()
 	}
-	running := m.world.Life(c.Node) == trace.Alive
+	running := m.world.Health(c.Node) == trace.Alive
 	resumed := m.resumedClient(c)
 	take()
 	sender, from := m.nodes.roleOf(c.From)
@@ -190,7 +190,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 	case isHeartbeat || !running || receiver == operatorRole:
 	case resumed >= 0:
 		m.noteChanges(resumed, m.requestChanges(to, resumed))
-		if m.proc(resumed).Life == trace.Crashed {
+		if m.proc(resumed).Health == trace.Crashed {
 			m.noteStop(resumed)
 		}
 	case receiver == clientRole:
@@ -205,7 +205,7 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		m.lastRequests[from] = c.Message
 		changes := m.requestChanges(to, from)
 		m.noteRequest(from, &request, changes)
-		if m.proc(from).Life == trace.Crashed {
+		if m.proc(from).Health == trace.Crashed {
 			m.noteStop(from)
 		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {
 			m.trackers[from].Waiting()
@@ -275,7 +275,7 @@ func (m *monitor) serverTime(k int) int64 {
 // changes since the previous call.
 func (m *monitor) inspect(k int) []store.Change {
 	node := m.nodes.servers[k]
-	records := serviceModels[m.plan.Recipe.On].records(m.world.Node(node), m.world.Life(node) == trace.Crashed)
+	records := serviceModels[m.plan.Recipe.On].records(m.world.Node(node), m.world.Health(node) == trace.Crashed)
 	for i := 0; i < len(records) && k > 0; i++ {
 		records[i].Name += "@" + m.plan.Servers[k]
 	}

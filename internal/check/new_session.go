@@ -46,10 +46,10 @@ func (m *monitor) noteNewSessions() {
 // hasEndedLastSession reports whether client i knows that its session is over, and will open no other.
 func (m *monitor) hasEndedLastSession(i int) bool {
 	p := m.proc(i)
-	if p.View == trace.SessionExpired {
+	if p.ConnState == trace.SessionExpired {
 		return !p.Reopening
 	}
-	return p.View == trace.SessionClosed
+	return p.ConnState == trace.SessionClosed
 }
 
 // expiryAssumptions says what a ZooKeeper client does after its session has expired.

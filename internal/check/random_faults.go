@@ -20,7 +20,7 @@ func (r *timedRun) injectScheduled(f scheduledFault) bool {
 		server = leader
 	}
 	p := r.proc(i)
-	clientRuns := p.Phase != trace.NotStarted && p.Phase != trace.Done && p.Life == trace.Alive
+	clientRuns := p.Phase != trace.NotStarted && p.Phase != trace.Done && p.Health == trace.Alive
 	switch {
 	case f.kind == Deletion:
 		return r.deleteRandomZnode(f.target)

@@ -17,7 +17,7 @@ func (m *monitor) noteContention(until time.Duration) {
 	for i, t := range m.trackers {
 		switch {
 		case t == nil:
-		case m.proc(i).Life == trace.Crashed:
+		case m.proc(i).Health == trace.Crashed:
 			blocked = blocked || serviceOf(m.plan).Sessions // its session may still be open
 		case len(m.holds[i]) > 0:
 			blocked = true

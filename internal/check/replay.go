@@ -244,7 +244,7 @@ func (r *replay) deadlocked() bool {
 	for i := range r.trackers {
 		_, sending := r.inFlight(r.nodes.standalone(), r.nodes.clients[i])
 		canGoOn := sending || len(r.world.Timers(r.nodes.clients[i], label.WakeTimer)) > 0
-		if canGoOn && r.proc(i).Life != trace.Crashed {
+		if canGoOn && r.proc(i).Health != trace.Crashed {
 			return false
 		}
 	}

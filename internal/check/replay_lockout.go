@@ -109,7 +109,7 @@ func (r *replay) takeEarliestStep() bool {
 			r.performAt(scenarios.Release, node)
 			return true
 		}
-		if r.proc(i).Life == trace.Alive {
+		if r.proc(i).Health == trace.Alive {
 			steps = append(steps, r.pendingSteps(node)...)
 		}
 	}

@@ -269,7 +269,7 @@ func (r *replay) isBlockTimer(c sim.Choice) bool {
 
 func (r *replay) expireSession(i int, znode string) {
 	for r.err == nil && r.world.Err() == nil && store.Find(r.records[0], znode) >= 0 {
-		if r.proc(i).View == trace.SessionClosed {
+		if r.proc(i).ConnState == trace.SessionClosed {
 			r.injectAt(fault.Expire, r.nodes.clients[i])
 		} else {
 			r.narrate(msg.English().T("run.former", "who", r.plan.Processes[i]))

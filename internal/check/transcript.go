@@ -16,7 +16,7 @@ func (f *Finding) Transcript() iter.Seq[story.Line] { return narrateFrom(f.Run.T
 func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 	type message struct {
 		node      trace.Node
-		kind      trace.Kind
+		kind      trace.EventKind
 		text, err string
 	}
 	return func(yield func(story.Line) bool) {

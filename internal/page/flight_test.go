@@ -105,7 +105,7 @@ func messagesOf(t *trace.Trace, from, to int) (all []message) {
 	}
 	for _, n := range slices.Sorted(maps.Keys(c.State().InFlight)) {
 		if e := c.At(n); n >= from {
-			add(e.Node, e.Peer, e.Msg, map[bool]string{true: "blocked", false: "underway"}[c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut])
+			add(e.Node, e.Peer, e.Msg, map[bool]string{true: "blocked", false: "underway"}[c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Partitioned])
 		}
 	}
 	return all

@@ -38,7 +38,7 @@ func TestPageTellsARealRaceOnOneScreen(t *testing.T) {
 	rec := fixture.OpenRealTrace(t, "crash-ephemeral-early-winner")
 	rec.Questions = nil // they would halt the arrow key
 	marks := rec.Trace.Summary().Landmarks
-	expiry := rec.StepOf(marks[slices.IndexFunc(marks, func(l trace.Landmark) bool { return l.Mark == trace.ExpiryMark })].Event)
+	expiry := rec.StepOf(marks[slices.IndexFunc(marks, func(l trace.Landmark) bool { return l.Kind == trace.ExpiryMark })].Event)
 	race := playback.NextShown(rec, expiry+1, 1)
 	b := startBrowser(t)
 	b.open(rec)

@@ -140,7 +140,7 @@ func (l *layout) learn(t *trace.Trace, mayBeTask func(path string) bool, failed 
 			}
 		}
 		for _, key := range slices.SortedFunc(maps.Keys(cursor.State().Znodes), parentsFirst) {
-			if !existed[key.Path] && cursor.State().Znodes[key].Maker != trace.NoNode {
+			if !existed[key.Path] && cursor.State().Znodes[key].Creator != trace.NoNode {
 				created = append(created, key.Path)
 			}
 			existed[key.Path] = true

@@ -25,7 +25,7 @@ func loneTrace(script string) *trace.Trace {
 		t.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1})
 		var z trace.Znode
 		if word[0] == '+' {
-			z = trace.Znode{Mode: trace.EphemeralZnode, Maker: client}
+			z = trace.Znode{Mode: trace.EphemeralZnode, Creator: client}
 		}
 		t.SetZnode(server, word[1:], z)
 	}

@@ -98,7 +98,7 @@ func (r *run) observeZnodes(c *client) {
 	for _, path := range slices.Sorted(maps.Keys(r.znodes)) {
 		if _, existed := old[path]; !existed {
 			z := r.znodes[path]
-			r.add(judge.Event{Kind: judge.Created, Client: r.clientAt(z.Maker), Path: path, Mode: z.Mode, MayBeTask: r.tasks.deletes(path)})
+			r.add(judge.Event{Kind: judge.Created, Client: r.clientAt(z.Creator), Path: path, Mode: z.Mode, MayBeTask: r.tasks.deletes(path)})
 		}
 	}
 }

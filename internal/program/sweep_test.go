@@ -180,7 +180,7 @@ func holderReplacedZnode(run *trace.Trace) bool {
 		p := c.State().Procs[e.Node]
 		var own []string
 		for key, z := range c.State().Znodes {
-			if z.Mode == trace.EphemeralZnode && z.Maker == e.Node {
+			if z.Mode == trace.EphemeralZnode && z.Creator == e.Node {
 				own = append(own, key.Path)
 			}
 		}

@@ -35,7 +35,7 @@ func (s *side) endsAfterPicture() bool {
 }
 
 func changesHands(l trace.Landmark) bool {
-	return l.Mark == trace.AcquiredMark || l.Mark == trace.ReleasedMark
+	return l.Kind == trace.AcquiredMark || l.Kind == trace.ReleasedMark
 }
 
 // describeRecovery says how the holder in the summary's picture got the lock, if the znode of the previous one was deleted with
@@ -50,7 +50,7 @@ func (s *side) describeRecovery() string {
 		return ""
 	}
 	previous, next := turns[len(turns)-2], turns[len(turns)-1]
-	passesWithoutRelease := previous.Mark == trace.AcquiredMark && next.Mark == trace.AcquiredMark
+	passesWithoutRelease := previous.Kind == trace.AcquiredMark && next.Kind == trace.AcquiredMark
 	expired := t.Summary().Proc(previous.Node).Expired
 	expiresBetween := previous.At < expired && expired <= next.At
 	if !passesWithoutRelease || !expiresBetween {

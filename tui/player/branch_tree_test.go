@@ -35,10 +35,10 @@ func TestBranchKeepsPosition(t *testing.T) {
 	main := d.m.currentBranch().rec
 	length := main.Trace.Len()
 	d.crashHolder().expect("New branch: crash c1.", "╭ sessions")
-	marks := []trace.Mark{}
+	marks := []trace.LandmarkKind{}
 	for _, l := range d.m.currentBranch().rec.Trace.Summary().Landmarks {
 		if l.Event >= d.m.currentBranch().step.From {
-			marks = append(marks, l.Mark)
+			marks = append(marks, l.Kind)
 		}
 	}
 	if !strings.HasPrefix(strings.Join(markNames(marks), " "), "crash fault") && !strings.HasPrefix(strings.Join(markNames(marks), " "), "fault crash") ||
@@ -58,11 +58,11 @@ func TestBranchKeepsPosition(t *testing.T) {
 	}
 }
 
-func markNames(marks []trace.Mark) []string {
+func markNames(marks []trace.LandmarkKind) []string {
 	var out []string
 	for _, m := range marks {
 		for _, l := range []struct {
-			m trace.Mark
+			m trace.LandmarkKind
 			s string
 		}{{trace.CrashMark, "crash"}, {trace.FaultMark, "fault"}, {trace.ExpiryMark, "expiry"}, {trace.AcquiredMark, "acquired"}} {
 			if l.m == m {

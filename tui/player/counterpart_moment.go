@@ -99,7 +99,7 @@ func sameClients(a, b *trace.Cursor) bool {
 		if !exists {
 			return false
 		}
-		if p, q := a.State().Procs[n], b.State().Procs[other]; p.Phase != q.Phase || p.Life != q.Life {
+		if p, q := a.State().Procs[n], b.State().Procs[other]; p.Phase != q.Phase || p.Health != q.Health {
 			return false
 		}
 	}
@@ -110,8 +110,8 @@ func sameClients(a, b *trace.Cursor) bool {
 func leader(c *trace.Cursor) string {
 	state := c.State()
 	for _, n := range view.ServersAt(c).Nodes {
-		leads := state.ServerRoles[n].Kind == trace.Leading || state.Reports[n].Mode == trace.LeaderMode
-		if leads && state.Procs[n].Life == trace.Alive {
+		leads := state.ServerRoles[n].Kind == trace.Leading || state.ServerStatuses[n].Mode == trace.LeaderMode
+		if leads && state.Procs[n].Health == trace.Alive {
 			return c.Trace().Name(n)
 		}
 	}

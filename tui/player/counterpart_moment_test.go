@@ -21,7 +21,7 @@ func TestEveryStepFindsItself(t *testing.T) {
 // An ensemble has other event numbers and times than a single server, as real servers do.
 func TestKeyEventsMatchAcrossBackends(t *testing.T) {
 	single, ensemble := uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-ephemeral", "servers", "3")
-	first := func(run *trace.Trace, kind trace.Kind) int {
+	first := func(run *trace.Trace, kind trace.EventKind) int {
 		c := run.Cursor()
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
 			if e.Kind == kind {
@@ -31,7 +31,7 @@ func TestKeyEventsMatchAcrossBackends(t *testing.T) {
 		t.Fatalf("no %v event", kind)
 		return 0
 	}
-	for _, kind := range []trace.Kind{trace.Fault, trace.Expired} {
+	for _, kind := range []trace.EventKind{trace.Fault, trace.Expired} {
 		step := ensemble.Steps()[ensemble.StepOf(first(ensemble.Trace, kind))]
 		want := single.StepOf(first(single.Trace, kind))
 		if got := FindCounterpart(single, ensemble.Trace, step.N); got.Step != want || got.ClientsDiffer {
@@ -68,7 +68,7 @@ func TestOtherLeaderIsReported(t *testing.T) {
 		}
 		server, _ := real.NodeNamed(elected)
 		real.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Reports}})
-		real.SetReport(server, trace.Report{Mode: trace.LeaderMode})
+		real.SetServerStatus(server, trace.ServerStatus{Mode: trace.LeaderMode})
 		if got := FindCounterpart(simulated, real, real.Len()).OtherLeader; got != want {
 			t.Errorf("with %s as the real leader, got %q, want %q", elected, got, want)
 		}

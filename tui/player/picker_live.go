@@ -51,8 +51,8 @@ func (src moveSource) livePicker(injector FaultInjector, clicked *topology.Targe
 func liveFaults(c *trace.Cursor, server, n trace.Node, kinds []fault.Kind) (faults []fault.Fault) {
 	state := c.State()
 	link := state.Links[trace.NewLinkKey(n, server)]
-	target := fault.State{Started: true, Crashed: state.Procs[n].Life != trace.Alive}
-	target.AddLink(link.Cut)
+	target := fault.State{Started: true, Crashed: state.Procs[n].Health != trace.Alive}
+	target.AddLink(link.Partitioned)
 	for _, kind := range kinds {
 		lacksSession := kind.Needs(fault.Sessions) && !hasSession(state, n)
 		if lacksSession || kind.Check(target) != nil {

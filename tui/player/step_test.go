@@ -54,10 +54,10 @@ func TestStepByEvent(t *testing.T) {
 
 func TestSeekKeyEvent(t *testing.T) {
 	d := openLesson(t, "session-expiry", Options{NoQuiz: true})
-	at := func(mark trace.Mark) {
+	at := func(mark trace.LandmarkKind) {
 		t.Helper()
 		for _, l := range d.m.currentBranch().rec.Trace.Summary().Landmarks {
-			if l.Event >= d.m.currentBranch().step.From && l.Event < d.m.currentBranch().eventCount() && l.Mark == mark {
+			if l.Event >= d.m.currentBranch().step.From && l.Event < d.m.currentBranch().eventCount() && l.Kind == mark {
 				return
 			}
 		}
@@ -143,7 +143,7 @@ func TestFilterAndFollow(t *testing.T) {
 }
 
 // findRequest returns the first request event of the given kind in the current step, or nil.
-func findRequest(d *driver, kind trace.Kind) *trace.Event {
+func findRequest(d *driver, kind trace.EventKind) *trace.Event {
 	b := d.m.currentBranch()
 	for n := b.step.From; n < b.eventCount(); n++ {
 		if e := b.cursor.At(n); e.Kind == kind && e.Msg.Class == trace.Request {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestAccessRepliesAreClassified(t *testing.T) {
-	reply := func(kind trace.Kind, write, rejected bool) trace.Event {
+	reply := func(kind trace.EventKind, write, rejected bool) trace.Event {
 		verdict := account.Verdict{Access: account.Access{Write: write}, Refused: rejected}
 		return trace.Event{Kind: kind, Msg: verdict.Describe()}
 	}

@@ -21,9 +21,9 @@ func (s *scanner) canFormQuorum(state *trace.State) bool {
 }
 
 func (s *scanner) reachesQuorum(state *trace.State, n trace.Node) bool {
-	isCutOff := func(peer trace.Node) bool { return state.Links[trace.NewLinkKey(n, peer)].Cut }
+	isCutOff := func(peer trace.Node) bool { return state.Links[trace.NewLinkKey(n, peer)].Partitioned }
 	reachable := slices.DeleteFunc(slices.Clone(s.servers.Nodes), isCutOff)
-	return state.Procs[n].Life == trace.Alive && countRunning(state, reachable) >= Quorum(len(s.servers.Nodes))
+	return state.Procs[n].Health == trace.Alive && countRunning(state, reachable) >= Quorum(len(s.servers.Nodes))
 }
 
 // roleFaultKind classifies a fault by the role that its server had before it. That of a real server may be unknown.
@@ -74,7 +74,7 @@ func (s *scanner) peerMessage(e *trace.Event) {
 	isVerbatim := e.Kind == trace.Recv || AcknowledgesLeader(m) // the text for an Ack would speak of a transaction
 	switch {
 	case e.Kind == trace.Lost:
-	case e.Kind == trace.Recv && m.Op == trace.UpToDate && s.after(e.N).State().Procs[e.Peer].Life != trace.Crashed:
+	case e.Kind == trace.Recv && m.Op == trace.UpToDate && s.after(e.N).State().Procs[e.Peer].Health != trace.Crashed:
 		s.add(e, Follows, e.Node, Fact{Other: e.Peer, Number: s.epochOf(e.Peer, e.N)})
 	case s.single && isVerbatim:
 		s.wire(e)
@@ -121,7 +121,7 @@ func Elected(e *trace.Event) trace.Node {
 
 // NewLeader is like [Elected], but also knows the elections of real servers, at their first sign.
 func NewLeader(t *trace.Trace, e *trace.Event) trace.Node {
-	if mayBeSign := isReceived(e, trace.Opened) || has[*trace.ReportChange](e); mayBeSign {
+	if mayBeSign := isReceived(e, trace.Opened) || has[*trace.ServerStatusChange](e); mayBeSign {
 		for _, election := range hindsight.Elections(t) {
 			if election.Event == e.N {
 				return election.Leader

@@ -88,7 +88,7 @@ func landmarksIn(t *trace.Trace, from, to int) []trace.Landmark {
 // faultsIn returns the fault events in the range [from, to).
 func faultsIn(c *trace.Cursor, from, to int) (faults []trace.Event) {
 	for _, l := range landmarksIn(c.Trace(), from, to) {
-		if l.Mark == trace.FaultMark {
+		if l.Kind == trace.FaultMark {
 			faults = append(faults, c.At(l.Event))
 		}
 	}
@@ -204,7 +204,7 @@ type pattern struct {
 	role  trace.Role
 	msg   trace.Msg
 	fault fault.Kind
-	view  trace.View
+	view  trace.ConnState
 }
 
 func patternOf(t *trace.Trace, e *trace.Event) pattern {
@@ -212,7 +212,7 @@ func patternOf(t *trace.Trace, e *trace.Event) pattern {
 	p := pattern{role: t.Nodes[max(0, e.Node)].Role, fault: e.Fault}
 	p.msg = trace.Msg{Class: m.Class, Op: m.Op, Purpose: m.Purpose, Append: m.Append, Again: m.Again, Err: m.Err}
 	if change, ok := LastProcChange(e); ok && e.Kind == trace.SessionUpdate {
-		p.view = change.New.View
+		p.view = change.New.ConnState
 	}
 	return p
 }

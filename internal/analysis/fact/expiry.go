@@ -118,7 +118,7 @@ func isExpiryOrdered(c *trace.Cursor, client trace.Node, event int) bool {
 // previousExpiry returns the index of a client's latest expiry before the given event, or -1.
 func previousExpiry(t *trace.Trace, client trace.Node, event int) int {
 	for _, l := range slices.Backward(landmarksIn(t, 0, event)) {
-		if l.Mark == trace.ExpiryMark && l.Node == client {
+		if l.Kind == trace.ExpiryMark && l.Node == client {
 			return l.Event
 		}
 	}

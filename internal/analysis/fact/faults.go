@@ -88,7 +88,7 @@ func (s *scanner) wasPartitioned(e *trace.Event) bool {
 	for key, link := range s.before(e.N).State().Links {
 		ofNode := key.A == e.Node || key.B == e.Node
 		toPeer := e.Peer == trace.NoNode || key == trace.NewLinkKey(e.Node, e.Peer) // without a peer, it names every link
-		if ofNode && toPeer && link.Cut {
+		if ofNode && toPeer && link.Partitioned {
 			return true
 		}
 	}
@@ -110,7 +110,7 @@ func stops(e *trace.Event) bool {
 
 // isSilent reports whether node n ends the step crashed, paused or partitioned from all servers.
 func (s *scanner) isSilent(n trace.Node) bool {
-	return s.state.Procs[n].Life != trace.Alive || s.servers.CutOff(s.state, n)
+	return s.state.Procs[n].Health != trace.Alive || s.servers.CutOff(s.state, n)
 }
 
 // afterFault returns the state after the fault e. If it and those of the same kind that follow it at the same time leave
@@ -147,7 +147,7 @@ func (s *scanner) linkedPeers(e *trace.Event) []trace.Node {
 // countRunning returns how many of the servers are neither paused nor crashed.
 func countRunning(state *trace.State, servers []trace.Node) (running int) {
 	for _, n := range servers {
-		if state.Procs[n].Life == trace.Alive {
+		if state.Procs[n].Health == trace.Alive {
 			running++
 		}
 	}
@@ -160,7 +160,7 @@ func Quorum(total int) int { return total/2 + 1 }
 // FirstFault returns the number of the first event that injects a fault, and reports whether there is one.
 func FirstFault(t *trace.Trace) (event int, ok bool) {
 	for _, l := range t.Summary().Landmarks {
-		if l.Mark == trace.FaultMark {
+		if l.Kind == trace.FaultMark {
 			return l.Event, true
 		}
 	}

@@ -146,7 +146,7 @@ func (k *keyScanner) keyBefore(server trace.Node, name string, event int) trace.
 			return trace.Key{}
 		}
 	}
-	return k.before(event).State().Keys[trace.KeyKey{Server: server, Name: name}]
+	return k.before(event).State().Keys[trace.KeyID{Server: server, Name: name}]
 }
 
 // ownerOf returns the owner of a key, or NoNode if the key is missing or has none.

@@ -100,7 +100,7 @@ func (k *keyScanner) remainingLease(e *trace.Event, n trace.Node) {
 	}
 	f := Fact{Path: claim.Lock, Span: claim.Ends.Sub(k.state.At)}
 	switch {
-	case p.Part.Share != 0: // other clients can still share the key, and extend it
+	case p.LatestHold.Share != 0: // other clients can still share the key, and extend it
 	case claim.Open && countRunning(k.state, k.masters) == 0: // the transaction may already be lost
 	case claim.Open:
 		k.add(e, LockFollowsSocket, n, f)

@@ -70,7 +70,7 @@ func (k *keyScanner) failover(e *trace.Event, newMaster, oldMaster trace.Node) {
 		k.add(e, FailoverLosesKey, newMaster, f)
 	}
 	if names := ownedKeys(then, newMaster); names != nil {
-		copied := then.Keys[trace.KeyKey{Server: newMaster, Name: names[0]}]
+		copied := then.Keys[trace.KeyID{Server: newMaster, Name: names[0]}]
 		k.add(e, FailoverKeepsKey, newMaster, Fact{Other: copied.Owner, Path: names[0]})
 	}
 }
@@ -87,14 +87,14 @@ func ownedKeys(state *trace.State, server trace.Node) (names []string) {
 }
 
 func valueOn(state *trace.State, server trace.Node, name string) string {
-	return state.Keys[trace.KeyKey{Server: server, Name: name}].Text
+	return state.Keys[trace.KeyID{Server: server, Name: name}].Text
 }
 
 // unreplicated returns the name and owner of each key on master, or member of one, that replica lacks.
 func (k *keyScanner) unreplicated(state *trace.State, master, replica trace.Node) (missing []Fact) {
 	for _, name := range ownedKeys(state, master) {
-		original := state.Keys[trace.KeyKey{Server: master, Name: name}]
-		copied := state.Keys[trace.KeyKey{Server: replica, Name: name}]
+		original := state.Keys[trace.KeyID{Server: master, Name: name}]
+		copied := state.Keys[trace.KeyID{Server: replica, Name: name}]
 		isOutdated := original.Kind == trace.StringKey && original.Text != copied.Text
 		for _, owner := range k.trace.Owners(original) {
 			if isOutdated || !slices.Contains(k.trace.Owners(copied), owner) {
@@ -156,7 +156,7 @@ func (k *keyScanner) databaseCrash(e *trace.Event) {
 // replicas reports which keys the replicas lack when their master crashes in e.
 func (k *keyScanner) replicas(e *trace.Event) {
 	state := k.state // includes the writes that were in transit
-	if state.Procs[e.Node].Life != trace.Crashed {
+	if state.Procs[e.Node].Health != trace.Crashed {
 		state = k.before(e.N).State()
 	}
 	for _, r := range k.serversWithRole(trace.Replica) {

@@ -21,7 +21,7 @@ type outcome struct {
 // outcome reports what became of a command.
 func (k *keyScanner) outcome(cmd *command) {
 	res := cmd.results[len(cmd.results)-1]
-	if k.state.Procs[cmd.client].Life == trace.Crashed && !res.received {
+	if k.state.Procs[cmd.client].Health == trace.Crashed && !res.received {
 		return // the outcome no longer affects the client
 	}
 	ttl := time.Duration(cmd.Number) * time.Millisecond
@@ -111,7 +111,7 @@ func (o *outcome) endsHold() bool {
 	client := o.cmd.client
 	hasEntry := func(v *view.View) bool { // on this server, which may be a replaced master
 		return slices.ContainsFunc(ownedKeys(v.State(), o.res.server), func(name string) bool {
-			return slices.Contains(o.trace.Owners(v.State().Keys[trace.KeyKey{Server: o.res.server, Name: name}]), client)
+			return slices.Contains(o.trace.Owners(v.State().Keys[trace.KeyID{Server: o.res.server, Name: name}]), client)
 		})
 	}
 	return handled >= o.first && o.phase() == trace.Releasing && hasEntry(o.before(handled)) && !hasEntry(o.after(handled))
@@ -135,7 +135,7 @@ func (o *outcome) foreignDeletionKind() *Kind {
 // ownerHadCrashed reports whether the command found the key of a crashed client.
 func (o *outcome) ownerHadCrashed() bool {
 	owner := ownerOf(o.old)
-	return owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Life == trace.Crashed
+	return owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Health == trace.Crashed
 }
 
 // phase returns the client's phase when it sent the command.
@@ -160,7 +160,7 @@ func (o *outcome) hadLock() bool {
 
 // keyAfter returns the command's key just after the server handled it.
 func (o *outcome) keyAfter() trace.Key {
-	return o.after(max(o.res.handleEvent, o.replySent())).State().Keys[trace.KeyKey{Server: o.res.server, Name: o.cmd.Path}]
+	return o.after(max(o.res.handleEvent, o.replySent())).State().Keys[trace.KeyID{Server: o.res.server, Name: o.cmd.Path}]
 }
 
 // replySent returns the event in which the server sent its reply, or 0 if it has not.
@@ -427,7 +427,7 @@ func (o *outcome) isRefusedConnection() bool {
 func (o *outcome) remainingKeys() (n int) {
 	then := o.after(max(o.res.replyEvent, o.cmd.decisive.N)).State()
 	for _, master := range o.masters {
-		key := then.Keys[trace.KeyKey{Server: master, Name: o.cmd.Path}]
+		key := then.Keys[trace.KeyID{Server: master, Name: o.cmd.Path}]
 		mayBeOwn := key.Owner == trace.NoNode || slices.Contains(o.trace.Owners(key), o.cmd.client)
 		if key.Kind != trace.NoKey && mayBeOwn {
 			n++

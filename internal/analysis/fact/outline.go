@@ -7,7 +7,7 @@ import (
 	"lockstep/trace"
 )
 
-var landmarkKinds = map[trace.Mark]*Kind{trace.AcquiredMark: Acquired, trace.ReleasedMark: Released, trace.LostMark: LearnedOfExpiry}
+var landmarkKinds = map[trace.LandmarkKind]*Kind{trace.AcquiredMark: Acquired, trace.ReleasedMark: Released, trace.LostMark: LearnedOfExpiry}
 
 // Outline returns the essential facts of the events in the range [from, to), in event order and mostly as their general
 // kinds. It reads only the trace's summary and a few events, so the range can be a whole run. The position of the
@@ -16,21 +16,21 @@ func Outline(c *trace.Cursor, from, to int) []Fact {
 	t := c.Trace()
 	var facts []Fact
 	for _, l := range landmarksIn(t, from, to) {
-		kind := landmarkKinds[l.Mark]
+		kind := landmarkKinds[l.Kind]
 		f := Fact{}
 		e := c.At(l.Event)
 		switch {
-		case l.Mark == trace.FaultMark:
+		case l.Kind == trace.FaultMark:
 			kind = Faulted
 			f.Variant = faultName(&e)
-		case l.Mark == trace.ReleasedMark && hasChange(&e, releasesNothing):
+		case l.Kind == trace.ReleasedMark && hasChange(&e, releasesNothing):
 			kind = ReleasesNothing
-		case l.Mark == trace.FailedMark:
+		case l.Kind == trace.FailedMark:
 			kind = FailsWithReason
 			f.Text = e.Text
-		case l.Mark == trace.ExpiryMark && e.Key != "":
+		case l.Kind == trace.ExpiryMark && e.Key != "":
 			kind = LeaseEnded
-		case l.Mark == trace.ExpiryMark && !isUnusedSession(c, &e):
+		case l.Kind == trace.ExpiryMark && !isUnusedSession(c, &e):
 			kind = SessionEnded
 		}
 		if kind != nil {
@@ -43,7 +43,7 @@ func Outline(c *trace.Cursor, from, to int) []Fact {
 			facts = append(facts, violation(c, v.Event, v.Holders))
 		}
 	}
-	for _, entry := range t.Summary().Entries {
+	for _, entry := range t.Summary().Accesses {
 		mayBeEssential := entry.Write || entry.Refused // a successful read never is
 		if inRange(entry.Event) && mayBeEssential {
 			reply := c.At(entry.Event)

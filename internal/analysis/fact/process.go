@@ -14,7 +14,7 @@ func (s *scanner) processChanges(e *trace.Event) {
 		if p.Old.Phase != p.New.Phase {
 			s.phaseChange(e, p)
 		}
-		if p.Old.View != p.New.View && s.service.Sessions {
+		if p.Old.ConnState != p.New.ConnState && s.service.Sessions {
 			s.sessionChange(e, p)
 		}
 	}
@@ -48,7 +48,7 @@ func (s *scanner) phaseChange(e *trace.Event, p *trace.ProcChange) {
 	case trace.Failed:
 		s.add(e, FailsWithReason, p.Node, reason)
 	case trace.Done:
-		if c := s.end.ClaimOf(p.Node); c != nil && c.First && s.keys == nil && p.New.Part.Lock != "" {
+		if c := s.end.ClaimOf(p.Node); c != nil && c.First && s.keys == nil && p.New.LatestHold.Lock != "" {
 			s.add(e, FinishesWithClaim, p.Node, Fact{Path: c.Name})
 		} else {
 			s.add(e, Finishes, p.Node, Fact{})
@@ -94,9 +94,9 @@ func (s *scanner) releaseKind(e *trace.Event, p *trace.ProcChange) *Kind {
 		return ReleasesNothing
 	case s.state.Procs[p.Node].Phase == trace.Holding && p.New.Holds != "" && s.next(p.Node, e.N) == NoAction:
 		return ReleasesOneHold
-	case p.New.Holds.Contains(p.New.Part.Lock) && p.New.View == trace.Connected && s.keys == nil:
+	case p.New.Holds.Contains(p.New.LatestHold.Lock) && p.New.ConnState == trace.Connected && s.keys == nil:
 		return ReleasesOneHold
-	case p.New.View == trace.Disconnected && s.before(e.N).ClaimOf(p.Node) != nil:
+	case p.New.ConnState == trace.Disconnected && s.before(e.N).ClaimOf(p.Node) != nil:
 		return ReleasesOffline
 	}
 	return ReleaseStarted
@@ -161,7 +161,7 @@ func (s *scanner) acquisition(e *trace.Event, n trace.Node) {
 // decides, except that a ZooKeeper client that no longer holds the lock by then is judged at e.
 func (s *scanner) lacksGrant(e *trace.Event, n trace.Node) bool {
 	lacksLock := func(v *view.View) bool { // the client may have lost only another lock that it holds
-		return v.Stale(n) && v.Only(s.after(e.N).State().Procs[n].Part.Lock).Stale(n)
+		return v.Stale(n) && v.Only(s.after(e.N).State().Procs[n].LatestHold.Lock).Stale(n)
 	}
 	if lacksLock(s.end) {
 		return true
@@ -178,7 +178,7 @@ func (s *scanner) conflicting(e *trace.Event, n trace.Node) []trace.Node {
 			return v.Holders
 		case v.Event < e.N && persists: // the client may be joining an overlap
 			then := s.after(e.N)
-			procs := then.Only(then.State().Procs[n].Part.Lock).State().Procs
+			procs := then.Only(then.State().Procs[n].LatestHold.Lock).State().Procs
 			if holders := s.trace.Conflicting(procs); slices.Contains(holders, n) {
 				return append(slices.DeleteFunc(holders, func(holder trace.Node) bool { return holder == n }), n)
 			}
@@ -216,15 +216,15 @@ func (s *scanner) violations() {
 }
 
 // continues reports whether an overlap only adds a later holder to the hold that began the previous one.
-func (s *scanner) continues(previous, v trace.Overlap) bool {
-	reacquires := func(l trace.Landmark) bool { return l.Mark == trace.AcquiredMark && l.Node == v.Holders[0] }
+func (s *scanner) continues(previous, v trace.Violation) bool {
+	reacquires := func(l trace.Landmark) bool { return l.Kind == trace.AcquiredMark && l.Node == v.Holders[0] }
 	return previous.Holders[0] == v.Holders[0] && !slices.ContainsFunc(landmarksIn(s.trace, previous.Event, v.Event+1), reacquires)
 }
 
 // wasGranted reports whether the servers granted process n the lock at its latest acquisition up to the given event.
 func (s *scanner) wasGranted(n trace.Node, event int) bool {
 	for _, l := range slices.Backward(landmarksIn(s.trace, 0, event+1)) {
-		if l.Mark == trace.AcquiredMark && l.Node == n {
+		if l.Kind == trace.AcquiredMark && l.Node == n {
 			return s.after(l.Event).HasLock(n)
 		}
 	}
@@ -237,8 +237,8 @@ func violation(c *trace.Cursor, event int, holders []trace.Node) Fact {
 	kind := Violation
 	f := Fact{Nodes: holders}
 	for p := range changesOf[*trace.ProcChange](&e) {
-		f.Path = p.New.Part.Lock
-		f.Total = c.Trace().Permits[p.New.Part.Lock]
+		f.Path = p.New.LatestHold.Lock
+		f.Total = c.Trace().Permits[p.New.LatestHold.Lock]
 	}
 	if f.Total > 1 && len(holders) > f.Total {
 		kind = TooManyHolders

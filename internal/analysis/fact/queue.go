@@ -17,7 +17,7 @@ import (
 func (s *scanner) children(e, request *trace.Event) {
 	n := e.Node
 	dir := request.Msg.Path
-	names := e.Msg.Names()
+	names := e.Msg.Children()
 	then := s.whenAnswered(e)
 	claim := claimIn(then, dir, n)
 	f := Fact{Next: s.next(n, e.N)}
@@ -71,7 +71,7 @@ func (s *scanner) position(e *trace.Event, ahead []string, watchesChildren bool,
 	case len(ahead) == 0:
 		s.add(e, FindsNoneAhead, e.Node, f)
 	case f.Next == Holds && permits <= 1: // the client does not think that any znode is ahead
-		s.add(e, ListsChildren, e.Node, Fact{Paths: slices.Sorted(slices.Values(e.Msg.Names())), Total: int(e.Msg.Number)})
+		s.add(e, ListsChildren, e.Node, Fact{Paths: slices.Sorted(slices.Values(e.Msg.Children())), Total: int(e.Msg.Number)})
 	case watchesChildren && permits <= 1:
 		s.add(e, IsNotFirst, e.Node, Fact{})
 	default:
@@ -108,7 +108,7 @@ func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim 
 		if !numbered {
 			return false
 		}
-		names := list.Msg.Names()
+		names := list.Msg.Children()
 		isTruncated := len(names) < int(list.Msg.Number)
 		return isTruncated || slices.Contains(names, path.Base(claim.Name))
 	}
@@ -118,7 +118,7 @@ func (s *scanner) listsQueue(v *view.View, list *trace.Event, dir string, claim 
 // predecessors returns the znodes that precede claim in a getChildren reply, in queue order. If the trace truncated
 // that list, it uses the claims in v instead.
 func predecessors(v *view.View, list *trace.Event, claim *view.Claim) (ahead []string) {
-	if names := list.Msg.Names(); len(names) == int(list.Msg.Number) {
+	if names := list.Msg.Children(); len(names) == int(list.Msg.Number) {
 		for _, name := range names {
 			if lockname.IsSequential(name) && zk.SequenceNumber(name) < zk.SequenceNumber(claim.Name) {
 				ahead = append(ahead, claim.Lock+"/"+name)
@@ -166,7 +166,7 @@ func (s *scanner) wait(e *trace.Event, n trace.Node) {
 	f := Fact{Path: w.On}
 	switch w.Way {
 	case view.Polls:
-		if p.WantsLock() && p.View == trace.Connected {
+		if p.WantsLock() && p.ConnState == trace.Connected {
 			s.add(e, Sleeps, n, f)
 		}
 	case view.WatchesData:
@@ -205,7 +205,7 @@ func (s *scanner) watchers(path string, children bool) []trace.Node {
 	if s.liveWatches == nil {
 		s.liveWatches = map[watch][]trace.Node{}
 		for w := range s.state.Watches {
-			if session := s.state.Sessions[w.Session]; session.State == trace.SessionOpen && s.state.Procs[w.Server].Life != trace.Crashed {
+			if session := s.state.Sessions[w.Session]; session.State == trace.SessionOpen && s.state.Procs[w.Server].Health != trace.Crashed {
 				target := watch{w.Path, w.Kind == trace.ChildWatch}
 				s.liveWatches[target] = append(s.liveWatches[target], session.Client)
 			}
@@ -258,7 +258,7 @@ func (s *scanner) isPredecessor(c *view.Claim, n trace.Node) bool {
 // isReaderBehindWriter reports whether process n requests a share of a lock, and c is a request for all of that lock. To call c
 // its predecessor would state the rule of a mutex. An owner with several claims may be both a reader and a writer.
 func (s *scanner) isReaderBehindWriter(n trace.Node, c *view.Claim) bool {
-	reader, writer := s.state.Procs[n].Part, s.state.Procs[c.Owner].Part
+	reader, writer := s.state.Procs[n].LatestHold, s.state.Procs[c.Owner].LatestHold
 	isAnotherOfOwner := func(other view.Claim) bool { return other.Owner == c.Owner && other.Name != c.Name }
 	if reader.Lock != writer.Lock || slices.ContainsFunc(s.end.Claims(), isAnotherOfOwner) {
 		return false

@@ -24,7 +24,7 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 		}
 	}
 	isOutsider := func(n trace.Node) bool {
-		return n != trace.NoNode && !slices.Contains(repeaters, n) && s.state.Procs[n].Part.Lock == ""
+		return n != trace.NoNode && !slices.Contains(repeaters, n) && s.state.Procs[n].LatestHold.Lock == ""
 	}
 	var kept []Fact
 	narrated := s.sharedFactsInDetail()
@@ -61,7 +61,7 @@ func (s *scanner) condenseRepeats(from int, repeaters []trace.Node) {
 		case mentioned[n] || len(repeaters) == 0:
 		case repeats && p.WantsLock() && p.Since >= start.At:
 			s.add(&last, AlsoRequests, n, Fact{})
-		case tookPart && !active[n] && p.Waits() && p.View != trace.Disconnected:
+		case tookPart && !active[n] && p.Waits() && p.ConnState != trace.Disconnected:
 			s.add(&last, StillWaits, n, Fact{})
 		}
 	}

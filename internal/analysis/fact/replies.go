@@ -145,8 +145,8 @@ func (s *scanner) whenAnswered(e *trace.Event) *view.View {
 func (s *scanner) creator(path string, reply *trace.Event) trace.Node {
 	znodes := s.whenAnswered(reply).State().Znodes
 	for _, server := range append([]trace.Node{reply.Peer}, s.servers.Nodes...) {
-		if z, ok := znodes[trace.ZnodeKey{Server: server, Path: path}]; ok && z.Maker != trace.NoNode {
-			return z.Maker
+		if z, ok := znodes[trace.ZnodeKey{Server: server, Path: path}]; ok && z.Creator != trace.NoNode {
+			return z.Creator
 		}
 	}
 	return trace.NoNode

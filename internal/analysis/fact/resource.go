@@ -69,14 +69,14 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 // successor returns the process that was the next to acquire a lock after the client's latest acquisition before the
 // given event, or NoNode if there is none. A later holder need not replace the client if there are several locks or permits.
 func successor(t *trace.Trace, client trace.Node, event int) trace.Node {
-	if len(t.Permits) > 1 || t.Permits[t.Head().Procs[client].Part.Lock] > 1 {
+	if len(t.Permits) > 1 || t.Permits[t.Head().Procs[client].LatestHold.Lock] > 1 {
 		return trace.NoNode
 	}
 	next := trace.NoNode
 	for _, l := range slices.Backward(landmarksIn(t, 0, event)) {
-		if l.Mark == trace.AcquiredMark && l.Node == client {
+		if l.Kind == trace.AcquiredMark && l.Node == client {
 			return next
-		} else if l.Mark == trace.AcquiredMark {
+		} else if l.Kind == trace.AcquiredMark {
 			next = l.Node
 		}
 	}

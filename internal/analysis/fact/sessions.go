@@ -13,12 +13,12 @@ import (
 // sessionChange reports a change in a client's view of its session.
 func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 	timeout := Fact{Timeout: timeoutOf(s.state.Sessions[p.New.Session])}
-	switch p.New.View {
+	switch p.New.ConnState {
 	case trace.Connected:
 		switch reply := s.cause(e); {
 		case p.Old.Reopening:
 			s.add(e, OpensNewSession, p.Node, Fact{})
-		case p.Old.View == trace.Connecting || p.Old.Session != p.New.Session:
+		case p.Old.ConnState == trace.Connecting || p.Old.Session != p.New.Session:
 			s.add(e, OpensSession, p.Node, timeout)
 		case s.sentWithoutQuorum(reply):
 			s.add(e, ReconnectsNoQuorum, p.Node, Fact{Peer: reply.Peer})
@@ -37,7 +37,7 @@ func (s *scanner) sessionChange(e *trace.Event, p *trace.ProcChange) {
 			s.add(e, ConnectionBreaks, p.Node, Fact{})
 		}
 		// The warning describes the present, so it is left out if the client has reconnected or let go by the end of the step.
-		if now := s.state.Procs[p.Node]; now.IsHolder() && now.View == trace.Disconnected {
+		if now := s.state.Procs[p.Node]; now.IsHolder() && now.ConnState == trace.Disconnected {
 			s.add(e, HoldsDisconnected, p.Node, Fact{})
 		}
 	case trace.SessionExpired:
@@ -60,15 +60,15 @@ func (s *scanner) carriesOn(e *trace.Event, p *trace.ProcChange) {
 
 // HasOutlivedSession reports whether a client's running process has carried on after an expiry before the cursor.
 func HasOutlivedSession(c *trace.Cursor, client trace.Node) bool {
-	if c.Trace().Summary().Proc(client).ToldExpired < 0 { // the usual case, which needs no search
+	if c.Trace().Summary().Proc(client).NotifiedOfExpiry < 0 { // the usual case, which needs no search
 		return false
 	}
 	for _, l := range slices.Backward(landmarksIn(c.Trace(), 0, c.N())) {
 		switch {
 		case l.Node != client:
-		case l.Mark == trace.CrashMark:
+		case l.Kind == trace.CrashMark:
 			return false
-		case l.Mark == trace.LostMark:
+		case l.Kind == trace.LostMark:
 			return StartsReopening(c.At(l.Event))
 		}
 	}
@@ -131,7 +131,7 @@ func (s *scanner) expiredReplyKind(e *trace.Event, p *trace.ProcChange) *Kind {
 
 // persistentClaim returns process n's claim on a lock if it is a persistent znode, and nil otherwise.
 func persistentClaim(v *view.View, n trace.Node) *view.Claim {
-	if c := v.ClaimOf(n); c != nil && c.Ends == trace.Forever && v.State().Procs[n].Part.Lock != "" {
+	if c := v.ClaimOf(n); c != nil && c.Ends == trace.Forever && v.State().Procs[n].LatestHold.Lock != "" {
 		return c
 	}
 	return nil
@@ -140,9 +140,9 @@ func persistentClaim(v *view.View, n trace.Node) *view.Claim {
 // sessionOutlook reports what a fault on a client means for its session.
 func (s *scanner) sessionOutlook(e *trace.Event) {
 	p := s.state.Procs[e.Node]
-	canReconnect := e.Fault == fault.Heal && p.Life != trace.Crashed
+	canReconnect := e.Fault == fault.Heal && p.Health != trace.Crashed
 	switch state := s.state.Sessions[p.Session].State; {
-	case canReconnect && state == trace.SessionTimeout && p.View != trace.SessionExpired:
+	case canReconnect && state == trace.SessionTimeout && p.ConnState != trace.SessionExpired:
 		s.add(e, SessionAlreadyOver, e.Node, Fact{})
 	case state != trace.SessionOpen || !s.servers.ExpiresSessions(s.state):
 	case canReconnect:
@@ -168,7 +168,7 @@ func (s *scanner) deadline(e *trace.Event, n trace.Node) {
 		kind = QuorumDeadline
 	}
 	f := Fact{Timeout: timeoutOf(session)}
-	if p.Life == trace.Crashed {
+	if p.Health == trace.Crashed {
 		f.Then = s.remainingZnodes(n)
 	}
 	s.add(e, kind, n, f)

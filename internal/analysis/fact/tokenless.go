@@ -21,7 +21,7 @@ func IsTokenlessExpiry(t *trace.Trace, e *trace.Event) bool {
 
 // KeySetter returns the client that last wrote the value of the key that expires in e, or NoNode if that is unknown.
 func KeySetter(c *trace.Cursor, e *trace.Event) trace.Node {
-	key := trace.KeyKey{Server: e.Node, Name: e.Work.Path}
+	key := trace.KeyID{Server: e.Node, Name: e.Work.Path}
 	writes := func(change *trace.KeyChange) bool {
 		isNewValue := change.Old.Kind == trace.NoKey || change.Old.Text != change.New.Text
 		return change.Key == key && change.New.Kind != trace.NoKey && isNewValue
@@ -37,7 +37,7 @@ func KeySetter(c *trace.Cursor, e *trace.Event) trace.Node {
 // requester returns the client whose command makes the changes of e, or NoNode. If the command finds an expired key, its
 // changes are recorded with that expiry, which directly follows its arrival.
 func requester(c *trace.Cursor, e trace.Event) trace.Node {
-	mayBeExpiry := func(kind trace.Kind) bool { return kind == trace.Expired || kind == trace.Work } // Work, if the key has no owner
+	mayBeExpiry := func(kind trace.EventKind) bool { return kind == trace.Expired || kind == trace.Work } // Work, if the key has no owner
 	for e.N > 0 && mayBeExpiry(e.Kind) {
 		e = c.At(e.N - 1)
 	}
@@ -49,7 +49,7 @@ func requester(c *trace.Cursor, e trace.Event) trace.Node {
 
 // RemovalOfKey returns the event that first removed a key, by expiry or deletion, after a client created it in its latest
 // call of acquire. It considers the events before end, and reports false if the client did not create the key or still has it.
-func RemovalOfKey(c *trace.Cursor, client trace.Node, key trace.KeyKey, end int) (removal trace.Event, removed bool) {
+func RemovalOfKey(c *trace.Cursor, client trace.Node, key trace.KeyID, end int) (removal trace.Event, removed bool) {
 	for n := end - 1; n >= max(0, end-maxScanned); n-- {
 		e := c.At(n)
 		for _, change := range slices.Backward(e.Changes) {

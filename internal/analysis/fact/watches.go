@@ -67,7 +67,7 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 		f.Then = s.nobodyNotified(e, []string{path})
 	}
 	for z := range changesOf[*trace.ZnodeChange](e) {
-		owner := z.Old.Maker
+		owner := z.Old.Creator
 		isForeign := z.Key.Path == path && owner != trace.NoNode && owner != request.Peer
 		if isForeign && s.belongsToMaker(z.Old, e) {
 			f.Other = owner
@@ -85,13 +85,13 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 // belongsToMaker reports whether a znode that e deletes still belongs to the client that created it. A persistent znode
 // may be shared data, so it does only while that client holds a lock.
 func (s *scanner) belongsToMaker(z trace.Znode, e *trace.Event) bool {
-	return z.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[z.Maker].IsHolder()
+	return z.Mode == trace.EphemeralZnode || s.before(e.N).State().Procs[z.Creator].IsHolder()
 }
 
 // recoveredReleases reports the releases that a new leader applies in e, from the log of its predecessor.
 func (s *scanner) recoveredReleases(e *trace.Event) {
 	for z := range changesOf[*trace.ZnodeChange](e) {
-		client := z.Old.Maker
+		client := z.Old.Creator
 		if z.New.Mode != trace.NoZnode || client == trace.NoNode || s.latest(client, ReleasesZnode, DeletesZnode, DeletesToGiveUp) != nil {
 			continue
 		}
@@ -207,7 +207,7 @@ func DeletedZnodes(c *trace.Cursor, e *trace.Event) (paths []string) {
 	}
 	for z := range changesOf[*trace.ZnodeChange](&all) {
 		// Another client's znode is deleted by the next transaction that a new leader applies, and not by the expiry.
-		ofOther := e.Kind == trace.Expired && z.Old.Maker != trace.NoNode && z.Old.Maker != e.Peer
+		ofOther := e.Kind == trace.Expired && z.Old.Creator != trace.NoNode && z.Old.Creator != e.Peer
 		if z.New.Mode == trace.NoZnode && !ofOther {
 			paths = append(paths, z.Key.Path)
 		}
@@ -255,7 +255,7 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 				watched = zk.Parent(watched)
 			}
 			n := s.state.Client(w.Session)
-			if w.Path == watched && n != trace.NoNode && s.state.Procs[n].Life != trace.Crashed && slices.Contains(pending, w.Server) {
+			if w.Path == watched && n != trace.NoNode && s.state.Procs[n].Health != trace.Crashed && slices.Contains(pending, w.Server) {
 				clients = append(clients, n)
 			}
 		}

@@ -12,7 +12,7 @@ import (
 // lostUpdate finds the first write that overwrites another client's deposit. No fault excuses it, because a fencing token
 // can prevent it.
 func (j *judge) lostUpdate() []Finding {
-	for _, entry := range j.summary.Entries {
+	for _, entry := range j.summary.Accesses {
 		if entry.Event < j.From {
 			continue
 		}
@@ -26,7 +26,7 @@ func (j *judge) lostUpdate() []Finding {
 }
 
 func (j *judge) hasRejection() bool {
-	return j.summary.Writes.Refused > 0 || slices.ContainsFunc(j.summary.Entries, func(e trace.Entry) bool { return e.Refused })
+	return j.summary.Writes.Refused > 0 || slices.ContainsFunc(j.summary.Accesses, func(e trace.AccountAccess) bool { return e.Refused })
 }
 
 // rejectedHolder finds an access that the account rejects, although its client holds the lock and has not lost it. A job

@@ -25,7 +25,7 @@ func (j *judge) unshared(waits []Wait) []Finding {
 	for _, w := range waits {
 		p := j.Trace.Head().Procs[w.Client]
 		hasHadItsChance := j.Progress || j.IsFinal
-		isHealthy := w.Outlook != Impaired && p.Life == trace.Alive && p.View != trace.Disconnected
+		isHealthy := w.Outlook != Impaired && p.Health == trace.Alive && p.ConnState != trace.Disconnected
 		if w.Phase == trace.Acquiring && !p.IsHolder() && isHealthy && hasHadItsChance {
 			return []Finding{j.violation(Sharing, j.last, append([]trace.Node{w.Client}, holders...)...)}
 		}

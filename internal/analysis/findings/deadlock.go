@@ -85,7 +85,7 @@ func (j *judge) endOfDeadlock(cycle []trace.Node, event int, waits []*status.Wai
 	switch {
 	case first.End.Acquires():
 		return nil
-	case first.End.New.Life == trace.Crashed:
+	case first.End.New.Health == trace.Crashed:
 		d.Exit = Crashed
 	case first.TimedOut:
 		d.Exit = GaveUp
@@ -95,5 +95,5 @@ func (j *judge) endOfDeadlock(cycle []trace.Node, event int, waits []*status.Wai
 
 // expiresSession reports whether a landmark is the expiry of a client's current session, and not that of a key or row.
 func (j *judge) expiresSession(l trace.Landmark) bool {
-	return l.Mark == trace.ExpiryMark && j.Trace.Cursor().At(l.Event).Key == "" && !fact.ExpiresFormerSession(j.Trace, l.Event)
+	return l.Kind == trace.ExpiryMark && j.Trace.Cursor().At(l.Event).Key == "" && !fact.ExpiresFormerSession(j.Trace, l.Event)
 }

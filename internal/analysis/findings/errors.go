@@ -15,7 +15,7 @@ import (
 func (j *judge) errors() (all []Finding) {
 	var marks []trace.Landmark
 	for _, l := range j.summary.Landmarks {
-		if l.Mark == trace.FailedMark && l.Event >= j.From {
+		if l.Kind == trace.FailedMark && l.Event >= j.From {
 			marks = append(marks, l)
 		}
 	}

@@ -33,7 +33,7 @@ func (j *judge) overlaps() (all []Finding) {
 }
 
 // unexaminedOverlap judges an overlap without the events. Only a fault or an expiry could excuse it.
-func (j *judge) unexaminedOverlap(o trace.Overlap) Finding {
+func (j *judge) unexaminedOverlap(o trace.Violation) Finding {
 	f := j.violation(Exclusion, o.Event, o.Holders...)
 	f.Resource = o.Resource
 	if j.mayHaveExcuse(o.Event) {
@@ -46,7 +46,7 @@ func (j *judge) unexaminedOverlap(o trace.Overlap) Finding {
 func (j *judge) mayHaveExcuse(event int) bool {
 	hasLeases := j.ReadsClock || !traits.Of(j.Trace).Tree // one may end without a mark in the summary
 	return j.Operators != nil || hasLeases || slices.ContainsFunc(j.summary.Landmarks, func(l trace.Landmark) bool {
-		return l.Event <= event && (l.Mark == trace.FaultMark || l.Mark == trace.ExpiryMark)
+		return l.Event <= event && (l.Kind == trace.FaultMark || l.Kind == trace.ExpiryMark)
 	})
 }
 
@@ -170,7 +170,7 @@ func (j *judge) canLoseRecord(a *traceindex.Attempt, event int) bool {
 // hasCrashedServer is needed because a trace keeps the state of a crashed server until it restarts.
 func (j *judge) hasCrashedServer(state *trace.State) bool {
 	for n, p := range state.Procs {
-		if p.Life == trace.Crashed && j.Trace.Nodes[n].Role == trace.Server {
+		if p.Health == trace.Crashed && j.Trace.Nodes[n].Role == trace.Server {
 			return true
 		}
 	}

@@ -36,13 +36,13 @@ func (j *judge) isIdle(end *trace.Cursor) bool {
 // its lock.
 func (j *judge) canAct(n trace.Node, p trace.Proc) bool {
 	if !j.isClient(n) {
-		return p.Life != trace.Alive
+		return p.Health != trace.Alive
 	}
-	if p.Life == trace.Crashed {
+	if p.Health == trace.Crashed {
 		return false
 	}
 	willRelease := p.IsHolder() && j.awaitsOrder(n)
-	return p.Life == trace.Paused || p.SeeksServer() || slices.Contains(j.Pending.Timers, n) || willRelease
+	return p.Health == trace.Paused || p.SeeksServer() || slices.Contains(j.Pending.Timers, n) || willRelease
 }
 
 func (j *judge) awaitsOrder(n trace.Node) bool {
@@ -83,7 +83,7 @@ func (j *judge) leavingClients(end *trace.Cursor, znodes map[string]trace.Znode)
 func hasEffectiveMessage(end *trace.Cursor, leaving map[trace.Node]bool) bool {
 	return slices.ContainsFunc(messagesInFlight(end), func(e trace.Event) bool {
 		isHarmlessClose := e.Msg.Class == trace.Close && leaving[e.Node]
-		reachesNobody := leaving[e.Peer] || end.State().Procs[e.Peer].Life == trace.Crashed
+		reachesNobody := leaving[e.Peer] || end.State().Procs[e.Peer].Health == trace.Crashed
 		return !isHarmlessClose && !reachesNobody
 	})
 }
@@ -91,7 +91,7 @@ func hasEffectiveMessage(end *trace.Cursor, leaving map[trace.Node]bool) bool {
 // hasImpairedLink reports whether a partition or a delay could still cost a client its connection.
 func hasImpairedLink(state *trace.State) bool {
 	for key, link := range state.Links {
-		isImpaired := link.Cut || link.Delay > 0
+		isImpaired := link.Partitioned || link.Delay > 0
 		isInUse := isConnected(state.Procs[key.A]) || isConnected(state.Procs[key.B])
 		if isImpaired && isInUse {
 			return true

@@ -19,7 +19,7 @@ func LateReleases(t *trace.Trace) (n int) {
 	j := &judge{Run: Run{Trace: t}}
 	c := t.Cursor()
 	for _, l := range t.Summary().Landmarks {
-		if l.Mark != trace.ReleasedMark {
+		if l.Kind != trace.ReleasedMark {
 			continue
 		}
 		c.Seek(l.Event)

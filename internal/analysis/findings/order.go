@@ -72,10 +72,10 @@ func (j *judge) orderEvent(q *queue, e *trace.Event) {
 
 func (j *judge) orderZnode(q *queue, e *trace.Event, c *trace.ZnodeChange) {
 	switch {
-	case c.Old.Mode == trace.NoZnode && j.isClient(c.New.Maker) && lockname.IsSequential(c.Key.Path):
-		q.arrive(c.New.Maker, e.N)
-	case c.New.Mode == trace.NoZnode && j.isClient(c.Old.Maker) && j.isOperatorDeletion(e):
-		q.leave(c.Old.Maker)
+	case c.Old.Mode == trace.NoZnode && j.isClient(c.New.Creator) && lockname.IsSequential(c.Key.Path):
+		q.arrive(c.New.Creator, e.N)
+	case c.New.Mode == trace.NoZnode && j.isClient(c.Old.Creator) && j.isOperatorDeletion(e):
+		q.leave(c.Old.Creator)
 	}
 }
 
@@ -90,13 +90,13 @@ func (j *judge) isOperatorDeletion(e *trace.Event) bool {
 func (q *queue) update(event int, c *trace.ProcChange, state *trace.State) {
 	startsAcquire := c.New.Phase == trace.Acquiring && c.Old.Phase != trace.Acquiring
 	usesLock := c.New.Holds != "" || c.New.Phase == trace.Acquiring
-	disconnects := c.New.View == trace.Disconnected && c.Old.View != trace.Disconnected
+	disconnects := c.New.ConnState == trace.Disconnected && c.Old.ConnState != trace.Disconnected
 	switch {
 	case c.Acquires():
 		q.acquire(c.Node, event, state)
 	case startsAcquire && c.New.Holds == "":
 		q.leave(c.Node)
-		q.places[c.Node].permits = c.New.Part.Permits(q.permits)
+		q.places[c.Node].permits = c.New.LatestHold.Permits(q.permits)
 	case !usesLock, disconnects:
 		q.leave(c.Node)
 	case c.New.Waiting:

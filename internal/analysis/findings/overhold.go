@@ -55,7 +55,7 @@ func (j *judge) causingOverhold(r *Report) *Overhold {
 // acquiresBetween reports whether a client begins a new hold after one event, and no later than another.
 func (j *judge) acquiresBetween(client string, from, to int) bool {
 	return slices.ContainsFunc(j.summary.Landmarks, func(l trace.Landmark) bool {
-		return l.Mark == trace.AcquiredMark && from < l.Event && l.Event <= to && j.Trace.Name(l.Node) == client
+		return l.Kind == trace.AcquiredMark && from < l.Event && l.Event <= to && j.Trace.Name(l.Node) == client
 	})
 }
 

@@ -55,7 +55,7 @@ func (j *judge) recoveryEvent(f *Finish) int {
 // nextAcquisition returns the first acquisition from an event on, and reports whether there is one.
 func (j *judge) nextAcquisition(event int) (trace.Landmark, bool) {
 	for _, l := range j.summary.Landmarks {
-		if l.Mark == trace.AcquiredMark && l.Event >= event {
+		if l.Kind == trace.AcquiredMark && l.Event >= event {
 			return l, true
 		}
 	}
@@ -95,7 +95,7 @@ func endsFault(e trace.Event) bool {
 func (j *judge) lastDisturbance() int {
 	c := j.Trace.Cursor()
 	for _, l := range slices.Backward(j.summary.Landmarks) {
-		isFault := l.Mark == trace.FaultMark || l.Mark == trace.CrashMark
+		isFault := l.Kind == trace.FaultMark || l.Kind == trace.CrashMark
 		if isFault && !endsFault(c.At(l.Event)) {
 			return max(l.Event, j.PlayOut.FirstMove)
 		}
@@ -133,7 +133,7 @@ func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
 // completesCall reports whether an acquire or a release returns without an error.
 func completesCall(p *trace.ProcChange) bool {
 	if p.Old.Phase == trace.Releasing {
-		return slices.Contains([]trace.ProcPhase{trace.Idle, trace.Holding, trace.Done}, p.New.Phase) && p.Old.Life != trace.Crashed
+		return slices.Contains([]trace.ProcPhase{trace.Idle, trace.Holding, trace.Done}, p.New.Phase) && p.Old.Health != trace.Crashed
 	}
 	return p.Acquires()
 }

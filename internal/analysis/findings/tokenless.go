@@ -29,7 +29,7 @@ func (j *judge) tokenlessClaims() (claims []view.Claim) {
 		lock := at.Name
 		hasOtherName := j.Trace.Permits[lock] == 0 && creation.Msg.Purpose == trace.Take
 		if hasOtherName && len(j.Trace.Permits) == 1 { // the recipe has named the key itself, but it can only be the one lock
-			lock = state.Procs[creator].Part.Lock
+			lock = state.Procs[creator].LatestHold.Lock
 		}
 		if j.Trace.Permits[lock] == 1 {
 			copies[view.Claim{Lock: lock, Name: at.Name, Owner: creator, First: true, Leased: true, Ends: trace.Forever}]++
@@ -45,7 +45,7 @@ func (j *judge) tokenlessClaims() (claims []view.Claim) {
 }
 
 // creationOf returns the event that last created a key, or the zero event if none did.
-func (j *judge) creationOf(key trace.KeyKey) trace.Event {
+func (j *judge) creationOf(key trace.KeyID) trace.Event {
 	creates := func(change trace.Change) bool {
 		c, ok := change.(*trace.KeyChange)
 		return ok && c.Key == key && c.Old.Kind == trace.NoKey
@@ -69,14 +69,14 @@ func (j *judge) withTokenlessObstacle(wait Finding) Finding {
 	for _, c := range j.tokenlessClaims() {
 		owner := procs[c.Owner]
 		cause := status.CauseOf(c, status.Own(owner))
-		isNested := isAcquiring(owner) && owner.Part.Lock == c.Lock && owner.Holds.Contains(c.Lock)
+		isNested := isAcquiring(owner) && owner.LatestHold.Lock == c.Lock && owner.Holds.Contains(c.Lock)
 		switch {
 		case isNested:
 			cause = status.OwnClaim
 			name := j.Trace.Name(c.Owner)
 			others := slices.DeleteFunc(slices.Clone(wait.Clients), func(other string) bool { return other == name })
 			wait.Clients = append([]string{name}, others...)
-		case !cause.IsLeak() || procs[waiter].Part.Lock != c.Lock:
+		case !cause.IsLeak() || procs[waiter].LatestHold.Lock != c.Lock:
 			continue
 		}
 		wait.Status = Violation

@@ -89,7 +89,7 @@ func (j *judge) needlessWakeup() []Finding {
 // canAllEnter reports whether a release frees enough permits for all of some waiters, as that of a writer does for readers.
 func canAllEnter(c *trace.Cursor, releaser trace.Node, waiters []trace.Node) bool {
 	permitsOf := func(n trace.Node) int {
-		part := c.State().Procs[n].Part
+		part := c.State().Procs[n].LatestHold
 		return part.Permits(c.Trace().Permits[part.Lock])
 	}
 	needed := 0

@@ -95,7 +95,7 @@ func (h *handovers) wasInTheWay(expiry *trace.Event, waiter trace.Node) bool {
 	c := h.trace.Cursor()
 	c.Seek(expiry.N)
 	v := view.At(c)
-	requested := c.State().Procs[waiter].Part.Lock
+	requested := c.State().Procs[waiter].LatestHold.Lock
 	isOwned := func(claim view.Claim) bool { return claim.Owner == expiry.Peer }
 	hasLock := func(claim view.Claim) bool {
 		return isOwned(claim) && claim.First && h.trace.LockOf(claim.Lock) == requested

@@ -46,7 +46,7 @@ func (j *judge) missingZnode() []Finding {
 		if a.End < j.From || j.disturbance(a.Client, a.End) != "" {
 			continue
 		}
-		if z, exists := newestZnodes(j.history().After(a.End))[j.Znode]; !exists || z.Maker != a.Client {
+		if z, exists := newestZnodes(j.history().After(a.End))[j.Znode]; !exists || z.Creator != a.Client {
 			f := j.violation(MissingZnode, a.End, a.Client)
 			f.Path = j.Znode
 			return []Finding{f}
@@ -72,9 +72,9 @@ func (j *judge) leftover() *Leftover {
 	znodes := newestZnodes(end)
 	for _, path := range slices.Sorted(maps.Keys(znodes)) {
 		z := znodes[path]
-		isClaim := z.Maker != trace.NoNode && z.Children == 0 && j.Trace.EnclosingLock(path) != ""
-		if isClaim && !willBeRemoved(end.State(), z) && j.hasFinishedWithLock(end, z.Maker) {
-			return &Leftover{path, z.Maker}
+		isClaim := z.Creator != trace.NoNode && z.Children == 0 && j.Trace.EnclosingLock(path) != ""
+		if isClaim && !willBeRemoved(end.State(), z) && j.hasFinishedWithLock(end, z.Creator) {
+			return &Leftover{path, z.Creator}
 		}
 	}
 	return nil
@@ -84,7 +84,7 @@ func (j *judge) leftover() *Leftover {
 // fails still releases its holds afterwards.
 func (j *judge) hasFinishedWithLock(end *trace.Cursor, n trace.Node) bool {
 	p := end.State().Procs[n]
-	if p.Life == trace.Crashed {
+	if p.Health == trace.Crashed {
 		return true
 	}
 	isBusy := p.IsHolder() || slices.Contains([]trace.ProcPhase{trace.Acquiring, trace.Releasing, trace.Running}, p.Phase)
@@ -105,4 +105,4 @@ func willBeRemoved(state *trace.State, z trace.Znode) bool {
 	return false
 }
 
-func isConnected(p trace.Proc) bool { return p.Life == trace.Alive && p.View == trace.Connected }
+func isConnected(p trace.Proc) bool { return p.Health == trace.Alive && p.ConnState == trace.Connected }

@@ -31,7 +31,7 @@ type sign struct {
 // A report is a server's report, with the event that records it.
 type report struct {
 	event int
-	trace.Report
+	trace.ServerStatus
 }
 
 // latestBefore returns the last of the items whose event is among the first n, and reports whether there is one.
@@ -50,11 +50,11 @@ func (en *ensemble) signAt(server trace.Node, n int) sign {
 
 // reachable returns the running servers that a server can talk to, including itself. It returns nil if the server is not running.
 func (en *ensemble) reachable(state *trace.State, server trace.Node) []trace.Node {
-	if state.Procs[server].Life != trace.Alive {
+	if state.Procs[server].Health != trace.Alive {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(en.servers), func(n trace.Node) bool {
-		return state.Procs[n].Life != trace.Alive || state.Links[trace.NewLinkKey(server, n)].Cut
+		return state.Procs[n].Health != trace.Alive || state.Links[trace.NewLinkKey(server, n)].Partitioned
 	})
 }
 
@@ -74,7 +74,7 @@ func Roles(c *trace.Cursor) map[trace.Node]trace.ServerRoleKind {
 		return roles
 	}
 	for _, server := range en.servers {
-		if c.State().Procs[server].Life == trace.Alive {
+		if c.State().Procs[server].Health == trace.Alive {
 			roles[server] = en.roleAt(c, current, server)
 		}
 	}

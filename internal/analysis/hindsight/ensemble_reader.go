@@ -44,7 +44,7 @@ func (r *ensembleReader) read(e *trace.Event, state *trace.State) {
 	case isServerFault(r.trace, e):
 		r.serverFault = e.N
 		r.isServing[e.Node] = false
-		if leader := r.current().leader; leader != trace.NoNode && state.Procs[leader].Life == trace.Crashed {
+		if leader := r.current().leader; leader != trace.NoNode && state.Procs[leader].Health == trace.Crashed {
 			r.vacate(e)
 		}
 	case e.Kind == trace.Send && e.Msg.Class == trace.Open:
@@ -55,7 +55,7 @@ func (r *ensembleReader) read(e *trace.Event, state *trace.State) {
 		r.readHangup(e, state)
 	}
 	for _, change := range e.Changes {
-		if c, ok := change.(*trace.ReportChange); ok {
+		if c, ok := change.(*trace.ServerStatusChange); ok {
 			r.readReport(e, c.Server, c.New, state)
 		}
 	}
@@ -96,12 +96,12 @@ func (r *ensembleReader) readHangup(e *trace.Event, state *trace.State) {
 // paused or partitioned leader keeps its role until then, because it may recover in time.
 func (r *ensembleReader) readLossOfLeader(e *trace.Event, server trace.Node, state *trace.State) {
 	leader := r.current().leader
-	if leader != trace.NoNode && state.Procs[server].Life == trace.Alive && !r.reachesQuorum(state, leader) {
+	if leader != trace.NoNode && state.Procs[server].Health == trace.Alive && !r.reachesQuorum(state, leader) {
 		r.vacate(e)
 	}
 }
 
-func (r *ensembleReader) readReport(e *trace.Event, server trace.Node, latest trace.Report, state *trace.State) {
+func (r *ensembleReader) readReport(e *trace.Event, server trace.Node, latest trace.ServerStatus, state *trace.State) {
 	if latest.Mode == trace.Refuses && r.isServing[server] {
 		return // a poll takes time, and the server has found its leader meanwhile
 	}

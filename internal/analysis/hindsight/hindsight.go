@@ -39,7 +39,7 @@ func (x *index) isOutdated(t *trace.Trace) bool {
 }
 
 // hasReports reports whether real servers have reported in t. In a trace file of version 1, only that shows that they were real.
-func hasReports(t *trace.Trace) bool { return len(t.Head().Reports) > 0 }
+func hasReports(t *trace.Trace) bool { return len(t.Head().ServerStatuses) > 0 }
 
 func newIndex(t *trace.Trace) *index {
 	x := &index{events: t.Len(), isReal: traits.BoundsDeadlines(t) || hasReports(t)}

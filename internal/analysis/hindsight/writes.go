@@ -129,7 +129,7 @@ func foundZnodes(e *trace.Event) (paths []string) {
 	case m.Op == trace.Exists, m.Op == trace.Get:
 		return []string{m.Path}
 	case m.Op == trace.GetChildren:
-		for _, name := range m.Names() {
+		for _, name := range m.Children() {
 			paths = append(paths, path.Join(m.Path, name))
 		}
 	}

@@ -33,7 +33,7 @@ func (r *Run) addExpiry(e *trace.Event, client trace.Node, session int64) {
 		p := r.cursor.State().Procs[client]
 		hasCrashed := r.Trace.Summary().Proc(client).Crashed >= 0
 		isLeftByCrash := hasCrashed && session != 0 && fact.IsFormerSession(r.Trace, p, session, e.N)
-		x.IsOfCrashed = p.Life == trace.Crashed || isLeftByCrash
+		x.IsOfCrashed = p.Health == trace.Crashed || isLeftByCrash
 	}
 	r.Expiries = append(r.Expiries, x)
 }

@@ -104,7 +104,7 @@ func (r *Run) readChanges(e *trace.Event) {
 				r.JobErrors = append(r.JobErrors, JobError{Event: e.N, Client: c.Node, During: c.Old.Phase, Text: e.Text})
 			}
 		case *trace.ZnodeChange:
-			if c.New.Mode == trace.NoZnode && c.Old.Maker != trace.NoNode {
+			if c.New.Mode == trace.NoZnode && c.Old.Creator != trace.NoNode {
 				r.readDeletion(e, c)
 			}
 		}
@@ -112,7 +112,7 @@ func (r *Run) readChanges(e *trace.Event) {
 }
 
 func (r *Run) readDeletion(e *trace.Event, c *trace.ZnodeChange) {
-	d := Deletion{Event: e.N, Path: c.Key.Path, Owner: c.Old.Maker, By: r.Requester(e)}
+	d := Deletion{Event: e.N, Path: c.Key.Path, Owner: c.Old.Creator, By: r.Requester(e)}
 	isByOutsider := e.Kind == trace.Work && e.Work.Kind == trace.ZnodeDeleted
 	isByOtherClient := d.By != trace.NoNode && d.By != d.Owner
 	if isByOutsider || isByOtherClient {

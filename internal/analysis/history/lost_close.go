@@ -38,8 +38,8 @@ func FindLostClose(t *trace.Trace, events int) *LostClose {
 		if e.Kind != trace.SessionUpdate || !closing[p.Session] {
 			continue
 		}
-		keepsBelief := p.View == trace.Disconnected && p.IsHolder()
-		keepsZnodes := p.View == trace.Connected && ownsZnode(c.State(), p.Session)
+		keepsBelief := p.ConnState == trace.Disconnected && p.IsHolder()
+		keepsZnodes := p.ConnState == trace.Connected && ownsZnode(c.State(), p.Session)
 		if keepsBelief || keepsZnodes {
 			return &LostClose{e.N, e.At, t.Name(e.Node)}
 		}

@@ -150,7 +150,7 @@ func (p *part) timedOut() (*traceindex.Attempt, int) {
 // whyStopped explains a stop that no failure of the lock accounts for.
 func (p *part) whyStopped() Reason {
 	for n, proc := range p.Trace.Head().Procs {
-		if proc.Phase == trace.Releasing && proc.Life == trace.Alive {
+		if proc.Phase == trace.Releasing && proc.Health == trace.Alive {
 			return Reason{Kind: StillReleasing, Client: p.Trace.Name(trace.Node(n))}
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // waiter returns a client that is acquiring the lock when the trace ends, or [trace.NoNode].
 func (p *part) waiter() trace.Node {
 	return trace.Node(slices.IndexFunc(p.Trace.Head().Procs, func(proc trace.Proc) bool {
-		return proc.Phase == trace.Acquiring && proc.Life != trace.Crashed
+		return proc.Phase == trace.Acquiring && proc.Health != trace.Crashed
 	}))
 }
 

@@ -71,4 +71,4 @@ func mattersMore(w, other *status.Wait) bool {
 	return timeLost(w) > timeLost(other)
 }
 
-func hasFailed(w *status.Wait) bool { return !w.End.Acquires() && w.End.New.Life != trace.Crashed }
+func hasFailed(w *status.Wait) bool { return !w.End.Acquires() && w.End.New.Health != trace.Crashed }

@@ -11,7 +11,7 @@ import (
 	"lockstep/trace"
 )
 
-// A conflict is a period in which a lock has too many holders, and they stay the same. A [trace.Overlap] lasts while its holders
+// A conflict is a period in which a lock has too many holders, and they stay the same. A [trace.Violation] lasts while its holders
 // change, so its length belongs to no particular clients.
 type conflict struct {
 	findings.Finding // names the holders
@@ -78,7 +78,7 @@ func excessHolders(t *trace.Trace, state *trace.State, lock string) []trace.Node
 func overlapFinding(t *trace.Trace, event int, holders []string) findings.Finding {
 	f := findings.Finding{Kind: findings.Exclusion, Event: event, Clients: holders}
 	overlaps := t.Summary().Violations
-	i, beginsOverlap := slices.BinarySearchFunc(overlaps, event, func(o trace.Overlap, event int) int { return o.Event - event })
+	i, beginsOverlap := slices.BinarySearchFunc(overlaps, event, func(o trace.Violation, event int) int { return o.Event - event })
 	if beginsOverlap && len(holders) == 2 {
 		f.Resource = overlaps[i].Resource
 	}

@@ -39,7 +39,7 @@ func (r Run) newSessions() (found []incident) {
 	}
 	for c := t.Cursor(); c.N() < t.Len() && len(found) < maxNewSessions; {
 		e, _ := c.Next()
-		if p, _ := fact.LastProcChange(e); p.Old.Reopening && p.New.View == trace.Connected {
+		if p, _ := fact.LastProcChange(e); p.Old.Reopening && p.New.ConnState == trace.Connected {
 			found = append(found, incident{e.At, text.T("past.new_session", "at", e.At, "who", t.Name(e.Node))})
 		}
 	}
@@ -47,5 +47,5 @@ func (r Run) newSessions() (found []incident) {
 }
 
 func (r Run) startsReopening(l trace.Landmark) bool {
-	return l.Mark == trace.LostMark && fact.StartsReopening(r.cursor.At(l.Event))
+	return l.Kind == trace.LostMark && fact.StartsReopening(r.cursor.At(l.Event))
 }

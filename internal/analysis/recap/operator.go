@@ -52,7 +52,7 @@ func (r Run) deletionsBy(matches func(*trace.Cursor, trace.Node) bool) (found []
 }
 
 // isOperator reports whether a client has run a job, but has never requested a lock.
-func isOperator(p trace.Proc) bool { return p.Phase != trace.NotStarted && p.Part.Lock == "" }
+func isOperator(p trace.Proc) bool { return p.Phase != trace.NotStarted && p.LatestHold.Lock == "" }
 
 // A deletion holds the time at which the first server deleted a znode, and the client that had created it.
 type deletion struct {
@@ -68,7 +68,7 @@ func noteDeletions(e *trace.Event, deleted map[string]*deletion) {
 			continue
 		}
 		if d, isRequested := deleted[z.Key.Path]; isRequested && d == nil {
-			deleted[z.Key.Path] = &deletion{e.At, z.Old.Maker}
+			deleted[z.Key.Path] = &deletion{e.At, z.Old.Creator}
 		}
 	}
 }

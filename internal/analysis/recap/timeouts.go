@@ -23,7 +23,7 @@ func (r Run) overrun(waits []*status.Wait) string {
 		key := "past.overrun.request"
 		overdue := w.From.Add(timeout + slack/2)
 		switch p := r.procAt(w.Client, overdue); {
-		case p.Life == trace.Paused:
+		case p.Health == trace.Paused:
 			key = "past.overrun.paused"
 		case p.SeeksServer():
 			key = "past.overrun.connection"

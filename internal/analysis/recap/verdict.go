@@ -152,7 +152,7 @@ func (r Run) fateOf(n trace.Node, event int) fate {
 		if l.Event < event || l.Event >= end || l.Node != n {
 			continue
 		}
-		switch l.Mark {
+		switch l.Kind {
 		case trace.CrashMark:
 			return unknownFate
 		case trace.LostMark:
@@ -163,7 +163,7 @@ func (r Run) fateOf(n trace.Node, event int) fate {
 	}
 	r.cursor.Seek(end)
 	v := view.At(r.cursor)
-	overlaps := func(violation trace.Overlap) bool {
+	overlaps := func(violation trace.Violation) bool {
 		return violation.Event < end && slices.Contains(violation.Holders, n)
 	}
 	switch {

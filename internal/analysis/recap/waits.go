@@ -112,7 +112,7 @@ func ending(w *status.Wait) string {
 	switch {
 	case w.End.Acquires():
 		return "acquired"
-	case w.End.New.Life == trace.Crashed:
+	case w.End.New.Health == trace.Crashed:
 		return "crashed"
 	case w.TimedOut:
 		return "timeout"
@@ -218,16 +218,16 @@ func (r Run) period(w *status.Wait, p status.Period) []string {
 		who := t.Name(l.Node)
 		switch {
 		case r.isRepair(l.Event): // it is no fault
-		case l.Mark == trace.FaultMark && faultMatters:
+		case l.Kind == trace.FaultMark && faultMatters:
 			return append(sentences, text.T("past.end.fault", "at", l.At, "fault", story.FaultName(t.FaultOf(&e))))
-		case l.Mark == trace.ReleasedMark && involved:
+		case l.Kind == trace.ReleasedMark && involved:
 			return append(sentences, text.T("past.end.release", "at", l.At, "who", who))
 		case p.Claim.Ends == trace.Forever: // no expiry removes it
-		case l.Mark == trace.ExpiryMark && involved && e.Key != "":
+		case l.Kind == trace.ExpiryMark && involved && e.Key != "":
 			return append(sentences, text.T("past.end.lease", "at", l.At, "who", who))
-		case l.Mark == trace.ExpiryMark && involved && fact.ExpiresFormerSession(t, l.Event):
+		case l.Kind == trace.ExpiryMark && involved && fact.ExpiresFormerSession(t, l.Event):
 			return append(sentences, text.T("past.end.former", "at", l.At, "who", who))
-		case l.Mark == trace.ExpiryMark && involved:
+		case l.Kind == trace.ExpiryMark && involved:
 			return append(sentences, text.T("past.end.session", "at", l.At, "who", who))
 		}
 	}

@@ -80,12 +80,12 @@ func (m moment) pollsForOwnZnode(n trace.Node) bool {
 	p := m.state.Procs[n]
 	own := m.view.ClaimOf(n)
 	polls := p.Waits() && p.WaitOn == ""
-	isMutex := m.cursor.Trace().Permits[p.Part.Lock] == 1
+	isMutex := m.cursor.Trace().Permits[p.LatestHold.Lock] == 1
 	if !polls || !isMutex || !m.view.HasLock(n) || !view.IsZnode(own.Name) {
 		return false
 	}
-	isForWantedLock := m.cursor.Trace().LockOf(own.Lock) == p.Part.Lock
-	isNested := p.Holds.Contains(p.Part.Lock)
+	isForWantedLock := m.cursor.Trace().LockOf(own.Lock) == p.LatestHold.Lock
+	isNested := p.Holds.Contains(p.LatestHold.Lock)
 	awaitsTurn := !isNested && lockname.IsSequential(own.Name) // its next try will find it at the front
 	if !isForWantedLock || awaitsTurn {
 		return false

@@ -88,7 +88,7 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 			w := open[p.Node]
 			switch requests := Own(p.New).Requests; {
 			case w == nil && requests:
-				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.Part.Lock, From: e.At, To: t.End(), StartEvent: e.N}
+				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.LatestHold.Lock, From: e.At, To: t.End(), StartEvent: e.N}
 				waits = append(waits, open[p.Node])
 			case w != nil && !requests:
 				end := *p // the cursor reuses its events
@@ -117,11 +117,11 @@ func periodsAt(c *trace.Cursor) []Period {
 		proc := state.Procs[n]
 		switch {
 		case !clients[n].Requests:
-		case o.Cause == Unknown && proc.View == trace.Connecting: // it has yet to get a session
+		case o.Cause == Unknown && proc.ConnState == trace.Connecting: // it has yet to get a session
 			p.Obstacle = Obstacle{Cause: Stalled, Condition: Disconnected}
 		case o.Cause == Unknown:
 			p.Vacant = !slices.ContainsFunc(state.Procs, func(other trace.Proc) bool {
-				return other.IsHolder() && other.Holds.Contains(proc.Part.Lock)
+				return other.IsHolder() && other.Holds.Contains(proc.LatestHold.Lock)
 			})
 			p.LacksMajority = p.Vacant && lacksMajority(state, trace.Node(n))
 		case o.Cause == Deadlocked && len(o.Owners) == 1: // whether or not its claim has reached the front
@@ -138,7 +138,7 @@ func periodsAt(c *trace.Cursor) []Period {
 func lacksMajority(state *trace.State, client trace.Node) bool {
 	masters := view.Masters(state)
 	reached := slices.DeleteFunc(slices.Clone(masters), func(n trace.Node) bool {
-		return state.Procs[n].Life != trace.Alive || state.Links[trace.NewLinkKey(client, n)].Cut
+		return state.Procs[n].Health != trace.Alive || state.Links[trace.NewLinkKey(client, n)].Partitioned
 	})
 	return len(masters) > 1 && 2*len(reached) <= len(masters)
 }
@@ -235,7 +235,7 @@ func (w *Wait) countRenewal(client trace.Node, at trace.Time) {
 func (m moment) neverClaimed(n trace.Node) bool {
 	t := m.cursor.Trace()
 	for _, l := range slices.Backward(t.Summary().Landmarks) {
-		if l.Mark == trace.ExpiryMark && l.Node == n && l.Event < m.cursor.N() && removesClaim(m.cursor.At(l.Event)) {
+		if l.Kind == trace.ExpiryMark && l.Node == n && l.Event < m.cursor.N() && removesClaim(m.cursor.At(l.Event)) {
 			return false // the usual case, which needs no search
 		}
 	}
@@ -268,7 +268,7 @@ func (m moment) isZnodeClaim(c *trace.ZnodeChange, n trace.Node) bool {
 	if z.Mode == trace.NoZnode { // a client that has restarted may rely on a znode from before
 		z = c.Old
 	}
-	isOwn := z.Mode != trace.NoZnode && z.Maker == n
+	isOwn := z.Mode != trace.NoZnode && z.Creator == n
 	return isOwn && m.cursor.Trace().EnclosingLock(c.Key.Path) != "" && m.state.Znodes[c.Key].Children == 0
 }
 

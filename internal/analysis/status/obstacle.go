@@ -68,7 +68,7 @@ func OutageAt(t *trace.Trace, v *view.View) Outage {
 	if !isTree {
 		granting = view.Masters(state)
 	}
-	down := slices.DeleteFunc(slices.Clone(granting), func(n trace.Node) bool { return state.Procs[n].Life == trace.Alive })
+	down := slices.DeleteFunc(slices.Clone(granting), func(n trace.Node) bool { return state.Procs[n].Health == trace.Alive })
 	majorityDown := len(down) > 0 && 2*len(down) >= len(granting)
 	switch {
 	case majorityDown && len(granting) > 1:
@@ -93,7 +93,7 @@ func isLeaderless(state *trace.State, servers *view.Servers) bool {
 // leadsMajority reports whether a server is a running leader that can talk to a majority, including itself.
 func leadsMajority(state *trace.State, leader trace.Node, servers []trace.Node) bool {
 	reached := slices.DeleteFunc(slices.Clone(servers), func(n trace.Node) bool {
-		return state.Procs[n].Life != trace.Alive || state.Links[trace.NewLinkKey(leader, n)].Cut
+		return state.Procs[n].Health != trace.Alive || state.Links[trace.NewLinkKey(leader, n)].Partitioned
 	})
 	return state.ServerRoles[leader].Kind == trace.Leading && slices.Contains(reached, leader) && 2*len(reached) > len(servers)
 }
@@ -233,7 +233,7 @@ func (q *queues) claimObstacle(n trace.Node) (o Obstacle) {
 	if len(ahead) == 1 && ahead[0].Owner == n && !ahead[0].Former {
 		return Obstacle{Cause: OwnClaim, Owners: []trace.Node{n}, Claim: ahead[0]}
 	}
-	lock := q.view.State().Procs[n].Part.Lock
+	lock := q.view.State().Procs[n].LatestHold.Lock
 	excluded := q.isExcluded(n, lock)
 	for _, claim := range q.granted {
 		holdsMutex := excluded && q.trace.LockOf(claim.Lock) == lock
@@ -266,12 +266,12 @@ func (q *queues) permits(n trace.Node, lock string) int {
 	for hold := range p.Holds.Of(lock).All() {
 		return hold.Permits(q.trace.Permits[lock])
 	}
-	return p.Part.Permits(q.trace.Permits[lock])
+	return p.LatestHold.Permits(q.trace.Permits[lock])
 }
 
 // fitsBesideHolders reports whether the granted claims leave enough permits for client n, as readers do for a reader.
 func (q *queues) fitsBesideHolders(n trace.Node) bool {
-	part := q.view.State().Procs[n].Part
+	part := q.view.State().Procs[n].LatestHold
 	places := q.trace.Permits[part.Lock]
 	taken := part.Permits(places)
 	for _, claim := range q.granted {
@@ -286,7 +286,7 @@ func (q *queues) fitsBesideHolders(n trace.Node) bool {
 // waiting writer. Of several, it returns the least unusual, because n would wait for that one in any case.
 func (q *queues) queuedObstacle(n trace.Node) (o Obstacle) {
 	own := q.view.ClaimOf(n)
-	part := q.view.State().Procs[n].Part
+	part := q.view.State().Procs[n].LatestHold
 	if own == nil || own.First {
 		return o
 	}

@@ -55,6 +55,6 @@ func (m moment) hasLapsed(c view.Claim) bool {
 
 // IsAborted reports whether a claim has ended with the crash of its database. The trace removes it only at the restart.
 func IsAborted(state *trace.State, c view.Claim) bool {
-	hasCrashed := func(n trace.Node) bool { return state.Procs[n].Life == trace.Crashed }
+	hasCrashed := func(n trace.Node) bool { return state.Procs[n].Health == trace.Crashed }
 	return c.Open && slices.ContainsFunc(view.Masters(state), hasCrashed)
 }

@@ -54,7 +54,7 @@ func TestExplainRealEnsemble(t *testing.T) {
 	}
 	tr.injectFault(zk3, fault.Restart, trace.Alive)
 	tr.Add(&trace.Event{At: tr.at, Kind: trace.Work, Node: zk3, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Reports}})
-	tr.SetReport(zk3, trace.Report{Mode: trace.LeaderMode})
+	tr.SetServerStatus(zk3, trace.ServerStatus{Mode: trace.LeaderMode})
 	begin = tr.Len()
 	tr.injectFault(zk3, fault.Crash, trace.Crashed)
 	wantContains(explain(begin), "The leader, zk3, crashes.")

@@ -16,7 +16,7 @@ func (t Narrator) lockName(c *trace.Cursor, e *trace.Event) string {
 	if !changed {
 		change.New = c.State().Procs[e.Node]
 	}
-	hold := change.New.Part
+	hold := change.New.LatestHold
 	key, name := fact.LockPhrase(c.Trace(), hold.Lock)
 	if hold.Share == 0 {
 		return t.Say(key, "name", name)

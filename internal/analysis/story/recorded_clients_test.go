@@ -77,8 +77,8 @@ func TestStatusOfRecordedClients(t *testing.T) {
 	for i, n := range clients {
 		id := int64(i + 1)
 		tr.SetSession(id, trace.Session{State: trace.SessionOpen, Client: n})
-		tr.SetProc(n, trace.Proc{Session: id, View: trace.Connected})
-		tr.SetZnode(zk, paths[i], trace.Znode{Mode: trace.EphemeralZnode, Owner: id, Maker: n, Czxid: id})
+		tr.SetProc(n, trace.Proc{Session: id, ConnState: trace.Connected})
+		tr.SetZnode(zk, paths[i], trace.Znode{Mode: trace.EphemeralZnode, Owner: id, Creator: n, Czxid: id})
 	}
 	tr.SetWatch(trace.WatchKey{Server: zk, Session: 2, Path: paths[0], Kind: trace.DataWatch}, true)
 	if got, want := Of(tr).Status(cursorAtEnd(tr)), "a is first in line; b waits for a"; got != want {
@@ -108,13 +108,13 @@ func severalLocks() (tr *ensemble, server, a, b trace.Node) {
 	tr.Add(&trace.Event{Kind: trace.Work, Node: server, Peer: trace.NoNode, Cause: -1})
 	for _, n := range []trace.Node{a, b} {
 		tr.SetSession(int64(n), trace.Session{State: trace.SessionOpen, Client: n})
-		tr.SetProc(n, trace.Proc{Session: int64(n), View: trace.Connected, Part: trace.Hold{Lock: "/mutex"}})
+		tr.SetProc(n, trace.Proc{Session: int64(n), ConnState: trace.Connected, LatestHold: trace.Hold{Lock: "/mutex"}})
 	}
 	for i, z := range []struct {
 		path  string
 		owner trace.Node
 	}{{"/rw/x-__READ__0000000000", b}, {"/rw/y-__READ__0000000001", a}, {"/mutex/n-0000000000", a}, {"/mutex/n-0000000001", b}} {
-		tr.SetZnode(server, z.path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(z.owner), Maker: z.owner, Czxid: int64(i + 1)})
+		tr.SetZnode(server, z.path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(z.owner), Creator: z.owner, Czxid: int64(i + 1)})
 	}
 	tr.SetWatch(trace.WatchKey{Server: server, Session: int64(b), Path: "/mutex/n-0000000000", Kind: trace.DataWatch}, true)
 	return tr, server, a, b
@@ -153,7 +153,7 @@ func TestTruncatedListingCountsOnlyItsOwnQueue(t *testing.T) {
 	tr, server, a, b := severalLocks()
 	tr.Permits["/big"] = 1
 	for i, path := range []string{"/big/n-0000000000", "/mutex/n-0000000002"} {
-		tr.SetZnode(server, path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(a), Maker: a, Czxid: int64(i + 5)})
+		tr.SetZnode(server, path, trace.Znode{Mode: trace.EphemeralZnode, Owner: int64(a), Creator: a, Czxid: int64(i + 5)})
 	}
 	request := tr.deliver(b, server, -1, trace.Msg{Class: trace.Request, Op: trace.GetChildren, Path: "/mutex"})
 	tr.deliver(server, b, request, trace.Msg{Class: trace.Reply, Op: trace.GetChildren, Path: "/mutex", Text: "n-0000000002", Number: 3})

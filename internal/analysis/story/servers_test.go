@@ -46,9 +46,9 @@ func (t *ensemble) addZnode(n trace.Node, path string, zxid int64) {
 	t.SetZnode(n, path, trace.Znode{Mode: trace.EphemeralZnode, Czxid: zxid, Mzxid: zxid, Pzxid: zxid})
 }
 
-func (t *ensemble) injectFault(n trace.Node, kind fault.Kind, life trace.Life) {
+func (t *ensemble) injectFault(n trace.Node, kind fault.Kind, life trace.Health) {
 	t.Add(&trace.Event{At: t.at, Kind: trace.Fault, Node: n, Peer: trace.NoNode, Cause: -1, Fault: kind})
-	t.SetProc(n, trace.Proc{Life: life})
+	t.SetProc(n, trace.Proc{Health: life})
 }
 
 // setRole records the role of server n.
@@ -109,7 +109,7 @@ func TestRealEnsembleHasOneTree(t *testing.T) {
 	tr.Add(&trace.Event{Kind: trace.Work, Node: a, Peer: trace.NoNode, Cause: -1})
 	tr.SetZnode(a, "/lock", trace.Znode{Mode: trace.PersistentZnode, Czxid: 1})
 	tr.Add(&trace.Event{Kind: trace.Fault, Node: a, Peer: trace.NoNode, Cause: -1, Fault: fault.Crash})
-	tr.SetProc(a, trace.Proc{Life: trace.Crashed})
+	tr.SetProc(a, trace.Proc{Health: trace.Crashed})
 	c := tr.Cursor()
 	c.Seek(tr.Len())
 	if s := view.ServersAt(c); s.Shown != a || s.Replicated() || s.Role(b) != trace.NoServerRole {
@@ -122,7 +122,7 @@ func TestPartitionDetection(t *testing.T) {
 	c := tr.Cursor()
 	c.Seek(tr.Len())
 	s, state := view.ServersAt(c), c.State().Clone()
-	cut := func(a, b trace.Node) { state.Links[trace.NewLinkKey(a, b)] = trace.Link{Cut: true} }
+	cut := func(a, b trace.Node) { state.Links[trace.NewLinkKey(a, b)] = trace.Link{Partitioned: true} }
 	want := func(n trace.Node, off bool) {
 		t.Helper()
 		if got := s.CutOff(state, n); got != off {
@@ -134,9 +134,9 @@ func TestPartitionDetection(t *testing.T) {
 	want(c1, false)
 	cut(c1, zk2)
 	want(c1, false)
-	state.Procs[zk3].Life = trace.Crashed
+	state.Procs[zk3].Health = trace.Crashed
 	want(c1, true)
-	state.Procs[zk3].Life = trace.Alive
+	state.Procs[zk3].Health = trace.Alive
 	cut(c1, zk3)
 	want(c1, true)
 	want(zk1, false)
@@ -144,7 +144,7 @@ func TestPartitionDetection(t *testing.T) {
 	cut(zk1, zk3)
 	want(zk1, true)
 	want(zk2, false)
-	state.Procs[zk1].Life, state.Procs[zk2].Life, state.Procs[zk3].Life = trace.Crashed, trace.Crashed, trace.Crashed
+	state.Procs[zk1].Health, state.Procs[zk2].Health, state.Procs[zk3].Health = trace.Crashed, trace.Crashed, trace.Crashed
 	want(c1, true)
 }
 

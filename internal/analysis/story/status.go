@@ -47,7 +47,7 @@ func locksInUse(tr *trace.Trace, v *view.View) []string {
 			used[hold.Lock] = true
 		}
 		if p.WantsLock() {
-			used[p.Part.Lock] = true
+			used[p.LatestHold.Lock] = true
 		}
 	}
 	delete(used, "")

@@ -77,7 +77,7 @@ func (t Narrator) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, t
 	}
 	args := []string{"channel", target, "owner", c.Trace().Name(owner)}
 	masters := view.Masters(s)
-	unreachable := len(masters) == 1 && (s.Procs[masters[0]].Life != trace.Alive || s.Links[trace.NewLinkKey(n, masters[0])].Cut)
+	unreachable := len(masters) == 1 && (s.Procs[masters[0]].Health != trace.Alive || s.Links[trace.NewLinkKey(n, masters[0])].Partitioned)
 	isOwn := func(claim view.Claim) bool { return claim.Owner == n }
 	key := "wait.key"
 	switch list, blocked := s.Procs[n].BlockedOn(); {

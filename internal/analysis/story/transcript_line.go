@@ -152,9 +152,9 @@ func IsRepair(e *trace.Event) bool {
 	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
 		switch c := change.(type) {
 		case *trace.ProcChange:
-			return c.Old.Life != trace.Alive && c.New.Life == trace.Alive
+			return c.Old.Health != trace.Alive && c.New.Health == trace.Alive
 		case *trace.LinkChange:
-			return c.Old.Cut && !c.New.Cut || c.New.Delay < c.Old.Delay
+			return c.Old.Partitioned && !c.New.Partitioned || c.New.Delay < c.Old.Delay
 		}
 		return false
 	})
@@ -316,7 +316,7 @@ func (t Narrator) createMode(m *trace.Msg) string {
 
 // childList formats the children in a reply. A truncated list also shows the total.
 func (t Narrator) childList(m *trace.Msg) string {
-	names := m.Names()
+	names := m.Children()
 	for i, name := range names {
 		names[i] = ShortName(name)
 	}
@@ -339,7 +339,7 @@ func Token(n int64) string {
 func (t Narrator) describeWork(c *trace.Cursor, e *trace.Event) string {
 	w, tr := &e.Work, c.Trace()
 	mode := ""
-	if m := c.State().Reports[e.Node].Mode; m != trace.NoMode {
+	if m := c.State().ServerStatuses[e.Node].Mode; m != trace.NoMode {
 		mode = t.Say("server." + m.String())
 	}
 	return t.Say("work."+w.Kind.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
@@ -407,7 +407,7 @@ func (t Narrator) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		l.Sort = Hold
 		l.Text = t.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text))
 		if len(c.Trace().Permits) > 1 {
-			state = view.At(c).Only(p.Part.Lock).State()
+			state = view.At(c).Only(p.LatestHold.Lock).State()
 		}
 		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
 			l.Sort = Bad
@@ -469,8 +469,8 @@ func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		change.Old, change.New = c.State().Procs[e.Node], c.State().Procs[e.Node]
 	}
 	l.Sort = Other
-	key := "told." + change.New.View.String()
-	switch change.New.View {
+	key := "told." + change.New.ConnState.String()
+	switch change.New.ConnState {
 	case trace.Connected:
 		if change.Old.Session != 0 && change.Old.Session == change.New.Session {
 			key = "told.reconnected"

@@ -187,18 +187,18 @@ func (r *attemptReader) readPhase(event int, c *trace.ProcChange) {
 		a.Session = c.New.Session
 		delete(r.current, c.Node)
 	}
-	if c.Old.Phase == trace.Releasing && c.Old.Life != trace.Crashed {
-		if a := r.unreleased(c.Node, c.Old.Part); a != nil && a.ReleaseStart != Never {
+	if c.Old.Phase == trace.Releasing && c.Old.Health != trace.Crashed {
+		if a := r.unreleased(c.Node, c.Old.LatestHold); a != nil && a.ReleaseStart != Never {
 			a.ReleaseEnd = event
 		}
 	}
 	switch c.New.Phase {
 	case trace.Acquiring:
-		a := &Attempt{Client: c.Node, Hold: c.New.Part, Start: event, End: Never, ReleaseStart: Never, ReleaseEnd: Never}
+		a := &Attempt{Client: c.Node, Hold: c.New.LatestHold, Start: event, End: Never, ReleaseStart: Never, ReleaseEnd: Never}
 		r.current[c.Node] = a
 		r.Attempts = append(r.Attempts, a)
 	case trace.Releasing:
-		if a := r.unreleased(c.Node, c.New.Part); a != nil {
+		if a := r.unreleased(c.Node, c.New.LatestHold); a != nil {
 			a.ReleaseStart = event
 		}
 	}
@@ -236,7 +236,7 @@ func (r *attemptReader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
 
 // create returns a new znode, and adds it to the attempt that requested it, if there is one.
 func (r *attemptReader) create(event int, c *trace.ZnodeChange) *LockZnode {
-	req := r.latest[c.New.Maker]
+	req := r.latest[c.New.Creator]
 	if req == nil || !strings.HasPrefix(c.Key.Path, req.msg.Path) { // a multi has no path
 		return &LockZnode{Path: c.Key.Path, Sent: Never, Lost: Never, Created: event, Deleted: Never, state: c.New}
 	}

@@ -28,7 +28,7 @@ func (m Markers) CanBeClaim(path string, z trace.Znode) bool {
 
 // isClientsLeaf reports whether a client has created z, and z has never had a child.
 func isClientsLeaf(z trace.Znode) bool {
-	return z.Mode != trace.NoZnode && z.Maker != trace.NoNode && z.Children == 0 && z.Pzxid <= z.Czxid
+	return z.Mode != trace.NoZnode && z.Creator != trace.NoNode && z.Children == 0 && z.Pzxid <= z.Czxid
 }
 
 // A kind is what the znodes from one call of create have in common. It omits the parent, in which the parts of a multi-lock differ.
@@ -51,7 +51,7 @@ func (r *attemptReader) markers() Markers {
 	kinds := map[kind]bool{}
 	for _, z := range r.znodes {
 		if isClientsLeaf(z.state) && !z.isParent {
-			leaves[z.state.Maker] = append(leaves[z.state.Maker], z)
+			leaves[z.state.Creator] = append(leaves[z.state.Creator], z)
 			kinds[z.kind()] = true
 		}
 	}

@@ -169,7 +169,7 @@ func (h *LockHistory) choose(a *Attempt) *LockZnode {
 
 // isContended reports whether a client other than its creator has named z in a request.
 func (h *LockHistory) isContended(z *LockZnode) bool {
-	return slices.ContainsFunc(h.users[z.Path], func(client trace.Node) bool { return client != z.state.Maker })
+	return slices.ContainsFunc(h.users[z.Path], func(client trace.Node) bool { return client != z.state.Creator })
 }
 
 // asksFor reports whether the attempt has created a znode, or tried to.

@@ -37,12 +37,12 @@ type deposit struct {
 
 // AccountAt returns the account after the first n events, or nil if it has not been accessed yet.
 func AccountAt(t *trace.Trace, n int) *Account {
-	entries := t.Summary().Entries
+	entries := t.Summary().Accesses
 	entries = entries[:sort.Search(len(entries), func(i int) bool { return entries[i].Event >= n })]
 	if len(entries) == 0 {
 		return nil
 	}
-	a := &Account{Holds: entries[0].Holds, Due: entries[0].Holds}
+	a := &Account{Holds: entries[0].Balance, Due: entries[0].Balance}
 	deposits, last := []deposit{{}}, 0
 	index := map[trace.Node]int{} // index in a.Shares
 	for _, e := range entries {
@@ -56,13 +56,13 @@ func AccountAt(t *trace.Trace, n int) *Account {
 		case e.Refused:
 			s.Refused = true
 		case e.Write:
-			added := e.Holds - s.Read
+			added := e.Balance - s.Read
 			deposits = append(deposits, deposit{s.readFrom, i, added})
 			last = len(deposits) - 1
-			s.Wrote, s.Lost = e.Holds, s.Lost+added
-			a.Holds, a.Due = e.Holds, a.Due+added
+			s.Wrote, s.Lost = e.Balance, s.Lost+added
+			a.Holds, a.Due = e.Balance, a.Due+added
 		default:
-			s.Read, s.Wrote, s.Refused, s.readFrom = e.Holds, 0, false, last
+			s.Read, s.Wrote, s.Refused, s.readFrom = e.Balance, 0, false, last
 		}
 	}
 	for ; last > 0; last = deposits[last].parent { // the deposits in the final chain were not lost
@@ -74,7 +74,7 @@ func AccountAt(t *trace.Trace, n int) *Account {
 // Overwritten returns the deposits that a write overwrote, by process. Only the Node and Lost fields are set. event is
 // the index of the Send event for the resource's reply to the write. The result is nil for all other events.
 func Overwritten(t *trace.Trace, event int) []Share {
-	entries := t.Summary().Entries
+	entries := t.Summary().Accesses
 	i := sort.Search(len(entries), func(i int) bool { return entries[i].Event >= event })
 	if i == len(entries) || entries[i].Event != event || !entries[i].Write {
 		return nil

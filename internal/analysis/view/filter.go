@@ -15,7 +15,7 @@ func (v *View) Only(lock string) *View {
 		p := &s.Procs[n]
 		held := p.Holds.Contains(lock)
 		p.Holds = p.Holds.Of(lock)
-		if p.Part.Lock == lock || p.Phase < trace.Acquiring || p.Phase > trace.Releasing {
+		if p.LatestHold.Lock == lock || p.Phase < trace.Acquiring || p.Phase > trace.Releasing {
 			continue
 		}
 		p.Waiting, p.WaitOn = false, ""
@@ -30,11 +30,11 @@ func (v *View) Only(lock string) *View {
 // acquiredAt returns the time at which process n last acquired the lock, or 0 if it has not acquired it.
 func (v *View) acquiredAt(n trace.Node, lock string) trace.Time {
 	for _, l := range slices.Backward(v.trace.Summary().Landmarks) {
-		if l.Event >= v.cursor.N() || l.Mark != trace.AcquiredMark || l.Node != n {
+		if l.Event >= v.cursor.N() || l.Kind != trace.AcquiredMark || l.Node != n {
 			continue
 		}
 		for _, c := range v.cursor.At(l.Event).Changes {
-			if p, ok := c.(*trace.ProcChange); ok && p.Node == n && p.New.Part.Lock == lock {
+			if p, ok := c.(*trace.ProcChange); ok && p.Node == n && p.New.LatestHold.Lock == lock {
 				return l.At
 			}
 		}

@@ -44,11 +44,11 @@ func hasTakenOver(s *trace.State, successor, old trace.Node) bool {
 	if hasOnlyRoles := len(s.Procs) == 0; hasOnlyRoles {
 		return false
 	}
-	if s.Procs[old].Life != trace.Crashed || s.Procs[successor].Life != trace.Alive {
+	if s.Procs[old].Health != trace.Crashed || s.Procs[successor].Health != trace.Alive {
 		return false
 	}
 	for sentinel, d := range s.ServerRoles {
-		if d.Kind == trace.Sentinel && d.Of == old && !s.Links[trace.NewLinkKey(sentinel, successor)].Cut {
+		if d.Kind == trace.Sentinel && d.Of == old && !s.Links[trace.NewLinkKey(sentinel, successor)].Partitioned {
 			return true
 		}
 	}
@@ -133,7 +133,7 @@ func (v *View) failsAttempt(e *trace.Event, c Claim) bool {
 		client, server = e.Peer, e.Node
 	}
 	hasFailed := e.Kind == trace.Lost || e.Msg.Err != ""
-	key := v.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
+	key := v.state.Keys[trace.KeyID{Server: server, Name: c.Name}]
 	return hasFailed && client == c.Owner && slices.Contains(v.trace.Owners(key), c.Owner)
 }
 

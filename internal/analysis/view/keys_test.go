@@ -50,7 +50,7 @@ func TestLeaseRequiresMajority(t *testing.T) {
 func TestFirstSentinelNamesTheSuccessor(t *testing.T) {
 	const old, successor, first, second, third = 0, 1, 2, 3, 4
 	for name, c := range map[string]struct {
-		life trace.Life
+		life trace.Health
 		cut  []trace.Node // the sentinels that cannot reach the successor
 		want trace.Node
 	}{
@@ -60,7 +60,7 @@ func TestFirstSentinelNamesTheSuccessor(t *testing.T) {
 		"the master can still grant locks": {trace.Alive, nil, old},
 	} {
 		s := &trace.State{
-			Procs: []trace.Proc{old: {Life: c.life}, successor: {Life: trace.Alive}},
+			Procs: []trace.Proc{old: {Health: c.life}, successor: {Health: trace.Alive}},
 			ServerRoles: map[trace.Node]trace.ServerRole{
 				first:  {Kind: trace.Sentinel, Of: successor},
 				second: {Kind: trace.Sentinel, Of: old},
@@ -69,7 +69,7 @@ func TestFirstSentinelNamesTheSuccessor(t *testing.T) {
 			Links: map[trace.LinkKey]trace.Link{},
 		}
 		for _, sentinel := range c.cut {
-			s.Links[trace.NewLinkKey(sentinel, successor)] = trace.Link{Cut: true}
+			s.Links[trace.NewLinkKey(sentinel, successor)] = trace.Link{Partitioned: true}
 		}
 		if got := view.Masters(s); len(got) != 1 || got[0] != c.want {
 			t.Errorf("%s: got the masters %v, want %v", name, got, c.want)

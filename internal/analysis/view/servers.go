@@ -37,18 +37,18 @@ func (s *Servers) RolesKnown() bool { return s.rolesKnown }
 func (s *Servers) Replicated() bool { return len(s.zxids) > 1 }
 
 // Inferred reports whether the servers are a real ensemble, whose trees are all inferred from the clients' traffic. Such a tree
-// is no evidence of what one server stores; only [trace.Report.Ephemerals] is.
+// is no evidence of what one server stores; only [trace.ServerStatus.Ephemerals] is.
 func (s *Servers) Inferred() bool { return s.inferred }
 
 // CutOff reports whether node n is partitioned from every other server that has not crashed. If all of them have
 // crashed, it reports whether n is partitioned from all of them.
 func (s *Servers) CutOff(state *trace.State, n trace.Node) bool {
 	others := slices.DeleteFunc(slices.Clone(s.Nodes), func(server trace.Node) bool { return server == n })
-	crashed := func(server trace.Node) bool { return state.Procs[server].Life == trace.Crashed }
+	crashed := func(server trace.Node) bool { return state.Procs[server].Health == trace.Crashed }
 	if survivors := slices.DeleteFunc(slices.Clone(others), crashed); len(survivors) > 0 {
 		others = survivors
 	}
-	reachable := func(server trace.Node) bool { return !state.Links[trace.NewLinkKey(n, server)].Cut }
+	reachable := func(server trace.Node) bool { return !state.Links[trace.NewLinkKey(n, server)].Partitioned }
 	return len(others) > 0 && !slices.ContainsFunc(others, reachable)
 }
 
@@ -61,7 +61,7 @@ func (s *Servers) ExpiresSessions(state *trace.State) bool {
 	}
 	running := 0
 	for _, n := range s.Nodes {
-		if state.Procs[n].Life == trace.Alive && s.roles[n] != trace.Looking {
+		if state.Procs[n].Health == trace.Alive && s.roles[n] != trace.Looking {
 			running++
 		}
 	}
@@ -105,7 +105,7 @@ func ServersAt(c *trace.Cursor) *Servers {
 // isPreferred reports whether server n's tree is a better one to show than that of the best server found so far. It
 // prefers a running server, then the higher zxid, and then the leader.
 func (s *Servers) isPreferred(state *trace.State, n trace.Node, zxid int64, best trace.Node) bool {
-	alive, bestAlive := state.Procs[n].Life == trace.Alive, state.Procs[best].Life == trace.Alive
+	alive, bestAlive := state.Procs[n].Health == trace.Alive, state.Procs[best].Health == trace.Alive
 	switch {
 	case alive != bestAlive:
 		return alive
@@ -131,10 +131,10 @@ func (s *Servers) findRoles(state *trace.State) {
 	for _, n := range s.Nodes {
 		role := state.ServerRoles[n]
 		s.rolesKnown = s.rolesKnown || role.Kind != trace.NoServerRole
-		if state.Procs[n].Life != trace.Alive {
+		if state.Procs[n].Health != trace.Alive {
 			continue
 		}
-		if role.Kind == trace.Following && state.Procs[role.Of].Life == trace.Crashed {
+		if role.Kind == trace.Following && state.Procs[role.Of].Health == trace.Crashed {
 			role.Kind = trace.Looking // the follower is about to notice that its leader has crashed
 		}
 		s.roles[n] = role.Kind

@@ -121,9 +121,9 @@ func (v *View) Claims() []Claim {
 // claims on one lock, and nth is the index of c among them.
 func (v *View) holdFor(c *Claim, nth int) trace.Hold {
 	p := &v.state.Procs[c.Owner]
-	hold := p.Part
+	hold := p.LatestHold
 	if p.Phase == trace.NotStarted && v.trace.Permits[c.Lock] == trace.Unlimited {
-		// For a recorded client, Proc.Part describes only the latest claim, so take the mode from the znode's name.
+		// For a recorded client, Proc.LatestHold describes only the latest claim, so take the mode from the znode's name.
 		hold = trace.Hold{Lock: c.Lock}
 		if _, shared := lockname.Classify(path.Base(c.Name)); shared {
 			hold.Share = 1
@@ -141,8 +141,8 @@ func (v *View) holdFor(c *Claim, nth int) trace.Hold {
 			nth--
 		}
 	}
-	if p.Phase == trace.Acquiring && v.isFor(c, p.Part.Lock) {
-		hold = p.Part
+	if p.Phase == trace.Acquiring && v.isFor(c, p.LatestHold.Lock) {
+		hold = p.LatestHold
 	}
 	return hold
 }
@@ -161,7 +161,7 @@ func (v *View) supersedes(c, earlier *Claim) bool {
 		return earlier.Former
 	}
 	p := &v.state.Procs[c.Owner]
-	return p.Phase == trace.Acquiring && v.isFor(c, p.Part.Lock)
+	return p.Phase == trace.Acquiring && v.isFor(c, p.LatestHold.Lock)
 }
 
 // ClaimOf returns the main claim of process n, or nil if it has none. It prefers claims of the process's current
@@ -351,7 +351,7 @@ func (v *View) BlockingClaims(n trace.Node) []Claim {
 		return nil // its turn has come, which its next attempt will show
 	}
 	p := &v.state.Procs[n]
-	isUnwanted := func(c Claim) bool { return p.Phase == trace.Acquiring && !v.isFor(&c, p.Part.Lock) }
+	isUnwanted := func(c Claim) bool { return p.Phase == trace.Acquiring && !v.isFor(&c, p.LatestHold.Lock) }
 	if !has || claims[index].Former || claims[index].Leased || isUnwanted(claims[index]) {
 		isOwnSuccess := func(c Claim) bool { return c.Owner == n && c.Leased && !v.obstructsOwner(c) }
 		return slices.DeleteFunc(slices.Clone(claims), func(c Claim) bool { return !c.First || isUnwanted(c) || isOwnSuccess(c) })
@@ -373,7 +373,7 @@ func (v *View) Deadlock(n trace.Node) []trace.Node {
 			if (c.Former || c.Leased) && c.Ends != trace.Forever {
 				continue
 			}
-			if c.Leased && c.Owner == next[0] && v.state.Procs[c.Owner].Part.Share != 0 {
+			if c.Leased && c.Owner == next[0] && v.state.Procs[c.Owner].LatestHold.Share != 0 {
 				continue // a client's own entry in a shared key need not be what blocks it
 			}
 			if c.Owner == n {

@@ -27,7 +27,7 @@ func newLockBuilder(permits int, names ...string) *lockBuilder {
 	}
 	l.zk = l.AddNode("zk", trace.Server)
 	l.Add(&trace.Event{Kind: trace.Work, Node: l.zk, Peer: trace.NoNode, Cause: -1})
-	l.SetZnode(l.zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Maker: trace.NoNode, Czxid: 1, Children: 9})
+	l.SetZnode(l.zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Creator: trace.NoNode, Czxid: 1, Children: 9})
 	return l
 }
 
@@ -36,7 +36,7 @@ func (l *lockBuilder) addClaim(n trace.Node, name string) *lockBuilder {
 	l.zxid++
 	id := baseSessionID + int64(n)
 	l.SetSession(id, trace.Session{State: trace.SessionOpen, Client: n, Timeout: 6000, Deadline: 8e9})
-	l.SetZnode(l.zk, "/lock/"+name, trace.Znode{Mode: trace.EphemeralZnode, Owner: id, Maker: n, Czxid: l.zxid})
+	l.SetZnode(l.zk, "/lock/"+name, trace.Znode{Mode: trace.EphemeralZnode, Owner: id, Creator: n, Czxid: l.zxid})
 	if p := l.Head().Procs[n]; p.Session == 0 {
 		p.Session = id
 		l.SetProc(n, p)
@@ -58,14 +58,14 @@ func (l *lockBuilder) deleteZnode(path string) *lockBuilder {
 func (l *lockBuilder) restart(n trace.Node) *lockBuilder {
 	const former = 0x99
 	l.SetSession(former, trace.Session{State: trace.SessionOpen, Client: n, Timeout: 6000, Deadline: 5e9})
-	l.SetZnode(l.zk, "/lock/lock-0", trace.Znode{Mode: trace.EphemeralZnode, Owner: former, Maker: n, Czxid: 1})
+	l.SetZnode(l.zk, "/lock/lock-0", trace.Znode{Mode: trace.EphemeralZnode, Owner: former, Creator: n, Czxid: 1})
 	return l
 }
 
 // setPhase records the state that process n reports.
 func (l *lockBuilder) setPhase(n trace.Node, phase trace.ProcPhase, share int32, waitsOn string) *lockBuilder {
 	hold := trace.Hold{Lock: "/lock", Share: share}
-	p := trace.Proc{View: trace.Connected, Session: baseSessionID + int64(n)}.Enter(trace.Acquiring, hold, 0)
+	p := trace.Proc{ConnState: trace.Connected, Session: baseSessionID + int64(n)}.Enter(trace.Acquiring, hold, 0)
 	p.Waiting, p.WaitOn = waitsOn != "", waitsOn
 	if phase == trace.Holding {
 		p = p.Enter(phase, hold, 0)

@@ -44,9 +44,9 @@ func (v *View) znodeClaim(path string) (Claim, bool) {
 	if lock == "" || v.isNewParent(path, z) {
 		return Claim{}, false
 	}
-	c := Claim{Lock: lock, Name: path, Owner: z.Maker, Ends: trace.Forever, Has: 1, Of: 1, order: z.Czxid}
+	c := Claim{Lock: lock, Name: path, Owner: z.Creator, Ends: trace.Forever, Has: 1, Of: 1, order: z.Czxid}
 	if z.Owner != 0 {
-		c.Ends, c.Former = v.state.Sessions[z.Owner].Deadline, v.state.Procs[z.Maker].Session != z.Owner
+		c.Ends, c.Former = v.state.Sessions[z.Owner].Deadline, v.state.Procs[z.Creator].Session != z.Owner
 	}
 	return c, true
 }
@@ -62,11 +62,11 @@ func (v *View) markers() traceindex.Markers {
 // isNewParent reports whether an acquiring client has just created z because its attempt to create a child of z failed.
 func (v *View) isNewParent(path string, z trace.Znode) bool {
 	const maxLookBack = 200
-	if z.Mode != trace.PersistentZnode || v.state.Procs[z.Maker].Phase != trace.Acquiring || !v.trace.Kept() {
+	if z.Mode != trace.PersistentZnode || v.state.Procs[z.Creator].Phase != trace.Acquiring || !v.trace.Kept() {
 		return false
 	}
 	for n := v.cursor.N() - 1; n >= max(0, v.cursor.N()-maxLookBack); n-- {
-		if e := v.cursor.At(n); e.Node == z.Maker && e.Msg.Op == trace.Create && strings.HasPrefix(e.Msg.Path, path+"/") {
+		if e := v.cursor.At(n); e.Node == z.Creator && e.Msg.Op == trace.Create && strings.HasPrefix(e.Msg.Path, path+"/") {
 			return true
 		}
 	}
@@ -116,7 +116,7 @@ func (v *View) lostQueueEntry(holder trace.Node, lock string) bool {
 	acquired := v.acquiredAt(holder, lock)
 	deletesEntry := func(change trace.Change) bool {
 		z, ok := change.(*trace.ZnodeChange)
-		if !ok || z.New.Mode != trace.NoZnode || z.Old.Maker != holder {
+		if !ok || z.New.Mode != trace.NoZnode || z.Old.Creator != holder {
 			return false
 		}
 		return zk.Parent(z.Key.Path) == lock && looksLikeEntry(z.Key.Path, z.Old)
@@ -137,7 +137,7 @@ func (v *View) lostQueueEntry(holder trace.Node, lock string) bool {
 // application, only single-znode locks and queue entries count, because the application may store other data next to
 // its locks.
 func (v *View) lockOfZnode(path string, z trace.Znode) string {
-	parent, maker := zk.Parent(path), &v.state.Procs[z.Maker]
+	parent, maker := zk.Parent(path), &v.state.Procs[z.Creator]
 	recorded := maker.Phase == trace.NotStarted && maker.Session != 0
 	switch {
 	case recorded && z.Mode == trace.EphemeralZnode && v.trace.Permits[path] > 0:
@@ -165,7 +165,7 @@ func (v *View) waitsForZnode(n trace.Node, c *Claim) bool {
 		return false
 	}
 	return slices.Contains(v.Watchers(c.Name, false), n) ||
-		v.state.Procs[n].Part.Lock == c.Lock && slices.Contains(v.Watchers(zk.Parent(c.Name), true), n)
+		v.state.Procs[n].LatestHold.Lock == c.Lock && slices.Contains(v.Watchers(zk.Parent(c.Name), true), n)
 }
 
 // watchedBy returns the sorted paths that process n watches.
@@ -193,7 +193,7 @@ func (v *View) Watchers(path string, children bool) []trace.Node {
 	if v.watchers == nil {
 		v.watchers = map[watch][]trace.Node{}
 		for key := range v.state.Watches {
-			if n := v.state.Client(key.Session); n != trace.NoNode && v.state.Procs[key.Server].Life != trace.Crashed {
+			if n := v.state.Client(key.Session); n != trace.NoNode && v.state.Procs[key.Server].Health != trace.Crashed {
 				w := watch{key.Path, key.Kind == trace.ChildWatch}
 				v.watchers[w] = append(v.watchers[w], n)
 			}

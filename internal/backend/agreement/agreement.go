@@ -172,7 +172,7 @@ func keyEvents(named bool, t *trace.Trace) []string {
 		if t.Nodes[l.Node].Role == trace.Server {
 			continue
 		}
-		text := l.Mark.String()
+		text := l.Kind.String()
 		if named {
 			text = t.Name(l.Node) + " " + text
 		}

@@ -126,7 +126,7 @@ func (s Side) measureTimes(process string) clientTimes {
 // ownedZnode reports whether the client's session owned a znode when it expired.
 func (s Side) ownedZnode(n trace.Node) bool {
 	for _, l := range s.Trace.Summary().Landmarks {
-		if l.Mark != trace.ExpiryMark || l.Node != n {
+		if l.Kind != trace.ExpiryMark || l.Node != n {
 			continue
 		}
 		c := s.Trace.Cursor()
@@ -144,7 +144,7 @@ func (s Side) ownedZnode(n trace.Node) bool {
 // hasServerFault reports whether a fault was injected into a server.
 func (s Side) hasServerFault() bool {
 	return slices.ContainsFunc(s.Trace.Summary().Landmarks, func(l trace.Landmark) bool {
-		return l.Mark == trace.FaultMark && s.Trace.Nodes[l.Node].Role == trace.Server
+		return l.Kind == trace.FaultMark && s.Trace.Nodes[l.Node].Role == trace.Server
 	})
 }
 
@@ -152,7 +152,7 @@ func (s Side) hasServerFault() bool {
 func (s Side) firstFaultTime(n trace.Node, kind fault.Kind) trace.Time {
 	c := s.Trace.Cursor()
 	for _, l := range s.Trace.Summary().Landmarks {
-		if l.Mark != trace.FaultMark || l.Node != n {
+		if l.Kind != trace.FaultMark || l.Node != n {
 			continue
 		}
 		if e := c.At(l.Event); e.Fault == kind {
@@ -189,7 +189,7 @@ func (r *Report) compareAcquisitionTimes(sim, real Side) {
 func (s Side) acquisitionIntervals() (intervals []time.Duration) {
 	var last trace.Time
 	for _, l := range s.Trace.Summary().Landmarks {
-		if l.Mark == trace.AcquiredMark {
+		if l.Kind == trace.AcquiredMark {
 			intervals, last = append(intervals, l.At.Sub(last)), l.At
 		}
 	}

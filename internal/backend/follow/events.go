@@ -103,14 +103,14 @@ func readsRoot(reply *trace.Msg) bool {
 
 // isReordered reports whether two listings show the same names in different orders, as far as the trace stores them.
 func isReordered(simulated, real *trace.Msg) bool {
-	a, b := simulated.Names(), real.Names()
+	a, b := simulated.Children(), real.Children()
 	return !slices.Equal(a, b) && slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
 // A shape holds the parts of an event that cannot depend on session IDs or zxids, unless a client has acted differently.
 type shape struct {
 	at         trace.Time
-	kind       trace.Kind
+	kind       trace.EventKind
 	node, peer trace.Node
 	class      trace.Class
 	op         trace.Op

@@ -86,7 +86,7 @@ func replicates(state *trace.State, server trace.Node) bool {
 // scenario's latency and replication lag.
 func isFast(p *scenarios.Plan, state *trace.State, send *trace.Event) bool {
 	link := state.Links[trace.NewLinkKey(send.Node, send.Peer)]
-	if link.Cut || state.Procs[send.Peer].Life != trace.Alive {
+	if link.Partitioned || state.Procs[send.Peer].Health != trace.Alive {
 		return false
 	}
 	transit := time.Duration(link.Delay)
@@ -105,7 +105,7 @@ const expiryMargin = 250 * time.Millisecond
 // isNearExpiry reports whether a lease ends so soon after a time that, on the real clock, it may end before it.
 func isNearExpiry(state *trace.State, now trace.Time) bool {
 	for at, key := range state.Keys {
-		if state.Procs[at.Server].Life == trace.Alive && now <= key.Expires && key.Expires < now.Add(expiryMargin) {
+		if state.Procs[at.Server].Health == trace.Alive && now <= key.Expires && key.Expires < now.Add(expiryMargin) {
 			return true
 		}
 	}

@@ -17,7 +17,7 @@ func progressAt(t *trace.Trace, state *trace.State, events int) progress {
 	s := standingAt(t, state, events)
 	p := progress{acquisitions: len(s.Acquired), failed: len(s.Failed), expired: len(s.Expired)}
 	for _, l := range landmarksBefore(t, events) {
-		if l.Mark == trace.ReleasedMark {
+		if l.Kind == trace.ReleasedMark {
 			p.releases++
 		}
 	}
@@ -50,12 +50,12 @@ func masterOf(state *trace.State) trace.Node {
 // holdsMessages reports whether a pause, a partition or a delay is in effect.
 func holdsMessages(state *trace.State) bool {
 	for _, link := range state.Links {
-		if link.Cut || link.Delay > 0 {
+		if link.Partitioned || link.Delay > 0 {
 			return true
 		}
 	}
 	for _, p := range state.Procs {
-		if p.Life == trace.Paused {
+		if p.Health == trace.Paused {
 			return true
 		}
 	}
@@ -65,7 +65,7 @@ func holdsMessages(state *trace.State) bool {
 // haveAllEnded reports whether no client can do anything more.
 func haveAllEnded(t *trace.Trace, state *trace.State) bool {
 	for n, p := range state.Procs {
-		hasEnded := p.Phase == trace.NotStarted || p.Phase == trace.Done || p.Phase == trace.Failed || p.Life == trace.Crashed
+		hasEnded := p.Phase == trace.NotStarted || p.Phase == trace.Done || p.Phase == trace.Failed || p.Health == trace.Crashed
 		if t.Nodes[n].Role == trace.Process && !hasEnded {
 			return false
 		}

@@ -10,7 +10,7 @@ import (
 
 func TestRepairsAreNoFaultsOfAReplay(t *testing.T) {
 	repeated := standIn{}.repeat(t, open(t, crashedLeader, "finish"))
-	if server, _ := repeated.Trace.NodeNamed("zk3"); repeated.Trace.Head().Procs[server].Life != trace.Alive {
+	if server, _ := repeated.Trace.NodeNamed("zk3"); repeated.Trace.Head().Procs[server].Health != trace.Alive {
 		t.Fatal("the replay has not restarted zk3")
 	}
 	got := strings.Join(recap.Recount(repeated.Trace, repeated.Findings()), " ")

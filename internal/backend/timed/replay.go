@@ -149,7 +149,7 @@ func arriveTogether(t *trace.Trace) bool {
 			continue
 		}
 		switch p := c.State().Procs[e.Node]; {
-		case p.Phase != trace.Acquiring, p.Waiting, p.Life == trace.Crashed:
+		case p.Phase != trace.Acquiring, p.Waiting, p.Health == trace.Crashed:
 			delete(arriving, e.Node)
 		case e.Kind == trace.Phase:
 			arriving[e.Node] = true

@@ -209,7 +209,7 @@ func (r *runner) retarget(f fault.Fault, names renaming) fault.Fault {
 func (r *runner) isLeaseEnding() bool {
 	state := r.backend.Trace().Head()
 	for at, key := range state.Keys {
-		if state.Procs[at.Server].Life == trace.Alive && key.Expires < state.At.Add(2*lastLook) {
+		if state.Procs[at.Server].Health == trace.Alive && key.Expires < state.At.Add(2*lastLook) {
 			return true
 		}
 	}
@@ -228,7 +228,7 @@ func (r *runner) verdict(server string, last leg) *realverdict.Verdict {
 	}
 	timed.NearExpiry = slices.ContainsFunc(r.legs[:len(r.events)], func(l leg) bool { return l.isNearExpiry })
 	v := realverdict.OfTimed(server, timed)
-	v.SimulatedAccount = len(t.Summary().Entries) > 0
+	v.SimulatedAccount = len(t.Summary().Accesses) > 0
 	return v
 }
 

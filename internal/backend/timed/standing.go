@@ -14,7 +14,7 @@ func standingAt(t *trace.Trace, state *trace.State, events int) realverdict.Stan
 	s := realverdict.Standing{Acquired: []string{}, Holding: []string{}, Waiting: []string{}, Failed: []string{}, Expired: []string{}}
 	failed, expired := map[trace.Node]bool{}, map[trace.Node]bool{}
 	for _, l := range landmarksBefore(t, events) {
-		switch l.Mark {
+		switch l.Kind {
 		case trace.AcquiredMark:
 			s.Acquired = append(s.Acquired, t.Name(l.Node))
 		case trace.FailedMark:
@@ -31,7 +31,7 @@ func standingAt(t *trace.Trace, state *trace.State, events int) realverdict.Stan
 		if p.IsHolder() {
 			s.Holding = append(s.Holding, t.Name(n))
 		}
-		if p.Phase == trace.Acquiring && p.Life != trace.Crashed {
+		if p.Phase == trace.Acquiring && p.Health != trace.Crashed {
 			s.Waiting = append(s.Waiting, t.Name(n))
 		}
 		if failed[n] {
@@ -49,7 +49,7 @@ func fullStandingAt(t *trace.Trace, events int) realverdict.Standing {
 	c := t.Cursor()
 	most := 0
 	for _, l := range landmarksBefore(t, events) {
-		if l.Mark == trace.AcquiredMark {
+		if l.Kind == trace.AcquiredMark {
 			c.Seek(l.Event + 1)
 			most = max(most, len(c.State().Holders()))
 		}
@@ -57,7 +57,7 @@ func fullStandingAt(t *trace.Trace, events int) realverdict.Standing {
 	c.Seek(events)
 	s := standingAt(t, c.State(), events)
 	s.MaxHolders = min(most, t.Summary().MaxHolders) // the holders of different locks do not add up
-	s.Violated = slices.ContainsFunc(t.Summary().Violations, func(o trace.Overlap) bool { return o.Event < events })
+	s.Violated = slices.ContainsFunc(t.Summary().Violations, func(o trace.Violation) bool { return o.Event < events })
 	if account := view.AccountAt(t, events); account != nil {
 		s.Lost = account.Lost()
 	}

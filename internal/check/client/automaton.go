@@ -193,7 +193,7 @@ func (a *Automaton) Step(from *State, in Input) *Transition {
 	case from.Finished || from.HaltErr != nil:
 	case in.Kind == Crash:
 		proc := from.Proc
-		proc.Life = trace.Crashed
+		proc.Health = trace.Crashed
 		proc.Waiting = false
 		t.To = a.intern(a.finishedState(proc), from, in)
 	default:

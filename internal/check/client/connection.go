@@ -211,10 +211,10 @@ func (p *process) failCallsInDoubt() {
 
 // isOffline reports whether a ZooKeeper client has to connect, either to resume its session or to open a new one.
 func (p *process) isOffline() bool {
-	return p.proc.View == trace.Disconnected || p.proc.Reopening
+	return p.proc.ConnState == trace.Disconnected || p.proc.Reopening
 }
 
-func (p *process) endSession(view trace.View) {
+func (p *process) endSession(view trace.ConnState) {
 	p.setView(view)
 	p.inDoubt = 0
 	p.connected = false
@@ -232,7 +232,7 @@ func (p *process) endSession(view trace.View) {
 // sessionError returns the error that every request fails with once the session has expired or been closed, or nil
 // if the client can still send requests.
 func (p *process) sessionError() error {
-	switch p.proc.View {
+	switch p.proc.ConnState {
 	case trace.SessionExpired:
 		if !p.renews {
 			return zk.ErrSessionExpired

@@ -65,7 +65,7 @@ func newProcess(a *Automaton) *process {
 	p.sessionLost.name = "lost"
 	p.disconnected.name = "disconnected"
 	if a.Service.Sessions {
-		p.proc.View = trace.Connected
+		p.proc.ConnState = trace.Connected
 		p.connected = true
 		p.renews = a.NewSession
 	}

@@ -57,7 +57,7 @@ func (p *process) snapshot() *State {
 	}
 
 	e := newEncoder(p)
-	e.add(p.proc.Phase, p.proc.View, p.proc.Waiting && p.DelayedDelivery, p.connected, p.lostWhileIdle, p.tracker.Time, p.access)
+	e.add(p.proc.Phase, p.proc.ConnState, p.proc.Waiting && p.DelayedDelivery, p.connected, p.lostWhileIdle, p.tracker.Time, p.access)
 	if len(p.tasks) > 0 {
 		e.add(string(p.journal), p.tracker.Function)
 		for _, l := range p.locks {

@@ -30,7 +30,7 @@ func (c zkClient) Reconnected() bool { return c.process.reconnected }
 func (zkClient) AwaitSession()       {} // a client starts connected
 
 func (c zkClient) State() zk.State {
-	switch c.process.proc.View {
+	switch c.process.proc.ConnState {
 	case trace.Disconnected:
 		return zk.StateDisconnected
 	case trace.SessionExpired:
@@ -53,8 +53,8 @@ func (c zkClient) WatchState(includeCurrent bool, states ...zk.State) zk.Source 
 }
 
 // setView changes the connection state and fires the state watches that match it.
-func (p *process) setView(view trace.View) {
-	p.proc.View = view
+func (p *process) setView(view trace.ConnState) {
+	p.proc.ConnState = view
 	p.proc.Reopening = view == trace.SessionExpired && p.renews
 	p.reconnected = p.Visible.Reconnection && view == trace.Connected
 	for _, w := range p.stateWatches {

@@ -59,7 +59,7 @@ func describeZnodes(t *trace.Trace) string {
 	slices.SortFunc(keys, func(a, b trace.ZnodeKey) int { return cmp.Compare(znodes[a].Czxid, znodes[b].Czxid) })
 	var names []string
 	for _, key := range keys {
-		names = append(names, messages.T("znodes.entry", "znode", story.ShortName(key.Path), "who", t.Name(znodes[key].Maker)))
+		names = append(names, messages.T("znodes.entry", "znode", story.ShortName(key.Path), "who", t.Name(znodes[key].Creator)))
 	}
 	return messages.T("znodes", "list", i18n.JoinItems(names...))
 }

@@ -127,7 +127,7 @@ func (l *Line) judge(source recipe.Line, t *trace.Trace, reveal bool) {
 	}
 	l.AtFault = reveal && slices.ContainsFunc(t.Asides, func(a recipelog.Aside) bool {
 		ranLine := int(a.Line) == source.Number || int(a.OuterLine) == source.Number
-		return ranLine && t.Head().Procs[a.Node].Life != trace.Crashed
+		return ranLine && t.Head().Procs[a.Node].Health != trace.Crashed
 	})
 	if !l.AtFault {
 		l.Comment = ""
@@ -147,7 +147,7 @@ func positions(c *trace.Cursor) (clientsAt map[trace.SourcePos][]string, holders
 		n := trace.Node(i)
 		name := c.Trace().Name(n)
 		switch {
-		case proc.Life == trace.Crashed, pendingAccess(c, n) != trace.NoOp:
+		case proc.Health == trace.Crashed, pendingAccess(c, n) != trace.NoOp:
 		case proc.Phase == trace.Holding && !awaitsServer(c, n):
 			holders = append(holders, name)
 		case proc.Phase == trace.Acquiring || proc.Phase == trace.Holding || proc.Phase == trace.Releasing:

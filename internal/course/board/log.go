@@ -122,7 +122,7 @@ func (l *logger) isInvolved(n trace.Node) bool { return slices.Contains(l.involv
 func (l *logger) markAffected(n trace.Node) {
 	e := l.last()
 	e.Fault = true
-	if l.State().Procs[n].Life != trace.Crashed {
+	if l.State().Procs[n].Health != trace.Crashed {
 		e.affected = append(e.affected, l.Trace().Name(n))
 	}
 }
@@ -275,9 +275,9 @@ func (l *logger) addEvent(e *trace.Event) {
 	case trace.Expired:
 		l.addExpiry(e)
 	case trace.SessionUpdate:
-		if l.State().Procs[n].View == trace.SessionExpired {
+		if l.State().Procs[n].ConnState == trace.SessionExpired {
 			l.begin(n, 0, l.say("reconnects.expired", n))
-		} else if change, ok := fact.LastProcChange(e); ok && change.Old.Reopening && change.New.View == trace.Connected {
+		} else if change, ok := fact.LastProcChange(e); ok && change.Old.Reopening && change.New.ConnState == trace.Connected {
 			l.begin(n, 0, l.say("reconnects.new", n))
 		}
 	case trace.Work:
@@ -386,7 +386,7 @@ func (l *logger) addLoss(e *trace.Event) {
 	}
 	r, _ := l.requestOf(e) // an unknown request has no line
 	switch n, m := e.Node, &e.Msg; {
-	case l.State().Procs[client].Life == trace.Crashed: // the loss is part of the crash, and would read as a second fault
+	case l.State().Procs[client].Health == trace.Crashed: // the loss is part of the crash, and would read as a second fault
 		return
 	case traceindex.IsRequest(m):
 		l.effect(e.Peer, r.line, l.sayRequest("lost.request", e.Peer, n, m))
@@ -475,11 +475,11 @@ func (l *logger) addExpiry(e *trace.Event) {
 	switch _, former := fact.ExpiredSession(l.Trace(), l.State(), e); {
 	case former:
 		key = "expires.former"
-	case proc.Life == trace.Crashed && l.isChallenge:
+	case proc.Health == trace.Crashed && l.isChallenge:
 		add, key = l.effect, "expires.skipped"
-	case proc.Life == trace.Crashed:
+	case proc.Health == trace.Crashed:
 		add, key = l.effect, "expires"
-	case proc.View == trace.SessionExpired || proc.View == trace.SessionClosed:
+	case proc.ConnState == trace.SessionExpired || proc.ConnState == trace.SessionClosed:
 		key = "expires"
 	}
 	add(n, 0, slices.Insert(l.describeDeletions(e), 0, l.say(key, n))...)

@@ -75,7 +75,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case reply.Op == trace.Create:
 		znode = story.ShortBaseName(fact.CreatedPath(reply))
 	case reply.Op == trace.GetChildren:
-		data = shortNames(reply.Names())
+		data = shortNames(reply.Children())
 		value = describeChildren(reply)
 		if reply.Path != l.Trace().Root() {
 			key += ".of"
@@ -101,7 +101,7 @@ func shortNames(paths []string) (names []string) {
 
 // describeChildren lists the children in the order of the reply.
 func describeChildren(reply *trace.Msg) string {
-	names := shortNames(reply.Names())
+	names := shortNames(reply.Children())
 	if more := int(reply.Number) - len(names); more > 0 {
 		names = append(names, logText.T("children.more", "n", more))
 	}

@@ -41,7 +41,7 @@ func functionOfLastLostReply(t *trace.Trace) (function string) {
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		isLostReply := e.Kind == trace.Lost && e.Msg.Class == trace.Reply
-		if isLostReply && c.State().Procs[e.Node].Life != trace.Crashed {
+		if isLostReply && c.State().Procs[e.Node].Health != trace.Crashed {
 			function = lastCall(t, e.Node, e.N)
 		}
 	}

@@ -36,7 +36,7 @@ func (r *run) holdersZnode(e trace.Event) (path string, ok bool) {
 func (r *run) obstacle(owner, waiter trace.Node, e trace.Event) (path string, ok bool) {
 	state := r.after(e)
 	awaited := cmp.Or(state.Procs[waiter].WaitOn, r.refusedZnode(waiter, e))
-	if z := znodeIn(state, awaited); z.Mode != trace.NoZnode && z.Maker == owner && z.Children == 0 {
+	if z := znodeIn(state, awaited); z.Mode != trace.NoZnode && z.Creator == owner && z.Children == 0 {
 		return awaited, true
 	}
 	path, ok = r.ownZnode(owner, e)
@@ -79,7 +79,7 @@ func (r *run) hasQueuedAgain(client trace.Node, path string, e trace.Event) bool
 	first := znodeIn(state, path)
 	for key, z := range state.Znodes {
 		sharesQueue := lockname.IsSequential(path) && lockname.IsSequential(key.Path) && zk.Parent(key.Path) == zk.Parent(path)
-		if sharesQueue && z.Maker == client && z.Czxid > first.Czxid {
+		if sharesQueue && z.Creator == client && z.Czxid > first.Czxid {
 			return true
 		}
 	}

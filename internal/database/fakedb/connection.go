@@ -181,7 +181,7 @@ func (s *Server) fireStatementTimer(p sim.Handle, c *connection, kind int32) {
 	s.schedule(p)
 }
 
-// Working implements [sim.Worker]. It reports whether a statement other than a retry or renewal is scheduled to
+// Working reports to the simulator whether a statement other than a retry or renewal is scheduled to
 // continue.
 func (s *Server) Working() bool {
 	return slices.ContainsFunc(s.connections, func(c connection) bool { return c.scheduled && !c.pending[0].repeated })

@@ -183,7 +183,7 @@ func stoppedServersLast(groups []scenarios.Group, t *trace.Trace, c *trace.Curso
 	var others, stopped []scenarios.Group
 	for _, g := range groups {
 		n, _ := t.NodeNamed(g.Node)
-		if t.Nodes[n].Role == trace.Server && c.State().Procs[n].Life != trace.Alive {
+		if t.Nodes[n].Role == trace.Server && c.State().Procs[n].Health != trace.Alive {
 			stopped = append(stopped, g)
 		} else {
 			others = append(others, g)

@@ -25,8 +25,8 @@ func UnseenDamage(rec *scenarios.Recording) string {
 	}
 	summary := rec.Trace.Summary()
 	end := rec.Trace.Cursor().At(played - 1).At
-	overlapsLater := slices.ContainsFunc(summary.Violations, func(v trace.Overlap) bool { return v.To > end })
-	writesLater := slices.ContainsFunc(summary.Entries, func(e trace.Entry) bool { return e.Write && e.Event >= played })
+	overlapsLater := slices.ContainsFunc(summary.Violations, func(v trace.Violation) bool { return v.To > end })
+	writesLater := slices.ContainsFunc(summary.Accesses, func(e trace.AccountAccess) bool { return e.Write && e.Event >= played })
 	if !overlapsLater && !writesLater {
 		return ""
 	}

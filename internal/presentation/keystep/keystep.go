@@ -124,7 +124,7 @@ func candidates(rec *scenarios.Recording) (all []moment) {
 		e := cursor.At(l.Event)
 		return e.Kind == trace.Fault && (rec.Trace.FaultOf(&e).Kind.IsRecovery() || e.Fault == fault.Delay)
 	}
-	firstExpiry := slices.IndexFunc(summary.Landmarks, func(l trace.Landmark) bool { return l.Mark == trace.ExpiryMark })
+	firstExpiry := slices.IndexFunc(summary.Landmarks, func(l trace.Landmark) bool { return l.Kind == trace.ExpiryMark })
 	termStep := -1
 	for _, i := range indexes {
 		if namesTerm(rec, cursor, steps[i]) {

@@ -95,8 +95,8 @@ func (m moment) fault() int {
 }
 
 // showsMark returns 1 if the step has a key event of one of the kinds, and leaves something to see.
-func (m moment) showsMark(kinds ...trace.Mark) int {
-	if slices.ContainsFunc(m.marks, func(l trace.Landmark) bool { return slices.Contains(kinds, l.Mark) }) {
+func (m moment) showsMark(kinds ...trace.LandmarkKind) int {
+	if slices.ContainsFunc(m.marks, func(l trace.Landmark) bool { return slices.Contains(kinds, l.Kind) }) {
 		return min(1, m.entries())
 	}
 	return 0

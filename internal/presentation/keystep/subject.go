@@ -28,7 +28,7 @@ func (s Step) withSubject(t *trace.Trace, m moment) Step {
 		}
 	case "fault":
 		for _, l := range m.marks {
-			if l.Mark != trace.FaultMark {
+			if l.Kind != trace.FaultMark {
 				continue
 			}
 			if reason, ok := faultReasons[t.Cursor().At(l.Event).Fault]; ok {

@@ -36,7 +36,7 @@ func ofVerdict(rec *scenarios.Recording) Step {
 func hasServerFaultAfter(t *trace.Trace, event int) bool {
 	c := t.Cursor()
 	return slices.ContainsFunc(t.Summary().Landmarks, func(l trace.Landmark) bool {
-		if l.Mark != trace.FaultMark || l.Event < event || t.Nodes[l.Node].Role != trace.Server {
+		if l.Kind != trace.FaultMark || l.Event < event || t.Nodes[l.Node].Role != trace.Server {
 			return false
 		}
 		return !t.FaultOf(new(c.At(l.Event))).EndsFault()

@@ -57,7 +57,7 @@ func holdersAt(c *trace.Cursor) holders {
 	procs := c.State().Procs
 	h := holders{acquisitions: map[trace.Node]int{}, conflicting: c.Trace().Conflicting(procs)}
 	for _, l := range c.Trace().Summary().Landmarks {
-		if l.Mark == trace.AcquiredMark && l.Event < c.N() && procs[l.Node].IsHolder() {
+		if l.Kind == trace.AcquiredMark && l.Event < c.N() && procs[l.Node].IsHolder() {
 			h.acquisitions[l.Node] = l.Event
 		}
 	}
@@ -88,9 +88,9 @@ func (h holders) isGrantedBy(l *line) bool {
 func (l *line) hasLostClient(state *trace.State, servers *view.Servers) bool {
 	p := state.Procs[l.Client]
 	hasCrashed := slices.ContainsFunc(l.Faults, func(f view.LifeFault) bool { return f.Kind == fault.Crash })
-	isDisconnected := l.isSession() && p.View == trace.Disconnected
+	isDisconnected := l.isSession() && p.ConnState == trace.Disconnected
 	isAbandoned := hasCrashed || l.Next != nil
-	isUnreachable := p.Life != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)
+	isUnreachable := p.Health != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)
 	return isAbandoned || isUnreachable
 }
 

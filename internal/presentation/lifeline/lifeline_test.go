@@ -24,7 +24,7 @@ func recordSource(t *testing.T, source string) *scenarios.Recording {
 }
 
 // after returns a cursor just after the first event of a kind.
-func after(t *testing.T, rec *scenarios.Recording, kind trace.Kind) *trace.Cursor {
+func after(t *testing.T, rec *scenarios.Recording, kind trace.EventKind) *trace.Cursor {
 	t.Helper()
 	c := rec.Trace.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
@@ -56,7 +56,7 @@ func describe(s *lifeline.Strip) (rows []string) {
 func TestStrips(t *testing.T) {
 	for _, test := range []struct {
 		name, lesson string
-		after        trace.Kind
+		after        trace.EventKind
 		hideFuture   bool
 		want         []string
 	}{

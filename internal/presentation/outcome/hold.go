@@ -25,14 +25,14 @@ func TypicalHold(s *trace.Summary) time.Duration {
 }
 
 // holdsUntil returns the length of each hold that ends with one of the given kinds of landmark.
-func holdsUntil(s *trace.Summary, ends ...trace.Mark) (holds []time.Duration) {
+func holdsUntil(s *trace.Summary, ends ...trace.LandmarkKind) (holds []time.Duration) {
 	acquiredAt := map[trace.Node]trace.Time{}
 	for _, l := range s.Landmarks {
 		since, isHolder := acquiredAt[l.Node]
 		switch {
-		case l.Mark == trace.AcquiredMark:
+		case l.Kind == trace.AcquiredMark:
 			acquiredAt[l.Node] = l.At
-		case slices.Contains(ends, l.Mark) && isHolder:
+		case slices.Contains(ends, l.Kind) && isHolder:
 			holds = append(holds, l.At.Sub(since))
 			delete(acquiredAt, l.Node)
 		}

@@ -65,7 +65,7 @@ func permittedHoldersOf(t *trace.Trace) permittedHolders {
 	}
 	isShared := t.Summary().MaxHolders > 1
 	for _, proc := range t.Head().Procs {
-		switch part := proc.Part; {
+		switch part := proc.LatestHold; {
 		case part.Lock == "":
 		case part.Permits(t.Permits[part.Lock]) == t.Permits[part.Lock]:
 			h.writers++

@@ -117,7 +117,7 @@ func TestZnodesPaneListsWatchesOfRunningServers(t *testing.T) {
 		m.From = step.From
 		want := 0
 		for w := range m.State().Watches {
-			if m.State().Procs[w.Server].Life != trace.Crashed {
+			if m.State().Procs[w.Server].Health != trace.Crashed {
 				want++
 			}
 		}

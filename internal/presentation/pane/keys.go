@@ -168,15 +168,15 @@ func (m *Moment) keyRows() []keyRow {
 	for _, n := range m.Servers().Nodes {
 		role, note := state.ServerRoles[n], "keys.none"
 		hasKeys := slices.ContainsFunc(rows, func(r keyRow) bool { return r.server == n })
-		_, masterHasKey := state.Keys[trace.KeyKey{Server: role.Of, Name: scenarios.Key}]
+		_, masterHasKey := state.Keys[trace.KeyID{Server: role.Of, Name: scenarios.Key}]
 		switch {
-		case state.Procs[n].Life == trace.Crashed: // the trace does not show what a crashed server has on disk
+		case state.Procs[n].Health == trace.Crashed: // the trace does not show what a crashed server has on disk
 			note = "keys.crashed"
 			rows = slices.DeleteFunc(rows, func(r keyRow) bool { return r.server == n })
 		case role.Kind == trace.Sentinel || hasKeys:
 			continue
 		case role.Kind != trace.Replica || !masterHasKey:
-		case state.Procs[role.Of].Life == trace.Alive:
+		case state.Procs[role.Of].Health == trace.Alive:
 			note = "keys.behind"
 		default:
 			note = "keys.never"
@@ -189,9 +189,9 @@ func (m *Moment) keyRows() []keyRow {
 
 // keyChanges returns the message key that labels each change made by the current step, and the last values of the keys
 // that the step deleted. It examines at most maxStepEvents events.
-func (m *Moment) keyChanges() (marks map[trace.KeyKey]string, deleted map[trace.KeyKey]trace.Key) {
-	before := map[trace.KeyKey]trace.Key{}
-	expired, jumped := map[trace.KeyKey]bool{}, map[trace.KeyKey]bool{}
+func (m *Moment) keyChanges() (marks map[trace.KeyID]string, deleted map[trace.KeyID]trace.Key) {
+	before := map[trace.KeyID]trace.Key{}
+	expired, jumped := map[trace.KeyID]bool{}, map[trace.KeyID]bool{}
 	for i := m.N() - 1; i >= max(m.From, m.N()-maxStepEvents); i-- {
 		e := m.Cursor.At(i)
 		for _, change := range slices.Backward(e.Changes) {
@@ -202,7 +202,7 @@ func (m *Moment) keyChanges() (marks map[trace.KeyKey]string, deleted map[trace.
 			}
 		}
 	}
-	marks, deleted = map[trace.KeyKey]string{}, map[trace.KeyKey]trace.Key{}
+	marks, deleted = map[trace.KeyID]string{}, map[trace.KeyID]trace.Key{}
 	for at, old := range before {
 		switch now := m.State().Keys[at]; {
 		case now == old:

@@ -57,7 +57,7 @@ func (m *Moment) positions(code *listing) map[trace.Node]int {
 	}
 	state := m.State()
 	for n, pos := range state.SourcePositions {
-		if line, ok := code.lineIndex[pos]; ok && pos.Line > 0 && state.Procs[n].Life != trace.Crashed {
+		if line, ok := code.lineIndex[pos]; ok && pos.Line > 0 && state.Procs[n].Health != trace.Crashed {
 			at[trace.Node(n)] = line
 		}
 	}

@@ -46,7 +46,7 @@ func (e *lockEntry) owner() trace.Node {
 	if e.znode.Owner == 0 {
 		return trace.NoNode
 	}
-	return e.znode.Maker
+	return e.znode.Creator
 }
 
 // relativePath returns path relative to dir, and reports whether path is under dir.

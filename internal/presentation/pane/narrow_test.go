@@ -84,10 +84,10 @@ func TestQueueNamesCountdownAtEveryWidth(t *testing.T) {
 	}
 }
 
-func isCrashed(p trace.Proc, _ *pane.Moment) bool { return p.Life == trace.Crashed }
+func isCrashed(p trace.Proc, _ *pane.Moment) bool { return p.Health == trace.Crashed }
 
 func isPartitioned(_ trace.Proc, m *pane.Moment) bool {
-	return m.State().Links[trace.NewLinkKey(nodeC1(m), m.Server())].Cut
+	return m.State().Links[trace.NewLinkKey(nodeC1(m), m.Server())].Partitioned
 }
 
 // nodeC1 returns the node named c1.
@@ -124,7 +124,7 @@ func TestHolderSymbolIsConsistent(t *testing.T) {
 			name := m.Trace().Name(trace.Node(n))
 			for _, sign := range []string{"●", "!"} {
 				inQueue, inNames := strings.Contains(queue, sign+" "+name), strings.Contains(names, sign+name)
-				if inQueue != inNames && p.Life != trace.Crashed {
+				if inQueue != inNames && p.Health != trace.Crashed {
 					t.Errorf("%s, beat %d: %s has the symbol %s in only one of\n%s\n%s", lesson, beat, name, sign, names, queue)
 				}
 			}

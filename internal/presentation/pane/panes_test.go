@@ -127,7 +127,7 @@ func TestQueueAfterExpiryNotification(t *testing.T) {
 func TestAbandonedSession(t *testing.T) {
 	r := uitest.Record(t, "former-session")
 	restarted := firstBeat(t, r, func(m *pane.Moment) bool {
-		return m.Now().Milliseconds() == 2018 && m.State().Procs[0].Life == trace.Alive
+		return m.Now().Milliseconds() == 2018 && m.State().Procs[0].Health == trace.Alive
 	})
 	checkContains(t, pane.NewQueue(), restarted, 64, 6, "  c1  lock-c1-0  connecting")
 	checked := 0

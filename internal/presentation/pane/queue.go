@@ -133,7 +133,7 @@ func (m *Moment) noHolderText(rows []contender, done []string) string {
 	switch {
 	case len(rows) > 0 && rows[0].rank <= rankStale:
 		return ""
-	case len(rows) > 0 || len(done) > 0 || slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Part.Lock != "" && p.Phase != trace.NotStarted }):
+	case len(rows) > 0 || len(done) > 0 || slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.LatestHold.Lock != "" && p.Phase != trace.NotStarted }):
 		return m.label("queue.nobody")
 	case slices.ContainsFunc(m.State().Procs, func(p trace.Proc) bool { return p.Phase == trace.NotStarted && p.Session != 0 }):
 		return m.label("queue.empty")
@@ -334,7 +334,7 @@ var kindKeys = map[status.Kind]string{
 
 // statusKey returns the message key for the status c of client n, or "" if the client is not involved with the lock.
 func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) string {
-	connecting := m.State().Procs[n].View == trace.Connecting
+	connecting := m.State().Procs[n].ConnState == trace.Connecting
 	sharesFirstPlace := func(other view.Claim) bool { return other.First && other.Lock == claim.Lock && other.Owner != n }
 	switch {
 	case c.Mistaken():
@@ -361,7 +361,7 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 		return "queue.first.shared"
 	case claim != nil:
 		return cmp.Or(kindKeys[c.Kind], "queue.idle")
-	case m.lockName != "" && m.State().Procs[n].Part.Lock != m.lockName && (c.Kind == status.Crashed || c.Kind == status.Failed):
+	case m.lockName != "" && m.State().Procs[n].LatestHold.Lock != m.lockName && (c.Kind == status.Crashed || c.Kind == status.Failed):
 		return "" // it stopped while using another lock
 	}
 	return kindKeys[c.Kind]
@@ -505,11 +505,11 @@ func (m *Moment) since(n trace.Node, p trace.Proc) trace.Time {
 	for _, l := range slices.Backward(m.Trace().Summary().Landmarks) {
 		switch {
 		case l.Event >= m.N() || l.Node != n:
-		case l.Mark == trace.ReleasedMark:
+		case l.Kind == trace.ReleasedMark:
 			depth++
-		case l.Mark == trace.AcquiredMark && depth == 1:
+		case l.Kind == trace.AcquiredMark && depth == 1:
 			return l.At
-		case l.Mark == trace.AcquiredMark:
+		case l.Kind == trace.AcquiredMark:
 			depth--
 		}
 	}

@@ -47,7 +47,7 @@ func (m *Moment) concludesAfterLastRelease() bool {
 	if m.N() < m.Trace().Len() || len(keyEvents) == 0 {
 		return false
 	}
-	return keyEvents[len(keyEvents)-1].Mark == trace.ReleasedMark && m.Cursor.At(m.N()-1).Kind == trace.Say
+	return keyEvents[len(keyEvents)-1].Kind == trace.ReleasedMark && m.Cursor.At(m.N()-1).Kind == trace.Say
 }
 
 // isQuizBeforeRelease reports whether the current step ends with a quiz question and the next key event is a release.
@@ -58,7 +58,7 @@ func (m *Moment) isQuizBeforeRelease() bool {
 		}
 		keyEvents := m.Trace().Summary().Landmarks
 		next := slices.IndexFunc(keyEvents, func(l trace.Landmark) bool { return l.Event > q.Event })
-		return next >= 0 && keyEvents[next].Mark == trace.ReleasedMark
+		return next >= 0 && keyEvents[next].Kind == trace.ReleasedMark
 	}
 	return false
 }
@@ -164,8 +164,8 @@ func (m *Moment) changeTopics(change trace.Change) topics {
 }
 
 func (m *Moment) clientTopics(c *trace.ProcChange) (found topics) {
-	isInterrupted := func(v trace.View) bool { return v == trace.Disconnected || v == trace.SessionExpired }
-	if isInterrupted(c.Old.View) || isInterrupted(c.New.View) {
+	isInterrupted := func(v trace.ConnState) bool { return v == trace.Disconnected || v == trace.SessionExpired }
+	if isInterrupted(c.Old.ConnState) || isInterrupted(c.New.ConnState) {
 		found |= lifetimeTopic | serversTopic
 	}
 	if c.Old.Phase == c.New.Phase {

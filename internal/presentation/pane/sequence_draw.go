@@ -27,7 +27,7 @@ func (s *seqRenderer) currentState() *lifelineInputs {
 }
 
 func (li *lifelineInputs) countLink(key trace.LinkKey, l trace.Link, delta int) {
-	if !l.Cut {
+	if !l.Partitioned {
 		return
 	}
 	if li.nodes[key.B].Role == trace.Server {

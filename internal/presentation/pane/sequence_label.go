@@ -125,7 +125,7 @@ func MessageLabeler(t *trace.Trace) func(msg *trace.Msg, w int) string {
 
 // childList formats the children in the order of a getChildren reply. It returns "" if the trace kept only some names.
 func (m *Moment) childList(msg *trace.Msg) string {
-	names := msg.Names()
+	names := msg.Children()
 	if len(names) < int(msg.Number) {
 		return ""
 	}

@@ -198,7 +198,7 @@ func (m *Moment) selectClients(processes []trace.Node, recent []row, limit int) 
 		choose(n)
 	}
 	for _, n := range processes {
-		if p := state.Procs[n]; p.Phase == trace.Releasing && p.Life == trace.Alive {
+		if p := state.Procs[n]; p.Phase == trace.Releasing && p.Health == trace.Alive {
 			choose(n)
 		}
 	}

@@ -269,7 +269,7 @@ func (w *walker) violatesAt(event int) bool {
 	keyEvents := w.m.Trace().Summary().Landmarks
 	i, _ := slices.BinarySearchFunc(keyEvents, event, func(l trace.Landmark, n int) int { return l.Event - n })
 	for ; i < len(keyEvents) && keyEvents[i].Event == event; i++ {
-		if keyEvents[i].Mark == trace.ViolationMark {
+		if keyEvents[i].Kind == trace.ViolationMark {
 			return true
 		}
 	}
@@ -309,7 +309,7 @@ func (w *walker) waitRow(e *trace.Event, newRow rowFunc) (row, bool) {
 
 func (w *walker) sessionRow(e *trace.Event, newRow rowFunc) (row, bool) {
 	s := w.m.Look.Signs
-	switch c := procChange(e); c.New.View {
+	switch c := procChange(e); c.New.ConnState {
 	case trace.Connected:
 		if c.Old.Session != 0 {
 			return newRow(shapeLocal, s.Recovery, look.Recovery, "lane.again")

@@ -61,7 +61,7 @@ func (m *Moment) groupName(group []trace.Node) string {
 // displayedNode returns the column's first running node, or its first node if none is running.
 func (c *column) displayedNode(procs []trace.Proc) trace.Node {
 	for _, n := range c.others {
-		if procs[c.node].Life != trace.Alive && procs[n].Life == trace.Alive {
+		if procs[c.node].Health != trace.Alive && procs[n].Health == trace.Alive {
 			return n
 		}
 	}

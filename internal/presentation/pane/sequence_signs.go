@@ -34,7 +34,7 @@ const (
 
 // lifelineState returns the lifeline of a node at an earlier row, for which only the node's own state is known.
 func lifelineState(p trace.Proc, server, permitsExceeded bool) Life {
-	unstarted := p.Phase == trace.NotStarted && p.View == trace.NoSession
+	unstarted := p.Phase == trace.NotStarted && p.ConnState == trace.NoSession
 	switch c := status.Own(p); {
 	case c.Kind == status.Crashed:
 		return Gone

@@ -153,9 +153,9 @@ func TestSequenceDiagramFaults(t *testing.T) {
 	checkGolden(t, "faults", b.String())
 }
 
-func eventsUntilMark(rec *scenarios.Recording, mark trace.Mark) int {
+func eventsUntilMark(rec *scenarios.Recording, mark trace.LandmarkKind) int {
 	for _, l := range rec.Trace.Summary().Landmarks {
-		if l.Mark == mark {
+		if l.Kind == mark {
 			return l.Event + 1
 		}
 	}

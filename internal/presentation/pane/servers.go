@@ -97,7 +97,7 @@ func (*Servers) Lines(m *Moment) []Line {
 
 // serverRows returns a row for each server.
 func (m *Moment) serverRows() (rows []serverRow) {
-	isPolled := len(m.State().Reports) > 0
+	isPolled := len(m.State().ServerStatuses) > 0
 	loads := map[trace.Node]*serverLoad{}
 	if isPolled || m.Servers().Replicated() || len(m.Servers().Nodes) == 1 {
 		loads = m.tracedLoads()
@@ -108,7 +108,7 @@ func (m *Moment) serverRows() (rows []serverRow) {
 			continue
 		}
 		row := m.serverRow(n, nil)
-		if loads[n].isConfirmedBy(m.State().Reports[n]) {
+		if loads[n].isConfirmedBy(m.State().ServerStatuses[n]) {
 			row.load = loads[n]
 		}
 		rows = append(rows, row)
@@ -123,7 +123,7 @@ const minLoadWidth = 22
 // trace. It is nil if they are unknown or come from the server's status report.
 func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 	r := serverRow{name: m.nodeName(n), mode: m.label("servers.runs")}
-	report := m.State().Reports[n]
+	report := m.State().ServerStatuses[n]
 	if load != nil {
 		if m.Servers().Replicated() && !m.Servers().Inferred() {
 			r.zxid = m.formatZxid(m.Servers().Zxid(n))
@@ -135,7 +135,7 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 	if k := m.State().ServerRoles[n].Kind; k == trace.Master || k == trace.Replica || k == trace.Sentinel {
 		r.lockStatus = m.redisStatus(n)
 	}
-	life := m.State().Procs[n].Life
+	life := m.State().Procs[n].Health
 	r.running = life == trace.Alive
 	switch {
 	case life == trace.Crashed:
@@ -146,7 +146,7 @@ func (m *Moment) serverRow(n trace.Node, load *serverLoad) serverRow {
 		m.showRole(&r, m.Servers().Role(n))
 	case report.Mode == trace.LeaderMode, report.Mode == trace.FollowerMode: // it no longer proves that role
 	case report.Mode != trace.NoMode:
-		r.mode = m.label("servers."+report.Mode.String(), "why", report.Why)
+		r.mode = m.label("servers."+report.Mode.String(), "why", report.Reason)
 	case load == nil && m.State().ServerRoles[n].Kind == trace.NoServerRole:
 	case m.isPartitioned(n):
 		r.mode, r.role = m.label("servers.cut"), look.Bad
@@ -193,7 +193,7 @@ func (m *Moment) tracedLoads() map[trace.Node]*serverLoad {
 	}
 	open := map[trace.Node]bool{}
 	for n, p := range state.Procs {
-		if m.Trace().Nodes[n].Role == trace.Process && p.Life != trace.Crashed && p.View == trace.Connected {
+		if m.Trace().Nodes[n].Role == trace.Process && p.Health != trace.Crashed && p.ConnState == trace.Connected {
 			open[trace.Node(n)] = true
 		}
 	}

@@ -12,14 +12,14 @@ import (
 func (m *Moment) redisStatus(n trace.Node) textForms {
 	s := m.State()
 	d := s.ServerRoles[n]
-	key, hasKey := s.Keys[trace.KeyKey{Server: n, Name: scenarios.Key}]
-	masterKey, masterHasKey := s.Keys[trace.KeyKey{Server: d.Of, Name: scenarios.Key}]
+	key, hasKey := s.Keys[trace.KeyID{Server: n, Name: scenarios.Key}]
+	masterKey, masterHasKey := s.Keys[trace.KeyID{Server: d.Of, Name: scenarios.Key}]
 	args := []string{"master", m.nodeName(d.Of), "owner", m.nodeName(key.Owner), "other", m.nodeName(masterKey.Owner)}
 	format := func(name string) textForms { return parseForms(m.label("servers.redis."+name, args...)) }
 	switch masters := view.Masters(s); {
 	case d.Kind == trace.Sentinel:
 		return format(m.sentinelOpinion(n))
-	case d.Kind == trace.Replica && masterHasKey && s.Procs[d.Of].Life == trace.Alive && key.Text != masterKey.Text:
+	case d.Kind == trace.Replica && masterHasKey && s.Procs[d.Of].Health == trace.Alive && key.Text != masterKey.Text:
 		return format("behind")
 	case d.Kind == trace.Master && !slices.Contains(masters, n) && m.lastPromoted() != n:
 		return format("mistaken")

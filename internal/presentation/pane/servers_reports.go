@@ -10,12 +10,12 @@ import (
 // while it agrees with the trace. Its time would not tell whether it is current, because a poll takes several commands.
 
 // hasCounts reports whether r comes from a server that is serving clients.
-func hasCounts(r trace.Report) bool {
+func hasCounts(r trace.ServerStatus) bool {
 	return r.Mode != trace.NoMode && r.Mode != trace.Silent && r.Mode != trace.Refuses
 }
 
 // isConfirmedBy reports whether a server has reported these clients and watches.
-func (s *serverLoad) isConfirmedBy(r trace.Report) bool {
+func (s *serverLoad) isConfirmedBy(r trace.ServerStatus) bool {
 	clients := r.Connected()
 	slices.Sort(clients)
 	return hasCounts(r) && slices.Equal(clients, s.clients) && int(r.Watches) == s.watches
@@ -23,13 +23,13 @@ func (s *serverLoad) isConfirmedBy(r trace.Report) bool {
 
 // ensembleReport returns a report whose totals of sessions are current, preferably the leader's. It returns the zero value if there
 // is none.
-func (m *Moment) ensembleReport() (best trace.Report) {
-	if len(m.State().Reports) == 0 {
+func (m *Moment) ensembleReport() (best trace.ServerStatus) {
+	if len(m.State().ServerStatuses) == 0 {
 		return best
 	}
 	sessions, owners := m.countSessions()
 	for _, n := range m.Servers().Nodes {
-		r := m.State().Reports[n]
+		r := m.State().ServerStatuses[n]
 		isCurrent := hasCounts(r) && int(r.Sessions) == sessions && int(r.Owners) == owners
 		isPreferred := best.Mode == trace.NoMode || r.Mode == trace.LeaderMode
 		if isCurrent && isPreferred {

@@ -12,7 +12,7 @@ import (
 )
 
 // momentAfterReport returns the moment at which three clients are queued, and their server has made a report.
-func momentAfterReport(t *testing.T, report trace.Report) *pane.Moment {
+func momentAfterReport(t *testing.T, report trace.ServerStatus) *pane.Moment {
 	rec := uitest.Record(t, "queue", "n", "3")
 	queued := trace.New(true)
 	for _, n := range rec.Trace.Nodes {
@@ -30,18 +30,18 @@ func momentAfterReport(t *testing.T, report trace.Report) *pane.Moment {
 	report.Mode = trace.StandaloneMode
 	report.At = 2_500_000_000
 	queued.Add(&trace.Event{At: report.At, Kind: trace.Work, Node: queued.Server(), Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Reports}})
-	queued.SetReport(queued.Server(), report)
+	queued.SetServerStatus(queued.Server(), report)
 	return afterEvent(t, scenarios.NewRecording(rec.Plan, rec.Result, queued), func(e *trace.Event) bool { return e.Work.Kind == trace.Reports })
 }
 
 func TestServersShowCurrentReportWithItsTime(t *testing.T) {
-	m := momentAfterReport(t, trace.Report{Clients: "2 0 1", Watches: 2, Sessions: 3, Owners: 3})
+	m := momentAfterReport(t, trace.ServerStatus{Clients: "2 0 1", Watches: 2, Sessions: 3, Owners: 3})
 	checkContains(t, pane.NewServers(), m, 70, 4, "standalone", "serves c1, c2, c3; watches: 2", "polled at 2.500: 3 sessions, 3 with ephemeral znodes")
 	checkContains(t, pane.NewServers(), m, 38, 4, "at 2.500: 3 sessions, 3 with znodes")
 }
 
 func TestServersOmitOutdatedCounts(t *testing.T) {
-	for _, report := range []trace.Report{
+	for _, report := range []trace.ServerStatus{
 		{},
 		{Clients: "0 1", Watches: 2, Sessions: 2, Owners: 3},
 		{Clients: "0 1 2", Watches: 1, Sessions: 3, Owners: 2},

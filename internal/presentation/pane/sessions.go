@@ -92,7 +92,7 @@ func (m *Moment) sessionRows() []sessionRow {
 			r.proc = state.Procs[n]
 		}
 		r.current = r.proc.Session == id
-		alive := r.current && r.proc.Life != trace.Crashed && r.proc.View != trace.SessionExpired && r.proc.View != trace.SessionClosed
+		alive := r.current && r.proc.Health != trace.Crashed && r.proc.ConnState != trace.SessionExpired && r.proc.ConnState != trace.SessionClosed
 		_, justExpired := m.lastContact(&r)
 		r.ended = s.State != trace.SessionOpen && !alive && !justExpired
 		r.clientUnaware = s.State != trace.SessionOpen && alive
@@ -170,13 +170,13 @@ func (m *Moment) sessionState(r *sessionRow) (string, look.Role) {
 		return m.label("sessions.closed"), look.Faint
 	case m.isAbandoned(r):
 		return m.label("sessions.left behind"), look.Bad
-	case r.proc.Life == trace.Crashed:
+	case r.proc.Health == trace.Crashed:
 		return m.label("sessions.crashed"), look.Bad
-	case r.proc.Life == trace.Paused:
+	case r.proc.Health == trace.Paused:
 		return m.label("sessions.paused"), look.Bad
-	case !r.current || r.proc.View == trace.Connecting:
+	case !r.current || r.proc.ConnState == trace.Connecting:
 		return m.label("sessions.connecting"), look.Normal
-	case r.proc.View != trace.Connected:
+	case r.proc.ConnState != trace.Connected:
 		return m.label("sessions.disconnected"), look.Bad
 	}
 	return m.label("sessions.connected"), look.Normal
@@ -210,7 +210,7 @@ func (m *Moment) lastContact(r *sessionRow) (trace.Time, bool) {
 // only if it already owns znodes.
 func (m *Moment) isAbandoned(r *sessionRow) bool {
 	switch {
-	case r.current || r.proc.Life == trace.Crashed:
+	case r.current || r.proc.Health == trace.Crashed:
 		return false
 	case r.proc.Session != 0:
 		return true

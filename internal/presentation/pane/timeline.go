@@ -26,7 +26,7 @@ const (
 )
 
 // timelineMark returns the symbol, role and weight of a key event. Events of weight 0 are not shown.
-func timelineMark(s *look.Signs, mark trace.Mark) (sign string, role look.Role, weight int) {
+func timelineMark(s *look.Signs, mark trace.LandmarkKind) (sign string, role look.Role, weight int) {
 	switch mark {
 	case trace.ViolationMark:
 		return s.Violation, look.Bad, violationWeight
@@ -160,15 +160,15 @@ func (m *Moment) ticks(ends []int) []tick {
 		for x < len(ends)-1 && l.Event >= ends[x] {
 			x++
 		}
-		sign, role, weight := timelineMark(m.Look.Signs, l.Mark)
-		if l.Mark == trace.ViolationMark && l.Event >= m.N() {
+		sign, role, weight := timelineMark(m.Look.Signs, l.Kind)
+		if l.Kind == trace.ViolationMark && l.Event >= m.N() {
 			continue // a future violation could reveal a quiz answer
 		}
 		if weight <= ticks[x].weight {
 			continue
 		}
 		ticks[x] = tick{sign, role, weight, l.Event, trace.NoNode}
-		if l.Mark == trace.AcquiredMark {
+		if l.Kind == trace.AcquiredMark {
 			ticks[x].node = l.Node
 		}
 	}

@@ -14,7 +14,7 @@ func (m *Moment) lagLines(w int) []string {
 	servers := m.Servers()
 	var lagging []trace.Node
 	for _, n := range servers.Nodes {
-		if z := servers.Zxid(n); z != 0 && z < servers.Zxid(m.Server()) && m.State().Procs[n].Life != trace.Crashed {
+		if z := servers.Zxid(n); z != 0 && z < servers.Zxid(m.Server()) && m.State().Procs[n].Health != trace.Crashed {
 			lagging = append(lagging, n)
 		}
 	}

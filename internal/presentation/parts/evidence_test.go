@@ -74,7 +74,7 @@ func injects(kind fault.Kind) func(moment) bool {
 func znodesOf(state *trace.State, client trace.Node) (paths []string) {
 	for key, z := range state.Znodes {
 		isOwn := z.Owner != 0 && z.Owner == state.Procs[client].Session && strings.HasPrefix(key.Path, scenarios.Root+"/")
-		if isOwn && state.ServerRoles[key.Server].Kind == trace.Leading && state.Procs[key.Server].Life == trace.Alive {
+		if isOwn && state.ServerRoles[key.Server].Kind == trace.Leading && state.Procs[key.Server].Health == trace.Alive {
 			paths = append(paths, key.Path)
 		}
 	}

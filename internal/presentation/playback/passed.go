@@ -92,7 +92,7 @@ func isNews(e *trace.Event) bool {
 	case trace.Phase:
 		return change.New.Phase != trace.Idle && change.New.Phase != trace.Done
 	case trace.SessionUpdate:
-		return change.New.View == trace.Disconnected || change.New.View == trace.SessionExpired
+		return change.New.ConnState == trace.Disconnected || change.New.ConnState == trace.SessionExpired
 	}
 	return false
 }

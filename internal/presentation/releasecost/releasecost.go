@@ -44,7 +44,7 @@ type Run struct {
 // Releases returns the events at which the releases of a run start. It reads only the trace's summary.
 func Releases(t *trace.Trace) (events []int) {
 	for _, l := range t.Summary().Landmarks {
-		if l.Mark == trace.ReleasedMark {
+		if l.Kind == trace.ReleasedMark {
 			events = append(events, l.Event)
 		}
 	}
@@ -88,7 +88,7 @@ func costAt(s *trace.State) Cost { return Cost{s.Counts.Total(), s.Counts.Notice
 
 func countWaiters(s *trace.State) (n int) {
 	for i := range s.Procs {
-		if p := &s.Procs[i]; p.Phase == trace.Acquiring && p.Life != trace.Crashed {
+		if p := &s.Procs[i]; p.Phase == trace.Acquiring && p.Health != trace.Crashed {
 			n++
 		}
 	}

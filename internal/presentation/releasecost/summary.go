@@ -11,7 +11,7 @@ import (
 // clients take turns, and nothing goes wrong.
 func Summarizes(rec *scenarios.Recording) bool {
 	isIncident := func(l trace.Landmark) bool {
-		return l.Mark == trace.FaultMark || l.Mark == trace.ExpiryMark || l.Mark == trace.ViolationMark
+		return l.Kind == trace.FaultMark || l.Kind == trace.ExpiryMark || l.Kind == trace.ViolationMark
 	}
 	scales := rec.Plan.Scenario.HasClientCount() && HasTrend(rec.Trace)
 	takesTurns := rec.Result.MaxHolders == 1 && len(rec.Result.Waiting) == 0

@@ -20,13 +20,13 @@ const noToken = -1
 
 // An access is a read or write that the protected resource has answered.
 type access struct {
-	trace.Entry
+	trace.AccountAccess
 	request trace.Event // the Send event of the request
 }
 
 // recentAccesses returns the latest accesses to the protected resource, oldest first.
 func (b *builder) recentAccesses() []access {
-	entries := b.trace.Summary().Entries
+	entries := b.trace.Summary().Accesses
 	end := sort.Search(len(entries), func(i int) bool { return entries[i].Event >= b.cursor.N() })
 	var accesses []access
 	for _, entry := range entries[max(0, end-maxLookBackAccesses):end] {

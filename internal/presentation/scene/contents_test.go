@@ -60,7 +60,7 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 				e, owner, copies := s.Entries[edge.Entry], s.Clients[edge.Client], 0
 				expired := 0
 				for _, master := range masters {
-					key := c.State().Keys[trace.KeyKey{Server: master, Name: e.Name}]
+					key := c.State().Keys[trace.KeyID{Server: master, Name: e.Name}]
 					if slices.Contains(c.Trace().Owners(key), owner.Node) {
 						copies++
 						if key.Expires <= c.State().At {

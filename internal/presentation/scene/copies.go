@@ -83,7 +83,7 @@ func (b *builder) hasShownKeys(server trace.Node) bool {
 // storesClaim reports whether a server has the key of a claim. Independent masters can give one key to different clients, and the
 // scene then has an entry for each. Such a master must have the key for the claim's owner.
 func (b *builder) storesClaim(server trace.Node, c view.Claim) bool {
-	owners := b.trace.Owners(b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}])
+	owners := b.trace.Owners(b.state.Keys[trace.KeyID{Server: server, Name: c.Name}])
 	if c.Of > 1 {
 		return slices.Contains(owners, c.Owner)
 	}

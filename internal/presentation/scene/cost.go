@@ -67,7 +67,7 @@ func newHandover(c *trace.Cursor, release int) *handover {
 	start.Seek(release + 1)
 	procs := start.State().Procs
 	for n, p := range procs {
-		if p.Phase == trace.Acquiring && p.Part.Lock == procs[releaser].Part.Lock {
+		if p.Phase == trace.Acquiring && p.LatestHold.Lock == procs[releaser].LatestHold.Lock {
 			h.involved[trace.Node(n)] = 0
 		}
 	}
@@ -108,7 +108,7 @@ func (h *handover) count(e *trace.Event) {
 		if !ok || p.Node != n {
 			continue
 		}
-		if p.New.Phase != p.Old.Phase || p.New.Life == trace.Crashed {
+		if p.New.Phase != p.Old.Phase || p.New.Health == trace.Crashed {
 			finished = true
 		}
 		if p.Acquires() {
@@ -150,7 +150,7 @@ func lastRelease(c *trace.Cursor, after int) (event int, ok bool) {
 		if landmark.Event <= after {
 			break
 		}
-		if landmark.Mark == trace.ReleasedMark {
+		if landmark.Kind == trace.ReleasedMark {
 			return landmark.Event, true
 		}
 	}

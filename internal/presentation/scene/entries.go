@@ -74,7 +74,7 @@ func (b *builder) connect(kind EdgeKind, n trace.Node, path string) *Entry {
 func (b *builder) canWake(c *Client) bool {
 	p := b.state.Procs[c.Node]
 	mayWait := p.Waits() || p.Phase == trace.NotStarted // a client that runs no recipe may wait without reporting it
-	reachable := p.Life == trace.Alive && !c.CutOff
+	reachable := p.Health == trace.Alive && !c.CutOff
 	return mayWait && reachable
 }
 
@@ -98,7 +98,7 @@ func (b *builder) addEntries() {
 		if c.Leased && e.Missing {
 			b.describeKey(e, c)
 		}
-		if b.grantsLock(c) && !e.Tied && b.state.Procs[c.Owner].Life == trace.Crashed {
+		if b.grantsLock(c) && !e.Tied && b.state.Procs[c.Owner].Health == trace.Crashed {
 			e.Orphan = true
 		}
 	}
@@ -167,7 +167,7 @@ func (b *builder) describeKey(e *Entry, c view.Claim) {
 		e.Timer = newTimer(c.Ends.Sub(b.now), b.leases[c.Name], true)
 	}
 	if masters := view.Masters(b.state); len(masters) == 1 {
-		key := b.state.Keys[trace.KeyKey{Server: masters[0], Name: c.Name}]
+		key := b.state.Keys[trace.KeyID{Server: masters[0], Name: c.Name}]
 		e.setValue(key)
 		b.describeMembers(e, key)
 	}
@@ -200,8 +200,8 @@ func firstWords(words []string) string {
 // countCrashedCopies returns the number of crashed masters that have the key of a claim.
 func (b *builder) countCrashedCopies(c view.Claim) (n int) {
 	for _, server := range view.Masters(b.state) {
-		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
-		if ok && b.state.Procs[server].Life == trace.Crashed && slices.Contains(b.trace.Owners(key), c.Owner) {
+		key, ok := b.state.Keys[trace.KeyID{Server: server, Name: c.Name}]
+		if ok && b.state.Procs[server].Health == trace.Crashed && slices.Contains(b.trace.Owners(key), c.Owner) {
 			n++
 		}
 	}
@@ -211,7 +211,7 @@ func (b *builder) countCrashedCopies(c view.Claim) (n int) {
 // keyWantedBy returns the key of the lock that client n has requested, or "" if the shared band has no such key.
 func (b *builder) keyWantedBy(n trace.Node) string {
 	for _, key := range b.shared {
-		if b.trace.LockOf(key) == b.state.Procs[n].Part.Lock && !b.values.isCounter(key) {
+		if b.trace.LockOf(key) == b.state.Procs[n].LatestHold.Lock && !b.values.isCounter(key) {
 			return key
 		}
 	}

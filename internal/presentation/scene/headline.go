@@ -95,7 +95,7 @@ func (b *builder) claimProblem(c view.Claim, e Entry) headline {
 	owner := b.state.Procs[c.Owner]
 	outage := b.outage()
 
-	crashed := owner.Life == trace.Crashed
+	crashed := owner.Health == trace.Crashed
 	orphaned := crashed && !e.Tied // no session, connection or lease will end the claim
 	hasTimeLeft := e.Timer != nil && e.Timer.Left > 0
 	endsWithConnectionOrSession := c.Open || !c.Leased
@@ -150,13 +150,13 @@ func (b *builder) abortedClaim() string {
 // isUncommittedRow reports whether a claim proves that there was a transaction. An advisory lock needs none.
 func (b *builder) isUncommittedRow(c view.Claim) bool {
 	database := view.Masters(b.state)[0]
-	return b.state.Keys[trace.KeyKey{Server: database, Name: c.Name}].Kind == trace.OpenRow
+	return b.state.Keys[trace.KeyID{Server: database, Name: c.Name}].Kind == trace.OpenRow
 }
 
 // describeHolders says how the named clients hold the only lock of the run.
 func (b *builder) describeHolders(names []string) string {
 	holders := b.state.Holders()
-	lock := b.state.Procs[holders[0]].Part.Lock
+	lock := b.state.Procs[holders[0]].LatestHold.Lock
 	permits := b.trace.Permits[lock]
 	taken := 0
 	for _, n := range holders {

@@ -111,7 +111,7 @@ func (b *builder) describeHolds(n trace.Node) string {
 		}
 	}
 	if c := b.statuses[n]; c.Requests && c.Blocked {
-		return msg.T("client.holds.waits", "locks", i18n.List(names), "lock", story.ShortName(p.Part.Lock))
+		return msg.T("client.holds.waits", "locks", i18n.List(names), "lock", story.ShortName(p.LatestHold.Lock))
 	}
 	return msg.T("client.holds", "locks", i18n.List(names))
 }
@@ -136,7 +136,7 @@ var conditionNotes = map[status.Condition]string{
 // partition, because that is its only warning before its session expires.
 func (b *builder) conditionNote(n trace.Node) string {
 	c := b.statuses[n]
-	hasNoticed := b.service.Sessions && b.state.Procs[n].View == trace.Disconnected
+	hasNoticed := b.service.Sessions && b.state.Procs[n].ConnState == trace.Disconnected
 	switch {
 	case c.Condition == status.Healthy:
 		return ""

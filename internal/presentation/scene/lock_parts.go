@@ -42,7 +42,7 @@ func (b *builder) partialHolders() []string {
 // partsOf returns the parts of a multi-lock in whose queues client n is first, and those in which it is not.
 func (b *builder) partsOf(n trace.Node) (granted, awaited []string) {
 	for _, c := range b.view.Claims() {
-		part, isPart := strings.CutPrefix(c.Lock, b.state.Procs[n].Part.Lock+"/")
+		part, isPart := strings.CutPrefix(c.Lock, b.state.Procs[n].LatestHold.Lock+"/")
 		switch {
 		case !isPart || c.Owner != n || c.Former || !isSequential(c.Name):
 		case c.First:

@@ -22,7 +22,7 @@ func (b *builder) addNameOrders() {
 
 func (b *builder) describeNameOrder(n trace.Node) string {
 	list := b.latestReply(n)
-	names := list.Names()
+	names := list.Children()
 	isWholeList := list.Op == trace.GetChildren && len(names) > 0 && len(names) == int(list.Number)
 	// The prefix of a reader or a writer is meant to affect its turn.
 	isNoPlainEntry := func(name string) bool { return !lockname.IsSequential(name) || lockname.NamesMode(name) }

@@ -14,7 +14,7 @@ import (
 func (b *builder) addLinks() {
 	for key, link := range b.state.Links {
 		switch {
-		case link.Cut:
+		case link.Partitioned:
 			b.Links = append(b.Links, Link{key.A, key.B, true, msg.T("partitioned")})
 		case link.Delay > 0:
 			b.Links = append(b.Links, Link{key.A, key.B, false, msg.T("delayed", "time", story.Span(link.Delay.Sub(0)))})
@@ -35,7 +35,7 @@ func (b *builder) addConnections() {
 		d := b.state.ServerRoles[n]
 		replicates := d.Kind == trace.Replica || d.Kind == trace.Following
 		if replicates && d.Of != trace.NoNode {
-			bothRun := b.state.Procs[n].Life == trace.Alive && b.state.Procs[d.Of].Life == trace.Alive
+			bothRun := b.state.Procs[n].Health == trace.Alive && b.state.Procs[d.Of].Health == trace.Alive
 			broken := !bothRun || b.isCut(n, d.Of)
 			b.Connections = append(b.Connections, Connection{From: d.Of, To: n, Replicates: true, Broken: broken})
 		}
@@ -46,7 +46,7 @@ func (b *builder) addConnections() {
 // session.
 func (b *builder) isConnectionDead(client, server trace.Node) bool {
 	p := b.state.Procs[client]
-	if p.Life == trace.Crashed || b.state.Procs[server].Life == trace.Crashed {
+	if p.Health == trace.Crashed || b.state.Procs[server].Health == trace.Crashed {
 		return true
 	}
 	condition := b.statuses[client].Condition
@@ -73,7 +73,9 @@ func (b *builder) serversUsedBy(n trace.Node) []trace.Node {
 	return nil
 }
 
-func (b *builder) isCut(x, y trace.Node) bool { return b.state.Links[trace.NewLinkKey(x, y)].Cut }
+func (b *builder) isCut(x, y trace.Node) bool {
+	return b.state.Links[trace.NewLinkKey(x, y)].Partitioned
+}
 
 // addMessages adds the messages in flight.
 func (b *builder) addMessages() {
@@ -125,7 +127,7 @@ func (b *builder) isDecisive(send *trace.Event) bool {
 	switch {
 	case send.Msg.Class == trace.Peer: // a vote may be old or go to a crashed server, and still change nothing
 		link := b.state.Links[trace.NewLinkKey(send.Node, send.Peer)]
-		return link.Cut || link.Delay > 0
+		return link.Partitioned || link.Delay > 0
 	case b.isHeldUp(send), b.isOutdated(&send.Msg, b.cursor.N()):
 		return true
 	case send.Msg.Class == trace.Notice:
@@ -134,14 +136,14 @@ func (b *builder) isDecisive(send *trace.Event) bool {
 	return b.hasCrashed(send.Node) || b.hasCrashed(send.Peer)
 }
 
-func (b *builder) hasCrashed(n trace.Node) bool { return b.state.Procs[n].Life == trace.Crashed }
+func (b *builder) hasCrashed(n trace.Node) bool { return b.state.Procs[n].Health == trace.Crashed }
 
 // isHeldUp reports whether a fault keeps a message from its recipient, so that its contents can become outdated.
 func (b *builder) isHeldUp(send *trace.Event) bool {
 	link := b.state.Links[trace.NewLinkKey(send.Node, send.Peer)]
 	column, isClient := b.column[send.Peer]
 	isPaused := isClient && b.Clients[column].Paused
-	return link.Cut || link.Delay > 0 || isPaused || b.now.Sub(send.At) >= lateAfter
+	return link.Partitioned || link.Delay > 0 || isPaused || b.now.Sub(send.At) >= lateAfter
 }
 
 // peerLabel returns the label of a message between servers.
@@ -179,7 +181,7 @@ func (b *builder) isLostInCrash(lost *trace.Event) bool {
 	if lost.Msg.Class == trace.Request {
 		client = lost.Peer
 	}
-	if b.state.Procs[client].Life != trace.Crashed {
+	if b.state.Procs[client].Health != trace.Crashed {
 		return false
 	}
 	for n := lost.N; n < b.cursor.N(); n++ {

@@ -55,7 +55,7 @@ func (b *builder) claimSentence(key string, c view.Claim, blocked []string) stri
 func (b *builder) claimName(c view.Claim) string {
 	name := b.Entries[b.entries[b.pathOf(c)]].Name
 	hasMembers := func(server trace.Node) bool {
-		return b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}].Kind.HasMembers()
+		return b.state.Keys[trace.KeyID{Server: server, Name: c.Name}].Kind.HasMembers()
 	}
 	switch {
 	case isSequential(c.Name):

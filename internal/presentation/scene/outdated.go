@@ -14,7 +14,7 @@ func (b *builder) deletedZnodes(m *trace.Msg, n int) []string {
 	if m.Class == trace.Request {
 		paths = []string{m.Path}
 	} else if m.Class == trace.Reply && m.Op == trace.GetChildren {
-		for _, name := range m.Names() {
+		for _, name := range m.Children() {
 			paths = append(paths, path.Join(m.Path, name))
 		}
 	}

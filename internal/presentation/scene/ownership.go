@@ -106,7 +106,7 @@ func (b *builder) markInvalid(e *Entry, c view.Claim) {
 // mastersWithLiveKey returns the masters on which the owner of a claim has a key that has not expired.
 func (b *builder) mastersWithLiveKey(c view.Claim) (masters []trace.Node) {
 	for _, server := range view.Masters(b.state) {
-		key, ok := b.state.Keys[trace.KeyKey{Server: server, Name: c.Name}]
+		key, ok := b.state.Keys[trace.KeyID{Server: server, Name: c.Name}]
 		if ok && !b.isOverdue(key) && slices.Contains(b.trace.Owners(key), c.Owner) {
 			masters = append(masters, server)
 		}

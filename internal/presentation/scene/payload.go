@@ -64,7 +64,7 @@ func operationName(request *trace.Msg) string {
 }
 
 func listChildren(reply *trace.Msg) string {
-	names := reply.Names()
+	names := reply.Children()
 	for i, name := range names {
 		names[i] = story.ShortName(name)
 	}

@@ -45,9 +45,9 @@ func (b *builder) addObservedLag(from int) {
 // staysCutOff reports whether a running server has been partitioned from the others ever since an event.
 func (b *builder) staysCutOff(server trace.Node, since int) bool {
 	isLaterFault := func(l trace.Landmark) bool {
-		return l.Mark == trace.FaultMark && l.Node == server && since < l.Event && l.Event < b.cursor.N()
+		return l.Kind == trace.FaultMark && l.Node == server && since < l.Event && l.Event < b.cursor.N()
 	}
-	isCutOff := b.view.Servers().CutOff(b.state, server) && b.state.Procs[server].Life == trace.Alive
+	isCutOff := b.view.Servers().CutOff(b.state, server) && b.state.Procs[server].Health == trace.Alive
 	return isCutOff && !slices.ContainsFunc(b.trace.Summary().Landmarks, isLaterFault)
 }
 

@@ -76,7 +76,7 @@ func requestedZnodes(state *trace.State, e *trace.Event) (paths []string) {
 		return []string{e.Msg.Path}
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Request && e.Msg.Op == trace.Sync:
 		for at, z := range state.Znodes {
-			if at.Server == e.Node && z.Maker == e.Peer {
+			if at.Server == e.Node && z.Creator == e.Peer {
 				paths = append(paths, at.Path)
 			}
 		}
@@ -106,7 +106,7 @@ func isOutdated(state *trace.State, server trace.Node, path string, servers []tr
 
 func hasFaultyLink(state *trace.State, a, b trace.Node) bool {
 	link := state.Links[trace.NewLinkKey(a, b)]
-	return link.Cut || link.Delay > 0
+	return link.Partitioned || link.Delay > 0
 }
 
 // follow collects the progress of each write to the znode at path.

@@ -27,12 +27,12 @@ func (r *lockRequests) note(e *trace.Event, change *trace.ProcChange) {
 	timeouts := r.timeouts[change.Node]
 	switch {
 	case p.Phase != trace.Acquiring:
-	case p.Part.Share == 0:
-		r.exclusive[p.Part.Lock] = true
+	case p.LatestHold.Share == 0:
+		r.exclusive[p.LatestHold.Lock] = true
 	default:
-		r.shared[p.Part.Lock] = true
+		r.shared[p.LatestHold.Lock] = true
 	}
-	movesOn := p.Phase == trace.Acquiring || p.Phase == trace.Releasing || p.Life == trace.Crashed
+	movesOn := p.Phase == trace.Acquiring || p.Phase == trace.Releasing || p.Health == trace.Crashed
 	switch {
 	case status.IsTimeout(e):
 		r.timeouts[change.Node] = append(timeouts, timeout{e.N, maxIndexedEvents})

@@ -11,7 +11,7 @@ import (
 // will never write it back. A client that is still down keeps it, to show what the crash has interrupted.
 func (b *builder) isForgotten(share view.Share) bool {
 	hasWritten := share.Wrote != 0 || share.Refused
-	isDown := b.cursor.State().Procs[share.Node].Life == trace.Crashed
+	isDown := b.cursor.State().Procs[share.Node].Health == trace.Crashed
 	if hasWritten || isDown {
 		return false
 	}
@@ -20,17 +20,17 @@ func (b *builder) isForgotten(share view.Share) bool {
 }
 
 // latestAccess returns the latest access of client n to the account, and reports whether there is one.
-func (b *builder) latestAccess(n trace.Node) (trace.Entry, bool) {
-	for _, entry := range slices.Backward(b.trace.Summary().Entries) {
+func (b *builder) latestAccess(n trace.Node) (trace.AccountAccess, bool) {
+	for _, entry := range slices.Backward(b.trace.Summary().Accesses) {
 		if entry.Node == n && entry.Event < b.cursor.N() {
 			return entry, true
 		}
 	}
-	return trace.Entry{}, false
+	return trace.AccountAccess{}, false
 }
 
 func (b *builder) hasCrashedSince(n trace.Node, event int) bool {
 	return slices.ContainsFunc(b.trace.Summary().Landmarks, func(l trace.Landmark) bool {
-		return l.Mark == trace.CrashMark && l.Node == n && event < l.Event && l.Event < b.cursor.N()
+		return l.Kind == trace.CrashMark && l.Node == n && event < l.Event && l.Event < b.cursor.N()
 	})
 }

@@ -208,10 +208,10 @@ func (x *runIndex) noteZnode(u *pathUsage, z trace.Znode, n int) {
 		x.deleted[u.path] = cmp.Or(x.deleted[u.path], n)
 		return
 	}
-	hasNewCreator := u.creator != trace.NoNode && u.creator != z.Maker
+	hasNewCreator := u.creator != trace.NoNode && u.creator != z.Creator
 	u.contested = u.contested || hasNewCreator
 	u.directory = u.directory || !isLeaf(z)
-	u.creator = z.Maker
+	u.creator = z.Creator
 	u.last = maxIndexedEvents // until a deletion is seen
 }
 
@@ -237,5 +237,5 @@ func (x *runIndex) noteContact(e *trace.Event) {
 // isLeaf reports whether a znode has never had children, and either a client created it or it has data from the start.
 func isLeaf(z trace.Znode) bool {
 	isChildless := z.Children == 0 && z.Pzxid <= z.Czxid
-	return isChildless && (z.Maker != trace.NoNode || isPreset(z))
+	return isChildless && (z.Creator != trace.NoNode || isPreset(z))
 }

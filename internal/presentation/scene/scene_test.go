@@ -62,16 +62,16 @@ func checkOwners(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 	for at, z := range state.Znodes {
 		switch {
 		case at.Server != shown:
-		case z.Owner != 0 && z.Owner != state.Procs[z.Maker].Session: // an old session owns it
+		case z.Owner != 0 && z.Owner != state.Procs[z.Creator].Session: // an old session owns it
 		case z.Owner != 0:
 			want[relation{state.Client(z.Owner), at.Path}] = true
-		case z.Maker == trace.NoNode || state.Procs[z.Maker].Part.Lock == "": // its creator has requested no lock
+		case z.Creator == trace.NoNode || state.Procs[z.Creator].LatestHold.Lock == "": // its creator has requested no lock
 		case z.Children == 0 && z.Pzxid <= z.Czxid && c.Trace().EnclosingLock(zk.Parent(at.Path)) != "":
-			want[relation{z.Maker, at.Path}] = true
+			want[relation{z.Creator, at.Path}] = true
 		}
 	}
 	for at, key := range state.Keys {
-		isAborted := key.Kind.Transient() && state.Procs[at.Server].Life == trace.Crashed
+		isAborted := key.Kind.Transient() && state.Procs[at.Server].Health == trace.Crashed
 		if slices.Contains(view.Masters(state), at.Server) && !isAborted {
 			for _, n := range c.Trace().Owners(key) {
 				want[relation{n, keyPath(c, at.Name, n)}] = true
@@ -94,14 +94,14 @@ func keyPath(c *trace.Cursor, key string, owner trace.Node) string {
 func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 	state, want := c.State(), map[relation]bool{}
 	for w := range state.Watches {
-		if state.Procs[w.Server].Life != trace.Crashed {
+		if state.Procs[w.Server].Health != trace.Crashed {
 			want[relation{state.Client(w.Session), w.Path}] = true
 		}
 	}
-	hasCrashedServer := slices.ContainsFunc(view.ServersAt(c).Nodes, func(n trace.Node) bool { return state.Procs[n].Life == trace.Crashed })
+	hasCrashedServer := slices.ContainsFunc(view.ServersAt(c).Nodes, func(n trace.Node) bool { return state.Procs[n].Health == trace.Crashed })
 	for n, p := range state.Procs {
 		// A watch that its server has lost is drawn until the client notices that it is disconnected.
-		believesInWatch := p.Waits() && view.IsZnode(p.WaitOn) && p.View == trace.Connected && p.Life != trace.Crashed
+		believesInWatch := p.Waits() && view.IsZnode(p.WaitOn) && p.ConnState == trace.Connected && p.Health != trace.Crashed
 		_, exists := state.Znodes[trace.ZnodeKey{Server: view.ServersAt(c).Shown, Path: p.WaitOn}]
 		if hasCrashedServer && believesInWatch && exists && state.Sessions[p.Session].State == trace.SessionOpen {
 			want[relation{trace.Node(n), p.WaitOn}] = true
@@ -121,7 +121,7 @@ func checkRecipients(t *testing.T, step scenarios.Step, c *trace.Cursor, s *scen
 	notified, awaited := map[trace.Node]bool{}, map[trace.Node]bool{}
 	for n := step.From; n < step.N; n++ {
 		e := c.At(n)
-		if slices.Contains(c.Trace().Summary().Landmarks, trace.Landmark{Event: n, At: e.At, Mark: trace.ReleasedMark, Node: e.Node}) {
+		if slices.Contains(c.Trace().Summary().Landmarks, trace.Landmark{Event: n, At: e.At, Kind: trace.ReleasedMark, Node: e.Node}) {
 			clear(notified)
 		}
 		if e.Kind == trace.Recv && e.Msg.Class == trace.Notice {
@@ -133,7 +133,7 @@ func checkRecipients(t *testing.T, step scenarios.Step, c *trace.Cursor, s *scen
 		e := c.At(n)
 		if class := e.Msg.Class; class.IsLockTraffic() || class == trace.Peer || class == trace.Access || class == trace.Accessed {
 			want = append(want, [2]trace.Node{e.Node, e.Peer})
-			canArrive := !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Cut && c.State().Procs[e.Peer].Life == trace.Alive
+			canArrive := !c.State().Links[trace.NewLinkKey(e.Node, e.Peer)].Partitioned && c.State().Procs[e.Peer].Health == trace.Alive
 			if class == trace.Notice && canArrive && !reportsOverwrittenData(c, e) {
 				notified[e.Peer], awaited[e.Peer] = true, true
 			}

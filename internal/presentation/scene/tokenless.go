@@ -18,7 +18,7 @@ func (b *builder) addTokenlessLocks() {
 		return
 	}
 	for _, name := range b.shared {
-		if key := b.state.Keys[trace.KeyKey{Server: masters[0], Name: name}]; b.isTokenlessLock(name, key) {
+		if key := b.state.Keys[trace.KeyID{Server: masters[0], Name: name}]; b.isTokenlessLock(name, key) {
 			b.describeKey(b.editEntry(name), view.Claim{Name: name, Ends: key.Expires})
 		}
 	}

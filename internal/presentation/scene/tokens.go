@@ -27,7 +27,7 @@ func newTokenSource() tokenSource {
 func (t *tokenSource) note(e *trace.Event) {
 	for _, change := range e.Changes {
 		if z, ok := change.(*trace.ZnodeChange); ok && z.New.Mode == trace.EphemeralZnode {
-			t.created[creation{z.New.Maker, z.New.Czxid}] = zk.Parent(z.Key.Path)
+			t.created[creation{z.New.Creator, z.New.Czxid}] = zk.Parent(z.Key.Path)
 		}
 	}
 	if e.Kind != trace.Send || !e.Msg.HasToken() {
@@ -73,7 +73,7 @@ func (b *builder) noteRejection(request *trace.Event, highest int64) {
 	}
 	p := b.state.Procs[request.Node]
 	holdsAgain := p.IsHolder() && request.At < p.Since
-	if holdsAgain || p.Phase == trace.Acquiring || p.Life == trace.Crashed {
+	if holdsAgain || p.Phase == trace.Acquiring || p.Health == trace.Crashed {
 		return
 	}
 	if highest > maxCompared {

@@ -81,7 +81,7 @@ func Hops(c *trace.Cursor, from int) (hops []Hop) {
 		case Notification:
 			history.Seek(max(history.N(), send.N)) // never backwards, which is slow
 			link := history.State().Links[trace.NewLinkKey(h.From, h.To)]
-			h.hindered = link.Cut || link.Delay > 0
+			h.hindered = link.Partitioned || link.Delay > 0
 		}
 		hops = append(hops, h)
 	}
@@ -114,7 +114,7 @@ func Hops(c *trace.Cursor, from int) (hops []Hop) {
 			continue
 		}
 		fate := Underway
-		if c.State().Links[trace.NewLinkKey(send.Node, send.Peer)].Cut {
+		if c.State().Links[trace.NewLinkKey(send.Node, send.Peer)].Partitioned {
 			fate = Blocked
 		}
 		add(send, fate, c.N(), send.At)

@@ -106,7 +106,7 @@ func (v *values) noteZnode(c *trace.Cursor, e *trace.Event, change *trace.ZnodeC
 }
 
 // isPreset reports whether a znode has data, and is part of the tree with which the run starts.
-func isPreset(z trace.Znode) bool { return z.Maker == trace.NoNode && z.Size > 0 }
+func isPreset(z trace.Znode) bool { return z.Creator == trace.NoNode && z.Size > 0 }
 
 func (v *values) has(path string) bool { return slices.Contains(v.paths, path) }
 
@@ -154,7 +154,7 @@ func (b *builder) addCounters() {
 		return
 	}
 	for _, name := range b.shared {
-		key := b.state.Keys[trace.KeyKey{Server: masters[0], Name: name}]
+		key := b.state.Keys[trace.KeyID{Server: masters[0], Name: name}]
 		if !b.values.isCounter(name) || key.Kind != trace.StringKey || key.Owner != trace.NoNode {
 			continue
 		}

@@ -34,7 +34,7 @@ var glossary = []glossaryEntry{
 		return isNotification(e) && isNotification(prev) && e.Cause == prev.Cause && e.Peer != prev.Peer
 	}},
 	{"heartbeat", opensSession},
-	{"disconnected", matchChange(func(c *trace.ProcChange) bool { return c.New.View == trace.Disconnected })},
+	{"disconnected", matchChange(func(c *trace.ProcChange) bool { return c.New.ConnState == trace.Disconnected })},
 	{"expiry", func(e, _ *trace.Event) bool { return e.Kind == trace.Expired && e.Key == "" }},
 	{"tick", matchChange(func(c *trace.SessionChange) bool { return c.New.State == trace.SessionTimeout })},
 	{"leader", matchChange(func(c *trace.ServerRoleChange) bool { return c.New.Kind == trace.Leading })},

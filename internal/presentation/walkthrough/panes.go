@@ -55,10 +55,10 @@ type PaneSchedule []int
 func NewPaneSchedule(rec *scenarios.Recording) PaneSchedule {
 	at := slices.Repeat(PaneSchedule{Never}, NumPanes)
 	keyEvents := rec.Trace.Summary().Landmarks
-	if i := slices.IndexFunc(keyEvents, func(l trace.Landmark) bool { return l.Mark == trace.ReleasedMark }); i >= 0 {
+	if i := slices.IndexFunc(keyEvents, func(l trace.Landmark) bool { return l.Kind == trace.ReleasedMark }); i >= 0 {
 		at[Counts] = keyEvents[i].Event + 1
 	}
-	if accesses := rec.Trace.Summary().Entries; len(accesses) > 0 {
+	if accesses := rec.Trace.Summary().Accesses; len(accesses) > 0 {
 		at[Account] = accesses[0].Event + 1
 	}
 	at[Servers] = eventsUntil(rec.Trace, func(e *trace.Event) bool { return e.Work.Kind == trace.Reports })

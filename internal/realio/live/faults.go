@@ -151,7 +151,7 @@ func (n *Node) perform(op fault.Capability, by time.Duration) error {
 			n.Process.kill()
 		}
 	case fault.Boot:
-		n.UpdateState(func(s *trace.Proc) { *s = trace.Proc{Life: trace.Crashed} })
+		n.UpdateState(func(s *trace.Proc) { *s = trace.Proc{Health: trace.Crashed} })
 		n.setLife(trace.Alive)
 		if !n.IsServer {
 			return n.start()
@@ -172,6 +172,6 @@ func (n *Node) perform(op fault.Capability, by time.Duration) error {
 func (n *Node) setLink(peer *Node, l netfault.Link) {
 	*n.Link(peer) = l
 	n.world.Change(func(t *trace.Trace) {
-		t.SetLink(trace.NewLinkKey(n.ID, peer.ID), trace.Link{Cut: l.Cut, Delay: trace.Time(l.Delay)})
+		t.SetLink(trace.NewLinkKey(n.ID, peer.ID), trace.Link{Partitioned: l.Cut, Delay: trace.Time(l.Delay)})
 	})
 }

@@ -15,7 +15,7 @@ type Node struct {
 	Index     int // index in World.Clients or World.Servers
 	Name      string
 	IsServer  bool
-	Life      trace.Life
+	Life      trace.Health
 	LastFault int        // trace event number of the latest fault, or -1
 	Cond      *sync.Cond // broadcast after every fault; the backend also uses it for the node's connections
 	Process   *Process   // the client's latest process; nil for a server or a client that has not started
@@ -106,10 +106,10 @@ func (n *Node) recordPos() {
 	}
 }
 
-func (n *Node) setLife(life trace.Life) {
+func (n *Node) setLife(life trace.Health) {
 	n.Life = life
 	n.UpdateState(func(s *trace.Proc) {
-		s.Life = life
+		s.Health = life
 		if life == trace.Crashed {
 			s.Waiting, s.WaitOn = false, ""
 		}

@@ -78,7 +78,7 @@ func (w *World) Add(e trace.Event) int {
 }
 
 // Message records that a node sent, received or lost a message, and returns the event's number.
-func (w *World) Message(kind trace.Kind, node, peer trace.Node, cause int, msg trace.Msg) int {
+func (w *World) Message(kind trace.EventKind, node, peer trace.Node, cause int, msg trace.Msg) int {
 	return w.Add(trace.Event{Kind: kind, Node: node, Peer: peer, Cause: cause, Msg: msg})
 }
 

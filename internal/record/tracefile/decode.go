@@ -196,8 +196,8 @@ func (d *decoder) record(n int) error {
 	}
 	d.trace.Add(&ev)
 	if d.v1.report.Mode != trace.NoMode {
-		d.trace.SetReport(ev.Node, d.v1.report)
-		d.v1.report = trace.Report{}
+		d.trace.SetServerStatus(ev.Node, d.v1.report)
+		d.v1.report = trace.ServerStatus{}
 	}
 	for d.pos < len(d.buf) && d.err == nil {
 		d.change()
@@ -213,7 +213,7 @@ func (d *decoder) record(n int) error {
 }
 
 func (d *decoder) event() trace.Event {
-	ev := trace.Event{Kind: trace.Kind(d.enum(d.names.kind)), Peer: trace.NoNode, Cause: -1}
+	ev := trace.Event{Kind: trace.EventKind(d.enum(d.names.kind)), Peer: trace.NoNode, Cause: -1}
 	pos := d.pos
 	fields := d.uintBelow(endOfFields, "fields")
 	if fields&messageFields != 0 && !ev.Kind.HasMsg() {
@@ -340,7 +340,7 @@ func (d *decoder) change() {
 		}
 	case linkRegister:
 		key := trace.LinkKey{A: d.node("node"), B: d.node("node")}
-		if l := (trace.Link{Cut: d.bool("cut"), Delay: trace.Time(d.int())}); d.err == nil {
+		if l := (trace.Link{Partitioned: d.bool("cut"), Delay: trace.Time(d.int())}); d.err == nil {
 			d.trace.SetLink(key, l)
 		}
 	case keyRegister:
@@ -369,16 +369,16 @@ func (d *decoder) change() {
 		}
 	case reportRegister, listingRegister:
 		server := d.node("server")
-		r := trace.Report{Mode: trace.ServerMode(d.enum(d.names.serverMode))}
+		r := trace.ServerStatus{Mode: trace.ServerMode(d.enum(d.names.serverMode))}
 		if r.Mode != trace.NoMode {
-			r = trace.Report{Mode: r.Mode, Why: d.text(), Clients: d.text(), Watches: d.int32("watches"), Sessions: d.int32("sessions"),
+			r = trace.ServerStatus{Mode: r.Mode, Reason: d.text(), Clients: d.text(), Watches: d.int32("watches"), Sessions: d.int32("sessions"),
 				Owners: d.int32("owners"), At: d.relativeTime()}
 			if register == listingRegister {
 				r.Listing = d.text()
 			}
 		}
 		if d.err == nil {
-			d.trace.SetReport(server, r)
+			d.trace.SetServerStatus(server, r)
 		}
 	default:
 		d.fail(pos, fmt.Sprintf("unknown register type %d", register), fmt.Sprintf("a value from %d to %d", procRegister, listingRegister))
@@ -387,8 +387,8 @@ func (d *decoder) change() {
 
 func (d *decoder) procChange() {
 	n := d.node("process")
-	p := trace.Proc{Phase: trace.ProcPhase(d.enum(d.names.phase)), View: trace.View(d.enum(d.names.view)),
-		Life: trace.Life(d.enum(d.names.life))}
+	p := trace.Proc{Phase: trace.ProcPhase(d.enum(d.names.phase)), ConnState: trace.ConnState(d.enum(d.names.view)),
+		Health: trace.Health(d.enum(d.names.life))}
 	flags := d.uintBelow(procFlagsLimit, "waiting")
 	p.Waiting = flags&procWaiting != 0
 	p.Reopening = flags&procReopening != 0
@@ -397,14 +397,14 @@ func (d *decoder) procChange() {
 	p.Since = d.relativeTime()
 	switch {
 	case d.version > 2:
-		p.Part, p.Holds = trace.Hold{Lock: d.text(), Share: d.int32("share")}, trace.Holds(d.text())
+		p.LatestHold, p.Holds = trace.Hold{Lock: d.text(), Share: d.int32("share")}, trace.Holds(d.text())
 	case d.version == 2:
-		p.Part.Share = d.int32("share")
+		p.LatestHold.Share = d.int32("share")
 	}
 	if d.version < 3 { // these versions have a single lock, and the phase implies the hold
-		p.Part.Lock = legacyLock
+		p.LatestHold.Lock = legacyLock
 		if p.Phase == trace.Holding {
-			p.Holds = trace.Holds(p.Part.String())
+			p.Holds = trace.Holds(p.LatestHold.String())
 		}
 	}
 	if d.err == nil {
@@ -418,13 +418,13 @@ func (d *decoder) znodeChange() {
 	if z.Mode != trace.NoZnode {
 		z.Owner = d.session()
 		if d.version > 1 {
-			z.Maker = d.optionalNode("maker")
+			z.Creator = d.optionalNode("maker")
 		}
-		z = trace.Znode{Mode: z.Mode, Owner: z.Owner, Maker: z.Maker, Czxid: d.deltaZxid(), Mzxid: d.deltaZxid(), Pzxid: d.deltaZxid(),
+		z = trace.Znode{Mode: z.Mode, Owner: z.Owner, Creator: z.Creator, Czxid: d.deltaZxid(), Mzxid: d.deltaZxid(), Pzxid: d.deltaZxid(),
 			Version: d.int32("version"), Children: d.int32("children"), Size: d.int32("size")}
 	}
 	if d.version == 1 && z.Mode != trace.NoZnode {
-		z.Maker = d.v1.creator(server, path)
+		z.Creator = d.v1.creator(server, path)
 	}
 	if d.err == nil {
 		d.trace.SetZnode(server, path, z)

@@ -181,14 +181,14 @@ func (e *encoder) change(c trace.Change) {
 		e.uint(procRegister)
 		e.node(c.Node)
 		e.uint(uint64(p.Phase))
-		e.uint(uint64(p.View))
-		e.uint(uint64(p.Life))
+		e.uint(uint64(p.ConnState))
+		e.uint(uint64(p.Health))
 		e.uint(procFlags(p))
 		e.text(p.WaitOn)
 		e.session(p.Session)
 		e.relativeTime(p.Since)
-		e.text(p.Part.Lock)
-		e.int(int64(p.Part.Share))
+		e.text(p.LatestHold.Lock)
+		e.int(int64(p.LatestHold.Share))
 		e.text(string(p.Holds))
 	case *trace.SourcePosChange:
 		e.uint(positionRegister)
@@ -205,7 +205,7 @@ func (e *encoder) change(c trace.Change) {
 			return
 		}
 		e.session(z.Owner)
-		e.optionalNode(z.Maker)
+		e.optionalNode(z.Creator)
 		e.deltaZxid(z.Czxid)
 		e.deltaZxid(z.Mzxid)
 		e.deltaZxid(z.Pzxid)
@@ -230,7 +230,7 @@ func (e *encoder) change(c trace.Change) {
 		e.uint(linkRegister)
 		e.node(c.Key.A)
 		e.node(c.Key.B)
-		e.bool(c.New.Cut)
+		e.bool(c.New.Partitioned)
 		e.int(int64(c.New.Delay))
 	case *trace.KeyChange:
 		k := &c.New
@@ -252,7 +252,7 @@ func (e *encoder) change(c trace.Change) {
 		e.node(c.Server)
 		e.uint(uint64(c.New.Kind))
 		e.optionalNode(c.New.Of)
-	case *trace.ReportChange:
+	case *trace.ServerStatusChange:
 		r := &c.New
 		if r.Listing == "" {
 			e.uint(reportRegister)
@@ -264,7 +264,7 @@ func (e *encoder) change(c trace.Change) {
 		if r.Mode == trace.NoMode {
 			return
 		}
-		e.text(r.Why)
+		e.text(r.Reason)
 		e.text(r.Clients)
 		e.int(int64(r.Watches))
 		e.int(int64(r.Sessions))

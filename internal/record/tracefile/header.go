@@ -18,7 +18,7 @@ type header struct {
 	Locks    map[string]int  `json:"locks"`           // number of permits of each lock
 	Limit    int             `json:"limit,omitempty"` // permits of the only lock, before version 3
 	Nodes    []node          `json:"nodes"`
-	Names    trace.Names     `json:"names"`
+	Names    trace.EnumNames `json:"names"`
 	Metadata json.RawMessage `json:"about"`
 
 	version int // format version of the file
@@ -41,7 +41,7 @@ func newHeader(t *trace.Trace, about any) (*header, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &header{Events: t.Len(), Locks: t.Permits, Nodes: []node{}, Names: trace.AllNames(), Metadata: raw}
+	h := &header{Events: t.Len(), Locks: t.Permits, Nodes: []node{}, Names: trace.AllEnumNames(), Metadata: raw}
 	for _, n := range t.Nodes {
 		h.Nodes = append(h.Nodes, node{n.Name, n.Role.String()})
 	}
@@ -111,7 +111,7 @@ func (h *header) newTrace() (*trace.Trace, error) {
 		t.Permits = h.Locks
 	}
 	for _, n := range h.Nodes {
-		role := slices.Index(trace.AllNames().Role, n.Role)
+		role := slices.Index(trace.AllEnumNames().Role, n.Role)
 		if role < 0 {
 			return nil, &Error{headerLocation, fmt.Sprintf("unknown node role %s", quote(n.Role)), "process or server"}
 		}

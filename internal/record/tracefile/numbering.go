@@ -27,15 +27,15 @@ type numberings struct {
 	kind, class, op, phase, view, life, znodeMode, watch, session, key, serverRole, purpose, work, fault, serverMode *numbering
 }
 
-func newNumberings(file trace.Names) numberings {
-	k := trace.AllNames()
+func newNumberings(file trace.EnumNames) numberings {
+	k := trace.AllEnumNames()
 	return numberings{
 		kind:       newNumbering("event kind", file.Kind, k.Kind),
 		class:      newNumbering("message class", file.Class, k.Class),
 		op:         newNumbering("operation", file.Op, k.Op),
 		phase:      newNumbering("phase", file.Phase, k.Phase),
-		view:       newNumbering("client session state", file.View, k.View),
-		life:       newNumbering("life", file.Life, k.Life),
+		view:       newNumbering("client session state", file.ConnState, k.ConnState),
+		life:       newNumbering("life", file.Health, k.Health),
 		znodeMode:  newNumbering("znode mode", file.ZnodeMode, k.ZnodeMode),
 		watch:      newNumbering("watch kind", file.WatchKind, k.WatchKind),
 		session:    newNumbering("session state", file.Session, k.Session),

@@ -38,29 +38,29 @@ func sampleTrace() *trace.Trace {
 	failed := trace.Msg{Class: trace.Reply, Op: trace.Exists, Watch: true, Path: "/lock", Err: "no node", Zxid: 1<<32 + 6}
 
 	t.Add(&trace.Event{Kind: trace.Work, Node: zk, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Starts}})
-	t.SetZnode(zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Maker: trace.NoNode, Czxid: 1<<32 + 1, Mzxid: 1<<32 + 1, Pzxid: 1<<32 + 1})
+	t.SetZnode(zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Creator: trace.NoNode, Czxid: 1<<32 + 1, Mzxid: 1<<32 + 1, Pzxid: 1<<32 + 1})
 	t.Add(&trace.Event{Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: "Two come “for” the lock.\nOne waits."})
 	n := t.Add(&trace.Event{At: 1e6, Kind: trace.SessionUpdate, Node: c1, Peer: zk, Cause: -1})
-	t.SetProc(c1, trace.Proc{Phase: trace.Idle, View: trace.Connected, Session: session, Since: 1e6, Part: hold})
+	t.SetProc(c1, trace.Proc{Phase: trace.Idle, ConnState: trace.Connected, Session: session, Since: 1e6, LatestHold: hold})
 	t.SetSession(session, trace.Session{State: trace.SessionOpen, Client: c1, Timeout: 6000, Deadline: 8e9})
 	n = t.Add(&trace.Event{At: 1e6, Kind: trace.Phase, Node: c1, Peer: trace.NoNode, Cause: n})
-	t.SetProc(c1, trace.Proc{Phase: trace.Acquiring, View: trace.Connected, Session: session, Since: 1e6, Part: hold})
+	t.SetProc(c1, trace.Proc{Phase: trace.Acquiring, ConnState: trace.Connected, Session: session, Since: 1e6, LatestHold: hold})
 	n = t.Add(&trace.Event{At: 1e6, Kind: trace.Send, Node: c1, Peer: zk, Cause: n, Msg: request})
 	n = t.Add(&trace.Event{At: 2e6, Kind: trace.Recv, Node: zk, Peer: c1, Cause: n, Msg: request})
-	t.SetZnode(zk, "/lock/lock-0000000000", trace.Znode{Mode: trace.EphemeralZnode, Owner: session, Maker: c1, Czxid: 1<<32 + 7,
+	t.SetZnode(zk, "/lock/lock-0000000000", trace.Znode{Mode: trace.EphemeralZnode, Owner: session, Creator: c1, Czxid: 1<<32 + 7,
 		Mzxid: 1<<32 + 7, Pzxid: 1<<32 + 7, Size: 3})
-	t.SetZnode(zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Maker: trace.NoNode, Czxid: 1<<32 + 1, Mzxid: 1<<32 + 1, Pzxid: 1<<32 + 7, Version: 1, Children: 1})
+	t.SetZnode(zk, "/lock", trace.Znode{Mode: trace.PersistentZnode, Creator: trace.NoNode, Czxid: 1<<32 + 1, Mzxid: 1<<32 + 1, Pzxid: 1<<32 + 7, Version: 1, Children: 1})
 	t.SetWatch(trace.WatchKey{Server: zk, Session: session, Path: "/lock", Kind: trace.ChildWatch}, true)
 	t.SetSession(session, trace.Session{State: trace.SessionOpen, Client: c1, Timeout: 6000, Deadline: 10e9})
 	t.SetSourcePos(c1, trace.SourcePos{File: "queue.star", Line: 6})
 	n = t.Add(&trace.Event{At: 2e6, Kind: trace.Send, Node: zk, Peer: c1, Cause: n, Msg: reply})
 	t.Add(&trace.Event{At: 3e6, Kind: trace.Recv, Node: c1, Peer: zk, Cause: n, Msg: reply})
-	t.SetProc(c1, trace.Proc{Phase: trace.Holding, View: trace.Connected, Session: session, Since: 3e6, Part: hold, Holds: "/lock"})
+	t.SetProc(c1, trace.Proc{Phase: trace.Holding, ConnState: trace.Connected, Session: session, Since: 3e6, LatestHold: hold, Holds: "/lock"})
 	t.Add(&trace.Event{At: 3e6, Kind: trace.Wait, Node: c2, Peer: trace.NoNode, Cause: -1})
-	t.SetProc(c2, trace.Proc{Phase: trace.Acquiring, View: trace.Connecting, Waiting: true, WaitOn: "/lock/lock-0000000000", Since: 2e6, Part: hold})
+	t.SetProc(c2, trace.Proc{Phase: trace.Acquiring, ConnState: trace.Connecting, Waiting: true, WaitOn: "/lock/lock-0000000000", Since: 2e6, LatestHold: hold})
 	n = t.Add(&trace.Event{At: 4e6, Kind: trace.Send, Node: zk, Peer: c2, Cause: -1, Msg: failed})
 	t.Add(&trace.Event{At: 5e6, Kind: trace.Fault, Node: c2, Peer: zk, Cause: -1, Fault: fault.Cut})
-	t.SetLink(trace.NewLinkKey(c2, zk), trace.Link{Cut: true, Delay: 5e7})
+	t.SetLink(trace.NewLinkKey(c2, zk), trace.Link{Partitioned: true, Delay: 5e7})
 	t.Add(&trace.Event{At: 5e6, Kind: trace.Lost, Node: c2, Peer: zk, Cause: n, Msg: failed})
 	t.Add(&trace.Event{At: 12e9, Kind: trace.Expired, Node: zk, Peer: c1, Cause: -1, Inferred: true})
 	t.SetSession(session, trace.Session{State: trace.SessionTimeout, Client: c1, Timeout: 6000, Deadline: 10e9})
@@ -410,7 +410,7 @@ func TestRoundTripRandomTraces(t *testing.T) {
 // randomTrace generates a trace that satisfies only the invariants that Read checks.
 func randomTrace(r *rapid.T) *trace.Trace {
 	t := trace.New(true)
-	names := trace.AllNames()
+	names := trace.AllEnumNames()
 	pick := func(of []string) int { return rapid.IntRange(0, len(of)-1).Draw(r, "one") }
 	text := func() string {
 		return rapid.SampledFrom([]string{"", "/lock", "/lock/a", "“é”\n\t"}).Draw(r, "text")
@@ -425,7 +425,7 @@ func randomTrace(r *rapid.T) *trace.Trace {
 	var inFlight []int
 	for n := range rapid.IntRange(0, 200).Draw(r, "events") {
 		at += trace.Time(rapid.Int64Range(0, 1e12).Draw(r, "passed"))
-		e := trace.Event{At: at, Kind: trace.Kind(pick(names.Kind)), Node: node(), Peer: node(), Cause: rapid.IntRange(-1, n-1).Draw(r, "cause"),
+		e := trace.Event{At: at, Kind: trace.EventKind(pick(names.Kind)), Node: node(), Peer: node(), Cause: rapid.IntRange(-1, n-1).Draw(r, "cause"),
 			Text: text(), Inferred: rapid.Bool().Draw(r, "inferred")}
 		if e.Kind == trace.Recv || e.Kind == trace.Lost {
 			if len(inFlight) == 0 {
@@ -447,7 +447,7 @@ func randomTrace(r *rapid.T) *trace.Trace {
 		for range rapid.IntRange(0, 3).Draw(r, "changes") {
 			switch rapid.IntRange(0, 6).Draw(r, "register") {
 			case 0:
-				t.SetProc(node(), trace.Proc{Phase: trace.ProcPhase(pick(names.Phase)), View: trace.View(pick(names.View)), Life: trace.Life(pick(names.Life)),
+				t.SetProc(node(), trace.Proc{Phase: trace.ProcPhase(pick(names.Phase)), ConnState: trace.ConnState(pick(names.ConnState)), Health: trace.Health(pick(names.Health)),
 					Waiting: rapid.Bool().Draw(r, "waiting"), WaitOn: text(), Session: session(), Since: trace.Time(number.Draw(r, "since"))})
 			case 1:
 				z := trace.Znode{}
@@ -463,7 +463,7 @@ func randomTrace(r *rapid.T) *trace.Trace {
 				t.SetSession(session(), trace.Session{State: trace.SessionState(pick(names.Session)), Client: node(),
 					Timeout: rapid.Int32().Draw(r, "timeout"), Deadline: trace.Time(number.Draw(r, "deadline"))})
 			case 4:
-				t.SetLink(trace.NewLinkKey(node(), node()), trace.Link{Cut: rapid.Bool().Draw(r, "cut"), Delay: trace.Time(number.Draw(r, "delay"))})
+				t.SetLink(trace.NewLinkKey(node(), node()), trace.Link{Partitioned: rapid.Bool().Draw(r, "cut"), Delay: trace.Time(number.Draw(r, "delay"))})
 			case 5:
 				k := trace.Key{}
 				if kind := trace.KeyKind(pick(names.KeyKind)); kind != trace.NoKey {

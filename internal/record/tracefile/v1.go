@@ -19,7 +19,7 @@ type v1Converter struct {
 	requesters []trace.Node
 	purposes   []trace.Purpose
 	// report is the server status contained in the latest event, if any.
-	report trace.Report
+	report trace.ServerStatus
 }
 
 // convert updates a version 1 event to the current representation.
@@ -59,7 +59,7 @@ func (c *v1Converter) recordOrigin(e *trace.Event) {
 // request caused the latest event.
 func (c *v1Converter) creator(server trace.Node, path string) trace.Node {
 	if z := c.trace.Head().Znodes[trace.ZnodeKey{Server: server, Path: path}]; z.Mode != trace.NoZnode {
-		return z.Maker
+		return z.Creator
 	}
 	return c.requesters[len(c.requesters)-1]
 }
@@ -161,7 +161,7 @@ func (c *v1Converter) parseMessage(m *trace.Msg, purpose trace.Purpose) {
 	case m.Class == trace.Reply && m.Op == trace.GetChildren:
 		if found := childrenPattern.FindStringSubmatch(text); found != nil {
 			names := strings.Fields(found[1])
-			m.SetNames(names)
+			m.SetChildren(names)
 			if found[2] != "" {
 				m.Number, _ = strconv.ParseInt(found[2], 10, 64)
 			}
@@ -239,26 +239,26 @@ var reportPattern = regexp.MustCompile(`^says: (.*); connected: (.*); watches: (
 
 // parseReport sets c.report from the status text of a real server, or clears it if e has none.
 func (c *v1Converter) parseReport(e *trace.Event) {
-	c.report = trace.Report{}
+	c.report = trace.ServerStatus{}
 	found := reportPattern.FindStringSubmatch(e.Text)
 	if found == nil {
 		return
 	}
 	count := func(i int) int32 { return int32(parseNumber(found[i], 10)) }
-	c.report = trace.Report{Mode: trace.Refuses, Watches: count(3), Sessions: count(4), Owners: count(5), At: e.At}
-	for mode, name := range trace.AllNames().Server {
+	c.report = trace.ServerStatus{Mode: trace.Refuses, Watches: count(3), Sessions: count(4), Owners: count(5), At: e.At}
+	for mode, name := range trace.AllEnumNames().Server {
 		if name == found[1] {
 			c.report.Mode = trace.ServerMode(mode)
 		}
 	}
 	if c.report.Mode == trace.Refuses {
-		c.report.Why = strings.TrimPrefix(found[1], "does not serve: ")
+		c.report.Reason = strings.TrimPrefix(found[1], "does not serve: ")
 	}
 	var clients []trace.Node
 	for name := range strings.FieldsSeq(found[2]) {
 		clients = append(clients, c.node(name))
 	}
-	c.report.Connect(clients)
+	c.report.SetConnected(clients)
 }
 
 func parseNumber(digits string, base int) int64 {

@@ -20,7 +20,7 @@ func IsArrival(e *trace.Event) bool {
 func arrivalThatLostRace(t *trace.Trace) trace.Node {
 	release := -1
 	for _, l := range t.Summary().Landmarks {
-		if l.Mark == trace.ReleasedMark {
+		if l.Kind == trace.ReleasedMark {
 			release = l.Event
 		}
 	}

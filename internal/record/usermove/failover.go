@@ -28,7 +28,7 @@ func DueFailover(t *trace.Trace) (master trace.Node, isDue bool) {
 func IsReplacingMaster(t *trace.Trace) bool {
 	master, isDue := DueFailover(t)
 	state := t.Head()
-	isPromoted := func(n trace.Node) bool { return n != master && state.Procs[n].Life == trace.Alive }
+	isPromoted := func(n trace.Node) bool { return n != master && state.Procs[n].Health == trace.Alive }
 	if master == trace.NoNode || isDue {
 		return isDue
 	}
@@ -55,6 +55,6 @@ func countReached(state *trace.State, from trace.Node, servers []trace.Node) (n 
 }
 
 func canTalk(state *trace.State, a, b trace.Node) bool {
-	areRunning := state.Procs[a].Life == trace.Alive && state.Procs[b].Life == trace.Alive
-	return areRunning && !state.Links[trace.NewLinkKey(a, b)].Cut
+	areRunning := state.Procs[a].Health == trace.Alive && state.Procs[b].Health == trace.Alive
+	return areRunning && !state.Links[trace.NewLinkKey(a, b)].Partitioned
 }

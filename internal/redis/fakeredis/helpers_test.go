@@ -96,7 +96,7 @@ func (tc *testCluster) expect(want ...string) {
 // key returns the value of a key on a server, according to the trace.
 func (tc *testCluster) key(server, name string) string {
 	n, _ := tc.w.Trace().NodeNamed(server)
-	return tc.w.Trace().Head().Keys[trace.KeyKey{Server: n, Name: name}].Text
+	return tc.w.Trace().Head().Keys[trace.KeyID{Server: n, Name: name}].Text
 }
 
 // role returns a server's role and master, according to the trace.

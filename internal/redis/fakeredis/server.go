@@ -238,7 +238,7 @@ func (s *Server) Fire(p sim.Handle, t sim.Timer) {
 	s.scheduleExpiry(p)
 }
 
-// ClockMoved implements [sim.ClockReader]. It recomputes the keys' expiry times in the trace after a clock jump. Each
+// ClockMoved is called by the simulator. It recomputes the keys' expiry times in the trace after a clock jump. Each
 // key stays linked to the event that set its TTL.
 func (s *Server) ClockMoved(p sim.Handle) {
 	if !p.Trace().Kept() {

@@ -128,7 +128,7 @@ func TestExpiryAfterClockJump(t *testing.T) {
 		c := tc.w.Trace().Cursor()
 		c.Seek(tc.w.Trace().Len())
 		r1, _ := tc.w.Trace().NodeNamed("r1")
-		shown := c.State().Keys[trace.KeyKey{Server: r1, Name: "x"}].Expires
+		shown := c.State().Keys[trace.KeyID{Server: r1, Name: "x"}].Expires
 		tc.run(10 * time.Second)
 		expired := c.At(tc.w.Trace().Len() - 1)
 		set := c.At(expired.Cause)

@@ -165,7 +165,7 @@ func (p *pipe) discard() {
 	}
 }
 
-func (p *pipe) record(kind trace.Kind, pkt packet) int {
+func (p *pipe) record(kind trace.EventKind, pkt packet) int {
 	if pkt.msg == nil {
 		return -1
 	}

@@ -153,7 +153,7 @@ func TestExpiryTimeReadFromServer(t *testing.T) {
 	at := time.UnixMilli(time.Now().Add(time.Hour).UnixMilli())
 	w, err := runProgram(t, func(_ *world, c *client) { c.Do("SET", "k", "c1#1", "PXAT", fmt.Sprint(at.UnixMilli())) })
 	must(t, err)
-	got := w.Trace().Head().Keys[trace.KeyKey{Server: w.servers[0].ID, Name: "k"}]
+	got := w.Trace().Head().Keys[trace.KeyID{Server: w.servers[0].ID, Name: "k"}]
 	if want := at.Sub(w.rt.Epoch); got.Text != "c1#1" || (time.Duration(got.Expires)-want).Abs() > responseTimeout {
 		t.Errorf("got %+v, want an expiry at %v", got, want)
 	}

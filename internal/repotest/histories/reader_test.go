@@ -154,7 +154,7 @@ func (r *reader) earliestEnd(e *trace.Event, session int64, timeout time.Duratio
 func (r *reader) handleProcChange(e *trace.Event, c *trace.ProcChange) {
 	p := &r.contenders[c.Node]
 	before, now := c.Old, c.New
-	if now.Life == trace.Crashed && p.access >= 0 {
+	if now.Health == trace.Crashed && p.access >= 0 {
 		r.Accesses[p.access].Done = e.N
 		p.access = -1
 	}
@@ -172,11 +172,11 @@ func (r *reader) handleProcChange(e *trace.Event, c *trace.ProcChange) {
 	hold := &r.Holds[p.hold]
 	if before.IsHolder() && !now.IsHolder() {
 		hold.Exited = e.N
-		if now.Life != trace.Crashed { // a crashed process's session still holds the lock
+		if now.Health != trace.Crashed { // a crashed process's session still holds the lock
 			hold.Freed = e.N
 		}
 	}
-	if before.Phase == trace.Releasing && now.Phase == trace.Idle && now.Life != trace.Crashed {
+	if before.Phase == trace.Releasing && now.Phase == trace.Idle && now.Health != trace.Crashed {
 		hold.Released = e.N
 	}
 	if !now.IsHolder() && now.Phase != trace.Releasing {

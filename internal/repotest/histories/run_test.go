@@ -82,7 +82,7 @@ func (d *driver) advanceTo(until time.Duration) error {
 func (d *driver) restartFailed() {
 	for _, n := range d.procs {
 		p := d.Trace().Head().Procs[n]
-		if p.Phase != trace.Failed || p.Life != trace.Alive || !d.workload.HasRounds() {
+		if p.Phase != trace.Failed || p.Health != trace.Alive || !d.workload.HasRounds() {
 			continue
 		}
 		name := d.Trace().Name(n)
@@ -143,7 +143,7 @@ func (d *driver) awaitHolder() string {
 	const tries = 20
 	for range tries {
 		for _, n := range slices.Backward(d.Trace().Summary().Holders) {
-			if d.Trace().Head().Procs[n].Life == trace.Alive {
+			if d.Trace().Head().Procs[n].Health == trace.Alive {
 				return d.Trace().Name(n)
 			}
 		}
@@ -165,10 +165,10 @@ func (d *driver) clearFaults() error {
 				errs = append(errs, d.Inject(fault.Fault{Kind: k, Node: info.Name}))
 			}
 		}
-		life := d.Trace().Head().Procs[n].Life
+		life := d.Trace().Head().Procs[n].Health
 		clearIf(life == trace.Crashed, fault.Restart)
 		clearIf(life == trace.Paused, fault.Resume)
-		clearIf(d.anyServerLink(at, func(l trace.Link) bool { return l.Cut }), fault.Heal)
+		clearIf(d.anyServerLink(at, func(l trace.Link) bool { return l.Partitioned }), fault.Heal)
 		clearIf(d.anyServerLink(at, func(l trace.Link) bool { return l.Delay > 0 }), fault.Delay) // a zero delay clears it
 	}
 	return errors.Join(errs...)

@@ -26,7 +26,7 @@ func newTraceBuilder() traceBuilder {
 	b.AddNode("c2", trace.Process)
 	b.AddNode("zk", trace.Server)
 	for c := range server {
-		b.event(trace.Event{Kind: trace.SessionUpdate, Node: c}, func(p *trace.Proc) { p.View, p.Session = trace.Connected, int64(c)+1 })
+		b.event(trace.Event{Kind: trace.SessionUpdate, Node: c}, func(p *trace.Proc) { p.ConnState, p.Session = trace.Connected, int64(c)+1 })
 		b.session(c, trace.SessionOpen)
 	}
 	return b
@@ -107,7 +107,7 @@ func (b traceBuilder) loseZnode(c trace.Node) {
 }
 
 func (b traceBuilder) crash(c trace.Node) int {
-	return b.event(trace.Event{Kind: trace.Fault, Node: c, Peer: trace.NoNode, Cause: -1}, func(p *trace.Proc) { p.Life = trace.Crashed })
+	return b.event(trace.Event{Kind: trace.Fault, Node: c, Peer: trace.NoNode, Cause: -1}, func(p *trace.Proc) { p.Health = trace.Crashed })
 }
 
 // idle advances time by a number of events.

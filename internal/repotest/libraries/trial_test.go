@@ -253,9 +253,9 @@ func normalize(m trace.Msg) trace.Msg {
 		m.Text = "" // the data may identify the host
 	}
 	if m.Op == trace.GetChildren && m.Class == trace.Reply {
-		names := m.Names()
+		names := m.Children()
 		slices.Sort(names)
-		m.SetNames(names)
+		m.SetChildren(names)
 	}
 	return m
 }

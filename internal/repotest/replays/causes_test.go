@@ -113,7 +113,7 @@ func ignoresListing(found *check.Finding, d *cause.Diagnosis) bool {
 		switch {
 		case e.Node != client:
 		case e.Kind == trace.Recv && e.Msg.Class == trace.Reply && e.Msg.Op == trace.GetChildren:
-			isMissing = !slices.Contains(e.Msg.Names(), label.ZnodeName(d.Znode))
+			isMissing = !slices.Contains(e.Msg.Children(), label.ZnodeName(d.Znode))
 		case fact.IsAcquisition(e) && isMissing:
 			return true
 		}

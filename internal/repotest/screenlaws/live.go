@@ -47,7 +47,7 @@ func mayOutrunEvidence(e *trace.Event) bool {
 	}
 	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
 		switch change.(type) {
-		case *trace.ZnodeChange, *trace.ReportChange, *trace.ServerRoleChange:
+		case *trace.ZnodeChange, *trace.ServerStatusChange, *trace.ServerRoleChange:
 			return true
 		}
 		return false

@@ -20,7 +20,7 @@ func (s *screen) serversIn(role trace.ServerRoleKind) (servers []trace.Node) {
 
 // followersHaveLeader states that no server is a follower while there is no leader. A paused leader may still be one.
 func (s *screen) followersHaveLeader() []string {
-	isPaused := func(server scene.Server) bool { return s.cursor.State().Procs[server.Node].Life == trace.Paused }
+	isPaused := func(server scene.Server) bool { return s.cursor.State().Procs[server.Node].Health == trace.Paused }
 	if len(s.serversIn(trace.Leading)) > 0 || slices.ContainsFunc(s.picture.Servers, isPaused) {
 		return nil
 	}

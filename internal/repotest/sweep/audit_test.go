@@ -200,7 +200,7 @@ func (a *audit) checkPicture(s *scene.Scene, c claim) {
 func checkEdge(edge scene.EdgeKind, client, path string, c claim) (topic string, ok bool) {
 	switch z, isZnode := c.znodes[path]; {
 	case edge == scene.Owns:
-		return holding, c.hasEntry(client) && (!isZnode || c.name(z.Maker) == client)
+		return holding, c.hasEntry(client) && (!isZnode || c.name(z.Creator) == client)
 	case edge == scene.Notifies:
 		return notifying, did(c.during, wakes)(client) || c.awaitsNotification(client)
 	case edge == scene.Watches && len(c.znodes) > 0:

@@ -111,7 +111,7 @@ func anyEntry(entry) bool { return true }
 
 // isPartitioned reports whether a client is cut off from some server, and from all that have not crashed.
 func (m moment) isPartitioned(client trace.Node) bool {
-	cut := func(server trace.Node) bool { return m.link(client, server).Cut }
+	cut := func(server trace.Node) bool { return m.link(client, server).Partitioned }
 	return slices.ContainsFunc(m.servers(), cut) && every(m.servers(), func(s trace.Node) bool { return cut(s) || m.crashed(s) })
 }
 
@@ -132,7 +132,7 @@ type call struct {
 func (h *history) calls(client trace.Node) (all []call) {
 	inside := false
 	for _, v := range h.procs[client] {
-		wants := v.value.Phase == trace.Acquiring && v.value.Life != trace.Crashed
+		wants := v.value.Phase == trace.Acquiring && v.value.Health != trace.Crashed
 		if wants && !inside {
 			all = append(all, call{v.event, never})
 		} else if inside && !wants {

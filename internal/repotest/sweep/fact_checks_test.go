@@ -95,8 +95,8 @@ func inPhase(phases ...trace.ProcPhase) func(moment, trace.Node) bool {
 	return func(m moment, n trace.Node) bool { return slices.Contains(phases, m.proc(n).Phase) }
 }
 
-func sees(views ...trace.View) func(moment, trace.Node) bool {
-	return func(m moment, n trace.Node) bool { return slices.Contains(views, m.proc(n).View) }
+func sees(views ...trace.ConnState) func(moment, trace.Node) bool {
+	return func(m moment, n trace.Node) bool { return slices.Contains(views, m.proc(n).ConnState) }
 }
 
 func inSession(states ...trace.SessionState) func(moment, trace.Node) bool {
@@ -114,12 +114,12 @@ func hasZnode(mode trace.ZnodeMode) func(moment, trace.Node) bool {
 func holdsAny(m moment, n trace.Node) bool { return m.proc(n).Holds != "" }
 
 // occurs checks the kind of the fact's event, and that it is the subject's.
-func occurs(k trace.Kind) check {
+func occurs(k trace.EventKind) check {
 	return func(c *evidence) bool { return c.e.Kind == k && c.e.Node == c.who }
 }
 
 // message checks that the fact's event sends, receives or loses a message of one of the classes, or of any if none is given.
-func message(k trace.Kind, classes ...trace.Class) check {
+func message(k trace.EventKind, classes ...trace.Class) check {
 	return func(c *evidence) bool {
 		return c.e.Kind == k && (len(classes) == 0 || slices.Contains(classes, c.e.Msg.Class))
 	}

@@ -137,7 +137,7 @@ func (c *evidence) keyAround() (before, after trace.Key) {
 	if name == "" {
 		name = c.x.request.Path
 	}
-	at, done := trace.KeyKey{Server: c.x.server, Name: name}, c.x.replied
+	at, done := trace.KeyID{Server: c.x.server, Name: name}, c.x.replied
 	if done == never {
 		done = c.x.served
 	}
@@ -276,7 +276,7 @@ func lacksMajorityOfKeys(c *evidence) bool {
 	round := c.round()
 	event := min(round[len(round)-1].received, c.end.n)
 	hasKey := func(c *evidence) bool {
-		return c.owns(c.who, c.keys.at(trace.KeyKey{Server: c.x.server, Name: c.Path}, event))
+		return c.owns(c.who, c.keys.at(trace.KeyID{Server: c.x.server, Name: c.Path}, event))
 	}
 	return 2*c.countRound(hasKey) <= c.Total
 }
@@ -497,7 +497,7 @@ func expiresKey(c *evidence) bool {
 
 // leaseStart returns the event that last set the expiry time of the key that expires.
 func (c *evidence) leaseStart() *trace.Event {
-	versions := c.keys.upTo(trace.KeyKey{Server: c.e.Node, Name: c.e.Key}, c.e.N)
+	versions := c.keys.upTo(trace.KeyID{Server: c.e.Node, Name: c.e.Key}, c.e.N)
 	i := len(versions) - 1
 	for ; i > 0; i-- {
 		e := &c.events[versions[i].event]

@@ -37,7 +37,7 @@ var lockRules = factRules{
 	fact.ReleasesOffline:     {does(releases), isNow(moment.hasEntry), not(isNow(reachesServer))},
 	fact.ReleasesAfterExpiry: {does(releases), either(isNow(inSession(trace.SessionTimeout)), isNow(sees(trace.SessionExpired)))},
 	fact.FinishesWithClaim:   {occurs(trace.Phase), isNow(inPhase(trace.Done)), ownsZnode, stays(moment.hasEntry)},
-	fact.LeavesClaim:         {endsAttempt, func(c *evidence) bool { return remains(c) && c.end.znode(c.Path).Maker == c.who }},
+	fact.LeavesClaim:         {endsAttempt, func(c *evidence) bool { return remains(c) && c.end.znode(c.Path).Creator == c.who }},
 	fact.ReleaseIsEmpty:      {doesInStep(finishesRelease), ownsZnode, releasesWithoutRequest},
 	fact.Released:            {isReleasing, either(doesInStep(finishesRelease, losesZnode, losesKey), removesOwnKey, freedLock)},
 	fact.ReleasesZnode:       {isReleasing, deletesZnode},
@@ -108,7 +108,7 @@ func hasValidKey(m moment, client trace.Node) bool {
 func isOutranked(c *evidence) bool {
 	return slices.ContainsFunc(c.at.keysOf(c.who, c.at.isMaster), func(k trace.Key) bool {
 		rank := slices.IndexFunc(strings.Fields(k.Text), func(member string) bool { return strings.HasPrefix(member, c.trace.Name(c.who)+"#") })
-		return k.Kind == trace.SortedSetKey && rank >= c.trace.Permits[c.at.proc(c.who).Part.Lock]
+		return k.Kind == trace.SortedSetKey && rank >= c.trace.Permits[c.at.proc(c.who).LatestHold.Lock]
 	})
 }
 
@@ -149,7 +149,7 @@ func dropsHold(c *evidence) bool {
 }
 
 func reachesServer(m moment, client trace.Node) bool {
-	return m.proc(client).View == trace.Connected && every(m.servers(), func(s trace.Node) bool { return m.runs(s) && !m.link(client, s).Cut })
+	return m.proc(client).ConnState == trace.Connected && every(m.servers(), func(s trace.Node) bool { return m.runs(s) && !m.link(client, s).Partitioned })
 }
 
 // gaveUp is the text of the event in which a client gives up its wait.
@@ -268,17 +268,19 @@ func namesLinks(c *evidence) bool {
 	changed := c.nodes(func(n trace.Node) bool { return c.before.link(c.who, n) != c.linksAfter().link(c.who, n) })
 	isAsTold := func(n trace.Node) bool {
 		link := c.linksAfter().link(c.who, n)
-		return map[string]bool{"cut": link.Cut, "heal": !link.Cut, "delay": link.Delay > 0, "delay.off": link.Delay == 0}[c.Variant]
+		return map[string]bool{"cut": link.Partitioned, "heal": !link.Partitioned, "delay": link.Delay > 0, "delay.off": link.Delay == 0}[c.Variant]
 	}
 	return len(c.Nodes) > 0 && every(c.Nodes, isAsTold) && every(changed, func(n trace.Node) bool { return slices.Contains(c.Nodes, n) })
 }
 
 func isIsolated(c *evidence) bool {
-	return every(c.servers(), func(s trace.Node) bool { return s == c.who || c.linksAfter().link(c.who, s).Cut })
+	return every(c.servers(), func(s trace.Node) bool { return s == c.who || c.linksAfter().link(c.who, s).Partitioned })
 }
 
 func endsPartition(c *evidence) bool {
-	return c.nodes(func(n trace.Node) bool { return c.before.link(c.who, n).Cut && !c.linksAfter().link(c.who, n).Cut }) != nil
+	return c.nodes(func(n trace.Node) bool {
+		return c.before.link(c.who, n).Partitioned && !c.linksAfter().link(c.who, n).Partitioned
+	}) != nil
 }
 
 func hasClaim(m moment, n trace.Node) bool { return holdsAny(m, n) || m.hasEntry(n) }

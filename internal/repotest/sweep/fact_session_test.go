@@ -188,7 +188,7 @@ func (c *evidence) deletedZnodes() []*znodeLife {
 func namesDeletedZnodes(c *evidence) bool {
 	deleted := c.deletedZnodes()
 	return len(deleted) > 0 && len(deleted) == len(c.Paths) && every(deleted, func(z *znodeLife) bool {
-		return z.Maker == c.who && z.Mode == trace.EphemeralZnode && slices.Contains(c.Paths, z.path)
+		return z.Creator == c.who && z.Mode == trace.EphemeralZnode && slices.Contains(c.Paths, z.path)
 	})
 }
 

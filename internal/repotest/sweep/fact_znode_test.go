@@ -20,7 +20,7 @@ var znodeRules = factRules{
 	fact.IgnoresNameTaken:  {answered(nodeExists, trace.Create), askedForPath, acquiresNext},
 	fact.NameTaken:         {answered(nodeExists, trace.Create), askedForPath, not(otherIsSelf), otherMadeZnode},
 	fact.LosesRace:         {answered(nodeExists, trace.Create), askedForPath, not(otherIsSelf), otherMadeZnode, hasDone(wakes)},
-	fact.OwnNameTaken:      {answered(nodeExists, trace.Create), askedForPath, func(c *evidence) bool { return c.served().Maker == c.who }},
+	fact.OwnNameTaken:      {answered(nodeExists, trace.Create), askedForPath, func(c *evidence) bool { return c.served().Creator == c.who }},
 	fact.FormerNameTaken:   {answered(nodeExists, trace.Create), askedForPath, func(c *evidence) bool { return c.isFormer(c.served()) }},
 	fact.NumberTaken:       {answered(nodeExists, trace.Create), isSequential},
 	fact.CounterExhausted:  {answered(nodeExists, trace.Create), isSequential, func(c *evidence) bool { return strings.Contains(c.Own, "214748364") }},
@@ -99,25 +99,25 @@ func wasDeleted(c *evidence) bool {
 	return slices.ContainsFunc(c.znodes, func(z *znodeLife) bool { return z.path == c.Path && z.deleted < c.end.n })
 }
 
-func ownsZnode(c *evidence) bool        { return exists(c) && c.at.znode(c.Path).Maker == c.who }
-func otherMadeDeleted(c *evidence) bool { return c.before.znode(c.Path).Maker == c.Other }
-func otherOwnsZnode(c *evidence) bool   { return remains(c) && c.end.znode(c.Path).Maker == c.Other }
+func ownsZnode(c *evidence) bool        { return exists(c) && c.at.znode(c.Path).Creator == c.who }
+func otherMadeDeleted(c *evidence) bool { return c.before.znode(c.Path).Creator == c.Other }
+func otherOwnsZnode(c *evidence) bool   { return remains(c) && c.end.znode(c.Path).Creator == c.Other }
 
 // served returns the znode as the server had it when it replied.
 func (c *evidence) served() trace.Znode { return c.after(c.x.replied).copyOf(c.x.server, c.Path) }
 
 func otherMadeZnode(c *evidence) bool {
-	return c.served().Mode != trace.NoZnode && c.served().Maker == c.Other
+	return c.served().Mode != trace.NoZnode && c.served().Creator == c.Other
 }
 
 func (c *evidence) isFormer(z trace.Znode) bool {
-	return z.Maker == c.who && z.Owner != 0 && z.Owner != c.at.proc(c.who).Session
+	return z.Creator == c.who && z.Owner != 0 && z.Owner != c.at.proc(c.who).Session
 }
 
 // createdZnodes checks that the subject has created the znode, in the stated mode.
 func createdZnodes(c *evidence) bool {
 	return slices.ContainsFunc(c.znodes, func(z *znodeLife) bool {
-		return z.path == c.Path && z.Maker == c.who && z.created < c.end.n && z.Mode == c.Msg.Mode
+		return z.path == c.Path && z.Creator == c.who && z.created < c.end.n && z.Mode == c.Msg.Mode
 	})
 }
 
@@ -169,15 +169,15 @@ func (c *evidence) ahead(own string) []*znodeLife {
 }
 
 func quotesChildren(c *evidence) bool {
-	return c.Total == int(c.x.reply.Number) && slices.Equal(slices.Sorted(slices.Values(c.Paths)), slices.Sorted(slices.Values(c.x.reply.Names())))
+	return c.Total == int(c.x.reply.Number) && slices.Equal(slices.Sorted(slices.Values(c.Paths)), slices.Sorted(slices.Values(c.x.reply.Children())))
 }
 
 func isListed(c *evidence) bool {
-	return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Maker == c.who && !c.isFormer(z.Znode) })
+	return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Creator == c.who && !c.isFormer(z.Znode) })
 }
 
 func listsOwn(c *evidence) bool {
-	return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Maker == c.who && z.path == c.Own })
+	return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Creator == c.who && z.path == c.Own })
 }
 
 // createWasUnanswered checks that the subject created its znode with a request whose reply it never received.
@@ -189,7 +189,7 @@ func createWasUnanswered(c *evidence) bool {
 
 func hasListedZnode(match func(ahead int) bool) check {
 	return func(c *evidence) bool {
-		return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Maker == c.who && match(len(c.ahead(z.path))) })
+		return slices.ContainsFunc(c.listed(), func(z *znodeLife) bool { return z.Creator == c.who && match(len(c.ahead(z.path))) })
 	}
 }
 
@@ -221,14 +221,14 @@ func isPredecessor(c *evidence) bool {
 	behind := c.end.findZnodes(func(z *znodeLife) bool {
 		return parentOf(z.path) == parentOf(c.Path) && sequenceOf(z.path) > sequenceOf(c.Path)
 	})
-	return len(behind) > 0 && behind[0].Maker == c.who
+	return len(behind) > 0 && behind[0].Creator == c.who
 }
 
-func requestsShare(c *evidence) bool { return c.end.proc(c.who).Part.Share > 0 }
+func requestsShare(c *evidence) bool { return c.end.proc(c.who).LatestHold.Share > 0 }
 
 func waitsInRing(c *evidence) bool {
 	z := c.end.znode(c.end.proc(c.who).WaitOn)
-	return c.end.waits(c.who) && z != nil && slices.Contains(c.Nodes, z.Maker)
+	return c.end.waits(c.who) && z != nil && slices.Contains(c.Nodes, z.Creator)
 }
 
 // notificationIsComing checks that a notification about the znode is in flight, or that the subject's server has yet to

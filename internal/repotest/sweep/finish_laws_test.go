@@ -52,7 +52,7 @@ func idleThroughLease(rec *scenarios.Recording) (holder string) {
 	}
 	const requestTime = 100 * time.Millisecond // the lease starts before the reply arrives
 	for _, n := range overlap.Holders {
-		if c.State().Procs[n].Life == trace.Paused || view.ServersAt(c).CutOff(c.State(), n) {
+		if c.State().Procs[n].Health == trace.Paused || view.ServersAt(c).CutOff(c.State(), n) {
 			return ""
 		}
 		if overlap.From.Sub(lastActive[n]) >= lease-requestTime {
@@ -118,7 +118,7 @@ func (l *endingLaws) checkAgreesWithChecker(t *testing.T, rec *scenarios.Recordi
 
 func hasFaultBefore(rec *scenarios.Recording, event int) bool {
 	return slices.ContainsFunc(rec.Trace.Summary().Landmarks, func(l trace.Landmark) bool {
-		return l.Event < event && (l.Mark == trace.FaultMark || l.Mark == trace.ExpiryMark)
+		return l.Event < event && (l.Kind == trace.FaultMark || l.Kind == trace.ExpiryMark)
 	})
 }
 

@@ -149,9 +149,9 @@ func playOutLate(t *testing.T, idle, inTime *scenarios.Recording) (*scenarios.Re
 func (r drivenRun) checkFaultsEnded() error {
 	end := r.Trace.Head()
 	for n, p := range end.Procs {
-		isDownServer := p.Life == trace.Crashed && r.Trace.Nodes[n].Role != trace.Process
-		if isDownServer || p.Life == trace.Paused {
-			return fmt.Errorf("%s is still %v", r.Trace.Nodes[n].Name, p.Life)
+		isDownServer := p.Health == trace.Crashed && r.Trace.Nodes[n].Role != trace.Process
+		if isDownServer || p.Health == trace.Paused {
+			return fmt.Errorf("%s is still %v", r.Trace.Nodes[n].Name, p.Health)
 		}
 	}
 	if len(end.Links) > 0 {

@@ -69,7 +69,7 @@ type fold struct {
 	duties    map[string]trace.ServerRole
 	sessions  map[int64]trace.Session
 	watches   map[trace.WatchKey]bool
-	keys      map[trace.KeyKey]trace.Key
+	keys      map[trace.KeyID]trace.Key
 	znodes    map[string]trace.Znode // the committed tree: a change counts from when the first server applies it
 	created   map[znodeID]bool
 	writers   map[string]string   // the client that last set each znode's data, by path
@@ -90,7 +90,7 @@ type znodeID struct {
 func newFold(t *trace.Trace) *fold {
 	f := &fold{requested: map[string]string{}, resources: map[string][]string{},
 		permits: t.Permits, procs: map[string]trace.Proc{}, duties: map[string]trace.ServerRole{}, sessions: map[int64]trace.Session{},
-		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyKey]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
+		watches: map[trace.WatchKey]bool{}, keys: map[trace.KeyID]trace.Key{}, znodes: map[string]trace.Znode{}, created: map[znodeID]bool{},
 		master: trace.NoNode, unheard: map[trace.Node]bool{}, writers: map[string]string{}}
 	for _, n := range t.Nodes {
 		f.names = append(f.names, n.Name)
@@ -222,7 +222,7 @@ func (f *fold) applyChange(change trace.Change) {
 
 var (
 	phaseVerbs = map[trace.ProcPhase]verb{trace.Acquiring: requests, trace.Releasing: releases, trace.Failed: fails}
-	viewVerbs  = map[trace.View]verb{trace.Disconnected: disconnects, trace.Connected: reconnects, trace.SessionExpired: learnsOfExpiry}
+	viewVerbs  = map[trace.ConnState]verb{trace.Disconnected: disconnects, trace.Connected: reconnects, trace.SessionExpired: learnsOfExpiry}
 )
 
 func (f *fold) applyProc(c *trace.ProcChange) {
@@ -237,15 +237,15 @@ func (f *fold) applyProc(c *trace.ProcChange) {
 	if c.New.Phase == trace.Failed && len(c.New.Holds) < len(c.Old.Holds) {
 		f.note(c.Node, stepsBack, "")
 	}
-	if c.Old.View == trace.SessionExpired && c.New.View == trace.Connected && c.New.Session != c.Old.Session {
+	if c.Old.ConnState == trace.SessionExpired && c.New.ConnState == trace.Connected && c.New.Session != c.Old.Session {
 		f.note(c.Node, replacesSession, "")
 	}
-	hadNoSession := c.Old.View == trace.Connecting || c.Old.Reopening
-	if v, ok := viewVerbs[c.New.View]; ok && c.New.View != c.Old.View && !hadNoSession {
+	hadNoSession := c.Old.ConnState == trace.Connecting || c.Old.Reopening
+	if v, ok := viewVerbs[c.New.ConnState]; ok && c.New.ConnState != c.Old.ConnState && !hadNoSession {
 		f.note(c.Node, v, "")
 	}
 	if len(c.New.Holds) > len(c.Old.Holds) {
-		f.note(c.Node, acquires, c.New.Part.Lock)
+		f.note(c.Node, acquires, c.New.LatestHold.Lock)
 		conflicting := f.conflicting()
 		f.maxHolders = max(f.maxHolders, len(conflicting))
 		for _, name := range conflicting {
@@ -259,10 +259,10 @@ func (f *fold) applyZnode(path string, before, after trace.Znode) {
 	switch id := (znodeID{path, after.Czxid}); {
 	case after.Mode != trace.NoZnode && !f.created[id]:
 		f.created[id], f.znodes[path] = true, after
-		f.note(after.Maker, creates, path)
+		f.note(after.Creator, creates, path)
 	case after.Mode == trace.NoZnode && exists && current.Czxid == before.Czxid:
 		delete(f.znodes, path)
-		f.note(before.Maker, losesZnode, path)
+		f.note(before.Creator, losesZnode, path)
 	}
 }
 
@@ -285,7 +285,7 @@ func (f *fold) believes(client string) bool {
 	return p.Holds != "" && !f.crashed(client) && !stoppedWithSession(p)
 }
 
-func (f *fold) crashed(node string) bool { return f.procs[node].Life == trace.Crashed }
+func (f *fold) crashed(node string) bool { return f.procs[node].Health == trace.Crashed }
 
 // wants reports whether a client is inside acquire.
 func (f *fold) wants(client string) bool {
@@ -333,7 +333,7 @@ func (f *fold) hasWatch(client, path string, children bool) bool {
 // hasEntry reports whether the servers store a znode, key or row for the client.
 func (f *fold) hasEntry(client string) bool {
 	for _, z := range f.znodes {
-		if f.name(z.Maker) == client {
+		if f.name(z.Creator) == client {
 			return true
 		}
 	}
@@ -352,7 +352,7 @@ func (f *fold) uncontested(client string) bool {
 		return false
 	}
 	for _, z := range f.znodes {
-		if f.name(z.Maker) == client && z.Owner == f.procs[client].Session {
+		if f.name(z.Creator) == client && z.Owner == f.procs[client].Session {
 			return true
 		}
 	}

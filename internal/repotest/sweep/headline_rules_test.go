@@ -28,7 +28,7 @@ var headlineRules = []rule{
 	{blaming, "headline.releasing headline.blocked", blocks(func(claim, entry) bool { return true })},
 	{blaming, "outlook.abandoned", blocks(isLeftBehind)},
 	{failing, "outlook.stopped.session", isAt("owner", func(m moment, n trace.Node) bool {
-		return m.proc(n).Life == trace.Alive && m.session(n).State == trace.SessionOpen
+		return m.proc(n).Health == trace.Alive && m.session(n).State == trace.SessionOpen
 	})},
 	{blaming, "outlook.stopped outlook.stopped.session", blocks(func(c claim, e entry) bool { return hasFailed(c.fold, c.arg("owner")) && c.m.outlivesOutage(e) })},
 	{blaming, "outlook.former", blocks(isFormerEntry)},
@@ -126,8 +126,8 @@ func countsPermits(c claim) bool {
 	taken, permits := 0, 0
 	for _, name := range c.clients(c.believes) {
 		p := c.procs[name]
-		permits = c.permits[p.Part.Lock]
-		taken += p.Holds.Permits(p.Part.Lock, permits)
+		permits = c.permits[p.LatestHold.Lock]
+		taken += p.Holds.Permits(p.LatestHold.Lock, permits)
 	}
 	return c.number("taken") == taken && c.number("permits") == permits
 }

@@ -74,7 +74,7 @@ type history struct {
 	duties   timeline[trace.Node, trace.ServerRole]
 	sessions timeline[int64, trace.Session]
 	links    timeline[trace.LinkKey, trace.Link]
-	keys     timeline[trace.KeyKey, trace.Key]
+	keys     timeline[trace.KeyID, trace.Key]
 	copies   timeline[trace.ZnodeKey, trace.Znode]
 	watches  map[string]timeline[trace.WatchKey, bool] // by path
 	parents  map[string]bool                           // the paths that have a child at some time
@@ -89,7 +89,7 @@ type history struct {
 func newHistory(t *trace.Trace, events []trace.Event, final *fold) *history {
 	h := &history{trace: t, events: events, incidents: final.incidents,
 		procs: timeline[trace.Node, trace.Proc]{}, duties: timeline[trace.Node, trace.ServerRole]{}, sessions: timeline[int64, trace.Session]{},
-		links: timeline[trace.LinkKey, trace.Link]{}, keys: timeline[trace.KeyKey, trace.Key]{}, copies: timeline[trace.ZnodeKey, trace.Znode]{},
+		links: timeline[trace.LinkKey, trace.Link]{}, keys: timeline[trace.KeyID, trace.Key]{}, copies: timeline[trace.ZnodeKey, trace.Znode]{},
 		watches: map[string]timeline[trace.WatchKey, bool]{}, arrivals: map[int]int{}, exchanges: map[int]*exchange{},
 		requests: map[trace.Node][]*exchange{}, deposits: map[int]*deposit{}, parents: map[string]bool{}}
 	lives := map[znodeID]*znodeLife{}
@@ -274,11 +274,11 @@ func (m moment) proc(n trace.Node) trace.Proc       { return m.procs.at(n, m.n) 
 func (m moment) duty(n trace.Node) trace.ServerRole { return m.duties.at(n, m.n) }
 func (m moment) link(a, b trace.Node) trace.Link    { return m.links.at(trace.NewLinkKey(a, b), m.n) }
 func (m moment) session(n trace.Node) trace.Session { return m.sessions.at(m.proc(n).Session, m.n) }
-func (m moment) runs(n trace.Node) bool             { return m.proc(n).Life == trace.Alive }
-func (m moment) crashed(n trace.Node) bool          { return m.proc(n).Life == trace.Crashed }
+func (m moment) runs(n trace.Node) bool             { return m.proc(n).Health == trace.Alive }
+func (m moment) crashed(n trace.Node) bool          { return m.proc(n).Health == trace.Crashed }
 func (m moment) waits(n trace.Node) bool            { return m.proc(n).Waiting && !m.crashed(n) }
 func (m moment) key(s trace.Node, name string) trace.Key {
-	return m.keys.at(trace.KeyKey{Server: s, Name: name}, m.n)
+	return m.keys.at(trace.KeyID{Server: s, Name: name}, m.n)
 }
 
 // copyOf returns a server's copy of a znode.
@@ -289,7 +289,7 @@ func (m moment) copyOf(server trace.Node, path string) trace.Znode {
 // believes reports whether a client thinks that it holds a lock.
 func (m moment) believes(client trace.Node) bool {
 	p := m.proc(client)
-	return p.Holds != "" && p.Life != trace.Crashed && !stoppedWithSession(p)
+	return p.Holds != "" && p.Health != trace.Crashed && !stoppedWithSession(p)
 }
 
 // findZnodes returns the committed znodes that match.
@@ -313,7 +313,7 @@ func (m moment) znode(path string) *znodeLife {
 // znodesOf returns a client's znodes in a mode, other than those that it created as parents.
 func (m moment) znodesOf(client trace.Node, modes ...trace.ZnodeMode) []*znodeLife {
 	return m.findZnodes(func(z *znodeLife) bool {
-		return z.Maker == client && slices.Contains(modes, z.Mode) && !m.parents[z.path]
+		return z.Creator == client && slices.Contains(modes, z.Mode) && !m.parents[z.path]
 	})
 }
 
@@ -370,7 +370,7 @@ func (m moment) running() []trace.Node {
 
 // reach returns the running servers that a server can talk to, including itself.
 func (m moment) reach(server trace.Node) []trace.Node {
-	return slices.DeleteFunc(m.running(), func(n trace.Node) bool { return m.link(server, n).Cut })
+	return slices.DeleteFunc(m.running(), func(n trace.Node) bool { return m.link(server, n).Partitioned })
 }
 
 // hasQuorum reports whether some running server can talk to a majority.
@@ -384,8 +384,8 @@ func parentOf(path string) string { return path[:max(1, strings.LastIndex(path, 
 
 // stoppedWithSession reports whether a client knows that its session has ended, and opens no other.
 func stoppedWithSession(p trace.Proc) bool {
-	if p.View == trace.SessionExpired {
+	if p.ConnState == trace.SessionExpired {
 		return !p.Reopening
 	}
-	return p.View == trace.SessionClosed
+	return p.ConnState == trace.SessionClosed
 }

@@ -160,7 +160,7 @@ func outcomeOf(e *trace.Event) string {
 	}
 	for _, change := range e.Changes {
 		p, ok := change.(*trace.ProcChange)
-		if ok && p.Old.View == trace.Disconnected && p.New.View == trace.Connected && p.Old.Session == p.New.Session {
+		if ok && p.Old.ConnState == trace.Disconnected && p.New.ConnState == trace.Connected && p.Old.Session == p.New.Session {
 			return "reconnection"
 		}
 	}

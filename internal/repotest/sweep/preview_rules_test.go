@@ -82,7 +82,7 @@ func watchesOwner(c claim) bool {
 		}
 		then := c.m.after(e.N + 1)
 		z := then.znode(then.proc(who).WaitOn)
-		return z != nil && z.Maker == owner
+		return z != nil && z.Creator == owner
 	})
 }
 

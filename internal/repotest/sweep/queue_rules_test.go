@@ -69,7 +69,7 @@ func (c claim) wantsHere(n trace.Node) bool { return c.m.wants(n) && c.isHere(n)
 
 // isHere reports whether a client's latest call was about the row's lock.
 func (c claim) isHere(n trace.Node) bool {
-	return c.row.lock == "" || c.m.proc(n).Part.Lock == c.row.lock
+	return c.row.lock == "" || c.m.proc(n).LatestHold.Lock == c.row.lock
 }
 
 // ofRow returns a check of the state of a row's client.
@@ -142,11 +142,11 @@ var queueStatusRules = []rule{
 		queue.listens`, ofRow(moment.waits)},
 	{notifying, "queue.wakes queue.wakes.granted", asWho(is("who", isWaking))},
 	{blaming, "queue.again.waits", func(c claim) bool { return c.m.isBlockedBy(c.row.client, c.node("before"), c.row.includes) }},
-	{blaming, "queue.waits.for queue.waits.ghost", func(c claim) bool { return c.awaited() != nil && c.awaited().Maker == c.node("before") }},
+	{blaming, "queue.waits.for queue.waits.ghost", func(c claim) bool { return c.awaited() != nil && c.awaited().Creator == c.node("before") }},
 	{blaming, "queue.waits.ghost", func(c claim) bool {
 		return c.awaited() != nil && c.awaited().Owner != c.m.proc(c.node("before")).Session
 	}},
-	{blaming, "queue.waits.itself", func(c claim) bool { return c.awaited() != nil && c.awaited().Maker == c.row.client }},
+	{blaming, "queue.waits.itself", func(c claim) bool { return c.awaited() != nil && c.awaited().Creator == c.row.client }},
 	{blaming, "queue.waits.change", func(c claim) bool { return c.awaited() != nil }},
 	{blaming, "queue.waits.list", func(c claim) bool {
 		return c.awaited() != nil && slices.ContainsFunc(c.m.requests[c.row.client], func(x *exchange) bool {
@@ -217,7 +217,7 @@ var queueNoteRules = []rule{
 	{waiting, "queue.none queue.empty", func(c claim) bool { return c.m.nodes(c.wantsHere) == nil }},
 	{waiting, "queue.none", func(c claim) bool {
 		return !slices.ContainsFunc(about(c.incidents, requests, ""), func(i incident) bool {
-			return c.row.lock == "" || c.m.after(i.event+1).proc(c.nodeNamed(i.who)).Part.Lock == c.row.lock
+			return c.row.lock == "" || c.m.after(i.event+1).proc(c.nodeNamed(i.who)).LatestHold.Lock == c.row.lock
 		})
 	}},
 	{waiting, "queue.done", isAt("names", inPhase(trace.Done))},

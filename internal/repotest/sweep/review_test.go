@@ -179,7 +179,7 @@ func describeChange(t *trace.Trace, change trace.Change) string {
 		case c.New.Mode == trace.NoZnode:
 			return where + " deleted"
 		case c.Old.Mode == trace.NoZnode:
-			return fmt.Sprintf("%s created (%v %s)", where, c.New.Mode, t.Name(c.New.Maker))
+			return fmt.Sprintf("%s created (%v %s)", where, c.New.Mode, t.Name(c.New.Creator))
 		case c.Old.Version != c.New.Version:
 			return where + " changed"
 		}
@@ -210,11 +210,11 @@ func describeProcChange(t *trace.Trace, c *trace.ProcChange) string {
 	if c.Old.Phase != c.New.Phase || c.Old.Holds != c.New.Holds {
 		parts = append(parts, fmt.Sprintf("%v, holds [%s]", c.New.Phase, c.New.Holds))
 	}
-	if c.Old.View != c.New.View {
-		parts = append(parts, "sees its session as "+c.New.View.String())
+	if c.Old.ConnState != c.New.ConnState {
+		parts = append(parts, "sees its session as "+c.New.ConnState.String())
 	}
-	if c.Old.Life != c.New.Life {
-		parts = append(parts, c.New.Life.String())
+	if c.Old.Health != c.New.Health {
+		parts = append(parts, c.New.Health.String())
 	}
 	if c.New.Waiting && c.New.WaitOn != "" && (!c.Old.Waiting || c.Old.WaitOn != c.New.WaitOn) {
 		parts = append(parts, "waits on "+c.New.WaitOn)

@@ -65,11 +65,11 @@ func isGranted(f *fold, client string) bool {
 	return f.believes(client) && (f.hasEntry(client) || holdsByData(f, client))
 }
 func isPending(f *fold, client string) bool { return f.wants(client) || f.waits(client) }
-func isDown(f *fold, node string) bool      { return f.procs[node].Life != trace.Alive }
+func isDown(f *fold, node string) bool      { return f.procs[node].Health != trace.Alive }
 func hasFailed(f *fold, client string) bool { return f.procs[client].Phase == trace.Failed }
 
-func isPaused(m moment, n trace.Node) bool       { return m.proc(n).Life == trace.Paused }
-func isDisconnected(m moment, n trace.Node) bool { return m.proc(n).View == trace.Disconnected }
+func isPaused(m moment, n trace.Node) bool       { return m.proc(n).Health == trace.Paused }
+func isDisconnected(m moment, n trace.Node) bool { return m.proc(n).ConnState == trace.Disconnected }
 func isExpired(m moment, n trace.Node) bool      { return m.session(n).State == trace.SessionTimeout }
 
 // holdsByData reports whether a client was the last to set some znode's data and has never lost a znode, like the holder

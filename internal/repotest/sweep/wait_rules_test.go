@@ -89,8 +89,8 @@ var waitRules = []rule{
 		return !isMajority(len(m.reach(n)), len(m.servers()))
 	}))},
 	{waiting, "past.overrun.request", outlastsTimeout(func(trace.Proc) bool { return true })},
-	{waiting, "past.overrun.connection", outlastsTimeout(func(p trace.Proc) bool { return p.View != trace.Connected })},
-	{waiting, "past.overrun.paused", outlastsTimeout(func(p trace.Proc) bool { return p.Life == trace.Paused })},
+	{waiting, "past.overrun.connection", outlastsTimeout(func(p trace.Proc) bool { return p.ConnState != trace.Connected })},
+	{waiting, "past.overrun.paused", outlastsTimeout(func(p trace.Proc) bool { return p.Health == trace.Paused })},
 	{blaming, "past.cause.down", throughout(isUnavailable)},
 	{blaming, "past.cause.quorum", throughout(quorumIsLost)},
 	{blaming, "past.cause.leaderless", throughout(leaderIsLost)},
@@ -98,7 +98,7 @@ var waitRules = []rule{
 	{blaming, "past.cause.expired", throughout(isAt("who", isExpired))},
 	{blaming, "past.cause.partitioned", throughout(isAt("who", moment.isPartitioned))},
 	{blaming, "past.cause.disconnected", throughout(isAt("who", func(m moment, n trace.Node) bool {
-		return isDisconnected(m, n) || m.proc(n).View == trace.Connecting
+		return isDisconnected(m, n) || m.proc(n).ConnState == trace.Connecting
 	}))},
 	{failing, "past.renewed", func(c claim) bool {
 		renewals := slices.DeleteFunc(slices.Clone(c.m.events), func(e trace.Event) bool {
@@ -156,7 +156,7 @@ func outlastsTimeout(match func(trace.Proc) bool) func(claim) bool {
 // holdersExclude reports whether the holders can be why a client waits. Readers are not why a reader waits behind a
 // writer. Permits alone do not decide this, because the holders of a multi-lock share them but exclude each other.
 func holdersExclude(c claim) bool {
-	part := c.m.proc(c.node("who")).Part
+	part := c.m.proc(c.node("who")).LatestHold
 	total := c.m.trace.Permits[part.Lock]
 	taken := part.Permits(total)
 	holders, _ := c.list("clients")
@@ -171,10 +171,10 @@ func holdersExclude(c claim) bool {
 // watchesQueuedWriter reports whether a client waits on the znode of one that has requested all permits without getting them.
 func watchesQueuedWriter(m moment, client trace.Node) bool {
 	z := m.znode(m.proc(client).WaitOn)
-	if z == nil || z.Maker == trace.NoNode || m.parents[z.path] {
+	if z == nil || z.Creator == trace.NoNode || m.parents[z.path] {
 		return false
 	}
-	return m.proc(z.Maker).Part.Share == 0 && !m.believes(z.Maker)
+	return m.proc(z.Creator).LatestHold.Share == 0 && !m.believes(z.Creator)
 }
 
 // endsInTimeout reports whether the client gave up the call of acquire that includes a period. A summary explains no other

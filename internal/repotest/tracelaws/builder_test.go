@@ -59,7 +59,7 @@ func (b *builder) request(client, server trace.Node, op trace.Op, path string) (
 	b.deliver(client, server, trace.Msg{Class: trace.Request, Op: op, Path: path})
 	return func(zxid int64, names ...string) {
 		m := trace.Msg{Class: trace.Reply, Op: op, Path: path, Zxid: zxid}
-		m.SetNames(names)
+		m.SetChildren(names)
 		b.send(server, client, m)
 	}
 }
@@ -75,7 +75,7 @@ func (b *builder) setSession(client trace.Node, state trace.SessionState) {
 
 func (b *builder) setZnode(owner trace.Node, servers ...trace.Node) {
 	for _, server := range servers {
-		b.SetZnode(server, znode, trace.Znode{Mode: trace.EphemeralZnode, Owner: sessionOf(owner), Maker: owner, Mzxid: b.zxid})
+		b.SetZnode(server, znode, trace.Znode{Mode: trace.EphemeralZnode, Owner: sessionOf(owner), Creator: owner, Mzxid: b.zxid})
 	}
 }
 
@@ -126,7 +126,7 @@ func (b *builder) acquire(hold trace.Hold, resources string) {
 }
 
 // setView records what c1 knows about its first session.
-func (b *builder) setView(view trace.View, reopening bool) {
+func (b *builder) setView(view trace.ConnState, reopening bool) {
 	b.add(trace.Event{Kind: trace.SessionUpdate, Node: c1, Peer: zk1})
-	b.SetProc(c1, trace.Proc{View: view, Reopening: reopening, Session: sessionOf(c1)})
+	b.SetProc(c1, trace.Proc{ConnState: view, Reopening: reopening, Session: sessionOf(c1)})
 }

@@ -63,7 +63,7 @@ func existingZnodes(s *step) []string {
 	}
 	znodes := []string{s.Msg.Path}
 	if s.Msg.Op == trace.GetChildren {
-		for _, name := range s.Msg.Names() {
+		for _, name := range s.Msg.Children() {
 			znodes = append(znodes, path.Join(s.Msg.Path, name))
 		}
 	}

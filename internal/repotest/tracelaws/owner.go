@@ -46,7 +46,7 @@ func (r *ownerRule) check(s *step) error {
 	}
 	for c := range changes[*trace.ZnodeChange](s) {
 		delete(r.owned[c.Old.Owner], c.Key)
-		if c.New.Mode != trace.EphemeralZnode || c.New.Maker == trace.NoNode {
+		if c.New.Mode != trace.EphemeralZnode || c.New.Creator == trace.NoNode {
 			continue
 		}
 		if _, isKnown := s.state.Sessions[c.New.Owner]; !isKnown {
@@ -97,7 +97,7 @@ func (r *ownerRule) checkOrphans(s *step) error {
 
 // lags reports whether a server may not have applied the end of a session yet.
 func (r *ownerRule) lags(s *step, server trace.Node, end *endTransaction) bool {
-	if len(s.state.ServerRoles) == 0 && s.state.Procs[server].Life == trace.Crashed {
+	if len(s.state.ServerRoles) == 0 && s.state.Procs[server].Health == trace.Crashed {
 		return true // the inferred tree of a real server stays as it was at the crash
 	}
 	hasOwnTree := len(s.state.ServerRoles) > 0

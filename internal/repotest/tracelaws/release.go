@@ -31,7 +31,7 @@ func (r *releaseRule) check(s *step) error {
 		return nil
 	}
 	p := s.state.Procs[s.Node]
-	named := claim{p.Part, s.Text}
+	named := claim{p.LatestHold, s.Text}
 	switch p.Phase {
 	case trace.Acquiring:
 		r.requested[s.Node] = named
@@ -51,7 +51,7 @@ func (r *releaseRule) recordGrant(s *step) {
 		if c.Old.Holds == "" {
 			delete(r.held, c.Node) // a restart or a failure has ended any earlier holds
 		}
-		r.held[c.Node] = append(r.held[c.Node], claim{c.New.Part, r.requested[c.Node].resources})
+		r.held[c.Node] = append(r.held[c.Node], claim{c.New.LatestHold, r.requested[c.Node].resources})
 	}
 }
 

@@ -13,9 +13,9 @@ type reopeningRule struct{}
 func (reopeningRule) check(s *step) error {
 	for c := range changes[*trace.ProcChange](s) {
 		switch {
-		case c.New.Reopening && c.New.View != trace.SessionExpired:
-			return fmt.Errorf("%s replaces a session that it sees as %v", s.name(c.Node), c.New.View)
-		case c.Old.Reopening && c.New.View == trace.Connected && c.New.Session == c.Old.Session:
+		case c.New.Reopening && c.New.ConnState != trace.SessionExpired:
+			return fmt.Errorf("%s replaces a session that it sees as %v", s.name(c.Node), c.New.ConnState)
+		case c.Old.Reopening && c.New.ConnState == trace.Connected && c.New.Session == c.Old.Session:
 			return fmt.Errorf("%s continues in its expired session", s.name(c.Node))
 		}
 	}

@@ -50,7 +50,7 @@ func TestRandomRunsWithNewSessionsObeyLaws(t *testing.T) {
 		if err := tracelaws.Err(rec.Trace); err != nil {
 			t.Errorf("%v in\n%s", err, source)
 		}
-		if slices.ContainsFunc(rec.Trace.Summary().Procs, func(p trace.ProcSummary) bool { return p.ToldExpired >= 0 }) {
+		if slices.ContainsFunc(rec.Trace.Summary().Procs, func(p trace.ProcSummary) bool { return p.NotifiedOfExpiry >= 0 }) {
 			reopened++
 		}
 	}

@@ -102,7 +102,7 @@ var contradictions = map[tracelaws.Law][]story{
 			b.request(c2, zk2, trace.Sync, "/")(b.zxid)
 		}},
 		{"unknown session", 1, func(b *builder) {
-			b.SetZnode(zk1, "/b", trace.Znode{Mode: trace.EphemeralZnode, Owner: 7, Maker: c1})
+			b.SetZnode(zk1, "/b", trace.Znode{Mode: trace.EphemeralZnode, Owner: 7, Creator: c1})
 		}},
 	},
 	tracelaws.NoticeMatchesWatch: {

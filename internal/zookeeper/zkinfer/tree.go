@@ -74,7 +74,7 @@ func (t *Tree) publish(path string) {
 	z := t.nodes[path]
 	var state trace.Znode
 	if z.exists {
-		state = trace.Znode{Mode: z.mode, Owner: z.owner, Maker: z.creator, Czxid: z.czxid, Mzxid: z.mzxid, Pzxid: z.pzxid,
+		state = trace.Znode{Mode: z.mode, Owner: z.owner, Creator: z.creator, Czxid: z.czxid, Mzxid: z.mzxid, Pzxid: z.pzxid,
 			Version: z.version, Children: int32(len(z.children)), Size: z.size}
 	}
 	t.onChange(path, state)

@@ -47,7 +47,7 @@ func permute(writes []write, f func([]write)) {
 // The final tree is the same in whichever order the replies to concurrent writes are observed.
 func TestTreeIgnoresReplyOrder(t *testing.T) {
 	znodeAt := func(czxid, mzxid int64) trace.Znode {
-		z := trace.Znode{Mode: trace.EphemeralZnode, Owner: testSession, Maker: 3, Czxid: czxid, Mzxid: mzxid, Pzxid: czxid}
+		z := trace.Znode{Mode: trace.EphemeralZnode, Owner: testSession, Creator: 3, Czxid: czxid, Mzxid: mzxid, Pzxid: czxid}
 		if mzxid > czxid {
 			z.Version, z.Size = int32(mzxid), int32(mzxid)
 		}

@@ -273,8 +273,8 @@ func (p *proxyBackend) recordZnode(path string, z trace.Znode) {
 	key := trace.ZnodeKey{Server: p.recorder.node, Path: path}
 	_, known := p.recorder.trace.Head().Znodes[key]
 	p.recorder.trace.SetZnode(key.Server, path, z)
-	if !known && z.Mode == trace.EphemeralZnode && z.Maker != trace.NoNode {
-		p.recorder.inferLock(z.Maker, path)
+	if !known && z.Mode == trace.EphemeralZnode && z.Creator != trace.NoNode {
+		p.recorder.inferLock(z.Creator, path)
 	}
 }
 

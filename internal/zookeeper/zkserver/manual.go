@@ -76,7 +76,7 @@ func (m *Manual) Inject(client trace.Node, kind fault.Kind) {
 	if kind == fault.Crash {
 		m.Record(trace.Event{Kind: trace.Fault, Node: client, Fault: kind})
 		p := t.Head().Procs[client]
-		p.Life = trace.Crashed
+		p.Health = trace.Crashed
 		t.SetProc(client, p)
 	}
 	s.do(func() {

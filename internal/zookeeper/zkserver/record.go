@@ -207,13 +207,13 @@ func (r *recorder) recordDisconnect(c *tracedClient, byClient bool) {
 
 // recordView records a change in the session state that a client sees, such as connected or disconnected. It ignores a
 // disconnect unless the client was connected.
-func (r *recorder) recordView(client trace.Node, cause int, v trace.View) {
+func (r *recorder) recordView(client trace.Node, cause int, v trace.ConnState) {
 	p := r.trace.Head().Procs[client]
-	if v == trace.Disconnected && p.View != trace.Connected {
+	if v == trace.Disconnected && p.ConnState != trace.Connected {
 		return
 	}
 	r.add(trace.Event{Kind: trace.SessionUpdate, Node: client, Peer: r.node, Cause: cause})
-	p.View = v
+	p.ConnState = v
 	if v == trace.Connected {
 		p.Session = r.byNode[client].session
 	}
@@ -226,7 +226,7 @@ func (r *recorder) recordConnect(from net.Addr, req *wire.ConnectRequest) *trace
 	if c == nil {
 		c = r.addClient(req.Session)
 		r.narrate(clientConnectedMsg(r.trace.Name(c.node), from))
-		r.trace.SetProc(c.node, trace.Proc{View: trace.Connecting})
+		r.trace.SetProc(c.node, trace.Proc{ConnState: trace.Connecting})
 	}
 	r.recordReceive(c, zktrace.Open(req), false)
 	return c
@@ -263,7 +263,7 @@ func (r *recorder) recordFault(kind fault.Kind, session int64, delay time.Durati
 		if kind == fault.Crash {
 			life = trace.Crashed
 		}
-		r.trace.SetProc(r.node, trace.Proc{Life: life})
+		r.trace.SetProc(r.node, trace.Proc{Health: life})
 		return
 	}
 	for _, c := range r.byNode[1:] {
@@ -275,7 +275,7 @@ func (r *recorder) recordFault(kind fault.Kind, session int64, delay time.Durati
 		r.cause = r.add(trace.Event{Kind: trace.Fault, Node: c.node, Peer: r.node, Cause: -1, Fault: kind, By: delay})
 		if kind.OnLink() {
 			l := r.server.link(c.session)
-			r.trace.SetLink(key, trace.Link{Cut: l.Cut, Delay: trace.Time(l.Delay)})
+			r.trace.SetLink(key, trace.Link{Partitioned: l.Cut, Delay: trace.Time(l.Delay)})
 		}
 	}
 }

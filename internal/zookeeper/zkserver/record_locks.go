@@ -68,6 +68,6 @@ func (r *recorder) addContender(client trace.Node, hold trace.Hold, permits int)
 		r.trace.Permits[hold.Lock] = permits
 	}
 	p := r.trace.Head().Procs[client]
-	p.Part = hold
+	p.LatestHold = hold
 	r.trace.SetProc(client, p)
 }

@@ -11,7 +11,7 @@ import (
 // [trace.NoNode].
 func Znode(t *trace.Trace, server, requester trace.Node, z *zkcore.Znode) {
 	t.SetZnode(server, z.Path, trace.Znode{
-		Mode: Mode(z.Mode), Owner: z.Stat.EphemeralOwner, Maker: creator(t, server, requester, z),
+		Mode: Mode(z.Mode), Owner: z.Stat.EphemeralOwner, Creator: creator(t, server, requester, z),
 		Czxid: z.Stat.Czxid, Mzxid: z.Stat.Mzxid, Pzxid: z.Stat.Pzxid,
 		Version: z.Stat.Version, Children: z.Stat.NumChildren, Size: z.Stat.DataLength,
 	})
@@ -23,14 +23,14 @@ func Znode(t *trace.Trace, server, requester trace.Node, z *zkcore.Znode) {
 func creator(t *trace.Trace, server, requester trace.Node, z *zkcore.Znode) trace.Node {
 	known := t.Head().Znodes
 	if old := known[trace.ZnodeKey{Server: server, Path: z.Path}]; old.Mode != trace.NoZnode && old.Czxid == z.Stat.Czxid {
-		return old.Maker
+		return old.Creator
 	}
 	if requester != trace.NoNode {
 		return requester
 	}
 	for n := range t.Nodes {
 		if other := known[trace.ZnodeKey{Server: trace.Node(n), Path: z.Path}]; other.Mode != trace.NoZnode && other.Czxid == z.Stat.Czxid {
-			return other.Maker
+			return other.Creator
 		}
 	}
 	return trace.NoNode

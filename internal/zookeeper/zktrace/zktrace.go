@@ -140,7 +140,7 @@ func Reply(r zk.Request, h wire.Header, body zk.Reply) trace.Msg {
 	case *zk.CreateReply:
 		m.Text = b.Path
 	case *wire.ChildrenReply:
-		m.SetNames(b.Children)
+		m.SetChildren(b.Children)
 	case *wire.DataReply:
 		m.Text = preview(b.Data)
 	case *wire.MultiReply:
@@ -185,7 +185,7 @@ func Opened(requested int64, r *wire.ConnectReply) trace.Msg {
 }
 
 // State converts a client's session state to its trace representation.
-func State(s zk.State) trace.View {
+func State(s zk.State) trace.ConnState {
 	switch s {
 	case zk.StateConnected:
 		return trace.Connected

@@ -30,7 +30,7 @@ func (m *Moment) Relevant(follow []string) []trace.Node {
 			servers = slices.Insert(servers, 0, n)
 		case info.Role == trace.Server:
 			servers = append(servers, n)
-		case p.Life != trace.Alive || m.linkOf(n) != (trace.Link{}):
+		case p.Health != trace.Alive || m.linkOf(n) != (trace.Link{}):
 			broken = append(broken, n)
 		case p.Phase != trace.NotStarted && p.Phase != trace.Done:
 			rest = append(rest, n)
@@ -106,7 +106,7 @@ func (m *Moment) clientDelay() time.Duration {
 // observable reports whether a fault would have a visible effect. Most have none on a node that is not running.
 func (m *Moment) observable(n trace.Node, f fault.Fault) bool {
 	switch p := m.proc(n); {
-	case p.Life == trace.Crashed:
+	case p.Health == trace.Crashed:
 		return f.Kind == fault.Restart
 	case !m.isServer(n):
 		return p.Phase != trace.NotStarted

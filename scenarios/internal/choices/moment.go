@@ -61,7 +61,7 @@ func (m *Moment) linkOf(n trace.Node) trace.Link {
 	var l trace.Link
 	for k, state := range m.state.Links {
 		if k.A == n || k.B == n {
-			l.Cut = l.Cut || state.Cut
+			l.Partitioned = l.Partitioned || state.Partitioned
 			l.Delay = max(l.Delay, state.Delay)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // Status describes what a node is doing.
 func (m *Moment) Status(n trace.Node) string {
 	who := m.name(n)
-	switch life := m.proc(n).Life; {
+	switch life := m.proc(n).Health; {
 	case !m.isServer(n):
 		return m.clientStatus(n)
 	case life == trace.Crashed:

@@ -241,7 +241,7 @@ func (s *scan) addDeletion(e *trace.Event, path string) {
 func (s *scan) addChange(e *trace.Event, change trace.Change) {
 	switch c := change.(type) {
 	case *trace.ProcChange:
-		if c.Node == s.subject && c.Old.View != c.New.View {
+		if c.Node == s.subject && c.Old.ConnState != c.New.ConnState {
 			s.addSessionUpdate(e, c)
 		}
 		if c.Old.Phase != c.New.Phase {
@@ -250,7 +250,7 @@ func (s *scan) addChange(e *trace.Event, change trace.Change) {
 	case *trace.ZnodeChange:
 		sessionEnded := s.fault.Fault == fault.Close || s.count(SessionExpires)+s.count(FormerSessionExpires) > 0
 		replicated := e.Kind == trace.Recv && e.Msg.Class == trace.Peer // the leader deleted the znode earlier
-		if sessionEnded && !replicated && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Maker == s.subject {
+		if sessionEnded && !replicated && c.New.Mode == trace.NoZnode && c.Old.Owner != 0 && c.Old.Creator == s.subject {
 			s.addDeletion(e, c.Key.Path)
 		}
 	case *trace.ServerRoleChange:
@@ -264,17 +264,17 @@ func (s *scan) addChange(e *trace.Event, change trace.Change) {
 
 func (s *scan) addSessionUpdate(e *trace.Event, c *trace.ProcChange) {
 	switch {
-	case c.New.View == trace.Disconnected:
+	case c.New.ConnState == trace.Disconnected:
 		s.add(e, Fact{Kind: Disconnects, Node: c.Node})
-	case c.New.View == trace.Connected && c.Old.View == trace.Disconnected:
+	case c.New.ConnState == trace.Connected && c.Old.ConnState == trace.Disconnected:
 		s.add(e, Fact{Kind: Reconnects, Node: c.Node})
-	case c.New.View == trace.SessionExpired:
+	case c.New.ConnState == trace.SessionExpired:
 		s.add(e, Fact{Kind: LearnsOfExpiry, Node: c.Node})
 	}
 }
 
 func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
-	f := Fact{Node: c.Node, Name: c.New.Part.Lock}
+	f := Fact{Node: c.Node, Name: c.New.LatestHold.Lock}
 	if c.New.Phase == trace.Releasing {
 		s.released = e.At
 	}
@@ -291,7 +291,7 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 			f.Kind = Reenters
 		}
 		violations := s.Trace.Summary().Violations
-		if i := slices.IndexFunc(violations, func(v trace.Overlap) bool { return v.Event == e.N }); i >= 0 {
+		if i := slices.IndexFunc(violations, func(v trace.Violation) bool { return v.Event == e.N }); i >= 0 {
 			f.Kind = Overlaps
 			f.Holders = slices.DeleteFunc(slices.Clone(violations[i].Holders), func(n trace.Node) bool { return n == c.Node })
 		}
@@ -308,7 +308,7 @@ func (s *scan) addPhase(e *trace.Event, c *trace.ProcChange) {
 		}
 	case c.New.Phase == trace.Done && !s.UsesLock:
 		s.Finished = append(s.Finished, c.Node)
-	case c.Old.Phase == trace.Releasing && c.Node == s.subject && s.lostSince(c.Old.Since) && c.Old.Life == trace.Alive && e.Text == "":
+	case c.Old.Phase == trace.Releasing && c.Node == s.subject && s.lostSince(c.Old.Since) && c.Old.Health == trace.Alive && e.Text == "":
 		f.Kind = FinishesRelease
 		s.add(e, f)
 	}

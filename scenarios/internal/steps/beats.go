@@ -127,7 +127,7 @@ func (f *beatFinder) beginsBeat(e *trace.Event, s *trace.State) bool {
 			return !started && !(phase == trace.Releasing && f.simultaneousRelease(e, s))
 		}
 	case trace.SessionUpdate:
-		return s.Procs[e.Node].View == trace.Disconnected || s.Procs[e.Node].View == trace.SessionExpired
+		return s.Procs[e.Node].ConnState == trace.Disconnected || s.Procs[e.Node].ConnState == trace.SessionExpired
 	case trace.Expired:
 		// A key may expire lazily, during a command.
 		duringCommand := f.prev.Kind == trace.Recv && f.prev.Node == e.Node && f.prev.Msg.IsCommand()
@@ -147,7 +147,7 @@ func (f *beatFinder) beginsBeat(e *trace.Event, s *trace.State) bool {
 // noteStart records the client in f.starting if e starts a client that has no session, and reports whether it did so.
 // The client's first attempt to acquire the lock then joins the beat of its start.
 func (f *beatFinder) noteStart(e *trace.Event, s *trace.State) bool {
-	if e.Work.Kind != trace.Starts || f.trace.Nodes[e.Node].Role != trace.Process || s.Procs[e.Node].View != trace.NoSession {
+	if e.Work.Kind != trace.Starts || f.trace.Nodes[e.Node].Role != trace.Process || s.Procs[e.Node].ConnState != trace.NoSession {
 		return false
 	}
 	f.starting[e.Node] = true

@@ -53,9 +53,9 @@ func Of(t *trace.Trace, from, to int) *Span {
 }
 
 // marks returns the span's key events of one kind.
-func (s *Span) marks(kind trace.Mark) (events []int) {
+func (s *Span) marks(kind trace.LandmarkKind) (events []int) {
 	for _, l := range s.cursor.Trace().Summary().Landmarks {
-		if l.Mark == kind && s.from <= l.Event && l.Event < s.to {
+		if l.Kind == kind && s.from <= l.Event && l.Event < s.to {
 			events = append(events, l.Event)
 		}
 	}

@@ -24,7 +24,7 @@ const minTimedClients = 100
 // ReleasesMS returns the time from a run's first release to its last, which leaves out the time that the clients take to
 // connect. It returns 0 if the run is too small to time.
 func ReleasesMS(clients int, landmarks []trace.Landmark) int64 {
-	releases := slices.DeleteFunc(slices.Clone(landmarks), func(l trace.Landmark) bool { return l.Mark != trace.ReleasedMark })
+	releases := slices.DeleteFunc(slices.Clone(landmarks), func(l trace.Landmark) bool { return l.Kind != trace.ReleasedMark })
 	if clients < minTimedClients || len(releases) == 0 {
 		return 0
 	}

@@ -66,7 +66,7 @@ func TestRealCSVOnlyAppendsColumns(t *testing.T) {
 }
 
 func TestOnlyLargeRunsAreTimed(t *testing.T) {
-	landmarks := []trace.Landmark{{At: 1e9, Mark: trace.AcquiredMark}, {At: 2e9, Mark: trace.ReleasedMark}, {At: 5e9, Mark: trace.ReleasedMark}}
+	landmarks := []trace.Landmark{{At: 1e9, Kind: trace.AcquiredMark}, {At: 2e9, Kind: trace.ReleasedMark}, {At: 5e9, Kind: trace.ReleasedMark}}
 	for clients, want := range map[int]int64{99: 0, 100: 3000} {
 		if got := ReleasesMS(clients, landmarks); got != want {
 			t.Errorf("%d clients: %d ms, want %d", clients, got, want)

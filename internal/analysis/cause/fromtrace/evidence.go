@@ -49,7 +49,7 @@ func (r *run) hasRestarted(client trace.Node, from, to int) bool {
 // crashOf returns the first crash of a client from an event on, or never.
 func (r *run) crashOf(client trace.Node, from int) int {
 	for _, e := range r.Faults {
-		if e.N >= from && e.Node == client && r.StateAfter(e.N).Procs[client].Life == trace.Crashed {
+		if e.N >= from && e.Node == client && r.StateAfter(e.N).Procs[client].Health == trace.Crashed {
 			return e.N
 		}
 	}

@@ -137,7 +137,7 @@ func (r *reader) answer(n trace.Node, e *trace.Event, outcome cause.Outcome) {
 	s.Outcome = outcome
 	s.Error = e.Msg.Err
 	s.end = e.N
-	if names := e.Msg.Names(); s.Op == trace.GetChildren && outcome == cause.Succeeded && int64(len(names)) == e.Msg.Number {
+	if names := e.Msg.Children(); s.Op == trace.GetChildren && outcome == cause.Succeeded && int64(len(names)) == e.Msg.Number {
 		s.Children = []string{}
 		for _, name := range names {
 			s.Children = append(s.Children, strings.TrimSuffix(s.Path, "/")+"/"+name)
@@ -175,13 +175,13 @@ func (r *reader) readProcess(event int, change *trace.ProcChange) {
 			r.renewals = append(r.renewals, renewal{change.Node, event})
 		}
 	}
-	if c.call != nil && change.New.Life != trace.Crashed {
+	if c.call != nil && change.New.Health != trace.Crashed {
 		c.call.session = session
 	}
-	if change.New.View != trace.Connected && change.Old.View == trace.Connected {
+	if change.New.ConnState != trace.Connected && change.Old.ConnState == trace.Connected {
 		c.abandonRequests(event)
 	}
-	hasCrashed := change.New.Life == trace.Crashed && change.Old.Life != trace.Crashed
+	hasCrashed := change.New.Health == trace.Crashed && change.Old.Health != trace.Crashed
 	if change.Old.Phase == change.New.Phase && !hasCrashed {
 		return
 	}

@@ -70,7 +70,7 @@ type write struct {
 
 func (z *znode) existsAfter(event int) bool { return z.created <= event && event < z.deleted }
 
-func (z *znode) creator() trace.Node { return z.state.Maker }
+func (z *znode) creator() trace.Node { return z.state.Creator }
 
 func (z *znode) isSequential() bool { return lockname.IsSequential(z.path) }
 

@@ -11,7 +11,7 @@ import (
 // This file keeps the rules, which are those of a mutex, from misreading a semaphore or a read/write lock.
 
 // shareOf returns the lock and the permits that an acquire asks for.
-func (r *run) shareOf(c *call) trace.Hold { return r.StateAfter(c.start).Procs[c.client].Part }
+func (r *run) shareOf(c *call) trace.Hold { return r.StateAfter(c.start).Procs[c.client].LatestHold }
 
 // mayHoldTogether reports whether the lock has enough permits for two acquires.
 func (r *run) mayHoldTogether(a, b *call) bool {

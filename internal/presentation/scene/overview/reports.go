@@ -11,7 +11,7 @@ func (r *run) isCopyKnown(c *trace.Cursor, server trace.Node) bool {
 	if !r.isPolled {
 		return true
 	}
-	report := c.State().Reports[server]
+	report := c.State().ServerStatuses[server]
 	listed := report.Ephemerals()
 	if listed == nil {
 		return false

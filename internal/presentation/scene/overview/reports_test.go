@@ -50,7 +50,7 @@ func TestRealCopyNeedsReport(t *testing.T) {
 	for _, ok := r.cursor.Next(); ok; _, ok = r.cursor.Next() {
 		storedOn := r.scene().StoredOn
 		for i, box := range r.row().Servers {
-			report := r.cursor.State().Reports[r.servers[i]]
+			report := r.cursor.State().ServerStatuses[r.servers[i]]
 			if len(report.Ephemerals()) > 0 || len(owners(r.cursor, r.servers[i])) == 0 {
 				continue
 			}
