@@ -74,7 +74,7 @@ func latestShape(t *trace.Trace) (*traceindex.Attempt, traceindex.Shape) {
 	if !t.Kept() {
 		return nil, traceindex.Shape{}
 	}
-	history := traceindex.LockHistoryOf(t)
+	history := traceindex.Of(t)
 	for _, a := range slices.Backward(history.Attempts) {
 		if shape, ok := history.Shape(a.Hold); ok && len(a.Own) > 0 {
 			return a, shape

@@ -76,6 +76,6 @@ func wakeupFinding(found findings.Finding) *Finding {
 		return &Finding{Kind: TooManyRequests, symptom: polling, client: found.Client(), interference: cause}
 	}
 	waiters := found.Clients[1:]
-	cause := gradeText.T("herd", "holder", found.Client(), "waiters", story.List(waiters))
+	cause := gradeText.T("herd", "holder", found.Client(), "waiters", i18n.List(waiters))
 	return &Finding{Kind: TooManyRequests, symptom: herd, client: waiters[1], interference: cause}
 }

@@ -280,7 +280,7 @@ func (f *Finding) ending() string {
 	case f.Kind == Overtaken:
 		return msg.T("because.overtaken", "who", f.client)
 	case f.Kind == TooManyHolders && f.resources != nil:
-		return msg.T("because.resources", "who", f.client, "resources", story.List(f.resources))
+		return msg.T("because.resources", "who", f.client, "resources", i18n.List(f.resources))
 	case f.Kind == TooManyHolders, f.Kind == NeedsFencing:
 		if d := f.deletion; d.isOfSubject() {
 			return messagesFor(f.Run.Plan).T("because.deleted", "time", d.at, "who", d.client, "name", d.name, "owner", d.owner)

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"go.starlark.net/starlark"
+
+	"lockstep/internal/text/termtext"
 )
 
 const (
@@ -41,8 +43,5 @@ func printedLine(args starlark.Tuple, separator string) string {
 		}
 	}
 	line := strings.ReplaceAll(strings.Join(parts, separator), "\n", " ")
-	if characters := []rune(line); len(characters) > maxPrintLength {
-		return string(characters[:maxPrintLength]) + "…"
-	}
-	return line
+	return termtext.Abridge(line, maxPrintLength)
 }

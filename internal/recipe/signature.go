@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/recipe/instrument"
 	"lockstep/internal/text/mistake"
+	"lockstep/internal/text/termtext"
 )
 
 // builtin is a function that Lockstep provides to recipes. It implements [starlark.Callable].
@@ -285,10 +286,7 @@ func describeValue(v starlark.Value) string {
 
 func shortenValue(text string) string {
 	const maxLength = 40
-	if characters := []rune(text); len(characters) > maxLength {
-		return string(characters[:maxLength]) + "…"
-	}
-	return text
+	return termtext.Abridge(text, maxLength)
 }
 
 // checkCall statically checks a call of the built-in, including the values of its constant arguments, and passes each

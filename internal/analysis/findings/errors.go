@@ -91,7 +91,7 @@ func (j *judge) timedOut(a *traceindex.Attempt) bool {
 	}
 	h := j.history()
 	end := h.Event(a.End)
-	return fact.EndsInGivingUp(&end) || h.LastTimerWakeup(a.Client, a.Start+1, a.End) != history.Never || j.hasSpun(a)
+	return fact.EndsInGivingUp(&end) || h.LastTimerWakeup(a.Client, a.Start+1, a.End) != traceindex.Never || j.hasSpun(a)
 }
 
 // endsBlockedRequest reports whether an acquire fails after a server has kept one of its requests waiting, as Redis and a
@@ -101,7 +101,7 @@ func (j *judge) endsBlockedRequest(a *traceindex.Attempt) bool {
 		return false
 	}
 	wait := j.history().LastWait(a)
-	return wait != history.Never && !j.isNotified(a.Client, wait, a.End)
+	return wait != traceindex.Never && !j.isNotified(a.Client, wait, a.End)
 }
 
 // hasSpun reports whether an attempt has repeated a request, and has lasted some time without ever waiting.
@@ -117,7 +117,7 @@ func (j *judge) hasSpun(a *traceindex.Attempt) bool {
 			sent[requestIn(&e)] = true
 		}
 	}
-	return repeats && h.LastWait(a) == history.Never && h.Event(a.End).At.Sub(h.Event(a.Start).At) > pollInterval
+	return repeats && h.LastWait(a) == traceindex.Never && h.Event(a.End).At.Sub(h.Event(a.Start).At) > pollInterval
 }
 
 // disturbance returns something before an event that can explain an error of a client, or "".

@@ -29,7 +29,7 @@ func (j *judge) leak() []Finding {
 	if !r.releasesInBackground() {
 		return []Finding{f}
 	}
-	if z.Deleted == history.Never && j.Trace.End().Sub(r.Event(a.ReleaseEnd).At) < grace {
+	if z.Deleted == traceindex.Never && j.Trace.End().Sub(r.Event(a.ReleaseEnd).At) < grace {
 		return nil
 	}
 	f.Status = Undecided
@@ -57,7 +57,7 @@ type releases struct{ *history.Run }
 
 // leftZnode returns the first znode that outlives a release from an event on, and that its owner does not go on to delete.
 // The znode is nil if there is none.
-func (r releases) leftZnode(from int) (*traceindex.Attempt, *traceindex.LockZnode) {
+func (r releases) leftZnode(from int) (*traceindex.Attempt, *traceindex.Znode) {
 	for _, a := range r.Attempts {
 		if a.ReleaseEnd < from {
 			continue
@@ -74,7 +74,7 @@ func (r releases) leftZnode(from int) (*traceindex.Attempt, *traceindex.LockZnod
 
 // isPassed reports whether another client has acquired the lock although a released znode still existed, which shows that the
 // znode blocks nobody.
-func (r releases) isPassed(released *traceindex.Attempt, z *traceindex.LockZnode) bool {
+func (r releases) isPassed(released *traceindex.Attempt, z *traceindex.Znode) bool {
 	return slices.ContainsFunc(r.Acquisitions, func(a *traceindex.Attempt) bool {
 		return a.Client != released.Client && a.End > released.ReleaseEnd && z.ExistsAfter(a.End)
 	})
@@ -84,8 +84,8 @@ func (r releases) isPassed(released *traceindex.Attempt, z *traceindex.LockZnode
 // but no client comes after it to show that it is harmless.
 func (r releases) leavesHarmlessZnodes() bool {
 	return slices.ContainsFunc(r.Attempts, func(a *traceindex.Attempt) bool {
-		isPassed := func(z *traceindex.LockZnode) bool { return r.isPassed(a, z) }
-		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isPassed)
+		isPassed := func(z *traceindex.Znode) bool { return r.isPassed(a, z) }
+		return a.ReleaseEnd != traceindex.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isPassed)
 	})
 }
 
@@ -97,12 +97,12 @@ func (r releases) hasFailedRelease(a *traceindex.Attempt) bool {
 
 // isMarkedAsFree reports whether a release left its znode on purpose, and wrote data instead. A lock that usually deletes its znode
 // may write data for any other reason, so then only another client that deletes the znode shows the purpose.
-func (r releases) isMarkedAsFree(a *traceindex.Attempt, z *traceindex.LockZnode) bool {
+func (r releases) isMarkedAsFree(a *traceindex.Attempt, z *traceindex.Znode) bool {
 	if !r.writesData(a.Client, a.ReleaseStart, a.ReleaseEnd) {
 		return false
 	}
 	usuallyDeletes := slices.ContainsFunc(r.Attempts, func(other *traceindex.Attempt) bool {
-		return other.ReleaseEnd != history.Never && len(other.OwnAfter(other.ReleaseEnd)) < len(other.OwnAfter(other.ReleaseStart))
+		return other.ReleaseEnd != traceindex.Never && len(other.OwnAfter(other.ReleaseEnd)) < len(other.OwnAfter(other.ReleaseStart))
 	})
 	request := r.DeleteOf(z, a.ReleaseStart, z.Deleted)
 	isDeletedByOther := request != nil && request.Node != a.Client
@@ -124,14 +124,14 @@ func (r releases) writesData(client trace.Node, from, to int) bool {
 // releasesInBackground reports whether any client has deleted its znode after release returned.
 func (r releases) releasesInBackground() bool {
 	return slices.ContainsFunc(r.Attempts, func(a *traceindex.Attempt) bool {
-		isDeleted := func(z *traceindex.LockZnode) bool { return r.isDeletedByOwner(a, z) }
-		return a.ReleaseEnd != history.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isDeleted)
+		isDeleted := func(z *traceindex.Znode) bool { return r.isDeletedByOwner(a, z) }
+		return a.ReleaseEnd != traceindex.Never && slices.ContainsFunc(a.OwnAfter(a.ReleaseEnd), isDeleted)
 	})
 }
 
 // isDeletedByOwner reports whether a request of a release deleted a znode, rather than another client or the end of the session.
-func (r releases) isDeletedByOwner(a *traceindex.Attempt, z *traceindex.LockZnode) bool {
-	if z.Deleted == history.Never {
+func (r releases) isDeletedByOwner(a *traceindex.Attempt, z *traceindex.Znode) bool {
+	if z.Deleted == traceindex.Never {
 		return false
 	}
 	request := r.DeleteOf(z, a.ReleaseStart, z.Deleted)
@@ -139,10 +139,10 @@ func (r releases) isDeletedByOwner(a *traceindex.Attempt, z *traceindex.LockZnod
 }
 
 // isBeingDeleted reports whether a request of a release to delete a znode is still on its way when the trace ends.
-func (r releases) isBeingDeleted(a *traceindex.Attempt, z *traceindex.LockZnode) bool {
+func (r releases) isBeingDeleted(a *traceindex.Attempt, z *traceindex.Znode) bool {
 	last := r.Trace.Len() - 1
 	request := r.DeleteOf(z, a.ReleaseStart, last)
-	if z.Deleted != history.Never || request == nil || request.Node != a.Client {
+	if z.Deleted != traceindex.Never || request == nil || request.Node != a.Client {
 		return false
 	}
 	c := r.Trace.Cursor()
@@ -162,5 +162,5 @@ func (r releases) isBeingDeleted(a *traceindex.Attempt, z *traceindex.LockZnode)
 // answersRequestBefore reports whether the trace shows that a reply answers a request that was sent before event n.
 func answersRequestBefore(c *trace.Cursor, reply *trace.Event, n int) bool {
 	sent := traceindex.RequestOf(c, reply).Sent
-	return sent != traceindex.NoEvent && sent < n
+	return sent != traceindex.Never && sent < n
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -129,7 +129,7 @@ func (j *judge) rescue() []Finding {
 			break
 		}
 		woken := h.LastTimerWakeup(a.Client, a.Start+1, a.End)
-		if woken != history.Never && len(h.StateAfter(woken-1).Holders()) == 0 && !j.isNotified(a.Client, woken, a.End) {
+		if woken != traceindex.Never && len(h.StateAfter(woken-1).Holders()) == 0 && !j.isNotified(a.Client, woken, a.End) {
 			return []Finding{j.violation(Wakeup, a.End, a.Client)}
 		}
 	}

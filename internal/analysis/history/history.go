@@ -11,12 +11,9 @@ import (
 	"lockstep/trace"
 )
 
-// Never is the number of an event that has not occurred.
-const Never = traceindex.Never
-
 // A Run is the index of one trace. Each list is in the order of the events.
 type Run struct {
-	*traceindex.LockHistory
+	*traceindex.Index
 	Trace *trace.Trace
 
 	Acquisitions []*traceindex.Attempt // the attempts that succeeded, by their ends
@@ -60,33 +57,35 @@ type Deletion struct {
 
 // Read returns the index of a trace, which must keep its events.
 func Read(t *trace.Trace) *Run {
-	r := &Run{LockHistory: traceindex.LockHistoryOf(t), Trace: t, cursor: t.Cursor()}
+	r := &Run{Trace: t, cursor: t.Cursor()}
+	r.Index = traceindex.Read(r.cursor, r.readEvent)
 	for _, a := range r.Attempts {
 		if a.Acquired {
 			r.Acquisitions = append(r.Acquisitions, a)
 		}
 	}
 	slices.SortFunc(r.Acquisitions, func(a, b *traceindex.Attempt) int { return a.End - b.End })
-	for e, ok := r.cursor.Next(); ok; e, ok = r.cursor.Next() {
-		r.readChanges(e)
-		_, expiresKey := traits.ExpiredKey(e)
-		switch m := &e.Msg; {
-		case e.Kind == trace.Fault:
-			r.Faults = append(r.Faults, *e)
-		case expiresKey:
-			r.addExpiry(e, e.Peer, 0)
-		case e.Kind == trace.Lost && m.Class.IsLockTraffic():
-			r.LostMessages = append(r.LostMessages, *e)
-		case e.Kind != trace.Send:
-		case m.Class == trace.Accessed:
-			request, _ := traceindex.Sent(r.cursor, e) // without one, no token is known
-			r.Accesses = append(r.Accesses, Access{Event: e.N, Client: e.Peer, IsWrite: m.Op == trace.Set,
-				Rejected: fact.IsRejectedAccess(e), HasToken: request.Msg.HasToken(), Token: request.Msg.Number})
-		case m.Class == trace.Request && (m.Op == trace.Delete || m.Op == trace.Multi):
-			r.deleteRequests = append(r.deleteRequests, *e)
-		}
-	}
 	return r
+}
+
+func (r *Run) readEvent(e *trace.Event) {
+	r.readChanges(e)
+	_, expiresKey := traits.ExpiredKey(e)
+	switch m := &e.Msg; {
+	case e.Kind == trace.Fault:
+		r.Faults = append(r.Faults, *e)
+	case expiresKey:
+		r.addExpiry(e, e.Peer, 0)
+	case e.Kind == trace.Lost && m.Class.IsLockTraffic():
+		r.LostMessages = append(r.LostMessages, *e)
+	case e.Kind != trace.Send:
+	case m.Class == trace.Accessed:
+		request, _ := traceindex.Sent(r.cursor, e) // without one, no token is known
+		r.Accesses = append(r.Accesses, Access{Event: e.N, Client: e.Peer, IsWrite: m.Op == trace.Set,
+			Rejected: fact.IsRejectedAccess(e), HasToken: request.Msg.HasToken(), Token: request.Msg.Number})
+	case m.Class == trace.Request && (m.Op == trace.Delete || m.Op == trace.Multi):
+		r.deleteRequests = append(r.deleteRequests, *e)
+	}
 }
 
 func (r *Run) readChanges(e *trace.Event) {
@@ -174,7 +173,7 @@ func (r *Run) NextAcquisition(event int) *traceindex.Attempt {
 }
 
 // DeleteOf returns the latest request in the events [from, to] that can have deleted a znode, or nil.
-func (r *Run) DeleteOf(z *traceindex.LockZnode, from, to int) *trace.Event {
+func (r *Run) DeleteOf(z *traceindex.Znode, from, to int) *trace.Event {
 	for i, e := range slices.Backward(r.deleteRequests) {
 		namesZnode := e.Msg.Path == z.Path || e.Msg.Op == trace.Multi
 		if from <= e.N && e.N <= to && namesZnode {

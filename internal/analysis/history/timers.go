@@ -6,7 +6,7 @@ import (
 )
 
 // LastTimerWakeup returns the last event in [from, to] at which a waiting client acts although nothing has reached it,
-// or [Never]. Timers are not events, but a client reacts to a message at once, so only a timer explains such an action.
+// or [traceindex.Never]. Timers are not events, but a client reacts to a message at once, so only a timer explains such an action.
 func (r *Run) LastTimerWakeup(client trace.Node, from, to int) int {
 	for n := to; n >= from; n-- {
 		e := r.Event(n)
@@ -16,7 +16,7 @@ func (r *Run) LastTimerWakeup(client trace.Node, from, to int) int {
 			return n
 		}
 	}
-	return Never
+	return traceindex.Never
 }
 
 // reactsToMessage reports whether a client's action follows from a message that it has received at the same moment.
@@ -34,7 +34,7 @@ func (r *Run) reactsToMessage(action *trace.Event) bool {
 	return false
 }
 
-// LastWait returns the last event of an attempt at which its client begins to wait or goes on waiting, or [Never].
+// LastWait returns the last event of an attempt at which its client begins to wait or goes on waiting, or [traceindex.Never].
 func (r *Run) LastWait(a *traceindex.Attempt) int {
 	for n := a.End - 1; n > a.Start; n-- {
 		for _, change := range r.Event(n).Changes {
@@ -43,5 +43,5 @@ func (r *Run) LastWait(a *traceindex.Attempt) int {
 			}
 		}
 	}
-	return Never
+	return traceindex.Never
 }

@@ -37,7 +37,7 @@ func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
 	p := &part{Run: index, report: findings.OfIndexed(run, index), intent: intent, from: run.From, stop: stop}
 	if found := p.failures(); len(found) > 0 {
 		first := slices.MinFunc(found, func(a, b Reason) int { return a.Event - b.Event })
-		if faultEvent := p.firstFaultEvent(); faultEvent == never || first.Event < faultEvent {
+		if faultEvent := p.firstFaultEvent(); faultEvent == traceindex.Never || first.Event < faultEvent {
 			return NotTested, first
 		}
 		return failures[found[0].Kind], found[0]
@@ -50,8 +50,6 @@ func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
 	}
 	return p.evidence()
 }
-
-const never = traceindex.Never
 
 // A part is the end of a run, with what the script meant it to show.
 type part struct {
@@ -101,8 +99,8 @@ func AimsAtZnode(f fault.Fault) bool {
 	return f.Kind == fault.DropReply && f.Operation == trace.Create.String()
 }
 
-// firstFaultEvent returns the event at which the first of the part's faults took effect, or never. A part without a
-// fault tests the lock from its start.
+// firstFaultEvent returns the event at which the first of the part's faults took effect, or [traceindex.Never]. A part
+// without a fault tests the lock from its start.
 func (p *part) firstFaultEvent() int {
 	if len(p.intent.Faults) == 0 && p.intent.Quitter == "" {
 		return p.from
@@ -121,7 +119,7 @@ func (p *part) firstFaultEvent() int {
 		events = append(events, timeout)
 	}
 	if len(events) == 0 {
-		return never
+		return traceindex.Never
 	}
 	return slices.Min(events)
 }
@@ -131,7 +129,7 @@ func (p *part) firstFaultEvent() int {
 func (p *part) timedOut() (*traceindex.Attempt, int) {
 	for _, a := range p.Attempts {
 		last := a.End
-		if last == never {
+		if last == traceindex.Never {
 			last = p.Trace.Len() - 1
 		}
 		if a.Client != p.node(p.intent.Quitter) || last < p.from {
@@ -144,7 +142,7 @@ func (p *part) timedOut() (*traceindex.Attempt, int) {
 			}
 		}
 	}
-	return nil, never
+	return nil, traceindex.Never
 }
 
 // whyStopped explains a stop that no failure of the lock accounts for.

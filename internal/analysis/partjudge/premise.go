@@ -61,7 +61,7 @@ func (p *part) missedTimeout() (Reason, bool) {
 	switch a, timeout := p.timedOut(); {
 	case a == nil:
 		return Reason{Kind: DidNotGiveUp, Client: p.intent.Quitter}, true
-	case a.Acquired || a.End == never:
+	case a.Acquired || a.End == traceindex.Never:
 		return Reason{Kind: TimeoutIgnored, Event: timeout, Client: p.intent.Quitter}, true
 	case !p.wasQueued(a, timeout):
 		return Reason{Kind: NotQueued, Event: timeout, Client: p.intent.Quitter}, true
@@ -91,9 +91,9 @@ func (p *part) missedFault(f fault.Fault) (Reason, bool) {
 }
 
 // znodeOf returns the lock's own znode whose creation a lost reply would have reported, or nil.
-func (p *part) znodeOf(lost *trace.Event) *traceindex.LockZnode {
+func (p *part) znodeOf(lost *trace.Event) *traceindex.Znode {
 	for _, a := range p.Attempts {
-		if i := slices.IndexFunc(a.Own, func(z *traceindex.LockZnode) bool { return z.Lost == lost.N }); i >= 0 {
+		if i := slices.IndexFunc(a.Own, func(z *traceindex.Znode) bool { return z.Lost == lost.N }); i >= 0 {
 			return a.Own[i]
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
@@ -44,7 +45,7 @@ func (p *part) stuckClient() (Reason, bool) {
 // explainWait returns the reason for a finding about waits, which is the zero value if the waiters are merely queued.
 func (p *part) explainWait(f findings.Finding) Reason {
 	r := Reason{Kind: StillWaits, Event: p.Trace.Len() - 1, Client: cmp.Or(f.Client(), p.Trace.Name(p.waiter()))}
-	if a, _ := p.timedOut(); a != nil && a.End == never {
+	if a, _ := p.timedOut(); a != nil && a.End == traceindex.Never {
 		return Reason{Kind: NeverGivesUp, Event: r.Event, Client: p.intent.Quitter}
 	}
 	r.Cause = p.causeOf(findings.Progress, r.Client)

@@ -70,7 +70,7 @@ func waits(t *trace.Trace, f findings.Finding) string {
 	switch {
 	case IsDeadlock(f):
 		cycle = f.Obstacle.Owners
-		head = messages.T("progress.deadlock", "clients", list(t, cycle))
+		head = messages.T("progress.deadlock", "clients", i18n.List(t.Names(cycle)))
 	case f.During == trace.Releasing:
 		head = messages.T("progress.release", "client", f.Client())
 	case f.During == trace.Idle:
@@ -89,11 +89,7 @@ func waits(t *trace.Trace, f findings.Finding) string {
 	if len(waiters) == 0 {
 		return head
 	}
-	return i18n.JoinSentences(head, messages.T("progress", "clients", list(t, waiters)), obstacle)
-}
-
-func list(t *trace.Trace, nodes []trace.Node) string {
-	return i18n.List(t.Names(nodes))
+	return i18n.JoinSentences(head, messages.T("progress", "clients", i18n.List(t.Names(waiters))), obstacle)
 }
 
 // IsDeadlock reports whether a finding is about several clients that wait for each other, rather than one that waits for

@@ -32,7 +32,7 @@ func (t Narrator) lockName(c *trace.Cursor, e *trace.Event) string {
 	for i, name := range names {
 		names[i] = i18n.Quote(name)
 	}
-	return List(names)
+	return i18n.List(names)
 }
 
 // maxLookback limits the search for a request among the events that happen at the same time.

@@ -39,7 +39,7 @@ func situation(c *trace.Cursor) string {
 	var sentences []string
 	for _, key := range []string{"holds", "split", "thinks", "requests", "wakes", "waits"} {
 		if nodes := groups[key]; len(nodes) > 0 {
-			sentences = append(sentences, situationText.N(key, len(nodes), "who", List(c.Trace().Names(nodes)), "lock", lock))
+			sentences = append(sentences, situationText.N(key, len(nodes), "who", i18n.List(c.Trace().Names(nodes)), "lock", lock))
 		}
 	}
 	if len(groups["waits"])+len(groups["wakes"])+len(groups["requests"]) == 0 {

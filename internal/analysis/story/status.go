@@ -106,7 +106,7 @@ func (t Narrator) holders(c *trace.Cursor, v *view.View, clients []status.Client
 		return []string{t.Say("standing.nobody")}
 	}
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
-		parts = append(parts, t.Say(t.messages().Plural(key, len(groups[key])), "who", List(groups[key])))
+		parts = append(parts, t.Say(t.messages().Plural(key, len(groups[key])), "who", i18n.List(groups[key])))
 	}
 	return parts
 }

@@ -64,6 +64,3 @@ func RequestKinds(requests, failed map[string]int) string {
 	}
 	return i18n.JoinClauses(kinds...)
 }
-
-// List joins names as in "c2, c3 and c4". A long list is truncated.
-func List(names []string) string { return i18n.List(names) }

@@ -480,7 +480,7 @@ func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 	case trace.Disconnected:
 		l.Sort = Bad
-		if ClosedByClient(c, e) && c.State().Sessions[change.New.Session].State == trace.SessionOpen {
+		if fact.ClosedByClient(c, e) && c.State().Sessions[change.New.Session].State == trace.SessionOpen {
 			key = "told.left"
 		}
 		if change.New.IsHolder() {
@@ -502,10 +502,6 @@ func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	l.Text = t.Say(key, "timeout", t.Seconds(time.Duration(session.Timeout)*time.Millisecond))
 	return true
 }
-
-// ClosedByClient reports whether the disconnection in e happened because the client closed the connection, for example
-// by exiting.
-func ClosedByClient(c *trace.Cursor, e *trace.Event) bool { return fact.ClosedByClient(c, e) }
 
 // describeExpiry describes the expiry of a session, key or row. For a session, it also gives the reason and lists the
 // deleted znodes.

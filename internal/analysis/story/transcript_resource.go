@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/analysis/view"
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -50,5 +51,5 @@ func (t Narrator) describeLostDeposits(tr *trace.Trace, shares []view.Share) str
 	if len(deposits) == 0 {
 		return ""
 	}
-	return List(deposits)
+	return i18n.List(deposits)
 }

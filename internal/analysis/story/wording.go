@@ -100,7 +100,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "once":
 		return ""
 	case "who":
-		return List(w.cursor.Trace().Names(f.Who))
+		return i18n.List(w.cursor.Trace().Names(f.Who))
 	case "other", "owner", "leader", "master":
 		if f.Other == trace.NoNode {
 			return w.fragment("somebody", 0)
@@ -109,7 +109,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "peer", "server":
 		return w.cursor.Trace().Name(f.Peer)
 	case "names":
-		return List(w.cursor.Trace().Names(f.Nodes))
+		return i18n.List(w.cursor.Trace().Names(f.Nodes))
 
 	case "path", "key":
 		return f.Path
@@ -122,7 +122,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "znodes":
 		return listNames(distinctNames(f.Paths))
 	case "locks":
-		return List(f.Paths)
+		return i18n.List(f.Paths)
 	case "children":
 		return w.children(f)
 	case "lock":
@@ -218,5 +218,5 @@ func listNames(names []string) string {
 	for i, name := range names {
 		quoted[i] = i18n.QuoteWord(name)
 	}
-	return List(quoted)
+	return i18n.List(quoted)
 }

@@ -1,20 +1,10 @@
-// Package traceindex finds in a trace which request a reply answers, and with which znode a client takes a lock or queues for it.
-// It caches each result for as long as the trace is in use.
-//
-// A lock may also create a parent, register its client or leave a marker. A statement about "the client's znode" must not
-// be about one of those. The package reads only the trace, so it works for any recipe, and it names no znode if the
-// trace does not tell them apart.
 package traceindex
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/trace"
 )
-
-// Never is the number of an event that has not occurred.
-const Never = -1
 
 // An Attempt is one call of acquire, with the release that follows it. Moments are event numbers, or [Never].
 type Attempt struct {
@@ -28,99 +18,27 @@ type Attempt struct {
 	ReleaseStart, ReleaseEnd int
 
 	// Own holds the lock's own znodes that the attempt created: the first, and any that replaced it.
-	Own []*LockZnode
+	Own []*Znode
 
 	requests []trace.Msg // those that can create a znode
-	created  []*LockZnode
-}
-
-// A LockZnode is a znode that a client created during an attempt. Moments are event numbers, or [Never].
-type LockZnode struct {
-	Path    string
-	Request trace.Msg // the create or multi
-	Sent    int       // the client sent Request
-	Lost    int       // the reply to Request was lost
-	Created int       // the first server created the znode
-	Deleted int       // the first server deleted it
-
-	state    trace.Znode
-	isParent bool // it has had a child
-}
-
-// ExistsAfter reports whether the znode exists once the given event has occurred.
-func (z *LockZnode) ExistsAfter(event int) bool {
-	return z.Created <= event && (z.Deleted == Never || z.Deleted > event)
+	created  []*Znode
 }
 
 // OwnAfter returns the attempt's own znodes that exist once the given event has occurred.
-func (a *Attempt) OwnAfter(event int) []*LockZnode {
-	return slices.DeleteFunc(slices.Clone(a.Own), func(z *LockZnode) bool { return !z.ExistsAfter(event) })
-}
-
-// A LockHistory holds the attempts of a run.
-type LockHistory struct {
-	Attempts []*Attempt // in the order in which they started
-
-	shapes map[trace.Hold]Shape
-	users  map[string][]trace.Node // the clients that have named each path in a request
-}
-
-// LockHistoryOf returns the history of a trace, which must keep its events.
-func LockHistoryOf(t *trace.Trace) *LockHistory {
-	r := newReader()
-	c := t.Cursor()
-	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		r.read(c, e)
-	}
-	r.findOwn()
-	return r.LockHistory
+func (a *Attempt) OwnAfter(event int) []*Znode {
+	return slices.DeleteFunc(slices.Clone(a.Own), func(z *Znode) bool { return !z.ExistsAfter(event) })
 }
 
 // findOwn sets each attempt's own znodes.
-func (h *LockHistory) findOwn() {
-	clear(h.shapes)
-	h.findShapes()
-	for _, a := range h.Attempts {
+func (x *Index) findOwn() {
+	clear(x.shapes)
+	x.findShapes()
+	for _, a := range x.Attempts {
 		a.Own = nil
-		if shape, ok := h.shapes[a.Hold]; ok {
+		if shape, ok := x.shapes[a.Hold]; ok {
 			a.Own = shape.own(a.created)
 		}
 	}
-}
-
-// A attemptReader builds a History from events.
-type attemptReader struct {
-	*LockHistory
-	current map[trace.Node]*Attempt // each client's attempt, until acquire ends
-	latest  map[trace.Node]*request // each client's latest request that can create a znode
-	znodes  map[znodeID]*LockZnode
-}
-
-func newReader() *attemptReader {
-	return &attemptReader{
-		LockHistory: &LockHistory{shapes: map[trace.Hold]Shape{}, users: map[string][]trace.Node{}},
-		current:     map[trace.Node]*Attempt{},
-		latest:      map[trace.Node]*request{},
-		znodes:      map[znodeID]*LockZnode{},
-	}
-}
-
-func (r *attemptReader) read(c *trace.Cursor, e *trace.Event) {
-	r.readMessage(c, e)
-	for _, change := range e.Changes {
-		switch change := change.(type) {
-		case *trace.ProcChange:
-			r.readPhase(e.N, change)
-		case *trace.ZnodeChange:
-			r.readZnode(e, change)
-		}
-	}
-}
-
-// A znodeID identifies a znode on every server, even if its path is used again.
-type znodeID struct {
-	path  string
-	czxid int64
 }
 
 // A request is a create or multi that a client sent during an attempt.
@@ -130,7 +48,7 @@ type request struct {
 	sent     int
 	lost     int
 	answered bool
-	created  []*LockZnode
+	created  []*Znode
 }
 
 func (req *request) isAnsweredBy(c *trace.Cursor, reply *trace.Event) bool {
@@ -139,7 +57,7 @@ func (req *request) isAnsweredBy(c *trace.Cursor, reply *trace.Event) bool {
 
 func canCreate(m *trace.Msg) bool { return m.Op == trace.Create || m.Op == trace.Multi }
 
-func (r *attemptReader) readMessage(c *trace.Cursor, e *trace.Event) {
+func (r *reader) readMessage(c *trace.Cursor, e *trace.Event) {
 	switch {
 	case e.Kind == trace.Send && e.Msg.Class == trace.Request:
 		r.readRequest(e)
@@ -148,7 +66,7 @@ func (r *attemptReader) readMessage(c *trace.Cursor, e *trace.Event) {
 	}
 }
 
-func (r *attemptReader) readRequest(e *trace.Event) {
+func (r *reader) readRequest(e *trace.Event) {
 	if path := e.Msg.Path; !slices.Contains(r.users[path], e.Node) {
 		r.users[path] = append(r.users[path], e.Node)
 	}
@@ -163,7 +81,7 @@ func (r *attemptReader) readRequest(e *trace.Event) {
 }
 
 // readReply notes that a reply has reached its client, or never will.
-func (r *attemptReader) readReply(c *trace.Cursor, e *trace.Event) {
+func (r *reader) readReply(c *trace.Cursor, e *trace.Event) {
 	req := r.latest[e.Node]
 	if req == nil || !req.isAnsweredBy(c, e) {
 		return
@@ -177,7 +95,7 @@ func (r *attemptReader) readReply(c *trace.Cursor, e *trace.Event) {
 	}
 }
 
-func (r *attemptReader) readPhase(event int, c *trace.ProcChange) {
+func (r *reader) readPhase(event int, c *trace.ProcChange) {
 	if c.Old.Phase == c.New.Phase {
 		return
 	}
@@ -205,43 +123,11 @@ func (r *attemptReader) readPhase(event int, c *trace.ProcChange) {
 }
 
 // unreleased returns a client's latest acquisition of a hold whose release has not ended, or nil.
-func (r *attemptReader) unreleased(client trace.Node, hold trace.Hold) *Attempt {
+func (r *reader) unreleased(client trace.Node, hold trace.Hold) *Attempt {
 	for _, a := range slices.Backward(r.Attempts) {
 		if a.Client == client && a.Hold == hold && a.Acquired && a.ReleaseEnd == Never {
 			return a
 		}
 	}
 	return nil
-}
-
-func (r *attemptReader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
-	if c.New.Mode == trace.NoZnode {
-		forgetsTree := e.Kind == trace.Fault && e.Node == c.Key.Server // a crash or restart deletes nothing
-		if z := r.znodes[znodeID{c.Key.Path, c.Old.Czxid}]; z != nil && z.Deleted == Never && !forgetsTree {
-			z.Deleted = e.N
-		}
-		return
-	}
-	id := znodeID{c.Key.Path, c.New.Czxid}
-	z := r.znodes[id]
-	if z == nil {
-		z = r.create(e.N, c)
-		r.znodes[id] = z
-	}
-	z.isParent = z.isParent || c.New.Children > 0
-	if c.New.Version > z.state.Version {
-		z.state = c.New
-	}
-}
-
-// create returns a new znode, and adds it to the attempt that requested it, if there is one.
-func (r *attemptReader) create(event int, c *trace.ZnodeChange) *LockZnode {
-	req := r.latest[c.New.Creator]
-	if req == nil || !strings.HasPrefix(c.Key.Path, req.msg.Path) { // a multi has no path
-		return &LockZnode{Path: c.Key.Path, Sent: Never, Lost: Never, Created: event, Deleted: Never, state: c.New}
-	}
-	z := &LockZnode{Path: c.Key.Path, Request: req.msg, Sent: req.sent, Lost: req.lost, Created: event, Deleted: Never, state: c.New}
-	req.created = append(req.created, z)
-	req.attempt.created = append(req.attempt.created, z)
-	return z
 }

@@ -1,40 +1,36 @@
 package traceindex
 
-import "lockstep/trace"
+import (
+	"runtime"
+	"sync"
+	"weak"
 
-// maxMarkerEvents limits the search for markers to the start of a long run, which only repeats its kinds of znode.
-const maxMarkerEvents = 10_000
+	"lockstep/trace"
+)
 
-// A markerSearch follows one trace, which may still grow.
-type markerSearch struct {
-	reader  *attemptReader
-	events  int // the number that reader has read
-	markers Markers
+// A Cache holds one value for each trace. A value must not refer to its trace, which could then never be collected. The zero
+// Cache is ready to use.
+type Cache[V any] struct {
+	entries sync.Map // from weak.Pointer[trace.Trace] to *entry[V]
 }
 
-// Every moment of a run needs the same markers.
-var searches Cache[markerSearch]
-
-// MarkersOf returns the markers of a run, finished or not. The caller must not modify the result.
-func MarkersOf(t *trace.Trace) Markers {
-	if !t.Kept() {
-		return nil
-	}
-	return searches.Update(t, func(s *markerSearch) { s.catchUp(t) }).markers
+type entry[V any] struct {
+	mu    sync.Mutex
+	value V
 }
 
-func (s *markerSearch) catchUp(t *trace.Trace) {
-	end := min(t.Len(), maxMarkerEvents)
-	if s.events == end {
-		return
+// Update lets a function bring the value of t up to date, and returns the result. The value starts as the zero V. Calls for one
+// trace run one at a time.
+func (c *Cache[V]) Update(t *trace.Trace, update func(*V)) V {
+	key := weak.Make(t)
+	stored, ok := c.entries.Load(key)
+	if !ok {
+		stored, _ = c.entries.LoadOrStore(key, &entry[V]{})
+		runtime.AddCleanup(t, c.entries.Delete, any(key))
 	}
-	if s.reader == nil {
-		s.reader = newReader()
-	}
-	requests := t.Cursor() // a lookup through c would overwrite the changes of e
-	for c := t.Cursor(); s.events < end; s.events++ {
-		e := c.At(s.events)
-		s.reader.read(requests, &e)
-	}
-	s.markers = s.reader.markers()
+	e := stored.(*entry[V])
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	update(&e.value)
+	return e.value
 }

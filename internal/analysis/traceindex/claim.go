@@ -43,15 +43,15 @@ func kindOf(path string, z trace.Znode) kind {
 	return kind{strings.Join(words, ""), z.Mode, lockname.IsSequential(path)}
 }
 
-func (z *LockZnode) kind() kind { return kindOf(z.Path, z.state) }
+func (z *Znode) kind() kind { return kindOf(z.Path, z.State) }
 
 // markers returns the markers among the znodes so far. If in doubt, it leaves a znode out.
-func (r *attemptReader) markers() Markers {
-	leaves := map[trace.Node][]*LockZnode{} // by creator
+func (r *reader) markers() Markers {
+	leaves := map[trace.Node][]*Znode{} // by creator
 	kinds := map[kind]bool{}
-	for _, z := range r.znodes {
-		if isClientsLeaf(z.state) && !z.isParent {
-			leaves[z.state.Creator] = append(leaves[z.state.Creator], z)
+	for _, z := range r.Znodes {
+		if isClientsLeaf(z.State) && !z.IsParent {
+			leaves[z.State.Creator] = append(leaves[z.State.Creator], z)
 			kinds[z.kind()] = true
 		}
 	}
@@ -73,7 +73,7 @@ func (r *attemptReader) markers() Markers {
 
 // excludingKinds returns the kinds that may keep a client waiting: those of own znodes, those that a client other than the
 // creator has asked for, and all those of an attempt that has acquired the lock with an unknown znode.
-func (r *attemptReader) excludingKinds() map[kind]bool {
+func (r *reader) excludingKinds() map[kind]bool {
 	kinds := map[kind]bool{}
 	for _, a := range r.Attempts {
 		own := a.Own
@@ -84,7 +84,7 @@ func (r *attemptReader) excludingKinds() map[kind]bool {
 			kinds[z.kind()] = true
 		}
 	}
-	for _, z := range r.znodes {
+	for _, z := range r.Znodes {
 		if r.isContended(z) {
 			kinds[z.kind()] = true
 		}
@@ -94,7 +94,7 @@ func (r *attemptReader) excludingKinds() map[kind]bool {
 
 // doesWithout reports whether z, which the attempt's client has created, is no second stage of the lock. A semaphore, for
 // example, may guard its leases with a queue in another directory.
-func (a *Attempt) doesWithout(z *LockZnode) bool {
+func (a *Attempt) doesWithout(z *Znode) bool {
 	own := a.Own[0]
 	isQueue := isSequential(own)
 	isSibling := zk.Parent(z.Path) == zk.Parent(own.Path)

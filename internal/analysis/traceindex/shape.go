@@ -28,11 +28,11 @@ type form struct {
 	mode   trace.ZnodeMode
 }
 
-func formOf(z *LockZnode) form {
-	return form{Op: z.Request.Op, Sequential: isSequential(z), parent: zk.Parent(z.Path), mode: z.state.Mode}
+func formOf(z *Znode) form {
+	return form{Op: z.Request.Op, Sequential: isSequential(z), parent: zk.Parent(z.Path), mode: z.State.Mode}
 }
 
-func isSequential(z *LockZnode) bool {
+func isSequential(z *Znode) bool {
 	return z.Request.Append || z.Request.Op == trace.Multi && lockname.IsSequential(z.Path)
 }
 
@@ -56,13 +56,13 @@ func (s Shape) Requests(m *trace.Msg) bool {
 }
 
 // matching returns the znodes that have this shape.
-func (s Shape) matching(znodes []*LockZnode) []*LockZnode {
-	return only(znodes, func(z *LockZnode) bool { return formOf(z) == s.form && !slices.Contains(s.markers, stem(z.Path)) })
+func (s Shape) matching(znodes []*Znode) []*Znode {
+	return only(znodes, func(z *Znode) bool { return formOf(z) == s.form && !slices.Contains(s.markers, stem(z.Path)) })
 }
 
 // own returns the lock's own znodes among those that an attempt created. After the first, a znode counts only if it
 // replaces the one before, which is deleted or whose name the client never learned. Any other is a marker.
-func (s Shape) own(created []*LockZnode) (own []*LockZnode) {
+func (s Shape) own(created []*Znode) (own []*Znode) {
 	matching := s.matching(created)
 	for _, z := range matching[min(s.Skip, len(matching)):] {
 		if len(own) == 0 || isReplaced(own[len(own)-1], z) {
@@ -72,13 +72,13 @@ func (s Shape) own(created []*LockZnode) (own []*LockZnode) {
 	return own
 }
 
-func isReplaced(earlier, by *LockZnode) bool {
+func isReplaced(earlier, by *Znode) bool {
 	return earlier.Lost != Never || !earlier.ExistsAfter(by.Created)
 }
 
 // Shape returns the shape of the own znodes for a hold, and reports whether the trace shows one.
-func (h *LockHistory) Shape(hold trace.Hold) (Shape, bool) {
-	s, ok := h.shapes[hold]
+func (x *Index) Shape(hold trace.Hold) (Shape, bool) {
+	s, ok := x.shapes[hold]
 	return s, ok
 }
 
@@ -89,29 +89,29 @@ func (a *Attempt) StartsWith(s Shape) bool {
 }
 
 // findShapes learns each hold's shape from the attempts that acquired it, or from the others if none did.
-func (h *LockHistory) findShapes() {
+func (x *Index) findShapes() {
 	acquired := map[trace.Hold]bool{}
-	for _, a := range h.Attempts {
+	for _, a := range x.Attempts {
 		acquired[a.Hold] = acquired[a.Hold] || a.Acquired
 	}
 	examples := map[trace.Hold][]example{}
-	for _, a := range h.Attempts {
+	for _, a := range x.Attempts {
 		if a.Acquired != acquired[a.Hold] {
 			continue
 		}
-		if z := h.choose(a); z != nil {
+		if z := x.choose(a); z != nil {
 			examples[a.Hold] = append(examples[a.Hold], example{a, z})
 		}
 	}
 	for hold, all := range examples {
-		h.shapes[hold] = shapeOf(all)
+		x.shapes[hold] = shapeOf(all)
 	}
 }
 
 // An example is an attempt whose own znode is known.
 type example struct {
 	attempt *Attempt
-	own     *LockZnode
+	own     *Znode
 }
 
 // shapeOf returns the shape of the examples' znodes. The lowest Skip wins, because contention and faults only add znodes.
@@ -139,20 +139,20 @@ func shapeOf(examples []example) (best Shape) {
 }
 
 // choose returns the one znode of an attempt that can exclude other clients, or nil if there is none or several.
-func (h *LockHistory) choose(a *Attempt) *LockZnode {
-	isInLock := func(z *LockZnode) bool { return strings.HasPrefix(z.Path+"/", a.Hold.Lock+"/") }
-	isEphemeral := func(z *LockZnode) bool { return z.state.Mode == trace.EphemeralZnode }
-	isCreatedByOthers := func(z *LockZnode) bool {
-		return slices.ContainsFunc(h.Attempts, func(other *Attempt) bool { return other.Client != a.Client && other.asksFor(z.Path) })
+func (x *Index) choose(a *Attempt) *Znode {
+	isInLock := func(z *Znode) bool { return strings.HasPrefix(z.Path+"/", a.Hold.Lock+"/") }
+	isEphemeral := func(z *Znode) bool { return z.State.Mode == trace.EphemeralZnode }
+	isCreatedByOthers := func(z *Znode) bool {
+		return slices.ContainsFunc(x.Attempts, func(other *Attempt) bool { return other.Client != a.Client && other.asksFor(z.Path) })
 	}
-	candidates := only(a.created, func(z *LockZnode) bool {
+	candidates := only(a.created, func(z *Znode) bool {
 		isHeld := !a.Acquired || z.ExistsAfter(a.End)
 		canExclude := isInLock(z) || isSequential(z) || isCreatedByOthers(z)
-		return isHeld && canExclude && !z.isParent
+		return isHeld && canExclude && !z.IsParent
 	})
-	isMutex := func(z *LockZnode) bool { return isCreatedByOthers(z) && (isEphemeral(z) || z.Deleted != Never) }
-	isReleased := func(z *LockZnode) bool { return a.ReleaseEnd != Never && !z.ExistsAfter(a.ReleaseEnd) }
-	for _, isLikelier := range []func(*LockZnode) bool{isMutex, isInLock, isSequential, isEphemeral, h.isContended, isReleased} {
+	isMutex := func(z *Znode) bool { return isCreatedByOthers(z) && (isEphemeral(z) || z.Deleted != Never) }
+	isReleased := func(z *Znode) bool { return a.ReleaseEnd != Never && !z.ExistsAfter(a.ReleaseEnd) }
+	for _, isLikelier := range []func(*Znode) bool{isMutex, isInLock, isSequential, isEphemeral, x.isContended, isReleased} {
 		if likelier := only(candidates, isLikelier); len(likelier) > 0 {
 			candidates = likelier
 		}
@@ -161,23 +161,23 @@ func (h *LockHistory) choose(a *Attempt) *LockZnode {
 		return nil
 	}
 	z := candidates[0]
-	if IsSharedData(z.Path, z.state) {
+	if IsSharedData(z.Path, z.State) {
 		return nil
 	}
 	return z
 }
 
 // isContended reports whether a client other than its creator has named z in a request.
-func (h *LockHistory) isContended(z *LockZnode) bool {
-	return slices.ContainsFunc(h.users[z.Path], func(client trace.Node) bool { return client != z.state.Creator })
+func (x *Index) isContended(z *Znode) bool {
+	return slices.ContainsFunc(x.users[z.Path], func(client trace.Node) bool { return client != z.State.Creator })
 }
 
 // asksFor reports whether the attempt has created a znode, or tried to.
 func (a *Attempt) asksFor(path string) bool {
 	return slices.ContainsFunc(a.requests, func(m trace.Msg) bool { return m.Path == path }) ||
-		slices.ContainsFunc(a.created, func(z *LockZnode) bool { return z.Path == path })
+		slices.ContainsFunc(a.created, func(z *Znode) bool { return z.Path == path })
 }
 
-func only(znodes []*LockZnode, keep func(*LockZnode) bool) []*LockZnode {
-	return slices.DeleteFunc(slices.Clone(znodes), func(z *LockZnode) bool { return !keep(z) })
+func only(znodes []*Znode, keep func(*Znode) bool) []*Znode {
+	return slices.DeleteFunc(slices.Clone(znodes), func(z *Znode) bool { return !keep(z) })
 }

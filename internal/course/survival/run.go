@@ -14,12 +14,12 @@ import (
 // A run finds events in a recording.
 type run struct {
 	*scenarios.Recording
-	history *traceindex.LockHistory
+	history *traceindex.Index
 	atStake string // the lock's own znode at which the run's drop was aimed, or ""
 }
 
 func newRun(rec *scenarios.Recording) *run {
-	return &run{Recording: rec, history: traceindex.LockHistoryOf(rec.Trace)}
+	return &run{Recording: rec, history: traceindex.Of(rec.Trace)}
 }
 
 // A test says whether an event matches.

@@ -129,7 +129,7 @@ func (m *Moment) keyValue(r *keyRow, w int) string {
 	if text := r.key.Text; look.Width(text) <= w || r.key.Kind == trace.Row || r.key.Kind == trace.OpenRow || len(owners) == 0 {
 		return text
 	}
-	if text := strings.Join(m.nodeNames(owners), ", "); look.Width(text) <= w {
+	if text := strings.Join(m.Trace().Names(owners), ", "); look.Width(text) <= w {
 		return text
 	}
 	return m.fitLabel(w, "keys.shared", "n", strconv.Itoa(len(owners)))

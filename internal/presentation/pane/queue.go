@@ -116,7 +116,7 @@ func (*Queue) Lines(m *Moment) (lines []Line) {
 		var shown []Line
 		for _, i := range visible {
 			r := &rows[i]
-			shown = append(shown, Line{{r.role, r.sign}, {look.Normal, lock.nodeName(r.node)}, {look.Faint, znodeName(label.ZnodeName(r.znode))}, {r.role, r.status.preferred[0]}})
+			shown = append(shown, Line{{r.role, r.sign}, {look.Normal, lock.nodeName(r.node)}, {look.Faint, story.ShortName(zk.Base(r.znode))}, {r.role, r.status.preferred[0]}})
 		}
 		describeGap := func(from, to int) Line { return Line{{look.Faint, lock.hiddenRowsText(rows[from:to])}} }
 		lines = append(lines, markGaps(shown, visible, len(rows), describeGap)...)
@@ -204,7 +204,7 @@ func (m *Moment) drawQueue(rows []contender, visible []int, w int) []string {
 	var names, znodes []string
 	for _, i := range visible {
 		names = append(names, m.nodeName(rows[i].node))
-		znodes = append(znodes, znodeName(label.ZnodeName(rows[i].znode)))
+		znodes = append(znodes, story.ShortName(zk.Base(rows[i].znode)))
 	}
 	nameWidth := maxWidth(max(4, w/4), names...)
 	// The status has priority: show the znodes only if the shortest preferred form of each status still fits.

@@ -38,13 +38,13 @@ func (m *Moment) searchText(r *row) string {
 	}
 	write("→", m.Trace().Name(r.to))
 	if r.msg.Class == trace.Notice {
-		write(m.messageLabel(&r.msg).preferred[0], r.msg.Text, r.msg.Path, znodeName(r.msg.Path))
+		write(m.messageLabel(&r.msg).preferred[0], r.msg.Text, r.msg.Path, story.ShortName(r.msg.Path))
 	} else {
 		text := r.msg.Text[:min(len(r.msg.Text), maxLabelBytes)]
-		write(r.msg.Op.String(), r.msg.Path, znodeName(r.msg.Path), text, r.msg.Err)
+		write(r.msg.Op.String(), r.msg.Path, story.ShortName(r.msg.Path), text, r.msg.Err)
 		write(story.Operation(r.msg.Op.String()))
 		for _, name := range strings.Split(text, "/") { // components of the reply, such as the created path
-			write(znodeName(name))
+			write(story.ShortName(name))
 		}
 	}
 	if !r.msg.Class.IsLockTraffic() {

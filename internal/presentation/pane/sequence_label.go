@@ -92,7 +92,7 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 	case msg.IsCommand():
 		return m.commandLabel(msg)
 	}
-	pairs := []string{"path", msg.Path, "name", znodeName(msg.Path), "made", znodeName(msg.Text),
+	pairs := []string{"path", msg.Path, "name", story.ShortName(msg.Path), "made", story.ShortName(msg.Text),
 		"op", story.Operation(msg.Op.String()), "err", msg.Err, "class", msg.Class.String()}
 	pairs = append(pairs, "list", m.childList(msg), "len", strconv.FormatInt(msg.Number, 10), "mode", m.createModeText(msg),
 		"text", msg.Text[:min(len(msg.Text), maxLabelBytes)])
@@ -130,7 +130,7 @@ func (m *Moment) childList(msg *trace.Msg) string {
 		return ""
 	}
 	for i, n := range names {
-		names[i] = znodeName(n)
+		names[i] = story.ShortName(n)
 	}
 	return "[" + strings.Join(names, ", ") + "]"
 }

@@ -166,7 +166,7 @@ func (g *rowGrouper) addElection(r row) {
 func (m *Moment) peerLabel(msg *trace.Msg) textForms {
 	base := ""
 	if msg.Path != "" {
-		base = znodeName(msg.Path)
+		base = story.ShortName(msg.Path)
 	}
 	text := msg.Text[:min(len(msg.Text), maxLabelBytes)]
 	first, _, _ := strings.Cut(text, " ")

@@ -194,7 +194,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 		return newRow(shape, sign, role, "lane.fault", "text", text, "brief", brief, "kind", kind, "word", word)
 	case trace.Work:
 		if e.Work.Kind == trace.ZnodeReaped {
-			return newRow(shapeLocal, s.Expiry, look.Note, "lane.clears", "name", znodeName(e.Work.Path))
+			return newRow(shapeLocal, s.Expiry, look.Note, "lane.clears", "name", story.ShortName(e.Work.Path))
 		}
 	case trace.Say:
 		if !w.m.Trace().Withdrawn(e.N) && !w.m.omitsQuestionAt(e.N) {
@@ -295,7 +295,7 @@ func (w *walker) waitRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		z = state.Znodes[trace.ZnodeKey{Server: w.server, Path: path}]
 	}
 	if z.Mode == trace.NoZnode {
-		return newRow(shapeLocal, s.Waits, look.Waiter, "lane.waits.none", "name", znodeName(path))
+		return newRow(shapeLocal, s.Waits, look.Waiter, "lane.waits.none", "name", story.ShortName(path))
 	}
 	if client := state.Client(z.Owner); client != trace.NoNode {
 		return newRow(shapeLocal, s.Waits, look.Waiter, "lane.waits.owner", "owner", w.m.Trace().Name(client))
@@ -304,7 +304,7 @@ func (w *walker) waitRow(e *trace.Event, newRow rowFunc) (row, bool) {
 	if path == w.m.Trace().Root() {
 		key = "lane.waits.children"
 	}
-	return newRow(shapeLocal, s.Waits, look.Waiter, key, "name", znodeName(path))
+	return newRow(shapeLocal, s.Waits, look.Waiter, key, "name", story.ShortName(path))
 }
 
 func (w *walker) sessionRow(e *trace.Event, newRow rowFunc) (row, bool) {
@@ -316,7 +316,7 @@ func (w *walker) sessionRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		}
 		return newRow(shapeLocal, sessionStartSign(s), look.Normal, "lane.session")
 	case trace.Disconnected:
-		if story.ClosedByClient(w.m.Cursor, e) {
+		if fact.ClosedByClient(w.m.Cursor, e) {
 			return newRow(shapeLocal, "!", look.Bad, "lane.left")
 		}
 		return newRow(shapeLocal, "!", look.Bad, "lane.disconnected")
@@ -342,7 +342,7 @@ func (w *walker) expiryRow(e *trace.Event, newRow rowFunc) (row, bool) {
 	key, name := "lane.expired.nothing", ""
 	switch {
 	case len(deleted) == 1:
-		key, name = "lane.expired", znodeName(deleted[0])
+		key, name = "lane.expired", story.ShortName(deleted[0])
 	case len(deleted) > 1:
 		key = "lane.expired.many"
 	}

@@ -226,7 +226,7 @@ func (m *Moment) loadText(s *serverLoad, w int) string {
 		add("servers.row.nobody")
 		return firstFit(w, forms)
 	}
-	names := m.nodeNames(s.clients)
+	names := m.Trace().Names(s.clients)
 	for shown := min(8, len(names)); shown > 0; shown-- {
 		key := "servers.row"
 		if shown < len(names) {

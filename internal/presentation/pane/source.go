@@ -308,7 +308,7 @@ func (s *Source) scroll(m *Moment, code codeLayout, h int) {
 func (m *Moment) marginLabel(nodes []trace.Node, w int) string {
 	var forms []string
 	for shown := min(len(nodes), 2); shown > 0; shown-- {
-		text := strings.Join(m.nodeNames(nodes[:shown]), ",")
+		text := strings.Join(m.Trace().Names(nodes[:shown]), ",")
 		if more := len(nodes) - shown; more > 0 {
 			text = m.label("source.more", "who", text, "n", strconv.Itoa(more))
 		}

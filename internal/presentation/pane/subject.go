@@ -48,7 +48,7 @@ func (*Counts) Told(m *Moment, text string) bool { return m.mentions(text, count
 // Told implements [Subject]. It always reports false for a single server, whose column already shows its whole state.
 func (*Servers) Told(m *Moment, text string) bool {
 	servers := m.Servers().Nodes
-	return len(servers) > 1 && m.mentions(text, serverKeywords, m.nodeNames(servers)...)
+	return len(servers) > 1 && m.mentions(text, serverKeywords, m.Trace().Names(servers)...)
 }
 
 // mentions reports whether text contains one of the space-separated keywords or one of names as a whole word. Keywords

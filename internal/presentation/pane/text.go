@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/traits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -104,17 +103,6 @@ func firstFit(w int, forms []string) string {
 
 // nodeName returns the display name of a node, or "" for NoNode.
 func (m *Moment) nodeName(n trace.Node) string { return m.Trace().Name(n) }
-
-// nodeNames returns the display name of each node.
-func (m *Moment) nodeNames(nodes []trace.Node) (names []string) {
-	for _, n := range nodes {
-		names = append(names, m.nodeName(n))
-	}
-	return names
-}
-
-// znodeName returns the display name of a znode.
-func znodeName(path string) string { return story.ShortName(path) }
 
 // maxWidth returns the width of the widest text, capped at limit.
 func maxWidth(limit int, texts ...string) int {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
@@ -162,9 +163,9 @@ func (r *znodeRow) roles() (znode, mark look.Role) {
 // rowName returns the display name of a row's znode. A nested znode is prefixed with its directory.
 func (m *Moment) rowName(r *znodeRow) string {
 	if strings.Contains(r.name, "/") {
-		return znodeName(zk.Join(m.root(), r.name))
+		return story.ShortName(zk.Join(m.root(), r.name))
 	}
-	return znodeName(r.name)
+	return story.ShortName(r.name)
 }
 
 // maxStepEvents limits how many events of a step are scanned for changes.
@@ -219,7 +220,7 @@ func (m *Moment) watchers(name string) []trace.Node {
 
 // nameList lists the names of up to limit nodes, followed by the number of others.
 func (m *Moment) nameList(nodes []trace.Node, limit int) string {
-	text := strings.Join(m.nodeNames(nodes[:min(len(nodes), limit)]), ", ")
+	text := strings.Join(m.Trace().Names(nodes[:min(len(nodes), limit)]), ", ")
 	if more := len(nodes) - limit; more > 0 {
 		text = m.label("znodes.who.more", "who", text, "n", strconv.Itoa(more))
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/analysis/story"
+	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
 
@@ -47,7 +48,7 @@ func (m *Moment) lagLines(w int) []string {
 		if l.more > 0 {
 			key += ".more"
 		}
-		lines = append(lines, m.fitLabel(w, m.messages().Plural(key, len(names[l])), "who", story.List(names[l]), "znode", znodeName(l.znode), "n", strconv.Itoa(l.more)))
+		lines = append(lines, m.fitLabel(w, m.messages().Plural(key, len(names[l])), "who", i18n.List(names[l]), "znode", story.ShortName(l.znode), "n", strconv.Itoa(l.more)))
 	}
 	return lines
 }

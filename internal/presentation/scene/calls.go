@@ -188,9 +188,5 @@ func (b *builder) nameSenders(senders []trace.Node) string {
 	if len(senders) > maxNamedSenders {
 		return payloadText.T("calls.senders", "n", len(senders))
 	}
-	var names []string
-	for _, n := range slices.Sorted(slices.Values(senders)) {
-		names = append(names, b.trace.Name(n))
-	}
-	return i18n.JoinItems(names...)
+	return i18n.JoinItems(b.trace.Names(slices.Sorted(slices.Values(senders)))...)
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -79,7 +78,7 @@ func (b *builder) holding() headline {
 		return headline{text: b.describeHolders(holders)}
 	}
 	if partial := b.partialHolders(); len(partial) > 0 {
-		return headline{text: b.sentence("headline.partial", holders, "others", story.List(partial))}
+		return headline{text: b.sentence("headline.partial", holders, "others", i18n.List(partial))}
 	}
 	if n := b.countLocks(b.state.Holders()[0]); len(holders) == 1 && n > 1 {
 		return headline{text: msg.T("headline.multiple", "who", holders[0], "n", n)}

@@ -141,7 +141,7 @@ func (e *End) keyFacts() string {
 	if areNamed || len(outcome.Failed) < 2 {
 		return facts
 	}
-	return i18n.JoinSentences(e.format("outcome.errored", "who", story.List(outcome.Failed)), facts)
+	return i18n.JoinSentences(e.format("outcome.errored", "who", i18n.List(outcome.Failed)), facts)
 }
 
 // counts returns the run's totals.
@@ -190,7 +190,7 @@ func (e *End) jobOutcome() string {
 	}
 	var sentences []string
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
-		sentences = append(sentences, e.format(key, "who", story.List(groups[key])))
+		sentences = append(sentences, e.format(key, "who", i18n.List(groups[key])))
 	}
 	return i18n.JoinSentences(sentences...)
 }

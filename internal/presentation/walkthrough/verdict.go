@@ -6,7 +6,6 @@ import (
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/analysis/story"
 	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/i18n"
@@ -52,11 +51,11 @@ func (e *End) describe(o findings.Outcome) string {
 	case findings.Overlapped:
 		return overlaps
 	case findings.StillHeld:
-		return e.format("outcome.queued", "holders", story.List(o.Holders), "who", story.List(e.Result.Waiting))
+		return e.format("outcome.queued", "holders", i18n.List(o.Holders), "who", i18n.List(e.Result.Waiting))
 	case findings.LeftWaiting:
-		return e.format("outcome.waits", "who", story.List(e.Result.Waiting))
+		return e.format("outcome.waits", "who", i18n.List(e.Result.Waiting))
 	case findings.JobsFailed:
-		return e.format("outcome.errored", "who", story.List(o.Failed))
+		return e.format("outcome.errored", "who", i18n.List(o.Failed))
 	case findings.Unused:
 		return e.format("outcome.unused")
 	case findings.HarmlessOverlap:

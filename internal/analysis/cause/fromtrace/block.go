@@ -47,7 +47,7 @@ func (r *run) explainBlock(client trace.Node) cause.Cause {
 func (r *run) isConclusive(c cause.Cause, a cause.Acquire, event int) bool {
 	switch c.Kind {
 	case cause.MissedTurn, cause.WatchesParent: // while another client holds the lock, that may be the reason
-		return !slices.ContainsFunc(r.StateAfter(event).Holders(), func(n trace.Node) bool { return r.name(n) != c.Client })
+		return !slices.ContainsFunc(r.StateAfter(event).Holders(), func(n trace.Node) bool { return r.Trace.Name(n) != c.Client })
 	case cause.WaitsForItself: // a client may also just have created its znode, or be checking that it still exists
 		return isStoppedBy(a, c.Znode)
 	case cause.NotReentrant: // a count of holds would let a reader become a writer while others read
@@ -84,7 +84,7 @@ func (r *run) waiterAt(c *call, event int) cause.Acquire {
 	a := r.acquireAt(c, event, only(r.claims, func(z *znode) bool { return z.creator() != c.client }))
 	for _, z := range r.znodes {
 		if z.existsAfter(event) && !z.isTransient() && !slices.Contains(r.claims, z) {
-			a.Rivals = append(a.Rivals, cause.Znode{Path: z.path})
+			a.Rivals = append(a.Rivals, cause.Znode{Path: z.Path})
 		}
 	}
 	return a
@@ -113,21 +113,21 @@ func (r *run) explainLeftover(waiters []*call, event int) cause.Cause {
 // blocks reports whether a waiter has met a znode when it last examined the lock.
 func (r *run) blocks(z *znode, a cause.Acquire) bool {
 	round := a.LastRound()
-	isRefused := func(s cause.Step) bool { return s.Path == z.path && s.Outcome == cause.Taken }
+	isRefused := func(s cause.Step) bool { return s.Path == z.Path && s.Outcome == cause.Taken }
 	if !z.isTransient() && !slices.Contains(r.claims, z) && !slices.ContainsFunc(round, isRefused) {
 		return false // it is meant to stay
 	}
 	for i, s := range round {
-		hasMet := isRefused(s) || s.Path == z.path && s.Outcome == cause.Succeeded
+		hasMet := isRefused(s) || s.Path == z.Path && s.Outcome == cause.Succeeded
 		isDecisive := z.isTransient() || s.Watch || i == len(round)-1 // a lock may also make sure that a znode exists
 		if hasMet && isDecisive {
 			return true
 		}
 	}
 	listing, _ := a.LastListing()
-	isAhead := func(own cause.Znode) bool { return own.Precedes(cause.Znode{Path: z.path}) && hasCreated(own, a) }
+	isAhead := func(own cause.Znode) bool { return own.Precedes(cause.Znode{Path: z.Path}) && hasCreated(own, a) }
 	takesPlace := z.isTransient() || isLastStepOfEntry(z)
-	return listing.Lists(z.path) && takesPlace && !slices.ContainsFunc(a.Own, isAhead)
+	return listing.Lists(z.Path) && takesPlace && !slices.ContainsFunc(a.Own, isAhead)
 }
 
 // isLastStepOfEntry reports whether a client got the lock by creating a znode, as with a slot of a semaphore. A persistent
@@ -145,7 +145,7 @@ func hasCreated(z cause.Znode, a cause.Acquire) bool {
 // leftoverAt reports whether a znode will stay after an event although its creator has no use for it.
 func (r *run) leftoverAt(z *znode, event int) (l cause.Leftover, ok bool) {
 	switch {
-	case !z.existsAfter(event), z.state.Mode == trace.TTLZnode, r.isBeingDeleted(z, event):
+	case !z.existsAfter(event), z.State.Mode == trace.TTLZnode, r.isBeingDeleted(z, event):
 		return l, false
 	case r.isLate(z, event):
 		return cause.Leftover{Znode: r.describe(z, event), IsLate: true}, true
@@ -203,7 +203,7 @@ func (r *run) cleanupOf(acquire *call, event int) *call {
 func (r *run) isBeingDeleted(z *znode, event int) bool {
 	return slices.ContainsFunc(r.calls, func(c *call) bool {
 		return slices.ContainsFunc(c.steps, func(s *step) bool {
-			return s.Op == trace.Delete && s.Path == z.path && s.start <= event && event < s.end
+			return s.Op == trace.Delete && s.Path == z.Path && s.start <= event && event < s.end
 		})
 	})
 }
@@ -224,7 +224,7 @@ func describeCleanup(c, acquire *call, event int) cause.Cleanup {
 // explainLeak explains the first znode that a client has left behind, whether or not it blocks anyone.
 func (r *run) explainLeak(client trace.Node) cause.Cause {
 	for _, z := range r.claimsOf(client) {
-		if leftover, ok := r.leftoverAt(z, min(z.deleted-1, r.last)); ok {
+		if leftover, ok := r.leftoverAt(z, min(z.end-1, r.last)); ok {
 			return cause.OfLeftover(leftover)
 		}
 	}

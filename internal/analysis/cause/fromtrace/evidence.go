@@ -28,7 +28,7 @@ func (c *call) stepsAt(event int) (steps []cause.Step) {
 
 // describe returns a znode as it stands after an event.
 func (r *run) describe(z *znode, event int) cause.Znode {
-	shown := cause.Znode{Path: z.path, Creator: r.name(z.creator()), Ephemeral: z.state.Mode == trace.EphemeralZnode}
+	shown := cause.Znode{Path: z.Path, Creator: r.Trace.Name(z.creator()), Ephemeral: z.State.Mode == trace.EphemeralZnode}
 	if z.request == nil {
 		return shown
 	}
@@ -90,7 +90,7 @@ func (r *run) claimsOf(clients ...trace.Node) []*znode {
 // acquireAt returns an acquire as it stands after an event, with the given znodes as its rivals.
 func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 	a := cause.Acquire{
-		Client:   r.name(c.client),
+		Client:   r.Trace.Name(c.client),
 		Start:    c.opening,
 		Steps:    only(c.stepsAt(event), r.concernsLock),
 		IsShared: r.Trace.Permits[r.shareOf(c).Lock] > 1,
@@ -117,22 +117,22 @@ func (r *run) acquireAt(c *call, event int, rivals []*znode) cause.Acquire {
 // deletedPlace returns the path of the sequential znode that a client had in its previous acquire, if that created it before
 // any listing and it has been deleted since. Otherwise it returns "".
 func (r *run) deletedPlace(c *call) string {
-	z := latest(r.claimsOf(c.client), func(z *znode) bool { return z.created < c.start })
-	if z == nil || !z.isSequential() || z.deleted > c.start || r.hasRestarted(c.client, z.created, c.start) {
+	z := latest(r.claimsOf(c.client), func(z *znode) bool { return z.Created < c.start })
+	if z == nil || !z.isSequential() || z.end > c.start || r.hasRestarted(c.client, z.Created, c.start) {
 		return ""
 	}
 	listsFirst := func(s *step) bool { return s.Op == trace.GetChildren && s.start < z.request.start }
 	if slices.ContainsFunc(z.request.call.steps, listsFirst) {
 		return ""
 	}
-	return z.path
+	return z.Path
 }
 
 // ownFields returns the fields in which clients have stored the result of a create.
 func (r *run) ownFields() (fields []string) {
 	for _, z := range r.claims {
 		for _, v := range z.request.Then.Stored {
-			if label.ZnodeName(v.Text) == label.ZnodeName(z.path) {
+			if zk.Base(v.Text) == zk.Base(z.Path) {
 				fields = append(fields, v.Field)
 			}
 		}
@@ -158,14 +158,14 @@ func (r *run) concernsLock(s cause.Step) bool {
 // expired, or an operator or the server has deleted one of its znodes.
 func (r *run) isExcused(c *call, event int) bool {
 	return r.hasExpired(c, event) || slices.ContainsFunc(r.znodes, func(z *znode) bool {
-		return z.request != nil && z.request.call == c && z.deleted <= event && r.isRemovedFromOutside(z)
+		return z.request != nil && z.request.call == c && z.end <= event && r.isRemovedFromOutside(z)
 	})
 }
 
 // isRemovedFromOutside reports whether an operator has deleted a znode, or the server has at the end of its TTL.
 func (r *run) isRemovedFromOutside(z *znode) bool {
 	if z.deleter == trace.NoNode {
-		return z.state.Mode == trace.TTLZnode || r.Event(z.deleted).Work.Kind == trace.ZnodeDeleted
+		return z.State.Mode == trace.TTLZnode || r.Event(z.end).Work.Kind == trace.ZnodeDeleted
 	}
 	return !slices.ContainsFunc(r.calls, func(c *call) bool { return c.client == z.deleter })
 }

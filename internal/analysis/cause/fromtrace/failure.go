@@ -48,7 +48,7 @@ func (r *run) hasFailed(c *call) bool {
 }
 
 func (r *run) describeFailure(c, acquire *call, event int) cause.Failure {
-	f := cause.Failure{Client: r.name(c.client), Call: c.Call, Steps: c.stepsAt(event), Line: c.errorLine, Root: r.Trace.Root()}
+	f := cause.Failure{Client: r.Trace.Name(c.client), Call: c.Call, Steps: c.stepsAt(event), Line: c.errorLine, Root: r.Trace.Root()}
 	if c.Call == cause.InGiveUp {
 		f.CleanupSteps = len(f.Steps)
 		f.Steps = append(acquire.stepsAt(event), f.Steps...)

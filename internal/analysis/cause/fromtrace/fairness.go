@@ -56,7 +56,7 @@ func (r *run) explainHerd(client trace.Node) cause.Cause {
 	for _, release := range only(r.calls, func(c *call) bool { return c.Call == cause.InRelease }) {
 		event := min(release.end, r.last)
 		for _, z := range only(r.znodes, func(z *znode) bool { return z.deletion != nil && z.deletion.call == release }) {
-			event = min(event, z.deleted)
+			event = min(event, z.end)
 		}
 		waiters := only(r.calls, func(c *call) bool { return c.Call == cause.InAcquire && c.start <= event && event < c.end })
 		i := slices.IndexFunc(waiters, func(c *call) bool { return c.client == client })

@@ -38,7 +38,7 @@ func CountQueues(t *trace.Trace) int {
 	}
 	for _, z := range r.claims { // those of a multi
 		if z.isSequential() {
-			parents[zk.Parent(z.path)] = true
+			parents[zk.Parent(z.Path)] = true
 		}
 	}
 	return len(parents)
@@ -46,11 +46,11 @@ func CountQueues(t *trace.Trace) int {
 
 func (r *run) namingOf(z *znode) cause.Naming {
 	switch {
-	case z.isParent: // the cause concerns the queue in it
+	case z.IsParent: // the cause concerns the queue in it
 		return cause.UniqueName
 	case !z.isSequential():
-		return sharedNaming(z.state.Mode)
-	case z.state.Mode == trace.EphemeralZnode && r.mayLoseParent(z):
+		return sharedNaming(z.State.Mode)
+	case z.State.Mode == trace.EphemeralZnode && r.mayLoseParent(z):
 		return cause.RecycledName
 	}
 	return cause.UniqueName
@@ -66,17 +66,17 @@ func sharedNaming(mode trace.ZnodeMode) cause.Naming {
 // mayLoseParent reports whether the parent of a znode may be deleted once it is empty. A lock that creates a parent may also
 // delete it, in code that a failing run does not reach.
 func (r *run) mayLoseParent(z *znode) bool {
-	parent := r.znodeAt(zk.Parent(z.path), z.created)
+	parent := r.znodeAt(zk.Parent(z.Path), z.Created)
 	if parent == nil {
 		return false
 	}
 	isFromClient := r.acquireOf(parent.creator(), r.last) != nil
-	return isFromClient || parent.state.Mode == trace.ContainerZnode
+	return isFromClient || parent.State.Mode == trace.ContainerZnode
 }
 
 // OwnZnodes returns the paths of the znodes with which a client has claimed the lock before an event.
 func OwnZnodes(t *trace.Trace, client trace.Node, event int) (paths []string) {
-	for _, a := range traceindex.LockHistoryOf(t).Attempts {
+	for _, a := range traceindex.Of(t).Attempts {
 		if a.Client != client || a.Start > event {
 			continue
 		}

@@ -4,27 +4,22 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/cause"
+	"lockstep/internal/analysis/history"
 	"lockstep/trace"
 )
 
 // This file covers the clients that continue in a new session after an expiry.
 
-// A renewal is the moment at which such a client learns of its expiry.
-type renewal struct {
-	client trace.Node
-	event  int
-}
-
-// hasRenewed reports whether a client has a renewal between two events.
-func (r *run) hasRenewed(client trace.Node, from, to int) bool {
-	return slices.ContainsFunc(r.renewals, func(n renewal) bool { return n.client == client && from <= n.event && n.event <= to })
+// hasReopened reports whether a client learns of its expiry between two events.
+func (r *run) hasReopened(client trace.Node, from, to int) bool {
+	return slices.ContainsFunc(r.Reopenings, func(x history.Reopening) bool { return x.Client == client && from <= x.Event && x.Event <= to })
 }
 
 // expiredClaims returns the znodes that an acquire has lost with a session, if its client has learned of that by an event.
 func (r *run) expiredClaims(acquire *call, event int) []*znode {
 	return only(r.claims, func(z *znode) bool {
-		endedWithSession := z.deleted <= event && z.deleter == trace.NoNode && !r.isRemovedFromOutside(z)
-		return z.request.call == acquire && endedWithSession && r.hasRenewed(acquire.client, z.created, event)
+		endedWithSession := z.end <= event && z.deleter == trace.NoNode && !r.isRemovedFromOutside(z)
+		return z.request.call == acquire && endedWithSession && r.hasReopened(acquire.client, z.Created, event)
 	})
 }
 
@@ -81,7 +76,7 @@ func (r *run) explainWaitAfterExpiry(waiters []*call, event int) cause.Cause {
 // run since.
 func (r *reader) restoreLine(s *step) {
 	original := latest(s.call.steps, func(other *step) bool { return other != s && other.Op == s.Op && other.Path == s.Path })
-	if original != nil && original.Outcome == cause.Unanswered && r.hasRenewed(s.call.client, original.start, s.start) {
+	if original != nil && original.Outcome == cause.Unanswered && r.hasReopened(s.call.client, original.start, s.start) {
 		s.Line = original.Line
 		s.OuterLine = original.OuterLine
 	}

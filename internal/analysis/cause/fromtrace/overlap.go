@@ -32,7 +32,7 @@ func DeletesReusedName(t *trace.Trace) bool {
 		}
 		thief := r.acquireOf(z.deleter, z.deletion.start)
 		return slices.ContainsFunc(r.claims, func(own *znode) bool {
-			return own.request.call == thief && own.path == z.path && own.deleted < z.created && r.isRemovedFromOutside(own)
+			return own.request.call == thief && own.Path == z.Path && own.end < z.Created && r.isRemovedFromOutside(own)
 		})
 	})
 }
@@ -47,7 +47,7 @@ func (r *run) explainIgnoredRemoval(from int) cause.Cause {
 		for _, holder := range r.Trace.Conflicting(r.StateAfter(a.End).Procs) {
 			c := r.holdOf(holder, a.End)
 			lost := latest(r.claims, func(z *znode) bool { return z.request.call == c })
-			if lost == nil || lost.deleted > c.end || !r.isRemovedFromOutside(lost) {
+			if lost == nil || lost.end > c.end || !r.isRemovedFromOutside(lost) {
 				continue
 			}
 			if found := cause.OfIgnoredRemoval(r.acquireAt(c, c.end, nil), r.describe(lost, c.end)); found.IsKnown() {
@@ -88,18 +88,18 @@ func (r *run) holdOf(client trace.Node, event int) *call {
 // explainTheft finds the first deletion of another client's znode, if one of the victims has lost its own that way by an
 // event. One such deletion often leads to more.
 func (r *run) explainTheft(victims []*call, event int) cause.Cause {
-	stolen := only(r.claims, func(z *znode) bool { return z.deleted <= event && r.isStolen(z) })
+	stolen := only(r.claims, func(z *znode) bool { return z.end <= event && r.isStolen(z) })
 	if !slices.ContainsFunc(stolen, func(z *znode) bool { return slices.Contains(victims, z.request.call) }) {
 		return cause.Cause{}
 	}
-	z := slices.MinFunc(stolen, func(a, b *znode) int { return a.deleted - b.deleted })
+	z := slices.MinFunc(stolen, func(a, b *znode) int { return a.end - b.end })
 	request := z.deletion
 	thief := r.acquireOf(z.deleter, request.start)
 	if thief == nil {
 		return cause.Cause{}
 	}
 	expired := r.expiredClaims(thief, request.start)
-	if len(expired) == 0 && r.isExcused(thief, z.deleted) {
+	if len(expired) == 0 && r.isExcused(thief, z.end) {
 		return cause.Cause{} // it had lost its own znode, and another client had reused the name
 	}
 	followsLoss := slices.ContainsFunc(request.call.steps, func(s *step) bool {
@@ -111,12 +111,12 @@ func (r *run) explainTheft(victims []*call, event int) cause.Cause {
 		line = request.OuterLine
 	}
 	found := cause.OfDeletion(cause.Deletion{
-		Client:        r.name(z.deleter),
-		Znode:         r.describe(z, z.deleted),
+		Client:        r.Trace.Name(z.deleter),
+		Znode:         r.describe(z, z.end),
 		Call:          request.call.Call,
 		Line:          line,
 		FollowsLoss:   followsLoss,
-		FollowsExpiry: slices.ContainsFunc(expired, func(own *znode) bool { return own.path == z.path }),
+		FollowsExpiry: slices.ContainsFunc(expired, func(own *znode) bool { return own.Path == z.Path }),
 	})
 	if found.Kind == cause.DeletesInAcquire && request.start > request.call.end {
 		return cause.Cause{} // its acquire had returned, and the run does not show which code has sent the delete
@@ -130,8 +130,8 @@ func (r *run) isStolen(z *znode) bool {
 		return false
 	}
 	c := z.request.call
-	isInUse := c.end > z.deleted || c == r.holdOf(c.client, z.deleted)
-	return isInUse && !r.isExcused(c, z.deleted)
+	isInUse := c.end > z.end || c == r.holdOf(c.client, z.end)
+	return isInUse && !r.isExcused(c, z.end)
 }
 
 // explainEntries finds the holder that has entered out of turn, or has given up its znode since.
@@ -174,7 +174,7 @@ func (r *run) explainEntries(holders []*call, event int) cause.Cause {
 // hasTakeover reports whether clients both create a persistent znode to hold the lock and overwrite its data, as to take over
 // a lease. The data then names the holder, so the creator of the znode does not show whose turn it is.
 func (r *run) hasTakeover() bool {
-	return slices.ContainsFunc(r.znodes, func(z *znode) bool { return traceindex.IsSharedData(z.path, z.state) && r.isClaimed(z.path) })
+	return slices.ContainsFunc(r.znodes, func(z *znode) bool { return traceindex.IsSharedData(z.Path, z.State) && r.isClaimed(z.Path) })
 }
 
 // overlooksEarlierAcquire reports whether a cause would advise a client to create a znode although it has one from before.
@@ -184,7 +184,7 @@ func overlooksEarlierAcquire(found cause.Cause, a cause.Acquire) bool {
 
 // hasStolenZnode reports whether another client has deleted a znode of an acquire by an event, while it was in use.
 func (r *run) hasStolenZnode(c *call, event int) bool {
-	return slices.ContainsFunc(r.claims, func(z *znode) bool { return z.request.call == c && z.deleted <= event && r.isStolen(z) })
+	return slices.ContainsFunc(r.claims, func(z *znode) bool { return z.request.call == c && z.end <= event && r.isStolen(z) })
 }
 
 // lastInQueue returns the acquire with the least right to the lock: one without a znode, or else the one whose znode is
@@ -193,7 +193,7 @@ func (r *run) lastInQueue(holders []*call) *call {
 	place := func(c *call) int {
 		for _, z := range r.claimsOf(c.client) {
 			if z.existsAfter(c.end) && !r.describe(z, c.end).Former {
-				return z.created
+				return z.Created
 			}
 		}
 		return never
@@ -232,13 +232,13 @@ func (r *run) entryOf(c *call, rivals []*znode) cause.Acquire {
 }
 
 func (r *run) isClaimed(path string) bool {
-	return slices.ContainsFunc(r.claims, func(z *znode) bool { return z.path == path })
+	return slices.ContainsFunc(r.claims, func(z *znode) bool { return z.Path == path })
 }
 
 // explainAbandonment detects a holder that has deleted its only znode before its release.
 func (r *run) explainAbandonment(c *call, event int) cause.Cause {
 	own := only(r.claims, func(z *znode) bool { return z.request.call == c && z.existsAfter(c.end) })
-	if len(own) != 1 || own[0].deleted > event || own[0].deleter != c.client || own[0].deletion == nil {
+	if len(own) != 1 || own[0].end > event || own[0].deleter != c.client || own[0].deletion == nil {
 		return cause.Cause{}
 	}
 	return cause.OfEarlyDeletion(r.describe(own[0], c.end), own[0].deletion.call.Call, own[0].deletion.Line)

@@ -18,6 +18,8 @@ type reader struct {
 	cursor    *trace.Cursor
 	clients   []client // by node
 	hasAsides bool
+
+	sent, answered map[int]*step // the requests, by the event that starts or ends them
 }
 
 // A client holds the reader's place in the calls of one process.
@@ -26,7 +28,7 @@ type client struct {
 	latest     *call     // the background tasks that a call has started count as part of it
 	line       int       // of the latest built-in that sends requests
 	outerLine  int       // of the entry point that has led to that line
-	sent       []*step   // the requests that await a reply, oldest first
+	pending    []*step   // the requests that await a reply, oldest first
 	wait       *step     // in progress, or nil
 	unfinished []int     // the lines that have begun before the latest step, and have no value yet
 	notice     trace.Msg // the latest notification since the latest request for a watch, or the zero value
@@ -39,6 +41,8 @@ func read(t *trace.Trace, asides []recipelog.Aside) *run {
 		cursor:    t.Cursor(),
 		clients:   make([]client, len(t.Nodes)),
 		hasAsides: len(asides) > 0,
+		sent:      map[int]*step{},
+		answered:  map[int]*step{},
 	}
 	for next := 0; ; next++ {
 		for ; len(asides) > 0 && asides[0].Before <= next; asides = asides[1:] {
@@ -49,6 +53,9 @@ func read(t *trace.Trace, asides []recipelog.Aside) *run {
 			break
 		}
 		r.readEvent(e)
+	}
+	for _, z := range r.Znodes {
+		r.znodes = append(r.znodes, r.link(z))
 	}
 	for _, c := range r.calls {
 		for _, s := range c.steps {
@@ -75,11 +82,8 @@ func (r *reader) readEvent(e *trace.Event) {
 		r.startWait(e.Node, cause.Step{Action: cause.Wait}, e.N)
 	}
 	for _, change := range e.Changes {
-		switch change := change.(type) {
-		case *trace.ProcChange:
+		if change, ok := change.(*trace.ProcChange); ok {
 			r.readProcess(e.N, change)
-		case *trace.ZnodeChange:
-			r.readZnode(e, change)
 		}
 	}
 }
@@ -118,7 +122,8 @@ func (r *reader) readRequest(e *trace.Event) {
 	}
 	_, s.Versioned = e.Msg.Version()
 	r.restoreLine(s)
-	c.sent = append(c.sent, s)
+	r.sent[e.N] = s
+	c.pending = append(c.pending, s)
 	if s.Watch {
 		c.notice = trace.Msg{}
 	}
@@ -127,13 +132,13 @@ func (r *reader) readRequest(e *trace.Event) {
 // answer ends the request of client n that the message of e is or answers, unless the client has abandoned it.
 func (r *reader) answer(n trace.Node, e *trace.Event, outcome cause.Outcome) {
 	c := &r.clients[n]
-	sent := traceindex.RequestOf(r.cursor, e).Sent
-	i := slices.IndexFunc(c.sent, func(s *step) bool { return s.start == sent })
+	s := r.sent[traceindex.RequestOf(r.cursor, e).Sent]
+	i := slices.Index(c.pending, s)
 	if i < 0 {
 		return
 	}
-	s := c.sent[i]
-	c.sent = slices.Delete(c.sent, i, i+1)
+	r.answered[e.N] = s
+	c.pending = slices.Delete(c.pending, i, i+1)
 	s.Outcome = outcome
 	s.Error = e.Msg.Err
 	s.end = e.N
@@ -171,9 +176,6 @@ func (r *reader) readProcess(event int, change *trace.ProcChange) {
 	session := change.New.Session
 	if change.New.Reopening {
 		session = 0 // the client knows of the expiry, which therefore excuses nothing from now on
-		if !change.Old.Reopening {
-			r.renewals = append(r.renewals, renewal{change.Node, event})
-		}
 	}
 	if c.call != nil && change.New.Health != trace.Crashed {
 		c.call.session = session
@@ -202,11 +204,11 @@ func (r *reader) readProcess(event int, change *trace.ProcChange) {
 
 // abandonRequests notes that the connection is lost, so that no request which awaits a reply will get one.
 func (c *client) abandonRequests(event int) {
-	for _, s := range c.sent {
+	for _, s := range c.pending {
 		s.Outcome = cause.Unanswered
 		s.end = event
 	}
-	c.sent = nil
+	c.pending = nil
 }
 
 func (r *reader) begin(n trace.Node, kind cause.Call, event int, session int64) {

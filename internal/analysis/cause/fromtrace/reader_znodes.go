@@ -5,57 +5,38 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 	"lockstep/zk"
 )
 
-// This file follows the znodes, and links them to the requests that change them.
+// This file links the znodes to the requests that change them.
 
-// readZnode handles a change on one server. Of several servers, the first to make it counts.
-func (r *reader) readZnode(e *trace.Event, c *trace.ZnodeChange) {
-	czxid := max(c.Old.Czxid, c.New.Czxid)
-	z := latest(r.znodes, func(z *znode) bool { return z.path == c.Key.Path && z.state.Czxid == czxid })
-	forgetsTree := e.Kind == trace.Fault && e.Node == c.Key.Server // a crash or restart deletes nothing
-	switch {
-	case z == nil && c.New.Mode != trace.NoZnode:
-		r.create(e, c)
-	case z == nil, forgetsTree, z.deleted != never:
-	case c.New.Mode == trace.NoZnode:
-		z.deleted = e.N
-		z.deleter, z.deletion = r.requester(e)
-	case c.New.Version > z.state.Version:
-		writer, _ := r.requester(e)
-		z.writes = append(z.writes, write{e.N, writer})
-		z.state = c.New
+// link adds to a znode of the index the requests that have created and deleted it.
+func (r *reader) link(indexed *traceindex.Znode) *znode {
+	z := &znode{Znode: indexed, end: never, deleter: trace.NoNode}
+	if _, z.request = r.requester(z.Created); z.request != nil {
+		z.request.Created = z.Path
 	}
-	if z != nil && c.New.Children > 0 {
-		z.isParent = true
+	if z.Deleted != traceindex.Never {
+		z.end = z.Deleted
+		z.deleter, z.deletion = r.requester(z.Deleted)
 	}
-}
-
-func (r *reader) create(e *trace.Event, c *trace.ZnodeChange) {
-	z := &znode{path: c.Key.Path, state: c.New, created: e.N, deleted: never, deleter: trace.NoNode, isParent: c.New.Children > 0}
-	if _, z.request = r.requester(e); z.request != nil {
-		z.request.Created = z.path
-	}
-	r.znodes = append(r.znodes, z)
+	return z
 }
 
 // requester returns the client whose request has caused an event, and that request if a call has sent it.
-func (r *reader) requester(e *trace.Event) (trace.Node, *step) {
-	n := r.Requester(e)
-	if n == trace.NoNode {
+func (r *reader) requester(event int) (trace.Node, *step) {
+	e := r.Event(event)
+	n := r.Requester(&e)
+	s := r.answered[event] // a real server's effects are known from its reply
+	if s == nil {
+		s = r.sent[fact.Origin(r.cursor, e).Cause]
+	}
+	if s == nil || s.call.client != n {
 		return n, nil
 	}
-	isReply := e.Kind == trace.Recv && e.Msg.Class == trace.Reply // a real server's effects are known from its reply
-	sent := fact.Origin(r.Trace.Cursor(), *e).Cause
-	for _, c := range slices.Backward(r.calls) {
-		matches := func(s *step) bool { return s.Action == cause.Request && (s.start == sent || isReply && s.end == e.N) }
-		if s := latest(c.steps, matches); s != nil && c.client == n {
-			return n, s
-		}
-	}
-	return n, nil
+	return n, s
 }
 
 // describeTarget adds to a request what the run shows about the znode that it names.
@@ -63,29 +44,29 @@ func (r *reader) describeTarget(s *step) {
 	if s.Action != cause.Request {
 		return
 	}
-	if parent := r.znodeAt(zk.Parent(s.Path+"0"), s.end); parent != nil && parent.deleted <= s.end {
+	if parent := r.znodeAt(zk.Parent(s.Path+"0"), s.end); parent != nil && parent.end <= s.end {
 		s.ParentExisted = true
-		s.ParentDeleter = r.name(parent.deleter)
+		s.ParentDeleter = r.Trace.Name(parent.deleter)
 	}
 	z := r.targetOf(s)
 	if z == nil {
 		return
 	}
 	s.Existed = true
-	s.IsParent = z.isParent
-	s.Creator = r.name(z.creator())
+	s.IsParent = z.IsParent
+	s.Creator = r.Trace.Name(z.creator())
 	if s.Op == trace.Set {
-		s.Overwrote = r.name(r.overwritten(z, s))
+		s.Overwrote = r.Trace.Name(r.overwritten(z, s))
 	}
 }
 
 // targetOf returns the znode that a request has found or missed, or nil. By the time of the reply, there may be a newer one.
 func (r *reader) targetOf(s *step) *znode {
-	if z := latest(r.znodes, func(z *znode) bool { return z.deletion == s || z.request == s }); z != nil && z.path == s.Path {
+	if z := latest(r.znodes, func(z *znode) bool { return z.deletion == s || z.request == s }); z != nil && z.Path == s.Path {
 		return z
 	}
 	if s.Outcome == cause.Missing {
-		return latest(r.znodes, func(z *znode) bool { return z.path == s.Path && z.deleted <= s.end })
+		return latest(r.znodes, func(z *znode) bool { return z.Path == s.Path && z.end <= s.end })
 	}
 	return r.znodeAt(s.Path, s.end)
 }
@@ -93,14 +74,12 @@ func (r *reader) targetOf(s *step) *znode {
 // overwritten returns the client that has set a znode between another's last read of it and its set, or [trace.NoNode].
 func (r *reader) overwritten(z *znode, set *step) trace.Node {
 	read := latest(set.call.steps, func(s *step) bool { return s.start < set.start && s.Path == set.Path && s.Op != trace.Create })
-	for _, w := range z.writes {
-		switch {
-		case read == nil || w.event < read.start:
-		case w.client != set.call.client:
-			return w.client
-		default:
-			return trace.NoNode
-		}
+	i := slices.IndexFunc(z.Writes, func(write int) bool { return read != nil && write >= read.start })
+	if i < 0 {
+		return trace.NoNode
+	}
+	if writer, _ := r.requester(z.Writes[i]); writer != set.call.client {
+		return writer
 	}
 	return trace.NoNode
 }

@@ -14,11 +14,10 @@ import (
 // A run holds the calls and znodes of a trace. Moments are event numbers.
 type run struct {
 	*history.Run
-	calls    []*call  // in the order in which they started
-	znodes   []*znode // in the order of their creation
-	claims   []*znode // see findClaims
-	renewals []renewal
-	last     int // the last event
+	calls  []*call  // in the order in which they started
+	znodes []*znode // in the order of their creation
+	claims []*znode // see findClaims
+	last   int      // the last event
 }
 
 // never is the moment of something that has not happened. It comes after every event.
@@ -49,41 +48,33 @@ type step struct {
 	start, end int
 }
 
-// A znode is one creation of a path.
+// A znode is a [traceindex.Znode] with the requests that have changed it.
 type znode struct {
-	path             string
-	state            trace.Znode // the latest
-	created, deleted int
-	request          *step // the create or multi, or nil if no call has sent one
-	isParent         bool  // it has had a child
+	*traceindex.Znode
+	request *step // the create or multi, or nil if no call has sent one
 
+	end      int        // its deletion, or never
 	deleter  trace.Node // NoNode unless a client's request has deleted it
 	deletion *step      // that request, or nil if no call has sent it
-	writes   []write
 }
 
-// A write is a change to the data of a znode.
-type write struct {
-	event  int
-	client trace.Node
-}
+// existsAfter is like [traceindex.Znode.ExistsAfter], but is false if the event is never.
+func (z *znode) existsAfter(event int) bool { return z.Created <= event && event < z.end }
 
-func (z *znode) existsAfter(event int) bool { return z.created <= event && event < z.deleted }
+func (z *znode) creator() trace.Node { return z.State.Creator }
 
-func (z *znode) creator() trace.Node { return z.state.Creator }
-
-func (z *znode) isSequential() bool { return lockname.IsSequential(z.path) }
+func (z *znode) isSequential() bool { return lockname.IsSequential(z.Path) }
 
 // isTransient reports whether the znode belongs to one session or has a sequence number, so that it is not meant to stay.
 func (z *znode) isTransient() bool {
-	return z.state.Mode == trace.EphemeralZnode || z.state.Mode == trace.TTLZnode || z.isSequential()
+	return z.State.Mode == trace.EphemeralZnode || z.State.Mode == trace.TTLZnode || z.isSequential()
 }
 
 // mayBeClaim reports whether a client may hold the lock with the znode, or queue for it.
 func (r *run) mayBeClaim(z *znode) bool {
-	isDirectory := z.isParent || z.state.Mode == trace.ContainerZnode
+	isDirectory := z.IsParent || z.State.Mode == trace.ContainerZnode
 	isFromAcquire := z.request != nil && z.request.call.Call == cause.InAcquire
-	return isFromAcquire && !isDirectory && traceindex.MarkersOf(r.Trace).CanBeClaim(z.path, z.state)
+	return isFromAcquire && !isDirectory && traceindex.MarkersOf(r.Trace).CanBeClaim(z.Path, z.State)
 }
 
 // findClaims returns the znodes with which clients hold the lock or queue for it, at any moment. If a lock has transient
@@ -94,14 +85,14 @@ func (r *run) findClaims() []*znode {
 		return claims
 	}
 	return only(claims, func(z *znode) bool {
-		isDeleted := func(other *znode) bool { return other.path == z.path && other.deletion != nil }
+		isDeleted := func(other *znode) bool { return other.Path == z.Path && other.deletion != nil }
 		return z.isTransient() || slices.ContainsFunc(claims, isDeleted)
 	})
 }
 
 // znodeAt returns the latest znode that a path has had by an event, or nil.
 func (r *run) znodeAt(path string, event int) *znode {
-	return latest(r.znodes, func(z *znode) bool { return z.path == path && z.created <= event })
+	return latest(r.znodes, func(z *znode) bool { return z.Path == path && z.Created <= event })
 }
 
 // acquireOf returns the latest acquire that a client has started by an event, or nil.
@@ -117,14 +108,6 @@ func (r *run) callAfter(c *call) *call {
 		}
 	}
 	return nil
-}
-
-// name returns the name of a node, or "" for [trace.NoNode].
-func (r *run) name(n trace.Node) string {
-	if n == trace.NoNode {
-		return ""
-	}
-	return r.Trace.Name(n)
 }
 
 // node returns the node with a name, or [trace.NoNode].

@@ -43,7 +43,7 @@ func (r *run) isOutOfTurn(c *call, a cause.Acquire, event int) bool {
 	procs := slices.Clone(r.StateAfter(event).Procs)
 	for n := range procs {
 		isAhead := func(z cause.Znode) bool {
-			return z.Creator == r.name(trace.Node(n)) && slices.ContainsFunc(a.Own, z.Precedes)
+			return z.Creator == r.Trace.Name(trace.Node(n)) && slices.ContainsFunc(a.Own, z.Precedes)
 		}
 		if trace.Node(n) != c.client && !slices.ContainsFunc(a.Rivals, isAhead) {
 			procs[n].Holds = ""

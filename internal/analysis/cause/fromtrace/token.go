@@ -17,7 +17,7 @@ func (r *run) explainToken(f Failure) cause.Cause {
 	}
 	writes := only(r.Accesses, func(x history.Access) bool { return x.IsWrite && !x.Rejected })
 	for i, write := range slices.Backward(writes) {
-		if i == 0 || write.Event < f.From || r.name(write.Client) != f.Client {
+		if i == 0 || write.Event < f.From || r.Trace.Name(write.Client) != f.Client {
 			continue
 		}
 		earlier, later := writes[i-1], write
@@ -77,7 +77,7 @@ func (r *run) drewTokenAfterDeletion(x history.Access) bool {
 		return false
 	}
 	return slices.ContainsFunc(r.claims, func(z *znode) bool {
-		return z.request.call == c && z.deleted <= min(drawing.end, r.last) && r.isRemovedFromOutside(z)
+		return z.request.call == c && z.end <= min(drawing.end, r.last) && r.isRemovedFromOutside(z)
 	})
 }
 
@@ -99,7 +99,7 @@ func (r *run) hasLostLock(x history.Access, event int) bool {
 }
 
 func (r *run) tokenOf(x history.Access) cause.Token {
-	t := cause.Token{Client: r.name(x.Client), IsSent: x.HasToken, Number: x.Token}
+	t := cause.Token{Client: r.Trace.Name(x.Client), IsSent: x.HasToken, Number: x.Token}
 	if c := r.acquireOf(x.Client, x.Event); c != nil {
 		t.Return = c.returnLine
 	}
@@ -132,9 +132,9 @@ func (r *run) tokenOf(x history.Access) cause.Token {
 func (r *run) replacedClaim(s *step, event int) string {
 	claims := r.claimsOf(s.call.client)
 	former := latest(claims, func(z *znode) bool { return z.request.call == s.call && z.request.start <= s.start })
-	current := latest(claims, func(z *znode) bool { return z.created <= event })
-	if former == nil || current == nil || former.deleted > current.created {
+	current := latest(claims, func(z *znode) bool { return z.Created <= event })
+	if former == nil || current == nil || former.end > current.Created {
 		return ""
 	}
-	return former.path
+	return former.Path
 }

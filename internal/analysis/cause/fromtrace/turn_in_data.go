@@ -21,7 +21,7 @@ func (z *znode) showsOwnership() bool {
 	return z.request.call.acquired && !slices.ContainsFunc(z.request.call.steps, usesData)
 }
 
-func (z *znode) stays() bool { return !z.isTransient() && z.deleted == never }
+func (z *znode) stays() bool { return !z.isTransient() && z.end == never }
 
 func (s *step) testsData() bool {
 	return s.Op == trace.Get && s.Outcome != cause.Missing && s.Then.Test() != 0
@@ -39,15 +39,15 @@ func (z *znode) isReadBack() bool {
 		return false
 	}
 	return slices.ContainsFunc(z.request.call.steps, func(s *step) bool {
-		return s.start > z.request.start && s.Path == z.path && s.testsData()
+		return s.start > z.request.start && s.Path == z.Path && s.testsData()
 	})
 }
 
 // unlessAboutTurnCounter returns the cause of a wait, unless it takes the turn counter of a ticket lock for a claim. The counter
 // of tickets tells that lock from one whose holder reads back its own name, and may really leave its znode behind.
 func (r *run) unlessAboutTurnCounter(found cause.Cause) cause.Cause {
-	isTurnCounter := func(z *znode) bool { return z.path == found.Znode && z.isReadBack() }
-	isTicketCounter := func(z *znode) bool { return traceindex.IsSharedData(z.path, z.state) }
+	isTurnCounter := func(z *znode) bool { return z.Path == found.Znode && z.isReadBack() }
+	isTicketCounter := func(z *znode) bool { return traceindex.IsSharedData(z.Path, z.State) }
 	if slices.ContainsFunc(r.claims, isTurnCounter) && slices.ContainsFunc(r.znodes, isTicketCounter) {
 		return cause.Cause{}
 	}

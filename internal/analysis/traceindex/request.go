@@ -21,16 +21,13 @@ import (
 // The package pairs the lock's own requests, and those to the protected resource. It ignores heartbeats, handshakes and what a
 // client library sends by itself.
 
-// NoEvent stands for an event that the trace does not have.
-const NoEvent = -1
-
 // A Request holds the numbers of a request's events. Sent identifies it among the requests of a run.
 type Request struct {
 	Sent    int
-	Arrived int // None if the request is in flight or lost
+	Arrived int // Never if the request is in flight or lost
 }
 
-var noRequest = Request{Sent: NoEvent, Arrived: NoEvent}
+var noRequest = Request{Sent: Never, Arrived: Never}
 
 // IsRequest reports whether m is a request that this package pairs.
 func IsRequest(m *trace.Msg) bool { return m.Class == trace.Request || m.Class == trace.Access }
@@ -38,7 +35,7 @@ func IsRequest(m *trace.Msg) bool { return m.Class == trace.Request || m.Class =
 // IsReply reports whether m is a reply that this package pairs.
 func IsReply(m *trace.Msg) bool { return m.Class == trace.Reply || m.Class == trace.Accessed }
 
-// RequestOf returns the request that the message of e is or answers, as of that event. Both fields are [NoEvent] if there is no such
+// RequestOf returns the request that the message of e is or answers, as of that event. Both fields are [Never] if there is no such
 // request. Any cursor of the event's trace will do; it does not move.
 func RequestOf(c *trace.Cursor, e *trace.Event) Request {
 	switch {
@@ -51,7 +48,7 @@ func RequestOf(c *trace.Cursor, e *trace.Event) Request {
 	case e.Kind == trace.Recv:
 		return Request{Sent: sendOf(e), Arrived: e.N}
 	}
-	return Request{Sent: sendOf(e), Arrived: NoEvent}
+	return Request{Sent: sendOf(e), Arrived: Never}
 }
 
 // Sent returns the event in which a client sent the request that e is or answers, and reports whether the trace has it.
@@ -65,7 +62,7 @@ func Arrival(c *trace.Cursor, e *trace.Event) (trace.Event, bool) {
 }
 
 func eventAt(c *trace.Cursor, n int) (trace.Event, bool) {
-	if n == NoEvent {
+	if n == Never {
 		return trace.Event{}, false
 	}
 	return c.At(n), true

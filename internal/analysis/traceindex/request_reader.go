@@ -56,7 +56,7 @@ func (r *requestReader) read(e *trace.Event) {
 	}
 }
 
-// answer pairs a reply with its request, by the rules in the package comment.
+// answer pairs a reply with its request, by the rules in request.go.
 func (r *requestReader) answer(conn connection, reply *trace.Event) {
 	queue := r.unanswered[conn]
 	matches := func(p pending) bool { return p.op == reply.Msg.Op && p.path == reply.Msg.Path }

@@ -86,7 +86,7 @@ def release(my):
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got []string
-			for _, a := range traceindex.LockHistoryOf(run(t, test.acquire)).Attempts {
+			for _, a := range traceindex.Of(run(t, test.acquire)).Attempts {
 				for _, z := range a.Own {
 					got = append(got, z.Path)
 					if !z.ExistsAfter(a.End) || !z.ExistsAfter(a.ReleaseStart) || z.ExistsAfter(a.ReleaseEnd) {

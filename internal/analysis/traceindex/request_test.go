@@ -18,7 +18,7 @@ const (
 
 const noCause = -1
 
-var unpaired = traceindex.Request{Sent: traceindex.NoEvent, Arrived: traceindex.NoEvent}
+var unpaired = traceindex.Request{Sent: traceindex.Never, Arrived: traceindex.Never}
 
 // A runExchanges is a trace that a test writes message by message.
 type runExchanges struct{ *trace.Trace }
@@ -111,7 +111,7 @@ func TestRules(t *testing.T) {
 		},
 		"a request in flight has not arrived": func(r runExchanges) (got, want traceindex.Request) {
 			request := r.request(c1, "/a")
-			return r.requestOf(request.Sent), traceindex.Request{Sent: request.Sent, Arrived: traceindex.NoEvent}
+			return r.requestOf(request.Sent), traceindex.Request{Sent: request.Sent, Arrived: traceindex.Never}
 		},
 		"a fault is no request": func(r runExchanges) (got, want traceindex.Request) {
 			return r.requestOf(r.Add(&trace.Event{Kind: trace.Fault, Node: c1, Peer: trace.NoNode, Cause: noCause})), unpaired
