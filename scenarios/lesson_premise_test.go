@@ -59,7 +59,7 @@ func recordScenario(t *testing.T, s *Scenario, values map[string]string) *Record
 func shownNarration(rec *Recording) (lines []string) {
 	narrator, c := story.Of(rec.Trace), rec.Trace.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		if l, shown := narrator.Tell(c, e); shown && e.Kind == trace.Say {
+		if l, shown := narrator.Line(c, e); shown && e.Kind == trace.Say {
 			lines = append(lines, l.Text)
 		}
 	}

@@ -128,7 +128,7 @@ func TestRandomFailoversStateTheirLimit(t *testing.T) {
 
 func TestUnknownCauseShowsLastLines(t *testing.T) {
 	type line struct {
-		did  cause.Deed
+		did  cause.Activity
 		code string
 	}
 	for args, want := range map[string]line{
@@ -141,7 +141,7 @@ func TestUnknownCauseShowsLastLines(t *testing.T) {
 		"../../internal/check/testdata/verdicts/10-in-order.star --clients 2": {cause.LastRequest, "attempt(set,"}, // in a file that it loads
 	} {
 		report := checkJSON[check.Report](t, orOneCrash(strings.Fields(args+" --runs 2")...)...)
-		matches := func(w cause.Whereabouts) bool { return w.Did == want.did && strings.Contains(w.Code, want.code) }
+		matches := func(w cause.ExecutedLine) bool { return w.Did == want.did && strings.Contains(w.Code, want.code) }
 		if report.Cause != nil || !slices.ContainsFunc(report.LastLines, matches) {
 			t.Errorf("%s: want no cause and %v, got %+v and %+v", args, want, report.Cause, report.LastLines)
 		}
@@ -151,7 +151,7 @@ func TestUnknownCauseShowsLastLines(t *testing.T) {
 
 func TestLastLinesShowWhoTookAHoldersLock(t *testing.T) {
 	for args, want := range map[string]struct {
-		did        cause.Deed
+		did        cause.Activity
 		code, text string
 	}{
 		"redis-naive --expiry 1":                        {cause.Deleted, "delete(my.lock)", "c1 deleted what c2 had written"},

@@ -16,12 +16,12 @@ const positionColumn = 60
 // printProgramSteps is like [printSteps], but shows the user's file and line beside each request.
 func printProgramSteps(w io.Writer, f *program.Finding) {
 	fmt.Fprintf(w, "\n%s\n", checkText.T("counterexample"))
-	paint, width := newPainter(), story.Width(f.Run.Trace)
+	paint, width := newPainter(), story.NodeColumnWidth(f.Run.Trace)
 	for line := range f.Steps.Transcript() {
 		text := line.Format(width)
 		if position := f.Source.Position(line); position != "" {
 			text += strings.Repeat(" ", max(2, positionColumn-cells.Width(text))) + position
 		}
-		fmt.Fprintln(w, paint.line(line.Sort, text))
+		fmt.Fprintln(w, paint.line(line.Category, text))
 	}
 }

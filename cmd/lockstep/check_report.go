@@ -152,7 +152,7 @@ func (c *checkCommand) saveRun(cmd *cobra.Command, save func(io.Writer) error) e
 }
 
 func paintStatus(s check.Status, text string) string {
-	return newPainter().line(map[check.Status]story.Sort{check.Pass: story.Hold, check.Fail: story.Bad,
+	return newPainter().line(map[check.Status]story.Category{check.Pass: story.Hold, check.Fail: story.Bad,
 		check.FencingNeeded: story.Wait, check.Inconclusive: story.Wait}[s], text)
 }
 
@@ -189,13 +189,13 @@ func printDetails(w io.Writer, details []check.Detail) {
 
 func printSteps(w io.Writer, heading string, f *check.Finding) {
 	fmt.Fprintf(w, "\n%s\n", heading)
-	paint, width := newPainter(), story.Width(f.Run.Trace)
+	paint, width := newPainter(), story.NodeColumnWidth(f.Run.Trace)
 	for line := range f.Transcript() {
-		fmt.Fprintln(w, paint.line(line.Sort, line.Format(width)))
+		fmt.Fprintln(w, paint.line(line.Category, line.Format(width)))
 	}
 }
 
-func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.Whereabouts) {
+func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
 	printSteps(w, checkText.T("counterexample"), f)
 	if f.Diagnosis() != nil || f.Explanation() != "" || lastLines != nil {
 		fmt.Fprintln(w)
@@ -204,7 +204,7 @@ func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.Wherea
 }
 
 // printCause prints the diagnosis of a counterexample or, if it has none, how it ends and the clients' last lines.
-func printCause(w io.Writer, f *check.Finding, lastLines []cause.Whereabouts) {
+func printCause(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
 	diagnosis := f.Diagnosis()
 	if diagnosis == nil {
 		fmt.Fprintln(w, cmp.Or(f.Explanation(), f.String()))

@@ -12,12 +12,12 @@ type painter struct{ look *look.Look }
 
 func newPainter() painter { return painter{look.Lines(lipgloss.DefaultRenderer())} }
 
-var lineRoles = map[story.Sort]look.Role{
-	story.Hold: look.Holder, story.Event: look.Note, story.Wait: look.Waiter, story.Bad: look.Bad,
+var lineRoles = map[story.Category]look.Role{
+	story.Hold: look.Holder, story.Notification: look.Note, story.Wait: look.Waiter, story.Bad: look.Bad,
 	story.Repair: look.Recovery, story.Commentary: look.Voice, story.Plain: look.Faint,
 }
 
-func (p painter) line(kind story.Sort, text string) string {
+func (p painter) line(kind story.Category, text string) string {
 	return p.look.Paint(lineRoles[kind], text)
 }
 func (p painter) bad(text string) string  { return p.line(story.Bad, text) }

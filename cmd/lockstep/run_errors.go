@@ -34,7 +34,7 @@ func errorLines(rec *scenarios.Recording) (lines []string) {
 	for _, f := range errs[len(quoted):] {
 		client, _ := t.NodeNamed(f.Client())
 		isQuoted := slices.ContainsFunc(quoted, func(q findings.Finding) bool { return q.Client() == f.Client() })
-		if !isQuoted && status.Own(t.Head().Procs[client]).Kind == status.Failed { // it has not crashed or restarted since
+		if !isQuoted && status.OfProcess(t.Head().Procs[client]).Kind == status.Failed { // it has not crashed or restarted since
 			unquoted = append(unquoted, f.Client())
 		}
 	}

@@ -83,7 +83,7 @@ func describeOutage(servedAfterMS int64) string {
 }
 
 // formatMilliseconds returns a duration of a result in a unit that suits its length.
-func formatMilliseconds(ms int64) string { return story.Span(time.Duration(ms) * time.Millisecond) }
+func formatMilliseconds(ms int64) string { return story.Duration(time.Duration(ms) * time.Millisecond) }
 
 // successorLines names the server that last became ZooKeeper's leader or Redis's master after a fault. The verdict of a timed replay
 // has done that.

@@ -33,7 +33,7 @@ const (
 // printUpTo prints the events before end that it has not printed yet.
 func (p *transcript) printUpTo(ctx context.Context, t *trace.Trace, end int) error {
 	out := bufio.NewWriterSize(p.out, 1<<16)
-	narrator, width, paint := story.Of(t), story.Width(t), newPainter()
+	narrator, width, paint := story.Of(t), story.NodeColumnWidth(t), newPainter()
 	narrator.Detailed = p.detail
 	c := t.Cursor()
 	stretch := 0 // lines since the last key event
@@ -48,11 +48,11 @@ func (p *transcript) printUpTo(ctx context.Context, t *trace.Trace, end int) err
 		if p.abridges && stretch > maxStretch {
 			continue
 		}
-		line, isTold := narrator.Tell(c, e)
+		line, isTold := narrator.Line(c, e)
 		if !isTold || p.isQuestion(e) {
 			continue
 		}
-		text := paint.line(line.Sort, line.Format(width))
+		text := paint.line(line.Category, line.Format(width))
 		stretch++
 		if p.abridges && stretch > maxStretch {
 			text = "  " + runText.T("abridged")

@@ -147,7 +147,7 @@ func (f *Finding) locate() breach {
 	case f.Kind == TooManyRequests:
 		b.headline = say("requests")
 	case f.Kind == InvariantViolated && f.symptom != plainViolation:
-		b.headline = say(goalKeys[f.symptom], "znode", story.ShortBaseName(f.znode))
+		b.headline = say(goalKeys[f.symptom], "znode", story.ElidedName(f.znode))
 	case f.Kind == InvariantViolated:
 		b.headline = say("invariant", "invariant", story.ShortText(f.Invariant))
 	}
@@ -301,7 +301,7 @@ func (f *Finding) locateOverlap() (b breach) {
 	switch d := f.deletion; {
 	case d.isOfSubject() && slices.Contains(holders, d.owner):
 		b.clients, b.znodes = append(b.clients, d.client), []string{d.name} // the owner is the victim
-		b.cause = boardText.T("cause.deleted", "who", d.client, "name", story.ShortBaseName(d.name), "owner", d.owner)
+		b.cause = boardText.T("cause.deleted", "who", d.client, "name", story.ElidedName(d.name), "owner", d.owner)
 	case len(stale) == 1:
 		b.clients = append(b.clients, stale[0])
 		b.cause = boardText.T("cause.stale", "who", stale[0])
@@ -336,7 +336,7 @@ func (f *Finding) locateError() breach {
 		returnsError := a.Kind == recipelog.Return && a.Text != ""
 		causesFinding := haltsRun || isFailure
 		if returnsError && causesFinding {
-			headline := boardText.T("fails", "who", who, "function", a.Function, "error", story.ReturnedValue(a))
+			headline := boardText.T("fails", "who", who, "function", a.Function, "error", story.ReturnedError(a))
 			return breach{event: a.Before, headline: headline, errorAt: f.errorPosition(), clients: []string{who}}
 		}
 	}

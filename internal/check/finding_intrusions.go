@@ -15,7 +15,7 @@ import (
 const maxIntrusionLines = 3
 
 // intrusionLines returns the lines of the intrusions that some holders have suffered before an event.
-func (f *Finding) intrusionLines(holders []trace.Node, event int) (lines []cause.Whereabouts) {
+func (f *Finding) intrusionLines(holders []trace.Node, event int) (lines []cause.ExecutedLine) {
 	t := f.Run.Trace
 	for _, holder := range holders {
 		for _, in := range f.intrusionsOn(holder, event) {
@@ -23,7 +23,7 @@ func (f *Finding) intrusionLines(holders []trace.Node, event int) (lines []cause
 			if !ok {
 				continue
 			}
-			line := cause.Whereabouts{Client: t.Name(in.writer), Did: in.did, Other: t.Name(holder), Source: f.sourceOf(a)}
+			line := cause.ExecutedLine{Client: t.Name(in.writer), Did: in.did, Other: t.Name(holder), Source: f.sourceOf(a)}
 			if !slices.Contains(lines, line) { // each of several servers may have a copy
 				lines = append(lines, line)
 			}

@@ -33,7 +33,7 @@ func (f *Finding) isUnavoidable() bool {
 // lastLines returns the last request or wait of each client in the violation, the creation of each znode that is left behind,
 // and the requests that have taken the lock from a holder.
 // It returns nil if the violation needs no such lines, because it states its own line or no line could prevent it.
-func (f *Finding) lastLines() (lines []cause.Whereabouts) {
+func (f *Finding) lastLines() (lines []cause.ExecutedLine) {
 	if f.Kind == RuntimeError || f.isUnavoidable() {
 		return nil
 	}
@@ -48,14 +48,14 @@ func (f *Finding) lastLines() (lines []cause.Whereabouts) {
 		if a.Kind == recipelog.Request {
 			did = cause.LastRequest
 		}
-		lines = append(lines, cause.Whereabouts{Client: t.Name(n), Did: did, Source: f.sourceOf(a)})
+		lines = append(lines, cause.ExecutedLine{Client: t.Name(n), Did: did, Source: f.sourceOf(a)})
 	}
 	if f.Kind == Stuck {
 		lines = append(lines, f.leftZnodes()...)
 	} else if event < t.Len() { // holders have overlapped
 		lines = append(f.intrusionLines(clients, event), lines...)
 	}
-	return slices.DeleteFunc(lines, func(w cause.Whereabouts) bool { return w.Line == 0 })
+	return slices.DeleteFunc(lines, func(w cause.ExecutedLine) bool { return w.Line == 0 })
 }
 
 // involvedClients returns the clients of the violation, and its event. If holders have overlapped, those are the holders when they
@@ -99,7 +99,7 @@ func (f *Finding) sourceOf(a recipelog.Aside) cause.Source {
 
 // leftZnodes returns the creation of each znode that outlives the acquire which has created it, although its client does not hold
 // the lock.
-func (f *Finding) leftZnodes() (lines []cause.Whereabouts) {
+func (f *Finding) leftZnodes() (lines []cause.ExecutedLine) {
 	t := f.Run.Trace
 	end := t.Head()
 	byPath := func(a, b trace.ZnodeKey) int {
@@ -117,7 +117,7 @@ func (f *Finding) leftZnodes() (lines []cause.Whereabouts) {
 		request, ok := lastAside(t, z.Creator, created, recipelog.Request)
 		if ok && hasReturnedSince(t, z.Creator, created) {
 			source := f.sourceOf(request)
-			lines = append(lines, cause.Whereabouts{Client: t.Name(z.Creator), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
+			lines = append(lines, cause.ExecutedLine{Client: t.Name(z.Creator), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
 		}
 	}
 	lines = slices.Compact(lines) // each server of an ensemble has a copy

@@ -16,10 +16,10 @@ import (
 // A recordWrite is a change to the existence, the value or the lease of a znode, key or row.
 type recordWrite struct {
 	record  trace.KeyID
-	writer  trace.Node   // NoNode if the record has expired, or the request is not known
-	request trace.Event  // the arrival of the writer's request at the server
-	did     cause.Deed   // Deleted, Overwrote or Shortened; "" if the record is new
-	owners  []trace.Node // the clients that the record names after the write
+	writer  trace.Node     // NoNode if the record has expired, or the request is not known
+	request trace.Event    // the arrival of the writer's request at the server
+	did     cause.Activity // Deleted, Overwrote or Shortened; "" if the record is new
+	owners  []trace.Node   // the clients that the record names after the write
 }
 
 // recordWrites returns the writes of event n. A longer lease or a new child is not a write.

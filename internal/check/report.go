@@ -33,7 +33,7 @@ type Report struct {
 
 	Cause *cause.Report `json:"cause,omitempty"` // the mistake that the counterexample shows, if that is known
 
-	LastLines []cause.Whereabouts `json:"last_lines,omitempty"` // if it is not, what the clients of the violation did last
+	LastLines []cause.ExecutedLine `json:"last_lines,omitempty"` // if it is not, what the clients of the violation did last
 }
 
 // NewReport returns the report for an outcome. retries is the value that was passed to [Plan].

@@ -43,7 +43,7 @@ func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 				}
 				shown[m] = true
 			}
-			line, narrated := narrator.Tell(c, &event)
+			line, narrated := narrator.Line(c, &event)
 			if narrated && !e.Msg.Again {
 				clear(shown)
 			}

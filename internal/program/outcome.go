@@ -181,7 +181,7 @@ func (out *Outcome) Details() (all []check.Detail) {
 	add(msg.T("label.sites"), out.coverage.describe()...)
 	add(msg.T("label.untried"), out.describeUntried()...)
 	if wait := out.observed.LongestWait; wait > 0 {
-		add(msg.T("label.wait"), msg.T("wait", "time", story.Span(wait)))
+		add(msg.T("label.wait"), msg.T("wait", "time", story.Duration(wait)))
 	}
 	add(checkText.T("label.unfired"), strings.Join(out.unfired(), ", "))
 	add(msg.T("label.notes"), slices.Concat(out.doubts(), out.otherNotes())...)

@@ -30,7 +30,7 @@ func (m *Model) drawBars(h int) []string {
 		}
 	}
 	return m.columns(m.w, func(s *side, w int) []string {
-		c := chart.Bars{Name: s.label}
+		c := chart.ReleaseBars{Name: s.label}
 		if m.isTallied() {
 			c.Run = s.tally.bars
 			c.Role = chart.BarRole(totals, slices.Index(m.sides, s))

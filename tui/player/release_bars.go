@@ -71,7 +71,7 @@ func (m *Model) showsReleaseBars() bool {
 
 // releaseBars renders one bar for each release that has been played.
 func (m *Model) releaseBars() []string {
-	chart := chart.Bars{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
+	chart := chart.ReleaseBars{Run: m.currentBranch().costs.run.Load(), Role: look.Note}
 	if chart.Run == nil {
 		return chart.Box(m.look, m.w, m.releaseBarsHeight())
 	}

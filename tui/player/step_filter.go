@@ -101,7 +101,7 @@ func (f stepFilter) nextMatches(c *trace.Cursor, narrator story.Narrator) bool {
 	if !ok || !f.passesFollow(e) {
 		return false
 	}
-	line, ok := narrator.Tell(c, e)
+	line, ok := narrator.Line(c, e)
 	return ok && matchesFilter(line, f.text)
 }
 

@@ -61,7 +61,7 @@ func (s summaryText) partParagraphs(short bool) (all []paragraph) {
 	table := parts.NewTable(parts.ColumnOf(rec)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
 	for _, row := range table.Rows {
 		cell := row.Cells[0]
-		add(parts.Role(cell.Status), parts.Sign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
+		add(parts.StatusRole(cell.Status), parts.StatusSign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
 		for _, reason := range row.Reasons {
 			if detail.Shows(reason) {
 				add(parts.ReasonRole(reason), "  "+reason.Text)

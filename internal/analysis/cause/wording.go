@@ -21,7 +21,7 @@ func (c Cause) format(catalog i18n.Messages, value string) string {
 	if !catalog.Has(key) {
 		return ""
 	}
-	return catalog.T(key, "who", c.Client, "other", c.Other, "znode", story.ShortBaseName(c.Znode), "path", story.ShortText(c.Znode), "own", story.ShortBaseName(c.Own),
+	return catalog.T(key, "who", c.Client, "other", c.Other, "znode", story.ElidedName(c.Znode), "path", story.ShortText(c.Znode), "own", story.ElidedName(c.Own),
 		"operation", story.Operation(c.Operation), "value", value, "token", story.Token(c.Token), "other_token", story.Token(c.OtherToken))
 }
 

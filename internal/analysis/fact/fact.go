@@ -44,8 +44,8 @@ type Fact struct {
 
 // A Deposit describes an access to the account that the lock protects.
 type Deposit struct {
-	Read, Balance, Due int64        // what the client read, the balance now, and what it should be
-	Overwritten        []view.Share // the deposits that this write overwrote
+	Read, Balance, Due int64               // what the client read, the balance now, and what it should be
+	Overwritten        []view.AccountUsage // the deposits that this write overwrote
 }
 
 // An Action is a client's immediate reaction to a message. It names a variant of the fact's message.

@@ -52,7 +52,7 @@ func accessResult(c *trace.Cursor, reply *trace.Event) Fact {
 	if reply.Msg.Number != 0 { // traces of earlier versions record no balance
 		read, write, late = ReadsBalance, Deposits, DepositsLate
 		account := view.AccountAt(c.Trace(), reply.N+1)
-		share := account.Shares[slices.IndexFunc(account.Shares, func(s view.Share) bool { return s.Node == client })]
+		share := account.Shares[slices.IndexFunc(account.Shares, func(s view.AccountUsage) bool { return s.Node == client })]
 		f.Deposit = &Deposit{share.Read, account.Holds, account.Due, view.Overwritten(c.Trace(), reply.N)}
 	}
 	switch {

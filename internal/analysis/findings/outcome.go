@@ -59,7 +59,7 @@ func (r *Report) Outcome(t *trace.Trace, c Circumstances) Outcome {
 		switch name := t.Name(trace.Node(n)); {
 		case client.Kind == status.Failed:
 			o.Failed = append(o.Failed, name)
-		case client.Believes() && !client.Mistaken() && !client.Requests:
+		case client.ThinksItHolds() && !client.IsStale() && !client.Requests:
 			o.Holders = append(o.Holders, name)
 		}
 	}

@@ -68,7 +68,7 @@ func (j *judge) withTokenlessObstacle(wait Finding) Finding {
 	waiter, _ := j.Trace.NodeNamed(wait.Client())
 	for _, c := range j.tokenlessClaims() {
 		owner := procs[c.Owner]
-		cause := status.CauseOf(c, status.Own(owner))
+		cause := status.CauseOf(c, status.OfProcess(owner))
 		isNested := isAcquiring(owner) && owner.LatestHold.Lock == c.Lock && owner.Holds.Contains(c.Lock)
 		switch {
 		case isNested:

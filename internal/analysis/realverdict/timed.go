@@ -11,8 +11,8 @@ import (
 
 // Timed describes a run whose actions were repeated on the real clock, so that the servers chose the order of events.
 type Timed struct {
-	Simulated Standing `json:"simulated"`
-	Real      Standing `json:"real"`
+	Simulated EndState `json:"simulated"`
+	Real      EndState `json:"real"`
 	// Differences lists the aspects in which they differ, apart from who won a race.
 	Differences []Aspect `json:"differences,omitempty"`
 	// OtherWinner is set if another client won a race for the lock, and took the simulated winner's place.
@@ -29,8 +29,8 @@ type Timed struct {
 	SkippedMS int64 `json:"skipped_ms"`
 }
 
-// A Standing holds what two runs on different clocks should have in common.
-type Standing struct {
+// An EndState holds what two runs on different clocks should have in common.
+type EndState struct {
 	Acquired   []string `json:"acquired"` // in order
 	MaxHolders int      `json:"max_holders"`
 	Violated   bool     `json:"violated"` // clients held the lock together who must not; a shared lock can have several holders without that
@@ -41,7 +41,7 @@ type Standing struct {
 	Lost       int64    `json:"lost"`    // from the protected account
 }
 
-// An Aspect is the JSON key of a field of [Standing].
+// An Aspect is the JSON key of a field of [EndState].
 type Aspect string
 
 const (
@@ -59,7 +59,7 @@ const (
 var Aspects = []Aspect{Acquisitions, MostHolders, Violation, Holders, Waiters, Failures, Expiries, LostAmount}
 
 // Values returns the clients of an aspect, or its only value.
-func (s *Standing) Values(a Aspect) []string {
+func (s *EndState) Values(a Aspect) []string {
 	switch a {
 	case Acquisitions:
 		return s.Acquired
@@ -147,7 +147,7 @@ func (t *Timed) comparison() (all []string) {
 }
 
 // isNotable reports whether an aspect is worth stating even if both runs have it in common.
-func (s *Standing) isNotable(a Aspect) bool {
+func (s *EndState) isNotable(a Aspect) bool {
 	switch a {
 	case MostHolders:
 		return s.MaxHolders > 1
@@ -162,7 +162,7 @@ func (s *Standing) isNotable(a Aspect) bool {
 // maxListed limits the clients in a sentence.
 const maxListed = 12
 
-func (s *Standing) describe(a Aspect) string {
+func (s *EndState) describe(a Aspect) string {
 	values := s.Values(a)
 	if a == Violation {
 		return messages.T("timed.violated." + values[0])

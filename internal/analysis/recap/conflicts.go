@@ -117,5 +117,5 @@ func (all conflicts) describeLength(f findings.Finding) string {
 	if total < time.Millisecond {
 		return ""
 	}
-	return messages.N("exclusion.time", periods, "time", story.Span(total.Truncate(time.Millisecond)))
+	return messages.N("exclusion.time", periods, "time", story.Duration(total.Truncate(time.Millisecond)))
 }

@@ -81,7 +81,7 @@ func waits(t *trace.Trace, f findings.Finding) string {
 	var waiters []trace.Node
 	for i, p := range t.Head().Procs {
 		n := trace.Node(i)
-		isWaiter := status.Own(p).Requests || p.Phase == trace.Running && slices.Contains(f.Clients, t.Name(n))
+		isWaiter := status.OfProcess(p).Requests || p.Phase == trace.Running && slices.Contains(f.Clients, t.Name(n))
 		if isWaiter && !slices.Contains(cycle, n) {
 			waiters = append(waiters, n)
 		}

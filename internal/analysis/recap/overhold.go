@@ -10,8 +10,8 @@ var overholdText = i18n.Area("overhold")
 // Overhold explains why clients still hold the lock when their lease ends.
 func Overhold(o *findings.Overhold) string { return aboutOverhold("step", o) }
 
-// GoesBack says where a run is played out from, if an overhold follows its last move.
-func GoesBack() string { return overholdText.T("goes_back") }
+// RewindNote says where a run is played out from, if an overhold follows its last move.
+func RewindNote() string { return overholdText.T("goes_back") }
 
 // OverlapCause says that Lockstep's own wait has caused the overlap of a run. It returns "" if that is not so.
 func OverlapCause(report *findings.Report) string {

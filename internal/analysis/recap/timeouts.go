@@ -28,7 +28,7 @@ func (r Run) overrun(waits []*status.Wait) string {
 		case p.SeeksServer():
 			key = "past.overrun.connection"
 		}
-		return text.T(key, "who", t.Name(w.Client), "timeout", story.Span(timeout))
+		return text.T(key, "who", t.Name(w.Client), "timeout", story.Duration(timeout))
 	}
 	return ""
 }

@@ -77,7 +77,7 @@ func (r Run) outcome(w *status.Wait) string {
 	if w.End == nil { // its length depends on how long Lockstep let the run idle
 		return text.T("past.wait.open", "who", who, "at", w.From)
 	}
-	length := story.Span(w.To.Sub(w.From))
+	length := story.Duration(w.To.Sub(w.From))
 	return text.T("past.wait."+ending(w), "who", who, "time", length, "at", w.To, "lock", r.lockName(w.Lock))
 }
 

@@ -86,7 +86,7 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 				delete(unwinding, p.Node)
 			}
 			w := open[p.Node]
-			switch requests := Own(p.New).Requests; {
+			switch requests := OfProcess(p.New).Requests; {
 			case w == nil && requests:
 				open[p.Node] = &Wait{Client: p.Node, Lock: p.New.LatestHold.Lock, From: e.At, To: t.End(), StartEvent: e.N}
 				waits = append(waits, open[p.Node])

@@ -322,7 +322,7 @@ func CauseOf(c view.Claim, owner Client) Cause {
 		return Preceded
 	case owner.Kind == Idle, owner.Kind == Done, owner.Kind == Failed:
 		return LeftBehind
-	case owner.Believes():
+	case owner.ThinksItHolds():
 		return Held
 	}
 	return Preceded

@@ -8,8 +8,8 @@ import (
 	"lockstep/trace/fault"
 )
 
-// Span formats a duration compactly, as in "112 ms" or "3.89 s".
-func Span(d time.Duration) string {
+// Duration formats a duration compactly, as in "112 ms" or "3.89 s".
+func Duration(d time.Duration) string {
 	switch {
 	case d < time.Second:
 		return i18n.Display.T("milliseconds", "n", d.Milliseconds())

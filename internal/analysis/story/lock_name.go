@@ -11,7 +11,7 @@ import (
 
 // lockName returns a phrase for what a process requests, acquires or releases in e: a lock, a share of one, or the
 // resources that a multi-lock names. It includes a lock's name only if the run has several locks.
-func (t Narrator) lockName(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) lockName(c *trace.Cursor, e *trace.Event) string {
 	change, changed := fact.LastProcChange(e)
 	if !changed {
 		change.New = c.State().Procs[e.Node]
@@ -19,14 +19,14 @@ func (t Narrator) lockName(c *trace.Cursor, e *trace.Event) string {
 	hold := change.New.LatestHold
 	key, name := fact.LockPhrase(c.Trace(), hold.Lock)
 	if hold.Share == 0 {
-		return t.Say(key, "name", name)
+		return nr.Say(key, "name", name)
 	}
 	resources := e.Text
 	if change.Acquires() || change.New.Phase == trace.Holding {
 		resources = requestedResources(c, e, change.Old.Since)
 	}
 	if resources == "" {
-		return t.Say(key+".place", "name", name)
+		return nr.Say(key+".place", "name", name)
 	}
 	names := strings.Split(resources, ", ")
 	for i, name := range names {

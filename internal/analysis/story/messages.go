@@ -50,15 +50,15 @@ func Of(t *trace.Trace) Narrator {
 	return Narrator{Messages: serviceMessages[service](), Rows: service.Rows}
 }
 
-func (t Narrator) messages() i18n.Messages {
-	if t.Messages == nil {
+func (nr Narrator) messages() i18n.Messages {
+	if nr.Messages == nil {
 		return english
 	}
-	return t.Messages
+	return nr.Messages
 }
 
 // Say formats a message from alternating placeholder names and values. A placeholder without a value stays in the text.
-func (t Narrator) Say(key string, pairs ...string) string {
-	text, _ := i18n.FormatPartial(t.messages(), key, pairs...)
+func (nr Narrator) Say(key string, pairs ...string) string {
+	text, _ := i18n.FormatPartial(nr.messages(), key, pairs...)
 	return text
 }

@@ -18,7 +18,7 @@ func TestSayPanicsOnMissingMessageInTests(t *testing.T) {
 	Narrator{}.Say("no.such.key", "who", "c1")
 }
 
-func TestTranscriptUsesTellersMessages(t *testing.T) {
+func TestTranscriptUsesNarratorsMessages(t *testing.T) {
 	tr := trace.New(true)
 	c1, zk := tr.AddNode("c1", trace.Process), tr.AddNode("zk", trace.Server)
 	send := tr.Add(&trace.Event{At: 1e9, Kind: trace.Send, Node: c1, Peer: zk, Cause: -1, Msg: trace.Msg{Class: trace.Ping}})
@@ -30,7 +30,7 @@ func TestTranscriptUsesTellersMessages(t *testing.T) {
 		"duration.seconds": "{n} Sekunden",
 	})
 	var b bytes.Buffer
-	if err := Write(&b, tr, Narrator{Messages: german}, nil); err != nil {
+	if err := WriteTranscript(&b, tr, Narrator{Messages: german}, nil); err != nil {
 		t.Fatal(err)
 	}
 	want := "    8.000  zk       beendet die Sitzung von c1: nichts gehört seit 1.001, das sind 6.999 Sekunden\n"

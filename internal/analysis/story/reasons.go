@@ -17,7 +17,7 @@ type sentence struct {
 	subject trace.Node
 }
 
-// Source returns the event that r[i] tells, and its subject, which is [trace.NoNode] unless it is about exactly one node.
+// Source returns the event that r[i] describes, and its subject, which is [trace.NoNode] unless it is about exactly one node.
 func (r Reasons) Source(i int) (event int, subject trace.Node) { return r[i].event, r[i].subject }
 
 // With returns the explanation with one more sentence about an event, which no lack of space removes.
@@ -28,7 +28,7 @@ func (r Reasons) With(text string, event int) Reasons {
 // String returns the explanation of the step.
 func (r Reasons) String() string { return r.Text(len(r)) }
 
-// Text returns the explanation for a small space. It tells the last limit facts in full. Of the earlier ones, it tells
+// Text returns the explanation for a small space. It gives the last limit facts in full. Of the earlier ones, it gives
 // the key events in brief, with their causes.
 func (r Reasons) Text(limit int) string {
 	texts := make([]string, len(r))

@@ -9,8 +9,8 @@ import (
 
 // This file shortens the names and texts that a recipe has chosen, so that they fit into a sentence.
 
-// ShortBaseName returns the short name of a znode or key. A long one loses its middle, and so keeps its sequence number.
-func ShortBaseName(path string) string {
+// ElidedName returns the short name of a znode or key. A long one loses its middle, and so keeps its sequence number.
+func ElidedName(path string) string {
 	const head, tail = 14, 14
 	name := []rune(ShortName(path))
 	if len(name) > head+tail+1 {
@@ -44,8 +44,8 @@ func ShortError(english string) string { return clause(i18n.Reason(english)) }
 // ShortDiagnostic is like [ShortError] for a text that no user has written, such as a recipe's runtime error.
 func ShortDiagnostic(english string) string { return clause(i18n.Diagnostic(english)) }
 
-// ReturnedValue returns the error with which a recipe's function has ended, in the form of [ShortError].
-func ReturnedValue(a recipelog.Aside) string {
+// ReturnedError returns the error with which a recipe's function has ended, in the form of [ShortError].
+func ReturnedError(a recipelog.Aside) string {
 	if a.Halts {
 		return ShortDiagnostic(a.Text)
 	}

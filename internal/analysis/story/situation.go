@@ -26,9 +26,9 @@ func situation(c *trace.Cursor) string {
 		add := func(key string) { groups[key] = append(groups[key], trace.Node(n)) }
 		add(situationKeys[client.Kind])
 		switch {
-		case client.Believes() && client.Blocked:
+		case client.ThinksItHolds() && client.Blocked:
 			add("waits")
-		case client.Believes() && client.Requests:
+		case client.ThinksItHolds() && client.Requests:
 			add("requests")
 		}
 	}

@@ -20,18 +20,18 @@ const (
 
 // Status returns one line that lists the clients that hold the lock, or think they do, and those that are waiting.
 // If the trace has several locks, it describes each one that is in use.
-func (t Narrator) Status(c *trace.Cursor) string {
+func (nr Narrator) Status(c *trace.Cursor) string {
 	v := view.At(c)
 	locks := locksInUse(c.Trace(), v)
 	if len(c.Trace().Permits) < 2 || len(locks) == 0 {
-		return t.lockStatus(c, v)
+		return nr.lockStatus(c, v)
 	}
 	var parts []string
 	for _, lock := range locks[:min(len(locks), maxNamedLocks)] {
-		parts = append(parts, t.Say("standing.lock", "lock", lock, "status", t.lockStatus(c, v.Only(lock))))
+		parts = append(parts, nr.Say("standing.lock", "lock", lock, "status", nr.lockStatus(c, v.Only(lock))))
 	}
 	if more := len(locks) - maxNamedLocks; more > 0 {
-		parts = append(parts, t.Say(t.messages().Plural("standing.locks", more), "n", fmt.Sprint(more)))
+		parts = append(parts, nr.Say(nr.messages().Plural("standing.locks", more), "n", fmt.Sprint(more)))
 	}
 	return strings.Join(parts, " | ")
 }
@@ -55,9 +55,9 @@ func locksInUse(tr *trace.Trace, v *view.View) []string {
 }
 
 // lockStatus lists the holders and waiters in a view.
-func (t Narrator) lockStatus(c *trace.Cursor, v *view.View) string {
+func (nr Narrator) lockStatus(c *trace.Cursor, v *view.View) string {
 	clients := status.All(c, v)
-	parts, waiting := t.holders(c, v, clients), 0
+	parts, waiting := nr.holders(c, v, clients), 0
 	for i, client := range clients {
 		n := trace.Node(i)
 		if !client.Blocked {
@@ -69,15 +69,15 @@ func (t Narrator) lockStatus(c *trace.Cursor, v *view.View) string {
 		}
 		who := c.Trace().Name(n)
 		if client.Kind == status.Waking {
-			parts = append(parts, t.Say("standing.wakes", "who", who))
+			parts = append(parts, nr.Say("standing.wakes", "who", who))
 		} else if blockers := v.BlockingClaims(n); len(blockers) > 0 {
-			parts = append(parts, t.Say("standing.waits.for", "who", who, "owner", c.Trace().Name(blockers[len(blockers)-1].Owner)))
+			parts = append(parts, nr.Say("standing.waits.for", "who", who, "owner", c.Trace().Name(blockers[len(blockers)-1].Owner)))
 		} else {
-			parts = append(parts, t.Say("standing.waits", "who", who))
+			parts = append(parts, nr.Say("standing.waits", "who", who))
 		}
 	}
 	if more := waiting - maxNamedWaiters; more > 0 {
-		parts = append(parts, t.Say(t.messages().Plural("standing.more", more), "n", fmt.Sprint(more)))
+		parts = append(parts, nr.Say(nr.messages().Plural("standing.more", more), "n", fmt.Sprint(more)))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -92,9 +92,9 @@ var holderKeys = map[status.Kind]string{
 
 // holders names the clients that hold the lock or think they do. It includes the recorded clients that are first in the
 // queue, because recorded clients do not report when they acquire a lock.
-func (t Narrator) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
+func (nr Narrator) holders(c *trace.Cursor, v *view.View, clients []status.Client) (parts []string) {
 	if names := c.Trace().Names(c.Trace().Conflicting(v.State().Procs)); len(names) > 1 {
-		return []string{t.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
+		return []string{nr.Say("violation", "count", fmt.Sprint(len(names)), "names", i18n.JoinItems(names...))}
 	}
 	groups := map[string][]string{}
 	for n, client := range clients {
@@ -103,10 +103,10 @@ func (t Narrator) holders(c *trace.Cursor, v *view.View, clients []status.Client
 		}
 	}
 	if len(groups) == 0 {
-		return []string{t.Say("standing.nobody")}
+		return []string{nr.Say("standing.nobody")}
 	}
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
-		parts = append(parts, t.Say(t.messages().Plural(key, len(groups[key])), "who", i18n.List(groups[key])))
+		parts = append(parts, nr.Say(nr.messages().Plural(key, len(groups[key])), "who", i18n.List(groups[key])))
 	}
 	return parts
 }

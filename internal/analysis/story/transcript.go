@@ -12,20 +12,20 @@ import (
 	"lockstep/trace"
 )
 
-// Write writes the transcript of a trace to w, with one line for each event that the teller does not omit. If paint is
+// WriteTranscript writes the transcript of a trace to w, with one line for each event that the narrator does not omit. If paint is
 // not nil, it is applied to each line, for example to add color.
-func Write(w io.Writer, t *trace.Trace, narrator Narrator, paint func(Sort, string) string) error {
+func WriteTranscript(w io.Writer, t *trace.Trace, narrator Narrator, paint func(Category, string) string) error {
 	b := bufio.NewWriterSize(w, 1<<16)
-	width := Width(t)
+	width := NodeColumnWidth(t)
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		l, shown := narrator.Tell(c, e)
+		l, shown := narrator.Line(c, e)
 		if !shown {
 			continue
 		}
 		text := l.Format(width)
 		if paint != nil {
-			text = paint(l.Sort, text)
+			text = paint(l.Category, text)
 		}
 		if _, err := fmt.Fprintln(b, text); err != nil {
 			return err // stop early, because the transcript may be long

@@ -14,7 +14,7 @@ import (
 // This file describes Redis and SQL messages, and waits for keys, for the transcript.
 
 // Command describes a Redis command or SQL statement, or the reply to one.
-func (t Narrator) Command(m *trace.Msg) string {
+func (nr Narrator) Command(m *trace.Msg) string {
 	ttl := redis.TTL(m.Number).String()
 	args := []string{"text", m.Text, "key", m.Path, "master", strings.Trim(m.Text, `"`), "n", strconv.FormatInt(m.Number, 10), "lasts", ttl}
 	key, action := "request.command", m.Op.String()
@@ -34,8 +34,8 @@ func (t Narrator) Command(m *trace.Msg) string {
 		candidates = []string{key + ".error"}
 	}
 	for _, candidate := range candidates {
-		if t.messages()[candidate] != "" {
-			return t.Say(candidate, append([]string{"text", commandText(m)}, args...)...)
+		if nr.messages()[candidate] != "" {
+			return nr.Say(candidate, append([]string{"text", commandText(m)}, args...)...)
 		}
 	}
 	return m.Text
@@ -70,10 +70,10 @@ func isFailedRenewal(c *trace.Cursor, e *trace.Event) bool {
 
 // describeKeyWait describes what process n waits for: a notification that the lock is available, a blocked command, or
 // its next retry.
-func (t Narrator) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, target string) string {
+func (nr Narrator) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, target string) string {
 	s, owner := c.State(), v.Owner()
 	if blockers := v.Blockers(n, target); blockers != nil {
-		return t.Say("wait.statement", "owner", c.Trace().Name(blockers[0].Owner), "name", target)
+		return nr.Say("wait.statement", "owner", c.Trace().Name(blockers[0].Owner), "name", target)
 	}
 	args := []string{"channel", target, "owner", c.Trace().Name(owner)}
 	masters := view.Masters(s)
@@ -98,5 +98,5 @@ func (t Narrator) describeKeyWait(c *trace.Cursor, n trace.Node, v *view.View, t
 	case v.ClaimOf(owner) != nil && v.ClaimOf(owner).Open: // the claim may be an advisory or table lock rather than a row
 		key = "wait.locked"
 	}
-	return t.Say(key, args...)
+	return nr.Say(key, args...)
 }

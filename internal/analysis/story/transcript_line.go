@@ -13,35 +13,35 @@ import (
 	"lockstep/trace"
 )
 
-// Sort is the category of a transcript line. Front ends use it to choose a color or symbol.
-type Sort uint8
+// A Category classifies a transcript line. Front ends use it to choose a color or symbol.
+type Category uint8
 
 const (
-	Traffic    Sort = iota // a request or its reply
-	Event                  // a watch event or a published message
-	Hold                   // a process acquires a lock
-	Wait                   // a process starts waiting
-	Other                  // progress or a decision that fits no other category
-	Bad                    // a fault, or a failure or violation
-	Repair                 // the repair of a fault
-	Commentary             // narration from the script
-	Plain                  // a low-level detail, mostly limited to detailed transcripts
+	Traffic      Category = iota // a request or its reply
+	Notification                 // a watch event or a published message
+	Hold                         // a process acquires a lock
+	Wait                         // a process starts waiting
+	Other                        // progress or a decision that fits no other category
+	Bad                          // a fault, or a failure or violation
+	Repair                       // the repair of a fault
+	Commentary                   // narration from the script
+	Plain                        // a low-level detail, mostly limited to detailed transcripts
 )
 
 // Line is the transcript line for one event.
 type Line struct {
-	At    trace.Time
-	Node  string // the node at which the event occurred
-	Arrow string // "→" for a sent message, "←" for a received one, "✗" for a lost one; otherwise ""
-	Peer  string
-	Text  string
-	Sort  Sort
+	At       trace.Time
+	Node     string // the node at which the event occurred
+	Arrow    string // "→" for a sent message, "←" for a received one, "✗" for a lost one; otherwise ""
+	Peer     string
+	Text     string
+	Category Category
 }
 
 // Format returns the line as it is printed. The node column is padded to width, so that the texts of consecutive lines
 // are aligned.
 func (l Line) Format(width int) string {
-	if l.Sort == Commentary {
+	if l.Category == Commentary {
 		return fmt.Sprintf("%9s  ── %s", l.At, l.Text)
 	}
 	nodes := l.Node
@@ -52,8 +52,8 @@ func (l Line) Format(width int) string {
 	return fmt.Sprintf("%9s  %s%s  %s", l.At, nodes, strings.Repeat(" ", pad), l.Text)
 }
 
-// Width returns the width of the node column for a trace; see [Line.Format].
-func Width(t *trace.Trace) int {
+// NodeColumnWidth returns the width of the node column for a trace; see [Line.Format].
+func NodeColumnWidth(t *trace.Trace) int {
 	process, server := 0, 0
 	for _, n := range t.Nodes {
 		if n.Serves() {
@@ -76,59 +76,59 @@ type Narrator struct {
 	Rows     bool // the trace's service is a database, whose locks are rows
 }
 
-// Tell returns the transcript line for e, which must be the event that the cursor has just passed. It returns false if
+// Line returns the transcript line for e, which must be the event that the cursor has just passed. It returns false if
 // the transcript omits the event.
-func (t Narrator) Tell(c *trace.Cursor, e *trace.Event) (Line, bool) {
+func (nr Narrator) Line(c *trace.Cursor, e *trace.Event) (Line, bool) {
 	l := Line{At: e.At, Node: c.Trace().Name(e.Node)}
 	ok := false
 	switch e.Kind {
 	case trace.Send, trace.Recv, trace.Lost:
-		ok = t.messageLine(c, e, &l)
-		ok = t.electionLine(c, e, &l, ok)
+		ok = nr.messageLine(c, e, &l)
+		ok = nr.electionLine(c, e, &l, ok)
 	case trace.Phase:
-		ok = t.phaseLine(c, e, &l)
+		ok = nr.phaseLine(c, e, &l)
 	case trace.Wait:
-		l.Sort, ok = Wait, true
-		l.Text = t.describeWait(c, e.Node)
+		l.Category, ok = Wait, true
+		l.Text = nr.describeWait(c, e.Node)
 	case trace.SessionUpdate:
-		ok = t.sessionLine(c, e, &l)
+		ok = nr.sessionLine(c, e, &l)
 	case trace.Expired:
-		l.Sort, ok = Bad, true
-		l.Text = t.describeExpiry(c, e)
+		l.Category, ok = Bad, true
+		l.Text = nr.describeExpiry(c, e)
 	case trace.Fault:
 		sign := "✗ "
-		l.Sort, ok = Bad, true
+		l.Category, ok = Bad, true
 		if IsRepair(e) {
-			l.Sort, sign = Repair, "✓ "
+			l.Category, sign = Repair, "✓ "
 		}
-		l.Text = sign + t.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
+		l.Text = sign + nr.Say("fault", "text", FaultName(c.Trace().FaultOf(e)))
 	case trace.Say:
-		l.Sort = Commentary
+		l.Category = Commentary
 		l.Text, ok = narrationLine(c, e)
 	case trace.Work:
 		if fact.IsTokenlessExpiry(c.Trace(), e) {
-			l.Sort, ok = Bad, true
-			l.Text = t.describeTokenlessExpiry(c, e)
+			l.Category, ok = Bad, true
+			l.Text = nr.describeTokenlessExpiry(c, e)
 			break
 		}
-		l.Text = t.describeWork(c, e)
-		l.Sort, ok = Plain, t.Detailed
+		l.Text = nr.describeWork(c, e)
+		l.Category, ok = Plain, nr.Detailed
 		switch e.Work.Kind {
 		case trace.Suspects, trace.Answers, trace.Chooses, trace.FindsNoReplica, trace.Replaces, trace.ZnodeReaped, trace.Prints:
-			l.Sort, ok = Other, true
+			l.Category, ok = Other, true
 		case trace.Agrees, trace.Campaigns, trace.Abandons: // the details of a failover
-			l.Sort = Other
+			l.Category = Other
 		}
 	}
 	if ok && e.Inferred {
-		l.Text += t.Say("inferred")
+		l.Text += nr.Say("inferred")
 	}
 	return l, ok
 }
 
 // electionLine adds the result of an election to l, if the message in e decides one. The result takes the place of a
 // message that is not shown. It reports whether to show the line.
-func (t Narrator) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMessage bool) bool {
+func (nr Narrator) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMessage bool) bool {
 	if e.Msg.Class != trace.Peer {
 		return showsMessage
 	}
@@ -138,11 +138,11 @@ func (t Narrator) electionLine(c *trace.Cursor, e *trace.Event, l *Line, showsMe
 	}
 	name := c.Trace().Name(leader)
 	if showsMessage {
-		l.Text = t.Say("elected.after", "message", l.Text, "who", name)
+		l.Text = nr.Say("elected.after", "message", l.Text, "who", name)
 	} else {
-		*l = Line{At: e.At, Node: name, Text: t.Say("elected")}
+		*l = Line{At: e.At, Node: name, Text: nr.Say("elected")}
 	}
-	l.Sort = Other
+	l.Category = Other
 	return true
 }
 
@@ -162,18 +162,18 @@ func IsRepair(e *trace.Event) bool {
 
 // messageLine fills in l for a message event and reports whether to show it. By default, messages are shown from the
 // client's side: requests when they are sent, and other messages when they arrive.
-func (t Narrator) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+func (nr Narrator) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	tr := c.Trace()
 	fromProcess := tr.Nodes[sender(e)].Role == trace.Process
 	l.Peer = tr.Name(e.Peer)
 	switch {
 	case e.Kind == trace.Lost:
 		isRoutine := e.Msg.Again && !isFailedRenewal(c, e)
-		if !t.Detailed && (!e.Msg.Class.IsLockTraffic() || isRoutine) {
+		if !nr.Detailed && (!e.Msg.Class.IsLockTraffic() || isRoutine) {
 			return false
 		}
-		l.Sort, l.Arrow = Bad, "✗"
-		l.Text = t.Say("reply.lost", "what", t.Message(c, e))
+		l.Category, l.Arrow = Bad, "✗"
+		l.Text = nr.Say("reply.lost", "what", nr.Message(c, e))
 		return true
 	case e.Kind == trace.Send:
 		l.Arrow = "→"
@@ -187,22 +187,22 @@ func (t Narrator) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	switch e.Msg.Class {
 	case trace.Request, trace.Close, trace.Reply, trace.Upkeep, trace.UpkeepDone, trace.Access, trace.Accessed:
 	case trace.Notice:
-		l.Sort = Event
+		l.Category = Notification
 	default:
 		show = false
 	}
 	isRoutine := isRepeat(&e.Msg) && !isFailedRenewal(c, e)
 	answersWait := e.Msg.Purpose.AboutWait() && !fromProcess
 	if !show || isRoutine || answersWait {
-		if !t.Detailed && !demotesMaster(e) {
+		if !nr.Detailed && !demotesMaster(e) {
 			return false
 		}
-		l.Sort = Plain
+		l.Category = Plain
 	}
 	if len(view.Overwritten(tr, replySendIndex(e))) > 0 {
-		l.Sort = Bad
+		l.Category = Bad
 	}
-	l.Text = t.Message(c, e)
+	l.Text = nr.Message(c, e)
 	return true
 }
 
@@ -214,14 +214,14 @@ func sender(e *trace.Event) trace.Node {
 }
 
 // Message describes the message in e. The cursor must read the trace that contains e, but its position does not matter.
-func (t Narrator) Message(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) Message(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
 	args := []string{"path", m.Path, "base", ShortName(m.Path), "text", m.Text, "name", ShortName(fact.CreatedPath(m)),
-		"op", Operation(m.Op.String()), "err", m.Err, "mode", t.createMode(m), "list", t.childList(m),
+		"op", Operation(m.Op.String()), "err", m.Err, "mode", nr.createMode(m), "list", nr.childList(m),
 		"n", fmt.Sprint(m.Number), "token", Token(m.Number)}
-	format := func(key string) string { return strings.TrimSpace(t.Say(key, args...)) }
+	format := func(key string) string { return strings.TrimSpace(nr.Say(key, args...)) }
 	if m.IsCommand() {
-		return t.Command(m)
+		return nr.Command(m)
 	}
 	class := m.Class
 	if m.Op == trace.Auth && class == trace.Upkeep { // an "auth" message is not counted as a request, but is described as one
@@ -240,14 +240,14 @@ func (t Narrator) Message(c *trace.Cursor, e *trace.Event) string {
 			return format(key + ".version")
 		case m.Op == trace.Create && m.Text != "":
 			return format("request.create.data")
-		case m.Watch && t.messages().Has(key+".watch"):
+		case m.Watch && nr.messages().Has(key+".watch"):
 			return format(key + ".watch")
-		case t.messages().Has(key):
+		case nr.messages().Has(key):
 			return format(key)
 		}
 		return format("request.other")
 	case trace.Reply:
-		return t.describeReply(m, format)
+		return nr.describeReply(m, format)
 	case trace.Access:
 		key := "request.access." + m.Op.String()
 		if m.HasToken() {
@@ -255,9 +255,9 @@ func (t Narrator) Message(c *trace.Cursor, e *trace.Event) string {
 		}
 		return strings.Join(strings.Fields(format(key)), " ") // old traces record no value for {text}
 	case trace.Accessed:
-		return t.describeAccessReply(c, e)
+		return nr.describeAccessReply(c, e)
 	case trace.Upkeep:
-		return format(t.messages().Plural("request.upkeep", int(m.Number)))
+		return format(nr.messages().Plural("request.upkeep", int(m.Number)))
 	case trace.UpkeepDone:
 		return format("reply.upkeep")
 	case trace.Close:
@@ -268,7 +268,7 @@ func (t Narrator) Message(c *trace.Cursor, e *trace.Event) string {
 		if m.Op == trace.NoOp {
 			return format("notice.published")
 		}
-		return t.describeNotice(c, e, args)
+		return nr.describeNotice(c, e, args)
 	case trace.Open, trace.Opened:
 		key := m.Class.String()
 		if m.Class == trace.Opened && m.Err != "" {
@@ -278,13 +278,13 @@ func (t Narrator) Message(c *trace.Cursor, e *trace.Event) string {
 		}
 		return format(key)
 	case trace.Peer, trace.PeerPing:
-		return t.describePeerMessage(c, e)
+		return nr.describePeerMessage(c, e)
 	}
 	return strings.TrimSpace(m.Class.String() + " " + m.Err)
 }
 
 // describeReply describes a ZooKeeper reply. It calls format to fill in the message with a given key.
-func (t Narrator) describeReply(m *trace.Msg, format func(key string) string) string {
+func (nr Narrator) describeReply(m *trace.Msg, format func(key string) string) string {
 	switch key := "reply." + m.Op.String(); {
 	case m.Op == trace.Exists && m.Err == "NoNode":
 		return format("reply.exists.no")
@@ -296,32 +296,32 @@ func (t Narrator) describeReply(m *trace.Msg, format func(key string) string) st
 		return format("reply.error")
 	case m.Op == trace.Get && m.Text == "": // the data is null or was not recorded
 		return format("reply.get.bare")
-	case t.messages().Has(key):
+	case nr.messages().Has(key):
 		return format(key)
 	}
 	return format("reply.other")
 }
 
 // createMode describes the kind of znode that a request creates.
-func (t Narrator) createMode(m *trace.Msg) string {
+func (nr Narrator) createMode(m *trace.Msg) string {
 	var flags []string
 	if m.Mode != trace.NoZnode {
-		flags = append(flags, t.Say("mode."+m.Mode.String()))
+		flags = append(flags, nr.Say("mode."+m.Mode.String()))
 	}
 	if m.Append {
-		flags = append(flags, t.Say("mode.append"))
+		flags = append(flags, nr.Say("mode.append"))
 	}
 	return i18n.JoinSentences(flags...)
 }
 
 // childList formats the children in a reply. A truncated list also shows the total.
-func (t Narrator) childList(m *trace.Msg) string {
+func (nr Narrator) childList(m *trace.Msg) string {
 	names := m.Children()
 	for i, name := range names {
 		names[i] = ShortName(name)
 	}
 	if len(names) < int(m.Number) {
-		return t.Say("list.more", "names", strings.Join(names, " "), "n", fmt.Sprint(m.Number))
+		return nr.Say("list.more", "names", strings.Join(names, " "), "n", fmt.Sprint(m.Number))
 	}
 	return "[" + strings.Join(names, " ") + "]"
 }
@@ -336,31 +336,31 @@ func Token(n int64) string {
 }
 
 // describeWork describes an internal action or decision of a node.
-func (t Narrator) describeWork(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) describeWork(c *trace.Cursor, e *trace.Event) string {
 	w, tr := &e.Work, c.Trace()
 	mode := ""
 	if m := c.State().ServerStatuses[e.Node].Mode; m != trace.NoMode {
-		mode = t.Say("server." + m.String())
+		mode = nr.Say("server." + m.String())
 	}
-	return t.Say("work."+w.Kind.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
+	return nr.Say("work."+w.Kind.String(), "about", tr.Name(w.About), "before", tr.Name(w.Before), "path", w.Path, "base", ShortName(w.Path),
 		"count", fmt.Sprint(w.Count), "n", fmt.Sprint(w.Of), "zxid", Zxid(w.Number), "mode", mode)
 }
 
 // describeTokenlessExpiry describes the expiry of a key that has no owner, and names the client that set it if it can.
-func (t Narrator) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) describeTokenlessExpiry(c *trace.Cursor, e *trace.Event) string {
 	setter := fact.KeySetter(c, e)
 	if setter == trace.NoNode {
-		return t.describeWork(c, e)
+		return nr.describeWork(c, e)
 	}
-	return t.Say("expired.tokenless", "key", e.Work.Path, "who", c.Trace().Name(setter))
+	return nr.Say("expired.tokenless", "key", e.Work.Path, "who", c.Trace().Name(setter))
 }
 
 // describeNotice describes a watch event and, if the trace records it, the request or session expiry that triggered the
 // watch.
-func (t Narrator) describeNotice(c *trace.Cursor, e *trace.Event, args []string) string {
+func (nr Narrator) describeNotice(c *trace.Cursor, e *trace.Event, args []string) string {
 	tr := c.Trace()
 	key := "notice"
-	args = append(args, "event", t.Say("event."+e.Msg.Op.String()))
+	args = append(args, "event", nr.Say("event."+e.Msg.Op.String()))
 	send := *e
 	if e.Kind != trace.Send && e.Cause >= 0 {
 		send = c.At(e.Cause)
@@ -387,88 +387,88 @@ func (t Narrator) describeNotice(c *trace.Cursor, e *trace.Event, args []string)
 			key = "notice.because.set"
 		}
 	}
-	return t.Say(key, args...)
+	return nr.Say(key, args...)
 }
 
-func (t Narrator) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+func (nr Narrator) phaseLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	state := c.State()
 	p := state.Procs[e.Node]
-	l.Sort = Other
+	l.Category = Other
 	switch p.Phase {
 	case trace.Acquiring:
-		if !t.Detailed {
+		if !nr.Detailed {
 			return false // the first request already implies this phase
 		}
-		l.Text = t.Say("phase.acquiring", "lock", t.lockName(c, e))
+		l.Text = nr.Say("phase.acquiring", "lock", nr.lockName(c, e))
 	case trace.Holding:
 		if !fact.IsAcquisition(e) {
-			return t.recoveryLine(e, l)
+			return nr.recoveryLine(e, l)
 		}
-		l.Sort = Hold
-		l.Text = t.Say("phase.holding", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text))
+		l.Category = Hold
+		l.Text = nr.Say("phase.holding", "lock", nr.lockName(c, e), "why", i18n.Reason(e.Text))
 		if len(c.Trace().Permits) > 1 {
 			state = view.At(c).Only(p.LatestHold.Lock).State()
 		}
 		if holders := c.Trace().Conflicting(state.Procs); slices.Contains(holders, e.Node) {
-			l.Sort = Bad
-			l.Text = t.Say("phase.holding.violation", "lock", t.lockName(c, e), "why", i18n.Reason(e.Text), "count", fmt.Sprint(len(holders)),
+			l.Category = Bad
+			l.Text = nr.Say("phase.holding.violation", "lock", nr.lockName(c, e), "why", i18n.Reason(e.Text), "count", fmt.Sprint(len(holders)),
 				"names", i18n.JoinItems(c.Trace().Names(holders)...))
 		}
 	case trace.Releasing:
-		l.Text = t.Say("phase.releasing", "lock", t.lockName(c, e))
+		l.Text = nr.Say("phase.releasing", "lock", nr.lockName(c, e))
 	case trace.Running:
-		l.Text = t.Say("phase.running", "what", e.Text)
+		l.Text = nr.Say("phase.running", "what", e.Text)
 	case trace.Failed:
-		l.Sort = Bad
-		l.Text = t.Say("phase.failed", "why", i18n.Reason(e.Text))
+		l.Category = Bad
+		l.Text = nr.Say("phase.failed", "why", i18n.Reason(e.Text))
 	case trace.Done:
-		if !t.Detailed {
+		if !nr.Detailed {
 			return false
 		}
-		l.Text = t.Say("phase.done")
+		l.Text = nr.Say("phase.done")
 	default:
-		return t.recoveryLine(e, l)
+		return nr.recoveryLine(e, l)
 	}
 	return true
 }
 
 // recoveryLine fills in l if a process has given up its wait or recovered from an error, and reports whether it has.
-func (t Narrator) recoveryLine(e *trace.Event, l *Line) bool {
+func (nr Narrator) recoveryLine(e *trace.Event, l *Line) bool {
 	switch {
 	case fact.EndsInGivingUp(e):
-		l.Text = t.Say("phase.gives.up")
+		l.Text = nr.Say("phase.gives.up")
 	case e.Text != "":
-		l.Text = t.Say("phase.goes.on", "why", i18n.Reason(e.Text))
+		l.Text = nr.Say("phase.goes.on", "why", i18n.Reason(e.Text))
 	}
 	return e.Text != ""
 }
 
 // describeWait describes what process n waits for, such as the owner of the znode that it watches or the key that it
 // needs.
-func (t Narrator) describeWait(c *trace.Cursor, n trace.Node) string {
+func (nr Narrator) describeWait(c *trace.Cursor, n trace.Node) string {
 	v := view.At(c)
 	switch w := v.Wait(n); {
 	case w.Way == view.WatchesData:
-		return t.Say("wait.change", "base", ShortName(w.On))
+		return nr.Say("wait.change", "base", ShortName(w.On))
 	case w.Way == view.WatchesChildren:
-		return t.Say("wait.children", "path", w.On)
+		return nr.Say("wait.children", "path", w.On)
 	case w.Way == view.Watches && w.Claim.Ends == trace.Forever:
-		return t.Say("wait.nobody", "base", ShortName(w.On))
+		return nr.Say("wait.nobody", "base", ShortName(w.On))
 	case w.Way == view.Watches:
-		return t.Say("wait.owner", "owner", c.Trace().Name(w.Claim.Owner), "base", ShortName(w.On))
+		return nr.Say("wait.owner", "owner", c.Trace().Name(w.Claim.Owner), "base", ShortName(w.On))
 	case w.Way == view.Listens || w.Way == view.Pops || w.Way == view.Polls && len(view.Masters(c.State())) > 0:
-		return t.describeKeyWait(c, n, v, w.On)
+		return nr.describeKeyWait(c, n, v, w.On)
 	}
-	return t.Say("wait")
+	return nr.Say("wait")
 }
 
 // sessionLine fills in l for a change in a client's view of its session, and reports whether to show it.
-func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
+func (nr Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 	change, changed := fact.LastProcChange(e)
 	if !changed { // for example, a recorded client resumed its session before its old connection was seen to end
 		change.Old, change.New = c.State().Procs[e.Node], c.State().Procs[e.Node]
 	}
-	l.Sort = Other
+	l.Category = Other
 	key := "told." + change.New.ConnState.String()
 	switch change.New.ConnState {
 	case trace.Connected:
@@ -479,7 +479,7 @@ func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 			key = "told.new_session"
 		}
 	case trace.Disconnected:
-		l.Sort = Bad
+		l.Category = Bad
 		if fact.ClosedByClient(c, e) && c.State().Sessions[change.New.Session].State == trace.SessionOpen {
 			key = "told.left"
 		}
@@ -487,29 +487,29 @@ func (t Narrator) sessionLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 			key += ".holds"
 		}
 	case trace.SessionExpired:
-		l.Sort = Bad
+		l.Category = Bad
 		if change.New.IsHolder() {
 			key += ".holds"
 		} else if change.Old.IsHolder() {
 			key += ".held"
 		}
 	case trace.SessionClosed:
-		if !t.Detailed {
+		if !nr.Detailed {
 			return false
 		}
 	}
 	session := c.State().Sessions[change.New.Session]
-	l.Text = t.Say(key, "timeout", t.Seconds(time.Duration(session.Timeout)*time.Millisecond))
+	l.Text = nr.Say(key, "timeout", nr.Seconds(time.Duration(session.Timeout)*time.Millisecond))
 	return true
 }
 
 // describeExpiry describes the expiry of a session, key or row. For a session, it also gives the reason and lists the
 // deleted znodes.
-func (t Narrator) describeExpiry(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	who := c.Trace().Name(e.Peer)
 	if e.Key != "" {
 		since := c.At(max(0, e.Cause)).At
-		return t.Say("expired.key", "who", who, "key", e.Key, "since", since.String(), "time", t.Seconds(e.At.Sub(since)))
+		return nr.Say("expired.key", "who", who, "key", e.Key, "since", since.String(), "time", nr.Seconds(e.At.Sub(since)))
 	}
 	timeout, former := fact.ExpiredSession(c.Trace(), c.State(), e)
 	cause := c.At(max(0, e.Cause))
@@ -526,15 +526,15 @@ func (t Narrator) describeExpiry(c *trace.Cursor, e *trace.Event) string {
 	if former {
 		key += ".former"
 	}
-	text := t.Say(key, "who", who, "since", cause.At.String(), "silence", t.Seconds(silence))
+	text := nr.Say(key, "who", who, "since", cause.At.String(), "silence", nr.Seconds(silence))
 	if deleted := fact.DeletedZnodes(c, e); len(deleted) > 0 {
-		text = t.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
+		text = nr.Say("expired.deletes", "expiry", text, "bases", i18n.JoinItems(distinctNames(deleted)...))
 	}
 	return text
 }
 
 // Seconds formats a duration in seconds, with up to three decimals and no trailing zeros.
-func (t Narrator) Seconds(d time.Duration) string {
+func (nr Narrator) Seconds(d time.Duration) string {
 	s := strings.TrimRight(strings.TrimRight(fmt.Sprintf("%.3f", d.Seconds()), "0"), ".")
-	return t.Say("duration.seconds", "n", s)
+	return nr.Say("duration.seconds", "n", s)
 }

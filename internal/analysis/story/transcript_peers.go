@@ -17,16 +17,16 @@ func Zxid(zxid int64) string { return "0x" + strconv.FormatInt(zxid, 16) }
 func Epoch(zxid int64) string { return strconv.FormatInt(zxid>>32, 10) }
 
 // describeProposal describes a transaction based on the request that caused it, as in "create lock-0".
-func (t Narrator) describeProposal(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) describeProposal(c *trace.Cursor, e *trace.Event) string {
 	var what string
 	switch from := fact.Origin(c, *e); {
 	case fact.ProposesExpiry(c, e):
-		what = t.Say("peer.expires")
+		what = nr.Say("peer.expires")
 	case from.Kind == trace.Expired || from.N == e.N:
 	case from.Msg.Class == trace.Open:
-		what = t.Say("peer.opens")
+		what = nr.Say("peer.opens")
 	case from.Msg.Class == trace.Close:
-		what = t.Say("peer.closes")
+		what = nr.Say("peer.closes")
 	default:
 		what = Operation(from.Msg.Op.String())
 	}
@@ -37,17 +37,17 @@ func (t Narrator) describeProposal(c *trace.Cursor, e *trace.Event) string {
 }
 
 // describePeerMessage describes a server-to-server message.
-func (t Narrator) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
 	m := &e.Msg
 	if m.Class == trace.PeerPing {
-		return t.Say("peer.ping")
+		return nr.Say("peer.ping")
 	}
 	who := c.Trace().Name(m.About)
 	args := []string{"text", m.Text, "zxid", Zxid(m.Zxid), "epoch", Epoch(m.Zxid), "number", strconv.FormatInt(m.Number, 10), "who", who, "what", ""}
 	key := "peer." + m.Op.String()
 	switch {
 	case m.Op == trace.Propose || m.Op == trace.Forward:
-		if args[len(args)-1] = t.describeProposal(c, e); args[len(args)-1] == "" {
+		if args[len(args)-1] = nr.describeProposal(c, e); args[len(args)-1] == "" {
 			key += ".bare"
 		}
 	case fact.AcknowledgesLeader(m):
@@ -55,8 +55,8 @@ func (t Narrator) describePeerMessage(c *trace.Cursor, e *trace.Event) string {
 	case m.Op == trace.AnnounceLeader && m.About == sender(e):
 		key += ".itself"
 	}
-	if e.Kind == trace.Send && t.messages()[key+".send"] != "" {
+	if e.Kind == trace.Send && nr.messages()[key+".send"] != "" {
 		key += ".send"
 	}
-	return t.Say(key, args...)
+	return nr.Say(key, args...)
 }

@@ -10,9 +10,9 @@ import (
 )
 
 // describeAccessReply describes the resource's reply to an access, including any deposits that the access overwrote.
-func (t Narrator) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
+func (nr Narrator) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 	m, key := &e.Msg, "reply.access"
-	lost := t.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), replySendIndex(e)))
+	lost := nr.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), replySendIndex(e)))
 	switch {
 	case m.Err != "" && answeredToken(c, e) < 0:
 		key += ".negative"
@@ -23,7 +23,7 @@ func (t Narrator) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 	case m.Op == trace.Get && m.Number != 0:
 		key += ".holds"
 	}
-	return t.Say(key, "sum", fmt.Sprint(m.Number), "lost", lost, "resource", c.Trace().Name(sender(e)))
+	return nr.Say(key, "sum", fmt.Sprint(m.Number), "lost", lost, "resource", c.Trace().Name(sender(e)))
 }
 
 // answeredToken returns the fencing token of the access that the message of e answers, or 0 if the trace does not show it.
@@ -43,10 +43,10 @@ func replySendIndex(e *trace.Event) int {
 }
 
 // describeLostDeposits lists overwritten deposits, as in "c2's deposit of 20". It returns "" if there are none.
-func (t Narrator) describeLostDeposits(tr *trace.Trace, shares []view.Share) string {
+func (nr Narrator) describeLostDeposits(t *trace.Trace, shares []view.AccountUsage) string {
 	var deposits []string
 	for _, s := range shares {
-		deposits = append(deposits, t.Say("account.share", "who", tr.Name(s.Node), "sum", fmt.Sprint(s.Lost)))
+		deposits = append(deposits, nr.Say("account.share", "who", t.Name(s.Node), "sum", fmt.Sprint(s.Lost)))
 	}
 	if len(deposits) == 0 {
 		return ""

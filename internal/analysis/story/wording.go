@@ -154,7 +154,7 @@ func (w wording) value(f *fact.Fact, placeholder string) string {
 	case "elapsed", "by":
 		return w.Seconds(f.Span.Truncate(time.Millisecond))
 	case "left":
-		return Span(f.Span)
+		return Duration(f.Span)
 	case "at":
 		return w.Seconds(f.Time.Sub(0).Truncate(time.Millisecond))
 

@@ -11,14 +11,14 @@ import (
 type Account struct {
 	Holds  int64 // current balance
 	Due    int64 // expected balance: the initial balance plus all accepted deposits
-	Shares []Share
+	Shares []AccountUsage
 }
 
 // Lost returns the total of the overwritten deposits.
 func (a *Account) Lost() int64 { return a.Due - a.Holds }
 
-// Share summarizes one process's accesses to the account.
-type Share struct {
+// AccountUsage summarizes one process's accesses to the account.
+type AccountUsage struct {
 	Node     trace.Node
 	Read     int64 // the balance that it last read
 	Wrote    int64 // the balance that it wrote after that read, or 0
@@ -50,7 +50,7 @@ func AccountAt(t *trace.Trace, n int) *Account {
 		if !known {
 			i = len(a.Shares)
 			index[e.Node] = i
-			a.Shares = append(a.Shares, Share{Node: e.Node})
+			a.Shares = append(a.Shares, AccountUsage{Node: e.Node})
 		}
 		switch s := &a.Shares[i]; {
 		case e.Refused:
@@ -73,7 +73,7 @@ func AccountAt(t *trace.Trace, n int) *Account {
 
 // Overwritten returns the deposits that a write overwrote, by process. Only the Node and Lost fields are set. event is
 // the index of the Send event for the resource's reply to the write. The result is nil for all other events.
-func Overwritten(t *trace.Trace, event int) []Share {
+func Overwritten(t *trace.Trace, event int) []AccountUsage {
 	entries := t.Summary().Accesses
 	i := sort.Search(len(entries), func(i int) bool { return entries[i].Event >= event })
 	if i == len(entries) || entries[i].Event != event || !entries[i].Write {
@@ -88,10 +88,10 @@ func Overwritten(t *trace.Trace, event int) []Share {
 		return nil
 	}
 	before, after := AccountAt(t, event), AccountAt(t, event+1)
-	var lost []Share
+	var lost []AccountUsage
 	for i, s := range before.Shares {
 		if delta := after.Shares[i].Lost - s.Lost; delta > 0 {
-			lost = append(lost, Share{Node: s.Node, Lost: delta})
+			lost = append(lost, AccountUsage{Node: s.Node, Lost: delta})
 		}
 	}
 	return lost

@@ -17,12 +17,12 @@ type Countdown struct {
 // Countdowns gives the countdowns at a cursor. It is valid until the cursor moves.
 type Countdowns struct {
 	cursor   *trace.Cursor
-	sessions map[int64]*Life // nil beyond the index
+	sessions map[int64]*Lifetime // nil beyond the index
 }
 
 // CountdownsAt returns the countdowns at a cursor.
 func CountdownsAt(c *trace.Cursor) Countdowns {
-	if c.N() > MaxLifeEvents {
+	if c.N() > MaxLifetimeEvents {
 		return Countdowns{cursor: c}
 	}
 	return Countdowns{c, LifetimesOf(c.Trace()).sessions}

@@ -9,28 +9,28 @@ import (
 	"lockstep/trace/fault"
 )
 
-// A slot holds one life at a time: a client's session, or its lease on one key.
+// A slot holds one lifetime at a time: a client's session, or its lease on one key.
 type slot struct {
 	client trace.Node
 	key    string
 }
 
-type reader struct {
+type lifetimeReader struct {
 	*Lifetimes
 	trace   *trace.Trace
 	cursor  *trace.Cursor
 	servers int
-	latest  map[slot]*Life
-	open    map[trace.Node][]*Life // the lives that have not ended, by client
+	latest  map[slot]*Lifetime
+	open    map[trace.Node][]*Lifetime // the lifetimes that have not ended, by client
 }
 
-func read(t *trace.Trace, events int) *Lifetimes {
-	r := &reader{
-		Lifetimes: &Lifetimes{FirstServerFault: Never, events: events, sessions: map[int64]*Life{}},
+func readLifetimes(t *trace.Trace, events int) *Lifetimes {
+	r := &lifetimeReader{
+		Lifetimes: &Lifetimes{FirstServerFault: Never, events: events, sessions: map[int64]*Lifetime{}},
 		trace:     t,
 		cursor:    t.Cursor(),
-		latest:    map[slot]*Life{},
-		open:      map[trace.Node][]*Life{},
+		latest:    map[slot]*Lifetime{},
+		open:      map[trace.Node][]*Lifetime{},
 	}
 	r.servers = len(ServersAt(r.cursor).Nodes)
 	for range events {
@@ -40,7 +40,7 @@ func read(t *trace.Trace, events int) *Lifetimes {
 	return r.Lifetimes
 }
 
-func (r *reader) readEvent(e *trace.Event) {
+func (r *lifetimeReader) readEvent(e *trace.Event) {
 	if e.Kind == trace.Fault {
 		r.readFault(e)
 	}
@@ -60,37 +60,37 @@ func (r *reader) readEvent(e *trace.Event) {
 	}
 }
 
-func (r *reader) has(n trace.Node, role trace.Role) bool {
+func (r *lifetimeReader) has(n trace.Node, role trace.Role) bool {
 	return n != trace.NoNode && r.trace.Nodes[n].Role == role
 }
 
-func pointOf(e *trace.Event) LifePoint { return LifePoint{e.N, e.At} }
+func instantOf(e *trace.Event) Instant { return Instant{e.N, e.At} }
 
-func (r *reader) begin(e *trace.Event, s slot) *Life {
-	l := &Life{Client: s.client, Key: s.key, Contacts: []Contact{{LifePoint: pointOf(e)}}, ForcedBy: Never}
+func (r *lifetimeReader) begin(e *trace.Event, s slot) *Lifetime {
+	l := &Lifetime{Client: s.client, Key: s.key, Contacts: []Contact{{Instant: instantOf(e)}}, ForcedBy: Never}
 	if previous := r.latest[s]; previous != nil {
 		previous.Next = l
 	}
 	r.latest[s] = l
 	r.open[s.client] = append(r.open[s.client], l)
-	r.Lives = append(r.Lives, l)
+	r.All = append(r.All, l)
 	return l
 }
 
 // end ends l, unless it is nil or has ended.
-func (r *reader) end(e *trace.Event, l *Life, how LifeEnding) {
+func (r *lifetimeReader) end(e *trace.Event, l *Lifetime, how EndReason) {
 	if !l.isOpen() {
 		return
 	}
 	l.Ending = how
-	l.End = pointOf(e)
+	l.End = instantOf(e)
 	l.IsEndInferred = e.Inferred
-	r.open[l.Client] = slices.DeleteFunc(r.open[l.Client], func(other *Life) bool { return other == l })
+	r.open[l.Client] = slices.DeleteFunc(r.open[l.Client], func(other *Lifetime) bool { return other == l })
 }
 
-func (l *Life) isOpen() bool { return l != nil && l.Ending == NotEnded }
+func (l *Lifetime) isOpen() bool { return l != nil && l.Ending == NotEnded }
 
-func (r *reader) readSession(e *trace.Event, c *trace.SessionChange) {
+func (r *lifetimeReader) readSession(e *trace.Event, c *trace.SessionChange) {
 	l := r.sessions[c.ID]
 	if l == nil && hasTimer(c.New) {
 		l = r.begin(e, slot{client: c.New.Client})
@@ -100,7 +100,7 @@ func (r *reader) readSession(e *trace.Event, c *trace.SessionChange) {
 	switch {
 	case !l.isOpen():
 	case hasTimer(c.New):
-		l.Timers = append(l.Timers, LifeTimer{pointOf(e), timeoutOf(c.New), c.New.Deadline})
+		l.Timers = append(l.Timers, ExpiryTimer{instantOf(e), timeoutOf(c.New), c.New.Deadline})
 	case c.New.State == trace.SessionEnded:
 		r.end(e, l, Closed)
 	case c.New.State == trace.SessionTimeout && r.isForced(e, l):
@@ -111,7 +111,7 @@ func (r *reader) readSession(e *trace.Event, c *trace.SessionChange) {
 }
 
 // isForced reports whether the expiry e of a session was ordered, by a fault or by the model checker.
-func (r *reader) isForced(e *trace.Event, l *Life) bool {
+func (r *lifetimeReader) isForced(e *trace.Event, l *Lifetime) bool {
 	return l.ForcedBy != Never || e.Cause < 0 || r.cursor.At(e.Cause).Kind == trace.Fault
 }
 
@@ -124,25 +124,25 @@ func hasTimer(s trace.Session) bool {
 func timeoutOf(s trace.Session) time.Duration { return time.Duration(s.Timeout) * time.Millisecond }
 
 // readContact reads a message that a server receives from a client.
-func (r *reader) readContact(e *trace.Event) {
+func (r *lifetimeReader) readContact(e *trace.Event) {
 	l := r.sessionOf(e.Peer)
 	if !l.isOpen() || !renewsSession(&e.Msg) {
 		return
 	}
-	l.Contacts = append(l.Contacts, Contact{pointOf(e), e.Msg.Class == trace.Ping})
+	l.Contacts = append(l.Contacts, Contact{instantOf(e), e.Msg.Class == trace.Ping})
 
 	// The trace has no change for a message that leaves the deadline on the same tick. One that should have moved the deadline
 	// has reached only a follower, and restarts the timeout when the leader hears of it.
 	timer := l.Timer()
 	if timer.Event != e.N && e.At.Add(timer.Length) < timer.Deadline {
-		timer.LifePoint = pointOf(e)
+		timer.Instant = instantOf(e)
 		l.Timers = append(l.Timers, timer)
 	}
 }
 
 // sessionOf returns the session to which a message of a client belongs, or nil. A client that has none can still have a message
 // of its latest one in flight.
-func (r *reader) sessionOf(client trace.Node) *Life {
+func (r *lifetimeReader) sessionOf(client trace.Node) *Lifetime {
 	if id := r.cursor.State().Procs[client].Session; id != 0 {
 		return r.sessions[id]
 	}
@@ -159,7 +159,7 @@ func renewsSession(m *trace.Msg) bool {
 	return false
 }
 
-func (r *reader) readKey(e *trace.Event, c *trace.KeyChange) {
+func (r *lifetimeReader) readKey(e *trace.Event, c *trace.KeyChange) {
 	if r.servers > 1 {
 		return
 	}
@@ -181,14 +181,14 @@ func (r *reader) readKey(e *trace.Event, c *trace.KeyChange) {
 		case c.New.Expires == l.Timer().Deadline:
 			continue
 		default:
-			l.Contacts = append(l.Contacts, Contact{pointOf(e), c.New.Expires > l.Timer().Deadline})
+			l.Contacts = append(l.Contacts, Contact{instantOf(e), c.New.Expires > l.Timer().Deadline})
 		}
-		l.Timers = append(l.Timers, LifeTimer{pointOf(e), c.New.Expires.Sub(e.At), c.New.Expires})
+		l.Timers = append(l.Timers, ExpiryTimer{instantOf(e), c.New.Expires.Sub(e.At), c.New.Expires})
 	}
 }
 
 // lessees returns the owners of a key that expires, or only NoNode if it has no token. It returns nil for any other key.
-func (r *reader) lessees(k trace.Key) []trace.Node {
+func (r *lifetimeReader) lessees(k trace.Key) []trace.Node {
 	if k.Kind == trace.NoKey || k.Expires <= 0 || k.Expires == trace.Forever {
 		return nil
 	}
@@ -199,13 +199,13 @@ func (r *reader) lessees(k trace.Key) []trace.Node {
 }
 
 // expireLeases ends every lease on a key, although the event names at most one owner.
-func (r *reader) expireLeases(e *trace.Event, key string) {
+func (r *lifetimeReader) expireLeases(e *trace.Event, key string) {
 	for client := trace.NoNode; int(client) < len(r.trace.Nodes); client++ {
 		r.end(e, r.latest[slot{client, key}], TimedOut)
 	}
 }
 
-func (r *reader) readFault(e *trace.Event) {
+func (r *lifetimeReader) readFault(e *trace.Event) {
 	if r.has(e.Node, trace.Resource) || r.has(e.Peer, trace.Resource) {
 		return
 	}
@@ -224,7 +224,7 @@ func (r *reader) readFault(e *trace.Event) {
 		}
 	case fault.Crash, fault.Pause, fault.Resume, fault.Cut, fault.Heal: // a restart does not resume a session or lease
 		for _, l := range r.open[client] {
-			l.Faults = append(l.Faults, LifeFault{pointOf(e), e.Fault})
+			l.Faults = append(l.Faults, ClientFault{instantOf(e), e.Fault})
 		}
 	}
 }

@@ -10,13 +10,16 @@
 //   - A client believes that it holds a lock from the time acquire returns until it starts to
 //     release, stops, or learns that its session has expired. It is stale if the server's state does
 //     not support that belief.
-//   - A lock has a number of permits, called places in the API. A mutex has one, and a semaphore has
+//   - A lock has a number of permits. A mutex has one, and a semaphore has
 //     several. A reader takes one of many permits, and a writer takes them all. Mutual exclusion is
 //     violated when clients believe that they hold more permits than exist.
 //   - A client that watches a claim waits for its owner. A client that polls, or watches the list of
 //     children, waits for every claim that blocks it. A cycle of such waits is a deadlock.
 //
 // Recorded clients do not report what they believe. They are described by their claims and watches.
+//
+// [At] returns the locks, [ServersAt] the servers and [AccountAt] the protected account. [CountdownsAt] returns the time that each
+// session has left. It rests on [LifetimesOf], which follows each session and lease through the whole run.
 package view
 
 import (

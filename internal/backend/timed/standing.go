@@ -10,8 +10,8 @@ import (
 )
 
 // standingAt returns how the clients stand in the state after a number of events.
-func standingAt(t *trace.Trace, state *trace.State, events int) realverdict.Standing {
-	s := realverdict.Standing{Acquired: []string{}, Holding: []string{}, Waiting: []string{}, Failed: []string{}, Expired: []string{}}
+func standingAt(t *trace.Trace, state *trace.State, events int) realverdict.EndState {
+	s := realverdict.EndState{Acquired: []string{}, Holding: []string{}, Waiting: []string{}, Failed: []string{}, Expired: []string{}}
 	failed, expired := map[trace.Node]bool{}, map[trace.Node]bool{}
 	for _, l := range landmarksBefore(t, events) {
 		switch l.Kind {
@@ -45,7 +45,7 @@ func standingAt(t *trace.Trace, state *trace.State, events int) realverdict.Stan
 }
 
 // fullStandingAt is like standingAt, but adds the aspects that take a pass over the trace.
-func fullStandingAt(t *trace.Trace, events int) realverdict.Standing {
+func fullStandingAt(t *trace.Trace, events int) realverdict.EndState {
 	c := t.Cursor()
 	most := 0
 	for _, l := range landmarksBefore(t, events) {
@@ -100,7 +100,7 @@ func (r renaming) matches(simulated, real []string) bool {
 }
 
 // compare returns the differences between two standings. If the clients race for the lock, it ignores who won.
-func compare(simulated, real realverdict.Standing, isRace bool) *realverdict.Timed {
+func compare(simulated, real realverdict.EndState, isRace bool) *realverdict.Timed {
 	t := &realverdict.Timed{Simulated: simulated, Real: real}
 	winners := matchWinners(simulated.Acquired, real.Acquired)
 	for _, aspect := range realverdict.Aspects {

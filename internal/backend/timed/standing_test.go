@@ -9,7 +9,7 @@ import (
 )
 
 func TestCompare(t *testing.T) {
-	type standing = realverdict.Standing
+	type standing = realverdict.EndState
 	names := strings.Fields
 	otherWinner := func(s *standing) {
 		s.Acquired = names("a c")

@@ -283,8 +283,8 @@ func (l *logger) addEvent(e *trace.Event) {
 	case trace.Work:
 		if e.Work.Kind == trace.KeyExpires {
 			l.addKeyExpiry(n, e.Work.Path)
-		} else if line, told := story.Of(l.Trace()).Tell(l.Cursor, e); told {
-			l.effect(n, 0, l.say("work", n, "what", story.ShortText(line.Text)).about(e.Work.Kind.String(), story.ShortBaseName(e.Work.Path)))
+		} else if line, told := story.Of(l.Trace()).Line(l.Cursor, e); told {
+			l.effect(n, 0, l.say("work", n, "what", story.ShortText(line.Text)).about(e.Work.Kind.String(), story.ElidedName(e.Work.Path)))
 		}
 	}
 }
@@ -332,7 +332,7 @@ func (l *logger) noteReply(client trace.Node, reply *trace.Msg) {
 		e.Fault = e.Fault || l.isOperator(client)
 	}
 	if full := l.fullName(path); full != "" {
-		l.effect(client, 0, newSentence("zeros", "short", story.ShortBaseName(path), "full", full).about(full))
+		l.effect(client, 0, newSentence("zeros", "short", story.ElidedName(path), "full", full).about(full))
 	}
 }
 
@@ -369,7 +369,7 @@ func (l *logger) addArrival(e *trace.Event) {
 			l.cite(n, l.clients[n].waitLine)
 		}
 	case m.Class == trace.Notice:
-		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", story.ShortBaseName(m.Path)).about(story.ShortBaseName(m.Path)))
+		l.move(n, l.clients[n].waitLine, l.say("notified.late", n, "znode", story.ElidedName(m.Path)).about(story.ElidedName(m.Path)))
 	case m.Class == trace.Close:
 		if deleted := l.describeDeletions(e); deleted != nil {
 			l.effect(e.Peer, 0, slices.Insert(deleted, 0, l.say("closes", e.Peer))...)
@@ -460,7 +460,7 @@ func (l *logger) awaitsReply(n trace.Node) bool {
 }
 
 func (l *logger) addKeyExpiry(server trace.Node, key string) {
-	l.move(server, 0, newSentence("expires.key", "key", story.ShortBaseName(key)).about(story.ShortBaseName(key)))
+	l.move(server, 0, newSentence("expires.key", "key", story.ElidedName(key)).about(story.ElidedName(key)))
 	l.last().Fault = true
 	l.last().milestone = true
 }

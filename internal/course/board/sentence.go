@@ -45,7 +45,7 @@ func (l *logger) say(key string, n trace.Node, args ...any) sentence {
 // sayRequest returns a sentence about a client's request to a server.
 func (l *logger) sayRequest(key string, client, server trace.Node, m *trace.Msg, args ...any) sentence {
 	s := l.say(key, client, append(args, "request", l.describeRequest(server, m))...)
-	s = s.about(l.Trace().Name(server), m.Op.String(), story.ShortBaseName(m.Path))
+	s = s.about(l.Trace().Name(server), m.Op.String(), story.ElidedName(m.Path))
 	if isQuoted(m) {
 		return s.about(m.Text)
 	}
@@ -54,7 +54,7 @@ func (l *logger) sayRequest(key string, client, server trace.Node, m *trace.Msg,
 
 // sayError returns a sentence about the error with which a client's function fails, or with which the client stops.
 func (l *logger) sayError(key string, n trace.Node, end recipelog.Aside) sentence {
-	s := l.say(key, n, "function", end.Function, "error", story.ReturnedValue(end)).about(end.Function, end.Text)
+	s := l.say(key, n, "function", end.Function, "error", story.ReturnedError(end)).about(end.Function, end.Text)
 	s.reportsError = true
 	return s
 }

@@ -23,7 +23,7 @@ func (l *logger) describeRequest(server trace.Node, m *trace.Msg) string {
 	if m.Class == trace.Access {
 		return logText.T("account.request." + m.Op.String())
 	}
-	text := story.Operation(m.Op.String()) + " " + story.ShortBaseName(m.Path)
+	text := story.Operation(m.Op.String()) + " " + story.ElidedName(m.Path)
 	if isQuoted(m) {
 		text = l.literal(m)
 	}
@@ -63,7 +63,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case request.Watch:
 		key += ".watch"
 	}
-	znode, value := story.ShortBaseName(reply.Path), story.ShortText(cmp.Or(reply.Text, request.Text))
+	znode, value := story.ElidedName(reply.Path), story.ShortText(cmp.Or(reply.Text, request.Text))
 	var data []string // of the znode or its children, if the sentence shows it
 	switch {
 	case reply.Err != "":
@@ -73,7 +73,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 	case reply.Op == trace.Get, reply.Op == trace.Set:
 		data = []string{value}
 	case reply.Op == trace.Create:
-		znode = story.ShortBaseName(fact.CreatedPath(reply))
+		znode = story.ElidedName(fact.CreatedPath(reply))
 	case reply.Op == trace.GetChildren:
 		data = shortNames(reply.Children())
 		value = describeChildren(reply)
@@ -94,7 +94,7 @@ func (l *logger) describeOutcome(client, server trace.Node, request, reply *trac
 
 func shortNames(paths []string) (names []string) {
 	for _, path := range paths {
-		names = append(names, story.ShortBaseName(path))
+		names = append(names, story.ElidedName(path))
 	}
 	return names
 }
@@ -148,7 +148,7 @@ func Request(t *trace.Trace, who string) string {
 		case !messages.Has(key):
 			key = "request.other"
 		}
-		return messages.T(key, "sum", e.Msg.Text, "znode", story.ShortBaseName(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
+		return messages.T(key, "sum", e.Msg.Text, "znode", story.ElidedName(e.Msg.Path), "op", story.Operation(e.Msg.Op.String()))
 	}
 	return ""
 }

@@ -24,7 +24,7 @@ type claim struct {
 }
 
 func (c claim) sentence() string {
-	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", story.ShortBaseName(c.znode),
+	return messages.T(c.key, "who", c.who, "other", c.other, "holder", c.holder, "deleter", c.deleter, "znode", story.ElidedName(c.znode),
 		"operation", story.Operation(c.operation), "token", story.Token(c.token), "other_token", story.Token(c.otherToken))
 }
 

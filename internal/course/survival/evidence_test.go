@@ -14,7 +14,7 @@ import (
 )
 
 // This file checks the English sentences against the raw events. It shares no code with the claims or with package
-// lockznode: the test says which znodes are the lock's own, and a ledger reads the events in order without their causes.
+// traceindex: the test says which znodes are the lock's own, and a ledger reads the events in order without their causes.
 
 // A ledger lists what happened in a run on one server.
 type ledger struct {
@@ -150,7 +150,7 @@ func (w witness) named(who string, event int) *life {
 	w.t.Helper()
 	own := w.ownZnodes(who, event)
 	w.require(len(own) > 0, "an own znode of "+who)
-	i := slices.IndexFunc(own, func(z *life) bool { return story.ShortBaseName(z.path) == w.words["znode"] })
+	i := slices.IndexFunc(own, func(z *life) bool { return story.ElidedName(z.path) == w.words["znode"] })
 	w.require(i >= 0, "the name of the own znode "+own[0].path)
 	return own[i]
 }

@@ -1,5 +1,6 @@
 // Package caveat says where a run differs from what its scenario and parameters ask for, or from what a real client would do,
-// and which steps of its script come too early. Every front end shows these sentences with the run.
+// and which steps of its script come too early. It also warns of a large run, and of a former edition of a lesson. Every front end
+// shows these sentences with the run.
 package caveat
 
 import (

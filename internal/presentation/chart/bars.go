@@ -17,8 +17,8 @@ const (
 	MinBarsHeight = 7
 )
 
-// A Bars shows the bars of one run, with its totals.
-type Bars struct {
+// ReleaseBars shows the bars of one run, with its totals.
+type ReleaseBars struct {
 	Name   string           // may be empty
 	Run    *releasecost.Run // nil while it is being computed
 	Role   look.Role        // the color of the bars
@@ -42,7 +42,7 @@ func BarRole(totals []int, i int) look.Role {
 
 // Box renders the chart in a titled frame of h lines of w cells. Charts of one height that list each other's runs in beside
 // have the same scale.
-func (c Bars) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {
+func (c ReleaseBars) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {
 	lines := []string{" " + l.Paint(look.Faint, l.Transliterate(releasecost.PendingLabel()))}
 	if c.Run != nil {
 		lines = c.lines(l, w-2, h-2, beside)
@@ -55,19 +55,19 @@ func (c Bars) Box(l *look.Look, w, h int, beside ...*releasecost.Run) []string {
 	return l.Box(title, lines, w, h, false)
 }
 
-func (c Bars) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string {
+func (c ReleaseBars) lines(l *look.Look, w, h int, beside []*releasecost.Run) []string {
 	if w < MinBarsWidth-2 || h < MinBarsHeight-2 || len(c.Run.Bars) == 0 {
 		return look.Indent(totalsOf(c.Run, c.played()))
 	}
 	runs := append([]*releasecost.Run{c.Run}, beside...)
-	p := &plot{Bars: c, layout: newLayout(c.Run, runs, w, h), canvas: look.NewCanvas(l, w, h)}
+	p := &plot{ReleaseBars: c, layout: newLayout(c.Run, runs, w, h), canvas: look.NewCanvas(l, w, h)}
 	p.drawBars()
 	p.drawAxis()
 	p.drawTotals()
 	return p.canvas.Lines()
 }
 
-func (c Bars) played() int { return len(c.Run.Bars) - c.Hidden }
+func (c ReleaseBars) played() int { return len(c.Run.Bars) - c.Hidden }
 
 func totalsOf(r *releasecost.Run, played int) []string {
 	return []string{r.TotalLabel(played), r.JoinLabel()}
@@ -75,7 +75,7 @@ func totalsOf(r *releasecost.Run, played int) []string {
 
 // A plot is a chart that is being drawn.
 type plot struct {
-	Bars
+	ReleaseBars
 	layout
 	canvas *look.Canvas
 }

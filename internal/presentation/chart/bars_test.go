@@ -34,7 +34,7 @@ func TestChartsShareScale(t *testing.T) {
 	l := uitest.PlainLook(false)
 	falling, rising, flat := runOf(8, 4, 1), runOf(1, 4, 8), runOf(2, 2, 2)
 	for r, want := range map[*releasecost.Run]int{falling: 8, rising: 8, flat: 2} {
-		if lines := (Bars{Run: r}).Box(l, 40, 14, falling, rising, flat); heightOf(lines) != want {
+		if lines := (ReleaseBars{Run: r}).Box(l, 40, 14, falling, rising, flat); heightOf(lines) != want {
 			t.Errorf("want bars of %d lines:\n%s", want, uitest.Text(lines))
 		}
 	}
@@ -50,7 +50,7 @@ func TestAnyChartFits(t *testing.T) {
 				for i := range requests {
 					requests[i] = rng.IntN(2000)
 				}
-				c := Bars{Name: "herd", Run: runOf(requests...), Hidden: rng.IntN(len(requests) + 1)}
+				c := ReleaseBars{Name: "herd", Run: runOf(requests...), Hidden: rng.IntN(len(requests) + 1)}
 				w, h := MinBarsWidth+rng.IntN(60), MinBarsHeight+rng.IntN(12)
 				text := strings.Join(c.Box(uitest.TruncationLook(), w, h), "\n")
 				uitest.CheckSize(t, text, w, h)

@@ -1,4 +1,5 @@
-// Package chart draws a bar chart of request counts, with one row per client count and one column per lock.
+// Package chart draws bar charts in a terminal. A [Chart] compares request counts, with one row per client count and one column
+// per lock. [ReleaseBars] shows the cost of each release in one run.
 package chart
 
 import (

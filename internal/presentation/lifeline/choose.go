@@ -11,7 +11,7 @@ import (
 
 // A line is a life up to one moment.
 type line struct {
-	view.Life
+	view.Lifetime
 	now         trace.Time
 	isSilent    bool // it is open, but its client does not keep it alive
 	isHolder    bool // it has the lock according to the servers, or its client thinks so
@@ -24,13 +24,13 @@ type line struct {
 func (r *Run) linesAt(c *trace.Cursor) (lines []*line) {
 	state, servers := c.State(), view.ServersAt(c)
 	holders := holdersAt(c)
-	successors := map[*view.Life]bool{}
-	lines = make([]*line, 0, len(r.index.Lives))
-	for _, life := range r.index.Lives {
+	successors := map[*view.Lifetime]bool{}
+	lines = make([]*line, 0, len(r.index.All))
+	for _, life := range r.index.All {
 		if life.Start().Event >= c.N() {
 			break
 		}
-		l := &line{Life: life.UpTo(c.N()), now: state.At, isSuccessor: successors[life]}
+		l := &line{Lifetime: life.UpTo(c.N()), now: state.At, isSuccessor: successors[life]}
 		if l.Ending == view.Closed && l.Next != nil {
 			continue
 		}
@@ -87,7 +87,7 @@ func (h holders) isGrantedBy(l *line) bool {
 // hasLostClient reports whether the client cannot reach a server, or no longer uses this session or lease.
 func (l *line) hasLostClient(state *trace.State, servers *view.Servers) bool {
 	p := state.Procs[l.Client]
-	hasCrashed := slices.ContainsFunc(l.Faults, func(f view.LifeFault) bool { return f.Kind == fault.Crash })
+	hasCrashed := slices.ContainsFunc(l.Faults, func(f view.ClientFault) bool { return f.Kind == fault.Crash })
 	isDisconnected := l.isSession() && p.ConnState == trace.Disconnected
 	isAbandoned := hasCrashed || l.Next != nil
 	isUnreachable := p.Health != trace.Alive || isDisconnected || servers.CutOff(state, l.Client)

@@ -43,7 +43,7 @@ func Of(rec *scenarios.Recording) *Run {
 		return nil
 	}
 	r := &Run{index: view.LifetimesOf(t), isExact: !traits.BoundsDeadlines(t), hasLeases: !traits.Of(t).Tree}
-	if !slices.ContainsFunc(r.index.Lives, r.isDecisive) {
+	if !slices.ContainsFunc(r.index.All, r.isDecisive) {
 		return nil
 	}
 	if !r.hasLeases {
@@ -55,13 +55,13 @@ func Of(rec *scenarios.Recording) *Run {
 			r.vacancy = ending.Vacancy
 		}
 	}
-	r.hasManyKeys = slices.ContainsFunc(r.index.Lives, func(l *view.Life) bool { return l.Key != r.index.Lives[0].Key })
+	r.hasManyKeys = slices.ContainsFunc(r.index.All, func(l *view.Lifetime) bool { return l.Key != r.index.All[0].Key })
 	return r
 }
 
 // isDecisive reports whether the timeout of a life matters while the servers are healthy: it passes, a fault lets it run down, or
 // only renewals keep a lease from running out.
-func (r *Run) isDecisive(whole *view.Life) bool {
+func (r *Run) isDecisive(whole *view.Lifetime) bool {
 	if whole.Start().Event >= r.index.FirstServerFault || whole.Ending == view.Forced {
 		return false
 	}
@@ -71,7 +71,7 @@ func (r *Run) isDecisive(whole *view.Life) bool {
 }
 
 // Rows returns the number of rows that the strips of the run can fill, at most [MaxRows].
-func (r *Run) Rows() int { return min(len(r.index.Lives), MaxRows) }
+func (r *Run) Rows() int { return min(len(r.index.All), MaxRows) }
 
 // Options says what a strip shows.
 type Options struct {
@@ -150,7 +150,7 @@ func (r *Run) At(c *trace.Cursor, o Options) *Strip {
 	case c.N() > r.index.FirstServerFault:
 		s.Note = msg.T("none.server_fault")
 		return s
-	case c.N() > view.MaxLifeEvents:
+	case c.N() > view.MaxLifetimeEvents:
 		s.Note = msg.T("none.long_run")
 		return s
 	}

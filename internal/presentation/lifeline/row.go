@@ -73,7 +73,7 @@ func (l *line) runsDown() bool {
 
 // expiredTimer returns the timer that has expired the line, cut off at that moment. It need not be the latest: the trace of real
 // servers records a contact even if it comes too late.
-func (l *line) expiredTimer() view.LifeTimer {
+func (l *line) expiredTimer() view.ExpiryTimer {
 	expired := l.Timer()
 	for i := len(l.Timers) - 2; i >= 0 && expired.Due() > l.End.At; i-- {
 		if l.Timers[i].Due() <= l.Timers[i+1].At {
@@ -94,7 +94,7 @@ func (l *line) survivedSilences() (spans []Span) {
 		from, to := l.Contacts[next-1].At, l.Contacts[next].At
 		isRepeat := len(spans) > 0 && spans[len(spans)-1].From == from
 		if f.Kind.IsRecovery() && !isRepeat {
-			length := story.Span(to.Sub(from))
+			length := story.Duration(to.Sub(from))
 			spans = append(spans, Span{Silence, from, to, []string{msg.T("status.silent", "time", length), length}})
 		}
 	}
@@ -117,7 +117,7 @@ func (row *Row) timeoutKind() SpanKind {
 }
 
 // addTimeout adds the timeout of a session or lease.
-func (row *Row) addTimeout(l *line, t view.LifeTimer) {
+func (row *Row) addTimeout(l *line, t view.ExpiryTimer) {
 	length := Length(t.Length)
 	if !l.isSession() {
 		row.Spans = append(row.Spans, Span{row.timeoutKind(), t.At, t.Deadline, []string{msg.T("span.lease", "time", length), length}})
@@ -131,7 +131,7 @@ func (row *Row) addTimeout(l *line, t view.LifeTimer) {
 }
 
 // addWaitForCheck adds the time from the end of a session's timeout to the server's check. A lease has no such wait.
-func (row *Row) addWaitForCheck(l *line, t view.LifeTimer) {
+func (row *Row) addWaitForCheck(l *line, t view.ExpiryTimer) {
 	if l.isSession() {
 		labels := []string{msg.T("span.tick.long"), msg.T("span.tick"), msg.T("span.tick.short")}
 		row.Spans = append(row.Spans, Span{Tick, t.Due(), t.Deadline, labels})
@@ -170,5 +170,5 @@ func roundedUp(d time.Duration) string {
 	if d >= time.Second {
 		d = (d + precision - 1).Truncate(precision)
 	}
-	return story.Span(d)
+	return story.Duration(d)
 }

@@ -10,7 +10,7 @@ import (
 // no session is timing out then, or has timed out in the step. A screen has only one deadline, its countdown, so this text is for
 // readers who ask for more. The run may be nil.
 func (r *Run) Timing(c *trace.Cursor, from int) string {
-	if r == nil || r.tick == 0 || c.N() > min(r.index.FirstServerFault, view.MaxLifeEvents) {
+	if r == nil || r.tick == 0 || c.N() > min(r.index.FirstServerFault, view.MaxLifetimeEvents) {
 		return ""
 	}
 	var sentences []string
@@ -37,7 +37,7 @@ func (r *Run) forecastWait(t *trace.Trace, l *line) string {
 }
 
 // describeWait gives the times between which a session waits for the server's check, or "" if the trace does not have them.
-func (r *Run) describeWait(key string, t *trace.Trace, l *line, timer view.LifeTimer) string {
+func (r *Run) describeWait(key string, t *trace.Trace, l *line, timer view.ExpiryTimer) string {
 	if !r.isExact {
 		return ""
 	}

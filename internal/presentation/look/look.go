@@ -1,5 +1,5 @@
 // Package look defines the colors, symbols and boxes of the terminal UI, and measures text in terminal cells. Symbols
-// accompany colors, so that the UI is usable without color.
+// accompany colors, so that the UI is usable without color. A [Canvas] is a grid of cells to draw on.
 package look
 
 import (

@@ -52,7 +52,7 @@ func (*Account) Lines(m *Moment) []Line {
 	if a == nil {
 		return []Line{{{look.Faint, m.label("account.none")}}}
 	}
-	return append([]Line{{m.accountPart(a.Lost() > 0, m.balanceText(a))}}, formatRows(m, a.Shares, func(s *view.Share) Line {
+	return append([]Line{{m.accountPart(a.Lost() > 0, m.balanceText(a))}}, formatRows(m, a.Shares, func(s *view.AccountUsage) Line {
 		return Line{{look.Normal, m.nodeName(s.Node)}, m.accountPart(s.Lost > 0, m.shareText(s))}
 	})...)
 }
@@ -85,7 +85,7 @@ func (m *Moment) accountLine(lost bool, prefix string, text textForms, w int) st
 }
 
 // shareText describes what a client read and wrote, and how much of its deposit was lost.
-func (m *Moment) shareText(s *view.Share) textForms {
+func (m *Moment) shareText(s *view.AccountUsage) textForms {
 	key := "account.read"
 	switch {
 	case s.Refused:

@@ -25,7 +25,7 @@ script: [{start: c1}, {wait: 3s}, {say: c1 has held the lock since it started.}]
 	}
 	r := uitest.RecordScenario(t, s)
 	m := uitest.At(r, len(r.Beats))
-	want := "holder for " + story.Span(m.Now().Sub(r.Trace.Summary().Proc(0).Acquired))
+	want := "holder for " + story.Duration(m.Now().Sub(r.Trace.Summary().Proc(0).Acquired))
 	if got := uitest.Text(pane.NewQueue().View(m, 70, 6)); !strings.Contains(got, want) {
 		t.Errorf("want %q in:\n%s", want, got)
 	}

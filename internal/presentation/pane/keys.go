@@ -148,7 +148,7 @@ func (m *Moment) ttlText(r *keyRow, w int) string {
 	case left <= 0:
 		return m.fitLabel(w, "keys.due")
 	default:
-		return m.fitLabel(w, "keys.left", "time", story.Span(left))
+		return m.fitLabel(w, "keys.left", "time", story.Duration(left))
 	}
 }
 

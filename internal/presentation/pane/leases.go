@@ -37,7 +37,7 @@ func (*Leases) View(m *Moment, w, h int) []string {
 	if len(rows) == 0 {
 		return m.Look.FitAll([]string{m.Look.Paint(look.Faint, m.label("leases.none"))}, w, h)
 	}
-	visible := selectRows(len(rows), h, func(i int) bool { return rows[i].status.Believes() })
+	visible := selectRows(len(rows), h, func(i int) bool { return rows[i].status.ThinksItHolds() })
 	var names, states []string
 	for _, i := range visible {
 		state, _ := m.leaseState(&rows[i])
@@ -71,7 +71,7 @@ func (m *Moment) leaseRows() []leaseRow {
 	var rows []leaseRow
 	for n, info := range m.Trace().Nodes {
 		r := leaseRow{trace.Node(n), m.status(trace.Node(n)), m.View().ClaimOf(trace.Node(n))}
-		if info.Role == trace.Process && (r.claim != nil || r.status.Believes()) {
+		if info.Role == trace.Process && (r.claim != nil || r.status.ThinksItHolds()) {
 			rows = append(rows, r)
 		}
 	}
@@ -85,9 +85,9 @@ func (m *Moment) leaseState(r *leaseRow) (string, look.Role) {
 		return m.label("leases.crashed"), look.Bad
 	case c.Condition == status.Paused:
 		return m.label("leases.paused"), look.Bad
-	case c.Mistaken():
+	case c.IsStale():
 		return m.label("leases.believes"), look.Bad
-	case c.Believes():
+	case c.ThinksItHolds():
 		return m.label("leases.holds"), look.Holder
 	case c.Requests:
 		return m.label("leases.asks"), look.Waiter
@@ -126,5 +126,5 @@ func (m *Moment) leaseTimer(r *leaseRow) timer {
 		return bad("leases.ever")
 	}
 	left := max(0, r.claim.Ends.Sub(m.Now()))
-	return runningTimer(m.label("leases.left", "time", story.Span(left)), left, m.Rec.Plan.World.Redis.Lease)
+	return runningTimer(m.label("leases.left", "time", story.Duration(left)), left, m.Rec.Plan.World.Redis.Lease)
 }

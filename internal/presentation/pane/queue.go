@@ -116,7 +116,7 @@ func (*Queue) Lines(m *Moment) (lines []Line) {
 		var shown []Line
 		for _, i := range visible {
 			r := &rows[i]
-			shown = append(shown, Line{{r.role, r.sign}, {look.Normal, lock.nodeName(r.node)}, {look.Faint, story.ShortName(zk.Base(r.znode))}, {r.role, r.status.preferred[0]}})
+			shown = append(shown, Line{{r.role, r.sign}, {look.Normal, lock.nodeName(r.node)}, {look.Faint, story.ShortName(label.ZnodeName(r.znode))}, {r.role, r.status.preferred[0]}})
 		}
 		describeGap := func(from, to int) Line { return Line{{look.Faint, lock.hiddenRowsText(rows[from:to])}} }
 		lines = append(lines, markGaps(shown, visible, len(rows), describeGap)...)
@@ -204,7 +204,7 @@ func (m *Moment) drawQueue(rows []contender, visible []int, w int) []string {
 	var names, znodes []string
 	for _, i := range visible {
 		names = append(names, m.nodeName(rows[i].node))
-		znodes = append(znodes, story.ShortName(zk.Base(rows[i].znode)))
+		znodes = append(znodes, story.ShortName(label.ZnodeName(rows[i].znode)))
 	}
 	nameWidth := maxWidth(max(4, w/4), names...)
 	// The status has priority: show the znodes only if the shortest preferred form of each status still fits.
@@ -286,7 +286,7 @@ func (m *Moment) orphanRow(c *view.Claim) contender {
 		r.rank = rankGranted
 	}
 	session := m.State().Znodes[trace.ZnodeKey{Server: m.Server(), Path: c.Name}].Owner
-	r.status = parseForms(m.label("queue.ghost", "time", story.Span(m.sessionTimeLeft(session))))
+	r.status = parseForms(m.label("queue.ghost", "time", story.Duration(m.sessionTimeLeft(session))))
 	return r
 }
 
@@ -297,7 +297,7 @@ func (m *Moment) contender(n trace.Node, p trace.Proc, claim *view.Claim) (conte
 	if key == "" {
 		return contender{}, false
 	}
-	r := contender{node: n, rank: rankOf(c, claim), claim: claim, znode: m.claimName(claim), waiting: c.Blocked && !c.Believes()}
+	r := contender{node: n, rank: rankOf(c, claim), claim: claim, znode: m.claimName(claim), waiting: c.Blocked && !c.ThinksItHolds()}
 	r.sign, r.role = statusSign(m.Look.Signs, c)
 	r.sign = cmp.Or(r.sign, " ")
 	r.status = m.withCondition(c, p, claim, m.statusText(n, p, claim, key))
@@ -306,9 +306,9 @@ func (m *Moment) contender(n trace.Node, p trace.Proc, claim *view.Claim) (conte
 
 func rankOf(c status.Client, claim *view.Claim) rank {
 	switch {
-	case c.Mistaken():
+	case c.IsStale():
 		return rankStale
-	case c.Granted, c.Believes():
+	case c.Granted, c.ThinksItHolds():
 		return rankGranted
 	case claim != nil, c.Blocked:
 		return rankQueued
@@ -337,7 +337,7 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 	connecting := m.State().Procs[n].ConnState == trace.Connecting
 	sharesFirstPlace := func(other view.Claim) bool { return other.First && other.Lock == claim.Lock && other.Owner != n }
 	switch {
-	case c.Mistaken():
+	case c.IsStale():
 		return m.staleKey(n, claim)
 	case c.Kind == status.Holding && c.Requests && len(m.View().BlockingClaims(n)) > 0:
 		return "queue.again.waits"
@@ -370,7 +370,7 @@ func (m *Moment) statusKey(n trace.Node, c status.Client, claim *view.Claim) str
 // statusText returns the status of client n by formatting the message with the given key. It uses the variant of the
 // message that matches the client's claim, if there is one.
 func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key string) textForms {
-	args := []string{"time", story.Span(m.Now().Sub(m.since(n, p))), "server", m.nodeName(m.status(n).OldMaster)}
+	args := []string{"time", story.Duration(m.Now().Sub(m.since(n, p))), "server", m.nodeName(m.status(n).OldMaster)}
 	if ahead := m.View().BlockingClaims(n); len(ahead) > 0 {
 		args = append(args, "before", m.nodeName(ahead[len(ahead)-1].Owner))
 	}
@@ -380,7 +380,7 @@ func (m *Moment) statusText(n trace.Node, p trace.Proc, claim *view.Claim, key s
 	if claim == nil {
 		return parseForms(m.label(key, args...))
 	}
-	args = append(args, "left", story.Span(max(0, claim.Ends.Sub(m.Now()))), "n", strconv.Itoa(claim.Has), "of", strconv.Itoa(claim.Of))
+	args = append(args, "left", story.Duration(max(0, claim.Ends.Sub(m.Now()))), "n", strconv.Itoa(claim.Has), "of", strconv.Itoa(claim.Of))
 	suffix := ".stays" // the claim is not leased
 	if claim.Leased {
 		suffix = ".leased"
@@ -421,7 +421,7 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 		return text
 	case c.Condition == status.Expired && !c.Requests && c.Kind != status.Holding:
 		return text
-	case c.Mistaken(): // if space is short, this takes priority over the condition
+	case c.IsStale(): // if space is short, this takes priority over the condition
 		both := parseForms(m.label("queue.state", "state", m.label(key), "what", text.preferred[0]))
 		text.preferred = append(both.preferred[:1], text.preferred...)
 		return text
@@ -440,7 +440,7 @@ func (m *Moment) withCondition(c status.Client, p trace.Proc, claim *view.Claim,
 	default: // without its name, the time would read as the rest of a pause or partition
 		key = "queue.left.session"
 	}
-	return parseForms(m.label(key, "state", state, "time", story.Span(left), "what", brief))
+	return parseForms(m.label(key, "state", state, "time", story.Duration(left), "what", brief))
 }
 
 // staleKey returns the message key for a client that wrongly thinks it holds the lock.

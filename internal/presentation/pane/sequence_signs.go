@@ -35,7 +35,7 @@ const (
 // lifelineState returns the lifeline of a node at an earlier row, for which only the node's own state is known.
 func lifelineState(p trace.Proc, server, permitsExceeded bool) Life {
 	unstarted := p.Phase == trace.NotStarted && p.ConnState == trace.NoSession
-	switch c := status.Own(p); {
+	switch c := status.OfProcess(p); {
 	case c.Kind == status.Crashed:
 		return Gone
 	case c.Condition == status.Paused:
@@ -44,9 +44,9 @@ func lifelineState(p trace.Proc, server, permitsExceeded bool) Life {
 		return Alive
 	case unstarted, c.Kind == status.Done, c.Kind == status.Failed:
 		return Gone
-	case c.Believes() && permitsExceeded:
+	case c.ThinksItHolds() && permitsExceeded:
 		return Conflicting
-	case c.Believes():
+	case c.ThinksItHolds():
 		return Holds
 	}
 	return Alive
@@ -72,9 +72,9 @@ func statusSign(s *look.Signs, c status.Client) (string, look.Role) {
 	switch {
 	case c.Kind == status.Crashed, c.Kind == status.Failed:
 		return s.Fault, look.Bad
-	case c.Mistaken():
+	case c.IsStale():
 		return s.Violation, look.Bad
-	case c.Believes(), c.Kind == status.First:
+	case c.ThinksItHolds(), c.Kind == status.First:
 		return s.Holds, look.Holder
 	case c.Blocked, c.Requests && c.Granted:
 		return s.Waits, look.Waiter
@@ -86,7 +86,7 @@ func statusSign(s *look.Signs, c status.Client) (string, look.Role) {
 // a waiter. For a holder, only the lifeline shows it.
 func (m *Moment) columnSign(l *column) (string, look.Role) {
 	c := m.status(l.displayedNode(m.State().Procs))
-	if c.Condition == status.Paused && !c.Believes() {
+	if c.Condition == status.Paused && !c.ThinksItHolds() {
 		return pausedSign(m.Look.Signs), look.Bad
 	}
 	return statusSign(m.Look.Signs, c)

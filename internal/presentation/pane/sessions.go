@@ -233,5 +233,5 @@ func (m *Moment) sessionTimer(r *sessionRow) timer {
 	if left <= 0 {
 		return timer{text: parseForms(m.label("sessions.due")), role: look.Bad}
 	}
-	return runningTimer(m.label("sessions.left", "time", story.Span(left)), left, time.Duration(r.session.Timeout)*time.Millisecond)
+	return runningTimer(m.label("sessions.left", "time", story.Duration(left)), left, time.Duration(r.session.Timeout)*time.Millisecond)
 }

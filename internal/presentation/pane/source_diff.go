@@ -29,7 +29,7 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 	before, after, title := m.recipeVersions()
 	rows := []string{m.Look.Paint(look.Title, title)}
 	from, to := functionLines(before), functionLines(after)
-	for _, l := range Diff(comparableCode(from), comparableCode(to)) {
+	for _, l := range DiffLines(comparableCode(from), comparableCode(to)) {
 		switch l.Sign {
 		case LineRemoved:
 			rows = append(rows, m.diffRows(l.Sign, from[l.From], look.Bad, w)...)

@@ -1,5 +1,5 @@
-// Package parts presents the outcomes of a script's parts, as in the finale, for every front end. Package judge decides them,
-// and package partsview draws them in a terminal.
+// Package parts presents the outcomes of a script's parts, as in the finale, for every front end. Package partjudge decides them.
+// [NewTable] arranges them, and [TerminalLines] draws the table in a terminal.
 package parts
 
 import (

@@ -11,8 +11,8 @@ import (
 
 // This file draws the table of a script's parts in a terminal.
 
-// Role returns the color of a status.
-func Role(s Status) look.Role {
+// StatusRole returns the color of a status.
+func StatusRole(s Status) look.Role {
 	return map[Status]look.Role{
 		Held:     look.Holder,
 		Broken:   look.Bad,
@@ -22,8 +22,8 @@ func Role(s Status) look.Role {
 	}[s]
 }
 
-// Sign returns the mark of a status.
-func Sign(l *look.Look, s Status) string {
+// StatusSign returns the mark of a status.
+func StatusSign(l *look.Look, s Status) string {
 	return map[Status]string{
 		Held:     l.Signs.Recovery,
 		Broken:   l.Signs.Fault,
@@ -76,7 +76,7 @@ func TerminalLines(t *Table, l *look.Look, w int, detail Detail) []string {
 		texts := make([]string, columns)
 		for i, c := range row.Cells {
 			if c.Status != "" {
-				texts[i] = l.Paint(Role(c.Status), Sign(l, c.Status)+" "+c.Text)
+				texts[i] = l.Paint(StatusRole(c.Status), StatusSign(l, c.Status)+" "+c.Text)
 			}
 		}
 		lines = append(lines, line(row.Title, texts))
@@ -94,7 +94,7 @@ func ReasonRole(reason Reason) look.Role {
 	if reason.Status == Held {
 		return look.Faint
 	}
-	return Role(reason.Status)
+	return StatusRole(reason.Status)
 }
 
 func reasonLines(l *look.Look, reason Reason, w int) (lines []string) {

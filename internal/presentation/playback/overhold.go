@@ -18,7 +18,7 @@ func OverholdNote(rec *scenarios.Recording, from, to int) (note string, event in
 		}
 		note = recap.Overhold(&o)
 		if CanFinish(rec) && rec.FinishMove().At <= o.Event {
-			note = i18n.JoinSentences(note, recap.GoesBack())
+			note = i18n.JoinSentences(note, recap.RewindNote())
 		}
 		return note, o.Event
 	}

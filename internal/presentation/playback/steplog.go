@@ -10,13 +10,13 @@ import (
 
 // This file lists the events of a step literally, without selecting among them.
 
-// StepLog returns the teller's transcript of the events [from, to), one line each.
+// StepLog returns the narrator's transcript of the events [from, to), one line each.
 func StepLog(narrator story.Narrator, t *trace.Trace, from, to int) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		c := t.Cursor()
 		for c.Seek(from); c.N() < min(to, t.Len()); {
 			e, _ := c.Next()
-			if line, ok := narrator.Tell(c, e); ok && !yield(strings.Join(strings.Fields(line.Format(0)), " ")) {
+			if line, ok := narrator.Line(c, e); ok && !yield(strings.Join(strings.Fields(line.Format(0)), " ")) {
 				return
 			}
 		}

@@ -1,4 +1,5 @@
-// Package prose renders Markdown lesson text for the terminal, in color where available.
+// Package prose renders Markdown lesson text for the terminal, in color where available. [NodeText] and [DecodeText] decode
+// the escapes in Markdown for any renderer.
 package prose
 
 import (

@@ -54,7 +54,9 @@ func (b *builder) headline() headline {
 }
 
 // hasBeliever reports whether any client thinks that it holds a lock, rightly or not.
-func (b *builder) hasBeliever() bool { return slices.ContainsFunc(b.statuses, status.Client.Believes) }
+func (b *builder) hasBeliever() bool {
+	return slices.ContainsFunc(b.statuses, status.Client.ThinksItHolds)
+}
 
 // holding names the lock holders, or says why there are none.
 func (b *builder) holding() headline {

@@ -47,10 +47,10 @@ func (b *builder) clientLabels(n trace.Node) (label, brief string) {
 		return b.words().T("client.blocked"), brief
 	case c.Kind == status.Holding && mode != "":
 		return i18n.JoinClauses(brief, mode), mode
-	case c.Mistaken() && mode != "":
+	case c.IsStale() && mode != "":
 		return i18n.JoinClauses(brief, mode), brief
 	case c.Kind == status.Acquiring && b.isSlowToCollectKeys(n):
-		return msg.T("client.elapsed", "time", story.Span(b.timeInPhase(n))), brief
+		return msg.T("client.elapsed", "time", story.Duration(b.timeInPhase(n))), brief
 	}
 	return label, brief
 }
@@ -140,7 +140,7 @@ func (b *builder) conditionNote(n trace.Node) string {
 	switch {
 	case c.Condition == status.Healthy:
 		return ""
-	case c.Condition == status.CutOff && c.Believes() && hasNoticed:
+	case c.Condition == status.CutOff && c.ThinksItHolds() && hasNoticed:
 		return msg.T("disconnected")
 	}
 	return msg.T(conditionNotes[c.Condition])

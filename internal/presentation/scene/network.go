@@ -17,7 +17,7 @@ func (b *builder) addLinks() {
 		case link.Partitioned:
 			b.Links = append(b.Links, Link{key.A, key.B, true, msg.T("partitioned")})
 		case link.Delay > 0:
-			b.Links = append(b.Links, Link{key.A, key.B, false, msg.T("delayed", "time", story.Span(link.Delay.Sub(0)))})
+			b.Links = append(b.Links, Link{key.A, key.B, false, msg.T("delayed", "time", story.Duration(link.Delay.Sub(0)))})
 		}
 	}
 	slices.SortFunc(b.Links, func(x, y Link) int { return cmp.Or(cmp.Compare(x.A, y.A), cmp.Compare(x.B, y.B)) })

@@ -14,7 +14,7 @@ import (
 // owner has left behind. It returns "" if there is no such thing.
 func (b *builder) obstacle() string {
 	waiters := b.clientNames(func(c *Client) bool {
-		return b.obstacles[c.Node].Cause == status.Unserved && !b.statuses[c.Node].Believes()
+		return b.obstacles[c.Node].Cause == status.Unserved && !b.statuses[c.Node].ThinksItHolds()
 	})
 	if len(waiters) > 0 {
 		return b.sentence("outlook.outage", waiters, "why", b.outage())

@@ -14,7 +14,7 @@ func (b *builder) isOrphaned(c view.Claim) bool {
 	}
 	owner := b.statuses[c.Owner]
 	hasMajority := c.Of > 1 && c.First
-	isStillTrying := owner.Requests && !owner.Believes()
+	isStillTrying := owner.Requests && !owner.ThinksItHolds()
 	if !hasMajority || !isStillTrying {
 		return false
 	}

@@ -141,7 +141,7 @@ func (b *builder) oldMasterUsers() string {
 	}
 	names := b.clientNames(func(c *Client) bool {
 		s := b.statuses[c.Node]
-		usesLock := s.Requests || s.Believes()
+		usesLock := s.Requests || s.ThinksItHolds()
 		return usesLock && slices.Contains(b.serversUsedBy(c.Node), server)
 	})
 	if len(names) == 0 {

@@ -44,7 +44,7 @@ func (b *builder) qualifyClaims() {
 		switch {
 		case status.IsAborted(b.state, c):
 			b.markAborted(e, c)
-		case c.Of > 1 && owner.Mistaken():
+		case c.Of > 1 && owner.IsStale():
 			b.markInvalid(e, c)
 		case b.isOrphaned(c):
 			e.Label = msg.T("entry.orphaned", "has", c.Has, "of", c.Of)

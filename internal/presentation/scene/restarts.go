@@ -9,7 +9,7 @@ import (
 
 // isForgotten reports whether the picture should drop the balance that a client has read, because the client has restarted since and
 // will never write it back. A client that is still down keeps it, to show what the crash has interrupted.
-func (b *builder) isForgotten(share view.Share) bool {
+func (b *builder) isForgotten(share view.AccountUsage) bool {
 	hasWritten := share.Wrote != 0 || share.Refused
 	isDown := b.cursor.State().Procs[share.Node].Health == trace.Crashed
 	if hasWritten || isDown {

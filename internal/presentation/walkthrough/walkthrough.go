@@ -1,5 +1,5 @@
 // Package walkthrough provides the presentation logic shared by the terminal and the pages: the panes and glossary terms at
-// each step, the summary of a run, and the verdict on an exercise.
+// each step, the introduction and the summary of a run, the verdict on an exercise, and the output of the shell.
 package walkthrough
 
 import (
@@ -73,8 +73,8 @@ func (w *Walkthrough) All() iter.Seq2[int, Step] {
 			step.Signs, step.Rows = w.diagram.Signs(w.moment), w.diagram.Rows(&since)
 			for p, shown := range panes {
 				schedule.Observe(p, shown, w.moment)
-				if sayer, ok := shown.(pane.TextPane); ok && (opened[p] || schedule[p] <= step.N) {
-					step.Panes = append(step.Panes, sayer)
+				if textPane, ok := shown.(pane.TextPane); ok && (opened[p] || schedule[p] <= step.N) {
+					step.Panes = append(step.Panes, textPane)
 				}
 			}
 			for i, term := range w.Words {

@@ -240,7 +240,7 @@ func TestLegacyTranscripts(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		var got bytes.Buffer
-		story.Write(&got, tr, story.Narrator{}, nil)
+		story.WriteTranscript(&got, tr, story.Narrator{}, nil)
 		golden := strings.TrimSuffix(name, ".trace") + ".txt"
 		if *update {
 			if err := os.WriteFile(golden, got.Bytes(), 0o666); err != nil {
@@ -546,7 +546,7 @@ func checkFile(t *testing.T, file []byte) {
 		t.Fatal(err)
 	}
 	narrator := story.Narrator{Detailed: true}
-	if err := story.Write(io.Discard, got, narrator, func(_ story.Sort, line string) string { return line }); err != nil {
+	if err := story.WriteTranscript(io.Discard, got, narrator, func(_ story.Category, line string) string { return line }); err != nil {
 		t.Fatal(err)
 	}
 	for more := true; more; {

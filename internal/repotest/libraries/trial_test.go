@@ -288,9 +288,9 @@ func (r *trial) lines() (lines []string) {
 		if !ok {
 			return lines
 		}
-		if l, ok := narrator.Tell(c, e); !ok {
+		if l, ok := narrator.Line(c, e); !ok {
 			continue
-		} else if l.Sort == story.Commentary {
+		} else if l.Category == story.Commentary {
 			lines = append(lines, "── "+l.Text)
 		} else {
 			lines = append(lines, l.Node+" "+l.Arrow+" "+l.Peer+"  "+l.Text)

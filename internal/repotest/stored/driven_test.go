@@ -81,7 +81,7 @@ func TestReleasedVerdicts(t *testing.T) {
 	})
 }
 
-func describeStanding(s realverdict.Standing) string {
+func describeStanding(s realverdict.EndState) string {
 	return fmt.Sprintf("{acquired=%v max_holders=%d violated=%v holding=%v waiting=%v failed=%v expired=%v lost=%d}",
 		s.Acquired, s.MaxHolders, s.Violated, s.Holding, s.Waiting, s.Failed, s.Expired, s.Lost)
 }

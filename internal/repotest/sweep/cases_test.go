@@ -156,7 +156,7 @@ func TestTranscriptNamesTheHoldersOfOneLock(t *testing.T) {
 	var violations []string
 	for c := rec.Trace.Cursor(); c.N() < rec.Trace.Len(); {
 		e, _ := c.Next()
-		if line, _ := story.Of(rec.Trace).Tell(c, e); strings.Contains(line.Text, "now think") {
+		if line, _ := story.Of(rec.Trace).Line(c, e); strings.Contains(line.Text, "now think") {
 			violations = append(violations, line.Text)
 		}
 	}

@@ -24,7 +24,7 @@ func shownText(t *testing.T, name string) string {
 	narrator := story.Of(d.rec.Trace)
 	for c := d.rec.Trace.Cursor(); c.N() < d.rec.Trace.Len(); {
 		e, _ := c.Next()
-		if line, shown := narrator.Tell(c, e); shown {
+		if line, shown := narrator.Line(c, e); shown {
 			lines = append(lines, line.Text)
 		}
 	}

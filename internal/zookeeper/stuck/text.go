@@ -181,7 +181,7 @@ func (l *Lock) writeEntries(b *strings.Builder, now time.Time) {
 			znode = strings.TrimSpace(znode + " → " + l.shortName(e.WaitsFor))
 		}
 		if e.Since != nil {
-			since = story.Span(max(now.Sub(*e.Since), 0))
+			since = story.Duration(max(now.Sub(*e.Since), 0))
 		}
 		if e.Says != "" {
 			client += fmt.Sprintf("  %q", e.Says)

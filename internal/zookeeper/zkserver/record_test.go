@@ -215,7 +215,7 @@ func transcriptOf(tr *trace.Trace) string {
 	var transcript strings.Builder
 	c := tr.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		if l, ok := (story.Narrator{}).Tell(c, e); ok {
+		if l, ok := (story.Narrator{}).Line(c, e); ok {
 			transcript.WriteString(l.Format(0) + "\n")
 		}
 	}

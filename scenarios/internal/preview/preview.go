@@ -164,7 +164,7 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 		case p.Phase == trace.Running:
 			s.Running = append(s.Running, n)
 		}
-		if client.Mistaken() {
+		if client.IsStale() {
 			s.Stale = append(s.Stale, n)
 		}
 	}

@@ -73,7 +73,7 @@ func latestEvent(t *trace.Trace, n int) (text string) {
 	c.Seek(max(0, n-window))
 	for c.N() < n {
 		e, _ := c.Next()
-		if line, isTold := narrator.Tell(c, e); isTold {
+		if line, isTold := narrator.Line(c, e); isTold {
 			text = strings.Join(strings.Fields(line.Format(0)), " ")
 		}
 	}

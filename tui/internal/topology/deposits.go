@@ -121,13 +121,13 @@ func (s Deposits) drawCard(p *Picture, client int, r rect) {
 }
 
 // share returns what a client has read and written. No balance of a game is 0, so that means no access.
-func (s Deposits) share(client int) view.Share {
+func (s Deposits) share(client int) view.AccountUsage {
 	for _, share := range s.Account.Shares {
 		if share.Node == s.Scene.Clients[client].Node {
 			return share
 		}
 	}
-	return view.Share{}
+	return view.AccountUsage{}
 }
 
 // drawAccess draws a client's latest access, as a wire from its box down to the line above end.

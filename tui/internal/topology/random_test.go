@@ -28,7 +28,7 @@ func randomScene(random *rand.Rand) *scene.Scene {
 		if s.Account != nil {
 			c.Token = "token 4294967297"
 			s.Account.Shares = append(s.Account.Shares,
-				view.Share{Node: c.Node, Read: 100, Wrote: 150 * random.Int64N(2), Lost: 50 * random.Int64N(2), Refused: random.IntN(5) == 0})
+				view.AccountUsage{Node: c.Node, Read: 100, Wrote: 150 * random.Int64N(2), Lost: 50 * random.Int64N(2), Refused: random.IntN(5) == 0})
 		}
 		s.Clients = append(s.Clients, c)
 	}

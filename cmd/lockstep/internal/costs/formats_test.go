@@ -55,7 +55,7 @@ func written(t *testing.T, write func(io.Writer) error) string {
 }
 
 func textOf(t *testing.T, table *Table, width int) string {
-	plain := func(_ story.Sort, text string) string { return text }
+	plain := func(_ story.Category, text string) string { return text }
 	return written(t, func(w io.Writer) error { return table.WriteText(w, Terminal{width, plain}) })
 }
 

@@ -25,12 +25,12 @@ const (
 )
 
 // barColors holds the color of each scenario's bars. It has no red or green, which would judge the scenario.
-var barColors = []story.Sort{story.Commentary, story.Wait, story.Event, story.Repair}
+var barColors = []story.Category{story.Commentary, story.Wait, story.Notification, story.Repair}
 
 // A Terminal describes where text is shown.
 type Terminal struct {
 	Width int // in cells; tables fit it, but sentences are left for the writer to wrap
-	Paint func(kind story.Sort, text string) string
+	Paint func(kind story.Category, text string) string
 }
 
 // WriteText writes the comparison for a terminal.

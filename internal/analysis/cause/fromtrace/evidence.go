@@ -132,7 +132,7 @@ func (r *run) deletedPlace(c *call) string {
 func (r *run) ownFields() (fields []string) {
 	for _, z := range r.claims {
 		for _, v := range z.request.Then.Stored {
-			if zk.Base(v.Text) == zk.Base(z.Path) {
+			if label.ZnodeName(v.Text) == label.ZnodeName(z.Path) {
 				fields = append(fields, v.Field)
 			}
 		}

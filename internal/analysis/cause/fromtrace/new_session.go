@@ -12,7 +12,9 @@ import (
 
 // hasReopened reports whether a client learns of its expiry between two events.
 func (r *run) hasReopened(client trace.Node, from, to int) bool {
-	return slices.ContainsFunc(r.Reopenings, func(x history.Reopening) bool { return x.Client == client && from <= x.Event && x.Event <= to })
+	return slices.ContainsFunc(r.Reopenings, func(x history.Reopening) bool {
+		return x.Client == client && from <= x.Event && x.Event <= to
+	})
 }
 
 // expiredClaims returns the znodes that an acquire has lost with a session, if its client has learned of that by an event.

@@ -40,7 +40,7 @@ func TestExamples(t *testing.T) {
 		if got := strings.Join(hunks, "|"); got != test.hunks {
 			t.Errorf("Hunks(%q, %q) = %q, want %q", from, to, got, test.hunks)
 		}
-		if got := format(Diff(from, to), from, to); got != test.all {
+		if got := format(DiffLines(from, to), from, to); got != test.all {
 			t.Errorf("All(%q, %q) = %q, want %q", from, to, got, test.all)
 		}
 	}
@@ -54,7 +54,7 @@ func FuzzAll(f *testing.F) {
 	f.Fuzz(func(t *testing.T, a, b string) {
 		from, to := strings.Split(a, ""), strings.Split(b, "")
 		var gotFrom, gotTo []string
-		for _, l := range Diff(from, to) {
+		for _, l := range DiffLines(from, to) {
 			if l.Sign != LineAdded {
 				gotFrom = append(gotFrom, from[l.From])
 			}

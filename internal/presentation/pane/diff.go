@@ -26,9 +26,9 @@ type DiffLine struct {
 	From, To int
 }
 
-// Diff returns every line of both lists. It keeps as many lines unchanged as it can, unless the lists differ in more than
+// DiffLines returns every line of both lists. It keeps as many lines unchanged as it can, unless the lists differ in more than
 // about 100 lines.
-func Diff(from, to []string) (lines []DiffLine) {
+func DiffLines(from, to []string) (lines []DiffLine) {
 	var i, j int
 	keepUntil := func(end int) {
 		for ; i < end; i, j = i+1, j+1 {
@@ -53,7 +53,7 @@ const contextLines = 3
 
 // DiffHunks returns each group of changes with the unchanged lines around it, or nil if the lists are equal.
 func DiffHunks(from, to []string) (hunks [][]DiffLine) {
-	lines := Diff(from, to)
+	lines := DiffLines(from, to)
 	inHunk := false
 	for i, line := range lines {
 		nearby := lines[max(0, i-contextLines):min(len(lines), i+contextLines+1)]
