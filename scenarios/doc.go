@@ -28,7 +28,7 @@
 // # Scripts and jobs
 //
 // The runner flattens a script into instructions, so its state is a program counter and a few loop
-// counters. A [Play] advances the script or the simulator by one step. A real backend runs on its
+// counters. Each step advances the script or the simulator by one step. A real backend runs on its
 // own until the script can continue.
 //
 // Each client executes a list of [Task] values. The trace records every phase change with the lock it
@@ -63,7 +63,7 @@
 // run can have a mode. Text whose premise is false stays in the trace, hidden. To preview a move, package
 // scenarios/internal/preview describes the trace of its branch.
 //
-// For real servers, [Follow] provides snapshots of the run in progress.
+// For real servers, [RunInBackground] provides snapshots of the run in progress.
 //
 // # Driven runs
 //

@@ -52,7 +52,7 @@ type forecast struct {
 
 // narrate adds the text of a "say", "conclude" or "predict" step to the trace, and withdraws it if its premise does not
 // hold. It also records the question of a "predict" step, and answers the open questions after a "conclude" step.
-func (r *runner) narrate(s *ScriptStep) {
+func (r *scriptRunner) narrate(s *ScriptStep) {
 	if r.observer != nil {
 		r.observer.beginNarration()
 		defer func() { r.observer.endNarration(r.questionsSoFar()) }()
@@ -95,7 +95,7 @@ func findNarration(t *trace.Trace, n int) int {
 
 // withdrawFalseText withdraws the forecasts that the final results contradict, and the questions that do not fit the
 // run. The predictions must be parallel to r.questionStates.
-func (r *runner) withdrawFalseText(predictions []Prediction, results map[string]any) {
+func (r *scriptRunner) withdrawFalseText(predictions []Prediction, results map[string]any) {
 	t, holds := r.backend.Trace(), map[*Expectation]bool{}
 	for _, f := range r.forecasts {
 		if _, known := holds[f.condition]; !known { // a "repeat" step can make the same forecast many times

@@ -14,7 +14,7 @@ import (
 const unsettled = -1
 
 // settlingEvent returns the event that shows the answer to q, judging by the run so far, or 0 if none does.
-func (r *runner) settlingEvent(q questionState) int {
+func (r *scriptRunner) settlingEvent(q questionState) int {
 	s := settler{trace: r.backend.Trace(), asked: q.event}
 	latest := 0
 	for _, in := range q.question.Answer.formula.Inputs() {

@@ -18,7 +18,7 @@ const unfoldKey = "unfold"
 const unfinished = math.MaxInt
 
 // beginRound notes that a round of a "repeat" step begins now.
-func (r *runner) beginRound(repeat *ScriptStep) {
+func (r *scriptRunner) beginRound(repeat *ScriptStep) {
 	if !repeat.unfolds {
 		return
 	}
@@ -28,7 +28,7 @@ func (r *runner) beginRound(repeat *ScriptStep) {
 }
 
 // endRound ends the round that is in progress, if there is one.
-func (r *runner) endRound() {
+func (r *scriptRunner) endRound() {
 	last := len(r.rounds) - 1
 	if last < 0 || r.rounds[last].To != unfinished {
 		return
@@ -49,7 +49,7 @@ func roundsUpTo(rounds []steps.Round, events int) []steps.Round {
 	return rounds
 }
 
-func (r *runner) reportRounds() {
+func (r *scriptRunner) reportRounds() {
 	if r.observer != nil {
 		r.observer.setRounds(slices.Clone(r.rounds))
 	}

@@ -109,11 +109,11 @@ func TestQuestionsPrecedeTheirAnswers(t *testing.T) {
 			t.Errorf("%s asks the learner nothing; add a predict step to its script (see docs/scenarios.md#questions)", name)
 		}
 		for i, q := range r.Questions {
-			play := startPlay(t, r.Plan)
-			if err := play.runWithMoves(t.Context(), nil, func() bool { return play.Trace().Len() <= q.Event }, nil); err != nil {
+			stepped := startSteppedRun(t, r.Plan)
+			if err := stepped.runWithMoves(t.Context(), nil, func() bool { return stepped.Trace().Len() <= q.Event }, nil); err != nil {
 				t.Fatal(err)
 			}
-			if early := play.runner.finish().Predictions[i].Answer; fmt.Sprint(early) == fmt.Sprint(q.Answer) {
+			if early := stepped.runner.finish().Predictions[i].Answer; fmt.Sprint(early) == fmt.Sprint(q.Answer) {
 				t.Errorf("%s: the answer to %q is already %v when it is asked; move the predict step before the deciding event", name, q.Ask, early)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // abilities returns the orders that the clients of a replayed run can accept. extended is the result of [Plan.withActs].
-func (r *runner) abilities(extended *Plan) *choices.Abilities {
+func (r *scriptRunner) abilities(extended *Plan) *choices.Abilities {
 	a := &choices.Abilities{
 		GoesOn:   r.simulation.awaitsOrder,
 		GivesUp:  r.simulation.canGiveUp,

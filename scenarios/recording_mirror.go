@@ -30,13 +30,13 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 	if err := r.ensureReplayed(ctx, nil); err != nil {
 		return nil, err
 	}
-	play, err := newPlay(r.Plan.withActs(r.Moves).Setup(r.Seed, true), r.Plan)
+	stepped, err := newSteppedRun(r.Plan.withActs(r.Moves).Setup(r.Seed, true), r.Plan)
 	if err != nil {
 		return nil, err
 	}
-	defer play.Close()
-	f.Attach(play.world.world)
-	runErr := play.runWithMoves(ctx, r.Moves, f.Proceed, nil)
+	defer stepped.Close()
+	f.Attach(stepped.simulation.world)
+	runErr := stepped.runWithMoves(ctx, r.Moves, f.Proceed, nil)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
@@ -45,12 +45,12 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 		return nil, err
 	}
 	confirmed := r.newRepetition(t)
-	play.runner.checkInvariants()
+	stepped.runner.checkInvariants()
 	if v.Agrees() {
-		err = confirmed.adoptResult(r, play.Result(), runErr)
+		err = confirmed.adoptResult(r, stepped.Result(), runErr)
 	} else {
-		confirmed.keepOnlyFacts(staticSource{realBackendName, play.world.Timing(), t})
-		confirmed.Result.ending.FalseInvariants = play.runner.falseInvariants()
+		confirmed.keepOnlyFacts(staticSource{realBackendName, stepped.simulation.Timing(), t})
+		confirmed.Result.ending.FalseInvariants = stepped.runner.falseInvariants()
 		confirmed.adoptRepairs(r, func(event int) int { return event }) // the runs agree until the real one ends
 	}
 	confirmed.Result.Backend, confirmed.Result.Verdict = realBackendName, v

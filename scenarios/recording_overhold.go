@@ -86,9 +86,9 @@ func (p *Plan) scriptIntent(ctx context.Context, seed uint64, progress func(even
 // scriptLapses returns the lapses of the plan's script, without any move.
 func (p *Plan) scriptLapses(ctx context.Context, seed uint64, progress func(events int)) ([]lapse, error) {
 	var watch *holdWatch
-	err := followScript(ctx, p, seed, nil, progress, func(play *Play, _ []longHold) bool {
+	err := followScript(ctx, p, seed, nil, progress, func(stepped *steppedRun, _ []longHold) bool {
 		if watch == nil {
-			watch = newHoldWatch(play)
+			watch = newHoldWatch(stepped)
 		}
 		watch.observe()
 		return !watch.isOver

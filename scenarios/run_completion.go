@@ -32,7 +32,7 @@ func (s *Simulation) canGiveUp(client string) bool {
 // nextUnfinished returns a client that is waiting for an order to continue its job. It returns false if there is none
 // that the runner should continue. Lock holders come first, because an idle client that continues closes its session,
 // which removes any znode that it has leaked. Other clients are continued only in completing mode.
-func (r *runner) nextUnfinished() (client string, ok bool) {
+func (r *scriptRunner) nextUnfinished() (client string, ok bool) {
 	if !r.mode.has(completing) && !r.releasesHolders() {
 		return "", false
 	}
@@ -51,7 +51,7 @@ func (r *runner) nextUnfinished() (client string, ok bool) {
 
 // continueNextClient orders one client to continue after the script has ended. The run is over when no client is
 // waiting for an order.
-func (r *runner) continueNextClient() (*waitSpec, error) {
+func (r *scriptRunner) continueNextClient() (*waitSpec, error) {
 	client, ok := r.nextUnfinished()
 	if !ok {
 		r.announceCutoff()
@@ -62,7 +62,7 @@ func (r *runner) continueNextClient() (*waitSpec, error) {
 }
 
 // canContinue reports whether the run has settled and a client is waiting for an order to continue its job.
-func (r *runner) canContinue() bool {
+func (r *scriptRunner) canContinue() bool {
 	if !r.backend.Settled() {
 		return false
 	}

@@ -73,7 +73,7 @@ func findState(word string, ofRun bool) (State, bool) {
 }
 
 // condition returns a function that reports whether c currently holds.
-func (r *runner) condition(c Condition) func() bool {
+func (r *scriptRunner) condition(c Condition) func() bool {
 	switch c.State {
 	case Settled:
 		return r.backend.Settled
@@ -134,7 +134,7 @@ func inState(s State, p trace.Proc) bool {
 }
 
 // whyUnmet explains a condition that was still false when the run ended.
-func (r *runner) whyUnmet(c Condition) string {
+func (r *scriptRunner) whyUnmet(c Condition) string {
 	for _, client := range r.plan.Processes {
 		isAwaited := c.Who == client || c.Who == Everybody
 		mayHaveExpiredUnaware := c.Who == Somebody && c.State == Expired && r.proc(client).Phase != trace.NotStarted
@@ -149,7 +149,7 @@ func (r *runner) whyUnmet(c Condition) string {
 }
 
 // obstacle says what keeps a client from reaching a state, and what to write instead. It returns "" if it cannot tell.
-func (r *runner) obstacle(client string, s State) string {
+func (r *scriptRunner) obstacle(client string, s State) string {
 	p := r.proc(client)
 	switch {
 	case inState(s, p), s == Crashed:

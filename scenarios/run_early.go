@@ -25,7 +25,7 @@ func (k ScriptStepKind) advancesWorld() bool {
 }
 
 // startingClient returns the client for which step s, which is about to be performed, comes too early.
-func (r *runner) startingClient(s *ScriptStep) (client string, ok bool) {
+func (r *scriptRunner) startingClient(s *ScriptStep) (client string, ok bool) {
 	var target string
 	switch {
 	case r.mode != 0: // the user's moves decide when the steps are performed
@@ -52,7 +52,7 @@ func (r *runner) startingClient(s *ScriptStep) (client string, ok bool) {
 
 // performNotingEarly calls perform with s, and records s if it comes too early. If such a step is impossible, the error
 // names the remedy.
-func (r *runner) performNotingEarly(s *ScriptStep, perform func(*ScriptStep) (bool, error)) (bool, error) {
+func (r *scriptRunner) performNotingEarly(s *ScriptStep, perform func(*ScriptStep) (bool, error)) (bool, error) {
 	client, isEarly := r.startingClient(s)
 	more, err := perform(s)
 	if !isEarly {

@@ -9,14 +9,14 @@ import (
 )
 
 // checkNoLaterAcquisition fails the test if a client acquires the lock within a minute after the run has ended.
-func checkNoLaterAcquisition(t *testing.T, play *Play) {
+func checkNoLaterAcquisition(t *testing.T, stepped *steppedRun) {
 	t.Helper()
-	acquired := slices.Clone(play.Trace().Summary().Acquired)
-	end := play.world.world.Now()
-	if err := play.world.RunFor(t.Context(), time.Minute); err != nil {
+	acquired := slices.Clone(stepped.Trace().Summary().Acquired)
+	end := stepped.simulation.world.Now()
+	if err := stepped.simulation.RunFor(t.Context(), time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	if got := play.Trace().Summary().Acquired; len(got) != len(acquired) {
+	if got := stepped.Trace().Summary().Acquired; len(got) != len(acquired) {
 		t.Errorf("the run ended at %v, but %d more acquisitions followed", end, len(got)-len(acquired))
 	}
 }
@@ -42,29 +42,29 @@ func TestRunWaitsForSlowRetry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	play, err := NewPlay(p, 1)
+	stepped, err := newSteppedRun(p.Setup(1, true), p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer play.Close()
-	takeSteps(t, play, allSteps)
-	if got := play.Result().Acquired; !slices.Equal(got, []string{"c1", "c2"}) {
+	defer stepped.Close()
+	takeSteps(t, stepped, allSteps)
+	if got := stepped.Result().Acquired; !slices.Equal(got, []string{"c1", "c2"}) {
 		t.Errorf("acquired: %v", got)
 	}
-	checkNoLaterAcquisition(t, play)
+	checkNoLaterAcquisition(t, stepped)
 }
 
 // A run does not end while servers that have a quorum are still electing a leader.
 func TestRunWaitsForElection(t *testing.T) {
 	p := lessonPlan(t, "leader-failover", nil)
-	play, err := NewPlay(p, 1)
+	stepped, err := newSteppedRun(p.Setup(1, true), p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer play.Close()
+	defer stepped.Close()
 	secondCrash := Move{At: 375, Fault: &fault.Fault{Kind: fault.Crash, Node: "zk1"}} // in the middle of an election
-	if err := play.runWithMoves(t.Context(), []Move{secondCrash}, func() bool { return true }, nil); err != nil {
+	if err := stepped.runWithMoves(t.Context(), []Move{secondCrash}, func() bool { return true }, nil); err != nil {
 		t.Fatal(err)
 	}
-	checkNoLaterAcquisition(t, play)
+	checkNoLaterAcquisition(t, stepped)
 }

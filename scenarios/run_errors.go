@@ -36,6 +36,14 @@ type stoppedError struct{ error }
 
 func (e *stoppedError) Unwrap() error { return e.error }
 
+// withoutStop returns the error inside a stoppedError, and any other error as it is.
+func withoutStop(err error) error {
+	if stopped, ok := errors.AsType[*stoppedError](err); ok {
+		return stopped.error
+	}
+	return err
+}
+
 // unreachedMoveError returns an error if a move that drives the run is among those that remain at its end. The released kinds of
 // move are ignored there.
 func unreachedMoveError(remaining []Move, events int) error {

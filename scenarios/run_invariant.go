@@ -82,7 +82,7 @@ const (
 
 // checkInvariants records a failure for each invariant that has become false or cannot be evaluated. After the first
 // call, it evaluates an invariant only when the state of a client that it refers to has changed.
-func (r *runner) checkInvariants() {
+func (r *scriptRunner) checkInvariants() {
 	for i := range r.invariants {
 		m := &r.invariants[i]
 		if m.violated || !m.refresh(r.backend.Trace()) {

@@ -21,9 +21,9 @@ func TestInvariants(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		play := startPlay(t, p)
-		takeSteps(t, play, allSteps)
-		for _, r := range []*Result{counted, play.Result()} {
+		stepped := startSteppedRun(t, p)
+		takeSteps(t, stepped, allSteps)
+		for _, r := range []*Result{counted, stepped.Result()} {
 			if len(r.Expectations) != 1 {
 				t.Fatalf("%s: %+v", text, r.Expectations)
 			}

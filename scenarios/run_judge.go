@@ -3,7 +3,7 @@ package scenarios
 import "lockstep/internal/analysis/partjudge"
 
 // finish evaluates the final expectations and the open questions, and returns the result.
-func (r *runner) finish() *Result {
+func (r *scriptRunner) finish() *Result {
 	result := r.result()
 	env := resultEnv(r.plan, result, r.backend.Trace())
 	if !r.mode.has(driven) {
@@ -25,7 +25,7 @@ func (r *runner) finish() *Result {
 }
 
 // judge adds the outcomes of the script's parts, invariants and expectations to the result.
-func (r *runner) judge(result *Result, env map[string]any) {
+func (r *scriptRunner) judge(result *Result, env map[string]any) {
 	r.endPart()
 	result.Parts = r.allParts()
 	for _, w := range r.invariants {
@@ -40,20 +40,20 @@ func (r *runner) judge(result *Result, env map[string]any) {
 	result.failedAt = r.failedAt
 }
 
-func (r *runner) result() *Result {
+func (r *scriptRunner) result() *Result {
 	result := computeResult(r.plan, r.backend, r.seed)
 	result.ending = r.ending()
 	result.rounds = roundsUpTo(r.rounds, r.backend.Trace().Len())
 	return result
 }
 
-func (r *runner) fail(s *ScriptStep, text, got string) {
+func (r *scriptRunner) fail(s *ScriptStep, text, got string) {
 	r.failed = true
 	r.parts.stop = &partjudge.Stop{Step: text, Client: s.Until.Who}
 	r.addOutcome(s.Pos, ExpectationResult{text, false, got, s.Pos.Line})
 }
 
-func (r *runner) expect(e *Expectation, env map[string]any) {
+func (r *scriptRunner) expect(e *Expectation, env map[string]any) {
 	ok, got, err := e.Eval(env)
 	if err != nil {
 		ok, got = false, err.Error()
@@ -62,7 +62,7 @@ func (r *runner) expect(e *Expectation, env map[string]any) {
 }
 
 // addOutcome records the outcome of the step, expectation, invariant or part that the scenario has at a position.
-func (r *runner) addOutcome(at Pos, outcome ExpectationResult) {
+func (r *scriptRunner) addOutcome(at Pos, outcome ExpectationResult) {
 	r.expectations = append(r.expectations, outcome)
 	if !outcome.OK {
 		r.failedAt = append(r.failedAt, at)

@@ -46,7 +46,7 @@ func (s *Simulation) Told(process string) bool {
 func (s *Simulation) quiet() bool { return s.world.Quiet() }
 
 // canOrder reports whether a "release" or "go on" step would have an effect on a client now.
-func (r *runner) canOrder(client string) bool {
+func (r *scriptRunner) canOrder(client string) bool {
 	if r.impaired(client) {
 		return false
 	}
@@ -54,7 +54,7 @@ func (r *runner) canOrder(client string) bool {
 }
 
 // canPerform reports whether the step can be performed now.
-func (r *runner) canPerform(s *ScriptStep) bool {
+func (r *scriptRunner) canPerform(s *ScriptStep) bool {
 	switch s.Kind {
 	case Release:
 		for _, target := range s.Targets {
@@ -76,7 +76,7 @@ func (r *runner) canPerform(s *ScriptStep) bool {
 // alreadyOrdered reports whether s is a "release" step and all of its targets already have a pending order. [TheHolder]
 // is ignored if there is no holder, but at least one target must remain. The runner skips such a step. If it waited
 // instead, the step might release a later holder than the script intended.
-func (r *runner) alreadyOrdered(s *ScriptStep) bool {
+func (r *scriptRunner) alreadyOrdered(s *ScriptStep) bool {
 	if s.Kind != Release {
 		return false
 	}
@@ -93,7 +93,7 @@ func (r *runner) alreadyOrdered(s *ScriptStep) bool {
 
 // resolveTarget returns the client that a step's target refers to. It returns false if the target is [TheHolder] and no
 // client holds the lock, apart from clients that the user has impaired.
-func (r *runner) resolveTarget(target string) (client string, ok bool) {
+func (r *scriptRunner) resolveTarget(target string) (client string, ok bool) {
 	if target != TheHolder {
 		return target, true
 	}
@@ -102,7 +102,7 @@ func (r *runner) resolveTarget(target string) (client string, ok bool) {
 
 // skip records a step as skipped. For a "release" step with several targets, it still sends the order to the clients
 // that can release, and records only the others.
-func (r *runner) skip(s *ScriptStep) {
+func (r *scriptRunner) skip(s *ScriptStep) {
 	text := "until " + s.Until.String()
 	switch s.Kind {
 	case Release:

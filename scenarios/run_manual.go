@@ -88,7 +88,7 @@ func (s *ScriptStep) manualValue() any {
 
 // performManual performs a manual step and reports whether the script continues. It ignores the step after a move,
 // because the run has then departed from the saved schedule.
-func (r *runner) performManual(s *ScriptStep) (more bool, err error) {
+func (r *scriptRunner) performManual(s *ScriptStep) (more bool, err error) {
 	if r.mode.has(lenient) {
 		return true, nil
 	}

@@ -3,7 +3,7 @@ package scenarios
 import "errors"
 
 // A mode is the set of ways in which a runner may depart from its script. The zero value follows the script as written.
-// Each move adds to the set, and only [runner.dropScript] removes from it. Links replay their moves, so the mode
+// Each move adds to the set, and only [scriptRunner.dropScript] removes from it. Links replay their moves, so the mode
 // of a released kind of move must not change.
 //
 // [Move.mode] adds the modes of the first row that matches the move:
@@ -39,7 +39,7 @@ var errNeedsSimulator = errors.New("only a simulated run can depart from its scr
 
 // enter adds modes to the runner's set. Each of them tests steps before it performs them, which only the simulator allows.
 // Code that runs in any mode but the zero value may therefore use r.simulation.
-func (r *runner) enter(modes mode) error {
+func (r *scriptRunner) enter(modes mode) error {
 	if r.simulation == nil {
 		return errNeedsSimulator
 	}

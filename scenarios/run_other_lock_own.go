@@ -18,17 +18,17 @@ func RecordWithOtherLock(ctx context.Context, p *Plan, seed uint64, nameOrPath s
 
 // recordFaults records a run until its script has injected all faults. That shows which clients they were meant to hit.
 func recordFaults(ctx context.Context, p *Plan, seed uint64, progress func(events int)) (*Recording, error) {
-	play, err := NewPlay(p, seed)
+	stepped, err := newSteppedRun(p.Setup(seed, true), p)
 	if err != nil {
 		return nil, err
 	}
-	defer play.Close()
-	end := endOfFaults(play.runner.code)
-	err = play.runWithMoves(ctx, nil, func() bool { return play.runner.pc < end }, progress)
+	defer stepped.Close()
+	end := endOfFaults(stepped.runner.code)
+	err = stepped.runWithMoves(ctx, nil, func() bool { return stepped.runner.pc < end }, progress)
 	if _, isStopped := errors.AsType[*stoppedError](err); err != nil && !isStopped { // the other lock may not have that error
 		return nil, err
 	}
-	return &Recording{Plan: p, Seed: p.seed(seed), Trace: play.Trace(), Result: play.Result()}, nil
+	return &Recording{Plan: p, Seed: p.seed(seed), Trace: stepped.Trace(), Result: stepped.Result()}, nil
 }
 
 // endOfFaults returns the index of the first instruction from which no fault can be reached.

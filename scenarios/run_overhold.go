@@ -39,7 +39,7 @@ type idleHold struct {
 
 // A holdWatch finds the lapses of a simulated run, up to its first overlap.
 type holdWatch struct {
-	play        *Play
+	stepped     *steppedRun
 	cursor      *trace.Cursor
 	storesLease bool // the recipe may keep its lease as a timestamp, whose end shows only when another client takes the lock over
 
@@ -57,12 +57,12 @@ func (p *Plan) mayHaveLease() bool {
 	return p.service().Leases || readsClock(p.Recipe)
 }
 
-func newHoldWatch(play *Play) *holdWatch {
-	plan := play.runner.plan
+func newHoldWatch(stepped *steppedRun) *holdWatch {
+	plan := stepped.runner.plan
 	if !plan.mayHaveLease() {
 		return &holdWatch{isOver: true}
 	}
-	return &holdWatch{play: play, cursor: play.Trace().Cursor(), storesLease: readsClock(plan.Recipe), holds: map[trace.Node]*idleHold{}}
+	return &holdWatch{stepped: stepped, cursor: stepped.Trace().Cursor(), storesLease: readsClock(plan.Recipe), holds: map[trace.Node]*idleHold{}}
 }
 
 // observe must be called at each step boundary.
@@ -70,26 +70,26 @@ func (w *holdWatch) observe() {
 	if w.isOver {
 		return
 	}
-	t := w.play.Trace()
-	hasActed := w.play.movesMade+len(w.play.actions) != w.actions
+	t := w.stepped.Trace()
+	hasActed := w.stepped.movesMade+len(w.stepped.simClock.log.actions) != w.actions
 	if len(w.holds) > 0 && !hasActed && !w.isUsersWait() {
 		w.examineStep()
 	}
 	w.events = t.Len()
-	w.actions = w.play.movesMade + len(w.play.actions)
+	w.actions = w.stepped.movesMade + len(w.stepped.simClock.log.actions)
 	w.updateHolds(hasActed)
 	w.isOver = len(t.Summary().Violations) > 0
 }
 
 // isUsersWait reports whether time passes because the user has asked for that.
 func (w *holdWatch) isUsersWait() bool {
-	r, wait := w.play.runner, w.play.wait
+	r, wait := w.stepped.runner, w.stepped.wait
 	isTimed := wait != nil && wait.step != nil && wait.step.Kind == Wait
 	return isTimed && r.mode.has(driven) && !r.finishing.isActive
 }
 
 func (w *holdWatch) updateHolds(hasActed bool) {
-	t, simulation := w.play.Trace(), w.play.world
+	t, simulation := w.stepped.Trace(), w.stepped.simulation
 	isIdle := func(n trace.Node) bool { return t.Head().Procs[n].IsHolder() && simulation.world.AwaitsOrder(n, GoOn) }
 	for n := range w.holds {
 		if !isIdle(n) {
@@ -118,7 +118,7 @@ func (w *holdWatch) updateHolds(hasActed bool) {
 
 // examineStep notes a lapse among the events of the latest simulator step.
 func (w *holdWatch) examineStep() {
-	t := w.play.Trace()
+	t := w.stepped.Trace()
 	taker := trace.NoNode // the waiter whose request the server is processing
 	for n := w.events; n < t.Len(); n++ {
 		e := w.cursor.At(n)
@@ -151,7 +151,7 @@ func replacesData(e *trace.Event) bool {
 // noteLapse reports whether an expiry, or the request of a taker, is a lapse. It is not if any holder is paused or partitioned, because
 // that holder would have lost its lease anyway.
 func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
-	t, r := w.play.Trace(), w.play.runner
+	t, r := w.stepped.Trace(), w.stepped.runner
 	if slices.ContainsFunc(t.Summary().Holders, w.isImpaired) || w.followsClockJump(e) {
 		return false
 	}
@@ -172,7 +172,7 @@ func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 	if l.Clients == nil {
 		return false
 	}
-	if wait := w.play.wait; wait != nil && wait.step != nil {
+	if wait := w.stepped.wait; wait != nil && wait.step != nil {
 		l.step = wait.step.Pos
 	}
 	w.lapses = append(w.lapses, l)
@@ -181,8 +181,8 @@ func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 
 // isImpaired reports whether a client is paused, or cannot reach a majority of the servers that grant the lock.
 func (w *holdWatch) isImpaired(client trace.Node) bool {
-	t := w.play.Trace()
-	if !w.play.runner.isHealthy(t.Name(client)) {
+	t := w.stepped.Trace()
+	if !w.stepped.runner.isHealthy(t.Name(client)) {
 		return true
 	}
 	masters := view.Masters(t.Head())
@@ -198,7 +198,7 @@ func (w *holdWatch) isImpaired(client trace.Node) bool {
 // losesLock reports whether the servers granted a holder its lock before the step of an event, and no longer do. An earlier loss
 // counts too once the holder has been idle for a whole lease, because it would have lost the lock by then without any fault.
 func (w *holdWatch) losesLock(holder trace.Node, h *idleHold, e *trace.Event) bool {
-	t := w.play.Trace()
+	t := w.stepped.Trace()
 	if t.Anonymous() || fact.IsTokenlessExpiry(t, e) { // the key has no owner in the trace, so it counts for every holder
 		return true
 	}
@@ -207,7 +207,7 @@ func (w *holdWatch) losesLock(holder trace.Node, h *idleHold, e *trace.Event) bo
 		c.Seek(events)
 		return view.At(c).Stale(holder)
 	}
-	hasIdledForLease := e.At.Sub(w.cursor.At(h.since-1).At) >= w.play.world.Timing().Timeout
+	hasIdledForLease := e.At.Sub(w.cursor.At(h.since-1).At) >= w.stepped.simulation.Timing().Timeout
 	if !isStaleAfter(t.Len()) {
 		return false
 	}
@@ -216,7 +216,7 @@ func (w *holdWatch) losesLock(holder trace.Node, h *idleHold, e *trace.Event) bo
 
 // hasRenewed reports whether a holder has sent a request to a server while it waited for an order.
 func (w *holdWatch) hasRenewed(holder trace.Node, since int) bool {
-	t := w.play.Trace()
+	t := w.stepped.Trace()
 	for n := since; n < t.Len(); n++ {
 		e := w.cursor.At(n)
 		if e.Node == holder && e.Kind == trace.Send && e.Msg.Class == trace.Request && t.Nodes[e.Peer].Role == trace.Server {
@@ -234,8 +234,8 @@ func (w *holdWatch) followsClockJump(e *trace.Event) bool {
 // needsLongHold reports whether a taker could replace a holder's stored lease only because time had passed. That is not so if the
 // hold has just begun, or if the taker's clock has jumped over the rest of the lease.
 func (w *holdWatch) needsLongHold(holder, taker trace.Node, e *trace.Event) bool {
-	lease := w.play.world.Timing().Timeout
-	since := w.play.Trace().Head().Procs[holder].Since
+	lease := w.stepped.simulation.Timing().Timeout
+	since := w.stepped.Trace().Head().Procs[holder].Since
 	if e.At.Sub(since) < min(reactionTime, lease/2) {
 		return false
 	}
@@ -250,7 +250,7 @@ func (w *holdWatch) needsLongHold(holder, taker trace.Node, e *trace.Event) bool
 }
 
 func (w *holdWatch) clockJumps(node trace.Node) (jumps []trace.Event) {
-	for _, l := range w.play.Trace().Summary().Landmarks {
+	for _, l := range w.stepped.Trace().Summary().Landmarks {
 		if l.Kind != trace.FaultMark || l.Node != node {
 			continue
 		}

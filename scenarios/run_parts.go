@@ -58,7 +58,7 @@ func (p *Plan) hasParts() bool {
 }
 
 // isInPart reports whether the first part has begun.
-func (r *runner) isInPart() bool { return len(r.parts.begun) > 0 }
+func (r *scriptRunner) isInPart() bool { return len(r.parts.begun) > 0 }
 
 // partEnd returns the index of the first instruction after the part that starts at the given index.
 func partEnd(code []instruction, start int) int {
@@ -87,7 +87,7 @@ func whySkipped(b Backend, part []instruction) partjudge.Kind {
 }
 
 // beginPart ends the running part, and begins that of step s. If the backend cannot play that, it moves to its last step.
-func (r *runner) beginPart(s *ScriptStep) {
+func (r *scriptRunner) beginPart(s *ScriptStep) {
 	r.endPart()
 	start, end := r.pc, partEnd(r.code, r.pc)
 	part := Part{Title: s.Text, Outcome: string(partjudge.Running), Event: r.backend.Trace().Len()}
@@ -122,7 +122,7 @@ func (p *Plan) partHeading(n int, title string) string {
 }
 
 // endPart judges the running part, if there is one. It is a failed expectation if the lock failed or the script stopped.
-func (r *runner) endPart() {
+func (r *scriptRunner) endPart() {
 	last := len(r.parts.begun) - 1
 	if last < 0 || partjudge.Outcome(r.parts.begun[last].Outcome) != partjudge.Running {
 		return
@@ -149,12 +149,12 @@ func (r *runner) endPart() {
 }
 
 // partCode returns the instructions of the running part.
-func (r *runner) partCode() []instruction {
+func (r *scriptRunner) partCode() []instruction {
 	return r.code[r.parts.start:partEnd(r.code, r.parts.start)]
 }
 
 // partStop returns the first step of the running part that failed or was skipped, or nil.
-func (r *runner) partStop() *partjudge.Stop {
+func (r *scriptRunner) partStop() *partjudge.Stop {
 	if skipped := r.skipped[r.parts.skipped:]; len(skipped) > 0 {
 		return &partjudge.Stop{Step: skipped[0].Text}
 	}
@@ -162,7 +162,7 @@ func (r *runner) partStop() *partjudge.Stop {
 }
 
 // allParts returns the parts that have begun, followed by those that have not.
-func (r *runner) allParts() []Part { return r.plan.withUnreachedParts(r.parts.begun) }
+func (r *scriptRunner) allParts() []Part { return r.plan.withUnreachedParts(r.parts.begun) }
 
 func (p *Plan) withUnreachedParts(begun []Part) (all []Part) {
 	for _, s := range p.Script {

@@ -43,7 +43,7 @@ type deferringBackend interface {
 }
 
 // dropReplyToOwnCreate performs a step that drops the reply to the create of the lock's own znode.
-func (r *runner) dropReplyToOwnCreate(s *ScriptStep) (bool, error) {
+func (r *scriptRunner) dropReplyToOwnCreate(s *ScriptStep) (bool, error) {
 	r.cancelAim()
 	t, aim := r.backend.Trace(), &r.parts.aim
 	*aim = aimedDrop{fault: s.Fault, acquisitions: len(t.Summary().Acquired), seen: t.Len()}
@@ -84,7 +84,7 @@ func latestShape(t *trace.Trace) (*traceindex.Attempt, traceindex.Shape) {
 }
 
 // injectAimedDrop injects the fault that a simulated run holds back, if its request has been sent. The reply takes another step.
-func (r *runner) injectAimedDrop() error {
+func (r *scriptRunner) injectAimedDrop() error {
 	aim := &r.parts.aim
 	if !aim.isHeldBack {
 		return nil
@@ -101,7 +101,7 @@ func (r *runner) injectAimedDrop() error {
 }
 
 // cancelAim discards a fault that is still pending, so that it cannot occur in a later part.
-func (r *runner) cancelAim() {
+func (r *scriptRunner) cancelAim() {
 	if cancel := r.parts.aim.cancel; cancel != nil {
 		cancel()
 	}
@@ -109,7 +109,7 @@ func (r *runner) cancelAim() {
 }
 
 // hasEvadedDrop reports whether a client has acquired the lock since the step that was to drop its reply.
-func (r *runner) hasEvadedDrop(client string) bool {
+func (r *scriptRunner) hasEvadedDrop(client string) bool {
 	t, aim := r.backend.Trace(), &r.parts.aim
 	isClient := func(n trace.Node) bool { return t.Name(n) == client }
 	return aim.fault.Node == client && slices.ContainsFunc(t.Summary().Acquired[aim.acquisitions:], isClient)

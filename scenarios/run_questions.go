@@ -15,7 +15,7 @@ type questionState struct {
 }
 
 // questions returns the questions asked so far, each with its answer if result contains one.
-func (r *runner) questions(result *Result) []AskedQuestion {
+func (r *scriptRunner) questions(result *Result) []AskedQuestion {
 	var all []AskedQuestion
 	for i, q := range r.questionStates {
 		question := AskedQuestion{Question: q.question, Event: q.event, Told: q.revealedAt, Withdrawn: r.backend.Trace().Withdrawn(q.event)}
@@ -31,7 +31,7 @@ func (r *runner) questions(result *Result) []AskedQuestion {
 }
 
 // answerQuestions computes the answers to all open questions. It is called after a "conclude" step.
-func (r *runner) answerQuestions() {
+func (r *scriptRunner) answerQuestions() {
 	for i, q := range r.questionStates {
 		if q.revealedAt > 0 {
 			continue

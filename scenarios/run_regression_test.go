@@ -34,7 +34,7 @@ func runWithStepLimit(t *testing.T, p *Plan, w *Simulation, limit int) (*Result,
 	t.Helper()
 	steps := 0
 	return Run(t.Context(), p, w, 1, func(int) {
-		steps += progressInterval
+		steps += checkInterval
 		if steps > limit {
 			t.Fatalf("the run has not ended after %d steps", limit)
 		}

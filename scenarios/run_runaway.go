@@ -30,23 +30,37 @@ type runawayError struct {
 
 func (e *runawayError) Unwrap() error { return e.error }
 
-// checkRunaway returns a [*runawayError] if the run is in a loop that ends in an error. The moves are all those of the run.
-func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
-	t := p.Trace()
-	intervenes := func(m Move) bool { return !m.isEditMarker() }
-	if p.world == nil || !t.Kept() || p.runner.plan.hasParts() || slices.ContainsFunc(moves, intervenes) {
-		return nil // parts and interventions need their events, and have their own rules for loops
+// A runawaySearch decides when a run is probed.
+type runawaySearch struct {
+	isEnabled bool
+	moves     []Move // all those of the run
+	probedAt  int    // the number of events at the latest probe
+}
+
+// detectRunaways enables probes for a simulated run with the given moves. Parts and interventions need their events, and have
+// their own rules for loops.
+func (l *limits) detectRunaways(moves []Move) {
+	intervenes := slices.ContainsFunc(moves, func(m Move) bool { return !m.isEditMarker() })
+	l.runaway.isEnabled = l.runner.backend.Trace().Kept() && !l.runner.plan.hasParts() && !intervenes
+	l.runaway.moves = moves
+}
+
+// checkRunaway returns a [*runawayError] if the run is in a loop that ends in an error.
+func (l *limits) checkRunaway(ctx context.Context) error {
+	if !l.runaway.isEnabled {
+		return nil
 	}
+	t := l.runner.backend.Trace()
 	since := 0 // the last key event
 	if landmarks := t.Summary().Landmarks; len(landmarks) > 0 {
 		since = landmarks[len(landmarks)-1].Event
 	}
 	// A probe starts from the beginning, so the run must double in length before the next.
-	if t.Len()-since < stalledEvents+stalledEventsPerNode*len(t.Nodes) || t.Len() < 2*p.probedAt {
+	if t.Len()-since < stalledEvents+stalledEventsPerNode*len(t.Nodes) || t.Len() < 2*l.runaway.probedAt {
 		return nil
 	}
-	p.probedAt = t.Len()
-	loopErr, err := p.probe(ctx, moves)
+	l.runaway.probedAt = t.Len()
+	loopErr, err := l.probe(ctx)
 	if err != nil || loopErr == nil {
 		return err
 	}
@@ -54,9 +68,9 @@ func (p *Play) checkRunaway(ctx context.Context, moves []Move) error {
 }
 
 // probe repeats the run without keeping its events, and returns the error that stops it before its next key event, if any.
-func (p *Play) probe(ctx context.Context, moves []Move) (loopErr, err error) {
-	plan, kept := p.runner.plan, p.Trace()
-	again, err := newPlay(plan.Setup(p.runner.seed, false), plan)
+func (l *limits) probe(ctx context.Context) (loopErr, err error) {
+	plan, kept := l.runner.plan, l.runner.backend.Trace()
+	again, err := newSteppedRun(plan.Setup(l.runner.seed, false), plan)
 	if err != nil {
 		return nil, err
 	}
@@ -68,18 +82,14 @@ func (p *Play) probe(ctx context.Context, moves []Move) (loopErr, err error) {
 		awaitsFinish := isPlayedOut && again.runner.isScriptOver()
 		return !hasProgressed && !awaitsFinish && t.Len() <= maxEvents
 	}
-	err = again.runWithMoves(ctx, moves, isUndecided, func(int) {
-		if p.progress != nil { // the caller may use it to cancel the run
-			p.progress(kept.Len())
-		}
-	})
+	err = again.runWithMoves(ctx, l.runaway.moves, isUndecided, func(int) { l.reportProgress() }) // the caller may cancel the run there
 	switch stopped, isStopped := errors.AsType[*stoppedError](err); {
 	case isStopped:
 		return stopped.error, nil
 	case err != nil:
 		return nil, err
 	}
-	return plan.positionError(nil, again.world.world.Err()), nil // a recipe's error is also a key event
+	return plan.positionError(nil, again.simulation.world.Err()), nil // a recipe's error is also a key event
 }
 
 // recordRunaway records a run up to the first iterations of its runaway loop.

@@ -121,14 +121,14 @@ func TestReplacedRunEndsWithItsFaults(t *testing.T) {
 // The rest of a run may be far longer than its caller allows, so a probe must not run it.
 func TestProbeEndsAtTheNextKeyEvent(t *testing.T) {
 	p := planWithLock(t, patientLock, "processes: 2", "script: [start: c1, until: c1 holds, wait: 1000h]")
-	play, err := NewPlay(p, 0)
+	stepped, err := newSteppedRun(p.Setup(0, true), p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer play.Close()
+	defer stepped.Close()
 	reports := 0
-	play.progress = func(int) { reports++ }
-	if loopErr, err := play.probe(t.Context(), nil); loopErr != nil || err != nil || reports != 1 {
+	stepped.limits.progress = []func(int){func(int) { reports++ }}
+	if loopErr, err := stepped.limits.probe(t.Context()); loopErr != nil || err != nil || reports != 1 {
 		t.Errorf("the probe reported %d times, and returned %v and %v; want one report and no error", reports, loopErr, err)
 	}
 }

@@ -9,12 +9,12 @@ import (
 	"lockstep/scenarios/internal/steps"
 )
 
-// A runner holds the execution state of a script. Apart from the backend and the hooks, it is plain data that can be
+// A scriptRunner holds the execution state of a script. Apart from the backend and the hooks, it is plain data that can be
 // copied.
-type runner struct {
+type scriptRunner struct {
 	plan           *Plan
 	backend        Backend
-	simulation     *Simulation // the backend, or nil if that is not the simulator; see [runner.enter]
+	simulation     *Simulation // the backend, or nil if that is not the simulator; see [scriptRunner.enter]
 	seed           uint64
 	code           []instruction
 	pc             int
@@ -41,7 +41,7 @@ type runner struct {
 	parts      partsState
 	finishing  finishState
 	// observer, if not nil, receives the parts and the questions while the script runs.
-	observer *Live
+	observer *BackgroundRun
 	// actionHook, if not nil, intercepts every action. It must call its second argument to perform the action.
 	actionHook func(*ScriptStep, func() error) error
 }
@@ -58,8 +58,8 @@ type waitSpec struct {
 	runOver   bool          // whether the run is over, so that there is nothing to wait for
 }
 
-func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
-	r := &runner{plan: p, backend: b, simulation: simulationOf(b), seed: p.seed(seed), code: flatten(p.Script, nil), notStarted: slices.Clone(p.Processes)}
+func newScriptRunner(p *Plan, b Backend, seed uint64) (*scriptRunner, error) {
+	r := &scriptRunner{plan: p, backend: b, simulation: simulationOf(b), seed: p.seed(seed), code: flatten(p.Script, nil), notStarted: slices.Clone(p.Processes)}
 	p.hasTask(func(t *Task) bool {
 		r.polling.longestTask = max(r.polling.longestTask, t.For, t.StepBack)
 		return false
@@ -75,7 +75,7 @@ func newRunner(p *Plan, b Backend, seed uint64) (*runner, error) {
 	return r, Feasible(p, b)
 }
 
-func (r *runner) clone(b Backend) *runner {
+func (r *scriptRunner) clone(b Backend) *scriptRunner {
 	c := *r
 	c.backend = b
 	c.simulation = simulationOf(b)
@@ -97,7 +97,7 @@ func (r *runner) clone(b Backend) *runner {
 }
 
 // next executes the next instruction, or returns what the script must wait for first.
-func (r *runner) next() (*waitSpec, error) {
+func (r *scriptRunner) next() (*waitSpec, error) {
 	switch {
 	case r.pc == len(r.code) && r.finishing.isActive:
 		return r.continueFinish()
@@ -122,7 +122,7 @@ func (r *runner) next() (*waitSpec, error) {
 }
 
 // loop ends a round of the "repeat" step at an instruction, and continues with its next round or else after it.
-func (r *runner) loop(start int) {
+func (r *scriptRunner) loop(start int) {
 	repeat, top := r.code[start].step, len(r.loops)-1
 	if repeat.unfolds {
 		r.endRound()
@@ -138,7 +138,7 @@ func (r *runner) loop(start int) {
 }
 
 // execute executes the script step of an instruction, or returns what the script must wait for first.
-func (r *runner) execute(in instruction) (*waitSpec, error) {
+func (r *scriptRunner) execute(in instruction) (*waitSpec, error) {
 	if in.step.Kind.advancesWorld() {
 		r.justStarted = nil
 	}
@@ -199,7 +199,7 @@ func (r *runner) execute(in instruction) (*waitSpec, error) {
 
 // endWait continues the script after a wait. If the run ended before the condition was satisfied, the step fails and
 // the script stops, except that a lenient runner skips the step.
-func (r *runner) endWait(w waitSpec, satisfied bool) {
+func (r *scriptRunner) endWait(w waitSpec, satisfied bool) {
 	switch {
 	case w.step == nil:
 		r.ended = !w.retry

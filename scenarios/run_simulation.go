@@ -39,13 +39,15 @@ func Simulate(s Setup) (*Simulation, error) {
 	return &Simulation{w, timing, quiet}, nil
 }
 
-// simulation returns s. It lets a Play reach the simulation inside a backend that embeds one.
+// A simulator is a Simulation, or a backend that embeds one.
+type simulator interface{ simulation() *Simulation }
+
 func (s *Simulation) simulation() *Simulation { return s }
 
 // simulationOf returns the simulation behind b, or nil if there is none. Only a simulation can tell whether an action is
 // possible without performing it, and let the caller choose its next step.
 func simulationOf(b Backend) *Simulation {
-	if b, ok := b.(interface{ simulation() *Simulation }); ok {
+	if b, ok := b.(simulator); ok {
 		return b.simulation()
 	}
 	return nil

@@ -12,7 +12,7 @@ import (
 // This file implements the script steps that take effect immediately.
 
 // perform executes an immediate step and reports whether the script can continue.
-func (r *runner) perform(s *ScriptStep) (bool, error) {
+func (r *scriptRunner) perform(s *ScriptStep) (bool, error) {
 	switch s.Kind {
 	case Start:
 		return true, r.start(s)
@@ -45,14 +45,14 @@ func (r *runner) perform(s *ScriptStep) (bool, error) {
 var errExpectationFailed = errors.New("an expectation failed")
 
 // do calls fn to execute step s, through actionHook if one is set.
-func (r *runner) do(s *ScriptStep, fn func() error) error {
+func (r *scriptRunner) do(s *ScriptStep, fn func() error) error {
 	if r.actionHook == nil {
 		return fn()
 	}
 	return r.actionHook(s, fn)
 }
 
-func (r *runner) start(s *ScriptStep) error {
+func (r *scriptRunner) start(s *ScriptStep) error {
 	for _, target := range s.Targets {
 		names := []string{target}
 		switch target {
@@ -86,7 +86,7 @@ func (r *runner) start(s *ScriptStep) error {
 	return nil
 }
 
-func (r *runner) release(s *ScriptStep) (bool, error) {
+func (r *scriptRunner) release(s *ScriptStep) (bool, error) {
 	for _, target := range s.Targets {
 		name, ok := r.resolveTarget(target)
 		if !ok {
@@ -103,14 +103,14 @@ func (r *runner) release(s *ScriptStep) (bool, error) {
 	return true, nil
 }
 
-func (r *runner) order(name string) error {
+func (r *scriptRunner) order(name string) error {
 	step := &ScriptStep{Kind: Release, Targets: []string{name}}
 	return r.do(step, func() error { return r.backend.Order(name, GoOn) })
 }
 
 // giveUpAll performs a "give up" step, which fails for a client that is not acquiring a lock. The order would otherwise end
 // one of its later waits.
-func (r *runner) giveUpAll(s *ScriptStep) (bool, error) {
+func (r *scriptRunner) giveUpAll(s *ScriptStep) (bool, error) {
 	for _, client := range s.Targets {
 		if r.proc(client).Phase != trace.Acquiring {
 			r.fail(s, "give up "+client, client+" is not waiting for the lock")
@@ -123,19 +123,19 @@ func (r *runner) giveUpAll(s *ScriptStep) (bool, error) {
 	return true, nil
 }
 
-func (r *runner) giveUp(name string) error {
+func (r *scriptRunner) giveUp(name string) error {
 	step := &ScriptStep{Kind: GiveUp, Targets: []string{name}}
 	return r.do(step, func() error { return r.backend.Order(name, giveUpOrder) })
 }
 
 // holder returns the client that believes it holds the lock. If there are several, it returns the one that acquired the
 // lock first.
-func (r *runner) holder() (name string, ok bool) {
+func (r *scriptRunner) holder() (name string, ok bool) {
 	return r.findHolder(func(string) bool { return true })
 }
 
 // findHolder is like holder, but considers only the clients that match.
-func (r *runner) findHolder(match func(client string) bool) (name string, ok bool) {
+func (r *scriptRunner) findHolder(match func(client string) bool) (name string, ok bool) {
 	t := r.backend.Trace()
 	for _, n := range t.Summary().Holders {
 		if match(t.Name(n)) {
@@ -145,7 +145,7 @@ func (r *runner) findHolder(match func(client string) bool) (name string, ok boo
 	return "", false
 }
 
-func (r *runner) inject(s *ScriptStep) (bool, error) {
+func (r *scriptRunner) inject(s *ScriptStep) (bool, error) {
 	if s.Fault.Node == AllServers {
 		t := r.backend.Trace()
 		for n, info := range t.Nodes {
@@ -172,7 +172,7 @@ func (r *runner) inject(s *ScriptStep) (bool, error) {
 }
 
 // applyFault injects a fault of the script or the user, whose target is a name.
-func (r *runner) applyFault(f fault.Fault) error {
+func (r *scriptRunner) applyFault(f fault.Fault) error {
 	if err := r.backend.Inject(f); err != nil {
 		return err
 	}
@@ -181,7 +181,7 @@ func (r *runner) applyFault(f fault.Fault) error {
 }
 
 // resolveFault returns f with the selector [TheHolder] or [TheLeader] replaced by the name of a node.
-func (r *runner) resolveFault(f fault.Fault) (fault.Fault, error) {
+func (r *scriptRunner) resolveFault(f fault.Fault) (fault.Fault, error) {
 	switch {
 	case f.Node == TheHolder:
 		holder, ok := r.holder()

@@ -101,16 +101,16 @@ func NewRealShell(ctx context.Context, open func(context.Context, *Plan, Setup) 
 // restart replaces the simulation with one that has applied the moves. If it fails, the shell is unchanged.
 func (s *Shell) restart(ctx context.Context, moves []Move) error {
 	plan := shellPlan(MaxShellClients)
-	play, err := NewPlay(plan, 0)
+	run, err := simulateShell(plan.Setup(0, true), plan)
 	if err != nil {
 		return err
 	}
-	if err := play.shell.replay(ctx, moves, nil); err != nil {
-		play.Close()
+	if err := run.replay(ctx, moves, nil); err != nil {
+		run.backend.Close()
 		return err
 	}
 	s.Close()
-	s.run, s.moves = play.shell, slices.Clip(moves)
+	s.run, s.moves = run, slices.Clip(moves)
 	return nil
 }
 
@@ -154,7 +154,7 @@ func (s *Shell) Close() {
 }
 
 // Real reports whether the session runs on real servers.
-func (s *Shell) Real() bool { return s.run.play == nil }
+func (s *Shell) Real() bool { return s.run.stepped == nil }
 
 // Trace returns the events so far. Its nodes include the clients that have not been opened. Undo and reset replace it.
 func (s *Shell) Trace() *trace.Trace { return s.run.backend.Trace() }
@@ -164,7 +164,7 @@ func (s *Shell) Now() trace.Time {
 	if s.Real() {
 		return s.Trace().End()
 	}
-	return s.run.play.world.world.Now()
+	return s.run.stepped.simulation.world.Now()
 }
 
 // Entries returns the commands that are in effect, oldest first. The caller must not modify the slice.

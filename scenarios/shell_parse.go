@@ -136,7 +136,7 @@ func lastWord(line string) string {
 // pathsNextTo returns the znodes that have the same parent as a partial path.
 func (s *Shell) pathsNextTo(partial string) (paths []string) {
 	var known []string
-	if s.run.play != nil { // a trace omits the znodes that every server has
+	if s.run.stepped != nil { // a trace omits the znodes that every server has
 		known = []string{"/zookeeper", "/zookeeper/config", "/zookeeper/quota"}
 	}
 	for key := range s.Trace().Head().Znodes {

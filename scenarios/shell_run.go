@@ -36,7 +36,7 @@ func (r *Recording) IsShell() bool { return r.Plan.Scenario.isShell }
 type shellRun struct {
 	plan    *Plan
 	backend Backend
-	play    *Play // nil on real servers
+	stepped *steppedRun // nil on real servers
 	clients map[string]*shellClient
 	entries []ShellEntry // one for each command so far
 	cursor  *trace.Cursor
@@ -89,6 +89,15 @@ func newShellRun(p *Plan, s *Setup) *shellRun {
 	return r
 }
 
+// simulateShell returns a run of a shell plan in a new simulation.
+func simulateShell(s Setup, p *Plan) (r *shellRun, err error) {
+	r = newShellRun(p, &s)
+	if r.stepped, err = simulateSteps(s, p); err == nil {
+		r.stepped.driver, r.backend = r, r.stepped.simulation
+	}
+	return r, err
+}
+
 // serve is the program of every client. It runs one job for each order.
 func (r *shellRun) serve(p Process) {
 	p.Phase(trace.Idle, trace.Hold{}, "")
@@ -104,7 +113,7 @@ func (r *shellRun) serve(p Process) {
 // errReplayStopped ends a replay when atBoundary returns false.
 var errReplayStopped = errors.New("the replay was stopped")
 
-// replay opens the first session and applies the moves. It implements [Play.runWithMoves] for a shell plan.
+// replay opens the first session and applies the moves. It implements [driver], and atBoundary may be nil.
 func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() bool) error {
 	r.pending, r.atBoundary = moves, atBoundary
 	defer func() { r.pending, r.atBoundary = nil, nil }()
@@ -115,7 +124,7 @@ func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() b
 	for err == nil && (len(r.pending) > 0 || r.intervened) {
 		switch {
 		case r.intervened: // let the consequences unfold, as in a scenario
-			err = r.simulate(ctx, maxShellWait, r.play.world.quiescent)
+			err = r.simulate(ctx, maxShellWait, r.stepped.simulation.quiescent)
 			r.collect(defaultShellClient, nil)
 			r.intervened = false
 		case r.pending[0].Command == "":
@@ -137,7 +146,7 @@ func (r *shellRun) applyPending() error {
 	m := r.pending[0]
 	r.pending = r.pending[1:]
 	m.Lasting, r.intervened = false, true // a shell has no script that could undo a fault
-	if err := r.play.Move(m); err != nil || m.Fault == nil {
+	if err := r.stepped.Move(m); err != nil || m.Fault == nil {
 		return err
 	}
 	r.noteFault(*m.Fault)
@@ -153,7 +162,7 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 	if err != nil {
 		return err
 	}
-	if r.play == nil {
+	if r.stepped == nil {
 		line = zkcli.Redact(line)
 	}
 	entry := ShellEntry{Command: line, From: r.backend.Trace().Len()}
@@ -177,7 +186,7 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 		return err
 	}
 	effects := &shellEffects{slept: c.sleep, isFault: c.fault != nil, usedWatches: map[trace.Node]bool{}, watches: r.watches}
-	if r.play != nil {
+	if r.stepped != nil {
 		effects.tick = r.plan.World.Tick
 	}
 	entry.Lines = append(r.collect(c.client, effects), ShellLine{Kind: ShellEffect, text: effects.sentence})
@@ -195,7 +204,7 @@ func (r *shellRun) check(c shellCommand) error {
 	case c.fault != nil:
 		return r.checkFault(*c.fault)
 	case c.sleep > 0:
-		if r.play != nil && c.sleep > maxShellTime-r.play.world.world.Now().Sub(0) {
+		if r.stepped != nil && c.sleep > maxShellTime-r.stepped.simulation.world.Now().Sub(0) {
 			return shellError("error.too_late", "max", expression.Format(maxShellTime))
 		}
 		return nil
@@ -209,7 +218,7 @@ func (r *shellRun) check(c shellCommand) error {
 		return shellError("error.paused", "who", c.client)
 	case !r.clients[c.client].idle():
 		return shellError("error.busy", "who", c.client)
-	case r.play == nil && len(words) > 1 && words[0] == "connect":
+	case r.stepped == nil && len(words) > 1 && words[0] == "connect":
 		return shellError("error.connect_host")
 	}
 	return nil
@@ -217,8 +226,8 @@ func (r *shellRun) check(c shellCommand) error {
 
 func (r *shellRun) checkFault(f fault.Fault) error {
 	err := r.backend.Check(f)
-	if err == nil && r.play != nil {
-		err = r.play.world.world.Can(f)
+	if err == nil && r.stepped != nil {
+		err = r.stepped.simulation.world.Can(f)
 	}
 	if err != nil {
 		return shellError("error.fault", "reason", displayedError{err})
@@ -300,7 +309,7 @@ const (
 
 // await lets time pass until the condition holds, or for at most maxShellWait.
 func (r *shellRun) await(ctx context.Context, done func() bool) error {
-	if r.play != nil {
+	if r.stepped != nil {
 		return r.simulate(ctx, maxShellWait, done)
 	}
 	for range maxShellWait / shellPollInterval {
@@ -312,7 +321,7 @@ func (r *shellRun) await(ctx context.Context, done func() bool) error {
 }
 
 func (r *shellRun) sleep(ctx context.Context, d time.Duration) error {
-	if r.play == nil {
+	if r.stepped == nil {
 		return r.backend.RunFor(ctx, d)
 	}
 	return r.simulate(ctx, d, func() bool { return false })
@@ -321,7 +330,7 @@ func (r *shellRun) sleep(ctx context.Context, d time.Duration) error {
 // simulate takes simulator steps until the condition holds or the duration has passed. It applies the pending faults
 // and picks as they become due.
 func (r *shellRun) simulate(ctx context.Context, limit time.Duration, done func() bool) error {
-	w := r.play.world.world
+	w := r.stepped.simulation.world
 	for end := w.Now().Add(limit); ; {
 		if r.atBoundary != nil && !r.atBoundary() {
 			return errReplayStopped

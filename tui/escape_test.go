@@ -91,7 +91,7 @@ func TestEscapeCancelsTheWaitForRealServers(t *testing.T) {
 	record := func(ctx context.Context, _ *scenarios.Plan, _ func(string)) (*scenarios.Recording, error) {
 		return nil, cmp.Or(ctx.Err(), errStarted)
 	}
-	start := func(ctx context.Context) (*scenarios.Live, func(), error) {
+	start := func(ctx context.Context) (*scenarios.BackgroundRun, func(), error) {
 		return nil, nil, cmp.Or(ctx.Err(), errStarted)
 	}
 	for name, app := range map[string]*App{

@@ -49,7 +49,7 @@ func (a *App) startFinale(ctx context.Context, p *scenarios.Plan, report func(st
 		return nil, errors.New(messages.T("real.unavailable"))
 	}
 	report(messages.T("starting"))
-	run, err := a.realRun.start(func() (*scenarios.Live, func(), error) {
+	run, err := a.realRun.start(func() (*scenarios.BackgroundRun, func(), error) {
 		run, stop, err := a.opts.Real(ctx, p, report)
 		if err != nil {
 			return nil, nil, err

@@ -115,7 +115,7 @@ func TestSlashSearchesTheLibrary(t *testing.T) {
 
 func TestShortcutToRealServersSaysWhatIsMissing(t *testing.T) {
 	var tried string
-	d := startCourse(t, Options{Real: func(_ context.Context, p *scenarios.Plan, _ func(string)) (*scenarios.Live, func(), error) {
+	d := startCourse(t, Options{Real: func(_ context.Context, p *scenarios.Plan, _ func(string)) (*scenarios.BackgroundRun, func(), error) {
 		tried = p.Scenario.Name()
 		return nil, nil, errors.New("ZooKeeper was not found. Run: apt install libzookeeper-java")
 	}})

@@ -69,7 +69,7 @@ func recordSnapshots(t *testing.T) (snapshots []*scenarios.Recording) {
 		t.Fatal(err)
 	}
 	defer w.Close()
-	var live *scenarios.Live
+	var live *scenarios.BackgroundRun
 	started := make(chan struct{})
 	look := func() {
 		<-started
@@ -79,7 +79,7 @@ func recordSnapshots(t *testing.T) (snapshots []*scenarios.Recording) {
 		}
 		snapshots = append(snapshots, rec)
 	}
-	live = scenarios.Follow(t.Context(), p, pacedWorld{w, look}, 1)
+	live = scenarios.RunInBackground(t.Context(), p, pacedWorld{w, look}, 1)
 	close(started)
 	receive(t, "the run to end", live.Done())
 	look()

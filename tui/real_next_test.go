@@ -16,7 +16,7 @@ func TestNextRunWithoutRealServersIsSimulated(t *testing.T) {
 	result := *rec.Result
 	result.Backend = "zk"
 	opts := Options{NoQuiz: true, RealAccepts: backend.HasRealServers}
-	opts.Real = func(context.Context, *scenarios.Plan, func(string)) (*scenarios.Live, func(), error) {
+	opts.Real = func(context.Context, *scenarios.Plan, func(string)) (*scenarios.BackgroundRun, func(), error) {
 		t.Error("the database was started on real servers")
 		return nil, nil, context.Canceled
 	}

@@ -11,7 +11,7 @@ import (
 // If a lesson cannot run on real servers, the app returns to the browser and shows the error.
 func TestRealServersUnavailable(t *testing.T) {
 	tried := ""
-	d := startBrowser(t, Options{Real: func(_ context.Context, p *scenarios.Plan, report func(string)) (*scenarios.Live, func(), error) {
+	d := startBrowser(t, Options{Real: func(_ context.Context, p *scenarios.Plan, report func(string)) (*scenarios.BackgroundRun, func(), error) {
 		tried = p.Scenario.Name()
 		report("starting")
 		return nil, nil, errors.New("no java on the PATH. On Debian and Ubuntu: apt install default-jre-headless")
@@ -39,7 +39,7 @@ func TestRealServersUnavailable(t *testing.T) {
 // The startup screen shows the servers' progress and can be canceled.
 func TestRealServersStartupCancelled(t *testing.T) {
 	waiting := make(chan struct{})
-	d := startBrowser(t, Options{Real: func(ctx context.Context, p *scenarios.Plan, report func(string)) (*scenarios.Live, func(), error) {
+	d := startBrowser(t, Options{Real: func(ctx context.Context, p *scenarios.Plan, report func(string)) (*scenarios.BackgroundRun, func(), error) {
 		report("1 of 3 servers serve clients")
 		close(waiting)
 		<-ctx.Done()

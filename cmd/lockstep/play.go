@@ -206,7 +206,7 @@ func browse(cmd *cobra.Command, f *screenFlags, chapter int) error {
 	opts := f.options(cmd)
 	opts.Chapter = chapter
 	opts.RealAccepts = acceptedBy(target)
-	opts.Real = func(ctx context.Context, plan *scenarios.Plan, show func(string)) (*scenarios.Live, func(), error) {
+	opts.Real = func(ctx context.Context, plan *scenarios.Plan, show func(string)) (*scenarios.BackgroundRun, func(), error) {
 		target.Log, target.Progress = show, show
 		return target.Follow(ctx, plan, f.seed)
 	}

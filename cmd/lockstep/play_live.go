@@ -27,7 +27,7 @@ func playLive(cmd *cobra.Command, plan *scenarios.Plan, target *backend.Target, 
 	defer stop()
 	opts := f.options(cmd)
 	opts.RealAccepts = acceptedBy(target)
-	opts.Real = func(ctx context.Context, next *scenarios.Plan, show func(string)) (*scenarios.Live, func(), error) {
+	opts.Real = func(ctx context.Context, next *scenarios.Plan, show func(string)) (*scenarios.BackgroundRun, func(), error) {
 		if err := target.CheckPlan(next); err != nil {
 			return nil, nil, err
 		}

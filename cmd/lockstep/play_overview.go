@@ -80,7 +80,7 @@ func overviewSources(plans []*scenarios.Plan, target *backend.Target, seed uint6
 		source := tui.OverviewSource{Plan: p}
 		switch err := checkRunnable(p, target); {
 		case err == nil:
-			source.Start = func(ctx context.Context) (*scenarios.Live, func(), error) { return followAlone(ctx, p, seed, warn) }
+			source.Start = func(ctx context.Context) (*scenarios.BackgroundRun, func(), error) { return followAlone(ctx, p, seed, warn) }
 		case backend.HasRealServers(p):
 			source.Missing = err
 		}
@@ -90,7 +90,7 @@ func overviewSources(plans []*scenarios.Plan, target *backend.Target, seed uint6
 }
 
 // followAlone starts a run on temporary servers that no other run shares. It passes cleanup failures to warn.
-func followAlone(ctx context.Context, p *scenarios.Plan, seed uint64, warn func(string)) (*scenarios.Live, func(), error) {
+func followAlone(ctx context.Context, p *scenarios.Plan, seed uint64, warn func(string)) (*scenarios.BackgroundRun, func(), error) {
 	target, err := backend.Parse("real")
 	if err != nil {
 		return nil, nil, err

@@ -29,7 +29,7 @@ func runLive(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios
 		return nil, err
 	}
 	servers := b.(scenarios.LiveBackend)
-	run := scenarios.Follow(cmd.Context(), plan, servers, c.seed)
+	run := scenarios.RunInBackground(cmd.Context(), plan, servers, c.seed)
 	own := *output
 	var printErr error
 	if printsLive(c, output) {
@@ -46,7 +46,7 @@ func runLive(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios
 }
 
 // printLive prints the lesson's text, and then each event as it happens, until the run is over.
-func printLive(out io.Writer, run *scenarios.Live, servers scenarios.LiveBackend, output *runOutput) error {
+func printLive(out io.Writer, run *scenarios.BackgroundRun, servers scenarios.LiveBackend, output *runOutput) error {
 	const interval = 100 * time.Millisecond
 	start, _, _ := run.Look() // the caller reports an error when the run is over
 	if !output.lessonPrinted {

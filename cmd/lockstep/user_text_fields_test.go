@@ -17,6 +17,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -83,35 +84,10 @@ func (p *poisoner) trace(t *testing.T, from *trace.Trace) *trace.Trace {
 		to.Add(&e)
 		for _, change := range changes {
 			p.fields(change)
-			applyChange(t, to, change)
+			fixture.ApplyChange(t, to, change)
 		}
 	}
 	return to
-}
-
-func applyChange(t *testing.T, to *trace.Trace, change trace.Change) {
-	switch c := change.(type) {
-	case *trace.ProcChange:
-		to.SetProc(c.Node, c.New)
-	case *trace.SourcePosChange:
-		to.SetSourcePos(c.Node, c.New)
-	case *trace.ZnodeChange:
-		to.SetZnode(c.Key.Server, c.Key.Path, c.New)
-	case *trace.WatchChange:
-		to.SetWatch(c.Key, c.Armed)
-	case *trace.SessionChange:
-		to.SetSession(c.ID, c.New)
-	case *trace.LinkChange:
-		to.SetLink(c.Key, c.New)
-	case *trace.KeyChange:
-		to.SetKey(c.Key.Server, c.Key.Name, c.New)
-	case *trace.ServerRoleChange:
-		to.SetServerRole(c.Server, c.New)
-	case *trace.ServerStatusChange:
-		to.SetServerStatus(c.Server, c.New)
-	default:
-		t.Fatalf("add a case for %T", change)
-	}
 }
 
 // Between them, these lessons use each service, an ensemble, several locks and an account.

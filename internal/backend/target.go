@@ -132,7 +132,7 @@ func (t *Target) Open(ctx context.Context, p *scenarios.Plan, s scenarios.Setup)
 }
 
 // Follow starts a run on real servers that can be viewed while it proceeds. The caller must call stop.
-func (t *Target) Follow(ctx context.Context, p *scenarios.Plan, seed uint64) (run *scenarios.Live, stop func(), err error) {
+func (t *Target) Follow(ctx context.Context, p *scenarios.Plan, seed uint64) (run *scenarios.BackgroundRun, stop func(), err error) {
 	b, err := t.openWith(ctx, p, p.Setup(seed, true), runOptions{pollStats: true})
 	if err != nil {
 		return nil, nil, cmp.Or(ctx.Err(), err)
@@ -141,7 +141,7 @@ func (t *Target) Follow(ctx context.Context, p *scenarios.Plan, seed uint64) (ru
 		b.Close()
 		return nil, nil, err
 	}
-	run = scenarios.Follow(ctx, p, b, seed)
+	run = scenarios.RunInBackground(ctx, p, b, seed)
 	return run, func() { run.Stop(); b.Close() }, nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -13,19 +14,22 @@ import (
 // asReal returns the first n events of a simulated run, as if real servers had produced them.
 func asReal(t *testing.T, rec *scenarios.Recording, n int) *scenarios.Recording {
 	t.Helper()
-	play, err := scenarios.NewPlay(rec.Plan, rec.Seed)
-	if err != nil {
-		t.Fatal(err)
+	prefix := trace.New(true)
+	prefix.Permits = rec.Trace.Permits
+	for _, node := range rec.Trace.Nodes {
+		prefix.AddNode(node.Name, node.Role)
 	}
-	defer play.Close()
-	for more := true; more && play.Trace().Len() < n; {
-		if more, err = play.Step(); err != nil {
-			t.Fatal(err)
+	cursor := rec.Trace.Cursor()
+	for i := range rec.Boundary(n) {
+		e := cursor.At(i)
+		prefix.Add(&e)
+		for _, change := range e.Changes {
+			fixture.ApplyChange(t, prefix, change)
 		}
 	}
 	result := *rec.Result
 	result.Backend = "zk"
-	return scenarios.NewRecording(rec.Plan, &result, play.Trace().Snapshot())
+	return scenarios.NewRecording(rec.Plan, &result, prefix)
 }
 
 func TestWhatIfInARealRunUsesTheSimulator(t *testing.T) {

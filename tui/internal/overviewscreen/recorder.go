@@ -20,7 +20,7 @@ import (
 type Source struct {
 	Plan *scenarios.Plan
 	// Start starts the run on real servers of its own, which stop ends. If it is nil, the run is simulated.
-	Start func(context.Context) (run *scenarios.Live, stop func(), err error)
+	Start func(context.Context) (run *scenarios.BackgroundRun, stop func(), err error)
 	// Missing says how to install the real servers of a simulated run. It may be nil.
 	Missing error
 }

@@ -21,7 +21,7 @@ func failoverRecorder(t *testing.T, sources ...Source) *Recorder {
 	return r
 }
 
-func startUntilCanceled(ctx context.Context) (*scenarios.Live, func(), error) {
+func startUntilCanceled(ctx context.Context) (*scenarios.BackgroundRun, func(), error) {
 	<-ctx.Done()
 	return nil, nil, ctx.Err()
 }
@@ -41,7 +41,7 @@ func TestMissingServiceSaysHowToInstall(t *testing.T) {
 
 func TestFailedRunStopsTheOthers(t *testing.T) {
 	failure := errors.New("no free port")
-	fail := func(context.Context) (*scenarios.Live, func(), error) { return nil, nil, failure }
+	fail := func(context.Context) (*scenarios.BackgroundRun, func(), error) { return nil, nil, failure }
 	r := failoverRecorder(t, Source{Start: startUntilCanceled}, Source{Start: fail}, Source{})
 	if err := r.result().Err; err != failure {
 		t.Errorf("got %v, want %v", err, failure)

@@ -9,8 +9,8 @@ import (
 	"lockstep/trace"
 )
 
-// Live is a run on a [LiveBackend] that proceeds in the background and can be observed while it runs.
-type Live struct {
+// A BackgroundRun is a run on a [LiveBackend] that proceeds in the background and can be observed while it runs.
+type BackgroundRun struct {
 	plan    *Plan
 	seed    uint64
 	backend LiveBackend
@@ -30,63 +30,72 @@ type Live struct {
 	questions []AskedQuestion
 }
 
-// Follow starts running a plan in the background. The caller must not use the backend until the run is over, and
+// RunInBackground starts running a plan in the background. The caller must not use the backend until the run is over, and
 // remains responsible for closing it. On an existing ensemble, the run's recordings have a plan of their own, whose text
 // and questions describe the timing of that ensemble.
-func Follow(ctx context.Context, p *Plan, b LiveBackend, seed uint64) *Live {
-	l := &Live{plan: p, seed: p.seed(seed), backend: b, done: make(chan struct{}), parts: p.withUnreachedParts(nil)}
-	ctx, l.cancel = context.WithCancel(ctx)
-	p, l.err = p.fittedTo(b)
-	if l.err != nil {
-		l.cancel()
-		close(l.done)
-		return l
+func RunInBackground(ctx context.Context, p *Plan, b LiveBackend, seed uint64) *BackgroundRun {
+	r := &BackgroundRun{plan: p, seed: p.seed(seed), backend: b, done: make(chan struct{}), parts: p.withUnreachedParts(nil)}
+	ctx, r.cancel = context.WithCancel(ctx)
+	p, r.err = p.fittedTo(b)
+	if r.err != nil {
+		r.cancel()
+		close(r.done)
+		return r
 	}
-	l.plan = p
+	r.plan = p
 	go func() {
-		defer close(l.done)
-		defer l.cancel()
-		result, err := runObserved(ctx, p, b, seed, l)
+		defer close(r.done)
+		defer r.cancel()
+		result, err := r.run(ctx)
 		switch {
 		case err != nil && ctx.Err() != nil:
-			l.err = &interruptedError{err}
+			r.err = &interruptedError{err}
 		case err != nil:
-			l.err = err
+			r.err = err
 		default:
-			l.final = NewRecording(p, result, b.Trace())
+			r.final = NewRecording(p, result, b.Trace())
 		}
 	}()
-	return l
+	return r
 }
 
-func (l *Live) setParts(parts []Part) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.parts, l.latest = parts, nil
+func (r *BackgroundRun) run(ctx context.Context) (*Result, error) {
+	e, err := newExecution(r.plan, r.backend, r.seed)
+	if err != nil {
+		return nil, err
+	}
+	e.runner.observer = r
+	return e.run(ctx)
 }
 
-func (l *Live) setRounds(rounds []steps.Round) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.rounds = rounds
+func (r *BackgroundRun) setParts(parts []Part) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.parts, r.latest = parts, nil
 }
 
-func (l *Live) beginNarration() { l.narrating.Lock() }
+func (r *BackgroundRun) setRounds(rounds []steps.Round) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.rounds = rounds
+}
 
-func (l *Live) endNarration(questions []AskedQuestion) {
-	l.questions = questions
-	l.narrating.Unlock()
+func (r *BackgroundRun) beginNarration() { r.narrating.Lock() }
+
+func (r *BackgroundRun) endNarration(questions []AskedQuestion) {
+	r.questions = questions
+	r.narrating.Unlock()
 }
 
 // snapshot returns the events so far, and the questions that they ask.
-func (l *Live) snapshot() (*trace.Trace, []AskedQuestion) {
-	l.narrating.Lock()
-	defer l.narrating.Unlock()
-	return l.backend.Snapshot(), l.questions
+func (r *BackgroundRun) snapshot() (*trace.Trace, []AskedQuestion) {
+	r.narrating.Lock()
+	defer r.narrating.Unlock()
+	return r.backend.Snapshot(), r.questions
 }
 
 // questionsSoFar returns the questions of a run in progress. Only those that a "conclude" step has followed have an answer.
-func (r *runner) questionsSoFar() []AskedQuestion {
+func (r *scriptRunner) questionsSoFar() []AskedQuestion {
 	all := r.questions(&Result{})
 	for i, q := range r.questionStates {
 		if q.revealedAt > 0 {
@@ -116,41 +125,41 @@ func (*interruptedError) Error() string   { return "the run was interrupted" }
 func (e *interruptedError) Unwrap() error { return e.error }
 
 // Done returns a channel that is closed when the run is over.
-func (l *Live) Done() <-chan struct{} { return l.done }
+func (r *BackgroundRun) Done() <-chan struct{} { return r.done }
 
 // Stop interrupts the run and waits until it is over.
-func (l *Live) Stop() {
-	l.cancel()
-	<-l.done
+func (r *BackgroundRun) Stop() {
+	r.cancel()
+	<-r.done
 }
 
 // Look returns the run so far and reports whether it is over. If no event has occurred since the previous call, it
 // returns the same recording. If the run failed or was interrupted, it returns the partial recording along with the
 // error. A question whose answer is not known yet has a nil Answer, and no step answers it.
-func (l *Live) Look() (rec *Recording, over bool, err error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+func (r *BackgroundRun) Look() (rec *Recording, over bool, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	select {
-	case <-l.done:
-		if l.final != nil {
-			return l.final, true, nil
+	case <-r.done:
+		if r.final != nil {
+			return r.final, true, nil
 		}
-		over, err = true, l.err
+		over, err = true, r.err
 	default:
 	}
-	t, questions := l.snapshot()
-	if l.latest != nil && l.latest.Trace.Len() == t.Len() && over == (l.latest.Stopped != nil) {
-		return l.latest, over, err
+	t, questions := r.snapshot()
+	if r.latest != nil && r.latest.Trace.Len() == t.Len() && over == (r.latest.Stopped != nil) {
+		return r.latest, over, err
 	}
 	if over {
 		questions = withdrawUnanswered(t, questions)
 	}
-	result := computeResult(l.plan, staticSource{l.backend.Name(), l.backend.Timing(), t}, l.seed)
-	result.Parts = l.parts
-	result.rounds = roundsUpTo(l.rounds, t.Len())
+	result := computeResult(r.plan, staticSource{r.backend.Name(), r.backend.Timing(), t}, r.seed)
+	result.Parts = r.parts
+	result.rounds = roundsUpTo(r.rounds, t.Len())
 	result.isLive = true
-	l.latest = NewRecording(l.plan, result, t)
-	l.latest.Questions = questions
-	l.latest.Stopped = err
-	return l.latest, over, err
+	r.latest = NewRecording(r.plan, result, t)
+	r.latest.Questions = questions
+	r.latest.Stopped = err
+	return r.latest, over, err
 }

@@ -27,7 +27,7 @@ func TestLiveSnapshotsArePrefixes(t *testing.T) {
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	p := bindLesson(t, "queue", map[string]string{"n": "5"})
 	w := newRealBackend(t, p, e)
-	live := scenarios.Follow(t.Context(), p, w, 1)
+	live := scenarios.RunInBackground(t.Context(), p, w, 1)
 	defer live.Stop()
 	timeout := time.After(liveTimeout)
 	var snapshots []*scenarios.Recording
@@ -82,7 +82,7 @@ func TestLiveStop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	live := scenarios.Follow(t.Context(), p, newRealBackend(t, p, e), 1)
+	live := scenarios.RunInBackground(t.Context(), p, newRealBackend(t, p, e), 1)
 	defer live.Stop()
 	for deadline := time.Now().Add(liveTimeout); ; time.Sleep(time.Millisecond) {
 		rec, over, err := live.Look()
@@ -129,7 +129,7 @@ script:
 	if err != nil {
 		t.Fatal(err)
 	}
-	live := scenarios.Follow(t.Context(), p, newRealBackend(t, p, e), 1)
+	live := scenarios.RunInBackground(t.Context(), p, newRealBackend(t, p, e), 1)
 	defer live.Stop()
 	var rec *scenarios.Recording
 	tier.Eventually(t, "both questions", func() bool {

@@ -25,23 +25,23 @@ func lessonPlans(t testing.TB) map[string]*Plan {
 	return plans
 }
 
-func startPlay(t testing.TB, p *Plan) *Play {
+func startSteppedRun(t testing.TB, p *Plan) *steppedRun {
 	t.Helper()
-	play, err := NewPlay(p, 1)
+	stepped, err := newSteppedRun(p.Setup(1, true), p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(play.Close)
-	return play
+	t.Cleanup(stepped.Close)
+	return stepped
 }
 
-func takeSteps(t testing.TB, p *Play, limit int) int {
+func takeSteps(t testing.TB, sr *steppedRun, limit int) int {
 	t.Helper()
 	for n := 0; ; n++ {
 		if n == limit {
 			return n
 		}
-		more, err := p.Step()
+		more, err := sr.step(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,10 +51,10 @@ func takeSteps(t testing.TB, p *Play, limit int) int {
 	}
 }
 
-func traceJSON(t testing.TB, p *Play) []byte {
+func traceJSON(t testing.TB, sr *steppedRun) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := trace.WriteJSON(&b, p.Trace()); err != nil {
+	if err := trace.WriteJSON(&b, sr.Trace()); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
@@ -62,37 +62,37 @@ func traceJSON(t testing.TB, p *Play) []byte {
 
 const allSteps = -1
 
-// Stepping through a Play produces the same run as Run.
+// Stepping through a steppedRun produces the same run as Run.
 func TestPlayMatchesRun(t *testing.T) {
 	tier.Slow(t)
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
-			play := startPlay(t, plan)
-			takeSteps(t, play, allSteps)
+			stepped := startSteppedRun(t, plan)
+			takeSteps(t, stepped, allSteps)
 			world, want := mustSimulate(t, plan, 1)
 			var b bytes.Buffer
 			trace.WriteJSON(&b, world.Trace())
-			if !bytes.Equal(traceJSON(t, play), b.Bytes()) {
+			if !bytes.Equal(traceJSON(t, stepped), b.Bytes()) {
 				t.Error("the traces differ")
 			}
-			if got := play.Result(); fmt.Sprint(*got) != fmt.Sprint(*want) {
+			if got := stepped.Result(); fmt.Sprint(*got) != fmt.Sprint(*want) {
 				t.Errorf("got %+v\nwant %+v", *got, *want)
 			}
 		})
 	}
 }
 
-// Closing a Play at any step leaves no goroutines behind.
+// Closing a steppedRun at any step leaves no goroutines behind.
 func TestCloseLeaksNoGoroutines(t *testing.T) {
 	before := runtime.NumGoroutine()
 	for _, plan := range lessonPlans(t) {
 		for _, at := range []int{0, 1, 7, 50, allSteps} {
-			play, err := NewPlay(plan, 1)
+			stepped, err := newSteppedRun(plan.Setup(1, true), plan)
 			if err != nil {
 				t.Fatal(err)
 			}
-			takeSteps(t, play, at)
-			play.Close()
+			takeSteps(t, stepped, at)
+			stepped.Close()
 		}
 	}
 	if after := runtime.NumGoroutine(); after > before { // goroutines of earlier tests may exit meanwhile
@@ -105,10 +105,10 @@ func TestSeekToAnyEvent(t *testing.T) {
 	tier.Slow(t)
 	for name, plan := range lessonPlans(t) {
 		t.Run(name, func(t *testing.T) {
-			play := startPlay(t, plan)
-			takeSteps(t, play, allSteps)
+			stepped := startSteppedRun(t, plan)
+			takeSteps(t, stepped, allSteps)
 			var states []string
-			c := play.Trace().Cursor()
+			c := stepped.Trace().Cursor()
 			for {
 				states = append(states, fmt.Sprint(*c.State()))
 				if _, ok := c.Next(); !ok {
@@ -126,7 +126,7 @@ func TestSeekToAnyEvent(t *testing.T) {
 				}
 			})
 			c.Seek(len(states))
-			if got, want := fmt.Sprint(*c.State()), fmt.Sprint(*play.Trace().Head()); got != want {
+			if got, want := fmt.Sprint(*c.State()), fmt.Sprint(*stepped.Trace().Head()); got != want {
 				t.Errorf("at the end:\n got %s\nhead %s", got, want)
 			}
 		})
