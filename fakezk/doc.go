@@ -16,11 +16,4 @@
 // in zxid order. A [Member] connects one core to one Zab peer. It preserves the order of each session's requests,
 // forwards writes to the leader, replies once it has applied them, and stops serving when it loses the quorum. It
 // performs all pending effects of the core and peer before handling its next input.
-//
-// # Testing
-//
-// "make test" checks on a sample of random schedules that acknowledged writes and live sessions survive the crash of a
-// minority. For a longer run:
-//
-//	go test ./fakezk -run TestRandomFaultSchedules -timeout 1h -fakezk.schedules 100000
 package fakezk

@@ -137,7 +137,7 @@ func (m *Member) reset() {
 // beginStep binds the member to the current step. If the trace keeps events, it also registers an observer that records
 // the core's changes.
 func (m *Member) beginStep(p sim.Handle) {
-	m.place = p
+	m.handle = p
 	if p.Trace().Kept() {
 		m.core.SetObserver(memberObserver{observer{&m.Server}, m})
 	}

@@ -9,7 +9,7 @@ import (
 	"lockstep/zk"
 )
 
-// This file implements the duties of the leader.
+// This file implements what only the leader does.
 
 // dispatch executes an operation if the member is the leader, and forwards it to the leader if the member is a
 // follower. A member that is not serving drops the operation, because it has closed its client connections.

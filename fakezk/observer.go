@@ -9,22 +9,22 @@ import (
 // observer records the changes of a server's core in the trace.
 type observer struct{ server *Server }
 
-func (o observer) trace() *trace.Trace { return o.server.place.Trace() }
+func (o observer) trace() *trace.Trace { return o.server.handle.Trace() }
 
 func (o observer) ZnodeChanged(z *zkcore.Znode) {
-	zktrace.Znode(o.trace(), o.server.place.Node(), o.server.requester, z)
+	zktrace.Znode(o.trace(), o.server.handle.Node(), o.server.requester, z)
 }
 
 func (o observer) ZnodeDeleted(path string) {
-	o.trace().SetZnode(o.server.place.Node(), path, trace.Znode{})
+	o.trace().SetZnode(o.server.handle.Node(), path, trace.Znode{})
 }
 
 func (o observer) WatchArmed(session int64, path string, kind zkcore.WatchKind, mode zkcore.WatchMode) {
-	zktrace.AddWatch(o.trace(), o.server.place.Node(), session, path, kind, mode)
+	zktrace.AddWatch(o.trace(), o.server.handle.Node(), session, path, kind, mode)
 }
 
 func (o observer) WatchGone(session int64, path string, kind zkcore.WatchKind) {
-	zktrace.RemoveWatch(o.trace(), o.server.place.Node(), session, path, kind)
+	zktrace.RemoveWatch(o.trace(), o.server.handle.Node(), session, path, kind)
 }
 
 func (o observer) SessionOpened(session int64, timeout int32, deadline int64) {}

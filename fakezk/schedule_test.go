@@ -188,6 +188,10 @@ func (s *schedule) earlyExpiries() []string {
 
 // While a minority of servers crash and clients are paused or partitioned, every acknowledged write eventually reaches
 // every server, and no session expires early.
+//
+// For a longer run:
+//
+//	go test ./fakezk -run TestRandomFaultSchedules -timeout 1h -fakezk.schedules 100000
 func TestRandomFaultSchedules(t *testing.T) {
 	created := 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(*schedules); seed++ {

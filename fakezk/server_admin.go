@@ -3,6 +3,7 @@ package fakezk
 import (
 	"fmt"
 
+	"lockstep/fakezk/zkcore"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -45,4 +46,18 @@ func (s *Server) adminSession(p sim.Handle) (exec func(zk.Request) zk.Error) {
 		h, _, _ := s.core.Request(now(p), reply.Session, 1, r, s)
 		return h.Err
 	}
+}
+
+// Leads returns true, because a standalone server orders all writes itself.
+func (s *Server) Leads() bool { return true }
+
+// Core returns the server's state machine. The caller must not modify it.
+func (s *Server) Core() *zkcore.Core { return s.core }
+
+// ZnodeCount returns the number of znodes, which the simulator uses to detect runaway loops.
+func (s *Server) ZnodeCount() int {
+	if s.core == nil {
+		return 0
+	}
+	return s.core.ZnodeCount()
 }

@@ -2,10 +2,8 @@ package fakezk
 
 import (
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
 	"lockstep/trace"
-	"lockstep/zk"
 )
 
 // A serverSession holds the session state that the core does not track.
@@ -15,7 +13,7 @@ type serverSession struct {
 	connected bool
 	conn      int   // connection number, chosen by the client
 	timeout   int32 // negotiated session timeout, in milliseconds
-	lastEvent int   // number of the trace event for the last message received from the client
+	lastEvent int   // the trace event that an expiry names as its cause: normally, the client's last message
 }
 
 // handleConnect opens a new session or resumes an existing one. A reply with session ID 0 means that the session cannot
@@ -47,6 +45,18 @@ func (s *Server) handleConnect(p sim.Handle, from trace.Node, m *connectMsg) {
 		p.Hangup(from, m.conn)
 	}
 	s.scheduleExpiry(p)
+}
+
+// receive notes that a request has arrived, and returns its session. It returns nil if the client is not connected.
+func (s *Server) receive(p sim.Handle, from trace.Node, m *requestMsg) *serverSession {
+	sess := s.connectedSession(from)
+	if sess == nil {
+		return nil
+	}
+	sess.lastEvent = p.Cause()
+	s.requester = from
+	s.mirrorRequest(sess, m)
+	return sess
 }
 
 // closeOldConn closes a session's previous connection when the session is resumed by newClient. If that connection
@@ -100,26 +110,4 @@ func (s *Server) disconnect(sess *serverSession) {
 	s.mirrorDisconnect(sess)
 	s.conns[sess.client] = nil
 	sess.connected = false
-}
-
-// makeReply returns the reply message for a request, reusing storage where possible.
-func (s *Server) makeReply(m *requestMsg, hdr wire.Header, body zk.Reply) *replyMsg {
-	if m == ping {
-		if s.lastPong == nil || s.lastPong.hdr != hdr {
-			s.lastPong = &replyMsg{req: m.req, hdr: hdr, body: body}
-		}
-		return s.lastPong
-	}
-	if children, ok := body.(*wire.ChildrenReply); ok && s.childOrder != nil && s.mirror == nil { // a real server chooses its own order
-		body = s.reorder(*children)
-	}
-	reply := m.reply
-	if reply == nil {
-		return &replyMsg{req: m.req, hdr: hdr, body: body}
-	}
-	reply.req, reply.hdr, reply.body = m.req, hdr, body
-	if _, ok := body.(*wire.ChildrenReply); ok {
-		reply.listing = s.core.Listing()
-	}
-	return reply
 }

@@ -34,9 +34,8 @@ func (s *Server) Inject(p sim.Handle, f fault.Fault) error {
 // forceExpiry expires a session immediately, regardless of its deadline.
 func (s *Server) forceExpiry(p sim.Handle, session int64) {
 	s.beginStep(p)
-	s.forcingExpiry = true
+	s.sessions[session].lastEvent = p.Cause() // the fault causes this expiry, and not the client's silence
 	s.core.End(now(p), session, s)
-	s.forcingExpiry = false
 	s.removeSession(p, session)
 }
 

@@ -41,6 +41,12 @@ func (s *Server) mirrorDisconnect(sess *serverSession) {
 	}
 }
 
+func (s *Server) mirrorExpiry(session int64) {
+	if s.mirror != nil {
+		s.mirror.Expire(session, s.core.Zxid()+1)
+	}
+}
+
 // mirrorRequest mirrors a request that the server is about to execute by itself.
 func (s *Server) mirrorRequest(sess *serverSession, r *requestMsg) {
 	if s.mirror != nil && r != ping {

@@ -31,7 +31,7 @@ var _ zk.PersistentWatcher = (*Session)(nil)
 // Create implements [zk.Client].
 func (s *Session) Create(path string, data []byte, mode zk.Mode, opts ...zk.CreateOption) (string, error) {
 	r := s.createSlot.take()
-	r.body = zk.MakeCreate(path, bytes.Clone(data), mode, nil, 0)
+	r.body = *zk.NewCreate(path, bytes.Clone(data), mode, nil, 0)
 	for _, opt := range opts {
 		opt(&r.body)
 	}

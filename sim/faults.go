@@ -208,7 +208,7 @@ func (w *World) crash(node trace.Node) {
 func (w *World) restart(node trace.Node) {
 	n := &w.nodes[node]
 	n.health = trace.Alive
-	// Reset the node's state in the trace, including any lock that it believed it held. Keep only the Part field, which
+	// Reset the node's state in the trace, including any lock that it believed it held. Keep only LatestHold, which
 	// depends on the node's job and so survives a restart.
 	w.trace.SetProc(node, trace.Proc{LatestHold: w.trace.Head().Procs[node].LatestHold})
 	w.trace.SetServerRole(node, trace.ServerRole{})

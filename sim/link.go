@@ -1,6 +1,28 @@
 package sim
 
-import "lockstep/trace"
+import (
+	"lockstep/internal/splitmix"
+	"lockstep/trace"
+)
+
+// A network holds the links between a world's nodes.
+type network struct {
+	opts           Options
+	rand           splitmix.Rand // draws the jitter
+	links          map[trace.LinkKey]*link
+	pendingHangups map[direction]int // number of Hangup messages in flight in each direction
+	fifo           bool              // there is no jitter and no link has had a fault, so messages stay in order
+}
+
+func newNetwork(o Options) network {
+	return network{
+		opts:           o,
+		rand:           splitmix.New(o.Seed),
+		links:          map[trace.LinkKey]*link{},
+		pendingHangups: map[direction]int{},
+		fifo:           o.Jitter == 0,
+	}
+}
 
 // A link is the network path between two nodes. Like a TCP connection, it preserves message order in each direction,
 // even if its latency changes.

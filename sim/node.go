@@ -13,7 +13,7 @@ type Node interface {
 	// crash would lose.
 	Start(Handle)
 	// Recv handles a message. A [Hangup] signals that the connection to the sender is closed.
-	Recv(p Handle, from trace.Node, m Message)
+	Recv(h Handle, from trace.Node, m Message)
 	// Fire handles a timer that the node set.
 	Fire(Handle, Timer)
 }
@@ -57,7 +57,7 @@ func (Hangup) Describe() trace.Msg { return trace.Msg{Class: trace.Hangup} }
 // Tag implements [Message].
 func (Hangup) Tag() trace.Tag { return trace.Tag{Class: trace.Hangup} }
 
-// A Handle is a node's handle to the world, through which it reads the clock, sends messages and sets timers. It is
+// A Handle lets a node act in its world: read the clock, send messages and set timers. It is
 // valid only during the call to which it is passed.
 type Handle struct {
 	world *World

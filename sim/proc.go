@@ -81,11 +81,11 @@ func (p *Proc) Connections() []Connection {
 }
 
 // Start runs the program from the beginning, discarding any state from before a crash.
-func (p *Proc) Start(place Handle) {
+func (p *Proc) Start(h Handle) {
 	p.close()
 	// Keep the connection counter, so that messages in flight to the previous incarnation are not mistaken for new
 	// ones.
-	*p = Proc{program: p.program, lib: p.lib, Handle: place, lastConn: p.lastConn}
+	*p = Proc{program: p.program, lib: p.lib, Handle: h, lastConn: p.lastConn}
 	p.runtime = newRuntime(p)
 	p.tasks, p.ready = p.tasksBuf[:], p.readyBuf[:0]
 	p.lib.Start(p)
@@ -94,8 +94,8 @@ func (p *Proc) Start(place Handle) {
 }
 
 // Recv passes a message to its RPC connection or to the library, and then runs the tasks that it unblocked.
-func (p *Proc) Recv(place Handle, from trace.Node, m Message) {
-	p.Handle = place
+func (p *Proc) Recv(h Handle, from trace.Node, m Message) {
+	p.Handle = h
 	if len(p.conns) == 0 || !p.handleRPC(from, m) {
 		p.lib.Recv(p, from, m)
 	}
@@ -103,8 +103,8 @@ func (p *Proc) Recv(place Handle, from trace.Node, m Message) {
 }
 
 // Fire handles one of the process's own timers or passes it to the library, and then runs the tasks that it unblocked.
-func (p *Proc) Fire(place Handle, t Timer) {
-	p.Handle = place
+func (p *Proc) Fire(h Handle, t Timer) {
+	p.Handle = h
 	switch t.Kind {
 	case timerWake:
 		p.FireSource(uint32(t.Arg), nil)
@@ -140,8 +140,8 @@ type faultLibrary interface {
 }
 
 // Can implements [FaultHandler] by delegating to the library.
-func (p *Proc) Can(place Handle, f fault.Fault) error {
-	p.Handle = place
+func (p *Proc) Can(h Handle, f fault.Fault) error {
+	p.Handle = h
 	if s, ok := p.lib.(faultLibrary); ok {
 		return s.Can(p, f)
 	}
@@ -149,8 +149,8 @@ func (p *Proc) Can(place Handle, f fault.Fault) error {
 }
 
 // Inject implements [FaultHandler] by delegating to the library.
-func (p *Proc) Inject(place Handle, f fault.Fault) error {
-	p.Handle = place
+func (p *Proc) Inject(h Handle, f fault.Fault) error {
+	p.Handle = h
 	err := p.lib.(faultLibrary).Inject(p, f)
 	p.run()
 	return err

@@ -221,8 +221,8 @@ func (r *Runtime) Wait(sources ...*Source) int {
 }
 
 // giveOrder fires the source of the named order and runs the tasks that it unblocks.
-func (p *Proc) giveOrder(place Handle, name string) {
-	p.Handle = place
+func (p *Proc) giveOrder(h Handle, name string) {
+	p.Handle = h
 	p.FireSource(orderID(name), nil)
 	p.run()
 }

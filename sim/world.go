@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"lockstep/internal/slab"
-	"lockstep/internal/splitmix"
 	"lockstep/trace"
 )
 
@@ -16,26 +15,27 @@ import (
 // Create a world with [New], add and start its nodes, and then call [World.Step] or [World.RunFor]. Events are recorded
 // in its trace. Call [World.Close] when done. A World is not safe for concurrent use.
 type World struct {
-	opts  Options
 	now   trace.Time
-	seq   uint64
-	rand  splitmix.Rand
-	trace *trace.Trace
 	nodes []nodeState
-	agenda
-	links     map[trace.LinkKey]*link
-	cause     int   // number of the trace event that will be recorded as the next event's cause, or -1
-	stepStart int   // number of the first event of the current step
-	step      item  // message or timer that Step is handling
-	err       error // error that stopped the simulation
+	trace *trace.Trace
+	err   error // error that stopped the simulation
 
-	// The other fields are bookkeeping, which a first reading can skip.
-	activity
-	pendingHangups map[direction]int // number of Hangup messages in flight in each direction
-	fifo           bool              // there is no jitter and no link has had a fault, so messages stay in order
-	manualFire     bool              // the current step was started by Fire
-	sources        slab.Of[Source]
-	stats          loopStats // call counts for loop detection
+	agenda          // pending messages and timers; agenda.go
+	seq      uint64 // number of items ever put on the agenda, which breaks ties
+	activity        // how many of them keep a run from ending; activity.go
+	network         // link.go
+	currentStep
+
+	sources slab.Of[Source] // allocates the sources of all processes
+	stats   loopStats       // loop_detection.go
+}
+
+// currentStep describes the step that a world is taking.
+type currentStep struct {
+	step       item // the message or timer that is being handled
+	stepStart  int  // number of the step's first event
+	cause      int  // number of the event that will be recorded as the next event's cause, or -1
+	manualFire bool // the step was started by Fire
 }
 
 // Options configures a [World].
@@ -47,8 +47,7 @@ type Options struct {
 
 // New returns an empty world that records its events in t.
 func New(t *trace.Trace, o Options) *World {
-	return &World{opts: o, rand: splitmix.New(o.Seed), trace: t, links: map[trace.LinkKey]*link{}, pendingHangups: map[direction]int{},
-		fifo: o.Jitter == 0, cause: -1}
+	return &World{trace: t, network: newNetwork(o), currentStep: currentStep{cause: -1}}
 }
 
 // Add adds a node to the world and returns its ID, a [trace.Node]. Call [World.Start] to start it.

@@ -1,30 +1,24 @@
 // Package trace records what happened in a run: the events, their causes, and the state changes they made.
 //
-// Simulated and real runs produce the same kind of trace, so views, expectations and exports work with both. A [Trace]
-// is append-only. A [Cursor] moves forwards or backwards through it and maintains the [State] at its position.
+// Simulated and real runs produce the same kind of trace, so views, expectations and exports work with both.
 //
-// Events hold typed values. [Event.Text] is for display only, and [Difference] ignores it.
+// # Entry points
 //
-// Writers report only the new value of a znode, session or other register. The trace stores the previous
-// value with it, so every event can be undone. Events are encoded in groups of 64, with periodic snapshots
-// of the state to make seeking fast.
+//   - [New] returns an empty [Trace], in which a simulated world records its run.
+//   - [Trace.Summary] has the results of a run, such as its holders and violations. [Trace.Head] is its latest [State].
+//   - [Trace.Cursor] moves forwards or backwards through each [Event], and maintains the State at its position.
+//   - [Difference] finds the first event at which two runs differ, and [WriteJSON] exports a run.
 //
-// Import this package to inspect the result of a run, or to record a run from a new backend.
+// The other types are the fields of an Event and of a State. A State is a set of registers, such as a [Znode] or a [Session], and
+// each register has a type of [Change].
 //
 // # What is recorded
+//
+// Events hold typed values. [Event.Text] is for display only.
 //
 // A message is counted when it is sent. Heartbeats, session setup and a client library's own requests are counted
 // separately from the lock's traffic, so that simulated and real runs give the same counts. A run that needs only
 // totals can discard its events.
 //
-// A recipe's timers, calls and errors are not events. A small simulated run records them as asides (package
-// internal/record/recipelog), which the board reads.
-//
-// # Related packages
-//
-//   - internal/analysis/view derives holders, waiters, stale holders and deadlocks from the servers' state.
-//   - internal/analysis/status alone decides each client's status and why it waits. Every view only words its answer.
-//   - internal/analysis/traceindex finds the znode with which a client takes a lock, among the others that it creates.
-//   - trace/fault describes each fault once, as operations that a backend implements or rejects.
-//   - internal/record/tracefile writes trace files, and reads every released version.
+// A recipe's timers, calls and errors are not events. A small simulated run records them in [Trace.Asides].
 package trace

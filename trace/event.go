@@ -206,7 +206,7 @@ func Command(name string) Op {
 // IsCommand reports whether the operation is a Redis command or a SQL statement.
 func (o Op) IsCommand() bool { return o >= firstCommand && o < numRequests }
 
-// Purpose is the purpose of a Redis command or SQL statement in a locking protocol.
+// Purpose says what a Redis command or SQL statement does for a lock.
 type Purpose uint8
 
 const (
@@ -234,11 +234,11 @@ const (
 var purposeNames = [numPurposes]string{"", "take", "enter", "limit", "renew", "free", "leave", "wipe", "draw", "copies", "listen",
 	"deafen", "find_master", "plain", "block", "transact", "defer", "cancel"}
 
-// AboutWait reports whether a is Defer or Cancel. Messages with these purposes concern a SQL statement that is waiting
+// AboutWait reports whether p is Defer or Cancel. Messages with these purposes concern a SQL statement that is waiting
 // for a lock.
-func (a Purpose) AboutWait() bool { return a == Defer || a == Cancel }
+func (p Purpose) AboutWait() bool { return p == Defer || p == Cancel }
 
-func (a Purpose) String() string { return purposeNames[a] }
+func (p Purpose) String() string { return purposeNames[p] }
 
 // Values of Msg.Err for a Redis command or SQL statement that ran without error but had no effect on the lock.
 const (
@@ -249,8 +249,8 @@ const (
 
 // RefusalReason returns the Msg.Err that is used when a command with this purpose has no effect, or "" if there is
 // none.
-func (a Purpose) RefusalReason() string {
-	switch a {
+func (p Purpose) RefusalReason() string {
+	switch p {
 	case Take, TakeReentrant:
 		return Taken
 	case Free, FreeAndPublish:
@@ -274,7 +274,7 @@ type Msg struct {
 	About   Node      // the node that a server-to-server message refers to
 	Path    string    // the znode, key, channel, row or database lock
 	Err     string    // a reply's error or refusal reason (such as Taken), or "" on success
-	Text    string    // payload: a created name, a value or a command; see also Names
+	Text    string    // payload: a created name, a value or a command; see also Children
 	Zxid    int64     // transaction ID, or 0 if there is none
 	Number  int64     // numeric payload, such as a TTL in ms, a result, an epoch or a child count
 }
@@ -316,7 +316,7 @@ const (
 	Starts                // the node starts
 	SetUp                 // the server is initialized with the lock's parent znode
 	Commits               // the leader commits transaction Number
-	Reports               // a real server's status has changed; see Report
+	Reports               // a real server's status has changed; see ServerStatus
 	ZnodeDeleted          // the znode Path was deleted by an unknown client
 	KeyExpires            // the key Path, which no process owns, expires
 	// Decisions of a sentinel. Unless noted otherwise, About is the master.
@@ -339,7 +339,7 @@ var workNames = [numWorkKinds]string{"", "starts", "set_up", "commits", "reports
 
 func (w WorkKind) String() string { return workNames[w] }
 
-// WorkInfo holds the details of a [Work] event. The meaning of the other fields depends on What; see the [WorkKind]
+// WorkInfo holds the details of a [Work] event. The meaning of the other fields depends on Kind; see the [WorkKind]
 // constants.
 type WorkInfo struct {
 	Kind          WorkKind
@@ -349,7 +349,7 @@ type WorkInfo struct {
 	Path          string
 }
 
-// An Event is one entry of a trace. Its details are stored in typed fields. Text is for display only, and program logic
+// An Event is one thing that happened in a run. Its details are stored in typed fields. Text is for display only, and program logic
 // must not depend on it. The exceptions are the operation of a fault, which [Trace.FaultOf] returns, and the resources of a
 // multi-lock, which [Trace.Conflicting] takes into account.
 type Event struct {

@@ -73,7 +73,7 @@ func (h Holds) Contains(lock string) bool {
 	return false
 }
 
-// Permits returns the number of permits that h takes from a lock that has total permits. Nested holds do not add up:
+// Permits returns how many of a lock's total permits h takes. Nested holds do not add up:
 // the largest one counts.
 func (h Holds) Permits(lock string, total int) int {
 	taken := 0
@@ -88,7 +88,7 @@ func (h Holds) Permits(lock string, total int) int {
 // Unlimited is the number of permits of a lock that any number of clients can share.
 const Unlimited = 1 << 20
 
-// Permits returns the number of permits that h takes from a lock that has total permits.
+// Permits returns how many of a lock's total permits h takes.
 func (h Hold) Permits(total int) int {
 	if h.Share == 0 {
 		return total

@@ -21,10 +21,10 @@ func (t *Trace) deliver(at Time, from, to Node, class Class) {
 func TestOutageStartAndEnd(t *testing.T) {
 	const a, s1, s2, s3 = Node(0), Node(1), Node(2), Node(3)
 	for _, c := range []struct {
-		name   string
-		duties [3]ServerRoleKind
-		do     func(t *Trace)
-		want   []Outage
+		name  string
+		roles [3]ServerRoleKind
+		do    func(t *Trace)
+		want  []Outage
 	}{
 		{"follower crashes", [3]ServerRoleKind{Leading, Following, Following}, func(t *Trace) { t.crashServer(1, s2) }, nil},
 		{"leader crashes", [3]ServerRoleKind{Leading, Following, Following}, func(t *Trace) {
@@ -51,8 +51,8 @@ func TestOutageStartAndEnd(t *testing.T) {
 	} {
 		tr := New(false)
 		tr.AddNode("a", Process)
-		for i, duty := range c.duties {
-			tr.SetServerRole(tr.AddNode([]string{"s1", "s2", "s3"}[i], Server), ServerRole{duty, NoNode})
+		for i, role := range c.roles {
+			tr.SetServerRole(tr.AddNode([]string{"s1", "s2", "s3"}[i], Server), ServerRole{role, NoNode})
 		}
 		c.do(tr)
 		if got := tr.Summary().Outages; !slices.Equal(got, c.want) {

@@ -55,17 +55,17 @@ var healthNames = [...]string{"alive", "paused", "crashed"}
 
 func (l Health) String() string { return healthNames[l] }
 
-// Proc is the state of a process. For a server, only Life is meaningful.
+// Proc is the state of a process. For a server, only Health is meaningful.
 type Proc struct {
 	Phase     ProcPhase
 	ConnState ConnState
 	Health    Health
 	Waiting   bool
-	// Reopening is set while View is SessionExpired, if the client library is opening a new session. The process's code
+	// Reopening is set while ConnState is SessionExpired, if the client library is opening a new session. The process's code
 	// carries on meanwhile, and Session is still the expired one.
 	Reopening bool
 
-	WaitOn     string // the awaited znode, channel, database lock or ListWait result, or ""
+	WaitOn     string // the awaited znode, channel, database lock or Redis list (see BlockedOn), or ""
 	Session    int64
 	Since      Time // when the current phase began
 	LatestHold Hold // the latest hold that was requested, acquired or released
@@ -74,7 +74,7 @@ type Proc struct {
 	resources heldResources // set by Trace.SetProc
 }
 
-// SourcePos is a source position in a recipe.
+// SourcePos is a line of a recipe.
 type SourcePos struct {
 	File string
 	Line int32
@@ -185,7 +185,7 @@ type Key struct {
 	Expires Time   // expiry time if the server's clock does not jump, or Forever
 }
 
-// ServerRoleKind is the role of a server in its cluster.
+// ServerRoleKind distinguishes the roles in a ZooKeeper ensemble, those in a Redis cluster, and a database.
 type ServerRoleKind uint8
 
 const (
@@ -203,7 +203,7 @@ var serverRoleNames = [...]string{"", "looking", "following", "leading", "master
 
 func (k ServerRoleKind) String() string { return serverRoleNames[k] }
 
-// ServerRole is a server's own view of its role in the cluster.
+// ServerRole is the part that a server plays in its cluster, as that server sees it.
 type ServerRole struct {
 	Kind ServerRoleKind
 	Of   Node // the server that it follows, replicates or monitors, or NoNode
@@ -292,12 +292,12 @@ func (m ServerMode) String() string { return serverModeNames[m] }
 type ServerStatus struct {
 	Mode     ServerMode
 	Reason   string // the server's own explanation of why it is not serving
-	Clients  string // the connected processes in encoded form; see Report.Connected
+	Clients  string // the connected processes in encoded form; see ServerStatus.Connected
 	Watches  int32
 	Sessions int32 // number of the run's sessions that the server knows of
 	Owners   int32 // number of those sessions that own ephemeral znodes
 	At       Time
-	Listing  string // the ephemeral znodes in encoded form, or "" if the server did not list them; see Report.Ephemerals
+	Listing  string // the ephemeral znodes in encoded form, or "" if the server did not list them; see ServerStatus.Ephemerals
 }
 
 // SetConnected records the processes that are connected to the server. Call it once per report.

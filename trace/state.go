@@ -14,7 +14,7 @@ import (
 // can be applied and undone. A State obtained from a cursor is valid only until the cursor moves.
 type State struct {
 	At              Time        // time of the last event applied
-	Procs           []Proc      // indexed by node; for a server, only Life is meaningful
+	Procs           []Proc      // indexed by node; for a server, only Health is meaningful
 	SourcePositions []SourcePos // each node's recipe position at its latest request or wait; cleared by a phase change
 	Counts          Counts
 	Znodes          map[ZnodeKey]Znode

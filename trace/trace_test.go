@@ -27,7 +27,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 			e.Msg = Msg{Class: Class(rapid.IntRange(0, int(numClasses)-1).Draw(r, "class")),
 				Op: Op(rapid.IntRange(0, int(numOps)-1).Draw(r, "op")), Path: rapid.SampledFrom([]string{"", "/a", "/b"}).Draw(r, "path"),
 				Err: rapid.SampledFrom([]string{"", "NoNode"}).Draw(r, "err"), Zxid: rapid.Int64Range(0, 9).Draw(r, "zxid"),
-				Again: rapid.Bool().Draw(r, "again"), Purpose: Purpose(rapid.IntRange(0, int(numPurposes)-1).Draw(r, "aim")), Number: rapid.Int64Range(-1, 1).Draw(r, "number"),
+				Again: rapid.Bool().Draw(r, "again"), Purpose: Purpose(rapid.IntRange(0, int(numPurposes)-1).Draw(r, "purpose")), Number: rapid.Int64Range(-1, 1).Draw(r, "number"),
 				About: node("about"), Mode: ZnodeMode(rapid.IntRange(0, 2).Draw(r, "mode")), New: rapid.Bool().Draw(r, "new")}
 			sends = append(sends, t.Len())
 		case e.Kind.HasMsg():
@@ -63,7 +63,7 @@ func addRandomEvents(r *rapid.T, t *Trace, events int) {
 			case 7:
 				t.SetServerStatus(node("server"), rapid.SampledFrom([]ServerStatus{{}, {Mode: Refuses, Reason: "not now", At: at}, {Mode: LeaderMode, Clients: "0", Watches: 1, Listing: `{"/a":1}`}}).Draw(r, "report"))
 			case 6:
-				t.SetServerRole(node("server"), rapid.SampledFrom([]ServerRole{{}, {Leading, NoNode}, {Replica, node("of")}}).Draw(r, "duty"))
+				t.SetServerRole(node("server"), rapid.SampledFrom([]ServerRole{{}, {Leading, NoNode}, {Replica, node("of")}}).Draw(r, "role"))
 			}
 		}
 	}

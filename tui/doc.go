@@ -20,17 +20,4 @@
 // [Options.Real].
 //
 // Package internal/presentation/walkthrough selects the panes, glossary terms and summary for both this UI and the pages.
-//
-// # Shared parts
-//
-// These packages in tui/internal serve every screen:
-//
-//   - terminal runs the app behind a watchdog, so that an interrupt ends it even if it hangs. It also keeps the cursor
-//     at the caret, for input methods.
-//   - keybar draws the last line, which always names a key that leaves. Package internal/text/keys defines the keys.
-//   - help has the sheet that lists the keys, and the menu of actions on a screen where the user types.
-//   - chrome draws the header, the button and the band of a win, and bigtext draws large figures.
-//   - click finds the click targets that a screen has marked.
-//   - textedit implements all text fields.
-//   - workfile stores the user's code.
 package tui

@@ -20,11 +20,9 @@ type ACL struct {
 	ID     string // for the "digest" scheme, user:base64(sha1(user:password))
 }
 
-// OpenACL grants all permissions to everyone. It is the default for Create.
-var OpenACL = []ACL{{PermAll, "world", "anyone"}}
-
-// CreatorACL grants all permissions to the identities of the creating session.
-var CreatorACL = []ACL{{PermAll, "auth", ""}}
-
-// ReadOnlyACL grants only read permission, to everyone.
-var ReadOnlyACL = []ACL{{PermRead, "world", "anyone"}}
+// Common access control lists.
+var (
+	OpenACL     = []ACL{{PermAll, "world", "anyone"}}  // all permissions for everyone; the default for Create
+	CreatorACL  = []ACL{{PermAll, "auth", ""}}         // all permissions for the identities of the creating session
+	ReadOnlyACL = []ACL{{PermRead, "world", "anyone"}} // only read permission, for everyone
+)

@@ -1,6 +1,13 @@
-// Package zk defines the ZooKeeper types, errors and validation rules used throughout Lockstep.
-// Import it to write Go code that uses a simulated or real session.
+// Package zk defines [Client], a session with ZooKeeper. Packages fakezk and realzk both implement it, so code that uses a Client
+// runs on simulated and real servers.
 //
-// [Client] is the interface that lock recipes use, with both simulated and real servers. [Request]
-// and [Reply] represent the same operations as values, for servers and codecs.
+//	path, err := client.Create("/lock/n-", nil, zk.EphemeralSequential)
+//
+// # Entry points
+//
+//   - [Client] has the requests. They fail with an [Error], such as [ErrNodeExists], and those that end in W return a [Watch].
+//   - [Join], [Parent], [Base] and [SequenceNumber] build and split paths.
+//   - [Client.Multi] takes a list of [Request] values, such as one from [NewCreate].
+//
+// [Version], [TimeoutRange], [Timing] and [Znode] describe the servers of a run.
 package zk

@@ -101,6 +101,10 @@ const (
 	WatcherChildren WatcherType = 1
 	WatcherData     WatcherType = 2
 	WatcherAny      WatcherType = 3
+
+	// See [Version.HasPersistentWatcherTypes].
+	WatcherPersistent          WatcherType = 4
+	WatcherPersistentRecursive WatcherType = 5
 )
 
 func (r *CreateRequest) Op() Op  { return r.Code }
@@ -111,12 +115,6 @@ func (r *CheckRequest) Op() Op   { return OpCheck }
 // NewCreate returns a create request with the opcode that the mode requires: createContainer for containers, createTTL
 // for TTL modes, and create otherwise. A nil acl means [OpenACL].
 func NewCreate(path string, data []byte, mode Mode, acl []ACL, ttl int64) *CreateRequest {
-	r := MakeCreate(path, data, mode, acl, ttl)
-	return &r
-}
-
-// MakeCreate is like [NewCreate] but returns a value, so that the caller can avoid an allocation.
-func MakeCreate(path string, data []byte, mode Mode, acl []ACL, ttl int64) CreateRequest {
 	if acl == nil {
 		acl = OpenACL
 	}
@@ -127,7 +125,7 @@ func MakeCreate(path string, data []byte, mode Mode, acl []ACL, ttl int64) Creat
 	case mode.IsTTL():
 		code = OpCreateTTL
 	}
-	return CreateRequest{Code: code, Path: path, Data: data, ACL: acl, Mode: mode, TTL: ttl}
+	return &CreateRequest{Code: code, Path: path, Data: data, ACL: acl, Mode: mode, TTL: ttl}
 }
 
 // AnyVersion is an expected version that matches every version of a znode.

@@ -20,12 +20,6 @@ func (v Version) WatcherTypesSelectOneTime() bool { return v >= V39 }
 // [WatcherPersistentRecursive] (ZOOKEEPER-4472).
 func (v Version) HasPersistentWatcherTypes() bool { return v >= V39 }
 
-// The watcher types of [Version.HasPersistentWatcherTypes].
-const (
-	WatcherPersistent          WatcherType = 4
-	WatcherPersistentRecursive WatcherType = 5
-)
-
 // EventsHaveZxid reports whether a watch event carries the zxid of the transaction that fired it (ZOOKEEPER-4655). The
 // events with which setWatches reports missed changes never do.
 func (v Version) EventsHaveZxid() bool { return v >= V39 }

@@ -1,6 +1,11 @@
 // Package zkcore implements the request processing of a single ZooKeeper server. It is intended for Lockstep's own use.
 // It follows 3.8.0 or 3.9, and package zk names each difference between them.
 //
+// A user of package fakezk needs only [Options], which configures a server. To drive a core directly, create it with [New], open
+// a session with [Core.Connect], and call [Core.Request] and [Core.Expire].
+//
+// # Design
+//
 // A [Core] is a deterministic state machine with no network, clock or goroutines. The caller supplies the time and
 // session for each request, and receives replies and watch events as values. The simulator, the model checker, the test
 // server and the conformance tests all use the same core.

@@ -7,7 +7,7 @@ import (
 )
 
 // Kind identifies a fault, or the recovery from one. The values must not change between releases, so add new kinds at
-// the end.
+// the end. docs/maintaining.md has the steps.
 type Kind uint8
 
 // The kinds of fault.

@@ -1,5 +1,7 @@
 // Package quiz asks the user to predict what happens in a run, and scores the answers against the outcome. It is
 // intended for Lockstep's own use.
+//
+// [New] returns the [Sheet] that keeps a run's answers, and [NewQuestion] the dialog that asks for one.
 package quiz
 
 import (

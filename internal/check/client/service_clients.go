@@ -38,11 +38,11 @@ func roundTrip[R any](p *process, r zk.Request, watch *source) (reply R, err err
 }
 
 func (c zkClient) Create(path string, data []byte, mode zk.Mode, opts ...zk.CreateOption) (string, error) {
-	r := zk.MakeCreate(path, data, mode, nil, 0)
+	r := zk.NewCreate(path, data, mode, nil, 0)
 	for _, opt := range opts {
-		opt(&r)
+		opt(r)
 	}
-	reply, err := roundTrip[zk.CreateReply](c.process, &r, nil)
+	reply, err := roundTrip[zk.CreateReply](c.process, r, nil)
 	return reply.Path, err
 }
 
