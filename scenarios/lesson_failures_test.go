@@ -83,18 +83,6 @@ func TestLeaderFailoverPassesLockBeforeRestart(t *testing.T) {
 	}
 }
 
-func TestSearchKnowsTermsOfZooKeeperPaper(t *testing.T) {
-	for query, want := range map[string]string{
-		"FIFO client order":               "stale-read",
-		"simple lock":                     "herd",
-		"simple lock without herd effect": "queue",
-	} {
-		if got := bestMatch(query).Lesson; got != want {
-			t.Errorf("%q finds %q, want %q", query, got, want)
-		}
-	}
-}
-
 // These texts are shown for every parameter value, or describe several libraries, so they must state their conditions.
 func TestFailureTextsStateTheirConditions(t *testing.T) {
 	for _, c := range []struct{ file, want, omit string }{

@@ -40,8 +40,8 @@ func (e unknownLessonError) Topic() (name string, lessons []string) {
 	if e.meant() != "" {
 		return e.name, nil
 	}
-	for _, match := range Search(e.name) {
-		lessons = append(lessons, match.Lesson)
+	for _, match := range SearchIndex().Lessons(e.name) {
+		lessons = append(lessons, match.Name)
 	}
 	return e.name, lessons[:min(len(lessons), maxSuggestedLessons)]
 }
@@ -61,7 +61,7 @@ func spelledLike(word string, names []string) string {
 }
 
 // isTopic reports whether a lesson has a word in its name, its title or its tags.
-func isTopic(word string) bool { return len(search.LessonsAbout(Catalog(), word)) > 0 }
+func isTopic(word string) bool { return len(search.LessonsAbout(SearchIndex(), word)) > 0 }
 
 // fileNamedLike returns an existing file that name may stand for, or "".
 func fileNamedLike(name string) string {

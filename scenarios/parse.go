@@ -19,7 +19,7 @@ var sectionNames = []string{"title", "chapter", "goal", "tags", "questions", "so
 // Parse reads and validates a scenario. It checks the default parameter values, and then up to 16 other values, one
 // parameter at a time: the other value of a boolean, each value in a "oneof" list, and the "min" and "max" bounds.
 //
-// The error is of type [Errors].
+// The error is of type [mistake.Errors].
 func Parse(file string, src []byte) (*Scenario, error) {
 	return parse(file, src, newRecipeFiles("", nil))
 }
@@ -171,7 +171,7 @@ func (v trialValue) asValues() map[string]string {
 }
 
 // explain adds the value and the reason for trying it to the errors that it has caused.
-func (v trialValue) explain(errs []*Error) {
+func (v trialValue) explain(errs []*mistake.Error) {
 	for _, e := range errs {
 		e.Found += fmt.Sprintf(" (when %s is %s; %s)", v.param, expression.Format(v.value), v.reason)
 	}
@@ -200,7 +200,7 @@ func (s *Scenario) trialValues() []trialValue {
 
 // tryBind binds the scenario with the given values and returns only the errors. The set missing names the parameters
 // that have no value because their declarations are invalid.
-func (s *Scenario) tryBind(missing map[string]bool, values map[string]string) []*Error {
+func (s *Scenario) tryBind(missing map[string]bool, values map[string]string) []*mistake.Error {
 	b := &binder{Scenario: s, missing: missing}
 	b.bind(values)
 	return b.errs

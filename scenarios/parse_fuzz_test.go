@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 )
 
@@ -41,7 +42,7 @@ func FuzzParse(f *testing.F) {
 			if errAgain == nil || err.Error() != errAgain.Error() {
 				t.Fatalf("first parse: %v\nsecond parse: %v", err, errAgain)
 			}
-			for _, e := range err.(Errors) {
+			for _, e := range err.(mistake.Errors) {
 				if e.Line < 1 || e.Column < 1 || e.Found == "" {
 					t.Fatalf("incomplete: %+v", e)
 				}

@@ -222,7 +222,7 @@ func (b *binder) assignParams(values map[string]string) {
 		}
 		v, err := p.Type.parse(text)
 		if err != nil || !p.Accepts(v) {
-			e := &Error{File: b.File, Param: p.Name, Found: "invalid value " + quote(text), Expected: p.Allowed()}
+			e := &mistake.Error{File: b.File, Param: p.Name, Found: "invalid value " + quote(text), Expected: p.Allowed()}
 			if _, err := expression.ParseDuration(text); p.Type == Duration && errors.Is(err, expression.ErrNoUnit) {
 				e.Found, e.Expected = err.Error(), ""
 			}
@@ -238,7 +238,7 @@ func (b *binder) assignParams(values map[string]string) {
 		if slices.Contains(names, given) {
 			continue
 		}
-		e := &Error{File: b.File, Param: given, Found: "there is no parameter " + given, Expected: mistake.Either(names), Suggestion: mistake.Nearest(given, names)}
+		e := &mistake.Error{File: b.File, Param: given, Found: "there is no parameter " + given, Expected: mistake.Either(names), Suggestion: mistake.Nearest(given, names)}
 		if len(names) == 0 {
 			e.Found, e.Expected = "this scenario has no parameters", ""
 		} else {

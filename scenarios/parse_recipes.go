@@ -17,6 +17,7 @@ import (
 
 	"lockstep/internal/recipe"
 	"lockstep/internal/service"
+	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/termtext"
 	"lockstep/internal/text/textfile"
 	"lockstep/scenarios/internal/yamltree"
@@ -222,7 +223,7 @@ func isRecipeFileName(text string) bool {
 // loadRecipe calls read and stores the recipe in the plan, or reports the errors.
 func (b *binder) loadRecipe(n *yamltree.Node, read func() (*recipe.Recipe, error)) {
 	r, err := read()
-	var errs Errors
+	var errs mistake.Errors
 	var unknown *recipe.OverrideError
 	switch {
 	case err == nil:

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/guess"
 )
 
@@ -20,9 +21,9 @@ func scenarioWith(entry string) string {
 	return strings.Join(append(lines, entry), "\n")
 }
 
-func errorsOf(src string) Errors {
+func errorsOf(src string) mistake.Errors {
 	_, err := Parse("t.yaml", []byte(src))
-	all, _ := err.(Errors)
+	all, _ := err.(mistake.Errors)
 	return all
 }
 
@@ -98,19 +99,19 @@ func TestGuessesTakeAnyValue(t *testing.T) {
 // leadsTo reports whether a guess in the given entry gets its hint, and whether the hint's word is valid there.
 func leadsTo(at guess.Place, format, word string, hint guess.Hint) bool {
 	isKey := at < guess.Lock
-	parse := func(word string) Errors {
+	parse := func(word string) mistake.Errors {
 		if !isKey {
 			return errorsOf(scenarioWith(fmt.Sprintf(format, word)))
 		}
 		return errorsOf(fmt.Sprintf(format, word+": x")) // alone, so that the right key is not taken
 	}
 	start, _, _ := strings.Cut(hint.Example, "<") // the value x may fill a slot
-	isSuggested := slices.ContainsFunc(parse(word), func(e *Error) bool { return strings.Contains(e.Suggestion, cmp.Or(hint.Word, start)) })
+	isSuggested := slices.ContainsFunc(parse(word), func(e *mistake.Error) bool { return strings.Contains(e.Suggestion, cmp.Or(hint.Word, start)) })
 	switch {
 	case !isSuggested || hint.Word == "":
 		return isSuggested
 	case isKey: // the value x may be invalid
-		isUnknown := func(e *Error) bool {
+		isUnknown := func(e *mistake.Error) bool {
 			return strings.HasPrefix(e.Found, "unknown") && strings.HasSuffix(e.Found, quote(hint.Word))
 		}
 		return !slices.ContainsFunc(parse(hint.Word), isUnknown)

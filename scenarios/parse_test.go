@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/text/mistake"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected errors and golden transcripts, and add a missing sample trace")
@@ -38,14 +39,14 @@ func TestInvalidScenarios(t *testing.T) {
 // TestErrorFields checks that the parts of an error are available as fields.
 func TestErrorFields(t *testing.T) {
 	_, err := Parse("two.yaml", []byte("title: Two\nlok: queue\n"))
-	var e *Error
+	var e *mistake.Error
 	if !errors.As(err, &e) {
-		t.Fatalf("%T is not an *Error", err)
+		t.Fatalf("%T is not a *mistake.Error", err)
 	}
 	if e.File != "two.yaml" || e.Line != 1 || e.Column != 1 {
 		t.Errorf("the first error is at %s:%d:%d", e.File, e.Line, e.Column)
 	}
-	all, ok := err.(Errors)
+	all, ok := err.(mistake.Errors)
 	if !ok || len(all) != 2 {
 		t.Fatalf("got %T with %d errors", err, len(all))
 	}

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/recipe"
 	"lockstep/internal/service"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/yamltree"
 	"lockstep/trace/fault"
 )
@@ -250,9 +251,9 @@ test.yaml:44:15: timeout evaluates to 0s; expected a duration from 1ns to 1000h
 		if err == nil || err.Error() != c.want {
 			t.Errorf("%v: got\n%v\nwant\n%s", c.values, err, c.want)
 		}
-		var e *Error
+		var e *mistake.Error
 		if !errors.As(err, &e) {
-			t.Errorf("%v: %T is not an *Error", c.values, err)
+			t.Errorf("%v: %T is not a *mistake.Error", c.values, err)
 		}
 	}
 	noParams := mustParse(t, minimalScenario("", ""))

@@ -16,6 +16,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/trace"
 )
 
@@ -79,7 +80,7 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 
 // countRemaining adds the number of further errors to the first of a list, because editors and grades show only that one.
 func countRemaining(err error) error {
-	all, _ := errors.AsType[Errors](err)
+	all, _ := errors.AsType[mistake.Errors](err)
 	if len(all) < 2 {
 		return err
 	}

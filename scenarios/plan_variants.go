@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockstep/internal/recipe"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
@@ -59,7 +60,7 @@ func (p *Plan) variants(param Param) (all []*Plan, err error) {
 		trial := trialValue{param.Name, v, "the run is compared with each other value"}
 		other, err := p.withValues(trial.asValues())
 		if err != nil {
-			errs, _ := errors.AsType[Errors](err)
+			errs, _ := errors.AsType[mistake.Errors](err)
 			trial.explain(errs)
 			return nil, err
 		}

@@ -15,7 +15,7 @@ import (
 // An unknownName is a string that an expression compares with a phase, a view or a client, but that names none. The result of
 // that comparison cannot vary, so an invariant may hold without testing anything.
 type unknownName struct {
-	warning Error
+	warning mistake.Error
 	client  string // the string, if it is compared with a client
 }
 
@@ -87,7 +87,7 @@ func participleOf(verb string, names []string) string {
 }
 
 // nameWarnings returns a warning for each unknown name, except a client that another value of a parameter adds.
-func (p *Plan) nameWarnings() (warnings []*Error) {
+func (p *Plan) nameWarnings() (warnings []*mistake.Error) {
 	if len(p.unknownNames) == 0 {
 		return nil
 	}
@@ -100,7 +100,7 @@ func (p *Plan) nameWarnings() (warnings []*Error) {
 			}
 		}
 	}
-	reported := map[Error]bool{}
+	reported := map[mistake.Error]bool{}
 	for _, n := range p.unknownNames {
 		if !clients[n.client] && !reported[n.warning] {
 			reported[n.warning] = true

@@ -20,7 +20,7 @@ func (p *Plan) positionError(s *ScriptStep, err error) error {
 			if lines, n := strings.Split(src.Text, "\n"), int(loop.At.Line); src.File == loop.At.File && n >= 1 && n <= len(lines) {
 				line := strings.Repeat(" ", src.Indent) + lines[n-1]
 				column := 1 + len(line) - len(strings.TrimLeft(line, " \t"))
-				return &Error{File: src.File, Line: src.Line + n, Column: column, Found: loop.Message, Source: line}
+				return &mistake.Error{File: src.File, Line: src.Line + n, Column: column, Found: loop.Message, Source: line}
 			}
 		}
 	}

@@ -42,18 +42,6 @@ type Scenario struct {
 	written     *Scenario // the scenario with its own lock
 }
 
-// Matches reports whether every word of the query occurs in the scenario's name, title, chapter, goal or tags, or in
-// the extra texts.
-func (s *Scenario) Matches(query string, extra ...string) bool {
-	return Matches(query, append([]string{s.Name(), s.Title, s.Chapter, s.Goal, strings.Join(s.Tags, ", ")}, extra...)...)
-}
-
-// HasWords reports whether text contains every word of the query, ignoring case.
-func HasWords(text, query string) bool {
-	text = strings.ToLower(text)
-	return !slices.ContainsFunc(strings.Fields(strings.ToLower(query)), func(w string) bool { return !strings.Contains(text, w) })
-}
-
 // Location identifies the scenario in error messages. It returns "the lesson NAME" for an embedded lesson, and the file
 // name otherwise.
 func (s *Scenario) Location() string {

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"context"
-	"embed"
 	"errors"
 	"fmt"
 	"io"
@@ -11,19 +10,11 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/text/mistake"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
 )
-
-//go:embed tasks/*.yaml
-var taskFS embed.FS
-
-// taskOrder omits "queue", which is released but teaches the lock without its recheck.
-var taskOrder = []string{"tree", "ephemeral", "watch", "version", "lock", "herd", "queue-recheck", "fencing"}
-
-// TaskNames returns the names of the built-in tasks in teaching order.
-func TaskNames() []string { return slices.Clone(taskOrder) }
 
 // FindTask returns the built-in task with the given name or, if [IsPath] reports true, the task in that file.
 func FindTask(ctx context.Context, nameOrFile string) (*ShellTask, error) {
@@ -39,11 +30,9 @@ func FindTask(ctx context.Context, nameOrFile string) (*ShellTask, error) {
 		}
 		return ParseTask(ctx, nameOrFile, src)
 	}
-	file := "tasks/" + nameOrFile + ".yaml"
-	src, err := taskFS.ReadFile(file)
+	file, src, err := catalog.ReadTask(nameOrFile)
 	if err != nil {
-		return nil, fmt.Errorf("unknown task %q%s; the tasks are %s", nameOrFile,
-			mistake.DidYouMean(mistake.Nearest(nameOrFile, taskOrder)), strings.Join(taskOrder, ", "))
+		return nil, err
 	}
 	b, task := parseTask(file, src) // the tests play the solution
 	task.Name = nameOrFile
@@ -51,7 +40,7 @@ func FindTask(ctx context.Context, nameOrFile string) (*ShellTask, error) {
 	return task, err
 }
 
-// ParseTask reads a task file, and verifies that its solution solves it. Errors in the file are of type [Errors].
+// ParseTask reads a task file, and verifies that its solution solves it. Errors in the file are of type [mistake.Errors].
 func ParseTask(ctx context.Context, file string, src []byte) (*ShellTask, error) {
 	b, task := parseTask(mistake.Visible(file), src)
 	if len(b.errs) == 0 {
@@ -82,8 +71,7 @@ func newTaskBinder(file string, src []byte) (taskBinder, *yamltree.Node) {
 	return taskBinder{&binder{Scenario: &Scenario{File: file, source: text}, errs: errs}, map[string][]remark{}}, root
 }
 
-// describeTask parses only the title, goal, tags and text of a task, which is much faster than compiling its expressions.
-func describeTask(file string, src []byte) (taskBinder, *ShellTask) {
+func parseTask(file string, src []byte) (taskBinder, *ShellTask) {
 	b, root := newTaskBinder(file, src)
 	task := &ShellTask{Source: string(src)}
 	if root == nil {
@@ -99,11 +87,6 @@ func describeTask(file string, src []byte) (taskBinder, *ShellTask) {
 	if n := b.sections["text"]; n != nil && b.checkText(n) {
 		task.Text = strings.TrimSpace(n.Text)
 	}
-	return b, task
-}
-
-func parseTask(file string, src []byte) (taskBinder, *ShellTask) {
-	b, task := describeTask(file, src)
 	task.lock, task.storage = b.line(b.sections["lock"]), b.line(b.sections["storage"])
 	b.optionalBool(b.sections["token_from_lock"], &task.tokenFromLock)
 	task.Setup, task.Solution = b.shellCommands(b.sections["setup"]), b.shellCommands(b.sections["solution"])

@@ -12,9 +12,9 @@ import (
 	"lockstep/scenarios/internal/zkcli"
 )
 
-// mistakeFS is separate from taskFS, which the browser simulator does not need.
+// mistakeFS holds the lists of common mistakes that a task can name.
 //
-//go:embed tasks/mistakes/*.yaml
+//go:embed mistakes/*.yaml
 var mistakeFS embed.FS
 
 // A remark is a sentence about an operation that meets a condition: a mistake or a conclusion.
@@ -134,7 +134,7 @@ func (b taskBinder) remarks(n *yamltree.Node, in expression.Scope) (all []remark
 
 // commonMistakes returns the built-in list that n names. Such a list refers to no step.
 func (b taskBinder) commonMistakes(n *yamltree.Node) []remark {
-	const dir = "tasks/mistakes"
+	const dir = "mistakes"
 	file := dir + "/" + n.Text + ".yaml"
 	src, err := mistakeFS.ReadFile(file)
 	if err != nil {

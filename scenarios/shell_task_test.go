@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -97,7 +98,7 @@ var taskRoutes = map[string]struct{ right, wrong []string }{
 }
 
 func TestTaskRoutes(t *testing.T) {
-	for _, name := range append(scenarios.TaskNames(), "queue") {
+	for _, name := range append(catalog.TaskNames(), "queue") {
 		t.Run(name, func(t *testing.T) {
 			s := newTaskShell(t, name)
 			task, routes := s.Task(), taskRoutes[name]
@@ -267,8 +268,8 @@ func TestTaskErrors(t *testing.T) {
 
 func FuzzParseTask(f *testing.F) {
 	f.Add([]byte(smallTask))
-	for _, name := range scenarios.TaskNames() {
-		src, err := os.ReadFile("tasks/" + name + ".yaml")
+	for _, name := range catalog.TaskNames() {
+		_, src, err := catalog.ReadTask(name)
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -284,7 +285,7 @@ func FuzzParseTask(f *testing.F) {
 // At each point of a task's solution, any command that undoes a step must say why.
 func TestLostStepHasAReason(t *testing.T) {
 	tier.Slow(t)
-	for _, name := range scenarios.TaskNames() {
+	for _, name := range catalog.TaskNames() {
 		s := newTaskShell(t, name)
 		paths := map[string]bool{}
 		for _, line := range slices.Concat(s.Task().Setup, s.Task().Solution) {

@@ -13,11 +13,11 @@ import (
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/topology"
 )
 
@@ -38,7 +38,7 @@ type gameWatcher struct {
 // watchGames calls test for each challenge in each language.
 func watchGames(t *testing.T, opts Options, w, h int, test func(*gameWatcher)) {
 	for _, language := range i18n.Languages() {
-		for _, name := range append(scenarios.ChallengeNames(), unlistedChallenge) {
+		for _, name := range append(catalog.ChallengeNames(), unlistedChallenge) {
 			t.Run(fmt.Sprintf("%s-%s-%dx%d", name, language, w, h), func(t *testing.T) {
 				defer i18n.Use(language)()
 				test(watchGame(t, opts, name, w, h))

@@ -11,10 +11,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 func TestChallengesFromTheList(t *testing.T) {
@@ -43,7 +43,7 @@ func TestChallengesFromTheList(t *testing.T) {
 		t.Errorf("the next challenge is %s", next)
 	}
 	d.expectAfter("Break this lock", "q", "G")
-	for range len(scenarios.ChallengeNames()) - 2 {
+	for range len(catalog.ChallengeNames()) - 2 {
 		d.press("k")
 	}
 	d.expectAfter("Lock everyone out", "enter")
@@ -53,7 +53,7 @@ func TestChallengesFromTheList(t *testing.T) {
 		t.Errorf("the win leads to the lesson %q", d.lesson)
 	}
 	for name, want := range map[string]progress.State{"queue-by-name": progress.Solved, "persistent": progress.Done, "queue": progress.New} {
-		if got := progress.Open(file).Of(scenarios.ChallengeKey(name)); got != want {
+		if got := progress.Open(file).Of(catalog.ChallengeKey(name)); got != want {
 			t.Errorf("%s has the state %d, want %d", name, got, want)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/rivo/uniseg"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
@@ -109,7 +110,7 @@ func TestLessonListInChinese(t *testing.T) {
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.press("L", "羊群效应")
 	const sandbox, claims = 1, 2
-	for range len(scenarios.Names()) + len(scenarios.TaskNames()) + sandbox + len(scenarios.ChallengeNames()) + claims {
+	for range len(scenarios.Names()) + len(catalog.TaskNames()) + sandbox + len(catalog.ChallengeNames()) + claims {
 		checkScreen(t, d.View())
 		d.press("j")
 	}

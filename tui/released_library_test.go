@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -33,7 +34,7 @@ func TestReleasedStarsOfUnlistedActivities(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	challenge, err := scenarios.FindChallenge("go-zookeeper")
+	challenge, err := catalog.FindChallenge("go-zookeeper")
 	if err != nil {
 		t.Fatal(err)
 	}

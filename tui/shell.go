@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/realio/userio"
 	"lockstep/scenarios"
@@ -82,18 +83,18 @@ func (a *App) newSession(name string) (*scenarios.Shell, error) {
 
 // trackShell saves the progress in the sandbox or a built-in task. A task that is solved within par earns a star.
 func (a *App) trackShell(s *shell.Model) {
-	key, state := scenarios.SandboxKey, progress.Done
+	key, state := catalog.SandboxKey, progress.Done
 	p, commands := s.Progress()
 	switch task := s.Task(); {
 	case commands == 0 || task != nil && task.Name == "":
 		return
 	case task == nil:
 	case !p.Solved:
-		key, state = scenarios.TaskKey(task.Name), progress.Opened
+		key, state = catalog.TaskKey(task.Name), progress.Opened
 	case p.Commands <= task.Par:
-		key, state = scenarios.TaskKey(task.Name), progress.Solved
+		key, state = catalog.TaskKey(task.Name), progress.Solved
 	default:
-		key = scenarios.TaskKey(task.Name)
+		key = catalog.TaskKey(task.Name)
 	}
 	a.saveProgress(key, state)
 }

@@ -4,8 +4,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
-	"lockstep/scenarios"
 )
 
 func TestTasksSaveProgress(t *testing.T) {
@@ -23,7 +23,7 @@ func TestTasksSaveProgress(t *testing.T) {
 	d.expectAfter("Lockstep shell", "esc", "G", "k", "k", "k", "k", "k", "k", "k", "k", "k", "enter")
 	d.expectAfter("✓ Sandbox", "ls /", "enter", "esc", "esc")
 	for name, want := range map[string]progress.State{"tree": progress.Solved, "ephemeral": progress.Done, "watch": progress.Opened, "lock": progress.New} {
-		if got := progress.Open(file).Of(scenarios.TaskKey(name)); got != want {
+		if got := progress.Open(file).Of(catalog.TaskKey(name)); got != want {
 			t.Errorf("%s has the state %d, want %d", name, got, want)
 		}
 	}

@@ -10,8 +10,8 @@ import (
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
-	"lockstep/scenarios"
 	"lockstep/tui"
 )
 
@@ -35,12 +35,12 @@ given moves, and the moves that are possible there.`,
 		Example: `  lockstep challenge
   lockstep challenge persistent
   lockstep challenge persistent c1.request c1.crash --plain --hint`,
-		ValidArgsFunction: cobra.FixedCompletions(scenarios.ChallengeNames(), cobra.ShellCompDirectiveNoFileComp),
+		ValidArgsFunction: cobra.FixedCompletions(catalog.ChallengeNames(), cobra.ShellCompDirectiveNoFileComp),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				args = scenarios.ChallengeNames()[:1]
+				args = catalog.ChallengeNames()[:1]
 			}
-			c, moves, err := scenarios.OpenChallenge(args[0])
+			c, moves, err := catalog.OpenChallenge(args[0])
 			if err != nil {
 				return err
 			}
@@ -72,7 +72,7 @@ given moves, and the moves that are possible there.`,
 }
 
 // formatPosition returns a position as plain text.
-func formatPosition(c *scenarios.Challenge, p *check.Position, b *board.Board, withHint bool) string {
+func formatPosition(c *catalog.Challenge, p *check.Position, b *board.Board, withHint bool) string {
 	var code, log, verdict, choices, end []string
 	for _, line := range b.Code {
 		code = append(code, fmt.Sprintf("%*s| %s", 3*c.Clients, strings.Join(line.Clients, ","), line))

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/scenarios"
 )
 
@@ -17,7 +18,7 @@ var challengeLink = regexp.MustCompile(`^([^#]*/)?challenge-[\w-]+((\.[\w-]+)?\.
 
 // openChallengeWin plays the moves in a challenge link and returns the run. It returns an error if they do not win.
 func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, error) {
-	c, moves, err := scenarios.OpenChallenge(link)
+	c, moves, err := catalog.OpenChallenge(link)
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +39,7 @@ func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, e
 
 // recordAsScenario converts a winning run to a scenario with the challenge's name and title, and records that scenario. The
 // game's plan has no source text, so a trace file of the original run could not be replayed.
-func recordAsScenario(ctx context.Context, c *scenarios.Challenge, win *scenarios.Recording) (*scenarios.Recording, error) {
+func recordAsScenario(ctx context.Context, c *catalog.Challenge, win *scenarios.Recording) (*scenarios.Recording, error) {
 	win.Plan.Scenario.Title = c.Title
 	var source bytes.Buffer
 	if err := win.Save(&source); err != nil {

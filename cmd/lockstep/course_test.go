@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/check"
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -98,7 +99,7 @@ func (t *terminal) finish(it *course.Item) {
 }
 
 func movesToWin(t *testing.T, challenge string) int {
-	c, err := scenarios.FindChallenge(challenge)
+	c, err := catalog.FindChallenge(challenge)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"slices"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/search"
 	"lockstep/internal/text/cells"
@@ -25,9 +25,9 @@ func newListCmd() *cobra.Command {
 		Args: requireNoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if strings.TrimSpace(query) != "" {
-				return printMatches(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr(), query)
+				return printMatches(cmd.OutOrStdout(), cmd.ErrOrStderr(), query)
 			}
-			return listLessons(cmd.Context(), cmd.OutOrStdout(), tableWidth())
+			return listLessons(cmd.OutOrStdout(), tableWidth())
 		},
 	}
 	cmd.Flags().StringVar(&query, "find", "", "list what matches a question or a few `words`, best first")
@@ -35,8 +35,8 @@ func newListCmd() *cobra.Command {
 }
 
 // listLessons prints the lessons and activities by chapter, with the tags that fit in width cells.
-func listLessons(ctx context.Context, w io.Writer, width int) error {
-	activities, err := scenarios.Activities(ctx)
+func listLessons(w io.Writer, width int) error {
+	activities, err := catalog.Activities()
 	if err != nil {
 		return err
 	}
@@ -61,29 +61,18 @@ func listLessons(ctx context.Context, w io.Writer, width int) error {
 
 // activityChapters returns the text of each chapter that has one of the activities. It shows each as the command that
 // starts it. These lines are not indented, because scripts read the first word of an indented line as a lesson's name.
-func activityChapters(activities []scenarios.Activity) (chapters []string) {
+func activityChapters(activities []catalog.Activity) (chapters []string) {
 	width := 0
 	for _, a := range activities {
-		width = max(width, len(subcommandOf(a)))
+		width = max(width, len(a.Name))
 	}
 	for i, a := range activities {
-		if i == 0 || a.About.Chapter != activities[i-1].About.Chapter {
-			chapters = append(chapters, i18n.Text(a.About.Chapter)+"\n")
+		if i == 0 || a.Chapter != activities[i-1].Chapter {
+			chapters = append(chapters, i18n.Text(a.Chapter)+"\n")
 		}
-		chapters[len(chapters)-1] += fmt.Sprintf("$ %s %-*s  %s\n", invocation(), width, subcommandOf(a), i18n.Text(a.About.Title))
+		chapters[len(chapters)-1] += fmt.Sprintf("$ %s %-*s  %s\n", invocation(), width, a.Name, i18n.Text(a.Title))
 	}
 	return chapters
-}
-
-// subcommandOf returns the arguments of lockstep that start an activity.
-func subcommandOf(a scenarios.Activity) string {
-	switch {
-	case a.Challenge != "":
-		return "challenge " + a.Challenge
-	case a.Task != "":
-		return "shell " + a.Task
-	}
-	return "shell"
 }
 
 // listColumns holds the widths of the columns of lessons' names and titles, and of the whole line.
@@ -148,15 +137,15 @@ func (c listColumns) printEntry(w io.Writer, s *scenarios.Scenario) {
 
 // printMatches prints the results of a search, with one section for each kind. If there are none, it offers the closest
 // entries or else the chapters. Those go to stderr, so that a script does not take them for results.
-func printMatches(ctx context.Context, w, stderr io.Writer, query string) error {
-	activities, err := scenarios.Activities(ctx)
+func printMatches(w, stderr io.Writer, query string) error {
+	activities, err := catalog.Activities()
 	if err != nil {
 		return err
 	}
-	if results := scenarios.Catalog().Search(query); len(results) > 0 {
+	if results := scenarios.SearchIndex().Search(query); len(results) > 0 {
 		return printResults(w, results, activities)
 	}
-	if closest := scenarios.Catalog().Closest(query); len(closest) > 0 {
+	if closest := scenarios.SearchIndex().Closest(query); len(closest) > 0 {
 		fmt.Fprintln(stderr, i18n.Display.T("list.closest"))
 		err = printResults(stderr, closest, activities)
 	} else {
@@ -169,7 +158,7 @@ func printMatches(ctx context.Context, w, stderr io.Writer, query string) error 
 }
 
 // printResults prints results that are grouped by kind.
-func printResults(w io.Writer, results []search.Result, activities []scenarios.Activity) error {
+func printResults(w io.Writer, results []search.Result, activities []catalog.Activity) error {
 	for len(results) > 0 {
 		n := 1
 		for n < len(results) && results[n].Kind == results[0].Kind {
@@ -204,7 +193,7 @@ func printChapters(w io.Writer) error {
 }
 
 // printSection prints results of one kind.
-func printSection(w io.Writer, results []search.Result, activities []scenarios.Activity) error {
+func printSection(w io.Writer, results []search.Result, activities []catalog.Activity) error {
 	switch results[0].Kind {
 	case search.Lesson:
 		return printLessonMatches(w, results)
@@ -215,11 +204,11 @@ func printSection(w io.Writer, results []search.Result, activities []scenarios.A
 	case search.Answer:
 		fmt.Fprintln(w, i18n.Display.T("list.answers"))
 	}
-	var found []scenarios.Activity
+	var found []catalog.Activity
 	for _, r := range results {
 		switch title, text := r.Describe(); r.Kind {
 		case search.Activity:
-			found = append(found, activities[slices.IndexFunc(activities, func(a scenarios.Activity) bool { return a.Key == r.Name })])
+			found = append(found, activities[slices.IndexFunc(activities, func(a catalog.Activity) bool { return a.Key == r.Name })])
 		case search.Claim:
 			fmt.Fprintln(w, " ", title)
 		case search.Term:

@@ -41,12 +41,12 @@ func TestPageSelectsShell(t *testing.T) {
 	}
 	file := filepath.Join(t.TempDir(), "page.html")
 	for args, want := range map[string]string{
-		"shell":                                `"key":"shell:sandbox"`,
-		"tree":                                 `"key":"task:tree"`,
-		"shell queue":                          `"key":"task:queue"`,
-		"queue":                                `"lesson":"queue"`,
-		"../../scenarios/tasks/herd.yaml":      `"key":"","task":"title: `,
-		"shell=4jI0ULBTSC5KTSxJVdBP5AIEAAD__w": `"link":"shell=`,
+		"shell":       `"key":"shell:sandbox"`,
+		"tree":        `"key":"task:tree"`,
+		"shell queue": `"key":"task:queue"`,
+		"queue":       `"lesson":"queue"`,
+		"../../internal/course/catalog/tasks/herd.yaml": `"key":"","task":"title: `,
+		"shell=4jI0ULBTSC5KTSxJVdBP5AIEAAD__w":          `"link":"shell=`,
 	} {
 		root := newRootCmd(io.Discard)
 		root.SetArgs(append([]string{"page", "--force", "-o", file}, strings.Fields(args)...))

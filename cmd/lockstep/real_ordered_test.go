@@ -18,6 +18,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/export"
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
@@ -288,7 +289,7 @@ func testOrderedInterrupt(t *testing.T, d workDir, server string) {
 
 // A trace file whose scenario gives another run must not be repeated as that other run.
 func TestTraceOfAnotherRunIsNotRepeated(t *testing.T) {
-	c, moves, err := scenarios.OpenChallenge(wonChallenge)
+	c, moves, err := catalog.OpenChallenge(wonChallenge)
 	if err != nil {
 		t.Fatal(err)
 	}

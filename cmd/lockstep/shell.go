@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/cmd/lockstep/internal/linemode"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
@@ -56,7 +57,7 @@ A line may have 4096 bytes, and a session 2000 commands and 20 clients.`,
   lockstep shell session.trace
   lockstep shell session.trace --on real`,
 		Args:              cobra.MaximumNArgs(1),
-		ValidArgsFunction: cobra.FixedCompletions(scenarios.TaskNames(), cobra.ShellCompDirectiveDefault),
+		ValidArgsFunction: cobra.FixedCompletions(catalog.TaskNames(), cobra.ShellCompDirectiveDefault),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
 			if on == "real" {

@@ -70,7 +70,7 @@ func subjectsOf(args []string) (subjects []string) {
 			subjects = append(subjects, arg)
 			continue
 		}
-		if search.IsImplied(scenarios.Catalog(), arg, "compare") {
+		if search.IsImplied(scenarios.SearchIndex(), arg, "compare") {
 			continue
 		}
 		_, err := scenarios.ForLock(arg)
@@ -115,10 +115,10 @@ func comparisonAbout(subjects []string) (attempt, bool) {
 	if slices.ContainsFunc(subjects, isOwnInput) { // no lesson's comparison includes it
 		return attempt{}, false
 	}
-	findsNothing := func(word string) bool { return len(scenarios.Search(word)) == 0 }
+	findsNothing := func(word string) bool { return len(scenarios.SearchIndex().Lessons(word)) == 0 }
 	words := slices.DeleteFunc(slices.Clone(subjects), findsNothing) // such a word would hide what the others find
-	for _, match := range scenarios.Search(strings.Join(words, " ")) {
-		if a, ok := lessonComparison(match.Lesson); ok {
+	for _, match := range scenarios.SearchIndex().Lessons(strings.Join(words, " ")) {
+		if a, ok := lessonComparison(match.Name); ok {
 			return a, true
 		}
 	}

@@ -37,7 +37,7 @@ func unknownCommandError(root *cobra.Command, words []string, flag string) error
 	case at >= 0:
 		return withAttempts(err, playAttempt(root, words[at], flag, words))
 	}
-	if lessons := search.LessonsAbout(scenarios.Catalog(), name); len(lessons) > 0 {
+	if lessons := search.LessonsAbout(scenarios.SearchIndex(), name); len(lessons) > 0 {
 		return withAttempts(err, playAttempt(root, lessons[0], flag, words))
 	}
 	return &guessError{error: err, attempts: firstSteps(), pointsToHelp: true}

@@ -52,7 +52,7 @@ func TestErrorsQuoteOnlyTheFirstOfManyArguments(t *testing.T) {
 
 func TestOnlyTheStartOfAnArgumentIsSearchedFor(t *testing.T) {
 	start := "deadlock" + strings.Repeat(" ", search.MaxQueryLength)
-	if got, want := scenarios.Search(start+"redis failover"), scenarios.Search("deadlock"); len(want) == 0 || !reflect.DeepEqual(got, want) {
+	if got, want := scenarios.SearchIndex().Lessons(start+"redis failover"), scenarios.SearchIndex().Lessons("deadlock"); len(want) == 0 || !reflect.DeepEqual(got, want) {
 		t.Errorf("found %v, want %v", got, want)
 	}
 	wide := strings.Repeat("锁", search.MaxQueryLength)

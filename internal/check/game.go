@@ -8,9 +8,10 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
-	"lockstep/scenarios"
 )
 
 // maxGameStates limits each search for a win.
@@ -20,13 +21,13 @@ const maxGameStates = 20_000
 // whose memoized transitions make later positions fast. It is not safe for concurrent use.
 type Game struct {
 	*model
-	challenge *scenarios.Challenge
+	challenge *catalog.Challenge
 	options   Options
 	par       int
 }
 
 // NewGame prepares a challenge, and finds its par.
-func NewGame(ctx context.Context, c *scenarios.Challenge) (*Game, error) {
+func NewGame(ctx context.Context, c *catalog.Challenge) (*Game, error) {
 	g := &Game{challenge: c, options: Options{
 		Apart:        true, // the player may move any client first
 		alwaysPrompt: true, // a link to a position lists its moves, so a game cannot gain any
@@ -39,7 +40,7 @@ func NewGame(ctx context.Context, c *scenarios.Challenge) (*Game, error) {
 		}
 		g.options.Budget[f] = c.Faults[flag]
 	}
-	p, err := c.Plan()
+	p, err := board.ChallengePlan(c)
 	if err == nil {
 		p, err = Plan(p, c.Retries)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -88,7 +89,7 @@ func (g *Game) Play(ctx context.Context, moves []string) (*Position, error) {
 	return p, ctx.Err()
 }
 
-func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
+func (p *Position) setWin(c *catalog.Challenge, win *Finding) (err error) {
 	p.Outlook = Won
 	p.Run = win.Run
 	explanation := i18n.Text(c.Conclusion)
@@ -109,11 +110,11 @@ func (p *Position) setWin(c *scenarios.Challenge, win *Finding) (err error) {
 }
 
 // lessonLabel returns the label of a challenge's lesson, or "" if it has none.
-func lessonLabel(c *scenarios.Challenge) (string, error) {
+func lessonLabel(c *catalog.Challenge) (string, error) {
 	if c.Lesson == "" {
 		return "", nil
 	}
-	lesson, err := c.LessonPlan()
+	lesson, err := board.LessonPlan(c)
 	if err != nil {
 		return "", err
 	}

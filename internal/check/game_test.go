@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -15,11 +16,11 @@ import (
 )
 
 // allChallenges includes the one that only released links open.
-var allChallenges = append(scenarios.ChallengeNames(), "go-zookeeper")
+var allChallenges = append(catalog.ChallengeNames(), "go-zookeeper")
 
 func newTestGame(t testing.TB, name string) *Game {
 	t.Helper()
-	c, err := scenarios.FindChallenge(name)
+	c, err := catalog.FindChallenge(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -263,7 +264,7 @@ func TestShortCodePlaysLikeTheReleasedLock(t *testing.T) {
 	for _, name := range []string{"queue-by-name", "persistent", "queue-unseen", "queue-unchecked", "queue"} {
 		short := newTestGame(t, name)
 		c := short.challenge
-		released, err := NewGame(t.Context(), &scenarios.Challenge{Name: name, Lock: c.Lock, Clients: c.Clients, Faults: c.Faults})
+		released, err := NewGame(t.Context(), &catalog.Challenge{Name: name, Lock: c.Lock, Clients: c.Clients, Faults: c.Faults})
 		if err != nil {
 			t.Fatal(err)
 		}

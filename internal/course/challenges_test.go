@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
-	"lockstep/scenarios"
+	"lockstep/internal/course/catalog"
 )
 
 // Outside the course, the first challenge is the default, and each one leads to the next.
@@ -16,7 +16,7 @@ func TestChallengesAreListedInCourseOrder(t *testing.T) {
 			want = append(want, it.Name)
 		}
 	}
-	names := scenarios.ChallengeNames()
+	names := catalog.ChallengeNames()
 	got := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(want, name) })
 	if names[0] != want[0] || !slices.Equal(got, want) {
 		t.Errorf("the challenges are %v, but the course has %v", names, want)

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/check"
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/repotest/uitest"
@@ -72,7 +73,7 @@ func findTask(t *testing.T, it *course.Item) *scenarios.ShellTask {
 
 // challengeText returns a challenge's texts, with the moves that it offers on the way to a win.
 func challengeText(t *testing.T, name string) []string {
-	c, err := scenarios.FindChallenge(name)
+	c, err := catalog.FindChallenge(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -187,7 +188,7 @@ func TestChallengesPrecedeTheirAnswers(t *testing.T) {
 		if it.Kind != course.Break {
 			continue
 		}
-		c, err := scenarios.FindChallenge(it.Name)
+		c, err := catalog.FindChallenge(it.Name)
 		if err != nil {
 			t.Fatal(err)
 		}

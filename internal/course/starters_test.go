@@ -200,7 +200,7 @@ func TestFixesContinueTheirChallenges(t *testing.T) {
 		if challenge == "" {
 			continue
 		}
-		code, err := os.ReadFile("../../scenarios/challenges/" + challenge + ".star")
+		code, err := os.ReadFile("../../internal/course/catalog/challenges/" + challenge + ".star")
 		want := spoiler.ReplaceAllString(string(code), "")
 		helpers, continues := strings.CutPrefix(starter, want)
 		addsOnlyHelpers := helpers == "" || strings.HasPrefix(helpers, "\ndef ")

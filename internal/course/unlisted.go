@@ -1,27 +1,34 @@
 package course
 
 import (
-	"context"
-
+	"lockstep/internal/course/catalog"
 	"lockstep/scenarios"
 )
 
 // unlisted holds the released activities that have been replaced. The library lists one only for a user who has progress
 // in it.
-var unlisted = []struct{ name, replacement string }{
-	{"queue", scenarios.TaskKey("queue-recheck")},
-	{"go-zookeeper", scenarios.ChallengeKey("orphan")},
+var unlisted = []struct {
+	name, replacement string
+	describe          func(name string) (catalog.Activity, error)
+}{
+	{"queue", catalog.TaskKey("queue-recheck"), catalog.TaskActivity},
+	{"go-zookeeper", catalog.ChallengeKey("orphan"), catalog.ChallengeActivity},
 }
 
 // A LibraryActivity is a task, the sandbox or a challenge.
 type LibraryActivity struct {
-	scenarios.Activity
+	catalog.Activity
 	Unlisted bool // shown only to a user who has progress in it
 }
 
-// Activities is like [scenarios.Activities], but each replacement is followed by the activity that it replaced.
-func Activities(ctx context.Context) (all []LibraryActivity, err error) {
-	listed, err := scenarios.Activities(ctx)
+// About returns the description in the form in which lists take a lesson. The scenario cannot be run.
+func (a LibraryActivity) About() *scenarios.Scenario {
+	return &scenarios.Scenario{File: a.Name, Chapter: a.Chapter, Title: a.Title, Goal: a.Goal, Tags: a.Tags, Text: a.Text}
+}
+
+// Activities is like [catalog.Activities], but each replacement is followed by the activity that it replaced.
+func Activities() (all []LibraryActivity, err error) {
+	listed, err := catalog.Activities()
 	if err != nil {
 		return nil, err
 	}
@@ -31,31 +38,13 @@ func Activities(ctx context.Context) (all []LibraryActivity, err error) {
 			if u.replacement != a.Key {
 				continue
 			}
-			old, err := describeLike(ctx, a, u.name)
+			old, err := u.describe(u.name)
 			if err != nil {
 				return nil, err
 			}
+			old.Tags = nil // the search does not find it
 			all = append(all, LibraryActivity{old, true})
 		}
 	}
 	return all, nil
-}
-
-// describeLike describes the named activity, which is of the same kind as a.
-func describeLike(ctx context.Context, a scenarios.Activity, name string) (scenarios.Activity, error) {
-	about := &scenarios.Scenario{Chapter: a.About.Chapter, Text: a.About.Text}
-	if a.Challenge != "" {
-		c, err := scenarios.FindChallenge(name)
-		if err != nil {
-			return a, err
-		}
-		about.File, about.Title, about.Goal = "challenge "+name, c.Title, c.Goal
-		return scenarios.Activity{Key: scenarios.ChallengeKey(name), Challenge: name, About: about}, nil
-	}
-	t, err := scenarios.FindTask(ctx, name)
-	if err != nil {
-		return a, err
-	}
-	about.File, about.Title, about.Goal, about.Text = "shell "+name, t.Title, t.Goal, t.Text
-	return scenarios.Activity{Key: scenarios.TaskKey(name), Task: name, About: about}, nil
 }

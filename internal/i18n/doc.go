@@ -82,7 +82,7 @@
 // The course:
 //
 //   - Introductions and definitions: internal/course (course.txt, glossary.txt)
-//   - A task's steps, hints and advice: the task's file (scenarios/tasks)
+//   - A task's steps, hints and advice: the task's file (internal/course/catalog/tasks)
 //   - The shell, and its part in a task: scenarios (shell.txt, task.txt)
 //   - Challenges: check (challenge.txt)
 //   - The editor's help: internal/course/exercise (exercise.txt)

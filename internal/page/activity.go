@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/simulator"
 	"lockstep/internal/text/keys"
@@ -55,7 +56,7 @@ func (p activityPage) write(ctx context.Context, w io.Writer, at placement) erro
 // activityEntries returns the index entries of the tasks, the sandbox and the challenges. Each leads on to the next
 // listed one.
 func activityEntries(ctx context.Context, suffix string) (entries []indexEntry, err error) {
-	activities, err := course.Activities(ctx)
+	activities, err := course.Activities()
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +65,8 @@ func activityEntries(ctx context.Context, suffix string) (entries []indexEntry, 
 		if err != nil {
 			return nil, err
 		}
-		entries = append(entries, indexEntry{Name: name, File: name + suffix, Scenario: a.About, Key: a.Key, activity: &p,
-			First: i == 0 || a.About.Chapter != entries[i-1].Chapter, Unlisted: a.Unlisted})
+		entries = append(entries, indexEntry{Name: name, File: name + suffix, Scenario: a.About(), Key: a.Key, activity: &p,
+			First: i == 0 || a.Chapter != entries[i-1].Chapter, Unlisted: a.Unlisted})
 	}
 	next := ""
 	for i, e := range slices.Backward(entries) {
@@ -78,10 +79,10 @@ func activityEntries(ctx context.Context, suffix string) (entries []indexEntry, 
 }
 
 // activityPageFor returns an activity's page and its name in a site.
-func activityPageFor(ctx context.Context, a scenarios.Activity, suffix string) (name string, p activityPage, err error) {
+func activityPageFor(ctx context.Context, a catalog.Activity, suffix string) (name string, p activityPage, err error) {
 	switch {
 	case a.Challenge != "":
-		c, err := scenarios.FindChallenge(a.Challenge)
+		c, err := catalog.FindChallenge(a.Challenge)
 		if err != nil {
 			return "", p, err
 		}

@@ -5,11 +5,11 @@ import (
 	"maps"
 	"strings"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/simulator"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
-	"lockstep/scenarios"
 )
 
 //go:embed challenge.html
@@ -33,8 +33,8 @@ type challengeData struct {
 	Messages   map[string]string `json:"messages"`
 }
 
-func challengePage(c *scenarios.Challenge, suffix string) activityPage {
-	data := challengeData{Name: c.Name, Key: scenarios.ChallengeKey(c.Name), Playground: strings.TrimSuffix(walkthrough.Playground, ".html") + suffix,
+func challengePage(c *catalog.Challenge, suffix string) activityPage {
+	data := challengeData{Name: c.Name, Key: catalog.ChallengeKey(c.Name), Playground: strings.TrimSuffix(walkthrough.Playground, ".html") + suffix,
 		Messages: scriptMessages(challengeText)}
 	maps.Copy(data.Messages, i18n.Area("boardpage").All())
 	data.Messages["server-side"] = i18n.Area("course").T("server-side")

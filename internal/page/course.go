@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
@@ -161,7 +162,7 @@ func (s site) writeConcealed(ctx context.Context, suffix string) error {
 		if !it.concealed() {
 			continue
 		}
-		_, p, err := activityPageFor(ctx, scenarios.Activity{Challenge: it.Name}, suffix)
+		_, p, err := activityPageFor(ctx, catalog.Activity{Challenge: it.Name}, suffix)
 		if err != nil {
 			return err
 		}

@@ -10,9 +10,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 func TestContinueHasOnePlace(t *testing.T) {
@@ -162,7 +162,7 @@ func TestFinalChallengesGiveNothingAway(t *testing.T) {
 	b := startBrowser(t)
 	items := course.Items()
 	for _, item := range items[len(items)-2:] {
-		c, err := scenarios.FindChallenge(item.Name)
+		c, err := catalog.FindChallenge(item.Name)
 		if err != nil {
 			t.Fatal(err)
 		}

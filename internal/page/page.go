@@ -15,6 +15,7 @@ import (
 	"regexp"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/pagedata"
 	"lockstep/internal/service"
@@ -125,7 +126,7 @@ func runData(ctx context.Context, rec *scenarios.Recording) (*pagedata.Run, erro
 	if err != nil {
 		return nil, err
 	}
-	run.Text = markdownElements(scenarios.ExpandTitles(rec.Plan.Text) + "\n\n" + rec.Plan.Scenario.DisplayQuestions())
+	run.Text = markdownElements(course.ExpandTitles(rec.Plan.Text) + "\n\n" + rec.Plan.Scenario.DisplayQuestions())
 	maps.DeleteFunc(run.Say, func(key, _ string) bool { return siteMessage.MatchString(key) })
 	return run, nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
@@ -15,7 +16,7 @@ import (
 // no entry, and a path that has no other.
 func pathsHTML(entries []indexEntry) string {
 	var b strings.Builder
-	for n, path := range scenarios.LearningPaths {
+	for n, path := range catalog.LearningPaths {
 		var items []string
 		for _, key := range path.Items() {
 			if i := slices.IndexFunc(entries, func(e indexEntry) bool { return cmp.Or(e.Key, e.Name) == key }); i >= 0 {
@@ -34,7 +35,7 @@ func pathsHTML(entries []indexEntry) string {
 // The paths are numbered from 1.
 func nextOnPaths(lesson string) (map[int][2]string, error) {
 	next := map[int][2]string{}
-	for n, path := range scenarios.LearningPaths {
+	for n, path := range catalog.LearningPaths {
 		if name := path.After(lesson); name != "" {
 			s, err := scenarios.Lesson(name)
 			if err != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/scenarios"
 )
 
@@ -15,7 +16,7 @@ func TestIndexListsLearningPaths(t *testing.T) {
 		lessons = append(lessons, indexEntry{Name: name, File: name + ".html", Scenario: &scenarios.Scenario{Title: name}})
 	}
 	var got, want []string
-	for _, path := range scenarios.LearningPaths {
+	for _, path := range catalog.LearningPaths {
 		want = append(want, path.Lessons...)
 	}
 	text := pathsHTML(lessons)

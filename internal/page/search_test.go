@@ -14,8 +14,8 @@ import (
 
 // checkSearchRanking checks that the open index finds the same entries as the terminal, in the same order.
 func (b *browser) checkSearchRanking() {
-	data, err := os.ReadFile("../../scenarios/testdata/queries.tsv")
-	answered, err2 := os.ReadFile("../../scenarios/testdata/answers.tsv")
+	data, err := os.ReadFile("../../internal/course/catalog/testdata/queries.tsv")
+	answered, err2 := os.ReadFile("../../internal/course/catalog/testdata/answers.tsv")
 	if err := errors.Join(err, err2); err != nil {
 		b.Fatal(err)
 	}
@@ -29,8 +29,8 @@ func (b *browser) checkSearchRanking() {
 	var want []string
 	for _, query := range queries {
 		names := []string{query}
-		results := scenarios.Catalog().Search(query)
-		if closest := scenarios.Catalog().Closest(query); len(results) == 0 && len(closest) > 0 {
+		results := scenarios.SearchIndex().Search(query)
+		if closest := scenarios.SearchIndex().Closest(query); len(results) == 0 && len(closest) > 0 {
 			names = append(names, "closest")
 			results = closest
 		}

@@ -8,6 +8,7 @@ import (
 	"html"
 	"io"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/simulator"
@@ -58,7 +59,7 @@ func WriteShell(w io.Writer, task *scenarios.ShellTask, link string) error {
 }
 
 func shellPage(task *scenarios.ShellTask, link string) activityPage {
-	data := shellData{Key: scenarios.SandboxKey, Link: link, Introduction: promptText.T("introduction"), Messages: scriptMessages(shellText)}
+	data := shellData{Key: catalog.SandboxKey, Link: link, Introduction: promptText.T("introduction"), Messages: scriptMessages(shellText)}
 	p := activityPage{template: shellTemplate, style: shellStyle, script: shellBundle, scriptFile: shellScript, data: &data,
 		screen: keys.PageShell, pairs: append(messagePairs("shell", shellText), "{{legend}}", html.EscapeString(keytext.Legend(keys.PageShell))),
 		title: promptText.T("sandbox"), about: i18n.Display.T("stored.sandbox.goal")}
@@ -66,7 +67,7 @@ func shellPage(task *scenarios.ShellTask, link string) activityPage {
 		p.title, p.about = i18n.Text(task.Title), i18n.Text(task.Goal)
 		data.Key, data.Task, data.Introduction = "", task.Source, task.Introduction()
 		if task.Name != "" {
-			data.Key = scenarios.TaskKey(task.Name)
+			data.Key = catalog.TaskKey(task.Name)
 		}
 	}
 	p.pairs = append(p.pairs, "{{limits}}", limitsHTML(task))

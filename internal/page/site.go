@@ -203,7 +203,7 @@ func (s site) renderIndex(ctx context.Context, w io.Writer, entries []indexEntry
 	if err != nil {
 		return err
 	}
-	index, err := scenarios.SearchIndex()
+	index, err := json.Marshal(scenarios.SearchIndex())
 	if err != nil {
 		return err
 	}

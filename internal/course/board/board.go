@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/story"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/service/account"
 	"lockstep/scenarios"
@@ -23,8 +24,8 @@ type Board struct {
 }
 
 // New describes the end of a challenge's run. It reveals the line at fault only if the run has won.
-func New(c *scenarios.Challenge, t *trace.Trace, won bool) (*Board, error) {
-	plan, err := c.Plan()
+func New(c *catalog.Challenge, t *trace.Trace, won bool) (*Board, error) {
+	plan, err := ChallengePlan(c)
 	if err != nil {
 		return nil, err
 	}

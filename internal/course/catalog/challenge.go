@@ -1,13 +1,11 @@
-package scenarios
+package catalog
 
 import (
-	"cmp"
 	"embed"
 	"fmt"
 	"net/url"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/goccy/go-yaml"
@@ -37,11 +35,11 @@ type Challenge struct {
 	Retries int            // number of times that a client starts over after an error
 	Faults  map[string]int // the budget, keyed by the flags of "lockstep check"
 
-	// code, if not empty, replaces Lock. It is the file NAME.star: the lock in as few lines as the challenge's faults
+	// Code, if not empty, replaces Lock. It is the file NAME.star: the lock in as few lines as the challenge's faults
 	// allow. Comments explain its notation, and a "# bug:" comment marks the line at fault.
-	code string
-	// job, if not nil, lists the tasks of each client, such as "acquire" and "read".
-	job []string
+	Code string `yaml:"-"`
+	// Job, if not nil, lists the tasks of each client, such as "acquire" and "read".
+	Job []string
 }
 
 // ChallengeNames returns the names of the challenges in teaching order.
@@ -58,45 +56,8 @@ func FindChallenge(name string) (*Challenge, error) {
 			mistake.DidYouMean(mistake.Nearest(name, challengeOrder)), strings.Join(challengeOrder, ", "))
 	}
 	code, _ := challengeFS.ReadFile("challenges/" + name + ".star") // optional
-	var file struct {
-		Challenge `yaml:",inline"`
-		Job       []string
-	}
-	err = yaml.UnmarshalWithOptions(src, &file, yaml.Strict())
-	c := &file.Challenge
-	c.Name = name
-	c.code = string(code)
-	c.job = file.Job
-	return c, err
-}
-
-// Plan returns the plan in which the challenge's clients compete for its lock.
-func (c *Challenge) Plan() (*Plan, error) {
-	s, err := ForLock(cmp.Or(c.Lock, "herd")) // a plan needs a recipe even if no job calls it
-	if err != nil {
-		return nil, err
-	}
-	p, err := s.Bind(map[string]string{"n": strconv.Itoa(c.Clients)})
-	if err == nil && c.code != "" {
-		p, err = p.WithScript(c.Name+".star", c.code)
-	}
-	if err != nil || c.job == nil {
-		return p, err
-	}
-	var job []Task
-	for _, does := range c.job {
-		job = append(job, Task{Does: does})
-	}
-	return p.WithJobs(slices.Repeat([][]Task{job}, c.Clients)), nil
-}
-
-// LessonPlan returns the plan of the lesson to which a win leads.
-func (c *Challenge) LessonPlan() (*Plan, error) {
-	s, err := Lesson(c.Lesson)
-	if err != nil {
-		return nil, err
-	}
-	return s.Bind(nil)
+	c := &Challenge{Name: name, Code: string(code)}
+	return c, yaml.UnmarshalWithOptions(src, c, yaml.Strict())
 }
 
 // Page returns the name of the challenge's page on the site, without a suffix.

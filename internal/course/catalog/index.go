@@ -1,40 +1,17 @@
-package scenarios
+package catalog
 
 import (
-	"context"
 	_ "embed"
-	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/goccy/go-yaml"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/search"
+	"lockstep/internal/service"
 )
-
-// A Match is a lesson that [Search] has found.
-type Match struct {
-	Lesson   string
-	Question string // the lesson's question that resembles the query, or "" if something else resembles it more
-}
-
-// Search returns the lessons that match a query in any language, best first. It knows word forms and synonyms, and
-// takes the last word to be possibly incomplete.
-func Search(query string) []Match {
-	var matches []Match
-	for _, r := range Catalog().Search(query) {
-		if r.Kind == search.Lesson {
-			matches = append(matches, Match{Lesson: r.Name, Question: r.Question})
-		}
-	}
-	return matches
-}
-
-// SearchIndex returns the data behind [Search] as JSON. It begins with the lessons in the order of [Names]. It is intended
-// for Lockstep's own website, and its format may change.
-func SearchIndex() ([]byte, error) { return json.Marshal(Catalog()) }
 
 // The weights of the parts of a lesson in a search.
 const (
@@ -51,48 +28,31 @@ const (
 //go:embed claims.yaml
 var ClaimsYAML []byte
 
-var (
-	catalogOnce  sync.Once
-	catalogIndex *search.Index
-)
-
-// Catalog returns the index of all lessons, activities, claims, glossary terms and answers, which it builds on first use.
-func Catalog() *search.Index {
-	catalogOnce.Do(func() {
-		documents, err := searchDocuments()
-		if err != nil {
-			panic(err) // the files are embedded, and tests parse all of them
-		}
-		catalogIndex = search.New(synonyms(), documents)
-	})
-	return catalogIndex
+// A Lesson is the description of a lesson, with the service that its lock uses.
+type Lesson struct {
+	Description
+	Service *service.Descriptor
 }
 
-func searchDocuments() (documents []search.Document, err error) {
+// NewIndex returns the index of the lessons, followed by all activities, claims, glossary terms and answers.
+func NewIndex(lessons []Lesson) (*search.Index, error) {
+	var documents []search.Document
 	add := func(kind search.Kind, name string, passages []search.Passage) {
 		documents = append(documents, search.Document{Entry: search.Entry{Kind: kind, Name: name}, Passages: passages})
 	}
-	for _, name := range lessonOrder {
-		s, err := Lesson(name)
-		if err != nil {
-			return nil, err
-		}
-		p, err := s.Bind(nil)
-		if err != nil {
-			return nil, err
-		}
+	for _, l := range lessons {
 		// Most lessons take the name of their service for granted.
-		passages := append(s.passages(), search.Passage{Text: p.service().Messages, Weight: tagWeight, IsLabel: true})
-		passages = append(passages, courseTitles(name, "watch", "compare", "fix", "write")...)
-		documents = append(documents, search.Document{Entry: search.Entry{Kind: search.Lesson, Name: name}, Passages: passages, Cues: p.searchCues()})
+		passages := append(l.passages(), search.Passage{Text: l.Service.Messages, Weight: tagWeight, IsLabel: true})
+		passages = append(passages, courseTitles(l.Name, "watch", "compare", "fix", "write")...)
+		documents = append(documents, search.Document{Entry: search.Entry{Kind: search.Lesson, Name: l.Name}, Passages: passages, Cues: l.cues()})
 	}
-	activities, err := Activities(context.Background())
+	activities, err := Activities()
 	if err != nil {
 		return nil, err
 	}
 	for _, a := range activities {
 		kind, name, _ := strings.Cut(a.Key, ":")
-		add(search.Activity, a.Key, append(a.About.passages(), courseTitles(name, courseKinds[kind])...))
+		add(search.Activity, a.Key, append(a.passages(), courseTitles(name, courseKinds[kind])...))
 	}
 	var claims []struct{ Says string }
 	if err := yaml.Unmarshal(ClaimsYAML, &claims); err != nil {
@@ -101,19 +61,19 @@ func searchDocuments() (documents []search.Document, err error) {
 	for _, c := range claims {
 		add(search.Claim, c.Says, translations(questionWeight, func(language string) string { return i18n.TextIn(language, c.Says) }))
 	}
-	for _, key := range sortedKeys(search.Glossary.English()) {
+	for _, key := range slices.Sorted(maps.Keys(search.Glossary.English())) {
 		if term, ok := strings.CutSuffix(key, ".means"); ok {
 			name := translations(titleWeight, func(language string) string { return search.Glossary.In(language).T(term) })
 			means := translations(textWeight, func(language string) string { return search.Glossary.In(language).T(key) })
 			add(search.Term, term, append(name, means...))
 		}
 	}
-	for _, key := range sortedKeys(search.Answers.English()) {
+	for _, key := range slices.Sorted(maps.Keys(search.Answers.English())) {
 		if name, ok := strings.CutSuffix(key, ".when"); ok {
 			add(search.Answer, name, answeredPhrases(key))
 		}
 	}
-	return documents, nil
+	return search.New(synonyms(), documents), nil
 }
 
 // courseKinds holds the kind of course item that presents each kind of activity.
@@ -131,13 +91,13 @@ func courseTitles(name string, kinds ...string) (passages []search.Passage) {
 	return passages
 }
 
-// searchCues returns the phrases that ask for a lesson on Redis or a database, and nil for one on ZooKeeper. A symptom alone
+// cues returns the phrases that ask for a lesson on Redis or a database, and nil for one on ZooKeeper. A symptom alone
 // is taken to be about ZooKeeper.
-func (p *Plan) searchCues() []string {
-	if p.service().Sessions {
+func (l *Lesson) cues() []string {
+	if l.Service.Sessions {
 		return nil
 	}
-	return []string{p.Scenario.Name(), "redis", "redisson", "redlock", "setnx", "database", "compare"}
+	return []string{l.Name, "redis", "redisson", "redlock", "setnx", "database", "compare"}
 }
 
 // answeredPhrases returns a passage for each phrase that an answer lists under the given key, in any language.
@@ -158,29 +118,29 @@ func translations(weight int, text func(language string) string) (passages []sea
 	return passages
 }
 
-// passages returns the searchable parts of a lesson, or of an activity's description, in every language.
-func (s *Scenario) passages() (passages []search.Passage) {
+// passages returns the searchable parts of a description in every language.
+func (d *Description) passages() (passages []search.Passage) {
 	add := func(weight int, text string) { passages = append(passages, search.Passage{Text: text, Weight: weight}) }
 	addLabel := func(weight int, text string) {
 		passages = append(passages, search.Passage{Text: text, Weight: weight, IsLabel: true})
 	}
 	languages := i18n.Languages()
-	for _, question := range s.Questions {
+	for _, question := range d.Questions {
 		for _, language := range languages {
 			passages = append(passages, search.Passage{Text: i18n.TextIn(language, question), Weight: questionWeight, Question: question})
 		}
 	}
-	addLabel(titleWeight, s.Name())
+	addLabel(titleWeight, d.Name)
 	var texts []string
 	for _, language := range languages {
 		translate := func(english string) string { return i18n.TextIn(language, english) }
-		addLabel(titleWeight, translate(s.Title))
-		add(goalWeight, translate(s.Goal))
-		add(chapterWeight, translate(s.Chapter))
-		for tag := range strings.SplitSeq(translate(strings.Join(s.Tags, ", ")), ", ") {
+		addLabel(titleWeight, translate(d.Title))
+		add(goalWeight, translate(d.Goal))
+		add(chapterWeight, translate(d.Chapter))
+		for tag := range strings.SplitSeq(translate(strings.Join(d.Tags, ", ")), ", ") {
 			addLabel(tagWeight, tag)
 		}
-		texts = append(texts, i18n.MapParagraphs(s.Text, translate))
+		texts = append(texts, i18n.MapParagraphs(d.Text, translate))
 	}
 	add(textWeight, strings.Join(texts, "\n"))
 	return passages

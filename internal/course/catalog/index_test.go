@@ -1,4 +1,4 @@
-package scenarios
+package catalog_test
 
 import (
 	"os"
@@ -6,15 +6,23 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/search"
+	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/service"
+	"lockstep/scenarios"
 )
 
-func bestMatch(query string) Match {
-	if matches := Search(query); len(matches) > 0 {
+func bestMatch(query string) search.Result {
+	if matches := scenarios.SearchIndex().Lessons(query); len(matches) > 0 {
 		return matches[0]
 	}
-	return Match{}
+	return search.Result{}
+}
+
+func serviceOf(t *testing.T, lesson string) *service.Descriptor {
+	return service.Of(fixture.LessonPlan(t, lesson).Recipe.On)
 }
 
 func TestSearchAnswersQueries(t *testing.T) {
@@ -23,9 +31,9 @@ func TestSearchAnswersQueries(t *testing.T) {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(string(data)) {
-		if query, want, ok := strings.Cut(line, "\t"); ok && !slices.Contains(strings.Fields(want), bestMatch(query).Lesson) {
+		if query, want, ok := strings.Cut(line, "\t"); ok && !slices.Contains(strings.Fields(want), bestMatch(query).Name) {
 			t.Errorf("%s: got %v, want first %s; adjust the lessons' tags and questions, or testdata/queries.tsv",
-				query, Search(query), want)
+				query, scenarios.SearchIndex().Lessons(query), want)
 		}
 	}
 }
@@ -41,7 +49,7 @@ func TestSearchGivesAnswerOrNothing(t *testing.T) {
 			continue
 		}
 		var names []string
-		for _, r := range Catalog().Search(query) {
+		for _, r := range scenarios.SearchIndex().Search(query) {
 			names = append(names, r.Name)
 		}
 		const maxResults = 5
@@ -64,10 +72,10 @@ func TestAnswerDoesNotHideLessons(t *testing.T) {
 		"Insufficient permission : /lock":                        "",
 	} {
 		var lessons []string
-		for _, m := range Search(query) {
-			lessons = append(lessons, m.Lesson)
+		for _, m := range scenarios.SearchIndex().Lessons(query) {
+			lessons = append(lessons, m.Name)
 		}
-		if first := Catalog().Search(query)[0]; first.Kind != search.Answer {
+		if first := scenarios.SearchIndex().Search(query)[0]; first.Kind != search.Answer {
 			t.Errorf("%s: the first result is %s, not an answer", query, first.Name)
 		}
 		if found := slices.Contains(lessons, want); !found && (want != "" || lessons != nil) {
@@ -78,8 +86,8 @@ func TestAnswerDoesNotHideLessons(t *testing.T) {
 
 // A phrase of only ignored words would answer every query.
 func TestAnswersMatchOnlyTheirPhrases(t *testing.T) {
-	for i, e := range Catalog().Entries {
-		for n, phrase := range Catalog().Documents[i] {
+	for i, e := range scenarios.SearchIndex().Entries {
+		for n, phrase := range scenarios.SearchIndex().Documents[i] {
 			if e.Kind == search.Answer && len(phrase.Terms) == 0 {
 				t.Errorf("phrase %d of %s has no terms", n+1, e.Name)
 			}
@@ -88,26 +96,26 @@ func TestAnswersMatchOnlyTheirPhrases(t *testing.T) {
 }
 
 func TestSearchFindsEveryLesson(t *testing.T) {
-	for _, name := range Names() {
-		s, err := Lesson(name)
+	for _, name := range scenarios.Names() {
+		s, err := scenarios.Lesson(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if len(s.Questions) == 0 {
 			t.Errorf("%s lists no search questions; add the key questions, with what a user would ask", name)
 		}
-		if got := bestMatch(name).Lesson; got != name {
+		if got := bestMatch(name).Name; got != name {
 			t.Errorf("a search for %s finds %q first; choose a more distinctive name", name, got)
 		}
-		service := ""
-		if p := mustBind(t, s, nil); p.searchCues() != nil {
-			service = p.service().Messages + ": "
+		cue := ""
+		if d := serviceOf(t, name); !d.Sessions {
+			cue = d.Messages + ": "
 		}
 		for _, question := range s.Questions {
 			for _, language := range i18n.Languages() {
-				query := service + i18n.TextIn(language, question)
-				if got := bestMatch(query); got.Lesson != name {
-					t.Errorf("a search for %q finds %q first, want %s; reword the question or add tags", query, got.Lesson, name)
+				query := cue + i18n.TextIn(language, question)
+				if got := bestMatch(query); got.Name != name {
+					t.Errorf("a search for %q finds %q first, want %s; reword the question or add tags", query, got.Name, name)
 				}
 			}
 		}
@@ -121,13 +129,13 @@ func TestSymptomFindsZooKeeperLessonFirst(t *testing.T) {
 		"lock lost after restart":     "redlock-restart",
 		"锁过期了任务还没执行完":                 "watchdog",
 	} {
-		if findPlan(t, bestMatch(symptom).Lesson).searchCues() != nil {
-			t.Errorf("%s: got %v, want a ZooKeeper lesson first", symptom, Search(symptom))
+		if !serviceOf(t, bestMatch(symptom).Name).Sessions {
+			t.Errorf("%s: got %v, want a ZooKeeper lesson first", symptom, scenarios.SearchIndex().Lessons(symptom))
 		}
-		if !slices.ContainsFunc(Search(symptom), func(m Match) bool { return m.Lesson == other }) {
-			t.Errorf("%s: got %v, want %s among them", symptom, Search(symptom), other)
+		if !slices.ContainsFunc(scenarios.SearchIndex().Lessons(symptom), func(m search.Result) bool { return m.Name == other }) {
+			t.Errorf("%s: got %v, want %s among them", symptom, scenarios.SearchIndex().Lessons(symptom), other)
 		}
-		if got := bestMatch("redis " + symptom).Lesson; got != other {
+		if got := bestMatch("redis " + symptom).Name; got != other {
 			t.Errorf("redis %s: got %s first, want %s", symptom, got, other)
 		}
 	}
@@ -138,21 +146,21 @@ func TestSearchFindsEveryKind(t *testing.T) {
 	for query, want := range map[string]search.Entry{
 		"try lock":                   {Kind: search.Lesson, Name: "given-up"},
 		"ephemeralOwner":             {Kind: search.Lesson, Name: "crash-ephemeral"},
-		"dataVersion":                {Kind: search.Activity, Name: TaskKey("version")},
+		"dataVersion":                {Kind: search.Activity, Name: catalog.TaskKey("version")},
 		"为什么要部署奇数个节点":                {Kind: search.Claim, Name: odd},
 		"odd number of servers":      {Kind: search.Claim, Name: odd},
 		"czxid":                      {Kind: search.Term, Name: "czxid"},
-		"optimistic locking":         {Kind: search.Activity, Name: TaskKey("version")},
-		"乐观锁":                        {Kind: search.Activity, Name: TaskKey("version")},
+		"optimistic locking":         {Kind: search.Activity, Name: catalog.TaskKey("version")},
+		"乐观锁":                        {Kind: search.Activity, Name: catalog.TaskKey("version")},
 		"how many servers do I need": {Kind: search.Lesson, Name: "minority"},
 		"what is a zxid?":            {Kind: search.Term, Name: "zxid"},
 	} {
-		if got := Catalog().Search(query); len(got) == 0 || got[0].Entry != want {
+		if got := scenarios.SearchIndex().Search(query); len(got) == 0 || got[0].Entry != want {
 			t.Errorf("%s: got %v, want first %v", query, got, want)
 		}
 	}
-	for _, e := range Catalog().Entries {
-		if title, _ := e.Describe(); title != "" && !slices.ContainsFunc(Catalog().Search(title), func(r search.Result) bool { return r.Entry == e }) {
+	for _, e := range scenarios.SearchIndex().Entries {
+		if title, _ := e.Describe(); title != "" && !slices.ContainsFunc(scenarios.SearchIndex().Search(title), func(r search.Result) bool { return r.Entry == e }) {
 			t.Errorf("%q does not find %v", title, e)
 		}
 	}
@@ -160,7 +168,7 @@ func TestSearchFindsEveryKind(t *testing.T) {
 
 func TestSearchRejectsUnrelatedQueries(t *testing.T) {
 	for _, query := range []string{"", "xyzzy", "???", "\xff", "why is the", "banana bread recipe oven", "今天天气很好"} {
-		if got := Search(query); len(got) > 0 {
+		if got := scenarios.SearchIndex().Lessons(query); len(got) > 0 {
 			t.Errorf("%q: got %v", query, got)
 		}
 	}
@@ -172,13 +180,13 @@ func TestClosestHasPartOfTheQuery(t *testing.T) {
 		"how are sequence numbers generated": "sorted-by-name",
 		"一个真正的写数据流程是怎么样的":                    "write",
 	} {
-		got := Catalog().Closest(query)
+		got := scenarios.SearchIndex().Closest(query)
 		if len(got) != 3 || !slices.ContainsFunc(got, func(r search.Result) bool { return r.Name == want }) {
 			t.Errorf("%s: got %v, want three results with %s", query, got, want)
 		}
 	}
 	for _, query := range []string{"", "xyzzy", "why is the", "今天天气很好"} {
-		if got := Catalog().Closest(query); len(got) > 0 {
+		if got := scenarios.SearchIndex().Closest(query); len(got) > 0 {
 			t.Errorf("%q: got %v", query, got)
 		}
 	}
@@ -187,8 +195,20 @@ func TestClosestHasPartOfTheQuery(t *testing.T) {
 func FuzzSearch(f *testing.F) {
 	f.Add("zk临时节点 isn't deleted?")
 	f.Fuzz(func(t *testing.T, query string) {
-		if a, b := Search(query), Search(" "+query+" "); !slices.Equal(a, b) {
+		if a, b := scenarios.SearchIndex().Lessons(query), scenarios.SearchIndex().Lessons(" "+query+" "); !slices.Equal(a, b) {
 			t.Errorf("outer spaces change %v to %v", a, b)
 		}
 	})
+}
+
+func TestSearchKnowsTermsOfZooKeeperPaper(t *testing.T) {
+	for query, want := range map[string]string{
+		"FIFO client order":               "stale-read",
+		"simple lock":                     "herd",
+		"simple lock without herd effect": "queue",
+	} {
+		if got := bestMatch(query).Name; got != want {
+			t.Errorf("%q finds %q, want %q", query, got, want)
+		}
+	}
 }

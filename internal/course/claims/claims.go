@@ -11,6 +11,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/matrix"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -43,7 +44,7 @@ type Run struct {
 // All returns the bundled claims, not yet evaluated.
 func All() ([]Claim, error) {
 	var all []Claim
-	return all, yaml.UnmarshalWithOptions(scenarios.ClaimsYAML, &all, yaml.Strict())
+	return all, yaml.UnmarshalWithOptions(catalog.ClaimsYAML, &all, yaml.Strict())
 }
 
 // Judge executes the claim's runs and records their outcomes.

@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/service"
@@ -295,7 +296,7 @@ func TestEveryPresentedLockIsDeclared(t *testing.T) {
 			t.Errorf("limits.yaml lists %s, which is not presented", l.Name)
 		}
 	}
-	for _, name := range append(scenarios.TaskNames(), "queue") {
+	for _, name := range append(catalog.TaskNames(), "queue") {
 		task, err := scenarios.FindTask(t.Context(), name)
 		if err != nil {
 			t.Fatal(err)

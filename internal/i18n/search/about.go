@@ -2,12 +2,17 @@ package search
 
 import "slices"
 
+// Lessons returns the lessons among the results of a search.
+func (x *Index) Lessons(query string) []Result {
+	return slices.DeleteFunc(x.Search(query), func(r Result) bool { return r.Kind != Lesson })
+}
+
 // LessonsAbout returns those lessons that a search finds whose labels have every word of a topic, best first. Unlike a query, the
 // topic must not be incomplete.
 func LessonsAbout(x *Index, topic string) (names []string) {
 	terms := x.terms(tokens(Start(topic, MaxQueryLength)))
-	for _, r := range x.Search(topic) {
-		if r.Kind == Lesson && len(terms) > 0 && x.hasInLabels(slices.Index(x.Entries, r.Entry), terms) {
+	for _, r := range x.Lessons(topic) {
+		if len(terms) > 0 && x.hasInLabels(slices.Index(x.Entries, r.Entry), terms) {
 			names = append(names, r.Name)
 		}
 	}

@@ -5,9 +5,9 @@ import (
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/scene"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -23,7 +23,7 @@ type challengeResponse struct {
 
 // playChallenge returns the position that a challenge's link describes.
 func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error) {
-	c, moves, err := scenarios.OpenChallenge(link)
+	c, moves, err := catalog.OpenChallenge(link)
 	if err != nil {
 		return nil, err
 	}

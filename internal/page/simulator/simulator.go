@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/walkthrough"
@@ -155,7 +156,7 @@ func (r *run) open(ctx context.Context, progress func(events int)) (any, error) 
 	comparison, _, err := pagedata.Compare(ctx, r.Recording, progress)
 	data.SetComparison(comparison, err)
 	if !r.hasTextOfPage() {
-		for paragraph := range strings.SplitSeq(scenarios.ExpandTitles(r.Plan.Text), "\n\n") {
+		for paragraph := range strings.SplitSeq(course.ExpandTitles(r.Plan.Text), "\n\n") {
 			data.Text = append(data.Text, []any{"p", paragraph})
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
@@ -207,7 +208,7 @@ func counterexample(t testing.TB, f *check.Finding) *subject {
 
 // challengeCases wins every challenge, including the one that only released links open.
 func challengeCases(*testing.T) (cases []testCase) {
-	for _, name := range append(scenarios.ChallengeNames(), "go-zookeeper") {
+	for _, name := range append(catalog.ChallengeNames(), "go-zookeeper") {
 		cases = append(cases, testCase{name, func(t *testing.T) *subject { return win(t, name) }})
 	}
 	return cases
@@ -215,7 +216,7 @@ func challengeCases(*testing.T) (cases []testCase) {
 
 // win follows a challenge's hints, and returns the run that the link of the win opens.
 func win(t testing.TB, name string) *subject {
-	challenge, err := scenarios.FindChallenge(name)
+	challenge, err := catalog.FindChallenge(name)
 	if err != nil {
 		t.Fatal(err)
 	}

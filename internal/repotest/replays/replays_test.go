@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/backend"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
@@ -187,7 +188,7 @@ func BenchmarkReplay(b *testing.B) {
 		return time.Since(start)
 	}
 	var wins []*subject
-	for _, name := range scenarios.ChallengeNames() {
+	for _, name := range catalog.ChallengeNames() {
 		wins = append(wins, win(b, name))
 	}
 	confirm(wins[0]) // starts the server

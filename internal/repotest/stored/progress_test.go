@@ -14,9 +14,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/tui"
 )
 
@@ -37,10 +37,10 @@ func TestReleasedProgress(t *testing.T) {
 func TestReleasedProgressOfActivities(t *testing.T) {
 	s := progress.Open(copyProgress(t, "2f46741b/progress.json"))
 	for key, want := range map[string]progress.State{
-		"crash-persistent":              progress.Solved,
-		scenarios.SandboxKey:            progress.Opened,
-		scenarios.TaskKey("tree"):       progress.Done,
-		scenarios.ChallengeKey("queue"): progress.Solved,
+		"crash-persistent":            progress.Solved,
+		catalog.SandboxKey:            progress.Opened,
+		catalog.TaskKey("tree"):       progress.Done,
+		catalog.ChallengeKey("queue"): progress.Solved,
 	} {
 		if got := s.Of(key); got != want {
 			t.Errorf("%s has the state %d, want %d", key, got, want)

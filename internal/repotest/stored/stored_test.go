@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -335,7 +336,7 @@ func TestReleasedChallengeLinks(t *testing.T) {
 	t.Parallel()
 	games := map[string]*check.Game{}
 	play := func(t *testing.T, link string) *check.Position {
-		c, moves, err := scenarios.OpenChallenge(link)
+		c, moves, err := catalog.OpenChallenge(link)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -347,8 +348,8 @@ func TestReleasedChallengeLinks(t *testing.T) {
 	// The first game of each challenge follows the hints to a win. The others make random moves.
 	playGames := func(string) (links []string) {
 		rng := rand.New(rand.NewPCG(1, 1))
-		for _, name := range scenarios.ChallengeNames() {
-			c := must(scenarios.FindChallenge(name))(t)
+		for _, name := range catalog.ChallengeNames() {
+			c := must(catalog.FindChallenge(name))(t)
 			for _, length := range []int{100, 3, 6, 9} {
 				var moves []string
 				for p := play(t, name); len(p.Choices) > 0 && len(moves) < length; p = play(t, c.Link("", moves)) {

@@ -14,7 +14,8 @@ const deterministicPackages = `lock sim fakezk internal/recipe internal/check in
 	internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb internal/splitmix`
 
 // allowedModulePackages lists the other packages of this module that may be imported.
-const allowedModulePackages = `scenarios trace trace/fault zk internal/course/board internal/database internal/i18n internal/redis internal/redis/lua
+const allowedModulePackages = `scenarios trace trace/fault zk internal/course/board internal/course/catalog
+	internal/database internal/i18n internal/redis internal/redis/lua
 	internal/database/sqlclient
 	internal/analysis/cause internal/analysis/cause/fromtrace internal/analysis/fact internal/analysis/findings internal/analysis/recap
 	internal/analysis/status internal/analysis/story internal/analysis/traceindex internal/analysis/view

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	checker "lockstep/internal/check"
+	"lockstep/internal/course/board"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
@@ -95,12 +97,12 @@ func TestMovesInOtherRuns(t *testing.T) {
 	defer r.print(t)
 	rng := rand.New(rand.NewPCG(*seed, 0))
 	runs := []*scenarios.Recording{counterexample(t, "persistent")}
-	for _, name := range tier.Sample(t, 2, scenarios.ChallengeNames(), "driven challenges") {
-		challenge, err := scenarios.FindChallenge(name)
+	for _, name := range tier.Sample(t, 2, catalog.ChallengeNames(), "driven challenges") {
+		challenge, err := catalog.FindChallenge(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		plan, err := challenge.Plan()
+		plan, err := board.ChallengePlan(challenge)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,18 +11,18 @@ import (
 	"testing"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/topology"
 )
 
 // forEachLock calls test for each challenge that has a lock, listed or not.
 func forEachLock(t *testing.T, test func(*testing.T, *Model)) {
-	for _, name := range append(scenarios.ChallengeNames(), "go-zookeeper") {
-		c, err := scenarios.FindChallenge(name)
+	for _, name := range append(catalog.ChallengeNames(), "go-zookeeper") {
+		c, err := catalog.FindChallenge(name)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,6 +1,7 @@
 package chrome
 
 import (
+	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/prose"
@@ -35,7 +36,7 @@ func (t *LessonText) Lines(w int) []string {
 	}
 	lines = append(lines, "")
 	if t.plan.Text != "" {
-		lines = append(lines, t.markdown.Draw(scenarios.ExpandTitles(t.plan.Text), w)...)
+		lines = append(lines, t.markdown.Draw(course.ExpandTitles(t.plan.Text), w)...)
 		lines = append(lines, "")
 	}
 	if questions := scenario.DisplayQuestions(); questions != "" {

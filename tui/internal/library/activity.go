@@ -15,12 +15,12 @@ type OpenChallenge string
 
 // addActivities lists the tasks, the sandbox and the challenges.
 func (m *Model) addActivities() error {
-	activities, err := course.Activities(m.opts.Context)
+	activities, err := course.Activities()
 	for _, a := range activities {
 		if a.Unlisted && m.progress.Of(a.Key) == progress.New {
 			continue
 		}
-		e := &entry{scenario: a.About, lesson: a.Key, chapter: a.About.Chapter, body: a.About.Text}
+		e := &entry{scenario: a.About(), lesson: a.Key, chapter: a.Chapter, body: a.Text}
 		m.entries, m.activities[e] = append(m.entries, e), OpenShell{a.Task}
 		if a.Challenge != "" {
 			m.activities[e] = OpenChallenge(a.Challenge)

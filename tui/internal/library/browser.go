@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -94,7 +95,7 @@ func New(opts Options) (*Model, error) {
 	m.entries = append(m.entries, claimList...)
 	m.text = prose.New(m.look)
 	m.loadRecentFiles()
-	if m.learningPath = m.progress.LearningPath(); m.learningPath > len(scenarios.LearningPaths) {
+	if m.learningPath = m.progress.LearningPath(); m.learningPath > len(catalog.LearningPaths) {
 		m.learningPath = 0
 	}
 	m.applyFilter()

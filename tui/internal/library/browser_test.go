@@ -124,7 +124,7 @@ func TestClaimEntries(t *testing.T) {
 	for _, c := range "unique key" {
 		d.press(string(c))
 	}
-	for range scenarios.Search("unique key") {
+	for range scenarios.SearchIndex().Lessons("unique key") {
 		d.press("down")
 	}
 	d.check("the claim", "▸ · A row with a unique key", "Is this claim true?", "True if nothing fails.", "crashed, and its row", "fault = holder-crash")
@@ -206,7 +206,7 @@ func TestFilterRanksLikeSearch(t *testing.T) {
 	d := newDriver(t, 160, 60)
 	d.press("/")
 	d.press(query, "▸ · Ephemeral znodes", "Questions that this lesson answers", "Why is my ephemeral node still there?")
-	matches := scenarios.Catalog().Search(query)
+	matches := scenarios.SearchIndex().Search(query)
 	if len(d.visible) != len(matches) {
 		t.Fatalf("the list has %d entries, want %v", len(d.visible), matches)
 	}

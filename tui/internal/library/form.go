@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
+	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 	"lockstep/tui/internal/textedit"
@@ -22,7 +23,7 @@ type paramForm struct {
 	entry  *entry
 	fields []textedit.Line
 	focus  int
-	errs   scenarios.Errors // validation errors from the last attempt to start
+	errs   mistake.Errors // validation errors from the last attempt to start
 }
 
 func (m *Model) editParams() tea.Cmd {
@@ -90,7 +91,7 @@ func (f *paramForm) start(m *Model) tea.Cmd {
 	plan, err := f.entry.scenario.Bind(values)
 	if err != nil {
 		if !errors.As(err, &f.errs) {
-			f.errs = scenarios.Errors{{Found: err.Error()}}
+			f.errs = mistake.Errors{{Found: err.Error()}}
 		}
 		for i, p := range f.entry.scenario.Params {
 			if f.errs[0].Param == p.Name {
@@ -116,7 +117,7 @@ func (f *paramForm) view(m *Model, w, h int) []string {
 		column = max(column, min(look.Width(p.Name), 24))
 	}
 	from, to := 0, 0 // line range of the focused field
-	reported := map[*scenarios.Error]bool{}
+	reported := map[*mistake.Error]bool{}
 	for i, p := range f.entry.scenario.Params {
 		if i == f.focus {
 			from = len(lines)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -174,7 +175,7 @@ func (m *Model) textLines(e *entry, w int) []string {
 		lines = append(lines, m.look.Wrap(look.Faint, i18n.JoinItems(s.DisplayTags()...), w)...)
 	}
 	lines = append(lines, "")
-	lines = append(lines, m.text.Draw(scenarios.ExpandTitles(m.body(e)), w)...)
+	lines = append(lines, m.text.Draw(course.ExpandTitles(m.body(e)), w)...)
 	if questions := s.DisplayQuestions(); questions != "" {
 		lines = append(append(lines, ""), m.text.Draw(questions, w)...)
 	}

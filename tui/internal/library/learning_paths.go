@@ -7,11 +7,11 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 )
 
@@ -29,7 +29,7 @@ func (pathsDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 	case keys.Lessons:
 		m.selectPath(0)
 	case keys.Choose:
-		if n := int(key[0] - '0'); n <= len(scenarios.LearningPaths) {
+		if n := int(key[0] - '0'); n <= len(catalog.LearningPaths) {
 			m.selectPath(n)
 		}
 	}
@@ -45,11 +45,11 @@ func (m *Model) selectPath(n int) {
 }
 
 // LearningPath returns the selected learning path, or nil if there is none.
-func (m *Model) LearningPath() *scenarios.LearningPath {
+func (m *Model) LearningPath() *catalog.LearningPath {
 	if m.learningPath == 0 {
 		return nil
 	}
-	return &scenarios.LearningPaths[m.learningPath-1]
+	return &catalog.LearningPaths[m.learningPath-1]
 }
 
 // countFinished returns the number of the given lessons that the user has finished.
@@ -97,7 +97,7 @@ func (pathsDialog) view(m *Model, w, h int) []string {
 	}
 	lines = append(lines, "")
 	firstPath := len(lines)
-	for i, lp := range scenarios.LearningPaths {
+	for i, lp := range catalog.LearningPaths {
 		text := messages.T("map.way", "title", i18n.Text(lp.Title), "for", i18n.Text(lp.For), "seen", strconv.Itoa(m.countFinished(lp.Items())), "of", strconv.Itoa(len(lp.Items())))
 		lines = append(lines, m.pathRow(i+1, text))
 	}

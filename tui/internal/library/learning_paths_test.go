@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
 	"lockstep/scenarios"
 )
@@ -36,7 +37,7 @@ func TestSelectLearningPath(t *testing.T) {
 
 // Learning paths contain only existing lessons, in teaching order.
 func TestLearningPathOrder(t *testing.T) {
-	for _, lp := range scenarios.LearningPaths {
+	for _, lp := range catalog.LearningPaths {
 		before := -1
 		for _, lesson := range lp.Lessons {
 			at := slices.Index(scenarios.Names(), lesson)
@@ -51,7 +52,7 @@ func TestLearningPathOrder(t *testing.T) {
 // Callers pass the selected path's Lessons to scenarios.Lesson, so they must not include activities.
 func TestSelectedPathListsOnlyLessons(t *testing.T) {
 	m := newBrowser(t, Options{}, 80, 24)
-	for i, want := range scenarios.LearningPaths {
+	for i, want := range catalog.LearningPaths {
 		m.selectPath(i + 1)
 		if got := m.LearningPath().Lessons; !slices.Equal(got, want.Lessons) || len(m.visible) != len(want.Items()) {
 			t.Errorf("%s has the lessons %q and shows %d entries; want %q and %d", want.Title, got, len(m.visible), want.Lessons, len(want.Items()))

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
@@ -19,7 +20,7 @@ func TestPictureIsSteadyInEveryTask(t *testing.T) {
 	defer i18n.Use(i18n.Language())()
 	for _, language := range i18n.Languages() {
 		i18n.Use(language)
-		for _, name := range scenarios.TaskNames()[1:] { // the first is about the tree
+		for _, name := range catalog.TaskNames()[1:] { // the first is about the tree
 			for _, size := range []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 10}} {
 				d := open(t, name)
 				d.SetSize(size.w, size.h)

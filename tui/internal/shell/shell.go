@@ -13,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
@@ -295,7 +296,7 @@ func (m *Model) finishJob(done jobDone) tea.Cmd {
 
 // nextTask returns the name of the task that follows this one, or "" if there is none.
 func (m *Model) nextTask() string {
-	names := scenarios.TaskNames()
+	names := catalog.TaskNames()
 	if m.task == nil {
 		return ""
 	}

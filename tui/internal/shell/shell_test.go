@@ -7,6 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -159,7 +160,7 @@ func TestTasksFitTheScreen(t *testing.T) {
 	defer i18n.Use(i18n.Language())()
 	for _, language := range i18n.Languages() {
 		i18n.Use(language)
-		for _, name := range scenarios.TaskNames() {
+		for _, name := range catalog.TaskNames() {
 			d := open(t, name)
 			goal := string([]rune(i18n.Text(d.task.Goal))[:12])
 			for _, line := range d.task.Solution {

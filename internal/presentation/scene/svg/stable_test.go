@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
@@ -27,9 +28,9 @@ func checkStill(t *testing.T, before, after *layout) {
 // Each game is played many times: by its hints, and with each move at a fixed position in the menu.
 func TestChallengesStandStill(t *testing.T) {
 	tier.Slow(t)
-	for _, name := range scenarios.ChallengeNames() {
+	for _, name := range catalog.ChallengeNames() {
 		t.Run(name, func(t *testing.T) {
-			c, err := scenarios.FindChallenge(name)
+			c, err := catalog.FindChallenge(name)
 			if err != nil {
 				t.Fatal(err)
 			}

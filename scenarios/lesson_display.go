@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -27,23 +26,4 @@ func (s *Scenario) DisplayQuestions() string {
 		text += "- " + i18n.Text(question) + "\n"
 	}
 	return text
-}
-
-// Matches reports whether every word of the query occurs in one of the English texts or in a translation of one,
-// ignoring case. An ASCII query searches only English and the display language.
-func Matches(query string, texts ...string) bool {
-	if HasWords(strings.Join(texts, "\n"), query) {
-		return true
-	}
-	languages := []string{i18n.Language()}
-	if strings.ContainsFunc(query, func(r rune) bool { return r > '~' }) {
-		languages = i18n.Languages()
-	}
-	all := slices.Clone(texts)
-	for _, tag := range languages {
-		for _, text := range texts {
-			all = append(all, i18n.MapParagraphs(text, func(p string) string { return i18n.TextIn(tag, p) }))
-		}
-	}
-	return HasWords(strings.Join(all, "\n"), query)
 }
