@@ -18,7 +18,7 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	result, err := scenarios.Count(context.Background(), plan, 0) // 0 selects the lesson's seed
+	result, err := scenarios.RunInSimulator(context.Background(), plan, 0) // 0 selects the lesson's seed
 	if err != nil {
 		log.Fatal(err)
 	}

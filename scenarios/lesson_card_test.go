@@ -102,7 +102,7 @@ func TestCardSuggestedValues(t *testing.T) {
 		"  saw: '{{n}} programs: {{requests.total}} requests, {{len(acquired)}} got it'\n  try: {n: 12}\n"
 	src := strings.Replace(minimalScenario(card, "  - until: settled\n  - repeat: = n\n    do: [{release: holder}, {until: settled}]\n"), "[A, B]", "= n", 1)
 	p := mustBind(t, mustParse(t, src), nil)
-	r, err := Count(t.Context(), p, 1)
+	r, err := RunInSimulator(t.Context(), p, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,9 +27,9 @@ type Exercise struct {
 	// Solution is the reference answer, or nil. Its "places" and "share" apply to every answer.
 	Solution *recipe.Recipe
 
-	Blank     bool    // the learner writes the whole lock, and may not load a built-in recipe
-	Stages    []Stage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole
-	Continues string  // the lesson whose stages come first and whose answer the learner starts from, or ""
+	Blank     bool        // the learner writes the whole lock, and may not load a built-in recipe
+	Stages    []GoalStage // the parts of the goal, in the order in which they are graded; nil if it is graded as a whole
+	Continues string      // the lesson whose stages come first and whose answer the learner starts from, or ""
 
 	// Combined makes the grader also try the faults of the properties together, and a long queue. It is nil unless the
 	// exercise asks for that.
@@ -39,8 +39,8 @@ type Exercise struct {
 	starter string      // see Plan.Starter; may be ""
 }
 
-// A Stage is a named part of an exercise's goal. Each [Trial] belongs to one.
-type Stage struct {
+// A GoalStage is a named part of an exercise's goal. Each [Trial] belongs to one.
+type GoalStage struct {
 	Name  string
 	Hints []string // replace the exercise's hints while this stage fails; may be nil
 }
@@ -123,7 +123,7 @@ func (b *binder) stage(n *yamltree.Node, ex *Exercise) {
 		return
 	}
 	ex.trials = append(ex.trials, b.trials(fields["properties"], len(ex.Stages))...)
-	ex.Stages = append(ex.Stages, Stage{Name: b.text(fields["name"]), Hints: b.hints(fields["hints"])})
+	ex.Stages = append(ex.Stages, GoalStage{Name: b.text(fields["name"]), Hints: b.hints(fields["hints"])})
 }
 
 // trials parses the value of a "properties" key, which may be nil.

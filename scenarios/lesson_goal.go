@@ -10,23 +10,23 @@ import (
 	"lockstep/zk"
 )
 
-// A Property names a part of an exercise's goal.
-type Property string
+// A GoalProperty names a part of an exercise's goal.
+type GoalProperty string
 
 // These are the properties that an exercise can list.
 const (
-	Exclusion       Property = "exclusion"        // no more clients hold the lock than it allows
-	Progress        Property = "progress"         // no client waits forever
-	FIFO            Property = "fifo"             // clients acquire the lock in order of arrival
-	Sharing         Property = "sharing"          // the clients in Trial.Together can hold the lock at once
-	Reuse           Property = "reuse"            // a release frees the lock, and the client can acquire it again
-	Reentry         Property = "reentry"          // a holder can acquire the lock again
-	Downgrade       Property = "downgrade"        // a writer can become a reader without admitting another writer
-	Recovery        Property = "recovery"         // every surviving client acquires the lock despite faults
-	Timeouts        Property = "timeouts"         // a client that gives up blocks no other client
-	Fencing         Property = "fencing"          // the account accepts the current holder and loses no update
-	UnrelatedZnodes Property = "unrelated-znodes" // the initial znodes are ignored and left unchanged
-	NoHerd          Property = "no-herd"          // a release wakes at most one waiter, and no waiter polls
+	Exclusion       GoalProperty = "exclusion"        // no more clients hold the lock than it allows
+	Progress        GoalProperty = "progress"         // no client waits forever
+	FIFO            GoalProperty = "fifo"             // clients acquire the lock in order of arrival
+	Sharing         GoalProperty = "sharing"          // the clients in Trial.Together can hold the lock at once
+	Reuse           GoalProperty = "reuse"            // a release frees the lock, and the client can acquire it again
+	Reentry         GoalProperty = "reentry"          // a holder can acquire the lock again
+	Downgrade       GoalProperty = "downgrade"        // a writer can become a reader without admitting another writer
+	Recovery        GoalProperty = "recovery"         // every surviving client acquires the lock despite faults
+	Timeouts        GoalProperty = "timeouts"         // a client that gives up blocks no other client
+	Fencing         GoalProperty = "fencing"          // the account accepts the current holder and loses no update
+	UnrelatedZnodes GoalProperty = "unrelated-znodes" // the initial znodes are ignored and left unchanged
+	NoHerd          GoalProperty = "no-herd"          // a release wakes at most one waiter, and no waiter polls
 )
 
 var propertyNames = []string{string(Exclusion), string(Progress), string(FIFO), string(Sharing), string(Reuse), string(Reentry),
@@ -37,7 +37,7 @@ var propertyNames = []string{string(Exclusion), string(Progress), string(FIFO), 
 
 // A Trial is a workload that tests one property of an exercise.
 type Trial struct {
-	Property Property
+	Property GoalProperty
 	Plan     *Plan    // the clients, jobs and initial znodes; its Exercise.Breaks holds the faults
 	Together []string // clients that must be able to hold the lock at once
 	Znode    string   // znode that each holder must have created, or ""
@@ -46,9 +46,9 @@ type Trial struct {
 
 // A trialSpec is an entry of an exercise's "properties". Its nil fields default to those of the scenario.
 type trialSpec struct {
-	property  Property
+	property  GoalProperty
 	processes []string
-	jobs      map[string][]Task
+	jobs      map[string][]JobTask
 	tree      []zk.Znode
 	breaks    map[fault.Kind]int
 	together  []string
@@ -132,7 +132,7 @@ func (b *binder) trial(n *yamltree.Node) (s trialSpec) {
 		b.reportUnknown(name, "property", name.Text, propertyNames)
 		return s
 	}
-	s.property = Property(name.Text)
+	s.property = GoalProperty(name.Text)
 	b.trialClients(&s, fields["processes"], fields["job"])
 	if n := fields["tree"]; n != nil {
 		s.tree = []zk.Znode{}
@@ -169,7 +169,7 @@ func (b *binder) trialClients(s *trialSpec, processes, job *yamltree.Node) {
 	if job != nil || defaultJob == nil {
 		defaultJob = b.job(job)
 	}
-	c.Processes, c.Jobs = processNames(2), map[string][]Task{"": defaultJob}
+	c.Processes, c.Jobs = processNames(2), map[string][]JobTask{"": defaultJob}
 	if processes != nil {
 		c.Processes = nil
 		b.processes(processes)
@@ -194,16 +194,16 @@ func (b *binder) clientList(n *yamltree.Node, clients []string) (names []string)
 
 // defaultJob returns the job that tests the property on the named lock, or nil if the scenario's own jobs do. Each job
 // ends with the client still connected, so that closing its session cannot clean up after the recipe.
-func (p Property) defaultJob(name string) []Task {
-	acquire, hold, release, stay := Task{Does: doAcquire, Lock: name}, Task{Does: doHold}, Task{Does: doRelease, Lock: name}, Task{Does: doWait}
+func (p GoalProperty) defaultJob(name string) []JobTask {
+	acquire, hold, release, stay := JobTask{Does: doAcquire, Lock: name}, JobTask{Does: doHold}, JobTask{Does: doRelease, Lock: name}, JobTask{Does: doWait}
 	switch p {
 	case Reuse:
-		return []Task{acquire, hold, release, acquire, hold, release, stay}
+		return []JobTask{acquire, hold, release, acquire, hold, release, stay}
 	case Reentry:
-		return []Task{acquire, acquire, acquire, release, hold, release, acquire, release, hold, release, acquire, hold, release, stay}
+		return []JobTask{acquire, acquire, acquire, release, hold, release, acquire, release, hold, release, acquire, hold, release, stay}
 	case Timeouts:
-		attempt := Task{Does: doTry, Do: []Task{{Does: doAcquire, Lock: name, For: 2 * time.Second}, hold, release}}
-		return []Task{attempt, stay, acquire, hold, release, stay}
+		attempt := JobTask{Does: doTry, Do: []JobTask{{Does: doAcquire, Lock: name, For: 2 * time.Second}, hold, release}}
+		return []JobTask{attempt, stay, acquire, hold, release, stay}
 	}
 	return nil
 }

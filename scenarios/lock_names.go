@@ -113,14 +113,16 @@ func unknownNameError(name, file string) error {
 	}
 	err := fmt.Errorf("unknown lock or lesson %q; the built-in locks are %s; the one to copy is %s, which passes check",
 		name, strings.Join(recipe.Names(), ", "), lockToCopy)
-	return spellingError{error: err}
+	return spellingError{err: err}
 }
 
 // A spellingError reports a name that is no lock, no lesson and no topic of a lesson.
 type spellingError struct {
-	error
+	err   error
 	meant string
 }
+
+func (e spellingError) Error() string { return e.err.Error() }
 
 // Meant returns the file, lock or lesson that the name may be a misspelling of, or "".
 func (e spellingError) Meant() string { return e.meant }

@@ -96,7 +96,7 @@ func (b *binder) valueAs(form guess.Form, n *yamltree.Node) string {
 	if n == nil {
 		return ""
 	}
-	isOfType := func(t Type) bool {
+	isOfType := func(t ParamType) bool {
 		_, err := t.parse(n.Text)
 		return n.Kind == yamltree.Scalar && err == nil || isComputed(n)
 	}

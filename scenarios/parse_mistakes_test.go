@@ -74,7 +74,7 @@ func resultWithEntry(t *testing.T, entry string) *Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Count(t.Context(), plan, 1)
+	r, err := RunInSimulator(t.Context(), plan, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

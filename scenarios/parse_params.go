@@ -130,7 +130,7 @@ func (b *binder) paramBound(p *Param, key string, n *yamltree.Node) any {
 }
 
 // literalOf parses a literal that must have type t. It returns nil after an error.
-func (b *binder) literalOf(t Type, n *yamltree.Node) any {
+func (b *binder) literalOf(t ParamType, n *yamltree.Node) any {
 	got, v := b.literal(n)
 	if v != nil && got != t {
 		b.report(n, n.String(), t.String()+", to match the default")
@@ -140,7 +140,7 @@ func (b *binder) literalOf(t Type, n *yamltree.Node) any {
 }
 
 // literal parses a literal and infers its type. The value is nil after an error.
-func (b *binder) literal(n *yamltree.Node) (Type, any) {
+func (b *binder) literal(n *yamltree.Node) (ParamType, any) {
 	const expected = "an integer, boolean, duration or string"
 	if n.Kind != yamltree.Scalar {
 		b.report(n, n.String(), expected)
@@ -151,7 +151,7 @@ func (b *binder) literal(n *yamltree.Node) (Type, any) {
 		return 0, nil
 	}
 	if !n.Quoted {
-		for _, t := range []Type{Int, Bool, Duration} {
+		for _, t := range []ParamType{Int, Bool, Duration} {
 			v, err := t.parse(n.Text)
 			if err != nil || t == Bool && !strings.EqualFold(n.Text, expression.Format(v)) { // "yes" and "on" are strings, not booleans
 				continue
@@ -177,7 +177,7 @@ func (b *binder) literal(n *yamltree.Node) (Type, any) {
 }
 
 // parse parses a value of type t. The error describes the expected input.
-func (t Type) parse(text string) (any, error) {
+func (t ParamType) parse(text string) (any, error) {
 	var v any
 	var err error
 	switch t {

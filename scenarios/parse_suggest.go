@@ -63,7 +63,7 @@ func (b *binder) reportUnknownKey(at guess.Place, n *yamltree.Node, f yamltree.F
 // suggestExamples is like suggest. If the suggestion alone would not let the clients finish, it also says what they wait for.
 func (b *binder) suggestExamples(examples string) {
 	b.suggest(examples)
-	awaitsRelease := func(t *Task) bool { return t.Does == doHold && t.For == 0 }
+	awaitsRelease := func(t *JobTask) bool { return t.Does == doHold && t.For == 0 }
 	if strings.Contains(examples, guess.RunToEnd) && b.plan != nil && b.plan.hasTask(awaitsRelease) {
 		b.errs[len(b.errs)-1].Found += `; a holder also needs a "release" step, or a job such as "job: {hold: 1s}"`
 	}

@@ -27,14 +27,14 @@ func (b *binder) suggestExpression(n *yamltree.Node, fits func(result string) bo
 }
 
 // reportInvalid is like [binder.reportIfTaken], for a value that should be of type t.
-func (b *binder) reportInvalid(n *yamltree.Node, t Type, found, expected string) {
+func (b *binder) reportInvalid(n *yamltree.Node, t ParamType, found, expected string) {
 	if !b.inUntakenBranch {
 		b.report(n, found, expected)
 		b.suggestExpression(n, t.canParse)
 	}
 }
 
-func (t Type) canParse(text string) bool {
+func (t ParamType) canParse(text string) bool {
 	_, err := t.parse(text)
 	return err == nil
 }

@@ -30,7 +30,7 @@ func (p *Plan) withActs(moves []Move) *Plan {
 		case a.Kind == usermove.Delete && p.service().Tree:
 			name := p.operatorName(added)
 			added = append(added, name)
-			extended.Jobs[name] = []Task{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
+			extended.Jobs[name] = []JobTask{{Does: doDelete, Lock: p.Locks[0], Znode: a.Znode}}
 		case a.Kind == usermove.Start && a.Client == p.newClientName(added):
 			added = append(added, a.Client)
 			model, _ := p.newClientModel()
@@ -45,7 +45,7 @@ func (p *Plan) withActs(moves []Move) *Plan {
 
 // withoutInitialWaits returns a job without the orders that it awaits before it does anything. They let a script time a client's
 // first request, as the user's move does for a new client.
-func withoutInitialWaits(job []Task) []Task {
+func withoutInitialWaits(job []JobTask) []JobTask {
 	for len(job) > 1 && job[0].Does == doWait && job[0].For == 0 {
 		job = job[1:]
 	}
@@ -68,7 +68,7 @@ func (p *Plan) newClientModel() (client string, ok bool) {
 	for _, client := range slices.Backward(p.Processes) {
 		job := p.Job(client)
 		_, hasOwnJob := p.Jobs[client]
-		acquires := containsTask(job, func(t *Task) bool { return t.Does == doAcquire })
+		acquires := containsTask(job, func(t *JobTask) bool { return t.Does == doAcquire })
 		if isTypical := acquires || !usesLock && !hasOwnJob; isTypical && !changesNamedZnode(job) {
 			return client, len(p.Processes) < maxProcesses
 		}

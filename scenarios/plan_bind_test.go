@@ -127,7 +127,7 @@ func TestBind(t *testing.T) {
 		Redis: defaultWorld(service.Of(recipe.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
 		t.Errorf("world %+v, want %+v", p.World, want)
 	}
-	want := []Task{{Does: doRepeat, Times: 2, Do: []Task{{Does: doAcquire, For: 9 * time.Second}, {Does: doHold}, {Does: doRelease}}}}
+	want := []JobTask{{Does: doRepeat, Times: 2, Do: []JobTask{{Does: doAcquire, For: 9 * time.Second}, {Does: doHold}, {Does: doRelease}}}}
 	if got := p.Job("c1"); !reflect.DeepEqual(got, want) {
 		t.Errorf("job %+v, want %+v", got, want)
 	}
@@ -274,7 +274,7 @@ func TestBindDefaults(t *testing.T) {
 		Redis: defaultWorld(service.Of(recipe.ZooKeeper)).Redis}); !reflect.DeepEqual(p.World, want) {
 		t.Errorf("world %+v, want %+v", p.World, want)
 	}
-	if got, want := p.Job("A"), []Task{{Does: doAcquire}, {Does: doHold}, {Does: doRelease}}; !reflect.DeepEqual(got, want) {
+	if got, want := p.Job("A"), []JobTask{{Does: doAcquire}, {Does: doHold}, {Does: doRelease}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("job %+v, want %+v", got, want)
 	}
 	if !slices.Equal(p.Processes, []string{"A", "B"}) || !slices.Equal(p.Servers, []string{"zk"}) {

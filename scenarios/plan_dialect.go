@@ -58,7 +58,7 @@ func (p *Plan) DialectWarning(ctx context.Context, seed uint64, result *Result) 
 
 const maxListedHolders = 6
 
-// countWithSQLite is like [Count], but uses the SQLite dialect unless the recipe declares another. It fails if a
+// countWithSQLite is like [RunInSimulator], but uses the SQLite dialect unless the recipe declares another. It fails if a
 // periodic check finds that the run has more than maxEvents events.
 func (p *Plan) countWithSQLite(ctx context.Context, seed uint64, maxEvents int) (_ *Result, err error) {
 	other := *p

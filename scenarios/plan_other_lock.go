@@ -54,7 +54,7 @@ func (p *Plan) LockChoices() (choices []*recipe.Recipe) {
 	if p.Scenario.source == nil || !p.UsesLock() {
 		return nil
 	}
-	needsOwnFunction := p.hasTask(func(t *Task) bool { return t.Does == doRun })
+	needsOwnFunction := p.hasTask(func(t *JobTask) bool { return t.Does == doRun })
 	if p.Exercise.Blank || needsOwnFunction || p.ordersEvents() {
 		return nil
 	}
@@ -148,7 +148,7 @@ func (s *Scenario) checkOtherLock(values map[string]string) error {
 		return fmt.Errorf("%s:1:1: missing function acquire(my); a lock must define both acquire and release", s.otherLock)
 	}
 	for _, name := range own.Recipe.RunnableFuncs() {
-		isCalled := own.hasTask(func(t *Task) bool { return t.Does == doRun && t.Run == name })
+		isCalled := own.hasTask(func(t *JobTask) bool { return t.Does == doRun && t.Run == name })
 		if isCalled && !slices.Contains(s.otherRecipe.RunnableFuncs(), name) {
 			return fmt.Errorf("the clients of %s call the function %s, which the lock %s does not define", s.Name(), quote(name), s.otherLock)
 		}

@@ -31,7 +31,7 @@ const (
 
 // A promiseFlag is a promise that has no value.
 type promiseFlag struct {
-	name Property
+	name GoalProperty
 	set  *bool
 }
 

@@ -47,7 +47,7 @@ func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
 			return
 		}
 		p := mustBind(t, s, nil)
-		r, err := Count(t.Context(), p, 0)
+		r, err := RunInSimulator(t.Context(), p, 0)
 		if err != nil || !r.OK() || r.EarlySteps() != nil || p.Warnings() != nil {
 			t.Errorf("new %s: error %v, warnings %v, result %+v", base, err, p.Warnings(), r)
 		}

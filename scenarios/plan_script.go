@@ -102,7 +102,7 @@ func (b *binder) step(n *yamltree.Node) []ScriptStep {
 		s.Kind, s.Until = Until, b.condition(value)
 	case "release", "go on":
 		s.Kind, s.Targets = Release, b.targets(value, TheHolder)
-		if !b.plan.hasTask(func(t *Task) bool { return (t.Does == doHold || t.Does == doWait) && t.For == 0 }) {
+		if !b.plan.hasTask(func(t *JobTask) bool { return (t.Does == doHold || t.Does == doWait) && t.For == 0 }) {
 			b.reportIfTaken(value, quote(action.Key)+` has no effect because no job waits for it; use "hold: order" in a job`, "")
 		}
 	case "give up":

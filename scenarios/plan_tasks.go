@@ -17,7 +17,7 @@ import (
 )
 
 // Job returns the tasks of a client: its own job if it has one, and otherwise the default job.
-func (p *Plan) Job(process string) []Task {
+func (p *Plan) Job(process string) []JobTask {
 	if job, ok := p.Jobs[process]; ok {
 		return job
 	}
@@ -55,7 +55,7 @@ func (b *binder) tree(n *yamltree.Node, to *[]zk.Znode) {
 }
 
 // hasTask reports whether any client's job has a task that satisfies match.
-func (p *Plan) hasTask(match func(*Task) bool) bool {
+func (p *Plan) hasTask(match func(*JobTask) bool) bool {
 	for name, tasks := range p.Jobs {
 		if used := name != "" || len(p.Jobs) <= len(p.Processes); used && containsTask(tasks, match) {
 			return true
@@ -65,19 +65,19 @@ func (p *Plan) hasTask(match func(*Task) bool) bool {
 }
 
 // containsTask reports whether one of the tasks matches, or a task inside one.
-func containsTask(tasks []Task, match func(*Task) bool) bool {
-	return slices.ContainsFunc(tasks, func(t Task) bool { return match(&t) || containsTask(t.Do, match) || containsTask(t.Else, match) })
+func containsTask(tasks []JobTask, match func(*JobTask) bool) bool {
+	return slices.ContainsFunc(tasks, func(t JobTask) bool { return match(&t) || containsTask(t.Do, match) || containsTask(t.Else, match) })
 }
 
 // UsesAccount reports whether any client reads or writes the account that the lock protects.
 func (p *Plan) UsesAccount() bool {
-	return p.hasTask(func(t *Task) bool { return t.Does == doRead || t.Does == doWrite })
+	return p.hasTask(func(t *JobTask) bool { return t.Does == doRead || t.Does == doWrite })
 }
 
 // UsesLock reports whether any client acquires the lock. It returns true for a capture of real clients, whose jobs are
 // unknown.
 func (p *Plan) UsesLock() bool {
-	return len(p.Jobs) == 0 || p.hasTask(func(t *Task) bool { return t.Does == doAcquire })
+	return len(p.Jobs) == 0 || p.hasTask(func(t *JobTask) bool { return t.Does == doAcquire })
 }
 
 // taskKeywords lists the kinds of task.
@@ -85,11 +85,11 @@ var taskKeywords = []string{doAcquire, doHold, doRelease, doWait, doRead, doWrit
 
 // job parses a job, given either in short form as a mapping or as a list of tasks. If n is nil, the job is a single
 // acquire, hold and release.
-func (b *binder) job(n *yamltree.Node) []Task {
+func (b *binder) job(n *yamltree.Node) []JobTask {
 	if n != nil && n.Kind == yamltree.Sequence {
 		return b.tasks(n)
 	}
-	acquire, hold, writes, rounds := Task{Does: doAcquire, Lock: b.plan.Locks[0]}, Task{Does: doHold}, false, 0
+	acquire, hold, writes, rounds := JobTask{Does: doAcquire, Lock: b.plan.Locks[0]}, JobTask{Does: doHold}, false, 0
 	if n != nil {
 		fields, _ := b.fieldsIn(guess.Job, n, "a list of tasks, or a job", []string{"rounds", "hold", "give_up", "step_back", "writes"})
 		b.optionalBool(fields["writes"], &writes)
@@ -98,18 +98,18 @@ func (b *binder) job(n *yamltree.Node) []Task {
 		b.durationOr("never", fields["give_up"], &acquire.For)
 		b.durationOr("never", fields["step_back"], &hold.StepBack)
 	}
-	round := []Task{acquire, hold, {Does: doRelease, Lock: acquire.Lock}}
+	round := []JobTask{acquire, hold, {Does: doRelease, Lock: acquire.Lock}}
 	if writes {
-		round = []Task{acquire, {Does: doRead}, hold, {Does: doWrite}, round[2]}
+		round = []JobTask{acquire, {Does: doRead}, hold, {Does: doWrite}, round[2]}
 	}
 	if rounds == 0 { // an explicit "rounds: 1" stays a "repeat" task, so that the checker adds no round
 		return round
 	}
-	return []Task{{Does: doRepeat, Times: rounds, Do: round}}
+	return []JobTask{{Does: doRepeat, Times: rounds, Do: round}}
 }
 
-func (b *binder) tasks(n *yamltree.Node) []Task {
-	var tasks []Task
+func (b *binder) tasks(n *yamltree.Node) []JobTask {
+	var tasks []JobTask
 	for _, item := range b.list(n, "tasks") {
 		b.stepCount++
 		if b.stepCount > maxSteps {
@@ -124,7 +124,7 @@ func (b *binder) tasks(n *yamltree.Node) []Task {
 }
 
 // task parses one task: a keyword, or a mapping from a keyword to its arguments.
-func (b *binder) task(n *yamltree.Node) (t Task, ok bool) {
+func (b *binder) task(n *yamltree.Node) (t JobTask, ok bool) {
 	action := yamltree.Field{Pos: n.Pos, Key: n.Text}
 	blocks := map[string]*yamltree.Node{}
 	switch n.Kind {
@@ -169,7 +169,7 @@ func (b *binder) task(n *yamltree.Node) (t Task, ok bool) {
 }
 
 // taskArgs parses the arguments of a task into t. It deletes from blocks the "do" and "else" entries that it uses.
-func (b *binder) taskArgs(t *Task, n, value *yamltree.Node, blocks map[string]*yamltree.Node) {
+func (b *binder) taskArgs(t *JobTask, n, value *yamltree.Node, blocks map[string]*yamltree.Node) {
 	need := func(what string) bool {
 		if value == nil {
 			b.report(n, "missing value for "+quote(t.Does), what)
@@ -229,7 +229,7 @@ func (b *binder) taskArgs(t *Task, n, value *yamltree.Node, blocks map[string]*y
 }
 
 // lockArgs parses the arguments of an "acquire" or "release" task: the lock, the mode and, for "acquire", the timeout.
-func (b *binder) lockArgs(t *Task, n, value *yamltree.Node) {
+func (b *binder) lockArgs(t *JobTask, n, value *yamltree.Node) {
 	if value != nil && b.rejectList(value, "the name of a lock or a mode, or a mapping such as {lock: left, mode: read}") {
 		return
 	}
@@ -276,7 +276,7 @@ func (p *Plan) savedJobs() yaml.MapSlice {
 }
 
 // yamlValue returns the task in the form that a scenario file uses.
-func (t *Task) yamlValue() any {
+func (t *JobTask) yamlValue() any {
 	var details yaml.MapSlice
 	text := func(key, value string) {
 		if value != "" {
@@ -322,7 +322,7 @@ func (t *Task) yamlValue() any {
 	return append(yaml.MapSlice{{Key: t.Does, Value: value}}, blocks...)
 }
 
-func savedTasks(tasks []Task) []any {
+func savedTasks(tasks []JobTask) []any {
 	all := make([]any, len(tasks))
 	for i := range tasks {
 		all[i] = tasks[i].yamlValue()
@@ -334,20 +334,20 @@ func savedTasks(tasks []Task) []any {
 // continue. A client whose job fails restarts the job, up to the given number of retries.
 func (p *Plan) Untimed(retries int) *Plan {
 	c := *p
-	c.Jobs, c.forChecker = map[string][]Task{}, true
+	c.Jobs, c.forChecker = map[string][]JobTask{}, true
 	c.givesUp = false // the checker has its own timeouts, and sends only one kind of order
 	for name, tasks := range p.Jobs {
 		round := withoutDurations(tasks)
 		job := round
 		for range retries {
-			job = []Task{{Does: doTry, Do: round, Else: job}}
+			job = []JobTask{{Does: doTry, Do: round, Else: job}}
 		}
 		c.Jobs[name] = job
 	}
 	return &c
 }
 
-func withoutDurations(tasks []Task) []Task {
+func withoutDurations(tasks []JobTask) []JobTask {
 	all := slices.Clone(tasks)
 	for i := range all {
 		t := &all[i]
@@ -363,16 +363,16 @@ func withoutDurations(tasks []Task) []Task {
 // each mode. The first acquires the lock in that mode. The second acquires it as the default job does, and then
 // switches to that mode while holding it. There are no variants unless the default job is a single acquire, hold and
 // release.
-func (p *Plan) JobVariants() [][]Task {
+func (p *Plan) JobVariants() [][]JobTask {
 	job := p.Jobs[""]
-	jobs := [][]Task{job}
+	jobs := [][]JobTask{job}
 	if len(job) != 3 || job[0].Does != doAcquire || job[2].Does != doRelease {
 		return jobs
 	}
 	for _, mode := range p.Recipe.Modes() {
 		acquire, release := job[0], job[2]
 		acquire.Mode, release.Mode = mode, mode
-		jobs = append(jobs, []Task{acquire, job[1], release}, []Task{job[0], job[1], acquire, job[1], job[2], job[1], release})
+		jobs = append(jobs, []JobTask{acquire, job[1], release}, []JobTask{job[0], job[1], acquire, job[1], job[2], job[1], release})
 	}
 	return jobs
 }
@@ -384,15 +384,15 @@ func (p *Plan) WithOperator(name string, znodes []string) *Plan {
 	c.Processes = append(slices.Clip(p.Processes), name)
 	c.Jobs = maps.Clone(p.Jobs)
 	for _, path := range znodes {
-		c.Jobs[name] = append(c.Jobs[name], Task{Does: doWait}, Task{Does: doDelete, Znode: path})
+		c.Jobs[name] = append(c.Jobs[name], JobTask{Does: doWait}, JobTask{Does: doDelete, Znode: path})
 	}
 	return &c
 }
 
 // WithJobs returns a copy of the plan in which Processes[i] runs jobs[i].
-func (p *Plan) WithJobs(jobs [][]Task) *Plan {
+func (p *Plan) WithJobs(jobs [][]JobTask) *Plan {
 	c := *p
-	c.Jobs = map[string][]Task{"": p.Jobs[""]}
+	c.Jobs = map[string][]JobTask{"": p.Jobs[""]}
 	for i, name := range p.Processes {
 		c.Jobs[name] = jobs[i]
 	}

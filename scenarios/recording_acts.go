@@ -33,7 +33,7 @@ func (r *scriptRunner) abilities(extended *Plan) *choices.Abilities {
 
 // releasesAfterEachHold reports whether a holder that is told to go on always releases a lock next, after any accesses to the
 // account.
-func releasesAfterEachHold(job []Task) bool {
+func releasesAfterEachHold(job []JobTask) bool {
 	isHeld := false // the latest task, apart from accesses, waits for an order while the client may hold a lock
 	holds := 0
 	for i := range job {
@@ -56,9 +56,9 @@ func releasesAfterEachHold(job []Task) bool {
 }
 
 // actOptions returns the options for acts at the given event count.
-func actOptions(at int, acts []choices.Act) (all []Option) {
+func actOptions(at int, acts []choices.Act) (all []MoveOption) {
 	for _, a := range acts {
-		all = append(all, Option{Move: Move{At: at, Act: a.String(), Drives: true}, Text: a.Name(), Then: a.About})
+		all = append(all, MoveOption{Move: Move{At: at, Act: a.String(), Drives: true}, Text: a.Name(), Then: a.About})
 	}
 	return all
 }

@@ -31,7 +31,7 @@ func TestOfferedDelayLeavesClientWorking(t *testing.T) {
 			r := mustRecord(t, mustBind(t, mustParse(t, fmt.Sprintf(format, c.world, c.lock, c.hold)), nil))
 			started := slices.IndexFunc(r.actions, func(a action) bool { return slices.Contains(a.step.Targets, "c2") })
 			options := mustOptions(t, r, r.actions[started].eventsAfter, "c2").Faults()
-			i := slices.IndexFunc(options, func(o Option) bool { return o.Move.Fault.Kind == fault.Delay && o.Move.Fault.Node == "c2" })
+			i := slices.IndexFunc(options, func(o MoveOption) bool { return o.Move.Fault.Kind == fault.Delay && o.Move.Fault.Node == "c2" })
 			if i < 0 {
 				if c.want != "" {
 					t.Errorf("no delay is offered, want %s", c.want)

@@ -71,7 +71,7 @@ func (r *Recording) adoptResult(simulated *Recording, result *Result, runErr err
 		r.Trace.Withdraw(n)
 	}
 	if stopped, ok := errors.AsType[*stoppedError](runErr); ok {
-		r.Stopped = stopped.error
+		r.Stopped = stopped.err
 		return nil
 	}
 	return runErr

@@ -10,7 +10,7 @@ import (
 	"lockstep/trace"
 )
 
-func mustOptions(t *testing.T, r *Recording, at int, follow ...string) *Options {
+func mustOptions(t *testing.T, r *Recording, at int, follow ...string) *MoveOptions {
 	t.Helper()
 	o, err := r.OptionsAt(context.Background(), at, follow...)
 	if err != nil {
@@ -20,7 +20,7 @@ func mustOptions(t *testing.T, r *Recording, at int, follow ...string) *Options 
 }
 
 // formatOptions formats options with their consequences, one per line.
-func formatOptions(options []Option) string {
+func formatOptions(options []MoveOption) string {
 	var b strings.Builder
 	for _, o := range options {
 		fmt.Fprintf(&b, "%s: %s\n", o.Text, o.Then)
@@ -29,7 +29,7 @@ func formatOptions(options []Option) string {
 }
 
 // optionNames lists the texts of the options.
-func optionNames(options []Option) string {
+func optionNames(options []MoveOption) string {
 	var names []string
 	for _, o := range options {
 		names = append(names, o.Text)

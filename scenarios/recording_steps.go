@@ -29,7 +29,7 @@ func (s Step) Explain(t story.Narrator, c *trace.Cursor) string {
 }
 
 // Steps returns the steps of the run. The first step ends with the opening narration. Each later step is either one
-// beat that shows something new, or a series of beats that only repeat earlier ones. (The package documentation defines
+// beat that shows something new, or a series of beats that only repeat earlier ones. ([Recording] defines
 // beats.) If several clients take the same action at the same time, their actions form one step. A conclusion can end the
 // steps before the run ends; see [Recording.PlayedEvents]. The result is cached.
 func (r *Recording) Steps() []Step {

@@ -17,9 +17,9 @@ type BackgroundRun struct {
 	cancel  context.CancelFunc
 	done    chan struct{}
 
-	mu     sync.Mutex // serializes calls to Snapshot, and guards parts and rounds
-	latest *Recording // the most recent snapshot
-	parts  []Part     // as of the start of the latest one
+	mu     sync.Mutex   // serializes calls to Snapshot, and guards parts and rounds
+	latest *Recording   // the most recent snapshot
+	parts  []PartResult // as of the start of the latest one
 	rounds []steps.Round
 	final  *Recording // the complete run; valid once done is closed
 	err    error      // why the run did not complete; valid once done is closed
@@ -68,7 +68,7 @@ func (r *BackgroundRun) run(ctx context.Context) (*Result, error) {
 	return e.run(ctx)
 }
 
-func (r *BackgroundRun) setParts(parts []Part) {
+func (r *BackgroundRun) setParts(parts []PartResult) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.parts, r.latest = parts, nil
@@ -119,10 +119,10 @@ func withdrawUnanswered(t *trace.Trace, questions []AskedQuestion) []AskedQuesti
 }
 
 // An interruptedError reports that a run was stopped or its context was canceled.
-type interruptedError struct{ error }
+type interruptedError struct{ err error }
 
 func (*interruptedError) Error() string   { return "the run was interrupted" }
-func (e *interruptedError) Unwrap() error { return e.error }
+func (e *interruptedError) Unwrap() error { return e.err }
 
 // Done returns a channel that is closed when the run is over.
 func (r *BackgroundRun) Done() <-chan struct{} { return r.done }

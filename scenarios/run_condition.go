@@ -7,14 +7,14 @@ import (
 	"lockstep/trace"
 )
 
-// A State is a state of the run or of a client that a [Condition] waits for.
-type State uint8
+// A ConditionState is a state of the run or of a client that a [Condition] waits for.
+type ConditionState uint8
 
 // Settled, Ended and Happened are states of the whole run. The others are states of a single client.
 const (
-	Settled  State = iota // no lock traffic is in flight and every waiter has set its watch
-	Ended                 // only heartbeats and routine retries remain
-	Happened              // Condition.Event events have occurred; simulator only
+	Settled  ConditionState = iota // no lock traffic is in flight and every waiter has set its watch
+	Ended                          // only heartbeats and routine retries remain
+	Happened                       // Condition.Event events have occurred; simulator only
 
 	Idle
 	Acquiring
@@ -33,7 +33,7 @@ var stateNames = []string{"settled", "ended", "event", "idle", "acquiring", "wai
 	"connected", "disconnected", "expired", "closed", "crashed"}
 
 // String returns the state's name in scripts.
-func (s State) String() string { return stateNames[s] }
+func (s ConditionState) String() string { return stateNames[s] }
 
 // Quantifiers that a condition can use in place of a client's name.
 const (
@@ -45,7 +45,7 @@ const (
 // A Condition is the argument of an "until" step.
 type Condition struct {
 	Who   string // a client, Somebody, Everybody or Nobody; "" for a state of the whole run
-	State State
+	State ConditionState
 	Event int // the number of events, if State is Happened
 }
 
@@ -61,15 +61,15 @@ func (c Condition) String() string {
 }
 
 // awaits reports whether s is an "until" step for the given state. s may be nil.
-func (s *ScriptStep) awaits(state State) bool {
+func (s *ScriptStep) awaits(state ConditionState) bool {
 	return s != nil && s.Kind == Until && s.Until.State == state
 }
 
 // findState looks up a state by name, among the states of the whole run if ofRun is set and among client states
 // otherwise.
-func findState(word string, ofRun bool) (State, bool) {
+func findState(word string, ofRun bool) (ConditionState, bool) {
 	i := slices.Index(stateNames, word)
-	return State(i), i >= 0 && (State(i) <= Happened) == ofRun
+	return ConditionState(i), i >= 0 && (ConditionState(i) <= Happened) == ofRun
 }
 
 // condition returns a function that reports whether c currently holds.
@@ -105,7 +105,7 @@ func (r *scriptRunner) condition(c Condition) func() bool {
 }
 
 // inState reports whether client p is in state s.
-func inState(s State, p trace.Proc) bool {
+func inState(s ConditionState, p trace.Proc) bool {
 	switch s {
 	case Idle:
 		return p.Phase == trace.Idle
@@ -149,7 +149,7 @@ func (r *scriptRunner) whyUnmet(c Condition) string {
 }
 
 // obstacle says what keeps a client from reaching a state, and what to write instead. It returns "" if it cannot tell.
-func (r *scriptRunner) obstacle(client string, s State) string {
+func (r *scriptRunner) obstacle(client string, s ConditionState) string {
 	p := r.proc(client)
 	switch {
 	case inState(s, p), s == Crashed:

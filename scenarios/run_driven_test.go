@@ -235,7 +235,7 @@ func TestGivingUpIsOfferedOnlyIfPossible(t *testing.T) {
 	const script = "processes: 2\nscript:\n  - repeat: 2\n    do: [{start: next}, {until: settled}]\n"
 	for lock, want := range map[string]bool{"lock: queue\n": true, blockingPopLock: false} {
 		r := recordBody(t, lock+script)
-		givesUp := func(o Option) bool { a, _ := usermove.Parse(o.Move.Act); return a.Kind == usermove.GiveUp }
+		givesUp := func(o MoveOption) bool { a, _ := usermove.Parse(o.Move.Act); return a.Kind == usermove.GiveUp }
 		if got := slices.ContainsFunc(mustOptions(t, r, restingAt(r)).Acts, givesUp); got != want || len(r.Result.Waiting) != 1 {
 			t.Errorf("offered: %v, with the waiters %v and\n%s", got, r.Result.Waiting, lock)
 		}

@@ -32,14 +32,15 @@ func (p *Plan) positionError(s *ScriptStep, err error) error {
 }
 
 // A stoppedError wraps an error that kept the script from continuing.
-type stoppedError struct{ error }
+type stoppedError struct{ err error }
 
-func (e *stoppedError) Unwrap() error { return e.error }
+func (e *stoppedError) Error() string { return e.err.Error() }
+func (e *stoppedError) Unwrap() error { return e.err }
 
 // withoutStop returns the error inside a stoppedError, and any other error as it is.
 func withoutStop(err error) error {
 	if stopped, ok := errors.AsType[*stoppedError](err); ok {
-		return stopped.error
+		return stopped.err
 	}
 	return err
 }

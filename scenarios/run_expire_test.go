@@ -12,7 +12,7 @@ func TestExpireTargetsRunningProcess(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := mustBind(t, mustParse(t, string(src)), nil)
-	counted, err := Count(t.Context(), p, 0)
+	counted, err := RunInSimulator(t.Context(), p, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

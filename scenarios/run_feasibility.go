@@ -8,9 +8,9 @@ import (
 	"lockstep/trace"
 )
 
-// Feasible returns an error if the plan has a step that the backend cannot execute. [Run] rejects such a plan before it
+// CheckFeasible returns an error if the plan has a step that the backend cannot execute. [Run] rejects such a plan before it
 // starts.
-func Feasible(p *Plan, b Backend) error {
+func CheckFeasible(p *Plan, b Backend) error {
 	code := flatten(p.Script, nil)
 	for i := 0; i < len(code); i++ {
 		in := code[i]

@@ -40,7 +40,7 @@ func TestFeasible(t *testing.T) {
 		if c.external {
 			b = noFaultsBackend{world}
 		}
-		err = Feasible(p, b)
+		err = CheckFeasible(p, b)
 		if (err == nil) != (c.want == "") || err != nil && !strings.HasSuffix(err.Error(), c.want) {
 			t.Errorf("%s on %d servers: got %v, want %q", c.lesson, c.servers, err, c.want)
 		}

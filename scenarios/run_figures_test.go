@@ -28,7 +28,7 @@ func TestAccountFigures(t *testing.T) {
 }
 
 func TestFiguresThatDoNotApply(t *testing.T) {
-	account := &Result{Backend: simBackendName, Account: Account{Holds: 150, Due: 170, Lost: 20}}
+	account := &Result{Backend: simBackendName, Account: AccountResult{Holds: 150, Due: 170, Lost: 20}}
 	crash := &Result{Backend: simBackendName, ServerCrashes: []ServerCrash{{Server: "zk2"}}}
 	valuesOf := func(label string, runs ...*Result) string {
 		for _, f := range Figures(runs...) {

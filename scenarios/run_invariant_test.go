@@ -17,7 +17,7 @@ func TestInvariants(t *testing.T) {
 		"int(A.phase) > 0":                  "false invalid operation: int(not started)",
 	} {
 		p := mustBind(t, mustParse(t, minimalScenario("params: {state: holding}\nalways: [\""+text+"\"]\n", "  - until: settled\n  - crash: A\n")), nil)
-		counted, err := Count(t.Context(), p, 1)
+		counted, err := RunInSimulator(t.Context(), p, 1)
 		if err != nil {
 			t.Fatal(err)
 		}

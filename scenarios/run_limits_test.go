@@ -87,7 +87,7 @@ func TestRunawayRecipes(t *testing.T) {
 	} {
 		p := mustBind(t, mustParse(t, "world: {servers: "+c.servers+"}\n"+scenarioPrefix+"|\n  service = '"+c.service+
 			"'; table = 't (a TEXT)'\n  def acquire(my):\n    while True: "+c.body+"\n  def release(my): pass\n"), nil)
-		_, counted := Count(t.Context(), p, 1)
+		_, counted := RunInSimulator(t.Context(), p, 1)
 		for _, err := range []error{counted, mustRecord(t, p).Stopped} {
 			if err == nil || !strings.Contains(err.Error(), "test.yaml:13:") || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("%s: got %v, want %s on line 13", c.body, err, c.want)
@@ -116,7 +116,7 @@ func TestRunawayErrorBlamesTheLoopThatAdds(t *testing.T) {
 		{twoLoops("redis", `get("b")`, `set(unique(), "a"); pause(1)`), "infinite loop: no client made progress; the loop keeps adding data", ""},
 	} {
 		p := mustBind(t, mustParse(t, c.scenario), nil)
-		_, counted := Count(t.Context(), p, 1)
+		_, counted := RunInSimulator(t.Context(), p, 1)
 		for _, err := range []error{counted, mustRecord(t, p).Stopped} {
 			if err == nil || !strings.Contains(err.Error(), c.want) || !strings.Contains(err.Error(), c.line) {
 				t.Errorf("got %v, want %q and %q", err, c.want, c.line)

@@ -30,7 +30,7 @@ func forNewSessionPlans(t *testing.T, test func(*testing.T, *Plan)) {
 
 func TestNewSessionMeetsExpectations(t *testing.T) {
 	forNewSessionPlans(t, func(t *testing.T, p *Plan) {
-		counted, err := Count(t.Context(), p, 0)
+		counted, err := RunInSimulator(t.Context(), p, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,8 +12,8 @@ import (
 	"lockstep/internal/record/label"
 )
 
-// A Part is the outcome of the steps from one "part" step of a script to the next.
-type Part struct {
+// A PartResult is the outcome of the steps from one "part" step of a script to the next.
+type PartResult struct {
 	Title string `json:"title"`
 	// Outcome is "survived" or "write rejected" if the lock held, and "deposit lost", "two holders", "client failed" or
 	// "blocked" if it did not. It is "not tested" if the part's fault did not occur as intended, "unfinished" if the
@@ -25,7 +25,7 @@ type Part struct {
 	Event   int              `json:"event"`             // the length of the trace when the part began
 }
 
-func (p *Part) setOutcome(outcome partjudge.Outcome, reason partjudge.Reason) {
+func (p *PartResult) setOutcome(outcome partjudge.Outcome, reason partjudge.Reason) {
 	p.Outcome = string(outcome)
 	p.Reason = reason
 	if !outcome.Holds() {
@@ -34,7 +34,7 @@ func (p *Part) setOutcome(outcome partjudge.Outcome, reason partjudge.Reason) {
 }
 
 // withReasons returns the parts of a trace file, with a Reason for each Why that a release stored without one.
-func withReasons(parts []Part) []Part {
+func withReasons(parts []PartResult) []PartResult {
 	for i, p := range parts {
 		if p.Reason.Kind == "" {
 			parts[i].Reason = partjudge.ReleasedReason(p.Why)
@@ -45,7 +45,7 @@ func withReasons(parts []Part) []Part {
 
 // partsState holds the parts that have begun. Only the last can be running, and the other fields are about that one.
 type partsState struct {
-	begun   []Part
+	begun   []PartResult
 	start   int             // the index of its first instruction
 	skipped int             // the number of steps that the run had skipped before it
 	stop    *partjudge.Stop // the step that failed, or nil
@@ -90,7 +90,7 @@ func whySkipped(b Backend, part []instruction) partjudge.Kind {
 func (r *scriptRunner) beginPart(s *ScriptStep) {
 	r.endPart()
 	start, end := r.pc, partEnd(r.code, r.pc)
-	part := Part{Title: s.Text, Outcome: string(partjudge.Running), Event: r.backend.Trace().Len()}
+	part := PartResult{Title: s.Text, Outcome: string(partjudge.Running), Event: r.backend.Trace().Len()}
 	if why := whySkipped(r.backend, r.code[start:end]); why != "" {
 		part.setOutcome(partjudge.Skipped, partjudge.Reason{Kind: why})
 		r.pc = end - 1
@@ -162,16 +162,16 @@ func (r *scriptRunner) partStop() *partjudge.Stop {
 }
 
 // allParts returns the parts that have begun, followed by those that have not.
-func (r *scriptRunner) allParts() []Part { return r.plan.withUnreachedParts(r.parts.begun) }
+func (r *scriptRunner) allParts() []PartResult { return r.plan.withUnreachedParts(r.parts.begun) }
 
-func (p *Plan) withUnreachedParts(begun []Part) (all []Part) {
+func (p *Plan) withUnreachedParts(begun []PartResult) (all []PartResult) {
 	for _, s := range p.Script {
 		switch {
 		case !s.startsPart:
 		case len(all) < len(begun):
 			all = append(all, begun[len(all)])
 		default:
-			all = append(all, Part{Title: s.Text, Outcome: string(partjudge.NotReached)})
+			all = append(all, PartResult{Title: s.Text, Outcome: string(partjudge.NotReached)})
 		}
 	}
 	return all

@@ -31,7 +31,7 @@ func (p *Plan) intentOf(code []instruction) partjudge.Intent {
 }
 
 // awaitsClient reports whether s waits for a named client to reach a state.
-func (p *Plan) awaitsClient(s *ScriptStep, state State) bool {
+func (p *Plan) awaitsClient(s *ScriptStep, state ConditionState) bool {
 	return s.awaits(state) && slices.Contains(p.Processes, s.Until.Who)
 }
 
@@ -57,14 +57,14 @@ func (p *Plan) holderAtFault(steps []*ScriptStep) (holder string) {
 }
 
 func (p *Plan) holdsUntilOrdered(client string) bool {
-	isHold := func(t *Task) bool { return t.Does == doHold }
-	isTimedHold := func(t *Task) bool { return isHold(t) && t.For > 0 }
+	isHold := func(t *JobTask) bool { return t.Does == doHold }
+	isTimedHold := func(t *JobTask) bool { return isHold(t) && t.For > 0 }
 	return containsTask(p.Job(client), isHold) && !containsTask(p.Job(client), isTimedHold)
 }
 
 // lateWriter returns the client that the steps partition or pause, and order to go on once another holds the lock.
 func (p *Plan) lateWriter(steps []*ScriptStep) string {
-	isWrite := func(t *Task) bool { return t.Does == doWrite }
+	isWrite := func(t *JobTask) bool { return t.Does == doWrite }
 	for i, s := range steps {
 		client := s.Fault.Node
 		isolates := s.Kind == Inject && (s.Fault.Kind == fault.Cut || s.Fault.Kind == fault.Pause)
@@ -103,8 +103,8 @@ func (p *Plan) quitter(steps []*ScriptStep) (client string, patience time.Durati
 }
 
 // shortestTimeout returns the shortest timeout of a job's acquires, or 0 if none has one.
-func shortestTimeout(job []Task) (shortest time.Duration) {
-	containsTask(job, func(t *Task) bool {
+func shortestTimeout(job []JobTask) (shortest time.Duration) {
+	containsTask(job, func(t *JobTask) bool {
 		if t.Does == doAcquire && t.For > 0 && (shortest == 0 || t.For < shortest) {
 			shortest = t.For
 		}

@@ -36,14 +36,14 @@ type Result struct {
 	MaxHolders   int            `json:"max_holders"`
 	OverlapMS    int64          `json:"overlap_ms"` // total duration of Violations
 	Violations   []Violation    `json:"violations"`
-	Writes       Writes         `json:"writes,omitzero"` // writes to the protected resource
-	Account      Account        `json:"account,omitzero"`
+	Writes       WriteCounts    `json:"writes,omitzero"` // writes to the protected resource
+	Account      AccountResult  `json:"account,omitzero"`
 	UnservedMS   int64          `json:"unserved_ms"` // total downtime caused by server failures
 	// ServerCrashes lists the server crashes in order.
 	ServerCrashes []ServerCrash       `json:"server_crashes,omitempty"`
 	Expectations  []ExpectationResult `json:"expectations"`
 	Predictions   []Prediction        `json:"predictions,omitempty"`
-	Parts         []Part              `json:"parts,omitempty"`
+	Parts         []PartResult        `json:"parts,omitempty"`
 	// AcquireError is the first error from an attempt to acquire the lock. It is set only if no client acquired the
 	// lock or is still waiting for it.
 	AcquireError string `json:"acquire_error,omitempty"`
@@ -78,16 +78,16 @@ func (r *Result) setObservation(c Card, env map[string]any, isDriven bool) {
 	r.Saw = strings.TrimSpace(c.observation.render(r.observedValues, make([]int, len(r.observedValues))))
 }
 
-// Writes counts the writes to the protected resource by outcome.
-type Writes struct {
+// WriteCounts counts the writes to the protected resource by outcome.
+type WriteCounts struct {
 	Accepted int `json:"accepted"`
 	Late     int `json:"late"` // accepted after another client had acquired the lock
 	Refused  int `json:"refused"`
 }
 
-// Account describes the protected account at the end of a run: its balance (Holds), its expected balance (Due) and the
+// AccountResult describes the protected account at the end of a run: its balance (Holds), its expected balance (Due) and the
 // amount lost.
-type Account struct {
+type AccountResult struct {
 	Holds int64 `json:"holds"`
 	Due   int64 `json:"due"`
 	Lost  int64 `json:"lost"`
@@ -209,9 +209,9 @@ func computeResult(p *Plan, b traceSource, seed uint64) *Result {
 	}
 	r.UnservedMS = downtimeMS(t)
 	r.timing = b.Timing()
-	r.Writes = Writes(s.Writes)
+	r.Writes = WriteCounts(s.Writes)
 	if a := view.AccountAt(t, t.Len()); a != nil {
-		r.Account = Account{a.Holds, a.Due, a.Lost()}
+		r.Account = AccountResult{a.Holds, a.Due, a.Lost()}
 	}
 	for _, op := range p.service().ReportedOps {
 		r.Requests[op.String()] = 0

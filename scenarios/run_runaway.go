@@ -24,11 +24,12 @@ const (
 
 // A runawayError is the error with which a run would stop, after many more events of the same loop.
 type runawayError struct {
-	error
+	err          error
 	worthShowing int // the number of events up to the first few iterations
 }
 
-func (e *runawayError) Unwrap() error { return e.error }
+func (e *runawayError) Error() string { return e.err.Error() }
+func (e *runawayError) Unwrap() error { return e.err }
 
 // A runawaySearch decides when a run is probed.
 type runawaySearch struct {
@@ -85,7 +86,7 @@ func (l *limits) probe(ctx context.Context) (loopErr, err error) {
 	err = again.runWithMoves(ctx, l.runaway.moves, isUndecided, func(int) { l.reportProgress() }) // the caller may cancel the run there
 	switch stopped, isStopped := errors.AsType[*stoppedError](err); {
 	case isStopped:
-		return stopped.error, nil
+		return stopped.err, nil
 	case err != nil:
 		return nil, err
 	}
@@ -101,7 +102,7 @@ func recordRunaway(ctx context.Context, p *Plan, seed uint64, moves []Move, runa
 	notice := branchText.English().T("cutoff.runaway")
 	r.Trace.Add(&trace.Event{At: r.Trace.End(), Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: notice})
 	r.Beats, r.retries = steps.Beats(r.Trace)
-	r.Stopped = runaway.error
+	r.Stopped = runaway.err
 	r.scriptFailed = true
 	return r, nil
 }

@@ -9,8 +9,8 @@ import (
 	"lockstep/scenarios/internal/steps"
 )
 
-// A scriptRunner holds the execution state of a script. Apart from the backend and the hooks, it is plain data that can be
-// copied.
+// A scriptRunner performs the steps of a script. It flattens them into instructions, so its position is a program counter and a
+// few loop counters. Apart from the backend and the hooks, it is plain data that can be copied.
 type scriptRunner struct {
 	plan           *Plan
 	backend        Backend
@@ -60,7 +60,7 @@ type waitSpec struct {
 
 func newScriptRunner(p *Plan, b Backend, seed uint64) (*scriptRunner, error) {
 	r := &scriptRunner{plan: p, backend: b, simulation: simulationOf(b), seed: p.seed(seed), code: flatten(p.Script, nil), notStarted: slices.Clone(p.Processes)}
-	p.hasTask(func(t *Task) bool {
+	p.hasTask(func(t *JobTask) bool {
 		r.polling.longestTask = max(r.polling.longestTask, t.For, t.StepBack)
 		return false
 	})
@@ -72,7 +72,7 @@ func newScriptRunner(p *Plan, b Backend, seed uint64) (*scriptRunner, error) {
 			return nil, err
 		}
 	}
-	return r, Feasible(p, b)
+	return r, CheckFeasible(p, b)
 }
 
 func (r *scriptRunner) clone(b Backend) *scriptRunner {

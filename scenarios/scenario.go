@@ -65,11 +65,11 @@ func (s *Scenario) HasClientCount() bool {
 	return slices.ContainsFunc(s.Params, func(p Param) bool { return p.Name == "n" && p.Type == Int })
 }
 
-// Type is the type of a parameter.
-type Type uint8
+// ParamType is the type of a parameter.
+type ParamType uint8
 
 const (
-	Int Type = iota
+	Int ParamType = iota
 	Bool
 	String
 	Duration
@@ -78,14 +78,14 @@ const (
 var typeNames = [...]string{"an integer", "true or false", "a string", "a duration such as 6s or 50ms"}
 
 // String describes the values of the type, for error messages.
-func (t Type) String() string { return typeNames[t] }
+func (t ParamType) String() string { return typeNames[t] }
 
 // A Param is a parameter that the user can set when running a scenario.
 type Param struct {
 	Pos     Pos
 	Name    string
 	About   string // optional description
-	Type    Type
+	Type    ParamType
 	Default any   // an int, bool, string or time.Duration, according to Type
 	Min     any   // lower bound of an Int or Duration, or nil
 	Max     any   // upper bound of an Int or Duration, or nil

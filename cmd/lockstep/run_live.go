@@ -25,7 +25,7 @@ func runLive(cmd *cobra.Command, c *runFlags, output *runOutput, plan *scenarios
 		return nil, err
 	}
 	defer closeBackend(b, cmd)
-	if err := scenarios.Feasible(plan, b); err != nil {
+	if err := scenarios.CheckFeasible(plan, b); err != nil {
 		return nil, err
 	}
 	servers := b.(scenarios.LiveBackend)

@@ -113,7 +113,7 @@ func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
 	}
 	columns := []parts.Column{parts.ColumnOf(rec)}
 	if rec.Real() && r.Verdict == nil {
-		if simulated, err := scenarios.Count(ctx, p, r.Seed); err != nil {
+		if simulated, err := scenarios.RunInSimulator(ctx, p, r.Seed); err != nil {
 			s.indented(runText.T("warning", "warning", i18n.WithLabel(parts.SimulatorHeading(), i18n.ErrorText(err))))
 		} else {
 			columns = slices.Insert(columns, 0, parts.Column{Heading: parts.SimulatorHeading(), Parts: simulated.Parts})

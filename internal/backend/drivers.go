@@ -36,7 +36,7 @@ func HasRealServers(p *scenarios.Plan) bool {
 	return ok
 }
 
-// CheckPlan returns an error if the target cannot run p. It starts no servers, so scenarios.Feasible may still reject
+// CheckPlan returns an error if the target cannot run p. It starts no servers, so scenarios.CheckFeasible may still reject
 // individual steps.
 func (t *Target) CheckPlan(p *scenarios.Plan) error {
 	d, ok := drivers[p.Recipe.On]

@@ -137,7 +137,7 @@ func (t *Target) Follow(ctx context.Context, p *scenarios.Plan, seed uint64) (ru
 	if err != nil {
 		return nil, nil, cmp.Or(ctx.Err(), err)
 	}
-	if err := scenarios.Feasible(p, b); err != nil {
+	if err := scenarios.CheckFeasible(p, b); err != nil {
 		b.Close()
 		return nil, nil, err
 	}

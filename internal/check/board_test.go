@@ -83,7 +83,7 @@ func recipeTimers(p *scenarios.Plan, who string) (n int) {
 }
 
 func hasTimedJob(p *scenarios.Plan, who string) bool {
-	return anyTask(p.Job(who), func(t scenarios.Task) bool { return t.For > 0 })
+	return anyTask(p.Job(who), func(t scenarios.JobTask) bool { return t.For > 0 })
 }
 
 // A logOracle reads a trace entry by entry.

@@ -55,7 +55,7 @@ func (o *Options) limitsHolds(p *scenarios.Plan) bool {
 }
 
 // acquireTimeout returns the longest timeout of the acquires in a job, or forever if one of them has none.
-func acquireTimeout(job []scenarios.Task) (longest time.Duration) {
+func acquireTimeout(job []scenarios.JobTask) (longest time.Duration) {
 	for _, t := range job {
 		if t.Does == "acquire" && t.For == 0 {
 			return forever

@@ -18,7 +18,7 @@ type Outcome struct {
 	Budget  Budget
 	Certain int // largest number of clients for which the search was conclusive and found no bug
 
-	Property scenarios.Property // the part of the goal that Mistake violates; set only by [Exercise]
+	Property scenarios.GoalProperty // the part of the goal that Mistake violates; set only by [Exercise]
 
 	// Settled is the number of clients with which the check has made do, because more exceeded [Options.AmpleStates]. It is 0 if
 	// the check has used all clients.

@@ -128,7 +128,7 @@ func answerPlan(p *scenarios.Plan) (*scenarios.Plan, error) {
 	return &c, nil
 }
 
-func hasTrial(p *scenarios.Plan, property scenarios.Property) bool {
+func hasTrial(p *scenarios.Plan, property scenarios.GoalProperty) bool {
 	return slices.ContainsFunc(p.Trials(), func(t scenarios.Trial) bool { return t.Property == property })
 }
 
@@ -231,7 +231,7 @@ func runTrialWithPlainNames(ctx context.Context, t scenarios.Trial, o Options) (
 	plain := t
 	p.Processes = slices.Clone(p.Processes)
 	plain.Together = nil
-	var jobs [][]scenarios.Task
+	var jobs [][]scenarios.JobTask
 	for i, name := range t.Plan.Processes {
 		if operatorSet(t.Plan)&(1<<i) == 0 {
 			p.Processes[i] = "c" + strconv.Itoa(i+1)
@@ -310,10 +310,10 @@ func (f *Finding) noteUnshared() {
 }
 
 // These properties are part of every exercise, but have no trials of their own.
-const noErrors, requestLimit, invariants, scriptedRun scenarios.Property = "errors", "requests", "invariants", "script"
+const noErrors, requestLimit, invariants, scriptedRun scenarios.GoalProperty = "errors", "requests", "invariants", "script"
 
 // violatedProperty returns the property that best describes the violation that a trial of the tested property found.
-func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Property {
+func violatedProperty(tested scenarios.GoalProperty, out *Outcome) scenarios.GoalProperty {
 	isViolated := func(a scenarios.Invariant) bool { return a.Text == out.Mistake.Invariant }
 	switch what := out.Mistake.Kind; {
 	case what == Overtaken:
@@ -342,7 +342,7 @@ func violatedProperty(tested scenarios.Property, out *Outcome) scenarios.Propert
 
 // testsSpecialCase reports whether a trial puts the lock in a situation of its own, so that its property describes a
 // stuck client or an error better than the general properties do.
-func testsSpecialCase(tested scenarios.Property, faults Budget) bool {
+func testsSpecialCase(tested scenarios.GoalProperty, faults Budget) bool {
 	switch tested {
 	case scenarios.Exclusion, scenarios.FIFO, scenarios.Progress, scenarios.NoHerd, wakeup:
 		return false

@@ -208,21 +208,21 @@ func withFewestFaults(mix faultMix, search func(faultMix) (*Outcome, error)) (*O
 // out and try again.
 func planForMix(p *scenarios.Plan, mix faultMix, clients int) *scenarios.Plan {
 	acquire, release := firstRound(p)
-	use := []scenarios.Task{{Does: "hold"}}
+	use := []scenarios.JobTask{{Does: "hold"}}
 	if hasTrial(p, scenarios.Fencing) {
 		use = updateDuring(use[0])
 	}
 	use = append(use, release)
-	stay := scenarios.Task{Does: "wait"} // so that closing the session cannot clean up after the recipe
-	patient := slices.Concat([]scenarios.Task{acquire}, use, []scenarios.Task{stay})
+	stay := scenarios.JobTask{Does: "wait"} // so that closing the session cannot clean up after the recipe
+	patient := slices.Concat([]scenarios.JobTask{acquire}, use, []scenarios.JobTask{stay})
 	first := patient
 	if mix.timeout {
 		impatient := acquire
 		impatient.For = 2 * time.Second
-		tryTwice := scenarios.Task{Does: "try", Do: []scenarios.Task{impatient}, Else: []scenarios.Task{acquire}}
-		first = slices.Concat([]scenarios.Task{tryTwice}, patient[1:])
+		tryTwice := scenarios.JobTask{Does: "try", Do: []scenarios.JobTask{impatient}, Else: []scenarios.JobTask{acquire}}
+		first = slices.Concat([]scenarios.JobTask{tryTwice}, patient[1:])
 	}
-	jobs := slices.Repeat([][]scenarios.Task{patient}, clients)
+	jobs := slices.Repeat([][]scenarios.JobTask{patient}, clients)
 	jobs[0] = first
 	return withNestedNames(p, jobs...)
 }
@@ -234,7 +234,7 @@ func searchMix(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) 
 
 // withNestedNames is like unscripted, but the name of each client is a prefix of the next one's: c1, c11, c111. That
 // exposes a lock that recognizes its znode by the client's name.
-func withNestedNames(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Plan {
+func withNestedNames(p *scenarios.Plan, jobs ...[]scenarios.JobTask) *scenarios.Plan {
 	c := unscripted(p, jobs...)
 	for i := range c.Processes {
 		c.Processes[i] = "c1" + strings.Repeat("1", i)

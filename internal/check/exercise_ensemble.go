@@ -99,7 +99,7 @@ func findElectionFailure(ctx context.Context, p *scenarios.Plan) (*Finding, erro
 // before the run stopped.
 func runElections(ctx context.Context, p *scenarios.Plan, n int) (run *timedRun, crashes int, err error) {
 	acquire, release := firstRound(p)
-	job := slices.Concat([]scenarios.Task{acquire}, updateDuring(scenarios.Task{Does: "hold"}), []scenarios.Task{release})
+	job := slices.Concat([]scenarios.JobTask{acquire}, updateDuring(scenarios.JobTask{Does: "hold"}), []scenarios.JobTask{release})
 	s := schedule{seed: 1, clients: []clientSchedule{{hold: shortHold}, {start: 2 * shortHold, hold: shortHold}}}
 	crashTime := func(i int) time.Duration { return time.Duration(i+1) * electionInterval }
 	for i := range n {
@@ -163,8 +163,8 @@ func interruptEachWrite(ctx context.Context, p *scenarios.Plan) (_ *Finding, isC
 // second client requests the lock afterwards. The function also reports whether the client made that many writes.
 func runInterruptedWrite(ctx context.Context, p *scenarios.Plan, index int) (run *timedRun, interrupted bool, err error) {
 	acquire, release := firstRound(p)
-	tryTwice := scenarios.Task{Does: "try", Do: []scenarios.Task{acquire}, Else: []scenarios.Task{acquire}}
-	job := []scenarios.Task{tryTwice, {Does: "hold"}, release}
+	tryTwice := scenarios.JobTask{Does: "try", Do: []scenarios.JobTask{acquire}, Else: []scenarios.JobTask{acquire}}
+	job := []scenarios.JobTask{tryTwice, {Does: "hold"}, release}
 	s := schedule{seed: 1, clients: []clientSchedule{{hold: shortHold, stays: true}, {start: 2 * followerLag, hold: shortHold}}}
 	s.direct = func(r *timedRun) {
 		writes := 0
@@ -219,8 +219,8 @@ func readsFromLaggingServer(t *trace.Trace) bool {
 }
 
 // runOnEnsemble runs a schedule on three servers, with the same job for every client. No session expires in these runs.
-func runOnEnsemble(ctx context.Context, p *scenarios.Plan, job []scenarios.Task, s schedule) (*timedRun, error) {
-	p = unscripted(p, slices.Repeat([][]scenarios.Task{job}, len(s.clients))...)
+func runOnEnsemble(ctx context.Context, p *scenarios.Plan, job []scenarios.JobTask, s schedule) (*timedRun, error) {
+	p = unscripted(p, slices.Repeat([][]scenarios.JobTask{job}, len(s.clients))...)
 	p.World.Servers = 3
 	p.World.Latency = time.Millisecond
 	p.World.Tick = 2 * time.Second

@@ -52,8 +52,8 @@ func (out *Outcome) findHerd(ctx context.Context, p *scenarios.Plan) error {
 // queueingPlan returns a plan whose script starts enough clients for three of them to wait.
 func queueingPlan(p *scenarios.Plan) *scenarios.Plan {
 	acquire, release := firstRound(p)
-	job := func(hold time.Duration) [][]scenarios.Task {
-		return [][]scenarios.Task{{acquire, {Does: "hold", For: hold}, release}}
+	job := func(hold time.Duration) [][]scenarios.JobTask {
+		return [][]scenarios.JobTask{{acquire, {Does: "hold", For: hold}, release}}
 	}
 	hold := longHold
 	if serviceOf(p).Leases {

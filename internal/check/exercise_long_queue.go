@@ -33,11 +33,11 @@ func runLongQueue(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, 
 // the exercise. A lock without sequential znodes keeps no queue, and every release wakes all waiters, so there they stay.
 func runQueueOf(ctx context.Context, p *scenarios.Plan, o Options, n int) (*Outcome, error) {
 	acquire, release := firstRound(p)
-	use := []scenarios.Task{acquire, {Does: "hold"}, release}
+	use := []scenarios.JobTask{acquire, {Does: "hold"}, release}
 	allowed, hasQueue := combinedFaults(p), usesSequenceNumbers(p)
 	s := schedule{seed: 1, maxSteps: longQueueSteps}
 	var suffered faultMix
-	var jobs [][]scenarios.Task
+	var jobs [][]scenarios.JobTask
 	for i := range n {
 		job, c := use, clientSchedule{start: time.Duration(i) * arrivalInterval, hold: shortHold}
 		departure := time.Duration(n-i) * departureInterval
@@ -51,7 +51,7 @@ func runQueueOf(ctx context.Context, p *scenarios.Plan, o Options, n int) (*Outc
 		case allowed.timeout:
 			impatient := acquire
 			impatient.For = departure
-			job = []scenarios.Task{{Does: "try", Do: append([]scenarios.Task{impatient}, use[1:]...)}}
+			job = []scenarios.JobTask{{Does: "try", Do: append([]scenarios.JobTask{impatient}, use[1:]...)}}
 			suffered.timeout = true
 		}
 		jobs = append(jobs, job)

@@ -94,13 +94,13 @@ func (d deepCheck) run(t *testing.T, answer *scenarios.Plan) *Finding {
 	}
 	acquire, release := firstRound(p)
 	w := Workload{Writes: hasTrial(p, scenarios.Fencing)}
-	job := []scenarios.Task{acquire, {Does: "hold"}, release}
+	job := []scenarios.JobTask{acquire, {Does: "hold"}, release}
 	if d.faults.timeout { // any client may time out, and then waits patiently
 		impatient := acquire
 		impatient.For = time.Second
-		job[0] = scenarios.Task{Does: "try", Do: []scenarios.Task{impatient}, Else: []scenarios.Task{acquire}}
+		job[0] = scenarios.JobTask{Does: "try", Do: []scenarios.JobTask{impatient}, Else: []scenarios.JobTask{acquire}}
 	}
-	p = mapJobs(withNestedNames(p, slices.Repeat([][]scenarios.Task{job}, d.clients)...), w.applyTimes)
+	p = mapJobs(withNestedNames(p, slices.Repeat([][]scenarios.JobTask{job}, d.clients)...), w.applyTimes)
 	if w.Writes {
 		p = withWrites(p)
 	}

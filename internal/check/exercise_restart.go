@@ -37,8 +37,8 @@ func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clien
 	o.findRescue = false
 	o.skipVariants = true
 	acquire, release := firstRound(p)
-	job := []scenarios.Task{acquire, {Does: "hold"}, release}
-	plan := unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...)
+	job := []scenarios.JobTask{acquire, {Does: "hold"}, release}
+	plan := unscripted(p, slices.Repeat([][]scenarios.JobTask{job}, clients)...)
 	plan.Exercise.Breaks = nil
 	plan.Exercise.Again = 0
 	trial, err := runTrial(ctx, scenarios.Trial{Property: scenarios.Exclusion, Plan: plan}, o)

@@ -26,7 +26,7 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 		return nil
 	}
 	acquire, release := firstRound(p)
-	timed := unscripted(p, []scenarios.Task{acquire, release}, latecomerJob(p))
+	timed := unscripted(p, []scenarios.JobTask{acquire, release}, latecomerJob(p))
 	f, err := scriptFailure(ctx, timed, pardonNothing)
 	if err == nil && f == nil && slices.ContainsFunc(p.Trials(), allowsCrash) {
 		timed = contestedTakeover(p)
@@ -48,17 +48,17 @@ func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
 func allowsCrash(t scenarios.Trial) bool { return t.Plan.Exercise.Breaks[fault.Crash] > 0 }
 
 // latecomerJob returns a job that starts just after a release, and fails if the lock stays taken until a lease expires.
-func latecomerJob(p *scenarios.Plan) []scenarios.Task {
+func latecomerJob(p *scenarios.Plan) []scenarios.JobTask {
 	acquire, release := firstRound(p)
 	acquire.For = p.World.Redis.Lease / 2
-	return []scenarios.Task{{Does: "wait", For: p.World.Redis.Lease / 4}, acquire, release}
+	return []scenarios.JobTask{{Does: "wait", For: p.World.Redis.Lease / 4}, acquire, release}
 }
 
 // contestedTakeover returns a plan in which two clients find the lock of a crashed holder at the same time. A latecomer
 // starts when the winner has released it.
 func contestedTakeover(p *scenarios.Plan) *scenarios.Plan {
 	acquire, release := firstRound(p)
-	job := []scenarios.Task{acquire, {Does: "hold", For: p.World.Redis.Lease / 10}, release}
+	job := []scenarios.JobTask{acquire, {Does: "hold", For: p.World.Redis.Lease / 10}, release}
 	p = unscripted(p, job, job, job, latecomerJob(p))
 	holder, rivals, latecomer := p.Processes[0], p.Processes[1:3], p.Processes[3]
 	p.Script = []scenarios.ScriptStep{
@@ -74,7 +74,7 @@ func contestedTakeover(p *scenarios.Plan) *scenarios.Plan {
 }
 
 // setScriptFailure records f, the result of scriptFailure for p, as a violation of the given property.
-func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property scenarios.Property) {
+func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property scenarios.GoalProperty) {
 	if f == nil {
 		return
 	}
@@ -90,13 +90,13 @@ func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property sce
 }
 
 // firstRound returns the first acquire in the plan's jobs, without its timeout, and the matching release.
-func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
-	acquire = scenarios.Task{Does: "acquire", Lock: p.Locks[0]}
+func firstRound(p *scenarios.Plan) (acquire, release scenarios.JobTask) {
+	acquire = scenarios.JobTask{Does: "acquire", Lock: p.Locks[0]}
 	job := p.Job(p.Processes[0])
 	for setsRounds(job) {
 		job = job[0].Do
 	}
-	if i := slices.IndexFunc(job, func(t scenarios.Task) bool { return t.Does == "acquire" }); i >= 0 {
+	if i := slices.IndexFunc(job, func(t scenarios.JobTask) bool { return t.Does == "acquire" }); i >= 0 {
 		acquire.Lock = job[i].Lock
 		acquire.Mode = job[i].Mode
 	}
@@ -106,7 +106,7 @@ func firstRound(p *scenarios.Plan) (acquire, release scenarios.Task) {
 }
 
 // unscripted returns a copy of p that has one client for each job, and only starts them all.
-func unscripted(p *scenarios.Plan, jobs ...[]scenarios.Task) *scenarios.Plan {
+func unscripted(p *scenarios.Plan, jobs ...[]scenarios.JobTask) *scenarios.Plan {
 	c := *p.Untimed(0) // marks the plan as different from its scenario
 	c.Processes = nil
 	c.Invariants = nil
@@ -153,8 +153,8 @@ func measureCost(ctx context.Context, p *scenarios.Plan) (c cost, ok bool) {
 	clients := max(exerciseClients, ContendingClients(p)+1)
 	var requests [2]int
 	for i, hold := range []time.Duration{p.World.Redis.Lease / 10, p.World.Redis.Lease / 2} {
-		job := []scenarios.Task{acquire, {Does: "hold", For: hold}, release}
-		r, err := scenarios.Count(ctx, unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...), 0)
+		job := []scenarios.JobTask{acquire, {Does: "hold", For: hold}, release}
+		r, err := scenarios.RunInSimulator(ctx, unscripted(p, slices.Repeat([][]scenarios.JobTask{job}, clients)...), 0)
 		if err != nil {
 			return c, false
 		}

@@ -160,13 +160,13 @@ func checkAnswerBoard(t *testing.T, f *Finding, code string) {
 
 func TestOnlyEqualWorkloadsShareASearch(t *testing.T) {
 	trials := fixture.LessonPlan(t, "harden").Trials()
-	var repeated []scenarios.Property
+	var repeated []scenarios.GoalProperty
 	for i, trial := range trials {
 		if slices.ContainsFunc(trials[:i], func(earlier scenarios.Trial) bool { return hasSameSearch(earlier, trial) }) {
 			repeated = append(repeated, trial.Property)
 		}
 	}
-	if want := []scenarios.Property{scenarios.NoHerd, wakeup}; !slices.Equal(repeated, want) {
+	if want := []scenarios.GoalProperty{scenarios.NoHerd, wakeup}; !slices.Equal(repeated, want) {
 		t.Errorf("the trials of %v repeat an earlier search, want %v", repeated, want)
 	}
 }

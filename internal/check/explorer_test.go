@@ -75,7 +75,7 @@ func modeAssignments(p *scenarios.Plan) (plans []*scenarios.Plan) {
 	jobs := modeJobs(p)
 	for _, first := range jobs {
 		for _, second := range jobs {
-			plans = append(plans, p.WithJobs([][]scenarios.Task{first, second}))
+			plans = append(plans, p.WithJobs([][]scenarios.JobTask{first, second}))
 		}
 	}
 	return plans

@@ -19,7 +19,7 @@ type goal struct {
 }
 
 // operatorWrite is the property whose trials let an operator write to the holder's znode. A write explains no error.
-const operatorWrite scenarios.Property = "operator-write"
+const operatorWrite scenarios.GoalProperty = "operator-write"
 
 func goalOf(t scenarios.Trial) goal {
 	g := goal{znode: t.Znode, mustAcquire: t.Property == scenarios.Recovery}

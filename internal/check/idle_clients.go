@@ -12,17 +12,17 @@ import (
 // final "wait" task: a client that holds no lock may wait forever.
 
 // closesAfterRelease reports whether a client that runs the job closes its session right after using the lock.
-func closesAfterRelease(p *scenarios.Plan, job []scenarios.Task) bool {
+func closesAfterRelease(p *scenarios.Plan, job []scenarios.JobTask) bool {
 	return serviceOf(p).Sessions && hasTask(job, "release") && job[len(job)-1].Does != "wait"
 }
 
 // withIdleEnd returns a copy of p in which each client waits for an order before it closes its session.
 func withIdleEnd(p *scenarios.Plan) *scenarios.Plan {
-	return mapJobs(p, func(job []scenarios.Task) []scenarios.Task {
+	return mapJobs(p, func(job []scenarios.JobTask) []scenarios.JobTask {
 		if !closesAfterRelease(p, job) {
 			return job
 		}
-		return append(slices.Clip(job), scenarios.Task{Does: "wait"})
+		return append(slices.Clip(job), scenarios.JobTask{Does: "wait"})
 	})
 }
 

@@ -54,7 +54,7 @@ func sharingKinds(p *scenarios.Plan) cause.Locks {
 	}
 	var takesOne, takesAll bool // some mode takes one permit; some mode takes all of them
 	for _, mode := range modes {
-		g := grantAlone(context.Background(), p, scenarios.Task{Does: "acquire", Lock: p.Locks[0], Mode: mode})
+		g := grantAlone(context.Background(), p, scenarios.JobTask{Does: "acquire", Lock: p.Locks[0], Mode: mode})
 		switch {
 		case g.holds == nil && !hasModes: // the bug strikes even a lone client
 			return cause.Semaphore

@@ -11,20 +11,20 @@ import (
 )
 
 // alone returns a plan in which only the first client of p runs, with the given job.
-func alone(p *scenarios.Plan, job []scenarios.Task) *scenarios.Plan {
+func alone(p *scenarios.Plan, job []scenarios.JobTask) *scenarios.Plan {
 	c := *p
 	c.Processes = p.Processes[:1]
-	return c.WithJobs([][]scenarios.Task{job})
+	return c.WithJobs([][]scenarios.JobTask{job})
 }
 
 // searchAlone searches the first few states of a single client's job.
-func searchAlone(p *scenarios.Plan, job []scenarios.Task) (*Result, error) {
+func searchAlone(p *scenarios.Plan, job []scenarios.JobTask) (*Result, error) {
 	return Search(context.Background(), alone(p, job), Options{MostStates: 500})
 }
 
 // supportsDowngrade reports whether a single client can perform a downgrade twice. It must not depend on an expiry,
 // because a client that waits for its own lease to end has lost the lock rather than downgraded it.
-func supportsDowngrade(p *scenarios.Plan, downgrade []scenarios.Task) bool {
+func supportsDowngrade(p *scenarios.Plan, downgrade []scenarios.JobTask) bool {
 	job := slices.Concat(downgrade, downgrade)
 	if r, err := searchAlone(p, job); err != nil || !r.Complete {
 		return false
@@ -80,7 +80,7 @@ func quoteModes(modes []string) string { return `"` + strings.Join(modes, `", "`
 
 // usesMode reports whether a client of p acquires the lock in the given mode.
 func usesMode(p *scenarios.Plan, mode string) bool {
-	uses := func(t scenarios.Task) bool { return t.Does == "acquire" && t.Mode == mode }
+	uses := func(t scenarios.JobTask) bool { return t.Does == "acquire" && t.Mode == mode }
 	return slices.ContainsFunc(p.Processes, func(name string) bool { return anyTask(p.Job(name), uses) })
 }
 

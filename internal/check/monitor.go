@@ -160,7 +160,7 @@ func (m *monitor) inject(f fault.Fault) {
 // operate makes the operator process delete, touch or replace a znode. The operator must be idle, waiting for its next
 // instruction.
 func (m *monitor) operate(verb, path string) {
-	m.operator.ordered = append(m.operator.ordered, scenarios.Task{Does: verb, Znode: path})
+	m.operator.ordered = append(m.operator.ordered, scenarios.JobTask{Does: verb, Znode: path})
 	if verb == "delete" {
 		m.noteOperatorFault()
 	}

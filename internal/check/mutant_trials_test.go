@@ -19,11 +19,11 @@ const mutantStates, mutantRuns, partitionRuns = 25_000, 20, 200
 type mutantTrial struct {
 	Case
 	clients  int
-	retries  int              // see Plan
-	requests int              // see Options.Requests
-	first    []scenarios.Task // job of the first client, or nil for the usual one
-	uniform  bool             // all clients run the job in first
-	together bool             // the clients of a uniform trial must be able to hold the lock at once
+	retries  int                 // see Plan
+	requests int                 // see Options.Requests
+	first    []scenarios.JobTask // job of the first client, or nil for the usual one
+	uniform  bool                // all clients run the job in first
+	together bool                // the clients of a uniform trial must be able to hold the lock at once
 }
 
 // cost ranks trials by the expected size of their search.
@@ -90,7 +90,7 @@ func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 // jobTrials returns trials for the uses of a lock that only a scenario can describe: sharing, re-entry, and an upgrade
 // that the lock may refuse.
 func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
-	type job = []scenarios.Task
+	type job = []scenarios.JobTask
 	r, hold := p.Recipe, job{{Does: "hold", For: time.Second}}
 	locked := func(mode string, body ...job) job {
 		return slices.Concat(job{{Does: "acquire", Mode: mode}}, slices.Concat(body...), job{{Does: "release", Mode: mode}})
@@ -148,12 +148,12 @@ func (tr mutantTrial) run(t *testing.T, text string) *Outcome {
 		o.goal.together, o.Apart = 1<<tr.clients-1, true
 	}
 	if tr.uniform {
-		mixes = []*scenarios.Plan{p.WithJobs(slices.Repeat([][]scenarios.Task{tr.first}, tr.clients))}
+		mixes = []*scenarios.Plan{p.WithJobs(slices.Repeat([][]scenarios.JobTask{tr.first}, tr.clients))}
 	} else if tr.first != nil {
 		mixes = nil
 		for _, other := range modeJobs(p) {
 			if countAcquires(other) == 1 {
-				mixes = append(mixes, p.WithJobs(append([][]scenarios.Task{tr.first}, slices.Repeat([][]scenarios.Task{other}, tr.clients-1)...)))
+				mixes = append(mixes, p.WithJobs(append([][]scenarios.JobTask{tr.first}, slices.Repeat([][]scenarios.JobTask{other}, tr.clients-1)...)))
 			}
 		}
 	}

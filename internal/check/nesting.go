@@ -27,13 +27,13 @@ type soloGrant struct {
 }
 
 // grantAlone lets one client make the acquires in turn.
-func grantAlone(ctx context.Context, p *scenarios.Plan, acquires ...scenarios.Task) (g soloGrant) {
+func grantAlone(ctx context.Context, p *scenarios.Plan, acquires ...scenarios.JobTask) (g soloGrant) {
 	if unsearchableReason(p, &Options{}) != "" {
 		return soloGrant{}
 	}
-	var job []scenarios.Task
+	var job []scenarios.JobTask
 	for _, acquire := range acquires {
-		job = append(job, acquire, scenarios.Task{Does: "hold", For: briefHold})
+		job = append(job, acquire, scenarios.JobTask{Does: "hold", For: briefHold})
 	}
 	p = alone(p, job)
 	p.Invariants = nil // invariants may name any client
@@ -68,7 +68,7 @@ func grantAlone(ctx context.Context, p *scenarios.Plan, acquires ...scenarios.Ta
 
 // capacityOf returns the number of clients that can hold the lock together if all make the given acquire, or 0 if that is
 // unknown.
-func capacityOf(ctx context.Context, p *scenarios.Plan, acquire scenarios.Task) int {
+func capacityOf(ctx context.Context, p *scenarios.Plan, acquire scenarios.JobTask) int {
 	places := p.Recipe.Permits
 	if places <= 1 {
 		return 1
@@ -90,7 +90,7 @@ func readerModes(p *scenarios.Plan) (shared []string) {
 	}
 	hasWriter := false
 	for _, mode := range slices.Concat([]string{""}, p.Recipe.Modes()) {
-		capacity := capacityOf(context.Background(), p, scenarios.Task{Does: "acquire", Lock: p.Locks[0], Mode: mode})
+		capacity := capacityOf(context.Background(), p, scenarios.JobTask{Does: "acquire", Lock: p.Locks[0], Mode: mode})
 		hasWriter = hasWriter || capacity == 1
 		if capacity > 1 {
 			shared = append(shared, mode)
@@ -111,7 +111,7 @@ const (
 	intended                  // it grants the acquire without a request, or records a different share without waiting
 )
 
-func nestingOf(ctx context.Context, p *scenarios.Plan, outer, inner scenarios.Task) nesting {
+func nestingOf(ctx context.Context, p *scenarios.Plan, outer, inner scenarios.JobTask) nesting {
 	g := grantAlone(ctx, p, outer, inner)
 	if g.holds == nil {
 		return notNested
@@ -131,6 +131,6 @@ func nestingOf(ctx context.Context, p *scenarios.Plan, outer, inner scenarios.Ta
 }
 
 // isDowngrade reports whether the inner acquire lets more clients share the lock than the outer one.
-func isDowngrade(ctx context.Context, p *scenarios.Plan, outer, inner scenarios.Task) bool {
+func isDowngrade(ctx context.Context, p *scenarios.Plan, outer, inner scenarios.JobTask) bool {
 	return capacityOf(ctx, p, inner) > capacityOf(ctx, p, outer)
 }

@@ -15,8 +15,8 @@ const unusedZnode = scenarios.Root + "/unused"
 // only during the run, so the operator takes its tasks from the monitor instead of the plan.
 type operatorJob struct {
 	name    string
-	limit   int              // number of operations that the run allows
-	ordered []scenarios.Task // operations so far
+	limit   int                 // number of operations that the run allows
+	ordered []scenarios.JobTask // operations so far
 }
 
 // newOperatorJob returns the job of an operator whose name differs from those of the clients.
@@ -29,19 +29,19 @@ func newOperatorJob(clients []string, limit int) operatorJob {
 }
 
 // tasks yields the operator's tasks. It reads each operation only after the wait for its order has ended.
-func (o *operatorJob) tasks(yield func(scenarios.Task) bool) {
+func (o *operatorJob) tasks(yield func(scenarios.JobTask) bool) {
 	for k := range o.limit {
-		if !yield(scenarios.Task{Does: "wait"}) || !yield(o.operation(k)) {
+		if !yield(scenarios.JobTask{Does: "wait"}) || !yield(o.operation(k)) {
 			return
 		}
 	}
 }
 
-func (o *operatorJob) operation(k int) scenarios.Task {
+func (o *operatorJob) operation(k int) scenarios.JobTask {
 	if k < len(o.ordered) {
 		return o.ordered[k]
 	}
-	return scenarios.Task{Does: "delete", Znode: unusedZnode}
+	return scenarios.JobTask{Does: "delete", Znode: unusedZnode}
 }
 
 func (o *operatorJob) hasActed() bool { return len(o.ordered) > 0 }
@@ -69,6 +69,6 @@ type operatorProcess struct {
 }
 
 // Direct returns the process and its tasks. Package scenarios calls it when the process starts.
-func (p operatorProcess) Direct() (scenarios.Process, iter.Seq[scenarios.Task]) {
+func (p operatorProcess) Direct() (scenarios.Process, iter.Seq[scenarios.JobTask]) {
 	return p.Process, p.operator.tasks
 }

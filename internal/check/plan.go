@@ -26,10 +26,10 @@ func Plan(p *scenarios.Plan, retries int) (*scenarios.Plan, error) {
 }
 
 func withRetries(p *scenarios.Plan, retries int) *scenarios.Plan {
-	return mapJobs(p, func(original []scenarios.Task) []scenarios.Task {
+	return mapJobs(p, func(original []scenarios.JobTask) []scenarios.JobTask {
 		job := original
 		for range retries {
-			job = []scenarios.Task{{Does: "try", Do: original, Else: job}}
+			job = []scenarios.JobTask{{Does: "try", Do: original, Else: job}}
 		}
 		return job
 	})

@@ -67,9 +67,9 @@ func planWithInvariant(t *testing.T, invariant string) *scenarios.Plan {
 
 // jobInModes returns p with one client for each mode.
 func jobInModes(p *scenarios.Plan, modes ...string) *scenarios.Plan {
-	var jobs [][]scenarios.Task
+	var jobs [][]scenarios.JobTask
 	for _, mode := range modes {
-		jobs = append(jobs, []scenarios.Task{{Does: "acquire", Mode: mode}, {Does: "hold"}, {Does: "release", Mode: mode}})
+		jobs = append(jobs, []scenarios.JobTask{{Does: "acquire", Mode: mode}, {Does: "hold"}, {Does: "release", Mode: mode}})
 	}
 	return p.WithJobs(jobs)
 }
@@ -253,7 +253,7 @@ def release(my):
 
 func TestCloseEndsHoldsAndTasksInAMoveOfItsOwn(t *testing.T) {
 	p := mustPlan(t, "def acquire(my):\n    exists('x')\ndef release(my):\n    pass", 2)
-	wantViolation(t, p.WithJobs([][]scenarios.Task{{{Does: "acquire"}}, {{Does: "acquire"}}}), Options{}, TooManyHolders)
+	wantViolation(t, p.WithJobs([][]scenarios.JobTask{{{Does: "acquire"}}, {{Does: "acquire"}}}), Options{}, TooManyHolders)
 	wantViolation(t, mustPlan(t, retakingLock+"delete('mutex'); background(retake)", 2), Options{}, Stuck)
 }
 

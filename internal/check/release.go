@@ -26,8 +26,8 @@ const (
 // handover describes a run in which a latecomer requests the lock after other clients have used it briefly.
 type handover struct {
 	plan        *scenarios.Plan
-	earlier     int            // number of earlier clients, which is enough to take every permit
-	first, late scenarios.Task // acquires of the earlier clients and of the latecomer
+	earlier     int               // number of earlier clients, which is enough to take every permit
+	first, late scenarios.JobTask // acquires of the earlier clients and of the latecomer
 	hold        time.Duration
 	timeout     time.Duration // of the latecomer's acquire
 	crash       bool          // the earlier clients crash instead of releasing the lock
@@ -58,11 +58,11 @@ func checkRelease(ctx context.Context, mixes []*scenarios.Plan) *Outcome {
 }
 
 // releasedAcquires returns an acquire for each lock and mode in the jobs that release a lock.
-func releasedAcquires(mixes []*scenarios.Plan) (all []scenarios.Task) {
-	collect := func(t scenarios.Task) bool {
-		isSame := func(a scenarios.Task) bool { return a.Lock == t.Lock && a.Mode == t.Mode }
+func releasedAcquires(mixes []*scenarios.Plan) (all []scenarios.JobTask) {
+	collect := func(t scenarios.JobTask) bool {
+		isSame := func(a scenarios.JobTask) bool { return a.Lock == t.Lock && a.Mode == t.Mode }
 		if t.Does == "acquire" && !slices.ContainsFunc(all, isSame) {
-			all = append(all, scenarios.Task{Does: "acquire", Lock: t.Lock, Mode: t.Mode})
+			all = append(all, scenarios.JobTask{Does: "acquire", Lock: t.Lock, Mode: t.Mode})
 		}
 		return false
 	}
@@ -127,14 +127,14 @@ func (h handover) wait(ctx context.Context) (time.Duration, bool) {
 
 // scenario returns the plan of the run. The earlier clients stay connected after their release.
 func (h handover) scenario() *scenarios.Plan {
-	use := func(acquire scenarios.Task) []scenarios.Task {
-		return []scenarios.Task{acquire, {Does: "hold", For: h.hold}, {Does: "release", Lock: acquire.Lock, Mode: acquire.Mode}}
+	use := func(acquire scenarios.JobTask) []scenarios.JobTask {
+		return []scenarios.JobTask{acquire, {Does: "hold", For: h.hold}, {Does: "release", Lock: acquire.Lock, Mode: acquire.Mode}}
 	}
 	h.late.For = h.timeout
-	jobs := slices.Repeat([][]scenarios.Task{append(use(h.first), scenarios.Task{Does: "wait"})}, h.earlier)
-	p := unscripted(h.plan, append(jobs, []scenarios.Task{{Does: "try", Do: use(h.late)}})...)
+	jobs := slices.Repeat([][]scenarios.JobTask{append(use(h.first), scenarios.JobTask{Does: "wait"})}, h.earlier)
+	p := unscripted(h.plan, append(jobs, []scenarios.JobTask{{Does: "try", Do: use(h.late)}})...)
 	p.Script = nil
-	startUntil := func(name string, state scenarios.State) {
+	startUntil := func(name string, state scenarios.ConditionState) {
 		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Start, Targets: []string{name}},
 			scenarios.ScriptStep{Kind: scenarios.Until, Until: scenarios.Condition{Who: name, State: state}})
 	}

@@ -58,7 +58,7 @@ func TestReleaseMustFreeTheLock(t *testing.T) {
 func TestHandoverWithoutLatecomer(t *testing.T) {
 	recipe := editedRecipe(t, "redis", "    while True:", "    while True:\n        pause(200)\n    while True:")
 	p := randomRunPlan(checkText(t, recipe, Workload{}, Options{Runs: -1}).Plan, &Options{})
-	acquire := scenarios.Task{Does: "acquire"}
+	acquire := scenarios.JobTask{Does: "acquire"}
 	h := handover{plan: p, earlier: 1, first: acquire, late: acquire, hold: briefHold, timeout: maxHandover}
 	if wait, ok := h.wait(t.Context()); ok {
 		t.Errorf("the latecomer waited for %v", wait)

@@ -12,7 +12,7 @@ import (
 // as long as the timer runs. Such a run is a rescue.
 
 // wakeup is the property that makes a rescue in any trial a failure instead of a note.
-const wakeup scenarios.Property = "wakeup"
+const wakeup scenarios.GoalProperty = "wakeup"
 
 // maxPauseReplays limits the candidates with a plain pause that one search replays. A lock that pauses after every
 // wakeup has many, and none of them is a rescue.

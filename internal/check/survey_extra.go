@@ -217,7 +217,7 @@ func (s *extraSurvey) pairRetries() int {
 }
 
 // withoutRetry returns a job of [planForMix] in which a failed acquire ends the job.
-func withoutRetry(job []scenarios.Task) []scenarios.Task {
+func withoutRetry(job []scenarios.JobTask) []scenarios.JobTask {
 	if job[0].Does == "try" {
 		return slices.Concat(job[0].Do, job[1:])
 	}
@@ -225,7 +225,7 @@ func withoutRetry(job []scenarios.Task) []scenarios.Task {
 }
 
 // limitTimeouts shortens the timeouts of a job that exceed the caller's.
-func (s *extraSurvey) limitTimeouts(job []scenarios.Task) (limited []scenarios.Task) {
+func (s *extraSurvey) limitTimeouts(job []scenarios.JobTask) (limited []scenarios.JobTask) {
 	for _, t := range job {
 		t.Do = s.limitTimeouts(t.Do)
 		t.Else = s.limitTimeouts(t.Else)

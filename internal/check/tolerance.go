@@ -62,9 +62,9 @@ func (out *Outcome) measureHandover(ctx context.Context, p *scenarios.Plan, clie
 	const slow, timeout = 2 * time.Second, 30 * time.Second
 	acquire, release := firstRound(p)
 	acquire.For = timeout
-	job := []scenarios.Task{acquire, {Does: "hold", For: briefHold}, release}
+	job := []scenarios.JobTask{acquire, {Does: "hold", For: briefHold}, release}
 	p = randomRunPlan(p, &Options{}) // adds the replicas that the recipe may wait for
-	r, err := scenarios.Count(ctx, unscripted(p, slices.Repeat([][]scenarios.Task{job}, clients)...), 0)
+	r, err := scenarios.RunInSimulator(ctx, unscripted(p, slices.Repeat([][]scenarios.JobTask{job}, clients)...), 0)
 	if err != nil {
 		return // a lock that needs its scenario's own jobs cannot be measured
 	}

@@ -28,16 +28,16 @@ type subject struct {
 
 // A turn is one acquire, hold and release in one mode.
 type turn struct {
-	job      []scenarios.Task
+	job      []scenarios.JobTask
 	capacity int // see capacityOf
 }
 
-func (t turn) acquire() scenarios.Task { return t.job[0] }
-func (t turn) release() scenarios.Task { return t.job[len(t.job)-1] }
+func (t turn) acquire() scenarios.JobTask { return t.job[0] }
+func (t turn) release() scenarios.JobTask { return t.job[len(t.job)-1] }
 
 // A nestedPair is a job in which a client acquires the lock while it holds it.
 type nestedPair struct {
-	job         []scenarios.Task
+	job         []scenarios.JobTask
 	nesting     nesting
 	isDowngrade bool // the lock supports it as one
 }
@@ -51,7 +51,7 @@ func newSubject(ctx context.Context, pr *prober) *subject {
 }
 
 // unwrapJob returns the first client's job without the retries of [Plan] and the rounds of a [Workload], and their numbers.
-func unwrapJob(p *scenarios.Plan) (job []scenarios.Task, rounds, retries int) {
+func unwrapJob(p *scenarios.Plan) (job []scenarios.JobTask, rounds, retries int) {
 	job = p.Job(p.Processes[0])
 	for len(job) == 1 && job[0].Does == "try" && job[0].Else != nil {
 		job = job[0].Else
@@ -99,9 +99,9 @@ func (s *subject) findPairs(ctx context.Context) (all []nestedPair) {
 }
 
 // nestedJob returns a job with two acquires and then two releases. Its three holds add up to the given time.
-func nestedJob(total time.Duration, outer, inner, releasedFirst, releasedLast turn) []scenarios.Task {
-	hold := scenarios.Task{Does: "hold", For: total / 3}
-	return []scenarios.Task{outer.acquire(), hold, inner.acquire(), hold, releasedFirst.release(), hold, releasedLast.release()}
+func nestedJob(total time.Duration, outer, inner, releasedFirst, releasedLast turn) []scenarios.JobTask {
+	hold := scenarios.JobTask{Does: "hold", For: total / 3}
+	return []scenarios.JobTask{outer.acquire(), hold, inner.acquire(), hold, releasedFirst.release(), hold, releasedLast.release()}
 }
 
 // hasSearched reports whether one client of the main search goes from the outer mode to the inner one.
@@ -126,7 +126,7 @@ func (s *subject) widest() (widest turn) {
 func (s *subject) capacity() int { return s.widest().capacity }
 
 // planOf returns a plan with one client for each job.
-func (s *subject) planOf(jobs ...[]scenarios.Task) *scenarios.Plan {
+func (s *subject) planOf(jobs ...[]scenarios.JobTask) *scenarios.Plan {
 	p := firstClients(s.out.Plan, 0)
 	p.Processes = nil
 	for i := range jobs {
@@ -136,13 +136,13 @@ func (s *subject) planOf(jobs ...[]scenarios.Task) *scenarios.Plan {
 }
 
 // copies returns the jobs of n clients that each take the turn. More than MaxClients could not be checked.
-func (t turn) copies(n int) [][]scenarios.Task {
-	return slices.Repeat([][]scenarios.Task{t.job}, min(n, MaxClients+1))
+func (t turn) copies(n int) [][]scenarios.JobTask {
+	return slices.Repeat([][]scenarios.JobTask{t.job}, min(n, MaxClients+1))
 }
 
 // against returns a plan for each mode, in which the first client runs the job, and rivals in that mode compete with it. There is
 // one rival, or as many as fill a semaphore.
-func (s *subject) against(job []scenarios.Task) (plans []*scenarios.Plan) {
+func (s *subject) against(job []scenarios.JobTask) (plans []*scenarios.Plan) {
 	for _, rival := range s.modes() {
 		n := 1
 		if s.isSemaphore() {
@@ -208,7 +208,7 @@ func (s *subject) downgrades() []*scenarios.Plan {
 		if !pair.isDowngrade {
 			continue
 		}
-		var rivals [][]scenarios.Task
+		var rivals [][]scenarios.JobTask
 		for _, t := range s.modes() {
 			rivals = append(rivals, t.job)
 		}
@@ -275,7 +275,7 @@ func firstClients(p *scenarios.Plan, n int) *scenarios.Plan {
 		return &c
 	}
 	c.Processes = p.Processes[:n]
-	var jobs [][]scenarios.Task
+	var jobs [][]scenarios.JobTask
 	for _, name := range c.Processes {
 		jobs = append(jobs, p.Job(name))
 	}

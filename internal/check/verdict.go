@@ -243,7 +243,7 @@ func (out *Outcome) untriedFaults() (faults []Fault) {
 // untriedWorkloads returns the flags that would make the clients do something else that can expose a bug.
 func (out *Outcome) untriedWorkloads(prefix string) (flags []string) {
 	p := out.Plan
-	hasTimeout := func(t scenarios.Task) bool { return t.Does == "acquire" && t.For > 0 }
+	hasTimeout := func(t scenarios.JobTask) bool { return t.Does == "acquire" && t.For > 0 }
 	if !slices.ContainsFunc(p.Processes, func(name string) bool { return anyTask(p.Job(name), hasTimeout) }) {
 		flags = append(flags, prefix+"give-up")
 	}

@@ -28,17 +28,17 @@ func (w Workload) Apply(p *scenarios.Plan) *scenarios.Plan {
 		p = new(*p)
 		p.World.NewSession = true
 	}
-	return mapJobs(p, func(job []scenarios.Task) []scenarios.Task {
+	return mapJobs(p, func(job []scenarios.JobTask) []scenarios.JobTask {
 		job = w.applyTimes(job)
 		if w.Rounds > 0 {
-			return []scenarios.Task{{Does: "repeat", Times: w.Rounds, Do: job}}
+			return []scenarios.JobTask{{Does: "repeat", Times: w.Rounds, Do: job}}
 		}
 		return job
 	})
 }
 
 // applyTimes sets the timeouts and hold times of a job.
-func (w Workload) applyTimes(job []scenarios.Task) (out []scenarios.Task) {
+func (w Workload) applyTimes(job []scenarios.JobTask) (out []scenarios.JobTask) {
 	for _, t := range job {
 		t.Do = w.applyTimes(t.Do)
 		t.Else = w.applyTimes(t.Else)
@@ -56,8 +56,8 @@ func (w Workload) applyTimes(job []scenarios.Task) (out []scenarios.Task) {
 // withWrites returns a copy of p in which each hold updates the account, unless its client holds the lock as a reader.
 func withWrites(p *scenarios.Plan) *scenarios.Plan {
 	readers := readerModes(p)
-	var addWrites func(job []scenarios.Task, readHolds int) []scenarios.Task
-	addWrites = func(job []scenarios.Task, readHolds int) (out []scenarios.Task) {
+	var addWrites func(job []scenarios.JobTask, readHolds int) []scenarios.JobTask
+	addWrites = func(job []scenarios.JobTask, readHolds int) (out []scenarios.JobTask) {
 		for _, t := range job {
 			t.Do = addWrites(t.Do, readHolds)
 			t.Else = addWrites(t.Else, readHolds)
@@ -74,12 +74,12 @@ func withWrites(p *scenarios.Plan) *scenarios.Plan {
 		}
 		return out
 	}
-	return mapJobs(p, func(job []scenarios.Task) []scenarios.Task { return addWrites(job, 0) })
+	return mapJobs(p, func(job []scenarios.JobTask) []scenarios.JobTask { return addWrites(job, 0) })
 }
 
 // updateDuring returns the tasks that read the account before a hold, and write it afterwards.
-func updateDuring(hold scenarios.Task) []scenarios.Task {
-	return []scenarios.Task{{Does: "read"}, hold, {Does: "write"}}
+func updateDuring(hold scenarios.JobTask) []scenarios.JobTask {
+	return []scenarios.JobTask{{Does: "read"}, hold, {Does: "write"}}
 }
 
 // noteIdleReaders records whether the account is in use, but not by some client that holds the lock as a reader.
@@ -88,8 +88,8 @@ func (out *Outcome) noteIdleReaders(mixes []*scenarios.Plan) {
 		return
 	}
 	readers := readerModes(mixes[0])
-	sharesLock := func(t scenarios.Task) bool { return t.Does == "acquire" && slices.Contains(readers, t.Mode) }
-	readsAccount := func(t scenarios.Task) bool { return t.Does == "read" }
+	sharesLock := func(t scenarios.JobTask) bool { return t.Does == "acquire" && slices.Contains(readers, t.Mode) }
+	readsAccount := func(t scenarios.JobTask) bool { return t.Does == "read" }
 	for _, p := range mixes {
 		for _, name := range p.Processes {
 			if job := p.Job(name); anyTask(job, sharesLock) && !anyTask(job, readsAccount) {
@@ -100,11 +100,11 @@ func (out *Outcome) noteIdleReaders(mixes []*scenarios.Plan) {
 }
 
 // setsRounds reports whether a job specifies how often it runs, even if only once.
-func setsRounds(job []scenarios.Task) bool { return len(job) == 1 && job[0].Does == "repeat" }
+func setsRounds(job []scenarios.JobTask) bool { return len(job) == 1 && job[0].Does == "repeat" }
 
-func mapJobs(p *scenarios.Plan, change func([]scenarios.Task) []scenarios.Task) *scenarios.Plan {
+func mapJobs(p *scenarios.Plan, change func([]scenarios.JobTask) []scenarios.JobTask) *scenarios.Plan {
 	c := *p
-	c.Jobs = map[string][]scenarios.Task{}
+	c.Jobs = map[string][]scenarios.JobTask{}
 	for name, job := range p.Jobs {
 		c.Jobs[name] = change(job)
 	}
@@ -153,8 +153,8 @@ func Mixes(p *scenarios.Plan) []*scenarios.Plan {
 }
 
 // withVariants returns a copy of p in which client i has the job variants[chosen[i]].
-func withVariants(p *scenarios.Plan, variants [][]scenarios.Task, chosen []int) *scenarios.Plan {
-	var jobs [][]scenarios.Task
+func withVariants(p *scenarios.Plan, variants [][]scenarios.JobTask, chosen []int) *scenarios.Plan {
+	var jobs [][]scenarios.JobTask
 	for _, k := range chosen {
 		jobs = append(jobs, variants[k])
 	}
@@ -173,10 +173,10 @@ func countOrders(jobs, clients int) int {
 // noteUntriedOrders makes the check inconclusive if the order of the clients' modes may matter, but the mixes do not
 // have every order.
 func (out *Outcome) noteUntriedOrders(mixes []*scenarios.Plan) {
-	var jobs [][]scenarios.Task
+	var jobs [][]scenarios.JobTask
 	for _, p := range mixes {
 		job := p.Job(p.Processes[0])
-		if !slices.ContainsFunc(jobs, func(known []scenarios.Task) bool { return reflect.DeepEqual(known, job) }) {
+		if !slices.ContainsFunc(jobs, func(known []scenarios.JobTask) bool { return reflect.DeepEqual(known, job) }) {
 			jobs = append(jobs, job)
 		}
 	}
@@ -187,7 +187,7 @@ func (out *Outcome) noteUntriedOrders(mixes []*scenarios.Plan) {
 
 // modeJobs returns the jobs that exercise the lock's modes. It includes a downgrade from the default mode if the lock
 // supports one. A recipe that declares its modes has no default mode. Other downgrades are left to uses.go.
-func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.Task) {
+func modeJobs(p *scenarios.Plan) (jobs [][]scenarios.JobTask) {
 	all := p.JobVariants()
 	onlyDeclared := len(all) > 1 && p.Recipe.DeclaredModes() != nil
 	for i, job := range all {
@@ -215,8 +215,8 @@ func holdTime(p *scenarios.Plan) time.Duration { return slices.Max(append(holdTi
 func holdTimes(p *scenarios.Plan) (all []time.Duration) {
 	var depth int
 	var held, longest time.Duration
-	var walk func([]scenarios.Task, int)
-	walk = func(tasks []scenarios.Task, times int) {
+	var walk func([]scenarios.JobTask, int)
+	walk = func(tasks []scenarios.JobTask, times int) {
 		for _, t := range tasks {
 			takesTime := t.Does == "hold" || t.Does == "wait"
 			switch {
@@ -257,7 +257,7 @@ func totalAcquires(p *scenarios.Plan) (n int) {
 	return n
 }
 
-func countAcquires(job []scenarios.Task) (n int) {
+func countAcquires(job []scenarios.JobTask) (n int) {
 	for _, t := range job {
 		n += max(t.Times, 1) * countAcquires(t.Do)
 		if t.Does == "acquire" {

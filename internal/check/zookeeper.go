@@ -52,11 +52,11 @@ func operatorSet(p *scenarios.Plan) (set uint16) {
 	return set
 }
 
-func hasTask(job []scenarios.Task, verb string) bool {
-	return anyTask(job, func(t scenarios.Task) bool { return t.Does == verb })
+func hasTask(job []scenarios.JobTask, verb string) bool {
+	return anyTask(job, func(t scenarios.JobTask) bool { return t.Does == verb })
 }
 
 // anyTask reports whether a task of the job, at any depth, satisfies match.
-func anyTask(job []scenarios.Task, match func(scenarios.Task) bool) bool {
-	return slices.ContainsFunc(job, func(t scenarios.Task) bool { return match(t) || anyTask(t.Do, match) || anyTask(t.Else, match) })
+func anyTask(job []scenarios.JobTask, match func(scenarios.JobTask) bool) bool {
+	return slices.ContainsFunc(job, func(t scenarios.JobTask) bool { return match(t) || anyTask(t.Do, match) || anyTask(t.Else, match) })
 }

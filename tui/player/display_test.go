@@ -171,7 +171,7 @@ var dueLabel = regexp.MustCompile(`due (now|in \S+ m?s) `)
 func TestMenuScrollsAndWraps(t *testing.T) {
 	d := atFirstHolder(t)
 	d.m.SetSize(60, 18)
-	d.m.showPicks(&scenarios.Options{Picks: slices.Repeat([]scenarios.Option{{Text: "a message"}}, 30)}, 0)
+	d.m.showPicks(&scenarios.MoveOptions{Picks: slices.Repeat([]scenarios.MoveOption{{Text: "a message"}}, 30)}, 0)
 	d.expect("1–", " ↓").press("end").expect(" ↑").expectAbsent(" ↓")
 	d = openLesson(t, "queue", Options{NoQuiz: true})
 	d.m.SetSize(80, 24)

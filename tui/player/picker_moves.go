@@ -30,7 +30,7 @@ type moveSource struct {
 }
 
 // branchPicker returns a picker whose moves start or extend a branch. It opens on what can happen next.
-func (src moveSource) branchPicker(o *scenarios.Options) *picker {
+func (src moveSource) branchPicker(o *scenarios.MoveOptions) *picker {
 	rec := src.branch.rec
 	p := &picker{title: format(src.look, "title.faults", "t", src.branch.timeAt(o.At).String())}
 	p.clientCanContinue = playback.FinishIndex(o.Acts) > 0
@@ -56,7 +56,7 @@ func (src moveSource) branchPicker(o *scenarios.Options) *picker {
 
 // nextTab returns the tab for what can happen next, given a picker with the tabs of the nodes. It starts with the fault that the
 // script injects next, if there is one. It also has the holder's faults, so that it shows what their letters do.
-func (src moveSource) nextTab(p *picker, o *scenarios.Options) pickerTab {
+func (src moveSource) nextTab(p *picker, o *scenarios.MoveOptions) pickerTab {
 	var entries []pickerEntry
 	invited, isInvited := src.tree.scriptedFault()
 	isInvited = isInvited && !src.branch.isUsersMove(src.branch.eventCount())
@@ -105,7 +105,7 @@ func (src moveSource) offerScriptedFault(p *picker, f fault.Fault) pickerEntry {
 }
 
 // nextEntries returns the entries for what can happen next. In a driven run, they include the end of each fault and, last, of the run.
-func (src moveSource) nextEntries(o *scenarios.Options) []pickerEntry {
+func (src moveSource) nextEntries(o *scenarios.MoveOptions) []pickerEntry {
 	rec, entries := src.branch.rec, src.actEntries(o.Acts)
 	if !rec.Driven() {
 		return entries
@@ -123,7 +123,7 @@ func (src moveSource) nextEntries(o *scenarios.Options) []pickerEntry {
 }
 
 // actEntries returns an entry for each act.
-func (src moveSource) actEntries(acts []scenarios.Option) (entries []pickerEntry) {
+func (src moveSource) actEntries(acts []scenarios.MoveOption) (entries []pickerEntry) {
 	for _, option := range acts {
 		a, _ := usermove.Parse(option.Move.Act)
 		e := pickerEntry{key: a.Kind.Key(), name: option.Text, about: option.Then, hasSubject: !a.Kind.IsGeneral()}

@@ -128,7 +128,7 @@ type (
 	finishRun   struct{}
 	injectFault struct{ fault fault.Fault } // into a live run
 	useLock     struct{ name string }
-	listEvents  struct{ options *scenarios.Options }
+	listEvents  struct{ options *scenarios.MoveOptions }
 	askForValue struct{ param scenarios.Param }
 	pickMoveOf  struct{ target *topology.Target }
 	relistMoves struct{ stale *picker } // in the display language

@@ -76,7 +76,7 @@ func compareOnce(ctx context.Context, p *scenarios.Plan, seed uint64, sim Side, 
 
 // runSide runs a plan on b, and closes b. It returns the delays of the run even if the run has failed.
 func runSide(ctx context.Context, p *scenarios.Plan, seed uint64, b scenarios.Backend) (Side, live.Delays, error) {
-	if err := scenarios.Feasible(p, b); err != nil {
+	if err := scenarios.CheckFeasible(p, b); err != nil {
 		b.Close()
 		return Side{}, live.Delays{}, &UnsupportedError{err}
 	}

@@ -38,7 +38,7 @@ func callableNames(file *syntax.File, p *scenarios.Plan) map[string]bool {
 		reach(name)
 	}
 	for _, client := range p.Processes {
-		eachTask(p.Job(client), func(t scenarios.Task) { reach(t.Run) })
+		eachTask(p.Job(client), func(t scenarios.JobTask) { reach(t.Run) })
 	}
 	for _, s := range file.Stmts {
 		if _, isFunction := s.(*syntax.DefStmt); !isFunction {
@@ -48,7 +48,7 @@ func callableNames(file *syntax.File, p *scenarios.Plan) map[string]bool {
 	return callable
 }
 
-func eachTask(job []scenarios.Task, visit func(scenarios.Task)) {
+func eachTask(job []scenarios.JobTask, visit func(scenarios.JobTask)) {
 	for _, t := range job {
 		visit(t)
 		eachTask(t.Do, visit)

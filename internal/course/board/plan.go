@@ -22,11 +22,11 @@ func ChallengePlan(c *catalog.Challenge) (*scenarios.Plan, error) {
 	if err != nil || c.Job == nil {
 		return p, err
 	}
-	var job []scenarios.Task
+	var job []scenarios.JobTask
 	for _, does := range c.Job {
-		job = append(job, scenarios.Task{Does: does})
+		job = append(job, scenarios.JobTask{Does: does})
 	}
-	return p.WithJobs(slices.Repeat([][]scenarios.Task{job}, c.Clients)), nil
+	return p.WithJobs(slices.Repeat([][]scenarios.JobTask{job}, c.Clients)), nil
 }
 
 // LessonPlan returns the plan of the lesson to which a win leads.

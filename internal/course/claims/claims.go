@@ -78,7 +78,7 @@ func (r *Run) evaluate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	result, err := scenarios.Count(ctx, p, 0)
+	result, err := scenarios.RunInSimulator(ctx, p, 0)
 	if err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ func TestOwnScenarios(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		result, err := scenarios.Count(t.Context(), p, 0)
+		result, err := scenarios.RunInSimulator(t.Context(), p, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -38,17 +38,17 @@ func faultNames(p *scenarios.Plan) string {
 }
 
 func hasTimeout(t scenarios.Trial) bool {
-	return hasTask(t.Plan, func(task scenarios.Task) bool { return task.Does == "acquire" && task.For > 0 })
+	return hasTask(t.Plan, func(task scenarios.JobTask) bool { return task.Does == "acquire" && task.For > 0 })
 }
 
 func hasDeletion(t scenarios.Trial) bool {
-	return hasTask(t.Plan, func(task scenarios.Task) bool { return task.Does == "delete" })
+	return hasTask(t.Plan, func(task scenarios.JobTask) bool { return task.Does == "delete" })
 }
 
 // hasTask reports whether any client's job has a matching task, at any depth.
-func hasTask(p *scenarios.Plan, matches func(scenarios.Task) bool) bool {
-	var contains func(scenarios.Task) bool
-	contains = func(task scenarios.Task) bool {
+func hasTask(p *scenarios.Plan, matches func(scenarios.JobTask) bool) bool {
+	var contains func(scenarios.JobTask) bool
+	contains = func(task scenarios.JobTask) bool {
 		return matches(task) || slices.ContainsFunc(task.Do, contains) || slices.ContainsFunc(task.Else, contains)
 	}
 	return slices.ContainsFunc(p.Processes, func(name string) bool { return slices.ContainsFunc(p.Job(name), contains) })

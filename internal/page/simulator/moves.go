@@ -103,7 +103,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 		finish := option{Text: usermove.Messages.T("finish"), Description: usermove.Messages.T("about.finish"), Key: usermove.FinishKey}
 		all.Acts = slices.Insert(all.Acts, playback.FinishIndex(options.Acts), finish)
 	}
-	picks := scenarios.Group{About: walkthrough.Format(pagedata.Look, "picks"), Options: options.Picks}
+	picks := scenarios.FaultGroup{About: walkthrough.Format(pagedata.Look, "picks"), Options: options.Picks}
 	for _, group := range append(stoppedServersLast(options.Groups, r.Trace, c), picks) {
 		for _, link := range []bool{false, true} {
 			g := optionGroup{Node: group.Node, Link: link, Key: keyOf[group.Node], Description: group.About}
@@ -137,7 +137,7 @@ func (r *run) tabs(groups []optionGroup, keyOf map[string]string) (clients, serv
 	return clients, servers
 }
 
-func (r *run) newOption(o scenarios.Option, linkTo func(scenarios.Move) string) option {
+func (r *run) newOption(o scenarios.MoveOption, linkTo func(scenarios.Move) string) option {
 	if f := o.Move.Fault; f != nil {
 		return option{Text: o.Text, Description: scene.DescribeFault(*f), Key: f.Kind.Spec().Key, Repairs: f.Kind.IsRecovery(),
 			Link: linkTo(playback.Fault(r.Recording, o.Move.At, *f)), Fault: f.String()}
@@ -179,8 +179,8 @@ func nodeKeys(nodes []trace.NodeInfo) map[string]string {
 }
 
 // stoppedServersLast moves the servers that are not running at c to the end, so that serverKey selects a running one first.
-func stoppedServersLast(groups []scenarios.Group, t *trace.Trace, c *trace.Cursor) []scenarios.Group {
-	var others, stopped []scenarios.Group
+func stoppedServersLast(groups []scenarios.FaultGroup, t *trace.Trace, c *trace.Cursor) []scenarios.FaultGroup {
+	var others, stopped []scenarios.FaultGroup
 	for _, g := range groups {
 		n, _ := t.NodeNamed(g.Node)
 		if t.Nodes[n].Role == trace.Server && c.State().Procs[n].Health != trace.Alive {

@@ -13,7 +13,7 @@ func caveatsOf(t *testing.T, s *scenarios.Scenario) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := scenarios.Count(t.Context(), p, 0)
+	r, err := scenarios.RunInSimulator(t.Context(), p, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +58,7 @@ func TestLessonsHaveNoCaveats(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := bind(t, s)
-		r, err := scenarios.Count(t.Context(), p, 0)
+		r, err := scenarios.RunInSimulator(t.Context(), p, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -34,7 +34,7 @@ func TestEarlyStepAndItsRemedy(t *testing.T) {
 				t.Errorf("%s, %s: got %q", lock, step, got)
 			}
 			fixed := parse(t, lock, "start: all", "until: settled", "expect: (c1.holds or c1.waits) and (c2.holds or c2.waits)", step)
-			r, err := scenarios.Count(t.Context(), bind(t, fixed), 0)
+			r, err := scenarios.RunInSimulator(t.Context(), bind(t, fixed), 0)
 			if err != nil || !r.OK() || r.EarlySteps() != nil {
 				t.Errorf("%s, %s, with the remedy: error %v, result %+v", lock, step, err, r)
 			}
@@ -43,7 +43,7 @@ func TestEarlyStepAndItsRemedy(t *testing.T) {
 }
 
 func TestImpossibleEarlyStepNamesTheRemedy(t *testing.T) {
-	_, err := scenarios.Count(t.Context(), bind(t, parse(t, "queue", "start: c1", "expire: c1")), 0)
+	_, err := scenarios.RunInSimulator(t.Context(), bind(t, parse(t, "queue", "start: c1", "expire: c1")), 0)
 	if err == nil || !strings.Contains(err.Error(), `t.yaml:5:5: expire c1: it has no session; c1 has only just started, so add "- until: settled"`) {
 		t.Errorf("got %v", err)
 	}

@@ -17,7 +17,7 @@ const (
 )
 
 // remedies lists the states to wait for, the shorter wait first. Only the second outlasts a session's timeout or a lease.
-var remedies = []scenarios.State{scenarios.Settled, scenarios.Ended}
+var remedies = []scenarios.ConditionState{scenarios.Settled, scenarios.Ended}
 
 // describePrematureSteps returns a sentence for each step of a simulated run that has failed, and succeeds after a wait.
 // It omits the steps that it has not tried when ctx is canceled.
@@ -27,7 +27,7 @@ func describePrematureSteps(ctx context.Context, p *scenarios.Plan, r *scenarios
 	}
 	steps := failedSteps(p.Script, r)
 	for _, step := range steps[:min(len(steps), maxTriedSteps)] {
-		i := slices.IndexFunc(remedies, func(state scenarios.State) bool { return succeedsAfter(ctx, p, r, step, state) })
+		i := slices.IndexFunc(remedies, func(state scenarios.ConditionState) bool { return succeedsAfter(ctx, p, r, step, state) })
 		if i >= 0 {
 			all = append(all, messages.T("premature",
 				"action", actionOf(step), "file", p.Scenario.Location(), "line", step.Pos.Line, "state", remedies[i].String()))
@@ -61,11 +61,11 @@ func hasFailed(step scenarios.ScriptStep, r *scenarios.Result) bool {
 
 // succeedsAfter reports whether waiting for a state repairs a step that has failed in r. A wait that is never over, or that makes
 // something else fail, is no repair.
-func succeedsAfter(ctx context.Context, p *scenarios.Plan, r *scenarios.Result, step scenarios.ScriptStep, state scenarios.State) bool {
+func succeedsAfter(ctx context.Context, p *scenarios.Plan, r *scenarios.Result, step scenarios.ScriptStep, state scenarios.ConditionState) bool {
 	wait := scenarios.ScriptStep{Pos: step.Pos, Kind: scenarios.Until, Until: scenarios.Condition{State: state}}
 	repaired := *p
 	repaired.Script = withWait(p.Script, wait)
-	trial, err := scenarios.Count(ctx, &repaired, r.Seed)
+	trial, err := scenarios.RunInSimulator(ctx, &repaired, r.Seed)
 	if err != nil || hasFailed(step, trial) {
 		return false
 	}

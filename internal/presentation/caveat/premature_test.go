@@ -30,7 +30,7 @@ func TestPrematureStepAndItsRemedy(t *testing.T) {
 			t.Errorf("%+v: got %q", c, got)
 		}
 		fixed := parse(t, c.lock, slices.Concat(queueUp, []string{c.before, "until: " + c.state, c.step})...)
-		if r, err := scenarios.Count(t.Context(), bind(t, fixed), 0); err != nil || !r.OK() {
+		if r, err := scenarios.RunInSimulator(t.Context(), bind(t, fixed), 0); err != nil || !r.OK() {
 			t.Errorf("%+v, with the remedy: error %v, result %+v", c, err, r)
 		}
 	}
@@ -53,7 +53,7 @@ func TestNoWaitIsAdvisedUnlessItHelps(t *testing.T) {
 		{"the next step would fail", "queue", []string{"release: c1", "expect: c2.holds", "expect: c2.waits"}},
 	} {
 		s := parse(t, c.lock, slices.Concat(queueUp, c.steps)...)
-		if r, err := scenarios.Count(t.Context(), bind(t, s), 0); err != nil || r.OK() {
+		if r, err := scenarios.RunInSimulator(t.Context(), bind(t, s), 0); err != nil || r.OK() {
 			t.Fatalf("%s: error %v, result %+v; want a failed expectation", c.why, err, r)
 		}
 		if got := caveatsOf(t, s); got != "" {
@@ -107,7 +107,7 @@ func TestTrialsStopWhenCanceled(t *testing.T) {
 func runPrematureRelease(t *testing.T) (*scenarios.Plan, *scenarios.Result) {
 	t.Helper()
 	p := bind(t, parse(t, "queue", slices.Concat(queueUp, []string{"release: c1", "release: holder"})...))
-	r, err := scenarios.Count(t.Context(), p, 0)
+	r, err := scenarios.RunInSimulator(t.Context(), p, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

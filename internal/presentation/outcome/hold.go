@@ -98,8 +98,8 @@ func maySendAfterTimeout(p *scenarios.Plan) bool {
 }
 
 // limitsAcquire reports whether a job has an acquire with a timeout.
-func limitsAcquire(job []scenarios.Task) bool {
-	return slices.ContainsFunc(job, func(t scenarios.Task) bool {
+func limitsAcquire(job []scenarios.JobTask) bool {
+	return slices.ContainsFunc(job, func(t scenarios.JobTask) bool {
 		hasTimeout := t.Does == "acquire" && t.For > 0
 		return hasTimeout || limitsAcquire(t.Do) || limitsAcquire(t.Else)
 	})

@@ -161,7 +161,7 @@ func TestFinaleSaysWhatHappened(t *testing.T) {
 			if !strings.HasPrefix(outcomes(r), test.outcomes) {
 				t.Fatalf("got %s, want %s", outcomes(r), test.outcomes)
 			}
-			first := r.Parts[slices.IndexFunc(r.Parts, func(p scenarios.Part) bool { return CellOf(p).Status != Held })]
+			first := r.Parts[slices.IndexFunc(r.Parts, func(p scenarios.PartResult) bool { return CellOf(p).Status != Held })]
 			if got := ReasonOf(first).Text; !strings.HasPrefix(got, test.reason) || !strings.HasSuffix(got, first.Why) {
 				t.Errorf("the reason is %q, and is stored as %q; want %q", got, first.Why, test.reason)
 			}
@@ -183,7 +183,7 @@ func TestHoldsCanStopTheLateWrite(t *testing.T) {
 
 func TestOutcomesDoNotNeedAKeptRun(t *testing.T) {
 	p := finaleWith(t, "testdata/parent-first.star")
-	counted, err := scenarios.Count(t.Context(), p, 0)
+	counted, err := scenarios.RunInSimulator(t.Context(), p, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -216,7 +216,7 @@ func TestReasonsSurviveATraceFile(t *testing.T) {
 // A release stored only the English text of a skip's reason.
 func TestReleasedSkipIsTranslated(t *testing.T) {
 	rec := record(t, bind(t, "title: T\nchapter: C\ngoal: G\nprocesses: 1\nlock: queue\nscript: [start: c1]"))
-	rec.Result.Parts = []scenarios.Part{{Title: "P", Outcome: "skipped", Why: "a single server has no leader to replace"}}
+	rec.Result.Parts = []scenarios.PartResult{{Title: "P", Outcome: "skipped", Why: "a single server has no leader to replace"}}
 	opened := reopen(t, rec)
 	defer i18n.Use("zh")()
 	if got := ReasonOf(opened.Result.Parts[0]).Text; !strings.Contains(got, "单台服务器") {

@@ -58,7 +58,7 @@ type Reason struct {
 }
 
 // CellOf returns the outcome of a part in the display language.
-func CellOf(p scenarios.Part) Cell {
+func CellOf(p scenarios.PartResult) Cell {
 	outcome := partjudge.Outcome(p.Outcome)
 	if !slices.Contains(partjudge.Outcomes, outcome) { // it comes from a newer version's trace file
 		return Cell{Status: Open, Text: p.Outcome}
@@ -71,7 +71,7 @@ func CellOf(p scenarios.Part) Cell {
 }
 
 // ReasonOf returns the evidence for a part's outcome. Its text is "" if there is none.
-func ReasonOf(p scenarios.Part) Reason {
+func ReasonOf(p scenarios.PartResult) Reason {
 	r := Reason{CellOf(p).Status, cmp.Or(p.Reason.String(), p.Why)}
 	if _, failed := p.Reason.Failure(); failed && r.Status == Untested {
 		return Reason{Broken, i18n.JoinSentences(messages.T("early"), r.Text)}
@@ -81,9 +81,9 @@ func ReasonOf(p scenarios.Part) Reason {
 
 // Summary returns Held if the lock withstood every part that was not skipped, Broken if it failed or the script stopped, and
 // otherwise Untested.
-func Summary(all []scenarios.Part) Status {
+func Summary(all []scenarios.PartResult) Status {
 	summary := Untested
-	if slices.ContainsFunc(all, func(p scenarios.Part) bool { return CellOf(p).Status == Held }) {
+	if slices.ContainsFunc(all, func(p scenarios.PartResult) bool { return CellOf(p).Status == Held }) {
 		summary = Held
 	}
 	for _, p := range all {
@@ -99,7 +99,7 @@ func Summary(all []scenarios.Part) Status {
 
 // IsStop reports whether a failed expectation is that of the step at which a part stopped. The part's reason says more.
 func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.ExpectationResult) bool {
-	isUnreached := func(part scenarios.Part) bool { return partjudge.Outcome(part.Outcome) == partjudge.NotReached }
+	isUnreached := func(part scenarios.PartResult) bool { return partjudge.Outcome(part.Outcome) == partjudge.NotReached }
 	if len(r.Parts) == 0 || isUnreached(r.Parts[0]) {
 		return false
 	}
@@ -110,7 +110,7 @@ func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.Expectation
 
 // IsRow reports whether an expectation is that of a part, and so repeats a row of the table.
 func IsRow(r *scenarios.Result, e scenarios.ExpectationResult) bool {
-	return slices.ContainsFunc(r.Parts, func(p scenarios.Part) bool {
+	return slices.ContainsFunc(r.Parts, func(p scenarios.PartResult) bool {
 		return e.Text == label.Part.Add(p.Title) || e.Text == label.EarlyPart.Add(p.Title)
 	})
 }
@@ -118,7 +118,7 @@ func IsRow(r *scenarios.Result, e scenarios.ExpectationResult) bool {
 // A Column holds the parts of one run. If it has none, its cells are empty.
 type Column struct {
 	Heading string
-	Parts   []scenarios.Part
+	Parts   []scenarios.PartResult
 	Shown   int // the number of parts that have a cell so far, or 0 for all
 }
 

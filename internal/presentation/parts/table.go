@@ -43,7 +43,7 @@ func NewTable(columns ...Column) *Table {
 // newRow returns the row of the part with the given index.
 func newRow(title string, index int, columns []Column) Row {
 	row := Row{Title: i18n.Text(title), Cells: make([]Cell, len(columns)), Reasons: []Reason{}}
-	var shown []scenarios.Part
+	var shown []scenarios.PartResult
 	var labelled []Reason
 	for n, column := range columns {
 		if index >= min(cmp.Or(column.Shown, len(column.Parts)), len(column.Parts)) {
@@ -57,14 +57,14 @@ func newRow(title string, index int, columns []Column) Row {
 			labelled = append(labelled, Reason{reason.Status, i18n.WithLabel(column.Heading, reason.Text)})
 		}
 	}
-	if slices.ContainsFunc(shown, func(p scenarios.Part) bool { return !Agree(p, shown[0]) }) && labelled != nil {
+	if slices.ContainsFunc(shown, func(p scenarios.PartResult) bool { return !Agree(p, shown[0]) }) && labelled != nil {
 		row.Reasons = labelled
 	}
 	return row
 }
 
 // Agree reports whether two runs of a part had the same outcome. Names of servers and znodes may differ.
-func Agree(a, b scenarios.Part) bool {
+func Agree(a, b scenarios.PartResult) bool {
 	failureA, _ := a.Reason.Failure()
 	failureB, _ := b.Reason.Failure()
 	return a.Outcome == b.Outcome && failureA == failureB

@@ -57,7 +57,7 @@ func TerminalLines(t *Table, l *look.Look, w int, detail Detail) []string {
 		titleWidth = max(titleWidth, cells.Width(row.Title))
 	}
 	for _, outcome := range partjudge.Outcomes {
-		cellWidth = max(cellWidth, sign+cells.Width(CellOf(scenarios.Part{Outcome: string(outcome)}).Text))
+		cellWidth = max(cellWidth, sign+cells.Width(CellOf(scenarios.PartResult{Outcome: string(outcome)}).Text))
 	}
 	for _, heading := range t.Headings[1:] {
 		cellWidth = max(cellWidth, cells.Width(heading))

@@ -66,7 +66,7 @@ func CanFinish(rec *scenarios.Recording) bool {
 
 // FinishIndex returns the place of "finish" among the acts that can happen next. It comes last, unless no client can continue
 // its job. Choosing the first entry again and again therefore reaches the summary.
-func FinishIndex(acts []scenarios.Option) int {
+func FinishIndex(acts []scenarios.MoveOption) int {
 	if len(acts) == 0 {
 		return 0
 	}

@@ -53,7 +53,7 @@ func CheckPlan(p *scenarios.Plan) error {
 		return err
 	}
 	defer w.Close()
-	return scenarios.Feasible(p, w)
+	return scenarios.CheckFeasible(p, w)
 }
 
 // New starts the servers that a setup needs. Close stops them; ctx limits only the startup.

@@ -129,7 +129,7 @@ func leastUsedMove(t *testing.T, rng *rand.Rand, moves []scenarios.Move, uses ma
 }
 
 // drivingMoves returns the faults and acts among the options, as moves that end the script.
-func drivingMoves(options *scenarios.Options) (moves []scenarios.Move) {
+func drivingMoves(options *scenarios.MoveOptions) (moves []scenarios.Move) {
 	for _, o := range slices.Concat(options.Faults(), options.Acts) {
 		moves = append(moves, scenarios.Move{At: o.Move.At, Fault: o.Move.Fault, Act: o.Move.Act, Drives: true})
 	}

@@ -19,7 +19,7 @@ type experiment struct {
 
 	base  *scenarios.Recording // the run that the fault is injected into, or nil for a parameter
 	step  int                  // index of the step after which the fault is injected
-	fault scenarios.Option
+	fault scenarios.MoveOption
 
 	param, value string
 

@@ -123,7 +123,7 @@ func (r drivenRun) checkArrivals() error {
 	original := r.Origin().Trace
 	for _, client := range r.Plan.Processes {
 		n, _ := r.Trace.NodeNamed(client)
-		isOperator := slices.ContainsFunc(r.Plan.Job(client), func(t scenarios.Task) bool { return t.Znode != "" })
+		isOperator := slices.ContainsFunc(r.Plan.Job(client), func(t scenarios.JobTask) bool { return t.Znode != "" })
 		if !isOperator && hasStarted(original, n) && !hasStarted(r.Trace, n) {
 			return fmt.Errorf("%s never starts", client)
 		}

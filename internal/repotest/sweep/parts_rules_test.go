@@ -12,7 +12,7 @@ import (
 
 // checkPartsTable checks the table at the end of the lines, and returns the lines before it. It takes only the titles, the
 // balances and the boundaries from the parts. The tests of package parts check the reasons.
-func (a *audit) checkPartsTable(lines []string, parts []scenarios.Part, h *history) []string {
+func (a *audit) checkPartsTable(lines []string, parts []scenarios.PartResult, h *history) []string {
 	if len(parts) == 0 {
 		return lines
 	}
@@ -39,7 +39,7 @@ func (a *audit) checkPartsTable(lines []string, parts []scenarios.Part, h *histo
 }
 
 // bearsOut reports whether the events of a part, which ends before event to, bear out its balance and the outcome in its cell.
-func (h *history) bearsOut(outcome string, p scenarios.Part, to int) bool {
+func (h *history) bearsOut(outcome string, p scenarios.PartResult, to int) bool {
 	from := p.Event
 	before, after := h.accountAfter(from), h.accountAfter(to)
 	if p.Balance != 0 && after.basis != nil && p.Balance != after.balance {

@@ -130,7 +130,7 @@ func checkWithoutMoves(t *testing.T, base *scenarios.Recording, p *scenarios.Pla
 	if _, differ := trace.Difference(base.Trace, rec.Trace); differ {
 		checkTextWithdrawn(t, rec)
 	}
-	isBlocked := slices.ContainsFunc(rec.Result.Parts, func(p scenarios.Part) bool { return p.Outcome == "blocked" })
+	isBlocked := slices.ContainsFunc(rec.Result.Parts, func(p scenarios.PartResult) bool { return p.Outcome == "blocked" })
 	for _, e := range rec.Result.Expectations {
 		if got, _ := e.Got.(string); strings.HasPrefix(got, "the run ended first") && len(rec.Moves) == 0 && !isBlocked {
 			t.Errorf("the script stopped at %q", e.Text)
