@@ -27,8 +27,8 @@
 // # Reductions
 //
 // A lock passes only if the search is complete, every operation that it used is modeled, and neither engine nor any
-// probe finds a violation. The search is finite because a state excludes history: package internal/client turns a
-// client into an automaton, in which a polling loop is a cycle, and package internal/store runs requests on the
+// probe finds a violation. The search is finite because a state excludes history: package client turns a
+// client into an automaton, in which a polling loop is a cycle, and package store runs requests on the
 // simulator's server cores. A global state is a short row of integers.
 //
 // Each reduction below has a comment in the named file that starts with "Reduction:". It gives the invariant, the
@@ -48,12 +48,12 @@
 //   - Idle clients (idle_clients.go): a client closes its session after its job, unless a state shows that this would
 //     end a task or delete a record.
 //   - State table (graph.go): each state is expanded once, and compared in full.
-//   - Dead variables (internal/client/snapshot.go): a client's state omits the values that cannot affect it.
-//   - Memoized transitions (internal/client/automaton.go): each input is computed once in each state.
+//   - Dead variables (client/snapshot.go): a client's state omits the values that cannot affect it.
+//   - Memoized transitions (client/automaton.go): each input is computed once in each state.
 //   - Cached solo runs (timing.go): a question about time is answered once for each state that it depends on.
-//   - Account without a balance (internal/client/env.go): only who has seen the latest write is kept.
+//   - Account without a balance (client/env.go): only who has seen the latest write is kept.
 //   - Hidden metadata (zookeeper.go): a state omits the fields of a stat that the recipe never names.
-//   - Reused serials (internal/store/database.go): a serial column that nothing reads takes the lowest free number.
+//   - Reused serials (store/database.go): a serial column that nothing reads takes the lowest free number.
 //   - Widened loops (search.go): a long retry loop may end after any iteration.
 //   - Repeated trials (exercise_repeats.go): the grader searches equal trials once.
 //
@@ -61,7 +61,7 @@
 //
 //   - Bounded workloads (plan.go): only the given clients, rounds and faults are tried.
 //   - One server (plan.go): reads are never stale.
-//   - Server states (internal/store/store.go): timestamps are relative, and zxids only keep their order.
+//   - Server states (store/store.go): timestamps are relative, and zxids only keep their order.
 //   - Counters by rank (ranks.go): sequence numbers, versions and zxids that keep growing are compared by their order.
 //   - Reused tokens (unique_values.go): unique() returns a token again once no copy of it is left.
 //   - Orders of children (child_order.go): a listing has one order if the recipe cannot tell, and a sample if it is

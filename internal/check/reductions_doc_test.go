@@ -31,7 +31,7 @@ func goFiles(t *testing.T, tests bool, patterns ...string) (files []string) {
 func commentsByFile(t *testing.T) map[string][]string {
 	t.Helper()
 	all := map[string][]string{}
-	for _, file := range goFiles(t, false, ".", "internal/*") {
+	for _, file := range goFiles(t, false, ".", "client", "store") {
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ParseComments)
 		if err != nil {
 			t.Fatal(err)

@@ -63,7 +63,7 @@ var editorBundle string
 
 // workerFiles holds the browser simulator. It is incomplete until "go generate" has been run.
 //
-//go:generate go run ./internal/generate
+//go:generate go run ./generate
 //go:embed worker
 var workerFiles embed.FS
 
