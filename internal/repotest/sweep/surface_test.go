@@ -120,7 +120,7 @@ var exemptions = []struct{ reason, keys string }{
 		scene/service.* scene/vacancy.*`},
 	{"It is help, a prompt or a notice, and says nothing about the events of a run.",
 		`pane/queue.name pane/queue.help scene/fault.* branch/scripted branch/toolarge summary/picks summary/right summary/wrong
-		summary/unanswered summary/score summary/end.score run/abridged run/edition.* run/step.last run/quiz.* run/progress.* run/settled* acts/idle.lease`},
+		summary/unanswered summary/score summary/end.score run/abridged run/quiz.* run/progress.* run/settled* acts/idle.lease`},
 	{"It needs real servers. The scripts of package cmd/lockstep test it.", `run/servers.* run/sentinels`},
 	{"It needs a longer run than any experiment has. Package tui/internal/topology tests it.", `scene/omission*`},
 	{"It predicts what follows the run. Package tui/player tests it by letting the time pass.", `acts/idle.failover`},
