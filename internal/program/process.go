@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"lockstep/internal/realio/supervise"
-	"lockstep/internal/text/termtext"
 )
 
 const (
@@ -60,7 +59,12 @@ func parseLine(line string) (answers []answer, output string) {
 }
 
 // displayLine shortens a line of the program's output.
-func displayLine(line string) string { return termtext.Abridge(line, maxLineLen) }
+func displayLine(line string) string {
+	if characters := []rune(line); len(characters) > maxLineLen {
+		return string(characters[:maxLineLen]) + "…"
+	}
+	return line
+}
 
 // A process is a running copy of the user's program.
 type process struct {

@@ -4,8 +4,6 @@ import (
 	"strings"
 
 	"go.starlark.net/starlark"
-
-	"lockstep/internal/text/termtext"
 )
 
 const (
@@ -43,5 +41,5 @@ func printedLine(args starlark.Tuple, separator string) string {
 		}
 	}
 	line := strings.ReplaceAll(strings.Join(parts, separator), "\n", " ")
-	return termtext.Abridge(line, maxPrintLength)
+	return abridge(line, maxPrintLength)
 }

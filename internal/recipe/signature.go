@@ -11,7 +11,6 @@ import (
 
 	"lockstep/internal/recipe/instrument"
 	"lockstep/internal/text/mistake"
-	"lockstep/internal/text/termtext"
 )
 
 // builtin is a function that Lockstep provides to recipes. It implements [starlark.Callable].
@@ -277,16 +276,19 @@ func describeValue(v starlark.Value) string {
 	case statValue:
 		return "a stat"
 	case starlark.String: // the closing quote stays, because only a whole quotation is safe from translation
-		return starlark.String(shortenValue(string(v))).String()
+		return starlark.String(abridge(string(v), maxShownRunes)).String()
 	case starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode, lostReply:
-		return shortenValue(v.String())
+		return abridge(v.String(), maxShownRunes)
 	}
 	return "a " + v.Type()
 }
 
-func shortenValue(text string) string {
-	const maxLength = 40
-	return termtext.Abridge(text, maxLength)
+// abridge returns the first n characters of a text, with an ellipsis if it has more.
+func abridge(text string, n int) string {
+	if characters := []rune(text); len(characters) > n {
+		return string(characters[:n]) + "…"
+	}
+	return text
 }
 
 // checkCall statically checks a call of the built-in, including the values of its constant arguments, and passes each
