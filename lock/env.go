@@ -1,5 +1,5 @@
 // Package lock defines [Env], which is all that a lock sees of its runtime. A lock that uses only an Env and a [zk.Client] runs
-// unchanged in the simulator and on real servers.
+// unchanged in the simulator and on real servers. Package [lockstep/lock/locktest] tests it on both.
 //
 // The folder recipes has the built-in locks, which are written in Starlark; see docs/recipes.md.
 package lock

@@ -15,7 +15,8 @@ func TestUseFromAnotherModule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, _ := strings.Cut(string(page), "```go\n")
+	_, section, _ := strings.Cut(string(page), "## Go tests\n")
+	_, rest, _ := strings.Cut(section, "```go\n")
 	example, _, found := strings.Cut(rest, "```")
 	root, err := filepath.Abs("..")
 	if !found || err != nil {

@@ -78,6 +78,8 @@ func checkRepeatable(rec *scenarios.Recording, name string) error {
 	switch {
 	case rec.IsShell():
 		return fmt.Errorf("%s is a shell session; to repeat its commands on real servers, use: %s shell %s --on real", subject, invocation(), argument)
+	case rec.IsGoTest():
+		return fmt.Errorf("%s is the trace of a Go test; to repeat it on real servers, pass locktest.Ensemble to the test", subject)
 	case rec.Captured():
 		return fmt.Errorf("%s is a recording of real clients, which Lockstep cannot repeat; to view it, use: %s play %s", subject, invocation(), argument)
 	case rec.Real():

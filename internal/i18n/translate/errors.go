@@ -33,7 +33,7 @@ var untranslated = map[string]string{
 		scenarios/internal/zkcli internal/zookeeper/zktrace/core.go internal/redis/lua/run.go
 		internal/redis/lua/library.go internal/zookeeper/zkserver/fourletter.go internal/redis/realredis/socket.go internal/database/dialect.go`,
 	"is used only by tests and maintainers": `internal/repotest internal/i18n/translate internal/i18n/parse.go
-		internal/i18n/format.go internal/text/keys internal/presentation/keytext zktest internal/page/generate`,
+		internal/i18n/format.go internal/text/keys internal/presentation/keytext zktest lock/locktest internal/page/generate`,
 	"writes or recognizes a format": `internal/presentation/scene/svg internal/redis/cluster/config.go internal/redis/realredis/keys.go
 		internal/recipe/python internal/record/tracefile/v1.go trace/json_text.go trace/event.go trace/registers.go zk/mode.go zk/state.go
 		internal/zookeeper/wire/connect.go internal/zookeeper/wire/event.go internal/zookeeper/wire/multi.go internal/zookeeper/wire/reply.go internal/zookeeper/wire/request.go internal/page/style.go

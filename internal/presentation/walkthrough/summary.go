@@ -70,7 +70,7 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	if lesson.Means != "" { // without a label, a definition can be mistaken for the outcome of this run
 		add(e.format("end.definition", "text", i18n.Text(lesson.Means)))
 	}
-	if e.Captured() {
+	if e.Captured() && !e.IsGoTest() {
 		add(e.format("end.witnessed", "n", strconv.Itoa(len(e.Plan.Processes)), "requests", story.Thousands(e.Result.Requests["total"])))
 	}
 	runs := []*scenarios.Result{e.Result}

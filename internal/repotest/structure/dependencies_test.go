@@ -40,3 +40,12 @@ func TestFakeServerImportsNoThirdPartyModule(t *testing.T) {
 		}
 	}
 }
+
+// The test of a Go lock must not link SQLite, Lua, Starlark or Bubble Tea. It needs only the client library for real servers.
+func TestLockTestImportsOnlyTheZooKeeperLibrary(t *testing.T) {
+	for _, imported := range thirdPartyImports(t, "lock/locktest", map[string]bool{}) {
+		if !strings.HasPrefix(imported, "github.com/go-zookeeper/zk,") {
+			t.Errorf("lock/locktest imports %s", imported)
+		}
+	}
+}

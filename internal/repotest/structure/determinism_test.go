@@ -13,6 +13,10 @@ import (
 const deterministicPackages = `lock sim fakezk internal/recipe internal/check internal/service internal/slab internal/analysis/traits
 	internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb internal/splitmix`
 
+// realTimePackages lists the exceptions among their subdirectories. Package locktest also runs on real servers, and its own tests
+// check that it is deterministic on the fake.
+const realTimePackages = "lock/locktest"
+
 // allowedModulePackages lists the other packages of this module that may be imported.
 const allowedModulePackages = `scenarios trace trace/fault zk internal/course/board internal/course/catalog
 	internal/database internal/i18n internal/redis internal/redis/lua
@@ -47,7 +51,7 @@ var exemptions = map[string]string{
 func hasField(list, field string) bool { return slices.Contains(strings.Fields(list), field) }
 
 func mustBeDeterministic(name string) bool {
-	return longestMatch(deterministicPackages, name) > 0
+	return longestMatch(deterministicPackages, name) > longestMatch(realTimePackages, name)
 }
 
 // isAllowedImport reports whether deterministic code may use every name of a package.

@@ -25,7 +25,7 @@ var layers = []struct{ name, packages string }{
 		internal/zookeeper/zktrace`},
 	{"descriptors", "internal/service"},
 	{"execution", "scenarios internal/check internal/backend internal/course internal/redis/realredis"},
-	{"front ends", "tui zktest internal/page internal/program internal/presentation internal/repotest"},
+	{"front ends", "tui zktest lock/locktest internal/page internal/program internal/presentation internal/repotest"},
 	{"commands", "cmd"},
 }
 
