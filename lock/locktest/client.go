@@ -48,7 +48,7 @@ func useOnce(p process, l Lock) error {
 	if p.ZK().State() == zk.StateExpired {
 		p.Halt(errAcquiredWithoutSession)
 	}
-	p.Phase(trace.Holding, hold, "")
+	p.Phase(trace.Holding, hold, "Acquire has returned")
 	p.Wait(p.Order(releaseOrder), p.ZK().Lost())
 	p.Phase(trace.Releasing, hold, "")
 	return l.Release()

@@ -58,6 +58,9 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	if e.Findings().Finish != nil {
 		return e.finishSummary()
 	}
+	if e.IsGoTest() { // the goal holds the test's own statement of the failure
+		return []pane.Part{e.faultPart(e.Plan.Scenario.Goal), {Text: e.keyFacts()}, e.counts()}
+	}
 	lesson := e.Card()
 	if failure := AcquireFailure(e.Result); failure != "" && !e.modified() {
 		all = append(all, e.faultPart(failure))
@@ -70,7 +73,7 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	if lesson.Means != "" { // without a label, a definition can be mistaken for the outcome of this run
 		add(e.format("end.definition", "text", i18n.Text(lesson.Means)))
 	}
-	if e.Captured() && !e.IsGoTest() {
+	if e.Captured() {
 		add(e.format("end.witnessed", "n", strconv.Itoa(len(e.Plan.Processes)), "requests", story.Thousands(e.Result.Requests["total"])))
 	}
 	runs := []*scenarios.Result{e.Result}
