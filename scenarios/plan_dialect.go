@@ -65,14 +65,9 @@ func (p *Plan) countWithSQLite(ctx context.Context, seed uint64, maxEvents int) 
 	if other.Recipe, err = p.Recipe.WithDialect(recipe.SQLite); err != nil {
 		return nil, err
 	}
-	world, err := Simulate(other.Setup(seed, false))
-	if err != nil {
-		return nil, err
-	}
-	defer world.Close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	return Run(ctx, &other, world, seed, func(events int) {
+	return RunInSimulator(ctx, &other, seed, func(events int) {
 		if events > maxEvents {
 			cancel()
 		}

@@ -42,6 +42,9 @@ type Scenario struct {
 	written     *Scenario // the scenario with its own lock
 }
 
+// Pos is a position in a scenario file. Line and Column are 1-based, and columns count characters.
+type Pos struct{ Line, Column int }
+
 // Location identifies the scenario in error messages. It returns "the lesson NAME" for an embedded lesson, and the file
 // name otherwise.
 func (s *Scenario) Location() string {
