@@ -87,6 +87,9 @@ func TestNewCanceled(t *testing.T) {
 		sess := handshake()
 		wire.ReadFrame(sess, wire.MaxFrame) // the read that checks whether the server accepts the session
 		sess.Write(wire.AppendFrame(nil, wire.AppendReply(nil, wire.Header{Xid: 1, Err: zk.ErrNoAuth}, nil)))
+		if c, err := l.Accept(); err == nil { // the question for the server's version
+			c.Close()
+		}
 		handshake().Close()                 // the connection that negotiates the session timeout
 		wire.ReadFrame(sess, wire.MaxFrame) // the request that creates the root znode
 		l.Close()
