@@ -20,7 +20,7 @@ var errorFiles = []struct{ name, dirs string }{
 	{"errors/scenarios.txt", `scenarios sim trace internal/check internal/record internal/analysis/story internal/analysis/view
 		internal/analysis/partjudge internal/page/simulator internal/page/pagedata internal/presentation/playback internal/presentation/parts
 		internal/course/catalog internal/course/claims internal/course/exercise internal/course/matrix internal/course/survival
-		internal/text/termtext/unprintable.go`},
+		internal/text/termtext`},
 	{"errors/servers.txt", `realzk zk internal/realio internal/backend internal/zookeeper internal/redis/cluster internal/redis/realredis
 		internal/redis/redisconn`},
 	{"errors/commands.txt", ". internal/realio/userio"},
