@@ -13,7 +13,6 @@ import (
 	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
-	"lockstep/internal/recipe"
 	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -39,13 +38,12 @@ type verdictResponse struct {
 	ShowsLesson bool `json:"showsLesson,omitempty"` // the board's run is the lesson's own, and not one that the checker has found
 }
 
-// grade answers a "grade" request. It runs the lesson with the plan's lock only if the checker finds no mistake, because a broken
-// lock can make that run very long.
+// grade answers a "grade" request. It runs the lesson with the plan's lock only if the verdict depends on that, because a lock that
+// polls can make the run very long.
 func (s *Simulator) grade(ctx context.Context, e editor, plan *scenarios.Plan) (verdictResponse, error) {
 	found, checkErr := s.search(ctx, plan)
-	hasMistake := checkErr == nil && found.Mistake != nil
-	if hasMistake || errors.Is(checkErr, recipe.ErrInvalidCode) {
-		return e.verdict(plan, found, checkErr)
+	if v, isDecided := newSummary(e.Recording).JudgeBeforeRun(found, checkErr, e.hasMoves); isDecided {
+		return e.describe(v, plan, found, checkErr)
 	}
 	base, err := s.loadRun(ctx, e.base)
 	if err != nil {
@@ -55,7 +53,7 @@ func (s *Simulator) grade(ctx context.Context, e editor, plan *scenarios.Plan) (
 	if err != nil {
 		return verdictResponse{}, err
 	}
-	return (&run{Recording: rec}).verdict(plan, found, checkErr)
+	return (&run{Recording: rec}).verdict(found, checkErr)
 }
 
 // search model-checks the plan's lock.
@@ -67,12 +65,16 @@ func (s *Simulator) search(ctx context.Context, plan *scenarios.Plan) (*check.Ou
 	return check.Exercise(ctx, plan, limits)
 }
 
-// verdict describes the result of a search of the plan's lock. Unless the search has found a mistake, r must be a run of that plan.
-func (r *run) verdict(plan *scenarios.Plan, found *check.Outcome, checkErr error) (resp verdictResponse, err error) {
-	summary := newSummary(r.Recording)
-	v := summary.Judge(found, checkErr)
+// verdict judges the run's lock, given the result of its search.
+func (r *run) verdict(found *check.Outcome, checkErr error) (verdictResponse, error) {
+	return r.describe(newSummary(r.Recording).Judge(found, checkErr), r.Plan, found, checkErr)
+}
+
+// describe converts the verdict on the lock of plan, which is the run's own or an edit of it.
+func (r *run) describe(v exercise.Verdict, plan *scenarios.Plan, found *check.Outcome, checkErr error) (resp verdictResponse, err error) {
+	isAnswer := plan.Exercise.Ask != "" && (plan != r.Plan || r.Edited())
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
-		Solved: checkErr == nil && summary.Solved(found), Guide: r.guide(found), Board: newBoardView(v.Board, v.Run, scene.NewLayout)}
+		Solved: isAnswer && v.Result == exercise.Passed, Guide: r.guide(found), Board: newBoardView(v.Board, v.Run, scene.NewLayout)}
 	for _, w := range plan.Recipe.Warnings() {
 		resp.Warnings = append(resp.Warnings, i18n.WithLabel(pageText.T("board.line", "line", w.Line), i18n.Diagnostic(w.Message())))
 	}

@@ -125,7 +125,7 @@ func TestFailedReplayIsReported(t *testing.T) {
 }
 
 // Neither the editor nor a verdict waits for the lesson's run with a lock that spins.
-func TestBrokenLockIsNotRunForItsEditorOrGrade(t *testing.T) {
+func TestSpinningLockIsNotRunForItsEditorOrGrade(t *testing.T) {
 	const lesson = "lesson=crash-persistent"
 	const spin = "def acquire(my):\n    while not create('lock-node', EPHEMERAL):\n        pass\ndef release(my):\n    delete('lock-node')\n"
 	link := send(t, new(Simulator), Request{Ask: "lock", Link: lesson, Text: spin}).Link
@@ -138,6 +138,18 @@ func TestBrokenLockIsNotRunForItsEditorOrGrade(t *testing.T) {
 		if got := send(t, &s, Request{Ask: "grade", Link: link, Text: code}); got.Result != want {
 			t.Errorf("got %q, want %s for:\n%s%s", got.Result, want, code, got.Error)
 		}
+	}
+	e, err := s.newEditor(t.Context(), link)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := e.planWith(spin)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.progress = func(int) { t.Error("the lesson was run with the lock that spins") }
+	if v, err := s.grade(t.Context(), e, plan); err != nil || !v.Solved {
+		t.Errorf("got %q, %v; want a pass, because this exercise allows polling", v.Headline, err)
 	}
 	if len(s.runs) != 1 || s.runs[0].link != lesson {
 		t.Errorf("the simulator has opened %d runs, want only the lesson's own", len(s.runs))

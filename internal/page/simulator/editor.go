@@ -20,13 +20,14 @@ type editor struct {
 
 	code     string // the edited lock of the link
 	isEdited bool
+	hasMoves bool   // the link has moves of the user
 	base     string // link of the run that a new lock repeats
 }
 
 func (s *Simulator) newEditor(ctx context.Context, link string) (e editor, err error) {
 	parts, ok := scenarios.SplitEditedLink(link)
 	if ok {
-		e = editor{code: parts.Code, isEdited: true, base: parts.Original}
+		e = editor{code: parts.Code, isEdited: true, hasMoves: parts.HasMoves, base: parts.Original}
 		if parts.HasMoves {
 			e.base = link
 		}
@@ -37,7 +38,7 @@ func (s *Simulator) newEditor(ctx context.Context, link string) (e editor, err e
 	if err != nil {
 		return e, err
 	}
-	return editor{run: r, code: r.Plan.Recipe.Sources[0].Text, isEdited: r.Edited(), base: link}, nil
+	return editor{run: r, code: r.Plan.Recipe.Sources[0].Text, isEdited: r.Edited(), hasMoves: len(r.Moves) > 0, base: link}, nil
 }
 
 // dispatchEditor handles a request about the text of the editor.

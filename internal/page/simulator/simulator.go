@@ -119,7 +119,7 @@ func (s *Simulator) dispatchRun(ctx context.Context, req *Request) (any, error) 
 		return s.changeSetup(ctx, r, req.Values)
 	default:
 		found, err := s.search(ctx, r.Plan)
-		return r.verdict(r.Plan, found, err)
+		return r.verdict(found, err)
 	}
 }
 

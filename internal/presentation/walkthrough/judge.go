@@ -60,6 +60,21 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	return j
 }
 
+// JudgeBeforeRun returns the verdict on an edit of the run's lock, if the check alone decides it. Otherwise it reports false, and
+// the caller must repeat the run with the edit and call [End.Judge]. hasMoves says whether that run would have moves of the user.
+func (e *End) JudgeBeforeRun(v *check.Outcome, err error, hasMoves bool) (j exercise.Verdict, isDecided bool) {
+	switch {
+	case errors.Is(err, recipe.ErrInvalidCode), err == nil && v.Mistake != nil:
+		return e.Judge(v, err), true
+	case err == nil && v.Holds() && e.Plan.Exercise.HasProperties() && !hasMoves:
+		j.Stages = exercise.Stages(e.Plan, v)
+		e.pass(&j, v)
+		j.Details = e.details(v, j.Result)
+		return j, true
+	}
+	return j, false
+}
+
 // invalidCodeVerdict shows an error and the line that it quotes. It omits the caret below that line, because a page
 // sets a verdict in a proportional font.
 func invalidCodeVerdict(err error) exercise.Verdict {
