@@ -18,7 +18,7 @@ const (
 	selectedEntry = `document.querySelector(".log [aria-current]")`
 	selectedMove  = `Number(` + selectedEntry + `.querySelector("b").textContent)`
 	markedLine    = `bench.editor.dom.querySelector(".cm-marked")`
-	clientMarks   = `[...editor.dom.querySelectorAll(".cm-clients .cm-gutterElement")].map(e => e.textContent).join(" ").trim()`
+	clientMarks   = `[...bench.editor.dom.querySelectorAll(".cm-clients .cm-gutterElement")].map(e => e.textContent).join(" ").trim()`
 	stageSigns    = `[...document.querySelectorAll(".stages li")].map(e => e.textContent[0]).join("")`
 	boardPicture  = `document.querySelector(".board .picture svg").ariaLabel`
 )

@@ -15,7 +15,7 @@ import (
 
 // inEditor returns an expression for the texts of the matching elements in the editor.
 func inEditor(selector string) string {
-	return fmt.Sprintf(`[...editor.dom.querySelectorAll(%q)].map(e => e.textContent).join("|")`, selector)
+	return fmt.Sprintf(`[...bench.editor.dom.querySelectorAll(%q)].map(e => e.textContent).join("|")`, selector)
 }
 
 func TestBoardShowsValues(t *testing.T) {
@@ -112,7 +112,7 @@ func TestStagesTickWhileTheEditorWorks(t *testing.T) {
 	run(b, chromedp.Evaluate[bool](`window.ticks = new Set(), new MutationObserver(() => {
 		const signs = `+stageSigns+`;
 		if (!bench.board.verdict.dataset.result) ticks.add(signs);
-		if (signs === "✓○○○○") bench.editor.dispatch({changes: {from: 0, insert: "# typed\n"}}), bench.editor.focus();
+		if (signs === "✓✓✓✓○") bench.editor.dispatch({changes: {from: 0, insert: "# typed\n"}}), bench.editor.focus();
 	}).observe(bench.board.verdict, {childList: true}), true`))
 	b.edit(run(b, chromedp.Evaluate[string](editorText)), inlined(t, "queue.star"))
 	b.await(`bench.board.verdict.dataset.result === "failed"`)

@@ -66,7 +66,7 @@ func TestPendingAddressUpdate(t *testing.T) {
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "queue", "n", "3"))
 	got := run(b, chromedp.Evaluate[string](`setTimeout = f => { self.pending = f; };
-		go(2); const write = pending; location.hash = own.link + ",step=5"; write(); location.hash`))
+		go(2); self.delayed = pending; location.hash = own.link + ",step=5"; delayed(); location.hash`))
 	if !strings.HasSuffix(got, ",step=5") {
 		t.Errorf("the address is %q, want step 5", got)
 	}
