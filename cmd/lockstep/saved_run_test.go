@@ -62,3 +62,20 @@ func TestOpenAndCopyLink(t *testing.T) {
 	term.expectExit(0)
 	term.checkRestored()
 }
+
+// Package locktest wrote this file for a lock whose Acquire returns an error. The run has no recipe, and its clients report their phases.
+func TestOpenTraceOfGoTest(t *testing.T) {
+	path, err := filepath.Abs("testdata/locktest.trace")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := startTerminal(t, nil, "run", path)
+	run.wait("c1 failed: out of luck")
+	run.expectExit(0)
+
+	play := startTerminal(t, nil, "play", path)
+	play.wait("No client holds the lock.") // the caption of the queue picture
+	play.waitAtEnd("c1 failed: out of luck")
+	play.press("q")
+	play.expectExit(0)
+}

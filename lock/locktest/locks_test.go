@@ -28,6 +28,7 @@ const (
 	spinsOnExpiry    mistake = "retries at once after its expiry"
 	pollsOnExpiry    mistake = "retries forever after its expiry"
 	returnsError     mistake = "returns an error"
+	startsLate       mistake = "pauses before its first request"
 	keepsName        mistake = "keeps its name for the second round"
 	blocksOnChannel  mistake = "blocks on a channel"
 	sleepsInRealTime mistake = "calls time.Sleep"
@@ -55,6 +56,8 @@ func (q *flawedQueue) Acquire() error {
 		return errors.New("out of luck\x1b\nsecond line")
 	case q.mistake == keepsName && q.own != "":
 		return nil
+	case q.mistake == startsLate:
+		q.env.Wait(q.env.After(100 * time.Millisecond))
 	}
 	created, err := q.create()
 	for errors.Is(err, zk.ErrConnectionLoss) && q.mistake != givesUp {

@@ -102,6 +102,13 @@ func TestReportShowsHerd(t *testing.T) {
 	}
 }
 
+func TestStartWaitsForFirstRequest(t *testing.T) {
+	got := locktest.Results(t, locktest.Fake(), queueThat(startsLate), locktest.Seeds(1))(locktest.Contention).Logged
+	if want := "One release with 3 waiting: requests: 2, notifications: 1.\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestSkipLeavesOutCase(t *testing.T) {
 	locktest.Test(t, locktest.Fake(), queueThat(createsAgain), locktest.Skip(locktest.LostReply), locktest.Seeds(2))
 }

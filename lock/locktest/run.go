@@ -46,8 +46,11 @@ func newRun(ctx context.Context, s *suite, clients int, seed uint64, v variant) 
 // client that has released the lock can be started again.
 func (r *Run) Start(clients ...string) {
 	for _, client := range clients {
+		requests := r.Counts().Requests
 		r.beginAcquire(client)
 		r.awaitAcquire(client)
+		// A lock may pause before its first request. Until then, no message is in flight, but the client has not queued.
+		r.runUntil(func() bool { return r.Counts().Requests > requests || !r.isInCall(client) }, sessionTimeout)
 		r.settle()
 	}
 }

@@ -52,7 +52,7 @@ func newSuite[L Lock](t *testing.T, on Backend, newLock func(lock.Env, zk.Client
 	}
 	var err error
 	if s.newWorld, err = on.open(t); err != nil {
-		t.Fatal("locktest: ", err)
+		t.Fatal("locktest:", err)
 	}
 	return s
 }

@@ -41,10 +41,11 @@ func TestFakeServerImportsNoThirdPartyModule(t *testing.T) {
 	}
 }
 
-// The test of a Go lock must not link SQLite, Lua, Starlark or Bubble Tea. It needs only the client library for real servers.
+// The test of a Go lock must not link SQLite, Lua, Starlark or Bubble Tea. It needs only the client library for real servers,
+// and system calls to supervise them.
 func TestLockTestImportsOnlyTheZooKeeperLibrary(t *testing.T) {
 	for _, imported := range thirdPartyImports(t, "lock/locktest", map[string]bool{}) {
-		if !strings.HasPrefix(imported, "github.com/go-zookeeper/zk,") {
+		if !strings.HasPrefix(imported, "github.com/go-zookeeper/zk,") && !strings.HasPrefix(imported, "golang.org/x/sys/") {
 			t.Errorf("lock/locktest imports %s", imported)
 		}
 	}
