@@ -48,7 +48,7 @@ test_program() {
   expect "^lockstep version $2\$" lockstep --version
   expect 'expectations passed' lockstep run queue
   expect 'herd.*queue.* 10100 .* 498 ' lockstep compare herd queue
-  expect PASS lockstep check queue
+  expect PASS lockstep check queue-hardened-czxid
   expect 'Solved in 4 commands' lockstep shell tree <<'END'
 create /app
 create /app/host db1
