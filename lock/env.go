@@ -43,7 +43,8 @@ type Env interface {
 	Name() string
 
 	// Unique returns a token that begins with the client's name. It differs from the tokens of all other clients, and
-	// from those that this client received before a restart.
+	// from those that this client received before a restart. A lock can put it in the name of a sequential znode, to
+	// find that znode if the reply to its create is lost.
 	Unique() string
 
 	// Now returns the time on the client's wall clock.

@@ -27,6 +27,8 @@ type Watch interface {
 //
 // Methods whose names end in W also set a [Watch]. Methods that take a version fail with [ErrBadVersion] unless it
 // matches the znode's version or is [AnyVersion].
+//
+// Paths are absolute. Create returns a path, but Children returns names; convert between them with [Base] and [Join].
 type Client interface {
 	// Create creates a znode and returns its path. In a sequential mode, the server appends a sequence number to the
 	// requested path.
