@@ -29,6 +29,10 @@ func (r *Run) problems() []string {
 		return r.errorLines()
 	}
 	t := r.world.Trace()
+	if e := firstRelativePath(t); e != nil {
+		return []string{fmt.Sprintf("%s called %v with %q, which is not an absolute path. Children returns names; use zk.Join.",
+			t.Name(e.Node), e.Msg.Op, e.Msg.Path)}
+	}
 	report := findings.Of(findings.Run{Trace: t, Promises: testrun.Promises(r.isOverdue)})
 	var lines []string
 	for _, f := range report.Violations() {
@@ -50,6 +54,19 @@ func (r *Run) problems() []string {
 		}
 	}
 	return lines
+}
+
+// firstRelativePath returns the first request whose path is not absolute, or nil. A server answers a read of such a path as if the
+// znode were missing, so a lock can spin on it and still seem to work.
+func firstRelativePath(t *trace.Trace) *trace.Event {
+	c := t.Cursor()
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		isRequest := e.Kind == trace.Send && e.Msg.Class == trace.Request
+		if isRequest && e.Msg.Path != "" && !strings.HasPrefix(e.Msg.Path, "/") {
+			return e
+		}
+	}
+	return nil
 }
 
 // isClaim reports whether a znode is a claim on the lock, and not one that the lock keeps for good, such as a counter.

@@ -16,6 +16,7 @@ type mistake string
 const (
 	noMistake        mistake = ""
 	watchesItself    mistake = "watches its own znode"
+	watchesName      mistake = "watches a name instead of a path"
 	listsOnce        mistake = "does not list again after a wakeup"
 	ignoresMissing   mistake = "ignores that exists found nothing"
 	persistent       mistake = "creates a persistent znode"
@@ -132,7 +133,10 @@ func (q *flawedQueue) awaitTurn() error {
 		case sleepsInRealTime:
 			time.Sleep(time.Hour)
 		}
-		_, exists, watch, err := q.client.ExistsW(zk.Join(q.path, watched))
+		if q.mistake != watchesName {
+			watched = zk.Join(q.path, watched)
+		}
+		_, exists, watch, err := q.client.ExistsW(watched)
 		if err != nil {
 			return err
 		}

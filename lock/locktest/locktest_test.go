@@ -34,6 +34,7 @@ var mistakes = []struct {
 	isViolation bool   // the judge of the saved trace blames the lock too
 }{
 	{watchesItself, locktest.Contention, `c2 waits for its own znode(?s:.*)c3 is in Acquire, and waits for /lock/n-0+2 \(locks_test.go:\d+\)`, true},
+	{watchesName, locktest.Contention, `c2 called exists with "n-0+", which is not an absolute path`, false},
 	{listsOnce, locktest.WaiterCrash, `c3 assumed that it was its turn when the znode it watched was deleted`, true},
 	{ignoresMissing, locktest.Contention, `had already been deleted, but waited for it anyway`, true},
 	{persistent, locktest.HolderCrash, `n-0 is persistent`, true},
