@@ -93,8 +93,8 @@ func (f *shellEffects) add(t *trace.Trace, e *trace.Event) {
 	case e.Kind.HasMsg():
 		f.addMessage(t, e)
 	}
-	for _, change := range e.Changes { // the end of a session precedes the deletions that it causes
-		if c, ok := change.(*trace.SessionChange); ok && c.Old.State != c.New.State && sessionEffects[c.New.State] != "" {
+	for c := range trace.ChangesOf[*trace.SessionChange](e.Changes) { // the end of a session precedes the deletions that it causes
+		if c.Old.State != c.New.State && sessionEffects[c.New.State] != "" {
 			key := sessionEffects[c.New.State]
 			if c.New.State == trace.SessionTimeout && fact.ExpiresFormerSession(t, e.N) {
 				key = "effect.expired.former"
@@ -113,9 +113,8 @@ func (f *shellEffects) add(t *trace.Trace, e *trace.Event) {
 
 // addDroppedWatches names the clients whose current sessions expire at e while they wait for a notification.
 func (f *shellEffects) addDroppedWatches(t *trace.Trace, e *trace.Event) {
-	for _, change := range e.Changes {
-		c, ok := change.(*trace.SessionChange)
-		if !ok || c.New.State != trace.SessionTimeout {
+	for c := range trace.ChangesOf[*trace.SessionChange](e.Changes) {
+		if c.New.State != trace.SessionTimeout {
 			continue
 		}
 		if f.watches.includes(c.ID) && !fact.ExpiresFormerSession(t, e.N) {

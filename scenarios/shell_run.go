@@ -400,8 +400,8 @@ func watcherEvent(e *trace.Event) (zk.Event, bool) {
 		kind, ok := notificationTypes[e.Msg.Op]
 		return zk.Event{Type: kind, State: zk.StateConnected, Path: e.Msg.Path}, ok
 	}
-	for _, change := range e.Changes {
-		if c, ok := change.(*trace.ProcChange); ok && e.Kind == trace.SessionUpdate && c.Old.ConnState != c.New.ConnState {
+	for c := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
+		if e.Kind == trace.SessionUpdate && c.Old.ConnState != c.New.ConnState {
 			state, ok := connectionStates[c.New.ConnState]
 			return zk.Event{Type: zk.EventSession, State: state}, ok
 		}

@@ -19,10 +19,8 @@ type pendingWatch struct {
 
 // update takes account of the next event.
 func (p pendingWatches) update(t *trace.Trace, e *trace.Event) {
-	for _, change := range e.Changes {
-		if c, ok := change.(*trace.WatchChange); ok {
-			p[pendingWatch{t.Head().Client(c.Key.Session), c.Key.Session, c.Key.Path, c.Key.Kind}] = c.Armed
-		}
+	for c := range trace.ChangesOf[*trace.WatchChange](e.Changes) {
+		p[pendingWatch{t.Head().Client(c.Key.Session), c.Key.Session, c.Key.Path, c.Key.Kind}] = c.Armed
 	}
 	if e.Kind != trace.Recv {
 		return

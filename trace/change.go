@@ -1,5 +1,7 @@
 package trace
 
+import "iter"
+
 // A Change records the old and new value of one register of a [State]. The implementations are [ProcChange] and the
 // other Change types in this package.
 type Change interface {
@@ -96,5 +98,16 @@ func (s *State) applyEvent(e *Event, delta int) {
 		put(s.InFlight, e.N, delta > 0)
 	case Recv, Lost:
 		put(s.InFlight, e.Cause, delta < 0)
+	}
+}
+
+// ChangesOf iterates over the changes of type C.
+func ChangesOf[C Change](changes []Change) iter.Seq[C] {
+	return func(yield func(C) bool) {
+		for _, change := range changes {
+			if c, ok := change.(C); ok && !yield(c) {
+				return
+			}
+		}
 	}
 }

@@ -64,8 +64,8 @@ func (f *Finding) isGivenHelper(answer outline, name string, kind cause.Kind) bo
 // creationOf returns the last event that creates a znode, or the length of the trace if there is none.
 func creationOf(t *trace.Trace, path string) int {
 	return lastEvent(t, func(_ *trace.Cursor, e *trace.Event) bool {
-		for _, change := range e.Changes {
-			if z, ok := change.(*trace.ZnodeChange); ok && z.Key.Path == path && z.Old.Mode == trace.NoZnode {
+		for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+			if z.Key.Path == path && z.Old.Mode == trace.NoZnode {
 				return true
 			}
 		}

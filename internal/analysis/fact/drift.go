@@ -10,9 +10,8 @@ import (
 // Drift returns the percentage by which a server's clock runs fast. It reports false unless e starts a lease of a known length.
 // A simulated clock drifts by a whole percentage, so any other difference is an error of measurement and counts as none.
 func Drift(c *trace.Cursor, e *trace.Event) (percent int, ok bool) {
-	for _, change := range e.Changes {
-		key, isKey := change.(*trace.KeyChange)
-		if !isKey || key.Key.Name != e.Msg.Path || !startsLease(key, e.At) {
+	for key := range trace.ChangesOf[*trace.KeyChange](e.Changes) {
+		if key.Key.Name != e.Msg.Path || !startsLease(key, e.At) {
 			continue
 		}
 		requested, actual := requestedTTL(c, e, c.Trace().Len()), key.New.Expires.Sub(e.At)

@@ -111,7 +111,7 @@ func (s *scanner) election(e *trace.Event) {
 
 // Elected returns the server that becomes the leader in e after an election, or NoNode.
 func Elected(e *trace.Event) trace.Node {
-	for d := range changesOf[*trace.ServerRoleChange](e) {
+	for d := range trace.ChangesOf[*trace.ServerRoleChange](e.Changes) {
 		if d.New.Kind == trace.Leading && e.Kind.HasMsg() { // the first leader is chosen at setup, without messages
 			return d.Server
 		}

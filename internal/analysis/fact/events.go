@@ -1,7 +1,6 @@
 package fact
 
 import (
-	"iter"
 	"slices"
 	"sort"
 	"time"
@@ -103,17 +102,6 @@ func isReceived(e *trace.Event, class trace.Class) bool {
 	return e.Kind == trace.Recv && e.Msg.Class == class
 }
 
-// changesOf iterates over the changes of one type that e makes.
-func changesOf[C trace.Change](e *trace.Event) iter.Seq[C] {
-	return func(yield func(C) bool) {
-		for _, change := range e.Changes {
-			if c, ok := change.(C); ok && !yield(c) {
-				return
-			}
-		}
-	}
-}
-
 // hasChange reports whether e makes a change of type C that satisfies match.
 func hasChange[C trace.Change](e *trace.Event, match func(C) bool) bool {
 	return slices.ContainsFunc(e.Changes, func(change trace.Change) bool {
@@ -148,8 +136,8 @@ func endsWait(e *trace.Event) bool { return endOfWait(e) != nil }
 
 // endOfWait returns the change in which e.Node stops waiting, or nil if e has none.
 func endOfWait(e *trace.Event) *trace.ProcChange {
-	for _, change := range e.Changes {
-		if p, ok := change.(*trace.ProcChange); ok && p.Node == e.Node && p.Old.Waiting && !p.New.Waiting {
+	for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
+		if p.Node == e.Node && p.Old.Waiting && !p.New.Waiting {
 			return p
 		}
 	}

@@ -131,7 +131,7 @@ func isUnusedSession(c *trace.Cursor, e *trace.Event) bool {
 	if !isReceived(&open, trace.Open) || !open.Msg.New || open.Peer != e.Peer {
 		return false
 	}
-	for session := range changesOf[*trace.SessionChange](e) {
+	for session := range trace.ChangesOf[*trace.SessionChange](e.Changes) {
 		for n := open.N + 1; n < e.N; n++ {
 			if past := c.At(n); hasChange(&past, func(p *trace.ProcChange) bool { return p.New.Session == session.ID }) {
 				return false

@@ -135,7 +135,7 @@ func (s *scanner) linkedPeers(e *trace.Event) []trace.Node {
 		return []trace.Node{e.Peer}
 	}
 	var peers []trace.Node
-	for link := range changesOf[*trace.LinkChange](e) {
+	for link := range trace.ChangesOf[*trace.LinkChange](e.Changes) {
 		peers = append(peers, link.Key.A, link.Key.B)
 	}
 	if len(peers) > 0 && !s.isServer(e.Node) { // the changes to some of its links can be recorded in later events

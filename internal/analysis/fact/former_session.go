@@ -28,7 +28,7 @@ func wasLeftByRestart(t *trace.Trace, session int64, event int) bool {
 func ExpiredSession(t *trace.Trace, state *trace.State, e *trace.Event) (timeout time.Duration, former bool) {
 	client := state.Procs[e.Peer]
 	session := state.Sessions[client.Session]
-	for c := range changesOf[*trace.SessionChange](e) {
+	for c := range trace.ChangesOf[*trace.SessionChange](e.Changes) {
 		session = c.New
 		former = IsFormerSession(t, client, c.ID, e.N)
 	}

@@ -170,7 +170,7 @@ func (k *keyScanner) replicas(e *trace.Event) {
 
 // restart reports which keys a restarted server has lost, and whether it has been replaced as master.
 func (k *keyScanner) restart(e *trace.Event) {
-	for c := range changesOf[*trace.KeyChange](e) {
+	for c := range trace.ChangesOf[*trace.KeyChange](e.Changes) {
 		if ownerOf(c.Old) != trace.NoNode && c.New.Kind == trace.NoKey {
 			k.add(e, RestartLosesKey, e.Node, Fact{Other: c.Old.Owner})
 		}
@@ -182,7 +182,7 @@ func (k *keyScanner) restart(e *trace.Event) {
 
 // peerMessage reports a message between servers that promotes or demotes a master or erases a holder's key, or that is a step of its own.
 func (k *keyScanner) peerMessage(e *trace.Event) {
-	for d := range changesOf[*trace.ServerRoleChange](e) {
+	for d := range trace.ChangesOf[*trace.ServerRoleChange](e.Changes) {
 		if e.Kind == trace.Recv && d.New.Kind == trace.Replica && d.Old.Kind == trace.Master {
 			k.add(e, Demoted, e.Node, Fact{Peer: e.Peer, Other: d.New.Of})
 		}
@@ -190,7 +190,7 @@ func (k *keyScanner) peerMessage(e *trace.Event) {
 			k.add(e, AcceptsPromotion, e.Node, Fact{})
 		}
 	}
-	for c := range changesOf[*trace.KeyChange](e) {
+	for c := range trace.ChangesOf[*trace.KeyChange](e.Changes) {
 		owner := ownerOf(c.Old)
 		erased := owner != trace.NoNode && !slices.Contains(k.trace.Owners(k.state.Keys[c.Key]), owner)
 		if e.Msg.Op == trace.CopyAll && erased && k.state.Procs[owner].IsHolder() {

@@ -40,7 +40,7 @@ func (o *outcome) isGeneric() bool {
 // changed, it prefers the command's first key.
 func (o *outcome) mainChange() (main *trace.KeyChange) {
 	handled := o.cursor.At(o.res.handleEvent)
-	for c := range changesOf[*trace.KeyChange](&handled) {
+	for c := range trace.ChangesOf[*trace.KeyChange](handled.Changes) {
 		if c.New.Text == c.Old.Text {
 			continue
 		}

@@ -10,7 +10,7 @@ import (
 // This file finds the changes in a process's phase, and the violations that acquisitions cause.
 
 func (s *scanner) processChanges(e *trace.Event) {
-	for p := range changesOf[*trace.ProcChange](e) {
+	for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
 		if p.Old.Phase != p.New.Phase {
 			s.phaseChange(e, p)
 		}
@@ -236,7 +236,7 @@ func violation(c *trace.Cursor, event int, holders []trace.Node) Fact {
 	e := c.At(event)
 	kind := Violation
 	f := Fact{Nodes: holders}
-	for p := range changesOf[*trace.ProcChange](&e) {
+	for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
 		f.Path = p.New.LatestHold.Lock
 		f.Total = c.Trace().Permits[p.New.LatestHold.Lock]
 	}

@@ -129,7 +129,7 @@ func (o *outcome) lockChanges(e *trace.Event) (gained, released []string, hadWri
 	holds := func(key trace.Key) bool {
 		return key.Kind == trace.HeldLock && slices.Contains(o.trace.Owners(key), o.cmd.client)
 	}
-	for c := range changesOf[*trace.KeyChange](e) {
+	for c := range trace.ChangesOf[*trace.KeyChange](e.Changes) {
 		if holds(c.New) && !holds(c.Old) {
 			gained = append(gained, c.Key.Name)
 		} else if holds(c.Old) && !holds(c.New) {

@@ -66,7 +66,7 @@ func (s *scanner) deletion(e, request *trace.Event, notified []trace.Node) {
 	if len(notified) == 0 {
 		f.Then = s.nobodyNotified(e, []string{path})
 	}
-	for z := range changesOf[*trace.ZnodeChange](e) {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
 		owner := z.Old.Creator
 		isForeign := z.Key.Path == path && owner != trace.NoNode && owner != request.Peer
 		if isForeign && s.belongsToMaker(z.Old, e) {
@@ -90,7 +90,7 @@ func (s *scanner) belongsToMaker(z trace.Znode, e *trace.Event) bool {
 
 // recoveredReleases reports the releases that a new leader applies in e, from the log of its predecessor.
 func (s *scanner) recoveredReleases(e *trace.Event) {
-	for z := range changesOf[*trace.ZnodeChange](e) {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
 		client := z.Old.Creator
 		if z.New.Mode != trace.NoZnode || client == trace.NoNode || s.latest(client, ReleasesZnode, DeletesZnode, DeletesToGiveUp) != nil {
 			continue
@@ -205,7 +205,7 @@ func DeletedZnodes(c *trace.Cursor, e *trace.Event) (paths []string) {
 	for n := e.N + 1; mayEndSession && n < c.Trace().Len() && c.At(n).Cause == e.N; n++ {
 		all.Changes = append(all.Changes, c.At(n).Changes...)
 	}
-	for z := range changesOf[*trace.ZnodeChange](&all) {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](all.Changes) {
 		// Another client's znode is deleted by the next transaction that a new leader applies, and not by the expiry.
 		ofOther := e.Kind == trace.Expired && z.Old.Creator != trace.NoNode && z.Old.Creator != e.Peer
 		if z.New.Mode == trace.NoZnode && !ofOther {
@@ -245,7 +245,7 @@ func (s *scanner) notifiedBy(e *trace.Event) []trace.Node {
 		}
 		return server != e.Node && s.isSilent(server)
 	})
-	for z := range changesOf[*trace.ZnodeChange](e) {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
 		if len(pending) == 0 || z.Old.Mode == z.New.Mode {
 			continue
 		}

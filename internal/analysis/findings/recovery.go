@@ -111,11 +111,7 @@ func (j *judge) followHolders(from int) (isTested bool, vacancies []Vacancy) {
 	for n := range j.Trace.Len() {
 		e := c.At(n)
 		h.noteCrashOrExpiry(&e)
-		for _, change := range e.Changes {
-			p, ok := change.(*trace.ProcChange)
-			if !ok {
-				continue
-			}
+		for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
 			if n >= from && completesCall(p) {
 				isTested = true
 			}

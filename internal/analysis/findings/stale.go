@@ -32,8 +32,8 @@ func (j *judge) staleHolders() *StaleHolders {
 	}
 	c := j.Trace.Cursor()
 	for n := j.PlayOut.FirstMove; n <= j.last; n++ {
-		for _, change := range c.At(n).Changes {
-			if p, ok := change.(*trace.ProcChange); ok && endsHold(p) {
+		for p := range trace.ChangesOf[*trace.ProcChange](c.At(n).Changes) {
+			if endsHold(p) {
 				check(p.Node, n-1)
 			}
 		}

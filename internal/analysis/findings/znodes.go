@@ -17,9 +17,8 @@ func (j *judge) changedUnrelated() []Finding {
 	c := j.Trace.Cursor()
 	c.Seek(j.From)
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		for _, change := range e.Changes {
-			z, isZnode := change.(*trace.ZnodeChange)
-			if !isZnode || !isWriteOrDeletion(z) || !slices.Contains(j.Unrelated, z.Key.Path) {
+		for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+			if !isWriteOrDeletion(z) || !slices.Contains(j.Unrelated, z.Key.Path) {
 				continue
 			}
 			if client := j.history().Requester(e); client != trace.NoNode && !j.isOperatorDeletion(e) {

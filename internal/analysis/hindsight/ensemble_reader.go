@@ -54,10 +54,8 @@ func (r *ensembleReader) read(e *trace.Event, state *trace.State) {
 	case e.Kind == trace.Send && e.Msg.Class == trace.Hangup:
 		r.readHangup(e, state)
 	}
-	for _, change := range e.Changes {
-		if c, ok := change.(*trace.ServerStatusChange); ok {
-			r.readReport(e, c.Server, c.New, state)
-		}
+	for c := range trace.ChangesOf[*trace.ServerStatusChange](e.Changes) {
+		r.readReport(e, c.Server, c.New, state)
 	}
 }
 

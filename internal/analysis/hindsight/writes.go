@@ -69,8 +69,8 @@ func (r *writeReader) read(e *trace.Event, state *trace.State) {
 	case isNotification(e), e.Kind == trace.Send && changesZnodes(e):
 		r.readEffect(e)
 	}
-	for _, change := range e.Changes {
-		if w, ok := change.(*trace.WatchChange); ok && w.Armed {
+	for w := range trace.ChangesOf[*trace.WatchChange](e.Changes) {
+		if w.Armed {
 			r.armedAt[w.Key] = e.N
 		}
 	}
@@ -91,8 +91,8 @@ func (r *writeReader) readEffect(e *trace.Event) {
 	}
 	// A server that was paused or partitioned applies the write only after it has recovered.
 	provenAt := max(revealedAt, r.serverFault)
-	for _, change := range e.Changes {
-		if w, ok := change.(*trace.WatchChange); ok && !w.Armed { // a watch cannot be shown to fire before it is shown to be set
+	for w := range trace.ChangesOf[*trace.WatchChange](e.Changes) {
+		if !w.Armed { // a watch cannot be shown to fire before it is shown to be set
 			provenAt = max(provenAt, r.armedAt[w.Key])
 		}
 	}
@@ -103,9 +103,8 @@ func (r *writeReader) readEffect(e *trace.Event) {
 // takeSighting returns the first reply that has shown a znode before e creates it, or else e itself. It forgets those replies.
 func (r *writeReader) takeSighting(e *trace.Event) (event int) {
 	event = e.N
-	for _, change := range e.Changes {
-		z, ok := change.(*trace.ZnodeChange)
-		if !ok || z.Old.Mode != trace.NoZnode {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+		if z.Old.Mode != trace.NoZnode {
 			continue
 		}
 		for _, found := range r.foundAt[z.Key.Path] {

@@ -18,10 +18,8 @@ func FindQueuedRequest(t *trace.Trace, servers int) *QueuedRequest {
 	attempts := map[trace.Node]int{} // to reconnect, since the client's code last moved on
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		for _, change := range e.Changes {
-			if line, ok := change.(*trace.SourcePosChange); ok { // a queued request has no event until it is sent
-				delete(attempts, line.Node)
-			}
+		for line := range trace.ChangesOf[*trace.SourcePosChange](e.Changes) { // a queued request has no event until it is sent
+			delete(attempts, line.Node)
 		}
 		if e.Kind != trace.Send {
 			continue

@@ -62,9 +62,8 @@ type deletion struct {
 
 // noteDeletions fills in the entry of each path that e deletes, if it has an empty one.
 func noteDeletions(e *trace.Event, deleted map[string]*deletion) {
-	for _, change := range e.Changes {
-		z, ok := change.(*trace.ZnodeChange)
-		if !ok || z.New.Mode != trace.NoZnode {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+		if z.New.Mode != trace.NoZnode {
 			continue
 		}
 		if d, isRequested := deleted[z.Key.Path]; isRequested && d == nil {

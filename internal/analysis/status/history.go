@@ -76,11 +76,7 @@ func Waits(t *trace.Trace) (waits []*Wait) {
 				w.countRenewal(e.Peer, e.At)
 			}
 		}
-		for _, change := range e.Changes {
-			p, ok := change.(*trace.ProcChange)
-			if !ok {
-				continue
-			}
+		for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
 			if w := unwinding[p.Node]; w != nil && p.New.Phase != trace.Releasing {
 				w.TimedOut = IsTimeout(e)
 				delete(unwinding, p.Node)

@@ -47,8 +47,8 @@ func requestedResources(c *trace.Cursor, acquisition *trace.Event, at trace.Time
 		if e.Kind != trace.Phase || e.Node != acquisition.Node {
 			continue
 		}
-		for _, change := range e.Changes {
-			if p, ok := change.(*trace.ProcChange); ok && p.New.Phase == trace.Acquiring {
+		for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
+			if p.New.Phase == trace.Acquiring {
 				return e.Text
 			}
 		}

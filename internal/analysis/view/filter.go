@@ -33,8 +33,8 @@ func (v *View) acquiredAt(n trace.Node, lock string) trace.Time {
 		if l.Event >= v.cursor.N() || l.Kind != trace.AcquiredMark || l.Node != n {
 			continue
 		}
-		for _, c := range v.cursor.At(l.Event).Changes {
-			if p, ok := c.(*trace.ProcChange); ok && p.Node == n && p.New.LatestHold.Lock == lock {
+		for p := range trace.ChangesOf[*trace.ProcChange](v.cursor.At(l.Event).Changes) {
+			if p.Node == n && p.New.LatestHold.Lock == lock {
 				return l.At
 			}
 		}

@@ -67,10 +67,8 @@ func (c *eventComparer) match(simulated, real *trace.Event) bool {
 		return false
 	}
 	if simulated.Kind == trace.Work && simulated.Work.Kind == trace.SetUp {
-		for _, change := range simulated.Changes {
-			if z, ok := change.(*trace.ZnodeChange); ok {
-				c.matchName(z.Key.Path, z.Key.Path)
-			}
+		for z := range trace.ChangesOf[*trace.ZnodeChange](simulated.Changes) {
+			c.matchName(z.Key.Path, z.Key.Path)
 		}
 	}
 	if simulated.Kind != trace.Recv || simulated.Msg.Class != trace.Reply {

@@ -224,8 +224,8 @@ func (m *Moment) clientEndpoint(a, b trace.Node) trace.Node {
 
 // procChange returns the change that e made to the state of its own process. If there is none, only Node is set.
 func procChange(e *trace.Event) trace.ProcChange {
-	for _, change := range e.Changes {
-		if c, ok := change.(*trace.ProcChange); ok && c.Node == e.Node {
+	for c := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
+		if c.Node == e.Node {
 			return *c
 		}
 	}
@@ -334,8 +334,8 @@ func (w *walker) expiryRow(e *trace.Event, newRow rowFunc) (row, bool) {
 		return newRow(shapeLocal, w.m.Look.Signs.Expiry, look.Bad, "lane.key.expires", "who", client)
 	}
 	var deleted []string
-	for _, change := range e.Changes {
-		if z, ok := change.(*trace.ZnodeChange); ok && z.New.Mode == trace.NoZnode && z.Key.Server == e.Node {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+		if z.New.Mode == trace.NoZnode && z.Key.Server == e.Node {
 			deleted = append(deleted, z.Key.Path)
 		}
 	}

@@ -79,10 +79,8 @@ func (m *Moment) stepZnodeNames() []string {
 	for i := max(m.From, m.N()-maxStepEvents); i < m.N(); i++ {
 		e := m.Cursor.At(i)
 		add(e.Msg.Path)
-		for _, change := range e.Changes {
-			if z, ok := change.(*trace.ZnodeChange); ok {
-				add(z.Key.Path)
-			}
+		for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+			add(z.Key.Path)
 		}
 	}
 	return names

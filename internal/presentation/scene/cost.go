@@ -103,9 +103,8 @@ func (h *handover) count(e *trace.Event) {
 		finished = h.woken[n] || failedAfterRelease
 		h.involved[n] = 0 // the attempt has failed
 	}
-	for _, change := range e.Changes {
-		p, ok := change.(*trace.ProcChange)
-		if !ok || p.Node != n {
+	for p := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
+		if p.Node != n {
 			continue
 		}
 		if p.New.Phase != p.Old.Phase || p.New.Health == trace.Crashed {

@@ -224,9 +224,8 @@ func (b *builder) markDeleted(from int) {
 		return
 	}
 	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
-		for _, change := range b.cursor.At(n).Changes {
-			z, ok := change.(*trace.ZnodeChange)
-			if !ok || z.New.Mode != trace.NoZnode {
+		for z := range trace.ChangesOf[*trace.ZnodeChange](b.cursor.At(n).Changes) {
+			if z.New.Mode != trace.NoZnode {
 				continue
 			}
 			if i, shown := b.entries[z.Key.Path]; shown && b.Entries[i].Missing {

@@ -167,11 +167,7 @@ func (l *exchangeLog) noteReply(c *trace.Cursor, x *exchange, e *trace.Event) {
 func (l *exchangeLog) noteEffects(x *exchange, e *trace.Event) {
 	l.byEvent[e.N] = x
 	x.handledAt = e.At
-	for _, change := range e.Changes {
-		key, ok := change.(*trace.KeyChange)
-		if !ok {
-			continue
-		}
+	for key := range trace.ChangesOf[*trace.KeyChange](e.Changes) {
 		x.modifies = true
 		if x.request.Purpose == trace.FreeAndPublish && key.New.Kind == trace.NoKey {
 			x.publishes = true

@@ -24,8 +24,8 @@ func (s *Scene) addData(c *trace.Cursor) {
 	foundAll := func() bool { return len(wanted) == 0 && written == nil }
 	for n := c.N() - 1; n >= 0 && !foundAll(); n-- {
 		e := c.At(n)
-		for _, change := range e.Changes {
-			if z, ok := change.(*trace.ZnodeChange); ok && z.Old.Mzxid != z.New.Mzxid {
+		for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+			if z.Old.Mzxid != z.New.Mzxid {
 				if _, ok := wanted[z.Key]; ok {
 					written = &trace.ZnodeChange{Key: z.Key, New: z.New}
 					delete(wanted, z.Key)

@@ -25,8 +25,8 @@ func newTokenSource() tokenSource {
 
 // note records the next event of the run.
 func (t *tokenSource) note(e *trace.Event) {
-	for _, change := range e.Changes {
-		if z, ok := change.(*trace.ZnodeChange); ok && z.New.Mode == trace.EphemeralZnode {
+	for z := range trace.ChangesOf[*trace.ZnodeChange](e.Changes) {
+		if z.New.Mode == trace.EphemeralZnode {
 			t.created[creation{z.New.Creator, z.New.Czxid}] = zk.Parent(z.Key.Path)
 		}
 	}

@@ -34,8 +34,8 @@ func (s *Scene) top() string { return cmp.Or(s.root, "/") }
 func (b *builder) addTree(from int) {
 	isDrawn := func(at trace.ZnodeKey) bool { return at.Server == b.view.Servers().Shown && isWithin(at.Path, b.top()) }
 	for n := max(from, b.cursor.N()-maxLookBackEvents); n < b.cursor.N(); n++ {
-		for _, change := range b.cursor.At(n).Changes {
-			if z, ok := change.(*trace.ZnodeChange); ok && isDrawn(z.Key) {
+		for z := range trace.ChangesOf[*trace.ZnodeChange](b.cursor.At(n).Changes) {
+			if isDrawn(z.Key) {
 				e := b.editEntry(z.Key.Path)
 				e.changed = true
 				if e.Missing {

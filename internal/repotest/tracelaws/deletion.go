@@ -115,7 +115,7 @@ func (r *deletionRule) recordCreates(s *step) {
 }
 
 func (r *deletionRule) recordDeletions(s *step) {
-	for c := range changes[*trace.ZnodeChange](s) {
+	for c := range trace.ChangesOf[*trace.ZnodeChange](s.Changes) {
 		if c.New.Mode != trace.NoZnode {
 			delete(r.deletions, c.Key)
 			continue

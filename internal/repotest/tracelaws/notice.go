@@ -116,7 +116,7 @@ func (r *noticeRule) recordRequests(s *step) {
 }
 
 func (r *noticeRule) recordWatches(s *step) {
-	for c := range changes[*trace.WatchChange](s) {
+	for c := range trace.ChangesOf[*trace.WatchChange](s.Changes) {
 		w := watch{link{s.state.Client(c.Key.Session), c.Key.Server}, c.Key.Path, c.Key.Kind}
 		if c.Armed {
 			r.active[w]++

@@ -25,7 +25,7 @@ func newNotifiedRule() *notifiedRule {
 }
 
 func (r *notifiedRule) check(s *step) error {
-	for c := range changes[*trace.ZnodeChange](s) {
+	for c := range trace.ChangesOf[*trace.ZnodeChange](s.Changes) {
 		isReplaced := c.Old.Mode != trace.NoZnode && c.Old.Czxid != c.New.Czxid
 		if c.New.Mode == trace.NoZnode || isReplaced {
 			r.deletions[c.Key]++

@@ -38,13 +38,13 @@ func newOwnerRule() *ownerRule {
 
 func (r *ownerRule) check(s *step) error {
 	r.recordProgress(s)
-	for c := range changes[*trace.SessionChange](s) {
+	for c := range trace.ChangesOf[*trace.SessionChange](s.Changes) {
 		if isOver(c.New) && !isOver(c.Old) {
 			r.ends[c.ID] = &endTransaction{sessionEnd: sessionEnd{s.N, s.Node}}
 			r.orphans[c.ID] = true
 		}
 	}
-	for c := range changes[*trace.ZnodeChange](s) {
+	for c := range trace.ChangesOf[*trace.ZnodeChange](s.Changes) {
 		delete(r.owned[c.Old.Owner], c.Key)
 		if c.New.Mode != trace.EphemeralZnode || c.New.Creator == trace.NoNode {
 			continue
@@ -64,7 +64,7 @@ func (r *ownerRule) recordProgress(s *step) {
 	if s.request != nil {
 		r.applied[s.Node] = max(r.applied[s.Node], s.Msg.Zxid)
 	}
-	for c := range changes[*trace.ZnodeChange](s) {
+	for c := range trace.ChangesOf[*trace.ZnodeChange](s.Changes) {
 		r.applied[c.Key.Server] = max(r.applied[c.Key.Server], c.New.Mzxid, c.New.Pzxid)
 	}
 }

@@ -44,7 +44,7 @@ func (r *releaseRule) check(s *step) error {
 }
 
 func (r *releaseRule) recordGrant(s *step) {
-	for c := range changes[*trace.ProcChange](s) {
+	for c := range trace.ChangesOf[*trace.ProcChange](s.Changes) {
 		if !c.Acquires() {
 			continue
 		}

@@ -11,7 +11,7 @@ import (
 type reopeningRule struct{}
 
 func (reopeningRule) check(s *step) error {
-	for c := range changes[*trace.ProcChange](s) {
+	for c := range trace.ChangesOf[*trace.ProcChange](s.Changes) {
 		switch {
 		case c.New.Reopening && c.New.ConnState != trace.SessionExpired:
 			return fmt.Errorf("%s replaces a session that it sees as %v", s.name(c.Node), c.New.ConnState)

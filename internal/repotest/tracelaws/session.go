@@ -29,10 +29,10 @@ func newSessionRule() *sessionRule {
 }
 
 func (r *sessionRule) check(s *step) error {
-	for c := range changes[*trace.ServerRoleChange](s) {
+	for c := range trace.ChangesOf[*trace.ServerRoleChange](s.Changes) {
 		r.roleChanges[c.Server] = s.N
 	}
-	for c := range changes[*trace.SessionChange](s) {
+	for c := range trace.ChangesOf[*trace.SessionChange](s.Changes) {
 		end, hasEnded := r.ends[c.ID]
 		switch {
 		case hasEnded && c.New.State != c.Old.State:

@@ -42,17 +42,6 @@ func steps(t *trace.Trace) iter.Seq[*step] {
 	}
 }
 
-// changes yields the changes of type C that an event makes.
-func changes[C trace.Change](s *step) iter.Seq[C] {
-	return func(yield func(C) bool) {
-		for _, change := range s.Changes {
-			if c, ok := change.(C); ok && !yield(c) {
-				return
-			}
-		}
-	}
-}
-
 func (s *step) name(n trace.Node) string { return s.trace.Name(n) }
 
 // receives reports whether a message of the class arrives in this event.

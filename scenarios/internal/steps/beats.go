@@ -197,8 +197,8 @@ func (f *beatFinder) earlierStart(e *trace.Event, c *trace.Cursor) (first int, o
 		// Other clients may have acted between the request and the reply that grants the lock.
 		return e.Cause, phase == trace.Holding && f.latestStart.Node != e.Node && f.prev.N == e.Cause && f.prev.Msg.IsCommand()
 	}
-	for _, change := range e.Changes { // a sentinel demotes a former master
-		if d, ok := change.(*trace.ServerRoleChange); ok && d.Old.Kind == trace.Master && d.New.Kind == trace.Replica && e.Cause >= 0 {
+	for d := range trace.ChangesOf[*trace.ServerRoleChange](e.Changes) { // a sentinel demotes a former master
+		if d.Old.Kind == trace.Master && d.New.Kind == trace.Replica && e.Cause >= 0 {
 			return e.Cause, true
 		}
 	}

@@ -81,10 +81,8 @@ func (r *reader) readEvent(e *trace.Event) {
 	case e.Kind == trace.Wait && !r.hasAsides:
 		r.startWait(e.Node, cause.Step{Action: cause.Wait}, e.N)
 	}
-	for _, change := range e.Changes {
-		if change, ok := change.(*trace.ProcChange); ok {
-			r.readProcess(e.N, change)
-		}
+	for change := range trace.ChangesOf[*trace.ProcChange](e.Changes) {
+		r.readProcess(e.N, change)
 	}
 }
 
