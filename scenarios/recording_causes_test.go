@@ -39,7 +39,7 @@ func TestTranscriptNamesProposedExpiry(t *testing.T) {
 	narrator := story.Of(r.Trace)
 	narrator.Detailed = true
 	var b strings.Builder
-	if err := story.WriteTranscript(&b, r.Trace, narrator, nil); err != nil {
+	if err := story.WriteTranscript(&b, r.Trace, narrator); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"proposes 0x10000000b: open a session", "proposes 0x10000000d: expire a session"} {

@@ -117,7 +117,7 @@ func TestSuccessfulRetryIsNotCountedAsFailed(t *testing.T) {
 	}
 	for end, want := range map[int]bool{refused + 1: true, r.Trace.Len(): false} {
 		c.Seek(end)
-		reasons, got := story.Of(r.Trace).Reasons(c, from), ""
+		reasons, got := story.Of(r.Trace).Step(c, from, from, nil), ""
 		for i := range reasons {
 			got += reasons[i:i+1].String() + "\n"
 		}

@@ -65,10 +65,7 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, erro
 		return nil, fmt.Errorf("the run ends before event %d", m.At)
 	}
 	if branch.Driven() {
-		subject, isClient := branch.Trace.NodeNamed(m.subject())
-		if !isClient {
-			subject = trace.NoNode
-		}
+		subject := branch.Trace.Lookup(m.subject())
 		outcome := preview.OfDriven(branch.Trace, m.At, m.Fault != nil, subject, r.Plan.UsesLock())
 		if branch.beforeOverhold(branch.Trace.Len()) < branch.Trace.Len() { // an overhold follows the move
 			outcome.OverlapCause = recap.OverlapCause(branch.Findings())

@@ -210,7 +210,7 @@ func TestLeaseExpiryNarration(t *testing.T) {
 		}
 		world, _ := mustSimulate(t, p, 1)
 		var b strings.Builder
-		story.WriteTranscript(&b, world.Trace(), story.Of(world.Trace()), nil)
+		story.WriteTranscript(&b, world.Trace(), story.Of(world.Trace()))
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("missing %q in\n%s", want, &b)
 		}

@@ -50,7 +50,7 @@ func TestGoldenTranscripts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			world, r := mustSimulate(t, plans[name], 1)
 			var b bytes.Buffer
-			story.WriteTranscript(&b, world.Trace(), story.Narrator{}, nil)
+			story.WriteTranscript(&b, world.Trace(), story.Narrator{})
 			for _, e := range r.Expectations {
 				if !e.OK {
 					t.Errorf("line %d: %s: got %v", e.Line, e.Text, e.Got)

@@ -149,10 +149,7 @@ func (r *Runtime) Name() string { return r.proc.Trace().Name(r.proc.node) }
 
 // Find returns the node with the given name, or [trace.NoNode].
 func (r *Runtime) Find(name string) trace.Node {
-	if n, ok := r.proc.Trace().NodeNamed(name); ok {
-		return n
-	}
-	return trace.NoNode
+	return r.proc.Trace().Lookup(name)
 }
 
 // Unique returns a string of the form "name#n" that is unique in the run, even across restarts.

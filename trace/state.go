@@ -191,3 +191,13 @@ func (s *State) ZnodesOn(server Node) map[string]Znode {
 	}
 	return znodes
 }
+
+// HasReplica reports whether any server replicates a master, even if it is down.
+func (s *State) HasReplica() bool {
+	for _, role := range s.ServerRoles {
+		if role.Kind == Replica {
+			return true
+		}
+	}
+	return false
+}

@@ -38,12 +38,7 @@ func (e *Engine) ReuseSerials() { e.reuseSerials = true }
 
 // ReadsSerial reports whether the SQL in text may depend on the value of a serial column.
 func (e *Engine) ReadsSerial(text string) bool {
-	for _, c := range e.table.Columns {
-		if c.Serial && mayUseColumn(text, c) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(e.table.Columns, func(c sqlplan.Column) bool { return c.Serial && mayUseColumn(text, c) })
 }
 
 // mayUseColumn reports whether the SQL in text names the column, or uses columns without naming them.

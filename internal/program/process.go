@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/supervise"
+	"lockstep/internal/text/mistake"
 )
 
 const (
@@ -59,12 +60,7 @@ func parseLine(line string) (answers []answer, output string) {
 }
 
 // displayLine shortens a line of the program's output.
-func displayLine(line string) string {
-	if characters := []rune(line); len(characters) > maxLineLen {
-		return string(characters[:maxLineLen]) + "…"
-	}
-	return line
-}
+func displayLine(line string) string { return mistake.Abridge(line, maxLineLen) }
 
 // A process is a running copy of the user's program.
 type process struct {

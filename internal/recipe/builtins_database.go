@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/database"
 	"lockstep/internal/database/sqlclient"
+	"lockstep/internal/recipe/instrument"
 	"lockstep/internal/record/recipelog"
 	"lockstep/zk"
 )
@@ -144,7 +145,7 @@ func isDriverStyle(argument syntax.Expr) bool {
 	case *syntax.TupleExpr, *syntax.ListExpr, *syntax.DictExpr:
 		return true
 	}
-	keyword, _ := splitArgument(argument)
+	keyword, _ := instrument.SplitArgument(argument)
 	return keyword != "" && keyword != "wait"
 }
 

@@ -6,6 +6,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"lockstep/internal/recipe/instrument"
 	"lockstep/zk"
 )
 
@@ -130,7 +131,7 @@ func (r *Recipe) PassesVersions() (found bool) {
 		}
 		positional := []syntax.Expr{call.Fn}
 		for _, arg := range call.Args {
-			if keyword, _ := splitArgument(arg); keyword != "" {
+			if keyword, _ := instrument.SplitArgument(arg); keyword != "" {
 				found = found || keyword == "version"
 			} else {
 				positional = append(positional, arg)

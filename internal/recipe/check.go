@@ -12,6 +12,7 @@ import (
 	"go.starlark.net/syntax"
 
 	"lockstep/internal/database"
+	"lockstep/internal/recipe/instrument"
 	"lockstep/internal/redis/lua"
 	"lockstep/internal/text/mistake"
 	"lockstep/internal/text/textfile"
@@ -127,7 +128,7 @@ func (m *module) checkSQL(e syntax.Expr, args []syntax.Expr) error {
 		return nil // the table is known only at run time
 	}
 	values := slices.DeleteFunc(slices.Clone(args), func(a syntax.Expr) bool {
-		keyword, _ := splitArgument(a)
+		keyword, _ := instrument.SplitArgument(a)
 		return keyword != ""
 	})
 	lit := m.literalOf(e)

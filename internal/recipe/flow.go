@@ -3,6 +3,8 @@ package recipe
 import (
 	"slices"
 
+	"lockstep/internal/recipe/instrument"
+
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
 )
@@ -103,7 +105,7 @@ func (f *valueFlow) passArguments(call *syntax.CallExpr) {
 		callees := f.functions(e)
 		for _, def := range callees {
 			for k, arg := range operands[i+1:] {
-				keyword, value := splitArgument(arg)
+				keyword, value := instrument.SplitArgument(arg)
 				for at, param := range def.Params {
 					if withDefault, ok := param.(*syntax.BinaryExpr); ok {
 						param = withDefault.X

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 
+	"lockstep/internal/recipe/instrument"
+
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 )
@@ -90,7 +92,7 @@ func (f modeFinder) comparedByMethod(call *syntax.CallExpr) []string {
 // of keys and a list of arguments that includes the mode.
 func (f modeFinder) comparedByScript(call *syntax.CallExpr) (all []string) {
 	for i := 2; i < len(call.Args); i++ {
-		_, args := splitArgument(call.Args[i])
+		_, args := instrument.SplitArgument(call.Args[i])
 		for k, arg := range members(f.origins(args), dictKey) {
 			if !f.isMode(arg) {
 				continue

@@ -3,6 +3,8 @@ package recipe
 import (
 	"strings"
 
+	"lockstep/internal/text/mistake"
+
 	"go.starlark.net/starlark"
 )
 
@@ -41,5 +43,5 @@ func printedLine(args starlark.Tuple, separator string) string {
 		}
 	}
 	line := strings.ReplaceAll(strings.Join(parts, separator), "\n", " ")
-	return abridge(line, maxPrintLength)
+	return mistake.Abridge(line, maxPrintLength)
 }

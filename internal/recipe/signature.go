@@ -276,19 +276,11 @@ func describeValue(v starlark.Value) string {
 	case statValue:
 		return "a stat"
 	case starlark.String: // the closing quote stays, because only a whole quotation is safe from translation
-		return starlark.String(abridge(string(v), maxShownRunes)).String()
+		return starlark.String(mistake.Abridge(string(v), maxShownRunes)).String()
 	case starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode, lostReply:
-		return abridge(v.String(), maxShownRunes)
+		return mistake.Abridge(v.String(), maxShownRunes)
 	}
 	return "a " + v.Type()
-}
-
-// abridge returns the first n characters of a text, with an ellipsis if it has more.
-func abridge(text string, n int) string {
-	if characters := []rune(text); len(characters) > n {
-		return string(characters[:n]) + "…"
-	}
-	return text
 }
 
 // checkCall statically checks a call of the built-in, including the values of its constant arguments, and passes each
@@ -300,7 +292,7 @@ func (b *builtin) checkCall(m *module, args []syntax.Expr, end syntax.Position, 
 	given := map[string]syntax.Expr{}
 	var forwarded []syntax.Expr
 	for i, a := range args {
-		name, v := splitArgument(a)
+		name, v := instrument.SplitArgument(a)
 		p := b.paramIndex(i, name)
 		switch {
 		case p == forwardedParam:

@@ -197,7 +197,7 @@ func (m *module) redisMismatch(call *syntax.CallExpr, constant starlark.Value) s
 	}
 	argv := []string{b.name} // decoders inspect only the argument count and the options
 	for i, a := range args {
-		name, _ := splitArgument(a)
+		name, _ := instrument.SplitArgument(a)
 		if p := b.paramIndex(i, name); p >= 0 && b.params[p].name == "get" {
 			return "" // the result type depends on the "get" argument
 		} else if p >= 0 {

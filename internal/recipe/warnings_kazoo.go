@@ -71,7 +71,7 @@ func (m *module) argumentsOf(call *syntax.CallExpr, name string) map[string]synt
 	}
 	byName := map[string]syntax.Expr{}
 	for i, arg := range args {
-		keyword, value := splitArgument(arg)
+		keyword, value := instrument.SplitArgument(arg)
 		if p := b.paramIndex(i, keyword); p >= 0 {
 			byName[b.params[p].name] = value
 		}

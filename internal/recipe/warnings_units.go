@@ -52,7 +52,7 @@ func (m *module) unitWarnings(call *syntax.CallExpr, assigned assignments) (all 
 	}
 	onRedis := findRedisCommand(b.name) != nil
 	for i, arg := range args {
-		keyword, e := splitArgument(arg)
+		keyword, e := instrument.SplitArgument(arg)
 		p := b.paramIndex(i, keyword)
 		if p < 0 || keyword == "ms" {
 			continue
@@ -92,14 +92,6 @@ func (m *module) callee(call *syntax.CallExpr) (*builtin, []syntax.Expr) {
 		b, args = m.builtinOf(args[b.calleeIndex]), args[b.calleeIndex+1:]
 	}
 	return b, args
-}
-
-// splitArgument returns the keyword of an argument, if it has one, and its value.
-func splitArgument(arg syntax.Expr) (string, syntax.Expr) {
-	if b, ok := arg.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
-		return b.X.(*syntax.Ident).Name, b.Y
-	}
-	return "", arg
 }
 
 func isLease(e syntax.Expr) bool {

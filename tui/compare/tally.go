@@ -2,6 +2,7 @@ package compare
 
 import (
 	"context"
+	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -62,12 +63,7 @@ func (m *Model) comparesCosts() bool {
 	if m.chart == nil {
 		return false
 	}
-	for _, s := range m.sides {
-		if !m.isComparable(s) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(m.sides[:], func(s *side) bool { return !m.isComparable(s) })
 }
 
 // isComparable reports whether a run may be ranked against the first one. Until the runs are tallied, it goes by the setting and the

@@ -51,7 +51,7 @@ func (p *part) lostDeposit() (Reason, bool) {
 // latestWrite returns the last write of a client that the account accepted by an event.
 func (p *part) latestWrite(client string, event int) history.Access {
 	for _, x := range slices.Backward(p.Accesses) {
-		if x.Event <= event && x.Client == p.node(client) && x.IsWrite && !x.Rejected {
+		if x.Event <= event && x.Client == p.Trace.Lookup(client) && x.IsWrite && !x.Rejected {
 			return x
 		}
 	}
@@ -68,7 +68,7 @@ func (p *part) overlap() (Reason, bool) {
 	a := p.LatestAcquisition(f.Event)
 	r := Reason{Kind: Overlap, Event: f.Event, Client: p.Trace.Name(a.Client)}
 	for _, name := range f.Clients {
-		holder := p.AcquisitionOf(p.node(name), f.Event)
+		holder := p.AcquisitionOf(p.Trace.Lookup(name), f.Event)
 		if holder != a && !p.HasExpired(holder, f.Event) {
 			r.Other = name
 		}
@@ -118,7 +118,7 @@ func (p *part) caughtError() (Reason, bool) {
 		return Reason{}, false
 	}
 	for _, a := range slices.Backward(p.Attempts) {
-		if a.Client != p.node(p.stop.Client) {
+		if a.Client != p.Trace.Lookup(p.stop.Client) {
 			continue
 		}
 		if a.End < p.from || a.Acquired || p.Event(a.End).Kind != trace.Phase {

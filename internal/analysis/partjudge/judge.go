@@ -60,17 +60,9 @@ type part struct {
 	stop   *Stop
 }
 
-// node returns the node with a name, or [trace.NoNode].
-func (p *part) node(name string) trace.Node {
-	if n, ok := p.Trace.NodeNamed(name); ok {
-		return n
-	}
-	return trace.NoNode
-}
-
 // injection returns the event of the part that injects one of its faults, or nil.
 func (p *part) injection(f fault.Fault) *trace.Event {
-	target := p.node(f.Node) // none for a selector such as "leader"
+	target := p.Trace.Lookup(f.Node) // none for a selector such as "leader"
 	for i, e := range p.Faults {
 		isTarget := target == trace.NoNode || e.Node == target || e.Peer == target
 		if e.N >= p.from && e.Fault == f.Kind && isTarget {
@@ -132,7 +124,7 @@ func (p *part) timedOut() (*traceindex.Attempt, int) {
 		if last == traceindex.Never {
 			last = p.Trace.Len() - 1
 		}
-		if a.Client != p.node(p.intent.Quitter) || last < p.from {
+		if a.Client != p.Trace.Lookup(p.intent.Quitter) || last < p.from {
 			continue
 		}
 		deadline := p.Event(a.Start).At.Add(p.intent.Patience)

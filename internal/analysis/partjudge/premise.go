@@ -22,7 +22,7 @@ func (p *part) falsePremise() (Reason, bool) {
 	}
 	if p.intent.Holder != "" && len(p.intent.Faults) > 0 {
 		before := p.injection(p.intent.Faults[0]).N - 1
-		if !p.StateAfter(before).Procs[p.node(p.intent.Holder)].IsHolder() {
+		if !p.StateAfter(before).Procs[p.Trace.Lookup(p.intent.Holder)].IsHolder() {
 			return Reason{Kind: NotHolder, Event: before + 1, Client: p.intent.Holder}, true
 		}
 	}
@@ -103,7 +103,7 @@ func (p *part) znodeOf(lost *trace.Event) *traceindex.Znode {
 // lateWrite returns the late writer's first write after another client had taken the lock from it, or nil.
 func (p *part) lateWrite() *history.Access {
 	for i, x := range p.Accesses {
-		if x.Event < p.from || !x.IsWrite || x.Client != p.node(p.intent.LateWriter) {
+		if x.Event < p.from || !x.IsWrite || x.Client != p.Trace.Lookup(p.intent.LateWriter) {
 			continue
 		}
 		if a := p.LatestAcquisition(x.Event); a != nil && a.Client != x.Client {
@@ -115,7 +115,7 @@ func (p *part) lateWrite() *history.Access {
 
 // withheldWrite returns the reason for a late writer that "holds" has kept from writing, and reports whether there is one.
 func (p *part) withheldWrite() (Reason, bool) {
-	writer := p.node(p.intent.LateWriter)
+	writer := p.Trace.Lookup(p.intent.LateWriter)
 	if writer == trace.NoNode || p.lateWrite() != nil {
 		return Reason{}, false
 	}
@@ -188,7 +188,7 @@ func (p *part) describeStrike() Reason {
 	case AimsAtZnode(f):
 		lost := p.loss(e)
 		return Reason{Kind: ReplyLost, Event: lost.N, Client: p.Trace.Name(lost.Node), Path: p.znodeOf(lost).Path}
-	case crashes && e.Node == p.node(p.intent.Holder):
+	case crashes && e.Node == p.Trace.Lookup(p.intent.Holder):
 		return Reason{Kind: HolderCrashed, Event: e.N, Client: p.intent.Holder}
 	case crashes && p.Trace.Nodes[e.Node].Role == trace.Server:
 		return Reason{Kind: ServerCrashed, Event: e.N, Client: p.intent.Holder, Server: p.Trace.Name(e.Node)}

@@ -58,7 +58,7 @@ func (p *part) explainWait(f findings.Finding) Reason {
 	isLeftover := slices.Contains([]status.Cause{status.CrashedOwner, status.FormerOwner, status.LeftBehind}, obstacle.Cause)
 	switch {
 	case obstacle.Cause == status.OwnClaim || isOwnCycle:
-		r.Kind, r.Path = WaitsForItself, cmp.Or(obstacle.Claim.Name, p.Trace.Head().Procs[p.node(r.Client)].WaitOn)
+		r.Kind, r.Path = WaitsForItself, cmp.Or(obstacle.Claim.Name, p.Trace.Head().Procs[p.Trace.Lookup(r.Client)].WaitOn)
 	case isLeftover:
 		r.Kind, r.Path, r.Other = WaitsForLeftover, obstacle.Claim.Name, p.Trace.Name(obstacle.Claim.Owner)
 	case obstacle.Cause == status.MissingZnode:
@@ -71,11 +71,11 @@ func (p *part) explainWait(f findings.Finding) Reason {
 
 // hasClaim reports whether a client has a znode, key or row when the trace ends.
 func (p *part) hasClaim(client string) bool {
-	return view.At(p.After(p.Trace.Len()-1)).ClaimOf(p.node(client)) != nil
+	return view.At(p.After(p.Trace.Len()-1)).ClaimOf(p.Trace.Lookup(client)) != nil
 }
 
 // waitsBehindOrphan reports whether a cause is a znode whose reply was lost, and whose creator still waits. That also
 // explains the wait of a client that polls, which watches nothing.
 func (p *part) waitsBehindOrphan(c cause.Cause) bool {
-	return c.Kind.IsOrphan() && p.Trace.Head().Procs[p.node(c.Client)].Phase == trace.Acquiring
+	return c.Kind.IsOrphan() && p.Trace.Head().Procs[p.Trace.Lookup(c.Client)].Phase == trace.Acquiring
 }

@@ -64,16 +64,6 @@ func replicasWanted(command string) int64 {
 	return count
 }
 
-// hasReplica reports whether any server replicates a master, even if it is down.
-func hasReplica(state *trace.State) bool {
-	for _, role := range state.ServerRoles {
-		if role.Kind == trace.Replica {
-			return true
-		}
-	}
-	return false
-}
-
 // pollsForOwnZnode reports whether client n retries for a mutex that its own znode has taken. It either holds the lock already,
 // or has failed to create that znode again, as it may after a lost reply.
 func (m moment) pollsForOwnZnode(n trace.Node) bool {

@@ -187,7 +187,7 @@ func (q *queues) obstacle(n trace.Node) Obstacle {
 		return Obstacle{Cause: UnownedZnode, Path: wait.On}
 	case !blockedByOthers && c.Condition != Healthy:
 		return Obstacle{Cause: Stalled, Condition: c.Condition}
-	case !blockedByOthers && c.LacksReplicas && hasReplica(state):
+	case !blockedByOthers && c.LacksReplicas && state.HasReplica():
 		return Obstacle{Cause: Unreplicated}
 	case !blockedByOthers && c.LacksReplicas:
 		return Obstacle{Cause: NoReplica}

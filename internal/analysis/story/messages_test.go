@@ -30,7 +30,7 @@ func TestTranscriptUsesNarratorsMessages(t *testing.T) {
 		"duration.seconds": "{n} Sekunden",
 	})
 	var b bytes.Buffer
-	if err := WriteTranscript(&b, tr, Narrator{Messages: german}, nil); err != nil {
+	if err := WriteTranscript(&b, tr, Narrator{Messages: german}); err != nil {
 		t.Fatal(err)
 	}
 	want := "    8.000  zk       beendet die Sitzung von c1: nichts gehört seit 1.001, das sind 6.999 Sekunden\n"

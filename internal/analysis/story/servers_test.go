@@ -165,7 +165,7 @@ func TestPeerMessageTranscript(t *testing.T) {
 	tr.deliver(zk2, zk3, -1, trace.Msg{Class: trace.Peer, Op: trace.AskSession, About: c1})
 	tr.deliver(zk3, zk2, -1, trace.Msg{Class: trace.PeerPing})
 	var b strings.Builder
-	if err := WriteTranscript(&b, tr.Trace, Narrator{Detailed: true}, nil); err != nil {
+	if err := WriteTranscript(&b, tr.Trace, Narrator{Detailed: true}); err != nil {
 		t.Fatal(err)
 	}
 	_, got, _ := strings.Cut(b.String(), "0.001  zk1 ← c1   create lock- ephemeral sequential\n")

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"bufio"
 	"cmp"
 	"fmt"
 	"io"
@@ -12,10 +11,8 @@ import (
 	"lockstep/trace"
 )
 
-// WriteTranscript writes the transcript of a trace to w, with one line for each event that the narrator does not omit. If paint is
-// not nil, it is applied to each line, for example to add color.
-func WriteTranscript(w io.Writer, t *trace.Trace, narrator Narrator, paint func(Category, string) string) error {
-	b := bufio.NewWriterSize(w, 1<<16)
+// WriteTranscript writes the transcript of a trace to w, with one line for each event that the narrator does not omit.
+func WriteTranscript(w io.Writer, t *trace.Trace, narrator Narrator) error {
 	width := NodeColumnWidth(t)
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
@@ -23,15 +20,11 @@ func WriteTranscript(w io.Writer, t *trace.Trace, narrator Narrator, paint func(
 		if !shown {
 			continue
 		}
-		text := l.Format(width)
-		if paint != nil {
-			text = paint(l.Category, text)
-		}
-		if _, err := fmt.Fprintln(b, text); err != nil {
-			return err // stop early, because the transcript may be long
+		if _, err := fmt.Fprintln(w, l.Format(width)); err != nil {
+			return err
 		}
 	}
-	return b.Flush()
+	return nil
 }
 
 // Requests formats the number of requests in total and by kind, as in "48 requests: 19 getChildren, 10 create, 10

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -199,7 +200,7 @@ func (nr Narrator) messageLine(c *trace.Cursor, e *trace.Event, l *Line) bool {
 		}
 		l.Category = Plain
 	}
-	if len(view.Overwritten(tr, replySendIndex(e))) > 0 {
+	if len(view.Overwritten(tr, traceindex.SendOf(e))) > 0 {
 		l.Category = Bad
 	}
 	l.Text = nr.Message(c, e)

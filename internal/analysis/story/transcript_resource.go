@@ -12,7 +12,7 @@ import (
 // describeAccessReply describes the resource's reply to an access, including any deposits that the access overwrote.
 func (nr Narrator) describeAccessReply(c *trace.Cursor, e *trace.Event) string {
 	m, key := &e.Msg, "reply.access"
-	lost := nr.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), replySendIndex(e)))
+	lost := nr.describeLostDeposits(c.Trace(), view.Overwritten(c.Trace(), traceindex.SendOf(e)))
 	switch {
 	case m.Err != "" && answeredToken(c, e) < 0:
 		key += ".negative"
@@ -32,14 +32,6 @@ func answeredToken(c *trace.Cursor, e *trace.Event) int64 {
 		return request.Msg.Number
 	}
 	return 0
-}
-
-// replySendIndex returns the index of the event in which the message of e was sent.
-func replySendIndex(e *trace.Event) int {
-	if e.Kind == trace.Send {
-		return e.N
-	}
-	return e.Cause
 }
 
 // describeLostDeposits lists overwritten deposits, as in "c2's deposit of 20". It returns "" if there are none.

@@ -42,13 +42,13 @@ func RequestOf(c *trace.Cursor, e *trace.Event) Request {
 	case !e.Kind.HasMsg():
 		return noRequest
 	case IsReply(&e.Msg):
-		return answeredBy(c, sendOf(e))
+		return answeredBy(c, SendOf(e))
 	case !IsRequest(&e.Msg):
 		return noRequest
 	case e.Kind == trace.Recv:
-		return Request{Sent: sendOf(e), Arrived: e.N}
+		return Request{Sent: SendOf(e), Arrived: e.N}
 	}
-	return Request{Sent: sendOf(e), Arrived: Never}
+	return Request{Sent: SendOf(e), Arrived: Never}
 }
 
 // Sent returns the event in which a client sent the request that e is or answers, and reports whether the trace has it.
@@ -68,8 +68,8 @@ func eventAt(c *trace.Cursor, n int) (trace.Event, bool) {
 	return c.At(n), true
 }
 
-// sendOf returns the event that has sent the message of e. The cause of an arrival or a loss is always that event.
-func sendOf(e *trace.Event) int {
+// SendOf returns the event that has sent the message of e. The cause of an arrival or a loss is always that event.
+func SendOf(e *trace.Event) int {
 	if e.Kind == trace.Send {
 		return e.N
 	}

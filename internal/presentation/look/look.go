@@ -53,7 +53,7 @@ type Look struct {
 // Signs holds the characters used for lines, bars and marks. Each is one cell wide.
 type Signs struct {
 	Horizontal, Vertical, TopLeft, TopRight, BottomLeft, BottomRight  string
-	LaneTick, ToRight, ToLeft, FromLeft, FromRight                    string // ├ ▶ ◀ ├ ┤
+	ToRight, ToLeft, FromLeft, FromRight                              string // ▶ ◀ ├ ┤
 	Holds, Waits, Lost, Fault, Recovery, Point, Ellipsis, Bar, Branch string
 	Folded, Expiry, Position, Dotted, Violation                       string
 	Cut                                                               string // marks text truncated for lack of space
@@ -61,9 +61,9 @@ type Signs struct {
 
 // Unicode and ASCII are the two sets of signs.
 var (
-	Unicode = &Signs{"─", "│", "╭", "╮", "╰", "╯", "├", "▶", "◀", "├", "┤",
+	Unicode = &Signs{"─", "│", "╭", "╮", "╰", "╯", "▶", "◀", "├", "┤",
 		"●", "○", "✗", "✗", "✓", "▸", "…", "▇", "├", "┆", "◷", "▲", "┄", "!", "…"}
-	ASCII = &Signs{"-", "|", "+", "+", "+", "+", "+", ">", "<", "+", "+",
+	ASCII = &Signs{"-", "|", "+", "+", "+", "+", ">", "<", "+", "+",
 		"*", "o", "x", "x", "v", ">", "~", "#", "+", ":", "!", "^", ".", "%", "~"}
 )
 

@@ -168,7 +168,7 @@ func TestExplanationCoversViolation(t *testing.T) {
 	want := "c2's session expires. The server deletes c2's lock-1 and notifies c3. " +
 		"c3 assumes that it now holds the lock without checking, but c1 has not released it. " +
 		"c1 and c3 now think they hold the lock, which violates mutual exclusion."
-	if got := m.Narrator.Reasons(m.Cursor, m.From).Text(2); got != want {
+	if got := m.Narrator.Step(m.Cursor, m.From, m.From, nil).Text(2); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }

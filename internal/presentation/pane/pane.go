@@ -26,7 +26,6 @@ type Moment struct {
 	Follow trace.Node // client that the user follows, or NoNode
 	Filter string     // if set, show only diagram rows that match this text
 	Causes bool       // draw the causal chain of the newest row
-	Source bool       // the source pane is open
 
 	NoQuestions bool // leave the scenario's questions out of the narration, because the screen asks elsewhere
 

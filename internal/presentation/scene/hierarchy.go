@@ -2,6 +2,7 @@ package scene
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -19,10 +20,7 @@ func (l *Layout) findHierarchy(previous *Layout) {
 		return
 	}
 	parents := map[string]bool{}
-	var paths []string
-	for lock := range l.run.trace.Permits {
-		paths = append(paths, lock)
-	}
+	paths := slices.Collect(maps.Keys(l.run.trace.Permits))
 	for _, u := range l.run.paths {
 		_, createdByClient := l.column[u.creator]
 		if createdByClient && !u.directory {

@@ -14,7 +14,7 @@ func (a *contentAnalysis) call(fn syntax.Expr, args []syntax.Expr) (c Contents) 
 	name := builtinName(fn)
 	if at, wraps := calleeIndexes[name]; wraps && at < len(args) {
 		return a.call(args[at], slices.DeleteFunc(slices.Clone(args[at+1:]), func(arg syntax.Expr) bool {
-			keyword, _ := splitArgument(arg)
+			keyword, _ := SplitArgument(arg)
 			return keyword == "until"
 		}))
 	}
@@ -75,7 +75,7 @@ func merge(values []Contents) (c Contents) {
 func (a *contentAnalysis) sort(name string, args []syntax.Expr) (c Contents) {
 	var key syntax.Expr
 	for _, arg := range args {
-		switch keyword, value := splitArgument(arg); keyword {
+		switch keyword, value := SplitArgument(arg); keyword {
 		case "key":
 			key = value
 		case "reverse":
@@ -149,7 +149,7 @@ func (a *contentAnalysis) parseInt(args []syntax.Expr, values []Contents) Conten
 func (a *contentAnalysis) request(name string, args []syntax.Expr, values []Contents) Contents {
 	versionAt, hasVersion := map[string]int{"delete": 1, "check": 1, "set": 2, "set_data": 2}[name]
 	for i, c := range values {
-		switch keyword, _ := splitArgument(args[i]); {
+		switch keyword, _ := SplitArgument(args[i]); {
 		case keyword == "version" || keyword == "" && hasVersion && i == versionAt:
 			a.combine(c | Version)
 		case keyword == "name" || keyword == "path" || keyword == "" && i == 0:

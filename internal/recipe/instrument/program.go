@@ -127,8 +127,8 @@ func parameterName(param syntax.Expr) *syntax.Ident {
 	return id
 }
 
-// splitArgument returns the keyword of an argument, or "" if it has none, and its value.
-func splitArgument(arg syntax.Expr) (keyword string, value syntax.Expr) {
+// SplitArgument returns the keyword of an argument, or "" if it has none, and its value.
+func SplitArgument(arg syntax.Expr) (keyword string, value syntax.Expr) {
 	if b, ok := arg.(*syntax.BinaryExpr); ok && b.Op == syntax.EQ {
 		return b.X.(*syntax.Ident).Name, b.Y
 	}
@@ -146,7 +146,7 @@ func parameterFor(params, args []syntax.Expr, i int) *syntax.Ident {
 	if slices.ContainsFunc(params, IsSpread) || slices.ContainsFunc(args, IsSpread) {
 		return nil
 	}
-	keyword, _ := splitArgument(args[i])
+	keyword, _ := SplitArgument(args[i])
 	for k, param := range params {
 		if id := parameterName(param); id.Name == keyword || keyword == "" && k == i {
 			return id

@@ -292,7 +292,7 @@ func (r *Relevance) addCall(e *syntax.CallExpr, to slot, c Ceiling) {
 	if defs == nil {
 		r.add(e.Fn, decision)
 		for _, arg := range e.Args {
-			if keyword, value := splitArgument(arg); IsDelay(builtinName(e.Fn), keyword) {
+			if keyword, value := SplitArgument(arg); IsDelay(builtinName(e.Fn), keyword) {
 				r.add(value, delay)
 			} else {
 				r.add(value, decision)
@@ -342,7 +342,7 @@ func computation(e syntax.Expr) (inputs []*syntax.Expr, ok bool) {
 			return allElements(e.Args), method.Name.Name == "format" || method.Name.Name == "join"
 		}
 		hasKey := slices.ContainsFunc(e.Args, func(arg syntax.Expr) bool {
-			keyword, _ := splitArgument(arg)
+			keyword, _ := SplitArgument(arg)
 			return keyword == "key"
 		})
 		onlyComputes := slices.Contains([]string{"min", "max", "int", "float", "abs", "pow", "str", "len"}, builtinName(e.Fn))

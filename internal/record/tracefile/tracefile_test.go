@@ -240,7 +240,7 @@ func TestLegacyTranscripts(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		var got bytes.Buffer
-		story.WriteTranscript(&got, tr, story.Narrator{}, nil)
+		story.WriteTranscript(&got, tr, story.Narrator{})
 		golden := strings.TrimSuffix(name, ".trace") + ".txt"
 		if *update {
 			if err := os.WriteFile(golden, got.Bytes(), 0o666); err != nil {
@@ -546,13 +546,13 @@ func checkFile(t *testing.T, file []byte) {
 		t.Fatal(err)
 	}
 	narrator := story.Narrator{Detailed: true}
-	if err := story.WriteTranscript(io.Discard, got, narrator, func(_ story.Category, line string) string { return line }); err != nil {
+	if err := story.WriteTranscript(io.Discard, got, narrator); err != nil {
 		t.Fatal(err)
 	}
 	for more := true; more; {
 		begin := c.N()
 		if _, more = c.Next(); more {
-			narrator.Reasons(c, begin)
+			narrator.Step(c, begin, begin, nil)
 		}
 	}
 	var rewritten bytes.Buffer

@@ -65,10 +65,7 @@ func (c *v1Converter) creator(server trace.Node, path string) trace.Node {
 }
 
 func (c *v1Converter) node(name string) trace.Node {
-	if n, ok := c.trace.NodeNamed(name); ok {
-		return n
-	}
-	return trace.NoNode
+	return c.trace.Lookup(name)
 }
 
 // server returns the server with the given ID, which is its 1-based position among the servers.

@@ -51,7 +51,7 @@ func (r *run) isConclusive(c cause.Cause, a cause.Acquire, event int) bool {
 	case cause.WaitsForItself: // a client may also just have created its znode, or be checking that it still exists
 		return isStoppedBy(a, c.Znode)
 	case cause.NotReentrant: // a count of holds would let a reader become a writer while others read
-		return !r.changesMode(r.acquireOf(r.node(c.Client), event), event)
+		return !r.changesMode(r.acquireOf(r.Trace.Lookup(c.Client), event), event)
 	}
 	return true
 }

@@ -40,7 +40,7 @@ func Find(t *trace.Trace, asides []recipelog.Aside, f Failure) cause.Cause {
 		return cause.Cause{}
 	}
 	r := read(t, asides)
-	client := r.node(f.Client)
+	client := r.Trace.Lookup(f.Client)
 	switch f.Kind {
 	case findings.Exclusion:
 		return cmp.Or(r.explainOverlap(f.From), r.explainIgnoredRemoval(f.From))

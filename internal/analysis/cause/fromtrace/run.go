@@ -110,14 +110,6 @@ func (r *run) callAfter(c *call) *call {
 	return nil
 }
 
-// node returns the node with a name, or [trace.NoNode].
-func (r *run) node(name string) trace.Node {
-	if n, ok := r.Trace.NodeNamed(name); ok {
-		return n
-	}
-	return trace.NoNode
-}
-
 func only[T any](all []T, keep func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(v T) bool { return !keep(v) })
 }

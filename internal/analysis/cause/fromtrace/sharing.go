@@ -64,6 +64,6 @@ func (r *run) isMisledByName(found cause.Cause, c *call) bool {
 		return false
 	}
 	prefix := func(path string) string { return strings.TrimRight(path, "0123456789") }
-	rival := r.acquireOf(r.node(found.Other), c.end)
+	rival := r.acquireOf(r.Trace.Lookup(found.Other), c.end)
 	return rival != nil && prefix(found.Own) == prefix(found.Znode) && r.mayHoldTogether(c, c) && !r.mayHoldTogether(c, rival)
 }
