@@ -57,9 +57,7 @@ type ownerToken struct{ _ byte }
 
 // New returns a server in its initial state.
 func New(o Options) *Core {
-	if o.Tick == 0 {
-		o.Tick = 2000
-	}
+	o.Tick = cmp.Or(o.Tick, 2000)
 	owner := new(ownerToken)
 	return &Core{
 		options: o,

@@ -10,10 +10,8 @@ import (
 // Transcript returns the narration of the counterexample. Unlike a lesson's narration, it includes retries and
 // renewals, because any of them may cause the violation. It omits a retry or renewal only if it repeats an earlier one
 // and nothing else has happened in between.
-func (f *Finding) Transcript() iter.Seq[story.Line] { return narrateFrom(f.Run.Trace, 0) }
-
-// narrateFrom implements [Finding.Transcript] for the events of t that start at index from.
-func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
+func (f *Finding) Transcript() iter.Seq[story.Line] {
+	t := f.Run.Trace
 	type message struct {
 		node      trace.Node
 		kind      trace.EventKind
@@ -23,7 +21,6 @@ func narrateFrom(t *trace.Trace, from int) iter.Seq[story.Line] {
 		narrator := story.Of(t)
 		shown := map[message]bool{}
 		c := t.Cursor()
-		c.Seek(from)
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
 			event := *e
 			event.Msg.Purpose = trace.NoPurpose // show the raw reply, not its meaning in a correct lock

@@ -111,7 +111,7 @@ func (mn *menu) view(from host, w, h int) []string {
 		intro = nil
 	}
 	first, end := chrome.VisibleRange(rows, mn.selected, room)
-	mn.lines.Record(1+len(intro), rows, nil, first, end)
+	mn.lines.Record(1+len(intro), rows, first, end)
 	lines := slices.Concat(rows[first:end]...)
 	for len(lines) < min(height, room) { // keep the height constant while scrolling
 		lines = append(lines, "")

@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/record/label"
@@ -80,10 +81,7 @@ type Code struct {
 
 // Test returns the line that most likely decided what the client did next, or 0.
 func (c Code) Test() int {
-	if c.Comparison != 0 {
-		return c.Comparison
-	}
-	return c.Condition
+	return cmp.Or(c.Comparison, c.Condition)
 }
 
 // An Order is the result of sorting some names.

@@ -145,7 +145,6 @@ var (
 var (
 	NotStarted        = single(Routine, "not_started")
 	Likewise          = consequence("likewise") // names the other subjects of a numerous kind
-	RepeatsActions    = shared(Major, "repeats_actions")
 	AlsoRequests      = shared(Major, "also_requests")
 	StillWaits        = shared(Major, "still_waits")
 	ClientStarts      = single(Minor, "client_starts")

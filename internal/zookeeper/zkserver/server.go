@@ -1,6 +1,7 @@
 package zkserver
 
 import (
+	"cmp"
 	"math"
 	"net"
 	"sync"
@@ -62,9 +63,7 @@ func (s *Server) Tap(t Tap) { s.tap = t }
 func New(o zkcore.Options, log func(string)) *Server {
 	s := newServer(log)
 	o.Epoch = s.startTime.UnixMilli()
-	if o.Tick == 0 {
-		o.Tick = 2000
-	}
+	o.Tick = cmp.Or(o.Tick, 2000)
 	s.backend, s.core, s.options, s.nextSweep = memoryBackend{s}, zkcore.New(o), o, zkcore.SweepInterval
 	s.lostWatchPaths = map[string]bool{}
 	s.timer = time.AfterFunc(math.MaxInt64, memoryBackend{s}.tick) // idle until the first session opens

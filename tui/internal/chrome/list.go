@@ -17,17 +17,12 @@ type ListLines struct {
 	rowAt []int // row index for each line, or -1 for a heading
 }
 
-// Record notes that rows[from:to] are drawn in the box, starting at the line with index top. Row i begins with
-// headings[i] heading lines, which do not map to any row.
-func (l *ListLines) Record(top int, rows [][]string, headings []int, from, to int) {
+// Record notes that rows[from:to] are drawn in the box, starting at the line with index top.
+func (l *ListLines) Record(top int, rows [][]string, from, to int) {
 	l.top, l.rowAt = top, nil
 	for i := from; i < to; i++ {
-		for n := range rows[i] {
-			row := i
-			if i < len(headings) && n < headings[i] {
-				row = -1
-			}
-			l.rowAt = append(l.rowAt, row)
+		for range rows[i] {
+			l.rowAt = append(l.rowAt, i)
 		}
 	}
 }

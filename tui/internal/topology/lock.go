@@ -42,8 +42,7 @@ type Lock struct {
 	// Readout takes the place of the account. It narrows the frame, so a screen has one in every move or in none.
 	Readout *Readout
 
-	Selected *Target  // the target to highlight, or nil
-	Asides   []string // alternatives for the right end of the frame's title, the longest first
+	Asides []string // alternatives for the right end of the frame's title, the longest first
 }
 
 // minWidth is the width below which a picture is blank.
@@ -52,7 +51,6 @@ const minWidth = 16
 // Draw returns the picture in lines of w cells.
 func (k Lock) Draw(l *look.Look, w int, size Size) *Picture {
 	p := newPicture(k.Scene.AsRow(), l, max(0, w), int(size), k.Run...)
-	p.selected = k.Selected
 	if w >= minWidth {
 		p.drawLock(size, k.Readout, k.Asides)
 	}
