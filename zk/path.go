@@ -3,6 +3,8 @@ package zk
 import (
 	"strings"
 	"unicode/utf8"
+
+	"lockstep/internal/zookeeper/lockname"
 )
 
 // ValidPath reports whether path is a valid znode path. It must be absolute and valid UTF-8, with no empty, "." or ".."
@@ -68,3 +70,7 @@ func Join(path, name string) string {
 	}
 	return path + "/" + name
 }
+
+// SequenceNumber returns the sequence number at the end of a znode's name, or "" if there is none. The number has ten
+// digits, with leading zeros, so comparing two results as strings compares the numbers.
+func SequenceNumber(name string) string { return lockname.SequenceNumber(name) }

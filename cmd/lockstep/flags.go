@@ -5,14 +5,17 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
+	"lockstep/zk"
 )
 
 const (
@@ -141,4 +144,49 @@ func (f *runFlags) runPlan(ctx context.Context, p *scenarios.Plan, keepEvents bo
 		return nil, nil, err
 	}
 	return result, b, nil
+}
+
+// zooKeeperFlag is the value of --zookeeper.
+type zooKeeperFlag struct{ *zk.Version }
+
+func (f zooKeeperFlag) Type() string { return "version" }
+
+func (f zooKeeperFlag) Set(text string) (err error) {
+	*f.Version, err = zk.ParseVersion(text)
+	return err
+}
+
+// addZooKeeperFlag adds --zookeeper, which selects the version that an in-memory server follows.
+func addZooKeeperFlag(cmd *cobra.Command, version *zk.Version, usage string) {
+	cmd.Flags().Var(zooKeeperFlag{version}, "zookeeper", usage)
+	var names []string
+	for _, v := range zk.Versions {
+		names = append(names, v.String())
+	}
+	cmd.RegisterFlagCompletionFunc("zookeeper", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// addTTLFlags adds --ttl, which lets an in-memory server accept TTL znodes, and its negation. The last of them wins.
+func addTTLFlags(f *pflag.FlagSet, ttl *bool) {
+	f.BoolVar(ttl, "ttl", false, "accept TTL znodes, as a server with extendedTypesEnabled does")
+	f.Var(negatedFlag{f, "ttl"}, "no-ttl", "reject TTL znodes, as ZooKeeper does by default")
+	f.Lookup("no-ttl").NoOptDefVal = "true"
+}
+
+// A negatedFlag sets the named boolean flag to the opposite of its own value.
+type negatedFlag struct {
+	flags *pflag.FlagSet
+	name  string
+}
+
+func (f negatedFlag) Type() string { return "bool" }
+
+func (f negatedFlag) String() string { return "false" }
+
+func (f negatedFlag) Set(text string) error {
+	value, err := strconv.ParseBool(text)
+	if err != nil {
+		return err
+	}
+	return f.flags.Set(f.name, strconv.FormatBool(!value))
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/charmbracelet/lipgloss"
 
+	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/look"
 )
@@ -22,3 +23,14 @@ func (p painter) line(kind story.Category, text string) string {
 }
 func (p painter) bad(text string) string  { return p.line(story.Bad, text) }
 func (p painter) good(text string) string { return p.line(story.Hold, text) }
+
+// verdictLines colors the first of the sentences of a verdict, unless it is only a warning, and returns them.
+func verdictLines(v *realverdict.Verdict, lines []string) []string {
+	switch {
+	case v.Agrees():
+		lines[0] = newPainter().good(lines[0])
+	case !v.IsWarning():
+		lines[0] = newPainter().bad(lines[0])
+	}
+	return lines
+}

@@ -318,3 +318,20 @@ func textOf(v starlark.Value) string {
 
 // fitsInt64 reports whether int64(f) is defined. For any other f, the result depends on the processor.
 func fitsInt64(f float64) bool { return f >= -1<<63 && f < 1<<63 }
+
+// WallClock is implemented by an [Env] that treats wall_clock() differently from clock(), as the model checker does.
+type WallClock interface {
+	WallClock() time.Time
+}
+
+// wallClock implements the wall_clock built-in, which returns the client's time in Unix milliseconds.
+func wallClock(l *Lock, t *starlark.Thread, _ arguments) (starlark.Value, error) {
+	if l.threads != nil { // an instrumented recipe reports where it reads the clock
+		l.reportLine(t)
+	}
+	now := l.env.Now
+	if c, ok := l.env.(WallClock); ok {
+		now = c.WallClock
+	}
+	return starlark.MakeInt64(now().UnixMilli()), nil
+}

@@ -1,6 +1,7 @@
 package recipe
 
 import (
+	"maps"
 	"slices"
 	"sync"
 
@@ -122,4 +123,42 @@ func Find(name string) (*Recipe, bool) {
 		return read(), true
 	}
 	return nil, false
+}
+
+// Service identifies the kind of servers that store a lock.
+type Service uint8
+
+// The supported services.
+const (
+	ZooKeeper    Service = iota // a ZooKeeper server or ensemble
+	Redis                       // a Redis master, which may have replicas
+	RedisMasters                // several independent Redis masters
+	Database                    // a SQL database
+)
+
+var serviceNames = [...]string{"ZooKeeper", "Redis", "independent Redis masters", "a database"}
+
+// String returns the name of the service for use in a sentence.
+func (s Service) String() string { return serviceNames[s] }
+
+// serviceKeywords lists the values of a recipe's "service" constant, indexed by Service.
+var serviceKeywords = []string{"zookeeper", "redis", "redis masters", "database"}
+
+// WithSharingOf returns a copy of the recipe in which the "places" setting and the "share" function of another recipe
+// determine which clients may hold the lock together. The recipe's own code still sees its own definitions.
+func (r *Recipe) WithSharingOf(other *Recipe) (*Recipe, error) {
+	c, err := r.reread(&reader{features: features{dialect: dialectState{implied: r.dialect.implied}}})
+	if err != nil {
+		return nil, err
+	}
+	c.adoptSharing(other)
+	return c, nil
+}
+
+func (r *Recipe) adoptSharing(from *Recipe) {
+	r.sharingFrom, r.Permits, r.globals = from, from.Permits, maps.Clone(r.globals)
+	r.globals["share"] = from.globals["share"]
+	if !from.Defines("share") {
+		delete(r.globals, "share")
+	}
 }

@@ -2,7 +2,9 @@ package player
 
 import (
 	"errors"
+	"io"
 	"io/fs"
+	"os"
 	"os/exec"
 	"regexp"
 	"runtime"
@@ -12,6 +14,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/realio/userio"
 )
 
 // lineEditor matches the command of an editor that accepts +LINE before the file. Other editors might read it as a file name.
@@ -66,3 +69,13 @@ func (m *Model) handleEditorExit(e editorExitMsg) tea.Cmd {
 	}
 	return tea.Batch(m.rerun(), tea.EnableMouseCellMotion) // running the editor disabled mouse reporting
 }
+
+// terminalCmd adapts a command to Bubble Tea's ExecCommand. The command controls the terminal while it runs.
+type terminalCmd struct{ *exec.Cmd }
+
+func (c terminalCmd) SetStdin(r io.Reader)  { c.Stdin = r }
+func (c terminalCmd) SetStderr(w io.Writer) { c.Stderr = w }
+func (c terminalCmd) Run() error            { return userio.LendTerminal(c.Cmd.Run) }
+
+// SetStdout ignores the program's writer. That is a wrapper and not a file, so the command would get a pipe.
+func (c terminalCmd) SetStdout(io.Writer) { c.Stdout = os.Stdout }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockstep/fakezk"
+	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/ordered"
 	"lockstep/internal/zookeeper/wire"
@@ -234,4 +235,14 @@ func (r *Run) Close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	return realzk.Cluster{Servers: r.cfg.Servers, Dialer: r.cfg.Dialer.WithDigests(r.digests)}.Remove(ctx, r.cfg.Znode)
+}
+
+// findLostClose returns the first lost close among a number of events as a difference, or nil. The client library stays simulated,
+// so a verdict must not vouch for what follows.
+func findLostClose(t *trace.Trace, events int) *realverdict.Difference {
+	point := history.FindLostClose(t, events)
+	if point == nil {
+		return nil
+	}
+	return &realverdict.Difference{Kind: realverdict.LostClose, Event: point.Event, Client: point.Client}
 }

@@ -117,3 +117,14 @@ func needsPowerFailure(rec *scenarios.Recording, e *trace.Event) bool {
 	}
 	return slices.Contains(p.Servers[:p.World.Servers], rec.Trace.Name(e.Node)) // the sentinels come last
 }
+
+// Product returns the name of the product whose real servers can repeat a run, or "" if Lockstep starts none for its service.
+func Product(rec *scenarios.Recording) string {
+	switch rec.Plan.Recipe.On {
+	case recipe.ZooKeeper:
+		return recipe.ZooKeeper.String()
+	case recipe.Redis, recipe.RedisMasters:
+		return recipe.Redis.String()
+	}
+	return ""
+}

@@ -224,3 +224,18 @@ func (e env) Leave(_ *recipe.Lock, r recipe.Return) {
 
 func (env) Waiting()                 {}
 func (env) TaskFailed(recipe.Return) {}
+
+// WallClock implements recipe.WallClock.
+func (t *Tracker) WallClock() time.Time {
+	if c, ok := t.Process.(recipe.WallClock); ok {
+		return c.WallClock()
+	}
+	return t.Now()
+}
+
+func (e env) WallClock() time.Time {
+	if e.clockRead == nil {
+		e.clockRead = new(e.current.pos)
+	}
+	return time.UnixMilli(e.now)
+}

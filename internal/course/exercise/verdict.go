@@ -1,6 +1,8 @@
 package exercise
 
 import (
+	"strings"
+
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -49,4 +51,12 @@ func Coverage(p *scenarios.Plan) string {
 		covered = gradeText.T("covers", "faults", faults)
 	}
 	return i18n.JoinSentences(covered, gradeText.T("more-faults"))
+}
+
+// ErrorMessage returns the position and message of a recipe's warning or first error, without the source line that it quotes. The
+// message has further lines for edits that belong together, and for the number of errors that remain.
+func ErrorMessage(err error) string {
+	const quoteStart = "\n  "
+	message, _, _ := strings.Cut(err.Error(), quoteStart)
+	return message
 }

@@ -20,6 +20,7 @@ import (
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/parts"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/scene/svg"
 	"lockstep/internal/presentation/walkthrough"
@@ -375,4 +376,30 @@ func (enc *stepEncoder) encodeRow(r pane.Row) row {
 		out.Lives += string(digit)
 	}
 	return out
+}
+
+// newerLink returns the link to the latest edition of a simulated run's lesson, or "" if the run is not of a former edition.
+func newerLink(rec *scenarios.Recording) (string, error) {
+	if rec.Real() || !caveat.HasNewerEdition(rec.Plan.Scenario) {
+		return "", nil
+	}
+	latest, err := caveat.NewerEdition(rec.Plan)
+	if err != nil {
+		return "", err
+	}
+	return latest.Link()
+}
+
+// releaseBars returns the chart for the summary of a run, or nil if the run is not about its cost.
+func releaseBars(ctx context.Context, rec *scenarios.Recording) (*svg.Film, error) {
+	const height = 190
+	if !releasecost.Summarizes(rec) {
+		return nil, nil
+	}
+	costs, err := releasecost.Of(ctx, rec.Trace)
+	if err != nil {
+		return nil, err
+	}
+	bars := svg.ReleaseBars{Run: costs, Scale: releasecost.Scale(costs, costs.Reference())}
+	return svg.FilmOf(bars.Draw(svg.Narrow, height)), nil
 }

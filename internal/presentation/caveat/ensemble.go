@@ -1,6 +1,9 @@
 package caveat
 
-import "lockstep/scenarios"
+import (
+	"lockstep/internal/course"
+	"lockstep/scenarios"
+)
 
 // HasSimulatedEnsemble reports whether one real server has answered for the several servers that a run's pictures show.
 func HasSimulatedEnsemble(rec *scenarios.Recording) bool {
@@ -17,3 +20,13 @@ func SimulatedEnsemble(rec *scenarios.Recording) string {
 
 // EnsembleLabel is the short form of [SimulatedEnsemble], for a run that has one.
 func EnsembleLabel() string { return messages.T("ensemble.label") }
+
+// describeUnobservedDisks qualifies a lesson's explanation of why real ZooKeeper servers survive a fault. It returns "" for any
+// other run, and for one that has a verdict in place of the lesson's text.
+func describeUnobservedDisks(rec *scenarios.Recording) string {
+	isRealLesson := rec.Real() && course.IsLesson(rec.Plan.Scenario) && rec.Result.Verdict == nil
+	if !isRealLesson || !hasSessions(rec.Plan) || !rec.Plan.BreaksServers() {
+		return ""
+	}
+	return messages.T("disks")
+}

@@ -6,7 +6,9 @@ package releasecost
 
 import (
 	"context"
+	"slices"
 
+	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -140,4 +142,15 @@ func (r *Run) Reference() *Run {
 	const requestsPerWaiter = 2
 	waiters := max(0, len(r.Bars)-1)
 	return &Run{Bars: []Bar{{Release: 1, Cost: Cost{Requests: requestsPerWaiter * waiters}}}}
+}
+
+// Summarizes reports whether the bars belong in the summary of a run, because its result is its cost: a chosen number of
+// clients take turns, and nothing goes wrong.
+func Summarizes(rec *scenarios.Recording) bool {
+	isIncident := func(l trace.Landmark) bool {
+		return l.Kind == trace.FaultMark || l.Kind == trace.ExpiryMark || l.Kind == trace.ViolationMark
+	}
+	scales := rec.Plan.Scenario.HasClientCount() && HasTrend(rec.Trace)
+	takesTurns := rec.Result.MaxHolders == 1 && len(rec.Result.Waiting) == 0
+	return scales && takesTurns && !slices.ContainsFunc(rec.Trace.Summary().Landmarks, isIncident)
 }

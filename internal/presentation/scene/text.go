@@ -2,9 +2,11 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/i18n"
+	"lockstep/trace/fault"
 )
 
 // maxNamedClients is the largest number of clients that a caption lists by name.
@@ -168,3 +170,11 @@ func (e *Entry) edgeKey(kind EdgeKind) string {
 }
 
 func isEmpty(s string) bool { return s == "" }
+
+// DescribeFault describes a fault in one line, without revealing its consequences.
+func DescribeFault(f fault.Fault) string {
+	if f.Kind == fault.Delay && f.By == 0 {
+		return msg.T("fault.delay.off")
+	}
+	return msg.T("fault." + strings.ReplaceAll(f.Kind.String(), " ", "."))
+}

@@ -265,3 +265,11 @@ func (s *Server) Now(p sim.Handle) int64 { return s.now(p) }
 
 // Leads reports whether the server is a master.
 func (s *Server) Leads() bool { return s.master == trace.NoNode }
+
+// EntryCount returns the number of keys, hash fields and members. The simulator uses it to detect runaway loops.
+func (s *Server) EntryCount() int {
+	if s.core == nil {
+		return 0
+	}
+	return s.core.EntryCount()
+}

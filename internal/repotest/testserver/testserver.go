@@ -2,8 +2,10 @@
 package testserver
 
 import (
+	"errors"
 	"testing"
 
+	"lockstep/internal/redis/cluster"
 	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 )
@@ -35,3 +37,66 @@ func Redis(t testing.TB, options ...string) *RedisServer {
 	NeedRedis(t)
 	return StartRedis(t, options...)
 }
+
+// StartZooKeeper starts servers and stops them when the test ends. It calls [RequireZooKeeper] first, and fails the test if the servers
+// do not start.
+func StartZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
+	t.Helper()
+	RequireZooKeeper(t)
+	e, err := ensemble.Start(t.Context(), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := e.Stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	return e
+}
+
+// RequireZooKeeper skips or fails the test, as [tier.NeedInstalled] does, if ZooKeeper or Java is not installed.
+func RequireZooKeeper(t testing.TB) {
+	t.Helper()
+	_, err := ensemble.Find()
+	tier.NeedInstalled(t, "a real ZooKeeper", err)
+}
+
+// RedisServer is a temporary Redis server on a loopback port.
+type RedisServer struct {
+	Addr    string // host:port
+	cluster *cluster.Cluster
+}
+
+// StartRedis starts a server that stops when the test ends. Options are lines of redis.conf, such as
+// "appendonly yes". It calls [RequireRedis] first.
+func StartRedis(t testing.TB, options ...string) *RedisServer {
+	t.Helper()
+	RequireRedis(t)
+	c, err := cluster.New(cluster.Config{Servers: 1, Options: options})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &RedisServer{c.Addr(0), c}
+	t.Cleanup(func() { s.Stop(t) })
+	if err := c.Start(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// RequireRedis skips or fails the test if Redis is not installed. See [tier.NeedInstalled].
+func RequireRedis(t testing.TB) {
+	t.Helper()
+	tier.NeedInstalled(t, "a real Redis", cluster.CheckInstalled())
+}
+
+// Stop shuts the server down, if it is still running, and removes its files.
+func (s *RedisServer) Stop(t testing.TB) {
+	if err := errors.Join(s.cluster.Shutdown(0), s.cluster.Close()); err != nil {
+		t.Error(err)
+	}
+}
+
+// Kill ends the server with SIGKILL.
+func (s *RedisServer) Kill() { s.cluster.Kill(0) }

@@ -6,8 +6,11 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"net"
+	"slices"
 	"strings"
+	"syscall"
 
 	"lockstep/internal/zookeeper/fourletter"
 	"lockstep/internal/zookeeper/wire"
@@ -128,4 +131,14 @@ func (d *Dialer) Denied(path string) error {
 		return fmt.Errorf("%w: the ACL of %s denies access with these credentials; the user name or password is wrong, or the user lacks permission", zk.ErrNoAuth, path)
 	}
 	return fmt.Errorf("%w: the ACL of %s denies access; for a digest ACL, use --auth-file or LOCKSTEP_ZK_AUTH (SASL is not supported)", zk.ErrNoAuth, path)
+}
+
+// wsaConnReset is WSAECONNRESET, which Windows reports in place of ECONNRESET.
+const wsaConnReset = syscall.Errno(10054)
+
+// Dropped reports whether err means that the server closed or reset a connection. ZooKeeper does this to a new
+// connection, without giving a reason, if it has no quorum or if the client's address has reached maxClientCnxns.
+func Dropped(err error) bool {
+	return slices.ContainsFunc([]error{io.EOF, syscall.ECONNRESET, syscall.EPIPE, wsaConnReset},
+		func(target error) bool { return errors.Is(err, target) })
 }

@@ -21,6 +21,8 @@ import (
 	"lockstep/tui/internal/textedit"
 )
 
+var messages = i18n.Area("browser")
+
 // Options configures the browser.
 type Options struct {
 	Context  context.Context // cancels background work; may be nil

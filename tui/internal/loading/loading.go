@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/analysis/story"
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cmdline"
@@ -18,6 +19,8 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
 )
+
+var msg = i18n.Area("tui")
 
 // Done is the message sent when recording finishes, fails or is canceled. Of is the model that sent it.
 type Done struct {

@@ -2,11 +2,21 @@ package story
 
 import (
 	"fmt"
+	"strconv"
 	"time"
 
 	"lockstep/internal/i18n"
 	"lockstep/trace/fault"
 )
+
+// Thousands formats n with commas as thousands separators.
+func Thousands(n int) string {
+	s := strconv.Itoa(n)
+	for i := len(s) - 3; i > 0 && s[i-1] != '-'; i -= 3 {
+		s = s[:i] + "," + s[i:]
+	}
+	return s
+}
 
 // Duration formats a duration compactly, as in "112 ms" or "3.89 s".
 func Duration(d time.Duration) string {

@@ -1,6 +1,8 @@
 package player
 
 import (
+	"time"
+
 	"lockstep/scenarios"
 	"lockstep/tui/internal/topology"
 )
@@ -15,3 +17,14 @@ type WhatIf struct {
 	Events          int              // the position in the real run
 	Clicked         *topology.Target // in the real run; may be nil
 }
+
+// LastScreen tells a screen that there is none below it. Esc will not close it, so it need not ask whether to leave.
+type LastScreen struct{}
+
+// ContinuesLive tells the player of a run on real servers that the next run will use them too.
+type ContinuesLive struct {
+	Accepts func(*scenarios.Plan) bool // any other plan is simulated
+}
+
+// WallClock is the real time up to which a live run's recording is complete.
+type WallClock time.Time

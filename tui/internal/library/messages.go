@@ -1,5 +1,0 @@
-package library
-
-import "lockstep/internal/i18n"
-
-var messages = i18n.Area("browser")
