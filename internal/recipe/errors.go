@@ -217,6 +217,3 @@ func applyOperator(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (st
 	}
 	return starlark.Binary(op, x, y)
 }
-
-// ReturnedFalse reports whether a message in a trace is the error of an "acquire" function that has returned False.
-func ReturnedFalse(message string) bool { return message == errReturnedFalse.Error() }

@@ -273,3 +273,6 @@ type lineTracer interface {
 	NeedsLine() bool
 	SetTaskOrigin(file string, line int) // is called before Go
 }
+
+// ReturnedFalse reports whether a message in a trace is the error of an "acquire" function that has returned False.
+func ReturnedFalse(message string) bool { return message == errReturnedFalse.Error() }

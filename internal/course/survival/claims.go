@@ -98,7 +98,7 @@ func (r *run) acceptedWrites() (claim, bool) {
 
 // handover is the claim for any other run in which a client gets the lock. It names the last one.
 func (r *run) handover() (c claim, ok bool) {
-	for e, found := r.find(0, isAcquisition); found; e, found = r.find(e.N+1, isAcquisition) {
+	for e, found := r.find(0, fact.IsAcquisition); found; e, found = r.find(e.N+1, fact.IsAcquisition) {
 		c, ok = claim{key: "handover", event: e.N, other: r.name(e.Node)}, true
 	}
 	return c, ok

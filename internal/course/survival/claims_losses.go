@@ -1,6 +1,7 @@
 package survival
 
 import (
+	"lockstep/internal/analysis/fact"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -28,7 +29,7 @@ func (r *run) loss(kind fault.Kind, key string) (claim, bool) {
 
 // lossInAcquire completes the claim that a client gets the lock after a loss, with what became of its znode.
 func (r *run) lossInAcquire(c claim, client trace.Node, lost trace.Event) (claim, bool) {
-	acquired, ok := r.find(lost.N, isAcquisition, at(client))
+	acquired, ok := r.find(lost.N, fact.IsAcquisition, at(client))
 	if !ok {
 		return claim{}, false
 	}
@@ -50,7 +51,7 @@ func (r *run) lossInAcquire(c claim, client trace.Node, lost trace.Event) (claim
 // lossInRelease completes the claim that another client gets the lock after a loss in a release.
 func (r *run) lossInRelease(c claim, request, lost trace.Event) (claim, bool) {
 	client := request.Node
-	acquired, ok := r.find(request.N, isAcquisition, notAt(client))
+	acquired, ok := r.find(request.N, fact.IsAcquisition, notAt(client))
 	if !ok || acquired.N < lost.N {
 		return claim{}, false
 	}

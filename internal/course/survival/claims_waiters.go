@@ -1,6 +1,7 @@
 package survival
 
 import (
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
@@ -11,7 +12,7 @@ import (
 func (r *run) timeout() (claim, bool) {
 	timeout, quitter, _ := r.findTimeout()
 	attempt := r.attemptAt(quitter, timeout)
-	acquired, ok := r.find(timeout.N+1, isAcquisition, notAt(quitter))
+	acquired, ok := r.find(timeout.N+1, fact.IsAcquisition, notAt(quitter))
 	if !ok || attempt == nil || attempt.Acquired || attempt.End == traceindex.Never {
 		return claim{}, false
 	}
@@ -52,7 +53,7 @@ func (r *run) crash() (claim, bool) {
 	if !r.after(r.event(crash.N - 1)).Procs[crash.Node].IsHolder() {
 		return r.keepsWaiting("waiter-crash", crash, expiry)
 	}
-	acquired, ok := r.find(crash.N, isAcquisition)
+	acquired, ok := r.find(crash.N, fact.IsAcquisition)
 	if !ok {
 		return claim{}, false
 	}
@@ -82,7 +83,7 @@ func (r *run) operatorWrite() (claim, bool) {
 // holder has begun to release it. effect is the event by which the fault may wake that client.
 func (r *run) keepsWaiting(key string, faultEvent, effect trace.Event) (claim, bool) {
 	holders := r.after(faultEvent).Holders()
-	acquired, ok := r.find(faultEvent.N, isAcquisition)
+	acquired, ok := r.find(faultEvent.N, fact.IsAcquisition)
 	if len(holders) != 1 || !ok {
 		return claim{}, false
 	}

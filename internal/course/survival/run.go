@@ -3,7 +3,6 @@ package survival
 import (
 	"slices"
 
-	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
@@ -126,8 +125,6 @@ func (r *run) attemptAt(client trace.Node, e trace.Event) *traceindex.Attempt {
 
 // isBetween reports whether an event number is at least start, and lower than end. [traceindex.Never] is in no range.
 func isBetween(n, start, end int) bool { return start <= n && n < end }
-
-func isAcquisition(e *trace.Event) bool { return fact.IsAcquisition(e) }
 
 func isRequest(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg.Class == trace.Request }
 

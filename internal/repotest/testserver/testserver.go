@@ -14,7 +14,7 @@ import (
 func NeedZooKeeper(t testing.TB) {
 	t.Helper()
 	tier.Need(t, "a real ZooKeeper", nil)
-	RequireZooKeeper(t)
+	requireZooKeeper(t)
 }
 
 // ZooKeeper starts servers that stop when the test ends.
@@ -28,7 +28,7 @@ func ZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 func NeedRedis(t testing.TB) {
 	t.Helper()
 	tier.Need(t, "a real Redis", nil)
-	RequireRedis(t)
+	requireRedis(t)
 }
 
 // Redis starts a server that stops when the test ends. Options are lines of redis.conf.
@@ -38,11 +38,11 @@ func Redis(t testing.TB, options ...string) *RedisServer {
 	return StartRedis(t, options...)
 }
 
-// StartZooKeeper starts servers and stops them when the test ends. It calls [RequireZooKeeper] first, and fails the test if the servers
+// StartZooKeeper starts servers and stops them when the test ends. It calls [requireZooKeeper] first, and fails the test if the servers
 // do not start.
 func StartZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 	t.Helper()
-	RequireZooKeeper(t)
+	requireZooKeeper(t)
 	e, err := ensemble.Start(t.Context(), cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -55,8 +55,8 @@ func StartZooKeeper(t testing.TB, cfg ensemble.Config) *ensemble.Ensemble {
 	return e
 }
 
-// RequireZooKeeper skips or fails the test, as [tier.NeedInstalled] does, if ZooKeeper or Java is not installed.
-func RequireZooKeeper(t testing.TB) {
+// requireZooKeeper skips or fails the test, as [tier.NeedInstalled] does, if ZooKeeper or Java is not installed.
+func requireZooKeeper(t testing.TB) {
 	t.Helper()
 	_, err := ensemble.Find()
 	tier.NeedInstalled(t, "a real ZooKeeper", err)
@@ -69,10 +69,10 @@ type RedisServer struct {
 }
 
 // StartRedis starts a server that stops when the test ends. Options are lines of redis.conf, such as
-// "appendonly yes". It calls [RequireRedis] first.
+// "appendonly yes". It calls [requireRedis] first.
 func StartRedis(t testing.TB, options ...string) *RedisServer {
 	t.Helper()
-	RequireRedis(t)
+	requireRedis(t)
 	c, err := cluster.New(cluster.Config{Servers: 1, Options: options})
 	if err != nil {
 		t.Fatal(err)
@@ -85,8 +85,8 @@ func StartRedis(t testing.TB, options ...string) *RedisServer {
 	return s
 }
 
-// RequireRedis skips or fails the test if Redis is not installed. See [tier.NeedInstalled].
-func RequireRedis(t testing.TB) {
+// requireRedis skips or fails the test if Redis is not installed. See [tier.NeedInstalled].
+func requireRedis(t testing.TB) {
 	t.Helper()
 	tier.NeedInstalled(t, "a real Redis", cluster.CheckInstalled())
 }

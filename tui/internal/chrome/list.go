@@ -14,7 +14,7 @@ var listMessages = i18n.Area("tui")
 // ListLines maps the lines of a box to the list rows drawn on them.
 type ListLines struct {
 	top   int   // box line on which the list starts
-	rowAt []int // row index for each line, or -1 for a heading
+	rowAt []int // row index for each line
 }
 
 // Record notes that rows[from:to] are drawn in the box, starting at the line with index top.
@@ -30,7 +30,7 @@ func (l *ListLines) Record(top int, rows [][]string, from, to int) {
 // At returns the index of the row on the given line of the box, and reports whether there is one.
 func (l *ListLines) At(line int) (int, bool) {
 	line -= l.top
-	if line < 0 || line >= len(l.rowAt) || l.rowAt[line] < 0 {
+	if line < 0 || line >= len(l.rowAt) {
 		return 0, false
 	}
 	return l.rowAt[line], true
