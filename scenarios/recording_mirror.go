@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/scenarios/internal/steps"
 	"lockstep/sim"
@@ -102,5 +103,23 @@ func (r *Recording) keepOnlyFacts(source traceSource) {
 	}
 	for i := range r.Moves { // the later ones are kept, because they may have added clients
 		r.Moves[i].At = min(r.Moves[i].At, r.Trace.Len())
+	}
+}
+
+// adoptRepairs finds in a real run the actions with which Lockstep ended faults in the simulated one, so that they do not pass
+// for the user's. eventOf converts the position of an action to the real trace.
+func (r *Recording) adoptRepairs(simulated *Recording, eventOf func(int) int) {
+	original, repeated := simulated.Trace.Cursor(), r.Trace.Cursor()
+	for _, stall := range simulated.Findings().Stalls {
+		if stall.Client != "" {
+			continue
+		}
+		n := eventOf(stall.Event)
+		for n < r.Trace.Len() && repeated.At(n).Kind != trace.Fault { // a real server takes time to start
+			n++
+		}
+		if n < r.Trace.Len() && repeated.At(n).Fault == original.At(stall.Event).Fault {
+			r.Result.ending.Stalls = append(r.Result.ending.Stalls, findings.Stall{Event: n})
+		}
 	}
 }

@@ -8,12 +8,20 @@ import (
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/playback"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
+
+var msg = i18n.Area("summary")
+
+// Format formats a message in the character set of l. The pairs alternate between placeholder names and values.
+func Format(l *look.Look, key string, pairs ...string) string {
+	return l.Transliterate(i18n.Format(msg.All(), key, pairs...))
+}
 
 // A Walkthrough presents a run step by step, for front ends other than the terminal UI.
 type Walkthrough struct {

@@ -13,6 +13,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"lockstep/trace"
 	"lockstep/tui/internal/click"
 )
 
@@ -90,3 +91,17 @@ func (c *Clock) advance(t tick) tea.Cmd {
 
 // TickAt returns the message that the clock sends once the given fraction has passed. With it, a test need not wait.
 func (c *Clock) TickAt(progress float64) tea.Msg { return tick{c.run, progress} }
+
+// A RunClock estimates the time of a live run between its events. The zero value is ready to use.
+type RunClock struct {
+	start time.Time // the latest wall-clock time at which the run can have started
+}
+
+// Now returns the time of a run whose latest event, as of the given wall-clock time, happened at latest. Events are seen after
+// they happen, so the result is never ahead of the run.
+func (c *RunClock) Now(latest trace.Time, wall time.Time) trace.Time {
+	if start := wall.Add(-time.Duration(latest)); c.start.IsZero() || start.Before(c.start) {
+		c.start = start
+	}
+	return trace.Time(wall.Sub(c.start))
+}
