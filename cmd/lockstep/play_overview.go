@@ -80,7 +80,9 @@ func overviewSources(plans []*scenarios.Plan, target *backend.Target, seed uint6
 		source := tui.OverviewSource{Plan: p}
 		switch err := checkRunnable(p, target); {
 		case err == nil:
-			source.Start = func(ctx context.Context) (*scenarios.BackgroundRun, func(), error) { return followAlone(ctx, p, seed, warn) }
+			source.Start = func(ctx context.Context) (*scenarios.BackgroundRun, func(), error) {
+				return followAlone(ctx, p, seed, warn)
+			}
 		case backend.HasRealServers(p):
 			source.Missing = err
 		}
