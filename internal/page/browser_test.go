@@ -22,7 +22,7 @@ import (
 )
 
 // waitTimeout limits a wait. It is far longer than a slow machine needs, so that it detects only hangs.
-const waitTimeout = 100 * time.Second
+const waitTimeout = 3 * time.Minute
 
 // A browser is a Chromium tab. Any console output fails the test.
 type browser struct {

@@ -60,6 +60,19 @@ func TestFailedLinkIsNotOverwritten(t *testing.T) {
 	b.await(`!awaited && run === own && location.hash === address()`)
 }
 
+func TestFailedDownloadIsRepeated(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.beforeEachPage(`(append => Element.prototype.append = function (...nodes) {
+		if (window.hasFailed || !nodes[0]?.src?.endsWith("/simulator.js")) return append.apply(this, nodes);
+		window.hasFailed = true;
+		nodes[0].dispatchEvent(new Event("error"));
+	})(Element.prototype.append)`)
+	b.navigate(site + "queue.html" + crashedWaiter)
+	b.awaitMoves("crash c3")
+	expect(b, `hasFailed`, true)
+}
+
 // hangNext makes the worker ignore the next request of a kind, as if it took forever. Only a restart then helps.
 func (b *browser) hangNext(kind string) {
 	b.Helper()

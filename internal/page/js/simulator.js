@@ -17,10 +17,15 @@ function loadResource(id, callback, say) {
   if (typeof value !== "string") return Promise.resolve(value);
   return new Promise((resolve, reject) => {
     Object.assign(self, { [callback]: resolve });
-    const script = html("script", { src: value });
-    script.addEventListener("error", () => reject(new Error(say("simulator.missing", { file: value }))));
-    script.addEventListener("load", () => reject(new Error(say("simulator.damaged", { file: value })))); // it has not called back
-    document.head.append(script);
+    /** @param {() => void} onError */
+    const load = onError => {
+      const script = html("script", { src: value });
+      script.addEventListener("error", onError);
+      script.addEventListener("load", () => reject(new Error(say("simulator.damaged", { file: value })))); // it has not called back
+      document.head.append(script);
+    };
+    // Try twice, because in a private window Chromium can fail a download while the same file is being prefetched.
+    load(() => load(() => reject(new Error(say("simulator.missing", { file: value })))));
   });
 }
 
