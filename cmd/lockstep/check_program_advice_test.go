@@ -21,7 +21,7 @@ func pythonCase(t *testing.T, file string) (python string, run func(line string)
 	}
 	tier.Need(t, "kazoo", hasKazoo(python))
 	dir := t.TempDir()
-	if err := exec.Command("cp", "internal/program/testdata/cases/"+file, dir).Run(); err != nil {
+	if err := exec.Command("cp", "../../internal/program/testdata/cases/"+file, dir).Run(); err != nil {
 		t.Fatal(err)
 	}
 	run = func(line string) (output string, status int) {
@@ -66,7 +66,7 @@ func TestProgramCheckObeysRounds(t *testing.T) {
 func TestProgramCheckAsksForThreeAddresses(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	lock, err := os.ReadFile("internal/program/testdata/ticket/lock.go")
+	lock, err := os.ReadFile("../../internal/program/testdata/ticket/lock.go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 // zooKeeperBases returns recipes for TestEnginesAgreeOnGeneratedRecipes that use versions, multi, sessions and the connection state.
 func zooKeeperBases(t *testing.T) (bases []*recipe.Recipe) {
 	for _, file := range []string{"ports/kafka-controller", "ports/hadoop-elector", "ports/curator-latch", "ports/kazoo-lock",
-		"zookeeper/compare-and-set", "zookeeper/parents", "../../lock/recipes/standby-owner"} {
+		"zookeeper/compare-and-set", "zookeeper/parents", "../../../lock/recipes/standby-owner"} {
 		bases = append(bases, readBase(t, file))
 	}
 	return bases

@@ -21,7 +21,7 @@ const (
 )
 
 // The judge does not count such a client as a holder, but the application that has called Acquire would enter.
-var errAcquiredWithoutSession = errors.New("Acquire returned nil although the client knew that its session had expired")
+var errAcquiredWithoutSession = errors.New("the client knew that its session had expired, but Acquire returned nil")
 
 // runClient is the program of every client. It records the phases from which the judge learns who holds the lock. A client that
 // fails keeps its session, as a long-running application would, so that what it has left behind blocks the others.

@@ -43,7 +43,7 @@ var mistakes = []struct {
 	{neverDeletes, locktest.Contention, `c1's release returned without deleting n-0`, true},
 	{createsAgain, locktest.LostReply, `c2 lost the reply to the create of n-1`, true},
 	{givesUp, locktest.LostReply, `c2 lost the reply to the create of n-1`, true},
-	{entersOnExpiry, locktest.SessionExpiry, `c2, at .* Acquire returned nil although`, false},
+	{entersOnExpiry, locktest.SessionExpiry, `c2, at .* session had expired, but Acquire returned nil`, false},
 	{spinsOnExpiry, locktest.SessionExpiry, `c2 is in Acquire, but not in Env.Wait; its session has expired`, false},
 	{pollsOnExpiry, locktest.SessionExpiry, `c2 is in Acquire, and waits for 1s to pass .*; its session has expired`, false},
 	{returnsError, locktest.Contention, `c1 failed: out of luck`, true},

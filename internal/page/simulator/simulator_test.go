@@ -23,7 +23,7 @@ type response struct {
 	GeneralKeys  []string
 	Groups       []optionGroup
 	Values       []param
-	Edited       string
+	Edited       any // the code in an "editor" response, and a boolean in a run
 	Original     string
 	OriginalLink string
 	Outcome      string

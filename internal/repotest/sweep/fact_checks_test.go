@@ -174,11 +174,6 @@ func (c *evidence) inFlight(send int) bool {
 	return !arrives || arrival >= c.end.n
 }
 
-// actsInStep checks that the subject has an event in the step, or that a server handles one of its messages.
-func actsInStep(c *evidence) bool {
-	return c.first(c.start.n, c.end.n, func(e *trace.Event) bool { return e.Node == c.who || e.Peer == c.who }) != nil
-}
-
 // changesInStep checks that some event of the step makes a change of type T.
 func changesInStep[T trace.Change](c *evidence) bool {
 	return c.first(c.start.n, c.end.n, func(e *trace.Event) bool {
