@@ -57,7 +57,7 @@ func commonName(wave scene.Wave, name Labeler) string {
 }
 
 // flight returns the shape that carries a wave across a picture, and reports whether the picture shows the ends of any of
-// its messages. The shape has a way for each message, along which js/flight.js moves a dot, and a label that stands still,
+// its messages. The shape has a curve for each message, along which js/flight.js moves a dot, and a label that stands still,
 // unless text is empty. Its data-hops attribute lists the messages. after is the picture at the end of the step.
 func flight(behind, after *backdrop, wave scene.Wave, text string) (Element, bool) {
 	s := behind.Scene
