@@ -49,7 +49,7 @@ type Options struct {
 
 	// These functions may be nil. They are never called concurrently.
 	Progress     func(status string)
-	FirstFinding func(*Finding) // called as soon as a violation is confirmed, possibly before it is shrunk
+	FirstFinding func(*Finding) // called as soon as a violation is certain, possibly before it is shrunk
 }
 
 type checker struct {

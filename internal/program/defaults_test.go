@@ -1,7 +1,10 @@
 package program
 
 import (
+	"bytes"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -46,6 +49,29 @@ func TestDefaultCheckSeesThroughStaticMutex(t *testing.T) {
 	o := caseOptions(t, "queue_lock", "static")
 	o.Patience = 4 * time.Second
 	expectFinding(t, mustCheck(t, o), "two clients hold the lock")
+}
+
+// The lock gives up whenever it is notified. A short try whose timeout ends at that moment succeeds, which excuses every try, but
+// not the blocking acquire.
+func TestExcusedViolationHidesNoOther(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	python, dir := build(t, "python", false)
+	correct, err := os.ReadFile("testdata/mutants/queue_lock.py")
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(dir, "gives_up.py")
+	if err := os.WriteFile(file, bytes.Replace(correct, []byte("if not changed.wait"), []byte("if changed.wait"), 1), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	o := options(python[0], file)
+	o.FirstFinding = func(f *Finding) {
+		if text := fmt.Sprint(f.Explanation()); strings.Contains(text, "was notified") {
+			t.Errorf("announced %s, which a later run could excuse", text)
+		}
+	}
+	expectFinding(t, mustCheck(t, o), "gives up although the lock is free", "was notified")
 }
 
 func TestFailedReleaseMayFinishInBackground(t *testing.T) {

@@ -85,6 +85,40 @@ func (ch *checker) judged() []judge.Finding {
 	return judge.Findings(records, ch.known)
 }
 
+// dropExcused removes the inquiries whose confirmed violations later runs have excused, and reports whether there were any.
+func (ch *checker) dropExcused() bool {
+	ch.mu.Lock()
+	defer ch.mu.Unlock()
+	before := len(ch.inquiries)
+	ch.inquiries = slices.DeleteFunc(ch.inquiries, func(q *inquiry) bool {
+		return q.result != nil && judge.Judge(q.result.record, ch.known).Violation == nil
+	})
+	return len(ch.inquiries) < before
+}
+
+// finishInquiries waits for the inquiries. One whose violation was excused may have covered other violations that still stand,
+// so it then investigates those.
+func (s *search) finishInquiries(ctx context.Context) {
+	s.inquiring.Wait()
+	for s.dropExcused() && ctx.Err() == nil {
+		for _, r := range s.suspects {
+			s.startInquiry(s.reexamine(ctx, r), r)
+		}
+		s.inquiring.Wait()
+	}
+}
+
+// reexamine judges a run by what is known now. It returns a new inquiry if the run has a violation that needs one.
+func (s *search) reexamine(ctx context.Context, r *run) *inquiry {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r.verdict = judge.Judge(r.record, s.known)
+	if r.verdict.Violation == nil {
+		return nil
+	}
+	return s.openInquiry(ctx, r.verdict.Violation)
+}
+
 // investigate completes an inquiry. Confirming a stall takes the full patience, so one replay of the suspect's own
 // schedule starts at once, while the schedule is being shrunk.
 func (s *search) investigate(q *inquiry, suspect *run) {
@@ -129,7 +163,7 @@ func (ch *checker) keep(q *inquiry, c *confirmation) {
 	ch.mu.Lock()
 	defer ch.mu.Unlock()
 	v := c.verdict.Violation
-	if ch.FirstFinding != nil && !ch.hasFound {
+	if ch.FirstFinding != nil && !ch.hasFound && !judge.MayBeExcused(c.record) {
 		ch.hasFound = true
 		ch.FirstFinding(newFinding(c, v))
 	}

@@ -40,6 +40,7 @@ type search struct {
 	start      time.Time // of the first schedule
 	randomRuns int       // that have been planned
 	doubtful   []*result // runs in which the lock's own timeout may have hidden a stall
+	suspects   []*run    // runs with a violation
 
 	next   mode // of the next search
 	repeat bool
@@ -70,7 +71,7 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 		s.run(runs, ctx)
 		stop()
 		hosts.stop()
-		s.inquiring.Wait()
+		s.finishInquiries(ctx)
 		if ch.isolation == sharedProcess && s.next.isolation > sharedProcess && ctx.Err() == nil {
 			ch.forgetSharedSearch(ctx)
 		}
@@ -151,8 +152,8 @@ func (s *search) takeSecondLook(ctx, inquiryCtx context.Context) (repeated []*re
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		repeated = append(repeated, &r.result)
-		if v := r.verdict.Violation; v != nil {
-			s.startInquiry(s.openInquiry(inquiryCtx, v), r) // does not block, because the runs overlap
+		if r.verdict.Violation != nil {
+			s.startInquiry(s.suspect(inquiryCtx, r), r) // does not block, because the runs overlap
 		}
 	})
 	return repeated
@@ -246,6 +247,12 @@ func (s *search) examine(ctx context.Context, r *run) *inquiry {
 		s.restart(mode{isolation: newProcesses})
 		return nil
 	}
+	return s.suspect(ctx, r)
+}
+
+// suspect records a run that has a violation. It returns a new inquiry, or nil if another covers the violation.
+func (s *search) suspect(ctx context.Context, r *run) *inquiry {
+	s.suspects = append(s.suspects, r)
 	return s.openInquiry(ctx, r.verdict.Violation)
 }
 

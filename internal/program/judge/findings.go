@@ -41,6 +41,12 @@ func Learn(k Knowledge, records ...*Record) Knowledge {
 	return k
 }
 
+// MayBeExcused reports whether the violation of a record rests on something that the lock has not been seen to do, so that
+// a later record can excuse it.
+func MayBeExcused(r *Record) bool {
+	return Judge(r, Knowledge{AcquireWakes: true, TryWakes: true, Sleeps: true}).Violation == nil
+}
+
 // Notes holds the observations that are not violations.
 type Notes struct {
 	Acquired    bool          // some client has held the lock

@@ -515,6 +515,14 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 	}
 }
 
+func TestMayBeExcused(t *testing.T) {
+	for script, want := range map[string]bool{wokenGivesUp: true, neverLooks: true, pollsOn: false, anyOrder: false} {
+		if got := MayBeExcused(parse(t, script)); got != want {
+			t.Errorf("got %t for %s", got, script)
+		}
+	}
+}
+
 func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
 	tier.Slow(t)
 	var all []*Record
