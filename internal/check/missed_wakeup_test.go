@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockstep/internal/analysis/findings"
 )
 
 // queueWaiting returns a queue lock whose waiters run the given lines, in which "ahead" is the predecessor's name.
@@ -58,6 +60,8 @@ func TestMissedWakeups(t *testing.T) {
 			recipe: queueWaiting("gone = watch(ahead)", "for _ in range(3):", "    if wait(gone, timeout = 1000):", "        break")},
 		{name: "long backoff", recipe: queueWaiting("wait(watch(ahead), timeout = delay)", "delay = min(4 * delay, 6400)"), fails: true},
 		{name: "short backoff", recipe: queueWaiting("wait(watch(ahead), timeout = delay)", "delay = min(4 * delay, 1600)"), warns: true},
+		{name: "notification of its own request", fails: true, recipe: queueWaiting("wait(watch(ahead), timeout = 3000)",
+			"scratch = create('/scratch-', EPHEMERAL_SEQUENTIAL)", "watch(scratch)", "delete(scratch)")},
 		{name: "safety timeout", recipe: queueWaiting("gone = watch(ahead)", "if gone:", "    wait(gone, timeout = 60000)"), budget: oneCrash},
 		{name: "polling", recipe: queueWaiting("pause(3000)")},
 		{name: "pause after a wakeup", recipe: queueWaiting("gone = watch(ahead)", "if gone:", "    wait(gone, timeout = 60000)", "pause(3000)")},
@@ -89,6 +93,9 @@ func TestMissedWakeups(t *testing.T) {
 			}
 			if fails {
 				checkSavedCounterexample(t, out.Mistake)
+				if _, ok := out.Mistake.Run.Findings().First(findings.Wakeup); !ok {
+					t.Error("the trace of the counterexample shows no missed wakeup")
+				}
 			}
 			if warns && out.Warned() == nil {
 				t.Error("the warning has no run")

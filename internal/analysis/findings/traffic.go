@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/traceindex"
 	"lockstep/trace"
 )
 
@@ -116,24 +115,6 @@ func wokenWith(c *trace.Cursor, first *trace.Event) (waiters []trace.Node) {
 		}
 	}
 	return waiters
-}
-
-// rescue detects a waiter that a timer wakes while the lock is free, and that then acquires it without a notification.
-func (j *judge) rescue() []Finding {
-	if !j.Wakeup {
-		return nil
-	}
-	h := j.history()
-	for _, a := range slices.Backward(h.Acquisitions) {
-		if a.End < j.From {
-			break
-		}
-		woken := h.LastTimerWakeup(a.Client, a.Start+1, a.End)
-		if woken != traceindex.Never && len(h.StateAfter(woken-1).Holders()) == 0 && !j.isNotified(a.Client, woken, a.End) {
-			return []Finding{j.violation(Wakeup, a.End, a.Client)}
-		}
-	}
-	return nil
 }
 
 // isNotified reports whether a client receives a notification in the events [from, to].
