@@ -20,6 +20,8 @@ var (
 	// pastedPrompt matches zkCli's prompt, as in "[zk: localhost:2181(CONNECTED) 0] ". The host may be in brackets.
 	pastedPrompt = regexp.MustCompile(`^\s*\[zk:.*?\([A-Z_]+\)\s*\d*\]\s*|^\s*\[zk[^\]]*\]\s*`)
 	clientPrefix = regexp.MustCompile(`^\s*(c\d+)\s*[:：]\s*`)
+
+	faultNames = fault.Words()
 )
 
 // cleanShellLine removes what pasting adds to a command: a byte order mark, the line ending and zkCli's prompt.
@@ -95,7 +97,10 @@ func isFault(words, clients []string) bool {
 	if words[0] == fault.Close.String() {
 		return len(words) == 2 && slices.Contains(clients, words[1])
 	}
-	return slices.ContainsFunc(fault.Words(), func(name string) bool { return strings.HasPrefix(name+" ", words[0]+" ") })
+	return slices.ContainsFunc(faultNames, func(name string) bool {
+		verb, _, _ := strings.Cut(name, " ")
+		return verb == words[0]
+	})
 }
 
 // Complete returns the lines that result from completing the last word of a line, in sorted order. It completes
@@ -106,7 +111,7 @@ func (s *Shell) Complete(line string) (lines []string) {
 	var candidates []string
 	switch words, t := strings.Fields(before), s.Trace(); {
 	case len(words) == 0:
-		candidates = slices.Concat(zkcli.Names(), zkcli.ShellWords, fault.Words())
+		candidates = slices.Concat(zkcli.Names(), zkcli.ShellWords, faultNames)
 		if s.judge != nil {
 			candidates = append(candidates, sortedKeys(taskActions)...)
 		}

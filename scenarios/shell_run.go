@@ -210,7 +210,6 @@ func (r *shellRun) check(c shellCommand) error {
 		return nil
 	}
 	node, _ := t.NodeNamed(c.client)
-	words := zkcli.Split(c.text)
 	switch life := t.Head().Procs[node].Health; {
 	case life == trace.Crashed:
 		return shellError("error.crashed", "who", c.client)
@@ -218,10 +217,16 @@ func (r *shellRun) check(c shellCommand) error {
 		return shellError("error.paused", "who", c.client)
 	case !r.clients[c.client].idle():
 		return shellError("error.busy", "who", c.client)
-	case r.stepped == nil && len(words) > 1 && words[0] == "connect":
+	case r.stepped == nil && connectsElsewhere(c.text):
 		return shellError("error.connect_host")
 	}
 	return nil
+}
+
+// connectsElsewhere reports whether a command of zkCli names a server to connect to.
+func connectsElsewhere(command string) bool {
+	words := zkcli.Split(command)
+	return len(words) > 1 && words[0] == "connect"
 }
 
 func (r *shellRun) checkFault(f fault.Fault) error {
