@@ -249,3 +249,17 @@ func TestSessionWithControlCharactersIsSaved(t *testing.T) {
 		t.Error("the reopened session differs")
 	}
 }
+
+// An undo replays the session, so its work grows with the session, but it must grow no faster.
+func TestUndoIsLinearInTheSession(t *testing.T) {
+	allocations := func(commands int) float64 {
+		s := newTestShell(t)
+		for i := range commands {
+			typeLines(t, s, fmt.Sprintf("create /n%d x", i))
+		}
+		return testing.AllocsPerRun(1, func() { typeLines(t, s, "set /n0 y", "undo") })
+	}
+	if short, long := allocations(150), allocations(1500); long > 11*short {
+		t.Errorf("got %.0f allocations after 150 commands, and %.0f after 1,500", short, long)
+	}
+}
