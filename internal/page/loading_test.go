@@ -34,30 +34,42 @@ func (b *browser) cancel() {
 	b.click("#busy button", "Cancel")
 }
 
-func TestLoadingLinkIsNotOverwritten(t *testing.T) {
-	t.Parallel()
-	hold := make(chan struct{})
-	site, b := serveSite(t, hold), startBrowser(t)
-	run(b, chromedp.Evaluate[bool](`location.href = "`+site+"queue.html"+crashedWaiter+`", true`))
-	b.awaitText("#why", "Loading")
-	b.pressEverything(crashedWaiter)
+// holdDownload keeps each new page from loading the simulator until it calls resumeDownload.
+func (b *browser) holdDownload() {
+	b.Helper()
+	b.beforeEachPage(`(append => {
+		const resumed = new Promise(resolve => { window.resumeDownload = resolve; });
+		Element.prototype.append = function (...nodes) {
+			if (!nodes[0]?.src?.endsWith("/simulator.js")) return append.apply(this, nodes);
+			resumed.then(() => append.apply(this, nodes));
+		};
+	})(Element.prototype.append)`)
+}
 
-	b.cancel()
-	b.awaitText("#why", "You canceled the request")
-	close(hold)
-	b.click("#why button", "Try again")
-	b.awaitMoves("crash c3")
-	b.awaitStep(5)
+func TestLoadingLinkIsNotOverwritten(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.holdDownload()
+		b.navigate(site + "queue.html" + crashedWaiter)
+		b.awaitText("#why", "Loading")
+		b.pressEverything(crashedWaiter)
+
+		b.cancel()
+		b.awaitText("#why", "You canceled the request")
+		run(b, chromedp.Evaluate[bool](`resumeDownload(), true`))
+		b.click("#why button", "Try again")
+		b.awaitMoves("crash c3")
+		b.awaitStep(5)
+	})
 }
 
 func TestFailedLinkIsNotOverwritten(t *testing.T) {
-	t.Parallel()
-	site, b := withFile(t, serveSite(t, nil), "simulator.js", ""), startBrowser(t)
-	b.navigate(site + "queue.html" + crashedWaiter)
-	b.awaitText("#why", "simulator.js is damaged")
-	b.pressEverything(crashedWaiter)
-	b.click("#why a", "own run")
-	b.await(`!awaited && run === own && location.hash === address()`)
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(withFile(t, site, "simulator.js", "") + "queue.html" + crashedWaiter)
+		b.awaitText("#why", "simulator.js is damaged")
+		b.pressEverything(crashedWaiter)
+		b.click("#why a", "own run")
+		b.await(`!awaited && run === own && location.hash === address()`)
+	})
 }
 
 func TestFailedDownloadIsRepeated(t *testing.T) {
@@ -130,16 +142,16 @@ func TestPredictionsAreKept(t *testing.T) {
 }
 
 func TestDrivenRunEndsWithItsOffer(t *testing.T) {
-	t.Parallel()
-	site, b := serveSite(t, nil), startBrowser(t)
-	b.navigate(site + "queue.html" + crashedWaiter)
-	b.awaitMoves("crash c3")
-	run(b, chromedp.Evaluate[bool](`$("place").value = $("place").max, $("place").dispatchEvent(new Event("input"))`))
-	b.awaitText("#finish", "See how it ends")
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "queue.html" + crashedWaiter)
+		b.awaitMoves("crash c3")
+		run(b, chromedp.Evaluate[bool](`$("place").value = $("place").max, $("place").dispatchEvent(new Event("input"))`))
+		b.awaitText("#finish", "See how it ends")
 
-	b.do(chromedp.EmulateViewport(390, 720))
-	b.await(`$("rest").getBoundingClientRect().top >= document.querySelector(".narration").getBoundingClientRect().bottom`)
-	expect(b, `$("why").scrollHeight <= $("why").clientHeight + 1`, true)
+		b.do(chromedp.EmulateViewport(390, 720))
+		b.await(`$("rest").getBoundingClientRect().top >= document.querySelector(".narration").getBoundingClientRect().bottom`)
+		expect(b, `$("why").scrollHeight <= $("why").clientHeight + 1`, true)
+	})
 }
 
 func TestSearchSurvivesBack(t *testing.T) {

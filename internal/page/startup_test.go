@@ -20,8 +20,14 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// withFile returns the address of a copy of the site in which the named file has the given content.
+// withFile returns the address of a site in which the named file has the given content. A site on disk is changed in place.
 func withFile(t *testing.T, site, name, content string) string {
+	if dir, onDisk := strings.CutPrefix(site, "file://"); onDisk {
+		if err := os.WriteFile(dir+name, []byte(content), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		return site
+	}
 	address, err := url.Parse(site)
 	if err != nil {
 		t.Fatal(err)

@@ -13,11 +13,12 @@ exhaustive: ## a layout, a lesson, a challenge or the simulator
 
 # work makes random sequences of edits, Runs, reloads, links and tabs in a browser, and checks after each what becomes of the code.
 #   make long SUITE=work SEQUENCES=50
-SEQUENCES = 12
+work: SEQUENCES = 12
 work: ## how the browser keeps the learner's code
 	$(MAKE) simulator
 	go test ./internal/page -run '^TestWorkFollowsItsRules$$' -count=1 -timeout 2h -work.seeds=$(SEQUENCES) -work.actions=60
-	go test ./internal/page -run 'Spinning|ContinueOpens|BackUndoes|TestFinale|Predictions|SearchSurvives' -count=1 -timeout 2h -work.everywhere
+	go test ./internal/page -count=1 -timeout 2h -work.everywhere \
+	  -run 'Spinning|ContinueOpens|BackUndoes|TestFinale|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
 
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
 #   make long SUITE=differential RECIPES=200
