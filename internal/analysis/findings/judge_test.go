@@ -199,6 +199,9 @@ var ruleTests = []struct {
 	{"overtaking", "lock: herd\nprocesses: 3\npromises: [fifo]\nscript: [" + queueUpThree +
 		", release: c1, take: {at: zk, from: c1}, take: {at: c3, from: zk}, take: {at: zk, from: c3}, until: c3 holds, release: c3, until: c2 holds]",
 		[]string{"violation fifo c3 c2"}, "c3 acquired the lock ahead of c2"},
+	{"overtaking when a former session expires", mine("def acquire(my):\n    join(my)\n    if ahead(my):\n        wait(watch(ahead(my)[-1]))") +
+		"processes: 3\npromises: [fifo]\nscript: [" + queueUpThree + ", crash: c3, restart: c3, until: c3 holds, release: c1, until: c2 holds]",
+		[]string{"violation exclusion c1 c3", "violation fifo c3 c2"}, ""},
 	{"a restarted client that resumes its place", "lock: queue-reclaimed\nprocesses: 2\nscript: [" + queueUp + ", crash: c1, restart: c1, until: c2 holds]",
 		[]string{"violation exclusion c1 c2"}, ""},
 	{"a herd", "lock: children\nprocesses: 3\npromises: [no-herd]\nscript: [" + queueUpThree + ", release: c1]",

@@ -3,13 +3,15 @@ package findings
 import (
 	"slices"
 
+	"lockstep/internal/analysis/fact"
 	"lockstep/internal/zookeeper/lockname"
 	"lockstep/trace"
 )
 
 // A client has arrived once it has made a request, and then waits, has created a sequential znode or has acquired the
 // lock. It is ahead of every client whose first request reaches a server later. A fault takes it out of the order until
-// its next acquire, because it may lose its place through no fault of the lock.
+// its next acquire, because it may lose its place through no fault of the lock. The expiry of a session from
+// before a restart does not, because the client has taken its place in a new one.
 
 // A place is a client's position in the order of arrival. The zero value means that the order does not bind it.
 type place struct {
@@ -60,7 +62,7 @@ func (j *judge) orderEvent(q *queue, e *trace.Event) {
 	switch {
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Request && j.isClient(e.Peer):
 		q.request(e.Peer, e.N)
-	case e.Kind == trace.Expired && j.isClient(e.Peer):
+	case e.Kind == trace.Expired && j.isClient(e.Peer) && !fact.ExpiresFormerSession(j.Trace, e.N):
 		q.leave(e.Peer)
 	case e.Kind == trace.Fault && j.isClient(e.Node):
 		q.leave(e.Node)
