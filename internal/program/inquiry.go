@@ -97,10 +97,10 @@ func (ch *checker) dropExcused() bool {
 }
 
 // finishInquiries waits for the inquiries. One whose violation was excused may have covered other violations that still stand,
-// so it then investigates those.
+// so it then investigates those. It leaves that to the next search if there is one, because that may discard the excuse.
 func (s *search) finishInquiries(ctx context.Context) {
 	s.inquiring.Wait()
-	for s.dropExcused() && ctx.Err() == nil {
+	for !s.repeat && ctx.Err() == nil && s.dropExcused() {
 		for _, r := range s.suspects {
 			s.startInquiry(s.reexamine(ctx, r), r)
 		}

@@ -11,7 +11,7 @@ import (
 // A client has arrived once it has made a request, and then waits, has created a sequential znode or has acquired the
 // lock. It is ahead of every client whose first request reaches a server later. A fault takes it out of the order until
 // its next acquire, because it may lose its place through no fault of the lock. The expiry of a session from
-// before a restart does not, because the client has taken its place in a new one.
+// before a restart does not, because the client has arrived again in a new session.
 
 // A place is a client's position in the order of arrival. The zero value means that the order does not bind it.
 type place struct {
