@@ -58,6 +58,8 @@ type Attempt struct {
 	heldBackFor time.Duration // for which the lock was free, but Lockstep held some client's message back
 	restedFor   time.Duration // for which the lock was left alone before the call, if that is a last chance
 
+	silentFor time.Duration // since its latest request or notification, except while Lockstep holds a message back
+
 	acquireSent bool // its acquire has sent a request, which may have been lost
 	lastRequest trace.Msg
 	mayBeTask   bool // a background task may have sent that request

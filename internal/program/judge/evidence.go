@@ -53,6 +53,12 @@ func (s *State) lastRequestOf(c *Client) cause.Step {
 	return step
 }
 
+// hasFallenSilent reports whether c has been silent for at least half of the time without progress. Otherwise it may be about
+// to act on its latest reply or notification, as in a livelock, or in a deadlock in which a rival writes to the watched znode.
+func (s *State) hasFallenSilent(c *Client) bool {
+	return 2*c.silentFor >= max(s.sinceProgress, s.stall.length)
+}
+
 // waiterOf is like acquireOf for a client whose call does not return, and which has thus gone on to wait.
 func (s *State) waiterOf(c *Client) cause.Acquire {
 	a := s.acquireOf(c)
@@ -63,7 +69,7 @@ func (s *State) waiterOf(c *Client) cause.Acquire {
 	if c.acquireSent && !polls && c.WaitsOn == "" && !s.missedDeletion(c) {
 		a.Steps[0].Path = "" // its last request does not show what it waits for
 	}
-	a.HadTime = c.In(trace.Acquiring) && s.faults == 0
+	a.HadTime = c.In(trace.Acquiring) && s.faults == 0 && s.hasFallenSilent(c)
 	for i, z := range a.Own {
 		// Retrying a sequential create leaves a second znode. Retrying a plain one finds the first, and mistakes it for a rival's.
 		isFirstOfSeveral := i == 0 && len(a.Own) > 1

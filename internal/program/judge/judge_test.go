@@ -72,6 +72,8 @@ func parse(t *testing.T, script string) *Record {
 			e = Event{Kind: Swept, Client: -1, Path: path}
 		case "expire-other": // a session that has sent no request
 			e.Kind, e.Partial, e.KeepsWatch = Expiry, true, true
+		case "stall-in-churn":
+			e.Kind, e.Churn = Stalled, true
 		case "close":
 			e.Kind, e.Msg.Class = Served, trace.Close
 		case "ok-early":
@@ -218,6 +220,10 @@ var rules = []struct{ name, script, want string }{
 		"availability missed-deletion 0 [missed gave-up-in-stall]"},
 	{"a lost wakeup that costs the next waiter its time", third + "1 release; 1 delete a-0; 1 ok; 2 notify; 1 idle 3s; 2 list /l; 2 ok; 3 timeout",
 		"availability lost-wakeup 0 [ignored gave-up-in-stall]"},
+	{"a waiter that is notified just as a stall becomes noticeable", bothQueue + "1 idle 450ms; 2 notify; 1 idle 50ms; 2 list /l; " +
+		"2 watch a-0; 1 idle 2s; 2 timeout", "availability gives-up 0 [gave-up-in-stall]"},
+	{"a lost wakeup whose notification was held back", released + "1 held-back 2s; 2 notify; 1 idle 500ms; 1 idle 3s; 2 timeout",
+		"availability lost-wakeup 0 [ignored gave-up-in-stall]"},
 	{"a waiter that never looks again", neverLooks, "availability gives-up 0 [gave-up-in-stall]"},
 	{"livelock", bothQueue + "1 idle 1s; 2 delete b-1; 2 create b-2; 1 idle 1s; 2 delete b-2; 2 create b-3; 1 idle 1s; " + oneGivesUp, ""},
 	{"a znode that may yet be deleted", lockedOut, ""},
@@ -297,6 +303,15 @@ var rules = []struct{ name, script, want string }{
 	{"a stall behind a holder", queued + "1 stall", ""},
 	{"a missed deletion", released + "2 notify; 2 watch a-0; 1 stall", "progress missed-deletion 0 [blocked missed]"},
 	{"a lost wakeup", released + "2 notify; 1 stall", "progress lost-wakeup 0 [blocked ignored]"},
+	{"a lost wakeup after a long hold", queued + "1 idle 9s; 1 release; 1 delete a-0; 1 ok; 2 notify; 1 idle 2s; 1 stall",
+		"progress lost-wakeup 0 [blocked ignored]"},
+	{"a notification just before the patience runs out", bothQueue + "1 idle 2s; 2 notify; 1 idle 50ms; 1 stall", "progress stuck 0 [blocked]"},
+	{"a notification at the end of a livelock", bothQueue + "1 idle 2s; 1 loses a-0; 2 notify; 1 idle 50ms; 1 stall-in-churn",
+		"progress stuck 0 [blocked]"},
+	{"a failed watch at the end of a livelock", bothQueue + "1 idle 2s; 1 loses a-0; 2 watch a-0; 2 repeats; 1 idle 50ms; 1 stall-in-churn",
+		"progress stuck 0 [blocked]"},
+	{"a missed deletion beside a livelock", bothQueue + "1 loses a-0; 2 watch a-0; 1 idle 2s; 1 stall-in-churn",
+		"progress missed-deletion 0 [blocked missed]"},
 	{"an exception in a watcher", released + "2 notify; 2 watch a-0; 2 print Traceback (most recent call last):; 2 print KeyError; 1 stall",
 		"progress watcher-exception 0 [blocked exception]"},
 	{"ordinary output", released + "2 notify; 2 print no Error here; 1 stall", "progress lost-wakeup 0 [blocked ignored]"},

@@ -130,7 +130,7 @@ func (s *State) findStuck(busy []*Client, churn bool) *Violation {
 			return stuck(c, Orphan, c.because(OwnZnode, found.Znode))
 		case c.watcherFailed():
 			return stuck(c, WatcherFailed)
-		case found.Kind == cause.WaitsForDeleted:
+		case found.Kind == cause.WaitsForDeleted && (!churn || s.hasFallenSilent(c)): // in a livelock, any watch can fail
 			return stuck(c, MissedWatch, c.because(Missed, found.Znode))
 		case found.Kind == cause.IgnoredNotification:
 			return stuck(c, LostWakeup, c.because(Ignored, ""))

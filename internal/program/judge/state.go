@@ -50,7 +50,8 @@ type State struct {
 	triggers Triggers // of the other faults
 
 	stall             stall
-	interruptedWinner bool // a fault has affected a client that may have won the lock
+	sinceProgress     time.Duration // except while Lockstep holds a message back
+	interruptedWinner bool          // a fault has affected a client that may have won the lock
 	hadLastChance     bool
 	rest              time.Duration // before the next acquire, if that is a last chance
 
@@ -154,6 +155,7 @@ func (s *State) setPhase(c *Client, phase trace.ProcPhase) {
 }
 
 func (s *State) noteProgress() {
+	s.sinceProgress = 0
 	for _, c := range s.Clients {
 		c.repeats = 0
 	}
@@ -226,6 +228,7 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	s.acquireSent = true
 	s.noteRecheck(c, m)
 	c.lastRequest = m
+	c.silentFor = 0
 	c.mayBeTask = e.MayBeTask
 	c.foundNone = m.Watch && s.znodes[m.Path] == nil
 	c.polled = e.Repeats >= MinRepeats
@@ -302,6 +305,7 @@ func (s *State) notify(c *Client, e Event) {
 		return
 	}
 	c.notified = true
+	c.silentFor = 0
 	c.watched = true
 	if !wakes {
 		return

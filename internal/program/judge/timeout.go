@@ -36,6 +36,12 @@ func (s *State) tick(e Event) {
 	for _, c := range waiters {
 		c.elapsed += e.Took
 	}
+	if !e.Queued {
+		s.sinceProgress += e.Took
+		for _, c := range waiters {
+			c.silentFor += e.Took
+		}
+	}
 	if !s.hasOnlyWaiters() {
 		return
 	}
