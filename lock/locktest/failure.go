@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/record/testrun"
+	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/termtext"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -132,7 +133,7 @@ func (r *Run) describeFailure(test string, problems []string) string {
 	if path, err := r.save(test, problems[0]); err != nil {
 		lines = append(lines, "Cannot save the trace: "+err.Error())
 	} else {
-		lines = append(lines, "To step through it:", "    lockstep play "+quoted(path))
+		lines = append(lines, "To step through it:", "    lockstep play "+cmdline.Current().Quote(path))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -197,14 +198,6 @@ func (r *Run) save(test, problem string) (string, error) {
 	}
 	saved := testrun.Run{Title: printableLine(test), Problem: printableLine(problem), Seed: r.seed, Timing: r.world.Timing(), IsOverdue: r.isOverdue}
 	return file.Name(), errors.Join(saved.Write(file, r.world.Trace()), file.Close())
-}
-
-// quoted returns a path as one argument of a command. Double quotes work in the shells of both Unix and Windows.
-func quoted(path string) string {
-	if strings.ContainsAny(path, " '&();") {
-		return `"` + path + `"`
-	}
-	return path
 }
 
 // printableLine returns the first line of a text, in a form that a trace file accepts.

@@ -2,6 +2,7 @@ package locktest_test
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/text/cmdline"
 	"lockstep/lock/locktest"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
@@ -61,7 +63,7 @@ func TestMistakesFail(t *testing.T) {
 	}
 }
 
-var playCommand = regexp.MustCompile(`(?m)^    lockstep play "?(.*\.trace)"?$`)
+var playCommand = regexp.MustCompile(`(?m)^    lockstep play ['"]?(.*\.trace)['"]?$`)
 
 // checkFailure checks that a case has failed with a message that matches, and returns the run that it has saved.
 func checkFailure(t *testing.T, result *locktest.Result, want string) *scenarios.Recording {
@@ -83,6 +85,20 @@ func checkFailure(t *testing.T, result *locktest.Result, want string) *scenarios
 		t.Errorf("the trace opens as %q on %s", rec.Plan.Scenario.Title, rec.Result.Backend)
 	}
 	return rec
+}
+
+func TestPlayCommandProtectsItsPath(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "$traces")
+	if err := os.Mkdir(dir, 0o777); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("TMPDIR", dir)
+	t.Setenv("TMP", dir)
+	defer cmdline.Use(cmdline.POSIX)()
+	failure := locktest.Results(t, locktest.Fake(), queueThat(neverDeletes))(locktest.Contention).Failure
+	if want := "lockstep play '" + dir; !strings.Contains(failure, want) {
+		t.Errorf("got the failure:\n%s\nwant %q", failure, want)
+	}
 }
 
 func TestCorrectLocksPass(t *testing.T) {

@@ -78,24 +78,6 @@ func TestOnlyPOSIXAbbreviatesHome(t *testing.T) {
 	}
 }
 
-func TestWrap(t *testing.T) {
-	for _, c := range []struct {
-		shell   Shell
-		command string
-		want    []string
-	}{
-		{POSIX, `run abcdef\ g`, []string{`run abcdef\`, `\ g`}},
-		{Cmd, `run a.star`, []string{`run a.star`}},
-		{Cmd, `run "a b c" x`, []string{`run        ^`, ` "a b c" x`}},
-		{PowerShell, `run 'a b 锁' x`, []string{"run        `", `'a b 锁' x`}},
-		{PowerShell, `run C:\far\too\long`, []string{"run        `", `C:\far\too\`, `long`}},
-	} {
-		if got := c.shell.Wrap(c.command, 12); !slices.Equal(got, c.want) {
-			t.Errorf("%v wraps %s as %q, want %q", c.shell, c.command, got, c.want)
-		}
-	}
-}
-
 func TestGlob(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"a.star", "B.STAR", "._a.star", "a.star.bak", "[2026]/ann/lock.star", "[2026]/bo/lock.star", "[2026]/cy/notes"} {

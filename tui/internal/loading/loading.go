@@ -16,6 +16,7 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/keys"
+	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
@@ -125,7 +126,7 @@ func (m *Model) Warning(w int) []string {
 	if command == "" {
 		return lines
 	}
-	return append(lines, cmdline.Current().Wrap(" "+termtext.EscapeLine(command), w)...)
+	return append(lines, reflow.BreakCommand(cmdline.Current(), " "+termtext.EscapeLine(command), w)...)
 }
 
 // SetSize sets the size of the screen.

@@ -1,23 +1,25 @@
-package cmdline
+package reflow
 
 import (
 	"regexp"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"lockstep/internal/text/cmdline"
 )
 
-// Wrap breaks a command into lines of at most width cells, which still work when they are selected and pasted. The
-// character that continues a line is in the last column, because a space after it would end the command.
+// BreakCommand breaks a command into lines of at most width cells, which still work when they are pasted into the shell s.
+// The character that continues a line is in the last column, because a space after it would end the command.
 //
 // The shells of Windows cannot continue a line within a quoted word. A word that is wider than a line is therefore split
 // without that character, and has to be joined again.
-func (s Shell) Wrap(command string, width int) []string {
+func BreakCommand(s cmdline.Shell, command string, width int) []string {
 	unit, continuation := posixCharacter, `\`
 	switch s {
-	case Cmd:
+	case cmdline.Cmd:
 		unit, continuation = windowsWord, "^"
-	case PowerShell, WindowsPowerShell:
+	case cmdline.PowerShell, cmdline.WindowsPowerShell:
 		unit, continuation = windowsWord, "`"
 	}
 	var lines []string
@@ -29,7 +31,7 @@ func (s Shell) Wrap(command string, width int) []string {
 			}
 			lines = append(lines, line+continuation)
 			line = ""
-			if s == Cmd && next[0] == '"' {
+			if s == cmdline.Cmd && next[0] == '"' {
 				line = " " // the caret also escapes the first character of the next line
 			}
 		}
