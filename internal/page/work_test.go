@@ -167,6 +167,41 @@ func TestBackUndoesRun(t *testing.T) {
 	})
 }
 
+func TestReloadKeepsRunWhoseLinkArrivesMeanwhile(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "crash-persistent.html?exercise")
+		original := b.code()
+		run(b, chromedp.Evaluate[bool](`window.old = true, (replace => history.replaceState = (state, title, address) => {
+			if (history.state?.pending && !state.pending) location.reload();
+			replace.call(history, state, title, address);
+		})(history.replaceState), true`))
+		b.click("#actions button", "Run")
+		b.await(`!window.old`)
+		b.awaitCode(original)
+		expect(b, `history.state.code.isRun`, true)
+		b.awaitVerdict("failed")
+	})
+}
+
+func TestReloadKeepsEntryWhoseAddressChangesMeanwhile(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "queue.html")
+		b.openEditor()
+		wrong := strings.Replace(b.code(), "at == 0", "at <= 1", 1)
+		b.submit(wrong, "failed")
+		const entry = `JSON.stringify([history.state?.mode, history.state?.code?.id])`
+		before := run(b, chromedp.Evaluate[string](entry))
+		run(b, chromedp.Evaluate[bool](`window.old = true, setTimeout(() => {
+			location.reload();
+			history.replaceState(history.state, "", "#" + run.link + ",step=3");
+		}), true`))
+		b.await(`!window.old`)
+		b.awaitCode(wrong)
+		expect(b, fmt.Sprintf(`%s === %q`, entry, before), true)
+		expect(b, `location.hash.endsWith(",step=3")`, true)
+	})
+}
+
 func TestFinaleUsesLockThatWasRunLast(t *testing.T) {
 	own := "# mine\n" + solution(t, course.FinaleExercise())
 	theirs := linkWith(t, "harden", "# theirs\n"+unsortedLock)

@@ -18,7 +18,7 @@ work: ## how the browser keeps the learner's code
 	$(MAKE) simulator
 	go test ./internal/page -run '^TestWorkFollowsItsRules$$' -count=1 -timeout 2h -work.seeds=$(SEQUENCES) -work.actions=60
 	go test ./internal/page -count=1 -timeout 2h -work.everywhere \
-	  -run 'Spinning|ContinueOpens|BackUndoes|TestFinale|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
+	  -run 'Spinning|ContinueOpens|BackUndoes|ReloadKeeps|TestFinale|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
 
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
 #   make long SUITE=differential RECIPES=200

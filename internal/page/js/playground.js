@@ -1,5 +1,7 @@
 // The modules of a lesson page that has the simulator. page.js and playground.js use them through the global lessonUI.
 
+import "./reload.js"; // first, because the other modules read the history entry
+
 export * from "./lesson.js";
 export { latestMoves, scriptedLink } from "./changes.js";
 export { taskView } from "./exercise.js";
