@@ -21,7 +21,6 @@ install: simulator ## Install lockstep, with the browser playground, in GOBIN
 
 PACKAGES = zookeeper libzookeeper-java default-jdk-headless libcurator-recipes-java redis-server python3-kazoo python3-pytest python3-mock python3-objgraph postgresql chromium
 PACKAGES += maven libmaven-compiler-plugin-java libmaven-resources-plugin-java libmaven-dependency-plugin-java junit5
-PACKAGES += $(if $(shell command -v npm),,nodejs npm)
 PACKAGES += chromium-headless-shell groff-base man-db zip
 
 deps: packages ## Install what the tests need (Debian, as root)

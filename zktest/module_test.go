@@ -28,7 +28,7 @@ func TestUseFromAnotherModule(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for name, text := range map[string]string{
-		"go.mod": "module mine\ngo 1.26\nrequire (\nlockstep v0.0.0\ngithub.com/go-zookeeper/zk v1.0.4\n)\nreplace lockstep => " + root + "\n",
+		"go.mod": "module mine\ngo 1.27\nrequire (\nlockstep v0.0.0\ngithub.com/go-zookeeper/zk v1.0.4\n)\nreplace lockstep => " + root + "\n",
 		"go.sum": string(sums), "mine_test.go": example,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
@@ -50,7 +50,7 @@ func TestUseFromAnotherModule(t *testing.T) {
 	if out := run("test", "-vet=off", "-v", "-run", "TestTheNextOneTakesOver", "."); !strings.Contains(out, "--- PASS: TestTheNextOneTakesOver") {
 		t.Errorf("the test has not run:\n%s", out)
 	}
-	for _, dep := range strings.Fields(run("list", "-deps", "lockstep/zktest")) {
+	for dep := range strings.FieldsSeq(run("list", "-deps", "lockstep/zktest")) {
 		if first, _, _ := strings.Cut(dep, "/"); strings.Contains(first, ".") {
 			t.Errorf("zktest depends on %s", dep)
 		}

@@ -36,10 +36,10 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26' # its latest patch release; go.mod names the earliest
+          go-version: '1.27' # its latest patch release; go.mod names the earliest
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - run: ${{ matrix.command }}
       # .ci/run tries a sample of the longest loops, and has installed what they need.
       - if: github.event_name == 'schedule' && matrix.command == '.ci/run'
@@ -55,7 +55,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           check-latest: true # the runner's cached release may lack fixes to the standard library
       - run: make vulncheck
 
@@ -71,7 +71,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26' # its latest patch release; go.mod names the earliest
+          go-version: '1.27' # its latest patch release; go.mod names the earliest
       - run: go generate ./internal/page
       - run: go install ./cmd/lockstep
       - run: lockstep run queue

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26' # its latest patch release; go.mod names the earliest
+          go-version: '1.27' # its latest patch release; go.mod names the earliest
       - run: make site
       - uses: actions/upload-pages-artifact@v5
         with:

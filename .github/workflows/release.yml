@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26' # its latest patch release; go.mod names the earliest
+          go-version: '1.27' # its latest patch release; go.mod names the earliest
           cache: false
       - run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends lintian
       - run: make dist-test VERSION="$GITHUB_REF_NAME"

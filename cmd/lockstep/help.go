@@ -36,6 +36,7 @@ var flagGroups = map[string][]flagGroup{
 func init() {
 	cobra.AddTemplateFunc("commandSections", commandSections)
 	cobra.AddTemplateFunc("flagSections", flagSections)
+	cobra.AddTemplateFunc("inheritedFlags", inheritedFlags)
 }
 
 // usageTemplate lists a command's subcommands before its examples and flags, because they are what a new user looks for.
@@ -56,7 +57,7 @@ Examples:
 {{flagSections . | trimTrailingWhitespaces}}{{end}}{{if .HasAvailableInheritedFlags}}
 
 Global Flags:
-{{.InheritedFlags.FlagUsagesWrapped 80 | trimTrailingWhitespaces}}{{end}}{{if not .HasParent}}
+{{inheritedFlags . | trimTrailingWhitespaces}}{{end}}{{if not .HasParent}}
 
 ` + rootEpilogue + `{{end}}{{if .HasAvailableSubCommands}}
 
@@ -121,10 +122,29 @@ func flagSections(cmd *cobra.Command) string {
 		for name := range strings.FieldsSeq(group.flags) {
 			set.AddFlag(cmd.Flags().Lookup(name))
 		}
-		sections = append(sections, group.title+"\n"+set.FlagUsagesWrapped(helpWidth))
+		sections = append(sections, group.title+"\n"+flagTable(&set, helpWidth))
 	}
 	if sections == nil {
-		return "Flags:\n" + cmd.LocalFlags().FlagUsagesWrapped(helpWidth)
+		return "Flags:\n" + flagTable(cmd.LocalFlags(), helpWidth)
 	}
 	return strings.Join(sections, "\n")
+}
+
+// inheritedFlags returns the part of the help that lists the flags of cmd's parents.
+func inheritedFlags(cmd *cobra.Command) string {
+	return flagTable(cmd.InheritedFlags(), helpWidth)
+}
+
+// flagTable lists flags and their descriptions. A width of 0 turns wrapping off.
+// It omits the "[=true|false]" that pflag adds to each Boolean flag, which would leave little room for the descriptions.
+func flagTable(flags *pflag.FlagSet, width int) string {
+	var table pflag.FlagSet // keeps the order of flags
+	flags.VisitAll(func(f *pflag.Flag) {
+		row := *f
+		if f.Value.Type() == "bool" {
+			row.Value = struct{ pflag.Value }{f.Value} // hides the method IsBoolFlag
+		}
+		table.AddFlag(&row)
+	})
+	return table.FlagUsagesWrapped(width)
 }

@@ -205,7 +205,7 @@ func flagDocs(cmd *cobra.Command) (docs []flagDoc) {
 		}
 		var set pflag.FlagSet // only a set can format a flag's argument and default
 		set.AddFlag(f)
-		columns := columnGap.Split(strings.TrimSpace(set.FlagUsages()), 2)
+		columns := columnGap.Split(strings.TrimSpace(flagTable(&set, 0)), 2)
 		docs = append(docs, flagDoc{f.Name, columns[0], columns[1]})
 	})
 	return docs
