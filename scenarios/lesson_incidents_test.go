@@ -47,7 +47,7 @@ func TestProductionIncidentLessons(t *testing.T) {
 		{"the same, treating an error as a missing vote", "redlock-error", "fixed=true", 1, 0},
 	} {
 		values := map[string]string{}
-		for _, pair := range strings.Fields(c.set) {
+		for pair := range strings.FieldsSeq(c.set) {
 			name, value, _ := strings.Cut(pair, "=")
 			values[name] = value
 		}

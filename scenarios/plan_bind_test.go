@@ -251,8 +251,7 @@ test.yaml:44:15: timeout evaluates to 0s; expected a duration from 1ns to 1000h
 		if err == nil || err.Error() != c.want {
 			t.Errorf("%v: got\n%v\nwant\n%s", c.values, err, c.want)
 		}
-		var e *mistake.Error
-		if !errors.As(err, &e) {
+		if _, ok := errors.AsType[*mistake.Error](err); !ok {
 			t.Errorf("%v: %T is not a *mistake.Error", c.values, err)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 func queuePlan(t *testing.T, steps string, world string) *Plan {
 	t.Helper()
 	src := "title: T\nchapter: T\ngoal: T\nprocesses: 3\nlock: queue\n" + world + "script:\n"
-	for _, step := range strings.Split(steps, "; ") {
+	for step := range strings.SplitSeq(steps, "; ") {
 		src += "  - " + step + "\n"
 	}
 	s, err := Parse("t.yaml", []byte(src))

@@ -289,7 +289,7 @@ func TestLostStepHasAReason(t *testing.T) {
 		s := newTaskShell(t, name)
 		paths := map[string]bool{}
 		for _, line := range slices.Concat(s.Task().Setup, s.Task().Solution) {
-			for _, word := range strings.Fields(line) {
+			for word := range strings.FieldsSeq(line) {
 				if strings.HasSuffix(word, "-") {
 					paths[word+"0000000002"] = true
 				} else if strings.HasPrefix(word, "/") {

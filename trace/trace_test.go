@@ -226,7 +226,7 @@ func TestJSONLines(t *testing.T) {
 	if b.String() != want {
 		t.Errorf("got\n%swant\n%s", &b, want)
 	}
-	for _, line := range strings.Split(strings.TrimSpace(b.String()), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(b.String()), "\n") {
 		if !json.Valid([]byte(line)) {
 			t.Errorf("not JSON: %s", line)
 		}

@@ -63,7 +63,7 @@ func TestChallengeFitsAnyWindow(t *testing.T) {
 	app := newApp(t.Context(), Options{ASCII: true})
 	app.openChallenge("queue-unchecked")
 	d := &driver{T: t, App: app}
-	for _, key := range strings.Fields("1 1 2 3 3 3 c down esc 4") {
+	for key := range strings.FieldsSeq("1 1 2 3 3 3 c down esc 4") {
 		d.send(uitest.Key(key))
 		for _, size := range [][2]int{{0, 0}, {20, 5}, {60, 18}, {200, 60}, {80, 24}} {
 			d.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})

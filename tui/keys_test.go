@@ -199,7 +199,7 @@ func TestEveryKeyInEveryLineField(t *testing.T) {
 		d.expectAfter("", strings.Fields(c.keys)...)
 		for _, text := range []string{"a", " ", "a b", "锁 "} {
 			for left := range len([]rune(text)) + 1 {
-				for _, key := range strings.Fields("alt+d alt+delete alt+backspace alt+left alt+right ctrl+w ctrl+k ctrl+t delete") {
+				for key := range strings.FieldsSeq("alt+d alt+delete alt+backspace alt+left alt+right ctrl+w ctrl+k ctrl+t delete") {
 					d.expectAfter("", "end", "ctrl+u")
 					d.send(teatest.Paste(text))
 					for range left {

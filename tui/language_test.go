@@ -83,7 +83,7 @@ func TestEveryStepInChinese(t *testing.T) {
 			}{{"", tier.SmallWindow}, {"esc T 3", tier.SmallWindow}, {"", tier.LargeWindow}} {
 				m := player.New(rec, player.Options{})
 				m.SetSize(view.window[0], view.window[1])
-				for _, key := range strings.Fields(view.keys) {
+				for key := range strings.FieldsSeq(view.keys) {
 					m.Update(uitest.Key(key))
 				}
 				for range len(rec.Steps()) + 2*len(rec.Questions) {

@@ -155,7 +155,7 @@ func TestDetoursLeadToTheSameScreen(t *testing.T) {
 }
 
 func (d *driver) pressEach(keys string) {
-	for _, key := range strings.Fields(keys) {
+	for key := range strings.FieldsSeq(keys) {
 		d.press(strings.ReplaceAll(key, "space", " "))
 	}
 }

@@ -70,7 +70,7 @@ func printForEachShell(w io.Writer, commands func(cmdline.Shell) []string) {
 			separator = "\n  " // Windows PowerShell has no &&
 		}
 		var whole []string
-		for _, command := range strings.Split(strings.Join(commands(shell), separator), "\n") {
+		for command := range strings.SplitSeq(strings.Join(commands(shell), separator), "\n") {
 			whole = append(whole, reflow.Keep(command))
 		}
 		versions = append(versions, strings.Join(whole, "\n"))

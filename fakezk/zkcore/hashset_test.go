@@ -51,7 +51,7 @@ func TestIterationOrder(t *testing.T) {
 		for i, name := range strings.Fields(c.add) {
 			s.add(name, int32(i))
 		}
-		for _, name := range strings.Fields(c.remove) {
+		for name := range strings.FieldsSeq(c.remove) {
 			s.remove(name)
 		}
 		if got := strings.Join(s.list().names, " "); got != c.want {

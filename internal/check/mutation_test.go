@@ -96,7 +96,7 @@ func readSurvivors(t *testing.T) map[string]bool {
 		if !ok || !hasReason {
 			t.Fatalf("%s:%d: want a comment with the reason, followed by lines of RECIPES | FUNCTION | OPERATOR | STATEMENT", survivorsFile, i+1)
 		}
-		for _, name := range strings.Fields(recipes) {
+		for name := range strings.FieldsSeq(recipes) {
 			all[name+" | "+key] = true
 		}
 	}

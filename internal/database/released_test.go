@@ -36,7 +36,7 @@ func replay(table, setup, statements string, do doFunc) string {
 		}
 		statement, words, _ := strings.Cut(statement, " <- ")
 		var values []any
-		for _, word := range strings.Fields(words) {
+		for word := range strings.FieldsSeq(words) {
 			values = append(values, word)
 		}
 		r, err := do(e, client, int64(1000+i), statement, values...)

@@ -31,7 +31,7 @@ func applyReportedEdits(t *testing.T, text string) string {
 	for _, p := range problems {
 		i := p.Line - 1
 		if _, list, ok := strings.Cut(p.Found, "together:\n"); ok {
-			for _, edit := range strings.Split(list, "\n") {
+			for edit := range strings.SplitSeq(list, "\n") {
 				parts := linkedEdit.FindStringSubmatch(edit)
 				n, _ := strconv.Atoi(parts[1])
 				model, _ := strconv.Atoi(cmp.Or(parts[2], parts[1]))

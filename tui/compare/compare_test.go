@@ -179,7 +179,7 @@ func TestCompareFaultyAndFixedRuns(t *testing.T) {
 func TestChartScalesAndCrossover(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
 	d.wantText("requests for n clients, linear scale", " 10100", " 498", "◀ queue is cheaper from here on", " 18  ◀").wantNoText("running ")
-	for _, line := range strings.Split(d.screen(), "\n") {
+	for line := range strings.SplitSeq(d.screen(), "\n") {
 		if strings.Contains(line, "from here on") && !strings.Contains(line, " 4 ") {
 			t.Errorf("the crossover is marked in %q", line)
 		}

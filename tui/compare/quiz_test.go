@@ -45,7 +45,7 @@ func (d *driver) wantStatus(s *side, want string) *driver {
 	if want == "" && (strings.Contains(got, "You answered") || strings.Contains(got, "The answer is")) || !strings.Contains(got, want) {
 		d.t.Fatalf("status of %s = %q, want %q\n%s", s.label, got, want, d.screen())
 	}
-	for _, word := range strings.Fields(want) {
+	for word := range strings.FieldsSeq(want) {
 		d.wantText(word)
 	}
 	return d

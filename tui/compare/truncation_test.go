@@ -56,7 +56,7 @@ func (d *driver) checkNotTruncated() {
 	if d.help.IsOpen() { // text hidden by the help box does not count
 		view = strings.Join(d.help.Over(d.look, make([]string, 200), d.w, d.Model.screen(), nil), "\n")
 	}
-	for _, line := range strings.Split(uitest.Plain(view), "\n") {
+	for line := range strings.SplitSeq(uitest.Plain(view), "\n") {
 		if strings.Contains(line, uitest.TruncationMark) {
 			d.t.Errorf("%s vs. %s at %d × %d: %s", d.Model.left.name, d.right.name, d.w, d.h, line)
 		}

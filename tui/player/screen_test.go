@@ -102,8 +102,8 @@ func TestMouseInput(t *testing.T) {
 func (d *driver) click(text string) *driver {
 	d.t.Helper()
 	for y, line := range strings.Split(d.screen(), "\n") {
-		if i := strings.Index(line, text); i >= 0 {
-			d.run(d.update(tea.MouseMsg{X: look.Width(line[:i]), Y: y, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft}))
+		if before, _, ok := strings.Cut(line, text); ok {
+			d.run(d.update(tea.MouseMsg{X: look.Width(before), Y: y, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft}))
 			return d
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // checkNotTruncated reports an error for each line that contains truncated text.
 func checkNotTruncated(t *testing.T, where string, lines ...string) {
 	t.Helper()
-	for _, line := range strings.Split(strings.Join(lines, "\n"), "\n") {
+	for line := range strings.SplitSeq(strings.Join(lines, "\n"), "\n") {
 		if strings.Contains(line, uitest.TruncationMark) {
 			t.Errorf("%s: %s", where, uitest.Plain(line))
 		}

@@ -221,7 +221,7 @@ start 1
 // syncMessages runs f and returns the synchronization messages sent in one direction, such as "2→3".
 func syncMessages(w *cluster, direction string, f func()) string {
 	var all []string
-	for _, line := range strings.Split(transcript(w, f), "\n") {
+	for line := range strings.SplitSeq(transcript(w, f), "\n") {
 		if _, m, ok := strings.Cut(line, direction+" "); ok && !strings.Contains(line, "delivers") {
 			switch word, _, _ := strings.Cut(m, " "); word {
 			case "diff", "trunc", "snap", "proposal", "newLeader":

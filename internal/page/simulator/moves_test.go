@@ -43,7 +43,7 @@ func TestNextMoves(t *testing.T) {
 
 func TestDigitsWorkInCrowd(t *testing.T) {
 	groups := send(t, new(Simulator), Request{Ask: "ideas", Link: "lesson=queue,set=n=30", Step: 5}).Groups
-	for _, digit := range strings.Split("123456789", "") {
+	for digit := range strings.SplitSeq("123456789", "") {
 		if !slices.ContainsFunc(groups, func(g optionGroup) bool { return g.Key == digit && g.Node == "c"+digit }) {
 			t.Errorf("%s selects no client", digit)
 		}

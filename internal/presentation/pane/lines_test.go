@@ -22,7 +22,7 @@ func TestStructuredTextMatchesView(t *testing.T) {
 				drawn := strings.Fields(uitest.Text(p.View(m, 250, 60)))
 				for _, line := range p.Lines(m) {
 					for _, part := range line {
-						for _, word := range strings.Fields(part.Text) {
+						for word := range strings.FieldsSeq(part.Text) {
 							if !slices.Contains(drawn, word) && !slices.Contains(abbreviated, word) {
 								t.Errorf("%s, beat %d, %s: Says has %q, but View lacks %q", lesson, beat, p.Name(), part.Text, word)
 							}

@@ -43,7 +43,7 @@ func (m *Moment) searchText(r *row) string {
 		text := r.msg.Text[:min(len(r.msg.Text), maxLabelBytes)]
 		write(r.msg.Op.String(), r.msg.Path, story.ShortName(r.msg.Path), text, r.msg.Err)
 		write(story.Operation(r.msg.Op.String()))
-		for _, name := range strings.Split(text, "/") { // components of the reply, such as the created path
+		for name := range strings.SplitSeq(text, "/") { // components of the reply, such as the created path
 			write(story.ShortName(name))
 		}
 	}

@@ -88,7 +88,7 @@ func (r *renderer) block(n ast.Node, w int) (lines []string) {
 			return look.Wrap(r.inline(n, nil), w)
 		}
 	}
-	for _, l := range strings.Split(strings.TrimSuffix(string(n.Lines().Value(r.source)), "\n"), "\n") {
+	for l := range strings.SplitSeq(strings.TrimSuffix(string(n.Lines().Value(r.source)), "\n"), "\n") {
 		lines = append(lines, cells.Truncate("  "+l, w, ""))
 	}
 	return lines

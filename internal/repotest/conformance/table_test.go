@@ -105,7 +105,7 @@ func escapeUnprintable(text string) string {
 // wrapCell splits text into lines that fit a cell, at spaces where possible.
 func wrapCell(text string) []string {
 	var lines []string
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		for utf8.RuneCountInString(line) > maxCellWidth {
 			at := len(string([]rune(line)[:maxCellWidth]))
 			if space := strings.LastIndexByte(line[:at], ' '); space > maxCellWidth/2 {

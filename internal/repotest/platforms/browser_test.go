@@ -102,7 +102,7 @@ func (b *browser) press(keys string, modifiers ...string) {
 	for _, key := range modifiers {
 		actions = append(actions, object{"type": "keyDown", "value": key})
 	}
-	for _, key := range strings.Split(keys, "") {
+	for key := range strings.SplitSeq(keys, "") {
 		actions = append(actions, object{"type": "keyDown", "value": key}, object{"type": "keyUp", "value": key})
 	}
 	for _, key := range modifiers {

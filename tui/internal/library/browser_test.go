@@ -177,12 +177,12 @@ func TestFilterLessons(t *testing.T) {
 	d.press("/", "lessons: │", "type to filter")
 	d.press("j", "lessons: j│") // letters are text here, not commands
 	d.press("backspace", "lessons: │")
-	for _, k := range strings.Split("crashes wakeup", "") {
+	for k := range strings.SplitSeq("crashes wakeup", "") {
 		d.press(k)
 	}
 	d.check("crashes wakeup", "▸ · When a predecessor crashes", "-The herd")
 	d.press("ctrl+u", "Beyond locks")
-	for _, k := range strings.Split("predecessor", "") {
+	for k := range strings.SplitSeq("predecessor", "") {
 		d.press(k)
 	}
 	d.check("predecessor", "The queue", "▸ · When a predecessor crashes", "-The herd") // matched by their tags
@@ -404,7 +404,7 @@ func TestMouseInput(t *testing.T) {
 	click := func(text string) tea.Cmd {
 		t.Helper()
 		for y, line := range strings.Split(d.screen(), "\n") {
-			if x := strings.Index(line, text); x >= 0 {
+			if strings.Contains(line, text) {
 				return d.Model.Update(tea.MouseMsg{X: 5, Y: y, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
 			}
 		}

@@ -168,7 +168,7 @@ func paramLabel(p scenarios.Param) string {
 // errorLines renders an error message, wrapped to w cells.
 func (m *Model) errorLines(err string, w int) []string {
 	var lines []string
-	for _, part := range strings.Split(err, "\n") {
+	for part := range strings.SplitSeq(err, "\n") {
 		for _, line := range look.Wrap(part, max(1, w-4)) {
 			sign := " "
 			if len(lines) == 0 {

@@ -104,7 +104,7 @@ func (m *Model) entryLines(e *entry, selected bool, w, detail int) []string {
 func (m *Model) matchingTags(e *entry, w int) string {
 	var tags []string
 	for _, tag := range e.scenario.DisplayTags() {
-		for _, word := range strings.Fields(strings.ToLower(m.filter.String())) {
+		for word := range strings.FieldsSeq(strings.ToLower(m.filter.String())) {
 			if strings.Contains(strings.ToLower(tag), word) && !strings.Contains(strings.ToLower(i18n.Text(e.scenario.Title)), word) {
 				tags = append(tags, tag)
 				break

@@ -22,7 +22,7 @@ func TestNoTruncation(t *testing.T) {
 			if d.overlay != nil { // ignore the text that the dialog covers
 				view = strings.Join(append(d.overlay.view(d.Model, min(d.w-4, 76), d.h-2), d.footer()), "\n")
 			}
-			for _, line := range strings.Split(uitest.Plain(view), "\n") {
+			for line := range strings.SplitSeq(uitest.Plain(view), "\n") {
 				if strings.Contains(line, uitest.TruncationMark) {
 					t.Errorf("%s at %v, %s: %s", what, size, d.selectedEntry().lesson, line)
 				}
