@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
@@ -31,6 +31,30 @@ func (d *driver) send(msg tea.Msg) {
 	d.Helper()
 	_, cmd := d.App.Update(msg)
 	d.runCmd(cmd)
+}
+
+// View returns the content of the app's view.
+func (d *driver) View() string { return d.App.View().Content }
+
+// typeAhead types a text so quickly that no command finishes before the last key.
+func (d *driver) typeAhead(text string) {
+	d.Helper()
+	var cmds []tea.Cmd
+	for _, r := range text {
+		_, cmd := d.App.Update(teatest.Key(string(r)))
+		cmds = append(cmds, cmd)
+	}
+	d.runCmd(tea.Batch(cmds...))
+}
+
+// typeKey sends the key with a name, or else types the name as text.
+func (d *driver) typeKey(name string) {
+	d.Helper()
+	if key := teatest.Key(name); key.Code != tea.KeyExtended {
+		d.send(key)
+	} else {
+		d.typeAhead(name)
+	}
 }
 
 // runCmd runs a command as a Bubble Tea program would, but skips timers.
@@ -68,7 +92,7 @@ func receive[T any](t *testing.T, what string, ch <-chan T) (value T) {
 
 func (d *driver) press(key string, want ...string) {
 	d.Helper()
-	d.send(uitest.Key(key))
+	d.typeKey(key)
 	screen := uitest.Plain(d.View())
 	for _, w := range want {
 		if !strings.Contains(screen, w) {
@@ -81,7 +105,7 @@ func (d *driver) press(key string, want ...string) {
 func (d *driver) expectAfter(want string, keys ...string) {
 	d.Helper()
 	for _, key := range keys {
-		d.send(uitest.Key(key))
+		d.typeKey(key)
 	}
 	if screen := uitest.Plain(d.View()); !strings.Contains(screen, want) {
 		d.Fatalf("after %q, no %q in:\n%s", keys, want, screen)
@@ -192,7 +216,7 @@ func TestCtrlCQuits(t *testing.T) {
 
 func TestCtrlZSuspends(t *testing.T) {
 	d := startBrowser(t, Options{})
-	_, cmd := d.App.Update(tea.KeyMsg{Type: tea.KeyCtrlZ})
+	_, cmd := d.App.Update(teatest.Key("ctrl+z"))
 	if _, ok := cmd().(tea.SuspendMsg); !ok {
 		t.Error("Ctrl-Z does not suspend the program")
 	}
@@ -264,16 +288,6 @@ func TestNeedsASCII(t *testing.T) {
 		if got := NeedsASCII(func(name string) string { return c.env[name] }); got != c.want {
 			t.Errorf("%v: %v, want %v", c.env, got, c.want)
 		}
-	}
-}
-
-// Keys that arrive in one message are handled one at a time, so typing "up" is not the arrow key.
-func TestBatchedKeysAreSplit(t *testing.T) {
-	d := startBrowser(t, Options{})
-	d.press("/")
-	d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("up")})
-	if screen := uitest.Plain(d.View()); !strings.Contains(screen, "lessons: up") {
-		t.Errorf("the filter did not receive the keys:\n%s", screen)
 	}
 }
 

@@ -4,9 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
 	"lockstep/internal/text/cells"
-	"lockstep/tui/internal/terminal"
 )
+
+func (d *driver) cursor() *tea.Cursor { return d.App.View().Cursor }
 
 func TestCaretFollowsTypedText(t *testing.T) {
 	for _, c := range []struct{ item, keys string }{
@@ -17,12 +20,12 @@ func TestCaretFollowsTypedText(t *testing.T) {
 		d.pressEach(c.keys + " 锁a锁 left")
 		before, _, _ := strings.Cut(d.screen(), "锁a")
 		lines := strings.Split(before+"锁a", "\n")
-		want := terminal.Caret{Column: cells.Width(lines[len(lines)-1]) + 1, Row: len(lines)}
-		if d.caret != want {
-			t.Errorf("the caret is at %v, want %v:\n%s", d.caret, want, d.screen())
+		want := tea.Position{X: cells.Width(lines[len(lines)-1]), Y: len(lines) - 1}
+		if got := d.cursor(); got == nil || got.Position != want {
+			t.Errorf("the caret is at %v, want %v:\n%s", got, want, d.screen())
 		}
-		if d.press("f1"); d.caret != (terminal.Caret{}) {
-			t.Errorf("the help has a caret at %v:\n%s", d.caret, d.screen())
+		if d.press("f1"); d.cursor() != nil {
+			t.Errorf("the help has a caret at %v:\n%s", d.cursor(), d.screen())
 		}
 	}
 }

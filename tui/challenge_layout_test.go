@@ -9,12 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
@@ -200,7 +201,7 @@ func (g *gameWatcher) checkFrame() {
 	if got := g.findMenu(); got != g.menu {
 		g.fail("the menu has moved from %v to %v", g.menu, got)
 	}
-	if g.opts.ASCII {
+	if g.look.Signs == look.ASCII {
 		isSign := func(r rune) bool { return '~' < r && r < 0x3000 }
 		if i := strings.IndexFunc(g.screen(), isSign); i >= 0 {
 			g.fail("%.5q is not ASCII", g.screen()[i:])
@@ -340,7 +341,7 @@ func TestChallengesAreWhole(t *testing.T) {
 
 func TestChallengesInTheSmallestWindow(t *testing.T) {
 	tier.Slow(t)
-	watchGames(t, Options{ASCII: true}, 60, 18, func(g *gameWatcher) {
+	watchGames(t, Options{Look: uitest.PlainLook(true)}, 60, 18, func(g *gameWatcher) {
 		g.playToWin()
 		g.playAtRandom()
 	})

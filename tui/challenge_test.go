@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/catalog"
@@ -60,7 +60,7 @@ func TestChallengesFromTheList(t *testing.T) {
 }
 
 func TestChallengeFitsAnyWindow(t *testing.T) {
-	app := newApp(t.Context(), Options{ASCII: true})
+	app := newApp(t.Context(), Options{Look: uitest.PlainLook(true)})
 	app.openChallenge("queue-unchecked")
 	d := &driver{T: t, App: app}
 	for key := range strings.FieldsSeq("1 1 2 3 3 3 c down esc 4") {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/look"
@@ -20,7 +20,7 @@ func (d *driver) clickOn(text, want string) {
 		d.Fatalf("there is no %q to click on:\n%s", text, screen)
 	}
 	lineStart := strings.LastIndex(screen[:i], "\n") + 1
-	d.send(tea.MouseMsg{X: look.Width(screen[lineStart:i]), Y: strings.Count(screen[:i], "\n"), Button: tea.MouseButtonLeft})
+	d.send(tea.MouseClickMsg{X: look.Width(screen[lineStart:i]), Y: strings.Count(screen[:i], "\n"), Button: tea.MouseLeft})
 	if screen := uitest.Plain(d.View()); !strings.Contains(screen, want) {
 		d.Fatalf("after a click on %q there is no %q:\n%s", text, want, screen)
 	}
@@ -28,7 +28,7 @@ func (d *driver) clickOn(text, want string) {
 
 // eachLook runs a test with and without colors, because a button is drawn differently in each.
 func eachLook(t *testing.T, test func(*testing.T, Options)) {
-	for name, l := range map[string]*look.Look{"plain": nil, "colors": look.Unpainted(uitest.ColourRenderer(true), false, true)} {
+	for name, l := range map[string]*look.Look{"plain": nil, "colors": uitest.ColourLook(look.DarkBackground)} {
 		t.Run(name, func(t *testing.T) {
 			opts := freshHome(t)
 			opts.Look = l

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/check"
@@ -328,7 +328,7 @@ func TestRepeatedKeysOpenAndCloseOneConfirmation(t *testing.T) {
 	d.opts.Confirmer = agreeing()
 	before := d.screen()
 	for _, keys := range []string{"ZZ", "qq"} {
-		d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(keys)})
+		d.typeAhead(keys)
 	}
 	if d.screen() != before {
 		t.Errorf("the screen is:\n%s", d.screen())

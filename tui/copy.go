@@ -4,12 +4,11 @@ import (
 	"fmt"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/internal/terminal"
 )
 
 // copyText sends a link or a command to the clipboard. The notice shows it, because no terminal confirms a copy.
@@ -22,7 +21,7 @@ func (a *App) copyText(text string) tea.Cmd {
 		}
 		return messages.T("copy.requested", "text", text)
 	}
-	return func() tea.Msg { return terminal.Copy(text) }
+	return tea.SetClipboard(termtext.Escape(text)) // it may be pasted into a terminal
 }
 
 // commandThatOpens returns the command that opens a link that the active screen has copied. It returns "" for a text that

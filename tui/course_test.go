@@ -10,11 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/player"
@@ -91,11 +92,11 @@ func (d *driver) finish() (seen string) {
 func (d *driver) solve() {
 	plan := d.top().(*player.Model).Recording().Plan
 	solution := plan.Exercise.Solution.Inlined()
-	d.send(tea.KeyMsg{Type: tea.KeyCtrlEnd})
+	d.send(teatest.Key("ctrl+end"))
 	for range len(plan.Starter()) + len(solution) { // the text may be an earlier answer
-		d.send(tea.KeyMsg{Type: tea.KeyBackspace})
+		d.send(tea.KeyPressMsg{Code: tea.KeyBackspace})
 	}
-	d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(solution), Paste: true})
+	d.send(tea.PasteMsg{Content: solution})
 	d.press("ctrl+s")
 }
 

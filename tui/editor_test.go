@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/teatest"
@@ -35,7 +37,7 @@ func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
 			for n := 0; n <= w; n++ {
 				code.WriteString(strings.Repeat(unit, n) + "\n")
 			}
-			d.Update(teatest.Paste(code.String() + "# last"))
+			d.Update(tea.PasteMsg{Content: code.String() + "# last"})
 			d.hurry("x", "ctrl+z", "!")
 			if !strings.Contains(d.screen(), "# last!") {
 				t.Fatalf("at %d columns, undo loses the cursor:\n%s", w, d.screen())
@@ -71,14 +73,14 @@ func TestTypingSurvivesAKill(t *testing.T) {
 		}
 		opts := freshHome(t)
 		d := startAt(t, opts, it.ID())
-		d.send(teatest.Paste("# before the first save\n"))
+		d.send(tea.PasteMsg{Content: "# before the first save\n"})
 
 		d = startAt(t, opts, it.ID())
 		d.expectAfter("Restored your unsaved changes")
 		d.expectAfter("# before the first save", "ctrl+z")
 		d.press("(", "# before the first save(")
 		d.expectAfter("", "enter", "(", "ctrl+s", "e") // a syntax error, which needs no grading
-		d.send(teatest.Paste("# after it\n"))
+		d.send(tea.PasteMsg{Content: "# after it\n"})
 
 		d = startAt(t, opts, it.ID())
 		d.expectAfter("# after it")
@@ -99,7 +101,7 @@ func TestNothingIsDiscardedWithoutAQuestion(t *testing.T) {
 	for key, name := range map[string]string{"ctrl+d": "Ctrl-D", "ctrl+c": "Ctrl-C", "esc": "Esc"} {
 		for _, w := range []int{80, 59} {
 			d := openItem(t, "type.tree")
-			d.send(teatest.Paste("create /mine\n"))
+			d.send(tea.PasteMsg{Content: "create /mine\n"})
 			d.send(size(w, 24))
 			d.press(key, "Press "+name+" again")
 			if d.press(key); isActive[*shellScreen](d.App) {
@@ -165,9 +167,9 @@ func TestCourseWorksWithoutStorage(t *testing.T) {
 			}
 		}
 		open("write.own-lock")
-		d.send(teatest.Paste("# mine\n"))
+		d.send(tea.PasteMsg{Content: "# mine\n"})
 		d.expectAfter("A crash would lose your changes", "left")
-		d.send(teatest.Paste(lessonPlan(t, "own-lock").Exercise.Solution.Inlined()))
+		d.send(tea.PasteMsg{Content: lessonPlan(t, "own-lock").Exercise.Solution.Inlined()})
 		d.press("ctrl+s", "Cannot save your code", "✓", course.ContinueLabel())
 		if d.press("enter"); !d.course.Finished(course.Find("write.own-lock")) {
 			t.Errorf("the exercise is not finished:\n%s", d.screen())

@@ -204,7 +204,7 @@ func TestCaretInFoldedWindow(t *testing.T) {
 		d := openFolded(t, item)
 		d.pressEach(keys + " xyz")
 		if !d.caretFollows("xyz") {
-			t.Errorf("the caret is at %v:\n%s", d.caret, d.screen())
+			t.Errorf("the caret is at %v:\n%s", d.cursor(), d.screen())
 		}
 	}
 }

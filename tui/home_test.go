@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
@@ -106,7 +104,7 @@ func TestArrowsReachTheEndOnlyAfterTheCourse(t *testing.T) {
 func TestSlashSearchesTheLibrary(t *testing.T) {
 	for _, word := range []string{"redis", "crash", "queue"} {
 		d := startCourse(t, Options{})
-		d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("/" + word)})
+		d.typeAhead("/" + word)
 		d.expectText("lessons: " + word)
 	}
 	d := startCourse(t, Options{})

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
@@ -201,7 +201,7 @@ func TestEveryKeyInEveryLineField(t *testing.T) {
 			for left := range len([]rune(text)) + 1 {
 				for key := range strings.FieldsSeq("alt+d alt+delete alt+backspace alt+left alt+right ctrl+w ctrl+k ctrl+t delete") {
 					d.expectAfter("", "end", "ctrl+u")
-					d.send(teatest.Paste(text))
+					d.send(tea.PasteMsg{Content: text})
 					for range left {
 						d.send(teatest.Key("left"))
 					}

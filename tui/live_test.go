@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/fakezk/zkcore"

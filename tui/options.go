@@ -1,8 +1,6 @@
 package tui
 
 import (
-	"github.com/charmbracelet/lipgloss"
-
 	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/confirm"
@@ -10,17 +8,16 @@ import (
 
 // Options configures an [App].
 type Options struct {
-	Renderer *lipgloss.Renderer // the terminal's renderer; nil for plain text
-	ASCII    bool               // draw with ASCII characters only
-	Look     *look.Look         // replaces Renderer and ASCII unless it is nil
-	NoQuiz   bool               // skip quiz questions
-	Seed     uint64
-	Progress string     // path of the progress file, or ""
-	Editor   string     // external editor command, or ""
-	Locks    string     // directory for edited copies of locks, or ""
-	Base     string     // base URL of the lesson site, or ""
-	Real     RealRunner // starts runs on real servers; nil if unavailable
-	Chapter  int        // number of the chapter at which [Browse] opens the course, or 0 for its map
+	Look       *look.Look // nil for plain text
+	KeepsSigns bool       // the user has chosen the signs of Look, so the terminal's answers do not change them
+	NoQuiz     bool       // skip quiz questions
+	Seed       uint64
+	Progress   string     // path of the progress file, or ""
+	Editor     string     // external editor command, or ""
+	Locks      string     // directory for edited copies of locks, or ""
+	Base       string     // base URL of the lesson site, or ""
+	Real       RealRunner // starts runs on real servers; nil if unavailable
+	Chapter    int        // number of the chapter at which [Browse] opens the course, or 0 for its map
 
 	// RealAccepts reports whether Real can run a plan. If it is nil, Real is tried for every plan.
 	RealAccepts func(*scenarios.Plan) bool

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
@@ -25,7 +25,7 @@ import (
 // that no action needs one.
 
 // specialKey matches the name or the Bubble Tea constant of a key that is not plain.
-var specialKey = regexp.MustCompile(`^((ctrl|alt|shift)\+.+|f\d+|pgup|pgdown|home|end|insert|delete|Key(Ctrl.+|Shift.+|F\d+|Pg.+|Home|End|Insert|Delete))$`)
+var specialKey = regexp.MustCompile(`^((ctrl|alt|shift)\+.+|f\d+|pgup|pgdown|home|end|insert|delete|Key(F\d+|Pg.+|Home|End|Insert|Delete))$`)
 
 func TestExerciseWithPlainKeys(t *testing.T) {
 	d := startAt(t, freshHome(t), "fix.crash-persistent")
@@ -50,13 +50,14 @@ func TestExerciseWithPlainKeys(t *testing.T) {
 // caretFollows reports whether the caret is just after a text, which must be on a line without wide characters.
 func (d *driver) caretFollows(text string) bool {
 	lines := strings.Split(d.screen(), "\n")
-	return d.caret.Row > 0 && strings.HasSuffix(string([]rune(lines[d.caret.Row-1])[:d.caret.Column-1]), text)
+	at := d.cursor()
+	return at != nil && strings.HasSuffix(string([]rune(lines[at.Y])[:at.X]), text)
 }
 
 func TestPasteClosesTheEditorsMenu(t *testing.T) {
 	d := openItem(t, "fix.crash-persistent")
 	d.expectAfter("keep editing", "esc")
-	d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("# pasted\n"), Paste: true})
+	d.send(tea.PasteMsg{Content: "# pasted\n"})
 	if screen := d.screen(); !strings.Contains(screen, "# pasted") || strings.Contains(screen, "keep editing") {
 		t.Errorf("the paste has not reached the code:\n%s", screen)
 	}
@@ -179,14 +180,13 @@ func TestNoActionNeedsASpecialKey(t *testing.T) {
 }
 
 // keyName matches the name or the Bubble Tea constant of a key that no other string is likely to equal.
-var keyName = regexp.MustCompile(`^(enter|esc|tab|up|down|left|right|Key(Enter|Esc|Tab|Up|Down|Left|Right))$|` + specialKey.String())
+var keyName = regexp.MustCompile(`^(enter|esc|tab|up|down|left|right|Key(Enter|Esc|Escape|Tab|Up|Down|Left|Right))$|` + specialKey.String())
 
 // mayNameKeys matches the files and keys that do not bind an action.
 var mayNameKeys = regexp.MustCompile(strings.Join([]string{
 	`^internal/(terminal/|click/keyname|teatest/keys|textedit/)`, // these convert keys, or edit text
-	` KeyCtrl[CZ]$`,                        // the terminal's interrupt and suspension
-	`^(app|keys).go Key(F2|Esc|Enter)$`,    // the app only observes them
-	`^player/editor_(actions|history).go `, // the keys that follow a hurried Esc, and those that type
+	`^(app|keys).go Key(F2|Escape)$`,                             // the app only observes them
+	`^player/editor_(actions|history).go `,                       // the keys that follow a hurried Esc, and those that type
 }, "|"))
 
 // A screen that compared a key's name would have a binding that the help and the manual lack.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/repotest/teatest"
 	"lockstep/tui/internal/shell"
@@ -30,13 +30,12 @@ type input struct {
 
 func (in input) String() (s string) {
 	switch msg := in.msg.(type) {
-	case tea.KeyMsg:
+	case tea.KeyPressMsg:
 		s = strconv.Quote(msg.String())
-		if msg.Paste {
-			s = fmt.Sprintf("paste(%+q)", string(msg.Runes))
-		}
+	case tea.PasteMsg:
+		s = fmt.Sprintf("paste(%+q)", msg.Content)
 	case tea.MouseMsg:
-		s = fmt.Sprintf("mouse(%s,%d,%d)", msg, msg.X, msg.Y)
+		s = fmt.Sprintf("%T(%s,%d,%d)", msg, msg, msg.Mouse().X, msg.Mouse().Y)
 	case tea.WindowSizeMsg:
 		s = fmt.Sprintf("resize(%dx%d)", msg.Width, msg.Height)
 	default:
@@ -128,7 +127,7 @@ func (s *session) nextInputs() []tea.Msg {
 	case isActive[*shellScreen](s.app):
 		actions = append(actions,
 			action{20, func() []tea.Msg {
-				return append(presses("ctrl+u"), teatest.Paste(pick(r, shellLines...)), teatest.Key("enter"))
+				return append(presses("ctrl+u"), tea.PasteMsg{Content: pick(r, shellLines...)}, teatest.Key("enter"))
 			}},
 			action{20, s.randomEdit},
 			action{4, func() []tea.Msg { return presses("ctrl+u", "tab", pick(r, menuKeys...)) }},
@@ -140,7 +139,7 @@ func (s *session) nextInputs() []tea.Msg {
 			action{3, func() []tea.Msg { return presses("esc", "esc", "y") }},
 			action{5, func() []tea.Msg { return presses("esc", pick(r, menuKeys...)) }},
 			action{3, func() []tea.Msg { return append([]tea.Msg{smallSize(r)}, presses(pick(r, commandKeys...), "y")...) }},
-			action{3, one(func() tea.Msg { return teatest.Paste(fmt.Sprintf("#%s%d", marker, r.Int())) })})
+			action{3, one(func() tea.Msg { return tea.PasteMsg{Content: fmt.Sprintf("#%s%d", marker, r.Int())} })})
 	default:
 		actions = append(actions, action{50, oneOf(usefulKeys)})
 		if isActive[*player.Model](s.app) {
@@ -186,22 +185,26 @@ func (s *session) randomPaste() tea.Msg {
 	if r.IntN(4) == 0 {
 		text += strings.Repeat(pick(r, "x", "锁", "ab ", " "), r.IntN(90))
 	}
-	return teatest.Paste(text)
+	return tea.PasteMsg{Content: text}
 }
 
 func (s *session) randomClicks() []tea.Msg {
 	r := s.random
-	m := tea.MouseMsg{X: r.IntN(s.app.w), Y: r.IntN(s.app.h), Button: tea.MouseButtonLeft}
+	m := tea.Mouse{X: r.IntN(s.app.w), Y: r.IntN(s.app.h), Button: tea.MouseLeft}
 	if r.IntN(2) == 0 {
 		m.Button = tea.MouseButton(r.IntN(int(tea.MouseButton11) + 1))
-	}
-	if r.IntN(3) == 0 {
-		m.Action = pick(r, tea.MouseActionRelease, tea.MouseActionMotion)
 	}
 	if r.IntN(4) == 0 { // the key bar or the timeline
 		m.Y = max(0, s.app.h-1-r.IntN(2))
 	}
-	return slices.Repeat([]tea.Msg{m}, 1+r.IntN(2))
+	var msg tea.Msg = tea.MouseClickMsg(m)
+	switch isWheel := tea.MouseWheelUp <= m.Button && m.Button <= tea.MouseWheelRight; {
+	case isWheel:
+		msg = tea.MouseWheelMsg(m)
+	case r.IntN(3) == 0:
+		msg = pick[tea.Msg](r, tea.MouseReleaseMsg(m), tea.MouseMotionMsg(m))
+	}
+	return slices.Repeat([]tea.Msg{msg}, 1+r.IntN(2))
 }
 
 // solution returns inputs that bring the open item nearer to its end, which random keys rarely reach.
@@ -209,14 +212,14 @@ func (s *session) solution() []tea.Msg {
 	switch top := s.app.top().(type) {
 	case *shellScreen:
 		if task := top.Task(); task != nil {
-			return append(presses("ctrl+e", "ctrl+u"), teatest.Paste("reset\n"+strings.Join(task.Solution, "\n")+"\n"))
+			return append(presses("ctrl+e", "ctrl+u"), tea.PasteMsg{Content: "reset\n" + strings.Join(task.Solution, "\n") + "\n"})
 		}
 	case *challengeScreen:
 		return slices.Concat(presses("r"), slices.Repeat(presses("h", "h", "enter"), top.Position.Par), presses("Z")[:s.random.IntN(2)])
 	case *player.Model:
 		if solution := top.Recording().Plan.Exercise.Solution; s.isEditing() && solution != nil { // the old code becomes a string
-			return []tea.Msg{teatest.Key("ctrl+home"), teatest.Paste(solution.Inlined() + "\nr'''"),
-				teatest.Key("ctrl+end"), teatest.Paste("\n'''"), teatest.Key("ctrl+s")}
+			return []tea.Msg{teatest.Key("ctrl+home"), tea.PasteMsg{Content: solution.Inlined() + "\nr'''"},
+				teatest.Key("ctrl+end"), tea.PasteMsg{Content: "\n'''"}, teatest.Key("ctrl+s")}
 		}
 	}
 	return slices.Repeat(presses("enter"), 8)
@@ -225,17 +228,20 @@ func (s *session) solution() []tea.Msg {
 // isSafe reports whether an input cannot name a file outside the session's directory. Once a key may have opened a
 // prompt for a file name, separators are not typed on that screen. In the shell, completion must not produce "save".
 func (s *session) isSafe(msg tea.Msg) bool {
-	k, ok := s.app.targets.Translate(msg).(tea.KeyMsg)
-	if !ok {
+	k, ok := s.app.targets.Translate(msg).(tea.KeyPressMsg)
+	text := k.Text
+	if paste, isPaste := msg.(tea.PasteMsg); isPaste {
+		text = paste.Content
+	} else if !ok {
 		return true
 	}
 	if isActive[*shellScreen](s.app) {
 		lines := strings.Split(s.frame, "\n")
 		mayStartSave := s.isSmall() || s.app.notice != nil || strings.Contains(strings.ToLower(lines[len(lines)-1-shell.LinesBelowPrompt]), "sa")
-		return k.Type != tea.KeyTab || !mayStartSave
+		return k.Code != tea.KeyTab || !mayStartSave
 	}
 	if name := k.String(); (name == "W" || name == "o") && !s.isEditing() {
 		s.mayAskForFile[s.app.top()] = true
 	}
-	return !s.mayAskForFile[s.app.top()] || s.isEditing() || !strings.ContainsAny(string(k.Runes), `/\`)
+	return !s.mayAskForFile[s.app.top()] || s.isEditing() || !strings.ContainsAny(text, `/\`)
 }

@@ -19,7 +19,8 @@ import (
 	"time"
 	"unicode"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
@@ -92,10 +93,11 @@ func newSession(t *testing.T, start string, seed uint64) *session {
 	r := rand.New(rand.NewPCG(seed, hash.Sum64()))
 	dir := t.TempDir()
 	t.Chdir(dir)
-	opts := Options{Seed: 1, ASCII: r.IntN(8) == 0, Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
+	ascii := r.IntN(8) == 0
+	opts := Options{Seed: 1, Look: uitest.PlainLook(ascii), Progress: filepath.Join(dir, "progress.json"), Locks: filepath.Join(dir, "locks")}
 	opts.Confirmer = pick(r, agreeing(), agreeing(), differing(), unavailable())
 	if r.IntN(2) == 0 {
-		opts.Look = look.Unpainted(uitest.ColourRenderer(true), opts.ASCII, true)
+		opts.Look = look.New(colorprofile.ANSI256, look.DarkBackground, ascii)
 	}
 	return &session{T: t, start: start, seed: seed, random: r, opts: opts, mayAskForFile: map[screen]bool{}}
 }
@@ -199,7 +201,7 @@ func (s *session) update(msg tea.Msg) {
 	var view string
 	s.guard("the app", func() {
 		_, cmd = s.app.Update(msg)
-		view = s.app.View()
+		view = s.app.View().Content
 	})
 	if cmd != nil && !teatest.IsTimer(cmd) { // a timer by itself belongs to playback, and would take seconds
 		s.pending = append(s.pending, cmd)
@@ -334,18 +336,22 @@ type observation struct {
 
 func (s *session) observe(msg tea.Msg) observation {
 	o := observation{input: input{msg: msg}.String(), files: s.readLocks(`\.draft`), finished: s.finishedItems()}
-	k, isKey := s.app.targets.Translate(msg).(tea.KeyMsg)
+	if paste, ok := msg.(tea.PasteMsg); ok { // in the shell, it may submit a line
+		o.edits = s.isEditing()
+		if strings.Contains(s.keyBar(), "ctrl+s") {
+			o.pasted = paste.Content
+		}
+		return o
+	}
+	k, isKey := s.app.targets.Translate(msg).(tea.KeyPressMsg)
 	if !isKey {
 		return o
 	}
-	o.input = s.app.normalize(k).String()
+	o.input = k.String()
 	o.edits = s.isEditing() && !slices.Contains(commandKeys, o.input)
 	o.answered = strings.EqualFold(o.input, "y") && (s.asksYesOrNo() || !s.isLegible())
-	if k.Paste && strings.Contains(s.keyBar(), "ctrl+s") {
-		o.pasted = string(k.Runes)
-	}
 	// A line that the user submits may be "next" or "quit", which need no question.
-	submits := k.Paste || k.Type == tea.KeyEnter || k.Type == tea.KeyCtrlJ
+	submits := k.Code == tea.KeyEnter
 	if shell, ok := s.app.top().(*shellScreen); ok && !submits && s.isLegible() && !strings.Contains(s.frame, "FILE") {
 		if progress, commands := shell.Progress(); commands > 0 && !progress.Solved {
 			o.shell = shell

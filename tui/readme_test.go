@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"html"
+	"image/color"
 	"os"
 	"regexp"
 	"strconv"
 	"strings"
 	"testing"
 
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -62,11 +63,11 @@ func TestReadmeScreenIsUpToDate(t *testing.T) {
 		for _, p := range readmePictures {
 			t.Run(language+"/"+p.name, func(t *testing.T) {
 				defer i18n.Use(language)()
-				app := p.open(t, Options{Seed: 1, NoQuiz: true, Renderer: uitest.ColourRenderer(true)})
+				app := p.open(t, Options{Seed: 1, NoQuiz: true, Look: uitest.ColourLook(look.BlackBackground)})
 				launch := func(_ *testing.T, d *driver) { d.App = app }
 				(&capture{title: p.name, w: w, h: h, start: launch, keys: p.keys, want: []string{p.want}}).screen(t)
 				file := "docs/" + p.name + suffix + ".svg"
-				checkGolden(t, "../"+file, []byte(screenSVG(t, app.View(), w, h)))
+				checkGolden(t, "../"+file, []byte(screenSVG(t, app.View().Content, w, h)))
 				checkFollowsCommand(t, "../README"+suffix+".md", file, p.command)
 			})
 		}
@@ -93,6 +94,11 @@ type pen struct {
 
 var styleSequence = regexp.MustCompile(`\x1b\[([0-9;]*)m`)
 
+func hexColour(c color.Color) string {
+	r, g, b, _ := c.RGBA()
+	return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8)
+}
+
 // apply changes the pen as the parameters of a sequence say.
 func (p *pen) apply(t *testing.T, parameters string) {
 	for codes := strings.Split(parameters, ";"); len(codes) > 0; codes = codes[1:] {
@@ -105,7 +111,7 @@ func (p *pen) apply(t *testing.T, parameters string) {
 			p.reverse = true
 		case "38", "48": // followed by 5 and one of 256 colors
 			n, _ := strconv.Atoi(codes[2])
-			*map[string]*string{"38": &p.foreground, "48": &p.background}[codes[0]] = termenv.ANSI256Color(n).String()
+			*map[string]*string{"38": &p.foreground, "48": &p.background}[codes[0]] = hexColour(ansi.IndexedColor(n))
 			codes = codes[2:]
 		default:
 			t.Fatalf("the picture cannot draw the style %s", parameters)

@@ -1,7 +1,7 @@
 package tui
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/tui/compare"
@@ -114,7 +114,7 @@ func (a *App) isCurrent(msg tea.Msg) bool {
 // updateCoveredScreens passes the results of background work to the screens below the active one that await them.
 func (a *App) updateCoveredScreens(msg tea.Msg) tea.Cmd {
 	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg, click.Hit:
+	case tea.KeyPressMsg, tea.PasteMsg, tea.MouseMsg, click.Hit:
 		return nil
 	}
 	var cmds []tea.Cmd

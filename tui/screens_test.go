@@ -9,8 +9,8 @@ import (
 	"testing"
 	"text/template"
 
+	tea "charm.land/bubbletea/v2"
 	"github.com/aymanbagabas/go-udiff"
-	tea "github.com/charmbracelet/bubbletea"
 
 	"lockstep/internal/course/progress"
 	"lockstep/internal/presentation/keytext"

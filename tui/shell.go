@@ -6,7 +6,7 @@ import (
 	"io"
 	"io/fs"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"

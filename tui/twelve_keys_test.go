@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
@@ -27,7 +27,7 @@ func (b beginner) press(actions ...keys.Action) {
 }
 
 func (b beginner) write(text string) {
-	b.d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true})
+	b.d.send(tea.PasteMsg{Content: text})
 }
 
 // replaceCode deletes the editor's text from its end, and types the solution.
@@ -36,13 +36,13 @@ func (b beginner) replaceCode() {
 	solution := plan.Exercise.Solution.Inlined()
 	longest := plan.Starter() + solution // the text may be an earlier answer
 	for range strings.Count(longest, "\n") {
-		b.d.send(tea.KeyMsg{Type: tea.KeyDown})
+		b.d.send(tea.KeyPressMsg{Code: tea.KeyDown})
 	}
 	for range 200 {
-		b.d.send(tea.KeyMsg{Type: tea.KeyRight})
+		b.d.send(tea.KeyPressMsg{Code: tea.KeyRight})
 	}
 	for range len(longest) {
-		b.d.send(tea.KeyMsg{Type: tea.KeyBackspace})
+		b.d.send(tea.KeyPressMsg{Code: tea.KeyBackspace})
 	}
 	b.write(solution)
 }

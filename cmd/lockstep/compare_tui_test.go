@@ -54,7 +54,7 @@ func TestCompareTUIWithoutChart(t *testing.T) {
 		if status := term.waitExit(); status != 0 {
 			t.Errorf("%v: exit status %d, want 0", c, status)
 		}
-		if strings.Contains(term.written.String(), "for n clients") {
+		if strings.Contains(term.screen.Transcript(), "for n clients") {
 			t.Errorf("%v: got a chart, want none", c)
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"os"
 
+	"charm.land/lipgloss/v2"
 	"github.com/inconshreveable/mousetrap"
-	"github.com/muesli/termenv"
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
@@ -17,15 +17,11 @@ import (
 // A double click on Windows opens the course. By default, Cobra would only tell the user to open cmd.exe.
 func init() { cobra.MousetrapHelpText = "" }
 
-// enableEscapes makes a Windows console interpret the escape sequences of colours and progress lines. It returns a
-// function that restores the console. On other systems, it does nothing.
-func enableEscapes() (restore func()) {
-	restoreStdout, _ := termenv.EnableVirtualTerminalProcessing(termenv.NewOutput(os.Stdout)) // a pipe or file needs no mode
-	restoreStderr, _ := termenv.EnableVirtualTerminalProcessing(termenv.NewOutput(os.Stderr))
-	return func() {
-		restoreStderr()
-		restoreStdout()
-	}
+// enableEscapes makes a Windows console interpret the escape sequences of colours and progress lines. On other systems, it
+// does nothing.
+func enableEscapes() {
+	lipgloss.EnableLegacyWindowsANSI(os.Stdout)
+	lipgloss.EnableLegacyWindowsANSI(os.Stderr)
 }
 
 // keepWindowOpen waits for Enter if the program was started by a double click on Windows. The window closes when the

@@ -82,10 +82,7 @@ func (t *terminal) finish(it *course.Item) {
 		t.wait("ctrl+f")
 		t.press(strings.Repeat(pageDown, 10) + end)
 		lines := strings.Count(plan.Starter()+plan.Exercise.Solution.Inlined(), "\n") // the text may be a longer, earlier answer
-		// Bubble Tea reads 256 bytes at a time, and misses the start of a paste that spans two reads.
-		// So wait until it has read everything before the paste.
-		t.press(strings.Repeat(deleteLine, lines) + "#cleared\r")
-		t.wait("#cleared")
+		t.press(strings.Repeat(deleteLine, lines))
 		t.press("\x1b[200~" + plan.Exercise.Solution.Inlined() + "\x1b[201~" + save)
 	default:
 		t.wait(it.PlaceInChapter() + " › " + it.Title()) // the chapter gives way to a long title

@@ -12,7 +12,7 @@ import (
 	"os"
 	"syscall"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/backend"
 	"lockstep/internal/i18n"
@@ -22,9 +22,8 @@ import (
 )
 
 func main() {
-	restoreConsole := enableEscapes()
+	enableEscapes()
 	status := withBallast(Main)
-	restoreConsole()
 	if status == exitInvalidInput {
 		keepWindowOpen()
 	}

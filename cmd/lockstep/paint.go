@@ -1,8 +1,6 @@
 package main
 
 import (
-	"github.com/charmbracelet/lipgloss"
-
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/look"
@@ -11,7 +9,7 @@ import (
 // A painter colors lines if the output is a terminal that supports it. Colour is never the only indication of meaning.
 type painter struct{ look *look.Look }
 
-func newPainter() painter { return painter{look.Lines(lipgloss.DefaultRenderer())} }
+func newPainter() painter { return painter{look.Lines()} }
 
 var lineRoles = map[story.Category]look.Role{
 	story.Hold: look.Holder, story.Notification: look.Note, story.Wait: look.Waiter, story.Bad: look.Bad,

@@ -48,23 +48,26 @@ func (f *screenFlags) register(cmd *cobra.Command) {
 	cmd.Flags().Uint64Var(&f.seed, "seed", 0, seedUsage)
 }
 
-// look returns the symbols and colors that the flags choose, or else those that suit the terminal.
+// look returns the symbols and colors that the flags choose, or else those that suit the terminal's environment.
 func (f *screenFlags) look(cmd *cobra.Command) *look.Look {
-	terminal, traits := tui.Terminal(), ProbeTerminal()
 	ascii := f.ascii
 	if !cmd.Flags().Changed("ascii") {
-		ascii = tui.NeedsASCII(os.Getenv) || traits.WideLines
+		ascii = tui.NeedsASCII(os.Getenv)
 	}
-	if f.light || f.dark {
-		terminal.SetHasDarkBackground(f.dark)
-		return look.New(terminal, ascii)
+	background := tui.AssumedBackground(os.Getenv)
+	switch {
+	case f.light:
+		background = look.WhiteBackground
+	case f.dark:
+		background = look.BlackBackground
 	}
-	return look.Unpainted(terminal, ascii, traits.KnownBackground)
+	return look.New(tui.ColorProfile(), background, ascii)
 }
 
 func (f *screenFlags) options(cmd *cobra.Command) tui.Options {
 	opts := tui.Options{Look: f.look(cmd), NoQuiz: f.noQuiz, Seed: f.seed, Progress: progress.Path(), Base: f.base,
 		Editor: cmp.Or(os.Getenv("VISUAL"), os.Getenv("EDITOR"))}
+	opts.KeepsSigns = cmd.Flags().Changed("ascii")
 	opts.Confirmer = &screenConfirmer{on: f.on, dialer: f.dialer, log: logTo(cmd)}
 	if opts.Progress != "" {
 		opts.Locks = filepath.Join(filepath.Dir(opts.Progress), "locks")

@@ -149,6 +149,7 @@ func (c *credentials) checkAccepted(t *testing.T, admin *zkclient.Session, flags
 	term.press("q")
 	term.expectExit(0)
 	c.checkNoSecrets(t, "the player's screen", term.written.Bytes())
+	c.checkNoSecrets(t, "the player's screen", []byte(term.screen.Transcript()))
 	for _, name := range []string{"run.trace", "run.cast", "run.html", "record.trace", "record.html", "play.trace", "ordered.trace"} {
 		c.checkFile(t, filepath.Join(c.dir, name))
 	}

@@ -73,7 +73,7 @@ func TestCleanupOnExternalServers(t *testing.T) {
 		term.wait("will retry the cleanup")
 		term.wait("no usable ZooKeeper server")
 		term.expectExit(exitServerUnavailable)
-		if all := term.written.String(); strings.Contains(all, "waiting") {
+		if all := term.screen.Transcript(); strings.Contains(all, "waiting") {
 			t.Errorf("unexpected output about the lock: %q", all)
 		}
 		for _, server := range []int{0, 1} {

@@ -3,44 +3,91 @@
 package main
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
 	"lockstep/realzk/ensemble"
 )
 
-const (
-	paintedBlack, paintedWhite = "48;5;16m", "48;5;231m"
-	themeCyan, midToneBlue     = "38;5;6m", "38;5;32m"
-)
+// colors returns the indexes of the colors of the screen's text, and of its background.
+func (t *terminal) colors() (text, background []ansi.Color) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for y := range t.screen.Height() {
+		for x := range t.screen.Width() {
+			cell := t.screen.CellAt(x, y)
+			if cell.Style.Fg != nil {
+				text = append(text, cell.Style.Fg)
+			}
+			if cell.Style.Bg != nil {
+				background = append(background, cell.Style.Bg)
+			}
+		}
+	}
+	return text, background
+}
 
-// The colors of the home screen suit what the terminal says about itself.
+// The colors of the home screen suit what the terminal says about itself, even if it says so after the first frame.
 func TestTerminalColours(t *testing.T) {
+	const (
+		themeCyan, midToneBlue, darkBlue, lightBlue = ansi.IndexedColor(6), ansi.IndexedColor(32), ansi.IndexedColor(26), ansi.IndexedColor(117)
+		black, white                                = ansi.IndexedColor(16), ansi.IndexedColor(231)
+		isBlack, isWhite                            = "\x1b]11;rgb:0000/0000/0000\a", "\x1b]11;rgb:ffff/ffff/ffff\x1b\\"
+	)
 	for _, c := range []struct {
-		name, env, flag string
-		want            string
+		name, env, flag, answer string
+		text, background        ansi.Color // nil if there is none
 	}{
-		{"multiplexer", "TERM=tmux-256color", "", midToneBlue},
-		{"multiplexer with a plain name", "TERM=screen", "", midToneBlue},
-		{"background in the environment", "COLORFGBG=15;0", "", themeCyan},
-		{"--dark", "TERM=screen-256color", "--dark", paintedBlack},
-		{"--light", "TERM=screen-256color", "--light", paintedWhite},
+		{name: "silent terminal", env: "TERM=xterm-256color", text: midToneBlue},
+		{name: "dark terminal", env: "TERM=xterm-256color", answer: isBlack, text: themeCyan},
+		{name: "light terminal", env: "TERM=xterm-256color", answer: isWhite, text: darkBlue},
+		{name: "multiplexer with a plain name", env: "TERM=screen", text: midToneBlue},
+		{name: "container", env: "TERM=xterm", text: midToneBlue},
+		{name: "no name", env: "TERM=", answer: isBlack, text: ansi.Cyan},
+		{name: "Linux console", env: "TERM=linux", text: ansi.Cyan},
+		{name: "dark background in the environment", env: "COLORFGBG=15;0", text: themeCyan},
+		{name: "light background in the environment", env: "COLORFGBG=0;default;15", text: darkBlue},
+		{name: "any value of NO_COLOR", env: "NO_COLOR=yes", answer: isBlack},
+		{name: "--dark", flag: "--dark", answer: isWhite, text: lightBlue, background: black},
+		{name: "--light", flag: "--light", answer: isBlack, text: darkBlue, background: white},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			env := []string{"CI=", "NO_COLOR=", "COLORFGBG=", "COLORTERM=", c.env}
+			env := []string{"NO_COLOR=", "COLORFGBG=", "COLORTERM=", "TMUX=", cmp.Or(c.env, "TERM=screen-256color")}
 			term := startTerminal(t, env, strings.Fields(c.flag)...)
 			term.wait("Start the course")
-			term.press("q")
+			term.press(c.answer + "?")
+			term.wait("╭ help")
+			text, background := term.colors()
+			if !includes(text, c.text) || !includes(background, c.background) {
+				t.Errorf("got the colors %v on %v, want %v on %v", slices.Compact(text), slices.Compact(background), c.text, c.background)
+			}
+			term.press(ctrlC)
 			term.expectExit(0)
-			all := term.written.String()
-			if !strings.Contains(all, c.want) {
-				t.Errorf("the screen lacks the color %q", c.want)
-			}
-			if isPainted := strings.Contains(all, "48;5;"); isPainted != (c.flag != "") {
-				t.Errorf("the background is painted: %v", isPainted)
-			}
 		})
+	}
+}
+
+// includes reports whether the colors include want or, if that is nil, whether there are none.
+func includes(colors []ansi.Color, want ansi.Color) bool {
+	if want == nil {
+		return len(colors) == 0
+	}
+	return slices.Contains(colors, want)
+}
+
+// A terminal that draws lines two cells wide gets the ASCII signs, unless the user has chosen.
+func TestWideLines(t *testing.T) {
+	const afterWideCharacter = "\x1b[1;3R"
+	for flag, want := range map[string]string{"": "+ help", "--ascii=false": "╭ help"} {
+		term := startTerminal(t, nil, strings.Fields(flag)...)
+		term.wait("Start the course")
+		term.press(afterWideCharacter + "?")
+		term.wait(want)
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 
 	"github.com/creack/pty"
 
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -28,7 +29,8 @@ type terminal struct {
 	mu      sync.Mutex
 	updated chan struct{} // signalled on new output and when the terminal closes
 	written bytes.Buffer
-	offset  int // offset in written up to which wait has matched
+	screen  *teatest.Screen
+	offset  int // offset in the screen's transcript up to which wait has matched
 	closed  bool
 }
 
@@ -38,10 +40,9 @@ func startTerminal(t *testing.T, env []string, args ...string) *terminal {
 	return startInTerminal(t, programCommand(t, args...), 80, env)
 }
 
-// startInTerminal starts a command in a terminal with 24 rows.
+// startInTerminal starts a command in a terminal with 24 rows, which answers no query.
 func startInTerminal(t *testing.T, cmd *exec.Cmd, columns int, env []string) *terminal {
 	t.Helper()
-	// With this TERM, the program does not query the terminal's colors, which the test would not answer.
 	cmd.Env = append(os.Environ(), "TERM=screen-256color", "LC_ALL=C.UTF-8", "XDG_CONFIG_HOME="+t.TempDir())
 	cmd.Env = append(cmd.Env, env...)
 	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: uint16(columns)})
@@ -49,6 +50,7 @@ func startInTerminal(t *testing.T, cmd *exec.Cmd, columns int, env []string) *te
 		t.Fatal(err)
 	}
 	term := &terminal{T: t, file: file, cmd: cmd, updated: make(chan struct{}, 1)}
+	term.screen = teatest.NewScreen(t, columns, 24, io.Discard)
 	go term.readOutput()
 	t.Cleanup(func() {
 		cmd.Process.Kill()
@@ -63,6 +65,7 @@ func (t *terminal) readOutput() {
 		n, err := t.file.Read(buf)
 		t.mu.Lock()
 		t.written.Write(buf[:n])
+		t.screen.Write(buf[:n])
 		t.closed = t.closed || err != nil // the program has closed its end
 		t.mu.Unlock()
 		select {
@@ -81,7 +84,7 @@ func (t *terminal) wait(want string) {
 	timeout := waitTimeout(t.T)
 	for {
 		t.mu.Lock()
-		all, closed := t.written.String(), t.closed
+		all, closed := t.screen.Transcript(), t.closed
 		t.mu.Unlock()
 		if i := strings.Index(all[t.offset:], want); i >= 0 {
 			t.offset += i + len(want)
@@ -290,7 +293,7 @@ func (t *terminal) waitAtEnd(want string) {
 	t.Helper()
 	tier.Eventually(t.T, want, func() bool {
 		t.mu.Lock()
-		isOver := t.closed || strings.Contains(t.written.String()[t.offset:], want)
+		isOver := t.closed || strings.Contains(t.screen.Transcript()[t.offset:], want)
 		t.mu.Unlock()
 		if !isOver {
 			t.press("G")

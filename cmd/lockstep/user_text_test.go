@@ -13,11 +13,12 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	tea "charm.land/bubbletea/v2"
+	"charm.land/lipgloss/v2"
+	"github.com/charmbracelet/colorprofile"
 	"github.com/spf13/cobra"
 
+	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/reflow"
@@ -71,8 +72,7 @@ func printed(t *testing.T, input string, args ...string) (stdout, stderr string)
 	pipeWidth := func() int { return 0 }
 	defer replace(&reflow.Stdout, reflow.NewWriter(termtext.Stdout, pipeWidth))()
 	defer replace(&reflow.Stderr, reflow.NewWriter(termtext.Stderr, pipeWidth))()
-	defer lipgloss.SetColorProfile(lipgloss.ColorProfile())
-	lipgloss.SetColorProfile(termenv.ANSI256)
+	defer replace(&lipgloss.Writer.Profile, colorprofile.ANSI256)()
 
 	Main()
 	checkInert(t, fmt.Sprintf("%.60q", args), out.String()+errOut.String())
@@ -148,10 +148,7 @@ type window struct {
 }
 
 func openWindow(t *testing.T, rec *scenarios.Recording, w, h int) *window {
-	r := lipgloss.NewRenderer(io.Discard)
-	r.SetColorProfile(termenv.ANSI256)
-	r.SetHasDarkBackground(true)
-	win := &window{t, tui.Show(t.Context(), rec, 0, tui.Options{Renderer: r}), w, h}
+	win := &window{t, tui.Show(t.Context(), rec, 0, tui.Options{Look: uitest.ColourLook(look.DarkBackground)}), w, h}
 	win.send(tea.WindowSizeMsg{Width: w, Height: h})
 	return win
 }
@@ -160,7 +157,7 @@ func openWindow(t *testing.T, rec *scenarios.Recording, w, h int) *window {
 func (w *window) send(msg tea.Msg) string {
 	w.Helper()
 	w.app.Update(msg)
-	frame := w.app.View()
+	frame := w.app.View().Content
 	checkInert(w.T, "the player", frame)
 	uitest.CheckSize(w, frame, w.w, w.h)
 	return frame
@@ -324,7 +321,7 @@ func TestRecipeTextIsNoClickTarget(t *testing.T) {
 	clickOn := func(word string) (changed bool) {
 		for y, line := range strings.Split(uitest.Plain(frame), "\n") {
 			if before, _, found := strings.Cut(line, word); found {
-				click := tea.MouseMsg{X: len([]rune(before)), Y: y, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress}
+				click := tea.MouseClickMsg{X: len([]rune(before)), Y: y, Button: tea.MouseLeft}
 				return w.send(click) != frame
 			}
 		}

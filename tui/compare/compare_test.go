@@ -6,12 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
+	tea "charm.land/bubbletea/v2"
 	"pgregory.net/rapid"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -236,9 +234,9 @@ func TestHelpAndQuit(t *testing.T) {
 
 func TestMouseWheelSteps(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelDown})
+	d.Update(tea.MouseWheelMsg{Button: tea.MouseWheelDown})
 	d.wantText(" 2/15")
-	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelUp})
+	d.Update(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
 	d.wantText(" 1/15")
 }
 
@@ -251,7 +249,7 @@ func TestWindowTooSmall(t *testing.T) {
 }
 
 func TestASCIIOutput(t *testing.T) {
-	d := openHerdAndQueue(t, Options{Look: look.New(lipgloss.NewRenderer(discard{}), true)})
+	d := openHerdAndQueue(t, Options{Look: uitest.PlainLook(true)})
 	for _, keys := range [][]string{nil, {"n"}, {"d"}, {"?"}, {"esc", "="}, {"G"}, {"right"}} {
 		d.press(keys...)
 		for _, c := range d.screen() {
@@ -261,10 +259,6 @@ func TestASCIIOutput(t *testing.T) {
 		}
 	}
 }
-
-type discard struct{}
-
-func (discard) Write(p []byte) (int, error) { return len(p), nil }
 
 // The view fills the window exactly, for any size and any sequence of keys.
 func TestViewFillsWindow(t *testing.T) {

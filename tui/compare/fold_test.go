@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
@@ -44,7 +44,7 @@ func TestClickOnChoiceInRightColumn(t *testing.T) {
 		answers bool
 	}{{10, false}, {90, true}} {
 		for range 2 {
-			d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonLeft, X: c.x, Y: y})
+			d.Update(tea.MouseClickMsg{Button: tea.MouseLeft, X: c.x, Y: y})
 		}
 		if given := d.left.quiz.Replies[0].Given; (given != "") != c.answers {
 			t.Errorf("after clicks in column %d, the answer is %q", c.x, given)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/look"
@@ -24,7 +24,7 @@ func (m *Model) screen() *keys.Screen {
 // singleRunActions lists the player's actions that a user may well try in a comparison.
 var singleRunActions = []keys.Action{keys.WhatIf, keys.Code, keys.Edit, keys.Verify, keys.Copy, keys.About, keys.Reorder, keys.Save}
 
-func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
+func (m *Model) handleKey(k tea.KeyPressMsg) tea.Cmd {
 	name := k.String()
 	if m.prompt != nil {
 		switch m.screen().ActionOf(name) {
@@ -185,19 +185,19 @@ func (m *Model) quit() tea.Cmd {
 
 // handleMouse handles a mouse press. The wheel steps through the runs, or through the choices of a question. Clicking a
 // choice selects it, and clicking it again submits it.
-func (m *Model) handleMouse(msg tea.MouseMsg) {
+func (m *Model) handleMouse(msg tea.Mouse) {
 	left, top := m.textOrigin()
 	m.clearNotice()
 	switch {
-	case msg.Button == tea.MouseButtonWheelDown && m.prompt != nil:
-		m.handlePromptKey(tea.KeyMsg{Type: tea.KeyDown})
-	case msg.Button == tea.MouseButtonWheelUp && m.prompt != nil:
-		m.handlePromptKey(tea.KeyMsg{Type: tea.KeyUp})
-	case msg.Button == tea.MouseButtonLeft && m.prompt != nil && msg.X >= left:
+	case msg.Button == tea.MouseWheelDown && m.prompt != nil:
+		m.handlePromptKey(tea.KeyPressMsg{Code: tea.KeyDown})
+	case msg.Button == tea.MouseWheelUp && m.prompt != nil:
+		m.handlePromptKey(tea.KeyPressMsg{Code: tea.KeyUp})
+	case msg.Button == tea.MouseLeft && m.prompt != nil && msg.X >= left:
 		m.answer(m.prompt.Click(msg.Y - top))
-	case msg.Button == tea.MouseButtonWheelDown:
+	case msg.Button == tea.MouseWheelDown:
 		m.step(1)
-	case msg.Button == tea.MouseButtonWheelUp:
+	case msg.Button == tea.MouseWheelUp:
 		m.step(-1)
 	}
 }

@@ -3,7 +3,7 @@ package compare
 import (
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/scenarios"
 	"lockstep/tui/internal/lapse"

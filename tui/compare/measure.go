@@ -6,7 +6,7 @@ import (
 	"maps"
 	"strconv"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/presentation/chart"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
@@ -202,7 +202,7 @@ func TestAnswerWithMouse(t *testing.T) {
 	click := func(words string) {
 		for y, line := range strings.Split(d.screen(), "\n") {
 			if strings.HasPrefix(line, words) {
-				d.Update(tea.MouseMsg{X: 5, Y: y, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft})
+				d.Update(tea.MouseClickMsg{X: 5, Y: y, Button: tea.MouseLeft})
 				return
 			}
 		}
@@ -212,6 +212,6 @@ func TestAnswerWithMouse(t *testing.T) {
 	d.wantText("▸ 2")
 	click("│ ▸ 2")
 	d.wantText("Your prediction for service=zookeeper:")
-	d.Update(tea.MouseMsg{Action: tea.MouseActionPress, Button: tea.MouseButtonWheelDown})
+	d.Update(tea.MouseWheelMsg{Button: tea.MouseWheelDown})
 	d.wantText("▸ 2").press("enter").wantNoText("what do you think?")
 }

@@ -1,13 +1,9 @@
 package compare
 
 import (
-	"io"
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/lipgloss"
-
-	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
@@ -198,6 +194,6 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 
 func TestCrossoverNoteInASCII(t *testing.T) {
 	d := openCosts(t, 80, 24, "5")
-	d.look = look.New(lipgloss.NewRenderer(io.Discard), true)
+	d.look = uitest.PlainLook(true)
 	d.finishWork().press("G").wantText("n >= 4")
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/presentation/releasecost"

@@ -4,14 +4,13 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"os"
 	"os/exec"
 	"regexp"
 	"runtime"
 	"strconv"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/realio/userio"
@@ -62,20 +61,18 @@ func (m *Model) handleEditorExit(e editorExitMsg) tea.Cmd {
 	case isMissingProgram(e.err):
 		m.showProblem(phraseOf(m.look, "lock.editor.none", "editor", m.opts.Editor))
 		m.opts.Editor = ""
-		return tea.EnableMouseCellMotion
+		return nil
 	case e.err != nil:
 		m.showProblem(phraseOf(m.look, "lock.editor", "editor", m.opts.Editor, "why", i18n.ErrorText(e.err), "file", shellPath(file)))
-		return tea.EnableMouseCellMotion
+		return nil
 	}
-	return tea.Batch(m.rerun(), tea.EnableMouseCellMotion) // running the editor disabled mouse reporting
+	return m.rerun()
 }
 
 // terminalCmd adapts a command to Bubble Tea's ExecCommand. The command controls the terminal while it runs.
 type terminalCmd struct{ *exec.Cmd }
 
 func (c terminalCmd) SetStdin(r io.Reader)  { c.Stdin = r }
+func (c terminalCmd) SetStdout(w io.Writer) { c.Stdout = w }
 func (c terminalCmd) SetStderr(w io.Writer) { c.Stderr = w }
 func (c terminalCmd) Run() error            { return userio.LendTerminal(c.Cmd.Run) }
-
-// SetStdout ignores the program's writer. That is a wrapper and not a file, so the command would get a pipe.
-func (c terminalCmd) SetStdout(io.Writer) { c.Stdout = os.Stdout }

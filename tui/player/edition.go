@@ -3,7 +3,7 @@ package player
 import (
 	"strconv"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/look"

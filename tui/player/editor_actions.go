@@ -3,7 +3,7 @@ package player
 import (
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/help"
@@ -37,14 +37,14 @@ func (e *editor) actions(wb workbench, result *request) help.Actions {
 	}}
 }
 
-// followsEscape reports whether k is Esc and then a key of the menu. If they are pressed in quick succession, a multiplexer
-// or a slow connection delivers them together, which is how a terminal sends Alt.
-func followsEscape(k tea.KeyMsg, actions help.Actions) bool {
-	if !k.Alt {
-		return false
+// keyAfterEscape returns the key of the menu, if k is Esc and then such a key. If they are pressed in quick succession, they
+// arrive together, which is how a terminal sends Alt.
+func keyAfterEscape(k tea.KeyPressMsg, actions help.Actions) (second tea.KeyPressMsg, ok bool) {
+	if k.Mod != tea.ModAlt {
+		return k, false
 	}
-	k.Alt = false
-	return actions.Offers(k.String()) || slices.Contains([]tea.KeyType{tea.KeyEnter, tea.KeyUp, tea.KeyDown}, k.Type)
+	k.Mod = 0
+	return k, actions.Offers(k.String()) || slices.Contains([]rune{tea.KeyEnter, tea.KeyUp, tea.KeyDown}, k.Code)
 }
 
 func (e *editor) showHint(wb workbench) {

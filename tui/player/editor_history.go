@@ -3,7 +3,7 @@ package player
 import (
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/tui/internal/textedit"
@@ -55,8 +55,8 @@ func (e *editor) change(typing bool, edit func()) {
 	h.typing = changed && typing
 }
 
-func isTyping(k tea.KeyMsg) bool {
-	return k.Type == tea.KeyRunes && !k.Paste && !k.Alt && strings.TrimSpace(string(k.Runes)) != ""
+func isTyping(k tea.KeyPressMsg) bool {
+	return strings.TrimSpace(k.Text) != ""
 }
 
 // travel restores the last state in from, if there is one, and appends the current state to to.

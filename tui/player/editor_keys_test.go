@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/repotest/teatest"
 )
@@ -13,7 +13,7 @@ import (
 // Every key returns at every position of a few short texts, and undo reverses what it has done.
 func TestEveryKeyAtEveryPosition(t *testing.T) {
 	commands := strings.Fields("esc ctrl+c ctrl+s ctrl+r ctrl+l ctrl+f ctrl+z ctrl+y f1 alt+enter alt+up alt+down " +
-		"alt+esc alt+s alt+r alt+U alt+Y alt+R alt+S alt+L alt+?")
+		"alt+s alt+r alt+U alt+Y alt+R alt+S alt+L alt+?")
 	send := func(d *driver, name string, times int) {
 		for range times {
 			d.m.Update(teatest.Key(name))
@@ -25,9 +25,9 @@ func TestEveryKeyAtEveryPosition(t *testing.T) {
 		for d.editorText() != "" {
 			send(d, "ctrl+u", 1)
 		}
-		d.m.Update(teatest.Paste(text))
+		d.m.Update(tea.PasteMsg{Content: text})
 		d.m.View()
-		for _, key := range slices.DeleteFunc(slices.Clone(teatest.AllKeys()), func(k tea.KeyMsg) bool { return slices.Contains(commands, k.String()) }) {
+		for _, key := range slices.DeleteFunc(slices.Clone(teatest.AllKeys()), func(k tea.KeyPressMsg) bool { return slices.Contains(commands, k.String()) }) {
 			for position := range len([]rune(text)) + 1 {
 				send(d, "ctrl+home", 1)
 				send(d, "right", position)

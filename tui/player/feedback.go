@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/presentation/look"
@@ -62,7 +62,7 @@ func (f *feedback) keyHints(from host) []look.KeyHint {
 	return append(hints, keybar.Hints(keys.Task, keys.Help, keys.Leave)...)
 }
 
-func (f *feedback) handleKey(from host, k tea.KeyMsg) request {
+func (f *feedback) handleKey(from host, k tea.KeyPressMsg) request {
 	wb := from.workbench()
 	action := keys.Task.ActionOf(k.String())
 	if r := wb.exerciseRequest(action); r != nil {

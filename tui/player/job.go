@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
@@ -23,8 +23,8 @@ type job struct {
 	visible bool // false until the first tick, so that short jobs do not flicker
 	cancel  context.CancelCauseFunc
 
-	keepsKeys bool         // see startMoveJob
-	typed     []tea.KeyMsg // the keys that it has kept
+	keepsKeys bool              // see startMoveJob
+	typed     []tea.KeyPressMsg // the keys that it has kept
 }
 
 // maxTypedKeys limits the keys that a job keeps, so that one that is held down during a long job does little.
@@ -98,7 +98,7 @@ func (m *Model) handleJob(msg jobMsg) tea.Cmd {
 
 func (*job) screen() *keys.Screen { return keys.Job }
 
-func (j *job) handleKey(from host, k tea.KeyMsg) request {
+func (j *job) handleKey(from host, k tea.KeyPressMsg) request {
 	switch keys.Job.ActionOf(k.String()) {
 	case keys.Back, keys.Leave, keys.Interrupt:
 		j.cancel(context.Canceled)

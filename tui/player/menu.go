@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
@@ -34,7 +34,7 @@ type menu struct {
 
 func (mn *menu) screen() *keys.Screen { return mn.keys }
 
-func (mn *menu) handleKey(_ host, k tea.KeyMsg) request {
+func (mn *menu) handleKey(_ host, k tea.KeyPressMsg) request {
 	switch name := k.String(); mn.keys.ActionOf(name) {
 	case keys.Back, keys.Leave:
 		return dismiss{}

@@ -1,39 +1,28 @@
 package player
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
 )
 
-// handleMouse handles mouse input. A click focuses a pane, seeks on the timeline, opens the menu of moves on a topology
+// handleMouse handles a click or the wheel. A click focuses a pane, seeks on the timeline, opens the menu of moves on a topology
 // target, or selects a list item; a second click activates the item. The wheel steps through the run over the main
 // pane, and acts as the up and down keys elsewhere.
-func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
+func (m *Model) handleMouse(msg tea.Mouse) tea.Cmd {
 	if m.overlay != nil {
-		switch {
-		case msg.Action != tea.MouseActionPress:
-		case msg.Button == tea.MouseButtonWheelDown:
-			return m.handleOverlayKey(tea.KeyMsg{Type: tea.KeyDown})
-		case msg.Button == tea.MouseButtonWheelUp:
-			return m.handleOverlayKey(tea.KeyMsg{Type: tea.KeyUp})
-		case msg.Button == tea.MouseButtonLeft:
+		switch msg.Button {
+		case tea.MouseWheelDown:
+			return m.handleOverlayKey(tea.KeyPressMsg{Code: tea.KeyDown})
+		case tea.MouseWheelUp:
+			return m.handleOverlayKey(tea.KeyPressMsg{Code: tea.KeyUp})
+		case tea.MouseLeft:
 			return m.clickOverlay(msg.X, msg.Y)
 		}
 		return nil
 	}
-	if m.tooSmall() || msg.Action != tea.MouseActionPress && msg.Action != tea.MouseActionMotion {
-		return nil
-	}
-	timelineStart := m.w - m.geometry().textWidth()
-	if msg.Y == m.h-2 && msg.X >= timelineStart && msg.Button == tea.MouseButtonLeft { // a click or drag on the timeline
-		m.notice = ""
-		m.autoplay.pause()
-		m.seekTimeline(msg.X-timelineStart, m.geometry().textWidth())
-		return nil
-	}
-	if msg.Action != tea.MouseActionPress {
+	if m.tooSmall() || m.dragTimeline(msg) {
 		return nil
 	}
 	for _, r := range m.layout() {
@@ -45,19 +34,35 @@ func (m *Model) handleMouse(msg tea.MouseMsg) tea.Cmd {
 			r.pane = mainPane
 		}
 		switch msg.Button {
-		case tea.MouseButtonLeft:
+		case tea.MouseLeft:
 			if target := m.targetAt(msg.X, msg.Y); target != nil {
 				return m.pickMove(target)
 			}
 			m.panes.setFocus(r.pane)
-		case tea.MouseButtonWheelDown:
+		case tea.MouseWheelDown:
 			return m.handleWheel(r.pane, "down", nextStep)
-		case tea.MouseButtonWheelUp:
+		case tea.MouseWheelUp:
 			return m.handleWheel(r.pane, "up", prevStep)
 		}
 		return nil
 	}
 	return nil
+}
+
+// dragTimeline seeks to the pointer if the left button is down on the timeline, and reports whether it is.
+func (m *Model) dragTimeline(msg tea.Mouse) bool {
+	if m.overlay != nil || m.tooSmall() || msg.Button != tea.MouseLeft {
+		return false
+	}
+	width := m.geometry().textWidth()
+	start := m.w - width
+	if msg.Y != m.h-2 || msg.X < start {
+		return false
+	}
+	m.notice = ""
+	m.autoplay.pause()
+	m.seekTimeline(msg.X-start, width)
+	return true
 }
 
 func (m *Model) handleWheel(p int, key string, step func(*Model) tea.Cmd) tea.Cmd {

@@ -1,7 +1,7 @@
 package player
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
@@ -27,7 +27,8 @@ type overlay interface {
 	// behind returns the overlay that closing it restores, or nil.
 	behind() overlay
 
-	handleKey(host, tea.KeyMsg) request
+	handleKey(host, tea.KeyPressMsg) request
+	handlePaste(from host, text string) request
 	handleClick(host, pointer) request
 	// handleHit handles a click on an item that the view has marked with package click.
 	handleHit(click.Hit)
@@ -52,7 +53,7 @@ type pointer struct {
 	target      *topology.Target // the node or link of the picture, if the overlay does not cover it; otherwise nil
 }
 
-// baseOverlay has the defaults of an overlay: it is centered, ignores clicks, and keeps no text.
+// baseOverlay has the defaults of an overlay: it is centered, ignores pastes and clicks, and keeps no text.
 type baseOverlay struct {
 	previous overlay // to restore on closing, or nil
 }
@@ -60,12 +61,15 @@ type baseOverlay struct {
 func (*baseOverlay) keyHints(host) []look.KeyHint      { return nil }
 func (*baseOverlay) replacesExplanation() bool         { return false }
 func (b *baseOverlay) behind() overlay                 { return b.previous }
+func (*baseOverlay) handlePaste(host, string) request  { return nil }
 func (*baseOverlay) handleClick(host, pointer) request { return nil }
 func (*baseOverlay) handleHit(click.Hit)               {}
 func (*baseOverlay) retranslate(host) request          { return nil }
 
 // handleOverlayKey passes a key to the open overlay.
-func (m *Model) handleOverlayKey(k tea.KeyMsg) tea.Cmd { return m.perform(m.overlay.handleKey(m, k)) }
+func (m *Model) handleOverlayKey(k tea.KeyPressMsg) tea.Cmd {
+	return m.perform(m.overlay.handleKey(m, k))
+}
 
 // overlayHints returns the entries of the open overlay's key bar.
 func (m *Model) overlayHints() []look.KeyHint {

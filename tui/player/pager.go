@@ -3,7 +3,7 @@ package player
 import (
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
@@ -22,7 +22,7 @@ type pager struct {
 
 func (*pager) screen() *keys.Screen { return keys.Pager }
 
-func (p *pager) handleKey(_ host, k tea.KeyMsg) request {
+func (p *pager) handleKey(_ host, k tea.KeyPressMsg) request {
 	name := k.String()
 	closes := slices.Contains([]keys.Action{keys.Back, keys.Leave, keys.Proceed}, keys.Pager.ActionOf(name))
 	if !p.box.Scroll(name) && (closes || name == p.closeKey) {

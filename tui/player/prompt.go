@@ -1,7 +1,7 @@
 package player
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
@@ -27,7 +27,7 @@ func newPrompt(title, description phrase, text string, onSubmit func(string) tea
 
 func (*prompt) screen() *keys.Screen { return keys.Prompt }
 
-func (p *prompt) handleKey(_ host, k tea.KeyMsg) request {
+func (p *prompt) handleKey(_ host, k tea.KeyPressMsg) request {
 	switch keys.Prompt.ActionOf(k.String()) {
 	case keys.Back:
 		return dismiss{}
@@ -35,6 +35,11 @@ func (p *prompt) handleKey(_ host, k tea.KeyMsg) request {
 		return inOrder{dismiss{}, callback(func() tea.Cmd { return p.onSubmit(p.input.String()) })}
 	}
 	p.input.Key(k)
+	return nil
+}
+
+func (p *prompt) handlePaste(_ host, text string) request {
+	p.input.Insert(text)
 	return nil
 }
 
@@ -60,7 +65,7 @@ type confirmDialog struct {
 
 func (*confirmDialog) screen() *keys.Screen { return keys.YesOrNo }
 
-func (d *confirmDialog) handleKey(_ host, k tea.KeyMsg) request {
+func (d *confirmDialog) handleKey(_ host, k tea.KeyPressMsg) request {
 	action := keys.YesOrNo.ActionOf(k.String())
 	repeatsRequest := action == keys.Leave || keys.Summary.ActionOf(k.String()) == keys.Proceed
 	if d.isAboutLeaving && repeatsRequest {

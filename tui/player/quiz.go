@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/walkthrough"
@@ -95,7 +95,7 @@ func (d *quizDialog) view(from host, w, h int) []string {
 	return box
 }
 
-func (d *quizDialog) handleKey(from host, k tea.KeyMsg) request {
+func (d *quizDialog) handleKey(from host, k tea.KeyPressMsg) request {
 	p := from.predictions()
 	action := d.keys.ActionOf(k.String())
 	switch action {
@@ -115,6 +115,11 @@ func (d *quizDialog) handleKey(from host, k tea.KeyMsg) request {
 		return notify(quiz.Format(p.look, "choose"))
 	}
 	return d.answer(p, text)
+}
+
+func (d *quizDialog) handlePaste(_ host, text string) request {
+	d.Paste(text)
+	return nil
 }
 
 // stepBack shows the previous step, or the opening text if the question's step has shown one first. The question

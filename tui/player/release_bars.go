@@ -5,7 +5,7 @@ import (
 	"sort"
 	"sync/atomic"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/look"

@@ -3,7 +3,7 @@ package player
 import (
 	"cmp"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/fixture"
@@ -86,13 +86,13 @@ func TestQuitAndCompare(t *testing.T) {
 
 func TestMouseInput(t *testing.T) {
 	d := openLesson(t, "queue", Options{NoQuiz: true})
-	d.update(tea.MouseMsg{X: 90, Y: 5, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft})
+	d.update(tea.MouseClickMsg{X: 90, Y: 5, Button: tea.MouseLeft})
 	d.press("?").expect("This pane: queue").press("esc")
-	d.update(tea.MouseMsg{X: 10, Y: 5, Action: tea.MouseActionPress, Button: tea.MouseButtonWheelDown})
+	d.update(tea.MouseWheelMsg{X: 10, Y: 5, Button: tea.MouseWheelDown})
 	d.expect("step 2/")
-	d.update(tea.MouseMsg{X: 10, Y: 5, Action: tea.MouseActionPress, Button: tea.MouseButtonWheelUp})
+	d.update(tea.MouseWheelMsg{X: 10, Y: 5, Button: tea.MouseWheelUp})
 	d.expect("step 1/")
-	d.update(tea.MouseMsg{X: 99, Y: 28, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft})
+	d.update(tea.MouseClickMsg{X: 99, Y: 28, Button: tea.MouseLeft})
 	if d.m.currentBranch().stepIndex() < d.m.currentBranch().steps.count()/2 {
 		t.Errorf("a click on the end of the timeline leads to step %d", d.m.currentBranch().stepIndex()+1)
 	}
@@ -103,7 +103,7 @@ func (d *driver) click(text string) *driver {
 	d.t.Helper()
 	for y, line := range strings.Split(d.screen(), "\n") {
 		if before, _, ok := strings.Cut(line, text); ok {
-			d.run(d.update(tea.MouseMsg{X: look.Width(before), Y: y, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft}))
+			d.run(d.update(tea.MouseClickMsg{X: look.Width(before), Y: y, Button: tea.MouseLeft}))
 			return d
 		}
 	}

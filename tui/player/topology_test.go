@@ -130,7 +130,7 @@ func BenchmarkTopology(b *testing.B) {
 		steps := len(rec.Steps()) - 1
 		keys := strings.Fields(strings.Repeat("right ", steps) + strings.Repeat("left ", steps))
 		b.Run(lesson, func(b *testing.B) {
-			m := New(rec, Options{NoQuiz: true, Look: look.New(uitest.ColourRenderer(true), false)})
+			m := New(rec, Options{NoQuiz: true, Look: uitest.ColourLook(look.BlackBackground)})
 			m.SetSize(140, 45)
 			times := map[int][]time.Duration{}
 			for i := 0; b.Loop(); i = (i + 1) % len(keys) {

@@ -5,7 +5,7 @@ package look
 import (
 	"strings"
 
-	"github.com/charmbracelet/lipgloss"
+	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/termtext"
@@ -43,11 +43,10 @@ type Look struct {
 	// MarksClicks is set if the caller removes the marks of click targets from each view. Otherwise screens draw none.
 	MarksClicks bool
 
-	styles        [numRoles]string // sealed sequence that starts each role
-	baseStyle     string           // escape sequence that sets the screen's base colors
-	background    background
-	styled        bool // the terminal supports escape sequences
-	has256Colours bool // the terminal has at least 256 colors
+	styles     [numRoles]string // sealed sequence that starts each role
+	baseStyle  string           // escape sequence that sets the screen's base colors
+	background Background
+	profile    colorprofile.Profile
 }
 
 // Signs holds the characters used for lines, bars and marks. Each is one cell wide.
@@ -67,33 +66,14 @@ var (
 		"*", "o", "x", "x", "v", ">", "~", "#", "+", ":", "!", "^", ".", "%", "~"}
 )
 
-// New returns a Look for full-screen views that [Look.Ground] paints black or white, which guarantees their contrast.
-// If ascii is true, it uses the ASCII signs. Text is unstyled if r's color profile has no colors, as when NO_COLOR is set.
-func New(r *lipgloss.Renderer, ascii bool) *Look {
-	if r.HasDarkBackground() {
-		return newLook(r, ascii, blackBackground)
-	}
-	return newLook(r, ascii, whiteBackground)
-}
-
-// Unpainted is like [New], but leaves the terminal's own background. detected says whether r has detected that
-// background, and not merely assumed a dark one.
-func Unpainted(r *lipgloss.Renderer, ascii, detected bool) *Look {
-	switch {
-	case !r.HasDarkBackground():
-		return newLook(r, ascii, lightBackground)
-	case detected:
-		return newLook(r, ascii, darkBackground)
-	}
-	return newLook(r, ascii, unknownBackground)
-}
-
-func newLook(r *lipgloss.Renderer, ascii bool, bg background) *Look {
-	l := &Look{Signs: Unicode}
+// New returns a Look for a terminal. Text is unstyled if the profile has no colors, as when NO_COLOR is set. If ascii is
+// true, it uses the ASCII signs.
+func New(profile colorprofile.Profile, bg Background, ascii bool) *Look {
+	l := &Look{Signs: Unicode, profile: profile}
 	if ascii {
 		l.Signs = ASCII
 	}
-	l.initStyles(r.ColorProfile(), bg)
+	l.SetBackground(bg)
 	return l
 }
 

@@ -4,24 +4,26 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/text/termtext"
 )
 
-// background identifies the color of the screen behind the text.
-type background uint8
+// A Background identifies the color of the screen behind the text.
+type Background uint8
 
 const (
-	lineBackground    background = iota // the terminal's own, for line-by-line output
-	unknownBackground                   // the terminal's own, for a full screen
-	darkBackground                      // the terminal's own, which is known to be dark
-	lightBackground                     // the terminal's own, which is known to be light
-	blackBackground                     // black, set by Look.Ground
-	whiteBackground                     // white, set by Look.Ground
+	LineBackground    Background = iota // the terminal's own, for line-by-line output
+	UnknownBackground                   // the terminal's own, for a full screen
+	DarkBackground                      // the terminal's own, which is known to be dark
+	LightBackground                     // the terminal's own, which is known to be light
+	BlackBackground                     // black, set by Look.Ground
+	WhiteBackground                     // white, set by Look.Ground
 	numBackgrounds
 )
+
+// IsPainted reports whether [Look.Ground] paints the background, which guarantees the contrast of the text.
+func (bg Background) IsPainted() bool { return bg == BlackBackground || bg == WhiteBackground }
 
 // A palette holds the color of each role, as an index of the terminal's 256. Zero means the color of normal text.
 // Themes define the first 16 colors, and rarely change the others.
@@ -44,17 +46,17 @@ var darkInks = palette{Faint: 241, Holder: 28, Waiter: 94, Note: 127, Bad: 160, 
 
 var rolePalettes = [numBackgrounds]palette{
 	// These have a contrast ratio of at least 4.5 with their background or, for lines, with both black and white.
-	lineBackground:  {Faint: 243, Holder: 29, Note: 98, Bad: 163, Recovery: 29, Voice: 63, Focus: 63},
-	blackBackground: {Faint: 248, Holder: 120, Waiter: 221, Note: 213, Bad: 210, Recovery: 87, Voice: 117, Focus: 117},
-	whiteBackground: darkInks,
+	LineBackground:  {Faint: 243, Holder: 29, Note: 98, Bad: 163, Recovery: 29, Voice: 63, Focus: 63},
+	BlackBackground: {Faint: 248, Holder: 120, Waiter: 221, Note: 213, Bad: 210, Recovery: 87, Voice: 117, Focus: 117},
+	WhiteBackground: darkInks,
 
 	// Mid-tones, which have a ratio of about 3 with the usual backgrounds.
-	unknownBackground: {Faint: 244, Holder: 28, Waiter: 136, Note: 133, Bad: 167, Recovery: 31, Voice: 32, Focus: 32},
+	UnknownBackground: {Faint: 244, Holder: 28, Waiter: 136, Note: 133, Bad: 167, Recovery: 31, Voice: 32, Focus: 32},
 	// A light theme often keeps a yellow and a green that were made for black.
-	lightBackground: darkInks,
+	LightBackground: darkInks,
 	// Three of a theme's colors are unreliable here. The red and magenta of xterm and GNOME Terminal are too dark, and
 	// Solarized's grey is its background.
-	darkBackground: {Faint: 245, Holder: themeGreen, Waiter: themeYellow, Note: 176, Bad: 203, Recovery: themeCyan, Voice: themeCyan, Focus: themeCyan},
+	DarkBackground: {Faint: 245, Holder: themeGreen, Waiter: themeYellow, Note: 176, Bad: 203, Recovery: themeCyan, Voice: themeCyan, Focus: themeCyan},
 }
 
 const (
@@ -69,17 +71,22 @@ var roleAttributes = [numRoles]string{Holder: bold, Bad: bold, Fresh: bold, Titl
 // 16-colour codes use only black and white, because users can redefine the palette and no other pair is readable in all
 // common themes.
 var baseColours = [numBackgrounds]struct{ ansi256, ansi16 string }{
-	blackBackground: {"38;5;254;48;5;16", "37;40"},
-	whiteBackground: {"38;5;234;48;5;231", "30;47"},
+	BlackBackground: {"38;5;254;48;5;16", "37;40"},
+	WhiteBackground: {"38;5;234;48;5;231", "30;47"},
 }
 
-// initStyles computes the escape sequences for a color profile and background.
-func (l *Look) initStyles(profile termenv.Profile, bg background) {
-	if profile == termenv.Ascii {
+// Background returns the background that the colors suit.
+func (l *Look) Background() Background { return l.background }
+
+// SetBackground chooses the colors that suit a background.
+func (l *Look) SetBackground(bg Background) {
+	l.background = bg
+	l.styles = [numRoles]string{}
+	l.baseStyle = ""
+	if !l.Styled() {
 		return
 	}
-	l.styled, l.has256Colours, l.background = true, profile != termenv.ANSI, bg
-	boldIsGrey := bg == whiteBackground && !l.has256Colours // some terminals brighten bold black to grey
+	boldIsGrey := bg == WhiteBackground && !l.has256Colours() // some terminals brighten bold black to grey
 	for role := range numRoles {
 		var codes []string
 		if attr := roleAttributes[role]; attr != "" && !(attr == bold && boldIsGrey) {
@@ -92,9 +99,9 @@ func (l *Look) initStyles(profile termenv.Profile, bg background) {
 			l.styles[role] = termtext.Style(strings.Join(codes, ";"))
 		}
 	}
-	if bg == blackBackground || bg == whiteBackground {
+	if bg.IsPainted() {
 		codes := baseColours[bg].ansi16
-		if l.has256Colours {
+		if l.has256Colours() {
 			codes = baseColours[bg].ansi256
 		}
 		l.baseStyle = "\x1b[" + codes + "m"
@@ -109,7 +116,7 @@ func (l *Look) colourCode(role Role) string {
 		return "38;5;" + c
 	}
 	switch c := int(themeOnly[role]); {
-	case c == 0 || l.background != darkBackground:
+	case c == 0 || l.background != DarkBackground:
 		return ""
 	case c < brightOffset:
 		return strconv.Itoa(firstNormal + c)
@@ -119,25 +126,20 @@ func (l *Look) colourCode(role Role) string {
 }
 
 // Styled reports whether the terminal supports colors and text attributes.
-func (l *Look) Styled() bool { return l.styled }
+func (l *Look) Styled() bool { return l.profile >= colorprofile.ANSI }
+
+func (l *Look) has256Colours() bool { return l.profile >= colorprofile.ANSI256 }
 
 // Colour returns the palette index of a role's color, or "" if it uses the color of normal text.
 func (l *Look) Colour(role Role) string {
-	if c := rolePalettes[l.background][role]; c != 0 && l.has256Colours {
+	if c := rolePalettes[l.background][role]; c != 0 && l.has256Colours() {
 		return strconv.Itoa(int(c))
 	}
 	return ""
 }
 
-// Lines returns a Look for line-by-line output, which cannot set the terminal's background.
-func Lines(r *lipgloss.Renderer) *Look {
-	l := &Look{Signs: Unicode}
-	l.initStyles(r.ColorProfile(), lineBackground)
-	return l
-}
-
-// Ground applies the Look's text and background colors to a whole screen, if it is from [New]. The screen must have
-// passed through [termtext.Frame].
+// Ground applies the Look's text and background colors to a whole screen, if its background is painted. The screen
+// must have passed through [termtext.Frame].
 func (l *Look) Ground(screen string) string {
 	if l.baseStyle == "" {
 		return screen

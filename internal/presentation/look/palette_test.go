@@ -2,15 +2,13 @@ package look
 
 import (
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/text/termtext"
 )
@@ -119,13 +117,6 @@ func contrast(a, b string) float64 {
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 
-func newRenderer(profile termenv.Profile, dark bool) *lipgloss.Renderer {
-	r := lipgloss.NewRenderer(io.Discard)
-	r.SetColorProfile(profile)
-	r.SetHasDarkBackground(dark)
-	return r
-}
-
 // Every role is readable on full screens, in dark and light mode, whatever the terminal's palette and default
 // background.
 func TestScreenContrast(t *testing.T) {
@@ -135,9 +126,9 @@ func TestScreenContrast(t *testing.T) {
 	}
 	for _, p := range palettes {
 		for _, defaults := range []string{p.white, p.black} {
-			for _, profile := range []termenv.Profile{termenv.ANSI, termenv.ANSI256, termenv.TrueColor} {
+			for _, profile := range []colorprofile.Profile{colorprofile.ANSI, colorprofile.ANSI256, colorprofile.TrueColor} {
 				for _, dark := range []bool{false, true} {
-					l := New(newRenderer(profile, dark), false)
+					l := New(profile, map[bool]Background{true: BlackBackground, false: WhiteBackground}[dark], false)
 					for role := range numRoles {
 						s := sgrState{palette: strings.Fields(p.colours), fore: defaults, back: defaults, baseIndex: -1}
 						s.apply(t, l.Ground(termtext.Frame(l.Paint(role, "x"))))
@@ -163,12 +154,13 @@ func TestUnpaintedContrast(t *testing.T) {
 		for _, back := range []string{p.white, p.black} {
 			dark := back == p.black
 			fore := map[bool]string{true: p.white, false: p.black}[dark]
+			detected := map[bool]Background{true: DarkBackground, false: LightBackground}[dark]
 			looks := map[string]*Look{
-				"detected":     Unpainted(newRenderer(termenv.ANSI256, dark), false, true),
-				"not detected": Unpainted(newRenderer(termenv.ANSI256, true), false, false),
+				"detected":     New(colorprofile.ANSI256, detected, false),
+				"not detected": New(colorprofile.ANSI256, UnknownBackground, false),
 			}
 			if p.name == "Linux console" {
-				looks["16 colors"] = Unpainted(newRenderer(termenv.ANSI, dark), false, true)
+				looks["16 colors"] = New(colorprofile.ANSI, detected, false)
 			}
 			for name, l := range looks {
 				if l.Ground("x") != "x" {
@@ -187,8 +179,8 @@ func TestUnpaintedContrast(t *testing.T) {
 }
 
 func TestDarkTerminalKeepsItsTheme(t *testing.T) {
-	for profile, want := range map[termenv.Profile]string{termenv.ANSI: "\x1b[33mx\x1b[0m", termenv.ANSI256: "\x1b[38;5;3mx\x1b[0m"} {
-		if got := termtext.Frame(Unpainted(newRenderer(profile, true), false, true).Paint(Waiter, "x")); got != want {
+	for profile, want := range map[colorprofile.Profile]string{colorprofile.ANSI: "\x1b[33mx\x1b[0m", colorprofile.ANSI256: "\x1b[38;5;3mx\x1b[0m"} {
+		if got := termtext.Frame(New(profile, DarkBackground, false).Paint(Waiter, "x")); got != want {
 			t.Errorf("profile %v: got %q, want the theme's yellow, %q", profile, got, want)
 		}
 	}
@@ -196,8 +188,8 @@ func TestDarkTerminalKeepsItsTheme(t *testing.T) {
 
 // Line-by-line output is readable on both black and white backgrounds.
 func TestLineOutputContrast(t *testing.T) {
-	for _, profile := range []termenv.Profile{termenv.ANSI, termenv.ANSI256} {
-		l := Lines(newRenderer(profile, false))
+	for _, profile := range []colorprofile.Profile{colorprofile.ANSI, colorprofile.ANSI256} {
+		l := New(profile, LineBackground, false)
 		for role := range numRoles {
 			for _, defaults := range [][2]string{{"000000", "ffffff"}, {"ffffff", "000000"}} {
 				s := sgrState{fore: defaults[0], back: defaults[1], baseIndex: -1}
@@ -212,13 +204,13 @@ func TestLineOutputContrast(t *testing.T) {
 
 // The screen's background is restored after each style and on each line.
 func TestBackgroundIsRestored(t *testing.T) {
-	l := New(newRenderer(termenv.ANSI, true), false)
+	l := New(colorprofile.ANSI, BlackBackground, false)
 	got := l.Ground(termtext.Frame("a" + l.Paint(Title, "b") + "c\nd"))
 	want := "\x1b[37;40ma\x1b[1mb\x1b[0m\x1b[37;40mc\x1b[0m\n\x1b[37;40md\x1b[0m"
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := New(newRenderer(termenv.Ascii, true), false).Ground("a\nb"); got != "a\nb" {
+	if got := New(colorprofile.ASCII, BlackBackground, false).Ground("a\nb"); got != "a\nb" {
 		t.Errorf("without colours: got %q, want the input unchanged", got)
 	}
 }

@@ -28,7 +28,7 @@ func TestAccountShowsLostUpdate(t *testing.T) {
 			if got := uitest.Text(pane.NewAccount().View(m, c.w, 4)); got != c.want {
 				t.Errorf("%s, fenced %s, in %d cells:\n%s\nwant\n%s", service, c.fenced, c.w, got, c.want)
 			}
-			m.Look = look.New(uitest.ColourRenderer(true), false)
+			m.Look = uitest.ColourLook(look.BlackBackground)
 			for _, line := range pane.NewAccount().View(m, c.w, 4) {
 				text := strings.TrimRight(uitest.Plain(line), " ")
 				if bad := strings.HasPrefix(line, m.Look.Paint(look.Bad, text)); text != "" && bad != strings.HasPrefix(text, "✗") {

@@ -16,12 +16,13 @@ import (
 	"lockstep/internal/text/termtext"
 )
 
-// Text renders Markdown. It caches the last result and renders again only if the source or the width changes.
+// Text renders Markdown. It caches the last result and renders again only if the source, the width or the look changes.
 type Text struct {
 	look *look.Look
 
 	source string
 	width  int
+	drawn  look.Look // the value of look, which changes when the terminal describes itself
 	lines  []string
 }
 
@@ -30,10 +31,11 @@ func New(l *look.Look) *Text { return &Text{look: l} }
 
 // Draw renders source as lines of at most w cells.
 func (t *Text) Draw(source string, w int) []string {
-	if source == t.source && w == t.width {
+	if source == t.source && w == t.width && *t.look == t.drawn {
 		return t.lines
 	}
 	t.source, t.width, t.lines = source, w, nil
+	t.drawn = *t.look
 	if w > 0 {
 		r := renderer{look: t.look, source: []byte(t.look.Transliterate(source))}
 		t.lines = r.blocks(goldmark.DefaultParser().Parse(text.NewReader(r.source)), w)

@@ -24,7 +24,7 @@ func TestDraw(t *testing.T) {
 	}{
 		{"plain", &look.Look{Signs: look.Unicode}, []string{"• first item that is", "  longer\n", "• second", "seven\n`eight-nine` ten", "One two three four"}},
 		{"ascii", &look.Look{Signs: look.ASCII}, []string{"- first item that is", "  longer"}},
-		{"dark", look.New(uitest.ColourRenderer(true), false), []string{"• first item that is", "  longer", "eight-nine ten"}},
+		{"dark", uitest.ColourLook(look.BlackBackground), []string{"• first item that is", "  longer", "eight-nine ten"}},
 	} {
 		got := New(c.l).Draw(markdown, 20)
 		plain := xansi.Strip(strings.Join(got, "\n"))
@@ -34,7 +34,7 @@ func TestDraw(t *testing.T) {
 			}
 		}
 	}
-	dark, light := New(look.New(uitest.ColourRenderer(true), false)), New(look.New(uitest.ColourRenderer(false), false))
+	dark, light := New(uitest.ColourLook(look.BlackBackground)), New(uitest.ColourLook(look.WhiteBackground))
 	if strings.Join(dark.Draw("`x`", 9), "") == strings.Join(light.Draw("`x`", 9), "") {
 		t.Error("code looks the same on a dark and on a light background")
 	}
@@ -60,7 +60,7 @@ func TestLinesFitAndCloseStyles(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := rapid.IntRange(1, 100).Draw(t, "w")
 		source := strings.Join(rapid.SliceOf(rapid.SampledFrom([]string{"*a b*", "`code-span`", "**bold text**", "\n- item", "\n\n", "word", "\n    block", "锁", "<b>", "\n> quote", "\n1. one", "\n\n| a | b |\n|---|---|\n| 1 | 2 |\n"})).Draw(t, "source"), " ")
-		for _, line := range New(look.New(uitest.ColourRenderer(true), false)).Draw(source, w) {
+		for _, line := range New(uitest.ColourLook(look.BlackBackground)).Draw(source, w) {
 			if got := look.Width(line); got > w {
 				t.Fatalf("a line of %d cells, want at most %d: %q", got, w, line)
 			}

@@ -63,7 +63,7 @@ func newMachine(t *testing.T) *machine {
 		check(t, os.MkdirAll(filepath.Dir(file), 0o777))
 		check(t, os.Rename(program, file))
 	}
-	for _, role := range []string{"linger", "paste", "javac"} {
+	for _, role := range []string{"linger", "javac"} {
 		check(t, os.Link(m.standin("explorer"), m.standin(role)))
 	}
 	return m

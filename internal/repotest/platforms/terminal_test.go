@@ -4,6 +4,7 @@ package platforms
 
 import (
 	"errors"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +19,7 @@ import (
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
@@ -29,19 +31,21 @@ type terminal struct {
 	file *os.File
 
 	mu     sync.Mutex
-	output []byte // since the last key press
+	screen *teatest.Screen
+	offset int // in the screen's transcript, of the last key press
 	closed bool
 }
 
 func (u *user) open(cmd *exec.Cmd) *terminal {
-	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 30, Cols: 120}) // the default size on Windows
+	const columns, rows = 120, 30 // the default size on Windows
+	file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: rows, Cols: columns})
 	check(u.T, err)
 	u.Cleanup(func() { file.Close() })
 	// Wine switches the terminal to raw mode only when the program first reads. Until then, the terminal would turn Enter
 	// into a line feed, which Wine takes for Ctrl+Enter.
 	_, err = term.MakeRaw(file.Fd())
 	check(u.T, err)
-	t := &terminal{user: u, cmd: cmd, file: file}
+	t := &terminal{user: u, cmd: cmd, file: file, screen: teatest.NewScreen(u.T, columns, rows, io.Discard)}
 	go t.read()
 	return t
 }
@@ -52,19 +56,19 @@ func (t *terminal) read() {
 		n, err := t.file.Read(buf)
 		closed = err != nil
 		t.mu.Lock()
-		t.output = append(t.output, buf[:n]...)
+		t.screen.Write(buf[:n])
 		t.closed = closed
 		t.mu.Unlock()
 	}
 }
 
-// await waits until the text has been written since the last key press. It ignores spacing, which Wine's console changes.
+// await waits until the text is on the screen, or has been written since the last key press. It ignores spacing, which Wine's console changes.
 func (t *terminal) await(text string) {
 	t.Helper()
 	squeeze := func(s string) string { return strings.Join(strings.Fields(s), "") }
 	for {
 		t.mu.Lock()
-		output, closed := ansi.Strip(string(t.output)), t.closed
+		output, closed := ansi.Strip(t.screen.Transcript()[t.offset:])+t.screen.String(), t.closed
 		t.mu.Unlock()
 		if strings.Contains(squeeze(output), squeeze(text)) {
 			return
@@ -78,10 +82,23 @@ func (t *terminal) await(text string) {
 
 func (t *terminal) press(keys string) {
 	t.mu.Lock()
-	t.output = nil
+	t.offset = len(t.screen.Transcript())
 	t.mu.Unlock()
 	_, err := t.file.WriteString(keys)
 	check(t.T, err)
+}
+
+// lastCommand returns the last line on the screen that contains a text.
+func (t *terminal) lastCommand(text string) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, line := range slices.Backward(strings.Split(t.screen.String(), "\n")) {
+		if strings.Contains(line, text) {
+			return strings.TrimSpace(line)
+		}
+	}
+	t.Fatalf("no line has %q:\n%s", text, t.screen)
+	return ""
 }
 
 func (t *terminal) expectExit(status int) {
@@ -194,7 +211,8 @@ func ending(u *user) {
 	t.press("\r")
 	t.await("cmd.exe")
 	t.press("q")
+	const arguments = "new --for python --blank"
+	t.await(arguments) // Wine's console has no clipboard sequence, so the user needs the printed command
 	t.expectExit(0)
-	command := u.expect(u.command(u.standin("paste")), 0, "new --for python --blank")
-	u.expect(u.typed(command), 0, "Created lock_check.py")
+	u.expect(u.typed(t.lastCommand(arguments)), 0, "Created lock_check.py")
 }

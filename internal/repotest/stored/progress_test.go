@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/catalog"
@@ -110,7 +110,7 @@ func TestReleasedProgressFormatIsKept(t *testing.T) {
 func courseScreen(t *testing.T, progressFile string, chapter int) string {
 	app := must(tui.Browse(t.Context(), tui.Options{Progress: progressFile, Chapter: chapter}))(t)
 	app.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	return uitest.Plain(app.View())
+	return uitest.Plain(app.View().Content)
 }
 
 // The files were written by the releases in a terminal.

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 )
 
 // IsTimer reports whether a command is the result of [tea.Tick]. A driver skips those, so that no test waits for a clock.

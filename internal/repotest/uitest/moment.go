@@ -1,11 +1,9 @@
 package uitest
 
 import (
-	"io"
 	"strings"
 
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/look"
@@ -15,15 +13,12 @@ import (
 )
 
 // PlainLook returns a look without colors.
-func PlainLook(ascii bool) *look.Look { return look.New(lipgloss.NewRenderer(io.Discard), ascii) }
-
-// ColourRenderer returns a renderer for a 256-color terminal with a dark or light background.
-func ColourRenderer(dark bool) *lipgloss.Renderer {
-	r := lipgloss.NewRenderer(io.Discard, termenv.WithProfile(termenv.ANSI256))
-	r.SetColorProfile(termenv.ANSI256)
-	r.SetHasDarkBackground(dark)
-	return r
+func PlainLook(ascii bool) *look.Look {
+	return look.New(colorprofile.NoTTY, look.UnknownBackground, ascii)
 }
+
+// ColourLook returns a look for a 256-color terminal.
+func ColourLook(bg look.Background) *look.Look { return look.New(colorprofile.ANSI256, bg, false) }
 
 // TruncationMark is the symbol with which [TruncationLook] marks truncated text.
 const TruncationMark = "✂"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/repotest/teatest"
@@ -83,4 +83,4 @@ func CheckSize(t interface {
 }
 
 // Key returns the message for the key with the given Bubble Tea name. Any other string is treated as typed text.
-func Key(name string) tea.KeyMsg { return teatest.Key(name) }
+func Key(name string) tea.KeyPressMsg { return teatest.Key(name) }

@@ -16,7 +16,7 @@ import (
 // A Binding gives keys an action.
 type Binding struct {
 	Action Action
-	// Keys have Bubble Tea's names, apart from "space" and [Digits]. The first is displayed, and the others are aliases.
+	// Keys have Bubble Tea's names, apart from [Digits]. The first is displayed, and the others are aliases.
 	Keys []string
 
 	IsRow     bool   // the key is printed beside a row of a list, and belongs to that list
@@ -25,6 +25,9 @@ type Binding struct {
 
 // Digits is the name of the keys 1 to 9, which count as one.
 const Digits = "1-9"
+
+// Suspend is the key of the shell's job control. It is in no table, because no help lists it.
+const Suspend = "ctrl+z"
 
 // A Screen is anything that has keys of its own, including a dialog or a text field.
 type Screen struct {
@@ -71,10 +74,7 @@ func IsCore(a Action, key string) bool {
 
 // ActionOf returns the action of the key with a Bubble Tea name, or [None].
 func (s *Screen) ActionOf(key string) Action {
-	switch {
-	case key == " ":
-		key = "space"
-	case len(key) == 1 && "1" <= key && key <= "9":
+	if len(key) == 1 && "1" <= key && key <= "9" {
 		key = Digits
 	}
 	for ; s != nil; s = s.Base {

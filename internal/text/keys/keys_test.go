@@ -75,12 +75,11 @@ func TestActionOf(t *testing.T) {
 		key    string
 		want   Action
 	}{
-		{Player, " ", Play},
+		{Player, "space", Play},
 		{Player, "3", None},
 		{Player, "l", None},
 		{Challenge, "7", Choose},
 		{Challenge, "0", None},
-		{Challenge, "[7]", None}, // a paste
 		{Summary, "m", Exercise},
 		{Summary, "b", Branches},
 	} {

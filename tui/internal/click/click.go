@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/termtext"
@@ -82,8 +82,8 @@ func Extract(lines []string) (targets Targets) {
 
 // Translate converts a left click on a target to a key or a [Hit]. It returns other messages unchanged.
 func (targets Targets) Translate(msg tea.Msg) tea.Msg {
-	mouse, ok := msg.(tea.MouseMsg)
-	if !ok || mouse.Button != tea.MouseButtonLeft || mouse.Action != tea.MouseActionPress {
+	mouse, ok := msg.(tea.MouseClickMsg)
+	if !ok || mouse.Button != tea.MouseLeft {
 		return msg
 	}
 	for _, t := range targets {
@@ -100,12 +100,12 @@ func (targets Targets) Translate(msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// WheelKey returns the name of the arrow key that a turn of the wheel stands for, or "" for any other event.
-func WheelKey(msg tea.MouseMsg) string {
+// WheelKey returns the name of the arrow key that a turn of the wheel stands for, or "" if it turns sideways.
+func WheelKey(msg tea.MouseWheelMsg) string {
 	switch msg.Button {
-	case tea.MouseButtonWheelUp:
+	case tea.MouseWheelUp:
 		return "up"
-	case tea.MouseButtonWheelDown:
+	case tea.MouseWheelDown:
 		return "down"
 	}
 	return ""

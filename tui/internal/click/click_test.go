@@ -3,7 +3,7 @@ package click
 import (
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 )
@@ -18,8 +18,8 @@ func TestTargetsFollowTheirText(t *testing.T) {
 	}
 	for x, want := range map[int]any{5: nil, 6: "left", 9: "left", 10: nil, 11: Hit{"menu", 12, 0}, 16: Hit{"menu", 12, 5}, 18: nil} {
 		var got any
-		switch msg := targets.Translate(tea.MouseMsg{X: x, Y: 1, Button: tea.MouseButtonLeft}).(type) {
-		case tea.KeyMsg:
+		switch msg := targets.Translate(tea.MouseClickMsg{X: x, Y: 1, Button: tea.MouseLeft}).(type) {
+		case tea.KeyPressMsg:
 			got = msg.String()
 		case Hit:
 			got = msg
@@ -28,7 +28,7 @@ func TestTargetsFollowTheirText(t *testing.T) {
 			t.Errorf("a click in column %d gives %v, want %v", x, got, want)
 		}
 	}
-	release := tea.MouseMsg{X: 6, Y: 1, Button: tea.MouseButtonLeft, Action: tea.MouseActionRelease}
+	release := tea.MouseReleaseMsg{X: 6, Y: 1, Button: tea.MouseLeft}
 	if got := targets.Translate(release); got != tea.Msg(release) {
 		t.Errorf("releasing the button gives %v", got)
 	}

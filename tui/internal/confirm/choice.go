@@ -1,7 +1,7 @@
 package confirm
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 )
 
@@ -21,10 +21,10 @@ func TestLongTextScrolls(t *testing.T) {
 			}
 		}
 	}
-	for _, keys := range [][2]tea.KeyType{{tea.KeyTab, tea.KeyTab}, {tea.KeyPgDown, tea.KeyPgUp}} {
-		m.Update(tea.KeyMsg{Type: keys[0]})
+	for _, keys := range [][2]rune{{tea.KeyTab, tea.KeyTab}, {tea.KeyPgDown, tea.KeyPgUp}} {
+		m.Update(tea.KeyPressMsg{Code: keys[0]})
 		expect("czxid:", "tab scroll")
-		m.Update(tea.KeyMsg{Type: keys[1]})
+		m.Update(tea.KeyPressMsg{Code: keys[1]})
 		expect("Now give this lock", "tab scroll")
 	}
 }

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/teatest"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cmdline"
 	"lockstep/tui/player"
 )
@@ -29,13 +29,13 @@ func open(t *testing.T, position string, unfinished ...string) *Model {
 	if err := store.SetPosition(position); err != nil {
 		t.Fatal(err)
 	}
-	m := New(look.Lines(lipgloss.DefaultRenderer()), store)
+	m := New(uitest.PlainLook(false), store)
 	m.SetSize(80, 24)
 	return m
 }
 
 func (m *Model) press(key string) tea.Msg {
-	k := tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(key)}
+	k := teatest.Key(key)
 	if cmd := m.Update(k); cmd != nil {
 		return cmd()
 	}

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -141,10 +141,8 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	switch msg := msg.(type) {
-	case tea.KeyMsg:
-		if !msg.Paste {
-			return m.handleKey(msg.String())
-		}
+	case tea.KeyPressMsg:
+		return m.handleKey(msg.String())
 	case recordedMsg:
 		if msg.to == m {
 			return m.replay(msg.rec, msg.err)

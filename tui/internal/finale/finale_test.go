@@ -8,11 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
@@ -87,7 +86,7 @@ func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 			if !strings.Contains(screen, "Your answer fails “Harden your lock” in stage") {
 				t.Errorf("no stage is named:\n%s", m.View())
 			}
-			cmd := m.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("b")})
+			cmd := m.Update(teatest.Key("b"))
 			if cmd == nil || cmd().(OpenBoard).Outcome.Mistake == nil {
 				t.Error("the key opens no counterexample")
 			}

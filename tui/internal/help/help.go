@@ -6,7 +6,7 @@ package help
 import (
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -54,10 +54,14 @@ func switchLanguage() tea.Cmd {
 // message.
 func (s *Sheet) Update(msg tea.Msg, screen *keys.Screen) bool {
 	switch msg := msg.(type) {
-	case tea.KeyMsg:
+	case tea.KeyPressMsg:
 		return s.handleKey(msg.String(), screen)
-	case tea.MouseMsg:
+	case tea.PasteMsg: // it belongs in the text beneath, and must not be lost
+		s.isOpen = false
+	case tea.MouseWheelMsg:
 		s.box.Scroll(click.WheelKey(msg))
+		return s.isOpen
+	case tea.MouseMsg:
 		return s.isOpen
 	}
 	return false

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/presentation/look"
@@ -58,14 +58,10 @@ func (m *Menu) Close() { m.isOpen = false }
 func (m *Menu) IsOpen() bool { return m.isOpen }
 
 // Key handles a shortcut or, while the menu is open, any key. It reports whether it has used the key.
-func (m *Menu) Key(k tea.KeyMsg, actions Actions) (cmd tea.Cmd, used bool) {
+func (m *Menu) Key(k tea.KeyPressMsg, actions Actions) (cmd tea.Cmd, used bool) {
 	name := k.String()
-	isText := k.Type == tea.KeyRunes && !k.Alt
-	if i := index(actions.List, actions.Screen.ActionOf(name)); i >= 0 && !isText {
+	if i := index(actions.List, actions.Screen.ActionOf(name)); i >= 0 && k.Text == "" {
 		return m.run(actions.List[i]), true
-	}
-	if k.Paste { // it belongs in the text beneath, and must not be lost
-		m.Close()
 	}
 	if !m.isOpen {
 		return nil, false

@@ -10,7 +10,7 @@ import (
 )
 
 func TestFitDropsTheLeastEssentialHints(t *testing.T) {
-	l := look.New(uitest.ColourRenderer(true), false)
+	l := uitest.ColourLook(look.BlackBackground)
 	bar := Append(l, " "+l.Paint(look.Faint, "enter go on  esc back  f1 help  u undo"), look.KeyHint{Key: "f2", Label: "中文"}, 80)
 	for w, want := range map[int]string{
 		48: " enter go on  esc back  f1 help  u undo  f2 中文",

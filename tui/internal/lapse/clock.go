@@ -11,7 +11,7 @@ package lapse
 import (
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/trace"
 	"lockstep/tui/internal/click"
@@ -65,12 +65,8 @@ func (c *Clock) Progress() float64 { return c.progress }
 // Update advances the clock on its tick, and stops it on a key or a click. The caller must still handle that input.
 func (c *Clock) Update(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
-	case tea.KeyMsg, click.Hit:
+	case tea.KeyPressMsg, tea.MouseClickMsg, tea.MouseWheelMsg, click.Hit:
 		c.Stop()
-	case tea.MouseMsg:
-		if msg.Action == tea.MouseActionPress {
-			c.Stop()
-		}
 	case tick:
 		return c.advance(msg)
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/repotest/uitest"
 	"lockstep/trace"
@@ -13,10 +13,10 @@ import (
 )
 
 func TestClockStops(t *testing.T) {
-	for _, input := range []tea.Msg{uitest.Key("x"), click.Hit{}, tea.MouseMsg{Action: tea.MouseActionPress}} {
+	for _, input := range []tea.Msg{uitest.Key("x"), click.Hit{}, tea.MouseClickMsg{}} {
 		var c Clock
 		c.Start(time.Second)
-		c.Update(tea.MouseMsg{Action: tea.MouseActionMotion})
+		c.Update(tea.MouseMotionMsg{})
 		if c.Update(c.TickAt(0.5)) == nil || c.Progress() != 0.5 {
 			t.Fatalf("the clock did not advance: %+v", c)
 		}

@@ -7,7 +7,7 @@ import (
 	"context"
 	"errors"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
@@ -152,10 +152,14 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		m.notice = ""
 	case loading.Done:
 		return m.handleRecorded(msg)
-	case tea.KeyMsg:
+	case tea.KeyPressMsg:
 		return m.handleKey(msg)
-	case tea.MouseMsg:
-		return m.handleMouse(tea.MouseEvent(msg))
+	case tea.PasteMsg:
+		m.paste(msg.Content)
+	case tea.MouseClickMsg:
+		return m.handleMouse(msg.Mouse())
+	case tea.MouseWheelMsg:
+		return m.handleMouse(msg.Mouse())
 	}
 	if m.loading != nil {
 		return m.loading.Update(msg)
@@ -165,7 +169,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 
 // handleKey passes a key to the loader, the open dialog or the filter, whichever is active. If none is, it runs the
 // key's action.
-func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
+func (m *Model) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 	if m.loading != nil {
 		return m.loading.Update(msg)
 	}
@@ -180,6 +184,21 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		return action(m)
 	}
 	return nil
+}
+
+// paste inserts text into the field that has the focus, if there is one.
+func (m *Model) paste(text string) {
+	if m.loading != nil {
+		return
+	}
+	switch o := m.overlay.(type) {
+	case textDialog:
+		o.paste(text)
+	case nil:
+		if m.editingFilter && m.filter.Insert(text) {
+			m.applyFilter()
+		}
+	}
 }
 
 // start begins recording a run of plan in the background.

@@ -10,7 +10,8 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 	"pgregory.net/rapid"
 
 	"lockstep/internal/course/claims"
@@ -405,7 +406,7 @@ func TestMouseInput(t *testing.T) {
 		t.Helper()
 		for y, line := range strings.Split(d.screen(), "\n") {
 			if strings.Contains(line, text) {
-				return d.Model.Update(tea.MouseMsg{X: 5, Y: y, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
+				return d.Model.Update(tea.MouseClickMsg{X: 5, Y: y, Button: tea.MouseLeft})
 			}
 		}
 		t.Fatalf("there is no %q", text)
@@ -415,9 +416,9 @@ func TestMouseInput(t *testing.T) {
 	d.check("a click", "▸ · Child watches")
 	click("Holder failures") // a chapter heading, which is not selectable
 	d.check("a click on a heading", "▸ · Child watches")
-	d.Model.Update(tea.MouseMsg{X: 5, Y: 5, Button: tea.MouseButtonWheelUp, Action: tea.MouseActionPress})
+	d.Model.Update(tea.MouseWheelMsg{X: 5, Y: 5, Button: tea.MouseWheelUp})
 	d.check("the wheel on the list", "▸ · The queue ")
-	d.Model.Update(tea.MouseMsg{X: 60, Y: 5, Button: tea.MouseButtonWheelDown, Action: tea.MouseActionPress})
+	d.Model.Update(tea.MouseWheelMsg{X: 60, Y: 5, Button: tea.MouseWheelDown})
 	d.check("the wheel on the text", "4-15 of")
 	d.cmd = click("▸ · The queue")
 	if got := d.play(); got.Lesson != "queue" {
@@ -444,7 +445,7 @@ func TestViewKeepsSize(t *testing.T) {
 		l := &look.Look{Signs: look.Unicode}
 		opts := Options{Look: l}
 		if rapid.Bool().Draw(t, "colours") {
-			opts.Look = look.New(uitest.ColourRenderer(true), rapid.Bool().Draw(t, "ascii"))
+			opts.Look = look.New(colorprofile.ANSI256, look.BlackBackground, rapid.Bool().Draw(t, "ascii"))
 		}
 		m := newBrowser(t, opts, 0, 0)
 		size := func() {
@@ -469,7 +470,7 @@ func TestViewKeepsSize(t *testing.T) {
 }
 
 func BenchmarkKey(b *testing.B) {
-	m := newBrowser(b, Options{Look: look.New(uitest.ColourRenderer(true), false)}, 160, 50)
+	m := newBrowser(b, Options{Look: uitest.ColourLook(look.BlackBackground)}, 160, 50)
 	for i := 0; b.Loop(); i++ {
 		m.Update(uitest.Key([]string{"j", "k"}[i%2]))
 		m.View()

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -47,7 +47,7 @@ func (m *Model) editParams() tea.Cmd {
 	return nil
 }
 
-func (f *paramForm) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
+func (f *paramForm) handleKey(m *Model, msg tea.KeyPressMsg) tea.Cmd {
 	n := len(f.fields)
 	switch action := keys.ParameterForm.ActionOf(msg.String()); action {
 	case keys.Back:
@@ -75,6 +75,12 @@ func (f *paramForm) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
 		}
 	}
 	return nil
+}
+
+func (f *paramForm) paste(text string) {
+	if f.choices(f.focus) == nil {
+		f.fields[f.focus].Insert(text)
+	}
 }
 
 // choices returns the values that parameter i cycles through, or nil if it is a text field.

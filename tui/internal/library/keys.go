@@ -3,7 +3,7 @@ package library
 import (
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -131,12 +131,12 @@ func (m *Model) startReal() tea.Cmd {
 }
 
 // handleFilterKey handles a key while the filter has the focus.
-func (m *Model) handleFilterKey(msg tea.KeyMsg) tea.Cmd {
+func (m *Model) handleFilterKey(msg tea.KeyPressMsg) tea.Cmd {
 	switch action := keys.LibraryFilter.ActionOf(msg.String()); {
 	case action == keys.Back:
 		m.editingFilter, m.filter = false, newInput("")
 		m.applyFilter()
-	case action == keys.Proceed, msg.Type == tea.KeyBackspace && m.filter.String() == "":
+	case action == keys.Proceed, msg.Code == tea.KeyBackspace && m.filter.String() == "":
 		m.editingFilter = false
 	case action == keys.Up:
 		m.selectIndex(m.selected - 1)
@@ -150,18 +150,18 @@ func (m *Model) handleFilterKey(msg tea.KeyMsg) tea.Cmd {
 
 // handleMouse handles clicks on the list and the scroll wheel. A click selects an entry, or starts it if it is already
 // selected.
-func (m *Model) handleMouse(msg tea.MouseEvent) tea.Cmd {
+func (m *Model) handleMouse(msg tea.Mouse) tea.Cmd {
 	if m.tooSmall() || m.loading != nil || m.overlay != nil {
 		return nil
 	}
 	a := m.areas()
-	wheel := map[tea.MouseButton]int{tea.MouseButtonWheelUp: -1, tea.MouseButtonWheelDown: 1}[msg.Button]
+	wheel := map[tea.MouseButton]int{tea.MouseWheelUp: -1, tea.MouseWheelDown: 1}[msg.Button]
 	switch {
 	case wheel != 0 && a.list.contains(msg.X, msg.Y):
 		m.selectIndex(m.selected + wheel)
 	case wheel != 0:
 		return scroll(3 * wheel)(m)
-	case msg.Button == tea.MouseButtonLeft && msg.Action == tea.MouseActionPress && a.list.contains(msg.X, msg.Y):
+	case msg.Button == tea.MouseLeft && a.list.contains(msg.X, msg.Y):
 		rows, top := m.listRows(a.list)
 		i := top + msg.Y - a.list.y - 1
 		if msg.Y == a.list.y || msg.Y == a.list.y+a.list.h-1 || i >= len(rows) || rows[i].entry < 0 {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/progress"
@@ -23,7 +23,7 @@ func (m *Model) ShowPaths() { m.overlay = pathsDialog{} }
 
 func (pathsDialog) screen() *keys.Screen { return keys.LearningPaths }
 
-func (pathsDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
+func (pathsDialog) handleKey(m *Model, msg tea.KeyPressMsg) tea.Cmd {
 	m.overlay = nil
 	switch key := msg.String(); keys.LearningPaths.ActionOf(key) {
 	case keys.Lessons:

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -23,7 +23,13 @@ type openDialog struct {
 	matches []string // candidates, if the last completion was ambiguous
 }
 
-func (d *openDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
+func (d *openDialog) paste(text string) {
+	if d.path.Insert(text) {
+		d.err, d.matches = "", nil
+	}
+}
+
+func (d *openDialog) handleKey(m *Model, msg tea.KeyPressMsg) tea.Cmd {
 	switch keys.FilePrompt.ActionOf(msg.String()) {
 	case keys.Back:
 		m.overlay = nil

@@ -1,7 +1,7 @@
 package library
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course/progress"
 	"lockstep/internal/i18n"
@@ -11,10 +11,15 @@ import (
 
 // An overlay is a dialog that is drawn over the screen and receives key presses in its place.
 type overlay interface {
-	handleKey(m *Model, msg tea.KeyMsg) tea.Cmd
+	handleKey(m *Model, msg tea.KeyPressMsg) tea.Cmd
 	screen() *keys.Screen
 	// view renders the dialog in at most w by h cells.
 	view(m *Model, w, h int) []string
+}
+
+// A textDialog is an overlay that has a text field.
+type textDialog interface {
+	paste(text string)
 }
 
 // box frames lines in a box, and drops those that do not fit a height of h. The key bar names the dialog's keys.
@@ -29,7 +34,7 @@ func boxCapacity(h int) int { return max(0, h-2) }
 // resetDialog asks for confirmation before progress is reset.
 type resetDialog struct{}
 
-func (resetDialog) handleKey(m *Model, msg tea.KeyMsg) tea.Cmd {
+func (resetDialog) handleKey(m *Model, msg tea.KeyPressMsg) tea.Cmd {
 	m.overlay = nil
 	if keys.YesOrNo.ActionOf(msg.String()) != keys.Yes {
 		return nil
@@ -54,7 +59,7 @@ func (resetDialog) view(m *Model, w, h int) []string {
 // errorDialog shows an error message.
 type errorDialog struct{ text string }
 
-func (errorDialog) handleKey(m *Model, _ tea.KeyMsg) tea.Cmd { m.overlay = nil; return nil }
+func (errorDialog) handleKey(m *Model, _ tea.KeyPressMsg) tea.Cmd { m.overlay = nil; return nil }
 
 func (errorDialog) screen() *keys.Screen { return keys.Notice }
 

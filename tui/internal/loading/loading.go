@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
@@ -99,7 +99,7 @@ func (m *Model) Update(msg tea.Msg) tea.Cmd {
 		if msg.model == m && m.ctx.Err() == nil {
 			return m.scheduleTick()
 		}
-	case tea.KeyMsg:
+	case tea.KeyPressMsg:
 		switch keys.Waiting.ActionOf(msg.String()) {
 		case keys.Back, keys.Leave, keys.Interrupt:
 			m.Cancel()

@@ -4,7 +4,7 @@ package overviewscreen
 import (
 	"strconv"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -95,9 +95,9 @@ func (m *Model) Update(message tea.Msg) tea.Cmd {
 		return nil
 	}
 	switch message := message.(type) {
-	case tea.KeyMsg:
+	case tea.KeyPressMsg:
 		return m.handleKey(message.String())
-	case tea.MouseMsg:
+	case tea.MouseWheelMsg:
 		if key := click.WheelKey(message); key != "" {
 			return m.handleKey(key)
 		}

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
@@ -130,7 +130,7 @@ func (r *Recorder) Update(message tea.Msg) tea.Cmd {
 	switch message := message.(type) {
 	case recorderTick:
 		return scheduleTick()
-	case tea.KeyMsg:
+	case tea.KeyPressMsg:
 		switch keys.Waiting.ActionOf(message.String()) {
 		case keys.Back, keys.Leave, keys.Interrupt:
 			r.cancel(nil)

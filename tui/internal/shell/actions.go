@@ -1,7 +1,7 @@
 package shell
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/text/keys"

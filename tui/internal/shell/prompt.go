@@ -3,7 +3,7 @@ package shell
 import (
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/look"
@@ -15,14 +15,11 @@ import (
 // maxInput is so large that a line that is cut off is still too long for the shell to execute.
 const maxInput = 2*scenarios.MaxShellLine + 1
 
-func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
+func (m *Model) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 	leaving := m.leaving
 	m.notice, m.leaving = "", false
-	if msg.Paste {
-		m.menu.Close()
-		return m.paste(string(msg.Runes))
-	}
-	if msg.Type == tea.KeyCtrlC && m.isUnfinished() { // the app quits on a second Ctrl-C
+	action := keys.Shell.ActionOf(msg.String())
+	if action == keys.Interrupt && m.isUnfinished() { // the app quits on a second Ctrl-C
 		m.askToLeave(keys.Interrupt)
 	}
 	if m.tooSmall() { // the menu is not drawn
@@ -32,7 +29,7 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		return cmd
 	}
 	isEmpty := m.input.String() == ""
-	switch action := keys.Shell.ActionOf(msg.String()); {
+	switch {
 	case action == keys.Proceed:
 		return m.submit()
 	case action == keys.Help && isEmpty: // no command starts with that key
@@ -47,7 +44,7 @@ func (m *Model) handleKey(msg tea.KeyMsg) tea.Cmd {
 		m.moveInHistory(1)
 	case action == keys.Back, action == keys.Leave && isEmpty:
 		return m.leave(action, leaving)
-	case msg.Type == tea.KeyCtrlZ:
+	case msg.String() == keys.Suspend:
 		return tea.Suspend
 	default:
 		m.input.Key(msg)
@@ -124,10 +121,12 @@ func (m *Model) runJob(line string, j job) tea.Cmd {
 
 // paste submits each complete line of the text, and leaves the rest in the prompt.
 func (m *Model) paste(text string) tea.Cmd {
+	m.notice, m.leaving = "", false
+	m.menu.Close()
 	var cmds []tea.Cmd
 	lines := pastedLines(text)
 	for i, line := range lines {
-		m.input.Key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(line.command), Paste: true})
+		m.input.Insert(line.command)
 		if i < len(lines)-1 {
 			command := m.input.String()
 			m.setLine("")

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
@@ -64,7 +64,7 @@ func (d *driver) press(keys ...string) *driver {
 }
 
 func (d *driver) paste(text string) *driver {
-	d.run(d.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true}))
+	d.run(d.Update(tea.PasteMsg{Content: text}))
 	return d
 }
 

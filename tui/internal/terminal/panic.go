@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"runtime/debug"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 )
 
 // panicMsg reports a panic in the model or in one of its commands.

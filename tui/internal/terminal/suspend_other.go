@@ -2,7 +2,7 @@
 
 package terminal
 
-import tea "github.com/charmbracelet/bubbletea"
+import tea "charm.land/bubbletea/v2"
 
 // replaceSuspend changes nothing, because Bubble Tea does not suspend on this system.
 func replaceSuspend(_ tea.Model, msg tea.Msg) tea.Msg { return msg }

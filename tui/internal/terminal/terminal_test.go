@@ -15,37 +15,39 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
 
 	"lockstep/internal/realio/userio"
 	"lockstep/internal/repotest/teatest"
 )
 
-// faulty is a model whose keys make it misbehave. It shows its latest message.
+// faulty is a model whose keys make it misbehave. It shows the keys so far after k.
 type faulty struct {
-	view  string
-	keys  []string
-	caret Caret
+	view string
+	keys []string
 }
 
-func (f *faulty) Caret() Caret { return f.caret }
-func (*faulty) Init() tea.Cmd  { return nil }
-func (f *faulty) View() string { return "ready\n" + f.view }
+func (*faulty) Init() tea.Cmd { return nil }
+
+func (f *faulty) View() tea.View {
+	return tea.View{Content: "ready\n" + f.view, AltScreen: true, MouseMode: tea.MouseModeCellMotion}
+}
 
 func (f *faulty) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	f.view = fmt.Sprintf("%T", msg)
-	key, _ := msg.(tea.KeyMsg)
-	if key.String() != "ctrl+@" { // the zero value
-		f.keys = append(f.keys, key.String())
+	if _, ok := msg.(NotSuspended); ok {
+		f.view = "not suspended"
 	}
+	key, ok := msg.(tea.KeyPressMsg)
+	if !ok {
+		return f, nil
+	}
+	f.keys = append(f.keys, key.String())
 	switch key.String() {
 	case "k":
 		f.view = fmt.Sprint(f.keys)
-	case "t":
-		f.caret = Caret{Column: 7, Row: 1}
 	case "e": // an editor that the user suspends
 		return f, tea.Exec(lent{exec.Command("sh", "-c", "kill -TSTP 0; echo edited")}, nil)
 	case "u":
@@ -78,7 +80,7 @@ func TestMain(m *testing.M) {
 	if os.Getenv("LOCKSTEP_TEST_FAULTY") != "" {
 		ctx, _ := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 		fmt.Printf("pid %d\n", os.Getpid())
-		fmt.Println("Run:", Run(ctx, &faulty{}).Err)
+		fmt.Println("Run:", Run(ctx, &faulty{}, colorprofile.ANSI).Err)
 		os.Exit(0)
 	}
 	os.Exit(m.Run())
@@ -176,8 +178,7 @@ func TestSuspendWithoutJobControl(t *testing.T) {
 	t.Parallel()
 	c := start(t, os.Args[0])
 	c.WriteString(ctrlZ)
-	c.await("NotSuspended")
-	c.await(ansi.SetModeMouseButtonEvent)
+	c.await("not suspended")
 	c.WriteString(ctrlC)
 	c.expectEnd("Run: <nil>")
 }
@@ -200,8 +201,8 @@ func TestStopSignalRestoresTerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	syscall.Kill(pid, syscall.SIGTSTP)
-	for _, want := range []string{ansi.ShowCursor, ansi.ResetModeMouseButtonEvent, ansi.ResetModeAltScreenSaveCursor, "suspended\r\n",
-		ansi.SetModeAltScreenSaveCursor, "ready", ansi.SetModeMouseButtonEvent} {
+	for _, want := range []string{ansi.ResetModeAltScreenSaveCursor, ansi.ShowCursor, ansi.ResetModeMouseButtonEvent, "suspended\r\n",
+		ansi.SetModeAltScreenSaveCursor, ansi.SetModeMouseButtonEvent, "ready"} {
 		c.await(want)
 	}
 	c.WriteString(ctrlC)
@@ -220,27 +221,14 @@ func TestSuspendedEditorStopsTheProgram(t *testing.T) {
 	c.expectEnd("Run: <nil>")
 }
 
-func TestApplicationModeKeys(t *testing.T) {
+// The keys are those of application mode and of the Linux console. The cursor position is no key.
+func TestUnusualKeys(t *testing.T) {
 	t.Parallel()
 	c := start(t, os.Args[0])
-	c.WriteString("\x1bOH\x1bOF\x1bOA\x1bOE\x1bOq\x1bOM\x1bOHk")
-	c.await("[home end up 1 enter home k]")
+	c.WriteString("\x1bOH\x1bOF\x1bOA\x1bOq\x1b[[A\x1b[[BA\x1b[1;2Rk")
+	c.await("[home end up 1 f1 f2 A k]")
 	c.WriteString(ctrlC)
 	c.expectEnd("Run: <nil>")
-}
-
-func TestCursorStaysAtTheCaret(t *testing.T) {
-	t.Parallel()
-	c := start(t, os.Args[0])
-	c.WriteString("t")
-	caret := ansi.CursorPosition(7, 1)
-	c.await(caret)
-	c.await(ansi.CursorPosition(0, 2) + caret) // the end of Bubble Tea's own frame
-	c.WriteString(ctrlC)
-	c.expectEnd("Run: <nil>")
-	if _, after, _ := strings.Cut(c.written, ansi.ResetModeAltScreenSaveCursor); strings.Contains(after, caret) {
-		t.Errorf("the cursor moves on the shell's screen: %q", after)
-	}
 }
 
 // slow is a model that records its keys, and waits for a signal before it handles "s".
@@ -251,7 +239,7 @@ type slow struct {
 }
 
 func (s *slow) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	key := msg.(tea.KeyMsg).String()
+	key := msg.(tea.KeyPressMsg).String()
 	if key == "s" {
 		<-s.proceed
 	}
@@ -281,34 +269,4 @@ func firstMessage(cmd tea.Cmd) tea.Msg {
 		return batch[0]()
 	}
 	return msg
-}
-
-// A recorder is a terminal that keeps what is written to it.
-type recorder struct {
-	term.File
-	text strings.Builder
-}
-
-func (r *recorder) Write(p []byte) (int, error) { return r.text.Write(p) }
-
-// Changed lines are drawn immediately, and all lines are redrawn after a resize or resume.
-func TestChangesAreDrawnImmediately(t *testing.T) {
-	var out recorder
-	d := &display{model: &faulty{}, out: &output{File: &out}}
-	line := func(y int, text string) string { return ansi.CursorPosition(1, y) + "\x1b[?7l" + text + "\x1b[?7h" } // which cannot wrap
-	for _, c := range []struct {
-		msg  tea.Msg
-		want string
-	}{
-		{tea.WindowSizeMsg{}, line(1, "ready") + line(2, "tea.WindowSizeMsg")},
-		{teatest.Key("x"), line(2, "tea.KeyMsg")},
-		{teatest.Key("x"), ""},
-		{tea.ResumeMsg{}, line(1, "ready") + line(2, "tea.ResumeMsg")},
-	} {
-		out.text.Reset()
-		d.Update(c.msg)
-		if d.View(); out.text.String() != c.want {
-			t.Errorf("after %T, drew %q, want %q", c.msg, out.text.String(), c.want)
-		}
-	}
 }

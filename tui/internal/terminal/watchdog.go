@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 )
 
 // ErrStuck reports that the user interrupted a program that had stopped responding.
@@ -25,9 +25,8 @@ const (
 // frame is late, it queues them.
 type watchdog struct {
 	model tea.Model
-	view  string // the latest frame
-	caret Caret  // of that frame
-	err   error  // why the watchdog ended the program, or nil
+	view  tea.View // the latest frame
+	err   error    // why the watchdog ended the program, or nil
 
 	queue    []tea.Msg // messages that the model has not finished with; it is working on the first
 	finished int       // number of messages that it has finished with
@@ -36,9 +35,8 @@ type watchdog struct {
 
 // A frame is the model's response to a message.
 type frame struct {
-	cmd   tea.Cmd
-	view  string
-	caret Caret
+	cmd  tea.Cmd
+	view tea.View
 }
 
 // A deadline ends the program unless the model has finished with this many messages.
@@ -49,9 +47,7 @@ func (w *watchdog) Init() tea.Cmd {
 	return catchPanics(w.model.Init())
 }
 
-func (w *watchdog) View() string { return w.view }
-
-func (w *watchdog) Caret() Caret { return w.caret }
+func (w *watchdog) View() tea.View { return w.view }
 
 func (w *watchdog) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	var cmds []tea.Cmd
@@ -83,8 +79,7 @@ func (w *watchdog) deliver(msg tea.Msg) tea.Cmd {
 	go func() {
 		result <- recovering(func() tea.Msg {
 			_, cmd := w.model.Update(msg)
-			view := w.model.View()
-			return frame{catchPanics(cmd), view, caretOf(w.model)}
+			return frame{catchPanics(cmd), w.model.View()}
 		})
 	}()
 	w.isLate = true
@@ -101,7 +96,6 @@ func (w *watchdog) deliver(msg tea.Msg) tea.Cmd {
 
 func (w *watchdog) accept(f frame) tea.Cmd {
 	w.view = f.view
-	w.caret = f.caret
 	w.queue = w.queue[1:]
 	w.finished++
 	w.isLate = false
@@ -114,6 +108,6 @@ func (w *watchdog) fail(err error) tea.Cmd {
 }
 
 func isInterrupt(msg tea.Msg) bool {
-	key, ok := msg.(tea.KeyMsg)
-	return ok && key.Type == tea.KeyCtrlC
+	key, ok := msg.(tea.KeyPressMsg)
+	return ok && key.String() == "ctrl+c"
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/text/textfile"
 )
@@ -22,8 +22,6 @@ var ErrTooLarge = errors.New("the text is too large")
 type Area struct {
 	buffer
 	viewport
-
-	afterEnter bool // the last key was Enter, so a line feed completes a pasted CR LF
 }
 
 // A Position is a line and a column in runes, which both count from 1.
@@ -53,30 +51,22 @@ func (a *Area) Set(text string, at Position) {
 	a.hasGoal = false
 }
 
-// Key handles a key or a paste. The only error is [ErrTooLarge].
-func (a *Area) Key(k tea.KeyMsg) error {
-	name, afterEnter := k.String(), a.afterEnter
-	a.afterEnter = name == "enter"
+// Key handles a key. The only error is [ErrTooLarge].
+func (a *Area) Key(k tea.KeyPressMsg) error {
+	if k.Text != "" {
+		return a.Insert(k.Text)
+	}
+	name := k.String()
 	if rows := a.rowsMoved(name); rows != 0 {
 		a.moveByRows(rows)
 		return nil
 	}
 	a.hasGoal = false
-	if text, ok := typedText(k); ok {
-		return a.insertIfRoom(textfile.ExpandTabs(text))
-	}
 	switch name {
 	case "enter":
-		if k.Paste { // the next line brings its own indentation
-			return a.insertIfRoom("\n")
-		}
-		return a.insertIfRoom("\n" + indentAfter(a.beforeCursor()))
-	case "ctrl+j": // a line feed, from a terminal that does not mark pastes
-		if !afterEnter {
-			return a.insertIfRoom("\n")
-		}
+		return a.Insert("\n" + indentAfter(a.beforeCursor()))
 	case "tab":
-		return a.insertIfRoom(indentation)
+		return a.Insert(indentation)
 	case "shift+tab":
 		a.dedent()
 	case "backspace":
@@ -87,7 +77,10 @@ func (a *Area) Key(k tea.KeyMsg) error {
 	return nil
 }
 
-func (a *Area) insertIfRoom(text string) error {
+// Insert inserts a text at the cursor, without indenting it. The only error is [ErrTooLarge].
+func (a *Area) Insert(text string) error {
+	a.hasGoal = false
+	text = textfile.ExpandTabs(insertable(text))
 	if len(a.text)+len(text) > MaxSize {
 		return ErrTooLarge
 	}

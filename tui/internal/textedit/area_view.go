@@ -132,7 +132,7 @@ type Style struct {
 	Color func(line string) []Piece
 	Note  *Note
 
-	MarksCaret bool // put a [termtext.Caret] before the cursor
+	MarksCaret bool // leave the cursor to the terminal, and only mark its place with a [termtext.Caret]
 }
 
 // A Piece is a part of a line with one color.
@@ -225,9 +225,10 @@ func (a *Area) drawRow(r row, style Style) string {
 		case at <= a.cursor && a.cursor < at+size:
 			flush()
 			if style.MarksCaret {
-				line.WriteString(termtext.Caret)
+				line.WriteString(termtext.Caret + shown)
+			} else {
+				line.WriteString(cursorOn + shown + cursorOff)
 			}
-			line.WriteString(cursorOn + shown + cursorOff)
 		case !isEnd:
 			run.WriteString(shown)
 		}

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"unicode"
 
-	tea "github.com/charmbracelet/bubbletea"
 	"github.com/rivo/uniseg"
 
 	"lockstep/internal/text/textfile"
@@ -175,17 +174,9 @@ func capitalize(text string) string {
 	return strings.ToUpper(text[:end]) + text[end:]
 }
 
-// typedText returns the text that a key types or pastes, and reports whether it is such a key. Line breaks become LF,
-// and other control characters except tabs are dropped.
-func typedText(k tea.KeyMsg) (text string, ok bool) {
-	if k.Alt || k.Type != tea.KeyRunes && k.Type != tea.KeySpace {
-		return "", false
-	}
-	if k.Type == tea.KeySpace {
-		return " ", true
-	}
-	return strings.Map(dropControl, textfile.Decode(string(k.Runes))), true
-}
+// insertable returns typed or pasted text as a field holds it. Line breaks become LF, and other control characters except
+// tabs are dropped.
+func insertable(text string) string { return strings.Map(dropControl, textfile.Decode(text)) }
 
 func dropControl(r rune) rune {
 	if unicode.IsControl(r) && r != '\n' && r != '\t' {

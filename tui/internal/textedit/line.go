@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/mistake"
@@ -30,17 +30,23 @@ func (l *Line) Set(before, after string) { l.buffer = buffer{before + after, len
 
 var toSpaces = strings.NewReplacer("\n", " ", "\t", " ")
 
-// Key handles a key or a paste, and reports whether the text changed.
-func (l *Line) Key(k tea.KeyMsg) bool {
-	before := l.text
-	if text, ok := typedText(k); ok {
-		runes := []rune(toSpaces.Replace(text))
-		room := max(0, l.limit-utf8.RuneCountInString(l.text))
-		l.insert(string(runes[:min(len(runes), room)]))
-	} else {
-		l.edit(k.String())
+// Key handles a key, and reports whether the text changed.
+func (l *Line) Key(k tea.KeyPressMsg) bool {
+	if k.Text != "" {
+		return l.Insert(k.Text)
 	}
+	before := l.text
+	l.edit(k.String())
 	return l.text != before
+}
+
+// Insert inserts as much of a text as fits at the cursor, and reports whether the text changed.
+func (l *Line) Insert(text string) bool {
+	runes := []rune(toSpaces.Replace(insertable(text)))
+	room := max(0, l.limit-utf8.RuneCountInString(l.text))
+	runes = runes[:min(len(runes), room)]
+	l.insert(string(runes))
+	return len(runes) > 0
 }
 
 // View draws the text around the cursor in at most w cells.

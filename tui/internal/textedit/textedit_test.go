@@ -8,8 +8,6 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
@@ -52,7 +50,6 @@ func TestAreaKeys(t *testing.T) {
 		{"    x = 1|", "enter", "    x = 1\n    |"},
 		{"        return x|", "enter", "        return x\n    |"},
 		{"    returned = 1|", "enter", "    returned = 1\n    |"},
-		{"    if x:|", "ctrl+j", "    if x:\n|"},
 		{"          a|", "backspace backspace", "        |"},
 		{"        |", "backspace backspace", "|"},
 		{"a\n      b|c", "shift+tab", "a\n    b|c"},
@@ -71,8 +68,8 @@ func TestAreaKeys(t *testing.T) {
 func TestPaste(t *testing.T) {
 	const pasted = "\ufeffif x:\r\n\ty\r\x1b\x00z\n"
 	a, line := newArea("|"), NewLine("", 100)
-	a.Key(teatest.Paste(pasted))
-	line.Key(teatest.Paste(pasted))
+	a.Insert(pasted)
+	line.Insert(pasted)
 	if want := "if x:\n    y\nz\n|"; a.marked() != want {
 		t.Errorf("the area has %q, want %q", a.marked(), want)
 	}
@@ -81,22 +78,13 @@ func TestPaste(t *testing.T) {
 	}
 }
 
-func TestUnmarkedPasteWithCRLF(t *testing.T) {
-	a := newArea("    if x:|")
-	a.Key(tea.KeyMsg{Type: tea.KeyEnter, Paste: true})
-	a.Key(teatest.Key("ctrl+j"))
-	if want := "    if x:\n|"; a.marked() != want {
-		t.Errorf("got %q, want %q", a.marked(), want)
-	}
-}
-
 func TestLimits(t *testing.T) {
 	a := newArea("a|")
-	if err := a.Key(teatest.Paste(strings.Repeat("x", MaxSize))); !errors.Is(err, ErrTooLarge) || a.String() != "a" {
+	if err := a.Insert(strings.Repeat("x", MaxSize)); !errors.Is(err, ErrTooLarge) || a.String() != "a" {
 		t.Errorf("a paste that is too large gives %v and %d bytes", err, len(a.String()))
 	}
 	line := NewLine("锁", 3)
-	if line.Key(teatest.Paste("abc")); line.String() != "锁ab" {
+	if line.Insert("abc"); line.String() != "锁ab" {
 		t.Errorf("a line of 3 runes has %q", line.String())
 	}
 }
@@ -160,7 +148,7 @@ func TestEveryWidthAndLineLength(t *testing.T) {
 
 func FuzzKeys(f *testing.F) {
 	keys := slices.Concat(slices.Sorted(maps.Keys(motions)), slices.Sorted(maps.Keys(deletions)), slices.Sorted(maps.Keys(caseChanges)),
-		strings.Fields("ctrl+t up down pgup pgdown enter ctrl+j tab shift+tab x 锁"))
+		strings.Fields("ctrl+t up down pgup pgdown enter tab shift+tab x 锁"))
 	everyKey := make([]byte, len(keys))
 	for i := range everyKey {
 		everyKey[i] = byte(i)
@@ -170,8 +158,8 @@ func FuzzKeys(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string, presses []byte) {
 		a, line := &Area{}, NewLine("", 50)
-		a.Key(teatest.Paste(text))
-		line.Key(teatest.Paste(text))
+		a.Insert(text)
+		line.Insert(text)
 		for _, i := range presses {
 			key := teatest.Key(keys[int(i)%len(keys)])
 			a.Key(key)

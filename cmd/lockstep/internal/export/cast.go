@@ -8,9 +8,8 @@ import (
 	"strings"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/look"
@@ -49,10 +48,7 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 	if err := c.out.Encode(header); err != nil {
 		return err
 	}
-	r := lipgloss.NewRenderer(io.Discard)
-	r.SetColorProfile(termenv.ANSI256)
-	r.SetHasDarkBackground(true)
-	l := look.New(r, false)
+	l := look.New(colorprofile.ANSI256, look.BlackBackground, false)
 	p := player.New(rec, player.Options{Look: l, NoQuiz: true})
 	p.SetSize(castWidth, castHeight)
 	for i := range rec.Steps() {
@@ -65,7 +61,7 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 		if err := c.draw(l.Ground(termtext.Frame(p.View()))); err != nil {
 			return err
 		}
-		p.Update(tea.KeyMsg{Type: tea.KeyRight})
+		p.Update(tea.KeyPressMsg{Code: tea.KeyRight})
 	}
 	if err := c.emit("o", ""); err != nil { // keeps the last frame visible
 		return err

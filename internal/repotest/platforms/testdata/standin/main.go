@@ -10,8 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"time"
-
-	"github.com/atotto/clipboard"
 )
 
 func main() {
@@ -20,12 +18,6 @@ func main() {
 		launch(os.Args[1], os.Args[2:])
 	case "linger.exe":
 		linger(os.Args[1], len(os.Args) > 2)
-	case "paste.exe":
-		text, err := clipboard.ReadAll()
-		if err != nil {
-			log.Fatal(err)
-		}
-		fmt.Print(text)
 	default:
 		fmt.Printf("%q\n", os.Args[1:])
 	}
