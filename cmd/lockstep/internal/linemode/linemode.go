@@ -19,6 +19,7 @@ import (
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -62,7 +63,7 @@ func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Record
 	}
 	s.quiz = quizState{Sheet: quiz.New(questions, s.steps), openQuestion: -1}
 	fmt.Fprintln(out, stepText.T("intro"))
-	return s.loop(ctx, readLines(in))
+	return s.loop(ctx, bufio.NewReader(in))
 }
 
 // shownSteps returns the steps at which stepping stops.
@@ -75,40 +76,19 @@ func shownSteps(rec *scenarios.Recording) (steps []scenarios.Step) {
 	return steps
 }
 
-// readLines returns a channel of the trimmed lines of r, which is closed at the end of the input. It reads in a
-// separate goroutine, so that the caller can stop waiting when it is interrupted.
-func readLines(r io.Reader) <-chan string {
-	lines := make(chan string)
-	go func() {
-		defer close(lines)
-		in := bufio.NewReader(r)
-		for {
-			line, err := in.ReadString('\n')
-			if err == nil || line != "" {
-				lines <- strings.TrimSpace(line)
-			}
-			if err != nil {
-				return
-			}
-		}
-	}()
-	return lines
-}
-
 // ErrQuit reports that the user quit.
 var ErrQuit = errors.New("quit")
 
-// loop executes commands until the recording or the input ends, the user quits or ctx is done.
-func (s *stepper) loop(ctx context.Context, lines <-chan string) error {
+// loop executes commands until the recording or the input ends, the user quits or ctx is done. It does not read ahead,
+// because a line that the user types after the last command belongs to their shell.
+func (s *stepper) loop(ctx context.Context, in *bufio.Reader) error {
 	s.forward()
 	for {
-		var text string
-		var ok bool
-		select {
-		case <-ctx.Done():
+		line, err := userio.Await(ctx, func() (string, error) { return in.ReadString('\n') })
+		if ctx.Err() != nil {
 			return ctx.Err()
-		case text, ok = <-lines:
 		}
+		text, ok := strings.TrimSpace(line), err == nil || line != ""
 		switch action := commandOf(text); {
 		case !ok && !s.finished: // print the summary anyway, to explain the exit status
 			if s.current < len(s.steps) {
