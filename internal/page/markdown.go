@@ -1,11 +1,9 @@
 package page
 
 import (
-	"strings"
-
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 
 	"lockstep/internal/presentation/prose"
 )
@@ -14,41 +12,41 @@ import (
 // with a tag name. Only the tags named in this file are produced, regardless of the input.
 func markdownElements(source string) []any {
 	p := []byte(source)
-	return childElements(goldmark.DefaultParser().Parse(text.NewReader(p)), p)
+	return childElements(parser.New().Parse(p), p)
 }
 
 func childElements(parent ast.Node, source []byte) (all []any) {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
-		element := ""
+		element := "p"
 		switch n := n.(type) {
 		case *ast.Text:
-			content := prose.NodeText(n, source)
+			content := prose.DecodeText(n.Value.Str(source))
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				content += " "
 			}
 			all = append(all, content)
 			continue
-		case *ast.String:
-			all = append(all, string(n.Value))
+		case *ast.CodeSpan:
+			all = append(all, []any{"code", n.Value.Value(source)})
 			continue
 		case *ast.AutoLink:
-			all = append(all, string(n.URL(source)))
+			all = append(all, n.Label.Value(source))
 			continue
 		case *ast.RawHTML:
-			all = append(all, string(n.Segments.Value(source)))
+			all = append(all, n.Value.Value(source))
 			continue
 		case *ast.Link:
-			all = append(append(all, childElements(n, source)...), " "+prose.DecodeText(string(n.Destination)))
+			all = append(append(all, childElements(n, source)...), " "+prose.DecodeText(n.Destination.Str(source)))
 			continue
 		case *ast.Emphasis:
-			element = []string{"em", "strong"}[min(n.Level, 2)-1]
+			element = "em"
+		case *ast.Strong:
+			element = "strong"
 		case *ast.List:
 			element = "ul"
 			if n.IsOrdered() {
 				element = "ol"
 			}
-		case *ast.CodeSpan:
-			element = "code"
 		case *ast.ListItem:
 			element = "li"
 		case *ast.Heading:
@@ -57,21 +55,18 @@ func childElements(parent ast.Node, source []byte) (all []any) {
 			element = "blockquote"
 		case *ast.ThematicBreak:
 			element = "hr"
-		case *ast.TextBlock:
-			all = append(all, childElements(n, source)...)
-			continue
-		}
-		if element == "" && n.Type() == ast.TypeInline { // an image: keep its alternative text
-			all = append(all, childElements(n, source)...)
-			continue
-		}
-		if element == "" { // a paragraph, or verbatim text such as code or a table
-			raw := string(n.Lines().Value(source))
-			if _, ok := n.(*ast.Paragraph); !ok || strings.HasPrefix(raw, "|") {
-				all = append(all, []any{"pre", raw})
+		case *ast.Paragraph:
+			if html.IsInTightBlock(n) {
+				all = append(all, childElements(n, source)...)
 				continue
 			}
-			element = "p"
+		case *ast.Image: // keep its alternative text
+			all = append(all, childElements(n, source)...)
+			continue
+		}
+		if content, ok := prose.Verbatim(n, source); ok {
+			all = append(all, []any{"pre", content})
+			continue
 		}
 		all = append(all, append([]any{element}, childElements(n, source)...))
 	}

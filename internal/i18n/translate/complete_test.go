@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
@@ -36,10 +37,11 @@ func TestLessonTextsAreTranslated(t *testing.T) {
 					continue
 				}
 				english := placeholderPattern.ReplaceAllString(e.english, "1.5s")
-				var html strings.Builder
+				var page strings.Builder
 				shown := i18n.TextIn(language, english)
-				if err := goldmark.Convert([]byte(shown), &html); err != nil || shown == english || strings.Contains(html.String(), "**") {
-					t.Errorf("%s/%s: %s is displayed as %s", language, f.name, e.key, &html)
+				err := html.New().RenderStringSource(&page, shown, parser.New().ParseStringSource(shown))
+				if err != nil || shown == english || strings.Contains(page.String(), "**") {
+					t.Errorf("%s/%s: %s is displayed as %s", language, f.name, e.key, &page)
 				}
 			}
 		}

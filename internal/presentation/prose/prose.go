@@ -1,5 +1,5 @@
-// Package prose renders Markdown lesson text for the terminal, in color where available. [NodeText] and [DecodeText] decode
-// the escapes in Markdown for any renderer.
+// Package prose renders Markdown lesson text for the terminal, in color where available. [DecodeText] and [Verbatim] serve
+// any renderer of Markdown.
 package prose
 
 import (
@@ -7,9 +7,8 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
@@ -38,7 +37,7 @@ func (t *Text) Draw(source string, w int) []string {
 	t.drawn = *t.look
 	if w > 0 {
 		r := renderer{look: t.look, source: []byte(t.look.Transliterate(source))}
-		t.lines = r.blocks(goldmark.DefaultParser().Parse(text.NewReader(r.source)), w)
+		t.lines = r.blocks(parser.New().Parse(r.source), w)
 	}
 	for i, line := range t.lines {
 		t.lines[i] = cells.Truncate(line, w, "") // a wide character overflows if w is 1
@@ -55,7 +54,7 @@ type renderer struct {
 // blocks renders the children of parent. Blank lines separate paragraphs, but not the items of a tight list.
 func (r *renderer) blocks(parent ast.Node, w int) (lines []string) {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
-		if lines != nil && n.HasBlankPreviousLines() || n.PreviousSibling() != nil && parent.Kind() == ast.KindDocument {
+		if lines != nil && n.(ast.BlockNode).HasBlankPreviousLines() || n.PreviousSibling() != nil && parent.Kind() == ast.KindDocument {
 			lines = append(lines, "")
 		}
 		lines = append(lines, r.block(n, w)...)
@@ -64,6 +63,12 @@ func (r *renderer) blocks(parent ast.Node, w int) (lines []string) {
 }
 
 func (r *renderer) block(n ast.Node, w int) (lines []string) {
+	if content, ok := Verbatim(n, r.source); ok {
+		for l := range strings.SplitSeq(strings.TrimSuffix(content, "\n"), "\n") {
+			lines = append(lines, cells.Truncate("  "+l, w, ""))
+		}
+		return lines
+	}
 	switch n := n.(type) {
 	case *ast.List:
 		return r.blocks(n, w)
@@ -85,15 +90,8 @@ func (r *renderer) block(n ast.Node, w int) (lines []string) {
 		return []string{strings.Repeat("-", min(w, 8))}
 	case *ast.Heading:
 		return look.Wrap(r.inline(n, r.style(look.Voice).Bold()), w)
-	case *ast.Paragraph, *ast.TextBlock:
-		if !strings.HasPrefix(string(n.Lines().Value(r.source)), "|") { // tables are shown verbatim
-			return look.Wrap(r.inline(n, nil), w)
-		}
 	}
-	for l := range strings.SplitSeq(strings.TrimSuffix(string(n.Lines().Value(r.source)), "\n"), "\n") {
-		lines = append(lines, cells.Truncate("  "+l, w, ""))
-	}
-	return lines
+	return look.Wrap(r.inline(n, nil), w)
 }
 
 // indented renders the children of n, with firstPrefix before the first line and restPrefix before the others. It omits
@@ -116,32 +114,28 @@ func (r *renderer) inline(parent ast.Node, s ansi.Style) string {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
 		switch n := n.(type) {
 		case *ast.Text:
-			b.WriteString(r.paint(s, r.look.Transliterate(NodeText(n, r.source))))
+			b.WriteString(r.paint(s, r.look.Transliterate(DecodeText(n.Value.Str(r.source)))))
 			if n.HardLineBreak() {
 				b.WriteByte('\n')
 			} else if n.SoftLineBreak() {
 				b.WriteString(r.paint(s, " "))
 			}
-		case *ast.String:
-			b.WriteString(r.paint(s, string(n.Value)))
 		case *ast.Emphasis:
-			if n.Level == 1 {
-				b.WriteString(r.inline(n, s.Italic(true)))
-			} else {
-				b.WriteString(r.inline(n, s.Bold()))
-			}
+			b.WriteString(r.inline(n, s.Italic(true)))
+		case *ast.Strong:
+			b.WriteString(r.inline(n, s.Bold()))
 		case *ast.CodeSpan:
-			code := r.inline(n, r.style(look.Voice))
+			code := r.paint(r.style(look.Voice), n.Value.Value(r.source))
 			if !r.look.Styled() {
 				code = "`" + code + "`"
 			}
 			b.WriteString(code)
 		case *ast.AutoLink:
-			b.WriteString(r.paint(s.Underline(true), string(n.URL(r.source))))
+			b.WriteString(r.paint(s.Underline(true), n.Label.Value(r.source)))
 		case *ast.RawHTML:
-			b.WriteString(r.paint(s, string(n.Segments.Value(r.source))))
+			b.WriteString(r.paint(s, n.Value.Value(r.source)))
 		case *ast.Link:
-			b.WriteString(r.inline(n, s) + " " + r.paint(s.Underline(true), DecodeText(string(n.Destination))))
+			b.WriteString(r.inline(n, s) + " " + r.paint(s.Underline(true), DecodeText(n.Destination.Str(r.source))))
 		default:
 			b.WriteString(r.inline(n, s))
 		}

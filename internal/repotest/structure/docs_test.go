@@ -12,9 +12,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
 )
 
 func TestDocReferencesResolve(t *testing.T) {
@@ -72,19 +71,21 @@ func parsePage(t *testing.T, repo fs.FS, name string) page {
 		t.Fatal(err)
 	}
 	var p page
-	ast.Walk(goldmark.DefaultParser().Parse(text.NewReader(source)), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+	ast.Walk(parser.New().Parse(source), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
 			return ast.WalkContinue, nil
 		}
 		switch n := n.(type) {
 		case *ast.Link:
-			p.links = append(p.links, string(n.Destination))
+			p.links = append(p.links, n.Destination.Value(source))
 		case *ast.Image:
-			p.links = append(p.links, string(n.Destination))
+			p.links = append(p.links, n.Destination.Value(source))
 		case *ast.CodeSpan:
-			p.code = append(p.code, plainText(n, source))
+			p.code = append(p.code, n.Value.Value(source))
 		case *ast.CodeBlock:
-			p.code = append(p.code, strings.Split(string(n.Lines().Value(source)), "\n")...)
+			if n.CodeBlockKind == ast.CodeBlockKindIndented {
+				p.code = append(p.code, strings.Split(n.Value.Str(source), "\n")...)
+			}
 		case *ast.Heading:
 			base := strings.ReplaceAll(nonAnchorChars.ReplaceAllString(strings.ToLower(plainText(n, source)), ""), " ", "-")
 			anchor := base
@@ -99,8 +100,11 @@ func parsePage(t *testing.T, repo fs.FS, name string) page {
 }
 
 func plainText(n ast.Node, source []byte) string {
-	if leaf, ok := n.(*ast.Text); ok {
-		return string(leaf.Value(source))
+	switch n := n.(type) {
+	case *ast.Text:
+		return n.Value.Value(source)
+	case *ast.CodeSpan:
+		return n.Value.Value(source)
 	}
 	var b strings.Builder
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {

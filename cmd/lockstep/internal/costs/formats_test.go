@@ -9,8 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	mdhtml "github.com/yuin/goldmark/v2/renderer/html"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
@@ -165,13 +166,15 @@ func TestRanking(t *testing.T) {
 }
 
 func TestNamesStayTextInMarkdownAndSVG(t *testing.T) {
-	markdown := goldmark.New(goldmark.WithExtensions(extension.GFM))
+	markdown := parser.New(parser.WithExtensions(extension.NewGFMParser()))
+	renderer := mdhtml.New(mdhtml.WithExtensions(extension.NewGFMHTMLRenderer()))
 	for _, name := range []string{"a|b", `a\|b`, "`a``", " a ", "[a](b)", "![a](b)", "www.example.com", "<b>&amp;</b>", "]]><!--", "*a*_b_~~c~~",
 		"# a", "a\n\n- b\r\x1b[31m\x00\xff\u202e", `a\`} {
 		shown := termtext.EscapeLine(name)
 		flawed := &outcome.Outcome{Waiting: 1}
 		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 6, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
-			page := written(t, func(w io.Writer) error { return markdown.Convert([]byte(written(t, table.WriteMarkdown)), w) })
+			source := []byte(written(t, table.WriteMarkdown))
+			page := written(t, func(w io.Writer) error { return renderer.Render(w, source, markdown.Parse(source)) })
 			if got := strings.Count(page, "<code>"+html.EscapeString(shown)+"</code>"); got != want {
 				t.Errorf("%q appears %d times, want %d:\n%s", name, got, want, page)
 			}
