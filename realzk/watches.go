@@ -114,7 +114,7 @@ type watch struct {
 func (w *watch) Event() zk.Event { return w.event }
 
 func (c *client) newWatch(path string, kind trace.WatchKind) *watch {
-	return &watch{Source: live.Source{Process: c.process, Path: path, Text: path}, kind: kind}
+	return &watch{Process: c.process, Path: path, Text: path, kind: kind}
 }
 
 // addWatch connects w to the library's event channel and adds it to the client's active watches. If the event has

@@ -21,9 +21,10 @@ func (s *Scenario) DisplayQuestions() string {
 	if len(s.Questions) == 0 {
 		return ""
 	}
-	text := "**" + i18n.Display.T("lesson.questions") + "**\n\n"
+	var text strings.Builder
+	text.WriteString("**" + i18n.Display.T("lesson.questions") + "**\n\n")
 	for _, question := range s.Questions {
-		text += "- " + i18n.Text(question) + "\n"
+		text.WriteString("- " + i18n.Text(question) + "\n")
 	}
-	return text
+	return text.String()
 }

@@ -10,7 +10,7 @@ type opaqueBackend struct{ LiveBackend }
 
 func TestModesNeedTheSimulator(t *testing.T) {
 	r := &scriptRunner{plan: &Plan{Scenario: &Scenario{}}, simulation: simulationOf(opaqueBackend{})}
-	stepped := &steppedRun{execution: execution{runner: r}}
+	stepped := &steppedRun{runner: r}
 	for _, m := range []Move{{Pick: &Pick{Node: NextStep}}, {Complete: true}, {Complete: true, Lasting: true}} {
 		if err := stepped.Move(m); !errors.Is(err, errNeedsSimulator) || r.mode != 0 {
 			t.Errorf("Move(%+v) = %v, and entered mode %b; want %v", m, err, r.mode, errNeedsSimulator)

@@ -155,7 +155,7 @@ func (w *holdWatch) noteLapse(e *trace.Event, taker trace.Node) bool {
 	if slices.ContainsFunc(t.Summary().Holders, w.isImpaired) || w.followsClockJump(e) {
 		return false
 	}
-	l := lapse{Overhold: findings.Overhold{IdleFrom: e.N, Event: e.N}, isDriven: r.mode.has(driven)}
+	l := lapse{IdleFrom: e.N, Event: e.N, isDriven: r.mode.has(driven)}
 	for _, n := range t.Summary().Holders {
 		h := w.holds[n]
 		if h == nil {

@@ -47,7 +47,7 @@ func simulateSteps(s Setup, p *Plan) (*steppedRun, error) {
 	}
 	c := &simClock{runner: r, simulation: w}
 	r.actionHook = c.recordAction
-	sr := &steppedRun{execution: execution{runner: r, clock: c, limits: &limits{runner: r}}, simulation: w, simClock: c}
+	sr := &steppedRun{runner: r, clock: c, limits: &limits{runner: r}, simulation: w, simClock: c}
 	sr.driver = whatIf{sr}
 	return sr, nil
 }

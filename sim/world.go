@@ -47,7 +47,7 @@ type Options struct {
 
 // New returns an empty world that records its events in t.
 func New(t *trace.Trace, o Options) *World {
-	return &World{trace: t, network: newNetwork(o), currentStep: currentStep{cause: -1}}
+	return &World{trace: t, network: newNetwork(o), cause: -1}
 }
 
 // Add adds a node to the world and returns its ID, a [trace.Node]. Call [World.Start] to start it.

@@ -1,6 +1,9 @@
 package trace
 
-import "sort"
+import (
+	"slices"
+	"sort"
+)
 
 // A Cursor is a position between two events of a trace, with the state at that position. Any number of cursors can read
 // a trace, but none may be used while the trace is being written.
@@ -71,8 +74,8 @@ func (c *Cursor) Prev() (*Event, bool) {
 	}
 	c.pos--
 	e := c.trace.event(&c.stepCache, c.pos)
-	for i := len(e.Changes) - 1; i >= 0; i-- {
-		e.Changes[i].revert(c.state)
+	for _, change := range slices.Backward(e.Changes) {
+		change.revert(c.state)
 	}
 	c.state.applyEvent(e, -1)
 	c.state.At = 0

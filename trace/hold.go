@@ -2,6 +2,7 @@ package trace
 
 import (
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -44,8 +45,8 @@ func (h Holds) with(hold Hold) Holds {
 // without returns h with the most recent occurrence of hold removed.
 func (h Holds) without(hold Hold) Holds {
 	all := strings.Fields(string(h))
-	for i := len(all) - 1; i >= 0; i-- {
-		if all[i] == hold.String() {
+	for i, name := range slices.Backward(all) {
+		if name == hold.String() {
 			return Holds(strings.Join(append(all[:i:i], all[i+1:]...), " "))
 		}
 	}

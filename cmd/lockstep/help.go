@@ -98,15 +98,16 @@ func commandSections(cmd *cobra.Command) string {
 	}
 	var sections []string
 	for _, group := range append(slices.Clone(cmd.Groups()), others) {
-		section := group.Title
+		var section strings.Builder
+		section.WriteString(group.Title)
 		for _, sub := range cmd.Commands() {
 			isListed := sub.IsAvailableCommand() || sub.Name() == "help"
 			if isListed && sub.GroupID == group.ID {
-				section += fmt.Sprintf("\n  %-*s %s", sub.NamePadding(), sub.Name(), sub.Short)
+				fmt.Fprintf(&section, "\n  %-*s %s", sub.NamePadding(), sub.Name(), sub.Short)
 			}
 		}
-		if section != group.Title {
-			sections = append(sections, section)
+		if section.String() != group.Title {
+			sections = append(sections, section.String())
 		}
 	}
 	return strings.Join(sections, "\n\n")

@@ -63,7 +63,7 @@ func (s *searcher) keepsTrying(w *world) bool {
 
 // replayLoneWait reports a lock-out if the lone waiter in w gives up in the simulator.
 func (s *searcher) replayLoneWait(state int, w *world) {
-	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: lockedOut}, path: s.graph.path(state)}
+	c := counterexample{kind: Stuck, client: w.busyClient(), symptom: lockedOut, path: s.graph.path(state)}
 	c.awaitsLease = s.hasRunningLease(w)
 	if c.awaitsLease && s.options.ignoreLeaseStalls {
 		return

@@ -277,7 +277,7 @@ func (c *component) shortestPath(from uint32, allowDeadlines bool, isGoal func(a
 		arc
 		parent int
 	}
-	queue := []visit{{arc: arc{to: from}}}
+	queue := []visit{{to: from}}
 	seen := map[uint32]bool{from: true}
 	for i := 0; i < len(queue); i++ {
 		for _, a := range c.arcs[queue[i].to] {

@@ -86,18 +86,16 @@ func newModel(ctx context.Context, p *scenarios.Plan, o *Options, a recipe.Abstr
 		return nil, err
 	}
 	m := &model{
-		modelInputs: modelInputs{
-			plan:            standalonePlan(p),
-			recipe:          recipe,
-			rules:           newRules(p, o),
-			maxHold:         holdTimes(p),
-			bounds:          newTimeBounds(p, o),
-			budget:          o.Budget,
-			alwaysPrompt:    o.alwaysPrompt,
-			delayedDelivery: o.Late || len(p.Invariants) > 0,
-		},
-		ctx:         ctx,
-		timingCache: map[timingQuery]time.Duration{},
+		plan:            standalonePlan(p),
+		recipe:          recipe,
+		rules:           newRules(p, o),
+		maxHold:         holdTimes(p),
+		bounds:          newTimeBounds(p, o),
+		budget:          o.Budget,
+		alwaysPrompt:    o.alwaysPrompt,
+		delayedDelivery: o.Late || len(p.Invariants) > 0,
+		ctx:             ctx,
+		timingCache:     map[timingQuery]time.Duration{},
 	}
 	instrumented := *m.plan
 	instrumented.Recipe = recipe

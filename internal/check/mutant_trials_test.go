@@ -56,7 +56,7 @@ func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 		}
 	}
 	trial := func(flags string, w Workload) mutantTrial {
-		return mutantTrial{Case: Case{Flags: flags, Workload: w}, clients: few}
+		return mutantTrial{Flags: flags, Workload: w, clients: few}
 	}
 	plain, writes, rounds := trial("", Workload{}), trial("--writes", Workload{Writes: true}), trial("--rounds 2", Workload{Rounds: 2})
 	timeout := trial("--give-up 1s", Workload{Timeout: time.Second})
@@ -97,7 +97,7 @@ func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
 	}
 	add := func(name string, w Workload, first job) {
 		if supportsDowngrade(p, first) { // like a downgrade, each job has three holds and must not wait for an expiry
-			all = append(all, mutantTrial{Case: Case{Flags: name, Workload: w}, clients: clients, first: first})
+			all = append(all, mutantTrial{Flags: name, Workload: w, clients: clients, first: first})
 		}
 	}
 	modes := r.DeclaredModes()
@@ -106,7 +106,7 @@ func jobTrials(p *scenarios.Plan, clients int) (all []mutantTrial) {
 	}
 	for _, mode := range modes {
 		if r.Permits > 1 {
-			all = append(all, mutantTrial{Case: Case{Flags: "sharing " + mode}, clients: 2, first: locked(mode, hold), uniform: true, together: true})
+			all = append(all, mutantTrial{Flags: "sharing " + mode, clients: 2, first: locked(mode, hold), uniform: true, together: true})
 		}
 		nested := locked(mode, hold, locked(mode, hold), hold)
 		add("re-entry "+mode, Workload{}, nested)

@@ -85,7 +85,7 @@ func (m *pileMeter) group(r *store.Record) *recordGroup {
 	}
 	subject := digitsPattern.ReplaceAllString(r.Subject, "N")
 	if m.groups[subject] == nil {
-		m.groups[subject] = &recordGroup{pile: pile{subject: subject}}
+		m.groups[subject] = &recordGroup{subject: subject}
 	}
 	m.groupOf[r.Subject] = m.groups[subject]
 	return m.groups[subject]

@@ -167,7 +167,7 @@ func (s *searcher) replayPile(state int, w *world) {
 		return
 	}
 	s.piles.replays++
-	c := counterexample{violation: violation{kind: Stuck, client: w.busyClient(), symptom: pilesUp}, path: s.graph.path(state)}
+	c := counterexample{kind: Stuck, client: w.busyClient(), symptom: pilesUp, path: s.graph.path(state)}
 	f, _ := s.replay(&c, s.options, pacing{}) // a pile that takes a run beyond the bounds is no violation
 	if f != nil && f.pile.height == tallPile {
 		f.suffered.Budget = faultsIn(c.path)

@@ -73,7 +73,7 @@ func TestPileOfRowsStopsTheSearch(t *testing.T) {
 }
 
 func TestRandomRunsStopAtAKnownPile(t *testing.T) {
-	r := &Result{observations: observations{piledUp: true}}
+	r := &Result{piledUp: true}
 	err := randomRuns(t.Context(), pilePlan(t, "leak-with-clock"), &Options{}, crossCheckRuns, false, r)
 	if err != nil || r.Mistake != nil || r.Runs >= crossCheckRuns/10 {
 		t.Errorf("got %v and %s, want only a few runs and no violation", err, r.Verdict(nil))

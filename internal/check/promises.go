@@ -54,7 +54,7 @@ func permitsSource(answer, solution *recipe.Recipe) string {
 
 // needlessWakeup returns the first violation of [scenarios.NoHerd] in a run, and reports whether there is one.
 func needlessWakeup(run *scenarios.Recording) (findings.Finding, bool) {
-	report := findings.Of(findings.Run{Trace: run.Trace, Promises: findings.Promises{NoHerd: true}})
+	report := findings.Of(findings.Run{Trace: run.Trace, NoHerd: true})
 	if f, ok := report.First(findings.Herd); ok {
 		return f, true
 	}

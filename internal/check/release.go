@@ -99,7 +99,7 @@ func (h handover) check(ctx context.Context) *Outcome {
 	if f.recordScript(ctx, p, p.Script, 0) == nil {
 		return nil
 	}
-	return &Outcome{Result: &Result{Mistake: f, observations: observations{sawLeases: true}}, Plan: p}
+	return &Outcome{Result: &Result{Mistake: f, sawLeases: true}, Plan: p}
 }
 
 // wait returns the time that the latecomer needs to acquire the lock, or its timeout if it fails. It returns false if

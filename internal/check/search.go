@@ -44,7 +44,7 @@ func Search(ctx context.Context, p *scenarios.Plan, o Options) (*Result, error) 
 		return nil, err
 	}
 	if reason := unsearchableReason(p, &o); reason != "" {
-		return &Result{Requests: o.requestLimit(p), Doubts: []error{errors.New(reason)}, observations: observations{randomOnly: true}}, nil
+		return &Result{Requests: o.requestLimit(p), Doubts: []error{errors.New(reason)}, randomOnly: true}, nil
 	}
 	attempts := newAttempts(p, o)
 	for { // see attempts for why this ends

@@ -275,7 +275,7 @@ func TestUnsupportedSuggestsAlternative(t *testing.T) {
 	for line := range strings.Lines(string(data)) {
 		statement, want, _ := strings.Cut(strings.TrimSpace(line), " ==> ")
 		statement, validSQLite := strings.CutPrefix(statement, "sqlite: ")
-		err := newTestEngine(t).Start(1, 0, Statement{Text: statement, Options: Options{SQLite: !validSQLite}}).Err
+		err := newTestEngine(t).Start(1, 0, Statement{Text: statement, SQLite: !validSQLite}).Err
 		r, _ := err.(Rejection)
 		if _, alternative := r.Unsupported(); want == "" || !strings.Contains(alternative, want) {
 			t.Errorf("%s: got %v, want an alternative with %q", statement, err, want)

@@ -119,16 +119,18 @@ func (c *connection) configure() error {
 	if err := c.defineFunctions(); err != nil {
 		return err
 	}
-	script := "PRAGMA temp_store = memory;"
+	var script strings.Builder
+	script.WriteString("PRAGMA temp_store = memory;")
 	for _, schema := range []string{sqlplan.Snapshot, sqlplan.Target, sqlplan.Proposed, sqlplan.Locked} {
 		if schema != sqlplan.Snapshot {
-			script += "ATTACH ':memory:' AS " + schema + ";"
+			script.WriteString("ATTACH ':memory:' AS " + schema + ";")
 		}
 		if c.table.Name != "" {
-			script += c.table.Create(schema).String() + ";"
+			script.WriteString(c.table.Create(schema).String() + ";")
 		}
 	}
-	if err := c.Exec(script + fmt.Sprintf("PRAGMA %s.max_page_count = %d", sqlplan.Proposed, maxPages)); err != nil {
+	fmt.Fprintf(&script, "PRAGMA %s.max_page_count = %d", sqlplan.Proposed, maxPages)
+	if err := c.Exec(script.String()); err != nil {
 		return err
 	}
 	c.Limit(sqlite3.LIMIT_LENGTH, maxValueBytes)
@@ -248,13 +250,14 @@ func (c *connection) load(schema string, rows rowSet) error {
 	if _, err := c.run(context.Background(), deleteStale, lastKept); err != nil {
 		return err
 	}
-	insert := "INSERT INTO " + c.table.QualifiedName(schema) + " ("
+	var insert strings.Builder
+	insert.WriteString("INSERT INTO " + c.table.QualifiedName(schema) + " (")
 	for _, column := range c.table.Columns {
-		insert += sqlplan.Quote(column.Name) + ", "
+		insert.WriteString(sqlplan.Quote(column.Name) + ", ")
 	}
-	insert += "_rowid_) VALUES (" + strings.Repeat("?, ", len(c.table.Columns)) + "?)"
+	insert.WriteString("_rowid_) VALUES (" + strings.Repeat("?, ", len(c.table.Columns)) + "?)")
 	for _, r := range rows[same:] {
-		if _, err := c.run(context.Background(), insert, appendCopy(r.values, any(r.id))...); err != nil {
+		if _, err := c.run(context.Background(), insert.String(), appendCopy(r.values, any(r.id))...); err != nil {
 			return err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"hash/crc32"
 	"html"
 	"io"
+	"strings"
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/course/locklimits"
@@ -86,18 +87,19 @@ func limitsHTML(task *scenarios.ShellTask) string {
 		return ""
 	}
 	report := l.Report()
-	section := `<details id="limits"><summary>` + html.EscapeString(report.Title) + `</summary>`
+	var section strings.Builder
+	section.WriteString(`<details id="limits"><summary>` + html.EscapeString(report.Title) + `</summary>`)
 	if report.Intro != "" {
-		section += "<p>" + html.EscapeString(report.Intro) + "</p>"
+		section.WriteString("<p>" + html.EscapeString(report.Intro) + "</p>")
 	}
-	section += `<table class="limits">`
-	section += "<tr><th>" + html.EscapeString(report.Table[0][0]) + "<th>" + html.EscapeString(report.Table[0][1])
+	section.WriteString(`<table class="limits">`)
+	section.WriteString("<tr><th>" + html.EscapeString(report.Table[0][0]) + "<th>" + html.EscapeString(report.Table[0][1]))
 	for _, row := range report.Table[1:] {
-		section += "<tr><td>" + html.EscapeString(row[0]) + "<td>" + html.EscapeString(row[1])
+		section.WriteString("<tr><td>" + html.EscapeString(row[0]) + "<td>" + html.EscapeString(row[1]))
 	}
-	section += "</table>"
+	section.WriteString("</table>")
 	for _, text := range report.Notes {
-		section += "<p>" + html.EscapeString(text) + "</p>"
+		section.WriteString("<p>" + html.EscapeString(text) + "</p>")
 	}
-	return section + "</details>"
+	return section.String() + "</details>"
 }

@@ -149,8 +149,10 @@ type FindingReport struct {
 // Report returns the report of the outcome. command returns the command line that opens a finding.
 func (out *Outcome) Report(command func(*Finding) string) Report {
 	o := out.options
-	r := Report{Notes: out.notes(), LongestWait: out.observed.LongestWait.Milliseconds(), Findings: []FindingReport{}}
-	r.Report = check.Report{
+	r := Report{
+		Notes:       out.notes(),
+		LongestWait: out.observed.LongestWait.Milliseconds(),
+		Findings:    []FindingReport{},
 		Lock:        strings.Join(o.Command, " "),
 		Faults:      map[string]int{},
 		Again:       o.Again,

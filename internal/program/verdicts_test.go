@@ -237,7 +237,7 @@ func TestOnlyACleanReportMentionsFencing(t *testing.T) {
 }
 
 func TestBusyMachineIsShown(t *testing.T) {
-	out := &Outcome{totals: totals{tooBusy: true}}
+	out := &Outcome{tooBusy: true}
 	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "longer timeout") {
 		t.Errorf("got the notes %s, want advice on the timeout", got)
 	}
@@ -286,7 +286,7 @@ func TestMostWereDelayed(t *testing.T) {
 }
 
 func TestFailureMentionsIsolationAndFewSchedules(t *testing.T) {
-	out := &Outcome{Finding: new(Finding), isolated: true, totals: totals{runs: 18}}
+	out := &Outcome{Finding: new(Finding), isolated: true, runs: 18}
 	for _, want := range []string{"a process for each client", "after 18 of 200 schedules"} {
 		if got := fmt.Sprint(out.doubts()); !strings.Contains(got, want) {
 			t.Errorf("the notes %s lack %q", got, want)

@@ -45,7 +45,7 @@ func (r *Recipe) Dialect() Dialect {
 
 // WithDialect returns a copy of the recipe that uses d unless the recipe declares a dialect itself.
 func (r *Recipe) WithDialect(d Dialect) (*Recipe, error) {
-	return r.reread(&reader{features: features{dialect: dialectState{implied: d}}})
+	return r.reread(&reader{dialect: dialectState{implied: d}})
 }
 
 // reread compiles a new copy of the recipe from its stored sources, using the given reader.

@@ -23,7 +23,7 @@ type Abstraction struct {
 // Unlike other recipes, the copy is not safe for concurrent use.
 func (r *Recipe) Instrumented(a Abstraction) (*Recipe, error) {
 	analysis := instrument.New(instrument.NewProgram(r.syntaxTrees()).Relevance(r.globals, a.IgnoreDelays))
-	c, err := r.reread(&reader{analysis: analysis, features: features{dialect: dialectState{implied: r.dialect.implied}}})
+	c, err := r.reread(&reader{analysis: analysis, dialect: dialectState{implied: r.dialect.implied}})
 	if err != nil {
 		return nil, err
 	}

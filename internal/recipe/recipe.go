@@ -147,7 +147,7 @@ var serviceKeywords = []string{"zookeeper", "redis", "redis masters", "database"
 // WithSharingOf returns a copy of the recipe in which the "places" setting and the "share" function of another recipe
 // determine which clients may hold the lock together. The recipe's own code still sees its own definitions.
 func (r *Recipe) WithSharingOf(other *Recipe) (*Recipe, error) {
-	c, err := r.reread(&reader{features: features{dialect: dialectState{implied: r.dialect.implied}}})
+	c, err := r.reread(&reader{dialect: dialectState{implied: r.dialect.implied}})
 	if err != nil {
 		return nil, err
 	}

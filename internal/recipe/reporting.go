@@ -15,7 +15,7 @@ import (
 // WithValues returns a copy of the recipe that also records, in the asides of a trace, the value of each line of its
 // main file and the fields of "my". The copy is slower, and reaches the limit on computation sooner.
 func (r *Recipe) WithValues() (*Recipe, error) {
-	return r.reread(&reader{reportsValues: true, features: features{dialect: dialectState{implied: r.dialect.implied}}})
+	return r.reread(&reader{reportsValues: true, dialect: dialectState{implied: r.dialect.implied}})
 }
 
 // A reporter collects the values that a client produces between two asides. It keeps the latest value of each line, so

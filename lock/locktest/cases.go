@@ -75,7 +75,7 @@ func queueInOrder(r *Run) {
 		len(r.clients)-1, after.Requests-before.Requests, after.Notifications-before.Notifications)
 
 	t := r.world.Trace()
-	for _, f := range findings.Of(findings.Run{Trace: t, Promises: findings.Promises{NoHerd: true}}).Findings {
+	for _, f := range findings.Of(findings.Run{Trace: t, NoHerd: true}).Findings {
 		if f.Kind == findings.Herd || f.Kind == findings.Polling {
 			r.costReport += " " + recap.Finding(t, f)
 		}

@@ -37,7 +37,7 @@ type suite struct {
 
 func newSuite[L Lock](t *testing.T, on Backend, newLock func(lock.Env, zk.Client, string) L, options []Option) *suite {
 	t.Helper()
-	s := &suite{settings: settings{clients: defaultClients}, isReal: on.isReal}
+	s := &suite{clients: defaultClients, isReal: on.isReal}
 	s.newLock = func(env lock.Env, client zk.Client, path string) Lock { return newLock(env, client, path) }
 	for _, option := range options {
 		option(&s.settings)

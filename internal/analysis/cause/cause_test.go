@@ -89,7 +89,7 @@ func TestFixDependsOnKindOfLock(t *testing.T) {
 		if test.key != "" {
 			want = messages.English().T(test.key)
 		}
-		d := Diagnosis{Cause: Cause{Kind: test.kind}, Lock: test.lock}
+		d := Diagnosis{Kind: test.kind, Lock: test.lock}
 		if got := d.Report().Fix; got != want {
 			t.Errorf("%s for %s: got %q, want %q", test.kind, test.lock, got, want)
 		}

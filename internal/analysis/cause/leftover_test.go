@@ -10,7 +10,7 @@ func leftBy(call Call, steps ...Step) Leftover {
 // orphanAt returns a znode whose create had no reply. The steps follow that create.
 func orphanAt(path string, steps ...Step) Leftover {
 	return Leftover{
-		Znode: Znode{Path: path, Creator: "me", ReplyLost: true},
+		Path: path, Creator: "me", ReplyLost: true,
 		Steps: append([]Step{{Op: trace.Create, Outcome: Unanswered}}, steps...),
 	}
 }

@@ -68,7 +68,7 @@ func (p *stuckProbe) findStuck() (clients []string) {
 			pending.Orders = append(pending.Orders, n)
 		}
 	}
-	report := findings.Of(findings.Run{Trace: t, Ending: findings.Ending{Pending: pending}})
+	report := findings.Of(findings.Run{Trace: t, Pending: pending})
 	for _, w := range report.Waits {
 		if report.IsIdle {
 			clients = append(clients, t.Name(w.Client))

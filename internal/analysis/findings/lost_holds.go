@@ -16,7 +16,7 @@ func IsLateWrite(c *trace.Cursor, e *trace.Event) bool {
 
 // LateReleases returns the number of releases by holders that had already lost the lock. The trace must keep its events.
 func LateReleases(t *trace.Trace) (n int) {
-	j := &judge{Run: Run{Trace: t}}
+	j := &judge{Trace: t}
 	c := t.Cursor()
 	for _, l := range t.Summary().Landmarks {
 		if l.Kind != trace.ReleasedMark {

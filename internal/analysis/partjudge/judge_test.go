@@ -25,7 +25,7 @@ func record(t *testing.T, lock, steps string) findings.Run {
 		"  c3: [try: [acquire: {within: 1s}, release], wait]",
 		"script: [start: c1, until: c1 holds, wait: 1s, "+steps+", stop: The end.]")
 	ending := findings.Ending{IsFinal: strings.HasSuffix(steps, runsOut)}
-	return findings.Run{Trace: rec.Trace, Promises: findings.Promises{Cleanup: true}, Ending: ending}
+	return findings.Run{Trace: rec.Trace, Cleanup: true, Ending: ending}
 }
 
 func TestJudge(t *testing.T) {

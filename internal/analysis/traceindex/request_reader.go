@@ -45,7 +45,7 @@ func (r *requestReader) read(e *trace.Event) {
 	conn := connection{client: e.Peer, server: e.Node} // only the events at a server matter
 	switch {
 	case e.Kind == trace.Recv && IsRequest(&e.Msg):
-		arrived := pending{Request: Request{Sent: e.Cause, Arrived: e.N}, op: e.Msg.Op, path: e.Msg.Path}
+		arrived := pending{Sent: e.Cause, Arrived: e.N, op: e.Msg.Op, path: e.Msg.Path}
 		r.unanswered[conn] = append(r.unanswered[conn], arrived)
 	case e.Kind == trace.Send && IsReply(&e.Msg):
 		r.answer(conn, e)

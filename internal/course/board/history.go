@@ -92,7 +92,7 @@ func newHistory() *history {
 func (h *history) add(who string, a *recipelog.Aside) {
 	c := h.clients[who]
 	if c == nil {
-		c = &clientHistory{clientState: clientState{lines: map[int]lineValue{}}}
+		c = &clientHistory{lines: map[int]lineValue{}}
 		h.clients[who] = c
 	}
 	switch {

@@ -37,8 +37,8 @@ func Activities() (all []Activity, err error) {
 		all = append(all, a)
 	}
 	english := i18n.Display.English()
-	all = append(all, Activity{Key: SandboxKey, Description: Description{Name: "shell", Chapter: english.T("stored.tasks"),
-		Title: english.T("stored.sandbox"), Goal: english.T("stored.sandbox.goal"), Text: english.T("stored.sandbox.text")}})
+	all = append(all, Activity{Key: SandboxKey, Name: "shell", Chapter: english.T("stored.tasks"),
+		Title: english.T("stored.sandbox"), Goal: english.T("stored.sandbox.goal"), Text: english.T("stored.sandbox.text")})
 	for _, name := range challengeOrder {
 		a, err := ChallengeActivity(name)
 		if err != nil {

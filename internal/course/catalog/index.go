@@ -38,13 +38,13 @@ type Lesson struct {
 func NewIndex(lessons []Lesson) (*search.Index, error) {
 	var documents []search.Document
 	add := func(kind search.Kind, name string, passages []search.Passage) {
-		documents = append(documents, search.Document{Entry: search.Entry{Kind: kind, Name: name}, Passages: passages})
+		documents = append(documents, search.Document{Kind: kind, Name: name, Passages: passages})
 	}
 	for _, l := range lessons {
 		// Most lessons take the name of their service for granted.
 		passages := append(l.passages(), search.Passage{Text: l.Service.Messages, Weight: tagWeight, IsLabel: true})
 		passages = append(passages, courseTitles(l.Name, "watch", "compare", "fix", "write")...)
-		documents = append(documents, search.Document{Entry: search.Entry{Kind: search.Lesson, Name: l.Name}, Passages: passages, Cues: l.cues()})
+		documents = append(documents, search.Document{Kind: search.Lesson, Name: l.Name, Passages: passages, Cues: l.cues()})
 	}
 	activities, err := Activities()
 	if err != nil {

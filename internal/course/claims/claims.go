@@ -110,9 +110,10 @@ func (c *Claim) Verdict() string {
 
 // PlayCommand returns the command that opens the run in the player.
 func (r *Run) PlayCommand() string {
-	command := "lockstep play " + r.Lesson
+	var command strings.Builder
+	command.WriteString("lockstep play " + r.Lesson)
 	for _, name := range slices.Sorted(maps.Keys(r.Set)) {
-		command += " --set " + name + "=" + r.Set[name]
+		command.WriteString(" --set " + name + "=" + r.Set[name])
 	}
-	return command
+	return command.String()
 }

@@ -81,11 +81,12 @@ func (t *Table) blocks(width int) (blocks [][]int) {
 func (t *Table) FprintWidth(w io.Writer, width int) {
 	for _, columns := range t.blocks(width) {
 		printRow := func(heading string, text func(lock int) string) {
-			line := pad(heading, headingWidth)
+			var line strings.Builder
+			line.WriteString(pad(heading, headingWidth))
 			for _, i := range columns {
-				line += pad(text(i), columnWidth(t.Locks[i]))
+				line.WriteString(pad(text(i), columnWidth(t.Locks[i])))
 			}
-			fmt.Fprintln(w, strings.TrimRight(line, " "))
+			fmt.Fprintln(w, strings.TrimRight(line.String(), " "))
 		}
 		printRow("", func(i int) string { return termtext.EscapeLine(t.Locks[i]) })
 		for j := range t.Faults {

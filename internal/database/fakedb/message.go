@@ -83,11 +83,12 @@ func (m *statement) String() string {
 		return database.OneLine(m.Text, m.Values...)
 	}
 	title, _, _ := strings.Cut(comment, "\n")
-	text := m.verb + " " + strconv.Quote(strings.TrimSpace(title))
+	var text strings.Builder
+	text.WriteString(m.verb + " " + strconv.Quote(strings.TrimSpace(title)))
 	for _, v := range m.Values {
-		text += " " + database.Literal(v)
+		text.WriteString(" " + database.Literal(v))
 	}
-	return text
+	return text.String()
 }
 
 // response is the server's reply to a statement.

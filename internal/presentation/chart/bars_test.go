@@ -13,7 +13,7 @@ import (
 func runOf(requests ...int) *releasecost.Run {
 	r := &releasecost.Run{}
 	for i, n := range requests {
-		r.Bars = append(r.Bars, releasecost.Bar{Release: i + 1, Cost: releasecost.Cost{Requests: n}})
+		r.Bars = append(r.Bars, releasecost.Bar{Release: i + 1, Requests: n})
 		r.Total.Requests += n
 	}
 	return r

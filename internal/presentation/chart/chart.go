@@ -161,11 +161,12 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 			digits = max(digits, len(strconv.Itoa(count)))
 		}
 	}
-	head := l.Fit(l.Paint(look.Faint, messages.T("chart.n")), labelWidth)
+	var head strings.Builder
+	head.WriteString(l.Fit(l.Paint(look.Faint, messages.T("chart.n")), labelWidth))
 	for _, name := range c.Names {
-		head += l.Fit(l.Paint(look.Title, l.Cut(name, column-1)), column)
+		head.WriteString(l.Fit(l.Paint(look.Title, l.Cut(name, column-1)), column))
 	}
-	lines := []string{l.Fit(head, w)}
+	lines := []string{l.Fit(head.String(), w)}
 	crossovers := c.crossovers()
 	var below []string // crossover notes that do not fit beside the bars
 	for _, r := range c.rows {

@@ -90,7 +90,7 @@ func (d *Diagram) Signs(m *Moment) []Part {
 
 // Rows returns the rows of the current step, oldest first, followed by the messages still in flight.
 func (d *Diagram) Rows(m *Moment) []Row {
-	s := &seqRenderer{rowGrouper: rowGrouper{m: m, cols: d.layout}, walker: newWalker(m)}
+	s := &seqRenderer{m: m, cols: d.layout, walker: newWalker(m)}
 	raw, _ := s.walker.recentRows(0)
 	for _, r := range raw {
 		s.add(r)

@@ -76,11 +76,11 @@ func (*Queue) View(m *Moment, w, h int) []string {
 // compactQueue renders the queue on a single line, with a symbol and a name for each client.
 func (m *Moment) compactQueue() string {
 	rows, _ := m.contenders()
-	text := ""
+	var text strings.Builder
 	for i := range rows {
-		text += "  " + m.Look.Paint(rows[i].role, strings.TrimSpace(rows[i].sign+" "+m.nodeName(rows[i].node)))
+		text.WriteString("  " + m.Look.Paint(rows[i].role, strings.TrimSpace(rows[i].sign+" "+m.nodeName(rows[i].node))))
 	}
-	return text
+	return text.String()
 }
 
 func (m *Moment) queueLines(w, h int) []string {

@@ -156,9 +156,9 @@ func (s *seqRenderer) draw() []string {
 			}
 		}
 		drawn := s.drawRow(r, state)
-		for j := len(drawn) - 1; j >= 0; j-- {
-			s.drawMargin(drawn[j], i, j == 0)
-			lines = append(lines, drawn[j].render())
+		for j, line := range slices.Backward(drawn) {
+			s.drawMargin(line, i, j == 0)
+			lines = append(lines, line.render())
 		}
 	}
 	slices.Reverse(lines)

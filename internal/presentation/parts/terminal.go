@@ -65,11 +65,12 @@ func TerminalLines(t *Table, l *look.Look, w int, detail Detail) []string {
 	columns := len(t.Headings) - 1
 	titleWidth = max(1, min(titleWidth, w-columns*(gap+cellWidth)))
 	line := func(title string, texts []string) string {
-		text := l.Fit(l.Cut(l.Transliterate(title), titleWidth), titleWidth)
+		var text strings.Builder
+		text.WriteString(l.Fit(l.Cut(l.Transliterate(title), titleWidth), titleWidth))
 		for _, cell := range texts {
-			text += strings.Repeat(" ", gap) + l.Fit(cell, cellWidth)
+			text.WriteString(strings.Repeat(" ", gap) + l.Fit(cell, cellWidth))
 		}
-		return strings.TrimRight(text, " ")
+		return strings.TrimRight(text.String(), " ")
 	}
 	lines := []string{l.Paint(look.Title, line(t.Headings[0], t.Headings[1:]))}
 	for _, row := range t.Rows {

@@ -141,7 +141,7 @@ func Scale(runs ...*Run) int {
 func (r *Run) Reference() *Run {
 	const requestsPerWaiter = 2
 	waiters := max(0, len(r.Bars)-1)
-	return &Run{Bars: []Bar{{Release: 1, Cost: Cost{Requests: requestsPerWaiter * waiters}}}}
+	return &Run{Bars: []Bar{{Release: 1, Requests: requestsPerWaiter * waiters}}}
 }
 
 // Summarizes reports whether the bars belong in the summary of a run, because its result is its cost: a chosen number of

@@ -47,7 +47,7 @@ func New(rec *scenarios.Recording, l *look.Look) *Walkthrough {
 	if l == nil {
 		l = &look.Look{Signs: look.Unicode}
 	}
-	w := &Walkthrough{End: End{Recording: rec, Look: l, Changed: rec.Parent != nil}, Words: Terms(rec)}
+	w := &Walkthrough{Recording: rec, Look: l, Changed: rec.Parent != nil, Words: Terms(rec)}
 	w.moment = &pane.Moment{Rec: rec, Cursor: rec.Trace.Cursor(), Look: l, Narrator: story.Of(rec.Trace), Follow: trace.NoNode}
 	w.seek(rec.Steps()[0])
 	w.diagram = pane.NewDiagram(w.moment)

@@ -81,7 +81,7 @@ type World struct {
 // New returns a world in which no client has started.
 func New(cfg Config, service Service) *World {
 	w := &World{service: service, links: map[trace.LinkKey]*netfault.Link{}, resource: trace.NoNode, account: account.Open(),
-		recorder: recorder{Epoch: time.Now(), trace: trace.New(cfg.KeepEvents), wake: make(chan struct{}, 1)}}
+		Epoch: time.Now(), trace: trace.New(cfg.KeepEvents), wake: make(chan struct{}, 1)}
 	w.trace.Permits = cfg.Locks
 	w.Ctx, w.cancel = context.WithCancel(context.Background())
 	w.Clients, w.Servers = w.addNodes(cfg.Clients, trace.Process), w.addNodes(cfg.Servers, trace.Server)

@@ -28,7 +28,7 @@ type Process struct {
 // NewProcess returns a simulated process that runs program.
 func NewProcess(program func(*Process), servers Servers) *sim.Proc {
 	return sim.NewProc(func(rt *sim.Runtime) {
-		p := &Process{Env: simenv.Env{Runtime: rt}}
+		p := &Process{Runtime: rt}
 		if len(servers.Sentinels) > 0 {
 			p.clients = []redis.Client{newClient(rt, trace.NoNode, servers)}
 		} else {

@@ -20,7 +20,7 @@ func setKey(key, value string, options ...redis.SetOption) program {
 
 // A master replies before its replicas have received the write.
 func TestAsynchronousReplication(t *testing.T) {
-	tc := newTestCluster(t, clusterConfig{servers: 3, Options: fakeredis.Options{Lag: time.Second}}, setKey("x", "1"))
+	tc := newTestCluster(t, clusterConfig{servers: 3, Lag: time.Second}, setKey("x", "1"))
 	tc.run(10 * time.Millisecond)
 	tc.expect("a: true <nil>")
 	if tc.key("r1", "x") != "1" || tc.key("r2", "x") != "" {
@@ -34,7 +34,7 @@ func TestAsynchronousReplication(t *testing.T) {
 
 // A write that is both in a full sync and in the master's lag queue is applied only once.
 func TestFullSyncWithLaggedWrite(t *testing.T) {
-	tc := newTestCluster(t, clusterConfig{servers: 3, Options: fakeredis.Options{Lag: time.Second}}, func(tc *testCluster, p *fakeredis.Process) {
+	tc := newTestCluster(t, clusterConfig{servers: 3, Lag: time.Second}, func(tc *testCluster, p *fakeredis.Process) {
 		p.Wait(p.Order("count"))
 		p.Redis()[0].Incr("x")
 	})
@@ -82,7 +82,7 @@ func TestWaitCommand(t *testing.T) {
 // A restarted server has the data that it had saved to disk.
 func TestPersistencePolicies(t *testing.T) {
 	for disk, want := range map[fakeredis.Disk]string{fakeredis.Never: "", fakeredis.EverySecond: "old", fakeredis.Always: "new"} {
-		tc := newTestCluster(t, clusterConfig{servers: 1, Options: fakeredis.Options{Disk: disk}}, func(tc *testCluster, p *fakeredis.Process) {
+		tc := newTestCluster(t, clusterConfig{servers: 1, Disk: disk}, func(tc *testCluster, p *fakeredis.Process) {
 			p.Redis()[0].Set("x", "old")
 			p.Wait(p.After(1500 * time.Millisecond))
 			p.Redis()[0].Set("x", "new")
@@ -144,7 +144,7 @@ func TestExpiryAfterClockJump(t *testing.T) {
 // A fast clock shortens TTLs, and a slow one lengthens them.
 func TestClockDrift(t *testing.T) {
 	for drift, want := range map[int]time.Duration{0: 10 * time.Second, 25: 8 * time.Second, -50: 20 * time.Second} {
-		tc := newTestCluster(t, clusterConfig{servers: 1, Options: fakeredis.Options{Drift: drift}}, setKey("x", "1", redis.PX(10*time.Second)))
+		tc := newTestCluster(t, clusterConfig{servers: 1, Drift: drift}, setKey("x", "1", redis.PX(10*time.Second)))
 		tc.run(want - 100*time.Millisecond)
 		if tc.key("r1", "x") != "1" {
 			t.Errorf("drift %d %%: the key expired before %v", drift, want)
@@ -208,7 +208,7 @@ func TestUnreachableServer(t *testing.T) {
 			tc.logf("%v after %v", err, p.Now().Sub(start))
 		}
 	}
-	tc := newTestCluster(t, clusterConfig{servers: 1, timeout: time.Second, Options: fakeredis.Options{Disk: fakeredis.Always}}, ask)
+	tc := newTestCluster(t, clusterConfig{servers: 1, timeout: time.Second, Disk: fakeredis.Always}, ask)
 	order := func() {
 		if err := tc.w.Order(0, "ask"); err != nil {
 			t.Fatal(err)
@@ -243,7 +243,7 @@ func TestUnreachableServer(t *testing.T) {
 // An expiry is caused by the command that set the TTL, not by a later write or a restart.
 func TestCauseOfExpiry(t *testing.T) {
 	for _, disk := range []fakeredis.Disk{fakeredis.Always, fakeredis.EverySecond} {
-		tc := newTestCluster(t, clusterConfig{servers: 1, Options: fakeredis.Options{Disk: disk}}, func(tc *testCluster, p *fakeredis.Process) {
+		tc := newTestCluster(t, clusterConfig{servers: 1, Disk: disk}, func(tc *testCluster, p *fakeredis.Process) {
 			p.Redis()[0].Set("x", "1", redis.PX(5*time.Second))
 			p.Wait(p.After(500 * time.Millisecond))
 			p.Redis()[0].Incr("x")

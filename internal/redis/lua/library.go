@@ -86,15 +86,15 @@ func matchCost(L *lua.LState) float64 {
 func (m *machine) overrides() map[string]func(*lua.LState) lua.LValue {
 	return map[string]func(*lua.LState) lua.LValue{
 		concatGuard: func(L *lua.LState) lua.LValue {
-			var all string
+			var all strings.Builder
 			for i := 1; i <= 2; i++ {
 				text, ok := textOf(L.Get(i))
 				if !ok {
 					L.RaiseError("attempt to concatenate a %s value", L.Get(i).Type())
 				}
-				all += text
+				all.WriteString(text)
 			}
-			return lua.LString(all)
+			return lua.LString(all.String())
 		},
 		"tostring": func(L *lua.LState) lua.LValue {
 			text, _ := textOf(L.CheckAny(1))

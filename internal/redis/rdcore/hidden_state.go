@@ -4,19 +4,21 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 )
 
 // clientState encodes the cached scripts, watches and blocked clients. The encoding is deterministic, because package
 // fmt sorts map keys.
 func (c *Core) clientState() string {
-	state := fmt.Sprint(slices.Sorted(maps.Keys(c.scripts)))
+	var state strings.Builder
+	fmt.Fprint(&state, slices.Sorted(maps.Keys(c.scripts)))
 	if len(c.watches) > 0 {
-		state += fmt.Sprintf("%#v", c.watches)
+		fmt.Fprintf(&state, "%#v", c.watches)
 	}
 	for _, w := range c.waiters {
-		state += fmt.Sprintf("%d%q", w.client, w.argv)
+		fmt.Fprintf(&state, "%d%q", w.client, w.argv)
 	}
-	return state
+	return state.String()
 }
 
 // HiddenState returns an encoding of the observable state that [Core.All] omits: cached scripts, watches, blocked

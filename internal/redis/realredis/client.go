@@ -111,7 +111,7 @@ type subscription struct {
 func (c *client) Subscribe(channel string) (redis.Subscription, error) {
 	t := c.process.Enter()
 	defer c.process.Leave()
-	s := &subscription{client: c, Source: live.Source{Process: c.process, Counted: true, Path: channel, Text: "a message on " + channel}}
+	s := &subscription{client: c, Process: c.process, Counted: true, Path: channel, Text: "a message on " + channel}
 	if err := s.start(t); err != nil {
 		return nil, err
 	}

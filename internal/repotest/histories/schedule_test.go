@@ -49,7 +49,7 @@ func TestGenerateSchedule(t *testing.T) {
 
 func TestShrinkSchedule(t *testing.T) {
 	at := func(ms int, kind fault.Kind, node string) TimedFault {
-		return TimedFault{At: time.Duration(ms) * time.Millisecond, Fault: fault.Fault{Kind: kind, Node: node}}
+		return TimedFault{At: time.Duration(ms) * time.Millisecond, Kind: kind, Node: node}
 	}
 	s := Schedule{at(1, fault.Crash, "c1"), at(2, fault.Pause, "c2"), at(3, fault.Cut, "c1"), at(4, fault.Resume, "c2")}
 	both := func(s Schedule) bool { return slices.Contains(s, at(2, fault.Pause, "c2")) && len(s) >= 2 }

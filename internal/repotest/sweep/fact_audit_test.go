@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -64,7 +63,7 @@ func auditEvents(t *trace.Trace) *audit {
 		}
 		c.Seek(n + 1)
 		facts := fact.Step(c, n, n, nil)
-		a.checkTruth(h, step{Step: scenarios.Step{From: n, Told: n, N: n + 1}, facts: facts, selected: fact.Select(cloneFacts(facts))})
+		a.checkTruth(h, step{From: n, Told: n, N: n + 1, facts: facts, selected: fact.Select(cloneFacts(facts))})
 	}
 	return a
 }

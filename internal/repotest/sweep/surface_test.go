@@ -38,7 +38,7 @@ var (
 )
 
 func newSurface(name, separator string, book ruleBook) *surface {
-	s := &surface{name: name, rules: book, grammar: grammar{separator: separator}}
+	s := &surface{name: name, rules: book, separator: separator}
 	for area := range book {
 		for key, message := range i18n.Area(area).English() {
 			if rules := book.find(area, key); len(rules) > 0 {

@@ -6,6 +6,7 @@ package zkgen
 
 import (
 	"strconv"
+	"strings"
 
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
@@ -36,11 +37,12 @@ func (g Gen) Path() string {
 	if g.oneIn(30) {
 		return g.Root + pick(g, "/ ", "/a b", "/a.b", "/...", "/é/世界", "/a/世", "/\u00a0", "/"+longName)
 	}
-	path := g.Root
+	var path strings.Builder
+	path.WriteString(g.Root)
 	for range pick(g, 1, 1, 1, 1, 2, 2, 3) {
-		path += g.name()
+		path.WriteString(g.name())
 	}
-	return path
+	return path.String()
 }
 
 // name returns a path element from a small set, which includes names of sequential znodes.

@@ -94,13 +94,14 @@ var (
 // verbatim returns the words after PowerShell's stop-parsing token, which passes the rest of the line to the program as it
 // stands. Only the names of environment variables between percent signs are still expanded.
 func verbatim(words []string) string {
-	line := "--%"
+	var line strings.Builder
+	line.WriteString("--%")
 	for _, word := range words {
-		line += " " + quoteArgument(word)
+		line.WriteString(" " + quoteArgument(word))
 	}
 	// A pipe outside quotes still ends the command, and PowerShell counts an escaped quote as any other. Such a pipe gets a
 	// pair of quotes of its own, which the program removes.
-	pieces := strings.Split(line, `"`)
+	pieces := strings.Split(line.String(), `"`)
 	for i := 0; i < len(pieces); i += 2 {
 		pieces[i] = pipelineOperator.ReplaceAllString(pieces[i], `$1$1"$2"`)
 	}

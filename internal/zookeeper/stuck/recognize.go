@@ -135,7 +135,7 @@ func (s *snapshot) addWatchers(l *Lock, entries []*znode) {
 }
 
 func (s *snapshot) entry(z *znode) Entry {
-	e := Entry{Znode: z.path, Client: Client{Link: Unknown}}
+	e := Entry{Znode: z.path, Link: Unknown}
 	if z.owner != 0 {
 		e.Client = s.client(z.owner)
 	} else if z.persistent() {

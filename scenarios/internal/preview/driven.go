@@ -15,7 +15,7 @@ import (
 func OfDriven(t *trace.Trace, at int, isFault bool, subject trace.Node, usesLock bool) *Outcome {
 	c := t.Cursor()
 	c.Seek(at)
-	start := scan{Outcome: Outcome{UsesLock: usesLock, IsDriven: true}, subject: subject}
+	start := scan{UsesLock: usesLock, IsDriven: true, subject: subject}
 	start.fault.At = c.State().At
 	if isFault {
 		start.fault = c.At(at)

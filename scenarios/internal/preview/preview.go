@@ -97,7 +97,7 @@ const maxLaterFaults = 3
 func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 	c := t.Cursor()
 	c.Seek(at)
-	start := scan{Outcome: Outcome{UsesLock: usesLock}, fault: c.At(at)}
+	start := scan{UsesLock: usesLock, fault: c.At(at)}
 	start.subject = start.fault.Node
 	if holders := c.State().Holders(); t.Nodes[start.subject].Role != trace.Process {
 		start.subject = append(holders, trace.NoNode)[0]

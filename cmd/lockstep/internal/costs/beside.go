@@ -57,11 +57,12 @@ func blockLines(labels textColumn, columns []textColumn) (lines []string) {
 		headingRows = max(headingRows, len(c.heading))
 	}
 	for row := range headingRows + len(labels.values) {
-		line := gap + cells.Pad(labels.cell(row, headingRows), labels.width())
+		var line strings.Builder
+		line.WriteString(gap + cells.Pad(labels.cell(row, headingRows), labels.width()))
 		for _, c := range columns {
-			line += gap + cells.PadLeft(c.cell(row, headingRows), c.width())
+			line.WriteString(gap + cells.PadLeft(c.cell(row, headingRows), c.width()))
 		}
-		lines = append(lines, strings.TrimRight(line, " "))
+		lines = append(lines, strings.TrimRight(line.String(), " "))
 	}
 	return lines
 }

@@ -170,11 +170,12 @@ func (t *Table) costColumns() (c costColumns) {
 }
 
 func (c costColumns) line(n, name string, counts []string) string {
-	line := gap + cells.PadLeft(n, c.n) + gap + cells.Pad(name, c.name)
+	var line strings.Builder
+	line.WriteString(gap + cells.PadLeft(n, c.n) + gap + cells.Pad(name, c.name))
 	for i, count := range counts {
-		line += gap + cells.PadLeft(count, c.counts[i])
+		line.WriteString(gap + cells.PadLeft(count, c.counts[i]))
 	}
-	return line
+	return line.String()
 }
 
 // mostMessages returns the largest number of messages in a run that has a bar, and at least 1.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"sort"
+	"strings"
 )
 
 type point struct{ x, y float64 }
@@ -70,11 +71,12 @@ func (c curve) line() Element {
 }
 
 func polyline(points ...point) Element {
-	d := "M" + points[0].String()
+	var d strings.Builder
+	d.WriteString("M" + points[0].String())
 	for _, p := range points[1:] {
-		d += "L" + p.String()
+		d.WriteString("L" + p.String())
 	}
-	return Element{Tag: "path", Attrs: attrs{"class": "line", "d": d}}
+	return Element{Tag: "path", Attrs: attrs{"class": "line", "d": d.String()}}
 }
 
 // head returns an arrowhead whose tip is the end of the curve.

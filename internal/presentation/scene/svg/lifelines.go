@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/trace"
@@ -133,17 +134,17 @@ func (p stripPainter) axis() []Element {
 		divisions = p.Axis(parts)
 	}
 	var labels []Element
-	grid := ""
+	var grid strings.Builder
 	for _, d := range divisions {
 		x := p.x(d.At)
-		grid += fmt.Sprintf("M%vV%d", point{x, p.top + gap}, round(p.axisTop()))
+		fmt.Fprintf(&grid, "M%vV%d", point{x, p.top + gap}, round(p.axisTop()))
 		x = min(x, p.right+markRoom-textWidth(d.Label)*font/2) // clear of the legend
 		if p.Omitted > 0 {
 			x = max(x, p.left-markRoom+gap/2+textWidth(d.Label)*font/2) // and of the count of omitted lifelines
 		}
 		labels = append(labels, label{d.Label, "muted", font}.elementAt(point{x, p.axisTop() + stripAxisHeight/2}))
 	}
-	return append(labels, pathElement("grid", grid))
+	return append(labels, pathElement("grid", grid.String()))
 }
 
 // legend explains the mark of a heartbeat, below the statuses.
