@@ -60,8 +60,7 @@ func TestUnusableServers(t *testing.T) {
 	addrs := []string{fmt.Sprint("127.0.0.1:", unused[0]), closer.Addr().String()}
 	_, err = realzk.New(t.Context(), realzk.Config{Servers: addrs, Processes: clientNames(1), Program: emptyProgram, Locks: map[string]int{"/lock": 1}, Timeout: timeout})
 	wantErrorContains(t, err, "connecting", addrs[0]+": ", "connection refused", addrs[1]+": connected, but no session was opened")
-	var unusable *realzk.UnusableError
-	if !errors.As(err, &unusable) || len(unusable.Tried) != 2 || unusable.Tried[1].Addr != addrs[1] {
+	if unusable, ok := errors.AsType[*realzk.UnusableError](err); !ok || len(unusable.Tried) != 2 || unusable.Tried[1].Addr != addrs[1] {
 		t.Errorf("error %#v, want an UnusableError with both servers", err)
 	}
 }

@@ -39,8 +39,8 @@ func TestInvalidScenarios(t *testing.T) {
 // TestErrorFields checks that the parts of an error are available as fields.
 func TestErrorFields(t *testing.T) {
 	_, err := Parse("two.yaml", []byte("title: Two\nlok: queue\n"))
-	var e *mistake.Error
-	if !errors.As(err, &e) {
+	e, ok := errors.AsType[*mistake.Error](err)
+	if !ok {
 		t.Fatalf("%T is not a *mistake.Error", err)
 	}
 	if e.File != "two.yaml" || e.Line != 1 || e.Column != 1 {

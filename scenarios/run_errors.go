@@ -24,8 +24,8 @@ func (p *Plan) positionError(s *ScriptStep, err error) error {
 			}
 		}
 	}
-	var posErr *mistake.Error // an error in a recipe already has a position
-	if s == nil || err == nil || errors.As(err, &posErr) || recipe.IsScript(p.Scenario.File) {
+	_, hasPosition := errors.AsType[*mistake.Error](err) // an error in a recipe already has a position
+	if s == nil || err == nil || hasPosition || recipe.IsScript(p.Scenario.File) {
 		return err
 	}
 	return fmt.Errorf("%s:%d:%d: %w", p.Scenario.Location(), s.Pos.Line, s.Pos.Column, err)

@@ -55,8 +55,8 @@ func startProgram(t *testing.T, args ...string) (*exec.Cmd, string) {
 func signalAndWait(t *testing.T, cmd *exec.Cmd, signal syscall.Signal, status int) {
 	t.Helper()
 	cmd.Process.Signal(signal)
-	var exitErr *exec.ExitError
-	if err := await(t, "the program to exit", cmd.Wait); !errors.As(err, &exitErr) || exitErr.ExitCode() != status {
+	err := await(t, "the program to exit", cmd.Wait)
+	if exitErr, ok := errors.AsType[*exec.ExitError](err); !ok || exitErr.ExitCode() != status {
 		t.Errorf("after %v: %v, want exit status %d", signal, err, status)
 	}
 }

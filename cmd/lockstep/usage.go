@@ -72,18 +72,17 @@ var flagTypeDescriptions = map[string]string{
 // flagError rewords the errors for an invalid value, a missing value and an unknown flag. It returns other errors
 // unchanged.
 func flagError(cmd *cobra.Command, err error) error {
-	var invalid *pflag.InvalidValueError
-	var missing *pflag.ValueRequiredError
-	var unknown *pflag.NotExistError
-	switch {
-	case errors.As(err, &invalid):
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		f := invalid.GetFlag()
 		if valid, ok := flagTypeDescriptions[f.Value.Type()]; ok {
 			return fmt.Errorf("--%s %s: expected %s", f.Name, invalid.GetValue(), valid)
 		}
-	case errors.As(err, &missing):
+		return err
+	}
+	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return fmt.Errorf("--%s requires a value", missing.GetFlag().Name)
-	case errors.As(err, &unknown):
+	}
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		return unknownFlagError(cmd, unknown, os.Args[1:])
 	}
 	return err

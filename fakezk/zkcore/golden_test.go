@@ -80,7 +80,7 @@ func TestGoldenExchanges(t *testing.T) {
 		}
 
 		xid, req, err := wire.DecodeRequest(frameBody(t, x.Send))
-		if bad := (*wire.RequestError)(nil); errors.As(err, &bad) {
+		if bad, ok := errors.AsType[*wire.RequestError](err); ok {
 			req = &wire.UnknownRequest{Code: bad.Op}
 		} else if err != nil {
 			t.Fatal(name, err)

@@ -96,8 +96,9 @@ func (m *module) constantValue(e syntax.Expr) starlark.Value {
 // position inside the string literal.
 func (m *module) checkLua(e syntax.Expr) error {
 	lit := m.literalOf(e)
-	var syntaxErr *lua.Error
-	if _, err := lua.Read(lit.Value.(string)); !errors.As(err, &syntaxErr) {
+	_, err := lua.Read(lit.Value.(string))
+	syntaxErr, ok := errors.AsType[*lua.Error](err)
+	if !ok {
 		return nil
 	}
 	if lines := strings.Split(lit.Value.(string), "\n"); syntaxErr.Line >= 1 && syntaxErr.Line <= len(lines) {

@@ -26,8 +26,8 @@ func hintFor(key string) string { return messages.English()[key] }
 
 // syntaxError converts a parser error into a diagnostic.
 func (s Source) syntaxError(err error) *mistake.Error {
-	var e syntax.Error
-	if !errors.As(err, &e) {
+	e, ok := errors.AsType[syntax.Error](err)
+	if !ok {
 		return s.errorAt(syntax.MakePosition(nil, 1, 1), err)
 	}
 	lines := strings.Split(s.Text, "\n")

@@ -114,8 +114,8 @@ func errorInSources(sources []Source, at syntax.Position, err error) *mistake.Er
 
 // locateError positions a run-time error at the innermost call frame that has a source position.
 func locateError(sources []Source, err error) *mistake.Error {
-	var e *starlark.EvalError
-	if !errors.As(err, &e) {
+	e, ok := errors.AsType[*starlark.EvalError](err)
+	if !ok {
 		return sources[0].errorAt(syntax.MakePosition(nil, 1, 1), err)
 	}
 	for i := range e.CallStack {

@@ -15,8 +15,8 @@ import (
 
 // resolveErrors converts the resolver's errors into diagnostics. Spelling suggestions are taken from names.
 func (m *module) resolveErrors(err error, names []string) mistake.Errors {
-	var list resolve.ErrorList
-	if !errors.As(err, &list) {
+	list, ok := errors.AsType[resolve.ErrorList](err)
+	if !ok {
 		return mistake.Errors{m.errorAt(syntax.MakePosition(nil, 1, 1), err)}
 	}
 	var all mistake.Errors

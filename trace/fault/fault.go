@@ -81,21 +81,21 @@ func Read(line string) (Fault, error) {
 		}
 		f := Fault{Kind: Kind(i), Node: strings.TrimSpace(rest)}
 		if f.Kind.Timed() {
-			node, by, ok := cutLast(f.Node, " by ")
+			node, by, ok := strings.CutLast(f.Node, " by ")
 			d, err := time.ParseDuration(by)
 			if !ok || err != nil {
 				return f, fmt.Errorf("%s: missing or invalid duration (example: %s %s by 50ms)", line, word, node)
 			}
 			f.Node, f.By = node, d
 		}
-		if node, op, ok := cutLast(f.Node, " for "); ok && f.Kind == DropReply {
+		if node, op, ok := strings.CutLast(f.Node, " for "); ok && f.Kind == DropReply {
 			if slices.Contains(Operations(), op) {
 				f.Node, f.Operation = node, op
 			} else if isPath := strings.HasPrefix(node, "/"); !isPath { // a path may contain any word
 				return f, fmt.Errorf("%s: unknown operation %q; available operations: %s", line, op, strings.Join(Operations(), ", "))
 			}
 		}
-		if node, peer, ok := cutLast(f.Node, " from "); ok && f.Kind.OnLink() {
+		if node, peer, ok := strings.CutLast(f.Node, " from "); ok && f.Kind.OnLink() {
 			f.Node, f.Peer = node, peer
 		}
 		if f.Node != "" {
@@ -103,11 +103,4 @@ func Read(line string) (Fault, error) {
 		}
 	}
 	return Fault{}, fmt.Errorf("%q: expected a fault and a target, such as \"cut c1\"; available faults: %s", line, strings.Join(Words(), ", "))
-}
-
-func cutLast(s, sep string) (before, after string, found bool) {
-	if i := strings.LastIndex(s, sep); i >= 0 {
-		return s[:i], s[i+len(sep):], true
-	}
-	return s, "", false
 }

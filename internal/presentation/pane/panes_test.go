@@ -201,7 +201,7 @@ func BenchmarkPanes1000Clients(b *testing.B) {
 		m.From = max(0, n-1500)
 		for _, p := range newPanes() {
 			b.Run(lesson+"/"+p.Name(), func(b *testing.B) {
-				for range b.N {
+				for b.Loop() {
 					p.View(m, 100, 40)
 				}
 			})

@@ -96,8 +96,8 @@ func readCompressed(s *source, h *header, t *trace.Trace, lim limits) error {
 
 // gzipError converts an error caused by corrupt or truncated compressed data into an [Error].
 func gzipError(location string, err error) error {
-	var corrupt flate.CorruptInputError
-	if errors.As(err, &corrupt) || errors.Is(err, gzip.ErrHeader) || errors.Is(err, gzip.ErrChecksum) {
+	_, isCorrupt := errors.AsType[flate.CorruptInputError](err)
+	if isCorrupt || errors.Is(err, gzip.ErrHeader) || errors.Is(err, gzip.ErrChecksum) {
 		return &Error{location, "corrupt data (" + err.Error() + ")", "gzip-compressed events"}
 	}
 	return truncationError(location, err, "more compressed events")

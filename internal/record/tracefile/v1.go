@@ -302,8 +302,8 @@ func (c *v1Converter) parseFault(e *trace.Event) {
 			e.Fault, _ = fault.Parse(word)
 		}
 	}
-	if i := strings.LastIndex(e.Text, " by "); i >= 0 && e.Fault.Timed() {
-		e.By, _ = time.ParseDuration(e.Text[i+len(" by "):])
+	if _, by, ok := strings.CutLast(e.Text, " by "); ok && e.Fault.Timed() {
+		e.By, _ = time.ParseDuration(by)
 	}
 	e.Text = ""
 }

@@ -72,13 +72,14 @@ func (s *Script) Run(call func(command []string) redis.Reply, keys, args []strin
 		reply = m.toReply(m.Get(-1), 1)
 		return 0
 	}))
-	var luaErr *lua.ApiError
-	if err := m.PCall(0, 0, nil); m.unsupported != nil {
+	luaErr, failed := errors.AsType[*lua.ApiError](m.PCall(0, 0, nil))
+	switch {
+	case m.unsupported != nil:
 		return m.unsupported.Reply()
-	} else if !errors.As(err, &luaErr) {
+	case !failed:
 		machinePool.Put(m)
 		return reply
-	} else if m.overLimit() {
+	case m.overLimit():
 		return redis.Fail(redis.Error(errStopped.Error()))
 	}
 	text, _ := textOf(luaErr.Object)

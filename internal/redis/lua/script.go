@@ -116,8 +116,8 @@ func compile(text string) (*Script, error) {
 	if e := s.rewrite(reflect.ValueOf(body), 0); e != nil {
 		return nil, e
 	}
-	var compileErr *lua.CompileError
-	if s.code, err = lua.Compile(body, "user_script"); errors.As(err, &compileErr) {
+	s.code, err = lua.Compile(body, "user_script")
+	if compileErr, ok := errors.AsType[*lua.CompileError](err); ok {
 		return nil, &Error{Line: max(compileErr.Line, 1), Column: 1, Near: End, Found: compileErr.Message}
 	}
 	return s, nil
@@ -127,8 +127,8 @@ func compile(text string) (*Script, error) {
 func syntaxError(text string, err error) *Error {
 	lines := strings.Split(text, "\n")
 	e := &Error{Line: len(lines), Column: 1 + len(lines[len(lines)-1]), Near: End, Found: "syntax error"}
-	var p *parse.Error
-	if !errors.As(err, &p) {
+	p, ok := errors.AsType[*parse.Error](err)
+	if !ok {
 		return e
 	}
 	if strings.HasPrefix(p.Message, "unterminated") {

@@ -25,7 +25,7 @@ func safeToSend(r request) bool {
 		return false // after a null path, the server can no longer close the connection
 	}
 	_, req, err := wire.DecodeRequest(body)
-	if malformed := (*wire.RequestError)(nil); errors.As(err, &malformed) && malformed.Err.Field == "ACL" && strings.HasPrefix(malformed.Err.Problem, "null") {
+	if malformed, ok := errors.AsType[*wire.RequestError](err); ok && malformed.Err.Field == "ACL" && strings.HasPrefix(malformed.Err.Problem, "null") {
 		return false // a real server may report another defect of the ACL first
 	}
 	if auth, ok := req.(*wire.AuthRequest); ok && !utf8.Valid(auth.Auth) {

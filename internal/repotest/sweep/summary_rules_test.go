@@ -75,10 +75,9 @@ var summaryRules = slices.Concat(waitRules, []rule{
 	{failing, "past.faults", func(c claim) bool {
 		// The last separator of the list is "and", and a long list is cut short.
 		list, more := c.arg("faults"), 0
-		if i := strings.LastIndex(list, " and "); i >= 0 {
-			last := list[i+len(" and "):]
+		if others, last, ok := strings.CutLast(list, " and "); ok {
 			more, _ = strconv.Atoi(strings.TrimSuffix(last, " more"))
-			list = list[:i]
+			list = others
 			if more == 0 {
 				list += ", " + last
 			}

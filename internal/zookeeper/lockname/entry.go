@@ -156,8 +156,8 @@ func (e Entry) QueuesBehind(sibling string) bool {
 
 // textAfterLast returns the text after the last marker in name, or all of name if it has no marker.
 func textAfterLast(name, marker string) string {
-	if i := strings.LastIndex(name, marker); i >= 0 {
-		return name[i+len(marker):]
+	if _, after, ok := strings.CutLast(name, marker); ok {
+		return after
 	}
 	return name
 }

@@ -39,9 +39,8 @@ func TestReadFrameErrors(t *testing.T) {
 			t.Errorf("%s: error %v, want %q", c.name, err, c.want)
 		}
 	}
-	var size *wire.FrameSizeError
 	_, err := wire.ReadFrame(bytes.NewReader([]byte("ruok")), wire.MaxFrame)
-	if !errors.As(err, &size) || size.Size != 0x72756f6b || size.Max != wire.MaxFrame {
+	if size, ok := errors.AsType[*wire.FrameSizeError](err); !ok || size.Size != 0x72756f6b || size.Max != wire.MaxFrame {
 		t.Errorf("error %#v, want a FrameSizeError with the size as read", err)
 	}
 }

@@ -109,8 +109,8 @@ func TestMalformedRequests(t *testing.T) {
 				}
 				return
 			}
-			var decodeErr *wire.RequestError
-			if !errors.As(err, &decodeErr) {
+			decodeErr, ok := errors.AsType[*wire.RequestError](err)
+			if !ok {
 				t.Fatalf("decoded to %+v, %v, want a RequestError", req, err)
 			}
 			if got, want := err.Error(), "wire: "+c.wantErr; got != want {

@@ -34,8 +34,8 @@ func ParseTarget(s string) (Target, error) {
 // Redact returns s with everything before its last "@" replaced by an ellipsis. It keeps credentials, as in
 // "user:password@host", out of error messages.
 func Redact(s string) string {
-	if i := strings.LastIndex(s, "@"); i >= 0 {
-		return "…" + s[i:]
+	if _, hosts, ok := strings.CutLast(s, "@"); ok {
+		return "…@" + hosts
 	}
 	return s
 }
