@@ -93,7 +93,7 @@ check-workflows: ## Lint the GitHub workflows (needs actionlint)
 # vulncheck reports the known vulnerabilities that the code can reach. It is not part of check or .ci/run, because it
 # needs access to the Go vulnerability database.
 vulncheck: ## Report known vulnerabilities (needs the network)
-	go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+	go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./...
 
 generate: ## Rewrite every generated file, or only FILES=GROUP
 	@$(MAKE) -f internal/repotest/generate.mk $(FILES)

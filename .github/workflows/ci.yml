@@ -31,13 +31,13 @@ jobs:
       image: buildpack-deps:${{ matrix.release }}
       options: --init --shm-size=1g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       # Go reads the version from Git, and the checkout belongs to a user outside the container.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27' # its latest patch release; go.mod names the earliest
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: ${{ matrix.command }}
@@ -52,8 +52,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
           check-latest: true # the runner's cached release may lack fixes to the standard library
@@ -68,8 +68,8 @@ jobs:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27' # its latest patch release; go.mod names the earliest
       - run: go generate ./internal/page
