@@ -36,7 +36,7 @@ func Main() int {
 	defer stop()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	out := &cancelWriter{Writer: userio.Writer{Ctx: ctx, To: reflow.Stdout}, cancel: cancel}
+	out := &cancelWriter{Ctx: ctx, To: reflow.Stdout, cancel: cancel}
 	cmd, err := newRootCmd(out).ExecuteContextC(ctx)
 	out.flush()
 	defer reflow.Stderr.Flush() // there is nowhere to report a failure
@@ -48,7 +48,7 @@ func Main() int {
 		return 0
 	}
 	i18n.Use(errorLanguage(os.Args[1:]))
-	var status *exitError
+	status, hasStatus := errors.AsType[*exitError](err)
 	var signalled *signalError
 	switch {
 	case errors.Is(err, context.Canceled) && errors.As(context.Cause(ctx), &signalled), errors.As(err, &signalled):
@@ -57,7 +57,7 @@ func Main() int {
 	case errors.Is(err, tea.ErrInterrupted): // Ctrl-C in raw mode, which sends no signal
 		printError(err)
 		return (&signalError{syscall.SIGINT}).status()
-	case errors.As(err, &status):
+	case hasStatus:
 		if status.err != nil {
 			printError(status.err)
 		}

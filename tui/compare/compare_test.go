@@ -3,6 +3,7 @@ package compare
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -131,10 +132,10 @@ func TestStepsAreReversible(t *testing.T) {
 		if len(screens) < 8 {
 			t.Errorf("only %d steps", len(screens))
 		}
-		for i := len(screens) - 1; i >= 0; i-- {
+		for i, screen := range slices.Backward(screens) {
 			d.press("left")
-			if d.screen() != screens[i] {
-				t.Fatalf("%v: going back to step %d shows\n%s\nwant\n%s", keys, i, d.screen(), screens[i])
+			if d.screen() != screen {
+				t.Fatalf("%v: going back to step %d shows\n%s\nwant\n%s", keys, i, d.screen(), screen)
 			}
 		}
 	}

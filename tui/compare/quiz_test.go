@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -154,10 +155,10 @@ func TestStepBackThroughQuestions(t *testing.T) {
 			for ; !d.atLastStep(); d.press("right") {
 				screens = append(screens, d.screen())
 			}
-			for i := len(screens) - 1; i >= 0; i-- {
+			for i, screen := range slices.Backward(screens) {
 				d.press("left")
-				if d.screen() != screens[i] {
-					t.Fatalf("going back to step %d shows\n%s\nwant\n%s", i, d.screen(), screens[i])
+				if d.screen() != screen {
+					t.Fatalf("going back to step %d shows\n%s\nwant\n%s", i, d.screen(), screen)
 				}
 			}
 		}

@@ -1,6 +1,8 @@
 package player
 
 import (
+	"strings"
+
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
@@ -30,12 +32,12 @@ func openAbout(m *Model) tea.Cmd {
 	m.overlay = &pager{title: phraseOf(m.look, "title.about"), maxWidth: 88, closeKey: keys.Player.Key(keys.About), text: func(w int) []string {
 		var lines []string
 		addGlossary := func(title string, words []course.Term) {
-			list := ""
+			var list strings.Builder
 			for _, word := range words {
-				list += "- " + i18n.WithLabel("**"+word.Name+"**", word.Means) + "\n"
+				list.WriteString("- " + i18n.WithLabel("**"+word.Name+"**", word.Means) + "\n")
 			}
-			if list != "" {
-				lines = append(append(lines, m.look.Paint(look.Title, m.format(title))), terms.Draw(list, w)...)
+			if list.String() != "" {
+				lines = append(append(lines, m.look.Paint(look.Title, m.format(title))), terms.Draw(list.String(), w)...)
 			}
 		}
 		b := m.currentBranch()

@@ -101,7 +101,7 @@ func (h *bareHost) editor(t *testing.T, code string) *editor {
 }
 
 func failedVerdict(headline string) *verdictScreen {
-	return &verdictScreen{Verdict: exercise.Verdict{Result: exercise.Failed, Headline: headline}, err: errors.New(headline)}
+	return &verdictScreen{Result: exercise.Failed, Headline: headline, err: errors.New(headline)}
 }
 
 // pressOn sends keys to an overlay, and returns the requests that the last one makes, in order.
@@ -218,7 +218,7 @@ func TestVerdictAlone(t *testing.T) {
 	h := newBareHost(t)
 	expectRequests(t, pressOn(failedVerdict("wrong"), h, "enter"), playerAction(keys.Edit))
 	expectRequests(t, pressOn(failedVerdict("wrong"), h, "esc"), dismiss{})
-	pass := &verdictScreen{Verdict: exercise.Verdict{Result: exercise.Passed}}
+	pass := &verdictScreen{Result: exercise.Passed}
 	expectRequests(t, pressOn(pass, h, "enter"), dismiss{})
 }
 

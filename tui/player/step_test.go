@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,10 +36,10 @@ func TestStepByEvent(t *testing.T) {
 		seen = append(seen, d.m.currentBranch().eventCount())
 		d.press(">")
 	}
-	for i := len(seen) - 1; i >= 0; i-- {
+	for _, want := range slices.Backward(seen) {
 		d.press("<")
-		if got := d.m.currentBranch().eventCount(); got != seen[i] {
-			t.Fatalf("back at %d events, want %d of %v", got, seen[i], seen)
+		if got := d.m.currentBranch().eventCount(); got != want {
+			t.Fatalf("back at %d events, want %d of %v", got, want, seen)
 		}
 	}
 	if d.screen() != start {

@@ -67,8 +67,8 @@ func (s *Sheet) Next(from, to int) (int, bool) {
 // LatestPending returns the index of the most recent question that has been reached and is still pending after n
 // events.
 func (s *Sheet) LatestPending(n int) (int, bool) {
-	for i := len(s.Questions) - 1; i >= 0; i-- {
-		if s.Questions[i].Event < n && s.Pending(i, n) {
+	for i, q := range slices.Backward(s.Questions) {
+		if q.Event < n && s.Pending(i, n) {
 			return i, true
 		}
 	}
@@ -106,9 +106,9 @@ func (s *Sheet) Verdicts(l *look.Look, n, w int) []string {
 // Prediction returns a message that quotes the user's answer to the last open question that the user has answered, or
 // "" if there is none. A question is open if it is asked within the first n events and they do not reveal its answer.
 func (s *Sheet) Prediction(l *look.Look, n int) string {
-	for i := len(s.Questions) - 1; i >= 0; i-- {
-		if given := s.Replies[i].Given; given != "" && s.Questions[i].Event < n && n < s.revealAt[i] {
-			return Format(l, "said", "given", i18n.Choice(s.Questions[i].Ask, given))
+	for i, q := range slices.Backward(s.Questions) {
+		if given := s.Replies[i].Given; given != "" && q.Event < n && n < s.revealAt[i] {
+			return Format(l, "said", "given", i18n.Choice(q.Ask, given))
 		}
 	}
 	return ""

@@ -58,15 +58,15 @@ type target struct {
 // Extract removes the marks from the lines of a view, and returns their targets.
 func Extract(lines []string) (targets Targets) {
 	for y, line := range lines {
-		var plain string
+		var plain strings.Builder
 		var open target
 		for {
 			before, escaped, rest, found := termtext.CutMark(line)
-			plain += before
+			plain.WriteString(before)
 			if !found {
 				break
 			}
-			x := look.Width(plain)
+			x := look.Width(plain.String())
 			if open.name != "" {
 				open.to = x
 				targets = append(targets, open)
@@ -75,7 +75,7 @@ func Extract(lines []string) (targets Targets) {
 			open.name, _ = url.QueryUnescape(escaped)
 			line = rest
 		}
-		lines[y] = plain
+		lines[y] = plain.String()
 	}
 	return targets
 }

@@ -2,6 +2,7 @@ package library
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/course/claims"
 	"lockstep/internal/i18n"
@@ -57,9 +58,10 @@ func (m *Model) judgeClaim(e *entry) string {
 		}
 		e.setRun(&c.Runs[refuting], s)
 	}
-	text := "**" + i18n.Sentence(c.Verdict()) + "**\n\n"
+	var text strings.Builder
+	text.WriteString("**" + i18n.Sentence(c.Verdict()) + "**\n\n")
 	for _, r := range c.Runs {
-		text += "- " + r.Saw + "\n"
+		text.WriteString("- " + r.Saw + "\n")
 	}
-	return text
+	return text.String()
 }

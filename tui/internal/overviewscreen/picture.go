@@ -165,20 +165,22 @@ func (m *Model) client(c overview.Client, text string) string {
 // compactRow draws the clients in the heading, and below it each server in w cells.
 func (m *Model) compactRow(run int, row overview.Row, w int) []string {
 	const nameWidth = 5
-	clients := strings.Repeat(" ", widest(m.overview.Names)-look.Width(m.overview.Names[run]))
+	var clients strings.Builder
+	clients.WriteString(strings.Repeat(" ", widest(m.overview.Names)-look.Width(m.overview.Names[run])))
 	for _, c := range row.Clients {
-		clients += "  " + m.client(c, c.Name)
+		clients.WriteString("  " + m.client(c, c.Name))
 	}
-	line := " "
+	var line strings.Builder
+	line.WriteString(" ")
 	for _, s := range row.Servers {
 		name := m.serverName(s)
 		name = strings.Repeat(" ", max(0, nameWidth-look.Width(name))) + name
 		if s.Down {
 			name = m.look.Paint(look.Bad, name)
 		}
-		line += " " + name + "[" + m.contents(s, s.Copy, min(w, maxServerWidth)-nameWidth-2) + "]"
+		line.WriteString(" " + name + "[" + m.contents(s, s.Copy, min(w, maxServerWidth)-nameWidth-2) + "]")
 	}
-	return []string{m.heading(run, row, clients), line}
+	return []string{m.heading(run, row, clients.String()), line.String()}
 }
 
 // legend explains the marks that the current screen uses.
