@@ -57,6 +57,20 @@ func NeedsASCII(getenv func(string) string) bool {
 	return false
 }
 
+// erasesWithoutColor reports whether the terminal is GNU Screen, which by default erases to its own background.
+func erasesWithoutColor(getenv func(string) string) bool {
+	return strings.HasPrefix(getenv("TERM"), "screen") && getenv("TMUX") == ""
+}
+
+// paint applies the app's own background to a frame, if it has one.
+func (a *App) paint(frame string) string {
+	// Bubble Tea draws a run of spaces by erasing, but not one of no-break spaces, which ASCII lacks.
+	if a.avoidsErasing && a.look.Background().IsPainted() && a.look.Signs != look.ASCII {
+		frame = strings.ReplaceAll(frame, " ", "\u00a0")
+	}
+	return a.look.Ground(frame)
+}
+
 // suitBackground chooses the colors for the background that the terminal has reported, unless the app paints its own.
 func (a *App) suitBackground(answer tea.BackgroundColorMsg) {
 	if !a.look.Background().IsPainted() {
@@ -70,5 +84,6 @@ func (a *App) avoidWideLines() tea.Cmd {
 		return nil
 	}
 	a.look.Signs = look.ASCII
-	return a.announceLanguage() // cached text has the former signs
+	// Cached text has the former signs, and a frame that was drawn with them has spilled over its lines.
+	return tea.Batch(a.announceLanguage(), tea.ClearScreen)
 }

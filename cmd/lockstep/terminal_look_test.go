@@ -4,6 +4,7 @@ package main
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -43,11 +44,12 @@ func TestTerminalColours(t *testing.T) {
 		name, env, flag, answer string
 		text, background        ansi.Color // nil if there is none
 	}{
-		{name: "silent terminal", env: "TERM=xterm-256color", text: midToneBlue},
-		{name: "dark terminal", env: "TERM=xterm-256color", answer: isBlack, text: themeCyan},
-		{name: "light terminal", env: "TERM=xterm-256color", answer: isWhite, text: darkBlue},
+		{name: "silent terminal", text: midToneBlue},
+		{name: "dark terminal", answer: isBlack, text: themeCyan},
+		{name: "light terminal", answer: isWhite, text: darkBlue},
 		{name: "multiplexer with a plain name", env: "TERM=screen", text: midToneBlue},
 		{name: "container", env: "TERM=xterm", text: midToneBlue},
+		{name: "16 colors", env: "TERM=xterm-16color", answer: isBlack, text: ansi.Cyan},
 		{name: "no name", env: "TERM=", answer: isBlack, text: ansi.Cyan},
 		{name: "Linux console", env: "TERM=linux", text: ansi.Cyan},
 		{name: "dark background in the environment", env: "COLORFGBG=15;0", text: themeCyan},
@@ -57,7 +59,7 @@ func TestTerminalColours(t *testing.T) {
 		{name: "--light", flag: "--light", answer: isBlack, text: darkBlue, background: white},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			env := []string{"NO_COLOR=", "COLORFGBG=", "COLORTERM=", "TMUX=", cmp.Or(c.env, "TERM=screen-256color")}
+			env := []string{"NO_COLOR=", "COLORFGBG=", "COLORTERM=", "TMUX=", "TERM=xterm-256color", cmp.Or(c.env, "CI=")}
 			term := startTerminal(t, env, strings.Fields(c.flag)...)
 			term.wait("Start the course")
 			term.press(c.answer + "?")
@@ -82,12 +84,35 @@ func includes(colors []ansi.Color, want ansi.Color) bool {
 
 // A terminal that draws lines two cells wide gets the ASCII signs, unless the user has chosen.
 func TestWideLines(t *testing.T) {
-	const afterWideCharacter = "\x1b[1;3R"
-	for flag, want := range map[string]string{"": "+ help", "--ascii=false": "╭ help"} {
-		term := startTerminal(t, nil, strings.Fields(flag)...)
+	for _, c := range []struct{ flag, position, want string }{
+		{"", "\x1b[7;3R", "+ help"},
+		{"", "\x1b[7;2R", "╭ help"},
+		{"", "\x1b[1;3R", "+ help"},
+		{"", "\x1b[1;2R\x1b[1;3R", "╭ help"}, // the second is Alt-F3
+		{"--ascii=false", "\x1b[7;3R", "╭ help"},
+	} {
+		term := startTerminal(t, nil, strings.Fields(c.flag)...)
 		term.wait("Start the course")
-		term.press(afterWideCharacter + "?")
-		term.wait(want)
+		term.press(c.position + "?")
+		term.wait(c.want)
+	}
+
+	// Bubble Tea decodes a sequence that arrives alone in another way.
+	term := startTerminal(t, nil, "play", "queue")
+	term.wait("╭ why")
+	term.press("\x1b[1;3R")
+	term.wait("+ why")
+}
+
+// GNU Screen would give an erased cell its own background.
+func TestPaintedBackgroundInScreen(t *testing.T) {
+	term := startTerminal(t, []string{"TERM=screen", "TMUX=", "NO_COLOR="}, "--light")
+	term.wait("Start")
+	term.press(ctrlC)
+	term.expectExit(0)
+	_, frames, _ := strings.Cut(term.written.String(), "Lockstep")
+	if erase := regexp.MustCompile(`\x1b\[\d*[KX]`).FindString(frames); frames == "" || erase != "" {
+		t.Errorf("the screen erases with %q in %q", erase, frames)
 	}
 }
 

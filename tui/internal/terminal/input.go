@@ -15,6 +15,7 @@ type input struct {
 	tea.Model
 	lineBreaks   lineBreaks
 	isConsoleKey bool // the next key completes a [consolePrefix]
+	isMeasured   bool // the terminal has answered [measureLine]
 }
 
 // measureLine draws a line-drawing character at the start of the line, asks where that has left the cursor, and erases it.
@@ -45,14 +46,22 @@ func (in *input) interpret(msg tea.Msg) tea.Msg {
 			in.isConsoleKey = false
 			return consoleKey(msg)
 		}
-		if msg.Code == tea.KeyF3 { // a cursor position in the first row looks the same, and is reported as both
-			return nil
+		if msg.Code == tea.KeyF3 && msg.Mod != 0 { // the same sequence as a position in the first row
+			return in.measured(int(msg.Mod))
 		}
 		return plainKey(msg)
 	case tea.CursorPositionMsg:
-		if msg.X == 2 {
-			return WideLines{}
-		}
+		return in.measured(msg.X)
 	}
 	return msg
+}
+
+// measured returns the message for the answer to [measureLine], or nil if there is none. Only the first answer counts.
+func (in *input) measured(cells int) tea.Msg {
+	isFirst := !in.isMeasured
+	in.isMeasured = true
+	if isFirst && cells == 2 {
+		return WideLines{}
+	}
+	return nil
 }
