@@ -4,7 +4,6 @@ package main
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -107,12 +106,11 @@ func TestWideLines(t *testing.T) {
 // GNU Screen would give an erased cell its own background.
 func TestPaintedBackgroundInScreen(t *testing.T) {
 	term := startTerminal(t, []string{"TERM=screen", "TMUX=", "NO_COLOR="}, "--light")
-	term.wait("Start")
-	term.press(ctrlC)
-	term.expectExit(0)
-	_, frames, _ := strings.Cut(term.written.String(), "Lockstep")
-	if erase := regexp.MustCompile(`\x1b\[\d*[KX]`).FindString(frames); frames == "" || erase != "" {
-		t.Errorf("the screen erases with %q in %q", erase, frames)
+	term.wait("quit") // on the last line
+	term.mu.Lock()
+	defer term.mu.Unlock()
+	if screen := term.screen.String(); strings.Contains(screen, " ") || !strings.Contains(screen, "Start\u00a0the") {
+		t.Errorf("the screen has ordinary spaces, which Bubble Tea may have erased: %q", screen)
 	}
 }
 
