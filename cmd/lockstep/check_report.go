@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -10,13 +9,11 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/reflow"
-	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui"
 )
@@ -192,49 +189,6 @@ func printSteps(w io.Writer, heading string, f *check.Finding) {
 	paint, width := newPainter(), story.NodeColumnWidth(f.Run.Trace)
 	for line := range f.Transcript() {
 		fmt.Fprintln(w, paint.line(line.Category, line.Format(width)))
-	}
-}
-
-func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
-	printSteps(w, checkText.T("counterexample"), f)
-	if f.Diagnosis() != nil || f.Explanation() != "" || lastLines != nil {
-		fmt.Fprintln(w)
-		printCause(w, f, lastLines)
-	}
-}
-
-// printCause prints the diagnosis of a counterexample or, if it has none, how it ends and the clients' last lines.
-func printCause(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
-	diagnosis := f.Diagnosis()
-	if diagnosis == nil {
-		fmt.Fprintln(w, cmp.Or(f.Explanation(), f.String()))
-		if lastLines != nil {
-			fmt.Fprintln(w)
-			printCauseRows(w, cause.UnknownRows(lastLines))
-		}
-		return
-	}
-	if diagnosis.Remarks != "" {
-		fmt.Fprintf(w, "%s\n\n", diagnosis.Remarks)
-	}
-	printDiagnosis(w, diagnosis)
-}
-
-// printDiagnosis prints the cause, the faulty line, the fix and the lesson.
-func printDiagnosis(w io.Writer, d *cause.Diagnosis) { printCauseRows(w, d.Rows(invocation())) }
-
-func printCauseRows(w io.Writer, rows []cause.Row) {
-	const indent = 8
-	for _, row := range rows {
-		label := ""
-		if row.Label != "" {
-			label = strings.TrimSpace(i18n.WithLabel(row.Label, ""))
-		}
-		if row.IsVerbatim {
-			fmt.Fprintln(w, cells.Pad(label, indent)+termtext.EscapeLine(row.Text))
-		} else {
-			printHanging(w, label, indent, termtext.EscapeLine(row.Text))
-		}
 	}
 }
 
