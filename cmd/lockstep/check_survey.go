@@ -18,12 +18,12 @@ type survey struct {
 	*checkCommand
 	cmd *cobra.Command
 
-	rows        []*caseResult
-	extras      []*caseResult
-	untried     []string          // the faults that have no case
-	addedWrites []string          // the cases that write to the account although neither the flags nor the scenario ask for it
-	firstWith   map[string]string // for each note in the table, the case that has stated it
-	retryNotes  []string          // how a retry was added to the timeout, or why it could not be
+	rows       []*caseResult
+	extras     []*caseResult
+	untried    []string          // the faults that have no row
+	skipped    []string          // the other cases that concern the lock, but have no row
+	firstWith  map[string]string // for each note in the table, the case that has stated it
+	retryNotes []string          // why the timeout has no retry, or one with fewer clients
 }
 
 // A caseResult is one row of a survey's table.
@@ -34,8 +34,10 @@ type caseResult struct {
 	retries int    // of a failed job
 	flags   string // select this case alone, or "" if no flags do
 	bounds  string // what the case has tried, if its name does not tell
+	isHasty bool   // it had only the small limit on states; see [survey.isDecided]
 
 	// These are set only for an extra case.
+	briefBounds string         // replaces bounds in the table, or is ""
 	description string         // of its failure or stall
 	stall       *check.Finding // see [check.ExtraCase]
 }
@@ -44,31 +46,14 @@ func (r *caseResult) status() check.Status { return r.outcome.Status() }
 
 // runSurvey runs the survey and reports its verdict. In text format, it prints each row of the table as soon as that check has
 // finished.
-func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *scenarios.Plan) error {
+func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command) error {
 	w := cmd.OutOrStdout()
 	if c.format == "json" {
 		w = io.Discard
 	}
 	s := &survey{checkCommand: c, cmd: cmd, firstWith: map[string]string{}}
-	cases := check.Survey(p)
-	s.untried = check.UntriedFaults(p, cases)
-	for _, sc := range cases {
-		sc, fits := sc.Within(c.workload)
-		if !fits {
-			continue
-		}
-		row, err := s.runCase(ctx, sc)
-		if err != nil {
-			return err
-		}
-		if sc.Workload.Writes && !c.workload.Writes && !p.UsesAccount() {
-			s.addedWrites = append(s.addedWrites, sc.Name)
-		}
-		if len(s.rows) == 0 {
-			s.options = s.options.After(row.outcome)
-		}
-		s.printRow(w, row)
-		s.rows = append(s.rows, row)
+	if err := s.runMainCases(ctx, w); err != nil {
+		return err
 	}
 	if err := s.runExtraCases(ctx, w); err != nil {
 		return err
@@ -83,6 +68,46 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command, p *sce
 		return err
 	}
 	return c.exitStatus(outcomesOf(s.decisive())...)
+}
+
+func (s *survey) runMainCases(ctx context.Context, w io.Writer) error {
+	var tried []check.Case
+	for _, sc := range check.Survey(s.plan) {
+		sc, fits := sc.Within(s.workload)
+		if !fits || s.stopsEarly() {
+			s.skipped = append(s.skipped, sc.Name)
+			continue
+		}
+		s.caseName = sc.Name
+		row, err := s.runCase(ctx, sc)
+		if err != nil {
+			return err
+		}
+		row.isHasty = s.isDecided()
+		if len(s.rows) == 0 {
+			s.options = s.options.After(row.outcome)
+		}
+		s.printRow(w, row)
+		s.rows = append(s.rows, row)
+		tried = append(tried, sc)
+	}
+	s.untried = check.UntriedFaults(s.plan, tried)
+	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return slices.Contains(s.untried, name) })
+	return nil
+}
+
+// stopsEarly reports whether the lock has failed without a fault. Every other case would find the same run.
+func (s *survey) stopsEarly() bool {
+	return !s.allFaults && len(s.rows) > 0 && s.rows[0].status() == check.Fail
+}
+
+// isDecided reports whether the remaining cases cannot lead to a pass, so that a small search is enough for each. That is so
+// after a failure, or if even the search without faults does not end. The user's own limit has precedence.
+func (s *survey) isDecided() bool {
+	if s.allFaults || s.cmd.Flags().Changed("states") || len(s.rows) == 0 {
+		return false
+	}
+	return s.status() == check.Fail || s.rows[0].outcome.Growth() != ""
 }
 
 func outcomesOf(rows []*caseResult) (all []*check.Outcome) {
@@ -143,18 +168,45 @@ func (s *survey) showRun(w io.Writer) error {
 	return s.openFinding(s.cmd, row.outcome)
 }
 
-// runCase checks one case, with a retry if the case calls for one and --again does not say otherwise.
+// runCase checks one case, and then the course's trials of it.
 func (s *survey) runCase(ctx context.Context, sc check.Case) (*caseResult, error) {
 	p, o := s.fit(sc)
+	row, err := s.searchCase(ctx, sc, p, o)
+	if err != nil {
+		return nil, err
+	}
+	load := s.workload
+	load.Writes = sc.Workload.Writes || load.Writes
+	o, done := s.withFlags(o)
+	defer done()
+	out, err := sc.TryCourse(ctx, row.outcome, s.plan, load, o)
+	if err != nil || out == row.outcome {
+		return row, err
+	}
+	return &caseResult{name: sc.Name, outcome: out, clients: len(out.Plan.Processes)}, nil
+}
+
+// withFlags completes the options of a case that [checkCommand.check] does not run. Calling done erases its progress.
+func (s *survey) withFlags(o check.Options) (_ check.Options, done func()) {
+	o.HoldChosen = s.workload.Hold > 0
+	o.Open = s.open()
+	o.Progress, done = s.progress()
+	return o, done
+}
+
+// searchCase checks a case with a retry, if the case calls for one and --again does not say otherwise.
+func (s *survey) searchCase(ctx context.Context, sc check.Case, p *scenarios.Plan, o check.Options) (*caseResult, error) {
 	clients := sc.RetryClients(p)
-	if clients == 0 || s.cmd.Flags().Changed("again") {
+	if clients == 0 || !s.mayRetry {
 		return s.checkRow(ctx, sc, p, o, s.retries)
 	}
 	retried, err := s.checkRow(ctx, sc, p.LimitClients(clients), o, 1)
 	if err != nil {
 		return nil, err
 	}
-	s.retryNotes = []string{surveyText.N("retry", retried.clients)}
+	if retried.clients < len(p.Processes) && retried.outcome.Holds() {
+		s.retryNotes = []string{surveyText.N("retry", retried.clients)}
+	}
 	if retried.outcome.Holds() && retried.clients == len(p.Processes) {
 		return retried, nil
 	}
@@ -185,6 +237,9 @@ func (s *survey) fit(sc check.Case) (*scenarios.Plan, check.Options) {
 	if s.cmd.Flags().Changed("states") { // the user's limit replaces the default
 		return p, s.options
 	}
+	if s.isDecided() {
+		return p, o.Undecisive()
+	}
 	return p, o
 }
 
@@ -199,7 +254,7 @@ func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan,
 	load.Writes = sc.Workload.Writes || load.Writes
 	o = sc.Options(o)
 	if retries != s.retries {
-		o.MostStates = cmp.Or(s.statesLimit(s.cmd), retryStates)
+		o.MostStates = cmp.Or(s.statesLimit(s.cmd), o.MostStates, retryStates)
 		sc.Flags += fmt.Sprintf(" --again %d", retries)
 	}
 	out, err := s.check(ctx, p, load, retries, o)
@@ -218,20 +273,37 @@ func (s *survey) runExtraCases(ctx context.Context, w io.Writer) error {
 	for _, row := range s.rows {
 		surveyed[row.name] = row.outcome
 	}
-	p, o := s.fit(check.Case{})
-	o.MostStates = s.statesLimit(s.cmd)
-	o.HoldChosen = s.workload.Hold > 0
-	o.Open = check.Open{Jobs: s.isRecipe, Retries: !s.cmd.Flags().Changed("again")}
-	for c, err := range check.ExtraCases(ctx, p, s.workload, s.retries, o, surveyed) {
+	for _, name := range check.ExtraCases(s.plan, s.workload, s.open()) {
+		row, err := s.runExtraCase(ctx, name, surveyed)
 		if err != nil {
 			return err
 		}
-		row := &caseResult{name: c.Name, outcome: c.Outcome, clients: cmp.Or(c.Outcome.Settled, len(p.Processes)), retries: c.Retries,
-			flags: c.Flags, bounds: c.Bounds, description: c.Description, stall: c.Stall}
+		if row == nil {
+			s.skipped = append(s.skipped, name)
+			continue
+		}
 		s.printExtraRow(w, row)
 		s.extras = append(s.extras, row)
 	}
 	return nil
+}
+
+// runExtraCase returns nil if the failures so far leave the case nothing to try.
+func (s *survey) runExtraCase(ctx context.Context, name string, surveyed map[string]*check.Outcome) (*caseResult, error) {
+	if s.stopsEarly() {
+		return nil, nil
+	}
+	s.caseName = name
+	p, o := s.fit(check.Case{})
+	o.MostStates = cmp.Or(s.statesLimit(s.cmd), o.MostStates)
+	o, done := s.withFlags(o)
+	defer done()
+	c, err := check.RunExtraCase(ctx, name, p, s.workload, s.retries, o, surveyed)
+	if c == nil || err != nil {
+		return nil, err
+	}
+	return &caseResult{name: name, outcome: c.Outcome, clients: cmp.Or(c.Outcome.Settled, len(p.Processes)), retries: c.Retries,
+		flags: c.Flags, bounds: c.Bounds, briefBounds: c.BriefBounds, isHasty: s.isDecided(), description: c.Description, stall: c.Stall}, nil
 }
 
 // commandLine returns the command line that checks a case alone, with the added flags.

@@ -41,6 +41,7 @@ func (s *survey) jsonReport() surveyReport {
 	}
 	report := surveyReport{Report: check.NewReport(main.outcome.Including(s.rows[0].outcome), main.retries),
 		NotTried: append([]string{}, s.untried...), Extras: []extraRow{}}
+	report.Warnings = append(report.Warnings, check.SurveyNotes(outcomesOf(s.rows))...)
 	for _, row := range s.rows {
 		report.Cases = append(report.Cases, surveyRow{Case: row.name, Command: s.command(row), Writes: row.outcome.ChecksWrites(),
 			Report: check.NewReport(row.outcome, row.retries)})

@@ -28,8 +28,10 @@ func (s *survey) printRow(w io.Writer, row *caseResult) {
 		fmt.Fprintf(w, "%s%s\n", cells.Pad(checkText.T("survey.case"), caseWidth), checkText.T("survey.verdict"))
 	}
 	out := row.outcome
-	note := out.Summary()
+	note := rowSummary(out)
 	switch {
+	case row.ranOut():
+		note = surveyText.T("hasty")
 	case out.Status() == check.Inconclusive && out.Growth() != "":
 		note = out.Growth()
 	case out.Unchecked():
@@ -44,13 +46,12 @@ func (s *survey) printRow(w io.Writer, row *caseResult) {
 }
 
 func (s *survey) printExtraRow(w io.Writer, row *caseResult) {
-	if len(s.extras) == 0 {
-		fmt.Fprintf(w, "\n%s\n", surveyText.T("extra"))
-	}
 	color := row.status()
 	label := color.Label()
-	note := row.bounds
+	note := cmp.Or(row.briefBounds, row.bounds)
 	switch {
+	case row.ranOut():
+		note = surveyText.T("hasty")
 	case row.stall != nil:
 		color = check.Inconclusive
 		label = surveyText.T("status.warning")
@@ -60,12 +61,25 @@ func (s *survey) printExtraRow(w io.Writer, row *caseResult) {
 	case row.status() == check.Fail: // it has another cause than any row above
 		note = row.outcome.Summary()
 	case row.status() == check.FencingNeeded:
-		note = s.once(row.name, row.outcome.Summary())
+		note = s.once(row.name, rowSummary(row.outcome))
 	}
 	if row.flags != "" && row.stall == nil { // the bounds of the other cases have their own clients
 		note = s.withClients(row, note)
 	}
 	printTableRow(w, row.name, color, label, note)
+}
+
+// rowSummary is like [check.Result.Summary], but shorter where that would not fit in a row.
+func rowSummary(out *check.Outcome) string {
+	if out.Status() == check.FencingNeeded {
+		return surveyText.T("overlap")
+	}
+	return out.Summary()
+}
+
+// ranOut reports whether a case has stopped at the small limit on states.
+func (r *caseResult) ranOut() bool {
+	return r.isHasty && r.status() == check.Inconclusive && r.outcome.ReachedLimit() == "states"
 }
 
 // withClients adds the number of clients to the note of a case that has found no bug with fewer than all of them.
@@ -107,20 +121,20 @@ func printTableRow(w io.Writer, name string, color check.Status, label, note str
 	printHanging(w, cells.Pad(name, caseWidth)+paintStatus(color, cells.Pad(label, statusWidth)), caseWidth+statusWidth, note)
 }
 
-// printReport follows the rows of the table with the details, and ends with one verdict and one next step.
+// printReport follows the rows of the table with the verdict, and its cause and fix. It ends with one next step.
 func (s *survey) printReport(w io.Writer) {
 	fmt.Fprintln(w)
-	if s.addedWrites != nil {
-		printHanging(w, "", 0, checkText.T("survey.writes", "cases", i18n.ListAll(s.addedWrites)))
-		fmt.Fprintln(w)
+	printHeadline(w, s.status(), s.verdict())
+	switch s.status() {
+	case check.Fail:
+		s.printFailure(w, s.explained())
+	case check.FencingNeeded:
+		// FENCING
 	}
+	s.printStalls(w)
+	printHanging(w, "", 0, check.SurveyNotes(outcomesOf(s.rows))...)
 	printDetails(w, s.details())
 	advice, next := s.nextStep()
-	s.printOtherCommands(w, next)
-	s.printStalls(w)
-	s.printFailures(w)
-	fmt.Fprintln(w)
-	printHeadline(w, s.status(), s.verdict())
 	printNext(w, advice, next)
 }
 
@@ -131,18 +145,17 @@ func (s *survey) details() (details []check.Detail) {
 		}
 	}
 	isInTable := func(line string) bool { return s.firstWith[line] != "" }
-	for _, d := range check.SurveyDetails(s.plan, outcomesOf(s.rows)) {
+	for _, d := range check.SurveyDetails(s.plan, outcomesOf(slices.DeleteFunc(slices.Clone(s.rows), (*caseResult).ranOut))) {
 		add(d.Label, slices.DeleteFunc(d.Lines, isInTable)...)
 	}
-	if len(s.untried) > 0 {
-		add(checkText.T("label.not-tried"), "--"+strings.Join(s.untried, ", --"))
+	if s.status() != check.Fail {
+		add(surveyText.T("label.retry"), s.retryNotes...)
+		if slices.ContainsFunc(s.rows, s.hasFewerClients) && !s.allFaults {
+			add(surveyText.T("label.clients"), surveyText.T("all-clients", "n", len(s.plan.Processes)))
+		}
 	}
-	add(surveyText.T("label.retry"), s.retryNotes...)
-	if slices.ContainsFunc(s.rows, s.hasFewerClients) && !s.allFaults {
-		add(surveyText.T("label.clients"), surveyText.T("all-clients", "n", len(s.plan.Processes)))
-	}
-	if slices.ContainsFunc(s.failures(), (*caseResult).needsQueue) {
-		add(checkText.T("label.hint"), checkText.T("survey.one-znode"))
+	if names := slices.Concat(s.untried, s.skipped); len(names) > 0 {
+		add(checkText.T("label.not-tried"), strings.Join(names, ", "))
 	}
 	return details
 }
@@ -157,97 +170,63 @@ func caseNames(rows []*caseResult) string {
 	return i18n.ListAll(names)
 }
 
-// printOtherCommands lists the commands that open a counterexample, except the one that is the next step.
-func (s *survey) printOtherCommands(w io.Writer, next string) {
-	var commands []string
-	for _, row := range s.decisive() {
-		if command := s.command(row); command != "" && command != next && !s.isMasked(row) {
-			commands = append(commands, "  "+command)
-		}
-	}
-	if commands != nil {
-		fmt.Fprintf(w, "\n%s\n%s\n", checkText.T("survey.open"), strings.Join(commands, "\n"))
-	}
-}
-
-// isMasked reports whether the lock fails without faults, and the row has no other failure. The row's command would then open
-// the same failure, whatever the row says, because the check of one case includes the runs without faults.
-func (s *survey) isMasked(row *caseResult) bool {
-	faultless := s.rows[0].outcome
-	if faultless.Status() != check.Fail {
-		return false
-	}
-	return row.status() != check.Fail || row.outcome.Summary() == faultless.Summary()
-}
-
 func (s *survey) stalls() []*caseResult {
 	return slices.DeleteFunc(slices.Clone(s.extras), func(row *caseResult) bool { return row.stall == nil })
 }
 
 func (s *survey) printStalls(w io.Writer) {
 	for _, row := range s.stalls() {
-		fmt.Fprintln(w)
 		printHanging(w, "", 0, i18n.WithLabel(checkText.T("label.warning"), i18n.JoinSentences(row.description, surveyText.T("stall"))))
-		if row.flags == "" {
-			printSteps(w, checkText.T("warning.run"), row.stall)
-		} else {
-			fmt.Fprintln(w, "  "+s.command(row))
-		}
 	}
 }
 
 func (r *caseResult) needsQueue() bool { return r.outcome.Mistake.NeedsQueue() }
 
-// hasOwnCause reports whether a failure is unlikely to share the cause of an earlier one, and no hint explains it. That is so for
-// the first with two holders, and for an extra case, whose faults the lock survives one at a time.
-func (s *survey) hasOwnCause(row *caseResult) bool {
-	isDistinct := row == s.shown() || slices.Contains(s.extras, row)
-	return isDistinct && !row.needsQueue()
+// explained returns the one failure that the report explains. A fix often repairs several cases, so the others wait for the
+// next check. It is one that a command opens, if possible with a known cause, and then with two holders.
+func (s *survey) explained() *caseResult {
+	var twoHolders, diagnosed *caseResult
+	for _, row := range s.failures() {
+		if f := row.outcome.Mistake; s.command(row) != "" && f.Diagnosis() != nil {
+			diagnosed = cmp.Or(diagnosed, row)
+			if f.Kind == check.TooManyHolders {
+				twoHolders = cmp.Or(twoHolders, row)
+			}
+		}
+	}
+	return cmp.Or(twoHolders, diagnosed, s.shown())
 }
 
-// printFailures explains the first failure, and each other that has a cause of its own.
-func (s *survey) printFailures(w io.Writer) {
-	for i, row := range s.failures() {
-		heading := "survey.first-failure"
-		if i > 0 {
-			heading = "survey.other-failure"
-		}
-		if i > 0 && !s.hasOwnCause(row) {
-			continue
-		}
-		fmt.Fprintf(w, "\n%s\n", checkText.T(heading, "case", row.name))
-		if row.description != "" {
-			printHanging(w, "", 0, row.description)
-		}
-		lastLines := check.NewReport(row.outcome, row.retries).LastLines
-		if row.flags == "" { // no other command prints this run
-			printCounterexample(w, row.outcome.Mistake, lastLines)
-		} else {
-			printCause(w, row.outcome.Mistake, lastLines)
-		}
+func (s *survey) printFailure(w io.Writer, row *caseResult) {
+	if len(s.failures()) > 1 {
+		fmt.Fprintln(w, surveyText.T("explains", "case", row.name))
+	}
+	if bounds := row.outcome.UseBounds(); bounds != "" && row.description == "" {
+		printHanging(w, "", 0, bounds)
+	}
+	if row.description != "" && row.outcome.Mistake.Diagnosis() == nil {
+		printHanging(w, "", 0, row.description)
+	}
+	printCause(w, row.outcome.Mistake, check.NewReport(row.outcome, row.retries).LastLines)
+	// The fix for two holders in such a lock is already a queue.
+	if row.outcome.Mistake.Kind != check.TooManyHolders && slices.ContainsFunc(s.failures(), (*caseResult).needsQueue) {
+		printHanging(w, "", 0, checkText.T("survey.one-znode"))
 	}
 }
 
-// verdict names the cases that decide the survey's status, and every other case that has a warning or has stayed open.
-// Unless the lock has failed, it also names the faults that have no case.
+// verdict names the cases that decide the survey's status. Unless the lock has failed, it also names those that have stayed open.
 func (s *survey) verdict() string {
 	status := s.status()
 	summary := surveyText.T("summary."+strings.ReplaceAll(string(status), " ", "-"), "cases", caseNames(s.deciding()))
-	sentences := []string{checkText.T("verdict", "status", status.Label(), "summary", summary)}
-	if stalls := s.stalls(); len(stalls) > 0 {
-		sentences = append(sentences, surveyText.T("extra.warning", "cases", caseNames(stalls)))
+	if s.stopsEarly() {
+		summary = surveyText.T("summary.faultless")
 	}
+	verdict := checkText.T("verdict", "status", status.Label(), "summary", summary)
 	open := withStatus(s.extras, check.Inconclusive)
-	if status != check.Inconclusive { // otherwise the summary has named them
-		open = append(withStatus(s.rows, check.Inconclusive), open...)
+	if len(open) == 0 || status == check.Fail {
+		return verdict
 	}
-	if len(open) > 0 {
-		sentences = append(sentences, surveyText.T("extra.unknown", "cases", caseNames(open)))
-	}
-	if len(s.untried) > 0 && status != check.Fail {
-		sentences = append(sentences, surveyText.T("untried", "faults", i18n.ListAll(s.untried)))
-	}
-	return i18n.JoinSentences(sentences...)
+	return i18n.JoinSentences(verdict, surveyText.T("extra.unknown", "cases", caseNames(open)))
 }
 
 // enoughClients is the number of clients with which a pass is the end of the advice. A queue then has a holder, a waiter and a
@@ -260,7 +239,7 @@ func (s *survey) nextStep() (advice, command string) {
 	status := s.status()
 	first := s.deciding()[0]
 	if status == check.Fail {
-		return "", cmp.Or(s.command(first), s.command(s.shown()))
+		return "", s.command(s.explained())
 	}
 	for _, row := range s.stalls() {
 		if row.flags != "" {

@@ -35,6 +35,9 @@ func (out *Outcome) assumptions() []string {
 	if len(p.Processes) == 1 && out.Mistake == nil {
 		all = append(all, msg.T("assume.alone"))
 	}
+	if serviceOf(p).Tree && p.Recipe.MayUseTTL() {
+		all = append(all, msg.T("assume.ttl"))
+	}
 	if p.Recipe.Dialect() == recipe.SQLite {
 		return append(all, msg.T("assume.sqlite"))
 	}
@@ -112,15 +115,18 @@ func presetZnodes(p *scenarios.Plan) (paths []string) {
 	return paths
 }
 
-// surveyAssumptions is like assumptions for the first outcome of a survey. It leaves out those that do not restrict this
-// lock, and those that another case has lifted.
+// particularAssumptions is like assumptions, without those that hold for every lock. The help and the manual state those.
+func (out *Outcome) particularAssumptions() []string {
+	general := []string{messagesFor(out.Plan).T("assume.server"), msg.T("assume.any-hold"), msg.T("assume.session"),
+		envMsg.T("assume.servers-run"), envMsg.T("assume.no-partition"), envMsg.T("assume.deletion"),
+		envMsg.T("assume.fault-errors"), out.missingZnodes.assumption(out.Plan.Recipe)}
+	return slices.DeleteFunc(out.assumptions(), func(text string) bool { return slices.Contains(general, text) })
+}
+
+// surveyAssumptions is like particularAssumptions for the first outcome of a survey. It leaves out those that another case has
+// lifted.
 func (out *Outcome) surveyAssumptions(cases []*Outcome) []string {
-	needless := []string{msg.T("assume.any-hold")}
-	if !serviceOf(out.Plan).Sessions { // only a ZooKeeper client reads from a follower
-		needless = append(needless, messagesFor(out.Plan).T("assume.server"))
-	}
-	if slices.ContainsFunc(cases, func(c *Outcome) bool { return c.rounds() > 1 }) {
-		needless = append(needless, envMsg.T("assume.no-return"))
-	}
-	return slices.DeleteFunc(out.assumptions(), func(text string) bool { return slices.Contains(needless, text) })
+	returns := slices.ContainsFunc(cases, func(c *Outcome) bool { return c.rounds() > 1 })
+	isLifted := func(text string) bool { return returns && text == envMsg.T("assume.no-return") }
+	return slices.DeleteFunc(out.particularAssumptions(), isLifted)
 }

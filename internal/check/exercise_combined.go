@@ -40,7 +40,7 @@ func (out *Outcome) tryCombined(ctx context.Context, p *scenarios.Plan, o Option
 			return out.refutedBy(p, broken), err
 		}
 	}
-	broken, err := runLongQueue(ctx, p, o)
+	broken, err := runLongQueue(ctx, p, combinedFaults(p), o)
 	return out.refutedBy(p, broken), err
 }
 

@@ -63,14 +63,14 @@ func TestLongQueueLeavesOutExceptedFaults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	broken, err := runLongQueue(t.Context(), p, Options{})
+	broken, err := runLongQueue(t.Context(), p, combinedFaults(p), Options{})
 	if err != nil || broken == nil || broken.Mistake.suffered.Budget[Crash] == 0 {
 		t.Fatalf("crashes in the long queue do not break the answer; %v", err)
 	}
 	rules := *p.Exercise.Combined
 	rules.Except = []fault.Kind{fault.Crash}
 	p.Exercise.Combined = &rules
-	if broken, err = runLongQueue(t.Context(), p, Options{}); err != nil {
+	if broken, err = runLongQueue(t.Context(), p, combinedFaults(p), Options{}); err != nil {
 		t.Fatal(err)
 	}
 	if broken != nil {

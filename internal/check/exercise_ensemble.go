@@ -33,13 +33,16 @@ const (
 // tryEnsemble completes the grade of an answer that has passed on one server, and tries only what the exercise's trials
 // ask for there. It returns the outcome of a run that makes the answer wrong, or else out, which may then have notes.
 func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcome, error) {
-	election, err := findElectionFailure(ctx, p)
-	if err != nil {
-		return nil, err
+	var election *Finding
+	if hasTrial(p, scenarios.Fencing) {
+		var err error
+		if election, err = findElectionFailure(ctx, p); err != nil {
+			return nil, err
+		}
 	}
 	if election != nil && election.ensembleCause == tokenFell && p.Exercise.Combined.Election {
-		broken := &Outcome{Result: &Result{Mistake: election}, Plan: election.Run.Plan, Property: scenarios.Fencing}
-		broken.randomOnly = true // the assumptions of the search do not apply
+		broken := electionOutcome(election)
+		broken.Property = scenarios.Fencing
 		return out.refutedBy(p, broken), nil
 	}
 	lag, err := findLagFailure(ctx, p)
@@ -48,6 +51,14 @@ func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcom
 	}
 	out.ensembleFailures = slices.DeleteFunc([]*Finding{election, lag}, func(f *Finding) bool { return f == nil })
 	return out, nil
+}
+
+// electionOutcome returns the outcome for a run that [findElectionFailure] has found.
+func electionOutcome(f *Finding) *Outcome {
+	out := &Outcome{Result: &Result{}, Plan: f.Run.Plan}
+	*out.findingSlot(f.Kind) = f
+	out.randomOnly = true // the assumptions of the search do not apply
+	return out
 }
 
 func (r *Result) ensembleNotes() (notes []string) {
@@ -67,12 +78,8 @@ const (
 	failedWhileSlow ensembleCause = "lag.lock"       // any other failure in a run with a lagging server
 )
 
-// findElectionFailure returns the failing run with the fewest elections, or nil if the answer's token survives them or
-// the exercise asks for none.
+// findElectionFailure returns the failing run with the fewest elections, or nil if the lock's token survives them.
 func findElectionFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
-	if !hasTrial(p, scenarios.Fencing) {
-		return nil, nil
-	}
 	// The run stops at its first violation, so the longest tells how many elections are needed.
 	run, elections, err := runElections(ctx, p, maxElections)
 	if err != nil || !run.breaksLock() {

@@ -16,25 +16,25 @@ const (
 )
 
 // runLongQueue returns the outcome of the shortest such queue in which two clients hold the lock, or nil if there is none.
-func runLongQueue(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
-	longest, err := runQueueOf(ctx, p, o, MaxClients)
+func runLongQueue(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Options) (*Outcome, error) {
+	longest, err := runQueueOf(ctx, p, allowed, o, MaxClients)
 	if err != nil || longest == nil {
 		return nil, err
 	}
 	for n := exerciseClients; n < MaxClients; n++ {
-		if out, err := runQueueOf(ctx, p, o, n); err != nil || out != nil {
+		if out, err := runQueueOf(ctx, p, allowed, o, n); err != nil || out != nil {
 			return out, err
 		}
 	}
 	return longest, nil
 }
 
-// runQueueOf lines up n clients. Those between the holder and the last one then leave from back to front, by a fault of
-// the exercise. A lock without sequential znodes keeps no queue, and every release wakes all waiters, so there they stay.
-func runQueueOf(ctx context.Context, p *scenarios.Plan, o Options, n int) (*Outcome, error) {
+// runQueueOf lines up n clients. Those between the holder and the last one then leave from back to front, by an allowed
+// fault. A lock without sequential znodes keeps no queue, and every release wakes all waiters, so there they stay.
+func runQueueOf(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Options, n int) (*Outcome, error) {
 	acquire, release := firstRound(p)
 	use := []scenarios.JobTask{acquire, {Does: "hold"}, release}
-	allowed, hasQueue := combinedFaults(p), usesSequenceNumbers(p)
+	hasQueue := usesSequenceNumbers(p)
 	s := schedule{seed: 1, maxSteps: longQueueSteps}
 	var suffered faultMix
 	var jobs [][]scenarios.JobTask

@@ -43,7 +43,7 @@ import (
 //	tryReplacedParent       Does its token survive a new parent? (replaced_parent.go)
 //	wasteNotes              Does a right answer cost more than the solution? (exercise_runs.go)
 //
-// [ExtraCases] applies the combined faults and the lagging server to any lock (survey_extra.go).
+// The default check has the same probes: see [RunExtraCase] (survey_extra.go) and [Case.TryCourse] (survey_course.go).
 
 // probes lists, in order, the probes that follow a search that found no bug. Each returns an outcome only if it finds
 // a bug.

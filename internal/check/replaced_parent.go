@@ -2,6 +2,7 @@ package check
 
 import (
 	"context"
+	"slices"
 
 	"lockstep/internal/check/store"
 	"lockstep/internal/i18n"
@@ -16,26 +17,37 @@ import (
 // once in each run. Those trials have passed without that, so it is the cause of any violation. The result is the note
 // for the answer, or nil if the answer survives or issues no token.
 func (out *Outcome) tryReplacedParent(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
+	isOther := func(t scenarios.Trial) bool { return !testsZooKeeperToken(t) }
+	broken, undecided, err := findParentFailure(ctx, slices.DeleteFunc(p.Trials(), isOther), o)
+	switch {
+	case broken != nil:
+		out.replacedParent = broken.Mistake
+		out.replacedParent.needsReplacedParent = true
+		return []string{replacedParentNote(broken)}, nil
+	case undecided != nil:
+		return []string{undecidedParentNote(undecided)}, nil
+	}
+	return nil, err
+}
+
+// findParentFailure returns the outcome of the first trial that fails if the parent is replaced, or else that of the last
+// which is inconclusive.
+func findParentFailure(ctx context.Context, trials []scenarios.Trial, o Options) (broken, undecided *Outcome, _ error) {
 	o.replaceParent = true
 	o.findRescue = false
 	o.Runs = -1 // random runs do not replace the parent
-	for _, t := range p.Trials() {
-		if !testsZooKeeperToken(t) {
-			continue
-		}
-		trial, err := runTrialWithPlainNames(ctx, t, o)
+	for _, t := range trials {
+		out, err := runTrialWithPlainNames(ctx, t, o)
 		switch {
 		case err != nil:
-			return nil, err
-		case trial.Mistake != nil:
-			out.replacedParent = trial.Mistake
-			out.replacedParent.needsReplacedParent = true
-			return []string{replacedParentNote(trial)}, nil
-		case !trial.Holds():
-			notes = []string{undecidedParentNote(trial)} // a later trial may still decide
+			return nil, nil, err
+		case out.Mistake != nil:
+			return out, nil, nil
+		case !out.Holds():
+			undecided = out // a later trial may still decide
 		}
 	}
-	return notes, nil
+	return nil, undecided, nil
 }
 
 func testsZooKeeperToken(t scenarios.Trial) bool {
@@ -48,9 +60,11 @@ func testsZooKeeperToken(t scenarios.Trial) bool {
 	return t.Plan.UsesAccount()
 }
 
-// replacedParentNote blames the token only if the account misjudged it in the failed trial.
+// blamesToken reports whether the account has misjudged a token in the finding's run.
+func (f *Finding) blamesToken() bool { return f.Kind == LostUpdate || f.symptom == fencedOut }
+
 func replacedParentNote(trial *Outcome) string {
-	if f := trial.Mistake; f.Kind == LostUpdate || f.symptom == fencedOut {
+	if trial.Mistake.blamesToken() {
 		return gradeText.T("note.parent.token")
 	}
 	return gradeText.T("note.parent.lock")

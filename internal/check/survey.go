@@ -13,25 +13,32 @@ import (
 var surveyText = i18n.Area("survey")
 
 const (
-	timeoutCase   = "timeout"
-	combinedCase  = "combined"
-	surveyTimeout = time.Second
+	faultlessCase   = "no-faults"
+	operatorCase    = "operator-write"
+	secondRoundCase = "second-round"
+	timeoutCase     = "timeout"
+	combinedCase    = "combined"
+	surveyTimeout   = time.Second
 
 	// quickClients is enough for a queue to have a holder, a waiter and a waiter's successor.
 	quickClients = 3
 	// quickStates keeps a search to a few seconds.
 	quickStates = 400_000
+	// undecisiveStates limits a search that cannot make the verdict better. Searches are breadth-first, so it still finds the
+	// short runs that most bugs have.
+	undecisiveStates = 20_000
 )
 
 // Case is one combination of faults and workload in a [Survey].
 type Case struct {
 	Name     string
-	Flags    string // flags of "lockstep check" that select the case
+	Flags    string // flags of "lockstep check" that select the case, or "" if none do
 	Workload Workload
 	Bounds   string // describes the faults, if the case has several
 
 	faults          [numAllFaults]int
 	keepsAllClients bool // see [Case.Quicken]
+	goal            goal
 }
 
 // Quicken returns the plan and options with which the case stays quick. Only the cases without a fault, with a crash and with
@@ -57,7 +64,8 @@ func (c *Case) Options(o Options) Options {
 	o.Budget = Budget(c.faults[:NumFaults])
 	o.Partitions = c.faults[partition]
 	o.ClockJumps = c.faults[clockJump]
-	o.skipVariants = c.faults != [numAllFaults]int{} || c.Workload != Workload{} // the case without faults covers them
+	o.goal = c.goal
+	o.skipVariants = c.Name != faultlessCase // which covers them
 	return o
 }
 
@@ -86,7 +94,11 @@ func newCombinedCase(p *scenarios.Plan) Case {
 // fewer rounds or a shorter hold would leave a case nothing to test.
 func (c *Case) Within(bounds Workload) (Case, bool) {
 	if c.Name == timeoutCase {
-		return newTimeoutCase(bounds.limitTimeout(c.Workload.Timeout)), true
+		shorter := newTimeoutCase(bounds.limitTimeout(c.Workload.Timeout))
+		if c.Workload.Writes {
+			shorter.addWrites()
+		}
+		return shorter, true
 	}
 	moreRounds := bounds.Rounds > 0 && c.Workload.Rounds > bounds.Rounds
 	longerHold := bounds.Hold > 0 && c.Workload.Hold > bounds.Hold
@@ -95,6 +107,33 @@ func (c *Case) Within(bounds Workload) (Case, bool) {
 
 // limitTimeout returns d, or the workload's timeout if it has a shorter one.
 func (w Workload) limitTimeout(d time.Duration) time.Duration { return min(d, cmp.Or(w.Timeout, d)) }
+
+// limitTimeouts shortens the timeouts of a job that exceed the workload's.
+func (w Workload) limitTimeouts(job []scenarios.JobTask) (limited []scenarios.JobTask) {
+	for _, t := range job {
+		t.Do = w.limitTimeouts(t.Do)
+		t.Else = w.limitTimeouts(t.Else)
+		if t.Does == "acquire" {
+			t.For = w.limitTimeout(t.For)
+		}
+		limited = append(limited, t)
+	}
+	return limited
+}
+
+func (c *Case) addWrites() {
+	c.Workload.Writes = true
+	if c.Flags != "" {
+		c.Flags += " --writes"
+	}
+}
+
+// Undecisive returns o with the small limit that suits a case once the survey can no longer pass.
+func (o Options) Undecisive() Options {
+	o.AmpleStates = 0
+	o.MostStates = undecisiveStates
+	return o
+}
 
 // After returns the options for the remaining cases of a [Survey], given the outcome of the first. State that keeps growing
 // without faults also does so with them, so those cases need not measure it again.
@@ -120,24 +159,24 @@ func (c *Case) RetryClients(p *scenarios.Plan) int {
 	return len(p.LimitClients(clients).Processes)
 }
 
-func issuesTokens(p *scenarios.Plan) bool { return p.Recipe.Mentions(".fence") }
+// issuesTokens reports whether the lock has a token that the account can judge. The holders of a semaphore would overwrite each
+// other, whatever their tokens.
+func issuesTokens(p *scenarios.Plan) bool {
+	isSemaphore := p.Recipe.Permits > 1 && p.Recipe.Modes() == nil
+	return p.Recipe.Mentions(".fence") && !isSemaphore
+}
 
 // Survey returns a case without faults, a case for each fault that applies to the plan's service, and cases for the
 // workloads that expose other bugs. It includes a partition only if the recipe defines a "holds" function, and a clock
 // jump only if the recipe reads the wall clock or can be checked only by random runs. It includes a second round
-// only if no job specifies its rounds. If the recipe stores a fencing token, holders write to the account in every case
-// whose fault can take the lock from them. If the scenario's exercise has "default: true", one case combines its faults.
+// only if no job specifies its rounds. If the recipe stores a fencing token, holders write to the account in every case.
+// If the scenario's exercise has "default: true", one case combines its faults.
 func Survey(p *scenarios.Plan) []Case {
-	cases := []Case{{Name: "no-faults", Flags: "--crash 0", keepsAllClients: true}}
+	cases := []Case{{Name: faultlessCase, Flags: "--crash 0", keepsAllClients: true}}
 	for f := range numAllFaults {
 		c := Case{Name: f.String(), Flags: fmt.Sprintf("--%v 1", f)}
 		c.faults[f] = 1
 		c.keepsAllClients = f == Crash || f == basicFault(p)
-		testsToken := f.canTakeLock() && issuesTokens(p) // only writes show whether the token makes that harmless
-		if f == partition || testsToken {
-			c.Flags += " --writes"
-			c.Workload.Writes = true
-		}
 		if f.appliesTo(p) && f.isWorthSurveying(p) {
 			cases = append(cases, c)
 		}
@@ -150,11 +189,23 @@ func Survey(p *scenarios.Plan) []Case {
 		hold := 3 * p.World.Redis.Lease
 		cases = append(cases, Case{Name: "long-hold", Flags: fmt.Sprintf("--crash 0 --hold %v", hold), Workload: Workload{Hold: hold}})
 	}
-	if slices.ContainsFunc(p.Processes, func(name string) bool { return setsRounds(p.Job(name)) }) {
-		return cases
+	if !slices.ContainsFunc(p.Processes, func(name string) bool { return setsRounds(p.Job(name)) }) {
+		cases = append(cases, Case{Name: secondRoundCase, Flags: "--crash 0 --rounds 2", Workload: Workload{Rounds: 2}})
 	}
-	return append(cases, Case{Name: "second-round", Flags: "--crash 0 --rounds 2", Workload: Workload{Rounds: 2}})
+	if serviceOf(p).Tree {
+		cases = append(cases, Case{Name: operatorCase, goal: goalOf(scenarios.Trial{Property: operatorWrite, Plan: p})})
+	}
+	for i := range cases {
+		if cases[i].needsWrites(p) {
+			cases[i].addWrites()
+		}
+	}
+	return cases
 }
+
+// needsWrites reports whether the holders must update the account. Only that shows whether a token works, or whether a holder
+// steps down in time.
+func (c *Case) needsWrites(p *scenarios.Plan) bool { return c.faults[partition] > 0 || issuesTokens(p) }
 
 // UntriedFaults returns the names of the faults that apply to the plan's lock, but that none of the cases has.
 func UntriedFaults(p *scenarios.Plan, cases []Case) (names []string) {
@@ -164,11 +215,6 @@ func UntriedFaults(p *scenarios.Plan, cases []Case) (names []string) {
 		}
 	}
 	return names
-}
-
-// canTakeLock reports whether the fault can take the lock from a holder that goes on running.
-func (f Fault) canTakeLock() bool {
-	return slices.Contains([]Fault{Expiry, Deletion, Takeover, partition, clockJump}, f)
 }
 
 func (f Fault) isWorthSurveying(p *scenarios.Plan) bool {
@@ -206,12 +252,12 @@ func (out *Outcome) Including(faultless *Outcome) *Outcome {
 	return &all
 }
 
-// SurveyDetails is like [Outcome.Details], but combines the outcomes of all cases of a [Survey].
+// SurveyDetails is like [Outcome.Details], but combines the outcomes of all cases of a [Survey], and is shorter. The bounds
+// come last.
 func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 	first := *outcomes[0]
 	first.Result = new(*first.Result)
 	all := &Outcome{Plan: p, Result: &Result{Unreached: slices.Clone(first.Unreached)}}
-	bounds := []string{msg.T("survey.bounds", "n", len(p.Processes))}
 	for _, out := range outcomes {
 		all.Unreached = intersect(all.Unreached, out.Unreached)
 		first.tolerance.add(out.tolerance)
@@ -220,9 +266,6 @@ func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 			first.missedWakeup = cmp.Or(first.missedWakeup, out.missedWakeup)
 		}
 		first.idleReaders = first.idleReaders || out.idleReaders
-		if out.failedUse != "" {
-			bounds = append(bounds, envMsg.T("survey.use", "use", useName(out.failedUse), "bounds", out.describeBounds(0)))
-		}
 		first.Budget[Takeover] = max(first.Budget[Takeover], out.Budget[Takeover]) // the assumptions must say which were tried
 		if out.Plan.World.NewSession {                                             // the assumptions must say what follows an expiry
 			first.Budget[Expiry] = max(first.Budget[Expiry], out.Budget[Expiry])
@@ -231,8 +274,36 @@ func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 			all.addDoubt(reason)
 		}
 	}
-	return slices.Concat(detail("warning", first.warnings()...), detail("properties", i18n.JoinItems(first.properties()...)),
-		detail("bounds", slices.Compact(bounds)...), detail("also-tried", first.triedUses()...),
-		detail("assumptions", first.surveyAssumptions(outcomes)...), detail("limits", append(all.Reasons(), first.useLimits()...)...),
-		all.unreachedDetail())
+	details := slices.Concat(detail("warning", first.warnings()...), detail("assumptions", first.surveyAssumptions(outcomes)...))
+	if WorstStatus(outcomes) != Fail { // they qualify only the absence of a bug
+		details = slices.Concat(details, detail("limits", append(all.Reasons(), first.useLimits()...)...), all.unreachedDetail())
+	}
+	return append(details, detail("bounds", first.surveyBounds(len(p.Processes))...)...)
+}
+
+// surveyBounds describes the bounds of a survey whose uses are those of out.
+func (out *Outcome) surveyBounds(clients int) []string {
+	key := "survey.bounds"
+	if out.ChecksWrites() {
+		key = "survey.bounds.writes"
+	}
+	lines := []string{msg.T(key, "n", clients)}
+	var uses []string
+	for _, t := range out.trials {
+		if t.finding == nil && t.isComplete && t.name != secondRoundUse { // a second round also has a row
+			uses = append(uses, useName(t.name))
+		}
+	}
+	if uses != nil {
+		lines = append(lines, surveyText.T("bounds.also", "cases", i18n.ListAll(uses)))
+	}
+	return lines
+}
+
+// UseBounds describes the small case in which the counterexample was found, or returns "" if it is from the main search.
+func (out *Outcome) UseBounds() string {
+	if out.failedUse == "" {
+		return ""
+	}
+	return envMsg.T("survey.use", "use", useName(out.failedUse), "bounds", out.describeBounds(0))
 }

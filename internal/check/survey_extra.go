@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"slices"
 
 	"lockstep/internal/i18n"
@@ -22,10 +21,10 @@ const extraStates = 200_000
 // An ExtraCase is the result of a check beyond the bounds of a [Survey]. A violation counts for the survey's verdict, but an
 // inconclusive outcome does not.
 type ExtraCase struct {
-	Name    string
-	Outcome *Outcome
-	Bounds  string   // describes what was tried
-	Stall   *Finding // if Outcome has no bug, a lock-out that the end of a lease would end, or nil
+	Outcome     *Outcome
+	Bounds      string   // describes what was tried
+	BriefBounds string   // replaces Bounds where one line must do, or is ""
+	Stall       *Finding // if Outcome has no bug, a lock-out that the end of a lease would end, or nil
 
 	// These concern Outcome.Mistake, or else Stall.
 	Description string
@@ -33,34 +32,58 @@ type ExtraCase struct {
 	Retries     int    // of a failed job in that run
 }
 
-// ExtraCases tries combined faults, a lagging server and a new session, where they apply, and yields each result when it is
-// known. surveyed holds the outcomes of the [Survey] by the names of its cases, and w and retries are what the caller has applied
-// to all of those. A fault that breaks the lock on its own is left out, because its failure would hide any other.
-func ExtraCases(ctx context.Context, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*Outcome) iter.Seq2[ExtraCase, error] {
+// An extraSpec defines an extra case.
+type extraSpec struct {
+	name   string
+	fits   func(*scenarios.Plan, Open) bool // the case concerns the lock
+	canRun func(*extraSurvey) bool          // the lock has survived the faults that the case builds on
+	run    extraCheck
+}
+
+var extraSpecs = []extraSpec{
+	{"fault-pairs", isRecipe, (*extraSurvey).canCombineFaults, (*extraSurvey).combineFaults},
+	{laggingServerUse, isZooKeeperRecipe, (*extraSurvey).canLag, (*extraSurvey).lag},
+	{"new-session", endsAtExpiry, (*extraSurvey).canOpenNewSession, (*extraSurvey).openNewSession},
+	{"election", hasZooKeeperToken, (*extraSurvey).canElect, (*extraSurvey).elect},
+}
+
+func isRecipe(_ *scenarios.Plan, open Open) bool { return open.Jobs }
+
+func isZooKeeperRecipe(p *scenarios.Plan, open Open) bool { return open.Jobs && serviceOf(p).Sessions }
+
+func endsAtExpiry(p *scenarios.Plan, _ Open) bool {
+	return serviceOf(p).Sessions && !p.World.NewSession
+}
+
+func hasZooKeeperToken(p *scenarios.Plan, open Open) bool {
+	return isZooKeeperRecipe(p, open) && issuesTokens(p)
+}
+
+// ExtraCases returns the names of the extra cases that concern a lock: combined faults, a lagging server, a new session and
+// leader elections. w is what the caller applies to all cases.
+func ExtraCases(p *scenarios.Plan, w Workload, open Open) (names []string) {
+	for _, spec := range extraSpecs {
+		if spec.fits(w.Apply(p), open) {
+			names = append(names, spec.name)
+		}
+	}
+	return names
+}
+
+// RunExtraCase runs one of [ExtraCases]. surveyed holds the outcomes of the [Survey] by the names of its cases, and w and retries
+// are what the caller has applied to all of those. A fault that breaks the lock on its own is left out, because its failure would
+// hide any other. If that leaves nothing to try, the result is nil.
+func RunExtraCase(ctx context.Context, name string, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*Outcome) (*ExtraCase, error) {
 	o.MostStates = cmp.Or(o.MostStates, extraStates)
 	o.Runs = -1
 	o.skipVariants = true
 	s := extraSurvey{plan: p, workload: w, retries: retries, options: o, surveyed: surveyed}
-	return func(yield func(ExtraCase, error) bool) {
-		for _, extra := range []struct {
-			name    string
-			applies bool
-			run     extraCheck
-		}{
-			{"fault-pairs", s.canCombineFaults(), (*extraSurvey).combineFaults},
-			{laggingServerUse, s.canLag(), (*extraSurvey).lag},
-			{"new-session", s.canOpenNewSession(), (*extraSurvey).openNewSession},
-		} {
-			if !extra.applies {
-				continue
-			}
-			c, err := s.runPastStalls(ctx, extra.run)
-			c.Name = extra.name
-			if !yield(c, err) {
-				return
-			}
-		}
+	spec := extraSpecs[slices.IndexFunc(extraSpecs, func(spec extraSpec) bool { return spec.name == name })]
+	if !spec.canRun(&s) {
+		return nil, nil
 	}
+	c, err := s.runPastStalls(ctx, spec.run)
+	return &c, err
 }
 
 // An extraCheck runs one extra case.
@@ -103,7 +126,7 @@ func inconclusiveOutcome(p *scenarios.Plan, reason string) *Outcome {
 	return out
 }
 
-// extraSurvey holds the arguments of [ExtraCases].
+// extraSurvey holds the arguments of [RunExtraCase].
 type extraSurvey struct {
 	plan     *scenarios.Plan
 	workload Workload
@@ -172,17 +195,18 @@ func contenders(p *scenarios.Plan) int { return max(2, ContendingClients(p)) }
 
 func (s *extraSurvey) canCombineFaults() bool {
 	hasContenders := len(s.plan.Processes) >= contenders(s.plan)
-	return s.options.Open.Jobs && hasContenders && len(s.survivedFaults().names()) > 1
+	return hasContenders && len(s.survivedFaults().names()) > 1
 }
 
 func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 	all := s.survivedFaults()
 	clients := contenders(s.plan)
 	c := ExtraCase{Bounds: surveyText.T("bounds.pairs", "n", clients, "faults", i18n.ListAll(all.names()))}
+	c.BriefBounds = surveyText.T("pairs", "n", clients)
 	w := Workload{Hold: s.workload.Hold, Writes: s.workload.Writes || issuesTokens(s.plan)}
 	for _, p := range plansByMode(s.plan) {
 		search := func(mix faultMix) (*Outcome, error) {
-			bounded := mapJobs(planForMix(p, mix, clients), s.limitTimeouts)
+			bounded := mapJobs(planForMix(p, mix, clients), s.workload.limitTimeouts)
 			if s.pairRetries() == 0 {
 				bounded = mapJobs(bounded, withoutRetry)
 			}
@@ -224,19 +248,6 @@ func withoutRetry(job []scenarios.JobTask) []scenarios.JobTask {
 	return job
 }
 
-// limitTimeouts shortens the timeouts of a job that exceed the caller's.
-func (s *extraSurvey) limitTimeouts(job []scenarios.JobTask) (limited []scenarios.JobTask) {
-	for _, t := range job {
-		t.Do = s.limitTimeouts(t.Do)
-		t.Else = s.limitTimeouts(t.Else)
-		if t.Does == "acquire" {
-			t.For = s.workload.limitTimeout(t.For)
-		}
-		limited = append(limited, t)
-	}
-	return limited
-}
-
 // plansByMode returns, for each mode of the lock, a plan whose [firstRound] uses that mode.
 func plansByMode(p *scenarios.Plan) []*scenarios.Plan {
 	isDowngrade := func(p *scenarios.Plan) bool { return countAcquires(p.Job(p.Processes[0])) > 1 }
@@ -257,7 +268,7 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 		flags += fmt.Sprintf(" --give-up %v", w.Timeout)
 	}
 	flags += fmt.Sprintf(" --again %d", retries)
-	if found.Kind == LostUpdate || found.symptom == fencedOut {
+	if found.blamesToken() {
 		w.Writes = true
 		flags += " --writes"
 	}
@@ -283,7 +294,7 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 
 func (s *extraSurvey) canLag() bool {
 	out := s.surveyed[LostReply.String()]
-	return s.options.Open.Jobs && out != nil && out.canTryLag()
+	return out != nil && out.canTryLag()
 }
 
 func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
@@ -297,10 +308,7 @@ func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
 	return c, err
 }
 
-func (s *extraSurvey) canOpenNewSession() bool {
-	isCovered := s.workload.NewSession || s.plan.World.NewSession
-	return serviceOf(s.plan).Sessions && !isCovered && s.survives(Expiry.String())
-}
+func (s *extraSurvey) canOpenNewSession() bool { return s.survives(Expiry.String()) }
 
 func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 	c := ExtraCase{Bounds: surveyText.T("bounds.new-session")}
@@ -321,4 +329,24 @@ func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 		c.Description = surveyText.T("found.new-session", "violation", out.Mistake)
 	}
 	return c, err
+}
+
+func (s *extraSurvey) canElect() bool { return s.survives(faultlessCase) }
+
+func (s *extraSurvey) elect(ctx context.Context) (ExtraCase, error) {
+	c := ExtraCase{Bounds: surveyText.T("bounds.election", "n", maxElections), Outcome: &Outcome{Plan: s.plan, Result: &Result{Complete: true}}}
+	for _, p := range plansByMode(s.plan) {
+		if acquire, _ := firstRound(p); slices.Contains(readerModes(p), acquire.Mode) { // a reader does not use the account
+			continue
+		}
+		f, err := findElectionFailure(ctx, p)
+		if f != nil {
+			c.Outcome = electionOutcome(f)
+			c.Description = surveyText.T("found.election", "violation", f)
+		}
+		if f != nil || err != nil {
+			return c, err
+		}
+	}
+	return c, nil
 }

@@ -23,6 +23,7 @@ type use struct {
 	rounds   int                              // of a client that comes back, if its job does not state them
 	faults   useFaults
 	severity severity
+	states   int // if not 0, the limit of a use that is too large for the budget that the others share
 
 	// sharing, if set, returns a goal under which some holders may keep the lock. The use then asks only whether a client waits
 	// although it could join them.
@@ -76,7 +77,7 @@ var uses = []use{
 	{name: "downgrade", when: (*subject).choosesJobs, plans: (*subject).downgrades, faults: faultsOfCheck},
 
 	// A waiter may check the queue again after the first crash ahead of it, but not after the second.
-	{name: "two-crashes", when: (*subject).mayCrashTwice, plans: (*subject).fourClients, faults: twoCrashes},
+	{name: "two-crashes", when: (*subject).mayCrashTwice, plans: (*subject).fourClients, faults: twoCrashes, states: quickStates},
 
 	// An inner release may free the lock. That is no failure, because an idempotent acquire behaves in the same way.
 	{name: "nested", when: (*subject).choosesJobs, plans: (*subject).intendedNesting, severity: warns},

@@ -58,16 +58,18 @@ func (out *Outcome) triedUses() (all []string) {
 
 // useLimits says how to continue the uses that ran out of states, if there are any.
 func (out *Outcome) useLimits() []string {
+	var names []string
 	states := 0
 	for _, t := range out.trials {
-		if t.finding == nil {
+		if t.finding == nil && t.advisedStates > 0 {
+			names = append(names, useName(t.name))
 			states = max(states, t.advisedStates)
 		}
 	}
-	if states == 0 {
+	if names == nil {
 		return nil
 	}
-	return []string{envMsg.T("tried.limit", "states", strconv.Itoa(states))}
+	return []string{envMsg.T("tried.limit", "cases", i18n.ListAll(names), "states", strconv.Itoa(states))}
 }
 
 // adviceOnClients names --clients if an error may only mean that the lock knows fewer clients by name than the check has chosen.

@@ -33,12 +33,14 @@ type useTrial struct {
 
 // coverage records what a check has tried besides the plans that it was given.
 type coverage struct {
-	trials       []useTrial
-	failedUse    string   // name of the use in which the counterexample was found, or ""
-	useRounds    int      // see use.rounds
-	untriedModes []string // see noteUntriedModes
-	choseClients bool     // the caller has left the number of clients to the checker
-	idleReaders  bool     // writers use the account, but readers do not
+	trials        []useTrial
+	failedUse     string      // name of the use in which the counterexample was found, or ""
+	useRounds     int         // see use.rounds
+	untriedModes  []string    // see noteUntriedModes
+	choseClients  bool        // the caller has left the number of clients to the checker
+	idleReaders   bool        // writers use the account, but readers do not
+	notes         courseNotes // see [Case.TryCourse]
+	courseMistake *Finding    // what the course's trials have found, if the search has found a bug too
 }
 
 // tryUses checks each use that fits the lock, until one fails.
@@ -58,12 +60,19 @@ func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
 		if !u.isBasic {
 			states += mainStates
 		}
-		o := s.optionsFor(u, min(states, statesLeft/2)) // half is left for the uses that follow
+		limit := min(states, statesLeft/2) // half is left for the uses that follow
+		if u.states > 0 {
+			states = max(states, u.states)
+			limit = states
+		}
+		o := s.optionsFor(u, limit)
 		found, isComplete, err := u.check(ctx, plans, o)
 		if err != nil {
 			return nil, err
 		}
-		statesLeft -= found.States
+		if u.states == 0 {
+			statesLeft -= found.States
+		}
 		trial := useTrial{name: u.name, clients: len(found.Plan.Processes), faults: found.Budget, isComplete: isComplete}
 		if !u.isBasic && found.States > o.MostStates {
 			trial.advisedStates = advisedGrowth * states
@@ -104,7 +113,7 @@ func (pr *prober) hasTooManyClients(p *scenarios.Plan) bool {
 }
 
 func (s *subject) optionsFor(u use, states int) Options {
-	o := new(Case).Options(s.options)
+	o := (&Case{Name: faultlessCase}).Options(s.options)
 	switch u.faults {
 	case faultsOfCheck:
 		o.Budget = s.options.Budget

@@ -168,7 +168,7 @@ func (out *Outcome) Details(retries int, mixed bool) (all []Detail) {
 	}
 	add("also-tried", out.triedUses()...)
 	add("limits", out.useLimits()...)
-	add("assumptions", out.assumptions()...)
+	add("assumptions", out.particularAssumptions()...)
 	if out.Mistake == nil {
 		add("explored", out.explorationSummary()...)
 		add("unfired", strings.Join(flagNames(out.Unfired, "--"), ", "))
