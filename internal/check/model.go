@@ -3,10 +3,12 @@ package check
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/internal/check/client"
 	"lockstep/internal/check/store"
+	"lockstep/internal/database"
 	"lockstep/internal/recipe"
 	"lockstep/internal/service/account"
 	"lockstep/internal/zookeeper/wire"
@@ -289,6 +291,9 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 		w.noteChanges(i, e.Changes)
 	} else {
 		w.noteRequest(i, request, e.Changes)
+		if w.history[i].isArriving() {
+			w.history[i].noteTry(describeTry(call.Request))
+		}
 	}
 	if m.budget[Deletion] > 0 {
 		m.noteTemporaryZnodes(e.Changes)
@@ -308,6 +313,17 @@ func (m *model) execute(w *world, i int, call client.Call, kind store.OpKind) *s
 		m.noteUnmodelled(msg.T("unmodelled.timestamps", "at", position(m.recipe, *m.observed.clockRead)))
 	}
 	return e
+}
+
+// describeTry returns those parts of a request's message in a trace that findings.Tries compares.
+func describeTry(r *store.Request) *trace.Msg {
+	switch {
+	case r.ZK != nil:
+		return new(zktrace.Request(r.ZK))
+	case r.SQL != "":
+		return &trace.Msg{Purpose: trace.Plain, Text: database.OneLine(r.SQL, r.Values...)}
+	}
+	return &trace.Msg{Purpose: trace.Plain, Text: strings.Join(r.Command, " ")}
 }
 
 // preview returns the effect that a client's first pending request would have.

@@ -178,7 +178,8 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		isHeartbeat = class.Heartbeat()
 	}
 	var request trace.Msg
-	if m.operator.hasActed() && c.Message != nil {
+	needsRequest := m.operator.hasActed() || m.inOrder
+	if needsRequest && isRequest {
 		request = c.Message.Describe()
 	}
 	running := m.world.Health(c.Node) == trace.Alive
@@ -205,6 +206,9 @@ func (m *monitor) observe(c sim.Choice, take func()) {
 		m.lastRequests[from] = c.Message
 		changes := m.requestChanges(to, from)
 		m.noteRequest(from, &request, changes)
+		if m.history[from].isArriving() {
+			m.history[from].noteTry(&request)
+		}
 		if m.proc(from).Health == trace.Crashed {
 			m.noteStop(from)
 		} else if b, ok := m.world.Node(c.Node).(sim.Blocker); ok && b.Blocks(c.From) {

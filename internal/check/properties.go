@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/check/client"
 	"lockstep/internal/check/store"
 	"lockstep/internal/recipe"
@@ -102,15 +103,33 @@ type clientHistory struct {
 	fencedOut           bool // the client validly held the lock, but the account rejected its last request; see rules.checkTokenOrder
 }
 
-// fifoState tracks a client's position for the FIFO order check. A client counts as having arrived once it waits, has
-// created a sequential znode or has acquired the lock. It is then ahead of every client that makes its first request
-// later.
+// fifoState tracks a client's position for the FIFO order check. A client counts as having arrived once it waits, keeps
+// retrying, has created a sequential znode or has acquired the lock. It is then ahead of every client that makes its first
+// request later.
 type fifoState struct {
 	permits      int32  // permits requested; 0 if order is not checked for this acquire
 	ahead        uint16 // bit set of the clients that are ahead of this one
 	hasRequested bool
 	hasArrived   bool
 	overtaken    bool
+
+	tries findings.Tries // empty once the client has arrived, so that its earlier requests add no states
+}
+
+// arrive gives the client its place in the order, provided that it has made a request.
+func (f *fifoState) arrive() {
+	f.hasArrived = f.hasRequested
+	f.tries = ""
+}
+
+// isArriving reports whether the client has made a request, but has no place in the order yet.
+func (f *fifoState) isArriving() bool { return f.hasRequested && !f.hasArrived }
+
+// noteTry records a request of a client that is arriving.
+func (f *fifoState) noteTry(request *trace.Msg) {
+	if f.tries.Add(request) {
+		f.arrive()
+	}
 }
 
 // lostLock reports whether the client has lost the lock through no fault of the recipe.
@@ -216,7 +235,7 @@ func (pc *propertyChecker) handleEvent(i int, e *client.Event) {
 			}
 		}
 	case client.AcquireBlocked:
-		c.hasArrived = c.hasRequested
+		c.arrive()
 	case client.Acquired:
 		pc.outlivedLease = pc.outlivedLease || c.lostLock()
 		pc.checkOrder(i)
@@ -275,7 +294,7 @@ func (pc *propertyChecker) checkOrder(i int) {
 		}
 	}
 	c.ahead = 0
-	c.hasArrived = c.hasRequested
+	c.arrive()
 }
 
 func (pc *propertyChecker) checkExclusion(i int) {
@@ -371,8 +390,8 @@ func (pc *propertyChecker) noteChanges(i int, changes []store.Change) {
 			c.wroteStaleTimestamp = change.Type == store.Outdated
 			pc.outlivedLease = pc.outlivedLease || c.wroteStaleTimestamp
 		}
-		if !c.hasArrived && c.hasRequested {
-			c.hasArrived = isSequential(change.Name)
+		if c.isArriving() && isSequential(change.Name) {
+			c.arrive()
 		}
 	}
 }

@@ -8,16 +8,17 @@ import (
 	"lockstep/trace"
 )
 
-// A client has arrived once it has made a request, and then waits, has created a sequential znode or has acquired the
-// lock. It is ahead of every client whose first request reaches a server later. A fault takes it out of the order until
-// its next acquire, because it may lose its place through no fault of the lock. The expiry of a session from
-// before a restart does not, because the client has arrived again in a new session.
+// A client has arrived once it has made a request, and then waits, keeps retrying (see [Tries]), has created a sequential
+// znode or has acquired the lock. It is ahead of every client whose first request reaches a server later. A fault takes it out
+// of the order until its next acquire, because it may lose its place through no fault of the lock. The expiry of a session
+// from before a restart does not, because the client has arrived again in a new session.
 
 // A place is a client's position in the order of arrival. The zero value means that the order does not bind it.
 type place struct {
 	permits      int
 	hasRequested bool
 	requestedAt  int // the event of its first request
+	tries        Tries
 	hasArrived   bool
 	arrivedAt    int
 	overtakenBy  []trace.Node
@@ -61,7 +62,7 @@ func (j *judge) overtaking() []Finding {
 func (j *judge) orderEvent(q *queue, e *trace.Event) {
 	switch {
 	case e.Kind == trace.Recv && e.Msg.Class == trace.Request && j.isClient(e.Peer):
-		q.request(e.Peer, e.N)
+		q.request(e.Peer, e.N, &e.Msg)
 	case e.Kind == trace.Expired && j.isClient(e.Peer) && !fact.ExpiresFormerSession(j.Trace, e.N):
 		q.leave(e.Peer)
 	case e.Kind == trace.Fault && j.isClient(e.Node):
@@ -106,10 +107,17 @@ func (q *queue) update(event int, c *trace.ProcChange, state *trace.State) {
 	}
 }
 
-func (q *queue) request(n trace.Node, event int) {
-	if p := &q.places[n]; p.permits > 0 && !p.hasRequested {
+func (q *queue) request(n trace.Node, event int, request *trace.Msg) {
+	p := &q.places[n]
+	if p.permits == 0 || p.hasArrived {
+		return
+	}
+	if !p.hasRequested {
 		p.hasRequested = true
 		p.requestedAt = event
+	}
+	if p.tries.Add(request) {
+		q.arrive(n, event)
 	}
 }
 
