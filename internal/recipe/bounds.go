@@ -185,6 +185,7 @@ func makeGuards() starlark.StringDict {
 	})
 	guard(methodGuard, guardedAttr)
 	guard(fieldGuard, requireField)
+	guard(loopGuard, checkLoop)
 	return all
 }
 
@@ -221,6 +222,7 @@ func insertGuards(tree *syntax.File) {
 	for _, s := range tree.Stmts {
 		guardChildren(reflect.ValueOf(s))
 	}
+	guardLoops(tree.Stmts, 0)
 }
 
 var exprType = reflect.TypeFor[syntax.Expr]()
