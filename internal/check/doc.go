@@ -81,7 +81,7 @@
 //
 //   - Confirmation by replay (search.go): a violation counts only if the simulator reproduces it.
 //   - Early stops (unbounded_values.go): the search ends at a limit, or at a value that keeps growing.
-//   - Piles (pile_search.go): the search ends soon after a client is seen to keep adding to the server.
+//   - Piles (pile_search.go): the search ends soon after a client is seen to keep adding to the server or starting tasks.
 //   - Unmodelled operations (unsupported.go): an operation outside the model adds a doubt.
 //   - Random schedules (random.go): the second engine samples runs, and shrinks those that fail.
 //

@@ -59,6 +59,9 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 	if err != nil {
 		return nil, err
 	}
+	if failed, err := findLonePile(ctx, p, o); failed != nil || err != nil {
+		return failed, err
+	}
 	out, err := runTrials(ctx, p, o)
 	if err == nil && out.Mistake == nil && out.Complete { // a timed run can also refute an answer that is in doubt
 		err = out.runScripts(ctx, p)
@@ -158,6 +161,10 @@ func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcom
 		if !out.Holds() {
 			stages[t.Stage] = out.grade()
 			o.MostStates = min(o.MostStates, unprovableStates)
+		}
+		if out.piledUp {
+			o.piledUp = true
+			o.MostStates = min(o.MostStates, statesAfterPiledTrial)
 		}
 		if out.Mistake != nil {
 			break

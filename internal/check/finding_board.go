@@ -245,6 +245,9 @@ func (f *Finding) locateStuckClient() breach {
 			return !onlyQueues
 		})
 	}
+	if f.pile.source != "" {
+		b.cause = i18n.JoinSentences(boardText.T("cause.piles-up", "at", f.pile.source), b.cause)
+	}
 	b.headline = boardText.T("headline."+key, "who", who, "function", f.function, "minutes", stallTime.Minutes())
 	return b
 }

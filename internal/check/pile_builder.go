@@ -11,10 +11,8 @@ import (
 // pileUp lets the given clients take one step each in turn from a state, until their pile has the given height or stops growing.
 func (s *searcher) pileUp(state int, clients []int, height int) pile {
 	m := s.piles.model
-	w := m.initialState(s.options.Budget)
-	for _, mv := range s.graph.path(state) {
-		m.apply(w, mv)
-	}
+	w := s.copyToPileModel(state)
+	var source string
 	runs := m.newJointRuns(w, clients)
 	meter := newPileMeter(w.server.Records)
 	blocked := 0 // turns in a row without a move
@@ -27,10 +25,27 @@ func (s *searcher) pileUp(state int, clients []int, height int) pile {
 			continue
 		}
 		blocked = 0
+		calls := run.state.clients[run.client].Calls
 		run.apply(run.state, mv)
+		before := meter.tallest.height
 		meter.measure(run.state.server.Records)
+		if meter.tallest.height > before && len(calls) > 0 {
+			source = position(m.recipe, calls[0].At)
+		}
 	}
-	return meter.tallest
+	built := meter.tallest
+	built.source = source
+	return built
+}
+
+// copyToPileModel returns the equivalent of a state of the search in the model that builds piles.
+func (s *searcher) copyToPileModel(state int) *world {
+	m := s.piles.model
+	w := m.initialState(s.options.Budget)
+	for _, mv := range s.graph.path(state) {
+		m.apply(w, mv)
+	}
+	return w
 }
 
 // newJointRuns returns a run for each of the clients. The runs share one copy of the state, but each has its own time.

@@ -12,7 +12,8 @@ import (
 //
 // A pile is server state that keeps growing, as when a lock creates another znode for each retry and deletes none. Its height is the
 // number of times that it has grown. A lock with an endless pile repeats no state, so its search finds no cycle and never ends. That
-// search is also too wide to reach the depth at which findGrowingValue would stop it.
+// search is also too wide to reach the depth at which findGrowingValue would stop it. A client's background tasks can pile up too;
+// see pile_tasks.go.
 //
 // Invariant: if one client alone, or all in turn, can build a pile of a given height, the search continues for only a bounded number
 // of states, and is not Complete.
@@ -21,7 +22,7 @@ import (
 // a variable or a record, so a lock within them keeps its PASS. If the pile also grows in the simulator while the lock is free,
 // the lock fails. That depends on a count and is no proof, so the verdict states the count.
 //
-// Tests: TestPilesWithoutProgressFail, TestHarmlessPilesAreInconclusive, TestBoundedPilesPass.
+// Tests: TestPilesWithoutProgressFail, TestHarmlessPilesAreInconclusive, TestBoundedPilesPass, TestGrowthEndsTheCheckEarly.
 
 // Heights of a pile.
 const (
@@ -57,6 +58,7 @@ type pileFinder struct {
 
 	growth     peakCounter // of all states, until a pile is found
 	loneGrowth peakCounter // of the later states in which only one client is busy
+	mostTasks  int         // of one client, in the states so far
 	replays    int
 
 	found     *pileOrigin // the first small pile, or nil
@@ -72,14 +74,22 @@ type pileOrigin struct {
 	serverStates int  // likewise
 }
 
+// isTooDeep reports whether a search that has reached the given depth has gone far enough past the pile.
+func (o *pileOrigin) isTooDeep(depth int) bool {
+	levels := depth - o.searched.Depth
+	if o.addsTasks {
+		return levels > levelsAfterTaskPile
+	}
+	return o.addsRecords && levels > levelsAfterPile
+}
+
 func (p *pileFinder) close() {
 	if p.model != nil {
 		p.model.close()
 	}
 }
 
-// looksForPiles excludes exercises, because the grader has limits of its own.
-func (s *searcher) looksForPiles() bool { return !s.options.ignorePiles && !isExercise(s.plan) }
+func (s *searcher) looksForPiles() bool { return !s.options.ignorePiles }
 
 // examineGrowth looks for a pile in a state of the search, and reports a violation if one blocks the clients.
 func (s *searcher) examineGrowth(state int, w *world, enabled []move) error {
@@ -88,6 +98,9 @@ func (s *searcher) examineGrowth(state int, w *world, enabled []move) error {
 		if err := s.findPileAtPeak(state, w); err != nil {
 			return err
 		}
+	}
+	if err := s.findTaskPile(state, w); err != nil {
+		return err
 	}
 	if !s.mayBeBlockedByPile(w, enabled) {
 		return nil
@@ -123,6 +136,8 @@ func (s *searcher) mayBeBlockedByPile(w *world, enabled []move) bool {
 	switch {
 	case p.found == nil, p.isBounded, s.done():
 		return false
+	case p.found.addsTasks: // the server has no part in it
+		return false
 	case len(p.found.clients) > 1: // the pile depends on an unlucky order of steps, so a count says nothing about progress
 		return false
 	case w.busyClient() < 0: // no client is trying to get anywhere
@@ -132,12 +147,9 @@ func (s *searcher) mayBeBlockedByPile(w *world, enabled []move) bool {
 }
 
 // findPile records the first client that builds a small pile from the given state, or else all clients if they do so in turn.
-func (s *searcher) findPile(state int) (err error) {
-	p := &s.piles
-	if p.model == nil {
-		if p.model, err = newModel(s.ctx, s.plan, s.options, s.abstraction); err != nil {
-			return err
-		}
+func (s *searcher) findPile(state int) error {
+	if err := s.preparePileModel(); err != nil {
+		return err
 	}
 	var origins []pileOrigin
 	var everyone []int
@@ -152,13 +164,26 @@ func (s *searcher) findPile(state int) (err error) {
 	for _, origin := range origins {
 		origin.pile = s.pileUp(origin.state, origin.clients, smallPile)
 		if origin.height == smallPile {
-			origin.searched = Size{States: s.graph.size, Depth: s.result.Depth}
-			origin.serverStates = len(s.server.States)
-			p.found = &origin
+			s.recordPile(origin)
 			break
 		}
 	}
 	return nil
+}
+
+func (s *searcher) preparePileModel() (err error) {
+	if s.piles.model == nil {
+		s.piles.model, err = newModel(s.ctx, s.plan, s.options, s.abstraction)
+	}
+	return err
+}
+
+// recordPile starts the allowance that the search has after it has found a pile.
+func (s *searcher) recordPile(origin pileOrigin) {
+	origin.searched = Size{States: s.graph.size, Depth: s.result.Depth}
+	origin.serverStates = len(s.server.States)
+	s.piles.found = &origin
+	s.piles.isBounded = false
 }
 
 // replayPile reports a violation if the pile keeps growing in the simulator after the holders in w have released the lock.
@@ -171,6 +196,9 @@ func (s *searcher) replayPile(state int, w *world) {
 	f, _ := s.replay(&c, s.options, pacing{}) // a pile that takes a run beyond the bounds is no violation
 	if f != nil && f.pile.height == tallPile {
 		f.suffered.Budget = faultsIn(c.path)
+		if f.pile.subject == s.piles.found.subject { // the simulator measures only the server
+			f.pile.source = s.piles.found.source
+		}
 		s.result.Mistake = f
 	}
 }
@@ -182,7 +210,7 @@ func (s *searcher) isFarPastPile() bool {
 		return false
 	}
 	isTooWide := s.graph.size > origin.searched.States+statesAfterPile
-	isTooDeep := origin.addsRecords && s.result.Depth > origin.searched.Depth+levelsAfterPile
+	isTooDeep := origin.isTooDeep(s.result.Depth)
 	isTooSlow := len(s.server.States) > origin.serverStates+statesAfterPile // solo runs add to these too
 	return isTooWide || isTooDeep || isTooSlow
 }
@@ -194,6 +222,9 @@ func (s *searcher) measurePile() {
 		return
 	}
 	p := &s.piles
+	if p.found.addsTasks { // it has its full height already
+		return
+	}
 	height := stoppingHeight(s.plan)
 	built := s.pileUp(p.found.state, p.found.clients, height)
 	// A pile of tokens also ends when the model runs out of them. To be safe, anything unmodelled in any attempt to build a pile counts.

@@ -18,9 +18,9 @@ func pilePlan(t *testing.T, name string) *scenarios.Plan {
 func TestPilesWithoutProgressFail(t *testing.T) {
 	tier.Slow(t)
 	for name, want := range map[string]string{
-		"leak-on-timeout":  "the number of znodes named /lock/n-N grows 360 times",
-		"leak-with-tokens": "the number of znodes named /lock/cN#N-n-N grows 360 times",
-		"redis-list":       `the value of key "queue" grows 360 times`,
+		"leak-on-timeout":  "the number of znodes named /lock/n-N (mine.star:4) grows 360 times",
+		"leak-with-tokens": "the number of znodes named /lock/cN#N-n-N (mine.star:4) grows 360 times",
+		"redis-list":       `the value of key "queue" (mine.star:5) grows 360 times`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := mustSearch(t, pilePlan(t, name), Options{Budget: oneCrash})
@@ -35,10 +35,10 @@ func TestPilesWithoutProgressFail(t *testing.T) {
 func TestHarmlessPilesAreInconclusive(t *testing.T) {
 	tier.Slow(t)
 	for name, want := range map[string]string{
-		"spare-places": "the number of znodes named /lock/q-N keeps growing",
-		"deadline":     "the number of znodes named /lock/note-N keeps growing",
+		"spare-places": "the number of znodes named /lock/q-N (mine.star:11) keeps growing",
+		"deadline":     "the number of znodes named /lock/note-N (mine.star:6) keeps growing",
 		"data-log":     "data of znode /lock/log keeps growing",
-		"in-turn":      "the number of znodes named /lock/log-N keeps growing",
+		"in-turn":      "the number of znodes named /lock/log-N (mine.star:3) keeps growing",
 		"variable":     "because tries",
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -28,11 +28,14 @@ import (
 //	acquireAlone            Does a timer alone give this waiter the lock? (rescue.go, missed_wakeup.go)
 //	isRenewed               Does this lease outlast a lock-out? (lease_stall.go)
 //	pileUp                  Do these clients keep adding to the server? (pile_search.go)
+//	pileUpTasks             Does this client keep starting background tasks? (pile_tasks.go)
 //
 // Two more repeat a transition or the search itself:
 //
 //	noteWallClock           Does the client keep a clock reading? (wallclock.go)
 //	reliesOnClose           Does the lock work if clients stay connected? (idle_clients.go)
+//
+// Before the trials of an exercise, findLonePile asks whether a client alone keeps adding to the server (exercise_pile.go).
 //
 // After the trials of an exercise, the grader adds:
 //

@@ -119,7 +119,8 @@ func (r *reachability) from(start *world, maxSteps int) (result answer) {
 			return undecided
 		}
 		growth.add(r.next.server)
-		if maxSteps != unlimitedSteps && growth.peaks > maxSidePeaks && r.looksForPiles() {
+		followsPile := growth.peaks > maxSidePeaks || r.next.mostTasks() > maxSideTasks
+		if maxSteps != unlimitedSteps && followsPile && r.looksForPiles() {
 			r.metPile = true
 			return undecided
 		}

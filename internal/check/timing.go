@@ -79,7 +79,7 @@ func (s *soloRun) next(maxMoves int) (move, bool) {
 	c := &s.state.clients[s.client]
 	mv := move{client: uint8(s.client)}
 	timerDue := len(s.due) > 0 && slices.Min(s.due) <= s.now
-	atLimit := len(s.path) >= maxMoves || len(s.state.server.Records) > s.maxRecords
+	atLimit := len(s.path) >= maxMoves || len(s.state.server.Records) > s.maxRecords || c.Tasks > tallTaskPile
 	switch {
 	case atLimit || s.ctx.Err() != nil:
 		return mv, false

@@ -91,13 +91,23 @@ func (l *Lock) prepareToBlock(t *starlark.Thread, kind recipelog.Kind, timeout t
 	if h := taskOf(t).hidden; h != nil {
 		h.blockCount++
 	}
-	if (t == l.mainThread || !l.inEntryPoint) && (l.tracer == nil || l.tracer.NeedsLine()) {
+	if l.reportsLineOf(t) {
 		l.reportLine(t)
 	}
 	if l.record != nil {
 		l.recordAt(t, kind, timeout)
 	}
 	return nil
+}
+
+// reportsLineOf reports whether the Env needs the line of a thread that blocks. A run shows one line for each client, and prefers
+// that of the entry point. The model checker keeps one for each task.
+func (l *Lock) reportsLineOf(t *starlark.Thread) bool {
+	if taskOf(t).hidden != nil {
+		return true
+	}
+	isShown := t == l.mainThread || !l.inEntryPoint
+	return isShown && (l.tracer == nil || l.tracer.NeedsLine())
 }
 
 // reportLine passes the line that a thread is executing to [Env.Stand].
@@ -245,6 +255,9 @@ func background(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error
 	l.isOpening = false
 	if l.tracer != nil {
 		l.tracer.SetTaskOrigin(origin.Filename(), int(origin.Line))
+	}
+	if taskOf(t).hidden != nil { // the model checker names the line that starts a task
+		l.reportLine(t)
 	}
 	call := l.calls
 	l.env.Go("background", func() {

@@ -85,6 +85,9 @@ type State struct {
 	Variables []recipe.Variable
 	Depth     int // number of inputs on the path that first reached the state
 
+	Tasks      int             // number of unfinished background tasks
+	NewestTask trace.SourcePos // position of the call that started the last of them
+
 	Busy           bool // the client is in a call that must return; see Tracker.Busy
 	UsedTime       bool // the client is busy, and a pause, timeout or deadline of its call has passed
 	MainHasRequest bool // the main task is waiting for a reply

@@ -162,7 +162,9 @@ func (e env) Now() time.Time {
 
 func (e env) Go(_ string, fn func()) {
 	e.countOp()
-	e.spawn(fn).pos = e.current.pos
+	t := e.spawn(fn)
+	t.pos = e.current.pos
+	t.origin = e.current.pos
 }
 
 func (e env) Stand(file string, line int) {

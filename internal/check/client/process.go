@@ -55,6 +55,7 @@ type task struct {
 	wokenBy *source
 	cancels []*source // sources that cancel the task's SQL statement
 	pos     trace.SourcePos
+	origin  trace.SourcePos // position of the call that started a background task
 }
 
 // unwind is the panic value that ends the coroutine of a stopped process.

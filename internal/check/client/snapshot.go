@@ -69,7 +69,11 @@ func (p *process) snapshot() *State {
 		e.add(h.Resources)
 	}
 	for _, t := range p.tasks {
-		s.Background = s.Background || !t.isMain
+		if !t.isMain {
+			s.Background = true
+			s.Tasks++
+			s.NewestTask = t.origin
+		}
 		s.CanProceed = s.CanProceed || slices.Contains(t.waits, &p.orders)
 		e.add("task")
 		for _, c := range t.cancels {
