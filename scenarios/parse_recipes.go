@@ -338,6 +338,9 @@ func defaultScenarioSource(r *recipe.Recipe, script string) []byte {
 	if service.Of(r.On).Sessions {
 		world = "world: {tick: 500ms, timeout: 2s" + treeSetting(lessonZnodes(r)) + "}       # a session expires after 2 s without a heartbeat\n"
 	}
+	if waitsForReplicas(r) {
+		world = fmt.Sprintf("world: {servers: %d, down_after: 2s}     # the lock waits for the master's replicas\n", 1+defaultReplicas)
+	}
 	return fmt.Appendf(nil, defaultScenarioFormat, quoteYAML(termtext.Escape(r.Title)), world, quoteYAML(script))
 }
 

@@ -62,6 +62,7 @@ func (p *Plan) withLock(name string, recipes *recipeFiles) (*Plan, error) {
 			return nil, err
 		}
 		s.editedLock = name
+		s.adaptsServers = p.Scenario.adaptsServers
 		return s.Bind(p.Values())
 	}
 	text, err := p.sourceWithLock(name)

@@ -40,6 +40,8 @@ type Scenario struct {
 	otherLock   string // the name of a built-in lock or a recipe file
 	otherRecipe *recipe.Recipe
 	written     *Scenario // the scenario with its own lock
+
+	adaptsServers bool // the servers get what the other lock needs; see plan_lock_needs.go
 }
 
 // Pos is a position in a scenario file. Line and Column are 1-based, and columns count characters.

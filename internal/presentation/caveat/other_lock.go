@@ -20,6 +20,12 @@ func describeOtherLock(rec *scenarios.Recording) []string {
 		return nil
 	}
 	all := []string{otherLockText.T("notice", "lock", name)}
+	if n := rec.Plan.Added.Replicas; n > 0 {
+		all = append(all, otherLockText.T("replicas", "n", n))
+	}
+	if paths := rec.Plan.Added.Znodes; paths != nil {
+		all = append(all, otherLockText.T("znodes", "paths", i18n.ListAll(paths)))
+	}
 	var skipped []string
 	for _, step := range rec.LeftOut {
 		if !slices.Contains(skipped, step.Text) {

@@ -62,7 +62,7 @@ func variantsOf(t *testing.T, lesson string) (variants []variant) {
 		return variants
 	}
 	for _, name := range recipe.Names() {
-		if r, _ := recipe.Find(name); r.On != plan.Recipe.On || name == plan.Lock || name == needsReplica {
+		if r, _ := recipe.Find(name); r.On != plan.Recipe.On || name == plan.Lock {
 			continue
 		}
 		variants = append(variants, variant{name: name, record: func(t *testing.T) *scenarios.Recording {
@@ -75,9 +75,6 @@ func variantsOf(t *testing.T, lesson string) (variants []variant) {
 	}
 	return variants
 }
-
-// needsReplica is the lock that no client gets on a single server. It is the fix of redis-failover.
-const needsReplica = "redis-wait"
 
 // playOutEach checks the endings of base's what-ifs. Storing and replaying each of them takes most of the time.
 func playOutEach(t *testing.T, base *scenarios.Recording, rng *rand.Rand, checksStorage bool) {
