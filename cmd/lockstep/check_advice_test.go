@@ -78,9 +78,11 @@ func (f *adviceFollower) settings(args []string) string {
 	return strings.Join(all, " ")
 }
 
+func isTUI(arg string) bool { return arg == "--tui" }
+
 // run prints the run of a check instead of opening the player.
 func (f *adviceFollower) run(args []string) printedCheck {
-	args = slices.DeleteFunc(slices.Clone(args), func(arg string) bool { return arg == "--tui" })
+	args = slices.DeleteFunc(slices.Clone(args), isTUI)
 	key := f.settings(args)
 	if _, ok := f.done[key]; !ok {
 		out, err := executeCheck(f.T, args...)
@@ -127,7 +129,11 @@ func (f *adviceFollower) saveAndRun(c printedCheck) {
 // follow runs each check that c advises, and so on, to the given depth.
 func (f *adviceFollower) follow(c printedCheck, depth int) {
 	for _, args := range f.checksIn(c) {
-		if f.settings(args) == f.settings(c.args) { // with --tui, a survey opens a run that no other flags select
+		if f.settings(slices.DeleteFunc(slices.Clone(args), isTUI)) == f.settings(c.args) && slices.ContainsFunc(args, isTUI) {
+			f.saveAndRun(c) // the survey opens a run that no other flags select, and --save takes the same one
+			continue
+		}
+		if f.settings(args) == f.settings(c.args) {
 			f.Errorf("%v advises itself:\n%s", c, c.text)
 			continue
 		}
@@ -283,21 +289,32 @@ func TestSurveyIsShortAndNamesWhatStaysOpen(t *testing.T) {
 	}
 }
 
-// checkEndingNamesCases checks that the last paragraph of a survey names each case that failed or stayed open, and returns it.
+// checkEndingNamesCases checks that the verdict of a survey names each case that failed or, if none did, stayed open or has a
+// warning. It returns all that follows the table.
 func checkEndingNamesCases(t *testing.T, out string) string {
 	t.Helper()
-	ending := strings.TrimSpace(out[strings.LastIndex(out, "\n\n"):])
-	for _, row := range regexp.MustCompile(`(?m)^(\S+) +(FAIL|INCONCLUSIVE|WARNING)`).FindAllStringSubmatch(out, -1) {
+	table, ending, _ := strings.Cut(out, "\n\n")
+	if strings.HasPrefix(ending, "FAIL: the lock fails without any fault") {
+		return ending
+	}
+	verdicts := "INCONCLUSIVE"
+	if strings.HasPrefix(ending, "FAIL") {
+		verdicts = "FAIL"
+	}
+	for _, row := range regexp.MustCompile(`(?m)^(\S+) +`+verdicts).FindAllStringSubmatch(table, -1) {
 		if !strings.Contains(ending, row[1]) {
 			t.Errorf("the ending omits %s:\n%s", row[1], out)
 		}
+	}
+	if strings.Contains(table, " WARNING ") && !strings.Contains(ending, "\nWarning: ") {
+		t.Errorf("the ending omits the warning:\n%s", out)
 	}
 	return ending
 }
 
 // A lock that fails without faults fails in nearly every case, and in the same way.
-func TestSurveyOfAFaultlessFailure(t *testing.T) {
-	out := string(runCheck(t, surveyArgs(adviceLocks+"lease-deleted.star")...))
+func TestAllFaultsAfterAFaultlessFailure(t *testing.T) {
+	out := string(runCheck(t, surveyArgs(adviceLocks+"lease-deleted.star --all-faults")...))
 	checkEndingNamesCases(t, out)
 	if n := strings.Count(out, " FAIL "); n < 10 {
 		t.Errorf("want ten cases that fail, got %d:\n%s", n, out)

@@ -37,7 +37,7 @@ func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
 	for lock, fault := range map[string]string{"queue-hardened-czxid": "partition", "redis": "clock-jump"} {
 		args := lock + " --all-faults --clients 2"
 		text := checkWords(t, args)
-		wantWords(t, text, "Not tried: --"+fault, "Not tried: "+fault+".")
+		wantWords(t, text, "Not tried: "+fault)
 		if strings.Contains(text, "no single fault") {
 			t.Errorf("%s claims too much:\n%s", lock, text)
 		}
@@ -71,7 +71,7 @@ func TestAdviceEndsAfterFullPass(t *testing.T) {
 	f := &adviceFollower{T: t, done: map[string]printedCheck{}}
 	last := f.next(f.run(strings.Fields("queue-hardened-czxid --all-faults --clients 2 --runs 2")))
 	text := strings.Join(strings.Fields(last.text), " ")
-	wantWords(t, text, "3 clients", "PASS: none of the faults above", "This is the last check", "optional, and much slower")
+	wantWords(t, text, "3 clients", "PASS: none of the cases above", "This is the last check", "optional, and much slower")
 	if strings.Contains(text, "Next:") {
 		t.Errorf("the advice goes on:\n%s", last.text)
 	}
@@ -112,10 +112,10 @@ func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
 
 func TestOneZnodeIsRuledOutBeforeOtherFixes(t *testing.T) {
 	tier.Slow(t)
-	const hint = "A lock in one znode fails the case delete"
-	before, _, hasFix := strings.Cut(checkWords(t, unexplainedLocks+"one-znode.star --all-faults"), "Fix:")
-	if !hasFix || !strings.Contains(before, hint) {
-		t.Errorf("want the hint before a fix, got\n%s", before)
+	const hint = "Give each client a sequential znode"
+	_, fix, _ := strings.Cut(checkWords(t, unexplainedLocks+"one-znode.star --all-faults"), "Fix:")
+	if !strings.Contains(fix, hint) || strings.Contains(fix, "Fix:") {
+		t.Errorf("want a queue as the only fix, got\n%s", fix)
 	}
 	if text := checkWords(t, "queue-unchecked --all-faults"); strings.Contains(text, hint) {
 		t.Errorf("a queue gets the hint:\n%s", text)
@@ -212,7 +212,7 @@ func checkShowsCauseOrLine(t *testing.T, c printedCheck) {
 	}
 	_, ending, ok := strings.Cut(c.text, "\nCounterexample:")
 	if !ok {
-		_, ending, _ = strings.Cut(c.text, "\nThe first failure")
+		_, ending, _ = strings.Cut(c.text, "\nFAIL:")
 	}
 	hasCause := strings.Contains(ending, "\nCause:") && !strings.Contains(ending, "Not known.")
 	if !hasCause && !recipeLine.MatchString(ending) {

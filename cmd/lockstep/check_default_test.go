@@ -79,7 +79,8 @@ func TestDefaultJSONDescribesTheDecidingCase(t *testing.T) {
 				t.Errorf("%s: got the faults %v, want only %q", test.lock, got.Faults, test.fault)
 			}
 		}
-		if got.Verdict != string(test.verdict) || len(got.Cases) != 10 || !slices.Equal(got.NotTried, []string{"partition"}) {
+		triesAll := len(got.Cases) == 11 && slices.Equal(got.NotTried, []string{"partition"})
+		if got.Verdict != string(test.verdict) || triesAll != (test.fault != "") {
 			t.Errorf("%s: got %s with %d cases, and not tried %q", test.lock, got.Verdict, len(got.Cases), got.NotTried)
 		}
 		if test.verdict != check.Fail && !strings.Contains(strings.Join(got.AlsoTried, "\n"), "a second round") {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"slices"
 
 	"lockstep/internal/check"
@@ -49,7 +48,7 @@ func (s *survey) jsonReport() surveyReport {
 	for _, row := range s.extras {
 		extra := extraRow{Case: row.name, Verdict: row.status(), Bounds: row.bounds, Warning: row.description, Reasons: row.outcome.Reasons()}
 		if row.description != "" {
-			extra.Command = cmp.Or(s.command(row), checkLine(s.cmd, s.selection())) // the survey prints a run that has no flags
+			extra.Command = s.command(row)
 		}
 		report.Extras = append(report.Extras, extra)
 	}

@@ -148,11 +148,9 @@ func (s *survey) details() (details []check.Detail) {
 	for _, d := range check.SurveyDetails(s.plan, outcomesOf(slices.DeleteFunc(slices.Clone(s.rows), (*caseResult).ranOut))) {
 		add(d.Label, slices.DeleteFunc(d.Lines, isInTable)...)
 	}
-	if s.status() != check.Fail {
-		add(surveyText.T("label.retry"), s.retryNotes...)
-		if slices.ContainsFunc(s.rows, s.hasFewerClients) && !s.allFaults {
-			add(surveyText.T("label.clients"), surveyText.T("all-clients", "n", len(s.plan.Processes)))
-		}
+	add(surveyText.T("label.retry"), s.retryNotes...)
+	if s.status() != check.Fail && !s.allFaults && slices.ContainsFunc(s.rows, s.hasFewerClients) {
+		add(surveyText.T("label.clients"), surveyText.T("all-clients", "n", len(s.plan.Processes)))
 	}
 	if names := slices.Concat(s.untried, s.skipped); len(names) > 0 {
 		add(checkText.T("label.not-tried"), strings.Join(names, ", "))

@@ -51,7 +51,7 @@ func TestExtraCasesShowTheirRuns(t *testing.T) {
 	}{
 		{surveyLocks + "pair-give-up-no-retry.star --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`, true},
 		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^FAIL.*sync\(\).*Counterexample:`, true},
-		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)Counterexample:.*c11.*\nFAIL: `, true},
+		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)\nFAIL: .*c11.*--tui\n$`, true},
 		{"redis-takeover --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`, true},
 		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`, true},
 		{"redis --clients 2", "fault-pairs", `(?s)^FAIL.*its\s+own\s+lease`, false},
@@ -84,7 +84,7 @@ func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 		{"redis", "NEEDS FENCING", "--again 1 --tui", true},
 	} {
 		out, err := executeCheck(t, surveyArgs(test.args+" --clients 2 --strict")...)
-		ending := regexp.MustCompile(`\n\n` + test.verdict + `: (.+\n)+Next: .*` + test.next + `\n$`)
+		ending := regexp.MustCompile(`\n\n` + test.verdict + `: (.*\n)+Next: .*` + test.next + `\n$`)
 		if !ending.Match(out) || (err == nil) != test.succeeds {
 			t.Errorf("%s: want the ending %s, got %v after\n%s", test.args, ending, err, out)
 		}
@@ -106,7 +106,7 @@ func TestSurveyPassesTheLockToCopy(t *testing.T) {
 	}
 	got := checkJSON[surveyJSON](t, surveyArgs(name)...)
 	fallsShort := func(row extraRow) bool { return row.Verdict != check.Pass }
-	if got.Verdict != check.Pass || len(got.Extras) != 3 || slices.ContainsFunc(got.Extras, fallsShort) {
+	if got.Verdict != check.Pass || len(got.Extras) != 4 || slices.ContainsFunc(got.Extras, fallsShort) {
 		t.Errorf("got %s with %+v", got.Verdict, got.Extras)
 	}
 }

@@ -118,7 +118,7 @@ func presetZnodes(p *scenarios.Plan) (paths []string) {
 // particularAssumptions is like assumptions, without those that hold for every lock. The help and the manual state those.
 func (out *Outcome) particularAssumptions() []string {
 	general := []string{messagesFor(out.Plan).T("assume.server"), msg.T("assume.any-hold"), msg.T("assume.session"),
-		envMsg.T("assume.servers-run"), envMsg.T("assume.no-partition"), envMsg.T("assume.deletion"),
+		envMsg.T("assume.servers-run"), envMsg.T("assume.deletion"),
 		envMsg.T("assume.fault-errors"), out.missingZnodes.assumption(out.Plan.Recipe)}
 	return slices.DeleteFunc(out.assumptions(), func(text string) bool { return slices.Contains(general, text) })
 }
