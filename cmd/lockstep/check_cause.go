@@ -24,6 +24,12 @@ func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.Execut
 // printCause prints the diagnosis of a counterexample or, if it has none, how it ends and the clients' last lines.
 func printCause(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
 	diagnosis := f.Diagnosis()
+	if diagnosis == nil && f.IsOwnCause() {
+		finding, remarks, _ := strings.Cut(f.Explanation(), "\n")
+		printRemarks(w, remarks)
+		printCauseRows(w, cause.EvidentRows(finding, lastLines))
+		return
+	}
 	if diagnosis == nil {
 		fmt.Fprintln(w, cmp.Or(f.Explanation(), f.String()))
 		if lastLines != nil {
@@ -32,10 +38,14 @@ func printCause(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
 		}
 		return
 	}
-	if diagnosis.Remarks != "" {
-		fmt.Fprintf(w, "%s\n\n", diagnosis.Remarks)
-	}
+	printRemarks(w, diagnosis.Remarks)
 	printDiagnosis(w, diagnosis)
+}
+
+func printRemarks(w io.Writer, remarks string) {
+	if remarks != "" {
+		fmt.Fprintf(w, "%s\n\n", remarks)
+	}
 }
 
 // printDiagnosis prints the cause, the faulty line, the fix and the lesson.

@@ -116,7 +116,10 @@ func TestReportEndsWithTheCause(t *testing.T) {
 Cause:  c2 gave up and left _c_c2#1-lock-1 behind. Its session is still open, so
         the znode blocks the other clients.
         timeout-leaves-znode.star:11    fail("timeout")
-Fix:    Delete the znode in give_up(my), which runs whenever acquire fails.
+Fix:    Add give_up, which runs whenever acquire fails:
+          def give_up(my):
+              if my.node:
+                  surely(delete, my.node)
 Lesson: ` + invocation() + ` play given-up
 `
 	if !strings.Contains(got, want) {

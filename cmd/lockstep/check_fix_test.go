@@ -236,9 +236,11 @@ func TestFixes(t *testing.T) {
 			switch got, _ := c.judge(t, broken); {
 			case got == nil || got.Kind != c.Kind || !strings.Contains(got.Code, c.Line):
 				t.Errorf("got %+v, want %s at %q for\n%s", got, c.Kind, c.Line, broken)
+			case showsLines(got.Fix):
+				c.checkLines(t, broken, got)
 			case got.Fix != want && c.Exercise == "": // a grade omits the fix
 				t.Errorf("got the fix %q, want %q", got.Fix, want)
-			case strings.Contains(got.Fix, "sync()") && !strings.Contains(fixed, "sync"):
+			case strings.Contains(got.Fix, "sync") && !strings.Contains(fixed, "sync"):
 				t.Errorf("the fixed lock does not follow the fix %q", got.Fix)
 			}
 			if got, passes := c.judge(t, fixed); !passes || got != nil {
@@ -248,6 +250,18 @@ func TestFixes(t *testing.T) {
 				t.Errorf("the fix gives the lock two holders in the cases %q", worse)
 			}
 		})
+	}
+}
+
+// checkLines types in the lines of a fix. The lock must then pass the same check, and be no worse under any other fault.
+func (c *fixCase) checkLines(t *testing.T, broken string, found *cause.Report) {
+	t.Helper()
+	typed := typeIn(t, broken, found.Fix, found.Line)
+	if got, passes := c.judge(t, typed); !passes {
+		t.Errorf("with the lines of the fix, the lock has the cause %+v:\n%s", got, typed)
+	}
+	if worse := c.worsenedCases(t, broken, typed); len(worse) > 0 {
+		t.Errorf("the lines of the fix give the lock two holders in the cases %q:\n%s", worse, typed)
 	}
 }
 
@@ -297,11 +311,11 @@ func TestSuccessiveFixes(t *testing.T) {
 func TestFixSuitsTheLock(t *testing.T) {
 	withoutSearch := applyEdits(t, readCauseSample(t, "fix-no-sync.star"), []string{"retry(children)", "[]"})
 	for _, test := range []struct{ lock, fault, want string }{
-		{"herd", "--lost-request", "attempt() the delete only while its ephemeralOwner"},
-		{"herd", "--lost-reply", "only if its ephemeralOwner"},
-		{causesDir + "/fix-retry-before.star", "--lost-request", "attempt() the delete only while its ephemeralOwner"},
-		{causesDir + "/fix-give-up.star", "--lost-request", "delete the znode only if it is yours"},
-		{new(fixCase).save(t, withoutSearch), "--lost-reply", "call sync() and look for that mark"},
+		{"herd", "--lost-request", "if not znode or znode.ephemeralOwner != session_id():"},
+		{"herd", "--lost-reply", "return znode and znode.ephemeralOwner == session_id()"},
+		{causesDir + "/fix-retry-before.star", "--lost-request", "a loop that deletes only your own znode"},
+		{causesDir + "/fix-give-up.star", "--lost-request", "znode.ephemeralOwner != session_id()"},
+		{new(fixCase).save(t, withoutSearch), "--lost-reply", "retry(sync)"},
 	} {
 		got := checkJSON[check.Report](t, test.lock, test.fault, "1").Cause
 		if got == nil || !strings.Contains(got.Fix, test.want) {

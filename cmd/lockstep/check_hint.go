@@ -2,13 +2,16 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 
+	"lockstep/internal/analysis/cause"
 	"lockstep/internal/i18n"
+	"lockstep/internal/recipe"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
@@ -44,20 +47,54 @@ func hintAtProgram(err error, args ...string) error {
 // fencingLesson teaches how a resource checks a token.
 const fencingLesson = "gc-pause"
 
-// fencingAdvice says what to do about NEEDS FENCING, and returns the command for it. recheck is the command line of
-// the check that gave the verdict.
+// fencingAdvice says what to do about NEEDS FENCING, apart from what [printFencingFix] prints, and returns the command for
+// it. recheck is the command line of the check that gave the verdict.
 func fencingAdvice(p *scenarios.Plan, recheck string) (advice, command string) {
-	lesson := invocation() + " play " + fencingLesson
-	isSemaphore := p.Recipe.Permits > 1 && p.Recipe.Modes() == nil
+	lesson := fencedLessonCommand(p.Recipe)
 	switch {
-	case isSemaphore:
+	case isSemaphore(p.Recipe):
 		return surveyText.T("fencing.semaphore"), lesson
-	case !p.Recipe.Mentions(".fence") && service.Of(p.Recipe.On).Topology == service.Replicated:
-		return i18n.JoinSentences(surveyText.T("fencing.no-token", "lesson", fencingLesson), surveyText.T("fencing.counter")), lesson
-	case !p.Recipe.Mentions(".fence"):
-		return surveyText.T("fencing.no-token", "lesson", fencingLesson), lesson
-	case p.UsesAccount():
+	case !p.Recipe.Mentions(".fence"), p.UsesAccount():
 		return "", lesson
 	}
 	return surveyText.T("fencing.untested"), recheck + " --writes"
+}
+
+func isSemaphore(r *recipe.Recipe) bool { return r.Permits > 1 && r.Modes() == nil }
+
+// fencedLessonCommand returns the command that opens the lesson on a lock with a token, on the recipe's kind of service.
+func fencedLessonCommand(r *recipe.Recipe) string {
+	command := invocation() + " play " + fencingLesson + " --set fenced=true"
+	switch service.Of(r.On).Topology {
+	case service.Replicated, service.Independent:
+		return command + " --set service=redis"
+	case service.Standalone:
+		return command + " --set service=database"
+	}
+	return command
+}
+
+// printFencingFix says how to give a lock a fencing token. It prints nothing if the lock has one, or cannot have one.
+func printFencingFix(w io.Writer, p *scenarios.Plan) {
+	if !isSemaphore(p.Recipe) && !p.Recipe.Mentions(".fence") {
+		printCauseRows(w, cause.LabelFix(fencingFix(p.Recipe)...))
+	}
+}
+
+func fencingFix(r *recipe.Recipe) []cause.Row {
+	var advice string
+	switch service.Of(r.On).Topology {
+	case service.Quorum:
+		if rows := cause.Claim(r.Claim()).TokenFix(); rows != nil {
+			return rows
+		}
+		advice = cause.NoToken.Fix()
+	case service.Replicated:
+		advice = i18n.JoinSentences(surveyText.T("fencing.redis"), surveyText.T("fencing.counter"))
+	case service.Standalone:
+		advice = surveyText.T("fencing.database")
+	default:
+		advice = surveyText.T("fencing.no-token")
+	}
+	return []cause.Row{{Text: advice}}
 }

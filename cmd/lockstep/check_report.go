@@ -49,6 +49,7 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 	if text && out.Status() == check.FencingNeeded {
 		advice, command := fencingAdvice(out.Plan, checkLine(cmd, ""))
 		fmt.Fprintln(w)
+		printFencingFix(w, out.Plan)
 		printNext(w, advice, command)
 	}
 	return c.openFinding(cmd, out)

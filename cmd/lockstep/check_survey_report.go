@@ -129,7 +129,7 @@ func (s *survey) printReport(w io.Writer) {
 	case check.Fail:
 		s.printFailure(w, s.explained())
 	case check.FencingNeeded:
-		// FENCING
+		printFencingFix(w, s.plan)
 	}
 	s.printStalls(w)
 	printHanging(w, "", 0, check.SurveyNotes(outcomesOf(s.rows))...)

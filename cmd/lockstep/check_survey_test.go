@@ -78,7 +78,7 @@ func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 		{"queue-hardened-czxid --states 5", "INCONCLUSIVE", "--states 0", false},
 		{"queue-hardened-czxid --states 5 --all-faults", "INCONCLUSIVE", "--all-faults --states 0", false},
 		{"queue-hardened-czxid", "PASS", "--clients 3", true},
-		{"queue-complete", "NEEDS FENCING", "play gc-pause", true},
+		{"queue-complete", "NEEDS FENCING", "play gc-pause --set fenced=true", true},
 		{surveyLocks + "no-sync.star", "FAIL", "--lost-reply 1 --tui", false},
 		{surveyLocks + "pair-give-up-no-retry.star", "FAIL", "--again 1 --tui", false},
 		{"redis", "NEEDS FENCING", "--again 1 --tui", true},
@@ -129,7 +129,7 @@ func TestSurveyOmitsNeedlessAssumptions(t *testing.T) {
 
 func TestNeedsFencingSaysWhatToDo(t *testing.T) {
 	out := string(runCheck(t, "queue", "--expiry", "1", "--clients", "2", "--runs", "1"))
-	if !strings.Contains(out, "my.fence") || !strings.HasSuffix(out, " play gc-pause\n") {
+	if !strings.Contains(out, "my.fence") || !strings.HasSuffix(out, " play gc-pause --set fenced=true\n") {
 		t.Errorf("want my.fence and the lesson in\n%s", out)
 	}
 	out = string(runCheck(t, "queue-hardened-czxid", "--new-session", "--clients", "2", "--runs", "1"))

@@ -209,6 +209,12 @@ func (r *timedRun) moveToLaggingServer() {
 // readsFromLaggingServer reports whether a server answers a read after the connection breaks, and before the commit of
 // the interrupted write reaches it. That commit is held back until the partition heals.
 func readsFromLaggingServer(t *trace.Trace) bool {
+	_, found := firstStaleReply(t)
+	return found
+}
+
+// firstStaleReply returns the event in which a lagging server first answers a read, and reports whether there is one.
+func firstStaleReply(t *trace.Trace) (trace.Event, bool) {
 	lags := false
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
@@ -217,12 +223,12 @@ func readsFromLaggingServer(t *trace.Trace) bool {
 		case e.Kind == trace.Fault && e.Fault == fault.Disconnect:
 			lags = true
 		case e.Kind == trace.Fault && e.Fault == fault.Heal:
-			return false
+			return trace.Event{}, false
 		case e.Kind == trace.Send && isReadReply && lags:
-			return true
+			return *e, true
 		}
 	}
-	return false
+	return trace.Event{}, false
 }
 
 // runOnEnsemble runs a schedule on three servers, with the same job for every client. No session expires in these runs.

@@ -20,6 +20,9 @@ func (f *Finding) Diagnosis() *cause.Diagnosis {
 	if !serviceOf(f.Run.Plan).Tree {
 		return nil
 	}
+	if f.ensembleCause == staleRead && f.followsStaleRead() {
+		return f.diagnose(f.staleReadCause())
+	}
 	asides, _ := board.ReplayWithValues(f.Run)
 	return f.diagnose(f.findCause(asides))
 }
@@ -33,10 +36,14 @@ func (f *Finding) diagnose(c cause.Cause) *cause.Diagnosis {
 		Cause:   c,
 		Lock:    f.lockKinds(),
 		Naming:  fromtrace.NamingOf(f.Run.Trace, c),
+		Claim:   cause.Claim(f.Run.Plan.Recipe.Claim()),
 		Source:  quote(f.Run.Plan.Recipe, c.Line),
 		Remarks: f.remarks(),
 	}
 }
+
+// IsOwnCause reports whether the first line of the finding's explanation already names the mistake, as for a missed wakeup.
+func (f *Finding) IsOwnCause() bool { return f.symptom == rescued }
 
 // quote returns a line of a recipe's main file, or the zero value for the line 0.
 func quote(r *recipe.Recipe, number int) cause.Source {

@@ -38,6 +38,9 @@ func (f *Finding) lastLines() (lines []cause.ExecutedLine) {
 		return nil
 	}
 	t := f.Run.Trace
+	if f.IsOwnCause() {
+		return f.timedWaitLine()
+	}
 	clients, event := f.involvedClients()
 	for _, n := range clients {
 		a, ok := lastAside(t, n, event, recipelog.Request, recipelog.Wait, recipelog.TimedWait, recipelog.Pause)
@@ -56,6 +59,20 @@ func (f *Finding) lastLines() (lines []cause.ExecutedLine) {
 		lines = append(f.intrusionLines(clients, event), lines...)
 	}
 	return slices.DeleteFunc(lines, func(w cause.ExecutedLine) bool { return w.Line == 0 })
+}
+
+// timedWaitLine returns the wait in which the client has missed its wakeup, or nil if its line is not known.
+func (f *Finding) timedWaitLine() []cause.ExecutedLine {
+	t := f.Run.Trace
+	wait, ok := lastAside(t, t.Lookup(f.client), t.Len(), recipelog.TimedWait, recipelog.Pause)
+	if !ok {
+		return nil
+	}
+	source := f.sourceOf(wait)
+	if source.Line == 0 {
+		return nil
+	}
+	return []cause.ExecutedLine{{Client: f.client, Did: cause.LastWait, Source: source}}
 }
 
 // involvedClients returns the clients of the violation, and its event. If holders have overlapped, those are the holders when they

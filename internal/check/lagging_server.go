@@ -1,9 +1,12 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
+	"lockstep/internal/analysis/cause"
+	"lockstep/internal/record/recipelog"
 	"lockstep/scenarios"
 )
 
@@ -40,8 +43,21 @@ func lagFailure(f *Finding) *Outcome {
 	out := &Outcome{Plan: f.Run.Plan, Budget: Budget{LostConnection: 1}, Result: &Result{Mistake: f}}
 	out.randomOnly = true // the assumptions of the search do not apply
 	out.failedUse = lagUse(f)
-	out.Notes = []string{envMsg.T("found."+out.failedUse, "violation", f)}
+	out.Notes = []string{envMsg.T("found."+laggingServerUse, "violation", f)}
 	return out
+}
+
+// staleReadCause blames the first read that the lagging server has answered. A sync before it also covers the later ones.
+func (f *Finding) staleReadCause() cause.Cause {
+	t := f.Run.Trace
+	reply, _ := firstStaleReply(t)
+	request, _ := lastAside(t, reply.Peer, reply.N, recipelog.Request)
+	return cause.Cause{
+		Kind:      cause.StaleRead,
+		Client:    t.Name(reply.Peer),
+		Operation: reply.Msg.Op.String(),
+		Line:      int(cmp.Or(request.CallerLine, request.Line)),
+	}
 }
 
 func lagUse(f *Finding) string {

@@ -60,7 +60,7 @@ type childNames struct {
 func byNumber(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	names, err := sortBySequence(l, a)
 	if err == nil && l != nil && l.reporter != nil {
-		l.reporter.noteOrder(t, recipelog.SortedByKey, starlark.Elements(names))
+		l.reporter.noteOrder(t, recipelog.SortedByKey, string(a.get(1).(starlark.String)), starlark.Elements(names))
 	}
 	return names, err
 }

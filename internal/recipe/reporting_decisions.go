@@ -47,9 +47,9 @@ func reportingOrder(b *starlark.Builtin) *starlark.Builtin {
 			kind = recipelog.SortedByKey
 		}
 		if b.Name() == "sorted" {
-			l.reporter.noteOrder(t, kind, result.(*starlark.List).Elements())
+			l.reporter.noteOrder(t, kind, "", result.(*starlark.List).Elements())
 		} else if all, ok := args[0].(starlark.Iterable); ok {
-			l.reporter.noteOrder(t, kind, startingWith(result, all))
+			l.reporter.noteOrder(t, kind, "", startingWith(result, all))
 		}
 		return result, nil
 	})
@@ -71,8 +71,9 @@ func startingWith(first starlark.Value, all starlark.Iterable) iter.Seq[starlark
 // maxOrderedNames is more than the znodes of any counterexample. A longer list is not recorded.
 const maxOrderedNames = 64
 
-// noteOrder records the order of some names. An item may also be a pair of a key and a name.
-func (r *reporter) noteOrder(t *starlark.Thread, kind recipelog.Kind, items iter.Seq[starlark.Value]) {
+// noteOrder records the order of some names. An item may also be a pair of a key and a name. prefix is that of
+// by_number, or "".
+func (r *reporter) noteOrder(t *starlark.Thread, kind recipelog.Kind, prefix string, items iter.Seq[starlark.Value]) {
 	var names []string
 	for item := range items {
 		if pair, ok := item.(starlark.Tuple); ok && len(pair) == 2 {
@@ -84,7 +85,7 @@ func (r *reporter) noteOrder(t *starlark.Thread, kind recipelog.Kind, items iter
 		}
 		names = append(names, name)
 	}
-	r.replace(r.lock.locate(t.CallStack(), recipelog.Aside{Kind: kind, Text: strings.Join(names, "\n")}))
+	r.replace(r.lock.locate(t.CallStack(), recipelog.Aside{Kind: kind, Text: strings.Join(names, "\n"), Remark: prefix}))
 }
 
 // callerOfWrapper returns the line of the main file that has passed a built-in to the running function, such as a helper

@@ -123,6 +123,12 @@ const (
 	UnknownName     Kind = "unknown-name"
 )
 
+// A client overlooks its own znode, which can break any of its duties.
+const (
+	DroppedOwnName Kind = "dropped-own-name"
+	StaleRead      Kind = "stale-read"
+)
+
 // A lock is unfair, or wakes its waiters unnecessarily.
 const (
 	NoQueue     Kind = "no-queue"
@@ -210,6 +216,9 @@ var lessons = map[Kind]string{
 	UnhandledLoss:   "",
 	UnhandledExpiry: "after-expiry",
 	UnknownName:     "orphan",
+
+	DroppedOwnName: "",
+	StaleRead:      "stale-read",
 
 	NoQueue:     "queue",
 	JumpedQueue: "queue",

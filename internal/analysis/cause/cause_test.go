@@ -39,7 +39,7 @@ func TestRules(t *testing.T) {
 		})
 	}
 	for _, kind := range Kinds() {
-		hasRule := kind != UnhandledExpiry // package fromtrace decides it
+		hasRule := kind != UnhandledExpiry && kind != StaleRead // packages fromtrace and check decide these
 		if hasRule && !slices.ContainsFunc(cases, func(c ruleCase) bool { return c.kind == kind }) {
 			t.Errorf("%s has no case", kind)
 		}

@@ -2,6 +2,7 @@ package cause
 
 import (
 	"fmt"
+	"strings"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
@@ -12,6 +13,7 @@ type Diagnosis struct {
 	Cause
 	Lock    Locks  // the kinds that the lock may be of; usually one
 	Naming  Naming // of the znode that the cause concerns
+	Claim   Claim  // how the recipe spells its create
 	Source  Source
 	Remarks string // what a report must still say of the symptom, such as an error; in the display language
 }
@@ -39,21 +41,53 @@ func (d *Diagnosis) Citation() string {
 	return messages.T("line.quoted", "file", d.Source.File, "line", d.Source.Line, "code", story.ShortText(d.Source.Code))
 }
 
-func (d *Diagnosis) fix() string { return d.fixFrom(messages.All()) }
+// fix returns the rows of the fix, without a label. They have the lines to type if those are known, and otherwise describe them.
+func (d *Diagnosis) fix(catalog i18n.Messages) []Row {
+	advice := d.fixInWords(catalog)
+	if advice == "" {
+		return nil
+	}
+	if rows := d.fixInLines(catalog); rows != nil {
+		return rows
+	}
+	return []Row{{Text: advice}}
+}
 
-func (d *Diagnosis) fixFrom(catalog i18n.Messages) string {
+func (d *Diagnosis) fixInWords(catalog i18n.Messages) string {
 	if d.concernsLostZnode() { // the lock may already follow the kind's general advice
 		return offeredFix(catalog, string(d.Kind)+d.variant(), d.Lock)
 	}
 	return d.Kind.fix(catalog, d.Naming, d.Lock)
 }
 
-// Advice returns the fix and the name of the lesson in the display language, or "".
+// Advice returns the fix and the name of the lesson in the display language, or "". Each line of code is on a line of its own,
+// which starts with [CodeIndent].
 func (d *Diagnosis) Advice() string {
-	if lesson := d.Kind.Lesson(); lesson != "" {
-		return i18n.JoinSentences(d.fix(), messages.T("lesson", "name", lesson))
+	rows := d.fix(messages.All())
+	if d.Kind.Lesson() == "" {
+		return joinRows(rows)
 	}
-	return d.fix()
+	lesson := messages.T("lesson", "name", d.Kind.Lesson())
+	if len(rows) > 1 {
+		return joinRows(append(rows, Row{Text: lesson}))
+	}
+	return i18n.JoinSentences(joinRows(rows), lesson)
+}
+
+func joinRows(rows []Row) string {
+	var lines []string
+	for _, row := range rows {
+		lines = append(lines, row.Text)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// LabelFix returns the rows of a fix with their label.
+func LabelFix(rows ...Row) []Row {
+	if len(rows) > 0 {
+		rows[0].Label = messages.T("label.fix")
+	}
+	return rows
 }
 
 // A Row is a part of a report, in the display language.
@@ -69,9 +103,7 @@ func (d *Diagnosis) Rows(program string) []Row {
 	if d.Source.Line != 0 {
 		rows = append(rows, Row{Text: d.Source.Quote(), IsVerbatim: true})
 	}
-	if fix := d.fix(); fix != "" {
-		rows = append(rows, Row{Label: messages.T("label.fix"), Text: fix})
-	}
+	rows = append(rows, LabelFix(d.fix(messages.All())...)...)
 	if lesson := d.Kind.Lesson(); lesson != "" {
 		rows = append(rows, Row{Label: messages.T("label.lesson"), Text: program + " play " + lesson, IsVerbatim: true})
 	}
@@ -92,7 +124,7 @@ type Report struct {
 func (d *Diagnosis) Report() *Report {
 	r := d.ReportWithoutFix()
 	if r != nil {
-		r.Fix = d.fixFrom(messages.English())
+		r.Fix = joinRows(d.fix(messages.English()))
 		r.Lesson = d.Kind.Lesson()
 	}
 	return r

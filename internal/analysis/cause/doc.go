@@ -26,6 +26,7 @@
 //     shows only the cause. If the fix is safe only for a unique name, also word fix.KIND.shared; see [Naming].
 //  4. In offers.go, list the kinds of lock that the fix suits; see [Locks]. A kind that needs other advice gets a wording of
 //     its own, such as fix.KIND.semaphore. Any other kind is shown the cause without a fix.
+//     If the fix takes only a few lines, write them in fix_lines.go.
 //  5. Add a match and a near miss to the tests of this package.
 //  6. For each kind of lock that you listed, add a case to cmd/lockstep/testdata/causes/FIXES.yaml.
 package cause

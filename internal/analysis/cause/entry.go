@@ -13,7 +13,7 @@ import (
 // correct lock.
 func OfEntry(a Acquire) Cause {
 	return firstKnown(a.fromStaleState, a.afterUnansweredRequest, a.afterExpiry, a.withoutRequest, a.withFormerZnode,
-		a.withoutQueueing,
+		a.withoutQueueing, a.withMisplacedPrefix,
 		// The remaining rules may assume that a.Steps is not empty, because withoutRequest did not match.
 		a.afterMisordering, a.afterWrongPath, a.afterDeadline, a.afterLastRetry,
 		a.afterWait, a.afterNodeExists, a.withoutWaiting, a.withoutZnode, a.withoutListing, a.despiteListing)

@@ -58,11 +58,15 @@ func queueingCases() []ruleCase {
 }
 
 func orderCases() []ruleCase {
+	selects := func(prefix string) Step { return list(first).then(Code{Orders: []Order{{Line: 2, Prefix: prefix}}}) }
 	both := list(first, third)
 	sortsCorrectly := replaces(1, both.then(sortsByKey(first, third)))
 	early := queued(third, first)
 	early.Steps = []Step{list(), join(third)}
 	return []ruleCase{
+		rule(DroppedOwnName, OfDroppedName, queued(first, second, selects("x-")), func(a *Acquire) { a.IsShared = true }),
+		rule(DroppedOwnName, OfDroppedName, queued(first, second, selects("x-")), replaces(1, selects("c-"))),
+		rule(DroppedOwnName, OfWait, queued(first, second, selects("-")), replaces(1, selects("x-"))),
 		rule(NoListing, OfEntry, queued(third, first), adds(request(trace.Get, first, Succeeded))),
 		rule(EarlyListing, OfEntry, early, replaces(0, list(first))),
 		rule(WrongDirectory, OfEntry, queued(third, first, request(trace.GetChildren, "/", Succeeded)), adds(both)),

@@ -89,6 +89,7 @@ type Order struct {
 	Line   int
 	Names  []string // without their parents
 	ByName bool     // they were compared as text
+	Prefix string   // with which by_number has selected them, or ""
 }
 
 // A Stored records an assignment to a field of "my", which keeps a value for later calls.

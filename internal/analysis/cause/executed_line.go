@@ -22,6 +22,15 @@ const (
 	Shortened   Activity = "shortened"  // it made that expire earlier
 )
 
+// EvidentRows returns the part of a report for a finding that is its own cause, with the lines at which it shows.
+func EvidentRows(finding string, lines []ExecutedLine) []Row {
+	rows := []Row{{Label: messages.T("label.cause"), Text: finding}}
+	for _, line := range lines {
+		rows = append(rows, Row{Text: line.Quote(), IsVerbatim: true})
+	}
+	return rows
+}
+
 // UnknownRows returns the part of a report that stands in for a diagnosis.
 func UnknownRows(lines []ExecutedLine) []Row {
 	if len(lines) == 0 {

@@ -130,6 +130,8 @@ var offers = map[string]Locks{
 	"unhandled-loss":                allLocks,
 	"unknown-name":                  queues,
 	"unknown-name.shared":           OneZnode,
+	"dropped-own-name":              Queue | Semaphore,
+	"stale-read":                    mutexes | ReadWrite,
 	"jumped-queue":                  Queue,
 	"no-queue":                      OneZnode,
 	"rejoined":                      Queue,

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"slices"
+	"strings"
 
 	"lockstep/internal/record/label"
 	"lockstep/zk"
@@ -71,6 +72,43 @@ func (a *Acquire) lastOrder() (Order, bool) {
 func (o Order) index(z Znode) int { return slices.Index(o.Names, label.ZnodeName(z.Path)) }
 
 func (o Order) has(z Znode) bool { return o.index(z) >= 0 }
+
+// OfDroppedName explains the failure of an acquire in which by_number has left out the client's own znode.
+func OfDroppedName(a Acquire) Cause {
+	if a.IsShared { // a reader may be right to sort only the writers
+		return a.withMisplacedPrefix()
+	}
+	return a.withoutOwnName()
+}
+
+// withMisplacedPrefix is like withoutOwnName, but only for a name that has the prefix elsewhere than at its start. No lock
+// leaves out such a name on purpose.
+func (a *Acquire) withMisplacedPrefix() Cause {
+	if c := a.withoutOwnName(); strings.Contains(label.ZnodeName(c.Own), c.Value) {
+		return c
+	}
+	return Cause{}
+}
+
+// withoutOwnName detects a client whose last listing has its znode, but that has sorted the queue only with a prefix that
+// this znode lacks.
+func (a *Acquire) withoutOwnName() Cause {
+	listing, hasListed := a.LastListing()
+	if !hasListed || len(a.Own) != 1 || len(listing.Then.Orders) == 0 {
+		return Cause{}
+	}
+	own, order := a.Own[0], listing.Then.Orders[0]
+	hasSortedOwn := func(s Step) bool {
+		return slices.ContainsFunc(s.Then.Orders, func(o Order) bool { return o.has(own) })
+	}
+	isDropped := own.IsSequential() && listing.Lists(own.Path) && !strings.HasPrefix(label.ZnodeName(own.Path), order.Prefix)
+	if !isDropped || slices.ContainsFunc(a.Steps, hasSortedOwn) {
+		return Cause{}
+	}
+	c := a.blame(DroppedOwnName, order.Line).with(own)
+	c.Value = order.Prefix
+	return c
+}
 
 // withoutListing detects a client that has not listed the queue since the rival joined it.
 func (a *Acquire) withoutListing() Cause {

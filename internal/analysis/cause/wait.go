@@ -11,8 +11,8 @@ import (
 // OfWait explains why an acquire does not return although the lock is free. It is for a client that no leftover znode
 // blocks; see [OfLeftover]. a.Rivals holds the znodes of all other clients, and those that are not part of the lock.
 func OfWait(a Acquire) Cause {
-	return firstKnown(a.withoutQueueing, a.behindItself, a.missesTurn, a.waitsForMissing, a.waitsForItself, a.waitsForSuccessor, a.waitsForForeign,
-		a.watchesParent, a.usesStaleListing, a.keepsRejoining, a.ignoresNotification)
+	return firstKnown(a.withoutQueueing, a.withMisplacedPrefix, a.behindItself, a.missesTurn, a.waitsForMissing, a.waitsForItself,
+		a.waitsForSuccessor, a.waitsForForeign, a.watchesParent, a.usesStaleListing, a.keepsRejoining, a.ignoresNotification)
 }
 
 // watches returns the requests of the last round that have set a watch.

@@ -346,7 +346,7 @@ export class VerdictBoard extends Board {
     const { sign, role } = looks[result];
     return [
       html("p", { class: `headline ${role}` }, `${sign} ${headline}`),
-      cause ? html("p", {}, cause) : "",
+      ...describeCause(cause ?? ""),
       guide.preparation ? html("p", { class: "preparation faint" }, guide.preparation) : "",
       ...notes.concat(showsRun ? [] : warnings, this.#replayFailures).map(text => html("p", { class: "note" }, text)),
     ];
@@ -366,4 +366,14 @@ export class VerdictBoard extends Board {
     };
     return [onward, next, button(this.#showsNote ? this.#say("board.hide") : this.#say("board.show"), toggle)];
   }
+}
+
+/**
+ * Returns a paragraph for each line of text in a cause, and a block for each run of indented lines,
+ * which are the code of a fix.
+ * @param {string} cause
+ */
+function describeCause(cause) {
+  const blocks = cause.match(/(?:^ {2}.*\n?)+|^.+/gm) ?? [];
+  return blocks.map(block => block.startsWith("  ") ? html("pre", {}, block.trimEnd()) : html("p", {}, block));
 }

@@ -46,7 +46,7 @@ const (
 	Fields       // the fields of "my" have changed; Text has a line NAME=VALUE for each, in the display language
 	Stored       // Line sets the field Function of "my"; Text is the value if that is a string, and Remark shows any value
 	SortedByName // Line sorts strings as text; Text has them in the resulting order, one on each line
-	SortedByKey  // like SortedByName, for any other order
+	SortedByKey  // like SortedByName, for any other order; Remark is the prefix if by_number has sorted them
 )
 
 // IsValue reports whether only a recipe that reports its values records the aside.

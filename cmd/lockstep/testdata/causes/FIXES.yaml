@@ -1,5 +1,6 @@
 # Each case gives a lock one bug. The lock without that bug is what the printed fix advises, and it must pass the same check.
 # It must also not have two holders in a case of --all-faults in which the lock with the bug has none.
+# If the fix shows lines of code, the same holds for the lock with the bug once those lines are typed in.
 # A fix needs a case for each kind of lock to which internal/analysis/cause/offers.go offers it.
 # The locks are model-written, and the causes model-labelled.
 #
@@ -1158,6 +1159,28 @@ cases:
       - "my.node = create(\"owner\", EPHEMERAL)\n        if my.node:\n            return\n        my.is_waiting = True\n"
     flags: --lost-reply 1
     line: delete(my.node)
+
+  - kind: dropped-own-name
+    lock: marked
+    also: [marked-semaphore]
+    edits: ['"lock-" + unique() + "-"', 'unique() + "-lock-"']
+    line: by_number
+  - kind: dropped-own-name    # the name does not contain the prefix at all
+    lock: guarded
+    edits: ['create("lock-"', 'create("node-"']
+    line: by_number
+  - kind: stale-read
+    lock: marked
+    also: [marked-read-write]
+    edits: ["    retry(sync)\n", ""]
+    flags: --lost-reply 1
+    line: retry(children)
+  - kind: stale-read
+    lock: owner
+    edits: ["    retry(sync)\n", ""]
+    both: ['attempt(create, "owner", EPHEMERAL) or is_mine()', 'create("owner", EPHEMERAL)']
+    flags: --lost-reply 1
+    line: retry(exists
 
   - kind: no-queue
     lock: children

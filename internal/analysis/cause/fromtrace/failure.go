@@ -32,7 +32,8 @@ func (r *run) explainError(client trace.Node, from int) cause.Cause {
 			return entry
 		}
 	case !acquire.acquired:
-		found = cmp.Or(cause.OfQueueing(r.waiterAt(acquire, min(acquire.end, event))), found)
+		waiter := r.waiterAt(acquire, min(acquire.end, event))
+		found = cmp.Or(cause.OfQueueing(waiter), found, cause.OfDroppedName(waiter))
 	}
 	if failed.Call == cause.InGiveUp && acquire.errorText != "" { // the first error may have led to the second
 		if first := cause.OfError(r.describeFailure(acquire, acquire, event)); first.Kind != cause.UnhandledLoss {

@@ -98,7 +98,7 @@ func (c *client) readValue(a *recipelog.Aside) {
 	case a.Kind == recipelog.Stored:
 		code.Stored = append(code.Stored, cause.Stored{Line: line, Field: a.Function, Text: a.Text, Shown: a.Remark})
 	case a.Kind == recipelog.SortedByName, a.Kind == recipelog.SortedByKey:
-		order := cause.Order{Line: line, ByName: a.Kind == recipelog.SortedByName}
+		order := cause.Order{Line: line, ByName: a.Kind == recipelog.SortedByName, Prefix: a.Remark}
 		for name := range strings.Lines(a.Text) {
 			order.Names = append(order.Names, label.ZnodeName(strings.TrimSuffix(name, "\n")))
 		}
