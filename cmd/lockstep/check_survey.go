@@ -107,8 +107,11 @@ func (s *survey) isDecided() bool {
 	if s.allFaults || s.cmd.Flags().Changed("states") || len(s.rows) == 0 {
 		return false
 	}
-	return s.status() == check.Fail || s.rows[0].outcome.Growth() != ""
+	return s.status() == check.Fail || s.keepsGrowing()
 }
+
+// keepsGrowing reports whether the lock's state has grown without bound in the case without faults.
+func (s *survey) keepsGrowing() bool { return len(s.rows) > 0 && s.rows[0].outcome.Growth() != "" }
 
 func outcomesOf(rows []*caseResult) (all []*check.Outcome) {
 	for _, row := range rows {
@@ -172,8 +175,8 @@ func (s *survey) showRun(w io.Writer) error {
 func (s *survey) runCase(ctx context.Context, sc check.Case) (*caseResult, error) {
 	p, o := s.fit(sc)
 	row, err := s.searchCase(ctx, sc, p, o)
-	if err != nil {
-		return nil, err
+	if err != nil || s.keepsGrowing() { // no trial of such a lock ends either
+		return row, err
 	}
 	load := s.workload
 	load.Writes = sc.Workload.Writes || load.Writes

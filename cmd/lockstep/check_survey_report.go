@@ -57,7 +57,7 @@ func (s *survey) printExtraRow(w io.Writer, row *caseResult) {
 		label = surveyText.T("status.warning")
 		note = s.once(row.name, row.stall.String())
 	case row.status() == check.Inconclusive:
-		note = s.once(row.name, i18n.JoinSentences(s.ownReasons(row)...))
+		note = s.whyOpen(row)
 	case row.status() == check.Fail: // it has another cause than any row above
 		note = row.outcome.Summary()
 	case row.status() == check.FencingNeeded:
@@ -106,11 +106,21 @@ func (s *survey) once(name, note string) string {
 	return note
 }
 
-// ownReasons returns the reasons why an extra case is inconclusive, without those that the details give for the other cases.
-func (s *survey) ownReasons(row *caseResult) []string {
-	return slices.DeleteFunc(row.outcome.Reasons(), func(reason string) bool {
-		return slices.ContainsFunc(s.rows, func(other *caseResult) bool { return slices.Contains(other.outcome.Reasons(), reason) })
-	})
+// whyOpen returns the reasons why an extra case is inconclusive, or a reference to the main case that has the same ones.
+func (s *survey) whyOpen(row *caseResult) string {
+	var own []string
+	var earlier *caseResult
+	for _, reason := range row.outcome.Reasons() {
+		if i := slices.IndexFunc(s.rows, func(other *caseResult) bool { return slices.Contains(other.outcome.Reasons(), reason) }); i >= 0 {
+			earlier = cmp.Or(earlier, s.rows[i])
+		} else {
+			own = append(own, reason)
+		}
+	}
+	if own == nil && earlier != nil {
+		return surveyText.T("same", "case", earlier.name)
+	}
+	return s.once(row.name, i18n.JoinSentences(own...))
 }
 
 func printTableRow(w io.Writer, name string, color check.Status, label, note string) {
@@ -196,9 +206,6 @@ func (s *survey) explained() *caseResult {
 }
 
 func (s *survey) printFailure(w io.Writer, row *caseResult) {
-	if len(s.failures()) > 1 {
-		fmt.Fprintln(w, surveyText.T("explains", "case", row.name))
-	}
 	if bounds := row.outcome.UseBounds(); bounds != "" && row.description == "" {
 		printHanging(w, "", 0, bounds)
 	}

@@ -41,6 +41,9 @@ func (s *searcher) examineLongWaits() {
 	if !s.result.unbounded || s.options.ignoreStuck || isExercise(s.plan) {
 		return
 	}
+	if s.options.isUndecisive && !s.recipe.MayCountTries() { // each replay of a waiter that never gives up takes seconds
+		return
+	}
 	w := s.newWorld()
 	for state := 0; state < s.graph.size && s.lockOuts.endlessWaits < maxEndlessWaits && !s.done(); state++ {
 		s.graph.load(state, w)

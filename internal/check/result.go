@@ -46,6 +46,7 @@ type Options struct {
 	StagesPassed func(stages int)
 
 	skipVariants  bool             // skip the probes and uses that have no faults, because another check covers them
+	isUndecisive  bool             // the search must stay short; see [Options.Undecisive]
 	ignoreDelays  bool             // an earlier search in this check had to use recipe.Abstraction.IgnoreDelays
 	ranked        store.CounterSet // counters that the search compares by rank; see rankIndex
 	exactCounters bool             // comparing counters by rank has failed

@@ -132,6 +132,7 @@ func (c *Case) addWrites() {
 func (o Options) Undecisive() Options {
 	o.AmpleStates = 0
 	o.MostStates = undecisiveStates
+	o.isUndecisive = true
 	return o
 }
 
@@ -277,6 +278,9 @@ func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 	details := slices.Concat(detail("warning", first.warnings()...), detail("assumptions", first.surveyAssumptions(outcomes)...))
 	if WorstStatus(outcomes) != Fail { // they qualify only the absence of a bug
 		details = slices.Concat(details, detail("limits", append(all.Reasons(), first.useLimits()...)...), all.unreachedDetail())
+	}
+	if endedEarly := len(outcomes) == 1 && first.Mistake != nil; endedEarly {
+		return append(details, detail("bounds", first.describeBounds(0))...)
 	}
 	return append(details, detail("bounds", first.surveyBounds(len(p.Processes))...)...)
 }

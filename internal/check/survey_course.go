@@ -61,7 +61,7 @@ func trialsOf(name string, p *scenarios.Plan, w Workload, open Open) (trials []s
 			jobs = append(jobs, w.limitTimeouts(withoutAccount(t.Plan.Job(client))))
 		}
 		plan := Workload{Hold: w.Hold, Writes: w.Writes}.Apply(unscripted(p, jobs...))
-		plan.World.Tree = t.Plan.World.Tree
+		plan.World.Tree = slices.Concat(t.Plan.World.Tree, p.World.Tree)
 		plan.Exercise.Breaks = t.Plan.Exercise.Breaks
 		t.Plan = plan
 		trials = append(trials, t)
