@@ -37,7 +37,7 @@ func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
 	for lock, fault := range map[string]string{"queue-hardened-czxid": "partition", "redis": "clock-jump"} {
 		args := lock + " --all-faults --clients 2"
 		text := checkWords(t, args)
-		wantWords(t, text, "Not tried: "+fault)
+		wantWords(t, text, "Not tried: --"+fault)
 		if strings.Contains(text, "no single fault") {
 			t.Errorf("%s claims too much:\n%s", lock, text)
 		}
@@ -101,7 +101,7 @@ func TestOnlyUnavoidableOverlapIsCalledSo(t *testing.T) {
 }
 
 func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
-	const warning = "a failover can roll it back"
+	const warning = "A failover can still roll that counter back"
 	wantWords(t, checkWords(t, unexplainedLocks+"redis-owner.star --clients 2 --expiry 1"), "my.fence", warning)
 	wantWords(t, checkWords(t, unexplainedLocks+"redis-owner-fenced.star --takeover 1 --writes"), "FAIL", "c1 → account write 150 with token 1",
 		"c2 → account write 120 with token 1")
@@ -112,7 +112,7 @@ func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
 
 func TestOneZnodeIsRuledOutBeforeOtherFixes(t *testing.T) {
 	tier.Slow(t)
-	const hint = "Give each client a sequential znode"
+	const hint = "cannot rule out this race, but a queue can"
 	_, fix, _ := strings.Cut(checkWords(t, unexplainedLocks+"one-znode.star --all-faults"), "Fix:")
 	if !strings.Contains(fix, hint) || strings.Contains(fix, "Fix:") {
 		t.Errorf("want a queue as the only fix, got\n%s", fix)

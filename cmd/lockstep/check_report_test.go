@@ -71,7 +71,7 @@ func TestHardenedQueuesAreProved(t *testing.T) {
 
 func TestFailureWithoutFaultsEndsTheCheck(t *testing.T) {
 	args := surveyArgs(surveyLocks + "missed-wakeup.star --clients 2")
-	wantMatches(t, runCheck(t, args...), `^Case +Verdict\nno-faults +FAIL.*\n( .*\n)?\nFAIL: .*the faults were not tried`, `\nNot tried: +crash, `)
+	wantMatches(t, runCheck(t, args...), `^Case +Verdict\nno-faults +FAIL.*\n( .*\n)?\nFAIL: .*the faults were not tried`, `\nNot tried: +--crash, `)
 	got := checkJSON[surveyReport](t, args...)
 	want := strings.Fields("crash lost-request lost-reply lost-connection expiry restart delete partition")
 	if len(got.Cases) != 1 || len(got.Extras) != 0 || !slices.Equal(got.NotTried, want) {

@@ -162,7 +162,11 @@ func (s *survey) details() (details []check.Detail) {
 	if s.status() != check.Fail && !s.allFaults && slices.ContainsFunc(s.rows, s.hasFewerClients) {
 		add(surveyText.T("label.clients"), surveyText.T("all-clients", "n", len(s.plan.Processes)))
 	}
-	if names := slices.Concat(s.untried, s.skipped); len(names) > 0 {
+	var names []string
+	for _, fault := range s.untried {
+		names = append(names, "--"+fault)
+	}
+	if names = append(names, s.skipped...); len(names) > 0 {
 		add(checkText.T("label.not-tried"), strings.Join(names, ", "))
 	}
 	return details

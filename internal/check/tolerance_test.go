@@ -61,11 +61,16 @@ func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
 func TestSurveyListsWhatAnyCaseTolerated(t *testing.T) {
 	p := builtInPlan(t, "queue", 2)
 	outcomes := []*Outcome{mustCheck(t, p, Workload{}, Options{Runs: -1}), mustCheck(t, p, Workload{}, Options{Budget: oneLostRequest, Runs: -1})}
+	outcomes[1].slowLivelock = true
 	var lines []string
 	for _, d := range SurveyDetails(p, outcomes) {
 		lines = append(lines, d.Lines...)
 	}
-	if got := strings.Join(lines, "\n"); !strings.Contains(got, "error after a fault") || outcomes[0].sawFaultError {
-		t.Errorf("only the survey should mention the error:\n%s", got)
+	if got := strings.Join(lines, "\n"); !strings.Contains(got, "The network is fast") || outcomes[0].slowLivelock {
+		t.Errorf("only the survey should mention the livelock:\n%s", got)
+	}
+	const general = "error after a fault"
+	if strings.Contains(strings.Join(lines, "\n"), general) || !strings.Contains(strings.Join(NewReport(outcomes[1], 0).Assumptions, "\n"), general) {
+		t.Errorf("only JSON should have an assumption that holds for every lock, got %q", lines)
 	}
 }

@@ -118,8 +118,8 @@ func TestUsesThatOnlyWarn(t *testing.T) {
 		budget Budget
 		want   string
 	}{
-		{"ok-idempotent", noFaults, "nested use fails"},
-		{"reentrant-inner-release", noFaults, "nested use fails"},
+		{"ok-idempotent", noFaults, "the nested acquire fails"},
+		{"reentrant-inner-release", noFaults, "the nested acquire fails"},
 		{"sem-orphan", Budget{LostReply: 1}, "(3 clients, 1 lost reply)"},
 		{"sem-watches-one", oneCrash, "(3 clients, no faults)"},
 		{"sem-persistent-queue", oneCrash, "use --crash 2"},
