@@ -198,7 +198,7 @@ def acquire(my):
 
 // BenchmarkDefaultCheck reports how many times as long the default check takes as the check of one crash.
 func BenchmarkDefaultCheck(b *testing.B) {
-	for _, lock := range []string{"queue-hardened-czxid", "queue-marked --clients 8", "redisson", "redlock"} {
+	for _, lock := range []string{"queue-hardened-czxid", "queue-marked --clients 8", "redisson", "redlock", surveyLocks + "missed-wakeup.star"} {
 		b.Run(lock, func(b *testing.B) {
 			args := strings.Fields("check " + lock)
 			var all, oneCrash float64

@@ -129,3 +129,10 @@ func TestOnlyParticularAssumptionsArePrinted(t *testing.T) {
 	}
 	wantWords(t, strings.Join(checkJSON[check.Report](t, args...).Assumptions, " "), "extendedTypesEnabled", "single server")
 }
+
+func TestProgressNamesTheCase(t *testing.T) {
+	c := checkCommand{caseName: "lost-reply"}
+	if got, want := c.progressLine(check.Size{States: 1200, Depth: 7}), "lost-reply: 1,200 states, depth 7, 0 MB"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -50,8 +50,7 @@ func TestExtraCasesShowTheirRuns(t *testing.T) {
 		fails             bool
 	}{
 		{surveyLocks + "pair-give-up-no-retry.star --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`, true},
-		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^FAIL.*sync\(\).*Counterexample:`, true},
-		{surveyLocks + "name-prefix.star --clients 2", "fault-pairs", `(?s)\nFAIL: .*c11.*--tui\n$`, true},
+		{surveyLocks + "no-sync.star --clients 2", "lagging-server", `(?s)^FAIL.*Counterexample:.*sync\(\)`, true},
 		{"redis-takeover --clients 2", "fault-pairs", `(?s)^FAIL.*Counterexample:`, true},
 		{"herd", "new-session", `(?s)^FAIL.*Counterexample:`, true},
 		{"redis --clients 2", "fault-pairs", `(?s)^FAIL.*its\s+own\s+lease`, false},
@@ -65,6 +64,15 @@ func TestExtraCasesShowTheirRuns(t *testing.T) {
 		if out := followCommand(t, got.Extras[i].Command); !regexp.MustCompile(test.shows).MatchString(out) {
 			t.Errorf("%s does not show the run:\n%s", got.Extras[i].Command, out)
 		}
+	}
+}
+
+// No flags select the clients c1 and c11, and --tui would open an earlier failure.
+func TestExtraCaseNamesNoCommandOfAnotherRun(t *testing.T) {
+	tier.Slow(t)
+	got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"name-prefix.star --clients 2")...).Extras[0]
+	if got.Case != "fault-pairs" || got.Verdict != check.Fail || got.Warning == "" || got.Command != "" {
+		t.Errorf("got %+v, want a failure with a description, but no command", got)
 	}
 }
 
