@@ -78,11 +78,8 @@ func (a *App) suitBackground(answer tea.BackgroundColorMsg) {
 	}
 }
 
-// avoidWideLines switches to the ASCII signs, unless the user has chosen the signs.
+// avoidWideLines switches to the ASCII signs.
 func (a *App) avoidWideLines() tea.Cmd {
-	if a.opts.KeepsSigns {
-		return nil
-	}
 	a.look.Signs = look.ASCII
 	// Cached text has the former signs, and a frame that was drawn with them has spilled over its lines.
 	return tea.Batch(a.announceLanguage(), tea.ClearScreen)

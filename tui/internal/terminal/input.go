@@ -15,7 +15,7 @@ type input struct {
 	tea.Model
 	lineBreaks   lineBreaks
 	isConsoleKey bool // the next key completes a [consolePrefix]
-	isMeasured   bool // the terminal has answered [measureLine]
+	awaitsWidth  bool // the terminal has yet to answer [measureLine]
 }
 
 // measureLine draws a line-drawing character at the start of the line, asks where that has left the cursor, and erases it.
@@ -23,7 +23,9 @@ const measureLine = "\r─" + ansi.RequestCursorPositionReport + "\r" + ansi.Era
 
 func (in *input) Init() tea.Cmd {
 	// The terminal is in raw mode by now, and has no frame yet. A command might run after the first, and erase a line of it.
-	io.WriteString(os.Stdout, measureLine)
+	if in.awaitsWidth {
+		io.WriteString(os.Stdout, measureLine)
+	}
 	return tea.Batch(tea.RequestBackgroundColor, in.Model.Init())
 }
 
@@ -58,8 +60,8 @@ func (in *input) interpret(msg tea.Msg) tea.Msg {
 
 // measured returns the message for the answer to [measureLine], or nil if there is none. Only the first answer counts.
 func (in *input) measured(cells int) tea.Msg {
-	isFirst := !in.isMeasured
-	in.isMeasured = true
+	isFirst := in.awaitsWidth
+	in.awaitsWidth = false
 	if isFirst && cells == 2 {
 		return WideLines{}
 	}

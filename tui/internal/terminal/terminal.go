@@ -23,14 +23,22 @@ type NotSuspended struct{}
 // WideLines is the message that says that line-drawing characters take two cells, as in some terminals for East Asian text.
 type WideLines struct{}
 
+// Options configures [Run].
+type Options struct {
+	Profile colorprofile.Profile
+	// MeasuresLines asks for the width of a line-drawing character. It sends one, so it does not suit an ASCII terminal.
+	MeasuresLines bool
+}
+
 // Run runs a model until it quits or the context is canceled. The model's Update must change it in place. Signals must
 // arrive through the context, apart from SIGTSTP.
 //
 // Run queries the terminal, but does not wait for it. If the terminal answers, the model receives a
 // [tea.BackgroundColorMsg], and possibly [WideLines].
-func Run(ctx context.Context, model tea.Model, profile colorprofile.Profile) Outcome {
+func Run(ctx context.Context, model tea.Model, opts Options) Outcome {
 	w := &watchdog{model: model}
-	p := tea.NewProgram(&input{Model: w}, tea.WithContext(ctx), tea.WithColorProfile(profile), tea.WithoutSignalHandler(),
+	in := &input{Model: w, awaitsWidth: opts.MeasuresLines}
+	p := tea.NewProgram(in, tea.WithContext(ctx), tea.WithColorProfile(opts.Profile), tea.WithoutSignalHandler(),
 		tea.WithFilter(replaceSuspend))
 	release := catchStops(p)
 	defer release()

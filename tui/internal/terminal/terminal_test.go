@@ -80,7 +80,7 @@ func TestMain(m *testing.M) {
 	if os.Getenv("LOCKSTEP_TEST_FAULTY") != "" {
 		ctx, _ := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 		fmt.Printf("pid %d\n", os.Getpid())
-		fmt.Println("Run:", Run(ctx, &faulty{}, colorprofile.ANSI).Err)
+		fmt.Println("Run:", Run(ctx, &faulty{}, Options{Profile: colorprofile.ANSI, MeasuresLines: true}).Err)
 		os.Exit(0)
 	}
 	os.Exit(m.Run())
