@@ -14,9 +14,17 @@ import (
 
 // This file chooses the colors and signs: first from the environment, and then from the terminal's answers.
 
+// StdoutProfile returns the color profile of standard output. Lip Gloss infers it from the environment, without a query.
+func StdoutProfile() colorprofile.Profile {
+	if os.Getenv("NO_COLOR") != "" { // Lip Gloss honors only values such as 1 and true
+		return colorprofile.ASCII
+	}
+	return lipgloss.Writer.Profile
+}
+
 // ColorProfile returns the color profile for a full screen on standard output.
 func ColorProfile() colorprofile.Profile {
-	switch profile := look.StdoutProfile(); {
+	switch profile := StdoutProfile(); {
 	case profile == colorprofile.NoTTY: // TERM is unset; this profile would also hide the selection
 		return colorprofile.ANSI
 	case profile == colorprofile.ANSI && os.Getenv("TERM") == "xterm": // Docker and PuTTY set this, whatever the terminal

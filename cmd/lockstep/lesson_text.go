@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/prose"
 	"lockstep/internal/text/reflow"
 )
@@ -16,7 +15,7 @@ var listItem = regexp.MustCompile(`^(?:•|\d+\.) `)
 // where it may break a command and cut off the end of a line of code.
 func lessonLines(markdown string, width int) (lines []string) {
 	const unlimited = math.MaxInt32
-	for _, line := range prose.New(look.Lines()).Draw(markdown, unlimited) {
+	for _, line := range prose.New(lineLook()).Draw(markdown, unlimited) {
 		switch isCode := strings.HasPrefix(line, " "); {
 		case isCode:
 			lines = append(lines, line)

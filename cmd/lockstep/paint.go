@@ -4,12 +4,16 @@ import (
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/look"
+	"lockstep/tui"
 )
 
 // A painter colors lines if the output is a terminal that supports it. Colour is never the only indication of meaning.
 type painter struct{ look *look.Look }
 
-func newPainter() painter { return painter{look.Lines()} }
+func newPainter() painter { return painter{lineLook()} }
+
+// lineLook returns the look for line-by-line output, which neither sets nor queries the terminal's background.
+func lineLook() *look.Look { return look.New(tui.StdoutProfile(), look.LineBackground, false) }
 
 var lineRoles = map[story.Category]look.Role{
 	story.Hold: look.Holder, story.Notification: look.Note, story.Wait: look.Waiter, story.Bad: look.Bad,

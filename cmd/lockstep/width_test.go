@@ -175,13 +175,16 @@ func (d desk) pipe(t *testing.T, c printCase) string {
 
 var (
 	fullScreen = regexp.MustCompile(`(?s)\x1b\[\?1049h.*\x1b\[\?1049l`)
+	// erased matches text that is removed at once, as when a screen measures a character.
+	erased = regexp.MustCompile(`\r[^\r\n]*\r\x1b\[K`)
 	// newRow matches the end of a line, and the sequence with which a progress line replaces the previous one.
 	newRow = regexp.MustCompile(`\r\n|\x1b\[G`)
 )
 
 // printedText returns the lines that a terminal has shown outside the alternate screen, without styles.
 func printedText(written string) string {
-	text := newRow.ReplaceAllString(fullScreen.ReplaceAllString(written, ""), "\n")
+	text := erased.ReplaceAllString(fullScreen.ReplaceAllString(written, ""), "")
+	text = newRow.ReplaceAllString(text, "\n")
 	return strings.ReplaceAll(ansi.Strip(text), "\r", "")
 }
 

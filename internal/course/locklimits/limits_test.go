@@ -174,6 +174,9 @@ func (l presented) survey(t *testing.T, observed results) {
 		t.Fatal(err)
 	}
 	for _, c := range check.Survey(p) {
+		if c.Flags == "" { // the limits list only the cases that a reader can select
+			continue
+		}
 		c.Workload.Writes = c.Workload.Writes || issuesTokens(l.recipe)
 		sizes, err := check.PlansBySize(p, c.Workload, 0, true)
 		if err != nil {

@@ -44,6 +44,7 @@ func (s *Screen) Write(p []byte) (int, error) {
 		before, after, enters := bytes.Cut(part, []byte(ansi.SetModeAltScreenSaveCursor))
 		s.write(before)
 		if enters {
+			s.transcript.WriteString(ansi.SetModeAltScreenSaveCursor)
 			s.write(append([]byte(ansi.SetModeAltScreenSaveCursor), after...))
 		}
 	}
