@@ -52,15 +52,13 @@ const fencingLesson = "gc-pause"
 func fencingAdvice(p *scenarios.Plan, recheck string) (advice, command string) {
 	lesson := fencedLessonCommand(p.Recipe)
 	switch {
-	case isSemaphore(p.Recipe):
+	case p.Recipe.IsSemaphore():
 		return surveyText.T("fencing.semaphore"), lesson
 	case !p.Recipe.Mentions(".fence"), p.UsesAccount():
 		return "", lesson
 	}
 	return surveyText.T("fencing.untested"), recheck + " --writes"
 }
-
-func isSemaphore(r *recipe.Recipe) bool { return r.Permits > 1 && r.Modes() == nil }
 
 // fencedLessonCommand returns the command that opens the lesson on a lock with a token, on the recipe's kind of service.
 func fencedLessonCommand(r *recipe.Recipe) string {
@@ -76,7 +74,7 @@ func fencedLessonCommand(r *recipe.Recipe) string {
 
 // printFencingFix says how to give a lock a fencing token. It prints nothing if the lock has one, or cannot have one.
 func printFencingFix(w io.Writer, p *scenarios.Plan) {
-	if !isSemaphore(p.Recipe) && !p.Recipe.Mentions(".fence") {
+	if !p.Recipe.IsSemaphore() && !p.Recipe.Mentions(".fence") {
 		printCauseRows(w, cause.LabelFix(fencingFix(p.Recipe)...))
 	}
 }

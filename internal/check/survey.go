@@ -163,8 +163,7 @@ func (c *Case) RetryClients(p *scenarios.Plan) int {
 // issuesTokens reports whether the lock has a token that the account can judge. The holders of a semaphore would overwrite each
 // other, whatever their tokens.
 func issuesTokens(p *scenarios.Plan) bool {
-	isSemaphore := p.Recipe.Permits > 1 && p.Recipe.Modes() == nil
-	return p.Recipe.Mentions(".fence") && !isSemaphore
+	return p.Recipe.Mentions(".fence") && !p.Recipe.IsSemaphore()
 }
 
 // Survey returns a case without faults, a case for each fault that applies to the plan's service, and cases for the

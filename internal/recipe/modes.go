@@ -103,3 +103,6 @@ func stringsOf(v starlark.Value) (all []string) {
 	}
 	return all
 }
+
+// IsSemaphore reports whether the recipe has several permits and no modes.
+func (r *Recipe) IsSemaphore() bool { return r.Permits > 1 && r.Modes() == nil }
