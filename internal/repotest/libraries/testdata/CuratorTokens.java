@@ -56,7 +56,12 @@ class CuratorTokens extends FencedMutex {
     void abandonOtherSessions() throws Exception {
         for (var other : clients.values()) {
             if (other != this && other.path.equals(path)) {
-                other.connection.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
+                var handle = other.connection.getZookeeperClient().getZooKeeper();
+                // The call announces the expiry before it marks the handle as closed. In between, Curator could close the
+                // session on the server, which an outage would prevent. The monitor makes that close wait.
+                synchronized (handle) {
+                    handle.getTestable().injectSessionExpiration();
+                }
             }
         }
     }
