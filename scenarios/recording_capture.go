@@ -23,6 +23,15 @@ func FromCapture(t *trace.Trace, tick time.Duration, stopped error) *Recording {
 	return r
 }
 
+// FromCounterexample is like [FromCapture] for a run of a program's check, which has its own title and goal.
+func FromCounterexample(t *trace.Trace, title, goal string) *Recording {
+	const tick = 2 * time.Second // the default of the in-memory server
+	r := FromCapture(t, tick, nil)
+	r.Plan.Scenario.Title = title
+	r.Plan.Scenario.Goal = goal
+	return r
+}
+
 // captureBackendName is the backend name of a captured run.
 const captureBackendName = "serve"
 

@@ -20,7 +20,7 @@ func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.Outcome, c
 	w := cmd.OutOrStdout()
 	rerun := func(f *program.Finding) string { return rerunCommand(cmd, f, command) }
 	if c.format != "text" {
-		return printJSON(w, out.Report(rerun))
+		return printJSON(w, out.Report(rerun, course.ChapterNumber))
 	}
 	printHeadline(w, out.Status(), out.Verdict())
 	fmt.Fprintln(w)
@@ -88,10 +88,10 @@ func printWhereToLearn(w io.Writer, f *program.Finding) {
 	if f.Example() != "" {
 		printCommand(w, programText.T("next.lesson"), invocation()+" "+f.Example())
 	}
-	if f.Chapter() == 0 {
+	if f.Chapter() == "" {
 		return
 	}
-	chapter := course.Chapters()[f.Chapter()-1]
+	chapter := course.Chapters()[course.ChapterNumber(f.Chapter())-1]
 	purpose := programText.T("next.chapter", "n", chapter.Number, "title", chapter.Title())
 	printCommand(w, purpose, fmt.Sprint(invocation(), " --chapter ", chapter.Number))
 }
@@ -139,8 +139,8 @@ const positionColumn = 60
 // printProgramSteps is like [printSteps], but shows the user's file and line beside each request.
 func printProgramSteps(w io.Writer, f *program.Finding) {
 	fmt.Fprintf(w, "\n%s\n", checkText.T("counterexample"))
-	paint, width := newPainter(), story.NodeColumnWidth(f.Run.Trace)
-	for line := range f.Steps.Transcript() {
+	paint, width := newPainter(), story.NodeColumnWidth(f.Steps)
+	for line := range story.Counterexample(f.Steps) {
 		text := line.Format(width)
 		if position := f.Source.Position(line); position != "" {
 			text += strings.Repeat(" ", max(2, positionColumn-cells.Width(text))) + position

@@ -188,7 +188,7 @@ func printDetails(w io.Writer, details []check.Detail) {
 func printSteps(w io.Writer, heading string, f *check.Finding) {
 	fmt.Fprintf(w, "\n%s\n", heading)
 	paint, width := newPainter(), story.NodeColumnWidth(f.Run.Trace)
-	for line := range f.Transcript() {
+	for line := range story.Counterexample(f.Run.Trace) {
 		fmt.Fprintln(w, paint.line(line.Category, line.Format(width)))
 	}
 }

@@ -93,7 +93,7 @@ func (out *Outcome) environmentAssumptions() (all []string) {
 	add(out.randomOnly && observesChildOrder(p), envMsg.T("assume.hash-order"))
 	add(out.untriedModes != nil, envMsg.T("assume.modes", "modes", quoteModes(out.untriedModes)))
 	add(serviceOf(p).Sessions && !isExercise(p), envMsg.T("assume.servers-run")) // the grader has runs of its own with a failover
-	add(!partition.appliesTo(p), envMsg.T("assume.no-partition"))                // no flag tries one, so "Not tried" cannot name it
+	add(!canOccur(partition, p), envMsg.T("assume.no-partition"))                // no flag tries one, so "Not tried" cannot name it
 	add(out.randomOnly && out.Budget[Takeover] > 0 && serviceOf(p).Topology == service.Replicated, envMsg.T("assume.failover"))
 	add(out.Budget[Deletion] > 0, envMsg.T("assume.deletion"))
 	add(out.isAlwaysShared() && !out.trialOf(keptPermitsUse).isComplete, envMsg.T("assume.permits"))

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -190,7 +191,7 @@ func TestSecondRoundFindsReusedToken(t *testing.T) {
 
 func transcript(f *Finding) string {
 	var b strings.Builder
-	for line := range f.Transcript() {
+	for line := range story.Counterexample(f.Run.Trace) {
 		fmt.Fprintln(&b, line.Format(8))
 	}
 	return b.String() + f.Explanation()

@@ -69,7 +69,7 @@ func mutantTrials(p *scenarios.Plan) (all []mutantTrial) {
 		crowd.clients, crowd.first, crowd.uniform = few+1, modeJobs(p)[0], true
 		all = append(all, crowd.withFault(Crash))
 	}
-	if Deletion.appliesTo(p) {
+	if canOccur(Deletion, p) {
 		all = append(all, writes.withFault(Deletion), rounds.withFault(Deletion))
 	}
 	if usesWallClock(p) { // with timestamps, the search is too large if every client retries after an expiry

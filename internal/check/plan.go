@@ -10,9 +10,6 @@ import (
 	"lockstep/zk"
 )
 
-// MaxClients is the largest number of clients that can be checked.
-const MaxClients = 12
-
 // Plan prepares a scenario for checking. Only its clients, jobs, lock, world and invariants are used, not its script. A
 // client whose job fails restarts the job, up to retries times.
 func Plan(p *scenarios.Plan, retries int) (*scenarios.Plan, error) {

@@ -56,7 +56,7 @@ func (r *timedRun) injectScheduled(f scheduledFault) bool {
 		r.history[i].lostRecords = r.history[i].writtenRecords
 		return r.injectOutage(fault.Fault{Kind: fault.Pause, Node: client}, r.longestLease()+f.downtime)
 	}
-	return r.tryInject(fault.Fault{Kind: *faultTable[f.kind].kind, Node: client})
+	return r.tryInject(fault.Fault{Kind: *faultKinds[f.kind], Node: client})
 }
 
 func (r *timedRun) tryInject(f fault.Fault) bool {

@@ -138,17 +138,6 @@ func (r *Result) ReachedLimit() string { return r.limit }
 // Growth returns the doubt that names what keeps growing, if that has stopped the search, and otherwise "".
 func (r *Result) Growth() string { return r.growth }
 
-// Status is the verdict of a check. Its values appear verbatim in the JSON report.
-type Status string
-
-// These are the possible verdicts.
-const (
-	Pass          Status = "holds"
-	Fail          Status = "breaks"
-	FencingNeeded Status = "needs fencing"
-	Inconclusive  Status = "unknown"
-)
-
 // Status returns the verdict.
 func (r *Result) Status() Status {
 	checkedFully := r.Holds() || r.randomOnly // where no search applies, random runs are all that can be done

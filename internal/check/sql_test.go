@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/scenarios"
 )
 
@@ -99,7 +100,7 @@ def acquire(my):
         pause(100)
 def release(my):
     pass`, Workload{}, Options{})
-	if got := fmt.Sprint(slices.Collect(out.Found().Transcript())); !strings.Contains(got, "holds a database lock") {
+	if got := fmt.Sprint(slices.Collect(story.Counterexample(out.Found().Run.Trace))); !strings.Contains(got, "holds a database lock") {
 		t.Error(got)
 	}
 }

@@ -177,7 +177,7 @@ func Survey(p *scenarios.Plan) []Case {
 		c := Case{Name: f.String(), Flags: fmt.Sprintf("--%v 1", f)}
 		c.faults[f] = 1
 		c.keepsAllClients = f == Crash || f == basicFault(p)
-		if f.appliesTo(p) && f.isWorthSurveying(p) {
+		if canOccur(f, p) && isWorthSurveying(f, p) {
 			cases = append(cases, c)
 		}
 	}
@@ -210,14 +210,14 @@ func (c *Case) needsWrites(p *scenarios.Plan) bool { return c.faults[partition] 
 // UntriedFaults returns the names of the faults that apply to the plan's lock, but that none of the cases has.
 func UntriedFaults(p *scenarios.Plan, cases []Case) (names []string) {
 	for f := range numAllFaults {
-		if f.appliesTo(p) && !slices.ContainsFunc(cases, func(c Case) bool { return c.faults[f] > 0 }) {
+		if canOccur(f, p) && !slices.ContainsFunc(cases, func(c Case) bool { return c.faults[f] > 0 }) {
 			names = append(names, f.String())
 		}
 	}
 	return names
 }
 
-func (f Fault) isWorthSurveying(p *scenarios.Plan) bool {
+func isWorthSurveying(f Fault, p *scenarios.Plan) bool {
 	switch f {
 	case partition:
 		return p.Recipe.Defines("holds")

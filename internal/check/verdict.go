@@ -26,9 +26,6 @@ func storedMessages(p *scenarios.Plan) i18n.Messages {
 	return msg.English().For(serviceOf(p).Messages)
 }
 
-// Label returns the verdict as it is displayed, such as PASS.
-func (s Status) Label() string { return msg.T("status." + strings.ReplaceAll(string(s), " ", "-")) }
-
 // String returns a description of the search's size.
 func (s Size) String() string {
 	return msg.N("size", s.States, "states", story.Thousands(s.States), "depth", s.Depth)
@@ -148,12 +145,6 @@ func DescribeModes(r *recipe.Recipe) string {
 	return msg.T("modes", "modes", strings.Join(modes, ", "))
 }
 
-// Detail is a labeled part of the full verdict.
-type Detail struct {
-	Label string
-	Lines []string
-}
-
 // Details describes what the verdict covers and what it omits. retries is the value that was passed to [Plan], and
 // mixed indicates whether the plans came from [Mixes].
 func (out *Outcome) Details(retries int, mixed bool) (all []Detail) {
@@ -184,7 +175,7 @@ func detail(label string, lines ...string) []Detail {
 	if len(lines) == 0 || lines[0] == "" {
 		return nil
 	}
-	return []Detail{{msg.T("label." + label), lines}}
+	return []Detail{{Label: msg.T("label." + label), Lines: lines}}
 }
 
 func (out *Outcome) unreachedDetail() []Detail {
@@ -233,7 +224,7 @@ func (out *Outcome) untriedFaults() (faults []Fault) {
 		f := Fault(i)
 		losesMessage := f == LostRequest || f == LostReply
 		implied := losesMessage && out.Budget[LostConnection] > 0 // a connection that breaks at any time covers both
-		if n == 0 && f.appliesTo(out.Plan) && !implied {
+		if n == 0 && canOccur(f, out.Plan) && !implied {
 			faults = append(faults, f)
 		}
 	}

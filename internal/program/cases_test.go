@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
@@ -44,10 +44,10 @@ func TestSubtleCases(t *testing.T) {
 	for _, c := range []struct {
 		file          string // without its extension, and with any arguments
 		always, fails bool
-		budget        *check.Budget
+		budget        *terms.Budget
 		want, wrong   string // parts of the report
 	}{
-		{"watcher-raises", true, true, new(check.Budget), "KeyError", "already deleted"},
+		{"watcher-raises", true, true, new(terms.Budget), "KeyError", "already deleted"},
 		{"correct", false, false, nil, "Longest wait", "It polls"},
 		{"stale-flag", false, true, nil, "after a failed release", "sort differently"},
 		{"text-sort", false, true, nil, "sequence numbers reach 10", "sort differently"},
@@ -55,26 +55,26 @@ func TestSubtleCases(t *testing.T) {
 		{"impatient", false, true, nil, "during a long hold", "leaves"},
 		{"owner-field", false, false, nil, "Longest wait", "It polls"},
 		{"skips-delete", false, true, nil, "without sending a request", "two clients"},
-		{"election", false, false, &check.Budget{check.LostConnection: 1, check.Expiry: 1}, "answers no to holds", "holds answered no"},
-		{"keeps-leading", false, true, &check.Budget{check.Expiry: 1}, "still answered yes", "never returns"},
-		{"resumes-leading", true, true, &check.Budget{check.Expiry: 1}, "still answered yes", "never returns"},
-		{"undefined-name", true, true, &check.Budget{check.Crash: 1}, "NameError", "own timeout"},
+		{"election", false, false, &terms.Budget{terms.LostConnection: 1, terms.Expiry: 1}, "answers no to holds", "holds answered no"},
+		{"keeps-leading", false, true, &terms.Budget{terms.Expiry: 1}, "still answered yes", "never returns"},
+		{"resumes-leading", true, true, &terms.Budget{terms.Expiry: 1}, "still answered yes", "never returns"},
+		{"undefined-name", true, true, &terms.Budget{terms.Crash: 1}, "NameError", "own timeout"},
 		{"optimist", false, true, nil, "requests in a row", "left behind"},
-		{"optimist-once", true, true, &check.Budget{check.LostRequest: 1}, "got no reply to its last request", "in a row"},
+		{"optimist-once", true, true, &terms.Budget{terms.LostRequest: 1}, "got no reply to its last request", "in a row"},
 		{"careful", false, false, nil, "burst: at 2 of 6", "did not finish"}, // only its listing of the queue gives up
 		{"stubborn-optimist", false, false, nil, "--lost-request 15", "burst: at 6 of 6"},
-		{"stubborn-optimist", false, true, &check.Budget{check.LostRequest: check.MaxFaults}, "requests in a row", "still retrying"},
-		{"release-raises", false, true, &check.Budget{check.LostRequest: 1}, "kept its session", "assumed that it exits"},
-		{"own-timeout", false, false, new(check.Budget), "caused by LockTimeout", "herd"},
-		{"stops-client", false, true, new(check.Budget), "had closed its session", "sort differently"},
+		{"stubborn-optimist", false, true, &terms.Budget{terms.LostRequest: terms.MaxFaults}, "requests in a row", "still retrying"},
+		{"release-raises", false, true, &terms.Budget{terms.LostRequest: 1}, "kept its session", "assumed that it exits"},
+		{"own-timeout", false, false, new(terms.Budget), "caused by LockTimeout", "herd"},
+		{"stops-client", false, true, new(terms.Budget), "had closed its session", "sort differently"},
 		{"timed EmptyRelease", false, true, nil, "left /jobs/", "/clients"},
 		{"timed OnlyChild", false, true, nil, "for most of that call", "never returns"},
 		{"timed StepsDown", false, false, nil, "still needs a fencing token", "holds answered no"},
 		{"timed TryRaises", false, false, nil, "the lock's own timeout", "never timed out"},
 		{"timed SlowPoller", false, false, nil, "Longest wait", "never acquired"},
-		{"timed Timed busy_health", true, false, new(check.Budget), "no violation", "It polls"},
-		{"timed Timed slow_write_check", false, false, new(check.Budget), "no violation", "did not recur"},
-		{"resigns-by-closing", false, false, &check.Budget{check.LostConnection: 1}, "Longest wait", "left behind"},
+		{"timed Timed busy_health", true, false, new(terms.Budget), "no violation", "It polls"},
+		{"timed Timed slow_write_check", false, false, new(terms.Budget), "no violation", "did not recur"},
+		{"resigns-by-closing", false, false, &terms.Budget{terms.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {
 			continue
@@ -107,7 +107,7 @@ func TestChosenRoundsAreKept(t *testing.T) {
 	t.Parallel()
 	for _, chosen := range []bool{false, true} {
 		o := caseOptions(t, "second-use")
-		o.Budget, o.Runs, o.KeepRounds = new(check.Budget), 12, chosen
+		o.Budget, o.Runs, o.KeepRounds = new(terms.Budget), 12, chosen
 		out := mustCheck(t, o)
 		want, rounds := judge.Property(""), 1
 		if chosen {
@@ -125,7 +125,7 @@ func TestBlockedCallbackHasNoLesson(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "callback-election")
-	o.Budget = new(check.Budget)
+	o.Budget = new(terms.Budget)
 	o.Runs = 4
 	o.Patience = 3 * time.Second
 	out := mustCheck(t, o)
@@ -133,8 +133,8 @@ func TestBlockedCallbackHasNoLesson(t *testing.T) {
 		t.Fatalf("got %s, want a failure", out.Verdict())
 	}
 	for _, f := range out.Findings {
-		if f.Example() != "" || f.Chapter() != 0 || !strings.Contains(fmt.Sprint(f.Explanation()), "no callback blocks") {
-			t.Errorf("got %q with the example %q and chapter %d", f.Explanation(), f.Example(), f.Chapter())
+		if f.Example() != "" || f.Chapter() != "" || !strings.Contains(fmt.Sprint(f.Explanation()), "no callback blocks") {
+			t.Errorf("got %q with the example %q and chapter %q", f.Explanation(), f.Example(), f.Chapter())
 		}
 	}
 }

@@ -20,7 +20,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/realio/supervise"
 	"lockstep/zk"
@@ -32,7 +32,7 @@ type Options struct {
 	Clients, Rounds int
 	KeepRounds      bool          // the user has chosen Rounds, so it also applies to a lock that seems to allow only one use
 	Again           int           // number of times that a client repeats a failed acquire
-	Budget          *check.Budget // faults of each run; nil tries each kind in turn
+	Budget          *terms.Budget // faults of each run; nil tries each kind in turn
 	AllFaults       bool          // report the result of each kind of fault
 	GiveUp          time.Duration // timeout of every acquire, or 0
 	Hold            time.Duration // length of a long hold, or 0 for none

@@ -14,7 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check"
+	"lockstep/internal/analysis/story"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -137,7 +138,7 @@ func expect(t *testing.T, out *Outcome, want judge.Property, lesson string) {
 		t.Errorf("found %s with the lesson %q, want %q with %q", string(f.violation.Property), f.Example(), string(want), lesson)
 	default:
 		var saved bytes.Buffer
-		if err := f.Run.SaveTrace(&saved); err != nil {
+		if err := scenarios.FromCounterexample(f.Told, f.Heading, f.Summary).SaveTrace(&saved); err != nil {
 			t.Fatal(err)
 		}
 		opened, err := scenarios.OpenTrace(&saved)
@@ -164,7 +165,7 @@ func mustParse(t *testing.T, schedule string) Schedule {
 
 func transcript(f *Finding) string {
 	var text strings.Builder
-	for line := range (&check.Finding{Run: f.Run}).Transcript() {
+	for line := range story.Counterexample(f.Told) {
 		text.WriteString(line.Text)
 	}
 	return text.String()
@@ -225,7 +226,7 @@ func TestVariants(t *testing.T) {
 						o.Runs = shortSearch
 					}
 					if v.name == "single-spin" {
-						o.Budget = &check.Budget{check.Crash: 1} // it also has the bug of single-retry
+						o.Budget = &terms.Budget{terms.Crash: 1} // it also has the bug of single-retry
 					}
 					out := mustCheck(t, o)
 					expect(t, out, v.violates, v.lesson)
@@ -284,7 +285,7 @@ func TestOptions(t *testing.T) {
 	t.Run("fault flags limit the faults", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "no-recheck")
-		o.Budget, o.Runs = new(check.Budget), 30
+		o.Budget, o.Runs = new(terms.Budget), 30
 		expect(t, mustCheck(t, o), "", "")
 	})
 	t.Run("static state with isolation", func(t *testing.T) {
@@ -297,7 +298,7 @@ func TestOptions(t *testing.T) {
 		t.Run("release "+variant, func(t *testing.T) {
 			t.Parallel()
 			o := options(lock, variant)
-			o.Budget, o.Runs = new(check.Budget), 12
+			o.Budget, o.Runs = new(terms.Budget), 12
 			out := mustCheck(t, o)
 			expect(t, out, "", "")
 			if out.options.Rounds != 1 {
@@ -308,7 +309,7 @@ func TestOptions(t *testing.T) {
 	t.Run("two sessions on a shared port", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "closes-one")
-		o.Listen, o.Budget, o.Runs = "127.0.0.1:0", &check.Budget{check.Crash: 1}, 12
+		o.Listen, o.Budget, o.Runs = "127.0.0.1:0", &terms.Budget{terms.Crash: 1}, 12
 		out := mustCheck(t, o)
 		expect(t, out, "", "")
 		if out.layout.linksInOpen != 2 {
@@ -330,7 +331,7 @@ func TestOptions(t *testing.T) {
 	t.Run("a lost wakeup recurs", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "late-wait")
-		o.Budget, o.Runs, o.Patience = new(check.Budget), 12, 2*time.Second
+		o.Budget, o.Runs, o.Patience = new(terms.Budget), 12, 2*time.Second
 		out := mustCheck(t, o)
 		expect(t, out, judge.Progress, "")
 		if len(out.rejected) > 0 {
@@ -340,7 +341,7 @@ func TestOptions(t *testing.T) {
 	t.Run("a race that does not recur gets a note", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "warm-race")
-		o.Budget, o.Isolate, o.Clients, o.Rounds, o.Runs, o.Patience = new(check.Budget), true, 2, 1, 8, 2*time.Second
+		o.Budget, o.Isolate, o.Clients, o.Rounds, o.Runs, o.Patience = new(terms.Budget), true, 2, 1, 8, 2*time.Second
 		if out := mustCheck(t, o); out.Finding != nil || !strings.Contains(fmt.Sprint(out.doubts()), "Look for a race") {
 			t.Error("want no violation and a note on the race")
 		}
@@ -373,13 +374,13 @@ func TestListen(t *testing.T) {
 	}
 	address := l.Addr().String()
 	o := options(lock, "no-recheck", address)
-	o.Listen, o.Budget = address, &check.Budget{check.Crash: 1}
+	o.Listen, o.Budget = address, &terms.Budget{terms.Crash: 1}
 	if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), "the port is in use") {
 		t.Errorf("with the port taken, got the error %v", err)
 	}
 	l.Close()
 	expect(t, mustCheck(t, o), judge.Exclusion, "predecessor-died")
-	o.Command[1], o.Budget, o.Runs = "correct", &check.Budget{check.Expiry: 1}, 6
+	o.Command[1], o.Budget, o.Runs = "correct", &terms.Budget{terms.Expiry: 1}, 6
 	expect(t, mustCheck(t, o), "", "")
 }
 

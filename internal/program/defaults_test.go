@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
@@ -78,7 +78,7 @@ func TestFailedReleaseMayFinishInBackground(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "late-cleanup")
-	o.Budget = &check.Budget{check.LostRequest: 1}
+	o.Budget = &terms.Budget{terms.LostRequest: 1}
 	o.Runs = 12
 	out := mustCheck(t, o)
 	expect(t, out, "", "")

@@ -3,20 +3,19 @@ package program
 import (
 	"slices"
 	"strings"
-	"time"
 
-	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/text/termtext"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
 // A Finding is a confirmed violation.
 type Finding struct {
-	Run      *scenarios.Recording
-	Steps    *check.Finding // the run without its explanation
+	Steps    *trace.Trace // the run that has the violation
+	Told     *trace.Trace // the same run, with the explanation at its end, so that every view has it
+	Heading  string       // the title of a recording of Told, in English
+	Summary  string       // the goal of that recording, in English
 	Schedule Schedule
 	Source   Source
 
@@ -33,11 +32,11 @@ type confirmation struct {
 	replays, reproduced int
 }
 
-// newFinding words the violation of a confirmation. Its recording ends with the explanation, so that every view has it.
+// newFinding words the violation of a confirmation.
 func newFinding(r *confirmation, v *judge.Violation) *Finding {
 	f := &Finding{Schedule: r.schedule, Replays: r.replays, Reproduced: r.reproduced, violation: v, explanation: explain(v)}
 	found := checkText.English().T("run.found", "violation", propertyMessages(v.Property).English().T("violation."+string(v.Property)))
-	f.Steps = &check.Finding{Run: conclude(r.trace, found)}
+	f.Steps = conclude(r.trace, found)
 	f.Source = r.locations.source(f.Steps)
 	ending := slices.Clone(f.explanation)
 	for _, st := range f.Source.Stacks {
@@ -45,20 +44,20 @@ func newFinding(r *confirmation, v *judge.Violation) *Finding {
 			ending = append(ending, english.T("run.position", "who", st.Client, "position", displayLine(st.Frames[0].String())))
 		}
 	}
-	f.Run = conclude(f.Steps.Run.Trace, ending...)
-	f.Run.Plan.Scenario.Title = english.T("run.title", "title", englishTitle(v))
-	f.Run.Plan.Scenario.Goal = termtext.Escape(strings.Join(ending, " "))
+	f.Told = conclude(f.Steps, ending...)
+	f.Heading = english.T("run.title", "title", englishTitle(v))
+	f.Summary = termtext.Escape(strings.Join(ending, " "))
 	return f
 }
 
-// conclude returns a recording of t that ends with some narration. That may quote the program, and is escaped because
+// conclude returns a copy of t that ends with some narration. That may quote the program, and is escaped because
 // a trace that has control characters cannot be saved.
-func conclude(t *trace.Trace, sentences ...string) *scenarios.Recording {
+func conclude(t *trace.Trace, sentences ...string) *trace.Trace {
 	t = t.Clone()
 	for _, text := range sentences {
 		t.Add(&trace.Event{At: t.End(), Kind: trace.Say, Node: trace.NoNode, Peer: trace.NoNode, Cause: -1, Text: termtext.Escape(text)})
 	}
-	return scenarios.FromCapture(t, 2*time.Second, nil)
+	return t
 }
 
 // Property describes the violation without its cause, which is uncertain until the schedule has been shrunk.

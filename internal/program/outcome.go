@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 )
@@ -78,12 +78,12 @@ func (t *totals) add(r *result) {
 	t.allowedExit = cmp.Or(t.allowedExit, r.allowedExit)
 }
 
-// Status returns the verdict. Random schedules prove nothing, so it is never [check.Pass].
-func (out *Outcome) Status() check.Status {
+// Status returns the verdict. Random schedules prove nothing, so it is never [terms.Pass].
+func (out *Outcome) Status() terms.Status {
 	if out.Finding != nil {
-		return check.Fail
+		return terms.Fail
 	}
-	return check.Inconclusive
+	return terms.Inconclusive
 }
 
 // Verdict returns the verdict and its reason.
@@ -163,10 +163,10 @@ func (out *Outcome) neverTimedOut() bool {
 }
 
 // Details describes what the verdict covers and what it omits.
-func (out *Outcome) Details() (all []check.Detail) {
+func (out *Outcome) Details() (all []terms.Detail) {
 	add := func(label string, lines ...string) {
 		if len(lines) > 0 && lines[0] != "" {
-			all = append(all, check.Detail{Label: label, Lines: lines})
+			all = append(all, terms.Detail{Label: label, Lines: lines})
 		}
 	}
 	add(checkText.T("label.properties"), msg.T("properties"))
@@ -200,7 +200,7 @@ func (out *Outcome) bounds() string {
 		var counts []string
 		for f, n := range o.Budget {
 			if n > 0 {
-				counts = append(counts, checkText.For("zookeeper").N("fault."+check.Fault(f).String(), n))
+				counts = append(counts, checkText.For("zookeeper").N("fault."+terms.Fault(f).String(), n))
 			}
 		}
 		faults = checkText.T("bounds.no-faults")
@@ -251,7 +251,7 @@ func (out *Outcome) assumptions() []string {
 }
 
 // budget returns the most faults of each kind in one run.
-func (out *Outcome) budget() (b check.Budget) {
+func (out *Outcome) budget() (b terms.Budget) {
 	if out.options.Budget != nil {
 		return *out.options.Budget
 	}

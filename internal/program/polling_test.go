@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
@@ -36,7 +36,7 @@ func TestExpiryBetweenPolls(t *testing.T) {
 	program := buildPoller(t)
 	search := func(variant string) Options {
 		o := options(program, variant)
-		o.Budget = &check.Budget{check.Expiry: 1}
+		o.Budget = &terms.Budget{terms.Expiry: 1}
 		o.Runs = defaultRuns // a chosen number is not cut short on a slow machine
 		return o
 	}

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"lockstep/internal/realio/supervise"
-	"lockstep/internal/text/mistake"
+	"lockstep/internal/text/termtext"
 )
 
 const (
@@ -60,7 +60,7 @@ func parseLine(line string) (answers []answer, output string) {
 }
 
 // displayLine shortens a line of the program's output.
-func displayLine(line string) string { return mistake.Abridge(line, maxLineLen) }
+func displayLine(line string) string { return termtext.Abridge(line, maxLineLen) }
 
 // A process is a running copy of the user's program.
 type process struct {

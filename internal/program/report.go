@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 )
 
@@ -17,12 +17,12 @@ var cases = []struct {
 	{0, "no-faults"},
 	{longHold, "long-hold"},
 	{try, "timeout"},
-	{crash, check.Crash.String()},
-	{loseRequest, check.LostRequest.String()},
-	{loseReply, check.LostReply.String()},
+	{crash, terms.Crash.String()},
+	{loseRequest, terms.LostRequest.String()},
+	{loseReply, terms.LostReply.String()},
 	{burst, "burst"},
-	{disconnect, check.LostConnection.String()},
-	{expire, check.Expiry.String()},
+	{disconnect, terms.LostConnection.String()},
+	{expire, terms.Expiry.String()},
 }
 
 // caseName returns the name of the case to which a fault belongs.
@@ -53,7 +53,7 @@ type caseTotals struct {
 // A Case is the result of the schedules that have one kind of fault.
 type Case struct {
 	Name     string       `json:"case"`
-	Verdict  check.Status `json:"verdict"`
+	Verdict  terms.Status `json:"verdict"`
 	Runs     int          `json:"runs"`               // schedules that ended without a violation
 	Findings []int        `json:"findings,omitempty"` // numbers of the findings that it shows, counting from 1
 	Summary  string       `json:"summary"`
@@ -64,12 +64,12 @@ type Case struct {
 func (out *Outcome) Cases() (all []Case) {
 	for _, c := range cases {
 		t := out.cases[c.action]
-		row := Case{Name: c.name, Verdict: check.Inconclusive, Runs: t.clean}
+		row := Case{Name: c.name, Verdict: terms.Inconclusive, Runs: t.clean}
 		var titles []string
 		for i, f := range out.Findings {
 			shows := func(v *judge.Violation) bool { return out.findingFor(v) == f }
 			if f.Schedule.mainFault() == c.action || slices.ContainsFunc(t.violations, shows) {
-				row.Verdict = check.Fail
+				row.Verdict = terms.Fail
 				row.Findings = append(row.Findings, i+1)
 				titles = append(titles, msg.T("case.finding", "n", i+1, "title", f.Title()))
 			}
@@ -116,7 +116,7 @@ func (out *Outcome) findingFor(v *judge.Violation) *Finding {
 // Report is the machine-readable outcome of a check. Its runs are the schedules that ended without a violation, and the
 // fields that describe a violation belong to the first finding.
 type Report struct {
-	check.Report
+	terms.Report
 	Notes       []string        `json:"notes,omitempty"`
 	LongestWait int64           `json:"longest_wait_ms"`
 	Schedule    string          `json:"schedule,omitempty"`
@@ -146,8 +146,9 @@ type FindingReport struct {
 	Chapter     int            `json:"chapter,omitempty"`
 }
 
-// Report returns the report of the outcome. command returns the command line that opens a finding.
-func (out *Outcome) Report(command func(*Finding) string) Report {
+// Report returns the report of the outcome. command returns the command line that opens a finding, and chapter the number of
+// the chapter with a name.
+func (out *Outcome) Report(command func(*Finding) string, chapter func(name string) int) Report {
 	o := out.options
 	r := Report{
 		Notes:       out.notes(),
@@ -167,7 +168,7 @@ func (out *Outcome) Report(command func(*Finding) string) Report {
 		r.Processes = append(r.Processes, clientName(i))
 	}
 	for f, n := range out.budget() {
-		r.Faults[check.Fault(f).String()] = n
+		r.Faults[terms.Fault(f).String()] = n
 	}
 	if f := out.Finding; f != nil {
 		r.setFirstFinding(f)
@@ -180,7 +181,7 @@ func (out *Outcome) Report(command func(*Finding) string) Report {
 		r.Report.NotTried = append(r.Report.NotTried, f.String())
 	}
 	for _, f := range out.Findings {
-		r.Findings = append(r.Findings, f.report(command(f)))
+		r.Findings = append(r.Findings, f.report(command(f), chapter(f.Chapter())))
 	}
 	if o.AllFaults {
 		r.Cases = out.Cases()
@@ -199,7 +200,7 @@ func (r *Report) setFirstFinding(f *Finding) {
 	r.Source = f.Source
 }
 
-func (f *Finding) report(command string) FindingReport {
+func (f *Finding) report(command string, chapter int) FindingReport {
 	return FindingReport{
 		Title:       englishTitle(f.violation),
 		Property:    f.violation.Property,
@@ -212,6 +213,6 @@ func (f *Finding) report(command string) FindingReport {
 		Replays:     f.Replays,
 		Reproduced:  f.Reproduced,
 		Lesson:      f.Lesson(),
-		Chapter:     f.Chapter(),
+		Chapter:     chapter,
 	}
 }

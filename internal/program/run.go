@@ -2,7 +2,6 @@ package program
 
 import (
 	"context"
-	"net"
 	"slices"
 	"time"
 
@@ -12,10 +11,7 @@ import (
 	"lockstep/trace/fault"
 )
 
-const (
-	maxPrinted       = 40  // lines of each client's output in a trace
-	maxStepsPerRound = 100 // steps that make progress, for each client and round
-)
+const maxStepsPerRound = 100 // steps that make progress, for each client and round
 
 // A run executes one schedule against its own server. Its state belongs to the goroutine that calls execute; other
 // goroutines use post.
@@ -27,7 +23,7 @@ type run struct {
 	host    *host
 	server  *zkserver.Manual
 	clients []*client
-	events  chan func()
+	events  chan event
 	done    chan struct{}
 	stall   stall
 
@@ -64,17 +60,9 @@ type result struct {
 
 // execute replays script, and then lets s choose the steps until all clients have finished.
 func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule, s *strategy) *run {
-	r := &run{checker: ch, pace: p, ctx: ctx, host: h, events: make(chan func(), 64), done: make(chan struct{})}
-	r.racing = script.has(awaitTimeout)
-	r.server = zkserver.NewManual(ch.ZooKeeper, ch.TTL, msg.English().T("run.start"))
-	r.trace = r.server.Trace()
-	r.record = &judge.Record{Layout: ch.layout.Layout}
-	r.seen = judge.NewState(r.record.Layout, judge.Knowledge{})
+	r := ch.newRun(ctx, h, p)
 	defer r.close()
-	for _, path := range ch.layout.parents {
-		r.server.Mkdir(path)
-	}
-	r.resetStall()
+	r.racing = script.has(awaitTimeout)
 	for _, st := range script {
 		r.replay(st)
 	}
@@ -138,44 +126,6 @@ func (r *run) giveLastChance(c *client) {
 		st.action = tryLong
 	}
 	r.apply(st)
-}
-
-func (r *run) close() {
-	if r.restStep > 0 && r.steps[r.restStep:].faults() == 0 {
-		r.steps = r.steps[:r.restStep] // a replay must rest too, and then takes these steps by itself
-	}
-	r.record.Schedule = r.steps.String()
-	r.verdict = judge.Judge(r.record, r.learn(r.record))
-	if v := r.verdict.Violation; v != nil {
-		r.steps = r.steps.reproducing(v)
-		r.locateViolation(v)
-	} else if r.seen.Violation != nil { // other runs excuse it
-		r.abandoned = msg.T("abandoned.excused")
-	}
-	close(r.done)
-	for _, c := range r.clients {
-		c.process.subscribe(c.id, nil, nil)
-		c.process.call(c.id, "close")
-	}
-	if r.server.RejectedTTL() {
-		r.rejectedTTL.Store(true)
-	}
-	r.server.Close()
-}
-
-// post queues f for the run's goroutine. It reports whether the run is still in progress.
-func (r *run) post(f func()) bool {
-	select {
-	case <-r.done:
-		return false
-	default:
-	}
-	select {
-	case r.events <- f:
-		return true
-	case <-r.done:
-		return false
-	}
 }
 
 func (r *run) over() bool { return r.seen.Violation != nil || r.abandoned != "" || r.ctx.Err() != nil }
@@ -371,64 +321,6 @@ func (r *run) inject(c *client, a action) {
 	if a != crash {
 		r.flush(c)
 		r.stopWaiting(c)
-	}
-}
-
-// open adds a client and waits until it is ready.
-func (r *run) open() {
-	r.add(judge.Event{Kind: judge.Open, Client: len(r.clients)})
-	c := &client{Client: r.seen.Clients[len(r.clients)], id: r.host.newClientID(), node: r.server.AddClient()}
-	c.name = r.trace.Name(c.node)
-	c.process = r.host.processes[c.Index%len(r.host.processes)]
-	port := r.fixedPort
-	var owner *client // nil for a shared port
-	if port == nil {
-		var err error
-		if port, err = r.host.newPort(); err != nil {
-			r.fail(err)
-			return
-		}
-		owner = c
-	}
-	port.handler.Store(new(func(nc net.Conn) { r.readConn(owner, nc) }))
-	r.clients = append(r.clients, c)
-	r.steps = append(r.steps, step{client: c.Index, action: open})
-	var onOutput func(string)
-	if r.showOutput {
-		onOutput = func(line string) { r.post(func() { r.recordOutput(c, line) }) }
-	}
-	c.process.subscribe(c.id, func(a answer) { r.post(func() { r.handleAnswer(c, a) }) }, onOutput)
-	c.process.call(c.id, "open "+port.address())
-	r.resetStall()
-	r.wait(func() bool { return !c.Busy() || r.stalled() })
-	if c.Busy() && !r.over() {
-		r.observeStall()
-	}
-	r.awaitConnections(c)
-}
-
-// awaitConnections waits for the connections that a new client's library makes in the background. On a shared port, only
-// their order shows whose they are, so the client that runs alone establishes how many to expect.
-func (r *run) awaitConnections(c *client) {
-	if r.fixedPort != nil && r.alone {
-		r.wait(func() bool {
-			if len(c.links) > 0 {
-				return r.silence(c) > r.quiet/4
-			}
-			return r.silence(c) > r.quiet
-		})
-		r.layout.linksInOpen = len(c.links)
-	} else {
-		r.wait(func() bool { return len(c.links) >= r.layout.linksInOpen || r.silence(c) > r.patience })
-	}
-}
-
-func (r *run) recordOutput(c *client, line string) {
-	running := c.Phase != trace.NotStarted && !c.Crashed
-	if running && c.printed < maxPrinted && !libraryLog.MatchString(line) {
-		c.printed++
-		r.observe(c, judge.Event{Kind: judge.Printed, Text: line})
-		r.say(msg.English().T("run.prints", "who", c.name, "line", line))
 	}
 }
 

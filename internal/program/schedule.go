@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
@@ -53,16 +53,16 @@ var eventKinds = map[action]judge.Kind{
 }
 
 // faultActions holds the action for each supported fault.
-var faultActions = [check.NumFaults]action{
-	check.Crash:          crash,
-	check.Expiry:         expire,
-	check.LostConnection: disconnect,
-	check.LostRequest:    loseRequest,
-	check.LostReply:      loseReply,
+var faultActions = [terms.NumFaults]action{
+	terms.Crash:          crash,
+	terms.Expiry:         expire,
+	terms.LostConnection: disconnect,
+	terms.LostRequest:    loseRequest,
+	terms.LostReply:      loseReply,
 }
 
 // Supports reports whether a fault can be injected into a program.
-func Supports(f check.Fault) bool { return f < check.NumFaults && faultActions[f] != 0 }
+func Supports(f terms.Fault) bool { return f < terms.NumFaults && faultActions[f] != 0 }
 
 // isFault reports whether the action is a fault. A timeout, a long hold, high sequence numbers and a sweep count as faults.
 func (a action) isFault() bool {
@@ -173,11 +173,11 @@ func ParseSchedule(text string) (s Schedule, err error) {
 		if st.action == open {
 			opened++
 		}
-		unavailable := number > min(opened, check.MaxClients)
+		unavailable := number > min(opened, terms.MaxClients)
 		outOfOrder := st.action == open && number != opened
 		if unavailable || outOfOrder {
 			const rule = "at most %d clients can be used, and each must first be opened, in order"
-			return nil, fmt.Errorf("step %d: "+rule, i+1, check.MaxClients)
+			return nil, fmt.Errorf("step %d: "+rule, i+1, terms.MaxClients)
 		}
 		s = append(s, st)
 	}

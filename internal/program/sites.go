@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 	"lockstep/trace"
@@ -107,7 +107,7 @@ func (o *Options) tourStrategy(p probe) *strategy {
 	s.slowVictim = true
 	s.tour = &tour{probe: p}
 	if p.action == burst && o.Budget != nil {
-		s.tour.losses = o.Budget[check.LostRequest]
+		s.tour.losses = o.Budget[terms.LostRequest]
 	}
 	return s
 }
@@ -219,10 +219,10 @@ func (o *Options) siteFaults() (faults []action) {
 			faults = append(faults, faultActions[f])
 		}
 	}
-	if o.Budget[check.LostRequest] > 1 {
+	if o.Budget[terms.LostRequest] > 1 {
 		faults = append(faults, burst)
 	}
-	if o.Budget[check.Expiry] > 0 {
+	if o.Budget[terms.Expiry] > 0 {
 		faults = append(faults, expireInGap)
 	}
 	return faults
@@ -396,8 +396,8 @@ func (cov *coverage) explainOutlasted() string {
 		return ""
 	}
 	shortest := slices.Min(slices.Collect(maps.Values(cov.outlasted)))
-	advice := msg.T("note.outlasted.longer", "n", check.MaxFaults)
-	if shortest >= check.MaxFaults {
+	advice := msg.T("note.outlasted.longer", "n", terms.MaxFaults)
+	if shortest >= terms.MaxFaults {
 		advice = msg.T("note.outlasted.longest")
 	}
 	return i18n.JoinSentences(msg.N("note.outlasted", len(cov.outlasted), "losses", shortest), advice)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
@@ -21,12 +21,12 @@ func TestSitesAreCovered(t *testing.T) {
 		"getChildren #2 of acquire"}
 	for _, c := range []struct {
 		name   string
-		budget *check.Budget
+		budget *terms.Budget
 		faults []string
 	}{
 		{"by default", nil, []string{"lost-request", "lost-reply", "burst", "expiry-between-requests"}},
-		{"with a fault flag", &check.Budget{check.Crash: 1, check.LostReply: 1}, []string{"crash", "lost-reply"}},
-		{"with several lost requests", &check.Budget{check.LostRequest: 2}, []string{"lost-request", "burst"}},
+		{"with a fault flag", &terms.Budget{terms.Crash: 1, terms.LostReply: 1}, []string{"crash", "lost-reply"}},
+		{"with several lost requests", &terms.Budget{terms.LostRequest: 2}, []string{"lost-request", "burst"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -38,7 +38,7 @@ func TestSitesAreCovered(t *testing.T) {
 				t.Errorf("found the sites %s, want %s", got, queueSites)
 			}
 			var faults []string
-			for _, row := range out.Report(nil).Sites {
+			for _, row := range out.Report(nil, nil).Sites {
 				faults = append(faults, row.Fault)
 				if row.Fault == "expiry-between-requests" { // it has other sites; see TestEveryGapIsProbed
 					continue
@@ -55,7 +55,7 @@ func TestSitesAreCovered(t *testing.T) {
 				t.Errorf("the sites got %q, want %q", faults, c.faults)
 			}
 			for p, losses := range out.coverage.outlasted {
-				if c.budget != nil && losses != c.budget[check.LostRequest] {
+				if c.budget != nil && losses != c.budget[terms.LostRequest] {
 					t.Errorf("the burst at %v lost %d requests", p.site, losses)
 				}
 			}

@@ -159,7 +159,7 @@ func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 		case "curator-leader-latch":
 			// If a disconnection or an expiry fails its create, the latch creates a znode when it reconnects, and another when
 			// it retries. It can become the leader with the first, delete it in favor of the second, and go on leading.
-			return v.Property == judge.Exclusion && holderReplacedZnode(f.Run.Trace)
+			return v.Property == judge.Exclusion && holderReplacedZnode(f.Told)
 		}
 		return false
 	}

@@ -137,31 +137,6 @@ func (r *run) silence(c *client) ticks { return r.host.now() - c.activeAt }
 
 func (r *run) sinceProgress() ticks { return r.host.now() - r.stall.since }
 
-// wait handles events until the condition holds or the run is over.
-func (r *run) wait(until func() bool) {
-	for pause := r.grace; ; {
-		for n := len(r.events); n > 0 && !r.over(); n-- {
-			(<-r.events)()
-		}
-		r.serveBackground()
-		r.observeExits()
-		r.observeTick()
-		for r.seen.NeedsSurvey() && !r.surveying && !r.over() {
-			r.survey(r.clients[0], 0)
-		}
-		if r.over() || until() {
-			return
-		}
-		select {
-		case f := <-r.events:
-			f()
-			pause = r.grace
-		case <-time.After(pause):
-			pause = tick
-		}
-	}
-}
-
 // settle waits until every client has probably reacted to the latest step.
 func (r *run) settle() {
 	r.wait(func() bool { return !slices.ContainsFunc(r.clients, r.reacting) })

@@ -1,7 +1,7 @@
 package program
 
 import (
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/i18n"
 )
 
@@ -9,10 +9,10 @@ import (
 var impossibleFaults = []string{"server-outage", "server-failover", "partition", "pause", "restart", "delete", "clock-jump"}
 
 // OmittedFaults returns the faults that Lockstep can inject into a program, but that the options have left out.
-func (out *Outcome) OmittedFaults() (omitted []check.Fault) {
+func (out *Outcome) OmittedFaults() (omitted []terms.Fault) {
 	for f, a := range faultActions {
 		if a != noAction && !out.shouldInject(a) {
-			omitted = append(omitted, check.Fault(f))
+			omitted = append(omitted, terms.Fault(f))
 		}
 	}
 	return omitted

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -17,11 +17,11 @@ func TestOmittedFaultsAreNamed(t *testing.T) {
 	}{
 		"default":    {Options{}, nil},
 		"all faults": {Options{AllFaults: true}, nil},
-		"a budget":   {Options{Budget: &check.Budget{check.Crash: 1, check.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
+		"a budget":   {Options{Budget: &terms.Budget{terms.Crash: 1, terms.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
 		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D")}, []string{"crash", "expiry", "lost-reply", "lost-request"}},
 	} {
 		out := &Outcome{options: c.options}
-		if got := slices.Sorted(slices.Values(out.Report(nil).Report.NotTried)); !slices.Equal(got, c.want) {
+		if got := slices.Sorted(slices.Values(out.Report(nil, nil).Report.NotTried)); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the report has %q, want %q", name, got, c.want)
 		}
 		details := fmt.Sprint(out.Details())

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/check"
 	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
@@ -155,10 +154,10 @@ func labelled(stacks []stack, label string) []stack {
 }
 
 // source matches the served requests with the lines of the counterexample.
-func (l *locations) source(f *check.Finding) Source {
+func (l *locations) source(t *trace.Trace) Source {
 	frames := map[trace.Time][]Frame{}
 	isBackground := map[trace.Time]bool{}
-	cursor := f.Run.Trace.Cursor()
+	cursor := t.Cursor()
 	next := 0
 	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
 		for next < len(l.served) && l.served[next].event <= e.N {
@@ -172,7 +171,7 @@ func (l *locations) source(f *check.Finding) Source {
 		}
 	}
 	s := Source{Stacks: l.stacks, senders: map[trace.Time]Frame{}, last: map[string]story.Line{}}
-	for line := range f.Transcript() {
+	for line := range story.Counterexample(t) {
 		if line.Arrow != "→" || isBackground[line.At] {
 			continue
 		}

@@ -3,7 +3,7 @@ package program
 import (
 	"slices"
 
-	"lockstep/internal/check"
+	"lockstep/internal/check/terms"
 )
 
 // noAction selects the schedules in which Lockstep only lets the clients run.
@@ -11,8 +11,8 @@ const noAction action = 0
 
 // WithoutFaults describes how the lock behaves when nothing fails. A report starts with it, because users meet that behavior
 // every day, and a finding that needs a rare fault must not hide it. It has no lines if the check has seen nothing of it.
-func (out *Outcome) WithoutFaults() check.Detail {
-	return check.Detail{
+func (out *Outcome) WithoutFaults() terms.Detail {
+	return terms.Detail{
 		Label: msg.T("label.no-faults"),
 		Lines: slices.Concat(out.resultWithoutFaults(), out.waitingNotes(), out.timeoutNotes()),
 	}

@@ -2,11 +2,9 @@ package program
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 )
@@ -107,12 +105,9 @@ func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
 // Title describes the bug in one clause.
 func (f *Finding) Title() string { return i18n.Text(englishTitle(f.violation)) }
 
-// Chapter returns the number of the course's chapter that teaches the bug, or 0.
-func (f *Finding) Chapter() int {
-	return 1 + slices.IndexFunc(course.Chapters(), func(c *course.Chapter) bool { return c.Name == chapterName(f.violation) })
-}
-
-func chapterName(v *judge.Violation) string {
+// Chapter returns the name of the course's chapter that teaches the bug, or "".
+func (f *Finding) Chapter() string {
+	v := f.violation
 	chapter := topics[v.Symptom].chapter
 	if chapter != "" && v.Symptom != judge.Theft {
 		return chapter

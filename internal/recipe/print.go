@@ -3,7 +3,7 @@ package recipe
 import (
 	"strings"
 
-	"lockstep/internal/text/mistake"
+	"lockstep/internal/text/termtext"
 
 	"go.starlark.net/starlark"
 )
@@ -43,5 +43,5 @@ func printedLine(args starlark.Tuple, separator string) string {
 		}
 	}
 	line := strings.ReplaceAll(strings.Join(parts, separator), "\n", " ")
-	return mistake.Abridge(line, maxPrintLength)
+	return termtext.Abridge(line, maxPrintLength)
 }

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/recipe/instrument"
 	"lockstep/internal/text/mistake"
+	"lockstep/internal/text/termtext"
 )
 
 // builtin is a function that Lockstep provides to recipes. It implements [starlark.Callable].
@@ -276,9 +277,9 @@ func describeValue(v starlark.Value) string {
 	case statValue:
 		return "a stat"
 	case starlark.String: // the closing quote stays, because only a whole quotation is safe from translation
-		return starlark.String(mistake.Abridge(string(v), maxShownRunes)).String()
+		return starlark.String(termtext.Abridge(string(v), maxShownRunes)).String()
 	case starlark.Int, starlark.Float, starlark.Bool, starlark.NoneType, znodeMode, lostReply:
-		return mistake.Abridge(v.String(), maxShownRunes)
+		return termtext.Abridge(v.String(), maxShownRunes)
 	}
 	return "a " + v.Type()
 }

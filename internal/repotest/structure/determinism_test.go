@@ -23,7 +23,7 @@ const allowedModulePackages = `scenarios trace trace/fault zk internal/course/bo
 	internal/database/sqlclient
 	internal/analysis/cause internal/analysis/cause/fromtrace internal/analysis/fact internal/analysis/findings internal/analysis/recap
 	internal/analysis/status internal/analysis/story internal/analysis/traceindex internal/analysis/view
-	internal/record/label internal/record/recipelog internal/text/mistake internal/text/textfile
+	internal/record/label internal/record/recipelog internal/text/mistake internal/text/termtext internal/text/textfile
 	internal/zookeeper/fourletter internal/zookeeper/wire internal/zookeeper/zktrace`
 
 // allowedImports lists the packages from outside this module whose names may all be used.
@@ -44,7 +44,6 @@ var allowedNames = map[string]string{
 var exemptions = map[string]string{
 	"internal/check/check.go":            "context.WithDeadline time.Until", // divides the caller's time limit
 	"internal/recipe/warnings_values.go": "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
-	"sim/runtime_panic.go":               "lockstep/internal/text/termtext", // logs a panic, which no run reads
 	"fakezk/zkcore/index.go":             "maphash.MakeSeed",                // affects only the placement of entries in an index
 }
 

@@ -83,14 +83,6 @@ func excerpt(line string, column int) (string, int) {
 	return cut, column
 }
 
-// Abridge returns the first n characters of a text, with an ellipsis if it has more.
-func Abridge(text string, n int) string {
-	if characters := []rune(text); len(characters) > n {
-		return string(characters[:n]) + "…"
-	}
-	return text
-}
-
 // Visible replaces tabs with → and unprintable characters with U+FFFD, so that an error can safely quote its input.
 func Visible(text string) string {
 	return strings.Map(func(r rune) rune {

@@ -98,7 +98,7 @@ func (n *Node) String() string {
 // Quote quotes text for an error message, truncating it if it is long.
 func Quote(text string) string {
 	const limit = 60
-	return fmt.Sprintf("%q", mistake.Abridge(text, limit))
+	return fmt.Sprintf("%q", termtext.Abridge(text, limit))
 }
 
 // Parse converts a YAML file into mappings, lists and scalars, with aliases resolved.

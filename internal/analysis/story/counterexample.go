@@ -1,24 +1,25 @@
-package check
+package story
 
 import (
 	"iter"
+	"regexp"
 
-	"lockstep/internal/analysis/story"
 	"lockstep/trace"
 )
 
-// Transcript returns the narration of the counterexample. Unlike a lesson's narration, it includes retries and
-// renewals, because any of them may cause the violation. It omits a retry or renewal only if it repeats an earlier one
+var digitRun = regexp.MustCompile(`[0-9]+`)
+
+// Counterexample returns the narration of a run that violates a property. Unlike a lesson's narration, it includes retries
+// and renewals, because any of them may cause the violation. It omits a retry or renewal only if it repeats an earlier one
 // and nothing else has happened in between.
-func (f *Finding) Transcript() iter.Seq[story.Line] {
-	t := f.Run.Trace
+func Counterexample(t *trace.Trace) iter.Seq[Line] {
 	type message struct {
 		node      trace.Node
 		kind      trace.EventKind
 		text, err string
 	}
-	return func(yield func(story.Line) bool) {
-		narrator := story.Of(t)
+	return func(yield func(Line) bool) {
+		narrator := Of(t)
 		shown := map[message]bool{}
 		c := t.Cursor()
 		for e, ok := c.Next(); ok; e, ok = c.Next() {
@@ -34,7 +35,7 @@ func (f *Finding) Transcript() iter.Seq[story.Line] {
 			}
 			event.Msg.Again = false
 			if e.Msg.Again {
-				m := message{e.Node, e.Kind, digitsPattern.ReplaceAllString(e.Msg.Text, ""), e.Msg.Err}
+				m := message{e.Node, e.Kind, digitRun.ReplaceAllString(e.Msg.Text, ""), e.Msg.Err}
 				if shown[m] && !leadsToProgress(t, e.Node, e.N+1) {
 					continue
 				}
