@@ -85,7 +85,7 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 
 // run executes the schedules until ctx ends. Its inquiries continue until inquiryCtx ends.
 func (s *search) run(ctx, inquiryCtx context.Context) {
-	coverage := s.findSites(ctx)
+	coverage := s.findSites(func(tour *strategy) *run { return s.runOne(ctx, tour) })
 	s.start = time.Now()
 	s.mu.Lock()
 	s.out.totals = totals{}
@@ -109,6 +109,14 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.out.tooBusy = mostWereDelayed(looks)
+}
+
+// runOne executes a single run. It returns nil if ctx has ended, or the program cannot start.
+func (s *search) runOne(ctx context.Context, strategy *strategy) (r *run) {
+	s.hosts.runAll(ctx, 1, func(int) bool { return true }, func(_ int, h *host) {
+		r = s.execute(ctx, h, s.searchPace(), nil, strategy)
+	})
+	return r
 }
 
 // isOutOfTime reports whether the search is slow by nature, and has had its time.

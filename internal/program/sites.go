@@ -1,7 +1,6 @@
 package program
 
 import (
-	"context"
 	"maps"
 	"slices"
 
@@ -257,16 +256,17 @@ func newCoverage(faults []action) coverage {
 	}
 }
 
-// findSites runs a tour without faults, and plans the probes. It leaves any violation to the schedules that follow.
-func (s *search) findSites(ctx context.Context) coverage {
-	cov := newCoverage(s.siteFaults())
+// findSites runs tours without faults, and plans the probes. It leaves any violation to the schedules that follow. run
+// executes one tour, and returns nil if it cannot.
+func (ch *checker) findSites(run func(*strategy) *run) coverage {
+	cov := newCoverage(ch.siteFaults())
 	if cov.faults == nil {
 		return cov
 	}
-	strategy := s.tourStrategy(probe{})
-	s.hosts.runAll(ctx, 1, func(int) bool { return true }, func(_ int, h *host) {
-		s.layout.noteFeatures(s.execute(ctx, h, s.searchPace(), nil, strategy))
-	})
+	strategy := ch.tourStrategy(probe{})
+	if r := run(strategy); r != nil {
+		ch.layout.noteFeatures(r)
+	}
 	dependsOnTiming := func(at site) bool { return strategy.tour.polled && !at.uncontended && at.nth > maxPolledSites }
 	cov.tour = strategy.tour
 	cov.sites = slices.DeleteFunc(strategy.tour.sites, dependsOnTiming)
