@@ -128,7 +128,8 @@ func (t *Tree) create(path string, mode zk.Mode, size int, client Client, zxid i
 
 func (t *Tree) setData(path string, s *zk.Stat, cause int) {
 	z := t.entry(path)
-	if s.Mzxid <= max(z.mzxid, z.deleteZxid) {
+	isLaterInMulti := z.exists && s.Mzxid == z.mzxid && s.Version > z.version // the operations of a multi share one zxid
+	if s.Mzxid <= max(z.mzxid, z.deleteZxid) && !isLaterInMulti {
 		return
 	}
 	z.mzxid, z.version, z.size, z.setEvent = s.Mzxid, s.Version, s.DataLength, cause
@@ -194,6 +195,18 @@ func (t *Tree) OwnedBy(session int64) []string {
 	var paths []string
 	for path, z := range t.nodes {
 		if z.exists && z.owner == session && session != 0 {
+			paths = append(paths, path)
+		}
+	}
+	slices.Sort(paths)
+	return paths
+}
+
+// EmptyContainers returns the sorted paths of the container znodes that have no known children.
+func (t *Tree) EmptyContainers() []string {
+	var paths []string
+	for path, z := range t.nodes {
+		if z.exists && z.mode == trace.ContainerZnode && len(z.children) == 0 {
 			paths = append(paths, path)
 		}
 	}
