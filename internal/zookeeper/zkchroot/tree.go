@@ -74,6 +74,11 @@ func (c Root) Create(s Session, tree []zk.Znode) (mayExist bool, err error) {
 	return true, nil
 }
 
+// AdvanceSequence adds steps to the sequence number of a znode's next child. It triggers the watches on the znode's children.
+func (c Root) AdvanceSequence(s Session, path string, steps int) error {
+	return createAndDelete(s, zk.Join(c.Resolve(path), rand.Text()), steps)
+}
+
 // createAndDelete creates a znode and deletes it again, a number of times.
 func createAndDelete(s Session, path string, times int) error {
 	pair := []zk.Request{zk.NewCreate(path, nil, zk.Persistent, nil, 0), &zk.DeleteRequest{Path: path, Version: zk.AnyVersion}}

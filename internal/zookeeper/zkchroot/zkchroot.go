@@ -100,6 +100,10 @@ func pathsOf(r zk.Request) (fields []pathField) {
 		for _, op := range r.Ops {
 			fields = slices.Concat(fields, pathsOf(op))
 		}
+	case *wire.MultiReadRequest:
+		for _, op := range r.Ops {
+			fields = slices.Concat(fields, pathsOf(op))
+		}
 	case *wire.GetEphemeralsRequest:
 		fields = append(fields, pathField{path: &r.Prefix})
 	case *wire.SetWatchesRequest:
