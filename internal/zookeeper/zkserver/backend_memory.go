@@ -92,7 +92,7 @@ func (mb memoryBackend) observe(r *recorder) {
 		mb.core.SetObserver(nil)
 		return
 	}
-	r.add(trace.Event{Kind: trace.Work, Node: r.node, Peer: trace.NoNode, Cause: -1, Work: trace.WorkInfo{Kind: trace.Starts}})
+	r.recordWork(trace.WorkInfo{Kind: trace.Starts})
 	for z := range mb.core.Znodes() {
 		if z.Path == "/" { // omit the system znodes under /zookeeper
 			r.ZnodeChanged(z)

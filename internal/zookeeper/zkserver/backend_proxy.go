@@ -265,16 +265,16 @@ func (p *proxyBackend) pendingRequests(yield func(zkinfer.Request) bool) {
 }
 
 // recordZnode records an inferred change to a znode.
-func (p *proxyBackend) recordZnode(path string, z trace.Znode) {
-	if p.recorder == nil {
+func (s *Server) recordZnode(path string, z trace.Znode) {
+	if s.recorder == nil {
 		return
 	}
 	path = printable(path)
-	key := trace.ZnodeKey{Server: p.recorder.node, Path: path}
-	_, known := p.recorder.trace.Head().Znodes[key]
-	p.recorder.trace.SetZnode(key.Server, path, z)
+	key := trace.ZnodeKey{Server: s.recorder.node, Path: path}
+	_, known := s.recorder.trace.Head().Znodes[key]
+	s.recorder.trace.SetZnode(key.Server, path, z)
 	if !known && z.Mode == trace.EphemeralZnode && z.Creator != trace.NoNode {
-		p.recorder.inferLock(z.Creator, path)
+		s.recorder.inferLock(z.Creator, path)
 	}
 }
 

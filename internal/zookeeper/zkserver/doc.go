@@ -4,7 +4,8 @@
 // [NewProxy] is a proxy: it forwards bytes unchanged to real servers and infers their state from the
 // traffic. In both cases, [Server.Record] captures the activity as a trace.
 //
-// To check a user's program, package internal/program steps one [Manual] for each schedule.
+// To check a user's program, package internal/program steps one [Manual] for each schedule. Its
+// requests are executed in memory ([NewManual]) or by real servers ([NewManualProxy]).
 //
 // # Concurrency
 //

@@ -6,28 +6,61 @@ import (
 	"time"
 
 	"lockstep/fakezk/zkcore"
-	"lockstep/internal/zookeeper/wire"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 	"lockstep/zk"
 )
 
-// A Manual is a recording in-memory server whose caller decides when each message is processed and delivered. It does
-// no I/O, and grants session timeouts so long that a session expires only on request. It is not safe for concurrent use.
-type Manual struct{ s *Server }
+// manualTimeout is the session timeout that a Manual grants. It is so long that a session expires only on request.
+const manualTimeout = time.Hour
 
-// NewManual returns a server of the given version, whose trace begins with the given narration. It accepts TTL znodes only if
-// ttl is set.
-func NewManual(version zk.Version, ttl bool, narration string) *Manual {
-	timeouts := zk.TimeoutRange{Min: time.Hour, Max: time.Hour}
-	s := New(zkcore.Options{Version: version, TimeoutRange: timeouts, NoTTL: !ttl, Refuse: true}, func(string) {})
-	s.nextSweep = math.MaxInt64
-	s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, narration)
-	return &Manual{s}
+// A Manual is a recording server whose caller decides when each message is processed and delivered, and when a session
+// expires. It writes its trace only during the caller's calls. It is not safe for concurrent use.
+type Manual struct {
+	s       *Server
+	backend manualBackend
 }
 
-// Close releases the server's resources.
-func (m *Manual) Close() { m.s.Close() }
+// A manualBackend is a backend that also makes the changes that only the caller of a Manual can ask for. Callers must hold
+// the server's mutex.
+type manualBackend interface {
+	backend
+	mkdir(path string)        // creates a persistent znode, unless it exists
+	endSession(session int64) // expires an open session, but leaves its client's connection open
+	sweep() (paths []string)
+	skipSequence(path string, next int32)
+	failure() error
+	cleanUp() error // removes the state that outlives the process
+}
+
+// NewManual returns an in-memory server of the given version, whose trace begins with the given narration. It does no I/O,
+// and accepts TTL znodes only if ttl is set.
+func NewManual(version zk.Version, ttl bool, narration string) *Manual {
+	timeouts := zk.TimeoutRange{Min: manualTimeout, Max: manualTimeout}
+	s := New(zkcore.Options{Version: version, TimeoutRange: timeouts, NoTTL: !ttl, Refuse: true}, func(string) {})
+	s.nextSweep = math.MaxInt64
+	return newManual(s, memoryBackend{s}, narration)
+}
+
+func newManual(s *Server, b manualBackend, narration string) *Manual {
+	s.Record(RecordLimits{Events: math.MaxInt, Clients: math.MaxInt, Locks: math.MaxInt}, narration)
+	return &Manual{s, b}
+}
+
+// Close releases the server's resources. On real servers, it ends all sessions and removes the temporary znode, even if the
+// context has ended. It always returns nil for an in-memory server.
+func (m *Manual) Close() (err error) {
+	m.s.Close()
+	m.s.do(func() { err = m.backend.cleanUp() })
+	return err
+}
+
+// Err reports what has kept real servers from following the caller, such as a lost connection or a late reply. From then on,
+// every request ends its connection, and the trace says nothing about the clients. Err is always nil for an in-memory server.
+func (m *Manual) Err() (err error) {
+	m.s.do(func() { err = m.backend.failure() })
+	return err
+}
 
 // Trace returns the trace that the server is writing.
 func (m *Manual) Trace() *trace.Trace { return m.s.recorder.trace }
@@ -60,12 +93,7 @@ func (m *Manual) Mkdir(path string) {
 		return
 	}
 	m.Mkdir(zk.Parent(path))
-	s := m.s
-	s.do(func() {
-		reply, _ := s.core.Connect(s.now(), &wire.ConnectRequest{})
-		s.core.Request(s.now(), reply.Session, 1, &zk.CreateRequest{Code: zk.OpCreate, Path: path, ACL: zk.OpenACL}, s)
-		s.core.End(s.now(), reply.Session, s)
-	})
+	m.s.do(func() { m.backend.mkdir(path) })
 }
 
 // Inject applies [fault.Crash], [fault.Expire] or [fault.Disconnect] to a client. The sessions of a crashed client
@@ -80,12 +108,12 @@ func (m *Manual) Inject(client trace.Node, kind fault.Kind) {
 		t.SetProc(client, p)
 	}
 	s.do(func() {
-		for _, session := range s.core.Sessions() {
+		for _, session := range m.backend.sessions() {
 			switch {
 			case t.Head().Client(session) != client:
 			case kind == fault.Crash:
 				s.recorder.cause, s.recorder.forcedExpiry = crash, true
-				s.core.End(s.now(), session, s)
+				m.backend.endSession(session)
 			default:
 				s.inject(kind, session, 0) // cannot fail, because the session is open
 			}
@@ -97,9 +125,13 @@ func (m *Manual) Inject(client trace.Node, kind fault.Kind) {
 func (m *Manual) Abandoned(client trace.Node) (sessions []int64) {
 	s := m.s
 	s.do(func() {
-		for _, id := range s.core.Sessions() {
+		isOwner := map[int64]bool{}
+		for _, stat := range m.backend.ephemerals {
+			isOwner[stat.EphemeralOwner] = true
+		}
+		for _, id := range m.backend.sessions() {
 			connected := s.sessionConns[id] != nil && !s.sessionConns[id].closing
-			if m.Trace().Head().Client(id) == client && !connected && len(s.core.Ephemerals(id)) > 0 {
+			if m.Trace().Head().Client(id) == client && !connected && isOwner[id] {
 				sessions = append(sessions, id)
 			}
 		}
@@ -119,28 +151,17 @@ func (m *Manual) Expire(sessions []int64) {
 // Sweep deletes each empty container that once had a child, as a real server does periodically, and returns their paths.
 // A container that becomes empty as a result is left for the next sweep.
 func (m *Manual) Sweep() (paths []string) {
-	s := m.s
-	s.do(func() {
-		for _, txn := range s.core.Sweep(0) { // at time 0, no TTL has run out
-			work := trace.WorkInfo{Kind: trace.ZnodeReaped, Path: txn.Path}
-			m.Record(trace.Event{Kind: trace.Work, Node: m.Trace().Server(), Work: work})
-			paths = append(paths, txn.Path)
-			s.core.Apply(txn, s, false)
-		}
-	})
+	m.s.do(func() { paths = m.backend.sweep() })
 	return paths
 }
 
 // SkipSequence makes next the sequence number of the next child of a znode, if it exists and has not reached that number.
 func (m *Manual) SkipSequence(path string, next int32) {
-	m.s.do(func() {
-		for z := range m.s.core.Znodes() {
-			if created := (z.Stat.Cversion + z.Stat.NumChildren) / 2; z.Path == path && created < next {
-				m.s.core.SetNextSequence(path, next)
-			}
-		}
-	})
+	m.s.do(func() { m.backend.skipSequence(path, next) })
 }
+
+// nextSequence returns the sequence number of a znode's next child. Cversion counts both creations and deletions.
+func nextSequence(stat *zk.Stat) int32 { return (stat.Cversion + stat.NumChildren) / 2 }
 
 // A ManualConn is a connection to a [Manual] server.
 type ManualConn struct {

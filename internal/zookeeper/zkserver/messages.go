@@ -117,3 +117,6 @@ func noSASLMsg(client net.Addr) string {
 func lostWatchMsg(session int64, path string, op zk.Op) string {
 	return msg.English().T("log.lost_watch", "session", label.SessionID(session), "path", printable(path), "request", op)
 }
+
+// withCause returns an error that consists of text and wraps cause.
+func withCause(text string, cause error) error { return fmt.Errorf("%s: %w", text, cause) }

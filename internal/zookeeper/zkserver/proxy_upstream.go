@@ -167,7 +167,11 @@ func (u *upstreamConn) watchCause(e zk.Event) int {
 }
 
 func (u *upstreamConn) recordWatch(key zkinfer.WatchKey, armed bool) {
-	if r := u.server.recorder; r != nil {
-		r.trace.SetWatch(trace.WatchKey{Server: r.node, Session: u.client.session, Path: printable(key.Path), Kind: key.Kind}, armed)
+	u.server.recordInferredWatch(u.client.session, key, armed)
+}
+
+func (s *Server) recordInferredWatch(session int64, key zkinfer.WatchKey, armed bool) {
+	if r := s.recorder; r != nil {
+		r.trace.SetWatch(trace.WatchKey{Server: r.node, Session: session, Path: printable(key.Path), Kind: key.Kind}, armed)
 	}
 }

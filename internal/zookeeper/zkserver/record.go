@@ -301,6 +301,11 @@ func (r *recorder) recordExpiry(session int64, e trace.Event) {
 	r.SessionEnded(session, true)
 }
 
+// recordWork records something that the server does by itself.
+func (r *recorder) recordWork(work trace.WorkInfo) {
+	r.add(trace.Event{Kind: trace.Work, Node: r.node, Peer: trace.NoNode, Cause: -1, Work: work})
+}
+
 // The following methods implement zkcore.Observer.
 
 func (r *recorder) ZnodeChanged(z *zkcore.Znode) {
