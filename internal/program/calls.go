@@ -206,7 +206,7 @@ func (r *run) hasSettledConnection(c *client) bool {
 // mustLearnHolds reports whether c runs alone, in a program that has announced the call "holds" but has not yet answered it
 // with yes or no.
 func (r *run) mustLearnHolds(c *client) bool {
-	return r.alone && c.process.offersHolds.Load() && !r.layout.Holds
+	return r.alone && c.process.offersHolds() && !r.layout.Holds
 }
 
 // learnHolds asks a client that has just acquired the lock alone, to see whether the program supports the call "holds".

@@ -20,7 +20,7 @@ type client struct {
 	id      string // ID in the protocol
 	name    string // name in the trace
 	node    trace.Node
-	process *process
+	process process
 
 	rounds, retries int // acquires that remain, and failed ones that may be repeated
 	spareRounds     int // acquires that remain in any case after a failed release
@@ -54,6 +54,7 @@ type link struct {
 	nc net.Conn
 
 	unsent    []byte // see client.awaitsExpiry
+	isShut    bool   // nc is closed in both directions
 	endsInGap bool   // an expiry between two requests is ending it
 }
 
@@ -114,7 +115,8 @@ func (r *run) readConn(c *client, nc net.Conn) {
 	if err != nil {
 		return
 	}
-	r.post(func() {
+	from := connectionOf(c, nc)
+	r.post(from, func() {
 		if c == nil {
 			c = r.identify(hello.Session)
 		}
@@ -127,7 +129,7 @@ func (r *run) readConn(c *client, nc net.Conn) {
 	})
 	for {
 		q := l.readRequest(in)
-		running := r.post(func() { r.receive(c, q) })
+		running := r.post(from, func() { r.receive(c, q) })
 		hungUp := q.frame == nil
 		closesAfterRun := !running && q.msg.Class == trace.Close // no server is left to end the connection
 		if hungUp || closesAfterRun {
@@ -272,9 +274,11 @@ func (r *run) send(c *client) {
 			l.nc.Write(l.unsent) // the reader reports any failure
 			l.nc.SetWriteDeadline(time.Time{})
 			l.unsent = nil
+			r.host.awaitReaction()
 		}
-		if l.Closed() && !c.awaitsExpiry {
+		if l.Closed() && !c.awaitsExpiry && !l.isShut {
 			l.close()
+			r.host.awaitReaction()
 		}
 	}
 	c.dropClosedRequests()
@@ -283,6 +287,7 @@ func (r *run) send(c *client) {
 // close ends the connection. After an expiry between two requests, it keeps reading until the client hangs up, to see
 // whether the next request still comes this way.
 func (l *link) close() {
+	l.isShut = !l.endsInGap
 	if tcp, ok := l.nc.(*net.TCPConn); ok && l.endsInGap {
 		tcp.CloseWrite()
 	} else {

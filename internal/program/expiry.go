@@ -37,6 +37,9 @@ func (c *client) pendingInCall() action {
 // expireAfter performs the expiry st, after the action st.after if that is possible. The message and the end of the
 // connection arrive together. Otherwise the client would have time to send its next request on the old connection.
 func (r *run) expireAfter(c *client, st step) {
+	if st.after != 0 {
+		r.stopWriters(c, st.session)
+	}
 	switch {
 	case st.after == serve && c.next().Class == trace.Request:
 		r.serve(c, 0)

@@ -22,7 +22,8 @@ func (t ticks) duration() time.Duration { return time.Duration(t) * tick }
 
 // A host is a set of processes that run clients. Client i of a schedule runs in process i, modulo their number.
 type host struct {
-	processes []*process
+	processes []process
+	local     *localHost // nil if the processes are children
 	clock     atomic.Int64
 	lastID    atomic.Int64
 	cancel    context.CancelFunc
@@ -36,14 +37,16 @@ type host struct {
 func (ch *checker) startHost(ctx context.Context, n int) (*host, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	h := &host{cancel: cancel}
+	var children []*child
 	pongs := make([]chan struct{}, n)
 	for i := range n {
-		p, err := startProcess(ch.guard, ch.Command, ch.fail)
+		p, err := startChild(ch.guard, ch.Command, ch.fail)
 		if err != nil {
 			h.stop()
 			return nil, err
 		}
 		h.processes = append(h.processes, p)
+		children = append(children, p)
 		pongs[i] = make(chan struct{}, 1)
 		p.subscribe(pingID, func(answer) {
 			select {
@@ -54,7 +57,7 @@ func (ch *checker) startHost(ctx context.Context, n int) (*host, error) {
 	}
 	limit := max(longWait*ch.Patience, 20*ch.startupTime)
 	pingAll := func() bool {
-		for i, p := range h.processes {
+		for i, p := range children {
 			if !p.ping(ctx, pongs[i], limit) {
 				return false
 			}
@@ -65,7 +68,7 @@ func (ch *checker) startHost(ctx context.Context, n int) (*host, error) {
 		h.stop()
 		return nil, context.Cause(ctx)
 	}
-	if i := slices.IndexFunc(h.processes, (*process).hasExited); i >= 0 {
+	if i := slices.IndexFunc(h.processes, process.hasExited); i >= 0 {
 		h.stop()
 		const advice = "The program must start and answer calls through an adapter (see lockstep new --for)"
 		return nil, fmt.Errorf("%w\n%s", h.processes[i].exitError(), advice)
@@ -81,7 +84,7 @@ func (ch *checker) startHost(ctx context.Context, n int) (*host, error) {
 
 // ping reports whether the process answers a ping, or exits, before ctx ends. It aborts the check if that takes longer
 // than limit.
-func (p *process) ping(ctx context.Context, pong <-chan struct{}, limit time.Duration) bool {
+func (p *child) ping(ctx context.Context, pong <-chan struct{}, limit time.Duration) bool {
 	go p.call(pingID, "ping") // blocks if the program has stopped reading
 
 	for range toTicks(limit) { // short waits, so that time in which Lockstep is suspended does not count
@@ -101,14 +104,22 @@ func (p *process) ping(ctx context.Context, pong <-chan struct{}, limit time.Dur
 	return false
 }
 
-func (h *host) hasExited() bool { return slices.ContainsFunc(h.processes, (*process).hasExited) }
+func (h *host) hasExited() bool { return slices.ContainsFunc(h.processes, process.hasExited) }
 
-func (h *host) now() ticks { return ticks(h.clock.Load()) }
+func (h *host) now() ticks {
+	if h.isVirtual() {
+		return ticks(time.Since(h.local.start) / tick)
+	}
+	return ticks(h.clock.Load())
+}
 
 func (h *host) newClientID() string { return strconv.FormatInt(h.lastID.Add(1), 10) }
 
-// newPort returns a free loopback port.
-func (h *host) newPort() (*port, error) {
+// newPort returns the port of a new client.
+func (h *host) newPort(client int) (*port, error) {
+	if h.local != nil {
+		return &h.local.processes[client].port.port, nil
+	}
 	p, err := listen("127.0.0.1:0")
 	if err == nil {
 		h.mu.Lock()

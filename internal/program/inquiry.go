@@ -268,11 +268,12 @@ func (ch *checker) survivesIdle(ctx context.Context, d time.Duration) bool {
 		return false
 	}
 	defer h.stop()
+	p := h.processes[0].(*child)
 	select {
 	case <-time.After(d):
 		return true
-	case <-h.processes[0].exited:
-		ch.fail(h.processes[0].exitError())
+	case <-p.exited:
+		ch.fail(p.exitError())
 	case <-ctx.Done():
 	}
 	return false

@@ -36,16 +36,27 @@ func (l *layout) noteFeatures(r *run) {
 	l.sessions = max(l.sessions, r.mostSessions)
 }
 
+// A soloRunner runs one client alone. If isRetry is set, it must not reuse the process of an earlier run, which may have left
+// state behind.
+type soloRunner func(p pace, s *strategy, isRetry bool) (*run, error)
+
+// soloStrategy returns the strategy of a client that runs alone.
+func soloStrategy(rounds int) *strategy {
+	s := plainStrategy(rounds)
+	s.surveysTasks = true
+	return s
+}
+
 // learnLayout runs one client alone. It returns an error if the program cannot be checked at all, and leaves any bug in
 // the lock to the search.
-func (ch *checker) learnLayout(ctx context.Context, h *host) error {
+func (ch *checker) learnLayout(runAlone soloRunner) error {
 	p := ch.confirmPace()
 	p.alone = true
 	p.showOutput = false
 	p.mayPoll = false // without contention, there is no reason to sleep
 	p.firstCall = taskStartTime
 	for retry := false; ; retry = true {
-		r, err := ch.runAlone(ctx, h, p, retry, 1)
+		r, err := runAlone(p, soloStrategy(1), retry)
 		if err != nil {
 			return err
 		}
@@ -64,7 +75,7 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 		case len(r.steps) == 1 && v != nil:
 			return c.process.errorf("the program could not open a client: %s", explain(v)[0])
 		case v == nil:
-			return ch.refineLayout(ctx, h, p, c)
+			return ch.refineLayout(runAlone, p, c)
 		default:
 			return nil
 		}
@@ -72,10 +83,10 @@ func (ch *checker) learnLayout(ctx context.Context, h *host) error {
 }
 
 // refineLayout settles the questions that the successful run of c has left open, with one more run for each.
-func (ch *checker) refineLayout(ctx context.Context, h *host, p pace, c *client) error {
+func (ch *checker) refineLayout(runAlone soloRunner, p pace, c *client) error {
 	releaseClosesSession := slices.ContainsFunc(c.links, (*link).Closed)
 	if ch.layout.hasDoubtfulClaim {
-		if err := ch.confirmClaims(ctx, h, p); err != nil {
+		if err := ch.confirmClaims(runAlone, p); err != nil {
 			return err
 		}
 	}
@@ -83,7 +94,7 @@ func (ch *checker) refineLayout(ctx context.Context, h *host, p pace, c *client)
 	if !releaseClosesSession || mustReuse {
 		return nil
 	}
-	again, err := ch.runAlone(ctx, h, p, true, 2)
+	again, err := runAlone(p, soloStrategy(2), true)
 	if err == nil && again.verdict.Violation != nil {
 		ch.layout.singleUse = true
 		ch.Rounds = 1
@@ -92,9 +103,9 @@ func (ch *checker) refineLayout(ctx context.Context, h *host, p pace, c *client)
 }
 
 // confirmClaims runs a client alone once more, with its calls at other times, and keeps the doubtful claims that recur.
-func (ch *checker) confirmClaims(ctx context.Context, h *host, p pace) error {
+func (ch *checker) confirmClaims(runAlone soloRunner, p pace) error {
 	p.firstCall = lateTaskStartTime
-	r, err := ch.runAlone(ctx, h, p, true, 1)
+	r, err := runAlone(p, soloStrategy(1), true)
 	if err != nil || r.verdict.Violation != nil || r.abandoned != "" {
 		return err
 	}
@@ -109,17 +120,18 @@ func (l *layout) canAddParent(missing string) bool {
 	return missing != "" && !slices.Contains(l.parents, missing) && len(l.parents) < maxParents
 }
 
-// runAlone runs one client in h or, for a retry, in a new process, because the earlier run may have left state behind.
-func (ch *checker) runAlone(ctx context.Context, h *host, p pace, retry bool, rounds int) (r *run, err error) {
-	if retry {
-		if h, err = ch.startHost(ctx, 1); err != nil {
-			return nil, err
+// soloRunnerIn returns a runner whose first run takes place in first.
+func (ch *checker) soloRunnerIn(ctx context.Context, first *host) soloRunner {
+	return func(p pace, s *strategy, isRetry bool) (r *run, err error) {
+		h := first
+		if isRetry {
+			if h, err = ch.startHost(ctx, 1); err != nil {
+				return nil, err
+			}
+			defer h.stop()
 		}
-		defer h.stop()
+		return ch.execute(ctx, h, p, nil, s), context.Cause(ctx)
 	}
-	s := plainStrategy(rounds)
-	s.surveysTasks = true
-	return ch.execute(ctx, h, p, nil, s), context.Cause(ctx)
 }
 
 // learn sets the lock and the claims from the trace of a single client. It returns a znode that the client needed but

@@ -1,7 +1,6 @@
 package program
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -118,15 +117,20 @@ func (r *run) observeExits() {
 		if c.Crashed || r.over() || !c.process.hasExited() {
 			continue
 		}
-		if len(r.events) > 0 { // the process's last answers come before its exit
+		if len(r.events)+len(r.arrived) > 0 { // the process's last answers come before its exit
 			continue
 		}
 		r.exit = c.process.exitError()
+		if r.host.local != nil { // no fault excuses a panic in a Go test
+			r.halted = c
+			r.abandon(msg.T("abandoned.exit"))
+			return
+		}
 		if r.isolation == sharedProcess && !r.showOutput {
 			r.abandon(msg.T("abandoned.exit"))
 			return
 		}
-		r.observe(c, judge.Event{Kind: judge.Exited, Text: fmt.Sprint(c.process.group.Wait()), Output: c.process.lastOutput()})
+		r.observe(c, judge.Event{Kind: judge.Exited, Text: c.process.exitStatus(), Output: c.process.lastOutput()})
 		if !r.over() {
 			r.allowedExit = r.exit
 			r.say(english.T("run.exited", "who", c.name))

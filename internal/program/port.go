@@ -76,7 +76,13 @@ func (p *port) add(address string) error {
 	return nil
 }
 
-func (p *port) address() string { return p.listeners[0].Addr().String() }
+// address returns the port's address, or "" if it takes only in-memory connections.
+func (p *port) address() string {
+	if len(p.listeners) == 0 {
+		return ""
+	}
+	return p.listeners[0].Addr().String()
+}
 
 func (p *port) close() {
 	for _, l := range p.listeners {

@@ -2,6 +2,7 @@ package program
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -62,14 +63,40 @@ func parseLine(line string) (answers []answer, output string) {
 // displayLine shortens a line of the program's output.
 func displayLine(line string) string { return termtext.Abridge(line, maxLineLen) }
 
-// A process is a running copy of the user's program.
-type process struct {
+// A process runs clients, and takes the calls of the protocol. It is a [child] or a [localProcess].
+type process interface {
+	call(id, call string)
+	// subscribe sets the receivers of a client's answers and of the process's output. Either may be nil.
+	subscribe(id string, onAnswer func(answer), onOutput func(string))
+	// offersHolds reports whether the program has announced that it supports the call "holds".
+	offersHolds() bool
+	// where returns the stacks of a client, or nil if they are not reported in time.
+	where(ctx context.Context, id string, limit time.Duration) []stack
+	lastOutput() []string
+
+	hasExited() bool
+	// exitStatus says how a process that has exited has ended.
+	exitStatus() string
+	// exitError describes a process that has exited.
+	exitError() error
+	// exitStacks returns the stacks of the exception or panic that has ended the process, if any.
+	exitStacks() []stack
+
+	// errorf returns an error that ends with the process's latest output.
+	errorf(format string, args ...any) error
+	// abort ends the check with an error, unless the process has been stopped.
+	abort(format string, args ...any)
+	stop()
+}
+
+// A child is a running copy of the user's program.
+type child struct {
 	group  *supervise.Group
 	fail   func(error)   // aborts the check
 	exited chan struct{} // closed once the process has exited and its output has been read
 
-	locator     locator
-	offersHolds atomic.Bool // the program has announced that it supports the call "holds"
+	locator  locator
+	hasHolds atomic.Bool // the program has announced that it supports the call "holds"
 
 	mu       sync.Mutex
 	handlers map[string]func(answer) // by client ID
@@ -79,8 +106,8 @@ type process struct {
 	stopped  bool
 }
 
-func startProcess(guard *supervise.Guard, command []string, fail func(error)) (*process, error) {
-	p := &process{fail: fail, exited: make(chan struct{}), handlers: map[string]func(answer){}, credit: outputAllowance}
+func startChild(guard *supervise.Guard, command []string, fail func(error)) (*child, error) {
+	p := &child{fail: fail, exited: make(chan struct{}), handlers: map[string]func(answer){}, credit: outputAllowance}
 	var readers sync.WaitGroup
 	var outputs [2]*os.File
 	for i := range outputs {
@@ -109,7 +136,7 @@ func startProcess(guard *supervise.Guard, command []string, fail func(error)) (*
 	return p, nil
 }
 
-func (p *process) hasExited() bool {
+func (p *child) hasExited() bool {
 	select {
 	case <-p.exited:
 		return true
@@ -118,19 +145,24 @@ func (p *process) hasExited() bool {
 	}
 }
 
-// exitError describes a process that has exited.
-func (p *process) exitError() error {
-	return p.errorf("the program exited before the check was complete (%v)", p.group.Wait())
+func (p *child) offersHolds() bool { return p.hasHolds.Load() }
+
+func (p *child) exitStatus() string { return p.group.Wait().String() }
+
+func (p *child) exitStacks() []stack { return p.locator.exitStacks() }
+
+func (p *child) exitError() error {
+	return p.errorf("the program exited before the check was complete (%v)", p.exitStatus())
 }
 
-func (p *process) lastOutput() []string {
+func (p *child) lastOutput() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.tail)
 }
 
 // read handles one of the process's output streams until it ends.
-func (p *process) read(pipe *os.File, hasAnswers bool) {
+func (p *child) read(pipe *os.File, hasAnswers bool) {
 	defer pipe.Close()
 	if hasAnswers {
 		defer p.locator.disable()
@@ -165,7 +197,7 @@ var errFlood = errors.New("too much output")
 // A meteredReader fails with errFlood once a process has used up its credit.
 type meteredReader struct {
 	r io.Reader
-	p *process
+	p *child
 }
 
 func (m meteredReader) Read(b []byte) (int, error) {
@@ -179,7 +211,7 @@ func (m meteredReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-func (p *process) addOutput(line string) {
+func (p *child) addOutput(line string) {
 	p.mu.Lock()
 	p.tail = append(p.tail[max(0, len(p.tail)+1-tailLines):], line)
 	onOutput := p.onOutput
@@ -189,7 +221,7 @@ func (p *process) addOutput(line string) {
 	}
 }
 
-func (p *process) dispatch(a answer) {
+func (p *child) dispatch(a answer) {
 	p.mu.Lock()
 	handle := p.handlers[a.id]
 	p.mu.Unlock()
@@ -197,7 +229,7 @@ func (p *process) dispatch(a answer) {
 	case a.id == whereID:
 		p.locator.receive(a.text)
 	case a.id == holdsID:
-		p.offersHolds.Store(true)
+		p.hasHolds.Store(true)
 	case handle == nil: // the client has been closed
 	case a.result == "":
 		p.abort("the program answered %q; expected ok, timeout, yes, no, unsupported or error TEXT", displayLine(a.text))
@@ -206,8 +238,7 @@ func (p *process) dispatch(a answer) {
 	}
 }
 
-// subscribe sets the receivers of a client's answers and of the process's output. Either may be nil.
-func (p *process) subscribe(id string, onAnswer func(answer), onOutput func(string)) {
+func (p *child) subscribe(id string, onAnswer func(answer), onOutput func(string)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.handlers[id] = onAnswer
@@ -217,7 +248,7 @@ func (p *process) subscribe(id string, onAnswer func(answer), onOutput func(stri
 	}
 }
 
-func (p *process) call(id, call string) {
+func (p *child) call(id, call string) {
 	if id != pingID {
 		p.mu.Lock()
 		p.credit += outputPerCall
@@ -226,8 +257,7 @@ func (p *process) call(id, call string) {
 	io.WriteString(p.group.Stdin, id+" "+call+"\n") // an exit or a missing answer is reported separately
 }
 
-// errorf returns an error that ends with the process's latest output.
-func (p *process) errorf(format string, args ...any) error {
+func (p *child) errorf(format string, args ...any) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	text := fmt.Sprintf(format, args...)
@@ -237,8 +267,7 @@ func (p *process) errorf(format string, args ...any) error {
 	return errors.New(strings.Join(slices.Concat([]string{text + "\nIts last output:"}, p.tail, p.locator.exitListing()), "\n  "))
 }
 
-// abort ends the check with an error, unless the process has been stopped.
-func (p *process) abort(format string, args ...any) {
+func (p *child) abort(format string, args ...any) {
 	p.mu.Lock()
 	stopped := p.stopped
 	p.mu.Unlock()
@@ -247,7 +276,7 @@ func (p *process) abort(format string, args ...any) {
 	}
 }
 
-func (p *process) stop() {
+func (p *child) stop() {
 	p.mu.Lock()
 	p.stopped = true
 	p.mu.Unlock()

@@ -30,6 +30,16 @@ func (ch *checker) copyLearned() learned {
 	}
 }
 
+// setLearned replaces what the runs share about the program.
+func (ch *checker) setLearned(l learned) {
+	ch.tasks.set(l.tasks)
+	ch.usesWatches.Store(l.usesWatches)
+	ch.longestSleep.Store(l.longestSleep)
+	ch.mu.Lock()
+	defer ch.mu.Unlock()
+	ch.known = l.known
+}
+
 // hasNewTasks reports whether the search has attributed requests to a background task that the client that ran alone did not.
 func (ch *checker) hasNewTasks() bool { return len(ch.tasks.all()) > len(ch.learnedAlone.tasks) }
 
@@ -37,13 +47,9 @@ func (ch *checker) hasNewTasks() bool { return len(ch.tasks.all()) > len(ch.lear
 // separate processes, but repeats those replays if they have relied on a task that may not exist.
 func (ch *checker) forgetSharedSearch(ctx context.Context) {
 	mustReplay := ch.hasNewTasks()
-	alone := ch.learnedAlone
-	ch.tasks.set(alone.tasks)
-	ch.usesWatches.Store(alone.usesWatches)
-	ch.longestSleep.Store(alone.longestSleep)
+	ch.setLearned(ch.learnedAlone)
 
 	ch.mu.Lock()
-	ch.known = alone.known
 	ch.inquiries = slices.DeleteFunc(ch.inquiries, func(q *inquiry) bool { return q.result == nil })
 	for _, q := range ch.inquiries {
 		q.suspect = nil // it would cover other violations

@@ -24,6 +24,7 @@ type run struct {
 	server  *zkserver.Manual
 	clients []*client
 	events  chan event
+	arrived []event // taken from events, and not yet handled
 	done    chan struct{}
 	stall   stall
 
@@ -33,6 +34,7 @@ type run struct {
 	seen      *judge.State           // what the record shows so far, without knowledge from other runs
 	znodes    map[string]trace.Znode // as last recorded
 	surveying bool
+	halted    *client       // see Connector.Halt
 	announced []requestKind // the background requests that the trace has explained
 
 	mostSessions int // that one client has had at a time
@@ -56,6 +58,7 @@ type result struct {
 
 	exit        error // describes a process that has exited, even if that was allowed
 	allowedExit error // the exit, if it followed an expiry
+	closeErr    error // from the cleanup of real servers
 }
 
 // execute replays script, and then lets s choose the steps until all clients have finished.
@@ -66,6 +69,12 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 	for _, st := range script {
 		r.replay(st)
 	}
+	r.complete(s, len(script))
+	return r
+}
+
+// complete lets s choose the steps until all clients have finished. scripted is the number of steps that were asked for before.
+func (r *run) complete(s *strategy, scripted int) {
 	r.assignRounds(s.rounds)
 	for r.settle(); !r.over(); r.settle() {
 		r.wait(func() bool { return len(s.options(r)) > 0 || r.finished() || r.stalled() })
@@ -79,21 +88,20 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 				r.awaitReconnection()
 			}
 			r.add(judge.Event{Kind: judge.Finished})
-			return r
+			return
 		case r.stalled() && r.isDone():
 			r.giveLastChance(r.clients[r.seen.LockedOut.Index])
 		case r.stalled():
 			r.observeStall()
-		case r.stall.progress > len(script)+r.maxSteps():
+		case r.stall.progress > scripted+r.maxSteps():
 			r.abandon(msg.T("abandoned.long"))
 		case len(steps) > 0:
 			s.advance(r, s.choose(r, steps))
 		}
 	}
-	if ctx.Err() != nil {
+	if r.ctx.Err() != nil {
 		r.abandon(msg.T("abandoned.stopped"))
 	}
-	return r
 }
 
 // assignRounds gives each client its remaining acquires, and opens the clients that the script has not opened.

@@ -13,8 +13,12 @@ const maxPrinted = 40 // lines of each client's output in a trace
 
 // newRun returns a run that has its server, and no clients yet.
 func (ch *checker) newRun(ctx context.Context, h *host, p pace) *run {
-	r := &run{checker: ch, pace: p, ctx: ctx, host: h, events: make(chan func(), 64), done: make(chan struct{})}
-	r.server = zkserver.NewManual(ch.ZooKeeper, ch.TTL, msg.English().T("run.start"))
+	r := &run{checker: ch, pace: p, ctx: ctx, host: h, events: make(chan event, 64), done: make(chan struct{})}
+	if h.local != nil && h.local.server != nil {
+		r.server = h.local.server
+	} else {
+		r.server = zkserver.NewManual(ch.ZooKeeper, ch.TTL, english.T("run.start"))
+	}
 	r.trace = r.server.Trace()
 	r.record = &judge.Record{Layout: ch.layout.Layout}
 	r.seen = judge.NewState(r.record.Layout, judge.Knowledge{})
@@ -31,7 +35,10 @@ func (r *run) close() {
 	}
 	r.record.Schedule = r.steps.String()
 	r.verdict = judge.Judge(r.record, r.learn(r.record))
-	if v := r.verdict.Violation; v != nil {
+	if err := r.server.Err(); err != nil { // the record lacks what the servers have done to the clients
+		r.verdict.Violation = nil
+		r.abandoned = err.Error()
+	} else if v := r.verdict.Violation; v != nil {
 		r.steps = r.steps.reproducing(v)
 		r.locateViolation(v)
 	} else if r.seen.Violation != nil { // other runs excuse it
@@ -45,7 +52,7 @@ func (r *run) close() {
 	if r.server.RejectedTTL() {
 		r.rejectedTTL.Store(true)
 	}
-	r.server.Close()
+	r.closeErr = r.server.Close()
 }
 
 // open adds a client and waits until it is ready.
@@ -58,7 +65,7 @@ func (r *run) open() {
 	var owner *client // nil for a shared port
 	if port == nil {
 		var err error
-		if port, err = r.host.newPort(); err != nil {
+		if port, err = r.host.newPort(c.Index); err != nil {
 			r.fail(err)
 			return
 		}
@@ -69,9 +76,9 @@ func (r *run) open() {
 	r.steps = append(r.steps, step{client: c.Index, action: open})
 	var onOutput func(string)
 	if r.showOutput {
-		onOutput = func(line string) { r.post(func() { r.recordOutput(c, line) }) }
+		onOutput = func(line string) { r.post(callsOf(c), func() { r.recordOutput(c, line) }) }
 	}
-	c.process.subscribe(c.id, func(a answer) { r.post(func() { r.handleAnswer(c, a) }) }, onOutput)
+	c.process.subscribe(c.id, func(a answer) { r.post(callsOf(c), func() { r.handleAnswer(c, a) }) }, onOutput)
 	c.process.call(c.id, "open "+port.address())
 	r.resetStall()
 	r.wait(func() bool { return !c.Busy() || r.stalled() })

@@ -113,9 +113,9 @@ func (l *locations) lastPosition(c *client) string {
 	return displayLine(frames[0].String())
 }
 
-// locateViolation records where each client has failed or is stuck at the end of a confirming replay.
+// locateViolation records where each client has failed or is stuck at the end of a confirming replay or a Go test.
 func (r *run) locateViolation(v *judge.Violation) {
-	if !r.showOutput {
+	if !r.showOutput && r.host.local == nil {
 		return
 	}
 	stalled := v.Timed && v.Property != judge.Exclusion
@@ -132,7 +132,7 @@ func (r *run) locateViolation(v *judge.Violation) {
 				kind = "cause"
 			}
 		}
-		switch exit := c.process.locator.exitStacks(); {
+		switch exit := c.process.exitStacks(); {
 		case exit != nil:
 			addRaised("exit", exit)
 		case failed:

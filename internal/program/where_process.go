@@ -27,8 +27,7 @@ type locator struct {
 	function   string
 }
 
-// where returns the stacks of a client's process, or nil if it does not report them in time.
-func (p *process) where(ctx context.Context, id string, limit time.Duration) []stack {
+func (p *child) where(ctx context.Context, id string, limit time.Duration) []stack {
 	l := &p.locator
 	answer := make(chan []stack, 1)
 	l.mu.Lock()

@@ -46,14 +46,16 @@ func parseStacks(text string) (stacks []stack) {
 
 // These patterns match the packages of libraries.
 const (
-	goClients    = `github\.com/(go-zookeeper|samuel/go-zookeeper)/zk`
-	javaClients  = `org\.apache\.(zookeeper|curator|jute)|org\.I0Itec\.zkclient|com\.github\.zkclient`
-	jvmLibraries = `com\.google\.common|java|javax|jdk|sun|kotlin|kotlinx|scala`
+	goClients       = `github\.com/(go-zookeeper|samuel/go-zookeeper)/zk`
+	javaClients     = `org\.apache\.(zookeeper|curator|jute)|org\.I0Itec\.zkclient|com\.github\.zkclient`
+	harnessPackages = `sim|fakezk|realzk|internal/(program|realio/\w+|service/\w+)|lock/locktest(/internal/\w+)?`
+	jvmLibraries    = `com\.google\.common|java|javax|jdk|sun|kotlin|kotlinx|scala`
 )
 
 var (
 	libraryFunction = regexp.MustCompile(`^(kazoo|` + goClients + `|` + javaClients + `|` + jvmLibraries + `)\.`)
-	goRuntime       = regexp.MustCompile(`^(panic$|(runtime|sync|time|reflect)\.|internal/)`)
+	goRuntime       = regexp.MustCompile(`^(panic$|(runtime|runtime/debug|sync|time|reflect|context|iter)\.|internal/)`)
+	testHarness     = regexp.MustCompile(`^lockstep/(` + harnessPackages + `)\.`)
 	pythonRuntime   = regexp.MustCompile(`^<|/lib(64)?/python3\.\d+t?/`)
 	libDirectory    = regexp.MustCompile(`^.*/[Ll]ib/`)
 	adapterFiles    = []string{"lockstep.py", "lockstep.go", "Lockstep.java"}
@@ -66,9 +68,18 @@ func (f Frame) inLibrary() bool {
 	case ".go", ".s":
 		root := f.File[:max(0, strings.LastIndex(f.File, "/src/"))]
 		_, notGoRoot := os.Stat(root + "/src/runtime/proc.go")
-		return notGoRoot == nil || goRuntime.MatchString(f.Function) || libraryFunction.MatchString(f.Function)
+		return notGoRoot == nil || f.inHarness() || goRuntime.MatchString(f.Function) || libraryFunction.MatchString(f.Function)
 	}
 	return libraryFunction.MatchString(f.Function) || inPythonLibrary(filepath.ToSlash(f.File))
+}
+
+// inHarness reports whether a frame belongs to the code that surrounds a lock in a Go test.
+func (f Frame) inHarness() bool {
+	if strings.HasSuffix(f.File, "_test.go") {
+		return false
+	}
+	// An inlined closure is named after its caller, so only its file identifies it.
+	return testHarness.MatchString(f.Function) || strings.Contains(f.File, "/lock/locktest/")
 }
 
 // inPythonLibrary reports whether a file, named with slashes, belongs to Python's standard library.
@@ -104,8 +115,10 @@ func userFrames(frames []Frame) (user []Frame) {
 	return user
 }
 
-// clientTypes matches the module or type that has the methods of kazoo, of ZooKeeper's Java client or of go-zookeeper.
-const clientTypes = `kazoo\.client|org\.apache\.zookeeper\.ZooKeeper|github\.com/.*zookeeper/zk\.\(\*Conn\)`
+// clientTypes matches the module or type that has the methods of kazoo, of ZooKeeper's Java client, of go-zookeeper or of the
+// zk.Client of a Go test.
+const clientTypes = `kazoo\.client|org\.apache\.zookeeper\.ZooKeeper|github\.com/.*zookeeper/zk\.\(\*Conn\)|` +
+	`lockstep/lock/locktest/internal/wireclient\.\(?\*?guardedClient\)?`
 
 // clientFunction matches a method of a client library, and blockingMethods lists those that wait for each reply.
 var (

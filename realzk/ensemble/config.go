@@ -19,6 +19,8 @@ type Config struct {
 	TickTime time.Duration
 	// TimeoutRange limits the session timeouts that the servers grant. The default is 2 to 20 ticks.
 	TimeoutRange zk.TimeoutRange
+	// NoTTL makes the servers reject TTL znodes, as ZooKeeper does by default.
+	NoTTL bool
 	// Dir is the directory for the servers' data and logs. It is created if necessary, and Stop keeps it. Start
 	// refuses a directory that has files but no earlier ensemble, with an error that matches fs.ErrExist. If Dir is "",
 	// a temporary directory is used, which Stop removes.
@@ -84,6 +86,9 @@ func zooCfg(c Config, clientPort int, serverPorts []ports) string {
 		for i, p := range serverPorts {
 			fmt.Fprintf(&b, "server.%d=127.0.0.1:%d:%d\n", i+1, p.quorum, p.election)
 		}
+	}
+	if c.NoTTL {
+		b.WriteString("extendedTypesEnabled=false\n") // the last line with a key counts
 	}
 	return b.String()
 }

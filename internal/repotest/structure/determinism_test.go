@@ -23,7 +23,7 @@ const allowedModulePackages = `scenarios trace trace/fault zk internal/course/bo
 	internal/database/sqlclient
 	internal/analysis/cause internal/analysis/cause/fromtrace internal/analysis/fact internal/analysis/findings internal/analysis/recap
 	internal/analysis/status internal/analysis/story internal/analysis/traceindex internal/analysis/view
-	internal/record/label internal/record/recipelog internal/text/mistake internal/text/termtext internal/text/textfile
+	internal/record/label internal/record/recipelog internal/text/mistake internal/text/textfile
 	internal/zookeeper/fourletter internal/zookeeper/wire internal/zookeeper/zktrace`
 
 // allowedImports lists the packages from outside this module whose names may all be used.
@@ -33,11 +33,12 @@ const allowedImports = `bytes cmp crypto/sha1 embed encoding/base64 encoding/bin
 
 // allowedNames lists the names that may be used from packages that also have nondeterministic ones.
 var allowedNames = map[string]string{
-	"context":      "Background CancelFunc Canceled Context DeadlineExceeded",
-	"hash/maphash": "String",
-	"math/rand/v2": "New NewPCG Rand",
-	"sync":         "Once OnceValue Pool",
-	"time":         "Date Duration Hour Microsecond Millisecond Minute Nanosecond Second Time UTC UnixMilli",
+	"context":                         "Background CancelFunc Canceled Context DeadlineExceeded",
+	"hash/maphash":                    "String",
+	"lockstep/internal/text/termtext": "Abridge PanicError", // the latter logs a panic, which no run reads
+	"math/rand/v2":                    "New NewPCG Rand",
+	"sync":                            "Once OnceValue Pool",
+	"time":                            "Date Duration Hour Microsecond Millisecond Minute Nanosecond Second Time UTC UnixMilli",
 }
 
 // exemptions lists the further imports and names that single files may use.
