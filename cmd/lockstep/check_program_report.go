@@ -72,6 +72,9 @@ func printProgramFinding(w io.Writer, f *program.Finding, rerun string, hasTrace
 	for _, line := range f.Source.Listing() {
 		fmt.Fprintln(w, "  "+line)
 	}
+	if fix := f.Fix(); fix != "" {
+		printHanging(w, "", 2, programText.T("finding.fix", "fix", fix))
+	}
 	fmt.Fprintln(w)
 	if f.Reproduced < max(f.Replays, 2) {
 		printHanging(w, "", 2, programText.T("next.unreliable", "n", f.Reproduced, "total", f.Replays))

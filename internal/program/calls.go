@@ -33,13 +33,18 @@ func (r *run) startCall(c *client, a action) {
 	case tryLong:
 		call = fmt.Sprint("try ", longTimeout.Milliseconds())
 	}
+	isRetry := a != release && r.Again == 0 && c.FailedToAcquire()
 	if a != release {
 		c.rounds--
 	}
+	if isRetry {
+		c.hasRetried = true
+	}
+	c.awaitedGiveUp = false
 	c.callStep = len(r.steps) - 1
 	c.callTime = time.Now()
 	c.sent = map[trace.Op]int{}
-	r.observe(c, judge.Event{Kind: eventKinds[a], Recovered: c.recovered()})
+	r.observe(c, judge.Event{Kind: eventKinds[a], Recovered: c.recovered(), IsRetry: isRetry})
 	r.showPhase(c, "")
 	c.process.call(c.id, call)
 }
@@ -122,6 +127,22 @@ func (r *run) continueAfterError(c *client, call trace.ProcPhase) {
 	default:
 		c.rounds = 0
 	}
+}
+
+// mayRetry reports whether c is due the one acquire that follows a failed one by default, which shows whether the error has
+// left the lock object in a state that hangs or blocks others.
+func (r *run) mayRetry(c *client) bool {
+	switch {
+	case !c.FailedToAcquire() || c.hasRetried:
+		return false
+	case r.Again > 0: // the user has chosen the retries
+		return false
+	case r.alone || r.layout.singleUse:
+		return false
+	case !c.connected() || c.HasClosedSession(): // a lock that ends its session after an error need not be usable again
+		return false
+	}
+	return !r.seen.HasClaim(c.Client) // the retry could remove a leftover znode, but a service may never make one
 }
 
 // ask returns a holder's answer to the call "holds". If that does not come at once, the call may need the server, so ask

@@ -94,7 +94,7 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 	return command, dir
 }
 
-// shortSearch is enough schedules for each fault with each aim, and for the probes of a lock with six sites.
+// shortSearch is enough schedules for each fault with each aim, and for the probes of a lock with six contended sites.
 const shortSearch = 36
 
 func options(command ...string) Options {
@@ -186,7 +186,8 @@ var variants = []struct {
 	{"by-name", "go java python", "", judge.Exclusion, "sorted-by-name", ""},
 	{"herd", "go java python", "", "", "", "woke 2 waiters"},
 	{"wrong-watch", "go", "go", "", "", "It polls"},
-	{"library", "java python", "java python", "", "", ""},
+	{"library", "java", "java", "", "", ""},
+	{"library", "python", "", judge.Cleanup, "given-up", ""}, // see TestKazooLeavesZnodeAfterTimeout
 	{"library", "go", "", judge.Cleanup, "", ""},
 	{"poll-1", "go python", "", "", "", ""},
 	{"poll-5", "go python", "", "", "", ""},
@@ -243,8 +244,8 @@ func TestScaffoldsAreCorrect(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for _, language := range Languages {
-		if !*all && language != "go" {
-			continue // TestVariants covers the other adapters
+		if !*all && language == "java" {
+			continue // TestVariants covers that adapter
 		}
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()

@@ -22,8 +22,10 @@ type client struct {
 	node    trace.Node
 	process process
 
-	rounds, retries int // acquires that remain, and failed ones that may be repeated
-	spareRounds     int // acquires that remain in any case after a failed release
+	rounds, retries int  // acquires that remain, and failed ones that may be repeated
+	spareRounds     int  // acquires that remain in any case after a failed release
+	hasRetried      bool // it has made its one acquire after a failed one; see mayRetry
+	awaitedGiveUp   bool // its call has had a step awaitGiveUp
 	links           []*link
 	requests        []request // received but not yet processed
 	reconnecting    bool

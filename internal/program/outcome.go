@@ -39,14 +39,15 @@ type Outcome struct {
 
 // totals summarizes the runs of a search.
 type totals struct {
-	runs, clean int
-	abandoned   map[string]int // by reason
-	injected    map[action]bool
-	cases       map[action]caseTotals // by the run's main fault
-	observed    judge.Notes
-	timedOut    bool
-	tooBusy     bool // even with few or no other runs at the same time, delays have used up the lock's own timeout
-	allowedExit error
+	runs, clean  int
+	abandoned    map[string]int // by reason
+	injected     map[action]bool
+	cases        map[action]caseTotals // by the run's main fault
+	observed     judge.Notes
+	timedOut     bool
+	gaveUpInHold bool // see judge.Verdict
+	tooBusy      bool // even with few or no other runs at the same time, delays have used up the lock's own timeout
+	allowedExit  error
 }
 
 func (t *totals) add(r *result) {
@@ -75,6 +76,7 @@ func (t *totals) add(r *result) {
 	if r.steps.has(try) && r.steps.has(awaitTimeout) {
 		t.timedOut = true
 	}
+	t.gaveUpInHold = t.gaveUpInHold || r.verdict.GaveUpInHold
 	t.allowedExit = cmp.Or(t.allowedExit, r.allowedExit)
 }
 
@@ -209,6 +211,9 @@ func (out *Outcome) bounds() string {
 		}
 	}
 	parts := []string{checkText.N("bounds.clients", o.Clients), msg.N("bounds.rounds", o.Rounds), faults}
+	if o.Budget == nil || len(out.coverage.cleanups) > 0 {
+		parts = append(parts, msg.T("bounds.timeouts"))
+	}
 	if o.Hold > 0 {
 		parts = append(parts, msg.T("bounds.hold", "time", o.Hold))
 	}
@@ -217,6 +222,8 @@ func (out *Outcome) bounds() string {
 	}
 	if o.Again > 0 {
 		parts = append(parts, checkText.N("bounds.again", o.Again))
+	} else if !out.layout.singleUse {
+		parts = append(parts, msg.T("bounds.retry"))
 	}
 	if o.GiveUp > 0 {
 		parts = append(parts, "--give-up "+o.GiveUp.String())

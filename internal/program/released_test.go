@@ -169,8 +169,9 @@ func TestReleasedScheduleLetters(t *testing.T) {
 		{client: 1, action: burst, op: trace.Create, losses: 6}, {client: 0, action: burst, op: trace.Delete, losses: 12},
 		{client: 0, action: expire, after: serve}, {client: 1, action: expire, after: deliver},
 		{client: 0, action: sweep}, {client: 1, action: expire, session: 2}, {client: 0, action: expire, after: serve, session: 1},
+		{client: 1, action: awaitGiveUp},
 	}
-	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L,1N,1H,1X,2B6create,1B12delete,1Z,2Y,1G,2E2,1Z1"); !slices.Equal(got, want) {
+	if got := mustParse(t, "1o,2o,1a,2t,2w,1s,1h,1d,1r,1Qdelete,2Rcreate,1D,1E,2C,1T,1L,1N,1H,1X,2B6create,1B12delete,1Z,2Y,1G,2E2,1Z1,2W"); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

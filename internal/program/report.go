@@ -136,6 +136,7 @@ type FindingReport struct {
 	Property    judge.Property `json:"property"`
 	Symptom     judge.Symptom  `json:"symptom"`
 	Explanation []string       `json:"explanation"`
+	Fix         string         `json:"fix,omitempty"`
 	Output      []string       `json:"output,omitempty"`
 	Source      Source         `json:"source,omitzero"`
 	Schedule    string         `json:"schedule"`
@@ -206,6 +207,7 @@ func (f *Finding) report(command string, chapter int) FindingReport {
 		Property:    f.violation.Property,
 		Symptom:     f.violation.Symptom,
 		Explanation: f.explanation,
+		Fix:         fixIn(english, f.violation),
 		Output:      f.Output(),
 		Source:      f.Source,
 		Schedule:    f.Schedule.String(),

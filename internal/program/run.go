@@ -154,6 +154,14 @@ func (r *run) waiters() []*client {
 	return r.filter(func(c *client) bool { return c.In(trace.Acquiring) })
 }
 
+// holder returns a client that holds the lock, or nil.
+func (r *run) holder() *client {
+	if holders := r.filter(func(c *client) bool { return c.In(trace.Holding) }); len(holders) > 0 {
+		return holders[0]
+	}
+	return nil
+}
+
 // clientAt returns the index of the client that has the given trace node, or -1.
 func (r *run) clientAt(n trace.Node) int {
 	return slices.IndexFunc(r.clients, func(c *client) bool { return c.node == n })
@@ -163,7 +171,7 @@ func (r *run) clientAt(n trace.Node) int {
 func (r *run) possibleSteps(c *client) (steps []step) {
 	for _, a := range []action{serve, deliver, release, acquire, lapse} {
 		st := step{client: c.Index, action: a}
-		outOfRounds := a == acquire && c.rounds <= 0
+		outOfRounds := a == acquire && c.rounds <= 0 && !r.mayRetry(c)
 		if r.can(st) && !outOfRounds {
 			steps = append(steps, st)
 		}
@@ -192,6 +200,8 @@ func (r *run) can(st step) bool {
 		return c.In(trace.Idle) || c.In(trace.Failed)
 	case awaitTimeout:
 		return !c.In(trace.Acquiring) || !c.Timed
+	case awaitGiveUp:
+		return c.In(trace.Acquiring) && r.holder() != nil
 	case release, longHold:
 		return c.In(trace.Holding)
 	case awaitStepDown:
@@ -233,6 +243,8 @@ func (r *run) perform(st step) {
 		r.startCall(c, st.action)
 	case longHold:
 		r.holdLong(c)
+	case awaitGiveUp:
+		r.awaitGiveUp(c)
 	case awaitStepDown:
 		r.awaitStepDown(c)
 	case burst:

@@ -22,6 +22,7 @@ const (
 	try           action = 't' // acquire with a timeout
 	tryLong       action = 'T' // acquire with a timeout so long that it is no reason to give up
 	awaitTimeout  action = 'w' // wait until a timed acquire gives up
+	awaitGiveUp   action = 'W' // keep the lock taken until the client begins to clean up after its timeout
 	release       action = 'r'
 	longHold      action = 'L' // keep the lock for Options.Hold, while the waiters run
 	serve         action = 's' // process the client's next request and deliver the reply
@@ -64,7 +65,8 @@ var faultActions = [terms.NumFaults]action{
 // Supports reports whether a fault can be injected into a program.
 func Supports(f terms.Fault) bool { return f < terms.NumFaults && faultActions[f] != 0 }
 
-// isFault reports whether the action is a fault. A timeout, a long hold, high sequence numbers and a sweep count as faults.
+// isFault reports whether the action is a fault, or is as unusual as one when a schedule is shrunk or varied. That applies to
+// a timeout, a long hold, high sequence numbers and a sweep.
 func (a action) isFault() bool {
 	switch a {
 	case 0: // in faultActions, it marks an unsupported fault
@@ -139,7 +141,7 @@ func (s Schedule) String() string {
 	return strings.Join(words, ",")
 }
 
-var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oatTwrshdCDLNGHX]|[EYZ][1-9]?)|([QR]|B[1-9][0-9]?)([^0-9].*))$`)
+var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oatTwWrshdCDLNGHX]|[EYZ][1-9]?)|([QR]|B[1-9][0-9]?)([^0-9].*))$`)
 
 // ParseSchedule parses the result of [Schedule.String].
 func ParseSchedule(text string) (s Schedule, err error) {

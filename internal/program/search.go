@@ -85,7 +85,7 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 
 // run executes the schedules until ctx ends. Its inquiries continue until inquiryCtx ends.
 func (s *search) run(ctx, inquiryCtx context.Context) {
-	coverage := s.findSites(func(tour *strategy) *run { return s.runOne(ctx, tour) })
+	coverage := s.findQuickSites(func(tour *strategy) *run { return s.runOne(ctx, tour) })
 	s.start = time.Now()
 	s.mu.Lock()
 	s.out.totals = totals{}
@@ -95,13 +95,9 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 	more := func(i int) bool { return !s.isOutOfTime() || s.isEssential(i) }
 	s.hosts.runAll(ctx, s.plannedRuns(), more, func(i int, h *host) {
 		script, strategy := s.planNext(i)
-		r := s.execute(ctx, h, s.searchPace(), script, strategy)
-		for strategy.tour != nil && s.addProbe(strategy.tour, r) {
-			strategy = s.tourStrategy(strategy.tour.probe)
-			r = s.execute(ctx, h, s.searchPace(), script, strategy)
-		}
-		s.startInquiry(s.examine(inquiryCtx, r), r)
+		s.runSchedule(ctx, inquiryCtx, h, script, strategy)
 	})
+	s.probeDeadline(ctx, inquiryCtx)
 	looks := s.doubtful
 	if s.overlap() > 1 {
 		looks = s.takeSecondLook(ctx, inquiryCtx)
@@ -109,6 +105,36 @@ func (s *search) run(ctx, inquiryCtx context.Context) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.out.tooBusy = mostWereDelayed(looks)
+}
+
+// probeDeadline probes the clean-up after the lock's own deadline, if the search has seen one pass. Each tour must wait for
+// that deadline in real time, so it is left out if try has reached a clean-up, or if the search was too short for its other probes.
+func (s *search) probeDeadline(ctx, inquiryCtx context.Context) {
+	s.mu.Lock()
+	cov := &s.out.coverage
+	isDue := s.out.gaveUpInHold && cov.cleanups == nil && !slices.ContainsFunc(cov.pending, cov.isQuickAndUntried)
+	s.mu.Unlock()
+	if !isDue {
+		return
+	}
+	sites := s.findCleanups(cov, pastDeadline, func(tour *strategy) *run { return s.runOne(ctx, tour) })
+	s.mu.Lock()
+	cov.addCleanups(sites)
+	probes := slices.DeleteFunc(cov.probes(), func(p probe) bool { return p.site.route != pastDeadline })
+	s.mu.Unlock()
+	s.hosts.runAll(ctx, len(probes), func(int) bool { return true }, func(i int, h *host) {
+		s.runSchedule(ctx, inquiryCtx, h, nil, s.tourStrategy(probes[i]))
+	})
+}
+
+// runSchedule executes one schedule of the search, and examines its result.
+func (s *search) runSchedule(ctx, inquiryCtx context.Context, h *host, script Schedule, strategy *strategy) {
+	r := s.execute(ctx, h, s.searchPace(), script, strategy)
+	for strategy.tour != nil && s.addProbe(strategy.tour, r) {
+		strategy = s.tourStrategy(strategy.tour.probe)
+		r = s.execute(ctx, h, s.searchPace(), script, strategy)
+	}
+	s.startInquiry(s.examine(inquiryCtx, r), r)
 }
 
 // runOne executes a single run. It returns nil if ctx has ended, or the program cannot start.
@@ -208,7 +234,7 @@ func (s *search) isEssential(i int) bool {
 }
 
 func (s *search) updateStatus() {
-	s.status = msg.T("progress.search", "done", s.out.runs, "total", s.plannedRuns())
+	s.status = msg.T("progress.search", "done", s.out.runs, "total", max(s.out.runs, s.plannedRuns()))
 }
 
 // addProbe adds the run of a probe to the coverage, and reports whether the probe must be repeated at once. That applies to

@@ -3,6 +3,7 @@ package program
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/check/terms"
@@ -11,8 +12,9 @@ import (
 	"lockstep/trace"
 )
 
-// This file lets the program say where faults belong. One run without faults reveals the requests of its calls, and the
-// search then repeats that run with each fault at each of them, and with an expiry in each gap between them.
+// This file lets the program say where faults belong. A run without faults reveals the requests of its calls, and the search
+// then repeats that run with each fault at each of them, and with an expiry in each gap between them. routes.go has the
+// kinds of run.
 
 const (
 	// maxPolledSites is the number of sites for each operation of a call that polls. How many more times it polls depends on
@@ -35,8 +37,9 @@ type site struct {
 	op   trace.Op        // NoOp for a notification
 	nth  int             // among the call's requests with that operation, counting from 1
 
-	uncontended bool // the call is the first client's acquire, in which only gaps are probed
-	session     int  // that expires in a gap; see step
+	route       route // of the tours that pass it
+	uncontended bool  // the call is the first client's acquire on the route queued
+	session     int   // that expires in a gap; see step
 }
 
 func (s site) String() string {
@@ -48,10 +51,21 @@ func (s site) String() string {
 		s.uncontended = false
 		return msg.T("site.uncontended", "site", s.String())
 	}
+	op := story.Operation(s.op.String())
+	switch s.route {
+	case noWaiter:
+		return msg.T("site.no-waiter", "op", op, "n", s.nth)
+	case timedOut:
+		return msg.T("site.timed-out", "op", op, "n", s.nth)
+	case pastDeadline:
+		return msg.T("site.past-deadline", "op", op, "n", s.nth)
+	case brokenHold:
+		return msg.T("site.hold")
+	}
 	if s.op == trace.NoOp {
 		return msg.T("site.notification", "n", s.nth, "call", callNames[s.call])
 	}
-	return msg.T("site", "op", story.Operation(s.op.String()), "n", s.nth, "call", callNames[s.call])
+	return msg.T("site", "op", op, "n", s.nth, "call", callNames[s.call])
 }
 
 // nextSite returns the site of the client's next request, and reports whether that is a request of a call.
@@ -67,15 +81,17 @@ type probe struct {
 	action action
 }
 
-// A tour is a run in which the clients queue in order and each has one round. The first client's release and the second
-// one's acquire are thus contended, and make the same requests every time.
+// A tour is a run in which the clients take the route of its probe's site, and each has one round. Their calls thus make
+// the same requests every time.
 type tour struct {
-	probe  probe // its action is 0 in the tour that finds the sites
+	probe  probe // its action is 0 in a tour that finds the sites
 	losses int   // see step
 	fired  bool
 
 	sites  []site // that the run has passed
-	polled bool   // one of the two calls polls
+	polled bool   // a call that the tour follows polls
+
+	waitingSince time.Time // when the holder began to wait for the second client to give up
 
 	// The messages that each of the gapCalls has passed.
 	messages [len(gapCalls)][]message
@@ -100,14 +116,16 @@ type message struct {
 
 // tourStrategy returns the strategy of a tour. Others overtake a client that is recovering from a fault, because that is
 // when a retry can do harm.
-func (o *Options) tourStrategy(p probe) *strategy {
-	s := plainStrategy(slices.Repeat([]int{1}, o.Clients)...)
+func (ch *checker) tourStrategy(p probe) *strategy {
+	s := plainStrategy(slices.Repeat([]int{1}, p.clients(ch.Clients))...)
 	s.slowHolder = true
 	s.slowVictim = true
 	s.tour = &tour{probe: p}
-	if p.action == burst && o.Budget != nil {
-		s.tour.losses = o.Budget[terms.LostRequest]
+	if p.action == burst && ch.Budget != nil {
+		s.tour.losses = ch.Budget[terms.LostRequest]
 	}
+	// A holder may give up its session some time after the fault. The long hold that shows this is free if all runs overlap.
+	s.holdsLong = p.site.route == brokenHold && ch.Hold > 0 && ch.overlap() == maxOverlap
 	return s
 }
 
@@ -122,7 +140,9 @@ func (t *tour) follows(r *run, c *client) bool {
 // permits reports whether a step keeps the tour's order. A release waits for everyone else, so that the lock stays taken
 // while a client handles its fault.
 func (t *tour) permits(r *run, st step) bool {
-	hasCalled := func(c *client) bool { return c.callStep > 0 || c.Crashed }
+	if t.holdsBack(r, st) {
+		return false
+	}
 	switch st.action {
 	case acquire:
 		if st.client == 0 {
@@ -131,12 +151,17 @@ func (t *tour) permits(r *run, st step) bool {
 		before := r.clients[st.client-1]
 		isQueued := before.Index > 0 && before.QueueAt > 0
 		hasItsPlace := isQueued || r.isAtRest(before) // the first client must get as far as holding the lock
-		return hasCalled(before) && hasItsPlace
+		return before.hasCalled() && hasItsPlace
 	case release:
-		return !slices.ContainsFunc(r.clients, func(c *client) bool { return !hasCalled(c) || !r.isAtRest(c) })
+		if t.route() == noWaiter && st.client == 0 {
+			return true
+		}
+		return !slices.ContainsFunc(r.clients, func(c *client) bool { return !c.hasCalled() || !r.isAtRest(c) })
 	}
 	return true
 }
+
+func (c *client) hasCalled() bool { return c.callStep > 0 || c.Crashed }
 
 // visit notes the site of a step. If that is the probe's site, it returns the step that injects the fault instead.
 func (t *tour) visit(r *run, st step) (fault step, due bool) {
@@ -144,13 +169,15 @@ func (t *tour) visit(r *run, st step) (fault step, due bool) {
 	if t.fired {
 		return step{}, false
 	}
-	if t.visitGap(c, st.action) {
+	if t.route() == queued && t.visitGap(c, st.action) {
 		t.fired = true
 		return step{client: c.Index, action: expire, after: st.action, session: t.probe.site.session}, true
 	}
-	at, isSite := c.nextSite()
-	passesSite := st.action == serve && isSite && t.follows(r, c)
-	if !passesSite {
+	if st.action != serve {
+		return step{}, false
+	}
+	at, isSite := t.nextSite(r, c)
+	if !isSite {
 		return step{}, false
 	}
 	if c.repeats >= judge.MinRepeats-1 { // st itself has not been counted yet
@@ -159,10 +186,13 @@ func (t *tour) visit(r *run, st step) (fault step, due bool) {
 	if !slices.Contains(t.sites, at) {
 		t.sites = append(t.sites, at)
 	}
-	if t.probe.action == 0 || t.probe.action == expireInGap || at != t.probe.site {
+	if t.probe.action == 0 || at != t.probe.site {
 		return step{}, false
 	}
 	t.fired = true
+	if t.probe.action == expireInGap { // in a clean-up; visitGap has seen to the other gaps
+		return step{client: c.Index, action: expire, after: serve}, true
+	}
 	fault = step{client: c.Index, action: t.probe.action, losses: t.losses}
 	if fault.action.hitsRequest() {
 		fault.op = at.op
@@ -205,13 +235,17 @@ func (t *tour) gaps() (all []site) {
 	return all
 }
 
-// siteFaults returns the faults that the search injects at every site, or in every gap.
+// siteFaults returns the faults that the search injects at their sites; see sitesOf.
 func (o *Options) siteFaults() (faults []action) {
 	switch {
 	case o.Schedule != nil:
 		return nil
 	case o.Budget == nil:
-		return []action{loseRequest, loseReply, burst, expireInGap}
+		faults = []action{loseRequest, loseReply, burst, expireInGap}
+		if o.Clients > 1 {
+			faults = append(faults, disconnect)
+		}
+		return faults
 	}
 	for f, n := range o.Budget {
 		if n > 0 {
@@ -229,9 +263,15 @@ func (o *Options) siteFaults() (faults []action) {
 
 // A coverage holds the probes of a search, and what has become of them.
 type coverage struct {
-	tour     *tour // that has found the sites
-	sites    []site
-	gaps     []site // the messages after which a call sends another request
+	tour  *tour  // that has found the sites
+	sites []site // of the contended calls
+	gaps  []site // the messages after which a call sends another request
+
+	uncontended []site // of an acquire of a free lock, and of a release without a waiter
+	cleanups    []site // of an acquire that has given up
+	holds       []site // the hold, unless the lock has only one client
+	onlyHolds   bool   // a disconnection is tried only there, because a lost request covers it at a site
+
 	faults   []action
 	pending  []probe
 	taken    int // from pending
@@ -257,40 +297,109 @@ func newCoverage(faults []action) coverage {
 }
 
 // findSites runs tours without faults, and plans the probes. It leaves any violation to the schedules that follow. run
-// executes one tour, and returns nil if it cannot.
+// executes one tour, and returns nil if it cannot. One tour may last for Options.Hold.
 func (ch *checker) findSites(run func(*strategy) *run) coverage {
-	cov := newCoverage(ch.siteFaults())
-	if cov.faults == nil {
-		return cov
-	}
-	strategy := ch.tourStrategy(probe{})
-	if r := run(strategy); r != nil {
-		ch.layout.noteFeatures(r)
-	}
-	dependsOnTiming := func(at site) bool { return strategy.tour.polled && !at.uncontended && at.nth > maxPolledSites }
-	cov.tour = strategy.tour
-	cov.sites = slices.DeleteFunc(strategy.tour.sites, dependsOnTiming)
-	cov.gaps = slices.DeleteFunc(strategy.tour.gaps(), dependsOnTiming)
+	cov := ch.findQuickSites(run)
+	cov.addCleanups(ch.findCleanups(&cov, pastDeadline, run))
 	cov.pending = cov.probes()
 	return cov
 }
 
+// findQuickSites is like findSites, but omits the sites that only a long hold reveals.
+func (ch *checker) findQuickSites(run func(*strategy) *run) coverage {
+	cov := newCoverage(ch.siteFaults())
+	if cov.faults == nil {
+		return cov
+	}
+	t, r := ch.explore(queued, run)
+	if r != nil {
+		ch.layout.noteFeatures(r)
+	}
+	cov.tour = t
+	cov.gaps = slices.DeleteFunc(t.gaps(), t.dependsOnTiming)
+	cov.sites = slices.DeleteFunc(slices.Clone(t.sites), func(at site) bool { return !at.isContended() })
+	cov.onlyHolds = ch.Budget == nil
+	if ch.Clients > 1 {
+		cov.holds = []site{{route: brokenHold}}
+	}
+	if ch.Clients > 1 && cov.losesMessages() {
+		alone, _ := ch.explore(noWaiter, run)
+		cov.uncontended = slices.Concat(slices.DeleteFunc(t.sites, site.isContended), alone.sites)
+	}
+	cov.addCleanups(ch.findCleanups(&cov, timedOut, run))
+	cov.pending = cov.probes()
+	return cov
+}
+
+// explore runs the tour that finds the sites of a route. The run is nil if it could not start.
+func (ch *checker) explore(way route, run func(*strategy) *run) (*tour, *run) {
+	s := ch.tourStrategy(probe{site: site{route: way}})
+	r := run(s)
+	s.tour.sites = slices.DeleteFunc(s.tour.sites, s.tour.dependsOnTiming)
+	return s.tour, r
+}
+
+// dependsOnTiming reports whether a later tour might not reach a site; see maxPolledSites.
+func (t *tour) dependsOnTiming(at site) bool {
+	return t.polled && !at.uncontended && at.nth > maxPolledSites
+}
+
+// losesMessages reports whether the search tries a lost request or a lost reply.
+func (cov *coverage) losesMessages() bool {
+	return slices.ContainsFunc(cov.faults, action.losesOneMessage)
+}
+
+// findCleanups returns the sites of the clean-up on the route timedOut or pastDeadline, if the waiter gives up there.
+func (ch *checker) findCleanups(cov *coverage, way route, run func(*strategy) *run) []site {
+	canGiveUp := !ch.noTimeouts.Load()
+	if way == pastDeadline {
+		canGiveUp = ch.Hold > 0 && ch.GiveUp == 0
+	}
+	if !canGiveUp || ch.Clients < 2 || !cov.losesMessages() {
+		return nil
+	}
+	t, r := ch.explore(way, run)
+	if r == nil || !r.steps.has(awaitTimeout) {
+		return nil
+	}
+	return t.sites
+}
+
+// addCleanups adds the sites of one clean-up, and the gaps between them.
+func (cov *coverage) addCleanups(sites []site) {
+	cov.cleanups = append(cov.cleanups, sites...)
+	cov.gaps = append(cov.gaps, sites[:max(0, len(sites)-1)]...)
+}
+
 // sitesOf returns the sites at which a fault is injected.
 func (cov *coverage) sitesOf(fault action) []site {
-	if fault == expireInGap {
+	switch {
+	case fault == expireInGap:
 		return cov.gaps
+	case fault.losesOneMessage():
+		return slices.Concat(cov.sites, cov.uncontended, cov.cleanups)
+	case fault == disconnect && cov.onlyHolds:
+		return cov.holds
+	case fault == disconnect:
+		return slices.Concat(cov.sites, cov.holds)
 	}
 	return cov.sites
 }
 
-// probes returns every probe of the search.
+// probes returns every probe of the search. Those of the contended calls come first, because a short search may not get
+// further, and their bursts take longest.
 func (cov *coverage) probes() (all []probe) {
+	var others []probe
 	for _, fault := range cov.faults {
 		for _, at := range cov.sitesOf(fault) {
-			all = append(all, probe{at, fault})
+			if p := (probe{at, fault}); at.isContended() || fault == expireInGap {
+				all = append(all, p)
+			} else {
+				others = append(others, p)
+			}
 		}
 	}
-	return all
+	return append(all, others...)
 }
 
 // take removes and returns pending probe number i.
@@ -379,6 +488,12 @@ func (cov *coverage) describe() (lines []string) {
 		return []string{msg.T("sites.none")}
 	}
 	lines = []string{msg.N("sites", len(cov.sites))}
+	if n := len(cov.uncontended); n > 0 {
+		lines = append(lines, msg.T("sites.uncontended", "n", n))
+	}
+	if n := len(cov.cleanups); n > 0 {
+		lines = append(lines, msg.T("sites.cleanups", "n", n))
+	}
 	for _, row := range cov.report() {
 		key := "sites.fault"
 		if row.Missed != nil {

@@ -19,23 +19,28 @@ func TestSitesAreCovered(t *testing.T) {
 	command, _ := build(t, "go", true)
 	queueSites := []string{"create #1 of acquire", "getChildren #1 of acquire", "exists #1 of acquire", "delete #1 of release",
 		"getChildren #2 of acquire"}
+	lossSites := []string{"create #1 of acquire on a free lock", "getChildren #1 of acquire on a free lock",
+		"delete #1 of a release without a waiter", "delete #1 after try has timed out"}
 	for _, c := range []struct {
 		name   string
 		budget *terms.Budget
 		faults []string
 	}{
-		{"by default", nil, []string{"lost-request", "lost-reply", "burst", "expiry-between-requests"}},
+		{"by default", nil, []string{"lost-request", "lost-reply", "burst", "expiry-between-requests", "lost-connection"}},
 		{"with a fault flag", &terms.Budget{terms.Crash: 1, terms.LostReply: 1}, []string{"crash", "lost-reply"}},
 		{"with several lost requests", &terms.Budget{terms.LostRequest: 2}, []string{"lost-request", "burst"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			o := options(command[0], "correct")
-			o.Budget, o.Runs = c.budget, shortSearch
+			o.Budget, o.Runs = c.budget, 3*shortSearch
 			out := mustCheck(t, o)
 			expect(t, out, "", "")
 			if got := fmt.Sprint(out.coverage.sites); got != fmt.Sprint(queueSites) {
 				t.Errorf("found the sites %s, want %s", got, queueSites)
+			}
+			if got := fmt.Sprint(slices.Concat(out.coverage.uncontended, out.coverage.cleanups)); got != fmt.Sprint(lossSites) {
+				t.Errorf("found the further sites %s, want %s", got, lossSites)
 			}
 			var faults []string
 			for _, row := range out.Report(nil, nil).Sites {
@@ -47,7 +52,14 @@ func TestSitesAreCovered(t *testing.T) {
 				if row.Fault == "burst" { // the lock retries forever
 					reached = len(row.Outlasted)
 				}
-				if reached != len(queueSites) {
+				want := len(queueSites)
+				switch row.Fault {
+				case "lost-request", "lost-reply":
+					want += len(lossSites)
+				case "lost-connection": // during the hold
+					want = 1
+				}
+				if reached != want {
 					t.Errorf("got %+v, want every site", row)
 				}
 			}

@@ -106,7 +106,7 @@ func (ch *checker) plan(n int) (script Schedule, s *strategy) {
 func (s *strategy) planNear(original Schedule, n int) Schedule {
 	cut := n % 2 * s.rng.IntN(len(original))
 	for i, st := range original {
-		if st.action == highSequence || st.action == sweep { // only a script takes these steps
+		if st.action == highSequence || st.action == sweep || st.action == awaitGiveUp { // only a script takes these steps
 			cut = max(cut, i+1)
 		}
 	}
@@ -193,6 +193,12 @@ func (s *strategy) chooseDelays(turn int) {
 // advance takes an enabled step or injects a fault. It may instead wait for more steps to become enabled.
 func (s *strategy) advance(r *run, st step) {
 	c := r.clients[st.client]
+	if s.tour != nil {
+		if detour, due := s.tour.detour(r, st); due {
+			r.apply(detour)
+			return
+		}
+	}
 	if st.action == release && s.slowHolder && s.awaitTimeout(r) {
 		return
 	}
@@ -276,10 +282,10 @@ func (s *strategy) mustQuestion(r *run, c *client) bool {
 // options returns the steps that the strategy may take now, at most one for each client. A client's messages come first,
 // unless it keeps repeating them: a task that renews a lease must not put off a call forever.
 func (s *strategy) options(r *run) (steps []step) {
-	isPermitted := func(st step) bool { return s.tour == nil || s.tour.permits(r, st) }
-	isNew := func(st step) bool { return !r.isRepeat(st) && isPermitted(st) }
+	isOutOfTurn := func(st step) bool { return s.tour != nil && !s.tour.permits(r, st) }
+	isNew := func(st step) bool { return !r.isRepeat(st) }
 	for _, c := range r.clients {
-		possible := r.possibleSteps(c)
+		possible := slices.DeleteFunc(r.possibleSteps(c), isOutOfTurn)
 		if len(possible) == 0 {
 			continue
 		}
@@ -287,9 +293,7 @@ func (s *strategy) options(r *run) (steps []step) {
 		if i := slices.IndexFunc(possible, isNew); i >= 0 && c.repeats >= judge.MinRepeats {
 			st = possible[i]
 		}
-		if isPermitted(st) {
-			steps = append(steps, st)
-		}
+		steps = append(steps, st)
 	}
 	return steps
 }

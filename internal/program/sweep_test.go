@@ -143,7 +143,7 @@ func TestNoFalseAlarms(t *testing.T) {
 	}
 }
 
-// expectNoFalseAlarm checks that a control has no finding, other than a real bug of Curator 5.4.
+// expectNoFalseAlarm checks that a control has no finding, other than a real bug of Curator 5.4 or kazoo 2.8.
 func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 	t.Helper()
 	isReal := func(f *Finding) bool {
@@ -156,6 +156,9 @@ func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 				return r.Cause == judge.LeftBehind && strings.Contains(r.Path, "/leases/")
 			})
 			return deadlocks || leavesLease && v.Triggers&judge.AfterBurst != 0
+		case "kazoo":
+			// After a timeout, it tries only once to delete its znode.
+			return v.Symptom == judge.Orphan && v.Triggers == judge.AfterTimeout|judge.AfterLossInAcquire
 		case "curator-leader-latch":
 			// If a disconnection or an expiry fails its create, the latch creates a znode when it reconnects, and another when
 			// it retries. It can become the leader with the first, delete it in favor of the second, and go on leading.

@@ -313,7 +313,7 @@ func (r *run) finished() bool {
 func (r *run) isDone() bool {
 	hasWork := func(c *client) bool {
 		willAcquire := !c.Crashed && c.rounds > 0
-		return c.Active() || willAcquire
+		return c.Active() || willAcquire || r.mayRetry(c)
 	}
 	if slices.ContainsFunc(r.clients, hasWork) {
 		return false

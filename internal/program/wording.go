@@ -2,11 +2,13 @@ package program
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
+	"lockstep/internal/zookeeper/lockname"
 )
 
 // This file puts the judge's results into words, and says where to learn about them.
@@ -32,16 +34,19 @@ func describeProperty(p judge.Property) string {
 func clientName(index int) string { return fmt.Sprint("c", index+1) }
 
 // explain returns the reasons of a violation as sentences in English.
-func explain(v *judge.Violation) (sentences []string) {
+func explain(v *judge.Violation) []string { return explainIn(english, v) }
+
+// explainIn is like explain, but takes the messages. Those for "gotest" name no flag of the command.
+func explainIn(messages i18n.Messages, v *judge.Violation) (sentences []string) {
 	for _, r := range v.Reasons {
-		sentences = append(sentences, explainReason(r))
+		sentences = append(sentences, explainReason(messages, r))
 	}
 	return sentences
 }
 
 // explainReason offers every field of a reason to its message, which uses those that it needs.
-func explainReason(r judge.Reason) string {
-	return english.T("because."+string(r.Cause),
+func explainReason(messages i18n.Messages, r judge.Reason) string {
+	return messages.T("because."+string(r.Cause),
 		"who", clientName(r.Who),
 		"other", clientName(r.Other),
 		"call", callNames[r.Phase],
@@ -54,16 +59,17 @@ func explainReason(r judge.Reason) string {
 // topics gives the lesson and the chapter that teach each symptom with a known cause. A lost wakeup has none,
 // because its cause lies in the program's threads, which the course does not cover.
 var topics = map[judge.Symptom]struct{ lesson, chapter string }{
-	judge.Misordered:    {"sorted-by-name", "queue"},
-	judge.NoRecheck:     {"predecessor-died", "races"},
-	judge.ExpiredWaiter: {"session-expiry", "losing"},
-	judge.KeepsHolding:  {"session-expiry", "losing"},
-	judge.StaleState:    {"", "failures"},
-	judge.IgnoredLoss:   {"", "failures"},
-	judge.Theft:         {"", "one-znode"},
-	judge.SelfWait:      {"", "queue"},
-	judge.Persistent:    {"crash-persistent", "crash"},
-	judge.MissedWatch:   {"gone-before-watch", "races"},
+	judge.Misordered:     {"sorted-by-name", "queue"},
+	judge.NoRecheck:      {"predecessor-died", "races"},
+	judge.ExpiredWaiter:  {"session-expiry", "losing"},
+	judge.KeepsHolding:   {"session-expiry", "losing"},
+	judge.DroppedSession: {"", "losing"},
+	judge.StaleState:     {"", "failures"},
+	judge.IgnoredLoss:    {"", "failures"},
+	judge.Theft:          {"", "one-znode"},
+	judge.SelfWait:       {"", "queue"},
+	judge.Persistent:     {"crash-persistent", "crash"},
+	judge.MissedWatch:    {"gone-before-watch", "races"},
 }
 
 var triggerTable = []struct {
@@ -104,6 +110,90 @@ func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
 
 // Title describes the bug in one clause.
 func (f *Finding) Title() string { return i18n.Text(englishTitle(f.violation)) }
+
+// Fix says how to repair the bug with any client library, or returns "" if that is unknown.
+func (f *Finding) Fix() string { return i18n.Text(fixIn(english, f.violation)) }
+
+// fixIn returns the fix of a violation in the words of messages, or "".
+func fixIn(messages i18n.Messages, v *judge.Violation) string {
+	key := fixKey(v)
+	if key == "" {
+		return ""
+	}
+	return messages.T(key)
+}
+
+// fixKey returns the key of the message with the fix of a violation, or "". A lock in testdata passes by following each one.
+func fixKey(v *judge.Violation) string {
+	switch v.Symptom {
+	case judge.Orphan:
+		return orphanFixKey(v)
+	case judge.Persistent:
+		return "fix.persistent"
+	case judge.Misordered:
+		return "fix.sorted-by-name"
+	case judge.NoRecheck:
+		return "fix.no-recheck"
+	case judge.MissedWatch:
+		return "fix.missed-deletion"
+	case judge.ExpiredWaiter:
+		return "fix.expired-waiter"
+	case judge.StaleState:
+		return "fix.stale-state"
+	case judge.DroppedSession:
+		return "fix.dropped-session"
+	case judge.DeletedParent:
+		return "fix.deleted-parent"
+	case judge.SelfWait:
+		if own, _ := findReason(v, judge.OwnZnode); lockname.IsSequential(own.Path) {
+			return "fix.self-wait"
+		}
+	case judge.Theft:
+		if _, isRepeated := findReason(v, judge.DeletedAgain); isRepeated {
+			return "fix.repeated-delete"
+		}
+	}
+	return ""
+}
+
+// orphanFixKey is like fixKey for an orphan, whose fix depends on the fault. Advice for a queue would be wrong for a znode
+// whose name all clients share, where a repeated delete can remove another client's.
+func orphanFixKey(v *judge.Violation) string {
+	if _, sentNothing := findReason(v, judge.EmptyRelease); sentNothing {
+		return ""
+	}
+	orphan, isLeft := findReason(v, judge.LeftBehind)
+	if !isLeft {
+		orphan, _ = findReason(v, judge.OwnZnode)
+	}
+	const circumstances = judge.AfterTimeout | judge.AfterLongHold | judge.AfterHighSequence | judge.AfterSweep | judge.AfterBurst
+	fault := v.Triggers &^ circumstances
+	inQueue := lockname.IsSequential(orphan.Path)
+	switch {
+	case fault == judge.AfterLostCreate && inQueue:
+		return "fix.lost-create"
+	case fault == judge.AfterLostCreate:
+		return "fix.lost-plain-create"
+	case !inQueue || !isLeft:
+		return ""
+	case fault == judge.AfterLossInRelease:
+		return "fix.lost-delete"
+	case fault == judge.AfterLossInAcquire:
+		return "fix.lost-cleanup"
+	case fault == 0 && v.Triggers&judge.AfterTimeout != 0:
+		return "fix.timeout"
+	}
+	return ""
+}
+
+// findReason returns the first reason of a violation that has a cause.
+func findReason(v *judge.Violation, cause judge.Cause) (r judge.Reason, found bool) {
+	i := slices.IndexFunc(v.Reasons, func(r judge.Reason) bool { return r.Cause == cause })
+	if i < 0 {
+		return judge.Reason{}, false
+	}
+	return v.Reasons[i], true
+}
 
 // Chapter returns the name of the course's chapter that teaches the bug, or "".
 func (f *Finding) Chapter() string {

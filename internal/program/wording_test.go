@@ -27,6 +27,59 @@ func TestJudgeHasMessages(t *testing.T) {
 	}
 }
 
+func TestFixes(t *testing.T) {
+	const sequential, plain = "/lock/a-0000000001", "/lock"
+	left := func(path string) []judge.Reason { return []judge.Reason{{Cause: judge.LeftBehind, Path: path}} }
+	own := func(path string) []judge.Reason { return []judge.Reason{{Cause: judge.OwnZnode, Path: path}} }
+	for _, c := range []struct {
+		symptom  judge.Symptom
+		triggers judge.Triggers
+		reasons  []judge.Reason
+		want     string // part of the fix, or "" if there must be none
+	}{
+		{judge.Orphan, judge.AfterLostCreate, own(sequential), "unique prefix"},
+		{judge.Orphan, judge.AfterLostCreate, own(plain), "ephemeral owner"},
+		{judge.Orphan, judge.AfterLossInRelease, left(sequential), "repeat the delete"},
+		{judge.Orphan, judge.AfterLossInRelease, left(plain), ""}, // a repeated delete could hit the next holder
+		{judge.Orphan, judge.AfterLossInAcquire | judge.AfterTimeout, left(sequential), "fails or gives up"},
+		{judge.Orphan, judge.AfterTimeout, left(sequential), "Before acquire gives up"},
+		{judge.Orphan, judge.AfterTimeout, append(left(sequential), judge.Reason{Cause: judge.EmptyRelease}), ""},
+		{judge.Orphan, judge.AfterExpiry, left(sequential), ""},
+		{judge.Orphan, 0, left(sequential), ""},
+		{judge.Persistent, judge.AfterCrash, left(plain), "ephemeral"},
+		{judge.Misordered, 0, nil, "sequence number"},
+		{judge.NoRecheck, judge.AfterCrash, nil, "list the children again"},
+		{judge.MissedWatch, 0, nil, "finds no znode"},
+		{judge.ExpiredWaiter, judge.AfterExpiry, nil, "own znode is among them"},
+		{judge.StaleState, judge.AfterLossInRelease, nil, "as soon as release begins"},
+		{judge.DroppedSession, judge.AfterLossInRelease, nil, "Keep the session"},
+		{judge.DeletedParent, 0, nil, "parent"},
+		{judge.SelfWait, 0, own(sequential), "just before it"},
+		{judge.SelfWait, 0, own(plain), ""},
+		{judge.Theft, judge.AfterLossInRelease, []judge.Reason{{Cause: judge.DeletedAgain}}, "name of its own"},
+		{judge.Theft, 0, []judge.Reason{{Cause: judge.DeletedHolders}}, ""},
+		{judge.TwoHolders, 0, nil, ""},
+	} {
+		f := &Finding{violation: &judge.Violation{Symptom: c.symptom, Triggers: c.triggers, Reasons: c.reasons}}
+		got := f.Fix()
+		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("%s with %v: got the fix %q, want %q", f.Title(), c.reasons, got, c.want)
+		}
+		if reported := f.report("", 0).Fix; reported != got {
+			t.Errorf("%s: the JSON report has the fix %q, want %q", f.Title(), reported, got)
+		}
+	}
+}
+
+func TestReasonsForGoTestsNameNoFlag(t *testing.T) {
+	for _, cause := range judgeConstants(t, "Cause") {
+		v := &judge.Violation{Reasons: []judge.Reason{{Cause: judge.Cause(cause)}}}
+		if got := explainIn(english.For("gotest"), v)[0]; strings.Contains(got, "--") || strings.Contains(got, "adapter") {
+			t.Errorf("add because.%s@gotest in the place of %q", cause, got)
+		}
+	}
+}
+
 // judgeConstants returns the values of the constants that package judge declares with a string type.
 func judgeConstants(t *testing.T, typeName string) (values []string) {
 	files, _ := filepath.Glob("judge/*.go")

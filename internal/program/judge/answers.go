@@ -45,6 +45,11 @@ func (c *Client) reportsTimeout(e Event) bool {
 	return c.mayReportTimeout(e) && timeoutWords.MatchString(znodePath.ReplaceAllString(e.Text, " "))
 }
 
+// givesUp reports whether the error of a call is the lock's own timeout. After a short wait, the error must say so.
+func (s *State) givesUp(c *Client, e Event) bool {
+	return s.hasRunOutOfTime(c, e) || c.reportsTimeout(e)
+}
+
 // answer judges the return of a call.
 func (s *State) answer(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
@@ -55,7 +60,7 @@ func (s *State) answer(c *Client, e Event) {
 	switch {
 	case e.Kind == Unsupported:
 		s.fallBackToAcquire(c)
-	case e.Kind == Failed && c.reportsTimeout(e):
+	case e.Kind == Failed && s.givesUp(c, e):
 		s.Notes.OwnTimeout = e.Text
 		s.checkTimeout(c, e)
 	case e.Kind == Failed:
@@ -117,6 +122,7 @@ func (s *State) checkAcquire(c *Client, e Event) {
 		if o == c {
 			continue
 		}
+		o.wait.metHolder = true
 		if o.Holds() && !c.Stale { // a stale client may have won the lock before o did
 			s.noteOverlap(c, o, e, watching)
 		}
@@ -129,10 +135,11 @@ func (s *State) checkAcquire(c *Client, e Event) {
 // checkError checks that a fault excuses the failure of a call.
 func (s *State) checkError(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
-	mayBeTimeout := c.mayReportTimeout(e)
+	mayFail := c.mayFail()
+	mayBeTimeout := c.mayReportTimeout(e) && !s.answersRefusal(c)
 	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: e.Text}
 	s.setPhase(c, trace.Failed)
-	if c.Excused {
+	if mayFail {
 		return
 	}
 	s.checkTheft()
@@ -144,6 +151,9 @@ func (s *State) checkError(c *Client, e Event) {
 	case c.Robbed:
 		v.Symptom = Theft
 		v.Reasons = slices.Concat(v.Reasons, s.theft)
+	case acquiring && c.wait.lostParent():
+		v.Symptom = DeletedParent
+		v.Reasons = append(v.Reasons, c.becauseOf(ParentDeleted, c.wait.refusal.deleter, c.wait.refusal.path))
 	case mayBeTimeout && c.contended && !c.woken:
 		v.Reasons = append(v.Reasons, c.because(MayBeTimeout, ""))
 	case c.Fault != 0 && v.Symptom == Failure: // c is not excused, so the fault came before this acquire
@@ -203,6 +213,9 @@ func (s *State) report(v Violation) {
 	for _, c := range s.Clients {
 		if c.carriedOn != nil {
 			v.Reasons = slices.Concat([]Reason{*c.carriedOn}, v.Reasons)
+		}
+		if c.retried != nil {
+			v.Reasons = append(v.Reasons, *c.retried)
 		}
 		if c.assumedExit {
 			v.Reasons = append(v.Reasons, Reason{Cause: AssumedExit, Who: c.Index, Text: c.failure.Text})

@@ -28,6 +28,7 @@ type Client struct {
 	partlyExpired  bool       // its latest expiry has spared another of its sessions
 	assumedExit    bool       // its crash stands for an exit after that call
 	carriedOn      *Reason    // the failed release after which it has called acquire again, or nil
+	retried        *Reason    // the failed acquire after which it has tried once more, or nil
 	exception      []string   // the output from the first exception in this call
 
 	watches     map[watch]bool // those that have not fired, and whether it still waits for each
@@ -42,6 +43,7 @@ type Attempt struct {
 	Robbed  bool // another client has deleted its znode
 
 	call      Kind
+	isRetry   bool     // see Event.IsRetry
 	startedAt int      // the event of the call
 	oldClaims []string // its znodes from before the call
 	contended bool     // the lock may have been taken at some time during the call
@@ -70,10 +72,15 @@ type Attempt struct {
 	lostWatch   bool // since that request, its session has expired while it waited for a notification
 	interrupted bool // since that request, it has lost its connection while it waited for a notification
 
+	wait wait
+
 	attemptLosses lossCount // the part of Client.burstLosses that this attempt has lost
 
 	entry         entry  // once its acquire has succeeded
 	deletedInHold string // a claim of its own that it has deleted since then, before its release
+
+	connectionLosses int   // during the acquire and the hold
+	droppedSession   Cause // how its own code has given up a session during the hold, or ""
 
 	releaseSent   bool // its release has sent a request
 	releaseLosses int  // lost requests, lost replies and disconnections during its release
@@ -94,6 +101,25 @@ func (c *Client) Active() bool { return c.Busy() || c.In(trace.Holding) }
 // Holds reports whether the client counts as a holder. No lock can stop a client whose session has expired from
 // believing for a while that it still holds the lock.
 func (c *Client) Holds() bool { return c.In(trace.Holding) && !c.Stale }
+
+// FailedToAcquire reports whether the client's latest call was an acquire that has ended in an error.
+func (c *Client) FailedToAcquire() bool {
+	return c.In(trace.Failed) && c.failure.Phase == trace.Acquiring
+}
+
+// HasClosedSession reports whether the client has closed a session, and has opened none since.
+func (c *Client) HasClosedSession() bool { return c.closed }
+
+// mayFail reports whether the call in progress may end in an error, or give up. A lock need not be usable after an error, so
+// that applies to a retry too.
+func (c *Client) mayFail() bool {
+	retries := c.isRetry && c.Phase == trace.Acquiring
+	return c.Excused || retries
+}
+
+// mustKeepSession reports whether the client is to blame if its session lapses. A library resumes its session after one
+// broken connection, so a holder that does not has given the lock up, and must know that.
+func (c *Client) mustKeepSession() bool { return c.Holds() && c.connectionLosses <= 1 }
 
 // waitedForRival reports whether the client's acquire has blocked, slept or polled, and the lock may have been taken.
 func (c *Client) waitedForRival() bool { return c.contended && (c.waited || c.polled) }

@@ -18,7 +18,8 @@
 //     violation of a run counts.
 //  4. Add symptom.VALUE, because.VALUE or violation.VALUE for each new constant to
 //     internal/i18n/messages/en/program.txt, and translate it.
-//  5. If a lesson or chapter teaches the symptom, add it to topics in ../wording.go.
+//  5. If a lesson or chapter teaches the symptom, add it to topics in ../wording.go. If a fix is known, add it to
+//     fixKey there.
 //  6. Add a lock with the bug to ../testdata/go, and a row for it to TestVerdicts.
 //  7. State the rule under "Verdicts" in docs/programs.md.
 //

@@ -14,6 +14,7 @@ type Knowledge struct {
 	AcquireWakes, TryWakes bool // the call has succeeded after a notification
 	Sleeps                 bool // an acquire without watches has succeeded after it had let a free lock wait
 	IgnoresOrder           bool // two clients have held the lock without a fault, with their names in the right order
+	HasDeadline            bool // an acquire has failed after a long wait that nothing but time can have ended
 	Rechecks               bool // a waiter has listed the queue again after the znode that it watched was deleted
 }
 
@@ -30,6 +31,7 @@ func (k *Knowledge) add(o Knowledge) {
 	k.TryWakes = k.TryWakes || o.TryWakes
 	k.Sleeps = k.Sleeps || o.Sleeps
 	k.IgnoresOrder = k.IgnoresOrder || o.IgnoresOrder
+	k.HasDeadline = k.HasDeadline || o.HasDeadline
 	k.Rechecks = k.Rechecks || o.Rechecks
 }
 
@@ -44,7 +46,7 @@ func Learn(k Knowledge, records ...*Record) Knowledge {
 // MayBeExcused reports whether the violation of a record rests on something that the lock has not been seen to do, so that
 // a later record can excuse it.
 func MayBeExcused(r *Record) bool {
-	return Judge(r, Knowledge{AcquireWakes: true, TryWakes: true, Sleeps: true}).Violation == nil
+	return Judge(r, Knowledge{AcquireWakes: true, TryWakes: true, Sleeps: true, HasDeadline: true}).Violation == nil
 }
 
 // Notes holds the observations that are not violations.

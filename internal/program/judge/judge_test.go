@@ -80,6 +80,11 @@ func parse(t *testing.T, script string) *Record {
 			e.Kind, e.Queued = Succeeded, true
 		case "reacquire":
 			e.Kind, e.Recovered = Acquire, true
+		case "retry":
+			e.Kind, e.Recovered, e.IsRetry = Acquire, true, true
+		case "refused": // a create
+			request.Op = trace.Create
+			e.Kind, e.Msg = Served, request
 		case "old-lapse":
 			e.Kind, e.Recovered = Lapse, true
 		case "new-session":
@@ -128,15 +133,20 @@ const (
 	losesTwice = "1 release; 1 lose-request delete; 1 lose-request delete; "
 	nextWins   = "2 acquire; 2 create b-1; 2 list /l; 2 ok"
 
-	bothQueue  = "1 acquire; 1 create a-0; 2 acquire; 2 create b-1; 1 list /l; 2 list /l; "
-	deadlocked = bothQueue + "1 watch b-1; 2 watch a-0; "
-	oneGivesUp = "1 delete a-0; 1 timeout"
-	asleep     = held + "2 acquire; 2 create b-1; 2 list /l; 1 release; 1 delete a-0; 1 ok; 1 idle 2s; "
-	wakesUp    = asleep + "2 list /l; 2 ok"
-	neverLooks = asleep + "2 delete b-1; 2 timeout"
-	pollsOn    = bothQueue + "1 idle 1s; 1 list /l; 2 list /l; 1 idle 2s; " + oneGivesUp
-	tryAgain   = "2 acquire; 2 create b-2; 2 list /l; 2 watch a-0; 1 idle 3s; 2 delete b-2; 2 timeout"
-	lockedOut  = queued + "1 release; 1 ok; 1 idle 3s; 2 delete b-1; 2 timeout"
+	bothQueue    = "1 acquire; 1 create a-0; 2 acquire; 2 create b-1; 1 list /l; 2 list /l; "
+	deadlocked   = bothQueue + "1 watch b-1; 2 watch a-0; "
+	oneGivesUp   = "1 delete a-0; 1 timeout"
+	asleep       = held + "2 acquire; 2 create b-1; 2 list /l; 1 release; 1 delete a-0; 1 ok; 1 idle 2s; "
+	wakesUp      = asleep + "2 list /l; 2 ok"
+	neverLooks   = asleep + "2 delete b-1; 2 timeout"
+	pollsOn      = bothQueue + "1 idle 1s; 1 list /l; 2 list /l; 1 idle 2s; " + oneGivesUp
+	tryAgain     = "2 acquire; 2 create b-2; 2 list /l; 2 watch a-0; 1 idle 3s; 2 delete b-2; 2 timeout"
+	failed       = held + "2 acquire; 2 lose-request create; 2 error lost; 2 connect; "
+	tidied       = "1 persist /l; " + held + "2 acquire; 2 get /l; 1 release; 1 delete a-0; 1 delete /l; 1 ok; "
+	waiterWins   = "1 loses a-0; 2 notify; 2 list /l; 2 ok"
+	pastDeadline = queued + "2 delete b-1; 2 error-late busy"
+	wokenFails   = third + "2 delete b-1; 3 notify; 3 list /l; 3 delete c-2; 3 error-late busy"
+	lockedOut    = queued + "1 release; 1 ok; 1 idle 3s; 2 delete b-1; 2 timeout"
 )
 
 // rules gives, for each script, the property, symptom, triggers and causes of its violation, or "" if it has none.
@@ -176,7 +186,7 @@ var rules = []struct{ name, script, want string }{
 	{"a first holder without a znode", "1 acquire; 1 list /l; 1 ok; " + nextWins, "exclusion two-holders 0 [no-znode false-holder]"},
 	{"a second holder without a znode", held + "2 acquire; 2 list /l; 2 ok", "exclusion two-holders 0 [no-znode both]"},
 	{"a first holder that has ignored a loss", "1 acquire; 1 lose-request create; 1 ok; " + nextWins,
-		"exclusion ignored-failure 8 [unanswered false-holder]"},
+		"exclusion ignored-failure 8 [unanswered false-holder assumed-holder]"},
 	{"a waiter that returns before the winner", "1 acquire; 1 create a-0; 2 acquire; 2 create b-1; 2 watch a-0; 2 ok; 1 list /l; 1 ok",
 		"exclusion two-holders 0 [unnotified false-holder]"},
 	{"a holder that has kept its znode", held + "1 release; 1 ok; 1 acquire; 1 ok; " + nextWins, "exclusion two-holders 0 [both]"},
@@ -193,6 +203,42 @@ var rules = []struct{ name, script, want string }{
 	{"a leader that has not been told", deposed + "1 still-says yes yes -", ""},
 	{"a leader that steps down in time", deposed + "1 connect; 1 still-says no yes -", ""},
 	{"a leader without a successor", held + "1 expire; 1 loses a-0; 1 connect; 1 still-says yes - -", ""},
+
+	{"a holder that closes its session after a disconnection", queued + "1 disconnect; 1 connect; 1 close; " + waiterWins,
+		"exclusion dropped-session 16 [closed-in-hold false-holder assumed-holder]"},
+	{"a holder that never reconnects", queued + "1 disconnect; 1 lapse; " + waiterWins,
+		"exclusion dropped-session 16 [lapsed-in-hold false-holder assumed-holder]"},
+	{"one that still says yes", queued + "1 disconnect; 1 lapse; " + waiterWins + "; 1 says yes yes -",
+		"exclusion dropped-session 16 [lapsed-in-hold false-holder]"},
+	{"one that has stepped down", queued + "1 disconnect; 1 lapse; " + waiterWins + "; 1 says no yes -", ""},
+	{"one that gives up after two disconnections", queued + "1 disconnect; 1 connect; 1 disconnect; 1 lapse; " + waiterWins, ""},
+	{"one that closes a session that has expired", queued + "1 expire; 1 close; " + waiterWins, ""},
+
+	{"a retry that fails", failed + "2 retry; 2 error broken", ""},
+	{"a retry that gives up", failed + "1 release; 1 delete a-0; 1 ok; 2 retry; 2 timeout", ""},
+	{"a required retry that fails", failed + "2 reacquire; 2 error broken", "error error 8 [error recovered]"},
+	{"a retry that hangs", failed + "1 release; 1 delete a-0; 1 ok; 2 retry; 2 stall", "progress stuck 8 [blocked retried]"},
+	{"a retry that leaves its znode", failed + "2 retry; 2 create b-1; 2 error broken; 1 release; 1 delete a-0; 1 ok; 1 stall",
+		"leftover orphan 8 [error left retried]"},
+	{"a release that fails after a retry", failed + "1 release; 1 delete a-0; 1 ok; 2 retry; 2 create b-1; 2 ok; 2 release; 2 error broken",
+		"error error 8 [error recovered retried]"},
+
+	{"a deadline in other words", pastDeadline, ""},
+	{"a limited number of polls", held + "2 acquire; 2 refused a-0; 2 refused a-0; 2 error-late busy", ""},
+	{"a deadline behind the znode of a client that has had a fault", "1 acquire; 1 create a-0; 1 crash; 2 acquire; 2 watch a-0; 2 error-late busy", ""},
+	{"other words after a short wait", queued + "2 wait; 2 delete b-1; 2 error busy", "error error 0 [error may-be-timeout]"},
+	{"a programming error after a long wait", queued + "2 delete b-1; 2 error-late NameError", "error error 0 [error]"},
+	{"a slow error without a wait", held + "2 acquire; 2 list /l; 2 error-late busy", "error error 0 [error may-be-timeout]"},
+	{"a long wait without a holder", deadlocked + "1 error-late busy", "error error 0 [error may-be-timeout]"},
+	{"an error after a notification", wokenFails, "error error 0 [error]"},
+	{"a deadline after a notification and another wait", third + "2 delete b-1; 3 notify; 3 list /l; 3 watch a-0; 3 error-late busy", ""},
+	{"an error after a refused request", third + "2 delete b-1; 3 get b-1; 3 delete c-2; 3 error-late NoNode", "error error 0 [error]"},
+	{"an error for a znode that exists", held + "2 acquire; 2 delayed 100ms; 2 refused a-0; 2 error NodeExists", "error error 0 [error]"},
+
+	{"a deleted parent", tidied + "2 delayed 100ms; 2 refused b-; 2 list /l; 2 error NoNode", "error deleted-parent 0 [error parent-deleted]"},
+	{"a parent that is created again", tidied + "2 refused b-; 2 persist /l; 2 error other", "error error 0 [error]"},
+	{"a parent that the server has deleted", "1 persist /l; 1 sweep /l; 1 loses /l; 2 acquire; 2 refused b-; 2 error NoNode",
+		"error error 512 [error container-deleted]"},
 
 	{"giving up on a free lock", "1 acquire; 1 timeout", "availability gives-up 0 [refused]"},
 	{"a short timeout", "1 try; 1 timeout", ""},
@@ -262,9 +308,9 @@ var rules = []struct{ name, script, want string }{
 	{"a success after a burst and a cleanup", held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 lose-request list; 2 delete b-1; 2 ok",
 		"exclusion ignored-failure 264 [no-znode both lost-in-a-row]"},
 	{"a holder that deletes its znode", held + "1 delete a-0; " + nextWins, "exclusion two-holders 0 [deleted-own false-holder]"},
-	{"a holder that closes its session", held + "1 loses a-0; 1 close; " + nextWins, "exclusion two-holders 0 [both]"},
+	{"a holder that closes its session", held + "1 loses a-0; 1 close; " + nextWins, "exclusion dropped-session 0 [closed-in-hold false-holder]"},
 	{"a burst during the hold", held + "1 burst; 1 lose-request get; 1 lose-request get; 1 delete a-0; " + nextWins,
-		"exclusion two-holders 272 [deleted-own false-holder lost-in-a-row]"},
+		"exclusion two-holders 272 [deleted-own false-holder assumed-holder lost-in-a-row]"},
 	{"a burst in an earlier acquire", held + "2 acquire; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
 		"2 acquire; 2 create b-1; 2 delete b-1; 2 ok", "exclusion two-holders 264 [no-znode both lost-in-a-row]"},
 	{"a burst of one loss", held + "2 acquire; 2 burst; 2 lose-request list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
@@ -504,6 +550,7 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 		scripts, want []string
 	}{
 		{"a call that can succeed when woken", []string{wokenGivesUp, handover}, nil},
+		{"a deadline that passes just after a notification", []string{wokenFails, pastDeadline}, nil},
 		{"a lock that sleeps", []string{neverLooks, wakesUp}, nil},
 		{"a lock that sleeps, and polls a free lock", []string{pollsOn, wakesUp}, []string{"availability gives-up 0 [gave-up-in-stall]"}},
 		{"a waiter that succeeds only because its rival gives up",

@@ -46,9 +46,12 @@ func (s *State) noteOverlap(c, holder *Client, e Event, watching bool) {
 	v.Reasons = slices.Concat(v.Reasons, []Reason{both})
 	if s.layout.Holds {
 		s.overlaps = append(s.overlaps, overlap{v, [2]*Client{c, holder}})
-	} else {
-		s.report(v)
+		return
 	}
+	if holder.Excused { // the fault may have made it step down, which only "holds" can show
+		v.Reasons = append(v.Reasons, holder.because(AssumedHolder, ""))
+	}
+	s.report(v)
 }
 
 // blames reports whether the diagnosis of an overlap finds fault with the acquire of c. After a theft, it names the thief,
@@ -134,6 +137,9 @@ func (s *State) diagnoseOverlap(c, holder *Client) (Symptom, []Reason) {
 	if s.robbedHolder || c.Robbed || holder.Robbed {
 		return Theft, s.theft
 	}
+	if s.lostClaimWithSession(holder) {
+		return DroppedSession, []Reason{holder.because(holder.droppedSession, "")}
+	}
 	for _, o := range []*Client{c, holder} {
 		switch kind := s.mistakeOf(o); {
 		case kind == cause.StaleState:
@@ -152,6 +158,11 @@ func (s *State) diagnoseOverlap(c, holder *Client) (Symptom, []Reason) {
 		}
 	}
 	return TwoHolders, s.explainEntries(c, holder)
+}
+
+// lostClaimWithSession reports whether a holder has given up the session that owned its claim.
+func (s *State) lostClaimWithSession(holder *Client) bool {
+	return holder.droppedSession != "" && holder.entry.hasClaim() && !s.HasClaim(holder)
 }
 
 // mistakeOf returns the way in which c has entered, in case that was wrong.

@@ -90,6 +90,8 @@ type Event struct {
 	Churn     bool            // the lock's znodes have changed since the run last made progress
 	Beliefs   []Belief        // by client
 
+	IsRetry bool // the acquire follows one that has failed, and the user has not required it to succeed
+
 	Partial    bool // an expiry ends only one of the client's sessions
 	KeepsWatch bool // that is not the session of its last request
 }

@@ -19,6 +19,7 @@ type Verdict struct {
 	Notes     Notes
 
 	RetriesUsedUp bool // a burst has made its call give up
+	GaveUpInHold  bool // the lock's own deadline has ended an acquire while another client held the lock
 
 	// These fields describe the acquires that the lock's own timeout has ended, without a fault.
 	IdleBeforeTimeout time.Duration // the longest stall in one of them, however short
@@ -43,6 +44,7 @@ type State struct {
 	layout   Layout
 	known    Knowledge
 	znodes   map[string]*znode
+	deleters map[string]*Client // of each znode that has been deleted; see noteDeletion
 	events   int
 	faults   int      // including timed acquires and long holds
 	tries    int      // timed acquires
@@ -71,7 +73,7 @@ type request struct {
 
 // NewState returns the state before the first event.
 func NewState(l Layout, known Knowledge) *State {
-	s := &State{layout: l, known: known, znodes: map[string]*znode{}, repeated: map[request]int{}}
+	s := &State{layout: l, known: known, znodes: map[string]*znode{}, deleters: map[string]*Client{}, repeated: map[request]int{}}
 	s.endStall()
 	return s
 }
@@ -167,7 +169,12 @@ func (s *State) startAcquire(c *Client, e Event) {
 	if c.In(trace.Failed) && c.failure.Phase == trace.Releasing {
 		c.carriedOn = &Reason{Cause: CarriedOn, Who: c.Index, Text: c.failure.Text}
 	}
+	if e.IsRetry {
+		c.retried = &Reason{Cause: Retried, Who: c.Index, Text: c.failure.Text}
+	}
 	c.Attempt = Attempt{call: e.Kind, Timed: e.Kind == Try, startedAt: s.events, oldClaims: s.ClaimsOf(c), restedFor: s.rest}
+	c.isRetry = e.IsRetry
+	c.wait.metHolder = s.isTaken()
 	s.rest = 0
 	delete(s.stall.spent, c)
 	delete(s.stall.looked, c)
@@ -212,6 +219,7 @@ func (s *State) serve(c *Client, e Event) {
 	}
 	if e.Msg.Class == trace.Close {
 		c.closed = true
+		c.noteDroppedSession(ClosedInHold)
 	}
 	if e.Msg.Class == trace.Request && c.Phase == trace.Acquiring {
 		s.serveAcquire(c, e)
@@ -244,6 +252,9 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	}
 	if m.Watch && s.znodes[m.Path] != nil {
 		c.WaitsOn = m.Path
+	}
+	if !e.MayBeTask {
+		s.advanceWait(c, m)
 	}
 	if c.QueueAt == 0 && s.joinsQueue(c, m) {
 		c.QueueAt = s.events
@@ -311,6 +322,7 @@ func (s *State) notify(c *Client, e Event) {
 		return
 	}
 	c.woken = true
+	c.wait.notified = true
 	s.noteWait(e.Silence)
 	if s.mustAcquireWhenWoken(c) {
 		c.contended = false
@@ -330,6 +342,9 @@ func (s *State) mustAcquireWhenWoken(c *Client) bool {
 }
 
 func (s *State) inject(c *Client, e Event) {
+	if e.Kind == Lapse && c.mustKeepSession() {
+		c.noteDroppedSession(LapsedInHold)
+	}
 	if e.Kind == Lapse && e.Recovered { // it has gone on with another session
 		return
 	}
@@ -351,6 +366,9 @@ func (s *State) inject(c *Client, e Event) {
 	if c.In(trace.Releasing) && e.Kind.isConnectionLoss() {
 		c.releaseLosses++
 	}
+	if e.Kind.isConnectionLoss() {
+		c.connectionLosses++
+	}
 	switch e.Kind {
 	case Crash:
 		if s.IsAssumedToExit(c) {
@@ -358,7 +376,8 @@ func (s *State) inject(c *Client, e Event) {
 		}
 		c.Crashed = true
 	case Expiry, Lapse:
-		c.Stale = s.mayHaveWon(c)
+		isOwnDoing := e.Kind == Lapse && c.mustKeepSession()
+		c.Stale = s.mayHaveWon(c) && !isOwnDoing
 		c.Expired = true
 		c.Told = false
 		c.lostWatch = c.awaitsNotification(e) && !e.KeepsWatch
@@ -371,6 +390,13 @@ func (s *State) inject(c *Client, e Event) {
 		c.repeatsDelete = c.In(trace.Releasing) && e.Msg.Op == trace.Delete
 	}
 	c.WaitsOn = ""
+}
+
+// noteDroppedSession records how c has given up a session, if it holds the lock.
+func (c *Client) noteDroppedSession(how Cause) {
+	if c.Holds() {
+		c.droppedSession = how
+	}
 }
 
 // mayHaveWon reports whether c holds the lock, or may have won it although its acquire has not returned.

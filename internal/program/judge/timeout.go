@@ -160,13 +160,13 @@ func (c *Client) wasDelayed(e Event) bool {
 func (c *Client) mayHaveTimedOut(e Event) bool {
 	delayedBesideRival := c.contended && c.delay > 0
 	hasWaited := c.waitedForRival() || delayedBesideRival || c.wasDelayed(e) || c.hasMostlyStalled()
-	return !c.Excused && (c.Timed || hasWaited)
+	return !c.mayFail() && (c.Timed || hasWaited)
 }
 
 // checkTimeout checks that the acquire of c, which gives up in e, had a reason to.
 func (s *State) checkTimeout(c *Client, e Event) {
 	switch {
-	case c.Excused:
+	case c.mayFail():
 	case c.hasMostlyStalled():
 		s.reportTimeout(*c.stalledBy, c.because(GaveUpInStall, ""))
 	case c.woken && !c.contended && !c.Timed:
@@ -177,11 +177,12 @@ func (s *State) checkTimeout(c *Client, e Event) {
 	case !c.contended:
 		s.report(Violation{Property: Availability, Symptom: Refusal, Reasons: []Reason{c.because(Refused, "")}})
 	}
-	if !c.Timed && !c.Excused {
+	if !c.Timed && !c.mayFail() {
+		s.GaveUpInHold = s.GaveUpInHold || s.isTaken()
 		s.IdleBeforeTimeout = max(s.IdleBeforeTimeout, c.idleFor)
 		s.DelayedTimeout = s.DelayedTimeout || c.wasDelayed(e) || c.isMostOfAcquire(c.heldBackFor)
 	}
-	if !s.isTaken() && !c.Excused && !s.hadLastChance {
+	if !s.isTaken() && !c.mayFail() && !s.hadLastChance {
 		s.LockedOut = c
 	}
 	if !s.isBlockedByLeftover() { // that znode is the cause, and the timeout only its effect

@@ -43,24 +43,26 @@ type Symptom string
 
 // The symptoms.
 const (
-	TwoHolders    Symptom = "two-holders" // for no reason that Lockstep recognizes
-	Misordered    Symptom = "sorted-by-name"
-	NoRecheck     Symptom = "no-recheck"
-	ExpiredWaiter Symptom = "expired-waiter"
-	KeepsHolding  Symptom = "keeps-holding"
-	StaleState    Symptom = "stale-state"
-	IgnoredLoss   Symptom = "ignored-failure"
-	Theft         Symptom = "foreign-delete"
-	Stuck         Symptom = "stuck" // for no reason that Lockstep recognizes
-	Orphan        Symptom = "orphan"
-	SelfWait      Symptom = "self-wait"
-	Persistent    Symptom = "persistent"
-	MissedWatch   Symptom = "missed-deletion"
-	LostWakeup    Symptom = "lost-wakeup"
-	WatcherFailed Symptom = "watcher-exception"
-	Refusal       Symptom = "gives-up"
-	Failure       Symptom = "error"
-	Exit          Symptom = "exit"
+	TwoHolders     Symptom = "two-holders" // for no reason that Lockstep recognizes
+	Misordered     Symptom = "sorted-by-name"
+	NoRecheck      Symptom = "no-recheck"
+	ExpiredWaiter  Symptom = "expired-waiter"
+	KeepsHolding   Symptom = "keeps-holding"
+	DroppedSession Symptom = "dropped-session"
+	StaleState     Symptom = "stale-state"
+	IgnoredLoss    Symptom = "ignored-failure"
+	Theft          Symptom = "foreign-delete"
+	Stuck          Symptom = "stuck" // for no reason that Lockstep recognizes
+	Orphan         Symptom = "orphan"
+	SelfWait       Symptom = "self-wait"
+	Persistent     Symptom = "persistent"
+	MissedWatch    Symptom = "missed-deletion"
+	LostWakeup     Symptom = "lost-wakeup"
+	WatcherFailed  Symptom = "watcher-exception"
+	Refusal        Symptom = "gives-up"
+	DeletedParent  Symptom = "deleted-parent"
+	Failure        Symptom = "error"
+	Exit           Symptom = "exit"
 )
 
 // Specific reports whether a symptom has one cause, whichever fault reveals it. Otherwise the fault is part of the cause.
@@ -146,6 +148,9 @@ const (
 	NoZnode          Cause = "no-znode"
 	ClosedSession    Cause = "closed"
 	DeletedOwn       Cause = "deleted-own"
+	ClosedInHold     Cause = "closed-in-hold"
+	LapsedInHold     Cause = "lapsed-in-hold"
+	AssumedHolder    Cause = "assumed-holder"
 
 	// A client deletes another one's znode.
 	DeletedHolders Cause = "deleted"
@@ -157,6 +162,7 @@ const (
 	CallFailed    Cause = "error"
 	HadRecovered  Cause = "recovered"
 	MayBeTimeout  Cause = "may-be-timeout"
+	ParentDeleted Cause = "parent-deleted"
 	Refused       Cause = "refused"
 	Woken         Cause = "woken"
 	GaveUpInStall Cause = "gave-up-in-stall"
@@ -182,6 +188,7 @@ const (
 
 	// An earlier failure may have led to any violation.
 	CarriedOn   Cause = "carried-on"
+	Retried     Cause = "retried"
 	LostInARow  Cause = "lost-in-a-row"
 	AssumedExit Cause = "assumed-exit"
 

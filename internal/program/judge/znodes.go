@@ -50,6 +50,7 @@ func (s *State) changeZnode(c *Client, e Event) {
 			s.forgetSleeps(z.owner)
 			s.endStall()
 		}
+		s.noteDeletion(c, e.Path)
 		delete(s.znodes, e.Path)
 	}
 }

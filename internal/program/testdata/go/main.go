@@ -136,6 +136,9 @@ func (l *lock) enqueue() error {
 		if err != nil {
 			return err
 		}
+		if has("lost-create-alone") && len(names) == 1 && strings.HasPrefix(names[0], prefix) {
+			return zk.ErrConnectionClosed
+		}
 		for _, l.mine = range names {
 			if strings.HasPrefix(l.mine, prefix) {
 				return nil
@@ -224,6 +227,10 @@ func (l *lock) acquire(timeout time.Duration) (bool, error) {
 		case <-recheck:
 		case <-deadline:
 			if has("timeout-leak") {
+				return false, nil
+			}
+			if has("one-cleanup") {
+				l.conn.Delete(dir+"/"+l.mine, -1)
 				return false, nil
 			}
 			return false, l.release()

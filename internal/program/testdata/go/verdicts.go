@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/go-zookeeper/zk"
@@ -19,7 +20,66 @@ func misuse(c client, l *lock) client {
 	if has("times-out") {
 		c.acquire = func() error { return l.acquireWithin(2 * time.Second) }
 	}
+	if has("deadline") { // its error has no word such as "timeout"
+		c.tryAcquire = nil
+		c.acquire = func() error {
+			if ok, err := l.acquire(2 * time.Second); ok || err != nil {
+				return err
+			}
+			return errors.New("the lock is busy")
+		}
+	}
 	switch variant {
+	case "keeps-mutex": // after an error
+		var mu sync.Mutex
+		c.tryAcquire = nil
+		c.acquire = func() error {
+			mu.Lock()
+			if err := acquire(); err != nil {
+				return err
+			}
+			mu.Unlock()
+			return nil
+		}
+	case "fails-for-good": // after an error
+		var failure error
+		c.tryAcquire = nil
+		c.acquire = func() error {
+			if failure == nil {
+				failure = acquire()
+			}
+			return failure
+		}
+	case "closes-on-error": // another acquire would retry forever
+		c.tryAcquire = nil
+		c.acquire = func() error {
+			err := acquire()
+			if err != nil {
+				l.conn.Close()
+			}
+			return err
+		}
+	case "one-delete-alone": // repeats its delete only for a waiter
+		c.release = func() error {
+			if names, _ := l.children(); len(names) == 1 {
+				return l.conn.Delete(dir+"/"+l.mine, -1)
+			}
+			return l.release()
+		}
+	case "clears-flag": // the repaired twin of "stale-flag"
+		held := false
+		c.tryAcquire = nil
+		c.acquire = func() (err error) {
+			if !held {
+				err = acquire()
+			}
+			held = err == nil
+			return err
+		}
+		c.release = func() error {
+			held = false
+			return l.release()
+		}
 	case "try-raises": // checks its deadline before it checks the queue
 		c.tryAcquire = func(timeout time.Duration) (bool, error) {
 			start := time.Now()
@@ -51,9 +111,9 @@ func misuse(c client, l *lock) client {
 		}
 	case "ignores-timeout":
 		c.acquire = func() error { _, err := l.acquire(time.Second); return err }
-	case "timeout-error", "other-error":
+	case "timeout-error", "other-error": // after a wait so short that the words matter
 		c.acquire = func() error {
-			if ok, err := l.acquire(time.Second); ok || err != nil {
+			if ok, err := l.acquire(300 * time.Millisecond); ok || err != nil {
 				return err
 			}
 			return errors.New(variant)
