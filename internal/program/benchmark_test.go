@@ -44,11 +44,11 @@ func BenchmarkDefaultCheck(b *testing.B) {
 	}{
 		{"java", "java", func(string) []string { return []string{"MyLock", "correct"} }},
 		{"curator", "java", func(string) []string { return []string{"CuratorLock"} }},
-		{"kazoo", "python", func(dir string) []string { return []string{filepath.Join(dir, "lock.py"), "library"} }},
+		{"kazoo", "python", func(dir string) []string { return []string{filepath.Join(dir, "lock_check.py")} }},
 		{"go", "go", func(string) []string { return []string{"correct"} }},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			command, dir := build(b, c.language, true)
+			command, dir := build(b, c.language, c.name != "kazoo") // the example repairs kazoo's lock
 			for b.Loop() {
 				checkCorrectLock(b, append(command, c.args(dir)...)...)
 			}

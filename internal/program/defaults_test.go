@@ -79,7 +79,7 @@ func TestFailedReleaseMayFinishInBackground(t *testing.T) {
 	t.Parallel()
 	o := caseOptions(t, "late-cleanup")
 	o.Budget = &terms.Budget{terms.LostRequest: 1}
-	o.Runs = 12
+	o.Runs = 20 // half of them are probes
 	out := mustCheck(t, o)
 	expect(t, out, "", "")
 	if row := out.coverage.report()[0]; row.Missed != nil || out.observed.AssumedExit != "" {
