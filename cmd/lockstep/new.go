@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/program"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/realio/userio"
 	"lockstep/internal/recipe"
 	"lockstep/internal/text/mistake"
@@ -49,15 +49,15 @@ are left for you to write. Existing files are never overwritten.`,
 				return createProgram(cmd, language, blank, args)
 			}
 			if blank {
-				return fmt.Errorf("--blank needs --for and a language: %s", mistake.Either(program.Languages))
+				return fmt.Errorf("--blank needs --for and a language: %s", mistake.Either(scaffold.Languages))
 			}
 			return createFromTemplate(cmd, strings.Join(args, ""), name)
 		},
 	}
 	cmd.Flags().StringVar(&name, "name", name, "base name of the new files")
 	cmd.RegisterFlagCompletionFunc("name", cobra.NoFileCompletions)
-	cmd.Flags().StringVar(&language, "for", "", "create a program in this `language`: "+strings.Join(program.Languages, ", "))
-	cmd.RegisterFlagCompletionFunc("for", cobra.FixedCompletions(program.Languages, cobra.ShellCompDirectiveNoFileComp))
+	cmd.Flags().StringVar(&language, "for", "", "create a program in this `language`: "+strings.Join(scaffold.Languages, ", "))
+	cmd.RegisterFlagCompletionFunc("for", cobra.FixedCompletions(scaffold.Languages, cobra.ShellCompDirectiveNoFileComp))
 	cmd.Flags().BoolVar(&blank, "blank", false, "with --for, leave acquire and release empty")
 	markExclusive(cmd, "for", "name")
 	return cmd

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/program"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/reflow"
@@ -24,9 +24,9 @@ func createProgram(cmd *cobra.Command, language string, blank bool, args []strin
 	if len(args) > 0 {
 		return fmt.Errorf("new %s: --for cannot be used with a recipe or lesson", args[0])
 	}
-	newScaffold, created, next, flags := program.NewScaffold, "new.created", "new.check", ""
+	newScaffold, created, next, flags := scaffold.New, "new.created", "new.check", ""
 	if blank {
-		newScaffold, created, next, flags = program.NewBlankScaffold, "new.blank.created", "new.blank.check", " --all-faults"
+		newScaffold, created, next, flags = scaffold.NewBlank, "new.blank.created", "new.blank.check", " --all-faults"
 	}
 	s, err := newScaffold(language)
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"lockstep/internal/program"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -194,7 +195,7 @@ func TestMavenWithPlainClient(t *testing.T) {
 func TestBlankLocks(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, language := range program.Languages {
+	for _, language := range scaffold.Languages {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
 			p := newProject(t, "", "--blank --for "+language)

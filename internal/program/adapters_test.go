@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -56,7 +57,7 @@ func withAdapter(t *testing.T, language, path string) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := NewScaffold(language)
+	s, err := scaffold.New(language)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -146,7 +147,7 @@ func manualElection(t *testing.T, language string) []string {
 	if code == nil {
 		t.Fatalf("the manual has no election in %s (%v)", language, err)
 	}
-	s, err := NewScaffold(language)
+	s, err := scaffold.New(language)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
@@ -27,7 +28,7 @@ var all = flag.Bool("all", false, "check every variant in every language, with t
 // testdata replace the example. It returns the command, without the name of the Java class or Python file.
 func build(t testing.TB, language string, subjects bool) (command []string, dir string) {
 	t.Helper()
-	s, err := NewScaffold(language)
+	s, err := scaffold.New(language)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,10 +74,10 @@ func buildFiles(t testing.TB, language string, files map[string]string, subjects
 		command = []string{filepath.Join(dir, "lock")}
 		compile = []string{"go", "build", "-o", command[0]}
 	case "python":
-		tier.Need(t, "kazoo", exec.Command(python(), "-c", "import kazoo").Run())
-		return []string{python()}, dir
+		tier.Need(t, "kazoo", exec.Command(scaffold.Python(), "-c", "import kazoo").Run())
+		return []string{scaffold.Python()}, dir
 	case "java":
-		classes := dir + ":" + javaLibraries()
+		classes := dir + ":" + scaffold.JavaLibraries()
 		for _, name := range []string{"curator-client", "curator-framework", "curator-recipes", "guava"} {
 			jar := "/usr/share/java/" + name + ".jar"
 			_, err := os.Stat(jar)
@@ -204,7 +205,7 @@ var variants = []struct {
 func TestVariants(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, language := range Languages {
+	for _, language := range scaffold.Languages {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
 			base, dir := build(t, language, true)
@@ -243,7 +244,7 @@ func TestVariants(t *testing.T) {
 func TestScaffoldsAreCorrect(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, language := range Languages {
+	for _, language := range scaffold.Languages {
 		if !*all && language == "java" {
 			continue // TestVariants covers that adapter
 		}

@@ -7,6 +7,7 @@ import (
 	"net"
 	"runtime/debug"
 	"runtime/pprof"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -139,13 +140,13 @@ func (p *localProcess) perform(name, argument string) answer {
 	return answer{result: "no"}
 }
 
-// try acquires the lock with a timeout. The context stays alive after a success, as it does with a deferred cancel.
+// try acquires the lock with a timeout.
 func (p *localProcess) try(lock *Lock, timeout time.Duration) answer {
 	if !lock.HasTimeout {
 		return answer{result: "unsupported"}
 	}
 	ctx, cancel := context.WithTimeout(p.ctx, timeout)
-	context.AfterFunc(p.ctx, cancel)
+	defer cancel()
 	err := lock.Acquire(ctx)
 	if err != nil && ctx.Err() != nil {
 		return answer{result: "timeout"}
@@ -178,6 +179,12 @@ func (p *localProcess) offersHolds() (offers bool) {
 	return offers
 }
 
+// callRunners lists the functions that make the calls of a lock: directly, and on the main task of a lock.Env.
+var callRunners = []string{
+	"lockstep/internal/program.(*localProcess).runCall",
+	"lockstep/lock/locktest/internal/wireclient.(*driver).runProgram",
+}
+
 func (p *localProcess) where(context.Context, string, time.Duration) (stacks []stack) {
 	p.host.awaitReaction() // a line of the transcript is matched with its request by time
 	for _, g := range Goroutines() {
@@ -185,7 +192,7 @@ func (p *localProcess) where(context.Context, string, time.Duration) (stacks []s
 			continue
 		}
 		label := "thread"
-		if g.IsIn("lockstep/internal/program.(*localProcess).runCall") {
+		if slices.ContainsFunc(callRunners, g.IsIn) {
 			label = "call"
 		}
 		stacks = append(stacks, stack{label, g.frames})

@@ -8,12 +8,13 @@ import (
 
 	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
 // buildPoller builds a new Go adapter around the lock in testdata/polling, and returns the program.
 func buildPoller(t *testing.T) string {
-	s, err := NewScaffold("go")
+	s, err := scaffold.New("go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/program/judge"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 )
@@ -37,7 +38,7 @@ func releasedScaffold(t *testing.T, release, language string) map[string]string 
 func TestReleasedAdapters(t *testing.T) {
 	t.Parallel()
 	for _, release := range releases {
-		for _, language := range Languages {
+		for _, language := range scaffold.Languages {
 			t.Run(release+"/"+language, func(t *testing.T) {
 				t.Parallel()
 				command, dir := buildFiles(t, language, releasedScaffold(t, release, language), false)

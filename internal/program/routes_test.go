@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/check/terms"
 	"lockstep/internal/program/judge"
+	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -100,7 +101,7 @@ func TestOwnDeadline(t *testing.T) {
 func TestHolderDropsItsSession(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	s, err := NewScaffold("go")
+	s, err := scaffold.New("go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package program
 import (
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -48,7 +49,7 @@ func parseStacks(text string) (stacks []stack) {
 const (
 	goClients       = `github\.com/(go-zookeeper|samuel/go-zookeeper)/zk`
 	javaClients     = `org\.apache\.(zookeeper|curator|jute)|org\.I0Itec\.zkclient|com\.github\.zkclient`
-	harnessPackages = `sim|fakezk|realzk|internal/(program|realio/\w+|service/\w+)|lock/locktest(/internal/\w+)?`
+	harnessPackages = `sim|fakezk|realzk|internal/(program|(realio|service|zookeeper)/\w+)|lock/locktest(/internal/\w+)?`
 	jvmLibraries    = `com\.google\.common|java|javax|jdk|sun|kotlin|kotlinx|scala`
 )
 
@@ -79,7 +80,7 @@ func (f Frame) inHarness() bool {
 		return false
 	}
 	// An inlined closure is named after its caller, so only its file identifies it.
-	return testHarness.MatchString(f.Function) || strings.Contains(f.File, "/lock/locktest/")
+	return testHarness.MatchString(f.Function) || strings.HasSuffix(path.Dir(f.File), "/lock/locktest")
 }
 
 // inPythonLibrary reports whether a file, named with slashes, belongs to Python's standard library.

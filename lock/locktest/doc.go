@@ -1,34 +1,37 @@
-// Package locktest tests a ZooKeeper lock that is written in Go. One call of [Test] runs it through contention, crashes, lost
-// replies and session expiries:
+// Package locktest tests a ZooKeeper lock that is written in Go. One call puts it through a fault at each of its requests, in
+// virtual time:
 //
-//	func TestQueue(t *testing.T) {
-//		locktest.Test(t, locktest.Fake(), NewQueue)
+//	func TestMutex(t *testing.T) {
+//		locktest.TestConn(t, locktest.Fake(), New)
 //	}
 //
-// To run the same test on real servers, replace [Fake] with [Ensemble] or [Servers]. To write a case of your own, use [Script].
+// To run the same test on real servers, replace [Fake] with [Ensemble] or [Servers]. The constructor is called once for each
+// client, and its form chooses the function:
 //
-// # The lock
+//	func(conn *zk.Conn, path string) L                           // TestConn: a lock on a go-zookeeper connection
+//	func(addrs []string, dial zk.Dialer, path string) (L, error) // TestDial: one that opens its own connections
+//	func(env lock.Env, client zk.Client, path string) L          // Test: one that uses Lockstep's interfaces
 //
-// NewQueue stands for your constructor, which is called once for each client:
-//
-//	func NewQueue(env lock.Env, client zk.Client, path string) *Queue
-//
-// Its result implements [Lock]. The znode at path exists and has no children, and the lock keeps its znodes below it.
-//
-// The lock must block only in calls of its [lockstep/zk.Client] and its [lockstep/lock.Env], because the fake runs in virtual time.
-// Use env.Wait(env.After(d)) instead of time.Sleep, and env.Go instead of a go statement. A crash unwinds the client with a panic,
-// which the lock must not recover.
+// To write a case of your own, use [ScriptConn], [ScriptDial] or [Script].
 //
 // # Failures
 //
-// A test fails if:
+// The cases and the rules are those of "lockstep check -- COMMAND". A test fails if:
 //
-//   - the lock panics, or returns an error that no fault explains;
 //   - two clients hold the lock, and no expiry excuses that;
-//   - Acquire returns nil although the client knows that its session has expired;
-//   - Acquire or Release does not return; or
-//   - a znode is left behind.
+//   - a call does not return, or gives up on a free lock;
+//   - a znode is left behind, or a client deletes that of the holder; or
+//   - the lock panics, or returns an error that neither a fault nor its own deadline explains.
 //
-// The message states the problem, what each client is doing, and the seed. The run is saved in [os.TempDir], and the message ends
-// with the command that steps through it.
+// The message states the cause, the lock's lines, a fix if one is known, and the seed. The run is saved in [os.TempDir], and the
+// message ends with the command that steps through it.
+//
+// # Virtual time
+//
+// Each run on the fake takes place in a [testing/synctest] bubble. If a goroutine waits for a mutex that another holds across a
+// request, or for I/O, the bubble's clock stops. The test then logs the line, and goes on in real time.
+//
+// The lock of a [Test] must block only in calls of its [lockstep/zk.Client] and its [lockstep/lock.Env]. Use
+// env.Wait(env.After(d)) instead of time.Sleep, and env.Go instead of a go statement. A crash unwinds the client with a panic, which
+// the lock must not recover.
 package locktest

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	gozk "github.com/go-zookeeper/zk"
+
 	"lockstep/lock"
 	"lockstep/zk"
 )
@@ -22,23 +24,60 @@ func (r *Result) Failed() bool      { return r.Failure != "" }
 func (r *Result) Log(args ...any)   { r.Logged += fmt.Sprintln(args...) }
 func (r *Result) Skip(args ...any)  { r.SkipReason = strings.TrimSpace(fmt.Sprintln(args...)) }
 
-// Results is like Test, but returns the results instead of failing t.
-func Results[L Lock](t *testing.T, on Backend, newLock func(lock.Env, zk.Client, string) L, options ...Option) func(Case) *Result {
-	s := newSuite(t, on, newLock, options)
+// AllCases returns the cases in order.
+func AllCases() (all []Case) {
+	for _, c := range cases {
+		all = append(all, c.name)
+	}
+	return all
+}
+
+func (s *suite) results(t *testing.T) func(Case) *Result {
 	return func(name Case) *Result {
 		result := &Result{T: t}
 		for _, c := range cases {
 			if c.name == name {
-				s.runCase(result, c.clients(s.clients), c.variants)
+				s.runCase(result, c)
 			}
 		}
 		return result
 	}
 }
 
+// Results is like Test, but returns the results instead of failing t.
+func Results[L Lock](t *testing.T, on Backend, newLock func(lock.Env, zk.Client, string) L, options ...Option) func(Case) *Result {
+	return newSuite(t, on, envSubject(newLock), options).results(t)
+}
+
+// ConnResults is like TestConn, but returns the results instead of failing t.
+func ConnResults[L Mutex](t *testing.T, on Backend, newLock func(*gozk.Conn, string) L, options ...Option) func(Case) *Result {
+	return newSuite(t, on, connSubject(newLock), options).results(t)
+}
+
+// DialResults is like TestDial, but returns the results instead of failing t.
+func DialResults[L Mutex](t *testing.T, on Backend, newLock func([]string, gozk.Dialer, string) (L, error), options ...Option) func(Case) *Result {
+	return newSuite(t, on, dialSubject(newLock), options).results(t)
+}
+
+// NotTried runs every case on the fake, and returns the line that a pass would log.
+func NotTried[L Mutex](t *testing.T, newLock func(*gozk.Conn, string) L, options ...Option) string {
+	s := newSuite(t, Fake(), connSubject(newLock), options)
+	for _, c := range cases {
+		s.runCase(&Result{T: t}, c)
+	}
+	return s.untried.String()
+}
+
 // ScriptResult is like Script, but returns the result instead of failing t.
-func ScriptResult[L Lock](t *testing.T, on Backend, newLock func(lock.Env, zk.Client, string) L, script func(*Run, *Result)) *Result {
-	s, result := newSuite(t, on, newLock, nil), &Result{T: t}
-	s.runCase(result, s.clients, []variant{{script: func(r *Run) { script(r, result) }}})
+func ScriptResult[L Lock](t *testing.T, on Backend, newLock func(lock.Env, zk.Client, string) L, script func(*Run, *Result), options ...Option) *Result {
+	result := &Result{T: t}
+	newSuite(t, on, envSubject(newLock), options).runScript(result, func(r *Run) { script(r, result) })
+	return result
+}
+
+// ScriptConnResult is like ScriptConn, but returns the result instead of failing t.
+func ScriptConnResult[L Mutex](t *testing.T, on Backend, newLock func(*gozk.Conn, string) L, script func(*Run, *Result), options ...Option) *Result {
+	result := &Result{T: t}
+	newSuite(t, on, connSubject(newLock), options).runStagedScript(result, func(r *Run) { script(r, result) })
 	return result
 }

@@ -7,130 +7,86 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
-	"lockstep/internal/analysis/cause/fromtrace"
-	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/recap"
+	"lockstep/internal/program"
 	"lockstep/internal/record/testrun"
 	"lockstep/internal/text/cmdline"
 	"lockstep/internal/text/termtext"
-	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
 )
 
-func (r *Run) isStuck() bool {
-	_, isStuck := errors.AsType[*stuckError](r.err)
-	return isStuck
+// trialTiming is that of the server of a trial, whose sessions expire only by a fault.
+var trialTiming = zk.Timing{Tick: fakeTick, Timeout: time.Hour}
+
+// A failure is a run that has failed.
+type failure struct {
+	lines     []string // the first one states the problem
+	seed      uint64
+	trace     *trace.Trace
+	timing    zk.Timing
+	isOverdue bool // see [testrun.Run]
 }
 
-// problems returns the lines that say what is wrong with a run that has ended, or nil if nothing is.
-func (r *Run) problems() []string {
-	if r.err != nil {
-		return r.errorLines()
+// problemsOf returns the lines that say what is wrong with a trial, or nil if nothing is.
+func (s *suite) problemsOf(trial *program.Trial) []string {
+	if line := relativePathProblem(trial.Trace); line != "" {
+		return []string{line}
 	}
-	t := r.world.Trace()
-	if e := firstRelativePath(t); e != nil {
-		return []string{fmt.Sprintf("%s called %v with %q, which is not an absolute path. Children returns names; use zk.Join.",
-			t.Name(e.Node), e.Msg.Op, e.Msg.Path)}
+	if trial.Failure != nil && hasRejectedTTL(trial.Trace) {
+		return slices.Concat([]string{s.ttlProblem()}, trial.Failure)
 	}
-	report := findings.Of(findings.Run{Trace: t, Promises: testrun.Promises(r.isOverdue)})
-	var lines []string
-	for _, f := range report.Violations() {
-		lines = append(lines, recap.Finding(t, f))
+	return trial.Failure
+}
+
+// ttlProblem explains why a server has rejected a TTL znode.
+func (s *suite) ttlProblem() string {
+	if s.ttl {
+		return "The servers have rejected a TTL znode. Set extendedTypesEnabled=true in zoo.cfg on each of them."
 	}
-	if lines != nil {
-		return append(lines, causeLines(t, report.Violations()[0])...)
-	}
-	if l := report.Leftover; l != nil && r.isOverdue && isClaim(r.state(), l.Path) {
-		lines = []string{fmt.Sprintf("%s left its znode %s behind.", t.Name(l.Client), l.Path)}
-		return append(lines, causeLines(t, findings.Finding{Kind: findings.Leak, Clients: []string{t.Name(l.Client)}})...)
-	}
-	if r.impasse != "" && r.doubt() == "" {
-		return []string{r.impasse}
-	}
-	for _, f := range report.Findings {
-		if f.Status == findings.Undecided && r.isOverdue && r.impasse == "" {
-			lines = append(lines, recap.Finding(t, f)+" The test cannot tell whether the lock is to blame.")
+	return "The server has rejected a TTL znode, as ZooKeeper does by default. If your servers set extendedTypesEnabled, pass locktest.TTL()."
+}
+
+// hasRejectedTTL reports whether a run has tried to create a TTL znode on a server that has them turned off.
+func hasRejectedTTL(t *trace.Trace) bool {
+	c := t.Cursor()
+	asked := map[trace.Node]bool{}
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		switch {
+		case e.Kind != trace.Send || e.Msg.Op != trace.Create:
+		case e.Msg.Class == trace.Request:
+			asked[e.Node] = e.Msg.Mode == trace.TTLZnode
+		case asked[e.Peer] && e.Msg.Err == zk.ErrUnimplemented.Error():
+			return true
 		}
 	}
-	return lines
+	return false
 }
 
-// firstRelativePath returns the first request whose path is not absolute, or nil. A server answers a read of such a path as if the
-// znode were missing, so a lock can spin on it and still seem to work.
-func firstRelativePath(t *trace.Trace) *trace.Event {
+// relativePathProblem describes the first request whose path is not absolute, or returns "". A server answers a read of such a path
+// as if the znode were missing, so a lock can spin on it and still seem to work.
+func relativePathProblem(t *trace.Trace) string {
 	c := t.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		isRequest := e.Kind == trace.Send && e.Msg.Class == trace.Request
 		if isRequest && e.Msg.Path != "" && !strings.HasPrefix(e.Msg.Path, "/") {
-			return e
+			return fmt.Sprintf("%s called %v with %q, which is not an absolute path. Children returns names; use zk.Join.",
+				t.Name(e.Node), e.Msg.Op, e.Msg.Path)
 		}
 	}
-	return nil
-}
-
-// isClaim reports whether a znode is a claim on the lock, and not one that the lock keeps for good, such as a counter.
-func isClaim(state *trace.State, path string) bool {
-	for key, z := range state.Znodes {
-		if key.Path == path && z.Mode == trace.EphemeralZnode {
-			return true
-		}
-	}
-	return zk.SequenceNumber(path) != ""
-}
-
-// errorLines states the error that has stopped a world. Of the stack of a panic, it keeps the lock's own calls.
-func (r *Run) errorLines() []string {
-	text, stack, isPanic := strings.Cut(r.err.Error(), "\n\ngoroutine ")
-	if isPanic {
-		return append([]string{text}, lockCalls(stack)...)
-	}
-	if _, isLoop := errors.AsType[*sim.LoopError](r.err); isLoop && slices.ContainsFunc(r.clients, r.isInCallAfterExpiry) {
-		return []string{text, "After its session has expired, every request of a client fails at once. A loop must not retry that error."}
-	}
-	return strings.Split(text, "\n")
-}
-
-func (r *Run) isInCallAfterExpiry(client string) bool {
-	return r.isInCall(client) && r.proc(client).ConnState == trace.SessionExpired
-}
-
-// causeLines names the mistake behind a finding and the lesson about it, if the trace shows one. It omits the judge's fix, which is
-// worded for recipes.
-func causeLines(t *trace.Trace, f findings.Finding) (lines []string) {
-	cause := fromtrace.Find(t, nil, fromtrace.Failure{Kind: f.Kind, Client: f.Client()})
-	if !cause.IsKnown() {
-		return nil
-	}
-	lines = append(lines, "Cause: "+cause.String())
-	if lesson := cause.Kind.Lesson(); lesson != "" {
-		lines = append(lines, "Lesson: lockstep play "+lesson)
-	}
-	return lines
+	return ""
 }
 
 // describeFailure saves the trace, and returns the whole message of a failure.
-func (r *Run) describeFailure(test string, problems []string) string {
-	lines := slices.Clone(problems)
-	if r.variant.summary != "" {
-		lines = append(lines, "Case: "+r.variant.summary)
-	}
-	if r.isOverdue && r.impasse != "" && problems[0] != r.impasse {
-		lines = append(lines, r.impasse)
-	}
-	if !r.isStuck() { // otherwise the trace is out of date
-		lines = append(lines, "At the end:")
-		for _, client := range r.clients {
-			lines = append(lines, "    "+client+" "+r.activity(client))
-		}
-	}
-	if r.suite.isReal {
-		lines = append(lines, fmt.Sprintf("Seed: %d. Real servers choose their own timing, so another run may differ.", r.seed))
+func (s *suite) describeFailure(test string, f failure) string {
+	lines := slices.Clone(f.lines)
+	if s.isVirtual {
+		lines = append(lines, fmt.Sprintf("Seed: %d. To repeat only this run, pass locktest.Seed(%[1]d).", f.seed))
 	} else {
-		lines = append(lines, fmt.Sprintf("Seed: %d. To repeat only this run, pass locktest.Seed(%[1]d).", r.seed))
+		lines = append(lines, fmt.Sprintf("Seed: %d. The run was in real time, so another with this seed may differ.", f.seed))
 	}
-	if path, err := r.save(test, problems[0]); err != nil {
+	if path, err := f.save(test); err != nil {
 		lines = append(lines, "Cannot save the trace: "+err.Error())
 	} else {
 		lines = append(lines, "To step through it:", "    lockstep play "+cmdline.Current().Quote(path))
@@ -138,66 +94,18 @@ func (r *Run) describeFailure(test string, problems []string) string {
 	return strings.Join(lines, "\n")
 }
 
-// activity says what a client is doing, as the predicate of a sentence.
-func (r *Run) activity(client string) string {
-	p := r.proc(client)
-	var text string
-	switch {
-	case p.Health == trace.Crashed:
-		return "has crashed"
-	case p.Phase == trace.NotStarted:
-		return "has not started"
-	case p.Phase == trace.Acquiring:
-		text = "is in Acquire" + r.waitClause(client)
-	case p.Phase == trace.Releasing:
-		text = "is in Release" + r.waitClause(client)
-	case p.Phase == trace.Holding:
-		text = "holds the lock"
-	case p.Phase == trace.Failed:
-		text = "has failed: " + r.failureOf(client)
-	default:
-		text = "is idle"
-	}
-	if p.Health == trace.Paused {
-		text += "; it is paused"
-	}
-	if r.state().Sessions[p.Session].State == trace.SessionTimeout {
-		text += "; its session has expired"
-	}
-	return text
-}
-
-func (r *Run) waitClause(client string) string {
-	waits := r.waits.describe(client)
-	if waits == nil {
-		return ", but not in Env.Wait"
-	}
-	return ", and waits for " + strings.Join(waits, ", and for ")
-}
-
-// failureOf returns the error with which a client has stopped.
-func (r *Run) failureOf(client string) (text string) {
-	t, node := r.world.Trace(), r.node(client)
-	for _, l := range t.Summary().Landmarks {
-		if l.Kind == trace.FailedMark && l.Node == node {
-			text = t.Cursor().At(l.Event).Text
-		}
-	}
-	return text
-}
-
 var unsafeInFileName = regexp.MustCompile(`[^\w-]+`)
 
 // save writes the trace to a new file that outlives the test, and returns its path.
-func (r *Run) save(test, problem string) (string, error) {
+func (f failure) save(test string) (string, error) {
 	const maxNameLength = 100
 	name := unsafeInFileName.ReplaceAllString(test, "-")
 	file, err := os.CreateTemp("", name[:min(len(name), maxNameLength)]+"-*.trace")
 	if err != nil {
 		return "", err
 	}
-	saved := testrun.Run{Title: printableLine(test), Problem: printableLine(problem), Seed: r.seed, Timing: r.world.Timing(), IsOverdue: r.isOverdue}
-	return file.Name(), errors.Join(saved.Write(file, r.world.Trace()), file.Close())
+	saved := testrun.Run{Title: printableLine(test), Problem: printableLine(f.lines[0]), Seed: f.seed, Timing: f.timing, IsOverdue: f.isOverdue}
+	return file.Name(), errors.Join(saved.Write(file, f.trace), file.Close())
 }
 
 // printableLine returns the first line of a text, in a form that a trace file accepts.

@@ -33,16 +33,27 @@ const (
 	keepsName        mistake = "keeps its name for the second round"
 	blocksOnChannel  mistake = "blocks on a channel"
 	sleepsInRealTime mistake = "calls time.Sleep"
+	deletesOnce      mistake = "does not repeat its delete"
+	staysHeld        mistake = "counts as held after a failed release"
+	failsOnFreeLock  mistake = "returns the error of its create if the lock was free"
+	cleansUpOnce     mistake = "does not repeat the delete after its deadline"
+	usesGoStatement  mistake = "calls its client from a go statement"
+	addsZnodes       mistake = "adds a znode on each try"
+	pollsItself      mistake = "polls its own znode every millisecond"
+	usesTTL          mistake = "creates a TTL znode"
+
+	hasDeadline mistake = "gives up after 5 s" // which is no mistake
 )
 
 // A flawedQueue is a queue lock with at most one mistake. Its znodes have no unique prefix, so it recognizes its own by the owner.
 type flawedQueue struct {
-	mistake mistake
-	env     lock.Env
-	client  zk.Client
-	path    string
-	own     string
-	missing *string
+	mistake  mistake
+	env      lock.Env
+	client   zk.Client
+	path     string
+	own      string
+	missing  *string
+	deadline zk.Source // or nil
 }
 
 func queueThat(m mistake) func(lock.Env, zk.Client, string) *flawedQueue {
@@ -57,10 +68,27 @@ func (q *flawedQueue) Acquire() error {
 		return errors.New("out of luck\x1b\nsecond line")
 	case q.mistake == keepsName && q.own != "":
 		return nil
+	case q.mistake == staysHeld && q.own != "":
+		return errors.New("already held")
 	case q.mistake == startsLate:
 		q.env.Wait(q.env.After(100 * time.Millisecond))
+	case q.mistake == usesGoStatement:
+		done := make(chan error)
+		go func() { done <- q.client.Sync(q.path) }()
+		<-done
+	case q.mistake == usesTTL:
+		if err := retry(q.createLease); err != nil && !errors.Is(err, zk.ErrNodeExists) {
+			return err
+		}
 	}
+	if q.mistake == hasDeadline || q.mistake == cleansUpOnce {
+		q.deadline = q.env.After(5 * time.Second)
+	}
+	wasFree := q.mistake == failsOnFreeLock && q.isFree()
 	created, err := q.create()
+	if err != nil && wasFree {
+		return err
+	}
 	for errors.Is(err, zk.ErrConnectionLoss) && q.mistake != givesUp {
 		created, err = q.findOrCreate()
 	}
@@ -72,12 +100,34 @@ func (q *flawedQueue) Acquire() error {
 		switch err := retry(q.awaitTurn); {
 		case err == nil, q.mistake == entersOnExpiry:
 			return nil
+		case err == errGaveUp && q.mistake == cleansUpOnce:
+			return errors.Join(err, q.deleteOwn())
+		case err == errGaveUp:
+			return errors.Join(err, q.Release())
 		case q.mistake == pollsOnExpiry:
 			q.env.Wait(q.env.Pause(time.Second))
 		case q.mistake != spinsOnExpiry:
+			q.own = ""
 			return err
 		}
 	}
+}
+
+// errGaveUp has none of the words by which a timeout is recognized.
+var errGaveUp = errors.New("the queue is too long")
+
+func (q *flawedQueue) createLease() error {
+	_, err := q.client.Create("/lease", nil, zk.PersistentTTL, zk.WithTTL(time.Minute.Milliseconds()))
+	return err
+}
+
+func (q *flawedQueue) isFree() bool {
+	names, err := q.client.Children(q.path)
+	return err == nil && len(names) == 0
+}
+
+func (q *flawedQueue) deleteOwn() error {
+	return q.client.Delete(zk.Join(q.path, q.own), zk.AnyVersion)
 }
 
 func (q *flawedQueue) create() (string, error) {
@@ -126,6 +176,18 @@ func (q *flawedQueue) awaitTurn() error {
 		switch q.mistake {
 		case watchesItself:
 			watched = q.own
+		case addsZnodes:
+			created, err := q.create()
+			if err != nil {
+				return err
+			}
+			q.own = zk.Base(created)
+			continue
+		case pollsItself:
+			for exists := true; exists && err == nil; q.env.Wait(q.env.After(time.Millisecond)) {
+				_, exists, err = q.client.Exists(zk.Join(q.path, q.own))
+			}
+			return err
 		case dereferencesNil:
 			watched = *q.missing
 		case blocksOnChannel:
@@ -140,8 +202,9 @@ func (q *flawedQueue) awaitTurn() error {
 		if err != nil {
 			return err
 		}
-		if exists || q.mistake == ignoresMissing {
-			q.env.Wait(watch)
+		mustWait := exists || q.mistake == ignoresMissing
+		if mustWait && q.env.Wait(watch, q.deadline) != watch {
+			return errGaveUp
 		}
 		if q.mistake == listsOnce {
 			return nil
@@ -150,8 +213,15 @@ func (q *flawedQueue) awaitTurn() error {
 }
 
 func (q *flawedQueue) Release() error {
-	if q.mistake == neverDeletes {
+	switch q.mistake {
+	case neverDeletes:
 		return nil
+	case deletesOnce, staysHeld:
+		err := q.deleteOwn()
+		if err == nil {
+			q.own = ""
+		}
+		return err
 	}
 	return (&Queue{client: q.client, path: q.path, own: q.own}).Release()
 }

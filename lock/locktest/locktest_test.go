@@ -11,6 +11,7 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/text/cmdline"
 	"lockstep/lock/locktest"
 	"lockstep/realzk/ensemble"
@@ -30,35 +31,40 @@ func TestMain(m *testing.M) {
 }
 
 var mistakes = []struct {
-	mistake     mistake
-	failsIn     locktest.Case
-	want        string // a regular expression
-	isViolation bool   // the judge of the saved trace blames the lock too
+	mistake mistake
+	failsIn locktest.Case
+	want    string // a regular expression
 }{
-	{watchesItself, locktest.Contention, `c2 waits for its own znode(?s:.*)c3 is in Acquire, and waits for /lock/n-0+2 \(locks_test.go:\d+\)`, true},
-	{watchesName, locktest.Contention, `c2 called exists with "n-0+", which is not an absolute path`, false},
-	{listsOnce, locktest.WaiterCrash, `c3 assumed that it was its turn when the znode it watched was deleted`, true},
-	{ignoresMissing, locktest.Contention, `had already been deleted, but waited for it anyway`, true},
-	{persistent, locktest.HolderCrash, `n-0 is persistent`, true},
-	{sortsByName, locktest.SecondRound, `c1 entered although its last listing showed c2's \S+ ahead of its own`, true},
-	{dereferencesNil, locktest.Contention, `c2, at .* nil pointer dereference\n.*locks_test.go:\d+: .*awaitTurn`, true},
-	{neverDeletes, locktest.Contention, `c1's release returned without deleting n-0`, true},
-	{createsAgain, locktest.LostReply, `c2 lost the reply to the create of n-1`, true},
-	{givesUp, locktest.LostReply, `c2 lost the reply to the create of n-1`, true},
-	{entersOnExpiry, locktest.SessionExpiry, `c2, at .* session had expired, but Acquire returned nil`, false},
-	{spinsOnExpiry, locktest.SessionExpiry, `c2 is in Acquire, but not in Env.Wait; its session has expired`, false},
-	{pollsOnExpiry, locktest.SessionExpiry, `c2 is in Acquire, and waits for 1s to pass .*; its session has expired`, false},
-	{returnsError, locktest.Contention, `c1 failed: out of luck`, true},
-	{keepsName, locktest.SecondRound, `c1 entered without a request`, true},
+	{watchesItself, locktest.Contention, `is blocked by its own znode(?s:.*)call has not returned, and is at:\n  locks_test.go:\d+ .*awaitTurn`},
+	{watchesName, locktest.Contention, `called exists with "n-\d+", which is not an absolute path`},
+	{listsOnce, locktest.WaiterCrash, `without checking the queue again.\nFault: crash c2(?s:.*)Fix: `},
+	{ignoresMissing, locktest.Contention, `was already deleted, so no event will come`},
+	{persistent, locktest.HolderCrash, `A persistent znode outlives its session`},
+	{sortsByName, locktest.Contention, `sort differently by name and by sequence number`},
+	{dereferencesNil, locktest.Contention, `has stopped: panic: .* nil pointer dereference\n  locks_test.go:\d+ .*awaitTurn`},
+	{neverDeletes, locktest.Contention, `release returned without sending a request`},
+	{createsAgain, locktest.LostReply, `after a lost reply to create.\nFault: drop reply c2, at create .* \(locks_test.go:\d+\)`},
+	{givesUp, locktest.LostReply, `c2 left /lock/n-0+1 behind`},
+	{entersOnExpiry, locktest.SessionExpiry, `session had expired, but Acquire returned nil\nFault: expire c`},
+	{spinsOnExpiry, locktest.SessionExpiry, `possible infinite loop.*\n  locks_test.go:\d+`},
+	{pollsOnExpiry, locktest.SessionExpiry, `A call never returns after a session expires`},
+	{returnsError, locktest.Contention, `acquire failed on c\d: “out of luck`},
+	{keepsName, locktest.SecondRound, `acquire succeeded without sending a request`},
+
+	{deletesOnce, locktest.LostRequest, `Fault: drop request c1, at delete(?s:.*)Fix: After a connection loss, repeat the delete`},
+	{staysHeld, locktest.LostReply, `An earlier release had failed(?s:.*)already held`},
+	{failsOnFreeLock, locktest.LostReply, `Fault: drop reply c1, at create(?s:.*)c1 left /lock/n-0+ behind`},
+	{cleansUpOnce, locktest.Timeout, `Fault: drop request c2, at delete(?s:.*)c2 left /lock/n-0+1 behind`},
+	{usesGoStatement, locktest.Contention, `use env.Go instead of a go statement\n  locks_test.go:\d+`},
+	{addsZnodes, locktest.Contention, `orphaned znode`},
+	{pollsItself, locktest.Contention, `does not return(?s:.*)locks_test.go:\d+`},
+	{usesTTL, locktest.Contention, `rejected a TTL znode.* pass locktest.TTL\(\)`},
 }
 
 func TestMistakesFail(t *testing.T) {
 	for _, c := range mistakes {
 		t.Run(string(c.mistake), func(t *testing.T) {
-			rec := checkFailure(t, locktest.Results(t, locktest.Fake(), queueThat(c.mistake))(c.failsIn), c.want)
-			if c.isViolation && len(rec.Findings().Violations()) == 0 {
-				t.Errorf("the saved trace has no violation: %+v", rec.Findings().Findings)
-			}
+			checkFailure(t, locktest.Results(t, locktest.Fake(), queueThat(c.mistake))(c.failsIn), c.want)
 		})
 	}
 }
@@ -103,7 +109,15 @@ func TestPlayCommandProtectsItsPath(t *testing.T) {
 
 func TestCorrectLocksPass(t *testing.T) {
 	t.Run("queue without a prefix", func(t *testing.T) { locktest.Test(t, locktest.Fake(), queueThat(noMistake)) })
+	t.Run("deadline", func(t *testing.T) { locktest.Test(t, locktest.Fake(), queueThat(hasDeadline)) })
+	t.Run("TTL", func(t *testing.T) {
+		locktest.Test(t, locktest.Fake(), queueThat(usesTTL), locktest.TTL(), locktest.Seeds(2))
+	})
 	t.Run("herd", func(t *testing.T) { locktest.Test(t, locktest.Fake(), newHerd) })
+	t.Run("polling every millisecond", func(t *testing.T) {
+		tier.Slow(t)
+		locktest.Test(t, locktest.Fake(), herdThatPolls(time.Millisecond))
+	})
 	t.Run("polling", func(t *testing.T) { locktest.Test(t, locktest.Fake(), herdThatPolls(700*time.Millisecond)) })
 }
 
@@ -147,11 +161,27 @@ func TestBlockedSimulatorEndsTest(t *testing.T) {
 	for _, m := range []mistake{blocksOnChannel, sleepsInRealTime} {
 		t.Run(string(m), func(t *testing.T) {
 			results := locktest.Results(t, locktest.FakeWithLimit(time.Second), queueThat(m))
-			checkFailure(t, results(locktest.Contention), "cannot tell whether it is correct")
+			want := regexp.MustCompile(`locks_test.go:\d+ .*awaitTurn`)
+			if got := results(locktest.Contention).Failure; !want.MatchString(got) {
+				t.Errorf("got the failure:\n%s\nwant %q", got, want)
+			}
 			if next := results(locktest.HolderCrash); next.SkipReason == "" {
 				t.Errorf("the next case was not skipped: %s", next.Failure)
 			}
+			script := func(r *locktest.Run, _ *locktest.Result) { r.Start("c1", "c2") }
+			checkFailure(t, locktest.ScriptResult(t, locktest.FakeWithLimit(time.Second), queueThat(m), script), "cannot tell whether it is correct")
 		})
+	}
+}
+
+func TestScriptExplainsMisuse(t *testing.T) {
+	for m, want := range map[mistake]string{
+		usesGoStatement: `locks_test.go:\d+: .* use env.Go instead of a go statement`,
+		usesTTL:         `pass locktest.TTL\(\)`,
+		watchesItself:   `c2 waits for its own znode(?s:.*)c2 is in Acquire, and waits for /lock/n-0+1 \(locks_test.go:\d+\)`,
+	} {
+		script := func(r *locktest.Run, _ *locktest.Result) { r.Start("c1", "c2") }
+		checkFailure(t, locktest.ScriptResult(t, locktest.Fake(), queueThat(m), script), want)
 	}
 }
 
@@ -203,11 +233,26 @@ func TestOnEnsemble(t *testing.T) {
 	locktest.Test(t, locktest.Ensemble(3), NewQueue)
 }
 
+func TestBackendsAgreeOnTTL(t *testing.T) {
+	testserver.NeedZooKeeper(t)
+	t.Parallel()
+	stock := testserver.ZooKeeper(t, ensemble.Config{NoTTL: true}).Addrs()
+	once := locktest.Seeds(1)
+	for _, on := range []locktest.Backend{locktest.Ensemble(1), locktest.Servers(stock...)} {
+		checkFailure(t, locktest.Results(t, on, queueThat(usesTTL), once)(locktest.Contention), `pass locktest.TTL\(\)`)
+	}
+	rejected := locktest.Results(t, locktest.Servers(stock...), queueThat(usesTTL), once, locktest.TTL())(locktest.Contention)
+	checkFailure(t, rejected, "Set extendedTypesEnabled=true")
+	if got := locktest.Results(t, locktest.Ensemble(1), queueThat(usesTTL), once, locktest.TTL())(locktest.Contention); got.Failed() {
+		t.Error(got.Failure)
+	}
+}
+
 func TestMistakesFailOnServers(t *testing.T) {
 	addrs := testserver.ZooKeeper(t, ensemble.Config{TickTime: 500 * time.Millisecond}).Addrs()
 	for _, c := range mistakes {
-		if c.mistake != watchesItself && c.mistake != sortsByName && c.mistake != dereferencesNil && c.mistake != createsAgain {
-			continue // each takes seconds, and real servers may not produce a race
+		if c.mistake != sortsByName && c.mistake != dereferencesNil {
+			continue // a stall takes half a minute in real time
 		}
 		t.Run(string(c.mistake), func(t *testing.T) {
 			t.Parallel()
@@ -227,6 +272,9 @@ func TestServersAreLeftClean(t *testing.T) {
 		r.Inject("melt c1") // ends the run while its persistent znodes exist
 	})
 	checkFailure(t, result, "c2 is in Acquire")
+	if got := locktest.Results(t, locktest.Servers(addrs...), queueThat(persistent), locktest.Seeds(2))(locktest.Contention); got.Failed() {
+		t.Error(got.Failure)
+	}
 	conn, _, err := gozk.Connect(addrs, 10*time.Second, gozk.WithLogInfo(false))
 	if err != nil {
 		t.Fatal(err)
@@ -246,9 +294,13 @@ func TestManualQuotesExample(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tests := regexp.MustCompile(`(?ms)^func TestQueue.*?^}`).FindAllString(string(example), -1)
-	if len(tests) == 0 {
-		t.Fatal("the example has no test")
+	locks, err := os.ReadFile("conn_locks_test.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tests := regexp.MustCompile(`(?ms)^(func TestQueue|type libraryLock .*?^func newLibraryLock).*?^}`).FindAllString(string(example)+string(locks), -1)
+	if len(tests) != 3 {
+		t.Fatalf("found %d examples, want two tests and an adapter", len(tests))
 	}
 	for _, test := range tests {
 		if !strings.Contains(strings.ReplaceAll(string(page), "\r", ""), strings.ReplaceAll(test, "\r", "")) {

@@ -1,10 +1,10 @@
 package locktest
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"lockstep/trace/fault"
@@ -15,16 +15,16 @@ import (
 // Its methods must be called from the script's goroutine. If the lock fails or a step is impossible, they fail the test and do not
 // return.
 type Run struct {
-	suite   *suite
-	variant variant
-	seed    uint64
-	world   world
-	clients []string // indexed by node
-	waits   waitList
+	suite    *suite
+	world    world
+	isStaged bool        // the world is a stagedWorld
+	isOver   func() bool // reports whether the run has a violation
+	clients  []string
 
-	faulted    []string // the targets of the faults that end a session
-	incidents  int      // the number of overlaps and failed clients that have been judged
-	costReport string   // what one release has cost, if the variant measures that
+	// These fields are used only by a run that is not staged.
+	waits     waitList
+	incidents int                   // the number of overlaps and failed clients that have been judged
+	misuse    atomic.Pointer[error] // see [wireclient.Guard]
 
 	// These say why the run has ended.
 	err       error  // from the lock or the world
@@ -32,14 +32,12 @@ type Run struct {
 	isOverdue bool   // every client has had the time to finish its call
 }
 
-func newRun(ctx context.Context, s *suite, clients int, seed uint64, v variant) (*Run, error) {
-	r := &Run{suite: s, variant: v, seed: seed}
-	for i := range clients {
+func (s *suite) newRun() *Run {
+	r := &Run{suite: s}
+	for i := range s.clients {
 		r.clients = append(r.clients, fmt.Sprint("c", i+1))
 	}
-	var err error
-	r.world, err = s.newWorld(ctx, r.clients, r.runClient, seed)
-	return r, err
+	return r
 }
 
 // Start has each client call Acquire, in the given order. After each, it waits until the client holds the lock or waits for it. A
@@ -69,7 +67,7 @@ func (r *Run) Release(client string) {
 //	expire c1                 delay c1 by 50ms
 //	drop request c1           drop reply c1 for create
 //
-// A restarted client calls Acquire. A server can be the target, except with [Servers].
+// A restarted client calls Acquire. A server can be the target, except with [Servers]. [ScriptConn] has fewer faults.
 func (r *Run) Inject(description string) {
 	f, err := fault.Read(description)
 	if err != nil {

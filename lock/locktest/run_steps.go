@@ -14,18 +14,14 @@ import (
 // endOfRun is the panic value that unwinds a script whose run cannot continue.
 type endOfRun struct{}
 
-// play runs the script, and then lets every client finish.
-func (r *Run) play() {
+// play runs a script until it returns or its run cannot continue.
+func (r *Run) play(script func(*Run)) {
 	defer func() {
 		if value := recover(); value != nil && value != (endOfRun{}) {
 			panic(value)
 		}
 	}()
-	r.variant.script(r)
-	r.endFaults()
-	r.serveAll(r.settle)
-	r.settle()
-	r.isOverdue = true
+	script(r)
 }
 
 // stop ends the run because a step is impossible.
@@ -34,8 +30,11 @@ func (r *Run) stop(format string, args ...any) {
 	panic(endOfRun{})
 }
 
-// check ends the run if the world has returned an error.
+// check ends the run if the world has returned an error, or the lock has used its client from a goroutine of its own.
 func (r *Run) check(err error) {
+	if misuse := r.misuse.Load(); misuse != nil {
+		err = *misuse
+	}
 	if err != nil {
 		r.err = err
 		panic(endOfRun{})
@@ -45,11 +44,11 @@ func (r *Run) check(err error) {
 func (r *Run) state() *trace.State { return r.world.Trace().Head() }
 
 func (r *Run) node(client string) trace.Node {
-	i := slices.Index(r.clients, client)
-	if i < 0 {
+	if !slices.Contains(r.clients, client) {
 		r.stop("There is no client %q. The clients are %s; locktest.Clients adds more.", client, strings.Join(r.clients, ", "))
 	}
-	return trace.Node(i)
+	n, _ := r.world.Trace().NodeNamed(client)
+	return n
 }
 
 func (r *Run) proc(client string) trace.Proc { return r.state().Procs[r.node(client)] }
@@ -73,11 +72,11 @@ func (r *Run) isInCall(client string) bool {
 func (r *Run) runUntil(condition func() bool, limit time.Duration) bool {
 	isViolated := false
 	holds, err := r.world.runUntil(func() bool {
-		isViolated = isViolated || r.hasNewViolation()
-		return isViolated || condition()
+		isViolated = isViolated || r.isOver()
+		return isViolated || r.misuse.Load() != nil || condition()
 	}, limit)
 	r.check(err)
-	if isViolated {
+	if isViolated || r.isOver() {
 		panic(endOfRun{})
 	}
 	return holds
@@ -113,7 +112,7 @@ func (r *Run) beginAcquire(client string) {
 	switch p := r.proc(client); {
 	case p.Phase == trace.NotStarted:
 		r.check(r.world.Start(client))
-	case r.isIn(client, trace.Idle):
+	case r.isIn(client, trace.Idle), r.isStaged && r.isIn(client, trace.Failed):
 		r.check(r.world.Order(client, acquireOrder))
 	default:
 		r.stop("Cannot start %s: it %s.", client, r.activity(client))
@@ -133,12 +132,7 @@ func (r *Run) beginRelease(client string) {
 	r.await(client+" to call Release", func() bool { return !r.holds(client) })
 }
 
-func (r *Run) inject(f fault.Fault) {
-	if f.Kind == fault.Crash || f.Kind == fault.Expire {
-		r.faulted = append(r.faulted, f.Node)
-	}
-	r.check(r.world.Inject(f))
-}
+func (r *Run) inject(f fault.Fault) { r.check(r.world.Inject(f)) }
 
 // endFaults ends the faults that would keep a client waiting through no fault of the lock.
 func (r *Run) endFaults() {
@@ -161,14 +155,14 @@ func (r *Run) endFaults() {
 	}
 }
 
-// serveAll has each holder release the lock after a call of hold, until no client is in a call of the lock.
-func (r *Run) serveAll(hold func()) {
+// serveAll has each holder release the lock, until no client is in a call of the lock.
+func (r *Run) serveAll() {
 	hasHolder := func() bool { return slices.ContainsFunc(r.clients, r.holds) }
 	for hasHolder() || slices.ContainsFunc(r.clients, r.isInCall) {
 		r.await("the calls of Acquire and Release to return", func() bool {
 			return hasHolder() || !slices.ContainsFunc(r.clients, r.isInCall)
 		})
-		hold()
+		r.settle()
 		if i := slices.IndexFunc(r.clients, r.holds); i >= 0 {
 			r.beginRelease(r.clients[i])
 		}

@@ -2,7 +2,6 @@ package locktest
 
 import (
 	"context"
-	"testing"
 	"time"
 
 	"lockstep/fakezk"
@@ -26,20 +25,13 @@ const (
 type fakeWorld struct {
 	sim      *sim.World
 	watchdog watchdog
-	deferred *deferredFault // or nil
 	// checkpoint is the trace before the latest operation. It replaces the trace if that operation is abandoned.
 	checkpoint *trace.Trace
 }
 
-// A deferredFault waits for an event; see [fakeWorld.InjectBefore].
-type deferredFault struct {
-	fault.Fault
-	isDue func(*trace.Event) bool
-	next  int // the first event that isDue has not seen
-}
-
-func fakeWithLimit(realTime time.Duration) Backend {
-	newWorld := func(_ context.Context, clients []string, program func(process), seed uint64) (world, error) {
+// fakeWorlds returns a maker of runs in the simulator, each of whose operations may take the given real time.
+func fakeWorlds(realTime time.Duration, ttl bool) worldMaker {
+	return func(_ context.Context, clients []string, program func(process), seed uint64) (world, error) {
 		t := trace.New(true)
 		t.Permits[lockPath] = 1
 		w := sim.New(t, sim.Options{Seed: seed, Latency: fakeLatency, Jitter: fakeJitter})
@@ -47,15 +39,15 @@ func fakeWithLimit(realTime time.Duration) Backend {
 		for _, name := range clients {
 			w.Add(name, trace.Process, fakezk.NewProcess(func(p *fakezk.Process) { program(p) }, servers, sessionTimeout))
 		}
-		server := fakezk.NewServer(zkcore.Options{ServerID: 1, Tick: fakeTick.Milliseconds(), Seed: seed, Epoch: simenv.Epoch.UnixMilli()})
+		options := zkcore.Options{ServerID: 1, Tick: fakeTick.Milliseconds(), Seed: seed, Epoch: simenv.Epoch.UnixMilli(), NoTTL: !ttl}
+		server := fakezk.NewServer(options)
 		node := w.Add("zk", trace.Server, server)
 		if err := server.Provide(w.Handle(node), zk.InitialTree(t.Permits, nil)...); err != nil {
 			return nil, err
 		}
 		w.Start(node)
-		return &fakeWorld{sim: w, watchdog: watchdog{limit: realTime}}, nil
+		return &fakeWorld{sim: w, watchdog: watchdog{limit: realTime, aborts: make(chan error, 1)}}, nil
 	}
-	return Backend{open: func(*testing.T) (worldMaker, error) { return newWorld, nil }}
 }
 
 // guard performs an operation under the watchdog, and returns its error or that of the simulation.
@@ -89,32 +81,12 @@ func (w *fakeWorld) Inject(f fault.Fault) error {
 	return w.guard(func() error { return w.sim.Inject(f) })
 }
 
-// InjectBefore injects the fault before the step that follows the event. That is in time for the reply to a request.
-func (w *fakeWorld) InjectBefore(f fault.Fault, isDue func(*trace.Event) bool) (cancel func()) {
-	w.deferred = &deferredFault{Fault: f, isDue: isDue, next: w.sim.Trace().Len()}
-	return func() { w.deferred = nil }
-}
-
-func (w *fakeWorld) injectIfDue() error {
-	d, t := w.deferred, w.sim.Trace()
-	if d == nil {
-		return nil
-	}
-	for c := t.Cursor(); d.next < t.Len(); d.next++ {
-		if e := c.At(d.next); d.isDue(&e) {
-			w.deferred = nil
-			return w.sim.Inject(d.Fault)
-		}
-	}
-	return nil
-}
-
 func (w *fakeWorld) runUntil(condition func() bool, limit time.Duration) (bool, error) {
 	end := w.sim.Now().Add(limit)
 	err := w.guard(func() error {
 		for w.sim.Err() == nil && !w.watchdog.hasFired.Load() {
-			if err := w.injectIfDue(); err != nil || condition() {
-				return err
+			if condition() {
+				return nil
 			}
 			if due, ok := w.sim.NextAt(); !ok || due > end {
 				w.sim.Advance(end)

@@ -23,6 +23,7 @@ func realWorlds(cfg realzk.Config, parent string) worldMaker {
 		cfg.Timeout = sessionTimeout
 		cfg.Znode = realzk.NewZnode(parent)
 		cfg.Keep = true
+		cfg.AllowNoTTL = true // the lock gets the error, as on the fake
 		w, err := realzk.New(ctx, cfg)
 		if err != nil {
 			return nil, err

@@ -37,9 +37,10 @@ var untranslated = map[string]string{
 	"writes or recognizes a format": `internal/presentation/scene/svg internal/redis/cluster/config.go internal/redis/realredis/keys.go
 		internal/recipe/python internal/record/tracefile/v1.go trace/json_text.go trace/event.go trace/registers.go zk/mode.go zk/state.go
 		internal/zookeeper/wire/connect.go internal/zookeeper/wire/event.go internal/zookeeper/wire/multi.go internal/zookeeper/wire/reply.go internal/zookeeper/wire/request.go internal/page/style.go
-		internal/page/activity.go internal/page/storage.go internal/program/scaffold_java.go`,
-	"lists keywords or message keys":          `scenarios/internal/guess internal/presentation/pane internal/course/exercise/reference.go internal/analysis/partjudge/outcome.go`,
-	"writes a report that is only in English": `internal/backend/agreement`,
+		internal/page/activity.go internal/page/storage.go internal/program/scaffold/java.go`,
+	"lists keywords or message keys": `scenarios/internal/guess internal/presentation/pane internal/course/exercise/reference.go internal/analysis/partjudge/outcome.go`,
+	"writes a report that is only in English": `internal/backend/agreement internal/program/local_pipe.go internal/program/local_process.go
+		internal/program/suite.go internal/program/suite_stage.go internal/program/suite_trial.go internal/program/suite_try.go`,
 }
 
 // isUnder reports whether a slash-separated path is one of the space-separated paths in list, or is inside one.

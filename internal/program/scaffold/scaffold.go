@@ -1,4 +1,5 @@
-package program
+// Package scaffold writes the adapter and the example of "lockstep new --for", and the commands that build them.
+package scaffold
 
 import (
 	"embed"
@@ -32,8 +33,8 @@ type Scaffold struct {
 	Build func(cmdline.Shell) []string
 }
 
-// NewScaffold returns the scaffold for a language. It is adapted to the current directory and the installed libraries.
-func NewScaffold(language string) (*Scaffold, error) {
+// New returns the scaffold for a language. It is adapted to the current directory and the installed libraries.
+func New(language string) (*Scaffold, error) {
 	s := &Scaffold{Files: map[string]string{}, Build: func(cmdline.Shell) []string { return nil }}
 	if !slices.Contains(Languages, language) {
 		return nil, fmt.Errorf("expected %s", mistake.Either(Languages))
@@ -55,7 +56,7 @@ func NewScaffold(language string) (*Scaffold, error) {
 		}
 	case "python":
 		s.Main = "lock_check.py"
-		s.Command = []string{python(), s.Main}
+		s.Command = []string{Python(), s.Main}
 	case "go":
 		s.Main = "lockcheck/main.go"
 		s.Command = []string{"go", "run", "./lockcheck"}
@@ -68,9 +69,9 @@ func NewScaffold(language string) (*Scaffold, error) {
 	return s, nil
 }
 
-// NewBlankScaffold is like [NewScaffold], but the lock's acquire and release are empty.
-func NewBlankScaffold(language string) (*Scaffold, error) {
-	s, err := NewScaffold(language)
+// NewBlank is like [New], but the lock's acquire and release are empty.
+func NewBlank(language string) (*Scaffold, error) {
+	s, err := New(language)
 	if err != nil {
 		return nil, err
 	}
@@ -90,8 +91,8 @@ func (s *Scaffold) addFiles(root string) error {
 	})
 }
 
-// python returns an interpreter that has kazoo, if there is one, and otherwise the system's usual interpreter.
-func python() string {
+// Python returns an interpreter that has kazoo, if there is one, and otherwise the system's usual interpreter.
+func Python() string {
 	names := []string{"python3", "/usr/bin/python3"}
 	if cmdline.Current().OnWindows() {
 		// Without the Store's edition, python3 only opens the Store. So may python, if the launcher py is installed.

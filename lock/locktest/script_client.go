@@ -1,7 +1,6 @@
 package locktest
 
 import (
-	"errors"
 	"fmt"
 	"path/filepath"
 	"runtime"
@@ -10,6 +9,7 @@ import (
 	"sync"
 
 	"lockstep/lock"
+	"lockstep/lock/locktest/internal/wireclient"
 	"lockstep/trace"
 	"lockstep/zk"
 )
@@ -20,14 +20,23 @@ const (
 	releaseOrder = "release"
 )
 
-// The judge does not count such a client as a holder, but the application that has called Acquire would enter.
-var errAcquiredWithoutSession = errors.New("the client knew that its session had expired, but Acquire returned nil")
-
 // runClient is the program of every client. It records the phases from which the judge learns who holds the lock. A client that
 // fails keeps its session, as a long-running application would, so that what it has left behind blocks the others.
 func (r *Run) runClient(p process) {
 	p.Phase(trace.Idle, trace.Hold{}, "")
-	l := r.suite.newLock(observedEnv{p, &r.waits}, p.ZK(), lockPath)
+	noteMisuse := func(err error) {
+		r.misuse.CompareAndSwap(nil, &err)
+		if w, isFake := r.world.(*fakeWorld); isFake { // the task may be waiting for that goroutine, which blocks the simulator
+			w.watchdog.abort(err)
+		}
+	}
+	wireclient.Guard(p, p.ZK(), noteMisuse, func(env lock.Env, client zk.Client) {
+		useRepeatedly(p, r.suite.newEnvLock(observedEnv{env, &r.waits}, client, lockPath))
+	})
+}
+
+// useRepeatedly uses the lock at once, and again at each order to acquire it.
+func useRepeatedly(p process, l Lock) {
 	for {
 		if err := useOnce(p, l); err != nil {
 			p.Phase(trace.Failed, trace.Hold{}, printableLine(err.Error()))

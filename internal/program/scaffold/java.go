@@ -1,4 +1,4 @@
-package program
+package scaffold
 
 import (
 	"os"
@@ -22,7 +22,7 @@ func pathList(entries ...string) string {
 }
 
 func (s *Scaffold) useJavac() {
-	classes, sources := pathList("classes", javaLibraries()), javaSourcePath()
+	classes, sources := pathList("classes", JavaLibraries()), javaSourcePath()
 	// The source path misses a copied file that still declares its package, so the command names every file. Without
 	// -Xprefer, javac would miss an edit to a class that only an unchanged class uses.
 	s.Build = func(shell cmdline.Shell) []string {
@@ -76,8 +76,8 @@ func javaSourcePath() string {
 	return "."
 }
 
-// javaLibraries returns a class path that should contain the ZooKeeper client.
-func javaLibraries() string {
+// JavaLibraries returns a class path that should contain the ZooKeeper client.
+func JavaLibraries() string {
 	if path := os.Getenv("CLASSPATH"); path != "" {
 		return path
 	}

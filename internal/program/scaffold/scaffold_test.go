@@ -1,4 +1,4 @@
-package program
+package scaffold
 
 import (
 	"os"
@@ -34,7 +34,7 @@ func TestJavaLibrariesInEachLayout(t *testing.T) {
 		t.Setenv("CLASSPATH", "")
 		t.Setenv("ZOOKEEPER_HOME", "")
 		t.Setenv(c.variable, filepath.Join(root, c.value))
-		if got, want := javaLibraries(), filepath.Join(root, c.lib, "*"); got != want {
+		if got, want := JavaLibraries(), filepath.Join(root, c.lib, "*"); got != want {
 			t.Errorf("%s=%s: got %s, want %s", c.variable, c.value, got, want)
 		}
 	}
@@ -44,21 +44,8 @@ func TestPythonOnWindows(t *testing.T) {
 	defer cmdline.Use(cmdline.Cmd)()
 	for want, installed := range map[string][]string{"py": {"py", "python", "python3"}, "python": {"python", "python3"}} {
 		t.Setenv("PATH", emptyPrograms(t, installed...))
-		if got := python(); got != want {
+		if got := Python(); got != want {
 			t.Errorf("with %v: got %s, want %s", installed, got, want)
-		}
-	}
-}
-
-func TestPythonLibraryInWindowsLayout(t *testing.T) {
-	root := emptyPrograms(t, "Python313/Lib/os.py")
-	for file, want := range map[string]bool{
-		"Python313/Lib/concurrent/futures/thread.py": true,
-		"Python313/Lib/site-packages/locks/job.py":   false,
-		"project/Lib/job.py":                         false,
-	} {
-		if got := inPythonLibrary(filepath.Join(root, file)); got != want {
-			t.Errorf("%s: got %v, want %v", file, got, want)
 		}
 	}
 }
