@@ -150,6 +150,18 @@ func TestSeedRepeatsRunOfMutex(t *testing.T) {
 	}
 }
 
+func TestEveryRunRepeats(t *testing.T) {
+	first, second := locktest.Outlines(t, repaired.New), locktest.Outlines(t, repaired.New)
+	if len(first) < 50 {
+		t.Fatalf("got only %d runs", len(first))
+	}
+	for name, want := range first {
+		if got := second[name]; got != want {
+			t.Errorf("%s: got the events:\n%s\nwant:\n%s", name, got, want)
+		}
+	}
+}
+
 func TestPassSaysWhatWasNotTried(t *testing.T) {
 	got := locktest.NotTried(t, newLibraryLock, locktest.Skip(locktest.Burst), locktest.Seeds(1))
 	mustMatch(t, got, `^Not tried: Burst; .*giving up when the context ends.*a server outage.*\.$`)

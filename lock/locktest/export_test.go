@@ -59,6 +59,27 @@ func DialResults[L Mutex](t *testing.T, on Backend, newLock func([]string, gozk.
 	return newSuite(t, on, dialSubject(newLock), options).results(t)
 }
 
+// Outlines runs each seed of each case on the fake, and returns the kind and the time of each event of each run.
+func Outlines[L Mutex](t *testing.T, newLock func(*gozk.Conn, string) L) map[string]string {
+	s, outlines := newSuite(t, Fake(), connSubject(newLock), nil), map[string]string{}
+	s.prepare(t)
+	for _, c := range cases {
+		for _, seed := range s.seedList(s.trials.Seeds(c.situation)) {
+			trial, err := s.trials.Try(t.Context(), c.situation, 0, seed)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var outline strings.Builder
+			cursor := trial.Trace.Cursor()
+			for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
+				fmt.Fprintln(&outline, e.At, e.Kind, e.Node, e.Msg.Class, e.Msg.Op)
+			}
+			outlines[fmt.Sprint(c.name, " ", seed)] = outline.String()
+		}
+	}
+	return outlines
+}
+
 // NotTried runs every case on the fake, and returns the line that a pass would log.
 func NotTried[L Mutex](t *testing.T, newLock func(*gozk.Conn, string) L, options ...Option) string {
 	s := newSuite(t, Fake(), connSubject(newLock), options)
