@@ -59,9 +59,10 @@ func ParseGoroutine(entry string) Goroutine {
 	function := ""
 	for line := range strings.SplitSeq(body, "\n") {
 		position, isPosition := strings.CutPrefix(line, "\t")
+		creator, isCreator := strings.CutPrefix(line, "created by ")
 		switch {
-		case strings.HasPrefix(line, "created by "):
-			return g
+		case isCreator: // the go statement may be the only line of the user's
+			function, _, _ = strings.Cut(creator, " in goroutine ")
 		case !isPosition:
 			function, _, _ = strings.CutLast(line, "(")
 		default:
@@ -81,3 +82,11 @@ func (g Goroutine) IsIn(prefix string) bool {
 
 // Listing returns a line of text for each call of the user's code, innermost first.
 func (g Goroutine) Listing() []string { return listFrames(userFrames(g.frames)) }
+
+// Position returns the file and line of the innermost call of the user's code, or "".
+func (g Goroutine) Position() string {
+	if frames := userFrames(g.frames); frames != nil {
+		return frames[0].String()
+	}
+	return ""
+}

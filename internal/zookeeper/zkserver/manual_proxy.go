@@ -196,7 +196,7 @@ func (p *manualProxy) removeRoot(ctx context.Context) error {
 	}
 	defer context.AfterFunc(ctx, conn.Disconnect)()
 	defer conn.Close() // if that fails, the session times out, and it owns no znodes
-	if err := p.root.Remove(conn); err != nil {
+	if err := p.root.Remove(ctx, conn); err != nil {
 		return err
 	}
 	p.rootMayExist = false

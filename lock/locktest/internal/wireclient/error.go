@@ -4,7 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"strings"
+
+	"lockstep/internal/program"
 )
 
 // ErrClosed is the error of a client that was closed before anything stopped it.
@@ -13,7 +14,7 @@ var ErrClosed = errors.New("the client is closed")
 // Causes of a [Stopped].
 var (
 	ErrGoStatement = errors.New("the lock has used its Env or its client from a goroutine of its own; use env.Go instead of a go statement")
-	ErrGoexit      = errors.New("the lock has called runtime.Goexit, as t.Fatal does; return an error instead")
+	ErrGoexit      = program.ErrGoexit
 	ErrLoop        = fmt.Errorf("possible infinite loop: the lock has made %d calls without waiting", maxCallsWithoutWait)
 )
 
@@ -32,7 +33,7 @@ type Stopped struct {
 
 // Error returns the cause, after the file and line of the innermost call in the lock's code if that is known.
 func (s *Stopped) Error() string {
-	if position := lockPosition(s.Stack); position != "" {
+	if position := program.ParseGoroutine(s.Stack).Position(); position != "" {
 		return position + ": " + s.Cause.Error()
 	}
 	return s.Cause.Error()
@@ -44,33 +45,4 @@ func (s *Stopped) Unwrap() error { return s.Cause }
 func stoppedHere(cause error) *Stopped {
 	buffer := make([]byte, 64<<10) // the runtime prints at most 100 frames
 	return &Stopped{Cause: cause, Stack: string(buffer[:runtime.Stack(buffer, false)])}
-}
-
-// lockPosition returns the file and line of the innermost frame of a stack that belongs to neither Go's runtime nor Lockstep.
-func lockPosition(stack string) string {
-	var function string
-	for line := range strings.Lines(stack) {
-		position, isPosition := strings.CutPrefix(line, "\t")
-		if !isPosition {
-			function = strings.TrimPrefix(line, "created by ")
-			continue
-		}
-		position, _, _ = strings.Cut(strings.TrimSpace(position), " +0x")
-		if isLockFrame(function, position) {
-			return position
-		}
-	}
-	return ""
-}
-
-func isLockFrame(function, position string) bool {
-	if strings.Contains(position, "_test.go:") {
-		return true
-	}
-	for _, prefix := range []string{"panic(", "runtime.", "iter.", "testing.", "lockstep/"} {
-		if strings.HasPrefix(function, prefix) {
-			return false
-		}
-	}
-	return true
 }

@@ -3,6 +3,7 @@ package wireclient_test
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"sync"
@@ -23,7 +24,7 @@ func wantStopped(t *testing.T, err error, text string) {
 	t.Helper()
 	_, file, _, _ := runtime.Caller(0)
 	stopped, ok := errors.AsType[*wireclient.Stopped](err)
-	if !ok || !strings.HasPrefix(stopped.Error(), file+":") || !strings.Contains(stopped.Error(), text) {
+	if !ok || !strings.HasPrefix(stopped.Error(), filepath.Base(file)+":") || !strings.Contains(stopped.Error(), text) {
 		t.Errorf("got %v, want a Stopped in %s with %q", err, file, text)
 	}
 }
