@@ -2,6 +2,8 @@ package page_test
 
 import (
 	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -16,13 +18,14 @@ func TestFrameStaysInPlace(t *testing.T) {
 	b := startBrowser(t)
 	const problems = `(() => {
 		const box = selector => document.querySelector(selector).getBoundingClientRect();
+		const placeInPage = ({ left, top, width, height }) => [left, top + scrollY, width, height]; // a phone's page scrolls
 		const introduction = document.querySelector(".course details");
 		const frames = new Set(), problems = [];
 		for (let step = 0; step <= card; step++) {
 			go(step);
 			for (const open of [true, false]) {
 				introduction.open = open;
-				frames.add(JSON.stringify([box("#topology"), box("#topology svg")]));
+				frames.add(JSON.stringify([box("#topology"), box("#topology svg")].map(placeInPage)));
 			}
 			const picture = box("#topology"), why = box("#why");
 			const gap = Math.max(why.left - picture.right, why.top - picture.bottom);
@@ -95,5 +98,29 @@ func TestTitlesKeepTheirWordsOnPhone(t *testing.T) {
 		b.navigate(site + address)
 		expect(b, brokenWords, "")
 		expect(b, `document.documentElement.scrollWidth <= innerWidth`, true)
+	}
+}
+
+// TestPagesHaveUniqueIDs checks the markup of every page. layoutProblems checks the elements that scripts add.
+func TestPagesHaveUniqueIDs(t *testing.T) {
+	t.Parallel()
+	scripts := regexp.MustCompile(`(?s)(<script[^>]*>).*?</script>`)
+	ids := regexp.MustCompile(`<[^<>]* id="([^"]*)"`)
+	for name, content := range needSite(t) {
+		if !strings.HasSuffix(name, ".html") {
+			continue
+		}
+		body, err := content()
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		seen := map[string]bool{"busy": true} // js/busy.js adds its notice to any page
+		for _, match := range ids.FindAllStringSubmatch(scripts.ReplaceAllString(body, "$1"), -1) {
+			id := match[1]
+			if seen[id] {
+				t.Errorf("%s: two elements have the id %q", name, id)
+			}
+			seen[id] = true
+		}
 	}
 }

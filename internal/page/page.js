@@ -420,6 +420,7 @@ let lastPlace = () => card; // a playground shows no summary of a run that has n
 
 function go(to, said = []) {
   if (awaited) return;
+  const showStep = lessonUI.holdControls($("why"), $("go"));
   overview?.close();
   overview = undefined;
   place = Math.max(0, Math.min(to, lastPlace()));
@@ -445,6 +446,7 @@ function go(to, said = []) {
   $("back").ariaDisabled = place === 0 && !(atFirstQuestion() && hasReadOpening); // a button that is disabled would keep the keys
   $("next").ariaDisabled = awaitsMove() || place === card && !following();
   $("why").scrollTop = 0; // last, because it forces a layout
+  showStep();
   write();
 }
 

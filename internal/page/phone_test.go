@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -13,6 +14,129 @@ func startPhone(t *testing.T) *browser {
 	b := startBrowser(t)
 	b.do(chromedp.EmulateViewport(390, 844))
 	return b
+}
+
+// phoneProblems lists what keeps a compact page from scrolling as a whole, and the buttons that are too small to touch.
+const phoneProblems = `(() => {
+	const problems = [];
+	const visible = selector => [...document.querySelectorAll(selector)].filter(e => e.checkVisibility({ visibilityProperty: true }));
+	const name = e => e.id || e.className || e.textContent;
+	const mayScroll = "dialog, dialog *, #code, #lanes, .listing, .log, #editor, #prompt, .spoken, #waiting";
+	for (const e of visible("body *").filter(e => !e.matches(mayScroll))) {
+		const { overflowY, position } = getComputedStyle(e);
+		const isPictureBeside = position === "fixed" && e.querySelector(".scene");
+		const clips = overflowY !== "visible" && e instanceof HTMLElement && e.scrollHeight > e.clientHeight + 1;
+		if (clips && !isPictureBeside) problems.push(name(e) + " scrolls by itself");
+		if (position === "sticky" && !e.matches("#heads, .code > #actions")) problems.push(name(e) + " can cover text");
+	}
+	const fingertip = innerWidth > innerHeight ? 36 : 44;
+	for (const e of visible("button, .button, select")) {
+		const { width, height } = e.getBoundingClientRect();
+		if (Math.min(width, height) < fingertip - 0.5) problems.push(name(e) + " measures " + width + " by " + height);
+	}
+	return problems;
+})()`
+
+// awaitReadable waits until a text and the controls after it are in the window. If both cannot fit, the text must start there.
+func (b *browser) awaitReadable(text, controls string) {
+	b.Helper()
+	b.await(fmt.Sprintf(`((text, controls) => {
+		const top = Math.max(0, ...[...document.querySelectorAll(".onward")].map(a => a.getBoundingClientRect().bottom));
+		const isInOrder = text.top >= top - 1 && text.bottom <= controls.top + 1;
+		return isInOrder && (controls.bottom <= innerHeight + 1 || text.top < 60);
+	})(...[%q, %q].map(selector => document.querySelector(selector).getBoundingClientRect()))`, text, controls))
+}
+
+// TestSmallPhonesByPointer visits each kind of page on screens that cannot show all of it, in both languages.
+func TestSmallPhonesByPointer(t *testing.T) {
+	needSite(t)
+	site := writeSiteFiles(t, `\.js$|^(session-expiry|queue|failover|finale|own-lock|challenge-persistent|task-tree)\.`)
+	t.Parallel() // not earlier, because writing the site changes the process's language
+	for _, w := range []window{shortPhone, smallPhone} {
+		for _, suffix := range []string{"html", "zh.html"} {
+			t.Run(w.String()+"-"+suffix, func(t *testing.T) {
+				b := startBrowser(t)
+				b.resize(w)
+				v := visit{b, nil, w.String() + "-" + suffix}
+				open := func(name, rest string) { b.navigate("file://" + site + "/" + name + "." + suffix + rest) }
+
+				open("session-expiry", "?course")
+				v.readLesson()
+
+				open("queue", "?answered")
+				b.visitLink(queued)
+				b.hit("f3c")
+				b.await(`run.moves && !document.body.matches(".deferring-keys")`)
+				for !run(b, chromedp.Evaluate[bool](`awaitsMove()`)) {
+					b.tap("#next")
+				}
+				b.awaitReadable("#why", "#go")
+				v.inspect("idle")
+				b.tap("#finish")
+				b.await(`place === card`)
+				b.awaitReadable("#why", "#go")
+				v.inspect("what-if")
+
+				open("finale", "?finale")
+				b.await(`place === card`)
+				b.awaitReadable("#why", "#go")
+				v.inspect("finale")
+
+				open("failover", "")
+				for screen := 1; run(b, chromedp.Evaluate[bool](`overview.next.ariaDisabled === "false"`)); screen++ {
+					b.awaitReadable(".remarks", ".pager")
+					v.inspect(fmt.Sprint("overview-", screen))
+					b.tap(".pager .primary")
+				}
+				v.inspect("overview")
+
+				open("own-lock", "?exercise")
+				b.await(`bench.editor`)
+				v.inspect("exercise")
+				expect(b, `scrollY`, 0)
+				b.submit(unsortedLock, "failed")
+				b.await(inViewExpr(".headline") + "&&" + wholeInEditor(".cm-marked"))
+				expect(b, `scrollY`, 0)
+				v.inspect("verdict")
+
+				open("challenge-persistent", "?course")
+				b.awaitGame()
+				v.inspect("challenge")
+				b.tapText("#choices button", "c2")
+				b.await(inViewExpr("#log > :last-child"))
+				v.inspect("move")
+				v.win()
+				b.await(inViewExpr(".verdict .headline"))
+				v.inspect("win")
+
+				open("task-tree", "?course")
+				b.awaitShell()
+				v.inspect("task")
+				for _, command := range []string{"create /app", "hint", "stat /app", "get /host"} {
+					b.paste(command + "\n")
+					b.awaitReadable("#output > :last-child", "#controls")
+				}
+				v.inspect("answer")
+			})
+		}
+	}
+}
+
+// readLesson steps through a lesson without scrolling. Next must stay under the finger.
+func (v visit) readLesson() {
+	v.Helper()
+	for step := 1; !run(v.browser, chromedp.Evaluate[bool](`place === card`)); step++ {
+		v.awaitReadable("#why", "#go")
+		expect(v.browser, `Math.abs($("go").getBoundingClientRect().bottom - innerHeight) <= 1`, true)
+		v.inspect(fmt.Sprint("step-", step))
+		if run(v.browser, chromedp.Evaluate[bool](`!!document.querySelector("#why div.choices")`)) {
+			v.tap("#why .choices > :last-child")
+		} else {
+			v.tap("#next")
+		}
+	}
+	v.awaitReadable("#why", "#go")
+	v.inspect("summary")
 }
 
 // wholeInEditor returns a condition that holds if all of a line is in the visible part of the editor.

@@ -28,6 +28,8 @@ type window struct {
 var (
 	desktop       = window{1280, 800, false}
 	phone         = window{390, 844, true}
+	shortPhone    = window{390, 720, true} // with the browser's toolbars
+	smallPhone    = window{375, 553, true}
 	phoneSideways = window{844, 390, true}
 	zoomed        = window{640, 400, false} // the desktop at 200 %
 )
@@ -74,6 +76,9 @@ const layoutProblems = `(() => {
 	if (document.documentElement.scrollWidth > document.documentElement.clientWidth) problems.push("the page scrolls sideways");
 	const keyNames = matchMedia("(pointer: coarse)").matches && document.body.innerText.match(/\b(Enter|Click|Esc|Ctrl)\b|点击/);
 	if (keyNames) problems.push("a touch screen shows " + keyNames[0]);
+	const ids = [...document.querySelectorAll("[id]")].map(element => element.id);
+	for (const id of ids.filter((id, i) => ids.indexOf(id) < i)) problems.push("two elements have the id " + id);
+	if (getComputedStyle(document.documentElement).getPropertyValue("--compact")) problems.push(...` + phoneProblems + `);
 	return problems;
 })()`
 
@@ -81,8 +86,8 @@ const layoutProblems = `(() => {
 // for text.
 type visit struct {
 	*browser
-	item *course.Item
-	name string // begins the names of the screenshots
+	item *course.Item // nil outside the course
+	name string       // begins the names of the screenshots
 }
 
 // inspect checks the layout at some moment of the visit.
@@ -90,8 +95,11 @@ func (v visit) inspect(moment string) {
 	v.Helper()
 	run(v.browser, chromedp.Evaluate[bool](`window.settled = false, requestAnimationFrame(() => requestAnimationFrame(() => { settled = true; })), true`))
 	v.await(`settled`) // a picture chooses its layout one frame after its size has changed
+	if v.item != nil {
+		moment = v.item.ID() + "-" + moment
+	}
 	for _, problem := range run(v.browser, chromedp.Evaluate[[]string](layoutProblems)) {
-		v.Errorf("%s, %s: %s", v.item.ID(), moment, problem)
+		v.Errorf("%s, %s: %s", v.name, moment, problem)
 	}
 	if *screenshots == "" {
 		return
@@ -99,7 +107,7 @@ func (v visit) inspect(moment string) {
 	if err := os.MkdirAll(*screenshots, 0o777); err != nil {
 		v.Fatal(err)
 	}
-	file := filepath.Join(*screenshots, fmt.Sprintf("%s-%s-%s.png", v.name, v.item.ID(), moment))
+	file := filepath.Join(*screenshots, fmt.Sprintf("%s-%s.png", v.name, moment))
 	if err := os.WriteFile(file, run(v.browser, chromedp.CaptureScreenshot()), 0o666); err != nil {
 		v.Fatal(err)
 	}
@@ -145,6 +153,12 @@ func (v visit) watch() {
 	}
 }
 
+// readDownTo scrolls past an item's opening text to its controls. From then on, the page must keep them in view.
+func (v visit) readDownTo(selector string) {
+	v.Helper()
+	run(v.browser, chromedp.Evaluate[bool](fmt.Sprintf(`document.querySelector(%q).scrollIntoView({ block: "nearest" }), true`, selector)))
+}
+
 func (v visit) typeSolution() {
 	v.Helper()
 	task, err := scenarios.FindTask(v.ctx, v.item.Name)
@@ -153,6 +167,7 @@ func (v visit) typeSolution() {
 	}
 	v.awaitShell()
 	v.inspect("start")
+	v.readDownTo("#controls")
 	for _, command := range task.Solution {
 		v.tap("#prompt")
 		v.insert(command)
@@ -166,6 +181,7 @@ func (v visit) win() {
 	v.Helper()
 	v.awaitGame()
 	v.inspect("start")
+	v.readDownTo("#play")
 	for !run(v.browser, chromedp.Evaluate[bool](`document.body.matches(".won")`)) {
 		v.tap("#hint")
 		v.tap("#hint")

@@ -83,7 +83,8 @@ func TestShellPages(t *testing.T) {
 	b.awaitText("#summary", "Step 3 of 3")
 	b.awaitText("#picture", markup+`" ver 1`)
 	expect(b, countExpr("img"), 0)
-	expect(b, `document.documentElement.scrollWidth <= innerWidth && document.documentElement.scrollHeight <= innerHeight`, true)
+	expect(b, `document.documentElement.scrollWidth <= innerWidth`, true)
+	b.await(inViewExpr("#summary") + "&&" + inViewExpr("#prompt") + "&&" + inViewExpr("#actions [data-command=link]"))
 
 	open("task-watch.zh.html")
 	b.awaitShell()
@@ -123,4 +124,38 @@ func TestShellPages(t *testing.T) {
 	b.awaitText("#output > :last-child", "Put c2: before each line")
 	b.paste("c2: [zk: host:2181(CONNECTED) 0] create /b\n")
 	b.awaitText("#output > :last-child", "c2 created /b")
+}
+
+func TestCancelLeavesItsMessageInShell(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startBrowser(t)
+	for _, w := range []window{desktop, shortPhone, smallPhone} {
+		b.resize(w)
+		b.navigate(site + "shell.html")
+		b.awaitShell()
+
+		// The worker never gets the next request, so the shell is busy until the user cancels.
+		run(b, chromedp.Evaluate[bool](`(post => Worker.prototype.postMessage = () => {
+			Worker.prototype.postMessage = post;
+		})(Worker.prototype.postMessage), true`))
+		b.awaitPrompt()
+		b.insert("sleep 100m\ncreate /queued\n")
+		b.awaitText("body > #busy", "Working for")
+		b.await(inViewExpr("#busy label") + "&&" + inViewExpr("#busy button"))
+		v := visit{b, nil, w.String() + "-shell"}
+		v.inspect("busy")
+		b.tap("#busy button")
+		b.awaitShell()
+		if got, want := b.text("#output > :last-child"), "> sleep 100m > create /queued You canceled the request."; got != want {
+			t.Errorf("at %v, the output ends with %q, want %q", w, got, want)
+		}
+		b.await(inViewExpr("#output .bad"))
+		v.inspect("canceled")
+
+		b.tap("#prompt")
+		b.paste("ls /\n")
+		b.awaitText("#output > :last-child", "> ls /")
+		expect(b, `document.body.innerText.includes("queued")`, false)
+	}
 }

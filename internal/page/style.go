@@ -11,6 +11,9 @@ import (
 //
 // A window is either roomy or compact. The compact layout has one column, as on a phone. If a compact window is wider
 // than tall, it is also sideways, and the picture or the editor moves to a pane beside that column.
+//
+// A compact page scrolls as a whole, because a finger cannot tell which of several small panes it will move. Only code,
+// a board's list of moves and the sequence diagram scroll by themselves, and controls stick over nothing but the editor.
 var mediaQueries = strings.NewReplacer(
 	"(--roomy)", "screen and (width > 800px) and (height > 600px)",
 	"(--compact)", "screen and ((width <= 800px) or (height <= 600px))",

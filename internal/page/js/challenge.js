@@ -8,6 +8,7 @@ import { actionOf, keysOf, leavePage, moveFocus, showKeyHelp } from "./keys.js";
 import { LivePicture } from "./picture.js";
 import { markCompleted } from "./progress.js";
 import { Simulator } from "./simulator.js";
+import { bringIntoView } from "./window.js";
 
 /**
  * simulator.challengeResponse in Go.
@@ -148,6 +149,7 @@ function show(next) {
   const current = [...byId("lines").querySelectorAll(".current")];
   reveal(current.find(line => line.querySelector("b")?.textContent?.split(" ").includes(mover)) ?? current[0]);
   byId("history").scrollTop = byId("history").scrollHeight;
+  if (next.moves.length > 0) bringIntoView(byId("play"), byId("play")); // a new game starts at its goal
 }
 
 /**
@@ -170,6 +172,7 @@ function showWin(next) {
     html("p", { class: "headline" }, win.headline),
     html("p", { class: "voice" }, win.cause ?? ""));
   winBoard.focus();
+  bringIntoView(winBoard.verdict, winBoard.verdict);
 }
 
 /**
@@ -212,6 +215,7 @@ function showHint() {
   if (!position?.choices) return;
   const text = status.querySelector(".waiter") ? position.hint : position.nudge;
   status.replaceChildren(html("p", { class: "waiter" }, text));
+  bringIntoView(byId("play"), byId("play"));
   if (text !== position.hint) return;
   const best = document.querySelector(`[data-move="${position.best}"]`);
   if (!(best instanceof HTMLElement)) return;

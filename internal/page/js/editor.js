@@ -141,10 +141,9 @@ const boardMarks = [
 export function mark(view, listing) {
   const { doc } = view.state;
   const lines = listing.filter(({ number }) => number > 0 && number <= doc.lines);
-  const [first] = ranked(lines);
-  const scroll = first ? [EditorView.scrollIntoView(doc.line(first.number).from)] : [];
-  view.dispatch({ effects: [setMarks.of(lines), ...scroll] });
-  // The editor knows the heights of those lines only after it has drawn them, and overrides any scrolling until then.
+  view.dispatch({ effects: setMarks.of(lines) });
+  revealRanked(view); // EditorView.scrollIntoView would also scroll a phone's page, past the verdict
+  // The editor knows the heights of those lines only after it has drawn them.
   requestAnimationFrame(() => requestAnimationFrame(() => revealRanked(view)));
 }
 

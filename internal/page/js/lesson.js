@@ -15,3 +15,4 @@ export { highlightRecipe } from "./syntax.js";
 export { Timeline } from "./timeline.js";
 export { stillView } from "./topology.js";
 export { partsView } from "./parts.js";
+export { holdControls } from "./window.js";

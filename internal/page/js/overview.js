@@ -4,6 +4,7 @@ import { overviewStep } from "./comparison.js";
 import { button, byId, html } from "./dom.js";
 import { noteView, notesView, paragraph, rowView, tableView } from "./overview-view.js";
 import { markSeen } from "./progress.js";
+import { bringIntoView } from "./window.js";
 
 /**
  * @typedef {import("./comparison.js").Comparison} Comparison
@@ -67,6 +68,7 @@ export class OverviewPlayer {
     this.back.ariaDisabled = String(this.index === 0);
     this.next.ariaDisabled = String(!screen);
     if (run.lesson) markSeen(run.lesson, this.index, screens.length, true);
+    bringIntoView(this.text, this.element);
     this.onMove();
   }
 

@@ -10,6 +10,7 @@ import { isCanceled, Simulator } from "./simulator.js";
 import { latestState, loadState, saveState } from "./storage.js";
 import { highlightCommand, markCommands } from "./syntax.js";
 import { addVersion, storedVersions, Versions } from "./versions.js";
+import { bringIntoView } from "./window.js";
 
 /**
  * facts.Line and simulator.shellResponse in Go.
@@ -115,10 +116,25 @@ function print(...elements) {
   output.append(...elements);
   while (output.childElementCount > maxEntries) output.children[1].remove(); // the introduction stays
   scrollToEnd();
+  showAnswer();
 }
 
 function scrollToEnd() {
   output.scrollTop = output.scrollHeight;
+}
+
+/** Shows the newest answer and the prompt on a phone. Until there is an answer, the page stays at its top, where the task is. */
+function showAnswer() {
+  const answer = output.querySelector(":scope > :not(.earlier, :first-child)");
+  if (answer) bringIntoView(answer, byId("controls"));
+}
+
+/**
+ * Marks output as no longer the newest answer. On a phone, it then moves below the prompt.
+ * @param {Iterable<Element>} entries
+ */
+function markEarlier(entries) {
+  for (const entry of entries) entry.classList.add("earlier");
 }
 
 /** @param {unknown} error */
@@ -129,38 +145,52 @@ async function show(response) {
   byId("progress").hidden = !response.summary;
   byId("summary").replaceChildren(...markCommands(response.summary ?? ""));
   byId("summary").classList.toggle("solved", Boolean(response.solved));
+  document.body.classList.toggle("unsolved", Boolean(response.summary) && !response.solved);
   byId("score").textContent = response.score ?? "";
   nextTask.hidden = !response.solved;
   const znodes = () => [...byId("picture").querySelectorAll('[data-key^="entry "]')];
   const unchanged = new Set(znodes());
   await picture.show(response.picture, 0, true);
   const changed = znodes().findLast(znode => !unchanged.has(znode));
-  if (!changed) return;
-  byId("picture").scrollTop = 0; // keep the headline in view if both fit
-  changed.scrollIntoView({ block: "nearest" });
+  const pane = byId("picture");
+  if (changed && pane.scrollHeight > pane.clientHeight) {
+    pane.scrollTop = 0; // keep the headline in view if both fit
+    changed.scrollIntoView({ block: "nearest" });
+  }
+  showAnswer(); // the picture's height may have changed
 }
 
 let jobs = Promise.resolve();
 let unfinishedJobs = 0;
 
+/** The number of jobs that have failed or been canceled. */
+let failures = 0;
+
 /**
- * Runs a job after the earlier ones, on an open session. If it fails, the next job opens the session again.
+ * Runs a job after the earlier ones, on an open session. If it fails, the next new job opens the session again. Those that are
+ * already queued are dropped, because opening the session would erase the failure's message.
  * @param {() => Promise<void>} [job]
  */
 function enqueue(job) {
+  const failuresBefore = failures;
   unfinishedJobs++;
   document.body.classList.add("busy");
   jobs = jobs.then(async () => {
     try {
+      if (failures > failuresBefore) return;
       if (!current) await open();
       await job?.();
     } catch (error) {
+      failures++;
       current = undefined;
-      waiting.length = 0;
+      /** @type {Entry} */
+      const dropped = waiting.splice(0).map(line => [`> ${line}`, "faint"]);
       store();
-      print(entryElement([[describe(error), "bad"]]));
+      markEarlier(output.children);
+      print(entryElement([...dropped, [describe(error), "bad"]]));
+    } finally {
+      document.body.classList.toggle("busy", --unfinishedJobs > 0);
     }
-    document.body.classList.toggle("busy", --unfinishedJobs > 0);
   });
   return jobs;
 }
@@ -186,7 +216,9 @@ async function open() {
   current = response;
   show(response);
   output.replaceChildren();
-  print(entryElement([page.introduction]), ...entries.slice(-maxEntries).map(entryElement));
+  const restored = [[page.introduction], ...entries.slice(-maxEntries)].map(entryElement);
+  markEarlier(restored.slice(0, -1));
+  print(...restored);
 }
 
 /** @param {string} line */
@@ -217,6 +249,7 @@ async function executeNext() {
   if (page.key && (page.task ? response.solved && !before?.solved : response.commands > 0)) markCompleted(page.key);
   current = response;
   show(response);
+  markEarlier(output.children);
   print(...(response.entries ?? []).map(entryElement));
   if (response.file) download(response.file);
   if (response.link) share(response.link);

@@ -125,6 +125,7 @@ export class Workbench {
     this.mode = mode;
     this.board.element.hidden = !mode;
     document.body.classList.toggle("editing", Boolean(mode));
+    if (mode) scrollTo(0, 0); // on a phone, the player has scrolled to its controls
     this.#guide.replaceChildren();
     if (mode === "editor") this.#opening = this.#loadEditor();
     if (mode === "listing") this.#openListing();
