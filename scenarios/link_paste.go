@@ -14,6 +14,8 @@ var (
 	encodedHash  = regexp.MustCompile(`^([^#=]*)%23(` + anyLinkKey + `=)`)
 	encodedComma = regexp.MustCompile(`%2[Cc](` + anyLinkKey + `=)`)
 	lineBreak    = regexp.MustCompile(`\s*\n\s*`)
+	// plainField matches a field whose value is a number, a built-in name or base64url, and so needs no percent-encoding.
+	plainField = regexp.MustCompile(`^(?:lesson|edition|run|shell|servers|files|dialect|seed|step)=[\w-]`)
 )
 
 // maxLinkEncodings is the maximum number of layers of percent-encoding that linkFragment removes.
@@ -36,9 +38,8 @@ func linkFragment(text string) (fragment string, hash bool) {
 	if !strings.Contains(fragment, ",") { // if the link has literal commas, an encoded comma is part of a value
 		fragment = encodedComma.ReplaceAllString(fragment, ",$1")
 	}
-	// A browser percent-encodes trailing punctuation such as ">" or "。". Such punctuation cannot be part of a step
-	// number, so remove it if the last field is "step".
-	if i := strings.LastIndexByte(fragment, ',') + 1; strings.HasPrefix(fragment[i:], "step=") {
+	// A browser percent-encodes trailing punctuation such as ">" or "。". Remove it unless it can be part of the last field.
+	if i := strings.LastIndexByte(fragment, ',') + 1; plainField.MatchString(fragment[i:]) {
 		if last, err := url.PathUnescape(fragment[i:]); err == nil {
 			fragment = fragment[:i] + trimPunctuation(last)
 		}

@@ -13,8 +13,8 @@ import (
 )
 
 // challengeLink matches the address of a challenge's page, in any language, with or without moves. Some web servers drop the
-// suffix ".html".
-var challengeLink = regexp.MustCompile(`^([^#]*/)?challenge-[\w-]+((\.[\w-]+)?\.html(#.*)?|(\.[\w-]+)?#(c\d.*)?)$`)
+// suffix ".html", and a pasted address can end in punctuation.
+var challengeLink = regexp.MustCompile(`^([^#]*/)?challenge-[\w-]+((\.[\w-]+)?\.html(#.*|\W*)|(\.[\w-]+)?#(c\d.*)?)$`)
 
 // openChallengeWin plays the moves in a challenge link and returns the run. It returns an error if they do not win.
 func openChallengeWin(ctx context.Context, link string) (*scenarios.Recording, error) {

@@ -31,6 +31,7 @@ type runFlags struct {
 	seed       uint64
 	format     string
 	security   securityFlags
+	linkedStep int // the step that the opened link refers to, or 0; set by loadRecording
 }
 
 func (f *runFlags) register(cmd *cobra.Command, formats ...string) {

@@ -109,7 +109,8 @@ func buildAndWrite(ctx context.Context, file export.File, content func(io.Writer
 // loadRecording opens a saved run or a link, or else runs the named scenario in the simulator and records it.
 func (f *runFlags) loadRecording(cmd *cobra.Command, name string) (*scenarios.Recording, error) {
 	if isSavedRun(name) {
-		rec, _, err := openSavedRun(cmd, name, "set", "seed")
+		rec, step, err := openSavedRun(cmd, name, "set", "seed")
+		f.linkedStep = step
 		return rec, err
 	}
 	s, err := loadScenario(cmd, name)

@@ -34,6 +34,26 @@ func TestSiteWithoutSimulator(t *testing.T) {
 	}
 }
 
+func TestPageOpensAtStepOfLink(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "page.html")
+	for args, want := range map[string]bool{
+		"lesson=queue,edition=2,step=13":             true,
+		"lesson=queue,edition=2,step=13.":            true,
+		"lesson=queue,edition=2,step=13 --lock herd": false,
+		"queue": false,
+	} {
+		root := newRootCmd(io.Discard)
+		root.SetArgs(append([]string{"page", "--force", "-o", file}, strings.Fields(args)...))
+		if err := root.ExecuteContext(t.Context()); err != nil {
+			t.Fatalf("page %s: %v", args, err)
+		}
+		data, err := os.ReadFile(file)
+		if got := strings.Contains(string(data), `"start":13`); err != nil || got != want {
+			t.Errorf("page %s opens at step 13: %v, want %v (error: %v)", args, got, want, err)
+		}
+	}
+}
+
 func TestPageSelectsShell(t *testing.T) {
 	tier.Slow(t)
 	if !page.HasSimulator() {

@@ -249,7 +249,7 @@ func TestCourseNavigation(t *testing.T) {
 	b.follow(courseBar+" .onward[href]", "Skip")
 	b.awaitItem(items[1])
 	b.navigate(site + "session-expiry.html") // a page from the library does not move the learner
-	b.awaitText(courseBar, "Chapter 5")
+	b.await(`document.querySelector(".scene[viewBox]")`)
 	b.navigate(site)
 	b.follow("#start", "Continue")
 	b.awaitItem(items[1])

@@ -182,7 +182,7 @@ func TestComparisonNarratesAndConcludes(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	b.navigate(site + "#compare")
+	b.openItem(site, firstOf(course.Compare))
 	b.click("#phases button", "Next holder")
 	expect(b, onwardExpr+`[0].textContent`, "Skip") // the release has not been seen
 	b.awaitText("#queue .narration", "c2")

@@ -1,6 +1,9 @@
 package page_test
 
 import (
+	"net/http"
+	"net/http/httptest"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -46,4 +49,38 @@ func TestLanguageSwitch(t *testing.T) {
 	if got, want := rec.Plan.Recipe.Sources[0].Text, strings.Replace(rec.Origin().Plan.Starter(), "PERSISTENT", "EPHEMERAL", 1); got != want {
 		t.Errorf("the link contains:\n%s\nwant:\n%s", got, want)
 	}
+}
+
+func TestRootOpensInLastLanguage(t *testing.T) {
+	dir := writeSiteFiles(t, `^(index|lesson|queue)\.`)
+	t.Parallel() // not earlier, because writing the site changes the process's language
+	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
+	defer server.Close()
+	if err := os.WriteFile(filepath.Join(dir, "favicon.ico"), nil, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	b := startBrowser(t)
+	b.beforeEachPage(`Object.defineProperty(navigator, "connection", {value: {saveData: true}})`) // the site lacks what it would prefetch
+	awaitIndex := func(language string) {
+		b.Helper()
+		b.await(`document.documentElement.lang === "` + language + `" && document.querySelector("#library.open")`)
+	}
+	openRoot := func() {
+		b.navigate("about:blank")
+		run(b, chromedp.Evaluate[bool](`setTimeout(() => location.assign("`+server.URL+`/#library")), true`))
+	}
+	b.navigate(server.URL + "/queue.zh.html")
+	b.await(`typeof run === "object"`)
+	openRoot()
+	awaitIndex("zh")
+
+	b.click("a[hreflang=en]", "")
+	awaitIndex("en")
+	openRoot()
+	awaitIndex("en")
+
+	b.click("a[hreflang=zh]", "")
+	awaitIndex("zh")
+	b.back()
+	awaitIndex("en")
 }

@@ -2,11 +2,14 @@ package page_test
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/internal/page"
 	"lockstep/internal/repotest/uitest"
 )
 
@@ -70,4 +73,60 @@ func TestPendingAddressUpdate(t *testing.T) {
 	if !strings.HasSuffix(got, ",step=5") {
 		t.Errorf("the address is %q, want step 5", got)
 	}
+}
+
+func TestEscapeReturnsToTheBranch(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "queue.html?answered")
+		for _, link := range []string{"lesson=queue,step=5", "lesson=queue,edition=2,step=7", "lesson=queue,set=n=3,step=5"} {
+			b.visitLink(link)
+			b.hit("f3c")
+			b.awaitMoves("crash c3")
+			b.hit("fn")
+			b.awaitMoves("crash c3", run(b, chromedp.Evaluate[string](`run.link.includes("n=3") ? "c4 arrives" : "c6 arrives"`)))
+			b.hit(kb.Escape)
+			b.await(`!run.moves && !awaited`)
+			expect(b, `address()`, "#"+link)
+		}
+	})
+}
+
+func TestExportedPageOpensAtItsStep(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	for _, lesson := range []string{"queue", "failover"} {
+		b.load(func(w io.Writer) error { return page.WriteAtStep(b.ctx, w, uitest.Record(t, lesson), 7, false) })
+		expect(b, `!overview && place + 1`, 7)
+		b.press(kb.Home, 0)
+		b.await(`location.hash === address()`)
+		b.reload()
+		expect(b, `place`, 0)
+	}
+}
+
+func TestEveryKindOfLinkSurvivesPunctuation(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	for _, c := range []struct{ link, selector, text string }{
+		{"challenge-persistent.html#c1.request.", "#score", "moves: 1"},
+		{"challenge-queue.html#c1.request)>。", "#score", "moves: 1"},
+		{"shell.html#shell=4jI0ULBTSC5KTSxJVdBP5AIEAAD__w>。", "#output", "Created /a"},
+		{"index.html#chapter-3).", ".screen.open", "Chapter 3"},
+		{"session-expiry.html?course.", courseBar, "Chapter 5"},
+	} {
+		b.navigate(site + c.link)
+		b.awaitText(c.selector, c.text)
+	}
+}
+
+func TestRefusedChallengeLinkLeavesAGame(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site + "challenge-persistent.html#c1.request")
+	b.awaitText("#score", "moves: 1")
+	run(b, chromedp.Evaluate[bool](`location.hash = "c9.crash", true`))
+	b.awaitText("#status", "is not possible")
+	b.awaitText("#score", "moves: 0")
+	b.click("#choices button", "c2")
+	b.awaitText("#log", "c2 acquires the lock")
 }

@@ -1,6 +1,13 @@
 package page_test
 
 import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"path"
+	"sync/atomic"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -164,4 +171,48 @@ func TestSearchSurvivesBack(t *testing.T) {
 		b.back()
 		b.await(`document.getElementById("search")?.value && ` + results + ` === "` + found + `"`)
 	})
+}
+
+func TestStalledDownloadIsRequestedAgain(t *testing.T) {
+	t.Parallel()
+	address, err := url.Parse(serveSite(t, nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	site := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: address.Scheme, Host: address.Host})
+	var isStalled atomic.Bool
+	isStalled.Store(true)
+	stalls := make(chan struct{}, 1)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if path.Base(r.URL.Path) != "simulator.js" || !isStalled.Load() {
+			site.ServeHTTP(w, r)
+			return
+		}
+		select {
+		case stalls <- struct{}{}:
+		default:
+		}
+		<-r.Context().Done()
+	}))
+	t.Cleanup(server.Close) // after the tab has closed, which ends the stalled request
+	b := startBrowser(t)
+	link := server.URL + address.Path + "queue.html" + crashedWaiter
+	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`setTimeout(() => location.assign(%q)), true`, link))) // the page never finishes loading
+	<-stalls
+	b.cancel()
+	b.awaitText("#why", "You canceled the request")
+	isStalled.Store(false)
+	b.click("#why button", "Try again")
+	b.awaitMoves("crash c3")
+}
+
+func TestFailedDownloadNamesTheConnection(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.beforeEachPage(`(append => Element.prototype.append = function (...nodes) {
+		if (!nodes[0]?.src?.endsWith("/simulator.js")) return append.apply(this, nodes);
+		nodes[0].dispatchEvent(new Event("error"));
+	})(Element.prototype.append)`)
+	b.navigate(site + "queue.html" + crashedWaiter)
+	b.awaitText("#why", "Check your connection")
 }

@@ -81,8 +81,10 @@ func (b *browser) expectPictureBesideMenu() {
 func TestMovesByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := openDrivable(t, desktop)
+	b.navigate(run(b, chromedp.Evaluate[string](`location.origin + location.pathname + "?course"`)))
+	run(b, chromedp.Evaluate[bool](`lessonUI.savePrediction({...own, link: "lesson=queue"}, 0, "c2"), true`))
 
-	// Once the lesson is finished, Enter also means Continue. It must not do so while the user drives.
+	// Once an item of the course is finished, Enter also means Continue. It must not do so while the user drives.
 	run(b, chromedp.Evaluate[bool](`[...steps, card].forEach((_, step) => go(step)), true`))
 	b.await(`document.querySelector(".onward.primary")`)
 

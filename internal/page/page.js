@@ -328,8 +328,8 @@ const sibling = to => to.startsWith("#") ? to : own.home.replace("index", to.rep
  */
 const followPath = next => !next[0].startsWith("#") && run.lesson === own.lesson && own.nextOnPath?.[lessonUI.chosenPath()] || next;
 const following = () => lessonUI.nextRun(run.comparison);
-/** Reports whether Continue leads on to the next item of the course. A chosen learning path has its own order. */
-const continues = () => courseItem?.finished && !following() && (courseItem.guided || !lessonUI.chosenPath());
+/** Reports whether Continue leads on to the next item of the course. */
+const continues = () => courseItem?.finished && !following();
 let opens = to => own.home && !to.startsWith("#"); // a page of the site; only a playground performs runs
 
 let awaitsMove = () => false; // only a playground can make the move that a driven run waits for
@@ -407,7 +407,8 @@ function visit() {
   if (embedded && run !== embedded) show(embedded);
   if (link && link !== own.link) return link === run.link ? arrive(step) : elsewhere(link, step);
   if (run !== own) show(own);
-  arrive(own.comparison?.overview?.opens && !location.hash ? lessonUI.overviewStep(1) : step);
+  const start = own.start ?? (own.comparison?.overview?.opens ? lessonUI.overviewStep(1) : 1);
+  arrive(location.hash ? step : start);
 }
 
 // elsewhere goes to another run, which takes the simulator.
@@ -421,6 +422,7 @@ let lastPlace = () => card; // a playground shows no summary of a run that has n
 function go(to, said = []) {
   if (awaited) return;
   const showStep = lessonUI.holdControls($("why"), $("go"));
+  if (overview) given = lessonUI.loadPredictions(run); // the overview asks this run's first question
   overview?.close();
   overview = undefined;
   place = Math.max(0, Math.min(to, lastPlace()));
@@ -592,6 +594,7 @@ addEventListener("keydown", e => {
   const action = lessonUI.actionOf("page-player", e.key);
   if ($("about").open) return action === "leave" && $("about").close();
   if (awaited && !["copy", "help", "leave", "edit"].includes(action)) return;
+  if (overview?.pressInQuestion(action)) return e.preventDefault();
   if (overview?.takes(action, e.key)) return;
   const choices = overview || open(place) === undefined ? [] : [...document.querySelectorAll("#why div.choices button")];
   if (lessonUI.pressInQuiz(choices, action, e.key)) return e.preventDefault();
@@ -621,8 +624,11 @@ $("recipe").onclick = recipe;
 $("link").onclick = copy;
 $("place").oninput = () => go($("place").value - 1);
 rest.ariaHidden = true;
+const opensLessonAtStart = !location.hash && !["?answered", "?exercise", "?finale"].includes(location.search);
+if (opensLessonAtStart && lessonUI.isCompleted(courseItem?.key ?? own.lesson)) { // a finished lesson asks again
+  for (const each of [own, ...own.others ?? []]) lessonUI.forgetPredictions(each);
+}
 show(own);
-if (!location.hash && lessonUI.isCompleted(courseItem?.key ?? own.lesson)) given = {}; // a finished lesson asks again from its start
 addEventListener("popstate", () => visit()); // two history entries can have the same address
 queueMicrotask(() => visit()); // after playground.js, which follows in the same script
 

@@ -124,8 +124,8 @@ function changes() {
     return { set: value, seed: say("changed.seed", { seed: value }), move: value.replace(/^\d+ ?(complete$|adapt$|inject )?/, ""), lock: run.edited ? say("changed.lock") : "lock=" + value }[key];
   }).filter(Boolean);
   if (run.moves) {
-    const scripted = lessonUI.scriptedLink(run.link, own);
-    const back = scripted === run.link ? "" : link("#" + scripted, say(scripted.startsWith("lesson=") ? "changed.lesson" : "changed.undo"));
+    const scripted = lessonUI.scriptedLink(run);
+    const back = scripted.startsWith(run.link + ",") ? "" : link("#" + scripted, say(scripted.startsWith("lesson=") ? "changed.lesson" : "changed.undo"));
     return [make("span", "note", [...made, ...lessonUI.latestMoves(run.moves)].join(" · ")), " ", back];
   }
   return showsOriginal() || own.others?.includes(run) ? [] : [make("span", "note", made.join(" · ") || say("changed.other")), " ", link("#" + lessonUI.originalLink(run.link, own.link), say("changed.undo"))];

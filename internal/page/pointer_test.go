@@ -300,7 +300,7 @@ func TestShortFrameHidesCourse(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
-	host := withFile(t, site, "host.html", `<iframe src="queue.html" width="844" height="390"></iframe>`)
+	host := withFile(t, site, "host.html", `<iframe src="queue.html?course" width="844" height="390"></iframe>`)
 	b.navigate(host + "host.html")
 	b.await(`frames[0].document.querySelector(".scene[viewBox]")`)
 	const shown = `["header", ".course", "#topology", "#why", "#next"].filter(s => frames[0].document.querySelector(s).checkVisibility()).join(" ")`

@@ -86,7 +86,7 @@ func TestShellPages(t *testing.T) {
 	expect(b, `document.documentElement.scrollWidth <= innerWidth`, true)
 	b.await(inViewExpr("#summary") + "&&" + inViewExpr("#prompt") + "&&" + inViewExpr("#actions [data-command=link]"))
 
-	open("task-watch.zh.html")
+	open("task-watch.zh.html?course")
 	b.awaitShell()
 	b.awaitText("#output", markup)
 	expect(b, prompt, "get /con")
@@ -110,6 +110,8 @@ func TestShellPages(t *testing.T) {
 		t.Errorf("the link has the commands %q, want %q", got, want)
 	}
 
+	open("task-watch.html") // the index opens in the language of the last page
+	b.awaitShell()
 	open("index.html")
 	b.awaitText(`[data-activity="task:watch"]`, "Completed")
 	expect(b, `document.querySelector("#paths .done a").getAttribute("href")`, "task-watch.html")

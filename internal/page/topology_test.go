@@ -43,7 +43,9 @@ func TestTopologyPlayback(t *testing.T) {
 	b.awaitText("#play", "Play") // playback pauses at the question
 	expect(b, countExpr(".watches:not(.legend)"), 4)
 	m := momentAt(rec, question)
-	expect(b, `document.querySelector(".scene").ariaLabel`, scene.NewLayout(rec.Trace).WithCost().At(m.Cursor, m.From).Text())
+	asked := scene.NewLayout(rec.Trace).WithCost().At(m.Cursor, m.From)
+	asked.Outlook = "" // it could give away the answer
+	expect(b, `document.querySelector(".scene").ariaLabel`, asked.Text())
 	expect(b, `go(0), [1, 2].map(() => ($("play").click(), $("play").textContent)).join()`, "Pause,Play")
 
 	notified := run(b, chromedp.Evaluate[int](`run.topology.wide.frames.findIndex(f => f.text.includes("Notifying"))`))

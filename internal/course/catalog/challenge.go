@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/goccy/go-yaml"
 
@@ -83,8 +84,11 @@ func OpenChallenge(nameOrLink string) (*Challenge, []string, error) {
 	if unescaped, err := url.PathUnescape(fragment); err == nil {
 		fragment = unescaped
 	}
+	fragment = strings.TrimRightFunc(fragment, isNotAlphanumeric) // punctuation from the sentence around the link
 	return c, strings.FieldsFunc(fragment, func(r rune) bool { return r == ',' }), err
 }
+
+func isNotAlphanumeric(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
 // Next returns the name of the following challenge, or "" if c is the last or is not listed.
 func (c *Challenge) Next() string {

@@ -111,7 +111,8 @@ async function load() {
   } catch (error) {
     if (signal.aborted || hash !== location.hash) return;
     const why = error instanceof Error ? error.message : String(error);
-    showWin(undefined);
+    if (first.picture) show(first); // the buttons must belong to a position that can be played
+    else showWin(undefined);
     status.replaceChildren(html("p", { class: "bad" }, message("link.failed", { why })));
     waiting.length = 0;
   }

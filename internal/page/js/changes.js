@@ -1,7 +1,5 @@
 // What the header says about a run that the user drives.
 
-import { originalLink } from "./edition.js";
-
 /** The header has room for this many moves. */
 const shownMoves = 2;
 
@@ -12,13 +10,10 @@ const shownMoves = 2;
 export const latestMoves = moves => (moves.length > shownMoves ? ["…", ...moves.slice(-shownMoves)] : moves);
 
 /**
- * Returns the link of the run whose script a driven run has replaced. That is the page's own run in the same edition,
- * unless the page shows another scenario or is itself about a driven run.
- * @param {string} link of the driven run
- * @param {{link: string, moves?: string[]}} own
+ * Returns the link of the run whose script a driven run has replaced, at the step of the first move.
+ * @param {{link: string, branch: number}} run
  */
-export function scriptedLink(link, own) {
-  const fields = link.split(",");
-  const isOwnScenario = fields[0] === own.link.split(",")[0];
-  return isOwnScenario && !own.moves ? originalLink(link, own.link) : fields.filter(field => !/^move=\d+\+do\+/.test(field)).join(",");
+export function scriptedLink({ link, branch }) {
+  const fields = link.split(",").filter(field => !/^move=\d+\+do\+/.test(field));
+  return [...fields, `step=${branch}`].join(",");
 }

@@ -2,11 +2,16 @@
 
 import { button, html } from "./dom.js";
 import "./enter.js";
+import { keepLanguage } from "./language.js";
 import { canKeep, globals } from "./local.js";
+import { withoutPunctuation } from "./pasted.js";
 import { prefetch } from "./prefetch.js";
-import { isCompleted, onProgress, savePlace, savePosition, savedPlace } from "./progress.js";
-import { filesFrom, following, simulatorFiles } from "./route.js";
+import { isCompleted, onProgress, savePlace, savePosition, savedPlace, savedPosition } from "./progress.js";
+import { filesFrom, following, resume, simulatorFiles } from "./route.js";
 import { isCompact } from "./window.js";
+
+const query = withoutPunctuation(location.search);
+if (query !== location.search) history.replaceState(history.state, "", location.pathname + query + location.hash);
 
 /** The bars that internal/page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
@@ -44,13 +49,13 @@ class Item {
     this.key = bar.dataset.key ?? "";
     this.#repeating = this.finished && !savedPlace(this.id);
 
-    /** Whether the course has led here, and not the library or a shared link. */
+    /** Whether the item has the page to itself. The comparison is only a screen of the index. */
     this.guided = bar.dataset.query === location.search;
 
     const title = bar.querySelector("summary b");
 
-    /** The item's name in its chapter. In the course it heads the page, unless the page is the index. */
-    this.heading = this.guided && !bar.closest(".screen") ? title?.textContent : undefined;
+    /** The item's name in its chapter. It heads the page, unless the page is the index. */
+    this.heading = this.guided ? title?.textContent : undefined;
     if (this.heading) {
       document.querySelector("h1")?.replaceChildren(this.heading);
       document.title = this.heading;
@@ -124,20 +129,34 @@ class Item {
   }
 }
 
-const bar = bars.find(({ dataset }) => dataset.query === location.search) ?? bars.find(({ hidden }) => !hidden);
+/**
+ * Shows the comparison's bar only in a history entry that the course has led to. The front links to the same address.
+ * @param {HTMLElement} comparisonBar
+ */
+function showIfReached(comparisonBar) {
+  const { stop, query: fragment } = comparisonBar.dataset;
+  const isAtPosition = savedPosition() === stop || resume().id === stop;
+  if (location.hash === fragment && isAtPosition) history.replaceState({ isInCourse: true }, "");
+  comparisonBar.hidden = !history.state?.isInCourse;
+}
+
+// Only the course may move the course's position, so a page that the library or a shared link has opened keeps no bar.
+const bar = bars.find(({ dataset }) => dataset.query === location.search || dataset.kind === "compare");
 for (const other of bars) {
   if (other === bar) other.hidden = false;
   else other.remove();
 }
+if (bar?.dataset.kind === "compare") {
+  showIfReached(bar);
+  addEventListener("hashchange", () => showIfReached(bar));
+}
 
-/** The item that the page presents, if it is part of the course. */
+/** The item that the page presents, if the course has led to it. */
 export const courseItem = bar && new Item(bar);
 
-if (courseItem) {
-  prefetch(filesFrom(following(courseItem.id, false).id));
-  // The other kinds load the simulator for themselves. The index has the comparison.
-  if (["watch", "compare"].includes(courseItem.kind ?? "")) prefetch(simulatorFiles);
-}
+if (courseItem) prefetch(filesFrom(following(courseItem.id, false).id));
+// The other kinds load the simulator for themselves. The index has the comparison.
+if (["watch", "compare"].includes((bar ?? bars[0])?.dataset.kind ?? "")) prefetch(simulatorFiles);
 
 const unsaved = document.getElementById("unsaved");
 if (unsaved) {
@@ -146,6 +165,4 @@ if (unsaved) {
   addEventListener("storage", () => (unsaved.hidden &&= !globals.lockstepDisk?.failed)); // the storage can fill up later
 }
 
-for (const a of document.querySelectorAll("a")) {
-  if (a.hreflang) a.search = location.search;
-}
+keepLanguage();

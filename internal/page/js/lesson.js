@@ -8,7 +8,7 @@ export { actionOf, keyHelp, leavePage } from "./keys.js";
 export { limitsView } from "./limits.js";
 export { OverviewPlayer } from "./overview.js";
 export { Playback } from "./playback.js";
-export { chosenPath, isCompleted, loadPredictions, markSeen, savePrediction } from "./progress.js";
+export { chosenPath, forgetPredictions, isCompleted, loadPredictions, markSeen, savePrediction } from "./progress.js";
 export { pressInQuiz } from "./quiz.js";
 export { Stage } from "./stage.js";
 export { highlightRecipe } from "./syntax.js";

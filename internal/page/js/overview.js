@@ -2,8 +2,9 @@
 
 import { overviewStep } from "./comparison.js";
 import { button, byId, html } from "./dom.js";
+import { moveFocus } from "./keys.js";
 import { noteView, notesView, paragraph, rowView, tableView } from "./overview-view.js";
-import { markSeen } from "./progress.js";
+import { loadPredictions, markSeen, savePrediction } from "./progress.js";
 import { bringIntoView } from "./window.js";
 
 /**
@@ -12,11 +13,12 @@ import { bringIntoView } from "./window.js";
  * @typedef {{comparison: Required<Comparison>, lesson?: string, say: Record<string, string>}} Run
  */
 
-/** @type {Map<string, number[]>} the user's choice for each run, by the link of the comparison's first run */
-const predictions = new Map();
-
 export class OverviewPlayer {
   index = 0;
+
+  /** The run that the keys answer for. */
+  asked = 0;
+
   picture = html("div", { class: "services" });
   text = html("div", { class: "remarks", "aria-live": "polite", tabindex: 0 });
   count = html("output", { class: "faint" });
@@ -31,8 +33,11 @@ export class OverviewPlayer {
     this.onMove = onMove;
     this.overview = run.comparison.overview;
     this.screens = this.overview.screens ?? [];
-    this.choices = predictions.get(run.comparison.links[0]) ?? [];
-    predictions.set(run.comparison.links[0], this.choices);
+    this.labels = this.overview.question?.choices ?? [];
+    // The shared question is the first of each run, and is stored as that.
+    this.questions = run.comparison.links.map(link => ({ link, title: "", asks: [{ ask: "shared", choices: this.labels }] }));
+    /** The position of the user's choice for each run, or -1. */
+    this.choices = this.questions.map(questions => this.labels.indexOf(loadPredictions(questions)[0]));
     this.back = button("←", () => this.move(-1), { "aria-label": run.say.back });
     this.next = button(`${run.say.next} →`, () => this.move(1), { class: "primary" });
     const controls = html("div", { class: "pager" }, this.back, this.count, this.next);
@@ -50,6 +55,10 @@ export class OverviewPlayer {
     return overviewStep(this.index + 1);
   }
 
+  get hasPredictions() {
+    return this.choices.some(choice => choice >= 0);
+  }
+
   /** @param {1 | -1} direction */
   move(direction) {
     this.go(this.index + direction);
@@ -58,6 +67,7 @@ export class OverviewPlayer {
   /** @param {number} index of a screen; the summary follows the last */
   go(index) {
     const { screens, run } = this;
+    if (index !== this.index) this.asked = Math.max(0, this.unanswered());
     this.index = Math.max(0, Math.min(index, screens.length));
     const screen = screens[this.index];
     if (this.text.contains(document.activeElement)) this.text.focus({ preventScroll: true });
@@ -98,13 +108,13 @@ export class OverviewPlayer {
   awaitsVerdict() {
     const isAsked = this.screens.slice(0, this.index).some(screen => screen.asks);
     const isRevealed = this.screens.slice(0, this.index + 1).some(screen => screen.reveals?.length);
-    return this.choices.length > 0 && isAsked && !isRevealed;
+    return this.hasPredictions && isAsked && !isRevealed;
   }
 
   showSummary() {
     const { names, summary } = this.overview;
     const cells = names.map((_, run) => ({ text: this.verdict(run)?.brief ?? "-", alarm: this.verdict(run)?.correct === false }));
-    const predicted = this.choices.length > 0 ? [{ label: this.overview.labels.prediction, cells }] : [];
+    const predicted = this.hasPredictions ? [{ label: this.overview.labels.prediction, cells }] : [];
     this.picture.replaceChildren(tableView(names, [...summary.outcomes, ...predicted]), paragraph(summary.footnote, "faint"));
     this.text.replaceChildren(html("h2", {}, summary.term), paragraph(summary.means), ...notesView(names, summary.notes));
   }
@@ -120,10 +130,17 @@ export class OverviewPlayer {
    */
   choicesView(screen, run) {
     const name = this.overview.names[run];
-    const buttons = (this.overview.question?.choices ?? []).map((label, choice) =>
+    const buttons = this.labels.map((label, choice) =>
       button(label, () => this.choose(run, choice), { "aria-label": `${name}: ${label}`, "aria-pressed": String(this.choices[run] === choice) }),
     );
-    return noteView(name, "", ...buttons, html("small", { class: "faint" }, screen.notes?.find(note => note.run === run)?.text ?? ""));
+    const question = html("small", { class: "faint" }, screen.notes?.find(note => note.run === run)?.text ?? "");
+    const view = noteView(name, "", ...buttons, question);
+    view.ariaCurrent = String(run === this.asked);
+    view.addEventListener("focusin", () => {
+      this.asked = run;
+      for (const other of this.text.querySelectorAll("[aria-current]")) other.ariaCurrent = String(other === view);
+    });
+    return view;
   }
 
   /** Returns the first run without an answer, or -1. */
@@ -132,25 +149,45 @@ export class OverviewPlayer {
   }
 
   /**
-   * Records an answer, and goes on once every run has one.
+   * Records an answer, and asks about the next run that has none. If all had one, it asks about each in turn, so that
+   * any can be changed. After the last, it goes on.
    * @param {number} run
    * @param {number} choice
    */
   choose(run, choice) {
+    const isRevision = this.unanswered() < 0;
     this.choices[run] = choice;
-    this.go(this.unanswered() < 0 ? this.index + 1 : this.index);
+    savePrediction(this.questions[run], 0, this.labels[choice].trim());
+    this.asked = isRevision ? run + 1 : this.unanswered();
+    this.go(this.asked in this.choices ? this.index : this.index + 1);
   }
 
   /**
-   * Answers the question for the next run or, on other screens, opens a run.
+   * Selects or confirms a choice as the question of a single run does, and reports whether the action has done either.
+   * @param {string} action
+   */
+  pressInQuestion(action) {
+    const buttons = [...this.text.querySelectorAll("button")];
+    const selected = buttons.find(choice => choice === document.activeElement);
+    if (action === "next") {
+      selected?.click();
+      return Boolean(selected);
+    }
+    if (action !== "up" && action !== "down") return false;
+    const reachable = selected ? buttons : buttons.slice(this.asked * this.labels.length);
+    return moveFocus(reachable, action === "up" ? -1 : 1);
+  }
+
+  /**
+   * Answers the question for the run in turn or, on other screens, opens a run.
    * @param {string} digit
    */
   pressDigit(digit) {
     const position = Number(digit) - 1;
     if (this.screens[this.index]?.asks) {
-      const labels = this.overview.question?.choices ?? [];
+      const { labels } = this;
       const choice = labels.some(label => isNaN(Number(label))) ? position : labels.indexOf(digit);
-      if (choice in labels) this.choose(Math.max(0, this.unanswered()), choice);
+      if (choice in labels) this.choose(this.asked, choice);
     } else if (position in this.overview.names) {
       location.hash = this.addressOf(position);
     }

@@ -102,3 +102,6 @@ export function savePrediction(run, question, answer) {
   const value = run.asks?.[question].choices?.findIndex(choice => choice.trim() === answer) ?? answer;
   siteStore.set(key, JSON.stringify({ ...siteStore.getObject(key), [question]: value }));
 }
+
+/** @param {Questions} run */
+export const forgetPredictions = run => siteStore.remove(predictionKey(run));

@@ -2,6 +2,7 @@
 
 import { byId, html } from "./dom.js";
 import { chooseCommands, offerOwnLock } from "./ending.js";
+import { withoutPunctuation } from "./pasted.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
 import { filesFrom, following, hasNewItems, missed, resume } from "./route.js";
@@ -77,7 +78,7 @@ function showProgress() {
 
 /** Opens the screen that the address names or points into. Released addresses name parts of the library and the comparison. */
 function showScreen() {
-  const target = document.getElementById(location.hash.slice(1));
+  const target = document.getElementById(withoutPunctuation(location.hash).slice(1));
   const isCompared = target?.closest("#controls, #chart");
   const screen = isCompared ? byId("compare") : target?.closest(".screen");
   for (const other of select(".screen")) other.classList.toggle("open", other === screen);
@@ -106,9 +107,10 @@ export function chooseRow(number) {
 
 /** Shows the screens and the progress, and keeps them up to date. */
 export function startScreens() {
-  for (const link of select(".chapter a")) {
-    link.addEventListener("click", () => savePosition(items.find(item => addressOf(item) === addressOf(link))?.dataset.stop ?? ""));
-  }
+  addEventListener("click", ({ target }) => {
+    const link = target instanceof Element && target.closest(".chapter a, .skipped a");
+    if (link instanceof HTMLElement) savePosition(items.find(item => addressOf(item) === addressOf(link))?.dataset.stop ?? "");
+  });
   addEventListener("hashchange", showScreen);
   addEventListener("hashchange", showProgress);
   chooseCommands();

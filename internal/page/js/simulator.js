@@ -10,23 +10,34 @@ import { byId, html } from "./dom.js";
  * @param {string} id
  * @param {string} callback
  * @param {Say} say
+ * @param {EventTarget} retries dispatches "retry" to request the script again, if it has not arrived
  * @returns {Promise<any>}
  */
-function loadResource(id, callback, say) {
+function loadResource(id, callback, say, retries) {
   const value = JSON.parse(byId(id).textContent ?? "");
   if (typeof value !== "string") return Promise.resolve(value);
+  const settled = new AbortController();
   return new Promise((resolve, reject) => {
     Object.assign(self, { [callback]: resolve });
+    let retry = 0;
     /** @param {() => void} onError */
     const load = onError => {
-      const script = html("script", { src: value });
-      script.addEventListener("error", onError);
+      const ownRetry = retry;
+      // The browser would join a request for the same address to the one that has stalled.
+      const script = html("script", { src: retry > 0 ? `${value}?retry=${retry}` : value });
+      script.addEventListener("error", () => ownRetry === retry && onError());
       script.addEventListener("load", () => reject(new Error(say("simulator.damaged", { file: value })))); // it has not called back
       document.head.append(script);
     };
+    const failure = location.protocol === "file:" ? say("simulator.missing", { file: value }) : say("simulator.unreachable");
     // Try twice, because in a private window Chromium can fail a download while the same file is being prefetched.
-    load(() => load(() => reject(new Error(say("simulator.missing", { file: value })))));
-  });
+    const download = () => load(() => load(() => reject(new Error(failure))));
+    retries.addEventListener("retry", () => {
+      retry++;
+      download();
+    }, { signal: settled.signal });
+    download();
+  }).finally(() => settled.abort());
 }
 
 /**
@@ -74,13 +85,22 @@ export class Simulator {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
 
+  /** Whether the user has canceled the last wait. A download may have stalled, so the next request repeats it. */
+  #wasCanceled = false;
+
+  #retries = new EventTarget();
   #notice;
   #say;
 
   /** @param {Say} say */
   constructor(say) {
     this.#say = say;
-    this.#notice = new BusyNotice(say, () => this.#fail(this.#awaited, new DOMException(say("simulator.canceled"), "AbortError")));
+    this.#notice = new BusyNotice(say, () => this.#cancel());
+  }
+
+  #cancel() {
+    this.#wasCanceled ||= this.#awaited.length > 0;
+    this.#fail(this.#awaited, new DOMException(this.#say("simulator.canceled"), "AbortError"));
   }
 
   /**
@@ -92,6 +112,8 @@ export class Simulator {
   async ask(request, options = {}) {
     const { signal } = options;
     signal?.throwIfAborted();
+    if (this.#wasCanceled) this.#retries.dispatchEvent(new Event("retry"));
+    this.#wasCanceled = false;
     const settled = new AbortController();
     const text = await new Promise((resolve, reject) => {
       const job = { ...options, message: JSON.stringify(request), resolve, reject };
@@ -142,8 +164,8 @@ export class Simulator {
   async #start() {
     if (!this.#resources) {
       const [[code, program], translation] = await Promise.all([
-        loadResource("simulator", "loaded", this.#say),
-        loadResource("translation", "translated", this.#say),
+        loadResource("simulator", "loaded", this.#say, this.#retries),
+        loadResource("translation", "translated", this.#say, this.#retries),
       ]);
       this.#resources = { code: URL.createObjectURL(new Blob([code], { type: "text/javascript" })), program, translation };
     }

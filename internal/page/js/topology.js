@@ -7,7 +7,7 @@ import { fly } from "./flight.js";
  * svg.Element, svg.Beat, svg.Frame and svg.Film in Go. The content of a shape is text or more shapes.
  * @typedef {[tag: string, attributes: import("./dom.js").Attributes, ...content: unknown[]]} Shape
  * @typedef {{flight: number, still: number, event?: number}} Beat
- * @typedef {{shapes: number[], text: string, stills?: number[][], waves?: Beat[], each?: Beat[]}} Frame
+ * @typedef {{shapes: number[], text: string, stills?: number[][], waves?: Beat[], each?: Beat[], spoilers?: [string, string][]}} Frame
  * @typedef {{width: number, height: number, shapes: Shape[], frames: Frame[]}} Film
  */
 
@@ -88,19 +88,29 @@ export class Topology {
    * @param {boolean} plays whether to play the messages; by default, only when moving on to the next frame
    */
   async show(film, index, speed = 1, plays = index === this.#index + 1 && (film === this.#film || index === 0)) {
+    this.#describe(film.frames[index]); // even the same frame, because its question may have been answered
     if (film === this.#film && index === this.#index && this.#message < 0) return;
     this.#stop();
     this.#film = film;
     this.#index = index;
-    const { text, waves = [] } = this.#frame;
+    const { waves = [] } = this.#frame;
     this.element.setAttribute("viewBox", `0 0 ${film.width} ${film.height}`);
     this.element.style.setProperty("--film-height", `${film.height}px`);
-    this.element.setAttribute("aria-label", text);
     const moves = plays && !reducedMotion();
     for (const wave of moves ? waves : []) {
       if (!(await this.#play(wave, waveMilliseconds / speed))) return;
     }
     this.#draw(undefined, [], moves);
+  }
+
+  /**
+   * Gives the picture its accessible text. While a question is open or ahead, that omits what the style sheet hides.
+   * @param {Frame} frame
+   */
+  #describe({ text, spoilers = [] }) {
+    const hidden = this.element.closest(".asking") ? spoilers : [];
+    const label = hidden.reduce((rest, [spoiler, replacement]) => rest.replace(spoiler, () => replacement), text);
+    this.element.ariaLabel = label.replace("  ", " ").trim();
   }
 
   /** Skips to the end of the step. */

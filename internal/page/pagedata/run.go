@@ -65,6 +65,9 @@ type Run struct {
 	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
 	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
 
+	Branch int `json:"branch,omitempty"` // the step at which a driven run left its script, counting from 1
+	Start  int `json:"start,omitempty"`  // the step that an address without a fragment opens, unless it is the first
+
 	Confirm *ConfirmOffer `json:"confirm,omitempty"`
 
 	Lesson     string      `json:"lesson,omitempty"` // name of the bundled lesson that the run belongs to, or ""
@@ -201,6 +204,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	for _, m := range rec.Moves {
 		if m.Drives || m.Act != "" {
 			r.Moves = append(r.Moves, playback.Name(m))
+			r.Branch = cmp.Or(r.Branch, rec.StepOf(m.At-1)+1)
 		}
 	}
 	if playback.CanFinish(rec) && t.StopReason() == "" {

@@ -30,13 +30,21 @@ type Picture struct {
 	// The data-node and data-link attributes name a node, so that a click can offer the faults of that node or of its
 	// link.
 	Shapes []Element
+
+	Spoilers []Spoiler
 }
+
+// A Spoiler holds a part of a picture's text that could give away the answer to a question, and then its replacement.
+// The picture hides the same facts while a question is open or ahead; see [Lifelines.MayBeAsking].
+type Spoiler [2]string
 
 type painter struct {
 	*layout
 	*scene.Scene
 	shapes   []Element
 	captions []box // the labels that have been placed along lines
+
+	spoilers []Spoiler
 }
 
 // Draw lays out a scene. The picture is wider than requested if the servers need more room.
@@ -64,11 +72,14 @@ func (l Lifelines) Draw(s *scene.Scene, c *trace.Cursor, width int) Picture {
 	p.drawClients()
 	p.drawServers()
 	text := s.Text()
+	if l.MayBeAsking && s.Outlook != "" {
+		p.spoilers = append(p.spoilers, Spoiler{s.Outlook, ""})
+	}
 	if l.Run != nil {
 		text = i18n.JoinSentences(text, p.drawLifelines(l, strip, c))
 	}
 	p.drawFootnotes()
-	return Picture{round(p.width), round(p.bottom), text, p.shapes}
+	return Picture{Width: round(p.width), Height: round(p.bottom), Text: text, Shapes: p.shapes, Spoilers: p.spoilers}
 }
 
 // add appends a shape and returns its attributes.

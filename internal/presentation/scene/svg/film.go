@@ -39,6 +39,8 @@ type Frame struct {
 	Stills [][]int `json:"stills,omitempty"` // pictures from the middle of the step
 	Waves  []Beat  `json:"waves,omitempty"`  // plays the step
 	Each   []Beat  `json:"each,omitempty"`   // reaches every message; omitted if the waves do
+
+	Spoilers []Spoiler `json:"spoilers,omitempty"`
 }
 
 // A Beat is some messages that travel together.
@@ -64,7 +66,7 @@ func FilmOf(p Picture) *Film {
 func (f *Film) addFrame(p Picture) {
 	f.Width = p.Width
 	f.Height = max(f.Height, p.Height)
-	f.Frames = append(f.Frames, Frame{Text: p.Text, Shapes: f.store(p.Shapes)})
+	f.Frames = append(f.Frames, Frame{Text: p.Text, Shapes: f.store(p.Shapes), Spoilers: p.Spoilers})
 }
 
 // A Step is a scene with the messages that lead to it.

@@ -55,6 +55,9 @@ func (p *painter) drawLifelines(l Lifelines, size stripSize, c *trace.Cursor) st
 	if l.MayBeAsking {
 		past := l.Run.At(c, lifeline.Options{Rows: size.rows, HideFuture: true})
 		shapes = alternatives(shapes, drawStrip(past, size, area))
+		if past.Text() != strip.Text() {
+			p.spoilers = append(p.spoilers, Spoiler{strip.Text(), past.Text()})
+		}
 	}
 	p.shapes = append(p.shapes, shapes...)
 	return strip.Text()

@@ -59,7 +59,8 @@ func (b ReleaseBars) Draw(width, height int) Picture {
 
 	text := msg.T("releases.text", "n", len(run.Bars), "first", run.Bars[0].Requests, "most", tallest.Requests,
 		"last", run.Bars[len(run.Bars)-1].Requests, "total", total, "join", join)
-	return Picture{width, height, text, []Element{group("releases", barClass(tallest.Notifications), append(parts, bars)...)}}
+	shape := group("releases", barClass(tallest.Notifications), append(parts, bars)...)
+	return Picture{Width: width, Height: height, Text: text, Shapes: []Element{shape}}
 }
 
 // barClass returns the class of a bar that shows the cost of a release. Only one client can take the lock, so it is costly
