@@ -248,7 +248,9 @@ func TestMutexOnEnsemble(t *testing.T) {
 	on := locktest.Servers(addrs...)
 	t.Run("correct", func(t *testing.T) {
 		t.Parallel()
-		locktest.TestConn(t, on, tier.Sample(t, 1, golocks.Correct, "real")[0].New)
+		for _, sample := range tier.Sample(t, 1, golocks.Correct, "real") {
+			t.Run(sample.Name, func(t *testing.T) { locktest.TestConn(t, on, sample.New) })
+		}
 	})
 	t.Run("mistaken", func(t *testing.T) {
 		t.Parallel()
