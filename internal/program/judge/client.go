@@ -64,6 +64,7 @@ type Attempt struct {
 
 	acquireSent bool // its acquire has sent a request, which may have been lost
 	lastRequest trace.Msg
+	listedLast  bool // its last request, apart from those for its own znodes, has listed children
 	mayBeTask   bool // a background task may have sent that request
 	polled      bool // that request was one of several retries
 	unanswered  bool // a fault has failed that request

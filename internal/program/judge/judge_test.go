@@ -154,6 +154,8 @@ var rules = []struct{ name, script, want string }{
 	{"a handover", handover, ""},
 	{"no waiting", anyOrder, "exclusion two-holders 0 [both]"},
 	{"sorting by name", byName, "exclusion sorted-by-name 0 [both]"},
+	{"sorting by name, and watching the own znode", "1 acquire; 1 create z-0; 1 list /l; 1 ok; 2 acquire; 2 create a-1; 2 list /l; 2 watch a-1; 2 ok",
+		"exclusion sorted-by-name 0 [both]"},
 	{"sorting as text", "1 ten; 1 acquire; 1 create a-9; 1 list /l; 1 ok; 2 acquire; 2 create b-10; 2 list /l; 2 ok", "exclusion two-holders 128 [both]"},
 	{"no requests", "1 acquire; 1 ok; 2 acquire; 2 ok", "exclusion two-holders 0 [no-requests both]"},
 	{"an impatient waiter", queued + "1 hold; 2 ok", "exclusion two-holders 64 [unnotified both]"},

@@ -121,7 +121,7 @@ func (s *State) compareOrders(c, holder *Client) order {
 		s.Evidence.IgnoresOrder = true
 		s.known.IgnoresOrder = true
 	}
-	decidedFromList := c.lastRequest.Op == trace.GetChildren && !c.polled
+	decidedFromList := c.listedLast && !c.polled
 	switch {
 	case s.known.IgnoresOrder && s.isPlain():
 		return orderIrrelevant

@@ -236,6 +236,9 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	s.acquireSent = true
 	s.noteRecheck(c, m)
 	c.lastRequest = m
+	if !slices.Contains(s.ClaimsOf(c), m.Path) { // a task that watches the holder's znode can start before acquire returns
+		c.listedLast = m.Op == trace.GetChildren
+	}
 	c.silentFor = 0
 	c.mayBeTask = e.MayBeTask
 	c.foundNone = m.Watch && s.znodes[m.Path] == nil
@@ -360,6 +363,7 @@ func (s *State) inject(c *Client, e Event) {
 	c.Fault = e.Kind
 	c.Excused = true
 	c.lastRequest = trace.Msg{}
+	c.listedLast = false
 	if c.In(trace.Acquiring) && e.Msg.Class == trace.Request {
 		c.unanswered = true
 	}
