@@ -58,7 +58,6 @@ func TestFinaleWithoutServers(t *testing.T) {
 	}
 	for _, test := range []struct{ answer, lock, cell, verdict string }{
 		{"", "the bundled solution of", "✓ write rejected", "survived these faults in the simulator"},
-		{"def acquire(", "has an error: mine.star:1:", "✓ write rejected", "Your answer was not tried"},
 		{string(unfenced), "your answer to", "overwrote c2's deposit of 20", "did not survive every fault"},
 		{emptyLock, "your answer to", "c2 got the lock while c1", "did not survive"},
 	} {
@@ -72,6 +71,18 @@ func TestFinaleWithoutServers(t *testing.T) {
 		}
 		if d.press("enter"); !isActive[*coursemap.Model](d.App) || d.progress.Of(course.Finale) != progress.Done {
 			t.Errorf("the finale has not ended:\n%s", d.screen())
+		}
+	}
+}
+
+func TestFinalePlaysNothingInPlaceOfAnInvalidAnswer(t *testing.T) {
+	d := startFinale(t, "def acquire(")
+	for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 80, Height: 13}} {
+		d.send(size)
+		d.expectText("Your answer to “Harden your lock” cannot play the finale")
+		d.expectText("mine.star:1:")
+		if strings.Contains(d.screen(), "✓") {
+			t.Errorf("the finale shows the result of another lock:\n%s", d.screen())
 		}
 	}
 }
@@ -100,27 +111,43 @@ func TestFinaleOffersTheBoardOfAWrongAnswer(t *testing.T) {
 	}
 }
 
-func TestFinalePlaysTheAnswerThatWasRunLast(t *testing.T) {
+func TestFinalePlaysWhatTheEditorLastShowed(t *testing.T) {
 	const ownLock, harden = "exercise-own-lock/own-lock.star", "exercise-harden/harden.star"
 	for name, test := range map[string]struct {
-		files    []string // oldest first
+		files    []string // oldest first; the code of each begins with its name
+		isCopy   bool     // all have the code of the first
 		exercise string
+		played   string
 	}{
-		"harden skipped":    {[]string{ownLock}, "write.own-lock"},
-		"harden last":       {[]string{ownLock, harden}, "write.harden"},
-		"own-lock last":     {[]string{harden, ownLock}, "write.own-lock"},
-		"a draft of harden": {[]string{ownLock, harden + ".draft"}, "write.own-lock"},
+		"harden skipped":         {[]string{ownLock}, false, "write.own-lock", ownLock},
+		"harden last":            {[]string{ownLock, harden}, false, "write.harden", harden},
+		"own-lock last":          {[]string{harden, ownLock}, false, "write.harden", harden},
+		"harden unedited":        {[]string{ownLock, harden}, true, "write.own-lock", ownLock},
+		"only a draft of harden": {[]string{ownLock, harden + ".draft"}, false, "write.harden", harden + ".draft"},
+		"a newer draft":          {[]string{harden, harden + ".draft"}, false, "write.harden", harden + ".draft"},
+		"an older draft":         {[]string{harden + ".draft", harden}, false, "write.harden", harden},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
+			codeOf := func(file string) string {
+				if test.isCopy {
+					file = test.files[0]
+				}
+				return "# " + file + "\n" + emptyLock
+			}
 			for i, file := range test.files {
-				storeAnswer(t, filepath.Join(dir, file), emptyLock, time.Duration(len(test.files)-i)*time.Hour)
+				storeAnswer(t, filepath.Join(dir, file), codeOf(file), time.Duration(len(test.files)-i)*time.Hour)
 			}
 			item := course.Find(test.exercise)
 			d := startFinaleIn(t, dir)
 			d.press("enter")
 			d.expectText("The lock is your answer to “" + item.Title() + "”")
 			d.expectText("Your answer fails “" + item.Title() + "”")
+			answer := strings.TrimSuffix(filepath.Join(dir, test.played), ".draft")
+			storeAnswer(t, answer, codeOf(test.played), 0)
+			if lock, err := finale.ChooseLock(d.files, dir); err != nil || !d.top().(*finale.Model).Plays(lock) {
+				t.Errorf("the finale does not play the code of %s (error: %v)", test.played, err)
+			}
 			d.press("b")
 			if d.lesson != item.Key() {
 				t.Errorf("the board counts for %q", d.lesson)
@@ -137,8 +164,7 @@ func TestFinaleStartsAgainAfterAnEdit(t *testing.T) {
 	for i := 0; i < 3 && !isActive[*finale.Model](d.App); i++ {
 		d.press("q")
 	}
-	d.press("enter")
-	d.expectText("your answer has an error")
+	d.expectText("cannot play the finale")
 	if strings.Contains(d.screen(), "Your answer fails") {
 		t.Errorf("the grade is about the earlier code:\n%s", d.screen())
 	}

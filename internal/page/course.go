@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 )
@@ -23,7 +24,7 @@ var courseTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 	"course":  i18n.Area("course").T,
 	"added":   course.AdditionsNotice,
 	"repairs": course.RepairsNotice,
-	"finale":  course.FinaleExercises,
+	"finale":  pagedata.FinaleExercises,
 	"whole":   HasSimulator,
 	"split":   strings.Split,
 	"odd":     func(n int) bool { return n%2 == 1 },
@@ -98,6 +99,7 @@ type siteCourse struct {
 	Chapters []*siteChapter `json:"-"`
 	Items    []*siteItem    `json:"-"`
 	Finale   string         `json:"-"` // the address of the finale
+	Suffix   string         `json:"-"` // ends the file name of a page in this language
 
 	Stops      []stop            `json:"stops"`
 	Start      stop              `json:"start"`
@@ -110,7 +112,7 @@ type siteCourse struct {
 
 // newSiteCourse links the items of the course. A site without the simulator has only those that the user watches.
 func newSiteCourse(suffix string) *siteCourse {
-	s := &siteCourse{Successors: course.Successors, Finale: course.Finale + suffix + "?finale"}
+	s := &siteCourse{Successors: course.Successors, Finale: course.Finale + suffix + "?finale", Suffix: suffix}
 	s.Scripts = []string{scriptURL(sharedScript, lessonScript(HasSimulator()))}
 	if HasSimulator() {
 		s.Scripts = append(s.Scripts, scriptURL(shellScript, shellBundle), scriptURL(challengeScript, challengeBundle))

@@ -186,6 +186,7 @@ func (b *browser) expectDownload(code string) {
 		b.Errorf("the ending does not run %s: %s", file, text)
 	}
 	expect(b, `decodeURIComponent(document.getElementById("download").href.split(",")[1])`, code)
+	expect(b, shownLock, code)
 }
 
 // finish does what the open item asks for, with the keyboard.

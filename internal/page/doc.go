@@ -12,8 +12,9 @@
 // A playground adds internal/page/worker, the simulator compiled to WebAssembly. Every action there produces a new link, so the
 // browser's Back button acts as undo. Pages insert the simulator's output as text, never as markup.
 //
-// js/work.js owns the learner's code, and js/versions.js keeps tabs from overwriting each other's. js/reload.js keeps the
-// history entry whole across a reload. js/simulator.js orders the requests, and interrupts one that nobody is waiting for.
+// js/work.js owns the learner's code, js/kept.js has its grades and the texts that can be restored, and js/versions.js keeps
+// tabs from overwriting each other's. js/reload.js keeps the history entry whole across a reload.
+// js/simulator.js orders the requests, and interrupts one that nobody is waiting for.
 //
 // The simulator embeds only English, and each page supplies its own translation. A page grades all stages of an
 // exercise in order in one worker, because two workers are no faster on two cores.

@@ -302,11 +302,12 @@ let finaleLock = () => make("span", "", say(run.edited ? "finale.other" : "final
 
 const finaleExercises = () => own.finale.map(exercise => ({ ...exercise, address: sibling(exercise.lesson + ".html") + "?exercise" }));
 let finaleGrade = () => ""; // a playground grades the learner's answer
+let finaleCode = () => ""; // and shows its code
 
 function ending() {
   if (isFinale() && run.parts) {
     const everyMoment = link(finaleExercises()[0].address, say("finale.moments", { exercise: own.finale[0].title }));
-    return [make("h2", "", run.title), make("p", "", finaleLock()), finaleGrade(), lessonUI.partsView(run.parts, everyMoment), make("p", "", say("finale.real"), " ", link(own.home + "#next-steps", say("finale.next")))];
+    return [make("h2", "", run.title), make("p", "", finaleLock()), finaleGrade(), lessonUI.partsView(run.parts, everyMoment), make("p", "", say("finale.real"), " ", link(own.home + "#next-steps", say("finale.next"))), finaleCode()];
   }
   const answered = Object.keys(given).map(Number);
   const score = { right: answered.filter(right).length, of: answered.length };

@@ -22,9 +22,8 @@ const wrong = e => make("pre", "bad", e.message);
 //   mode     whether the board is open; see js/workbench.js
 //   code     the editor's code; see js/work.js
 //   pending  a link and the text of a lock, while the address waits for the link of their run
-//   halted   why that run has no link
+//   halted   why that run has no link, and in haltedText its lock
 //   from     the link and the state of the entry whose verdict has found this run
-//   finale   the answer that the finale plays; see js/finale.js
 
 const remember = (state, fragment) => history.replaceState({ ...history.state, ...state }, "", fragment);
 const addressedLink = () => target().link || own.link;
@@ -50,29 +49,35 @@ const visitAddress = visit;
 visit = async () => {
   leaveEntry();
   const { signal } = navigation;
-  const playsFinale = finale?.prepareEntry();
+  lessonUI.Work.followHistory();
+  const playsFinale = finale?.prepareEntry(addressedLink());
   const opening = openEntry();
   restoreBoard();
   await opening;
-  if (playsFinale && !signal.aborted && !awaited) playFinale();
+  if (playsFinale && !signal.aborted && !awaited && !bench.mode) playFinale();
 };
 
 // openEntry shows the run of the current history entry.
 function openEntry() {
   const { link, step } = target();
   if (history.state?.pending) return awaitRun(linkPending);
+  if (finale && history.state?.halted) return awaitRun(() => cover(...finale.haltedView(haltReason())));
   const isMove = link.includes(",move=") && link !== own.link && step === undefined; // it opens at its own step, even in the current run
   return isMove ? elsewhere(link) : visitAddress();
+}
+
+const haltReason = () => history.state.halted.split("\n")[0];
+
+// cover hides the player, whose run is not that of the address.
+function cover(...inside) {
+  overview?.close();
+  document.body.classList.add("awaiting");
+  fill($("why"), ...inside);
 }
 
 // awaitRun keeps the player and the address as they are, while load gets the run and shows it. The board does not wait for that.
 async function awaitRun(load) {
   const { signal } = navigation;
-  const cover = (...inside) => {
-    overview?.close();
-    document.body.classList.add("awaiting");
-    fill($("why"), ...inside);
-  };
   setAwaited(true);
   playback.setPlaying(false);
   describe();
@@ -89,8 +94,11 @@ async function awaitRun(load) {
 
 // linkPending puts the link of the entry's code into the address, and opens that run. Code that halts the run leaves the link as it is.
 async function linkPending(options) {
-  const response = simulator.ask({ ask: "lock", ...history.state.pending }, options);
-  const linked = response.then(({ link, halted }) => remember({ pending: undefined, halted }, link && "#" + link));
+  const { pending, code } = history.state;
+  const linked = simulator.ask({ ask: "lock", ...pending }, options).then(({ link, halted }) => {
+    if (link && (finale || !code?.isForeign)) lessonUI.claimLink(link, pending.text, code?.lock?.name);
+    remember({ pending: undefined, halted, haltedText: halted && pending.text }, link && "#" + link);
+  });
   linking = linked.catch(() => {});
   await linked;
   return openEntry();
@@ -128,6 +136,7 @@ function changes() {
     const back = scripted.startsWith(run.link + ",") ? "" : link("#" + scripted, say(scripted.startsWith("lesson=") ? "changed.lesson" : "changed.undo"));
     return [make("span", "note", [...made, ...lessonUI.latestMoves(run.moves)].join(" · ")), " ", back];
   }
+  if (finale && run.edited && made.length === 1) return []; // the finale has no original but the learner's lock
   return showsOriginal() || own.others?.includes(run) ? [] : [make("span", "note", made.join(" · ") || say("changed.other")), " ", link("#" + lessonUI.originalLink(run.link, own.link), say("changed.undo"))];
 }
 
@@ -193,11 +202,12 @@ const starter = JSON.parse(document.body.dataset.starter);
 const isOfOwnScenario = link => link.split(",")[0] === own.link.split(",")[0];
 const hasEdit = link => link !== own.link && link.includes(",files=");
 
+const finale = isFinale() ? new lessonUI.Finale(finaleExercises(), own.link, say) : undefined;
+
 const bench = new lessonUI.Workbench(say, {
-  simulator, dialog, untilDialogCloses, setMode,
+  simulator, finale, dialog, untilDialogCloses, setMode,
   link: addressedLink,
   starter: () => starter && isOfOwnScenario(addressedLink()) ? { exercise: own.exercise, source: hasEdit(addressedLink()) ? undefined : starter } : undefined,
-  navigate: (link, mode) => navigate(link, { mode }),
   addRun(code) {
     pushEntry(code.base, { mode: "editor", code, pending: { link: code.base, text: code.text } });
     openEntry();
@@ -217,9 +227,10 @@ function setMode(mode) {
   remember({ mode });
   bench.open(mode);
   playback.setPlaying(false);
+  describe();
   if (mode) return;
-  const { halted } = history.state;
-  go(place, halted && !finale ? [make("p", "bad", say("work.halted", { why: halted.split("\n")[0] }))] : news);
+  if (finale?.isStale(addressedLink())) visit();
+  else go(place, news);
   $("why").focus({ preventScroll: true });
 }
 
@@ -234,6 +245,7 @@ function restoreBoard() {
   if (mode) return setMode(mode);
   if (!bench.mode) return;
   bench.open("");
+  describe();
   go(place, news);
   $("why").focus({ preventScroll: true });
 }
@@ -245,12 +257,27 @@ const verify = () => run.origin ? returnToVerdict() : setMode(run.edited ? "edit
 
 const verdictOfRun = () => bench.verdictOfRun(Boolean(history.state?.halted));
 
-// describe says in the header what the run is, and leads back to its verdict.
+// describe says in the header what the run is, and leads back to its verdict or its editor.
 function describe() {
-  if (awaited) return fill(changed);
+  const hasLeftEditor = !bench.mode && (history.state?.code || opensEditor(own));
+  const toEditor = hasLeftEditor && !run.origin ? [button(say("work.open"), edit)] : [];
+  if (awaited) return fill(changed, ...toEditor);
   const verdict = verdictOfRun();
-  fill(changed, ...changes(), ...(verdict ? [button([lessonUI.verdictSign(verdict), " " + say("board.open")], verify)] : []));
+  fill(changed, ...changes(), ...(verdict ? [button([lessonUI.verdictSign(verdict), " " + say("board.open")], verify)] : []), ...toEditor);
 }
+
+// otherLockNotice says at every step if the player does not run the code that the editor has shown.
+function otherLockNotice() {
+  const { code, halted } = history.state ?? {};
+  if (finale || !code?.lock) return [];
+  if (halted) return [make("p", "bad other-lock", say("work.halted", { why: haltReason() }))];
+  const { shown, isExpendable } = new lessonUI.Work(code);
+  const isPlayed = code.isRun ? shown === code.text : isExpendable(shown);
+  return isPlayed ? [] : [make("p", "note other-lock", say("work.unplayed"))];
+}
+
+const plainWhy = why;
+why = i => [...otherLockNotice(), ...plainWhy(i)];
 
 const plainArrive = arrive;
 arrive = (...where) => {
@@ -269,13 +296,15 @@ function task() {
   return make("div", "task", ...lessonUI.taskView(verdictOfRun()?.guide.exercise ?? run.exercise, say, () => bench.showSolution(), button(say("fix"), edit)));
 }
 
-const finale = isFinale() ? new lessonUI.Finale(finaleExercises(), own.link, say) : undefined;
 if (finale) {
   startFinale = () => {}; // visit does
   finaleLock = () => finale.lockView(run.link);
   finaleGrade = () => finale.gradeView(run.link, simulator, navigation.signal);
-  addEventListener("pageshow", e => e.persisted && visit()); // the answer may have changed since Back last showed this page
+  finaleCode = () => finale.codeView(run.link);
 }
+
+// The work may have changed since Back last showed this page.
+addEventListener("pageshow", e => e.persisted && (finale || history.state?.code) && visit());
 
 opens = to => own.home || to.startsWith("#");
 

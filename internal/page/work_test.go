@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -19,8 +20,22 @@ import (
 const (
 	spinLock = "def acquire(my):\n    while not create(\"lock-node\", EPHEMERAL):\n        pass\ndef release(my):\n    delete(\"lock-node\")\n"
 
-	hasVerdict  = `Boolean(document.querySelector(".verdict .headline"))`
-	olderNotice = `document.querySelector(".older").checkVisibility()`
+	busyLock = "def acquire(my):\n    while True:\n        pass\ndef release(my):\n    pass\n"
+
+	// shownLock is the code that the finale or the ending shows.
+	shownLock = `document.querySelector("#own-code pre")?.textContent`
+
+	// offeredTexts lists the kind and the text of everything that Restore offers.
+	offeredTexts = `(() => {
+		const restore = document.getElementById("restore");
+		if (!restore.checkVisibility()) return "";
+		restore.click();
+		const all = [...document.querySelectorAll(".kept")].map(kept => kept.dataset.kind + ":" + kept.querySelector("pre").textContent);
+		document.getElementById("about").close();
+		return all.join("|");
+	})()`
+
+	hasVerdict = `Boolean(document.querySelector(".verdict .headline"))`
 )
 
 var isEverywhere = flag.Bool("work.everywhere", false, "run each test of the learner's code at both sizes, served and from disk")
@@ -76,6 +91,58 @@ func (b *browser) setCode(text string) {
 func (b *browser) back() {
 	b.Helper()
 	run(b, chromedp.Evaluate[bool](`setTimeout(() => history.back()), true`))
+}
+
+// runUnedited chooses Run, and waits until the editor has accepted its text and the address has the link.
+func (b *browser) runUnedited() {
+	b.Helper()
+	b.click("#actions .primary", "")
+	b.await(`!document.querySelector("#actions p") && !awaited`)
+}
+
+// restore chooses the first kept text of a kind.
+func (b *browser) restore(kind string) {
+	b.Helper()
+	b.await(`document.getElementById("restore")?.checkVisibility()`)
+	b.click("#restore", "")
+	b.capture("restore", ".kept")
+	b.click(fmt.Sprintf(".kept[data-kind=%s] button", kind), "")
+}
+
+func (b *browser) switchLanguage() {
+	b.Helper()
+	before := run(b, chromedp.Evaluate[string](`location.pathname`))
+	run(b, chromedp.Evaluate[bool](`setTimeout(() => [...document.querySelectorAll("a[hreflang]")].find(a => a.pathname !== location.pathname).click()), true`))
+	b.await(fmt.Sprintf(`location.pathname !== %q && bench.editor`, before))
+}
+
+// capture takes a screenshot of an element at three window sizes, if -screenshots asks for them.
+func (b *browser) capture(name, selector string) {
+	b.Helper()
+	if *screenshots == "" {
+		return
+	}
+	if err := os.MkdirAll(*screenshots, 0o777); err != nil {
+		b.Fatal(err)
+	}
+	for _, size := range [][2]int64{{375, 553}, {390, 720}, {1280, 800}} {
+		b.do(chromedp.EmulateViewport(size[0], size[1]))
+		run(b, chromedp.Evaluate[bool](fmt.Sprintf(`document.querySelector(%q).scrollIntoView({ block: "center" }), true`, selector)))
+		file := filepath.Join(*screenshots, fmt.Sprintf("work-%s-%d.png", name, size[0]))
+		if err := os.WriteFile(file, run(b, chromedp.CaptureScreenshot()), 0o666); err != nil {
+			b.Fatal(err)
+		}
+	}
+}
+
+// answerFile returns an answer from the checker's test data.
+func answerFile(t *testing.T, name string) string {
+	t.Helper()
+	code, err := os.ReadFile("../check/testdata/exercises/" + name + ".star")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(code)
 }
 
 // continueCourse goes to the front page, and chooses Continue.
@@ -160,10 +227,8 @@ func TestBackUndoesRun(t *testing.T) {
 		b.awaitCode(original)
 		expect(b, hasVerdict, false)
 
-		expect(b, olderNotice, true)
-		b.click(".older button", "latest work")
+		b.restore("replaced")
 		b.awaitCode("# second\n" + first)
-		expect(b, olderNotice, false)
 	})
 }
 
@@ -202,50 +267,216 @@ func TestReloadKeepsEntryWhoseAddressChangesMeanwhile(t *testing.T) {
 	})
 }
 
-func TestFinaleUsesLockThatWasRunLast(t *testing.T) {
+func TestFinaleUsesWorkInHardenFirst(t *testing.T) {
 	own := "# mine\n" + solution(t, course.FinaleExercise())
+	hardened := "# hardened\n" + own
 	theirs := linkWith(t, "harden", "# theirs\n"+unsortedLock)
 	inSetting(t, phoneOnDisk, func(b *browser, site string) {
-		expectEnding := func(exercise string) {
+		expectEnding := func(code, exercise string) {
 			b.Helper()
 			b.navigate(site + "index.html#end")
-			b.expectDownload(own)
+			b.expectDownload(code)
 			b.expectDownloadNote(exercise, "It passed")
+			b.capture("ending", "#download")
 			b.follow("#finale", "Start the finale")
 			b.awaitText("#why", "The lock is your answer to “"+exercise)
 			b.awaitText("#grade", "Your answer passes “"+exercise)
+			expect(b, shownLock, code)
 		}
 		b.navigate(site + "own-lock.html?exercise")
 		b.submit(own, "passed")
-		expectEnding("Write a fair lock")
+		expectEnding(own, "Write a fair lock")
 
 		b.navigate(site + "harden.html?exercise")
 		b.awaitCode(own)
-		b.click("#actions button", "Run")
-		b.awaitVerdict("passed")
+		b.submit(hardened, "passed")
 
-		// Neither a draft nor another's lock is an answer.
-		b.setCode("def acquire(")
+		// Neither another's lock nor another Run of own-lock takes its place.
 		b.navigate("about:blank")
 		b.navigate(site + "harden.html?exercise#" + theirs)
 		b.awaitVerdict("failed")
-		b.click("#actions button", "Run")
-		b.await(`!document.querySelector("#actions p")`)
-		expectEnding("Harden your lock")
+		b.runUnedited()
+		b.navigate(site + "own-lock.html?exercise")
+		b.awaitCode(own)
+		b.runUnedited()
+		expectEnding(hardened, "Harden your lock")
+	})
+}
+
+func TestEditInFinaleIsDownloaded(t *testing.T) {
+	unfenced, right := answerFile(t, "harden.wrong-no-token"), "# repaired\n"+solution(t, course.FinaleExercise())
+	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "harden.html?exercise")
-		b.awaitCode("def acquire(")
+		b.setCode(unfenced)
+		b.navigate(site + "finale.html?finale")
+		b.awaitText(".parts .bad", "deposit lost")
+		b.openEditor()
+		b.awaitCode(unfenced)
+		b.edit(unfenced, right)
+		b.await(`history.state.code.isRun && history.state.code.text.startsWith("# repaired") && !awaited`)
+		b.click("#actions button", "Close")
+		b.key("End")
+		b.awaitText("#grade", "Your answer passes “Harden your lock”")
+		expect(b, countExpr(".parts .holder"), 5)
+		expect(b, shownLock, right)
+		b.capture("finale", "#grade")
+
+		b.navigate(site + "index.html#end")
+		b.expectDownload(right)
+		b.expectDownloadNote("Harden your lock", "It passed")
+		b.follow("#finale", "Start the finale")
+		b.await(fmt.Sprintf(`%s === %q`, shownLock, right))
+		b.navigate(site + "harden.html?exercise")
+		b.awaitCode(right)
+	})
+}
+
+func TestBackChangesTheDownload(t *testing.T) {
+	right, broken := "# right\n"+solution(t, course.FinaleExercise()), "# broken\n"+unsortedLock
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "harden.html?exercise")
+		b.submit(right, "passed")
+		b.submit(broken, "failed")
+		b.back()
+		b.awaitCode(right)
+		b.awaitVerdict("passed")
+		b.navigate(site + "index.html#end")
+		b.expectDownload(right)
+		b.expectDownloadNote("Harden your lock", "It passed")
+
+		b.navigate(site + "harden.html?exercise")
+		b.awaitCode(right)
+		b.restore("replaced")
+		b.awaitCode(broken)
+		b.restore("passed")
+		b.awaitCode(right)
+	})
+}
+
+func TestLanguageAndBookmarkShowUnrunWork(t *testing.T) {
+	inSetting(t, phoneOnDisk, func(b *browser, site string) {
+		b.navigate(site + "crash-persistent.html?exercise")
+		first := "# first\n" + b.code()
+		b.submit(first, "failed")
+		bookmark := run(b, chromedp.Evaluate[string](`location.href`))
+		b.setCode("# corrected\n" + first)
+		b.switchLanguage()
+		b.awaitCode("# corrected\n" + first)
+		b.navigate(bookmark)
+		b.awaitCode("# corrected\n" + first)
+		b.capture("bookmark", "#actions")
+	})
+}
+
+func TestEditOfTheirLinkSurvivesChangeOfLanguage(t *testing.T) {
+	link := linkWith(t, "crash-persistent", theirCode)
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "crash-persistent.html?exercise")
+		b.setCode("# mine")
+		b.navigate("about:blank")
+		b.navigate(site + "crash-persistent.html?exercise#" + link)
+		b.awaitCode(theirCode)
+		b.switchLanguage()
+		b.awaitCode(theirCode)
+		b.setCode("# changed\n" + theirCode)
+		b.switchLanguage()
+		b.awaitCode("# changed\n" + theirCode)
+		expect(b, offeredTexts, "replaced:# mine")
+	})
+}
+
+func TestResetKeepsWorkForLaterVisit(t *testing.T) {
+	right := "# right\n" + solution(t, course.Find("fix.crash-persistent"))
+	inSetting(t, phoneOnDisk, func(b *browser, site string) {
+		b.navigate(site + "crash-persistent.html?exercise")
+		start := b.code()
+		expect(b, `document.getElementById("restore").checkVisibility()`, false)
+		b.submit(right, "passed")
+		b.setCode("# draft\n" + start)
+		b.click("#actions button", "Reset")
+		b.reload()
+		b.awaitCode(start)
+		b.click("#actions button", "Reset")
+		b.setCode("")
+
+		later := b.newTab()
+		later.navigate(site + "crash-persistent.html?exercise")
+		later.awaitCode(start)
+		later.capture("reset", "#actions")
+		later.restore("passed")
+		later.awaitCode(right)
+		later.click("#actions button", "Undo")
+		later.awaitCode(start)
+		later.restore("replaced")
+		later.awaitCode("# draft\n" + start)
+	})
+}
+
+func TestClosedEditorCanBeReopened(t *testing.T) {
+	inSetting(t, phoneOnDisk, func(b *browser, site string) {
+		b.navigate(site + "crash-persistent.html?exercise")
+		start := b.code()
+		b.click("#actions button", "Close")
+		expect(b, countExpr(".other-lock"), 0)
+		b.tap("#changed button:last-child")
+		b.awaitCode(start)
+
+		b.edit(start, busyLock)
+		b.await(`history.state.halted && !awaited`)
+		b.click("#actions button", "Close")
+		b.key("End")
+		b.awaitText(".other-lock", "without your edit")
+		b.reload()
+		b.awaitText(".other-lock", "without your edit")
+		b.capture("closed", "#changed")
+
+		b.navigate("about:blank")
+		b.navigate(site + "crash-persistent.html?exercise")
+		b.awaitCode(busyLock)
+		b.click("#actions button", "Close")
+		b.awaitText(".other-lock", "does not use the code in your editor")
+	})
+}
+
+func TestFinaleAndEndingShowNote(t *testing.T) {
+	noted := answerFile(t, "harden.right-czxid")
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "harden.html?exercise")
+		b.submit(noted, "passed")
+		note := run(b, chromedp.Evaluate[string](`verdictOfRun().notes[0]`))
+		b.navigate(site + "index.html#end")
+		b.awaitText("#own", note)
+		b.follow("#finale", "Start the finale")
+		b.awaitText("#grade", note)
+		b.capture("note", "#grade")
+	})
+}
+
+func TestFinaleShowsNoResultForLockThatCannotRun(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		for _, code := range []string{"def acquire(", busyLock} {
+			b.navigate(site + "harden.html?exercise")
+			b.setCode(code)
+			b.navigate(site + "finale.html?finale")
+			b.awaitText("#halted", "Your answer to “Harden your lock” cannot play the finale")
+			expect(b, `document.getElementById("why").textContent.includes(".star")`, false)
+			expect(b, countExpr(".parts"), 0)
+			expect(b, shownLock, code)
+			b.capture("halted", "#halted")
+			b.follow("#why a", "Open the editor")
+			b.awaitCode(code)
+			b.navigate(site + "index.html#end")
+			b.awaitText("#own", "It cannot play the finale")
+		}
 	})
 }
 
 func TestFinaleShowsGradeOfItsOwnLock(t *testing.T) {
-	unfenced, err := os.ReadFile("../check/testdata/exercises/harden.wrong-no-token.star")
-	if err != nil {
-		t.Fatal(err)
-	}
+	unfenced := answerFile(t, "harden.wrong-no-token")
 	right := solution(t, course.FinaleExercise())
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "harden.html?exercise")
-		b.submit(string(unfenced), "failed")
+		b.submit(unfenced, "failed")
 		b.navigate(site + "finale.html?finale")
 		b.awaitText(".parts .bad", "deposit lost")
 		b.awaitText("#grade", "Your answer fails")
@@ -256,12 +487,12 @@ func TestFinaleShowsGradeOfItsOwnLock(t *testing.T) {
 		b.awaitText("#grade", "Your answer passes")
 		expect(b, countExpr(".parts .bad"), 0)
 
+		// An edit that has not been run counts too.
 		b.openEditor()
-		b.submit("def acquire(my):\n    pass\ndef release(my):\n    pass\n", "failed")
+		b.setCode(unfenced)
 		b.click("#actions button", "Close")
-		b.key("End")
-		b.awaitText("#why", "The lock has been changed")
-		expect(b, countExpr("#grade"), 0)
+		b.awaitText("#grade", "Your answer fails")
+		expect(b, shownLock, unfenced)
 	})
 }
 
@@ -294,5 +525,52 @@ func TestEarlierStorageKeepsEveryDraft(t *testing.T) {
 		"lockstep.version." + name + ",17,0.5": "# delta",
 	})
 	b.continueCourse(site)
-	w.expectVersions(b, "alpha", "delta", "bravo")
+	w.expectVersions(b, "alpha", "delta")
+	b.restore("older")
+	b.awaitCode("# alpha")
+	b.restore("older")
+	b.awaitCode("# bravo")
+}
+
+// In release 76f5a367, the learner has run a lock, typed, closed the page, opened it again and typed.
+func TestEarlierDraftOverLinkIsNoSecondVersion(t *testing.T) {
+	t.Parallel()
+	const name = "harden.queue-complete.star"
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site)
+	b.setStorage(map[string]string{
+		"lockstep.answer." + name:              `{"link": "lesson=harden,files=x", "text": "# run", "results": ["passed", "passed"]}`,
+		"lockstep.draft." + name + ",files=x":  "# typed",
+		"lockstep.draft." + name:               "# typed again",
+		"lockstep.version." + name + ",17,0.5": "# typed again",
+	})
+	b.navigate(site + "index.html#end")
+	b.expectDownload("# typed again")
+	b.navigate(site + "harden.html?exercise")
+	b.awaitCode("# typed again")
+	expect(b, versionsQuestion+" === null", true)
+	expect(b, offeredTexts, "passed:# run|older:# typed")
+}
+
+// Release 65aca8ade kept the code that was last run apart from the work. It also made a version of a draft that was a starter.
+func TestEarlierAnswersOpenWhole(t *testing.T) {
+	t.Parallel()
+	const ownLock, harden, given = "own-lock.herd.star", "harden.queue-complete.star", "crash-persistent.persistent.star"
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site)
+	b.setStorage(map[string]string{
+		"lockstep.answer." + ownLock:             `{"text": "# reset since", "at": 17, "grade": {"result": "passed"}}`,
+		"lockstep.version." + harden + ",17,0.5": uitest.Record(t, "harden").Plan.Starter(),
+		"lockstep.answer." + given:               `{"text": "# run", "at": 17, "grade": {"result": "failed"}}`,
+		"lockstep.version." + given + ",17,0.5":  "# typed",
+	})
+	b.navigate(site + "index.html#end")
+	b.expectDownload("# reset since")
+	b.expectDownloadNote("Write a fair lock", "It passed")
+	b.navigate(site + "own-lock.html?exercise")
+	b.awaitCode("# reset since")
+	b.navigate(site + "crash-persistent.html?exercise")
+	b.awaitCode("# typed")
+	expect(b, versionsQuestion+" === null", true)
+	expect(b, offeredTexts, "older:# run")
 }

@@ -1,12 +1,14 @@
-// Plays the learner's answer in the finale, and grades it. The grade is shown only beside a run of that answer.
+// Plays the learner's lock in the finale, and grades it. It is the lock that ending.js offers for download, and no other lock's
+// result is shown in its place.
 
 import { html } from "./dom.js";
+import { isOwnLink, isRunOf, saveGrade, savePass, summarize } from "./kept.js";
 import { finaleGradeView } from "./parts.js";
-import { latestAnswer } from "./work.js";
+import { firstWork } from "./work.js";
 
 /**
- * facts.FinaleExercise in Go, with the address of its editor.
- * @typedef {{lesson: string, title: string, edition: number, address: string}} Exercise
+ * pagedata.FinaleExercise in Go, with the address of its editor.
+ * @typedef {{lesson: string, title: string, edition: number, starter: string, address: string}} Exercise
  */
 
 /**
@@ -15,10 +17,10 @@ import { latestAnswer } from "./work.js";
  */
 const lockOf = link => link.split(",").filter(field => /^(lock|files)=/.test(field)).join();
 
-export class Finale {
-  /** @type {{lesson: string, text: string, lock: string} | undefined} the answer that this page has played */
-  #played;
+/** @param {Exercise} exercise */
+const linkOf = ({ lesson, edition }) => `lesson=${lesson},edition=${edition}`;
 
+export class Finale {
   /** @type {Map<string, import("./parts.js").Grade>} by lesson and text */
   #grades = new Map();
 
@@ -40,34 +42,53 @@ export class Finale {
     this.#say = say;
   }
 
+  get #work() {
+    return firstWork(this.#exercises);
+  }
+
   /**
-   * Prepares the current history entry to play the latest answer, if it has just been opened or has played another. It reports
-   * whether it has done so.
+   * Returns the exercise whose work the finale's editor changes, and the work that remains if that is reset.
+   * @returns {{link: string, text?: string, earlier?: string}}
    */
-  prepareEntry() {
-    const latest = latestAnswer(this.#exercises.map(({ lesson }) => lesson));
-    const finale = { lesson: latest?.lesson, text: latest?.text };
-    const before = history.state?.finale;
-    const isStale = before && (before.lesson !== finale.lesson || before.text !== finale.text);
-    if (location.hash && !isStale) return false;
-    const pending = latest && { link: this.#link, text: latest.text };
-    history.replaceState({ finale, pending }, "", location.pathname + location.search);
+  get edited() {
+    const { exercise = this.#exercises[0], text } = this.#work ?? {};
+    const earlier = firstWork(this.#exercises.slice(this.#exercises.indexOf(exercise) + 1));
+    return { link: linkOf(exercise), text, earlier: earlier?.text };
+  }
+
+  /**
+   * Reports whether the current history entry plays an earlier state of the learner's lock, or the bundled lock in its place.
+   * @param {string} link in the address
+   */
+  isStale(link) {
+    const { name = "", text } = this.#work ?? {};
+    const { pending, halted, haltedText } = history.state ?? {};
+    if (pending) return pending.text !== text;
+    if (halted) return haltedText !== text;
+    const isBundled = lockOf(link) === lockOf(this.#link);
+    if (!isBundled && !isOwnLink(name, link)) return false; // another person's lock, or a counterexample
+    return text === undefined ? !isBundled : !isRunOf(link, text);
+  }
+
+  /**
+   * Prepares the current history entry to play the learner's lock, unless it does already. It reports whether it has done so.
+   * @param {string} link in the address
+   */
+  prepareEntry(link) {
+    if (location.hash && !this.isStale(link)) return false;
+    const work = this.#work;
+    const pending = work && { link: this.#link, text: work.text };
+    history.replaceState({ ...history.state, pending, halted: undefined }, "", location.pathname + location.search);
     return true;
   }
 
   /**
-   * Returns the answer that a run plays, if any. A move keeps the lock, but an edit does not.
-   * @param {string} link of the current history entry's run
+   * Returns the learner's work, if a run plays it.
+   * @param {string} link
    */
-  #answerIn(link) {
-    const { finale, halted } = history.state ?? {};
-    if (finale?.lesson && !halted) this.#played = { ...finale, lock: lockOf(link) };
-    return this.#played?.lock === lockOf(link) ? this.#played : undefined;
-  }
-
-  /** @param {string} lesson */
-  #exerciseOf(lesson) {
-    return this.#exercises.find(exercise => exercise.lesson === lesson) ?? this.#exercises[0];
+  #workIn(link) {
+    const work = this.#work;
+    return work && isRunOf(link, work.text) ? work : undefined;
   }
 
   /**
@@ -75,37 +96,64 @@ export class Finale {
    * @param {string} link
    */
   lockView(link) {
-    const answer = this.#answerIn(link);
-    if (answer) return html("span", {}, this.#say("finale.own", { exercise: this.#exerciseOf(answer.lesson).title }));
+    const work = this.#workIn(link);
+    if (work) return html("span", {}, this.#say("finale.own", { exercise: work.exercise.title }));
     if (lockOf(link) !== lockOf(this.#link)) return html("span", {}, this.#say("finale.other"));
-    const { finale, halted } = history.state ?? {};
-    const bundled = this.#say("finale.bundled", { exercise: this.#exercises[0].title });
-    if (!finale || !halted) return html("span", {}, bundled);
-    const why = this.#say("finale.halted", { exercise: this.#exerciseOf(finale.lesson).title, why: halted.split("\n")[0] });
-    return html("span", {}, bundled, " ", html("span", { class: "bad" }, why));
+    return html("span", {}, this.#say("finale.bundled", { exercise: this.#exercises[0].title }));
+  }
+
+  /** @param {string} text */
+  #codeView(text) {
+    return html("details", { id: "own-code", open: "" }, html("summary", {}, this.#say("finale.code")), html("pre", {}, text));
   }
 
   /**
-   * Returns the grade of the answer that a run plays, or "".
+   * Returns the learner's code if a run plays it, or "".
+   * @param {string} link
+   */
+  codeView(link) {
+    const work = this.#workIn(link);
+    return work ? this.#codeView(work.text) : "";
+  }
+
+  /**
+   * Says that the learner's lock cannot run, and notes that for the download.
+   * @param {string} why
+   */
+  haltedView(why) {
+    const work = this.#work;
+    if (!work) return [html("p", { class: "bad" }, why)];
+    const { exercise, name, text } = work;
+    saveGrade(name, text, { halted: why });
+    return [
+      html("p", { id: "halted", class: "bad" }, this.#say("finale.halted", { exercise: exercise.title, why })),
+      html("p", {}, html("a", { href: exercise.address }, this.#say("work.open"))),
+      this.#codeView(text),
+    ];
+  }
+
+  /**
+   * Returns the grade of the learner's lock if a run plays it, or "".
    * @param {string} link
    * @param {import("./simulator.js").Simulator} simulator
    * @param {AbortSignal} signal
    */
   gradeView(link, simulator, signal) {
-    const answer = this.#answerIn(link);
-    if (!answer) return "";
-    const { lesson, text } = answer;
-    const exercise = this.#exerciseOf(lesson);
-    const key = `${lesson}\n${text}`;
+    const work = this.#workIn(link);
+    if (!work) return "";
+    const { exercise, name, text } = work;
+    const key = `${exercise.lesson}\n${text}`;
     const known = this.#grades.get(key);
     if (known) return finaleGradeView(known, exercise, this.#say);
     if (this.#grading?.key === key && !this.#grading.signal.aborted) return this.#grading.view;
 
     const view = finaleGradeView(undefined, exercise, this.#say);
     this.#grading = { key, view, signal };
-    simulator.ask({ ask: "grade", link: `lesson=${lesson},edition=${exercise.edition}`, text }, { signal }).then(
+    simulator.ask({ ask: "grade", link: linkOf(exercise), text }, { signal }).then(
       grade => {
         this.#grades.set(key, grade);
+        saveGrade(name, text, summarize(grade));
+        if (grade.solved) savePass(name, text, false);
         view.replaceWith(finaleGradeView(grade, exercise, this.#say));
       },
       error => {

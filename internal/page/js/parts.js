@@ -1,6 +1,7 @@
 // The table of a script's parts, as in the finale.
 
 import { html } from "./dom.js";
+import { summarize } from "./kept.js";
 
 /**
  * parts.Table in Go. The first note is the caveat, and the others lead to the command.
@@ -38,14 +39,11 @@ export function partsView({ headings, rows, notes, command }, everyMoment) {
   return html("div", {}, html("p", { class: "caveat" }, caveat, " ", ...advice), html("table", { class: "parts" }, head, ...rows.flatMap(rowViews)));
 }
 
-/**
- * The part of a verdict that the finale shows. It is an error if the answer could not be checked.
- * @typedef {{result: string, headline: string, cause?: string, link?: string, guide: {stages?: {name: string, result: string}[]}}} Grade
- */
+/** @typedef {import("./verdict.js").Verdict} Grade */
 
 /**
  * Says what the last exercise makes of the learner's answer, because five moments cannot show that it is right.
- * @param {Grade | Error | undefined} grade undefined while the check runs
+ * @param {Grade | Error | undefined} grade undefined while the check runs, and an error if the answer could not be checked
  * @param {{title: string, address: string}} exercise
  * @param {import("./dom.js").Say} say
  */
@@ -60,7 +58,11 @@ export function finaleGradeView(grade, { title, address }, say) {
   if (!grade) return line("faint", "finale.grade.running");
   if (grade instanceof Error) return withBoard(line("waiter", "finale.grade.unknown", { why: grade.message.split("\n")[0] }));
   if (grade.result === "passed") {
-    return grade.link ? withBoard(line("waiter", "finale.grade.noted")) : line("holder", "finale.grade.right");
+    const { notes = [] } = summarize(grade);
+    if (notes.length === 0 && !grade.link) return line("holder", "finale.grade.right");
+    const noted = line("waiter", "finale.grade.noted");
+    noted.append(" ", notes.join(" "));
+    return withBoard(noted);
   }
   const stages = grade.guide.stages ?? [];
   const failed = stages.findIndex(stage => stage.result === "failed");

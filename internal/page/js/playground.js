@@ -9,4 +9,6 @@ export { Finale } from "./finale.js";
 export { MoveMenu } from "./menu.js";
 export { isCanceled, Simulator } from "./simulator.js";
 export { verdictSign } from "./verdict.js";
+export { claimLink } from "./kept.js";
+export { Work } from "./work.js";
 export { Workbench } from "./workbench.js";

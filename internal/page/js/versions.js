@@ -15,11 +15,16 @@ import { keysWith, local, siteStore } from "./local.js";
  * @property {string} own the version that this tab continues; Versions keeps it up to date
  * @property {string} shown is own, unless the tab shows an earlier state of its work or that of a link
  * @property {(text: string) => boolean} isExpendable reports whether losing a text would lose no work
- * @property {(text: string) => void} adopt shows a text in this tab
+ * @property {(text: string) => void} [adopt] shows a text in this tab
  */
 
+const prefix = "lockstep.version.";
+
 /** @param {string} name */
-const prefixOf = name => `lockstep.version.${name},`;
+const prefixOf = name => `${prefix}${name},`;
+
+/** Returns the name of each stored version. */
+export const storedNames = () => keysWith(prefix).map(key => key.slice(prefix.length).split(",")[0]);
 
 /**
  * Returns the stored versions, oldest first.
@@ -45,6 +50,29 @@ export function addVersion(name, text) {
   return true;
 }
 
+/**
+ * Stores a tab's version in the place of others, and reports whether that has succeeded.
+ * @param {Subject} subject
+ * @param {(text: string) => boolean} isReplaced
+ */
+function store({ name, own, isExpendable }, isReplaced) {
+  const replaced = storedVersions(name).filter(({ text }) => isReplaced(text));
+  if (!isExpendable(own) && !addVersion(name, own)) return false;
+  for (const { key } of replaced) siteStore.remove(key);
+  return true;
+}
+
+/**
+ * Replaces a tab's version, and reports whether the new one is safe.
+ * @param {Subject} subject
+ * @param {string} text
+ */
+export function editVersion(subject, text) {
+  const { own, isExpendable } = subject;
+  subject.own = text;
+  return store(subject, old => old === own || isExpendable(old));
+}
+
 export class Versions {
   /** The question. It is hidden while this tab's version is the only one. */
   element = html("div", { class: "versions", hidden: "" });
@@ -66,8 +94,8 @@ export class Versions {
       button(say("versions.next"), () => this.#showNext()),
       button(say("versions.keep"), () => this.#discardOthers()),
     );
-    for (const type of ["storage", "pageshow"]) addEventListener(type, () => this.#ask(), { signal });
-    this.#ask();
+    for (const type of ["storage", "pageshow"]) addEventListener(type, () => this.ask(), { signal });
+    this.ask();
   }
 
   /**
@@ -75,10 +103,8 @@ export class Versions {
    * @param {string} text
    */
   edit(text) {
-    const { own, isExpendable } = this.#subject;
-    this.#subject.own = text;
-    const isStored = this.#store(old => old === own || isExpendable(old));
-    this.#ask();
+    const isStored = editVersion(this.#subject, text);
+    this.ask();
     return isStored;
   }
 
@@ -89,19 +115,8 @@ export class Versions {
     return [...texts].filter(text => text !== own && text !== shown && !isExpendable(text));
   }
 
-  /**
-   * Stores this tab's version in the place of others, and reports whether that has succeeded.
-   * @param {(text: string) => boolean} isReplaced
-   */
-  #store(isReplaced) {
-    const { name, own, isExpendable } = this.#subject;
-    const replaced = storedVersions(name).filter(({ text }) => isReplaced(text));
-    if (!isExpendable(own) && !addVersion(name, own)) return false;
-    for (const { key } of replaced) siteStore.remove(key);
-    return true;
-  }
-
-  #ask() {
+  /** Shows the question if there are other versions, and hides it otherwise. */
+  ask() {
     const others = this.#others.length;
     const question = others > 0 ? this.#say("versions.question", { n: others + 1 }) : "";
     this.element.hidden = others === 0;
@@ -111,19 +126,19 @@ export class Versions {
   /** Makes this tab's version the newest and shows the oldest, so that each comes in turn. */
   #showNext() {
     const [next] = this.#others;
-    if (next !== undefined && this.#store(() => false)) this.#adopt(next);
+    if (next !== undefined && store(this.#subject, () => false)) this.#adopt(next);
   }
 
   #discardOthers() {
     this.#subject.own = this.#subject.shown;
-    this.#store(() => true);
+    store(this.#subject, () => true);
     this.#adopt(this.#subject.own);
   }
 
   /** @param {string} text */
   #adopt(text) {
     this.#subject.own = text;
-    this.#subject.adopt(text);
-    this.#ask();
+    this.#subject.adopt?.(text);
+    this.ask();
   }
 }

@@ -1,46 +1,44 @@
-// The owner of the learner's code. The editor, Reset, Continue, the finale and the download all ask this module.
+// The owner of the learner's code.
 //
-// Each exercise and each edited lesson has three things, with one place for each:
-//
-//   - The work is the result of the learner's latest edit. Only an edit replaces it. versions.js stores it.
-//   - The answer is the learner's own code that was last run, with the grade of exactly that text.
-//   - Each history entry has the code that the editor shows there. The code is fixed when the entry first opens the editor, and
-//     is kept in history.state. What is typed over it stays with the entry, until a Run moves it to a new one.
+//   - The work is what the editor shows, so that no hidden text is graded or downloaded. Only a starter and the unedited code of
+//     another person's link are not work. versions.js stores it.
+//   - Each history entry remembers its text. Back and Forward make that the work; every other way to the editor shows the work.
+//   - Before anything but typing replaces the work, kept.js keeps it.
 
-import { keysWith, siteStore, tabStore } from "./local.js";
-import { storedVersions, Versions } from "./versions.js";
-import { answerPrefix, renameWork, upgradeDrafts } from "./work-upgrade.js";
+import { checksum, claimAddress, gradeOf, isOwnLink, isRunOf, slot } from "./kept.js";
+import { tabStore } from "./local.js";
+import { editVersion, storedNames, storedVersions } from "./versions.js";
+import { upgradeStorage } from "./work-upgrade.js";
 
 /**
- * The code that a link offers. It is a part of simulator.editorResponse in Go.
- * @typedef {object} Source
- * @property {string} name
- * @property {string[]} former
- * @property {string} original
- * @property {string} [earlier]
- * @property {string} [edited]
+ * The lock that an editor is about.
+ * @typedef {object} Lock
+ * @property {string} name under which its work is stored
+ * @property {string} start the code that the learner starts from, and that Reset restores
+ * @property {string[]} starters the checksums of the texts that are not work
  */
 
 /**
- * The code of a history entry.
+ * The code with which a history entry began. What is typed over it is in the tab's storage, because browsers limit how often a
+ * page may write its history.
  * @typedef {object} EntryCode
  * @property {string} id
+ * @property {Lock} lock
  * @property {string} base the link over whose run the code was typed
  * @property {string} text
- * @property {boolean} isOwn false for the code of a lesson, and for that of another's link
+ * @property {boolean} isForeign whether the text is that of another person's link
  * @property {boolean} isGraded whether the entry shows the verdict on the text
  * @property {boolean} isRun whether the entry's run is that of the text
  */
 
-/**
- * @typedef {object} Answer
- * @property {string} text
- * @property {number} [at] the time of the Run; earlier releases did not store it
- * @property {{result: string, stages?: string[]}} [grade]
- */
-
 /** @param {EntryCode} code */
 const typedKey = ({ id }) => `lockstep.typed.${id}`;
+
+/** @type {(name: string) => string} the key of the version that this tab continues */
+const ownKey = name => `lockstep.own.${name}`;
+
+/** @type {(name: string) => string} the key of the history entry that has last shown the work in this tab */
+const entryKey = name => `lockstep.entry.${name}`;
 
 const newID = () => `${Date.now()},${Math.random()}`;
 
@@ -54,186 +52,179 @@ addEventListener("beforeunload", event => {
   if (atRisk) event.preventDefault();
 });
 
+/** @type {(lock: Pick<Lock, "starters">, text: string) => boolean} */
+const isStarter = ({ starters }, text) => text.trim() === "" || starters.includes(checksum(text));
+
 /**
- * Returns the code that the learner starts from, and that Reset restores.
- * @param {Source} source
+ * Returns the work on a lock, if there is any. Of several versions, it prefers the one that this tab has shown.
+ * @param {Omit<Lock, "start">} lock
  */
-const startOf = ({ earlier, original }) => earlier ?? original;
-
-/** @type {(source: Source, text: string) => boolean} */
-const isExpendable = (source, text) => text === source.original || text === source.earlier || text.trim() === "";
-
-/** @param {Source} source */
-function latestWork(source) {
-  upgradeDrafts();
-  renameWork(source.former, source.name);
-  const kept = unstored.get(source.name);
-  const texts = kept === undefined ? storedVersions(source.name).map(({ text }) => text) : [kept];
-  return texts.findLast(text => !isExpendable(source, text));
+export function workOn(lock) {
+  const inMemory = unstored.get(lock.name);
+  const all = inMemory === undefined ? storedVersions(lock.name).map(({ text }) => text) : [inMemory];
+  const texts = all.filter(text => !isStarter(lock, text));
+  return texts.find(text => text === tabStore.get(ownKey(lock.name))) ?? texts.at(-1);
 }
 
 /**
- * @param {string} name
- * @returns {Answer | undefined}
+ * Returns the work in the first of some exercises that has any.
+ * @template {{lesson: string, starter?: string}} Exercise
+ * @param {Exercise[]} exercises starter is a checksum
  */
-function loadAnswer(name) {
-  const answer = siteStore.getObject(answerPrefix + name);
-  return typeof answer?.text === "string" ? answer : undefined;
-}
-
-/** @type {(name: string, answer: Answer) => boolean} */
-const saveAnswer = (name, answer) => siteStore.set(answerPrefix + name, JSON.stringify(answer));
-
-/**
- * Returns the learner's most recent answer to any of some lessons. Without times, it prefers the first lesson.
- * @param {string[]} lessons
- */
-export function latestAnswer(lessons) {
-  upgradeDrafts();
-  const answers = lessons.flatMap(lesson => {
+export function firstWork(exercises) {
+  upgradeStorage();
+  for (const exercise of exercises) {
     // A name ends in the recipe's file name or, if an earlier release stored it, in a checksum.
-    const names = keysWith(`${answerPrefix}${lesson}.`).map(key => key.slice(answerPrefix.length));
+    const names = [...unstored.keys(), ...storedNames()].filter(name => name.startsWith(`${exercise.lesson}.`));
     const name = names.find(other => other.endsWith(".star")) ?? names.find(other => !other.includes(".own."));
-    const answer = name && loadAnswer(name);
-    return answer ? [{ lesson, ...answer }] : [];
-  });
-  return answers.sort((a, b) => (b.at ?? 0) - (a.at ?? 0)).at(0);
+    const text = name && workOn({ name, starters: [exercise.starter ?? ""] });
+    if (text) return { exercise, name, text };
+  }
+  return undefined;
 }
 
 /** @returns {EntryCode | undefined} */
-export const entryCode = () => history.state?.code;
+export const entryCode = () => (history.state?.code?.lock ? history.state.code : undefined); // earlier releases stored no lock
 
 /**
- * Returns the text that the editor shows, or would show, in the current history entry.
- * @param {Source} [source] without it, the text is unknown until the entry has opened the editor
+ * Reports whether an entry's code still belongs to a lock. A starter that is a copy of another exercise's work changes with that.
+ * @param {EntryCode} code
+ * @param {Lock} lock
  */
-export function entryText(source) {
-  const code = entryCode();
-  if (code) return tabStore.get(typedKey(code)) ?? code.text;
-  return source && (source.edited ?? latestWork(source) ?? startOf(source));
+function isAbout(code, lock) {
+  const isFormerStarter = isStarter(code.lock, code.text) && !isStarter(lock, code.text);
+  return code.lock.name === lock.name && !isFormerStarter;
 }
 
-/** The learner's work on one lock, as the editor of the current history entry sees it. */
+/** The work on one lock, as the current history entry shows it. It is also the Subject of versions.js. */
 export class Work {
-  #source;
-  #versions;
+  /** @param {EntryCode} code */
+  constructor(code) {
+    this.code = code;
+    this.name = code.lock.name;
+  }
 
-  /** @type {EntryCode} */
-  code;
-
-  /**
-   * @param {Source} source
-   * @param {string} link of the history entry
-   * @param {{show: (text: string) => void, say: import("./dom.js").Say, signal: AbortSignal}} editor show puts a version into it
-   */
-  constructor(source, link, { show, say, signal }) {
-    this.#source = source;
-    const { name } = source;
-    const ownKey = `lockstep.own.${name}`;
-    const latest = latestWork(source);
-    // A tab continues the work that it has found, so only an edit of another tab after that is a second version.
-    const opensLatest = !entryCode() && source.edited === undefined;
-    const keepsOwn = entryCode() ? tabStore.get(ownKey) !== null : storedVersions(name).some(({ text }) => text === tabStore.get(ownKey));
-    if (opensLatest || !keepsOwn) tabStore.set(ownKey, latest ?? "");
-    this.code = entryCode() ?? this.#beginEntry(link, latest);
-
-    const shown = () => this.text;
-    this.#versions = new Versions({
-      name,
-      get own() { return tabStore.get(ownKey) ?? ""; },
-      set own(text) { tabStore.set(ownKey, text); },
-      get shown() { return shown(); },
-      isExpendable: text => isExpendable(source, text),
-      adopt: show,
-    }, say, signal);
+  /** Makes the text of the current history entry the work, if Back or Forward has led there. */
+  static followHistory() {
+    const code = entryCode();
+    if (!code || tabStore.get(entryKey(code.lock.name)) === code.id) return;
+    const work = new Work(code);
+    tabStore.set(entryKey(work.name), code.id);
+    if (!work.isForeign) work.replace(work.shown);
   }
 
   /**
-   * Fixes the code of a history entry that opens the editor for the first time.
-   * @param {string} base
-   * @param {string | undefined} latest
+   * Prepares the current history entry to show the work, or the code of another person's link.
+   * @param {Lock} lock
+   * @param {string} link of the entry
+   * @param {string} [linked] the code in that link
    */
-  #beginEntry(base, latest) {
-    const { name, edited, earlier } = this.#source;
-    const text = edited ?? latest ?? this.start;
-    const isAnswer = text === loadAnswer(name)?.text;
-    const isRun = edited !== undefined;
-    const code = { id: newID(), base, text, isOwn: isAnswer || text === latest || text === earlier, isGraded: isAnswer || isRun, isRun };
-    history.replaceState({ ...history.state, code }, "");
-    return code;
+  static open(lock, link, linked) {
+    const own = workOn(lock);
+    let code = entryCode();
+    if (!code || !isAbout(code, lock)) {
+      const isForeign = linked !== undefined && linked !== own && !isOwnLink(lock.name, link, linked);
+      const text = isForeign ? linked : (own ?? lock.start);
+      const isRun = text === linked || isRunOf(link, text);
+      code = { id: newID(), lock, base: link, text, isForeign, isRun, isGraded: isRun || Boolean(gradeOf(lock.name, text)) };
+    }
+    const work = new Work({ ...code, lock });
+    history.replaceState({ ...history.state, code: work.code }, "");
+    tabStore.set(entryKey(lock.name), code.id);
+    work.own = own ?? "";
+    const text = own ?? (work.isExpendable(work.shown) ? work.shown : lock.start);
+    if (!work.isForeign && text !== work.shown) tabStore.set(typedKey(code), text);
+    return work;
   }
 
-  /** The question about the versions of other tabs. */
-  get question() {
-    return this.#versions.element;
+  /** @param {string} text */
+  isExpendable = text => isStarter(this.code.lock, text);
+
+  /** The version that this tab continues. */
+  get own() {
+    return tabStore.get(ownKey(this.name)) ?? "";
+  }
+
+  set own(text) {
+    tabStore.set(ownKey(this.name), text);
   }
 
   /** The text of the editor. */
-  get text() {
+  get shown() {
     return tabStore.get(typedKey(this.code)) ?? this.code.text;
   }
 
-  get start() {
-    return startOf(this.#source);
-  }
-
-  /** Whether the editor shows the learner's work. */
-  get showsLatest() {
-    return this.text === latestWork(this.#source);
-  }
-
-  /** Whether an edit would replace work that the editor does not show. */
-  get hidesLatest() {
-    return latestWork(this.#source) !== undefined && !this.showsLatest && this.question.hidden;
+  /** Whether the editor shows the unedited code of another person's link. */
+  get isForeign() {
+    return this.code.isForeign && tabStore.get(typedKey(this.code)) === null;
   }
 
   /**
-   * Makes the learner's edit their work.
+   * Makes a text that the learner has typed the work.
    * @param {string} text
    */
   edit(text) {
-    tabStore.set(typedKey(this.code), text);
-    atRisk = !this.#versions.edit(text);
-    if (atRisk) unstored.set(this.#source.name, text);
-    else unstored.delete(this.#source.name);
+    const isRestore = text === slot("replaced", this.name).get(); // the two change places, so that Undo loses neither
+    if (isRestore || this.isForeign) this.#keep(text, isRestore);
+    this.#store(text);
   }
 
   /**
-   * Notes that the learner has run a text, and reports whether that needs a new history entry. The caller must then add one with
-   * the new code. The former entry returns to its own code, so Back undoes the Run.
+   * Makes an earlier text or a starter the work.
+   * @param {string} text
+   */
+  replace(text) {
+    this.#keep(text, false);
+    if (text !== this.own) slot("revisited", this.name).set(checksum(text));
+    this.#store(text);
+  }
+
+  /**
+   * Makes a kept text the work.
+   * @param {string} text
+   */
+  restore(text) {
+    if (text === slot("replaced", this.name).get()) this.edit(text);
+    else this.replace(text);
+  }
+
+  /**
+   * Keeps the work that a text is about to replace. Work that has only been revisited is older than what is kept already, so
+   * pressing Back several times keeps the newest text.
+   * @param {string} text
+   * @param {boolean} isRestore
+   */
+  #keep(text, isRestore) {
+    const { own, name } = this;
+    const revisited = slot("revisited", name);
+    if (own === text) return;
+    const isNewest = isRestore || revisited.get() !== checksum(own);
+    if (isNewest && !this.isExpendable(own)) slot("replaced", name).set(own);
+    revisited.set("");
+  }
+
+  /** @param {string} text */
+  #store(text) {
+    tabStore.set(typedKey(this.code), text);
+    claimAddress(this.name);
+    atRisk = !editVersion(this, text);
+    if (atRisk) unstored.set(this.name, text);
+    else unstored.delete(this.name);
+  }
+
+  /**
+   * Reports whether running a text needs a new history entry. The caller must then add one with the new code. The former entry
+   * returns to the code with which it began, so Back undoes the Run.
    * @param {string} text the editor may already have another
    */
   run(text) {
-    const { name, original, earlier } = this.#source;
-    const before = this.code;
-    const typed = this.text;
-    const isTyped = tabStore.get(typedKey(before)) !== null;
-    const isOwn = text === earlier || (text !== original && (isTyped || before.isOwn));
-    if (isOwn) saveAnswer(name, { text, at: Date.now(), grade: this.gradeOf(text) });
-    atRisk &&= typed !== text;
-    if (before.isRun && text === before.text && isOwn === before.isOwn) return false;
-    this.code = { id: newID(), base: before.base, text, isOwn, isGraded: true, isRun: true };
-    tabStore.remove(typedKey(before));
-    if (typed !== text) tabStore.set(typedKey(this.code), typed);
+    const { code, shown, isForeign } = this;
+    atRisk &&= shown !== text;
+    if (code.isRun && text === code.text && isForeign === code.isForeign) return false;
+    this.code = { ...code, id: newID(), text, isForeign, isGraded: true, isRun: true };
+    tabStore.set(entryKey(this.name), this.code.id);
+    tabStore.remove(typedKey(code));
+    if (shown !== text) tabStore.set(typedKey(this.code), shown);
     return true;
-  }
-
-  /**
-   * Returns the stored grade of a text, if it is the learner's answer.
-   * @param {string} text
-   */
-  gradeOf(text) {
-    const answer = loadAnswer(this.#source.name);
-    return answer?.text === text ? answer.grade : undefined;
-  }
-
-  /**
-   * Stores the grade of a text, if it is still the learner's answer.
-   * @param {string} text
-   * @param {Answer["grade"]} grade
-   */
-  setGrade(text, grade) {
-    const answer = loadAnswer(this.#source.name);
-    if (answer?.text === text) saveAnswer(this.#source.name, { text, at: answer.at, grade });
   }
 }

@@ -5,33 +5,42 @@ import { courseItem } from "./course.js";
 import { button, byId, html } from "./dom.js";
 import { codePreview, guideView, solutionView, taskView } from "./exercise.js";
 import { actionOf, legendOf } from "./keys.js";
+import { checksum, gradeOf, saveGrade, savePass, slot, summarize } from "./kept.js";
 import { markCompleted } from "./progress.js";
+import { restorable, restoreView } from "./restore.js";
 import { isCanceled } from "./simulator.js";
 import { VerdictBoard } from "./verdict.js";
-import { entryCode, entryText, latestAnswer, Work } from "./work.js";
+import { Versions } from "./versions.js";
+import { entryCode, firstWork, Work, workOn } from "./work.js";
+import { renameWork, upgradeStorage } from "./work-upgrade.js";
 
 /** @import { Diagnostic } from "./editor.js" */
 /** @import { Exercise, Guide } from "./exercise.js" */
 /** @import { Verdict } from "./verdict.js" */
-/** @import { EntryCode, Source } from "./work.js" */
+/** @import { EntryCode, Lock } from "./work.js" */
 
 /** @typedef {"editor" | "listing" | ""} Mode */
 
 /**
- * simulator.editorResponse in Go.
- * @typedef {Source & Guide & {originalLink: string, continues?: string, note?: string, opensAt?: string[]}} EditorSource
+ * The code that a link offers. It is a part of simulator.editorResponse in Go.
+ * @typedef {{name: string, former: string[], original: string, continues?: string, earlier?: string, edited?: string}} Source
+ */
+
+/**
+ * simulator.editorResponse in Go, with the lock that the editor is about.
+ * @typedef {Source & Guide & {lock: Lock, note?: string, opensAt?: string[]}} EditorSource
  */
 
 /**
  * What the board needs from the player.
  * @typedef {object} Player
  * @property {import("./simulator.js").Simulator} simulator
+ * @property {import("./finale.js").Finale} [finale] if the page plays it
  * @property {() => string} link returns the link in the address, whose run may still be loading
- * @property {() => {source?: Source & {continues?: string}, exercise: Exercise} | undefined} starter returns what the page knows of
+ * @property {() => {source?: Source, exercise: Exercise} | undefined} starter returns what the page knows of
  *   that link's exercise without the simulator
  * @property {(mode: Mode) => void} setMode opens or closes the board in the current history entry
  * @property {(code: EntryCode) => void} addRun adds the history entry of a Run
- * @property {(link: string, mode: Mode) => void} navigate
  * @property {(verdict: Verdict, step: number) => void} play opens the run of a verdict
  * @property {(...content: Node[]) => void} dialog
  * @property {() => AbortSignal} untilDialogCloses
@@ -51,6 +60,27 @@ const errorView = error => html("pre", { class: "bad" }, error instanceof Error 
  * @param {string} [text] is checked instead of the link's lock
  */
 const verdictRequest = (link, text) => ({ ask: text === undefined ? "check" : "grade", link, text });
+
+/**
+ * Returns the lock of a source, whose work is then stored under its current name.
+ * @param {Source} source
+ * @returns {Lock}
+ */
+function lockOf({ name, former, original, earlier }) {
+  upgradeStorage();
+  renameWork(former, name);
+  const start = earlier ?? original;
+  return { name, start, starters: [original, start].map(checksum) };
+}
+
+/**
+ * Returns the texts from which an exercise that continues another can start: the work there, and else its passing answer.
+ * @param {string | undefined} lesson
+ */
+function earlierTexts(lesson) {
+  const work = lesson && firstWork([{ lesson }]);
+  return work ? [work.text, slot("passed", work.name).answer().text].filter(text => text !== undefined) : [];
+}
 
 export class Workbench {
   /** @type {import("@codemirror/view").EditorView | undefined} */
@@ -137,7 +167,7 @@ export class Workbench {
     dialog(html("p", { class: "faint" }, this.#say("loading")));
     const signal = this.#player.untilDialogCloses();
     try {
-      const text = entryText() ?? entryText(await this.#fetchSource(signal));
+      const text = (this.#work ?? this.#openWork(await this.#fetchSource(signal))).shown;
       dialog(...solutionView(await simulator.ask({ ask: "solution", link: this.#base, text }, { signal }), this.#say));
     } catch (error) {
       if (!signal.aborted) dialog(errorView(error));
@@ -150,15 +180,43 @@ export class Workbench {
   }
 
   /**
-   * Asks for the code to edit. An exercise that continues another starts from the learner's answer to that one.
+   * Asks for the code to edit.
    * @param {AbortSignal} signal
    * @returns {Promise<EditorSource>}
    */
   async #fetchSource(signal) {
-    const request = { ask: "editor", link: this.#base };
-    const source = await this.#player.simulator.ask(request, { signal });
-    const earlier = source.continues && latestAnswer([source.continues]);
-    return earlier ? this.#player.simulator.ask({ ...request, text: earlier.text }, { signal }) : source;
+    const { simulator, finale } = this.#player;
+    /** @type {(link: string, text?: string) => Promise<Omit<EditorSource, "lock">>} */
+    const ask = (link, text) => simulator.ask({ ask: "editor", link, text }, { signal });
+    let source = await ask(this.#base);
+    if (finale) {
+      // The editor changes the work of an exercise, and Reset shows the lock that the finale plays without that work.
+      const { link, text, earlier } = finale.edited;
+      const exercise = await ask(link);
+      const lock = lockOf(exercise);
+      lock.start = earlier ?? source.original;
+      if (lock.start !== text) lock.starters.push(checksum(lock.start));
+      return { ...source, former: exercise.former, lock };
+    }
+    for (const text of earlierTexts(source.continues)) {
+      source = await ask(this.#base, text);
+      if (source.earlier) break;
+    }
+    return { ...source, lock: lockOf(source) };
+  }
+
+  /** @param {EditorSource} source */
+  #openWork({ lock, edited }) {
+    return Work.open(lock, this.#player.link(), edited);
+  }
+
+  /** Returns the text that the editor will show, as far as that is known without the simulator. */
+  #expectedText() {
+    const code = entryCode();
+    if (code) return new Work(code).shown;
+    const source = this.#player.starter()?.source;
+    const lock = source && lockOf({ ...source, earlier: earlierTexts(source.continues)[0] });
+    return lock && (workOn(lock) ?? lock.start);
   }
 
   #closeButton() {
@@ -174,10 +232,9 @@ export class Workbench {
   /** Shows the task and the code, which need no simulator, and then the editor. */
   async #loadEditor() {
     const { signal } = this.#session;
-    const { source, exercise } = this.#player.starter() ?? {};
-    const earlier = source?.continues ? latestAnswer([source.continues])?.text : undefined;
+    const { exercise } = this.#player.starter() ?? {};
     this.board.reset("");
-    this.board.code.replaceChildren(...codePreview(entryText(source && { ...source, earlier }), this.#say));
+    this.board.code.replaceChildren(...codePreview(this.#expectedText(), this.#say));
     if (exercise) this.#guide.append(html("h2", {}, this.#say("guide.task")), ...taskView({ task: exercise.task }, this.#say, () => {}));
     try {
       this.#openEditor(await this.#fetchSource(signal));
@@ -193,36 +250,42 @@ export class Workbench {
   #openEditor(source) {
     const { signal } = this.#session;
     const say = this.#say;
-    const work = new Work(source, this.#player.link(), { show: text => editorUI().replaceText(editor, text), say, signal });
+    const work = this.#openWork(source);
+    const show = (/** @type {string} */ text) => editorUI().replaceText(editor, text);
+    const versions = new Versions(Object.assign(work, { adopt: show }), say, signal);
     const host = html("div", { id: "editor" });
-    const openLatest = button(say("work.latest"), () => this.#player.navigate(source.originalLink, "editor"));
-    const older = html("div", { class: "older" }, html("p", {}, say("work.older")), openLatest);
-    const showOlder = () => (older.hidden = !work.hidesLatest);
+    const restore = button(say("restore"), () => this.#offerRestore(work, source.former, show), { id: "restore" });
+    const showRestore = () => (restore.hidden = restorable(work, source.former).length === 0);
+    const reset = () => {
+      work.replace(source.lock.start);
+      show(source.lock.start);
+    };
     const actions = html("div", { id: "actions" },
       button(say("run"), () => this.#run(), { class: "primary" }),
       button(say("undo"), () => editorUI().undo(editor)),
-      button(say("reset"), () => editorUI().replaceText(editor, work.start)),
+      button(say("reset"), reset),
+      restore,
       this.#closeButton(),
       this.#status);
-    showOlder();
-    for (const type of ["storage", "pageshow"]) addEventListener(type, showOlder, { signal });
-    this.board.code.replaceChildren(work.question, older, host, actions);
-    const startNote = work.text === work.start ? source.note : undefined;
-    const note = work.showsLatest && !work.code.isRun ? say("draft.resumed") : startNote;
+    showRestore();
+    addEventListener("storage", showRestore, { signal });
+    this.board.code.replaceChildren(versions.element, host, actions);
+    const note = this.#noteOn(work, source);
     this.#status.replaceChildren(html("p", { class: note ? "faint" : "faint keys" }, note ?? legendOf("page-editor")));
     this.#showGuide(source);
 
-    const results = work.code.isGraded && work.text === work.code.text ? work.gradeOf(work.text)?.stages : undefined;
-    this.board.reset(work.text, source.stages, results);
+    const hasResults = work.code.isGraded && work.shown === work.code.text && !this.#player.finale;
+    this.board.reset(work.shown, source.stages, hasResults ? gradeOf(work.name, work.shown)?.stages : undefined);
     const editor = editorUI().openEditor(host, {
-      text: work.text,
+      text: work.shown,
       opensAt: source.opensAt,
       label: say("recipe"),
       lint: text => this.#lint(text),
       onChange: text => {
         courseItem?.makeRoom();
         work.edit(text);
-        showOlder();
+        versions.ask();
+        showRestore();
         this.board.setText(text);
         this.#status.replaceChildren();
       },
@@ -233,6 +296,30 @@ export class Workbench {
     this.editor = editor;
     this.#work = work;
     if (work.code.isGraded) this.#judge(work.code.base, work.code.text, false);
+  }
+
+  /**
+   * Says where the text with which the editor opens comes from.
+   * @param {Work} work
+   * @param {EditorSource} source
+   */
+  #noteOn(work, source) {
+    if (work.isForeign) return this.#say("work.foreign");
+    if (work.isExpendable(work.shown)) return source.note;
+    return work.code.isRun ? undefined : this.#say("draft.resumed");
+  }
+
+  /**
+   * @param {Work} work
+   * @param {string[]} former the names under which earlier releases stored it
+   * @param {(text: string) => void} show puts a text into the editor
+   */
+  #offerRestore(work, former, show) {
+    this.#player.dialog(...restoreView(restorable(work, former), this.#say, ({ text }) => {
+      /** @type {HTMLDialogElement} */ (byId("about")).close();
+      work.restore(text);
+      show(text);
+    }));
   }
 
   /** @param {Guide} guide */
@@ -280,7 +367,7 @@ export class Workbench {
     const { editor } = this;
     const work = this.#work;
     if (!editor || !work) return;
-    const { text } = work;
+    const text = work.shown;
     const signal = this.#nextCheck();
     this.board.stopChecking();
     this.#status.replaceChildren(html("p", { class: "faint" }, this.#say("running")));
@@ -291,7 +378,7 @@ export class Workbench {
       if (!signal.aborted) this.#status.replaceChildren(errorView(error));
       return;
     }
-    editorUI().showError(editor, text === work.text ? invalid : undefined);
+    editorUI().showError(editor, text === work.shown ? invalid : undefined);
     this.#status.replaceChildren(invalid ? html("pre", { class: "spoken" }, this.#describe(invalid)) : "");
     if (invalid) return;
     if (work.run(text)) this.#player.addRun(work.code);
@@ -322,7 +409,7 @@ export class Workbench {
       return;
     }
     this.#verdicts.set(key, verdict);
-    if (text !== undefined) this.#record(link, text, verdict);
+    if (text !== undefined) this.#record(link, text, verdict, isAsked);
     if (verdict.board) courseItem?.fold();
     board.showVerdict(verdict);
     this.#player.onVerdict();
@@ -335,14 +422,19 @@ export class Workbench {
   }
 
   /**
-   * Stores the grade of the learner's own code. Another's right answer solves no exercise.
+   * Stores the grade of the learner's own code. Another's right answer solves no exercise, and the finale has its own grading.
    * @param {string} link
    * @param {string} text
    * @param {Verdict} verdict
+   * @param {boolean} isAsked
    */
-  #record(link, text, { result, solved, guide }) {
-    if (!this.#work?.code.isOwn) return;
-    this.#work.setGrade(text, { result, stages: guide.stages?.map(stage => stage.result) });
+  #record(link, text, verdict, isAsked) {
+    const work = this.#work;
+    if (!work || work.code.isForeign || this.#player.finale) return;
+    const { solved } = verdict;
+    saveGrade(work.name, text, summarize(verdict));
+    const isCurrent = isAsked || text === work.shown; // an entry also shows the verdict on code that has been typed over
+    if (solved && isCurrent && !work.isExpendable(text)) savePass(work.name, text, isAsked);
     const lesson = /^lesson=([^,]*)/.exec(link)?.[1];
     if (solved && lesson) markCompleted(`solved:${lesson}`);
   }

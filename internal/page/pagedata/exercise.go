@@ -1,6 +1,9 @@
 package pagedata
 
 import (
+	"fmt"
+	"hash/crc32"
+
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/walkthrough"
@@ -28,12 +31,25 @@ type FinaleExercise struct {
 	Lesson  string `json:"lesson"`
 	Title   string `json:"title"`
 	Edition int    `json:"edition"`
+	Starter string `json:"starter"` // the [Checksum] of the code that it starts with, which is not the learner's work
 }
 
 // FinaleExercises describes [course.FinaleExercises].
-func FinaleExercises() (all []FinaleExercise) {
+func FinaleExercises() (all []FinaleExercise, err error) {
 	for _, it := range course.FinaleExercises() {
-		all = append(all, FinaleExercise{it.Name, it.Title(), scenarios.LatestEdition(it.Name)})
+		lesson, err := scenarios.Lesson(it.Name)
+		if err != nil {
+			return nil, err
+		}
+		plan, err := lesson.Bind(nil)
+		if err != nil {
+			return nil, err
+		}
+		starter, _ := i18n.TranslateRecipe(plan.Starter())
+		all = append(all, FinaleExercise{it.Name, it.Title(), scenarios.LatestEdition(it.Name), Checksum(starter)})
 	}
-	return all
+	return all, nil
 }
+
+// Checksum returns the CRC-32 of a text, as js/kept.js does in a page.
+func Checksum(text string) string { return fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(text))) }

@@ -194,7 +194,11 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Parts = parts.NewTable(parts.ColumnOf(rec)).Advise(plan, "lockstep")
 	}
 	if plan.Scenario.Lesson() == course.Finale && plan.OtherLock() == "" {
-		r.Finale = FinaleExercises()
+		var err error
+		r.Finale, err = FinaleExercises()
+		if err != nil {
+			return nil, err
+		}
 	}
 	if l := locklimits.OfRun(rec); l != nil {
 		r.Limits = l.Report()

@@ -2,11 +2,10 @@ package simulator
 
 import (
 	_ "embed"
-	"fmt"
-	"hash/crc32"
 	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/internal/page/pagedata"
 	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
@@ -18,10 +17,10 @@ var releasedChecksums string
 // for it. The name does not depend on the text of a bundled recipe, so rewording one loses no draft.
 func draftNames(p *scenarios.Plan) (name string, former []string) {
 	prefix, main := p.Scenario.Name()+".", p.Recipe.Sources[0]
-	former = []string{prefix + checksum(p.Recipe.Inlined())}
+	former = []string{prefix + pagedata.Checksum(p.Recipe.Inlined())}
 	if bundled, _ := recipe.Library(main.File); !course.IsLesson(p.Scenario) && main.Text != bundled {
 		// Different users' files can have the same name.
-		return prefix + "own." + checksum(main.Text), former
+		return prefix + "own." + pagedata.Checksum(main.Text), former
 	}
 	for line := range strings.Lines(releasedChecksums) {
 		if fields := strings.Fields(line); len(fields) > 0 && fields[0] == main.File {
@@ -32,5 +31,3 @@ func draftNames(p *scenarios.Plan) (name string, former []string) {
 	}
 	return prefix + main.File, former
 }
-
-func checksum(text string) string { return fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(text))) }

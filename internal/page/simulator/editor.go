@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"regexp"
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
@@ -49,7 +50,7 @@ func (s *Simulator) dispatchEditor(ctx context.Context, req *Request) (any, erro
 	}
 	switch req.Ask {
 	case "editor":
-		return e.source(req.Text)
+		return e.source(req.Text), nil
 	case "solution":
 		return e.solution(req.Text)
 	case "lint":
@@ -57,7 +58,7 @@ func (s *Simulator) dispatchEditor(ctx context.Context, req *Request) (any, erro
 	case "lock":
 		resp, err := s.editLock(ctx, e, req.Text)
 		if err != nil { // the lock's fault, which the page must tell from a request that it can repeat
-			return changeResponse{Halted: i18n.ErrorText(cmp.Or(context.Cause(ctx), err))}, nil
+			return changeResponse{Halted: e.describeHalt(cmp.Or(context.Cause(ctx), err))}, nil
 		}
 		return resp, nil
 	}
@@ -69,6 +70,13 @@ func (s *Simulator) dispatchEditor(ctx context.Context, req *Request) (any, erro
 		return s.grade(ctx, e, plan)
 	}
 	return replays(ctx, plan), nil
+}
+
+// describeHalt says why typed code has no run. That code borrows the file name of the lock that it replaces, so a position is
+// given only by its line.
+func (e editor) describeHalt(err error) string {
+	position := regexp.MustCompile(`\S*` + regexp.QuoteMeta(e.Plan.Recipe.Sources[0].File) + `:(\d+)(:\d+)?`)
+	return position.ReplaceAllString(i18n.ErrorText(err), pageText.T("board.line", "line", "${1}"))
 }
 
 // editLock reruns the editor's run with script as its recipe.
@@ -90,9 +98,8 @@ type editorResponse struct {
 	// Former lists the names under which releases stored the same work, newest first.
 	Former []string `json:"former"`
 
-	Original     string  `json:"original"`         // the scenario's own code
-	OriginalLink string  `json:"originalLink"`     // to the run of that code
-	Edited       *string `json:"edited,omitempty"` // the code in the link, exactly as it was typed
+	Original string  `json:"original"`         // the scenario's own code
+	Edited   *string `json:"edited,omitempty"` // the code in the link, exactly as it was typed
 
 	Continues string `json:"continues,omitempty"` // the lesson whose answer the request should carry
 	Earlier   string `json:"earlier,omitempty"`   // that answer, if the exercise starts from it
@@ -135,7 +142,7 @@ func (r *run) guide(grade *check.Outcome) guide {
 }
 
 // source answers an "editor" request. earlier is the learner's answer to the lesson that the exercise continues, or "".
-func (e editor) source(earlier string) (resp editorResponse, err error) {
+func (e editor) source(earlier string) (resp editorResponse) {
 	origin := e.Origin()
 	resp = editorResponse{guide: e.guide(nil), Continues: origin.Plan.Exercise.Continues}
 	resp.Name, resp.Former = draftNames(origin.Plan)
@@ -152,8 +159,7 @@ func (e editor) source(earlier string) (resp editorResponse, err error) {
 	if resp.Exercise != nil {
 		resp.OpensAt = exercise.Openings(origin.Plan)
 	}
-	resp.OriginalLink, err = origin.Link(0)
-	return resp, err
+	return resp
 }
 
 // solutionResponse is the response to a "solution" request.

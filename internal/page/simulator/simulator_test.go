@@ -14,21 +14,20 @@ import (
 
 // response has the fields of every kind of response.
 type response struct {
-	Error, Link  string
-	Halted       string
-	Result       string
-	Step         int
-	Steps        []any
-	Acts         []option
-	GeneralKeys  []string
-	Groups       []optionGroup
-	Values       []param
-	Edited       any // the code in an "editor" response, and a boolean in a run
-	Original     string
-	OriginalLink string
-	Outcome      string
-	Name         string
-	Former       []string
+	Error, Link string
+	Halted      string
+	Result      string
+	Step        int
+	Steps       []any
+	Acts        []option
+	GeneralKeys []string
+	Groups      []optionGroup
+	Values      []param
+	Edited      any // the code in an "editor" response, and a boolean in a run
+	Original    string
+	Outcome     string
+	Name        string
+	Former      []string
 }
 
 // diverges reports whether the response links to a run that an edit has changed.

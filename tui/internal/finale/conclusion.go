@@ -74,8 +74,6 @@ func (m *Model) verdict(w int) []string {
 		return m.paragraph(look.Bad, messages.T("verdict.broken"), w)
 	case summary == parts.Untested:
 		return m.paragraph(look.Waiter, messages.T("verdict.untested"), w)
-	case m.lock.origin == invalidAnswer:
-		return m.paragraph(look.Normal, messages.T("verdict.bundled"), w)
 	case m.lock.origin == ownAnswer && !m.grade.passes():
 		return nil
 	case hasBoth:

@@ -112,7 +112,10 @@ func (m *Model) SetSize(w, h int) { m.w, m.h = max(0, w), max(0, h) }
 
 // Init starts the simulator, and the grading of the user's answer.
 func (m *Model) Init() tea.Cmd {
-	if m.lock.origin != ownAnswer {
+	switch m.lock.origin {
+	case invalidAnswer: // another lock's result would pass for that of the answer
+		return m.end(nil)
+	case noAnswer:
 		return m.record()
 	}
 	return tea.Batch(m.record(), func() tea.Msg { return gradedMsg{m, m.lock.grade(m.ctx)} })

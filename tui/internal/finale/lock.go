@@ -2,7 +2,8 @@ package finale
 
 import (
 	"path/filepath"
-	"time"
+	"slices"
+	"strings"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/course"
@@ -14,7 +15,7 @@ import (
 
 // A Lock is the lock that the finale plays.
 type Lock struct {
-	plan     *scenarios.Plan
+	plan     *scenarios.Plan // unset if the answer does not load
 	origin   origin
 	exercise *course.Item // that the lock answers or solves
 
@@ -31,29 +32,36 @@ const (
 	invalidAnswer origin = "lock.invalid"
 )
 
-// ChooseLock returns the user's latest answer to any of [course.FinaleExercises] if it loads, and otherwise the bundled
+// ChooseLock returns the user's work in the first of [course.FinaleExercises] that has any, and otherwise the bundled
 // solution. dir is the directory of the user's answers, or "".
 func ChooseLock(files *progress.CodeStore, dir string) (Lock, error) {
 	bundled, err := bind(course.Finale)
 	if err != nil {
 		return Lock{}, err
 	}
-	fallback := Lock{plan: bundled, origin: noAnswer, exercise: course.FinaleExercise()}
-	file, answered := latestAnswer(files, dir)
-	if file == "" {
-		return fallback, nil
+	own := Lock{plan: bundled, origin: noAnswer, exercise: course.FinaleExercise()}
+	if dir == "" {
+		return own, nil
 	}
-	var own *scenarios.Plan
-	text, err := files.Read(file)
-	if err == nil {
-		own, err = bundled.WithScript(filepath.Base(file), text)
+	for _, item := range slices.Backward(course.FinaleExercises()) {
+		task, err := bind(item.Name)
+		if err != nil {
+			return Lock{}, err
+		}
+		file, code, err := lastShown(files, progress.AnswerDir(dir, item.Name))
+		// An exercise starts with its own code, or with a copy of the work in the one before it.
+		isStarter := strings.TrimSpace(code) == "" || code == task.Starter() || code == own.code
+		if err != nil || !isStarter {
+			own = Lock{origin: ownAnswer, exercise: item, file: file, code: code, problem: err}
+		}
 	}
-	if err != nil {
-		fallback.origin = invalidAnswer
-		fallback.problem = err
-		return fallback, nil
+	if own.origin == ownAnswer && own.problem == nil {
+		own.plan, own.problem = bundled.WithScript(filepath.Base(own.file), own.code)
 	}
-	return Lock{plan: own, origin: ownAnswer, exercise: answered, file: file, code: text}, nil
+	if own.problem != nil {
+		own.origin = invalidAnswer
+	}
+	return own, nil
 }
 
 func bind(lesson string) (*scenarios.Plan, error) {
@@ -64,22 +72,23 @@ func bind(lesson string) (*scenarios.Plan, error) {
 	return s.Bind(nil)
 }
 
-// latestAnswer returns the answer that the user has run last and its exercise, or "" if there is none. Running an answer
-// writes its file, and unsaved text is in a draft, which the pattern excludes.
-func latestAnswer(files *progress.CodeStore, dir string) (file string, answered *course.Item) {
-	if dir == "" {
-		return "", nil
-	}
-	var latest time.Time
-	for _, item := range course.FinaleExercises() {
-		answer, savedAt := files.Newest(progress.AnswerDir(dir, item.Name), `.+\.star`)
-		if savedAt.After(latest) {
-			file = answer
-			answered = item
-			latest = savedAt
+// lastShown returns the file of the answer in an exercise's directory, and the code that its editor last showed. That is the
+// code in a draft, unless an answer was saved after it. Both are "" if there is no answer.
+func lastShown(files *progress.CodeStore, dir string) (file, code string, err error) {
+	const answerPattern = `.+\.star`
+	file, savedAt := files.Newest(dir, answerPattern)
+	draft, draftedAt := files.Newest(dir, answerPattern+progress.DraftPattern)
+	if draft != "" && !savedAt.After(draftedAt) {
+		code, err = files.Read(draft)
+		if code != "" || err != nil { // a kill can leave a new draft empty
+			return progress.FileOf(draft), code, err
 		}
 	}
-	return file, answered
+	if file == "" {
+		return "", "", nil
+	}
+	code, err = files.Read(file)
+	return file, code, err
 }
 
 // String says in the display language where the lock comes from.
