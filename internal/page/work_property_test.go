@@ -77,7 +77,7 @@ func (l *learner) current() *historyEntry { return l.entries[l.position] }
 // push notes that the tab has moved to a new history entry.
 func (l *learner) push(x *exerciseModel, code string) {
 	l.await(`bench.editor`)
-	key := run(l.browser, chromedp.Evaluate[string](`navigation.currentEntry.key`))
+	key := run(l.browser, chromedp.Evaluate[string](`window.navigation.currentEntry.key`))
 	l.entries = append(l.entries[:l.position+1], &historyEntry{x, key, code, code})
 	l.position++
 }
@@ -163,7 +163,7 @@ func (l *learner) doRun() {
 	if strings.HasSuffix(e.shown, e.right) {
 		e.passed = e.shown
 	}
-	if run(l.browser, chromedp.Evaluate[string](`navigation.currentEntry.key`)) != e.key {
+	if run(l.browser, chromedp.Evaluate[string](`window.navigation.currentEntry.key`)) != e.key {
 		l.push(e.exerciseModel, e.shown)
 		e.shown = e.code
 		e.hasLeftLink = true
@@ -181,12 +181,12 @@ func (l *learner) travel(direction int) {
 	}
 	e := l.entries[to]
 	distance := run(l.browser, chromedp.Evaluate[int](fmt.Sprintf(
-		`(index => index < 0 ? 0 : index - navigation.currentEntry.index)(navigation.entries().findIndex(entry => entry.key === %q))`, e.key)))
+		`(index => index < 0 ? 0 : index - window.navigation.currentEntry.index)(window.navigation.entries().findIndex(entry => entry.key === %q))`, e.key)))
 	if distance == 0 {
 		return // the browser keeps only so many entries
 	}
 	run(l.browser, chromedp.Evaluate[bool](fmt.Sprintf(`window.former = bench.editor, setTimeout(() => history.go(%d)), true`, distance)))
-	l.await(fmt.Sprintf(`navigation.currentEntry.key === %q && bench.editor && bench.editor !== window.former`, e.key))
+	l.await(fmt.Sprintf(`window.navigation.currentEntry.key === %q && bench.editor && bench.editor !== window.former`, e.key))
 	l.position = to
 	if e.shown != theirCode {
 		e.revisit(e.shown)
@@ -365,6 +365,7 @@ func newExerciseModel(t *testing.T, id string) *exerciseModel {
 
 // "make long SUITE=work" tries more and longer sequences.
 func TestWorkFollowsItsRules(t *testing.T) {
+	site := serveBothLanguages(t, "index|own-lock|harden|finale")
 	t.Parallel()
 	actions := []struct {
 		name string
@@ -380,7 +381,7 @@ func TestWorkFollowsItsRules(t *testing.T) {
 	}
 	for seed := range uint64(*workSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			l := &learner{browser: startBrowser(t), site: serveSite(t, nil), position: -1}
+			l := &learner{browser: startBrowser(t), site: site, position: -1}
 			l.ownLock = newExerciseModel(t, "write.own-lock")
 			l.harden = newExerciseModel(t, "write.harden")
 			l.ending = l.newTab()

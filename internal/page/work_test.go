@@ -3,7 +3,11 @@ package page_test
 import (
 	"flag"
 	"fmt"
+	"mime"
+	"net/http"
+	"net/http/httptest"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -107,6 +111,26 @@ func (b *browser) restore(kind string) {
 	b.click("#restore", "")
 	b.capture("restore", ".kept")
 	b.click(fmt.Sprintf(".kept[data-kind=%s] button", kind), "")
+}
+
+// serveBothLanguages serves the pages whose names match a pattern in each language, and returns the site's URL. As with
+// writeSiteFiles, the test must not yet be parallel.
+func serveBothLanguages(t *testing.T, pages string) string {
+	t.Helper()
+	needSite(t)
+	dir := writeSiteFiles(t, `\.js$|^(`+pages+`)\.`)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, err := os.ReadFile(filepath.Join(dir, path.Base(r.URL.Path)))
+		if err != nil { // a page prefetches the items after it
+			w.WriteHeader(http.StatusNoContent)
+			return
+		}
+		w.Header().Set("Cache-Control", "max-age=3600")
+		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(r.URL.Path)))
+		w.Write(body)
+	}))
+	t.Cleanup(server.Close)
+	return server.URL + "/"
 }
 
 func (b *browser) switchLanguage() {
@@ -354,35 +378,37 @@ func TestBackChangesTheDownload(t *testing.T) {
 }
 
 func TestLanguageAndBookmarkShowUnrunWork(t *testing.T) {
-	inSetting(t, phoneOnDisk, func(b *browser, site string) {
-		b.navigate(site + "crash-persistent.html?exercise")
-		first := "# first\n" + b.code()
-		b.submit(first, "failed")
-		bookmark := run(b, chromedp.Evaluate[string](`location.href`))
-		b.setCode("# corrected\n" + first)
-		b.switchLanguage()
-		b.awaitCode("# corrected\n" + first)
-		b.navigate(bookmark)
-		b.awaitCode("# corrected\n" + first)
-		b.capture("bookmark", "#actions")
-	})
+	site := serveBothLanguages(t, "crash-persistent")
+	t.Parallel()
+	b := startBrowser(t)
+	b.navigate(site + "crash-persistent.html?exercise")
+	first := "# first\n" + b.code()
+	b.submit(first, "failed")
+	bookmark := run(b, chromedp.Evaluate[string](`location.href`))
+	b.setCode("# corrected\n" + first)
+	b.switchLanguage()
+	b.awaitCode("# corrected\n" + first)
+	b.navigate(bookmark)
+	b.awaitCode("# corrected\n" + first)
+	b.capture("bookmark", "#actions")
 }
 
 func TestEditOfTheirLinkSurvivesChangeOfLanguage(t *testing.T) {
 	link := linkWith(t, "crash-persistent", theirCode)
-	inSetting(t, servedDesktop, func(b *browser, site string) {
-		b.navigate(site + "crash-persistent.html?exercise")
-		b.setCode("# mine")
-		b.navigate("about:blank")
-		b.navigate(site + "crash-persistent.html?exercise#" + link)
-		b.awaitCode(theirCode)
-		b.switchLanguage()
-		b.awaitCode(theirCode)
-		b.setCode("# changed\n" + theirCode)
-		b.switchLanguage()
-		b.awaitCode("# changed\n" + theirCode)
-		expect(b, offeredTexts, "replaced:# mine")
-	})
+	site := serveBothLanguages(t, "crash-persistent")
+	t.Parallel()
+	b := startBrowser(t)
+	b.navigate(site + "crash-persistent.html?exercise")
+	b.setCode("# mine")
+	b.navigate("about:blank")
+	b.navigate(site + "crash-persistent.html?exercise#" + link)
+	b.awaitCode(theirCode)
+	b.switchLanguage()
+	b.awaitCode(theirCode)
+	b.setCode("# changed\n" + theirCode)
+	b.switchLanguage()
+	b.awaitCode("# changed\n" + theirCode)
+	expect(b, offeredTexts, "replaced:# mine")
 }
 
 func TestResetKeepsWorkForLaterVisit(t *testing.T) {

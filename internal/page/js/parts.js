@@ -59,8 +59,8 @@ export function finaleGradeView(grade, { title, address }, say) {
   if (grade instanceof Error) return withBoard(line("waiter", "finale.grade.unknown", { why: grade.message.split("\n")[0] }));
   if (grade.result === "passed") {
     const { notes = [] } = summarize(grade);
-    if (notes.length === 0 && !grade.link) return line("holder", "finale.grade.right");
-    const noted = line("waiter", "finale.grade.noted");
+    if (notes.length === 0) return grade.link ? withBoard(line("waiter", "finale.grade.noted")) : line("holder", "finale.grade.right");
+    const noted = line("waiter", "finale.grade.right");
     noted.append(" ", notes.join(" "));
     return withBoard(noted);
   }
