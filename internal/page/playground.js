@@ -214,7 +214,7 @@ const bench = new lessonUI.Workbench(say, {
   },
   play({ link, showsLesson }, step) {
     const { code } = history.state;
-    const state = showsLesson ? { code: code && { ...code, isRun: true } } : { from: { link: addressedLink(), state: history.state } };
+    const state = showsLesson && !finale ? { code: code && { ...code, isRun: true } } : { from: { link: addressedLink(), state: history.state } };
     navigate(link + ",step=" + step, { ...state, mode: "" });
   },
   onVerdict: describe,

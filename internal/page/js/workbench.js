@@ -168,7 +168,7 @@ export class Workbench {
     const signal = this.#player.untilDialogCloses();
     try {
       const text = (this.#work ?? this.#openWork(await this.#fetchSource(signal))).shown;
-      dialog(...solutionView(await simulator.ask({ ask: "solution", link: this.#base, text }, { signal }), this.#say));
+      dialog(...solutionView(await simulator.ask({ ask: "solution", link: this.#gradedLink, text }, { signal }), this.#say));
     } catch (error) {
       if (!signal.aborted) dialog(errorView(error));
     }
@@ -177,6 +177,11 @@ export class Workbench {
   /** The link over whose run the code is typed. */
   get #base() {
     return entryCode()?.base ?? this.#player.link();
+  }
+
+  /** The link whose lesson grades the code. The finale's editor changes the work of an exercise, so that exercise grades it. */
+  get #gradedLink() {
+    return this.#player.finale?.edited.link ?? this.#base;
   }
 
   /**
@@ -196,7 +201,7 @@ export class Workbench {
       const lock = lockOf(exercise);
       lock.start = earlier ?? source.original;
       if (lock.start !== text) lock.starters.push(checksum(lock.start));
-      return { ...source, former: exercise.former, lock };
+      return { ...exercise, edited: source.edited, note: undefined, lock };
     }
     for (const text of earlierTexts(source.continues)) {
       source = await ask(this.#base, text);
@@ -274,7 +279,7 @@ export class Workbench {
     this.#status.replaceChildren(html("p", { class: note ? "faint" : "faint keys" }, note ?? legendOf("page-editor")));
     this.#showGuide(source);
 
-    const hasResults = work.code.isGraded && work.shown === work.code.text && !this.#player.finale;
+    const hasResults = work.code.isGraded && work.shown === work.code.text;
     this.board.reset(work.shown, source.stages, hasResults ? gradeOf(work.name, work.shown)?.stages : undefined);
     const editor = editorUI().openEditor(host, {
       text: work.shown,
@@ -295,7 +300,7 @@ export class Workbench {
     });
     this.editor = editor;
     this.#work = work;
-    if (work.code.isGraded) this.#judge(work.code.base, work.code.text, false);
+    if (work.code.isGraded) this.#judge(this.#gradedLink, work.code.text, false);
   }
 
   /**
@@ -382,7 +387,7 @@ export class Workbench {
     this.#status.replaceChildren(invalid ? html("pre", { class: "spoken" }, this.#describe(invalid)) : "");
     if (invalid) return;
     if (work.run(text)) this.#player.addRun(work.code);
-    this.#judge(work.code.base, text, true);
+    this.#judge(this.#gradedLink, text, true);
   }
 
   /**
@@ -422,7 +427,7 @@ export class Workbench {
   }
 
   /**
-   * Stores the grade of the learner's own code. Another's right answer solves no exercise, and the finale has its own grading.
+   * Stores the grade of the learner's own code. Another's right answer solves no exercise.
    * @param {string} link
    * @param {string} text
    * @param {Verdict} verdict
@@ -430,7 +435,7 @@ export class Workbench {
    */
   #record(link, text, verdict, isAsked) {
     const work = this.#work;
-    if (!work || work.code.isForeign || this.#player.finale) return;
+    if (!work || work.code.isForeign) return;
     const { solved } = verdict;
     saveGrade(work.name, text, summarize(verdict));
     const isCurrent = isAsked || text === work.shown; // an entry also shows the verdict on code that has been typed over
