@@ -47,6 +47,7 @@ const (
 	ReadWriteScheme = "__READ__/__WRIT__"
 	LatchScheme     = "latch-"
 	LeaseScheme     = "lease-"
+	SessionScheme   = "x-SESSION-" // ZooKeeper's own WriteLock
 )
 
 var (
@@ -83,7 +84,7 @@ func Parse(name string) Entry {
 	words := splitWords(strings.TrimPrefix(e.Prefix, "_c_"))
 	switch _, shared := Classify(name); {
 	case sessionPrefix.MatchString(e.Prefix):
-		e.Mode, e.Scheme = Exclusive, "x-SESSION-"
+		e.Mode, e.Scheme = Exclusive, SessionScheme
 	case slices.ContainsFunc(words, func(w string) bool { return !slices.Contains(knownWords, w) }):
 	case shared:
 		e.Mode = Shared

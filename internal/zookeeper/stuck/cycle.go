@@ -28,7 +28,7 @@ type waitGraph struct {
 func (s *snapshot) newWaitGraph(locks []Lock) *waitGraph {
 	g := &waitGraph{waits: map[string][]wait{}}
 	listed := map[string]bool{}
-	locks = slices.Concat(locks, s.outsideLocks())
+	locks = slices.Concat(locks, s.outsideLocks(locks))
 	for i := range locks {
 		g.add(&locks[i])
 		for _, e := range locks[i].Line {
@@ -44,25 +44,6 @@ func (s *snapshot) newWaitGraph(locks []Lock) *waitGraph {
 	}
 	g.findBlocked()
 	return g
-}
-
-// outsideLocks returns the locks that the scan did not reach, as far as the list of ephemeral znodes and the watches
-// show them. It reads no znode, so it cannot tell a sequence number from an ID, and marks every lock as unconfirmed.
-func (s *snapshot) outsideLocks() []Lock {
-	outside := *s
-	outside.root = "/"
-	outside.znodes = map[string]*znode{}
-	for path, owner := range s.owners {
-		if s.znodes[path] == nil && s.mayBeLock(path) {
-			outside.znodes[path] = &znode{path: path, owner: owner}
-		}
-	}
-	locks, _ := outside.recognize()
-	locks = slices.DeleteFunc(locks, func(l Lock) bool { return l.Unconfirmed })
-	for i := range locks {
-		locks[i].Unconfirmed = true
-	}
-	return locks
 }
 
 func (g *waitGraph) add(l *Lock) {
@@ -99,13 +80,13 @@ func (g *waitGraph) findBlocked() {
 }
 
 // isEndless reports whether a wait depends on a blocked session. One blocked holder is enough to keep a lock, but any
-// holder of a semaphore can release a permit.
+// holder of a semaphore can release a permit, and a queue with an entry that may have a permit may be a semaphore.
 func (g *waitGraph) isEndless(w wait) bool {
 	isBlocked := func(e Entry) bool { return e.First && g.blocked[e.Session] }
 	switch {
 	case !w.certain:
 		return false
-	case w.lock.Semaphore:
+	case w.lock.Semaphore, slices.ContainsFunc(w.holders, func(e Entry) bool { return e.mayHavePermit }):
 		return len(w.holders) > 0 && !slices.ContainsFunc(w.holders, func(e Entry) bool { return !isBlocked(e) })
 	}
 	return slices.ContainsFunc(w.holders, isBlocked)
@@ -150,7 +131,7 @@ func (g *waitGraph) cycle(holder Entry, undetermined bool, usable func(wait) boo
 
 // diagnoseCycle returns the problem if a holder is deadlocked. If it is in a cycle that may be harmless, diagnoseCycle
 // returns a note instead. Such a cycle has names that suggest only an election, or includes a semaphore with an unblocked
-// holder, an unknown role, a possible lock, an observer, a disconnected client or a znode outside the path.
+// holder, an unknown role, a possible lock, an observer or a disconnected client.
 func (g *waitGraph) diagnoseCycle(holder Entry) (problem Problem, note string) {
 	// A harmless cycle must not hide a longer one that is a deadlock, so the strictest search comes first.
 	cycle := g.cycle(holder, false, func(w wait) bool { return w.purpose != lockname.Election && g.isEndless(w) })

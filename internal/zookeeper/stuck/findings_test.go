@@ -87,14 +87,14 @@ func TestEveryCycleIsShown(t *testing.T) {
 		{"/leader/x", "/leader/y", queueOf("UUID-lock-"), "/", election},
 		{"/x", "/y", queueOf("UUID-latch-"), "/", election},
 		{"/masters/x", "/masters/y", queueOf("n_"), "/", election},
-		{"/x", "/y", pollingQueue, "/", deadlock},
+		{"/x", "/y", pollingQueue, "/", uncertain},
 		{"/locks/x", "/locks/y", singleZnode, "/", deadlock},
 		{"/x/leader", "/y/leader", singleZnode, "/", election},
 		{"/hosts/x", "/hosts/y", singleZnode, "/", uncertain},
-		{"/x", "/y", kazoo, "/x", uncertain},
-		{"/x", "/y", kazooSemaphore, "/x", uncertain},
-		{"/x", "/y", curatorSemaphore, "/x", uncertain},
-		{"/locks/x", "/locks/y", singleZnode, "/locks/x", uncertain},
+		{"/x", "/y", kazoo, "/x", deadlock},
+		{"/x", "/y", kazooSemaphore, "/x", deadlock},
+		{"/x", "/y", curatorSemaphore, "/x", deadlock},
+		{"/locks/x", "/locks/y", singleZnode, "/locks/x", deadlock},
 		{"/x", "/y", pollingQueue, "/x", uncertain},
 		{"/hosts/x", "/hosts/y", singleZnode, "/hosts/x", uncertain},
 		{"/x", "/y", kazooSemaphore, "/", deadlock},
@@ -125,8 +125,8 @@ func TestCycleThroughUnwatchedReaderOutsidePath(t *testing.T) {
 	reader(a, "/rw", "")
 	writer(c, "/rw", reader(b, "/rw", "")) // c watches only b, but also waits for a
 	writer(a, "/m", writer(c, "/m", ""))
-	if text, bad := report(t, addr, "/m", stuck.Options{}); bad || !strings.Contains(text, "involves /rw, /m") {
-		t.Errorf("want a note on the cycle: %s", text)
+	if text, bad := report(t, addr, "/m", stuck.Options{}); !bad || !strings.Contains(text, "/rw, /m") {
+		t.Errorf("want a deadlock: %s", text)
 	}
 }
 

@@ -220,6 +220,10 @@ func (q *queue) placeBehind(c, blocker *contender, e *Entry) (doubt string) {
 		return msg.T("undetermined.session", "entry", q.shortName(c.path))
 	}
 	if rival := q.nearestBefore(c, c.mustWaitFor); rival != nil && (watched != "" || !c.isCuratorReader()) {
+		if watched == "" && !q.isKnownToExclude(c) {
+			e.mayHavePermit = true
+			return msg.T("undetermined.permits")
+		}
 		e.WaitsFor = watched
 		if watched == "" && !(q.allAnswered("wchp") && c.owner != 0) {
 			e.WaitsFor = rival.path
@@ -251,6 +255,25 @@ func (q *queue) placeBehind(c, blocker *contender, e *Entry) (doubt string) {
 		q.addProblem(c, Overlap, msg.T("wrong.overlap", "znode", q.shortName(blocker.path)), blocker.path)
 	}
 	return doubt
+}
+
+// isKnownToExclude reports whether anything but its position shows that c, which watches no earlier entry, has to wait. The
+// position is not enough, because a semaphore's entries can be named like those of a mutex, and servers do not report
+// the child watches of its waiters.
+func (q *queue) isKnownToExclude(c *contender) bool {
+	switch {
+	case c.Library != lockname.Other, c.Scheme == lockname.SessionScheme, lockname.NamesMode(zk.Base(c.path)):
+		return true
+	case q.missingPredecessor(c.znode, false) != "":
+		return true
+	}
+	return slices.ContainsFunc(q.entries, func(o *contender) bool { return o.Scheme == c.Scheme && q.waitsAsInMutex(o) })
+}
+
+// waitsAsInMutex reports whether c's session watches the entry just before c, and no other. A semaphore's first waiter
+// has to watch every holder.
+func (q *queue) waitsAsInMutex(c *contender) bool {
+	return c.index > 0 && len(c.watched) == 1 && c.watched[0] == q.entries[c.index-1].path
 }
 
 // mustWaitFor reports whether c cannot acquire the lock while the earlier entry o exists.

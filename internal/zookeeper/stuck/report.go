@@ -50,7 +50,8 @@ type Entry struct {
 	Undetermined bool `json:"undetermined,omitempty"`
 	Client
 
-	holdsGate bool // the entry holds a semaphore's internal lock, which is no permit
+	holdsGate     bool // the entry holds a semaphore's internal lock, which is no permit
+	mayHavePermit bool // the entry is undetermined because its queue may admit several holders
 }
 
 // Client identifies the owner of a session.
@@ -220,6 +221,9 @@ func (s *snapshot) report() *Report {
 	if s.truncated {
 		r.Incomplete = append(r.Incomplete, msg.N("incomplete.truncated", maxReads))
 	}
+	if s.outside != nil && s.outside.truncated {
+		r.Incomplete = append(r.Incomplete, msg.N("incomplete.outside", maxReads, "path", s.root))
+	}
 	if len(other) > 0 {
 		r.Notes = append(r.Notes, msg.N("other", len(other), "path", other[0]))
 		if !s.allAnswered("wchp") {
@@ -234,6 +238,10 @@ func (s *snapshot) report() *Report {
 		r.Notes = append(r.Notes, msg.T("data.deeper", "path", s.root, "dir", dir))
 	}
 	r.Unknown = append(s.limitations(), r.Incomplete...)
+	// A shared ensemble usually protects other applications' znodes, so those do not make the scan incomplete.
+	if s.outside != nil && len(s.outside.denied) > 0 {
+		r.Unknown = append(r.Unknown, msg.T("unknown.outside", "path", s.outside.denied[0]))
+	}
 	return r
 }
 

@@ -28,9 +28,20 @@ type znode struct {
 
 func (z *znode) persistent() bool { return z.stat != nil && z.owner == 0 }
 
-// scan reads the znodes under the root. If the "dump" command listed the ephemeral znodes, scan visits only the znodes
-// that may belong to locks; otherwise it walks the whole tree. In either case, the walk stops after maxReads znodes.
+// scan reads the znodes that the report needs.
 func (s *snapshot) scan() error {
+	if err := s.scanLocks(); err != nil {
+		return err
+	}
+	if err := s.scanOutside(); err != nil {
+		return err
+	}
+	return s.findWatchedData()
+}
+
+// scanLocks reads the znodes under the root. If the "dump" command listed the ephemeral znodes, it visits only the znodes
+// that may belong to locks; otherwise it walks the whole subtree. In either case, the walk stops after maxReads znodes.
+func (s *snapshot) scanLocks() error {
 	if err := s.visit(s.root); err != nil {
 		return err
 	}
@@ -72,10 +83,7 @@ func (s *snapshot) scan() error {
 	if err := s.walk(start); err != nil {
 		return err
 	}
-	if err := s.readKazooLeases(); err != nil {
-		return err
-	}
-	return s.findWatchedData()
+	return s.readKazooLeases()
 }
 
 // findWatchedData reads the persistent znodes under the root that have the most watchers, who may be waiting for a

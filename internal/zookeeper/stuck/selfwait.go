@@ -20,7 +20,7 @@ type selfWaitKind int
 
 const (
 	noSelfWait            selfWaitKind = iota
-	queuedBehindOwn                    // the entry is a waiter, and its session also has an entry at the front
+	queuedBehindOwn                    // the entry may be a waiter, and its session also has an entry at the front
 	watchesOwnPredecessor              // the entry's predecessor belongs to the same session, which watches it
 	watchesOwnLock                     // the lock is a single znode, which its owner watches
 )
@@ -90,7 +90,8 @@ func (l *Lock) findEntryBehindOwn() selfWait {
 		case e.Session == "":
 		case e.holdsGate, e.First && !l.Semaphore:
 			atFront[e.Session] = true
-		case e.role() == "waiter" && atFront[e.Session]:
+		case !atFront[e.Session]:
+		case e.role() == "waiter", e.mayHavePermit:
 			return selfWait{queuedBehindOwn, e}
 		}
 	}

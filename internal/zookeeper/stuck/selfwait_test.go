@@ -30,7 +30,7 @@ var selfWaits = []struct {
 	{"polling", func(dir string, a, b *client) {
 		pollingQueue(a, dir, "")
 		pollingQueue(a, dir, "")
-	}, ": held or abandoned by A, whose session is queued behind its own znode, 1 waiting"},
+	}, ": held or abandoned by A, whose session is queued behind its own znode, 1 unknown"},
 	{"behind-another-holder", func(dir string, a, b *client) {
 		join := queueOf("lock-")
 		join(a, dir, join(a, dir, join(b, dir, "")))

@@ -29,6 +29,8 @@ type snapshot struct {
 	denied    []string // paths protected by an ACL
 	truncated bool     // the scan reached maxReads
 
+	outside *outsideScan // nil unless a cycle may leave the root
+
 	watchedData []*znode // watched persistent znodes, those with the most watchers first
 
 	owners        map[string]int64     // owner of each ephemeral znode; nil if the "dump" command is unavailable

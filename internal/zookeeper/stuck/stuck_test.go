@@ -224,7 +224,11 @@ var lockStates = map[string]struct {
 		a.enqueue(dir+"/lock-", "")
 		b.enqueue(dir+"/lock-", "")
 		b.call(&wire.GetChildrenRequest{Path: dir, Watch: true})
-	}, ": a first, b waits"},
+	}, ": a first, b unknown"},
+	"a semaphore whose waiter watches both holders": {func(dir string, a, b, c *client) {
+		c.watch(a.enqueue(dir+"/lock-", ""))
+		c.enqueue(dir+"/lock-", b.enqueue(dir+"/lock-", ""))
+	}, ": a first, b unknown, c waits for b"},
 	"two replicated tables": {func(dir string, a, b, c *client) {
 		a.mkdirs(dir, "l", "r")
 		b.enqueue(dir+"/l/leader_election-", a.enqueue(dir+"/l/leader_election-", ""))
@@ -419,8 +423,8 @@ func TestInspectWithoutFourLetterCommands(t *testing.T) {
 	a, b, dir := connect(t, addr), connect(t, addr), "/a"
 	a.create(dir, zk.Persistent)
 	a.create(dir+"/b", zk.Persistent)
-	a.enqueue(dir+"/b/_c_1-lock-", "")
-	b.enqueue(dir+"/b/_c_2-lock-", "")
+	a.enqueue(dir+"/b/"+curator(1)+"lock-", "")
+	b.enqueue(dir+"/b/"+curator(2)+"lock-", "")
 	a.nc.Close()
 	r, err := stuck.Inspect(t.Context(), []string{addr}, "/", stuck.Options{})
 	if err != nil {
