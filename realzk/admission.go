@@ -23,9 +23,9 @@ func (c *client) admit(req zk.Request) error {
 	defer c.process.Leave()
 	w := c.world
 	if err := w.release.Check(req); err != nil {
-		for !w.cfg.AllowNoTTL { // the program must not react to the error, or the outcome would blame the lock
+		if !w.cfg.AllowNoTTL { // the program must not react to the error, or the outcome would blame the lock
 			w.rt.Halt(err)
-			t.Block()
+			t.BlockUntilKilled()
 		}
 		return refusedError{err}
 	}

@@ -77,6 +77,9 @@ func runOnLimitedServer(t *testing.T, args string, status int, want ...string) s
 	if strings.Contains(all, "expectation failed") || strings.Contains(all, "✗") || strings.Contains(all, "could not remove") {
 		t.Errorf("%s: unexpected failure in:\n%s", args, all)
 	}
+	if strings.Contains(all, "cannot stop a client") {
+		t.Errorf("%s: a client was left blocked:\n%s", args, all)
+	}
 	return stdout.String()
 }
 

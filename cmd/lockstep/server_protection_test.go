@@ -181,4 +181,5 @@ func TestOldRedis(t *testing.T) {
 	}
 	t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	runOnLimitedServer(t, "run "+filepath.Join(dir, "old.yaml")+" --on real", exitServerUnavailable, "Redis 6.0.16 is installed", "Redis 6.2")
+	runOnLimitedServer(t, "run testdata/old-redis/lua-gt.yaml --on real", exitServerUnavailable, `"PEXPIRE GT" needs Redis 7.0`)
 }

@@ -146,6 +146,12 @@ func (t *Task) Block() {
 	t.resume()
 }
 
+// BlockUntilKilled suspends the running task for the rest of its process's life, and then unwinds it. It does not return.
+func (t *Task) BlockUntilKilled() {
+	t.waits = []*Source{{Process: t.process}} // kill wakes the tasks that await a source, and nothing fires this one
+	t.Block()
+}
+
 // Wake makes a blocked task ready. The cause is the number of the trace event that woke it, or -1.
 func (t *Task) Wake(cause int) {
 	t.waits, t.cause = nil, cause
