@@ -2,6 +2,7 @@ package fakezk
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/sim"
@@ -62,18 +63,45 @@ func (c *client) registerWatch(q call, err zk.Error) {
 	}
 }
 
-// unwatch discards the watches that a removeWatches request has removed.
-func (c *client) unwatch(path string, kind zk.WatcherType) {
-	if kind != zk.WatcherChildren {
-		c.dataWatches.remove(path)
-		c.existWatches.remove(path)
+// unwatch discards the watches that a removeWatches request has removed. As in the Java client, each fires a last time, so
+// that no task waits for it forever.
+func (c *client) unwatch(p *sim.Proc, path string, kind zk.WatcherType) {
+	removal := func(t zk.EventType) *eventAnswer {
+		return &eventAnswer{Type: t, State: zk.StateConnected, Path: path}
 	}
-	if kind != zk.WatcherData {
-		c.childWatches.remove(path)
+	if kind == zk.WatcherData || kind == zk.WatcherAny {
+		c.dataWatches.fire(p, path, removal(zk.EventDataWatchRemoved))
+		c.existWatches.fire(p, path, removal(zk.EventDataWatchRemoved))
 	}
-	if kind == zk.WatcherAny {
-		c.persistentWatches = slices.DeleteFunc(c.persistentWatches, func(w persistentWatch) bool { return w.path == path })
+	if kind == zk.WatcherChildren || kind == zk.WatcherAny {
+		c.childWatches.fire(p, path, removal(zk.EventChildWatchRemoved))
 	}
+	c.persistentWatches = slices.DeleteFunc(c.persistentWatches, func(w persistentWatch) bool {
+		isRemoved := w.path == path && w.isSelectedBy(kind)
+		if isRemoved {
+			p.FireSource(w.source, removal(zk.EventPersistentWatchRemoved))
+		}
+		return isRemoved
+	})
+}
+
+func (w persistentWatch) isSelectedBy(kind zk.WatcherType) bool {
+	if w.mode == zk.WatchPersistent {
+		return kind == zk.WatcherPersistent || kind == zk.WatcherAny
+	}
+	return kind == zk.WatcherPersistentRecursive || kind == zk.WatcherAny
+}
+
+// receives reports whether an event fires w. As in the Java client of ZooKeeper 3.9, a recursive watch ignores a change
+// of children, which the server sends only because of another watch of the session.
+func (w persistentWatch) receives(e *zk.Event) bool {
+	switch {
+	case w.mode == zk.WatchPersistent:
+		return e.Path == w.path
+	case e.Type == zk.EventChildrenChanged:
+		return false
+	}
+	return e.Path == w.path || strings.HasPrefix(e.Path, zk.Join(w.path, ""))
 }
 
 // handleEvent fires the sources of the watches that match an event.
@@ -91,9 +119,7 @@ func (c *client) handleEvent(p *sim.Proc, e *zk.Event) {
 		c.childWatches.fire(p, e.Path, event)
 	}
 	for _, w := range c.persistentWatches {
-		descendant := w.mode == zk.WatchPersistentRecursive && e.Type != zk.EventChildrenChanged &&
-			(w.path == "/" || len(e.Path) > len(w.path) && e.Path[:len(w.path)] == w.path && e.Path[len(w.path)] == '/')
-		if e.Path == w.path || descendant {
+		if w.receives(e) {
 			p.FireSource(w.source, event)
 		}
 	}

@@ -43,11 +43,6 @@ func (t *watchTable) fire(p *sim.Proc, path string, event *eventAnswer) {
 	*t = append((*t)[:from], (*t)[to:]...)
 }
 
-// remove removes the watches on path without firing them.
-func (t *watchTable) remove(path string) {
-	*t = slices.DeleteFunc(*t, func(a watchEntry) bool { return a.path == path })
-}
-
 // paths returns the watched paths, without duplicates.
 func (t watchTable) paths() []string {
 	paths := make([]string, len(t))

@@ -27,7 +27,10 @@ func (c *client) noteWatchRequest(req zk.Request) {
 		}
 		c.persistent[zkinfer.WatchKey{Path: r.Path, Kind: kind}] = true // the Java client also keeps both kinds for a path
 	case *wire.RemoveWatchesRequest:
-		maps.DeleteFunc(c.persistent, func(key zkinfer.WatchKey, _ bool) bool { return key.Path == r.Path && r.Type == zk.WatcherAny })
+		maps.DeleteFunc(c.persistent, func(key zkinfer.WatchKey, _ bool) bool {
+			selectsPersistent := r.Type != zk.WatcherData // the Java client keeps a persistent watch when data watches are removed
+			return key.Path == r.Path && selectsPersistent && zkinfer.Removes(r.Type, key.Kind)
+		})
 		c.watches = slices.DeleteFunc(c.watches, func(w *watch) bool {
 			return w.Path == r.Path && zkinfer.Removes(r.Type, w.kind)
 		})

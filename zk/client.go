@@ -89,7 +89,8 @@ type PersistentWatcher interface {
 	Client
 	// AddWatch sets a persistent watch on a znode or, in recursive mode, on a subtree.
 	AddWatch(path string, mode AddWatchMode) (Watch, error)
-	// RemoveWatches removes the session's watches of the given kind from a path.
+	// RemoveWatches removes the session's watches of the given kind from a path. Each fires a last time, with
+	// [EventDataWatchRemoved], [EventChildWatchRemoved] or [EventPersistentWatchRemoved].
 	RemoveWatches(path string, kind WatcherType) error
 }
 
