@@ -82,9 +82,15 @@ func (l *learner) push(x *exerciseModel, code string) {
 	l.position++
 }
 
+// openFrontPage opens the front page in English, although the learner may have last used another language.
+func (l *learner) openFrontPage() {
+	run(l.browser, chromedp.Evaluate[bool](`location.protocol === "http:" && localStorage.removeItem("lockstep.language"), true`))
+	l.navigate(l.site + "index.html")
+}
+
 // visit opens an address from the front page, so that it gets a history entry of its own.
 func (l *learner) visit(address string) {
-	l.navigate(l.site + "index.html")
+	l.openFrontPage()
 	l.navigate(address)
 }
 
@@ -199,7 +205,7 @@ func (l *learner) doForward() { l.travel(1) }
 
 func (l *learner) doContinue() {
 	x := l.current().exerciseModel
-	l.navigate(l.site + "index.html")
+	l.openFrontPage()
 	l.leave(itemLink(x.item) + `.click()`)
 	l.push(x, x.work)
 }
