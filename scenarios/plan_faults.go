@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/internal/record/label"
 	"lockstep/internal/service"
 	"lockstep/internal/service/account"
 	"lockstep/internal/text/mistake"
@@ -37,7 +38,9 @@ func (b *binder) faults(kind fault.Kind, n *yamltree.Node) (all []fault.Fault) {
 		b.report(n, kind.String()+` requires the key "by"`, fmt.Sprintf("a mapping such as {node: %s, by: 50ms}", b.someClient()))
 	}
 	f := fault.Fault{Kind: kind}
-	if operation := fields["operation"]; operation != nil {
+	if operation := fields["operation"]; operation != nil && kind == fault.Disconnect {
+		f.Operation = b.survivingOperation(operation)
+	} else if operation != nil {
 		f.Operation = b.operation(operation)
 	}
 	minBy := time.Duration(0)
@@ -89,7 +92,7 @@ func faultKeys(kind fault.Kind) []string {
 	if kind.Timed() {
 		keys = append(keys, "by")
 	}
-	if kind == fault.DropReply {
+	if kind == fault.DropReply || kind == fault.Disconnect {
 		keys = append(keys, "operation")
 	}
 	return keys
@@ -104,6 +107,19 @@ func (b *binder) operation(n *yamltree.Node) string {
 		b.reportIfTaken(n, fmt.Sprintf("the fault names an operation, but the lock uses %v", recipe.On), "a lock that uses ZooKeeper")
 	case !slices.Contains(fault.Operations(), word):
 		b.reportUnknown(n, "operation", word, fault.Operations())
+	}
+	return word
+}
+
+// survivingOperation parses the operation of a disconnect, which names what outlives the connection.
+func (b *binder) survivingOperation(n *yamltree.Node) string {
+	word, ok := b.word(n)
+	switch r := b.plan.Recipe; {
+	case !ok:
+	case r != nil && !service.Of(r.On).Transactions:
+		b.reportIfTaken(n, fmt.Sprintf("the fault names an operation, but the lock uses %v", r.On), "a lock that uses a database")
+	case word != label.StatementOperation:
+		b.reportUnknown(n, "operation", word, []string{label.StatementOperation})
 	}
 	return word
 }

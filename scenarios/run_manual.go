@@ -28,7 +28,7 @@ var namedTimers = append([]string{label.RetryTimer, label.SweepTimer}, requestTi
 
 // requestTimers lists the server timers that belong to a blocked request. A "fire" step selects such a timer by naming
 // the client that sent the request.
-var requestTimers = []string{label.BlockTimer, label.ResumeTimer, label.DeadlockTimer}
+var requestTimers = []string{label.BlockTimer, label.ResumeTimer, label.DeadlockTimer, label.OrphanTimer, label.OrphanTimeoutTimer}
 
 func (b *binder) manualStep(s *ScriptStep, action string, value *yamltree.Node) {
 	switch s.Kind = ScriptStepKind(slices.Index(stepKindNames[:], action)); s.Kind {

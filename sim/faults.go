@@ -18,6 +18,12 @@ type FaultHandler interface {
 // that the node can update the trace. The simulated program itself does not notice the jump.
 type clockReader interface{ ClockMoved(Handle) }
 
+// A statementKeeper is a server on which a waiting statement can outlive its connection. KeepStatement is called before
+// a disconnect that names an operation.
+type statementKeeper interface {
+	KeepStatement(p Handle, client trace.Node)
+}
+
 // Can returns an error if the fault cannot be injected now. [World.Inject] makes the same check.
 func (w *World) Can(f fault.Fault) error {
 	_, _, err := w.resolveFault(f)
@@ -103,6 +109,9 @@ func (w *World) performFault(op fault.Capability, f fault.Fault, node trace.Node
 		})
 	case fault.Reset:
 		w.forEachLink(node, peers, func(a, b trace.Node) {
+			if server, ok := w.nodes[b].node.(statementKeeper); ok && f.Operation != "" {
+				server.KeepStatement(Handle{w, b}, a)
+			}
 			if w.connection(a, b) != 0 {
 				w.breakConnection(a, b)
 			}

@@ -46,7 +46,7 @@ func (m *model) serveSlowly(w *world, i int) {
 }
 
 // faultMoves appends the fault moves that are enabled in w. The argument of a fault move is:
-//   - for a broken connection or a restart, how many pending requests the server still executes;
+//   - for a broken connection or a restart, how many pending requests the server still executes, or orphaning;
 //   - for Deletion, the index of a record;
 //   - for Takeover, 1 if clients that have not moved lose their first request, and 0 if they start later.
 func (m *model) faultMoves(w *world, list []move) []move {
@@ -77,6 +77,10 @@ func (m *model) faultMoves(w *world, list []move) []move {
 			add(executed < pending, LostRequest, i, executed)
 			add(executed > 0 || c.ReplyInFlight, LostReply, i, executed)
 			add(c.Connected || pending > 0, LostConnection, i, executed)
+		}
+		canOrphan := !m.alwaysPrompt && w.server.CanOrphan(w.session(i))
+		for _, f := range []Fault{Restart, LostReply, LostConnection} {
+			add(canOrphan, f, i, orphaning)
 		}
 	}
 	if w.faultsLeft[Deletion] > 0 {
@@ -110,6 +114,10 @@ func (m *model) applyFault(w *world, f Fault, i, arg int) {
 		m.applyServerOp(w, store.Op{Kind: store.EndSession, Session: session}, byServer)
 		m.closeConnection(w, i, f)
 	default:
+		if arg == orphaning {
+			m.applyServerOp(w, store.Op{Kind: store.Orphan, Session: session}, byServer)
+			arg = 0
+		}
 		var notifications []store.Notification
 		for _, call := range c.Calls[:arg] {
 			notifications = append(notifications, m.execute(w, i, call, store.Serve).Notifications...)

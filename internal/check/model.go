@@ -53,7 +53,7 @@ type modelInputs struct {
 
 	// Each of these controls a reduction, which the named function justifies.
 	delayedDelivery   bool                     // replies and notifications arrive in separate moves; see serve
-	alwaysPrompt      bool                     // no fault delays a message; see mayLoseReplyLater and closeConnection
+	alwaysPrompt      bool                     // no fault delays a message or a write; see mayLoseReplyLater, closeConnection and orphaning
 	instantTimestamps bool                     // a fresh clock reading in a request stops the clock; see blocksClockAdvance
 	tokenTwins        [MaxClients]bool         // the client differs from the previous one only in its tokens; see hasTwin
 	unorderedListings map[trace.SourcePos]bool // listings whose order the recipe cannot observe; see childOrders

@@ -302,6 +302,7 @@ func (m *model) apply(w *world, mv move) {
 	default:
 		m.applyFault(w, f, i, int(mv.arg))
 	}
+	m.resumeOrphans(w)
 	m.normalize(w)
 }
 

@@ -31,6 +31,8 @@ type replay struct {
 	model *model
 	state *world
 	due   [][]time.Duration // due times of each client's timers in the model
+
+	sawOrphan bool // a SQL statement has outlived its connection
 }
 
 // pacing specifies the durations that a replay uses where the model leaves them open.
@@ -303,6 +305,7 @@ func (r *replay) applyMove(mv move) {
 		return
 	}
 	r.simulate(mv)
+	r.resumeOrphans()
 	r.model.apply(r.state, mv)
 	for i := range r.trackers {
 		if !r.model.delayedDelivery && !r.state.clients[i].CanReceive {

@@ -104,6 +104,8 @@ func (r *replay) simulateFault(mv move) {
 			r.perform(scenarios.ScriptStep{Kind: scenarios.Inject, Fault: fault.Fault{Kind: fault.Expire, Node: r.plan.Processes[i]}})
 			r.inspectServers()
 		}
+	case mv.arg == orphaning:
+		r.simulateOrphaning(i, f)
 	default:
 		for k := range mv.arg {
 			if k == 0 {

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"math"
 	"slices"
 
 	"lockstep/internal/check/client"
@@ -9,6 +10,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/sim"
 	"lockstep/trace"
+	"lockstep/trace/fault"
 )
 
 // A SQL statement may take several "serve" moves, and remains its client's first pending call until the last of them.
@@ -49,6 +51,57 @@ func (m *model) noteWait(w *world, i int, at trace.SourcePos) {
 		if invariant.Selects("waits") {
 			m.noteUnmodelled(msg.T("unmodelled.waiting", "at", position(m.recipe, at)))
 		}
+	}
+}
+
+// orphaning is the argument of a fault move that the client's waiting write outlives; see [store.Orphan]. The
+// write then competes with whatever the client does on its next connection. A crash needs no such move, because the
+// client does nothing more: the run equals one in which it crashes after the write.
+const orphaning = math.MaxUint16
+
+// resumeOrphans continues each statement that has outlived its connection and has been granted its lock. Such a
+// statement has no move of its own, because it needs no message: it runs as soon as the lock is free.
+func (m *model) resumeOrphans(w *world) {
+	for {
+		session, ready := w.server.ReadyOrphan()
+		if !ready {
+			return
+		}
+		e := m.server.Apply(w.server, store.Op{Kind: store.ResumeOrphan, Session: session})
+		w.server = e.To
+		i := int(session) % len(w.clients)
+		w.noteChanges(i, e.Changes)
+		for _, name := range e.Renewals {
+			m.noteRenewal(w, i, name)
+		}
+	}
+}
+
+// resumeOrphans performs the simulator's equivalent of [model.resumeOrphans].
+func (r *replay) resumeOrphans() {
+	isReady := func(client trace.Node) bool {
+		return slices.ContainsFunc(r.world.BlockTimers(client), func(t sim.Choice) bool { return r.world.TimerLabel(t) == label.OrphanTimer })
+	}
+	for r.sawOrphan && r.err == nil && r.world.Err() == nil {
+		i := slices.IndexFunc(r.nodes.clients, isReady)
+		if i < 0 {
+			return
+		}
+		r.narrate(msg.English().T("run.orphan", "who", r.plan.Processes[i]))
+		r.fireOnServer(i, label.OrphanTimer)
+	}
+}
+
+// simulateOrphaning performs the simulator's equivalent of a fault move whose argument is orphaning.
+func (r *replay) simulateOrphaning(i int, f Fault) {
+	node := r.nodes.clients[i]
+	r.sawOrphan = true
+	r.inject(fault.Fault{Kind: fault.Disconnect, Node: r.plan.Processes[i], Operation: label.StatementOperation})
+	r.drain(r.nodes.standalone(), node)
+	if f == Restart {
+		r.crash(i, true)
+	} else {
+		r.deliver(i)
 	}
 }
 

@@ -42,6 +42,9 @@ func (x *execution) callAdvisory(function string, key []any) (any, error) {
 
 func (x *execution) applyAdvisory(function string, key []any) (_ any, err error) {
 	const void, no, yes = "", int64(0), int64(1)
+	if err := x.checkAdvisoryKey(key); err != nil {
+		return nil, err
+	}
 	for i, part := range key {
 		if key[i], err = convert(part, sqlplan.Integer); err != nil {
 			return nil, &sqlplan.Error{Message: "an advisory lock needs an integer key; write " + function + "(hashtext(?))", Invalid: true}

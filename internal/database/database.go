@@ -29,6 +29,9 @@ type Options struct {
 	// does not support the statement, rejects one of its values, or would match or sort rows differently from SQLite.
 	// See [Step.Dialect].
 	SQLite bool
+	// Strict refuses what the model can run but PostgreSQL rejects: SQLite's spellings, operands of the wrong type and
+	// integers that are too large for their column. It excludes SQLite.
+	Strict bool
 	// SQLiteOnly runs the statement as SQLite would, with its locking and errors, and overrides the other options. It
 	// must be the same for all statements of an engine.
 	SQLiteOnly bool

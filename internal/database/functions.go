@@ -56,6 +56,10 @@ var functions = map[string]function{
 		}
 		return a[0], nil
 	})},
+	sqlplan.RangeFunction: {2, 2, func(x *execution, a []any) (any, error) {
+		bits, _ := a[1].(int64)
+		return a[0], x.checkRange(a[0], int(bits))
+	}},
 	sqlplan.ScalarFunction: {2, 2, func(_ *execution, a []any) (any, error) {
 		if count, _ := a[1].(int64); count > 1 {
 			return nil, errMultipleRows

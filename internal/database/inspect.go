@@ -49,10 +49,11 @@ func (e *Engine) RowCount() int { return len(e.latestRows()) }
 func (e *Engine) clientsWhere(match func(*session) bool) (all []int64) {
 	for _, s := range e.sessions {
 		if match(s) {
-			all = append(all, s.client)
+			all = append(all, ClientOf(s.client))
 		}
 	}
-	return all
+	slices.Sort(all)
+	return slices.Compact(all) // a client may also have an orphan
 }
 
 // ClientsInTransaction returns the clients that are in an explicit transaction.
@@ -86,7 +87,7 @@ func (e *Engine) Locks() map[string][]int64 {
 		for _, req := range slices.Concat(s.locks, s.advisory) {
 			if req.isQueued() && req.isSignificant() {
 				name := e.resourceName(req.resource)
-				locks[name] = slices.Compact(append(locks[name], s.client))
+				locks[name] = slices.Compact(append(locks[name], ClientOf(s.client)))
 			}
 		}
 	}

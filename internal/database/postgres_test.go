@@ -145,6 +145,8 @@ func TestEngineMatchesPostgres(t *testing.T) {
 	t.Run("random", func(t *testing.T) { testRandom(t, server) })
 	t.Run("table-lease", func(t *testing.T) { testLeaseRecipe(t, server) })
 	t.Run("writes under table-connection", func(t *testing.T) { testWritesUnderLock(t, server) })
+	t.Run("strict", func(t *testing.T) { testStrictStatements(t, server) })
+	t.Run("orphan", func(t *testing.T) { testOrphan(t, server) })
 	t.Run("restart", func(t *testing.T) {
 		p := newComparison(t, server, defaultTable)
 		for _, s := range []string{"INSERT INTO locks (name) VALUES ('x')", "BEGIN", "INSERT INTO locks (name) VALUES ('y')", "SELECT pg_advisory_lock(1)"} {

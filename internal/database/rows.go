@@ -64,10 +64,13 @@ func (e *Engine) subject(r *row) string {
 }
 
 // newRow returns a row version with the values converted to the types of their columns.
-func (e *Engine) newRow(id int64, values []any) (_ *row, err error) {
-	r := &row{id: id, values: make([]any, len(e.table.Columns))}
-	for i, c := range e.table.Columns {
+func (x *execution) newRow(id int64, values []any) (_ *row, err error) {
+	r := &row{id: id, values: make([]any, len(x.table.Columns))}
+	for i, c := range x.table.Columns {
 		if r.values[i], err = convert(values[i], c.Type); err != nil {
+			return nil, err
+		}
+		if err := x.checkRange(r.values[i], c.Bits); err != nil {
 			return nil, err
 		}
 		if text, _ := r.values[i].(string); c.Length > 0 && utf8.RuneCountInString(text) > c.Length {
@@ -77,7 +80,7 @@ func (e *Engine) newRow(id int64, values []any) (_ *row, err error) {
 			return nil, errNotNull
 		}
 	}
-	r.keys = e.uniqueKeys(r.values)
+	r.keys = x.uniqueKeys(r.values)
 	return r, nil
 }
 

@@ -112,6 +112,9 @@ func (x *execution) start() error {
 	if err := x.checkTxStatus(); err != nil {
 		return err
 	}
+	if err := x.checkStrict(); err != nil {
+		return err
+	}
 	if mode := x.tableMode(); mode != sqlplan.NoLock {
 		if err := x.lock(lockRequest{mode: mode}, !x.plan.NoWait); err != nil {
 			return err

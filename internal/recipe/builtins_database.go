@@ -37,7 +37,10 @@ func execSQL(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 		return nil, err
 	}
 	s := database.Statement{Text: string(a.get(0).(starlark.String))}
-	s.NoWait, s.Stepwise, s.SQLite = a.get(2) == starlark.False, l.probesLocks(), !l.recipe.needsPostgres
+	s.NoWait = a.get(2) == starlark.False
+	s.Stepwise = l.probesLocks()
+	s.SQLite = !l.recipe.isForPostgres()
+	s.Strict = l.recipe.Dialect() == PostgreSQL
 	s.SQLiteOnly = l.recipe.Dialect() == SQLite
 	for _, v := range a.rest() {
 		value, err := toSQL(v)
@@ -70,6 +73,9 @@ func execSQL(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	}
 	return starlark.NewList(rows), nil
 }
+
+// isForPostgres reports whether the recipe says or shows that it was written for PostgreSQL.
+func (r *Recipe) isForPostgres() bool { return r.needsPostgres || r.Dialect() == PostgreSQL }
 
 // needsPostgres reports whether the file uses the "catch" built-in or contains SQL that only PostgreSQL accepts. Such a
 // file cannot have been written for SQLite.
@@ -198,7 +204,7 @@ func sqlOperands(t *starlark.Thread, op syntax.Token, x, y starlark.Value) (_, _
 		return x, y, nil
 	}
 	l := taskOf(t).lock
-	if l == nil || l.place.Database == nil || !l.recipe.needsPostgres || is[*starlark.Dict](y) {
+	if l == nil || l.place.Database == nil || !l.recipe.isForPostgres() || is[*starlark.Dict](y) {
 		return x, y, nil
 	}
 	if err := chargeSteps(t, deepSize(x, maxSteps, 0)+deepSize(y, maxSteps, 0)); err != nil {

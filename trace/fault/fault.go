@@ -29,6 +29,7 @@ type Fault struct {
 	By   time.Duration // added one-way latency for Delay; offset for JumpClock
 
 	// Operation limits DropReply to the next request of one of the [Operations]. "" means the next request of any kind.
+	// For Disconnect, "statement" means that a SQL write that waits for a lock outlives the connection.
 	Operation string
 }
 
@@ -94,6 +95,10 @@ func Read(line string) (Fault, error) {
 			} else if isPath := strings.HasPrefix(node, "/"); !isPath { // a path may contain any word
 				return f, fmt.Errorf("%s: unknown operation %q; available operations: %s", line, op, strings.Join(Operations(), ", "))
 			}
+		}
+		if node, ok := strings.CutSuffix(f.Node, " for statement"); ok && f.Kind == Disconnect {
+			f.Node = node
+			f.Operation = "statement"
 		}
 		if node, peer, ok := strings.CutLast(f.Node, " from "); ok && f.Kind.OnLink() {
 			f.Node, f.Peer = node, peer

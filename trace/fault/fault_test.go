@@ -12,6 +12,7 @@ func TestRead(t *testing.T) {
 		{Kind: DropReply, Node: "/my lock/by me"},
 		{Kind: DropReply, Node: "/lock for jobs"},
 		{Kind: DropReply, Node: "c1", Peer: "zk2", Operation: "create"},
+		{Kind: Disconnect, Node: "c1", Operation: "statement"},
 		{Kind: Delay, Node: "c1", Peer: "zk2", By: 50 * time.Millisecond},
 		{Kind: JumpClock, Node: "c1", By: -time.Hour},
 	} {

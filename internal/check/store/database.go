@@ -66,11 +66,34 @@ func (s *State) InTransaction(session int32) bool {
 	return ok && slices.Contains(db.engine.ClientsInTransaction(), int64(session))
 }
 
+// CanOrphan reports whether a session has a waiting SQL statement that could take effect after its connection closes.
+func (s *State) CanOrphan(session int32) bool {
+	db, ok := s.server.(*sqlServer)
+	return ok && db.engine.CanOrphan(int64(session))
+}
+
+// ReadyOrphan returns the session of a SQL statement that has outlived its connection and can continue, and whether
+// there is one.
+func (s *State) ReadyOrphan() (int32, bool) {
+	db, ok := s.server.(*sqlServer)
+	if !ok {
+		return 0, false
+	}
+	id, ready := db.engine.ReadyOrphan()
+	return int32(database.ClientOf(id)), ready
+}
+
 func (s *sqlServer) apply(op Op, from *State, e *Effect) {
 	var step database.Step
 	switch session, wait := int64(op.Session), from.Wait(op.Session); op.Kind {
 	case Disconnect, EndSession:
 		s.engine.Disconnect(session)
+	case Orphan:
+		s.engine.Orphan(session)
+	case ResumeOrphan:
+		id, _ := s.engine.ReadyOrphan()
+		step = s.engine.ResumeOrphan(id, from.now)
+		step.Done = false // there is no connection for a reply
 	case Failover:
 		s.engine.Restart()
 	case Cancel:

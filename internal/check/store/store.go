@@ -83,17 +83,19 @@ const AllSessions = -1
 type OpKind uint8
 
 const (
-	Serve      OpKind = iota // the server executes Request for Session
-	ServeLate                // like Serve, but with every remaining TTL capped at Arg milliseconds
-	Disconnect               // the connection of Session closes
-	EndSession               // the connection closes and the session ends
-	Remove                   // the record with index Arg expires or is deleted
-	Advance                  // the clock advances by Arg milliseconds; remaining TTLs are unchanged
-	Failover                 // the server restarts with only its durable data
-	TimeOut                  // the blocking pop or blocked statement of Session times out
-	Cancel                   // Session cancels its blocked statement
-	Touch                    // the znode with index Arg is written with the data that it has
-	Replace                  // the znode with index Arg is deleted and created again, without data
+	Serve        OpKind = iota // the server executes Request for Session
+	ServeLate                  // like Serve, but with every remaining TTL capped at Arg milliseconds
+	Disconnect                 // the connection of Session closes
+	EndSession                 // the connection closes and the session ends
+	Remove                     // the record with index Arg expires or is deleted
+	Advance                    // the clock advances by Arg milliseconds; remaining TTLs are unchanged
+	Failover                   // the server restarts with only its durable data
+	TimeOut                    // the blocking pop or blocked statement of Session times out
+	Cancel                     // Session cancels its blocked statement
+	Touch                      // the znode with index Arg is written with the data that it has
+	Replace                    // the znode with index Arg is deleted and created again, without data
+	Orphan                     // the connection of Session closes, and its waiting SQL statement lives on
+	ResumeOrphan               // the statement that [State.ReadyOrphan] reports continues
 )
 
 // Op is a server transition.

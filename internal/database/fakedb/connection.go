@@ -154,6 +154,7 @@ func (s *Server) deferReplies(p sim.Handle, c *connection) {
 // schedule sets a timer for each connection whose first pending statement can continue or has been canceled, unless the
 // connection already has one.
 func (s *Server) schedule(p sim.Handle) {
+	s.scheduleOrphans(p)
 	for i := range s.connections {
 		if c := &s.connections[i]; len(c.pending) > 0 && !c.scheduled && (c.pending[0].canceled || !s.Blocks(c.Peer)) {
 			s.lastTimerID++
@@ -169,7 +170,7 @@ func (s *Server) fireStatementTimer(p sim.Handle, c *connection, kind int32) {
 	if kind != timerResume && w == nil || kind == timerDeadlock && !w.Deadlock {
 		return
 	}
-	p.SetCause(p.EventWithCause(c.pending[0].arrival, trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: trace.WorkInfo{Kind: trace.Resumes, About: c.Peer}}))
+	recordResumption(p, c.pending[0].arrival, c.Peer)
 	switch kind {
 	case timerResume:
 		s.reportStep(p, c, s.step(p, c))
@@ -181,9 +182,18 @@ func (s *Server) fireStatementTimer(p sim.Handle, c *connection, kind int32) {
 	s.schedule(p)
 }
 
+// recordResumption records that the server continues a client's statement, which arrived in the given event.
+func recordResumption(p sim.Handle, arrival int, client trace.Node) {
+	work := trace.WorkInfo{Kind: trace.Resumes, About: client}
+	p.SetCause(p.EventWithCause(arrival, trace.Event{Kind: trace.Work, Peer: trace.NoNode, Work: work}))
+}
+
 // Working reports to the simulator whether a statement other than a retry or renewal is scheduled to
 // continue.
 func (s *Server) Working() bool {
+	if _, ready := s.engine.ReadyOrphan(); ready {
+		return true
+	}
 	return slices.ContainsFunc(s.connections, func(c connection) bool { return c.scheduled && !c.pending[0].repeated })
 }
 
@@ -192,6 +202,9 @@ func (s *Server) Blocks(client trace.Node) bool { return s.engine.Blocked(int64(
 
 // BlockedClient returns the client whose statement the timer t continues or ends, or NoNode if there is none.
 func (s *Server) BlockedClient(t sim.Timer) trace.Node {
+	if o := s.orphanOf(t); o != nil {
+		return o.client()
+	}
 	for _, c := range s.connections {
 		if t.Kind != timerExpire && t.Arg == c.timerID {
 			return c.Peer

@@ -18,7 +18,8 @@ import (
 type Server struct {
 	engine      *database.Engine
 	connections []connection // open connections, oldest first
-	lastTimerID int64        // ID most recently assigned to a statement's timers
+	orphans     []orphan
+	lastTimerID int64 // ID most recently assigned to a statement's timers
 	// statementClock is the earliest time read by the statement that ran last, in milliseconds. It is 0 if that
 	// statement has not read the time.
 	statementClock int64
@@ -38,7 +39,9 @@ func NewServer(table string) (*Server, error) {
 // Start starts or restarts the server. Committed data is kept.
 func (s *Server) Start(p sim.Handle) {
 	s.engine.Restart()
-	s.connections, s.nextExpiry = nil, 0
+	s.connections = nil
+	s.orphans = nil
+	s.nextExpiry = 0
 	p.Trace().SetServerRole(p.Node(), trace.ServerRole{Kind: trace.Database, Of: trace.NoNode})
 	s.updateTrace(p, true)
 }
@@ -53,6 +56,8 @@ const (
 	timerResume
 	timerDeadlock
 	timerTimeout
+	timerOrphan
+	timerOrphanTimeout
 )
 
 var timerPurposes = [...]string{
@@ -60,11 +65,16 @@ var timerPurposes = [...]string{
 	timerResume:   label.ResumeTimer,
 	timerDeadlock: label.DeadlockTimer,
 	timerTimeout:  label.BlockTimer,
+
+	timerOrphan:        label.OrphanTimer,
+	timerOrphanTimeout: label.OrphanTimeoutTimer,
 }
 
 // Fire handles a timer that continues or ends a statement, or that marks the expiry of a row.
 func (s *Server) Fire(p sim.Handle, t sim.Timer) {
-	if c := s.connection(s.BlockedClient(t)); c != nil {
+	if o := s.orphanOf(t); o != nil {
+		s.fireOrphanTimer(p, o, t.Kind)
+	} else if c := s.connection(s.BlockedClient(t)); c != nil {
 		s.fireStatementTimer(p, c, t.Kind)
 	} else if s.TimerLabel(t) != sim.Stale {
 		s.ClockMoved(p)

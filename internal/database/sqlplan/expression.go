@@ -11,6 +11,7 @@ const (
 	CastFunction    = "lockstep_cast"    // takes a value and a Type, and applies Type.Convert
 	DivisorFunction = "lockstep_divisor" // returns its argument, or fails if that is zero
 	IntegerFunction = "lockstep_whole"   // returns its argument, or fails if that has a fraction
+	RangeFunction   = "lockstep_range"   // takes an integer and a number of bits; returns the integer, or may fail if it needs more
 	ScalarFunction  = "lockstep_single"  // takes a value and a row count; returns the value, or fails if the count exceeds 1
 )
 
@@ -128,7 +129,11 @@ func cast(value Query, to Type) Query {
 }
 
 func castTo(value Query, typeName *Query) (Query, error) {
+	bits := integerBits(typeName.get(0))
 	to, length, err := typeName.takeType()
+	if bits > 0 {
+		value = call(RangeFunction, cast(value, to), sql(fmt.Sprint(bits)))
+	}
 	if length > 0 {
 		return call("substr", cast(value, to), sql(fmt.Sprint("1, ", length))), err
 	}
@@ -210,6 +215,8 @@ func (t *Table) inferTypes(q Query) (out Query) {
 			}
 			v.inner = commaSeparated(items)
 		case v.kind != text && v.kind != parameter: // the token has a type of its own
+		case v.isInterval: // a string without a unit is in seconds
+			to = Interval
 		case before.isConcatenation(), after.isConcatenation(): // the value stays text
 		case before.is(arithmeticOperators) || after.is(arithmeticOperators):
 			to = Operand

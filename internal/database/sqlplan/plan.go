@@ -72,10 +72,26 @@ type Plan struct {
 	UsesRowID     bool
 	SortedColumns []int // indexes of the columns in which a NULL would sort differently in SQLite
 
+	// Rejection is the reason why PostgreSQL rejects the statement or its table, although the model can run it. It is
+	// nil if no such reason is known.
+	Rejection      *Error
+	intervalValues []int
+
 	Name    string // name of a savepoint or setting
 	Local   bool   // the setting ends with the transaction
 	Timeout int64  // new value of the setting, in milliseconds
 }
+
+// MayWrite reports whether the statement can change the table.
+func (p *Plan) MayWrite() bool {
+	if p.Kind == Verbatim {
+		return p.TableLock == Exclusive
+	}
+	return p.Kind.Writes()
+}
+
+// TakesInterval reports whether PostgreSQL reads the value with the given index as an interval.
+func (p *Plan) TakesInterval(value int) bool { return slices.Contains(p.intervalValues, value) }
 
 // HandlesConflictOn reports whether an INSERT's conflict action applies to the unique key with the given index. An
 // action that names no key applies to all of them.
@@ -113,6 +129,10 @@ func (t *Table) Plan(statement string) (*Plan, error) {
 		return nil, &Error{Message: fmt.Sprintf("more than %d table references", maxTables)}
 	}
 	p := &Plan{NumValues: values, Arbiter: -1, SortedColumns: t.sortedColumns(q)}
+	checker := typeChecker{table: t}
+	checker.checkStatement(q)
+	p.Rejection = cmp.Or(t.rejection, checker.err)
+	p.intervalValues = checker.intervalValues
 	if !q[0].is("WITH|" + verbs) {
 		return p, p.planControl(q, t)
 	}

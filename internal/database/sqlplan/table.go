@@ -20,6 +20,8 @@ type Table struct {
 	Keys    [][]int // column indexes of each unique key, starting with the primary key
 
 	definitions []Query
+	foldedNames map[string]string // the table's and the columns' names as PostgreSQL stores them, by their lower case
+	rejection   *Error            // the reason why PostgreSQL rejects the definition, or nil
 }
 
 // Column holds the name, type and options that a table definition declares for one column.
@@ -27,6 +29,7 @@ type Column struct {
 	Name    string
 	Type    Type
 	Length  int  // the maximum number of characters, or 0
+	Bits    int  // the size of an integer type that has fewer than 64 bits, or 0
 	Primary bool // the column is part of the primary key
 	Serial  bool // an omitted value is taken from a sequence
 	// AutoIncrement is set if the column is declared AUTOINCREMENT. As in SQLite, a new row then gets its number and is
@@ -40,11 +43,14 @@ type Column struct {
 // HasName reports whether a name refers to the column.
 func (c Column) HasName(name string) bool { return strings.EqualFold(c.Name, name) }
 
-const columnConstraints = "CONSTRAINT|PRIMARY|NOT|NULL|UNIQUE|CHECK|DEFAULT"
+const (
+	columnConstraints = "CONSTRAINT|PRIMARY|NOT|NULL|UNIQUE|CHECK|DEFAULT"
+	tableConstraints  = "CONSTRAINT|PRIMARY|UNIQUE|CHECK"
+)
 
 // ParseTable parses a table definition, with or without the leading CREATE TABLE.
 func ParseTable(definition string) (*Table, error) {
-	t := &Table{}
+	t := &Table{foldedNames: map[string]string{}}
 	if definition == "" {
 		return t, nil
 	}
@@ -58,6 +64,8 @@ func ParseTable(definition string) (*Table, error) {
 	if err := rejectAnywhere(q, unsupportedDefinitions...); err != nil {
 		return nil, err
 	}
+	checker := typeChecker{table: t}
+	checker.checkSpellings(q)
 	q.take("CREATE TABLE")
 	q.take("IF NOT EXISTS")
 	q.take("public .")
@@ -72,11 +80,15 @@ func ParseTable(definition string) (*Table, error) {
 	t.Name = q[0].unquoted()
 	var constraints []Query
 	for _, item := range q[1].inner.splitCommas() {
-		if item.get(0).is("CONSTRAINT|PRIMARY|UNIQUE|CHECK") {
+		if item.get(0).is(tableConstraints) {
 			constraints = append(constraints, item)
 		} else if err := t.addColumn(item); err != nil {
 			return nil, err
 		}
+	}
+	checker.checkDefinition(q[0], q[1].inner.splitCommas())
+	if checker.err != nil {
+		t.rejection = &Error{Message: "in the table definition, " + checker.err.Message, Invalid: true}
 	}
 	for _, c := range constraints {
 		if c.has("PRIMARY|UNIQUE") {
@@ -105,6 +117,7 @@ func (t *Table) addColumn(q Query) (err error) {
 	q = q[1:]
 	c := Column{
 		Name:          name.unquoted(),
+		Bits:          integerBits(q.get(0)),
 		RowID:         q.get(0).is("INTEGER") && q.has("PRIMARY"),
 		AutoIncrement: q.has("AUTOINCREMENT"),
 		defaultExpr:   sql("NULL"),
@@ -122,6 +135,7 @@ func (t *Table) addColumn(q Query) (err error) {
 	if len(q) > 0 && !q[0].is(columnConstraints) {
 		return q[0].unsupported("the column option "+q[0].text, "use PRIMARY KEY, UNIQUE, NOT NULL, DEFAULT or CHECK")
 	}
+	(&typeChecker{table: t}).typeOf(q.defaultClause()) // marks the intervals for the translation
 	if q, err = t.translate(q); err != nil {
 		return err
 	}
@@ -136,6 +150,15 @@ func (t *Table) addColumn(q Query) (err error) {
 		t.addKey([]int{len(t.Columns) - 1}, q.has("PRIMARY"))
 	}
 	return nil
+}
+
+// defaultClause returns the expression after DEFAULT in a column's definition, or nil if there is none.
+func (q Query) defaultClause() Query {
+	i := q.find("DEFAULT _")
+	if i == len(q) {
+		return nil
+	}
+	return q[i+1 : i+2+q[i+2:].find(columnConstraints)]
 }
 
 func (t *Table) addKey(key []int, primary bool) {

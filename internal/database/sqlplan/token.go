@@ -68,6 +68,8 @@ type token struct {
 	text   string
 	offset int
 	inner  Query // contents of a group
+
+	isInterval bool // PostgreSQL reads this string or placeholder as an interval; set by typeChecker
 }
 
 // Query is a sequence of tokens, each with its position in the original statement.

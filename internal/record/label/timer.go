@@ -17,4 +17,10 @@ const (
 	BlockTimer    = "block"    // a blocked request times out
 	ResumeTimer   = "resume"   // the database continues a statement
 	DeadlockTimer = "deadlock" // the database checks a waiting statement for a deadlock
+
+	OrphanTimer        = "orphan" // the database continues a statement that has outlived its connection
+	OrphanTimeoutTimer = "abort"  // such a statement times out
 )
+
+// StatementOperation is the operation of a disconnect fault that a client's waiting SQL statement outlives.
+const StatementOperation = "statement"
