@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
 	"math"
 	"slices"
@@ -93,10 +94,14 @@ func parseHeader(line []byte, version int) (*header, error) {
 // checkStrings returns an error if a string in the JSON line contains unprintable characters.
 func checkStrings(line []byte) error {
 	d := json.NewDecoder(bytes.NewReader(line))
+	d.UseNumber() // a valid number, such as 1e999, need not fit a float64
 	for {
 		token, err := d.Token()
+		if err == io.EOF {
+			return nil
+		}
 		if err != nil {
-			return nil // end of input; the line is already known to be valid JSON
+			return &Error{headerLocation, err.Error(), "a JSON header"}
 		}
 		if text, ok := token.(string); ok && hasUnprintable(text) {
 			return &Error{headerLocation, "invalid string " + quote(text), "no control characters"}

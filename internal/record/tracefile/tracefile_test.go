@@ -279,6 +279,7 @@ func TestReadInvalidFiles(t *testing.T) {
 		"unknown role":    {[]byte(strings.Replace(lines, `"server"`, `"observer"`, 1)), `line 2: unknown node role "observer"; expected process or server`},
 		"duplicate node":  {[]byte(strings.Replace(lines, `"c2"`, `"c1"`, 1)), `line 2: duplicate node "c1"; expected unique names`},
 		"escape code":     {[]byte(strings.Replace(lines, `"c2"`, `"\u001b[2J"`, 1)), `line 2: invalid string "\x1b[2J"; expected no control characters`},
+		"huge number":     {[]byte(strings.Replace(lines, `"c2"`, `"c2","x":1e999,"y":"\u001b[2J"`, 1)), `line 2: invalid string "\x1b[2J"; expected no control characters`},
 		"bidi control":    {[]byte(strings.Replace(lines, `"c2"`, `"c\u202e2"`, 1)), `line 2: invalid string "c\u202e2"; expected no control characters`},
 		"no events":       {[]byte(lines), fmt.Sprintf("byte %d: unexpected end of file; expected more compressed events", len(lines))},
 		"no gzip":         {[]byte(lines + "0123456789"), fmt.Sprintf("byte %d: corrupt data (gzip: invalid header); expected gzip-compressed events", len(lines))},
