@@ -1,7 +1,6 @@
 package recipe
 
 import (
-	"iter"
 	"reflect"
 
 	"go.starlark.net/starlark"
@@ -51,6 +50,12 @@ const maxValueDepth = 1000
 // deepSize returns the size in steps of v and everything it contains. It stops early, with a result greater than limit,
 // if v is too large or too deeply nested.
 func deepSize(v starlark.Value, limit, depth int) int {
+	return visitingSize(v, limit, depth, func(starlark.Value) {})
+}
+
+// visitingSize is like deepSize, and calls visit for v and for everything it contains.
+func visitingSize(v starlark.Value, limit, depth int, visit func(starlark.Value)) int {
+	visit(v)
 	if names, ok := v.(*childNames); ok {
 		if names.items == nil {
 			return 1 + len(names.list)
@@ -66,13 +71,13 @@ func deepSize(v starlark.Value, limit, depth int) int {
 		return limit + 1
 	}
 	for elem := range starlark.Elements(inner) {
-		n += deepSize(elem, limit-n, depth+1)
+		n += visitingSize(elem, limit-n, depth+1, visit)
 		if n > limit {
 			return n
 		}
 		if d, ok := v.(*starlark.Dict); ok {
 			value, _, _ := d.Get(elem)
-			n += deepSize(value, limit-n, depth+1)
+			n += visitingSize(value, limit-n, depth+1, visit)
 			if n > limit {
 				return n
 			}
@@ -98,37 +103,6 @@ func shallowSize(v starlark.Value) int {
 		return 1 + v.Len()
 	}
 	return 1
-}
-
-// retainedSize returns the size in steps of the client's variables.
-func (l *Lock) retainedSize(t *starlark.Thread) int {
-	n := 0
-	for v := range l.variables(t) {
-		n += deepSize(v, maxSteps-n, 0)
-		if n > maxSteps {
-			break
-		}
-	}
-	return n
-}
-
-// variables yields the values of the fields of "my", and of the local variables on the thread's call stack.
-func (l *Lock) variables(t *starlark.Thread) iter.Seq[starlark.Value] {
-	return func(yield func(starlark.Value) bool) {
-		for _, f := range l.vars.fields {
-			if !yield(f.value) {
-				return
-			}
-		}
-		for i := range t.CallStackDepth() {
-			f := t.DebugFrame(i)
-			for j := range f.NumLocals() {
-				if _, v := f.Local(j); v != nil && !yield(v) {
-					return
-				}
-			}
-		}
-	}
 }
 
 // guards holds the guarded versions of Starlark's own functions, and the functions that replace operators. The names of
