@@ -117,3 +117,36 @@ func TestWrongNodesStopTheWorld(t *testing.T) {
 		w.Close()
 	}
 }
+
+func TestBlockedDeferredCallHidesNoPanic(t *testing.T) {
+	for _, crashes := range []bool{false, true} {
+		s := newFixture(t, 6*time.Second, func(p *fakezk.Process, _ func(string, ...any)) {
+			_, _, watch, _ := p.ZK().ExistsW("/never")
+			defer p.Wait(watch)
+			panic("out of luck")
+		})
+		err := s.RunFor(t.Context(), time.Minute)
+		if crashes {
+			s.Inject(fault.Fault{Kind: fault.Crash, Node: "a"})
+			err = s.RunFor(t.Context(), time.Minute)
+		}
+		for _, want := range []string{"a, at ", "still blocked after a panic", "mistakes_test.go:"} {
+			if !strings.Contains(fmt.Sprint(err), want) {
+				t.Errorf("crashes=%v: the error lacks %q: %v", crashes, want, err)
+			}
+		}
+	}
+}
+
+func TestRecoveredPanicIsNoError(t *testing.T) {
+	s := newFixture(t, 6*time.Second, func(p *fakezk.Process, _ func(string, ...any)) {
+		panicText(func() {
+			defer sleep(p, time.Second)
+			panic("out of luck")
+		})
+		sleep(p, time.Hour)
+	})
+	if err := s.RunFor(t.Context(), time.Minute); err != nil {
+		t.Error(err)
+	}
+}

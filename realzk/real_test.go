@@ -39,6 +39,7 @@ func TestRealStandaloneServer(t *testing.T) {
 	t.Run("interrupted", func(t *testing.T) { testContextCanceled(t, addrs) })
 	t.Run("counts", func(t *testing.T) { testRequestCounts(t, addrs) })
 	t.Run("panic", func(t *testing.T) { retryIfStalled(t, addrs, testPanic) })
+	t.Run("panic with a blocked deferred call", func(t *testing.T) { testBlockedPanic(t, addrs) })
 	t.Run("panic before close", func(t *testing.T) { testPanicBeforeClose(t, addrs) })
 	t.Run("parallel", func(t *testing.T) {
 		t.Run("client", func(t *testing.T) {

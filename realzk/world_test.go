@@ -197,6 +197,25 @@ func testPanic(t testing.TB, addrs []string) {
 	}
 }
 
+// A deferred call that waits forever does not hide a panic.
+func testBlockedPanic(t testing.TB, addrs []string) {
+	w, err := realzk.New(t.Context(), realzk.Config{Servers: addrs, Processes: clientNames(1), Timeout: timeout, Tick: tick,
+		Program: func(p *realzk.Process) {
+			_, _, watch, _ := p.ZK().ExistsW("/never")
+			defer p.Wait(watch)
+			panic("out of luck")
+		}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = w.Start("c1")
+	for ctx := tier.WaitContext(t); err == nil; {
+		err = w.RunFor(ctx, 10*time.Millisecond)
+	}
+	wantErrorContains(t, err, "c1, at ", "still blocked after a panic", "world_test.go:")
+	wantErrorContains(t, w.Close(), "still blocked after a panic")
+}
+
 // Close returns a panic that the test would otherwise never see.
 func testPanicBeforeClose(t testing.TB, addrs []string) {
 	w, err := realzk.New(t.Context(), realzk.Config{Servers: addrs, Processes: clientNames(1), Timeout: timeout, Tick: tick,

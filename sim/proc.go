@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -49,6 +50,8 @@ type Proc struct {
 
 	program Program
 	failure string // message of the program's first failure, or ""
+
+	skipsPanicChecks bool // see SkipPanicChecks
 }
 
 // A taskAnswer is an answer addressed to a task.
@@ -85,7 +88,7 @@ func (p *Proc) Start(h Handle) {
 	p.close()
 	// Keep the connection counter, so that messages in flight to the previous incarnation are not mistaken for new
 	// ones.
-	*p = Proc{program: p.program, lib: p.lib, Handle: h, lastConn: p.lastConn}
+	*p = Proc{program: p.program, lib: p.lib, Handle: h, lastConn: p.lastConn, skipsPanicChecks: p.skipsPanicChecks}
 	p.runtime = newRuntime(p)
 	p.tasks, p.ready = p.tasksBuf[:], p.readyBuf[:0]
 	p.lib.Start(p)
@@ -199,7 +202,12 @@ func (p *Proc) run() {
 func (p *Proc) halt(err error) {
 	text, _, _ := strings.Cut(err.Error(), "\n")
 	p.fail(text)
-	p.world.err = fmt.Errorf("%s, at %v s: %w", p.Trace().Name(p.Node()), p.Now(), err)
+	p.world.err = p.withOrigin(err)
+}
+
+// withOrigin adds the name of the process and the time to an error.
+func (p *Proc) withOrigin(err error) error {
+	return fmt.Errorf("%s, at %v s: %w", p.Trace().Name(p.Node()), p.Now(), err)
 }
 
 // fail marks the process as failed in the trace. Only the first failure is recorded.
@@ -226,6 +234,7 @@ func (noLibrary) Call(_ *Proc, _ int, request any) {
 // close stops the coroutines. Calls that the program makes while it unwinds have no effect.
 func (p *Proc) close() {
 	if p.runtime != nil {
+		p.world.err = cmp.Or(p.world.err, p.unfinishedPanic()) // unwinding the task discards its panic
 		p.runtime.close()
 		p.runtime = nil
 	}

@@ -39,6 +39,8 @@ type coroutine struct {
 	wait      waitRequest // reused for each wait
 	largeList []*Source   // storage for lists that do not fit in smallList
 	stop      func()
+
+	unfinishedPanic error // set while the task is blocked in a deferred call after a panic
 }
 
 func newRuntime(p *Proc) *Runtime {
@@ -53,6 +55,9 @@ func newRuntime(p *Proc) *Runtime {
 func (r *Runtime) addTask(co *coroutine, code func()) {
 	co.next, co.stop = iter.Pull(func(yield func(taskRequest) bool) {
 		co.yield = yield
+		if !r.proc.skipsPanicChecks {
+			co.yield = r.withPanicCheck(co, yield)
+		}
 		defer r.recoverTask()
 		code()
 	})

@@ -26,3 +26,52 @@ func (r *Runtime) recoverTask() {
 	}
 	r.panicErr = termtext.PanicError(value)
 }
+
+// SkipPanicChecks makes the calls of a program faster if it has no deferred calls that block. Otherwise, each call inspects its
+// task's stack, so that such a call cannot hide a panic. It must be called before the process starts.
+func (p *Proc) SkipPanicChecks() *Proc {
+	p.skipsPanicChecks = true
+	return p
+}
+
+// withPanicCheck returns a yield function that first notes whether the task is panicking.
+func (r *Runtime) withPanicCheck(co *coroutine, yield func(taskRequest) bool) func(taskRequest) bool {
+	return func(req taskRequest) bool {
+		co.unfinishedPanic = termtext.UnfinishedPanic()
+		if co.unfinishedPanic != nil {
+			r.proc.world.hasSeenPanic = true
+		}
+		isResumed := yield(req)
+		co.unfinishedPanic = nil
+		return isResumed
+	}
+}
+
+// unfinishedPanic returns an error if a task has panicked, and is blocked in a deferred call.
+func (p *Proc) unfinishedPanic() error {
+	if p.runtime == nil || !p.world.hasSeenPanic {
+		return nil
+	}
+	for _, co := range p.runtime.tasks {
+		if co.unfinishedPanic != nil {
+			return p.withOrigin(co.unfinishedPanic)
+		}
+	}
+	return nil
+}
+
+// errOrUnfinishedPanic returns the error that stopped the world, or else a panic that a deferred call holds up. Such a panic
+// does not stop the world, because the call may yet return, and the panic's value is then known.
+func (w *World) errOrUnfinishedPanic() error {
+	if w.err != nil || !w.hasSeenPanic {
+		return w.err
+	}
+	for i := range w.nodes {
+		if p, ok := w.nodes[i].node.(*Proc); ok {
+			if err := p.unfinishedPanic(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -28,6 +28,8 @@ type World struct {
 
 	sources slab.Of[Source] // allocates the sources of all processes
 	stats   loopStats       // loop_detection.go
+
+	hasSeenPanic bool // a task has made a call while panicking; runtime_panic.go
 }
 
 // currentStep describes the step that a world is taking.
@@ -80,7 +82,7 @@ func (w *World) RunFor(ctx context.Context, d time.Duration) error {
 	for steps := 0; ; steps++ {
 		if due, ok := w.NextAt(); !ok || due > end {
 			w.Advance(end)
-			return w.err
+			return w.errOrUnfinishedPanic()
 		}
 		if steps&0xfff == 0 && ctx.Err() != nil {
 			return ctx.Err()

@@ -21,7 +21,7 @@ var database = &Descriptor{
 		run := func(p *fakedb.Process) {
 			c.Program(&Client{p.Env, wiring.Target{Database: p.Database()}, resourceNode})
 		}
-		return fakedb.NewProcess(run, servers[0], c.RequestTimeout)
+		return fakedb.NewProcess(run, servers[0], c.RequestTimeout).SkipPanicChecks()
 	},
 	Timing: leaseTiming, populate: populateDatabase,
 }

@@ -29,7 +29,7 @@ func newRedisDescriptor(topology Topology, servers int, requestTimeout time.Dura
 
 func newRedisClient(c *Config, masters, sentinels []trace.Node, resourceNode trace.Node) *sim.Proc {
 	run := func(p *fakeredis.Process) { c.Program(&Client{p.Env, wiring.Target{Redis: p.Redis()}, resourceNode}) }
-	return fakeredis.NewProcess(run, fakeredis.Servers{Masters: masters, Sentinels: sentinels, Patience: c.RequestTimeout})
+	return fakeredis.NewProcess(run, fakeredis.Servers{Masters: masters, Sentinels: sentinels, Patience: c.RequestTimeout}).SkipPanicChecks()
 }
 
 func populateRedis(d *Descriptor, w *sim.World, c *Config) error {

@@ -40,6 +40,8 @@ type Task struct {
 	waits      []*Source // sources awaited during Env.Wait; otherwise nil
 	wakeSource *Source
 	cause      int // number of the trace event that made the task ready, or -1
+
+	unfinishedPanic error // set if the task made its latest call from a deferred function, after a panic
 }
 
 // killSignal is the panic value that unwinds the tasks of a dead process.
@@ -98,10 +100,28 @@ func (p *Process) stopWorld(panicErr error) {
 
 // fail marks the process as failed and halts the run. It returns the reason with the name of the process and the time.
 func (p *Process) fail(reason error) error {
-	err := fmt.Errorf("%s, at %v s: %w", p.Node.Name, p.world.Now(), reason)
+	err := p.withOrigin(reason)
 	p.world.Halt(err)
 	p.setPhase(trace.Failed, trace.Hold{}, story.FirstLine(reason.Error()))
 	return err
+}
+
+// withOrigin adds the name of the process and the time to an error.
+func (p *Process) withOrigin(err error) error {
+	return fmt.Errorf("%s, at %v s: %w", p.Node.Name, p.world.Now(), err)
+}
+
+// unfinishedPanic returns an error if a task has panicked, and is blocked in a deferred call.
+func (p *Process) unfinishedPanic() error {
+	if p == nil || p.Dead {
+		return nil
+	}
+	for _, t := range p.tasks {
+		if t != p.running && t.unfinishedPanic != nil {
+			return p.withOrigin(t.unfinishedPanic)
+		}
+	}
+	return nil
 }
 
 // isSuspended reports whether the tasks must not run, because the process is paused or a program has panicked.
@@ -119,8 +139,12 @@ func (p *Process) setPhase(phase trace.ProcPhase, hold trace.Hold, reason string
 // blocks while the process is suspended, and returns the calling task. If the process is dead, Enter unwinds the task
 // instead. The caller must defer Leave.
 func (p *Process) Enter() *Task {
+	unfinishedPanic := termtext.UnfinishedPanic()
 	p.world.Mu.Lock()
 	t := p.running
+	if t != nil {
+		t.unfinishedPanic = unfinishedPanic
+	}
 	if !p.Dead && t != nil && p.isSuspended() {
 		p.ready = slices.Insert(p.ready, 0, t)
 		p.yield()
@@ -205,6 +229,10 @@ func (p *Process) dispatch() {
 // kill marks the process as dead, cancels its timers and unwinds its tasks. Any call into the process from a deferred
 // function panics again instead of taking effect.
 func (p *Process) kill() {
+	if err := p.unfinishedPanic(); err != nil { // unwinding the task discards its panic
+		p.world.panicErr = cmp.Or(p.world.panicErr, err)
+		p.world.Halt(err)
+	}
 	p.Dead, p.overdue = true, nil
 	for s := range p.timers {
 		p.stopTimer(s)

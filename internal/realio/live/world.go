@@ -141,7 +141,18 @@ func (w *World) orPanic(err error) error {
 	w.Mu.Lock()
 	defer w.Mu.Unlock()
 	w.panicReported = w.panicErr != nil
-	return cmp.Or(w.panicErr, err)
+	return cmp.Or(w.panicErr, err, w.unfinishedPanic())
+}
+
+// unfinishedPanic returns a panic that a deferred call holds up. Such a panic does not stop the world, because the call may yet
+// return, and the panic's value is then known.
+func (w *World) unfinishedPanic() error {
+	for _, n := range w.Clients {
+		if err := n.Process.unfinishedPanic(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 const shutdownTimeout = 5 * time.Second
@@ -152,14 +163,14 @@ func (w *World) Shutdown(disconnect func()) error {
 	w.Flush()
 	w.Mu.Lock()
 	w.Closing = true
-	var unreported error
-	if !w.panicReported {
-		unreported = w.panicErr
-	}
 	for _, n := range w.Clients {
 		if n.Process != nil {
 			n.Process.kill()
 		}
+	}
+	var unreported error
+	if !w.panicReported {
+		unreported = w.panicErr
 	}
 	disconnect()
 	w.Mu.Unlock()

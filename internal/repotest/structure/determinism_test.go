@@ -35,7 +35,7 @@ const allowedImports = `bytes cmp crypto/sha1 embed encoding/base64 encoding/bin
 var allowedNames = map[string]string{
 	"context":                         "Background CancelFunc Canceled Context DeadlineExceeded",
 	"hash/maphash":                    "String",
-	"lockstep/internal/text/termtext": "Abridge PanicError", // the latter logs a panic, which no run reads
+	"lockstep/internal/text/termtext": "Abridge PanicError UnfinishedPanic", // the last two describe a panic, which no program reads
 	"math/rand/v2":                    "New NewPCG Rand",
 	"sync":                            "Once OnceValue Pool",
 	"time":                            "Date Duration Hour Microsecond Millisecond Minute Nanosecond Second Time UTC UnixMilli",
