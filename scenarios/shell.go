@@ -123,11 +123,11 @@ func (s *Shell) Load(ctx context.Context, r *Recording) error {
 	case s.judge != nil:
 		return errors.New("a saved session cannot be loaded into a task")
 	case s.Real():
-		for _, m := range r.Moves {
-			if m.Command == "" {
+		for _, command := range commandsForRealServers(r.Moves) {
+			if command == "" {
 				return shellError("error.player_move")
 			}
-			if err := s.append(ctx, m.Command); err != nil {
+			if err := s.append(ctx, command, ""); err != nil {
 				return err
 			}
 		}
@@ -144,6 +144,14 @@ func (s *Shell) Load(ctx context.Context, r *Recording) error {
 		s.moves[i].At = s.run.entries[i].From
 	}
 	return nil
+}
+
+// Repeat runs one command of a saved session in the simulator. Unlike [Shell.Load], it also works in a task.
+func (s *Shell) Repeat(ctx context.Context, m Move) error {
+	if s.Real() {
+		return shellError("error.real")
+	}
+	return s.append(ctx, m.Command, m.digest)
 }
 
 // Close ends the session and releases its backend.
@@ -170,7 +178,8 @@ func (s *Shell) Now() trace.Time {
 // Entries returns the commands that are in effect, oldest first. The caller must not modify the slice.
 func (s *Shell) Entries() []ShellEntry { return s.run.entries }
 
-// Recording returns the session so far. In the simulator, it replays the session with only the clients that it uses.
+// Recording returns the session so far, without passwords. In the simulator, it replays the session with only the clients
+// that it uses.
 func (s *Shell) Recording(ctx context.Context) (*Recording, error) {
 	if s.Real() {
 		b, ok := s.run.backend.(LiveBackend)
@@ -182,7 +191,7 @@ func (s *Shell) Recording(ctx context.Context) (*Recording, error) {
 		r.Moves = slices.Clone(s.moves)
 		return r, nil
 	}
-	return recordShell(ctx, slices.Clone(s.moves))
+	return recordShell(ctx, s.movesWithoutPasswords())
 }
 
 // Execute runs one line of input. Invalid input is reported in the entry. An error means that ctx has ended or the
@@ -216,7 +225,7 @@ func (s *Shell) Execute(ctx context.Context, line string) (ShellEntry, error) {
 	case len(words) == 1 && taskActions[words[0]] != nil:
 		note = taskActions[words[0]](s.judge, before)
 	default:
-		if err = s.append(ctx, line); err == nil {
+		if err = s.append(ctx, line, ""); err == nil {
 			entry = s.withFullPath(s.withFeedback(s.run.entries[len(s.run.entries)-1]))
 		} else if c, invalid := parseShellCommand(line, s.run.plan.Processes); invalid == nil {
 			entry.rejected = c.fault == nil && c.sleep == 0 // help and typos get their answer even if the client has stopped
@@ -249,18 +258,18 @@ func isOwnCommand(words []string) bool {
 }
 
 // append executes a command and records it as a move.
-func (s *Shell) append(ctx context.Context, line string) error {
+func (s *Shell) append(ctx context.Context, line, digest string) error {
 	if err := checkPaths(line); err != nil {
 		return err
 	}
-	err := s.run.execute(ctx, line)
+	err := s.run.execute(ctx, line, digest)
 	if _, refused := errors.AsType[refusal](err); err != nil && !refused && !s.Real() {
 		return errors.Join(err, s.restart(context.WithoutCancel(ctx), s.moves))
 	}
 	if err == nil {
 		s.judge.forget(len(s.moves))
 		entry := s.run.entries[len(s.run.entries)-1]
-		s.moves, s.discarded = append(s.moves, Move{At: entry.From, Command: entry.Command}), nil
+		s.moves, s.discarded = append(s.moves, Move{At: entry.From, Command: entry.Command, digest: digest}), nil
 	}
 	return err
 }

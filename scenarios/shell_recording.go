@@ -12,6 +12,9 @@ import (
 // commandMarker precedes a command in the text form of a move.
 const commandMarker = "> "
 
+// digestMarker precedes the digest of a command that has one, which comes before commandMarker.
+const digestMarker = "digest="
+
 // recordShell runs the moves of a shell session in the simulator.
 func recordShell(ctx context.Context, moves []Move) (*Recording, error) {
 	return Record(ctx, shellPlan(shellClientCount(moves)), 0, moves, nil)

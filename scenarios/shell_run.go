@@ -130,9 +130,9 @@ func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() b
 		case r.pending[0].Command == "":
 			err = r.applyPending()
 		default:
-			command := r.pending[0].Command
+			m := r.pending[0]
 			r.pending = r.pending[1:]
-			err = r.execute(ctx, command)
+			err = r.execute(ctx, m.Command, m.digest)
 		}
 	}
 	if err == errReplayStopped {
@@ -154,7 +154,7 @@ func (r *shellRun) applyPending() error {
 }
 
 // execute runs a command and appends its entry. If it returns a [refusal], the command had no effect.
-func (r *shellRun) execute(ctx context.Context, line string) error {
+func (r *shellRun) execute(ctx context.Context, line, digest string) error {
 	c, err := parseShellCommand(line, r.plan.Processes)
 	if err == nil {
 		err = r.check(c)
@@ -177,7 +177,7 @@ func (r *shellRun) execute(ctx context.Context, line string) error {
 			err = r.settle(ctx)
 		}
 	default:
-		err = r.runInTerminal(ctx, c.client, c.text)
+		err = r.runInTerminal(ctx, c.client, c.text, digest)
 		if client := r.clients[c.client]; err == nil && client.idle() {
 			entry.rejected = client.console.Rejected
 		}
@@ -274,12 +274,12 @@ func (r *shellRun) open(ctx context.Context, name string) error {
 	return nil
 }
 
-func (r *shellRun) runInTerminal(ctx context.Context, name, text string) error {
+func (r *shellRun) runInTerminal(ctx context.Context, name, text, digest string) error {
 	if err := r.open(ctx, name); err != nil {
 		return err
 	}
 	console := r.clients[name].console
-	return r.runJob(ctx, name, func(p Process) { console.Run(p, p.Target().ZK, text) })
+	return r.runJob(ctx, name, func(p Process) { console.RunConcealed(p, p.Target().ZK, text, digest) })
 }
 
 // runJob runs a function in a client's process, and waits for its effects.

@@ -53,7 +53,7 @@ func NewTaskShell(ctx context.Context, task *ShellTask) (*Shell, error) {
 	s, err := NewShell(ctx)
 	for _, line := range task.Setup {
 		if err == nil {
-			err = s.append(ctx, line)
+			err = s.append(ctx, line, "")
 		}
 	}
 	if err != nil {

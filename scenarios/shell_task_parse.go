@@ -179,7 +179,7 @@ func (b *binder) playSolution(ctx context.Context, task *ShellTask) error {
 	defer s.Close()
 	s.judge = newTaskJudge(task)
 	for i, line := range slices.Concat(task.Setup, task.Solution) {
-		err := s.append(ctx, line)
+		err := s.append(ctx, line, "")
 		if _, refused := errors.AsType[refusal](err); refused {
 			section := b.sections["solution"]
 			if i < len(task.Setup) {

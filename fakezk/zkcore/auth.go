@@ -1,6 +1,7 @@
 package zkcore
 
 import (
+	"cmp"
 	"crypto/sha1"
 	"encoding/base64"
 	"slices"
@@ -34,7 +35,7 @@ func (c *Core) authenticate(s *session, r *wire.AuthRequest) zk.Error {
 		if r.Auth == nil {
 			return zk.ErrAuthFailed
 		}
-		s.ids = withIdentity(s.ids, Identity{"digest", Digest(string(r.Auth))})
+		s.ids = withIdentity(s.ids, Identity{"digest", cmp.Or(r.Digest, Digest(string(r.Auth)))})
 	default:
 		return zk.ErrAuthFailed
 	}

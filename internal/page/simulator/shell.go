@@ -105,8 +105,8 @@ func (s *Simulator) loadSession(ctx context.Context, shell *scenarios.Shell, lin
 	if len(commands) < len(setup) || !slices.Equal(commands[:len(setup)], setup) || slices.Contains(commands, "") {
 		return errors.New(shellPageText.T("link.other_task"))
 	}
-	for _, command := range commands[len(setup):] {
-		if _, err := shell.Execute(ctx, command); err != nil {
+	for _, m := range rec.Moves[len(setup):] {
+		if err := shell.Repeat(ctx, m); err != nil {
 			return err
 		}
 	}

@@ -62,6 +62,9 @@ type (
 		Type   int32 // always 0
 		Scheme string
 		Auth   []byte
+		// Digest, if set, is the user:hash that a simulated server uses instead of hashing Auth. It replays a saved
+		// session. It is never encoded or decoded, so no network client can authenticate with a hash.
+		Digest string
 	}
 	// PingRequest is a heartbeat, which keeps the session alive.
 	PingRequest struct{}

@@ -138,6 +138,16 @@ func (t *Terminal) Reconnect(client zk.Client) {
 	}
 }
 
+// authenticate sends credentials or, if the current command was saved without its password, their digest.
+func (t *Terminal) authenticate(scheme string, credentials []byte) error {
+	digest := t.history[len(t.history)-1].digest
+	if digest == "" {
+		return t.client.AddAuth(scheme, credentials)
+	}
+	_, err := t.do(&wire.AuthRequest{Scheme: scheme, Auth: credentials, Digest: digest})
+	return err
+}
+
 func (t *Terminal) addAuth(a arguments) error {
 	var credentials []byte
 	if len(a.operands) > 1 {
@@ -146,7 +156,7 @@ func (t *Terminal) addAuth(a arguments) error {
 	if err := t.checkConnected(""); err != nil {
 		return err
 	}
-	if err := t.client.AddAuth(a.operands[0], credentials); err != zk.ErrAuthFailed {
+	if err := t.authenticate(a.operands[0], credentials); err != zk.ErrAuthFailed {
 		return withPath(err, "")
 	}
 	t.printEvent(zk.Event{Type: zk.EventSession, State: zk.StateAuthFailed})

@@ -209,9 +209,12 @@ var (
 )
 
 // Redact returns a command line with its passwords replaced by asterisks.
-func Redact(line string) string {
-	line = credentialsPattern.ReplaceAllString(line, "${1}***")
-	return aclSecretPattern.ReplaceAllString(line, "${1}***${2}")
+func Redact(line string) string { return maskSecrets(line, "***") }
+
+// maskSecrets replaces everything in a line that resembles a password or its hash.
+func maskSecrets(line, mask string) string {
+	line = credentialsPattern.ReplaceAllString(line, "${1}"+mask)
+	return aclSecretPattern.ReplaceAllString(line, "${1}"+mask+"${2}")
 }
 
 // isRedacted reports whether a command line has asterisks in place of its passwords.

@@ -56,7 +56,7 @@ type Terminal struct {
 	env    lock.Env
 	client zk.Client
 
-	history           []string
+	history           []historyEntry
 	muted             bool // set by "printwatches off"
 	hasConnected      bool // whether the first connection event, which is not printed, has occurred
 	authFailed        bool
@@ -67,6 +67,12 @@ type Terminal struct {
 
 	hasComment       bool // see [HasComment]; it describes the current line
 	needsCommentHint bool
+}
+
+// A historyEntry is a command that the terminal has run.
+type historyEntry struct {
+	line   string
+	digest string // see [Conceal]
 }
 
 // New returns a terminal that prints to out.
@@ -81,9 +87,14 @@ func New(out Output) *Terminal {
 
 // Run executes one command line. It must be called from a task of the process that env and client belong to.
 func (t *Terminal) Run(env lock.Env, client zk.Client, line string) {
+	t.RunConcealed(env, client, line, "")
+}
+
+// RunConcealed is like [Terminal.Run], for the results of [Conceal]. If there is a digest, the client must be a simulated one.
+func (t *Terminal) RunConcealed(env lock.Env, client zk.Client, line, digest string) {
 	t.env, t.client = env, client
 	t.Rejected = false
-	t.history = append(t.history, line)
+	t.history = append(t.history, historyEntry{line, digest})
 	t.hasComment = HasComment(line)
 	t.needsCommentHint = hasCommentSign(line)
 	t.execute(Split(line))
@@ -243,7 +254,7 @@ func (t *Terminal) reportUnknown(name string) {
 
 func (t *Terminal) showHistory([]string) error {
 	for i := max(0, len(t.history)-11); i < len(t.history); i++ {
-		t.print("%d - %s", i, t.history[i])
+		t.print("%d - %s", i, t.history[i].line)
 	}
 	return nil
 }
@@ -260,7 +271,7 @@ func (t *Terminal) redo(words []string) error {
 	case i < 0 || int(i) >= last:
 		return cliError("Command index out of range")
 	}
-	words = Split(t.history[i])
+	words = Split(t.history[i].line)
 	if len(words) > 0 && words[0] == "redo" {
 		return cliError("No redoing redos")
 	}
