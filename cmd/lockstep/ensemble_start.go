@@ -37,6 +37,9 @@ func newEnsembleStartCmd() *cobra.Command {
 They run until you press Ctrl-C or run "lockstep ensemble stop". Use --detach
 to run them in the background.
 
+If --dir holds an earlier ensemble, its number of servers and its tick are the
+defaults. Another number is refused, because that could lose znodes.
+
 Java and ZooKeeper must be installed. On Debian and Ubuntu, install
 default-jre-headless and libzookeeper-java. With Homebrew, install zookeeper.
 Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
@@ -48,12 +51,12 @@ Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
 			if err := cmp.Or(backend.CheckLocalServers(), f.validate()); err != nil {
 				return err
 			}
+			f.omitDefaults(cmd)
 			switch {
 			case f.background:
 				return f.RunDetached(cmd.Context())
 			case f.detach:
-				return backend.Detach(cmd.Context(), (&startupPrinter{cmd}).print, "ensemble", "start", "--background",
-					"--servers", strconv.Itoa(f.Servers), "--tick", f.Tick.String(), "--dir", f.Dir, "--name", f.Name)
+				return backend.Detach(cmd.Context(), (&startupPrinter{cmd}).print, f.backgroundArgs()...)
 			}
 			return f.Run(cmd.Context(), (&startupPrinter{cmd: cmd}).print)
 		},
@@ -68,6 +71,28 @@ Otherwise, set ZOOKEEPER_HOME to the directory of an unpacked release.`,
 	cmd.MarkFlagDirname("dir")
 	cmd.RegisterFlagCompletionFunc("servers", cobra.FixedCompletions([]string{"1", "3", "5"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
+}
+
+// omitDefaults clears the settings that the user has not given, so that those of an existing directory apply.
+func (f *startFlags) omitDefaults(cmd *cobra.Command) {
+	if !cmd.Flags().Changed("servers") {
+		f.Servers = 0
+	}
+	if !cmd.Flags().Changed("tick") {
+		f.Tick = 0
+	}
+}
+
+// backgroundArgs returns the arguments of the child process that --detach starts.
+func (f *startFlags) backgroundArgs() []string {
+	args := []string{"ensemble", "start", "--background", "--dir", f.Dir, "--name", f.Name}
+	if f.Servers != 0 {
+		args = append(args, "--servers", strconv.Itoa(f.Servers))
+	}
+	if f.Tick != 0 {
+		args = append(args, "--tick", f.Tick.String())
+	}
+	return args
 }
 
 func (f *startFlags) validate() error {

@@ -193,10 +193,10 @@ func testOrderedFormats(t *testing.T, d workDir, server string) {
 
 func testOrderedVerify(t *testing.T, d workDir, server string) {
 	line := "verify bug.yaml queue " + wonChallenge + " lesson=table,move=5+inject+crash+c1 --on zk://" + server
-	out, _ := d.run(t, 0, line)
+	out, _ := d.run(t, exitInvalidInput, line)
 	checkHas(t, out, bothHeld, "✓ queue: ", "- table: skipped: ", "3 scenarios matched, 1 skipped.")
 
-	out, _ = d.run(t, 0, line+" --format json")
+	out, _ = d.run(t, exitInvalidInput, line+" --format json")
 	var results []map[string]any
 	if err := json.Unmarshal([]byte(out), &results); err != nil || len(results) != 4 {
 		t.Fatalf("got %s: %v", out, err)

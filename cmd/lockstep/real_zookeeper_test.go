@@ -123,7 +123,8 @@ func TestVerifyCommand(t *testing.T) {
 	term.wait(" leader-failover: Leader failover")
 	term.wait(", ZooKeeper 3.")
 	term.wait("3 scenarios matched, 1 skipped.")
-	term.expectExit(0)
+	term.wait("cannot verify table: ")
+	term.expectExit(exitInvalidInput)
 	if all := term.written.String(); !strings.Contains(all, "starting 3 ZooKeeper servers") { // may be printed before or after the line for the skipped lesson
 		t.Errorf("no message about starting the servers: %q", all)
 	}

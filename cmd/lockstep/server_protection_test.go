@@ -183,3 +183,20 @@ func TestOldRedis(t *testing.T) {
 	runOnLimitedServer(t, "run "+filepath.Join(dir, "old.yaml")+" --on real", exitServerUnavailable, "Redis 6.0.16 is installed", "Redis 6.2")
 	runOnLimitedServer(t, "run testdata/old-redis/lua-gt.yaml --on real", exitServerUnavailable, `"PEXPIRE GT" needs Redis 7.0`)
 }
+
+func TestEnsembleReopensDirWithItsSize(t *testing.T) {
+	testserver.NeedZooKeeper(t)
+	t.Setenv("XDG_RUNTIME_DIR", t.TempDir())
+	dir := t.TempDir()
+	start := "ensemble start --detach --dir " + dir
+	startAndStop := func(flags string) {
+		defer runWithStdin(t, "ensemble stop", "", 0)
+		runWithStdin(t, start+flags, "", 0, "3 ZooKeeper servers")
+	}
+	startAndStop(" --servers 3 --tick 500ms")
+	runWithStdin(t, start+" --servers 1", "", exitInvalidInput, "holds an ensemble of size 3")
+	startAndStop("")
+	if config, _ := os.ReadFile(filepath.Join(dir, "server1", "zoo.cfg")); !strings.HasPrefix(string(config), "tickTime=500\n") {
+		t.Errorf("the tick was reset:\n%s", config)
+	}
+}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -34,8 +35,9 @@ With no arguments, it verifies every lesson that can run on real servers.
 Redis lessons are skipped if Redis is not installed, unless you pass --on real.
 A --set value applies to each scenario that has that parameter.
 
-A scenario that an existing ensemble's settings do not allow is skipped. The exit
-status is then 3 if you named the scenario, or if --set made it too large.`,
+Skipping a scenario that you named is an error. The exit status is 3 if the
+servers do not allow it, and 2 if it cannot be verified at all. The status is
+also 3 if --set made a scenario too large, or if every lesson was skipped.`,
 		Example: `  lockstep verify
   lockstep verify queue redis-failover
   lockstep verify --set timeout=2s --set tick=500ms
@@ -55,7 +57,7 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 				return err
 			}
 			usesEnsemble := func(c agreement.Case) bool { return backend.UsesEnsemble(c.Plan) }
-			c.target.SkipMissing = !cmd.Flags().Changed("on") && slices.ContainsFunc(cases, usesEnsemble)
+			c.target.SkipMissing = !named && !cmd.Flags().Changed("on") && slices.ContainsFunc(cases, usesEnsemble)
 			defer c.target.Close()
 			verified, err := agreement.VerifyAll(cmd.Context(), c.target, cases, verifyProgress(cmd, len(cases)))
 			if c.format == "json" {
@@ -68,7 +70,7 @@ status is then 3 if you named the scenario, or if --set made it too large.`,
 					err = cmp.Or(err, fmt.Errorf("%s: %w", v.Scenario, v.Limit))
 				}
 			}
-			return cmp.Or(err, verifyStatus(verified))
+			return cmp.Or(err, verifyStatus(verified), skipStatus(verified, named))
 		},
 	}
 	c.register(cmd, "text", "json")
@@ -89,6 +91,24 @@ func verifyStatus(all []*agreement.CaseResult) error {
 		}
 	}
 	return err
+}
+
+// skipStatus returns an error if a skipped scenario was named, or if nothing was compared. Status 0 would claim an
+// agreement that no run has shown.
+func skipStatus(all []*agreement.CaseResult, named bool) error {
+	hasCompared := false
+	for _, v := range all {
+		switch {
+		case v.Skipped == "":
+			hasCompared = true
+		case named:
+			return fmt.Errorf("cannot verify %s: %w", v.Scenario, errors.New(v.Skipped))
+		}
+	}
+	if !hasCompared {
+		return &exitError{exitServerUnavailable, errors.New("no scenario could be verified on these servers")}
+	}
+	return nil
 }
 
 // loadCases returns the runs that the names of scenarios, trace files and links stand for.

@@ -28,3 +28,15 @@ func TestInconclusiveComparisonIsNeitherMatchNorDifference(t *testing.T) {
 		}
 	}
 }
+
+func TestVerifyFailsIfNothingWasCompared(t *testing.T) {
+	runWithStdin(t, "verify table", "", exitInvalidInput, "0 scenarios matched, 1 skipped", "cannot verify table: ")
+
+	skipped := &agreement.CaseResult{Scenario: "table", Skipped: "it needs a database"}
+	if got, ok := skipStatus([]*agreement.CaseResult{skipped}, false).(*exitError); !ok || got.code != exitServerUnavailable {
+		t.Errorf("every lesson skipped: got %#v, want exit status %d", got, exitServerUnavailable)
+	}
+	if err := skipStatus([]*agreement.CaseResult{skipped, {Agrees: true}}, false); err != nil {
+		t.Errorf("one lesson skipped: %v", err)
+	}
+}

@@ -13,9 +13,9 @@ import (
 
 // NamedEnsemble is a ZooKeeper ensemble that other processes can find, control and stop.
 type NamedEnsemble struct {
-	Servers   int
-	Tick      time.Duration
-	Dir, Name string // chosen automatically if empty
+	Servers   int           // if 0, that of the earlier ensemble in Dir, or else the default
+	Tick      time.Duration // likewise
+	Dir, Name string        // chosen automatically if empty
 }
 
 // Startup reports the progress of a NamedEnsemble.
@@ -56,9 +56,9 @@ func (n NamedEnsemble) Run(ctx context.Context, report func(Startup) error) erro
 		}
 		return stopCause(ctx, err)
 	}
-	proxy, addrs, err := startProxy(e, n.Tick)
+	proxy, addrs, err := startProxy(e, e.TickTime())
 	if err == nil {
-		owner.Started(e, n.Tick, addrs, proxy.InjectFault)
+		owner.Started(e, e.TickTime(), addrs, proxy.InjectFault)
 		err = report(Startup{Address: &Address{owner.Name(), remote.ConnectString(addrs), e.Dir()}})
 	}
 	if err == nil {

@@ -24,6 +24,9 @@ type Config struct {
 	// Dir is the directory for the servers' data and logs. It is created if necessary, and Stop keeps it. Start
 	// refuses a directory that has files but no earlier ensemble, with an error that matches fs.ErrExist. If Dir is "",
 	// a temporary directory is used, which Stop removes.
+	//
+	// An earlier ensemble in Dir provides the defaults of Servers, TickTime and TimeoutRange. Start refuses another
+	// number of servers in the same way, because that could lose znodes.
 	Dir string
 	// Progress, if not nil, is called during Start with the number of servers that are ready, from zero up to the
 	// total. Calls are not concurrent.

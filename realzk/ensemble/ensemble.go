@@ -15,6 +15,7 @@ import (
 // Ensemble is a running set of servers.
 type Ensemble struct {
 	dir          string
+	tick         time.Duration
 	guard        *supervise.Guard
 	servers      []*server
 	network      *network // nil for a standalone server
@@ -31,7 +32,11 @@ const startTimeout = 90 * time.Second
 // Start starts the servers and returns when all of them serve clients. If ctx ends or 90 s pass first, it stops them
 // and returns an error. After Start returns, ctx has no effect.
 func Start(ctx context.Context, cfg Config) (*Ensemble, error) {
-	cfg, err := cfg.withDefaults()
+	cfg, err := cfg.withStoredSettings()
+	if err != nil {
+		return nil, fmt.Errorf("ensemble: %w", err)
+	}
+	cfg, err = cfg.withDefaults()
 	if err != nil {
 		return nil, fmt.Errorf("ensemble: %w", err)
 	}
@@ -64,6 +69,7 @@ func start(ctx context.Context, install Install, cfg Config) (*Ensemble, error) 
 		return nil, err
 	}
 	cfg.Dir = e.dir
+	e.tick = cfg.TickTime
 	e.guard.Env = []string{javaLocale}
 	if err := e.startAll(ctx, install, cfg); err != nil {
 		return nil, errors.Join(err, e.Stop())
@@ -153,6 +159,9 @@ func (e *Ensemble) Addrs() []string {
 
 // Dir returns the directory that holds serverN/server.log, serverN/zoo.cfg and serverN/data for each server.
 func (e *Ensemble) Dir() string { return e.dir }
+
+// TickTime returns the servers' tick, which may come from an earlier ensemble in the same directory.
+func (e *Ensemble) TickTime() time.Duration { return e.tick }
 
 // Stop kills all servers, including paused ones, waits for them to exit, and removes the directory if it is temporary.
 // Further calls do nothing and return the same error.
