@@ -245,7 +245,14 @@ func TestSessionWithControlCharactersIsSaved(t *testing.T) {
 	if err := reopened.Load(t.Context(), saved); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.EqualFunc(s.Entries(), reopened.Entries(), func(a, b scenarios.ShellEntry) bool { return a.Command == b.Command && a.To == b.To }) {
+	isSameWithoutPassword := func(typed, saved scenarios.ShellEntry) bool {
+		want := strings.NewReplacer(":p", ":...", ":h:", ":...:").Replace(typed.Command)
+		if strings.HasPrefix(want, "c2: addauth") { // with an unknown scheme, either word may be the password
+			want = "c2: addauth ... ..."
+		}
+		return saved.Command == want && saved.To == typed.To
+	}
+	if !slices.EqualFunc(s.Entries(), reopened.Entries(), isSameWithoutPassword) {
 		t.Error("the reopened session differs")
 	}
 }
