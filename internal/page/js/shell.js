@@ -310,3 +310,4 @@ print(entryElement([page.introduction]));
 enqueue();
 waiting.forEach(() => enqueue(executeNext));
 if (field.value) field.dispatchEvent(new Event("input")); // submits the lines that are already complete
+if (self === top) field.focus({ preventScroll: true }); // unlike autofocus, it leaves the task in view in a short window

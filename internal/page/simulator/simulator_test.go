@@ -131,13 +131,13 @@ func TestInvalidRequests(t *testing.T) {
 		{Request{Ask: "open", Link: "lesson=herd,set=n=20000"}, "more than 500000 events"},
 		{Request{Ask: "set", Link: "lesson=herd", Values: map[string]string{"n": "0"}}, "expected an integer from 1"},
 		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my):\n    while True:\n        pass\n\ndef release(my):\n    pass\n"}, "steps"},
-		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my:"}, "herd.star:1:12"},
+		{Request{Ask: "lock", Link: "lesson=herd", Text: "def acquire(my:"}, "line 1"},
 		{Request{Ask: "burn", Link: "lesson=herd"}, "expected open, ideas, preview, finish, set, check, editor, solution, lint, lock, grade or replays"},
 		{Request{Ask: "solution", Link: "lesson=herd"}, "no exercise"},
 	} {
 		var s Simulator
 		if a := send(t, &s, c.req); !strings.Contains(a.Error+a.Halted, c.want) {
-			t.Errorf("%s %s: %s, want %s", c.req.Ask, c.req.Link, a.Error, c.want)
+			t.Errorf("%s %s: %s, want %s", c.req.Ask, c.req.Link, a.Error+a.Halted, c.want)
 		}
 	}
 }

@@ -26,6 +26,8 @@ const legend = `
 The Curator runs use ` + "`InterProcessMutex`" + ` with up to ten retries, and kazoo's ` + "`acquire`" + ` retries by itself. Both libraries find
 their znode again by its unique prefix. The second row for go-zookeeper follows [the advice below](#using-go-zookeepers-lock).
 
+These runs have no timeouts. After one, kazoo's lock can [leave its znode behind](programs.md#known-bugs-in-kazoo).
+
 No lock can prevent its holder's session from expiring. Stopping work when the connection is lost shortens the overlap but
 does not rule it out: a holder that is paused, or whose server is partitioned from the leader, can notice too late.
 To reject late writes, use [fencing tokens](#get-a-fencing-token), as in ` + "`lockstep run gc-pause --set fenced=true`" + `.
