@@ -36,12 +36,14 @@ func execSQL(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
 	if err := l.beforeBlocking(t); err != nil {
 		return nil, err
 	}
-	s := database.Statement{Text: string(a.get(0).(starlark.String))}
-	s.NoWait = a.get(2) == starlark.False
-	s.Stepwise = l.probesLocks()
-	s.SQLite = !l.recipe.isForPostgres()
-	s.Strict = l.recipe.Dialect() == PostgreSQL
-	s.SQLiteOnly = l.recipe.Dialect() == SQLite
+	s := database.Statement{
+		Text:       string(a.get(0).(starlark.String)),
+		NoWait:     a.get(2) == starlark.False,
+		Stepwise:   l.probesLocks(),
+		SQLite:     !l.recipe.isForPostgres(),
+		Strict:     l.recipe.Dialect() == PostgreSQL,
+		SQLiteOnly: l.recipe.Dialect() == SQLite,
+	}
 	for _, v := range a.rest() {
 		value, err := toSQL(v)
 		if err != nil {

@@ -46,8 +46,8 @@ func visitCalls(node reflect.Value, visit func(*ast.FuncCallExpr)) {
 		if c, ok := node.Addr().Interface().(*ast.FuncCallExpr); ok {
 			visit(c)
 		}
-		for i := range node.NumField() {
-			if field := node.Field(i); field.CanInterface() {
+		for _, field := range node.Fields() {
+			if field.CanInterface() {
 				visitCalls(field, visit)
 			}
 		}

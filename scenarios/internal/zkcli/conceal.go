@@ -130,13 +130,14 @@ func concealPermissions(field string) string {
 	if strings.Trim(field, "cdrwa") == "" {
 		return field
 	}
-	text := concealed
+	var text strings.Builder
+	text.WriteString(concealed)
 	for _, p := range permissions {
 		if strings.ContainsRune(field, p.letter) {
-			text += string(p.letter)
+			text.WriteRune(p.letter)
 		}
 	}
-	return text
+	return text.String()
 }
 
 // StandIns returns commands that [Conceal] has returned, given their digests, in a form that has the same effect on a real
