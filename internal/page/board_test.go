@@ -186,7 +186,10 @@ func TestVerdictSurvivesLeaving(t *testing.T) {
 
 	run(b, chromedp.Evaluate[bool](`history.back(), true`))
 	b.await(`run === own && bench.editor`)
-	expect(b, stageSigns, "○○○○○") // Back has undone the Run
+	expect(b, stageSigns, "○○○○○") // Back has undone the Run, and has changed the work
+
+	run(b, chromedp.Evaluate[bool](`history.forward(), true`))
+	b.awaitVerdict("failed")
 
 	b.navigate(site)
 	b.navigate(site + "own-lock.html?exercise")

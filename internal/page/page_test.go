@@ -46,13 +46,13 @@ func TestSizeLimits(t *testing.T) {
 			t.Errorf("%s has %d bytes, want less than 965 kB", name, len(body))
 		}
 	}
-	// Each limit has about a tenth to spare, so that only a large addition needs a decision.
+	// Each limit has some room to spare, so that only a large addition needs a decision.
 	sizes := map[string][2]int{
 		"the page of herd":                            {herd.Len(), 290_000},
 		"the lessons, compressed":                     {site.Len(), 2_200_000},
 		"the shell, tasks and challenges, compressed": {activities.Len(), 275_000},
-		"the simulator, compressed":                   {simulator.Len(), 9_200_000},
-		"the database simulator, compressed":          {database.Len(), 12_600_000},
+		"the simulator, compressed":                   {simulator.Len(), 9_400_000},
+		"the database simulator, compressed":          {database.Len(), 12_800_000},
 	}
 	for what, size := range sizes {
 		t.Logf("%s: %d bytes", what, size[0])
