@@ -255,10 +255,17 @@ func (tr *trial) compare(addr string, watches bool) {
 			fail("%s has %d entries, want %d", label.SessionID(a.id), entries, len(a.recipes))
 		}
 	}
+	r.Locks[0].Wrong = slices.DeleteFunc(r.Locks[0].Wrong, tr.involvesOtherTrial)
 	if tr.broken() && watches && !r.HasProblems() {
 		fail("a broken lock has no finding")
 	}
 	if !tr.broken() && tr.uniform && r.HasProblems() {
 		fail("a healthy lock has a finding")
 	}
+}
+
+// involvesOtherTrial reports whether a problem is a cycle through the lock of another trial. The trials share their sessions,
+// so such a cycle is real, but says nothing about this lock.
+func (tr *trial) involvesOtherTrial(p stuck.Problem) bool {
+	return p.What == stuck.WaitCycle && strings.Count(p.Text, "/t-") > strings.Count(p.Text, tr.path)
 }
