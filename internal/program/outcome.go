@@ -368,7 +368,9 @@ func (out *Outcome) doubts() (all []string) {
 }
 
 // notes returns the observations that are not violations.
-func (out *Outcome) notes() []string { return slices.Concat(out.waitingNotes(), out.otherNotes()) }
+func (out *Outcome) notes() []string {
+	return slices.Concat(waitingNotes(out.observed), out.otherNotes())
+}
 
 // otherNotes returns the notes that [Outcome.WithoutFaults] omits.
 func (out *Outcome) otherNotes() (all []string) {

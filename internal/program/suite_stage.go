@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/internal/program/judge"
@@ -89,9 +90,8 @@ func (st *Stage) Release(client int) { st.run.apply(step{client: client, action:
 func (st *Stage) Inject(f fault.Fault) error {
 	r := st.run
 	i := slices.IndexFunc(r.clients, func(c *client) bool { return c.name == f.Node })
-	isServer := func(name string) bool { return len(name) >= 2 && name[:2] == "zk" }
 	switch {
-	case isServer(f.Node), f.Peer != "" && f.Peer != "zk":
+	case strings.HasPrefix(f.Node, "zk"), f.Peer != "" && f.Peer != "zk":
 		return fmt.Errorf("%v: %w", f, ErrCannotStage)
 	case i < 0:
 		return fmt.Errorf("%v: there is no client %q", f, f.Node)

@@ -40,7 +40,7 @@ func (s *Suite) describe(r *run, v *judge.Violation) *Trial {
 		t.Failure = f.testFailure()
 	default:
 		t.Doubt = r.abandoned
-		t.Notes = (&Outcome{observed: r.verdict.Notes}).waitingNotes()
+		t.Notes = waitingNotes(r.verdict.Notes)
 	}
 	return t
 }

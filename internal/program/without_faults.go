@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/check/terms"
+	"lockstep/internal/program/judge"
 )
 
 // noAction selects the schedules in which Lockstep only lets the clients run.
@@ -14,7 +15,7 @@ const noAction action = 0
 func (out *Outcome) WithoutFaults() terms.Detail {
 	return terms.Detail{
 		Label: msg.T("label.no-faults"),
-		Lines: slices.Concat(out.resultWithoutFaults(), out.waitingNotes(), out.timeoutNotes()),
+		Lines: slices.Concat(out.resultWithoutFaults(), waitingNotes(out.observed), out.timeoutNotes()),
 	}
 }
 
@@ -59,15 +60,15 @@ func (out *Outcome) caseOf(a action) Case {
 }
 
 // waitingNotes describes how clients wait for the lock. The judge takes these notes only before a run's first fault.
-func (out *Outcome) waitingNotes() (all []string) {
-	if out.observed.Unfair {
+func waitingNotes(observed judge.Notes) (all []string) {
+	if observed.Unfair {
 		all = append(all, msg.T("note.unfair"))
 	}
-	if out.observed.Polls {
+	if observed.Polls {
 		all = append(all, msg.T("note.polls"))
 	}
-	if out.observed.Wakeups > 1 {
-		all = append(all, msg.T("note.herd", "n", out.observed.Wakeups))
+	if observed.Wakeups > 1 {
+		all = append(all, msg.T("note.herd", "n", observed.Wakeups))
 	}
 	return all
 }

@@ -75,9 +75,9 @@ func (b *bubbles) run(f func()) error {
 	return nil
 }
 
-// watch waits until done is closed. It fails if the bubble whose first goroutine has the given stack stands still.
+// watch waits until done is closed. It fails if the bubble whose first goroutine has the given stack makes no progress.
 func (b *bubbles) watch(done <-chan struct{}, mainStack *atomic.Pointer[[]byte]) error {
-	var stillFor time.Duration // counted in looks, so that time in which the test is suspended does not count
+	var stalledFor time.Duration // counted in looks, so that time in which the test is suspended does not count
 	blockedLooks := 0
 	for {
 		beats := b.beats.Load()
@@ -87,11 +87,11 @@ func (b *bubbles) watch(done <-chan struct{}, mainStack *atomic.Pointer[[]byte])
 		case <-time.After(inspectInterval):
 		}
 		if b.beats.Load() != beats || mainStack.Load() == nil {
-			stillFor = 0
+			stalledFor = 0
 			blockedLooks = 0
 			continue
 		}
-		stillFor += inspectInterval
+		stalledFor += inspectInterval
 		busy := busyGoroutines(program.ParseGoroutine(string(*mainStack.Load())).Bubble)
 		if len(busy) == 0 || slices.ContainsFunc(busy, isRunning) {
 			blockedLooks = 0
@@ -101,7 +101,7 @@ func (b *bubbles) watch(done <-chan struct{}, mainStack *atomic.Pointer[[]byte])
 		switch {
 		case blockedLooks >= stopInspections:
 			return &clockStop{busy[0]}
-		case stillFor >= b.limit && len(busy) > 0:
+		case stalledFor >= b.limit && len(busy) > 0:
 			return &stuckError{b.limit, "It must not loop without waiting for a request, a channel or a timer.", busy[0].Listing()}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // Guard calls program, on the calling task, with an Env and a client that only that task and those from its Env.Go may use.
 //
 // A call from any other goroutine reaches neither env nor client. It passes a *[Stopped] with [ErrGoStatement] to fail, and ends its
-// goroutine with [runtime.Goexit]. A task that waits for that goroutine may then block for ever. The function fail runs on the
+// goroutine with [runtime.Goexit]. A task that waits for that goroutine may then block forever. The function fail runs on the
 // offending goroutine, concurrently with the tasks, and may be called more than once.
 func Guard(env lock.Env, client zk.Client, fail func(error), program func(lock.Env, zk.Client)) {
 	g := &guard{fail: fail}
