@@ -8,12 +8,13 @@ import (
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/chart"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
-	"lockstep/tui/quiz"
+	"lockstep/tui/internal/compare"
 )
 
 func TestNoComparisonCutsText(t *testing.T) {
@@ -61,7 +62,7 @@ func checkComparisonText(t *testing.T, lesson string) {
 
 // readComparison steps through two runs, and checks that each of their texts is whole on some screen, and that no screen
 // distracts from a question.
-func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []compare.Entrant, answers string, window [2]int) {
+func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []chart.Entrant, answers string, window [2]int) {
 	opts := compare.Options{Look: uitest.PlainLook(false), Names: runLabels(runs[0], runs[1]), Entrants: entrants}
 	opts.NoQuiz = answers == "none" || opts.Names[0] == opts.Names[1]
 	for i, rec := range runs {

@@ -25,7 +25,7 @@ import (
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/tui/internal/confirm"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // fakeServers stands in for a real ZooKeeper. It repeats a run in the simulator, and gives it a fixed verdict.

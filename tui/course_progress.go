@@ -4,7 +4,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/course/progress"
 	"lockstep/tui/internal/finale"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // trackProgress updates the progress of the current lesson if the user has finished it or solved its exercise.

@@ -18,7 +18,7 @@ import (
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 func freshHome(t *testing.T) Options {

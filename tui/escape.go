@@ -3,7 +3,7 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // refusesEscape reports whether the latest key is an Esc that must not close the active screen. Esc never closes the last

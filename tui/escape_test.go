@@ -6,9 +6,10 @@ import (
 	"errors"
 	"testing"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
+	"lockstep/tui/internal/compare"
 )
 
 func (d *driver) escapeRepeatedly() {
@@ -77,7 +78,7 @@ func TestEscapeDoesNotCancelTheOnlyRun(t *testing.T) {
 func TestComparisonWorksAfterARefusedEscape(t *testing.T) {
 	opts := Options{Seed: 1, NoQuiz: true}
 	herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
-	entrants := []compare.Entrant{compare.Simulated("herd", herd.Scenario, nil, 1), compare.Simulated("queue", queue.Scenario, nil, 1)}
+	entrants := []chart.Entrant{compare.Simulated("herd", herd.Scenario, nil, 1), compare.Simulated("queue", queue.Scenario, nil, 1)}
 	d := &driver{t, Compare(t.Context(), herd, queue, entrants, []int{2}, opts), false}
 	d.send(size(80, 24))
 	d.runCmd(d.Init())

@@ -15,7 +15,7 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/finale"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 const emptyLock = "def acquire(my):\n    pass\ndef release(my):\n    pass\n"

@@ -11,8 +11,8 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/text/cells"
-	"lockstep/tui/compare"
 	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/compare"
 )
 
 func openFolded(t *testing.T, id string) *driver {

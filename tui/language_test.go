@@ -16,7 +16,7 @@ import (
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // These tests change the language of the process, so they must not run in parallel with others.

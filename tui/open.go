@@ -12,7 +12,7 @@ import (
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/loading"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // open plays a recording and marks the current lesson, if any, as opened.

@@ -6,13 +6,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/loading"
 	"lockstep/tui/internal/overviewscreen"
-	"lockstep/tui/quiz"
 )
 
 // overviewPlans returns the other plans of the overview that includes rec, or nil if there is none. A run on real servers has

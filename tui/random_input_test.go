@@ -10,8 +10,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/repotest/teatest"
+	"lockstep/tui/internal/player"
 	"lockstep/tui/internal/shell"
-	"lockstep/tui/player"
 )
 
 // This file generates the input for TestRandomInput.

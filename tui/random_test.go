@@ -31,7 +31,7 @@ import (
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 var (

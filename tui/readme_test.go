@@ -14,10 +14,11 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
+	"lockstep/tui/internal/compare"
 )
 
 // A readmePicture is a screen of the command that precedes it in the READMEs.
@@ -43,7 +44,7 @@ func openLessonApp(lesson string) func(*testing.T, Options) *App {
 func openHerdAndQueue(values map[string]string) func(*testing.T, Options) *App {
 	return func(t *testing.T, opts Options) *App {
 		var plans []*scenarios.Plan
-		var entrants []compare.Entrant
+		var entrants []chart.Entrant
 		for _, lesson := range []string{"herd", "queue"} {
 			plan, err := lessonPlan(t, lesson).Scenario.Bind(values)
 			if err != nil {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/uitest"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // releasedLocks returns a new home with the folder "locks" that release 18805453 wrote.

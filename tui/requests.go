@@ -4,15 +4,15 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
-	"lockstep/tui/compare"
 	"lockstep/tui/internal/click"
+	"lockstep/tui/internal/compare"
 	"lockstep/tui/internal/confirm"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/finale"
 	"lockstep/tui/internal/library"
 	"lockstep/tui/internal/loading"
 	"lockstep/tui/internal/overviewscreen"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // handleRequest opens or closes a screen, if msg asks for that. It reports whether it has handled the message.

@@ -13,11 +13,12 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"lockstep/internal/course/progress"
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
+	"lockstep/tui/internal/compare"
 )
 
 var update = flag.Bool("update", false, "regenerate docs/screens.md, the storyboards and the screens of the READMEs")
@@ -114,7 +115,7 @@ func launchPlay(lesson string) func(*testing.T, *driver) {
 func launchCompare(left, right string) func(*testing.T, *driver) {
 	return func(t *testing.T, d *driver) {
 		plans := []*scenarios.Plan{lessonPlan(t, left), lessonPlan(t, right)}
-		var entrants []compare.Entrant
+		var entrants []chart.Entrant
 		for _, p := range plans {
 			entrants = append(entrants, compare.Simulated(p.Scenario.Name(), p.Scenario, nil, 1))
 		}

@@ -2,10 +2,17 @@ package tui
 
 import (
 	"context"
+	"iter"
+
+	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/check"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/playback"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/player"
 )
 
 // Show returns an app that plays an existing recording, such as one read from a file, and exits when the player closes.
@@ -18,6 +25,23 @@ func Show(ctx context.Context, rec *scenarios.Recording, step int, opts Options)
 	}
 	a.screens = []screen{p}
 	return a
+}
+
+// Frames yields the player's screen at each step that → stops at, with the number of that step, counting from 1.
+func Frames(rec *scenarios.Recording, l *look.Look, w, h int) iter.Seq2[int, string] {
+	return func(yield func(int, string) bool) {
+		p := player.New(rec, player.Options{Look: l, NoQuiz: true})
+		p.SetSize(w, h)
+		for i := range rec.Steps() {
+			if playback.IsPassedOver(rec, i) {
+				continue
+			}
+			if !yield(i+1, l.Ground(termtext.Frame(p.View()))) {
+				return
+			}
+			p.Update(tea.KeyPressMsg{Code: tea.KeyRight})
+		}
+	}
 }
 
 // ShowCheck returns an app that opens on the board of a check's finding. Behind the board, the player shows rec.

@@ -6,9 +6,10 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/fixture"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
+	"lockstep/tui/internal/compare"
 	"lockstep/tui/internal/overviewscreen"
 )
 
@@ -59,7 +60,7 @@ func compareRecorded(t *testing.T, left, right string) *driver {
 	record := func(_ context.Context, p *scenarios.Plan, _ func(string)) (*scenarios.Recording, error) {
 		return runs[slices.IndexFunc(runs, func(r *scenarios.Recording) bool { return r.Plan == p })], nil
 	}
-	entrants := []compare.Entrant{
+	entrants := []chart.Entrant{
 		compare.Simulated(left, runs[0].Plan.Scenario, nil, 1),
 		compare.Simulated(right, runs[1].Plan.Scenario, nil, 1),
 	}

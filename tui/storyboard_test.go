@@ -12,11 +12,12 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/course"
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/screenlaws"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/compare"
+	"lockstep/tui/internal/player"
 )
 
 var printedLesson = flag.String("lesson", "", "make TestStoryboards print the screens of a lesson, such as 'orphan fixed=true', or of a trace file")
@@ -76,7 +77,7 @@ func TestStoryboards(t *testing.T) {
 	})
 	t.Run("herd-vs-queue", func(t *testing.T) {
 		herd, queue := lessonPlan(t, "herd"), lessonPlan(t, "queue")
-		entrants := []compare.Entrant{
+		entrants := []chart.Entrant{
 			compare.Simulated("herd", herd.Scenario, nil, 1),
 			compare.Simulated("queue", queue.Scenario, nil, 1),
 		}

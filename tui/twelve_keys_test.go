@@ -14,7 +14,7 @@ import (
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/coursemap"
 	"lockstep/tui/internal/keybar"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // A beginner can only press the twelve keys and type.

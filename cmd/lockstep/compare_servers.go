@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"lockstep/internal/backend"
+	"lockstep/internal/presentation/chart"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
 )
 
 // comparisonServers shares real servers among the runs of a comparison on the screen. The runs take turns, because together
@@ -38,7 +38,7 @@ func (s *comparisonServers) use(ctx context.Context, report func(string), run fu
 	}
 	err := run()
 	if backend.IsConnectionLimit(err) {
-		return compare.RefusedError{Err: err}
+		return chart.RefusedError{Err: err}
 	}
 	return err
 }
@@ -69,8 +69,8 @@ func (s *comparisonServers) record(ctx context.Context, p *scenarios.Plan, repor
 
 // inTurn returns an entrant whose runs wait for their turn. It logs a failure of the servers, which the chart has no room to
 // explain.
-func (s *comparisonServers) inTurn(e compare.Entrant) compare.Entrant {
-	return compare.Entrant{Name: e.Name, Requests: func(ctx context.Context, n int) (requests int, err error) {
+func (s *comparisonServers) inTurn(e chart.Entrant) chart.Entrant {
+	return chart.Entrant{Name: e.Name, Requests: func(ctx context.Context, n int) (requests int, err error) {
 		err = s.use(ctx, func(string) {}, func() (err error) {
 			requests, err = e.Requests(ctx, n)
 			if backend.IsLimit(err) || errors.As(err, new(backend.UnavailableError)) {

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"lockstep/cmd/lockstep/internal/costs"
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/outcome"
 	"lockstep/scenarios"
-	"lockstep/tui/compare"
 )
 
 // compareOutput returns what compare prints for the given arguments.
@@ -75,9 +75,9 @@ func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
 		other                    outcome.Outcome
 		wantOther, wantCompleted error
 	}{
-		{outcome.Outcome{Acquisitions: 1, Stuck: 2}, compare.ErrStuck, nil},
-		{outcome.Outcome{Watching: 3}, compare.ErrIncomparable, compare.ErrIncomparable},
-		{outcome.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, compare.ErrIncomparable, compare.ErrIncomparable},
+		{outcome.Outcome{Acquisitions: 1, Stuck: 2}, chart.ErrStuck, nil},
+		{outcome.Outcome{Watching: 3}, chart.ErrIncomparable, chart.ErrIncomparable},
+		{outcome.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, chart.ErrIncomparable, chart.ErrIncomparable},
 		{outcome.Outcome{Acquisitions: 3, Finished: 2}, nil, nil},
 	} {
 		for column := range 2 { // of the other run
@@ -99,7 +99,7 @@ func TestThirdRunDoesNotCostTwoTheirBars(t *testing.T) {
 	for i, acquisitions := range []int{3, 3, 2} {
 		runs[i].Outcome = outcome.Outcome{Acquisitions: acquisitions, Finished: acquisitions}
 	}
-	for column, want := range []error{nil, nil, compare.ErrIncomparable} {
+	for column, want := range []error{nil, nil, chart.ErrIncomparable} {
 		if _, err := chartedRequests(runs, column); err != want {
 			t.Errorf("column %d: got %v, want %v", column, err, want)
 		}

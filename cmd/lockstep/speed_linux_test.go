@@ -45,7 +45,7 @@ func BenchmarkHerd(b *testing.B) {
 
 // BenchmarkWrongAnswers grades each sample answer that has a slip.
 func BenchmarkWrongAnswers(b *testing.B) {
-	files, _ := filepath.Glob("../../tui/player/testdata/answers/*.star")
+	files, _ := filepath.Glob("../../tui/internal/player/testdata/answers/*.star")
 	compareGrading(b, files, exitCheckFailed)
 }
 

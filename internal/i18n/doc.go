@@ -65,7 +65,8 @@
 //   - The order in which clients got the lock: internal/presentation/walkthrough (serviceorder.txt)
 //   - Why a timeout differs or a question is omitted: internal/presentation/caveat (caveat.txt, otherlock.txt)
 //   - The warning about a large run: internal/presentation/caveat (largerun.txt)
-//   - Comparisons: cmd/lockstep/internal/costs, tui/compare, internal/course/matrix (costs.txt, comparison.txt, matrix.txt)
+//   - Comparisons: cmd/lockstep/internal/costs, tui/internal/compare, internal/course/matrix (costs.txt, comparison.txt,
+//     matrix.txt)
 //   - The overview of three services: internal/presentation/scene/overview (overview.txt)
 //
 // Checks:
@@ -100,7 +101,7 @@
 // Labels of the front ends:
 //
 //   - What each key does: internal/presentation/keytext (keys.txt)
-//   - The terminal's player: tui/player, tui/quiz (player.txt, counterpart.txt, quiz.txt)
+//   - The terminal's player: tui/internal/player, internal/presentation/quiz (player.txt, counterpart.txt, quiz.txt)
 //   - Its other screens: tui and the packages below it (tui.txt, boardview.txt, browser.txt, confirmation.txt, finale.txt,
 //     game.txt, prompt.txt)
 //   - Web pages: page (page.txt, boardpage.txt, confirmpage.txt, shellpage.txt)

@@ -4,7 +4,7 @@
 // wrong text that agrees with its picture, so the storyboards still need a reader.
 //
 // These laws hold in a window of any size, because the scene does not depend on it. Laws about what a terminal draws are tests of
-// tui and tui/player, which take their windows, 80×24 and 140×40, from sample.Windows.
+// tui and tui/internal/player, which take their windows, 80×24 and 140×40, from sample.Windows.
 //
 // To add a law, write a method of [screen] that returns its violations, list it in laws, and give it a case in
 // TestLawsRejectFalseScreens.

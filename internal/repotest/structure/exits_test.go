@@ -20,7 +20,7 @@ var mayWriteRaw = strings.Join([]string{
 	"cmd/lockstep/console.go",                  // sets the console's mode
 	"cmd/lockstep/termprobe.go",                // sends fixed queries
 	"cmd/lockstep/internal/capture/command.go", // lends the terminal to the user's command
-	"tui/player/edit_external.go",              // lends the terminal to the user's editor
+	"tui/internal/player/edit_external.go",     // lends the terminal to the user's editor
 	"internal/i18n/translate",                  // a maintainer's tool
 	"internal/page/generate",                   // a maintainer's tool
 }, " ")

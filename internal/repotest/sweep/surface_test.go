@@ -123,7 +123,7 @@ var exemptions = []struct{ reason, keys string }{
 		summary/unanswered summary/score summary/end.score run/abridged run/quiz.* run/progress.* run/settled* acts/idle.lease`},
 	{"It needs real servers. The scripts of package cmd/lockstep test it.", `run/servers.* run/sentinels`},
 	{"It needs a longer run than any experiment has. Package tui/internal/topology tests it.", `scene/omission*`},
-	{"It predicts what follows the run. Package tui/player tests it by letting the time pass.", `acts/idle.failover`},
+	{"It predicts what follows the run. Package tui/internal/player tests it by letting the time pass.", `acts/idle.failover`},
 	{"It needs a promise, a faulty recipe or a run without events, which no experiment has. Package internal/analysis/findings tests it.",
 		`findings/sharing findings/locked-out* findings/wakeup findings/requests findings/herd findings/polling findings/invariant
 		findings/unrelated-znode findings/missing-znode findings/error.unknown findings/not-judged`},

@@ -15,7 +15,7 @@ import (
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cmdline"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // open returns the screen at 80×24 for a user at a position, who has finished all items but the given ones.

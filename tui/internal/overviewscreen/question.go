@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/scene/overview"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/click"
-	"lockstep/tui/quiz"
 )
 
 // A prediction holds the user's answers to the question.

@@ -22,8 +22,8 @@ import (
 	"lockstep/scenarios"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/player"
 	"lockstep/tui/internal/textedit"
-	"lockstep/tui/player"
 )
 
 var messages = i18n.Area("prompt")

@@ -11,7 +11,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/player"
+	"lockstep/tui/internal/player"
 )
 
 // A driver presses keys and runs the resulting commands.

@@ -8,15 +8,12 @@ import (
 	"strings"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/look"
-	"lockstep/internal/presentation/playback"
-	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
-	"lockstep/tui/player"
+	"lockstep/tui"
 )
 
 // MaxFrames is the number of steps above which an asciicast is too large to be useful.
@@ -49,19 +46,13 @@ func Cast(w io.Writer, rec *scenarios.Recording) error {
 		return err
 	}
 	l := look.New(colorprofile.ANSI256, look.BlackBackground, false)
-	p := player.New(rec, player.Options{Look: l, NoQuiz: true})
-	p.SetSize(castWidth, castHeight)
-	for i := range rec.Steps() {
-		if playback.IsPassedOver(rec, i) {
-			continue
-		}
-		if err := c.emit("m", fmt.Sprintf("step %d", i+1)); err != nil {
+	for step, frame := range tui.Frames(rec, l, castWidth, castHeight) {
+		if err := c.emit("m", fmt.Sprintf("step %d", step)); err != nil {
 			return err
 		}
-		if err := c.draw(l.Ground(termtext.Frame(p.View()))); err != nil {
+		if err := c.draw(frame); err != nil {
 			return err
 		}
-		p.Update(tea.KeyPressMsg{Code: tea.KeyRight})
 	}
 	if err := c.emit("o", ""); err != nil { // keeps the last frame visible
 		return err

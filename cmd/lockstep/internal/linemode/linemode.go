@@ -18,12 +18,12 @@ import (
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/keytext"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/realio/userio"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/trace"
-	"lockstep/tui/quiz"
 )
 
 var stepText = i18n.Area("step")

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/scenarios"
-	"lockstep/tui/quiz"
 )
 
 var (

@@ -127,7 +127,7 @@ func TestOpenExerciseWithExternalEditor(t *testing.T) {
 // storedAnswer returns one of the grader's test answers.
 func storedAnswer(t *testing.T, name string) string {
 	t.Helper()
-	code, err := os.ReadFile("../../internal/check/testdata/exercises/" + name + ".star")
+	code, err := os.ReadFile("../../../internal/check/testdata/exercises/" + name + ".star")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,10 +7,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/quiz"
 )
 
 // sizes lists a small and a large terminal size.

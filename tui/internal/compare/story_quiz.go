@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/scenarios"
-	"lockstep/tui/quiz"
 )
 
 // A story asks one question about both runs, after its first screen. Its choices are the same in every language, because a reply

@@ -1,7 +1,4 @@
-// Package quiz asks the user to predict what happens in a run, and scores the answers against the outcome. It is
-// intended for Lockstep's own use.
-//
-// [New] returns the [Sheet] that keeps a run's answers, and [NewQuestion] the dialog that asks for one.
+// Package quiz keeps the user's predictions about a run, and scores them. [New] returns the [Sheet] for a run.
 package quiz
 
 import (
@@ -12,6 +9,13 @@ import (
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 )
+
+var msg = i18n.Area("quiz")
+
+// Format formats a message in the character set of l. The pairs alternate between placeholder names and values.
+func Format(l *look.Look, key string, pairs ...string) string {
+	return l.Transliterate(i18n.Format(msg.All(), key, pairs...))
+}
 
 // A Sheet holds the questions of a run and the user's replies.
 type Sheet struct {

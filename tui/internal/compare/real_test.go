@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/uitest"
@@ -22,7 +23,7 @@ type limitedServers struct {
 
 func (s *limitedServers) record(_ context.Context, p *scenarios.Plan) (*scenarios.Recording, error) {
 	if len(p.Processes) > 60 {
-		return nil, RefusedError{errors.New("maxClientCnxns")}
+		return nil, chart.RefusedError{Err: errors.New("maxClientCnxns")}
 	}
 	s.recorded = append(s.recorded, len(p.Processes))
 	return fixture.OpenRealTrace(s.t, fmt.Sprintf("%s-%d", p.Scenario.Name(), len(p.Processes))), nil
@@ -47,7 +48,7 @@ func TestRealRunsRepeatOnTheirServers(t *testing.T) {
 
 func TestSizeRefusedInChartIsNotOffered(t *testing.T) {
 	d := new(limitedServers).open(t).press("r")
-	d.Update(measurementMsg{model: d.Model, clients: 80, err: RefusedError{errors.New("maxClientCnxns")}})
+	d.Update(measurementMsg{model: d.Model, clients: 80, err: chart.RefusedError{Err: errors.New("maxClientCnxns")}})
 	d.wantText("too many connections", "r try 5 clients")
 }
 

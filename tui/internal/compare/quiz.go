@@ -8,13 +8,14 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/text/keys"
-	"lockstep/tui/quiz"
+	"lockstep/tui/internal/quizdialog"
 )
 
 // A prompt is the quiz question on screen.
 type prompt struct {
-	*quiz.Question
+	*quizdialog.Question
 	pending []questionRef // the displayed question, then those still to ask
 }
 
@@ -88,7 +89,7 @@ func (m *Model) ask(pending []questionRef) bool {
 		q.run.quiz.Replies[q.index].Asked = true
 	}
 	run, i := pending[0].run, pending[0].index
-	m.prompt = &prompt{quiz.NewQuestion(m.look, run.quiz.Questions[i]), pending}
+	m.prompt = &prompt{quizdialog.New(m.look, run.quiz.Questions[i]), pending}
 	m.prompt.About = m.describeQuestion(pending[0])
 	return true
 }

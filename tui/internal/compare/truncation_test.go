@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -19,7 +20,7 @@ func TestViewIsNotTruncated(t *testing.T) {
 	}
 	for i, name := range names {
 		for _, size := range tier.SampleSizes(t, [2]int{60, 18}, 1, [][2]int{{60, 40}, {160, 50}}, name) {
-			var entrants []Entrant
+			var entrants []chart.Entrant
 			for _, n := range []string{name, names[(i+1)%len(names)]} {
 				s, err := scenarios.Lesson(n)
 				if err != nil {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
@@ -74,7 +75,7 @@ func TestChartShowsHideHint(t *testing.T) {
 
 // A lock that deadlocks is not reported as cheaper.
 func TestDeadlockedRunIsNotReportedAsCheaper(t *testing.T) {
-	var entrants []Entrant
+	var entrants []chart.Entrant
 	for _, name := range []string{"crash-persistent", "crash-ephemeral"} {
 		s, err := scenarios.Lesson(name)
 		if err != nil {

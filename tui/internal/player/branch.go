@@ -11,12 +11,12 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/playback"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/mistake"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/internal/confirm"
-	"lockstep/tui/quiz"
 )
 
 // A branch holds a recorded run and the user's position in it.

@@ -3,8 +3,8 @@ package player
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"lockstep/internal/presentation/quiz"
 	"lockstep/scenarios"
-	"lockstep/tui/quiz"
 )
 
 // awaitsPrediction reports whether a question is open or has yet to be asked.

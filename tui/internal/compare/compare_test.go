@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -190,8 +191,8 @@ func TestChartScalesAndCrossover(t *testing.T) {
 }
 
 func TestChartFillsIncrementally(t *testing.T) {
-	slow := func(name string) Entrant {
-		return Entrant{name, func(_ context.Context, n int) (int, error) {
+	slow := func(name string) chart.Entrant {
+		return chart.Entrant{Name: name, Requests: func(_ context.Context, n int) (int, error) {
 			if n == 7 {
 				return 0, errors.New("no such size")
 			}
@@ -199,7 +200,7 @@ func TestChartFillsIncrementally(t *testing.T) {
 		}}
 	}
 	d := &driver{t: t, Model: New(uitest.Record(t, "herd"), uitest.Record(t, "queue"),
-		Options{Entrants: []Entrant{slow("a"), slow("bb")}, Sizes: []int{5, 7}})}
+		Options{Entrants: []chart.Entrant{slow("a"), slow("bb")}, Sizes: []int{5, 7}})}
 	d.SetSize(120, 40)
 	d.press("w")
 	cmd := d.measure()
@@ -268,12 +269,12 @@ func TestViewFillsWindow(t *testing.T) {
 	recs := []*scenarios.Recording{uitest.Record(t, "herd"), uitest.Record(t, "queue"), uitest.Record(t, "children", "n", "40"),
 		uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "session-expiry"), uitest.Record(t, "predecessor-died")}
 	keys := []string{"right", "left", "n", "N", "d", "=", "S", "c", "up", "down", "g", "G", "?", "esc", "enter", "p"}
-	long := Entrant{strings.Repeat("a lock with a long name ", 4), func(_ context.Context, n int) (int, error) { return n * n * 1000, nil }}
-	short := Entrant{"b", func(_ context.Context, n int) (int, error) { return 50 * n, nil }}
+	long := chart.Entrant{Name: strings.Repeat("a lock with a long name ", 4), Requests: func(_ context.Context, n int) (int, error) { return n * n * 1000, nil }}
+	short := chart.Entrant{Name: "b", Requests: func(_ context.Context, n int) (int, error) { return 50 * n, nil }}
 	rapid.Check(t, func(t *rapid.T) {
 		opts := Options{Names: [2]string{rapid.SampledFrom([]string{"", strings.Repeat("long ", 20), "日本語"}).Draw(t, "name"), ""}}
 		for range rapid.IntRange(0, 6).Draw(t, "entrants") {
-			opts.Entrants = append(opts.Entrants, rapid.SampledFrom([]Entrant{long, short}).Draw(t, "entrant"))
+			opts.Entrants = append(opts.Entrants, rapid.SampledFrom([]chart.Entrant{long, short}).Draw(t, "entrant"))
 		}
 		m := New(rapid.SampledFrom(recs).Draw(t, "left"), rapid.SampledFrom(recs).Draw(t, "right"), opts)
 		w, h := rapid.IntRange(60, 240).Draw(t, "w"), rapid.IntRange(18, 70).Draw(t, "h")

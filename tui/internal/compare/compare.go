@@ -1,7 +1,7 @@
 // Package compare shows recorded runs side by side, as a short story or step by step. A chart shows how the
-// cost of each lock grows with the number of clients. It is intended for Lockstep's own use.
+// cost of each lock grows with the number of clients.
 //
-// [New] returns the screen for two recordings. An [Entrant], such as one from [Simulated], adds a lock to its chart.
+// [New] returns the screen for two recordings. A [chart.Entrant], such as one from [Simulated], adds a lock to its chart.
 //
 // If two locks do the same work in the same setting, the story shows only their first release. Any other comparison starts where its runs diverge, or
 // at an earlier question. Its sides are named by what differs: a lesson, a parameter, a lock or the user's move. It ends on the
@@ -22,12 +22,12 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
 	"lockstep/tui/internal/lapse"
+	"lockstep/tui/internal/player"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/player"
-	"lockstep/tui/quiz"
 )
 
 var msg, topologyMessages = i18n.Area("comparison"), i18n.Area("topology")
@@ -36,11 +36,11 @@ var msg, topologyMessages = i18n.Area("comparison"), i18n.Area("topology")
 type Options struct {
 	Context  context.Context // cancels background work; may be nil
 	Look     *look.Look
-	Names    [2]string      // names of the two runs; empty names default to the scenario names
-	Entrants []Entrant      // locks to chart; the chart needs at least two
-	Sizes    []int          // client counts to chart; nil means DefaultSizes
-	NoQuiz   bool           // never stop for a quiz question
-	Quiz     [2]*quiz.Sheet // answers already given for each run; may be nil
+	Names    [2]string       // names of the two runs; empty names default to the scenario names
+	Entrants []chart.Entrant // locks to chart; the chart needs at least two
+	Sizes    []int           // client counts to chart; nil means DefaultSizes
+	NoQuiz   bool            // never stop for a quiz question
+	Quiz     [2]*quiz.Sheet  // answers already given for each run; may be nil
 
 	Third     *scenarios.Recording // an optional third run
 	ThirdName string

@@ -1,4 +1,5 @@
-package quiz
+// Package quizdialog asks a quiz question in the terminal.
+package quizdialog
 
 import (
 	"slices"
@@ -9,18 +10,12 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/textedit"
 )
-
-var msg = i18n.Area("quiz")
-
-// Format formats a message in the character set of l. The pairs alternate between placeholder names and values.
-func Format(l *look.Look, key string, pairs ...string) string {
-	return l.Transliterate(i18n.Format(msg.All(), key, pairs...))
-}
 
 // Question is a dialog that shows a quiz question and reads the answer.
 type Question struct {
@@ -37,8 +32,8 @@ type Question struct {
 	lines    chrome.ListLines
 }
 
-// NewQuestion returns a dialog for a question.
-func NewQuestion(l *look.Look, question scenarios.AskedQuestion) *Question {
+// New returns a dialog for a question.
+func New(l *look.Look, question scenarios.AskedQuestion) *Question {
 	const maxAnswer = 80
 	return &Question{question: question, look: l, input: textedit.NewLine("", maxAnswer)}
 }
@@ -126,9 +121,9 @@ func (q *Question) View(w, h int) []string {
 		lines = append(lines, q.look.Wrap(look.Title, q.About, inner)...)
 	}
 	if q.unknown != "" {
-		lines = append(lines, q.look.Wrap(look.Bad, Format(q.look, "unknown", "given", q.unknown), inner)...)
+		lines = append(lines, q.look.Wrap(look.Bad, quiz.Format(q.look, "unknown", "given", q.unknown), inner)...)
 	}
-	title := Format(q.look, "title")
+	title := quiz.Format(q.look, "title")
 	if len(q.question.Choices) == 0 {
 		lines = append(lines, q.look.Signs.Point+" "+q.input.View(q.look, inner-2))
 	} else {

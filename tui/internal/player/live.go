@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"lockstep/internal/presentation/quiz"
 	"lockstep/scenarios"
-	"lockstep/tui/quiz"
 )
 
 // SeekLatest moves to the latest event of a live run.

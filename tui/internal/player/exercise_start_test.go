@@ -79,7 +79,7 @@ func TestBoardShowsTheStarter(t *testing.T) {
 // A pass of last-check shows the write that the token stopped. If the token has a note, it offers the note's run instead.
 func TestPassShowsTheRejectedWrite(t *testing.T) {
 	tier.Slow(t)
-	answers, _ := filepath.Glob("../../internal/check/testdata/exercises/last-check.right-*")
+	answers, _ := filepath.Glob("../../../internal/check/testdata/exercises/last-check.right-*")
 	if len(answers) == 0 {
 		t.Fatal("no answers found")
 	}

@@ -7,10 +7,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
-	"lockstep/tui/quiz"
+	"lockstep/tui/internal/quizdialog"
 )
 
 // predictions decides when to ask the questions of a branch, and words their results. The replies are on the branch's sheet.
@@ -44,14 +45,14 @@ func (p predictions) questionIsDue() bool {
 func (p predictions) ask(i int) *quizDialog {
 	p.branch.quiz.Replies[i].Asked = true
 	q := p.branch.quiz.Questions[i]
-	return &quizDialog{index: i, keys: keys.OfQuestion(q.Choices), Question: quiz.NewQuestion(p.look, q)}
+	return &quizDialog{index: i, keys: keys.OfQuestion(q.Choices), Question: quizdialog.New(p.look, q)}
 }
 
 // maxQuestionHeight returns the height of the run's tallest question.
 func (p predictions) maxQuestionHeight(w, maxHeight int) (h int) {
 	for _, q := range p.branch.rec.Questions {
 		if !p.isSkipped && !q.Withdrawn {
-			h = max(h, len(quiz.NewQuestion(p.look, q).View(w, maxHeight)))
+			h = max(h, len(quizdialog.New(p.look, q).View(w, maxHeight)))
 		}
 	}
 	return h
@@ -79,7 +80,7 @@ type quizDialog struct {
 	baseOverlay
 	index int
 	keys  *keys.Screen
-	*quiz.Question
+	*quizdialog.Question
 }
 
 func (d *quizDialog) screen() *keys.Screen { return d.keys }

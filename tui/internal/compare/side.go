@@ -6,13 +6,13 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/presentation/pane"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/presentation/scene"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/tui/internal/lapse"
 	"lockstep/tui/internal/topology"
-	"lockstep/tui/quiz"
 )
 
 // A side is one of the compared runs, with the user's position in it.

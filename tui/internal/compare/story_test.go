@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/quiz"
 )
 
 // openStory compares two runs with a chart and their questions.

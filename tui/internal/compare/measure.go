@@ -13,31 +13,11 @@ import (
 	"lockstep/scenarios"
 )
 
-// An Entrant is one of the locks in the chart.
-type Entrant struct {
-	Name string
-	// Requests runs the lock with n clients and returns the total number of requests. It returns ErrStuck if a client
-	// waits forever. A Model makes one call at a time.
-	Requests func(ctx context.Context, n int) (int, error)
-}
-
-// ErrStuck reports that a client waits forever, which makes the request count meaningless.
-var ErrStuck = errors.New("a client waits forever")
-
-// ErrIncomparable reports that a run has another setting or does other work than those beside it, so that its request count would mislead.
-var ErrIncomparable = errors.New("the run does different work")
-
-// A RefusedError reports that real servers do not accept a connection for each client of a run.
-type RefusedError struct{ Err error }
-
-func (e RefusedError) Error() string { return e.Err.Error() }
-func (e RefusedError) Unwrap() error { return e.Err }
-
 // Simulated returns an Entrant that simulates scenario s, which must have a parameter named "n" for the number of
 // clients. The other parameters are taken from values. A run has no count if a client still waits at its end, or if it
 // has fewer acquisitions than clients.
-func Simulated(name string, s *scenarios.Scenario, values map[string]string, seed uint64) Entrant {
-	return Entrant{name, func(ctx context.Context, n int) (int, error) {
+func Simulated(name string, s *scenarios.Scenario, values map[string]string, seed uint64) chart.Entrant {
+	return chart.Entrant{Name: name, Requests: func(ctx context.Context, n int) (int, error) {
 		all := map[string]string{}
 		maps.Copy(all, values)
 		all["n"] = strconv.Itoa(n)
@@ -77,7 +57,7 @@ func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenari
 func requestsOf(run *scenarios.Recording, n int) (int, error) {
 	report, result := run.Findings(), run.Result
 	if f, waits := report.First(findings.Progress); waits && f.Status == findings.Violation {
-		return 0, ErrStuck
+		return 0, chart.ErrStuck
 	}
 	_, overlaps := report.First(findings.Exclusion)
 	isBroken := overlaps || len(report.Violations()) > 0 || result.AcquireError != ""
@@ -85,7 +65,7 @@ func requestsOf(run *scenarios.Recording, n int) (int, error) {
 	case isBroken: // it must not look cheap
 		return 0, errors.New("the run does not complete correctly")
 	case len(result.Waiting) > 0, len(result.Acquired) < n:
-		return 0, ErrIncomparable
+		return 0, chart.ErrIncomparable
 	}
 	return result.Requests["total"], nil
 }
@@ -122,11 +102,11 @@ func (m *Model) recordMeasurement(result measurementMsg) tea.Cmd {
 		return nil
 	}
 	switch {
-	case errors.Is(result.err, ErrStuck):
+	case errors.Is(result.err, chart.ErrStuck):
 		result.requests = chart.Stuck
-	case errors.Is(result.err, ErrIncomparable):
+	case errors.Is(result.err, chart.ErrIncomparable):
 		result.requests = chart.Incomparable
-	case errors.As(result.err, new(RefusedError)):
+	case errors.As(result.err, new(chart.RefusedError)):
 		result.requests = chart.Refused
 		m.refused = append(m.refused, result.clients)
 	case result.err != nil:

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/chart"
 	"lockstep/scenarios"
 )
 
@@ -133,7 +134,7 @@ func (m *Model) repeated(ctx context.Context, s *side, n int) (*side, error) {
 // showRepetition replaces the runs, and stays at the user's position.
 func (m *Model) showRepetition(result repeatedMsg) tea.Cmd {
 	m.repetition = nil
-	if errors.As(result.err, new(RefusedError)) {
+	if errors.As(result.err, new(chart.RefusedError)) {
 		m.refused = append(m.refused, result.of.clients)
 	}
 	if result.err != nil {

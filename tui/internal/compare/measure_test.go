@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/presentation/chart"
 	"lockstep/scenarios"
 )
 
@@ -36,7 +37,7 @@ func TestRunWithoutALockHasNoRequestCount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if requests, err := Simulated("discovery", s, nil, 1).Requests(t.Context(), 3); err != ErrIncomparable {
+	if requests, err := Simulated("discovery", s, nil, 1).Requests(t.Context(), 3); err != chart.ErrIncomparable {
 		t.Errorf("got %d requests and the error %v", requests, err)
 	}
 }
@@ -60,9 +61,9 @@ script: [start: all, wait: 5s]
 func TestOnlyAnEndlessWaitIsADeadlock(t *testing.T) {
 	const header = "params: {n: {default: 2, about: number of clients}}\nprocesses: = n\n"
 	for rest, want := range map[string]error{
-		"lock: queue\nscript: [start: all]":                                             ErrIncomparable, // behind a holder
-		"lock: queue\nscript: [start: all, until: c1 holds, release: c1, stop: End.]":   ErrIncomparable, // during a handover
-		"lock: persistent\nscript: [start: c1, until: c1 holds, start: all, crash: c1]": ErrStuck,
+		"lock: queue\nscript: [start: all]":                                             chart.ErrIncomparable, // behind a holder
+		"lock: queue\nscript: [start: all, until: c1 holds, release: c1, stop: End.]":   chart.ErrIncomparable, // during a handover
+		"lock: persistent\nscript: [start: c1, until: c1 holds, start: all, crash: c1]": chart.ErrStuck,
 	} {
 		s, err := scenarios.Parse("waiters.yaml", []byte(header+rest))
 		if err != nil {
