@@ -5,7 +5,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -74,7 +73,7 @@ func commandReference(root *cobra.Command) string {
 			fmt.Fprintf(&page, "| [`%s`](#lockstep-%[1]s) | %s |\n", cmd.Name(), cmd.Short)
 		}
 	}
-	shared := map[string][]flagDoc{} // by the list of commands that accept them
+	var shared []flagDoc
 	for _, cmd := range commands {
 		writeDescription(&page, cmd)
 		if writeFlagGroups(&page, cmd) {
@@ -83,13 +82,13 @@ func commandReference(root *cobra.Command) string {
 		var own []flagDoc
 		var sharedNames []string
 		for _, f := range flagDocs(cmd) {
-			if len(users[f]) == 1 {
+			if users[f] == 1 {
 				own = append(own, f)
 				continue
 			}
 			sharedNames = append(sharedNames, "`--"+f.name+"`")
-			if group := strings.Join(users[f], ", "); !slices.Contains(shared[group], f) {
-				shared[group] = append(shared[group], f)
+			if !slices.Contains(shared, f) {
+				shared = append(shared, f)
 			}
 		}
 		writeFlags(&page, own)
@@ -98,10 +97,8 @@ func commandReference(root *cobra.Command) string {
 		}
 	}
 	page.WriteString("\n## Shared flags\n")
-	for _, group := range slices.Sorted(maps.Keys(shared)) {
-		fmt.Fprintf(&page, "\n%s:\n", group)
-		writeFlags(&page, shared[group])
-	}
+	slices.SortFunc(shared, func(a, b flagDoc) int { return strings.Compare(a.name, b.name) })
+	writeFlags(&page, shared)
 	return page.String()
 }
 
@@ -126,14 +123,30 @@ func writeDescription(w io.Writer, cmd *cobra.Command) {
 	}
 }
 
-// writeFlagGroups writes the flags of cmd by group, and reports whether it has groups.
+// writeFlagGroups writes the flags of cmd by group, and reports whether it has groups. A flag that is in several groups is
+// described in the first, and only named in the others.
 func writeFlagGroups(w io.Writer, cmd *cobra.Command) bool {
 	groups := flagGroups[cmd.CommandPath()]
+	described := map[flagDoc]bool{}
 	for _, group := range groups {
+		var own []flagDoc
+		var repeated []string
+		for _, f := range flagDocs(cmd) {
+			if !slices.Contains(strings.Fields(group.flags), f.name) {
+				continue
+			}
+			if described[f] {
+				repeated = append(repeated, "`--"+f.name+"`")
+				continue
+			}
+			described[f] = true
+			own = append(own, f)
+		}
 		fmt.Fprintf(w, "\n%s\n", group.title)
-		writeFlags(w, slices.DeleteFunc(flagDocs(cmd), func(f flagDoc) bool {
-			return !slices.Contains(strings.Fields(group.flags), f.name)
-		}))
+		writeFlags(w, own)
+		if len(repeated) > 0 {
+			fmt.Fprintf(w, "- %s: as above\n", strings.Join(repeated, ", "))
+		}
 	}
 	return len(groups) > 0
 }
@@ -158,7 +171,7 @@ func helpSource(root *cobra.Command) string {
 			paragraphs = append(paragraphs, group.title)
 		}
 		for _, f := range flagDocs(cmd) {
-			if len(users[f]) == 1 {
+			if users[f] == 1 {
 				paragraphs = append(paragraphs, f.usage)
 			} else if !slices.Contains(shared, f.usage) {
 				shared = append(shared, f.usage)
@@ -169,12 +182,12 @@ func helpSource(root *cobra.Command) string {
 	return strings.Join(append(paragraphs, shared...), "\n\n") + "\n"
 }
 
-// flagUsers returns the names of the commands that accept each flag, as code spans.
-func flagUsers(commands []*cobra.Command) map[flagDoc][]string {
-	users := map[flagDoc][]string{}
+// flagUsers returns the number of commands that accept each flag.
+func flagUsers(commands []*cobra.Command) map[flagDoc]int {
+	users := map[flagDoc]int{}
 	for _, cmd := range commands {
 		for _, f := range flagDocs(cmd) {
-			users[f] = append(users[f], "`"+strings.TrimPrefix(cmd.CommandPath(), "lockstep ")+"`")
+			users[f]++
 		}
 	}
 	return users
