@@ -75,13 +75,13 @@ func TestBlockedOrCrashedProgramIsNoError(t *testing.T) {
 
 func TestClientExplainsACallOutsideItsProgram(t *testing.T) {
 	const outside = "called outside the program"
-	var ofWaiting, ofFinished zk.Client
+	var ofWaiting, ofEndinged zk.Client
 	s := newFixture(t, 6*time.Second,
 		func(p *fakezk.Process, _ func(string, ...any)) {
 			ofWaiting = p.ZK()
 			sleep(p, time.Hour)
 		},
-		func(p *fakezk.Process, _ func(string, ...any)) { ofFinished = p.ZK() },
+		func(p *fakezk.Process, _ func(string, ...any)) { ofEndinged = p.ZK() },
 		func(*fakezk.Process, func(string, ...any)) { create(ofWaiting, "/d/c", zk.Persistent) })
 	if text := fmt.Sprint(s.RunFor(t.Context(), time.Second)); !strings.Contains(text, "c, at 0.000 s: panic: sim: "+outside) {
 		t.Errorf("a call by another process returned %q", text)
@@ -93,7 +93,7 @@ func TestClientExplainsACallOutsideItsProgram(t *testing.T) {
 		}
 	}
 	expectPanic(ofWaiting, outside)
-	expectPanic(ofFinished, outside)
+	expectPanic(ofEndinged, outside)
 	s.Close()
 	expectPanic(ofWaiting, "its world has been closed")
 }

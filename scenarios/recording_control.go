@@ -17,7 +17,7 @@ import (
 // runControl finds out whether a bad ending needs the user's moves.
 func (r *Recording) runControl(ctx context.Context, progress func(events int)) error {
 	first := r.firstExperiment()
-	if first < 0 || r.playOut() == nil || !r.Findings().Finish.NeedsControl() {
+	if first < 0 || r.playOut() == nil || !r.Findings().Ending.NeedsControl() {
 		return nil
 	}
 	// If the user has only waited, those waits are the moves to leave out.
@@ -30,8 +30,8 @@ func (r *Recording) runControl(ctx context.Context, progress func(events int)) e
 	if err != nil {
 		return err
 	}
-	r.Result.ending.WithoutMoves = control.Findings().Finish.Kind
-	r.Result.ending.ControlKeptWaits = keepsWaits
+	r.Result.supplement.WithoutMoves = control.Findings().Ending.Kind
+	r.Result.supplement.ControlKeptWaits = keepsWaits
 	r.judged = judgment{}
 	return nil
 }

@@ -51,7 +51,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 		err = confirmed.adoptResult(r, stepped.Result(), runErr)
 	} else {
 		confirmed.keepOnlyFacts(staticSource{realBackendName, stepped.simulation.Timing(), t})
-		confirmed.Result.ending.FalseInvariants = stepped.runner.falseInvariants()
+		confirmed.Result.supplement.FalseInvariants = stepped.runner.falseInvariants()
 		confirmed.adoptRepairs(r, func(event int) int { return event }) // the runs agree until the real one ends
 	}
 	confirmed.Result.Backend, confirmed.Result.Verdict = realBackendName, v
@@ -66,7 +66,7 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 func (r *Recording) adoptResult(simulated *Recording, result *Result, runErr error) error {
 	r.Result, r.Questions, r.LeftOut = result, simulated.Questions, simulated.LeftOut
 	result.Predictions, result.questions = simulated.Result.Predictions, simulated.Questions
-	result.ending.Overholds = simulated.Result.ending.Overholds
+	result.supplement.Overholds = simulated.Result.supplement.Overholds
 	result.diverged = simulated.Result.diverged
 	for _, n := range simulated.Trace.WithdrawnEvents() {
 		r.Trace.Withdraw(n)
@@ -119,7 +119,7 @@ func (r *Recording) adoptRepairs(simulated *Recording, eventOf func(int) int) {
 			n++
 		}
 		if n < r.Trace.Len() && repeated.At(n).Fault == original.At(stall.Event).Fault {
-			r.Result.ending.Stalls = append(r.Result.ending.Stalls, findings.Stall{Event: n})
+			r.Result.supplement.Stalls = append(r.Result.supplement.Stalls, findings.Stall{Event: n})
 		}
 	}
 }

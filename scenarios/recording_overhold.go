@@ -106,7 +106,7 @@ func (r *Recording) beforeOverhold(at int) int {
 	if moves := r.movesBefore(at); len(moves) > 0 {
 		lastMove = moves[len(moves)-1].At
 	}
-	for _, o := range r.Result.ending.Overholds {
+	for _, o := range r.Result.supplement.Overholds {
 		if o.IdleFrom > lastMove && o.Event < at {
 			return min(at, o.IdleFrom)
 		}
@@ -120,14 +120,14 @@ func (r *Recording) mayHaveStaleEnding() bool {
 	if !r.Driven() || r.Real() || !r.Plan.UsesLock() {
 		return false
 	}
-	hasControl := r.Result.ending.WithoutMoves != ""
+	hasControl := r.Result.supplement.WithoutMoves != ""
 	return hasControl || r.Plan.mayHaveLease()
 }
 
 // adoptEnding takes the overholds and the result of the control from a replay of r.
 func (r *Recording) adoptEnding(replay *Recording) {
-	stored := &r.Result.ending
-	fresh := replay.Result.ending
+	stored := &r.Result.supplement
+	fresh := replay.Result.supplement
 	stored.Overholds = fresh.Overholds
 	stored.WithoutMoves = fresh.WithoutMoves
 	stored.ControlKeptWaits = fresh.ControlKeptWaits
@@ -141,6 +141,6 @@ func (r *Recording) inheritOverhold(simulated *Recording) {
 	overlaps := r.Trace.Summary().Violations
 	if cause != nil && len(overlaps) > 0 {
 		event := overlaps[0].Event
-		r.Result.ending.Overholds = []findings.Overhold{{Clients: cause.Clients, IdleFrom: event, Event: event}}
+		r.Result.supplement.Overholds = []findings.Overhold{{Clients: cause.Clients, IdleFrom: event, Event: event}}
 	}
 }

@@ -40,8 +40,8 @@ func TestOverlapFromLockstepsWaitIsUnknown(t *testing.T) {
 	} {
 		r := openWhatIf(t, link)
 		report := r.Findings()
-		if text := recap.Finish(r.Trace, report.Finish); report.Finish.Kind != findings.Unknown || !strings.Contains(text, ownWait) {
-			t.Errorf("%s ends %s: %s", link, report.Finish.Kind, text)
+		if text := recap.Ending(r.Trace, report.Ending); report.Ending.Kind != findings.Unknown || !strings.Contains(text, ownWait) {
+			t.Errorf("%s ends %s: %s", link, report.Ending.Kind, text)
 		}
 		if !report.Has(findings.Exclusion) {
 			t.Errorf("%s has lost the finding of its overlap", link)
@@ -61,8 +61,8 @@ func TestUnfinishedRunAndPreviewNameLockstepsWait(t *testing.T) {
 
 func TestFinishKeepsAMoveThatFollowsAnOverhold(t *testing.T) {
 	r := finishWhatIf(t, openWhatIf(t, waitersClockJumps+",move=600+do+crash+c3"))
-	if len(r.Moves) != 3 || r.Findings().Finish.Kind != findings.Unknown {
-		t.Errorf("the moves %v end %s", r.Moves, r.Findings().Finish.Kind)
+	if len(r.Moves) != 3 || r.Findings().Ending.Kind != findings.Unknown {
+		t.Errorf("the moves %v end %s", r.Moves, r.Findings().Ending.Kind)
 	}
 }
 
@@ -75,7 +75,7 @@ func TestLinkOfOtherLockNamesAnEarlierFinish(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if kind := openWhatIf(t, link).Findings().Finish.Kind; kind != findings.Recovered {
+	if kind := openWhatIf(t, link).Findings().Ending.Kind; kind != findings.Recovered {
 		t.Errorf("%s ends %s", link, kind)
 	}
 }
@@ -85,17 +85,17 @@ func TestTraceWithoutOverholdsIsCorrectedOnlyByAReplay(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*savedRun)
-		want   findings.FinishKind
+		want   findings.EndingKind
 	}{
 		{"same run", func(*savedRun) {}, findings.Unknown},
 		{"replay diverges", func(s *savedRun) { s.Params["lease"] = "9s" }, findings.Unsafe},
 		{"damaged overhold", func(s *savedRun) {
 			s.Params["lease"] = "9s"
-			s.Ending.Overholds = []findings.Overhold{{Clients: []string{"c1"}, IdleFrom: -5, Event: -1}}
+			s.Supplement.Overholds = []findings.Overhold{{Clients: []string{"c1"}, IdleFrom: -5, Event: -1}}
 		}, findings.Unsafe},
 	} {
 		meta := r.metadata()
-		meta.Ending.Overholds = nil
+		meta.Supplement.Overholds = nil
 		c.change(meta)
 		var file bytes.Buffer
 		if err := tracefile.Write(&file, r.Trace, meta); err != nil {
@@ -105,7 +105,7 @@ func TestTraceWithoutOverholdsIsCorrectedOnlyByAReplay(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := opened.Findings().Finish.Kind; got != c.want {
+		if got := opened.Findings().Ending.Kind; got != c.want {
 			t.Errorf("%s: the ending is %s, want %s", c.name, got, c.want)
 		}
 	}
@@ -124,8 +124,8 @@ func TestControlWaitsAndSettlesAsTheWhatIfDid(t *testing.T) {
 		lease + "move=19+do+pause+c1":                          "", // a healthy holder would have released in time
 	} {
 		r := finishWhatIf(t, openWhatIf(t, link))
-		f := r.Findings().Finish
-		if text := recap.Finish(r.Trace, f); f.Kind != findings.Unsafe || f.NeedsNoMove != (want != "") || !strings.Contains(text, want) {
+		f := r.Findings().Ending
+		if text := recap.Ending(r.Trace, f); f.Kind != findings.Unsafe || f.NeedsNoMove != (want != "") || !strings.Contains(text, want) {
 			t.Errorf("%s: %s; want Unsafe, and %q", link, text, want)
 		}
 	}

@@ -50,7 +50,7 @@ func playOutSource(t *testing.T, source string) *scenarios.Recording {
 	return playOut(t, rec)
 }
 
-func endingOf(rec *scenarios.Recording) string { return recap.Finish(rec.Trace, rec.Findings().Finish) }
+func endingOf(rec *scenarios.Recording) string { return recap.Ending(rec.Trace, rec.Findings().Ending) }
 
 func TestWhatIfsHaveTheirEndings(t *testing.T) {
 	table, err := os.ReadFile("testdata/what-ifs.tsv")
@@ -61,7 +61,7 @@ func TestWhatIfsHaveTheirEndings(t *testing.T) {
 		fields := strings.Split(line, "\t")
 		t.Run(fields[0], func(t *testing.T) {
 			rec := openWhatIf(t, fields[0])
-			if got := string(rec.Findings().Finish.Kind); !slices.Contains(strings.Split(fields[1], "|"), got) {
+			if got := string(rec.Findings().Ending.Kind); !slices.Contains(strings.Split(fields[1], "|"), got) {
 				t.Errorf("the ending is %s, want %s (%s)", got, fields[1], fields[2])
 			}
 		})
@@ -292,7 +292,7 @@ func TestUnfinishedAndLocklessRunsHaveNoEnding(t *testing.T) {
 		openWhatIf(t, "lesson=crash-ephemeral,move=152+do+finish,move=160+do+pause+zk"),
 		playOut(t, openWhatIf(t, "lesson=barrier")),
 	} {
-		if f := rec.Findings().Finish; f != nil {
+		if f := rec.Findings().Ending; f != nil {
 			t.Errorf("the run with the moves %v has the ending %s", rec.Moves, f.Kind)
 		}
 	}
@@ -323,7 +323,7 @@ func BenchmarkFinish(b *testing.B) {
 		openWhatIf(b, lesson)
 		recording += time.Since(start)
 		start = time.Now()
-		if served := playOut(b, crashed).Findings().Finish.Served; len(served) != 999 {
+		if served := playOut(b, crashed).Findings().Ending.Served; len(served) != 999 {
 			b.Fatalf("%d clients were served", len(served))
 		}
 		finishing += time.Since(start)

@@ -42,7 +42,7 @@ func (r *scriptRunner) judge(result *Result, env map[string]any) {
 
 func (r *scriptRunner) result() *Result {
 	result := computeResult(r.plan, r.backend, r.seed)
-	result.ending = r.ending()
+	result.supplement = r.supplement()
 	result.rounds = roundsUpTo(r.rounds, r.backend.Trace().Len())
 	return result
 }

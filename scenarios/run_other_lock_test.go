@@ -51,7 +51,7 @@ func checkOtherLockReplays(t *testing.T, rec *Recording) {
 		}
 	}
 	for _, other := range []*Recording{linked, opened} {
-		if got, want := other.Findings().Finish.Kind, rec.Findings().Finish.Kind; got != want {
+		if got, want := other.Findings().Ending.Kind, rec.Findings().Ending.Kind; got != want {
 			t.Errorf("a copy ends as %s, want %s", got, want)
 		}
 	}
@@ -60,7 +60,7 @@ func checkOtherLockReplays(t *testing.T, rec *Recording) {
 func TestOtherLockEndings(t *testing.T) {
 	for _, c := range []struct {
 		link, lock string
-		want       findings.FinishKind
+		want       findings.EndingKind
 	}{
 		{"lesson=crash-persistent", "queue", findings.Recovered},
 		{"lesson=crash-ephemeral", "persistent", findings.Blocked},
@@ -75,7 +75,7 @@ func TestOtherLockEndings(t *testing.T) {
 	} {
 		t.Run(c.link+"/"+c.lock, func(t *testing.T) {
 			rec := openWithLock(t, c.link, c.lock)
-			if got := rec.Findings().Finish.Kind; got != c.want {
+			if got := rec.Findings().Ending.Kind; got != c.want {
 				t.Errorf("ending = %s, want %s", got, c.want)
 			}
 			if rec.Plan.Text != "" || rec.Plan.Card.Term != "" || len(rec.Questions)+len(rec.Result.Expectations) > 0 {
@@ -92,7 +92,7 @@ func TestOtherLockFileWithBuiltinName(t *testing.T) {
 		t.Fatal(err)
 	}
 	rec := openWithLock(t, "lesson=queue", file)
-	if got := rec.Findings().Finish.Kind; got != findings.Unsafe || rec.Plan.LockFile() != file {
+	if got := rec.Findings().Ending.Kind; got != findings.Unsafe || rec.Plan.LockFile() != file {
 		t.Errorf("ending = %s with the file %q, want unsafe with %q", got, rec.Plan.LockFile(), file)
 	}
 	checkOtherLockReplays(t, rec)
@@ -107,7 +107,7 @@ func TestOtherLockCanBeEdited(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := rec.Findings().Finish.Kind; got != findings.Recovered {
+	if got := rec.Findings().Ending.Kind; got != findings.Recovered {
 		t.Errorf("ending = %s, want recovered", got)
 	}
 	checkOtherLockReplays(t, rec)

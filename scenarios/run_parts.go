@@ -132,7 +132,7 @@ func (r *scriptRunner) endPart() {
 	part, t := &r.parts.begun[last], r.backend.Trace()
 	code := r.partCode()
 	isCutShort := slices.ContainsFunc(code, func(in instruction) bool { return in.step != nil && in.step.Kind == Finish })
-	run := r.plan.runToJudge(t, findings.Ending{IsFinal: r.ended && !isCutShort})
+	run := r.plan.runToJudge(t, findings.Supplement{IsFinal: r.ended && !isCutShort})
 	run.From = part.Event
 	outcome, reason := partjudge.Judge(run, r.plan.intentOf(code), r.partStop())
 	part.setOutcome(outcome, reason)

@@ -55,7 +55,7 @@ type Result struct {
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold
 	isLive         bool // the run is still going on
-	ending         findings.Ending
+	supplement     findings.Supplement
 	timing         zk.Timing
 	earlySteps     []ScriptStep
 	failedAt       []Pos

@@ -25,7 +25,7 @@ func explanationLines(rec *scenarios.Recording, result []string) []string {
 	p, r, t := rec.Plan, rec.Result, rec.Trace
 	var lines []string
 	switch {
-	case finishOf(rec) != nil:
+	case endingOf(rec) != nil:
 		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(rec))
 	case t.Kept() && !hasLesson(p, r):
 		lines = slices.Concat(recap.Recount(t, rec.Findings()), successorLines(rec))

@@ -27,7 +27,7 @@
 //
 // # Endings
 //
-// A run that was played out also gets one answer, its [Finish] (finish.go, recovery.go). Any run has an [Outcome], which is the
+// A run that was played out also gets one answer, its [Ending] (ending.go, recovery.go). Any run has an [Outcome], which is the
 // state in which it stopped (outcome.go).
 //
 // # Adding a rule

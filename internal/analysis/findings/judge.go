@@ -35,7 +35,7 @@ func OfIndexed(run Run, index *history.Run) *Report {
 	report.Stalls = slices.DeleteFunc(slices.Clone(j.Stalls), isOutsideTrace)
 	report.Overholds = j.overholds()
 	report.OverlapCause = j.causingOverhold(report)
-	report.Finish = j.finish(report)
+	report.Ending = j.ending(report)
 	report.NeedsEvents = !j.Trace.Kept() && j.mayHideFindings(report)
 	return report
 }

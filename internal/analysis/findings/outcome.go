@@ -9,7 +9,7 @@ import (
 	"lockstep/trace"
 )
 
-// An OutcomeKind is the state in which a run stopped. Unlike a [FinishKind], it says nothing about what would happen next.
+// An OutcomeKind is the state in which a run stopped. Unlike a [EndingKind], it says nothing about what would happen next.
 type OutcomeKind uint8
 
 // The first kind that applies is the outcome.

@@ -59,9 +59,9 @@ func (j *judge) acquiresBetween(client string, from, to int) bool {
 	})
 }
 
-// finishOverheld ends a run whose overlap Lockstep has caused. The run does not show what would have happened otherwise.
-func (j *judge) finishOverheld(r *Report, f *Finish) {
-	f.Kind = Unknown
-	f.Overhold = r.OverlapCause
-	f.Finding, _ = r.firstBreach()
+// endOverheld ends a run whose overlap Lockstep has caused. The run does not show what would have happened otherwise.
+func (j *judge) endOverheld(r *Report, e *Ending) {
+	e.Kind = Unknown
+	e.Overhold = r.OverlapCause
+	e.Finding, _ = r.firstBreach()
 }

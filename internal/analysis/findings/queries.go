@@ -19,25 +19,25 @@ func (r *Report) Acquiring() (clients []trace.Node) {
 	return clients
 }
 
-// BesideFinish returns the violations that the ending of the run, which must have one, does not cover.
-func (r *Report) BesideFinish() (others []Finding) {
+// BesideEnding returns the violations that the ending of the run, which must have one, does not cover.
+func (r *Report) BesideEnding() (others []Finding) {
 	for _, f := range r.Violations() {
-		if !r.Finish.covers(f) {
+		if !r.Ending.covers(f) {
 			others = append(others, f)
 		}
 	}
 	return others
 }
 
-func (f *Finish) covers(finding Finding) bool {
+func (e *Ending) covers(finding Finding) bool {
 	switch finding.Kind {
 	case Exclusion, LostUpdate:
-		return f.Kind == Unsafe || f.Overhold != nil
+		return e.Kind == Unsafe || e.Overhold != nil
 	case RuntimeError: // it is why the ending is unknown
 		return true
 	case Error:
-		isSame := func(e Finding) bool { return e.Event == finding.Event }
-		return !finding.InBackground && slices.ContainsFunc(f.Errors, isSame)
+		isSame := func(f Finding) bool { return f.Event == finding.Event }
+		return !finding.InBackground && slices.ContainsFunc(e.Errors, isSame)
 	}
-	return finding.Kind == f.Finding.Kind
+	return finding.Kind == e.Finding.Kind
 }

@@ -11,9 +11,9 @@ func TestFinishDoesNotCoverErrorBeforeFirstMove(t *testing.T) {
 	after := findings.Finding{Kind: findings.Error, Status: findings.Violation, Event: 30}
 	report := findings.Report{
 		Findings: []findings.Finding{before, after},
-		Finish:   &findings.Finish{Kind: findings.Recovered, Errors: []findings.Finding{after}},
+		Ending:   &findings.Ending{Kind: findings.Recovered, Errors: []findings.Finding{after}},
 	}
-	if got := report.BesideFinish(); len(got) != 1 || got[0].Event != before.Event {
+	if got := report.BesideEnding(); len(got) != 1 || got[0].Event != before.Event {
 		t.Errorf("got %+v, want only the error at event %d", got, before.Event)
 	}
 }

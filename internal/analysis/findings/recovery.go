@@ -9,45 +9,45 @@ import (
 	"lockstep/trace/fault"
 )
 
-// finishUnblocked ends a run in which no client was blocked.
-func (j *judge) finishUnblocked(f *Finish) {
+// endUnblocked ends a run in which no client was blocked.
+func (j *judge) endUnblocked(e *Ending) {
 	disturbance := j.lastDisturbance()
 	isTested, vacancies := j.followHolders(disturbance)
-	f.Claim, f.Keeper = j.abandonedClaim()
+	e.Claim, e.Keeper = j.abandonedClaim()
 	served := j.servedFrom(disturbance)
-	failedToAcquire := func(e Finding) bool { return e.During == trace.Acquiring && e.Event >= disturbance }
-	onlyFailed := len(served) == 0 && slices.ContainsFunc(f.Errors, failedToAcquire)
-	if !isTested || onlyFailed || f.Keeper != NoKeeper {
-		f.Kind = Unserved
+	failedToAcquire := func(f Finding) bool { return f.During == trace.Acquiring && f.Event >= disturbance }
+	onlyFailed := len(served) == 0 && slices.ContainsFunc(e.Errors, failedToAcquire)
+	if !isTested || onlyFailed || e.Keeper != NoKeeper {
+		e.Kind = Unserved
 		return
 	}
-	f.Kind = Recovered
-	f.Served = served
-	f.Stale = j.staleHolders()
-	if f.Stale != nil { // nothing that follows would show that the lock has worked
+	e.Kind = Recovered
+	e.Served = served
+	e.Stale = j.staleHolders()
+	if e.Stale != nil { // nothing that follows would show that the lock has worked
 		return
 	}
 	for _, v := range vacancies {
 		stall := j.lastStall(func(s Stall) bool { return v.start < s.Event && s.Event <= v.End })
 		switch {
 		case stall != nil: // Lockstep has chosen its length
-			f.Stall = stall
-		case v.Length > f.Vacancy.Length:
-			f.Vacancy = v
+			e.Stall = stall
+		case v.Length > e.Vacancy.Length:
+			e.Vacancy = v
 		}
 	}
 }
 
 // recoveryEvent returns the event from which the ending of a run that has Recovered counts the holders. That is the recovery that
 // the ending names, even if another fault follows. An ending that names none is about the last disturbance.
-func (j *judge) recoveryEvent(f *Finish) int {
+func (j *judge) recoveryEvent(e *Ending) int {
 	switch {
-	case f.Vacancy.Length > 0:
-		return f.Vacancy.End
-	case f.Deadlock != nil:
-		return f.Deadlock.end
-	case f.Stall != nil:
-		return f.Stall.Event
+	case e.Vacancy.Length > 0:
+		return e.Vacancy.End
+	case e.Deadlock != nil:
+		return e.Deadlock.end
+	case e.Stall != nil:
+		return e.Stall.Event
 	}
 	return j.lastDisturbance()
 }
@@ -62,28 +62,28 @@ func (j *judge) nextAcquisition(event int) (trace.Landmark, bool) {
 	return trace.Landmark{}, false
 }
 
-// finishStalled ends a run in which clients waited until Lockstep acted.
-func (j *judge) finishStalled(stall *Stall, f *Finish) {
-	f.Stall = stall
-	f.Claim, f.Keeper = j.abandonedClaim()
+// endStalled ends a run in which clients waited until Lockstep acted.
+func (j *judge) endStalled(stall *Stall, e *Ending) {
+	e.Stall = stall
+	e.Claim, e.Keeper = j.abandonedClaim()
 
 	c := j.Trace.Cursor()
 	c.Seek(stall.Event)
 	v := view.At(c)
-	f.Outage = status.OutageAt(j.Trace, v)
+	e.Outage = status.OutageAt(j.Trace, v)
 	served := j.servedFrom(stall.Event)
 	if len(served) == 0 { // nothing shows that the action has unblocked the lock
-		f.Kind = Unserved
+		e.Kind = Unserved
 		return
 	}
-	f.Kind = BlockedUntil
-	f.Served = served
-	f.Stale = j.staleHolders()
+	e.Kind = BlockedUntil
+	e.Served = served
+	e.Stale = j.staleHolders()
 	if _, o := status.MostBlocked(v, status.Obstacles(j.Trace, v, status.All(c, v))); o.Cause == status.LeftBehind {
-		f.StalledBy = o.Claim
+		e.StalledBy = o.Claim
 	}
 	if next, ok := j.nextAcquisition(stall.Event); ok {
-		f.Lag = next.At.Sub(c.State().At)
+		e.Lag = next.At.Sub(c.State().At)
 	}
 }
 

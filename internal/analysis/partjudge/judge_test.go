@@ -24,8 +24,8 @@ func record(t *testing.T, lock, steps string) findings.Run {
 		"  c2: [acquire, read, hold, write, release]",
 		"  c3: [try: [acquire: {within: 1s}, release], wait]",
 		"script: [start: c1, until: c1 holds, wait: 1s, "+steps+", stop: The end.]")
-	ending := findings.Ending{IsFinal: strings.HasSuffix(steps, runsOut)}
-	return findings.Run{Trace: rec.Trace, Cleanup: true, Ending: ending}
+	supplement := findings.Supplement{IsFinal: strings.HasSuffix(steps, runsOut)}
+	return findings.Run{Trace: rec.Trace, Cleanup: true, Supplement: supplement}
 }
 
 func TestJudge(t *testing.T) {

@@ -9,10 +9,10 @@ import (
 	"lockstep/trace"
 )
 
-// Background takes the place of [Recount] for a run whose report has an ending. It omits what [Finish] says, and every
+// Background takes the place of [Recount] for a run whose report has an ending. It omits what [Ending] says, and every
 // wait whose length Lockstep has chosen.
 func Background(t *trace.Trace, report *findings.Report) []string {
-	r, ending := ofJudged(t, report), report.Finish
+	r, ending := ofJudged(t, report), report.Ending
 	if ending.Finding.Kind == findings.LostUpdate {
 		r.facts = slices.DeleteFunc(r.facts, func(f fact.Fact) bool { return f.Kind.General() == fact.UpdateLost })
 	}
@@ -28,9 +28,9 @@ func Background(t *trace.Trace, report *findings.Report) []string {
 }
 
 // explainsWaits reports whether an ending names the cause of the waits, or something that matters more.
-func explainsWaits(f *findings.Finish) bool {
-	followsCrash := f.Kind == findings.Recovered && f.Vacancy.Length > 0 && f.Vacancy.Crashed != trace.NoNode
-	return followsCrash || f.IsBad()
+func explainsWaits(e *findings.Ending) bool {
+	followsCrash := e.Kind == findings.Recovered && e.Vacancy.Length > 0 && e.Vacancy.Crashed != trace.NoNode
+	return followsCrash || e.IsBad()
 }
 
 // mainDelay explains why a fault or a bug kept one client waiting. It prefers a wait that failed to the longest one. It ignores

@@ -17,7 +17,7 @@ func TestRecoveryExplainsWaitsOnlyAfterCrash(t *testing.T) {
 		"no crash":   {findings.Vacancy{Length: time.Second, Crashed: trace.NoNode}, false},
 		"crash":      {findings.Vacancy{Length: time.Second, Crashed: 1}, true},
 	} {
-		if got := explainsWaits(&findings.Finish{Kind: findings.Recovered, Vacancy: c.vacancy}); got != c.want {
+		if got := explainsWaits(&findings.Ending{Kind: findings.Recovered, Vacancy: c.vacancy}); got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}

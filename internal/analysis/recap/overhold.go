@@ -25,12 +25,12 @@ func aboutOverhold(key string, o *findings.Overhold) string {
 	return overholdText.N(key, len(o.Clients), "who", i18n.List(o.Clients))
 }
 
-func (e finishWriter) overheld() []string {
+func (e endingWriter) overheld() []string {
 	return []string{aboutOverhold("ending", e.Overhold), Finding(e.trace, e.Finding)}
 }
 
 // control says that the run has the same ending without the user's moves.
-func (e finishWriter) control() string {
+func (e endingWriter) control() string {
 	if e.ControlKeptWaits {
 		return overholdText.T("control." + string(e.Kind))
 	}

@@ -103,23 +103,23 @@ func TestFinishGivesTheAnswerAndThenTheEvidence(t *testing.T) {
 		{Clients: []string{"c3"}, During: trace.Acquiring},
 	}
 	for _, test := range []struct {
-		finish findings.Finish
+		ending findings.Ending
 		want   string
 	}{
-		{findings.Finish{Kind: findings.Recovered, Successors: []string{"c2"}}, "The lock kept working. c2 went on to get it."},
-		{findings.Finish{Kind: findings.Recovered, Vacancy: findings.Vacancy{Length: 6520 * time.Millisecond, Crashed: c1}},
+		{findings.Ending{Kind: findings.Recovered, Successors: []string{"c2"}}, "The lock kept working. c2 went on to get it."},
+		{findings.Ending{Kind: findings.Recovered, Vacancy: findings.Vacancy{Length: 6520 * time.Millisecond, Crashed: c1}},
 			"The lock recovered 6.5 s after c1 crashed, once its session had expired."},
-		{findings.Finish{Kind: findings.Unsafe, Finding: overlap, BeganBeforeMove: true},
+		{findings.Ending{Kind: findings.Unsafe, Finding: overlap, BeganBeforeMove: true},
 			"Unsafe. c1 and c2 thought they held the lock at the same time. The problem began before your move."},
-		{findings.Finish{Kind: findings.Blocked, Finding: wait, NeedsNoMove: true},
+		{findings.Ending{Kind: findings.Blocked, Finding: wait, NeedsNoMove: true},
 			"Blocked forever. The run ended with c2 still waiting. Without your move, this run is blocked too."},
-		{findings.Finish{Kind: findings.BlockedUntil, Stall: &findings.Stall{Client: "c1", Waiters: []string{"c2"}}},
+		{findings.Ending{Kind: findings.BlockedUntil, Stall: &findings.Stall{Client: "c1", Waiters: []string{"c2"}}},
 			"Blocked until Lockstep let c1 go on. c2 was waiting."},
-		{findings.Finish{Kind: findings.Unserved, Errors: failures},
+		{findings.Ending{Kind: findings.Unserved, Errors: failures},
 			"No client is blocked, but none got the lock afterwards. The acquires of c2 and c3 failed. c1's release failed."},
-		{findings.Finish{Kind: findings.Unknown}, "The ending is unknown, because the run stopped before it was played out."},
+		{findings.Ending{Kind: findings.Unknown}, "The ending is unknown, because the run stopped before it was played out."},
 	} {
-		if got := recap.Finish(run, &test.finish); got != test.want {
+		if got := recap.Ending(run, &test.ending); got != test.want {
 			t.Errorf("got  %q\nwant %q", got, test.want)
 		}
 	}

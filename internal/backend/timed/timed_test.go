@@ -233,7 +233,7 @@ func TestRepetitionClaimsNoEnding(t *testing.T) {
 		t.Fatal(err)
 	}
 	reopened := must(scenarios.OpenTrace(&file))
-	if repeated.Findings().Finish != nil || reopened.Findings().Finish != nil {
+	if repeated.Findings().Ending != nil || reopened.Findings().Ending != nil {
 		t.Error("the run has an ending")
 	}
 	if got, want := reopened.Result.Verdict.Sentences(), repeated.Result.Verdict.Sentences(); !slices.Equal(got, want) {

@@ -46,8 +46,8 @@ func Of(rec *scenarios.Recording) Step {
 }
 
 func ofRun(rec *scenarios.Recording) Step {
-	if ending := rec.Findings().Finish; ending != nil {
-		return ofFinish(rec, ending)
+	if ending := rec.Findings().Ending; ending != nil {
+		return ofEnding(rec, ending)
 	}
 	if n, concluded := rec.PlayedEvents(); concluded && !isViolationOver(rec, n) {
 		last := len(rec.Steps()) - 1
@@ -185,9 +185,9 @@ func marksBetween(all []trace.Landmark, from, to int) []trace.Landmark {
 	return slices.Clone(all[first:end])
 }
 
-// ofFinish returns the moment that the ending of a run is about. The picture stops there, because the rest of the step may
+// ofEnding returns the moment that the ending of a run is about. The picture stops there, because the rest of the step may
 // remove the evidence.
-func ofFinish(rec *scenarios.Recording, f *findings.Finish) Step {
+func ofEnding(rec *scenarios.Recording, e *findings.Ending) Step {
 	upTo := func(event int, reason string) Step {
 		index := min(rec.StepOf(event), len(rec.Steps())-1)
 		events := rec.Steps()[index]
@@ -197,18 +197,18 @@ func ofFinish(rec *scenarios.Recording, f *findings.Finish) Step {
 		return Step{Index: index, Events: events, reason: reason}
 	}
 	switch {
-	case f.Finding.Kind == findings.LostUpdate:
-		return upTo(f.Finding.Event, "lost")
-	case f.Finding.Kind == findings.Exclusion:
-		return upTo(f.Finding.Event, "conflict")
-	case f.Kind == findings.BlockedUntil:
-		step := upTo(f.Stall.Event-1, "waiting")
-		step.count = len(f.Stall.Waiters)
+	case e.Finding.Kind == findings.LostUpdate:
+		return upTo(e.Finding.Event, "lost")
+	case e.Finding.Kind == findings.Exclusion:
+		return upTo(e.Finding.Event, "conflict")
+	case e.Kind == findings.BlockedUntil:
+		step := upTo(e.Stall.Event-1, "waiting")
+		step.count = len(e.Stall.Waiters)
 		return step
-	case f.Stale != nil:
-		return upTo(f.Stale.Event, "stale")
-	case len(f.Successors) > 0:
-		return upTo(f.Handover, "served")
+	case e.Stale != nil:
+		return upTo(e.Stale.Event, "stale")
+	case len(e.Successors) > 0:
+		return upTo(e.Handover, "served")
 	}
 	return upTo(rec.Trace.Len()-1, "end")
 }

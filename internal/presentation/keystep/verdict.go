@@ -53,7 +53,7 @@ func isJudgedAtEnd(rec *scenarios.Recording) bool {
 	switch {
 	case !v.Agrees():
 		return true
-	case v.IsTimed(), rec.Findings().Finish != nil:
+	case v.IsTimed(), rec.Findings().Ending != nil:
 		return false
 	}
 	isOrdinary := func(o realverdict.Outcome) bool {

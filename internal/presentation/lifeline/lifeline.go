@@ -51,7 +51,7 @@ func Of(rec *scenarios.Recording) *Run {
 		r.hasEnsemble = len(view.ServersAt(t.Cursor()).Nodes) > 1
 	}
 	if rec.PlayedOut() {
-		if ending := rec.Findings().Finish; ending != nil {
+		if ending := rec.Findings().Ending; ending != nil {
 			r.vacancy = ending.Vacancy
 		}
 	}

@@ -55,7 +55,7 @@ func (e *End) faultPart(text string) pane.Part {
 // conclusion that applies, it returns the outcome, the key facts and the counts instead. If short is true, failed
 // expectations are counted instead of listed. A run that was played out leads with its ending.
 func (e *End) Summary(short bool) (all []pane.Part) {
-	if e.Findings().Finish != nil {
+	if e.Findings().Ending != nil {
 		return e.finishSummary()
 	}
 	if e.IsGoTest() { // the goal holds the test's own statement of the failure
@@ -239,11 +239,11 @@ func (e *End) StopReason() string {
 // finishSummary is the summary of a run that has an ending: that ending, any other problem, what led to them, and the counts.
 func (e *End) finishSummary() []pane.Part {
 	report := e.Findings()
-	all := []pane.Part{e.finishPart("")}
+	all := []pane.Part{e.endingPart("")}
 	if reason := e.StopReason(); reason != "" {
 		all = append(all, e.faultPart(reason))
 	}
-	for _, f := range report.BesideFinish() {
+	for _, f := range report.BesideEnding() {
 		all = append(all, pane.Part{Role: look.Bad, Text: recap.Finding(e.Trace, f)})
 	}
 	if background := recap.Background(e.Trace, report); len(background) > 0 {
@@ -252,9 +252,9 @@ func (e *End) finishSummary() []pane.Part {
 	return append(all, e.counts())
 }
 
-func (e *End) finishPart(introduction string) pane.Part {
-	ending := e.Findings().Finish
-	part := pane.Part{Role: look.Fresh, Text: i18n.JoinSentences(introduction, recap.Finish(e.Trace, ending))}
+func (e *End) endingPart(introduction string) pane.Part {
+	ending := e.Findings().Ending
+	part := pane.Part{Role: look.Fresh, Text: i18n.JoinSentences(introduction, recap.Ending(e.Trace, ending))}
 	if ending.IsBad() {
 		part.Role = look.Bad
 	}

@@ -82,8 +82,8 @@ func quotesError(f findings.Finding) bool {
 func (e *End) Outcome(key string) pane.Part { return e.outcomePart(e.format(key)) }
 
 func (e *End) outcomePart(introduction string) pane.Part {
-	if e.Findings().Finish != nil {
-		return e.finishPart(introduction)
+	if e.Findings().Ending != nil {
+		return e.endingPart(introduction)
 	}
 	outcome := e.outcome()
 	var safety string

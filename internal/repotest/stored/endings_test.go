@@ -38,7 +38,7 @@ func TestReleasedEndings(t *testing.T) {
 // the results that decide an ending follow.
 func describeEnding(r *scenarios.Recording) string {
 	ending := "none"
-	if f := r.Findings().Finish; f != nil {
+	if f := r.Findings().Ending; f != nil {
 		ending = fmt.Sprintf("%s served=%v failed=%v needs-no-move=%v", f.Kind, f.Served, f.Failed, f.NeedsNoMove)
 	}
 	return fmt.Sprintf("ending=%s overlaps=%d lost=%d waiting=%d", ending, len(r.Result.Violations), r.Result.Account.Lost, len(r.Result.Waiting))

@@ -25,7 +25,7 @@ type endingLaws struct {
 
 // checkIdleLease verifies that no unsafe ending follows an idle lease that the script has not asked for.
 func (l *endingLaws) checkIdleLease(rec *scenarios.Recording) error {
-	f := rec.Findings().Finish
+	f := rec.Findings().Ending
 	if f == nil || f.Kind != findings.Unsafe || f.BeganBeforeMove {
 		return nil
 	}
@@ -65,7 +65,7 @@ func idleThroughLease(rec *scenarios.Recording) (holder string) {
 // checkSuccessors verifies that an ending which names a recovery lists first the client that got the lock then, and that its
 // picture shows that acquisition.
 func checkSuccessors(rec *scenarios.Recording) error {
-	f := rec.Findings().Finish
+	f := rec.Findings().Ending
 	if f == nil || f.Vacancy.Length == 0 {
 		return nil
 	}
@@ -104,7 +104,7 @@ var checkedFaults = map[fault.Kind]checker.Fault{
 
 // checkAgreesWithChecker verifies that a fault alone ends neither unsafe nor blocked, if the checker passes the lock under it.
 func (l *endingLaws) checkAgreesWithChecker(t *testing.T, rec *scenarios.Recording, m scenarios.Move) error {
-	f := rec.Findings().Finish
+	f := rec.Findings().Ending
 	kind, isChecked := checkedFaults[m.Fault.Kind]
 	node, _ := rec.Trace.NodeNamed(m.Fault.Node)
 	if f == nil || !f.IsBad() || !isChecked || rec.Trace.Nodes[node].Role != trace.Process || hasFaultBefore(rec, m.At) {

@@ -118,9 +118,9 @@ func playOutAfter(t *testing.T, laws *endingLaws, m scenarios.Move, checksStorag
 	if err != nil {
 		return err
 	}
-	if f := rec.Findings().Finish; f != nil && *logsEndings {
-		atLastStep := late.Findings().Finish
-		t.Logf("\t%s\t%s\t%s\tfrom the last step: %s, overhold: %t", f.Kind, linkOf(rec), recap.Finish(rec.Trace, f),
+	if f := rec.Findings().Ending; f != nil && *logsEndings {
+		atLastStep := late.Findings().Ending
+		t.Logf("\t%s\t%s\t%s\tfrom the last step: %s, overhold: %t", f.Kind, linkOf(rec), recap.Ending(rec.Trace, f),
 			atLastStep.Kind, atLastStep.Overhold != nil)
 	}
 	r := drivenRun{Recording: rec, ctx: t.Context(), parent: idle, move: rec.Moves[len(idle.Moves)]}
@@ -164,7 +164,7 @@ func (r drivenRun) checkFaultsEnded() error {
 
 // checkEnding compares the kind of the ending with the trace's own summary.
 func (r drivenRun) checkEnding() error {
-	f := r.Findings().Finish
+	f := r.Findings().Ending
 	if (f != nil) != r.Plan.UsesLock() {
 		return fmt.Errorf("the ending is %+v, but UsesLock is %v", f, r.Plan.UsesLock())
 	}

@@ -189,8 +189,8 @@ func (r drivenRun) compare(other *scenarios.Recording) error {
 		return fmt.Errorf("got the steps %v, want %v", other.Steps(), r.Steps())
 	case !reflect.DeepEqual(other.Moves, r.Moves):
 		return fmt.Errorf("got the moves %v, want %v", other.Moves, r.Moves)
-	case r.PlayedOut() && !reflect.DeepEqual(other.Findings().Finish, r.Findings().Finish):
-		return fmt.Errorf("got the ending %+v, want %+v", other.Findings().Finish, r.Findings().Finish)
+	case r.PlayedOut() && !reflect.DeepEqual(other.Findings().Ending, r.Findings().Ending):
+		return fmt.Errorf("got the ending %+v, want %+v", other.Findings().Ending, r.Findings().Ending)
 	}
 	return nil
 }

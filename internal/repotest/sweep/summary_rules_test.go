@@ -38,8 +38,8 @@ func ownText(rec *scenarios.Recording) []string {
 
 // endingText returns the ending of a run that was played out. TestFinish checks it.
 func endingText(rec *scenarios.Recording) []string {
-	if f := rec.Findings().Finish; f != nil {
-		return []string{recap.Finish(rec.Trace, f)}
+	if f := rec.Findings().Ending; f != nil {
+		return []string{recap.Ending(rec.Trace, f)}
 	}
 	return nil
 }

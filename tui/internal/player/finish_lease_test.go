@@ -40,7 +40,7 @@ func TestKeysGiveTheEndingsOfLeases(t *testing.T) {
 		arguments, typed, want, why := fields[0], fields[1], fields[2], fields[3]
 		t.Run(arguments+" "+typed, func(t *testing.T) {
 			d := openArguments(t, arguments).press(strings.Fields(typed)...).expect(summaryHeader)
-			if f := d.m.Recording().Findings().Finish; f == nil || string(f.Kind) != want {
+			if f := d.m.Recording().Findings().Ending; f == nil || string(f.Kind) != want {
 				t.Errorf("the ending is not %s, although %s. The moves are %v:\n%s", want, why, d.m.Recording().Moves, d.screen())
 			}
 		})

@@ -12,7 +12,7 @@ func TestSetUpOffersOtherLocks(t *testing.T) {
 		d.press("enter")
 	}
 	d.expect("with the lock persistent")
-	if got := d.m.Recording().Findings().Finish.Kind; got != findings.Blocked {
+	if got := d.m.Recording().Findings().Ending.Kind; got != findings.Blocked {
 		t.Errorf("ending = %s, want the crash of c1 to block the others", got)
 	}
 }

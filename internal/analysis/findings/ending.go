@@ -9,17 +9,17 @@ import (
 	"lockstep/trace"
 )
 
-// A FinishKind is the ending of a run that was played out. Its values appear in JSON, and must not change.
-type FinishKind string
+// An EndingKind is the ending of a run that was played out. Its values appear in JSON, and must not change.
+type EndingKind string
 
 // The first kind that applies is the ending.
 const (
-	Unknown      FinishKind = "unknown"       // an error or a limit stopped the run, a wait might still end, or an Overhold caused an overlap
-	Unsafe       FinishKind = "unsafe"        // there were too many holders, or an update was lost
-	Blocked      FinishKind = "blocked"       // a client waits after every fault has ended, and nothing will end its wait
-	BlockedUntil FinishKind = "blocked-until" // clients waited until Lockstep ended a fault, or let an idle client continue
-	Recovered    FinishKind = "recovered"     // the lock kept working, or had a stale holder but no overlap
-	Unserved     FinishKind = "unserved"      // no client is blocked, but none has tested the lock since the last fault
+	Unknown      EndingKind = "unknown"       // an error or a limit stopped the run, a wait might still end, or an Overhold caused an overlap
+	Unsafe       EndingKind = "unsafe"        // there were too many holders, or an update was lost
+	Blocked      EndingKind = "blocked"       // a client waits after every fault has ended, and nothing will end its wait
+	BlockedUntil EndingKind = "blocked-until" // clients waited until Lockstep ended a fault, or let an idle client continue
+	Recovered    EndingKind = "recovered"     // the lock kept working, or had a stale holder but no overlap
+	Unserved     EndingKind = "unserved"      // no client is blocked, but none has tested the lock since the last fault
 )
 
 // MaxAwaitedLease is the longest lease whose expiry a run that is played out waits for.
@@ -38,9 +38,9 @@ type Stall struct {
 	Client  string   `json:"client,omitempty"`  // the client that continued, or "" if Event ends a fault
 }
 
-// A Finish says whether the lock survived one run. It says nothing about other runs.
-type Finish struct {
-	Kind FinishKind `json:"kind"`
+// An Ending says whether the lock survived one run. It says nothing about other runs.
+type Ending struct {
+	Kind EndingKind `json:"kind"`
 	// Served lists the clients that acquired the lock after the user's first move. For Recovered, it starts at the last fault,
 	// and for BlockedUntil at the Stall.
 	Served []string `json:"served"`
@@ -80,7 +80,7 @@ type Finish struct {
 
 	// Overhold is set if Lockstep's own wait has caused an overlap. The run is then Unknown, and Finding is that overlap.
 	Overhold *Overhold `json:"-"`
-	// ControlKeptWaits qualifies NeedsNoMove; see [Ending].
+	// ControlKeptWaits qualifies NeedsNoMove; see [Supplement].
 	ControlKeptWaits bool `json:"-"`
 
 	BeganBeforeMove bool `json:"-"` // an Unsafe run had too many holders or had lost an update by the user's first move
@@ -98,55 +98,55 @@ const (
 )
 
 // IsBad reports whether the ending shows a failure of the lock.
-func (f *Finish) IsBad() bool { return f.Kind == Unsafe || f.Kind == Blocked }
+func (e *Ending) IsBad() bool { return e.Kind == Unsafe || e.Kind == Blocked }
 
 // NeedsControl reports whether only a run without the user's moves can tell if they have caused the ending.
-func (f *Finish) NeedsControl() bool { return f.IsBad() && !f.BeganBeforeMove }
+func (e *Ending) NeedsControl() bool { return e.IsBad() && !e.BeganBeforeMove }
 
-// finish returns the ending of a run that was played out, or else nil.
-func (j *judge) finish(r *Report) *Finish {
+// ending returns the ending of a run that was played out, or else nil.
+func (j *judge) ending(r *Report) *Ending {
 	if j.PlayOut == nil || !j.Trace.Kept() {
 		return nil
 	}
-	f := &Finish{Served: j.servedFrom(j.PlayOut.FirstMove), Failed: j.names()}
-	for _, e := range r.All(Error) {
-		if e.Event >= j.PlayOut.FirstMove && !e.InBackground {
-			f.Errors = append(f.Errors, e)
+	e := &Ending{Served: j.servedFrom(j.PlayOut.FirstMove), Failed: j.names()}
+	for _, f := range r.All(Error) {
+		if f.Event >= j.PlayOut.FirstMove && !f.InBackground {
+			e.Errors = append(e.Errors, f)
 		}
 	}
-	slices.SortStableFunc(f.Errors, func(a, b Finding) int { return a.Event - b.Event })
-	for _, e := range f.Errors {
-		if !slices.Contains(f.Failed, e.Client()) {
-			f.Failed = append(f.Failed, e.Client())
+	slices.SortStableFunc(e.Errors, func(a, b Finding) int { return a.Event - b.Event })
+	for _, f := range e.Errors {
+		if !slices.Contains(e.Failed, f.Client()) {
+			e.Failed = append(e.Failed, f.Client())
 		}
 	}
 	hadWaiters := func(s Stall) bool { return len(s.Waiters) > 0 }
 	switch stall := j.lastStall(hadWaiters); {
 	case !j.IsFinal:
-		f.Kind = Unknown
+		e.Kind = Unknown
 	case r.OverlapCause != nil:
-		j.finishOverheld(r, f)
+		j.endOverheld(r, e)
 	case r.Has(LostUpdate) || r.Has(Exclusion):
-		j.finishUnsafe(r, f)
+		j.endUnsafe(r, e)
 	case r.Has(Progress) || len(r.Acquiring()) > 0:
-		j.finishWaiting(r, f)
+		j.endWaiting(r, e)
 	case stall != nil:
-		j.finishStalled(stall, f)
+		j.endStalled(stall, e)
 	default:
-		j.finishUnblocked(f)
+		j.endUnblocked(e)
 	}
-	if !f.IsBad() && f.Kind != Unknown {
-		f.Deadlock = j.brokenDeadlock()
+	if !e.IsBad() && e.Kind != Unknown {
+		e.Deadlock = j.brokenDeadlock()
 	}
-	if f.Kind == Recovered && f.Stale == nil {
-		if next, ok := j.nextAcquisition(j.recoveryEvent(f)); ok {
-			f.Successors = j.servedFrom(next.Event)
-			f.Handover = next.Event
+	if e.Kind == Recovered && e.Stale == nil {
+		if next, ok := j.nextAcquisition(j.recoveryEvent(e)); ok {
+			e.Successors = j.servedFrom(next.Event)
+			e.Handover = next.Event
 		}
 	}
-	f.NeedsNoMove = f.NeedsControl() && f.Kind == j.WithoutMoves
-	f.ControlKeptWaits = j.ControlKeptWaits
-	return f
+	e.NeedsNoMove = e.NeedsControl() && e.Kind == j.WithoutMoves
+	e.ControlKeptWaits = j.ControlKeptWaits
+	return e
 }
 
 // servedFrom returns the clients that acquire the lock from an event on, in the order of their first acquisitions.
@@ -174,34 +174,34 @@ func (j *judge) lastStall(match func(Stall) bool) *Stall {
 	return nil
 }
 
-func (j *judge) finishUnsafe(r *Report, f *Finish) {
+func (j *judge) endUnsafe(r *Report, e *Ending) {
 	first, _ := r.firstBreach()
-	f.Kind = Unsafe
-	f.Finding = first
+	e.Kind = Unsafe
+	e.Finding = first
 	if lost, ok := r.First(LostUpdate); ok {
-		f.Finding = lost
+		e.Finding = lost
 	}
-	f.BeganBeforeMove = first.Event < j.PlayOut.FirstMove
-	f.IsFenced = !r.Has(LostUpdate) && !r.Has(TokenOrder) && j.hasRejection()
-	f.Stall = j.lastStall(func(s Stall) bool { return s.Event <= first.Event })
+	e.BeganBeforeMove = first.Event < j.PlayOut.FirstMove
+	e.IsFenced = !r.Has(LostUpdate) && !r.Has(TokenOrder) && j.hasRejection()
+	e.Stall = j.lastStall(func(s Stall) bool { return s.Event <= first.Event })
 }
 
-// finishWaiting ends a run in which a client still waits.
-func (j *judge) finishWaiting(r *Report, f *Finish) {
-	f.Kind = Unknown
+// endWaiting ends a run in which a client still waits.
+func (j *judge) endWaiting(r *Report, e *Ending) {
+	e.Kind = Unknown
 	wait, ok := r.First(Progress)
 	if !ok { // they wait for a holder that no order can reach
 		wait = Finding{Kind: Progress, Status: Undecided, Event: j.last, Clients: j.names(r.Acquiring()...), During: trace.Acquiring}
 	}
 	wait = j.withTokenlessObstacle(wait)
-	f.Finding = wait
+	e.Finding = wait
 	if !j.isEndless(wait) {
 		return
 	}
-	f.Kind = Blocked
+	e.Kind = Blocked
 	if cause := wait.Obstacle.Cause; cause.IsLeak() && cause != status.OwnClaim {
-		f.Claim = wait.Obstacle.Claim
-		f.Keeper = j.keeperOf(f.Claim)
+		e.Claim = wait.Obstacle.Claim
+		e.Keeper = j.keeperOf(e.Claim)
 	}
 }
 

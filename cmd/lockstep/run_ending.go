@@ -12,27 +12,27 @@ import (
 // maxPrintedLink is the length of the longest link in a suggested command. One that embeds files can fill a screen.
 const maxPrintedLink = 300
 
-// finishOf returns the ending of a run that was played out, or nil. On real servers, the verdict takes its place.
-func finishOf(rec *scenarios.Recording) *findings.Finish {
+// endingOf returns the ending of a run that was played out, or nil. On real servers, the verdict takes its place.
+func endingOf(rec *scenarios.Recording) *findings.Ending {
 	if rec.Result.Verdict != nil {
 		return nil
 	}
-	return rec.Findings().Finish
+	return rec.Findings().Ending
 }
 
-// finishLines states the ending of a run that was played out, and then the problems that it leaves out.
-func finishLines(rec *scenarios.Recording) (lines []string, hasProblem bool) {
+// endingLines states the ending of a run that was played out, and then the problems that it leaves out.
+func endingLines(rec *scenarios.Recording) (lines []string, hasProblem bool) {
 	report, paint := rec.Findings(), newPainter()
-	ending := recap.Finish(rec.Trace, report.Finish)
-	if report.Finish.IsBad() {
+	ending := recap.Ending(rec.Trace, report.Ending)
+	if report.Ending.IsBad() {
 		ending = paint.bad(ending)
 	}
 	problems := lossLines(rec.Result)
-	for _, f := range report.BesideFinish() {
+	for _, f := range report.BesideEnding() {
 		problems = append(problems, paint.bad(recap.Finding(rec.Trace, f)))
 	}
-	lines = slices.Concat([]string{ending}, finishErrorLines(rec), problems)
-	if report.Finish.IsBad() || len(problems) > 0 {
+	lines = slices.Concat([]string{ending}, endingErrorLines(rec), problems)
+	if report.Ending.IsBad() || len(problems) > 0 {
 		return lines, true
 	}
 	if warning, advice := leakWarning(rec); warning != "" {
@@ -41,10 +41,10 @@ func finishLines(rec *scenarios.Recording) (lines []string, hasProblem bool) {
 	return lines, false
 }
 
-// finishErrorLines quotes the first few distinct errors of the clients that the ending names as failed.
-func finishErrorLines(rec *scenarios.Recording) (lines []string) {
+// endingErrorLines quotes the first few distinct errors of the clients that the ending names as failed.
+func endingErrorLines(rec *scenarios.Recording) (lines []string) {
 	isQuoted := map[string]bool{}
-	for _, f := range rec.Findings().Finish.Errors {
+	for _, f := range rec.Findings().Ending.Errors {
 		if f.Text != "" && !isQuoted[f.Text] && len(lines) < maxErrors {
 			isQuoted[f.Text] = true
 			lines = append(lines, quoteError(rec.Trace, f))
