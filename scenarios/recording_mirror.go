@@ -22,7 +22,7 @@ type follower interface {
 	// Proceed is called between steps, and reports whether the run may continue.
 	Proceed() bool
 	// Conclude is called after the last step. It returns the real trace, and its verdict, which may leave the outcomes to the judge.
-	Conclude() (*trace.Trace, *realverdict.Verdict, error)
+	Conclude() (*trace.Trace, *realverdict.Comparison, error)
 }
 
 // Confirm repeats a simulated run with the replies of a real ZooKeeper, and returns the real run, whose result has a verdict. It
@@ -55,8 +55,8 @@ func (r *Recording) Confirm(ctx context.Context, f follower) (*Recording, error)
 		confirmed.adoptRepairs(r, func(event int) int { return event }) // the runs agree until the real one ends
 	}
 	confirmed.Result.Backend, confirmed.Result.Verdict = realBackendName, v
-	if v.Outcomes == nil {
-		v.Outcomes = realverdict.OutcomesOf(t, confirmed.Findings(), r.Plan.UsesLock())
+	if v.Observations == nil {
+		v.Observations = realverdict.ObservationsOf(t, confirmed.Findings(), r.Plan.UsesLock())
 	}
 	confirmed.Beats, confirmed.retries = steps.Beats(t, confirmed.drivingEvents()...)
 	return confirmed, err

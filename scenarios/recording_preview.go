@@ -31,7 +31,7 @@ func (r *Recording) Preview(ctx context.Context, m Move) (string, error) {
 }
 
 // outcome returns the facts that [Recording.Preview] describes.
-func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Outcome, error) {
+func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Forecast, error) {
 	if r.Trace.Len() > maxPreviewEvents {
 		return nil, errTooLargeToPreview
 	}

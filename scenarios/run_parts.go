@@ -25,7 +25,7 @@ type PartResult struct {
 	Event   int              `json:"event"`             // the length of the trace when the part began
 }
 
-func (p *PartResult) setOutcome(outcome partjudge.Outcome, reason partjudge.Reason) {
+func (p *PartResult) setOutcome(outcome partjudge.PartOutcome, reason partjudge.Reason) {
 	p.Outcome = string(outcome)
 	p.Reason = reason
 	if !outcome.Holds() {
@@ -124,7 +124,7 @@ func (p *Plan) partHeading(n int, title string) string {
 // endPart judges the running part, if there is one. It is a failed expectation if the lock failed or the script stopped.
 func (r *scriptRunner) endPart() {
 	last := len(r.parts.begun) - 1
-	if last < 0 || partjudge.Outcome(r.parts.begun[last].Outcome) != partjudge.Running {
+	if last < 0 || partjudge.PartOutcome(r.parts.begun[last].Outcome) != partjudge.Running {
 		return
 	}
 	r.cancelAim()

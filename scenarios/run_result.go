@@ -50,7 +50,7 @@ type Result struct {
 	// Saw is the observation that the lesson's card makes about this run.
 	Saw string `json:"saw,omitempty"`
 	// Verdict is set if real servers have repeated a simulated run to give this result.
-	Verdict *realverdict.Verdict `json:"verdict,omitempty"`
+	Verdict *realverdict.Comparison `json:"verdict,omitempty"`
 
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold

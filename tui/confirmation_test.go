@@ -30,7 +30,7 @@ import (
 
 // fakeServers stands in for a real ZooKeeper. It repeats a run in the simulator, and gives it a fixed verdict.
 type fakeServers struct {
-	verdict *realverdict.Verdict
+	verdict *realverdict.Comparison
 	err     error
 	hold    func(ctx context.Context, report func(string)) // runs first; may be nil
 	asked   []*scenarios.Recording
@@ -38,14 +38,14 @@ type fakeServers struct {
 }
 
 func agreeing() *fakeServers {
-	return &fakeServers{verdict: &realverdict.Verdict{Server: "ZooKeeper 3.0.0", Replies: 7, Expiries: 1,
-		Outcomes: []realverdict.Outcome{{Kind: realverdict.Overlap, Clients: []string{"c1", "c3"}}}}}
+	return &fakeServers{verdict: &realverdict.Comparison{Server: "ZooKeeper 3.0.0", Replies: 7, Expiries: 1,
+		Observations: []realverdict.Observation{{Kind: realverdict.Overlap, Clients: []string{"c1", "c3"}}}}}
 }
 
 func differing() *fakeServers {
-	return &fakeServers{verdict: &realverdict.Verdict{Server: "ZooKeeper 3.0.0", Replies: 2,
-		Outcomes:   []realverdict.Outcome{{Kind: realverdict.Acquired}},
-		Difference: &realverdict.Difference{Kind: realverdict.Reply, Event: 12, Client: "c2", Subject: "create /lock", Real: "NodeExists", Simulated: "OK"}}}
+	return &fakeServers{verdict: &realverdict.Comparison{Server: "ZooKeeper 3.0.0", Replies: 2,
+		Observations: []realverdict.Observation{{Kind: realverdict.Acquired}},
+		Difference:   &realverdict.Difference{Kind: realverdict.Reply, Event: 12, Client: "c2", Subject: "create /lock", Real: "NodeExists", Simulated: "OK"}}}
 }
 
 func unavailable() *fakeServers {
@@ -70,7 +70,7 @@ func (f *fakeServers) Proceed() bool {
 	return f.verdict.Agrees() || f.world.Trace().Len() < f.verdict.Difference.Event
 }
 
-func (f *fakeServers) Conclude() (*trace.Trace, *realverdict.Verdict, error) {
+func (f *fakeServers) Conclude() (*trace.Trace, *realverdict.Comparison, error) {
 	return f.world.Trace(), f.verdict, nil
 }
 
@@ -218,7 +218,7 @@ func TestConfirmFromEveryScreen(t *testing.T) {
 
 func TestLongVerdictFitsSmallWindows(t *testing.T) {
 	stuck := agreeing()
-	stuck.verdict.Outcomes = []realverdict.Outcome{{Kind: realverdict.Stuck, Clients: []string{"c2", "c3"}, Watches: []realverdict.Watch{
+	stuck.verdict.Observations = []realverdict.Observation{{Kind: realverdict.Stuck, Clients: []string{"c2", "c3"}, Watches: []realverdict.Watch{
 		{Client: "c2", Kind: realverdict.Persistent, Path: "/locks/account/lock-0000000000"},
 		{Client: "c3", Kind: realverdict.Ephemeral, Path: "/locks/account/lock-0000000001", Owner: "c2"}}}}
 	for _, language := range i18n.Languages() {

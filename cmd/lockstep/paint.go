@@ -27,7 +27,7 @@ func (p painter) bad(text string) string  { return p.line(story.Bad, text) }
 func (p painter) good(text string) string { return p.line(story.Hold, text) }
 
 // verdictLines colors the first of the sentences of a verdict, unless it is only a warning, and returns them.
-func verdictLines(v *realverdict.Verdict, lines []string) []string {
+func verdictLines(v *realverdict.Comparison, lines []string) []string {
 	switch {
 	case v.Agrees():
 		lines[0] = newPainter().good(lines[0])

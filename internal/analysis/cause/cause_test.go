@@ -135,7 +135,7 @@ func queued(own, rival string, steps ...Step) Acquire {
 	return a
 }
 
-func request(op trace.Op, path string, outcome Outcome) Step {
+func request(op trace.Op, path string, outcome StepOutcome) Step {
 	return Step{Op: op, Path: path, Outcome: outcome, Existed: true, Creator: "rival", Line: 1}
 }
 
@@ -157,9 +157,9 @@ func list(children ...string) Step {
 	return Step{Op: trace.GetChildren, Path: root, Outcome: Succeeded, Children: children}
 }
 
-func watch(path string, outcome Outcome) Step { return request(trace.Exists, path, outcome).watching() }
+func watch(path string, outcome StepOutcome) Step { return request(trace.Exists, path, outcome).watching() }
 
-func wait(outcome Outcome) Step { return Step{Action: Wait, Outcome: outcome} }
+func wait(outcome StepOutcome) Step { return Step{Action: Wait, Outcome: outcome} }
 
 func (s Step) watching() Step {
 	s.Watch = true
@@ -188,7 +188,7 @@ func sortsByName(paths ...string) Code {
 func stores(path string) Code { return Code{Stored: []Stored{{Line: 2, Field: "node", Text: path}}} }
 
 // ends returns a change that gives a step another outcome.
-func ends(step int, outcome Outcome) func(*Acquire) {
+func ends(step int, outcome StepOutcome) func(*Acquire) {
 	return func(a *Acquire) { a.Steps[step].Outcome = outcome }
 }
 

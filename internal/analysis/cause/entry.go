@@ -159,7 +159,7 @@ func (a *Acquire) afterDeadline() Cause {
 // outcome as an earlier one that caused a retry.
 func (a *Acquire) afterLastRetry() Cause {
 	last := a.Steps[len(a.Steps)-1]
-	isRetryable := slices.Contains([]Outcome{Notified, TimedOut, Taken, Missing}, last.Outcome)
+	isRetryable := slices.Contains([]StepOutcome{Notified, TimedOut, Taken, Missing}, last.Outcome)
 	isSame := func(s Step) bool { return s.Line == last.Line && s.Op == last.Op && s.Outcome == last.Outcome }
 	_, i := lastStep(a.Steps[:len(a.Steps)-1], isSame)
 	rival, hasRival := a.blockingRival()

@@ -13,7 +13,7 @@ import (
 // A Step is a request, a wait or a pause of a client.
 type Step struct {
 	Action    Action
-	Outcome   Outcome
+	Outcome   StepOutcome
 	Line      int // or 0 if it is unknown
 	OuterLine int // the line of the entry point that has led to it
 
@@ -50,12 +50,12 @@ const (
 	Pause
 )
 
-// An Outcome says how a step ended.
-type Outcome uint8
+// A StepOutcome says how a step ended.
+type StepOutcome uint8
 
 // These are the outcomes.
 const (
-	Pending Outcome = iota // the step has not ended, or the run does not show how it did
+	Pending StepOutcome = iota // the step has not ended, or the run does not show how it did
 
 	Succeeded
 	Missing    // the error NoNode

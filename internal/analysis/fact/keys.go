@@ -90,7 +90,7 @@ func (k *keyScanner) acquired(e *trace.Event, n trace.Node) {
 // the examined events may be only some of them.
 func (k *keyScanner) finish() {
 	for _, cmd := range k.commands {
-		k.outcome(cmd)
+		k.addOutcome(cmd)
 	}
 	k.renewalOutcomes()
 	for _, n := range slices.Sorted(maps.Keys(k.retries)) {

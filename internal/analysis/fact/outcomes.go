@@ -9,8 +9,8 @@ import (
 	"lockstep/trace"
 )
 
-// An outcome is a command whose fact is being determined.
-type outcome struct {
+// A commandScanner determines the fact of one command.
+type commandScanner struct {
 	*keyScanner
 	cmd  *command
 	res  *result   // on the last server
@@ -18,34 +18,34 @@ type outcome struct {
 	fact Fact
 }
 
-// outcome reports what became of a command.
-func (k *keyScanner) outcome(cmd *command) {
+// addOutcome reports what became of a command.
+func (k *keyScanner) addOutcome(cmd *command) {
 	res := cmd.results[len(cmd.results)-1]
 	if k.state.Procs[cmd.client].Health == trace.Crashed && !res.received {
 		return // the outcome no longer affects the client
 	}
 	ttl := time.Duration(cmd.Number) * time.Millisecond
-	o := &outcome{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Peer: res.server, Timeout: ttl}}
+	cs := &commandScanner{keyScanner: k, cmd: cmd, res: res, fact: Fact{Path: cmd.Path, Peer: res.server, Timeout: ttl}}
 	var kind *Kind
 	if len(k.masters) > 1 {
-		kind = o.quorumKind()
+		kind = cs.quorumKind()
 	} else {
-		kind = o.statementKind()
+		kind = cs.statementKind()
 	}
 	if kind == nil {
-		kind = o.commandKind()
+		kind = cs.commandKind()
 	}
 	if kind == CommandRuns && k.isSuperseded(cmd) {
 		return
 	}
 	if !kind.Shared { // the commands of different clients differ in their tokens
-		o.fact.Cause = max(cmd.request, res.sendEvent)
-		o.fact.Msg = cmd.Msg
+		cs.fact.Cause = max(cmd.request, res.sendEvent)
+		cs.fact.Msg = cmd.Msg
 	}
-	if kind.General() != Released && len(k.masters) == 1 && o.endsHold() {
+	if kind.General() != Released && len(k.masters) == 1 && cs.endsHold() {
 		k.add(cmd.decisive, Released, cmd.client, Fact{})
 	}
-	k.add(cmd.decisive, kind, cmd.client, o.fact)
+	k.add(cmd.decisive, kind, cmd.client, cs.fact)
 	if len(k.masters) == 1 && isAcquire(cmd.Purpose) && res.received && !res.failed() {
 		k.durability(cmd.decisive, cmd.client, res.server, cmd.Path)
 	}
@@ -60,16 +60,16 @@ func (k *keyScanner) isSuperseded(cmd *command) bool {
 }
 
 // commandKind classifies a command to one server.
-func (o *outcome) commandKind() *Kind {
-	cmd := o.cmd
-	res := o.res
-	o.old = o.keyBefore(res.server, cmd.Path, res.handleEvent)
-	o.fact.Other = ownerOf(o.old)
+func (cs *commandScanner) commandKind() *Kind {
+	cmd := cs.cmd
+	res := cs.res
+	cs.old = cs.keyBefore(res.server, cmd.Path, res.handleEvent)
+	cs.fact.Other = ownerOf(cs.old)
 	if !isAcquire(cmd.Purpose) || res.reply.Err != trace.Taken {
-		o.fact.Reply = res.reply.Text
-		o.fact.Number = res.reply.Number
+		cs.fact.Reply = res.reply.Text
+		cs.fact.Number = res.reply.Number
 	}
-	abandoned := !res.received && res.sendEvent > 0 && o.hungUpAfter(cmd.client, res.server, res.sendEvent)
+	abandoned := !res.received && res.sendEvent > 0 && cs.hungUpAfter(cmd.client, res.server, res.sendEvent)
 	unanswered := res.lost || abandoned
 	switch {
 	case unanswered && cmd.Purpose == trace.Renew:
@@ -83,75 +83,75 @@ func (o *outcome) commandKind() *Kind {
 	case res.failed() && cmd.Purpose.RefusalReason() == "":
 		return CommandRejected
 	case !res.received:
-		return o.pendingKind()
+		return cs.pendingKind()
 	}
-	reply := o.cursor.At(res.replyEvent)
+	reply := cs.cursor.At(res.replyEvent)
 	// The step in which the server sent its reply has told the effect.
-	told := reply.Cause < o.first
-	late := told && o.isLate(&reply)
-	onlyConfirms := told && !o.single
+	told := reply.Cause < cs.first
+	late := told && cs.isLate(&reply)
+	onlyConfirms := told && !cs.single
 	switch {
-	case late && res.reply.Text != "" && o.isGeneric():
+	case late && res.reply.Text != "" && cs.isGeneric():
 		return CommandResultLate
 	case late:
 		return CommandReplyLate
-	case onlyConfirms && o.deletesOthersKey():
+	case onlyConfirms && cs.deletesOthersKey():
 		return CommandAnswered
-	case onlyConfirms && isRelease(cmd.Purpose) && !res.failed() && o.hadLock():
+	case onlyConfirms && isRelease(cmd.Purpose) && !res.failed() && cs.hadLock():
 		return ReleaseConfirmed
-	case o.isGeneric():
-		return o.genericKind()
+	case cs.isGeneric():
+		return cs.genericKind()
 	}
-	return o.purposeKind()
+	return cs.purposeKind()
 }
 
 // endsHold reports whether the command, in this step, removes the last of the client's entries while it is releasing.
-func (o *outcome) endsHold() bool {
-	handled := o.res.handleEvent
-	client := o.cmd.client
+func (cs *commandScanner) endsHold() bool {
+	handled := cs.res.handleEvent
+	client := cs.cmd.client
 	hasEntry := func(v *view.View) bool { // on this server, which may be a replaced master
-		return slices.ContainsFunc(ownedKeys(v.State(), o.res.server), func(name string) bool {
-			return slices.Contains(o.trace.Owners(v.State().Keys[trace.KeyID{Server: o.res.server, Name: name}]), client)
+		return slices.ContainsFunc(ownedKeys(v.State(), cs.res.server), func(name string) bool {
+			return slices.Contains(cs.trace.Owners(v.State().Keys[trace.KeyID{Server: cs.res.server, Name: name}]), client)
 		})
 	}
-	return handled >= o.first && o.phase() == trace.Releasing && hasEntry(o.before(handled)) && !hasEntry(o.after(handled))
+	return handled >= cs.first && cs.phase() == trace.Releasing && hasEntry(cs.before(handled)) && !hasEntry(cs.after(handled))
 }
 
 // deletesOthersKey reports whether the command deletes a key of another client.
-func (o *outcome) deletesOthersKey() bool {
-	releases := isRelease(o.cmd.Purpose) && !o.res.failed()
-	deletes := o.cmd.Purpose == trace.ForceDelete || releases
-	return deletes && ownerOf(o.old) != trace.NoNode && !slices.Contains(o.trace.Owners(o.old), o.cmd.client)
+func (cs *commandScanner) deletesOthersKey() bool {
+	releases := isRelease(cs.cmd.Purpose) && !cs.res.failed()
+	deletes := cs.cmd.Purpose == trace.ForceDelete || releases
+	return deletes && ownerOf(cs.old) != trace.NoNode && !slices.Contains(cs.trace.Owners(cs.old), cs.cmd.client)
 }
 
 // foreignDeletionKind tells the cleanup after a crash from a deletion that takes the lock from a running client.
-func (o *outcome) foreignDeletionKind() *Kind {
-	if o.ownerHadCrashed() {
+func (cs *commandScanner) foreignDeletionKind() *Kind {
+	if cs.ownerHadCrashed() {
 		return DeletesCrashedKey
 	}
 	return DeletesOthersKey
 }
 
 // ownerHadCrashed reports whether the command found the key of a crashed client.
-func (o *outcome) ownerHadCrashed() bool {
-	owner := ownerOf(o.old)
-	return owner != trace.NoNode && o.before(o.res.handleEvent).State().Procs[owner].Health == trace.Crashed
+func (cs *commandScanner) ownerHadCrashed() bool {
+	owner := ownerOf(cs.old)
+	return owner != trace.NoNode && cs.before(cs.res.handleEvent).State().Procs[owner].Health == trace.Crashed
 }
 
 // phase returns the client's phase when it sent the command.
-func (o *outcome) phase() trace.ProcPhase {
-	return o.before(o.cmd.request).State().Procs[o.cmd.client].Phase
+func (cs *commandScanner) phase() trace.ProcPhase {
+	return cs.before(cs.cmd.request).State().Procs[cs.cmd.client].Phase
 }
 
 // hadLock reports whether the client's latest attempt before the command acquired the lock. If not, a command that
 // deletes the client's key cleans up that attempt and is not a release.
-func (o *outcome) hadLock() bool {
-	if phase := o.phase(); phase == trace.Releasing || phase == trace.Acquiring || phase == trace.Running {
+func (cs *commandScanner) hadLock() bool {
+	if phase := cs.phase(); phase == trace.Releasing || phase == trace.Acquiring || phase == trace.Running {
 		return phase == trace.Releasing
 	}
-	for n := o.cmd.request; n >= max(0, o.cmd.request-maxScanned); n-- {
-		e := o.cursor.At(n)
-		if p, ok := LastProcChange(&e); ok && p.Node == o.cmd.client && p.Old.Phase == trace.Acquiring {
+	for n := cs.cmd.request; n >= max(0, cs.cmd.request-maxScanned); n-- {
+		e := cs.cursor.At(n)
+		if p, ok := LastProcChange(&e); ok && p.Node == cs.cmd.client && p.Old.Phase == trace.Acquiring {
 			return p.Acquires()
 		}
 	}
@@ -159,114 +159,114 @@ func (o *outcome) hadLock() bool {
 }
 
 // keyAfter returns the command's key just after the server handled it.
-func (o *outcome) keyAfter() trace.Key {
-	return o.after(max(o.res.handleEvent, o.replySent())).State().Keys[trace.KeyID{Server: o.res.server, Name: o.cmd.Path}]
+func (cs *commandScanner) keyAfter() trace.Key {
+	return cs.after(max(cs.res.handleEvent, cs.replySent())).State().Keys[trace.KeyID{Server: cs.res.server, Name: cs.cmd.Path}]
 }
 
 // replySent returns the event in which the server sent its reply, or 0 if it has not.
-func (o *outcome) replySent() int {
-	if o.res.received {
-		return o.cursor.At(o.res.replyEvent).Cause
+func (cs *commandScanner) replySent() int {
+	if cs.res.received {
+		return cs.cursor.At(cs.res.replyEvent).Cause
 	}
-	return o.res.replyEvent
+	return cs.res.replyEvent
 }
 
 // ifGone chooses a kind by whether the command found its key missing, or its row without an owner.
-func (o *outcome) ifGone(gone, otherwise *Kind) *Kind {
-	isVacantRow := o.old.Kind == trace.Row && o.old.Owner == trace.NoNode
-	if o.old.Kind == trace.NoKey || isVacantRow {
+func (cs *commandScanner) ifGone(gone, otherwise *Kind) *Kind {
+	isVacantRow := cs.old.Kind == trace.Row && cs.old.Owner == trace.NoNode
+	if cs.old.Kind == trace.NoKey || isVacantRow {
 		return gone
 	}
 	return otherwise
 }
 
 // purposeKind classifies an answered command by its purpose.
-func (o *outcome) purposeKind() *Kind {
-	switch aim := o.cmd.Purpose; {
-	case isAcquire(aim) && o.res.failed():
-		return o.refusalKind()
+func (cs *commandScanner) purposeKind() *Kind {
+	switch aim := cs.cmd.Purpose; {
+	case isAcquire(aim) && cs.res.failed():
+		return cs.refusalKind()
 	case isAcquire(aim):
-		return o.grantKind()
-	case o.deletesOthersKey():
-		return o.foreignDeletionKind()
-	case isRelease(aim) && !o.hadLock() && o.res.failed():
+		return cs.grantKind()
+	case cs.deletesOthersKey():
+		return cs.foreignDeletionKind()
+	case isRelease(aim) && !cs.hadLock() && cs.res.failed():
 		return NothingToWithdraw
-	case isRelease(aim) && !o.hadLock():
+	case isRelease(aim) && !cs.hadLock():
 		return WithdrawsAttempt
 	case isRelease(aim):
-		return o.releaseKind()
+		return cs.releaseKind()
 	case aim == trace.SetTTL:
 		return SetsTTL
-	case aim == trace.Renew && o.res.failed() && ownerOf(o.old) == o.cmd.client:
+	case aim == trace.Renew && cs.res.failed() && ownerOf(cs.old) == cs.cmd.client:
 		return RefusedByOwnKey
-	case aim == trace.Renew && o.res.failed():
-		return o.ifGone(RenewalFindsNoKey, RenewalFindsOther)
+	case aim == trace.Renew && cs.res.failed():
+		return cs.ifGone(RenewalFindsNoKey, RenewalFindsOther)
 	case aim == trace.Renew:
 		return Renews
-	case aim == trace.ForceDelete && !o.hadLock():
-		return o.genericKind()
+	case aim == trace.ForceDelete && !cs.hadLock():
+		return cs.genericKind()
 	case aim == trace.ForceDelete:
-		return o.ifGone(ReleaseFindsNoKey, ReleasesUnchecked)
+		return cs.ifGone(ReleaseFindsNoKey, ReleasesUnchecked)
 	case aim == trace.Increment:
 		return DrawsToken
-	case aim == trace.WaitForReplicas && o.res.reply.Number == 0:
+	case aim == trace.WaitForReplicas && cs.res.reply.Number == 0:
 		return NoReplicaConfirms
 	case aim == trace.WaitForReplicas:
-		o.fact.Count = int(o.res.reply.Number)
+		cs.fact.Count = int(cs.res.reply.Number)
 		return ReplicasConfirm
 	case aim == trace.Subscribe:
 		return SubscribesToChannel
-	case o.cmd.Op == trace.Command("BEGIN"):
+	case cs.cmd.Op == trace.Command("BEGIN"):
 		return Begins
 	}
 	return CommandAnswered
 }
 
 // releaseKind classifies an answered command that releases the lock.
-func (o *outcome) releaseKind() *Kind {
-	remaining := o.trace.Owners(o.keyAfter())
+func (cs *commandScanner) releaseKind() *Kind {
+	remaining := cs.trace.Owners(cs.keyAfter())
 	switch {
-	case o.res.failed():
-		return o.ifGone(ReleaseFindsNoKey, ReleaseFindsOther)
-	case o.old.Kind == trace.OpenRow:
+	case cs.res.failed():
+		return cs.ifGone(ReleaseFindsNoKey, ReleaseFindsOther)
+	case cs.old.Kind == trace.OpenRow:
 		return ReleasesByRollback
-	case slices.Contains(remaining, o.cmd.client):
+	case slices.Contains(remaining, cs.cmd.client):
 		return DecrementsHoldCount
 	case len(remaining) > 0:
 		return ReleasesShare
-	case o.notifiesSubscribers():
+	case cs.notifiesSubscribers():
 		return ReleasesAndNotifies
-	case o.cmd.Purpose != trace.FreeAndPublish:
+	case cs.cmd.Purpose != trace.FreeAndPublish:
 		return ReleasesKey
 	}
 	return ReleasesAndPublishes
 }
 
 // notifiesSubscribers reports whether the command published a message to any client, and records these in the fact.
-func (o *outcome) notifiesSubscribers() bool {
-	handled := o.res.handleEvent
-	for n := handled + 1; n < min(o.cursor.N(), handled+maxLookback); n++ {
-		if e := o.cursor.At(n); isSent(&e, trace.Notice) && e.Cause == handled {
-			o.fact.Nodes = append(o.fact.Nodes, e.Peer)
+func (cs *commandScanner) notifiesSubscribers() bool {
+	handled := cs.res.handleEvent
+	for n := handled + 1; n < min(cs.cursor.N(), handled+maxLookback); n++ {
+		if e := cs.cursor.At(n); isSent(&e, trace.Notice) && e.Cause == handled {
+			cs.fact.Nodes = append(cs.fact.Nodes, e.Peer)
 		} else if e.Kind != trace.Send && e.Kind != trace.Expired {
 			break
 		}
 	}
-	return len(o.fact.Nodes) > 0
+	return len(cs.fact.Nodes) > 0
 }
 
 // pendingKind classifies a command that the server has executed, but whose reply the client has not received.
-func (o *outcome) pendingKind() *Kind {
-	cmd := o.cmd
-	current := o.keyAfter()
+func (cs *commandScanner) pendingKind() *Kind {
+	cmd := cs.cmd
+	current := cs.keyAfter()
 	deletes := isRelease(cmd.Purpose) || cmd.Purpose == trace.ForceDelete
-	releases := deletes && o.hadLock()
+	releases := deletes && cs.hadLock()
 	switch {
-	case o.res.failed(): // refused, so the command did not cause the key's state
-	case o.deletesOthersKey():
-		return o.foreignDeletionKind()
-	case releases && current.Kind == trace.NoKey && ownerOf(o.old) == cmd.client:
-		if o.notifiesSubscribers() {
+	case cs.res.failed(): // refused, so the command did not cause the key's state
+	case cs.deletesOthersKey():
+		return cs.foreignDeletionKind()
+	case releases && current.Kind == trace.NoKey && ownerOf(cs.old) == cmd.client:
+		if cs.notifiesSubscribers() {
 			return ReleasesAndNotifies
 		}
 		return ReleasesUnconfirmed
@@ -276,50 +276,50 @@ func (o *outcome) pendingKind() *Kind {
 	default:
 		return SetsKeyUnconfirmed
 	}
-	if o.res.replyEvent == 0 {
+	if cs.res.replyEvent == 0 {
 		return CommandRuns
 	}
 	return CommandProcessed
 }
 
 // grantKind classifies a command that acquires the key.
-func (o *outcome) grantKind() *Kind {
-	switch cmd := o.cmd; {
+func (cs *commandScanner) grantKind() *Kind {
+	switch cmd := cs.cmd; {
 	case cmd.Op == trace.Other && !cmd.Again: // for SETNX, the stored value may contain the expiry time
 		return SetsKeyWithoutTTL
 	case cmd.Again:
 		return SetsKeyOnRetry
-	case o.keyAfter().Kind == trace.OpenRow:
+	case cs.keyAfter().Kind == trace.OpenRow:
 		return WritesOpenRow
-	case o.old.Kind == trace.Row:
+	case cs.old.Kind == trace.Row:
 		return ClaimsRow
-	case o.old.Kind == trace.HashKey && o.old.Owner != cmd.client:
+	case cs.old.Kind == trace.HashKey && cs.old.Owner != cmd.client:
 		return JoinsReaders
-	case o.old.Kind != trace.NoKey && cmd.Purpose != trace.TakeReentrant:
-		return o.genericKind()
+	case cs.old.Kind != trace.NoKey && cmd.Purpose != trace.TakeReentrant:
+		return cs.genericKind()
 	case cmd.Number <= 0:
 		return SetsKeyWithoutTTL
 	case cmd.Purpose == trace.TakeReentrant:
-		return o.ifGone(CreatesHoldCount, IncrementsHoldCount)
+		return cs.ifGone(CreatesHoldCount, IncrementsHoldCount)
 	}
 	return SetsKey
 }
 
 // refusalKind classifies a refused attempt to acquire the key by the key's owner.
-func (o *outcome) refusalKind() *Kind {
-	client := o.cmd.client
-	owner := ownerOf(o.old)
-	ownerCrashed := o.ownerHadCrashed()
+func (cs *commandScanner) refusalKind() *Kind {
+	client := cs.cmd.client
+	owner := ownerOf(cs.old)
+	ownerCrashed := cs.ownerHadCrashed()
 	switch {
 	case owner == client:
 		return RefusedByOwnKey
-	case ownerCrashed && o.old.Expires == trace.Forever:
+	case ownerCrashed && cs.old.Expires == trace.Forever:
 		return RefusedForever
 	case ownerCrashed:
 		return RefusedByCrashed
-	case o.service.Channels && o.next(client, o.res.replyEvent) == Waits:
+	case cs.service.Channels && cs.next(client, cs.res.replyEvent) == Waits:
 		return RefusedAndWaits
-	case DeclinesToWait(&o.res.reply):
+	case DeclinesToWait(&cs.res.reply):
 		return WouldBlock
 	}
 	return Refused
@@ -331,12 +331,12 @@ func DeclinesToWait(reply *trace.Msg) bool {
 }
 
 // quorumKind classifies a command that is sent to several masters.
-func (o *outcome) quorumKind() *Kind {
-	cmd := o.cmd
-	f := &o.fact
-	p := o.state.Procs[o.cmd.client]
+func (cs *commandScanner) quorumKind() *Kind {
+	cmd := cs.cmd
+	f := &cs.fact
+	p := cs.state.Procs[cs.cmd.client]
 	inCall := p.Phase == trace.Acquiring || p.Phase == trace.Releasing
-	pending := inCall && !o.res.received && !o.isSuperseded(cmd) && !o.isRefusedConnection()
+	pending := inCall && !cs.res.received && !cs.isSuperseded(cmd) && !cs.isRefusedConnection()
 	answered := 0
 	for _, res := range cmd.results {
 		if res.received {
@@ -346,29 +346,29 @@ func (o *outcome) quorumKind() *Kind {
 			f.Count++
 		}
 	}
-	f.Total = len(o.masters)
+	f.Total = len(cs.masters)
 	f.Span = cmd.end.Sub(cmd.start)
 	switch {
 	case isRelease(cmd.Purpose):
-		return o.quorumReleaseKind(pending, answered)
+		return cs.quorumReleaseKind(pending, answered)
 	case isAcquire(cmd.Purpose):
-		return o.quorumAcquireKind(pending)
+		return cs.quorumAcquireKind(pending)
 	}
 	return CommandAnswered
 }
 
 // quorumReleaseKind classifies a release on several masters, given how many have answered and whether the client still
 // awaits a reply. The fact counts those that have deleted its key.
-func (o *outcome) quorumReleaseKind(pending bool, answered int) *Kind {
-	isExhausted := o.res.lost && len(o.cmd.results) >= o.fact.Total // no reply will come, and no master is left to ask
+func (cs *commandScanner) quorumReleaseKind(pending bool, answered int) *Kind {
+	isExhausted := cs.res.lost && len(cs.cmd.results) >= cs.fact.Total // no reply will come, and no master is left to ask
 	switch {
-	case !o.hadLock():
+	case !cs.hadLock():
 		return UndoesAttempt
 	case pending && !isExhausted:
 		return CommandSent
 	case answered == 0:
 		return ReleaseUnanswered
-	case o.fact.Count == 0:
+	case cs.fact.Count == 0:
 		return ReleaseFindsNoKeys
 	}
 	return ReleasesOnMasters
@@ -376,15 +376,15 @@ func (o *outcome) quorumReleaseKind(pending bool, answered int) *Kind {
 
 // mastersAsked returns the number of masters to which the client has sent the command in this attempt. One whose reply it has
 // stopped waiting for may have no result.
-func (o *outcome) mastersAsked() int {
+func (cs *commandScanner) mastersAsked() int {
 	asked := map[trace.Node]bool{}
-	last := o.cmd.decisive.N
+	last := cs.cmd.decisive.N
 	for n := last; n >= max(0, last-maxLookback); n-- {
-		e := o.cursor.At(n)
-		if !isSent(&e, trace.Request) || e.Node != o.cmd.client {
+		e := cs.cursor.At(n)
+		if !isSent(&e, trace.Request) || e.Node != cs.cmd.client {
 			continue
 		}
-		if e.Msg.Text != o.cmd.Text || asked[e.Peer] {
+		if e.Msg.Text != cs.cmd.Text || asked[e.Peer] {
 			break
 		}
 		asked[e.Peer] = true
@@ -394,41 +394,41 @@ func (o *outcome) mastersAsked() int {
 
 // quorumAcquireKind classifies an attempt on several masters, given whether the client still awaits a reply. The fact
 // counts those that have set its key.
-func (o *outcome) quorumAcquireKind(pending bool) *Kind {
-	f := &o.fact
-	f.Then = o.failures(pending)
-	phase := o.state.Procs[o.cmd.client].Phase
+func (cs *commandScanner) quorumAcquireKind(pending bool) *Kind {
+	f := &cs.fact
+	f.Then = cs.failures(pending)
+	phase := cs.state.Procs[cs.cmd.client].Phase
 	unused := phase == trace.Acquiring || phase == trace.Failed
 	switch {
 	case f.Count == 0:
-		f.Count = max(len(o.cmd.results), o.mastersAsked())
+		f.Count = max(len(cs.cmd.results), cs.mastersAsked())
 		return NoMasterGrants
 	case pending:
 		return AwaitsMasters
 	case f.Count < Quorum(f.Total):
 		return TooFewGrant
-	case unused && o.res.received && f.Span >= f.Timeout: // the duration is known only after the last reply
+	case unused && cs.res.received && f.Span >= f.Timeout: // the duration is known only after the last reply
 		return MajorityTooSlow
 	case unused:
 		return MajorityUnused
-	case o.remainingKeys() < Quorum(f.Total):
+	case cs.remainingKeys() < Quorum(f.Total):
 		return GrantsAreOutdated
 	}
 	return AsksMasters
 }
 
 // isRefusedConnection reports whether the last master has closed the connection instead of replying, and the client has gone on to wait.
-func (o *outcome) isRefusedConnection() bool {
-	lost := o.cmd.decisive.N
-	return o.res.lost && o.hungUpAfter(o.res.server, o.cmd.client, lost) && o.lastWait[o.cmd.client] > lost
+func (cs *commandScanner) isRefusedConnection() bool {
+	lost := cs.cmd.decisive.N
+	return cs.res.lost && cs.hungUpAfter(cs.res.server, cs.cmd.client, lost) && cs.lastWait[cs.cmd.client] > lost
 }
 
 // remainingKeys returns the number of masters that still have the client's key when the last reply to its command arrives.
-func (o *outcome) remainingKeys() (n int) {
-	then := o.after(max(o.res.replyEvent, o.cmd.decisive.N)).State()
-	for _, master := range o.masters {
-		key := then.Keys[trace.KeyID{Server: master, Name: o.cmd.Path}]
-		mayBeOwn := key.Owner == trace.NoNode || slices.Contains(o.trace.Owners(key), o.cmd.client)
+func (cs *commandScanner) remainingKeys() (n int) {
+	then := cs.after(max(cs.res.replyEvent, cs.cmd.decisive.N)).State()
+	for _, master := range cs.masters {
+		key := then.Keys[trace.KeyID{Server: master, Name: cs.cmd.Path}]
+		mayBeOwn := key.Owner == trace.NoNode || slices.Contains(cs.trace.Owners(key), cs.cmd.client)
 		if key.Kind != trace.NoKey && mayBeOwn {
 			n++
 		}
@@ -437,24 +437,24 @@ func (o *outcome) remainingKeys() (n int) {
 }
 
 // failures describes the masters that refused the command, and then those that have not replied.
-func (o *outcome) failures(pending bool) (facts []Fact) {
+func (cs *commandScanner) failures(pending bool) (facts []Fact) {
 	unanswered := Fact{Kind: MastersSilent}
 	if pending {
 		unanswered.Kind = MastersYetToReply
 	}
-	for _, res := range o.cmd.results {
+	for _, res := range cs.cmd.results {
 		if !res.received {
 			unanswered.Nodes = append(unanswered.Nodes, res.server)
 		}
 		if !res.received || !res.failed() {
 			continue
 		}
-		old := o.keyBefore(res.server, o.cmd.Path, res.handleEvent)
+		old := cs.keyBefore(res.server, cs.cmd.Path, res.handleEvent)
 		f := Fact{Kind: MastersHaveOther, Other: ownerOf(old)}
 		if old.Kind == trace.NoKey {
 			continue
 		}
-		if f.Other == o.cmd.client {
+		if f.Other == cs.cmd.client {
 			f.Kind = MastersHaveOwn
 		}
 		i := slices.IndexFunc(facts, func(other Fact) bool { return other.Kind == f.Kind && other.Other == f.Other })

@@ -33,24 +33,24 @@ func (k *keyScanner) statementWait(e *trace.Event) {
 
 // statementKind returns the kind of a SQL statement's outcome, and records what the reply adds to it. It returns nil if the command is
 // not SQL, or is better described as an ordinary lock operation.
-func (o *outcome) statementKind() *Kind {
-	res := o.res
+func (cs *commandScanner) statementKind() *Kind {
+	res := cs.res
 	switch {
-	case !o.service.Statements || res.lost:
+	case !cs.service.Statements || res.lost:
 		return nil
 	case res.handleEvent >= 0 && res.replyEvent == 0:
 		return CommandRuns
 	case !res.received:
 		return nil
 	}
-	o.fact.Reply = res.reply.Text
+	cs.fact.Reply = res.reply.Text
 	if res.reply.Err == "error" {
 		return StatementFails
 	}
-	s := o.readStatement()
+	s := cs.readStatement()
 	res.handleEvent = s.finished // a statement that waited has taken effect only then
 	kind, locks := s.classify()
-	o.fact.Paths = locks
+	cs.fact.Paths = locks
 	return kind
 }
 
@@ -68,14 +68,14 @@ type statement struct {
 	keepsNoLock      bool // it locks rows, but outside a transaction
 }
 
-func (o *outcome) readStatement() statement {
-	sent := o.cursor.At(o.replySent())
-	last := o.cause(&sent)
-	s := statement{command: o.cmd, reply: o.res.reply, finished: last.N, phase: o.phase()}
-	s.gained, s.released, s.hadWrites = o.lockChanges(last)
-	s.hadLock = s.released != nil && o.hadLock()
-	s.hasOwnerToken = hasOwnerToken(o.cursor.Trace(), o.cmd.Text)
-	s.keepsNoLock = o.cmd.locksRows() && !o.anyTransaction(last.N)
+func (cs *commandScanner) readStatement() statement {
+	sent := cs.cursor.At(cs.replySent())
+	last := cs.cause(&sent)
+	s := statement{command: cs.cmd, reply: cs.res.reply, finished: last.N, phase: cs.phase()}
+	s.gained, s.released, s.hadWrites = cs.lockChanges(last)
+	s.hadLock = s.released != nil && cs.hadLock()
+	s.hasOwnerToken = hasOwnerToken(cs.cursor.Trace(), cs.cmd.Text)
+	s.keepsNoLock = cs.cmd.locksRows() && !cs.anyTransaction(last.N)
 	return s
 }
 
@@ -125,9 +125,9 @@ func (cmd *command) locksRows() bool {
 
 // lockChanges returns the names of the database locks that the client gains and releases in e. It also reports whether
 // e changes a row that had uncommitted writes.
-func (o *outcome) lockChanges(e *trace.Event) (gained, released []string, hadWrites bool) {
+func (cs *commandScanner) lockChanges(e *trace.Event) (gained, released []string, hadWrites bool) {
 	holds := func(key trace.Key) bool {
-		return key.Kind == trace.HeldLock && slices.Contains(o.trace.Owners(key), o.cmd.client)
+		return key.Kind == trace.HeldLock && slices.Contains(cs.trace.Owners(key), cs.cmd.client)
 	}
 	for c := range trace.ChangesOf[*trace.KeyChange](e.Changes) {
 		if holds(c.New) && !holds(c.Old) {
@@ -141,8 +141,8 @@ func (o *outcome) lockChanges(e *trace.Event) (gained, released []string, hadWri
 }
 
 // anyTransaction reports whether some client has a lock or an uncommitted row after an event.
-func (o *outcome) anyTransaction(event int) bool {
-	for _, key := range o.after(event).State().Keys {
+func (cs *commandScanner) anyTransaction(event int) bool {
+	for _, key := range cs.after(event).State().Keys {
 		if key.Kind.Transient() {
 			return true
 		}

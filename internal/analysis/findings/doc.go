@@ -27,8 +27,8 @@
 //
 // # Endings
 //
-// A run that was played out also gets one answer, its [Ending] (ending.go, recovery.go). Any run has an [Outcome], which is the
-// state in which it stopped (outcome.go).
+// A run that was played out also gets one answer, its [Ending] (ending.go, recovery.go). Any run has a [RunState], which is the
+// state in which it stopped (run_state.go).
 //
 // # Adding a rule
 //

@@ -30,7 +30,7 @@ var errProbed = errors.New("the probe has no verdict")
 
 func (p *stuckProbe) Attach(w *sim.World) { p.world = w }
 
-func (p *stuckProbe) Conclude() (*trace.Trace, *realverdict.Verdict, error) {
+func (p *stuckProbe) Conclude() (*trace.Trace, *realverdict.Comparison, error) {
 	return nil, nil, errProbed
 }
 

@@ -29,7 +29,7 @@ type Stop struct {
 }
 
 // Judge returns the outcome of the part that starts at run.From. stop is nil if every step was executed.
-func Judge(run findings.Run, intent Intent, stop *Stop) (Outcome, Reason) {
+func Judge(run findings.Run, intent Intent, stop *Stop) (PartOutcome, Reason) {
 	if !run.Trace.Kept() {
 		return NotTested, Reason{Kind: EventsDiscarded}
 	}

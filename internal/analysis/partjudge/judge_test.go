@@ -50,7 +50,7 @@ func TestJudge(t *testing.T) {
 	for _, test := range []struct {
 		name, lock, steps string
 		intent            partjudge.Intent
-		outcome           partjudge.Outcome
+		outcome           partjudge.PartOutcome
 		reason            partjudge.Kind
 		client            string
 	}{
@@ -89,7 +89,7 @@ func TestJudge(t *testing.T) {
 
 func TestStopIsAFailureOnlyIfAClientWaits(t *testing.T) {
 	stop := &partjudge.Stop{Step: "until c2 holds", Client: "c2"}
-	for steps, want := range map[string]partjudge.Outcome{
+	for steps, want := range map[string]partjudge.PartOutcome{
 		"wait: 1s":            partjudge.Unfinished,
 		"start: c2, wait: 1s": partjudge.Blocked,
 	} {

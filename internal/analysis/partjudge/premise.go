@@ -154,7 +154,7 @@ func (p *part) wasQueued(a *traceindex.Attempt, timeout int) bool {
 }
 
 // evidence returns the outcome of a part whose premise holds, and in which the lock did not fail.
-func (p *part) evidence() (Outcome, Reason) {
+func (p *part) evidence() (PartOutcome, Reason) {
 	if write := p.lateWrite(); write != nil && write.Rejected {
 		successor := p.LatestAcquisition(write.Event).Client
 		return WriteRejected, Reason{Kind: LateWriteRejected, Event: write.Event, Client: p.intent.LateWriter, Other: p.Trace.Name(successor)}

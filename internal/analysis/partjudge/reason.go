@@ -83,7 +83,7 @@ const (
 )
 
 // failures gives the outcome of each failure, if it follows the part's fault.
-var failures = map[Kind]Outcome{
+var failures = map[Kind]PartOutcome{
 	Overwritten:          DepositLost,
 	OverwrittenWithToken: DepositLost,
 	OverwroteUnfenced:    DepositLost,
@@ -105,7 +105,7 @@ var failures = map[Kind]Outcome{
 
 // Failure returns the way in which the lock failed, and reports whether it did. In a part that is [NotTested], the failure
 // came before the fault.
-func (r Reason) Failure() (Outcome, bool) {
+func (r Reason) Failure() (PartOutcome, bool) {
 	outcome, ok := failures[r.Kind]
 	return outcome, ok
 }

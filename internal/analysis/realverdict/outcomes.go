@@ -14,7 +14,7 @@ import (
 const maxFailures = 3
 
 // outcomeKinds gives the outcome that states a finding of each kind, if it is not about an error or a wait.
-var outcomeKinds = map[findings.Kind]OutcomeKind{
+var outcomeKinds = map[findings.Kind]ObservationKind{
 	findings.LostUpdate:     LostUpdate,
 	findings.Exclusion:      Overlap,
 	findings.TokenOrder:     HolderRejected,
@@ -31,9 +31,9 @@ var outcomeKinds = map[findings.Kind]OutcomeKind{
 	findings.Leak:           Leftover,
 }
 
-// OutcomesOf returns what a real trace shows, given its judgment: the findings in their order, and without one that is worse
+// ObservationsOf returns what a real trace shows, given its judgment: the findings in their order, and without one that is worse
 // than an error also how the clients fared. The state at the end of the trace must have been confirmed on the server.
-func OutcomesOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []Outcome) {
+func ObservationsOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []Observation) {
 	hasFailures := false
 	for _, f := range report.Findings {
 		switch {
@@ -43,7 +43,7 @@ func OutcomesOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []O
 		case f.Kind == findings.Progress && report.IsIdle:
 			all = append(all, stuck(t, report))
 		case f.Kind == findings.Progress && f.Status == findings.Violation:
-			all = append(all, Outcome{Kind: Waiting, Clients: f.Clients})
+			all = append(all, Observation{Kind: Waiting, Clients: f.Clients})
 		case f.Kind == findings.Leak && f.Status == findings.Undecided: // the znode may yet be deleted
 		case outcomeKinds[f.Kind] != "" && !hasKind(all, outcomeKinds[f.Kind]):
 			all = append(all, outcomeOf(f))
@@ -52,27 +52,27 @@ func OutcomesOf(t *trace.Trace, report *findings.Report, usesLock bool) (all []O
 	if report.IsIdle && len(report.Waits) > 0 && !hasKind(all, Stuck) { // no client waits for a lock
 		all = append(all, stuck(t, report))
 	}
-	isGrave := func(o Outcome) bool { return o.Kind != Failed && o.Kind != Waiting }
+	isGrave := func(o Observation) bool { return o.Kind != Failed && o.Kind != Waiting }
 	switch {
 	case slices.ContainsFunc(all, isGrave):
 		return all
 	case !usesLock:
-		return append(all, Outcome{Kind: Lockless})
+		return append(all, Observation{Kind: Lockless})
 	}
-	all = append(all, Outcome{Kind: Acquired, Clients: t.Names(t.Summary().Acquired)})
+	all = append(all, Observation{Kind: Acquired, Clients: t.Names(t.Summary().Acquired)})
 	all = append(all, stillWaiting(t, report)...)
 	if l := report.Leftover; l != nil {
-		all = append(all, Outcome{Kind: Leftover, Clients: []string{t.Name(l.Client)}, Text: l.Path})
+		all = append(all, Observation{Kind: Leftover, Clients: []string{t.Name(l.Client)}, Text: l.Path})
 	}
 	return all
 }
 
-func hasKind(all []Outcome, kind OutcomeKind) bool {
-	return slices.ContainsFunc(all, func(o Outcome) bool { return o.Kind == kind })
+func hasKind(all []Observation, kind ObservationKind) bool {
+	return slices.ContainsFunc(all, func(o Observation) bool { return o.Kind == kind })
 }
 
-func outcomeOf(f findings.Finding) Outcome {
-	o := Outcome{Kind: outcomeKinds[f.Kind], Clients: f.Clients, Text: cmp.Or(f.Path, f.Resource, f.Text)}
+func outcomeOf(f findings.Finding) Observation {
+	o := Observation{Kind: outcomeKinds[f.Kind], Clients: f.Clients, Text: cmp.Or(f.Path, f.Resource, f.Text)}
 	switch f.Kind {
 	case findings.LostUpdate, findings.Invariant:
 		o.Clients = nil
@@ -87,14 +87,14 @@ func isFailure(f findings.Finding) bool {
 }
 
 // failures returns the errors of a run, with one outcome for each text.
-func failures(report *findings.Report) (all []Outcome) {
+func failures(report *findings.Report) (all []Observation) {
 	for _, f := range report.Findings {
 		if !isFailure(f) {
 			continue
 		}
-		i := slices.IndexFunc(all, func(o Outcome) bool { return o.Text == f.Text })
+		i := slices.IndexFunc(all, func(o Observation) bool { return o.Text == f.Text })
 		if i < 0 {
-			all = append(all, Outcome{Kind: Failed, Clients: slices.Clone(f.Clients), Text: f.Text, Halts: f.Halts})
+			all = append(all, Observation{Kind: Failed, Clients: slices.Clone(f.Clients), Text: f.Text, Halts: f.Halts})
 		} else if !slices.Contains(all[i].Clients, f.Client()) {
 			all[i].Clients = append(all[i].Clients, f.Client())
 		}
@@ -103,8 +103,8 @@ func failures(report *findings.Report) (all []Outcome) {
 }
 
 // stillWaiting returns an outcome for the clients that may or may not get the lock later, or none if there are none.
-func stillWaiting(t *trace.Trace, report *findings.Report) []Outcome {
-	o := Outcome{Kind: Waiting}
+func stillWaiting(t *trace.Trace, report *findings.Report) []Observation {
+	o := Observation{Kind: Waiting}
 	for _, w := range report.Waits {
 		if w.Phase == trace.Acquiring && w.Outlook != findings.Endless {
 			o.Clients = append(o.Clients, t.Name(w.Client))
@@ -113,12 +113,12 @@ func stillWaiting(t *trace.Trace, report *findings.Report) []Outcome {
 	if o.Clients == nil {
 		return nil
 	}
-	return []Outcome{o}
+	return []Observation{o}
 }
 
 // stuck returns the outcome for clients that nothing will wake, with their watches.
-func stuck(t *trace.Trace, report *findings.Report) Outcome {
-	o := Outcome{Kind: Stuck, Idle: t.Names(report.Reserve)}
+func stuck(t *trace.Trace, report *findings.Report) Observation {
+	o := Observation{Kind: Stuck, Idle: t.Names(report.Reserve)}
 	for _, w := range report.Waits {
 		o.Clients = append(o.Clients, t.Name(w.Client))
 		o.Watches = append(o.Watches, watchesOf(t, w.Client)...)
@@ -130,7 +130,7 @@ func stuck(t *trace.Trace, report *findings.Report) Outcome {
 }
 
 // waitsOnlyForItself reports whether the only client of a Stuck outcome watches nothing but znodes of its own.
-func (o *Outcome) waitsOnlyForItself() bool {
+func (o *Observation) waitsOnlyForItself() bool {
 	isOfAnother := func(w Watch) bool { return w.Owner != w.Client }
 	return len(o.Clients) == 1 && len(o.Watches) > 0 && !slices.ContainsFunc(o.Watches, isOfAnother)
 }

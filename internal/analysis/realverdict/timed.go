@@ -82,44 +82,44 @@ func (s *EndState) Values(a Aspect) []string {
 }
 
 // OfTimed returns the verdict on a timed run, without its outcomes.
-func OfTimed(server string, t *Timed) *Verdict {
-	v := &Verdict{Server: server, Timed: t}
+func OfTimed(server string, t *Timed) *Comparison {
+	c := &Comparison{Server: server, Timed: t}
 	if len(t.Differences) > 0 {
 		first := t.Differences[0]
-		v.Difference = &Difference{Kind: OtherOutcome, Subject: string(first),
+		c.Difference = &Difference{Kind: OtherOutcome, Subject: string(first),
 			Real: strings.Join(t.Real.Values(first), " "), Simulated: strings.Join(t.Simulated.Values(first), " ")}
 	}
-	return v
+	return c
 }
 
-// IsTimed reports whether the run was repeated on the real clock. v may be nil.
-func (v *Verdict) IsTimed() bool { return v != nil && v.Timed != nil }
+// IsTimed reports whether the run was repeated on the real clock. c may be nil.
+func (c *Comparison) IsTimed() bool { return c != nil && c.Timed != nil }
 
 // IsWarning reports whether the outcomes differ after an action whose moment real servers cannot repeat. Such a difference says
-// nothing about the simulator. v may be nil.
-func (v *Verdict) IsWarning() bool {
-	if !v.IsTimed() || v.Agrees() {
+// nothing about the simulator. c may be nil.
+func (c *Comparison) IsWarning() bool {
+	if !c.IsTimed() || c.Agrees() {
 		return false
 	}
-	return v.Timed.BetweenMessages != "" || v.Timed.NearExpiry
+	return c.Timed.BetweenMessages != "" || c.Timed.NearExpiry
 }
 
-func (v *Verdict) timedSentences() []string {
-	return slices.Concat(v.timedHeadline(), v.Timed.comparison(), v.timedMethod())
+func (c *Comparison) timedSentences() []string {
+	return slices.Concat(c.timedHeadline(), c.Timed.comparison(), c.timedMethod())
 }
 
-func (v *Verdict) timedHeadline() []string {
+func (c *Comparison) timedHeadline() []string {
 	switch {
-	case v.IsWarning() && v.Timed.BetweenMessages == "":
-		return []string{messages.T("timed.warning.expiry", "server", v.Server), messages.T("timed.warning.reason")}
-	case v.IsWarning():
-		return []string{messages.T("timed.warning", "server", v.Server, "fault", v.Timed.BetweenMessages), messages.T("timed.warning.reason")}
-	case !v.Agrees():
-		return []string{messages.T("timed.differs", "server", v.Server)}
-	case len(v.Outcomes) > 0 && slices.Contains([]OutcomeKind{Overlap, LostUpdate}, v.Outcomes[0].Kind):
-		return []string{messages.T("timed.same.unsafe", "server", v.Server, "outcome", v.Outcomes[0].clause())}
+	case c.IsWarning() && c.Timed.BetweenMessages == "":
+		return []string{messages.T("timed.warning.expiry", "server", c.Server), messages.T("timed.warning.reason")}
+	case c.IsWarning():
+		return []string{messages.T("timed.warning", "server", c.Server, "fault", c.Timed.BetweenMessages), messages.T("timed.warning.reason")}
+	case !c.Agrees():
+		return []string{messages.T("timed.differs", "server", c.Server)}
+	case len(c.Observations) > 0 && slices.Contains([]ObservationKind{Overlap, LostUpdate}, c.Observations[0].Kind):
+		return []string{messages.T("timed.same.unsafe", "server", c.Server, "outcome", c.Observations[0].clause())}
 	}
-	return []string{messages.T("timed.same", "server", v.Server)}
+	return []string{messages.T("timed.same", "server", c.Server)}
 }
 
 // comparison states the differences, and then what the runs have in common.
@@ -176,15 +176,15 @@ func (s *EndState) describe(a Aspect) string {
 // notableDelayMS is the shortest delay of an action that a verdict mentions.
 const notableDelayMS = 1000
 
-func (v *Verdict) timedMethod() []string {
+func (c *Comparison) timedMethod() []string {
 	all := []string{messages.T("timed.method")}
-	if ms := v.Timed.DelayMS; ms >= notableDelayMS {
+	if ms := c.Timed.DelayMS; ms >= notableDelayMS {
 		all = append(all, messages.T("timed.method.delay", "seconds", fmt.Sprintf("%.1f", float64(ms)/1000)))
 	}
-	if seconds := v.Timed.SkippedMS / 1000; seconds > 0 {
+	if seconds := c.Timed.SkippedMS / 1000; seconds > 0 {
 		all = append(all, messages.T("timed.method.skipped", "seconds", seconds))
 	}
-	if v.SimulatedAccount {
+	if c.SimulatedAccount {
 		all = append(all, messages.T("timed.method.account"))
 	}
 	return all

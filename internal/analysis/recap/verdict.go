@@ -19,7 +19,7 @@ var verdictText = i18n.Area("verdict")
 
 // Verdict returns the sentences of the verdict on the real run in t. Those of a timed replay say after their headline what happened,
 // because the servers chose that.
-func Verdict(t *trace.Trace, v *realverdict.Verdict) []string {
+func Verdict(t *trace.Trace, v *realverdict.Comparison) []string {
 	sentences := v.Sentences()
 	if !v.IsTimed() || !t.Kept() {
 		return sentences

@@ -34,7 +34,7 @@ type CaseResult struct {
 	// Versions lists the versions that the servers reported, such as "ZooKeeper 3.8.0".
 	Versions []string `json:"server_versions,omitempty"`
 	// Verdict is set for an ordered run that the servers followed. Its Report has no rows.
-	Verdict *realverdict.Verdict `json:"verdict,omitempty"`
+	Verdict *realverdict.Comparison `json:"verdict,omitempty"`
 	*Report
 }
 

@@ -14,7 +14,7 @@ import (
 func (s server) testInnocentLocks(t *testing.T) {
 	for _, file := range []string{"testdata/fifo.yaml", "testdata/unwind.yaml"} {
 		confirmed := s.agree(t, lesson(t, file))
-		if first := confirmed.Result.Verdict.Outcomes[0]; first.Kind != realverdict.Acquired || len(confirmed.Findings().Violations()) > 0 {
+		if first := confirmed.Result.Verdict.Observations[0]; first.Kind != realverdict.Acquired || len(confirmed.Findings().Violations()) > 0 {
 			t.Errorf("%s: %s", file, text(confirmed))
 		}
 	}

@@ -123,8 +123,8 @@ func expectText(t *testing.T, rec *scenarios.Recording, wanted ...string) {
 	}
 }
 
-func hasOutcome(rec *scenarios.Recording, kind realverdict.OutcomeKind) bool {
-	return slices.ContainsFunc(rec.Result.Verdict.Outcomes, func(o realverdict.Outcome) bool { return o.Kind == kind })
+func hasOutcome(rec *scenarios.Recording, kind realverdict.ObservationKind) bool {
+	return slices.ContainsFunc(rec.Result.Verdict.Observations, func(o realverdict.Observation) bool { return o.Kind == kind })
 }
 
 func record(t *testing.T, s *scenarios.Scenario, err error, moves ...scenarios.Move) *scenarios.Recording {

@@ -177,7 +177,7 @@ func (r *Run) differ(d realverdict.Difference) {
 }
 
 // Conclude returns the real trace and its verdict. See [scenarios.Recording.Confirm].
-func (r *Run) Conclude() (*trace.Trace, *realverdict.Verdict, error) {
+func (r *Run) Conclude() (*trace.Trace, *realverdict.Comparison, error) {
 	end := r.findEnd()
 	if err := cmp.Or(r.ctx.Err(), r.err); err != nil {
 		return nil, nil, err
@@ -248,8 +248,8 @@ func findLostClose(t *trace.Trace, events int) *realverdict.Difference {
 }
 
 // tally returns a verdict with the counts of a real trace.
-func tally(t *trace.Trace) *realverdict.Verdict {
-	v := &realverdict.Verdict{}
+func tally(t *trace.Trace) *realverdict.Comparison {
+	v := &realverdict.Comparison{}
 	c := t.Cursor()
 	for n := range t.Len() {
 		switch e := c.At(n); {

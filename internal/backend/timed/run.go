@@ -217,7 +217,7 @@ func (r *runner) isLeaseEnding() bool {
 }
 
 // verdict compares the backend's run with the simulated one up to the action of the last leg that was run.
-func (r *runner) verdict(server string, last leg) *realverdict.Verdict {
+func (r *runner) verdict(server string, last leg) *realverdict.Comparison {
 	t := r.backend.Trace()
 	timed := compare(fullStandingAt(r.simulated.Trace, last.Event), fullStandingAt(t, t.Len()), r.isRace)
 	timed.StoppedBefore = last.String()

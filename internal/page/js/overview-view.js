@@ -8,10 +8,10 @@ import { html } from "./dom.js";
  * @typedef {{step: number, servers?: Server[], clients: Client[], status?: string, alarm?: boolean}} Row
  * @typedef {{run: number, text: string, aside?: boolean}} Note
  * @typedef {{at: number, rows: Row[], lead?: string, notes?: Note[], definition?: string, asks?: boolean, reveals?: number[]}} Screen
- * @typedef {{correct: boolean, text: string, brief: string}} Verdict
- * @typedef {{label: string, cells: {text: string, alarm?: boolean}[]}} Outcome
- * @typedef {{outcomes: Outcome[], footnote?: string, term: string, means?: string, notes?: Note[]}} Summary
- * @typedef {{names: string[], settings?: string, screens?: Screen[], question?: {choices: string[], verdicts: Verdict[][]},
+ * @typedef {{correct: boolean, text: string, brief: string}} Feedback
+ * @typedef {{label: string, cells: {text: string, alarm?: boolean}[]}} SummaryRow
+ * @typedef {{outcomes: SummaryRow[], footnote?: string, term: string, means?: string, notes?: Note[]}} Summary
+ * @typedef {{names: string[], settings?: string, screens?: Screen[], question?: {choices: string[], verdicts: Feedback[][]},
  *   summary: Summary, opens?: boolean, labels: Record<string, string>}} Overview
  */
 
@@ -53,10 +53,10 @@ export const noteView = (name, role, ...content) =>
 /** @type {(names: string[], notes?: Note[]) => HTMLElement[]} */
 export const notesView = (names, notes = []) => notes.map(note => noteView(names[note.run], note.aside ? "faint" : "", note.text));
 
-/** @param {Outcome} outcome */
+/** @param {SummaryRow} outcome */
 const outcomeView = ({ label, cells }) =>
   html("tr", {}, html("th", { scope: "row" }, label), ...cells.map(cell => html("td", { class: cell.alarm ? "bad" : "" }, cell.text)));
 
-/** @type {(names: string[], outcomes: Outcome[]) => HTMLElement} */
+/** @type {(names: string[], outcomes: SummaryRow[]) => HTMLElement} */
 export const tableView = (names, outcomes) =>
   html("table", {}, html("tr", {}, html("td", {}), ...names.map(name => html("th", { scope: "col" }, name))), ...outcomes.map(outcomeView));

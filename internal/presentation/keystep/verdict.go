@@ -56,10 +56,10 @@ func isJudgedAtEnd(rec *scenarios.Recording) bool {
 	case v.IsTimed(), rec.Findings().Ending != nil:
 		return false
 	}
-	isOrdinary := func(o realverdict.Outcome) bool {
+	isOrdinary := func(o realverdict.Observation) bool {
 		return o.Kind == realverdict.Acquired || o.Kind == realverdict.Lockless
 	}
-	return len(v.Outcomes) == 0 || !isOrdinary(v.Outcomes[0])
+	return len(v.Observations) == 0 || !isOrdinary(v.Observations[0])
 }
 
 // BeforeFirstFault returns the index of the step before the one that injects the run's first fault, or 0 if there is none.

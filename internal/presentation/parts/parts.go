@@ -30,7 +30,7 @@ const (
 	Open     Status = "open" // the part has no result
 )
 
-func statusOf(o partjudge.Outcome) Status {
+func statusOf(o partjudge.PartOutcome) Status {
 	switch {
 	case o.Holds():
 		return Held
@@ -59,7 +59,7 @@ type Reason struct {
 
 // CellOf returns the outcome of a part in the display language.
 func CellOf(p scenarios.PartResult) Cell {
-	outcome := partjudge.Outcome(p.Outcome)
+	outcome := partjudge.PartOutcome(p.Outcome)
 	if !slices.Contains(partjudge.Outcomes, outcome) { // it comes from a newer version's trace file
 		return Cell{Status: Open, Text: p.Outcome}
 	}
@@ -87,7 +87,7 @@ func Summary(all []scenarios.PartResult) Status {
 		summary = Held
 	}
 	for _, p := range all {
-		switch outcome := partjudge.Outcome(p.Outcome); {
+		switch outcome := partjudge.PartOutcome(p.Outcome); {
 		case ReasonOf(p).Status == Broken, outcome == partjudge.Unfinished:
 			return Broken
 		case !outcome.Holds() && outcome != partjudge.Skipped:
@@ -99,7 +99,9 @@ func Summary(all []scenarios.PartResult) Status {
 
 // IsStop reports whether a failed expectation is that of the step at which a part stopped. The part's reason says more.
 func IsStop(p *scenarios.Plan, r *scenarios.Result, failed scenarios.ExpectationResult) bool {
-	isUnreached := func(part scenarios.PartResult) bool { return partjudge.Outcome(part.Outcome) == partjudge.NotReached }
+	isUnreached := func(part scenarios.PartResult) bool {
+		return partjudge.PartOutcome(part.Outcome) == partjudge.NotReached
+	}
 	if len(r.Parts) == 0 || isUnreached(r.Parts[0]) {
 		return false
 	}

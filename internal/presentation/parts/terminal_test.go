@@ -13,7 +13,7 @@ import (
 
 var plain = &look.Look{Signs: look.Unicode}
 
-func column(heading string, outcome partjudge.Outcome, reason partjudge.Reason) Column {
+func column(heading string, outcome partjudge.PartOutcome, reason partjudge.Reason) Column {
 	return Column{Heading: heading, Parts: []scenarios.PartResult{
 		{Title: "A holder crashes", Outcome: "survived", Balance: 120, Reason: partjudge.Reason{Kind: partjudge.HolderCrashed, Client: "c1", Other: "c2"}},
 		{Title: "A partitioned holder writes late", Outcome: string(outcome), Balance: 280, Reason: reason},

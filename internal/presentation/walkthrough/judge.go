@@ -20,8 +20,8 @@ import (
 // script has no say: it was timed for the original lock, and may keep another one beyond its lease.
 func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	j := exercise.Verdict{Result: exercise.Inconclusive, Headline: gradeText.T("headline.inconclusive"), Stages: exercise.Stages(e.Plan, v)}
-	outcome := e.outcome()
-	editFailed := outcome.IsFailure && e.Edited()
+	state := e.runState()
+	editFailed := state.IsFailure && e.Edited()
 	failed := editFailed || e.Stopped != nil
 	scriptDecides := !e.Plan.Exercise.HasProperties()
 	failsExercise := failed && e.isExercise() && scriptDecides
@@ -40,7 +40,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 	case err == nil && v.Holds() && failed && !scriptDecides && !e.hasInjectedFaults():
 		e.pass(&j, v)
 	case !e.hasInjectedFaults() && runRefutesLock:
-		j.Result, j.Headline, j.Cause = exercise.Failed, e.format("verify.run"), e.describe(outcome)
+		j.Result, j.Headline, j.Cause = exercise.Failed, e.format("verify.run"), e.describe(state)
 		j.Board, j.Run = board.NewRun(e.Recording, e.Trace.Len(), e.Trace.Len()), e.Recording
 		j.Board.Headline, j.Board.Cause = j.Headline, j.Cause
 		return j

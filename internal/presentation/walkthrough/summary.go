@@ -139,12 +139,12 @@ func (e *End) asSentence(phrase string) string {
 // keyFacts recounts the run. That quotes only the first error, so it names all failed clients unless the outcome does.
 func (e *End) keyFacts() string {
 	facts := i18n.JoinSentences(recap.Recount(e.Trace, e.Findings())...)
-	outcome := e.outcome()
-	areNamed := outcome.Kind == findings.JobsFailed || outcome.Kind == findings.Lockless
-	if areNamed || len(outcome.Failed) < 2 {
+	state := e.runState()
+	areNamed := state.Kind == findings.JobsFailed || state.Kind == findings.Lockless
+	if areNamed || len(state.Failed) < 2 {
 		return facts
 	}
-	return i18n.JoinSentences(e.format("outcome.errored", "who", i18n.List(outcome.Failed)), facts)
+	return i18n.JoinSentences(e.format("outcome.errored", "who", i18n.List(state.Failed)), facts)
 }
 
 // counts returns the run's totals.

@@ -22,10 +22,10 @@ func AcquireFailure(r *scenarios.Result) string {
 	return msg.T("outcome.errors", "error", i18n.Reason(r.AcquireError))
 }
 
-// outcome returns the judgment of the run as far as it went.
-func (e *End) outcome() findings.Outcome {
+// runState returns the judgment of the run as far as it went.
+func (e *End) runState() findings.RunState {
 	r := e.Result
-	return e.Findings().Outcome(e.Trace, findings.Circumstances{
+	return e.Findings().RunState(e.Trace, findings.Circumstances{
 		UsesLock:          e.Plan.UsesLock(),
 		IsExercise:        e.isExercise(),
 		HasUserFaults:     e.hasInjectedFaults(),
@@ -35,7 +35,7 @@ func (e *End) outcome() findings.Outcome {
 	})
 }
 
-func (e *End) describe(o findings.Outcome) string {
+func (e *End) describe(o findings.RunState) string {
 	overlaps := recap.Overlaps(e.Trace, e.Findings())
 	switch o.Kind {
 	case findings.Lockless:
@@ -85,13 +85,13 @@ func (e *End) outcomePart(introduction string) pane.Part {
 	if e.Findings().Ending != nil {
 		return e.endingPart(introduction)
 	}
-	outcome := e.outcome()
+	state := e.runState()
 	var safety string
-	if outcome.WasSafe {
+	if state.WasSafe {
 		safety = e.format("outcome.safe")
 	}
-	part := pane.Part{Text: i18n.JoinSentences(introduction, safety, e.describe(outcome))}
-	if outcome.IsFailure {
+	part := pane.Part{Text: i18n.JoinSentences(introduction, safety, e.describe(state))}
+	if state.IsFailure {
 		part.Role = look.Bad
 	}
 	return part

@@ -11,12 +11,12 @@ import (
 	"lockstep/trace"
 )
 
-func hasOutcome(v *realverdict.Verdict, kinds ...realverdict.OutcomeKind) bool {
-	return slices.ContainsFunc(v.Outcomes, func(o realverdict.Outcome) bool { return slices.Contains(kinds, o.Kind) })
+func hasOutcome(v *realverdict.Comparison, kinds ...realverdict.ObservationKind) bool {
+	return slices.ContainsFunc(v.Observations, func(o realverdict.Observation) bool { return slices.Contains(kinds, o.Kind) })
 }
 
 // isNamedBy reports whether a verdict has an outcome that fits the checker's violation.
-func (s *subject) isNamedBy(v *realverdict.Verdict) bool {
+func (s *subject) isNamedBy(v *realverdict.Comparison) bool {
 	switch s.violation {
 	case check.NoViolation:
 		return true
@@ -50,9 +50,9 @@ func (s *subject) endsInDeadlock() bool {
 }
 
 // checkStuck tests a verdict's claim that nothing will wake some clients, by continuing the simulated run.
-func checkStuck(t *testing.T, rec *scenarios.Recording, v *realverdict.Verdict) {
-	i := slices.IndexFunc(v.Outcomes, func(o realverdict.Outcome) bool { return o.Kind == realverdict.Stuck })
-	if i < 0 || v.Outcomes[i].Idle != nil || rec.Stopped != nil {
+func checkStuck(t *testing.T, rec *scenarios.Recording, v *realverdict.Comparison) {
+	i := slices.IndexFunc(v.Observations, func(o realverdict.Observation) bool { return o.Kind == realverdict.Stuck })
+	if i < 0 || v.Observations[i].Idle != nil || rec.Stopped != nil {
 		return
 	}
 	end := rec.Trace.Len()
@@ -64,7 +64,7 @@ func checkStuck(t *testing.T, rec *scenarios.Recording, v *realverdict.Verdict) 
 	for n := end; n < continued.Trace.Len(); n++ {
 		e := c.At(n)
 		acts := e.Kind == trace.Phase || e.Kind == trace.Send && e.Msg.Class == trace.Request
-		if acts && slices.Contains(v.Outcomes[i].Clients, continued.Trace.Name(e.Node)) {
+		if acts && slices.Contains(v.Observations[i].Clients, continued.Trace.Name(e.Node)) {
 			t.Fatalf("the verdict is %q, but %s acts at event %d\n%s", v.Sentences(), continued.Trace.Name(e.Node), n, linkOf(continued))
 		}
 	}

@@ -70,7 +70,7 @@ func TestReleasedVerdicts(t *testing.T) {
 			return "no verdict"
 		}
 		var outcomes []string
-		for _, o := range v.Outcomes {
+		for _, o := range v.Observations {
 			outcomes = append(outcomes, fmt.Sprint(o.Kind, o.Clients))
 		}
 		text := fmt.Sprintf("server=%q agrees=%v replies=%d events=%d outcomes=%q", v.Server, v.Agrees(), v.Replies, v.Events, outcomes)

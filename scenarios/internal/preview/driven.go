@@ -10,9 +10,9 @@ import (
 	"lockstep/trace"
 )
 
-// OfDriven returns the outcome of the move that follows the first at events of a driven run. The subject is the client of an
+// OfDriven returns the forecast for the move that follows the first at events of a driven run. The subject is the client of an
 // act, or NoNode if it has none. It is ignored for a fault.
-func OfDriven(t *trace.Trace, at int, isFault bool, subject trace.Node, usesLock bool) *Outcome {
+func OfDriven(t *trace.Trace, at int, isFault bool, subject trace.Node, usesLock bool) *Forecast {
 	c := t.Cursor()
 	c.Seek(at)
 	start := scan{UsesLock: usesLock, IsDriven: true, subject: subject}
@@ -29,7 +29,7 @@ func OfDriven(t *trace.Trace, at int, isFault bool, subject trace.Node, usesLock
 	for n, p := range c.State().Procs {
 		start.watched[trace.Node(n)] = p.WaitOn
 	}
-	return &start.run(t, at).Outcome
+	return &start.run(t, at).Forecast
 }
 
 // addWatch records that a client of a driven run waits for another client's znode than before.
@@ -45,7 +45,7 @@ func (s *scan) addWatch(e *trace.Event, c *trace.Cursor) {
 }
 
 // idleText describes the state in which a driven run becomes idle.
-func (o *Outcome) idleText() []string {
+func (o *Forecast) idleText() []string {
 	sentences := usermove.PendingDrops(o.Trace)
 	sentences = append(sentences, msg.T("idle"))
 	add := func(key string, nodes []trace.Node) {
@@ -73,6 +73,6 @@ func (o *Outcome) idleText() []string {
 }
 
 // inCondition returns those of the clients that end the run in a condition.
-func (o *Outcome) inCondition(condition status.Condition, clients []trace.Node) []trace.Node {
+func (o *Forecast) inCondition(condition status.Condition, clients []trace.Node) []trace.Node {
 	return slices.DeleteFunc(slices.Clone(clients), func(n trace.Node) bool { return o.final[n].Condition != condition })
 }

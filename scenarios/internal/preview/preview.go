@@ -1,5 +1,5 @@
 // Package preview summarizes what follows a fault in a recorded run. [Of] collects typed facts from the trace, and
-// [Outcome.Text] turns them into sentences.
+// [Forecast.Text] turns them into sentences.
 package preview
 
 import (
@@ -17,7 +17,7 @@ import (
 // Kind is the type of a [Fact]. The subject is the fault's target or, if that is a server, a client that holds the lock.
 type Kind uint8
 
-// The kinds of fact. Except for LaterFault, an outcome has only the first fact of each kind.
+// The kinds of fact. Except for LaterFault, a forecast has only the first fact of each kind.
 const (
 	LaterFault           Kind = iota // the run injects Fault
 	RequestLost                      // the subject's request Op is dropped
@@ -59,8 +59,8 @@ type Fact struct {
 	Anyway  bool // for Overlaps, the same clients also overlap without the fault
 }
 
-// An Outcome describes the rest of a run after a fault.
-type Outcome struct {
+// A Forecast describes the rest of a run after a fault.
+type Forecast struct {
 	// OverlapCause is a sentence that says that an overlap among the facts is not the effect of the move, or "".
 	OverlapCause string
 
@@ -72,7 +72,7 @@ type Outcome struct {
 	Stale     []trace.Node // clients that wrongly think they hold a lock when the run ends
 	Failed    []trace.Node // clients that fail after the fault
 
-	// In a run without locks, such as a barrier, the outcome is which jobs finish and which remain blocked.
+	// In a run without locks, such as a barrier, the forecast is which jobs finish and which remain blocked.
 	UsesLock bool
 	Finished []trace.Node // clients that finish after the fault
 	Blocked  []trace.Node // clients that are waiting for a notification when the run ends
@@ -89,12 +89,12 @@ type Outcome struct {
 	final        []status.Client // by node, when the run ends
 }
 
-// maxLaterFaults limits the number of LaterFault facts in an outcome.
+// maxLaterFaults limits the number of LaterFault facts in a forecast.
 const maxLaterFaults = 3
 
-// Of returns the outcome of the fault that is event number at of t. Unless it is nil, original is the run without the
+// Of returns the forecast for the fault that is event number at of t. Unless it is nil, original is the run without the
 // fault, which must have the same first at events.
-func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
+func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Forecast {
 	c := t.Cursor()
 	c.Seek(at)
 	start := scan{UsesLock: usesLock, fault: c.At(at)}
@@ -105,18 +105,18 @@ func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Outcome {
 	branch := start.run(t, at+1)
 	if original != nil {
 		base := start.run(original, at)
-		branch.Unchanged = branch.equal(&base.Outcome)
+		branch.Unchanged = branch.equal(&base.Forecast)
 		for i, f := range branch.Facts {
 			branch.Facts[i].Anyway = f.Kind == Overlaps && slices.ContainsFunc(base.Facts, func(other Fact) bool {
 				return other.Kind == Overlaps && other.Node == f.Node && slices.Equal(other.Holders, f.Holders)
 			})
 		}
 	}
-	return &branch.Outcome
+	return &branch.Forecast
 }
 
-func (o *Outcome) equal(other *Outcome) bool {
-	ending := func(o *Outcome) [][]trace.Node {
+func (o *Forecast) equal(other *Forecast) bool {
+	ending := func(o *Forecast) [][]trace.Node {
 		return [][]trace.Node{o.Waiting, o.Releasing, o.Stale, o.Failed, slices.Sorted(slices.Values(o.Finished)), o.Blocked, o.Running}
 	}
 	return slices.Equal(o.acquisitions, other.acquisitions) && slices.EqualFunc(o.Facts, other.Facts, sameFact) &&
@@ -125,9 +125,9 @@ func (o *Outcome) equal(other *Outcome) bool {
 
 func sameFact(a, b Fact) bool { return a.Kind == b.Kind && a.Node == b.Node && a.After == b.After }
 
-// A scan collects the outcome of a fault in one pass over the events.
+// A scan collects the forecast for a fault in one pass over the events.
 type scan struct {
-	Outcome
+	Forecast
 	fault    trace.Event
 	subject  trace.Node
 	released trace.Time            // when a client last called release
@@ -172,7 +172,7 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 }
 
 // count returns the number of facts of a kind.
-func (o *Outcome) count(kind Kind) (n int) {
+func (o *Forecast) count(kind Kind) (n int) {
 	for i := range o.Facts {
 		if o.Facts[i].Kind == kind {
 			n++

@@ -13,8 +13,8 @@ import (
 
 var msg = i18n.Area("branch")
 
-// Text describes the outcome in the display language. Facts with the same rounded time share a sentence.
-func (o *Outcome) Text() string {
+// Text describes the forecast in the display language. Facts with the same rounded time share a sentence.
+func (o *Forecast) Text() string {
 	if o.Unchanged && len(o.acquisitions) > 0 {
 		return msg.T("unchanged")
 	}
@@ -56,7 +56,7 @@ func (f Fact) when() string {
 }
 
 // ending describes the clients at the end of the run, where that adds to the facts.
-func (o *Outcome) ending() (sentences []string) {
+func (o *Forecast) ending() (sentences []string) {
 	add := func(key string, nodes []trace.Node) {
 		if len(nodes) > 0 {
 			sentences = append(sentences, msg.N(key, len(nodes), "who", o.names(nodes)))
@@ -81,10 +81,10 @@ func (o *Outcome) ending() (sentences []string) {
 	return sentences
 }
 
-// TooLarge returns the text that replaces the outcome of a run that is too large to preview.
+// TooLarge returns the text that replaces the forecast for a run that is too large to preview.
 func TooLarge() string { return msg.T("toolarge") }
 
-func (o *Outcome) clause(f Fact) string {
+func (o *Forecast) clause(f Fact) string {
 	who, lock := o.Trace.Name(f.Node), msg.T("lock")
 	if len(o.Trace.Permits) > 1 {
 		lock = f.Name
@@ -155,7 +155,7 @@ func describeRequest(who string, op trace.Op) string {
 }
 
 // names lists the nodes by name, or gives their number if there are many.
-func (o *Outcome) names(nodes []trace.Node) string {
+func (o *Forecast) names(nodes []trace.Node) string {
 	const maxNamed = 4
 	if len(nodes) > maxNamed {
 		return msg.T("clients", "n", len(nodes))
@@ -164,7 +164,7 @@ func (o *Outcome) names(nodes []trace.Node) string {
 }
 
 // list names all the nodes, in node order.
-func (o *Outcome) list(nodes []trace.Node) string {
+func (o *Forecast) list(nodes []trace.Node) string {
 	return i18n.List(o.Trace.Names(slices.Sorted(slices.Values(nodes))))
 }
 

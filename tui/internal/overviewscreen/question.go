@@ -87,8 +87,8 @@ func (m *Model) clickChoice(hit click.Hit) {
 }
 
 // verdict must be called only after the user has answered.
-func (m *Model) verdict(run int) overview.Verdict {
-	return m.overview.Question.Verdicts[run][m.prediction.choices[run]]
+func (m *Model) verdict(run int) overview.Feedback {
+	return m.overview.Question.Feedback[run][m.prediction.choices[run]]
 }
 
 // choiceLines draws the choices of each run, followed by its own part of the question.

@@ -40,11 +40,11 @@ func (m *Model) summary(h int) []string {
 }
 
 // outcomes returns the rows of the table, including the user's predictions.
-func (m *Model) outcomes() []overview.Outcome {
+func (m *Model) outcomes() []overview.SummaryRow {
 	if !m.prediction.isSubmitted {
 		return m.overview.Summary.Outcomes
 	}
-	predictions := overview.Outcome{Label: msg.T("outcome.prediction")}
+	predictions := overview.SummaryRow{Label: msg.T("outcome.prediction")}
 	for run := range m.overview.Runs {
 		v := m.verdict(run)
 		predictions.Cells = append(predictions.Cells, overview.Cell{Text: v.Brief, Alarm: !v.Correct})
@@ -95,7 +95,7 @@ func (m *Model) rule() string {
 }
 
 // cellRole counts the headings as row 0, and the labels as column 0.
-func cellRole(outcomes []overview.Outcome, row, column int) look.Role {
+func cellRole(outcomes []overview.SummaryRow, row, column int) look.Role {
 	switch {
 	case row == 0:
 		return look.Title

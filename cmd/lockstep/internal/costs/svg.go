@@ -25,16 +25,16 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	if r := t.incomparableRow(); r != nil {
 		slide.Title = t.withSubject(r.headline())
 		slide.Subtitle = msg.T("incomparable")
-		var findings []svg.Finding
+		var statements []svg.Statement
 		for i, cost := range r.Costs {
 			o := cost.Outcome
 			text := r.describe(i)
 			if r.differences() != nil {
 				text = i18n.JoinSentences(text, msg.T("setting.value", "what", msg.T("heading.messages"), "value", story.Thousands(cost.Messages)))
 			}
-			findings = append(findings, svg.Finding{Name: names[i], Text: text, IsBad: o.IsFlawed(), IsGood: o.IsCompleted()})
+			statements = append(statements, svg.Statement{Name: names[i], Text: text, IsBad: o.IsFlawed(), IsGood: o.IsCompleted()})
 		}
-		return slide.WriteFindings(w, findings)
+		return slide.WriteStatements(w, statements)
 	}
 
 	rows := comparableRows(t.Rows)

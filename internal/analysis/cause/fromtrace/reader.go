@@ -86,7 +86,7 @@ func (r *reader) readEvent(e *trace.Event) {
 	}
 }
 
-func outcomeOf(reply *trace.Msg) cause.Outcome {
+func outcomeOf(reply *trace.Msg) cause.StepOutcome {
 	switch reply.Err {
 	case "":
 		return cause.Succeeded
@@ -128,7 +128,7 @@ func (r *reader) readRequest(e *trace.Event) {
 }
 
 // answer ends the request of client n that the message of e is or answers, unless the client has abandoned it.
-func (r *reader) answer(n trace.Node, e *trace.Event, outcome cause.Outcome) {
+func (r *reader) answer(n trace.Node, e *trace.Event, outcome cause.StepOutcome) {
 	c := &r.clients[n]
 	s := r.sent[traceindex.RequestOf(r.cursor, e).Sent]
 	i := slices.Index(c.pending, s)

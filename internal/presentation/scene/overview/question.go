@@ -14,12 +14,12 @@ const maxChoiceBytes = 10
 // A Question is the first question of the scenario, which the user answers once for each run.
 type Question struct {
 	Choices []string `json:"choices"`
-	// Verdicts holds the response to each choice, by run and then by choice.
-	Verdicts [][]Verdict `json:"verdicts"`
+	// Feedback holds the response to each choice, by run and then by choice.
+	Feedback [][]Feedback `json:"verdicts"`
 }
 
-// A Verdict is the response to one answer.
-type Verdict struct {
+// Feedback is the response to one answer.
+type Feedback struct {
 	Correct bool   `json:"correct"`
 	Text    string `json:"text"`
 	Brief   string `json:"brief"` // for the summary's table
@@ -39,7 +39,7 @@ func sharedQuestion(runs []*scenarios.Recording) *Question {
 		if q.Withdrawn || q.Pos != first.Pos || !slices.Equal(q.Choices, first.Choices) || !fitOneLine(q.Choices) {
 			return nil
 		}
-		shared.Verdicts = append(shared.Verdicts, verdicts(q))
+		shared.Feedback = append(shared.Feedback, feedbackFor(q))
 	}
 	first := runs[0].Questions[0]
 	for _, choice := range first.Choices {
@@ -54,13 +54,13 @@ func fitOneLine(choices []string) bool {
 	return len(choices) > 0 && !slices.ContainsFunc(choices, isLong) && len(strings.Join(choices, "   ")) <= maxLineBytes
 }
 
-func verdicts(q scenarios.AskedQuestion) (all []Verdict) {
+func feedbackFor(q scenarios.AskedQuestion) (all []Feedback) {
 	answer := i18n.Choice(q.Ask, q.AnswerText())
 	for _, choice := range q.Choices {
 		given := i18n.Choice(q.Ask, choice)
-		v := Verdict{Correct: true, Text: "✓ " + summaryText.T("right", "answer", answer), Brief: "✓ " + given}
+		v := Feedback{Correct: true, Text: "✓ " + summaryText.T("right", "answer", answer), Brief: "✓ " + given}
 		if !q.IsCorrect(choice) {
-			v = Verdict{
+			v = Feedback{
 				Text:  "✗ " + summaryText.T("wrong", "given", given, "answer", answer),
 				Brief: "✗ " + msg.T("outcome.wrong", "given", given, "answer", answer),
 			}

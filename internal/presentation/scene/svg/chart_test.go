@@ -65,15 +65,15 @@ func TestSlideLabelsDoNotCollide(t *testing.T) {
 		for _, series := range []int{2, 5, 12, 30} {
 			for _, last := range []int{0, 7, 1000, 1_000_000_000} { // the series are all equal
 				c := Chart{XTitle: "Clients", YTitle: "Messages per run", X: []int{2, 20000}}
-				var findings []Finding
+				var findings []Statement
 				for i := range series {
 					c.Names = append(c.Names, fmt.Sprint(name, i))
 					c.Y = append(c.Y, []int{0, last})
-					findings = append(findings, Finding{Name: c.Names[i], Text: strings.Repeat("Clients are still waiting. ", 5)})
+					findings = append(findings, Statement{Name: c.Names[i], Text: strings.Repeat("Clients are still waiting. ", 5)})
 				}
 				checkSlideLabels(t, func(w io.Writer) error { return slide.WriteLines(w, c) })
 				checkSlideLabels(t, func(w io.Writer) error { return slide.WriteBars(w, c) })
-				checkSlideLabels(t, func(w io.Writer) error { return slide.WriteFindings(w, findings) })
+				checkSlideLabels(t, func(w io.Writer) error { return slide.WriteStatements(w, findings) })
 			}
 		}
 	}

@@ -167,27 +167,27 @@ func looksAmbiguous(names []string, blocks []textBlock) bool {
 	return false
 }
 
-// A Finding is a statement about something that has a name.
-type Finding struct {
+// A Statement is a sentence about something that has a name.
+type Statement struct {
 	Name, Text    string
 	IsBad, IsGood bool // at most one is set
 }
 
-// WriteFindings writes a slide that lists findings, each with a cross, a tick or a dash.
-func (s Slide) WriteFindings(w io.Writer, findings []Finding) error {
+// WriteStatements writes a slide that lists statements, each with a cross, a tick or a dash.
+func (s Slide) WriteStatements(w io.Writer, statements []Statement) error {
 	const height = slideBodyBottom - slideBodyTop
 	const maxRowHeight = 150
 	var names, description []string
-	for _, f := range findings {
+	for _, f := range statements {
 		names = append(names, f.Name)
 		description = append(description, f.Name+": "+f.Text)
 	}
 	blocks, nameWidth := fitNames(names, height)
-	rowHeight := min(maxRowHeight, height/float64(len(findings)))
+	rowHeight := min(maxRowHeight, height/float64(len(statements)))
 	signX := slideMargin + nameWidth + 44
 	textX := signX + 36
 	var body []Element
-	for i, f := range findings {
+	for i, f := range statements {
 		top := slideBodyTop + float64(i)*rowHeight
 		y := top + rowHeight/2
 		body = append(body, stroke(pathThrough(point{slideMargin, top}, point{slideWidth - slideMargin, top}), slideHair, 1))
@@ -199,7 +199,7 @@ func (s Slide) WriteFindings(w io.Writer, findings []Finding) error {
 }
 
 // sign returns a cross, a tick or a dash that extends r from p. It is a path, because a font may lack these characters.
-func (f Finding) sign(p point, r float64) Element {
+func (f Statement) sign(p point, r float64) Element {
 	if f.IsBad {
 		falling := pathThrough(point{p.x - r, p.y - r}, point{p.x + r, p.y + r})
 		rising := pathThrough(point{p.x - r, p.y + r}, point{p.x + r, p.y - r})

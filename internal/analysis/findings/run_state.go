@@ -9,24 +9,24 @@ import (
 	"lockstep/trace"
 )
 
-// An OutcomeKind is the state in which a run stopped. Unlike a [EndingKind], it says nothing about what would happen next.
-type OutcomeKind uint8
+// A RunStateKind is the state in which a run stopped. Unlike a [EndingKind], it says nothing about what would happen next.
+type RunStateKind uint8
 
-// The first kind that applies is the outcome.
+// The first kind that applies is the state.
 const (
-	Lockless        OutcomeKind = iota // no job uses a lock, and no invariant became false
-	AcquiresFailed                     // every acquire failed with an error
-	Violated                           // the most serious violation is not an overlap
-	Overlapped                         // there were too many holders, even if that is excused
-	StillHeld                          // clients wait while a lock has a holder
-	LeftWaiting                        // clients wait although none has
-	JobsFailed                         // a job ended with an error
-	Unused                             // no client acquired a lock
-	HarmlessOverlap                    // see [Circumstances.acceptsOverlap]
+	Lockless        RunStateKind = iota // no job uses a lock, and no invariant became false
+	AcquiresFailed                      // every acquire failed with an error
+	Violated                            // the most serious violation is not an overlap
+	Overlapped                          // there were too many holders, even if that is excused
+	StillHeld                           // clients wait while a lock has a holder
+	LeftWaiting                         // clients wait although none has
+	JobsFailed                          // a job ended with an error
+	Unused                              // no client acquired a lock
+	HarmlessOverlap                     // see [Circumstances.acceptsOverlap]
 	Completed
 )
 
-// Circumstances are what an [Outcome] depends on, apart from the trace and its findings.
+// Circumstances are what a [RunState] depends on, apart from the trace and its findings.
 type Circumstances struct {
 	UsesLock          bool
 	IsExercise        bool // the lock is the user's answer to one
@@ -40,9 +40,9 @@ type Circumstances struct {
 // or lease has expired from thinking that it is still the holder. The model checker still detects overlaps with other causes.
 func (c Circumstances) acceptsOverlap() bool { return c.IsExercise && c.KeptAllWrites }
 
-// An Outcome sums up a run as far as it went.
-type Outcome struct {
-	Kind      OutcomeKind
+// A RunState sums up a run as far as it went.
+type RunState struct {
+	Kind      RunStateKind
 	IsFailure bool // of the lock
 	// WasSafe is set if the lock was used, and no finding makes it wrong or misleading to say that it was safe.
 	WasSafe bool
@@ -50,9 +50,9 @@ type Outcome struct {
 	Failed  []string // the clients that have stopped with an error
 }
 
-// Outcome sums up the run in t, on which r reports. The trace must keep its events.
-func (r *Report) Outcome(t *trace.Trace, c Circumstances) Outcome {
-	var o Outcome
+// RunState sums up the run in t, on which r reports. The trace must keep its events.
+func (r *Report) RunState(t *trace.Trace, c Circumstances) RunState {
+	var o RunState
 	end := t.Cursor()
 	end.Seek(t.Len())
 	for n, client := range status.All(end, view.At(end)) {
@@ -64,7 +64,7 @@ func (r *Report) Outcome(t *trace.Trace, c Circumstances) Outcome {
 		}
 	}
 	isUsed := len(t.Summary().Acquired) > 0
-	o.Kind = r.outcomeKind(o, c, isUsed)
+	o.Kind = r.runStateKind(o, c, isUsed)
 	isDisturbed := c.HasUserFaults || fact.HasFault(t)
 	o.WasSafe = isUsed && !r.doubtsSafety(isDisturbed)
 	switch o.Kind {
@@ -76,7 +76,7 @@ func (r *Report) Outcome(t *trace.Trace, c Circumstances) Outcome {
 	return o
 }
 
-func (r *Report) outcomeKind(o Outcome, c Circumstances, isUsed bool) OutcomeKind {
+func (r *Report) runStateKind(o RunState, c Circumstances, isUsed bool) RunStateKind {
 	switch violations := r.Violations(); {
 	case !c.UsesLock && !r.Has(Invariant):
 		return Lockless
