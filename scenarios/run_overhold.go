@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -125,7 +125,7 @@ func (w *holdWatch) examineStep() {
 		if e.Kind == trace.Recv && e.Msg.Class == trace.Request && t.Head().Procs[e.Peer].WantsLock() {
 			taker = e.Peer
 		}
-		expires := traits.ExpiresOwnedKey(&e) || fact.IsTokenlessExpiry(t, &e)
+		expires := servicetraits.ExpiresOwnedKey(&e) || fact.IsTokenlessExpiry(t, &e)
 		if expires {
 			taker = trace.NoNode // the server has ended the lease, whichever request made it look
 		}

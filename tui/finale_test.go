@@ -177,7 +177,7 @@ func TestFinaleStartsAgainAfterAnEdit(t *testing.T) {
 func TestPlayerExplainsAFailedPart(t *testing.T) {
 	plan, err := bindLesson(course.Finale)
 	if err == nil {
-		plan, err = plan.WithLock("../internal/presentation/parts/testdata/bad-session.star")
+		plan, err = plan.WithLock("../internal/presentation/parttable/testdata/bad-session.star")
 	}
 	if err != nil {
 		t.Fatal(err)

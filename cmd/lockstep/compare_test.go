@@ -11,7 +11,7 @@ import (
 
 	"lockstep/cmd/lockstep/internal/costs"
 	"lockstep/internal/presentation/chart"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/scenarios"
 )
 
@@ -70,15 +70,15 @@ func TestCompareCSVHasTheNumbersOfJSON(t *testing.T) {
 }
 
 func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
-	completed := outcome.Outcome{Acquisitions: 3, Finished: 3}
+	completed := comparability.RunOutcome{Acquisitions: 3, Finished: 3}
 	for _, c := range []struct {
-		other                    outcome.Outcome
+		other                    comparability.RunOutcome
 		wantOther, wantCompleted error
 	}{
-		{outcome.Outcome{Acquisitions: 1, Stuck: 2}, chart.ErrStuck, nil},
-		{outcome.Outcome{Watching: 3}, chart.ErrIncomparable, chart.ErrIncomparable},
-		{outcome.Outcome{Acquisitions: 1, Holding: 1, Queued: 2}, chart.ErrIncomparable, chart.ErrIncomparable},
-		{outcome.Outcome{Acquisitions: 3, Finished: 2}, nil, nil},
+		{comparability.RunOutcome{Acquisitions: 1, Stuck: 2}, chart.ErrStuck, nil},
+		{comparability.RunOutcome{Watching: 3}, chart.ErrIncomparable, chart.ErrIncomparable},
+		{comparability.RunOutcome{Acquisitions: 1, Holding: 1, Queued: 2}, chart.ErrIncomparable, chart.ErrIncomparable},
+		{comparability.RunOutcome{Acquisitions: 3, Finished: 2}, nil, nil},
 	} {
 		for column := range 2 { // of the other run
 			runs := make([]chartedRun, 2)
@@ -97,7 +97,7 @@ func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
 func TestThirdRunDoesNotCostTwoTheirBars(t *testing.T) {
 	runs := make([]chartedRun, 3)
 	for i, acquisitions := range []int{3, 3, 2} {
-		runs[i].Outcome = outcome.Outcome{Acquisitions: acquisitions, Finished: acquisitions}
+		runs[i].Outcome = comparability.RunOutcome{Acquisitions: acquisitions, Finished: acquisitions}
 	}
 	for column, want := range []error{nil, nil, chart.ErrIncomparable} {
 		if _, err := chartedRequests(runs, column); err != want {

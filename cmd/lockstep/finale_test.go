@@ -10,13 +10,13 @@ import (
 	"testing"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/scenarios"
 )
 
 // finaleOn plays the finale with the lock in a file, and returns the cells of its table.
-func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
+func finaleOn(t *testing.T, on, file string) (cells []parttable.Cell) {
 	t.Helper()
 	lesson, err := scenarios.Lesson("finale")
 	if err != nil {
@@ -40,7 +40,7 @@ func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 	}
 	defer b.Close()
 	for _, part := range result.Parts {
-		cells = append(cells, parts.CellOf(part))
+		cells = append(cells, parttable.CellOf(part))
 	}
 	return cells
 }
@@ -48,7 +48,7 @@ func finaleOn(t *testing.T, on, file string) (cells []parts.Cell) {
 func TestFinaleAgreesOnRealServers(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	const answers, others = "../../internal/check/testdata/exercises/harden.", "../../internal/presentation/parts/testdata/"
+	const answers, others = "../../internal/check/testdata/exercises/harden.", "../../internal/presentation/parttable/testdata/"
 	for file, fourth := range map[string]string{
 		answers + "right-mark-in-data.star":            "write rejected",
 		answers + "right-counter-after-acquiring.star": "write rejected",
@@ -58,7 +58,7 @@ func TestFinaleAgreesOnRealServers(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			simulated, real := finaleOn(t, "sim", file), finaleOn(t, "real", file)
-			if !reflect.DeepEqual(simulated, real) || real[1].Status != parts.Held || real[3].Text != fourth || real[4].Status != parts.Held {
+			if !reflect.DeepEqual(simulated, real) || real[1].Status != parttable.Held || real[3].Text != fourth || real[4].Status != parttable.Held {
 				t.Errorf("simulated: %v\nreal: %v", simulated, real)
 			}
 		})

@@ -14,7 +14,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/recipe"
 	"lockstep/internal/text/reflow"
 	"lockstep/scenarios"
@@ -111,18 +111,18 @@ func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
 	if r.Parts == nil {
 		return
 	}
-	columns := []parts.Column{parts.ColumnOf(rec)}
+	columns := []parttable.Column{parttable.ColumnOf(rec)}
 	if rec.Real() && r.Verdict == nil {
 		if simulated, err := scenarios.RunInSimulator(ctx, p, r.Seed); err != nil {
-			s.indented(runText.T("warning", "warning", i18n.WithLabel(parts.SimulatorHeading(), i18n.ErrorText(err))))
+			s.indented(runText.T("warning", "warning", i18n.WithLabel(parttable.SimulatorHeading(), i18n.ErrorText(err))))
 		} else {
-			columns = slices.Insert(columns, 0, parts.Column{Heading: parts.SimulatorHeading(), Parts: simulated.Parts})
+			columns = slices.Insert(columns, 0, parttable.Column{Heading: parttable.SimulatorHeading(), Parts: simulated.Parts})
 		}
 	}
 	width := reflow.Stdout.Width(80) - len("  ")
 	l := newPainter().look
-	table := parts.NewTable(columns...).Advise(p, invocation())
-	s.indented(parts.TerminalLines(table, l, width, parts.AllReasons)...)
+	table := parttable.NewTable(columns...).Advise(p, invocation())
+	s.indented(parttable.TerminalLines(table, l, width, parttable.AllReasons)...)
 	s.indented(append(l.Wrap(look.Normal, i18n.JoinSentences(table.Notes...), width), "  "+table.Command)...)
 }
 
@@ -169,7 +169,7 @@ func (s *summary) unlisted(r *scenarios.Result) int {
 
 // isListed reports whether a summary lists an expectation as failed. The table of parts reports a stop.
 func isListed(p *scenarios.Plan, r *scenarios.Result, e scenarios.ExpectationResult) bool {
-	return !e.OK && !parts.IsStop(p, r, e)
+	return !e.OK && !parttable.IsStop(p, r, e)
 }
 
 func countListed(p *scenarios.Plan, r *scenarios.Result) (n int) {

@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/trace"
 )
 
@@ -133,7 +133,7 @@ func skipExpiries(t *trace.Trace, n, direction int) trace.Event {
 }
 
 func isKeyExpiry(e trace.Event) bool {
-	_, ok := traits.ExpiredKey(&e)
+	_, ok := servicetraits.ExpiredKey(&e)
 	return ok
 }
 

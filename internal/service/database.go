@@ -3,7 +3,7 @@ package service
 import (
 	"regexp"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	sqldb "lockstep/internal/database"
 	"lockstep/internal/database/fakedb"
 	"lockstep/internal/recipe/wiring"
@@ -12,7 +12,7 @@ import (
 )
 
 var database = &Descriptor{
-	Traits: traits.Database, Root: "lock", Separator: ":", Simulator: "database", Playground: "table.html",
+	Traits: servicetraits.Database, Root: "lock", Separator: ":", Simulator: "database", Playground: "table.html",
 	Assumptions: []string{"assume.isolation"},
 	Settings:    []string{"latency", "jitter", "lease", "patience"},
 	Topology:    Standalone, Servers: 1, RequestTimeout: defaultRequestTimeout,

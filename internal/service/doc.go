@@ -3,7 +3,7 @@
 // Code that depends on the service reads a field of its [Descriptor] instead of comparing [recipe.Service] values.
 //
 // A descriptor holds a service's simulated servers, names, defaults and settings. Its traits select a message variant
-// and say, for example, whether clients have sessions or leases. Views get them from a trace with traits.Of. A test in
+// and say, for example, whether clients have sessions or leases. Views get them from a trace with servicetraits.Of. A test in
 // internal/repotest/structure rejects code that tests for a particular service.
 //
 // # Adding a service

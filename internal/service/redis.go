@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"time"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/recipe/wiring"
 	"lockstep/internal/redis/fakeredis"
 	"lockstep/sim"
@@ -16,7 +16,7 @@ var redisServerName = regexp.MustCompile(`^(redis|[rs][0-9]+)$`)
 
 func newRedisDescriptor(topology Topology, servers int, requestTimeout time.Duration, settings ...string) *Descriptor {
 	return &Descriptor{
-		Traits: traits.Redis, Root: "lock", Separator: ":", Simulator: "simulator",
+		Traits: servicetraits.Redis, Root: "lock", Separator: ":", Simulator: "simulator",
 		Settings: append([]string{"servers", "latency", "jitter", "lease", "patience", "disk", "drift"}, settings...),
 		Topology: topology, Servers: servers, RequestTimeout: requestTimeout,
 		ReservedNames: redisServerName, standaloneName: "redis", namePrefix: "r",

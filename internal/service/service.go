@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/recipe"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -15,7 +15,7 @@ import (
 
 // Descriptor holds the names, defaults and constructors that are specific to a service.
 type Descriptor struct {
-	*traits.Traits
+	*servicetraits.Traits
 
 	Root, Separator string     // the default lock is at Root, and a named lock at Root+Separator+name
 	ReportedOps     []trace.Op // operations that a result lists even if their count is zero

@@ -5,8 +5,8 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/traceindex"
-	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -97,7 +97,7 @@ func (j *judge) timedOut(a *traceindex.Attempt) bool {
 // endsBlockedRequest reports whether an acquire fails after a server has kept one of its requests waiting, as Redis and a
 // database can. The server may have applied a timeout that the recipe set. a may be nil.
 func (j *judge) endsBlockedRequest(a *traceindex.Attempt) bool {
-	if a == nil || traits.Of(j.Trace).Tree {
+	if a == nil || servicetraits.Of(j.Trace).Tree {
 		return false
 	}
 	wait := j.history().LastWait(a)
@@ -138,7 +138,7 @@ func (j *judge) disturbance(client trace.Node, event int) Excuse {
 // expiryAffects reports whether the expiry of one client can explain an error of a client at an event. To the others, the
 // expiry of a session looks like a crash, unless the lock has leases, or a client other than a waiter has opened a new one.
 func (j *judge) expiryAffects(expired, client trace.Node, event int) bool {
-	hasLeases := j.UsesTTL || j.ReadsClock || !traits.Of(j.Trace).Tree
+	hasLeases := j.UsesTTL || j.ReadsClock || !servicetraits.Of(j.Trace).Tree
 	if expired == client || expired == trace.NoNode || hasLeases {
 		return true
 	}

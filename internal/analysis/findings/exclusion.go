@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/traceindex"
-	"lockstep/internal/analysis/traits"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -44,7 +44,7 @@ func (j *judge) unexaminedOverlap(o trace.Violation) Finding {
 
 // mayHaveExcuse reports whether a run has an operator or leases, or has had a fault or an expiry before an event.
 func (j *judge) mayHaveExcuse(event int) bool {
-	hasLeases := j.ReadsClock || !traits.Of(j.Trace).Tree // one may end without a mark in the summary
+	hasLeases := j.ReadsClock || !servicetraits.Of(j.Trace).Tree // one may end without a mark in the summary
 	return j.Operators != nil || hasLeases || slices.ContainsFunc(j.summary.Landmarks, func(l trace.Landmark) bool {
 		return l.Event <= event && (l.Kind == trace.FaultMark || l.Kind == trace.ExpiryMark)
 	})
@@ -161,7 +161,7 @@ func (j *judge) lostToFault(a *traceindex.Attempt, event int) bool {
 // canLoseRecord reports whether a fault during an acquisition can have removed its key or row, as a failover or a broken
 // connection can. A znode survives those.
 func (j *judge) canLoseRecord(a *traceindex.Attempt, event int) bool {
-	return !traits.Of(j.Trace).Tree && slices.ContainsFunc(j.history().Faults, func(e trace.Event) bool {
+	return !servicetraits.Of(j.Trace).Tree && slices.ContainsFunc(j.history().Faults, func(e trace.Event) bool {
 		strikesIt := e.Node == a.Client || !j.isClient(e.Node)
 		return a.Start < e.N && e.N <= event && strikesIt
 	})

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/trace"
 )
 
@@ -13,7 +13,7 @@ import (
 
 // isIdle reports whether no message, expiry, reconnection, timer or release is to come.
 func (j *judge) isIdle(end *trace.Cursor) bool {
-	if !j.Pending.IsKnown || !traits.Of(j.Trace).Tree {
+	if !j.Pending.IsKnown || !servicetraits.Of(j.Trace).Tree {
 		return false
 	}
 	state := end.State()

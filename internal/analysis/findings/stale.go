@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/analysis/traits"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 )
@@ -61,7 +61,7 @@ func (j *judge) isStaleAfter(holder trace.Node, event int) bool {
 // canLoseLock reports whether a run has anything that can take a lock from a client. A key or row can be lost in many ways, but a
 // znode only with its session, or if another client deletes it.
 func (j *judge) canLoseLock(client trace.Node) bool {
-	if !traits.Of(j.Trace).Tree {
+	if !servicetraits.Of(j.Trace).Tree {
 		return true
 	}
 	h := j.history()

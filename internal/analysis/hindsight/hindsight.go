@@ -9,8 +9,8 @@
 package hindsight
 
 import (
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/traceindex"
-	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 
@@ -42,7 +42,7 @@ func (x *index) isOutdated(t *trace.Trace) bool {
 func hasReports(t *trace.Trace) bool { return len(t.Head().ServerStatuses) > 0 }
 
 func newIndex(t *trace.Trace) *index {
-	x := &index{events: t.Len(), isReal: traits.BoundsDeadlines(t) || hasReports(t)}
+	x := &index{events: t.Len(), isReal: servicetraits.BoundsDeadlines(t) || hasReports(t)}
 	if !x.isReal {
 		return x
 	}

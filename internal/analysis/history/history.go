@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/traceindex"
-	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 
@@ -70,7 +70,7 @@ func Read(t *trace.Trace) *Run {
 
 func (r *Run) readEvent(e *trace.Event) {
 	r.readChanges(e)
-	_, expiresKey := traits.ExpiredKey(e)
+	_, expiresKey := servicetraits.ExpiredKey(e)
 	switch m := &e.Msg; {
 	case e.Kind == trace.Fault:
 		r.Faults = append(r.Faults, *e)

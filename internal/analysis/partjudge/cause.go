@@ -6,13 +6,13 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/cause/fromtrace"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 )
 
 // causeOf returns the mistake behind a failure of the part, or the zero value. It does without the asides, because a real
 // server's trace has none, and both must give the same result.
 func (p *part) causeOf(kind findings.Kind, client string) cause.Cause {
-	if !traits.Of(p.Trace).Tree {
+	if !servicetraits.Of(p.Trace).Tree {
 		return cause.Cause{}
 	}
 	return fromtrace.Find(p.Trace, nil, fromtrace.Failure{Kind: kind, Client: client, From: p.from})

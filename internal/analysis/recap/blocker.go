@@ -2,9 +2,9 @@ package recap
 
 import (
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/analysis/traits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -72,6 +72,6 @@ func (r Run) obstacle(area *i18n.Catalog, prefix string, n trace.Node, o status.
 	case !area.Has(key): // the area does not say how the claim was left behind
 		key = prefix + "left"
 	}
-	return area.For(traits.Of(t).Messages).T(key, append(args, "who", t.Name(n), "clients", r.names(o.Owners), "owner", r.names(o.Owners),
+	return area.For(servicetraits.Of(t).Messages).T(key, append(args, "who", t.Name(n), "clients", r.names(o.Owners), "owner", r.names(o.Owners),
 		"znode", story.ShortName(o.Path), "name", story.ShortName(o.Claim.Name), "server", o.Outage.Server)...)
 }

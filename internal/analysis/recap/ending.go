@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/analysis/traits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -23,7 +23,7 @@ type endingWriter struct {
 
 // Ending states the ending of the run in t, which was played out. Its first sentence is the answer, and the rest is the evidence.
 func Ending(t *trace.Trace, ending *findings.Ending) string {
-	e := endingWriter{Ending: ending, trace: t, words: endingText.For(traits.Of(t).Messages)}
+	e := endingWriter{Ending: ending, trace: t, words: endingText.For(servicetraits.Of(t).Messages)}
 	var sentences []string
 	switch e.Kind {
 	case findings.Unsafe:

@@ -3,9 +3,9 @@ package recap
 import (
 	"slices"
 
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/traceindex"
-	"lockstep/internal/analysis/traits"
 	"lockstep/trace"
 )
 
@@ -16,7 +16,7 @@ const maxDeletions = 3
 // explains the run just as much.
 func (r Run) operatorDeletions() (sentences []string) {
 	t := r.cursor.Trace()
-	if !traits.Of(t).Tree || !slices.ContainsFunc(t.Head().Procs, isOperator) {
+	if !servicetraits.Of(t).Tree || !slices.ContainsFunc(t.Head().Procs, isOperator) {
 		return nil
 	}
 	byOperator := func(_ *trace.Cursor, n trace.Node) bool { return isOperator(t.Head().Procs[n]) }

@@ -3,7 +3,7 @@ package status
 import (
 	"slices"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 )
@@ -63,7 +63,7 @@ type Outage struct {
 func OutageAt(t *trace.Trace, v *view.View) Outage {
 	servers := v.Servers()
 	state := v.State()
-	isTree := traits.Of(t).Tree
+	isTree := servicetraits.Of(t).Tree
 	granting := servers.Nodes
 	if !isTree {
 		granting = view.Masters(state)

@@ -3,7 +3,7 @@ package story
 import (
 	"maps"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -28,9 +28,9 @@ func displayMessages() i18n.Messages {
 
 // serviceMessages maps each service to a function that returns its messages in the display language. They are built on
 // first use.
-var serviceMessages = func() map[*traits.Traits]func() i18n.Messages {
-	all := map[*traits.Traits]func() i18n.Messages{}
-	for _, service := range traits.All {
+var serviceMessages = func() map[*servicetraits.Traits]func() i18n.Messages {
+	all := map[*servicetraits.Traits]func() i18n.Messages{}
+	for _, service := range servicetraits.All {
 		all[service] = i18n.Cached(func() i18n.Messages { return displayMessages().For(service.Messages) })
 	}
 	return all
@@ -38,12 +38,12 @@ var serviceMessages = func() map[*traits.Traits]func() i18n.Messages {
 
 // electionMessages describe a ZooKeeper run in which the holder of the lock is a leader.
 var electionMessages = i18n.Cached(func() i18n.Messages {
-	return serviceMessages[traits.ZooKeeper]().For("election")
+	return serviceMessages[servicetraits.ZooKeeper]().For("election")
 })
 
 // Of returns a Narrator that uses the display language and the terms of the trace's service.
 func Of(t *trace.Trace) Narrator {
-	service := traits.Of(t)
+	service := servicetraits.Of(t)
 	if t.Election && service.Tree {
 		return Narrator{Messages: electionMessages()}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -44,7 +44,7 @@ func (r *lifetimeReader) readEvent(e *trace.Event) {
 	if e.Kind == trace.Fault {
 		r.readFault(e)
 	}
-	if key, ok := traits.ExpiredKey(e); ok {
+	if key, ok := servicetraits.ExpiredKey(e); ok {
 		r.expireLeases(e, key)
 	}
 	for _, change := range e.Changes {

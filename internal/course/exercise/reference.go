@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/scenarios"
 )
 
@@ -90,7 +90,7 @@ var outlineReference = []referenceEntry{
 // its solution.
 func Reference(rec *scenarios.Recording) (needed, others []string) {
 	exercise := rec.Plan.Exercise
-	service := traits.Of(rec.Trace).Messages
+	service := servicetraits.Of(rec.Trace).Messages
 	functions := slices.Concat(serviceReference[service], commonReference)
 	if exercise.Blank {
 		functions = slices.Concat(outlineReference, functions)

@@ -18,7 +18,7 @@ var errorFiles = []struct{ name, dirs string }{
 	{"errors/recipes.txt", `internal/recipe internal/service/account internal/service/simenv internal/text/mistake internal/text/textfile
 		internal/database internal/redis`},
 	{"errors/scenarios.txt", `scenarios sim trace internal/check internal/record internal/analysis/story internal/analysis/view
-		internal/analysis/partjudge internal/page/simulator internal/page/pagedata internal/presentation/playback internal/presentation/parts
+		internal/analysis/partjudge internal/page/simulator internal/page/pagedata internal/presentation/playback internal/presentation/parttable
 		internal/course/catalog internal/course/claims internal/course/exercise internal/course/matrix internal/course/survival
 		internal/text/termtext`},
 	{"errors/servers.txt", `realzk zk internal/realio internal/backend internal/zookeeper internal/redis/cluster internal/redis/realredis

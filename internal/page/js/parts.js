@@ -4,7 +4,7 @@ import { html } from "./dom.js";
 import { summarize } from "./kept.js";
 
 /**
- * parts.Table in Go. The first note is the caveat, and the others lead to the command.
+ * parttable.Table in Go. The first note is the caveat, and the others lead to the command.
  * @typedef {{status: "held" | "broken" | "untested" | "running" | "open", text: string}} Cell
  * @typedef {{title: string, cells: Cell[], reasons: Cell[]}} Row
  * @typedef {{headings: string[], rows: Row[], notes: string[], command: string}} Table

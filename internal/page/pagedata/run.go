@@ -18,7 +18,7 @@ import (
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/presentation/scene"
@@ -43,7 +43,7 @@ type Run struct {
 	Asks    []question        `json:"asks,omitempty"` // quiz questions
 	Term    string            `json:"term,omitempty"` // the term that the lesson teaches
 	End     []part            `json:"end,omitempty"`  // summary shown after the last step
-	Parts   *parts.Table      `json:"parts,omitempty"`
+	Parts   *parttable.Table  `json:"parts,omitempty"`
 	Finale  []FinaleExercise  `json:"finale,omitempty"`
 	Primer  string            `json:"primer,omitempty"` // opens the first step outside the course
 	Words   [][2]string       `json:"words,omitempty"`  // glossary terms and their definitions
@@ -191,7 +191,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Link = ""
 	}
 	if rec.Result.Parts != nil {
-		r.Parts = parts.NewTable(parts.ColumnOf(rec)).Advise(plan, "lockstep")
+		r.Parts = parttable.NewTable(parttable.ColumnOf(rec)).Advise(plan, "lockstep")
 	}
 	if plan.Scenario.Lesson() == course.Finale && plan.OtherLock() == "" {
 		var err error

@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -48,7 +48,7 @@ func describeOtherLock(rec *scenarios.Recording) []string {
 // it free. Most of them then succeed at their first retry, and the count of requests hides what polling costs.
 func flattersPolling(t *trace.Trace) bool {
 	sum := t.Summary()
-	hasShortHolds := len(sum.Acquired) > 1 && outcome.TypicalHold(sum) < sum.Unheld
+	hasShortHolds := len(sum.Acquired) > 1 && comparability.TypicalHold(sum) < sum.Unheld
 	usesNotifications := t.Head().Counts.Notices > 0
 	return sum.Polled && hasShortHolds && !usesNotifications && !fact.HasFault(t)
 }

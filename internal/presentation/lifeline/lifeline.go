@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
@@ -42,7 +42,7 @@ func Of(rec *scenarios.Recording) *Run {
 	if !t.Kept() || rec.Captured() {
 		return nil
 	}
-	r := &Run{index: view.LifetimesOf(t), isExact: !traits.BoundsDeadlines(t), hasLeases: !traits.Of(t).Tree}
+	r := &Run{index: view.LifetimesOf(t), isExact: !servicetraits.BoundsDeadlines(t), hasLeases: !servicetraits.Of(t).Tree}
 	if !slices.ContainsFunc(r.index.All, r.isDecisive) {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/repotest/randomrun"
@@ -74,7 +74,7 @@ func checkRun(t *testing.T, rec *scenarios.Recording) (expiries int) {
 			break
 		}
 		checkMarks(t, c, all, facts)
-		if len(view.ServersAt(c).Nodes) > 1 && traits.Of(rec.Trace).Tree {
+		if len(view.ServersAt(c).Nodes) > 1 && servicetraits.Of(rec.Trace).Tree {
 			checkForecastsNoCheck(t, all, run.Timing(c, c.N()))
 		}
 		checkHidesFuture(t, run.At(c, lifeline.Options{Rows: math.MaxInt, HideFuture: true}))

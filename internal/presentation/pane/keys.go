@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/analysis/traits"
 	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -21,7 +21,7 @@ type Keys struct{ service string }
 func NewKeys() *Keys { return &Keys{} }
 
 // NewRows returns a Keys pane that is labeled for database rows.
-func NewRows() *Keys { return &Keys{traits.Database.Messages} }
+func NewRows() *Keys { return &Keys{servicetraits.Database.Messages} }
 
 // Name implements [Pane].
 func (k *Keys) Name() string { return paneText.For(k.service).T("keys.name") }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/course"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -83,11 +83,11 @@ func (m *Moment) findTopics() topics {
 	steps, at := m.Rec.Steps(), m.Rec.StepOf(from)
 	if at == 0 { // the first step takes its neighbors' topics only if it asks a question
 		found |= serversTopic
-		if !traits.Of(m.Trace()).Tree || len(m.lockEntries()) > 0 {
+		if !servicetraits.Of(m.Trace()).Tree || len(m.lockEntries()) > 0 {
 			found |= dataTopic
 		}
 		// A lease from before the first step is already running. Its pane would leave no room for an account.
-		if traits.Of(m.Trace()).Leases && !m.Rec.Plan.UsesAccount() {
+		if servicetraits.Of(m.Trace()).Leases && !m.Rec.Plan.UsesAccount() {
 			found |= m.topicsInRange(0, from) & lifetimeTopic
 		}
 		if questions := m.Rec.Questions; len(questions) == 0 || questions[0].Event != from {

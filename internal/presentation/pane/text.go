@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/trace"
@@ -15,7 +15,7 @@ var paneText = i18n.Area("pane")
 // messages returns the panes' messages, using the database variants if the run uses a database.
 func (m *Moment) messages() i18n.Messages {
 	if m.Narrator.Rows {
-		return paneText.For(traits.Database.Messages)
+		return paneText.For(servicetraits.Database.Messages)
 	}
 	return paneText.All()
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/tier"
@@ -55,7 +55,7 @@ func TestPanesAreNotTruncated(t *testing.T) {
 	tier.Slow(t)
 	forEachRun(t, func(run string, r *scenarios.Recording, branch bool) {
 		panes := []pane.Pane{pane.NewQueue(), pane.NewZnodes(), pane.NewSessions(), pane.NewCounts(), pane.NewServers(), pane.NewAccount()}
-		if !traits.Of(r.Trace).Tree {
+		if !servicetraits.Of(r.Trace).Tree {
 			panes[1], panes[2] = pane.NewKeys(), pane.NewLeases()
 		}
 		widths, heights, step := []int{26, 27, 28, 30, 34, 44, 58}, []int{2, 5, 12}, 1

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/uitest"
@@ -112,7 +112,7 @@ func TestOnlyRunsAboutCopiesHaveNotes(t *testing.T) {
 	var got []string
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
-		if traits.Of(rec.Trace).Tree && scene.NewLayout(rec.Trace).End(0).Servers[0].Note != "" {
+		if servicetraits.Of(rec.Trace).Tree && scene.NewLayout(rec.Trace).End(0).Servers[0].Note != "" {
 			got = append(got, lesson)
 		}
 	}

@@ -3,7 +3,7 @@ package scene
 import (
 	"strings"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/trace"
 )
 
@@ -95,7 +95,7 @@ func Latest(t *trace.Trace, from int, now trace.Time) *Scene {
 		linked[key.A], linked[key.B] = true, true
 	}
 	isUsed := func(n trace.Node) bool { return state.Procs[n] != trace.Proc{} || linked[n] }
-	unread := &runIndex{trace: t, service: traits.Of(t)}
+	unread := &runIndex{trace: t, service: servicetraits.Of(t)}
 	l := &Layout{run: unread, column: map[trace.Node]int{}}
 	for i, info := range t.Nodes {
 		n := trace.Node(i)

@@ -3,8 +3,8 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/status"
-	"lockstep/internal/analysis/traits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -66,7 +66,7 @@ func (b *builder) claimName(c view.Claim) string {
 		return msg.T("name.open")
 	case slices.ContainsFunc(view.Masters(b.state), hasMembers):
 		return msg.T("name.member", "name", name)
-	case traits.Of(b.trace).Rows:
+	case servicetraits.Of(b.trace).Rows:
 		return msg.T("name.row", "name", name)
 	}
 	return msg.T("name.key", "name", name)

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -17,7 +17,7 @@ const maxIndexedEvents = 20_000
 // otherwise have to read the trace again at each step.
 type runIndex struct {
 	trace   *trace.Trace
-	service *traits.Traits
+	service *servicetraits.Traits
 
 	isPartial bool // the trace has more than maxIndexedEvents events
 
@@ -68,8 +68,8 @@ type contact struct {
 func newRunIndex(t *trace.Trace, earlier *runIndex) *runIndex {
 	x := &runIndex{
 		trace:        t,
-		service:      traits.Of(t),
-		hasKeys:      !traits.Of(t).Tree,
+		service:      servicetraits.Of(t),
+		hasKeys:      !servicetraits.Of(t).Tree,
 		values:       newValues(),
 		tokens:       newTokenSource(),
 		history:      newHistory(),

@@ -3,7 +3,7 @@ package walkthrough
 import (
 	"slices"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/pane"
 	"lockstep/scenarios"
@@ -27,7 +27,7 @@ const (
 func Panes(rec *scenarios.Recording) (panes [NumPanes]pane.Pane, opened [NumPanes]bool) {
 	panes = [NumPanes]pane.Pane{pane.NewLanes(), pane.NewQueue(), pane.NewZnodes(), pane.NewSessions(), pane.NewCounts(),
 		pane.NewServers(), pane.NewAccount(), pane.NewSource()}
-	service := traits.Of(rec.Trace)
+	service := servicetraits.Of(rec.Trace)
 	if service.Rows {
 		panes[Znodes] = pane.NewRows()
 	} else if !service.Tree {

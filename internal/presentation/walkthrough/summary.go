@@ -18,7 +18,7 @@ import (
 	"lockstep/internal/presentation/caveat"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -207,7 +207,7 @@ func (e *End) FailedExpectations(short bool) []pane.Part {
 		if x.OK {
 			continue
 		}
-		if parts.IsRow(e.Result, x) || parts.IsStop(e.Plan, e.Result, x) {
+		if parttable.IsRow(e.Result, x) || parttable.IsStop(e.Plan, e.Result, x) {
 			explained++
 		}
 		failed = append(failed, pane.Part{Role: look.Bad, Text: "  " + e.format("end.failed", "text", x.Text, "got", i18n.Observed(x.Got))})

@@ -48,9 +48,9 @@ func caseName(file string) string {
 
 // exerciseByDirectory gives the exercise of the answers whose paths do not name it.
 var exerciseByDirectory = map[string]string{
-	"internal/presentation/parts/testdata":   "harden", // the finale plays this exercise's answer
-	"cmd/lockstep/testdata/examples":         "sorted-by-name",
-	"cmd/lockstep/testdata/examples/answers": "sorted-by-name",
+	"internal/presentation/parttable/testdata": "harden", // the finale plays this exercise's answer
+	"cmd/lockstep/testdata/examples":           "sorted-by-name",
+	"cmd/lockstep/testdata/examples/answers":   "sorted-by-name",
 }
 
 // exerciseInPath matches LESSON.GRADE.star, LESSON--IDEA.star and exercise-LESSON/FILE.

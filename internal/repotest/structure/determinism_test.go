@@ -10,7 +10,7 @@ import (
 
 // The packages in deterministicPackages must not read the wall clock, start goroutines, do I/O or use global randomness.
 // They may use only each other and what this file lists.
-const deterministicPackages = `lock sim fakezk internal/recipe internal/check internal/service internal/slab internal/analysis/traits
+const deterministicPackages = `lock sim fakezk internal/recipe internal/check internal/service internal/slab internal/analysis/servicetraits
 	internal/redis/fakeredis internal/redis/rdcore internal/database/fakedb internal/splitmix`
 
 // realTimePackages lists the exceptions among their subdirectories. Package locktest also runs on real servers, and its own tests

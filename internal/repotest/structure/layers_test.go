@@ -55,7 +55,7 @@ func layerOf(name string) int {
 
 // identifiesService reports whether a comparison with e tests which service is in use.
 func identifiesService(e ast.Expr) bool {
-	return slices.Contains([]string{"trace.Database", "traits.ZooKeeper", "traits.Redis", "traits.Database",
+	return slices.Contains([]string{"trace.Database", "servicetraits.ZooKeeper", "servicetraits.Redis", "servicetraits.Database",
 		`"zookeeper"`, `"redis"`, `"database"`}, types.ExprString(e))
 }
 
@@ -132,7 +132,7 @@ func TestRuleViolationsAreDetected(t *testing.T) {
 		{"internal/unlisted/a.go", "", "no layer"},
 		{"tui/a.go", "var _ = on == recipe.Redis", "descriptor"},
 		{"internal/analysis/story/a.go", "var _ = duty.Kind != trace.Database", "trait"},
-		{"tui/a.go", "var _ = traits.Of(t) == traits.Redis", "trait"},
+		{"tui/a.go", "var _ = servicetraits.Of(t) == servicetraits.Redis", "trait"},
 		{"internal/page/a.go", `var _ = d.Messages == "redis"`, "trait"},
 	} {
 		if got := violations(t, c.file, []byte("package p; "+c.source)); len(got) != 1 || !strings.Contains(got[0], c.want) {

@@ -18,7 +18,7 @@ import (
 
 	checker "lockstep/internal/check"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -100,11 +100,11 @@ func (a *audit) checkPrinted(d *display, c claim) {
 // ownPrintedText is like ownText for the run command. It includes the advice on a user's recipe, which package check tests.
 func ownPrintedText(rec *scenarios.Recording) []string {
 	msg, p, r := i18n.Area("run"), rec.Plan, rec.Result
-	check := "lockstep check " + cmp.Or(parts.CheckArgument(p), "--help")
+	check := "lockstep check " + cmp.Or(parttable.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
 		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r),
 		walkthrough.ServiceOrder(rec)}
-	if parts.Summary(r.Parts) == parts.Held { // checkPartsTable checks each part
+	if parttable.Summary(r.Parts) == parttable.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}
 	if rec.Stopped != nil {
@@ -137,7 +137,7 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 // countListed returns the number of failed expectations, without those for which the table of parts stands in.
 func countListed(p *scenarios.Plan, r *scenarios.Result) (n int) {
 	for _, e := range r.Expectations {
-		if !e.OK && !parts.IsStop(p, r, e) {
+		if !e.OK && !parttable.IsStop(p, r, e) {
 			n++
 		}
 	}

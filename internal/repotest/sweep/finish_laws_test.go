@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	checker "lockstep/internal/check"
 	"lockstep/internal/presentation/keystep"
@@ -40,7 +40,7 @@ func (l *endingLaws) checkIdleLease(rec *scenarios.Recording) error {
 func idleThroughLease(rec *scenarios.Recording) (holder string) {
 	t := rec.Trace
 	overlaps := t.Summary().Violations
-	if len(overlaps) == 0 || traits.Of(t).Tree {
+	if len(overlaps) == 0 || servicetraits.Of(t).Tree {
 		return ""
 	}
 	overlap, lease := overlaps[0], rec.Plan.World.Redis.Lease

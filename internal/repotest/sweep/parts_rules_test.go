@@ -11,7 +11,7 @@ import (
 // This file checks the table that ends the run of a script with parts.
 
 // checkPartsTable checks the table at the end of the lines, and returns the lines before it. It takes only the titles, the
-// balances and the boundaries from the parts. The tests of package parts check the reasons.
+// balances and the boundaries from the parts. The tests of package parttable check the reasons.
 func (a *audit) checkPartsTable(lines []string, parts []scenarios.PartResult, h *history) []string {
 	if len(parts) == 0 {
 		return lines

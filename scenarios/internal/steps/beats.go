@@ -3,7 +3,7 @@ package steps
 import (
 	"slices"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/trace"
 )
 
@@ -214,7 +214,7 @@ func (f *beatFinder) insert(first int, c *trace.Cursor) {
 	}
 	after := slices.DeleteFunc(slices.Clone(f.starts[i:]), func(n int) bool {
 		e := c.At(n)
-		return traits.ExpiresOwnedKey(&e)
+		return servicetraits.ExpiresOwnedKey(&e)
 	})
 	f.starts = append(append(f.starts[:i], first), after...)
 }

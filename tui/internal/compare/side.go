@@ -4,7 +4,7 @@ import (
 	"sort"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/releasecost"
@@ -35,7 +35,7 @@ type side struct {
 	isKeyStep bool        // this is the copy in another side's atKeyStep
 	atKeyStep *side       // cached result of keyStep
 
-	setting  outcome.Setting
+	setting  comparability.Setting
 	costs    map[int]*scene.Cost // cached results of releaseCost
 	hasTrend bool                // see [releasecost.HasTrend]
 	tally    *tally              // nil until it has been computed
@@ -51,7 +51,7 @@ type keyEvent struct {
 func newSide(rec *scenarios.Recording, name string) *side {
 	s := &side{name: name, label: name, rec: rec, cursor: rec.Trace.Cursor(), steps: rec.Steps(), sequence: pane.NewLanes(),
 		quiz: &quiz.Sheet{}, costs: map[int]*scene.Cost{}, hasTrend: releasecost.HasTrend(rec.Trace)}
-	s.setting = outcome.SettingOf(rec.Plan, rec.Trace)
+	s.setting = comparability.SettingOf(rec.Plan, rec.Trace)
 	played, _ := rec.PlayedEvents()
 	for _, l := range rec.Trace.Summary().Landmarks {
 		if l.Event >= played {

@@ -6,8 +6,8 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/internal/presentation/look"
-	"lockstep/internal/presentation/outcome"
 	"lockstep/internal/presentation/releasecost"
 )
 
@@ -71,9 +71,9 @@ func (m *Model) ratioLines() []string {
 	}
 	var totals []releasecost.Total
 	var labels []string
-	var holds []outcome.Hold
+	var holds []comparability.Hold
 	for _, s := range m.sides {
-		var hold outcome.Hold
+		var hold comparability.Hold
 		if m.isTallied() {
 			hold = s.tally.hold
 		}
@@ -83,7 +83,7 @@ func (m *Model) ratioLines() []string {
 		holds = append(holds, hold)
 	}
 	requests, notifications := releasecost.Ratio(totals...)
-	text := i18n.JoinSentences(requests, notifications, outcome.LongerHoldNote(labels, holds))
+	text := i18n.JoinSentences(requests, notifications, comparability.LongerHoldNote(labels, holds))
 	lines := look.Indent(m.look.Wrap(look.Title, m.look.Transliterate(text), w-2))
 	if !m.isTallied() || m.clock.Running() {
 		clear(lines)

@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/scenarios"
 )
@@ -14,8 +14,8 @@ import (
 // A tally holds what the summary needs to know about a whole run. Computing it reads every event, so that happens in the
 // background.
 type tally struct {
-	outcome outcome.Outcome
-	hold    outcome.Hold
+	outcome comparability.RunOutcome
+	hold    comparability.Hold
 	bars    *releasecost.Run
 }
 
@@ -24,7 +24,7 @@ func tallyOf(ctx context.Context, rec *scenarios.Recording) (*tally, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &tally{outcome.Of(rec.Plan, rec.Result, rec.Trace), outcome.HoldOf(rec.Plan, rec.Trace), bars}, nil
+	return &tally{comparability.OutcomeOf(rec.Plan, rec.Result, rec.Trace), comparability.HoldOf(rec.Plan, rec.Trace), bars}, nil
 }
 
 // A tallyMsg has the tally of each run of a comparison.
@@ -79,10 +79,10 @@ func (m *Model) isComparable(s *side) bool {
 }
 
 // differences returns the aspects in which the settings of the runs differ.
-func (m *Model) differences() outcome.Differences {
-	var settings []outcome.Setting
+func (m *Model) differences() comparability.Differences {
+	var settings []comparability.Setting
 	for _, s := range m.sides {
 		settings = append(settings, s.setting)
 	}
-	return outcome.DifferencesOf(settings)
+	return comparability.DifferencesOf(settings)
 }

@@ -7,7 +7,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
 )
@@ -19,19 +19,19 @@ func (m *Model) conclusion(w, h int) []string {
 	meaning, problem := m.meaning(w), m.problemLines(w)
 	button := []string{m.button(w)}
 	gap := []string{""}
-	table := m.framedTable(w, parts.AllReasons)
+	table := m.framedTable(w, parttable.AllReasons)
 	for _, lines := range [][]string{
 		slices.Concat(origin, table, meaning, gap, problem, gap[:min(1, len(problem))], button),
 		slices.Concat(origin, table, meaning, problem, button),
-		slices.Concat(origin, m.unframedTable(w, parts.AllReasons), meaning, problem, button),
+		slices.Concat(origin, m.unframedTable(w, parttable.AllReasons), meaning, problem, button),
 	} {
 		if len(lines) <= h {
 			return lines
 		}
 	}
-	lines := slices.Concat(origin, m.framedTable(w, parts.ProblemReasons), meaning, problem)
+	lines := slices.Concat(origin, m.framedTable(w, parttable.ProblemReasons), meaning, problem)
 	if overflowsBeforeProblem := len(lines)-len(problem) >= h; overflowsBeforeProblem { // the caveat must stay in view
-		lines = slices.Concat(m.unframedTable(w, parts.ProblemReasons), meaning, problem)
+		lines = slices.Concat(m.unframedTable(w, parttable.ProblemReasons), meaning, problem)
 	}
 	return append(lines[:min(len(lines), h-1)], button...)
 }
@@ -46,7 +46,7 @@ func (m *Model) meaning(w int) []string {
 	return slices.Concat(m.verdict(w), m.gradeLines(w), m.caveat(w))
 }
 
-func (m *Model) framedTable(w int, detail parts.Detail) []string {
+func (m *Model) framedTable(w int, detail parttable.Detail) []string {
 	if m.simulated == nil {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (m *Model) framedTable(w int, detail parts.Detail) []string {
 	return m.look.Box("", rows, w, len(rows)+frame, false)
 }
 
-func (m *Model) unframedTable(w int, detail parts.Detail) []string {
+func (m *Model) unframedTable(w int, detail parttable.Detail) []string {
 	if m.simulated == nil {
 		return nil
 	}
@@ -65,14 +65,14 @@ func (m *Model) unframedTable(w int, detail parts.Detail) []string {
 // success needs a lock that also passes the exercise. Without one, the grade has the last word, and this is empty.
 func (m *Model) verdict(w int) []string {
 	hasBoth := m.real != nil && m.problem == nil
-	switch summary := parts.Summary(m.simulated.Result.Parts); {
-	case hasBoth && !slices.EqualFunc(m.simulated.Result.Parts, m.real.Result.Parts, parts.Agree):
+	switch summary := parttable.Summary(m.simulated.Result.Parts); {
+	case hasBoth && !slices.EqualFunc(m.simulated.Result.Parts, m.real.Result.Parts, parttable.Agree):
 		return m.paragraph(look.Waiter, messages.T("verdict.differ"), w)
 	case m.simulated.Stopped != nil:
 		return nil // problemLines says why
-	case summary == parts.Broken:
+	case summary == parttable.Broken:
 		return m.paragraph(look.Bad, messages.T("verdict.broken"), w)
-	case summary == parts.Untested:
+	case summary == parttable.Untested:
 		return m.paragraph(look.Waiter, messages.T("verdict.untested"), w)
 	case m.lock.origin == ownAnswer && !m.grade.passes():
 		return nil
@@ -95,7 +95,7 @@ func (m *Model) gradeLines(w int) []string {
 
 func (m *Model) caveat(w int) []string {
 	everyMoment := messages.T("every-moment", "exercise", course.FinaleExercise().Title())
-	return m.paragraph(look.Normal, i18n.JoinSentences(parts.Caveat(), everyMoment), w)
+	return m.paragraph(look.Normal, i18n.JoinSentences(parttable.Caveat(), everyMoment), w)
 }
 
 // problemLines says why a run is missing. If real servers did not start, the error says how to get them.

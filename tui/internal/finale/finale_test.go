@@ -58,7 +58,7 @@ func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 		t.Fatalf("only %d answers", len(answers))
 	}
 	for _, name := range []string{"bad-session", "createparent-orphan", "holds-notoken", "readfirst", "steal"} {
-		answers = append(answers, "../../../internal/presentation/parts/testdata/"+name+".star")
+		answers = append(answers, "../../../internal/presentation/parttable/testdata/"+name+".star")
 	}
 	for _, file := range answers {
 		t.Run(filepath.Base(file), func(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/presentation/look"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
@@ -16,7 +16,7 @@ func (m *Model) foldedRun(h int) []string {
 	left := min(chrome.LeftWidth(m.w), m.w-tableWidth)
 	right := m.w - left
 	picture := append(m.picture(left, h-1), " "+m.look.Cut(m.eventLine(), left-2))
-	outcomes := append(m.paragraph(look.Normal, m.lock.String(), right), m.unframedTable(right, parts.NoReasons)...)
+	outcomes := append(m.paragraph(look.Normal, m.lock.String(), right), m.unframedTable(right, parttable.NoReasons)...)
 	return look.Beside(m.look.FitAll(picture, left, h), m.look.FitAll(outcomes, right, h))
 }
 
@@ -24,7 +24,7 @@ func (m *Model) foldedRun(h int) []string {
 // the page scrolls, and starts with the verdict and its caveat.
 func (m *Model) lowConclusion(h int) []string {
 	origin := m.paragraph(look.Normal, m.lock.String(), m.w)
-	lines := slices.Concat(m.meaning(m.w), m.unframedTable(m.w, parts.ProblemReasons), origin, m.problemLines(m.w))
+	lines := slices.Concat(m.meaning(m.w), m.unframedTable(m.w, parttable.ProblemReasons), origin, m.problemLines(m.w))
 	rows := min(len(lines), h-1)
 	m.scroll = min(m.scroll, len(lines)-rows)
 	button := m.button(m.w)

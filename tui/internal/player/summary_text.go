@@ -7,7 +7,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
-	"lockstep/internal/presentation/parts"
+	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/cmdline"
 	"lockstep/tui/internal/confirm"
@@ -51,20 +51,20 @@ func (s summaryText) partParagraphs(short bool) (all []paragraph) {
 	if rec.Result.Parts == nil {
 		return nil
 	}
-	detail := parts.AllReasons
+	detail := parttable.AllReasons
 	if short {
-		detail = parts.ProblemReasons
+		detail = parttable.ProblemReasons
 	}
 	add := func(role look.Role, text string) {
 		all = append(all, paragraph{Role: role, Text: s.look.Transliterate(text)})
 	}
-	table := parts.NewTable(parts.ColumnOf(rec)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
+	table := parttable.NewTable(parttable.ColumnOf(rec)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
 	for _, row := range table.Rows {
 		cell := row.Cells[0]
-		add(parts.StatusRole(cell.Status), parts.StatusSign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
+		add(parttable.StatusRole(cell.Status), parttable.StatusSign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))
 		for _, reason := range row.Reasons {
 			if detail.Shows(reason) {
-				add(parts.ReasonRole(reason), "  "+reason.Text)
+				add(parttable.ReasonRole(reason), "  "+reason.Text)
 			}
 		}
 	}

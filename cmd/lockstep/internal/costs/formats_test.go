@@ -15,17 +15,17 @@ import (
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 )
 
 // measure returns a table in which the first scenario has quadratic costs, and the given outcome from 10 clients on.
-func measure(t *testing.T, first *outcome.Outcome, names ...string) *Table {
+func measure(t *testing.T, first *comparability.RunOutcome, names ...string) *Table {
 	t.Helper()
 	table, err := Measure(names, []int{2, 10, 2000}, func(name string, n int) (Cost, error) {
-		cost := Cost{Requests: 5 * n, WatchEvents: n, Messages: 11 * n, Outcome: outcome.Outcome{Acquisitions: n, Finished: n}}
+		cost := Cost{Requests: 5 * n, WatchEvents: n, Messages: 11 * n, Outcome: comparability.RunOutcome{Acquisitions: n, Finished: n}}
 		if name == names[0] {
 			cost = Cost{Requests: n * n, WatchEvents: n * n, Messages: 3 * n * n, Outcome: cost.Outcome}
 			if first != nil && n >= 10 {
@@ -41,7 +41,7 @@ func measure(t *testing.T, first *outcome.Outcome, names ...string) *Table {
 }
 
 // once is like measure for one run of each scenario.
-func once(t *testing.T, first *outcome.Outcome, names ...string) *Table {
+func once(t *testing.T, first *comparability.RunOutcome, names ...string) *Table {
 	results := slices.Repeat([]*scenarios.Result{{Backend: "sim"}}, len(names))
 	return Once(names, measure(t, first, names...).Rows[1].Costs, scenarios.Figures(results...))
 }
@@ -78,7 +78,7 @@ func TestTablesFitTheTerminal(t *testing.T) {
 	for _, language := range i18n.Languages() {
 		t.Cleanup(i18n.Use(language))
 		for _, names := range [][]string{{"a", "b"}, {long, "我的锁/" + strings.Repeat("队列", 20), "c\nd"}, strings.Fields(strings.Repeat("crash-persistent ", 9))} {
-			flawed := &outcome.Outcome{Violations: 2, Stuck: 1000, FailedExpectations: 1}
+			flawed := &comparability.RunOutcome{Violations: 2, Stuck: 1000, FailedExpectations: 1}
 			for _, table := range []*Table{measure(t, nil, names...), measure(t, flawed, names...), once(t, nil, names...), once(t, flawed, names...)} {
 				for _, width := range []int{60, 80, 120} {
 					text := textOf(t, table, width)
@@ -100,19 +100,19 @@ func TestTablesFitTheTerminal(t *testing.T) {
 func TestDifferentOutcomesComeFirst(t *testing.T) {
 	const differ, work = "the outcomes differ.", "the runs do different amounts of work."
 	for _, c := range []struct {
-		outcome                  outcome.Outcome
+		outcome                  comparability.RunOutcome
 		headline, code, sentence string
 	}{
-		{outcome.Outcome{Stuck: 9}, differ, "stuck", "9 clients are stuck"},
-		{outcome.Outcome{Violations: 1, Finished: 2}, differ, "violation", "Mutual exclusion is violated once."},
-		{outcome.Outcome{Violations: 2, LateWrites: 1, Finished: 2}, differ, "violation late_write", "Mutual exclusion is violated 2 times."},
-		{outcome.Outcome{Lost: 20, Finished: 2}, differ, "loss", "The account loses 20."},
-		{outcome.Outcome{Errors: 1, FailedAcquires: 1}, differ, "error acquire_failed", "1 job ends with an error."},
-		{outcome.Outcome{FailedExpectations: 1, Finished: 2}, differ, "expectation_failed", "1 expectation fails."},
-		{outcome.Outcome{Waiting: 9}, work, "waiting", "9 clients are still waiting"},
-		{outcome.Outcome{Acquisitions: 4, Finished: 4}, work, "completed", "The lock is acquired 4 times"},
-		{outcome.Outcome{Finished: 4}, work, "completed", "4 clients finish their jobs."},
-		{outcome.Outcome{}, work, "none_finished", "No client acquires a lock."},
+		{comparability.RunOutcome{Stuck: 9}, differ, "stuck", "9 clients are stuck"},
+		{comparability.RunOutcome{Violations: 1, Finished: 2}, differ, "violation", "Mutual exclusion is violated once."},
+		{comparability.RunOutcome{Violations: 2, LateWrites: 1, Finished: 2}, differ, "violation late_write", "Mutual exclusion is violated 2 times."},
+		{comparability.RunOutcome{Lost: 20, Finished: 2}, differ, "loss", "The account loses 20."},
+		{comparability.RunOutcome{Errors: 1, FailedAcquires: 1}, differ, "error acquire_failed", "1 job ends with an error."},
+		{comparability.RunOutcome{FailedExpectations: 1, Finished: 2}, differ, "expectation_failed", "1 expectation fails."},
+		{comparability.RunOutcome{Waiting: 9}, work, "waiting", "9 clients are still waiting"},
+		{comparability.RunOutcome{Acquisitions: 4, Finished: 4}, work, "completed", "The lock is acquired 4 times"},
+		{comparability.RunOutcome{Finished: 4}, work, "completed", "4 clients finish their jobs."},
+		{comparability.RunOutcome{}, work, "none_finished", "No client acquires a lock."},
 	} {
 		for headline, table := range map[string]*Table{
 			"With 2000 clients, " + c.headline: measure(t, &c.outcome, "a", "b"),
@@ -139,7 +139,7 @@ func TestDifferentOutcomesComeFirst(t *testing.T) {
 }
 
 func TestEquallyFlawedRunsAreNotSaidToDiffer(t *testing.T) {
-	text := textOf(t, measure(t, &outcome.Outcome{Stuck: 1}, "a", "a"), 80)
+	text := textOf(t, measure(t, &comparability.RunOutcome{Stuck: 1}, "a", "a"), 80)
 	if !strings.HasPrefix(text, "With 2000 clients, no run completes correctly.") {
 		t.Errorf("got\n%s", text)
 	}
@@ -171,7 +171,7 @@ func TestNamesStayTextInMarkdownAndSVG(t *testing.T) {
 	for _, name := range []string{"a|b", `a\|b`, "`a``", " a ", "[a](b)", "![a](b)", "www.example.com", "<b>&amp;</b>", "]]><!--", "*a*_b_~~c~~",
 		"# a", "a\n\n- b\r\x1b[31m\x00\xff\u202e", `a\`} {
 		shown := termtext.EscapeLine(name)
-		flawed := &outcome.Outcome{Waiting: 1}
+		flawed := &comparability.RunOutcome{Waiting: 1}
 		for table, want := range map[*Table]int{measure(t, nil, name, "x"): 6, measure(t, flawed, name, "x"): 4, once(t, flawed, name, "x"): 2} {
 			source := []byte(written(t, table.WriteMarkdown))
 			page := written(t, func(w io.Writer) error { return renderer.Render(w, source, markdown.Parse(source)) })

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 )
 
 var msg = i18n.Area("costs")
@@ -59,7 +59,7 @@ func (r *Row) whyLeftOut() string {
 	if differences := r.differences(); differences != nil {
 		return msg.T("left_out.settings", "n", r.N, "what", differences.Names())
 	}
-	if r.all(func(run, first outcome.Outcome) bool { return run.Acquisitions == first.Acquisitions }) {
+	if r.all(func(run, first comparability.RunOutcome) bool { return run.Acquisitions == first.Acquisitions }) {
 		return msg.T("left_out", "n", r.N)
 	}
 	var counts []string

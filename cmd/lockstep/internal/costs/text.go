@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/termtext"
 )
@@ -89,7 +89,7 @@ func (t *Table) outcomeLines(r *Row, term Terminal) (lines []string) {
 }
 
 // paintSign marks an outcome without relying on color.
-func (term Terminal) paintSign(o outcome.Outcome) string {
+func (term Terminal) paintSign(o comparability.RunOutcome) string {
 	switch {
 	case o.IsFlawed():
 		return term.Paint(story.Bad, "✗")

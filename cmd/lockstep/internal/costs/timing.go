@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockstep/internal/i18n"
-	"lockstep/internal/presentation/outcome"
+	"lockstep/internal/presentation/comparability"
 	"lockstep/trace"
 )
 
@@ -14,16 +14,18 @@ import (
 
 // A timing holds the durations that put the counts of a run in context.
 type timing struct {
-	hold   time.Duration // see [outcome.TypicalHold]
+	hold   time.Duration // see [comparability.TypicalHold]
 	unheld time.Duration // see [trace.Summary.Unheld]
 	polled bool          // see [trace.Summary.Polled]
 }
 
-func timingOf(s *trace.Summary) timing { return timing{outcome.TypicalHold(s), s.Unheld, s.Polled} }
+func timingOf(s *trace.Summary) timing {
+	return timing{comparability.TypicalHold(s), s.Unheld, s.Polled}
+}
 
 // holds returns the hold of each scenario, over all runs that are ranked.
-func (t *Table) holds() []outcome.Hold {
-	holds := make([]outcome.Hold, len(t.Scenarios))
+func (t *Table) holds() []comparability.Hold {
+	holds := make([]comparability.Hold, len(t.Scenarios))
 	for _, r := range comparableRows(t.Rows) {
 		for i, c := range r.Costs {
 			holds[i] = holds[i].Merge(c.Hold)
@@ -32,7 +34,7 @@ func (t *Table) holds() []outcome.Hold {
 	return holds
 }
 
-// longerHoldNote returns the [outcome.LongerHoldNote] of the table, with names formatted by quote.
+// longerHoldNote returns the [comparability.LongerHoldNote] of the table, with names formatted by quote.
 func (t *Table) longerHoldNote(quote func(string) string) string {
 	if t.incomparableRow() != nil {
 		return ""
@@ -41,7 +43,7 @@ func (t *Table) longerHoldNote(quote func(string) string) string {
 	for _, name := range t.Scenarios {
 		names = append(names, quote(name))
 	}
-	return outcome.LongerHoldNote(names, t.holds())
+	return comparability.LongerHoldNote(names, t.holds())
 }
 
 // TimingNotes says how long the clients of each scenario hold the lock, and how long it stays free while one of them wants it.
@@ -63,7 +65,7 @@ func (t *Table) describeTiming(quote func(string) string) (hold, unheld string) 
 		return "", ""
 	}
 	rows := comparableRows(t.Rows)
-	if !rows[len(rows)-1].holdsDiffer() && !slices.ContainsFunc(t.holds(), outcome.Hold.Matters) {
+	if !rows[len(rows)-1].holdsDiffer() && !slices.ContainsFunc(t.holds(), comparability.Hold.Matters) {
 		return "", ""
 	}
 	var holds, delays []string

@@ -13,7 +13,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/record/recipelog"
 	"lockstep/trace"
 )
@@ -33,7 +33,7 @@ func Find(t *trace.Trace, asides []recipelog.Aside, f Failure) cause.Cause {
 	if !t.Kept() || t.Len() == 0 {
 		return cause.Cause{}
 	}
-	if !traits.Of(t).Tree {
+	if !servicetraits.Of(t).Tree {
 		if f.Kind == findings.LostUpdate || f.Kind == findings.TokenOrder {
 			return read(t, asides).explainToken(f)
 		}

@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/history"
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/trace"
 )
 
@@ -95,7 +95,7 @@ func (r *run) turnOf(x history.Access) int {
 // services than ZooKeeper, the trace does not always show that, so it is assumed.
 func (r *run) hasLostLock(x history.Access, event int) bool {
 	c := r.acquireOf(x.Client, x.Event)
-	return !traits.Of(r.Trace).Tree || c != nil && (r.isExcused(c, event) || r.crashOf(x.Client, c.start) <= event)
+	return !servicetraits.Of(r.Trace).Tree || c != nil && (r.isExcused(c, event) || r.crashOf(x.Client, c.start) <= event)
 }
 
 func (r *run) tokenOf(x history.Access) cause.Token {

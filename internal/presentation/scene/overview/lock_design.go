@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/analysis/traits"
+	"lockstep/internal/analysis/servicetraits"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
@@ -47,7 +47,7 @@ func (r *run) describeWait(way view.WaitKind) string {
 	case view.Pops:
 		return msg.T("waiter.blocks")
 	case view.Listens:
-		if traits.Of(r.trace).Channels {
+		if servicetraits.Of(r.trace).Channels {
 			return msg.T("waiter.notified")
 		}
 		return msg.T("waiter.blocks") // in a statement that needs a database lock

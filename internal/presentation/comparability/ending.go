@@ -1,4 +1,4 @@
-package outcome
+package comparability
 
 import (
 	"slices"
@@ -18,12 +18,12 @@ type ending struct {
 	gaveUp   map[trace.Node]bool             // whether the client entered its latest phase by giving up
 }
 
-// countedKinds are the kinds of finding for which an [Outcome] has a count.
+// countedKinds are the kinds of finding for which a [RunOutcome] has a count.
 var countedKinds = []findings.Kind{findings.LostUpdate, findings.Exclusion, findings.Error, findings.Progress}
 
-// Of returns the outcome of a run. It reads every event that the trace has kept.
-func Of(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
-	o := Outcome{
+// OutcomeOf returns the outcome of a run. It reads every event that the trace has kept.
+func OutcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) RunOutcome {
+	o := RunOutcome{
 		Setting:        SettingOf(p, t),
 		Acquisitions:   len(r.Acquired),
 		Violations:     len(r.Violations),
@@ -60,10 +60,10 @@ func Of(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) Outcome {
 
 // NeedsEvents reports whether the events of a run would tell more than a trace without them has: why a client waits, or
 // why an attempt to acquire the lock has ended.
-func (o Outcome) NeedsEvents() bool { return o.Waiting+o.Watching+o.FailedAcquires+o.Errors > 0 }
+func (o RunOutcome) NeedsEvents() bool { return o.Waiting+o.Watching+o.FailedAcquires+o.Errors > 0 }
 
 // readEvents tells the attempts that were given up from those that failed.
-func (e *ending) readEvents(o *Outcome) {
+func (e *ending) readEvents(o *RunOutcome) {
 	e.gaveUp = map[trace.Node]bool{}
 	wasAcquiring := map[trace.Node]bool{}
 	cursor := e.trace.Cursor()
@@ -85,7 +85,7 @@ func (e *ending) readEvents(o *Outcome) {
 	}
 }
 
-func (e *ending) countClient(o *Outcome, n trace.Node) {
+func (e *ending) countClient(o *RunOutcome, n trace.Node) {
 	p := e.trace.Head().Procs[n]
 	switch {
 	case p.Phase == trace.Done:

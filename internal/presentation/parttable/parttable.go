@@ -1,6 +1,6 @@
-// Package parts presents the outcomes of a script's parts, as in the finale, for every front end. Package partjudge decides them.
+// Package parttable presents the outcomes of a script's parts, as in the finale, for every front end. Package partjudge decides them.
 // [NewTable] arranges them, and [TerminalLines] draws the table in a terminal.
-package parts
+package parttable
 
 import (
 	"cmp"

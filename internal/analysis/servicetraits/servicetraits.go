@@ -1,6 +1,6 @@
-// Package traits holds the part of each service's descriptor that views need. It depends only on the trace, so it also
+// Package servicetraits holds the part of each service's descriptor that views need. It depends only on the trace, so it also
 // describes saved runs and recordings of real clients, which may have no recipe.
-package traits
+package servicetraits
 
 import "lockstep/trace"
 

@@ -1,6 +1,6 @@
-// Package outcome sums up what the clients of a run achieved, and says whether its cost can be compared with that of another run.
+// Package comparability sums up what the clients of a run achieved, and says whether its cost can be compared with that of another run.
 // For the ending of a run that was played out, see package findings.
-package outcome
+package comparability
 
 import (
 	"slices"
@@ -11,8 +11,8 @@ import (
 
 var msg = i18n.Area("costs")
 
-// An Outcome records how a run ended.
-type Outcome struct {
+// A RunOutcome records how a run ended.
+type RunOutcome struct {
 	Setting Setting
 
 	Acquisitions       int
@@ -37,7 +37,7 @@ type Outcome struct {
 }
 
 // Unfinished returns the number of clients that have started, and have neither finished nor crashed.
-func (o Outcome) Unfinished() int {
+func (o RunOutcome) Unfinished() int {
 	return o.Errors + o.Stuck + o.Queued + o.Waiting + o.Watching + o.Holding + o.Busy
 }
 
@@ -53,7 +53,7 @@ func present(all []remark) []remark {
 }
 
 // flaws returns what went wrong in a run, the most serious first.
-func (o Outcome) flaws() []remark {
+func (o RunOutcome) flaws() []remark {
 	return present([]remark{
 		{"violation", o.Violations, msg.N("outcome.violation", o.Violations)},
 		{"late_write", o.LateWrites, msg.N("outcome.late_write", o.LateWrites)},
@@ -66,7 +66,7 @@ func (o Outcome) flaws() []remark {
 }
 
 // describeStuck counts the clients that are proved to be stuck. If others wait too, it adds the total.
-func (o Outcome) describeStuck() string {
+func (o RunOutcome) describeStuck() string {
 	stuck := msg.N("outcome.stuck", o.Stuck)
 	if waiting := o.Stuck + o.Queued + o.Waiting; waiting > o.Stuck {
 		return i18n.JoinSentences(stuck, msg.T("outcome.stuck.total", "n", waiting))
@@ -75,7 +75,7 @@ func (o Outcome) describeStuck() string {
 }
 
 // observations returns the facts that a script may well intend.
-func (o Outcome) observations() []remark {
+func (o RunOutcome) observations() []remark {
 	all := present([]remark{
 		{"holding", o.Holding, msg.N("outcome.holding", o.Holding)},
 		{"queued", o.Queued, msg.N("outcome.queued", o.Queued)},
@@ -92,16 +92,16 @@ func (o Outcome) observations() []remark {
 }
 
 // HasObservations reports whether there is more to say about a correct run than the work that it did.
-func (o Outcome) HasObservations() bool { return len(o.observations()) > 0 }
+func (o RunOutcome) HasObservations() bool { return len(o.observations()) > 0 }
 
 // IsFlawed reports whether something went wrong in the run.
-func (o Outcome) IsFlawed() bool { return len(o.flaws()) > 0 }
+func (o RunOutcome) IsFlawed() bool { return len(o.flaws()) > 0 }
 
 // IsCompleted reports whether nothing went wrong, and the clients that ran to the end have finished their jobs.
-func (o Outcome) IsCompleted() bool { return !o.IsFlawed() && o.Finished > 0 && o.Unfinished() == 0 }
+func (o RunOutcome) IsCompleted() bool { return !o.IsFlawed() && o.Finished > 0 && o.Unfinished() == 0 }
 
 // Code names the outcome for a program.
-func (o Outcome) Code() string {
+func (o RunOutcome) Code() string {
 	var codes []string
 	if o.IsCompleted() {
 		codes = append(codes, "completed")
@@ -113,14 +113,14 @@ func (o Outcome) Code() string {
 }
 
 // Describe returns the outcome in whole sentences: the flaws, or else the work done and the observations.
-func (o Outcome) Describe() string {
+func (o RunOutcome) Describe() string {
 	if o.IsFlawed() {
 		return i18n.JoinSentences(sentencesOf(o.flaws())...)
 	}
 	return i18n.JoinSentences(append([]string{o.describeWork()}, sentencesOf(o.observations())...)...)
 }
 
-func (o Outcome) describeWork() string {
+func (o RunOutcome) describeWork() string {
 	switch {
 	case o.Acquisitions > 0 && o.IsCompleted():
 		return msg.N("outcome.completed", o.Acquisitions)
