@@ -84,7 +84,7 @@ func TestEndHidesNothingThatMatters(t *testing.T) {
 func TestMovesContinueAfterTheEnd(t *testing.T) {
 	r := recordEnding(t, endingStep+endingCleanup)
 	end, _ := r.PlayedEvents()
-	for _, move := range []Move{{At: end, Act: "release c1"}, r.FinishMove()} {
+	for _, move := range []Move{ActAt(end, "release c1"), r.FinishMove()} {
 		branch := mustBranch(t, r, move)
 		wantWholeRun(t, move.Act, branch)
 		if got, want := branch.Steps(), r.Steps(); len(got) <= len(want) || !reflect.DeepEqual(got[:len(want)], want) {

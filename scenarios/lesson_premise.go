@@ -124,7 +124,7 @@ func (r *Recording) departsFromOriginal(ctx context.Context) bool {
 	p := r.Plan
 	if slices.ContainsFunc(r.Moves, Move.isEditMarker) {
 		// A saved scenario has no record of an edit to its lock, apart from the move that the edit added.
-		addedByEdit := func(m Move) bool { return m.isEditMarker() && m.Lasting }
+		addedByEdit := func(m Move) bool { return m.Kind == AdaptMove }
 		return p.Scenario.editedLock != "" || !p.Scenario.isLesson && slices.ContainsFunc(r.Moves, addedByEdit)
 	}
 	generated := p.forChecker || len(p.Script) == 0 || p.Script[0].Pos == Pos{} // such as the script of a counterexample
@@ -135,7 +135,9 @@ func (r *Recording) departsFromOriginal(ctx context.Context) bool {
 	if err != nil {
 		return true
 	}
-	original, err := record(ctx, unedited, unedited.withActs(r.Moves), r.Seed, r.Moves, r.Trace.Len(), nil)
+	c := newRecorder(unedited, r.Seed, r.Moves, nil)
+	c.maxEvents = r.Trace.Len()
+	original, err := c.record(ctx)
 	if err != nil {
 		return true
 	}

@@ -72,7 +72,7 @@ func TestPremises(t *testing.T) {
 		t.Fatal(err)
 	}
 	intended := recordScenario(t, s, nil)
-	crashed, err := intended.Branch(t.Context(), Move{At: intended.Questions[0].Event + 1, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}, nil)
+	crashed, err := intended.Branch(t.Context(), FaultAt(intended.Questions[0].Event+1, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

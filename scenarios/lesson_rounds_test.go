@@ -76,7 +76,7 @@ func TestUnfoldedRounds(t *testing.T) {
 func TestRoundsSurviveMoveAndTraceFile(t *testing.T) {
 	base := recordLesson(t, "herd", nil)
 	const kept = 11 // steps, which include two rounds
-	move := Move{At: base.Steps()[kept-1].N, Fault: &fault.Fault{Kind: fault.Crash, Node: "c4"}, Drives: true}
+	move := FaultAt(base.Steps()[kept-1].N, DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: "c4"})
 	branch, err := base.Branch(t.Context(), move, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -70,7 +70,7 @@ func TestCustomRecipe(t *testing.T) {
 		if !slices.Equal(run.Result.Acquired, []string{"c1", "c2", "c3"}[:len(run.Plan.Processes)]) || run.Plan.Recipe.Title != "My lock" {
 			t.Errorf("%s: %v, %+v", file, run.Plan.Recipe.Title, run.Result.Acquired)
 		}
-		runs[file] = mustBranch(t, run, Move{At: 10, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}})
+		runs[file] = mustBranch(t, run, FaultAt(10, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}))
 	}
 	os.RemoveAll("locks")
 	for file, run := range runs {

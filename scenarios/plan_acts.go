@@ -16,7 +16,7 @@ import (
 // withActs returns p extended with the clients and jobs that the acts among the moves need, or p itself if there are no acts.
 // It ignores an act that is invalid, which is reported when the run reaches it.
 func (p *Plan) withActs(moves []Move) *Plan {
-	if !slices.ContainsFunc(moves, func(m Move) bool { return m.Act != "" }) || p.Scenario.isShell {
+	if !slices.ContainsFunc(moves, func(m Move) bool { return m.Kind == ActMove }) || p.Scenario.isShell {
 		return p
 	}
 	extended := *p

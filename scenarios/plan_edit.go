@@ -190,7 +190,10 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 	var applied []Move
 	for pending := r.Moves; ; {
 		// This run follows the script as written, only to find the first difference. It may fail after that.
-		next, err := record(ctx, p, p.withActs(r.Moves), r.Seed, applied, r.Trace.Len(), progress)
+		c := newRecorder(p, r.Seed, applied, progress)
+		c.extended = p.withActs(r.Moves)
+		c.maxEvents = r.Trace.Len()
+		next, err := c.record(ctx)
 		if err != nil {
 			return nil, 0, err
 		}
@@ -206,7 +209,7 @@ func (r *Recording) WithPlan(ctx context.Context, p *Plan, progress func(events 
 			return next, -1, nil
 		}
 		if !p.hasParts() { // such a script needs no help with another lock
-			applied = append(applied, Move{At: at, Complete: true, Lasting: true})
+			applied = append(applied, AdaptAt(at))
 		}
 		next, err = Record(ctx, p, r.Seed, applied, progress)
 		if err != nil || next.Stopped != nil {
@@ -250,12 +253,12 @@ func (r *Recording) applyMovesByTime(ctx context.Context, other *Recording, move
 // placeOf returns the number of r's events that precede the time of a move from another run.
 func (r *Recording) placeOf(m Move, other *Recording) int {
 	when := other.timeAt(m.At)
-	if m.drives() && m.At > 0 { // it answers what has just happened, and must follow the user's earlier moves at that time
+	if m.Drives() && m.At > 0 { // it answers what has just happened, and must follow the user's earlier moves at that time
 		when = other.timeAt(m.At-1) + 1
 	}
 	c := r.Trace.Cursor()
 	at := sort.Search(r.Trace.Len(), func(i int) bool { return c.At(i).At >= when })
-	if m.drives() { // with a faster lock, the script would otherwise take steps that the move had prevented
+	if m.Drives() { // with a faster lock, the script would otherwise take steps that the move had prevented
 		taken, _ := slices.BinarySearch(other.interventions(), m.At)
 		if events := r.interventions(); taken < len(events) {
 			return min(at, events[taken])

@@ -139,9 +139,9 @@ func TestEditedLockKeepsMoves(t *testing.T) {
 		crashed int
 		skipped string
 	}{
-		{Move{At: at / 2, Fault: &fault.Fault{Kind: fault.Crash, Node: "c4"}}, 2, ""},
-		{Move{At: at + 5, Fault: &fault.Fault{Kind: fault.Crash, Node: "c4"}}, 2, ""},
-		{Move{At: at + 1, Pick: &Pick{"zk", "c3"}}, 1, "take at zk from c3"}, // with the edited lock, c3 sends no request here
+		{FaultAt(at/2, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c4"}), 2, ""},
+		{FaultAt(at+5, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c4"}), 2, ""},
+		{PickAt(at+1, Pick{"zk", "c3"}), 1, "take at zk from c3"}, // with the edited lock, c3 sends no request here
 	} {
 		changed := mustBranch(t, r, c.move)
 		next, _ := mustRerun(t, changed, edited)

@@ -61,17 +61,13 @@ func renameMaster(moves []Move, from, to *Plan) {
 	if from.Added.Replicas == to.Added.Replicas {
 		return
 	}
-	for i, m := range moves {
-		if m.Fault == nil {
-			continue
-		}
-		f := *m.Fault
+	for i := range moves {
+		f := &moves[i].Fault
 		if f.Node == from.Servers[0] {
 			f.Node = to.Servers[0]
 		}
 		if f.Peer == from.Servers[0] {
 			f.Peer = to.Servers[0]
 		}
-		moves[i].Fault = &f
 	}
 }

@@ -111,7 +111,7 @@ func TestSavedRunsKeepTheirReplicas(t *testing.T) {
 
 func TestFaultsFollowTheRenamedMaster(t *testing.T) {
 	s, err := ForLock("redis")
-	rec, err := recordDefaults(t, s, err).Branch(t.Context(), Move{At: 20, Fault: &fault.Fault{Kind: fault.Crash, Node: "redis"}}, nil)
+	rec, err := recordDefaults(t, s, err).Branch(t.Context(), FaultAt(20, FaultMove, fault.Fault{Kind: fault.Crash, Node: "redis"}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func TestFaultsFollowTheRenamedMaster(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(rec.Moves) == 0 || rec.Moves[0].Fault == nil || rec.Moves[0].Fault.Node != "r1" {
+	if len(rec.Moves) == 0 || rec.Moves[0].Fault.Node != "r1" {
 		t.Errorf("got the moves %v, want a crash of r1; skipped: %v", rec.Moves, rec.LeftOut)
 	}
 }

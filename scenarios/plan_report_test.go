@@ -95,7 +95,7 @@ func TestNarrationMayRepeatAReport(t *testing.T) {
 
 func TestSavedReportIsMarked(t *testing.T) {
 	r := recordSource(t, "lock: queue\nprocesses: 2\nscript: [start: all, until: settled]")
-	source := savedSourceOf(t, mustBranch(t, r, Move{At: r.Trace.Len(), Act: "wait 5s"}))
+	source := savedSourceOf(t, mustBranch(t, r, ActAt(r.Trace.Len(), "wait 5s")))
 	if want := "  - say: " + waitReport + "\n    report: true\n"; !strings.Contains(source, want) {
 		t.Fatalf("missing %q in\n%s", want, source)
 	}

@@ -58,7 +58,7 @@ func releasesAfterEachHold(job []JobTask) bool {
 // actOptions returns the options for acts at the given event count.
 func actOptions(at int, acts []choices.Act) (all []MoveOption) {
 	for _, a := range acts {
-		all = append(all, MoveOption{Move: Move{At: at, Act: a.String(), Drives: true}, Text: a.Name(), Then: a.About})
+		all = append(all, MoveOption{Move: ActAt(at, a.String()), Text: a.Name(), Then: a.About})
 	}
 	return all
 }

@@ -43,7 +43,7 @@ func (r *Recording) controlMoves(ctx context.Context, first int, keepsWaits bool
 	for i, m := range r.Moves[first:] {
 		switch {
 		case m.finishes(), m.waits() && keepsWaits: // the control has it too
-		case m.drives() && !hasStoppedScript:
+		case m.Drives() && !hasStoppedScript:
 			m = idleMoveAt(m.At)
 		default:
 			continue
@@ -64,7 +64,9 @@ func (r *Recording) controlMoves(ctx context.Context, first int, keepsWaits bool
 
 // recordControl records r's plan with other moves. The run passes its idle point, as r may have.
 func (r *Recording) recordControl(ctx context.Context, moves []Move, progress func(events int)) (*Recording, error) {
-	return recordUntilIdle(ctx, r.Plan, r.Plan.withActs(moves), r.Seed, moves, math.MaxInt, math.MaxInt, progress)
+	c := newRecorder(r.Plan, r.Seed, moves, progress)
+	c.idle.stopAt = math.MaxInt
+	return c.record(ctx)
 }
 
 // placeAfter returns the first step boundary that follows both the run's moves and the given time.
@@ -79,7 +81,7 @@ func (r *Recording) placeAfter(when trace.Time) int {
 
 // idleMoveAt returns a move that stops the script and does nothing else: the shortest wait.
 func idleMoveAt(event int) Move {
-	return Move{At: event, Act: usermove.Act{Kind: usermove.Wait, For: time.Millisecond}.String(), Drives: true}
+	return ActAt(event, usermove.Act{Kind: usermove.Wait, For: time.Millisecond}.String())
 }
 
 func (m Move) waits() bool {

@@ -54,8 +54,8 @@ func TestFaultStopsNarration(t *testing.T) {
 	if len(original) != 4 || len(r.Questions) != 1 {
 		t.Fatalf("got narration %q and %d questions, want 4 lines and 1 question", original, len(r.Questions))
 	}
-	pause := Move{At: at, Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}}
-	next := Move{At: at, Pick: &Pick{Node: NextStep}}
+	pause := FaultAt(at, FaultMove, fault.Fault{Kind: fault.Pause, Node: "c1"})
+	next := PickAt(at, Pick{Node: NextStep})
 	for _, c := range []struct {
 		name             string
 		run              *Recording
@@ -63,8 +63,8 @@ func TestFaultStopsNarration(t *testing.T) {
 	}{
 		{"a fault", mustBranch(t, r, pause), 1, 0},
 		{"a pick", mustBranch(t, r, next), 4, 1},
-		{"a pick, then a fault", mustBranch(t, mustBranch(t, r, Move{At: at - 10, Pick: next.Pick}), pause), 1, 0},
-		{"a fault at the end", mustBranch(t, r, Move{At: r.Trace.Len(), Fault: crashFault("c1")}), 4, 1},
+		{"a pick, then a fault", mustBranch(t, mustBranch(t, r, PickAt(at-10, next.Pick)), pause), 1, 0},
+		{"a fault at the end", mustBranch(t, r, FaultAt(r.Trace.Len(), FaultMove, crashFault("c1"))), 4, 1},
 	} {
 		if got := narration(c.run); len(got) != c.lines || len(c.run.Questions) != c.questions || !slices.Equal(got[:1], original[:1]) {
 			t.Errorf("after %s: got narration %q and %d questions", c.name, got, len(c.run.Questions))
@@ -87,9 +87,9 @@ func TestPausedHolderOverlap(t *testing.T) {
 		{"queue", true, "[{8003 18008 161 [c1 c2]}]", 10005},
 	} {
 		r := mustRecord(t, lessonPlan(t, c.lesson, nil))
-		b := mustBranch(t, r, Move{At: allWaitingAt(t, r), Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}})
+		b := mustBranch(t, r, FaultAt(allWaitingAt(t, r), FaultMove, fault.Fault{Kind: fault.Pause, Node: "c1"}))
 		if c.resume {
-			b = mustBranch(t, b, Move{At: b.Trace.Len(), Fault: &fault.Fault{Kind: fault.Resume, Node: "c1"}})
+			b = mustBranch(t, b, FaultAt(b.Trace.Len(), FaultMove, fault.Fault{Kind: fault.Resume, Node: "c1"}))
 		}
 		if got := fmt.Sprint(b.Result.Acquired, len(b.LeftOut)); got != "[c1 c2] 4" {
 			t.Errorf("%s, resumed %v: got acquisitions and number of skipped steps %s", c.lesson, c.resume, got)
@@ -103,8 +103,8 @@ func TestPausedHolderOverlap(t *testing.T) {
 // A saved branch describes its moves, and omits the parts of the lesson that may no longer apply.
 func TestSavedBranchText(t *testing.T) {
 	r := mustRecord(t, lessonPlan(t, "queue", nil))
-	b := mustBranch(t, r, Move{At: allWaitingAt(t, r), Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}})
-	b = mustBranch(t, b, Move{At: b.Trace.Len(), Fault: &fault.Fault{Kind: fault.Resume, Node: "c1"}})
+	b := mustBranch(t, r, FaultAt(allWaitingAt(t, r), FaultMove, fault.Fault{Kind: fault.Pause, Node: "c1"}))
+	b = mustBranch(t, b, FaultAt(b.Trace.Len(), FaultMove, fault.Fault{Kind: fault.Resume, Node: "c1"}))
 	var file bytes.Buffer
 	if err := b.Save(&file); err != nil {
 		t.Fatal(err)
@@ -131,7 +131,7 @@ func TestSavedBranchText(t *testing.T) {
 func TestOptionsForStoppedNodes(t *testing.T) {
 	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := allWaitingAt(t, r)
-	b := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
+	b := mustBranch(t, r, FaultAt(at, FaultMove, crashFault("c1")))
 	for _, c := range []struct {
 		run  *Recording
 		at   int
@@ -139,7 +139,7 @@ func TestOptionsForStoppedNodes(t *testing.T) {
 		want string
 	}{
 		{b, at + 1, "c1", "[restart c1]"},
-		{mustBranch(t, r, Move{At: at, Fault: crashFault("zk")}), at + 1, "zk", "[restart zk]"},
+		{mustBranch(t, r, FaultAt(at, FaultMove, crashFault("zk"))), at + 1, "zk", "[restart zk]"},
 		{r, 1, "c3", "[]"},
 	} {
 		got := []string{}

@@ -56,7 +56,7 @@ func TestOptionsInQueue(t *testing.T) {
 		t.Errorf("picks:\n%s", got)
 	}
 	// After a crash, a restart is offered.
-	b := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
+	b := mustBranch(t, r, FaultAt(at, FaultMove, crashFault("c1")))
 	after := mustOptions(t, b, at+1)
 	if first := after.Groups[0].Options[0]; first.Text != "crash c2" && first.Text != "restart c1" {
 		t.Errorf("after the crash: %s", formatOptions(after.Faults()))
@@ -174,7 +174,7 @@ func TestOptionsOnRedis(t *testing.T) {
 		for _, n := range r.Beats {
 			o := mustOptions(t, r, n)
 			for _, option := range append(o.Faults(), o.Picks...) {
-				if strings.ContainsAny(option.Text+option.Then, "{}") || option.Text == "" || option.Then == "" && option.Move.Fault == nil || strings.Contains(option.Text, "a timer of") {
+				if strings.ContainsAny(option.Text+option.Then, "{}") || option.Text == "" || option.Then == "" && !option.Move.IsFault() || strings.Contains(option.Text, "a timer of") {
 					t.Errorf("%s at %d: %q, %q", lesson, n, option.Text, option.Then)
 				}
 			}

@@ -17,8 +17,8 @@ const maxPreviewEvents = 100_000
 var errTooLargeToPreview = errors.New("the run is too large to preview")
 
 // Preview runs the branch that [Recording.Branch] returns for the fault or act m, and describes what follows it. For
-// a move that drives the run, that includes the state in which the run becomes idle. If m has neither, Preview describes what
-// follows r's own fault, which must be event number m.At. If the run is too large, the text only says so.
+// a move that drives the run, that includes the state in which the run becomes idle. If the run is too large, the text only
+// says so.
 func (r *Recording) Preview(ctx context.Context, m Move) (string, error) {
 	outcome, err := r.outcome(ctx, m)
 	switch {
@@ -30,16 +30,21 @@ func (r *Recording) Preview(ctx context.Context, m Move) (string, error) {
 	return outcome.Text(), nil
 }
 
+// PreviewScripted is like [Recording.Preview] for a fault that r itself has, at the given event.
+func (r *Recording) PreviewScripted(event int) (string, error) {
+	switch {
+	case r.Trace.Len() > maxPreviewEvents:
+		return preview.TooLarge(), nil
+	case event < 0 || event >= r.Trace.Len() || r.Trace.Cursor().At(event).Kind != trace.Fault:
+		return "", fmt.Errorf("event %d is not a fault", event)
+	}
+	return preview.Of(r.Trace, event, nil, r.Plan.UsesLock()).Text(), nil
+}
+
 // outcome returns the facts that [Recording.Preview] describes.
 func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Forecast, error) {
 	if r.Trace.Len() > maxPreviewEvents {
 		return nil, errTooLargeToPreview
-	}
-	if m.Fault == nil && m.Act == "" {
-		if m.At < 0 || m.At >= r.Trace.Len() || r.Trace.Cursor().At(m.At).Kind != trace.Fault {
-			return nil, fmt.Errorf("event %d is not a fault", m.At)
-		}
-		return preview.Of(r.Trace, m.At, nil, r.Plan.UsesLock()), nil
 	}
 	if err := r.checkBranchable(ctx, m.At, nil); err != nil {
 		return nil, err
@@ -66,7 +71,7 @@ func (r *Recording) outcome(ctx context.Context, m Move) (*preview.Forecast, err
 	}
 	if branch.Driven() {
 		subject := branch.Trace.Lookup(m.subject())
-		outcome := preview.OfDriven(branch.Trace, m.At, m.Fault != nil, subject, r.Plan.UsesLock())
+		outcome := preview.OfDriven(branch.Trace, m.At, m.IsFault(), subject, r.Plan.UsesLock())
 		if branch.beforeOverhold(branch.Trace.Len()) < branch.Trace.Len() { // an overhold follows the move
 			outcome.OverlapCause = recap.OverlapCause(branch.Findings())
 		}

@@ -46,7 +46,7 @@ func TestPreviewMatchesBranch(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		r := runs[rapid.IntRange(0, len(runs)-1).Draw(rt, "run")]
 		m := randomMove(rt, r)
-		if m == nil || m.Fault == nil {
+		if m == nil || !m.IsFault() {
 			return
 		}
 		outcome, err := r.outcome(t.Context(), *m)
@@ -90,11 +90,11 @@ func TestPreviewOfScriptedFault(t *testing.T) {
 	r := recordLesson(t, "session-expiry", nil)
 	landmarks := r.Trace.Summary().Landmarks
 	cut := landmarks[slices.IndexFunc(landmarks, func(l trace.Landmark) bool { return l.Kind == trace.FaultMark })].Event
-	if got, err := r.Preview(t.Context(), Move{At: cut}); err != nil || !strings.Contains(got, "the script injects “heal c1”") {
+	if got, err := r.PreviewScripted(cut); err != nil || !strings.Contains(got, "the script injects “heal c1”") {
 		t.Errorf("got %q, %v", got, err)
 	}
 	for _, at := range []int{-1, cut + 1, r.Trace.Len()} {
-		if got, err := r.Preview(t.Context(), Move{At: at}); err == nil {
+		if got, err := r.PreviewScripted(at); err == nil {
 			t.Errorf("at %d: got %q, want an error", at, got)
 		}
 	}

@@ -17,8 +17,8 @@ import (
 // A saved branch of the queue lesson contains its faults and expectations.
 func TestSaveQueueBranch(t *testing.T) {
 	r := recordLesson(t, "queue", map[string]string{"n": "2"})
-	b := mustBranch(t, r, Move{At: eventAfter(t, r, trace.AcquiredMark), Fault: crashFault("c1")})
-	b = mustBranch(t, b, Move{At: b.Trace.Len() - 30, Fault: &fault.Fault{Kind: fault.Cut, Node: "c2", Peer: "zk"}})
+	b := mustBranch(t, r, FaultAt(eventAfter(t, r, trace.AcquiredMark), FaultMove, crashFault("c1")))
+	b = mustBranch(t, b, FaultAt(b.Trace.Len()-30, FaultMove, fault.Fault{Kind: fault.Cut, Node: "c2", Peer: "zk"}))
 	var file bytes.Buffer
 	if err := b.Save(&file); err != nil {
 		t.Fatal(err)

@@ -55,7 +55,7 @@ func (r *Recording) findSteps() (allSteps []Step) {
 	moves := steps.Moves{Driving: r.drivingEvents()} // other moves keep the step numbers that released links refer to
 	moves.Reports = r.Plan.openingReports()
 	for _, m := range r.Moves {
-		if m.Lasting && m.Fault != nil && !m.drives() {
+		if m.lasts() {
 			moves.Faults = append(moves.Faults, m.At)
 		}
 	}

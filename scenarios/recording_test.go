@@ -57,14 +57,14 @@ func eventAfter(t testing.TB, r *Recording, m trace.LandmarkKind) int {
 	return 0
 }
 
-func crashFault(node string) *fault.Fault { return &fault.Fault{Kind: fault.Crash, Node: node} }
+func crashFault(node string) fault.Fault { return fault.Fault{Kind: fault.Crash, Node: node} }
 
 // If the holder crashes right after acquiring, its session expires and the next client acquires the lock. The script
 // waits for a new holder, and skips the last release step, because no holder remains.
 func TestBranchAfterHolderCrash(t *testing.T) {
 	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := eventAfter(t, r, trace.AcquiredMark)
-	b := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
+	b := mustBranch(t, r, FaultAt(at, FaultMove, crashFault("c1")))
 	switch {
 	case b.Stopped != nil:
 		t.Error(b.Stopped)
@@ -135,12 +135,12 @@ func TestRecordMatchesRun(t *testing.T) {
 func TestBranchDropsLaterMoves(t *testing.T) {
 	r := mustRecord(t, lessonPlan(t, "queue", nil))
 	at := eventAfter(t, r, trace.AcquiredMark)
-	first := mustBranch(t, r, Move{At: at, Fault: crashFault("c1")})
-	again := mustBranch(t, first, Move{At: at, Fault: &fault.Fault{Kind: fault.Pause, Node: "c1"}})
+	first := mustBranch(t, r, FaultAt(at, FaultMove, crashFault("c1")))
+	again := mustBranch(t, first, FaultAt(at, FaultMove, fault.Fault{Kind: fault.Pause, Node: "c1"}))
 	if len(again.Moves) != 1 || again.Moves[0].Fault.Kind != fault.Pause {
 		t.Errorf("moves %+v", again.Moves)
 	}
-	later := mustBranch(t, first, Move{At: first.Trace.Len(), Fault: &fault.Fault{Kind: fault.Restart, Node: "c1"}})
+	later := mustBranch(t, first, FaultAt(first.Trace.Len(), FaultMove, fault.Fault{Kind: fault.Restart, Node: "c1"}))
 	if len(later.Moves) != 2 || later.Trace.Len() <= first.Trace.Len() {
 		t.Errorf("moves %+v, %d events", later.Moves, later.Trace.Len())
 	}
@@ -150,8 +150,8 @@ func TestBranchDropsLaterMoves(t *testing.T) {
 // explanation of the expiry states the original TTL.
 func TestBranchAfterClockJump(t *testing.T) {
 	first := recordLesson(t, "missed-unlock", nil)
-	jump := mustBranch(t, first, Move{At: 7, Fault: &fault.Fault{Kind: fault.JumpClock, Node: "redis", By: 10 * time.Second}})
-	later := mustBranch(t, jump, Move{At: 15, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}})
+	jump := mustBranch(t, first, FaultAt(7, FaultMove, fault.Fault{Kind: fault.JumpClock, Node: "redis", By: 10 * time.Second}))
+	later := mustBranch(t, jump, FaultAt(15, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}))
 	if at := later.Moves[1].At; !slices.Equal(eventLines(t, jump.Trace)[:at], eventLines(t, later.Trace)[:at]) {
 		t.Errorf("the events before %d differ", at)
 	}
@@ -226,7 +226,7 @@ func TestBranchPreservesEarlierEvents(t *testing.T) {
 	keyEvents := run.Trace.Summary().Landmarks // from the first acquisition to the first release
 	last := slices.IndexFunc(keyEvents, func(l trace.Landmark) bool { return l.Kind == trace.ReleasedMark })
 	for at := run.Boundary(keyEvents[0].Event); at < keyEvents[last].Event; at = run.Boundary(at + 1) {
-		branch, err := run.Branch(t.Context(), Move{At: at, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}, nil)
+		branch, err := run.Branch(t.Context(), FaultAt(at, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -335,7 +335,7 @@ script:
 func TestRunEndsDespiteServerActivity(t *testing.T) {
 	p := lessonPlan(t, "leader-failover", nil)
 	r := mustRecord(t, p)
-	branch, err := r.Branch(t.Context(), Move{At: 6, Fault: &fault.Fault{Kind: fault.Delay, Node: "zk3", By: time.Second}}, nil)
+	branch, err := r.Branch(t.Context(), FaultAt(6, FaultMove, fault.Fault{Kind: fault.Delay, Node: "zk3", By: time.Second}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -357,7 +357,7 @@ func TestBranchBetweenRetries(t *testing.T) {
 			continue
 		}
 		retries++
-		later := mustBranch(t, run, Move{At: e.N, Fault: &fault.Fault{Kind: fault.JumpClock, Node: "c1", By: time.Second}})
+		later := mustBranch(t, run, FaultAt(e.N, FaultMove, fault.Fault{Kind: fault.JumpClock, Node: "c1", By: time.Second}))
 		if at := later.Moves[0].At; !slices.Equal(eventLines(t, run.Trace)[:at], eventLines(t, later.Trace)[:at]) {
 			t.Errorf("the events before %d differ", at)
 		}

@@ -174,7 +174,7 @@ func TestNewRecordingMatchesRecord(t *testing.T) {
 	if err := got.CheckEditable(); err != nil {
 		t.Error(err)
 	}
-	m := Move{At: 20, Fault: crashFault("c1")}
+	m := FaultAt(20, FaultMove, crashFault("c1"))
 	b, err := got.Branch(context.Background(), m, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -198,7 +198,7 @@ func TestDivergentReplayIsReadOnly(t *testing.T) {
 	if err := opened.CheckEditable(); err != nil {
 		t.Errorf("before the replay: %v", err)
 	}
-	_, branchErr := opened.Branch(context.Background(), Move{At: 20, Fault: crashFault("A")}, nil)
+	_, branchErr := opened.Branch(context.Background(), FaultAt(20, FaultMove, crashFault("A")), nil)
 	_, optionsErr := opened.OptionsAt(context.Background(), 20)
 	for _, err := range []error{branchErr, optionsErr, opened.Save(&bytes.Buffer{}), opened.CheckEditable()} {
 		if err == nil || !strings.Contains(err.Error(), "replay diverges at event") {
@@ -223,7 +223,7 @@ func TestRealRunIsReadOnly(t *testing.T) {
 	if opened.Result.Backend != "zk" {
 		t.Errorf("backend %q", opened.Result.Backend)
 	}
-	_, branchErr := opened.Branch(context.Background(), Move{At: 20, Fault: crashFault("c1")}, nil)
+	_, branchErr := opened.Branch(context.Background(), FaultAt(20, FaultMove, crashFault("c1")), nil)
 	_, optionsErr := opened.OptionsAt(context.Background(), 20)
 	for _, err := range []error{opened.CheckEditable(), branchErr, optionsErr, opened.Save(&bytes.Buffer{})} {
 		if err == nil || !strings.Contains(err.Error(), "real servers") {
@@ -247,8 +247,8 @@ func TestOpenEveryTraceVersion(t *testing.T) {
 	current := fmt.Sprintf("testdata/v%d.trace", tracefile.Version)
 	if _, err := os.Stat(current); *update && err != nil { // the sample of a released version must not change
 		run := mustRecord(t, lessonPlan(t, "queue", nil))
-		run = mustBranch(t, run, Move{At: run.Questions[0].Event + 2, Fault: &fault.Fault{Kind: fault.Delay, Node: "c2", By: 50 * time.Millisecond}})
-		run = mustBranch(t, run, Move{At: run.Moves[0].At + 10, Pick: &Pick{Node: NextStep}})
+		run = mustBranch(t, run, FaultAt(run.Questions[0].Event+2, FaultMove, fault.Fault{Kind: fault.Delay, Node: "c2", By: 50 * time.Millisecond}))
+		run = mustBranch(t, run, PickAt(run.Moves[0].At+10, Pick{Node: NextStep}))
 		if err := os.WriteFile(current, traceFileOf(t, run), 0o666); err != nil {
 			t.Fatal(err)
 		}

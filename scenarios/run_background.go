@@ -65,7 +65,7 @@ func (r *BackgroundRun) run(ctx context.Context) (*Result, error) {
 		return nil, err
 	}
 	e.runner.observer = r
-	return e.run(ctx)
+	return e.runAndJudge(ctx)
 }
 
 func (r *BackgroundRun) setParts(parts []PartResult) {

@@ -3,14 +3,8 @@ package scenarios
 import "slices"
 
 // A script is written for one lock. With an edited lock it may end while a client still holds the lock and others are
-// queued, which looks like a deadlock. After a [Move] with Complete set, the runner therefore lets every client finish
+// queued, which looks like a deadlock. After a [CompleteMove], the runner therefore lets every client finish
 // its job once the script has ended.
-
-// completeKeyword represents a move with Complete set in a link.
-const completeKeyword = "complete"
-
-// adaptKeyword represents a move with both Complete and Lasting set in a link.
-const adaptKeyword = "adapt"
 
 // Edited reports whether the user has replaced the scenario's lock code.
 func (r *Recording) Edited() bool {

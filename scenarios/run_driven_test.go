@@ -143,7 +143,7 @@ func TestSummaryNamesOperatorsDeletion(t *testing.T) {
 func TestPreviewNamesImpairedHolder(t *testing.T) {
 	r := recordLesson(t, "table", nil)
 	for kind, want := range map[fault.Kind]string{fault.Pause: "c1 is still paused.", fault.Cut: "c1 is still partitioned"} {
-		m := Move{At: eventAfter(t, r, trace.AcquiredMark), Fault: &fault.Fault{Kind: kind, Node: "c1"}, Drives: true}
+		m := FaultAt(eventAfter(t, r, trace.AcquiredMark), DrivingFaultMove, fault.Fault{Kind: kind, Node: "c1"})
 		if text, err := r.Preview(t.Context(), m); err != nil || !strings.Contains(text, want) {
 			t.Errorf("got %q and the error %v, want %q", text, err, want)
 		}

@@ -62,7 +62,7 @@ func TestRunWaitsForElection(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stepped.Close()
-	secondCrash := Move{At: 375, Fault: &fault.Fault{Kind: fault.Crash, Node: "zk1"}} // in the middle of an election
+	secondCrash := FaultAt(375, FaultMove, fault.Fault{Kind: fault.Crash, Node: "zk1"}) // in the middle of an election
 	if err := stepped.runWithMoves(t.Context(), []Move{secondCrash}, func() bool { return true }, nil); err != nil {
 		t.Fatal(err)
 	}

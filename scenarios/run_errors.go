@@ -3,7 +3,6 @@ package scenarios
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"lockstep/internal/recipe"
@@ -43,13 +42,4 @@ func withoutStop(err error) error {
 		return stopped.err
 	}
 	return err
-}
-
-// unreachedMoveError returns an error if a move that drives the run is among those that remain at its end. The released kinds of
-// move are ignored there.
-func unreachedMoveError(remaining []Move, events int) error {
-	if i := slices.IndexFunc(remaining, Move.drives); i >= 0 {
-		return fmt.Errorf("%s: the move is at event %d, but the run has only %d events", quote(remaining[i].String()), remaining[i].At, events)
-	}
-	return nil
 }

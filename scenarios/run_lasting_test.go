@@ -20,7 +20,7 @@ func lastingMove(t testing.TB, at int, text string) Move {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Move{At: at, Fault: &f, Lasting: true, Settles: true}
+	return FaultAt(at, SettlingFaultMove, f)
 }
 
 // faultsOf lists the faults of a run. Those that the run announces as scripted are in brackets.
@@ -80,7 +80,9 @@ func TestNewHolderWaitsForTheOthers(t *testing.T) {
 		r := recordLesson(t, lesson, nil)
 		for _, settles := range []bool{true, false} {
 			m := lastingMove(t, allWaitingAt(t, r), "crash c1")
-			m.Settles = settles
+			if !settles {
+				m.Kind = LastingFaultMove
+			}
 			b := mustBranch(t, r, m)
 			races, c, acquired := 0, b.Trace.Cursor(), trace.Time(-1)
 			for _, l := range b.Trace.Summary().Landmarks {
@@ -151,9 +153,9 @@ func TestRecoveredHolderReleases(t *testing.T) {
 func TestLastingMoveRoundTrip(t *testing.T) {
 	r := recordLesson(t, "session-expiry", nil)
 	for _, text := range []string{"cut c1", "crash c2"} {
-		for _, keyword := range []string{"", "inject+", "fault+"} {
+		for kind, keyword := range map[MoveKind]string{FaultMove: "", LastingFaultMove: "inject+", SettlingFaultMove: "fault+"} {
 			m := lastingMove(t, r.Boundary(allWaitingAt(t, r)), text)
-			m.Lasting, m.Settles = keyword != "", keyword == "fault+"
+			m.Kind = kind
 			b := mustBranch(t, r, m)
 			link, err := b.Link(0)
 			if want := fmt.Sprintf("move=%d+%s%s", m.At, keyword, escape(text)); err != nil || !strings.HasSuffix(link, want) {

@@ -5,17 +5,6 @@ import "errors"
 // A mode is the set of ways in which a runner may depart from its script. The zero value follows the script as written.
 // Each move adds to the set, and only [scriptRunner.dropScript] removes from it. Links replay their moves, so the mode
 // of a released kind of move must not change.
-//
-// [Move.mode] adds the modes of the first row that matches the move:
-//
-//	Move                     lenient  silent  adapting  faulted  completing  settling  driven
-//	Drives, or an Act        x        x       removed   x        removed     -         x
-//	Pick                     x        -       -         -        -           -         -
-//	Complete, Lasting        x        x       x         -        x           -         -
-//	Complete                 x        x       -         -        x           -         -
-//	Fault, Lasting, Settles  x        x       x         x        -           x         -
-//	Fault, Lasting           x        x       x         x        -           -         -
-//	any other                x        x       -         -        -           -         -
 type mode uint8
 
 const (
@@ -35,6 +24,19 @@ const (
 	driven
 )
 
+// modeAfter holds the modes that each kind of move adds.
+var modeAfter = map[MoveKind]mode{
+	ActMove:           lenient | silent | faulted | driven,
+	DrivingFaultMove:  lenient | silent | faulted | driven,
+	FaultMove:         lenient | silent,
+	LastingFaultMove:  lenient | silent | faulted | adapting,
+	SettlingFaultMove: lenient | silent | faulted | adapting | settling,
+	PickMove:          lenient,
+	EditMove:          lenient | silent,
+	CompleteMove:      lenient | silent | completing,
+	AdaptMove:         lenient | silent | completing | adapting,
+}
+
 var errNeedsSimulator = errors.New("only a simulated run can depart from its script")
 
 // enter adds modes to the runner's set. Each of them tests steps before it performs them, which only the simulator allows.
@@ -49,22 +51,3 @@ func (r *scriptRunner) enter(modes mode) error {
 
 // has reports whether m includes any of the given modes.
 func (m mode) has(modes mode) bool { return m&modes != 0 }
-
-// mode returns the mode that the runner needs after the move.
-func (m Move) mode() mode {
-	switch {
-	case m.drives():
-		return lenient | silent | faulted | driven
-	case m.Pick != nil:
-		return lenient
-	case m.Complete && m.Lasting:
-		return lenient | silent | completing | adapting
-	case m.Complete:
-		return lenient | silent | completing
-	case m.Fault != nil && m.Lasting && m.Settles:
-		return lenient | silent | adapting | faulted | settling
-	case m.Fault != nil && m.Lasting:
-		return lenient | silent | adapting | faulted
-	}
-	return lenient | silent
-}

@@ -11,9 +11,9 @@ type opaqueBackend struct{ LiveBackend }
 func TestModesNeedTheSimulator(t *testing.T) {
 	r := &scriptRunner{plan: &Plan{Scenario: &Scenario{}}, simulation: simulationOf(opaqueBackend{})}
 	stepped := &steppedRun{runner: r}
-	for _, m := range []Move{{Pick: &Pick{Node: NextStep}}, {Complete: true}, {Complete: true, Lasting: true}} {
-		if err := stepped.Move(m); !errors.Is(err, errNeedsSimulator) || r.mode != 0 {
-			t.Errorf("Move(%+v) = %v, and entered mode %b; want %v", m, err, r.mode, errNeedsSimulator)
+	for _, m := range []Move{PickAt(0, Pick{Node: NextStep}), CompleteAt(0), AdaptAt(0)} {
+		if err := stepped.apply(m); !errors.Is(err, errNeedsSimulator) || r.mode != 0 {
+			t.Errorf("apply(%+v) = %v, and entered mode %b; want %v", m, err, r.mode, errNeedsSimulator)
 		}
 	}
 	for _, kind := range []ScriptStepKind{Take, Fire, Skip} {

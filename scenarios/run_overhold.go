@@ -71,12 +71,12 @@ func (w *holdWatch) observe() {
 		return
 	}
 	t := w.stepped.Trace()
-	hasActed := w.stepped.movesMade+len(w.stepped.simClock.log.actions) != w.actions
+	hasActed := w.stepped.whatIf.made+len(w.stepped.simClock.log.actions) != w.actions
 	if len(w.holds) > 0 && !hasActed && !w.isUsersWait() {
 		w.examineStep()
 	}
 	w.events = t.Len()
-	w.actions = w.stepped.movesMade + len(w.stepped.simClock.log.actions)
+	w.actions = w.stepped.whatIf.made + len(w.stepped.simClock.log.actions)
 	w.updateHolds(hasActed)
 	w.isOver = len(t.Summary().Violations) > 0
 }

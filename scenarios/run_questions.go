@@ -56,3 +56,14 @@ func (q questionState) evaluate(result *Result, env map[string]any) Prediction {
 	}
 	return AskedQuestion{Question: q.question, Event: q.event, Answer: got}.prediction()
 }
+
+// An AskedQuestion is a question that the script asked during a run, with its answer.
+type AskedQuestion struct {
+	*Question
+	Event  int // number of events before the question
+	Answer any // computed from the rest of the run
+	Told   int // number of the event that reveals the answer, or 0 for the end of the run
+	// Withdrawn is set if the question must not be shown: its premise did not hold, its answer is not among its choices,
+	// or the user changed the run before the answer was revealed.
+	Withdrawn bool
+}

@@ -94,8 +94,10 @@ func (l *limits) probe(ctx context.Context) (loopErr, err error) {
 }
 
 // recordRunaway records a run up to the first iterations of its runaway loop.
-func recordRunaway(ctx context.Context, p *Plan, seed uint64, moves []Move, runaway *runawayError) (*Recording, error) {
-	r, err := record(ctx, p, p, seed, moves, runaway.worthShowing, nil)
+func (c *recorder) recordRunaway(ctx context.Context, runaway *runawayError) (*Recording, error) {
+	c.maxEvents = runaway.worthShowing
+	c.progress = nil
+	r, err := c.simulate(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"context"
-	"fmt"
 
 	"lockstep/sim"
 	"lockstep/trace"
@@ -15,15 +14,7 @@ type steppedRun struct {
 	execution
 	simulation *Simulation
 	simClock   *simClock // the execution's clock
-	driver     driver
-	movesMade  int // by a whatIf
-	idle       idleSearch
-}
-
-// A driver takes a steppedRun to its end and applies the moves: a [whatIf] for a scenario, and a [shellRun] for a shell session.
-// It calls atBoundary at each step boundary, before any move there, and stops early if that returns false.
-type driver interface {
-	replay(ctx context.Context, moves []Move, atBoundary func() bool) error
+	shell      *shellRun // nil unless the run is a shell session
 }
 
 // newSteppedRun starts a run in a new simulation.
@@ -47,46 +38,25 @@ func simulateSteps(s Setup, p *Plan) (*steppedRun, error) {
 	}
 	c := &simClock{runner: r, simulation: w}
 	r.actionHook = c.recordAction
-	sr := &steppedRun{runner: r, clock: c, limits: &limits{runner: r}, simulation: w, simClock: c}
-	sr.driver = whatIf{sr}
-	return sr, nil
+	return &steppedRun{runner: r, clock: c, limits: &limits{runner: r}, simulation: w, simClock: c}, nil
 }
 
-// runWithMoves lets the driver complete the run. progress may be nil.
-func (sr *steppedRun) runWithMoves(ctx context.Context, moves []Move, atBoundary func() bool, progress func(events int)) error {
+// runWithMoves completes the run, and applies each move at its event number. It calls observe at each step boundary, before
+// any move there, and returns early if the result is false. progress may be nil.
+func (sr *steppedRun) runWithMoves(ctx context.Context, moves []Move, observe func() bool, progress func(events int)) error {
+	if sr.shell != nil { // it has commands instead of a script
+		return sr.shell.replay(ctx, moves, observe)
+	}
+	sr.whatIf = &whatIf{run: sr, pending: moves, observe: observe}
 	sr.limits.progress = append(sr.limits.progress, progress)
-	return sr.driver.replay(ctx, moves, atBoundary)
-}
-
-// A whatIf runs a script, and applies each move, such as a user's fault, at its event number.
-type whatIf struct{ *steppedRun }
-
-func (w whatIf) replay(ctx context.Context, moves []Move, atBoundary func() bool) error {
-	w.limits.detectRunaways(moves)
-	for {
-		if err := w.limits.check(ctx); err != nil {
-			return err
-		}
-		for {
-			if !atBoundary() {
-				return nil
-			}
-			if len(moves) == 0 || w.Trace().Len() < moves[0].At {
-				break
-			}
-			if err := w.Move(moves[0]); err != nil {
-				return err
-			}
-			moves = moves[1:]
-			w.movesMade++
-		}
-		more, err := w.step(ctx)
-		if err != nil {
-			return &stoppedError{err}
-		}
-		if !more {
-			return unreachedMoveError(moves, w.Trace().Len())
-		}
+	sr.limits.detectRunaways(moves)
+	switch err := sr.run(ctx); err {
+	case errSeenEnough:
+		return nil
+	case nil:
+		return sr.whatIf.checkAllReached()
+	default:
+		return err
 	}
 }
 
@@ -114,48 +84,6 @@ func (sr *steppedRun) Choices() ([]sim.Choice, error) {
 // Inject injects a fault or a recovery immediately.
 func (sr *steppedRun) Inject(f fault.Fault) error {
 	return sr.simClock.recordAction(&ScriptStep{Kind: Inject, Fault: f}, func() error { return sr.runner.applyFault(f) })
-}
-
-// Move applies a user's move at the current point. From then on, script steps that are not possible wait or are
-// skipped. Any move other than a Pick also turns off narration and questions.
-func (sr *steppedRun) Move(m Move) error {
-	if m.Command != "" {
-		return fmt.Errorf("%s: only a shell session can have commands", quote(m.Command))
-	}
-	if sr.runner.plan.Scenario.isShell && m.drives() {
-		return fmt.Errorf("%s: a shell session has no script, so it cannot be driven", quote(m.String()))
-	}
-	if sr.runner.mode.has(driven) {
-		if m.isEditMarker() { // there is no script to adapt to the edited lock
-			return nil
-		}
-		m.Drives = m.Fault != nil
-	}
-	if err := sr.runner.enter(m.mode()); err != nil {
-		return err
-	}
-	if m.drives() {
-		return sr.drive(m)
-	}
-	if m.isEditMarker() && !m.Complete {
-		return nil
-	}
-	if sr.wait != nil && sr.wait.runOver { // resume the finished run
-		sr.wait, sr.runner.ended = nil, false
-	}
-	if m.Complete {
-		return nil
-	}
-	if m.Fault != nil && m.Lasting {
-		return sr.injectLasting(*m.Fault)
-	}
-	if m.Fault != nil {
-		return sr.Inject(*m.Fault)
-	}
-	if _, err := sr.Choices(); err != nil { // let the script run first
-		return err
-	}
-	return sr.simClock.recordAction(&ScriptStep{Kind: Take, Pick: *m.Pick}, func() error { return sr.simulation.Take(*m.Pick) })
 }
 
 // Result returns the results so far, including the expectations that have been evaluated.

@@ -269,7 +269,7 @@ func (s *Shell) append(ctx context.Context, line, digest string) error {
 	if err == nil {
 		s.judge.forget(len(s.moves))
 		entry := s.run.entries[len(s.run.entries)-1]
-		s.moves, s.discarded = append(s.moves, Move{At: entry.From, Command: entry.Command, digest: digest}), nil
+		s.moves, s.discarded = append(s.moves, commandAt(entry.From, entry.Command, digest)), nil
 	}
 	return err
 }

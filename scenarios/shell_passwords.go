@@ -54,5 +54,5 @@ func commandMove(at int, command, digest string) (Move, error) {
 	if err != nil {
 		return Move{}, errors.New("an invalid digest")
 	}
-	return Move{At: at, Command: command, digest: string(decoded)}, nil
+	return commandAt(at, command, string(decoded)), nil
 }

@@ -4,16 +4,9 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"lockstep/trace"
 )
-
-// commandMarker precedes a command in the text form of a move.
-const commandMarker = "> "
-
-// digestMarker precedes the digest of a command that has one, which comes before commandMarker.
-const digestMarker = "digest="
 
 // recordShell runs the moves of a shell session in the simulator.
 func recordShell(ctx context.Context, moves []Move) (*Recording, error) {
@@ -37,8 +30,8 @@ func shellClientCount(moves []Move) int {
 	for _, m := range moves {
 		c, _ := parseShellCommand(m.Command, clients)
 		names := []string{c.client}
-		if m.Fault != nil {
-			c.fault = m.Fault
+		if m.IsFault() {
+			c.fault = &m.Fault
 		}
 		if c.fault != nil {
 			names = append(names, c.fault.Node, c.fault.Peer)
@@ -48,31 +41,4 @@ func shellClientCount(moves []Move) int {
 		}
 	}
 	return count
-}
-
-// packShellMoves encodes the moves of a shell session for a link. Each is one line, and they are compressed together.
-func packShellMoves(moves []Move) string {
-	text := []byte("\n") // a session without moves must not encode to an empty value
-	for _, m := range moves {
-		text = fmt.Appendln(text, formatMove(m))
-	}
-	return pack(text)
-}
-
-// unpackShellMoves reverses packShellMoves.
-func unpackShellMoves(value string) (moves []Move, err error) {
-	text, err := unpack(value)
-	if err != nil {
-		return nil, err
-	}
-	for line := range strings.FieldsFuncSeq(string(text), func(r rune) bool { return r == '\n' }) {
-		m, err := parseMove(line)
-		if err != nil {
-			return nil, err
-		}
-		if moves = append(moves, m); len(moves) > MaxShellCommands+maxLinkMoves {
-			return nil, shellError("error.too_many", "max", MaxShellCommands)
-		}
-	}
-	return moves, nil
 }

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -43,9 +42,9 @@ type shellRun struct {
 	seen    int            // number of events that have been reported
 	watches pendingWatches // after those events
 
-	// During a replay, pending holds the moves that remain, and atBoundary is called between simulator steps.
+	// During a replay, pending holds the moves that remain, and observe is called between simulator steps.
 	pending    []Move
-	atBoundary func() bool
+	observe    func() bool
 	intervened bool // whether the last move was not a command
 }
 
@@ -93,7 +92,7 @@ func newShellRun(p *Plan, s *Setup) *shellRun {
 func simulateShell(s Setup, p *Plan) (r *shellRun, err error) {
 	r = newShellRun(p, &s)
 	if r.stepped, err = simulateSteps(s, p); err == nil {
-		r.stepped.driver, r.backend = r, r.stepped.simulation
+		r.stepped.shell, r.backend = r, r.stepped.simulation
 	}
 	return r, err
 }
@@ -110,13 +109,10 @@ func (r *shellRun) serve(p Process) {
 	}
 }
 
-// errReplayStopped ends a replay when atBoundary returns false.
-var errReplayStopped = errors.New("the replay was stopped")
-
-// replay opens the first session and applies the moves. It implements [driver], and atBoundary may be nil.
-func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() bool) error {
-	r.pending, r.atBoundary = moves, atBoundary
-	defer func() { r.pending, r.atBoundary = nil, nil }()
+// replay opens the first session and applies the moves. For observe, which may be nil, see [steppedRun.runWithMoves].
+func (r *shellRun) replay(ctx context.Context, moves []Move, observe func() bool) error {
+	r.pending, r.observe = moves, observe
+	defer func() { r.pending, r.observe = nil, nil }()
 	r.cursor = r.backend.Trace().Cursor()
 	r.backend.Say(shellText.English().T("plan.opening"))
 	err := r.open(ctx, defaultShellClient)
@@ -127,7 +123,7 @@ func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() b
 			err = r.simulate(ctx, maxShellWait, r.stepped.simulation.quiescent)
 			r.collect(defaultShellClient, nil)
 			r.intervened = false
-		case r.pending[0].Command == "":
+		case r.pending[0].Kind != CommandMove:
 			err = r.applyPending()
 		default:
 			m := r.pending[0]
@@ -135,7 +131,7 @@ func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() b
 			err = r.execute(ctx, m.Command, m.digest)
 		}
 	}
-	if err == errReplayStopped {
+	if err == errSeenEnough {
 		return nil
 	}
 	return err
@@ -145,11 +141,14 @@ func (r *shellRun) replay(ctx context.Context, moves []Move, atBoundary func() b
 func (r *shellRun) applyPending() error {
 	m := r.pending[0]
 	r.pending = r.pending[1:]
-	m.Lasting, r.intervened = false, true // a shell has no script that could undo a fault
-	if err := r.stepped.Move(m); err != nil || m.Fault == nil {
+	r.intervened = true
+	if m.lasts() { // a shell has no script that could undo the fault
+		m.Kind = FaultMove
+	}
+	if err := r.stepped.apply(m); err != nil || !m.IsFault() {
 		return err
 	}
-	r.noteFault(*m.Fault)
+	r.noteFault(m.Fault)
 	return nil
 }
 
@@ -337,15 +336,15 @@ func (r *shellRun) sleep(ctx context.Context, d time.Duration) error {
 func (r *shellRun) simulate(ctx context.Context, limit time.Duration, done func() bool) error {
 	w := r.stepped.simulation.world
 	for end := w.Now().Add(limit); ; {
-		if r.atBoundary != nil && !r.atBoundary() {
-			return errReplayStopped
+		if r.observe != nil && !r.observe() {
+			return errSeenEnough
 		}
 		switch due, ok := w.NextAt(); {
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case w.Err() != nil:
 			return w.Err()
-		case len(r.pending) > 0 && r.pending[0].Command == "" && r.pending[0].At <= w.Trace().Len():
+		case len(r.pending) > 0 && r.pending[0].Kind != CommandMove && r.pending[0].At <= w.Trace().Len():
 			if err := r.applyPending(); err != nil {
 				return err
 			}

@@ -135,7 +135,7 @@ func TestShellReopens(t *testing.T) {
 	}
 
 	// A fault from the player, in the middle of the first sleep, replaces the later commands.
-	branch, err := saved.Branch(t.Context(), scenarios.Move{At: s.Entries()[2].From + 1, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}, nil)
+	branch, err := saved.Branch(t.Context(), scenarios.FaultAt(s.Entries()[2].From+1, scenarios.FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), nil)
 	if err == nil {
 		err = s.Load(t.Context(), branch)
 	}

@@ -20,7 +20,7 @@ func shownCause(t *testing.T, lesson, code string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run, err := scenarios.Record(t.Context(), p, 0, []scenarios.Move{{Complete: true}}, nil)
+	run, err := scenarios.Record(t.Context(), p, 0, []scenarios.Move{scenarios.CompleteAt(0)}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -53,7 +53,7 @@ func (accepts pardon) firstBlamed(clients []string, all []findings.Finding) stri
 }
 
 func runToCompletion(ctx context.Context, p *scenarios.Plan) (*scenarios.Recording, error) {
-	return scenarios.Record(ctx, p, 0, []scenarios.Move{{Complete: true}}, nil)
+	return scenarios.Record(ctx, p, 0, []scenarios.Move{scenarios.CompleteAt(0)}, nil)
 }
 
 // scriptFailure runs p until every client has finished or is stuck. It returns the failure, or nil if there is none.

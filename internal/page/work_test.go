@@ -192,7 +192,7 @@ func linkWith(t testing.TB, lesson, code string) string {
 	rec := uitest.Record(t, lesson)
 	plan, err := rec.Plan.WithScript("theirs.star", code)
 	if err == nil {
-		rec, err = scenarios.Record(t.Context(), plan, rec.Seed, []scenarios.Move{{Complete: true, Lasting: true}}, nil)
+		rec, err = scenarios.Record(t.Context(), plan, rec.Seed, []scenarios.Move{scenarios.AdaptAt(0)}, nil)
 	}
 	if err != nil {
 		t.Fatal(err)

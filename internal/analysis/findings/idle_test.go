@@ -93,7 +93,7 @@ func TestNothingWakesStuckClients(t *testing.T) {
 		for _, kind := range kinds {
 			turn++
 			clients := rec.Plan.Processes
-			move := scenarios.Move{At: rec.Beats[turn%len(rec.Beats)], Fault: &fault.Fault{Kind: kind, Node: clients[turn%len(clients)]}, Lasting: true}
+			move := scenarios.FaultAt(rec.Beats[turn%len(rec.Beats)], scenarios.LastingFaultMove, fault.Fault{Kind: kind, Node: clients[turn%len(clients)]})
 			branch, err := rec.Branch(t.Context(), move, nil)
 			if err != nil { // the fault is impossible at that step
 				continue

@@ -271,7 +271,7 @@ func (s server) testServerFault(t *testing.T) {
 	rec := simulate(t, "queue", `processes: 2
 script: [start: c1, until: c1 holds, start: c2, until: c2 waits, crash: zk, wait: 1s, restart: zk, wait: 3s, release: c1, until: c2 holds]`)
 	expectText(t, s.agree(t, rec), "c1 and c2 acquired the lock", "The real server kept running")
-	rec = lesson(t, "queue", scenarios.Move{At: 40, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}, Drives: true})
+	rec = lesson(t, "queue", scenarios.FaultAt(40, scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}))
 	confirmed := s.agree(t, rec)
 	expectText(t, confirmed, "Lockstep chose the order", "forced the session expiry")
 	if strings.Contains(text(confirmed), "kept running") {

@@ -37,7 +37,7 @@ func TestNeeded(t *testing.T) {
 			t.Errorf("%s: got %v", script, got)
 		}
 	}
-	if !Needed(simulate(t, "lock: queue\nscript: [start: all]").Plan, []scenarios.Move{{Act: "release c1"}}) {
+	if !Needed(simulate(t, "lock: queue\nscript: [start: all]").Plan, []scenarios.Move{scenarios.ActAt(0, "release c1")}) {
 		t.Error("a move needs no order")
 	}
 }

@@ -54,7 +54,7 @@ func usesRedis(p *scenarios.Plan) bool {
 
 // choosesOrder reports whether events happen in another order than the clock gives them, as in a counterexample.
 func choosesOrder(rec *scenarios.Recording) bool {
-	picks := func(m scenarios.Move) bool { return m.Pick != nil && m.Pick.Node != scenarios.NextStep }
+	picks := func(m scenarios.Move) bool { return m.Kind == scenarios.PickMove && m.Pick.Node != scenarios.NextStep }
 	return slices.ContainsFunc(rec.Moves, picks) || slices.ContainsFunc(rec.Plan.Script, reorders)
 }
 

@@ -171,7 +171,7 @@ func (r *Replay) scriptedMove(i int) []scenarios.Move {
 	if len(r.simulated.Moves) > 0 || r.legs[i].Kind != schedule.Inject || slices.ContainsFunc(r.legs[i+1:], intervenes) {
 		return nil
 	}
-	return []scenarios.Move{{Fault: &r.legs[i].Fault, Drives: true}}
+	return []scenarios.Move{scenarios.FaultAt(0, scenarios.DrivingFaultMove, r.legs[i].Fault)}
 }
 
 // settledSteps returns the indexes of the settled steps that end between two events, the nearest to the given event first.

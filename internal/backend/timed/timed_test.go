@@ -53,11 +53,9 @@ func open(t *testing.T, link string, moves ...string) *scenarios.Recording {
 		t.Fatal(err)
 	}
 	for _, text := range moves {
-		m := scenarios.Move{At: rec.FinishMove().At, Drives: true}
+		m := scenarios.ActAt(rec.FinishMove().At, text)
 		if f, err := fault.Read(text); err == nil {
-			m.Fault = &f
-		} else {
-			m.Act = text
+			m = scenarios.FaultAt(m.At, scenarios.DrivingFaultMove, f)
 		}
 		rec = must(rec.Branch(t.Context(), m, nil))
 	}

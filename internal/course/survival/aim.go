@@ -48,7 +48,7 @@ func recordAimed(ctx context.Context, p *scenarios.Plan) (*run, error) {
 	if drop.Kind == fault.DropReply {
 		drop.Operation = t.request.Msg.Op.String()
 	}
-	r, err := record(ctx, &withoutDrop, scenarios.Move{At: rehearsal.stepStart(t.request), Fault: &drop})
+	r, err := record(ctx, &withoutDrop, scenarios.FaultAt(rehearsal.stepStart(t.request), scenarios.FaultMove, drop))
 	if err != nil {
 		return nil, err
 	}

@@ -68,7 +68,7 @@ var errTooLong = errors.New("the run is too long")
 func record(ctx context.Context, p *scenarios.Plan, moves ...scenarios.Move) (*run, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	adapt := scenarios.Move{Complete: true, Lasting: true}
+	adapt := scenarios.AdaptAt(0)
 	rec, err := scenarios.Record(ctx, p, 0, append([]scenarios.Move{adapt}, moves...), func(events int) {
 		if events > maxEvents {
 			stop(errTooLong)

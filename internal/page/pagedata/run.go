@@ -206,7 +206,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	r.Edited = rec.Edited()
 	r.Confirm = ConfirmOfferFor(rec)
 	for _, m := range rec.Moves {
-		if m.Drives || m.Act != "" {
+		if m.Drives() {
 			r.Moves = append(r.Moves, playback.Name(m))
 			r.Branch = cmp.Or(r.Branch, rec.StepOf(m.At-1)+1)
 		}

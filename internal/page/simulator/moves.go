@@ -65,7 +65,7 @@ func (r *run) eventsAt(step int) int {
 
 // preview describes the branch that starts with a move at the given step. The move is an act, or a fault in script syntax.
 func (r *run) preview(ctx context.Context, step int, text string) (any, error) {
-	move := scenarios.Move{At: r.eventsAt(step), Act: text, Drives: true}
+	move := scenarios.ActAt(r.eventsAt(step), text)
 	if !usermove.Is(text) {
 		f, err := fault.Read(text)
 		if err != nil {
@@ -108,7 +108,7 @@ func (r *run) options(ctx context.Context, step int, node string) (any, error) {
 		for _, link := range []bool{false, true} {
 			g := optionGroup{Node: group.Node, Link: link, Key: keyOf[group.Node], Description: group.About}
 			for _, o := range slices.Concat(group.Acts, group.Options) {
-				isOnLink := o.Move.Fault != nil && o.Move.Fault.Kind.OnLink()
+				isOnLink := o.Move.IsFault() && o.Move.Fault.Kind.OnLink()
 				if isOnLink == link {
 					g.Options = append(g.Options, r.newOption(o, linkTo))
 				}
@@ -138,9 +138,9 @@ func (r *run) tabs(groups []optionGroup, keyOf map[string]string) (clients, serv
 }
 
 func (r *run) newOption(o scenarios.MoveOption, linkTo func(scenarios.Move) string) option {
-	if f := o.Move.Fault; f != nil {
-		return option{Text: o.Text, Description: scene.DescribeFault(*f), Key: f.Kind.Spec().Key, Repairs: f.Kind.IsRecovery(),
-			Link: linkTo(playback.Fault(r.Recording, o.Move.At, *f)), Fault: f.String()}
+	if f := o.Move.Fault; o.Move.IsFault() {
+		return option{Text: o.Text, Description: scene.DescribeFault(f), Key: f.Kind.Spec().Key, Repairs: f.Kind.IsRecovery(),
+			Link: linkTo(playback.Fault(r.Recording, o.Move.At, f)), Fault: f.String()}
 	}
 	item := option{Text: o.Text, Description: o.Then, Link: linkTo(o.Move), Fault: o.Move.Act}
 	if a, err := usermove.Parse(o.Move.Act); err == nil { // otherwise it changes the order of events

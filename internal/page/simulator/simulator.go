@@ -231,7 +231,7 @@ func (s *Simulator) rerun(ctx context.Context, rec *scenarios.Recording, plan *s
 	if !plan.Exercise.Blank {
 		return rec.WithPlan(ctx, plan, s.progress)
 	}
-	next, err := scenarios.Record(ctx, plan, rec.Seed, []scenarios.Move{{Complete: true, Lasting: true}}, s.progress)
+	next, err := scenarios.Record(ctx, plan, rec.Seed, []scenarios.Move{scenarios.AdaptAt(0)}, s.progress)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -71,7 +71,7 @@ func TestSavedDrivenRunHasNoEarlyStep(t *testing.T) {
 		t.Fatal(err)
 	}
 	for at := range original.Trace.Len() {
-		move := scenarios.Move{At: original.Boundary(at), Fault: &fault.Fault{Kind: fault.Crash, Node: "c2"}, Drives: true}
+		move := scenarios.FaultAt(original.Boundary(at), scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: "c2"})
 		rec, err := original.Branch(t.Context(), move, nil)
 		if err != nil {
 			continue // c2 has not started yet

@@ -27,8 +27,8 @@ func TestLostCloseInADrivenRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	rec := record(t, herd,
-		scenarios.Move{At: 84, Fault: &fault.Fault{Kind: fault.Close, Node: "c1"}, Drives: true},
-		scenarios.Move{At: 86, Fault: &fault.Fault{Kind: fault.Disconnect, Node: "c1"}, Drives: true})
+		scenarios.FaultAt(84, scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Close, Node: "c1"}),
+		scenarios.FaultAt(86, scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Disconnect, Node: "c1"}))
 	var file bytes.Buffer
 	if err := rec.SaveTrace(&file); err != nil {
 		t.Fatal(err)

@@ -144,13 +144,11 @@ func candidates(rec *scenarios.Recording) (all []moment) {
 			sharers:       countSharers(rec.Trace, cursor.State()),
 			namesTerm:     i == termStep,
 			followsExpiry: firstExpiry >= 0 && summary.Landmarks[firstExpiry].Event < step.N,
-			precedesMove:  slices.ContainsFunc(rec.Moves, func(m scenarios.Move) bool { return isWhatIf(m) && step.N <= m.At }),
+			precedesMove:  slices.ContainsFunc(rec.Moves, func(m scenarios.Move) bool { return m.Drives() && step.N <= m.At }),
 		})
 	}
 	return all
 }
-
-func isWhatIf(m scenarios.Move) bool { return m.Drives || m.Act != "" }
 
 // countSharers returns the largest number of clients that hold the same lock.
 func countSharers(t *trace.Trace, state *trace.State) (most int) {

@@ -41,7 +41,7 @@ func TestQueueDropsZnodeColumnFirst(t *testing.T) {
 func TestLinkFaultLabelIsNotTruncated(t *testing.T) {
 	rec := uitest.Record(t, "herd")
 	at := eventsUntilMark(rec, trace.AcquiredMark)
-	branch, err := rec.Branch(context.Background(), scenarios.Move{At: at, Fault: &fault.Fault{Kind: fault.Cut, Node: "c1"}}, nil)
+	branch, err := rec.Branch(context.Background(), scenarios.FaultAt(at, scenarios.FaultMove, fault.Fault{Kind: fault.Cut, Node: "c1"}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -191,7 +191,7 @@ func TestExplanationReportsTimeUntilExpiry(t *testing.T) {
 func TestExplanationReportsSessionCloseOnce(t *testing.T) {
 	rec := uitest.Record(t, "queue", "n", "2")
 	at := eventsUntilMark(rec, trace.AcquiredMark)
-	branch, err := rec.Branch(context.Background(), scenarios.Move{At: at, Fault: &fault.Fault{Kind: fault.Close, Node: "c1"}}, nil)
+	branch, err := rec.Branch(context.Background(), scenarios.FaultAt(at, scenarios.FaultMove, fault.Fault{Kind: fault.Close, Node: "c1"}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -102,7 +102,7 @@ func TestSequenceDiagramLostReply(t *testing.T) {
 			break
 		}
 	}
-	branch, err := rec.Branch(context.Background(), scenarios.Move{At: at + 1, Fault: &fault.Fault{Kind: fault.DropReply, Node: "c1"}}, nil)
+	branch, err := rec.Branch(context.Background(), scenarios.FaultAt(at+1, scenarios.FaultMove, fault.Fault{Kind: fault.DropReply, Node: "c1"}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestSequenceDiagramFaults(t *testing.T) {
 		{Kind: fault.Expire, Node: "c1"}, {Kind: fault.Close, Node: "c1"},
 		{Kind: fault.Crash, Node: "zk"},
 	} {
-		branch, err := rec.Branch(context.Background(), scenarios.Move{At: at, Fault: &f}, nil)
+		branch, err := rec.Branch(context.Background(), scenarios.FaultAt(at, scenarios.FaultMove, f), nil)
 		if err != nil {
 			t.Fatal(err)
 		}

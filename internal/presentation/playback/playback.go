@@ -18,15 +18,15 @@ import (
 // session, which has none.
 func Fault(rec *scenarios.Recording, at int, f fault.Fault) scenarios.Move {
 	if rec.IsShell() {
-		return scenarios.Move{At: at, Fault: &f, Lasting: true, Settles: true}
+		return scenarios.FaultAt(at, scenarios.SettlingFaultMove, f)
 	}
-	return scenarios.Move{At: at, Fault: &f, Drives: true}
+	return scenarios.FaultAt(at, scenarios.DrivingFaultMove, f)
 }
 
 // Name describes the fault or act of a move in the display language. It returns "" for any other move.
 func Name(m scenarios.Move) string {
-	if m.Fault != nil {
-		return story.FaultName(*m.Fault)
+	if m.IsFault() {
+		return story.FaultName(m.Fault)
 	}
 	if a, err := usermove.Parse(m.Act); err == nil {
 		return a.Name()
@@ -37,7 +37,7 @@ func Name(m scenarios.Move) string {
 // Label is like [Name], but also describes the choice of a message or timer.
 func Label(m scenarios.Move) string {
 	switch {
-	case m.Pick == nil:
+	case m.Kind != scenarios.PickMove:
 		return Name(m)
 	case m.Pick.From != "":
 		return usermove.Messages.T("name.pick", "from", m.Pick.From, "to", m.Pick.Node)
@@ -85,7 +85,7 @@ func AwaitFailover(rec *scenarios.Recording) (scenarios.Move, bool) {
 		return scenarios.Move{}, false
 	}
 	wait := usermove.Act{Kind: usermove.Wait, For: min(rec.Plan.World.Redis.DownAfter+fakeredis.Failover, usermove.MaxWait)}
-	return scenarios.Move{At: rec.Trace.Len(), Act: wait.String(), Drives: true}, true
+	return scenarios.ActAt(rec.Trace.Len(), wait.String()), true
 }
 
 // CountedBefore returns the number of events that earlier steps have shown, if a screen starts at the event numbered from. The

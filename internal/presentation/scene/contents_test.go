@@ -150,7 +150,7 @@ func TestMoveKeepsWhatServersStore(t *testing.T) {
 		layout := scene.NewLayout(rec.Trace)
 		for _, shown := range rec.Steps()[:3] {
 			for _, node := range []string{"c2", "zk1", "zk3"} {
-				move := scenarios.Move{At: shown.N, Fault: &fault.Fault{Kind: fault.Crash, Node: node}, Drives: true}
+				move := scenarios.FaultAt(shown.N, scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: node})
 				branch, err := rec.Branch(t.Context(), move, nil)
 				if err != nil {
 					t.Fatal(err)

@@ -20,7 +20,7 @@ func scenesOf(rec *scenarios.Recording) (all []*scene.Scene) {
 func TestPartitionBlocksMessages(t *testing.T) {
 	for client, label := range map[string]string{"c1": "delete", "c2": "notification"} {
 		rec := uitest.Record(t, "queue")
-		move := scenarios.Move{At: rec.Questions[0].Event, Fault: &fault.Fault{Kind: fault.Cut, Node: client}}
+		move := scenarios.FaultAt(rec.Questions[0].Event, scenarios.FaultMove, fault.Fault{Kind: fault.Cut, Node: client})
 		branch, err := scenarios.Record(t.Context(), rec.Plan, rec.Seed, []scenarios.Move{move}, nil)
 		if err != nil {
 			t.Fatal(err)

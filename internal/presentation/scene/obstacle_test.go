@@ -31,7 +31,7 @@ func TestCaptionNamesWhatBlocksWaiters(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			moves[i] = scenarios.Move{At: rec.Questions[0].Event, Fault: &f, Lasting: true}
+			moves[i] = scenarios.FaultAt(rec.Questions[0].Event, scenarios.LastingFaultMove, f)
 		}
 		branch, err := scenarios.Record(t.Context(), rec.Plan, rec.Seed, moves, nil)
 		if err != nil {

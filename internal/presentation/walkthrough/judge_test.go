@@ -41,7 +41,7 @@ func TestJudge(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run, err := scenarios.Record(t.Context(), p, 0, []scenarios.Move{{Complete: true}}, nil)
+		run, err := scenarios.Record(t.Context(), p, 0, []scenarios.Move{scenarios.CompleteAt(0)}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

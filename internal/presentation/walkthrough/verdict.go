@@ -102,7 +102,7 @@ func (e *End) isExercise() bool { return e.Edited() && e.Plan.Exercise.Ask != ""
 
 // hasInjectedFaults reports whether the user has injected any faults into the run, or made another move that can do harm.
 func (e *End) hasInjectedFaults() bool {
-	return e.Driven() || slices.ContainsFunc(e.Moves, func(m scenarios.Move) bool { return m.Fault != nil })
+	return e.Driven() || slices.ContainsFunc(e.Moves, scenarios.Move.IsFault)
 }
 
 // otherTrials names the properties of all trials but the first, whose bounds a passing grade reports. It returns "" if

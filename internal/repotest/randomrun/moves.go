@@ -33,7 +33,7 @@ func MovesAt(t testing.TB, rec *scenarios.Recording, at int) (acts, faults []sce
 		}
 	}
 	for _, o := range options.Faults() {
-		faults = append(faults, playback.Fault(rec, options.At, *o.Move.Fault))
+		faults = append(faults, playback.Fault(rec, options.At, o.Move.Fault))
 	}
 	return acts, faults
 }

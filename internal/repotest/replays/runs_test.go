@@ -42,7 +42,7 @@ func drivenCases(t *testing.T) []testCase {
 		rec := randomrun.Pick(rng, randomrun.WithThreeServers(t, lesson))
 		for range 2 + rng.IntN(maxChain-1) {
 			move := randomrun.DrawNextMove(t, rng, rec)
-			if move.Fault != nil && !slices.Contains(rec.Plan.Processes, move.Fault.Node) {
+			if move.IsFault() && !slices.Contains(rec.Plan.Processes, move.Fault.Node) {
 				continue // most faults of a server would be refused
 			}
 			var err error

@@ -56,7 +56,7 @@ func checkStuck(t *testing.T, rec *scenarios.Recording, v *realverdict.Compariso
 		return
 	}
 	end := rec.Trace.Len()
-	continued, err := rec.Branch(t.Context(), scenarios.Move{At: end, Act: "wait 2m", Drives: true}, nil)
+	continued, err := rec.Branch(t.Context(), scenarios.ActAt(end, "wait 2m"), nil)
 	if err != nil {
 		t.Fatalf("continuing the run: %v\n%s", err, linkOf(rec))
 	}

@@ -130,15 +130,18 @@ func leastUsedMove(t *testing.T, rng *rand.Rand, moves []scenarios.Move, uses ma
 
 // drivingMoves returns the faults and acts among the options, as moves that end the script.
 func drivingMoves(options *scenarios.MoveOptions) (moves []scenarios.Move) {
-	for _, o := range slices.Concat(options.Faults(), options.Acts) {
-		moves = append(moves, scenarios.Move{At: o.Move.At, Fault: o.Move.Fault, Act: o.Move.Act, Drives: true})
+	for _, o := range options.Faults() {
+		moves = append(moves, scenarios.FaultAt(o.Move.At, scenarios.DrivingFaultMove, o.Move.Fault))
+	}
+	for _, o := range options.Acts {
+		moves = append(moves, o.Move)
 	}
 	return moves
 }
 
 // kindOf identifies the kind of a fault or an act.
 func kindOf(t *testing.T, m scenarios.Move) string {
-	if m.Fault != nil {
+	if m.IsFault() {
 		return fmt.Sprint("fault ", m.Fault.Kind)
 	}
 	return fmt.Sprint("act ", must(usermove.Parse(m.Act))(t).Kind)

@@ -186,7 +186,7 @@ func (r drivenRun) checkEnding() error {
 
 // checkStaysBlocked lets ten more minutes pass.
 func (r drivenRun) checkStaysBlocked(clients []string) error {
-	later, err := r.Branch(r.ctx, scenarios.Move{At: r.Trace.Len(), Act: "wait 10m"}, nil)
+	later, err := r.Branch(r.ctx, scenarios.ActAt(r.Trace.Len(), "wait 10m"), nil)
 	if err != nil {
 		return err
 	}

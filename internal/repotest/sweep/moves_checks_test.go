@@ -111,7 +111,7 @@ func (r drivenRun) checkScriptEnded() error {
 	}
 	c := r.Trace.Cursor()
 	for n := r.move.At; n < r.Trace.Len(); n++ {
-		if isMove := n == r.move.At && r.move.Fault != nil; isMove != (c.At(n).Kind == trace.Fault) {
+		if isMove := n == r.move.At && r.move.IsFault(); isMove != (c.At(n).Kind == trace.Fault) {
 			return fmt.Errorf("event %d is of kind %v", n, c.At(n).Kind)
 		}
 	}

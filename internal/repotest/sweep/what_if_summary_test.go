@@ -36,7 +36,7 @@ func (w whatIf) record(t *testing.T) *scenarios.Recording {
 		if err != nil {
 			t.Fatal(err)
 		}
-		branch(scenarios.Move{At: at, Fault: &f, Drives: true})
+		branch(scenarios.FaultAt(at, scenarios.DrivingFaultMove, f))
 		at = rec.Steps()[rec.StepOf(at)].N
 	}
 	if w.finishes {

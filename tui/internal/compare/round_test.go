@@ -42,7 +42,7 @@ func TestBranchTitles(t *testing.T) {
 		move scenarios.Move
 		want string
 	}{
-		{scenarios.Move{At: 30, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}, "╭ crash c1  "},
+		{scenarios.FaultAt(30, scenarios.FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), "╭ crash c1  "},
 		{o.Picks[0].Move, " first  "},
 	} {
 		branch, err := rec.Branch(t.Context(), c.move, nil)

@@ -81,7 +81,7 @@ func (t *branchTree) branchAtMove(rec *scenarios.Recording, from int) *branch {
 	b.inheritExplanations(parent)
 	at := b.lastMove().At
 	b.quiz.Inherit(parent.quiz, at) // do not repeat questions from before the fork
-	if b.lastMove().Pick == nil {
+	if b.lastMove().Kind != scenarios.PickMove {
 		b.seekStep(b.rec.StepOf(at))
 	} else { // show only the chosen message or timer
 		b.seek(scenarios.Step{From: at, N: at + 1})
@@ -111,7 +111,7 @@ func (t *branchTree) reordersEvents(i int) bool {
 		return false
 	}
 	last := b.lastMove()
-	return last.Fault == nil && last.Act == ""
+	return !last.IsFault() && last.Kind != scenarios.ActMove
 }
 
 // scriptedBranch returns the index of the branch that the user has left by a move or by changing the set-up, or -1 if the

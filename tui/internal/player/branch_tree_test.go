@@ -25,7 +25,7 @@ func atFirstHolder(t *testing.T) *driver {
 // crashHolder enters the branch in which c1 crashes.
 func (d *driver) crashHolder() *driver {
 	d.t.Helper()
-	d.run(d.m.enterBranch(scenarios.Move{At: d.m.currentBranch().eventCount(), Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}))
+	d.run(d.m.enterBranch(scenarios.FaultAt(d.m.currentBranch().eventCount(), scenarios.FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"})))
 	return d.expect("crash c1")
 }
 
@@ -76,14 +76,14 @@ func markNames(marks []trace.LandmarkKind) []string {
 func TestNestedBranches(t *testing.T) {
 	d := atFirstHolder(t).crashHolder()
 	d.press("right")
-	d.run(d.m.enterBranch(scenarios.Move{At: d.m.currentBranch().eventCount(), Fault: &fault.Fault{Kind: fault.Pause, Node: "c2"}}))
+	d.run(d.m.enterBranch(scenarios.FaultAt(d.m.currentBranch().eventCount(), scenarios.FaultMove, fault.Fault{Kind: fault.Pause, Node: "c2"})))
 	d.press("b").expect("main", "╰─ crash c1", "  ╰─ pause c2")
 }
 
 func TestBranchHasOwnQuiz(t *testing.T) {
 	d := openLesson(t, "queue", Options{}, "n", "3")
 	d.press("n") // the question about the release is asked only if the holder releases
-	d.run(d.m.enterBranch(scenarios.Move{At: d.m.currentBranch().eventCount(), Pick: &scenarios.Pick{Node: scenarios.NextStep}}))
+	d.run(d.m.enterBranch(scenarios.PickAt(d.m.currentBranch().eventCount(), scenarios.Pick{Node: scenarios.NextStep})))
 	for range 60 {
 		if d.m.overlay != nil || d.m.currentBranch().atEnd() {
 			break
@@ -178,7 +178,7 @@ func TestLinkRestoresBranch(t *testing.T) {
 
 func TestCanceledJobAddsNoBranch(t *testing.T) {
 	d := atFirstHolder(t)
-	cmd := d.m.enterBranch(scenarios.Move{At: d.m.currentBranch().eventCount(), Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}})
+	cmd := d.m.enterBranch(scenarios.FaultAt(d.m.currentBranch().eventCount(), scenarios.FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}))
 	if !d.m.Busy() {
 		t.Error("not busy while a branch is recorded")
 	}

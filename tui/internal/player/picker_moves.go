@@ -37,7 +37,7 @@ func (src moveSource) branchPicker(o *scenarios.MoveOptions) *picker {
 	p.reorder = listEvents{o}
 	for _, g := range o.Groups {
 		for _, option := range g.Options {
-			f := *option.Move.Fault
+			f := option.Move.Fault
 			p.add(src, g.Node, g.About, src.branchingEntry(faultEntry(f), playback.Fault(rec, o.At, f)))
 		}
 		for _, e := range src.actEntries(g.Acts) {
@@ -83,7 +83,7 @@ func (src moveSource) nextTab(p *picker, o *scenarios.MoveOptions) pickerTab {
 
 // isUsersMove reports whether the user has made a move after the first n events of the run.
 func (b *branch) isUsersMove(n int) bool {
-	return slices.ContainsFunc(b.rec.Moves, func(move scenarios.Move) bool { return move.At == n && move.Drives })
+	return slices.ContainsFunc(b.rec.Moves, func(move scenarios.Move) bool { return move.At == n && move.Drives() })
 }
 
 // offerScriptedFault makes the entry of the fault that the run injects next continue the run, instead of starting a branch. It
@@ -97,7 +97,7 @@ func (src moveSource) offerScriptedFault(p *picker, f fault.Fault) pickerEntry {
 	rec, at := src.branch.rec, src.branch.eventCount()
 	e := p.selected()
 	e.request = inOrder{dismiss{}, playerAction(keys.Next)}
-	e.preview = func(ctx context.Context) (string, error) { return rec.Preview(ctx, scenarios.Move{At: at}) }
+	e.preview = func(context.Context) (string, error) { return rec.PreviewScripted(at) }
 	move := *e
 	move.column = movesColumn
 	move.shortName = "" // only the full name says which node it affects
@@ -111,7 +111,7 @@ func (src moveSource) nextEntries(o *scenarios.MoveOptions) []pickerEntry {
 		return entries
 	}
 	for _, option := range o.Faults() {
-		if f := *option.Move.Fault; f.Kind.IsRecovery() {
+		if f := option.Move.Fault; f.Kind.IsRecovery() {
 			e := src.branchingEntry(faultEntry(f), playback.Fault(rec, o.At, f))
 			e.shortName = "" // only the full name says which node recovers
 			entries = appendEntry(entries, e)

@@ -37,7 +37,7 @@ func TestSummaryWithoutPremise(t *testing.T) {
 func TestSummaryOfBarrierAfterFault(t *testing.T) {
 	d := openRecording(t, uitest.RecordEdition(t, "barrier", 1), Options{NoQuiz: true})
 	at := d.m.currentBranch().rec.Questions[0].Event
-	d.run(d.m.enterBranch(scenarios.Move{At: at, Fault: &fault.Fault{Kind: fault.Crash, Node: "c1"}}))
+	d.run(d.m.enterBranch(scenarios.FaultAt(at, scenarios.FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"})))
 	d.run(d.m.Finish())
 	d.expect("c1 crashed.", "c2, c3 and c4 finished.").expectAbsent("acquired the lock", "Acquisitions")
 }
