@@ -78,7 +78,7 @@ func (b *binder) namesUnknownTick(src exprSource) bool {
 }
 
 // Tick returns the tickTime of the run's ZooKeeper servers. It returns 0 for existing servers that have not stated theirs.
-func (r *Recording) Tick() time.Duration { return r.Plan.knownTick() }
+func (r *FinishedRun) Tick() time.Duration { return r.Plan.knownTick() }
 
 func (p *Plan) knownTick() time.Duration {
 	switch {

@@ -94,7 +94,7 @@ func (c *recorder) simulate(ctx context.Context) (*Recording, error) {
 
 	r.Result = stepped.Result()
 	r.Result.diverged = len(c.moves) > 0
-	if r.Result.ending.Overholds, err = c.plan.overholds(ctx, c.seed, holds.lapses, c.progress); err != nil {
+	if r.Result.supplement.Overholds, err = c.plan.overholds(ctx, c.seed, holds.lapses, c.progress); err != nil {
 		return nil, err
 	}
 	r.Questions = stepped.runner.questions(r.Result)

@@ -5,14 +5,6 @@ import (
 	"slices"
 )
 
-// Origin returns the run that r derives from, before any moves or edits to the lock.
-func (r *Recording) Origin() *Recording {
-	for r.Parent != nil {
-		r = r.Parent
-	}
-	return r
-}
-
 // Branch returns the run that results from applying m to r. The move takes effect at event r.Boundary(m.At), which
 // becomes the At of the new run's last move. Moves of r at or after that point are dropped.
 //

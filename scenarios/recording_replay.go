@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"sync"
 
-	"lockstep/internal/record/testrun"
 	"lockstep/trace"
 )
 
@@ -29,15 +28,6 @@ var errRealRun = errors.New("a run on real servers is read-only")
 
 // errCapturedRun is returned on an attempt to change a recording of real clients.
 var errCapturedRun = errors.New("a recording of real clients is read-only")
-
-// Real reports whether the run involved real servers or real clients rather than the simulator.
-func (r *Recording) Real() bool { return r.Result.Backend != simBackendName }
-
-// Captured reports whether the recording has neither a script nor a recipe. It is of real clients (see [FromCapture]), or of a Go test.
-func (r *Recording) Captured() bool { return r.Result.Backend == captureBackendName || r.IsGoTest() }
-
-// IsGoTest reports whether a test of package locktest has saved the run.
-func (r *Recording) IsGoTest() bool { return r.Result.Backend == testrun.Backend }
 
 // CheckEditable returns an error if the run is known to be read-only or has no lock code. For a run that was loaded
 // from a file, a nil result is provisional until a replay has reproduced the trace.

@@ -7,7 +7,7 @@ import "slices"
 // its job once the script has ended.
 
 // Edited reports whether the user has replaced the scenario's lock code.
-func (r *Recording) Edited() bool {
+func (r *FinishedRun) Edited() bool {
 	return !r.Plan.forChecker && (r.Plan.Scenario.editedLock != "" || slices.ContainsFunc(r.Moves, Move.isEditMarker))
 }
 

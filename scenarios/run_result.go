@@ -66,6 +66,9 @@ type Result struct {
 	resultValues   []string        // and for its result
 }
 
+// Real reports whether the run involved real servers or real clients rather than the simulator.
+func (r *Result) Real() bool { return r.Backend != simBackendName }
+
 // setObservation fills in Saw from the card's template and the results in env, if the card's premise holds. It never
 // does in a driven run.
 func (r *Result) setObservation(c Card, env map[string]any, isDriven bool) {

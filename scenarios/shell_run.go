@@ -29,7 +29,7 @@ func shellPlan(clients int) *Plan {
 }
 
 // IsShell reports whether the run consists of typed commands; see [Shell].
-func (r *Recording) IsShell() bool { return r.Plan.Scenario.isShell }
+func (r *FinishedRun) IsShell() bool { return r.Plan.Scenario.isShell }
 
 // A shellRun applies moves to a backend whose clients run zkCli.
 type shellRun struct {

@@ -11,7 +11,10 @@ import (
 func choiceOfService(variants []variant) *overview.Overview {
 	var runs []*scenarios.Recording
 	for _, v := range variants {
-		runs = append(runs, v.Recording)
+		if !v.Trace.Kept() {
+			return nil
+		}
+		runs = append(runs, scenarios.NewRecording(v.Plan, v.Result, v.Trace))
 	}
 	if !overview.Advises(runs) {
 		return nil

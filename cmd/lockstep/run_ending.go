@@ -13,41 +13,41 @@ import (
 const maxPrintedLink = 300
 
 // endingOf returns the ending of a run that was played out, or nil. On real servers, the verdict takes its place.
-func endingOf(rec *scenarios.Recording) *findings.Ending {
-	if rec.Result.Verdict != nil {
+func endingOf(run *scenarios.FinishedRun) *findings.Ending {
+	if run.Result.Verdict != nil {
 		return nil
 	}
-	return rec.Findings().Ending
+	return run.Findings().Ending
 }
 
 // endingLines states the ending of a run that was played out, and then the problems that it leaves out.
-func endingLines(rec *scenarios.Recording) (lines []string, hasProblem bool) {
-	report, paint := rec.Findings(), newPainter()
-	ending := recap.Ending(rec.Trace, report.Ending)
+func endingLines(run *scenarios.FinishedRun) (lines []string, hasProblem bool) {
+	report, paint := run.Findings(), newPainter()
+	ending := recap.Ending(run.Trace, report.Ending)
 	if report.Ending.IsBad() {
 		ending = paint.bad(ending)
 	}
-	problems := lossLines(rec.Result)
+	problems := lossLines(run.Result)
 	for _, f := range report.BesideEnding() {
-		problems = append(problems, paint.bad(recap.Finding(rec.Trace, f)))
+		problems = append(problems, paint.bad(recap.Finding(run.Trace, f)))
 	}
-	lines = slices.Concat([]string{ending}, endingErrorLines(rec), problems)
+	lines = slices.Concat([]string{ending}, endingErrorLines(run), problems)
 	if report.Ending.IsBad() || len(problems) > 0 {
 		return lines, true
 	}
-	if warning, advice := leakWarning(rec); warning != "" {
+	if warning, advice := leakWarning(run); warning != "" {
 		return append(lines, warning, advice), true
 	}
 	return lines, false
 }
 
 // endingErrorLines quotes the first few distinct errors of the clients that the ending names as failed.
-func endingErrorLines(rec *scenarios.Recording) (lines []string) {
+func endingErrorLines(run *scenarios.FinishedRun) (lines []string) {
 	isQuoted := map[string]bool{}
-	for _, f := range rec.Findings().Ending.Errors {
+	for _, f := range run.Findings().Ending.Errors {
 		if f.Text != "" && !isQuoted[f.Text] && len(lines) < maxErrors {
 			isQuoted[f.Text] = true
-			lines = append(lines, quoteError(rec.Trace, f))
+			lines = append(lines, quoteError(run.Trace, f))
 		}
 	}
 	return lines

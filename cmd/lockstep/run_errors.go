@@ -16,9 +16,9 @@ import (
 const maxErrors = 3
 
 // errorLines quotes the most serious errors with which jobs ended, and names the other clients that stopped with one.
-func errorLines(rec *scenarios.Recording) (lines []string) {
-	t := rec.Trace
-	errs := slices.DeleteFunc(rec.Findings().All(findings.Error), func(f findings.Finding) bool { return f.InBackground })
+func errorLines(run *scenarios.FinishedRun) (lines []string) {
+	t := run.Trace
+	errs := slices.DeleteFunc(run.Findings().All(findings.Error), func(f findings.Finding) bool { return f.InBackground })
 	var quoted []findings.Finding
 	var facts []fact.Fact
 	if len(errs) > 0 && t.Kept() {

@@ -37,7 +37,7 @@ func simulateForSummary(ctx context.Context, run planRunner, p *scenarios.Plan, 
 		}
 	}
 	result, b, err := run(ctx, p, false)
-	if err != nil || !isWorthRepeating(&scenarios.Recording{Plan: p, Result: result, Trace: b.Trace()}, format) {
+	if err != nil || !isWorthRepeating(&scenarios.FinishedRun{Plan: p, Result: result, Trace: b.Trace()}, format) {
 		return result, b, err
 	}
 	b.Close()
@@ -64,10 +64,10 @@ func simulateIfShort(ctx context.Context, run planRunner, p *scenarios.Plan) (_ 
 }
 
 // isWorthRepeating reports whether to simulate a run again, to get the events that judge or explain its result.
-func isWorthRepeating(rec *scenarios.Recording, format string) bool {
-	if rec.Trace.Kept() || rec.Trace.Len() > maxShortEvents {
+func isWorthRepeating(run *scenarios.FinishedRun, format string) bool {
+	if run.Trace.Kept() || run.Trace.Len() > maxShortEvents {
 		return false
 	}
-	needsExplanation := !hasLesson(rec.Plan, rec.Result) || fact.HasFault(rec.Trace)
-	return rec.Findings().NeedsEvents || format == "text" && needsExplanation
+	needsExplanation := !hasLesson(run.Plan, run.Result) || fact.HasFault(run.Trace)
+	return run.Findings().NeedsEvents || format == "text" && needsExplanation
 }

@@ -21,20 +21,20 @@ func hasLesson(p *scenarios.Plan, r *scenarios.Result) bool {
 
 // explanationLines returns what led to the result of a run, and what became of the servers and the account. It omits
 // what the lines of the result already say.
-func explanationLines(rec *scenarios.Recording, result []string) []string {
-	p, r, t := rec.Plan, rec.Result, rec.Trace
+func explanationLines(run *scenarios.FinishedRun, result []string) []string {
+	p, r, t := run.Plan, run.Result, run.Trace
 	var lines []string
 	switch {
-	case endingOf(rec) != nil:
-		lines = slices.Concat(recap.Background(t, rec.Findings()), successorLines(rec))
+	case endingOf(run) != nil:
+		lines = slices.Concat(recap.Background(t, run.Findings()), successorLines(run))
 	case t.Kept() && !hasLesson(p, r):
-		lines = slices.Concat(recap.Recount(t, rec.Findings()), successorLines(rec))
+		lines = slices.Concat(recap.Recount(t, run.Findings()), successorLines(run))
 	default:
-		lines = slices.Concat(crashLines(p, r), successorLines(rec), rejectionLines(r))
+		lines = slices.Concat(crashLines(p, r), successorLines(run), rejectionLines(r))
 	}
 	if r.Verdict != nil { // it has taken the place of the result, but lacks the amounts and causes
 		lines = append(lines, lossLines(r)...)
-		if cause := recap.OverlapCause(rec.Findings()); cause != "" {
+		if cause := recap.OverlapCause(run.Findings()); cause != "" {
 			lines = append(lines, cause)
 		}
 	}
@@ -87,9 +87,9 @@ func formatMilliseconds(ms int64) string { return story.Duration(time.Duration(m
 
 // successorLines names the server that last became ZooKeeper's leader or Redis's master after a fault. The verdict of a timed replay
 // has done that.
-func successorLines(rec *scenarios.Recording) []string {
-	successions := fact.Successions(rec.Trace)
-	if len(successions) == 0 || rec.Result.Verdict.IsTimed() {
+func successorLines(run *scenarios.FinishedRun) []string {
+	successions := fact.Successions(run.Trace)
+	if len(successions) == 0 || run.Result.Verdict.IsTimed() {
 		return nil
 	}
 	last := successions[len(successions)-1]
@@ -97,7 +97,7 @@ func successorLines(rec *scenarios.Recording) []string {
 	if last.Kind == fact.Promoted {
 		key = "master"
 	}
-	return []string{runText.N(key, len(successions), "server", rec.Trace.Name(last.Who[0]))}
+	return []string{runText.N(key, len(successions), "server", run.Trace.Name(last.Who[0]))}
 }
 
 // accountLines describes an account that has lost nothing. A loss is part of the result.

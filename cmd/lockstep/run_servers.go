@@ -9,16 +9,16 @@ import (
 
 // serversLines says which real servers performed a run, because nothing else in a summary tells it from a simulated one. It
 // returns nil for a simulated run. A real run must be the target's latest, unless it comes from a trace file.
-func serversLines(ctx context.Context, target *backend.Target, rec *scenarios.Recording) []string {
+func serversLines(ctx context.Context, target *backend.Target, run *scenarios.FinishedRun) []string {
 	switch {
-	case !rec.Real(), rec.Captured(): // the title of a capture says what it is
+	case !run.Real(), run.Captured(): // the title of a capture says what it is
 		return nil
 	case target != nil && target.Real():
-		return []string{serversSentence(target.ServersOf(ctx, rec))}
-	case rec.Result.Verdict != nil: // which names the server
+		return []string{serversSentence(target.ServersOf(ctx, run))}
+	case run.Result.Verdict != nil: // which names the server
 		return nil
 	}
-	return []string{runText.T("servers.saved", "service", backend.ServiceName(rec.Plan))}
+	return []string{runText.T("servers.saved", "service", backend.ServiceName(run.Plan))}
 }
 
 func serversSentence(s backend.Servers) string {

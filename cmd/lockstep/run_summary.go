@@ -26,39 +26,42 @@ var runText = i18n.Area("run")
 // servers.
 type summary struct {
 	out         io.Writer
-	target      *backend.Target // may be nil
-	followsText bool            // the next paragraph needs an empty line before it
-	quiet       bool            // stop before the lesson's conclusion
-	detail      bool            // list passing expectations and sources
-	answers     bool            // list the quiz questions with their answers
+	target      *backend.Target      // may be nil
+	recording   *scenarios.Recording // the run with its steps, or nil; only such a run can be played out
+	followsText bool                 // the next paragraph needs an empty line before it
+	quiet       bool                 // stop before the lesson's conclusion
+	detail      bool                 // list passing expectations and sources
+	answers     bool                 // list the quiz questions with their answers
 }
 
 // print prints the summary of one run.
-func (s *summary) print(ctx context.Context, rec *scenarios.Recording) {
-	s.printResult(ctx, rec)
-	s.paragraph(serversLines(ctx, s.target, rec)...)
+func (s *summary) print(ctx context.Context, run *scenarios.FinishedRun) {
+	s.printResult(ctx, run)
+	s.paragraph(serversLines(ctx, s.target, run)...)
 }
 
 // printResult prints all paragraphs that do not depend on where a run took place.
-func (s *summary) printResult(ctx context.Context, rec *scenarios.Recording) {
-	p, r := rec.Plan, rec.Result
+func (s *summary) printResult(ctx context.Context, run *scenarios.FinishedRun) {
+	p, r := run.Plan, run.Result
 	var result []string
 	if r.Verdict != nil {
-		lines := verdictLines(r.Verdict, recap.Verdict(rec.Trace, r.Verdict))
+		lines := verdictLines(r.Verdict, recap.Verdict(run.Trace, r.Verdict))
 		s.paragraph(lines[:1]...)
 		s.indented(lines[1:]...)
 	} else {
-		result, _ = resultLines(rec)
+		result, _ = resultLines(run)
 		s.paragraph(result...)
 	}
 	if r.Verdict.EndsAtDifference() { // the run is incomplete, so its counts would mislead
-		s.printParts(ctx, rec)
+		s.printParts(ctx, run)
 		return
 	}
-	s.indented(explanationLines(rec, result)...)
+	s.indented(explanationLines(run, result)...)
 	s.indented(slices.Concat(countLines(r), s.expectationLines(p, r), passedLines(s.unlisted(r)))...)
-	s.printExtras(ctx, rec)
-	s.paragraph(unfinishedLines(rec)...)
+	s.printExtras(ctx, run)
+	if s.recording != nil {
+		s.paragraph(unfinishedLines(s.recording)...)
+	}
 	if !s.quiet && hasWorkingLock(r) {
 		s.printConclusion(ctx, p, r)
 	}
@@ -92,27 +95,27 @@ func indentAll(lines []string) (indented []string) {
 }
 
 // printExtras prints the paragraphs that only some runs have: quiz answers, the table of parts, and advice on the recipe.
-func (s *summary) printExtras(ctx context.Context, rec *scenarios.Recording) {
+func (s *summary) printExtras(ctx context.Context, run *scenarios.FinishedRun) {
 	if s.answers {
-		s.indented(answerLines(rec.Result)...)
+		s.indented(answerLines(run.Result)...)
 	}
-	s.printParts(ctx, rec)
-	if course.IsLesson(rec.Plan.Scenario) {
+	s.printParts(ctx, run)
+	if course.IsLesson(run.Plan.Scenario) {
 		return
 	}
-	if hint := check.Hint(rec.Plan, rec.Trace); hint != "" {
+	if hint := check.Hint(run.Plan, run.Trace); hint != "" {
 		s.paragraph(hint)
 	}
 }
 
 // printParts prints the table of a script that has parts. Beside a run on the real clock, it shows a simulated one.
-func (s *summary) printParts(ctx context.Context, rec *scenarios.Recording) {
-	p, r := rec.Plan, rec.Result
+func (s *summary) printParts(ctx context.Context, run *scenarios.FinishedRun) {
+	p, r := run.Plan, run.Result
 	if r.Parts == nil {
 		return
 	}
-	columns := []parttable.Column{parttable.ColumnOf(rec)}
-	if rec.Real() && r.Verdict == nil {
+	columns := []parttable.Column{parttable.ColumnOf(run)}
+	if run.Real() && r.Verdict == nil {
 		if simulated, err := scenarios.RunInSimulator(ctx, p, r.Seed); err != nil {
 			s.indented(runText.T("warning", "warning", i18n.WithLabel(parttable.SimulatorHeading(), i18n.ErrorText(err))))
 		} else {

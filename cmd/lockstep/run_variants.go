@@ -19,7 +19,7 @@ import (
 
 // A variant is one of several runs that differ in one parameter.
 type variant struct {
-	*scenarios.Recording
+	*scenarios.FinishedRun
 	isSubstitute bool     // it was simulated, although the others ran on real servers
 	servers      []string // see serversLines; a later run may replace those servers
 }
@@ -50,19 +50,19 @@ func runVariants(cmd *cobra.Command, c *runFlags, output *runOutput, plans []*sc
 			}
 			fmt.Fprintf(out, "%s\n\n", i18n.Display.T("beside.run", "setting", besideSetting(p)))
 		}
-		output.collect = func(rec *scenarios.Recording) {
-			variants = append(variants, variant{rec, isSubstitute, serversLines(cmd.Context(), flags.target, rec)})
+		output.collect = func(run *scenarios.FinishedRun) {
+			variants = append(variants, variant{run, isSubstitute, serversLines(cmd.Context(), flags.target, run)})
 		}
 		r, err := runOne(cmd, &flags, output, p)
 		if len(variants) <= i { // the run could not be completed or printed
 			if len(variants) > 0 {
-				output.newSummary(out).printVariants(cmd.Context(), variants)
+				output.newSummary(out, nil).printVariants(cmd.Context(), variants)
 			}
 			return err
 		}
 		failure = cmp.Or(resultError(r), failure)
 	}
-	output.newSummary(out).printVariants(cmd.Context(), variants)
+	output.newSummary(out, nil).printVariants(cmd.Context(), variants)
 	return failure
 }
 
@@ -128,7 +128,7 @@ func (s *summary) printFigures(variants []variant) {
 func variantResults(variants []variant) []string {
 	var problems, others []string
 	for _, v := range variants {
-		result, hasProblem := resultLines(v.Recording)
+		result, hasProblem := resultLines(v.FinishedRun)
 		line := runText.T("variant", "setting", besideSetting(v.Plan), "result", i18n.JoinSentences(result...))
 		if hasProblem {
 			problems = append(problems, line)
@@ -148,14 +148,14 @@ func (s *summary) printVariantDetails(ctx context.Context, v variant) {
 		details.indented(i18n.Display.T("beside.simulated"))
 	}
 	if s.detail || !course.IsLesson(v.Plan.Scenario) { // a lesson's table and definition explain its runs
-		result, _ := resultLines(v.Recording)
-		details.indented(explanationLines(v.Recording, result)...)
+		result, _ := resultLines(v.FinishedRun)
+		details.indented(explanationLines(v.FinishedRun, result)...)
 	}
 	if s.detail {
 		details.indented(countLines(v.Result)...)
 	}
 	details.indented(s.expectationLines(v.Plan, v.Result)...)
-	details.printExtras(ctx, v.Recording)
+	details.printExtras(ctx, v.FinishedRun)
 	if text.Len() > 0 {
 		s.paragraph(i18n.Display.T("beside.run", "setting", besideSetting(v.Plan)))
 		text.WriteTo(s.out)

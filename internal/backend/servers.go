@@ -20,20 +20,20 @@ type Servers struct {
 }
 
 // ServersOf describes the servers of rec, which must be the target's latest run. They may have stopped since.
-func (t *Target) ServersOf(ctx context.Context, rec *scenarios.Recording) Servers {
+func (t *Target) ServersOf(ctx context.Context, run *scenarios.FinishedRun) Servers {
 	var s Servers
-	if verdict := rec.Result.Verdict; verdict != nil {
+	if verdict := run.Result.Verdict; verdict != nil {
 		s.Name = verdict.Server
 	} else {
-		s.Name = t.serverName(ctx, rec.Plan)
+		s.Name = t.serverName(ctx, run.Plan)
 	}
 	switch {
 	case t.Existing():
 		s.Address = strings.Join(t.addrs, ",") + strings.TrimSuffix(t.chroot, "/")
-	case UsesEnsemble(rec.Plan):
+	case UsesEnsemble(run.Plan):
 		s.Started = t.shape.servers
 	default:
-		setup := rec.Plan.Setup(rec.Seed, false)
+		setup := run.Plan.Setup(run.Result.Seed, false)
 		s.Started = setup.Servers
 		s.Sentinels = setup.Redis.Sentinels
 	}

@@ -286,7 +286,7 @@ func TestRunWithoutEvents(t *testing.T) {
 		if err != nil { // the recipe has a runtime error
 			continue
 		}
-		report := (&scenarios.Recording{Plan: whole.Plan, Result: result, Trace: world.Trace()}).Findings()
+		report := (&scenarios.FinishedRun{Plan: whole.Plan, Result: result, Trace: world.Trace()}).Findings()
 		notJudged += len(report.All(findings.NotJudged))
 		for _, line := range brief(&findings.Report{Findings: report.Violations()}) {
 			if !slices.Contains(test.want, line) {

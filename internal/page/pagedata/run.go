@@ -191,7 +191,7 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Link = ""
 	}
 	if rec.Result.Parts != nil {
-		r.Parts = parttable.NewTable(parttable.ColumnOf(rec)).Advise(plan, "lockstep")
+		r.Parts = parttable.NewTable(parttable.ColumnOf(&rec.FinishedRun)).Advise(plan, "lockstep")
 	}
 	if plan.Scenario.Lesson() == course.Finale && plan.OtherLock() == "" {
 		var err error

@@ -21,10 +21,15 @@ import (
 
 var messages = i18n.Area("caveat")
 
-// OfRecording returns the caveats of [Of], and those that only the run's events show.
+// OfRecording returns the caveats of [OfRun], after those about a lock that has replaced the scenario's.
 func OfRecording(ctx context.Context, rec *scenarios.Recording) []string {
-	all := slices.Concat(describeOtherLock(rec), realTimeout(rec), Of(ctx, rec.Plan, rec.Result))
-	all = append(all, describeLostClose(rec), describeQueuedRequest(rec), describeUnobservedDisks(rec))
+	return append(describeOtherLock(rec), OfRun(ctx, &rec.FinishedRun)...)
+}
+
+// OfRun returns the caveats of [Of], and those that only the run's events show.
+func OfRun(ctx context.Context, run *scenarios.FinishedRun) []string {
+	all := append(realTimeout(run), Of(ctx, run.Plan, run.Result)...)
+	all = append(all, describeLostClose(run), describeQueuedRequest(run), describeUnobservedDisks(run))
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 
@@ -41,11 +46,11 @@ func Notice(ctx context.Context, rec *scenarios.Recording) string {
 
 // describeLostClose says where the simulated client library departs from real ones. It returns "" if it does not, and for a run on
 // real servers, which either uses a real library or has a verdict that says so.
-func describeLostClose(rec *scenarios.Recording) string {
-	if rec.Real() || !hasSessions(rec.Plan) {
+func describeLostClose(run *scenarios.FinishedRun) string {
+	if run.Real() || !hasSessions(run.Plan) {
 		return ""
 	}
-	point := history.FindLostClose(rec.Trace, rec.Trace.Len())
+	point := history.FindLostClose(run.Trace, run.Trace.Len())
 	if point == nil {
 		return ""
 	}
@@ -58,7 +63,7 @@ func hasSessions(p *scenarios.Plan) bool { return p.Recipe != nil && service.Of(
 // Of returns the caveats about a run of p that its result shows, in the display language.
 // Some need further runs, which ctx cancels.
 func Of(ctx context.Context, p *scenarios.Plan, r *scenarios.Result) (all []string) {
-	isReal := (&scenarios.Recording{Result: r}).Real() // such servers may have other limits than the plan's
+	isReal := r.Real() // such servers may have other limits than the plan's
 	if !isReal {
 		all = simulatedTimeout(p)
 	}

@@ -6,13 +6,13 @@ import (
 )
 
 // HasSimulatedEnsemble reports whether one real server has answered for the several servers that a run's pictures show.
-func HasSimulatedEnsemble(rec *scenarios.Recording) bool {
-	return rec.Result.Verdict != nil && rec.Result.Verdict.SimulatedServers > 0
+func HasSimulatedEnsemble(r *scenarios.Result) bool {
+	return r.Verdict != nil && r.Verdict.SimulatedServers > 0
 }
 
 // SimulatedEnsemble says that the servers in the pictures of such a run were not observed. It returns "" for any other run.
 func SimulatedEnsemble(rec *scenarios.Recording) string {
-	if !HasSimulatedEnsemble(rec) {
+	if !HasSimulatedEnsemble(rec.Result) {
 		return ""
 	}
 	return messages.T("ensemble", "servers", rec.Result.Verdict.SimulatedServers)
@@ -23,9 +23,9 @@ func EnsembleLabel() string { return messages.T("ensemble.label") }
 
 // describeUnobservedDisks qualifies a lesson's explanation of why real ZooKeeper servers survive a fault. It returns "" for any
 // other run, and for one that has a verdict in place of the lesson's text.
-func describeUnobservedDisks(rec *scenarios.Recording) string {
-	isRealLesson := rec.Real() && course.IsLesson(rec.Plan.Scenario) && rec.Result.Verdict == nil
-	if !isRealLesson || !hasSessions(rec.Plan) || !rec.Plan.BreaksServers() {
+func describeUnobservedDisks(run *scenarios.FinishedRun) string {
+	isRealLesson := run.Real() && course.IsLesson(run.Plan.Scenario) && run.Result.Verdict == nil
+	if !isRealLesson || !hasSessions(run.Plan) || !run.Plan.BreaksServers() {
 		return ""
 	}
 	return messages.T("disks")

@@ -71,7 +71,7 @@ func TestNoLessonLosesAClose(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := describeLostClose(record(t, s)); got != "" {
+		if got := describeLostClose(&record(t, s).FinishedRun); got != "" {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

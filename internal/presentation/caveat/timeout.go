@@ -41,20 +41,20 @@ func simulatedTimeout(p *scenarios.Plan) []string {
 
 // realTimeout is like simulatedTimeout for a run on real servers. They may have other settings than the plan's, so it takes
 // the timeout from the trace and names no tick. If only those settings cause the difference, the backend has reported it.
-func realTimeout(rec *scenarios.Recording) []string {
-	planned, differs := plannedTimeout(rec.Plan)
-	if !differs || !rec.Real() || rec.Captured() {
+func realTimeout(run *scenarios.FinishedRun) []string {
+	planned, differs := plannedTimeout(run.Plan)
+	if !differs || !run.Real() || run.Captured() {
 		return nil
 	}
-	switch granted := longestTimeout(rec.Trace); {
-	case granted == 0, granted == rec.Plan.World.Timeout:
+	switch granted := longestTimeout(run.Trace); {
+	case granted == 0, granted == run.Plan.World.Timeout:
 		return nil
-	case rec.Result.Verdict != nil && granted != planned: // a server that follows a run may be asked for another timeout
+	case run.Result.Verdict != nil && granted != planned: // a server that follows a run may be asked for another timeout
 		return nil
-	case granted > rec.Plan.World.Timeout:
-		return describeTimeout(rec.Plan, "timeout.min.real", granted)
+	case granted > run.Plan.World.Timeout:
+		return describeTimeout(run.Plan, "timeout.min.real", granted)
 	default:
-		return describeTimeout(rec.Plan, "timeout.max.real", granted)
+		return describeTimeout(run.Plan, "timeout.max.real", granted)
 	}
 }
 

@@ -59,7 +59,7 @@ func (m *Moment) beforeStep() *Moment {
 func (m *Moment) N() int { return m.Cursor.N() }
 
 // Trace returns the trace of the run.
-func (m *Moment) Trace() *trace.Trace { return m.Rec.Trace }
+func (m *Moment) Trace() *trace.Trace { return m.Cursor.Trace() }
 
 // State returns the state of [Moment.View]. It is valid until the cursor moves.
 func (m *Moment) State() *trace.State { return m.View().State() }

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/look"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -113,7 +112,7 @@ func (m *Moment) messageLabel(msg *trace.Msg) textForms {
 // MessageLabeler returns a function that labels the messages of t as the sequence diagram does. It gives the longest
 // label that fits in w cells, or else the shortest one that is not an abbreviation.
 func MessageLabeler(t *trace.Trace) func(msg *trace.Msg, w int) string {
-	m := &Moment{Rec: &scenarios.Recording{Trace: t}, Cursor: t.Cursor(), Look: &look.Look{Signs: look.Unicode}, Narrator: story.Of(t)}
+	m := &Moment{Cursor: t.Cursor(), Look: &look.Look{Signs: look.Unicode}, Narrator: story.Of(t)}
 	labels := map[trace.Msg][]string{}
 	return func(msg *trace.Msg, w int) string {
 		if labels[*msg] == nil {

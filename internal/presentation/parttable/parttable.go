@@ -131,18 +131,18 @@ func SimulatorHeading() string { return messages.T("simulator") }
 func RealHeading(n int) string { return messages.N("real", n) }
 
 // ColumnOf returns the column of a run.
-func ColumnOf(rec *scenarios.Recording) Column {
-	if !rec.Real() {
-		return Column{Heading: SimulatorHeading(), Parts: rec.Result.Parts}
+func ColumnOf(run *scenarios.FinishedRun) Column {
+	if !run.Real() {
+		return Column{Heading: SimulatorHeading(), Parts: run.Result.Parts}
 	}
-	if caveat.HasSimulatedEnsemble(rec) {
-		return Column{Heading: RealHeading(1), Parts: rec.Result.Parts}
+	if caveat.HasSimulatedEnsemble(run.Result) {
+		return Column{Heading: RealHeading(1), Parts: run.Result.Parts}
 	}
 	servers := 0
-	for _, n := range rec.Trace.Nodes {
+	for _, n := range run.Trace.Nodes {
 		if n.Role == trace.Server {
 			servers++
 		}
 	}
-	return Column{Heading: RealHeading(servers), Parts: rec.Result.Parts}
+	return Column{Heading: RealHeading(servers), Parts: run.Result.Parts}
 }

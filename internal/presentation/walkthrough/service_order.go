@@ -17,9 +17,9 @@ var text = i18n.Area("serviceorder")
 //
 // It returns "" for a run without jitter, because equal delays make even an unfair lock serve in order of arrival. It also
 // does so unless the run follows the script of a built-in lesson. In other runs, a client may not request the lock as it starts.
-func ServiceOrder(rec *scenarios.Recording) string {
-	plan, t := rec.Plan, rec.Trace
-	followsLesson := course.IsLesson(plan.Scenario) && plan.Card.Describes(rec.Result)
+func ServiceOrder(run *scenarios.FinishedRun) string {
+	plan, t := run.Plan, run.Trace
+	followsLesson := course.IsLesson(plan.Scenario) && plan.Card.Describes(run.Result)
 	summary := t.Summary()
 	served := summary.Acquired
 	if plan.World.Jitter == 0 || !followsLesson || len(served) < 2 {

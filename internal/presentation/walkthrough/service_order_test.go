@@ -32,7 +32,7 @@ func TestSentence(t *testing.T) {
 		{"herd", "5", "1ms", "Order of service: c1, c5, c4, c2 and c3. c5 overtook c2, which had requested the lock earlier."},
 		{"queue", "12", "1ms", "Order of service: c1, c2, c3, c4, c5, c6, c7, c8 and 4 more. In this run, no client overtook another."},
 	} {
-		if got := ServiceOrder(record(t, c.lesson, 1, map[string]string{"n": c.n, "jitter": c.jitter})); got != c.want {
+		if got := ServiceOrder(&record(t, c.lesson, 1, map[string]string{"n": c.n, "jitter": c.jitter}).FinishedRun); got != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}
@@ -60,7 +60,7 @@ func checkJitter(t *testing.T, lesson string, values map[string]string) {
 			if !rec.Result.OK() || !isSameAnswer || rec.Result.Saw != steady.Saw {
 				t.Errorf("%s %v, seed %d: %+v", lesson, values, seed, rec.Result)
 			}
-			if order := ServiceOrder(rec); lesson == "queue" && !strings.Contains(order, "no client overtook") {
+			if order := ServiceOrder(&rec.FinishedRun); lesson == "queue" && !strings.Contains(order, "no client overtook") {
 				t.Errorf("queue %v, seed %d: %s", values, seed, order)
 			}
 		}

@@ -90,7 +90,7 @@ func (e *End) Summary(short bool) (all []pane.Part) {
 	for _, text := range observations {
 		all = append(all, pane.Part{Role: look.Fresh, Text: e.asSentence(i18n.Text(text))})
 	}
-	add(ServiceOrder(e.Recording))
+	add(ServiceOrder(&e.FinishedRun))
 	if e.tryErr != nil {
 		add(caveat.FailedSuggestion(e.Plan.Card.Try, e.tryErr))
 	}

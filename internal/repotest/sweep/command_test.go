@@ -103,7 +103,7 @@ func ownPrintedText(rec *scenarios.Recording) []string {
 	check := "lockstep check " + cmp.Or(parttable.CheckArgument(p), "--help")
 	lines := []string{msg.N("passed", countPassed(r)), msg.T("unchecked", "command", check), checker.Hint(p, rec.Trace),
 		msg.T("leak.check", "command", check), msg.N("unmet", countListed(p, r)), p.Card.Result(r), p.Card.Outcome(r),
-		walkthrough.ServiceOrder(rec)}
+		walkthrough.ServiceOrder(&rec.FinishedRun)}
 	if parttable.Summary(r.Parts) == parttable.Held { // checkPartsTable checks each part
 		lines = append(lines, msg.N("survived", len(r.Parts)))
 	}

@@ -38,7 +38,7 @@ func checkStatements(t *testing.T, cases []statementCase) {
 					t.Fatalf("step %d does not offer %q", test.step, test.change)
 				}
 				x = faults[i]
-				x.fault.Move.Fault, x.fault.Text = &want, test.change
+				x.fault.Move.Fault, x.fault.Text = want, test.change
 				rec, preview = x.run(t)
 			}
 			if text := reviewText(x, show(rec, preview)); !strings.Contains(text, test.want) || strings.Contains(text, test.wrong) {

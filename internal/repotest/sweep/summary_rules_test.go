@@ -19,7 +19,7 @@ import (
 func ownText(rec *scenarios.Recording) []string {
 	msg, card, r := i18n.Area("summary"), rec.Plan.Card, rec.Result
 	lines := []string{msg.T("end.definition", "text", card.Means), msg.T("end.hint", "text", card.Hint), card.Outcome(r),
-		msg.T("end.other"), walkthrough.ServiceOrder(rec)}
+		msg.T("end.other"), walkthrough.ServiceOrder(&rec.FinishedRun)}
 	if rec.Stopped != nil {
 		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
 	}

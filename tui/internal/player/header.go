@@ -134,9 +134,9 @@ func (h headerLine) backendLabel(short bool) string {
 	switch {
 	case rec.Captured(): // the title already identifies a captured run
 		return ""
-	case caveat.HasSimulatedEnsemble(rec) && short:
+	case caveat.HasSimulatedEnsemble(rec.Result) && short:
 		key, role = "header.real.mixed", look.Voice
-	case caveat.HasSimulatedEnsemble(rec):
+	case caveat.HasSimulatedEnsemble(rec.Result):
 		return h.look.Paint(look.Voice, h.look.Transliterate(caveat.EnsembleLabel())) + "  "
 	case rec.Real() && n > 1:
 		key, role = "header.real.many", look.Voice

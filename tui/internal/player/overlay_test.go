@@ -198,7 +198,7 @@ func TestPickerAlone(t *testing.T) {
 	h := newBareHost(t)
 	expectRequests(t, pressOn(h.picker(t), h, "esc"), dismiss{})
 	move := lastRequest[makeMove](t, pressOn(h.picker(t), h, "2", "c")).move
-	if f := move.Fault; f == nil || story.FaultName(*f) != "crash c2" {
+	if !move.IsFault() || story.FaultName(move.Fault) != "crash c2" {
 		t.Errorf("got the move %+v, want a crash of c2", move)
 	}
 	target := &topology.Target{Node: 1}

@@ -58,7 +58,7 @@ func (s summaryText) partParagraphs(short bool) (all []paragraph) {
 	add := func(role look.Role, text string) {
 		all = append(all, paragraph{Role: role, Text: s.look.Transliterate(text)})
 	}
-	table := parttable.NewTable(parttable.ColumnOf(rec)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
+	table := parttable.NewTable(parttable.ColumnOf(&rec.FinishedRun)).Advise(rec.Plan, cmdline.Current().Runnable("lockstep"))
 	for _, row := range table.Rows {
 		cell := row.Cells[0]
 		add(parttable.StatusRole(cell.Status), parttable.StatusSign(s.look, cell.Status)+" "+i18n.WithLabel(row.Title, cell.Text))

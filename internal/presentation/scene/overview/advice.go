@@ -12,9 +12,6 @@ func Advises(recordings []*scenarios.Recording) bool {
 	}
 	var runs []*run
 	for i, rec := range recordings {
-		if !rec.Trace.Kept() {
-			return false
-		}
 		runs = append(runs, newRun(i, rec))
 	}
 	return isChoiceOfService(runs)

@@ -15,7 +15,7 @@ import (
 )
 
 // Findings returns the judgment of the run, which the caller must not modify. It is intended for Lockstep's own use.
-func (r *Recording) Findings() *findings.Report {
+func (r *FinishedRun) Findings() *findings.Report {
 	if r.judged.report == nil || r.judged.events != r.Trace.Len() {
 		r.judged = judgment{r.Trace.Len(), findings.Of(r.runToJudge())}
 	}
@@ -28,7 +28,7 @@ type judgment struct {
 	report *findings.Report
 }
 
-func (r *Recording) runToJudge() findings.Run {
+func (r *FinishedRun) runToJudge() findings.Run {
 	run := r.Plan.withActs(r.Moves).runToJudge(r.Trace, r.supplement())
 	run.Progress = r.keepsDeadline()
 	run.PlayOut = r.playOut()
@@ -37,14 +37,14 @@ func (r *Recording) runToJudge() findings.Run {
 
 // keepsDeadline reports whether the promise of progress applies. It is about the end of the script, which any move changes
 // except one that only lets the clients finish their jobs.
-func (r *Recording) keepsDeadline() bool {
+func (r *FinishedRun) keepsDeadline() bool {
 	changesEnd := func(m Move) bool { return m != CompleteAt(0) }
 	hasOtherEnd := slices.ContainsFunc(r.Moves, changesEnd) || r.Result.Verdict.EndsAtDifference() || r.isTimed()
 	return r.Plan.Promises.Progress && !hasOtherEnd
 }
 
 // supplement completes what the runner has noted about the end of the run.
-func (r *Recording) supplement() findings.Supplement {
+func (r *FinishedRun) supplement() findings.Supplement {
 	supplement := r.Result.supplement
 	if recipeError, ok := errors.AsType[*mistake.Error](r.Stopped); ok && r.Plan.isRecipeFile(recipeError.File) {
 		supplement.RecipeError = recipeError.Message()
