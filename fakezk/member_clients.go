@@ -52,8 +52,8 @@ func (m *Member) finishRevalidation(p sim.Handle, session int64, open bool) {
 	case !m.core.SessionActive(session): // this member has not applied the session's creation yet
 		p.Hangup(pending.client, pending.conn)
 	default:
-		reply, verdict := m.core.Connect(now(p), &pending.req)
-		if verdict.Kick {
+		reply, result := m.core.Connect(now(p), &pending.req)
+		if result.Kick {
 			m.closeOldConn(p, session, pending.client)
 		}
 		m.sendConnectReply(p, pending, reply)

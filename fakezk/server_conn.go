@@ -19,11 +19,11 @@ type serverSession struct {
 // handleConnect opens a new session or resumes an existing one. A reply with session ID 0 means that the session cannot
 // be resumed.
 func (s *Server) handleConnect(p sim.Handle, from trace.Node, m *connectMsg) {
-	reply, verdict := s.core.Connect(now(p), &m.req)
-	if verdict.Kick {
+	reply, result := s.core.Connect(now(p), &m.req)
+	if result.Kick {
 		s.closeOldConn(p, m.req.Session, from)
 	}
-	if verdict.Outcome == zkcore.Refused {
+	if result.Status == zkcore.Refused {
 		p.Hangup(from, m.conn)
 		return
 	}

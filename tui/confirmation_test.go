@@ -122,7 +122,7 @@ var origins = []origin{
 	}, nil},
 }
 
-func checkSortedByName(t *testing.T) *check.Outcome {
+func checkSortedByName(t *testing.T) *check.LockVerdict {
 	out, err := check.Exercise(t.Context(), lessonPlan(t, "sorted-by-name"), check.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -48,7 +48,7 @@ func Frames(rec *scenarios.Recording, l *look.Look, w, h int) iter.Seq2[int, str
 //
 // After a plain check, rec is the finding's run, and file is "". After an exercise has been graded, rec is the exercise's
 // run, and file names the answer, which the user can then edit.
-func ShowCheck(ctx context.Context, rec *scenarios.Recording, file string, out *check.Outcome, opts Options) *App {
+func ShowCheck(ctx context.Context, rec *scenarios.Recording, file string, out *check.LockVerdict, opts Options) *App {
 	a := Show(ctx, rec, 0, opts)
 	a.top().Update(boardview.Open{Outcome: out, File: file})
 	return a

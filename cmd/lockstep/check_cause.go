@@ -13,7 +13,7 @@ import (
 	"lockstep/internal/text/termtext"
 )
 
-func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
+func printCounterexample(w io.Writer, f *check.Counterexample, lastLines []cause.ExecutedLine) {
 	printSteps(w, checkText.T("counterexample"), f)
 	if f.Diagnosis() != nil || f.Explanation() != "" || lastLines != nil {
 		fmt.Fprintln(w)
@@ -22,7 +22,7 @@ func printCounterexample(w io.Writer, f *check.Finding, lastLines []cause.Execut
 }
 
 // printCause prints the diagnosis of a counterexample or, if it has none, how it ends and the clients' last lines.
-func printCause(w io.Writer, f *check.Finding, lastLines []cause.ExecutedLine) {
+func printCause(w io.Writer, f *check.Counterexample, lastLines []cause.ExecutedLine) {
 	diagnosis := f.Diagnosis()
 	if diagnosis == nil && f.IsOwnCause() {
 		finding, remarks, _ := strings.Cut(f.Explanation(), "\n")

@@ -17,7 +17,7 @@ import (
 const courseAnswers = "../../internal/check/testdata/exercises/"
 
 // courseGrade returns the course's grade of a file named LESSON.GRADE-NAME.star.
-func courseGrade(t *testing.T, file string) *check.Outcome {
+func courseGrade(t *testing.T, file string) *check.LockVerdict {
 	t.Helper()
 	code, err := os.ReadFile(file)
 	if err != nil {
@@ -56,7 +56,7 @@ func (r *surveyReport) fails(name string) bool {
 }
 
 // sharesFinding reports whether the report has the finding that makes an answer wrong, or the note that stands for it.
-func (r *surveyReport) sharesFinding(grade *check.Outcome) bool {
+func (r *surveyReport) sharesFinding(grade *check.LockVerdict) bool {
 	switch {
 	case r.mentions(grade.Mistake.String()):
 		return true
@@ -72,7 +72,7 @@ func (r *surveyReport) sharesFinding(grade *check.Outcome) bool {
 
 // blamesSameLine reports whether the default check blames the line that a finding of the course does. One mistake can show
 // in several ways.
-func blamesSameLine(t *testing.T, file string, f *check.Finding) bool {
+func blamesSameLine(t *testing.T, file string, f *check.Counterexample) bool {
 	d := f.Diagnosis()
 	return d != nil && strings.Contains(string(runCheck(t, file)), fmt.Sprintf("%s:%d ", filepath.Base(file), d.Source.Line))
 }

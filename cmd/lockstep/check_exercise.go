@@ -50,8 +50,8 @@ type grade struct {
 	stageNote   string // see [board.Run.StageNote]
 	preparation string // names the items of the course that the failed stage needs, in the display language
 	status      check.Status
-	finding     *check.Finding
-	outcome     *check.Outcome
+	finding     *check.Counterexample
+	outcome     *check.LockVerdict
 }
 
 // gradeFlags lists the flags of the check command that apply to --exercise. The exercise determines the rest.
@@ -166,7 +166,7 @@ func (c *checkCommand) gradeAll(cmd *cobra.Command, files []string) (status erro
 }
 
 func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits check.Options) (g grade) {
-	var out *check.Outcome
+	var out *check.LockVerdict
 	defer func() {
 		g.Stages = exercise.Stages(task, out)
 		g.preparation = exercise.Preparation(task, g.Stages)
@@ -212,7 +212,7 @@ func gradeFile(ctx context.Context, task *scenarios.Plan, file string, limits ch
 }
 
 // attach adds the run of a finding to the grade, and returns its board.
-func (g *grade) attach(f *check.Finding) *board.Run {
+func (g *grade) attach(f *check.Counterexample) *board.Run {
 	b := f.Board()
 	g.finding, g.Log = f, b.Log
 	g.Counterexample, _ = f.Run.Link(0) // a run that is too long for a link is still wrong

@@ -14,8 +14,8 @@ import (
 // stepPastLimit returns the next step for checks that a limit has left open, with its reason. It prefers fewer clients, for which
 // every one of these searches has finished. The flags select the checks again. It returns no command if no limit is to blame, since
 // the same check would stay open.
-func (c *checkCommand) stepPastLimit(cmd *cobra.Command, flags string, open ...*check.Outcome) (advice, command string) {
-	limited := slices.DeleteFunc(slices.Clone(open), func(out *check.Outcome) bool { return out.ReachedLimit() == "" })
+func (c *checkCommand) stepPastLimit(cmd *cobra.Command, flags string, open ...*check.LockVerdict) (advice, command string) {
+	limited := slices.DeleteFunc(slices.Clone(open), func(out *check.LockVerdict) bool { return out.ReachedLimit() == "" })
 	if len(limited) == 0 {
 		return "", ""
 	}
@@ -34,7 +34,7 @@ func (c *checkCommand) stepPastLimit(cmd *cobra.Command, flags string, open ...*
 
 // finishedClients returns the largest number of clients for which all searches have finished. It returns 0 unless --clients can
 // select that number, and one of those clients has to wait.
-func finishedClients(p *scenarios.Plan, outcomes []*check.Outcome) int {
+func finishedClients(p *scenarios.Plan, outcomes []*check.LockVerdict) int {
 	clients := len(p.Processes) - 1
 	for _, out := range outcomes {
 		clients = min(clients, out.Certain)

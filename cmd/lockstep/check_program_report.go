@@ -16,9 +16,9 @@ import (
 )
 
 // reportProgram prints the outcome of "check -- COMMAND".
-func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.Outcome, command []string) error {
+func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.CheckResult, command []string) error {
 	w := cmd.OutOrStdout()
-	rerun := func(f *program.Finding) string { return rerunCommand(cmd, f, command) }
+	rerun := func(f *program.ConfirmedViolation) string { return rerunCommand(cmd, f, command) }
 	if c.format != "text" {
 		return printJSON(w, out.Report(rerun, course.ChapterNumber))
 	}
@@ -61,7 +61,7 @@ func printScoreCard(w io.Writer, cases []program.Case) {
 	fmt.Fprintln(w)
 }
 
-func printProgramFinding(w io.Writer, f *program.Finding, rerun string, hasTrace bool) {
+func printProgramFinding(w io.Writer, f *program.ConfirmedViolation, rerun string, hasTrace bool) {
 	printHanging(w, "", 2, f.Explanation()...)
 	for _, line := range f.Output() {
 		fmt.Fprintln(w, "  > "+line)
@@ -87,7 +87,7 @@ func printCommand(w io.Writer, purpose, command string) {
 	fmt.Fprintln(w, "    "+command)
 }
 
-func printWhereToLearn(w io.Writer, f *program.Finding) {
+func printWhereToLearn(w io.Writer, f *program.ConfirmedViolation) {
 	if f.Example() != "" {
 		printCommand(w, programText.T("next.lesson"), invocation()+" "+f.Example())
 	}
@@ -107,7 +107,7 @@ var (
 )
 
 // rerunCommand returns the command line that replays a finding.
-func rerunCommand(cmd *cobra.Command, f *program.Finding, command []string) string {
+func rerunCommand(cmd *cobra.Command, f *program.ConfirmedViolation, command []string) string {
 	return programCheckCommand(cmd, []string{"--schedule", f.Schedule.String()}, replayFlags, command)
 }
 
@@ -140,7 +140,7 @@ func programCheckCommand(cmd *cobra.Command, flags, kept, command []string) stri
 const positionColumn = 60
 
 // printProgramSteps is like [printSteps], but shows the user's file and line beside each request.
-func printProgramSteps(w io.Writer, f *program.Finding) {
+func printProgramSteps(w io.Writer, f *program.ConfirmedViolation) {
 	fmt.Fprintf(w, "\n%s\n", checkText.T("counterexample"))
 	paint, width := newPainter(), story.NodeColumnWidth(f.Steps)
 	for line := range story.Counterexample(f.Steps) {

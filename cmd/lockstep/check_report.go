@@ -27,7 +27,7 @@ const (
 
 // report prints the verdict of a check. If there is a counterexample, it prints, saves or opens it, as the flags
 // specify.
-func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
+func (c *checkCommand) report(cmd *cobra.Command, out *check.LockVerdict) error {
 	w, f, text := cmd.OutOrStdout(), out.Found(), c.format == "text"
 	report := check.NewReport(out, c.retries)
 	if text {
@@ -56,7 +56,7 @@ func (c *checkCommand) report(cmd *cobra.Command, out *check.Outcome) error {
 }
 
 // openFinding opens the run of an outcome's finding in the player, if the flags ask for that.
-func (c *checkCommand) openFinding(cmd *cobra.Command, out *check.Outcome) error {
+func (c *checkCommand) openFinding(cmd *cobra.Command, out *check.LockVerdict) error {
 	if !c.tui {
 		return nil
 	}
@@ -73,7 +73,7 @@ func (c *checkCommand) offerAllFaults(w io.Writer, cmd *cobra.Command) {
 }
 
 // printSequel follows a verdict with the run of its warning, and with the commands that check more.
-func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.Outcome) {
+func (c *checkCommand) printSequel(w io.Writer, cmd *cobra.Command, out *check.LockVerdict) {
 	hasOffer := out.Budget[check.Expiry] > 0 && out.Status() != check.Inconclusive && c.canOfferNewSession(out.Plan)
 	if hasOffer {
 		c.offerNewSession(w, cmd, out.Plan)
@@ -165,7 +165,7 @@ func printHanging(w io.Writer, label string, indent int, paragraphs ...string) {
 	}
 }
 
-func (c *checkCommand) printVerdict(w io.Writer, out *check.Outcome) {
+func (c *checkCommand) printVerdict(w io.Writer, out *check.LockVerdict) {
 	paragraphs := strings.Split(out.Verdict(out.Plan), "\n")
 	printHeadline(w, out.Status(), paragraphs[0])
 	printHanging(w, "", 0, paragraphs[1:]...)
@@ -185,7 +185,7 @@ func printDetails(w io.Writer, details []check.Detail) {
 	}
 }
 
-func printSteps(w io.Writer, heading string, f *check.Finding) {
+func printSteps(w io.Writer, heading string, f *check.Counterexample) {
 	fmt.Fprintf(w, "\n%s\n", heading)
 	paint, width := newPainter(), story.NodeColumnWidth(f.Run.Trace)
 	for line := range story.Counterexample(f.Run.Trace) {

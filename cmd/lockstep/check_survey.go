@@ -29,7 +29,7 @@ type survey struct {
 // A caseResult is one row of a survey's table.
 type caseResult struct {
 	name    string
-	outcome *check.Outcome
+	outcome *check.LockVerdict
 	clients int    // the most that the case has used, apart from the small uses of the lock
 	retries int    // of a failed job
 	flags   string // select this case alone, or "" if no flags do
@@ -37,9 +37,9 @@ type caseResult struct {
 	isHasty bool   // it had only the small limit on states; see [survey.isDecided]
 
 	// These are set only for an extra case.
-	briefBounds string         // replaces bounds in the table, or is ""
-	description string         // of its failure or stall
-	stall       *check.Finding // see [check.ExtraCase]
+	briefBounds string                // replaces bounds in the table, or is ""
+	description string                // of its failure or stall
+	stall       *check.Counterexample // see [check.ExtraCase]
 }
 
 func (r *caseResult) status() check.Status { return r.outcome.Status() }
@@ -113,7 +113,7 @@ func (s *survey) isDecided() bool {
 // keepsGrowing reports whether the lock's state has grown without bound in the case without faults.
 func (s *survey) keepsGrowing() bool { return len(s.rows) > 0 && s.rows[0].outcome.Growth() != "" }
 
-func outcomesOf(rows []*caseResult) (all []*check.Outcome) {
+func outcomesOf(rows []*caseResult) (all []*check.LockVerdict) {
 	for _, row := range rows {
 		all = append(all, row.outcome)
 	}
@@ -225,7 +225,7 @@ func (s *survey) searchCase(ctx context.Context, sc check.Case, p *scenarios.Pla
 	if retried.status() == check.Inconclusive && plain.status() == check.Inconclusive {
 		plain.outcome.Certain = min(plain.outcome.Certain, retried.outcome.Certain) // the case needs both searches
 	}
-	if plain.status() == check.WorstStatus([]*check.Outcome{plain.outcome, retried.outcome}) {
+	if plain.status() == check.WorstStatus([]*check.LockVerdict{plain.outcome, retried.outcome}) {
 		return plain, nil
 	}
 	return retried, nil
@@ -272,7 +272,7 @@ func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan,
 }
 
 func (s *survey) runExtraCases(ctx context.Context, w io.Writer) error {
-	surveyed := map[string]*check.Outcome{}
+	surveyed := map[string]*check.LockVerdict{}
 	for _, row := range s.rows {
 		surveyed[row.name] = row.outcome
 	}
@@ -292,7 +292,7 @@ func (s *survey) runExtraCases(ctx context.Context, w io.Writer) error {
 }
 
 // runExtraCase returns nil if the failures so far leave the case nothing to try.
-func (s *survey) runExtraCase(ctx context.Context, name string, surveyed map[string]*check.Outcome) (*caseResult, error) {
+func (s *survey) runExtraCase(ctx context.Context, name string, surveyed map[string]*check.LockVerdict) (*caseResult, error) {
 	if s.stopsEarly() {
 		return nil, nil
 	}

@@ -70,7 +70,7 @@ func (s *survey) printExtraRow(w io.Writer, row *caseResult) {
 }
 
 // rowSummary is like [check.Result.Summary], but shorter where that would not fit in a row.
-func rowSummary(out *check.Outcome) string {
+func rowSummary(out *check.LockVerdict) string {
 	if out.Status() == check.FencingNeeded {
 		return surveyText.T("overlap")
 	}

@@ -6,24 +6,24 @@ import (
 	"lockstep/internal/zookeeper/wire"
 )
 
-// Outcome is the result of a connect request.
-type Outcome uint8
+// ConnectStatus is the result of a connect request.
+type ConnectStatus uint8
 
 const (
-	Opened  Outcome = iota // a new session was created
-	Renewed                // an existing session moved to this connection
-	Unknown                // unknown or closing session, or wrong password: send the zero reply, then close
-	Refused                // the client has seen a later zxid than this server: close without a reply
+	Opened  ConnectStatus = iota // a new session was created
+	Renewed                      // an existing session moved to this connection
+	Unknown                      // unknown or closing session, or wrong password: send the zero reply, then close
+	Refused                      // the client has seen a later zxid than this server: close without a reply
 )
 
-var outcomeNames = [...]string{"opened", "renewed", "unknown", "refused"}
+var connectStatusNames = [...]string{"opened", "renewed", "unknown", "refused"}
 
-// String returns the outcome's name in lower case.
-func (o Outcome) String() string { return outcomeNames[o] }
+// String returns the name of the status in lower case.
+func (s ConnectStatus) String() string { return connectStatusNames[s] }
 
-// A Verdict describes how a connect request was handled.
-type Verdict struct {
-	Outcome Outcome
+// A ConnectResult describes how a connect request was handled.
+type ConnectResult struct {
+	Status ConnectStatus
 	// Kick reports that the requested session has an older connection, which the caller must close. That connection's
 	// watches and identities have already been removed. The caller must not call [Core.Disconnect] for it, because that
 	// would affect the new connection.
@@ -31,39 +31,39 @@ type Verdict struct {
 }
 
 // Connect opens a session or moves an existing one to a new connection (ZooKeeperServer.processConnectRequest).
-func (c *Core) Connect(now int64, r *wire.ConnectRequest) (wire.ConnectReply, Verdict) {
+func (c *Core) Connect(now int64, r *wire.ConnectRequest) (wire.ConnectReply, ConnectResult) {
 	reply := wire.ConnectReply{NoReadOnly: r.NoReadOnly}
 	if r.LastZxid > c.lastApplied {
-		return reply, Verdict{Outcome: Refused}
+		return reply, ConnectResult{Status: Refused}
 	}
 	timeout := c.Negotiate(r.Timeout)
 	if r.Session == 0 {
 		c.prepareOpen(&c.txn, now, timeout)
 		c.open(&c.txn, now)
 		reply.Timeout, reply.Session, reply.Password = timeout, c.txn.Session, c.password(c.txn.Session)
-		return reply, Verdict{Outcome: Opened}
+		return reply, ConnectResult{Status: Opened}
 	}
 
-	verdict := Verdict{Outcome: Unknown}
+	result := ConnectResult{Status: Unknown}
 	pos := c.sessions.find(r.Session)
 	if pos == none {
-		return reply, verdict
+		return reply, result
 	}
 	// As on a real server, the old connection is dropped before the password is checked, so even a request with the
 	// wrong password disconnects it.
-	verdict.Kick = c.sessions.all[pos].connected
+	result.Kick = c.sessions.all[pos].connected
 	c.disconnect(pos)
 	s := &c.sessions.all[pos]
 	if s.closing || r.Password != c.password(r.Session) {
-		return reply, verdict
+		return reply, result
 	}
 	s.connected = true
 	s.ids = localIdentity
 	s.timeout = timeout
 	c.touch(now, pos)
 	reply.Timeout, reply.Session, reply.Password = timeout, r.Session, r.Password
-	verdict.Outcome = Renewed
-	return reply, verdict
+	result.Status = Renewed
+	return reply, result
 }
 
 // Negotiate clamps a requested session timeout, in milliseconds, to [Options.TimeoutRange].

@@ -67,9 +67,9 @@ func TestGoldenExchanges(t *testing.T) {
 			if err != nil {
 				t.Fatal(name, err)
 			}
-			got, verdict := c.Connect(now, r)
-			if verdict != (Verdict{Outcome: Opened}) {
-				t.Errorf("%s: %v", name, verdict)
+			got, result := c.Connect(now, r)
+			if result != (ConnectResult{Status: Opened}) {
+				t.Errorf("%s: %v", name, result)
 			}
 			real[x.Conn], fake[x.Conn] = want.Session, got.Session
 			want.Session, want.Password = got.Session, got.Password

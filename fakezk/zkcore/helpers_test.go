@@ -47,7 +47,7 @@ func newTestbed(t *testing.T, o Options, sessions ...string) *testbed {
 func (b *testbed) open(name string, timeout int32) wire.ConnectReply {
 	b.t.Helper()
 	reply, v := b.core.Connect(b.now, &wire.ConnectRequest{Timeout: timeout})
-	if v != (Verdict{Outcome: Opened}) {
+	if v != (ConnectResult{Status: Opened}) {
 		b.t.Fatalf("opening %s: %+v", name, v)
 	}
 	b.sessions[name] = reply
@@ -55,7 +55,7 @@ func (b *testbed) open(name string, timeout int32) wire.ConnectReply {
 }
 
 // reconnect moves a session to a new connection.
-func (b *testbed) reconnect(name string) Verdict {
+func (b *testbed) reconnect(name string) ConnectResult {
 	_, v := b.core.Connect(b.now, &wire.ConnectRequest{Timeout: 30000, Session: b.id(name), Password: b.sessions[name].Password})
 	return v
 }

@@ -52,41 +52,41 @@ func TestConnect(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		do   func(b *testbed) *wire.ConnectRequest
-		want Verdict
+		want ConnectResult
 		left bool // whether A's session still exists afterwards
 	}{
 		{"right password, live connection", func(b *testbed) *wire.ConnectRequest {
 			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
-		}, Verdict{Renewed, true}, true},
+		}, ConnectResult{Renewed, true}, true},
 		{"right password, no connection", func(b *testbed) *wire.ConnectRequest {
 			b.core.Disconnect(b.id("A"))
 			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
-		}, Verdict{Renewed, false}, true},
+		}, ConnectResult{Renewed, false}, true},
 		{"wrong password, live connection", func(b *testbed) *wire.ConnectRequest {
 			return &wire.ConnectRequest{Session: b.id("A"), Password: wrong}
-		}, Verdict{Unknown, true}, true},
+		}, ConnectResult{Unknown, true}, true},
 		{"wrong password, no connection", func(b *testbed) *wire.ConnectRequest {
 			b.core.Disconnect(b.id("A"))
 			return &wire.ConnectRequest{Session: b.id("A"), Password: wrong}
-		}, Verdict{Unknown, false}, true},
-		{"unknown", func(b *testbed) *wire.ConnectRequest { return &wire.ConnectRequest{Session: 77} }, Verdict{Unknown, false}, true},
+		}, ConnectResult{Unknown, false}, true},
+		{"unknown", func(b *testbed) *wire.ConnectRequest { return &wire.ConnectRequest{Session: 77} }, ConnectResult{Unknown, false}, true},
 		{"closed", func(b *testbed) *wire.ConnectRequest {
 			b.must("A", &wire.CloseRequest{})
 			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
-		}, Verdict{Unknown, false}, false},
+		}, ConnectResult{Unknown, false}, false},
 		{"expired", func(b *testbed) *wire.ConnectRequest {
 			b.core.Expire(100_000, nil)
 			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password}
-		}, Verdict{Unknown, false}, false},
+		}, ConnectResult{Unknown, false}, false},
 		{"client zxid ahead", func(b *testbed) *wire.ConnectRequest {
 			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password, LastZxid: b.core.Zxid() + 1}
-		}, Verdict{Refused, false}, true},
+		}, ConnectResult{Refused, false}, true},
 		{"new session, client zxid ahead", func(b *testbed) *wire.ConnectRequest {
 			return &wire.ConnectRequest{LastZxid: b.core.Zxid() + 1}
-		}, Verdict{Refused, false}, true},
+		}, ConnectResult{Refused, false}, true},
 		{"client zxid equal", func(b *testbed) *wire.ConnectRequest {
 			return &wire.ConnectRequest{Session: b.id("A"), Password: b.sessions["A"].Password, LastZxid: b.core.Zxid()}
-		}, Verdict{Renewed, true}, true},
+		}, ConnectResult{Renewed, true}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := newTestbed(t, Options{}, "A")
@@ -100,7 +100,7 @@ func TestConnect(t *testing.T) {
 				t.Errorf("%v, want %v", v, c.want)
 			}
 			want := wire.ConnectReply{}
-			if v.Outcome == Renewed {
+			if v.Status == Renewed {
 				want = wire.ConnectReply{Timeout: 7000, Session: b.id("A"), Password: b.sessions["A"].Password}
 			}
 			if reply != want {
@@ -112,7 +112,7 @@ func TestConnect(t *testing.T) {
 			if b.exists("/e") != c.left {
 				t.Errorf("ephemeral znode exists = %v", !c.left)
 			}
-			if c.left && v.Outcome != Refused && r.Session == b.id("A") && b.watches("A") != "" {
+			if c.left && v.Status != Refused && r.Session == b.id("A") && b.watches("A") != "" {
 				t.Errorf("watches left: %s", b.watches("A"))
 			}
 		})

@@ -286,7 +286,7 @@ func TestSetWatches(t *testing.T) {
 			}
 			c.away(b)
 			b.wantEvents("")
-			if v := b.reconnect("B"); v != (Verdict{Outcome: Renewed}) {
+			if v := b.reconnect("B"); v != (ConnectResult{Status: Renewed}) {
 				t.Fatalf("%+v", v)
 			}
 			r := &wire.SetWatchesRequest{Code: zk.OpSetWatches2, RelativeZxid: lastZxid}

@@ -11,7 +11,7 @@ import (
 )
 
 // assumptions lists what the verdict relies on, besides its bounds.
-func (out *Outcome) assumptions() []string {
+func (out *LockVerdict) assumptions() []string {
 	p, b := out.Plan, out.Budget
 	var all []string
 	if !out.randomOnly {
@@ -48,7 +48,7 @@ func (out *Outcome) assumptions() []string {
 }
 
 // holdAssumptions describes how long the clients hold the lock.
-func (out *Outcome) holdAssumptions() []string {
+func (out *LockVerdict) holdAssumptions() []string {
 	p := out.Plan
 	timing := withinLease
 	if f := out.Found(); f != nil {
@@ -78,7 +78,7 @@ func (out *Outcome) holdAssumptions() []string {
 }
 
 // environmentAssumptions describes the ways in which the check's environment is still more forgiving than a real one.
-func (out *Outcome) environmentAssumptions() (all []string) {
+func (out *LockVerdict) environmentAssumptions() (all []string) {
 	add := func(applies bool, text string) {
 		if applies && out.Mistake == nil {
 			all = append(all, text)
@@ -116,7 +116,7 @@ func presetZnodes(p *scenarios.Plan) (paths []string) {
 }
 
 // particularAssumptions is like assumptions, without those that hold for every lock. The help and the manual state those.
-func (out *Outcome) particularAssumptions() []string {
+func (out *LockVerdict) particularAssumptions() []string {
 	general := []string{messagesFor(out.Plan).T("assume.server"), msg.T("assume.any-hold"), msg.T("assume.session"),
 		envMsg.T("assume.servers-run"), envMsg.T("assume.deletion"),
 		envMsg.T("assume.fault-errors"), out.missingZnodes.assumption(out.Plan.Recipe)}
@@ -125,8 +125,8 @@ func (out *Outcome) particularAssumptions() []string {
 
 // surveyAssumptions is like particularAssumptions for the first outcome of a survey. It leaves out those that another case has
 // lifted.
-func (out *Outcome) surveyAssumptions(cases []*Outcome) []string {
-	returns := slices.ContainsFunc(cases, func(c *Outcome) bool { return c.rounds() > 1 })
+func (out *LockVerdict) surveyAssumptions(cases []*LockVerdict) []string {
+	returns := slices.ContainsFunc(cases, func(c *LockVerdict) bool { return c.rounds() > 1 })
 	isLifted := func(text string) bool { return returns && text == envMsg.T("assume.no-return") }
 	return slices.DeleteFunc(out.particularAssumptions(), isLifted)
 }

@@ -20,7 +20,7 @@ import (
 
 // checkBoard compares the board of a finding with sources that package board does not use for the same fact: sentences
 // with the raw events, lines with the trace's positions, and timers with the counterexample's script.
-func checkBoard(t *testing.T, f *Finding) {
+func checkBoard(t *testing.T, f *Counterexample) {
 	t.Helper()
 	b, tr := f.Board(), f.Run.Trace
 	var problems []string

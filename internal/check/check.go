@@ -11,8 +11,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// Outcome is the result of [Run], together with the plan and fault budget that it applies to.
-type Outcome struct {
+// A LockVerdict says whether a lock is correct. It holds the result of [Run], and the plan and fault budget that it applies to.
+type LockVerdict struct {
 	*Result
 	Plan    *scenarios.Plan
 	Budget  Budget
@@ -36,7 +36,7 @@ const crossCheckRuns, fallbackRuns = 100, 500
 // with as few clients as possible, and prefers one without faults.
 //
 // If a client reaches code that can never run, Run returns an error that matches [recipe.ErrInvalidCode].
-func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
+func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*LockVerdict, error) {
 	out, err := rejectInvalidCode(findViolation(ctx, sizes, o))
 	if err == nil {
 		out.choseClients = o.Open.Clients
@@ -45,19 +45,19 @@ func Run(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, e
 }
 
 // rejectInvalidCode turns a counterexample that stops at invalid code into an error, because it is no verdict on the lock.
-func rejectInvalidCode(out *Outcome, err error) (*Outcome, error) {
+func rejectInvalidCode(out *LockVerdict, err error) (*LockVerdict, error) {
 	if err == nil && out.Mistake.stoppedBy(recipe.ErrInvalidCode) {
 		return nil, out.Mistake.Run.Stopped
 	}
 	return out, err
 }
 
-// stoppedBy reports whether the finding's run halted with an error that matches target. f may be nil.
-func (f *Finding) stoppedBy(target error) bool {
-	return f != nil && f.Run != nil && errors.Is(f.Run.Stopped, target)
+// stoppedBy reports whether the finding's run halted with an error that matches target. ce may be nil.
+func (ce *Counterexample) stoppedBy(target error) bool {
+	return ce != nil && ce.Run != nil && errors.Is(ce.Run.Stopped, target)
 }
 
-func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
+func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*LockVerdict, error) {
 	searchCtx, cancel := reserveTimeForRuns(ctx, &o)
 	defer cancel()
 	out, err := searchSizes(searchCtx, sizes, o)
@@ -75,7 +75,7 @@ func findViolation(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*
 }
 
 // preferFaultless returns a counterexample without faults if a small search finds one, and otherwise out.
-func preferFaultless(ctx context.Context, out *Outcome, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
+func preferFaultless(ctx context.Context, out *LockVerdict, sizes [][]*scenarios.Plan, o Options) (*LockVerdict, error) {
 	if o.Budget != (Budget{}) {
 		const maxStates = 50_000 // the verdict is known, so limit the search for a simpler counterexample
 		o.Budget = Budget{}
@@ -98,8 +98,8 @@ func reserveTimeForRuns(ctx context.Context, o *Options) (context.Context, conte
 }
 
 // searchSizes searches the sizes in turn, until one has a bug or cannot be completed.
-func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
-	s := sizeSearch{options: o, out: &Outcome{Budget: o.Budget, faults: o.faultBudget()}}
+func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*LockVerdict, error) {
+	s := sizeSearch{options: o, out: &LockVerdict{Budget: o.Budget, faults: o.faultBudget()}}
 	out, err := s.run(ctx, sizes)
 	if err == nil {
 		out.missedWakeup = s.missedWakeup
@@ -111,14 +111,14 @@ func searchSizes(ctx context.Context, sizes [][]*scenarios.Plan, o Options) (*Ou
 // A sizeSearch holds what the searches with fewer clients pass on to those with more.
 type sizeSearch struct {
 	options Options
-	out     *Outcome // of the latest size
+	out     *LockVerdict // of the latest size
 
-	fencing      *Finding
-	missedWakeup *Finding
+	fencing      *Counterexample
+	missedWakeup *Counterexample
 	wakeupPlan   *scenarios.Plan // in which missedWakeup was found
 }
 
-func (s *sizeSearch) run(ctx context.Context, sizes [][]*scenarios.Plan) (*Outcome, error) {
+func (s *sizeSearch) run(ctx context.Context, sizes [][]*scenarios.Plan) (*LockVerdict, error) {
 	out := s.out
 	for size, mixes := range sizes {
 		smaller := *out
@@ -154,7 +154,7 @@ func (s *sizeSearch) stateLimit() (states int, maySettle bool) {
 }
 
 // hasWaiter reports whether the clients of a complete search want more permits than the lock has.
-func (out *Outcome) hasWaiter() bool { return len(out.Plan.Processes) > 1 && !out.Uncontended() }
+func (out *LockVerdict) hasWaiter() bool { return len(out.Plan.Processes) > 1 && !out.Uncontended() }
 
 // searchMixes replaces s.out's result with that for one number of clients. The mixes share the limit on states.
 func (s *sizeSearch) searchMixes(ctx context.Context, mixes []*scenarios.Plan, states int) error {
@@ -197,7 +197,7 @@ func (s *sizeSearch) learn(p *scenarios.Plan, r *Result) {
 
 // crossCheck performs the random runs that follow a search. It also makes the verdict inconclusive if no client ever
 // acquired the lock, or if the lock has enough permits for all clients at once.
-func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *Options) error {
+func (out *LockVerdict) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *Options) error {
 	proved := out.Holds()
 	runs := cmp.Or(o.Runs, fallbackRuns)
 	if proved || out.limit != "" || out.piledUp {
@@ -228,7 +228,7 @@ func (out *Outcome) crossCheck(ctx context.Context, mixes []*scenarios.Plan, o *
 
 // Uncontended reports whether the lock has enough permits for all clients at once, so that exclusion was not tested. It
 // returns false unless the search was complete, found no bug and had several clients, one of which acquired the lock.
-func (out *Outcome) Uncontended() bool {
+func (out *LockVerdict) Uncontended() bool {
 	searchPassed := out.Mistake == nil && out.Complete && out.everAcquired
 	if !searchPassed || len(out.Plan.Processes) < 2 {
 		return false

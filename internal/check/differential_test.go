@@ -30,7 +30,7 @@ func recipePlan(text string, clients int) (*scenarios.Plan, error) {
 	return s.Bind(nil)
 }
 
-func mustCheck(t testing.TB, p *scenarios.Plan, w Workload, o Options) *Outcome {
+func mustCheck(t testing.TB, p *scenarios.Plan, w Workload, o Options) *LockVerdict {
 	t.Helper()
 	sizes, err := PlansBySize(p, w, 0, true)
 	if err != nil {
@@ -132,7 +132,7 @@ func (d *differentialTest) checkMutant(base *recipe.Recipe, seed uint64) {
 }
 
 // compareEngines checks that random runs of a specimen do not contradict out, the outcome of its search.
-func (d *differentialTest) compareEngines(s specimen, out *Outcome) {
+func (d *differentialTest) compareEngines(s specimen, out *LockVerdict) {
 	d.seen[s.text] = true
 	d.verdicts[out.Status()]++
 	d.services[s.service]++
@@ -149,7 +149,7 @@ func (d *differentialTest) compareEngines(s specimen, out *Outcome) {
 }
 
 // checkRestyling applies the least used restyling that fits a specimen, and checks that the verdict is still that of out.
-func (d *differentialTest) checkRestyling(s specimen, out *Outcome) {
+func (d *differentialTest) checkRestyling(s specimen, out *LockVerdict) {
 	rarestFirst := func(a, b restyling) int { return d.styles[a.name] - d.styles[b.name] }
 	for _, style := range slices.SortedStableFunc(slices.Values(restylings), rarestFirst) {
 		styled := style.apply(s.text)
@@ -189,7 +189,7 @@ func TestSecondRoundFindsReusedToken(t *testing.T) {
 	}
 }
 
-func transcript(f *Finding) string {
+func transcript(f *Counterexample) string {
 	var b strings.Builder
 	for line := range story.Counterexample(f.Run.Trace) {
 		fmt.Fprintln(&b, line.Format(8))

@@ -92,5 +92,5 @@
 //   - The grader, [Exercise], runs one check for each property of an exercise. Its limits count states instead of time,
 //     so every machine gives the same grade. Package lockstep/internal/course/exercise describes its further runs.
 //   - A [Game] lets a player choose the search's moves in a challenge, and [Game.Play] replays them.
-//   - [Finding.Board] turns a counterexample into the board that the front ends show: a headline, a log and the code.
+//   - [Counterexample.Board] turns a counterexample into the board that the front ends show: a headline, a log and the code.
 package check

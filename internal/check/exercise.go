@@ -40,7 +40,7 @@ func (o *Options) AddExerciseFaults(p *scenarios.Plan) {
 // As in [Run], invalid code is an error.
 //
 // If the scenario has no exercise, Exercise checks the lock with the scenario's clients, one of which may crash.
-func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*LockVerdict, error) {
 	o.findRescue = true
 	if !isExercise(p) {
 		o.Budget[Crash] = 1
@@ -104,7 +104,7 @@ func Exercise(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, erro
 // search's rules does not apply to such a plan.
 func isExercise(p *scenarios.Plan) bool { return p.Exercise.Ask != "" }
 
-func runPlan(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+func runPlan(ctx context.Context, p *scenarios.Plan, o Options) (*LockVerdict, error) {
 	p, err := Plan(p, p.Exercise.Again)
 	if err != nil {
 		return nil, err
@@ -137,12 +137,12 @@ func hasTrial(p *scenarios.Plan, property scenarios.GoalProperty) bool {
 
 // runTrials returns the outcome of the first trial that fails, or else of the first that is inconclusive, or else of
 // the first trial. It also grades the stages up to the one that fails.
-func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcome, _ error) {
+func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *LockVerdict, _ error) {
 	trials := append(p.Trials(), laterSequenceTrial(p)...)
 	slices.SortStableFunc(trials, func(a, b scenarios.Trial) int { return a.Stage - b.Stage })
 	var held heldTrials
 	var stages []Status
-	var rescue *Outcome // of the first trial that has one
+	var rescue *LockVerdict // of the first trial that has one
 	wakeupTrial := slices.IndexFunc(trials, func(t scenarios.Trial) bool { return t.Property == wakeup })
 	for i, t := range trials {
 		if startsStage := t.Stage >= len(stages); startsStage && worst != nil && worst.Holds() && o.StagesPassed != nil {
@@ -192,7 +192,7 @@ func runTrials(ctx context.Context, p *scenarios.Plan, o Options) (worst *Outcom
 }
 
 // isWorseThan reports whether out takes precedence over the outcome of an earlier trial, which has found no bug.
-func (out *Outcome) isWorseThan(earlier *Outcome) bool {
+func (out *LockVerdict) isWorseThan(earlier *LockVerdict) bool {
 	if out.Mistake != nil {
 		return true
 	}
@@ -200,7 +200,7 @@ func (out *Outcome) isWorseThan(earlier *Outcome) bool {
 }
 
 // grade returns the status of a trial that does not hold.
-func (out *Outcome) grade() Status {
+func (out *LockVerdict) grade() Status {
 	if out.Mistake != nil {
 		return Fail
 	}
@@ -224,7 +224,7 @@ func laterSequenceTrial(p *scenarios.Plan) []scenarios.Trial {
 
 // runTrialWithPlainNames is like runTrial, but shows a run with the clients c1, c2 and so on, unless it needs the
 // trial's own names. Those decide the grade, because they expose code that depends on the order of names.
-func runTrialWithPlainNames(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, error) {
+func runTrialWithPlainNames(ctx context.Context, t scenarios.Trial, o Options) (*LockVerdict, error) {
 	out, err := runTrial(ctx, t, o)
 	if err != nil {
 		return out, err
@@ -265,11 +265,11 @@ func runTrialWithPlainNames(ctx context.Context, t scenarios.Trial, o Options) (
 }
 
 // failsLike reports whether out has the same kind of violation of the same property as a failed outcome.
-func (out *Outcome) failsLike(failed *Outcome) bool {
+func (out *LockVerdict) failsLike(failed *LockVerdict) bool {
 	return out.Mistake != nil && out.Property == failed.Property && out.Mistake.Kind == failed.Mistake.Kind
 }
 
-func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, error) {
+func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*LockVerdict, error) {
 	o.AddExerciseFaults(t.Plan)
 	o.goal = goalOf(t)
 	o.Apart = o.Apart || t.Together != nil
@@ -306,13 +306,13 @@ func runTrial(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, erro
 }
 
 // noteUnshared refines the symptom of a failed trial of sharing, if the client is stuck while another holds the lock.
-func (f *Finding) noteUnshared() {
+func (ce *Counterexample) noteUnshared() {
 	switch {
-	case f.Kind != Stuck || len(f.Run.Trace.Summary().Holders) == 0:
-	case f.symptom == livelock:
-		f.symptom = unsharedLivelock
+	case ce.Kind != Stuck || len(ce.Run.Trace.Summary().Holders) == 0:
+	case ce.symptom == livelock:
+		ce.symptom = unsharedLivelock
 	default:
-		f.symptom = unshared
+		ce.symptom = unshared
 	}
 }
 
@@ -320,7 +320,7 @@ func (f *Finding) noteUnshared() {
 const noErrors, requestLimit, invariants, scriptedRun scenarios.GoalProperty = "errors", "requests", "invariants", "script"
 
 // violatedProperty returns the property that best describes the violation that a trial of the tested property found.
-func violatedProperty(tested scenarios.GoalProperty, out *Outcome) scenarios.GoalProperty {
+func violatedProperty(tested scenarios.GoalProperty, out *LockVerdict) scenarios.GoalProperty {
 	isViolated := func(a scenarios.Invariant) bool { return a.Text == out.Mistake.Invariant }
 	switch what := out.Mistake.Kind; {
 	case what == Overtaken:
@@ -360,7 +360,7 @@ func testsSpecialCase(tested scenarios.GoalProperty, faults Budget) bool {
 }
 
 // Verdict is like [Result.Verdict], with a further line for out.Property and for each of out.Notes.
-func (out *Outcome) Verdict(p *scenarios.Plan) string {
+func (out *LockVerdict) Verdict(p *scenarios.Plan) string {
 	lines := []string{out.Result.Verdict(p)}
 	if key := string(out.Property); key != "" {
 		lines = append(lines, i18n.JoinSentences(gradeText.T("violated", "property", gradeText.T("name."+key)), gradeText.T("rule."+key)))

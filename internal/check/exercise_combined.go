@@ -25,7 +25,7 @@ type faultMix struct {
 
 // tryCombined completes the grade of an answer that has passed every trial. It returns the outcome of a run that breaks
 // the answer or cannot go on, or else out, which may then have a note.
-func (out *Outcome) tryCombined(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+func (out *LockVerdict) tryCombined(ctx context.Context, p *scenarios.Plan, o Options) (*LockVerdict, error) {
 	o.findRescue = false
 	o.Runs = -1
 	o.skipVariants = true
@@ -45,7 +45,7 @@ func (out *Outcome) tryCombined(ctx context.Context, p *scenarios.Plan, o Option
 }
 
 // refutedBy returns broken with the stages that it leaves passed, or out if broken is nil.
-func (out *Outcome) refutedBy(p *scenarios.Plan, broken *Outcome) *Outcome {
+func (out *LockVerdict) refutedBy(p *scenarios.Plan, broken *LockVerdict) *LockVerdict {
 	if broken == nil {
 		return out
 	}
@@ -65,11 +65,11 @@ func (out *Outcome) refutedBy(p *scenarios.Plan, broken *Outcome) *Outcome {
 }
 
 // hasMistake reports whether a check has found a bug. out may be nil.
-func (out *Outcome) hasMistake() bool { return out != nil && out.Mistake != nil }
+func (out *LockVerdict) hasMistake() bool { return out != nil && out.Mistake != nil }
 
 // blamedStage returns the latest stage that introduces one of the faults of a run. Its hints suit the failure best.
 // A block that the continued exercise excuses belongs to the first stage after that exercise's own.
-func blamedStage(p *scenarios.Plan, f *Finding) (stage int) {
+func blamedStage(p *scenarios.Plan, f *Counterexample) (stage int) {
 	if earlier := continuedPlan(p); earlier != nil && earlier.Exercise.Combined != nil && isExcusedBlock(earlier, f) {
 		stage = min(len(earlier.Exercise.Stages), len(p.Exercise.Stages)-1)
 	}
@@ -169,8 +169,8 @@ func (mix faultMix) splitLostConnection() []faultMix {
 
 // searchPair searches the runs of two clients under a mix of faults, and returns the outcome if it finds a bug or
 // reaches an unsupported feature.
-func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
-	out, err := withFewestFaults(mix, func(mix faultMix) (*Outcome, error) { return searchMix(ctx, planForMix(p, mix, 2), o, mix) })
+func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*LockVerdict, error) {
+	out, err := withFewestFaults(mix, func(mix faultMix) (*LockVerdict, error) { return searchMix(ctx, planForMix(p, mix, 2), o, mix) })
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func searchPair(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix)
 
 // withFewestFaults returns the outcome of a search under a mix. The shortest failing run may have a fault that only saves
 // moves, such as a crash in place of a release. That would mislead, so it then tries to do without each one.
-func withFewestFaults(mix faultMix, search func(faultMix) (*Outcome, error)) (*Outcome, error) {
+func withFewestFaults(mix faultMix, search func(faultMix) (*LockVerdict, error)) (*LockVerdict, error) {
 	broken, err := search(mix)
 	if err != nil || !broken.hasMistake() {
 		return broken, err
@@ -227,7 +227,7 @@ func planForMix(p *scenarios.Plan, mix faultMix, clients int) *scenarios.Plan {
 	return withNestedNames(p, jobs...)
 }
 
-func searchMix(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
+func searchMix(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*LockVerdict, error) {
 	o.Budget = mix.Budget
 	return runTrialWithPlainNames(ctx, scenarios.Trial{Property: scenarios.Progress, Plan: p}, o)
 }
@@ -246,13 +246,13 @@ func withNestedNames(p *scenarios.Plan, jobs ...[]scenarios.JobTask) *scenarios.
 }
 
 // isExcusedBlock reports whether a finding is one that the exercise's key "lenient" reduces to a note.
-func isExcusedBlock(p *scenarios.Plan, f *Finding) bool {
+func isExcusedBlock(p *scenarios.Plan, f *Counterexample) bool {
 	hasLenientFault := f.suffered.without(mixOfKinds(p.Exercise.Combined.Lenient...)) != f.suffered
 	return f.Kind == Stuck && f.suffered.timeout && hasLenientFault
 }
 
 // searchPastExcusedBlocks looks for the bugs that an excused block may have hidden, because a search stops at its first.
-func searchPastExcusedBlocks(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*Outcome, error) {
+func searchPastExcusedBlocks(ctx context.Context, p *scenarios.Plan, o Options, mix faultMix) (*LockVerdict, error) {
 	for _, fewer := range []faultMix{mix.without(faultMix{timeout: true}), mix.without(mixOfKinds(p.Exercise.Combined.Lenient...))} {
 		if broken, err := searchPair(ctx, p, o, fewer); err != nil || broken != nil {
 			return broken, err

@@ -32,8 +32,8 @@ const (
 
 // tryEnsemble completes the grade of an answer that has passed on one server, and tries only what the exercise's trials
 // ask for there. It returns the outcome of a run that makes the answer wrong, or else out, which may then have notes.
-func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcome, error) {
-	var election *Finding
+func (out *LockVerdict) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*LockVerdict, error) {
+	var election *Counterexample
 	if hasTrial(p, scenarios.Fencing) {
 		var err error
 		if election, err = findElectionFailure(ctx, p); err != nil {
@@ -49,13 +49,13 @@ func (out *Outcome) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Outcom
 	if err != nil {
 		return nil, err
 	}
-	out.ensembleFailures = slices.DeleteFunc([]*Finding{election, lag}, func(f *Finding) bool { return f == nil })
+	out.ensembleFailures = slices.DeleteFunc([]*Counterexample{election, lag}, func(f *Counterexample) bool { return f == nil })
 	return out, nil
 }
 
 // electionOutcome returns the outcome for a run that [findElectionFailure] has found.
-func electionOutcome(f *Finding) *Outcome {
-	out := &Outcome{Result: &Result{}, Plan: f.Run.Plan}
+func electionOutcome(f *Counterexample) *LockVerdict {
+	out := &LockVerdict{Result: &Result{}, Plan: f.Run.Plan}
 	*out.findingSlot(f.Kind) = f
 	out.randomOnly = true // the assumptions of the search do not apply
 	return out
@@ -79,7 +79,7 @@ const (
 )
 
 // findElectionFailure returns the failing run with the fewest elections, or nil if the lock's token survives them.
-func findElectionFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
+func findElectionFailure(ctx context.Context, p *scenarios.Plan) (*Counterexample, error) {
 	// The run stops at its first violation, so the longest tells how many elections are needed.
 	run, elections, err := runElections(ctx, p, maxElections)
 	if err != nil || !run.breaksLock() {
@@ -128,7 +128,7 @@ func runElections(ctx context.Context, p *scenarios.Plan, n int) (run *timedRun,
 
 // findLagFailure returns the run that [interruptEachWrite] finds. It returns nil if
 // there is none, or if the exercise does not ask the answer to survive a lost reply.
-func findLagFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
+func findLagFailure(ctx context.Context, p *scenarios.Plan) (*Counterexample, error) {
 	if combinedFaults(p).Budget[LostReply] == 0 {
 		return nil, nil
 	}
@@ -138,7 +138,7 @@ func findLagFailure(ctx context.Context, p *scenarios.Plan) (*Finding, error) {
 
 // interruptEachWrite interrupts each of a client's writes in turn, and returns the first run that fails, if any. isComplete
 // means that every write was interrupted, and that each of those runs passed.
-func interruptEachWrite(ctx context.Context, p *scenarios.Plan) (_ *Finding, isComplete bool, _ error) {
+func interruptEachWrite(ctx context.Context, p *scenarios.Plan) (_ *Counterexample, isComplete bool, _ error) {
 	halted := false
 	for write := range maxInterruptedWrites {
 		run, interrupted, err := runInterruptedWrite(ctx, p, write)
@@ -250,6 +250,6 @@ func (r *timedRun) breaksLock() bool {
 }
 
 // finding records a run that breaks the lock.
-func (r *timedRun) finding(ctx context.Context) (*Finding, error) {
-	return (&Finding{steps: len(r.script)}).record(ctx, r.monitor, r.plan, r.seed), ctx.Err()
+func (r *timedRun) finding(ctx context.Context) (*Counterexample, error) {
+	return (&Counterexample{steps: len(r.script)}).record(ctx, r.monitor, r.plan, r.seed), ctx.Err()
 }

@@ -16,7 +16,7 @@ var ensembleComment = regexp.MustCompile(`(?m)^# On an ensemble: (\S+)$`)
 
 // checkEnsembleNote requires a right answer to get a note on three servers exactly if it has the comment
 // "# On an ensemble: CAUSE". The note's run must have three servers and do harm, and its link must replay it.
-func checkEnsembleNote(t *testing.T, out *Outcome, code string) {
+func checkEnsembleNote(t *testing.T, out *LockVerdict, code string) {
 	t.Helper()
 	comment := ensembleComment.FindStringSubmatch(code)
 	if comment == nil {
@@ -43,7 +43,7 @@ func checkEnsembleNote(t *testing.T, out *Outcome, code string) {
 // The note advises sync, so the same run must succeed with it. Without it, the run must show the stale read.
 func TestSyncPreventsTheStaleRead(t *testing.T) {
 	t.Parallel()
-	lagFailure := func(answer string) *Finding {
+	lagFailure := func(answer string) *Counterexample {
 		p, err := fixture.LessonPlan(t, "harden").WithScript("answer.star", storedAnswer(t, answer))
 		if err != nil {
 			t.Fatal(err)

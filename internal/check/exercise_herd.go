@@ -20,7 +20,7 @@ const (
 )
 
 // findHerd records in out a run in which a release wakes several waiters, or in which a waiter polls.
-func (out *Outcome) findHerd(ctx context.Context, p *scenarios.Plan) error {
+func (out *LockVerdict) findHerd(ctx context.Context, p *scenarios.Plan) error {
 	p = queueingPlan(p)
 	arrivals := slices.Clip(p.Script)
 	p.Script = append(arrivals, scenarios.ScriptStep{Kind: scenarios.Wait, For: time.Minute})
@@ -70,12 +70,12 @@ func queueingPlan(p *scenarios.Plan) *scenarios.Plan {
 }
 
 // wakeupFinding returns the checker's form of a finding about a herd or about polling.
-func wakeupFinding(found findings.Finding) *Finding {
+func wakeupFinding(found findings.Finding) *Counterexample {
 	if found.Kind == findings.Polling {
 		cause := gradeText.T("polling", "who", found.Client(), "request", story.Operation(found.Text))
-		return &Finding{Kind: TooManyRequests, symptom: polling, client: found.Client(), interference: cause}
+		return &Counterexample{Kind: TooManyRequests, symptom: polling, client: found.Client(), interference: cause}
 	}
 	waiters := found.Clients[1:]
 	cause := gradeText.T("herd", "holder", found.Client(), "waiters", i18n.List(waiters))
-	return &Finding{Kind: TooManyRequests, symptom: herd, client: waiters[1], interference: cause}
+	return &Counterexample{Kind: TooManyRequests, symptom: herd, client: waiters[1], interference: cause}
 }

@@ -16,7 +16,7 @@ const (
 )
 
 // runLongQueue returns the outcome of the shortest such queue in which two clients hold the lock, or nil if there is none.
-func runLongQueue(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Options) (*Outcome, error) {
+func runLongQueue(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Options) (*LockVerdict, error) {
 	longest, err := runQueueOf(ctx, p, allowed, o, MaxClients)
 	if err != nil || longest == nil {
 		return nil, err
@@ -31,7 +31,7 @@ func runLongQueue(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Op
 
 // runQueueOf lines up n clients. Those between the holder and the last one then leave from back to front, by an allowed
 // fault. A lock without sequential znodes keeps no queue, and every release wakes all waiters, so there they stay.
-func runQueueOf(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Options, n int) (*Outcome, error) {
+func runQueueOf(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Options, n int) (*LockVerdict, error) {
 	acquire, release := firstRound(p)
 	use := []scenarios.JobTask{acquire, {Does: "hold"}, release}
 	hasQueue := usesSequenceNumbers(p)
@@ -65,10 +65,10 @@ func runQueueOf(ctx context.Context, p *scenarios.Plan, allowed faultMix, o Opti
 	if err != nil || run.violation.kind != TooManyHolders { // a lock may refuse so long a wait, which is safe
 		return nil, err
 	}
-	f := (&Finding{steps: len(run.script)}).record(ctx, run.monitor, run.plan, s.seed)
+	f := (&Counterexample{steps: len(run.script)}).record(ctx, run.monitor, run.plan, s.seed)
 	if f == nil {
 		return nil, ctx.Err()
 	}
 	f.suffered = suffered
-	return &Outcome{Result: &Result{Mistake: f}, Plan: plan, Budget: o.Budget, faults: o.faultBudget(), Property: scenarios.Exclusion}, nil
+	return &LockVerdict{Result: &Result{Mistake: f}, Plan: plan, Budget: o.Budget, faults: o.faultBudget(), Property: scenarios.Exclusion}, nil
 }

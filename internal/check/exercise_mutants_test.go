@@ -87,7 +87,7 @@ func deepChecks(p *scenarios.Plan) []deepCheck {
 }
 
 // run returns the bug that the check finds in an answer, or nil.
-func (d deepCheck) run(t *testing.T, answer *scenarios.Plan) *Finding {
+func (d deepCheck) run(t *testing.T, answer *scenarios.Plan) *Counterexample {
 	p, err := answerPlan(answer)
 	if err != nil {
 		t.Fatal(err)
@@ -173,7 +173,7 @@ func newGradeJudge(t *testing.T, name string) *gradeJudge {
 }
 
 // deepBug returns the first bug that a deep check finds in an answer but not in the solution.
-func (j *gradeJudge) deepBug(answer *scenarios.Plan) (*Finding, deepCheck) {
+func (j *gradeJudge) deepBug(answer *scenarios.Plan) (*Counterexample, deepCheck) {
 	for _, d := range j.checks {
 		bug := d.run(j.t, answer)
 		if bug == nil {
@@ -222,7 +222,7 @@ func (j *gradeJudge) classify(key, code string) string {
 }
 
 // replays reports whether a finding's link leads to the same run. A run that halts has no link, so its plan is run again.
-func replays(t *testing.T, f *Finding) bool {
+func replays(t *testing.T, f *Counterexample) bool {
 	again, err := scenarios.Record(t.Context(), f.Run.Plan, f.Run.Seed, f.Run.Moves, nil)
 	if link, linkErr := f.Run.Link(0); linkErr == nil {
 		again, _, err = scenarios.OpenLink(t.Context(), link, nil)

@@ -11,12 +11,12 @@ import (
 // The clients of an exercise stop when their session expires, but those of most libraries continue in a new one. An answer
 // that fails only then is right, and gets a note.
 
-// newSessionStates limits each search of [Outcome.tryNewSession], which is breadth-first, so that it adds little to a grade's time.
+// newSessionStates limits each search of [LockVerdict.tryNewSession], which is breadth-first, so that it adds little to a grade's time.
 const newSessionStates = 2000
 
 // tryNewSession searches the runs in which one client continues after an expiry.
 // The result is the note for a right answer, or nil if the search finds no failing run with an expiry.
-func (out *Outcome) tryNewSession(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
+func (out *LockVerdict) tryNewSession(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
 	if !needsNewSessionSearch(p) {
 		return nil, nil
 	}

@@ -12,7 +12,7 @@ const statesAfterPiledTrial = 500
 
 // findLonePile returns a failed outcome if a client that has the lock to itself keeps adding to the server, and otherwise nil. The
 // trials cannot show that, because contention among their clients could explain the pile.
-func findLonePile(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, error) {
+func findLonePile(ctx context.Context, p *scenarios.Plan, o Options) (*LockVerdict, error) {
 	if !p.UsesLock() {
 		return nil, nil
 	}
@@ -29,7 +29,7 @@ func findLonePile(ctx context.Context, p *scenarios.Plan, o Options) (*Outcome, 
 	if err != nil || r.Mistake == nil || r.Mistake.symptom != pilesUp {
 		return nil, err
 	}
-	out := &Outcome{Result: r, Plan: alone, Property: scenarios.Progress}
+	out := &LockVerdict{Result: r, Plan: alone, Property: scenarios.Progress}
 	if p.Exercise.Stages != nil {
 		out.Stages = []Status{Fail}
 	}

@@ -22,11 +22,11 @@ type heldTrials []heldTrial
 
 type heldTrial struct {
 	trial   scenarios.Trial
-	outcome *Outcome
+	outcome *LockVerdict
 }
 
 // run is like runTrialWithPlainNames, but returns the outcome of an earlier trial if t cannot add to it.
-func (held *heldTrials) run(ctx context.Context, t scenarios.Trial, o Options) (*Outcome, error) {
+func (held *heldTrials) run(ctx context.Context, t scenarios.Trial, o Options) (*LockVerdict, error) {
 	for _, earlier := range *held {
 		if hasSameSearch(earlier.trial, t) && passesTimedRun(ctx, t) {
 			return earlier.outcome, nil
@@ -49,6 +49,6 @@ func passesTimedRun(ctx context.Context, t scenarios.Trial) bool {
 	if t.Property != scenarios.NoHerd {
 		return true
 	}
-	out := &Outcome{Result: &Result{}}
+	out := &LockVerdict{Result: &Result{}}
 	return out.findHerd(ctx, t.Plan) == nil && out.Mistake == nil && out.Doubts == nil
 }

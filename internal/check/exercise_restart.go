@@ -10,12 +10,12 @@ import (
 // A client that restarts has the same name, but a new session. Until the old session expires, its znodes remain, and a lock
 // that mistakes one of them for its own loses it without notice. No exercise asks an answer to survive that, so it is a note.
 
-// restartStates limits the search of [Outcome.tryRestart], which is breadth-first, so that it adds little to a grade's time.
+// restartStates limits the search of [LockVerdict.tryRestart], which is breadth-first, so that it adds little to a grade's time.
 const restartStates = 1000
 
 // tryRestart searches the runs of two clients, one of which restarts. The result is the note for a right answer, or nil if the
 // search finds no failing run with a restart.
-func (out *Outcome) tryRestart(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
+func (out *LockVerdict) tryRestart(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
 	if !needsRestartSearch(p) {
 		return nil, nil
 	}
@@ -30,7 +30,7 @@ func (out *Outcome) tryRestart(ctx context.Context, p *scenarios.Plan, o Options
 
 // findFailureAfter searches the runs in which each client holds the lock once, with one fault of the given kind. It returns
 // nil unless it finds a failing run that has the fault.
-func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clients int, o Options) (*Finding, error) {
+func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clients int, o Options) (*Counterexample, error) {
 	o.Budget = Budget{}
 	o.Budget[fault] = 1
 	o.Runs = -1
@@ -49,7 +49,7 @@ func findFailureAfter(ctx context.Context, fault Fault, p *scenarios.Plan, clien
 }
 
 // restartNote claims two holders only if the run has them. The search stops at its first failure, which may be another.
-func restartNote(f *Finding) string {
+func restartNote(f *Counterexample) string {
 	if f.Kind == TooManyHolders {
 		return gradeText.T("note.restart.holders")
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // checkNoRestartNote is for the right answers of TestAnswers, all of which survive a restart.
-func checkNoRestartNote(t *testing.T, out *Outcome) {
+func checkNoRestartNote(t *testing.T, out *LockVerdict) {
 	t.Helper()
 	if out.restartFailure != nil {
 		t.Errorf("got the notes %q, want none about a restart", out.Notes)
@@ -90,7 +90,7 @@ func TestRestartNoteRestsOnARun(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			out := &Outcome{Result: &Result{}}
+			out := &LockVerdict{Result: &Result{}}
 			notes, err := out.tryRestart(t.Context(), p, Options{MostStates: trialStates})
 			if err != nil || (notes != nil) != test.wantNote || (out.Noted() != nil) != test.wantNote {
 				t.Errorf("got the notes %q and the error %v, want a note: %v", notes, err, test.wantNote)

@@ -16,7 +16,7 @@ import (
 // scenario's script stands in for them. Otherwise the script is not used, because its timing suits only one lock. If
 // the goal includes reuse, the lock must not rely on its lease to become available after a release, not even
 // if that release follows a contested takeover from a crashed holder.
-func (out *Outcome) runScripts(ctx context.Context, p *scenarios.Plan) error {
+func (out *LockVerdict) runScripts(ctx context.Context, p *scenarios.Plan) error {
 	if !p.Exercise.HasProperties() {
 		f, err := scriptFailure(ctx, p, unavoidableIn(ctx, p))
 		out.setScriptFailure(f, p, scriptedRun)
@@ -74,7 +74,7 @@ func contestedTakeover(p *scenarios.Plan) *scenarios.Plan {
 }
 
 // setScriptFailure records f, the result of scriptFailure for p, as a violation of the given property.
-func (out *Outcome) setScriptFailure(f *Finding, p *scenarios.Plan, property scenarios.GoalProperty) {
+func (out *LockVerdict) setScriptFailure(f *Counterexample, p *scenarios.Plan, property scenarios.GoalProperty) {
 	if f == nil {
 		return
 	}

@@ -57,12 +57,12 @@ func runToCompletion(ctx context.Context, p *scenarios.Plan) (*scenarios.Recordi
 }
 
 // scriptFailure runs p until every client has finished or is stuck. It returns the failure, or nil if there is none.
-func scriptFailure(ctx context.Context, p *scenarios.Plan, accepts pardon) (*Finding, error) {
+func scriptFailure(ctx context.Context, p *scenarios.Plan, accepts pardon) (*Counterexample, error) {
 	run, err := runToCompletion(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	f := &Finding{Run: run, steps: len(p.Script)}
+	f := &Counterexample{Run: run, steps: len(p.Script)}
 	r, report := run.Result, run.Findings()
 	waiter := accepts.firstBlamed(r.Waiting, report.All(findings.Progress))
 	failed := accepts.firstBlamed(failedClients(run.Trace), report.All(findings.Error))

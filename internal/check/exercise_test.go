@@ -17,7 +17,7 @@ import (
 	"lockstep/scenarios"
 )
 
-func gradeAnswer(t testing.TB, lesson, code string) *Outcome {
+func gradeAnswer(t testing.TB, lesson, code string) *LockVerdict {
 	t.Helper()
 	p, err := fixture.LessonPlan(t, lesson).WithScript("answer.star", code)
 	if err != nil {
@@ -137,7 +137,7 @@ var explanationComment = regexp.MustCompile(`(?m)^# Explanation: (.*)$`)
 
 // checkAnswerBoard checks the board of a wrong answer against its trace and its "# Explanation:" comments. Each entry of
 // the log is searched as "LINE: TEXT".
-func checkAnswerBoard(t *testing.T, f *Finding, code string) {
+func checkAnswerBoard(t *testing.T, f *Counterexample, code string) {
 	t.Helper()
 	b := f.Board()
 	checkBoard(t, f)

@@ -134,7 +134,7 @@ func (trial *explorerTrial) compare(t *testing.T) explorerResult {
 
 // canBeContradicted reports whether any exploration could disagree with the search. None can refute a failure of
 // progress, because the explorer finds no livelocks.
-func canBeContradicted(out *Outcome) bool {
+func canBeContradicted(out *LockVerdict) bool {
 	isStuck := out.Mistake != nil && out.Mistake.Kind == Stuck
 	return out.Status() != Inconclusive && !isStuck
 }
@@ -152,7 +152,7 @@ func (e *exploration) result() explorerResult {
 }
 
 // missedBy returns a violation that the explorer has found and that the search's verdict denies, or nil.
-func (e *exploration) missedBy(out *Outcome) *exploredViolation {
+func (e *exploration) missedBy(out *LockVerdict) *exploredViolation {
 	switch out.Status() {
 	case Pass:
 		return cmp.Or(e.bug, e.fencing)
@@ -163,7 +163,7 @@ func (e *exploration) missedBy(out *Outcome) *exploredViolation {
 }
 
 // contradicts reports whether the search has found a violation of safety that the explorer should have found too.
-func (e *exploration) contradicts(out *Outcome) bool {
+func (e *exploration) contradicts(out *LockVerdict) bool {
 	f := out.Found()
 	if f == nil || f.Kind == Stuck {
 		return false
@@ -181,7 +181,7 @@ func (e *exploration) contradicts(out *Outcome) bool {
 }
 
 // needsLittleTime reports whether a counterexample stays within the explorer's limits on time.
-func needsLittleTime(f *Finding) bool {
+func needsLittleTime(f *Counterexample) bool {
 	wakeups := map[string]int{}
 	for _, step := range f.Run.Plan.Script {
 		if step.Kind == scenarios.Fire && step.Count > 0 {

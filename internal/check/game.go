@@ -83,7 +83,7 @@ func (g *Game) violationIn(w *world) violation {
 
 // confirmWin returns the finding for a violation at the end of a path, or nil if there is no violation or the simulator
 // does not reproduce it.
-func (g *Game) confirmWin(v violation, path []move) *Finding {
+func (g *Game) confirmWin(v violation, path []move) *Counterexample {
 	if v.kind == NoViolation {
 		return nil
 	}
@@ -158,7 +158,7 @@ func (g *Game) moveID(mv move) string {
 }
 
 // parseMoves returns the moves with the given IDs, and the finding if they win.
-func (g *Game) parseMoves(ids []string) (path []move, win *Finding, err error) {
+func (g *Game) parseMoves(ids []string) (path []move, win *Counterexample, err error) {
 	w := g.stateAfter(nil)
 	for i, id := range ids {
 		enabled := g.enabledMoves(w, nil)

@@ -89,7 +89,7 @@ func (g *Game) Play(ctx context.Context, moves []string) (*Position, error) {
 	return p, ctx.Err()
 }
 
-func (p *Position) setWin(c *catalog.Challenge, win *Finding) (err error) {
+func (p *Position) setWin(c *catalog.Challenge, win *Counterexample) (err error) {
 	p.Outlook = Won
 	p.Run = win.Run
 	explanation := i18n.Text(c.Conclusion)

@@ -88,13 +88,13 @@ func settingsHint(r *recipe.Recipe, t *trace.Trace) string {
 
 // reusedNameHint returns advice if a client has deleted the znode that replaced its own. That has no cause, because no check
 // before the delete can prevent it.
-func (f *Finding) reusedNameHint() string {
+func (ce *Counterexample) reusedNameHint() string {
 	switch {
-	case f.NeedsQueue():
+	case ce.NeedsQueue():
 		return msg.T("hint.one-znode")
-	case f.Kind != TooManyHolders, !serviceOf(f.Run.Plan).Tree, !fromtrace.DeletesReusedName(f.Run.Trace):
+	case ce.Kind != TooManyHolders, !serviceOf(ce.Run.Plan).Tree, !fromtrace.DeletesReusedName(ce.Run.Trace):
 		return ""
-	case f.lockKinds() == cause.OneZnode:
+	case ce.lockKinds() == cause.OneZnode:
 		return msg.T("hint.one-znode")
 	}
 	return msg.T("hint.fixed-names")
@@ -102,8 +102,8 @@ func (f *Finding) reusedNameHint() string {
 
 // NeedsQueue reports whether an operator's delete has broken a lock in one znode. No repair within that design helps, so the
 // user should learn of it before fixing anything else.
-func (f *Finding) NeedsQueue() bool {
-	return f.suffered.Budget[Deletion] > 0 && f.Kind == TooManyHolders && f.lockKinds() == cause.OneZnode
+func (ce *Counterexample) NeedsQueue() bool {
+	return ce.suffered.Budget[Deletion] > 0 && ce.Kind == TooManyHolders && ce.lockKinds() == cause.OneZnode
 }
 
 // isRefusal reports whether the error of an acquire is the recipe's way to say that another client has the lock.

@@ -19,7 +19,7 @@ const (
 // TryLaggingServer completes the check of a ZooKeeper lock that survives a lost reply on one server. It returns the outcome of a
 // run in which the lock fails when its client reconnects to a server that lags, or else out. It replaces the jobs of p, so it does
 // not suit a scenario.
-func (out *Outcome) TryLaggingServer(ctx context.Context, p *scenarios.Plan) (*Outcome, error) {
+func (out *LockVerdict) TryLaggingServer(ctx context.Context, p *scenarios.Plan) (*LockVerdict, error) {
 	if !out.canTryLag() {
 		return out, nil
 	}
@@ -33,14 +33,14 @@ func (out *Outcome) TryLaggingServer(ctx context.Context, p *scenarios.Plan) (*O
 	return out, err
 }
 
-func (out *Outcome) canTryLag() bool {
+func (out *LockVerdict) canTryLag() bool {
 	losesReplies := out.Budget[LostReply]+out.Budget[LostConnection] > 0
 	return serviceOf(out.Plan).Sessions && losesReplies && out.Mistake == nil && len(out.Plan.Processes) > 1
 }
 
 // lagFailure returns the outcome for a run of [interruptEachWrite] that breaks the lock.
-func lagFailure(f *Finding) *Outcome {
-	out := &Outcome{Plan: f.Run.Plan, Budget: Budget{LostConnection: 1}, Result: &Result{Mistake: f}}
+func lagFailure(f *Counterexample) *LockVerdict {
+	out := &LockVerdict{Plan: f.Run.Plan, Budget: Budget{LostConnection: 1}, Result: &Result{Mistake: f}}
 	out.randomOnly = true // the assumptions of the search do not apply
 	out.failedUse = lagUse(f)
 	out.Notes = []string{envMsg.T("found."+laggingServerUse, "violation", f)}
@@ -48,8 +48,8 @@ func lagFailure(f *Finding) *Outcome {
 }
 
 // staleReadCause blames the first read that the lagging server has answered. A sync before it also covers the later ones.
-func (f *Finding) staleReadCause() cause.Cause {
-	t := f.Run.Trace
+func (ce *Counterexample) staleReadCause() cause.Cause {
+	t := ce.Run.Trace
 	reply, _ := firstStaleReply(t)
 	request, _ := lastAside(t, reply.Peer, reply.N, recipelog.Request)
 	return cause.Cause{
@@ -60,7 +60,7 @@ func (f *Finding) staleReadCause() cause.Cause {
 	}
 }
 
-func lagUse(f *Finding) string {
+func lagUse(f *Counterexample) string {
 	if f.ensembleCause == staleRead {
 		return staleReadUse
 	}
@@ -68,8 +68,8 @@ func lagUse(f *Finding) string {
 }
 
 // runLagInEachMode returns the worst outcome of [interruptEachWrite] among the lock's modes.
-func runLagInEachMode(ctx context.Context, p *scenarios.Plan) (*Outcome, error) {
-	var worst *Outcome
+func runLagInEachMode(ctx context.Context, p *scenarios.Plan) (*LockVerdict, error) {
+	var worst *LockVerdict
 	for _, p := range plansByMode(p) {
 		f, isComplete, err := interruptEachWrite(ctx, p)
 		if err != nil {
@@ -78,7 +78,7 @@ func runLagInEachMode(ctx context.Context, p *scenarios.Plan) (*Outcome, error) 
 		if f != nil && f.Kind != NeedsFencing {
 			return lagFailure(f), nil
 		}
-		out := &Outcome{Plan: p, Result: &Result{Complete: isComplete, Fencing: f}}
+		out := &LockVerdict{Plan: p, Result: &Result{Complete: isComplete, Fencing: f}}
 		if !isComplete {
 			out.addDoubt(surveyText.T("lag-incomplete"))
 		}

@@ -43,5 +43,5 @@ func (s *soloRun) extends(name string) bool {
 	return false
 }
 
-// isLeaseStall reports whether f is a lock-out that the end of a lease would end. f may be nil.
-func (f *Finding) isLeaseStall() bool { return f != nil && f.awaitsLease }
+// isLeaseStall reports whether ce is a lock-out that the end of a lease would end. ce may be nil.
+func (ce *Counterexample) isLeaseStall() bool { return ce != nil && ce.awaitsLease }

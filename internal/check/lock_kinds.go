@@ -11,9 +11,9 @@ import (
 
 // lockKinds returns the kind of the ZooKeeper lock that has failed. If the evidence fits several kinds, it returns them all,
 // and the lock is offered only a fix that suits each.
-func (f *Finding) lockKinds() cause.Locks {
-	r := f.Run.Plan.Recipe
-	queues := fromtrace.CountQueues(f.Run.Trace)
+func (ce *Counterexample) lockKinds() cause.Locks {
+	r := ce.Run.Plan.Recipe
+	queues := fromtrace.CountQueues(ce.Run.Trace)
 	mutex := cause.OneZnode
 	if queues > 0 {
 		mutex = cause.Queue
@@ -26,7 +26,7 @@ func (f *Finding) lockKinds() cause.Locks {
 	case !declaresSharing(r):
 		return cause.Semaphore
 	}
-	kinds := sharingKinds(f.Run.Plan)
+	kinds := sharingKinds(ce.Run.Plan)
 	switch {
 	case kinds == 0:
 		return mutex

@@ -277,7 +277,7 @@ func TestRandomRunsOverruleTheSearch(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := mustPlan(t, c.recipe, 2)
-			passed := &Outcome{Result: &Result{Complete: true}}
+			passed := &LockVerdict{Result: &Result{Complete: true}}
 			passed.everAcquired = true
 			if err := passed.crossCheck(t.Context(), Mixes(p), &Options{Runs: 60}); err != nil {
 				t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 const toleratedIdleTime = 2 * time.Second
 
 // findMissedWakeup records a run in which no client holds the lock in w, and a client that waits for a notification acquires
-// it only after a timeout. The search goes on, because any other violation takes precedence; see [Outcome.failOnMissedWakeup].
+// it only after a timeout. The search goes on, because any other violation takes precedence; see [LockVerdict.failOnMissedWakeup].
 func (s *searcher) findMissedWakeup(state int, w *world, enabled []move) {
 	r := s.result
 	isSettled := r.missedWakeup.idlesTooLong() || s.wakeupReplays == maxReplays
@@ -84,11 +84,11 @@ func (s *searcher) confirmMissedWakeup(path []move, acquire *soloRun) {
 	s.tooCoarse = s.tooCoarse || mayGrow
 }
 
-// idlesTooLong reports whether f is a missed wakeup that counts as a bug. f may be nil.
-func (f *Finding) idlesTooLong() bool { return f != nil && f.idleTime > toleratedIdleTime }
+// idlesTooLong reports whether ce is a missed wakeup that counts as a bug. ce may be nil.
+func (ce *Counterexample) idlesTooLong() bool { return ce != nil && ce.idleTime > toleratedIdleTime }
 
 // worseWakeup returns the earlier of two missed wakeups, unless only the later one is a bug. Either may be nil.
-func worseWakeup(earlier, later *Finding) *Finding {
+func worseWakeup(earlier, later *Counterexample) *Counterexample {
 	if earlier == nil || later.idlesTooLong() && !earlier.idlesTooLong() {
 		return later
 	}
@@ -96,7 +96,7 @@ func worseWakeup(earlier, later *Finding) *Finding {
 }
 
 // failOnMissedWakeup makes a long missed wakeup the bug of a search that has found no other.
-func (out *Outcome) failOnMissedWakeup(p *scenarios.Plan) {
+func (out *LockVerdict) failOnMissedWakeup(p *scenarios.Plan) {
 	if out.Mistake == nil && out.missedWakeup.idlesTooLong() {
 		out.Mistake = out.missedWakeup
 		out.Plan = p

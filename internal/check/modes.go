@@ -86,7 +86,7 @@ func usesMode(p *scenarios.Plan, mode string) bool {
 
 // noteUntriedModes records the modes that the recipe compares with my.mode but no client uses. If the checker chose the
 // modes, that makes the verdict inconclusive. If a scenario's jobs chose them, it is only an assumption.
-func (out *Outcome) noteUntriedModes(mixes []*scenarios.Plan) {
+func (out *LockVerdict) noteUntriedModes(mixes []*scenarios.Plan) {
 	recipe := mixes[0].Recipe
 	untried := func(mode string) bool {
 		return !slices.ContainsFunc(mixes, func(p *scenarios.Plan) bool { return usesMode(p, mode) })

@@ -131,7 +131,7 @@ func mutantPlan(text string, clients int) (*scenarios.Plan, error) {
 }
 
 // run checks a recipe. It uses random runs only where the search does not apply, so they cannot hide its blind spots.
-func (tr mutantTrial) run(t *testing.T, text string) *Outcome {
+func (tr mutantTrial) run(t *testing.T, text string) *LockVerdict {
 	t.Helper()
 	p, err := mutantPlan(text, tr.clients)
 	if err != nil {

@@ -116,7 +116,7 @@ type mutantJudge struct {
 	t        *testing.T
 	original string
 	trials   []mutantTrial
-	outcomes []*Outcome // the original's outcome in each trial, or nil until it is needed
+	outcomes []*LockVerdict // the original's outcome in each trial, or nil until it is needed
 }
 
 func newMutantJudge(t *testing.T, original string) *mutantJudge {
@@ -125,7 +125,7 @@ func newMutantJudge(t *testing.T, original string) *mutantJudge {
 		t.Fatal(err)
 	}
 	j := &mutantJudge{t: t, original: original, trials: mutantTrials(p)}
-	j.outcomes = make([]*Outcome, len(j.trials))
+	j.outcomes = make([]*LockVerdict, len(j.trials))
 	if !j.withstands(0) {
 		t.Fatalf("the recipe fails its simplest trial: %s", j.outcomes[0].Verdict(p))
 	}

@@ -53,7 +53,7 @@ func (m *monitor) hasEndedLastSession(i int) bool {
 }
 
 // expiryAssumptions says what a ZooKeeper client does after its session has expired.
-func (out *Outcome) expiryAssumptions() []string {
+func (out *LockVerdict) expiryAssumptions() []string {
 	mayExpire := out.Budget[Expiry] > 0 || out.faults[partition] > 0
 	continues := out.Plan.World.NewSession
 	switch {

@@ -243,7 +243,7 @@ func stoppingHeight(p *scenarios.Plan) int {
 }
 
 // searchPastPile returns a bug that a small search finds with more clients than out has, and otherwise out.
-func searchPastPile(ctx context.Context, out *Outcome, larger [][]*scenarios.Plan, o Options) (*Outcome, error) {
+func searchPastPile(ctx context.Context, out *LockVerdict, larger [][]*scenarios.Plan, o Options) (*LockVerdict, error) {
 	if len(larger) == 0 {
 		return out, nil
 	}

@@ -50,7 +50,7 @@ import (
 
 // probes lists, in order, the probes that follow a search that found no bug. Each returns an outcome only if it finds
 // a bug.
-var probes = []func(*prober, context.Context) (*Outcome, error){
+var probes = []func(*prober, context.Context) (*LockVerdict, error){
 	(*prober).release,      // Does a release free the lock sooner than a crash? (release.go)
 	(*prober).untriedModes, // Is there a mode, or an order of modes, that no clients use? (modes.go, workload.go)
 	(*prober).randomRuns,   // Does the simulator agree with the search? (random.go)
@@ -60,13 +60,13 @@ var probes = []func(*prober, context.Context) (*Outcome, error){
 
 // prober holds the arguments of [Run] and the outcome of its search, to which the probes add their observations.
 type prober struct {
-	out     *Outcome
+	out     *LockVerdict
 	sizes   [][]*scenarios.Plan
 	options Options
 }
 
 // runProbes returns the outcome of the first probe that finds a bug, or else out.
-func runProbes(ctx context.Context, out *Outcome, sizes [][]*scenarios.Plan, o Options) (*Outcome, error) {
+func runProbes(ctx context.Context, out *LockVerdict, sizes [][]*scenarios.Plan, o Options) (*LockVerdict, error) {
 	pr := &prober{out, sizes, o}
 	for _, probe := range probes {
 		if failed, err := probe(pr, ctx); failed != nil || err != nil {
@@ -96,7 +96,7 @@ func (pr *prober) contendedPlans() (mixes []*scenarios.Plan, clients int) {
 	return mixes, clients
 }
 
-func (pr *prober) release(ctx context.Context) (*Outcome, error) {
+func (pr *prober) release(ctx context.Context) (*LockVerdict, error) {
 	if !pr.mayVaryPlans() || !pr.out.mayHaveLeases() {
 		return nil, nil
 	}
@@ -108,21 +108,21 @@ func (pr *prober) release(ctx context.Context) (*Outcome, error) {
 	return failed, nil
 }
 
-func (pr *prober) untriedModes(context.Context) (*Outcome, error) {
+func (pr *prober) untriedModes(context.Context) (*LockVerdict, error) {
 	pr.out.noteUntriedModes(pr.largestPlans())
 	pr.out.noteUntriedOrders(pr.largestPlans())
 	pr.out.noteIdleReaders(pr.largestPlans())
 	return nil, nil
 }
 
-func (pr *prober) randomRuns(ctx context.Context) (*Outcome, error) {
+func (pr *prober) randomRuns(ctx context.Context) (*LockVerdict, error) {
 	if err := pr.out.crossCheck(ctx, pr.largestPlans(), &pr.options); err != nil || pr.out.Mistake != nil {
 		return pr.out, err
 	}
 	return nil, nil
 }
 
-func (pr *prober) slowHandover(ctx context.Context) (*Outcome, error) {
+func (pr *prober) slowHandover(ctx context.Context) (*LockVerdict, error) {
 	mixes, clients := pr.contendedPlans()
 	if pr.mayVaryPlans() && pr.out.mayHaveLeases() && len(mixes[0].Processes) >= clients {
 		pr.out.measureHandover(ctx, mixes[0], clients)

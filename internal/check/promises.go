@@ -12,7 +12,7 @@ import (
 // This file writes the rules of the check into that scenario.
 
 // promisesOf returns the rules under which f was found.
-func (r *rules) promisesOf(f *Finding, p *scenarios.Plan) findings.Promises {
+func (r *rules) promisesOf(f *Counterexample, p *scenarios.Plan) findings.Promises {
 	promises := findings.Promises{
 		FIFO:     r.inOrder,
 		Progress: f.Kind == Stuck && f.symptom != rescued, // only then does the run end where no progress is possible

@@ -15,7 +15,7 @@ import (
 	"lockstep/zk"
 )
 
-// ViolationKind identifies the property that a [Finding] violates.
+// ViolationKind identifies the property that a [Counterexample] violates.
 type ViolationKind uint8
 
 const (

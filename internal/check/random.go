@@ -93,7 +93,7 @@ func randomRuns(ctx context.Context, p *scenarios.Plan, o *Options, runs int, pr
 			}
 			return run == simpler
 		})
-		f := &Finding{steps: len(run.script)}
+		f := &Counterexample{steps: len(run.script)}
 		recorded := f.record(ctx, run.monitor, run.plan, s.seed)
 		*r.findingSlot(kind) = recorded
 		if recorded == nil && ctx.Err() == nil {

@@ -213,7 +213,7 @@ func TestUntriedOrdersOfModesAreInconclusive(t *testing.T) {
 		{"interchangeable clients", anonymous, 9, 10, false},
 	} {
 		mixes := Mixes(mustPlan(t, c.recipe, c.clients))
-		out := &Outcome{Result: &Result{}}
+		out := &LockVerdict{Result: &Result{}}
 		out.noteUntriedOrders(mixes)
 		if len(mixes) != c.wantMixes || (out.Doubts != nil) != c.wantDoubt {
 			t.Errorf("%s: got %d mixes and the doubts %v", c.name, len(mixes), out.Doubts)

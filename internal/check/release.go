@@ -35,7 +35,7 @@ type handover struct {
 }
 
 // checkRelease returns the outcome for a release that does not free the lock, or nil if it finds none.
-func checkRelease(ctx context.Context, mixes []*scenarios.Plan) *Outcome {
+func checkRelease(ctx context.Context, mixes []*scenarios.Plan) *LockVerdict {
 	p := randomRunPlan(mixes[0], &Options{})
 	acquires := releasedAcquires(mixes)
 	earlier := max(1, ContendingClients(p)-1)
@@ -78,7 +78,7 @@ func releasedAcquires(mixes []*scenarios.Plan) (all []scenarios.JobTask) {
 
 // check returns a failed outcome if the latecomer must wait for an expiry, and waits as long after a release as after a
 // crash. A lock that is merely slow, or whose release shortens the lease, meets only one of these conditions.
-func (h handover) check(ctx context.Context) *Outcome {
+func (h handover) check(ctx context.Context) *LockVerdict {
 	afterRelease, ok := h.wait(ctx)
 	if !ok || afterRelease < handoverSlack {
 		return nil
@@ -95,11 +95,11 @@ func (h handover) check(ctx context.Context) *Outcome {
 	}
 	h.timeout = afterExpiry.Truncate(briefHold) + handoverSlack // keeps the counterexample short
 	p := h.scenario()
-	f := &Finding{Kind: Stuck, client: p.Processes[len(p.Processes)-1], symptom: notReleased, steps: len(p.Script)}
+	f := &Counterexample{Kind: Stuck, client: p.Processes[len(p.Processes)-1], symptom: notReleased, steps: len(p.Script)}
 	if f.recordScript(ctx, p, p.Script, 0) == nil {
 		return nil
 	}
-	return &Outcome{Result: &Result{Mistake: f, sawLeases: true}, Plan: p}
+	return &LockVerdict{Result: &Result{Mistake: f, sawLeases: true}, Plan: p}
 }
 
 // wait returns the time that the latecomer needs to acquire the lock, or its timeout if it fails. It returns false if

@@ -16,7 +16,7 @@ import (
 // tryReplacedParent repeats the trials of a right answer's token, and lets an operator replace the lock's empty parent
 // once in each run. Those trials have passed without that, so it is the cause of any violation. The result is the note
 // for the answer, or nil if the answer survives or issues no token.
-func (out *Outcome) tryReplacedParent(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
+func (out *LockVerdict) tryReplacedParent(ctx context.Context, p *scenarios.Plan, o Options) (notes []string, _ error) {
 	isOther := func(t scenarios.Trial) bool { return !testsZooKeeperToken(t) }
 	broken, undecided, err := findParentFailure(ctx, slices.DeleteFunc(p.Trials(), isOther), o)
 	switch {
@@ -32,7 +32,7 @@ func (out *Outcome) tryReplacedParent(ctx context.Context, p *scenarios.Plan, o 
 
 // findParentFailure returns the outcome of the first trial that fails if the parent is replaced, or else that of the last
 // which is inconclusive.
-func findParentFailure(ctx context.Context, trials []scenarios.Trial, o Options) (broken, undecided *Outcome, _ error) {
+func findParentFailure(ctx context.Context, trials []scenarios.Trial, o Options) (broken, undecided *LockVerdict, _ error) {
 	o.replaceParent = true
 	o.findRescue = false
 	o.Runs = -1 // random runs do not replace the parent
@@ -61,16 +61,16 @@ func testsZooKeeperToken(t scenarios.Trial) bool {
 }
 
 // blamesToken reports whether the account has misjudged a token in the finding's run.
-func (f *Finding) blamesToken() bool { return f.Kind == LostUpdate || f.symptom == fencedOut }
+func (ce *Counterexample) blamesToken() bool { return ce.Kind == LostUpdate || ce.symptom == fencedOut }
 
-func replacedParentNote(trial *Outcome) string {
+func replacedParentNote(trial *LockVerdict) string {
 	if trial.Mistake.blamesToken() {
 		return gradeText.T("note.parent.token")
 	}
 	return gradeText.T("note.parent.lock")
 }
 
-func undecidedParentNote(trial *Outcome) string {
+func undecidedParentNote(trial *LockVerdict) string {
 	why := gradeText.T("note.parent.too-large")
 	if len(trial.Doubts) > 0 {
 		why = i18n.ErrorText(trial.Doubts[0])

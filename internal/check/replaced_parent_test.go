@@ -15,7 +15,7 @@ var replacementInLog = regexp.MustCompile(`operator deletes (\S+)\.\noperator cr
 
 // checkParentNote requires a right answer to get the note on a replaced parent exactly if it has the comment
 // "# Depends on the parent". The note's run must show the replacement, and its link must replay that run.
-func checkParentNote(t *testing.T, out *Outcome, code string) {
+func checkParentNote(t *testing.T, out *LockVerdict, code string) {
 	t.Helper()
 	mentionsParent := func(note string) bool { return strings.Contains(note, "parent") }
 	if !strings.Contains(code, "# Depends on the parent") {
@@ -98,7 +98,7 @@ func TestReplacedParentUndecided(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out := &Outcome{Result: &Result{}}
+	out := &LockVerdict{Result: &Result{}}
 	notes, err := out.tryReplacedParent(t.Context(), p, Options{MostStates: 10})
 	if err != nil || len(notes) != 1 || !strings.Contains(notes[0], "cannot tell") || out.Noted() != nil {
 		t.Errorf("got %q, %v; want one note that says that the check cannot tell", notes, err)

@@ -20,7 +20,7 @@ type counterexample struct {
 	path  []move
 	cycle []move // repeating moves of a livelock; nil otherwise
 
-	idleTime    time.Duration // see Finding
+	idleTime    time.Duration // see Counterexample
 	awaitsLease bool
 }
 
@@ -50,7 +50,7 @@ const maxRecordedTick = 100 * time.Hour
 var errDiverged = errors.New("the simulator diverged from the model")
 
 // reproduce returns the finding for a counterexample, or nil if the simulator does not reproduce it within the bounds.
-func (m *model) reproduce(c *counterexample, o *Options) *Finding {
+func (m *model) reproduce(c *counterexample, o *Options) *Counterexample {
 	for _, grace := range []time.Duration{0, time.Minute, time.Hour, store.ClockJump} {
 		if f := m.replayWithinBounds(c, o, grace); f != nil {
 			return f
@@ -72,7 +72,7 @@ func (m *model) reproduce(c *counterexample, o *Options) *Finding {
 
 // replayWithinBounds replays a counterexample in as little time as possible. If that makes a hold too long, because a
 // lease must run out during it, it tries to let that time pass earlier: before clients arrive, or during other holds.
-func (m *model) replayWithinBounds(c *counterexample, o *Options, grace time.Duration) *Finding {
+func (m *model) replayWithinBounds(c *counterexample, o *Options, grace time.Duration) *Counterexample {
 	f, excess := m.replay(c, o, pacing{gracePeriod: grace})
 	if excess == "" {
 		return f
@@ -134,7 +134,7 @@ func (m *model) postponeExpiries(c *counterexample, o *Options) (later *countere
 
 // replay returns the finding for a counterexample. If the simulator reproduces the violation but exceeds the bounds, it
 // returns a description of the excess instead.
-func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, excess string) {
+func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Counterexample, excess string) {
 	p := new(*m.plan)
 	bounds := m.bounds
 	if pace.relaxed {
@@ -161,7 +161,7 @@ func (m *model) replay(c *counterexample, o *Options, pace pacing) (f *Finding, 
 		r.report(c.violation)
 	}
 	r.startAll(reproduced)
-	f = &Finding{steps: len(c.path) + len(c.cycle), symptom: c.symptom, idleTime: c.idleTime, awaitsLease: c.awaitsLease}
+	f = &Counterexample{steps: len(c.path) + len(c.cycle), symptom: c.symptom, idleTime: c.idleTime, awaitsLease: c.awaitsLease}
 	if pace.relaxed && m.observed.sawLeases {
 		f.timing = relaxedLease
 	}

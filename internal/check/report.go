@@ -1,7 +1,7 @@
 package check
 
 // NewReport returns the report for an outcome. retries is the value that was passed to [Plan].
-func NewReport(r *Outcome, retries int) Report {
+func NewReport(r *LockVerdict, retries int) Report {
 	report := Report{
 		Lock:        r.Plan.Lock,
 		Processes:   r.Plan.Processes,

@@ -97,7 +97,7 @@ func (r *Result) rescueNotes() []string {
 }
 
 // polls reports whether a pause takes the place of a notification. One that follows a wakeup only makes a lock slow.
-func (f *Finding) polls() bool {
-	first, ok := needlessWakeup(f.Run)
-	return ok && first.Kind == findings.Polling && first.Client() == f.client
+func (ce *Counterexample) polls() bool {
+	first, ok := needlessWakeup(ce.Run)
+	return ok && first.Kind == findings.Polling && first.Client() == ce.client
 }

@@ -80,15 +80,15 @@ type Size struct {
 // Result is the outcome of a check.
 type Result struct {
 	Size
-	Requests int      // limit on requests per acquire that was checked; 0 if none
-	Complete bool     // every reachable state was explored
-	Mistake  *Finding // a violation that is a bug in the lock
-	Fencing  *Finding // a violation that can be made harmless only by fencing tokens
-	Rescue   *Finding // a run in which no client holds the lock and only a timer wakes a waiter; set only by [Exercise]
-	Unshared *Finding // a run in which a reader waits for another reader, which is not a violation
-	Doubts   []error  // reasons why finding no violation does not prove the lock correct
-	Notes    []string // ways in which a right answer is fragile or wasteful, or how a lagging server breaks the lock
-	Stages   []Status // Pass, Fail or Inconclusive for each stage that [Exercise] reached
+	Requests int             // limit on requests per acquire that was checked; 0 if none
+	Complete bool            // every reachable state was explored
+	Mistake  *Counterexample // a violation that is a bug in the lock
+	Fencing  *Counterexample // a violation that can be made harmless only by fencing tokens
+	Rescue   *Counterexample // a run in which no client holds the lock and only a timer wakes a waiter; set only by [Exercise]
+	Unshared *Counterexample // a run in which a reader waits for another reader, which is not a violation
+	Doubts   []error         // reasons why finding no violation does not prove the lock correct
+	Notes    []string        // ways in which a right answer is fragile or wasteful, or how a lagging server breaks the lock
+	Stages   []Status        // Pass, Fail or Inconclusive for each stage that [Exercise] reached
 
 	Runs      int     // number of completed random runs
 	Unreached []int   // lines of the recipe that never ran
@@ -96,27 +96,27 @@ type Result struct {
 
 	unreachedSoFar []int // like Unreached, but also set if the search stopped early
 
-	missedWakeup *Finding // the worst missed wakeup of the search; see missed_wakeup.go
+	missedWakeup *Counterexample // the worst missed wakeup of the search; see missed_wakeup.go
 
-	restartFailure    *Finding   // a run in which a restart breaks a right answer; see tryRestart
-	newSessionFailure *Finding   // likewise for a new session after an expiry; see tryNewSession
-	replacedParent    *Finding   // a run that breaks a right answer; see tryReplacedParent
-	excusedBlock      *Finding   // a run in which a right answer blocks a client; see isExcusedBlock
-	ensembleFailures  []*Finding // runs on three servers that break a right answer; see tryEnsemble
+	restartFailure    *Counterexample   // a run in which a restart breaks a right answer; see tryRestart
+	newSessionFailure *Counterexample   // likewise for a new session after an expiry; see tryNewSession
+	replacedParent    *Counterexample   // a run that breaks a right answer; see tryReplacedParent
+	excusedBlock      *Counterexample   // a run in which a right answer blocks a client; see isExcusedBlock
+	ensembleFailures  []*Counterexample // runs on three servers that break a right answer; see tryEnsemble
 
 	coverage
 	observations
 }
 
 // Noted returns the run that the first of r.Notes describes, or nil if no note has a run.
-func (r *Result) Noted() *Finding {
-	inOrderOfNotes := slices.Concat([]*Finding{r.restartFailure, r.newSessionFailure, r.excusedBlock}, r.ensembleFailures,
-		[]*Finding{r.replacedParent, r.Rescue})
+func (r *Result) Noted() *Counterexample {
+	inOrderOfNotes := slices.Concat([]*Counterexample{r.restartFailure, r.newSessionFailure, r.excusedBlock}, r.ensembleFailures,
+		[]*Counterexample{r.replacedParent, r.Rescue})
 	return cmp.Or(inOrderOfNotes...)
 }
 
 // Found returns the most severe finding, or nil if there is none.
-func (r *Result) Found() *Finding { return cmp.Or(r.Mistake, r.Fencing) }
+func (r *Result) Found() *Counterexample { return cmp.Or(r.Mistake, r.Fencing) }
 
 // Holds reports whether the check was conclusive and found no bug. The lock may still need fencing.
 func (r *Result) Holds() bool { return r.Mistake == nil && r.Complete && len(r.Doubts) == 0 }
@@ -152,7 +152,7 @@ func (r *Result) Status() Status {
 	return Inconclusive
 }
 
-func (r *Result) findingSlot(kind ViolationKind) **Finding {
+func (r *Result) findingSlot(kind ViolationKind) **Counterexample {
 	if kind == NeedsFencing {
 		return &r.Fencing
 	}

@@ -15,7 +15,7 @@ import (
 	"lockstep/scenarios"
 )
 
-func checkText(t *testing.T, text string, w Workload, o Options) *Outcome {
+func checkText(t *testing.T, text string, w Workload, o Options) *LockVerdict {
 	t.Helper()
 	p, err := recipePlan(text, 3)
 	if err != nil {
@@ -96,7 +96,7 @@ func TestSearchWithoutRandomRuns(t *testing.T) {
 }
 
 // checkSavedCounterexample saves a counterexample and checks that running the file reproduces it.
-func checkSavedCounterexample(t *testing.T, f *Finding) {
+func checkSavedCounterexample(t *testing.T, f *Counterexample) {
 	t.Helper()
 	if steps := f.Run.Steps(); len(steps) < 3 || f.Run.Trace.Cursor().At(steps[0].N-1).At != 0 {
 		t.Errorf("the player cannot step through the counterexample from its start: %v", steps)

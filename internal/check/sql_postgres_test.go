@@ -16,7 +16,7 @@ func postgresRecipe(t *testing.T, name string, oldNew ...string) string {
 	return strings.NewReplacer(oldNew...).Replace(string(data))
 }
 
-func checkTwoClients(t *testing.T, text string, b Budget) *Outcome {
+func checkTwoClients(t *testing.T, text string, b Budget) *LockVerdict {
 	t.Helper()
 	p, err := recipePlan(text, 2)
 	if err != nil {

@@ -138,7 +138,7 @@ func (o Options) Undecisive() Options {
 
 // After returns the options for the remaining cases of a [Survey], given the outcome of the first. State that keeps growing
 // without faults also does so with them, so those cases need not measure it again.
-func (o *Options) After(faultless *Outcome) Options {
+func (o *Options) After(faultless *LockVerdict) Options {
 	next := *o
 	next.piledUp = faultless.piledUp
 	return next
@@ -228,9 +228,9 @@ func isWorthSurveying(f Fault, p *scenarios.Plan) bool {
 }
 
 // WorstStatus returns the verdict for a whole survey, which is the most severe status among the outcomes.
-func WorstStatus(outcomes []*Outcome) Status {
+func WorstStatus(outcomes []*LockVerdict) Status {
 	for _, status := range []Status{Fail, Inconclusive, FencingNeeded} {
-		if slices.ContainsFunc(outcomes, func(out *Outcome) bool { return out.Status() == status }) {
+		if slices.ContainsFunc(outcomes, func(out *LockVerdict) bool { return out.Status() == status }) {
 			return status
 		}
 	}
@@ -239,7 +239,7 @@ func WorstStatus(outcomes []*Outcome) Status {
 
 // Including returns a copy of out that also has the uses and warnings of the case without faults. The other cases of a [Survey]
 // leave those to that case, although a check of one of them alone would have them.
-func (out *Outcome) Including(faultless *Outcome) *Outcome {
+func (out *LockVerdict) Including(faultless *LockVerdict) *LockVerdict {
 	if out.Mistake != nil {
 		return out
 	}
@@ -252,12 +252,12 @@ func (out *Outcome) Including(faultless *Outcome) *Outcome {
 	return &all
 }
 
-// SurveyDetails is like [Outcome.Details], but combines the outcomes of all cases of a [Survey], and is shorter. The bounds
+// SurveyDetails is like [LockVerdict.Details], but combines the outcomes of all cases of a [Survey], and is shorter. The bounds
 // come last.
-func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
+func SurveyDetails(p *scenarios.Plan, outcomes []*LockVerdict) []Detail {
 	first := *outcomes[0]
 	first.Result = new(*first.Result)
-	all := &Outcome{Plan: p, Result: &Result{Unreached: slices.Clone(first.Unreached)}}
+	all := &LockVerdict{Plan: p, Result: &Result{Unreached: slices.Clone(first.Unreached)}}
 	for _, out := range outcomes {
 		all.Unreached = intersect(all.Unreached, out.Unreached)
 		first.tolerance.add(out.tolerance)
@@ -285,7 +285,7 @@ func SurveyDetails(p *scenarios.Plan, outcomes []*Outcome) []Detail {
 }
 
 // surveyBounds describes the bounds of a survey whose uses are those of out.
-func (out *Outcome) surveyBounds(clients int) []string {
+func (out *LockVerdict) surveyBounds(clients int) []string {
 	key := "survey.bounds"
 	if out.ChecksWrites() {
 		key = "survey.bounds.writes"
@@ -304,7 +304,7 @@ func (out *Outcome) surveyBounds(clients int) []string {
 }
 
 // UseBounds describes the small case in which the counterexample was found, or returns "" if it is from the main search.
-func (out *Outcome) UseBounds() string {
+func (out *LockVerdict) UseBounds() string {
 	if out.failedUse == "" {
 		return ""
 	}

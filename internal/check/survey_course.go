@@ -100,7 +100,7 @@ func withoutAccount(job []scenarios.JobTask) (rest []scenarios.JobTask) {
 //
 // The course also demands things that a lock need not promise. If the lock lacks one, out gets a note. So it does if both have
 // found a bug, because those may differ.
-func (c *Case) TryCourse(ctx context.Context, out *Outcome, p *scenarios.Plan, w Workload, o Options) (*Outcome, error) {
+func (c *Case) TryCourse(ctx context.Context, out *LockVerdict, p *scenarios.Plan, w Workload, o Options) (*LockVerdict, error) {
 	isFinished := out.Mistake != nil || out.Complete
 	if !isFinished || !o.Open.Jobs || !suitsCourse(p) {
 		return out, nil
@@ -146,7 +146,7 @@ func (o Options) forTrials() Options {
 }
 
 // unlessOutOfTime returns failed or, if that is nil, out. If the check has run out of time, out becomes inconclusive.
-func (out *Outcome) unlessOutOfTime(failed *Outcome, err error) (*Outcome, error) {
+func (out *LockVerdict) unlessOutOfTime(failed *LockVerdict, err error) (*LockVerdict, error) {
 	if errors.Is(err, context.DeadlineExceeded) {
 		out.addDoubt(surveyText.T("out-of-time"))
 		return out, nil
@@ -156,14 +156,14 @@ func (out *Outcome) unlessOutOfTime(failed *Outcome, err error) (*Outcome, error
 
 // A courseSurvey holds what the trials of one case share.
 type courseSurvey struct {
-	out          *Outcome // of the case's own search
+	out          *LockVerdict // of the case's own search
 	options      Options
 	held         heldTrials
 	demandsOrder bool // the lock does not promise FIFO order, and no trial has shown that it lacks that
 }
 
 // try runs a trial, and returns its outcome if it finds a bug.
-func (s *courseSurvey) try(ctx context.Context, t scenarios.Trial) (failed *Outcome, _ error) {
+func (s *courseSurvey) try(ctx context.Context, t scenarios.Trial) (failed *LockVerdict, _ error) {
 	run := t
 	run.Plan = new(*t.Plan)
 	run.Plan.Promises.FIFO = run.Plan.Promises.FIFO || s.demandsOrder
@@ -193,7 +193,7 @@ func (s *courseSurvey) try(ctx context.Context, t scenarios.Trial) (failed *Outc
 	return nil, nil
 }
 
-// tryReplacedParent is like [Outcome.tryReplacedParent], for trials that have passed.
+// tryReplacedParent is like [LockVerdict.tryReplacedParent], for trials that have passed.
 func (s *courseSurvey) tryReplacedParent(ctx context.Context, trials []scenarios.Trial) error {
 	broken, _, err := findParentFailure(ctx, trials, s.options)
 	switch {
@@ -207,7 +207,7 @@ func (s *courseSurvey) tryReplacedParent(ctx context.Context, trials []scenarios
 }
 
 // noteWaste compares the lock's cost with that of the course's solution.
-func (out *Outcome) noteWaste(ctx context.Context, p *scenarios.Plan) {
+func (out *LockVerdict) noteWaste(ctx context.Context, p *scenarios.Plan) {
 	compared := *p
 	compared.Exercise.Solution = coursePlan().Exercise.Solution
 	if notes := wasteNotes(ctx, &compared); notes != nil && out.notes[herdNote] == "" && out.notes[pollingNote] == "" {
@@ -233,7 +233,7 @@ type courseNotes [numNoteKinds]string
 func (c *coverage) note(kind noteKind, text string) { c.notes[kind] = cmp.Or(c.notes[kind], text) }
 
 // SurveyNotes returns the notes of all cases of a [Survey], each in one line.
-func SurveyNotes(outcomes []*Outcome) []string {
+func SurveyNotes(outcomes []*LockVerdict) []string {
 	var all coverage
 	for _, out := range outcomes {
 		for kind, text := range out.notes {
@@ -248,10 +248,10 @@ func SurveyNotes(outcomes []*Outcome) []string {
 
 // otherMistakeNote describes the first violation in the course's trials that is of another kind than those of all cases, or
 // returns "" if there is none.
-func otherMistakeNote(outcomes []*Outcome) string {
+func otherMistakeNote(outcomes []*LockVerdict) string {
 	for _, out := range outcomes {
 		f := out.courseMistake
-		if f != nil && !slices.ContainsFunc(outcomes, func(o *Outcome) bool { return o.hasMistake() && o.Mistake.Kind == f.Kind }) {
+		if f != nil && !slices.ContainsFunc(outcomes, func(o *LockVerdict) bool { return o.hasMistake() && o.Mistake.Kind == f.Kind }) {
 			return surveyText.T("note.other", "violation", f)
 		}
 	}

@@ -21,10 +21,10 @@ const extraStates = 200_000
 // An ExtraCase is the result of a check beyond the bounds of a [Survey]. A violation counts for the survey's verdict, but an
 // inconclusive outcome does not.
 type ExtraCase struct {
-	Outcome     *Outcome
-	Bounds      string   // describes what was tried
-	BriefBounds string   // replaces Bounds where one line must do, or is ""
-	Stall       *Finding // if Outcome has no bug, a lock-out that the end of a lease would end, or nil
+	Outcome     *LockVerdict
+	Bounds      string          // describes what was tried
+	BriefBounds string          // replaces Bounds where one line must do, or is ""
+	Stall       *Counterexample // if Outcome has no bug, a lock-out that the end of a lease would end, or nil
 
 	// These concern Outcome.Mistake, or else Stall.
 	Description string
@@ -73,7 +73,7 @@ func ExtraCases(p *scenarios.Plan, w Workload, open Open) (names []string) {
 // RunExtraCase runs one of [ExtraCases]. surveyed holds the outcomes of the [Survey] by the names of its cases, and w and retries
 // are what the caller has applied to all of those. A fault that breaks the lock on its own is left out, because its failure would
 // hide any other. If that leaves nothing to try, the result is nil.
-func RunExtraCase(ctx context.Context, name string, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*Outcome) (*ExtraCase, error) {
+func RunExtraCase(ctx context.Context, name string, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*LockVerdict) (*ExtraCase, error) {
 	o.MostStates = cmp.Or(o.MostStates, extraStates)
 	o.Runs = -1
 	o.skipVariants = true
@@ -120,8 +120,8 @@ func (s *extraSurvey) run(ctx context.Context, check extraCheck) (ExtraCase, err
 	return c, nil
 }
 
-func inconclusiveOutcome(p *scenarios.Plan, reason string) *Outcome {
-	out := &Outcome{Plan: p, Result: &Result{}}
+func inconclusiveOutcome(p *scenarios.Plan, reason string) *LockVerdict {
+	out := &LockVerdict{Plan: p, Result: &Result{}}
 	out.addDoubt(reason)
 	return out
 }
@@ -132,7 +132,7 @@ type extraSurvey struct {
 	workload Workload
 	retries  int
 	options  Options
-	surveyed map[string]*Outcome
+	surveyed map[string]*LockVerdict
 }
 
 // survives reports whether the named case has run and found no bug.
@@ -142,7 +142,7 @@ func (s *extraSurvey) survives(name string) bool {
 }
 
 // searchByFlags searches as "lockstep check" does, so that the command finds the same counterexample.
-func (s *extraSurvey) searchByFlags(ctx context.Context, w Workload, retries int, b Budget) (*Outcome, error) {
+func (s *extraSurvey) searchByFlags(ctx context.Context, w Workload, retries int, b Budget) (*LockVerdict, error) {
 	sizes, err := PlansBySize(s.plan, w, retries, s.options.Open.Jobs)
 	if err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func (s *extraSurvey) combineFaults(ctx context.Context) (ExtraCase, error) {
 	c.BriefBounds = surveyText.T("pairs", "n", clients)
 	w := Workload{Hold: s.workload.Hold, Writes: s.workload.Writes || issuesTokens(s.plan)}
 	for _, p := range plansByMode(s.plan) {
-		search := func(mix faultMix) (*Outcome, error) {
+		search := func(mix faultMix) (*LockVerdict, error) {
 			bounded := mapJobs(planForMix(p, mix, clients), s.workload.limitTimeouts)
 			if s.pairRetries() == 0 {
 				bounded = mapJobs(bounded, withoutRetry)
@@ -302,7 +302,7 @@ func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
 	out, err := runLagInEachMode(ctx, s.plan)
 	c.Outcome = out
 	if out.hasMistake() {
-		c.Flags = fmt.Sprintf("--%v 1", LostReply) // see Outcome.TryLaggingServer
+		c.Flags = fmt.Sprintf("--%v 1", LostReply) // see LockVerdict.TryLaggingServer
 		c.Description = out.Notes[0]
 	}
 	return c, err
@@ -334,7 +334,7 @@ func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 func (s *extraSurvey) canElect() bool { return s.survives(faultlessCase) }
 
 func (s *extraSurvey) elect(ctx context.Context) (ExtraCase, error) {
-	c := ExtraCase{Bounds: surveyText.T("bounds.election", "n", maxElections), Outcome: &Outcome{Plan: s.plan, Result: &Result{Complete: true}}}
+	c := ExtraCase{Bounds: surveyText.T("bounds.election", "n", maxElections), Outcome: &LockVerdict{Plan: s.plan, Result: &Result{Complete: true}}}
 	for _, p := range plansByMode(s.plan) {
 		if acquire, _ := firstRound(p); slices.Contains(readerModes(p), acquire.Mode) { // a reader does not use the account
 			continue

@@ -16,7 +16,7 @@ import (
 type tolerance struct {
 	sawFaultError bool          // a job failed with an error that a fault explains
 	slowLivelock  bool          // clients can retry forever, but only on a slow network; see searcher.findTimedCycle
-	slowHandover  time.Duration // see Outcome.measureHandover
+	slowHandover  time.Duration // see LockVerdict.measureHandover
 
 	outOfTries    []trace.SourcePos // positions of the errors that followed only pauses, and so counted as giving up
 	missingZnodes missingZnodeCalls // calls that returned None or False for a missing znode
@@ -58,7 +58,7 @@ func (t *tolerance) warnings() []string {
 
 // measureHandover runs clients that contend for the lock and release it at once. If that takes several seconds, it
 // records how long. Unlike checkRelease, it cannot tell whether the cause is a bug, such as a lost wakeup.
-func (out *Outcome) measureHandover(ctx context.Context, p *scenarios.Plan, clients int) {
+func (out *LockVerdict) measureHandover(ctx context.Context, p *scenarios.Plan, clients int) {
 	const slow, timeout = 2 * time.Second, 30 * time.Second
 	acquire, release := firstRound(p)
 	acquire.For = timeout

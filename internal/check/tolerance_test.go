@@ -60,7 +60,7 @@ func TestToleratedBehaviorIsListedOnlyWhenItOccurs(t *testing.T) {
 
 func TestSurveyListsWhatAnyCaseTolerated(t *testing.T) {
 	p := builtInPlan(t, "queue", 2)
-	outcomes := []*Outcome{mustCheck(t, p, Workload{}, Options{Runs: -1}), mustCheck(t, p, Workload{}, Options{Budget: oneLostRequest, Runs: -1})}
+	outcomes := []*LockVerdict{mustCheck(t, p, Workload{}, Options{Runs: -1}), mustCheck(t, p, Workload{}, Options{Budget: oneLostRequest, Runs: -1})}
 	outcomes[1].slowLivelock = true
 	var lines []string
 	for _, d := range SurveyDetails(p, outcomes) {

@@ -141,7 +141,7 @@ func (s *subject) mayWastePermits() bool {
 
 // isAlwaysShared reports whether no client of the search has held the lock exclusively. The permits of a read/write lock
 // only stand for "any number of readers", so it is no semaphore.
-func (out *Outcome) isAlwaysShared() bool {
+func (out *LockVerdict) isAlwaysShared() bool {
 	for _, permits := range out.peakPermits {
 		if permits >= out.Plan.Recipe.Permits {
 			return false

@@ -9,7 +9,7 @@ import (
 )
 
 // Warned returns the run that shows the first warning of the verdict, or nil if no warning has a run.
-func (r *Result) Warned() *Finding {
+func (r *Result) Warned() *Counterexample {
 	for _, t := range r.trials {
 		if t.finding != nil && t.severity == warns {
 			return t.finding
@@ -22,12 +22,12 @@ func (r *Result) Warned() *Finding {
 }
 
 // warnings describes the behavior that is probably a bug, but does not fail the check.
-func (out *Outcome) warnings() []string {
+func (out *LockVerdict) warnings() []string {
 	return slices.Concat(out.useFindings(warns), out.wakeupWarnings(), out.tolerance.warnings())
 }
 
 // useFindings describes the findings of the given severity.
-func (out *Outcome) useFindings(s severity) (all []string) {
+func (out *LockVerdict) useFindings(s severity) (all []string) {
 	for _, t := range out.trials {
 		if t.finding == nil || t.severity != s {
 			continue
@@ -43,7 +43,7 @@ func (out *Outcome) useFindings(s severity) (all []string) {
 }
 
 // triedUses describes each use in which nothing was found, with its bounds.
-func (out *Outcome) triedUses() (all []string) {
+func (out *LockVerdict) triedUses() (all []string) {
 	for _, t := range out.trials {
 		key := "tried.complete"
 		if !t.isComplete {
@@ -57,7 +57,7 @@ func (out *Outcome) triedUses() (all []string) {
 }
 
 // useLimits says how to continue the uses that ran out of states, if there are any.
-func (out *Outcome) useLimits() []string {
+func (out *LockVerdict) useLimits() []string {
 	var names []string
 	states := 0
 	for _, t := range out.trials {
@@ -73,7 +73,7 @@ func (out *Outcome) useLimits() []string {
 }
 
 // adviceOnClients names --clients if an error may only mean that the lock knows fewer clients by name than the check has chosen.
-func (out *Outcome) adviceOnClients() []string {
+func (out *LockVerdict) adviceOnClients() []string {
 	n := len(out.Plan.Processes)
 	if out.Mistake == nil || !out.choseClients || n <= 2 { // no lock is written for one client
 		return nil

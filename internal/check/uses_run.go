@@ -24,9 +24,9 @@ type useTrial struct {
 	name       string
 	clients    int
 	faults     Budget
-	isComplete bool     // the search was conclusive
-	finding    *Finding // a violation, or nil
-	severity   severity // of the finding
+	isComplete bool            // the search was conclusive
+	finding    *Counterexample // a violation, or nil
+	severity   severity        // of the finding
 
 	advisedStates int // a value of [Options.MostStates] that lets the search go further, or 0 if that did not stop it
 }
@@ -34,17 +34,17 @@ type useTrial struct {
 // coverage records what a check has tried besides the plans that it was given.
 type coverage struct {
 	trials        []useTrial
-	failedUse     string      // name of the use in which the counterexample was found, or ""
-	useRounds     int         // see use.rounds
-	untriedModes  []string    // see noteUntriedModes
-	choseClients  bool        // the caller has left the number of clients to the checker
-	idleReaders   bool        // writers use the account, but readers do not
-	notes         courseNotes // see [Case.TryCourse]
-	courseMistake *Finding    // what the course's trials have found, if the search has found a bug too
+	failedUse     string          // name of the use in which the counterexample was found, or ""
+	useRounds     int             // see use.rounds
+	untriedModes  []string        // see noteUntriedModes
+	choseClients  bool            // the caller has left the number of clients to the checker
+	idleReaders   bool            // writers use the account, but readers do not
+	notes         courseNotes     // see [Case.TryCourse]
+	courseMistake *Counterexample // what the course's trials have found, if the search has found a bug too
 }
 
 // tryUses checks each use that fits the lock, until one fails.
-func (pr *prober) tryUses(ctx context.Context) (*Outcome, error) {
+func (pr *prober) tryUses(ctx context.Context) (*LockVerdict, error) {
 	s := newSubject(ctx, pr)
 	mainStates := pr.mainStates()
 	statesLeft := allUsesStates + 2*mainStates
@@ -136,7 +136,7 @@ func (s *subject) optionsFor(u use, states int) Options {
 }
 
 // check runs both engines on the plans of a use, and reports whether the search was conclusive.
-func (u *use) check(ctx context.Context, plans []*scenarios.Plan, o Options) (out *Outcome, isComplete bool, err error) {
+func (u *use) check(ctx context.Context, plans []*scenarios.Plan, o Options) (out *LockVerdict, isComplete bool, err error) {
 	sizes := [][]*scenarios.Plan{plans}
 	out, err = searchSizes(ctx, sizes, o)
 	if err != nil {
@@ -158,7 +158,7 @@ func (u *use) check(ctx context.Context, plans []*scenarios.Plan, o Options) (ou
 }
 
 // judge returns what the check of a use adds to the main search, or nil, and how that affects the verdict.
-func (pr *prober) judge(u use, found *Outcome) (*Finding, severity) {
+func (pr *prober) judge(u use, found *LockVerdict) (*Counterexample, severity) {
 	f := found.Mistake
 	atMostWarns := u.severity
 	if atMostWarns == fails {
@@ -176,7 +176,7 @@ func (pr *prober) judge(u use, found *Outcome) (*Finding, severity) {
 }
 
 // unsharedFinding returns f if its client waits for a holder with which it could share the lock, and otherwise nil.
-func unsharedFinding(f *Finding) *Finding {
+func unsharedFinding(f *Counterexample) *Counterexample {
 	if f == nil {
 		return nil
 	}
@@ -187,7 +187,7 @@ func unsharedFinding(f *Finding) *Finding {
 	return f
 }
 
-func (out *Outcome) addTrial(t useTrial, found *Outcome) {
+func (out *LockVerdict) addTrial(t useTrial, found *LockVerdict) {
 	out.trials = append(out.trials, t)
 	if t.name == sharingUse {
 		out.Unshared = t.finding

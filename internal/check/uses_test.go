@@ -17,7 +17,7 @@ import (
 var allOpen = Open{Jobs: true, Clients: true, Crashes: true}
 
 // checkUses checks a recipe of testdata/uses with enough clients to exhaust it. edits are pairs of old and new text.
-func checkUses(t *testing.T, name string, w Workload, o Options, edits ...string) *Outcome {
+func checkUses(t *testing.T, name string, w Workload, o Options, edits ...string) *LockVerdict {
 	t.Helper()
 	original := readTestFile(t, "testdata/uses/"+name+".star")
 	text := strings.NewReplacer(edits...).Replace(original)

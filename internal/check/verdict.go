@@ -76,10 +76,10 @@ func (r *Result) Reasons() (all []string) {
 
 // Bounds returns a description of the clients and faults of a check. retries is the value that was passed to [Plan].
 func Bounds(p *scenarios.Plan, b Budget, retries int) string {
-	return (&Outcome{Plan: p, Budget: b}).describeBounds(retries)
+	return (&LockVerdict{Plan: p, Budget: b}).describeBounds(retries)
 }
 
-func (out *Outcome) faultBudget() [numAllFaults]int {
+func (out *LockVerdict) faultBudget() [numAllFaults]int {
 	all := out.faults
 	copy(all[:], out.Budget[:])
 	return all
@@ -95,7 +95,7 @@ func faultCounts(p *scenarios.Plan, budget []int) (faults []string) {
 	return faults
 }
 
-func (out *Outcome) describeBounds(retries int) string {
+func (out *LockVerdict) describeBounds(retries int) string {
 	budget := out.faultBudget()
 	faults := faultCounts(out.Plan, budget[:])
 	if out.Result != nil && out.Mistake != nil && out.Mistake.ensembleCause == tokenFell {
@@ -112,7 +112,7 @@ func (out *Outcome) describeBounds(retries int) string {
 }
 
 // rounds returns the number of rounds that the bounds state.
-func (out *Outcome) rounds() int {
+func (out *LockVerdict) rounds() int {
 	if out.Result != nil && out.useRounds > 0 {
 		return out.useRounds
 	}
@@ -147,7 +147,7 @@ func DescribeModes(r *recipe.Recipe) string {
 
 // Details describes what the verdict covers and what it omits. retries is the value that was passed to [Plan], and
 // mixed indicates whether the plans came from [Mixes].
-func (out *Outcome) Details(retries int, mixed bool) (all []Detail) {
+func (out *LockVerdict) Details(retries int, mixed bool) (all []Detail) {
 	add := func(label string, lines ...string) { all = append(all, detail(label, lines...)...) }
 	add("warning", out.warnings()...)
 	add("properties", i18n.JoinItems(out.properties()...))
@@ -178,7 +178,7 @@ func detail(label string, lines ...string) []Detail {
 	return []Detail{{Label: msg.T("label." + label), Lines: lines}}
 }
 
-func (out *Outcome) unreachedDetail() []Detail {
+func (out *LockVerdict) unreachedDetail() []Detail {
 	if len(out.Unreached) == 0 {
 		return nil
 	}
@@ -186,7 +186,7 @@ func (out *Outcome) unreachedDetail() []Detail {
 	return detail("unreached", msg.N("unreached", len(out.Unreached), "file", out.Plan.Recipe.Sources[0].File, "lines", lines))
 }
 
-func (out *Outcome) properties() []string {
+func (out *LockVerdict) properties() []string {
 	all := []string{msg.T("property.exclusion"), msg.T("property.progress"), msg.T("property.errors")}
 	if InOrder(out.Plan) {
 		all = append(all, msg.T("property.fifo"))
@@ -203,7 +203,7 @@ func (out *Outcome) properties() []string {
 	return all
 }
 
-func (out *Outcome) explorationSummary() (lines []string) {
+func (out *LockVerdict) explorationSummary() (lines []string) {
 	switch {
 	case out.Complete:
 		lines = append(lines, msg.T("explored.complete", "size", out.Size))
@@ -219,7 +219,7 @@ func (out *Outcome) explorationSummary() (lines []string) {
 	return lines
 }
 
-func (out *Outcome) untriedFaults() (faults []Fault) {
+func (out *LockVerdict) untriedFaults() (faults []Fault) {
 	for i, n := range out.faultBudget() {
 		f := Fault(i)
 		losesMessage := f == LostRequest || f == LostReply
@@ -232,7 +232,7 @@ func (out *Outcome) untriedFaults() (faults []Fault) {
 }
 
 // untriedWorkloads returns the flags that would make the clients do something else that can expose a bug.
-func (out *Outcome) untriedWorkloads(prefix string) (flags []string) {
+func (out *LockVerdict) untriedWorkloads(prefix string) (flags []string) {
 	p := out.Plan
 	hasTimeout := func(t scenarios.JobTask) bool { return t.Does == "acquire" && t.For > 0 }
 	if !slices.ContainsFunc(p.Processes, func(name string) bool { return anyTask(p.Job(name), hasTimeout) }) {
@@ -245,7 +245,7 @@ func (out *Outcome) untriedWorkloads(prefix string) (flags []string) {
 }
 
 // ChecksWrites reports whether the holders updated the account. out.Plan does not tell if all its clients are readers.
-func (out *Outcome) ChecksWrites() bool { return out.Plan.UsesAccount() || out.idleReaders }
+func (out *LockVerdict) ChecksWrites() bool { return out.Plan.UsesAccount() || out.idleReaders }
 
 func flagNames(faults []Fault, prefix string) (names []string) {
 	for _, f := range faults {

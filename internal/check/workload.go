@@ -83,7 +83,7 @@ func updateDuring(hold scenarios.JobTask) []scenarios.JobTask {
 }
 
 // noteIdleReaders records whether the account is in use, but not by some client that holds the lock as a reader.
-func (out *Outcome) noteIdleReaders(mixes []*scenarios.Plan) {
+func (out *LockVerdict) noteIdleReaders(mixes []*scenarios.Plan) {
 	if !slices.ContainsFunc(mixes, (*scenarios.Plan).UsesAccount) {
 		return
 	}
@@ -172,7 +172,7 @@ func countOrders(jobs, clients int) int {
 
 // noteUntriedOrders makes the check inconclusive if the order of the clients' modes may matter, but the mixes do not
 // have every order.
-func (out *Outcome) noteUntriedOrders(mixes []*scenarios.Plan) {
+func (out *LockVerdict) noteUntriedOrders(mixes []*scenarios.Plan) {
 	var jobs [][]scenarios.JobTask
 	for _, p := range mixes {
 		job := p.Job(p.Processes[0])

@@ -129,7 +129,7 @@ func (cov *coverage) missesEveryGap() bool {
 }
 
 // Err returns an error if the check has no finding, but the program must be edited before that means anything.
-func (out *Outcome) Err() error {
+func (out *CheckResult) Err() error {
 	if out.Finding != nil || !out.coverage.missesEveryGap() {
 		return nil
 	}

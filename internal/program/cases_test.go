@@ -28,7 +28,7 @@ func caseOptions(t *testing.T, name string, args ...string) Options {
 }
 
 // reportOf returns the sentences of a report.
-func reportOf(out *Outcome) string {
+func reportOf(out *CheckResult) string {
 	report := fmt.Sprint(out.Verdict(), out.WithoutFaults(), out.Details())
 	for _, f := range out.Findings {
 		report += fmt.Sprint(f.Title(), f.Explanation(), f.Output())

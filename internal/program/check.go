@@ -49,7 +49,7 @@ type Options struct {
 
 	// These functions may be nil. They are never called concurrently.
 	Progress     func(status string)
-	FirstFinding func(*Finding) // called as soon as a violation is certain, possibly before it is shrunk
+	FirstFinding func(*ConfirmedViolation) // called as soon as a violation is certain, possibly before it is shrunk
 }
 
 type checker struct {
@@ -74,7 +74,7 @@ type checker struct {
 
 	mu        sync.Mutex
 	known     judge.Knowledge
-	out       Outcome
+	out       CheckResult
 	status    string
 	inquiries []*inquiry
 	hasFound  bool // FirstFinding has been called
@@ -82,7 +82,7 @@ type checker struct {
 
 // Check runs the program and checks its lock. It returns an error if the program does not follow the protocol. If ctx
 // ends during the search, Check returns both an error and what is known so far.
-func Check(ctx context.Context, o Options) (*Outcome, error) {
+func Check(ctx context.Context, o Options) (*CheckResult, error) {
 	if err := checkRunnable(o.Command[0]); err != nil {
 		return nil, err
 	}
@@ -196,7 +196,7 @@ func (ch *checker) reportProgress() {
 }
 
 // outcome completes the outcome once all runs have ended.
-func (ch *checker) outcome() *Outcome {
+func (ch *checker) outcome() *CheckResult {
 	out := &ch.out
 	out.options = ch.Options
 	out.layout = ch.layout
@@ -211,7 +211,7 @@ func (ch *checker) outcome() *Outcome {
 	}
 	out.inquiries = ch.inquiries
 	faultless := out.findingsWithoutFaults()
-	out.Findings = append(faultless, slices.DeleteFunc(out.Findings, func(f *Finding) bool { return slices.Contains(faultless, f) })...)
+	out.Findings = append(faultless, slices.DeleteFunc(out.Findings, func(f *ConfirmedViolation) bool { return slices.Contains(faultless, f) })...)
 	if len(out.Findings) > 0 {
 		out.Finding = out.Findings[0]
 	}

@@ -102,7 +102,7 @@ func options(command ...string) Options {
 	return Options{Command: command, Clients: 3, Rounds: 2, Patience: DefaultPatience}
 }
 
-func mustCheck(t *testing.T, o Options) *Outcome {
+func mustCheck(t *testing.T, o Options) *CheckResult {
 	t.Helper()
 	out, err := Check(t.Context(), o)
 	if err != nil {
@@ -122,10 +122,10 @@ func mustCheck(t *testing.T, o Options) *Outcome {
 var examples = map[string]string{"lost-reply": "check queue --lost-reply 1 --tui"}
 
 // expect checks the outcome of a search. want is "" for a correct lock.
-func expect(t *testing.T, out *Outcome, want judge.Property, lesson string) {
+func expect(t *testing.T, out *CheckResult, want judge.Property, lesson string) {
 	t.Helper()
 	f := out.Finding
-	if i := slices.IndexFunc(out.Findings, func(f *Finding) bool { return f.violation.Property == want }); i >= 0 {
+	if i := slices.IndexFunc(out.Findings, func(f *ConfirmedViolation) bool { return f.violation.Property == want }); i >= 0 {
 		f = out.Findings[i]
 	}
 	switch {
@@ -164,7 +164,7 @@ func mustParse(t *testing.T, schedule string) Schedule {
 	return s
 }
 
-func transcript(f *Finding) string {
+func transcript(f *ConfirmedViolation) string {
 	var text strings.Builder
 	for line := range story.Counterexample(f.Told) {
 		text.WriteString(line.Text)

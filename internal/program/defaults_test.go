@@ -16,7 +16,7 @@ import (
 )
 
 // expectFinding returns the first finding whose title and explanation have all the given parts.
-func expectFinding(t *testing.T, out *Outcome, parts ...string) *Finding {
+func expectFinding(t *testing.T, out *CheckResult, parts ...string) *ConfirmedViolation {
 	t.Helper()
 	for _, f := range out.Findings {
 		text := fmt.Sprint(f.Title(), f.Explanation())
@@ -66,7 +66,7 @@ func TestExcusedViolationHidesNoOther(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := options(python[0], file)
-	o.FirstFinding = func(f *Finding) {
+	o.FirstFinding = func(f *ConfirmedViolation) {
 		if text := fmt.Sprint(f.Explanation()); strings.Contains(text, "was notified") {
 			t.Errorf("announced %s, which a later run could excuse", text)
 		}

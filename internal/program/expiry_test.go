@@ -91,7 +91,7 @@ func TestEveryGapIsProbed(t *testing.T) {
 
 func TestMissedGapIsTriedAgain(t *testing.T) {
 	missed := result{missedGap: true}
-	violating := result{missedGap: true, verdict: judge.Verdict{Violation: new(judge.Violation)}}
+	violating := result{missedGap: true, verdict: judge.RecordVerdict{Violation: new(judge.Violation)}}
 	for _, results := range [][]result{{{}}, {missed, {}}, {missed, violating}, slices.Repeat([]result{missed}, maxGapAttempts)} {
 		attempts := 0
 		hitGap(func() *run {
@@ -221,7 +221,7 @@ func TestGapAfterPauseOfLibrary(t *testing.T) {
 		{"the call fails without a pause", list, reconnection{reopened: true}, true},
 		{"the library is another one", list, reconnection{}, true},
 	} {
-		out := &Outcome{coverage: newCoverage([]action{expireInGap})}
+		out := &CheckResult{coverage: newCoverage([]action{expireInGap})}
 		cov := &out.coverage
 		cov.tour = faultless
 		cov.gaps = []site{c.gap.site}

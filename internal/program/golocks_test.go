@@ -48,7 +48,9 @@ func TestGoLocksGetTheFindingsOfGoTests(t *testing.T) {
 				expect(t, out, "", "")
 				return
 			}
-			hasWords := func(f *Finding) bool { return strings.Contains(fmt.Sprint(f.Title(), f.Explanation()), want.Words) }
+			hasWords := func(f *ConfirmedViolation) bool {
+				return strings.Contains(fmt.Sprint(f.Title(), f.Explanation()), want.Words)
+			}
 			if !slices.ContainsFunc(out.Findings, hasWords) {
 				t.Errorf("no finding says %q. The lock's verdict: %s", want.Words, sample.Verdict)
 			}

@@ -75,7 +75,7 @@ func (ch *checker) learn(r *judge.Record) judge.Knowledge {
 }
 
 // judged returns one finding for each cause that the confirmations show.
-func (ch *checker) judged() []judge.Finding {
+func (ch *checker) judged() []judge.RecordedViolation {
 	var records []*judge.Record
 	for _, q := range ch.inquiries {
 		if q.result != nil {

@@ -19,7 +19,7 @@ func TestExpiredHolderReleasesInItsNewSession(t *testing.T) {
 }
 
 func TestVerdictLeadsWithUnconfirmedViolation(t *testing.T) {
-	for name, out := range map[string]*Outcome{
+	for name, out := range map[string]*CheckResult{
 		"not repeated": {rejected: map[judge.Property]Schedule{judge.Exclusion: mustParse(t, "1o,1a")}},
 		"interrupted":  {unconfirmed: []*judge.Violation{{Property: judge.Exclusion}}, interrupted: true},
 	} {

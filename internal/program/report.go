@@ -61,7 +61,7 @@ type Case struct {
 }
 
 // Cases returns the result for each kind of fault.
-func (out *Outcome) Cases() (all []Case) {
+func (out *CheckResult) Cases() (all []Case) {
 	for _, c := range cases {
 		t := out.cases[c.action]
 		row := Case{Name: c.name, Verdict: terms.Inconclusive, Runs: t.clean}
@@ -99,7 +99,7 @@ func (out *Outcome) Cases() (all []Case) {
 }
 
 // findingFor returns the finding that accounts for a violation of the search, or nil.
-func (out *Outcome) findingFor(v *judge.Violation) *Finding {
+func (out *CheckResult) findingFor(v *judge.Violation) *ConfirmedViolation {
 	for _, q := range out.inquiries {
 		if q.result == nil || !q.covers(v) {
 			continue
@@ -130,7 +130,7 @@ type Report struct {
 	NotTried    []string        `json:"not_tried"`
 }
 
-// A FindingReport is the machine-readable form of a [Finding].
+// A FindingReport is the machine-readable form of a [ConfirmedViolation].
 type FindingReport struct {
 	Title       string         `json:"title"`
 	Property    judge.Property `json:"property"`
@@ -149,7 +149,7 @@ type FindingReport struct {
 
 // Report returns the report of the outcome. command returns the command line that opens a finding, and chapter the number of
 // the chapter with a name.
-func (out *Outcome) Report(command func(*Finding) string, chapter func(name string) int) Report {
+func (out *CheckResult) Report(command func(*ConfirmedViolation) string, chapter func(name string) int) Report {
 	o := out.options
 	r := Report{
 		Notes:       out.notes(),
@@ -190,7 +190,7 @@ func (out *Outcome) Report(command func(*Finding) string, chapter func(name stri
 	return r
 }
 
-func (r *Report) setFirstFinding(f *Finding) {
+func (r *Report) setFirstFinding(f *ConfirmedViolation) {
 	r.Found = f.Property()
 	r.Property = string(f.violation.Property)
 	r.Steps = len(f.Schedule)
@@ -201,20 +201,20 @@ func (r *Report) setFirstFinding(f *Finding) {
 	r.Source = f.Source
 }
 
-func (f *Finding) report(command string, chapter int) FindingReport {
+func (cv *ConfirmedViolation) report(command string, chapter int) FindingReport {
 	return FindingReport{
-		Title:       englishTitle(f.violation),
-		Property:    f.violation.Property,
-		Symptom:     f.violation.Symptom,
-		Explanation: f.explanation,
-		Fix:         fixIn(english, f.violation),
-		Output:      f.Output(),
-		Source:      f.Source,
-		Schedule:    f.Schedule.String(),
+		Title:       englishTitle(cv.violation),
+		Property:    cv.violation.Property,
+		Symptom:     cv.violation.Symptom,
+		Explanation: cv.explanation,
+		Fix:         fixIn(english, cv.violation),
+		Output:      cv.Output(),
+		Source:      cv.Source,
+		Schedule:    cv.Schedule.String(),
 		Command:     command,
-		Replays:     f.Replays,
-		Reproduced:  f.Reproduced,
-		Lesson:      f.Lesson(),
+		Replays:     cv.Replays,
+		Reproduced:  cv.Reproduced,
+		Lesson:      cv.Lesson(),
 		Chapter:     chapter,
 	}
 }

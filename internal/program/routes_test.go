@@ -19,7 +19,7 @@ import (
 const everyProbe = 3 * shortSearch
 
 // expectOnly checks that a search has one finding, with a symptom, and that its explanation and fix contain some phrases.
-func expectOnly(t *testing.T, out *Outcome, want judge.Symptom, phrases ...string) {
+func expectOnly(t *testing.T, out *CheckResult, want judge.Symptom, phrases ...string) {
 	t.Helper()
 	if got := symptomsOf(out); !slices.Equal(got, []judge.Symptom{want}) {
 		t.Fatalf("found %q, want %q", got, want)
@@ -79,7 +79,7 @@ func TestOwnDeadline(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	command, _ := build(t, "go", true)
-	check := func(t *testing.T, variant string) *Outcome {
+	check := func(t *testing.T, variant string) *CheckResult {
 		o := options(command[0], variant)
 		o.Runs, o.Hold, o.Patience = everyProbe, 4*time.Second, 4*time.Second
 		return mustCheck(t, o)

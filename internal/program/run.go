@@ -48,7 +48,7 @@ type run struct {
 type result struct {
 	steps     Schedule
 	record    *judge.Record
-	verdict   judge.Verdict // on the record, given what was known when the run ended
+	verdict   judge.RecordVerdict // on the record, given what was known when the run ended
 	abandoned string
 	trace     *trace.Trace
 	locations locations

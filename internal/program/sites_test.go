@@ -178,9 +178,9 @@ func TestBurstCoversSiteOnlyIfRetriesRunOut(t *testing.T) {
 		{"1o,1a,1B6create", false, "again with --lost-request 15", "at 1 of 1"},
 		{"1o,1a,1B15create", false, "allow it fewer retries", "--lost-request 15"},
 	} {
-		out := &Outcome{coverage: newCoverage([]action{burst})}
+		out := &CheckResult{coverage: newCoverage([]action{burst})}
 		out.coverage.sites = []site{p.site}
-		r := &result{steps: mustParse(t, c.schedule), verdict: judge.Verdict{RetriesUsedUp: c.usedUp}}
+		r := &result{steps: mustParse(t, c.schedule), verdict: judge.RecordVerdict{RetriesUsedUp: c.usedUp}}
 		out.add(r)
 		out.coverage.add(&tour{probe: p, fired: true}, r)
 		if got := fmt.Sprint(out.Details()); !strings.Contains(got, c.want) || strings.Contains(got, c.wrong) {

@@ -57,17 +57,17 @@ func (trial *Trial) noteProbe(t *tour, r *run) {
 }
 
 // testFailure returns the lines of a finding in a Go test.
-func (f *Finding) testFailure() []string {
-	title, words := f.Title(), english.For("gotest")
+func (cv *ConfirmedViolation) testFailure() []string {
+	title, words := cv.Title(), english.For("gotest")
 	lines := []string{strings.ToUpper(title[:1]) + title[1:] + "."}
-	lines = append(lines, faultLines(f.Steps, f.Source)...)
-	lines = append(lines, explainIn(words, f.violation)...)
-	source := f.Source.about(f.violation.Clients())
+	lines = append(lines, faultLines(cv.Steps, cv.Source)...)
+	lines = append(lines, explainIn(words, cv.violation)...)
+	source := cv.Source.about(cv.violation.Clients())
 	lines = slices.Concat(lines, source.LastRequests(), source.Listing())
-	if fix := fixIn(words, f.violation); fix != "" {
+	if fix := fixIn(words, cv.violation); fix != "" {
 		lines = append(lines, "Fix: "+fix)
 	}
-	if example := f.Example(); example != "" {
+	if example := cv.Example(); example != "" {
 		lines = append(lines, "To learn about this bug:", "    lockstep "+example)
 	}
 	return lines

@@ -70,7 +70,7 @@ func killMutant(t *testing.T, command ...string) (killed bool, verdict string) {
 	defer stop()
 	o := options(command...)
 	o.Hold, o.Patience = DefaultHold, 4*time.Second
-	o.FirstFinding = func(*Finding) { stop() }
+	o.FirstFinding = func(*ConfirmedViolation) { stop() }
 	out, err := Check(ctx, o)
 	if out == nil {
 		return true, err.Error()
@@ -144,9 +144,9 @@ func TestNoFalseAlarms(t *testing.T) {
 }
 
 // expectNoFalseAlarm checks that a control has no finding, other than a real bug of Curator 5.4 or kazoo 2.8.
-func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
+func expectNoFalseAlarm(t *testing.T, out *CheckResult, control string) {
 	t.Helper()
-	isReal := func(f *Finding) bool {
+	isReal := func(f *ConfirmedViolation) bool {
 		switch v := f.violation; control {
 		case "curator-semaphore-mutex":
 			// If a session expires while it holds the internal mutex, two clients create leases, and each waits for the other's.
@@ -166,7 +166,7 @@ func expectNoFalseAlarm(t *testing.T, out *Outcome, control string) {
 		}
 		return false
 	}
-	if len(out.Findings) == 0 || slices.ContainsFunc(out.Findings, func(f *Finding) bool { return !isReal(f) }) {
+	if len(out.Findings) == 0 || slices.ContainsFunc(out.Findings, func(f *ConfirmedViolation) bool { return !isReal(f) }) {
 		expect(t, out, "", "")
 	}
 }

@@ -9,7 +9,7 @@ import (
 var impossibleFaults = []string{"server-outage", "server-failover", "partition", "pause", "restart", "delete", "clock-jump"}
 
 // OmittedFaults returns the faults that Lockstep can inject into a program, but that the options have left out.
-func (out *Outcome) OmittedFaults() (omitted []terms.Fault) {
+func (out *CheckResult) OmittedFaults() (omitted []terms.Fault) {
 	for f, a := range faultActions {
 		if a != noAction && !out.shouldInject(a) {
 			omitted = append(omitted, terms.Fault(f))
@@ -19,7 +19,7 @@ func (out *Outcome) OmittedFaults() (omitted []terms.Fault) {
 }
 
 // describeUntried names the omitted faults, and then the impossible ones.
-func (out *Outcome) describeUntried() (lines []string) {
+func (out *CheckResult) describeUntried() (lines []string) {
 	var names []string
 	for _, f := range out.OmittedFaults() {
 		names = append(names, msg.T("untried.fault."+f.String()))

@@ -20,7 +20,7 @@ func TestOmittedFaultsAreNamed(t *testing.T) {
 		"a budget":   {Options{Budget: &terms.Budget{terms.Crash: 1, terms.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
 		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D")}, []string{"crash", "expiry", "lost-reply", "lost-request"}},
 	} {
-		out := &Outcome{options: c.options}
+		out := &CheckResult{options: c.options}
 		if got := slices.Sorted(slices.Values(out.Report(nil, nil).Report.NotTried)); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the report has %q, want %q", name, got, c.want)
 		}

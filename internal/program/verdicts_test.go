@@ -16,7 +16,7 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-func symptomsOf(out *Outcome) (all []judge.Symptom) {
+func symptomsOf(out *CheckResult) (all []judge.Symptom) {
 	for _, f := range out.Findings {
 		all = append(all, f.violation.Symptom)
 	}
@@ -165,7 +165,7 @@ func TestVerdicts(t *testing.T) {
 		o.AllFaults, o.Runs = true, 100
 		out := mustCheck(t, o)
 		var got []string
-		for _, f := range out.Report(func(*Finding) string { return "" }, course.ChapterNumber).Findings {
+		for _, f := range out.Report(func(*ConfirmedViolation) string { return "" }, course.ChapterNumber).Findings {
 			got = append(got, fmt.Sprint(f.Symptom, " ", f.Lesson, " ", f.Chapter))
 		}
 		if want := []string{"no-recheck predecessor-died 4", "orphan  6", "orphan given-up 6"}; !slices.Equal(slices.Sorted(slices.Values(got)), want) {
@@ -188,7 +188,7 @@ func TestVerdicts(t *testing.T) {
 		defer stop()
 		o := quick("typo")
 		o.Runs = 1e6
-		o.FirstFinding = func(*Finding) { stop() }
+		o.FirstFinding = func(*ConfirmedViolation) { stop() }
 		out, err := Check(ctx, o)
 		if !errors.Is(err, context.Canceled) || out == nil || out.Finding == nil || !strings.Contains(fmt.Sprint(out.doubts()), "interrupted") {
 			t.Errorf("got the outcome %+v and the error %v", out, err)
@@ -205,14 +205,14 @@ func TestVerdicts(t *testing.T) {
 }
 
 func TestRejectedViolationHasASchedule(t *testing.T) {
-	out := &Outcome{rejected: map[judge.Property]Schedule{judge.Exclusion: mustParse(t, "1o,1a")}}
+	out := &CheckResult{rejected: map[judge.Property]Schedule{judge.Exclusion: mustParse(t, "1o,1a")}}
 	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "1o,1a") {
 		t.Errorf("the notes lack the schedule: %s", got)
 	}
 }
 
 func TestAllowedExitIsShown(t *testing.T) {
-	out := &Outcome{rejected: map[judge.Property]Schedule{judge.NoExit: mustParse(t, "1o")}}
+	out := &CheckResult{rejected: map[judge.Property]Schedule{judge.NoExit: mustParse(t, "1o")}}
 	out.add(&result{allowedExit: errors.New("exit status 2\npanic: index out of range")})
 	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "index out of range") || strings.Contains(got, "did not recur") {
 		t.Errorf("got the notes %s, want the panic and no other violation", got)
@@ -220,8 +220,8 @@ func TestAllowedExitIsShown(t *testing.T) {
 }
 
 func TestAssumedExitIsShown(t *testing.T) {
-	out := new(Outcome)
-	out.add(&result{verdict: judge.Verdict{Notes: judge.Notes{AssumedExit: "ConnectionLoss"}}})
+	out := new(CheckResult)
+	out.add(&result{verdict: judge.RecordVerdict{Notes: judge.Notes{AssumedExit: "ConnectionLoss"}}})
 	got := fmt.Sprint(out.doubts())
 	if !strings.Contains(got, "assumes that a client exits") || !strings.Contains(got, "ConnectionLoss") {
 		t.Errorf("got the notes %s, want the assumption and the error", got)
@@ -229,7 +229,7 @@ func TestAssumedExitIsShown(t *testing.T) {
 }
 
 func TestOnlyACleanReportMentionsFencing(t *testing.T) {
-	for _, out := range []*Outcome{{}, {Finding: new(Finding)}} {
+	for _, out := range []*CheckResult{{}, {Finding: new(ConfirmedViolation)}} {
 		if got := fmt.Sprint(out.assumptions()); strings.Contains(got, "fencing token") != (out.Finding == nil) {
 			t.Errorf("with the finding %v, the assumptions are %s", out.Finding, got)
 		}
@@ -237,14 +237,14 @@ func TestOnlyACleanReportMentionsFencing(t *testing.T) {
 }
 
 func TestBusyMachineIsShown(t *testing.T) {
-	out := &Outcome{tooBusy: true}
+	out := &CheckResult{tooBusy: true}
 	if got := fmt.Sprint(out.doubts()); !strings.Contains(got, "longer timeout") {
 		t.Errorf("got the notes %s, want advice on the timeout", got)
 	}
 }
 
 func TestHeadlineCaveats(t *testing.T) {
-	out := &Outcome{options: Options{Budget: new(terms.Budget)}}
+	out := &CheckResult{options: Options{Budget: new(terms.Budget)}}
 	for _, r := range []result{{}, {abandoned: "a reason"}, {abandoned: "a reason"}} {
 		out.add(&r)
 	}
@@ -259,7 +259,7 @@ func TestTitlesAndChapters(t *testing.T) {
 	unknownCauses := []judge.Symptom{judge.TwoHolders, judge.Stuck, judge.Orphan, judge.WatcherFailed, judge.Refusal, judge.Failure, judge.Exit}
 	for _, s := range append(slices.Collect(maps.Keys(topics)), unknownCauses...) {
 		for set := range 1 << len(triggerTable) {
-			f := &Finding{violation: &judge.Violation{Symptom: s, Triggers: judge.Triggers(set)}}
+			f := &ConfirmedViolation{violation: &judge.Violation{Symptom: s, Triggers: judge.Triggers(set)}}
 			known := judge.Triggers(set)&^judge.AfterSweep != 0 || !slices.Contains(unknownCauses, s)
 			if f.Title() == "" || (course.ChapterNumber(f.Chapter()) > 0) != known || strings.Contains(f.Example(), "redis") {
 				t.Errorf("%s with the triggers %b has the title %q, the chapter %q and the example %q", s, set, f.Title(), f.Chapter(), f.Example())
@@ -286,7 +286,7 @@ func TestMostWereDelayed(t *testing.T) {
 }
 
 func TestFailureMentionsIsolationAndFewSchedules(t *testing.T) {
-	out := &Outcome{Finding: new(Finding), isolated: true, runs: 18}
+	out := &CheckResult{Finding: new(ConfirmedViolation), isolated: true, runs: 18}
 	for _, want := range []string{"a process for each client", "after 18 of 200 schedules"} {
 		if got := fmt.Sprint(out.doubts()); !strings.Contains(got, want) {
 			t.Errorf("the notes %s lack %q", got, want)
@@ -306,7 +306,7 @@ func TestAccidentalLongHoldIsScheduled(t *testing.T) {
 
 func TestConfirmedBugsAreKept(t *testing.T) {
 	confirmed := func(s judge.Symptom) *confirmation {
-		return &confirmation{result: &result{verdict: judge.Verdict{Violation: &judge.Violation{Property: judge.Progress, Symptom: s}}}}
+		return &confirmation{result: &result{verdict: judge.RecordVerdict{Violation: &judge.Violation{Property: judge.Progress, Symptom: s}}}}
 	}
 	own, unknown := confirmed(judge.Orphan), confirmed(judge.Stuck)
 	ch := new(checker)

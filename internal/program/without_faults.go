@@ -12,7 +12,7 @@ const noAction action = 0
 
 // WithoutFaults describes how the lock behaves when nothing fails. A report starts with it, because users meet that behavior
 // every day, and a finding that needs a rare fault must not hide it. It has no lines if the check has seen nothing of it.
-func (out *Outcome) WithoutFaults() terms.Detail {
+func (out *CheckResult) WithoutFaults() terms.Detail {
 	return terms.Detail{
 		Label: msg.T("label.no-faults"),
 		Lines: slices.Concat(out.resultWithoutFaults(), waitingNotes(out.observed), out.timeoutNotes()),
@@ -20,7 +20,7 @@ func (out *Outcome) WithoutFaults() terms.Detail {
 }
 
 // findingsWithoutFaults returns the findings that need no fault.
-func (out *Outcome) findingsWithoutFaults() (found []*Finding) {
+func (out *CheckResult) findingsWithoutFaults() (found []*ConfirmedViolation) {
 	if out.options.Schedule != nil { // the search has kept to the faults of that schedule
 		return nil
 	}
@@ -34,7 +34,7 @@ func (out *Outcome) findingsWithoutFaults() (found []*Finding) {
 }
 
 // resultWithoutFaults names the findings that need no fault or, if there are none, sums up the schedules that had no fault.
-func (out *Outcome) resultWithoutFaults() (lines []string) {
+func (out *CheckResult) resultWithoutFaults() (lines []string) {
 	if out.options.Schedule != nil {
 		return nil
 	}
@@ -49,12 +49,12 @@ func (out *Outcome) resultWithoutFaults() (lines []string) {
 }
 
 // hasNoSuspectsWithoutFaults reports whether no schedule without faults had a violation, not even an unconfirmed one.
-func (out *Outcome) hasNoSuspectsWithoutFaults() bool {
+func (out *CheckResult) hasNoSuspectsWithoutFaults() bool {
 	return len(out.cases[noAction].violations) == 0 && len(out.cases[longHold].violations) == 0 && out.suspected() == nil
 }
 
 // caseOf returns the row of the score card to which an action belongs.
-func (out *Outcome) caseOf(a action) Case {
+func (out *CheckResult) caseOf(a action) Case {
 	all := out.Cases()
 	return all[slices.IndexFunc(all, func(c Case) bool { return c.Name == caseName(a) })]
 }
@@ -74,7 +74,7 @@ func waitingNotes(observed judge.Notes) (all []string) {
 }
 
 // timeoutNotes returns a note if the program supports try, but no such call has given up.
-func (out *Outcome) timeoutNotes() []string {
+func (out *CheckResult) timeoutNotes() []string {
 	if out.noTimeouts || !out.neverTimedOut() {
 		return nil
 	}

@@ -49,7 +49,7 @@ func TestWithoutFaultsNeedsEvidence(t *testing.T) {
 	clean := &result{steps: mustParse(t, "1o,1a")}
 	crashed := &result{steps: mustParse(t, "1o,1a,1C")}
 	unfinished := &result{steps: clean.steps, abandoned: "stopped"}
-	suspect := &result{steps: mustParse(t, "1o,1a,1L"), verdict: judge.Verdict{Violation: &judge.Violation{Property: judge.Exclusion}}}
+	suspect := &result{steps: mustParse(t, "1o,1a,1L"), verdict: judge.RecordVerdict{Violation: &judge.Violation{Property: judge.Exclusion}}}
 	for _, c := range []struct {
 		name string
 		runs []*result
@@ -61,7 +61,7 @@ func TestWithoutFaultsNeedsEvidence(t *testing.T) {
 		{"an unconfirmed violation", []*result{clean, clean, suspect}, nil},
 		{"clean", []*result{clean, clean, crashed}, []string{"No violation in 2 schedules."}},
 	} {
-		var out Outcome
+		var out CheckResult
 		for _, r := range c.runs {
 			out.add(r)
 		}

@@ -109,10 +109,10 @@ func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
 }
 
 // Title describes the bug in one clause.
-func (f *Finding) Title() string { return i18n.Text(englishTitle(f.violation)) }
+func (cv *ConfirmedViolation) Title() string { return i18n.Text(englishTitle(cv.violation)) }
 
 // Fix says how to repair the bug with any client library, or returns "" if that is unknown.
-func (f *Finding) Fix() string { return i18n.Text(fixIn(english, f.violation)) }
+func (cv *ConfirmedViolation) Fix() string { return i18n.Text(fixIn(english, cv.violation)) }
 
 // fixIn returns the fix of a violation in the words of messages, or "".
 func fixIn(messages i18n.Messages, v *judge.Violation) string {
@@ -196,8 +196,8 @@ func findReason(v *judge.Violation, cause judge.Cause) (r judge.Reason, found bo
 }
 
 // Chapter returns the name of the course's chapter that teaches the bug, or "".
-func (f *Finding) Chapter() string {
-	v := f.violation
+func (cv *ConfirmedViolation) Chapter() string {
+	v := cv.violation
 	chapter := topics[v.Symptom].chapter
 	if chapter != "" && v.Symptom != judge.Theft {
 		return chapter
@@ -214,8 +214,8 @@ func (f *Finding) Chapter() string {
 }
 
 // Lesson returns the name of the lesson that shows the bug, or "".
-func (f *Finding) Lesson() string {
-	switch v := f.violation; {
+func (cv *ConfirmedViolation) Lesson() string {
+	switch v := cv.violation; {
 	case v.Symptom == judge.Orphan && v.Triggers == judge.AfterLossInAcquire:
 		return "second-try"
 	case v.Symptom == judge.Orphan && v.Triggers&judge.AfterTimeout != 0:
@@ -223,14 +223,14 @@ func (f *Finding) Lesson() string {
 	case v.Triggers == judge.AfterSweep && isPartOfCause(judge.AfterSweep, v.Symptom):
 		return "kinds"
 	}
-	return topics[f.violation.Symptom].lesson
+	return topics[cv.violation.Symptom].lesson
 }
 
 // Example returns the arguments of a Lockstep command that opens a run of a built-in lock with the same bug, or "".
-func (f *Finding) Example() string {
-	switch v := f.violation; {
-	case f.Lesson() != "":
-		return "play " + f.Lesson()
+func (cv *ConfirmedViolation) Example() string {
+	switch v := cv.violation; {
+	case cv.Lesson() != "":
+		return "play " + cv.Lesson()
 	case v.Symptom == judge.Orphan && v.Triggers&judge.AfterLostCreate != 0:
 		return "check queue --lost-reply 1 --tui"
 	case v.Symptom == judge.Theft:

@@ -60,7 +60,7 @@ func TestFixes(t *testing.T) {
 		{judge.Theft, 0, []judge.Reason{{Cause: judge.DeletedHolders}}, ""},
 		{judge.TwoHolders, 0, nil, ""},
 	} {
-		f := &Finding{violation: &judge.Violation{Symptom: c.symptom, Triggers: c.triggers, Reasons: c.reasons}}
+		f := &ConfirmedViolation{violation: &judge.Violation{Symptom: c.symptom, Triggers: c.triggers, Reasons: c.reasons}}
 		got := f.Fix()
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s with %v: got the fix %q, want %q", f.Title(), c.reasons, got, c.want)

@@ -9,7 +9,7 @@ import (
 
 func TestAccessRepliesAreClassified(t *testing.T) {
 	reply := func(kind trace.EventKind, write, rejected bool) trace.Event {
-		verdict := account.Verdict{Write: write, Refused: rejected}
+		verdict := account.Reply{Write: write, Refused: rejected}
 		return trace.Event{Kind: kind, Msg: verdict.Describe()}
 	}
 	setData := func(err string) trace.Event {

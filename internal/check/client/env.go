@@ -196,7 +196,7 @@ func (e env) Use(a account.Access) (int64, error) {
 	e.access = &a
 	e.block()
 	e.appendJournal("account", e.accessRefused)
-	return 0, account.Verdict{Refused: e.accessRefused}.Err()
+	return 0, account.Reply{Refused: e.accessRefused}.Err()
 }
 
 func (e env) Target() wiring.Target { return e.Connect(Factory{e.process}) }

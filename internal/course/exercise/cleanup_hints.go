@@ -21,7 +21,7 @@ const cleanupHintCount = 3
 
 // cleanupHints returns the hints for an answer that fails when a reply is lost while a client leaves the queue. It
 // returns nil for any other grade, and for an exercise that is not about a queue. grade may be nil.
-func cleanupHints(p *scenarios.Plan, grade *check.Outcome) (hints []string) {
+func cleanupHints(p *scenarios.Plan, grade *check.LockVerdict) (hints []string) {
 	isQueue := p.Exercise.Solution != nil && p.Exercise.Solution.Mentions("EPHEMERAL_SEQUENTIAL")
 	if !isQueue || grade == nil || grade.Mistake == nil {
 		return nil

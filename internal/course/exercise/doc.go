@@ -3,7 +3,7 @@
 // # From an answer to its verdict
 //
 // check.Exercise grades an answer. If it fails, package internal/course/board turns the trace into a log and a listing. The
-// method End.Judge of package internal/presentation/walkthrough combines that board with the stages and notes into a [Verdict]. After a pass,
+// method End.Judge of package internal/presentation/walkthrough combines that board with the stages and notes into an [AnswerVerdict]. After a pass,
 // package internal/course/survival runs the answer through the exercise's faults, and reads a sentence from each trace.
 //
 // # How the grader exposes a wrong answer

@@ -39,7 +39,7 @@ func (s Stage) String() string {
 }
 
 // Stages returns the stages of the plan's exercise, if it has any. grade is nil if no answer has been graded.
-func Stages(p *scenarios.Plan, grade *check.Outcome) (all []Stage) {
+func Stages(p *scenarios.Plan, grade *check.LockVerdict) (all []Stage) {
 	for i, s := range p.Exercise.Stages {
 		result := NotReached
 		if grade != nil && i < len(grade.Stages) {
@@ -52,7 +52,7 @@ func Stages(p *scenarios.Plan, grade *check.Outcome) (all []Stage) {
 
 // Current returns the index of the stage that the learner must work on: the one that failed, or else the first that
 // did not pass, or else the last. It returns 0 if the exercise has no stages.
-func Current(p *scenarios.Plan, grade *check.Outcome) int {
+func Current(p *scenarios.Plan, grade *check.LockVerdict) int {
 	stages := Stages(p, grade)
 	if i := slices.IndexFunc(stages, func(s Stage) bool { return s.Result == Failed }); i >= 0 {
 		return i
@@ -74,7 +74,7 @@ func Preparation(p *scenarios.Plan, stages []Stage) string {
 
 // Hints returns the hints of the current stage, or else those of the whole exercise, numbered and in Markdown.
 // If the answer fails on a lost reply in release or give_up, it returns hints on that function instead.
-func Hints(p *scenarios.Plan, grade *check.Outcome) (all []string) {
+func Hints(p *scenarios.Plan, grade *check.LockVerdict) (all []string) {
 	hints := p.Exercise.Hints
 	if i := Current(p, grade); i < len(p.Exercise.Stages) && p.Exercise.Stages[i].Hints != nil {
 		hints = p.Exercise.Stages[i].Hints

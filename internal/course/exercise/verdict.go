@@ -8,8 +8,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// A Verdict is what every front end shows for graded or checked code, in the display language.
-type Verdict struct {
+// An AnswerVerdict is what every front end shows for graded or checked code, in the display language.
+type AnswerVerdict struct {
 	Result   Result   // Passed, Failed or Inconclusive
 	Headline string   // one plain sentence; for a failure, the board's
 	Cause    string   // a second sentence, or ""; on a pass, what the check left out

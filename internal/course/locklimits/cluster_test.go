@@ -173,9 +173,9 @@ func (r *randomRun) scenario(c clusterCase) string {
 }
 
 // violations returns what went wrong in a run. An error is no violation if the fault can explain it.
-func (r *randomRun) violations(c clusterCase, rec *scenarios.Recording) (found []outcome) {
+func (r *randomRun) violations(c clusterCase, rec *scenarios.Recording) (found []caseResult) {
 	if rec.Stopped != nil {
-		return []outcome{failed}
+		return []caseResult{failed}
 	}
 	result := rec.Result
 	bystanderFailed := false
@@ -267,7 +267,7 @@ func save(t *testing.T, name, scenario string) {
 func TestRandomRunsFindKnownBugs(t *testing.T) {
 	for _, test := range []struct {
 		lock, deleted, fault string
-		want                 outcome
+		want                 caseResult
 	}{
 		{"queue-marked", "sync()", "slow-connection", stuck},
 		{"redis-fenced", "", "slow-pause", fencedOut},

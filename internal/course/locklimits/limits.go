@@ -18,24 +18,24 @@ var source []byte
 
 var msg = i18n.Area("limits")
 
-// An outcome is what the runs of one case have shown. Its value is a key of limits.yaml and of the messages.
-type outcome string
+// A caseResult is what the runs of one case have shown. Its value is a key of limits.yaml and of the messages.
+type caseResult string
 
 const (
-	secondHolder outcome = "second-holder" // unlike the overlap of a stale holder, the lock could have prevented it
-	twoHolders   outcome = "two-holders"
-	lostUpdate   outcome = "lost-update"
-	fencedOut    outcome = "fenced-out" // the protected resource rejects the current holder's token
-	stuck        outcome = "stuck"
-	overtaken    outcome = "overtaken"
-	failed       outcome = "error"
-	unusedPermit outcome = "unused-permit" // no violation, but the check warns
-	proved       outcome = "proved"        // the exhaustive search found no violation
-	sampled      outcome = "sampled"       // random runs found no violation
+	secondHolder caseResult = "second-holder" // unlike the overlap of a stale holder, the lock could have prevented it
+	twoHolders   caseResult = "two-holders"
+	lostUpdate   caseResult = "lost-update"
+	fencedOut    caseResult = "fenced-out" // the protected resource rejects the current holder's token
+	stuck        caseResult = "stuck"
+	overtaken    caseResult = "overtaken"
+	failed       caseResult = "error"
+	unusedPermit caseResult = "unused-permit" // no violation, but the check warns
+	proved       caseResult = "proved"        // the exhaustive search found no violation
+	sampled      caseResult = "sampled"       // random runs found no violation
 )
 
 // outcomes lists the outcomes, worst first.
-var outcomes = []outcome{secondHolder, twoHolders, lostUpdate, fencedOut, stuck, overtaken, failed, unusedPermit, proved, sampled}
+var outcomes = []caseResult{secondHolder, twoHolders, lostUpdate, fencedOut, stuck, overtaken, failed, unusedPermit, proved, sampled}
 
 // A Lock holds the test results of one lock.
 type Lock struct {
@@ -44,7 +44,7 @@ type Lock struct {
 	Lessons []string // the lessons whose own code loads this lock
 	Writes  bool     // the lock issues fencing tokens, so its holders write to the account
 
-	Cases map[outcome][]string // the names of the cases, by outcome
+	Cases map[caseResult][]string // the names of the cases, by outcome
 }
 
 // declared returns the results that limits.yaml lists for each lock.

@@ -113,9 +113,9 @@ func lessonPlans(t *testing.T, name string) (plans []*scenarios.Plan) {
 }
 
 // results maps each outcome to its cases, in the order in which they ran.
-type results map[outcome][]string
+type results map[caseResult][]string
 
-func (r results) add(o outcome, name string) {
+func (r results) add(o caseResult, name string) {
 	if !slices.Contains(r[o], name) {
 		r[o] = append(r[o], name)
 	}
@@ -123,8 +123,8 @@ func (r results) add(o outcome, name string) {
 
 // dropPassIfOtherBreaks forgets that a case passed if another case shows that the same kind of fault breaks the lock.
 func (r results) dropPassIfOtherBreaks(name, other string) {
-	passes := []outcome{proved, sampled}
-	breaks := func(o outcome) bool { return !slices.Contains(passes, o) && slices.Contains(r[o], other) }
+	passes := []caseResult{proved, sampled}
+	breaks := func(o caseResult) bool { return !slices.Contains(passes, o) && slices.Contains(r[o], other) }
 	if !slices.ContainsFunc(outcomes, breaks) {
 		return
 	}
@@ -203,7 +203,7 @@ func (l presented) survey(t *testing.T, observed results) {
 }
 
 // newSessionOutcome repeats a case with --new-session.
-func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) outcome {
+func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) caseResult {
 	c.Workload.NewSession = true
 	sizes, err := check.PlansBySize(p, c.Workload, 0, true)
 	if err != nil {
@@ -220,12 +220,12 @@ func newSessionOutcome(t *testing.T, p *scenarios.Plan, c check.Case) outcome {
 }
 
 // warnsOfPermit reports whether a semaphore's verdict warns of a client that keeps waiting.
-func warnsOfPermit(out *check.Outcome) bool {
+func warnsOfPermit(out *check.LockVerdict) bool {
 	warned := out.Warned()
 	return warned != nil && warned.Kind == check.Stuck && check.ContendingClients(out.Plan) > 2
 }
 
-func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
+func outcomeOf(t *testing.T, name string, out *check.LockVerdict) caseResult {
 	f := out.Found()
 	switch {
 	case f == nil && warnsOfPermit(out):
@@ -241,7 +241,7 @@ func outcomeOf(t *testing.T, name string, out *check.Outcome) outcome {
 	case f.Kind == check.UnexpectedError && recap.Of(f.Run.Trace).Last(fact.AccessRejected) != "": // a read or a write
 		return fencedOut
 	}
-	o, known := map[check.ViolationKind]outcome{check.TooManyHolders: twoHolders, check.NeedsFencing: twoHolders, check.LostUpdate: lostUpdate,
+	o, known := map[check.ViolationKind]caseResult{check.TooManyHolders: twoHolders, check.NeedsFencing: twoHolders, check.LostUpdate: lostUpdate,
 		check.Stuck: stuck, check.Overtaken: overtaken, check.UnexpectedError: failed, check.RuntimeError: failed}[f.Kind]
 	if !known {
 		t.Fatalf("%s: no outcome describes the violation %q", name, f)

@@ -76,11 +76,11 @@ func (l *Lock) isImplied(name string) bool {
 }
 
 func (l *Lock) hasCase(name string) bool {
-	return slices.ContainsFunc(outcomes, func(o outcome) bool { return slices.Contains(l.Cases[o], name) })
+	return slices.ContainsFunc(outcomes, func(o caseResult) bool { return slices.Contains(l.Cases[o], name) })
 }
 
 // violations returns what can go wrong in a case, worst first.
-func (l *Lock) violations(name string) (found []outcome) {
+func (l *Lock) violations(name string) (found []caseResult) {
 	for _, o := range outcomes {
 		isPass := o == proved || o == sampled
 		if !isPass && slices.Contains(l.Cases[o], name) {

@@ -15,7 +15,7 @@ import (
 )
 
 func (c *Cell) text() string {
-	switch o := c.outcome(); o {
+	switch o := c.result(); o {
 	case baseline:
 		return fmt.Sprintf("%.1f", float64(c.Requests)/float64(c.Acquired))
 	case recovered:
@@ -130,7 +130,7 @@ func (t *Table) markdownBlock(w io.Writer, from, to int) {
 		fmt.Fprintf(w, "| `%s` |", strings.ReplaceAll(termtext.EscapeLine(name), "|", `\|`))
 		for j := from; j < to; j++ {
 			text := t.Cells[i][j].text()
-			if t.Cells[i][j].outcome().isHarmful() {
+			if t.Cells[i][j].result().isHarmful() {
 				text = "**" + text + "**"
 			}
 			fmt.Fprintf(w, " %s%s |", text, t.Cells[i][j].footnoteSuffix())

@@ -57,7 +57,7 @@ func (s *Simulator) grade(ctx context.Context, e editor, plan *scenarios.Plan) (
 }
 
 // search model-checks the plan's lock.
-func (s *Simulator) search(ctx context.Context, plan *scenarios.Plan) (*check.Outcome, error) {
+func (s *Simulator) search(ctx context.Context, plan *scenarios.Plan) (*check.LockVerdict, error) {
 	limits := check.Options{StagesPassed: s.StagesPassed}
 	if plan.Exercise.Ask == "" { // a grade has its own limits
 		limits.MostStates = maxStates
@@ -66,12 +66,12 @@ func (s *Simulator) search(ctx context.Context, plan *scenarios.Plan) (*check.Ou
 }
 
 // verdict judges the run's lock, given the result of its search.
-func (r *run) verdict(found *check.Outcome, checkErr error) (verdictResponse, error) {
+func (r *run) verdict(found *check.LockVerdict, checkErr error) (verdictResponse, error) {
 	return r.describe(newSummary(r.Recording).Judge(found, checkErr), r.Plan, found, checkErr)
 }
 
 // describe converts the verdict on the lock of plan, which is the run's own or an edit of it.
-func (r *run) describe(v exercise.Verdict, plan *scenarios.Plan, found *check.Outcome, checkErr error) (resp verdictResponse, err error) {
+func (r *run) describe(v exercise.AnswerVerdict, plan *scenarios.Plan, found *check.LockVerdict, checkErr error) (resp verdictResponse, err error) {
 	isAnswer := plan.Exercise.Ask != "" && (plan != r.Plan || r.Edited())
 	resp = verdictResponse{Result: v.Result, Headline: v.Headline, Cause: v.Cause, Notes: v.Notes, Details: v.Details,
 		Solved: isAnswer && v.Result == exercise.Passed, Guide: r.guide(found), Board: newBoardView(v.Board, v.Run, scene.NewLayout)}

@@ -126,7 +126,7 @@ type stage struct {
 }
 
 // guide returns the help that fits a grade, which may be nil.
-func (r *run) guide(grade *check.Outcome) guide {
+func (r *run) guide(grade *check.LockVerdict) guide {
 	summary := newSummary(r.Recording)
 	g := guide{Exercise: pagedata.NewExercise(summary)}
 	g.Reference, g.Others = exercise.Reference(r.Recording)

@@ -18,8 +18,8 @@ import (
 // An edited lock passes only if it succeeds in both the check and this run, because the check is bounded and can miss a
 // failure that needs more clients or other faults. The exception is an exercise with properties, in which the lesson's
 // script has no say: it was timed for the original lock, and may keep another one beyond its lease.
-func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
-	j := exercise.Verdict{Result: exercise.Inconclusive, Headline: gradeText.T("headline.inconclusive"), Stages: exercise.Stages(e.Plan, v)}
+func (e *End) Judge(v *check.LockVerdict, err error) exercise.AnswerVerdict {
+	j := exercise.AnswerVerdict{Result: exercise.Inconclusive, Headline: gradeText.T("headline.inconclusive"), Stages: exercise.Stages(e.Plan, v)}
 	state := e.runState()
 	editFailed := state.IsFailure && e.Edited()
 	failed := editFailed || e.Stopped != nil
@@ -62,7 +62,7 @@ func (e *End) Judge(v *check.Outcome, err error) exercise.Verdict {
 
 // JudgeBeforeRun returns the verdict on an edit of the run's lock, if the check alone decides it. Otherwise it reports false, and
 // the caller must repeat the run with the edit and call [End.Judge]. hasMoves says whether that run would have moves of the user.
-func (e *End) JudgeBeforeRun(v *check.Outcome, err error, hasMoves bool) (j exercise.Verdict, isDecided bool) {
+func (e *End) JudgeBeforeRun(v *check.LockVerdict, err error, hasMoves bool) (j exercise.AnswerVerdict, isDecided bool) {
 	switch {
 	case errors.Is(err, recipe.ErrInvalidCode), err == nil && v.Mistake != nil:
 		return e.Judge(v, err), true
@@ -77,19 +77,19 @@ func (e *End) JudgeBeforeRun(v *check.Outcome, err error, hasMoves bool) (j exer
 
 // invalidCodeVerdict shows an error and the line that it quotes. It omits the caret below that line, because a page
 // sets a verdict in a proportional font.
-func invalidCodeVerdict(err error) exercise.Verdict {
+func invalidCodeVerdict(err error) exercise.AnswerVerdict {
 	message, quote, _ := strings.Cut(i18n.ErrorText(err), "\n")
 	code, _, _ := strings.Cut(quote, "\n")
-	return exercise.Verdict{Result: exercise.Failed, Headline: message, Cause: strings.TrimSpace(code)}
+	return exercise.AnswerVerdict{Result: exercise.Failed, Headline: message, Cause: strings.TrimSpace(code)}
 }
 
-func show(j *exercise.Verdict, f *check.Finding) {
+func show(j *exercise.AnswerVerdict, f *check.Counterexample) {
 	if f != nil {
 		j.Board, j.Run = f.Board(), f.Run
 	}
 }
 
-func (e *End) pass(j *exercise.Verdict, v *check.Outcome) {
+func (e *End) pass(j *exercise.AnswerVerdict, v *check.LockVerdict) {
 	j.Result, j.Notes = exercise.Passed, slices.Clone(v.Notes)
 	if e.Plan.Exercise.Ask != "" {
 		j.Headline = exercise.PassHeadline(e.Plan)
@@ -104,7 +104,7 @@ func (e *End) pass(j *exercise.Verdict, v *check.Outcome) {
 }
 
 // details returns the checker's own verdict, any advice, and what the check covered.
-func (e *End) details(v *check.Outcome, result exercise.Result) []string {
+func (e *End) details(v *check.LockVerdict, result exercise.Result) []string {
 	lines := strings.Split(v.Result.Verdict(v.Plan), "\n")
 	if v.Mistake != nil {
 		lines = strings.Split(v.Verdict(v.Plan)+"\n"+v.Mistake.Explanation(), "\n")

@@ -129,6 +129,6 @@ func (e *End) NeedsFix() bool {
 
 // Solved reports whether the user's edit solves the exercise, given the result v of the check. It reports false if the
 // check is inconclusive.
-func (e *End) Solved(v *check.Outcome) bool {
+func (e *End) Solved(v *check.LockVerdict) bool {
 	return e.isExercise() && e.Judge(v, nil).Result == exercise.Passed
 }

@@ -78,24 +78,24 @@ func (n *Notes) Add(o Notes) {
 	}
 }
 
-// A Finding is a violation with the simplest record that shows its cause.
-type Finding struct {
+// A RecordedViolation is a violation with the simplest record that shows its cause.
+type RecordedViolation struct {
 	*Violation
 	Record *Record
 }
 
 // Findings returns one finding for each cause that the records show. The worst comes first, and then the simplest.
-func Findings(records []*Record, known Knowledge) (distinct []Finding) {
+func Findings(records []*Record, known Knowledge) (distinct []RecordedViolation) {
 	for _, r := range slices.SortedFunc(slices.Values(records), simplestFirst) {
 		v := Judge(r, known).Violation
 		if v == nil {
 			continue
 		}
-		explainsNew := func(f Finding) bool { return f.Explains(v) }
-		explainedByNew := func(f Finding) bool { return v.Explains(f.Violation) }
+		explainsNew := func(f RecordedViolation) bool { return f.Explains(v) }
+		explainedByNew := func(f RecordedViolation) bool { return v.Explains(f.Violation) }
 		if !slices.ContainsFunc(distinct, explainsNew) {
 			distinct = slices.DeleteFunc(distinct, explainedByNew)
-			distinct = append(distinct, Finding{v, r})
+			distinct = append(distinct, RecordedViolation{v, r})
 		}
 	}
 	slices.SortStableFunc(distinct, worstFirst)
@@ -108,7 +108,7 @@ func simplestFirst(a, b *Record) int {
 	return cmp.Or(a.faults()-b.faults(), len(a.Schedule)-len(b.Schedule), strings.Compare(a.Schedule, b.Schedule))
 }
 
-func worstFirst(a, b Finding) int {
+func worstFirst(a, b RecordedViolation) int {
 	return slices.Index(bySeverity, a.Property) - slices.Index(bySeverity, b.Property)
 }
 

@@ -597,7 +597,7 @@ func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
 	shuffle := func(records []*Record) {
 		rng.Shuffle(len(records), func(i, j int) { records[i], records[j] = records[j], records[i] })
 	}
-	summarize := func(records []*Record) (findings []Finding, notes Notes) {
+	summarize := func(records []*Record) (findings []RecordedViolation, notes Notes) {
 		known := Learn(Knowledge{}, records...)
 		for _, r := range records {
 			notes.Add(Judge(r, known).Notes)

@@ -11,8 +11,8 @@ import (
 // MinRepeats is the number of repeated steps that show that a client is retrying.
 const MinRepeats = 3
 
-// A Verdict is what one record shows.
-type Verdict struct {
+// A RecordVerdict is what one record shows.
+type RecordVerdict struct {
 	Violation *Violation // the first one, or nil
 	Undecided bool       // a TTL znode is in the way, and would expire in time
 	Evidence  Knowledge
@@ -27,17 +27,17 @@ type Verdict struct {
 }
 
 // Judge returns the verdict on a record, given what is known about the lock from other records.
-func Judge(r *Record, known Knowledge) Verdict {
+func Judge(r *Record, known Knowledge) RecordVerdict {
 	s := NewState(r.Layout, known)
 	for _, e := range r.Events {
 		s.Apply(e)
 	}
-	return s.Verdict
+	return s.RecordVerdict
 }
 
 // A State is the result of the events so far. A run keeps one, to choose its steps and to know when to stop.
 type State struct {
-	Verdict
+	RecordVerdict
 	Clients   []*Client
 	LockedOut *Client // it has given up on a free lock that no client has acquired since, and is due a last chance
 

@@ -25,7 +25,7 @@ type Core struct {
 	client    int64
 	readyKeys []string // lists that were written while clients were blocked
 	applying  bool     // the writes being executed were replicated from the master
-	outcome   Outcome
+	outcome   CommandResult
 }
 
 // A value is the data stored at a key.
@@ -38,15 +38,15 @@ type value struct {
 	expires  int64             // last millisecond in which the key exists
 }
 
-// An Outcome is the result of a command.
-type Outcome struct {
+// A CommandResult holds the reply to a command, and what else the server must send.
+type CommandResult struct {
 	Reply redis.Reply
 	// Effects holds the writes that replicas must apply, as one atomic batch.
 	Effects [][]string
 	// Pushes holds the messages for this server's subscribers, in order.
 	Pushes []Push
 	// Blocked reports that the client is blocked and has no reply yet. Unless the caller unblocks the client first, the
-	// reply will be among the Wakeups of a later Outcome.
+	// reply will be among the Wakeups of a later CommandResult.
 	Blocked bool
 	Wakeups []Wakeup
 }
@@ -61,7 +61,7 @@ type Push struct {
 func New() *Core { return &Core{keys: map[string]*value{}} }
 
 // Do executes a command, given as its name and arguments, without a client connection. It never blocks.
-func (c *Core) Do(now int64, command ...string) Outcome {
+func (c *Core) Do(now int64, command ...string) CommandResult {
 	return c.Serve(now, noClient, command...)
 }
 
@@ -69,7 +69,7 @@ func (c *Core) Do(now int64, command ...string) Outcome {
 const noClient = -1
 
 // Serve is like [Core.Do], but executes the command for a connected client, which can also watch keys and block.
-func (c *Core) Serve(now, client int64, command ...string) Outcome {
+func (c *Core) Serve(now, client int64, command ...string) CommandResult {
 	c.begin(now, false)
 	c.client = client
 	if t, ok := redis.ParseTransaction(command); ok {
@@ -94,7 +94,7 @@ func (c *Core) Apply(now int64, effects [][]string) []Push {
 }
 
 func (c *Core) begin(now int64, applying bool) {
-	c.now, c.applying, c.outcome = now, applying, Outcome{}
+	c.now, c.applying, c.outcome = now, applying, CommandResult{}
 }
 
 // SetReplica makes the server a replica or a master. A new server is a master. A replica rejects writes from clients,

@@ -155,7 +155,7 @@ func (c *Core) deleteExpired(key string) {
 
 // Expire deletes all expired keys in order of expiry time, like the active expiry cycle that a master runs ten times a
 // second. It does nothing on a replica.
-func (c *Core) Expire(now int64) Outcome {
+func (c *Core) Expire(now int64) CommandResult {
 	c.begin(now, false)
 	if c.replica {
 		return c.outcome

@@ -137,12 +137,12 @@ func (f *fakeServer) handshake(c *fakeConn, body []byte) {
 		return
 	}
 	c.handshakeDone = true
-	reply, verdict := f.core.Connect(0, r)
-	if old := f.sessionConns[r.Session]; verdict.Kick && old != nil {
+	reply, result := f.core.Connect(0, r)
+	if old := f.sessionConns[r.Session]; result.Kick && old != nil {
 		old.closed = true
 		delete(f.sessionConns, r.Session)
 	}
-	if verdict.Outcome == zkcore.Refused {
+	if result.Status == zkcore.Refused {
 		f.closeConn(c)
 		return
 	}

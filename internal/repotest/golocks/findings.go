@@ -1,14 +1,14 @@
 package golocks
 
-// A Finding is what Lockstep must report for a mistaken lock. Each one agrees
+// An ExpectedFailure is what Lockstep must report for a mistaken lock. Each one agrees
 // with the lock's verdict, which was written first.
-type Finding struct {
+type ExpectedFailure struct {
 	Case  string // of package locktest, in which the lock fails
 	Words string // that the title or the explanation contains
 }
 
 // Findings holds the finding of each mistaken lock, by its name.
-var Findings = map[string]Finding{
+var Findings = map[string]ExpectedFailure{
 	"queue-sorts-whole-names":             {"Contention", "sort differently by name"},
 	"queue-ignores-missing-predecessor":   {"Contention", "deleted before its watch is set"},
 	"queue-skips-recheck":                 {"WaiterCrash", "without checking the queue again"},

@@ -28,8 +28,8 @@ var propertyNames = [...]string{"mutual exclusion", "first come", "register", "n
 
 func (p Property) String() string { return propertyNames[p] }
 
-// Finding is a violation of a property.
-type Finding struct {
+// Violation is a violation of a property.
+type Violation struct {
 	Property Property
 	Event    int  // number of the event at which the violation appears
 	Stale    bool // whether a stale holder caused it, which the lock cannot prevent
@@ -42,23 +42,23 @@ type Overlap struct {
 	Stale, Holder Hold
 }
 
-// Verdict is the result of checking a history.
-type Verdict struct {
+// HistoryVerdict is the result of checking a history.
+type HistoryVerdict struct {
 	Acquisitions int
 	Increments   int // increments that are known to have completed
 	Refused      int // accesses that the register rejected
 	LateWrites   int // writes that the register rejected
 	Overlaps     []Overlap
-	Findings     []Finding
+	Findings     []Violation
 	Unknown      []Property // properties whose check timed out
 }
 
 // checkTimeout limits porcupine's search for each property.
 const checkTimeout = 10 * time.Second
 
-// Check checks a history. A property that is neither proved nor refuted is listed in Verdict.Unknown.
-func Check(h *History, c Claims) Verdict {
-	v := Verdict{Acquisitions: len(h.Holds)}
+// Check checks a history. A property that is neither proved nor refuted is listed in HistoryVerdict.Unknown.
+func Check(h *History, c Claims) HistoryVerdict {
+	v := HistoryVerdict{Acquisitions: len(h.Holds)}
 	for _, a := range h.Accesses {
 		switch {
 		case a.Refused && a.Write:
@@ -81,7 +81,7 @@ func Check(h *History, c Claims) Verdict {
 }
 
 // checkProperty runs porcupine on the operations, and records a violation or a timeout.
-func (v *Verdict) checkProperty(h *History, p Property, m porcupine.Model, ops []porcupine.Operation) {
+func (v *HistoryVerdict) checkProperty(h *History, p Property, m porcupine.Model, ops []porcupine.Operation) {
 	switch porcupine.CheckOperationsTimeout(m, ops, checkTimeout) {
 	case porcupine.Illegal:
 		v.Findings = append(v.Findings, h.explain(p))

@@ -3,8 +3,8 @@ package histories
 import "fmt"
 
 // explain returns a finding that describes the events that violate a property.
-func (h *History) explain(p Property) Finding {
-	f := Finding{Property: p, Text: "porcupine found no linearization of the calls"}
+func (h *History) explain(p Property) Violation {
+	f := Violation{Property: p, Text: "porcupine found no linearization of the calls"}
 	switch p {
 	case MutualExclusion:
 		h.explainOverlap(&f)
@@ -26,7 +26,7 @@ func (h *History) formatEvent(event int) string {
 	return fmt.Sprintf("event %d (%v s)", event, h.Trace.Cursor().At(event).At)
 }
 
-func (h *History) explainOverlap(f *Finding) {
+func (h *History) explainOverlap(f *Violation) {
 	for j, later := range h.Holds {
 		for _, earlier := range h.Holds[:j] {
 			if earlier.Freed <= later.Acquired || later.SessionEnd <= later.Acquired {
@@ -40,7 +40,7 @@ func (h *History) explainOverlap(f *Finding) {
 	}
 }
 
-func (h *History) explainOrder(f *Finding) {
+func (h *History) explainOrder(f *Violation) {
 	var before *Hold
 	for _, hold := range h.servedHolds() {
 		if before != nil && hold.Number < before.Number {
@@ -53,7 +53,7 @@ func (h *History) explainOrder(f *Finding) {
 	}
 }
 
-func (h *History) explainRegister(f *Finding) {
+func (h *History) explainRegister(f *Violation) {
 	var newest Access
 	for _, a := range h.Accesses {
 		if a.Return == never || a.Refused || a.Token == 0 {
@@ -74,7 +74,7 @@ func (h *History) explainRegister(f *Finding) {
 // explainLostUpdate looks for two increments that wrote the same value, or for one that decreased the value. It blames
 // the increment whose session ended first. A pair that includes an unknown outcome is considered only if one of the two
 // was stale; otherwise the unfinished write is assumed to have had no effect.
-func (h *History) explainLostUpdate(f *Finding) {
+func (h *History) explainLostUpdate(f *Violation) {
 	all := h.increments()
 	for _, unknown := range []bool{false, true} {
 		for j, second := range all {
@@ -107,7 +107,7 @@ func (h *History) staleSince(i increment) int {
 }
 
 // describeLostUpdate fills in f for two conflicting increments, blaming the one passed as culprit.
-func (h *History) describeLostUpdate(f *Finding, other, culprit increment) {
+func (h *History) describeLostUpdate(f *Violation, other, culprit increment) {
 	f.Event = culprit.Call
 	if culprit.Return != never {
 		f.Event = culprit.Return

@@ -11,8 +11,8 @@ import (
 
 // explainStuck describes the waiters of a run that did not finish after all faults were cleared. This concerns progress
 // and not safety, so Check does not report it.
-func explainStuck(t *trace.Trace) Finding {
-	f := Finding{Property: Progress, Event: t.Len() - 1}
+func explainStuck(t *trace.Trace) Violation {
+	f := Violation{Property: Progress, Event: t.Len() - 1}
 	c := t.Cursor()
 	c.Seek(t.Len())
 	v := view.At(c)

@@ -162,7 +162,7 @@ func (r *realRun) saveStaleFinding(cfg runConfig, c Case, tr *trace.Trace) {
 
 // runOnServers runs a schedule on a real ensemble.
 func (cfg runConfig) runOnServers(t *testing.T, seed uint64, schedule Schedule, e *ensemble.Ensemble,
-	machines realzk.Machines) (o Outcome, tr *trace.Trace, err error) {
+	machines realzk.Machines) (o RunStats, tr *trace.Trace, err error) {
 	ctx := t.Context()
 	if machines != nil {
 		readyCtx, cancel := context.WithTimeout(ctx, 5*time.Minute)

@@ -12,8 +12,8 @@ import (
 	"lockstep/trace/fault"
 )
 
-// Outcome holds the results of a run that are not read from its trace.
-type Outcome struct {
+// RunStats holds the results of a run that are not read from its trace.
+type RunStats struct {
 	Faults       map[fault.Kind]int // scheduled faults that were injected, excluding recoveries
 	LeaderFaults int                // number of faults that targeted the leader
 	Restarts     int                // restarts of processes whose job had failed
@@ -26,8 +26,8 @@ const finishTimeouts = 40
 
 // Run starts the processes of a backend, which must have been created with the workload's program, and injects the
 // schedule's faults. It then clears all faults and lets the workload finish. A process whose job fails is restarted.
-func Run(ctx context.Context, b scenarios.Backend, w *Workload, s Schedule) (Outcome, error) {
-	d := driver{Backend: b, ctx: ctx, workload: w, outcome: Outcome{Faults: map[fault.Kind]int{}}}
+func Run(ctx context.Context, b scenarios.Backend, w *Workload, s Schedule) (RunStats, error) {
+	d := driver{Backend: b, ctx: ctx, workload: w, outcome: RunStats{Faults: map[fault.Kind]int{}}}
 	for n, info := range b.Trace().Nodes {
 		if info.Role != trace.Process {
 			continue
@@ -62,7 +62,7 @@ type driver struct {
 	elapsed        time.Duration
 	faultedLeader  string   // server with an active leader fault, or ""
 	faultedHolders []string // processes with an active holder fault, oldest first
-	outcome        Outcome
+	outcome        RunStats
 }
 
 // advanceTo runs the backend until the given time has elapsed since the start.

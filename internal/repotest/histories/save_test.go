@@ -19,7 +19,7 @@ type Case struct {
 	Seed          uint64
 	Tick, Timeout time.Duration
 	Schedule      Schedule
-	Finding       Finding
+	Finding       Violation
 }
 
 // Save writes the run as a trace file that the player can open, with the finding as its lesson text. The embedded

@@ -75,7 +75,7 @@ func (cfg runConfig) schedule(seed uint64, timeout time.Duration) Schedule {
 }
 
 // simulate runs a schedule in the simulator.
-func (cfg runConfig) simulate(t testing.TB, seed uint64, schedule Schedule) (Outcome, *trace.Trace) {
+func (cfg runConfig) simulate(t testing.TB, seed uint64, schedule Schedule) (RunStats, *trace.Trace) {
 	t.Helper()
 	w := cfg.workload(t, seed, simTimeout)
 	b, err := scenarios.Simulate(scenarios.Setup{
@@ -93,19 +93,19 @@ func (cfg runConfig) simulate(t testing.TB, seed uint64, schedule Schedule) (Out
 	return o, b.Trace()
 }
 
-func (cfg runConfig) check(t testing.TB, tr *trace.Trace) Verdict {
+func (cfg runConfig) check(t testing.TB, tr *trace.Trace) HistoryVerdict {
 	tracelaws.Assert(t, tr)
 	return Check(Read(tr), cfg.claims(t))
 }
 
 // firstViolation returns the first finding that was not caused by a stale holder.
-func firstViolation(v Verdict) (Finding, bool) {
+func firstViolation(v HistoryVerdict) (Violation, bool) {
 	for _, f := range v.Findings {
 		if !f.Stale {
 			return f, true
 		}
 	}
-	return Finding{}, false
+	return Violation{}, false
 }
 
 // simulateMany runs many schedules. It fails at the first violation, after shrinking the schedule and saving the trace.
@@ -143,7 +143,7 @@ func (cfg runConfig) simulateMany(t *testing.T, seeds int) *Tally {
 }
 
 // newCase returns the Case for saving a finding.
-func (cfg runConfig) newCase(backend string, seed uint64, tick, timeout time.Duration, schedule Schedule, f Finding) Case {
+func (cfg runConfig) newCase(backend string, seed uint64, tick, timeout time.Duration, schedule Schedule, f Violation) Case {
 	return Case{Recipe: cfg.recipe, Fencing: cfg.fencing, Backend: backend, Seed: seed, Tick: tick, Timeout: timeout,
 		Schedule: schedule, Finding: f}
 }
@@ -257,14 +257,14 @@ func TestViolationsAreShrunkAndExplained(t *testing.T) {
 			"an increment is lost"},
 	} {
 		t.Run(fmt.Sprintf("%v, %v", test.runConfig, test.property), func(t *testing.T) {
-			find := func(seed uint64, schedule Schedule) (Finding, bool) {
+			find := func(seed uint64, schedule Schedule) (Violation, bool) {
 				_, tr := test.simulate(t, seed, schedule)
 				for _, f := range test.check(t, tr).Findings {
 					if f.Property == test.property && f.Stale == test.stale {
 						return f, true
 					}
 				}
-				return Finding{}, false
+				return Violation{}, false
 			}
 			for seed := range uint64(100) {
 				schedule := test.runConfig.schedule(seed, simTimeout)

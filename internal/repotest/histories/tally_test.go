@@ -28,7 +28,7 @@ type Tally struct {
 }
 
 // Add counts one run.
-func (t *Tally) Add(o Outcome, v Verdict) {
+func (t *Tally) Add(o RunStats, v HistoryVerdict) {
 	if t.Faults == nil {
 		t.Faults, t.Violations = map[fault.Kind]int{}, map[Property]int{}
 	}

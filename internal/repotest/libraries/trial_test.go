@@ -30,14 +30,14 @@ type injection struct {
 	n      int
 }
 
-// A verdict is the outcome of a trial. Larger values are worse.
-type verdict int
+// A trialResult is the outcome of a trial. Larger values are worse.
+type trialResult int
 
 const (
-	verdictOK         verdict = iota
-	verdictError              // a call failed, but both clients can acquire the lock afterwards
-	verdictStuck              // a client waits forever or cannot acquire the lock again
-	verdictTwoHolders         // both clients hold the lock at once
+	verdictOK         trialResult = iota
+	verdictError                  // a call failed, but both clients can acquire the lock afterwards
+	verdictStuck                  // a client waits forever or cannot acquire the lock again
+	verdictTwoHolders             // both clients hold the lock at once
 )
 
 type trial struct {
@@ -51,7 +51,7 @@ type trial struct {
 	clients    [2]clientState
 	nextClient int // index of the client that owns the next new session
 	trace      *trace.Trace
-	verdict    verdict
+	verdict    trialResult
 	done       bool
 }
 

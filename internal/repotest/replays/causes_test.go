@@ -102,7 +102,7 @@ func TestCorrectLocksAreNotBlamed(t *testing.T) {
 
 // ignoresListing reports whether the trace confirms that the blamed client has entered after a listing without its znode.
 // Some of the locks do, because they were not written to survive an operator.
-func ignoresListing(found *check.Finding, d *cause.Diagnosis) bool {
+func ignoresListing(found *check.Counterexample, d *cause.Diagnosis) bool {
 	if found.Kind != check.TooManyHolders || d.Kind != cause.NoZnode || d.Znode == "" {
 		return false
 	}

@@ -162,7 +162,7 @@ var surveyLimits = check.Options{MostStates: 5000, Runs: -1}
 // faults, only that case has a run, because the others would repeat it.
 func surveyCases(name string, plan *scenarios.Plan) (cases []testCase) {
 	survey := check.Survey(plan)
-	withoutFaults := sync.OnceValues(func() (*check.Finding, error) { return checkCase(plan, survey[0]) })
+	withoutFaults := sync.OnceValues(func() (*check.Counterexample, error) { return checkCase(plan, survey[0]) })
 	for i, c := range survey {
 		cases = append(cases, testCase{name + "." + c.Name, func(t *testing.T) *subject {
 			found, err := withoutFaults()
@@ -181,7 +181,7 @@ func surveyCases(name string, plan *scenarios.Plan) (cases []testCase) {
 	return cases
 }
 
-func checkCase(plan *scenarios.Plan, c check.Case) (*check.Finding, error) {
+func checkCase(plan *scenarios.Plan, c check.Case) (*check.Counterexample, error) {
 	sizes, err := check.PlansBySize(plan, c.Workload, 0, true)
 	if err != nil {
 		return nil, err
@@ -195,7 +195,7 @@ func checkCase(plan *scenarios.Plan, c check.Case) (*check.Finding, error) {
 
 // counterexample returns the run of a finding as "lockstep run" gets it from the file that "check --save" wrote. It
 // returns nil if f is nil.
-func counterexample(t testing.TB, f *check.Finding) *subject {
+func counterexample(t testing.TB, f *check.Counterexample) *subject {
 	if f == nil {
 		return nil
 	}

@@ -13,8 +13,8 @@ import (
 	"lockstep/trace"
 )
 
-// A finding is a statement that is false, or that no rule checks.
-type finding struct {
+// A doubtfulStatement is a statement that is false, or that no rule checks.
+type doubtfulStatement struct {
 	class string // its surface and message key
 	step  int    // 0 for the preview and the summary
 	text  string
@@ -25,7 +25,7 @@ type audit struct {
 	step     int
 	checked  map[kind]int
 	facts    map[*fact.Kind]int // the number of facts checked
-	findings []finding
+	findings []doubtfulStatement
 }
 
 func newAudit() *audit {
@@ -88,7 +88,7 @@ func (a *audit) checkLaws(rec *scenarios.Recording) {
 func (a *audit) expect(ok bool, k kind, key string, text ...any) {
 	a.checked[k]++
 	if !ok {
-		a.findings = append(a.findings, finding{k.surface + " " + key + " (" + k.topic + ")", a.step, strings.TrimSpace(fmt.Sprintln(text...))})
+		a.findings = append(a.findings, doubtfulStatement{k.surface + " " + key + " (" + k.topic + ")", a.step, strings.TrimSpace(fmt.Sprintln(text...))})
 	}
 }
 

@@ -194,7 +194,7 @@ func describeFact(h *history, f *fact.Fact) string {
 }
 
 func (a *audit) report(class string, h *history, s step, what string) {
-	a.findings = append(a.findings, finding{class, a.step, fmt.Sprintf("%s, in events %d to %d: %s", what, s.From, s.N-1, s.narration)})
+	a.findings = append(a.findings, doubtfulStatement{class, a.step, fmt.Sprintf("%s, in events %d to %d: %s", what, s.From, s.N-1, s.narration)})
 }
 
 // checkOrder checks that the facts are in event order, and that merging has not told any subject's part too early:

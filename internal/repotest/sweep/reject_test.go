@@ -81,7 +81,7 @@ func TestAuditRejectsFalseStatements(t *testing.T) {
 
 func wantFinding(t *testing.T, a *audit, class string) {
 	t.Helper()
-	if !slices.ContainsFunc(a.findings, func(f finding) bool { return strings.HasPrefix(f.class, class) }) {
+	if !slices.ContainsFunc(a.findings, func(f doubtfulStatement) bool { return strings.HasPrefix(f.class, class) }) {
 		t.Errorf("got %v, want a finding in %s", a.findings, class)
 	}
 }

@@ -49,17 +49,17 @@ type Account struct {
 func Open() Account { return Account{balance: InitialBalance} }
 
 // Use applies an access, or refuses it if its token is stale. An access without a token always succeeds.
-func (a *Account) Use(req Access) Verdict {
+func (a *Account) Use(req Access) Reply {
 	fenced := req.Fenced || req.Token != 0
-	v := Verdict{Access: req, Refused: fenced && req.Token < a.maxToken}
-	if !v.Refused {
+	reply := Reply{Access: req, Refused: fenced && req.Token < a.maxToken}
+	if !reply.Refused {
 		a.maxToken = max(a.maxToken, req.Token)
 		if req.Write {
 			a.balance = req.Sum
 		}
 	}
-	v.Holds = a.balance
-	return v
+	reply.Holds = a.balance
+	return reply
 }
 
 // Access is a client's request to read or write the balance.
@@ -70,8 +70,8 @@ type Access struct {
 	Token  int64
 }
 
-// Verdict is the reply to an [Access].
-type Verdict struct {
+// A Reply answers an [Access].
+type Reply struct {
 	Access
 	Refused bool
 	Holds   int64 // balance after the access
@@ -96,25 +96,25 @@ func (a Access) op() trace.Op {
 }
 
 // Describe returns the reply as a trace message.
-func (v Verdict) Describe() trace.Msg {
-	m := trace.Msg{Class: trace.Accessed, Op: v.op(), Number: v.Holds}
-	if v.Refused {
+func (r Reply) Describe() trace.Msg {
+	m := trace.Msg{Class: trace.Accessed, Op: r.op(), Number: r.Holds}
+	if r.Refused {
 		m.Err = "stale"
 	}
 	return m
 }
 
 // Tag returns the class and operation under which the reply is counted.
-func (v Verdict) Tag() trace.Tag {
-	return trace.Tag{Class: trace.Accessed, Op: v.op(), Failed: v.Refused}
+func (r Reply) Tag() trace.Tag {
+	return trace.Tag{Class: trace.Accessed, Op: r.op(), Failed: r.Refused}
 }
 
 // Err returns an error that matches [ErrStale] if the access was refused, and nil otherwise.
-func (v Verdict) Err() error {
+func (r Reply) Err() error {
 	switch {
-	case v.Refused && v.Token < 0:
+	case r.Refused && r.Token < 0:
 		return negativeTokenError{}
-	case v.Refused:
+	case r.Refused:
 		return ErrStale
 	}
 	return nil

@@ -40,6 +40,6 @@ func Use(rt *sim.Runtime, node trace.Node, a Access) (balance int64, err error) 
 	if err != nil {
 		return 0, err
 	}
-	v := reply.(Verdict)
-	return v.Holds, v.Err()
+	r := reply.(Reply)
+	return r.Holds, r.Err()
 }

@@ -148,15 +148,15 @@ func (mb memoryBackend) handshake(c *conn, r *wire.ConnectRequest) {
 	if mb.recorder != nil && r.LastZxid <= mb.core.Zxid() { // otherwise the core refuses the connection
 		c.traced = mb.recorder.recordConnect(c.nc.RemoteAddr(), r)
 	}
-	reply, verdict := mb.core.Connect(mb.now(), r)
+	reply, result := mb.core.Connect(mb.now(), r)
 	if reply.Session != 0 {
 		mb.recorder.recordSessionOpen(c.traced, &reply, mb.core.Deadline(reply.Session))
 	}
-	if old := mb.sessionConns[r.Session]; verdict.Kick && old != nil {
+	if old := mb.sessionConns[r.Session]; result.Kick && old != nil {
 		delete(mb.sessionConns, r.Session)
 		mb.closeConn(old)
 	}
-	if verdict.Outcome == zkcore.Refused {
+	if result.Status == zkcore.Refused {
 		mb.logLaterZxid(c, r)
 		mb.closeConn(c)
 		return

@@ -19,7 +19,7 @@ type OpenBoard struct {
 	Exercise *course.Item
 	Run      *scenarios.Recording // the exercise's own run, which the player shows behind the board
 	File     string               // the answer
-	Outcome  *check.Outcome
+	Outcome  *check.LockVerdict
 }
 
 // A grade is the verdict of an exercise on the user's answer to it.

@@ -38,7 +38,7 @@ type branch struct {
 	needsFix         bool              // the scenario asks the user to fix the run's lock
 	saved            bool              // quitting does not lose the branch, so no warning is needed
 	lockFile         string            // the file in which the user edits the lock, or ""
-	verdict          *verdict          // result of checking the lock, or nil
+	verdict          *checkResult      // result of checking the lock, or nil
 	copyText         string            // the first contents of lockFile if it is a new copy, which may not exist yet
 	lastError        string            // why the code in lockFile did not run, or ""
 	lineError        *mistake.Error    // that error, if it has a position in lockFile

@@ -14,19 +14,19 @@ import (
 	"lockstep/scenarios"
 )
 
-// A verdict is the result of model checking a run's lock. The check runs in the background, so the user can keep
+// A checkResult is the result of model checking a run's lock. The check runs in the background, so the user can keep
 // stepping.
-type verdict struct {
-	*check.Outcome
+type checkResult struct {
+	*check.LockVerdict
 	rec    *scenarios.Recording
 	answer *scenarios.Plan // the plan that was checked if it has no run of its own, or nil
 	err    error           // error returned by the check, or nil
 }
 
-func (v *verdict) plan() *scenarios.Plan { return cmp.Or(v.answer, v.rec.Plan) }
+func (v *checkResult) plan() *scenarios.Plan { return cmp.Or(v.answer, v.rec.Plan) }
 
 // judges reports whether the verdict is about the given code.
-func (v *verdict) judges(code string) bool {
+func (v *checkResult) judges(code string) bool {
 	judged := v.plan().Starter()
 	if v.answer != nil || v.rec.Edited() || v.plan().LockFile() != "" {
 		judged = v.plan().Recipe.Sources[0].Text
@@ -71,8 +71,8 @@ func (c *checker) start(ctx context.Context, tree *branchTree) tea.Cmd {
 			ctx, stop = context.WithTimeout(ctx, checkTimeout)
 			defer stop()
 		}
-		v := &verdict{rec: rec}
-		v.Outcome, v.err = check.Exercise(ctx, rec.Plan, limits)
+		v := &checkResult{rec: rec}
+		v.LockVerdict, v.err = check.Exercise(ctx, rec.Plan, limits)
 		if errors.Is(v.err, context.Canceled) {
 			return nil
 		}

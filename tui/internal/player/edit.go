@@ -85,9 +85,9 @@ func endOfIndent(code string, line int) textedit.Position {
 
 // rerunResult is the result of repeating a run with edited lock code.
 type rerunResult struct {
-	*scenarios.Recording          // nil if the code is unchanged
-	firstDiff            int      // number of the first event that differs, or -1
-	failure              *verdict // the failing grade of an answer whose run did not finish, or nil
+	*scenarios.Recording              // nil if the code is unchanged
+	firstDiff            int          // number of the first event that differs, or -1
+	failure              *checkResult // the failing grade of an answer whose run did not finish, or nil
 }
 
 // longRun is the number of events after which an answer to an exercise is suspected of an endless loop.
@@ -133,12 +133,12 @@ func (m *Model) rerun() tea.Cmd {
 func rerunWith(ctx context.Context, rec *scenarios.Recording, plan *scenarios.Plan, isAnswer bool, progress func(int)) (r rerunResult, err error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	failure := sync.OnceValue(func() *verdict {
+	failure := sync.OnceValue(func() *checkResult {
 		out, err := check.Exercise(ctx, plan, check.Options{})
 		if err != nil || out.Mistake == nil {
 			return nil
 		}
-		return &verdict{Outcome: out, rec: rec, answer: plan}
+		return &checkResult{LockVerdict: out, rec: rec, answer: plan}
 	})
 	r.Recording, r.firstDiff, err = rec.WithPlan(ctx, plan, func(events int) {
 		progress(events)

@@ -24,8 +24,8 @@ type guide struct {
 
 	omitsError bool // the editor shows it whole
 
-	verdict  exercise.Verdict // on the code that was last checked; its Headline is "" if there is none
-	outdated bool             // the editor's text differs from that code
+	verdict  exercise.AnswerVerdict // on the code that was last checked; its Headline is "" if there is none
+	outdated bool                   // the editor's text differs from that code
 }
 
 // guideBesideWidth is the minimum screen width for showing the guide beside the editor instead of below it.

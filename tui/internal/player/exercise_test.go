@@ -130,7 +130,7 @@ func TestInconclusiveCheckIsNotAFix(t *testing.T) {
 		t.Fatal(err)
 	}
 	cut.Complete = false // as if the search had reached a limit
-	for _, v := range []*verdict{{Outcome: cut, rec: rec}, {err: errors.New("unsupported"), rec: rec}} {
+	for _, v := range []*checkResult{{LockVerdict: cut, rec: rec}, {err: errors.New("unsupported"), rec: rec}} {
 		d := openRecording(t, rec, Options{NoQuiz: true})
 		d.update(v)
 		d.expectResult(exercise.Inconclusive).press("esc", "G", "V").expectResult(exercise.Inconclusive)

@@ -234,7 +234,7 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 		m.handleAlternative(msg)
 	case editorExitMsg:
 		return m.handleEditorExit(msg)
-	case *verdict:
+	case *checkResult:
 		return m.handleVerdict(msg)
 	case replaysMsg:
 		return msg.screen.startReplays(msg)

@@ -24,8 +24,8 @@ type task struct {
 
 // exerciseProgress records how far the user has got with the lesson's exercise. All branches share it.
 type exerciseProgress struct {
-	hintsShown map[int]int    // number of hints revealed so far, by stage
-	grade      *check.Outcome // the latest grade of an answer, or nil
+	hintsShown map[int]int        // number of hints revealed so far, by stage
+	grade      *check.LockVerdict // the latest grade of an answer, or nil
 	isSolved   bool
 }
 
@@ -59,13 +59,13 @@ func (t task) hasOpenExercise() bool {
 
 // solvesExercise reports whether the branch's lock is a confirmed solution to the exercise.
 func (b *branch) solvesExercise(l *look.Look) bool {
-	return b.verdict != nil && b.verdict.err == nil && b.report(l).Solved(b.verdict.Outcome)
+	return b.verdict != nil && b.verdict.err == nil && b.report(l).Solved(b.verdict.LockVerdict)
 }
 
 // judge puts the verdict on the current branch into words.
-func (t task) judge() exercise.Verdict {
+func (t task) judge() exercise.AnswerVerdict {
 	v := t.branch.verdict
-	judged := t.branch.report(t.look).Judge(v.Outcome, v.err)
+	judged := t.branch.report(t.look).Judge(v.LockVerdict, v.err)
 	if judged.Result == exercise.Passed && t.original.isCounterexample && t.branch != t.original {
 		judged.Notes = append(slices.Clip(judged.Notes), format(t.look, "verdict.recheck"))
 	}

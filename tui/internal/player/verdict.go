@@ -24,7 +24,7 @@ import (
 // seem to contradict the verdict.
 type verdictScreen struct {
 	baseOverlay
-	exercise.Verdict
+	exercise.AnswerVerdict
 	board    *boardview.View // nil unless the board is shown
 	replays  *replays        // of a pass; nil until they have been requested
 	outdated bool            // the saved code is no longer the code that was judged
@@ -38,7 +38,7 @@ type verdictScreen struct {
 
 func (wb workbench) verdictScreen() *verdictScreen {
 	b := wb.branch
-	s := &verdictScreen{Verdict: wb.judge()}
+	s := &verdictScreen{AnswerVerdict: wb.judge()}
 	if b.verdict.err == nil && b.verdict.Stages == nil { // the check was not a grade
 		s.Stages = nil
 	}
@@ -59,7 +59,7 @@ func (s *verdictScreen) retranslate(from host) request {
 		s.Headline = errorText(s.err)
 		return nil
 	}
-	s.Verdict = wb.verdictScreen().Verdict
+	s.AnswerVerdict = wb.verdictScreen().AnswerVerdict
 	s.replays = nil
 	if s.board != nil {
 		s.board.Run = s.Board

@@ -31,11 +31,11 @@ func verifyLock(m *Model) tea.Cmd {
 
 // handleVerdict stores a verdict. If the verdict is for the current run, handleVerdict shows it immediately, or shows
 // only a notice if an unrelated overlay is open.
-func (m *Model) handleVerdict(v *verdict) tea.Cmd {
+func (m *Model) handleVerdict(v *checkResult) tea.Cmd {
 	for _, b := range m.tree.branches {
 		if b.rec == v.rec {
 			b.verdict = v
-			m.progress.grade = cmp.Or(v.Outcome, m.progress.grade)
+			m.progress.grade = cmp.Or(v.LockVerdict, m.progress.grade)
 			m.progress.isSolved = m.progress.isSolved || b.solvesExercise(m.look)
 		}
 	}
@@ -60,7 +60,7 @@ func (m *Model) handleVerdict(v *verdict) tea.Cmd {
 }
 
 // announce shows a new verdict in the place of an overlay, which may be nil. Invalid code is shown in the editor.
-func (m *Model) announce(v *verdict, replaced overlay) tea.Cmd {
+func (m *Model) announce(v *checkResult, replaced overlay) tea.Cmd {
 	if errors.Is(v.err, recipe.ErrInvalidCode) {
 		b := m.currentBranch()
 		if b.setError(v.err); m.editsErrorInPlace() {
@@ -78,7 +78,7 @@ func (m *Model) openCheck(check boardview.Open) {
 	b := m.currentBranch()
 	b.lockFile = check.File
 	b.isCounterexample = check.File == ""
-	b.verdict = &verdict{Outcome: check.Outcome, rec: b.rec}
+	b.verdict = &checkResult{LockVerdict: check.Outcome, rec: b.rec}
 	if check.File != "" && !b.rec.Edited() {
 		b.verdict.answer = check.Outcome.Plan
 	}

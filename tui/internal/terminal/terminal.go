@@ -10,8 +10,8 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// An Outcome says how a model's run ended.
-type Outcome struct {
+// An Exit says how a model's run ended.
+type Exit struct {
 	Err error // nil if the model quit by itself
 	// Abandoned is true if the model is stuck or has panicked. Another goroutine may still be using it.
 	Abandoned bool
@@ -35,7 +35,7 @@ type Options struct {
 //
 // Run queries the terminal, but does not wait for it. If the terminal answers, the model receives a
 // [tea.BackgroundColorMsg], and possibly [WideLines].
-func Run(ctx context.Context, model tea.Model, opts Options) Outcome {
+func Run(ctx context.Context, model tea.Model, opts Options) Exit {
 	w := &watchdog{model: model}
 	in := &input{Model: w, awaitsWidth: opts.MeasuresLines}
 	p := tea.NewProgram(in, tea.WithContext(ctx), tea.WithColorProfile(opts.Profile), tea.WithoutSignalHandler(),
@@ -43,5 +43,5 @@ func Run(ctx context.Context, model tea.Model, opts Options) Outcome {
 	release := catchStops(p)
 	defer release()
 	_, err := p.Run()
-	return Outcome{cmp.Or(w.err, err), w.isLate}
+	return Exit{cmp.Or(w.err, err), w.isLate}
 }

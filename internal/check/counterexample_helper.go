@@ -15,16 +15,16 @@ import (
 // This file keeps a verdict from blaming a correct helper that an exercise has given to the learner.
 
 // learnerLine returns the line of a cause or, if that is in such a helper, the line that has called the helper.
-func (f *Finding) learnerLine(c cause.Cause, asides []recipelog.Aside) int {
-	if c.Line == 0 || !isExercise(f.Run.Plan) {
+func (ce *Counterexample) learnerLine(c cause.Cause, asides []recipelog.Aside) int {
+	if c.Line == 0 || !isExercise(ce.Run.Plan) {
 		return c.Line
 	}
-	answer := outlineOf(f.Run.Plan.Recipe.Sources[0].Text)
+	answer := outlineOf(ce.Run.Plan.Recipe.Sources[0].Text)
 	helper := answer.functionAt[c.Line]
-	if !f.isGivenHelper(answer, helper, c.Kind) {
+	if !ce.isGivenHelper(answer, helper, c.Kind) {
 		return c.Line
 	}
-	t := f.Run.Trace
+	t := ce.Run.Trace
 	decisive := t.Len() // the first call from this event on is at fault, or else the last call
 	if c.Kind == cause.UnrecognizedOrphan {
 		decisive = creationOf(t, c.Znode)
@@ -47,8 +47,8 @@ func (f *Finding) learnerLine(c cause.Cause, asides []recipelog.Aside) int {
 // isGivenHelper reports whether a function of an answer comes from the exercise, and is not what the learner must fix.
 // That is so if the starter defines it without using it. A search for an orphan is also correct if the solution has it,
 // and then its caller has passed the wrong mark.
-func (f *Finding) isGivenHelper(answer outline, name string, kind cause.Kind) bool {
-	p := f.Run.Plan
+func (ce *Counterexample) isGivenHelper(answer outline, name string, kind cause.Kind) bool {
+	p := ce.Run.Plan
 	starter := outlineOf(p.Exercise.StarterText())
 	switch {
 	case name == "", slices.Contains(recipelog.EntryPoints, name):

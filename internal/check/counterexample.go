@@ -17,10 +17,10 @@ import (
 	"lockstep/trace"
 )
 
-// Finding is a violation together with a simulator run that demonstrates it.
-type Finding struct {
+// A Counterexample is a violation together with a simulator run that demonstrates it.
+type Counterexample struct {
 	Kind      ViolationKind        // violated property
-	Invariant string               // text of the invariant, if What is InvariantViolated
+	Invariant string               // text of the invariant, if Kind is InvariantViolated
 	Run       *scenarios.Recording // recording of the counterexample
 
 	client       string
@@ -91,40 +91,40 @@ const (
 
 // Steps returns the length of the counterexample: the number of model transitions if the search found it, or of script
 // steps if a random run did.
-func (f *Finding) Steps() int { return f.steps }
+func (ce *Counterexample) Steps() int { return ce.steps }
 
-// record completes the finding by running the monitor's script as a scenario. It returns f, or nil if the script cannot
+// record completes the finding by running the monitor's script as a scenario. It returns ce, or nil if the script cannot
 // be recorded or does not end as expected.
-func (f *Finding) record(ctx context.Context, m *monitor, plan *scenarios.Plan, seed uint64) *Finding {
+func (ce *Counterexample) record(ctx context.Context, m *monitor, plan *scenarios.Plan, seed uint64) *Counterexample {
 	v := m.violation
-	f.Kind = v.kind
-	f.Invariant = v.invariant
-	f.symptom = cmp.Or(f.symptom, v.symptom)
-	f.failure = v.failure
-	f.client = plan.Processes[v.client]
-	f.deletion = m.deletion
-	f.suffered.timeout = m.timedOut
-	f.znode = v.znode
+	ce.Kind = v.kind
+	ce.Invariant = v.invariant
+	ce.symptom = cmp.Or(ce.symptom, v.symptom)
+	ce.failure = v.failure
+	ce.client = plan.Processes[v.client]
+	ce.deletion = m.deletion
+	ce.suffered.timeout = m.timedOut
+	ce.znode = v.znode
 	if t := m.trackers[v.client]; t != nil {
-		f.function = t.Function
+		ce.function = t.Function
 	}
 	if holds := m.holds[v.client]; len(holds) > 0 {
-		f.resources = holds[len(holds)-1].Resources
+		ce.resources = holds[len(holds)-1].Resources
 	}
 	if m.sawFault || m.outlivedLease {
-		f.timing = cmp.Or(f.timing, afterFault)
+		ce.timing = cmp.Or(ce.timing, afterFault)
 	}
 	recorded := *m.operator.withRecordedJob(plan)
-	recorded.Promises.Promises = m.promisesOf(f, plan)
-	return f.recordScript(ctx, &recorded, m.script, seed)
+	recorded.Promises.Promises = m.promisesOf(ce, plan)
+	return ce.recordScript(ctx, &recorded, m.script, seed)
 }
 
 // recordScript is like record for a finding that lacks only its run.
-func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script []scenarios.ScriptStep, seed uint64) *Finding {
+func (ce *Counterexample) recordScript(ctx context.Context, plan *scenarios.Plan, script []scenarios.ScriptStep, seed uint64) *Counterexample {
 	p := *plan
 	s := *plan.Scenario
 	// The player opens at the first narration, so the script must start with one.
-	found := msg.English().T("run.found", "violation", f.describe(storedMessages(plan)))
+	found := msg.English().T("run.found", "violation", ce.describe(storedMessages(plan)))
 	p.Script = append([]scenarios.ScriptStep{{Kind: scenarios.Say, Text: found}}, script...)
 	p.Scenario = &s
 	p.Expect = nil
@@ -136,37 +136,37 @@ func (f *Finding) recordScript(ctx context.Context, plan *scenarios.Plan, script
 	s.Tags = nil
 	s.Questions = nil
 	s.Beside = ""
-	if f.Kind != RuntimeError {
-		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Finish, Text: f.closingText()})
+	if ce.Kind != RuntimeError {
+		p.Script = append(p.Script, scenarios.ScriptStep{Kind: scenarios.Finish, Text: ce.closingText()})
 	}
 	var err error
-	f.Run, err = scenarios.Record(ctx, &p, seed, nil, nil)
+	ce.Run, err = scenarios.Record(ctx, &p, seed, nil, nil)
 	if err != nil {
 		return nil
 	}
-	halted := f.Run.Stopped != nil
-	shouldHalt := f.Kind == RuntimeError
+	halted := ce.Run.Stopped != nil
+	shouldHalt := ce.Kind == RuntimeError
 	if halted != shouldHalt {
 		return nil
 	}
-	return f
+	return ce
 }
 
-func (f *Finding) closingText() string {
+func (ce *Counterexample) closingText() string {
 	switch {
-	case f.symptom == livelock:
+	case ce.symptom == livelock:
 		return msg.English().T("run.end.cycle")
-	case f.symptom == pilesUp:
-		return msg.English().T("run.end.piles-up", "times", f.pile.height)
-	case f.symptom == stalledRun:
+	case ce.symptom == pilesUp:
+		return msg.English().T("run.end.piles-up", "times", ce.pile.height)
+	case ce.symptom == stalledRun:
 		return msg.English().T("run.end.stall", "minutes", stallTime.Minutes())
-	case f.symptom == lockedOut, f.symptom == notReleased:
-		return msg.English().T("run.end.locked-out", "who", f.client)
-	case f.symptom == failsOnFreeLock, f.symptom == blockedByWaiters:
-		return msg.English().T("run.end.gives-up", "who", f.client)
-	case f.symptom == cannotFinish:
-		return msg.English().T("run.end.cannot-finish", "who", f.client)
-	case f.Kind == Stuck && f.symptom != rescued:
+	case ce.symptom == lockedOut, ce.symptom == notReleased:
+		return msg.English().T("run.end.locked-out", "who", ce.client)
+	case ce.symptom == failsOnFreeLock, ce.symptom == blockedByWaiters:
+		return msg.English().T("run.end.gives-up", "who", ce.client)
+	case ce.symptom == cannotFinish:
+		return msg.English().T("run.end.cannot-finish", "who", ce.client)
+	case ce.Kind == Stuck && ce.symptom != rescued:
 		return msg.English().T("run.end.deadlock")
 	}
 	return msg.English().T("run.end")
@@ -193,141 +193,141 @@ func (k ViolationKind) describe(p *scenarios.Plan) string {
 }
 
 // String returns a description of the violation.
-func (f *Finding) String() string {
-	if f.Run == nil {
-		return f.Kind.String()
+func (ce *Counterexample) String() string {
+	if ce.Run == nil {
+		return ce.Kind.String()
 	}
-	return f.describe(messagesFor(f.Run.Plan))
+	return ce.describe(messagesFor(ce.Run.Plan))
 }
 
-func (f *Finding) describe(text i18n.Messages) string {
+func (ce *Counterexample) describe(text i18n.Messages) string {
 	switch {
-	case f.Kind == InvariantViolated:
-		return text.T("violation.named-invariant", "invariant", f.Invariant)
-	case f.symptom == fencedOut:
+	case ce.Kind == InvariantViolated:
+		return text.T("violation.named-invariant", "invariant", ce.Invariant)
+	case ce.symptom == fencedOut:
 		return text.T("violation.token-order")
-	case f.Kind == UnexpectedError && f.failure.Function == "background":
+	case ce.Kind == UnexpectedError && ce.failure.Function == "background":
 		return text.T("violation.background")
-	case f.symptom == livelock, f.symptom == unsharedLivelock:
+	case ce.symptom == livelock, ce.symptom == unsharedLivelock:
 		return text.T("violation.livelock")
-	case f.symptom == pilesUp:
-		return text.T("violation.piles-up", "value", f.pile.describe(text), "times", f.pile.height)
-	case f.symptom == herd:
+	case ce.symptom == pilesUp:
+		return text.T("violation.piles-up", "value", ce.pile.describe(text), "times", ce.pile.height)
+	case ce.symptom == herd:
 		return text.T("violation.herd")
-	case f.symptom == polling:
+	case ce.symptom == polling:
 		return text.T("violation.polling")
-	case f.idleTime > 0:
-		return text.T("violation.missed-wakeup", "timeout", f.idleTime.Round(time.Millisecond))
-	case f.symptom == rescued:
+	case ce.idleTime > 0:
+		return text.T("violation.missed-wakeup", "timeout", ce.idleTime.Round(time.Millisecond))
+	case ce.symptom == rescued:
 		return text.T("violation.rescued")
-	case f.symptom == notReleased:
+	case ce.symptom == notReleased:
 		return text.T("violation.not-released")
-	case f.symptom == lockedOut:
+	case ce.symptom == lockedOut:
 		return text.T("violation.locked-out")
-	case f.symptom == failsOnFreeLock:
+	case ce.symptom == failsOnFreeLock:
 		return text.T("violation.fails-on-free-lock")
-	case f.symptom == blockedByWaiters:
+	case ce.symptom == blockedByWaiters:
 		return text.T("violation.blocked-by-waiters")
-	case f.symptom == cannotFinish:
+	case ce.symptom == cannotFinish:
 		return text.T("violation.cannot-finish")
 	}
-	return text.T("violation." + violationKeys[f.Kind])
+	return text.T("violation." + violationKeys[ce.Kind])
 }
 
 // Explanation explains how the counterexample ends, with a hint for common mistakes. It returns "" if there is nothing
 // to add to the transcript.
-func (f *Finding) Explanation() string {
-	return strings.TrimSpace(strings.Join(append([]string{f.ending()}, f.advice()...), "\n"))
+func (ce *Counterexample) Explanation() string {
+	return strings.TrimSpace(strings.Join(append([]string{ce.ending()}, ce.advice()...), "\n"))
 }
 
-// remarks returns what [Finding.Explanation] adds to a known cause: an error with its position, and the hints.
-func (f *Finding) remarks() string {
-	isLocksError := f.Kind == UnexpectedError && f.symptom != fencedOut
-	if isLocksError || f.Kind == RuntimeError {
-		return f.Explanation()
+// remarks returns what [Counterexample.Explanation] adds to a known cause: an error with its position, and the hints.
+func (ce *Counterexample) remarks() string {
+	isLocksError := ce.Kind == UnexpectedError && ce.symptom != fencedOut
+	if isLocksError || ce.Kind == RuntimeError {
+		return ce.Explanation()
 	}
-	return strings.Join(f.advice(), "\n")
+	return strings.Join(ce.advice(), "\n")
 }
 
 // advice returns hints for common mistakes, and says if the counterexample uses a longer lease.
-func (f *Finding) advice() []string {
-	lines := []string{defaultModeHint(f.Run.Plan), f.reusedNameHint()}
-	if f.timing == relaxedLease {
-		lines = append(lines, msg.T("because.long-lease", "lease", f.Run.Plan.World.Redis.Lease))
+func (ce *Counterexample) advice() []string {
+	lines := []string{defaultModeHint(ce.Run.Plan), ce.reusedNameHint()}
+	if ce.timing == relaxedLease {
+		lines = append(lines, msg.T("because.long-lease", "lease", ce.Run.Plan.World.Redis.Lease))
 	}
-	return slices.DeleteFunc(append(lines, Hint(f.Run.Plan, f.Run.Trace)), func(line string) bool { return line == "" })
+	return slices.DeleteFunc(append(lines, Hint(ce.Run.Plan, ce.Run.Trace)), func(line string) bool { return line == "" })
 }
 
 // ending says how the violation shows at the end of the run.
-func (f *Finding) ending() string {
+func (ce *Counterexample) ending() string {
 	switch {
-	case f.Kind == RuntimeError:
-		return i18n.ErrorText(f.Run.Stopped)
-	case f.Kind == UnexpectedError && f.failure.At.Line > 0:
-		at := position(f.Run.Plan.Recipe, f.failure.At)
-		reason := i18n.Reason(fmt.Sprint(f.failure.Err))
-		return msg.T("because.error", "at", at, "function", f.failure.Function, "who", f.client, "error", reason)
-	case f.symptom == fencedOut:
-		return recap.Of(f.Run.Trace).Last(fact.AccessRejected)
-	case f.Kind == UnexpectedError && f.failure.Err != nil && f.function == "": // outside the recipe, as during the hold
-		return msg.T("because.error.job", "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
-	case f.Kind == UnexpectedError && f.failure.Err != nil:
-		return msg.T("because.error.unplaced", "function", f.function, "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
-	case f.symptom == unshared, f.symptom == unsharedLivelock, f.symptom == stillTaken, f.symptom == rescued:
-		return boardText.T("headline."+stuckKeys[f.symptom], "who", f.client)
-	case f.symptom == herd, f.symptom == polling:
-		return f.interference
-	case f.Kind == Overtaken:
-		return msg.T("because.overtaken", "who", f.client)
-	case f.Kind == TooManyHolders && f.resources != nil:
-		return msg.T("because.resources", "who", f.client, "resources", i18n.List(f.resources))
-	case f.Kind == TooManyHolders, f.Kind == NeedsFencing:
-		if d := f.deletion; d.isOfSubject() {
-			return messagesFor(f.Run.Plan).T("because.deleted", "time", d.at, "who", d.client, "name", d.name, "owner", d.owner)
+	case ce.Kind == RuntimeError:
+		return i18n.ErrorText(ce.Run.Stopped)
+	case ce.Kind == UnexpectedError && ce.failure.At.Line > 0:
+		at := position(ce.Run.Plan.Recipe, ce.failure.At)
+		reason := i18n.Reason(fmt.Sprint(ce.failure.Err))
+		return msg.T("because.error", "at", at, "function", ce.failure.Function, "who", ce.client, "error", reason)
+	case ce.symptom == fencedOut:
+		return recap.Of(ce.Run.Trace).Last(fact.AccessRejected)
+	case ce.Kind == UnexpectedError && ce.failure.Err != nil && ce.function == "": // outside the recipe, as during the hold
+		return msg.T("because.error.job", "who", ce.client, "error", i18n.Reason(fmt.Sprint(ce.failure.Err)))
+	case ce.Kind == UnexpectedError && ce.failure.Err != nil:
+		return msg.T("because.error.unplaced", "function", ce.function, "who", ce.client, "error", i18n.Reason(fmt.Sprint(ce.failure.Err)))
+	case ce.symptom == unshared, ce.symptom == unsharedLivelock, ce.symptom == stillTaken, ce.symptom == rescued:
+		return boardText.T("headline."+stuckKeys[ce.symptom], "who", ce.client)
+	case ce.symptom == herd, ce.symptom == polling:
+		return ce.interference
+	case ce.Kind == Overtaken:
+		return msg.T("because.overtaken", "who", ce.client)
+	case ce.Kind == TooManyHolders && ce.resources != nil:
+		return msg.T("because.resources", "who", ce.client, "resources", i18n.List(ce.resources))
+	case ce.Kind == TooManyHolders, ce.Kind == NeedsFencing:
+		if d := ce.deletion; d.isOfSubject() {
+			return messagesFor(ce.Run.Plan).T("because.deleted", "time", d.at, "who", d.client, "name", d.name, "owner", d.owner)
 		}
-		return recap.Of(f.Run.Trace).Last(fact.Violation, fact.TooManyHolders)
-	case f.Kind == LostUpdate:
-		return recap.Of(f.Run.Trace).Last(fact.UpdateLost)
-	case f.Kind == TooManyRequests:
-		return msg.T("because.requests", "who", f.client)
-	case f.Kind == InvariantViolated:
-		return f.describeInvariant()
-	case f.symptom == notReleased:
-		return msg.T("because.not-released", "who", f.client)
-	case f.symptom == lockedOut && f.endsWithOwnLease():
-		return msg.T("because.locked-out.own-lease", "who", f.client)
-	case f.symptom == lockedOut:
-		return msg.T("because.locked-out", "who", f.client)
-	case f.symptom == failsOnFreeLock:
-		at := position(f.Run.Plan.Recipe, f.failure.At)
-		return msg.T("because.fails-on-free-lock", "at", at, "who", f.client, "error", i18n.Reason(fmt.Sprint(f.failure.Err)))
-	case f.symptom == blockedByWaiters:
-		return msg.T("because.blocked-by-waiters", "who", f.client)
-	case f.symptom == cannotFinish:
-		return msg.T("because.cannot-finish", "who", f.client, "function", f.function)
-	case f.symptom == pilesUp:
-		return msg.T("because.piles-up", "who", f.client, "function", f.function, "times", f.pile.height)
-	case f.Kind == Stuck:
-		return cmp.Or(recap.Blocker(f.Run.Trace), msg.T("because.never-returns", "who", f.client, "function", f.function))
+		return recap.Of(ce.Run.Trace).Last(fact.Violation, fact.TooManyHolders)
+	case ce.Kind == LostUpdate:
+		return recap.Of(ce.Run.Trace).Last(fact.UpdateLost)
+	case ce.Kind == TooManyRequests:
+		return msg.T("because.requests", "who", ce.client)
+	case ce.Kind == InvariantViolated:
+		return ce.describeInvariant()
+	case ce.symptom == notReleased:
+		return msg.T("because.not-released", "who", ce.client)
+	case ce.symptom == lockedOut && ce.endsWithOwnLease():
+		return msg.T("because.locked-out.own-lease", "who", ce.client)
+	case ce.symptom == lockedOut:
+		return msg.T("because.locked-out", "who", ce.client)
+	case ce.symptom == failsOnFreeLock:
+		at := position(ce.Run.Plan.Recipe, ce.failure.At)
+		return msg.T("because.fails-on-free-lock", "at", at, "who", ce.client, "error", i18n.Reason(fmt.Sprint(ce.failure.Err)))
+	case ce.symptom == blockedByWaiters:
+		return msg.T("because.blocked-by-waiters", "who", ce.client)
+	case ce.symptom == cannotFinish:
+		return msg.T("because.cannot-finish", "who", ce.client, "function", ce.function)
+	case ce.symptom == pilesUp:
+		return msg.T("because.piles-up", "who", ce.client, "function", ce.function, "times", ce.pile.height)
+	case ce.Kind == Stuck:
+		return cmp.Or(recap.Blocker(ce.Run.Trace), msg.T("because.never-returns", "who", ce.client, "function", ce.function))
 	}
 	return ""
 }
 
 // describeInvariant names the last acquisition or write before an invariant is found to be false.
-func (f *Finding) describeInvariant() string {
-	t := f.Run.Trace
+func (ce *Counterexample) describeInvariant() string {
+	t := ce.Run.Trace
 	c := t.Cursor()
 	for n := t.Len() - 1; n >= 0; n-- {
 		e := c.At(n)
 		if fact.IsAcquisition(&e) {
-			return msg.T("because.invariant.acquired", "invariant", f.Invariant, "who", t.Name(e.Node), "time", e.At)
+			return msg.T("because.invariant.acquired", "invariant", ce.Invariant, "who", t.Name(e.Node), "time", e.At)
 		}
 		if request := fact.Origin(c, e); fact.ChangesData(&e) && request.Kind == trace.Recv {
 			what := story.Of(t).Message(c, &request)
-			return msg.T("because.invariant.request", "invariant", f.Invariant, "who", t.Name(request.Peer), "what", what, "time", e.At)
+			return msg.T("because.invariant.request", "invariant", ce.Invariant, "who", t.Name(request.Peer), "what", what, "time", e.At)
 		}
 	}
-	return msg.T("because.invariant", "invariant", f.Invariant, "time", t.Head().At)
+	return msg.T("because.invariant", "invariant", ce.Invariant, "time", t.Head().At)
 }
 
 // position formats a source position in a recipe as "file:line". If the line is unknown, it returns only the file name.
@@ -340,11 +340,11 @@ func position(r *recipe.Recipe, at trace.SourcePos) string {
 }
 
 // endsWithOwnLease reports whether the finding's client has the lock's key or row, with a TTL, when the run ends.
-func (f *Finding) endsWithOwnLease() bool {
-	t := f.Run.Trace
+func (ce *Counterexample) endsWithOwnLease() bool {
+	t := ce.Run.Trace
 	for at, key := range t.Head().Keys {
 		_, isLock := t.Permits[at.Name]
-		if isLock && key.Expires != trace.Forever && slices.Contains(t.Names(t.Owners(key)), f.client) {
+		if isLock && key.Expires != trace.Forever && slices.Contains(t.Names(t.Owners(key)), ce.client) {
 			return true
 		}
 	}

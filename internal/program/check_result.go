@@ -12,10 +12,10 @@ import (
 	"lockstep/internal/program/judge"
 )
 
-// An Outcome is the result of a check.
-type Outcome struct {
-	Findings []*Finding // one for each cause; those that need no fault come first, and otherwise the worst
-	Finding  *Finding   // the first of them, or nil
+// A CheckResult holds the violations that the check of a program has found, and what its runs have covered.
+type CheckResult struct {
+	Findings []*ConfirmedViolation // one for each cause; those that need no fault come first, and otherwise the worst
+	Finding  *ConfirmedViolation   // the first of them, or nil
 	totals
 	coverage     coverage
 	options      Options
@@ -45,7 +45,7 @@ type totals struct {
 	cases        map[action]caseTotals // by the run's main fault
 	observed     judge.Notes
 	timedOut     bool
-	gaveUpInHold bool // see judge.Verdict
+	gaveUpInHold bool // see judge.RecordVerdict
 	tooBusy      bool // even with few or no other runs at the same time, delays have used up the lock's own timeout
 	allowedExit  error
 }
@@ -81,7 +81,7 @@ func (t *totals) add(r *result) {
 }
 
 // Status returns the verdict. Random schedules prove nothing, so it is never [terms.Pass].
-func (out *Outcome) Status() terms.Status {
+func (out *CheckResult) Status() terms.Status {
 	if out.Finding != nil {
 		return terms.Fail
 	}
@@ -89,7 +89,7 @@ func (out *Outcome) Status() terms.Status {
 }
 
 // Verdict returns the verdict and its reason.
-func (out *Outcome) Verdict() string {
+func (out *CheckResult) Verdict() string {
 	summary := i18n.JoinClauses(append(out.caveats(), msg.N("summary", out.clean))...)
 	if suspected := out.suspected(); suspected != nil {
 		summary = afterSuspicion(suspected, summary)
@@ -103,16 +103,16 @@ func (out *Outcome) Verdict() string {
 }
 
 // unrepeated returns the properties that a schedule has violated, although no replay has.
-func (out *Outcome) unrepeated() []judge.Property {
+func (out *CheckResult) unrepeated() []judge.Property {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(out.rejected)), func(p judge.Property) bool {
-		confirmed := slices.ContainsFunc(out.Findings, func(f *Finding) bool { return f.violation.Property == p })
+		confirmed := slices.ContainsFunc(out.Findings, func(f *ConfirmedViolation) bool { return f.violation.Property == p })
 		lateExit := p == judge.NoExit && out.allowedExit != nil // of an expired client from an earlier schedule
 		return confirmed || lateExit
 	})
 }
 
 // suspected returns the properties whose violations did not recur, or whose inquiries were interrupted.
-func (out *Outcome) suspected() (all []judge.Property) {
+func (out *CheckResult) suspected() (all []judge.Property) {
 	all = append(all, out.unrepeated()...)
 	for _, v := range out.unconfirmed {
 		all = append(all, v.Property)
@@ -131,7 +131,7 @@ func afterSuspicion(suspected []judge.Property, result string) string {
 }
 
 // caveats returns the reasons why a search without findings says much less than usual.
-func (out *Outcome) caveats() (all []string) {
+func (out *CheckResult) caveats() (all []string) {
 	if out.interrupted {
 		return []string{msg.T("caveat.interrupted")}
 	}
@@ -160,12 +160,12 @@ func (out *Outcome) caveats() (all []string) {
 }
 
 // neverTimedOut reports whether the search has called try with a short timeout, and no such call has given up.
-func (out *Outcome) neverTimedOut() bool {
+func (out *CheckResult) neverTimedOut() bool {
 	return out.injected[try] && !out.timedOut && out.options.Schedule == nil
 }
 
 // Details describes what the verdict covers and what it omits.
-func (out *Outcome) Details() (all []terms.Detail) {
+func (out *CheckResult) Details() (all []terms.Detail) {
 	add := func(label string, lines ...string) {
 		if len(lines) > 0 && lines[0] != "" {
 			all = append(all, terms.Detail{Label: label, Lines: lines})
@@ -190,7 +190,7 @@ func (out *Outcome) Details() (all []terms.Detail) {
 	return all
 }
 
-func (out *Outcome) bounds() string {
+func (out *CheckResult) bounds() string {
 	o := out.options
 	if out.replayPassed {
 		return msg.T("bounds.nearby", "replays", numReplays, "n", out.runs)
@@ -231,7 +231,7 @@ func (out *Outcome) bounds() string {
 	return i18n.JoinClauses(parts...)
 }
 
-func (out *Outcome) assumptions() []string {
+func (out *CheckResult) assumptions() []string {
 	all := []string{msg.T("assume.sessions"), msg.T("assume.errors")}
 	if out.Finding == nil {
 		all = append(all, msg.T("assume.fencing"))
@@ -258,7 +258,7 @@ func (out *Outcome) assumptions() []string {
 }
 
 // budget returns the most faults of each kind in one run.
-func (out *Outcome) budget() (b terms.Budget) {
+func (out *CheckResult) budget() (b terms.Budget) {
 	if out.options.Budget != nil {
 		return *out.options.Budget
 	}
@@ -271,7 +271,7 @@ func (out *Outcome) budget() (b terms.Budget) {
 }
 
 // unfired returns the names of the faults that the search should have injected but did not.
-func (out *Outcome) unfired() (names []string) {
+func (out *CheckResult) unfired() (names []string) {
 	if out.Finding != nil {
 		return nil
 	}
@@ -284,7 +284,7 @@ func (out *Outcome) unfired() (names []string) {
 }
 
 // shouldInject reports whether the options promise a fault.
-func (out *Outcome) shouldInject(a action) bool {
+func (out *CheckResult) shouldInject(a action) bool {
 	o := &out.options
 	switch fault := slices.Index(faultActions[:], a); {
 	case a == 0:
@@ -298,14 +298,14 @@ func (out *Outcome) shouldInject(a action) bool {
 }
 
 // stoppedToSaveTime reports whether the search has left out schedules only because it was slow.
-func (out *Outcome) stoppedToSaveTime() bool {
+func (out *CheckResult) stoppedToSaveTime() bool {
 	partial := 0 < out.runs && out.runs < out.options.plannedRuns()
 	hasOtherReason := out.interrupted || out.gaveUp || out.aborted != nil
 	return partial && !hasOtherReason
 }
 
 // doubts returns the reasons why the search covered less than it should have.
-func (out *Outcome) doubts() (all []string) {
+func (out *CheckResult) doubts() (all []string) {
 	if out.rejectedTTL {
 		all = append(all, msg.T("note.ttl"))
 	}
@@ -368,12 +368,12 @@ func (out *Outcome) doubts() (all []string) {
 }
 
 // notes returns the observations that are not violations.
-func (out *Outcome) notes() []string {
+func (out *CheckResult) notes() []string {
 	return slices.Concat(waitingNotes(out.observed), out.otherNotes())
 }
 
-// otherNotes returns the notes that [Outcome.WithoutFaults] omits.
-func (out *Outcome) otherNotes() (all []string) {
+// otherNotes returns the notes that [CheckResult.WithoutFaults] omits.
+func (out *CheckResult) otherNotes() (all []string) {
 	if leaked := out.observed.Leaked; leaked != nil {
 		all = append(all, msg.T("note.leak", "first", displayLine(leaked[0]), "second", displayLine(leaked[1])))
 	}

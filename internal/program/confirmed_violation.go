@@ -10,8 +10,8 @@ import (
 	"lockstep/trace"
 )
 
-// A Finding is a confirmed violation.
-type Finding struct {
+// A ConfirmedViolation is a violation that has recurred in a replay, with its explanation.
+type ConfirmedViolation struct {
 	Steps    *trace.Trace // the run that has the violation
 	Told     *trace.Trace // the same run, with the explanation at its end, so that every view has it
 	Heading  string       // the title of a recording of Told, in English
@@ -33,8 +33,8 @@ type confirmation struct {
 }
 
 // newFinding words the violation of a confirmation.
-func newFinding(r *confirmation, v *judge.Violation) *Finding {
-	f := &Finding{Schedule: r.schedule, Replays: r.replays, Reproduced: r.reproduced, violation: v, explanation: explain(v)}
+func newFinding(r *confirmation, v *judge.Violation) *ConfirmedViolation {
+	f := &ConfirmedViolation{Schedule: r.schedule, Replays: r.replays, Reproduced: r.reproduced, violation: v, explanation: explain(v)}
 	found := checkText.English().T("run.found", "violation", propertyMessages(v.Property).English().T("violation."+string(v.Property)))
 	f.Steps = conclude(r.trace, found)
 	f.Source = r.locations.source(f.Steps)
@@ -61,15 +61,15 @@ func conclude(t *trace.Trace, sentences ...string) *trace.Trace {
 }
 
 // Property describes the violation without its cause, which is uncertain until the schedule has been shrunk.
-func (f *Finding) Property() string { return describeProperty(f.violation.Property) }
+func (cv *ConfirmedViolation) Property() string { return describeProperty(cv.violation.Property) }
 
 // Explanation returns sentences that explain how the counterexample ends.
-func (f *Finding) Explanation() (sentences []string) {
-	for _, s := range f.explanation {
+func (cv *ConfirmedViolation) Explanation() (sentences []string) {
+	for _, s := range cv.explanation {
 		sentences = append(sentences, i18n.Text(s))
 	}
 	return sentences
 }
 
 // Output returns the lines that the program printed before it exited, or the exception that it printed before it hung.
-func (f *Finding) Output() []string { return f.violation.Output }
+func (cv *ConfirmedViolation) Output() []string { return cv.violation.Output }

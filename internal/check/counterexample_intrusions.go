@@ -15,15 +15,15 @@ import (
 const maxIntrusionLines = 3
 
 // intrusionLines returns the lines of the intrusions that some holders have suffered before an event.
-func (f *Finding) intrusionLines(holders []trace.Node, event int) (lines []cause.ExecutedLine) {
-	t := f.Run.Trace
+func (ce *Counterexample) intrusionLines(holders []trace.Node, event int) (lines []cause.ExecutedLine) {
+	t := ce.Run.Trace
 	for _, holder := range holders {
-		for _, in := range f.intrusionsOn(holder, event) {
+		for _, in := range ce.intrusionsOn(holder, event) {
 			a, ok := requestAside(t, in.request)
 			if !ok {
 				continue
 			}
-			line := cause.ExecutedLine{Client: t.Name(in.writer), Did: in.did, Other: t.Name(holder), Source: f.sourceOf(a)}
+			line := cause.ExecutedLine{Client: t.Name(in.writer), Did: in.did, Other: t.Name(holder), Source: ce.sourceOf(a)}
 			if !slices.Contains(lines, line) { // each of several servers may have a copy
 				lines = append(lines, line)
 			}
@@ -32,7 +32,7 @@ func (f *Finding) intrusionLines(holders []trace.Node, event int) (lines []cause
 	return lines[:min(len(lines), maxIntrusionLines)]
 }
 
-// requestAside returns the aside of a request that has arrived, if [Finding.sourceOf] can find its line.
+// requestAside returns the aside of a request that has arrived, if [Counterexample.sourceOf] can find its line.
 func requestAside(t *trace.Trace, arrival trace.Event) (recipelog.Aside, bool) {
 	for _, a := range slices.Backward(t.Asides) {
 		if trace.Node(a.Node) == arrival.Peer && a.Before <= arrival.Cause && a.Kind == recipelog.Request {
@@ -43,8 +43,8 @@ func requestAside(t *trace.Trace, arrival trace.Event) (recipelog.Aside, bool) {
 }
 
 // intrusionsOn returns the writes by which other clients have taken the lock from a client that holds it at an event.
-func (f *Finding) intrusionsOn(holder trace.Node, event int) (found []recordWrite) {
-	t := f.Run.Trace
+func (ce *Counterexample) intrusionsOn(holder trace.Node, event int) (found []recordWrite) {
+	t := ce.Run.Trace
 	var names []string                       // of the records that the holder's latest acquire has written
 	written := map[trace.KeyID]recordWrite{} // its last write to each of those, while the holder still has the record
 	states := t.Cursor()
@@ -78,7 +78,7 @@ func (f *Finding) intrusionsOn(holder trace.Node, event int) (found []recordWrit
 	if len(found) == 0 {
 		return nil
 	}
-	lock := f.lockRecords(holder, event, names)
+	lock := ce.lockRecords(holder, event, names)
 	return slices.DeleteFunc(found, func(w recordWrite) bool { return !slices.Contains(lock, w.record.Name) })
 }
 

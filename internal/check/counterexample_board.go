@@ -22,50 +22,50 @@ import (
 var boardText = i18n.Area("board")
 
 // Board returns the counterexample as the front ends show it: a headline, a log of moves, and the code.
-func (f *Finding) Board() *board.Run {
-	v := f.locate()
-	b := board.NewRun(f.Run, v.event, f.locateCycle())
+func (ce *Counterexample) Board() *board.Run {
+	v := ce.locate()
+	b := board.NewRun(ce.Run, v.event, ce.locateCycle())
 	b.Headline = v.headline
 	b.Cause = v.cause
-	b.HeadlineIsError = f.Kind == UnexpectedError || f.Kind == RuntimeError
+	b.HeadlineIsError = ce.Kind == UnexpectedError || ce.Kind == RuntimeError
 	b.ErrorAt = v.errorAt
-	b.StageNote = f.stageNote()
-	switch found := f.findCause(b.Asides); {
-	case found.IsKnown() && serviceOf(f.Run.Plan).Tree:
-		b.Explain(f.diagnose(found), v.znodes)
-	case found.IsKnown() && f.isAboutFencing():
+	b.StageNote = ce.stageNote()
+	switch found := ce.findCause(b.Asides); {
+	case found.IsKnown() && serviceOf(ce.Run.Plan).Tree:
+		b.Explain(ce.diagnose(found), v.znodes)
+	case found.IsKnown() && ce.isAboutFencing():
 		b.Cause = explainToken(b, found)
 		b.Blame(append(v.clients, found.Client), v.znodes)
 	default:
 		b.Blame(v.clients, v.znodes)
 	}
-	if f.needsReplacedParent { // the board opens many moves later
+	if ce.needsReplacedParent { // the board opens many moves later
 		b.Cause = i18n.JoinSentences(b.Cause, boardText.T("cause.replaced-parent"))
 	}
-	if f.ensembleCause != "" {
-		b.Cause = i18n.JoinSentences(b.Cause, gradeText.T("cause."+string(f.ensembleCause)))
+	if ce.ensembleCause != "" {
+		b.Cause = i18n.JoinSentences(b.Cause, gradeText.T("cause."+string(ce.ensembleCause)))
 	}
 	return b
 }
 
 // stageNote explains why a stage that the lock has passed is now shown as failed. It returns "" for any other failure.
-func (f *Finding) stageNote() string {
+func (ce *Counterexample) stageNote() string {
 	switch {
-	case !f.followsStages:
+	case !ce.followsStages:
 		return ""
-	case f.combinesFaults():
+	case ce.combinesFaults():
 		return gradeText.T("after-stages.combined")
 	}
 	return gradeText.T("after-stages.further")
 }
 
 // combinesFaults reports whether the run has several kinds of faults. A timeout counts as one.
-func (f *Finding) combinesFaults() bool {
+func (ce *Counterexample) combinesFaults() bool {
 	kinds := 0
-	if f.suffered.timeout {
+	if ce.suffered.timeout {
 		kinds++
 	}
-	for _, n := range f.suffered.Budget {
+	for _, n := range ce.suffered.Budget {
 		kinds += min(n, 1)
 	}
 	return kinds > 1
@@ -115,54 +115,54 @@ var goalKeys = map[symptom]string{changedUnrelated: "unrelated", lacksZnode: "la
 
 // locate finds the point of the run to show. The checker has decided which rule is broken. Where it takes that rule to
 // tell the event or the clients, they come from the run's findings, so that the board agrees with the summary.
-func (f *Finding) locate() breach {
-	t := f.Run.Trace
+func (ce *Counterexample) locate() breach {
+	t := ce.Run.Trace
 	b := breach{event: t.Len()}
 	say := func(key string, args ...any) string {
-		return boardText.T("headline."+key, append(args, "who", f.client)...)
+		return boardText.T("headline."+key, append(args, "who", ce.client)...)
 	}
 	switch {
-	case f.Kind == TooManyHolders, f.Kind == NeedsFencing:
-		b = f.locateOverlap()
-	case f.Kind == Overtaken:
-		b = f.locateOvertaking()
-	case f.symptom == herd, f.symptom == polling:
-		b.event = f.locateWakeup()
-		b.headline = f.interference
-	case f.symptom == rescued:
-		b.event = f.lastAside(recipelog.WaitTimeout, recipelog.PauseEnd)
+	case ce.Kind == TooManyHolders, ce.Kind == NeedsFencing:
+		b = ce.locateOverlap()
+	case ce.Kind == Overtaken:
+		b = ce.locateOvertaking()
+	case ce.symptom == herd, ce.symptom == polling:
+		b.event = ce.locateWakeup()
+		b.headline = ce.interference
+	case ce.symptom == rescued:
+		b.event = ce.lastAside(recipelog.WaitTimeout, recipelog.PauseEnd)
 		b.headline = say("rescued")
-	case f.symptom == stillTaken:
-		b.event = f.lastAside(recipelog.AcquireTimeout)
+	case ce.symptom == stillTaken:
+		b.event = ce.lastAside(recipelog.AcquireTimeout)
 		b.headline = say("still-taken")
-	case f.symptom == fencedOut:
+	case ce.symptom == fencedOut:
 		b.event = lastEvent(t, func(_ *trace.Cursor, e *trace.Event) bool { return fact.IsRejectedAccess(e) })
 		b.headline = say("fenced-out")
-	case f.Kind == Stuck:
-		b = f.locateStuckClient()
-	case f.Kind == UnexpectedError, f.Kind == RuntimeError:
-		b = f.locateError()
-	case f.Kind == LostUpdate:
-		b = f.locateLostUpdate()
-	case f.Kind == TooManyRequests:
+	case ce.Kind == Stuck:
+		b = ce.locateStuckClient()
+	case ce.Kind == UnexpectedError, ce.Kind == RuntimeError:
+		b = ce.locateError()
+	case ce.Kind == LostUpdate:
+		b = ce.locateLostUpdate()
+	case ce.Kind == TooManyRequests:
 		b.headline = say("requests")
-	case f.Kind == InvariantViolated && f.symptom != plainViolation:
-		b.headline = say(goalKeys[f.symptom], "znode", story.ElidedName(f.znode))
-	case f.Kind == InvariantViolated:
-		b.headline = say("invariant", "invariant", story.ShortText(f.Invariant))
+	case ce.Kind == InvariantViolated && ce.symptom != plainViolation:
+		b.headline = say(goalKeys[ce.symptom], "znode", story.ElidedName(ce.znode))
+	case ce.Kind == InvariantViolated:
+		b.headline = say("invariant", "invariant", story.ShortText(ce.Invariant))
 	}
-	b.headline = cmp.Or(b.headline, boardText.T("headline.other", "violation", f))
-	if b.clients == nil && f.client != "" {
-		b.clients = []string{f.client}
+	b.headline = cmp.Or(b.headline, boardText.T("headline.other", "violation", ce))
+	if b.clients == nil && ce.client != "" {
+		b.clients = []string{ce.client}
 	}
 	return b
 }
 
 // locateLostUpdate finds the write that overwrites a deposit. If a client wrote after it had lost the lock, the headline
 // blames that client, even if the current holder writes last.
-func (f *Finding) locateLostUpdate() (b breach) {
-	t := f.Run.Trace
-	found, ok := f.Run.Findings().First(findings.LostUpdate)
+func (ce *Counterexample) locateLostUpdate() (b breach) {
+	t := ce.Run.Trace
+	found, ok := ce.Run.Findings().First(findings.LostUpdate)
 	if !ok {
 		return breach{event: t.Len()}
 	}
@@ -179,30 +179,30 @@ func (f *Finding) locateLostUpdate() (b breach) {
 }
 
 // locateCycle finds the narration that announces a livelock's cycle. Without one, it returns the length of the trace.
-func (f *Finding) locateCycle() int {
-	if f.cycleNarration == 0 {
-		return f.Run.Trace.Len()
+func (ce *Counterexample) locateCycle() int {
+	if ce.cycleNarration == 0 {
+		return ce.Run.Trace.Len()
 	}
 	narrations := -1 // the opening one is not part of the replay; see recordScript
-	return lastEvent(f.Run.Trace, func(_ *trace.Cursor, e *trace.Event) bool {
+	return lastEvent(ce.Run.Trace, func(_ *trace.Cursor, e *trace.Event) bool {
 		if e.Kind != trace.Say {
 			return false
 		}
 		narrations++
-		return narrations == f.cycleNarration
+		return narrations == ce.cycleNarration
 	})
 }
 
 // locateWakeup finds the needless notification, or the timer or else the request with which a waiter polls.
-func (f *Finding) locateWakeup() int {
-	t := f.Run.Trace
-	found, _ := needlessWakeup(f.Run)
+func (ce *Counterexample) locateWakeup() int {
+	t := ce.Run.Trace
+	found, _ := needlessWakeup(ce.Run)
 	sent := found.Event
 	followsTimer := slices.ContainsFunc(t.Asides, func(a recipelog.Aside) bool {
 		isTimer := a.Kind == recipelog.WaitTimeout || a.Kind == recipelog.PauseEnd
 		return isTimer && a.Before == sent
 	})
-	if f.symptom == herd || followsTimer {
+	if ce.symptom == herd || followsTimer {
 		return sent
 	}
 	return lastEvent(t, func(_ *trace.Cursor, e *trace.Event) bool { return e.Kind == trace.Recv && e.Cause == sent })
@@ -210,16 +210,16 @@ func (f *Finding) locateWakeup() int {
 
 // locateStuckClient prefers a client for whose wait the run shows a reason. In a deadlock, it disregards the last moves
 // if they only queue other clients behind that one.
-func (f *Finding) locateStuckClient() breach {
-	t := f.Run.Trace
+func (ce *Counterexample) locateStuckClient() breach {
+	t := ce.Run.Trace
 	b := breach{event: t.Len()}
-	who := f.client
-	key := stuckKeys[f.symptom]
+	who := ce.client
+	key := stuckKeys[ce.symptom]
 	blocked, obstacle, reason := recap.BlockedClient(t)
-	switch isForever := f.symptom == plainViolation || f.symptom == livelock; {
-	case isForever && f.function != "acquire" && f.function != "":
+	switch isForever := ce.symptom == plainViolation || ce.symptom == livelock; {
+	case isForever && ce.function != "acquire" && ce.function != "":
 		key = "never-returns"
-	case reason == "", f.symptom == unshared, f.symptom == unsharedLivelock:
+	case reason == "", ce.symptom == unshared, ce.symptom == unsharedLivelock:
 	case isForever:
 		who = t.Name(blocked)
 		b.cause = reason
@@ -233,7 +233,7 @@ func (f *Finding) locateStuckClient() breach {
 		}
 		b.znodes = append(claimedZnodes(t, obstacle), obstacle.Path)
 	}
-	if b.cause != "" && f.symptom == plainViolation {
+	if b.cause != "" && ce.symptom == plainViolation {
 		end := t.Cursor()
 		end.Seek(t.Len())
 		culprits := append(view.At(end).Deadlock(blocked), blocked)
@@ -245,10 +245,10 @@ func (f *Finding) locateStuckClient() breach {
 			return !onlyQueues
 		})
 	}
-	if f.pile.source != "" {
-		b.cause = i18n.JoinSentences(boardText.T("cause.piles-up", "at", f.pile.source), b.cause)
+	if ce.pile.source != "" {
+		b.cause = i18n.JoinSentences(boardText.T("cause.piles-up", "at", ce.pile.source), b.cause)
 	}
-	b.headline = boardText.T("headline."+key, "who", who, "function", f.function, "minutes", stallTime.Minutes())
+	b.headline = boardText.T("headline."+key, "who", who, "function", ce.function, "minutes", stallTime.Minutes())
 	return b
 }
 
@@ -266,9 +266,9 @@ func claimedZnodes(t *trace.Trace, o status.Obstacle) (paths []string) {
 }
 
 // locateOverlap finds the acquisition that gave a lock too many holders.
-func (f *Finding) locateOverlap() (b breach) {
-	t := f.Run.Trace
-	found, ok := f.Run.Findings().First(findings.Exclusion)
+func (ce *Counterexample) locateOverlap() (b breach) {
+	t := ce.Run.Trace
+	found, ok := ce.Run.Findings().First(findings.Exclusion)
 	if !ok {
 		return breach{event: t.Len()}
 	}
@@ -282,7 +282,7 @@ func (f *Finding) locateOverlap() (b breach) {
 			continue
 		}
 		holders = append(holders, t.Name(n))
-		if f.Kind == NeedsFencing && view.At(c).Stale(n) {
+		if ce.Kind == NeedsFencing && view.At(c).Stale(n) {
 			stale = append(stale, t.Name(n))
 		}
 	}
@@ -290,18 +290,18 @@ func (f *Finding) locateOverlap() (b breach) {
 	switch {
 	case len(holders) < 2:
 		return b
-	case f.resources != nil:
+	case ce.resources != nil:
 		key = "headline.resources"
 	case t.Permits[lockName] > 1:
 		key += ".permits"
 	case len(holders) > 2:
 		key += ".all"
-	case f.Kind == NeedsFencing:
+	case ce.Kind == NeedsFencing:
 		key += ".think"
 	}
-	b.headline = boardText.T(key, "holders", i18n.List(holders), "who", f.client)
+	b.headline = boardText.T(key, "holders", i18n.List(holders), "who", ce.client)
 	b.clients = append(slices.Clone(holders), t.Name(c.At(b.event).Node))
-	switch d := f.deletion; {
+	switch d := ce.deletion; {
 	case d.isOfSubject() && slices.Contains(holders, d.owner):
 		b.clients, b.znodes = append(b.clients, d.client), []string{d.name} // the owner is the victim
 		b.cause = boardText.T("cause.deleted", "who", d.client, "name", story.ElidedName(d.name), "owner", d.owner)
@@ -314,9 +314,9 @@ func (f *Finding) locateOverlap() (b breach) {
 
 // locateOvertaking finds the acquisition with which a client passes an earlier one. The finding's own event comes later,
 // when the earlier client gets the lock.
-func (f *Finding) locateOvertaking() (b breach) {
-	t := f.Run.Trace
-	found, ok := f.Run.Findings().First(findings.FIFO)
+func (ce *Counterexample) locateOvertaking() (b breach) {
+	t := ce.Run.Trace
+	found, ok := ce.Run.Findings().First(findings.FIFO)
 	if !ok {
 		return breach{event: t.Len()}
 	}
@@ -330,17 +330,17 @@ func (f *Finding) locateOvertaking() (b breach) {
 }
 
 // locateError finds the error that halted the run or ended the client's job.
-func (f *Finding) locateError() breach {
-	t := f.Run.Trace
+func (ce *Counterexample) locateError() breach {
+	t := ce.Run.Trace
 	for _, a := range slices.Backward(t.Asides) {
 		who := t.Name(trace.Node(a.Node))
-		haltsRun := f.Kind == RuntimeError && a.Before >= t.Len()-1
-		isFailure := f.Kind == UnexpectedError && who == f.client && a.Function == f.failure.Function
+		haltsRun := ce.Kind == RuntimeError && a.Before >= t.Len()-1
+		isFailure := ce.Kind == UnexpectedError && who == ce.client && a.Function == ce.failure.Function
 		returnsError := a.Kind == recipelog.Return && a.Text != ""
 		causesFinding := haltsRun || isFailure
 		if returnsError && causesFinding {
 			headline := boardText.T("fails", "who", who, "function", a.Function, "error", story.ReturnedError(a))
-			return breach{event: a.Before, headline: headline, errorAt: f.errorPosition(), clients: []string{who}}
+			return breach{event: a.Before, headline: headline, errorAt: ce.errorPosition(), clients: []string{who}}
 		}
 	}
 	b := breach{event: t.Len()}
@@ -350,37 +350,37 @@ func (f *Finding) locateError() breach {
 		if !jobFails {
 			return false
 		}
-		return f.Kind == RuntimeError || t.Name(e.Node) == f.client
+		return ce.Kind == RuntimeError || t.Name(e.Node) == ce.client
 	})
 	if failed < t.Len() {
 		failure := c.At(failed)
 		b.event = failed
 		b.clients = []string{t.Name(failure.Node)}
 		b.headline = boardText.T("stops.error", "who", t.Name(failure.Node), "error", story.ShortError(failure.Text))
-	} else if reason := f.Run.Result.AcquireError; reason != "" {
+	} else if reason := ce.Run.Result.AcquireError; reason != "" {
 		b.headline = boardText.T("headline.halted", "error", story.ShortError(reason))
-	} else if f.Run.Stopped != nil {
-		b.headline = boardText.T("headline.halted", "error", story.ShortDiagnostic(f.Run.Stopped.Error()))
+	} else if ce.Run.Stopped != nil {
+		b.headline = boardText.T("headline.halted", "error", story.ShortDiagnostic(ce.Run.Stopped.Error()))
 	}
 	return b
 }
 
 // errorPosition returns the file and line at which the client's function failed, or "" if they are unknown.
-func (f *Finding) errorPosition() string {
-	if stop, ok := errors.AsType[*mistake.Error](f.Run.Stopped); ok {
+func (ce *Counterexample) errorPosition() string {
+	if stop, ok := errors.AsType[*mistake.Error](ce.Run.Stopped); ok {
 		return fmt.Sprintf("%s:%d", stop.File, stop.Line)
 	}
-	if f.failure.At.Line == 0 {
+	if ce.failure.At.Line == 0 {
 		return ""
 	}
-	return position(f.Run.Plan.Recipe, f.failure.At)
+	return position(ce.Run.Plan.Recipe, ce.failure.At)
 }
 
 // lastAside returns the index of the event that follows the client's last aside of the given kinds.
-func (f *Finding) lastAside(kinds ...recipelog.Kind) int {
-	t := f.Run.Trace
+func (ce *Counterexample) lastAside(kinds ...recipelog.Kind) int {
+	t := ce.Run.Trace
 	for _, a := range slices.Backward(t.Asides) {
-		if slices.Contains(kinds, a.Kind) && t.Name(trace.Node(a.Node)) == f.client {
+		if slices.Contains(kinds, a.Kind) && t.Name(trace.Node(a.Node)) == ce.client {
 			return a.Before
 		}
 	}

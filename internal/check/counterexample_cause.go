@@ -16,34 +16,34 @@ import (
 
 // Diagnosis returns the mistake that the counterexample shows, with its line. It returns nil if the run shows none, or if
 // the lock does not use ZooKeeper.
-func (f *Finding) Diagnosis() *cause.Diagnosis {
-	if !serviceOf(f.Run.Plan).Tree {
+func (ce *Counterexample) Diagnosis() *cause.Diagnosis {
+	if !serviceOf(ce.Run.Plan).Tree {
 		return nil
 	}
-	if f.ensembleCause == staleRead && f.followsStaleRead() {
-		return f.diagnose(f.staleReadCause())
+	if ce.ensembleCause == staleRead && ce.followsStaleRead() {
+		return ce.diagnose(ce.staleReadCause())
 	}
-	asides, _ := board.ReplayWithValues(f.Run)
-	return f.diagnose(f.findCause(asides))
+	asides, _ := board.ReplayWithValues(ce.Run)
+	return ce.diagnose(ce.findCause(asides))
 }
 
 // diagnose adds the faulty line to a cause. It returns nil for an unknown cause.
-func (f *Finding) diagnose(c cause.Cause) *cause.Diagnosis {
+func (ce *Counterexample) diagnose(c cause.Cause) *cause.Diagnosis {
 	if !c.IsKnown() {
 		return nil
 	}
 	return &cause.Diagnosis{
 		Cause:   c,
-		Lock:    f.lockKinds(),
-		Naming:  fromtrace.NamingOf(f.Run.Trace, c),
-		Claim:   cause.Claim(f.Run.Plan.Recipe.Claim()),
-		Source:  quote(f.Run.Plan.Recipe, c.Line),
-		Remarks: f.remarks(),
+		Lock:    ce.lockKinds(),
+		Naming:  fromtrace.NamingOf(ce.Run.Trace, c),
+		Claim:   cause.Claim(ce.Run.Plan.Recipe.Claim()),
+		Source:  quote(ce.Run.Plan.Recipe, c.Line),
+		Remarks: ce.remarks(),
 	}
 }
 
 // IsOwnCause reports whether the first line of the finding's explanation already names the mistake, as for a missed wakeup.
-func (f *Finding) IsOwnCause() bool { return f.symptom == rescued }
+func (ce *Counterexample) IsOwnCause() bool { return ce.symptom == rescued }
 
 // quote returns a line of a recipe's main file, or the zero value for the line 0.
 func quote(r *recipe.Recipe, number int) cause.Source {
@@ -66,19 +66,19 @@ func quoteSource(r *recipe.Recipe, pos trace.SourcePos) cause.Source {
 
 // findCause returns the cause of the violation, given the asides of its run. A false cause is worse than none, so it returns
 // the unknown cause wherever the rules would blame the wrong line.
-func (f *Finding) findCause(asides []recipelog.Aside) cause.Cause {
-	failure, ok := f.tracedFailure()
-	if !ok || f.hasWrongSettings() || f.followsStaleRead() {
+func (ce *Counterexample) findCause(asides []recipelog.Aside) cause.Cause {
+	failure, ok := ce.tracedFailure()
+	if !ok || ce.hasWrongSettings() || ce.followsStaleRead() {
 		return cause.Cause{}
 	}
-	found := fromtrace.Find(f.Run.Trace, asides, failure)
-	if found.Kind == cause.NoToken && f.isSolvedWithoutToken() {
+	found := fromtrace.Find(ce.Run.Trace, asides, failure)
+	if found.Kind == cause.NoToken && ce.isSolvedWithoutToken() {
 		return cause.Cause{}
 	}
-	if found.Kind == cause.DeletesInAcquire && f.mayTakeOverLease() {
+	if found.Kind == cause.DeletesInAcquire && ce.mayTakeOverLease() {
 		return cause.Cause{}
 	}
-	found.Line = f.learnerLine(found, asides)
+	found.Line = ce.learnerLine(found, asides)
 	return found
 }
 
@@ -105,13 +105,13 @@ var (
 )
 
 // tracedFailure describes the violation to package fromtrace, and reports whether it can have a cause.
-func (f *Finding) tracedFailure() (fromtrace.Failure, bool) {
-	kind, ok := kindOfSymptom[f.symptom]
+func (ce *Counterexample) tracedFailure() (fromtrace.Failure, bool) {
+	kind, ok := kindOfSymptom[ce.symptom]
 	if !ok {
-		kind = kindOfViolation[f.Kind]
+		kind = kindOfViolation[ce.Kind]
 	}
-	failure := fromtrace.Failure{Kind: kind, Client: f.client}
-	if f.Kind == RuntimeError { // it halts the run, whichever client has it
+	failure := fromtrace.Failure{Kind: kind, Client: ce.client}
+	if ce.Kind == RuntimeError { // it halts the run, whichever client has it
 		failure.Client = ""
 	}
 	return failure, kind != ""
@@ -119,37 +119,37 @@ func (f *Finding) tracedFailure() (fromtrace.Failure, bool) {
 
 // followsStaleRead reports whether a lagging server has misled the client, so that the rules would blame what the client did next.
 // A violation at the account still gets its cause.
-func (f *Finding) followsStaleRead() bool {
-	isAboutAccount := f.Kind == LostUpdate || f.symptom == fencedOut
-	return f.ensembleCause != "" && !isAboutAccount
+func (ce *Counterexample) followsStaleRead() bool {
+	isAboutAccount := ce.Kind == LostUpdate || ce.symptom == fencedOut
+	return ce.ensembleCause != "" && !isAboutAccount
 }
 
 // isSolvedWithoutToken reports whether the recipe answers an exercise whose solution needs no fencing token. A missing token
 // is not the learner's mistake then.
-func (f *Finding) isSolvedWithoutToken() bool {
-	return f.Run.Plan.Exercise.Solution != nil && !f.isAboutFencing()
+func (ce *Counterexample) isSolvedWithoutToken() bool {
+	return ce.Run.Plan.Exercise.Solution != nil && !ce.isAboutFencing()
 }
 
 // mayTakeOverLease reports whether the lock may keep a lease of its own in a persistent znode. Such a lock has to delete the znodes
 // of other clients, whether or not their sessions are open.
-func (f *Finding) mayTakeOverLease() bool {
-	r := f.Run.Plan.Recipe
-	return usesWallClock(f.Run.Plan) && !r.Mentions("EPHEMERAL", "EPHEMERAL_SEQUENTIAL")
+func (ce *Counterexample) mayTakeOverLease() bool {
+	r := ce.Run.Plan.Recipe
+	return usesWallClock(ce.Run.Plan) && !r.Mentions("EPHEMERAL", "EPHEMERAL_SEQUENTIAL")
 }
 
 // hasWrongSettings reports whether the holders may exceed the permits only because the recipe declares half of a semaphore,
 // or has modes but no permits for them to share. Its code may then be right.
-func (f *Finding) hasWrongSettings() bool {
-	r := f.Run.Plan.Recipe
+func (ce *Counterexample) hasWrongSettings() bool {
+	r := ce.Run.Plan.Recipe
 	hasPermits := r.Permits > 1
 	lacksPermits := !hasPermits && len(r.Modes()) > 0
-	return f.Kind == TooManyHolders && (hasPermits != r.Defines("share") || lacksPermits)
+	return ce.Kind == TooManyHolders && (hasPermits != r.Defines("share") || lacksPermits)
 }
 
 // isAboutFencing reports whether the recipe, or the solution of its exercise, stores a fencing token.
-func (f *Finding) isAboutFencing() bool {
+func (ce *Counterexample) isAboutFencing() bool {
 	storesToken := func(r *recipe.Recipe) bool { return r != nil && r.Mentions(".fence") }
-	return storesToken(f.Run.Plan.Recipe) || storesToken(f.Run.Plan.Exercise.Solution)
+	return storesToken(ce.Run.Plan.Recipe) || storesToken(ce.Run.Plan.Exercise.Solution)
 }
 
 // explainToken words a mistake with a token for the board of a Redis or SQL lock.

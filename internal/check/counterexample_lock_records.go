@@ -13,14 +13,14 @@ import (
 
 // lockRecords returns the names of the records that have decided whether a holder may enter, given those that its acquire has
 // written. They are the key or row my.lock, or else the holder's own znodes and the record that it has tested last.
-func (f *Finding) lockRecords(holder trace.Node, event int, written []string) (names []string) {
-	t := f.Run.Trace
-	if serviceOf(f.Run.Plan).Tree {
+func (ce *Counterexample) lockRecords(holder trace.Node, event int, written []string) (names []string) {
+	t := ce.Run.Trace
+	if serviceOf(ce.Run.Plan).Tree {
 		names = fromtrace.OwnZnodes(t, holder, event)
 	} else if named := namedAsLock(t, written); len(named) > 0 {
 		return named
 	}
-	asides, _ := board.ReplayWithValues(f.Run)
+	asides, _ := board.ReplayWithValues(ce.Run)
 	if name, ok := lastTested(t, latestAcquire(asides, holder, event)); ok {
 		names = append(names, name)
 	}

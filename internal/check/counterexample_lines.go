@@ -22,26 +22,26 @@ const maxLeftZnodes = 3
 // isUnavoidable reports whether the violation follows from a fault that takes any lock from its holder. In ZooKeeper, every fault
 // that ends a hold is of that kind. A lease can also end because it was not renewed, and a key be lost in a failover that another
 // lock survives.
-func (f *Finding) isUnavoidable() bool {
-	if f.Kind != NeedsFencing {
+func (ce *Counterexample) isUnavoidable() bool {
+	if ce.Kind != NeedsFencing {
 		return false
 	}
 	isPause := func(_ *trace.Cursor, e *trace.Event) bool { return e.Kind == trace.Fault && e.Fault == fault.Pause }
-	return serviceOf(f.Run.Plan).Sessions || f.suffered.Budget[Expiry] > 0 || lastEvent(f.Run.Trace, isPause) < f.Run.Trace.Len()
+	return serviceOf(ce.Run.Plan).Sessions || ce.suffered.Budget[Expiry] > 0 || lastEvent(ce.Run.Trace, isPause) < ce.Run.Trace.Len()
 }
 
 // lastLines returns the last request or wait of each client in the violation, the creation of each znode that is left behind,
 // and the requests that have taken the lock from a holder.
 // It returns nil if the violation needs no such lines, because it states its own line or no line could prevent it.
-func (f *Finding) lastLines() (lines []cause.ExecutedLine) {
-	if f.Kind == RuntimeError || f.isUnavoidable() {
+func (ce *Counterexample) lastLines() (lines []cause.ExecutedLine) {
+	if ce.Kind == RuntimeError || ce.isUnavoidable() {
 		return nil
 	}
-	t := f.Run.Trace
-	if f.IsOwnCause() {
-		return f.timedWaitLine()
+	t := ce.Run.Trace
+	if ce.IsOwnCause() {
+		return ce.timedWaitLine()
 	}
-	clients, event := f.involvedClients()
+	clients, event := ce.involvedClients()
 	for _, n := range clients {
 		a, ok := lastAside(t, n, event, recipelog.Request, recipelog.Wait, recipelog.TimedWait, recipelog.Pause)
 		if !ok {
@@ -51,40 +51,40 @@ func (f *Finding) lastLines() (lines []cause.ExecutedLine) {
 		if a.Kind == recipelog.Request {
 			did = cause.LastRequest
 		}
-		lines = append(lines, cause.ExecutedLine{Client: t.Name(n), Did: did, Source: f.sourceOf(a)})
+		lines = append(lines, cause.ExecutedLine{Client: t.Name(n), Did: did, Source: ce.sourceOf(a)})
 	}
-	if f.Kind == Stuck {
-		lines = append(lines, f.leftZnodes()...)
+	if ce.Kind == Stuck {
+		lines = append(lines, ce.leftZnodes()...)
 	} else if event < t.Len() { // holders have overlapped
-		lines = append(f.intrusionLines(clients, event), lines...)
+		lines = append(ce.intrusionLines(clients, event), lines...)
 	}
 	return slices.DeleteFunc(lines, func(w cause.ExecutedLine) bool { return w.Line == 0 })
 }
 
 // timedWaitLine returns the wait in which the client has missed its wakeup, or nil if its line is not known.
-func (f *Finding) timedWaitLine() []cause.ExecutedLine {
-	t := f.Run.Trace
-	wait, ok := lastAside(t, t.Lookup(f.client), t.Len(), recipelog.TimedWait, recipelog.Pause)
+func (ce *Counterexample) timedWaitLine() []cause.ExecutedLine {
+	t := ce.Run.Trace
+	wait, ok := lastAside(t, t.Lookup(ce.client), t.Len(), recipelog.TimedWait, recipelog.Pause)
 	if !ok {
 		return nil
 	}
-	source := f.sourceOf(wait)
+	source := ce.sourceOf(wait)
 	if source.Line == 0 {
 		return nil
 	}
-	return []cause.ExecutedLine{{Client: f.client, Did: cause.LastWait, Source: source}}
+	return []cause.ExecutedLine{{Client: ce.client, Did: cause.LastWait, Source: source}}
 }
 
 // involvedClients returns the clients of the violation, and its event. If holders have overlapped, those are the holders when they
 // last began to. Otherwise they are all clients that have done something, at the end of the run.
-func (f *Finding) involvedClients() (clients []trace.Node, event int) {
-	t := f.Run.Trace
-	isAboutHolders := f.Kind == TooManyHolders || f.Kind == NeedsFencing || f.Kind == LostUpdate
+func (ce *Counterexample) involvedClients() (clients []trace.Node, event int) {
+	t := ce.Run.Trace
+	isAboutHolders := ce.Kind == TooManyHolders || ce.Kind == NeedsFencing || ce.Kind == LostUpdate
 	if overlaps := t.Summary().Violations; isAboutHolders && len(overlaps) > 0 {
 		last := overlaps[len(overlaps)-1]
 		return last.Holders, last.Event
 	}
-	for _, name := range f.Run.Plan.Processes {
+	for _, name := range ce.Run.Plan.Processes {
 		if n, ok := t.NodeNamed(name); ok {
 			clients = append(clients, n)
 		}
@@ -92,7 +92,7 @@ func (f *Finding) involvedClients() (clients []trace.Node, event int) {
 	return clients, t.Len()
 }
 
-// lastAside returns the last aside of one of some kinds that a client has before an event, and whose line [Finding.sourceOf] can find.
+// lastAside returns the last aside of one of some kinds that a client has before an event, and whose line [Counterexample.sourceOf] can find.
 func lastAside(t *trace.Trace, client trace.Node, event int, kinds ...recipelog.Kind) (recipelog.Aside, bool) {
 	for _, a := range slices.Backward(t.Asides) {
 		hasLine := a.Line > 0 || !a.InTask
@@ -105,19 +105,19 @@ func lastAside(t *trace.Trace, client trace.Node, event int, kinds ...recipelog.
 
 // sourceOf returns the line of a request or wait. An aside has none if the recipe has loaded the whole entry point from another
 // file, but the trace has the position of each client's main task.
-func (f *Finding) sourceOf(a recipelog.Aside) cause.Source {
+func (ce *Counterexample) sourceOf(a recipelog.Aside) cause.Source {
 	if a.Line > 0 {
-		return quote(f.Run.Plan.Recipe, int(a.Line))
+		return quote(ce.Run.Plan.Recipe, int(a.Line))
 	}
-	c := f.Run.Trace.Cursor()
-	c.Seek(min(a.Before+1, f.Run.Trace.Len()))
-	return quoteSource(f.Run.Plan.Recipe, c.State().SourcePositions[a.Node])
+	c := ce.Run.Trace.Cursor()
+	c.Seek(min(a.Before+1, ce.Run.Trace.Len()))
+	return quoteSource(ce.Run.Plan.Recipe, c.State().SourcePositions[a.Node])
 }
 
 // leftZnodes returns the creation of each znode that outlives the acquire which has created it, although its client does not hold
 // the lock.
-func (f *Finding) leftZnodes() (lines []cause.ExecutedLine) {
-	t := f.Run.Trace
+func (ce *Counterexample) leftZnodes() (lines []cause.ExecutedLine) {
+	t := ce.Run.Trace
 	end := t.Head()
 	byPath := func(a, b trace.ZnodeKey) int {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Server, b.Server))
@@ -133,7 +133,7 @@ func (f *Finding) leftZnodes() (lines []cause.ExecutedLine) {
 		created := creationOf(t, key.Path)
 		request, ok := lastAside(t, z.Creator, created, recipelog.Request)
 		if ok && hasReturnedSince(t, z.Creator, created) {
-			source := f.sourceOf(request)
+			source := ce.sourceOf(request)
 			lines = append(lines, cause.ExecutedLine{Client: t.Name(z.Creator), Did: cause.LeftZnode, Znode: story.ShortName(key.Path), Source: source})
 		}
 	}
