@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/realio/live"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/zk"
 )
 
@@ -20,8 +20,8 @@ type env = live.Env
 // waits for it.
 func (p *Process) ZK() zk.Client { return p.client }
 
-// Target returns a wiring.Target that holds only the process's ZooKeeper session.
-func (p *Process) Target() wiring.Target { return wiring.Target{ZK: p.client} }
+// Target returns a locktarget.Target that holds only the process's ZooKeeper session.
+func (p *Process) Target() locktarget.Target { return locktarget.Target{ZK: p.client} }
 
 // member is a client node. It persists across restarts.
 type member struct {

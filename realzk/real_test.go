@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
@@ -173,7 +173,7 @@ func (d driver) dump() string {
 func contender(lockRecipe string) func(*realzk.Process) {
 	r, _ := recipe.Find(lockRecipe)
 	return func(p *realzk.Process) {
-		l := r.New(p, wiring.Target{Name: "/lock", ZK: p.ZK()})
+		l := r.New(p, locktarget.Target{Name: "/lock", ZK: p.ZK()})
 		p.Phase(trace.Acquiring, trace.Hold{}, "")
 		if err := l.Acquire(); err != nil {
 			p.Phase(trace.Failed, trace.Hold{}, err.Error())

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 )
 
@@ -56,7 +56,7 @@ func TestFaultBetweenMessagesOffersASettledStep(t *testing.T) {
 		t.Fatal("the run started before the user chose")
 	}
 	d.expectAfter("The fault was moved", "Z", "enter")
-	if notice, err := timed.Preview(t.Context(), servers.asked[0]); err != nil || notice.Fault != "" {
+	if notice, err := realclock.Preview(t.Context(), servers.asked[0]); err != nil || notice.Fault != "" {
 		t.Errorf("the moved fault is %q, with the error %v", notice.Fault, err)
 	}
 	d.expectAfter("verdict", "esc", "Z", "down", "enter")
@@ -81,7 +81,7 @@ func TestRepeatedWhatIfEndsInItsVerdict(t *testing.T) {
 type existingServers struct{ *fakeServers }
 
 func (existingServers) Check(context.Context, *scenarios.Recording) error {
-	return ordered.Refuse(ordered.ExistingEnsemble)
+	return replayable.Refuse(replayable.ExistingEnsemble)
 }
 
 func TestWhatIfIsNotOfferedOnUnsuitableServers(t *testing.T) {

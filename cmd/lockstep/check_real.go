@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 )
 
@@ -16,7 +16,7 @@ const suggestedFile = "bug.yaml"
 // offerRealRun says how to run a counterexample on a real ZooKeeper, if one can follow it. It comes after the line about
 // the saved file, if there is one.
 func (c *checkCommand) offerRealRun(w io.Writer, counterexample *scenarios.Recording) {
-	if c.format != "text" || ordered.Check(counterexample) != nil {
+	if c.format != "text" || replayable.Check(counterexample) != nil {
 		return
 	}
 	switch {

@@ -4,13 +4,13 @@ import (
 	"fmt"
 
 	"lockstep/cmd/lockstep/internal/costs"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 )
 
 // checkClock returns an error if the comparison uses the real clock, and the plan cannot run on it.
 func (c *comparer) checkClock(p *scenarios.Plan) error {
-	if c.flags.target.Real() && ordered.Needed(p, nil) {
+	if c.flags.target.Real() && replayable.DependsOnOrder(p, nil) {
 		return fmt.Errorf("cannot compare %s on real servers, because its script chooses the order of events; use run or verify", p.Scenario.Name())
 	}
 	return nil

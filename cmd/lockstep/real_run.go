@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -27,7 +27,7 @@ type realRun struct {
 // realRunOf returns the run of a plan on real servers.
 func realRunOf(ctx context.Context, plan *scenarios.Plan, seed uint64) (run realRun, err error) {
 	run = realRun{plan: plan, seed: seed}
-	if ordered.Needed(plan, nil) {
+	if replayable.DependsOnOrder(plan, nil) {
 		run.ordered, err = record(ctx, plan, seed)
 	}
 	return run, err
@@ -43,7 +43,7 @@ func openRealRun(cmd *cobra.Command, name string) (realRun, error) {
 		return realRun{}, err
 	}
 	run := realRun{plan: rec.Plan, seed: rec.Seed}
-	if ordered.Needed(rec.Plan, rec.Moves) {
+	if replayable.DependsOnOrder(rec.Plan, rec.Moves) {
 		run.ordered = rec
 		run.step = step
 		return run, nil
@@ -93,7 +93,7 @@ func checkRepeatable(rec *scenarios.Recording, name string) error {
 // temporary servers.
 func (r realRun) confirm(ctx context.Context, target *backend.Target) (*scenarios.Recording, error) {
 	defer target.Close()
-	notice, err := timed.Preview(ctx, r.ordered)
+	notice, err := realclock.Preview(ctx, r.ordered)
 	if err != nil {
 		return nil, r.explain(err)
 	}
@@ -106,14 +106,14 @@ func (r realRun) confirm(ctx context.Context, target *backend.Target) (*scenario
 
 // explain adds the scenario's name to a refusal, and returns any other error unchanged.
 func (r realRun) explain(err error) error {
-	if errors.As(err, new(*ordered.Refusal)) {
+	if errors.As(err, new(*replayable.Refusal)) {
 		return fmt.Errorf("cannot run %s: %w", r.plan.Scenario.Name(), err)
 	}
 	return err
 }
 
 // noticeText warns of a fault between messages, and offers the nearest settled step if there is one.
-func noticeText(n timed.Notice) string {
+func noticeText(n realclock.Notice) string {
 	if n.Settled == nil {
 		return n.Warning()
 	}

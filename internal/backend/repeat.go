@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"context"
 
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 )
 
 // repeat performs the actions of a simulated run on the real clock, and returns the real run with its verdict.
 func (t *Target) repeat(ctx context.Context, rec *scenarios.Recording) (*scenarios.Recording, error) {
-	replay, err := timed.Prepare(ctx, rec)
+	replay, err := realclock.Prepare(ctx, rec)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +37,7 @@ func (t *Target) repeat(ctx context.Context, rec *scenarios.Recording) (*scenari
 
 // CheckReplay returns an error if a run needs a timed replay on other servers than the target's. It contacts no server.
 func (t *Target) CheckReplay(ctx context.Context, rec *scenarios.Recording) error {
-	if t.auto || !timed.Applies(rec) {
+	if t.auto || !realclock.Applies(rec) {
 		return nil
 	}
 	_, p, err := rec.Schedule(ctx)
@@ -47,16 +47,16 @@ func (t *Target) CheckReplay(ctx context.Context, rec *scenarios.Recording) erro
 	return cmp.Or(t.checkEnsemble(p), t.CheckPlan(p))
 }
 
-// checkEnsemble returns an [*ordered.Refusal] if the plan's faults name servers that the target does not have, or must not harm.
+// checkEnsemble returns an [*replayable.Refusal] if the plan's faults name servers that the target does not have, or must not harm.
 func (t *Target) checkEnsemble(p *scenarios.Plan) error {
 	namesServers := p.BreaksServers() || targetsServerLink(p, p.Script)
 	switch {
 	case !UsesEnsemble(p), !namesServers:
 		return nil
 	case t.Existing():
-		return ordered.Refuse(ordered.ExistingEnsemble)
+		return replayable.Refuse(replayable.ExistingEnsemble)
 	case t.shapeFor(p).servers != p.World.Servers:
-		return ordered.Refuse(ordered.EnsembleSize, "servers", p.World.Servers)
+		return replayable.Refuse(replayable.EnsembleSize, "servers", p.World.Servers)
 	}
 	return nil
 }

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
@@ -12,8 +12,8 @@ import (
 
 // Partitions and clock jumps are injected only in random runs.
 const (
-	partition    = terms.Partition
-	clockJump    = terms.ClockJump
+	partition    = faultbudget.Partition
+	clockJump    = faultbudget.ClockJump
 	numAllFaults = clockJump + 1
 )
 

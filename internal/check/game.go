@@ -8,7 +8,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/course/board"
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
@@ -35,7 +35,7 @@ func NewGame(ctx context.Context, c *catalog.Challenge) (*Game, error) {
 		MostStates:   maxGameStates,
 	}}
 	for _, flag := range slices.Sorted(maps.Keys(c.Faults)) {
-		f := slices.Index(terms.FaultFlags[:NumFaults], flag)
+		f := slices.Index(faultbudget.FaultFlags[:NumFaults], flag)
 		if f < 0 || !slices.Contains([]Fault{Crash, LostReply, Expiry}, Fault(f)) {
 			return nil, fmt.Errorf("challenge %s: unsupported fault %q; expected crash, lost-reply or expiry", c.Name, flag)
 		}

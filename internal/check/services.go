@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/check/store"
 	"lockstep/internal/database/fakedb"
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/redis/fakeredis"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
@@ -21,7 +21,7 @@ type serviceModel struct {
 	// records returns the records that a simulated server holds.
 	records func(server sim.Node, crashed bool) []store.Record
 	// connect returns the service clients that a recipe uses during the search.
-	connect func(client.Factory) wiring.Target
+	connect func(client.Factory) locktarget.Target
 }
 
 var serviceModels = [...]serviceModel{

@@ -9,8 +9,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -43,7 +43,7 @@ func (b *browser) copyCommand() *scenarios.Recording {
 		b.Fatalf("copied %q", command)
 	}
 	rec := b.openLink(match[1])
-	if err := timed.Check(rec); err != nil || !ordered.Needed(rec.Plan, rec.Moves) {
+	if err := realclock.Check(rec); err != nil || !replayable.DependsOnOrder(rec.Plan, rec.Moves) {
 		b.Fatalf("the command does not confirm its run: %v", err)
 	}
 	return rec

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
@@ -43,7 +43,7 @@ func TestTasksChangeNoVerdict(t *testing.T) {
 				o := caseOptions(t, "timed", c.lock, task)
 				o.Patience = 4 * time.Second // the lock's timeout still comes first
 				if *all {
-					o.Budget, o.Runs = new(terms.Budget), 20
+					o.Budget, o.Runs = new(faultbudget.Budget), 20
 				} else {
 					o.Schedule, o.Runs = mustParse(t, c.schedule), 4
 				}
@@ -77,7 +77,7 @@ func TestFaultHitsTask(t *testing.T) {
 	t.Parallel()
 	o := caseOptions(t, "timed", "Timed", "jumpy_watchdog")
 	if *all {
-		o.Budget, o.Runs = &terms.Budget{terms.LostReply: 1}, shortSearch
+		o.Budget, o.Runs = &faultbudget.Budget{faultbudget.LostReply: 1}, shortSearch
 	} else {
 		o.Schedule, o.Runs = mustParse(t, "1o,2o,1a,1s,1s,1s,1Rexists,1s,1s,2a,2s,2s,2s"), 4
 	}

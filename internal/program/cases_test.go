@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
@@ -45,10 +45,10 @@ func TestSubtleCases(t *testing.T) {
 	for _, c := range []struct {
 		file          string // without its extension, and with any arguments
 		always, fails bool
-		budget        *terms.Budget
+		budget        *faultbudget.Budget
 		want, wrong   string // parts of the report
 	}{
-		{"watcher-raises", true, true, new(terms.Budget), "KeyError", "already deleted"},
+		{"watcher-raises", true, true, new(faultbudget.Budget), "KeyError", "already deleted"},
 		{"correct", false, false, nil, "Longest wait", "It polls"},
 		{"stale-flag", false, true, nil, "after a failed release", "sort differently"},
 		{"text-sort", false, true, nil, "sequence numbers reach 10", "sort differently"},
@@ -56,26 +56,26 @@ func TestSubtleCases(t *testing.T) {
 		{"impatient", false, true, nil, "during a long hold", "leaves"},
 		{"owner-field", false, false, nil, "Longest wait", "It polls"},
 		{"skips-delete", false, true, nil, "without sending a request", "two clients"},
-		{"election", false, false, &terms.Budget{terms.LostConnection: 1, terms.Expiry: 1}, "answers no to holds", "holds answered no"},
-		{"keeps-leading", false, true, &terms.Budget{terms.Expiry: 1}, "still answered yes", "never returns"},
-		{"resumes-leading", true, true, &terms.Budget{terms.Expiry: 1}, "still answered yes", "never returns"},
-		{"undefined-name", true, true, &terms.Budget{terms.Crash: 1}, "NameError", "own timeout"},
+		{"election", false, false, &faultbudget.Budget{faultbudget.LostConnection: 1, faultbudget.Expiry: 1}, "answers no to holds", "holds answered no"},
+		{"keeps-leading", false, true, &faultbudget.Budget{faultbudget.Expiry: 1}, "still answered yes", "never returns"},
+		{"resumes-leading", true, true, &faultbudget.Budget{faultbudget.Expiry: 1}, "still answered yes", "never returns"},
+		{"undefined-name", true, true, &faultbudget.Budget{faultbudget.Crash: 1}, "NameError", "own timeout"},
 		{"optimist", false, true, nil, "requests in a row", "left behind"},
-		{"optimist-once", true, true, &terms.Budget{terms.LostRequest: 1}, "got no reply to its last request", "in a row"},
+		{"optimist-once", true, true, &faultbudget.Budget{faultbudget.LostRequest: 1}, "got no reply to its last request", "in a row"},
 		{"careful", false, false, nil, "burst: at 2 of 6", "did not finish"}, // only its listing of the queue gives up
 		{"stubborn-optimist", false, false, nil, "--lost-request 15", "burst: at 6 of 6"},
-		{"stubborn-optimist", false, true, &terms.Budget{terms.LostRequest: terms.MaxFaults}, "requests in a row", "still retrying"},
-		{"release-raises", false, true, &terms.Budget{terms.LostRequest: 1}, "kept its session", "assumed that it exits"},
-		{"own-timeout", false, false, new(terms.Budget), "caused by LockTimeout", "herd"},
-		{"stops-client", false, true, new(terms.Budget), "had closed its session", "sort differently"},
+		{"stubborn-optimist", false, true, &faultbudget.Budget{faultbudget.LostRequest: faultbudget.MaxFaults}, "requests in a row", "still retrying"},
+		{"release-raises", false, true, &faultbudget.Budget{faultbudget.LostRequest: 1}, "kept its session", "assumed that it exits"},
+		{"own-timeout", false, false, new(faultbudget.Budget), "caused by LockTimeout", "herd"},
+		{"stops-client", false, true, new(faultbudget.Budget), "had closed its session", "sort differently"},
 		{"timed EmptyRelease", false, true, nil, "left /jobs/", "/clients"},
 		{"timed OnlyChild", false, true, nil, "for most of that call", "never returns"},
 		{"timed StepsDown", false, false, nil, "still needs a fencing token", "holds answered no"},
 		{"timed TryRaises", false, false, nil, "the lock's own timeout", "never timed out"},
 		{"timed SlowPoller", false, false, nil, "Longest wait", "never acquired"},
-		{"timed Timed busy_health", true, false, new(terms.Budget), "no violation", "It polls"},
-		{"timed Timed slow_write_check", false, false, new(terms.Budget), "no violation", "did not recur"},
-		{"resigns-by-closing", false, false, &terms.Budget{terms.LostConnection: 1}, "Longest wait", "left behind"},
+		{"timed Timed busy_health", true, false, new(faultbudget.Budget), "no violation", "It polls"},
+		{"timed Timed slow_write_check", false, false, new(faultbudget.Budget), "no violation", "did not recur"},
+		{"resigns-by-closing", false, false, &faultbudget.Budget{faultbudget.LostConnection: 1}, "Longest wait", "left behind"},
 	} {
 		if !c.always && !*all {
 			continue
@@ -108,7 +108,7 @@ func TestChosenRoundsAreKept(t *testing.T) {
 	t.Parallel()
 	for _, chosen := range []bool{false, true} {
 		o := caseOptions(t, "second-use")
-		o.Budget, o.Runs, o.KeepRounds = new(terms.Budget), 12, chosen
+		o.Budget, o.Runs, o.KeepRounds = new(faultbudget.Budget), 12, chosen
 		out := mustCheck(t, o)
 		want, rounds := judge.Property(""), 1
 		if chosen {
@@ -126,7 +126,7 @@ func TestBlockedCallbackHasNoLesson(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "callback-election")
-	o.Budget = new(terms.Budget)
+	o.Budget = new(faultbudget.Budget)
 	o.Runs = 4
 	o.Patience = 3 * time.Second
 	out := mustCheck(t, o)

@@ -20,7 +20,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/realio/supervise"
 	"lockstep/zk"
@@ -30,13 +30,13 @@ import (
 type Options struct {
 	Command         []string
 	Clients, Rounds int
-	KeepRounds      bool          // the user has chosen Rounds, so it also applies to a lock that seems to allow only one use
-	Again           int           // number of times that a client repeats a failed acquire
-	Budget          *terms.Budget // faults of each run; nil tries each kind in turn
-	AllFaults       bool          // report the result of each kind of fault
-	GiveUp          time.Duration // timeout of every acquire, or 0
-	Hold            time.Duration // length of a long hold, or 0 for none
-	Runs            int           // 0 selects a default
+	KeepRounds      bool                // the user has chosen Rounds, so it also applies to a lock that seems to allow only one use
+	Again           int                 // number of times that a client repeats a failed acquire
+	Budget          *faultbudget.Budget // faults of each run; nil tries each kind in turn
+	AllFaults       bool                // report the result of each kind of fault
+	GiveUp          time.Duration       // timeout of every acquire, or 0
+	Hold            time.Duration       // length of a long hold, or 0 for none
+	Runs            int                 // 0 selects a default
 	Seed            uint64
 	Time            time.Duration // limit on the search, or 0
 	Patience        time.Duration

@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/checkreport"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 )
@@ -80,12 +81,12 @@ func (t *totals) add(r *result) {
 	t.allowedExit = cmp.Or(t.allowedExit, r.allowedExit)
 }
 
-// Status returns the verdict. Random schedules prove nothing, so it is never [terms.Pass].
-func (out *CheckResult) Status() terms.Status {
+// Status returns the verdict. Random schedules prove nothing, so it is never [checkreport.Pass].
+func (out *CheckResult) Status() checkreport.Status {
 	if out.Finding != nil {
-		return terms.Fail
+		return checkreport.Fail
 	}
-	return terms.Inconclusive
+	return checkreport.Inconclusive
 }
 
 // Verdict returns the verdict and its reason.
@@ -165,10 +166,10 @@ func (out *CheckResult) neverTimedOut() bool {
 }
 
 // Details describes what the verdict covers and what it omits.
-func (out *CheckResult) Details() (all []terms.Detail) {
+func (out *CheckResult) Details() (all []checkreport.Detail) {
 	add := func(label string, lines ...string) {
 		if len(lines) > 0 && lines[0] != "" {
-			all = append(all, terms.Detail{Label: label, Lines: lines})
+			all = append(all, checkreport.Detail{Label: label, Lines: lines})
 		}
 	}
 	add(checkText.T("label.properties"), msg.T("properties"))
@@ -202,7 +203,7 @@ func (out *CheckResult) bounds() string {
 		var counts []string
 		for f, n := range o.Budget {
 			if n > 0 {
-				counts = append(counts, checkText.For("zookeeper").N("fault."+terms.Fault(f).String(), n))
+				counts = append(counts, checkText.For("zookeeper").N("fault."+faultbudget.Fault(f).String(), n))
 			}
 		}
 		faults = checkText.T("bounds.no-faults")
@@ -258,7 +259,7 @@ func (out *CheckResult) assumptions() []string {
 }
 
 // budget returns the most faults of each kind in one run.
-func (out *CheckResult) budget() (b terms.Budget) {
+func (out *CheckResult) budget() (b faultbudget.Budget) {
 	if out.options.Budget != nil {
 		return *out.options.Budget
 	}

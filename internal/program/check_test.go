@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
@@ -228,7 +228,7 @@ func TestVariants(t *testing.T) {
 						o.Runs = shortSearch
 					}
 					if v.name == "single-spin" {
-						o.Budget = &terms.Budget{terms.Crash: 1} // it also has the bug of single-retry
+						o.Budget = &faultbudget.Budget{faultbudget.Crash: 1} // it also has the bug of single-retry
 					}
 					out := mustCheck(t, o)
 					expect(t, out, v.violates, v.lesson)
@@ -287,7 +287,7 @@ func TestOptions(t *testing.T) {
 	t.Run("fault flags limit the faults", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "no-recheck")
-		o.Budget, o.Runs = new(terms.Budget), 30
+		o.Budget, o.Runs = new(faultbudget.Budget), 30
 		expect(t, mustCheck(t, o), "", "")
 	})
 	t.Run("static state with isolation", func(t *testing.T) {
@@ -300,7 +300,7 @@ func TestOptions(t *testing.T) {
 		t.Run("release "+variant, func(t *testing.T) {
 			t.Parallel()
 			o := options(lock, variant)
-			o.Budget, o.Runs = new(terms.Budget), 12
+			o.Budget, o.Runs = new(faultbudget.Budget), 12
 			out := mustCheck(t, o)
 			expect(t, out, "", "")
 			if out.options.Rounds != 1 {
@@ -311,7 +311,7 @@ func TestOptions(t *testing.T) {
 	t.Run("two sessions on a shared port", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "closes-one")
-		o.Listen, o.Budget, o.Runs = "127.0.0.1:0", &terms.Budget{terms.Crash: 1}, 12
+		o.Listen, o.Budget, o.Runs = "127.0.0.1:0", &faultbudget.Budget{faultbudget.Crash: 1}, 12
 		out := mustCheck(t, o)
 		expect(t, out, "", "")
 		if out.layout.linksInOpen != 2 {
@@ -333,7 +333,7 @@ func TestOptions(t *testing.T) {
 	t.Run("a lost wakeup recurs", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "late-wait")
-		o.Budget, o.Runs, o.Patience = new(terms.Budget), 12, 2*time.Second
+		o.Budget, o.Runs, o.Patience = new(faultbudget.Budget), 12, 2*time.Second
 		out := mustCheck(t, o)
 		expect(t, out, judge.Progress, "")
 		if len(out.rejected) > 0 {
@@ -343,7 +343,7 @@ func TestOptions(t *testing.T) {
 	t.Run("a race that does not recur gets a note", func(t *testing.T) {
 		t.Parallel()
 		o := options(lock, "warm-race")
-		o.Budget, o.Isolate, o.Clients, o.Rounds, o.Runs, o.Patience = new(terms.Budget), true, 2, 1, 8, 2*time.Second
+		o.Budget, o.Isolate, o.Clients, o.Rounds, o.Runs, o.Patience = new(faultbudget.Budget), true, 2, 1, 8, 2*time.Second
 		if out := mustCheck(t, o); out.Finding != nil || !strings.Contains(fmt.Sprint(out.doubts()), "Look for a race") {
 			t.Error("want no violation and a note on the race")
 		}
@@ -376,13 +376,13 @@ func TestListen(t *testing.T) {
 	}
 	address := l.Addr().String()
 	o := options(lock, "no-recheck", address)
-	o.Listen, o.Budget = address, &terms.Budget{terms.Crash: 1}
+	o.Listen, o.Budget = address, &faultbudget.Budget{faultbudget.Crash: 1}
 	if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), "the port is in use") {
 		t.Errorf("with the port taken, got the error %v", err)
 	}
 	l.Close()
 	expect(t, mustCheck(t, o), judge.Exclusion, "predecessor-died")
-	o.Command[1], o.Budget, o.Runs = "correct", &terms.Budget{terms.Expiry: 1}, 6
+	o.Command[1], o.Budget, o.Runs = "correct", &faultbudget.Budget{faultbudget.Expiry: 1}, 6
 	expect(t, mustCheck(t, o), "", "")
 }
 

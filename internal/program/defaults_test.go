@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 )
@@ -78,7 +78,7 @@ func TestFailedReleaseMayFinishInBackground(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "late-cleanup")
-	o.Budget = &terms.Budget{terms.LostRequest: 1}
+	o.Budget = &faultbudget.Budget{faultbudget.LostRequest: 1}
 	o.Runs = 20 // half of them are probes
 	out := mustCheck(t, o)
 	expect(t, out, "", "")

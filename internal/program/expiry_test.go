@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
@@ -74,7 +74,7 @@ func TestEveryGapIsProbed(t *testing.T) {
 	program := buildTicket(t)
 	gaps := []string{"create #1 of acquire on a free lock", "create #2 of acquire on a free lock", "create #1 of acquire",
 		"create #2 of acquire", "getChildren #1 of acquire", "getData #1 of acquire", "notification #1 of acquire"}
-	for _, budget := range []*terms.Budget{nil, {terms.Expiry: 1}} {
+	for _, budget := range []*faultbudget.Budget{nil, {faultbudget.Expiry: 1}} {
 		o := options(program, "always")
 		o.Budget, o.Runs = budget, 2*shortSearch
 		cov := mustCheck(t, o).coverage
@@ -192,7 +192,7 @@ func TestTooFewAddresses(t *testing.T) {
 		t.Parallel()
 		command, _ := build(t, "go", true)
 		o := options(command[0], "correct")
-		o.Budget = &terms.Budget{terms.Expiry: 1}
+		o.Budget = &faultbudget.Budget{faultbudget.Expiry: 1}
 		o.Runs = shortSearch
 		if out := mustCheck(t, o); out.Finding != nil || out.Err() != nil {
 			t.Errorf("got %s and the error %v", out.Verdict(), out.Err())

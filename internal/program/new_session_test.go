@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 )
 
@@ -13,7 +13,7 @@ func TestExpiredHolderReleasesInItsNewSession(t *testing.T) {
 	t.Parallel()
 	command, dir := build(t, "python", true)
 	o := options(append(command, filepath.Join(dir, "late_release.py"))...)
-	o.Budget = &terms.Budget{terms.Expiry: 1}
+	o.Budget = &faultbudget.Budget{faultbudget.Expiry: 1}
 	o.Runs = shortSearch
 	expect(t, mustCheck(t, o), judge.Exclusion, "")
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
@@ -37,7 +37,7 @@ func TestExpiryBetweenPolls(t *testing.T) {
 	program := buildPoller(t)
 	search := func(variant string) Options {
 		o := options(program, variant)
-		o.Budget = &terms.Budget{terms.Expiry: 1}
+		o.Budget = &faultbudget.Budget{faultbudget.Expiry: 1}
 		o.Runs = defaultRuns // a chosen number is not cut short on a slow machine
 		return o
 	}

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/checkreport"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 )
 
@@ -17,12 +18,12 @@ var cases = []struct {
 	{0, "no-faults"},
 	{longHold, "long-hold"},
 	{try, "timeout"},
-	{crash, terms.Crash.String()},
-	{loseRequest, terms.LostRequest.String()},
-	{loseReply, terms.LostReply.String()},
+	{crash, faultbudget.Crash.String()},
+	{loseRequest, faultbudget.LostRequest.String()},
+	{loseReply, faultbudget.LostReply.String()},
 	{burst, "burst"},
-	{disconnect, terms.LostConnection.String()},
-	{expire, terms.Expiry.String()},
+	{disconnect, faultbudget.LostConnection.String()},
+	{expire, faultbudget.Expiry.String()},
 }
 
 // caseName returns the name of the case to which a fault belongs.
@@ -52,24 +53,24 @@ type caseTotals struct {
 
 // A Case is the result of the schedules that have one kind of fault.
 type Case struct {
-	Name     string       `json:"case"`
-	Verdict  terms.Status `json:"verdict"`
-	Runs     int          `json:"runs"`               // schedules that ended without a violation
-	Findings []int        `json:"findings,omitempty"` // numbers of the findings that it shows, counting from 1
-	Summary  string       `json:"summary"`
-	Clean    bool         `json:"clean"` // most of its schedules finished, and none had a violation
+	Name     string             `json:"case"`
+	Verdict  checkreport.Status `json:"verdict"`
+	Runs     int                `json:"runs"`               // schedules that ended without a violation
+	Findings []int              `json:"findings,omitempty"` // numbers of the findings that it shows, counting from 1
+	Summary  string             `json:"summary"`
+	Clean    bool               `json:"clean"` // most of its schedules finished, and none had a violation
 }
 
 // Cases returns the result for each kind of fault.
 func (out *CheckResult) Cases() (all []Case) {
 	for _, c := range cases {
 		t := out.cases[c.action]
-		row := Case{Name: c.name, Verdict: terms.Inconclusive, Runs: t.clean}
+		row := Case{Name: c.name, Verdict: checkreport.Inconclusive, Runs: t.clean}
 		var titles []string
 		for i, f := range out.Findings {
 			shows := func(v *judge.Violation) bool { return out.findingFor(v) == f }
 			if f.Schedule.mainFault() == c.action || slices.ContainsFunc(t.violations, shows) {
-				row.Verdict = terms.Fail
+				row.Verdict = checkreport.Fail
 				row.Findings = append(row.Findings, i+1)
 				titles = append(titles, msg.T("case.finding", "n", i+1, "title", f.Title()))
 			}
@@ -116,7 +117,7 @@ func (out *CheckResult) findingFor(v *judge.Violation) *ConfirmedViolation {
 // Report is the machine-readable outcome of a check. Its runs are the schedules that ended without a violation, and the
 // fields that describe a violation belong to the first finding.
 type Report struct {
-	terms.Report
+	checkreport.Report
 	Notes       []string        `json:"notes,omitempty"`
 	LongestWait int64           `json:"longest_wait_ms"`
 	Schedule    string          `json:"schedule,omitempty"`
@@ -169,7 +170,7 @@ func (out *CheckResult) Report(command func(*ConfirmedViolation) string, chapter
 		r.Processes = append(r.Processes, clientName(i))
 	}
 	for f, n := range out.budget() {
-		r.Faults[terms.Fault(f).String()] = n
+		r.Faults[faultbudget.Fault(f).String()] = n
 	}
 	if f := out.Finding; f != nil {
 		r.setFirstFinding(f)

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
@@ -39,12 +39,12 @@ func TestLossWithoutContention(t *testing.T) {
 	command, _ := build(t, "go", true)
 	for _, c := range []struct {
 		variant string
-		budget  terms.Budget
+		budget  faultbudget.Budget
 		site    string
 		fix     string
 	}{
-		{"lost-create-alone", terms.Budget{terms.LostReply: 1}, "create #1 of acquire on a free lock", "unique prefix"},
-		{"one-delete-alone", terms.Budget{terms.LostRequest: 1}, "delete #1 of a release without a waiter", "repeat the delete"},
+		{"lost-create-alone", faultbudget.Budget{faultbudget.LostReply: 1}, "create #1 of acquire on a free lock", "unique prefix"},
+		{"one-delete-alone", faultbudget.Budget{faultbudget.LostRequest: 1}, "delete #1 of a release without a waiter", "repeat the delete"},
 	} {
 		t.Run(c.variant, func(t *testing.T) {
 			t.Parallel()
@@ -63,7 +63,7 @@ func TestKazooLeavesZnodeAfterTimeout(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "timed-cleanup")
-	o.Budget, o.Runs, o.Patience = &terms.Budget{terms.LostRequest: 1}, 48, 4*time.Second
+	o.Budget, o.Runs, o.Patience = &faultbudget.Budget{faultbudget.LostRequest: 1}, 48, 4*time.Second
 	out := mustCheck(t, o)
 	expectOnly(t, out, judge.Orphan, "repeat that delete")
 
@@ -149,7 +149,7 @@ func TestUseAfterError(t *testing.T) {
 		t.Run(fmt.Sprint(c.variant, " again ", c.again), func(t *testing.T) {
 			t.Parallel()
 			o := options(command[0], c.variant)
-			o.Budget, o.Again = &terms.Budget{terms.Expiry: 1}, c.again
+			o.Budget, o.Again = &faultbudget.Budget{faultbudget.Expiry: 1}, c.again
 			o.Runs, o.Patience = shortSearch, 4*time.Second
 			out := mustCheck(t, o)
 			if c.want == "" {
@@ -165,7 +165,7 @@ func TestDeletedParent(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	o := caseOptions(t, "tidy-parent")
-	o.Budget, o.Runs = new(terms.Budget), 2*shortSearch
+	o.Budget, o.Runs = new(faultbudget.Budget), 2*shortSearch
 	out := mustCheck(t, o)
 	expectOnly(t, out, judge.DeletedParent, "had deleted the parent znode /orders", "Do not delete the parent")
 	if report := reportOf(out); strings.Contains(report, "put the word") {
@@ -179,6 +179,6 @@ func TestFixOfStaleState(t *testing.T) {
 	t.Parallel()
 	command, _ := build(t, "go", true)
 	o := options(command[0], "clears-flag")
-	o.Budget, o.Runs = &terms.Budget{terms.LostReply: 1}, shortSearch
+	o.Budget, o.Runs = &faultbudget.Budget{faultbudget.LostReply: 1}, shortSearch
 	expect(t, mustCheck(t, o), "", "")
 }

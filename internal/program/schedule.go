@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
@@ -54,16 +54,16 @@ var eventKinds = map[action]judge.Kind{
 }
 
 // faultActions holds the action for each supported fault.
-var faultActions = [terms.NumFaults]action{
-	terms.Crash:          crash,
-	terms.Expiry:         expire,
-	terms.LostConnection: disconnect,
-	terms.LostRequest:    loseRequest,
-	terms.LostReply:      loseReply,
+var faultActions = [faultbudget.NumFaults]action{
+	faultbudget.Crash:          crash,
+	faultbudget.Expiry:         expire,
+	faultbudget.LostConnection: disconnect,
+	faultbudget.LostRequest:    loseRequest,
+	faultbudget.LostReply:      loseReply,
 }
 
 // Supports reports whether a fault can be injected into a program.
-func Supports(f terms.Fault) bool { return f < terms.NumFaults && faultActions[f] != 0 }
+func Supports(f faultbudget.Fault) bool { return f < faultbudget.NumFaults && faultActions[f] != 0 }
 
 // isFault reports whether the action is a fault, or is as unusual as one when a schedule is shrunk or varied. That applies to
 // a timeout, a long hold, high sequence numbers and a sweep.
@@ -175,11 +175,11 @@ func ParseSchedule(text string) (s Schedule, err error) {
 		if st.action == open {
 			opened++
 		}
-		unavailable := number > min(opened, terms.MaxClients)
+		unavailable := number > min(opened, faultbudget.MaxClients)
 		outOfOrder := st.action == open && number != opened
 		if unavailable || outOfOrder {
 			const rule = "at most %d clients can be used, and each must first be opened, in order"
-			return nil, fmt.Errorf("step %d: "+rule, i+1, terms.MaxClients)
+			return nil, fmt.Errorf("step %d: "+rule, i+1, faultbudget.MaxClients)
 		}
 		s = append(s, st)
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 	"lockstep/trace"
@@ -122,7 +122,7 @@ func (ch *checker) tourStrategy(p probe) *strategy {
 	s.slowVictim = true
 	s.tour = &tour{probe: p}
 	if p.action == burst && ch.Budget != nil {
-		s.tour.losses = ch.Budget[terms.LostRequest]
+		s.tour.losses = ch.Budget[faultbudget.LostRequest]
 	}
 	// A holder may give up its session some time after the fault. The long hold that shows this is free if all runs overlap.
 	s.holdsLong = p.site.route == brokenHold && ch.Hold > 0 && ch.overlap() == maxOverlap
@@ -252,10 +252,10 @@ func (o *Options) siteFaults() (faults []action) {
 			faults = append(faults, faultActions[f])
 		}
 	}
-	if o.Budget[terms.LostRequest] > 1 {
+	if o.Budget[faultbudget.LostRequest] > 1 {
 		faults = append(faults, burst)
 	}
-	if o.Budget[terms.Expiry] > 0 {
+	if o.Budget[faultbudget.Expiry] > 0 {
 		faults = append(faults, expireInGap)
 	}
 	return faults
@@ -511,8 +511,8 @@ func (cov *coverage) explainOutlasted() string {
 		return ""
 	}
 	shortest := slices.Min(slices.Collect(maps.Values(cov.outlasted)))
-	advice := msg.T("note.outlasted.longer", "n", terms.MaxFaults)
-	if shortest >= terms.MaxFaults {
+	advice := msg.T("note.outlasted.longer", "n", faultbudget.MaxFaults)
+	if shortest >= faultbudget.MaxFaults {
 		advice = msg.T("note.outlasted.longest")
 	}
 	return i18n.JoinSentences(msg.N("note.outlasted", len(cov.outlasted), "losses", shortest), advice)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
@@ -23,12 +23,12 @@ func TestSitesAreCovered(t *testing.T) {
 		"delete #1 of a release without a waiter", "delete #1 after try has timed out"}
 	for _, c := range []struct {
 		name   string
-		budget *terms.Budget
+		budget *faultbudget.Budget
 		faults []string
 	}{
 		{"by default", nil, []string{"lost-request", "lost-reply", "burst", "expiry-between-requests", "lost-connection"}},
-		{"with a fault flag", &terms.Budget{terms.Crash: 1, terms.LostReply: 1}, []string{"crash", "lost-reply"}},
-		{"with several lost requests", &terms.Budget{terms.LostRequest: 2}, []string{"lost-request", "burst"}},
+		{"with a fault flag", &faultbudget.Budget{faultbudget.Crash: 1, faultbudget.LostReply: 1}, []string{"crash", "lost-reply"}},
+		{"with several lost requests", &faultbudget.Budget{faultbudget.LostRequest: 2}, []string{"lost-request", "burst"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -67,7 +67,7 @@ func TestSitesAreCovered(t *testing.T) {
 				t.Errorf("the sites got %q, want %q", faults, c.faults)
 			}
 			for p, losses := range out.coverage.outlasted {
-				if c.budget != nil && losses != c.budget[terms.LostRequest] {
+				if c.budget != nil && losses != c.budget[faultbudget.LostRequest] {
 					t.Errorf("the burst at %v lost %d requests", p.site, losses)
 				}
 			}

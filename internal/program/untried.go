@@ -1,7 +1,7 @@
 package program
 
 import (
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/i18n"
 )
 
@@ -9,10 +9,10 @@ import (
 var impossibleFaults = []string{"server-outage", "server-failover", "partition", "pause", "restart", "delete", "clock-jump"}
 
 // OmittedFaults returns the faults that Lockstep can inject into a program, but that the options have left out.
-func (out *CheckResult) OmittedFaults() (omitted []terms.Fault) {
+func (out *CheckResult) OmittedFaults() (omitted []faultbudget.Fault) {
 	for f, a := range faultActions {
 		if a != noAction && !out.shouldInject(a) {
-			omitted = append(omitted, terms.Fault(f))
+			omitted = append(omitted, faultbudget.Fault(f))
 		}
 	}
 	return omitted

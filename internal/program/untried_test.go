@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -17,7 +17,7 @@ func TestOmittedFaultsAreNamed(t *testing.T) {
 	}{
 		"default":    {Options{}, nil},
 		"all faults": {Options{AllFaults: true}, nil},
-		"a budget":   {Options{Budget: &terms.Budget{terms.Crash: 1, terms.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
+		"a budget":   {Options{Budget: &faultbudget.Budget{faultbudget.Crash: 1, faultbudget.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
 		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D")}, []string{"crash", "expiry", "lost-reply", "lost-request"}},
 	} {
 		out := &CheckResult{options: c.options}

@@ -10,7 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/checkreport"
+	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/course"
 	"lockstep/internal/program/judge"
 	"lockstep/internal/repotest/tier"
@@ -34,34 +35,34 @@ func TestVerdicts(t *testing.T) {
 	}
 	for _, c := range []struct {
 		variant  string
-		budget   *terms.Budget
+		budget   *faultbudget.Budget
 		schedule string
 		want     []judge.Symptom
 		says     string // part of the finding's explanation
 	}{
-		{"try-never-acquires", new(terms.Budget), "", []judge.Symptom{judge.Refusal}, "no other client held"},
+		{"try-never-acquires", new(faultbudget.Budget), "", []judge.Symptom{judge.Refusal}, "no other client held"},
 		{"gives-up-woken", nil, "1o,2o,1a,1s,1s,2T,2s,2s,2s,1r,1s,2d", []judge.Symptom{judge.Refusal}, "was notified"},
-		{"never-waits", new(terms.Budget), "", []judge.Symptom{judge.TwoHolders}, "still held it"}, // half of the names are out of order
+		{"never-waits", new(faultbudget.Budget), "", []judge.Symptom{judge.TwoHolders}, "still held it"}, // half of the names are out of order
 		{"never-first", nil, "1o,1a", []judge.Symptom{judge.Stuck}, "is the only one"},
 		{"watches-itself", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s", []judge.Symptom{judge.SelfWait}, "its own znode"},
 		{"bad-timeout-argument", nil, "1o,1a", []judge.Symptom{judge.Failure}, "invalid timeout"},
 		{"requeues", nil, "1o,2o,1a,1s,1s,2a,2s,2s,1r", []judge.Symptom{judge.Orphan}, "livelock"},
 		{"no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,3a,3s,3s,2C,3s", []judge.Symptom{judge.NoRecheck}, "no further request"}, // deleted before the watch
 		{"typo", nil, "", []judge.Symptom{judge.Failure}, "no such key"},
-		{"ignores-expiry", &terms.Budget{terms.Expiry: 1}, "", []judge.Symptom{judge.ExpiredWaiter}, "expired during acquire"},
+		{"ignores-expiry", &faultbudget.Budget{faultbudget.Expiry: 1}, "", []judge.Symptom{judge.ExpiredWaiter}, "expired during acquire"},
 		{"ignores-event", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,2E", []judge.Symptom{judge.Stuck}, "The watch ended with the session"},
 		{"stays-broken", nil, "1o,1a,1r,1Rdelete,1s,1s,1a", []judge.Symptom{judge.Failure}, "had already recovered"},
 		{"single-retry", nil, "1o,2o,1a,1s,1r,1Rdelete,2a,2s,1s,1s,1a,1s", []judge.Symptom{judge.Theft}, "no reply to its delete"},
 		{"single-steals", nil, "1o,2o,1a,1s,1s,1r,2a,2s,1s", []judge.Symptom{judge.Theft}, "That delete came from "}, // its owner is releasing
 		{"single-ignores-error", nil, "1o,2o,1a,1s,2a,2s", []judge.Symptom{judge.TwoHolders}, "already existed"},
 		{"asks-once", nil, "1o,2o,1a,1s,1s,1r,1s,2a,2s,2s,1a", []judge.Symptom{judge.TwoHolders}, "without sending a request"},
-		{"panics", &terms.Budget{terms.LostReply: 1}, "", []judge.Symptom{judge.Exit}, "had not expired"},
-		{"stale-flag", &terms.Budget{terms.LostReply: 1}, "", []judge.Symptom{judge.StaleState}, "and it carried on"},
+		{"panics", &faultbudget.Budget{faultbudget.LostReply: 1}, "", []judge.Symptom{judge.Exit}, "had not expired"},
+		{"stale-flag", &faultbudget.Budget{faultbudget.LostReply: 1}, "", []judge.Symptom{judge.StaleState}, "and it carried on"},
 		{"no-release", nil, "1o,2o,1a,1s,1s,1r,2a", []judge.Symptom{judge.Orphan}, "release returned without sending a request"},
 		{"no-release+times-out", nil, "1o,2o,1a,1s,1s,1r,2a", []judge.Symptom{judge.Orphan}, "gave up again"},
 		{"only-child+times-out", nil, "1o,2o,1a,2a,1s,2s,1s,2s,1s,2s", []judge.Symptom{judge.SelfWait}, "for most of that call"},
-		{"keeps-holding", &terms.Budget{terms.Expiry: 1}, "", []judge.Symptom{judge.KeepsHolding}, "still answered yes"},
-		{"asks-server", &terms.Budget{terms.Expiry: 1}, "", nil, ""},
+		{"keeps-holding", &faultbudget.Budget{faultbudget.Expiry: 1}, "", []judge.Symptom{judge.KeepsHolding}, "still answered yes"},
+		{"asks-server", &faultbudget.Budget{faultbudget.Expiry: 1}, "", nil, ""},
 		{"asks-server+no-recheck", nil, "1o,2o,3o,1a,1s,1s,2a,2s,2s,2s,3a,3s,3s,3s,2C,3d", nil, ""}, // c3 says that it is not first
 		{"new-session", nil, "1o,1a,1s,1s,1r,1a,1s,1s,1s,1X,1d", nil, ""},                           // it waits for the znode of its old session
 		{"closes-only", nil, "1o,2o,1a,1s,1s,2a,2s,2s,2s,1r,1X,2d", nil, ""},
@@ -96,7 +97,7 @@ func TestVerdicts(t *testing.T) {
 	t.Run("a long hold outlasts a timeout", func(t *testing.T) {
 		t.Parallel()
 		o := quick("ignores-timeout")
-		o.Budget, o.Runs, o.Hold = new(terms.Budget), 1, 3*time.Second
+		o.Budget, o.Runs, o.Hold = new(faultbudget.Budget), 1, 3*time.Second
 		expect(t, mustCheck(t, o), judge.Exclusion, "")
 	})
 	for variant, want := range map[string]string{"timeout-error": "accepted that as the lock's own timeout", "other-error": "put the word “timeout”"} {
@@ -123,7 +124,7 @@ func TestVerdicts(t *testing.T) {
 	t.Run("the headline says that try never timed out", func(t *testing.T) {
 		t.Parallel()
 		o := quick("try-blocks")
-		o.Budget, o.Runs, o.GiveUp = new(terms.Budget), 3, time.Millisecond
+		o.Budget, o.Runs, o.GiveUp = new(faultbudget.Budget), 3, time.Millisecond
 		if verdict := mustCheck(t, o).Verdict(); !strings.Contains(verdict, "try never timed out") {
 			t.Errorf("got the verdict %q", verdict)
 		}
@@ -132,7 +133,7 @@ func TestVerdicts(t *testing.T) {
 		t.Run("a pass remarks on "+variant, func(t *testing.T) {
 			t.Parallel()
 			o := quick(variant)
-			o.Budget = new(terms.Budget)
+			o.Budget = new(faultbudget.Budget)
 			out := mustCheck(t, o)
 			if got := fmt.Sprint(out.Verdict(), out.WithoutFaults(), out.Details()); out.Finding != nil || !strings.Contains(got, want) {
 				t.Errorf("got %s, want no finding and %q", got, want)
@@ -142,7 +143,7 @@ func TestVerdicts(t *testing.T) {
 	t.Run("sequence numbers reach 10", func(t *testing.T) {
 		t.Parallel()
 		o := quick("text-sort")
-		o.Budget, o.Runs = new(terms.Budget), defaultRuns
+		o.Budget, o.Runs = new(faultbudget.Budget), defaultRuns
 		if f := mustCheck(t, o).Finding; f == nil || !strings.HasSuffix(f.Title(), "reach 10") {
 			t.Error("want a finding that names the sequence numbers")
 		}
@@ -177,7 +178,7 @@ func TestVerdicts(t *testing.T) {
 			}
 		}
 		for _, c := range out.Cases() {
-			if fails := slices.Contains([]string{"timeout", "crash", "lost-reply", "expiry"}, c.Name); fails != (c.Verdict == terms.Fail) || fails && c.Clean || c.Name == "no-faults" && !c.Clean {
+			if fails := slices.Contains([]string{"timeout", "crash", "lost-reply", "expiry"}, c.Name); fails != (c.Verdict == checkreport.Fail) || fails && c.Clean || c.Name == "no-faults" && !c.Clean {
 				t.Errorf("the case %s has the verdict %s: %s", c.Name, c.Verdict, c.Summary)
 			}
 		}
@@ -197,7 +198,7 @@ func TestVerdicts(t *testing.T) {
 	t.Run("the headline names a fault that never fired", func(t *testing.T) {
 		t.Parallel()
 		o := quick("correct")
-		o.Budget, o.Runs = &terms.Budget{terms.Crash: 1}, 1 // the first schedule has no faults
+		o.Budget, o.Runs = &faultbudget.Budget{faultbudget.Crash: 1}, 1 // the first schedule has no faults
 		if verdict := mustCheck(t, o).Verdict(); !strings.Contains(verdict, "crash never fired") {
 			t.Errorf("got the verdict %q", verdict)
 		}
@@ -244,7 +245,7 @@ func TestBusyMachineIsShown(t *testing.T) {
 }
 
 func TestHeadlineCaveats(t *testing.T) {
-	out := &CheckResult{options: Options{Budget: new(terms.Budget)}}
+	out := &CheckResult{options: Options{Budget: new(faultbudget.Budget)}}
 	for _, r := range []result{{}, {abandoned: "a reason"}, {abandoned: "a reason"}} {
 		out.add(&r)
 	}

@@ -3,7 +3,7 @@ package program
 import (
 	"slices"
 
-	"lockstep/internal/check/terms"
+	"lockstep/internal/check/checkreport"
 	"lockstep/internal/program/judge"
 )
 
@@ -12,8 +12,8 @@ const noAction action = 0
 
 // WithoutFaults describes how the lock behaves when nothing fails. A report starts with it, because users meet that behavior
 // every day, and a finding that needs a rare fault must not hide it. It has no lines if the check has seen nothing of it.
-func (out *CheckResult) WithoutFaults() terms.Detail {
-	return terms.Detail{
+func (out *CheckResult) WithoutFaults() checkreport.Detail {
+	return checkreport.Detail{
 		Label: msg.T("label.no-faults"),
 		Lines: slices.Concat(out.resultWithoutFaults(), waitingNotes(out.observed), out.timeoutNotes()),
 	}

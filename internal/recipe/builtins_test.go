@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/lock"
 	"lockstep/zk"
 )
@@ -57,7 +57,7 @@ func TestRecipesMayShadowBuiltins(t *testing.T) {
 				if err != nil {
 					t.Fatalf("%s: %v", expand(c.text), err)
 				}
-				l := r.New(&haltEnv{}, wiring.Target{})
+				l := r.New(&haltEnv{}, locktarget.Target{})
 				if err := l.Acquire(); err != nil || l.Reason() != "own" {
 					t.Errorf("%s: got %q, %v", expand(c.text), l.Reason(), err)
 				}
@@ -83,7 +83,7 @@ func TestUnsupportedErrorCannotBeCaught(t *testing.T) {
 			t.Fatal(err)
 		}
 		env := &haltEnv{}
-		r.New(env, wiring.Target{ZK: clientWithoutSync{}}).Acquire()
+		r.New(env, locktarget.Target{ZK: clientWithoutSync{}}).Acquire()
 		if got := fmt.Sprint(env.halted); !strings.Contains(got, "a.star:2:") || !strings.Contains(got, "sync is unsupported in Lockstep; use get") {
 			t.Errorf("%s: %s", call, got)
 		}

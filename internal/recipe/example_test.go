@@ -10,7 +10,7 @@ import (
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -25,7 +25,7 @@ func Example() {
 		if _, err := p.ZK().Create(parent, nil, zk.Persistent); err != nil && !errors.Is(err, zk.ErrNodeExists) {
 			log.Fatal(err)
 		}
-		l := lockRecipe.New(p, wiring.Target{Name: parent, ZK: p.ZK()})
+		l := lockRecipe.New(p, locktarget.Target{Name: parent, ZK: p.ZK()})
 
 		// The phases tell the trace who holds the lock. Without them, MaxHolders would stay 0.
 		hold := trace.Hold{Lock: parent}

@@ -6,7 +6,7 @@ import (
 
 	"go.starlark.net/starlark"
 
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/record/recipelog"
 	"lockstep/lock"
 	"lockstep/zk"
@@ -34,7 +34,7 @@ type Lock struct {
 	// with a statement that is not a query. See retryRelease.
 	mayHaveReleased bool
 	paths           pathCache
-	place           wiring.Target
+	place           locktarget.Target
 
 	// The environment, and the events that can end a wait.
 	env         lock.Env
@@ -82,7 +82,7 @@ var (
 
 // New returns a client's handle on the lock at place. It runs the recipe's "start" function, if there is one, so it may
 // block. If that function fails, [Lock.Acquire] returns its error.
-func (r *Recipe) New(env lock.Env, place wiring.Target) *Lock {
+func (r *Recipe) New(env lock.Env, place locktarget.Target) *Lock {
 	l := &Lock{env: env, place: place, recipe: r}
 	l.vars = clientVars{name: env.Name(), lock: place.Name, lease: place.Lease}
 	l.mainThread = newThread(l)

@@ -8,7 +8,7 @@ import (
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -34,7 +34,7 @@ func newFixture(t *testing.T, lockRecipe string, contenders int, limit time.Dura
 	server := trace.Node(contenders + 1)
 	contender := func(name string) func(p *fakezk.Process) {
 		return func(p *fakezk.Process) {
-			l := r.New(p, wiring.Target{Name: "/l", ZK: p.ZK()})
+			l := r.New(p, locktarget.Target{Name: "/l", ZK: p.ZK()})
 			var giveUp []zk.Source
 			if limit > 0 {
 				giveUp = append(giveUp, p.After(limit))
@@ -170,7 +170,7 @@ func TestUnrelatedChildrenAreIgnored(t *testing.T) {
 					}
 				}
 				r, _ := recipe.Find(lockRecipe)
-				l := r.New(p, wiring.Target{Name: "/l", ZK: c})
+				l := r.New(p, locktarget.Target{Name: "/l", ZK: c})
 				t.Log(l.Acquire(p.After(time.Second)))
 				if err := l.Release(); err != nil {
 					t.Errorf("release: %v", err)
@@ -277,7 +277,7 @@ func TestReleaseUnheld(t *testing.T) {
 	for _, name := range []string{"queue", "children", "herd"} {
 		f := newFixture(t, name, 0, 0, func(c zk.Client, p *fakezk.Process) {
 			r, _ := recipe.Find(name)
-			if err := r.New(p, wiring.Target{Name: "/l", ZK: c}).Release(); err != recipe.ErrNotHeld {
+			if err := r.New(p, locktarget.Target{Name: "/l", ZK: c}).Release(); err != recipe.ErrNotHeld {
 				t.Errorf("%s: %v", name, err)
 			}
 		})

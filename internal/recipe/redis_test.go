@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/redis"
 	"lockstep/internal/redis/fakeredis"
 	"lockstep/sim"
@@ -32,7 +32,7 @@ func startRedisClients(t *testing.T, lockRecipe string, programs ...func(p *fake
 	}
 	for i, program := range programs {
 		w.Add(string(rune('a'+i)), trace.Process, fakeredis.NewProcess(func(p *fakeredis.Process) {
-			program(p, r.New(p, wiring.Target{Name: "l", Redis: p.Redis(), Lease: lease}))
+			program(p, r.New(p, locktarget.Target{Name: "l", Redis: p.Redis(), Lease: lease}))
 		}, fakeredis.Servers{Masters: masters, Patience: 50 * time.Millisecond}))
 	}
 	for i, m := range masters {

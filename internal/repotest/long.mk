@@ -131,13 +131,13 @@ replays: ## the simulated ZooKeeper, the checker or a verdict
 	GOGC=400 LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays \
 	  -run '^TestReplays$$/^($(GROUP))$$/^($(CASE))$$' -count=1 -v -timeout 2h
 
-# what-ifs repeats each what-if of internal/backend/timed/testdata twice on real ZooKeeper or Redis servers, on the real clock.
+# what-ifs repeats each what-if of internal/backend/realclock/testdata twice on real ZooKeeper or Redis servers, on the real clock.
 # make test repeats one.
 #   make long SUITE=what-ifs CASE=quorum_loss
 what-ifs: ## a real-server backend or the timed replay
-	LOCKSTEP_REAL=require go test ./internal/backend/timed -run '^TestRealServers$$/^($(CASE))$$' -count=2 -v -timeout 1h -timed.all
+	LOCKSTEP_REAL=require go test ./internal/backend/realclock -run '^TestRealServers$$/^($(CASE))$$' -count=2 -v -timeout 1h -realclock.all
 
-# real-screens records every lesson and every what-if of internal/backend/timed/testdata on real servers, and checks that each
+# real-screens records every lesson and every what-if of internal/backend/realclock/testdata on real servers, and checks that each
 # picture agrees with its text, also while the run is being recorded. SAVE keeps the traces. make test records a few runs.
 #   make long SUITE=real-screens CASE=herd SAVE=/tmp
 real-screens: ## a picture, the narration or a real-server backend

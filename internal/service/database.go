@@ -6,7 +6,7 @@ import (
 	"lockstep/internal/analysis/servicetraits"
 	sqldb "lockstep/internal/database"
 	"lockstep/internal/database/fakedb"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/sim"
 	"lockstep/trace"
 )
@@ -19,7 +19,7 @@ var database = &Descriptor{
 	ReservedNames: regexp.MustCompile(`^db$`), standaloneName: "db",
 	NewClient: func(c *Config, servers []trace.Node, resourceNode trace.Node) *sim.Proc {
 		run := func(p *fakedb.Process) {
-			c.Program(&Client{p.Env, wiring.Target{Database: p.Database()}, resourceNode})
+			c.Program(&Client{p.Env, locktarget.Target{Database: p.Database()}, resourceNode})
 		}
 		return fakedb.NewProcess(run, servers[0], c.RequestTimeout).SkipPanicChecks()
 	},

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/servicetraits"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/redis/fakeredis"
 	"lockstep/sim"
 	"lockstep/trace"
@@ -28,7 +28,9 @@ func newRedisDescriptor(topology Topology, servers int, requestTimeout time.Dura
 }
 
 func newRedisClient(c *Config, masters, sentinels []trace.Node, resourceNode trace.Node) *sim.Proc {
-	run := func(p *fakeredis.Process) { c.Program(&Client{p.Env, wiring.Target{Redis: p.Redis()}, resourceNode}) }
+	run := func(p *fakeredis.Process) {
+		c.Program(&Client{p.Env, locktarget.Target{Redis: p.Redis()}, resourceNode})
+	}
 	return fakeredis.NewProcess(run, fakeredis.Servers{Masters: masters, Sentinels: sentinels, Patience: c.RequestTimeout}).SkipPanicChecks()
 }
 

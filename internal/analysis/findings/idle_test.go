@@ -8,7 +8,7 @@ import (
 
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/record/label"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -87,7 +87,7 @@ func TestNothingWakesStuckClients(t *testing.T) {
 			t.Fatal(err)
 		}
 		rec := recordScenario(t, s)
-		if ordered.Check(rec) != nil {
+		if replayable.Check(rec) != nil {
 			continue
 		}
 		for _, kind := range kinds {

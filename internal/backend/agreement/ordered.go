@@ -7,7 +7,7 @@ import (
 
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 )
 
@@ -15,7 +15,7 @@ import (
 // the servers are unavailable.
 func compareOrdered(ctx context.Context, t *backend.Target, simulated *scenarios.Recording) (*CaseResult, error) {
 	r := newResult(simulated.Plan)
-	if err := ordered.Check(simulated); err != nil {
+	if err := replayable.Check(simulated); err != nil {
 		r.Skipped = err.Error()
 		return r, nil
 	}

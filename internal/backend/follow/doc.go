@@ -1,6 +1,6 @@
 // Package follow makes a real ZooKeeper follow a simulated run.
 //
-// A counterexample or a branch fixes its order of events, which real time cannot keep. Package internal/backend/ordered decides
+// A counterexample or a branch fixes its order of events, which real time cannot keep. Package internal/backend/replayable decides
 // which runs need this package, and which are refused.
 //
 // The run is simulated a second time, with a [Run] as the mirror of its servers; see package fakezk. Each simulated session

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/check"
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/testserver"
@@ -164,7 +164,7 @@ func (s server) testLessons(t *testing.T) {
 	followed := 0
 	for _, name := range scenarios.Names() {
 		rec := lesson(t, name)
-		if ordered.Check(rec) != nil {
+		if replayable.Check(rec) != nil {
 			continue
 		}
 		followed++

@@ -10,7 +10,7 @@ import (
 	"lockstep/fakezk"
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkchroot"
 	"lockstep/internal/zookeeper/zkclient"
@@ -98,7 +98,7 @@ func (r *Run) Prepare() error {
 	if r.admin, err = r.dial(wire.ConnectRequest{}, nil); err != nil {
 		return &realzk.UnusableError{Doing: "connecting", Tried: []realzk.Attempt{{Addr: r.addr, Err: err}}}
 	}
-	r.mayHaveZnodes, err = r.root.Create(r.admin, ordered.InitialTree(r.simulated))
+	r.mayHaveZnodes, err = r.root.Create(r.admin, replayable.InitialTree(r.simulated))
 	if failure, ok := errors.AsType[*zkchroot.CreateError](err); ok {
 		return &realzk.UnusableError{Doing: "creating " + failure.Path, Tried: []realzk.Attempt{{Addr: r.addr, Err: r.dialer.ExplainCreate(failure.Path, failure.Err)}}}
 	}
@@ -262,7 +262,7 @@ func tally(t *trace.Trace) *realverdict.Comparison {
 			v.SimulatedAccount = true
 		case e.Kind == trace.Expired:
 			v.Expiries++
-		case ordered.IsServerFault(t, &e):
+		case replayable.IsServerFault(t, &e):
 			v.ServerFaults++
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 	"lockstep/internal/check/store"
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/service"
 	"lockstep/internal/service/account"
 	"lockstep/scenarios"
@@ -129,7 +129,7 @@ type Config struct {
 	Name            string
 	Program         func(scenarios.Process) // runs the client's job, which must use an instrumented recipe
 	Service         *service.Descriptor
-	Connect         func(Factory) wiring.Target
+	Connect         func(Factory) locktarget.Target
 	DelayedDelivery bool // messages from the server arrive in separate transitions
 	IgnoresDelays   bool // the states omit a variable that affects the length of a pause
 	NewSession      bool // after an expiry, a client continues in a new session

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/redis"
 	"lockstep/internal/service/account"
 	"lockstep/internal/service/simenv"
@@ -199,19 +199,21 @@ func (e env) Use(a account.Access) (int64, error) {
 	return 0, account.Reply{Refused: e.accessRefused}.Err()
 }
 
-func (e env) Target() wiring.Target { return e.Connect(Factory{e.process}) }
+func (e env) Target() locktarget.Target { return e.Connect(Factory{e.process}) }
 
 // Factory creates a process's client for each service.
 type Factory struct{ process *process }
 
-func (f Factory) ZooKeeper() wiring.Target { return wiring.Target{ZK: zkClient{process: f.process}} }
+func (f Factory) ZooKeeper() locktarget.Target {
+	return locktarget.Target{ZK: zkClient{process: f.process}}
+}
 
-func (f Factory) Database() wiring.Target { return wiring.Target{Database: sqlClient(f)} }
+func (f Factory) Database() locktarget.Target { return locktarget.Target{Database: sqlClient(f)} }
 
-func (f Factory) Redis() wiring.Target {
+func (f Factory) Redis() locktarget.Target {
 	c := &redisClient{process: f.process}
 	c.Commands = redis.Commands{Doer: c}
-	return wiring.Target{Redis: []redis.Client{c}}
+	return locktarget.Target{Redis: []redis.Client{c}}
 }
 
 func (e env) Enter(l *recipe.Lock, _ string) {

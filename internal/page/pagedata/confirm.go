@@ -1,8 +1,8 @@
 package pagedata
 
 import (
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios"
 )
@@ -31,15 +31,15 @@ func ConfirmOfferFor(rec *scenarios.Recording) *ConfirmOffer {
 	if rec == nil || rec.Real() || rec.Stopped != nil {
 		return nil
 	}
-	if !ordered.Needed(rec.Plan, rec.Moves) || timed.Check(rec) != nil {
+	if !replayable.DependsOnOrder(rec.Plan, rec.Moves) || realclock.Check(rec) != nil {
 		return nil
 	}
 	if rec.Result.Requests["total"] == 0 { // a server would have no part in the run
 		return nil
 	}
-	service := timed.Product(rec)
+	service := realclock.Product(rec)
 	title, text := confirmText.T("title", "service", service), confirmText.T("text")
-	if timed.Applies(rec) {
+	if realclock.Applies(rec) {
 		text = confirmText.T("text.timed", "service", service)
 	}
 	link, err := rec.Link(0)

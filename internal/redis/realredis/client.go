@@ -5,7 +5,7 @@ import (
 
 	"lockstep/internal/realio/live"
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/redis"
 	"lockstep/internal/redis/cluster"
 	"lockstep/trace"
@@ -17,7 +17,7 @@ type process struct {
 	clients []redis.Client
 }
 
-func (p process) Target() wiring.Target { return wiring.Target{Redis: p.clients} }
+func (p process) Target() locktarget.Target { return locktarget.Target{Redis: p.clients} }
 
 // Connect creates a Redis client for each independent master, and starts the process's program. The clients connect on
 // first use.

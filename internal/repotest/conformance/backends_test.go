@@ -14,7 +14,7 @@ import (
 
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/backend"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zookeeper/zkserver"
@@ -119,7 +119,7 @@ func scenario(backendName, settings string, requirements ...func(testing.TB)) fu
 }
 
 // write makes a change that succeeds only if the servers can replicate it.
-func write(place wiring.Target) (err error) {
+func write(place locktarget.Target) (err error) {
 	switch {
 	case place.ZK != nil:
 		_, err = place.ZK.Set(scenarios.Root, nil, zk.AnyVersion)

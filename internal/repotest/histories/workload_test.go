@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/recipe"
-	"lockstep/internal/recipe/wiring"
+	"lockstep/internal/recipe/locktarget"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/zk"
@@ -77,7 +77,7 @@ type worker struct {
 // Program is the program that each process runs. It closes the session when no rounds remain, or after any error, which
 // releases the lock.
 func (w *Workload) Program(proc scenarios.Process) {
-	worker{w, proc, w.newRand(), w.Recipe.New(proc, wiring.Target{Name: scenarios.Root, ZK: proc.Target().ZK})}.run()
+	worker{w, proc, w.newRand(), w.Recipe.New(proc, locktarget.Target{Name: scenarios.Root, ZK: proc.Target().ZK})}.run()
 }
 
 func (w worker) run() {

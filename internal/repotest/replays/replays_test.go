@@ -11,7 +11,7 @@ import (
 
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/check"
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/repotest/testserver"
@@ -81,7 +81,7 @@ var groups = []group{
 var explained = []realverdict.DifferenceKind{realverdict.ChildOrder}
 
 // expectedRefusals lists the reasons for which a simulated ZooKeeper run may be refused.
-var expectedRefusals = []ordered.Reason{ordered.ServerFault, ordered.StaleRead, ordered.Sweep, ordered.LargeSequence}
+var expectedRefusals = []replayable.Reason{replayable.ServerFault, replayable.StaleRead, replayable.Sweep, replayable.LargeSequence}
 
 func TestReplays(t *testing.T) {
 	target := realTarget(t)
@@ -127,11 +127,11 @@ func replay(t *testing.T, target *backend.Target, s *subject) result {
 	if s == nil {
 		return result{status: noRun}
 	}
-	if s.violation != check.NoViolation && !ordered.Needed(s.run.Plan, s.run.Moves) {
+	if s.violation != check.NoViolation && !replayable.DependsOnOrder(s.run.Plan, s.run.Moves) {
 		t.Error("lockstep run would play the counterexample on the real clock")
 	}
 	tracelaws.Assert(t, s.run.Trace)
-	if refusal, ok := errors.AsType[*ordered.Refusal](ordered.Check(s.run)); ok {
+	if refusal, ok := errors.AsType[*replayable.Refusal](replayable.Check(s.run)); ok {
 		if !slices.Contains(expectedRefusals, refusal.Reason) {
 			t.Errorf("refused for an unexpected reason: %v", refusal)
 		}

@@ -77,7 +77,7 @@ type whatIf struct{ name, link string }
 var fileNames = strings.NewReplacer(", ", "-", ": ", "-", " ", "-", "'", "")
 
 func readWhatIfs(t *testing.T) (all []whatIf) {
-	data, err := os.ReadFile("../../backend/timed/testdata/what-ifs.tsv")
+	data, err := os.ReadFile("../../backend/realclock/testdata/what-ifs.tsv")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,7 +38,7 @@ func TestReleasedJSONKeys(t *testing.T) {
 
 // releasedPackage maps a package name to the name of the package that declared its JSON types in the release.
 var releasedPackage = map[string]string{"backend": "main", "costs": "main", "export": "main", "partjudge": "judge",
-	"parttable": "parts", "realverdict": "verdict", "terms": "check"}
+	"parttable": "parts", "realverdict": "verdict", "checkreport": "check"}
 
 // pagePackages lists the packages whose JSON only a page's own script reads.
 var pagePackages = []string{"page", "pagedata", "simulator", "svg", "overview", "board", "locklimits", "search"}

@@ -3,7 +3,7 @@ package confirm
 import (
 	"context"
 
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
 	"lockstep/scenarios"
 )
 
@@ -14,7 +14,7 @@ type restrictedServers interface {
 
 // check returns the reason why the servers cannot repeat a run, or nil. If servers is nil, any real servers will do.
 func check(ctx context.Context, servers Servers, run *scenarios.Recording) error {
-	if err := timed.Check(run); err != nil {
+	if err := realclock.Check(run); err != nil {
 		return err
 	}
 	if restricted, ok := servers.(restrictedServers); ok {
@@ -46,10 +46,10 @@ func (o *Offer) AppliesOn(ctx context.Context, servers Servers, run *scenarios.R
 
 // Label returns the label of the key that confirms a run.
 func Label(run *scenarios.Recording) string {
-	return messages.T("offer", "service", timed.Product(run))
+	return messages.T("offer", "service", realclock.Product(run))
 }
 
 // ShortLabel is like [Label], for a key bar.
 func ShortLabel(run *scenarios.Recording) string {
-	return messages.T("offer.short", "service", timed.Product(run))
+	return messages.T("offer.short", "service", realclock.Product(run))
 }

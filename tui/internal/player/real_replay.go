@@ -3,7 +3,7 @@ package player
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/course"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/presentation/look"
@@ -58,7 +58,7 @@ func (r *realReplay) runOffer(l *look.Look, opts Options, tree *branchTree) (hin
 	if b.isConfirmed() {
 		return keybar.Labelled(keys.Player, keys.Confirm, format(l, "title.verdict")), true
 	}
-	isUsers := tree.current > 0 || b.isCounterexample || ordered.Needed(b.rec.Plan, b.rec.Moves)
+	isUsers := tree.current > 0 || b.isCounterexample || replayable.DependsOnOrder(b.rec.Plan, b.rec.Moves)
 	return keybar.Labelled(keys.Player, keys.Confirm, confirm.Label(b.rec)), isUsers && r.isOffered(opts, &b.runOffer, b.rec)
 }
 

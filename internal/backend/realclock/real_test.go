@@ -1,4 +1,4 @@
-package timed_test
+package realclock_test
 
 import (
 	"flag"
@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"lockstep/internal/backend"
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tracelaws/realruns"
 )
 
-var all = flag.Bool("timed.all", false, "repeat every what-if on real servers")
+var all = flag.Bool("realclock.all", false, "repeat every what-if on real servers")
 
 func TestMain(m *testing.M) { os.Exit(realruns.Check(m.Run)) }
 
@@ -51,9 +51,9 @@ func TestRealServers(t *testing.T) {
 func TestUnsuitableEnsembleIsRefused(t *testing.T) {
 	existing := must(net.Listen("tcp", "127.0.0.1:0"))
 	defer existing.Close()
-	for on, want := range map[string]ordered.Reason{
-		"zk://" + existing.Addr().String(): ordered.ExistingEnsemble,
-		"ensemble:5":                       ordered.EnsembleSize,
+	for on, want := range map[string]replayable.Reason{
+		"zk://" + existing.Addr().String(): replayable.ExistingEnsemble,
+		"ensemble:5":                       replayable.EnsembleSize,
 	} {
 		target := must(backend.Parse(on))
 		defer target.Close()

@@ -1,5 +1,5 @@
 // Package schedule describes what the script and the user did in a simulated run, and when. Package scenarios writes a schedule,
-// and package timed repeats it.
+// and package realclock repeats it.
 package schedule
 
 import (

@@ -1,4 +1,4 @@
-package timed_test
+package realclock_test
 
 import (
 	"strings"

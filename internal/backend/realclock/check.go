@@ -1,4 +1,4 @@
-// Package timed repeats a simulated what-if on the real clock, and compares the outcomes. It takes over where one real ZooKeeper
+// Package realclock repeats a simulated what-if on the real clock, and compares the outcomes. It takes over where one real ZooKeeper
 // cannot follow the simulator request by request: for Redis, and for faults in an ensemble. It drives any backend, and uses no
 // network itself.
 //
@@ -13,13 +13,13 @@
 //   - Idle time is shortened to 30 seconds, or to the lease or session timeout if that is longer. It is kept in full if
 //     shortening it would change the simulated outcome.
 //   - An election's duration is an upper bound. It runs until a client has reconnected or the new leader has answered a poll.
-package timed
+package realclock
 
 import (
 	"errors"
 	"slices"
 
-	"lockstep/internal/backend/ordered"
+	"lockstep/internal/backend/replayable"
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
 	"lockstep/internal/redis/fakeredis"
@@ -31,18 +31,18 @@ import (
 var messages = i18n.Area("verdict")
 
 // Applies reports whether real servers would repeat a run on the real clock, rather than request by request.
-func Applies(rec *scenarios.Recording) bool { return takesOver(rec, ordered.Check(rec)) }
+func Applies(rec *scenarios.Recording) bool { return takesOver(rec, replayable.Check(rec)) }
 
-// takesOver reports whether the real clock removes the obstacle that [ordered.Check] has returned.
+// takesOver reports whether the real clock removes the obstacle that [replayable.Check] has returned.
 func takesOver(rec *scenarios.Recording, obstacle error) bool {
-	refusal, isRefused := errors.AsType[*ordered.Refusal](obstacle)
+	refusal, isRefused := errors.AsType[*replayable.Refusal](obstacle)
 	if !isRefused || choosesOrder(rec) {
 		return false
 	}
 	switch refusal.Reason {
-	case ordered.ServerFault, ordered.StaleRead:
+	case replayable.ServerFault, replayable.StaleRead:
 		return true
-	case ordered.OtherService:
+	case replayable.OtherService:
 		return usesRedis(rec.Plan)
 	}
 	return false
@@ -68,26 +68,26 @@ func reorders(s scenarios.ScriptStep) bool {
 	return slices.ContainsFunc(s.Do, reorders)
 }
 
-// Check returns an [*ordered.Refusal] if real servers can repeat a run neither request by request nor on the real clock.
+// Check returns an [*replayable.Refusal] if real servers can repeat a run neither request by request nor on the real clock.
 func Check(rec *scenarios.Recording) error {
-	switch err := ordered.Check(rec); {
+	switch err := replayable.Check(rec); {
 	case !takesOver(rec, err):
 		return err
 	case rec.Stopped != nil:
-		return ordered.Refuse(ordered.Incomplete)
+		return replayable.Refuse(replayable.Incomplete)
 	case usesRedis(rec.Plan) && rec.Plan.World.Redis.Drift != 0:
-		return ordered.Refuse(ordered.UnsupportedFault, "fault", "drift")
+		return replayable.Refuse(replayable.UnsupportedFault, "fault", "drift")
 	}
 	c := rec.Trace.Cursor()
 	for e, ok := c.Next(); ok; e, ok = c.Next() {
 		switch {
 		case e.Kind == trace.Work && e.Work.Kind == trace.ZnodeReaped:
-			return ordered.Refuse(ordered.Sweep, "path", e.Work.Path)
+			return replayable.Refuse(replayable.Sweep, "path", e.Work.Path)
 		case e.Kind != trace.Fault:
 		case !isSupported(rec, e):
-			return ordered.Refuse(ordered.UnsupportedFault, "fault", rec.Trace.FaultOf(e).String())
+			return replayable.Refuse(replayable.UnsupportedFault, "fault", rec.Trace.FaultOf(e).String())
 		case needsPowerFailure(rec, e):
-			return ordered.Refuse(ordered.PowerFailure, "fault", rec.Trace.FaultOf(e).String())
+			return replayable.Refuse(replayable.PowerFailure, "fault", rec.Trace.FaultOf(e).String())
 		}
 	}
 	return nil
@@ -101,7 +101,7 @@ func isSupported(rec *scenarios.Recording, e *trace.Event) bool {
 	switch {
 	case isAccount(e.Node), isAccount(e.Peer):
 		return false
-	case ordered.IsServerFault(rec.Trace, e):
+	case replayable.IsServerFault(rec.Trace, e):
 		return fault.RealServerOps.Supports(e.Fault)
 	case usesRedis(rec.Plan):
 		return fault.RealRedisClientOps.Supports(e.Fault)

@@ -1,4 +1,5 @@
-package terms
+// Package checkreport defines the statuses and the JSON report that the checkers of recipes and of programs share.
+package checkreport
 
 import (
 	"strings"

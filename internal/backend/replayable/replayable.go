@@ -1,6 +1,6 @@
-// Package ordered decides whether a real ZooKeeper can follow a run whose order of events the simulator chose, such as a
-// counterexample or a branch. It uses no network.
-package ordered
+// Package replayable decides whether a real ZooKeeper can follow a run whose order of events the simulator chose, such as a
+// counterexample or a branch. It also defines the reasons to refuse a replay on the real clock. It uses no network.
+package replayable
 
 import (
 	"slices"
@@ -15,8 +15,8 @@ import (
 
 var messages = i18n.Area("verdict")
 
-// Needed reports whether a run depends on the simulator's order of events. Other runs use the real clock on real servers.
-func Needed(p *scenarios.Plan, moves []scenarios.Move) bool {
+// DependsOnOrder reports whether a run depends on the simulator's order of events. Other runs use the real clock on real servers.
+func DependsOnOrder(p *scenarios.Plan, moves []scenarios.Move) bool {
 	return len(moves) > 0 || fixesOrder(p.Script)
 }
 

@@ -1,4 +1,4 @@
-package timed
+package realclock
 
 import (
 	"lockstep/internal/analysis/view"

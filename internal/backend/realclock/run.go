@@ -1,4 +1,4 @@
-package timed
+package realclock
 
 import (
 	"context"
@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/realverdict"
-	"lockstep/internal/backend/timed/schedule"
+	"lockstep/internal/backend/realclock/schedule"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"

@@ -1,6 +1,6 @@
-// Package terms defines the faults, limits and verdicts that the checker of recipes shares with the checker of programs. The
-// latter is linked into users' tests, and so must not import the former.
-package terms
+// Package faultbudget defines the faults that a check may inject, and the limits on faults and clients. It is separate from
+// package check, because the checker of programs is linked into users' tests and must not import the recipe interpreter.
+package faultbudget
 
 import (
 	"cmp"

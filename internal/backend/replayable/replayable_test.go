@@ -1,4 +1,4 @@
-package ordered
+package replayable
 
 import (
 	"errors"
@@ -26,18 +26,18 @@ func simulate(t *testing.T, keys string) *scenarios.Recording {
 	return rec
 }
 
-func TestNeeded(t *testing.T) {
+func TestDependsOnOrder(t *testing.T) {
 	for script, want := range map[string]bool{
 		"[start: all, until: c1 holds, crash: c1, wait: 1s]":        false,
 		"[start: all, until: event 9, crash: c1]":                   true,
 		"[start: all, {repeat: 1, do: [take: {at: zk, from: c2}]}]": true,
 		"[start: all, stop: End.]":                                  true,
 	} {
-		if got := Needed(simulate(t, "lock: queue\nscript: "+script).Plan, nil); got != want {
+		if got := DependsOnOrder(simulate(t, "lock: queue\nscript: "+script).Plan, nil); got != want {
 			t.Errorf("%s: got %v", script, got)
 		}
 	}
-	if !Needed(simulate(t, "lock: queue\nscript: [start: all]").Plan, []scenarios.Move{scenarios.ActAt(0, "release c1")}) {
+	if !DependsOnOrder(simulate(t, "lock: queue\nscript: [start: all]").Plan, []scenarios.Move{scenarios.ActAt(0, "release c1")}) {
 		t.Error("a move needs no order")
 	}
 }

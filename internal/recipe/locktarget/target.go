@@ -1,6 +1,6 @@
-// Package wiring defines [Target], which connects a recipe to the servers of its lock. It is separate from package recipe, so that a
+// Package locktarget defines [Target], which connects a recipe to the servers of its lock. It is separate from package recipe, so that a
 // backend can supply a Target without linking Starlark, Lua or SQLite.
-package wiring
+package locktarget
 
 import (
 	"time"

@@ -1,12 +1,12 @@
-package timed
+package realclock
 
 import (
 	"context"
 	"slices"
 	"time"
 
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed/schedule"
+	"lockstep/internal/backend/realclock/schedule"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -51,7 +51,7 @@ type leg struct {
 	isNearExpiry      bool // it came just before a lease ended
 }
 
-// Prepare returns the replay of a run to which the package [Applies]. It returns an [*ordered.Refusal] if there can be none.
+// Prepare returns the replay of a run to which the package [Applies]. It returns an [*replayable.Refusal] if there can be none.
 func Prepare(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
 	if err := Check(rec); err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func Prepare(ctx context.Context, rec *scenarios.Recording) (*Replay, error) {
 		return nil, err
 	}
 	if d := r.Duration(); d > maxDuration {
-		return nil, ordered.Refuse(ordered.TooLong, "duration", fault.Duration(d.Round(time.Second)), "limit", fault.Duration(maxDuration))
+		return nil, replayable.Refuse(replayable.TooLong, "duration", fault.Duration(d.Round(time.Second)), "limit", fault.Duration(maxDuration))
 	}
 	return r, nil
 }

@@ -1,4 +1,4 @@
-package timed_test
+package realclock_test
 
 import (
 	"bytes"
@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/backend/ordered"
-	"lockstep/internal/backend/timed"
+	"lockstep/internal/backend/realclock"
+	"lockstep/internal/backend/replayable"
 	"lockstep/scenarios"
 	"lockstep/trace/fault"
 )
@@ -88,7 +88,7 @@ func (s standIn) Inject(f fault.Fault) error {
 
 func (s standIn) repeat(t *testing.T, rec *scenarios.Recording, changes ...func(*scenarios.Setup)) *scenarios.Recording {
 	t.Helper()
-	replay := must(timed.Prepare(t.Context(), rec))
+	replay := must(realclock.Prepare(t.Context(), rec))
 	setup := replay.Plan.Setup(rec.Seed, true)
 	for _, change := range changes {
 		change(&setup)
@@ -98,8 +98,8 @@ func (s standIn) repeat(t *testing.T, rec *scenarios.Recording, changes ...func(
 	return must(replay.Run(t.Context(), s, "The stand-in", nil))
 }
 
-func reasonOf(err error) ordered.Reason {
-	if refusal, ok := errors.AsType[*ordered.Refusal](err); ok {
+func reasonOf(err error) replayable.Reason {
+	if refusal, ok := errors.AsType[*replayable.Refusal](err); ok {
 		return refusal.Reason
 	}
 	return ""
@@ -167,14 +167,14 @@ func TestNearestSettledStep(t *testing.T) {
 	for form, rec := range map[string]*scenarios.Recording{
 		"link": open(t, midHandover), "file": saved(t, open(t, midHandover)), "finished": open(t, midHandover, "finish"),
 	} {
-		notice := must(timed.Preview(t.Context(), rec))
+		notice := must(realclock.Preview(t.Context(), rec))
 		if notice.Fault != "crash zk3" || notice.Settled == nil {
 			t.Fatalf("%s: got %+v, want an offer for crash zk3", form, notice)
 		}
 		if moved := notice.Settled; moved.Moves[0].String() != "crash zk3" || moved.PlayedOut() != rec.PlayedOut() {
 			t.Errorf("%s: the offer has the moves %v", form, moved.Moves)
 		}
-		if warning := must(timed.Preview(t.Context(), notice.Settled)).Warning(); warning != "" {
+		if warning := must(realclock.Preview(t.Context(), notice.Settled)).Warning(); warning != "" {
 			t.Errorf("%s: the offer has the warning %q", form, warning)
 		}
 	}
@@ -182,7 +182,7 @@ func TestNearestSettledStep(t *testing.T) {
 
 func TestNearestSettledStepFinishesInTime(t *testing.T) {
 	rec := open(t, "lesson=redis-lock,edition=2,move=19+do+jump+clock+c3+by+10s,move=27+do+finish")
-	offer := must(timed.Preview(t.Context(), rec)).Settled
+	offer := must(realclock.Preview(t.Context(), rec)).Settled
 	if offer == nil {
 		t.Fatal("there is no offer")
 	}
@@ -196,18 +196,18 @@ func TestCheck(t *testing.T) {
 	for _, c := range []struct {
 		link, move string
 		applies    bool
-		want       ordered.Reason
+		want       replayable.Reason
 	}{
 		{"lesson=queue", "crash zk", false, ""},
 		{crashedLeader, "pause zk1", true, ""},
-		{crashedLeader, "disconnect c1", true, ordered.UnsupportedFault},
+		{crashedLeader, "disconnect c1", true, replayable.UnsupportedFault},
 		{redis, "disconnect B", true, ""},
 		{redis, "jump clock A by 1s", true, ""},
-		{redis, "jump clock r1 by 1s", true, ordered.UnsupportedFault},
-		{"lesson=table", "wait 1s", false, ordered.OtherService},
+		{redis, "jump clock r1 by 1s", true, replayable.UnsupportedFault},
+		{"lesson=table", "wait 1s", false, replayable.OtherService},
 	} {
 		rec := open(t, c.link, c.move)
-		if applies, err := timed.Applies(rec), timed.Check(rec); applies != c.applies || reasonOf(err) != c.want {
+		if applies, err := realclock.Applies(rec), realclock.Check(rec); applies != c.applies || reasonOf(err) != c.want {
 			t.Errorf("%s, %s: got %v and %v, want %v and %q", c.link, c.move, applies, err, c.applies, c.want)
 		}
 	}
@@ -215,7 +215,7 @@ func TestCheck(t *testing.T) {
 
 func TestIdleTimeIsLeftOut(t *testing.T) {
 	rec := open(t, crashedLeader, "wait 3m", "release c1")
-	if d := must(timed.Prepare(t.Context(), rec)).Duration(); d > time.Minute {
+	if d := must(realclock.Prepare(t.Context(), rec)).Duration(); d > time.Minute {
 		t.Errorf("the replay takes %v", d)
 	}
 	v := standIn{}.repeat(t, rec).Result.Verdict
@@ -240,7 +240,7 @@ func TestRepetitionClaimsNoEnding(t *testing.T) {
 }
 
 func TestRunStopsWhenCanceled(t *testing.T) {
-	replay := must(timed.Prepare(t.Context(), open(t, crashedLeader)))
+	replay := must(realclock.Prepare(t.Context(), open(t, crashedLeader)))
 	simulation := must(scenarios.Simulate(replay.Plan.Setup(0, true)))
 	defer simulation.Close()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -260,7 +260,7 @@ func TestMoveJustBeforeAnExpiryIsAWarning(t *testing.T) {
 
 func TestReplayEndsSoonAfterItsClients(t *testing.T) {
 	rec := open(t, "lesson=redis-failover,move=26+do+crash+s2", "finish") // s2 restarts after two idle minutes
-	if d := must(timed.Prepare(t.Context(), rec)).Duration(); d > 10*time.Second {
+	if d := must(realclock.Prepare(t.Context(), rec)).Duration(); d > 10*time.Second {
 		t.Errorf("the replay takes %v", d)
 	}
 }
@@ -270,7 +270,7 @@ func TestProgressNamesWhatTheOutcomeAwaits(t *testing.T) {
 		"how the clients react": open(t, crashedLeader),
 		"to expire":             open(t, crashedLeader, "crash c1"),
 	} {
-		replay := must(timed.Prepare(t.Context(), rec))
+		replay := must(realclock.Prepare(t.Context(), rec))
 		simulation := must(scenarios.Simulate(replay.Plan.Setup(rec.Seed, true)))
 		defer simulation.Close()
 		var lines []string

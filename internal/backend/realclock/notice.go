@@ -1,4 +1,4 @@
-package timed
+package realclock
 
 import (
 	"cmp"
@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/backend/timed/schedule"
+	"lockstep/internal/backend/realclock/schedule"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
