@@ -1,7 +1,7 @@
 // Package check model-checks a lock recipe. Import it to verify a lock from a Go program or test, as "lockstep check"
 // does on the command line.
 //
-// A verdict rests on two engines that check the same properties (properties.go):
+// A verdict rests on two engines. Both check the properties in properties.go, against the facts about the past in history.go:
 //
 //   - The exhaustive search explores every interleaving of the clients and every placement of the faults in the budget,
 //     in abstract time. model.go and moves.go define the transitions, timing.go the assumptions about time, and search.go
