@@ -18,6 +18,9 @@ const (
 	// ioTimeout limits dialing, the session handshake and each request. The limit is needed because a server that has
 	// just started may accept a connection and never respond.
 	ioTimeout = 3 * time.Second
+	// maxPingInterval keeps a session with a long timeout from being silent. A member of an ensemble, as in ZooKeeper 3.8.0,
+	// can overlook a committed write until its next request arrives (ZOOKEEPER-4537), and a ping is such a request.
+	maxPingInterval = time.Second
 	// MaxReply is the maximum size in bytes of a frame from the server. Servers do not limit their replies, and a list
 	// of children may be larger than any request.
 	MaxReply = 32 << 20
@@ -72,7 +75,7 @@ func (d *Dialer) Open(ctx context.Context, nc net.Conn, req wire.ConnectRequest,
 	s := &Session{ID: reply.Session, password: reply.Password, nc: nc, timeout: d.timeout(), Granted: timeout, onEvent: onEvent,
 		replies: make(chan []byte, 1), Ended: make(chan struct{})}
 	go s.readLoop()
-	s.pingWG.Go(func() { s.pingLoop(timeout / 3) })
+	s.pingWG.Go(func() { s.pingLoop(min(timeout/3, maxPingInterval)) })
 	return s, nil
 }
 

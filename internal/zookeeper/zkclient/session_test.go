@@ -3,6 +3,7 @@ package zkclient
 import (
 	"net"
 	"testing"
+	"testing/synctest"
 
 	"lockstep/internal/zookeeper/wire"
 )
@@ -44,4 +45,26 @@ func TestReplyBeforeDisconnectIsDelivered(t *testing.T) {
 			t.Fatalf("Close() = %d, %v; want 7, nil", zxid, err)
 		}
 	}
+}
+
+// A server that has overlooked a commit (ZOOKEEPER-4537) replies only after another request.
+func TestPingWakesStalledServer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		client, server := net.Pipe()
+		go func() {
+			defer server.Close()
+			wire.ReadFrame(server, wire.MaxFrame)
+			server.Write(wire.AppendFrame(nil, wire.AppendConnectReply(nil, &wire.ConnectReply{Session: 1, Timeout: 600_000})))
+			wire.ReadFrame(server, wire.MaxFrame) // the request
+			wire.ReadFrame(server, wire.MaxFrame) // a ping
+			server.Write(wire.AppendFrame(nil, wire.AppendReply(nil, wire.Header{Xid: 1, Zxid: 7}, nil)))
+		}()
+		s, err := new(Dialer).Open(t.Context(), client, wire.ConnectRequest{}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if zxid, err := s.Close(); zxid != 7 || err != nil {
+			t.Errorf("Close() = %d, %v; want 7, nil", zxid, err)
+		}
+	})
 }
