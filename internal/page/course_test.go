@@ -233,6 +233,7 @@ func TestCourseNavigation(t *testing.T) {
 	b.navigate(site)
 	for _, size := range [][2]int64{{390, 844}, {1280, 800}} {
 		b.do(chromedp.EmulateViewport(size[0], size[1]))
+		b.awaitLayout()
 		if n := len(strings.Fields(b.text("body"))); n >= 300 {
 			t.Errorf("at %v, the index has %d words, want fewer than 300", size, n)
 		}

@@ -23,6 +23,7 @@ func TestContinueHasOnePlace(t *testing.T) {
 	check := func(name string) {
 		for _, size := range [][2]int64{{390, 844}, {844, 390}, {640, 400}, {1366, 650}, {1280, 800}} {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
+			b.awaitLayout()
 			place := run(b, chromedp.Evaluate[string](onwardExpr+`.map(a => {
 				const r = a.getBoundingClientRect();
 				const overlaps = o => o.right > r.left && o.left < r.right && o.bottom > r.top && o.top < r.bottom;

@@ -73,6 +73,7 @@ func TestIndexPlaysOneRelease(t *testing.T) {
 
 	for _, size := range [][2]int64{{390, 844}, {1366, 650}, {1280, 800}} {
 		b.do(chromedp.EmulateViewport(size[0], size[1]))
+		b.awaitLayout()
 		for phase := range 3 {
 			expect(b, fmt.Sprintf(`document.getElementById("phases").children[%d].click(), scrollTo(0, 0), true`, phase), true)
 			b.expectCosts(100, phase)

@@ -40,6 +40,7 @@ func TestFrameStaysInPlace(t *testing.T) {
 		b.openItem(site, item)
 		for _, size := range [][2]int64{{1280, 800}, {1920, 1080}, {390, 844}} {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
+			b.awaitLayout()
 			for _, problem := range run(b, chromedp.Evaluate[[]string](problems)) {
 				t.Errorf("%s at %v: %s", item.Name, size, problem)
 			}

@@ -45,6 +45,13 @@ func (b *browser) resize(w window) {
 	b.do(chromedp.EmulateViewport(w.width, w.height, options...))
 }
 
+// awaitLayout waits until the page has adapted to a new size. A picture chooses its layout one frame after its size has changed.
+func (b *browser) awaitLayout() {
+	b.Helper()
+	run(b, chromedp.Evaluate[bool](`window.settled = false, requestAnimationFrame(() => requestAnimationFrame(() => { settled = true; })), true`))
+	b.await(`settled`)
+}
+
 // insert enters text into the focused field, as a paste or an input method does.
 func (b *browser) insert(text string) {
 	b.Helper()
@@ -93,8 +100,7 @@ type visit struct {
 // inspect checks the layout at some moment of the visit.
 func (v visit) inspect(moment string) {
 	v.Helper()
-	run(v.browser, chromedp.Evaluate[bool](`window.settled = false, requestAnimationFrame(() => requestAnimationFrame(() => { settled = true; })), true`))
-	v.await(`settled`) // a picture chooses its layout one frame after its size has changed
+	v.awaitLayout()
 	if v.item != nil {
 		moment = v.item.ID() + "-" + moment
 	}
