@@ -26,3 +26,25 @@ func (s *Session) Recycle(children []string) {
 		childrenPool.Put(&children)
 	}
 }
+
+// takeReplyStorage returns the session's storage for a reply, or nil if an unanswered request has it.
+func (s *Session) takeReplyStorage() *replyMsg {
+	if s.replyInUse {
+		return nil
+	}
+	s.replyInUse = true
+	return &s.reply
+}
+
+// recycle frees the storage of a request and its reply. If the library has answered instead of the server, the request may
+// still be in flight, and keeps its storage.
+func (s *Session) recycle(r *serverRequest, m *replyMsg) {
+	if m != &s.reply {
+		return
+	}
+	if m.listing != nil {
+		m.listing.Release() // the caller copies the children before any other code runs
+	}
+	s.replyInUse = false
+	m.body, m.listing, r.req = nil, nil, nil
+}

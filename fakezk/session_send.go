@@ -14,23 +14,13 @@ func (s *Session) connect(rt *sim.Runtime) {
 	rt.Call(&sourcesRequest{s.lost.ID(), s.disconnected.ID()})
 }
 
-// send sends a request, using r as storage, and waits for the reply. If the request sets a watch, watch is the ID of
-// the source to fire.
+// send passes a request to the client library, and suspends the calling task until the reply arrives. If the request sets a
+// watch, watch is the ID of the source to fire. r is storage for the request.
 func (s *Session) send(r *serverRequest, body zk.Request, watch uint32) (zk.Reply, error) {
-	r.xid, r.req, r.reply, r.watch = 0, body, nil, watch
-	if !s.replyInUse {
-		s.replyInUse, r.reply = true, &s.reply
-	}
+	*r = serverRequest{req: body, reply: s.takeReplyStorage(), watch: watch}
 	m := s.rt.Call(r).(*replyMsg)
 	reply, code := m.body, m.hdr.Err
-	if m == &s.reply {
-		// The server has replied, so the storage for the request and the reply can be reused. Releasing the listing
-		// here is safe, because the caller copies the children before any other code runs.
-		if m.listing != nil {
-			m.listing.Release()
-		}
-		s.replyInUse, m.body, m.listing, r.req = false, nil, nil, nil
-	}
+	s.recycle(r, m)
 	switch code { // return common errors as constants, which avoids an allocation
 	case zk.OK:
 		return reply, nil

@@ -74,7 +74,8 @@ func (r *Runtime) switchTo(t taskAnswer) *coroutine {
 	return co
 }
 
-// Call submits a request to the simulator or the process's library, and blocks until it is answered.
+// Call submits a request to the simulator or the process's library, and blocks until it is answered. The request is yielded
+// to [Proc.run], which resumes the task once there is an answer.
 func (r *Runtime) Call(req any) Answer {
 	co := r.current
 	if r.closing || !co.yield(req) {

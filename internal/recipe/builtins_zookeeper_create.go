@@ -22,6 +22,83 @@ const (
 	sequenceParam
 )
 
+// create implements the built-in of that name. It blocks until the server has replied, and returns the new znode's name, or
+// None if that name is taken.
+func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
+	mode, err := createMode(a)
+	if err != nil {
+		return nil, err
+	}
+	if err := l.beforeBlocking(t); err != nil {
+		return nil, err
+	}
+	path, data := l.path(a.get(0)), createData(t, a)
+	var options []zk.CreateOption
+	if mode.IsTTL() {
+		options = append(options, zk.WithTTL(createTTL(a)))
+	}
+	created, err := l.place.ZK.Create(path, data, mode, options...)
+	for err == zk.ErrNoNode { // a parent may be deleted again at any time
+		parentsMode, parents := parentMode(a)
+		if !parents {
+			break
+		}
+		if err := l.createPath(zk.Parent(path), parentsMode); err != nil {
+			return nil, operationError{err}
+		}
+		created, err = l.place.ZK.Create(path, data, mode, options...)
+	}
+	if isExpected(t, err, zk.ErrNodeExists) && !mode.IsSequential() { // a sequential name does not normally collide
+		return starlark.None, nil
+	}
+	l.lastCreated = created
+	if err == nil {
+		if err := l.countCreation(t); err != nil {
+			return nil, err
+		}
+	}
+	return requestResult(starlark.String(zk.Base(created)), err)
+}
+
+// createPath creates a znode and its ancestors unless they exist. It blocks more than once, but does not need
+// retainOperands, because the pending request alone determines its next step.
+func (l *Lock) createPath(path string, mode zk.Mode) error {
+	for {
+		switch _, err := l.place.ZK.Create(path, nil, mode); {
+		case err == zk.ErrNodeExists:
+			return nil
+		case err != zk.ErrNoNode || path == "/":
+			return err
+		}
+		if err := l.createPath(zk.Parent(path), mode); err != nil {
+			return err
+		}
+	}
+}
+
+func ensurePath(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
+	if err := l.beforeBlocking(t); err != nil {
+		return nil, err
+	}
+	return requestResult(l.ensurePath(l.path(a.get(0))))
+}
+
+// ensurePath creates a znode and its ancestors unless they exist, using the same requests as kazoo. It returns the
+// znode's name if it created the znode, and True otherwise.
+func (l *Lock) ensurePath(path string) (starlark.Value, error) {
+	if _, found, err := l.place.ZK.Exists(path); found || err != nil || path == "/" {
+		return starlark.True, err
+	}
+	if _, err := l.ensurePath(zk.Parent(path)); err != nil {
+		return nil, err
+	}
+	_, err := l.place.ZK.Create(path, nil, zk.Persistent)
+	if err == zk.ErrNodeExists {
+		return starlark.True, nil
+	}
+	return starlark.String(zk.Base(path)), err
+}
+
 // errNoMode is the error for a call of "create" that passes only a name. There is no default mode, because a persistent
 // znode would usually not be what the author intended.
 var errNoMode = newDiagnostic(`missing argument "mode" in call to create`, zooKeeperParamKinds["mode"].description)
@@ -110,79 +187,4 @@ func parentMode(a arguments) (zk.Mode, bool) {
 		return zk.Mode(m), true
 	}
 	return zk.Persistent, a.get(parentsParam) == starlark.True
-}
-
-func create(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	mode, err := createMode(a)
-	if err != nil {
-		return nil, err
-	}
-	if err := l.beforeBlocking(t); err != nil {
-		return nil, err
-	}
-	path, data := l.path(a.get(0)), createData(t, a)
-	var options []zk.CreateOption
-	if mode.IsTTL() {
-		options = append(options, zk.WithTTL(createTTL(a)))
-	}
-	created, err := l.place.ZK.Create(path, data, mode, options...)
-	for err == zk.ErrNoNode { // a parent may be deleted again at any time
-		parentsMode, parents := parentMode(a)
-		if !parents {
-			break
-		}
-		if err := l.createPath(zk.Parent(path), parentsMode); err != nil {
-			return nil, operationError{err}
-		}
-		created, err = l.place.ZK.Create(path, data, mode, options...)
-	}
-	if isExpected(t, err, zk.ErrNodeExists) && !mode.IsSequential() { // a sequential name does not normally collide
-		return starlark.None, nil
-	}
-	l.lastCreated = created
-	if err == nil {
-		if err := l.countCreation(t); err != nil {
-			return nil, err
-		}
-	}
-	return requestResult(starlark.String(zk.Base(created)), err)
-}
-
-// createPath creates a znode and its ancestors unless they exist. It blocks more than once, but does not need
-// retainOperands, because the pending request alone determines its next step.
-func (l *Lock) createPath(path string, mode zk.Mode) error {
-	for {
-		switch _, err := l.place.ZK.Create(path, nil, mode); {
-		case err == zk.ErrNodeExists:
-			return nil
-		case err != zk.ErrNoNode || path == "/":
-			return err
-		}
-		if err := l.createPath(zk.Parent(path), mode); err != nil {
-			return err
-		}
-	}
-}
-
-func ensurePath(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.beforeBlocking(t); err != nil {
-		return nil, err
-	}
-	return requestResult(l.ensurePath(l.path(a.get(0))))
-}
-
-// ensurePath creates a znode and its ancestors unless they exist, using the same requests as kazoo. It returns the
-// znode's name if it created the znode, and True otherwise.
-func (l *Lock) ensurePath(path string) (starlark.Value, error) {
-	if _, found, err := l.place.ZK.Exists(path); found || err != nil || path == "/" {
-		return starlark.True, err
-	}
-	if _, err := l.ensurePath(zk.Parent(path)); err != nil {
-		return nil, err
-	}
-	_, err := l.place.ZK.Create(path, nil, zk.Persistent)
-	if err == zk.ErrNodeExists {
-		return starlark.True, nil
-	}
-	return starlark.String(zk.Base(path)), err
 }
