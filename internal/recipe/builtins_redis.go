@@ -2,6 +2,7 @@ package recipe
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.starlark.net/starlark"
@@ -29,7 +30,7 @@ func (s redisServer) do(l *Lock, t *starlark.Thread, args ...string) (redis.Repl
 	if err := l.beforeBlocking(t); err != nil {
 		return redis.Reply{}, err
 	}
-	r, err := redis.Do(l.place.Redis[s], args...)
+	r, err := l.place.Redis[s].Do(args...)
 	return r, redisError(r, err)
 }
 
@@ -144,12 +145,9 @@ func (s *subscription) Attr(name string) (starlark.Value, error) {
 // waitForReplicas implements the "replicated" built-in. It waits until the given number of replicas have acknowledged
 // the client's writes or the timeout passes, and returns the number of acknowledgements.
 func waitForReplicas(l *Lock, t *starlark.Thread, a arguments) (starlark.Value, error) {
-	if err := l.beforeBlocking(t); err != nil {
-		return nil, err
-	}
 	n, _ := starlark.AsInt32(a.get(0))
-	n, err := l.place.Redis[0].Wait(n, millis(a.get(1)))
-	return starlark.MakeInt(n), redisError(redis.Reply{}, err)
+	reply, err := redisServer(0).do(l, t, "WAIT", strconv.Itoa(n), redis.Millis(millis(a.get(1))))
+	return starlark.MakeInt64(reply.Int), err
 }
 
 // master is one of several independent Redis servers, as a Starlark value.

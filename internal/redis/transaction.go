@@ -14,7 +14,7 @@ type Transaction struct {
 	Commands [][]string
 }
 
-// Encode returns the transaction as arguments for [Doer]. The arguments are "MULTI", the list of watched keys,
+// Encode returns the transaction as arguments for [Client.Do]. The arguments are "MULTI", the list of watched keys,
 // and then each command. Every list is preceded by its length.
 func (t Transaction) Encode() []string {
 	args := []string{"MULTI"}

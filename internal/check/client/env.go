@@ -212,7 +212,6 @@ func (f Factory) Database() locktarget.Target { return locktarget.Target{Databas
 
 func (f Factory) Redis() locktarget.Target {
 	c := &redisClient{process: f.process}
-	c.Commands = redis.Commands{Doer: c}
 	return locktarget.Target{Redis: []redis.Client{c}}
 }
 

@@ -106,7 +106,6 @@ func (c zkClient) Close() error {
 }
 
 type redisClient struct {
-	redis.Commands
 	process *process
 }
 

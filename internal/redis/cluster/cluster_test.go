@@ -85,12 +85,13 @@ func TestRestartPersistence(t *testing.T) {
 		t.Run(disk, func(t *testing.T) {
 			c, ctx := newCluster(t, Config{Servers: 2, Disk: disk}), t.Context()
 			must(t, c.Start(ctx))
-			_, err := connect(t, c.Addr(1)).Set("k", "v")
-			must(t, err)
+			if got, err := connect(t, c.Addr(1)).Do("SET", "k", "v"); got.Text != "OK" || err != nil {
+				t.Fatalf("SET returned %v, %v", got, err)
+			}
 			must(t, c.Kill(1))
 			must(t, c.Restart(ctx, 1))
-			if got, _, err := connect(t, c.Addr(1)).Get("k"); got != want || err != nil {
-				t.Errorf("got %q, %v; want %q", got, err, want)
+			if got, err := connect(t, c.Addr(1)).Do("GET", "k"); got.Text != want || err != nil {
+				t.Errorf("got %q, %v; want %q", got.Text, err, want)
 			}
 		})
 	}

@@ -46,7 +46,6 @@ func (p *Process) Redis() []redis.Client { return p.clients }
 // client implements redis.Client. It runs as part of the process's program, so its state must depend only on the
 // replies that it has received.
 type client struct {
-	redis.Commands
 	rt      *sim.Runtime
 	servers Servers
 	master  trace.Node // NoNode while the client has to ask the sentinels for the master
@@ -57,9 +56,7 @@ type client struct {
 var _ redis.Client = (*client)(nil)
 
 func newClient(rt *sim.Runtime, master trace.Node, servers Servers) *client {
-	c := &client{rt: rt, servers: servers, master: master}
-	c.Commands = redis.Commands{Doer: c}
-	return c
+	return &client{rt: rt, servers: servers, master: master}
 }
 
 // Do sends a command to the master and returns its reply. It first renews any subscription whose connection was lost.

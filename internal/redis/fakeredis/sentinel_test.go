@@ -15,7 +15,7 @@ func setRepeatedly(key string) program {
 	return func(tc *testCluster, p *fakeredis.Process) {
 		last := ""
 		for n := 1; ; n++ {
-			_, err := p.Redis()[0].Set(key, p.Unique())
+			_, err := do(p, "SET", key, p.Unique())
 			if now := ""; err != nil {
 				now = err.Error()
 				if now != last {
@@ -99,7 +99,7 @@ func TestOutdatedSentinel(t *testing.T) {
 		p.Wait(p.Order("go"))
 		sub, err := p.Redis()[0].Subscribe("news")
 		tc.logf("subscribe: %v", err)
-		_, err = p.Redis()[0].Set("x", "1")
+		_, err = do(p, "SET", "x", "1")
 		tc.logf("set: %v", err)
 		tc.logf("close: %v", sub.Close())
 	})
@@ -131,14 +131,13 @@ func TestFailoverRequiresQuorum(t *testing.T) {
 // A partition produces two masters, and the writes that the old master accepts in the meantime are lost.
 func TestPartitionLosesWrites(t *testing.T) {
 	tc := newTestCluster(t, clusterConfig{servers: 2, sentinels: 3, timeout: time.Second}, func(tc *testCluster, p *fakeredis.Process) {
-		c := p.Redis()[0]
-		c.Set("x", "before")
+		do(p, "SET", "x", "before")
 		p.Wait(p.After(8 * time.Second))
-		ok, err := c.Set("x", "lost", redis.XX)
-		tc.logf("set: %v %v", ok, err)
+		reply, err := do(p, "SET", "x", "lost", "XX")
+		tc.logf("set: %v %v", reply.Kind == redis.Status, err)
 		p.Wait(p.After(20 * time.Second))
-		value, _, err := c.Get("x")
-		tc.logf("get: %s %v", value, err)
+		reply, err = do(p, "GET", "x")
+		tc.logf("get: %s %v", reply.Text, err)
 	})
 	tc.run(time.Second)
 	for _, other := range []string{"r2", "s1", "s2", "s3"} {

@@ -1,6 +1,7 @@
 package fakeredis_test
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
@@ -10,11 +11,20 @@ import (
 	"lockstep/trace/fault"
 )
 
+// do sends a command to the process's first master, and converts an error reply into an error.
+func do(p *fakeredis.Process, command ...string) (redis.Reply, error) {
+	reply, err := p.Redis()[0].Do(command...)
+	if reply.Kind == redis.Failure {
+		return redis.Reply{}, redis.Error(reply.Text)
+	}
+	return reply, err
+}
+
 // setKey returns a program that sets a key and logs the result.
-func setKey(key, value string, options ...redis.SetOption) program {
+func setKey(key, value string, options ...string) program {
 	return func(tc *testCluster, p *fakeredis.Process) {
-		ok, err := p.Redis()[0].Set(key, value, options...)
-		tc.logf("%s: %v %v", p.Name(), ok, err)
+		reply, err := do(p, append([]string{"SET", key, value}, options...)...)
+		tc.logf("%s: %v %v", p.Name(), reply.Kind == redis.Status, err)
 	}
 }
 
@@ -36,7 +46,7 @@ func TestAsynchronousReplication(t *testing.T) {
 func TestFullSyncWithLaggedWrite(t *testing.T) {
 	tc := newTestCluster(t, clusterConfig{servers: 3, Lag: time.Second}, func(tc *testCluster, p *fakeredis.Process) {
 		p.Wait(p.Order("count"))
-		p.Redis()[0].Incr("x")
+		do(p, "INCR", "x")
 	})
 	tc.inject(fault.Fault{Kind: fault.Crash, Node: "r3"})
 	tc.run(time.Second)
@@ -67,12 +77,11 @@ func TestReplicaRetriesSync(t *testing.T) {
 // WAIT returns when enough replicas have the connection's writes, or when it times out.
 func TestWaitCommand(t *testing.T) {
 	tc := newTestCluster(t, clusterConfig{servers: 3}, func(tc *testCluster, p *fakeredis.Process) {
-		c := p.Redis()[0]
 		for _, need := range []int{1, 2, 3} {
-			c.Set("x", "1")
+			do(p, "SET", "x", "1")
 			start := p.Now()
-			n, err := c.Wait(need, 500*time.Millisecond)
-			tc.logf("wait for %d: %d %v after %v", need, n, err, p.Now().Sub(start))
+			reply, err := do(p, "WAIT", strconv.Itoa(need), "500")
+			tc.logf("wait for %d: %d %v after %v", need, reply.Int, err, p.Now().Sub(start))
 		}
 	})
 	tc.run(time.Second)
@@ -83,9 +92,9 @@ func TestWaitCommand(t *testing.T) {
 func TestPersistencePolicies(t *testing.T) {
 	for disk, want := range map[fakeredis.Disk]string{fakeredis.Never: "", fakeredis.EverySecond: "old", fakeredis.Always: "new"} {
 		tc := newTestCluster(t, clusterConfig{servers: 1, Disk: disk}, func(tc *testCluster, p *fakeredis.Process) {
-			p.Redis()[0].Set("x", "old")
+			do(p, "SET", "x", "old")
 			p.Wait(p.After(1500 * time.Millisecond))
-			p.Redis()[0].Set("x", "new")
+			do(p, "SET", "x", "new")
 		})
 		tc.run(1600 * time.Millisecond)
 		tc.inject(fault.Fault{Kind: fault.Crash, Node: "r1"})
@@ -98,7 +107,7 @@ func TestPersistencePolicies(t *testing.T) {
 
 // Keys expire by their master's wall clock. A replica's clock has no effect.
 func TestExpiryFollowsMasterClock(t *testing.T) {
-	tc := newTestCluster(t, clusterConfig{servers: 2}, setKey("x", "1", redis.PX(10*time.Second)))
+	tc := newTestCluster(t, clusterConfig{servers: 2}, setKey("x", "1", "PX", "10000"))
 	tc.run(time.Second)
 	tc.inject(fault.Fault{Kind: fault.JumpClock, Node: "r2", By: time.Hour})
 	tc.run(time.Second)
@@ -121,7 +130,7 @@ func TestExpiryFollowsMasterClock(t *testing.T) {
 func TestExpiryAfterClockJump(t *testing.T) {
 	for jump, want := range map[time.Duration]time.Duration{time.Second: 9 * time.Second, time.Hour: 10*time.Second - time.Hour} {
 		tc := newTestCluster(t, clusterConfig{servers: 1}, func(_ *testCluster, p *fakeredis.Process) {
-			p.Redis()[0].Set("x", p.Unique(), redis.PX(10*time.Second))
+			do(p, "SET", "x", p.Unique(), "PX", "10000")
 		})
 		tc.run(time.Second)
 		tc.inject(fault.Fault{Kind: fault.JumpClock, Node: "r1", By: jump})
@@ -144,7 +153,7 @@ func TestExpiryAfterClockJump(t *testing.T) {
 // A fast clock shortens TTLs, and a slow one lengthens them.
 func TestClockDrift(t *testing.T) {
 	for drift, want := range map[int]time.Duration{0: 10 * time.Second, 25: 8 * time.Second, -50: 20 * time.Second} {
-		tc := newTestCluster(t, clusterConfig{servers: 1, Drift: drift}, setKey("x", "1", redis.PX(10*time.Second)))
+		tc := newTestCluster(t, clusterConfig{servers: 1, Drift: drift}, setKey("x", "1", "PX", "10000"))
 		tc.run(want - 100*time.Millisecond)
 		if tc.key("r1", "x") != "1" {
 			t.Errorf("drift %d %%: the key expired before %v", drift, want)
@@ -159,19 +168,18 @@ func TestClockDrift(t *testing.T) {
 // A subscriber receives messages until its connection breaks, and resubscribes with its next command.
 func TestResubscribeAfterRestart(t *testing.T) {
 	tc := newTestCluster(t, clusterConfig{servers: 1}, func(tc *testCluster, p *fakeredis.Process) {
-		c := p.Redis()[0]
-		sub, _ := c.Subscribe("news")
+		sub, _ := p.Redis()[0].Subscribe("news")
 		for range 3 {
 			p.Wait(sub)
 			tc.logf("hears %q", sub.Message())
-			c.Exists("x")
+			do(p, "EXISTS", "x")
 		}
 		tc.logf("close: %v", sub.Close())
 	}, func(tc *testCluster, p *fakeredis.Process) {
 		for _, text := range []string{"one", "lost", "two", "late"} {
 			p.Wait(p.Order("publish"))
-			n, err := p.Redis()[0].Publish("news", text)
-			tc.logf("%s: %d %v", text, n, err)
+			reply, err := do(p, "PUBLISH", "news", text)
+			tc.logf("%s: %d %v", text, reply.Int, err)
 		}
 	})
 	publish := func() {
@@ -204,7 +212,7 @@ func TestUnreachableServer(t *testing.T) {
 		for {
 			p.Wait(p.Order("ask"))
 			start := p.Now()
-			_, err := p.Redis()[0].Incr("x")
+			_, err := do(p, "INCR", "x")
 			tc.logf("%v after %v", err, p.Now().Sub(start))
 		}
 	}
@@ -244,12 +252,12 @@ func TestUnreachableServer(t *testing.T) {
 func TestCauseOfExpiry(t *testing.T) {
 	for _, disk := range []fakeredis.Disk{fakeredis.Always, fakeredis.EverySecond} {
 		tc := newTestCluster(t, clusterConfig{servers: 1, Disk: disk}, func(tc *testCluster, p *fakeredis.Process) {
-			p.Redis()[0].Set("x", "1", redis.PX(5*time.Second))
+			do(p, "SET", "x", "1", "PX", "5000")
 			p.Wait(p.After(500 * time.Millisecond))
-			p.Redis()[0].Incr("x")
+			do(p, "INCR", "x")
 			if disk == fakeredis.EverySecond { // the crash loses this renewal
 				p.Wait(p.After(time.Second))
-				p.Redis()[0].Set("x", "3", redis.PX(time.Minute))
+				do(p, "SET", "x", "3", "PX", "60000")
 			}
 		})
 		tc.run(1600 * time.Millisecond)
@@ -272,7 +280,7 @@ func TestCauseOfExpiry(t *testing.T) {
 func TestSubscribeNeedsOneChannel(t *testing.T) {
 	tc := newTestCluster(t, clusterConfig{servers: 1}, func(tc *testCluster, p *fakeredis.Process) {
 		for _, command := range [][]string{{"SUBSCRIBE"}, {"unsubscribe"}, {"SUBSCRIBE", "a", "b"}} {
-			reply, err := p.Redis()[0].(redis.Doer).Do(command...)
+			reply, err := p.Redis()[0].Do(command...)
 			tc.logf("a: %s %v", reply.Text, err)
 		}
 	})

@@ -32,7 +32,6 @@ func (svc service) Connect(p *live.Process) error {
 	}
 	for _, master := range masters {
 		c := &client{world: svc.world, process: p, master: master, sentinels: svc.servers[svc.setup.Servers:], conns: map[*server]*conn{}}
-		c.Commands = redis.Commands{Doer: c}
 		env.clients = append(env.clients, c)
 	}
 	p.Run(func() { svc.setup.Program(env) })
@@ -42,7 +41,6 @@ func (svc service) Connect(p *live.Process) error {
 // client is a redis.Client for one master, or for the master that the sentinels report. It never retries a command,
 // because a second SET NX could find the key that the first one set.
 type client struct {
-	redis.Commands
 	world     *world
 	process   *live.Process
 	master    *server // nil if the master is unknown and must be obtained from the sentinels

@@ -129,8 +129,8 @@ func write(place locktarget.Target) (err error) {
 	case place.Database != nil:
 		_, err = place.Database.Do("DELETE FROM locks")
 	default:
-		if _, err = place.Redis[0].Incr(scenarios.Key); err == nil {
-			_, err = place.Redis[0].Wait(1, 0)
+		if _, err = place.Redis[0].Do("INCR", scenarios.Key); err == nil {
+			_, err = place.Redis[0].Do("WAIT", "1", "0")
 		}
 	}
 	return err

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"strconv"
 	"sync"
 	"time"
 
@@ -24,7 +23,6 @@ const defaultTimeout = 5 * time.Second
 
 // Client is a redis.Client for one server. It is safe for concurrent use.
 type Client struct {
-	redis.Commands
 	addr      string
 	options   Options // with defaults applied; 0 means no limit
 	*lifetime         // ends when the client is closed
@@ -51,9 +49,7 @@ func newLifetime(parent context.Context) *lifetime {
 func New(addr string, o Options) *Client {
 	o.DialTimeout = max(0, cmp.Or(o.DialTimeout, defaultTimeout))
 	o.ReadTimeout = max(0, cmp.Or(o.ReadTimeout, defaultTimeout))
-	c := &Client{addr: addr, options: o, lifetime: newLifetime(context.Background())}
-	c.Commands = redis.Commands{Doer: c}
-	return c
+	return &Client{addr: addr, options: o, lifetime: newLifetime(context.Background())}
 }
 
 // Close closes the client's connections, including those of its subscriptions.
@@ -68,11 +64,7 @@ func (c *Client) dial(ctx context.Context) (*redisconn.Conn, error) {
 }
 
 // Do sends one command and returns its reply.
-func (c *Client) Do(command ...string) (redis.Reply, error) {
-	return c.do(c.options.ReadTimeout, command...)
-}
-
-func (c *Client) do(timeout time.Duration, command ...string) (reply redis.Reply, err error) {
+func (c *Client) Do(command ...string) (reply redis.Reply, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.conn != nil && (c.conn.Pending() || c.ctx.Err() != nil) { // the connection or the client has been closed
@@ -84,7 +76,7 @@ func (c *Client) do(timeout time.Duration, command ...string) (reply redis.Reply
 			return reply, connectionError(err)
 		}
 	}
-	ctx, cancel := redisconn.WithTimeout(c.ctx, timeout)
+	ctx, cancel := redisconn.WithTimeout(c.ctx, c.options.ReadTimeout)
 	defer cancel()
 	reply, err = c.conn.Do(ctx, command...)
 	return reply, connectionError(err)
@@ -99,18 +91,4 @@ func connectionError(err error) error {
 		return fmt.Errorf("%w (%w)", redis.ErrTimeout, err)
 	}
 	return fmt.Errorf("%w (%w)", redis.ErrConnectionLost, err)
-}
-
-// Wait sends WAIT and returns the number of replicas that have acknowledged the client's writes. It extends the read
-// timeout by the timeout of the command.
-func (c *Client) Wait(replicas int, timeout time.Duration) (int, error) {
-	var limit time.Duration // WAIT with a zero timeout blocks indefinitely
-	if timeout != 0 && c.options.ReadTimeout != 0 {
-		limit = c.options.ReadTimeout + max(0, timeout)
-	}
-	reply, err := c.do(limit, "WAIT", strconv.Itoa(replicas), redis.Millis(timeout))
-	if reply.Kind == redis.Failure {
-		return 0, redis.Error(reply.Text)
-	}
-	return int(reply.Int), err
 }
