@@ -60,7 +60,7 @@ func (f *runFlags) pageFor(cmd *cobra.Command, args []string, playground bool) (
 	if hasOtherLock(cmd) { // its run has other steps than the link's
 		step = 1
 	}
-	return func(w io.Writer) error { return page.WriteAtStep(cmd.Context(), w, rec, step, playground) }, nil
+	return func(w io.Writer) error { return page.Write(cmd.Context(), w, rec, step, playground) }, nil
 }
 
 // isOnlyTask reports whether name is that of a task, and of no scenario.

@@ -55,7 +55,7 @@ func newBrowser(t testing.TB, ctx context.Context) *browser {
 // open opens the page of a run.
 func (b *browser) open(rec *scenarios.Recording) {
 	b.Helper()
-	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, false) })
+	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, 1, false) })
 }
 
 // load writes content to a temporary file and opens it.

@@ -21,7 +21,7 @@ func TestHelpInExercise(t *testing.T) {
 		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
 	}
 	b := startBrowser(t)
-	write := func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), true) }
+	write := func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), 1, true) }
 	b.load(write)
 	const code = `bench.editor.state.doc.toString()`
 	b.do(chromedp.KeyEvent(kb.End))
@@ -73,7 +73,7 @@ func TestOwnLockStages(t *testing.T) {
 		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
 	}
 	b, rec := startBrowser(t), uitest.Record(t, "own-lock")
-	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, true) })
+	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, 1, true) })
 	b.awaitText("#guide", "attempt(function")
 	b.await(`bench.editor?.root.activeElement`)
 	expect(b, `bench.editor.state.doc.toString()`, rec.Plan.Starter())

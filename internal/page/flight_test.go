@@ -158,7 +158,7 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 	for _, name := range lessons {
 		rec := uitest.Record(t, name)
 		var html bytes.Buffer
-		if err := page.Write(t.Context(), &html, rec, false); err != nil {
+		if err := page.Write(t.Context(), &html, rec, 1, false); err != nil {
 			t.Fatal(err)
 		}
 		for _, size := range [][2]int64{{1280, 800}, {390, 844}} {

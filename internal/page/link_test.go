@@ -95,7 +95,7 @@ func TestExportedPageOpensAtItsStep(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	for _, lesson := range []string{"queue", "failover"} {
-		b.load(func(w io.Writer) error { return page.WriteAtStep(b.ctx, w, uitest.Record(t, lesson), 7, false) })
+		b.load(func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, lesson), 7, false) })
 		expect(b, `!overview && place + 1`, 7)
 		b.press(kb.Home, 0)
 		b.await(`location.hash === address()`)

@@ -71,14 +71,9 @@ var workerFiles embed.FS
 // maxDataBytes limits the size of a page's JSON data, which the browser parses all at once.
 const maxDataBytes = 16 << 20
 
-// Write writes the HTML page for a run to w. If playground is true, the page embeds the simulator, so that the user can
-// change the run and open others.
-func Write(ctx context.Context, w io.Writer, rec *scenarios.Recording, playground bool) error {
-	return WriteAtStep(ctx, w, rec, 1, playground)
-}
-
-// WriteAtStep is like [Write], but the page opens at a step, counting from 1.
-func WriteAtStep(ctx context.Context, w io.Writer, rec *scenarios.Recording, step int, playground bool) error {
+// Write writes the HTML page for a run to w. The page opens at the given step, counting from 1. If playground is true, it
+// embeds the simulator, so that the user can change the run and open others.
+func Write(ctx context.Context, w io.Writer, rec *scenarios.Recording, step int, playground bool) error {
 	run, err := pageData(ctx, rec)
 	if err != nil {
 		return err

@@ -18,7 +18,7 @@ import (
 func TestSizeLimits(t *testing.T) {
 	tier.Slow(t)
 	var herd, site, activities, simulator, database bytes.Buffer
-	if err := page.Write(context.Background(), &herd, uitest.Record(t, "herd"), false); err != nil {
+	if err := page.Write(context.Background(), &herd, uitest.Record(t, "herd"), 1, false); err != nil {
 		t.Fatal(err)
 	}
 	files, err := siteFiles()
@@ -76,7 +76,7 @@ func TestCyclicNextRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	var b strings.Builder
-	if err := page.Write(t.Context(), &b, uitest.RecordScenario(t, s), false); err != nil || strings.Count(b.String(), "run again with") != 1 {
+	if err := page.Write(t.Context(), &b, uitest.RecordScenario(t, s), 1, false); err != nil || strings.Count(b.String(), "run again with") != 1 {
 		t.Errorf("got %v, and %d suggested runs", err, strings.Count(b.String(), "run again with"))
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/lapse"
 )
 
 // openCharted compares two runs with a small chart. It leaves the background work to the caller.
@@ -165,9 +166,9 @@ func TestBarsGrowOnlyUnderSpace(t *testing.T) {
 	atRest := d.screen()
 	d.press("left").Update(uitest.Key("space"))
 	d.wantText("9 so far").wantNoText("█", "as many requests")
-	d.Update(d.clock.TickAt(0.4))
+	d.Update(lapse.Tick{Of: d.clock, Progress: 0.4})
 	d.wantText("23 so far", "█")
-	if d.Update(d.clock.TickAt(1)) != nil {
+	if d.Update(lapse.Tick{Of: d.clock, Progress: 1}) != nil {
 		t.Error("the timer runs at rest")
 	}
 	d.wantText(atRest).Update(uitest.Key("space"))
@@ -180,7 +181,7 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 	d.press("left").Update(uitest.Key("space"))
 	countdowns := map[string]bool{}
 	for _, progress := range []float64{0.1, 0.3, 0.5} {
-		d.Update(d.clock.TickAt(progress))
+		d.Update(lapse.Tick{Of: d.clock, Progress: progress})
 		_, rest, _ := strings.Cut(d.wantNoText("timeout has run out").screen(), "─ ephemeral")
 		countdown, _, _ := strings.Cut(rest, "─")
 		countdowns[countdown] = true
@@ -188,7 +189,7 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 	if len(countdowns) != 3 {
 		t.Errorf("want three countdowns, got %v", countdowns)
 	}
-	d.Update(d.clock.TickAt(1))
+	d.Update(lapse.Tick{Of: d.clock, Progress: 1})
 	d.wantText(atRest)
 }
 

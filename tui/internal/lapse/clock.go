@@ -32,9 +32,10 @@ type run struct {
 	duration time.Duration
 }
 
-type tick struct {
-	run      *run
-	progress float64
+// A Tick is the message that advances a clock.
+type Tick struct {
+	Of       Clock // the clock when it scheduled the tick
+	Progress float64
 }
 
 // Start starts a time-lapse that lasts for d. The clock stays stopped if d has no room for a second frame.
@@ -44,12 +45,13 @@ func (c *Clock) Start(d time.Duration) tea.Cmd {
 		return nil
 	}
 	c.run = &run{start: time.Now(), duration: d}
-	return c.run.nextTick()
+	return c.nextTick()
 }
 
-func (r *run) nextTick() tea.Cmd {
+func (c *Clock) nextTick() tea.Cmd {
+	of := *c
 	return tea.Tick(frameInterval, func(now time.Time) tea.Msg {
-		return tick{r, float64(now.Sub(r.start)) / float64(r.duration)}
+		return Tick{of, float64(now.Sub(of.run.start)) / float64(of.run.duration)}
 	})
 }
 
@@ -67,26 +69,23 @@ func (c *Clock) Update(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg, tea.MouseClickMsg, tea.MouseWheelMsg, click.Hit:
 		c.Stop()
-	case tick:
+	case Tick:
 		return c.advance(msg)
 	}
 	return nil
 }
 
-func (c *Clock) advance(t tick) tea.Cmd {
-	if !c.Running() || t.run != c.run {
+func (c *Clock) advance(t Tick) tea.Cmd {
+	if !c.Running() || t.Of.run != c.run {
 		return nil
 	}
-	if t.progress >= 1 {
+	if t.Progress >= 1 {
 		c.Stop()
 		return nil
 	}
-	c.progress = t.progress
-	return c.run.nextTick()
+	c.progress = t.Progress
+	return c.nextTick()
 }
-
-// TickAt returns the message that the clock sends once the given fraction has passed. With it, a test need not wait.
-func (c *Clock) TickAt(progress float64) tea.Msg { return tick{c.run, progress} }
 
 // A RunClock estimates the time of a live run between its events. The zero value is ready to use.
 type RunClock struct {

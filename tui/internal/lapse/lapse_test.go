@@ -17,10 +17,10 @@ func TestClockStops(t *testing.T) {
 		var c Clock
 		c.Start(time.Second)
 		c.Update(tea.MouseMotionMsg{})
-		if c.Update(c.TickAt(0.5)) == nil || c.Progress() != 0.5 {
+		if c.Update(Tick{c, 0.5}) == nil || c.Progress() != 0.5 {
 			t.Fatalf("the clock did not advance: %+v", c)
 		}
-		pending := c.TickAt(0.6)
+		pending := Tick{c, 0.6}
 		c.Update(input)
 		if c.Update(pending) != nil || c.Running() {
 			t.Errorf("the clock runs on after %T", input)

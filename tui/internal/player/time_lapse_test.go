@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/lapse"
 )
 
 // frameAt advances the time-lapse without waiting.
@@ -16,7 +17,7 @@ func (d *driver) frameAt(progress float64) *driver {
 	if !d.m.inTimeLapse() {
 		d.t.Fatalf("no time-lapse is running:\n%s", d.screen())
 	}
-	d.update(d.m.lapse.clock.TickAt(progress))
+	d.update(lapse.Tick{Of: d.m.lapse.clock, Progress: progress})
 	uitest.CheckSize(d.t, d.m.View(), d.m.w, d.m.h)
 	return d
 }
@@ -43,7 +44,7 @@ func TestCountdownRunsUnderSpace(t *testing.T) {
 		previous = border()
 	}
 	d.expect("t=7.011s").expectAbsent("waking")
-	if d.update(d.m.lapse.clock.TickAt(1)) != nil {
+	if d.update(lapse.Tick{Of: d.m.lapse.clock, Progress: 1}) != nil {
 		t.Error("the last frame schedules another")
 	}
 	d.expect("t=10.000s", "waking", "playing")
