@@ -41,7 +41,7 @@ func (out *LockVerdict) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Lo
 		}
 	}
 	if election != nil && election.ensembleCause == tokenFell && p.Exercise.Combined.Election {
-		broken := electionOutcome(election)
+		broken := ensembleVerdict(election)
 		broken.Property = scenarios.Fencing
 		return out.refutedBy(p, broken), nil
 	}
@@ -53,8 +53,8 @@ func (out *LockVerdict) tryEnsemble(ctx context.Context, p *scenarios.Plan) (*Lo
 	return out, nil
 }
 
-// electionOutcome returns the outcome for a run that [findElectionFailure] has found.
-func electionOutcome(f *Counterexample) *LockVerdict {
+// ensembleVerdict returns the verdict for a counterexample on three servers.
+func ensembleVerdict(f *Counterexample) *LockVerdict {
 	out := &LockVerdict{Result: &Result{}, Plan: f.Run.Plan}
 	*out.findingSlot(f.Kind) = f
 	out.randomOnly = true // the assumptions of the search do not apply

@@ -40,8 +40,8 @@ func (out *LockVerdict) canTryLag() bool {
 
 // lagFailure returns the outcome for a run of [interruptEachWrite] that breaks the lock.
 func lagFailure(f *Counterexample) *LockVerdict {
-	out := &LockVerdict{Plan: f.Run.Plan, Budget: Budget{LostConnection: 1}, Result: &Result{Mistake: f}}
-	out.randomOnly = true // the assumptions of the search do not apply
+	out := ensembleVerdict(f)
+	out.Budget[LostConnection] = 1
 	out.failedUse = lagUse(f)
 	out.Notes = []string{envMsg.T("found."+laggingServerUse, "violation", f)}
 	return out

@@ -109,16 +109,13 @@ func (c *Case) Within(bounds Workload) (Case, bool) {
 func (w Workload) limitTimeout(d time.Duration) time.Duration { return min(d, cmp.Or(w.Timeout, d)) }
 
 // limitTimeouts shortens the timeouts of a job that exceed the workload's.
-func (w Workload) limitTimeouts(job []scenarios.JobTask) (limited []scenarios.JobTask) {
-	for _, t := range job {
-		t.Do = w.limitTimeouts(t.Do)
-		t.Else = w.limitTimeouts(t.Else)
+func (w Workload) limitTimeouts(job []scenarios.JobTask) []scenarios.JobTask {
+	return editTasks(job, func(t *scenarios.JobTask) bool {
 		if t.Does == "acquire" {
 			t.For = w.limitTimeout(t.For)
 		}
-		limited = append(limited, t)
-	}
-	return limited
+		return true
+	})
 }
 
 func (c *Case) addWrites() {

@@ -84,15 +84,8 @@ func exceedsBounds(trial, p *scenarios.Plan, w Workload, open Open) bool {
 	return !open.Retries && slices.ContainsFunc(trial.Processes, retries)
 }
 
-func withoutAccount(job []scenarios.JobTask) (rest []scenarios.JobTask) {
-	for _, t := range job {
-		if t.Does != "read" && t.Does != "write" {
-			t.Do = withoutAccount(t.Do)
-			t.Else = withoutAccount(t.Else)
-			rest = append(rest, t)
-		}
-	}
-	return rest
+func withoutAccount(job []scenarios.JobTask) []scenarios.JobTask {
+	return editTasks(job, func(t *scenarios.JobTask) bool { return t.Does != "read" && t.Does != "write" })
 }
 
 // TryCourse completes a case whose search has given out, with the course's trials of that case. The arguments are those of

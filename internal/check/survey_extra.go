@@ -341,7 +341,7 @@ func (s *extraSurvey) elect(ctx context.Context) (ExtraCase, error) {
 		}
 		f, err := findElectionFailure(ctx, p)
 		if f != nil {
-			c.Outcome = electionOutcome(f)
+			c.Outcome = ensembleVerdict(f)
 			c.Description = surveyText.T("found.election", "violation", f)
 		}
 		if f != nil || err != nil {

@@ -38,19 +38,28 @@ func (w Workload) Apply(p *scenarios.Plan) *scenarios.Plan {
 }
 
 // applyTimes sets the timeouts and hold times of a job.
-func (w Workload) applyTimes(job []scenarios.JobTask) (out []scenarios.JobTask) {
-	for _, t := range job {
-		t.Do = w.applyTimes(t.Do)
-		t.Else = w.applyTimes(t.Else)
+func (w Workload) applyTimes(job []scenarios.JobTask) []scenarios.JobTask {
+	return editTasks(job, func(t *scenarios.JobTask) bool {
 		if t.Does == "acquire" && w.Timeout > 0 {
 			t.For = w.Timeout
 		}
 		if t.Does == "hold" && w.Hold > 0 {
 			t.For = w.Hold
 		}
-		out = append(out, t)
+		return true
+	})
+}
+
+// editTasks returns a copy of a job in which edit has changed or dropped each task, including nested ones.
+func editTasks(job []scenarios.JobTask, edit func(*scenarios.JobTask) (keep bool)) (edited []scenarios.JobTask) {
+	for _, t := range job {
+		if edit(&t) {
+			t.Do = editTasks(t.Do, edit)
+			t.Else = editTasks(t.Else, edit)
+			edited = append(edited, t)
+		}
 	}
-	return out
+	return edited
 }
 
 // withWrites returns a copy of p in which each hold updates the account, unless its client holds the lock as a reader.
