@@ -41,20 +41,18 @@ func (c *comparer) holdOf(name string) time.Duration {
 	return hold
 }
 
-// maxRealHolds limits the total time for which the clients of a real run of a default size hold a bundled lock.
+// maxRealHolds limits the total time for which the clients of a real run of a default size hold a lock.
 const maxRealHolds = time.Minute
 
 // withoutLongRuns returns the default sizes that a user would wait for on real servers, and a note on any others. It keeps the
-// first size, and does not count recipe files, for which earlier releases ran every size.
+// first size.
 func (c *comparer) withoutLongRuns(names []string, sizes []int) (kept []int, note string) {
 	if !c.flags.target.Real() {
 		return sizes, ""
 	}
 	var hold time.Duration
 	for _, name := range names {
-		if !scenarios.IsPath(name) {
-			hold = max(hold, c.holdOf(name))
-		}
+		hold = max(hold, c.holdOf(name))
 	}
 	var skipped []string
 	for i, n := range sizes {

@@ -31,6 +31,7 @@ func TestLongRealRunsAreSkipped(t *testing.T) {
 		want     []int
 	}{
 		{"real", "polling", []int{2, 3, 4, 10}},
+		{"real", "../../lock/recipes/polling.star", []int{2, 3, 4, 10}},
 		{"real", "queue", tableSizes},
 		{"sim", "polling", tableSizes},
 	} {
