@@ -1,5 +1,4 @@
-// Package check model-checks a lock recipe. Import it to verify a lock from a Go program or test, as "lockstep check"
-// does on the command line.
+// Package check model-checks a lock recipe, for "lockstep check" and for the course.
 //
 // A verdict rests on two engines. Both check the properties in properties.go, against the facts about the past in history.go:
 //
@@ -87,7 +86,7 @@
 //
 // # The course
 //
-// The course builds on the same search:
+// The course builds on the same search. These parts are in this package because they use its internal state:
 //
 //   - The grader, [Exercise], runs one check for each property of an exercise. Its limits count states instead of time,
 //     so every machine gives the same grade. Package lockstep/internal/course/exercise describes its further runs.

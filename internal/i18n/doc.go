@@ -71,13 +71,13 @@
 //
 // Checks:
 //
-//   - A check's verdict: check (check.txt, environment.txt, survey.txt)
-//   - An answer's grade: check (grade.txt)
+//   - A check's verdict: internal/check (check.txt, environment.txt, survey.txt)
+//   - An answer's grade: internal/check (grade.txt)
 //   - The cause of a failure, and its fix: internal/analysis/cause (cause.txt)
 //   - The board's log and values: internal/course/board (board.txt, values.txt)
 //   - Why a right answer survives a fault: internal/course/survival (replay.txt)
 //   - The limits of a bundled lock: internal/course/locklimits (limits.txt)
-//   - Errors, warnings and notes about a recipe: lock (recipe.txt)
+//   - Errors, warnings and notes about a recipe: internal/recipe (recipe.txt)
 //   - A finding about a program: internal/program (program.txt)
 //
 // The course:
@@ -85,7 +85,7 @@
 //   - Introductions and definitions: internal/course (course.txt, glossary.txt)
 //   - A task's steps, hints and advice: the task's file (internal/course/catalog/tasks)
 //   - The shell, and its part in a task: scenarios (shell.txt, task.txt)
-//   - Challenges: check (challenge.txt)
+//   - Challenges: internal/check (challenge.txt)
 //   - The editor's help: internal/course/exercise (exercise.txt)
 //   - The finale's table: internal/analysis/partjudge (parts.txt)
 //   - The verdicts of "lockstep claims": internal/course/claims (claims.txt)
@@ -104,7 +104,7 @@
 //   - The terminal's player: tui/internal/player, internal/presentation/quiz (player.txt, counterpart.txt, quiz.txt)
 //   - Its other screens: tui and the packages below it (tui.txt, boardview.txt, browser.txt, confirmation.txt, finale.txt,
 //     game.txt, prompt.txt)
-//   - Web pages: page (page.txt, boardpage.txt, confirmpage.txt, shellpage.txt)
+//   - Web pages: internal/page (page.txt, boardpage.txt, confirmpage.txt, shellpage.txt)
 //   - The prompts of "lockstep run --step": cmd/lockstep/internal/linemode (step.txt)
 //   - Lists, stored data and the errors of libraries: this package (common.txt, display.txt, diagnostic.txt)
 //

@@ -1,5 +1,4 @@
 // Package tracefile reads and writes .trace files. It reads every earlier version of the format.
-// Import it to save a trace, or to load one for analysis.
 //
 // A file has four parts:
 //
