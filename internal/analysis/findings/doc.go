@@ -28,10 +28,10 @@
 // # Endings
 //
 // A run that was played out also gets one answer, its [Ending] (ending.go, recovery.go). Any run has a [RunState], which is the
-// state in which it stopped (run_state.go).
+// state in which it stopped (run_state.go). That and the views build on the [FinalState] of each client (final_state.go).
 //
 // # Adding a rule
 //
-// Add its [Kind], and its function to [Of]. Word it in the message area "findings", give it an outcome in package
+// Add its [Kind], and its function to [Of]. Word it in the message area "findings", give it a stored name in package
 // internal/analysis/realverdict, and list it in docs/scenarios.md. The tests require a scenario that leads with each kind.
 package findings

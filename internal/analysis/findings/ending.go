@@ -121,6 +121,7 @@ func (j *judge) ending(r *Report) *Ending {
 		}
 	}
 	hadWaiters := func(s Stall) bool { return len(s.Waiters) > 0 }
+	waiters := r.FinalStates(j.Trace).In(trace.Acquiring)
 	switch stall := j.lastStall(hadWaiters); {
 	case !j.IsFinal:
 		e.Kind = Unknown
@@ -128,8 +129,8 @@ func (j *judge) ending(r *Report) *Ending {
 		j.endOverheld(r, e)
 	case r.Has(LostUpdate) || r.Has(Exclusion):
 		j.endUnsafe(r, e)
-	case r.Has(Progress) || len(r.Acquiring()) > 0:
-		j.endWaiting(r, e)
+	case r.Has(Progress) || len(waiters) > 0:
+		j.endWaiting(r, waiters, e)
 	case stall != nil:
 		j.endStalled(stall, e)
 	default:
@@ -187,11 +188,11 @@ func (j *judge) endUnsafe(r *Report, e *Ending) {
 }
 
 // endWaiting ends a run in which a client still waits.
-func (j *judge) endWaiting(r *Report, e *Ending) {
+func (j *judge) endWaiting(r *Report, waiters []trace.Node, e *Ending) {
 	e.Kind = Unknown
 	wait, ok := r.First(Progress)
 	if !ok { // they wait for a holder that no order can reach
-		wait = Finding{Kind: Progress, Status: Undecided, Event: j.last, Clients: j.names(r.Acquiring()...), During: trace.Acquiring}
+		wait = Finding{Kind: Progress, Status: Undecided, Event: j.last, Clients: j.names(waiters...), During: trace.Acquiring}
 	}
 	wait = j.withTokenlessObstacle(wait)
 	e.Finding = wait

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/analysis/status"
-	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 )
 
@@ -32,7 +30,6 @@ type Circumstances struct {
 	IsExercise        bool // the lock is the user's answer to one
 	HasUserFaults     bool // the user has injected a fault, or made another move that can do harm
 	AllAcquiresFailed bool
-	HasWaiters        bool
 	KeptAllWrites     bool // the account accepted writes, and its balance is right
 }
 
@@ -47,36 +44,33 @@ type RunState struct {
 	// WasSafe is set if the lock was used, and no finding makes it wrong or misleading to say that it was safe.
 	WasSafe bool
 	Holders []string // those that still hold a lock rightly, and request no other
-	Failed  []string // the clients that have stopped with an error
+	Waiting []string // the clients that are still inside acquire
+	Failed  []string // the clients that have stopped with an error, or have given up
 }
 
-// RunState sums up the run in t, on which r reports. The trace must keep its events.
+// RunState sums up the run in t, on which r reports.
 func (r *Report) RunState(t *trace.Trace, c Circumstances) RunState {
-	var o RunState
-	end := t.Cursor()
-	end.Seek(t.Len())
-	for n, client := range status.All(end, view.At(end)) {
-		switch name := t.Name(trace.Node(n)); {
-		case client.Kind == status.Failed:
-			o.Failed = append(o.Failed, name)
-		case client.ThinksItHolds() && !client.IsStale() && !client.Requests:
-			o.Holders = append(o.Holders, name)
-		}
+	clients := r.FinalStates(t)
+	isFreeHolder := func(s FinalState) bool { return s.IsRightfulHolder() && !s.Requests }
+	state := RunState{
+		Holders: t.Names(clients.Where(isFreeHolder)),
+		Waiting: t.Names(clients.In(trace.Acquiring)),
+		Failed:  t.Names(clients.In(trace.Failed)),
 	}
 	isUsed := len(t.Summary().Acquired) > 0
-	o.Kind = r.runStateKind(o, c, isUsed)
+	state.Kind = r.runStateKind(state, c, isUsed)
 	isDisturbed := c.HasUserFaults || fact.HasFault(t)
-	o.WasSafe = isUsed && !r.doubtsSafety(isDisturbed)
-	switch o.Kind {
+	state.WasSafe = isUsed && !r.doubtsSafety(isDisturbed)
+	switch state.Kind {
 	case AcquiresFailed, Violated, Overlapped, LeftWaiting:
-		o.IsFailure = true
+		state.IsFailure = true
 	case Lockless, JobsFailed:
-		o.IsFailure = len(o.Failed) > 0 && c.IsExercise && !c.HasUserFaults
+		state.IsFailure = len(state.Failed) > 0 && c.IsExercise && !c.HasUserFaults
 	}
-	return o
+	return state
 }
 
-func (r *Report) runStateKind(o RunState, c Circumstances, isUsed bool) RunStateKind {
+func (r *Report) runStateKind(state RunState, c Circumstances, isUsed bool) RunStateKind {
 	switch violations := r.Violations(); {
 	case !c.UsesLock && !r.Has(Invariant):
 		return Lockless
@@ -86,11 +80,11 @@ func (r *Report) runStateKind(o RunState, c Circumstances, isUsed bool) RunState
 		return Violated
 	case r.Has(Exclusion) && !c.acceptsOverlap():
 		return Overlapped
-	case c.HasWaiters && len(o.Holders) > 0:
+	case len(state.Waiting) > 0 && len(state.Holders) > 0:
 		return StillHeld
-	case c.HasWaiters:
+	case len(state.Waiting) > 0:
 		return LeftWaiting
-	case len(o.Failed) > 0:
+	case len(state.Failed) > 0:
 		return JobsFailed
 	case !isUsed:
 		return Unused

@@ -12,9 +12,8 @@ import (
 
 // staleHolders returns a sentence about the clients that end the run unaware that they have lost a lock, or "".
 func (r Run) staleHolders() string {
-	r.cursor.Seek(r.cursor.Trace().Len())
 	var stale []trace.Node
-	for n, c := range status.All(r.cursor, view.At(r.cursor)) {
+	for n, c := range status.AtEnd(r.cursor.Trace()) {
 		if c.Kind == status.Stale {
 			stale = append(stale, trace.Node(n))
 		}

@@ -158,10 +158,6 @@ func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, see
 		return Cell{}, run.Stopped
 	}
 	result, report := run.Result, run.Findings()
-	waiting := []string{} // not null in JSON
-	for _, n := range report.Acquiring() {
-		waiting = append(waiting, run.Trace.Name(n))
-	}
 	endsAcquire := func(f findings.Finding) bool { return f.During == trace.Acquiring }
 	return Cell{
 		Lock:             lock,
@@ -173,7 +169,7 @@ func runCell(ctx context.Context, s *scenarios.Scenario, lock, fault string, see
 		Refused:          result.Writes.Refused,
 		Lost:             findings.LateReleases(run.Trace),
 		UnheldMS:         run.Trace.Summary().Unheld.Milliseconds(),
-		Waiting:          waiting,
+		Waiting:          result.Waiting,
 		Acquired:         len(result.Acquired),
 		Requests:         result.Requests["total"],
 		hasFailedAcquire: slices.ContainsFunc(report.All(findings.Error), endsAcquire),

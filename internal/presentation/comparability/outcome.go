@@ -32,8 +32,8 @@ type RunOutcome struct {
 	Queued   int // the events show that it waits for a holder
 	Waiting  int // it waits for a lock, and the run does not show why
 	Watching int // it waits for something other than a lock, which may be its whole job
-	Holding  int
-	Busy     int // any other client whose job has not finished
+	Holding  int // it thinks that it holds a lock, rightly or not
+	Busy     int // any other client whose job has not finished, even one that has given up
 }
 
 // Unfinished returns the number of clients that have started, and have neither finished nor crashed.

@@ -12,7 +12,6 @@ import (
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/analysis/story"
-	"lockstep/internal/analysis/view"
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/caveat"
@@ -157,17 +156,10 @@ func (e *End) counts() pane.Part {
 		"requests", story.Thousands(e.Result.Requests["total"]), "messages", story.Thousands(e.Result.Messages))}
 }
 
-// finalStatus returns the status of each client at the end of the run, indexed by node.
-func (e *End) finalStatus() []status.Client {
-	c := e.Trace.Cursor()
-	c.Seek(e.Trace.Len())
-	return status.All(c, view.At(c))
-}
-
 // jobOutcome describes a run in which no job uses a lock, such as a barrier, by how each client's job ended.
 func (e *End) jobOutcome() string {
 	groups := map[string][]string{}
-	clients := e.finalStatus()
+	clients := e.Findings().FinalStates(e.Trace)
 	for n, node := range e.Trace.Nodes {
 		if node.Role != trace.Process {
 			continue
@@ -182,7 +174,7 @@ func (e *End) jobOutcome() string {
 			key = "outcome.errored"
 		case c.Condition == status.Paused:
 			key = "outcome.jobs.paused"
-		case c.Blocked && e.Trace.Head().Procs[n].WaitOn != "":
+		case c.IsWatching:
 			key = "outcome.jobs.waiting"
 		case c.Kind == status.Idle:
 			key = "outcome.jobs.idle"

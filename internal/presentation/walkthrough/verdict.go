@@ -30,14 +30,13 @@ func (e *End) runState() findings.RunState {
 		IsExercise:        e.isExercise(),
 		HasUserFaults:     e.hasInjectedFaults(),
 		AllAcquiresFailed: r.AcquireError != "",
-		HasWaiters:        len(r.Waiting) > 0,
 		KeptAllWrites:     r.Writes.Accepted > 0 && r.Account.Lost == 0,
 	})
 }
 
-func (e *End) describe(o findings.RunState) string {
+func (e *End) describe(state findings.RunState) string {
 	overlaps := recap.Overlaps(e.Trace, e.Findings())
-	switch o.Kind {
+	switch state.Kind {
 	case findings.Lockless:
 		return e.jobOutcome()
 	case findings.AcquiresFailed:
@@ -51,11 +50,11 @@ func (e *End) describe(o findings.RunState) string {
 	case findings.Overlapped:
 		return overlaps
 	case findings.StillHeld:
-		return e.format("outcome.queued", "holders", i18n.List(o.Holders), "who", i18n.List(e.Result.Waiting))
+		return e.format("outcome.queued", "holders", i18n.List(state.Holders), "who", i18n.List(state.Waiting))
 	case findings.LeftWaiting:
-		return e.format("outcome.waits", "who", i18n.List(e.Result.Waiting))
+		return e.format("outcome.waits", "who", i18n.List(state.Waiting))
 	case findings.JobsFailed:
-		return e.format("outcome.errored", "who", i18n.List(o.Failed))
+		return e.format("outcome.errored", "who", i18n.List(state.Failed))
 	case findings.Unused:
 		return e.format("outcome.unused")
 	case findings.HarmlessOverlap:

@@ -3,6 +3,7 @@ package preview
 import (
 	"slices"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/recap"
 	"lockstep/internal/analysis/status"
 	"lockstep/internal/analysis/view"
@@ -53,20 +54,20 @@ func (o *Forecast) idleText() []string {
 			sentences = append(sentences, msg.N(key, len(nodes), "who", o.names(nodes)))
 		}
 	}
-	isStale := func(n trace.Node) bool { return slices.Contains(o.Stale, n) }
-	holders := slices.DeleteFunc(o.Trace.Head().Holders(), isStale)
+	holders := o.final.Where(findings.FinalState.IsRightfulHolder)
 	add("idle.holds", holders)
-	add("idle.stale", o.Stale)
-	if o.UsesLock && len(holders)+len(o.Stale) == 0 {
+	add("idle.stale", o.stale())
+	if o.UsesLock && len(holders)+len(o.stale()) == 0 {
 		sentences = append(sentences, msg.T("idle.unheld"))
 	}
 	add("idle.paused", o.inCondition(status.Paused, holders))
 	add("idle.partitioned", o.inCondition(status.CutOff, holders))
-	add("idle.releasing", o.Releasing)
-	add("idle.waits", slices.Concat(o.Waiting, o.Blocked))
+	add("idle.releasing", o.final.In(trace.Releasing))
+	waiting := o.final.In(trace.Acquiring)
+	add("idle.waits", slices.Concat(waiting, o.blocked()))
 	add("idle.finished", o.Finished)
-	add("idle.running", o.Running)
-	if len(o.Waiting) > 0 {
+	add("idle.running", o.running())
+	if len(waiting) > 0 {
 		sentences = append(sentences, recap.Blocker(o.Trace))
 	}
 	return sentences

@@ -8,8 +8,6 @@ import (
 
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/analysis/findings"
-	"lockstep/internal/analysis/status"
-	"lockstep/internal/analysis/view"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -67,16 +65,11 @@ type Forecast struct {
 	Trace *trace.Trace
 	Facts []Fact // in event order
 
-	Waiting   []trace.Node // clients that are still acquiring a lock when the run ends
-	Releasing []trace.Node // clients whose release has not returned when the run ends
-	Stale     []trace.Node // clients that wrongly think they hold a lock when the run ends
-	Failed    []trace.Node // clients that fail after the fault
+	Failed []trace.Node // clients that fail after the fault
 
 	// In a run without locks, such as a barrier, the forecast is which jobs finish and which remain blocked.
 	UsesLock bool
 	Finished []trace.Node // clients that finish after the fault
-	Blocked  []trace.Node // clients that are waiting for a notification when the run ends
-	Running  []trace.Node // the other clients that are still running their job when the run ends
 
 	// Unchanged is set if the run without the fault has the same facts and the same acquisitions at the same times, and
 	// ends in the same way.
@@ -86,7 +79,7 @@ type Forecast struct {
 	IsDriven bool
 
 	acquisitions []acquisition
-	final        []status.Client // by node, when the run ends
+	final        findings.FinalStates
 }
 
 // maxLaterFaults limits the number of LaterFault facts in a forecast.
@@ -116,12 +109,24 @@ func Of(t *trace.Trace, at int, original *trace.Trace, usesLock bool) *Forecast 
 }
 
 func (o *Forecast) equal(other *Forecast) bool {
-	ending := func(o *Forecast) [][]trace.Node {
-		return [][]trace.Node{o.Waiting, o.Releasing, o.Stale, o.Failed, slices.Sorted(slices.Values(o.Finished)), o.Blocked, o.Running}
+	groups := func(o *Forecast) [][]trace.Node {
+		return [][]trace.Node{o.final.In(trace.Acquiring), o.final.In(trace.Releasing), o.blocked(),
+			o.running(), o.stale(), o.Failed, slices.Sorted(slices.Values(o.Finished))}
 	}
 	return slices.Equal(o.acquisitions, other.acquisitions) && slices.EqualFunc(o.Facts, other.Facts, sameFact) &&
-		slices.EqualFunc(ending(o), ending(other), slices.Equal)
+		slices.EqualFunc(groups(o), groups(other), slices.Equal)
 }
+
+func (o *Forecast) blocked() []trace.Node {
+	return o.final.Where(func(c findings.FinalState) bool { return c.IsWatching && !c.Requests })
+}
+
+// running includes the clients that wait only for a timer, because they need no other client to continue.
+func (o *Forecast) running() []trace.Node {
+	return o.final.Where(func(c findings.FinalState) bool { return c.Phase == trace.Running && !c.IsWatching })
+}
+
+func (o *Forecast) stale() []trace.Node { return o.final.Where(findings.FinalState.IsStale) }
 
 func sameFact(a, b Fact) bool { return a.Kind == b.Kind && a.Node == b.Node && a.After == b.After }
 
@@ -151,23 +156,7 @@ func (s scan) run(t *trace.Trace, from int) *scan {
 		}
 	}
 	// Only the end is judged. A preview blames nobody, so it needs no promises.
-	s.Waiting = findings.Of(findings.Run{Trace: t, From: t.Len()}).Acquiring()
-	s.final = status.All(c, view.At(c))
-	for i, client := range s.final {
-		n, p := trace.Node(i), c.State().Procs[i]
-		switch {
-		case client.Kind == status.Crashed, slices.Contains(s.Waiting, n):
-		case p.Phase == trace.Releasing:
-			s.Releasing = append(s.Releasing, n)
-		case client.Blocked && p.WaitOn != "":
-			s.Blocked = append(s.Blocked, n)
-		case p.Phase == trace.Running:
-			s.Running = append(s.Running, n)
-		}
-		if client.IsStale() {
-			s.Stale = append(s.Stale, n)
-		}
-	}
+	s.final = findings.Of(findings.Run{Trace: t, From: t.Len()}).FinalStates(t)
 	return &s
 }
 

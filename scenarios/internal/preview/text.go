@@ -34,7 +34,7 @@ func (o *Forecast) Text() string {
 		sentences = append(sentences, o.OverlapCause)
 		return i18n.JoinSentences(append(sentences, o.idleText()...)...)
 	}
-	switch sentences = append(sentences, o.ending()...); {
+	switch sentences = append(sentences, o.endText()...); {
 	case len(sentences) > 0 && o.Unchanged:
 		return i18n.JoinSentences(append(sentences, msg.T("anyway"))...)
 	case len(sentences) > 0:
@@ -55,8 +55,8 @@ func (f Fact) when() string {
 	return formatDelay(f.After)
 }
 
-// ending describes the clients at the end of the run, where that adds to the facts.
-func (o *Forecast) ending() (sentences []string) {
+// endText describes the clients at the end of the run, where that adds to the facts.
+func (o *Forecast) endText() (sentences []string) {
 	add := func(key string, nodes []trace.Node) {
 		if len(nodes) > 0 {
 			sentences = append(sentences, msg.N(key, len(nodes), "who", o.names(nodes)))
@@ -66,17 +66,17 @@ func (o *Forecast) ending() (sentences []string) {
 		add("end.failed", failed)
 	}
 	if o.count(Overlaps) == 0 {
-		add("end.stale", o.Stale)
+		add("end.stale", o.stale())
 	}
-	add("end.waiting", o.Waiting)
-	if len(o.Waiting) > 0 {
+	if waiting := o.final.In(trace.Acquiring); len(waiting) > 0 {
+		add("end.waiting", waiting)
 		sentences = append(sentences, recap.Blocker(o.Trace))
 	}
-	add("end.releasing", o.Releasing)
+	add("end.releasing", o.final.In(trace.Releasing))
 	if !o.UsesLock {
 		add("end.finished", o.Finished)
-		add("end.blocked", o.Blocked)
-		add("end.running", o.Running)
+		add("end.blocked", o.blocked())
+		add("end.running", o.running())
 	}
 	return sentences
 }

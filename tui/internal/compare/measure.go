@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"slices"
 	"strconv"
 
 	tea "charm.land/bubbletea/v2"
@@ -11,6 +12,7 @@ import (
 	"lockstep/internal/analysis/findings"
 	"lockstep/internal/presentation/chart"
 	"lockstep/scenarios"
+	"lockstep/trace"
 )
 
 // Simulated returns an Entrant that simulates scenario s, which must have a parameter named "n" for the number of
@@ -46,8 +48,8 @@ func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenari
 		return nil, err
 	}
 	run := &scenarios.Recording{Plan: plan, Result: result, Trace: world.Trace()}
-	_, fails := run.Findings().First(findings.Error)
-	if needsEvents := fails || len(run.Findings().Waits) > 0; !needsEvents || run.Trace.Kept() || run.Trace.Len() > maxEvents {
+	needsEvents := run.Findings().Has(findings.Error) || len(run.Findings().Waits) > 0
+	if !needsEvents || run.Trace.Kept() || run.Trace.Len() > maxEvents {
 		return run, nil
 	}
 	return scenarios.Record(ctx, plan, seed, nil, nil)
@@ -56,15 +58,15 @@ func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenari
 // requestsOf returns the number of requests of a run with n clients, or the reason why that would mislead.
 func requestsOf(run *scenarios.Recording, n int) (int, error) {
 	report, result := run.Findings(), run.Result
-	if f, waits := report.First(findings.Progress); waits && f.Status == findings.Violation {
-		return 0, chart.ErrStuck
-	}
-	_, overlaps := report.First(findings.Exclusion)
-	isBroken := overlaps || len(report.Violations()) > 0 || result.AcquireError != ""
+	clients := report.FinalStates(run.Trace)
+	isBroken := report.Has(findings.Exclusion) || len(report.Violations()) > 0 || result.AcquireError != ""
+	waitsForever := func(c findings.FinalState) bool { return c.Outlook == findings.Endless } // and not only until a fault ends
 	switch {
+	case slices.ContainsFunc(clients, waitsForever):
+		return 0, chart.ErrStuck
 	case isBroken: // it must not look cheap
 		return 0, errors.New("the run does not complete correctly")
-	case len(result.Waiting) > 0, len(result.Acquired) < n:
+	case len(clients.In(trace.Acquiring)) > 0, len(result.Acquired) < n:
 		return 0, chart.ErrIncomparable
 	}
 	return result.Requests["total"], nil

@@ -11,13 +11,6 @@ import (
 	"lockstep/trace"
 )
 
-// An ending holds the evidence on how the clients end a run. A trace without events gives only their phases.
-type ending struct {
-	trace    *trace.Trace
-	outlooks map[trace.Node]findings.Outlook // of the clients that wait
-	gaveUp   map[trace.Node]bool             // whether the client entered its latest phase by giving up
-}
-
 // countedKinds are the kinds of finding for which a [RunOutcome] has a count.
 var countedKinds = []findings.Kind{findings.LostUpdate, findings.Exclusion, findings.Error, findings.Progress}
 
@@ -42,18 +35,11 @@ func OutcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) RunOutcom
 			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, recap.Finding(t, f)}
 		}
 	}
-	e := ending{trace: t, outlooks: map[trace.Node]findings.Outlook{}}
-	for _, w := range report.Waits {
-		e.outlooks[w.Client] = w.Outlook
-	}
 	if t.Kept() {
-		e.readEvents(&o)
+		o.countGivingUp(t)
 	}
-	for n, proc := range t.Head().Procs {
-		isRunning := proc.Phase != trace.NotStarted && proc.Health != trace.Crashed
-		if t.Nodes[n].Role == trace.Process && isRunning {
-			e.countClient(&o, trace.Node(n))
-		}
+	for _, client := range report.FinalStates(t) {
+		o.countClient(client)
 	}
 	return o
 }
@@ -62,19 +48,17 @@ func OutcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) RunOutcom
 // why an attempt to acquire the lock has ended.
 func (o RunOutcome) NeedsEvents() bool { return o.Waiting+o.Watching+o.FailedAcquires+o.Errors > 0 }
 
-// readEvents tells the attempts that were given up from those that failed.
-func (e *ending) readEvents(o *RunOutcome) {
-	e.gaveUp = map[trace.Node]bool{}
+// countGivingUp tells the attempts that were given up from those that failed.
+func (o *RunOutcome) countGivingUp(t *trace.Trace) {
 	wasAcquiring := map[trace.Node]bool{}
-	cursor := e.trace.Cursor()
+	cursor := t.Cursor()
 	for event, ok := cursor.Next(); ok; event, ok = cursor.Next() {
 		if event.Kind != trace.Phase {
 			continue
 		}
 		n := event.Node
 		phase := cursor.State().Procs[n].Phase
-		e.gaveUp[n] = fact.EndsInGivingUp(event)
-		if e.gaveUp[n] {
+		if fact.EndsInGivingUp(event) {
 			o.GaveUp++
 			isCountedAsFailed := wasAcquiring[n] && phase != trace.Holding // see [trace.Summary.FailedAcquires]
 			if isCountedAsFailed {
@@ -85,32 +69,24 @@ func (e *ending) readEvents(o *RunOutcome) {
 	}
 }
 
-func (e *ending) countClient(o *RunOutcome, n trace.Node) {
-	p := e.trace.Head().Procs[n]
+func (o *RunOutcome) countClient(c findings.FinalState) {
 	switch {
-	case p.Phase == trace.Done:
+	case c.Phase == trace.NotStarted:
+	case c.Phase == trace.Done:
 		o.Finished++
-	case p.Phase == trace.Failed && !e.mayHaveGivenUp(n):
+	case c.Phase == trace.Failed && !c.GaveUp:
 		o.Errors++
-	case e.outlooks[n] == findings.Endless, e.outlooks[n] == findings.Impaired:
+	case c.Outlook == findings.Endless, c.Outlook == findings.Impaired: // its work is undone, whether or not the lock is to blame
 		o.Stuck++
-	case e.outlooks[n] == findings.Queued:
+	case c.Outlook == findings.Queued:
 		o.Queued++
-	case p.Phase == trace.Acquiring:
+	case c.Phase == trace.Acquiring:
 		o.Waiting++
-	case p.IsHolder():
+	case c.ThinksItHolds():
 		o.Holding++
-	case p.Waits():
+	case c.Blocked:
 		o.Watching++
 	default:
 		o.Busy++
 	}
-}
-
-// mayHaveGivenUp reports whether a job may have ended with a timeout. The trace records that as a failure too.
-func (e *ending) mayHaveGivenUp(n trace.Node) bool {
-	if e.trace.Kept() {
-		return e.gaveUp[n]
-	}
-	return e.trace.Summary().FailedAcquires > 0
 }
