@@ -12,6 +12,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/check"
 	"lockstep/internal/course"
@@ -39,7 +40,7 @@ type fakeServers struct {
 
 func agreeing() *fakeServers {
 	return &fakeServers{verdict: &realverdict.Comparison{Server: "ZooKeeper 3.0.0", Replies: 7, Expiries: 1,
-		Observations: []realverdict.Observation{{Kind: realverdict.Overlap, Clients: []string{"c1", "c3"}}}}}
+		Observations: []realverdict.Observation{{Kind: realverdict.KindOf(findings.Exclusion), Clients: []string{"c1", "c3"}}}}}
 }
 
 func differing() *fakeServers {

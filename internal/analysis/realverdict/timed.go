@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/i18n"
 )
 
@@ -81,7 +82,7 @@ func (s *EndState) Values(a Aspect) []string {
 	return nil
 }
 
-// OfTimed returns the verdict on a timed run, without its outcomes.
+// OfTimed returns the verdict on a timed run, without its observations.
 func OfTimed(server string, t *Timed) *Comparison {
 	c := &Comparison{Server: server, Timed: t}
 	if len(t.Differences) > 0 {
@@ -116,7 +117,7 @@ func (c *Comparison) timedHeadline() []string {
 		return []string{messages.T("timed.warning", "server", c.Server, "fault", c.Timed.BetweenMessages), messages.T("timed.warning.reason")}
 	case !c.Agrees():
 		return []string{messages.T("timed.differs", "server", c.Server)}
-	case len(c.Observations) > 0 && slices.Contains([]ObservationKind{Overlap, LostUpdate}, c.Observations[0].Kind):
+	case len(c.Observations) > 0 && slices.Contains([]findings.Kind{findings.Exclusion, findings.LostUpdate}, c.Observations[0].Kind.finding()):
 		return []string{messages.T("timed.same.unsafe", "server", c.Server, "outcome", c.Observations[0].clause())}
 	}
 	return []string{messages.T("timed.same", "server", c.Server)}

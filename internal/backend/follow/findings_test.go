@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/check"
 	"lockstep/scenarios"
@@ -37,7 +38,7 @@ func counterexampleOf(t *testing.T, file string, budget check.Budget) *scenarios
 func (s server) testDeleteInFlight(t *testing.T) {
 	confirmed := s.agree(t, counterexampleOf(t, "testdata/delete-in-flight.star", check.Budget{check.Crash: 1}))
 	expectText(t, confirmed, "the account rejected the fencing token of the holder")
-	if hasOutcome(confirmed, realverdict.Leftover) || confirmed.Findings().Leftover != nil {
+	if hasOutcome(confirmed, realverdict.KindOf(findings.Leak)) || confirmed.Findings().Leftover != nil {
 		t.Errorf("%s\n%+v", text(confirmed), confirmed.Findings().Leftover)
 	}
 }

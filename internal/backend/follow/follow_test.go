@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/backend/replayable"
 	"lockstep/internal/check"
@@ -171,7 +172,7 @@ func (s server) testLessons(t *testing.T) {
 		confirmed := s.confirm(t, rec)
 		got, want := confirmed.Result, rec.Result
 		isSame := got.OK() && got.MaxHolders == want.MaxHolders && slices.Equal(got.Acquired, want.Acquired) && confirmed.Trace.Len() == rec.Trace.Len()
-		if !isSame || got.Verdict.Expiries != want.Session.Expired || hasOutcome(confirmed, realverdict.Overlap) != (len(want.Violations) > 0) || hasOutcome(confirmed, realverdict.Overtook) {
+		if !isSame || got.Verdict.Expiries != want.Session.Expired || hasOutcome(confirmed, realverdict.KindOf(findings.Exclusion)) != (len(want.Violations) > 0) || hasOutcome(confirmed, realverdict.KindOf(findings.FIFO)) {
 			t.Errorf("%s: %s\n%+v", name, text(confirmed), got)
 		}
 	}
@@ -294,7 +295,7 @@ func (s server) testOutcomes(t *testing.T) {
 	const cutsIn = "processes: 3\nscript: [start: c1, until: c1 holds, start: c2, until: c2 waits, release: c1, wait: 50ms, start: c3, until: c3 holds, " +
 		"release: c3, until: c2 holds, wait: 1s, stop: End.]"
 	expectText(t, s.agree(t, simulate(t, "in_order = True\n"+fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)), "and c3 acquired the lock ahead of c2, which had asked first.")
-	if unfair := s.agree(t, simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)); hasOutcome(unfair, realverdict.Overtook) || hasOutcome(unfair, realverdict.Leftover) {
+	if unfair := s.agree(t, simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), cutsIn)); hasOutcome(unfair, realverdict.KindOf(findings.FIFO)) || hasOutcome(unfair, realverdict.KindOf(findings.Leak)) {
 		t.Error(text(unfair))
 	}
 
@@ -304,7 +305,7 @@ func (s server) testOutcomes(t *testing.T) {
 	timeouts := simulate(t, fmt.Sprintf(polls, "EPHEMERAL"), "processes: 3\njob: [acquire: {within: 1s}, hold, release]\n"+fmt.Sprintf(crashes, "2s"))
 	confirmed := s.agree(t, timeouts)
 	expectText(t, confirmed, "c2 and c3 failed (gave up waiting)")
-	if hasOutcome(confirmed, realverdict.Leftover) { // its session is about to expire
+	if hasOutcome(confirmed, realverdict.KindOf(findings.Leak)) { // its session is about to expire
 		t.Error(text(confirmed))
 	}
 }
@@ -345,7 +346,7 @@ func (s server) testResources(t *testing.T) {
 		"acquire: a, acquire: b, release: a": true,
 	} {
 		rec := simulate(t, recipe, "processes: {c1: ["+first+", wait], c2: [acquire: b+d, wait]}\nscript: [start: c1, wait: 1s, start: c2, wait: 1s]")
-		if confirmed := s.agree(t, rec); hasOutcome(confirmed, realverdict.Overlap) != overlaps {
+		if confirmed := s.agree(t, rec); hasOutcome(confirmed, realverdict.KindOf(findings.Exclusion)) != overlaps {
 			t.Errorf("after %s: %s", first, text(confirmed))
 		}
 	}
@@ -469,7 +470,7 @@ func (s server) testLostClose(t *testing.T) {
 func expectNoClaim(t *testing.T, rec *scenarios.Recording) {
 	t.Helper()
 	r := rec.Result
-	if r.OK() || r.Saw != "" || len(r.Expectations) > 0 || hasOutcome(rec, realverdict.Stuck) || hasOutcome(rec, realverdict.Overlap) != (len(r.Violations) > 0) {
+	if r.OK() || r.Saw != "" || len(r.Expectations) > 0 || hasOutcome(rec, realverdict.Stuck) || hasOutcome(rec, realverdict.KindOf(findings.Exclusion)) != (len(r.Violations) > 0) {
 		t.Errorf("%s\n%+v", text(rec), r)
 	}
 	c := rec.Trace.Cursor()

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/analysis/findings"
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/check"
 	"lockstep/internal/i18n"
@@ -21,22 +22,22 @@ func (s *subject) isNamedBy(v *realverdict.Comparison) bool {
 	case check.NoViolation:
 		return true
 	case check.TooManyHolders, check.NeedsFencing:
-		return hasOutcome(v, realverdict.Overlap)
+		return hasOutcome(v, realverdict.KindOf(findings.Exclusion))
 	case check.LostUpdate:
-		return hasOutcome(v, realverdict.LostUpdate)
+		return hasOutcome(v, realverdict.KindOf(findings.LostUpdate))
 	case check.Overtaken:
-		return hasOutcome(v, realverdict.Overtook)
+		return hasOutcome(v, realverdict.KindOf(findings.FIFO))
 	case check.InvariantViolated:
-		return hasOutcome(v, realverdict.Invariant, realverdict.UnrelatedZnode, realverdict.MissingZnode)
+		return hasOutcome(v, realverdict.KindOf(findings.Invariant), realverdict.KindOf(findings.UnrelatedZnode), realverdict.KindOf(findings.MissingZnode))
 	case check.TooManyRequests:
-		return hasOutcome(v, realverdict.TooManyRequests, realverdict.Herd, realverdict.Polling)
+		return hasOutcome(v, realverdict.KindOf(findings.Requests), realverdict.KindOf(findings.Herd), realverdict.KindOf(findings.Polling))
 	case check.UnexpectedError, check.RuntimeError:
-		return hasOutcome(v, realverdict.Failed, realverdict.HolderRejected)
+		return hasOutcome(v, realverdict.Failed, realverdict.KindOf(findings.TokenOrder))
 	case check.Stuck:
 		if s.endsInDeadlock() {
 			return hasOutcome(v, realverdict.Stuck)
 		}
-		return hasOutcome(v, realverdict.Stuck, realverdict.Waiting, realverdict.Unshared, realverdict.LockedOut, realverdict.TimerWakeup)
+		return hasOutcome(v, realverdict.Stuck, realverdict.Waiting, realverdict.KindOf(findings.Sharing), realverdict.KindOf(findings.LockedOut), realverdict.KindOf(findings.Wakeup))
 	}
 	return false
 }

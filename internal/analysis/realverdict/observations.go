@@ -10,26 +10,8 @@ import (
 	"lockstep/trace"
 )
 
-// maxFailures limits the outcomes of the kind [Failed].
+// maxFailures limits the observations of the kind [Failed].
 const maxFailures = 3
-
-// outcomeKinds gives the outcome that states a finding of each kind, if it is not about an error or a wait.
-var outcomeKinds = map[findings.Kind]ObservationKind{
-	findings.LostUpdate:     LostUpdate,
-	findings.Exclusion:      Overlap,
-	findings.TokenOrder:     HolderRejected,
-	findings.Sharing:        Unshared,
-	findings.LockedOut:      LockedOut,
-	findings.Wakeup:         TimerWakeup,
-	findings.Requests:       TooManyRequests,
-	findings.Herd:           Herd,
-	findings.Polling:        Polling,
-	findings.FIFO:           Overtook,
-	findings.Invariant:      Invariant,
-	findings.UnrelatedZnode: UnrelatedZnode,
-	findings.MissingZnode:   MissingZnode,
-	findings.Leak:           Leftover,
-}
 
 // ObservationsOf returns what a real trace shows, given its judgment: the findings in their order, and without one that is worse
 // than an error also how the clients fared. The state at the end of the trace must have been confirmed on the server.
@@ -45,8 +27,8 @@ func ObservationsOf(t *trace.Trace, report *findings.Report, usesLock bool) (all
 		case f.Kind == findings.Progress && f.Status == findings.Violation:
 			all = append(all, Observation{Kind: Waiting, Clients: f.Clients})
 		case f.Kind == findings.Leak && f.Status == findings.Undecided: // the znode may yet be deleted
-		case outcomeKinds[f.Kind] != "" && !hasKind(all, outcomeKinds[f.Kind]):
-			all = append(all, outcomeOf(f))
+		case KindOf(f.Kind) != "" && !hasKind(all, KindOf(f.Kind)):
+			all = append(all, observationOf(f))
 		}
 	}
 	if report.IsIdle && len(report.Waits) > 0 && !hasKind(all, Stuck) { // no client waits for a lock
@@ -60,9 +42,12 @@ func ObservationsOf(t *trace.Trace, report *findings.Report, usesLock bool) (all
 		return append(all, Observation{Kind: Lockless})
 	}
 	all = append(all, Observation{Kind: Acquired, Clients: t.Names(t.Summary().Acquired)})
-	all = append(all, stillWaiting(t, report)...)
+	mayGetLock := func(c findings.FinalState) bool { return c.Phase == trace.Acquiring && c.Outlook != findings.Endless }
+	if waiters := report.FinalStates(t).Where(mayGetLock); waiters != nil {
+		all = append(all, Observation{Kind: Waiting, Clients: t.Names(waiters)})
+	}
 	if l := report.Leftover; l != nil {
-		all = append(all, Observation{Kind: Leftover, Clients: []string{t.Name(l.Client)}, Text: l.Path})
+		all = append(all, Observation{Kind: KindOf(findings.Leak), Clients: []string{t.Name(l.Client)}, Text: l.Path})
 	}
 	return all
 }
@@ -71,8 +56,8 @@ func hasKind(all []Observation, kind ObservationKind) bool {
 	return slices.ContainsFunc(all, func(o Observation) bool { return o.Kind == kind })
 }
 
-func outcomeOf(f findings.Finding) Observation {
-	o := Observation{Kind: outcomeKinds[f.Kind], Clients: f.Clients, Text: cmp.Or(f.Path, f.Resource, f.Text)}
+func observationOf(f findings.Finding) Observation {
+	o := Observation{Kind: KindOf(f.Kind), Clients: f.Clients, Text: cmp.Or(f.Path, f.Resource, f.Text)}
 	switch f.Kind {
 	case findings.LostUpdate, findings.Invariant:
 		o.Clients = nil
@@ -86,7 +71,7 @@ func isFailure(f findings.Finding) bool {
 	return f.Kind == findings.Error || f.Kind == findings.RuntimeError
 }
 
-// failures returns the errors of a run, with one outcome for each text.
+// failures returns the errors of a run, with one observation for each text.
 func failures(report *findings.Report) (all []Observation) {
 	for _, f := range report.Findings {
 		if !isFailure(f) {
@@ -102,21 +87,7 @@ func failures(report *findings.Report) (all []Observation) {
 	return all[:min(len(all), maxFailures)]
 }
 
-// stillWaiting returns an outcome for the clients that may or may not get the lock later, or none if there are none.
-func stillWaiting(t *trace.Trace, report *findings.Report) []Observation {
-	o := Observation{Kind: Waiting}
-	for _, w := range report.Waits {
-		if w.Phase == trace.Acquiring && w.Outlook != findings.Endless {
-			o.Clients = append(o.Clients, t.Name(w.Client))
-		}
-	}
-	if o.Clients == nil {
-		return nil
-	}
-	return []Observation{o}
-}
-
-// stuck returns the outcome for clients that nothing will wake, with their watches.
+// stuck returns the observation for clients that nothing will wake, with their watches.
 func stuck(t *trace.Trace, report *findings.Report) Observation {
 	o := Observation{Kind: Stuck, Idle: t.Names(report.Reserve)}
 	for _, w := range report.Waits {
@@ -129,7 +100,7 @@ func stuck(t *trace.Trace, report *findings.Report) Observation {
 	return o
 }
 
-// waitsOnlyForItself reports whether the only client of a Stuck outcome watches nothing but znodes of its own.
+// waitsOnlyForItself reports whether the only client of a Stuck observation watches nothing but znodes of its own.
 func (o *Observation) waitsOnlyForItself() bool {
 	isOfAnother := func(w Watch) bool { return w.Owner != w.Client }
 	return len(o.Clients) == 1 && len(o.Watches) > 0 && !slices.ContainsFunc(o.Watches, isOfAnother)
