@@ -58,7 +58,7 @@ func transcriptWithNames(t *testing.T, lesson string, names []string) string {
 	r := mustRecord(t, p)
 	var b strings.Builder
 	narrator := story.Narrator{}
-	story.WriteTranscript(&b, r.Trace, narrator)
+	b.WriteString(transcriptOf(r.Trace, narrator))
 	c := r.Trace.Cursor()
 	for i, from := range r.Beats {
 		to := r.Trace.Len()

@@ -38,12 +38,9 @@ func TestTranscriptNamesProposedExpiry(t *testing.T) {
 	r := recordNarrationCase(t, "old-leader")
 	narrator := story.Of(r.Trace)
 	narrator.Detailed = true
-	var b strings.Builder
-	if err := story.WriteTranscript(&b, r.Trace, narrator); err != nil {
-		t.Fatal(err)
-	}
+	text := transcriptOf(r.Trace, narrator)
 	for _, want := range []string{"proposes 0x10000000b: open a session", "proposes 0x10000000d: expire a session"} {
-		if !strings.Contains(b.String(), want) {
+		if !strings.Contains(text, want) {
 			t.Errorf("the transcript lacks %q", want)
 		}
 	}

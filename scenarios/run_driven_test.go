@@ -109,7 +109,7 @@ func TestGivingUpIsNoErrorOrTimeout(t *testing.T) {
 	r := driveQueue(t, "wait 2s", "give up c3")
 	var text strings.Builder
 	text.WriteString(explanations(r))
-	story.WriteTranscript(&text, r.Trace, story.Narrator{})
+	text.WriteString(transcriptOf(r.Trace, story.Narrator{}))
 	for _, want := range []string{"c3 is giving up, so it deletes its lock-2.", "c3 gives up waiting for the lock.", "  gives up waiting\n"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("%q is missing from:\n%s", want, &text)

@@ -209,10 +209,8 @@ func TestLeaseExpiryNarration(t *testing.T) {
 			t.Fatal(err)
 		}
 		world, _ := mustSimulate(t, p, 1)
-		var b strings.Builder
-		story.WriteTranscript(&b, world.Trace(), story.Of(world.Trace()))
-		if !strings.Contains(b.String(), want) {
-			t.Errorf("missing %q in\n%s", want, &b)
+		if text := transcriptOf(world.Trace(), story.Of(world.Trace())); !strings.Contains(text, want) {
+			t.Errorf("missing %q in\n%s", want, text)
 		}
 	}
 }

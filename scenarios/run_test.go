@@ -50,7 +50,7 @@ func TestGoldenTranscripts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			world, r := mustSimulate(t, plans[name], 1)
 			var b bytes.Buffer
-			story.WriteTranscript(&b, world.Trace(), story.Narrator{})
+			b.WriteString(transcriptOf(world.Trace(), story.Narrator{}))
 			for _, e := range r.Expectations {
 				if !e.OK {
 					t.Errorf("line %d: %s: got %v", e.Line, e.Text, e.Got)
@@ -198,4 +198,16 @@ expect:
 	if r.OK() || !slices.Equal(r.Expectations, want) {
 		t.Errorf("got OK %v and %+v, want a failure and %+v", r.OK(), r.Expectations, want)
 	}
+}
+
+// transcriptOf returns a line for each event that the narrator does not omit.
+func transcriptOf(t *trace.Trace, narrator story.Narrator) string {
+	var b strings.Builder
+	c, width := t.Cursor(), story.NodeColumnWidth(t)
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		if line, isShown := narrator.Line(c, e); isShown {
+			b.WriteString(line.Format(width) + "\n")
+		}
+	}
+	return b.String()
 }

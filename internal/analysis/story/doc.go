@@ -1,6 +1,6 @@
 // Package story describes a trace in prose.
 //
-// [Of] returns a [Narrator] for a trace. [Narrator.Line] and [WriteTranscript] produce the transcript, with at most one line per event.
+// [Of] returns a [Narrator] for a trace. [Narrator.Line] produces the transcript, with at most one line per event.
 // [Narrator.Step] explains a range of events: what happened, what caused it and what follows from it.
 //
 // Explanations are made in three stages. Package fact finds a step's facts and selects among them by kind. This package

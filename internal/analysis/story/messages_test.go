@@ -1,8 +1,8 @@
 package story
 
 import (
-	"bytes"
 	"maps"
+	"strings"
 	"testing"
 
 	"lockstep/internal/i18n"
@@ -29,12 +29,20 @@ func TestTranscriptUsesNarratorsMessages(t *testing.T) {
 		"expired":          "beendet die Sitzung von {who}: nichts gehört seit {since}, das sind {silence}",
 		"duration.seconds": "{n} Sekunden",
 	})
-	var b bytes.Buffer
-	if err := WriteTranscript(&b, tr, Narrator{Messages: german}); err != nil {
-		t.Fatal(err)
-	}
 	want := "    8.000  zk       beendet die Sitzung von c1: nichts gehört seit 1.001, das sind 6.999 Sekunden\n"
-	if got := b.String(); got != want {
+	if got := transcriptOf(tr, Narrator{Messages: german}); got != want {
 		t.Errorf("got  %swant %s", got, want)
 	}
+}
+
+// transcriptOf returns a line for each event that the narrator does not omit.
+func transcriptOf(t *trace.Trace, narrator Narrator) string {
+	var b strings.Builder
+	c, width := t.Cursor(), NodeColumnWidth(t)
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		if line, isShown := narrator.Line(c, e); isShown {
+			b.WriteString(line.Format(width) + "\n")
+		}
+	}
+	return b.String()
 }

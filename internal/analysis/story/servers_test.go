@@ -164,11 +164,7 @@ func TestPeerMessageTranscript(t *testing.T) {
 	tr.deliver(zk2, zk3, -1, trace.Msg{Class: trace.Peer, Op: trace.Ack, Zxid: 2 << 32})
 	tr.deliver(zk2, zk3, -1, trace.Msg{Class: trace.Peer, Op: trace.AskSession, About: c1})
 	tr.deliver(zk3, zk2, -1, trace.Msg{Class: trace.PeerPing})
-	var b strings.Builder
-	if err := WriteTranscript(&b, tr.Trace, Narrator{Detailed: true}); err != nil {
-		t.Fatal(err)
-	}
-	_, got, _ := strings.Cut(b.String(), "0.001  zk1 ← c1   create lock- ephemeral sequential\n")
+	_, got, _ := strings.Cut(transcriptOf(tr.Trace, Narrator{Detailed: true}), "0.001  zk1 ← c1   create lock- ephemeral sequential\n")
 	want := `    0.001  zk1 → zk3  forwards: create lock-
     0.002  zk3 ← zk1  forwarded: create lock-
     0.002  zk3 → zk1  proposes 0x100000002: create lock-0

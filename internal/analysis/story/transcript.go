@@ -2,30 +2,12 @@ package story
 
 import (
 	"cmp"
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
-
-// WriteTranscript writes the transcript of a trace to w, with one line for each event that the narrator does not omit.
-func WriteTranscript(w io.Writer, t *trace.Trace, narrator Narrator) error {
-	width := NodeColumnWidth(t)
-	c := t.Cursor()
-	for e, ok := c.Next(); ok; e, ok = c.Next() {
-		l, shown := narrator.Line(c, e)
-		if !shown {
-			continue
-		}
-		if _, err := fmt.Fprintln(w, l.Format(width)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
 
 // Requests formats the number of requests in total and by kind, as in "48 requests: 19 getChildren, 10 create, 10
 // delete, 9 exists". Both maps are keyed by operation name, and requests["total"] holds the total.

@@ -41,7 +41,6 @@ type Moment struct {
 	stepTopics topics // cached result of topics, valid if topicsAt is {From, Told, N}
 	topicsAt   [3]int
 	previous   *Moment
-	Explained  int // number of cache misses in Reasons, each of which is expensive
 }
 
 // beforeStep returns the moment just before the current step.
@@ -115,7 +114,6 @@ func (m *Moment) Reasons() story.Reasons {
 		if note, event := playback.OverholdNote(m.Rec, m.From, m.N()); note != "" {
 			m.reasons = m.reasons.With(note, event)
 		}
-		m.Explained++
 	}
 	return m.reasons
 }

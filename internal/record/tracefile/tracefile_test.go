@@ -239,8 +239,7 @@ func TestLegacyTranscripts(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		var got bytes.Buffer
-		story.WriteTranscript(&got, tr, story.Narrator{})
+		got := bytes.NewBufferString(transcriptOf(tr, story.Narrator{}))
 		golden := strings.TrimSuffix(name, ".trace") + ".txt"
 		if *update {
 			if err := os.WriteFile(golden, got.Bytes(), 0o666); err != nil {
@@ -547,9 +546,7 @@ func checkFile(t *testing.T, file []byte) {
 		t.Fatal(err)
 	}
 	narrator := story.Narrator{Detailed: true}
-	if err := story.WriteTranscript(io.Discard, got, narrator); err != nil {
-		t.Fatal(err)
-	}
+	transcriptOf(got, narrator) // must not panic
 	for more := true; more; {
 		begin := c.N()
 		if _, more = c.Next(); more {
@@ -567,4 +564,16 @@ func checkFile(t *testing.T, file []byte) {
 	if at, differ := trace.Difference(got, reread); differ {
 		t.Fatalf("event %d differs", at)
 	}
+}
+
+// transcriptOf returns a line for each event that the narrator does not omit.
+func transcriptOf(t *trace.Trace, narrator story.Narrator) string {
+	var b strings.Builder
+	c, width := t.Cursor(), story.NodeColumnWidth(t)
+	for e, ok := c.Next(); ok; e, ok = c.Next() {
+		if line, isShown := narrator.Line(c, e); isShown {
+			b.WriteString(line.Format(width) + "\n")
+		}
+	}
+	return b.String()
 }

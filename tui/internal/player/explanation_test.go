@@ -41,12 +41,12 @@ func TestExplanationIsComputedOnce(t *testing.T) {
 	d := openLesson(t, "herd", Options{NoQuiz: true})
 	d.m.View() // the first view scans all steps to size the layout
 	for !d.m.currentBranch().atEnd() {
-		before := d.m.moment().Explained
 		d.update(uitest.Key("right"))
+		first := d.m.moment().Reasons()
 		d.m.View()
 		d.m.View()
-		if got := d.m.moment().Explained - before; got != 1 && !d.m.currentBranch().atEnd() {
-			t.Fatalf("at step %d the explanation was computed %d times", d.m.currentBranch().stepIndex()+1, got)
+		if last := d.m.moment().Reasons(); !d.m.currentBranch().atEnd() && &last[0] != &first[0] {
+			t.Fatalf("at step %d the explanation was computed again", d.m.currentBranch().stepIndex()+1)
 		}
 	}
 }
