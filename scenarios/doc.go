@@ -18,6 +18,8 @@
 //   - [RunInBackground] uses real servers, and provides snapshots of the run in progress.
 //   - [Record] simulates the run and keeps its events, in a [Recording].
 //
+// All four use the loop in run.go. A [FinishedRun] judges the result, and a Recording is one.
+//
 // # Recordings
 //
 // [Recording.Branch] applies a [Move], such as a fault, and [Recording.OptionsAt] lists the possible moves.

@@ -6,11 +6,6 @@ import "slices"
 // queued, which looks like a deadlock. After a [CompleteMove], the runner therefore lets every client finish
 // its job once the script has ended.
 
-// Edited reports whether the user has replaced the scenario's lock code.
-func (r *FinishedRun) Edited() bool {
-	return !r.Plan.forChecker && (r.Plan.Scenario.editedLock != "" || slices.ContainsFunc(r.Moves, Move.isEditMarker))
-}
-
 // awaitsOrder reports whether a client is blocked until the script tells it to continue.
 func (s *Simulation) awaitsOrder(client string) bool {
 	n, err := s.node(client)

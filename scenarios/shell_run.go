@@ -28,9 +28,6 @@ func shellPlan(clients int) *Plan {
 	return p
 }
 
-// IsShell reports whether the run consists of typed commands; see [Shell].
-func (r *FinishedRun) IsShell() bool { return r.Plan.Scenario.isShell }
-
 // A shellRun applies moves to a backend whose clients run zkCli.
 type shellRun struct {
 	plan    *Plan

@@ -29,7 +29,7 @@ func OutcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) RunOutcom
 			o.FailedExpectations++
 		}
 	}
-	report := (&scenarios.Recording{Plan: p, Result: r, Trace: t}).Findings()
+	report := (&scenarios.FinishedRun{Plan: p, Result: r, Trace: t}).Findings()
 	for _, f := range report.Violations() {
 		if o.other.count == 0 && !slices.Contains(countedKinds, f.Kind) {
 			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, recap.Finding(t, f)}

@@ -36,7 +36,7 @@ func Simulated(name string, s *scenarios.Scenario, values map[string]string, see
 }
 
 // judgedRun simulates a plan. It keeps the events only if a client waits or fails, because only they show why.
-func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.Recording, error) {
+func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenarios.FinishedRun, error) {
 	const maxEvents = 2_000_000 // bounds the memory
 	world, err := scenarios.Simulate(plan.Setup(seed, false))
 	if err != nil {
@@ -47,16 +47,20 @@ func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenari
 	if err != nil {
 		return nil, err
 	}
-	run := &scenarios.Recording{Plan: plan, Result: result, Trace: world.Trace()}
+	run := &scenarios.FinishedRun{Plan: plan, Result: result, Trace: world.Trace()}
 	needsEvents := run.Findings().Has(findings.Error) || len(run.Findings().Waits) > 0
 	if !needsEvents || run.Trace.Kept() || run.Trace.Len() > maxEvents {
 		return run, nil
 	}
-	return scenarios.Record(ctx, plan, seed, nil, nil)
+	rec, err := scenarios.Record(ctx, plan, seed, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	return &rec.FinishedRun, nil
 }
 
 // requestsOf returns the number of requests of a run with n clients, or the reason why that would mislead.
-func requestsOf(run *scenarios.Recording, n int) (int, error) {
+func requestsOf(run *scenarios.FinishedRun, n int) (int, error) {
 	report, result := run.Findings(), run.Result
 	clients := report.FinalStates(run.Trace)
 	isBroken := report.Has(findings.Exclusion) || len(report.Violations()) > 0 || result.AcquireError != ""
