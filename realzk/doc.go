@@ -4,8 +4,7 @@
 //
 //   - [New] connects to an ensemble and returns a [World], which is a backend for scenarios.Run. The example plays one plan
 //     on the fake server and on a World.
-//   - [Process.Target] returns the environment for a client's program, which holds its session as a [zk.Client]. Package
-//     fakezk implements the same interface.
+//   - [Process.ZK] returns the session of a client's program, as a [zk.Client]. Package fakezk implements the same interface.
 //   - [World.Close] ends the sessions and removes the run's znodes.
 //
 // Package realzk/ensemble starts local servers. The other names are intended for Lockstep's own use.

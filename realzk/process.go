@@ -16,6 +16,12 @@ type Process struct {
 
 type env = live.Env
 
+// startProgram runs the client's program in a goroutine, unless it has been started. The library's first attempt to connect
+// calls it.
+func (c *client) startProgram() {
+	c.process.Run(func() { c.world.cfg.Program(&Process{c.process.Env(), c}) })
+}
+
 // ZK returns the process's session. The session is still being opened when the program starts, so the first request
 // waits for it.
 func (p *Process) ZK() zk.Client { return p.client }

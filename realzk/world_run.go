@@ -11,7 +11,7 @@ import (
 // The embedded driver has these methods too. They are declared here because documentation omits the methods of an
 // unexported field from another package.
 
-// Start starts the program of the named client.
+// Start connects the named client. Its program starts with the first attempt to connect.
 func (w *World) Start(process string) error { return w.driver.Start(process) }
 
 // RunFor lets the clients run for a duration of real time. If a program panics, all clients stop, and RunFor returns the

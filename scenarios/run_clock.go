@@ -62,9 +62,11 @@ func (c *simClock) advance(_ context.Context, w *waitSpec) (waitState, error) {
 	} else if c.isInactive(w) || c.runner.pollsForever(w) {
 		return waitAbandoned, nil
 	}
-	if moved := c.log.step(world); !moved {
+	events, before := world.Trace().Len(), world.Now()
+	if !world.Step() {
 		return waitAbandoned, nil
 	}
+	c.log.noteStep(world, events, before)
 	return stillWaiting, nil
 }
 

@@ -50,11 +50,11 @@ func (r *scriptRunner) startingClient(s *ScriptStep) (client string, ok bool) {
 	return "", false
 }
 
-// performNotingEarly calls perform with s, and records s if it comes too early. If such a step is impossible, the error
+// performNotingEarly performs s, and records it if it comes too early. If such a step is impossible, the error
 // names the remedy.
-func (r *scriptRunner) performNotingEarly(s *ScriptStep, perform func(*ScriptStep) (bool, error)) (bool, error) {
+func (r *scriptRunner) performNotingEarly(s *ScriptStep) (bool, error) {
 	client, isEarly := r.startingClient(s)
-	more, err := perform(s)
+	more, err := r.perform(s)
 	if !isEarly {
 		return more, err
 	}

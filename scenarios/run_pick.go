@@ -80,6 +80,14 @@ func checkRealSupport(s *ScriptStep) error {
 	return nil
 }
 
+// take performs a "take" step.
+func (r *scriptRunner) take(s *ScriptStep) error {
+	if r.simulation == nil {
+		return checkRealSupport(s)
+	}
+	return r.do(s, func() error { return r.simulation.Take(s.Pick) })
+}
+
 // CanTake returns an error if the step p cannot be taken next.
 func (s *Simulation) CanTake(p Pick) error {
 	_, err := s.resolvePick(p)

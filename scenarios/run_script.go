@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"lockstep/internal/analysis/partjudge"
 	"lockstep/internal/record/label"
 	"lockstep/scenarios/internal/steps"
 )
@@ -180,11 +179,7 @@ func (r *scriptRunner) execute(in instruction) (*waitSpec, error) {
 		if r.awaitsPoller(s) {
 			return &waitSpec{step: s, until: func() bool { _, held := r.holder(); return held }}, nil
 		}
-		perform := r.perform
-		if r.isInPart() && s.Kind == Inject && partjudge.AimsAtZnode(s.Fault) {
-			perform = r.dropReplyToOwnCreate
-		}
-		ok, err := r.performNotingEarly(s, perform)
+		ok, err := r.performNotingEarly(s)
 		if err != nil {
 			return nil, r.plan.positionError(s, err)
 		}

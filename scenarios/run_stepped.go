@@ -5,7 +5,6 @@ import (
 
 	"lockstep/sim"
 	"lockstep/trace"
-	"lockstep/trace/fault"
 )
 
 // A steppedRun is a simulated execution that its caller can inspect between steps, and change with moves. Recordings,
@@ -67,11 +66,11 @@ func (sr *steppedRun) Trace() *trace.Trace { return sr.simulation.Trace() }
 // when the run is over.
 func (sr *steppedRun) Choices() ([]sim.Choice, error) {
 	for {
-		moved, err := sr.stepScript()
+		advanced, err := sr.stepScript()
 		if err != nil {
 			return nil, err
 		}
-		if !moved {
+		if !advanced {
 			break
 		}
 	}
@@ -79,11 +78,6 @@ func (sr *steppedRun) Choices() ([]sim.Choice, error) {
 		return nil, nil
 	}
 	return sr.simulation.world.Choices(), nil
-}
-
-// Inject injects a fault or a recovery immediately.
-func (sr *steppedRun) Inject(f fault.Fault) error {
-	return sr.simClock.recordAction(&ScriptStep{Kind: Inject, Fault: f}, func() error { return sr.runner.applyFault(f) })
 }
 
 // Result returns the results so far, including the expectations that have been evaluated.

@@ -41,7 +41,7 @@ func takeSteps(t testing.TB, sr *steppedRun, limit int) int {
 		if n == limit {
 			return n
 		}
-		more, err := sr.step(t.Context())
+		more, err := sr.turn(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

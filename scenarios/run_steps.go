@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/analysis/partjudge"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -21,12 +22,13 @@ func (r *scriptRunner) perform(s *ScriptStep) (bool, error) {
 	case GiveUp:
 		return r.giveUpAll(s)
 	case Inject:
+		if r.isInPart() && partjudge.AimsAtZnode(s.Fault) {
+			return r.dropReplyToOwnCreate(s)
+		}
 		return r.inject(s)
 	case Take:
-		if r.simulation == nil {
-			return false, checkRealSupport(s)
-		}
-		return true, r.do(s, func() error { return r.simulation.Take(s.Pick) })
+		err := r.take(s)
+		return err == nil, err
 	case Fire, Skip, ExpireFormer, Finish, OrderChildren:
 		return r.performManual(s)
 	case Check:
@@ -168,16 +170,16 @@ func (r *scriptRunner) inject(s *ScriptStep) (bool, error) {
 	if s.Fault.Node == TheLeader {
 		r.lastLeader = f.Node
 	}
-	return true, r.do(&ScriptStep{Kind: Inject, Fault: f}, func() error { return r.applyFault(f) })
+	return true, r.applyFault(f)
 }
 
 // applyFault injects a fault of the script or the user, whose target is a name.
 func (r *scriptRunner) applyFault(f fault.Fault) error {
-	if err := r.backend.Inject(f); err != nil {
-		return err
+	err := r.do(&ScriptStep{Kind: Inject, Fault: f}, func() error { return r.backend.Inject(f) })
+	if err == nil {
+		r.finishing.noteFault(f)
 	}
-	r.finishing.noteFault(f)
-	return nil
+	return err
 }
 
 // resolveFault returns f with the selector [TheHolder] or [TheLeader] replaced by the name of a node.

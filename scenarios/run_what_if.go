@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// A whatIf applies the user's moves, such as faults, to a simulated run. [execution.run] calls it between steps. The run of a
+// A whatIf applies the user's moves, such as faults, to a simulated run. [execution.run] calls it between turns. The run of a
 // lesson as written has a whatIf without moves.
 type whatIf struct {
 	run     *steppedRun
@@ -18,8 +18,8 @@ type whatIf struct {
 // errSeenEnough ends a run whose observer has no use for the rest.
 var errSeenEnough = errors.New("the replay was stopped")
 
-// betweenSteps shows the run to the observer, and applies the moves that are due. The observer sees the effect of each.
-func (w *whatIf) betweenSteps() error {
+// betweenTurns shows the run to the observer, and applies the moves that are due. The observer sees the effect of each.
+func (w *whatIf) betweenTurns() error {
 	for w.observe() {
 		if len(w.pending) == 0 || w.run.Trace().Len() < w.pending[0].At {
 			return nil
@@ -70,14 +70,14 @@ func (sr *steppedRun) apply(m Move) error {
 	}
 	switch m.Kind {
 	case FaultMove:
-		return sr.Inject(m.Fault)
+		return sr.runner.applyFault(m.Fault)
 	case LastingFaultMove, SettlingFaultMove:
 		return sr.injectLasting(m.Fault)
 	case PickMove:
 		if _, err := sr.Choices(); err != nil { // let the script run first
 			return err
 		}
-		return sr.simClock.recordAction(&ScriptStep{Kind: Take, Pick: m.Pick}, func() error { return sr.simulation.Take(m.Pick) })
+		return sr.runner.take(&ScriptStep{Kind: Take, Pick: m.Pick})
 	}
 	return nil // the other kinds only change the mode
 }

@@ -174,14 +174,14 @@ func (p *Proc) SetState(change func(*trace.Proc)) {
 // Answer unblocks a task that made a call. The task resumes after the library has finished the current step.
 func (p *Proc) Answer(task int, a Answer) { p.ready = append(p.ready, taskAnswer{task, a}) }
 
-// run resumes tasks until all are blocked or finished, or the simulation fails. A resumed task returns here, from next, with
-// the request of its next [Runtime.Call].
+// run resumes tasks until all are blocked or finished, or the simulation fails. A resumed task returns here with the
+// request of its next [Runtime.Call].
 func (p *Proc) run() {
 	for len(p.ready) > 0 && p.world.err == nil {
 		next := p.ready[0]
 		p.ready = p.ready[:copy(p.ready, p.ready[1:])]
 		for next.answer != nil {
-			req, blocked := p.runtime.switchTo(next).next()
+			req, blocked := p.runtime.makeCurrent(next).resume()
 			p.runtime.current = &p.runtime.noTask
 			if p.runtime.panicErr != nil {
 				p.halt(p.runtime.panicErr)

@@ -31,7 +31,7 @@ type Runtime struct {
 
 // A coroutine runs one task. It yields each request and is resumed with the answer.
 type coroutine struct {
-	next      func() (taskRequest, bool)
+	resume    func() (taskRequest, bool)
 	yield     func(taskRequest) bool
 	answer    Answer
 	isRetry   bool        // the task is retrying; see Runtime.Again
@@ -53,7 +53,7 @@ func newRuntime(p *Proc) *Runtime {
 
 // addTask sets up co to run code as a new task.
 func (r *Runtime) addTask(co *coroutine, code func()) {
-	co.next, co.stop = iter.Pull(func(yield func(taskRequest) bool) {
+	co.resume, co.stop = iter.Pull(func(yield func(taskRequest) bool) {
 		co.yield = yield
 		if !r.proc.skipsPanicChecks {
 			co.yield = r.withPanicCheck(co, yield)
@@ -64,11 +64,11 @@ func (r *Runtime) addTask(co *coroutine, code func()) {
 	r.tasks = append(r.tasks, co)
 }
 
-// switchTo makes a task current and stores its answer. The caller resumes the task by calling next on the result.
+// makeCurrent makes a task current and stores its answer. The caller then resumes the task.
 //
-// switchTo and Call are kept small enough to be inlined. After a stack switch the CPU cannot predict returns, so each
+// makeCurrent and Call are kept small enough to be inlined. After a stack switch the CPU cannot predict returns, so each
 // call frame between the world and a task would cost several nanoseconds.
-func (r *Runtime) switchTo(t taskAnswer) *coroutine {
+func (r *Runtime) makeCurrent(t taskAnswer) *coroutine {
 	co := r.tasks[t.task]
 	r.current, co.answer = co, t.answer
 	return co

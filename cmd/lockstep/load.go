@@ -22,11 +22,12 @@ func loadScenario(cmd *cobra.Command, name string) (*scenarios.Scenario, error) 
 		if name == "-" {
 			return scenarios.Read("stdin", cmd.InOrStdin())
 		}
-		if !scenarios.IsPath(name) { // claims can also name the matrix and scenarios of their own
-			return (&claims.Run{Lesson: name}).Scenario()
+		if s, err := claims.OwnScenario(name); s != nil || err != nil {
+			return s, err
 		}
-		if info, err := os.Stat(name); err != nil || info.Mode()&fs.ModeNamedPipe == 0 {
-			return scenarios.Find(name)
+		info, err := os.Stat(name)
+		if isPipe := err == nil && info.Mode()&fs.ModeNamedPipe != 0; !isPipe || !scenarios.IsPath(name) {
+			return scenarios.Find(name) // a lesson or a regular file
 		}
 		pipe, err := os.Open(name) // for example, a shell's process substitution
 		if err != nil {

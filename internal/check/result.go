@@ -85,7 +85,6 @@ type Result struct {
 	Mistake  *Counterexample // a violation that is a bug in the lock
 	Fencing  *Counterexample // a violation that can be made harmless only by fencing tokens
 	Rescue   *Counterexample // a run in which no client holds the lock and only a timer wakes a waiter; set only by [Exercise]
-	Unshared *Counterexample // a run in which a reader waits for another reader, which is not a violation
 	Doubts   []error         // reasons why finding no violation does not prove the lock correct
 	Notes    []string        // ways in which a right answer is fragile or wasteful, or how a lagging server breaks the lock
 	Stages   []Status        // Pass, Fail or Inconclusive for each stage that [Exercise] reached

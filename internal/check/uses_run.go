@@ -189,9 +189,6 @@ func unsharedFinding(f *Counterexample) *Counterexample {
 
 func (out *LockVerdict) addTrial(t useTrial, found *LockVerdict) {
 	out.trials = append(out.trials, t)
-	if t.name == sharingUse {
-		out.Unshared = t.finding
-	}
 	if t.severity == fails {
 		out.missedWakeup = worseWakeup(out.missedWakeup, found.missedWakeup)
 	}

@@ -33,8 +33,6 @@ const (
 // it is disconnected are missed. The client subscribes again with its next command.
 type Subscription interface {
 	Source
-	// Message returns the message that ended the latest wait, or "" if the connection was lost.
-	Message() string
 	// Close ends the subscription. The caller must not wait for the subscription afterwards.
 	Close() error
 }

@@ -17,12 +17,6 @@ var database = &Descriptor{
 	Settings:    []string{"latency", "jitter", "lease", "patience"},
 	Topology:    Standalone, Servers: 1, RequestTimeout: defaultRequestTimeout,
 	ReservedNames: regexp.MustCompile(`^db$`), standaloneName: "db",
-	NewClient: func(c *Config, servers []trace.Node, resourceNode trace.Node) *sim.Proc {
-		run := func(p *fakedb.Process) {
-			c.Program(&Client{p.Env, locktarget.Target{Database: p.Database()}, resourceNode})
-		}
-		return fakedb.NewProcess(run, servers[0], c.RequestTimeout).SkipPanicChecks()
-	},
 	Timing: leaseTiming, populate: populateDatabase,
 }
 
@@ -31,8 +25,11 @@ func populateDatabase(d *Descriptor, w *sim.World, c *Config) error {
 		return sqldb.ErrUnavailable
 	}
 	servers, resourceNode := c.allocateNodes(1)
+	run := func(p *fakedb.Process) {
+		c.Program(&Client{p.Env, locktarget.Target{Database: p.Database()}, resourceNode})
+	}
 	for _, name := range c.Clients {
-		w.Add(name, trace.Process, d.NewClient(c, servers, resourceNode))
+		w.Add(name, trace.Process, fakedb.NewProcess(run, servers[0], c.RequestTimeout).SkipPanicChecks())
 	}
 	db, err := fakedb.NewServer(c.Table)
 	if err == nil {

@@ -20,9 +20,6 @@ func newRedisDescriptor(topology Topology, servers int, requestTimeout time.Dura
 		Settings: append([]string{"servers", "latency", "jitter", "lease", "patience", "disk", "drift"}, settings...),
 		Topology: topology, Servers: servers, RequestTimeout: requestTimeout,
 		ReservedNames: redisServerName, standaloneName: "redis", namePrefix: "r",
-		NewClient: func(c *Config, masters []trace.Node, resourceNode trace.Node) *sim.Proc {
-			return newRedisClient(c, masters, nil, resourceNode)
-		},
 		Timing: leaseTiming, populate: populateRedis,
 	}
 }

@@ -31,9 +31,6 @@ type Descriptor struct {
 	ReservedNames              *regexp.Regexp // matches every name that a server can have
 	standaloneName, namePrefix string         // the server's name if there is only one; otherwise names are namePrefix plus a number
 
-	// NewClient returns a simulated client of the given servers. Its last argument is the node of the protected
-	// resource.
-	NewClient func(c *Config, servers []trace.Node, resourceNode trace.Node) *sim.Proc
 	// Timing returns the timeouts in effect. Its second result is how long a run must stay idle to be sure that all of
 	// the servers' timeouts have expired.
 	Timing func(c *Config) (timing zk.Timing, quiet time.Duration)

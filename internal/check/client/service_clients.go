@@ -145,11 +145,6 @@ type subscription struct {
 	client *redisClient
 }
 
-func (s *subscription) Message() string {
-	s.client.process.OnUnmodelled("the text of a published message", s.client.process.current.pos)
-	return ""
-}
-
 func (s *subscription) Close() error {
 	p := s.client.process
 	p.subscriptions = slices.DeleteFunc(p.subscriptions, func(other *subscription) bool { return other == s })

@@ -57,14 +57,22 @@ func (c *Claim) Judge(ctx context.Context) error {
 	return nil
 }
 
-// Scenario returns the scenario to run.
-func (r *Run) Scenario() (*scenarios.Scenario, error) {
-	if r.Lesson == matrix.Name {
+// OwnScenario returns the scenario of that name if it exists only for claims or for the matrix, and otherwise nil.
+func OwnScenario(name string) (*scenarios.Scenario, error) {
+	if name == matrix.Name {
 		return matrix.Scenario()
 	}
-	file := r.Lesson + ".yaml"
+	file := name + ".yaml"
 	if src, err := runFS.ReadFile("runs/" + file); err == nil {
 		return scenarios.Parse(file, src)
+	}
+	return nil, nil
+}
+
+// Scenario returns the scenario to run.
+func (r *Run) Scenario() (*scenarios.Scenario, error) {
+	if s, err := OwnScenario(r.Lesson); s != nil || err != nil {
+		return s, err
 	}
 	return scenarios.Find(r.Lesson)
 }

@@ -171,7 +171,7 @@ func TestResubscribeAfterRestart(t *testing.T) {
 		sub, _ := p.Redis()[0].Subscribe("news")
 		for range 3 {
 			p.Wait(sub)
-			tc.logf("hears %q", sub.Message())
+			tc.logf("wakes")
 			do(p, "EXISTS", "x")
 		}
 		tc.logf("close: %v", sub.Close())
@@ -191,7 +191,7 @@ func TestResubscribeAfterRestart(t *testing.T) {
 		tc.run(20 * time.Millisecond)
 	}
 	publish()
-	tc.expect(`hears "one"`, "one: 1 <nil>")
+	tc.expect("wakes", "one: 1 <nil>")
 	tc.inject(fault.Fault{Kind: fault.Pause, Node: "a"}) // prevent it from resubscribing
 	tc.inject(fault.Fault{Kind: fault.Crash, Node: "r1"})
 	tc.inject(fault.Fault{Kind: fault.Restart, Node: "r1"})
@@ -199,9 +199,9 @@ func TestResubscribeAfterRestart(t *testing.T) {
 	tc.expect("lost: 0 <nil>")
 	tc.inject(fault.Fault{Kind: fault.Resume, Node: "a"})
 	tc.run(20 * time.Millisecond)
-	tc.expect(`hears ""`)
+	tc.expect("wakes")
 	publish()
-	tc.expect(`hears "two"`, "two: 1 <nil>", "close: <nil>")
+	tc.expect("wakes", "two: 1 <nil>", "close: <nil>")
 	publish()
 	tc.expect("late: 0 <nil>")
 }

@@ -58,14 +58,6 @@ func (s *subscription) Base() *sim.Source { return s.Source }
 
 func (s *subscription) String() string { return "a message on " + s.channel }
 
-// Message returns the message received by the last wait, or "" if the connection was lost.
-func (s *subscription) Message() string {
-	if m, ok := s.Value().(*pubsubMessage); ok {
-		return m.text
-	}
-	return ""
-}
-
 // Close unsubscribes on the server that holds the subscription, which may no longer be the master.
 func (s *subscription) Close() error {
 	s.client.subs = slices.DeleteFunc(s.client.subs, func(other *subscription) bool { return other == s })

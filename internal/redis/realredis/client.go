@@ -101,9 +101,8 @@ var masterQuery = []string{"SENTINEL", "get-master-addr-by-name", cluster.Master
 // connection closes.
 type subscription struct {
 	live.Source
-	client   *client
-	conn     *conn
-	messages []string // the last consumed message, followed by the pending ones
+	client *client
+	conn   *conn
 }
 
 func (c *client) Subscribe(channel string) (redis.Subscription, error) {
@@ -127,20 +126,6 @@ func (s *subscription) start(t *live.Task) error {
 		}
 	}
 	return err
-}
-
-func (s *subscription) deliver(message string, cause int) {
-	s.messages = append(s.messages[max(0, len(s.messages)-s.Pending()-1):], message)
-	s.Fire(cause)
-}
-
-func (s *subscription) Message() string {
-	s.Process.Enter()
-	defer s.Process.Leave()
-	if i := len(s.messages) - s.Pending() - 1; i >= 0 {
-		return s.messages[i]
-	}
-	return ""
 }
 
 func (s *subscription) Close() (err error) {

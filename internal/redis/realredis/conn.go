@@ -134,7 +134,7 @@ func (c *conn) abandon(cause int, timedOut *request) {
 		}
 	}
 	for _, s := range c.subs {
-		s.deliver("", cause)
+		s.Fire(cause)
 	}
 	c.pending, c.subs = nil, nil
 }

@@ -159,7 +159,7 @@ func (c *conn) forwardMessages(cause int) (subscriptions int, err error) {
 		c.down.send(cause, packet{msg: &trace.Msg{Class: trace.Notice, Path: m.channel, Text: m.payload}, deliver: func(event int) {
 			for _, s := range c.subs {
 				if s.Path == m.channel {
-					s.deliver(m.payload, event)
+					s.Fire(event)
 				}
 			}
 		}})

@@ -53,9 +53,6 @@ type Beat struct {
 // NewFilm returns an empty film whose scenes are drawn at the given width.
 func NewFilm(width int) *Film { return &Film{Width: width, byHash: map[uint64][]int{}} }
 
-// Add draws a scene as the next frame.
-func (f *Film) Add(s *scene.Scene) { f.addFrame(Draw(s, f.Width)) }
-
 // FilmOf returns a film whose only frame is p.
 func FilmOf(p Picture) *Film {
 	f := NewFilm(p.Width)
