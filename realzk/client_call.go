@@ -64,7 +64,7 @@ func (c *client) doOnce(t *live.Task, k *call, w *watch, send func(*gozk.Conn) (
 // dequeue removes a call from c.unsent, because its request has been written or never will be.
 func (c *client) dequeue(k *call) {
 	c.unsent = slices.DeleteFunc(c.unsent, func(other *call) bool { return other == k })
-	c.member.Cond.Broadcast()
+	c.node.Cond.Broadcast()
 }
 
 // doWithoutWatch is like do, for a request that sets no watch.

@@ -33,7 +33,7 @@ func (c *client) closeSession(cause int) error {
 		c.wakeHeld(c.cause)
 	}()
 	for c.ready && len(c.unsent) > 0 && !c.process.Dead { // the close must follow the requests that the library has accepted
-		c.member.Cond.Wait()
+		c.node.Cond.Wait()
 	}
 	if c.process.Dead || c.ended() {
 		return nil
@@ -75,6 +75,6 @@ func (c *client) requestClose(k *call) {
 	c.closeLibrary()
 	awaitsReply := func() bool { return !k.answered() && cn.clientOpen }
 	for !c.process.Dead && (awaitsReply() || len(c.activeCalls) > 0) {
-		c.member.Cond.Wait()
+		c.node.Cond.Wait()
 	}
 }

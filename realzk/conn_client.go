@@ -34,8 +34,8 @@ const maxClientFrame = 4 << 20
 func (cn *conn) Write(b []byte) (int, error) {
 	cn.world.rt.Mu.Lock()
 	defer cn.world.rt.Mu.Unlock()
-	for cn.clientOpen && cn.member.Life == trace.Paused {
-		cn.member.Cond.Wait()
+	for cn.clientOpen && cn.node.Life == trace.Paused {
+		cn.node.Cond.Wait()
 	}
 	if !cn.clientOpen {
 		return 0, net.ErrClosed
@@ -95,11 +95,11 @@ func (cn *conn) awaitFrame() error {
 	end, process := &cn.clientEnd, cn.client.process
 	for cn.clientOpen {
 		if end.backlog && cn.client.reacting() {
-			cn.member.Cond.Wait()
+			cn.node.Cond.Wait()
 			continue
 		}
 		var wakeAt time.Time
-		if cn.member.Life != trace.Paused {
+		if cn.node.Life != trace.Paused {
 			deadline := end.deadline
 			if !cn.established {
 				deadline = cn.connectDeadline()
@@ -130,7 +130,7 @@ func (cn *conn) awaitFrame() error {
 		}
 		end.idle = true
 		cn.world.rt.Notify()
-		netfault.Wait(cn.member.Cond, wakeAt)
+		netfault.Wait(cn.node.Cond, wakeAt)
 		end.idle = false
 	}
 	return net.ErrClosed
@@ -158,14 +158,14 @@ func (c *client) reacting() bool {
 func (cn *conn) fail(err error) error {
 	cn.client.ready = false
 	for cn.clientOpen && len(cn.client.unsent) > 0 {
-		cn.member.Cond.Wait()
+		cn.node.Cond.Wait()
 	}
 	return err
 }
 
 // deliverDown records the arrival of a message at the process.
 func (cn *conn) deliverDown(m message) {
-	n := cn.world.rt.Message(trace.Recv, cn.member.ID, cn.node(), m.sendEvent, m.msg)
+	n := cn.world.rt.Message(trace.Recv, cn.node.ID, cn.serverNode(), m.sendEvent, m.msg)
 	cn.lastClientRecv = n
 	switch {
 	case m.event != nil:
@@ -176,7 +176,7 @@ func (cn *conn) deliverDown(m message) {
 	case m.frame != nil && m.msg.Class == trace.Opened:
 		cn.established = true
 	}
-	cn.member.Cond.Broadcast()
+	cn.node.Cond.Broadcast()
 }
 
 // deliverReply processes a reply just before the library reads it; n is the number of the trace event for its arrival.
@@ -204,7 +204,7 @@ func (c *client) deliverReply(m message, n int) {
 func (c *client) markAwake(e *zk.Event) {
 	for _, w := range c.watches {
 		if w.Path == e.Path && zkinfer.Fires(w.kind, e.Type) && c.process.Awaits(&w.Source) {
-			c.member.MarkAwake()
+			c.node.MarkAwake()
 		}
 	}
 }

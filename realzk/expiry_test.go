@@ -147,7 +147,7 @@ func TestExpiryPrecedesReplyThatRevealsIt(t *testing.T) {
 	f := newTap(t)
 	f.createZnode()
 	f.outlastTimeout()
-	other := connectTap(t, f.w, f.w.members[1])
+	other := connectTap(t, f.w, f.w.clientNodes[1])
 	other.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
 	other.receive()
 	other.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))

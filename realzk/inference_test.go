@@ -12,7 +12,7 @@ import (
 
 // connectWatcher returns a connection of c2, which watches ownedZnode and the children of its parent.
 func (f *tapFixture) connectWatcher() *tapFixture {
-	w := connectTap(f.t, f.w, f.w.members[1])
+	w := connectTap(f.t, f.w, f.w.clientNodes[1])
 	w.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
 	w.receive()
 	w.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))

@@ -18,7 +18,7 @@ import (
 
 // connectionLimitError returns the error for a connection that the server at addr dropped while it served others.
 func (w *World) connectionLimitError(addr string) error {
-	return zkclient.ConnectionLimitError(addr, fmt.Sprintf("this run needs one for each client (%d) and one or two more", len(w.members)))
+	return zkclient.ConnectionLimitError(addr, fmt.Sprintf("this run needs one for each client (%d) and one or two more", len(w.clientNodes)))
 }
 
 // droppedHint returns a suffix for an error message that lists the usual reasons why a server drops a connection. It

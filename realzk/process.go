@@ -29,8 +29,8 @@ func (p *Process) ZK() zk.Client { return p.client }
 // Target returns a locktarget.Target that holds only the process's ZooKeeper session.
 func (p *Process) Target() locktarget.Target { return locktarget.Target{ZK: p.client} }
 
-// member is a client node. It persists across restarts.
-type member struct {
+// A clientNode is the node of a client. It persists across restarts.
+type clientNode struct {
 	*live.Node
 	world    *World
 	client   *client // client of the current process; nil before the first start
@@ -38,10 +38,10 @@ type member struct {
 }
 
 // isolated reports whether the client can reach no server.
-func (m *member) isolated() bool { return !slices.ContainsFunc(m.world.rt.Servers, m.Reaches) }
+func (m *clientNode) isolated() bool { return !slices.ContainsFunc(m.world.rt.Servers, m.Reaches) }
 
 // reachesMajority reports whether the client can reach a server that is connected to a majority of the ensemble. Such a
 // server is serving clients or soon will be.
-func (m *member) reachesMajority() bool {
+func (m *clientNode) reachesMajority() bool {
 	return slices.ContainsFunc(m.world.rt.Servers, func(s *live.Node) bool { return m.Reaches(s) && !m.world.lacksQuorum(s.Index) })
 }

@@ -12,7 +12,7 @@ import (
 // To avoid reporting true prematurely, Quiet requires that no acknowledged write has an outstanding watch event, no
 // event or reply is between a server and a task, and no task is about to run.
 func (svc service) Quiet() bool {
-	for _, m := range svc.members {
+	for _, m := range svc.clientNodes {
 		if !m.quiet() {
 			return false
 		}
@@ -26,7 +26,7 @@ func (svc service) Quiet() bool {
 }
 
 // quiet reports whether the client can do nothing until another node acts or a fault is cleared.
-func (m *member) quiet() bool {
+func (m *clientNode) quiet() bool {
 	p := m.Process
 	if p == nil || m.Life != trace.Alive {
 		return true

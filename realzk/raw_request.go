@@ -53,7 +53,7 @@ func (cn *conn) awaitReply(k *call) error {
 		if !cn.clientOpen {
 			return zk.ErrConnectionLoss
 		}
-		cn.member.Cond.Wait()
+		cn.node.Cond.Wait()
 	}
 	return nil
 }

@@ -14,7 +14,7 @@ type session struct {
 	id           int64
 	ordinal      int // position in order of creation; IDs are not ordered, because they start with a server ID
 	password     [16]byte
-	member       *member
+	node         *clientNode
 	conn         *conn // most recent connection
 	timeout      time.Duration
 	lastActive   time.Time // when the last frame was passed to a server
@@ -35,7 +35,7 @@ type session struct {
 func (w *World) attachSession(cn *conn, r *wire.ConnectReply) *session {
 	s := w.sessions[r.Session]
 	if s == nil {
-		s = &session{world: w, id: r.Session, ordinal: len(w.sessions), member: cn.member, expiryEvent: -1}
+		s = &session{world: w, id: r.Session, ordinal: len(w.sessions), node: cn.node, expiryEvent: -1}
 		w.sessions[r.Session] = s
 	}
 	s.conn, s.password = cn, r.Password
@@ -65,7 +65,7 @@ func (s *session) touch(event int) {
 // record writes the session's state to the trace. The exact expiry time depends on the servers' clocks, so the deadline
 // is the latest possible one.
 func (s *session) record(state trace.SessionState) {
-	info := trace.Session{State: state, Client: s.member.ID, Timeout: int32(s.timeout.Milliseconds())}
+	info := trace.Session{State: state, Client: s.node.ID, Timeout: int32(s.timeout.Milliseconds())}
 	if state == trace.SessionOpen {
 		info.Deadline = s.world.rt.Now().Add(s.timing().LatestExpiry())
 	}
@@ -102,7 +102,7 @@ func (s *session) expire(zxid int64) int {
 		cause = s.faultEvent
 	}
 	leader := s.world.leaderOr(s.conn.server)
-	s.expiryEvent = s.world.rt.Add(trace.Event{Kind: trace.Expired, Node: leader, Peer: s.member.ID, Cause: cause, Inferred: true})
+	s.expiryEvent = s.world.rt.Add(trace.Event{Kind: trace.Expired, Node: leader, Peer: s.node.ID, Cause: cause, Inferred: true})
 	s.record(trace.SessionTimeout)
 	for _, dir := range s.observedDirs() {
 		s.world.observer.refresh(dir)

@@ -24,7 +24,7 @@ import (
 type tapFixture struct {
 	t    *testing.T
 	w    *World
-	m    *member
+	m    *clientNode
 	conn *conn
 	*sync.Mutex
 	server net.Conn // the server's end
@@ -54,15 +54,15 @@ func newTap(t *testing.T) *tapFixture {
 			t.Error(err)
 		}
 	})
-	return connectTap(t, w, w.members[0])
+	return connectTap(t, w, w.clientNodes[0])
 }
 
-func connectTap(t *testing.T, w *World, m *member) *tapFixture {
+func connectTap(t *testing.T, w *World, m *clientNode) *tapFixture {
 	near, socket := net.Pipe()
 	w.rt.Mu.Lock()
 	defer w.rt.Mu.Unlock()
 	p := m.NewProcess()
-	c := &client{process: p, member: m, world: w, cause: -1, libClosed: true, lastServer: trace.NoNode,
+	c := &client{process: p, node: m, world: w, cause: -1, libClosed: true, lastServer: trace.NoNode,
 		lost: &live.Source{Process: p}, disconnected: &live.Source{Process: p}}
 	m.client, m.Process = c, p
 	c.conn = newConn(c, 0, socket)
@@ -305,7 +305,7 @@ func TestPartitionHoldsMessages(t *testing.T) {
 5 send c1 zk ping
 6 send zk c1 notice delete /lock/a
 `)
-	other := connectTap(t, f.w, f.w.members[1])
+	other := connectTap(t, f.w, f.w.clientNodes[1])
 	f.Lock()
 	other.m.Link(f.w.servers[0].Node).Cut = true
 	f.Unlock()

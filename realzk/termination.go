@@ -56,7 +56,7 @@ func (w *World) outageError() error {
 // allFinished reports whether every session has ended, every process has finished or crashed, and no traffic is in
 // flight, so that no expiry can follow.
 func (w *World) allFinished() bool {
-	for _, m := range w.members {
+	for _, m := range w.clientNodes {
 		if p := m.Process; p != nil && m.Life != trace.Crashed && (!m.client.ended() || !p.Finished()) {
 			return false
 		}
@@ -71,7 +71,7 @@ func (w *World) allFinished() bool {
 
 // busy reports whether activity is pending: a runnable task, a reply, a timer, or a probe for a session's expiry.
 func (w *World) busy() bool {
-	for _, m := range w.members {
+	for _, m := range w.clientNodes {
 		p := m.Process
 		if p == nil || m.Life != trace.Alive {
 			continue
@@ -91,7 +91,7 @@ func (w *World) busy() bool {
 // reconnectAllowance returns how long the disconnected clients may need to find a server, or 0 if none is trying.
 func (w *World) reconnectAllowance() time.Duration {
 	var longest time.Duration
-	for _, m := range w.members {
+	for _, m := range w.clientNodes {
 		if m.client == nil || m.Life != trace.Alive || m.isolated() || m.client.ended() || m.client.state == zk.StateConnected {
 			continue
 		}

@@ -102,7 +102,7 @@ func (w *World) flushEvents(zxid int64) {
 
 // responsive reports whether the process can exchange frames on the connection now.
 func (cn *conn) responsive() bool {
-	return cn.clientOpen && cn.client.ready && !cn.client.closing && cn.member.Life == trace.Alive && !cn.link().Cut
+	return cn.clientOpen && cn.client.ready && !cn.client.closing && cn.node.Life == trace.Alive && !cn.link().Cut
 }
 
 // watch is an event source that fires when one of the library's watch channels delivers an event.

@@ -22,7 +22,7 @@ type FinishedRun struct {
 // Real reports whether the run involved real servers or real clients rather than the simulator.
 func (r *FinishedRun) Real() bool { return r.Result.Real() }
 
-// Captured reports whether the recording has neither a script nor a recipe. It is of real clients (see [FromCapture]), or of a Go test.
+// Captured reports whether the run has neither a script nor a recipe. It is of real clients (see [FromCapture]), or of a Go test.
 func (r *FinishedRun) Captured() bool { return r.Result.Backend == captureBackendName || r.IsGoTest() }
 
 // IsGoTest reports whether a test of package locktest has saved the run.

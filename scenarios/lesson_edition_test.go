@@ -47,7 +47,7 @@ func TestChangedRunsKeepTheirEdition(t *testing.T) {
 		"none":  func(r *Recording) (*Recording, error) { return r, nil },
 		"trace": reopenTrace,
 		"branch": func(r *Recording) (*Recording, error) {
-			return r.Branch(t.Context(), mustOptions(t, r, r.Steps()[1].N).Faults()[0].Move, nil)
+			return r.Branch(t.Context(), mustOptions(t, r, r.Steps()[1].End).Faults()[0].Move, nil)
 		},
 		"other lock": func(r *Recording) (*Recording, error) { return r.WithOtherLock(t.Context(), "herd", nil) },
 		"parameter": func(r *Recording) (*Recording, error) {

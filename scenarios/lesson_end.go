@@ -56,7 +56,7 @@ func unconditionalEnd(step *yamltree.Node) (end *yamltree.Node) {
 func (r *Recording) PlayedEvents() (n int, concluded bool) {
 	if slices.ContainsFunc(r.Plan.Script, ScriptStep.ends) { // finding the steps of a long run is slow
 		if steps := r.Steps(); r.isConcluded {
-			return steps[len(steps)-1].N, true
+			return steps[len(steps)-1].End, true
 		}
 	}
 	return r.Trace.Len(), false

@@ -46,7 +46,7 @@ func recordEnding(t *testing.T, rest string) *Recording {
 func wantWholeRun(t *testing.T, name string, r *Recording) {
 	t.Helper()
 	steps, marks := r.Steps(), r.Trace.Summary().Landmarks
-	shown := steps[len(steps)-1].N
+	shown := steps[len(steps)-1].End
 	if n, concluded := r.PlayedEvents(); concluded || n != r.Trace.Len() || shown <= marks[len(marks)-1].Event {
 		t.Errorf("%s: the steps end after %d of %d events", name, shown, r.Trace.Len())
 	}

@@ -17,7 +17,7 @@ func releasesPerStep(r *Recording) string {
 	var counts []string
 	c, before := r.Trace.Cursor(), 0
 	for _, step := range r.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		if deletes := c.State().Counts.Requests[trace.Delete]; deletes > before {
 			counts = append(counts, strconv.Itoa(deletes-before))
 			before = deletes
@@ -76,7 +76,7 @@ func TestUnfoldedRounds(t *testing.T) {
 func TestRoundsSurviveMoveAndTraceFile(t *testing.T) {
 	base := recordLesson(t, "herd", nil)
 	const kept = 11 // steps, which include two rounds
-	move := FaultAt(base.Steps()[kept-1].N, DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: "c4"})
+	move := FaultAt(base.Steps()[kept-1].End, DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: "c4"})
 	branch, err := base.Branch(t.Context(), move, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -86,7 +86,7 @@ func TestEveryLessonIntroducesItsTerm(t *testing.T) {
 		c := r.Trace.Cursor()
 		termStep := -1
 		for i, step := range r.Steps() {
-			for n := step.From; n < step.N; n++ {
+			for n := step.From; n < step.End; n++ {
 				if e := c.At(n); termStep < 0 && e.Kind == trace.Say && strings.Contains(strings.ToLower(e.Text), strings.ToLower(r.Plan.Card.Term)) {
 					termStep = i + 1
 				}
@@ -170,7 +170,7 @@ func TestElectionAnswersBeforeOldLeaderResumes(t *testing.T) {
 	r := recordLesson(t, "election", nil)
 	q := r.Questions[0]
 	c := r.Trace.Cursor()
-	c.Seek(q.Told + 1)
+	c.Seek(q.RevealedAt + 1)
 	if c1 := c.State().Procs[0]; q.AnswerText() != "2" || c1.Health != trace.Paused || len(c.State().Holders()) != 2 {
 		t.Errorf("the answer %s is revealed with the holders %v, want 2 before c1 resumes", q.AnswerText(), c.State().Holders())
 	}

@@ -37,11 +37,11 @@ func TestLinkRoundTrip(t *testing.T) {
 	if _, link := checkLink(t, r, 4); link != "lesson=queue,edition=2,set=n=3,step=4" {
 		t.Errorf("the link is %s", link)
 	}
-	branch, err := r.Branch(t.Context(), FaultAt(r.Steps()[2].N, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), nil)
+	branch, err := r.Branch(t.Context(), FaultAt(r.Steps()[2].End, FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	branch, err = branch.Branch(t.Context(), PickAt(branch.Steps()[4].N, Pick{Node: NextStep}), nil)
+	branch, err = branch.Branch(t.Context(), PickAt(branch.Steps()[4].End, Pick{Node: NextStep}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -103,7 +103,7 @@ func TestInputRoundTrips(t *testing.T) {
 		if !run.Result.OK() || len(run.Result.Acquired) != 3 || run.Plan.Recipe.Sources[0].Text != recipe {
 			t.Fatalf("%s: %+v", file, run.Result)
 		}
-		run = mustBranch(t, run, FaultAt(run.Steps()[2].N, FaultMove, fault.Fault{Kind: fault.Crash, Node: run.Plan.Processes[1]}))
+		run = mustBranch(t, run, FaultAt(run.Steps()[2].End, FaultMove, fault.Fault{Kind: fault.Crash, Node: run.Plan.Processes[1]}))
 		checkLink(t, run, 2)
 		if err := saveAndOpen(t, run).CheckEditable(); err != nil {
 			t.Errorf("%s: %v", file, err)

@@ -35,7 +35,7 @@ func sayScenario(t *testing.T, say string) string {
 
 func stepEnds(r *Recording) (ends []int) {
 	for _, s := range r.Steps() {
-		ends = append(ends, s.N)
+		ends = append(ends, s.End)
 	}
 	return ends
 }

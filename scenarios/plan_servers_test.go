@@ -15,7 +15,7 @@ func explainExpiry(t *testing.T, r *Recording) string {
 	for _, l := range r.Trace.Summary().Landmarks {
 		if l.Kind == trace.ExpiryMark {
 			step, c := r.Steps()[r.StepOf(l.Event)], r.Trace.Cursor()
-			c.Seek(step.N)
+			c.Seek(step.End)
 			return step.Explain(story.Of(r.Trace), c)
 		}
 	}

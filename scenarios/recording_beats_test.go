@@ -104,7 +104,7 @@ func TestLastStepHasAllRequests(t *testing.T) {
 			r = recordWithoutEnding(t, *r.Plan)
 		}
 		steps, c := r.Steps(), r.Trace.Cursor()
-		c.Seek(steps[len(steps)-1].N)
+		c.Seek(steps[len(steps)-1].End)
 		if got, want := c.State().Counts.Requests, r.Trace.Head().Counts.Requests; got != want {
 			t.Errorf("%s: %d requests at the last step, %d in all", lesson, got, want)
 		}

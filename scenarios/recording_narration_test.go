@@ -14,7 +14,7 @@ func explanations(r *Recording) string {
 	var b strings.Builder
 	c := r.Trace.Cursor()
 	for _, step := range r.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		fmt.Fprintln(&b, step.Explain(story.Of(r.Trace), c))
 	}
 	return b.String()

@@ -125,7 +125,7 @@ func TestServerStatus(t *testing.T) {
 		at     int
 		status string
 	}{
-		{r.Steps()[0].N, "zk3 is the leader; zk1 follows zk3; zk2 follows zk3"},
+		{r.Steps()[0].End, "zk3 is the leader; zk1 follows zk3; zk2 follows zk3"},
 		{crashes(1), "zk1 has no leader; zk2 has no leader; zk3 has crashed"},
 		{crashes(2), "zk1 has no leader; zk2 has crashed; zk3 has crashed"},
 	} {
@@ -148,7 +148,7 @@ func TestOptionsHaveNoPlaceholders(t *testing.T) {
 	for _, name := range Names() {
 		r := recordLesson(t, name, nil)
 		for _, step := range r.Steps() {
-			at := step.N
+			at := step.End
 			o := mustOptions(t, r, at)
 			for _, g := range o.Groups {
 				if g.About == "" || strings.ContainsAny(g.About, "{}") {

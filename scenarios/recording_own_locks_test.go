@@ -48,7 +48,7 @@ def release(my):
 		}
 		got, cursor := "", r.Trace.Cursor()
 		for _, step := range r.Steps() {
-			cursor.Seek(step.N)
+			cursor.Seek(step.End)
 			got += step.Explain(story.Of(r.Trace), cursor) + "\n"
 		}
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.wrong) {

@@ -9,23 +9,23 @@ import (
 	"lockstep/trace"
 )
 
-// A Step is one step of a run as the learner sees it. It covers the events in [From, N) and shows the state after N
+// A Step is one step of a run as the learner sees it. It covers the events in [From, End) and shows the state after End
 // events.
 type Step struct {
-	From, N int
-	// Told, if greater than From, is the number of the first event to narrate. The events before that one only repeat
+	From, End int
+	// NarrateFrom, if greater than From, is the number of the first event to narrate. The events before that one only repeat
 	// an earlier step.
-	Told int
-	// Alike lists the clients that act in this step if it only repeats earlier steps. These clients need not all do the
-	// same thing. Alike is nil if the step shows something new or is narrated in full.
-	Alike []trace.Node
+	NarrateFrom int
+	// Repeaters lists the clients that act in this step if it only repeats earlier steps. These clients need not all do the
+	// same thing. Repeaters is nil if the step shows something new or is narrated in full.
+	Repeaters []trace.Node
 	// Answers lists the questions that this step answers, as indexes into Recording.Questions.
 	Answers []int
 }
 
-// Explain returns the full explanation of the step. The cursor must be at s.N.
+// Explain returns the full explanation of the step. The cursor must be at s.End.
 func (s Step) Explain(t story.Narrator, c *trace.Cursor) string {
-	return t.Step(c, s.From, s.Told, s.Alike).String()
+	return t.Step(c, s.From, s.NarrateFrom, s.Repeaters).String()
 }
 
 // Steps returns the steps of the run. The first step ends with the opening narration. Each later step is either one
@@ -67,14 +67,14 @@ func (r *Recording) findSteps() (allSteps []Step) {
 	script.OmitsRest = script.End > 0 && r.mayEndAfter(script.End)
 	r.isConcluded = script.OmitsRest
 	for _, s := range steps.Group(r.Trace, r.Beats, r.retries, script, moves) {
-		allSteps = append(allSteps, Step{From: s.From, N: s.End, Told: s.NarrateFrom, Alike: s.Clients})
+		allSteps = append(allSteps, Step{From: s.From, End: s.End, NarrateFrom: s.NarrateFrom, Repeaters: s.Repeaters})
 	}
 	for i, q := range r.Questions {
-		isOpen := q.Told == 0 && r.Result != nil && r.Result.isLive
+		isOpen := q.RevealedAt == 0 && r.Result != nil && r.Result.isLive
 		if q.Withdrawn || isOpen {
 			continue
 		}
-		revealing := slices.IndexFunc(allSteps, func(s Step) bool { return q.Told > 0 && s.N > q.Told })
+		revealing := slices.IndexFunc(allSteps, func(s Step) bool { return q.RevealedAt > 0 && s.End > q.RevealedAt })
 		if revealing < 0 {
 			revealing = len(allSteps) - 1
 		}
@@ -89,7 +89,7 @@ func (r *Recording) findSteps() (allSteps []Step) {
 // onlyNarrates reports whether a step consists of the lesson's text alone.
 func (r *Recording) onlyNarrates(s Step) bool {
 	c := r.Trace.Cursor()
-	for n := s.From; n < s.N; n++ {
+	for n := s.From; n < s.End; n++ {
 		if c.At(n).Kind != trace.Say {
 			return false
 		}

@@ -17,14 +17,14 @@ func TestStepBoundaries(t *testing.T) {
 		r := recordLesson(t, name, nil)
 		c := r.Trace.Cursor()
 		steps := r.Steps()
-		if e := c.At(steps[0].N - 1); e.Kind != trace.Say {
+		if e := c.At(steps[0].End - 1); e.Kind != trace.Say {
 			t.Errorf("%s: the first stop comes after %v, want narration; put a say or predict step before the first wait", name, e.Kind)
 		}
 		for i, step := range steps[1:] {
-			if step.From < steps[i].N || step.N <= step.From {
+			if step.From < steps[i].End || step.End <= step.From {
 				t.Fatalf("%s: stops are out of order: %v", name, steps)
 			}
-			if e := c.At(step.N - 1); e.Kind.HasMsg() && e.Msg.Class.Heartbeat() {
+			if e := c.At(step.End - 1); e.Kind.HasMsg() && e.Msg.Class.Heartbeat() {
 				t.Errorf("%s: step %d, from %v, is shown only after the heartbeat of %v", name, i+2, c.At(step.From).At, e.At)
 			}
 		}
@@ -46,11 +46,11 @@ func TestRepeatedBeatsShareAStep(t *testing.T) {
 		c := r.Trace.Cursor()
 		var steps []string
 		for _, step := range r.Steps() {
-			e := c.At(max(step.From, step.Told))
+			e := c.At(max(step.From, step.NarrateFrom))
 			switch {
-			case step.Alike != nil:
+			case step.Repeaters != nil:
 				text := "same"
-				for _, n := range step.Alike {
+				for _, n := range step.Repeaters {
 					text += " " + r.Trace.Name(n)
 				}
 				steps = append(steps, text)
@@ -80,11 +80,11 @@ func TestConsecutiveStepsDiffer(t *testing.T) {
 		anonymize, digits := strings.NewReplacer(names...), regexp.MustCompile(`\d+`)
 		c, previous := r.Trace.Cursor(), ""
 		for _, step := range r.Steps() {
-			c.Seek(step.N)
+			c.Seek(step.End)
 			text := step.Explain(story.Of(r.Trace), c)
 			pattern := func(text string) string { return digits.ReplaceAllString(anonymize.Replace(text), "0") }
 			isRound := slices.ContainsFunc(r.Result.rounds, func(round steps.Round) bool { return round.From <= step.From && step.From < round.To })
-			mayRepeat := len(step.Alike) == 1 || isRound
+			mayRepeat := len(step.Repeaters) == 1 || isRound
 			if text == previous || !mayRepeat && pattern(text) == pattern(previous) {
 				t.Errorf("%s: two consecutive steps have the same explanation: %s", name, text)
 			}

@@ -110,7 +110,7 @@ func (r *scriptRunner) questionsSoFar() []AskedQuestion {
 func withdrawUnanswered(t *trace.Trace, questions []AskedQuestion) []AskedQuestion {
 	questions = slices.Clone(questions)
 	for i, q := range questions {
-		if q.Told == 0 || q.Withdrawn {
+		if q.RevealedAt == 0 || q.Withdrawn {
 			questions[i].Withdrawn = true
 			t.Withdraw(q.Event)
 		}

@@ -15,7 +15,7 @@ import (
 func driveLesson(t *testing.T, lesson string, values map[string]string, step int, moves ...string) *Recording {
 	t.Helper()
 	r := recordLesson(t, lesson, values)
-	return driveFrom(t, r, r.Steps()[step-1].N, moves...)
+	return driveFrom(t, r, r.Steps()[step-1].End, moves...)
 }
 
 func countExpiries(r *Recording) (n int) {
@@ -66,7 +66,7 @@ func TestLeaseExpiresOnlyForAReason(t *testing.T) {
 }
 
 // stepEnd returns the time at the end of step i, which counts from 0.
-func stepEnd(r *Recording, i int) time.Duration { return r.timeAt(r.Steps()[i].N - 1).Sub(0) }
+func stepEnd(r *Recording, i int) time.Duration { return r.timeAt(r.Steps()[i].End - 1).Sub(0) }
 
 func TestIdlePointDoesNotSkipRetries(t *testing.T) {
 	r := driveLesson(t, "table", nil, 3, "wait 3s")

@@ -25,7 +25,7 @@ func moveAt(t *testing.T, at int, text string) Move {
 }
 
 // restingAt returns the number of events that the last step of a run shows.
-func restingAt(r *Recording) int { return r.Steps()[len(r.Steps())-1].N }
+func restingAt(r *Recording) int { return r.Steps()[len(r.Steps())-1].End }
 
 // driveFrom makes the first move after the given number of events, and each later one once the run is idle.
 func driveFrom(t *testing.T, r *Recording, at int, moves ...string) *Recording {
@@ -43,7 +43,7 @@ func driveFrom(t *testing.T, r *Recording, at int, moves ...string) *Recording {
 func driveQueue(t *testing.T, moves ...string) *Recording {
 	t.Helper()
 	r := recordLesson(t, "queue", nil)
-	return driveFrom(t, r, r.Steps()[4].N, moves...)
+	return driveFrom(t, r, r.Steps()[4].End, moves...)
 }
 
 func TestImpossibleMoves(t *testing.T) {
@@ -97,7 +97,7 @@ func TestMoveFollowsTheUsersStep(t *testing.T) {
 	for _, lesson := range []string{"queue", "herd"} {
 		r := recordLesson(t, lesson, nil)
 		for i, step := range r.Steps() {
-			driven := driveFrom(t, r, step.N, "jump clock c1 by 1s")
+			driven := driveFrom(t, r, step.End, "jump clock c1 by 1s")
 			if got := driven.StepOf(driven.Moves[0].At); got != i+1 {
 				t.Errorf("%s: a move after step %d is in step %d", lesson, i+1, got+1)
 			}
@@ -124,7 +124,7 @@ func TestGivingUpIsNoErrorOrTimeout(t *testing.T) {
 
 func TestOrderWithoutEffectHasStep(t *testing.T) {
 	r := recordLesson(t, "minority", nil)
-	r = driveFrom(t, r, r.Steps()[6].N, "give up c2")
+	r = driveFrom(t, r, r.Steps()[6].End, "give up c2")
 	if text := explanations(r); !strings.Contains(text, "You tell c2 to give up, but it sends nothing yet.") {
 		t.Errorf("no step shows the move:\n%s", text)
 	}
@@ -152,7 +152,7 @@ func TestPreviewNamesImpairedHolder(t *testing.T) {
 
 func TestPreviewNamesANewWatch(t *testing.T) {
 	r := recordLesson(t, "queue", nil)
-	text, err := r.Preview(t.Context(), moveAt(t, r.Steps()[4].N, "crash c3"))
+	text, err := r.Preview(t.Context(), moveAt(t, r.Steps()[4].End, "crash c3"))
 	if want := "c4 watches c2's znode"; err != nil || !strings.Contains(text, want) {
 		t.Errorf("got %q and the error %v, want %q", text, err, want)
 	}

@@ -127,10 +127,10 @@ func TestUnplannedHolderReleases(t *testing.T) {
 func TestLastingFaultIsNarrated(t *testing.T) {
 	r := recordLesson(t, "crash-persistent", nil)
 	for _, shown := range r.Steps()[1:] {
-		for _, option := range mustOptions(t, r, shown.N).Faults() {
+		for _, option := range mustOptions(t, r, shown.End).Faults() {
 			b := mustBranch(t, r, option.Move)
 			step, c := b.Steps()[b.StepOf(option.Move.At)], b.Trace.Cursor()
-			c.Seek(step.N)
+			c.Seek(step.End)
 			text := step.Explain(story.Of(b.Trace), c)
 			if step.From != option.Move.At || option.Move.Fault.Kind == fault.Close && !strings.Contains(text, "close") {
 				t.Errorf("%s at %d: the step starts at %d and says %q", option.Text, option.Move.At, step.From, text)

@@ -37,8 +37,8 @@ func (s *Simulation) CanOrder(process string) error {
 	return s.world.CanOrder(n)
 }
 
-// Told reports whether a paused client has an order that it has yet to receive.
-func (s *Simulation) Told(process string) bool {
+// HasPendingOrder reports whether a paused client has an order that it has yet to receive.
+func (s *Simulation) HasPendingOrder(process string) bool {
 	n, err := s.node(process)
 	return err == nil && s.world.HasPendingOrder(n)
 }
@@ -83,7 +83,7 @@ func (r *scriptRunner) alreadyOrdered(s *ScriptStep) bool {
 	all := false
 	for _, target := range s.Targets {
 		if name, ok := r.resolveTarget(target); ok {
-			if all = r.simulation.Told(name); !all {
+			if all = r.simulation.HasPendingOrder(name); !all {
 				return false
 			}
 		}

@@ -18,11 +18,11 @@ type questionState struct {
 func (r *scriptRunner) questions(result *Result) []AskedQuestion {
 	var all []AskedQuestion
 	for i, q := range r.questionStates {
-		question := AskedQuestion{Question: q.question, Event: q.event, Told: q.revealedAt, Withdrawn: r.backend.Trace().Withdrawn(q.event)}
+		question := AskedQuestion{Question: q.question, Event: q.event, RevealedAt: q.revealedAt, Withdrawn: r.backend.Trace().Withdrawn(q.event)}
 		if i < len(result.Predictions) {
 			question.Answer = result.Predictions[i].Answer
 			if q.revealedAt == 0 { // no conclusion has followed it
-				question.Told = r.settlingEvent(q)
+				question.RevealedAt = r.settlingEvent(q)
 			}
 		}
 		all = append(all, question)
@@ -60,9 +60,9 @@ func (q questionState) evaluate(result *Result, env map[string]any) Prediction {
 // An AskedQuestion is a question that the script asked during a run, with its answer.
 type AskedQuestion struct {
 	*Question
-	Event  int // number of events before the question
-	Answer any // computed from the rest of the run
-	Told   int // number of the event that reveals the answer, or 0 for the end of the run
+	Event      int // number of events before the question
+	Answer     any // computed from the rest of the run
+	RevealedAt int // number of the event that reveals the answer, or 0 for the end of the run
 	// Withdrawn is set if the question must not be shown: its premise did not hold, its answer is not among its choices,
 	// or the user changed the run before the answer was revealed.
 	Withdrawn bool

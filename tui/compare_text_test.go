@@ -141,8 +141,8 @@ func replaceAnswers(sheet *quiz.Sheet, right bool) {
 func narrationOf(rec *scenarios.Recording) (texts []string) {
 	cursor := rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
-		cursor.Seek(step.N)
-		reasons := story.Of(rec.Trace).Step(cursor, step.From, step.Told, step.Alike)
+		cursor.Seek(step.End)
+		reasons := story.Of(rec.Trace).Step(cursor, step.From, step.NarrateFrom, step.Repeaters)
 		for i := range reasons {
 			text, start := strings.TrimPrefix(reasons[i:i+1].String(), "? "), 0
 			for _, end := range append(cells.SentenceEnds(text), len(text)) {
@@ -165,7 +165,7 @@ func quizTextsOf(rec *scenarios.Recording, sheet *quiz.Sheet) (texts []string) {
 	}
 	const unwrapped = 10_000
 	for _, step := range rec.Steps() {
-		texts = append(texts, sheet.Verdicts(uitest.PlainLook(false), step.N, unwrapped)...)
+		texts = append(texts, sheet.Verdicts(uitest.PlainLook(false), step.End, unwrapped)...)
 	}
 	return texts
 }

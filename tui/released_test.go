@@ -55,7 +55,7 @@ func TestReleasedPositionsAreResumed(t *testing.T) {
 		t.Run(c.release+"/"+c.lesson, func(t *testing.T) {
 			d := resume(t, releasedProgress(t, c.release, c.lesson), "watch."+c.lesson)
 			expectPlace(t, d, c.edition, c.step)
-			if got := shownRun(d).Steps()[c.step-1].N; got != c.events {
+			if got := shownRun(d).Steps()[c.step-1].End; got != c.events {
 				t.Errorf("step %d ends after %d events, want %d", c.step, got, c.events)
 			}
 		})

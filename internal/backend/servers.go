@@ -19,7 +19,7 @@ type Servers struct {
 	Started, Sentinels int // the numbers of servers and of Redis sentinels that Lockstep has started
 }
 
-// ServersOf describes the servers of rec, which must be the target's latest run. They may have stopped since.
+// ServersOf describes the servers of a run, which must be the target's latest run. They may have stopped since.
 func (t *Target) ServersOf(ctx context.Context, run *scenarios.FinishedRun) Servers {
 	var s Servers
 	if verdict := run.Result.Verdict; verdict != nil {

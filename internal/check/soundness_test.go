@@ -98,7 +98,7 @@ func TestSearchWithoutRandomRuns(t *testing.T) {
 // checkSavedCounterexample saves a counterexample and checks that running the file reproduces it.
 func checkSavedCounterexample(t *testing.T, f *Counterexample) {
 	t.Helper()
-	if steps := f.Run.Steps(); len(steps) < 3 || f.Run.Trace.Cursor().At(steps[0].N-1).At != 0 {
+	if steps := f.Run.Steps(); len(steps) < 3 || f.Run.Trace.Cursor().At(steps[0].End-1).At != 0 {
 		t.Errorf("the player cannot step through the counterexample from its start: %v", steps)
 	}
 	var file bytes.Buffer

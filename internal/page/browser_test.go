@@ -150,8 +150,8 @@ func normalizeSpace(text string) string { return strings.Join(strings.Fields(tex
 // momentAt returns the moment that the terminal player shows at a step.
 func momentAt(rec *scenarios.Recording, step int) *pane.Moment {
 	m, shown := uitest.At(rec, 0), rec.Steps()[step]
-	m.Cursor.Seek(shown.N)
-	m.From, m.Told, m.Alike = shown.From, shown.Told, shown.Alike
+	m.Cursor.Seek(shown.End)
+	m.From, m.NarrateFrom, m.Repeaters = shown.From, shown.NarrateFrom, shown.Repeaters
 	return m
 }
 

@@ -171,10 +171,10 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 					b.press(kb.ArrowRight, step)
 				}
 				beats := b.beats()
-				if err := checkBeats(beats, messagesOf(rec.Trace, shown, stop.N)); err != nil {
+				if err := checkBeats(beats, messagesOf(rec.Trace, shown, stop.End)); err != nil {
 					t.Errorf("%s at %v, step %d: %v", name, size, step+1, err)
 				}
-				shown = stop.N
+				shown = stop.End
 				for _, played := range beats {
 					fates[strings.Fields(played.Hops[0])[2]] = true
 				}
@@ -231,7 +231,7 @@ func TestSteppingByMessage(t *testing.T) {
 	const shown = `(f => place + " " + (f ? f.dataset.hops + " " + f.classList[1] : ""))(document.querySelector(".flight"))`
 	var want []string
 	for step, steps := 1, rec.Steps(); step < len(steps)-1; step++ {
-		messages := messagesOf(rec.Trace, steps[step-1].N, steps[step].N)
+		messages := messagesOf(rec.Trace, steps[step-1].End, steps[step].End)
 		if len(messages) == 0 {
 			want = append(want, fmt.Sprint(step, " "))
 		}

@@ -105,7 +105,7 @@ func firstHandover(rec *scenarios.Recording) (film *svg.Film, narration []string
 	if answered < 0 {
 		return nil, nil, fmt.Errorf("lesson %s has no quiz question to illustrate", rec.Plan.Scenario.Name())
 	}
-	before, after := rec.Questions[0].Event, rec.Steps()[answered].N
+	before, after := rec.Questions[0].Event, rec.Steps()[answered].End
 	cursor := rec.Trace.Cursor()
 	notified := scene.AllNotified(rec.Trace, before, after)
 	layout, film := scene.NewLayout(rec.Trace).WithCost(), svg.NewFilm(svg.Half)

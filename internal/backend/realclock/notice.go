@@ -178,7 +178,7 @@ func (r *Replay) scriptedMove(i int) []scenarios.Move {
 func settledSteps(rec *scenarios.Recording, event, earliest, latest int) (steps []int) {
 	c := rec.Trace.Cursor()
 	for i, shown := range rec.Steps() {
-		c.Seek(rec.Boundary(shown.N))
+		c.Seek(rec.Boundary(shown.End))
 		if earliest <= c.N() && c.N() <= latest && !isBetweenMessages(rec.Plan, c) {
 			steps = append(steps, i)
 		}
@@ -193,7 +193,7 @@ func settledSteps(rec *scenarios.Recording, event, earliest, latest int) (steps 
 // there, or real servers could not repeat the result exactly.
 func branchAt(ctx context.Context, rec *scenarios.Recording, step int, moves []scenarios.Move) *scenarios.Recording {
 	for _, m := range moves {
-		m.At = rec.Steps()[step].N
+		m.At = rec.Steps()[step].End
 		if rec.Driven() { // the last step may come after an idle holder has lost its lease
 			m.At = min(m.At, rec.FinishMove().At)
 		}

@@ -96,8 +96,8 @@ func narrate(t *testing.T, s *scenarios.Scenario, err error) (text string) {
 	}
 	c, from := r.Trace.Cursor(), 0
 	for _, step := range r.Steps() {
-		c.Seek(step.N)
-		text, from = text+fmt.Sprintln(story.Of(r.Trace).Explain(c, from)), step.N
+		c.Seek(step.End)
+		text, from = text+fmt.Sprintln(story.Of(r.Trace).Explain(c, from)), step.End
 	}
 	t.Log(text)
 	return text

@@ -23,7 +23,7 @@ type keyStep struct {
 // keyStepOf returns the step that the summary is about.
 func keyStepOf(rec *scenarios.Recording) *keyStep {
 	key := keystep.Of(rec)
-	return &keyStep{Step: key.Index, Caption: key.Caption(), from: key.Events.From, to: key.Events.N}
+	return &keyStep{Step: key.Index, Caption: key.Caption(), from: key.Events.From, to: key.Events.End}
 }
 
 // addFrame draws the moment as the last frame of a picture.

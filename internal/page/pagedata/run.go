@@ -260,13 +260,13 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		r.Steps = append(r.Steps, enc.encodeStep(at))
 		r.Steps[i].Passed = playback.IsPassedOver(rec, i)
 		moving.Lifelines.MayBeAsking = asksFrom(rec, i)
-		moving.Add(layout.WithCalls(at.Moment.Cursor, at.From, playback.CountedBefore(rec, at.From)), shown, at.N, lead(at.Moment))
+		moving.Add(layout.WithCalls(at.Moment.Cursor, at.From, playback.CountedBefore(rec, at.From)), shown, at.End, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])
-		if key.Step == i && key.to < at.N {
+		if key.Step == i && key.to < at.End {
 			key.Moment = new(within.encodeEvents(at, key.to)[key.to])
 		}
 		if !r.Steps[i].Passed { // the next frame plays the messages of this one too
-			shown = at.N
+			shown = at.End
 		}
 		if i == len(steps)-1 {
 			for _, p := range at.Panes {
@@ -328,7 +328,7 @@ func nextRuns(plan *scenarios.Plan) (all [][2]string, err error) {
 func (r *Run) markKeyEvents(m *pane.Moment, steps []scenarios.Step) {
 	ends := make([]int, len(steps))
 	for i, s := range steps {
-		ends[i] = s.N
+		ends[i] = s.End
 	}
 	for i, mark := range (pane.Timeline{}).Marks(m, ends) {
 		if mark.Text != "" {
@@ -339,7 +339,7 @@ func (r *Run) markKeyEvents(m *pane.Moment, steps []scenarios.Step) {
 
 func primerOf(rec *scenarios.Recording) string {
 	c := rec.Trace.Cursor()
-	c.Seek(rec.Steps()[0].N)
+	c.Seek(rec.Steps()[0].End)
 	return walkthrough.Primer(rec, c)
 }
 

@@ -60,7 +60,7 @@ var serverKey = keys.PageMoves.Key(keys.Server)
 // eventsAt returns the number of events up to the end of a step, which counts from 1.
 func (r *run) eventsAt(step int) int {
 	steps := r.Steps()
-	return steps[max(1, min(step, len(steps)))-1].N
+	return steps[max(1, min(step, len(steps)))-1].End
 }
 
 // preview describes the branch that starts with a move at the given step. The move is an act, or a fault in script syntax.

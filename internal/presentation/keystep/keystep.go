@@ -55,7 +55,7 @@ func ofRun(rec *scenarios.Recording) Step {
 	}
 	if card := rec.Plan.Card; card.ShowsConclusion && card.Describes(rec.Result) {
 		if event, _ := rec.Conclusion(); event >= 0 { // the evidence may be gone by the end of its step
-			return Step{Index: rec.StepOf(event), Events: scenarios.Step{From: event, N: event + 1}, reason: "conclusion"}
+			return Step{Index: rec.StepOf(event), Events: scenarios.Step{From: event, End: event + 1}, reason: "conclusion"}
 		}
 	}
 	step := mostSerious(rec)
@@ -134,17 +134,17 @@ func candidates(rec *scenarios.Recording) (all []moment) {
 	}
 	for _, i := range slices.Compact(indexes) {
 		step := steps[i]
-		cursor.Seek(step.N)
+		cursor.Seek(step.End)
 		all = append(all, moment{
 			Scene:         layout.At(cursor, step.From),
 			result:        rec.Result,
 			index:         i,
 			isLast:        i == len(steps)-1,
-			marks:         slices.DeleteFunc(marksBetween(summary.Landmarks, step.From, step.N), changesNothing),
+			marks:         slices.DeleteFunc(marksBetween(summary.Landmarks, step.From, step.End), changesNothing),
 			sharers:       countSharers(rec.Trace, cursor.State()),
 			namesTerm:     i == termStep,
-			followsExpiry: firstExpiry >= 0 && summary.Landmarks[firstExpiry].Event < step.N,
-			precedesMove:  slices.ContainsFunc(rec.Moves, func(m scenarios.Move) bool { return m.Drives() && step.N <= m.At }),
+			followsExpiry: firstExpiry >= 0 && summary.Landmarks[firstExpiry].Event < step.End,
+			precedesMove:  slices.ContainsFunc(rec.Moves, func(m scenarios.Move) bool { return m.Drives() && step.End <= m.At }),
 		})
 	}
 	return all
@@ -163,12 +163,12 @@ func countSharers(t *trace.Trace, state *trace.State) (most int) {
 // summary is about that move instead.
 func namesTerm(rec *scenarios.Recording, c *trace.Cursor, step scenarios.Step) bool {
 	term := rec.Plan.Card.Term
-	if term == "" || len(rec.Moves) > 0 || step.From == step.N {
+	if term == "" || len(rec.Moves) > 0 || step.From == step.End {
 		return false
 	}
 	e := c.At(step.From)
 	isQuestion := label.Question.Marks(e.Text)
-	movesOn := c.At(step.N-1).At > e.At // the picture no longer shows what the statement describes
+	movesOn := c.At(step.End-1).At > e.At // the picture no longer shows what the statement describes
 	if e.Kind != trace.Say || isQuestion || movesOn || rec.Trace.Withdrawn(e.N) {
 		return false
 	}
@@ -189,8 +189,8 @@ func ofEnding(rec *scenarios.Recording, e *findings.Ending) Step {
 	upTo := func(event int, reason string) Step {
 		index := min(rec.StepOf(event), len(rec.Steps())-1)
 		events := rec.Steps()[index]
-		if event+1 < events.N {
-			events = scenarios.Step{From: min(events.From, event), N: event + 1}
+		if event+1 < events.End {
+			events = scenarios.Step{From: min(events.From, event), End: event + 1}
 		}
 		return Step{Index: index, Events: events, reason: reason}
 	}

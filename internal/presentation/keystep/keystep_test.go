@@ -30,7 +30,7 @@ func record(t *testing.T, lesson string, values map[string]string) *scenarios.Re
 
 func sceneOf(rec *scenarios.Recording, key Step) *scene.Scene {
 	step, cursor := key.Events, rec.Trace.Cursor()
-	cursor.Seek(step.N)
+	cursor.Seek(step.End)
 	return scene.NewLayout(rec.Trace).At(cursor, step.From)
 }
 

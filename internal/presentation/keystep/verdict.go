@@ -13,7 +13,7 @@ import (
 func ofVerdict(rec *scenarios.Recording) Step {
 	if isJudgedAtEnd(rec) {
 		end := rec.Trace.Len()
-		return Step{Index: len(rec.Steps()) - 1, Events: scenarios.Step{From: end, N: end}, reason: "end"}
+		return Step{Index: len(rec.Steps()) - 1, Events: scenarios.Step{From: end, End: end}, reason: "end"}
 	}
 	step := ofRun(rec)
 	successions := fact.Successions(rec.Trace)

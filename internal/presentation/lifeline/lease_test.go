@@ -14,7 +14,7 @@ func TestLeaseExpiresAtItsDeadline(t *testing.T) {
 	run, c := lifeline.Of(rec), rec.Trace.Cursor()
 	var rows []string
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		if strip := run.At(c, lifeline.Options{Rows: 2}); strip != nil {
 			rows = append(rows, describe(strip)...)
 		}

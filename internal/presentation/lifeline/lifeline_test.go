@@ -182,7 +182,7 @@ func TestEndingShowsTheSessionThatItNames(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := rec.Trace.Cursor()
-	c.Seek(keystep.Of(rec).Events.N)
+	c.Seek(keystep.Of(rec).Events.End)
 	if got := lifeline.Of(rec).At(c, lifeline.Options{Rows: 2}).Rows; got[0].Name != "c1" || got[1].Name != "c2" {
 		t.Errorf("got the lifelines of %s and %s, want c1 and c2", got[0].Name, got[1].Name)
 	}

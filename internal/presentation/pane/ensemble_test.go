@@ -113,7 +113,7 @@ func TestZnodesPaneListsWatchesOfRunningServers(t *testing.T) {
 	var counts []int
 	for _, step := range rec.Steps() {
 		m := uitest.At(rec, 0)
-		m.Cursor.Seek(step.N)
+		m.Cursor.Seek(step.End)
 		m.From = step.From
 		want := 0
 		for w := range m.State().Watches {

@@ -15,7 +15,7 @@ import (
 
 func momentAtStep(rec *scenarios.Recording, step scenarios.Step) *pane.Moment {
 	c := rec.Trace.Cursor()
-	c.Seek(step.N)
+	c.Seek(step.End)
 	return &pane.Moment{Rec: rec, Cursor: c, From: step.From, Look: uitest.TruncationLook()}
 }
 
@@ -31,7 +31,7 @@ func TestQuestionIsMarkedAtItsStep(t *testing.T) {
 	rec := uitest.Record(t, "queue")
 	var ends []int
 	for _, step := range rec.Steps() {
-		ends = append(ends, step.N)
+		ends = append(ends, step.End)
 	}
 	marks := pane.Timeline{}.Marks(momentAtStep(rec, rec.Steps()[0]), ends)
 	if got, want := slices.IndexFunc(marks, func(p pane.Part) bool { return p.Text == "?" }), rec.StepOf(rec.Questions[0].Event); got != want {

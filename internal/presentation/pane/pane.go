@@ -15,13 +15,13 @@ import (
 
 // A Moment is the user's position in a run, together with the display options.
 type Moment struct {
-	Rec      *scenarios.Recording
-	Cursor   *trace.Cursor // positioned after N events
-	From     int           // the current step is the events [From, N)
-	Told     int           // if greater than From, the first event to narrate
-	Alike    []trace.Node  // clients that act in a repeated step; see scenarios.Step
-	Look     *look.Look
-	Narrator story.Narrator
+	Rec         *scenarios.Recording
+	Cursor      *trace.Cursor // positioned after N events
+	From        int           // the current step is the events [From, N)
+	NarrateFrom int           // if greater than From, the first event to narrate
+	Repeaters   []trace.Node  // clients that act in a repeated step; see scenarios.Step
+	Look        *look.Look
+	Narrator    story.Narrator
 
 	Follow trace.Node // client that the user follows, or NoNode
 	Filter string     // if set, show only diagram rows that match this text
@@ -36,9 +36,9 @@ type Moment struct {
 	obstacles  []status.Obstacle // cached with statuses
 	statuses   []status.Client   // cached for status, valid if view is statusView
 	statusView *view.View
-	reasons    story.Reasons // cached result of Reasons, valid if reasonsAt is {From, Told, N}
+	reasons    story.Reasons // cached result of Reasons, valid if reasonsAt is {From, NarrateFrom, N}
 	reasonsAt  [3]int
-	stepTopics topics // cached result of topics, valid if topicsAt is {From, Told, N}
+	stepTopics topics // cached result of topics, valid if topicsAt is {From, NarrateFrom, N}
 	topicsAt   [3]int
 	previous   *Moment
 }
@@ -106,8 +106,8 @@ func (m *Moment) Servers() *view.Servers { return m.View().Servers() }
 
 // Reasons returns the explanation of the current step. The result is cached.
 func (m *Moment) Reasons() story.Reasons {
-	if at := [3]int{m.From, m.Told, m.N()}; m.reasons == nil || m.reasonsAt != at {
-		m.reasons, m.reasonsAt = m.Narrator.Step(m.Cursor, m.From, m.Told, m.Alike), at
+	if at := [3]int{m.From, m.NarrateFrom, m.N()}; m.reasons == nil || m.reasonsAt != at {
+		m.reasons, m.reasonsAt = m.Narrator.Step(m.Cursor, m.From, m.NarrateFrom, m.Repeaters), at
 		if m.NoQuestions {
 			m.reasons = m.withoutQuestions(m.reasons)
 		}

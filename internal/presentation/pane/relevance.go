@@ -65,7 +65,7 @@ func (m *Moment) isQuizBeforeRelease() bool {
 
 // topics returns the topics of the current step.
 func (m *Moment) topics() topics {
-	if at := [3]int{m.From, m.Told, m.N()}; m.topicsAt != at {
+	if at := [3]int{m.From, m.NarrateFrom, m.N()}; m.topicsAt != at {
 		m.stepTopics, m.topicsAt = m.findTopics(), at
 	}
 	return m.stepTopics
@@ -75,7 +75,7 @@ func (m *Moment) topics() topics {
 // takes the topics of the nearest steps, because the narrator comments on what has just happened or is about to happen.
 // In other scenarios, keywords in the narration select the panes instead; see [Subject].
 func (m *Moment) findTopics() topics {
-	from := max(m.From, m.Told)
+	from := max(m.From, m.NarrateFrom)
 	found := m.topicsInRange(from, m.N())
 	if from >= m.N() || m.Cursor.At(from).Kind != trace.Say || !course.IsLesson(m.Rec.Plan.Scenario) {
 		return found
@@ -97,7 +97,7 @@ func (m *Moment) findTopics() topics {
 	for _, direction := range []int{-1, 1} {
 		var near topics
 		for i := at + direction; near == 0 && i >= max(0, at-maxNeighbours) && i < min(len(steps), at+maxNeighbours+1); i += direction {
-			near = m.topicsInRange(steps[i].From, steps[i].N)
+			near = m.topicsInRange(steps[i].From, steps[i].End)
 		}
 		found |= near
 	}

@@ -20,7 +20,7 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 		r := uitest.Record(t, lesson)
 		visit(lesson, r, false)
 		steps := r.Steps()
-		o, err := r.OptionsAt(t.Context(), steps[len(steps)/2].N)
+		o, err := r.OptionsAt(t.Context(), steps[len(steps)/2].End)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -41,7 +41,7 @@ func Shown(rec *scenarios.Recording, index int) scenarios.Step {
 	first := NextShown(rec, index-1, -1) + 1
 	shown := steps[index]
 	if first < index {
-		shown = scenarios.Step{From: steps[first].From, N: steps[index].N}
+		shown = scenarios.Step{From: steps[first].From, End: steps[index].End}
 		for _, step := range steps[first : index+1] {
 			shown.Answers = append(shown.Answers, step.Answers...)
 		}
@@ -67,7 +67,7 @@ func Steps(rec *scenarios.Recording) []scenarios.Step {
 // onlyRace returns the race that a step continues, or nil if there is none or the step has something else to tell.
 func onlyRace(t *trace.Trace, step scenarios.Step) (race *fact.Race) {
 	races, c := fact.RealRaces(t), t.Cursor()
-	for n := step.From; n < step.N; n++ {
+	for n := step.From; n < step.End; n++ {
 		switch e := c.At(n); {
 		case races[n] == nil && isNews(&e):
 			return nil
@@ -106,7 +106,7 @@ func onlyLosesConnections(t *trace.Trace, step scenarios.Step) bool {
 	if len(step.Answers) > 0 || !hasSessionUpdate(c, step) {
 		return false
 	}
-	c.Seek(step.N)
+	c.Seek(step.End)
 	facts := fact.Select(fact.Step(c, step.From, step.From, nil))
 	saysMore := func(f fact.Fact) bool { return !slices.Contains(connectionLosses, f.Kind) }
 	return len(facts) > 0 && !slices.ContainsFunc(facts, saysMore)
@@ -114,5 +114,5 @@ func onlyLosesConnections(t *trace.Trace, step scenarios.Step) bool {
 
 // hasSessionUpdate is a cheap test that rules out most steps.
 func hasSessionUpdate(c *trace.Cursor, step scenarios.Step) bool {
-	return step.From < step.N && c.At(step.From).Kind == trace.SessionUpdate
+	return step.From < step.End && c.At(step.From).Kind == trace.SessionUpdate
 }

@@ -20,8 +20,8 @@ func shownSteps(rec *scenarios.Recording) (steps []scenarios.Step) {
 
 func factsOf(rec *scenarios.Recording, step scenarios.Step) []fact.Fact {
 	c := rec.Trace.Cursor()
-	c.Seek(step.N)
-	return fact.Select(fact.Step(c, step.From, step.Told, step.Alike))
+	c.Seek(step.End)
+	return fact.Select(fact.Step(c, step.From, step.NarrateFrom, step.Repeaters))
 }
 
 func TestPassingOverLosesNoEventOrAnswer(t *testing.T) {
@@ -31,7 +31,7 @@ func TestPassingOverLosesNoEventOrAnswer(t *testing.T) {
 		var answers, shownAnswers []int
 		for i, step := range rec.Steps() {
 			answers = append(answers, step.Answers...)
-			covers := func(s scenarios.Step) bool { return s.From <= step.From && step.N <= s.N }
+			covers := func(s scenarios.Step) bool { return s.From <= step.From && step.End <= s.End }
 			if !slices.ContainsFunc(shown, covers) {
 				t.Errorf("%s: no screen has step %d", name, i+1)
 			}

@@ -92,11 +92,11 @@ func AwaitFailover(rec *scenarios.Recording) (scenarios.Move, bool) {
 // screen is the first to count the later ones. Those include the events before the first step, and the retries between two steps.
 func CountedBefore(rec *scenarios.Recording, from int) int {
 	steps := rec.Steps()
-	earlier := sort.Search(len(steps), func(i int) bool { return steps[i].N > from })
+	earlier := sort.Search(len(steps), func(i int) bool { return steps[i].End > from })
 	if earlier == 0 {
 		return 0
 	}
-	return steps[earlier-1].N
+	return steps[earlier-1].End
 }
 
 // OverholdNote explains why a client still holds the lock, if its lease ends among the events in [from, to) only because

@@ -38,7 +38,7 @@ func New(questions []scenarios.AskedQuestion, steps []scenarios.Step) *Sheet {
 		if answers < 0 {
 			answers = len(steps) - 1
 		}
-		s.revealAt[i] = steps[answers].N
+		s.revealAt[i] = steps[answers].End
 	}
 	return s
 }

@@ -16,7 +16,7 @@ func newTestSheet() *Sheet {
 		return scenarios.AskedQuestion{Question: &scenarios.Question{Ask: text, Choices: choices, Because: "So it is."}, Event: event, Answer: answer}
 	}
 	return New([]scenarios.AskedQuestion{ask("Who?", 2, "c1"), ask("How many?", 4, 2, "1", "2"), ask("Who?", 8, "c2")},
-		[]scenarios.Step{{N: 3}, {From: 3, N: 5}, {From: 5, N: 9, Answers: []int{1}}, {From: 9, N: 12, Answers: []int{0, 2}}})
+		[]scenarios.Step{{End: 3}, {From: 3, End: 5}, {From: 5, End: 9, Answers: []int{1}}, {From: 9, End: 12, Answers: []int{0, 2}}})
 }
 
 func TestSheetScoring(t *testing.T) {

@@ -110,7 +110,7 @@ func TestWinnerOfRealRaceComesFirst(t *testing.T) {
 		conclusion, _ := rec.Conclusion()
 		c := rec.Trace.Cursor()
 		c.Seek(conclusion)
-		calls := scene.NewLayout(rec.Trace).Calls(c, steps[release].N).Listed
+		calls := scene.NewLayout(rec.Trace).Calls(c, steps[release].End).Listed
 		first := slices.IndexFunc(calls, func(c scene.Command) bool { return c.Brief == "create" })
 		if first < 0 || calls[first].Outcome != "done" {
 			t.Errorf("%s: the first create does not win: %v", name, calls)

@@ -68,7 +68,7 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 						}
 					}
 					if members, _ := e.Contents(); key.Kind.HasMembers() && members != key.Text {
-						t.Errorf("%s, event %d: %s shows %q, want %q", lesson, step.N, e.Name, members, key.Text)
+						t.Errorf("%s, event %d: %s shows %q, want %q", lesson, step.End, e.Name, members, key.Text)
 					}
 				}
 				want := fmt.Sprintf("%s on %d/%d masters", owner.Name, copies, len(masters))
@@ -78,7 +78,7 @@ func TestEntriesAgreeWithMasters(t *testing.T) {
 					want = fmt.Sprintf("orphaned on %d/%d", copies, len(masters))
 				}
 				if copies == 0 || len(masters) > 1 && e.Label != want {
-					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, step.N, owner.Name, e.Name, e.Label, want)
+					t.Errorf("%s, event %d: %s owns %s (%s), but the servers have %s", lesson, step.End, owner.Name, e.Name, e.Label, want)
 				}
 			}
 		})
@@ -150,14 +150,14 @@ func TestMoveKeepsWhatServersStore(t *testing.T) {
 		layout := scene.NewLayout(rec.Trace)
 		for _, shown := range rec.Steps()[:3] {
 			for _, node := range []string{"c2", "zk1", "zk3"} {
-				move := scenarios.FaultAt(shown.N, scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: node})
+				move := scenarios.FaultAt(shown.End, scenarios.DrivingFaultMove, fault.Fault{Kind: fault.Crash, Node: node})
 				branch, err := rec.Branch(t.Context(), move, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
 				next, c := layout.Next(branch.Trace), branch.Trace.Cursor()
 				for i, step := range branch.Steps() {
-					c.Seek(step.N)
+					c.Seek(step.End)
 					s := next.At(c, step.From)
 					note := s.Servers[1].Note
 					losesZnode := lesson == "write" && len(s.Entries) == 0

@@ -24,7 +24,7 @@ func TestReleaseCost(t *testing.T) {
 			if got := scene.ReleaseCost(c); got != nil {
 				t.Errorf("%s with %d clients costs %v before any release", lesson, n, got)
 			}
-			c.Seek(rec.Steps()[rec.StepOf(question.Told)].N)
+			c.Seek(rec.Steps()[rec.StepOf(question.RevealedAt)].End)
 			if got := scene.ReleaseCost(c); got == nil || counts(got) != counts(&want) {
 				t.Errorf("%s with %d clients: got %v, want %v", lesson, n, got, want)
 			}

@@ -19,7 +19,7 @@ import (
 func eachStep(rec *scenarios.Recording, visit func(scenarios.Step, *trace.Cursor, *scene.Scene)) {
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		visit(step, c, layout.WithCalls(c, step.From, playback.CountedBefore(rec, step.From)))
 	}
 }
@@ -50,7 +50,7 @@ func TestEveryStepMatchesTrace(t *testing.T) {
 				checkHolders(t, c, s)
 				checkPositions(t, s.AsRow(), positions)
 				if text := s.Text(); t.Failed() {
-					t.Fatalf("after event %d: %s", step.N, text)
+					t.Fatalf("after event %d: %s", step.End, text)
 				}
 			})
 		})
@@ -119,7 +119,7 @@ func checkWatches(t *testing.T, c *trace.Cursor, s *scene.Scene) {
 
 func checkRecipients(t *testing.T, step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
 	notified, awaited := map[trace.Node]bool{}, map[trace.Node]bool{}
-	for n := step.From; n < step.N; n++ {
+	for n := step.From; n < step.End; n++ {
 		e := c.At(n)
 		if slices.Contains(c.Trace().Summary().Landmarks, trace.Landmark{Event: n, At: e.At, Kind: trace.ReleasedMark, Node: e.Node}) {
 			clear(notified)

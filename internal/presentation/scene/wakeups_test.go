@@ -17,13 +17,13 @@ import (
 func queueAfter(t *testing.T, f fault.Fault) (scenes []*scene.Scene) {
 	t.Helper()
 	base := uitest.Record(t, "queue")
-	at := base.Steps()[4].N
+	at := base.Steps()[4].End
 	rec, err := base.Branch(t.Context(), playback.Fault(base, at, f), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	eachStep(rec, func(step scenarios.Step, _ *trace.Cursor, s *scene.Scene) {
-		if step.N > at {
+		if step.End > at {
 			scenes = append(scenes, s)
 		}
 	})
@@ -83,7 +83,7 @@ func TestNextToWakeComesTrue(t *testing.T) {
 	for _, rec := range runs {
 		var predicted *scene.Scene
 		eachStep(rec, func(step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
-			for n := step.From; n < step.N && predicted != nil; n++ {
+			for n := step.From; n < step.End && predicted != nil; n++ {
 				e := c.At(n)
 				wakes := func(c scene.Client) bool {
 					return c.Node == e.Node && c.State == scene.Waiting && e.Kind == trace.Recv && e.Msg.Class == trace.Notice

@@ -17,8 +17,8 @@ import (
 func stepHops(rec *scenarios.Recording) (steps [][]scene.Hop) {
 	c, shown := rec.Trace.Cursor(), 0
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
-		steps, shown = append(steps, scene.Hops(c, shown)), step.N
+		c.Seek(step.End)
+		steps, shown = append(steps, scene.Hops(c, shown)), step.End
 	}
 	return steps
 }
@@ -103,7 +103,7 @@ func TestDeletedZnodeIsNeverAbsent(t *testing.T) {
 	rec := uitest.Record(t, "herd")
 	release, c := rec.Steps()[5], rec.Trace.Cursor()
 	layout, missing := scene.NewLayout(rec.Trace), 0
-	for n := release.From; n <= release.N; n++ {
+	for n := release.From; n <= release.End; n++ {
 		c.Seek(n)
 		if e := layout.At(c, release.From).Entries[0]; e.Missing {
 			missing++

@@ -147,16 +147,16 @@ func textBoxes(rec *scenarios.Recording) (boxes []textBox) {
 			continue
 		}
 		step := playback.Shown(rec, i)
-		if i >= maxIntroducingSteps || step.N > MaxScannedEvents {
+		if i >= maxIntroducingSteps || step.End > MaxScannedEvents {
 			break
 		}
-		cursor.Seek(step.N)
-		box := textBox{event: step.N - 1, hasStrip: hasStrip}
+		cursor.Seek(step.End)
+		box := textBox{event: step.End - 1, hasStrip: hasStrip}
 		switch q, asks := questionAt(rec, i); {
 		case asks && i == 0: // the opening prepares for the question, so it defines a term of that too
 			box.text = i18n.JoinSentences(Opening(rec), i18n.Text(q.Ask))
 			box.spare = boxHeight - height(Opening(rec))
-		case !asks && step.Alike == nil:
+		case !asks && step.Repeaters == nil:
 			box.text = i18n.JoinSentences(Primer(rec, cursor), step.Explain(narrator, cursor))
 			box.spare = boxHeight - height(box.text) - feedbackHeight(rec, step)
 		}

@@ -82,7 +82,7 @@ func Needs(p pane.Pane, moment *pane.Moment) bool {
 	if course.IsLesson(moment.Rec.Plan.Scenario) {
 		return false
 	}
-	from := max(moment.From, moment.Told)
+	from := max(moment.From, moment.NarrateFrom)
 	for n := from; n < min(moment.N(), from+maxNarrationEvents); n++ {
 		if e := moment.Cursor.At(n); e.Kind == trace.Say && Mentions(p, moment, e.Text) {
 			return true

@@ -15,7 +15,7 @@ var primerText = i18n.Area("primer")
 // sees. It returns "" if the lesson has none, or c is not at the end of the first step. Another lock gets none, because its
 // steps are not those of the lesson.
 func Primer(rec *scenarios.Recording, c *trace.Cursor) string {
-	if rec.Plan.OtherLock() != "" || len(rec.Steps()) == 0 || c.N() != rec.Steps()[0].N {
+	if rec.Plan.OtherLock() != "" || len(rec.Steps()) == 0 || c.N() != rec.Steps()[0].End {
 		return ""
 	}
 	switch course.ItemOfLesson(rec.Plan.Scenario.Lesson()).Primer {

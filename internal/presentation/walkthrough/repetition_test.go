@@ -76,7 +76,7 @@ func repeatedSentence(text string) string {
 // general statement, such as "A member that crashes leaves the list", is no report.
 func announcedFault(step walkthrough.Step) string {
 	c := step.Moment.Cursor
-	for n := step.From + 1; n < step.N; n++ {
+	for n := step.From + 1; n < step.End; n++ {
 		say, e := c.At(n-1), c.At(n)
 		if say.Kind != trace.Say || e.Kind != trace.Fault || faultVerbs[e.Fault] == "" {
 			continue

@@ -63,8 +63,8 @@ func (w *Walkthrough) Try(ctx context.Context) {
 }
 
 func (w *Walkthrough) seek(to scenarios.Step) {
-	w.moment.Cursor.Seek(to.N)
-	w.moment.From, w.moment.Told, w.moment.Alike = to.From, to.Told, to.Alike
+	w.moment.Cursor.Seek(to.End)
+	w.moment.From, w.moment.NarrateFrom, w.moment.Repeaters = to.From, to.NarrateFrom, to.Repeaters
 }
 
 // All returns an iterator over the run's steps and their indexes.
@@ -77,16 +77,16 @@ func (w *Walkthrough) All() iter.Seq2[int, Step] {
 			w.seek(stop)
 			step := Step{Step: stop, Moment: w.moment, Why: why.Text(w.moment)}
 			since := *w.moment
-			since.From, before = min(before, w.Steps()[index].From), step.N // include the idle events between the two steps
+			since.From, before = min(before, w.Steps()[index].From), step.End // include the idle events between the two steps
 			step.Signs, step.Rows = w.diagram.Signs(w.moment), w.diagram.Rows(&since)
 			for p, shown := range panes {
 				schedule.Observe(p, shown, w.moment)
-				if textPane, ok := shown.(pane.TextPane); ok && (opened[p] || schedule[p] <= step.N) {
+				if textPane, ok := shown.(pane.TextPane); ok && (opened[p] || schedule[p] <= step.End) {
 					step.Panes = append(step.Panes, textPane)
 				}
 			}
 			for i, term := range w.Words {
-				if term.First >= step.From && term.First < step.N {
+				if term.First >= step.From && term.First < step.End {
 					step.Words = append(step.Words, i)
 				}
 			}

@@ -32,7 +32,7 @@ func TestStepExplanations(t *testing.T) {
 	} {
 		rec := uitest.RecordEdition(t, c.lesson, 1)
 		step, cursor := rec.Steps()[c.step-1], rec.Trace.Cursor()
-		cursor.Seek(step.N)
+		cursor.Seek(step.End)
 		if got := step.Explain(story.Of(rec.Trace), cursor); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
 			t.Errorf("%s step %d: got %q, want %q and not %q", c.lesson, c.step, got, c.want, c.unwanted)
 		}
@@ -87,7 +87,7 @@ func TestPanesDoNotDependOnBuiltInText(t *testing.T) {
 		rec := uitest.Record(t, lesson)
 		panes, _ := walkthrough.Panes(rec)
 		for i, step := range walkthrough.New(rec, nil).All() {
-			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, Told: step.Told, Narrator: story.Narrator{Messages: keywords}}
+			reworded := &pane.Moment{Rec: rec, Cursor: step.Moment.Cursor, From: step.From, NarrateFrom: step.NarrateFrom, Narrator: story.Narrator{Messages: keywords}}
 			for _, p := range panes {
 				if walkthrough.Needs(p, reworded) != pane.Relevant(p, step.Moment) {
 					t.Errorf("%s step %d: the %s pane depends on wording", lesson, i+1, p.Name())

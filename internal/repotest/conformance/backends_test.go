@@ -15,6 +15,7 @@ import (
 	"lockstep/fakezk/zkcore"
 	"lockstep/internal/backend"
 	"lockstep/internal/recipe/locktarget"
+	"lockstep/internal/redis"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tracelaws"
 	"lockstep/internal/zookeeper/zkserver"
@@ -29,7 +30,7 @@ type starter func(*testing.T, *probe) system
 const (
 	anyNode   = fault.Machines | fault.Links | fault.Clocks
 	anyClient = anyNode | fault.Connections
-	redis     = "lock: redis\nworld: {servers: 2, sentinels: 0, patience: 1m}"
+	redisPair = "lock: redis\nworld: {servers: 2, sentinels: 0, patience: 1m}"
 )
 
 // backends lists what each backend must support. It must reject everything else. A standalone server has no links to
@@ -41,13 +42,13 @@ var backends = []struct {
 }{
 	{"simulated ZooKeeper", anyClient | fault.Sessions, anyNode &^ fault.Links, scenario("sim", "lock: queue")},
 	{"simulated ensemble", anyClient | fault.Sessions, anyNode, scenario("sim", "lock: queue\nworld: {servers: 3}")},
-	{"simulated Redis", anyClient, anyNode, scenario("sim", redis)},
+	{"simulated Redis", anyClient, anyNode, scenario("sim", redisPair)},
 	{"simulated database", anyClient, anyNode &^ fault.Links, scenario("sim", "lock: table")},
 	{
 		"real ensemble", anyClient&^fault.Reset | fault.Sessions, anyNode &^ fault.Clocks,
 		scenario("real", "lock: queue\nworld: {servers: 3, timeout: 40s}", testserver.NeedZooKeeper),
 	},
-	{"real Redis", anyClient, anyNode &^ fault.Clocks, scenario("real", redis, testserver.NeedRedis)},
+	{"real Redis", anyClient, anyNode &^ fault.Clocks, scenario("real", redisPair, testserver.NeedRedis)},
 	{"serve", fault.Links | fault.Connections | fault.ExpireSession, fault.Kill | fault.Boot, backendServer(false)},
 	{"record", fault.Links | fault.Connections | fault.ExpireSession, 0, backendServer(true)},
 }
@@ -129,8 +130,14 @@ func write(place locktarget.Target) (err error) {
 	case place.Database != nil:
 		_, err = place.Database.Do("DELETE FROM locks")
 	default:
-		if _, err = place.Redis[0].Do("INCR", scenarios.Key); err == nil {
-			_, err = place.Redis[0].Do("WAIT", "1", "0")
+		for _, command := range [][]string{{"INCR", scenarios.Key}, {"WAIT", "1", "0"}} {
+			reply, err := place.Redis[0].Do(command...)
+			if err != nil {
+				return err
+			}
+			if reply.Kind == redis.Failure {
+				return redis.Error(reply.Text)
+			}
 		}
 	}
 	return err

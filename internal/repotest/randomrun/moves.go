@@ -41,7 +41,7 @@ func MovesAt(t testing.TB, rec *scenarios.Recording, at int) (acts, faults []sce
 // DrawMove returns one of the moves after a step. Half of the draws are acts, although there are far more faults.
 func DrawMove(t testing.TB, rng *rand.Rand, rec *scenarios.Recording, step scenarios.Step) scenarios.Move {
 	t.Helper()
-	acts, faults := MovesAt(t, rec, step.N)
+	acts, faults := MovesAt(t, rec, step.End)
 	if len(faults) == 0 || rng.IntN(2) == 0 {
 		return Pick(rng, acts)
 	}

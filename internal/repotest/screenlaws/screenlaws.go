@@ -74,12 +74,12 @@ func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *
 	s := screen{cursor: rec.Trace.Cursor(), leader: trace.NoNode}
 	for i := max(0, first-1); i < len(rec.Steps()); i++ {
 		step := playback.Shown(rec, i)
-		s.cursor.Seek(step.N)
+		s.cursor.Seek(step.End)
 		s.from = step.From
 		s.seen = eventsBefore(rec, i)
 		s.picture = layout.WithCalls(s.cursor, step.From, playback.CountedBefore(rec, step.From))
 		s.facts = nil
-		for _, f := range fact.Select(fact.Step(s.cursor, step.From, step.Told, step.Alike)) {
+		for _, f := range fact.Select(fact.Step(s.cursor, step.From, step.NarrateFrom, step.Repeaters)) {
 			s.facts = append(append(s.facts, f), f.Then...)
 		}
 		if i >= first {
@@ -96,7 +96,7 @@ func visitScreens(rec *scenarios.Recording, first int, visit func(index int, s *
 func eventsBefore(rec *scenarios.Recording, index int) int {
 	for i := index - 1; i >= 0; i-- {
 		if !playback.IsPassedOver(rec, i) {
-			return rec.Steps()[i].N
+			return rec.Steps()[i].End
 		}
 	}
 	return 0

@@ -104,7 +104,7 @@ func drawDrivenLinks(t *testing.T, recorded []string) (links []string) {
 		rng := rand.New(rand.NewPCG(3, uint64(i)))
 		r, _ := openLink(t, latest)
 		steps := r.Steps()
-		at := steps[rng.IntN(len(steps))].N
+		at := steps[rng.IntN(len(steps))].End
 		for range 4 {
 			moves := drivingMoves(must(r.OptionsAt(t.Context(), at))(t))
 			if len(moves) == 0 {

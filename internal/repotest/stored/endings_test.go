@@ -75,7 +75,7 @@ func drawFinishedLinks(t *testing.T, recorded []string) (links []string) {
 // offers no move, or if the move stops the run.
 func drawFinishedRun(t *testing.T, rng *rand.Rand, r *scenarios.Recording, uses map[string]int) []*scenarios.Recording {
 	steps := r.Steps()
-	moves := drivingMoves(must(r.OptionsAt(t.Context(), steps[rng.IntN(len(steps))].N))(t))
+	moves := drivingMoves(must(r.OptionsAt(t.Context(), steps[rng.IntN(len(steps))].End))(t))
 	if len(moves) == 0 {
 		return nil
 	}

@@ -49,7 +49,7 @@ func stableFields(t *testing.T, r *scenarios.Recording) map[string]any {
 		questions = append(questions, q.Event)
 	}
 	for _, s := range r.Steps() {
-		steps = append(steps, s.N)
+		steps = append(steps, s.End)
 	}
 	all["expectations"], all["predictions"], all["steps"] = fmt.Sprint(passed), fmt.Sprint(questions), fmt.Sprint(steps)
 	all["events"] = float64(r.Trace.Len())
@@ -138,7 +138,7 @@ func checkBranch(t *testing.T, r *scenarios.Recording) {
 		steps = steps[:len(steps)/2]
 	}
 	for _, step := range slices.Backward(steps) {
-		for _, option := range must(r.OptionsAt(t.Context(), step.N))(t).Faults() {
+		for _, option := range must(r.OptionsAt(t.Context(), step.End))(t).Faults() {
 			if option.Move.Fault.Kind != fault.Crash {
 				continue
 			}

@@ -99,7 +99,7 @@ func describeEvents(tr *trace.Trace) string {
 // stepEnds returns the number of events at the end of each step.
 func stepEnds(r *scenarios.Recording) (ends []int) {
 	for _, s := range r.Steps() {
-		ends = append(ends, s.N)
+		ends = append(ends, s.End)
 	}
 	return ends
 }
@@ -230,7 +230,7 @@ func paramVariants(t *testing.T, s *scenarios.Scenario) (runs []*scenarios.Recor
 func drawFaults(t *testing.T, rng *rand.Rand, r *scenarios.Recording) (moves []scenarios.Move) {
 	offered := map[fault.Kind][]scenarios.Move{}
 	for _, step := range r.Steps() {
-		for _, o := range must(r.OptionsAt(t.Context(), step.N))(t).Faults() {
+		for _, o := range must(r.OptionsAt(t.Context(), step.End))(t).Faults() {
 			offered[o.Move.Fault.Kind] = append(offered[o.Move.Fault.Kind], o.Move)
 		}
 	}
@@ -246,7 +246,7 @@ func drawBranch(t *testing.T, rng *rand.Rand, r *scenarios.Recording) *scenarios
 	if len(r.Moves) > 0 {
 		steps = steps[r.StepOf(r.Moves[len(r.Moves)-1].At):]
 	}
-	options := must(r.OptionsAt(t.Context(), steps[rng.IntN(len(steps))].N))(t)
+	options := must(r.OptionsAt(t.Context(), steps[rng.IntN(len(steps))].End))(t)
 	offered := options.Faults()
 	if len(options.Picks) > 0 && rng.IntN(4) == 0 {
 		offered = options.Picks

@@ -101,7 +101,7 @@ func TestLegacyTracesKeepSQLDialect(t *testing.T) {
 				}
 			}
 			steps := r.Steps()
-			faults := must(r.OptionsAt(t.Context(), steps[len(steps)/2].N))(t).Faults()
+			faults := must(r.OptionsAt(t.Context(), steps[len(steps)/2].End))(t).Faults()
 			branch := must(r.Branch(t.Context(), faults[0].Move, nil))(t)
 			if at, _ := trace.BehaviorDifference(branch.Trace, r.Trace); at != branch.Moves[len(branch.Moves)-1].At {
 				t.Errorf("the branch differs at event %d, but its moves are %v", at, branch.Moves)

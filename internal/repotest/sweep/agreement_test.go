@@ -125,10 +125,10 @@ func queueTexts(s step) map[string]string {
 // menuTexts returns the status of each node in the fault menu. It returns nil if a fault would take effect after the
 // step's end, because the menu then describes that later moment.
 func menuTexts(t *testing.T, rec *scenarios.Recording, s step) map[string]string {
-	if rec.Boundary(s.N) != s.N {
+	if rec.Boundary(s.End) != s.End {
 		return nil
 	}
-	options, err := rec.OptionsAt(t.Context(), s.N)
+	options, err := rec.OptionsAt(t.Context(), s.End)
 	if err != nil {
 		t.Fatal(err)
 	}

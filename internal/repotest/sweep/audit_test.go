@@ -53,7 +53,7 @@ func auditDisplay(d *display, base *trace.Trace) *audit {
 	}
 	for _, s := range d.steps {
 		a.step = s.number
-		c := claim{fold: state.advance(events[:s.N]), m: past.after(s.N), during: past.between(s.From, s.N), later: past.between(s.N, never)}
+		c := claim{fold: state.advance(events[:s.End]), m: past.after(s.End), during: past.between(s.From, s.End), later: past.between(s.End, never)}
 		a.checkText(headlines, s.picture.Headline+" "+s.picture.Outlook, c)
 		a.checkNarration(s, c)
 		a.checkFacts(past, s)

@@ -139,7 +139,7 @@ func TestPanesClaimOnlyWhatTheyKnow(t *testing.T) {
 			var text strings.Builder
 			for _, s := range show(rec, "").steps {
 				text.WriteString(s.picture.Headline + s.picture.Outlook + "\n")
-				c.Seek(s.N)
+				c.Seek(s.End)
 				for _, line := range showPane(test.pane, rec, story.Of(rec.Trace), c, s.From) {
 					text.WriteString(wordsOf(line) + "\n")
 				}

@@ -40,7 +40,7 @@ type step struct {
 
 // narrate returns a step with its facts and their wording. The cursor must be at the end of the step.
 func narrate(narrator story.Narrator, c *trace.Cursor, shown scenarios.Step) step {
-	s := step{Step: shown, facts: fact.Step(c, shown.From, shown.Told, shown.Alike), reasons: narrator.Step(c, shown.From, shown.Told, shown.Alike)}
+	s := step{Step: shown, facts: fact.Step(c, shown.From, shown.NarrateFrom, shown.Repeaters), reasons: narrator.Step(c, shown.From, shown.NarrateFrom, shown.Repeaters)}
 	s.selected = fact.Select(cloneFacts(s.facts))
 	s.narration = s.reasons.String()
 	return s
@@ -69,8 +69,8 @@ func show(rec *scenarios.Recording, preview string) *display {
 	}
 	c, narrator, layout := rec.Trace.Cursor(), story.Of(rec.Trace), scene.NewLayout(rec.Trace)
 	for i, s := range rec.Steps() {
-		if s.N > d.branch {
-			c.Seek(s.N)
+		if s.End > d.branch {
+			c.Seek(s.End)
 			shown := narrate(narrator, c, s)
 			shown.number = i + 1
 			shown.picture = layout.At(c, s.From)

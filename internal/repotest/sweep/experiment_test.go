@@ -111,7 +111,7 @@ func recordFirstEdition(t *testing.T, name string) *scenarios.Recording {
 // faultsAt returns an experiment for each fault that the menu offers at a step of a lesson.
 func faultsAt(t *testing.T, base *scenarios.Recording, step int) (all []experiment) {
 	t.Helper()
-	options, err := base.OptionsAt(t.Context(), base.Steps()[step].N)
+	options, err := base.OptionsAt(t.Context(), base.Steps()[step].End)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -63,7 +63,7 @@ func auditEvents(t *trace.Trace) *audit {
 		}
 		c.Seek(n + 1)
 		facts := fact.Step(c, n, n, nil)
-		a.checkTruth(h, step{From: n, Told: n, N: n + 1, facts: facts, selected: fact.Select(cloneFacts(facts))})
+		a.checkTruth(h, step{From: n, NarrateFrom: n, End: n + 1, facts: facts, selected: fact.Select(cloneFacts(facts))})
 	}
 	return a
 }
@@ -98,7 +98,7 @@ func (a *audit) checkFact(h *history, s step, f, parent *fact.Fact, stage string
 	if len(subjects) == 0 {
 		subjects = []trace.Node{trace.NoNode}
 	}
-	c := &evidence{Fact: f, history: h, parent: parent, found: s.facts, start: h.after(s.From), end: h.after(s.N)}
+	c := &evidence{Fact: f, history: h, parent: parent, found: s.facts, start: h.after(s.From), end: h.after(s.End)}
 	for _, c.who = range subjects {
 		failed := c.locate(s)
 		if failed >= 0 {
@@ -123,7 +123,7 @@ func (c *evidence) locate(s step) (failed int) {
 				return -1
 			}
 		}
-		for n := c.Event; n < s.N; n++ {
+		for n := c.Event; n < s.End; n++ {
 			if c.try(n, n) < 0 {
 				return -1
 			}
@@ -194,7 +194,7 @@ func describeFact(h *history, f *fact.Fact) string {
 }
 
 func (a *audit) report(class string, h *history, s step, what string) {
-	a.findings = append(a.findings, doubtfulStatement{class, a.step, fmt.Sprintf("%s, in events %d to %d: %s", what, s.From, s.N-1, s.narration)})
+	a.findings = append(a.findings, doubtfulStatement{class, a.step, fmt.Sprintf("%s, in events %d to %d: %s", what, s.From, s.End-1, s.narration)})
 }
 
 // checkOrder checks that the facts are in event order, and that merging has not told any subject's part too early:

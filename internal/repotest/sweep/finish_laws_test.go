@@ -73,7 +73,7 @@ func checkSuccessors(rec *scenarios.Recording) error {
 	if slices.Index(f.Successors, successor) != 0 {
 		return fmt.Errorf("%s recovers when %s gets the lock, but lists %v", linkOf(rec), successor, f.Successors)
 	}
-	if shown := keystep.Of(rec).Events.N - 1; shown != f.Vacancy.End {
+	if shown := keystep.Of(rec).Events.End - 1; shown != f.Vacancy.End {
 		return fmt.Errorf("%s recovers in event %d, but its picture shows event %d", linkOf(rec), f.Vacancy.End, shown)
 	}
 	return nil

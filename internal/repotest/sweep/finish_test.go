@@ -93,7 +93,7 @@ func playOutEach(t *testing.T, base *scenarios.Recording, rng *rand.Rand, checks
 func faultsAtTwoMoments(t *testing.T, base *scenarios.Recording) (moves []scenarios.Move) {
 	steps := base.Steps()
 	for _, i := range slices.Compact([]int{len(steps) / 4, len(steps) * 2 / 3}) {
-		_, faults := randomrun.MovesAt(t, base, steps[i].N)
+		_, faults := randomrun.MovesAt(t, base, steps[i].End)
 		moves = append(moves, faults...)
 	}
 	return moves
@@ -135,7 +135,7 @@ func playOutAfter(t *testing.T, laws *endingLaws, m scenarios.Move, checksStorag
 // playOutLate plays a run out from its last step, as links of earlier releases do. That is inTime, unless the run has an overhold.
 func playOutLate(t *testing.T, idle, inTime *scenarios.Recording) (*scenarios.Recording, error) {
 	move, steps := idle.FinishMove(), idle.Steps()
-	last := steps[len(steps)-1].N
+	last := steps[len(steps)-1].End
 	if move.At == last {
 		return inTime, nil
 	}

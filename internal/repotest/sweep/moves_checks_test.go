@@ -67,8 +67,8 @@ func (r drivenRun) checkEarlierEvents() error {
 // step, and a move waits for the end of that. The trace does not always show whether the events in between had a step of their own.
 func stepEnds(rec *scenarios.Recording, event int) (ends []int) {
 	for _, s := range rec.Steps() {
-		if rec.Boundary(s.N) < event {
-			ends = append(ends, s.N)
+		if rec.Boundary(s.End) < event {
+			ends = append(ends, s.End)
 		}
 	}
 	return ends
@@ -83,7 +83,7 @@ func (r drivenRun) checkEarlierSteps() error {
 
 // checkStepOfMove verifies that one step contains the move, and narrates it.
 func (r drivenRun) checkStepOfMove() error {
-	if s := r.Steps()[r.StepOf(r.move.At)]; s.N <= r.move.At || s.Told > r.move.At {
+	if s := r.Steps()[r.StepOf(r.move.At)]; s.End <= r.move.At || s.NarrateFrom > r.move.At {
 		return fmt.Errorf("the move at event %d belongs to the step %+v", r.move.At, s)
 	}
 	return nil
@@ -142,7 +142,7 @@ func hasStarted(t *trace.Trace, client trace.Node) bool {
 }
 
 func (r drivenRun) checkOptionsWhenIdle() error {
-	options, err := r.OptionsAt(r.ctx, r.Steps()[len(r.Steps())-1].N)
+	options, err := r.OptionsAt(r.ctx, r.Steps()[len(r.Steps())-1].End)
 	if err == nil && len(options.Acts) == 0 {
 		return errors.New("there is no act")
 	}

@@ -156,7 +156,7 @@ func firstMoves(t *testing.T, rng *rand.Rand, base *scenarios.Recording) (moves 
 		return moves
 	}
 	for _, step := range base.Steps() {
-		acts, faults := randomrun.MovesAt(t, base, step.N)
+		acts, faults := randomrun.MovesAt(t, base, step.End)
 		moves = slices.Concat(moves, acts, faults)
 	}
 	return moves
@@ -187,7 +187,7 @@ func isFaultyRecipesError(rec *scenarios.Recording, err error) bool {
 func chooseFirstEntries(t *testing.T, rec *scenarios.Recording) error {
 	const maxEntries = 100 // more than any lesson has holds
 	for range maxEntries {
-		options, err := rec.OptionsAt(t.Context(), rec.Steps()[len(rec.Steps())-1].N)
+		options, err := rec.OptionsAt(t.Context(), rec.Steps()[len(rec.Steps())-1].End)
 		if err != nil || playback.FinishIndex(options.Acts) == 0 {
 			return err
 		}

@@ -126,7 +126,7 @@ func (a *audit) checkComplete(h *history, s step) {
 		isShown[i] = appears(shortest) && appears(s.narration)
 	}
 	acquisitions := map[trace.Node]int{}
-	for _, k := range h.keyEvents(s.From, s.N) {
+	for _, k := range h.keyEvents(s.From, s.End) {
 		a.checked[kind{"narration", omitting}]++
 		needed, told := 1, 0
 		if k.name == "acquisition" {
@@ -136,7 +136,7 @@ func (a *audit) checkComplete(h *history, s step) {
 		for i := range s.selected {
 			if f := &s.selected[i]; isShown[i] && k.isToldBy(f) {
 				told++
-				if f.Kind == fact.TookTurns || f.Kind == fact.AcquiredAndReleased && h.did(k.who, k.event, s.N, releases) { // these cover repetitions
+				if f.Kind == fact.TookTurns || f.Kind == fact.AcquiredAndReleased && h.did(k.who, k.event, s.End, releases) { // these cover repetitions
 					told = needed
 				}
 			}
@@ -173,7 +173,7 @@ func (a *audit) checkOutcomes(h *history, s step) {
 	if slices.ContainsFunc(s.selected, func(f fact.Fact) bool { return f.Kind == fact.TookTurns }) {
 		return
 	}
-	for n := max(s.From, s.Told); n < s.N; n++ {
+	for n := max(s.From, s.NarrateFrom); n < s.End; n++ {
 		e := &h.events[n]
 		name := outcomeOf(e)
 		if name == "" {

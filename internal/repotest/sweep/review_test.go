@@ -76,13 +76,13 @@ func reviewText(x experiment, d *display) string {
 	}
 	next := d.branch
 	for _, s := range d.steps {
-		fmt.Fprintf(&b, "\n--- Step %d, shown at %v\n", s.number, d.rec.Trace.Cursor().At(s.N-1).At)
-		writeEvents(&b, d.rec.Trace, next, s.N)
-		next = s.N
+		fmt.Fprintf(&b, "\n--- Step %d, shown at %v\n", s.number, d.rec.Trace.Cursor().At(s.End-1).At)
+		writeEvents(&b, d.rec.Trace, next, s.End)
+		next = s.End
 		show("HEADLINE", s.picture.Headline)
 		show("NARRATION", s.narration)
 		for _, q := range d.rec.Questions {
-			if !q.Withdrawn && q.Event >= s.From && q.Event < s.N {
+			if !q.Withdrawn && q.Event >= s.From && q.Event < s.End {
 				show("QUIZ", fmt.Sprintf("%s %q", q.Ask, q.Choices))
 			}
 		}

@@ -24,7 +24,7 @@ func ownText(rec *scenarios.Recording) []string {
 		lines = append(lines, msg.T("end.stopped", "why", rec.Stopped))
 	}
 	lines = append(lines, endingText(rec)...)
-	if steps := rec.Steps(); steps[len(steps)-1].N < rec.Trace.Len() {
+	if steps := rec.Steps(); steps[len(steps)-1].End < rec.Trace.Len() {
 		lines = append(lines, i18n.Area("caveat").T("unseen-rest"))
 	}
 	total, passed := len(r.Expectations), countPassed(r)

@@ -29,7 +29,7 @@ func (w whatIf) record(t *testing.T) *scenarios.Recording {
 	}
 	at := rec.FinishMove().At
 	if w.step > 0 {
-		at = rec.Steps()[w.step-1].N
+		at = rec.Steps()[w.step-1].End
 	}
 	for text := range strings.SplitSeq(w.faults, ", ") {
 		f, err := fault.Read(text)
@@ -37,7 +37,7 @@ func (w whatIf) record(t *testing.T) *scenarios.Recording {
 			t.Fatal(err)
 		}
 		branch(scenarios.FaultAt(at, scenarios.DrivingFaultMove, f))
-		at = rec.Steps()[rec.StepOf(at)].N
+		at = rec.Steps()[rec.StepOf(at)].End
 	}
 	if w.finishes {
 		branch(rec.FinishMove())
@@ -73,7 +73,7 @@ func TestWhatIfSummaries(t *testing.T) {
 				t.Errorf("the summary does not lead with the ending:\n%s", text)
 			}
 			shown, c := keystep.Of(rec).Events, rec.Trace.Cursor()
-			c.Seek(shown.N)
+			c.Seek(shown.End)
 			picture := scene.NewLayout(rec.Trace).At(c, shown.From)
 			headline := picture.Headline + " " + picture.Outlook
 			if !strings.Contains(headline, test.headline) || strings.Contains(headline, "DEADLOCK") {

@@ -34,7 +34,7 @@ func (m *Model) findDifference(ctx context.Context) tea.Cmd {
 				return nil
 			}
 			for j, c := range cursors {
-				c.Seek(sides[j].steps[p[j]].N)
+				c.Seek(sides[j].steps[p[j]].End)
 				a, b := &cursors[0].State().Counts, &c.State().Counts
 				if a.Requests != b.Requests || a.Notices != b.Notices || a.Expired != b.Expired {
 					return diffMsg{sides[0], i}

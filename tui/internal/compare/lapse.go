@@ -50,6 +50,6 @@ func (m *Model) lapsedSide(s *side) *side {
 	lapsed := *s
 	cursor, from := s.span.Seek(m.clock.Progress())
 	lapsed.cursor = cursor
-	lapsed.shown = scenarios.Step{From: from, N: cursor.N()}
+	lapsed.shown = scenarios.Step{From: from, End: cursor.N()}
 	return &lapsed
 }

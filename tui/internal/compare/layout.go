@@ -285,7 +285,7 @@ func (m *Model) verdicts(s *side, w int) []string {
 
 // title returns the run's label and time, in w cells if possible. A story has no times, because they do not show a cost.
 func (m *Model) title(s *side, w int) string {
-	times := m.look.Transliterate(playback.StepTime(s.cursor, s.shown.From, s.shown.N))
+	times := m.look.Transliterate(playback.StepTime(s.cursor, s.shown.From, s.shown.End))
 	if m.isCatchingUp(s) {
 		times = s.cursor.State().At.String()
 	}
@@ -317,7 +317,7 @@ func (m *Model) counts(s *side, w int) string {
 
 // moment returns the current step of a run. A story has a question of its own, in place of those of the runs.
 func (m *Model) moment(s *side) *pane.Moment {
-	return &pane.Moment{Rec: s.rec, Cursor: s.cursor, From: s.shown.From, Told: s.shown.Told, Alike: s.shown.Alike, Look: m.look,
+	return &pane.Moment{Rec: s.rec, Cursor: s.cursor, From: s.shown.From, NarrateFrom: s.shown.NarrateFrom, Repeaters: s.shown.Repeaters, Look: m.look,
 		Narrator: story.Of(s.rec.Trace), Follow: trace.NoNode, NoQuestions: m.hasStory()}
 }
 

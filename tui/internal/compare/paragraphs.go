@@ -67,7 +67,7 @@ func (m *Model) calls(s *side, w int) []string {
 	moment := m.moment(s)
 	moment.From = 0
 	if m.index > 0 {
-		moment.From = s.steps[m.positions[m.index-1][slices.Index(m.sides, s)]].N
+		moment.From = s.steps[m.positions[m.index-1][slices.Index(m.sides, s)]].End
 	}
 	return s.topology.Calls(moment, w, maxRows)
 }

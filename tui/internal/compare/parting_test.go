@@ -16,7 +16,7 @@ func openPictures(t *testing.T, left, right *scenarios.Recording, opts Options) 
 
 func TestWhatIfOpensAtItsMove(t *testing.T) {
 	rec := uitest.Record(t, "queue")
-	at := rec.Steps()[4].N
+	at := rec.Steps()[4].End
 	branch, err := rec.Branch(t.Context(), scenarios.FaultAt(at, scenarios.FaultMove, fault.Fault{Kind: fault.Crash, Node: "c1"}), nil)
 	if err != nil {
 		t.Fatal(err)

@@ -96,7 +96,7 @@ func (s *side) keyStep() *side {
 		key.index = step.Index
 		key.shown = step.Events
 		key.cursor = s.rec.Trace.Cursor()
-		key.cursor.Seek(step.Events.N)
+		key.cursor.Seek(step.Events.End)
 		s.atKeyStep = &key
 	}
 	return s.atKeyStep

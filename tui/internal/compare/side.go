@@ -58,7 +58,7 @@ func newSide(rec *scenarios.Recording, name string) *side {
 			break
 		}
 		if l.Kind == trace.AcquiredMark || l.Kind == trace.ReleasedMark {
-			step := min(sort.Search(len(s.steps), func(i int) bool { return s.steps[i].N > l.Event }), s.last())
+			step := min(sort.Search(len(s.steps), func(i int) bool { return s.steps[i].End > l.Event }), s.last())
 			s.keyEvents = append(s.keyEvents, keyEvent{step, l.Kind == trace.ReleasedMark})
 		}
 	}
@@ -70,7 +70,7 @@ func (s *side) last() int { return len(s.steps) - 1 }
 
 func (s *side) seek(step int) {
 	s.index = max(0, min(step, s.last()))
-	s.cursor.Seek(s.steps[s.index].N)
+	s.cursor.Seek(s.steps[s.index].End)
 	s.shown = s.steps[s.index]
 	s.told = nil
 	s.retold = ""
@@ -100,7 +100,7 @@ func (s *side) faultsBy(step int) (n int) {
 
 // timeAt returns the time at which the given step ends.
 func (s *side) timeAt(step int) trace.Time {
-	if n := s.steps[step].N; n > 0 {
+	if n := s.steps[step].End; n > 0 {
 		return s.cursor.At(n - 1).At
 	}
 	return 0
@@ -119,7 +119,7 @@ func (s *side) eventsAt(step int) int {
 	if step < 0 {
 		return 0
 	}
-	return s.steps[step].N
+	return s.steps[step].End
 }
 
 // passesKeyEvent reports whether any step with an index in the range (from, to] contains a key event.

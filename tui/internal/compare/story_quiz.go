@@ -26,7 +26,7 @@ func (m *Model) storyQuiz() *quiz.Sheet {
 		return &quiz.Sheet{}
 	}
 	asked := scenarios.AskedQuestion{Question: &q.Question, Event: m.left.eventsAt(m.storyAlignment.positions[0][0]) - 1, Answer: q.answer}
-	return quiz.New([]scenarios.AskedQuestion{asked}, []scenarios.Step{{N: m.left.eventsAt(q.revealAt[0]), Answers: []int{0}}})
+	return quiz.New([]scenarios.AskedQuestion{asked}, []scenarios.Step{{End: m.left.eventsAt(q.revealAt[0]), Answers: []int{0}}})
 }
 
 func (m *Model) storyQuestion() (storyQuestion, bool) {

@@ -58,7 +58,7 @@ func firstRelease(lesson string) *release {
 	if answered < 0 {
 		return nil
 	}
-	before, after := rec.Questions[0].Event, rec.Steps()[answered].N
+	before, after := rec.Questions[0].Event, rec.Steps()[answered].End
 	cursor := rec.Trace.Cursor()
 	cursor.Seek(after)
 	cost := scene.ReleaseCost(cursor)

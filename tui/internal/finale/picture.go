@@ -23,7 +23,7 @@ func (m *Model) newForm() form {
 	f := form{simulated: scene.NewLayout(m.simulated.Trace)}
 	cursor, steps := m.simulated.Trace.Cursor(), m.simulated.Steps()
 	for _, step := range steps[:min(len(steps), maxFormSteps)] {
-		cursor.Seek(step.N)
+		cursor.Seek(step.End)
 		f.scenes = append(f.scenes, f.simulated.At(cursor, step.From))
 	}
 	return f
@@ -43,7 +43,7 @@ func (m *Model) scene() *scene.Scene {
 	cursor := m.simulated.Trace.Cursor()
 	switch m.stage {
 	case replaying:
-		cursor.Seek(m.shownStop().N)
+		cursor.Seek(m.shownStop().End)
 		return m.form.simulated.At(cursor, m.shownStop().From)
 	case live:
 		if s := m.form.simulated.Next(m.real.Trace).End(m.real.Trace.Len()).AsRow(); !s.Tree {
@@ -59,7 +59,7 @@ func (m *Model) eventLine() string {
 	role, text := look.Voice, status
 	switch m.stage {
 	case replaying:
-		role, text = look.Title, latestEvent(m.simulated.Trace, m.shownStop().N)
+		role, text = look.Title, latestEvent(m.simulated.Trace, m.shownStop().End)
 	case live:
 		role, text = look.Title, latestEvent(m.real.Trace, m.real.Trace.Len())
 	}

@@ -86,9 +86,9 @@ func (b *branch) playedEvents() int {
 // seek moves the cursor to the end of the given range of events, which is a step or part of one. It marks that step as
 // visited.
 func (b *branch) seek(to scenarios.Step) {
-	to.N = max(b.steps.start(), min(to.N, b.playedEvents()))
-	to.From = max(0, min(to.From, to.N))
-	b.cursor.Seek(to.N)
+	to.End = max(b.steps.start(), min(to.End, b.playedEvents()))
+	to.From = max(0, min(to.From, to.End))
+	b.cursor.Seek(to.End)
 	b.step, b.neededPanes = to, nil
 	b.present = nil
 	b.markVisited(b.stepIndex())

@@ -84,7 +84,7 @@ func (t *branchTree) branchAtMove(rec *scenarios.Recording, from int) *branch {
 	if b.lastMove().Kind != scenarios.PickMove {
 		b.seekStep(b.rec.StepOf(at))
 	} else { // show only the chosen message or timer
-		b.seek(scenarios.Step{From: at, N: at + 1})
+		b.seek(scenarios.Step{From: at, End: at + 1})
 	}
 	return b
 }

@@ -75,13 +75,13 @@ func find(simulated *scenarios.Recording, want position, events int) Counterpart
 	var match CounterpartMatch
 	var least []int64
 	for i, step := range simulated.Steps() {
-		have.advance(step.N)
+		have.advance(step.End)
 		if d := have.distance(&want); least == nil || slices.Compare(d, least) < 0 {
 			match.Step = i
 			least = d
 		}
 	}
-	have.cursor.Seek(simulated.Steps()[match.Step].N)
+	have.cursor.Seek(simulated.Steps()[match.Step].End)
 	match.ClientsDiffer = !sameClients(want.cursor, have.cursor)
 	if elected := leader(want.cursor); elected != "" && elected != leader(have.cursor) {
 		match.OtherLeader = leader(have.cursor)

@@ -11,7 +11,7 @@ func TestEveryStepFindsItself(t *testing.T) {
 	for _, lesson := range []string{"queue", "herd", "crash-ephemeral", "redis-failover"} {
 		rec := uitest.Record(t, lesson)
 		for i, step := range rec.Steps() {
-			if got := FindCounterpart(rec, rec.Trace, step.N); got != (CounterpartMatch{Step: i}) {
+			if got := FindCounterpart(rec, rec.Trace, step.End); got != (CounterpartMatch{Step: i}) {
 				t.Errorf("%s: step %d matches %+v", lesson, i, got)
 			}
 		}
@@ -34,7 +34,7 @@ func TestKeyEventsMatchAcrossBackends(t *testing.T) {
 	for _, kind := range []trace.EventKind{trace.Fault, trace.Expired} {
 		step := ensemble.Steps()[ensemble.StepOf(first(ensemble.Trace, kind))]
 		want := single.StepOf(first(single.Trace, kind))
-		if got := FindCounterpart(single, ensemble.Trace, step.N); got.Step != want || got.ClientsDiffer {
+		if got := FindCounterpart(single, ensemble.Trace, step.End); got.Step != want || got.ClientsDiffer {
 			t.Errorf("%v: got %+v, want step %d", kind, got, want)
 		}
 	}

@@ -56,7 +56,7 @@ func TestWhatIfInARealRunUsesTheSimulator(t *testing.T) {
 func TestCountdownMovesOnlyWhileTheRunIsLive(t *testing.T) {
 	whole := uitest.Record(t, "crash-ephemeral")
 	crash := whole.Steps()[readyStep(whole)+1]
-	d := openRecording(t, asReal(t, whole, crash.N), Options{NoQuiz: true})
+	d := openRecording(t, asReal(t, whole, crash.End), Options{NoQuiz: true})
 	d.m.panes.setTopologyVisible(true)
 	d.run(d.m.Grow(d.m.Recording(), true))
 	start := time.Now()

@@ -96,7 +96,7 @@ func (m *Model) collectExplanations() []stepText {
 	texts := make([]stepText, min(b.steps.count(), maxScannedSteps))
 	for i := range texts {
 		b.step = b.shownStep(i)
-		b.cursor.Seek(b.step.N)
+		b.cursor.Seek(b.step.End)
 		if i < len(b.explanations.inherited) {
 			texts[i] = b.explanations.inherited[i]
 		} else {
@@ -120,7 +120,7 @@ func (b *branch) inheritExplanations(other *branch) {
 	shared := 0
 	for shared < min(len(other.explanations.texts), b.steps.count()) {
 		mine, theirs := b.steps.at(shared), other.steps.at(shared)
-		if mine.From != theirs.From || mine.N != theirs.N || mine.N > b.lastMove().At {
+		if mine.From != theirs.From || mine.End != theirs.End || mine.End > b.lastMove().At {
 			break
 		}
 		shared++

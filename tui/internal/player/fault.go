@@ -20,7 +20,7 @@ import (
 // inject it instead, unless the run is live.
 func (t *branchTree) scriptedFault() (fault.Fault, bool) {
 	b := t.shown()
-	if t.showsLiveRun() || b.steps.at(b.stepIndex()).N != b.eventCount() {
+	if t.showsLiveRun() || b.steps.at(b.stepIndex()).End != b.eventCount() {
 		return fault.Fault{}, false
 	}
 	return b.scriptedFaultAt(b.eventCount())

@@ -26,7 +26,7 @@ func (m *Model) shownKeyStep() *keyStep {
 	b := m.currentBranch()
 	if b.keyStep == nil {
 		b.keyStep = &keyStep{Step: keystep.Of(b.rec), cursor: b.rec.Trace.Cursor()}
-		b.keyStep.cursor.Seek(b.keyStep.Events.N)
+		b.keyStep.cursor.Seek(b.keyStep.Events.End)
 	}
 	return b.keyStep
 }

@@ -17,7 +17,7 @@ func (m *Model) SeekLatest() { m.tree.original().seekLatest() }
 // advancing.
 func (b *branch) seekLatest() {
 	last := b.steps.at(b.steps.count() - 1)
-	last.N = b.rec.Trace.Len()
+	last.End = b.rec.Trace.Len()
 	b.seek(last)
 }
 
@@ -63,7 +63,7 @@ func (m *Model) keepReadersPlace(b, old *branch) tea.Cmd {
 		b.steps = b.steps[b.steps.count()-1:]
 	}
 	b.inheritVisits(old)
-	if i := old.stepIndex(); old.step.From == old.steps[i].From && old.step.N == old.steps[i].N {
+	if i := old.stepIndex(); old.step.From == old.steps[i].From && old.step.End == old.steps[i].End {
 		b.seekStep(b.successorOf(old, i))
 	} else {
 		b.seek(old.step) // the user is stepping by event
@@ -104,7 +104,7 @@ func (m *Model) resumeReader(b, old *branch) tea.Cmd {
 // awaitsOpening reports whether the script has yet to reach the narration that ends its first step.
 func (b *branch) awaitsOpening() bool {
 	narrates := func(s scenarios.ScriptStep) bool { return s.Kind == scenarios.Say || s.Kind == scenarios.Predict }
-	return b.rec.Steps()[0].N == 0 && slices.ContainsFunc(b.rec.Plan.Script, narrates)
+	return b.rec.Steps()[0].End == 0 && slices.ContainsFunc(b.rec.Plan.Script, narrates)
 }
 
 // successorOf returns the index of the step that has the first event of step i of old. Steps are regrouped as a run grows.
@@ -147,7 +147,7 @@ func (b *branch) postponeMissedAnswers(old *branch) {
 func (b *branch) inheritReplies(old *branch, live bool) {
 	steps := b.steps
 	if live { // a sheet reveals the remaining answers at its last step, which has not happened yet
-		steps = append(slices.Clip(steps), scenarios.Step{From: math.MaxInt, N: math.MaxInt})
+		steps = append(slices.Clip(steps), scenarios.Step{From: math.MaxInt, End: math.MaxInt})
 	}
 	b.quiz = quiz.New(b.rec.Questions, steps)
 	b.copyReplies(old)

@@ -47,5 +47,5 @@ func (b *branch) inheritPresent(old *branch) {
 // presentMoment returns the moment of the current branch's present, which must not be nil.
 func (m *Model) presentMoment() *pane.Moment {
 	b := m.currentBranch()
-	return m.updateMoment(&b.present.moment, b.present.cursor, scenarios.Step{From: b.step.From, N: b.present.cursor.N()})
+	return m.updateMoment(&b.present.moment, b.present.cursor, scenarios.Step{From: b.step.From, End: b.present.cursor.N()})
 }

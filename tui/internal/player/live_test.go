@@ -37,7 +37,7 @@ func TestLiveLessonOpensBeforeItsFirstEvent(t *testing.T) {
 
 func TestPlaybackWaitsForALiveRun(t *testing.T) {
 	whole := uitest.Record(t, "crash-ephemeral")
-	untilCrash := asReal(t, whole, whole.Steps()[1].N)
+	untilCrash := asReal(t, whole, whole.Steps()[1].End)
 	d := openRecording(t, untilCrash, Options{NoQuiz: true})
 	d.run(d.m.Grow(untilCrash, true))
 	d.press("right").expect("step 2/2")
@@ -60,7 +60,7 @@ func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {
 
 func TestHeaderSaysThatALiveRunIsAhead(t *testing.T) {
 	whole := uitest.Record(t, "crash-ephemeral")
-	untilCrash := asReal(t, whole, whole.Steps()[1].N)
+	untilCrash := asReal(t, whole, whole.Steps()[1].End)
 	for _, width := range []int{60, 80, 140} {
 		d := openRecording(t, untilCrash, Options{NoQuiz: true})
 		d.m.SetSize(width, 24)

@@ -298,7 +298,7 @@ func (m *Model) moment() *pane.Moment {
 // updateMoment makes moment describe a step of the current branch, at whose end the cursor must be. It returns moment.
 func (m *Model) updateMoment(moment *pane.Moment, cursor *trace.Cursor, step scenarios.Step) *pane.Moment {
 	b := m.currentBranch()
-	moment.Rec, moment.Cursor, moment.From, moment.Told, moment.Alike = b.rec, cursor, step.From, step.Told, step.Alike
+	moment.Rec, moment.Cursor, moment.From, moment.NarrateFrom, moment.Repeaters = b.rec, cursor, step.From, step.NarrateFrom, step.Repeaters
 	moment.Look, moment.Narrator = m.look, story.Of(b.rec.Trace)
 	moment.Follow, moment.Filter, moment.Causes = b.follow, m.filter, m.showCauses
 	return moment

@@ -14,7 +14,7 @@ func TestEventSteppingSkipsRetries(t *testing.T) {
 	steps := 0
 	for ; !d.m.currentBranch().atEnd(); steps++ {
 		d.press(">")
-		if e := d.m.currentBranch().cursor.At(d.m.currentBranch().eventCount() - 1); d.m.currentBranch().rec.Repeats(&e) && d.m.currentBranch().steps.at(d.m.currentBranch().stepIndex()).N != d.m.currentBranch().eventCount() {
+		if e := d.m.currentBranch().cursor.At(d.m.currentBranch().eventCount() - 1); d.m.currentBranch().rec.Repeats(&e) && d.m.currentBranch().steps.at(d.m.currentBranch().stepIndex()).End != d.m.currentBranch().eventCount() {
 			t.Fatalf("stopped at event %d, which only repeats others", e.N)
 		}
 		if steps > 100 {

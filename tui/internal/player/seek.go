@@ -56,7 +56,7 @@ func (m *Model) seekTo(text string) tea.Cmd {
 func (b *branch) seekTime(at trace.Time) {
 	n := sort.Search(b.playedEvents(), func(n int) bool { return b.cursor.At(n).At > at })
 	i := b.rec.StepOf(n - 1)
-	if i > 0 && b.timeAt(b.steps.at(i).N) > at && b.timeAt(b.steps.at(i-1).N) == b.timeAt(n) {
+	if i > 0 && b.timeAt(b.steps.at(i).End) > at && b.timeAt(b.steps.at(i-1).End) == b.timeAt(n) {
 		i--
 	}
 	b.seekStep(i)

@@ -49,7 +49,7 @@ func prevStep(m *Model) tea.Cmd {
 		return nil
 	}
 	if filter.isSet() {
-		n, ok := filter.search(b.steps.at(index).N, -1)
+		n, ok := filter.search(b.steps.at(index).End, -1)
 		index = b.steps.indexOf(n)
 		switch {
 		case ok:
@@ -74,7 +74,7 @@ func (m *Model) reportNoMatch(key string) tea.Cmd {
 // question, it halts there and asks it.
 func (m *Model) advance(to scenarios.Step) tea.Cmd {
 	b := m.currentBranch()
-	if q, ok := m.predictions().questionBetween(b.step.From, to.N); ok {
+	if q, ok := m.predictions().questionBetween(b.step.From, to.End); ok {
 		b.seekStep(b.rec.StepOf(b.rec.Questions[q].Event))
 		m.autoplay.pause()
 		m.overlay = m.predictions().ask(q)
@@ -112,13 +112,13 @@ func nextEvent(m *Model) tea.Cmd {
 	}
 	for n := b.eventCount() + 1; n < b.steps.end(); n++ {
 		if from, ok := filter.eventStop(n); ok || n-b.eventCount() > walkthrough.MaxScannedEvents {
-			return m.advance(scenarios.Step{From: from, N: n})
+			return m.advance(scenarios.Step{From: from, End: n})
 		}
 	}
 	if filter.isSet() {
 		return m.reportNoMatch("notice.nomore")
 	}
-	return m.advance(scenarios.Step{From: b.eventCount(), N: b.steps.end()})
+	return m.advance(scenarios.Step{From: b.eventCount(), End: b.steps.end()})
 }
 
 // prevEvent moves back to the previous notable event. A step without notable events is passed as a whole.
@@ -132,7 +132,7 @@ func prevEvent(m *Model) tea.Cmd {
 	}
 	for n := b.eventCount() - 1; n > b.steps.start(); n-- {
 		if from, ok := filter.eventStop(n); ok || b.eventCount()-n > walkthrough.MaxScannedEvents {
-			b.seek(scenarios.Step{From: from, N: n})
+			b.seek(scenarios.Step{From: from, End: n})
 			return nil
 		}
 	}
@@ -176,7 +176,7 @@ func (m *Model) seekKeyEvent(dir int, match func(trace.LandmarkKind) bool, notFo
 		case !match(marks[i].Kind) || index == 0:
 		case dir > 0:
 			return m.advance(to)
-		case to.N < b.eventCount():
+		case to.End < b.eventCount():
 			b.seekStep(index)
 			return nil
 		}

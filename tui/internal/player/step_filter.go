@@ -38,7 +38,7 @@ func (f stepFilter) eventStop(n int) (from int, ok bool) {
 		return n - 1, f.passesFollow(&e)
 	}
 	step := b.steps.at(b.steps.indexOf(n))
-	if step.N != n || f.isSet() {
+	if step.End != n || f.isSet() {
 		return n - 1, false
 	}
 	for i := step.From; i < n; i++ {

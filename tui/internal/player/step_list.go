@@ -16,12 +16,12 @@ func (s stepList) count() int { return len(s) }
 func (s stepList) at(i int) scenarios.Step { return s[max(0, min(i, len(s)-1))] }
 
 // start returns the number of events up to the end of the first step.
-func (s stepList) start() int { return s[0].N }
+func (s stepList) start() int { return s[0].End }
 
 // end returns the number of events up to the end of the last step.
-func (s stepList) end() int { return s[len(s)-1].N }
+func (s stepList) end() int { return s[len(s)-1].End }
 
 // indexOf returns the index of the first step that ends at or after n events, or of the last step if there is none.
 func (s stepList) indexOf(n int) int {
-	return min(sort.Search(len(s), func(i int) bool { return s[i].N >= n }), len(s)-1)
+	return min(sort.Search(len(s), func(i int) bool { return s[i].End >= n }), len(s)-1)
 }

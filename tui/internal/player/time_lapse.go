@@ -82,5 +82,5 @@ func (m *Model) inTimeLapse() bool {
 // momentAt returns the moment at a fraction of the time-lapse.
 func (m *Model) momentAt(progress float64) *pane.Moment {
 	cursor, from := m.lapse.span.Seek(progress)
-	return m.updateMoment(&m.lapse.moment, cursor, scenarios.Step{From: from, N: cursor.N()})
+	return m.updateMoment(&m.lapse.moment, cursor, scenarios.Step{From: from, End: cursor.N()})
 }

@@ -61,7 +61,7 @@ func (m *Model) drawPicture(r rect) *topology.Picture {
 
 // followsMessages reports whether the order of single messages is the subject: the user has stepped to one, or the order was chosen.
 func (b *branch) followsMessages() bool {
-	isWithinStep := b.eventCount() != b.steps.at(b.stepIndex()).N
+	isWithinStep := b.eventCount() != b.steps.at(b.stepIndex()).End
 	isReordered := slices.ContainsFunc(b.rec.Moves, func(m scenarios.Move) bool { return m.Kind == scenarios.PickMove })
 	return isWithinStep || isReordered || isScheduled(b.rec.Plan)
 }

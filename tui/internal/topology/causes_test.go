@@ -19,7 +19,7 @@ func picturesOf(t *testing.T, rec *scenarios.Recording) (pictures []string) {
 	const width = 80
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		s := layout.WithCalls(c, step.From, playback.CountedBefore(rec, step.From))
 		draw(t, s, uitest.PlainLook(true), width, PaneHeight(width, Boxed)) // ASCII arrows are wider
 		_, text := draw(t, s, uitest.PlainLook(false), width, PaneHeight(width, Boxed))

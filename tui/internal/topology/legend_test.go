@@ -17,7 +17,7 @@ func TestLegendSuitsWires(t *testing.T) {
 		layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 		var scenes []*scene.Scene
 		for _, step := range rec.Steps() {
-			cursor.Seek(step.N)
+			cursor.Seek(step.End)
 			scenes = append(scenes, layout.At(cursor, step.From))
 		}
 		if got := topology.Legend(scenes...)[0]; got != want {

@@ -39,7 +39,7 @@ func TestMinorityOfKeysIsNoLock(t *testing.T) {
 	rec := uitest.Record(t, "redlock-slow")
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		s := layout.At(c, step.From)
 		i := slices.IndexFunc(s.Entries, func(e scene.Entry) bool { return e.Label == "c1 on 1/5 masters" })
 		if i < 0 || len(s.Entries) < 2 {

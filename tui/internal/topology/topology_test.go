@@ -28,7 +28,7 @@ func scenes(t *testing.T, lesson string, params ...string) []*scene.Scene {
 func scenesOf(rec *scenarios.Recording) (all []*scene.Scene) {
 	layout, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		all = append(all, layout.At(c, step.From))
 	}
 	return all

@@ -169,10 +169,10 @@ func (s *stepper) back() {
 // printStep prints the current step or its question. The time comes last, so that a screen reader user can skip it.
 func (s *stepper) printStep() {
 	step := s.steps[s.current-1]
-	s.cursor.Seek(step.N)
-	note, _ := playback.OverholdNote(s.rec, step.From, step.N)
+	s.cursor.Seek(step.End)
+	note, _ := playback.OverholdNote(s.rec, step.From, step.End)
 	text := i18n.JoinSentences(step.Explain(s.narrator, s.cursor), note)
-	if step.N == 0 { // the player's opening text mentions an arrow key, which does not work here
+	if step.End == 0 { // the player's opening text mentions an arrow key, which does not work here
 		text = stepText.T("begin")
 	}
 	if ask := s.quiz.ask(s.cursor.N()); ask != "" {
@@ -187,7 +187,7 @@ func (s *stepper) printStep() {
 	if s.quiz.openQuestion < 0 { // a question ends with its choices
 		text = i18n.JoinSentences(text, s.definition(step))
 	}
-	fmt.Fprintf(s.out, "%s (%v s)\n", text, playback.StepTime(s.cursor, step.From, step.N))
+	fmt.Fprintf(s.out, "%s (%v s)\n", text, playback.StepTime(s.cursor, step.From, step.End))
 	if s.Detail {
 		s.printMessages()
 	}
@@ -195,7 +195,7 @@ func (s *stepper) printStep() {
 
 // definition defines the term that a step of a lesson introduces, or returns "".
 func (s *stepper) definition(step scenarios.Step) string {
-	if t, ok := course.NewTerm(s.terms, step.From, step.N); ok {
+	if t, ok := course.NewTerm(s.terms, step.From, step.End); ok {
 		return i18n.WithLabel(t.Name, t.Means)
 	}
 	return ""

@@ -5,7 +5,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// Advises reports whether some runs have an overview whose summary says which service to choose.
+// Advises reports whether some runs have an overview whose summary says which service to choose. The runs must have kept
+// their events.
 func Advises(recordings []*scenarios.Recording) bool {
 	if len(recordings) < MinRuns {
 		return false

@@ -74,7 +74,9 @@ func feedbackFor(q scenarios.AskedQuestion) (all []Feedback) {
 func (r *run) question() scenarios.AskedQuestion { return r.rec.Questions[0] }
 
 // hasAnswered reports whether the run has shown the answer to the question.
-func (r *run) hasAnswered() bool { return r.question().Told > 0 && r.question().Told <= r.cursor.N() }
+func (r *run) hasAnswered() bool {
+	return r.question().RevealedAt > 0 && r.question().RevealedAt <= r.cursor.N()
+}
 
 // ask makes s the screen of the question, which includes the narration just before it.
 func (s *Screen) ask(runs []*run) {

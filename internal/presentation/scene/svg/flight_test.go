@@ -41,7 +41,7 @@ func TestLabelsCoverNothing(t *testing.T) {
 			rec := uitest.Record(t, args[0], args[1:]...)
 			layout, c, name := scene.NewLayout(rec.Trace), rec.Trace.Cursor(), pane.MessageLabeler(rec.Trace)
 			for _, step := range rec.Steps() {
-				c.Seek(step.N)
+				c.Seek(step.End)
 				checkTags(t, layout.At(c, step.From), scene.Hops(c, step.From), name)
 			}
 		})

@@ -22,7 +22,7 @@ func filmWithLifelines(t *testing.T, lesson string, width int) *Film {
 	film, layout, c := NewFilm(width), scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	lifelines := Lifelines{Run: lifeline.Of(rec), MayBeAsking: true}
 	for _, step := range rec.Steps() {
-		c.Seek(step.N)
+		c.Seek(step.End)
 		AddStep(Step{Scene: layout.At(c, step.From), Lead: trace.NoNode, Lifelines: lifelines}, c, film)
 	}
 	return film

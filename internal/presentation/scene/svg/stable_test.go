@@ -126,8 +126,8 @@ func TestEveryEventStandsStill(t *testing.T) {
 			positions, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 			first := positions.At(c, 0)
 			for _, step := range rec.Steps() {
-				for n := step.From; n <= step.N; n++ {
-					if n < step.N && len(c.At(n).Changes) == 0 && c.At(n).Msg.Class != trace.Request {
+				for n := step.From; n <= step.End; n++ {
+					if n < step.End && len(c.At(n).Changes) == 0 && c.At(n).Msg.Class != trace.Request {
 						continue
 					}
 					c.Seek(n)

@@ -21,7 +21,7 @@ func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) 
 	rec := uitest.Record(t, lesson, params...)
 	layout, cursor := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
-		cursor.Seek(step.N)
+		cursor.Seek(step.End)
 		all = append(all, layout.WithCalls(cursor, step.From, playback.CountedBefore(rec, step.From)))
 	}
 	return all
