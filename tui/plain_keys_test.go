@@ -186,7 +186,7 @@ var keyName = regexp.MustCompile(`^(enter|esc|tab|up|down|left|right|Key(Enter|E
 var mayNameKeys = regexp.MustCompile(strings.Join([]string{
 	`^internal/(terminal/|click/keyname|teatest/keys|textedit/)`, // these convert keys, or edit text
 	`^(app|keys).go Key(F2|Escape)$`,                             // the app only observes them
-	`^player/editor_(actions|history).go `,                       // the keys that follow a hurried Esc, and those that type
+	`^internal/player/editor_(actions|history).go `,              // the keys that follow a hurried Esc, and those that type
 }, "|"))
 
 // A screen that compared a key's name would have a binding that the help and the manual lack.

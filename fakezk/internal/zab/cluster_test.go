@@ -181,6 +181,12 @@ func (w *cluster) start(i int) {
 		w.up[i] = true
 		w.peers[i].Start()
 		w.processReady(i)
+		for j := range w.peers {
+			if j != i && w.up[j] {
+				w.peers[j].Connected(ID(i + 1))
+				w.processReady(j)
+			}
+		}
 	}
 }
 

@@ -184,3 +184,11 @@ func (p *Peer) elect(v Vote) {
 		p.follow(v.Leader)
 	}
 }
+
+// Connected notifies the peer of a new connection to another server. A peer that is looking resends its vote, which may
+// have been lost.
+func (p *Peer) Connected(to ID) {
+	if p.role == Looking && to != p.config.ID {
+		p.send(to, p.notification())
+	}
+}

@@ -548,6 +548,18 @@ func TestCounterOverflow(t *testing.T) {
 	}
 }
 
+func TestConnectedResendsVote(t *testing.T) {
+	w := newCluster(2, Config{})
+	w.start(0)
+	w.tick(0)
+	p := w.peers[0]
+	p.Ready()
+	p.Connected(2)
+	if sent := p.Ready(); len(sent) != 1 || sent[0].To != 2 || sent[0].Msg.Kind != Notification {
+		t.Errorf("a looking server produced %v when connected, expected its vote to 2", sent)
+	}
+}
+
 // A message that no correct leader could send makes the follower start an election, with its disk unchanged.
 func TestFollowerRejectsInvalidMessages(t *testing.T) {
 	for _, c := range []struct {

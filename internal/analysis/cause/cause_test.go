@@ -157,7 +157,9 @@ func list(children ...string) Step {
 	return Step{Op: trace.GetChildren, Path: root, Outcome: Succeeded, Children: children}
 }
 
-func watch(path string, outcome StepOutcome) Step { return request(trace.Exists, path, outcome).watching() }
+func watch(path string, outcome StepOutcome) Step {
+	return request(trace.Exists, path, outcome).watching()
+}
 
 func wait(outcome StepOutcome) Step { return Step{Action: Wait, Outcome: outcome} }
 
