@@ -32,7 +32,7 @@ func Simulate(s Setup) (*Simulation, error) {
 	t.Permits = s.Locks
 	w := sim.New(t, sim.Options{Seed: s.Seed, Latency: s.Latency, Jitter: s.Jitter})
 	d, c := service.Of(s.On), s.config()
-	if err := d.Populate(w, c); err != nil {
+	if err := d.Populate(w, c); err != nil { // for example, with populateZooKeeper
 		return nil, err
 	}
 	timing, quiet := d.Timing(c)
