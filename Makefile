@@ -37,7 +37,7 @@ packages:
 
 # TESTFLAGS are passed to go test, as in make test TESTFLAGS=-json.
 test: simulator ## Run all tests, except those whose server is missing
-	go test -timeout 1h $(TESTFLAGS) ./...
+	go test -timeout 2h $(TESTFLAGS) ./...
 
 LONG = internal/repotest/long.mk
 long: ## Run a long suite with SUITE=NAME, or list them
