@@ -168,7 +168,10 @@ func (c realClient) enqueue() (awaitLock func()) {
 	acquired := make(chan error, 1)
 	go func() { acquired <- c.client.lock() }()
 	c.lock.await("the waiter's znode", func() bool { return len(c.lock.contenders()) == 2 })
-	return func() { c.lock.check(<-acquired) }
+	return func() {
+		c.lock.await("the waiter to acquire the lock", func() bool { return len(acquired) > 0 })
+		c.lock.check(<-acquired)
+	}
 }
 
 // expire pauses the holder's process until the server has expired its session. To avoid waiting for longTimeout, it

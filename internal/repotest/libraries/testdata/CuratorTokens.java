@@ -1,5 +1,6 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,6 +9,7 @@ import java.util.concurrent.Executors;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.retry.RetryNTimes;
@@ -21,9 +23,19 @@ class CuratorTokens extends FencedMutex {
     /** Long enough that only the test ends a session. */
     static final int TIMEOUT_MS = 600_000;
 
+    /**
+     * How long Curator delays a request while it believes that it is disconnected. It is short, because Curator can keep that
+     * belief if an expiry comes without a disconnection, and the new session opens quickly.
+     */
+    static final int CONNECTION_WAIT_MS = 500;
+
+    /** Enough that a request outlasts the change to a new session on a slow machine. */
+    static final int RETRIES = 600;
+
     static final Map<String, CuratorTokens> clients = new ConcurrentHashMap<>();
 
-    final ExecutorService thread = Executors.newSingleThreadExecutor();
+    volatile Thread worker;
+    final ExecutorService thread = Executors.newSingleThreadExecutor(task -> worker = new Thread(task));
     final CuratorFramework connection;
     final String path;
 
@@ -48,22 +60,42 @@ class CuratorTokens extends FencedMutex {
 
     static CuratorTokens newClient(String address) {
         var parts = address.split("/", 2);
-        var connection = CuratorFrameworkFactory.newClient(parts[0], TIMEOUT_MS, TIMEOUT_MS, new RetryNTimes(10, 100));
+        var connection = CuratorFrameworkFactory.newClient(parts[0], TIMEOUT_MS, CONNECTION_WAIT_MS, new RetryNTimes(RETRIES, 100));
         return new CuratorTokens(connection, "/" + parts[1]);
     }
 
-    /** Makes the lock's other clients give up their sessions, with the call that Curator uses after a long outage. */
+    /** Makes the lock's other clients, which must be waiters, give up their sessions. */
     void abandonOtherSessions() throws Exception {
         for (var other : clients.values()) {
             if (other != this && other.path.equals(path)) {
-                var handle = other.connection.getZookeeperClient().getZooKeeper();
-                // The call announces the expiry before it marks the handle as closed. In between, Curator could close the
-                // session on the server, which an outage would prevent. The monitor makes that close wait.
-                synchronized (handle) {
-                    handle.getTestable().injectSessionExpiration();
-                }
+                other.abandonSession();
             }
         }
+    }
+
+    /** Gives up a waiter's session, with the call that Curator uses after a long outage. */
+    void abandonSession() throws Exception {
+        // The waiter's znode exists before it has read the reply, or set its watch.
+        while (!isWaitingForWatch()) {
+            Thread.sleep(1);
+        }
+        // The call announces the expiry before it marks the handle as closed. In between, the waiter could set a watch in the old
+        // session, and Curator could close that session on the server. An outage would prevent both, and so do these monitors.
+        var internals = InterProcessMutex.class.getDeclaredField("internals");
+        internals.setAccessible(true);
+        var handle = connection.getZookeeperClient().getZooKeeper();
+        synchronized (internals.get(this)) {
+            synchronized (handle) {
+                handle.getTestable().injectSessionExpiration();
+            }
+        }
+    }
+
+    /** Reports whether the client's thread is in the wait of Curator's lock, as opposed to a wait for a reply. */
+    boolean isWaitingForWatch() {
+        var callers = Arrays.stream(worker.getStackTrace()).map(StackTraceElement::getMethodName).toList();
+        int loop = callers.indexOf("internalLockLoop");
+        return loop > 0 && callers.get(loop - 1).equals("wait");
     }
 
     String reply(String command) {
