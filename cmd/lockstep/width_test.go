@@ -133,7 +133,7 @@ func newDesk(t *testing.T, language string, columns int, server string) desk {
 	return d
 }
 
-// run runs a case in a terminal, and returns the text that it leaves there.
+// run runs a case in a terminal, and returns the text that it has shown there.
 func (d desk) run(t *testing.T, c printCase) string {
 	t.Helper()
 	cmd := programCommand(t, c.args(d.server)...)
@@ -152,10 +152,11 @@ func (d desk) run(t *testing.T, c printCase) string {
 	if isExpected := status == c.status || c.mayFail && status == exitCheckFailed; !isExpected {
 		t.Errorf("lockstep %s: exit status %d, want %d:\n%s", c.line, status, c.status, output)
 	}
-	if (output == "") != c.isSilent {
-		t.Errorf("lockstep %s: printed %q", c.line, output)
+	left := remainingText(term.written.String())
+	if (left == "") != c.isSilent {
+		t.Errorf("lockstep %s: printed %q", c.line, left)
 	}
-	if c.isForPrograms && output != d.pipe(t, c) {
+	if c.isForPrograms && left != d.pipe(t, c) {
 		t.Errorf("%d columns: lockstep %s: the output differs from that in a pipe", d.columns, c.line)
 	}
 	return output
@@ -179,6 +180,8 @@ var (
 	erased = regexp.MustCompile(`\r[^\r\n]*\r\x1b\[K`)
 	// newRow matches the end of a line, and the sequence with which a progress line replaces the previous one.
 	newRow = regexp.MustCompile(`\r\n|\x1b\[G`)
+	// erasedProgress matches the versions of a progress line, up to the sequence that erases the last.
+	erasedProgress = regexp.MustCompile(`(\x1b\[G\x1b\[K[^\x1b\r\n]*)+\x1b\[G\x1b\[K`)
 )
 
 // printedText returns the lines that a terminal has shown outside the alternate screen, without styles.
@@ -186,6 +189,24 @@ func printedText(written string) string {
 	text := erased.ReplaceAllString(fullScreen.ReplaceAllString(written, ""), "")
 	text = newRow.ReplaceAllString(text, "\n")
 	return strings.ReplaceAll(ansi.Strip(text), "\r", "")
+}
+
+// remainingText is like printedText, without the progress lines that a command shows only on a slow machine.
+func remainingText(written string) string {
+	return printedText(erasedProgress.ReplaceAllString(written, ""))
+}
+
+func TestRemainingText(t *testing.T) {
+	const erase = "\x1b[G\x1b[K"
+	for written, want := range map[string]string{
+		erase + "building (1s)" + erase + "building (2s)" + erase: "",
+		"a\r\n" + erase + "building (1s)" + erase + "b\r\n":       "a\nb\n",
+		erase + "building (1s)":                                   "\nbuilding (1s)", // never erased
+	} {
+		if got := remainingText(written); got != want {
+			t.Errorf("remainingText(%q) = %q, want %q", written, got, want)
+		}
+	}
 }
 
 var digits = regexp.MustCompile(`\d+`)
