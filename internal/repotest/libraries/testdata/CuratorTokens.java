@@ -1,5 +1,6 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
@@ -76,7 +77,11 @@ class CuratorTokens extends FencedMutex {
     /** Gives up a waiter's session, with the call that Curator uses after a long outage. */
     void abandonSession() throws Exception {
         // The waiter's znode exists before it has read the reply, or set its watch.
+        var deadline = Instant.now().plusSeconds(120); // only turns a hang into a failure
         while (!isWaitingForWatch()) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("the waiter is not blocked in internalLockLoop");
+            }
             Thread.sleep(1);
         }
         // The call announces the expiry before it marks the handle as closed. In between, the waiter could set a watch in the old
