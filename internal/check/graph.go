@@ -1,10 +1,6 @@
 package check
 
-import (
-	"slices"
-
-	"lockstep/internal/check/store"
-)
+import "slices"
 
 // Reduction: state table.
 //
@@ -31,43 +27,12 @@ type graph struct {
 	firstEdge, edges []uint32
 }
 
-type packedClient struct {
-	clientState
-	history clientHistory
-}
-
-type packedShared struct {
-	sharedHistory
-	server     *store.State
-	faultsLeft [NumFaults]uint8
-}
-
-type interner[T comparable] struct {
-	ids    map[T]uint32
-	values []T
-}
-
-// id returns the ID of a value, interning the value if it is new. To avoid a map lookup, it first checks whether guess
-// is that ID.
-func (in *interner[T]) id(v *T, guess uint32) uint32 {
-	if int(guess) < len(in.values) && in.values[guess] == *v {
-		return guess
-	}
-	id, known := in.ids[*v]
-	if !known {
-		id = uint32(len(in.values))
-		in.ids[*v] = id
-		in.values = append(in.values, *v)
-	}
-	return id
-}
-
 const chunkRows = 1 << 11
 
 func newGraph(clients int) *graph {
 	g := &graph{width: clients + 1, slots: make([]uint64, 1<<10), firstEdge: []uint32{0}}
-	g.clients.ids = map[packedClient]uint32{}
-	g.shared.ids = map[packedShared]uint32{}
+	g.clients.latest = map[uint64]uint32{}
+	g.shared.latest = map[uint64]uint32{}
 	return g
 }
 
@@ -102,9 +67,9 @@ func (g *graph) add(w *world, parent int, mv move) int {
 		copy(row, g.row(parent))
 	}
 	for i := range w.clients {
-		row[i] = g.clients.id(&packedClient{w.clients[i], w.history[i]}, row[i])
+		row[i] = g.clientID(w, i, row[i])
 	}
-	row[g.width-1] = g.shared.id(&packedShared{w.sharedHistory, w.server, w.faultsLeft}, row[g.width-1])
+	row[g.width-1] = g.sharedID(w, row[g.width-1])
 
 	h := hashRow(row)
 	mask := uint64(len(g.slots) - 1)
@@ -151,8 +116,7 @@ func (g *graph) grow() {
 func hashRow(row []uint32) uint64 {
 	h := uint64(len(row))
 	for _, n := range row {
-		h = (h ^ uint64(n)) * 0x9e3779b97f4a7c15
-		h ^= h >> 29
+		h = mixHash(h, uint64(n))
 	}
 	return h * 0xbf58476d1ce4e5b9 >> 32
 }

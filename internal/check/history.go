@@ -14,13 +14,24 @@ import (
 type nameSet string
 
 func (s nameSet) has(name string) bool {
-	if !strings.Contains(string(s), name) { // the common case, which needs no allocation
+	if len(s) < len(name) || !strings.Contains(string(s), name) { // the common case, which needs no allocation
 		return false
+	}
+	if s.isOnly(name) {
+		return true
 	}
 	return strings.Contains(string(s), "\x00"+name+"\x01")
 }
 
+// isOnly reports whether name is the set's only element. Most sets have one at most.
+func (s nameSet) isOnly(name string) bool {
+	return len(s) == len(name)+2 && string(s[1:len(s)-1]) == name
+}
+
 func (s nameSet) with(name string) nameSet {
+	if s == "" {
+		return nameSet("\x00" + name + "\x01")
+	}
 	if s.has(name) {
 		return s
 	}
@@ -30,6 +41,9 @@ func (s nameSet) with(name string) nameSet {
 }
 
 func (s nameSet) without(name string) nameSet {
+	if s.isOnly(name) {
+		return ""
+	}
 	if !s.has(name) {
 		return s
 	}

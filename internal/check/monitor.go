@@ -63,7 +63,10 @@ func newMonitor(p *scenarios.Plan, r *rules, b timeBounds, seed uint64, operatio
 	m.stopwatch.clients = make([]clientTimes, n)
 	setup := m.plan.Setup(seed, false)
 	runJob := setup.Program
-	setup.Program = func(process scenarios.Process) { runJob(m.attach(process)) }
+	setup.Program = func(process scenarios.Process) {
+		client.GrowStack()
+		runJob(m.attach(process))
+	}
 	var err error
 	m.sim, err = scenarios.Simulate(setup)
 	if err != nil {

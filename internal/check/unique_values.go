@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"lockstep/internal/check/client"
 	"lockstep/internal/check/store"
 )
 
@@ -23,11 +22,11 @@ import (
 
 // tokenIndex finds the results of unique() that a state still contains; see client.Input.Tokens.
 type tokenIndex struct {
-	names []string
+	prefixes []string // of each client's tokens, in lower case
 
-	// The results of scan. One map with keys of type any would be several times slower in a browser.
-	inServer  map[*store.State]*tokenSets
-	inClient  map[*client.State]*tokenSets
+	// The results of scan. Every transition reads them, so those for states are indexed by the state's ID.
+	inServer  []*tokenSets
+	inClient  [MaxClients][]*tokenSets
 	inMessage map[*store.Message]*tokenSets
 }
 
@@ -35,35 +34,49 @@ type tokenIndex struct {
 type tokenSets [MaxClients]uint64
 
 func newTokenIndex(names []string) *tokenIndex {
-	return &tokenIndex{names, map[*store.State]*tokenSets{}, map[*client.State]*tokenSets{}, map[*store.Message]*tokenSets{}}
+	t := &tokenIndex{inMessage: map[*store.Message]*tokenSets{}}
+	for _, name := range names {
+		t.prefixes = append(t.prefixes, strings.ToLower(name)+"#")
+	}
+	return t
 }
 
 func (t *tokenIndex) inUse(w *world, i int, arriving *store.Message) uint64 {
-	used := scanOnce(t, t.inServer, w.server, func() string { return w.server.Key })[i]
+	used := t.inState(&t.inServer, w.server.ID, &w.server.Key)[i]
 	for k := range w.clients {
 		c := w.clients[k].State
-		used |= scanOnce(t, t.inClient, c, func() string { return c.Key })[i]
+		used |= t.inState(&t.inClient[k], c.ID, &c.Key)[i]
 	}
-	if arriving != nil {
-		used |= scanOnce(t, t.inMessage, arriving, func() string { return fmt.Sprintf("%v %s", *arriving, arriving.ZK) })[i]
+	if arriving == nil {
+		return used
 	}
-	return used
+	inMessage := t.inMessage[arriving]
+	if inMessage == nil {
+		inMessage = t.scan(fmt.Sprintf("%v %s", *arriving, arriving.ZK))
+		t.inMessage[arriving] = inMessage
+	}
+	return used | inMessage[i]
 }
 
-func scanOnce[K comparable](t *tokenIndex, cache map[K]*tokenSets, key K, text func() string) *tokenSets {
-	used := cache[key]
-	if used == nil {
-		used = t.scan(text())
-		cache[key] = used
+// inState returns the tokens in the key of a state, which it scans only once.
+func (t *tokenIndex) inState(cache *[]*tokenSets, id uint32, key *string) *tokenSets {
+	for int(id) >= len(*cache) {
+		*cache = append(*cache, nil)
 	}
-	return used
+	if (*cache)[id] == nil {
+		(*cache)[id] = t.scan(*key)
+	}
+	return (*cache)[id]
 }
 
 func (t *tokenIndex) scan(text string) *tokenSets {
 	used := new(tokenSets)
+	if !strings.Contains(text, "#") {
+		return used
+	}
 	lowered := strings.ToLower(text)
-	for i, name := range t.names {
-		for _, rest := range strings.Split(lowered, strings.ToLower(name)+"#")[1:] {
+	for i, prefix := range t.prefixes {
+		for _, rest := range strings.Split(lowered, prefix)[1:] {
 			// Unrelated digits may follow the token, so mark the one- and two-digit prefixes of the number as used.
 			for k, n := 0, 0; k < min(2, len(rest)) && rest[k]-'0' < 10; k++ {
 				n = 10*n + int(rest[k]-'0')

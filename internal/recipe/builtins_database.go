@@ -100,10 +100,9 @@ func (m *module) needsPostgres() (found bool) {
 
 func (l *Lock) probesLocks() bool {
 	r := l.recipe
-	r.probesOnce.Do(func() {
-		r.probesLocks = slices.ContainsFunc(r.Sources, func(s Source) bool { return database.ProbesLocks(s.Text) })
+	return r.cache().probesLocks.get(func() bool {
+		return slices.ContainsFunc(r.Sources, func(s Source) bool { return database.ProbesLocks(s.Text) })
 	})
-	return r.probesLocks
 }
 
 func (l *Lock) runStatement(t *starlark.Thread, s database.Statement) (sqlclient.Result, error) {

@@ -1,6 +1,7 @@
 package recipe
 
 import (
+	"maps"
 	"slices"
 
 	"go.starlark.net/syntax"
@@ -13,6 +14,11 @@ import (
 // no lines if the recipe has background tasks, whose requests are not always attributed to their own line. The second
 // result reports whether any other listing exists.
 func (r *Recipe) UnorderedListings() (lines map[trace.SourcePos]bool, others bool) {
+	order := r.cache().order.get(r.findListingOrder)
+	return maps.Clone(order.unordered), order.hasOthers
+}
+
+func (r *Recipe) findListingOrder() listingOrder {
 	var listings []*syntax.Ident
 	blind := map[syntax.Expr]bool{}            // expressions whose order does not matter to the enclosing node
 	calls := map[syntax.Expr]syntax.Expr{}     // by callee
@@ -37,7 +43,8 @@ func (r *Recipe) UnorderedListings() (lines map[trace.SourcePos]bool, others boo
 		}
 	})
 	_, background := r.Uses("background")
-	lines = map[trace.SourcePos]bool{}
+	lines := map[trace.SourcePos]bool{}
+	others := false
 	for _, id := range listings {
 		call, at := calls[id], trace.SourcePos{File: id.NamePos.Filename(), Line: id.NamePos.Line}
 		unordered := blind[call]
@@ -51,7 +58,7 @@ func (r *Recipe) UnorderedListings() (lines map[trace.SourcePos]bool, others boo
 			lines[at] = true
 		}
 	}
-	return lines, others
+	return listingOrder{lines, others}
 }
 
 // listTarget returns the variable that receives the names if the right side of an assignment is a listing, or nil if

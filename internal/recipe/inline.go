@@ -11,8 +11,7 @@ import (
 // Inlined returns the recipe as one self-contained file for editing. Loaded definitions are inlined, and each entry
 // point gets a comment that explains when it is called.
 func (r *Recipe) Inlined() string {
-	r.inlineOnce.Do(func() { r.inlined = r.inlineInWorkingOrder() })
-	return r.inlined
+	return r.cache().inlined.get(r.inlineInWorkingOrder)
 }
 
 // inlineInWorkingOrder puts the main file first, unless the result would not load.

@@ -107,8 +107,7 @@ func (r *Recipe) walk(visit func(syntax.Node)) {
 
 // syntaxTrees returns the recipe's files, parsed and resolved but not rewritten. Callers must not modify them.
 func (r *Recipe) syntaxTrees() []*syntax.File {
-	r.treesOnce.Do(func() { r.trees = r.parseSources() })
-	return r.trees
+	return r.cache().trees.get(r.parseSources)
 }
 
 func (r *Recipe) parseSources() (files []*syntax.File) {

@@ -27,6 +27,7 @@ func (r *Recipe) Instrumented(a Abstraction) (*Recipe, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.derived = r.derived
 	c.valueLog = nil // a search replaces counters and times with numbers that no run has
 	c.widenLoops = a.WidenLoops
 	c.ignoresDelays = a.IgnoreDelays && c.analysis.Relevance.IgnoresDelays()

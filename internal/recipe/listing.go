@@ -19,13 +19,14 @@ type Line struct {
 // Listing returns the recipe's source for display, followed by the definitions that it uses from other files. Tabs are
 // expanded. It returns nil for a recipe without source.
 func (r *Recipe) Listing() []Line {
-	r.listingOnce.Do(func() {
-		r.listing = r.rawListing()
-		for i, l := range r.listing {
-			r.listing[i].Code, r.listing[i].Comment = textfile.ExpandTabs(l.Code), textfile.ExpandTabs(l.Comment)
+	listing := r.cache().listing.get(func() []Line {
+		lines := r.rawListing()
+		for i, l := range lines {
+			lines[i].Code, lines[i].Comment = textfile.ExpandTabs(l.Code), textfile.ExpandTabs(l.Comment)
 		}
+		return lines
 	})
-	return slices.Clone(r.listing)
+	return slices.Clone(listing)
 }
 
 func (r *Recipe) rawListing() []Line {

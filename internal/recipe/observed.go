@@ -20,7 +20,9 @@ type Unobserved struct {
 
 // Unobserved analyzes the recipe. It returns the zero value unless the recipe uses ZooKeeper, because the other servers
 // can compute with what they store.
-func (r *Recipe) Unobserved() Unobserved {
+func (r *Recipe) Unobserved() Unobserved { return r.cache().unobserved.get(r.findUnobserved) }
+
+func (r *Recipe) findUnobserved() Unobserved {
 	if r.On != ZooKeeper {
 		return Unobserved{}
 	}

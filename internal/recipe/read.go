@@ -61,7 +61,7 @@ func (r *reader) readRecipe(src Source) (recipe *Recipe, err error) {
 	}
 	recipe = &Recipe{Name: src.File, Title: m.title, On: m.service, Permits: 1, Sources: r.sources, globals: m.globals,
 		overrides: r.overrides, analysis: r.analysis, warnings: append(r.warnings, r.dialect.warnings()...), features: r.features,
-		reportingLines: r.reportingLines, valueLog: &valueLog{found: map[valueWarning]*mistake.Error{}}}
+		reportingLines: r.reportingLines, valueLog: newValueLog(), derived: new(derived)}
 	if err := m.configure(recipe); err != nil {
 		return nil, err
 	}

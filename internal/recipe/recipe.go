@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"go.starlark.net/starlark"
-	"go.starlark.net/syntax"
 
 	"lockstep/internal/recipe/instrument"
 	"lockstep/internal/recipe/observe"
@@ -27,16 +26,9 @@ type Recipe struct {
 	Sources []Source // the main file, followed by the files it loads
 
 	globals     starlark.StringDict
-	probesOnce  sync.Once
-	probesLocks bool // whether database.ProbesLocks is true of any source; set by probesOnce
-	treesOnce   sync.Once
-	trees       []*syntax.File // cached result of syntaxTrees
-	listingOnce sync.Once
-	listing     []Line // cached result of Listing
-	inlineOnce  sync.Once
-	inlined     string  // cached result of Inlined
-	overrides   string  // overridden constants; see Read
-	sharingFrom *Recipe // source of Permits and "share", or nil; see WithSharingOf
+	derived     *derived // nil in the zero value; see Recipe.cache
+	overrides   string   // overridden constants; see Read
+	sharingFrom *Recipe  // source of Permits and "share", or nil; see WithSharingOf
 
 	features
 

@@ -46,7 +46,7 @@ func (s *Snapshot) Add(l *Lock) {
 	s.relevance = l.recipe.analysis.Relevance
 	s.printf("lock %d %q %v %v;", l.holdCount, l.vars.mode, l.timePassed, l.setupErr != nil)
 	if l.sessionClosed {
-		s.printf("stopped;")
+		s.write("stopped;")
 	}
 	if l.comparedStats {
 		s.Opaque = "stat == stat"
@@ -73,13 +73,15 @@ func (s *Snapshot) Add(l *Lock) {
 	}
 }
 
+func (s *Snapshot) write(text string) { s.Key = append(s.Key, text...) }
+
 func (s *Snapshot) printf(format string, args ...any) { s.Key = fmt.Appendf(s.Key, format, args...) }
 
 func (s *Snapshot) writeThread(h *hiddenState) {
 	depth := h.thread.CallStackDepth()
-	s.printf("thread;")
+	s.write("thread;")
 	if h.thread != h.lock.mainThread && h.lock.servesRunningCall(h.thread) {
-		s.printf("of the call;")
+		s.write("of the call;")
 	}
 	for i := range depth {
 		switch f := h.thread.DebugFrame(i); callee := f.Callable().(type) {
@@ -158,7 +160,8 @@ func cellContent(cell starlark.Value) starlark.Value {
 }
 
 func (s *Snapshot) writeVariable(name string, at trace.SourcePos, v starlark.Value, use instrument.Use) {
-	s.printf("%s=", name)
+	s.write(name)
+	s.write("=")
 	from := len(s.Key)
 	s.writeUsed(v, use)
 	s.Variables = append(s.Variables, Variable{name, at, string(s.Key[from:])})
@@ -173,11 +176,11 @@ func (s *Snapshot) writeUsed(v starlark.Value, use instrument.Use) {
 		}
 		s.printf("(log %v)", slices.Sorted(maps.Keys(types)))
 	} else if table, ok := v.(*starlark.List); ok && use.IsTable {
-		s.printf("(table")
+		s.write("(table")
 		for x := range table.Elements() {
 			s.writeValue(limitTo(use, x))
 		}
-		s.printf(")")
+		s.write(")")
 	} else if d, ok := v.(*starlark.Dict); ok && use.Ceiling == instrument.Irrelevant {
 		s.writeUsedEntries(d)
 	} else {
@@ -187,7 +190,7 @@ func (s *Snapshot) writeUsed(v starlark.Value, use instrument.Use) {
 
 // writeUsedEntries encodes a dict as far as accesses by constant keys can observe it.
 func (s *Snapshot) writeUsedEntries(d *starlark.Dict) {
-	s.printf("(entries")
+	s.write("(entries")
 	if !s.writeReference(d) {
 		s.partial = append(s.partial, d)
 		for _, item := range d.Items() {
@@ -199,7 +202,7 @@ func (s *Snapshot) writeUsedEntries(d *starlark.Dict) {
 			s.writeUsed(item[1], use)
 		}
 	}
-	s.printf(")")
+	s.write(")")
 }
 
 // writeReference writes a back reference if the mutable value v has already been encoded, and reports whether it did.
@@ -236,12 +239,12 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 			s.writeValue(x)
 		}
 	case *starlark.List:
-		s.printf("list")
+		s.write("list")
 		if !s.writeReference(v) {
 			s.writeValue(starlark.Tuple(slices.Collect(v.Elements())))
 		}
 	case *starlark.Dict:
-		s.printf("dict")
+		s.write("dict")
 		if !s.writeReference(v) || slices.Contains(s.partial, v) {
 			s.partial = slices.DeleteFunc(s.partial, func(d *starlark.Dict) bool { return d == v })
 			for _, item := range v.Items() {
@@ -251,14 +254,14 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 	case *starlark.Function:
 		s.writeFunction(v)
 	case *starlark.Builtin:
-		s.printf("%s", v.Name())
+		s.write(v.Name())
 		s.writeValue(v.Receiver())
 	case *builtin:
-		s.printf("%s", v.name)
+		s.write(v.name)
 		s.writeValue(v.receiver)
 	case *childNames:
 		if v.items != nil {
-			s.printf("children")
+			s.write("children")
 			s.writeValue(v.items)
 			break
 		}
@@ -279,7 +282,7 @@ func (s *Snapshot) writeValue(v starlark.Value) {
 	case *subscription:
 		s.printf("%v %s", v.closed, s.Source(v.Subscription))
 	case *deadline:
-		s.printf("%s", s.Deadline(v.since, v.duration))
+		s.write(s.Deadline(v.since, v.duration))
 	default:
 		s.printf("%v", v)
 		if v.Type() != "range" {

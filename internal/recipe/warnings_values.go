@@ -33,6 +33,31 @@ type valueLog struct {
 	found map[valueWarning]*mistake.Error
 }
 
+func newValueLog() *valueLog { return &valueLog{found: map[valueWarning]*mistake.Error{}} }
+
+// Fork returns a copy of the recipe for runs that may be discarded. Their warnings reach r only through [Recipe.Join].
+func (r *Recipe) Fork() *Recipe {
+	if r.valueLog == nil {
+		return r
+	}
+	fork := *r
+	fork.valueLog = newValueLog()
+	return &fork
+}
+
+// Join adds the warnings that the runs of a fork have found, as if r had made those runs now. They must have ended.
+func (r *Recipe) Join(fork *Recipe) {
+	log := r.valueLog
+	if log == nil {
+		return
+	}
+	log.mu.Lock()
+	defer log.mu.Unlock()
+	for w, warning := range fork.valueLog.found {
+		log.found[w] = cmp.Or(log.found[w], warning)
+	}
+}
+
 // warnOfValue records a warning unless the log has it. Only then does it call locate, which may be costly.
 func (r *Recipe) warnOfValue(w valueWarning, locate func() syntax.Position) {
 	log := r.valueLog

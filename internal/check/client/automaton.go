@@ -18,8 +18,8 @@ import (
 	"lockstep/trace"
 )
 
-// InputKind is a kind of [Input].
-type InputKind uint8
+// InputKind is a kind of [Input]. Its size leaves no padding in an Input, which can then be compared in one piece.
+type InputKind uint32
 
 const (
 	Start        InputKind = iota
@@ -107,7 +107,7 @@ type State struct {
 	isOpaque bool     // Key omits a value, so it does not identify the state
 	parent   *State
 	input    Input
-	next     map[Input]*Transition
+	next     store.Memo[Input, Transition]
 }
 
 // Observes reports whether a notification can affect the client.
@@ -147,6 +147,8 @@ type Automaton struct {
 	byKey    map[string]*State
 	requests requestTable
 	cache    []cachedProcess // recently used processes, kept to avoid replaying long input paths
+
+	keyBuffer []byte // reused by each snapshot
 }
 
 type cachedProcess struct {
@@ -161,8 +163,7 @@ const maxCachedProcesses = 256
 
 // New returns the automaton of a client. The caller must close it.
 func New(c Config) *Automaton {
-	initial := &State{next: map[Input]*Transition{}}
-	return &Automaton{Config: c, States: []*State{initial}, byKey: map[string]*State{}, requests: newRequestTable()}
+	return &Automaton{Config: c, States: []*State{{}}, byKey: map[string]*State{}, requests: newRequestTable()}
 }
 
 // Close stops the automaton's coroutines.
@@ -186,11 +187,11 @@ func (a *Automaton) Close() {
 
 // Step returns the transition from the given state on the given input. The result is memoized.
 func (a *Automaton) Step(from *State, in Input) *Transition {
-	if t := from.next[in]; t != nil {
+	if t := from.next.Get(in); t != nil {
 		return t
 	}
 	t := &Transition{To: from}
-	from.next[in] = t
+	from.next.Add(in, t)
 	a.Bytes += 160
 	switch {
 	case from.Finished || from.HaltErr != nil:
@@ -264,7 +265,6 @@ func (a *Automaton) intern(s, parent *State, in Input) *State {
 	s.parent = parent
 	s.input = in
 	s.Depth = parent.Depth + 1
-	s.next = map[Input]*Transition{}
 	a.States = append(a.States, s)
 	a.byKey[s.Key] = s
 	a.Bytes += 1024 + 2*len(s.Key)

@@ -26,7 +26,7 @@ func FindLimits(automata []*Automaton) Limits {
 	for _, a := range slices.Compact(slices.Clone(automata)) {
 		canAcquire := a.statesThatCanAcquire()
 		for _, s := range a.States {
-			for _, t := range s.next {
+			for t := range s.next.All {
 				if t.has(Acquired) || t.continuesAcquire() && canAcquire[t.To.ID] {
 					for _, id := range t.noticed {
 						l.precedesSuccess[id] = true
@@ -58,7 +58,7 @@ func (a *Automaton) statesThatCanAcquire() []bool {
 	predecessors := make([][]uint32, len(a.States))
 	var queue []uint32
 	for _, s := range a.States {
-		for _, t := range s.next {
+		for t := range s.next.All {
 			if t.has(Acquired) {
 				queue = append(queue, s.ID)
 			} else if t.continuesAcquire() {

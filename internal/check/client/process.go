@@ -127,6 +127,7 @@ func (p *process) spawn(fn func()) *task {
 			}
 		}()
 		t.yield = yield
+		GrowStack()
 		fn()
 	})
 	p.tasks = append(p.tasks, t)

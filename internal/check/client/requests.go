@@ -68,6 +68,8 @@ func comparableValue(r zk.Request) any {
 		return *r
 	case *wire.GetChildrenRequest:
 		return *r
+	case *wire.SyncRequest:
+		return *r
 	case *zk.CreateRequest:
 		if slices.Equal(r.ACL, zk.OpenACL) {
 			return plainCreate{r.Code, r.Path, string(r.Data), r.Data != nil, r.Mode, r.TTL}

@@ -110,6 +110,7 @@ func (p *process) snapshot() *State {
 		p.OnUnmodelled(e.Opaque, p.current.pos)
 	}
 	s.Key = string(e.Key)
+	p.keyBuffer = e.Key
 	s.Variables = append(e.Variables, recipe.Variable{Name: "background()", Value: fmt.Sprint(len(p.tasks))})
 	return s
 }
@@ -189,6 +190,7 @@ type encoder struct {
 
 func newEncoder(p *process) *encoder {
 	e := &encoder{ignoresDelays: p.IgnoresDelays}
+	e.Key = p.keyBuffer[:0]
 	e.Source = func(s zk.Source) string { return e.source(baseOf(s)) }
 	e.Deadline = func(since lock.Mark, d time.Duration) string {
 		p.marks[since].delay = d

@@ -79,8 +79,8 @@ type Notification struct {
 // a watch that a recipe can no longer wait for can be dropped from the state.
 const AllSessions = -1
 
-// OpKind is a kind of server transition.
-type OpKind uint8
+// OpKind is a kind of server transition. Its size leaves no padding in an [Op], which can then be compared in one piece.
+type OpKind uint32
 
 const (
 	Serve        OpKind = iota // the server executes Request for Session
@@ -133,7 +133,7 @@ type State struct {
 	now          int64 // server clock in Unix milliseconds
 	clockExposed bool  // clients may have read the clock, so absolute times matter
 	server       server
-	next         map[Op]*Effect
+	next         Memo[Op, Effect]
 }
 
 // Now returns the server's clock in Unix milliseconds.
@@ -169,6 +169,7 @@ type Model struct {
 	messages  map[messageKey]*Message
 	reordered map[*Message][]*Message // see Reorder
 	clocks    map[int64]string        // see relativeClock
+	key       []byte                  // reused by intern
 }
 
 func newModel(s server, lease time.Duration) *Model {
@@ -185,13 +186,13 @@ const ClockJump = 35 * 24 * time.Hour
 
 // Apply returns the effect of a transition.
 func (m *Model) Apply(from *State, op Op) *Effect {
-	if e := from.next[op]; e != nil {
+	if e := from.next.Get(op); e != nil {
 		return e
 	}
 	e := &Effect{}
 	next := from.server.clone()
 	now := from.now
-	from.next[op] = e
+	from.next.Add(op, e)
 	if op.Kind == Remove && from.Records[op.Arg].Kind == Timestamp {
 		op = Op{Kind: Advance, Arg: max(0, from.Records[op.Arg].ExpiresAt-now) + ClockJump.Milliseconds()}
 	} else if op.Kind == Advance && from.hasExpiredTimestamp(now+op.Arg) {
@@ -250,10 +251,11 @@ func (m *Model) Apply(from *State, op Op) *Effect {
 // Tests: TestSearchWithoutRandomRuns, TestSearchModelsZooKeeperDetails.
 
 func (m *Model) intern(s *State, rest string) *State {
-	key := []byte(rest)
+	key := append(m.key[:0], rest...)
 	for _, r := range s.Records {
 		key = r.appendKey(key)
 	}
+	m.key = key
 	if s.clockExposed {
 		s.Key = fmt.Sprintf("%d %s", s.now, key)
 	} else { // separate calls are faster, because most contents have no timestamp
@@ -264,7 +266,6 @@ func (m *Model) intern(s *State, rest string) *State {
 	}
 	s.ID = uint32(len(m.States))
 	s.HasTiedNumbers = hasTiedNumbers(s.Records)
-	s.next = map[Op]*Effect{}
 	m.States = append(m.States, s)
 	m.byKey[s.Key] = s
 	m.Bytes += 4096 + 8*len(key)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -197,10 +198,11 @@ func (m *Model) SessionID(session int32) int64 {
 }
 
 func (s *zkServer) inspect() ([]Record, string) {
-	all := znodes(s.core)
+	all := znodes(s.core, make([]zkcore.Znode, 0, usualZnodes))
 	records := make([]Record, 0, len(all))
-	var rest []byte
-	for _, z := range all {
+	rest := make([]byte, 0, 256)
+	for i := range all {
+		z := &all[i]
 		r := znodeRecord(z)
 		r.Session = slices.Index(s.sessions, z.Stat.EphemeralOwner)
 		records = append(records, r)
@@ -208,7 +210,10 @@ func (s *zkServer) inspect() ([]Record, string) {
 		if s.visible.Sequence {
 			stat.Cversion = s.sequenceState(z.Stat)
 		}
-		rest = fmt.Appendf(rest, "%d,%d,%d,%d,%d,%d;", z.Mode, stat.Czxid, stat.Mzxid, stat.Pzxid, stat.Version, stat.Cversion)
+		for _, n := range [...]int64{int64(z.Mode), stat.Czxid, stat.Mzxid, stat.Pzxid, int64(stat.Version)} {
+			rest = append(strconv.AppendInt(rest, n, 10), ',')
+		}
+		rest = append(strconv.AppendInt(rest, int64(stat.Cversion), 10), ';')
 		if s.visible.Emptied && r.Emptied {
 			rest = append(rest, "emptied;"...)
 		}
@@ -221,26 +226,29 @@ func (s *zkServer) inspect() ([]Record, string) {
 
 // ZnodeRecords returns a record for each znode outside /zookeeper, in the order of [znodes].
 func ZnodeRecords(core *zkcore.Core) []Record {
-	all := znodes(core)
+	all := znodes(core, make([]zkcore.Znode, 0, usualZnodes))
 	records := make([]Record, len(all))
-	for i, z := range all {
-		records[i] = znodeRecord(z)
-		records[i].Session = int(z.Stat.EphemeralOwner)
+	for i := range all {
+		records[i] = znodeRecord(&all[i])
+		records[i].Session = int(all[i].Stat.EphemeralOwner)
 	}
 	return records
 }
 
-// znodes returns the znodes outside /zookeeper. Those whose paths differ only in digits are in order of creation, which
+// usualZnodes is the capacity of a list of znodes that stays on the stack.
+const usualZnodes = 8
+
+// znodes fills an empty list with the znodes outside /zookeeper. Those whose paths differ only in digits are in order of creation, which
 // identifies them regardless of their numbers. The others are in order of path, so that states do not differ merely in the
 // order of unrelated requests.
-func znodes(core *zkcore.Core) (all []*zkcore.Znode) {
+func znodes(core *zkcore.Core, all []zkcore.Znode) []zkcore.Znode {
 	for z := range core.Znodes() {
 		isReserved := z.Path == "/zookeeper" || strings.HasPrefix(z.Path, "/zookeeper/")
 		if !isReserved {
-			all = append(all, z)
+			all = append(all, *z)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *zkcore.Znode) int {
+	slices.SortStableFunc(all, func(a, b zkcore.Znode) int {
 		return cmp.Or(compareWithoutDigits(a.Path, b.Path), cmp.Compare(a.Stat.Czxid, b.Stat.Czxid))
 	})
 	return all
