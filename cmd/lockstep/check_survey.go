@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockstep/internal/check"
-	"lockstep/scenarios"
 )
 
 // A survey checks each kind of fault in turn. It is what check does without a fault flag.
@@ -52,10 +51,7 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command) error 
 		w = io.Discard
 	}
 	s := &survey{checkCommand: c, cmd: cmd, firstWith: map[string]string{}}
-	if err := s.runMainCases(ctx, w); err != nil {
-		return err
-	}
-	if err := s.runExtraCases(ctx, w); err != nil {
+	if err := s.runCases(ctx, w); err != nil {
 		return err
 	}
 	s.printReport(w)
@@ -68,32 +64,6 @@ func (c *checkCommand) runSurvey(ctx context.Context, cmd *cobra.Command) error 
 		return err
 	}
 	return c.exitStatus(outcomesOf(s.decisive())...)
-}
-
-func (s *survey) runMainCases(ctx context.Context, w io.Writer) error {
-	var tried []check.Case
-	for _, sc := range check.Survey(s.plan) {
-		sc, fits := sc.Within(s.workload)
-		if !fits || s.stopsEarly() {
-			s.skipped = append(s.skipped, sc.Name)
-			continue
-		}
-		s.caseName = sc.Name
-		row, err := s.runCase(ctx, sc)
-		if err != nil {
-			return err
-		}
-		row.isHasty = s.isDecided()
-		if len(s.rows) == 0 {
-			s.options = s.options.After(row.outcome)
-		}
-		s.printRow(w, row)
-		s.rows = append(s.rows, row)
-		tried = append(tried, sc)
-	}
-	s.untried = check.UntriedFaults(s.plan, tried)
-	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return slices.Contains(s.untried, name) })
-	return nil
 }
 
 // stopsEarly reports whether the lock has failed without a fault. Every other case would find the same run.
@@ -169,144 +139,6 @@ func (s *survey) showRun(w io.Writer) error {
 		s.offerRealRun(w, run)
 	}
 	return s.openFinding(s.cmd, row.outcome)
-}
-
-// runCase checks one case, and then the course's trials of it.
-func (s *survey) runCase(ctx context.Context, sc check.Case) (*caseResult, error) {
-	p, o := s.fit(sc)
-	row, err := s.searchCase(ctx, sc, p, o)
-	if err != nil || s.keepsGrowing() { // no trial of such a lock ends either
-		return row, err
-	}
-	load := s.workload
-	load.Writes = sc.Workload.Writes || load.Writes
-	o, done := s.withFlags(o)
-	defer done()
-	out, err := sc.TryCourse(ctx, row.outcome, s.plan, load, o)
-	if err != nil || out == row.outcome {
-		return row, err
-	}
-	return &caseResult{name: sc.Name, outcome: out, clients: len(out.Plan.Processes)}, nil
-}
-
-// withFlags completes the options of a case that [checkCommand.check] does not run. Calling done erases its progress.
-func (s *survey) withFlags(o check.Options) (_ check.Options, done func()) {
-	o.HoldChosen = s.workload.Hold > 0
-	o.Open = s.open()
-	o.Progress, done = s.progress()
-	return o, done
-}
-
-// searchCase checks a case with a retry, if the case calls for one and --again does not say otherwise.
-func (s *survey) searchCase(ctx context.Context, sc check.Case, p *scenarios.Plan, o check.Options) (*caseResult, error) {
-	clients := sc.RetryClients(p)
-	if clients == 0 || !s.mayRetry {
-		return s.checkRow(ctx, sc, p, o, s.retries)
-	}
-	retried, err := s.checkRow(ctx, sc, p.LimitClients(clients), o, 1)
-	if err != nil {
-		return nil, err
-	}
-	if retried.clients < len(p.Processes) && retried.outcome.Holds() {
-		s.retryNotes = []string{surveyText.N("retry", retried.clients)}
-	}
-	if retried.outcome.Holds() && retried.clients == len(p.Processes) {
-		return retried, nil
-	}
-	// Without the retry, the search covers every client, gets further within its limits, and gives a simpler counterexample.
-	plain, err := s.checkRow(ctx, sc, p, o, 0)
-	if err != nil || retried.outcome.Uncontended() { // too few clients for the permits are no reason to doubt the lock
-		return plain, err
-	}
-	if retried.outcome.Unsupported() { // nor is a retry that nobody asked for and that Lockstep cannot run
-		s.retryNotes = retried.outcome.Reasons()
-		return plain, nil
-	}
-	if retried.status() == check.Inconclusive && plain.status() == check.Inconclusive {
-		plain.outcome.Certain = min(plain.outcome.Certain, retried.outcome.Certain) // the case needs both searches
-	}
-	if plain.status() == check.WorstStatus([]*check.LockVerdict{plain.outcome, retried.outcome}) {
-		return plain, nil
-	}
-	return retried, nil
-}
-
-// fit returns the plan and options for a case, which may have fewer clients unless --all-faults is given.
-func (s *survey) fit(sc check.Case) (*scenarios.Plan, check.Options) {
-	if s.allFaults {
-		return s.plan, s.options
-	}
-	p, o := sc.Quicken(s.plan, s.options)
-	if s.cmd.Flags().Changed("states") { // the user's limit replaces the default
-		return p, s.options
-	}
-	if s.isDecided() {
-		return p, o.Undecisive()
-	}
-	return p, o
-}
-
-// retryStates is the default limit of a search to which the survey adds a retry. It keeps that to seconds.
-const retryStates = 500_000
-
-func (s *survey) checkRow(ctx context.Context, sc check.Case, p *scenarios.Plan, o check.Options, retries int) (*caseResult, error) {
-	load := s.workload
-	load.Rounds = cmp.Or(sc.Workload.Rounds, load.Rounds)
-	load.Timeout = cmp.Or(sc.Workload.Timeout, load.Timeout)
-	load.Hold = cmp.Or(sc.Workload.Hold, load.Hold)
-	load.Writes = sc.Workload.Writes || load.Writes
-	o = sc.Options(o)
-	if retries != s.retries {
-		o.MostStates = cmp.Or(s.statesLimit(s.cmd), o.MostStates, retryStates)
-		sc.Flags += fmt.Sprintf(" --again %d", retries)
-	}
-	out, err := s.check(ctx, p, load, retries, o)
-	if err != nil {
-		return nil, err
-	}
-	if out.Budget[check.Crash] > o.Budget[check.Crash] { // a small use has needed more crashes
-		sc.Flags = out.Budget.Flags()
-	}
-	clients := cmp.Or(out.Settled, len(p.Processes))
-	return &caseResult{name: sc.Name, outcome: out, clients: clients, retries: retries, flags: sc.Flags, bounds: sc.Bounds}, nil
-}
-
-func (s *survey) runExtraCases(ctx context.Context, w io.Writer) error {
-	surveyed := map[string]*check.LockVerdict{}
-	for _, row := range s.rows {
-		surveyed[row.name] = row.outcome
-	}
-	for _, name := range check.ExtraCases(s.plan, s.workload, s.open()) {
-		row, err := s.runExtraCase(ctx, name, surveyed)
-		if err != nil {
-			return err
-		}
-		if row == nil {
-			s.skipped = append(s.skipped, name)
-			continue
-		}
-		s.printExtraRow(w, row)
-		s.extras = append(s.extras, row)
-	}
-	return nil
-}
-
-// runExtraCase returns nil if the failures so far leave the case nothing to try.
-func (s *survey) runExtraCase(ctx context.Context, name string, surveyed map[string]*check.LockVerdict) (*caseResult, error) {
-	if s.stopsEarly() {
-		return nil, nil
-	}
-	s.caseName = name
-	p, o := s.fit(check.Case{})
-	o.MostStates = cmp.Or(s.statesLimit(s.cmd), o.MostStates)
-	o, done := s.withFlags(o)
-	defer done()
-	c, err := check.RunExtraCase(ctx, name, p, s.workload, s.retries, o, surveyed)
-	if c == nil || err != nil {
-		return nil, err
-	}
-	return &caseResult{name: name, outcome: c.Outcome, clients: cmp.Or(c.Outcome.Settled, len(p.Processes)), retries: c.Retries,
-		flags: c.Flags, bounds: c.Bounds, briefBounds: c.BriefBounds, isHasty: s.isDecided(), description: c.Description, stall: c.Stall}, nil
 }
 
 // commandLine returns the command line that checks a case alone, with the added flags.

@@ -41,6 +41,9 @@ type Options struct {
 	// Progress, if set, is called regularly during the search.
 	Progress func(Size)
 
+	// OnMemory, if set, receives each estimate that a search compares with MostBytes.
+	OnMemory func(bytes int)
+
 	// StagesPassed, if set, is called by [Exercise] with the number of leading stages that have passed so far. The grade
 	// has the last word, because a later stage can expose a bug that belongs to an earlier one.
 	StagesPassed func(stages int)
@@ -133,6 +136,9 @@ func (r *Result) Unchecked() bool {
 
 // ReachedLimit returns the name of the flag whose limit has stopped the search: "time", "states" or "memory". Otherwise it returns "".
 func (r *Result) ReachedLimit() string { return r.limit }
+
+// PiledUp reports whether a client that keeps adding to the server has stopped the search.
+func (r *Result) PiledUp() bool { return r.piledUp }
 
 // Growth returns the doubt that names what keeps growing, if that has stopped the search, and otherwise "".
 func (r *Result) Growth() string { return r.growth }

@@ -237,12 +237,17 @@ func (s *searcher) limitReached() string {
 // limitWith is like limitReached for a pass that has the given number of states, and uses memory that totalMemory omits.
 // Each pass may have as many states as the caller allows, but all share the memory and the time.
 func (s *searcher) limitWith(states, bytes int) string {
-	switch o := s.options; {
+	o := s.options
+	bytes += s.totalMemory()
+	if o.OnMemory != nil {
+		o.OnMemory(bytes)
+	}
+	switch {
 	case s.ctx.Err() != nil:
 		s.reachedLimit = "time"
 	case o.MostStates > 0 && states > o.MostStates:
 		s.reachedLimit = "states"
-	case o.MostBytes > 0 && s.totalMemory()+bytes > o.MostBytes:
+	case o.MostBytes > 0 && bytes > o.MostBytes:
 		s.reachedLimit = "memory"
 	default:
 		return ""

@@ -133,12 +133,11 @@ func (o Options) Undecisive() Options {
 	return o
 }
 
-// After returns the options for the remaining cases of a [Survey], given the outcome of the first. State that keeps growing
+// AfterPile returns the options for the remaining cases of a [Survey], if the first has [Result.PiledUp]. State that keeps growing
 // without faults also does so with them, so those cases need not measure it again.
-func (o *Options) After(faultless *LockVerdict) Options {
-	next := *o
-	next.piledUp = faultless.piledUp
-	return next
+func (o Options) AfterPile() Options {
+	o.piledUp = true
+	return o
 }
 
 // RetryClients returns the number of clients with which the case should also be checked with one retry, or 0 if it

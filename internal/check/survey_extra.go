@@ -70,14 +70,42 @@ func ExtraCases(p *scenarios.Plan, w Workload, open Open) (names []string) {
 	return names
 }
 
-// RunExtraCase runs one of [ExtraCases]. surveyed holds the outcomes of the [Survey] by the names of its cases, and w and retries
-// are what the caller has applied to all of those. A fault that breaks the lock on its own is left out, because its failure would
-// hide any other. If that leaves nothing to try, the result is nil.
-func RunExtraCase(ctx context.Context, name string, p *scenarios.Plan, w Workload, retries int, o Options, surveyed map[string]*LockVerdict) (*ExtraCase, error) {
+// Survivals holds all that the extra cases need to know of a [Survey]: which of its cases have run and found no bug.
+type Survivals struct {
+	faults    [NumFaults]bool
+	faultless bool
+	timeout   bool
+	canLag    bool // see [LockVerdict.canTryLag]
+}
+
+// Add records the outcome of the named case.
+func (s *Survivals) Add(name string, out *LockVerdict) {
+	if out.Mistake == nil {
+		s.Presume(name)
+	}
+	if name == LostReply.String() {
+		s.canLag = out.canTryLag()
+	}
+}
+
+// Presume records that the named case is expected to find no bug.
+func (s *Survivals) Presume(name string) {
+	for f := range NumFaults {
+		s.faults[f] = s.faults[f] || name == f.String()
+	}
+	s.faultless = s.faultless || name == faultlessCase
+	s.timeout = s.timeout || name == timeoutCase
+	s.canLag = s.canLag || name == LostReply.String()
+}
+
+// RunExtraCase runs one of [ExtraCases]. w and retries are what the caller has applied to all cases of the [Survey]. A fault
+// that breaks the lock on its own is left out, because its failure would hide any other. If that leaves nothing to try, the
+// result is nil.
+func RunExtraCase(ctx context.Context, name string, p *scenarios.Plan, w Workload, retries int, o Options, survived Survivals) (*ExtraCase, error) {
 	o.MostStates = cmp.Or(o.MostStates, extraStates)
 	o.Runs = -1
 	o.skipVariants = true
-	s := extraSurvey{plan: p, workload: w, retries: retries, options: o, surveyed: surveyed}
+	s := extraSurvey{plan: p, workload: w, retries: retries, options: o, survived: survived}
 	spec := extraSpecs[slices.IndexFunc(extraSpecs, func(spec extraSpec) bool { return spec.name == name })]
 	if !spec.canRun(&s) {
 		return nil, nil
@@ -132,13 +160,7 @@ type extraSurvey struct {
 	workload Workload
 	retries  int
 	options  Options
-	surveyed map[string]*LockVerdict
-}
-
-// survives reports whether the named case has run and found no bug.
-func (s *extraSurvey) survives(name string) bool {
-	out := s.surveyed[name]
-	return out != nil && out.Mistake == nil
+	survived Survivals
 }
 
 // searchByFlags searches as "lockstep check" does, so that the command finds the same counterexample.
@@ -156,9 +178,9 @@ func (s *extraSurvey) searchByFlags(ctx context.Context, w Workload, retries int
 // survivedFaults returns the faults to combine. As in the course, an expiry is not among them: it can happen in every
 // state, and would use up the search.
 func (s *extraSurvey) survivedFaults() faultMix {
-	mix := faultMix{timeout: s.survives(timeoutCase)}
+	mix := faultMix{timeout: s.survived.timeout}
 	for _, f := range []Fault{Crash, LostRequest, LostReply, LostConnection, Restart} {
-		if s.survives(f.String()) {
+		if s.survived.faults[f] {
 			mix.Budget[f] = 1
 		}
 	}
@@ -292,10 +314,7 @@ func (s *extraSurvey) explainCombination(ctx context.Context, c ExtraCase) (Extr
 	return c, nil
 }
 
-func (s *extraSurvey) canLag() bool {
-	out := s.surveyed[LostReply.String()]
-	return out != nil && out.canTryLag()
-}
+func (s *extraSurvey) canLag() bool { return s.survived.canLag }
 
 func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
 	c := ExtraCase{Bounds: surveyText.T("bounds.lag")}
@@ -308,7 +327,7 @@ func (s *extraSurvey) lag(ctx context.Context) (ExtraCase, error) {
 	return c, err
 }
 
-func (s *extraSurvey) canOpenNewSession() bool { return s.survives(Expiry.String()) }
+func (s *extraSurvey) canOpenNewSession() bool { return s.survived.faults[Expiry] }
 
 func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 	c := ExtraCase{Bounds: surveyText.T("bounds.new-session")}
@@ -331,7 +350,7 @@ func (s *extraSurvey) openNewSession(ctx context.Context) (ExtraCase, error) {
 	return c, err
 }
 
-func (s *extraSurvey) canElect() bool { return s.survives(faultlessCase) }
+func (s *extraSurvey) canElect() bool { return s.survived.faultless }
 
 func (s *extraSurvey) elect(ctx context.Context) (ExtraCase, error) {
 	c := ExtraCase{Bounds: surveyText.T("bounds.election", "n", maxElections), Outcome: &LockVerdict{Plan: s.plan, Result: &Result{Complete: true}}}

@@ -9,8 +9,8 @@ import (
 	"lockstep/scenarios"
 )
 
-// recordOneClient runs one client of a recipe with the given top-level lines and body of acquire, and returns the recording.
-func recordOneClient(t *testing.T, top, body string) *scenarios.Recording {
+// bindOneClient returns the plan for one client of a recipe with the given top-level lines and body of acquire.
+func bindOneClient(t *testing.T, top, body string) *scenarios.Plan {
 	t.Helper()
 	text := top + "\ndef acquire(my):\n    " + body + "\ndef release(my):\n    pass\n"
 	source := fmt.Sprintf("scripts: {mine.star: %q}\nlock: mine.star\nprocesses: 1\njob: {hold: 1s, writes: true}\nscript: [start: all, until: ended]", text)
@@ -22,7 +22,13 @@ func recordOneClient(t *testing.T, top, body string) *scenarios.Recording {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rec, err := scenarios.Record(t.Context(), p, 0, nil, nil)
+	return p
+}
+
+// recordOneClient runs the plan of [bindOneClient].
+func recordOneClient(t *testing.T, top, body string) *scenarios.Recording {
+	t.Helper()
+	rec, err := scenarios.Record(t.Context(), bindOneClient(t, top, body), 0, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,5 +99,21 @@ func TestCreateThatChecksItsOwnerHasNoWarning(t *testing.T) {
 		if got := r.Warnings(); len(got) != want {
 			t.Errorf("%s: got %v, want %d warnings", check, got, want)
 		}
+	}
+}
+
+func TestWarningsOfAForkWaitForJoin(t *testing.T) {
+	p := bindOneClient(t, "", "my.fence = 3 - 4")
+	forked := *p
+	forked.Recipe = p.Recipe.Fork()
+	if _, err := scenarios.Record(t.Context(), &forked, 0, nil, nil); err != nil {
+		t.Fatal(err)
+	}
+	if got := p.Recipe.Warnings(); len(got) != 0 {
+		t.Errorf("before Join, got the warnings %v", got)
+	}
+	p.Recipe.Join(forked.Recipe)
+	if got := p.Recipe.Warnings(); len(got) != 1 || !strings.Contains(got[0].Error(), "negative token") {
+		t.Errorf("after Join, got the warnings %v, want that of the negative token", got)
 	}
 }
