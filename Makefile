@@ -35,9 +35,12 @@ packages:
 	  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $$missing; \
 	else echo "already installed: $(PACKAGES)"; fi
 
-# TESTFLAGS are passed to go test, as in make test TESTFLAGS=-json.
+# TESTFLAGS are passed to go test, as in make test TESTFLAGS=-json, and TESTED selects the packages. The slowest start first,
+# and more run at once than there are cores, because many tests wait for servers.
+SLOWEST = ./cmd/lockstep ./internal/page ./internal/program
+TESTED = $(SLOWEST) ./...
 test: simulator ## Run all tests, except those whose server is missing
-	go test -timeout 2h $(TESTFLAGS) ./...
+	go test -timeout 1h -p $$(($$(getconf _NPROCESSORS_ONLN) + 2)) $(TESTFLAGS) $(TESTED)
 
 LONG = internal/repotest/long.mk
 long: ## Run a long suite with SUITE=NAME, or list them
@@ -58,10 +61,11 @@ compat: ## Run only the tests that guard what has been released
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests.
 RACE = ./internal/redis/realredis ./internal/zookeeper/zkserver ./zktest ./realzk ./internal/zookeeper/stuck ./internal/backend/remote ./internal/realio/userio
+RACE += ./cmd/lockstep/internal/lookahead
 # Compiling takes longer than these tests, so inlining is off. SQLite is left out, because none of them runs SQL.
 RACEFLAGS = -race -tags nosqlite -gcflags='all=-l -dwarf=false'
 race: ## Test the concurrent packages with the race detector
-	go test $(RACEFLAGS) -vet=off -short -skip '^TestServers' $(RACE)
+	go test $(RACEFLAGS) -vet=off -short -skip '^TestServers' $(TESTFLAGS) $(RACE)
 
 # cross checks that lockstep compiles and links for Windows and macOS. With a seed as SAMPLE, as in CI, it tries one of
 # them. make test type-checks for both. There is no timeout, because CI runs this at the lowest priority.

@@ -8,8 +8,12 @@ SAMPLE = all
 #   make long SUITE=exhaustive SAMPLE=7    tries the sample of another seed
 exhaustive: ## a layout, a lesson, a challenge or the simulator
 	$(MAKE) simulator cross
-	LOCKSTEP_SAMPLE=$(SAMPLE) go test -timeout 1h ./internal/check ./internal/page ./scenarios ./tui/...
+	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) test TESTFLAGS='-timeout 5h'
 	LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) race
+
+# cores runs the cases of several default checks side by side, under the race detector.
+cores: ## state that the cases of a check share, such as a recipe's
+	go test -race ./cmd/lockstep -run '^TestReportIsTheSameOnAnyNumberOfCores$$' -count=1 -timeout 1h
 
 # work makes random sequences of edits, Runs, reloads, links and tabs in a browser, and checks after each what becomes of the code.
 #   make long SUITE=work SEQUENCES=50

@@ -22,6 +22,7 @@ var mayWriteRaw = strings.Join([]string{
 	"cmd/lockstep/internal/capture/command.go", // lends the terminal to the user's command
 	"tui/internal/player/edit_external.go",     // lends the terminal to the user's editor
 	"internal/i18n/translate",                  // a maintainer's tool
+	"internal/repotest/testreport",             // a maintainer's tool
 	"internal/page/generate",                   // a maintainer's tool
 }, " ")
 

@@ -11,16 +11,29 @@ import (
 	"testing"
 )
 
-// Slow leaves a test out of the quick tier. It is for a test that takes more than about a second of CPU time.
+// Slow leaves a test out of the quick tier. It is for a test that takes more than about half a second of CPU time.
 func Slow(t testing.TB) {
 	t.Helper()
-	if IsQuick(t) {
+	if isQuick(t) {
 		skip(t, "is slow")
 	}
 }
 
+// ReducedAttribute marks a test to which [IsQuick] has returned true. .ci/run repeats such a test in the full tier, as it does a
+// skipped one.
+const ReducedAttribute = "reduced"
+
 // IsQuick reports whether a test should leave out its slow cases.
 func IsQuick(t testing.TB) bool {
+	t.Helper()
+	if !isQuick(t) {
+		return false
+	}
+	t.Attr(ReducedAttribute, "true")
+	return true
+}
+
+func isQuick(t testing.TB) bool {
 	t.Helper()
 	return !isFull(t) || testing.Short()
 }
