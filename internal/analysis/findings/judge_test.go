@@ -3,7 +3,9 @@ package findings_test
 import (
 	"bytes"
 	"fmt"
+	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -260,8 +262,24 @@ func TestRules(t *testing.T) {
 	}
 }
 
+// declaredKinds returns the values of the constants of type Kind. It reads the source, because a test file inside the package
+// would make the go command compile package scenarios again.
+func declaredKinds(t *testing.T) (kinds []findings.Kind) {
+	source, err := os.ReadFile("finding.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, match := range regexp.MustCompile(`\bKind = "(.+?)"`).FindAllSubmatch(source, -1) {
+		kinds = append(kinds, findings.Kind(match[1]))
+	}
+	if !slices.Contains(kinds, findings.Exclusion) {
+		t.Fatalf("found only the kinds %q", kinds)
+	}
+	return kinds
+}
+
 func TestEveryKindHasATest(t *testing.T) {
-	for _, kind := range findings.Kinds() {
+	for _, kind := range declaredKinds(t) {
 		isTested := kind == findings.NotJudged // see TestRunWithoutEvents
 		for _, test := range ruleTests {
 			isTested = isTested || len(test.want) > 0 && strings.Fields(test.want[0])[1] == string(kind)

@@ -1,4 +1,4 @@
-package zkcli_test
+package scenarios_test
 
 import (
 	"regexp"

@@ -1,4 +1,4 @@
-package zkcli_test
+package scenarios_test
 
 import (
 	"flag"
@@ -74,7 +74,7 @@ func newShell(t *testing.T) func(command string) string {
 
 // TestTranscripts replays sessions of the real zkCli 3.8.0, in which "> " precedes each command.
 func TestTranscripts(t *testing.T) {
-	files, _ := filepath.Glob("testdata/*.want")
+	files, _ := filepath.Glob("testdata/zkcli/*.want")
 	if len(files) == 0 {
 		t.Fatal("no transcripts")
 	}

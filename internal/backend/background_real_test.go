@@ -1,4 +1,4 @@
-package scenarios_test
+package backend_test
 
 import (
 	"context"

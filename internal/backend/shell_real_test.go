@@ -1,4 +1,4 @@
-package zkcli_test
+package backend_test
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package recipe_test
+package recipes
 
 import (
 	"fmt"
@@ -179,7 +179,7 @@ func TestNotedComparisonsAreFalse(t *testing.T) {
 
 // In the editor, one file holds every use of a field, so more notes are possible than in the files as they are bundled.
 func TestEditableRecipesHaveNoNotes(t *testing.T) {
-	files, _ := filepath.Glob("../../lock/recipes/*.star")
+	files, _ := filepath.Glob("../../../lock/recipes/*.star")
 	if len(files) < len(recipe.Names()) {
 		t.Fatalf("found only %d recipes", len(files))
 	}

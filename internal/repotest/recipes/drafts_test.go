@@ -1,4 +1,4 @@
-package recipe_test
+package recipes
 
 import (
 	"os"
@@ -18,7 +18,7 @@ func TestDraftRecipesRunOrGetDiagnostics(t *testing.T) {
 		return string(text)
 	}
 	want := map[string]string{}
-	tables, _ := filepath.Glob("testdata/drafts/*.tsv")
+	tables, _ := filepath.Glob("../../recipe/testdata/drafts/*.tsv")
 	for _, table := range tables {
 		for line := range strings.Lines(read(table)) {
 			if file, outcome, _ := strings.Cut(strings.TrimSpace(line), "\t"); strings.HasSuffix(file, ".star") {
@@ -26,7 +26,7 @@ func TestDraftRecipesRunOrGetDiagnostics(t *testing.T) {
 			}
 		}
 	}
-	drafts, _ := filepath.Glob("testdata/drafts/*.star")
+	drafts, _ := filepath.Glob("../../recipe/testdata/drafts/*.star")
 	if len(drafts) == 0 || len(drafts) != len(want) {
 		t.Fatalf("found %d drafts and %d expectations", len(drafts), len(want))
 	}

@@ -1,4 +1,4 @@
-package fact_test
+package sweep
 
 import (
 	"testing"
