@@ -26,7 +26,8 @@ var (
 
 // Defaults for an ordinary test run. "make long SUITE=conformance" overrides them.
 const (
-	defaultSequences = "50"
+	defaultSequences = 50
+	sampledSequences = 10 // unless LOCKSTEP_SAMPLE is "all"
 	defaultSeed      = "1"
 )
 
@@ -103,7 +104,8 @@ func setFlags(t *testing.T) uint64 {
 		t.Cleanup(func() { flag.Set(name, old) })
 	}
 	if !chosen["rapid.checks"] {
-		set("rapid.checks", defaultSequences)
+		sequences := tier.Sample(t, sampledSequences, tier.Range(1, defaultSequences), "sequences")
+		set("rapid.checks", strconv.Itoa(len(sequences)))
 	}
 	if !chosen["rapid.seed"] {
 		set("rapid.seed", defaultSeed)

@@ -3,10 +3,12 @@ package conformance
 import (
 	"bytes"
 	"errors"
+	"iter"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/zk"
 )
@@ -18,9 +20,21 @@ type seededSource struct{ *rand.Rand }
 
 func newSeededSource(seed uint64) seededSource { return seededSource{rand.New(rand.NewPCG(seed, 0))} }
 
+// sampleSeeds yields n of the seeds of each version of ZooKeeper, which has total.
+func sampleSeeds(t *testing.T, n, total int) iter.Seq2[uint64, zk.Version] {
+	return func(yield func(uint64, zk.Version) bool) {
+		for _, round := range tier.Sample(t, n, tier.Range(0, total-1), t.Name()) {
+			for i, version := range zk.Versions {
+				if !yield(uint64(round*len(zk.Versions)+i), version) {
+					return
+				}
+			}
+		}
+	}
+}
+
 func TestFakeMatchesItself(t *testing.T) {
-	for seed := range uint64(20) {
-		version := zk.Versions[int(seed)%len(zk.Versions)]
+	for seed, version := range sampleSeeds(t, 1, 10) {
 		s := newSequence(newFake(version), newFake(version))
 		for r := newSeededSource(seed); len(s.history) < 500; {
 			if err := s.apply(randomStep(r, version)); err != nil {

@@ -13,8 +13,7 @@ import (
 // installation. Together with TestConformance, it shows that clients cannot distinguish zkserver from a real server.
 func TestTCPServerMatchesRealServer(t *testing.T) {
 	requests := 0
-	for seed := range uint64(8 * len(zk.Versions)) {
-		version := zk.Versions[int(seed)%len(zk.Versions)]
+	for seed, version := range sampleSeeds(t, 2, 8) {
 		run, err := startZKServer(t, version).newRun() // a new server for each run, so that no sweep occurs
 		if err != nil {
 			t.Fatal(err)

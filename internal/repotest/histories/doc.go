@@ -38,5 +38,5 @@
 // "make test" runs a sample. "make long SUITE=histories" runs more on three real servers, and this command does so in the
 // simulator:
 //
-//	LOCKSTEP_TIER=full go test ./internal/repotest/histories -skip TestRealEnsembleHistories -history.times 12
+//	LOCKSTEP_TIER=full LOCKSTEP_SAMPLE=all go test ./internal/repotest/histories -skip TestRealEnsembleHistories -history.times 12
 package histories

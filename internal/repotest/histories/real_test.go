@@ -20,7 +20,7 @@ import (
 )
 
 var (
-	numSchedules = flag.Int("history.schedules", 10, "number of schedules to run on a real ensemble")
+	numSchedules = flag.Int("history.schedules", leaderFaultPeriod, "number of schedules to run on a real ensemble")
 	firstSeed    = flag.Uint64("history.seed", 1, "seed of the first schedule; 0 picks and logs a random one")
 )
 
@@ -29,7 +29,7 @@ const (
 	realTick    = 200 * time.Millisecond
 	realTimeout = time.Second
 	// maxParallelRuns limits concurrent runs, which spend most of their time waiting.
-	maxParallelRuns = 8
+	maxParallelRuns = 10
 	// leaderFaultPeriod is the number of schedules for each one that includes leader faults. Runs with leader faults
 	// need exclusive use of the ensemble.
 	leaderFaultPeriod = 5

@@ -108,11 +108,16 @@ func firstViolation(v HistoryVerdict) (Violation, bool) {
 	return Violation{}, false
 }
 
-// simulateMany runs many schedules. It fails at the first violation, after shrinking the schedule and saving the trace.
+// sampledShare is the number of simulated schedules for each one that make test runs.
+const sampledShare = 10
+
+// simulateMany runs a sample of many schedules. It fails at the first violation, after shrinking the schedule and saving the trace.
 func (cfg runConfig) simulateMany(t *testing.T, seeds int) *Tally {
 	t.Helper()
 	tally := &Tally{}
-	for seed := range uint64(seeds * *scheduleFactor) {
+	seeds *= *scheduleFactor
+	for _, n := range tier.Sample(t, seeds/sampledShare, tier.Range(0, seeds-1), cfg.recipe) {
+		seed := uint64(n)
 		schedule := cfg.schedule(seed, simTimeout)
 		o, tr := cfg.simulate(t, seed, schedule)
 		v := cfg.check(t, tr)

@@ -73,11 +73,12 @@ func caseNamed(t *testing.T, plan *scenarios.Plan, name string) check.Case {
 // TestCorrectLocksAreNotBlamed requires that an expiry or an operator's deletion gives a correct lock no cause, other than a
 // missing fencing token or a listing that it has ignored. "make long SUITE=causes" tries every lock.
 func TestCorrectLocksAreNotBlamed(t *testing.T) {
+	tier.Slow(t)
 	all := correctLocks(t)
 	if len(all) < 100 {
 		t.Fatalf("found only %d correct locks", len(all))
 	}
-	for _, l := range tier.Sample(t, 30, all, "causes") {
+	for _, l := range tier.Sample(t, 4, all, "causes") {
 		t.Run(l.name, func(t *testing.T) {
 			t.Parallel()
 			if found, _ := checkCase(l.plan, caseNamed(t, l.plan, check.Crash.String())); found != nil {

@@ -51,7 +51,7 @@ var (
 // counterexampleGroups returns the groups whose runs come from the checker, on every service.
 func counterexampleGroups() []group {
 	onZooKeeper := slices.DeleteFunc(slices.Clone(groups), func(g group) bool { return g.demand != mostReproduce })
-	return append(onZooKeeper, group{name: "other-services", sample: 40, cases: func(t *testing.T) []testCase {
+	return append(onZooKeeper, group{name: "other-services", sample: 10, cases: func(t *testing.T) []testCase {
 		return slices.Concat(answerCases(t, onOtherServices), bundledLockCases(t, onOtherServices, true),
 			bundledLockCases(t, onOtherServices, false), otherLockCases(t, onOtherServices))
 	}})
@@ -61,7 +61,7 @@ func counterexampleGroups() []group {
 func TestHeadlines(t *testing.T) {
 	tier.Slow(t)
 	binary := filepath.Join(t.TempDir(), "lockstep")
-	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/cmd/lockstep").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s", "-o", binary, "lockstep/cmd/lockstep").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	var mu sync.Mutex

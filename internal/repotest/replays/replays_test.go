@@ -68,12 +68,12 @@ type group struct {
 
 var groups = []group{
 	{"challenges", allReproduce, 100, challengeCases},
-	{"answers", mostReproduce, 60, func(t *testing.T) []testCase { return answerCases(t, onZooKeeper) }},
-	{"faulty-locks", mostReproduce, 60, func(t *testing.T) []testCase { return bundledLockCases(t, onZooKeeper, true) }},
-	{"working-locks", mostReproduce, 40, func(t *testing.T) []testCase { return bundledLockCases(t, onZooKeeper, false) }},
-	{"other-locks", mostReproduce, 100, func(t *testing.T) []testCase { return otherLockCases(t, onZooKeeper) }},
-	{"driven", enoughFaults, 60, drivenCases},
-	{"generated", enoughFaults, 60, generatedCases},
+	{"answers", mostReproduce, 12, func(t *testing.T) []testCase { return answerCases(t, onZooKeeper) }},
+	{"faulty-locks", mostReproduce, 12, func(t *testing.T) []testCase { return bundledLockCases(t, onZooKeeper, true) }},
+	{"working-locks", mostReproduce, 10, func(t *testing.T) []testCase { return bundledLockCases(t, onZooKeeper, false) }},
+	{"other-locks", mostReproduce, 20, func(t *testing.T) []testCase { return otherLockCases(t, onZooKeeper) }},
+	{"driven", enoughFaults, 15, drivenCases},
+	{"generated", enoughFaults, 15, generatedCases},
 }
 
 // explained lists the differences that are no bug. ZooKeeper does not define the order of children, so the
