@@ -100,7 +100,7 @@ func (r *run) leavesQueueAlone(c *client, m trace.Msg) bool {
 		return isPlainRead(m)
 	}
 	_, exists := r.znodes[m.Path]
-	return !exists || slices.Contains(r.seen.ClaimsOf(c.Client), m.Path)
+	return !exists || r.seen.IsClaimOf(m.Path, c.Client)
 }
 
 // isPlainRead reports whether a request changes neither a znode nor a watch.

@@ -604,7 +604,7 @@ func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
 		}
 		return Findings(records, known), notes
 	}
-	for range 300 {
+	for range tier.Sample(t, 60, tier.Range(1, 300), "orders") {
 		shuffle(all)
 		records := slices.Clone(all[:1+rng.IntN(len(all))])
 		want, wantNotes := summarize(records)

@@ -236,7 +236,7 @@ func (s *State) serveAcquire(c *Client, e Event) {
 	s.acquireSent = true
 	s.noteRecheck(c, m)
 	c.lastRequest = m
-	if !slices.Contains(s.ClaimsOf(c), m.Path) { // a task that watches the holder's znode can start before acquire returns
+	if !s.IsClaimOf(m.Path, c) { // a task that watches the holder's znode can start before acquire returns
 		c.listedLast = m.Op == trace.GetChildren
 	}
 	c.silentFor = 0
@@ -340,7 +340,7 @@ func (c *Client) awaitsNotification(e Event) bool { return c.WaitsOn != "" && !e
 // succeed after a notification.
 func (s *State) mustAcquireWhenWoken(c *Client) bool {
 	knownToWake := *s.known.wakes(c.call)
-	isFree := !s.hasRivals(c) && !slices.ContainsFunc(s.Claims(), s.isLeftover)
+	isFree := !s.hasRivals(c) && !s.anyClaim(s.isLeftover)
 	return s.faults == 0 && !knownToWake && isFree
 }
 

@@ -76,7 +76,7 @@ func (s *State) hasOnlyWaiters() bool {
 	if s.isTaken() || s.interruptedWinner { // a lock may wait for the lease of a holder that has failed
 		return false
 	}
-	return !slices.ContainsFunc(s.Clients, s.mayBeRecovering) && !slices.ContainsFunc(s.Claims(), s.isLeftover)
+	return !slices.ContainsFunc(s.Clients, s.mayBeRecovering) && !s.anyClaim(s.isLeftover)
 }
 
 // isTaken reports whether some client holds the lock or is releasing it.
@@ -193,7 +193,7 @@ func (s *State) checkTimeout(c *Client, e Event) {
 
 // isBlockedByLeftover reports whether the lock is free, but an earlier call has left a znode in it.
 func (s *State) isBlockedByLeftover() bool {
-	return !s.isTaken() && slices.ContainsFunc(s.Claims(), s.isLeftover)
+	return !s.isTaken() && s.anyClaim(s.isLeftover)
 }
 
 // grantLastChance records that the lock has been left alone for the time in e, and that the next acquire is the last chance.

@@ -106,7 +106,26 @@ func (s *State) Claims() []string {
 }
 
 // HasClaim reports whether a client owns a claim.
-func (s *State) HasClaim(c *Client) bool { return len(s.ClaimsOf(c)) > 0 }
+func (s *State) HasClaim(c *Client) bool {
+	return s.anyClaim(func(path string) bool { return s.znodes[path].owner == c })
+}
+
+// IsClaimOf reports whether path is a claim of c.
+func (s *State) IsClaimOf(path string, c *Client) bool {
+	z := s.znodes[path]
+	return z != nil && z.isClaim && z.owner == c
+}
+
+// anyClaim reports whether some claim matches. Unlike [State.Claims], it is cheap enough for every event of a lock that creates
+// thousands of znodes.
+func (s *State) anyClaim(matches func(path string) bool) bool {
+	for path, z := range s.znodes {
+		if z.isClaim && matches(path) {
+			return true
+		}
+	}
+	return false
+}
 
 // ClaimsOf returns a client's claims. Those of one queue are adjacent, and in the order of their creation.
 func (s *State) ClaimsOf(c *Client) []string {
