@@ -6,10 +6,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
-	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -57,10 +55,7 @@ func withAdapter(t *testing.T, language, path string) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := scaffold.New(language)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := newScaffold(t, language)
 	files := map[string]string{path: string(source)}
 	for name, text := range s.Files {
 		if isAdapterFile(name) {
@@ -97,8 +92,4 @@ func startAdapter(t *testing.T, command []string) (open func(address string) ans
 		t.Fatalf("the program exited before it answered for %s", address)
 		return answer{}
 	}
-}
-
-func isAdapterFile(name string) bool {
-	return strings.HasPrefix(strings.ToLower(filepath.Base(name)), "lockstep.")
 }

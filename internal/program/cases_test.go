@@ -13,7 +13,6 @@ import (
 
 	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
-	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -147,10 +146,7 @@ func manualElection(t *testing.T, language string) []string {
 	if code == nil {
 		t.Fatalf("the manual has no election in %s (%v)", language, err)
 	}
-	s, err := scaffold.New(language)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := newScaffold(t, language)
 	s.Files[s.Main] = string(code[1])
 	command, dir := buildFiles(t, language, s.Files, false)
 	return append(command, map[string]string{"java": "LockCheck", "python": filepath.Join(dir, s.Main)}[language])

@@ -6,8 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"net"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -23,77 +21,6 @@ import (
 )
 
 var all = flag.Bool("all", false, "check every variant in every language, with the default number of schedules")
-
-// build writes the scaffold of a language to a temporary directory and compiles it. If subjects is set, the locks in
-// testdata replace the example. It returns the command, without the name of the Java class or Python file.
-func build(t testing.TB, language string, subjects bool) (command []string, dir string) {
-	t.Helper()
-	s, err := scaffold.New(language)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return buildFiles(t, language, s.Files, subjects)
-}
-
-// buildFiles is like build, but takes the files of the scaffold.
-func buildFiles(t testing.TB, language string, files map[string]string, subjects bool) (command []string, dir string) {
-	t.Helper()
-	dir = t.TempDir()
-	var sources []string
-	write := func(name, text string) {
-		path := filepath.Join(dir, filepath.Base(name))
-		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
-			t.Fatal(err)
-		}
-		sources = append(sources, path)
-	}
-	answersHolds := false // the adapters of the first releases lack that call
-	for name, text := range files {
-		isAdapter := isAdapterFile(name)
-		if isAdapter {
-			answersHolds = strings.Contains(text, `"holds"`)
-		}
-		if isAdapter || !subjects {
-			write(name, text)
-		}
-	}
-	if names, _ := filepath.Glob("testdata/" + language + "/*"); subjects {
-		for _, name := range names {
-			text, err := os.ReadFile(name)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if answersHolds || !strings.Contains(string(text), ".holds") {
-				write(name, string(text))
-			}
-		}
-	}
-	var compile []string
-	switch language {
-	case "go":
-		command = []string{filepath.Join(dir, "lock")}
-		compile = []string{"go", "build", "-o", command[0]}
-	case "python":
-		tier.Need(t, "kazoo", exec.Command(scaffold.Python(), "-c", "import kazoo").Run())
-		return []string{scaffold.Python()}, dir
-	case "java":
-		classes := dir + ":" + scaffold.JavaLibraries()
-		for _, name := range []string{"curator-client", "curator-framework", "curator-recipes", "guava"} {
-			jar := "/usr/share/java/" + name + ".jar"
-			_, err := os.Stat(jar)
-			tier.Need(t, "Curator", err)
-			classes += ":" + jar
-		}
-		_, err := exec.LookPath("javac")
-		tier.Need(t, "a JDK", err)
-		command = []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classes}
-		compile = []string{"javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-cp", classes, "-d", dir}
-	}
-	if out, err := exec.Command(compile[0], append(compile[1:], sources...)...).CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	return command, dir
-}
 
 // shortSearch is enough schedules for each fault with each aim, and for the probes of a lock with six contended sites.
 const shortSearch = 36
@@ -180,7 +107,7 @@ var variants = []struct {
 }{
 	{"correct", "go java python", "go", "", "", ""},
 	{"gone", "go java python", "go", judge.Progress, "gone-before-watch", ""},
-	{"no-recheck", "go java python", "go python", judge.Exclusion, "predecessor-died", ""},
+	{"no-recheck", "go java python", "python", judge.Exclusion, "predecessor-died", ""}, // TestOptions has the one in Go
 	{"lost-create", "go java python", "go", judge.Progress, "lost-reply", ""},
 	{"timeout-leak", "go java python", "go", judge.Cleanup, "given-up", ""},
 	{"persistent", "go java python", "", judge.Cleanup, "", ""},
@@ -223,8 +150,9 @@ func TestVariants(t *testing.T) {
 					switch {
 					case *all:
 					case v.violates != "":
+						o.Runs = 2 * shortSearch
 						o.Patience = 3 * time.Second
-					case language != "go":
+					case v.name != "correct":
 						o.Runs = shortSearch
 					}
 					if v.name == "single-spin" {
@@ -268,11 +196,12 @@ func TestOptions(t *testing.T) {
 	lock := command[0]
 	t.Run("a schedule tests a fix", func(t *testing.T) {
 		t.Parallel()
-		o := options(lock, "no-recheck")
+		o := startOfDefaultCheck(options(lock, "no-recheck"))
 		found := mustCheck(t, o)
 		if found.Finding == nil {
 			t.Fatal("found no violation")
 		}
+		expect(t, found, judge.Exclusion, "predecessor-died")
 		o.Schedule = mustParse(t, found.Finding.Schedule.String())
 		again := mustCheck(t, o)
 		expect(t, again, judge.Exclusion, "predecessor-died")
@@ -377,6 +306,7 @@ func TestListen(t *testing.T) {
 	address := l.Addr().String()
 	o := options(lock, "no-recheck", address)
 	o.Listen, o.Budget = address, &faultbudget.Budget{faultbudget.Crash: 1}
+	o.Runs = minRuns / 2 // they run one at a time
 	if _, err := Check(t.Context(), o); err == nil || !strings.Contains(err.Error(), "the port is in use") {
 		t.Errorf("with the port taken, got the error %v", err)
 	}

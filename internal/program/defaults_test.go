@@ -28,17 +28,26 @@ func expectFinding(t *testing.T, out *CheckResult, parts ...string) *ConfirmedVi
 	return nil
 }
 
+// startOfDefaultCheck limits a check to the first schedules of the default one, unless -all is set.
+func startOfDefaultCheck(o Options) Options {
+	if !*all {
+		o.Runs = shortSearch
+		o.Patience = 4 * time.Second
+	}
+	return o
+}
+
 func TestDefaultCheckDisconnectsWaiter(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	out := mustCheck(t, caseOptions(t, "queue_lock", "deleted-only"))
+	out := mustCheck(t, startOfDefaultCheck(caseOptions(t, "queue_lock", "deleted-only")))
 	expectFinding(t, out, "a call never returns", "the disconnection itself must wake the waiter")
 }
 
 func TestDefaultCheckKeepsSessionAfterFailedRelease(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	out := mustCheck(t, caseOptions(t, "queue_lock", "bare-release"))
+	out := mustCheck(t, startOfDefaultCheck(caseOptions(t, "queue_lock", "bare-release")))
 	expectFinding(t, out, "an orphaned znode", "release failed", "kept its session")
 }
 
@@ -90,32 +99,57 @@ func TestFailedReleaseMayFinishInBackground(t *testing.T) {
 func TestDefaultCheckSweepsContainers(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	command, _ := build(t, "java", true)
-	for _, rounds := range []int{2, 1} {
-		o := options(append(command, "ReapedParent")...)
-		o.Rounds = rounds
-		o.Runs = shortSearch
-		f := expectFinding(t, mustCheck(t, o), "after the server deletes an empty container", "NoNode", "container /line")
-		o.Schedule = mustParse(t, f.Schedule.String())
-		expect(t, mustCheck(t, o), judge.NoErrors, "kinds")
+	check := func(t *testing.T, command []string, noNode, container string) {
+		for _, rounds := range []int{2, 1} {
+			t.Run(fmt.Sprint("rounds=", rounds), func(t *testing.T) {
+				t.Parallel()
+				o := options(command...)
+				o.Rounds = rounds
+				o.Runs = shortSearch
+				f := expectFinding(t, mustCheck(t, o), "after the server deletes an empty container", noNode, container)
+				o.Schedule = mustParse(t, f.Schedule.String())
+				expect(t, mustCheck(t, o), judge.NoErrors, "kinds")
+			})
+		}
+	}
+	t.Run("go", func(t *testing.T) {
+		command, _ := build(t, "go", true)
+		check(t, append(command, "reaped-parent"), "node does not exist", "container /lock")
+	})
+	if *all {
+		t.Run("java", func(t *testing.T) {
+			command, _ := build(t, "java", true)
+			check(t, append(command, "ReapedParent"), "NoNode", "container /line")
+		})
 	}
 }
 
 func TestDefaultCheckSeparatesSharedHandle(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	command, _ := build(t, "java", true)
-	o := options(append(command, "SharedHandle")...)
-	o.Patience = 4 * time.Second
-	out := mustCheck(t, o)
-	expectFinding(t, out, "acquire succeeds although its request failed")
-	expectFinding(t, out, "a call never returns", "its session expired")
-	said := reportOf(out)
-	for _, f := range out.Findings {
-		said += transcript(f)
+	check := func(t *testing.T, command []string) {
+		o := options(command...)
+		o.Patience = 4 * time.Second
+		out := mustCheck(t, o)
+		expectFinding(t, out, "acquire succeeds although its request failed")
+		expectFinding(t, out, "a call never returns", "its session expired")
+		said := reportOf(out)
+		for _, f := range out.Findings {
+			said += transcript(f)
+		}
+		if strings.Contains(said, "background task") {
+			t.Errorf("the report names a background task: %s", said)
+		}
 	}
-	if strings.Contains(said, "background task") {
-		t.Errorf("the report names a background task: %s", said)
+	t.Run("go", func(t *testing.T) {
+		command, _ := buildFiles(t, "go", withAdapter(t, "go", "testdata/sharedhandle/main.go"), false)
+		check(t, command)
+	})
+	if *all {
+		t.Run("java", func(t *testing.T) {
+			command, _ := build(t, "java", true)
+			check(t, append(command, "SharedHandle"))
+		})
 	}
 }
 

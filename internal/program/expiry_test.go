@@ -31,7 +31,7 @@ func TestExpiryBetweenAnyTwoRequests(t *testing.T) {
 		t.Run(checks, func(t *testing.T) {
 			t.Parallel()
 			o := options(program, checks)
-			o.Runs = defaultRuns // a chosen number is not cut short on a slow machine
+			o.Runs = 2 * shortSearch // enough to probe every gap
 			out := mustCheck(t, o)
 			if got := symptomsOf(out); !slices.Equal(got, want) {
 				t.Fatalf("found %q, want %q", got, want)

@@ -8,16 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/golocks"
 )
 
 // buildGoLocks builds a program that serves the lock of package golocks that its argument names.
 func buildGoLocks(t *testing.T) []string {
-	s, err := scaffold.New("go")
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := newScaffold(t, "go")
 	files := map[string]string{"lockstep.go": s.Files["lockcheck/lockstep.go"]}
 	names, _ := filepath.Glob("../repotest/golocks/*.go")
 	for _, name := range append(names, "testdata/golocks/main.go") {

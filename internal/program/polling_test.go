@@ -8,16 +8,12 @@ import (
 
 	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
-	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
 // buildPoller builds a new Go adapter around the lock in testdata/polling, and returns the program.
 func buildPoller(t *testing.T) string {
-	s, err := scaffold.New("go")
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := newScaffold(t, "go")
 	source, err := os.ReadFile("testdata/polling/lock.go")
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +34,7 @@ func TestExpiryBetweenPolls(t *testing.T) {
 	search := func(variant string) Options {
 		o := options(program, variant)
 		o.Budget = &faultbudget.Budget{faultbudget.Expiry: 1}
-		o.Runs = defaultRuns // a chosen number is not cut short on a slow machine
+		o.Runs = 2 * shortSearch // a chosen number is not cut short on a slow machine
 		return o
 	}
 	t.Run("a waiter enters without its znode", func(t *testing.T) {

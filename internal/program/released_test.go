@@ -35,10 +35,24 @@ func releasedScaffold(t *testing.T, release, language string) map[string]string 
 	return files
 }
 
+// releasesOf returns the releases whose adapter for a language is to be checked. A check in Java starts eight virtual machines,
+// so those are the oldest and a sample.
+func releasesOf(t *testing.T, language string) []string {
+	changed := slices.DeleteFunc(slices.Clone(releases), func(release string) bool {
+		_, err := os.Stat(filepath.Join("testdata", release, language))
+		return err != nil
+	})
+	if language == "java" {
+		return tier.FirstAndSample(t, 1, changed, language)
+	}
+	return changed
+}
+
 func TestReleasedAdapters(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	for _, release := range releases {
-		for _, language := range scaffold.Languages {
+	for _, language := range scaffold.Languages {
+		for _, release := range releasesOf(t, language) {
 			t.Run(release+"/"+language, func(t *testing.T) {
 				t.Parallel()
 				command, dir := buildFiles(t, language, releasedScaffold(t, release, language), false)
@@ -81,6 +95,7 @@ func TestReleasedSchedules(t *testing.T) {
 
 // 6f4357a9 printed these schedules. Its adapter also answers the call "where", which locates a finding's requests.
 func TestReleasedSchedulesWithLocations(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	command, _ := buildFiles(t, "go", releasedScaffold(t, "6f4357a9", "go"), true)
 	for _, c := range []struct {

@@ -11,7 +11,6 @@ import (
 
 	"lockstep/internal/check/faultbudget"
 	"lockstep/internal/program/judge"
-	"lockstep/internal/program/scaffold"
 	"lockstep/internal/repotest/tier"
 )
 
@@ -81,7 +80,9 @@ func TestOwnDeadline(t *testing.T) {
 	command, _ := build(t, "go", true)
 	check := func(t *testing.T, variant string) *CheckResult {
 		o := options(command[0], variant)
-		o.Runs, o.Hold, o.Patience = everyProbe, 4*time.Second, 4*time.Second
+		o.Runs = everyProbe
+		o.Hold = 7 * time.Second // the deadline is 5 s, which leaves a busy machine time for its delays
+		o.Patience = 4 * time.Second
 		return mustCheck(t, o)
 	}
 	t.Run("its error needs no particular words", func(t *testing.T) {
@@ -101,10 +102,7 @@ func TestOwnDeadline(t *testing.T) {
 func TestHolderDropsItsSession(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	s, err := scaffold.New("go")
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := newScaffold(t, "go")
 	source, err := os.ReadFile("testdata/dropped/main.go")
 	if err != nil {
 		t.Fatal(err)

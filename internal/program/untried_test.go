@@ -36,6 +36,7 @@ func TestBusyLoopInLaterRoundIsNoted(t *testing.T) {
 	t.Parallel()
 	for variant, polls := range map[string]bool{"never-cleared": true, "ok": false} {
 		t.Run(variant, func(t *testing.T) {
+			t.Parallel()
 			o := caseOptions(t, "waiter-event", variant)
 			o.Runs = 1 // without a long hold, the first schedule watches the waiters
 			out := mustCheck(t, o)

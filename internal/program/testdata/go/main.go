@@ -63,6 +63,11 @@ func main() {
 		if variant == "closes-one" { // has a second session, which stays open
 			_, err = l.connect(address)
 		}
+		if variant == "reaped-parent" { // creates it only once, but the server deletes an empty container
+			if _, err := conn.CreateContainer(dir, nil, zk.FlagContainer, acl); err != nil && err != zk.ErrNodeExists {
+				return client{}, err
+			}
+		}
 		if variant == "one-connection" {
 			c.close = nil
 		}

@@ -23,7 +23,7 @@ func misuse(c client, l *lock) client {
 	if has("deadline") { // its error has no word such as "timeout"
 		c.tryAcquire = nil
 		c.acquire = func() error {
-			if ok, err := l.acquire(2 * time.Second); ok || err != nil {
+			if ok, err := l.acquire(5 * time.Second); ok || err != nil {
 				return err
 			}
 			return errors.New("the lock is busy")
