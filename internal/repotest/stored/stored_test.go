@@ -45,10 +45,14 @@ func checkTables(t *testing.T, name string, more func(dir string) []string, desc
 	for i, dir := range storedDirs {
 		file := dir + name
 		text, number, known := readTable(t, file), 0, map[string]bool{}
+		chosen := sampleRows(t, file, len(slices.Collect(strings.Lines(text))))
 		for line := range strings.Lines(text) {
 			input, want, _ := strings.Cut(strings.TrimSpace(line), "\t")
 			known[input] = true
 			number++
+			if !slices.Contains(chosen, number) {
+				continue
+			}
 			t.Run(fmt.Sprintf("%s/%d", filepath.Base(dir), number), func(t *testing.T) {
 				if got := describe(t, dir, input); got != want {
 					t.Errorf("%s:%d: %s\n     got %s\nreleased %s", file, number, input, got, want)
@@ -71,6 +75,17 @@ func checkTables(t *testing.T, name string, more func(dir string) []string, desc
 	if len(recordedInputs(t, name)) == 0 {
 		t.Errorf("no release has the table %s", name)
 	}
+}
+
+// sampleRows returns the numbers of the rows of a table to check. Only the long tables, whose rows were drawn at random, have more
+// rows than the sample. A release checks them all.
+func sampleRows(t *testing.T, file string, rows int) []int {
+	const sampleSize = 70
+	all := tier.Range(1, rows)
+	if *release {
+		return all
+	}
+	return tier.Sample(t, sampleSize, all, file)
 }
 
 // recordedInputs returns the inputs in the named table of every release.
