@@ -6,10 +6,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/tier"
 )
 
 // The example in docs/testing.md passes in a separate module, and the package has no third-party dependencies.
 func TestUseFromAnotherModule(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	page, err := os.ReadFile("../docs/testing.md")
 	if err != nil {

@@ -58,6 +58,7 @@ func states(t *testing.T, e *ensemble.Ensemble) string {
 }
 
 func TestStandaloneLifecycle(t *testing.T) {
+	t.Parallel()
 	var progress []string
 	e := testserver.ZooKeeper(t, ensemble.Config{Progress: func(ready, total int) {
 		progress = append(progress, fmt.Sprint(ready, "/", total))

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"net"
 	"os"
@@ -108,6 +109,7 @@ func (c *conn) call(req zk.Request) zk.Reply {
 }
 
 func TestStartStandalone(t *testing.T) {
+	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{})
 	if n := len(e.Addrs()); n != 1 {
 		t.Fatalf("%d addresses, want 1", n)
@@ -172,6 +174,7 @@ func checkStop(t *testing.T, e *ensemble.Ensemble) {
 }
 
 func TestStopKeepsConfiguredDir(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "a folder")
 	e := testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 	c := dial(t, e.Addrs()[0])
@@ -208,6 +211,7 @@ func TestRelativeTempDir(t *testing.T) {
 
 // Two ensembles in one directory would corrupt each other's data.
 func TestStartRejectsDirInUse(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	e := testserver.ZooKeeper(t, ensemble.Config{Dir: dir})
 	if second, err := ensemble.Start(t.Context(), ensemble.Config{Dir: dir}); err == nil {
@@ -244,6 +248,7 @@ const childEnvVar = "LOCKSTEP_ENSEMBLE_TEST_CHILD"
 
 func TestMain(m *testing.M) {
 	if os.Getenv(childEnvVar) == "" {
+		flag.Set("test.parallel", "4") // the tests mostly wait for elections and timeouts
 		os.Exit(m.Run())
 	}
 	e, err := ensemble.Start(context.Background(), ensemble.Config{})
@@ -257,6 +262,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestCleanupAfterParentKilled(t *testing.T) {
+	t.Parallel()
 	testserver.NeedZooKeeper(t)
 	child := exec.Command(os.Args[0])
 	child.Env = append(os.Environ(), childEnvVar+"=1")

@@ -20,6 +20,7 @@ import (
 // A partition of the servers closes the connections of silent sessions without ending them. Some sessions may really expire,
 // because a leader without a quorum can propose that, so the servers are the witnesses.
 func TestPartitionedServersCauseNoFalseExpiry(t *testing.T) {
+	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3})
 	t.Run("no quorum", func(t *testing.T) {
 		tr := runWitnessed(t, e, "testdata/real/false-expiry.yaml")
@@ -35,6 +36,7 @@ func TestPartitionedServersCauseNoFalseExpiry(t *testing.T) {
 
 // On three servers, the notification of a release often overtakes the reply to its request.
 func TestRealQueueObeysLaws(t *testing.T) {
+	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3})
 	for range 20 {
 		t.Run("queue", func(t *testing.T) { runWitnessed(t, e, "queue") })
