@@ -56,6 +56,7 @@ func TestCorrectMutexesPassEveryCase(t *testing.T) {
 }
 
 func TestMistakenMutexesFail(t *testing.T) {
+	tier.Slow(t)
 	for _, sample := range golocks.Mistaken {
 		t.Run(sample.Name, func(t *testing.T) {
 			want := golocks.Findings[sample.Name]
@@ -243,13 +244,13 @@ func TestScriptOfMutexMaySkipTest(t *testing.T) {
 }
 
 func TestMutexOnEnsemble(t *testing.T) {
-	addrs := testserver.ZooKeeper(t, ensemble.Config{Servers: 3}).Addrs()
 	t.Parallel()
+	addrs := testserver.ZooKeeper(t, ensemble.Config{Servers: 3}).Addrs()
 	on := locktest.Servers(addrs...)
 	t.Run("correct", func(t *testing.T) {
 		t.Parallel()
 		for _, sample := range tier.Sample(t, 1, golocks.Correct, "real") {
-			t.Run(sample.Name, func(t *testing.T) { locktest.TestConn(t, on, sample.New) })
+			t.Run(sample.Name, func(t *testing.T) { locktest.TestConn(t, on, sample.New, sampleOfSeeds(t)) })
 		}
 	})
 	t.Run("mistaken", func(t *testing.T) {

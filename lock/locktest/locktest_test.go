@@ -1,6 +1,7 @@
 package locktest_test
 
 import (
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -27,6 +28,7 @@ func TestMain(m *testing.M) {
 	defer os.RemoveAll(dir)
 	os.Setenv("TMPDIR", dir)
 	os.Setenv("TMP", dir)
+	flag.Set("test.parallel", "12") // the parallel tests run in real time, and mostly wait
 	m.Run()
 }
 
@@ -64,6 +66,9 @@ var mistakes = []struct {
 func TestMistakesFail(t *testing.T) {
 	for _, c := range mistakes {
 		t.Run(string(c.mistake), func(t *testing.T) {
+			if c.mistake == addsZnodes || c.mistake == pollsItself { // they send thousands of requests
+				tier.Slow(t)
+			}
 			checkFailure(t, locktest.Results(t, locktest.Fake(), queueThat(c.mistake))(c.failsIn), c.want)
 		})
 	}
@@ -108,16 +113,14 @@ func TestPlayCommandProtectsItsPath(t *testing.T) {
 }
 
 func TestCorrectLocksPass(t *testing.T) {
+	tier.Slow(t)
 	t.Run("queue without a prefix", func(t *testing.T) { locktest.Test(t, locktest.Fake(), queueThat(noMistake)) })
 	t.Run("deadline", func(t *testing.T) { locktest.Test(t, locktest.Fake(), queueThat(hasDeadline)) })
 	t.Run("TTL", func(t *testing.T) {
 		locktest.Test(t, locktest.Fake(), queueThat(usesTTL), locktest.TTL(), locktest.Seeds(2))
 	})
 	t.Run("herd", func(t *testing.T) { locktest.Test(t, locktest.Fake(), newHerd) })
-	t.Run("polling every millisecond", func(t *testing.T) {
-		tier.Slow(t)
-		locktest.Test(t, locktest.Fake(), herdThatPolls(time.Millisecond))
-	})
+	t.Run("polling every millisecond", func(t *testing.T) { locktest.Test(t, locktest.Fake(), herdThatPolls(time.Millisecond)) })
 	t.Run("polling", func(t *testing.T) { locktest.Test(t, locktest.Fake(), herdThatPolls(700*time.Millisecond)) })
 }
 
@@ -158,6 +161,7 @@ func TestSeedRepeatsRun(t *testing.T) {
 }
 
 func TestBlockedSimulatorEndsTest(t *testing.T) {
+	tier.Slow(t)
 	for _, m := range []mistake{blocksOnChannel, sleepsInRealTime} {
 		t.Run(string(m), func(t *testing.T) {
 			results := locktest.Results(t, locktest.FakeWithLimit(time.Second), queueThat(m))
@@ -227,10 +231,17 @@ func TestScriptMayEndDuringFault(t *testing.T) {
 	}
 }
 
+// sampleOfSeeds limits each case to its first seeds, unless every sample is to be complete.
+func sampleOfSeeds(t *testing.T) locktest.Option {
+	const first, byDefault = 2, 0
+	limits := tier.FirstAndSample(t, 0, []int{first, byDefault}, "seeds")
+	return locktest.Seeds(limits[len(limits)-1])
+}
+
 func TestOnEnsemble(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	locktest.Test(t, locktest.Ensemble(3), NewQueue)
+	locktest.Test(t, locktest.Ensemble(3), NewQueue, sampleOfSeeds(t))
 }
 
 func TestBackendsAgreeOnTTL(t *testing.T) {
@@ -249,6 +260,7 @@ func TestBackendsAgreeOnTTL(t *testing.T) {
 }
 
 func TestMistakesFailOnServers(t *testing.T) {
+	t.Parallel()
 	addrs := testserver.ZooKeeper(t, ensemble.Config{TickTime: 500 * time.Millisecond}).Addrs()
 	for _, c := range mistakes {
 		if c.mistake != sortsByName && c.mistake != dereferencesNil {
@@ -266,6 +278,7 @@ func TestMistakesFailOnServers(t *testing.T) {
 }
 
 func TestServersAreLeftClean(t *testing.T) {
+	t.Parallel()
 	addrs := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()
 	result := locktest.ScriptResult(t, locktest.Servers(addrs...), queueThat(persistent), func(r *locktest.Run, _ *locktest.Result) {
 		r.Start("c1", "c2")

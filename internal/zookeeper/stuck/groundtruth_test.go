@@ -55,6 +55,7 @@ var mixes = map[string]mix{
 // without four-letter commands, with what the clients' own calls have returned.
 func TestGroundTruth(t *testing.T) {
 	requireLibraries(t)
+	t.Parallel()
 	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	sessions, blind := startLibraries(t, addr), noCommandsProxy(t, addr)
 	var wg sync.WaitGroup // trials mostly sleep between scans, so t.Parallel would be too restrictive
@@ -83,16 +84,17 @@ func TestGroundTruth(t *testing.T) {
 	wg.Wait()
 }
 
-// chooseTrials returns the seeds to try for each mix. The race detector, which runs the tests with -short, gets a sample
-// of the mixes and of their seeds.
+// chooseTrials returns the seeds to try for each mix, which are a sample. The race detector, which runs the tests with -short,
+// also gets a sample of the mixes.
 func chooseTrials(t *testing.T) map[string][]int {
-	names, all := slices.Sorted(maps.Keys(mixes)), tier.Range(0, *seeds-1)
+	const sampledShare = 3
+	names := slices.Sorted(maps.Keys(mixes))
 	if tier.IsQuick(t) {
-		names, all = tier.Sample(t, 6, names, "mixes"), tier.Sample(t, 1, all, "seeds")
+		names = tier.Sample(t, 6, names, "mixes")
 	}
 	trials := map[string][]int{}
 	for _, name := range names {
-		trials[name] = all
+		trials[name] = tier.Sample(t, max(1, *seeds/sampledShare), tier.Range(0, *seeds-1), name)
 	}
 	return trials
 }

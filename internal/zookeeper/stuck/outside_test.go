@@ -59,6 +59,7 @@ func TestCyclesOutsidePath(t *testing.T) { testCyclesOutsidePath(t, startServer(
 func TestSecondPermit(t *testing.T) { testSecondPermit(t, startServer(t)) }
 
 func TestCyclesOnRealServer(t *testing.T) {
+	t.Parallel()
 	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	testCyclesOutsidePath(t, addr)
 	testSecondPermit(t, addr)

@@ -411,6 +411,7 @@ func TestInspectLockStates(t *testing.T) { testLockStates(t, startServer(t)) }
 
 // A real server must produce the same reports as the simulated one.
 func TestInspectLockStatesOnRealServer(t *testing.T) {
+	t.Parallel()
 	addr := testserver.ZooKeeper(t, ensemble.Config{}).Addrs()[0]
 	testLockStates(t, addr)
 	testSelfWaitHeadlines(t, addr)

@@ -13,6 +13,7 @@ import (
 )
 
 func TestDeadHolderWithOneServerDown(t *testing.T) {
+	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3})
 	addrs := e.Addrs()
 	leader, err := e.Leader(t.Context())
