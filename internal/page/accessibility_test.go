@@ -11,6 +11,9 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
+// colorRules are the default rules of axe-core whose result depends on the color scheme.
+const colorRules = `["color-contrast", "link-in-text-block"]`
+
 // TestAccessibility runs the default rules of axe-core on each kind of page, in both color schemes.
 func TestAccessibility(t *testing.T) {
 	t.Parallel()
@@ -20,17 +23,17 @@ func TestAccessibility(t *testing.T) {
 	b := startBrowser(t)
 	audit := func(name string) {
 		run(b, chromedp.Evaluate[bool](string(axe)+";true"))
-		for _, scheme := range []string{"light", "dark"} {
-			b.prefer("prefers-color-scheme", scheme)
+		for _, c := range []struct{ scheme, rules string }{{"light", "undefined"}, {"dark", colorRules}} {
+			b.prefer("prefers-color-scheme", c.scheme)
 			b.await(`document.getAnimations().length === 0`)
 			run(b, chromedp.Evaluate[bool](`window.violations = undefined;
-				axe.run({preload: false, resultTypes: ["violations"]}).then(
+				axe.run({preload: false, resultTypes: ["violations"], runOnly: `+c.rules+`}).then(
 					result => result.violations.flatMap(v => v.nodes.map(node => v.id + " at " + node.target + ": " + node.failureSummary)),
 					error => [String(error)],
 				).then(found => { window.violations = found; }); true`))
 			b.await(`window.violations`)
 			for _, violation := range run(b, chromedp.Evaluate[[]string](`violations`)) {
-				t.Errorf("%s, %s: %s", name, scheme, violation)
+				t.Errorf("%s, %s: %s", name, c.scheme, violation)
 			}
 		}
 	}

@@ -106,7 +106,7 @@ func TestRightAnswerShowsItsNotes(t *testing.T) {
 func TestStagesTickWhileTheEditorWorks(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
-	b := startBrowser(t)
+	b := startWasmBrowser(t) // the stand-in reports progress only together with its response
 	b.navigate(site + "own-lock.html?exercise")
 	b.await(`bench.editor`)
 	run(b, chromedp.Evaluate[bool](`window.ticks = new Set(), new MutationObserver(() => {

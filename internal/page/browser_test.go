@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
@@ -34,7 +36,10 @@ type browser struct {
 func newBrowser(t testing.TB, ctx context.Context) *browser {
 	t.Helper()
 	b := &browser{t, ctx}
-	b.do(chromedp.EmulateViewport(1280, 800), chromedp.Navigate("about:blank"))
+	b.do(chromedp.EmulateViewport(1280, 800))
+	if _, err := chromedp.Call(ctx, css.Disable, cdp.Empty{}); err != nil { // it would inspect every style sheet
+		t.Fatal(err)
+	}
 	console := chromedp.Console(ctx)
 	const end = "the test is over"
 	t.Cleanup(func() {
@@ -79,8 +84,8 @@ func (b *browser) navigate(url string) {
 	b.Helper()
 	run(b, chromedp.Evaluate[bool](`typeof resting === "number" && clearTimeout(resting), true`))
 	b.do(chromedp.Navigate(url))
-	b.await(fmt.Sprintf(`location.pathname === new URL(%q).pathname && document.readyState === "complete"`, url))
-	b.await(`!("starting" in document.documentElement.dataset)`)
+	const hasStarted = `document.readyState === "complete" && !("starting" in document.documentElement.dataset)`
+	b.await(fmt.Sprintf(`location.pathname === new URL(%q).pathname && %s`, url, hasStarted))
 }
 
 func (b *browser) do(steps ...chromedp.Action[chromedp.Void]) {
@@ -120,11 +125,32 @@ func (b *browser) awaitStep(step int) {
 	b.await(fmt.Sprintf(`document.getElementById("place").value === "%d"`, step+1))
 }
 
+// pollExpr is a function that calls a condition until it is true, or until a second has passed. It then throws the condition's
+// last error, if there is one. Polling inside the page saves a message through three processes for each call. The interval grows
+// with the length of the wait, because each call takes CPU time from the work that the test waits for.
+const pollExpr = `async (condition, waitedBefore) => {
+	const start = performance.now();
+	for (;;) {
+		const waited = performance.now() - start;
+		const isLastCall = waited > 1000;
+		try {
+			if (condition()) return true;
+		} catch (error) {
+			if (isLastCall) throw error;
+		}
+		if (isLastCall) return false;
+		await new Promise(resolve => setTimeout(resolve, Math.min(4 + (waitedBefore + waited) / 8, 250)));
+	}
+}`
+
 // await waits until a JavaScript condition is true. After waitTimeout, it fails with the page's text.
 func (b *browser) await(condition string) {
 	b.Helper()
-	for start := time.Now(); ; time.Sleep(pollInterval(time.Since(start))) {
-		met, err := chromedp.Run(b.ctx, chromedp.Evaluate[bool]("!!("+condition+")")) // fails while the page navigates
+	ctx, cancel := context.WithTimeout(b.ctx, 2*waitTimeout) // in case the page never answers
+	defer cancel()
+	for start := time.Now(); ; time.Sleep(5 * time.Millisecond) {
+		poll := fmt.Sprintf("(%s)(() => (%s), %d)", pollExpr, condition, time.Since(start).Milliseconds())
+		met, err := chromedp.Run(ctx, chromedp.Evaluate[bool](poll, chromedp.EvalAwaitPromise)) // fails if the page navigates
 		if met {
 			return
 		}
@@ -132,11 +158,6 @@ func (b *browser) await(condition string) {
 			b.Fatalf("timed out waiting for: %s (error: %v)\n%s", condition, err, b.text("body"))
 		}
 	}
-}
-
-// pollInterval grows with the length of a wait, because each poll takes CPU time from the work that the test waits for.
-func pollInterval(waited time.Duration) time.Duration {
-	return min(10*time.Millisecond+waited/8, 250*time.Millisecond)
 }
 
 // text returns the text of the element that matches selector.

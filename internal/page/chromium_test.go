@@ -38,13 +38,35 @@ var unusedFeatures = []string{
 // tests leave a page too soon to gain from optimizing the rest, which can double their CPU time.
 var optimizeOnlyHotCode = chromedp.Flag("js-flags", "--wasm-tiering-budget=200000000")
 
-// reuseRenderers keeps Chromium from starting a process each time that a test returns to a site.
-var reuseRenderers = chromedp.Flag("process-per-site", true)
+// saveProcesses keeps Chromium from starting a process for each tab and site, and from passing each frame and each
+// response from one process to another.
+var saveProcesses = []chromedp.ExecAllocatorOption{
+	chromedp.Flag("process-per-site", true),
+	chromedp.Flag("renderer-process-limit", "1"),
+	chromedp.Flag("disable-site-isolation-trials", true),
+	chromedp.Flag("enable-features", "NetworkServiceInProcess2"),
+	chromedp.Flag("in-process-gpu", true),
+	chromedp.Flag("disable-gpu", true),
+	chromedp.Flag("disable-software-rasterizer", true),
+}
+
+// reuseFrames lets a new page take over the frame and the compositor of the previous one. No page is kept for Back, which
+// the headless shell never does, because the stand-in for the worker would not survive that.
+var reuseFrames = []chromedp.ExecAllocatorOption{
+	disableFeatures("RenderDocument"),
+	chromedp.Flag("disable-back-forward-cache", true),
+}
+
+// disableFeatures turns off the named features and the unused ones.
+func disableFeatures(names ...string) chromedp.ExecAllocatorOption {
+	return chromedp.Flag("disable-features", strings.Join(slices.Concat(unusedFeatures, names), ","))
+}
 
 // A chromium is a running browser with a profile of its own.
 type chromium struct {
-	firstTab context.Context
-	stop     func()
+	firstTab     context.Context
+	stop         func()
+	hasSimulator bool // see keepSimulatorCompiled
 }
 
 // The headless shell has Chromium's engine without its tabs and toolbars, which take CPU time on every navigation.
@@ -66,13 +88,13 @@ func launchChromium(t testing.TB, program string, extra ...chromedp.ExecAllocato
 	t.Helper()
 	path, err := exec.LookPath(program)
 	tier.Need(t, "Chromium", err)
-	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], extra)
-	options = append(options,
+	options := append(slices.Clone(chromedp.DefaultExecAllocatorOptions[:]),
 		chromedp.ExecPath(path),
 		chromedp.StartTimeout(waitTimeout),
-		chromedp.Flag("disable-features", strings.Join(unusedFeatures, ",")),
+		disableFeatures(),
 		chromedp.Flag("force-prefers-reduced-motion", true), // so that each step shows its final picture at once
 	)
+	options = append(options, extra...)
 	if os.Geteuid() == 0 { // Chromium does not start as root with its sandbox
 		options = append(options, chromedp.NoSandbox)
 	}
@@ -86,7 +108,7 @@ func launchChromium(t testing.TB, program string, extra ...chromedp.ExecAllocato
 		stop()
 		t.Fatal(err)
 	}
-	return chromium{tab, stop}
+	return chromium{firstTab: tab, stop: stop}
 }
 
 // startLearnersBrowser starts a new Chromium like a learner's: the full browser, with the usual settings of V8.
@@ -102,22 +124,54 @@ func startLearnersBrowser(t testing.TB) *browser {
 var idle = make(chan chromium, runtime.GOMAXPROCS(0))
 
 func TestMain(m *testing.M) {
+	if language := os.Getenv(simulatorLanguage); language != "" {
+		serveSimulators(language)
+		return
+	}
 	m.Run()
+	stopSimulatorProcesses()
 	for len(idle) > 0 {
 		(<-idle).stop()
 	}
 }
 
-// startBrowser opens a tab in a Chromium that no other test is using, and that has nothing in its storage or cache.
+// startBrowser opens a tab in a Chromium that no other test is using, and that has nothing in its storage or cache. The
+// pages of a site get the stand-in for their worker.
 func startBrowser(t *testing.T) *browser {
 	t.Helper()
-	var c chromium
-	select {
-	case c = <-idle:
-	default:
-		c = launchChromium(t, lightestBrowser(), optimizeOnlyHotCode, reuseRenderers)
-		c.keepSimulatorCompiled(t)
+	if !usesStandIn {
+		return startWasmBrowser(t)
 	}
+	b := takeChromium(t).openTab(t)
+	b.supportStandIn()
+	return b
+}
+
+// startWasmBrowser is like startBrowser, but pages run the WebAssembly simulator. A site on disk also needs withWasm.
+func startWasmBrowser(t *testing.T) *browser {
+	t.Helper()
+	c := takeChromium(t)
+	if !c.hasSimulator {
+		c.keepSimulatorCompiled(t)
+		c.hasSimulator = true
+	}
+	return c.openTab(t)
+}
+
+// takeChromium returns an idle browser, or else a new one.
+func takeChromium(t *testing.T) chromium {
+	t.Helper()
+	select {
+	case c := <-idle:
+		return c
+	default:
+		return launchChromium(t, lightestBrowser(), append(slices.Concat(saveProcesses, reuseFrames), optimizeOnlyHotCode)...)
+	}
+}
+
+// openTab opens a tab. At the end of the test, it clears the browser and recycles it.
+func (c chromium) openTab(t *testing.T) *browser {
+	t.Helper()
 	tab, closeTab := chromedp.NewContext(c.firstTab)
 	t.Cleanup(func() {
 		origins, err := visitedOrigins(tab)

@@ -103,7 +103,12 @@ func firstOf(kind course.Kind) *course.Item {
 func TestWholeCourse(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
-	b := startLearnersBrowser(t)
+	var b *browser
+	if usesStandIn {
+		b = startBrowser(t)
+	} else {
+		b = startLearnersBrowser(t)
+	}
 	b.navigate(site)
 	b.leaveBy(func() { b.hit(kb.Enter) })
 	for _, chapter := range course.Chapters() {
@@ -146,6 +151,19 @@ func TestWholeCourse(t *testing.T) {
 	b.awaitText(".parts", "write rejected")
 	expect(b, countExpr(".parts .holder"), 5)
 	b.awaitText("#grade", "Your answer passes")
+}
+
+// TestItemsInLearnersBrowser finishes an item of each kind that needs the simulator, in the full browser and with
+// WebAssembly. The exercise is the one whose grade takes the most time and memory.
+func TestItemsInLearnersBrowser(t *testing.T) {
+	t.Parallel()
+	site := serveSite(t, nil)
+	b := startLearnersBrowser(t)
+	for _, item := range []*course.Item{firstOf(course.Break), firstOf(course.Type), course.FinaleExercise()} {
+		b.openItem(site, item)
+		b.finish(item)
+		b.enter()
+	}
 }
 
 // The finale shows what the learner's lock does, even if that fails.

@@ -20,7 +20,7 @@ func TestHelpInExercise(t *testing.T) {
 	if !page.HasSimulator() {
 		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
 	}
-	b := startBrowser(t)
+	b := startWasmBrowser(t) // the page embeds its simulator
 	write := func(w io.Writer) error { return page.Write(b.ctx, w, uitest.Record(t, "predecessor-died"), 1, true) }
 	b.load(write)
 	const code = `bench.editor.state.doc.toString()`
@@ -69,11 +69,9 @@ func TestHelpInExercise(t *testing.T) {
 
 func TestOwnLockStages(t *testing.T) {
 	t.Parallel()
-	if !page.HasSimulator() {
-		tier.Need(t, "A playground", errors.New("the simulator is not built: make simulator"))
-	}
+	site := serveSite(t, nil)
 	b, rec := startBrowser(t), uitest.Record(t, "own-lock")
-	b.load(func(w io.Writer) error { return page.Write(b.ctx, w, rec, 1, true) })
+	b.navigate(site + "own-lock.html")
 	b.awaitText("#guide", "attempt(function")
 	b.await(`bench.editor?.root.activeElement`)
 	expect(b, `bench.editor.state.doc.toString()`, rec.Plan.Starter())

@@ -32,7 +32,9 @@ func TestFinishOnPage(t *testing.T) {
 
 func TestFinishCanBeCancelledOnPage(t *testing.T) {
 	t.Parallel()
-	b := openDrivable(t, desktop)
+	site := serveSite(t, nil)
+	b := startWasmBrowser(t) // Cancel stops the worker, and the next one reuses its compiled module
+	b.navigate(site + "queue.html?answered")
 	b.visitLink(queued)
 	b.hit("f3c")
 	b.awaitMoves("crash c3")

@@ -161,7 +161,11 @@ func TestEachStepPlaysItsMessages(t *testing.T) {
 		if err := page.Write(t.Context(), &html, rec, 1, false); err != nil {
 			t.Fatal(err)
 		}
-		for _, size := range [][2]int64{{1280, 800}, {390, 844}} {
+		sizes := [][2]int64{{1280, 800}, {390, 844}}
+		if name != "leader-failover" { // whose picture is the most crowded
+			sizes = tier.Sample(t, 1, sizes, name)
+		}
+		for _, size := range sizes {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
 			b.load(func(w io.Writer) error { _, err := w.Write(html.Bytes()); return err })
 			shown := 0

@@ -24,6 +24,7 @@ func (b *browser) expectTwelveKeys() {
 }
 
 func TestTwelveKeysInALesson(t *testing.T) {
+	t.Parallel()
 	b := openDrivable(t, desktop)
 	b.hit("?")
 	b.expectTwelveKeys()
@@ -60,6 +61,7 @@ func TestTwelveKeysInALesson(t *testing.T) {
 }
 
 func TestDigitOnlySelectsAnAnswer(t *testing.T) {
+	t.Parallel()
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "queue"))
 	b.await(`go(steps.findIndex(step => step.asks.length > 0)), open(place) !== undefined`)
@@ -71,6 +73,7 @@ func TestDigitOnlySelectsAnAnswer(t *testing.T) {
 }
 
 func TestTwelveKeysOutsideLessons(t *testing.T) {
+	t.Parallel()
 	site := serveSite(t, nil)
 	b := startBrowser(t)
 	b.navigate(site + "index.html")
@@ -96,6 +99,7 @@ func TestTwelveKeysOutsideLessons(t *testing.T) {
 }
 
 func TestLessonTellsBeforeItAsks(t *testing.T) {
+	t.Parallel()
 	b := startBrowser(t)
 	rec := uitest.Record(t, "crash-persistent")
 	b.open(rec)
@@ -116,6 +120,7 @@ func TestLessonTellsBeforeItAsks(t *testing.T) {
 }
 
 func TestFirstLessonsDefineTheirWordsOutsideTheCourse(t *testing.T) {
+	t.Parallel()
 	b := startBrowser(t)
 	for _, c := range []struct {
 		lesson, primer string
@@ -140,6 +145,7 @@ func TestFirstLessonsDefineTheirWordsOutsideTheCourse(t *testing.T) {
 }
 
 func TestRightArrowStaysOnSummary(t *testing.T) {
+	t.Parallel()
 	b := startBrowser(t)
 	b.navigate(serveSite(t, nil) + "queue.html")
 	b.await(`navigation.onnavigate = e => { window.leaves ||= !e.destination.sameDocument; }, true`)
@@ -149,6 +155,7 @@ func TestRightArrowStaysOnSummary(t *testing.T) {
 
 // The evidence of multi-lock is gone by the end of the step that concludes it.
 func TestSummaryShowsMomentOfConclusion(t *testing.T) {
+	t.Parallel()
 	b := startBrowser(t)
 	rec := uitest.RecordEdition(t, "multi-lock", 1) // its conclusion is in the middle of a step
 	event, _ := rec.Conclusion()

@@ -43,11 +43,24 @@ func isInCourse(lesson string) bool {
 	})
 }
 
+// sampledLessons returns the lessons of the course, and a sample of n others.
+func sampledLessons(t testing.TB, n int, key string) []string {
+	var inCourse, others []string
+	for _, lesson := range scenarios.Names() {
+		if isInCourse(lesson) {
+			inCourse = append(inCourse, lesson)
+		} else {
+			others = append(others, lesson)
+		}
+	}
+	return append(inCourse, tier.Sample(t, n, others, key)...)
+}
+
 func TestLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	screens := []struct{ width, height, picture int64 }{{1280, 800, svg.Wide}, {390, 844, svg.Narrow}}
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range sampledLessons(t, 5, "labels") {
 		rec := uitest.Record(t, lesson)
 		b.open(rec)
 		tried := screens

@@ -22,8 +22,9 @@ func TestLanguageSwitch(t *testing.T) {
 		tier.Need(t, "A playground", page.ErrNoSimulator)
 	}
 	site := writeSiteFiles(t, `^(lesson|simulator|crash-persistent)\.`)
-	t.Parallel() // not earlier, because writing the site changes the process's language
-	b := startBrowser(t)
+	t.Parallel()                      // not earlier, because writing the site changes the process's language
+	withWasm(t, site, "simulator.js") // which installs its translation at run time
+	b := startWasmBrowser(t)
 	b.navigate("file://" + filepath.Join(site, "crash-persistent.html"))
 	b.await(`document.querySelector("#why p")`)
 	b.passOpening()

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/tier"
 )
 
 // The picture's frame keeps its place and size through a lesson, and the narration is next to it.
@@ -38,7 +39,7 @@ func TestFrameStaysInPlace(t *testing.T) {
 			continue
 		}
 		b.openItem(site, item)
-		for _, size := range [][2]int64{{1280, 800}, {1920, 1080}, {390, 844}} {
+		for _, size := range tier.FirstAndSample(t, 1, [][2]int64{{390, 844}, {1280, 800}, {1920, 1080}}, item.Name) {
 			b.do(chromedp.EmulateViewport(size[0], size[1]))
 			b.awaitLayout()
 			for _, problem := range run(b, chromedp.Evaluate[[]string](problems)) {

@@ -12,6 +12,7 @@ import (
 )
 
 func TestLessonShowsLimits(t *testing.T) {
+	t.Parallel()
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "herd"))
 	b.press("!", 0)

@@ -3,11 +3,14 @@ package page_test
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/internal/repotest/tier"
 )
 
 func startPhone(t *testing.T) *browser {
@@ -52,73 +55,78 @@ func TestSmallPhonesByPointer(t *testing.T) {
 	needSite(t)
 	site := writeSiteFiles(t, `\.js$|^(session-expiry|queue|failover|finale|own-lock|challenge-persistent|task-tree)\.`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
-	for _, w := range []window{shortPhone, smallPhone} {
-		for _, suffix := range []string{"html", "zh.html"} {
-			t.Run(w.String()+"-"+suffix, func(t *testing.T) {
-				b := startBrowser(t)
-				b.resize(w)
-				v := visit{b, nil, w.String() + "-" + suffix}
-				open := func(name, rest string) { b.navigate("file://" + site + "/" + name + "." + suffix + rest) }
+	type variant struct {
+		window window
+		suffix string
+	}
+	chinese := []variant{{shortPhone, "zh.html"}, {smallPhone, "zh.html"}}
+	english := []variant{{smallPhone, "html"}, {shortPhone, "html"}} // the longest texts on the smallest screen are first
+	for _, e := range slices.Concat(tier.FirstAndSample(t, 0, english, "en"), tier.Sample(t, 1, chinese, "zh")) {
+		w, suffix := e.window, e.suffix
+		t.Run(w.String()+"-"+suffix, func(t *testing.T) {
+			b := startBrowser(t)
+			b.resize(w)
+			v := visit{b, nil, w.String() + "-" + suffix}
+			open := func(name, rest string) { b.navigate("file://" + site + "/" + name + "." + suffix + rest) }
 
-				open("session-expiry", "?course")
-				v.readLesson()
+			open("session-expiry", "?course")
+			v.readLesson()
 
-				open("queue", "?answered")
-				b.visitLink(queued)
-				b.hit("f3c")
-				b.await(`run.moves && !document.body.matches(".deferring-keys")`)
-				for !run(b, chromedp.Evaluate[bool](`awaitsMove()`)) {
-					b.tap("#next")
-				}
-				b.awaitReadable("#why", "#go")
-				v.inspect("idle")
-				b.tap("#finish")
-				b.await(`place === card`)
-				b.awaitReadable("#why", "#go")
-				v.inspect("what-if")
+			open("queue", "?answered")
+			b.visitLink(queued)
+			b.hit("f3c")
+			b.await(`run.moves && !document.body.matches(".deferring-keys")`)
+			for !run(b, chromedp.Evaluate[bool](`awaitsMove()`)) {
+				b.tap("#next")
+			}
+			b.awaitReadable("#why", "#go")
+			v.inspect("idle")
+			b.tap("#finish")
+			b.await(`place === card`)
+			b.awaitReadable("#why", "#go")
+			v.inspect("what-if")
 
-				open("finale", "?finale")
-				b.await(`place === card`)
-				b.awaitReadable("#why", "#go")
-				v.inspect("finale")
+			open("finale", "?finale")
+			b.await(`place === card`)
+			b.awaitReadable("#why", "#go")
+			v.inspect("finale")
 
-				open("failover", "")
-				for screen := 1; run(b, chromedp.Evaluate[bool](`overview.next.ariaDisabled === "false"`)); screen++ {
-					b.awaitReadable(".remarks", ".pager")
-					v.inspect(fmt.Sprint("overview-", screen))
-					b.tap(".pager .primary")
-				}
-				v.inspect("overview")
+			open("failover", "")
+			for screen := 1; run(b, chromedp.Evaluate[bool](`overview.next.ariaDisabled === "false"`)); screen++ {
+				b.awaitReadable(".remarks", ".pager")
+				v.inspect(fmt.Sprint("overview-", screen))
+				b.tap(".pager .primary")
+			}
+			v.inspect("overview")
 
-				open("own-lock", "?exercise")
-				b.await(`bench.editor`)
-				v.inspect("exercise")
-				expect(b, `scrollY`, 0)
-				b.submit(unsortedLock, "failed")
-				b.await(inViewExpr(".headline") + "&&" + wholeInEditor(".cm-marked"))
-				expect(b, `scrollY`, 0)
-				v.inspect("verdict")
+			open("own-lock", "?exercise")
+			b.await(`bench.editor`)
+			v.inspect("exercise")
+			expect(b, `scrollY`, 0)
+			b.submit(unsortedLock, "failed")
+			b.await(inViewExpr(".headline") + "&&" + wholeInEditor(".cm-marked"))
+			expect(b, `scrollY`, 0)
+			v.inspect("verdict")
 
-				open("challenge-persistent", "?course")
-				b.awaitGame()
-				v.inspect("challenge")
-				b.tapText("#choices button", "c2")
-				b.await(inViewExpr("#log > :last-child"))
-				v.inspect("move")
-				v.win()
-				b.await(inViewExpr(".verdict .headline"))
-				v.inspect("win")
+			open("challenge-persistent", "?course")
+			b.awaitGame()
+			v.inspect("challenge")
+			b.tapText("#choices button", "c2")
+			b.await(inViewExpr("#log > :last-child"))
+			v.inspect("move")
+			v.win()
+			b.await(inViewExpr(".verdict .headline"))
+			v.inspect("win")
 
-				open("task-tree", "?course")
-				b.awaitShell()
-				v.inspect("task")
-				for _, command := range []string{"create /app", "hint", "stat /app", "get /host"} {
-					b.paste(command + "\n")
-					b.awaitReadable("#output > :last-child", "#controls")
-				}
-				v.inspect("answer")
-			})
-		}
+			open("task-tree", "?course")
+			b.awaitShell()
+			v.inspect("task")
+			for _, command := range []string{"create /app", "hint", "stat /app", "get /host"} {
+				b.paste(command + "\n")
+				b.awaitReadable("#output > :last-child", "#controls")
+			}
+			v.inspect("answer")
+		})
 	}
 }
 

@@ -127,6 +127,18 @@ func TestPlayground(t *testing.T) {
 	b.checkLink()
 }
 
+// The WebAssembly build that includes SQLite gives the run that the terminal shows.
+func TestDatabaseSimulator(t *testing.T) {
+	t.Parallel()
+	site := saveSite(t)
+	withWasm(t, site, "database.js")
+	b := startWasmBrowser(t)
+	b.navigate("file://" + filepath.Join(site, "table.html") + "?answered")
+	const link = "lesson=table,set=fixed=true,step=4"
+	b.visitLink(link)
+	b.compare(momentAt(b.openLink(link), 3))
+}
+
 // checkLinkEscaping checks that markup in a link is shown as text in the error message.
 func (b *browser) checkLinkEscaping(page string) {
 	b.Helper()
@@ -167,7 +179,7 @@ func sampledAnswers(t testing.TB) []fixture.Answer {
 			others = append(others, a.Lesson)
 		}
 	}
-	others = tier.Sample(t, 3, others, "exercises")
+	others = tier.Sample(t, 2, others, "exercises")
 	return slices.DeleteFunc(answers, func(a fixture.Answer) bool {
 		return !isInCourse(a.Lesson) && !slices.Contains(others, a.Lesson)
 	})

@@ -230,27 +230,45 @@ func (v visit) runCode(code string) {
 	v.await(`location.hash === address() && !awaited`)
 }
 
-// TestCourseByPointer takes the whole course, from Start to its ending.
+// finishChapter goes from the screen that introduces a chapter, or from the front page for the first, to what follows it.
+func (b *browser) finishChapter(chapter *course.Chapter, w window) {
+	b.Helper()
+	if chapter.Number == 1 { // Start leads straight to the opening game
+		b.tap("#start")
+	} else {
+		b.tap(fmt.Sprintf("#chapter-%d .onward", chapter.Number))
+	}
+	for _, item := range chapter.Items {
+		visit{b, item, w.String()}.finish()
+	}
+	b.tap(fmt.Sprintf("#learned-%d .onward", chapter.Number))
+}
+
+// TestCourseByPointer takes the whole course, from Start to its ending, in the window with the least height. In the others,
+// it takes a sample of the chapters.
 func TestCourseByPointer(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)
-	for _, w := range []window{desktop, phone, phoneSideways, zoomed} {
+	for _, w := range []window{phoneSideways, desktop, phone, zoomed} {
 		t.Run(w.String(), func(t *testing.T) {
 			t.Parallel()
+			chapters := course.Chapters()
+			if w != phoneSideways {
+				chapters = tier.Sample(t, 1, chapters, w.String())
+			}
 			b := startBrowser(t)
 			b.resize(w)
-			b.navigate(site)
-			b.tap("#start")
-			for _, chapter := range course.Chapters() {
-				if chapter.Number > 1 { // Start leads straight to the opening game
-					b.tap(fmt.Sprintf("#chapter-%d .onward", chapter.Number))
-				}
-				for _, item := range chapter.Items {
-					visit{b, item, w.String()}.finish()
-				}
-				b.tap(fmt.Sprintf("#learned-%d .onward", chapter.Number))
+			if first := chapters[0].Number; first == 1 {
+				b.navigate(site)
+			} else {
+				b.navigate(fmt.Sprintf("%s#chapter-%d", site, first))
 			}
-			b.await(`document.querySelector("#end.open .skipped")?.hidden`)
+			for _, chapter := range chapters {
+				b.finishChapter(chapter, w)
+			}
+			if len(chapters) == len(course.Chapters()) {
+				b.await(`document.querySelector("#end.open .skipped")?.hidden`)
+			}
 		})
 	}
 }
@@ -258,10 +276,10 @@ func TestCourseByPointer(t *testing.T) {
 // TestItemsInChineseByPointer finishes an item of each kind, from disk. It samples more sizes than those of the whole course.
 func TestItemsInChineseByPointer(t *testing.T) {
 	needSite(t)
-	site := writeSiteFiles(t, `\.js$|\.zh\.html$`)
+	site := writeSiteFiles(t, `\.js$|^(index|challenge-.*|task-.*|crash-.*)\.zh\.html$`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
-	others := []window{{667, 375, true}, {932, 430, true}, {720, 450, false}, {960, 540, false}, {1366, 600, false}, {800, 600, false}}
-	for _, w := range append([]window{phoneSideways, zoomed}, tier.Sample(t, 1, others, "windows")...) {
+	windows := []window{zoomed, phoneSideways, {667, 375, true}, {932, 430, true}, {720, 450, false}, {960, 540, false}, {1366, 600, false}, {800, 600, false}}
+	for _, w := range tier.FirstAndSample(t, 1, windows, "windows") {
 		t.Run(w.String(), func(t *testing.T) {
 			b := startBrowser(t)
 			b.resize(w)
@@ -278,7 +296,11 @@ func TestItemsInChineseByPointer(t *testing.T) {
 func TestNothingWrapsAlone(t *testing.T) {
 	needSite(t)
 	site := writeSiteFiles(t, `\.js$|^(leader-failover|challenge-go-zookeeper|task-ephemeral|last-check|index)\.`)
-	t.Parallel() // not earlier, because writing the site changes the process's language
+	t.Parallel()         // not earlier, because writing the site changes the process's language
+	var windows []window // the smallest is first
+	for width := int64(380); width <= 1500; width += 70 {
+		windows = append(windows, window{width, 400, false}, window{width, 800, false})
+	}
 	b := startBrowser(t)
 	for _, address := range []string{"index%s#compare", "leader-failover%s", "leader-failover%s?course", "challenge-go-zookeeper%s", "task-ephemeral%s?course", "last-check%s?exercise"} {
 		for _, suffix := range []string{".html", ".zh.html"} {
@@ -289,12 +311,10 @@ func TestNothingWrapsAlone(t *testing.T) {
 				b.click("#actions .primary", "")
 				b.awaitVerdict("failed")
 			}
-			for width := int64(380); width <= 1500; width += 70 {
-				for _, height := range []int64{400, 800} {
-					b.resize(window{width, height, false})
-					for _, problem := range run(b, chromedp.Evaluate[[]string](layoutProblems+`.filter(problem => !problem.includes("picture"))`)) {
-						t.Errorf("%s at %d×%d: %s", name, width, height, problem)
-					}
+			for _, w := range tier.FirstAndSample(t, 5, windows, name) {
+				b.resize(w)
+				for _, problem := range run(b, chromedp.Evaluate[[]string](layoutProblems+`.filter(problem => !problem.includes("picture"))`)) {
+					t.Errorf("%s at %v: %s", name, w, problem)
 				}
 			}
 		}

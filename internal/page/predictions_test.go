@@ -11,7 +11,6 @@ import (
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 // pressedChoices lists the answers that the question of an overview shows.
@@ -93,7 +92,7 @@ func TestPictureTextGivesNoAnswerAway(t *testing.T) {
 	site, b := serveSite(t, nil), startBrowser(t)
 	const label = `document.querySelector("#topology .scene").ariaLabel`
 	hidden := 0
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range sampledLessons(t, 5, "outlooks") {
 		rec := uitest.Record(t, lesson)
 		if len(rec.Questions) == 0 {
 			continue

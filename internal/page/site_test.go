@@ -15,30 +15,27 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/page"
 	"lockstep/internal/repotest/tier"
 )
 
 const siteRoot = "/teaching/locks/"
 
-// rendered maps the key of a file of a site to a function that returns its text.
-var rendered sync.Map
-
-// renderOnce returns the text that content writes. It calls content only for the first test that asks for the key.
-func renderOnce(key string, content func(io.Writer) error) (string, error) {
-	text, _ := rendered.LoadOrStore(key, sync.OnceValues(func() (string, error) {
+// renderOnce returns a function that returns the text that content writes. Only its first call renders the text.
+func renderOnce(content func(io.Writer) error) func() (string, error) {
+	return sync.OnceValues(func() (string, error) {
 		var body strings.Builder
 		err := content(&body)
 		return body.String(), err
-	}))
-	return text.(func() (string, error))()
+	})
 }
 
 // siteFiles returns the files of the site in one language, by name.
 var siteFiles = sync.OnceValues(func() (map[string]func() (string, error), error) {
 	files := map[string]func() (string, error){}
 	err := page.Site(context.Background(), func(name string, content func(io.Writer) error) error {
-		files[name] = func() (string, error) { return renderOnce(name, content) }
+		files[name] = renderOnce(content)
 		return nil
 	})
 	return files, err
@@ -58,40 +55,73 @@ func needSite(t testing.TB) map[string]func() (string, error) {
 	return files
 }
 
+// saveFile writes a file of a site to a directory. It writes the stand-in in place of a simulator.
+func saveFile(t testing.TB, dir, name string, content func() (string, error)) {
+	t.Helper()
+	if usesStandIn && isSimulatorScript(name) {
+		content = standInScript
+	}
+	writeContent(t, filepath.Join(dir, name), content)
+}
+
+func writeContent(t testing.TB, file string, content func() (string, error)) {
+	t.Helper()
+	body, err := content()
+	if err != nil {
+		t.Fatalf("%s: %v", file, err)
+	}
+	if err := os.WriteFile(file, []byte(body), 0o666); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// withWasm replaces the stand-in of a site on disk with the WebAssembly simulator of the named script.
+func withWasm(t testing.TB, dir, name string) {
+	t.Helper()
+	writeContent(t, filepath.Join(dir, name), needSite(t)[name])
+}
+
 // saveSite writes the site to a directory, and returns its name.
 func saveSite(t testing.TB) string {
 	t.Helper()
 	dir := t.TempDir()
 	for name, content := range needSite(t) {
-		body, err := content()
-		if err != nil {
-			t.Fatalf("%s: %v", name, err)
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(body), 0o666); err != nil {
-			t.Fatal(err)
-		}
+		saveFile(t, dir, name, content)
 	}
 	return dir
 }
+
+// multilingualFiles returns the files of the multilingual site, by name. It and its functions change the language of the
+// process while they run.
+var multilingualFiles = sync.OnceValues(func() (map[string]func() (string, error), error) {
+	files := map[string]func() (string, error){}
+	err := page.MultilingualSite(context.Background(), func(name string, content func(io.Writer) error) error {
+		language := i18n.Language()
+		files[name] = renderOnce(func(w io.Writer) error {
+			restore := i18n.Use(language)
+			defer restore()
+			return content(w)
+		})
+		return nil
+	})
+	return files, err
+})
 
 // writeSiteFiles writes the files of the multilingual site whose names match pattern, and returns their directory. It
 // changes the language of the process, so the test must not yet be parallel.
 func writeSiteFiles(t *testing.T, pattern string) string {
 	t.Helper()
-	site, needed := t.TempDir(), regexp.MustCompile(pattern)
-	err := page.MultilingualSite(t.Context(), func(name string, content func(io.Writer) error) error {
-		isStorage := strings.HasPrefix(name, "storage.") // which every page on disk loads
-		if !needed.MatchString(name) && !isStorage {
-			return nil
-		}
-		body, err := renderOnce("multilingual/"+name, content)
-		if err != nil {
-			return err
-		}
-		return os.WriteFile(filepath.Join(site, name), []byte(body), 0o666)
-	})
+	tier.Slow(t)
+	files, err := multilingualFiles()
 	if err != nil {
 		t.Fatal(err)
+	}
+	site, needed := t.TempDir(), regexp.MustCompile(pattern)
+	for name, content := range files {
+		isStorage := strings.HasPrefix(name, "storage.") // which every page on disk loads
+		if needed.MatchString(name) || isStorage {
+			saveFile(t, site, name, content)
+		}
 	}
 	return site
 }
@@ -109,6 +139,9 @@ func serveSite(t testing.TB, hold <-chan struct{}) string {
 		if !inSite || content == nil {
 			t.Errorf("the site has no file %s", r.URL.Path)
 			return
+		}
+		if isSimulatorScript(name) && strings.HasSuffix(r.UserAgent(), standInAgent) {
+			content = standInScript
 		}
 		if hold != nil && name == "simulator.js" {
 			select {

@@ -12,12 +12,16 @@ import (
 
 const versionsQuestion = `document.querySelector(".versions:not([hidden]) p")`
 
-// newTab opens another tab of the same browser.
+// newTab opens another tab of a browser from startBrowser.
 func (b *browser) newTab() *browser {
 	b.Helper()
 	ctx, closeTab := chromedp.NewContext(b.ctx)
 	b.Cleanup(closeTab)
-	return newBrowser(b.TB, ctx)
+	tab := newBrowser(b.TB, ctx)
+	if usesStandIn {
+		tab.supportStandIn()
+	}
+	return tab
 }
 
 // front brings the tab to the front, because the browser slows down the others.

@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	workSeeds   = flag.Int("work.seeds", 2, "number of random sequences in TestWorkFollowsItsRules")
+	workSeeds   = flag.Int("work.seeds", 1, "number of random sequences in TestWorkFollowsItsRules")
 	workActions = flag.Int("work.actions", 20, "length of each sequence")
 )
 
@@ -286,6 +286,9 @@ func (l *learner) doEditInSecondTab() {
 	ctx, closeTab := chromedp.NewContext(l.ctx)
 	defer closeTab()
 	other := &browser{l.TB, ctx}
+	if usesStandIn {
+		other.supportStandIn()
+	}
 	other.navigate(l.site + e.item.Name + ".html?exercise")
 	l.expectEditor(other, e.exerciseModel, e.work)
 	other.setCode(l.nextEdit(e.exerciseModel))

@@ -169,6 +169,12 @@ func answerFile(t *testing.T, name string) string {
 	return string(code)
 }
 
+// hardenedLock returns a right answer to harden that differs from the bundled solution. Tests share it, because a pass of
+// that exercise takes seconds, and the stand-in grades each text only once.
+func hardenedLock(t *testing.T) string {
+	return "# hardened\n" + solution(t, course.FinaleExercise())
+}
+
 // continueCourse goes to the front page, and chooses Continue.
 func (b *browser) continueCourse(site string) {
 	b.Helper()
@@ -292,8 +298,7 @@ func TestReloadKeepsEntryWhoseAddressChangesMeanwhile(t *testing.T) {
 }
 
 func TestFinaleUsesWorkInHardenFirst(t *testing.T) {
-	own := "# mine\n" + solution(t, course.FinaleExercise())
-	hardened := "# hardened\n" + own
+	own, hardened := "# mine\n"+solution(t, course.FinaleExercise()), hardenedLock(t)
 	theirs := linkWith(t, "harden", "# theirs\n"+unsortedLock)
 	inSetting(t, phoneOnDisk, func(b *browser, site string) {
 		expectEnding := func(code, exercise string) {
@@ -328,7 +333,7 @@ func TestFinaleUsesWorkInHardenFirst(t *testing.T) {
 }
 
 func TestEditInFinaleIsDownloaded(t *testing.T) {
-	unfenced, right := answerFile(t, "harden.wrong-no-token"), "# repaired\n"+solution(t, course.FinaleExercise())
+	unfenced, right := answerFile(t, "harden.wrong-no-token"), hardenedLock(t)
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "harden.html?exercise")
 		b.setCode(unfenced)
@@ -355,7 +360,7 @@ func TestEditInFinaleIsDownloaded(t *testing.T) {
 }
 
 func TestBackChangesTheDownload(t *testing.T) {
-	right, broken := "# right\n"+solution(t, course.FinaleExercise()), "# broken\n"+unsortedLock
+	right, broken := hardenedLock(t), "# broken\n"+unsortedLock
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "harden.html?exercise")
 		b.submit(right, "passed")
