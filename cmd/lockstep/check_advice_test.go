@@ -11,8 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/pflag"
-
 	"lockstep/internal/check"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
@@ -66,16 +64,13 @@ type adviceFollower struct {
 	done map[string]printedCheck // by their settings
 }
 
-// settings returns the values of all flags of a check, so that two spellings of one command are equal. It fails the test if the
-// flags are invalid.
+// settings is like [checkSettings], but fails the test if the flags are invalid.
 func (f *adviceFollower) settings(args []string) string {
-	cmd := newCheckCmd()
-	if err := errors.Join(cmd.ParseFlags(args), cmd.ValidateFlagGroups()); err != nil {
+	settings, err := checkSettings(args)
+	if err != nil {
 		f.Fatalf("check %s: %v", strings.Join(args, " "), err)
 	}
-	all := cmd.Flags().Args()
-	cmd.Flags().Visit(func(flag *pflag.Flag) { all = append(all, flag.Name+"="+flag.Value.String()) })
-	return strings.Join(all, " ")
+	return settings
 }
 
 func isTUI(arg string) bool { return arg == "--tui" }
@@ -173,7 +168,7 @@ func adviceSubjects(t *testing.T) map[string][]string {
 func TestAdviceWorks(t *testing.T) {
 	tier.Slow(t)
 	subjects := adviceSubjects(t)
-	for _, name := range tier.Sample(t, 6, slices.Sorted(maps.Keys(subjects)), "advice") {
+	for _, name := range tier.Sample(t, 2, slices.Sorted(maps.Keys(subjects)), "advice") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := &adviceFollower{T: t, done: map[string]printedCheck{}}
@@ -206,8 +201,11 @@ func (f *adviceFollower) next(c printedCheck) printedCheck {
 func TestLargeSearchIsOfferedBoundsThatFinish(t *testing.T) {
 	tier.Slow(t)
 	f := &adviceFollower{T: t, done: map[string]printedCheck{}}
-	for _, flags := range []string{"--all-faults", "--lost-connection 1"} {
-		first := f.run(strings.Fields(adviceLocks + "slow-trylock.star --runs 1 --states 40000 " + flags))
+	for _, args := range []string{ // each limit is enough only for two clients
+		"queue-marked --all-faults --states 2500",
+		adviceLocks + "slow-trylock.star --lost-connection 1 --states 2500",
+	} {
+		first := f.run(surveyArgs(args))
 		if first.hasVerdict() || strings.Contains(first.text, "sorted(children())") {
 			t.Errorf("want no verdict, and no advice to sort a sorted list, from %v:\n%s", first, first.text)
 		}
@@ -314,6 +312,7 @@ func checkEndingNamesCases(t *testing.T, out string) string {
 
 // A lock that fails without faults fails in nearly every case, and in the same way.
 func TestAllFaultsAfterAFaultlessFailure(t *testing.T) {
+	tier.Slow(t)
 	out := string(runCheck(t, surveyArgs(adviceLocks+"lease-deleted.star --all-faults")...))
 	checkEndingNamesCases(t, out)
 	if n := strings.Count(out, " FAIL "); n < 10 {

@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
 // The bugs of the bundled locks need a second client or a fault. A lock that fails without either depends on a znode,
 // a server or another setting that only its lesson has.
 func TestBundledLocksNeedNoLesson(t *testing.T) {
+	tier.Slow(t)
 	files, err := filepath.Glob("../../lock/recipes/*.star")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("found %d recipes: %v", len(files), err)

@@ -1,12 +1,8 @@
 package main
 
 import (
-	"bytes"
-	"encoding/json"
-	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,47 +14,6 @@ import (
 )
 
 const causesDir = "testdata/causes"
-
-// executeCheck returns the standard output and the error of "lockstep check".
-func executeCheck(t *testing.T, args ...string) ([]byte, error) {
-	var out bytes.Buffer
-	cmd := newCheckCmd()
-	cmd.SetArgs(args)
-	cmd.SetOut(&out)
-	cmd.SetErr(io.Discard)
-	cmd.SilenceUsage = true
-	err := cmd.ExecuteContext(t.Context())
-	return out.Bytes(), err
-}
-
-// runCheck returns the standard output of "lockstep check". A failed check is no error.
-func runCheck(t *testing.T, args ...string) []byte {
-	t.Helper()
-	out, err := executeCheck(t, args...)
-	if err != nil && len(out) == 0 {
-		t.Fatalf("check %s: %v", strings.Join(args, " "), err)
-	}
-	return out
-}
-
-// faultFlagPattern matches a flag that selects the faults of a check.
-var faultFlagPattern = regexp.MustCompile(`^--(crash|lost-\w+|expiry|restart|delete|takeover|partition|clock-jump|new-session|all-faults)\b`)
-
-// orOneCrash adds "--crash 1" to the arguments of a check, unless they select its faults.
-func orOneCrash(args ...string) []string {
-	if slices.ContainsFunc(args, faultFlagPattern.MatchString) {
-		return args
-	}
-	return append(slices.Clip(args), "--crash", "1")
-}
-
-func checkJSON[T any](t *testing.T, args ...string) (result T) {
-	t.Helper()
-	if err := json.Unmarshal(runCheck(t, append(args, "--format", "json")...), &result); err != nil {
-		t.Fatal(err)
-	}
-	return result
-}
 
 // kindOfSample gives the cause of each lock in EXPECTED.tsv, which describes it only in prose.
 var kindOfSample = map[string]cause.Kind{
@@ -143,6 +98,7 @@ func TestExerciseDoesNotGiveTheFixAway(t *testing.T) {
 }
 
 func TestSymptomsWithoutACause(t *testing.T) {
+	tier.Slow(t)
 	const cases = "../../internal/check/testdata/cases/"
 	for _, args := range []string{
 		"queue --expiry 1",

@@ -52,6 +52,7 @@ func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
 
 // Only ZooKeeper has a flag for partitions.
 func TestOtherServicesAssumeNoPartition(t *testing.T) {
+	tier.Slow(t)
 	const assumption = "The network is never partitioned."
 	for args, assumes := range map[string]bool{
 		"redis": true, "redis --all-faults": true, "redlock": true, "table --crash 0": true, "queue": false,
@@ -127,6 +128,7 @@ func TestRandomFailoversStateTheirLimit(t *testing.T) {
 }
 
 func TestUnknownCauseShowsLastLines(t *testing.T) {
+	tier.Slow(t)
 	type line struct {
 		did  cause.Activity
 		code string

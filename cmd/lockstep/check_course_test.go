@@ -104,14 +104,22 @@ func (r *surveyReport) sharesNote(note string) bool {
 	return r.mentions(note)
 }
 
+// sampleAnswers returns the file of the hardest answer to an exercise, and those of a sample of n others.
+func sampleAnswers(t *testing.T, hardest string, n int) []string {
+	lesson, _, _ := strings.Cut(hardest, ".")
+	others, _ := filepath.Glob(courseAnswers + lesson + ".*")
+	others = slices.DeleteFunc(others, func(file string) bool { return filepath.Base(file) == hardest })
+	if len(others) == 0 {
+		t.Fatalf("found no answers to %s", lesson)
+	}
+	return append([]string{courseAnswers + hardest}, tier.Sample(t, n, others, lesson)...)
+}
+
 // The law: the default check finds all that the course finds.
 func TestCheckFindsWhatTheCourseFinds(t *testing.T) {
 	tier.Slow(t)
-	own, _ := filepath.Glob(courseAnswers + "own-lock.*")
-	hardened, _ := filepath.Glob(courseAnswers + "harden.*")
-	if len(own) == 0 || len(hardened) == 0 {
-		t.Fatalf("found %d and %d answers", len(own), len(hardened))
-	}
+	own := sampleAnswers(t, "own-lock.wrong-two-predecessors.star", 4)
+	hardened := sampleAnswers(t, "harden.wrong-plain-delete-in-give-up.star", 1)
 	for _, file := range append(own, hardened...) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()

@@ -20,15 +20,15 @@ import (
 func TestDefaultCheckNamesTheBug(t *testing.T) {
 	tier.Slow(t)
 	for lock, test := range map[string]struct{ row, says string }{
-		surveyLocks + "recheck-once.star":   {"crash FAIL more clients hold the lock", "its acquire returned although c1's lock-0 still existed"},
-		surveyLocks + "no-sync-fenced.star": {"lagging-server FAIL a client waits forever", "Call sync()"},
-		surveyLocks + "missed-wakeup.star":  {"no-faults FAIL a missed wakeup", "had already been deleted, but waited for it anyway"},
-		"redisson-late --clients 2":         {"no-faults FAIL a missed wakeup", "only a timer wakes"},
-		"herd":                              {"new-session FAIL more clients hold the lock", "cannot rule out this race, but a queue can"},
+		surveyLocks + "recheck-once.star":               {"crash FAIL more clients hold the lock", "its acquire returned although c1's lock-0 still existed"},
+		surveyLocks + "no-sync-fenced.star --clients 2": {"lagging-server FAIL a client waits forever", "Call sync()"},
+		surveyLocks + "missed-wakeup.star":              {"no-faults FAIL a missed wakeup", "had already been deleted, but waited for it anyway"},
+		"redisson-late --clients 2":                     {"no-faults FAIL a missed wakeup", "only a timer wakes"},
+		"herd":                                          {"new-session FAIL more clients hold the lock", "cannot rule out this race, but a queue can"},
 	} {
 		t.Run(lock, func(t *testing.T) {
 			t.Parallel()
-			out, err := executeCheck(t, strings.Fields(lock)...)
+			out, err := executeCheck(t, surveyArgs(lock)...)
 			if exit, ok := errors.AsType[*exitError](err); !ok || exit.code != exitCheckFailed {
 				t.Errorf("got %v, want the status of a failure", err)
 			}
@@ -52,7 +52,7 @@ func TestOneCrashIsOneCrash(t *testing.T) {
 
 func TestSoundLockWithoutTokensHasNoBug(t *testing.T) {
 	tier.Slow(t)
-	for _, lock := range []string{"queue-marked", "redisson --clients 2"} {
+	for _, lock := range []string{"queue-marked --clients 2", "redisson --clients 2"} {
 		out, err := executeCheck(t, surveyArgs(lock)...)
 		if err != nil || !strings.Contains(string(out), "\nNEEDS FENCING: no bug was found, but") || strings.Contains(string(out), "wakeup") {
 			t.Errorf("%s: got %v after\n%s", lock, err, out)
@@ -92,10 +92,10 @@ func TestDefaultJSONDescribesTheDecidingCase(t *testing.T) {
 func TestSavePrefersTwoHolders(t *testing.T) {
 	tier.Slow(t)
 	for lock, want := range map[string]string{
-		"herd":                              "more clients hold the lock", // although an earlier case has failed
-		"queue":                             "a client waits forever",     // although a later case needs fencing
-		"queue-marked":                      "a client that lost its znode",
-		surveyLocks + "no-sync-fenced.star": "a client waits forever",
+		"herd":                     "more clients hold the lock", // although an earlier case has failed
+		"queue --clients 2":        "a client waits forever",     // although a later case needs fencing
+		"queue-marked --clients 2": "a client that lost its znode",
+		surveyLocks + "no-sync-fenced.star --clients 2": "a client waits forever",
 	} {
 		file := filepath.Join(t.TempDir(), "bug.yaml")
 		runCheck(t, append(surveyArgs(lock), "--save", file)...)

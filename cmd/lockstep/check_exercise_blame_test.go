@@ -1,7 +1,6 @@
 package main
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -13,10 +12,12 @@ import (
 	"lockstep/scenarios"
 )
 
-// shownCause returns what the terminal and the pages show below the headline of an answer's verdict.
-func shownCause(t *testing.T, lesson, code string) string {
+// explanations grades an answer. It returns what the command prints, and what the terminal and the pages show below the headline
+// of the verdict.
+func explanations(t *testing.T, lesson, file string) (printed, shown string) {
 	t.Helper()
-	p, err := fixture.LessonPlan(t, lesson).WithScript("answer.star", code)
+	task := fixture.LessonPlan(t, lesson)
+	p, err := loadAnswer(task, file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,8 +25,14 @@ func shownCause(t *testing.T, lesson, code string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	g := gradeFile(t.Context(), task, file, check.Options{})
+	var out strings.Builder
+	g.print(&out, "")
+	if g.outcome == nil {
+		t.Fatalf("the answer has no verdict: %s", &out)
+	}
 	end := walkthrough.End{Recording: run, Look: &look.Look{Signs: look.Unicode}}
-	return end.Judge(check.Exercise(t.Context(), p, check.Options{})).Cause
+	return out.String(), end.Judge(g.outcome, nil).Cause
 }
 
 func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
@@ -46,7 +53,7 @@ func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
 			t.Errorf("%s: got %+v, want the line with %q", test.name, got, test.want)
 		}
 	}
-	if got := shownCause(t, "orphan", markInLoop); !strings.HasSuffix(got, "See line 7.") {
+	if _, got := explanations(t, "orphan", writeTemp(t, "answer.star", markInLoop)); !strings.HasSuffix(got, "See line 7.") {
 		t.Errorf("got %q, want line 7", got)
 	}
 }
@@ -58,12 +65,8 @@ func TestVerdictSaysWhyAPassedStageFails(t *testing.T) {
 		"zxid-low32":              "tries harder runs",
 		"plain-delete":            "", // it fails the stage itself
 	} {
-		file := "../../internal/check/testdata/exercises/harden.wrong-" + answer + ".star"
-		code, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, got := range []string{string(runCheck(t, "--exercise", "harden", file)), shownCause(t, "harden", string(code))} {
+		printed, shown := explanations(t, "harden", courseAnswers+"harden.wrong-"+answer+".star")
+		for _, got := range []string{printed, shown} {
 			if hasNote := strings.Contains(got, "Each stage passed"); hasNote != (want != "") || !strings.Contains(got, want) {
 				t.Errorf("%s: got %q, want the note %q", answer, got, want)
 			}

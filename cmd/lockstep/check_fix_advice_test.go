@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/check"
+	"lockstep/internal/repotest/tier"
 )
 
 // adviceSample returns the text of a lock in testdata/advice, after some edits.
@@ -22,6 +23,7 @@ func adviceSample(t *testing.T, name string, edits ...string) string {
 // TestAdviceSuitsTheLock checks locks that advice for another kind of lock would mislead, and the locks that the right advice
 // leads to.
 func TestAdviceSuitsTheLock(t *testing.T) {
+	tier.Slow(t)
 	const (
 		oneZnodeRace  = "lock in one znode cannot rule out this race, but a queue can"
 		modesHint     = "define share(my) to return 1 for a reader and places for a writer"

@@ -191,7 +191,6 @@ func bundledSource(t *testing.T, lock string) string {
 // TestPrintedFixesHardenAQueue follows the reports of the default check until it passes.
 func TestPrintedFixesHardenAQueue(t *testing.T) {
 	tier.Slow(t)
-	const maxFixes = 6
 	sortsByName := applyEdits(t, readFixFile(t).Locks["guarded"],
 		[]string{` + unique() + "-"`, "", `by_number(children(), "lock-")`, "sorted(children())"})
 	for name, lock := range map[string]string{
@@ -202,18 +201,27 @@ func TestPrintedFixesHardenAQueue(t *testing.T) {
 		"unfenced":      readCauseSample(t, "unfenced.star"),
 		"mark-in-front": readCauseSample(t, "mark-in-front.star"),
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			for range maxFixes + 1 {
-				report := string(runCheck(t, new(fixCase).save(t, lock)))
-				if strings.Contains(report, "\nPASS:") {
-					return
-				}
-				lock = typeInFirstFix(t, lock, report)
-			}
-			t.Errorf("the lock does not pass after %d fixes:\n%s", maxFixes, lock)
-		})
+		for _, flags := range smallAndDefault(t, "--clients 2 --runs 1") {
+			t.Run(name+" "+flags, func(t *testing.T) {
+				t.Parallel()
+				followFixes(t, lock, flags)
+			})
+		}
 	}
+}
+
+// followFixes types in the first fix of each report, until the lock passes a check with the given flags.
+func followFixes(t *testing.T, lock, flags string) {
+	const maxFixes = 6
+	for range maxFixes + 1 {
+		args := append([]string{new(fixCase).save(t, lock)}, strings.Fields(flags)...)
+		report := string(runCheck(t, args...))
+		if strings.Contains(report, "\nPASS:") {
+			return
+		}
+		lock = typeInFirstFix(t, lock, report)
+	}
+	t.Errorf("the lock does not pass after %d fixes:\n%s", maxFixes, lock)
 }
 
 // TestFixUsesTheRecipesNames also requires that the lines repair each way of spelling the create.
@@ -257,6 +265,7 @@ func TestFixWithoutKnownNamesIsInWords(t *testing.T) {
 }
 
 func TestCauseIsSaidOnceAndBriefly(t *testing.T) {
+	tier.Slow(t)
 	for _, test := range []struct {
 		args, once string
 		maxLines   int
@@ -287,6 +296,7 @@ func wantShort(t *testing.T, text string, maxLines int) {
 }
 
 func TestFencingFixCanBeTypedIn(t *testing.T) {
+	tier.Slow(t)
 	locks := readFixFile(t).Locks
 	for name, lock := range map[string]string{
 		"unfenced":   readCauseSample(t, "unfenced.star"),

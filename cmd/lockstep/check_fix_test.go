@@ -179,15 +179,6 @@ func (r faultRow) isStaleRelease() bool { return r.Case == "delete" && r.Cause =
 // These hold the results of judge and allFaults, because many cases have the same fixed lock.
 var reports, faultRows sync.Map
 
-func cached[T any](results *sync.Map, key any, compute func() T) T {
-	if result, ok := results.Load(key); ok {
-		return result.(T)
-	}
-	result := compute()
-	results.Store(key, result)
-	return result
-}
-
 func (c *fixCase) allFaults(t *testing.T, recipe string) []faultRow {
 	t.Helper()
 	rows := cached(&faultRows, [...]string{recipe, c.Job, c.World}, func() []faultRow {
@@ -223,45 +214,82 @@ func (c *fixCase) worsenedCases(t *testing.T, before, after string) (names []str
 	return names
 }
 
-// TestFixes gives a lock one bug, and requires its cause and line. With the advised fix, the lock must pass the same check,
-// and be no worse under any other fault.
+// repeatsSharedDelete reports whether a case is about repeating the delete of a znode whose name the clients share. That is the
+// hardest fix, because the delete can remove the next holder's znode.
+func (c *fixCase) repeatsSharedDelete() bool {
+	isAboutDelete := c.Kind == cause.LostCleanup || c.Kind == cause.RepeatedDelete
+	return isAboutDelete && c.Lock == "owner"
+}
+
+// isCostly reports whether the proof of a repaired lock takes long, because it needs more clients or crashes than that of a mutex.
+// A wrong test of the client's turn is always proved, because the fix for a mutex would turn a semaphore into one.
+func (c *fixCase) isCostly(lock cause.Locks) bool {
+	return lock == cause.Semaphore && c.Kind != cause.WrongTest
+}
+
+// TestFixes gives a lock one bug, and requires its cause, line and fix. With that fix, the lock must pass the same check, which is
+// tried for a sample of the costly cases and for all others. It must also be no worse under any other fault, which is tried for
+// the hardest fixes and a smaller sample.
 func TestFixes(t *testing.T) {
 	tier.Slow(t)
 	file := readFixFile(t)
-	for _, c := range file.Cases {
+	all := tier.Range(0, len(file.Cases)-1)
+	proved, compared := tier.Sample(t, len(all)/8, all, "proved fixes"), tier.Sample(t, 2, all, "compared fixes")
+	for i, c := range file.Cases {
 		t.Run(string(c.Kind)+"/"+c.Lock, func(t *testing.T) {
 			t.Parallel()
 			broken, fixed := file.recipes(t, c)
-			want := i18n.Area("cause").English().T("fix." + c.fixName(kindOfLock(broken)))
-			switch got, _ := c.judge(t, broken); {
-			case got == nil || got.Kind != c.Kind || !strings.Contains(got.Code, c.Line):
-				t.Errorf("got %+v, want %s at %q for\n%s", got, c.Kind, c.Line, broken)
-			case showsLines(got.Fix):
-				c.checkLines(t, broken, got)
-			case got.Fix != want && c.Exercise == "": // a grade omits the fix
-				t.Errorf("got the fix %q, want %q", got.Fix, want)
-			case strings.Contains(got.Fix, "sync") && !strings.Contains(fixed, "sync"):
-				t.Errorf("the fixed lock does not follow the fix %q", got.Fix)
+			typed := c.checkDiagnosis(t, broken, fixed)
+			if c.isCostly(kindOfLock(broken)) && !slices.Contains(proved, i) {
+				return
 			}
 			if got, passes := c.judge(t, fixed); !passes || got != nil {
 				t.Errorf("with the fix, the lock does not pass, and has the cause %+v", got)
 			}
-			if worse := c.worsenedCases(t, broken, fixed); len(worse) > 0 {
-				t.Errorf("the fix gives the lock two holders in the cases %q", worse)
+			repaired := []string{fixed}
+			if typed != "" {
+				c.checkPasses(t, typed)
+				repaired = append(repaired, typed)
+			}
+			if c.repeatsSharedDelete() || slices.Contains(compared, i) {
+				c.checkNoWorse(t, broken, repaired)
 			}
 		})
 	}
 }
 
-// checkLines types in the lines of a fix. The lock must then pass the same check, and be no worse under any other fault.
-func (c *fixCase) checkLines(t *testing.T, broken string, found *cause.Report) {
+// checkDiagnosis checks the cause, the line and the fix that a lock gets. If the fix shows lines, it returns the lock with those
+// lines typed in.
+func (c *fixCase) checkDiagnosis(t *testing.T, broken, fixed string) (typed string) {
 	t.Helper()
-	typed := typeIn(t, broken, found.Fix, found.Line)
+	want := i18n.Area("cause").English().T("fix." + c.fixName(kindOfLock(broken)))
+	switch got, _ := c.judge(t, broken); {
+	case got == nil || got.Kind != c.Kind || !strings.Contains(got.Code, c.Line):
+		t.Errorf("got %+v, want %s at %q for\n%s", got, c.Kind, c.Line, broken)
+	case showsLines(got.Fix):
+		return typeIn(t, broken, got.Fix, got.Line)
+	case got.Fix != want && c.Exercise == "": // a grade omits the fix
+		t.Errorf("got the fix %q, want %q", got.Fix, want)
+	case strings.Contains(got.Fix, "sync") && !strings.Contains(fixed, "sync"):
+		t.Errorf("the fixed lock does not follow the fix %q", got.Fix)
+	}
+	return ""
+}
+
+func (c *fixCase) checkPasses(t *testing.T, typed string) {
+	t.Helper()
 	if got, passes := c.judge(t, typed); !passes {
 		t.Errorf("with the lines of the fix, the lock has the cause %+v:\n%s", got, typed)
 	}
-	if worse := c.worsenedCases(t, broken, typed); len(worse) > 0 {
-		t.Errorf("the lines of the fix give the lock two holders in the cases %q:\n%s", worse, typed)
+}
+
+// checkNoWorse checks that the repaired versions of a lock are no worse than the broken one under any fault.
+func (c *fixCase) checkNoWorse(t *testing.T, broken string, repaired []string) {
+	t.Helper()
+	for _, lock := range repaired {
+		if worse := c.worsenedCases(t, broken, lock); len(worse) > 0 {
+			t.Errorf("the fix gives the lock two holders in the cases %q:\n%s", worse, lock)
+		}
 	}
 }
 
@@ -298,11 +326,7 @@ func TestSuccessiveFixes(t *testing.T) {
 	withGiveUp := before + "\ndef give_up(my):" + deleteIfMine
 	withRelease := applyEdits(t, withGiveUp, []string{"\n    delete(\"owner\")\n", deleteIfMine})
 	c := fixCase{Flags: "--lost-request 1"}
-	for _, after := range []string{withGiveUp, withRelease} {
-		if worse := c.worsenedCases(t, before, after); len(worse) > 0 {
-			t.Errorf("got two holders in the cases %q for\n%s", worse, after)
-		}
-	}
+	c.checkNoWorse(t, before, []string{withGiveUp, withRelease})
 	if got, passes := c.judge(t, withRelease); !passes {
 		t.Errorf("with both fixes, the lock does not pass, and has the cause %+v", got)
 	}

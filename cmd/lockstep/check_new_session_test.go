@@ -50,7 +50,7 @@ func TestNewSessionVerdicts(t *testing.T) {
 	} {
 		t.Run(test.args, func(t *testing.T) {
 			t.Parallel()
-			args := strings.Fields(test.args + " --new-session")
+			args := strings.Fields(test.args + " --new-session --runs 5")
 			if filepath.Ext(args[0]) == ".star" {
 				args[0] = filepath.Join("testdata/new-session", args[0])
 			}

@@ -40,10 +40,10 @@ func TestDefaultCheckJudgesTokensAndOperators(t *testing.T) {
 	} {
 		t.Run(row, func(t *testing.T) {
 			t.Parallel()
-			out := runCheck(t, file)
+			out := runCheck(t, file, "--clients", "2", "--runs", "1")
 			wantMatches(t, out, `\n`+row+` +FAIL`, `\nFAIL: `, `\nNext: .* --tui\n$`)
 			if !slices.Contains([]string{"no-faults", "crash"}, row) { // no flag selects the run
-				wantMatches(t, out, `\.star --tui\n$`)
+				wantMatches(t, out, `\.star --clients=2 --runs=1 --tui\n$`)
 			}
 		})
 	}
@@ -51,18 +51,23 @@ func TestDefaultCheckJudgesTokensAndOperators(t *testing.T) {
 
 func TestHardenedQueuesAreProved(t *testing.T) {
 	tier.Slow(t)
-	for lock, note := range map[string]string{
-		"queue-hardened-czxid":              "",
-		surveyLocks + "hardened.star":       "",
-		surveyLocks + "hardened-herd.star":  "Note: a release wakes clients that cannot get the lock yet (herd effect).",
-		surveyLocks + "sequence-token.star": "Note: unlike a czxid, this token fails if the parent znode is created again.",
-	} {
-		t.Run(lock, func(t *testing.T) {
+	notes := map[string]string{"queue-hardened-czxid": ""}
+	for _, flags := range smallAndDefault(t, " --clients 2 --runs 1") {
+		notes[surveyLocks+"hardened.star"+flags] = ""
+		notes[surveyLocks+"hardened-herd.star"+flags] = "Note: a release wakes clients that cannot get the lock yet (herd effect)."
+		notes[surveyLocks+"sequence-token.star"+flags] = "Note: unlike a czxid, this token fails if the parent znode is created again."
+	}
+	for args, note := range notes {
+		t.Run(args, func(t *testing.T) {
 			t.Parallel()
-			out := runCheck(t, lock)
-			wantMatches(t, out, `\nPASS: `, `also sequence numbers from 9 and a longer queue\n`)
-			notes := regexp.MustCompile(`(?m)^Note: .*`).FindAllString(string(out), -1)
-			if got := strings.Join(notes, "\n"); got != note || regexp.MustCompile(`Not proved|INCONCLUSIVE`).Match(out) {
+			out := runCheck(t, strings.Fields(args)...)
+			uses := `also sequence numbers from 9 and a longer queue\n`
+			if strings.Contains(args, "--clients") {
+				uses = `also sequence numbers from 9\n`
+			}
+			wantMatches(t, out, `\nPASS: `, uses)
+			printed := regexp.MustCompile(`(?m)^Note: .*`).FindAllString(string(out), -1)
+			if got := strings.Join(printed, "\n"); got != note || regexp.MustCompile(`Not proved|INCONCLUSIVE`).Match(out) {
 				t.Errorf("want a proof with the note %q, got:\n%s", note, out)
 			}
 		})
@@ -98,7 +103,7 @@ func TestEveryCaseIsARowOrNotTried(t *testing.T) {
 	tier.Slow(t)
 	cases := strings.Fields(`no-faults crash lost-request lost-reply lost-connection expiry restart delete partition timeout
 		second-round operator-write fault-pairs lagging-server new-session`)
-	for _, args := range []string{"half-hardened.star", "half-hardened.star --rounds 1 --clients 1", "missed-wakeup.star"} {
+	for _, args := range []string{"half-hardened.star --clients 2", "half-hardened.star --rounds 1 --clients 1", "missed-wakeup.star"} {
 		out := string(runCheck(t, surveyArgs(surveyLocks+args)...))
 		_, rest, _ := strings.Cut(out, "\nNot tried:")
 		listed, _, _ := strings.Cut(rest, "\nNext:")
@@ -112,8 +117,9 @@ func TestEveryCaseIsARowOrNotTried(t *testing.T) {
 
 func TestReportFitsAScreen(t *testing.T) {
 	tier.Slow(t)
-	for _, lock := range []string{"queue", "herd", "redis", "queue-hardened-czxid"} {
-		out := string(runCheck(t, lock))
+	for _, args := range []string{"queue --runs 1", "herd --runs 1", "redis --runs 1", "queue-hardened-czxid"} {
+		lock, _, _ := strings.Cut(args, " ")
+		out := string(runCheck(t, strings.Fields(args)...))
 		lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
 		isWide := func(line string) bool { return teatest.Width(line) > 80 && !strings.HasPrefix(line, "Next:") } // it has the test's own path
 		if len(lines) > 32 || slices.ContainsFunc(lines, isWide) || strings.Count(out, "Fix:") > 1 || strings.Count(out, " check "+lock) > 1 {

@@ -100,6 +100,7 @@ func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 }
 
 func TestSurveyKeepsItsVerdictIfAnExtraCaseReachesItsLimit(t *testing.T) {
+	tier.Slow(t)
 	out, err := executeCheck(t, surveyArgs("queue-hardened-czxid --clients 2 --states 2000 --strict")...)
 	if want := regexp.MustCompile(`(?s)\nfault-pairs +INCONCLUSIVE.*\nPASS: .*fault-pairs`); err != nil || !want.Match(out) {
 		t.Errorf("got %v after\n%s", err, out)
@@ -112,10 +113,10 @@ func TestSurveyPassesTheLockToCopy(t *testing.T) {
 	if _, err := executeCheck(t, "nosuch"); err == nil || !strings.Contains(err.Error(), name) {
 		t.Errorf("the list of locks lacks %s: %v", name, err)
 	}
-	got := checkJSON[surveyJSON](t, surveyArgs(name)...)
-	fallsShort := func(row extraRow) bool { return row.Verdict != check.Pass }
-	if got.Verdict != check.Pass || len(got.Extras) != 4 || slices.ContainsFunc(got.Extras, fallsShort) {
-		t.Errorf("got %s with %+v", got.Verdict, got.Extras)
+	out := runCheck(t, name)
+	wantMatches(t, out, `\nPASS: `)
+	for _, extra := range []string{"fault-pairs", "lagging-server", "new-session", "election"} {
+		wantMatches(t, out, `\n`+extra+` +PASS`)
 	}
 }
 

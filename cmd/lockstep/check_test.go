@@ -12,44 +12,67 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-// TestCheckCorpusVerdicts runs every row of the tables in internal/check/testdata: arguments, acceptable verdicts and a reason.
-// The name of a use stands for a failure in that use, after the main search has found none.
-func TestCheckCorpusVerdicts(t *testing.T) {
-	tier.Slow(t)
+// A corpusRow is a row of a table in internal/check/testdata.
+type corpusRow struct {
+	dir      string
+	args     string
+	verdicts string // those that are acceptable, separated by "|"
+}
+
+func readCorpus(t *testing.T) (rows []corpusRow) {
 	tables, _ := filepath.Glob("../../internal/check/testdata/*/EXPECTED.tsv")
-	rows := 0
 	for _, table := range tables {
 		text, err := os.ReadFile(table)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for line := range strings.Lines(string(text)) {
-			if strings.HasPrefix(line, "#") {
-				continue
+			if !strings.HasPrefix(line, "#") {
+				fields := strings.Split(strings.TrimSpace(line), "\t")
+				rows = append(rows, corpusRow{filepath.Dir(table), fields[0], fields[1]})
 			}
-			rows++
-			fields := strings.Split(strings.TrimSpace(line), "\t")
-			t.Run(fields[0], func(t *testing.T) {
-				t.Parallel()
-				args := strings.Fields(fields[0] + " --format json")
-				args[0] = filepath.Join(filepath.Dir(table), args[0])
-				out, failure := executeCheck(t, args...)
-				report := check.Report{Verdict: "refused"}
-				if err := json.Unmarshal(out, &report); err != nil && failure == nil {
-					t.Fatal(err)
-				}
-				if !slices.Contains(strings.Split(fields[1], "|"), report.Verdict) && report.Use != fields[1] {
-					t.Errorf("got %s (%s%v, %v), want %s", report.Verdict, report.Found, report.Reasons, failure, fields[1])
-				}
-			})
 		}
 	}
-	if rows < 22 {
-		t.Errorf("only %d rows were found", rows)
+	if len(rows) < 22 {
+		t.Fatalf("only %d rows were found", len(rows))
+	}
+	return rows
+}
+
+// isProof reports whether the row's verdict must come from a complete search. Its random runs only confirm it.
+func (r corpusRow) isProof() bool {
+	return r.verdicts == "holds" && !strings.Contains(r.args, "--runs")
+}
+
+// TestCheckCorpusVerdicts runs every row of the tables in internal/check/testdata: arguments, acceptable verdicts and a reason.
+// The name of a use stands for a failure in that use, after the main search has found none. Only a sample of the proofs get the
+// default number of random runs.
+func TestCheckCorpusVerdicts(t *testing.T) {
+	tier.Slow(t)
+	rows := readCorpus(t)
+	withAllRuns := tier.Sample(t, 10, rows, "corpus")
+	for _, row := range rows {
+		t.Run(row.args, func(t *testing.T) {
+			t.Parallel()
+			args := strings.Fields(row.args + " --format json")
+			args[0] = filepath.Join(row.dir, args[0])
+			if row.isProof() && !slices.Contains(withAllRuns, row) {
+				args = append(args, "--runs", "5")
+			}
+			out, failure := executeCheck(t, args...)
+			report := check.Report{Verdict: "refused"}
+			if err := json.Unmarshal(out, &report); err != nil && failure == nil {
+				t.Fatal(err)
+			}
+			if !slices.Contains(strings.Split(row.verdicts, "|"), report.Verdict) && report.Use != row.verdicts {
+				t.Errorf("got %s (%s%v, %v), want %s", report.Verdict, report.Found, report.Reasons, failure, row.verdicts)
+			}
+		})
 	}
 }
 
 func TestAllFaultsObeysExplicitBounds(t *testing.T) {
+	tier.Slow(t)
 	const dir = "../../internal/check/testdata/bounds/"
 	for _, test := range []struct {
 		args, name string

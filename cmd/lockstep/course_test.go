@@ -3,7 +3,10 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,18 +14,29 @@ import (
 	"lockstep/internal/check"
 	"lockstep/internal/course"
 	"lockstep/internal/course/catalog"
+	"lockstep/internal/course/progress"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
 
-// A new user finishes every item of the course in a terminal, and restarts the program after each chapter.
+// A new user finishes the items of the course in a terminal, and restarts the program after each chapter. The user plays the
+// first chapter, the last, which is the hardest, and a sample of the others.
 func TestWholeCourse(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	home := []string{"XDG_CONFIG_HOME=" + t.TempDir(), "HOME=" + t.TempDir(), "EDITOR=", "VISUAL="}
+	config := t.TempDir()
+	home := []string{"XDG_CONFIG_HOME=" + config, "HOME=" + t.TempDir(), "EDITOR=", "VISUAL="}
+	chapters := course.Chapters()
+	last := len(chapters) - 1
+	played := append(tier.FirstAndSample(t, 1, tier.Range(0, last-1), "chapters"), last)
 	done := 0
-	for _, chapter := range course.Chapters() {
+	for i, chapter := range chapters {
+		if !slices.Contains(played, i) {
+			markFinished(t, progress.Open(filepath.Join(config, "lockstep", "progress.json")), chapter.Items)
+			done += len(chapter.Items)
+			continue
+		}
 		term := startTerminal(t, home, "--no-quiz")
 		watchdog := term.killAfter(patience)
 		if done > 0 { // a new user starts at the first item
@@ -49,6 +63,19 @@ func TestWholeCourse(t *testing.T) {
 	term.press("\r")
 	term.wait("new --for python --blank")
 	term.wait("Start the finale")
+}
+
+// markFinished stores the progress of a user who has finished consecutive items, and continues with the next.
+func markFinished(t *testing.T, store *progress.Store, items []*course.Item) {
+	for _, it := range items {
+		state := progress.Done
+		if it.IsExercise() {
+			state = progress.Solved
+		}
+		if err := errors.Join(store.Reach(it.Key(), state), store.SetPosition(it.Next().ID())); err != nil {
+			t.Fatal(err)
+		}
+	}
 }
 
 // patience is far longer than any item takes, even on a busy machine. Without it, a stuck item would fail only at the

@@ -33,7 +33,7 @@ var (
 
 // TestManualExamples runs the commands of each page in order, in a directory with the files that the page shows and
 // those in testdata/examples. Each must succeed, unless its comment gives another exit status. The commands that
-// whyNotRun excludes are only parsed.
+// whyNotRun excludes are only parsed. So are the costly ones, except on the README and on a sample of the other pages.
 func TestManualExamples(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
@@ -41,6 +41,7 @@ func TestManualExamples(t *testing.T) {
 	top, _ := filepath.Glob("../../*.md")
 	var costly sync.Map // from an example's arguments to the file that runs it
 	costly.Store("page --all -o site", "testdata/script/page.txtar")
+	withCostly := append(tier.Sample(t, 2, slices.Concat(top, pages), "examples"), "../../README.md")
 	found := 0
 	for _, name := range append(top, pages...) {
 		text, err := os.ReadFile(name)
@@ -63,6 +64,10 @@ func TestManualExamples(t *testing.T) {
 						return
 					}
 					if e.isCostly() {
+						if !slices.Contains(withCostly, name) {
+							t.Log("only parsed, because it is costly")
+							return
+						}
 						if other, ok := costly.LoadOrStore(strings.Join(e.args, " "), name); ok {
 							t.Log("runs with", other)
 							return

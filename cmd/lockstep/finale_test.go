@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/backend"
 	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -49,16 +50,17 @@ func TestFinaleAgreesOnRealServers(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	const answers, others = "../../internal/check/testdata/exercises/harden.", "../../internal/presentation/parttable/testdata/"
-	for file, fourth := range map[string]string{
-		answers + "right-mark-in-data.star":            "write rejected",
-		answers + "right-counter-after-acquiring.star": "write rejected",
-		answers + "wrong-no-token.star":                "deposit lost",
-		others + "parent-first.star":                   "write rejected", // its second create is the one to lose its reply
-	} {
-		t.Run(filepath.Base(file), func(t *testing.T) {
+	locks := []struct{ file, fourth string }{
+		{others + "parent-first.star", "write rejected"}, // its second create is the one to lose its reply
+		{answers + "right-mark-in-data.star", "write rejected"},
+		{answers + "right-counter-after-acquiring.star", "write rejected"},
+		{answers + "wrong-no-token.star", "deposit lost"},
+	}
+	for _, lock := range tier.FirstAndSample(t, 1, locks, "finale") {
+		t.Run(filepath.Base(lock.file), func(t *testing.T) {
 			t.Parallel()
-			simulated, real := finaleOn(t, "sim", file), finaleOn(t, "real", file)
-			if !reflect.DeepEqual(simulated, real) || real[1].Status != parttable.Held || real[3].Text != fourth || real[4].Status != parttable.Held {
+			simulated, real := finaleOn(t, "sim", lock.file), finaleOn(t, "real", lock.file)
+			if !reflect.DeepEqual(simulated, real) || real[1].Status != parttable.Held || real[3].Text != lock.fourth || real[4].Status != parttable.Held {
 				t.Errorf("simulated: %v\nreal: %v", simulated, real)
 			}
 		})
@@ -135,7 +137,8 @@ func TestVerifyOfAWrongLock(t *testing.T) {
 	if err := os.WriteFile(file, []byte(scenario), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	term := startTerminal(t, nil, "verify", file, "--on", "ensemble:1")
+	const columns = 200 // so that the last line is not wrapped
+	term := startInTerminal(t, programCommand(t, "verify", file, "--on", "zk://"+sharedZooKeeper(t).Addrs()[0]), columns, nil)
 	term.wait("0 scenarios matched, ")
 	term.wait("1 failed alike")
 	term.expectExit(exitCheckFailed)

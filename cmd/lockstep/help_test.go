@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/spf13/pflag"
+
+	"lockstep/internal/repotest/tier"
 )
 
 func helpOf(t *testing.T, command ...string) string {
@@ -33,6 +35,7 @@ func TestRootHelpStartsWithTheCourse(t *testing.T) {
 
 // The help lists a flag for a mode of check if and only if that mode accepts it.
 func TestCheckHelpGroupsFlagsByMode(t *testing.T) {
+	tier.Slow(t)
 	// The operands do not exist, so an accepted flag leads to another error before anything runs.
 	modes := map[string][]string{
 		"LOCK":     {"missing.star"},

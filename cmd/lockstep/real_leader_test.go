@@ -24,7 +24,7 @@ func TestRealLeaderExpiresSession(t *testing.T) {
 	}
 	addrs := e.Addrs()
 	leaderLast := slices.Concat(addrs[leader+1:], addrs[:leader+1])
-	out, _ := newWorkDir(t).run(t, 0, "run crash-ephemeral --set servers=3 --on zk://"+strings.Join(leaderLast, ","))
+	out, _ := workDir(t.TempDir()).run(t, 0, "run crash-ephemeral --set servers=3 --on zk://"+strings.Join(leaderLast, ","))
 	if !regexp.MustCompile(`zk3 +expires c1's session`).MatchString(out) {
 		t.Errorf("the leader, zk3, does not expire c1's session:\n%s", out)
 	}
@@ -33,7 +33,8 @@ func TestRealLeaderExpiresSession(t *testing.T) {
 func TestRealFailoverNamesNewLeader(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	out, _ := newWorkDir(t).run(t, 0, "run leader-failover --set n=2 --on real")
+	out, _ := workDir(t.TempDir()).run(t, 0, "run leader-failover --set n=2 --on real")
+	checkLastLines(t, out, "This run used 3 real ZooKeeper VERSION servers, which Lockstep started.")
 	crashed := regexp.MustCompile(`✗ crash (zk\d)`).FindStringSubmatch(out)
 	elected := regexp.MustCompile(`(zk\d) was elected leader\.`).FindStringSubmatch(out)
 	if crashed == nil || elected == nil || crashed[1] == elected[1] {

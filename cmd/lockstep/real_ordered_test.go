@@ -20,6 +20,7 @@ import (
 	"lockstep/internal/check"
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 )
@@ -122,7 +123,7 @@ func TestOrderedRuns(t *testing.T) {
 	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1})
 	d, server := newWorkDir(t), e.Addrs()[0]
-	c := connectEnsemble(t, e)
+	c := connectEnsemble(t, e.Addrs()...)
 	defer c.Close()
 	for _, test := range []struct {
 		name string
@@ -310,11 +311,12 @@ func TestOrderedRunOnTemporaryServers(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
 	d := newWorkDir(t)
-	for on, starting := range map[string]string{"real": "starting 1 ZooKeeper server", "ensemble:3": "starting 3 ZooKeeper servers"} {
-		t.Run(on, func(t *testing.T) {
+	targets := []struct{ on, starting string }{{"ensemble:3", "starting 3 ZooKeeper servers"}, {"real", "starting 1 ZooKeeper server"}}
+	for _, target := range tier.FirstAndSample(t, 0, targets, "targets") {
+		t.Run(target.on, func(t *testing.T) {
 			dir, env := privateTempDir(t)
-			term := startTerminal(t, env, "run", d.path("bug.yaml"), "--on", on)
-			term.wait(starting)
+			term := startTerminal(t, env, "run", d.path("bug.yaml"), "--on", target.on)
+			term.wait(target.starting)
 			for word := range strings.FieldsSeq(bothHeld) { // the terminal wraps the sentence
 				term.wait(word)
 			}

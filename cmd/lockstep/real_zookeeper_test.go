@@ -54,12 +54,15 @@ func TestRunOnEnsemble(t *testing.T) {
 // Ctrl-C ends a run at any stage and stops its servers.
 func TestInterruptOnEnsemble(t *testing.T) {
 	testserver.NeedZooKeeper(t)
-	for what, seen := range map[string]string{"while the servers start": "starting 3", "while it runs": "ready after"} {
+	for what, stage := range map[string]struct{ on, seen string }{
+		"while the servers start": {"ensemble:3", "starting 3"},
+		"while it runs":           {"ensemble:1", "ready after"}, // TestInterruptedFinaleLeavesNoServer has three
+	} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()
 			dir, env := privateTempDir(t)
-			term := startTerminal(t, env, "run", "crash-persistent", "--on", "ensemble:3") // this lesson runs long, because it waits for a session to expire
-			term.wait(seen)
+			term := startTerminal(t, env, "run", "crash-persistent", "--on", stage.on) // this lesson runs long, because it waits for a session to expire
+			term.wait(stage.seen)
 			term.press("\x03")
 			term.wait("interrupted")
 			term.expectExit(130)

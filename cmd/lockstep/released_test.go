@@ -16,6 +16,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"lockstep/internal/repotest/tier"
 )
 
 var release = flag.Bool("release", false, "add what is new in this build to testdata/released")
@@ -69,6 +71,7 @@ func TestReleasedCommands(t *testing.T) {
 
 // The keys of JSON output keep their path and type, and the commands keep their exit status.
 func TestReleasedJSON(t *testing.T) {
+	tier.Slow(t)
 	for name, lines := range map[string][]string{
 		"run": {"run herd", "run gc-pause", "run leader-failover", "run table", "run crash-persistent", "run finale", "run after-expiry",
 			"run crash-ephemeral --lock queue", "run gc-pause --lock herd"},

@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"lockstep/internal/backend"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
 func TestSimulationsForSummary(t *testing.T) {
+	tier.Slow(t)
 	for _, tt := range []struct {
 		name, lesson, clients, servers string
 		want                           []bool // whether each simulation keeps its events

@@ -1,4 +1,4 @@
-//go:build linux
+//go:build unix
 
 package main
 
@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/testserver"
-	"lockstep/realzk/ensemble"
 )
 
 // checkLastLines checks the end of a run's output. In the lines, VERSION stands for any version number.
@@ -34,9 +33,8 @@ func TestRealRunNamesStartedServers(t *testing.T) {
 		line string
 		want []string
 	}{
-		{"queue --set n=2 --on real --save real.trace", []string{threeZooKeeper}},
+		{"lesson=queue,set=n=2 --on ensemble:1 --save real.trace", []string{oneZooKeeper}},
 		{"real.trace", []string{"This run was recorded on real ZooKeeper servers."}},
-		{"lesson=queue,set=n=2 --on ensemble:1 --quiet", []string{oneZooKeeper}},
 		{"bug.yaml --on real --quiet", []string{oneZooKeeper}},
 		{"redis-lock --on real --quiet", []string{"This run used 1 real Redis VERSION server, which Lockstep started."}},
 		{"failover --on real --quiet", []string{
@@ -52,7 +50,7 @@ func TestRealRunNamesStartedServers(t *testing.T) {
 func TestRealRunNamesExistingServer(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	server := testserver.ZooKeeper(t, ensemble.Config{Servers: 1}).Addrs()[0]
+	server := sharedZooKeeper(t).Addrs()[0]
 	d, run := workDir(t.TempDir()), "run queue --set n=2 --on zk://"+server
 	for _, flags := range []string{"", " --quiet"} {
 		out, _ := d.run(t, 0, run+flags)

@@ -23,6 +23,7 @@ import (
 
 	"lockstep/internal/realio/supervise"
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/zookeeper/wire"
 	"lockstep/internal/zookeeper/zkclient"
 	"lockstep/realzk/ensemble"
@@ -129,8 +130,14 @@ func reservePort(t *testing.T) int {
 	return ports[0]
 }
 
-// startSecuredServer starts a standalone server and returns its address. In the settings, %d stands for a free port.
+// startSecuredServer is like [startStandalone], with a short tick and long sessions.
 func startSecuredServer(t *testing.T, d *zkclient.Dialer, settings string) string {
+	return startStandalone(t, d, settings+"tickTime=500\nmaxSessionTimeout=600000\n")
+}
+
+// startStandalone starts a server whose zoo.cfg ends with the settings, and returns its address. The last value of a key takes
+// precedence, and %d stands for a free port.
+func startStandalone(t *testing.T, d *zkclient.Dialer, settings string) string {
 	testserver.NeedZooKeeper(t)
 	install := must(ensemble.Find())
 	// Debian installs all of Netty with ZooKeeper, but the manifest omits these jars, which TLS needs.
@@ -143,8 +150,8 @@ func startSecuredServer(t *testing.T, d *zkclient.Dialer, settings string) strin
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { guard.Close() })
-	config := strings.Replace(settings, "%d", fmt.Sprint(port), 1) +
-		"dataDir=data\ntickTime=500\nmaxSessionTimeout=600000\nmaxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\nforceSync=no\n"
+	config := "dataDir=data\ntickTime=2000\nmaxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\nforceSync=no\n" +
+		strings.Replace(settings, "%d", fmt.Sprint(port), 1)
 	if err := os.WriteFile(filepath.Join(dir, "zoo.cfg"), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -155,8 +162,7 @@ func startSecuredServer(t *testing.T, d *zkclient.Dialer, settings string) strin
 	}
 	t.Cleanup(server.Kill)
 	addr := fmt.Sprintf("127.0.0.1:%d", port)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	ctx := tier.WaitContext(t)
 	if err := server.Await(ctx, func() bool {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()

@@ -18,7 +18,6 @@ import (
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
 	"lockstep/realzk"
-	"lockstep/realzk/ensemble"
 )
 
 // connectionLimit admits the default sizes of compare up to 10, and one run of 10 clients but not two.
@@ -26,34 +25,15 @@ const connectionLimit = 14
 
 // startLimitedServer starts a server with a low maxClientCnxns and, as by default, without TTL znodes or any
 // four-letter command but srvr.
-func startLimitedServer(t *testing.T) *ensemble.Ensemble {
+func startLimitedServer(t *testing.T) (addr string) {
 	t.Helper()
 	return startServerWith(t, fmt.Sprintf("maxClientCnxns=%d\nextendedTypesEnabled=false\n4lw.commands.whitelist=srvr\n", connectionLimit))
 }
 
 // startServerWith starts a server whose zoo.cfg ends with the given lines.
-func startServerWith(t *testing.T, settings string) *ensemble.Ensemble {
+func startServerWith(t *testing.T, settings string) (addr string) {
 	t.Helper()
-	e := testserver.ZooKeeper(t, ensemble.Config{})
-	config := filepath.Join(e.Dir(), "server1", "zoo.cfg")
-	text, err := os.ReadFile(config)
-	if err == nil { // the last value of a key takes precedence
-		text = append(text, settings...)
-		err = os.WriteFile(config, text, 0o600)
-	}
-	if err == nil {
-		err = e.Kill(0)
-	}
-	if err == nil {
-		err = e.Restart(t.Context(), 0)
-	}
-	if err == nil {
-		err = e.AwaitReady(t.Context())
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return e
+	return startStandalone(t, nil, plaintextPort+settings)
 }
 
 // runOnLimitedServer runs the program and returns its standard output. It checks the exit status, that the output or
@@ -100,8 +80,7 @@ func writeOrderedScenario(t *testing.T, name string, clients int) string {
 func TestServerLimits(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	e := startLimitedServer(t)
-	addr := e.Addrs()[0]
+	addr := startLimitedServer(t)
 	on := " --on zk://" + addr
 	const tooMany = "the likely cause is maxClientCnxns"
 
@@ -150,7 +129,7 @@ func TestServerLimits(t *testing.T) {
 		term.expectExit(exitServerUnavailable)
 	})
 	t.Run("four-letter commands", func(t *testing.T) {
-		w, err := realzk.New(t.Context(), realzk.Config{Servers: e.Addrs(), Processes: []string{"c1"}, Program: func(*realzk.Process) {},
+		w, err := realzk.New(t.Context(), realzk.Config{Servers: []string{addr}, Processes: []string{"c1"}, Program: func(*realzk.Process) {},
 			Timeout: 10 * time.Second, Ask: true})
 		if err != nil {
 			t.Fatal(err)
@@ -161,7 +140,7 @@ func TestServerLimits(t *testing.T) {
 		})
 	})
 	t.Run("locks", func(t *testing.T) {
-		c := connectEnsemble(t, e)
+		c := connectEnsemble(t, addr)
 		defer c.Close()
 		if err := zk.NewLock(c, "/jobs", zk.WorldACL(zk.PermAll)).Lock(); err != nil {
 			t.Fatal(err)
@@ -170,7 +149,7 @@ func TestServerLimits(t *testing.T) {
 	})
 	t.Run("no connection left", func(t *testing.T) {
 		for range connectionLimit {
-			c := connectEnsemble(t, e)
+			c := connectEnsemble(t, addr)
 			defer c.Close()
 			tier.Eventually(t, "a session", func() bool { return c.State() == zk.StateHasSession })
 		}

@@ -18,7 +18,6 @@ import (
 
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
-	"lockstep/realzk/ensemble"
 )
 
 // runWithStdin runs the program, and checks its exit status and that its output has each wanted text.
@@ -60,8 +59,8 @@ func TestEnsembleRefusesForeignDir(t *testing.T) {
 func TestNoZnodeIsLeftUnnoticed(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	e := testserver.ZooKeeper(t, ensemble.Config{})
-	c := connectEnsemble(t, e)
+	e := sharedZooKeeper(t)
+	c := connectEnsemble(t, e.Addrs()...)
 	defer c.Close()
 	const chroot = "/apps"
 	if _, err := c.Create(chroot, nil, 0, zk.WorldACL(zk.PermAll)); err != nil {
@@ -153,7 +152,7 @@ func startStandIn(t *testing.T, server, version string) string {
 func TestOldZooKeeper(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	e := testserver.ZooKeeper(t, ensemble.Config{})
+	e := sharedZooKeeper(t)
 	on := " --on zk://" + startStandIn(t, e.Addrs()[0], "3.4.13")
 	const tooOld = "runs ZooKeeper 3.4.13, but the request"
 	runOnLimitedServer(t, "run kinds"+on, exitServerUnavailable, tooOld)

@@ -24,6 +24,8 @@ script:
   - predict: {ask: "Every {{ beat }} after {{session_timeout}}?", answer: = max_holders}
   - start: c1
   - until: c1 holds
+  - release: c1
+  - until: c1 done
 `
 
 func TestTextNamesTimingOfExistingServer(t *testing.T) {
@@ -35,7 +37,7 @@ func TestTextNamesTimingOfExistingServer(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			on := " --on zk://" + startServerWith(t, c.settings).Addrs()[0]
+			on := " --on zk://" + startServerWith(t, c.settings)
 			scenario, saved := filepath.Join(t.TempDir(), "timing.yaml"), filepath.Join(t.TempDir(), "timing.trace")
 			if err := os.WriteFile(scenario, []byte(timingScenario), 0o666); err != nil {
 				t.Fatal(err)
@@ -56,7 +58,7 @@ func TestTextNamesTimingOfExistingServer(t *testing.T) {
 func TestRunThatWouldWaitForHours(t *testing.T) {
 	testserver.NeedZooKeeper(t)
 	t.Parallel()
-	on := " --on zk://" + startServerWith(t, "tickTime=3600000\n4lw.commands.whitelist=srvr\n").Addrs()[0]
+	on := " --on zk://" + startServerWith(t, "tickTime=3600000\n4lw.commands.whitelist=srvr\n")
 	const timeout, tick = "session timeout of 2h instead of 6s", "tickTime is 1h instead of 2s"
 	runOnLimitedServer(t, "run crash-ephemeral"+on, exitServerUnavailable, timeout, tick, "not started")
 	runOnLimitedServer(t, "verify crash-ephemeral"+on, exitServerUnavailable, "crash-ephemeral: skipped", timeout)

@@ -25,13 +25,13 @@ func TestCleanupOnExternalServers(t *testing.T) {
 	t.Parallel()
 	const chroot = "/apps"
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 3, TickTime: 500 * time.Millisecond})
-	c := connectEnsemble(t, e)
+	c := connectEnsemble(t, e.Addrs()...)
 	if _, err := c.Create(chroot, nil, 0, zk.WorldACL(zk.PermAll)); err != nil {
 		t.Fatal(err)
 	}
 	c.Close()
 	children := func(dir string) []string {
-		c := connectEnsemble(t, e)
+		c := connectEnsemble(t, e.Addrs()...)
 		defer c.Close()
 		names, _, err := c.Children(dir)
 		if err != nil && !errors.Is(err, zk.ErrNoNode) {
@@ -88,8 +88,8 @@ func TestCleanupOnExternalServers(t *testing.T) {
 	})
 }
 
-func connectEnsemble(t *testing.T, e *ensemble.Ensemble) *zk.Conn {
-	c, _, err := zk.Connect(e.Addrs(), 4*time.Second, zk.WithLogInfo(false))
+func connectEnsemble(t *testing.T, addrs ...string) *zk.Conn {
+	c, _, err := zk.Connect(addrs, 4*time.Second, zk.WithLogInfo(false))
 	if err != nil {
 		t.Fatal(err)
 	}

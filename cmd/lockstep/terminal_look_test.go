@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/tier"
 	"lockstep/realzk/ensemble"
 )
 
@@ -34,6 +35,7 @@ func (t *terminal) colors() (text, background []ansi.Color) {
 
 // The colors of the home screen suit what the terminal says about itself, even if it says so after the first frame.
 func TestTerminalColours(t *testing.T) {
+	tier.Slow(t)
 	const (
 		themeCyan, midToneBlue, darkBlue, lightBlue = ansi.IndexedColor(6), ansi.IndexedColor(32), ansi.IndexedColor(26), ansi.IndexedColor(117)
 		black, white                                = ansi.IndexedColor(16), ansi.IndexedColor(231)

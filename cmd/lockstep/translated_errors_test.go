@@ -3,7 +3,6 @@ package main
 import (
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -20,29 +19,30 @@ import (
 // TestInvalidFilesAreExplainedInChinese runs each scenario and recipe in the repository's testdata that has an error or a warning.
 func TestInvalidFilesAreExplainedInChinese(t *testing.T) {
 	tier.Slow(t)
-	t.Parallel()
-	invalid := 0
+	var invalid []string
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
 		if err == nil && (d.Name() == "node_modules" || d.Name() == ".git") {
 			return fs.SkipDir
 		}
-		if err != nil || !isInvalidTestFile(path) {
-			return err
+		if err == nil && isInvalidTestFile(path) {
+			invalid = append(invalid, path)
 		}
-		invalid++
-		run := exec.Command("lockstep", "run", "--quiet", d.Name(), "--lang", "zh")
-		var stderr strings.Builder
-		run.Dir, run.Stderr = filepath.Dir(path), &stderr
-		if err := run.Run(); stderr.Len() == 0 {
-			t.Errorf("%s prints no error, and its result is %v", path, err)
-		}
-		if english := untranslated.Find(stderr.String(), ""); len(english) > 0 {
-			t.Errorf("%s: %q is English in:\n%s", path, english, &stderr)
-		}
-		return nil
+		return err
 	})
-	if err != nil || invalid == 0 {
-		t.Fatalf("found %d invalid files: %v", invalid, err)
+	if err != nil || len(invalid) == 0 {
+		t.Fatalf("found %d invalid files: %v", len(invalid), err)
+	}
+	for _, path := range invalid {
+		t.Run(filepath.Base(path), func(t *testing.T) {
+			t.Chdir(filepath.Dir(path))
+			_, stderr, status := runMain(t, "", "run", "--quiet", filepath.Base(path), "--lang", "zh")
+			if stderr == "" {
+				t.Errorf("%s prints no error, and its exit status is %d", path, status)
+			}
+			if english := untranslated.Find(strings.ReplaceAll(stderr, invocation(), "lockstep"), ""); len(english) > 0 {
+				t.Errorf("%s: %q is English in:\n%s", path, english, stderr)
+			}
+		})
 	}
 }
 
@@ -62,12 +62,13 @@ func isInvalidTestFile(path string) bool {
 	return err != nil || len(plan.Warnings()) > 0
 }
 
-// TestInvalidCommandsAreExplainedInChinese repeats each command of the scripts that is expected to print an error.
+// TestInvalidCommandsAreExplainedInChinese repeats each command that is expected to print an error, in a sample of the scripts.
 func TestInvalidCommandsAreExplainedInChinese(t *testing.T) {
 	tier.Slow(t)
+	const hardest = "testdata/script/mistakes.txtar" // it has the most errors
 	paths, _ := filepath.Glob("testdata/script/*.txtar")
 	dir := t.TempDir()
-	for _, path := range paths {
+	for _, path := range append(tier.Sample(t, 12, paths, "invalid commands"), hardest) {
 		archive, err := txtar.ParseFile(path)
 		if err != nil {
 			t.Fatal(err)

@@ -2,8 +2,6 @@ package main
 
 import (
 	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -14,8 +12,8 @@ import (
 
 func TestCompareLeadsToTheComparisonMeant(t *testing.T) {
 	tier.Slow(t)
-	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "mine.star"), []byte("def acquire(my):\n    pass\n\ndef release(my):\n    pass\n"), 0o600); err != nil {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("mine.star", []byte("def acquire(my):\n    pass\n\ndef release(my):\n    pass\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for want, guesses := range map[string][]string{
@@ -35,16 +33,13 @@ func TestCompareLeadsToTheComparisonMeant(t *testing.T) {
 	} {
 		for _, guess := range guesses {
 			t.Run(guess, func(t *testing.T) {
-				t.Parallel()
-				command := exec.CommandContext(t.Context(), "lockstep", strings.Fields("compare "+guess)...)
-				command.Dir = dir
-				output, _ := command.CombinedOutput()
-				if status := command.ProcessState.ExitCode(); status != exitInvalidInput {
+				output, status := combinedOutput(t, strings.Fields("compare "+guess)...)
+				if status != exitInvalidInput {
 					t.Errorf("exit status %d, want %d", status, exitInvalidInput)
 				}
 				got := ""
-				if m := attemptLine.FindSubmatch(output); m != nil {
-					got, _, _ = strings.Cut(string(m[1]), "#")
+				if m := attemptLine.FindStringSubmatch(output); m != nil {
+					got, _, _ = strings.Cut(m[1], "#")
 				}
 				if strings.TrimSpace(got) != want {
 					t.Errorf("the first command is not %q:\n%s", want, output)

@@ -29,12 +29,9 @@ func TestGuessesLeadToValidCommands(t *testing.T) {
 			continue
 		}
 		t.Run(guess, func(t *testing.T) {
-			t.Parallel()
-			command := exec.CommandContext(t.Context(), "lockstep", strings.Fields(guess)...)
-			command.Dir = t.TempDir()
-			output, _ := command.CombinedOutput()
-			text := string(output)
-			if status := command.ProcessState.ExitCode(); status != exitInvalidInput {
+			t.Chdir(t.TempDir())
+			text, status := combinedOutput(t, strings.Fields(guess)...)
+			if status != exitInvalidInput {
 				t.Errorf("exit status %d, want %d", status, exitInvalidInput)
 			}
 			if want != "miss" && !strings.Contains(text, want) {
@@ -116,18 +113,19 @@ func watchCatalog() {
 }
 
 func TestOnlyWrongGuessBuildsCatalog(t *testing.T) {
+	tier.Slow(t)
 	for line, isValid := range map[string]bool{
-		"run queue --quiet":          true,
-		"run persistent --quiet":     true,
-		"compare herd queue --n 2":   true,
-		"compare redis queue --n 2":  true,
-		"check redis --clients 1":    true,
-		"new redis":                  true,
-		"page herd -o herd.html":     true,
-		"list":                       true,
-		"--help":                     true,
-		"run ephemeral":              false,
-		"deadlock --clients 2 --now": false,
+		"run queue --quiet":                true,
+		"run persistent --quiet":           true,
+		"compare herd queue --n 2":         true,
+		"compare redis queue --n 2":        true,
+		"check redis --clients 1 --runs 1": true,
+		"new redis":                        true,
+		"page herd -o herd.html":           true,
+		"list":                             true,
+		"--help":                           true,
+		"run ephemeral":                    false,
+		"deadlock --clients 2 --now":       false,
 	} {
 		command := exec.CommandContext(t.Context(), "watch-catalog", strings.Fields(line)...)
 		command.Dir = t.TempDir()

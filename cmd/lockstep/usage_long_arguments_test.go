@@ -1,7 +1,6 @@
 package main
 
 import (
-	"os/exec"
 	"reflect"
 	"slices"
 	"strings"
@@ -25,13 +24,11 @@ func TestErrorsQuoteOnlyTheStartOfAnArgument(t *testing.T) {
 		"check --exercise ARG testdata/causes/ticket.star", "--lang ARG",
 	} {
 		t.Run(line, func(t *testing.T) {
-			t.Parallel()
 			args := strings.Fields(line)
 			for i := range args {
 				args[i] = strings.ReplaceAll(args[i], "ARG", long)
 			}
-			output, _ := exec.CommandContext(t.Context(), "lockstep", args...).CombinedOutput()
-			if text := string(output); !strings.Contains(text, "qzx") || strings.Contains(text, end) || !utf8.ValidString(text) {
+			if text, _ := combinedOutput(t, args...); !strings.Contains(text, "qzx") || strings.Contains(text, end) || !utf8.ValidString(text) {
 				t.Errorf("want the start of the argument alone, got:\n%s", text)
 			}
 		})
@@ -43,8 +40,8 @@ func TestErrorsQuoteOnlyTheFirstOfManyArguments(t *testing.T) {
 	const end = "theend"
 	words := append(slices.Repeat([]string{"qzx"}, 500), end)
 	for _, line := range []string{"new", "run", "play", "page", "check", "record", "ctl", "ctl delay", "ctl delay all by"} {
-		output, _ := exec.CommandContext(t.Context(), "lockstep", append(strings.Fields(line), words...)...).CombinedOutput()
-		if text := string(output); !strings.Contains(text, "qzx") || strings.Contains(text, end) {
+		text, _ := combinedOutput(t, append(strings.Fields(line), words...)...)
+		if !strings.Contains(text, "qzx") || strings.Contains(text, end) {
 			t.Errorf("%s: want the first arguments alone, got:\n%s", line, text)
 		}
 	}

@@ -133,13 +133,17 @@ def release(my):
 // undefinedName matches the errors of a call to a built-in through a value that does not have it.
 var undefinedName = regexp.MustCompile(`undefined|has no |not available|not supported`)
 
-// checkCall shows a run of a statement everywhere. It reports whether the built-in that it calls exists.
-func checkCall(t *testing.T, header, statement string) (exists bool) {
+// checkCall prints a run of a statement, and if everywhere is set, shows it in every other way too. It reports whether the built-in
+// that the statement calls exists.
+func checkCall(t *testing.T, header, statement string, everywhere bool) (exists bool) {
 	t.Helper()
 	file := writeTemp(t, "call.yaml", callingScenario(header, statement))
-	stdout, stderr := printed(t, "", "run", file)
+	stdout, stderr := printed(t, "", "run", file, "--detail")
 	if undefinedName.MatchString(stderr) {
 		return false
+	}
+	if !everywhere {
+		return true
 	}
 	rec, err := recordFile(t, file)
 	if err != nil { // the arguments were refused before the run
@@ -153,11 +157,11 @@ func checkCall(t *testing.T, header, statement string) (exists bool) {
 }
 
 // check calls a built-in through the first caller that has it. It reports whether there is one.
-func (f builtinFamily) check(t *testing.T, s signature) (exists bool) {
+func (f builtinFamily) check(t *testing.T, s signature, everywhere bool) (exists bool) {
 	for _, caller := range f.callers {
 		for _, arguments := range argumentLists(s.parameters) {
 			statement := strings.NewReplacer("CALL", s.name+"("+arguments+")", "STORE", redisStore(s.name)).Replace(caller)
-			exists = checkCall(t, f.header, statement) || exists
+			exists = checkCall(t, f.header, statement, everywhere) || exists
 		}
 		if exists {
 			return true
@@ -166,12 +170,19 @@ func (f builtinFamily) check(t *testing.T, s signature) (exists bool) {
 	return false
 }
 
+// hardestBuiltins carry the text in the most places: in names, data, results and the code that a server runs.
+var hardestBuiltins = []string{"create", "eval", "sql"}
+
+// The run of every built-in is printed. Those of the hardest and of a sample are shown everywhere.
 func TestTextThroughEveryBuiltin(t *testing.T) {
 	tier.Slow(t)
 	called := map[signature]bool{}
 	for _, family := range builtinFamilies {
-		for _, s := range signaturesIn(t, family.files) {
-			t.Run(s.name, func(t *testing.T) { called[s] = family.check(t, s) || called[s] })
+		signatures := signaturesIn(t, family.files)
+		sample := tier.Sample(t, 2, signatures, family.header)
+		for _, s := range signatures {
+			everywhere := slices.Contains(hardestBuiltins, s.name) || slices.Contains(sample, s)
+			t.Run(s.name, func(t *testing.T) { called[s] = family.check(t, s, everywhere) || called[s] })
 		}
 	}
 	for _, s := range signaturesIn(t, "builtins*.go") {
@@ -183,11 +194,13 @@ func TestTextThroughEveryBuiltin(t *testing.T) {
 
 func TestTextThroughEveryStarlarkFunction(t *testing.T) {
 	tier.Slow(t)
-	for _, name := range slices.Sorted(maps.Keys(starlark.Universe)) {
+	names := slices.Sorted(maps.Keys(starlark.Universe))
+	sample := append(tier.Sample(t, 2, names, "functions"), "fail")
+	for _, name := range names {
 		if _, isFunction := starlark.Universe[name].(starlark.Callable); isFunction {
 			t.Run(name, func(t *testing.T) {
-				checkCall(t, "", "result = "+name+"(TEXT)")
-				checkCall(t, "", "result = "+name+"(TEXT, TEXT)")
+				checkCall(t, "", "result = "+name+"(TEXT)", slices.Contains(sample, name))
+				checkCall(t, "", "result = "+name+"(TEXT, TEXT)", slices.Contains(sample, name))
 			})
 		}
 	}

@@ -105,10 +105,15 @@ func TestTextInEveryFieldOfATrace(t *testing.T) {
 	for _, lesson := range variedLessons {
 		runs = append(runs, uitest.Record(t, lesson))
 	}
+	asCapture := tier.FirstAndSample(t, 1, runs, "captures")
 	for _, rec := range runs {
 		t.Run(rec.Plan.Scenario.Name(), func(t *testing.T) {
 			poisoned := p.trace(t, rec.Trace)
-			for _, rec := range []*scenarios.Recording{scenarios.NewRecording(rec.Plan, rec.Result, poisoned), scenarios.FromCapture(poisoned, time.Second, nil)} {
+			forms := []*scenarios.Recording{scenarios.NewRecording(rec.Plan, rec.Result, poisoned)}
+			if slices.Contains(asCapture, rec) {
+				forms = append(forms, scenarios.FromCapture(poisoned, time.Second, nil))
+			}
+			for _, rec := range forms {
 				if transcript := checkRecording(t, rec); !strings.Contains(transcript, shownStart) {
 					t.Errorf("the text is not shown:\n%s", transcript)
 				}
@@ -134,7 +139,7 @@ func TestTextInEveryFieldOfAPlan(t *testing.T) {
 	for _, lesson := range variedLessons {
 		runs = append(runs, uitest.Record(t, lesson))
 	}
-	for _, rec := range runs {
+	for _, rec := range tier.FirstAndSample(t, 2, runs, "plans") {
 		t.Run(rec.Plan.Scenario.Name(), func(t *testing.T) {
 			plan, scenario := *rec.Plan, *rec.Plan.Scenario
 			plan.Scenario, rec.Plan = &scenario, &plan

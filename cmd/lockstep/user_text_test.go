@@ -21,7 +21,6 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/internal/text/reflow"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -56,43 +55,13 @@ func checkInert(t *testing.T, what, output string) {
 	}
 }
 
-// printed runs a command line in this process, with colors, and checks its output. The test must not be parallel.
+// printed is like [runMain] with colors, and checks the output.
 func printed(t *testing.T, input string, args ...string) (stdout, stderr string) {
 	t.Helper()
-	in, err := os.Open(writeTemp(t, "input", input))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer in.Close()
-	var out, errOut bytes.Buffer
-	defer replace(&os.Args, append([]string{"lockstep"}, args...))()
-	defer replace(&os.Stdin, in)()
-	defer replace(&termtext.Stdout, termtext.NewWriter(&out))()
-	defer replace(&termtext.Stderr, termtext.NewWriter(&errOut))()
-	pipeWidth := func() int { return 0 }
-	defer replace(&reflow.Stdout, reflow.NewWriter(termtext.Stdout, pipeWidth))()
-	defer replace(&reflow.Stderr, reflow.NewWriter(termtext.Stderr, pipeWidth))()
 	defer replace(&lipgloss.Writer.Profile, colorprofile.ANSI256)()
-
-	Main()
-	checkInert(t, fmt.Sprintf("%.60q", args), out.String()+errOut.String())
-	return out.String(), errOut.String()
-}
-
-// replace sets a variable, and returns a function that restores it.
-func replace[T any](variable *T, value T) (restore func()) {
-	old := *variable
-	*variable = value
-	return func() { *variable = old }
-}
-
-func writeTemp(t *testing.T, name, text string) (path string) {
-	t.Helper()
-	path = filepath.Join(t.TempDir(), name)
-	if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
-		t.Fatal(err)
-	}
-	return path
+	stdout, stderr, _ = runMain(t, input, args...)
+	checkInert(t, fmt.Sprintf("%.60q", args), stdout+stderr)
+	return stdout, stderr
 }
 
 // lineModeInput asks for the messages and the holders of each of the first steps.

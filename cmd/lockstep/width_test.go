@@ -20,23 +20,30 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-// terminalWidths starts with the widest, whose output shows which commands the others must keep whole.
-var terminalWidths = []int{120, 80, 60}
+// widthsFor returns the terminal widths at which a language is tried. A command is the same in every language, so only English
+// needs the widest, whose output shows which commands the others must keep whole. The narrowest is the hardest.
+func widthsFor(t *testing.T, language string) []int {
+	widths := append(tier.Sample(t, 0, []int{120, 80}, "widths"), 60)
+	if language == i18n.SourceLanguage && widths[0] != 120 {
+		return append([]int{120}, widths...)
+	}
+	return widths
+}
 
-// TestOutputFitsTheTerminal runs every command that prints on a pseudo-terminal of each width, in each language.
+// TestOutputFitsTheTerminal runs every command that prints on a pseudo-terminal, in each language.
 func TestOutputFitsTheTerminal(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for _, group := range printGroups() {
-		for _, language := range i18n.Languages() {
-			t.Run(group.name+"/"+language, func(t *testing.T) {
-				t.Parallel()
-				server := ""
-				if group.setUp != nil {
-					server = group.setUp(t)
-				}
-				toCopy := make([][]string, len(group.cases))
-				for _, columns := range terminalWidths {
+		t.Run(group.name, func(t *testing.T) {
+			t.Parallel()
+			server := ""
+			if group.setUp != nil {
+				server = group.setUp(t)
+			}
+			toCopy := make([][]string, len(group.cases))
+			for _, language := range i18n.Languages() {
+				for _, columns := range widthsFor(t, language) {
 					desk := newDesk(t, language, columns, server)
 					for i, c := range group.cases {
 						output := desk.run(t, c)
@@ -45,12 +52,12 @@ func TestOutputFitsTheTerminal(t *testing.T) {
 						}
 						toCopy[i] = append(toCopy[i], commandsIn(output)...)
 						for _, problem := range misfits(output, columns, toCopy[i]) {
-							t.Errorf("%d columns: lockstep %s: %s", columns, c.line, problem)
+							t.Errorf("%s, %d columns: lockstep %s: %s", language, columns, c.line, problem)
 						}
 					}
 				}
-			})
-		}
+			}
+		})
 	}
 }
 

@@ -1,6 +1,7 @@
 # Each case gives a lock one bug. The lock without that bug is what the printed fix advises, and it must pass the same check.
 # It must also not have two holders in a case of --all-faults in which the lock with the bug has none.
 # If the fix shows lines of code, the same holds for the lock with the bug once those lines are typed in.
+# TestFixes says which of these checks are sampled.
 # A fix needs a case for each kind of lock to which internal/analysis/cause/offers.go offers it.
 # The locks are model-written, and the causes model-labelled.
 #
