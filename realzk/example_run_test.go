@@ -11,10 +11,14 @@ import (
 )
 
 // An example cannot depend on ZooKeeper, so this test runs the functions that need it. It is the one test of the quick
-// tier that starts servers.
+// tier that starts a server.
 func TestServersPlayTheExample(t *testing.T) {
 	t.Parallel()
-	servers := testserver.StartZooKeeper(t, ensemble.Config{Servers: 3})
+	cfg := ensemble.Config{Servers: 3}
+	if tier.IsQuick(t) {
+		cfg.Servers = 1
+	}
+	servers := testserver.StartZooKeeper(t, cfg)
 	t.Run("lesson", func(t *testing.T) { testLessonOnBoth(t, servers.Addrs()) })
 	t.Run("client", func(t *testing.T) { testClientOnBoth(t, servers.Addrs()) })
 }

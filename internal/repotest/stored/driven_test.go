@@ -12,11 +12,13 @@ import (
 
 	"lockstep/internal/analysis/realverdict"
 	"lockstep/internal/record/usermove"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
 // A driven run keeps its moves, events and steps, whether it is stored as a link or as a trace file.
 func TestReleasedDrivenRuns(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	list := func(dir string) []string {
 		return append(drawDrivenLinks(t, recordedInputs(t, "driven.tsv")), storedTraces(t, dir, (*scenarios.Recording).Driven)...)

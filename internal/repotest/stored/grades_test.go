@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/check"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -28,6 +29,7 @@ func gradeOf(t *testing.T, exercise *scenarios.Plan, code string) string {
 // The exercises of a release differ only in the key "combined". The lock of a9cd0619 survives a lost request or a lost
 // reply, but not both. The token of 0da75be7 falls after an election.
 func TestReleasedExerciseFiles(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	list := func(dir string) []string { return must(fs.Glob(os.DirFS(dir), "exercises/*.yaml"))(t) }
 	checkTables(t, "exercises.tsv", list, func(t *testing.T, dir, name string) string {

@@ -46,6 +46,7 @@ func TestUserFilesHaveResults(t *testing.T) {
 
 // A file gives the latest release's result. If the first release had other holders, the run warns about the dialect.
 func TestUserFiles(t *testing.T) {
+	tier.Slow(t)
 	first, latest := loadUserResults(t, "4b9bc64"), loadUserResults(t, "a381434")
 	for _, name := range slices.Sorted(maps.Keys(latest)) {
 		t.Run(name, func(t *testing.T) {
