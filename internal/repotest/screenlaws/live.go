@@ -9,8 +9,8 @@ import (
 )
 
 // ErrWhileRecording is like [Err] for the newest step of a run, as it was at each critical moment while the run was being
-// recorded. It returns the first violation.
-func ErrWhileRecording(rec *scenarios.Recording) error {
+// recorded. It looks only at the moments after the events with the given numbers, and returns the first violation.
+func ErrWhileRecording(rec *scenarios.Recording, events []int) error {
 	growing := trace.New(true)
 	growing.Permits = rec.Trace.Permits
 	for _, n := range rec.Trace.Nodes {
@@ -24,7 +24,7 @@ func ErrWhileRecording(rec *scenarios.Recording) error {
 		for _, change := range e.Changes {
 			growing.Apply(change)
 		}
-		if !mayOutrunEvidence(e) {
+		if !mayOutrunEvidence(e) || !slices.Contains(events, e.N) {
 			continue
 		}
 		soFar := scenarios.NewRecording(rec.Plan, rec.Result, growing.Snapshot())

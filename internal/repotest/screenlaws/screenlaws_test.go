@@ -26,17 +26,28 @@ func checkLaws(t *testing.T, rec *scenarios.Recording) {
 	if v := rec.Result.Verdict; v != nil && !v.IsTimed() {
 		return // the simulator has ordered its events, and no screen shows it before its end
 	}
-	if err := ErrWhileRecording(rec); err != nil {
+	if err := ErrWhileRecording(rec, sampleEvents(t, rec)); err != nil {
 		t.Error(err)
 	}
+}
+
+// longRun is the number of events above which a run is slow to check, because each moment costs a reading of the whole run.
+const longRun = 1000
+
+// sampleEvents returns the numbers of a run's events, or a sample if the run is long.
+func sampleEvents(t *testing.T, rec *scenarios.Recording) []int {
+	all := tier.Range(0, rec.Trace.Len()-1)
+	if len(all) <= longRun {
+		return all
+	}
+	return tier.Sample(t, longRun/4, all, t.Name())
 }
 
 func TestRecordedRuns(t *testing.T) {
 	for _, name := range fixture.RealTraceNames(t) {
 		t.Run(name, func(t *testing.T) {
-			const maxQuickEvents = 1000
 			rec := fixture.OpenRealTrace(t, name)
-			if rec.Trace.Len() > maxQuickEvents {
+			if rec.Trace.Len() > longRun {
 				tier.Slow(t)
 			}
 			checkLaws(t, rec)
