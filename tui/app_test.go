@@ -101,6 +101,21 @@ func (d *driver) press(key string, want ...string) {
 	}
 }
 
+// pressUntilUnchanged presses a key until it no longer changes the screen.
+func (d *driver) pressUntilUnchanged(key string) {
+	d.Helper()
+	const maxPresses = 200
+	before := d.View()
+	for range maxPresses {
+		d.typeKey(key)
+		after := d.View()
+		if after == before {
+			return
+		}
+		before = after
+	}
+}
+
 // expectAfter presses the keys, and then checks that the screen contains want.
 func (d *driver) expectAfter(want string, keys ...string) {
 	d.Helper()

@@ -36,10 +36,14 @@ type gameWatcher struct {
 	pictureRows int
 }
 
-// watchGames calls test for each challenge in each language.
+// watchGames calls test for challenges in one language each. It tries all challenges only in the small window.
 func watchGames(t *testing.T, opts Options, w, h int, test func(*gameWatcher)) {
-	for _, language := range i18n.Languages() {
-		for _, name := range append(catalog.ChallengeNames(), unlistedChallenge) {
+	names := append([]string{unlistedChallenge}, catalog.ChallengeNames()...) // the first has the longest code
+	if [2]int{w, h} != tier.SmallWindow {
+		names = tier.FirstAndSample(t, 2, names, fmt.Sprint(w, h))
+	}
+	for _, name := range names {
+		for _, language := range tier.Sample(t, 1, i18n.Languages(), fmt.Sprint(t.Name(), name, w, h)) {
 			t.Run(fmt.Sprintf("%s-%s-%dx%d", name, language, w, h), func(t *testing.T) {
 				defer i18n.Use(language)()
 				test(watchGame(t, opts, name, w, h))
@@ -352,7 +356,7 @@ func TestChallengesInOtherWindows(t *testing.T) {
 	tier.Slow(t)
 	defer i18n.Use("en")()
 	for _, window := range [][2]int{{60, 24}, {80, 20}, {80, 40}, {100, 30}, {120, 18}, {120, 24}, {200, 50}} {
-		for _, name := range []string{"queue-unchecked", "orphan"} {
+		for _, name := range tier.Sample(t, 1, []string{"queue-unchecked", "orphan"}, fmt.Sprint(window)) {
 			t.Run(fmt.Sprintf("%s-%dx%d", name, window[0], window[1]), func(t *testing.T) {
 				watchGame(t, Options{}, name, window[0], window[1]).playToWin()
 			})

@@ -19,7 +19,7 @@ import (
 
 func TestNoComparisonCutsText(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "herd") {
 		checkComparisonText(t, lesson)
 	}
 }

@@ -200,9 +200,7 @@ func TestConfirmFromEveryScreen(t *testing.T) {
 				if saved := roundTrip(t, real); saved.Result.Verdict.Agrees() != servers.verdict.Agrees() {
 					t.Error("the trace file has another verdict")
 				}
-				for range 200 {
-					d.press("right")
-				}
+				d.pressUntilUnchanged("right")
 				d.press("G")
 				d.expectSentences(servers.verdict.Sentences())
 				d.press("enter", "a real server") // no lesson follows

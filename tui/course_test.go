@@ -3,6 +3,7 @@ package tui
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -94,10 +95,27 @@ func (d *driver) solve() {
 	solution := plan.Exercise.Solution.Inlined()
 	d.send(teatest.Key("ctrl+end"))
 	for range len(plan.Starter()) + len(solution) { // the text may be an earlier answer
-		d.send(tea.KeyPressMsg{Code: tea.KeyBackspace})
+		d.Update(tea.KeyPressMsg{Code: tea.KeyBackspace}) // without its command, which would write a draft
 	}
 	d.send(tea.PasteMsg{Content: solution})
 	d.press("ctrl+s")
+}
+
+// sampleItems returns the lesson of the course with the most crowded picture, and one other item of each kind. Each test has its own
+// sample.
+func sampleItems(t *testing.T) []*course.Item {
+	hardest := course.Find("watch.leader-failover")
+	byKind := map[course.Kind][]*course.Item{}
+	for _, it := range course.Items() {
+		if it != hardest {
+			byKind[it.Kind] = append(byKind[it.Kind], it)
+		}
+	}
+	items := []*course.Item{hardest}
+	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
+		items = append(items, tier.Sample(t, 1, byKind[kind], t.Name())...)
+	}
+	return items
 }
 
 // startAt opens an item, as if the user had skipped those before it.
@@ -376,6 +394,7 @@ func TestResumeAtReleasedStep(t *testing.T) {
 
 // A challenge keeps its own name and title to itself, and its lesson is a detour after the win.
 func TestChallengesInCourse(t *testing.T) {
+	tier.Slow(t)
 	for _, it := range course.Items() {
 		if it.Kind != course.Break {
 			continue
@@ -445,7 +464,7 @@ func TestOpenChapter(t *testing.T) {
 func TestCoursePagesAreWhole(t *testing.T) {
 	tier.Slow(t)
 	for _, language := range i18n.Languages() {
-		for _, window := range [][2]int{{60, 18}, {80, 24}, {100, 30}, {120, 36}, {200, 60}} {
+		for _, window := range tier.SampleSizes(t, [2]int{60, 18}, 1, [][2]int{{100, 30}, {120, 36}, {200, 60}}, language) {
 			t.Run(fmt.Sprint(language, window), func(t *testing.T) {
 				defer i18n.Use(language)()
 				checkCoursePages(t, window[0], window[1])

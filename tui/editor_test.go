@@ -25,12 +25,17 @@ func (d *driver) hurry(names ...string) {
 	uitest.CheckSize(d, d.View(), d.w, d.h)
 }
 
+// sampleWidths returns the smallest width of a window, and some others. Package textedit tests every width of a row.
+func sampleWidths(t *testing.T, key string) []int {
+	return tier.FirstAndSample(t, 7, tier.Range(60, 200), key)
+}
+
 // The code has a line of every length up to the window's width. Undo must pass them all to put the cursor back.
 func TestEditorAtEveryWidthAndLineLength(t *testing.T) {
 	tier.Slow(t)
 	d := openItem(t, "write.own-lock")
 	for _, unit := range []string{"x", "锁"} {
-		for w := 60; w <= 200; w++ {
+		for _, w := range sampleWidths(t, unit) {
 			d.send(size(w, 24))
 			d.hurry()
 			var code strings.Builder
@@ -56,7 +61,7 @@ func TestEveryExerciseOpensAtEveryWidth(t *testing.T) {
 				continue
 			}
 			d := openItem(t, it.ID())
-			for w := 60; w <= 200; w++ {
+			for _, w := range sampleWidths(t, language+it.ID()) {
 				d.send(size(w, 24))
 				d.hurry("ctrl+end")
 				d.hurry("x", "ctrl+z")
@@ -67,6 +72,7 @@ func TestEveryExerciseOpensAtEveryWidth(t *testing.T) {
 
 // A kill is a new app on the same files, with no chance for the old one to clean up.
 func TestTypingSurvivesAKill(t *testing.T) {
+	tier.Slow(t)
 	for _, it := range course.Items() {
 		if !it.IsExercise() {
 			continue

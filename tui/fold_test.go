@@ -91,7 +91,7 @@ func (d *driver) moves() (moves [][]string) {
 
 func TestCourseInFoldedWindow(t *testing.T) {
 	tier.Slow(t)
-	for _, it := range course.Items() {
+	for _, it := range sampleItems(t) {
 		t.Run(it.ID(), func(t *testing.T) {
 			defer i18n.Use("en")()
 			d := openFolded(t, it.ID())

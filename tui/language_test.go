@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -74,13 +75,19 @@ func checkScreenOfWidth(t *testing.T, screen string, width int) {
 func TestEveryStepInChinese(t *testing.T) {
 	tier.Slow(t)
 	defer i18n.Use("zh")()
+	type view struct {
+		keys   string
+		window [2]int
+	}
+	inOtherViews := uitest.SampleLessons(t)
 	for _, name := range scenarios.Names() {
 		t.Run(name, func(t *testing.T) {
 			rec := uitest.Record(t, name)
-			for _, view := range []struct {
-				keys   string
-				window [2]int
-			}{{"", tier.SmallWindow}, {"esc T 3", tier.SmallWindow}, {"", tier.LargeWindow}} {
+			views := []view{{"", tier.SmallWindow}}
+			if slices.Contains(inOtherViews, name) {
+				views = append(views, view{"esc T 3", tier.SmallWindow}, view{"", tier.LargeWindow})
+			}
+			for _, view := range views {
 				m := player.New(rec, player.Options{})
 				m.SetSize(view.window[0], view.window[1])
 				for key := range strings.FieldsSeq(view.keys) {

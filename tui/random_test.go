@@ -36,24 +36,34 @@ import (
 
 var (
 	randomSeed   = flag.Uint64("random.seed", 1, "first seed of TestRandomInput")
-	randomInputs = flag.Int("random.inputs", 1, "TestRandomInput tries further seeds until it has sent this many inputs")
+	randomInputs = flag.Int("random.inputs", 0, "TestRandomInput tries every start, with further seeds until it has sent this many inputs")
 )
 
 // sessionLength is the number of random inputs from one start.
 const sessionLength = 100
 
-// TestRandomInput drives the whole app from every item of the course, in every language. A seed determines all inputs.
+// TestRandomInput drives the whole app from items of the course. A seed determines all inputs. With -random.inputs, it starts
+// from every item in every language.
 func TestRandomInput(t *testing.T) {
 	tier.Slow(t)
+	isSampled := *randomInputs == 0
+	items := course.Items()
+	if isSampled {
+		items = sampleItems(t)
+	}
 	starts := []string{"home", "library", "comparison"}
-	for _, it := range course.Items() {
+	for _, it := range items {
 		starts = append(starts, it.ID())
 	}
 	sent := 0
-	for seed := *randomSeed; sent < *randomInputs && !t.Failed(); seed++ {
+	for seed := *randomSeed; sent < max(1, *randomInputs) && !t.Failed(); seed++ {
 		before := sent
 		for _, start := range starts {
-			for _, language := range i18n.Languages() {
+			languages := i18n.Languages()
+			if isSampled {
+				languages = tier.Sample(t, 1, languages, start)
+			}
+			for _, language := range languages {
 				t.Run(fmt.Sprint(start, "-", language, "-", seed), func(t *testing.T) {
 					defer i18n.Use(language)()
 					s := newSession(t, start, seed)
@@ -124,7 +134,7 @@ func (s *session) run() {
 // fail ends the session, and prints how to repeat it.
 func (s *session) fail(format string, args ...any) {
 	s.Helper()
-	s.Fatalf("%s\n\n%s\n\nInputs, where & means that the next one did not wait: %v\n\nReplay: go test ./tui -run '^%s$' -random.seed=%d",
+	s.Fatalf("%s\n\n%s\n\nInputs, where & means that the next one did not wait: %v\n\nReplay: go test ./tui -run '^%s$' -random.inputs=1 -random.seed=%d",
 		fmt.Sprintf(format, args...), s.frame, s.inputs, s.Name(), s.seed)
 }
 

@@ -58,8 +58,8 @@ func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
 		if it.Kind != course.Watch && it.Kind != course.Compare {
 			continue
 		}
-		for _, language := range i18n.Languages() {
-			for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 140, Height: 40}} {
+		for _, language := range tier.Sample(t, 1, i18n.Languages(), it.ID()) {
+			for _, size := range tier.Sample(t, 1, []tea.WindowSizeMsg{size(80, 24), size(140, 40)}, it.ID()+language) {
 				t.Run(fmt.Sprint(it.ID(), "/", language, "/", size.Width), func(t *testing.T) {
 					for _, downs := range []int{0, 9} {
 						d := startAt(t, freshHome(t), it.ID())

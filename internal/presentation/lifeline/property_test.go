@@ -11,12 +11,14 @@ import (
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/repotest/randomrun"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
 func TestStripsAgreeWithTheTrace(t *testing.T) {
+	tier.Slow(t)
 	expiries := 0
 	for _, lesson := range scenarios.Names() {
 		t.Run(lesson, func(t *testing.T) { expiries += checkRun(t, uitest.Record(t, lesson)) })

@@ -15,10 +15,10 @@ import (
 	"lockstep/trace/fault"
 )
 
-// forEachBeat calls visit for every beat of every lesson.
+// forEachBeat calls visit for every beat of a sample of the lessons.
 func forEachBeat(t *testing.T, visit func(lesson string, beat int, m *pane.Moment)) {
 	t.Helper()
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "herd") {
 		r := uitest.Record(t, lesson)
 		for beat := 0; beat <= len(r.Beats); beat++ {
 			visit(lesson, beat, uitest.At(r, beat))

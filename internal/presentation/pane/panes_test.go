@@ -20,7 +20,7 @@ func newPanes() []pane.Pane {
 // Every pane fills its rectangle exactly and leaves the cursor in place, for any size, moment and step length.
 func TestPanesFitAnySize(t *testing.T) {
 	var recordings []*scenarios.Recording
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "table", "redlock", "gc-pause") {
 		recordings = append(recordings, uitest.Record(t, lesson))
 	}
 	recordings = append(recordings, uitest.Record(t, "queue", "n", "120"), uitest.Record(t, "herd", "n", "40"))

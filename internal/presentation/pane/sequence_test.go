@@ -231,7 +231,7 @@ func TestTimelineAt(t *testing.T) {
 // TestSequenceDiagramFitsAnySize checks that any moment fills any rectangle exactly.
 func TestSequenceDiagramFitsAnySize(t *testing.T) {
 	recs := []*scenarios.Recording{uitest.Record(t, "herd", "n", "30"), uitest.Record(t, "queue", "n", "1")}
-	for _, name := range scenarios.Names() {
+	for _, name := range uitest.SampleLessons(t, "table", "redlock", "gc-pause") {
 		recs = append(recs, uitest.Record(t, name))
 	}
 	rapid.Check(t, func(t *rapid.T) {

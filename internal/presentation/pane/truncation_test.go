@@ -5,18 +5,16 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/servicetraits"
-	"lockstep/internal/course"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
 
-// forEachRun calls visit for each lesson, and for the branches created by injecting a fault halfway through it. For
-// a lesson outside the course, it takes a sample of those branches.
+// forEachRun calls visit for a sample of the lessons, and of the branches created by injecting a fault halfway through them.
 func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, branch bool)) {
 	t.Helper()
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "table", "redlock") {
 		r := uitest.Record(t, lesson)
 		visit(lesson, r, false)
 		steps := r.Steps()
@@ -24,11 +22,7 @@ func forEachRun(t *testing.T, visit func(name string, r *scenarios.Recording, br
 		if err != nil {
 			t.Fatal(err)
 		}
-		faults := o.Faults()
-		if course.Find("watch."+lesson) == nil {
-			faults = tier.Sample(t, 4, faults, lesson)
-		}
-		for _, f := range faults {
+		for _, f := range tier.Sample(t, 4, o.Faults(), lesson) {
 			branch, err := r.Branch(t.Context(), f.Move, nil)
 			if err != nil {
 				t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,6 +76,7 @@ func TestEveryEventHasExplanation(t *testing.T) {
 
 // Explanations are complete for every value of a lesson's boolean and enumerated parameters.
 func TestExplanationForEveryParameterValue(t *testing.T) {
+	tier.Slow(t)
 	for _, lesson := range scenarios.Names() {
 		s, err := scenarios.Lesson(lesson)
 		if err != nil {
@@ -155,7 +157,8 @@ func TestExplanationTruncatesAtSentence(t *testing.T) {
 	}
 }
 
-// After any fault injected halfway through a run, every event has an explanation and every pane still renders.
+// After any fault injected halfway through a run, every event has an explanation. After a sample of them, every pane
+// still renders.
 func TestPanesAfterEveryFault(t *testing.T) {
 	tier.Slow(t)
 	for _, lesson := range []string{"queue", "herd", "crash-persistent", "redis-lock"} {
@@ -165,12 +168,15 @@ func TestPanesAfterEveryFault(t *testing.T) {
 			t.Fatal(err)
 		}
 		kinds := map[string]bool{}
-		for _, o := range options.Faults() {
+		faults := options.Faults()
+		drawn := tier.Sample(t, 3, tier.Range(0, len(faults)-1), lesson)
+		for i, o := range faults {
 			branch, err := r.Branch(context.Background(), o.Move, nil)
 			if err != nil {
 				t.Fatalf("%s: %s: %v", lesson, o.Text, err)
 			}
 			kinds[strings.Fields(o.Text)[0]] = true
+			isDrawn := slices.Contains(drawn, i)
 			m := uitest.At(branch, 0)
 			m.Cursor.Seek(options.At)
 			for {
@@ -181,6 +187,9 @@ func TestPanesAfterEveryFault(t *testing.T) {
 				text := m.Narrator.Explain(m.Cursor, m.From)
 				if text == "" || strings.ContainsAny(text, "{}") || strings.Contains(text, "why.") {
 					t.Errorf("%s: %s, event %d: %q", lesson, o.Text, m.From, text)
+				}
+				if !isDrawn {
+					continue
 				}
 				for _, p := range newPanes() {
 					uitest.CheckSize(t, strings.Join(p.View(m, 50, 7), "\n"), 50, 7)

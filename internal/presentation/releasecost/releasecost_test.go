@@ -63,13 +63,10 @@ func countByEvent(t *trace.Trace) []Cost {
 
 // The random scenarios have faults, and cover every bundled lock of each service, including the semaphores.
 func TestBarsAddUpToTotals(t *testing.T) {
-	seeds := 20
-	if tier.IsQuick(t) {
-		seeds = 2
-	}
+	seeds := tier.Sample(t, 2, tier.Range(0, 19), "bars")
 	bars := 0
 	for i, lockRecipe := range randomrun.Locks() {
-		for seed := range seeds {
+		for _, seed := range seeds {
 			source := randomrun.Scenario(uint64(100*i+seed), []*recipe.Recipe{lockRecipe})
 			rec := recordSource(t, source)
 			r := barsOf(t, rec)
@@ -87,7 +84,7 @@ func TestBarsAddUpToTotals(t *testing.T) {
 			}
 		}
 	}
-	if runs := seeds * len(randomrun.Locks()); bars < runs {
+	if runs := len(seeds) * len(randomrun.Locks()); bars < runs {
 		t.Errorf("only %d bars in %d runs", bars, runs)
 	}
 }

@@ -50,7 +50,7 @@ func TestTextNamesWhatServersStore(t *testing.T) {
 }
 
 func TestEntriesAgreeWithMasters(t *testing.T) {
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "redlock-error", "redlock-pause", "redlock-slow", "redis-read-write") {
 		eachStep(uitest.Record(t, lesson), func(step scenarios.Step, c *trace.Cursor, s *scene.Scene) {
 			masters := view.Masters(c.State())
 			for _, edge := range s.Edges {

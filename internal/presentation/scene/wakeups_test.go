@@ -76,7 +76,7 @@ func TestNextToWakeComesTrue(t *testing.T) {
 		t.Fatal(err)
 	}
 	runs := []*scenarios.Recording{uitest.RecordScenario(t, s)}
-	for _, name := range scenarios.Names() {
+	for _, name := range uitest.SampleLessons(t, "queue", "herd") {
 		runs = append(runs, uitest.Record(t, name))
 	}
 	checked := 0

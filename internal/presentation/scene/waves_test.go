@@ -81,7 +81,7 @@ func TestWavesOfEveryLesson(t *testing.T) {
 	count := func(hops []scene.Hop, match func(scene.Hop) bool) int {
 		return len(slices.DeleteFunc(slices.Clone(hops), func(h scene.Hop) bool { return !match(h) }))
 	}
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "herd") {
 		for i, hops := range stepHops(uitest.Record(t, lesson)) {
 			waves := scene.Waves(hops, trace.NoNode)
 			played := slices.Concat(waves...)

@@ -1,6 +1,7 @@
 package walkthrough
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -53,8 +54,8 @@ func checkJitter(t *testing.T, lesson string, values map[string]string) {
 	steady := record(t, lesson, 1, values).Result
 	for _, jitter := range []string{"1ns", "1ms", "50ms"} {
 		values["jitter"] = jitter
-		for seed := uint64(1); seed <= 20; seed++ {
-			rec := record(t, lesson, seed, values)
+		for _, seed := range tier.Sample(t, 3, tier.Range(1, 20), fmt.Sprint(lesson, values)) {
+			rec := record(t, lesson, uint64(seed), values)
 			got, want := rec.Result.Predictions[0], steady.Predictions[0]
 			isSameAnswer := got.Label == want.Label && got.Withdrawn == want.Withdrawn
 			if !rec.Result.OK() || !isSameAnswer || rec.Result.Saw != steady.Saw {

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -40,6 +41,7 @@ func TestStepExplanations(t *testing.T) {
 }
 
 func TestTermsAreIntroducedGradually(t *testing.T) {
+	tier.Slow(t)
 	runs := []*scenarios.Recording{uitest.Record(t, "gc-pause", "fenced", "true")}
 	for _, lesson := range scenarios.Names() {
 		runs = append(runs, uitest.Record(t, lesson))
@@ -83,7 +85,7 @@ func TestPanesDoNotDependOnBuiltInText(t *testing.T) {
 	for key := range story.Of(trace.New(false)).Messages {
 		keywords[key] = "znode session key lease leader requests"
 	}
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		panes, _ := walkthrough.Panes(rec)
 		for i, step := range walkthrough.New(rec, nil).All() {

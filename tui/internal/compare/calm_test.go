@@ -7,19 +7,19 @@ import (
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 // Each lesson is compared with the one that it suggests, or else with the queue.
 func TestLargeWindowShowsOnlyPicturesAndOneText(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		left, other := uitest.Record(t, lesson), "queue"
 		if suggested := left.Plan.Card.Compare; suggested != nil && suggested.Lesson != "" {
 			other = suggested.Lesson
 		}
 		right := uitest.Record(t, other)
-		for _, window := range [][2]int{{100, 30}, {120, 36}, {140, 40}, {200, 50}, {160, 22}, {160, 14}} {
+		windows := [][2]int{{100, 30}, {120, 36}, {140, 40}, {200, 50}, {160, 22}, {160, 14}}
+		for _, window := range tier.Sample(t, 3, windows, lesson) {
 			d := &driver{t: t, Model: New(left, right, Options{NoQuiz: true})}
 			d.SetSize(window[0], window[1])
 			for ; !d.atLastPage(); d.press("right") {

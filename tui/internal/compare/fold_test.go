@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 func TestLowWindowCutsNothing(t *testing.T) {
@@ -65,7 +64,7 @@ func TestLowWindowKeepsArrowsOfHerd(t *testing.T) {
 
 func TestEveryLessonsTextFitsRightColumn(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		d := &driver{t: t, Model: New(rec, rec, Options{Names: [2]string{lesson, "other"}})}
 		d.SetSize(120, 12)

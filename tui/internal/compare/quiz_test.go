@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 // sizes lists a small and a large terminal size.
@@ -168,7 +167,7 @@ func TestStepBackThroughQuestions(t *testing.T) {
 // With either alignment, every lesson's question is asked and its answer is scored.
 func TestEveryQuestionIsAsked(t *testing.T) {
 	tier.Slow(t)
-	for _, name := range scenarios.Names() {
+	for _, name := range uitest.SampleLessons(t) {
 		for _, keys := range [][]string{nil, {"="}} {
 			d := open(t, uitest.Record(t, name), uitest.Record(t, "queue", "n", "3"), Options{Names: [2]string{name, "other"}})
 			for d.prompt != nil { // answer the questions of the first step

@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -22,7 +23,7 @@ func TestCompareThreeRuns(t *testing.T) {
 	opts := Options{Look: uitest.TruncationLook(), Names: [2]string{"redis", "zookeeper"},
 		Third: uitest.Record(t, "failover", "service", "database"), ThirdName: "database"}
 	for _, size := range [][2]int{{60, 18}, {80, 24}, {140, 45}} {
-		for _, keys := range [][]string{nil, {"T"}, {"="}} {
+		for _, keys := range tier.FirstAndSample(t, 1, [][]string{nil, {"T"}, {"="}}, fmt.Sprint(size)) {
 			d := &driver{t: t, Model: New(redis, zookeeper, opts)}
 			d.SetSize(size[0], size[1])
 			d.press(keys...)

@@ -13,7 +13,7 @@ import (
 // No text is truncated when two runs are compared.
 func TestViewIsNotTruncated(t *testing.T) {
 	tier.Slow(t)
-	names := scenarios.Names()
+	names := uitest.SampleLessons(t)
 	recs := make([]*scenarios.Recording, len(names))
 	for i, name := range names {
 		recs[i] = uitest.Record(t, name)

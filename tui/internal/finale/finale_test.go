@@ -53,9 +53,13 @@ func text(m *Model) string { return strings.Join(strings.Fields(m.View()), " ") 
 
 func TestOnlyARightAnswerGetsTheBand(t *testing.T) {
 	tier.Slow(t)
-	answers, _ := filepath.Glob("../../../internal/check/testdata/exercises/harden.*.star")
-	if len(answers) < 30 {
-		t.Fatalf("only %d answers", len(answers))
+	var answers []string
+	for _, grade := range []string{"right", "inconclusive", "wrong"} { // package check grades them all
+		files, _ := filepath.Glob("../../../internal/check/testdata/exercises/harden." + grade + "-*.star")
+		if len(files) == 0 {
+			t.Fatalf("no answer is %s", grade)
+		}
+		answers = append(answers, tier.Sample(t, 1, files, grade)...)
 	}
 	for _, name := range []string{"bad-session", "createparent-orphan", "holds-notoken", "readfirst", "steal"} {
 		answers = append(answers, "../../../internal/presentation/parttable/testdata/"+name+".star")

@@ -1,8 +1,8 @@
 package library
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -10,7 +10,8 @@ import (
 	"lockstep/internal/repotest/uitest"
 )
 
-// No text is truncated in the browser or its dialogs. Each entry is tried at 80×24, the smallest size and one more.
+// No text is truncated in the browser or its dialogs. Every entry is shown in each size, and the text and dialogs of a
+// sample are opened.
 func TestNoTruncation(t *testing.T) {
 	tier.Slow(t)
 	sizes := [][2]int{{60, 18}, {80, 24}, {60, 40}, {160, 50}}
@@ -28,6 +29,7 @@ func TestNoTruncation(t *testing.T) {
 				}
 			}
 		}
+		opened := tier.FirstAndSample(t, 8, tier.Range(0, len(d.entries)-1), fmt.Sprint(size))
 		for i, e := range d.entries {
 			d.selectIndex(i)
 			if d.selectedEntry() != e {
@@ -35,7 +37,7 @@ func TestNoTruncation(t *testing.T) {
 			}
 			d.showText = false
 			check("the lesson")
-			if !slices.Contains(tier.SampleSizes(t, sizes[0], 1, sizes[2:], strconv.Itoa(i)), size) {
+			if !slices.Contains(opened, i) {
 				continue
 			}
 			if d.areas().text.h == 0 { // only the list or the text fits

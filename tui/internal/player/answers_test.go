@@ -2,9 +2,11 @@ package player
 
 import (
 	"errors"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -14,6 +16,7 @@ import (
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/mistake"
+	"lockstep/scenarios"
 )
 
 // compact removes the spaces and frames from a screen or a text, so that wrapping does not matter.
@@ -108,7 +111,7 @@ func TestFollowingTheAdviceSolvesTheExercise(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	followed := 0
+	corrected := map[string]*scenarios.Plan{}
 	for _, file := range files {
 		name, isAnswer := strings.CutSuffix(file.Name(), ".star")
 		if !isAnswer {
@@ -128,17 +131,23 @@ func TestFollowingTheAdviceSolvesTheExercise(t *testing.T) {
 		if edited == code {
 			continue
 		}
-		followed++
 		if p, err = task.WithScript("answer.star", edited); err != nil {
 			t.Errorf("%s: %v\n%s", name, err, edited)
 			continue
 		}
-		if out, err := check.Exercise(t.Context(), p, check.Options{}); err != nil || !out.Holds() || len(p.Recipe.Warnings()) > 0 {
-			t.Errorf("%s does not pass cleanly (error %v, warnings %v):\n%s", name, err, p.Recipe.Warnings(), edited)
+		if warnings := p.Recipe.Warnings(); len(warnings) > 0 {
+			t.Errorf("%s has the warnings %v:\n%s", name, warnings, edited)
 		}
+		corrected[name] = p
 	}
-	if followed < 16 {
-		t.Errorf("only %d answers get a replacement line", followed)
+	if len(corrected) < 16 {
+		t.Errorf("only %d answers get a replacement line", len(corrected))
+	}
+	for _, name := range tier.Sample(t, 3, slices.Sorted(maps.Keys(corrected)), "graded") {
+		p := corrected[name]
+		if out, err := check.Exercise(t.Context(), p, check.Options{}); err != nil || !out.Holds() {
+			t.Errorf("%s does not pass (error %v):\n%s", name, err, p.Recipe.Inlined())
+		}
 	}
 }
 

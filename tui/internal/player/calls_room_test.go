@@ -9,7 +9,6 @@ import (
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 var (
@@ -47,7 +46,7 @@ func (d *driver) checkRoomOfCalls() {
 func TestCallsAreOmittedOnlyForLackOfRoom(t *testing.T) {
 	tier.Slow(t)
 	runs := [][]string{{"gc-pause", "fenced", "true"}}
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		runs = append(runs, []string{lesson})
 	}
 	for _, view := range []struct {

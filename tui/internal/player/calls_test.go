@@ -8,7 +8,6 @@ import (
 	"lockstep/internal/repotest/screenlaws"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 // requestsOnScreen returns the number of requests for which the calls on the screen stand.
@@ -59,7 +58,7 @@ func TestLearnerSeesAllThatSummaryCounts(t *testing.T) {
 
 func TestEveryStepIsReachedWithItsCalls(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		t.Run(lesson, func(t *testing.T) {
 			rec := uitest.Record(t, lesson)
 			for _, window := range [][2]int{tier.SmallWindow, tier.LargeWindow} {

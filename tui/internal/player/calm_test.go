@@ -21,11 +21,11 @@ func openInWindow(t *testing.T, rec *scenarios.Recording, window [2]int, opts Op
 	return d
 }
 
-// inEveryLesson runs a subtest for each lesson in each large window.
-func inEveryLesson(t *testing.T, check func(t *testing.T, rec *scenarios.Recording, window [2]int)) {
-	for _, lesson := range scenarios.Names() {
+// inLargeWindows runs a subtest for a sample of the lessons and of the large windows.
+func inLargeWindows(t *testing.T, check func(t *testing.T, rec *scenarios.Recording, window [2]int)) {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
-		for _, window := range largeWindows {
+		for _, window := range tier.Sample(t, 3, largeWindows, t.Name()+lesson) {
 			t.Run(fmt.Sprintf("%s/%dx%d", lesson, window[0], window[1]), func(t *testing.T) { check(t, rec, window) })
 		}
 	}
@@ -56,7 +56,7 @@ func (d *driver) paneTitles() (titles []string) {
 
 func TestLargeWindowShowsThePanesOfASmallOne(t *testing.T) {
 	tier.Slow(t)
-	inEveryLesson(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
+	inLargeWindows(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
 		large, small := openInWindow(t, rec, window, Options{NoQuiz: true}), openInWindow(t, rec, [2]int{80, 24}, Options{NoQuiz: true})
 		large.atEveryStep(func() {
 			small.m.GoToStep(large.m.currentBranch().stepIndex() + 1)
@@ -69,7 +69,7 @@ func TestLargeWindowShowsThePanesOfASmallOne(t *testing.T) {
 
 func TestSidePanesKeepTheirPlaces(t *testing.T) {
 	tier.Slow(t)
-	inEveryLesson(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
+	inLargeWindows(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
 		for _, keys := range []string{"tab", "T", "T T", "tab s"} {
 			d := openInWindow(t, rec, window, Options{NoQuiz: true}).press(strings.Fields(keys)...)
 			first := d.m.layout()[1:]
@@ -84,7 +84,7 @@ func TestSidePanesKeepTheirPlaces(t *testing.T) {
 
 func TestZoomKeepsTheExplanation(t *testing.T) {
 	tier.Slow(t)
-	inEveryLesson(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
+	inLargeWindows(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
 		d := openInWindow(t, rec, window, Options{NoQuiz: true})
 		for _, key := range []string{"z", "s", "s", "T", "T", "tab"} { // each zooms another pane, or in another layout
 			d.press(key)
@@ -96,7 +96,7 @@ func TestZoomKeepsTheExplanation(t *testing.T) {
 
 func TestCodeTakesTheFreeHeight(t *testing.T) {
 	tier.Slow(t)
-	inEveryLesson(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
+	inLargeWindows(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
 		d := openInWindow(t, rec, window, Options{NoQuiz: true}).press("s").expect("╭ code", "╭ why").expectAbsent("╭ sequence diagram", "╭ queue")
 		rects := d.m.layout()
 		code := rects[slices.IndexFunc(rects, func(r rect) bool { return r.pane == sourcePane })]

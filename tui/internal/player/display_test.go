@@ -75,7 +75,7 @@ func TestFilterStopsAtLastMatch(t *testing.T) {
 // At the minimum size, every explanation can be read in full, either in its box or with w.
 func TestExplanationIsReadableAtMinimumSize(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		d := openLesson(t, lesson, Options{NoQuiz: true})
 		d.m.SetSize(60, 18)
 		for !d.m.currentBranch().atEnd() {

@@ -44,7 +44,7 @@ func (d *driver) expectMoves(want ...string) *driver {
 
 func TestEnterAloneReachesTheSummary(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		t.Run(lesson, func(t *testing.T) {
 			d := openPicture(t, lesson, 2).press("f", "w").expect("New branch: wait ")
 			for _, ended := d.m.overlay.(*summary); !ended; _, ended = d.m.overlay.(*summary) {

@@ -16,8 +16,10 @@ import (
 
 func (d *driver) editorText() string { return d.m.overlay.(*editor).area.String() }
 
+var nonWordCharacter = regexp.MustCompile(`[^\pL\pN]`)
+
 // words returns the letters and digits on the screen, so that a comparison ignores wrapping and markup.
-func words(text string) string { return regexp.MustCompile(`[^\pL\pN]`).ReplaceAllString(text, "") }
+func words(text string) string { return nonWordCharacter.ReplaceAllString(text, "") }
 
 func TestGuideShowsTaskHintsAndSolution(t *testing.T) {
 	tier.Slow(t)

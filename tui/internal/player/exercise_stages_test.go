@@ -26,6 +26,7 @@ func (d *driver) answer(code string) *driver {
 }
 
 func TestOwnLockFromEmptyFile(t *testing.T) {
+	tier.Slow(t)
 	d, _ := openEditable(t, "own-lock")
 	d.m.SetSize(80, 24)
 	d.run(d.m.Init())

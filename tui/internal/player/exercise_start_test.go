@@ -3,6 +3,7 @@ package player
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -55,6 +56,7 @@ func TestHardenStartsFromTheEarlierAnswer(t *testing.T) {
 
 // The board of an unchanged starter has the editor's code and line numbers.
 func TestBoardShowsTheStarter(t *testing.T) {
+	tier.Slow(t)
 	for _, it := range course.Items() {
 		if !it.IsExercise() || it.Name == "own-lock" { // which starts without code
 			continue
@@ -83,18 +85,26 @@ func TestPassShowsTheRejectedWrite(t *testing.T) {
 	if len(answers) == 0 {
 		t.Fatal("no answers found")
 	}
+	const parentNote, ensembleNote = "# Depends on the parent", "# On an ensemble"
+	anyNote := regexp.MustCompile(parentNote + "|" + ensembleNote)
+	byNote := map[string][]string{}
 	for _, file := range answers {
-		code, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
+		code := readFile(t, file)
+		note := anyNote.FindString(code)
+		byNote[note] = append(byNote[note], code)
+	}
+	var codes []string
+	for _, note := range []string{"", parentNote, ensembleNote} {
+		codes = append(codes, tier.Sample(t, 1, byNote[note], note)...)
+	}
+	for _, code := range codes {
 		d, _ := openEditable(t, "last-check")
 		d.m.SetSize(80, 24)
 		d.run(d.m.openExercise())
-		d.answer(string(code)).expectResult(exercise.Passed)
-		if strings.Contains(string(code), "# Depends on the parent") {
+		d.answer(code).expectResult(exercise.Passed)
+		if strings.Contains(code, parentNote) {
 			d.expect("Note: this token fails", "b run of the note").press("b").expect("the run: move", "replaced the empty parent")
-		} else if strings.Contains(string(code), "# On an ensemble") {
+		} else if strings.Contains(code, ensembleNote) {
 			d.expect("Note: this token can fall", "b run of the note").press("b").expect("the run: move", "zk3 crashes")
 		} else {
 			d.finishReplay().expect("is higher than c1's", "rejects c1's write of 150").expectAbsent("Note:")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -42,10 +43,20 @@ func (d *driver) expectResult(want exercise.Result) *driver {
 	return d.expect("\n "+sign+" ").expectAbsent("╭ why", "╭ summary", "  step ")
 }
 
+// Package check grades the solution of every exercise.
 func TestEveryExerciseCanBeSolved(t *testing.T) {
 	tier.Slow(t)
+	answers := fixture.Answers(t)
+	var lessons []string
+	for _, a := range answers {
+		lessons = append(lessons, a.Lesson)
+	}
+	lessons = append(tier.Sample(t, 3, slices.Compact(lessons), "solved"), "last-check") // its run ends with a late write
 	var d *driver
-	for _, a := range fixture.Answers(t) {
+	for _, a := range answers {
+		if !slices.Contains(lessons, a.Lesson) {
+			continue
+		}
 		if !a.Correct { // the solution follows in the same session
 			d, _ = openEditable(t, a.Lesson)
 			d.m.SetSize(80, 24)

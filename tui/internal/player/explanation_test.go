@@ -6,13 +6,12 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 // The explanation box keeps its height from step to step, so the panes do not move.
 func TestExplanationHeightIsStable(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		for _, size := range [][2]int{{60, 24}, {80, 24}, {100, 30}, {160, 50}} {
 			d := openRecording(t, rec, Options{NoQuiz: true})

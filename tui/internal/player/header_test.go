@@ -12,7 +12,6 @@ import (
 	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 )
 
 // titleOf returns the part of the header before its label of the backend.
@@ -42,7 +41,7 @@ func TestTitleIsTheSameInEveryStep(t *testing.T) {
 	tier.Slow(t)
 	for _, language := range i18n.Languages() {
 		restore := i18n.Use(language)
-		for _, name := range scenarios.Names() {
+		for _, name := range uitest.SampleLessons(t) {
 			expectConstantTitle(t, openLesson(t, name, Options{NoQuiz: true}))
 		}
 		restore()

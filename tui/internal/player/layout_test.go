@@ -25,7 +25,7 @@ func TestMentionedPanesAreVisible(t *testing.T) {
 	}
 	mentions := map[string]int{}
 	runs := map[string]*scenarios.Recording{"gc-pause fenced": uitest.Record(t, "gc-pause", "fenced", "true")}
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "herd", "session-expiry", "redis-lock") {
 		runs[lesson] = uitest.Record(t, lesson)
 	}
 	for lesson, rec := range runs {

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
@@ -22,6 +23,7 @@ func TestCountdownStartsFromTheTimeout(t *testing.T) {
 
 // The countdown is a screen's only deadline. The ticks and the time of the coming expiry are in the full explanation.
 func TestScreensHaveOneDeadline(t *testing.T) {
+	tier.Slow(t)
 	otherDeadline := regexp.MustCompile(`\bticks?\b|session expires at \d|timeout ends at`)
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
@@ -82,6 +84,7 @@ func TestWhatIfGainsLifelines(t *testing.T) {
 }
 
 func TestLifelinesHideNoPartition(t *testing.T) {
+	tier.Slow(t)
 	partitions := 0
 	for _, lesson := range scenarios.Names() {
 		rec := uitest.Record(t, lesson)
@@ -110,6 +113,7 @@ func TestLifelinesHideNoPartition(t *testing.T) {
 
 // Answers are often about times, so the longest feedback must leave the axis on the smallest screen.
 func TestFeedbackKeepsTheTimeAxis(t *testing.T) {
+	tier.Slow(t)
 	axis := regexp.MustCompile(`(?m)^ +(\d+ s +){2}`)
 	answers := 0
 	runs := [][]string{{"crash-ephemeral", "servers", "3"}, {"session-expiry", "servers", "3"}, {"gc-pause", "fenced", "true"}}

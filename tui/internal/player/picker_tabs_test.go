@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
 
@@ -21,9 +22,9 @@ func tabColumns(p *picker) map[string]int {
 func TestTabsKeepTheirPlaces(t *testing.T) {
 	tier.Slow(t)
 	const moves = 4
-	for i, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		t.Run(lesson, func(t *testing.T) {
-			random := rand.New(rand.NewPCG(uint64(i), 1))
+			random := rand.New(rand.NewPCG(uint64(slices.Index(scenarios.Names(), lesson)), 1))
 			d := openPicture(t, lesson, 3)
 			d.m.SetSize(120, 36)
 			known := map[string]int{}

@@ -102,9 +102,9 @@ func (w *pictureWatch) play(keys ...string) *pictureWatch {
 // The test presses → at each question, so that it also sees the question above a notice.
 func TestPictureIsSteadyInEveryLesson(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
-		for _, language := range i18n.Languages() {
+		for _, language := range tier.Sample(t, 1, i18n.Languages(), lesson) {
 			for _, window := range tier.FirstAndSample(t, 1, append(pictureWindows, tier.LargeWindow), lesson+language) {
 				t.Run(fmt.Sprint(lesson, "/", language, "/", window[0]), func(t *testing.T) {
 					defer i18n.Use(language)()
@@ -126,9 +126,10 @@ func TestPictureIsSteadyInEveryLesson(t *testing.T) {
 func TestPictureIsSteadyInDrivenRuns(t *testing.T) {
 	tier.Slow(t)
 	moves := []string{"f 2 c", "f w", "f 1 x", "f w", "f w", "f w", "f w", "f s c", "f w", "f home right down down esc", "f y", "esc"}
-	for _, lesson := range []string{"queue", "herd", "gc-pause", "leader-failover", "read-write", "redis-lock", "redlock", "table"} {
+	lessons := []string{"leader-failover", "queue", "herd", "gc-pause", "read-write", "redis-lock", "redlock", "table"}
+	for _, lesson := range tier.FirstAndSample(t, 2, lessons, "driven") {
 		rec := uitest.Record(t, lesson)
-		for _, window := range append(pictureWindows, [2]int{200, 50}) {
+		for _, window := range tier.Sample(t, 1, append(pictureWindows, [2]int{200, 50}), lesson) {
 			t.Run(fmt.Sprint(lesson, "/", window[0]), func(t *testing.T) {
 				w := watchPicture(t, rec, window, Options{NoQuiz: true})
 				w.m.GoToStep(readyStep(rec) + 1)

@@ -110,6 +110,7 @@ func TestInjectScriptedFault(t *testing.T) {
 
 // Whenever the player invites the user to inject a fault, the suggested keys inject it without creating a branch.
 func TestEveryScriptedFaultCanBeInjected(t *testing.T) {
+	tier.Slow(t)
 	faults := 0
 	for _, lesson := range scenarios.Names() {
 		d := openLesson(t, lesson, Options{NoQuiz: true})

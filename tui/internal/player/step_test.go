@@ -80,7 +80,7 @@ func TestSeekKeyEvent(t *testing.T) {
 // A step looks the same whether it is reached with →, n or N, and n and N stop only at key events.
 func TestStepRenderingIgnoresNavigationPath(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		d := openRecording(t, rec, Options{NoQuiz: true})
 		screens := map[int]string{}
@@ -191,7 +191,7 @@ func TestPlayback(t *testing.T) {
 
 func TestSteppingIsReversible(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		for _, size := range tier.FirstAndSample(t, 1, [][2]int{{80, 24}, {100, 30}, {160, 50}}, lesson) {
 			d := openRecording(t, rec, Options{NoQuiz: true})
@@ -216,15 +216,17 @@ func TestSteppingIsReversible(t *testing.T) {
 }
 
 func TestViewFillsWindow(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir()) // W writes files
 	recs := map[string]*scenarios.Recording{}
-	for _, lesson := range scenarios.Names() {
+	lessons := uitest.SampleLessons(t)
+	for _, lesson := range lessons {
 		recs[lesson] = uitest.Record(t, lesson)
 	}
 	keys := []string{"right", "left", ">", "<", "n", "N", "v", "g", "G", " ", "+", "-", "t", "/", "F", "C", "b", "p", "s", "tab",
 		"shift+tab", "?", "1", "2", "3", "4", "5", "enter", "esc", "up", "down", "x", "q", "c", "f", "m", "W", "y", "pgdown", "j", "k"}
 	rapid.Check(t, func(t *rapid.T) {
-		m := New(recs[rapid.SampledFrom(scenarios.Names()).Draw(t, "lesson")], Options{})
+		m := New(recs[rapid.SampledFrom(lessons).Draw(t, "lesson")], Options{})
 		for range rapid.IntRange(1, 12).Draw(t, "keys") {
 			w, h := rapid.IntRange(60, 240).Draw(t, "w"), rapid.IntRange(18, 70).Draw(t, "h")
 			if rapid.IntRange(0, 9).Draw(t, "small") == 0 {
@@ -240,7 +242,7 @@ func TestViewFillsWindow(t *testing.T) {
 // Every stop of the > key changes the sequence diagram or the explanation.
 func TestStepByEventAlwaysChangesView(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		d := openLesson(t, lesson, Options{NoQuiz: true})
 		last := ""
 		for !d.m.currentBranch().atEnd() {

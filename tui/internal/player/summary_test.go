@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
@@ -17,11 +18,11 @@ const summaryHeader = "  summary\n"
 
 func TestEverySummaryHasOnePictureAndOneRowOfOffers(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		inEachLanguage(t, lesson, func(t *testing.T) {
 			for _, typed := range []string{"G", "right f c G"} {
-				for _, size := range [][2]int{{80, 24}, {140, 40}} {
+				for _, size := range tier.Windows(t, i18n.Language(), i18n.Languages(), lesson) {
 					d := openAsNewUser(t, rec, Options{NoQuiz: true})
 					d.m.SetSize(size[0], size[1])
 					if d.press(strings.Fields(typed)...); typed == "G" || d.m.isSummaryOpen() { // some steps offer no crash

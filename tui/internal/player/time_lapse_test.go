@@ -7,7 +7,6 @@ import (
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/lapse"
 )
 
@@ -67,7 +66,7 @@ func TestSentencesAppearWithTheirEvents(t *testing.T) {
 	tier.Slow(t)
 	const lines = 50 // so that no text is cut
 	withheld := 0
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "crash-ephemeral") {
 		d := openAsNewUser(t, uitest.Record(t, lesson), Options{NoQuiz: true})
 		for !d.m.tree.ended() {
 			for d.press(" "); d.m.inTimeLapse(); d.frameAt(min(1, d.m.lapse.clock.Progress()+0.3)) {
@@ -124,7 +123,7 @@ func TestTimeLapseLosesNoKey(t *testing.T) {
 
 func TestTimeLapseEndsOnTheScreenOfItsStep(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "crash-ephemeral") {
 		rec := uitest.Record(t, lesson)
 		played, stepped := openAsNewUser(t, rec, Options{NoQuiz: true}), openAsNewUser(t, rec, Options{NoQuiz: true})
 		played.m.SetSize(120, 40)

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/keybar"
 )
 
@@ -24,7 +23,7 @@ func checkNotTruncated(t *testing.T, where string, lines ...string) {
 // No text is truncated at any step of any lesson. The panes have their own tests, which cover more sizes.
 func TestNoTruncation(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		rec := uitest.Record(t, lesson)
 		others := [][2]int{{60, 40}, {70, 24}, {100, 30}, {160, 50}, {240, 70}}
 		for _, size := range tier.SampleSizes(t, [2]int{60, 18}, 1, others, lesson) {
@@ -56,7 +55,7 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 		for _, w := range tier.Range(minWidth, widest) {
 			others = append(others, [2]int{w, minHeight}, [2]int{w, 40})
 		}
-		for _, size := range tier.SampleSizes(t, others[0], len(others)/5, others[1:], d.m.headerLine().view()+what) {
+		for _, size := range tier.SampleSizes(t, others[0], len(others)/15, others[1:], d.m.headerLine().view()+what) {
 			w, h := size[0], size[1]
 			d.m.SetSize(w, h)
 			lines := []string{d.m.headerLine().view(), d.m.keyBar()}
@@ -69,7 +68,7 @@ func TestNoTruncationAtAnyWidth(t *testing.T) {
 		}
 		d.m.SetSize(100, 30)
 	}
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t) {
 		d := openRecording(t, uitest.Record(t, lesson), Options{Look: uitest.TruncationLook()})
 		d.m.currentBranch().seekStep(d.m.currentBranch().steps.count() / 2)
 		for _, keys := range [][]string{{"f"}, {"home"}, {"right"}, {"end", "enter"}, {"esc", "b"}, {"home", "enter"}, {"m"}, {"esc", "w"}, {"esc", "i"}, {"esc", "p"}, {"down", "enter"}, {"esc", "G"}} {

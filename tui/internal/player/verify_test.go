@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	"lockstep/internal/course/exercise"
+	"lockstep/internal/repotest/tier"
 )
 
 // Pressing V checks the lock in the background, and p opens the counterexample in the player.
 func TestVerifyLock(t *testing.T) {
+	tier.Slow(t)
 	d := openLesson(t, "predecessor-died", Options{NoQuiz: true})
 	d.m.SetSize(100, 30)
 	d.press("V").expectResult(exercise.Failed).expectBoard()

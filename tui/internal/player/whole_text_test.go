@@ -33,7 +33,12 @@ var unwrap = strings.NewReplacer("│", "", " ", "", "\u00a0", "", "\n", "").Rep
 // expectWhole checks that the screen has all of each text, however it is wrapped.
 func (d *driver) expectWhole(texts ...string) {
 	d.t.Helper()
-	screen := d.screen()
+	d.expectWholeOn(d.screen(), texts...)
+}
+
+// expectWholeOn is like expectWhole for a screen that has already been drawn.
+func (d *driver) expectWholeOn(screen string, texts ...string) {
+	d.t.Helper()
 	for _, text := range texts {
 		if !strings.Contains(unwrap(screen), unwrap(text)) {
 			d.t.Errorf("the screen cuts %q:\n%s", text, screen)
@@ -47,27 +52,31 @@ func (d *driver) readLesson() (seen string) {
 	b := d.m.currentBranch()
 	answers := d.m.predictions().longestAnswers()
 	for {
-		seen += unwrap(d.screen())
+		view := d.m.View()
+		uitest.CheckSize(d.t, view, d.m.w, d.m.h)
+		screen := uitest.Plain(view)
+		seen += unwrap(screen)
 		switch o := d.m.overlay.(type) {
 		case *summary:
 			if b.rec.Result.Parts != nil { // the summary starts with a table of any length, so it scrolls
 				d.press(slices.Repeat([]string{"down"}, d.m.h)...)
+				screen = d.screen()
 			}
 			for _, p := range d.m.currentBranch().report(d.m.look).Summary(true) {
-				d.expectWhole(p.Text)
+				d.expectWholeOn(screen, p.Text)
 			}
-			d.expectWhole(d.m.currentBranch().score(d.m.look, d.m.currentBranch().eventCount()))
+			d.expectWholeOn(screen, d.m.currentBranch().score(d.m.look, d.m.currentBranch().eventCount()))
 			return seen
 		case *quizDialog:
 			q := b.rec.Questions[o.index]
-			d.expectWhole(i18n.Text(q.Ask))
+			d.expectWholeOn(screen, i18n.Text(q.Ask))
 			for _, choice := range q.Choices {
-				d.expectWhole(i18n.Choice(q.Ask, choice))
+				d.expectWholeOn(screen, i18n.Choice(q.Ask, choice))
 			}
 			d.run(d.m.perform(o.answer(d.m.predictions(), answers.Replies[o.index].Given)))
 		default:
-			d.expectWhole(d.textsOfStep()...)
-			d.press("right")
+			d.expectWholeOn(screen, d.textsOfStep()...)
+			d.run(d.update(uitest.Key("right")))
 		}
 	}
 }
@@ -98,13 +107,18 @@ func inEachLanguage(t *testing.T, name string, test func(*testing.T)) {
 // The test also covers the variant of a lesson to which its summary leads.
 func TestNoLessonCutsItsText(t *testing.T) {
 	tier.Slow(t)
+	inLargeWindow := uitest.SampleLessons(t)
 	for _, lesson := range scenarios.Names() {
+		windows := [][2]int{tier.SmallWindow}
+		if slices.Contains(inLargeWindow, lesson) {
+			windows = append(windows, tier.LargeWindow)
+		}
 		runs := []*scenarios.Recording{uitest.Record(t, lesson)}
 		if next := runs[0].Plan.Card.Next; next != nil && next.Lesson == "" {
 			runs = append(runs, uitest.Record(t, lesson, asPairs(next.Values)...))
 		}
 		inEachLanguage(t, lesson, func(t *testing.T) {
-			for _, window := range tier.Windows(t, i18n.Language(), i18n.Languages(), lesson) {
+			for _, window := range windows {
 				for _, rec := range runs {
 					openAsNewUser(t, rec, Options{}).in(window).readLesson()
 				}
@@ -114,6 +128,7 @@ func TestNoLessonCutsItsText(t *testing.T) {
 }
 
 func TestCourseLessonsShowTheirTextAndTerms(t *testing.T) {
+	tier.Slow(t)
 	for _, it := range course.Items() {
 		if it.Kind != course.Watch {
 			continue

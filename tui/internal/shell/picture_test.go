@@ -21,7 +21,8 @@ func TestPictureIsSteadyInEveryTask(t *testing.T) {
 	for _, language := range i18n.Languages() {
 		i18n.Use(language)
 		for _, name := range catalog.TaskNames()[1:] { // the first is about the tree
-			for _, size := range []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 10}} {
+			sizes := []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 10}}
+			for _, size := range tier.Sample(t, 1, sizes, language+name) {
 				d := open(t, name)
 				d.SetSize(size.w, size.h)
 				steady := teatest.SteadyPicture{Height: size.picture, Clients: strings.Fields(clients[name])}

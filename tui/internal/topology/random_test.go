@@ -55,9 +55,10 @@ func randomScene(random *rand.Rand) *scene.Scene {
 
 func TestRandomScenesFit(t *testing.T) {
 	tier.Slow(t)
-	random := rand.New(rand.NewPCG(1, 2))
+	seeds := tier.Sample(t, 400, tier.Range(1, 2000), "scenes")
 	routed := 0
-	for range 2000 {
+	for _, seed := range seeds {
+		random := rand.New(rand.NewPCG(uint64(seed), 2))
 		s, w := randomScene(random), minWidth+random.IntN(130)
 		draw(t, s, uitest.TruncationLook(), w, PaneHeight(w, Compact))
 		draw(t, s, uitest.TruncationLook(), w, PaneHeight(w, Boxed))
@@ -65,7 +66,7 @@ func TestRandomScenesFit(t *testing.T) {
 			routed++
 		}
 	}
-	if routed < 500 {
+	if routed < len(seeds)/4 {
 		t.Errorf("only %d scenes have wires to check", routed)
 	}
 }

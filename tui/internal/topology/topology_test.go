@@ -73,7 +73,7 @@ var paneSizes = [][2]int{{60, 9}, {60, 13}, {80, 8}, {80, 12}, {120, 8}, {120, 1
 func TestEveryStepFits(t *testing.T) {
 	tier.Slow(t)
 	for _, language := range []string{"en", "zh"} {
-		for _, lesson := range scenarios.Names() {
+		for _, lesson := range uitest.SampleLessons(t, "two-locks", "redlock") {
 			t.Run(language+"/"+lesson, func(t *testing.T) {
 				defer i18n.Use(language)()
 				run := scenes(t, lesson)

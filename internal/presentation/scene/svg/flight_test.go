@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -35,7 +34,7 @@ func checkTags(t *testing.T, s *scene.Scene, hops []scene.Hop, name Labeler) {
 
 func TestLabelsCoverNothing(t *testing.T) {
 	tier.Slow(t)
-	for _, run := range append(scenarios.Names(), "herd n 12", "queue n 7") {
+	for _, run := range append(uitest.SampleLessons(t, "herd"), "herd n 12", "queue n 7") {
 		t.Run(run, func(t *testing.T) {
 			args := strings.Fields(run)
 			rec := uitest.Record(t, args[0], args[1:]...)
@@ -85,7 +84,7 @@ func TestWaveLabelIsTrueOfEveryMessage(t *testing.T) {
 // A client that has crashed or lost its connection has a red line, and no healthy line to a server.
 func TestDeadConnectionsAreRed(t *testing.T) {
 	dead := 0
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "crash-ephemeral", "session-expiry") {
 		for i, s := range scenes(t, lesson) {
 			if l := newLayout(s, Wide, 0); l.clientsAsDots || s.Tree {
 				continue

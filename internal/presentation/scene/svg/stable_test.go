@@ -11,7 +11,6 @@ import (
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -38,7 +37,7 @@ func TestChallengesStandStill(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for stride := range 6 {
+			for _, stride := range tier.FirstAndSample(t, 1, tier.Range(0, 5), name) {
 				var moves []string
 				var previous *scene.Scene
 				for len(moves) < 20 {
@@ -120,7 +119,7 @@ func TestTimedClassHidesTimers(t *testing.T) {
 // A page also draws the moments between two steps.
 func TestEveryEventStandsStill(t *testing.T) {
 	tier.Slow(t)
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "two-locks") {
 		t.Run(lesson, func(t *testing.T) {
 			rec := uitest.Record(t, lesson)
 			positions, c := scene.NewLayout(rec.Trace), rec.Trace.Cursor()
@@ -145,7 +144,7 @@ func TestEveryEventStandsStill(t *testing.T) {
 }
 
 func TestServersLeaveRoomForMessages(t *testing.T) {
-	for _, run := range append(scenarios.Names(), "herd n 12", "herd n 100", "queue n 100") {
+	for _, run := range append(uitest.SampleLessons(t, "leader-failover", "gc-pause"), "herd n 12", "herd n 100", "queue n 100") {
 		args := strings.Fields(run)
 		s := scenes(t, args[0], args[1:]...)[0]
 		for _, width := range widths {

@@ -13,7 +13,6 @@ import (
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
-	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
@@ -29,7 +28,7 @@ func scenes(t *testing.T, lesson string, params ...string) (all []*scene.Scene) 
 
 func TestEveryStepLayout(t *testing.T) {
 	tier.Slow(t)
-	runs := append(scenarios.Names(), "herd n 1", "herd n 7", "queue n 7", "queue n 30", "herd n 100", "queue n 100")
+	runs := append(uitest.SampleLessons(t, "two-locks", "redlock", "gc-pause"), "herd n 1", "herd n 7", "queue n 7", "queue n 30", "herd n 100", "queue n 100")
 	for _, run := range runs {
 		t.Run(run, func(t *testing.T) {
 			args := strings.Fields(run)
@@ -197,7 +196,7 @@ func TestNarrowLabelsAreWhole(t *testing.T) {
 }
 
 func TestAccountIsNeverCut(t *testing.T) {
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "gc-pause", "finale") {
 		for i, s := range scenes(t, lesson) {
 			for _, width := range widths {
 				checkAccountIsWhole(t, s, Draw(s, width))

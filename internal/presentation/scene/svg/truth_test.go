@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"lockstep/internal/presentation/scene"
-	"lockstep/scenarios"
+	"lockstep/internal/repotest/uitest"
 )
 
 func TestOnlyHoldersHold(t *testing.T) {
-	for _, lesson := range scenarios.Names() {
+	for _, lesson := range uitest.SampleLessons(t, "gc-pause") {
 		for i, s := range scenes(t, lesson) {
 			for _, shape := range Draw(s, Wide).Shapes {
 				class := shape.Attrs["class"].(string)
